@@ -36,7 +36,7 @@ def restore(lab: Lab, anna: Client, line: str, name: str) -> None:
         anna.do(line.replace(' --watch', '') % (point + '/top'))
         wait_cause(anna, name, None)
         fill(point, {'top/c': 3})
-        anna.do('wait club --copies 1')
+        anna.do('wait club %s --copies 1' % name)
         anna.stop()
 
 

@@ -30,8 +30,6 @@ struct copywait {
     struct core *core;
     struct command *command;
     copywait_ahead_fn is_ahead;
-    json_t *todo; /* without a name: {by, name} of originals, the last first */
-    struct rows done;          /* the copies of those before */
     char hash[CARD_HASH_SIZE]; /* of the newest version */
     char ticket[TICKET_SIZE];  /* the request and a secret; new with the hash */
     json_t *known;             /* keys: user id and computer; "" is this one */
@@ -66,13 +64,11 @@ static void end(struct copywait *w, int code, const char *text)
     filelist_forget(c->files, w);
     session_forget(c->session, w);
     if (code == 0) {
-        core_reply_rows(c, w->command->request, &w->done);
+        core_reply_rows(c, w->command->request, &w->rows);
     } else {
         core_reply(c, w->command->request, code, text);
+        rows_close(&w->rows);
     }
-    rows_close(&w->done);
-    rows_close(&w->rows);
-    json_decref(w->todo);
     timer_free(w->timer);
     json_decref(w->known);
     command_free(w->command);
@@ -87,30 +83,6 @@ static void cancel(void *owner)
 
     end(w, P2P_ECANCELED, text);
     free(text);
-}
-
-static json_t *next_of(const struct copywait *w)
-{
-    return json_array_get(w->todo, json_array_size(w->todo) - 1);
-}
-
-/* The present item needs no more copies. */
-static void advance(struct copywait *w)
-{
-    for (size_t i = 0; i < w->rows.count; i++) {
-        *(struct row_copy *)rows_add(&w->done) = w->rows.copies[i];
-    }
-    w->rows.count = 0;
-    (void)json_array_remove(w->todo, json_array_size(w->todo) - 1);
-    if (json_array_size(w->todo) == 0) {
-        end(w, 0, NULL);
-        return;
-    }
-    filelist_forget(w->core->files, w);
-    session_forget(w->core->session, w);
-    w->hash[0] = w->ticket[0] = '\0';
-    w->is_asking = false;
-    timer_start(w->timer, 0);
 }
 
 /* The wait that this answer is meant for, or NULL. */
@@ -153,7 +125,7 @@ static void confirm(struct copywait *w, json_t *copy)
     }
     free(key);
     if (w->rows.count >= goal_of(w)) {
-        advance(w);
+        end(w, 0, NULL);
     }
 }
 
@@ -279,41 +251,18 @@ static void tell_absence(struct copywait *w)
     w->has_told_absence = is_absent;
 }
 
-bool copywait_is_original(struct core *c, const struct index_row *row)
+/* The tracker may still lack a version that was shared without it. */
+static bool has_later_original(const struct core *c,
+                               const struct catalog_file *f)
 {
-    const struct group *g = group_find(c, row->group);
+    const struct listing l = catalog_listing(f);
+    const struct index_row *row = NULL;
 
-    return (row->is_original || row->is_origin) &&
-           row->state >= INDEX_COMPLETE && !row->is_withdrawn && g != NULL &&
-           strcmp(row->group_id, group_roster(g)->group) == 0;
-}
-
-/* The newest original of an item, or NULL. */
-static const struct index_row *find_original(const struct copywait *w,
-                                             const char *by, const char *name)
-{
-    const struct index_row *row = NULL, *best = NULL;
-
-    while ((row = index_named(w->core->index, name, row)) != NULL) {
-        if (strcmp(row->group, w->command->group) == 0 &&
-            strcmp(row->by, by) == 0 && copywait_is_original(w->core, row) &&
-            (best == NULL || row->serial > best->serial)) {
-            best = row;
-        }
-    }
-    return best;
-}
-
-static const struct catalog_file *find_listed(const struct catalog *k,
-                                              json_t *key)
-{
-    const struct catalog_file *f = catalog_named(k, text_of(key, "name"));
-
-    while (f != NULL && (f->publisher == NULL || f->is_replaced ||
-                         strcmp(f->by, text_of(key, "by")) != 0)) {
-        f = catalog_next_named(f);
-    }
-    return f;
+    do {
+        row = index_version(c->index, l.group, l.by, l.name, row);
+    } while (row != NULL && !(row->is_original && row->serial > l.serial &&
+                              row != index_listed(c->index, &l)));
+    return row != NULL;
 }
 
 static void ask_holders(struct copywait *w)
@@ -334,40 +283,25 @@ static void ask_holders(struct copywait *w)
     }
 }
 
-/* The tracker may still lack a version that was shared without it. */
 static void on_listed(void *arg, int code, const char *text,
                       const struct catalog *k)
 {
     struct copywait *w = arg;
-    json_t *key = next_of(w);
     struct err e = {0};
-    const struct catalog_file *f = code != 0 ? NULL
-                                   : key != NULL
-                                       ? find_listed(k, key)
-                                       : catalog_find(k, w->command->name, &e);
-    const struct index_row *own;
+    const struct catalog_file *f =
+        code == 0 ? catalog_find(k, w->command->name, &e) : NULL;
 
-    if (f == NULL && (code != 0 || key == NULL)) {
+    if (f == NULL) {
         end(w, code != 0 ? code : e.code, code != 0 ? text : e.text);
         return;
     }
-    own = f != NULL
-              ? find_original(w, f->by, f->name)
-              : find_original(w, text_of(key, "by"), text_of(key, "name"));
-    /* It was withdrawn meanwhile, or is named as held back. */
-    if (key != NULL &&
-        (own == NULL || (!own->is_directory && w->is_ahead(w->core, own)))) {
-        advance(w);
-        return;
-    }
-    if (f != NULL && strcmp(w->hash, f->hash) != 0) {
+    if (strcmp(w->hash, f->hash) != 0) {
         start_over(w, f->hash);
     }
     tell_absence(w);
     timer_start(w->timer, w->pause_ms);
     w->pause_ms *= w->pause_ms < COPYWAIT_PAUSE_MS ? 2 : 1;
-    if (f != NULL && (own == NULL || own->serial <= f->serial ||
-                      own == index_get_hex(w->core->index, f->hash))) {
+    if (!has_later_original(w->core, f)) {
         ask_holders(w);
     }
 }
@@ -376,9 +310,6 @@ static void on_round(void *arg)
 {
     struct copywait *w = arg;
 
-    if (next_of(w) != NULL) {
-        mem_set_string(&w->command->name, text_of(next_of(w), "name"));
-    }
     filelist_ask_known(w->core->files, w->command->group, w->command->name,
                        on_listed, w);
 }
@@ -387,32 +318,16 @@ void copywait_run(struct core *c, const struct command *command,
                   copywait_ahead_fn is_ahead)
 {
     struct copywait *w = mem_alloc(sizeof *w);
-    const struct index_row *row;
-    size_t cursor = 0;
 
     *w = (struct copywait){.core = c,
                            .command = command_copy(command),
                            .is_ahead = is_ahead,
-                           .todo = json_array(),
                            .known = json_object(),
                            .timer = timer_new(c->loop, on_round, w),
                            .pause_ms = COPYWAIT_FIRST_MS};
     rows_init(&w->rows, ROWS_COPIES);
-    rows_init(&w->done, ROWS_COPIES);
-    while (command->name == NULL &&
-           (row = index_next(c->index, command->group, &cursor)) != NULL) {
-        if (row == find_original(w, row->by, row->name)) {
-            json_array_append_new(w->todo, json_pack("{s:s,s:s}", "by", row->by,
-                                                     "name", row->name));
-        }
-    }
     inflight_own(c->inflight, command->request, cancel, w);
-    if (command->name == NULL && next_of(w) == NULL) {
-        end(w, P2P_ENOENT,
-            _("this computer shares nothing with that group; name a file"));
-    } else {
-        on_round(w);
-    }
+    on_round(w);
 }
 
 void copywait_cancel_all(struct core *c)

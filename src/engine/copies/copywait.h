@@ -23,12 +23,10 @@ enum {
     COPYWAIT_LOOKS = 16, /* at once; a further asker repeats its question */
 };
 
-/* Without a name it waits for each original of the group in turn. One that
- * `is_ahead` of its version counts as a copy although it differs. */
+/* An original that `is_ahead` of its version counts although it differs. */
 typedef bool (*copywait_ahead_fn)(struct core *c, const struct index_row *row);
 void copywait_run(struct core *c, const struct command *command,
                   copywait_ahead_fn is_ahead);
-bool copywait_is_original(struct core *c, const struct index_row *row);
 void copywait_cancel_all(struct core *c);
 
 /* The two notices. */

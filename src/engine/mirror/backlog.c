@@ -10,6 +10,7 @@
 #include "engine/core/core.h"
 #include "engine/core/inflight.h"
 #include "engine/disk/disk.h"
+#include "engine/disk/mounts.h"
 #include "engine/group/group.h"
 #include "engine/group/route.h"
 #include "engine/index/index.h"
@@ -124,15 +125,6 @@ void backlog_mark_changes(struct core *c, const struct index_row *row,
 
 /* ---- wait ---------------------------------------------------------------- */
 
-/* An original that is compared with its version. */
-struct place_check {
-    uint8_t hash[INDEX_HASH];
-    char *path;
-    bool is_directory;
-    enum leftout_cause cause; /* of a difference that `known` lacks */
-    struct leftout known;
-};
-
 struct flush {
     struct core *core;
     struct command *command;
@@ -140,55 +132,59 @@ struct flush {
     struct timer *timer; /* NULL while a worker compares */
     bool has_told_absence;
     atomic_bool is_canceled;
-    struct profiledb *db;
-    struct place_check *checks;
-    size_t count;
     struct leftout left_out; /* absolute paths */
+    struct map *named;       /* a set of the same */
+
+    /* The original that is compared with its version. */
+    struct profiledb *db;
+    uint8_t hash[INDEX_HASH];
+    char *place, *top;        /* the latter holds its files */
+    enum leftout_cause cause; /* of a difference that is not named yet */
 };
 
 static void flush_free(void *flush)
 {
     struct flush *f = flush;
 
-    for (size_t i = 0; i < f->count; i++) {
-        leftout_close(&f->checks[i].known);
-        free(f->checks[i].path);
-    }
-    free(f->checks);
     leftout_close(&f->left_out);
+    map_free(f->named, NULL);
     command_free(f->command);
+    free(f->place);
+    free(f->top);
     free(f);
 }
 
-/* Unless it, or a directory above it, is among those `named` already. */
-static void name_path(struct flush *f, const struct place_check *p,
-                      struct map *named, const char *path,
+/* Unless it, or a directory above it, is named already. */
+static void name_path(struct flush *f, const char *top, const char *path,
                       enum leftout_cause cause)
 {
-    char *full;
+    char *full = path != NULL ? mem_join(top, path) : mem_strdup(top);
+    char *printable = standin_printable(full, strlen(full));
 
-    if (path != NULL && !is_below(named, path)) {
-        full = p->is_directory ? mem_printf("%s/%s", p->path, path)
-                               : mem_strdup(p->path);
+    if (!tree_is_below(f->named, printable)) {
         leftout_add(&f->left_out, full, cause);
-        (void)map_put_text(named, path, f);
-        free(full);
+        (void)map_put_text(f->named, printable, f);
     }
+    free(printable);
+    free(full);
 }
 
-static void name_all(struct flush *f, const struct place_check *p,
-                     struct map *named, const struct leftout *l)
+/* Closes `l`. */
+static void name_all(struct flush *f, const char *top, struct leftout *l,
+                     enum leftout_cause last)
 {
     for (size_t i = 0; i < l->count; i++) {
-        name_path(f, p, named, l->entries[i].path, l->entries[i].cause);
+        if (l->entries[i].cause <= last) {
+            name_path(f, top, l->entries[i].path, l->entries[i].cause);
+        }
     }
-    f->left_out.total += l->total - (uint32_t)l->count;
+    leftout_close(l);
 }
 
-static void compare(struct flush *f, const struct place_check *p)
+static void compare_work(void *flush)
 {
-    struct carry *item = carry_load(f->db, p->hash, NULL);
-    struct map *named = map_new();
+    struct flush *f = flush;
+    struct carry *item = carry_load(f->db, f->hash, NULL);
     struct leftout skipped = {0};
     struct rows rows;
     struct survey_job s = {
@@ -196,27 +192,18 @@ static void compare(struct flush *f, const struct place_check *p)
 
     rows_init(&rows, ROWS_CHANGES);
     if (item == NULL || survey_run(&s, item, &(struct err){0}) < 0) {
-        leftout_add(&f->left_out, p->path, LEFTOUT_UNREADABLE);
+        name_path(f, f->place, NULL, LEFTOUT_UNREADABLE);
     }
-    name_all(f, p, named, &p->known);
-    name_all(f, p, named, &skipped);
+    f->left_out.total += skipped.total - (uint32_t)skipped.count;
+    name_all(f, f->top, &skipped, LEFTOUT_CAUSES);
     for (size_t i = 0; i < rows.count; i++) {
-        name_path(f, p, named, rows.changes[i].path, p->cause);
-        name_path(f, p, named, rows.changes[i].from, p->cause);
+        name_path(f, f->top, rows.changes[i].path, f->cause);
+        if (rows.changes[i].from != NULL) {
+            name_path(f, f->top, rows.changes[i].from, f->cause);
+        }
     }
     rows_close(&rows);
-    leftout_close(&skipped);
-    map_free(named, NULL);
     carry_free(item);
-}
-
-static void compare_work(void *flush)
-{
-    struct flush *f = flush;
-
-    for (size_t i = 0; i < f->count && !atomic_load(&f->is_canceled); i++) {
-        compare(f, &f->checks[i]);
-    }
 }
 
 static void compare_done(void *flush)
@@ -231,79 +218,18 @@ static void compare_done(void *flush)
     flush_free(f);
 }
 
-/* The next original that the command means; served files are left to their
- * directories unless one is named. */
-static const struct index_row *next_row(const struct flush *f, size_t *cursor)
-{
-    const struct command *command = f->command;
-    struct index_row *row = NULL;
-
-    if (command->name != NULL) {
-        row = (*cursor)++ > 0
-                  ? NULL
-                  : transfer_row_named(f->core, command->group, command->name);
-        return row != NULL && copywait_is_original(f->core, row) ? row : NULL;
-    }
-    do {
-        row = index_next(f->core->index, command->group, cursor);
-    } while (row != NULL &&
-             (row->is_origin || !copywait_is_original(f->core, row)));
-    return row;
-}
-
-static void add_check(struct flush *f, const struct index_row *row)
+static void start_comparing(struct flush *f, const struct index_row *row)
 {
     struct backlog_state b;
-    bool is_automatic = get_backlog(f->core, row, &b);
-    struct place_check *p;
+    bool is_watched = get_backlog(f->core, row, &b);
 
-    if ((f->count & (f->count + 1)) == 0) { /* the room doubles */
-        f->checks = mem_resize(f->checks, 2 * f->count + 1, sizeof *p);
-    }
-    p = &f->checks[f->count++];
-    *p = (struct place_check){
-        .path = mem_printf("%s/%s", row->directory, row->file_name),
-        .is_directory = row->is_directory,
-        .cause = !is_automatic                              ? LEFTOUT_UNWATCHED
-                 : b.cause != NULL || row->run != INDEX_RUN ? LEFTOUT_STOPPED
-                                                            : LEFTOUT_BUSY,
-        .known = b.left_out};
-    memcpy(p->hash, row->hash, sizeof p->hash);
-}
-
-static void name_served(struct flush *f, const struct mirror *s)
-{
-    struct place_check p = {.path = mem_strdup(mirror_directory(s)),
-                            .is_directory = true};
-    struct map *named = map_new();
-    struct backlog_state b = {0};
-
-    (void)mirror_get_backlog(s, NULL, &b);
-    if (b.cause != NULL) {
-        leftout_add(&f->left_out, p.path, LEFTOUT_STOPPED);
-    }
-    name_all(f, &p, named, &b.left_out);
-    leftout_close(&b.left_out);
-    map_free(named, NULL);
-    free(p.path);
-}
-
-static void start_comparing(struct flush *f)
-{
-    const struct mirrors *v = f->core->mirrors;
-    const struct index_row *row;
-    size_t cursor = 0;
-
-    while ((row = next_row(f, &cursor)) != NULL) {
-        add_check(f, row);
-    }
-    for (size_t i = 0; f->command->name == NULL && i < v->count; i++) {
-        if (strcmp(mirror_group(v->all[i]), f->command->group) == 0) {
-            name_served(f, v->all[i]);
-        }
-    }
-    timer_free(f->timer);
-    f->timer = NULL;
+    memcpy(f->hash, row->hash, sizeof f->hash);
+    f->place = mem_join(row->directory, row->file_name);
+    f->top = mem_strdup(row->is_directory ? f->place : row->directory);
+    f->cause = !is_watched                                ? LEFTOUT_UNWATCHED
+               : b.cause != NULL || row->run != INDEX_RUN ? LEFTOUT_STOPPED
+                                                          : LEFTOUT_BUSY;
+    name_all(f, f->top, &b.left_out, LEFTOUT_CAUSES);
     disk_submit(f->core->port, &(struct disk_job){.work = compare_work,
                                                   .done = compare_done,
                                                   .drop = flush_free,
@@ -311,25 +237,49 @@ static void start_comparing(struct flush *f)
                                                   .class = DISK_BULK});
 }
 
-/* A name that is not here may be that of a new file in a served directory. */
-static bool flush_all(const struct flush *f)
+/* A name that is not here may be that of a new file in any served directory. */
+static bool is_meant(const struct flush *f, const struct mirror *s,
+                     const struct index_row *row)
 {
-    const struct command *command = f->command;
-    const struct mirrors *v = f->core->mirrors;
-    const struct index_row *row =
-        command->name != NULL
-            ? transfer_row_named(f->core, command->group, command->name)
-            : NULL;
-    bool is_done = true;
-    size_t cursor = 0;
+    return strcmp(mirror_group(s), f->command->group) == 0 &&
+           (row == NULL ||
+            (row->is_origin &&
+             mounts_is_below(row->directory, mirror_directory(s))));
+}
 
-    for (size_t i = 0; (row == NULL || row->is_origin) && i < v->count; i++) {
-        if (strcmp(mirror_group(v->all[i]), command->group) == 0) {
+/* What a served directory leaves out on purpose is no matter of one file. */
+static void name_rest(struct flush *f, const struct index_row *row)
+{
+    const struct mirrors *v = f->core->mirrors;
+
+    for (size_t i = 0; i < v->count; i++) {
+        struct backlog_state b = {0};
+
+        if (is_meant(f, v->all[i], row)) {
+            (void)mirror_get_backlog(v->all[i], NULL, &b);
+        }
+        if (b.cause != NULL) {
+            name_path(f, mirror_directory(v->all[i]), NULL, LEFTOUT_STOPPED);
+        }
+        name_all(f, mirror_directory(v->all[i]), &b.left_out, LEFTOUT_BUSY);
+    }
+    if (row != NULL && row->is_original && !row->is_origin &&
+        row->state >= INDEX_COMPLETE) {
+        start_comparing(f, row);
+    } else {
+        compare_done(f);
+    }
+}
+
+static bool flush_all(const struct flush *f, const struct index_row *row)
+{
+    const struct mirrors *v = f->core->mirrors;
+    bool is_done = row == NULL || watches_flush(v->watches, row, f->since_ms);
+
+    for (size_t i = 0; i < v->count; i++) {
+        if (is_meant(f, v->all[i], row)) {
             is_done &= mirror_flush(v->all[i], f->since_ms);
         }
-    }
-    while ((row = next_row(f, &cursor)) != NULL) {
-        is_done &= watches_flush(v->watches, row, f->since_ms);
     }
     return is_done;
 }
@@ -339,9 +289,13 @@ static void on_round(void *flush)
     struct flush *f = flush;
     struct core *c = f->core;
     const char *group = f->command->group;
+    const struct index_row *row =
+        transfer_row_named(c, group, f->command->name);
 
-    if (group_find(c, group) == NULL || flush_all(f)) {
-        start_comparing(f);
+    if (group_find(c, group) == NULL || flush_all(f, row)) {
+        timer_free(f->timer);
+        f->timer = NULL;
+        name_rest(f, row);
         return;
     }
     if (!f->has_told_absence && !route_is_open(c, group) &&
@@ -371,7 +325,7 @@ void backlog_wait(struct core *c, const struct command *command)
 {
     struct flush *f;
 
-    if (command->group == NULL) {
+    if (command->group == NULL || command->name == NULL) {
         core_reply(c, command->request, P2P_EUSAGE,
                    _("name a group and a file"));
         return;
@@ -384,6 +338,7 @@ void backlog_wait(struct core *c, const struct command *command)
     f->command = command_copy(command);
     f->since_ms = loop_now_ms(c->loop);
     f->timer = timer_new(c->loop, on_round, f);
+    f->named = map_new();
     f->db = profile_db(c->profile);
     inflight_own(c->inflight, command->request, cancel, f);
     on_round(f);

@@ -3,8 +3,8 @@
  * and served directories report it (struct backlog_state), and rows, `changes`
  * and `wait` show it.
  *
- *   wait: flush the watches and served directories --> compare the originals
- *   with their versions --> warn of the rest --> count copies (copywait.h)
+ *   wait: flush the watches and served directories --> compare the original
+ *   with its version --> warn of the rest --> count copies (copywait.h)
  */
 #ifndef P2P_ENGINE_BACKLOG_H
 #define P2P_ENGINE_BACKLOG_H

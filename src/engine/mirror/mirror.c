@@ -93,7 +93,6 @@ static void list_left_out(const struct mirror *s, struct leftout *out)
     for (size_t i = 0; i < l->count; i++) {
         leftout_add(out, l->entries[i].path, l->entries[i].cause);
     }
-    out->total += l->total - (uint32_t)l->count;
 }
 
 bool mirror_get_backlog(const struct mirror *s, const struct index_row *row,
