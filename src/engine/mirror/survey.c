@@ -106,13 +106,15 @@ static void compare_files(struct survey_job *s, const struct carry *c,
     storage_unref(storage);
     for (size_t i = 0; i < t->count; i++) {
         const struct tree_file *f = &t->files[i];
-        bool has_moved = f->source > 0 && !bitfield_test(met, f->source);
+        uint32_t source =
+            f->source > 0 ? f->source : carry_guess_renamed(c, &f->stamp);
+        bool has_moved = source > 0 && !bitfield_test(met, source);
 
         if (carry_at(c, t, f->path) == 0) {
             add(s, has_moved ? CHANGE_RENAMED : CHANGE_NEW, f->path,
-                has_moved ? r->manifest->files[f->source - 1].true_path : NULL,
+                has_moved ? r->manifest->files[source - 1].true_path : NULL,
                 f->stamp.size);
-            (void)bitfield_set(met, f->source);
+            (void)bitfield_set(met, source);
         }
     }
 }
