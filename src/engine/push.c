@@ -133,14 +133,13 @@ static void on_published(struct core *c, json_t *params)
 static void on_unpublished(struct core *c, json_t *params)
 {
     uint8_t hash[MANIFEST_HASH];
+    bool is_replaced = json_object_get(params, "replaced_by") != NULL;
 
     if (hex_decode(text_of(params, "hash"), hash, sizeof hash) == 0) {
         orders_unpublished(c, hash);
         if (!sharing_is_replaced(c, hash) &&
-            !mirrors_unpublished(c->mirrors, hash)) {
-            transfer_unpublished(c, hash, text_of(params, "by"),
-                                 json_object_get(params, "replaced_by") !=
-                                     NULL);
+            !mirrors_unpublished(c->mirrors, hash, is_replaced)) {
+            transfer_unpublished(c, hash, text_of(params, "by"), is_replaced);
         }
     }
     filelist_push(c->files, "item.unpublished", params);

@@ -67,23 +67,27 @@ def vanished(lab: Lab, anna: Client, bob: Client) -> None:
     check(listed(anna)['top']['cause'] is None, 'until it is shared again')
 
 
-def newer_version(lab: Lab, anna: Client, bob: Client) -> None:
+def newer_version(lab: Lab, anna: Client, bob: Client, is_running: bool = True) -> None:
     top = fill(lab.path('top'), {'a': 1})
-    anna.do('upload_file %s club --watch' % top)
     anna.stop()
     shutil.copytree(anna.state, lab.path('twin'))
-    os.rename(top, top + '-gone')
-    twin = lab.client('twin')
-    twin.do('upload_file %s club --replace' % fill(lab.path('other', 'top'), {'b': 1}))
-    twin.stop()
-    os.rename(top + '-gone', top)
-    fill(top, {'c': 1})
     anna.start()
+    anna.do('upload_file %s club --watch' % top)
+    if not is_running:
+        anna.stop()
+    lab.client('twin').do(
+        'upload_file %s club --replace' % fill(lab.path('other', 'top'), {'b': 1}))
+    fill(top, {'c': 1})
+    if not is_running:
+        anna.start()
     check('--replace' in wait_cause(anna, 'top', 'newer_version'), 'a newer version')
+    bob.do('download_file club top')
+    check(top in anna.ask('wait club top --copies 1')['left_out'][0]['path'], 'wait names it')
     anna.do('upload_file %s club --replace' % top)
     fill(top, {'d': 1})
     wait_listed(bob, 'top', 'd')
 
 
 enter_namespace()
-run(lambda: run_parts(watch_restored, served_restored, vanished, newer_version))
+run(lambda: run_parts(watch_restored, served_restored, vanished, newer_version,
+                      lambda *args: newer_version(*args, is_running=False)))

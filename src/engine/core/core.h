@@ -35,7 +35,6 @@ struct dialer;
 struct gossip;
 struct mirrors;
 struct contact;
-struct index_row;
 struct filelist;
 struct group;
 struct trackers;
@@ -171,7 +170,7 @@ struct core {
     /* An item is in another stage, or has another signature. May be NULL. */
     void (*on_item)(struct core *c, const uint8_t hash[32]);
     /* backlog_fill_row(); may be NULL. */
-    void (*fill_backlog)(struct core *c, const struct index_row *row,
+    void (*fill_backlog)(struct core *c, const struct catalog_file *f,
                          struct row_file *out);
     /* There was no session yet: open one to this tracker. */
     void (*on_first_tracker)(struct core *c, const struct contact *tracker);

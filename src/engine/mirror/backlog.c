@@ -20,6 +20,7 @@
 #include "engine/mirror/watches.h"
 #include "engine/store/carry.h"
 #include "engine/store/tree.h"
+#include "engine/tracker/catalog.h"
 #include "engine/tracker/profile.h"
 #include "engine/transfer/transfer_row.h"
 #include "net/loop.h"
@@ -29,6 +30,7 @@
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/standin.h"
+#include "util/text.h"
 
 enum { ROUND_MS = 100 /* between two calls of a flush */ };
 
@@ -62,13 +64,17 @@ static bool is_ahead(struct core *c, const struct index_row *row)
 
 /* ---- Rows ---------------------------------------------------------------- */
 
-void backlog_fill_row(struct core *c, const struct index_row *row,
+void backlog_fill_row(struct core *c, const struct catalog_file *f,
                       struct row_file *out)
 {
-    struct backlog_state b;
+    const struct index_row *row = index_get_hex(c->index, f->hash);
+    struct backlog_state b = {0};
     struct buf lines;
 
-    (void)get_backlog(c, row, &b);
+    if ((row == NULL || !get_backlog(c, row, &b)) &&
+        text_equal(f->by, profile_user_id(c->profile))) {
+        (void)watches_get_stop(c->mirrors->watches, out->group, f->name, &b);
+    }
     out->cause = mem_strdup(b.cause);
     out->reason = mem_strdup(b.reason);
     buf_init(&lines, 2 * (size_t)LEFTOUT_BYTES_MAX);
@@ -251,6 +257,9 @@ static bool is_meant(const struct flush *f, const struct mirror *s,
 static void name_rest(struct flush *f, const struct index_row *row)
 {
     const struct mirrors *v = f->core->mirrors;
+    const char *stopped = watches_get_stop(v->watches, f->command->group,
+                                           listing_name_in(f->command->name),
+                                           &(struct backlog_state){0});
 
     for (size_t i = 0; i < v->count; i++) {
         struct backlog_state b = {0};
@@ -266,9 +275,12 @@ static void name_rest(struct flush *f, const struct index_row *row)
     if (row != NULL && row->is_original && !row->is_origin &&
         row->state >= INDEX_COMPLETE) {
         start_comparing(f, row);
-    } else {
-        compare_done(f);
+        return;
     }
+    if (stopped != NULL) {
+        name_path(f, stopped, NULL, LEFTOUT_STOPPED);
+    }
+    compare_done(f);
 }
 
 static bool flush_all(const struct flush *f, const struct index_row *row)

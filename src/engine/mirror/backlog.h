@@ -11,6 +11,7 @@
 
 #include <stdint.h>
 
+struct catalog_file;
 struct command;
 struct core;
 struct index_row;
@@ -18,7 +19,7 @@ struct row_file;
 struct rows;
 
 /* Sets `held_back`, `cause` and `reason`. */
-void backlog_fill_row(struct core *c, const struct index_row *row,
+void backlog_fill_row(struct core *c, const struct catalog_file *f,
                       struct row_file *out);
 
 /* Marks the ROWS_CHANGES that are held back, and warns. `row` may be NULL. */

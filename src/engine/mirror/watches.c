@@ -694,6 +694,34 @@ bool watches_get_backlog(const struct watches *all, const struct index_row *row,
     return true;
 }
 
+void watches_replaced(struct watches *all, const struct index_row *row)
+{
+    struct item_watch *w = watch_of(all, row);
+
+    if (w != NULL) {
+        w->block = BLOCK_NEWER;
+        save(w);
+        show_block(w, NULL);
+    }
+}
+
+const char *watches_get_stop(const struct watches *all, const char *group,
+                             const char *name, struct backlog_state *out)
+{
+    const struct item_watch *w;
+    size_t cursor = 0;
+
+    while ((w = map_next(all->by_key, &cursor, NULL, NULL)) != NULL) {
+        if (w->cause != NULL && find(all, group, name_of(w)) == w &&
+            mirrorplan_is_named(name_of(w), false, name)) {
+            *out =
+                (struct backlog_state){.cause = w->cause, .reason = w->problem};
+            return w->path;
+        }
+    }
+    return NULL;
+}
+
 /* One order as soon as all is quiet, and one more for files that were not. */
 bool watches_flush(struct watches *all, const struct index_row *row,
                    int64_t since_ms)

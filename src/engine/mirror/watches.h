@@ -30,6 +30,15 @@ void watches_unwatch(struct core *c, const struct command *command);
 bool watches_get_backlog(const struct watches *all, const struct index_row *row,
                          struct backlog_state *out);
 
+/* Another computer has replaced the version in `row`, which goes. Its watch
+ * stays, stopped. */
+void watches_replaced(struct watches *all, const struct index_row *row);
+
+/* The path of my watch of the item with this listed name if it has stopped,
+ * with or without a row; else NULL. */
+const char *watches_get_stop(const struct watches *all, const char *group,
+                             const char *name, struct backlog_state *out);
+
 /* Publish without a pause. True once every change from before `since_ms` is
  * published or in the backlog; until then call it again. */
 bool watches_flush(struct watches *all, const struct index_row *row,

@@ -644,8 +644,8 @@ static void fill_row(const struct group_list *list,
     if (here != NULL) {
         transfer_row_fill_file(s->core, here, row);
     }
-    if (here != NULL && s->core->fill_backlog != NULL) {
-        s->core->fill_backlog(s->core, here, row);
+    if (s->core->fill_backlog != NULL) {
+        s->core->fill_backlog(s->core, f, row);
     }
     if (catalog_is_older(s->catalog, &l)) {
         row->state = TRANSFER_OLDER;
