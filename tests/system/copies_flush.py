@@ -6,7 +6,7 @@ import shutil
 
 from backloglib import command, growing, run_parts
 from clientlib import Client, Lab, check, run, wait_for
-from placelib import fill, tree
+from placelib import fill, listed, tree
 
 
 def begin(lab: Lab, anna: Client, bob: Client, line: str, sizes: dict) -> tuple:
@@ -47,6 +47,17 @@ def never_rests(lab: Lab, anna: Client, bob: Client) -> None:
               tree(top)['photo'] == tree(copy)['photo'], 'the rest is published')
         said = command(lab, anna, 'wait club top').stderr
         check(top + '/log' in said and top + '/.env' in said, 'as text: ' + said)
+
+
+def content_is_gone(lab: Lab, anna: Client, bob: Client) -> None:
+    top = fill(lab.path('top'), {'a': 1, 'db': 100000})
+    anna.do('upload_file %s club --watch' % top)
+    with growing(top + '/db'):
+        os.truncate(top + '/db', 0)
+        wait_for(lambda: listed(anna)['top']['held_back'], 'the file to be held back')
+        bob.do('follow club --into ' + lab.path('copy'))
+        check('keeps changing' in anna.refused('wait club top', 'busy'), 'wait gives up')
+    check(not named(anna, top) and tree(top) == tree(lab.path('copy', 'top')), 'until it rests')
 
 
 def single_file(lab: Lab, anna: Client, bob: Client) -> None:
@@ -98,5 +109,5 @@ def tracker_away(lab: Lab, anna: Client, bob: Client) -> None:
     check(anna.answer()['ok'] and tree(top) == tree(copy), 'a version made without the tracker')
 
 
-run(lambda: run_parts(watched, never_rests, single_file, unwatched_and_stopped, served,
-                      tracker_away))
+run(lambda: run_parts(watched, never_rests, content_is_gone, single_file, unwatched_and_stopped,
+                      served, tracker_away))

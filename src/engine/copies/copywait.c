@@ -36,6 +36,8 @@ struct copywait {
     struct rows rows;          /* of these */
     struct timer *timer;
     int64_t pause_ms;
+    int64_t moved_ms; /* when `uploaded` changed last */
+    uint64_t uploaded;
     bool is_looking, is_asking, has_told_absence;
 };
 
@@ -231,6 +233,7 @@ static void start_over(struct copywait *w, const char *hash)
     rows_init(&w->rows, ROWS_COPIES);
     w->is_looking = false;
     w->pause_ms = COPYWAIT_FIRST_MS;
+    w->moved_ms = loop_now_ms(w->core->loop);
 }
 
 /* Once for each absence; this computer's own copy needs no tracker. */
@@ -265,6 +268,29 @@ static bool has_later_original(const struct core *c,
     return row != NULL;
 }
 
+/* Downloads cannot finish when a file that is held back has lost its published
+ * content before anybody had it. The original is one of the leechers then. */
+static bool has_stalled(struct copywait *w, const struct catalog_file *f)
+{
+    struct core *c = w->core;
+    const struct index_row *row = index_get_hex(c->index, f->hash);
+    struct rows rows;
+
+    if (row == NULL || f->seeders > 0 || f->leechers < 2 ||
+        !w->is_ahead(c, row)) {
+        w->moved_ms = loop_now_ms(c->loop);
+        return false;
+    }
+    rows_init(&rows, ROWS_TRANSFERS);
+    transfer_row_fill(c, row, rows_add(&rows));
+    if (rows.transfers->total_up != w->uploaded) {
+        w->uploaded = rows.transfers->total_up;
+        w->moved_ms = loop_now_ms(c->loop);
+    }
+    rows_close(&rows);
+    return loop_now_ms(c->loop) - w->moved_ms > COPYWAIT_STALL_MS;
+}
+
 static void ask_holders(struct copywait *w)
 {
     const struct index_row *row = index_get_hex(w->core->index, w->hash);
@@ -297,6 +323,12 @@ static void on_listed(void *arg, int code, const char *text,
     }
     if (strcmp(w->hash, f->hash) != 0) {
         start_over(w, f->hash);
+    }
+    if (has_stalled(w, f)) {
+        end(w, P2P_EBUSY,
+            _("nobody can get a whole copy while a file keeps changing; close "
+              "it, or list it in .p2pignore"));
+        return;
     }
     tell_absence(w);
     timer_start(w->timer, w->pause_ms);

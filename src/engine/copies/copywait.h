@@ -16,10 +16,11 @@ struct core;
 struct index_row;
 
 enum {
-    COPYWAIT_GOAL = 2,        /* without --copies */
-    COPYWAIT_FIRST_MS = 250,  /* between rounds; it doubles */
-    COPYWAIT_PAUSE_MS = 2000, /* up to this */
-    COPYWAIT_OF_USER = 8,     /* computers that count */
+    COPYWAIT_GOAL = 2,         /* without --copies */
+    COPYWAIT_FIRST_MS = 250,   /* between rounds; it doubles */
+    COPYWAIT_PAUSE_MS = 2000,  /* up to this */
+    COPYWAIT_STALL_MS = 20000, /* without an upload, for content that is gone */
+    COPYWAIT_OF_USER = 8,      /* computers that count */
     COPYWAIT_LOOKS = 16, /* at once; a further asker repeats its question */
 };
 
