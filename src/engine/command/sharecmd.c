@@ -341,6 +341,8 @@ static void start_hashing(struct sharecmd *s, const char *root_pem)
         .path = s->path,
         .top = s->top,
         .name = s->item_name,
+        .downloads =
+            s->is_served ? NULL : sharing_list_downloads(s->core, s->group),
         .piece_length = s->piece_length,
         .leaves_path = s->leaves_path,
         .root_pem = root_pem,

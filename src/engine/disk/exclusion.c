@@ -9,9 +9,11 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "engine/disk/part.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/intl.h"
+#include "util/map.h"
 #include "util/mem.h"
 #include "util/textfile.h"
 #include "wire/ignore.h"
@@ -54,8 +56,63 @@ int exclusion_open(struct exclusion *x, const char *top, bool keeps_litter,
     return rv;
 }
 
+/* `known` keeps the real paths of the directories; "" for a missing one. */
+static const char *real_directory(struct map *known, const char *path,
+                                  size_t length)
+{
+    char *real = map_get(known, path, length);
+
+    if (real == NULL) {
+        char *typed = mem_strndup(path, length + 1);
+
+        real = realpath(typed, NULL);
+        real = real != NULL ? real : mem_strdup("");
+        (void)map_put(known, path, length, real);
+        free(typed);
+    }
+    return real;
+}
+
+static void add_download(struct exclusion *x, const char *directory,
+                         const char *name)
+{
+    char *path =
+        *directory != '\0' ? mem_join(directory + 1, name) : mem_strdup(name);
+
+    x->downloads = x->downloads != NULL ? x->downloads : map_new();
+    (void)map_put_text(x->downloads, path, x);
+    free(path);
+}
+
+void exclusion_add_downloads(struct exclusion *x, const char *top,
+                             const char *paths)
+{
+    char *real = paths != NULL && *paths != '\0' ? realpath(top, NULL) : NULL;
+    size_t length = real != NULL ? strlen(real) : 0;
+    struct map *known = map_new();
+
+    for (; real != NULL && *paths != '\0'; paths += strlen(paths) + 1) {
+        const char *slash = strrchr(paths, '/');
+        const char *directory =
+            real_directory(known, paths, (size_t)(slash - paths));
+
+        if (strncmp(directory, real, length) == 0 &&
+            (directory[length] == '/' || directory[length] == '\0')) {
+            char *part = part_name(slash + 1);
+
+            add_download(x, directory + length, slash + 1);
+            add_download(x, directory + length, part);
+            free(part);
+        }
+    }
+    map_free(known, free);
+    free(real);
+}
+
 void exclusion_close(struct exclusion *x)
 {
+    map_free(x->downloads, NULL);
+    x->downloads = NULL;
     ignore_free(x->patterns);
     x->patterns = NULL;
 }
@@ -70,6 +127,10 @@ enum leftout_cause exclusion_cause(const struct exclusion *x, const char *path,
     if (strcmp(name, EXCLUSION_TRASH) == 0 ||
         strncmp(name, EXCLUSION_REPAIR, strlen(EXCLUSION_REPAIR)) == 0) {
         return LEFTOUT_LITTER; /* whatever the patterns say */
+    }
+    if (verdict != IGNORE_EXCLUDED && x->downloads != NULL &&
+        map_get_text(x->downloads, path) != NULL) {
+        return LEFTOUT_DOWNLOAD;
     }
     if (verdict != IGNORE_NO_MATCH) {
         return verdict == IGNORE_EXCLUDED ? LEFTOUT_IGNORED : LEFTOUT_NONE;

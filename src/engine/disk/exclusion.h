@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* exclusion: what a scan of a shared or served directory leaves out by rule:
- * litter, the patterns of its .p2pignore, and directories with private keys.
- * Blocks; for workers.
+ * litter, the patterns of its .p2pignore, downloads from the group that it goes
+ * to, and directories with private keys. Blocks; for workers.
  */
 #ifndef P2P_ENGINE_EXCLUSION_H
 #define P2P_ENGINE_EXCLUSION_H
@@ -16,9 +16,11 @@
 
 struct err;
 struct ignore;
+struct map;
 
 struct exclusion {
     struct ignore *patterns; /* or NULL */
+    struct map *downloads;   /* a set of relative paths; or NULL */
     bool keeps_litter;
 };
 
@@ -28,7 +30,14 @@ int exclusion_open(struct exclusion *x, const char *top, bool keeps_litter,
                    struct err *e);
 void exclusion_close(struct exclusion *x);
 
-/* LEFTOUT_IGNORED, LEFTOUT_LITTER or LEFTOUT_NONE for a relative path. */
+/* `paths` (or NULL) are absolute; each ends with a NUL, and an empty one ends
+ * all. Those below `top` count, by whatever links, and so does their NAME.part.
+ */
+void exclusion_add_downloads(struct exclusion *x, const char *top,
+                             const char *paths);
+
+/* LEFTOUT_IGNORED, LEFTOUT_LITTER, LEFTOUT_DOWNLOAD or LEFTOUT_NONE for a
+ * relative path. */
 enum leftout_cause exclusion_cause(const struct exclusion *x, const char *path,
                                    bool is_directory);
 

@@ -10,15 +10,42 @@
 
 #include "engine/core/core.h"
 #include "engine/core/inflight.h"
+#include "engine/index/index.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/map.h"
+#include "util/mem.h"
 
 const char *sharing_name(const struct sharecmd *s)
 {
     return s->item_name != NULL ? s->item_name : s->name;
+}
+
+char *sharing_list_downloads(const struct core *c, const char *group)
+{
+    const struct index_row *row;
+    size_t cursor = 0, used = 0, room = 1;
+    char *paths = mem_alloc(room);
+
+    while ((row = index_next(c->index, group, &cursor)) != NULL) {
+        size_t size;
+
+        if (row->is_original) {
+            continue;
+        }
+        size = strlen(row->directory) + strlen(row->file_name) + 2;
+        if (used + size >= room) {
+            room = 2 * (used + size);
+            paths = mem_resize(paths, room, 1);
+        }
+        (void)snprintf(paths + used, size, "%s/%s", row->directory,
+                       row->file_name);
+        used += size;
+    }
+    paths[used] = '\0';
+    return paths;
 }
 
 void sharing_close_first(struct sharing_first *first)

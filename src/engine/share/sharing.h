@@ -96,6 +96,9 @@ struct sharecmd {
 
 const char *sharing_name(const struct sharecmd *s); /* of the item */
 
+/* The places of a group's downloads, for exclusion_add_downloads(); free(). */
+char *sharing_list_downloads(const struct core *c, const char *group);
+
 void sharing_close_first(struct sharing_first *first);
 void sharing_drop(struct sharecmd *s);
 

@@ -61,7 +61,7 @@ struct share {
     atomic_uint refs; /* jobs under way */
     atomic_bool is_cancelled;
     struct disk_port *port;
-    char *path, *top, *name;
+    char *path, *top, *name, *downloads;
     char *root_pem;
     char *leaves_path;
     uint32_t piece_length;
@@ -124,6 +124,7 @@ static void share_unref(struct share *s)
     free(s->path);
     free(s->top);
     free(s->name);
+    free(s->downloads);
     free(s);
 }
 
@@ -269,6 +270,7 @@ static void scan_work(void *arg)
         .path = s->path,
         .top = s->top,
         .keeps_litter = s->keeps_litter,
+        .downloads = s->downloads,
         .model = s->model,
         .keeps = is_in_base,
         .cancel = &s->is_cancelled,
@@ -948,6 +950,7 @@ struct share *share_start(const struct share_setup *setup)
     s->path = mem_strdup(setup->path);
     s->top = mem_strdup(setup->top);
     s->name = mem_strdup(setup->name);
+    s->downloads = setup->downloads;
     s->root_pem = mem_strdup(setup->root_pem);
     s->leaves_path = mem_strdup(setup->leaves_path);
     s->piece_length = setup->piece_length;

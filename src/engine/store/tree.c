@@ -701,6 +701,7 @@ static int scan_top(struct tree_scan *s, const struct tree_setup *setup,
         fd_close(fd);
         return rv;
     }
+    exclusion_add_downloads(&s->exclusion, s->top, setup->downloads);
     s->kept =
         setup->model != NULL ? tree_collect_paths(setup->model, true) : NULL;
     rv = scan_directory(s, fd, "", 1, e);

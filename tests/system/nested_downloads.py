@@ -1,0 +1,41 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""A folder is published without the downloads in it that came from the same group."""
+import os
+
+from clientlib import Lab, check, run, wait_for
+from placelib import fill
+from publishlib import contents, wait_listed
+
+
+def main() -> None:
+    with Lab() as lab:
+        anna = lab.member('anna', 'club')
+        bob = lab.member('bob', 'club', anna)
+        top = fill(lab.path('anna-all'), {'a.jpg': 10})
+        os.symlink(top, lab.path('link'))
+        bob.do('upload_file %s club' % fill(lab.path('trip'), {'b.jpg': 20}))
+        bob.do('upload_file %s/note club' % fill(lab.path('desk'), {'note': 30}))
+        anna.do('download_file club trip %s/' % top)
+        anna.do('download_file club note %s/' % lab.path('link', 'in'))
+
+        row, = anna.do('upload_file %s club --watch' % top)
+        check([(entry['path'], entry['cause']) for entry in row['left_out']]
+              == [('in/note', 'download'), ('trip', 'download')], 'the answer names them')
+        check(contents(bob, 'anna-all') == {'a.jpg': 10}, 'they are left out, also behind a link')
+        check(anna.do('changes club anna-all') == [], 'and are no changes')
+
+        anna.do('follow club --into %s' % top)
+        bob.do('upload_file %s club' % fill(lab.path('later'), {'c.jpg': 40}))
+        wait_for(lambda: os.path.exists(top + '/later/c.jpg'), 'the followed folder')
+        fill(top, {'new.jpg': 50})
+        check(wait_listed(bob, 'anna-all', 'new.jpg') == {'a.jpg': 10, 'new.jpg': 50},
+              'a watch leaves out what a rule brings')
+        check('later (a download from the same group)' in anna.log(), 'and names it')
+
+        anna.do('create_group other')
+        row, = anna.do('upload_file %s other' % top)
+        check(row['files'] == 5, 'another group gets all of it')
+
+
+run(main)
