@@ -9,6 +9,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "engine/disk/attributes.h"
 #include "engine/disk/beneath.h"
 #include "engine/disk/layout.h"
 #include "engine/disk/part.h"
@@ -185,6 +186,9 @@ int storage_choice_open(const struct item_record *r, bool was_complete,
     if (dir < 0) {
         storage_unref(s);
         return dir;
+    }
+    if (was_complete) {
+        attributes_make_private(dir, s->part); /* the copy may be */
     }
     s->placed = bitfield_new(bitfield_size(r->chosen));
     s->stamps = mem_calloc(s->m->file_count + 1, sizeof *s->stamps);

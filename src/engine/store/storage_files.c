@@ -10,6 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "engine/disk/attributes.h"
 #include "engine/disk/beneath.h"
 #include "engine/disk/guard.h"
 #include "engine/disk/layout.h"
@@ -258,6 +259,9 @@ static int make_file(struct storage *s, int dir, size_t file, const char *path,
     (void)part_make_directory(s->base != NULL ? s->base->record->manifest->hash
                                               : s->m->hash,
                               dir, s->part);
+    if (s->base != NULL) {
+        attributes_make_private(dir, s->part);
+    }
     parent = beneath_open_parent(dir, path, true, &last);
     if (parent < 0) {
         return -1;

@@ -13,6 +13,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "engine/disk/attributes.h"
 #include "engine/disk/beneath.h"
 #include "engine/disk/dirsync.h"
 #include "engine/disk/disk.h"
@@ -406,6 +407,10 @@ static int place_file(struct storage *s, int dir, size_t file, struct err *e)
     int new = old < 0 ? -1 : beneath_open_parent(dir, to, true, &last);
     int rv = 0;
 
+    if (new >= 0) {
+        attributes_prepare(old, last, new, last,
+                           s->m->files[file].is_executable, false);
+    }
     pthread_mutex_lock(&s->lock); /* readers see both or neither */
     if (new < 0 || beneath_rename(old, last, new, last) < 0) {
         rv = STORAGE_FAIL(s, _("cannot give %s/%s its final name"), from, e);

@@ -12,6 +12,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "engine/disk/attributes.h"
 #include "engine/disk/beneath.h"
 #include "engine/disk/extras.h"
 #include "engine/disk/guard.h"
@@ -166,10 +167,7 @@ static void set_attributes(const struct execution *r, const struct plan_step *s,
     int fd = beneath_open_file(r->home.fd, s->new.path, O_RDONLY, &status);
 
     if (fd >= 0 && s->sets_mode) {
-        mode_t mode = status.st_mode & 0666;
-
-        (void)fchmod(fd,
-                     s->new.is_executable ? mode | (mode & 0444) >> 2 : mode);
+        attributes_set_executable(fd, s->new.is_executable);
     }
     if (fd >= 0 && s->sets_date) {
         (void)futimens(fd, times);
@@ -305,6 +303,30 @@ static int run_step(struct execution *r, struct plan_step *s)
                                       : place(r, s);
 }
 
+/* Before the first step, while all is where the user has set its attributes. */
+static void pass_attributes(const struct execution *r, struct unpack steps)
+{
+    const int home = r->home.fd;
+    struct plan_step s;
+
+    for (struct unpack u = steps; planfile_unpack(&u, &s);) {
+        if (s.old.path != NULL) {
+            attributes_make_parents(home, s.old.path, r->trash.fd, s.old.path);
+        }
+        if (s.action == PLAN_MOVE) {
+            attributes_make_parents(home, s.from, home, s.new.path);
+        }
+    }
+    while (planfile_unpack(&steps, &s)) {
+        if (s.action == PLAN_PLACE) {
+            attributes_prepare(home, s.from, home, s.new.path,
+                               s.new.is_executable,
+                               s.old.path != NULL &&
+                                   s.old.is_executable == s.new.is_executable);
+        }
+    }
+}
+
 static int run_steps(struct execution *r, const char *home, struct unpack u,
                      struct err *e)
 {
@@ -429,6 +451,7 @@ static int carry_out(struct profiledb *db, const uint8_t hash[32],
                                         r.home.fd < 0 ? home : trash)
                         : plan_load_done(db, hash, &r.done, e);
     if (rv == 0) {
+        pass_attributes(&r, u);
         rv = run_steps(&r, home, u, e);
         rv = rv == 0 ? sync_steps(r.trash.fd, trash, u, e) : rv;
         rv = rv == 0 ? sync_steps(r.home.fd, home, u, e) : rv;

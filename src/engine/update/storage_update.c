@@ -9,6 +9,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "engine/disk/attributes.h"
 #include "engine/disk/beneath.h"
 #include "engine/disk/filecache.h"
 #include "engine/disk/layout.h"
@@ -191,6 +192,9 @@ static int make_part(struct storage *s, struct item_record *r, bool is_new,
         rv = errno == EEXIST ? err_set(e, P2P_EEXIST, _("%s%s exists already"),
                                        s->path, PART_SUFFIX)
                              : storage_refuse_top(s, s->part, e);
+    }
+    if (rv == 0 && (s->m->is_directory || access(s->path, F_OK) == 0)) {
+        attributes_make_private(dir, s->part); /* the copy may be */
     }
     if (rv == 0 && !r->has_part) { /* stored before anything is in it */
         r->has_part = s->update.has_part = true;

@@ -16,6 +16,7 @@
 #include <unistd.h>
 
 #include "crypto/random.h"
+#include "engine/disk/attributes.h"
 #include "engine/disk/beneath.h"
 #include "engine/disk/disk.h"
 #include "engine/disk/exclusion.h"
@@ -444,10 +445,10 @@ static int copy_out(const char *from, int dir, const char *name)
 {
     struct stat status;
     int old = open(from, O_RDONLY | O_NOFOLLOW | O_CLOEXEC);
-    int new = old < 0 || fstat(old, &status) < 0
-                  ? -1
-                  : openat(dir, name, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC,
-                           status.st_mode & 0777);
+    int new =
+        old < 0 || fstat(old, &status) < 0
+            ? -1
+            : openat(dir, name, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
     ssize_t size = new < 0 ? -1 : 1;
     int number;
 
@@ -455,6 +456,7 @@ static int copy_out(const char *from, int dir, const char *name)
         size = sendfile(new, old, NULL, COPY_STEP);
     }
     if (size == 0) {
+        attributes_copy(old, new);
         (void)futimens(new,
                        (struct timespec[]){status.st_atim, status.st_mtim});
         size = fsync(new);
@@ -469,6 +471,26 @@ static int copy_out(const char *from, int dir, const char *name)
     return (int)size;
 }
 
+/* Those above `place` have the attributes that they had in the copy. */
+static int restore_parents(const char *place, int dir, const char *path,
+                           const char **name)
+{
+    size_t cut = strlen(place);
+    char *top;
+    int bin;
+
+    for (const char *at = path; at != NULL; at = strchr(at + 1, '/')) {
+        while (cut > 0 && place[--cut] != '/') {
+        }
+    }
+    top = mem_strndup(place, cut);
+    bin = open(top, O_PATH | O_DIRECTORY | O_CLOEXEC);
+    attributes_make_parents(bin, place + cut + 1, dir, path);
+    fd_close(bin);
+    free(top);
+    return beneath_open_parent(dir, path, true, name);
+}
+
 /* Links are followed only in `top`, the part of the path that was typed or is
  * the item's directory. */
 static int bring_back(const char *place, const char *top, const char *path,
@@ -476,7 +498,7 @@ static int bring_back(const char *place, const char *top, const char *path,
 {
     int dir = fd_make_dirs(top) < 0 ? -1 : open(top, O_PATH | O_CLOEXEC);
     const char *name;
-    int parent = dir < 0 ? -1 : beneath_open_parent(dir, path, true, &name);
+    int parent = dir < 0 ? -1 : restore_parents(place, dir, path, &name);
     int rv = parent < 0 ? -1 : beneath_rename(AT_FDCWD, place, parent, name);
 
     if (rv < 0 && parent >= 0 && errno == EXDEV) {
