@@ -21,6 +21,7 @@
 #include "engine/disk/filecache.h"
 #include "engine/disk/guard.h"
 #include "engine/disk/part.h"
+#include "engine/disk/sidecar.h"
 #include "engine/store/choice.h"
 #include "engine/store/itemrecord.h"
 #include "engine/store/storage_files.h"
@@ -29,6 +30,7 @@
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/intl.h"
+#include "util/map.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 
@@ -557,6 +559,29 @@ bool storage_finish_all(const struct storage_task *tasks, size_t count)
     return true;
 }
 
+/* A database without its journal is another database. */
+static void hold_back_sidecars(struct storage *s, const struct bitfield *all)
+{
+    struct map *stems = map_new();
+
+    for (uint32_t i = 0; i < s->m->file_count; i++) {
+        const char *path = s->m->files[i].true_path;
+
+        if (bitfield_test(all, i) && !bitfield_test(s->chosen, i)) {
+            map_put(stems, path, sidecar_stem(path), s);
+        }
+    }
+    for (uint32_t i = 0; i < s->m->file_count; i++) {
+        const char *path = s->m->files[i].true_path;
+
+        if (!bitfield_test(s->placed, i) &&
+            map_get(stems, path, sidecar_stem(path)) != NULL) {
+            bitfield_clear(s->chosen, i);
+        }
+    }
+    map_free(stems, NULL);
+}
+
 int storage_finish_some(struct storage *s, const struct bitfield *files,
                         struct err *e)
 {
@@ -580,6 +605,7 @@ int storage_finish_some(struct storage *s, const struct bitfield *files,
             bitfield_clear(s->chosen, i);
         }
     }
+    hold_back_sidecars(s, all);
     rv = rv == 0 ? sync_and_place(s, e) : rv;
     bitfield_free(s->chosen);
     s->chosen = all;

@@ -16,6 +16,7 @@
 #include "engine/disk/guard.h"
 #include "engine/disk/layout.h"
 #include "engine/disk/part.h"
+#include "engine/disk/sidecar.h"
 #include "engine/index/pack.h"
 #include "engine/store/choice.h"
 #include "engine/store/itemrecord.h"
@@ -466,6 +467,46 @@ static void add_removals(struct planner *p, struct buf *first, bool is_whole)
     map_free(needed, NULL);
 }
 
+static void add_stems(struct map *stems, const struct node *nodes, size_t count)
+{
+    for (const struct node *n = nodes; n < nodes + count; n++) {
+        if (n->f.path[sidecar_stem(n->f.path)] != '\0') {
+            map_put(stems, n->f.path, sidecar_stem(n->f.path), stems);
+        }
+    }
+}
+
+static bool has_stem(const struct map *stems, const struct node *n)
+{
+    return n != NULL &&
+           map_get(stems, n->f.path, sidecar_stem(n->f.path)) != NULL;
+}
+
+/* A database and its journals, old or new, change only with the last plan,
+ * which also removes files. */
+static void hold_back_sidecars(struct planner *p)
+{
+    struct map *stems = map_new();
+
+    add_stems(stems, p->held, p->held_count);
+    add_stems(stems, p->wanted, p->wanted_count);
+    for (uint32_t i = 0; i < p->t->new->manifest->file_count; i++) {
+        struct node *w = &p->wanted[i];
+
+        if (w->is_settled ||
+            !(has_stem(stems, w) || has_stem(stems, w->from))) {
+            continue;
+        }
+        w->is_settled = true;
+        (void)bitfield_set(p->out->missing, i);
+        if (w->from != NULL) {
+            w->from->fate = FATE_OPEN;
+            w->from->to = NULL;
+        }
+    }
+    map_free(stems, NULL);
+}
+
 /* A file counts as missing until its step is known to be done. */
 static int run_plan(struct planner *p, const char *part)
 {
@@ -474,6 +515,9 @@ static int run_plan(struct planner *p, const char *part)
     struct buf all;
     int rv;
 
+    if (!is_whole) {
+        hold_back_sidecars(p);
+    }
     for (size_t i = 0; i < (is_whole ? p->wanted_count : files); i++) {
         if (!p->wanted[i].is_settled) {
             add_arrival(p, i, part);
