@@ -9,6 +9,7 @@
 #include <sys/prctl.h>
 #include <unistd.h>
 
+#include "attach/background.h"
 #include "attach/front.h"
 #include "attach/hub.h"
 #include "attach/remote.h"
@@ -80,17 +81,24 @@ static bool has_profile(const struct attach *a)
 static int replace_dead(struct attach *a, struct err *e)
 {
     int64_t now = clock_now_ms();
-    int rv = err_set(e, P2P_ECLOSED, "%s",
-                     _("the background p2ptui has crashed; transfers continue "
-                       "at the next start"));
+    char *cause = background_find_exhaustion(a->setup->state_dir);
+    int rv =
+        err_set(e, P2P_ECLOSED, "%s",
+                cause != NULL
+                    ? cause
+                    : _("the background p2ptui has crashed; transfers continue "
+                        "at the next start"));
 
     a->deaths = now - a->death_ms < ATTACH_DEATH_MS ? a->deaths + 1 : 1;
     a->death_ms = now;
     if (a->setup->role == ATTACH_SCRIPT || a->deaths >= ATTACH_DEATHS ||
         !has_profile(a)) {
+        free(cause);
         return rv;
     }
-    front_repeat(a->front, _("p2ptui had to restart; try again"));
+    front_repeat(a->front,
+                 cause != NULL ? cause : _("p2ptui had to restart; try again"));
+    free(cause);
     front_warn(
         a->front, NULL,
         mem_strdup(_("p2ptui crashed and is restarting; transfers continue.")));

@@ -6,17 +6,23 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/prctl.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "util/clock.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/mem.h"
 
-enum { BACKGROUND_LOG_MAX = 8 * 1024 * 1024 /* bytes */ };
+enum {
+    BACKGROUND_LOG_MAX = 8 * 1024 * 1024, /* bytes */
+    BACKGROUND_TAIL = 4096,
+    BACKGROUND_RECENT_S = 60, /* a core dump may come between */
+};
 
 static int status_of(pid_t pid, int fd)
 {
@@ -67,6 +73,30 @@ void background_trim_log(const char *state_dir)
         fd_close(open(path, O_WRONLY | O_TRUNC | O_CLOEXEC));
     }
     free(path);
+}
+
+char *background_find_exhaustion(const char *state_dir)
+{
+    char *path = mem_printf("%s/log", state_dir), tail[BACKGROUND_TAIL + 1];
+    int fd = open(path, O_RDONLY | O_CLOEXEC);
+    const char *line;
+    struct stat st;
+    ssize_t got = 0;
+
+    if (fd >= 0 && fstat(fd, &st) == 0 &&
+        clock_wall() - st.st_mtime < BACKGROUND_RECENT_S) {
+        got = pread(fd, tail, BACKGROUND_TAIL,
+                    st.st_size > BACKGROUND_TAIL ? st.st_size - BACKGROUND_TAIL
+                                                 : 0);
+    }
+    fd_close(fd);
+    free(path);
+    tail[got > 0 ? got - 1 : 0] = '\0'; /* without the last line's end */
+    line = strrchr(tail, '\n');
+    line = line != NULL ? line + 1 : tail;
+    return strncmp(line, MEM_EXHAUSTED, strlen(MEM_EXHAUSTED)) == 0
+               ? mem_strdup(line)
+               : NULL;
 }
 
 void background_ready(int fd, const char *state_dir)

@@ -11,6 +11,10 @@ int background_enter(void);
 /* From now on standard error is the file "log" of the profile. */
 void background_ready(int fd, const char *state_dir);
 
+/* Its last line, if the engine has just written there that memory ran out; else
+ * NULL. free(). */
+char *background_find_exhaustion(const char *state_dir);
+
 /* Empty that file when it has become long. */
 void background_trim_log(const char *state_dir);
 

@@ -3,6 +3,7 @@
 
 #include "util/mem.h"
 
+#include <pthread.h>
 #include <stdarg.h>
 #include <stdatomic.h>
 #include <stdint.h>
@@ -12,17 +13,19 @@
 #include <unistd.h>
 
 static _Atomic(void (*)(void)) exhausted_handler;
+static pthread_mutex_t message_lock = PTHREAD_MUTEX_INITIALIZER;
+static char message[4096] = MEM_EXHAUSTED "\n";
 
 /* Says so with write(), because printf may itself need memory. */
 static void __attribute__((noreturn)) exhausted(void)
 {
-    static const char message[] = "out of memory\n";
     void (*handler)(void) = atomic_load(&exhausted_handler);
 
     if (handler != NULL) {
         handler();
     }
-    if (write(STDERR_FILENO, message, sizeof(message) - 1) < 0) {
+    pthread_mutex_lock(&message_lock);
+    if (write(STDERR_FILENO, message, strlen(message)) < 0) {
         _exit(EXIT_FAILURE);
     }
     abort();
@@ -143,6 +146,14 @@ void mem_free_secret(char *text)
         mem_wipe(text, strlen(text));
         free(text);
     }
+}
+
+void mem_set_blame(const char *words)
+{
+    pthread_mutex_lock(&message_lock);
+    (void)snprintf(message, sizeof message, MEM_EXHAUSTED "%s%.4000s\n",
+                   words != NULL ? ": " : "", words != NULL ? words : "");
+    pthread_mutex_unlock(&message_lock);
 }
 
 void mem_on_exhausted(void (*handler)(void))

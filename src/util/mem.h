@@ -47,6 +47,11 @@ void mem_wipe(void *data, size_t size);
 /* Wipe and free the string `text` (NULL allowed): passwords and keys. */
 void mem_free_secret(char *text);
 
+/* The process's last line is MEM_EXHAUSTED, and then `words` (copied; NULL:
+ * none), which name what needs much memory now. Any thread. */
+#define MEM_EXHAUSTED "out of memory"
+void mem_set_blame(const char *words);
+
 /* Run `handler` before the process ends for want of memory. */
 void mem_on_exhausted(void (*handler)(void));
 

@@ -72,6 +72,9 @@ void sharing_drop(struct sharecmd *s)
     }
     inflight_disown(s->core->inflight, s->request, s);
     map_remove(s->core->shares, &s->request, sizeof s->request);
+    if (map_count(s->core->shares) == 0) {
+        mem_set_blame(NULL);
+    }
     manifest_free(s->manifest);
     manifest_free(s->model);
     manifest_free(s->base);

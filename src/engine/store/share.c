@@ -270,6 +270,7 @@ static void scan_work(void *arg)
         .path = s->path,
         .top = s->top,
         .keeps_litter = s->keeps_litter,
+        .is_shared = true,
         .downloads = s->downloads,
         .model = s->model,
         .keeps = is_in_base,

@@ -24,7 +24,10 @@
 #include "util/mem.h"
 #include "util/standin.h"
 #include "util/text.h"
+#include "util/units.h"
 #include "wire/manifest.h"
+
+enum { NOTE_ENTRIES = 256 /* fewer need no memory to speak of */ };
 
 /* One walk. */
 struct tree_scan {
@@ -89,6 +92,22 @@ static int leave_out_failed(struct tree_scan *s, const char *path,
                : err_set_errno(e, errno, _("cannot read %s/%s"), s->top, path);
 }
 
+static void note_size(const struct tree_scan *s, bool is_whole)
+{
+    char size[UNITS_TEXT], *words;
+
+    if (s->setup->is_shared) {
+        words = mem_printf(
+            is_whole
+                ? _("%s has %zu files (%s); share its subfolders separately")
+                : _("%s has at least %zu files (%s); share its subfolders "
+                    "separately"),
+            s->top, s->t->count, units_size(s->t->size, size));
+        mem_set_blame(words);
+        free(words);
+    }
+}
+
 /* Refuses during the walk, which bounds its time and memory. */
 static int count_entry(struct tree_scan *s, size_t path_bytes, struct err *e)
 {
@@ -99,6 +118,9 @@ static int count_entry(struct tree_scan *s, size_t path_bytes, struct err *e)
             e, P2P_ETOOBIG,
             _("%s holds more than %d files; share its subfolders separately"),
             s->top, MANIFEST_FILES_MAX);
+    }
+    if (x->files % NOTE_ENTRIES == 0) {
+        note_size(s, false);
     }
     x->paths += path_bytes;
     return x->paths <= MANIFEST_PATHS_MAX
@@ -705,6 +727,9 @@ static int scan_top(struct tree_scan *s, const struct tree_setup *setup,
     s->kept =
         setup->model != NULL ? tree_collect_paths(setup->model, true) : NULL;
     rv = scan_directory(s, fd, "", 1, e);
+    if (t->extent.files >= NOTE_ENTRIES) {
+        note_size(s, rv == 0);
+    }
     map_free(s->kept, NULL);
     exclusion_close(&s->exclusion);
     return rv == 0 ? arrange(t, s->needs_standins, e) : rv;

@@ -59,7 +59,8 @@ struct tree_setup {
     const char *top;  /* a directory that holds it; no symbolic link is followed
                          on the way from there. NULL: none */
     bool keeps_litter;
-    const char *downloads;        /* for exclusion_add_downloads() */
+    bool is_shared;        /* so a lack of memory is blamed on it (mem.h) */
+    const char *downloads; /* for exclusion_add_downloads() */
     const struct manifest *model; /* no rule leaves its paths out; or NULL */
     /* Is this litter shared all the same? Or NULL. */
     bool (*keeps)(void *arg, const char *path);
