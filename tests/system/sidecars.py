@@ -2,13 +2,14 @@
 # SPDX-License-Identifier: MIT
 """A database and its journals are published together, or not at all."""
 import contextlib
+import mmap
 import os
 import threading
 from typing import Iterator
 
 from clientlib import Client, Lab, check, make_file, run, wait_for
 from placelib import fill
-from publishlib import contents, wait_listed
+from publishlib import check_download, contents, wait_listed
 
 
 @contextlib.contextmanager
@@ -50,6 +51,17 @@ def held_together(lab: Lab, anna: Client, bob: Client, name: str, first: dict, b
     wait_for(lambda: contents(bob, name) == sizes(top), 'the family, once it rests')
 
 
+def written_through_mmap(lab: Lab, anna: Client, bob: Client) -> None:
+    top = fill(lab.path('mapped'), {'db': 100, 'db-shm': 4096})
+    with open(top + '/db-shm', 'r+b') as f, mmap.mmap(f.fileno(), 0) as index:
+        index[:3] = b'one'
+        anna.do('upload_file %s club' % top)
+        index[:3] = b'two'
+        check('decayed' not in anna.refused('verify club mapped', 'verify'), '-shm: no decay')
+        anna.do('upload_file %s club' % top)
+        check_download(bob, top)
+
+
 def main() -> None:
     with Lab() as lab:
         anna = lab.member('anna', 'club')
@@ -57,6 +69,7 @@ def main() -> None:
         held_together(lab, anna, bob, 'wal', {'db': 100, 'db-wal': 200, 'db-shm': 50}, 'db-wal')
         held_together(lab, anna, bob, 'new-journal', {'db': 100}, 'db-journal')
         held_together(lab, anna, bob, 'old-journal', {'db': 100, 'db-journal': 200}, 'db')
+        written_through_mmap(lab, anna, bob)
 
 
 run(main)

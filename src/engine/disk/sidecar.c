@@ -16,3 +16,8 @@ size_t sidecar_stem(const char *path)
     }
     return strlen(path);
 }
+
+bool sidecar_is_mapped(const char *path)
+{
+    return strcmp(path + sidecar_stem(path), "-shm") == 0;
+}

@@ -4,9 +4,14 @@
 #ifndef P2P_ENGINE_SIDECAR_H
 #define P2P_ENGINE_SIDECAR_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
 /* The length of `path` without a suffix -wal, -shm or -journal. */
 size_t sidecar_stem(const char *path);
+
+/* Is it one that is written through mmap()? That changes the file's stamp only
+ * if the page was clean, and on tmpfs never. */
+bool sidecar_is_mapped(const char *path);
 
 #endif /* P2P_ENGINE_SIDECAR_H */

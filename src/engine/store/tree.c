@@ -877,10 +877,8 @@ int tree_open(struct tree *t, size_t file, int *fd, struct err *e)
     if (*fd < 0) {
         return fail_call(t, file, e);
     }
-    /* A write through mmap() changes the stamp only if the page was clean. */
-    if (t->files[file].path[sidecar_stem(t->files[file].path)] != '\0') {
-        (void)sync_file_range(
-            *fd, 0, 0, SYNC_FILE_RANGE_WAIT_BEFORE | SYNC_FILE_RANGE_WRITE);
+    if (sidecar_is_mapped(t->files[file].path)) {
+        (void)fdatasync(*fd); /* so that the next write shows */
     }
     rv = compare_stamp(t, file, &status, e);
     if (rv < 0 || has_failed(t, file)) {

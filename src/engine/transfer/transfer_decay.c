@@ -10,6 +10,7 @@
 #include "engine/core/core.h"
 #include "engine/disk/disk.h"
 #include "engine/disk/layout.h"
+#include "engine/disk/sidecar.h"
 #include "engine/index/decay.h"
 #include "engine/store/content.h"
 #include "engine/store/item.h"
@@ -72,6 +73,7 @@ static bool is_suspect(const struct decay_job *j, uint32_t file)
     const struct manifest_file *f = &content_manifest(j->content)->files[file];
 
     return j->stamps[file].size == f->size && !choice_is_whole(f, j->good) &&
+           !sidecar_is_mapped(f->path) &&
            (bitfield_test(j->untouched, file) ||
             decay_has_any(content_db(j->content), f->root));
 }
