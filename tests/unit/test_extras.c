@@ -15,6 +15,7 @@
 
 #include "../lib/sample.h"
 #include "engine/disk/extras.h"
+#include "engine/disk/mounts.h"
 #include "engine/store/hasher.h"
 #include "util/err.h"
 #include "util/mem.h"
@@ -163,6 +164,21 @@ static void extras_allow_run_modes(void **state)
     extras_allow_run(f->dir, "missing");
 }
 
+/* Of one XFS disk: as release 0.2 stored it, and under two device numbers. */
+static void mounts_is_same_earlier_identity(void **state)
+{
+    const uint64_t stored = 0x78903a584eed7be2, first = 0xc65cfb074eed7be0,
+                   second = 0xc65cfb074ef90884;
+
+    (void)state;
+    assert_true(mounts_is_same(stored, first));
+    assert_true(mounts_is_same(first, second));
+    assert_false(mounts_is_same(stored, second));
+    assert_false(mounts_is_same(first, first ^ UINT64_C(1) << 40));
+    assert_false(mounts_is_same(first, 0));
+    assert_false(mounts_is_same(0, first));
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 int main(void)
@@ -172,6 +188,7 @@ int main(void)
         TEST(extras_make_link_in_the_way),
         TEST(extras_delete_keeps_foreign_files),
         TEST(extras_allow_run_modes),
+        TEST(mounts_is_same_earlier_identity),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);
