@@ -85,9 +85,9 @@ struct row_file {
     uint32_t files_new, files_changed, files_removed; /* of an original, since
                                                          it was published */
     bool is_watched, is_followed;
-    char *held_back;      /* files that are open or keep changing, one a line */
-    char *cause, *reason; /* why its watch or served directory has stopped: a
-                             stable word and a sentence; or NULL */
+    char *held_back; /* files that are open or keep changing, one a line */
+    char *cause;  /* why its watch or served directory has stopped; or NULL */
+    char *reason; /* a sentence on either of these; or NULL */
 };
 
 enum {

@@ -28,7 +28,7 @@ def watched(lab: Lab, anna: Client, bob: Client) -> None:
     with growing(top + '/log'), growing(top + '/cache'):
         wait_held(anna, 'top', ['log'])
         wait_told(anna, 'log (it is open or keeps changing)')
-        check('top: Held back while in use: log' in command(lab, anna, 'list_files club').stdout,
+        check('top: held back while in use: log' in command(lab, anna, 'list_files club').stdout,
               'the list as text')
         check([(x['path'], x['held_back']) for x in anna.do('changes club top')] ==
               [('log', True)], 'changes')

@@ -26,10 +26,10 @@ FLAGS = set('''new here partial sequential
     directory origin original seed incoming chokes_us banned connected primary
     logged_in hidden away two_histories compared unchecked own
     damaged_history update followed watched local'''.split())
-LISTS = {'missing', 'changed', 'renamed', 'skipped_links', 'guests'}
+LISTS = {'missing', 'changed', 'renamed', 'skipped_links', 'guests', 'held_back'}
 # The same word is a count in one list and something else in another.
 OTHER = {('upload_file', 'left_out'): list,
-         ('limit', 'holds'): bool,
+         ('limit', 'holds'): bool, ('changes', 'held_back'): bool,
          ('copies', 'online'): bool, ('wait', 'online'): bool,
          ('members', 'online'): bool, ('trackers', 'requests'): list,
          ('traffic', 'down'): list, ('traffic', 'up'): list,

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""A served file that is deleted while the tracker is away leaves its list when it is back, whichever
-version it knows. "Withdrawn" is not said of one that stays."""
+"""A served file that is deleted while the tracker is away leaves its list when it is back,
+whichever version it knows. "Withdrawn" is not said of one that stays."""
 import os
 
 from backloglib import run_parts

@@ -133,6 +133,34 @@ static void one_key_shares_the_changes(void **state)
     stage_close(&s);
 }
 
+static void a_backlog_shows_with_its_reason(void **state)
+{
+    struct event *e = event_new(EVENT_ROWS);
+    struct rows here;
+    struct stage s;
+
+    (void)state;
+    open_items(&s, GLYPH_FULL);
+    e->group = mem_strdup(GROUP);
+    rows_init(&e->rows, ROWS_FILES);
+    rows_init(&here, ROWS_TRANSFERS);
+    add_item(0, &e->rows, &here);
+    add_item(3, &e->rows, &here);
+    rows_close(&here);
+    e->rows.files[0].cause = mem_strdup("other_disk");
+    e->rows.files[0].reason = mem_strdup("it is on another disk");
+    e->rows.files[1].held_back = mem_strdup("app.log\n");
+    e->rows.files[1].reason = mem_strdup("in use: app.log");
+    stage_post(&s, e);
+    main_state_choose_file(screen_ui(s.screen), "photos");
+    assert_true(stage_shows(&s, "stalled"));
+    assert_true(stage_shows(&s, "held back"));
+    assert_true(stage_shows(&s, "is on another disk"));
+    main_state_choose_file(screen_ui(s.screen), "thesis");
+    assert_true(stage_shows(&s, "use: app.log"));
+    stage_close(&s);
+}
+
 static void enter_lists_changes_and_d_takes_them(void **state)
 {
     struct command *c;
@@ -332,6 +360,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(rows_look_as_agreed),
         cmocka_unit_test(one_key_shares_the_changes),
+        cmocka_unit_test(a_backlog_shows_with_its_reason),
         cmocka_unit_test(enter_lists_changes_and_d_takes_them),
         cmocka_unit_test(a_folder_is_followed_where_it_lies),
         cmocka_unit_test(hidden_names_are_allowed_at_40_columns),

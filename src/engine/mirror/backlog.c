@@ -52,7 +52,7 @@ static bool get_backlog(const struct core *c, const struct index_row *row,
 /* Does it differ from its version only by newer files that are held back? */
 static bool is_ahead(struct core *c, const struct index_row *row)
 {
-    struct backlog_state b;
+    struct backlog_state b = {0};
     const uint32_t *n = b.left_out.totals;
     bool is = get_backlog(c, row, &b) && row->run == INDEX_RUN &&
               !row->is_away && n[LEFTOUT_BUSY] > 0 &&
@@ -63,6 +63,17 @@ static bool is_ahead(struct core *c, const struct index_row *row)
 }
 
 /* ---- Rows ---------------------------------------------------------------- */
+
+static char *describe_held(const char *lines, uint32_t count)
+{
+    int length = (int)strcspn(lines, "\n");
+
+    return count > 1
+               ? mem_printf(
+                     _("held back while in use: %.*s and others, %u in all"),
+                     length, lines, (unsigned)count)
+               : mem_printf(_("held back while in use: %.*s"), length, lines);
+}
 
 void backlog_fill_row(struct core *c, const struct catalog_file *f,
                       struct row_file *out)
@@ -76,7 +87,6 @@ void backlog_fill_row(struct core *c, const struct catalog_file *f,
         (void)watches_get_stop(c->mirrors->watches, out->group, f->name, &b);
     }
     out->cause = mem_strdup(b.cause);
-    out->reason = mem_strdup(b.reason);
     buf_init(&lines, 2 * (size_t)LEFTOUT_BYTES_MAX);
     for (size_t i = 0; i < b.left_out.count; i++) {
         if (b.left_out.entries[i].cause == LEFTOUT_BUSY) {
@@ -86,6 +96,12 @@ void backlog_fill_row(struct core *c, const struct catalog_file *f,
     if (buf_length(&lines) > 0) {
         out->held_back =
             mem_strndup((const char *)buf_head(&lines), buf_length(&lines));
+    }
+    if (b.reason != NULL) {
+        out->reason = mem_printf(_("changes are not published: %s"), b.reason);
+    } else if (out->held_back != NULL) {
+        out->reason =
+            describe_held(out->held_back, b.left_out.totals[LEFTOUT_BUSY]);
     }
     buf_close(&lines);
     leftout_close(&b.left_out);

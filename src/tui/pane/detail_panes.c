@@ -12,6 +12,7 @@
 #include "tui/ui/columns.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/ui.h"
+#include "tui/ui/version.h"
 #include "tui/ui/wording.h"
 #include "util/intl.h"
 #include "util/units.h"
@@ -24,7 +25,7 @@ enum {
 
 static const char *reason_of(const struct main_item *item)
 {
-    return item->transfer != NULL ? item->transfer->reason : NULL;
+    return version_reason(item);
 }
 
 static const char *left_out_of(const struct main_item *item)

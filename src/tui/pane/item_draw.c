@@ -10,6 +10,7 @@
 #include "tui/ui/main_state.h"
 #include "tui/ui/panes.h"
 #include "tui/ui/ui.h"
+#include "tui/ui/version.h"
 #include "tui/ui/wording.h"
 #include "util/intl.h"
 
@@ -27,13 +28,13 @@ void item_draw_about(const struct ui *ui, const struct main_item *item,
     enum transfer_state state = main_item_state(item);
     int room = c->width - 2;
 
-    if (item->transfer != NULL && item->transfer->reason != NULL) {
+    if (version_reason(item) != NULL) {
         char reason[WORDING_SENTENCE];
 
         y += draw_wrapped(
             c, 1, y, room, 0, c->height - y > 4 ? c->height - y : 4,
             state == TRANSFER_QUEUED ? ROLE_TEXT : ROLE_WARNING,
-            wording_sentence(item->transfer->reason, reason, sizeof(reason)));
+            wording_sentence(version_reason(item), reason, sizeof(reason)));
     }
     if (f != NULL && f->publisher != NULL) {
         int used = canvas_text(c, 1, y, room, ROLE_TEXT, _("Shared by "));

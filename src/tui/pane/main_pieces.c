@@ -13,6 +13,7 @@
 #include "tui/ui/main_state.h"
 #include "tui/ui/ui.h"
 #include "tui/ui/version.h"
+#include "tui/ui/version.h"
 #include "tui/ui/wording.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -70,9 +71,9 @@ static void say_progress(const struct main_item *item, bool with_amount,
 /* Why it is slow or stands still; who paused it knows that. */
 static const char *reason_of(const struct main_item *item)
 {
-    return item->transfer == NULL || item->transfer->state == TRANSFER_PAUSED
+    return item->transfer != NULL && item->transfer->state == TRANSFER_PAUSED
                ? NULL
-               : item->transfer->reason;
+               : version_reason(item);
 }
 
 void main_pieces_describe(const struct ui *ui, int pane, struct pane_title *t)

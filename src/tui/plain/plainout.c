@@ -204,8 +204,10 @@ static void put_note(struct buf *out, const struct row_file *f,
                      const char *text)
 {
     char *name = rowtext_full(rows_field(ROWS_FILES, "name"), f);
+    char *safe = text_safe_string(text);
 
-    buf_printf(out, "%s: %s\n", name, text);
+    buf_printf(out, "%s: %s\n", name, safe);
+    free(safe);
     free(name);
 }
 
@@ -216,8 +218,8 @@ static void put_versions(struct buf *out, const struct rows *r)
         const struct main_item item = {.file = &r->files[i]};
         char text[WORDING_SENTENCE];
 
-        if (version_backlog(item.file, text, sizeof(text))) {
-            put_note(out, item.file, text);
+        if (item.file->reason != NULL) {
+            put_note(out, item.file, item.file->reason);
         }
         if (version_counts(&item, false, text, sizeof(text))[0] != '\0') {
             put_note(out, item.file, text);

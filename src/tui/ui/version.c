@@ -4,7 +4,6 @@
 #include "tui/ui/version.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "tui/ui/main_state.h"
@@ -96,34 +95,12 @@ const char *version_summary(const struct main_item *item, bool is_brief,
     return out;
 }
 
-bool version_backlog(const struct row_file *f, char *out, size_t size)
+const char *version_reason(const struct main_item *item)
 {
-    char *text = NULL, *safe;
-
-    if (f->reason != NULL) {
-        text = mem_printf(_("Changes are not published: %s"), f->reason);
-    } else if (f->held_back != NULL) {
-        char *names = mem_strdup(""), *all = mem_strdup(f->held_back);
-
-        for (char *rest = all;
-             rest != NULL && *rest != '\0' && strlen(names) < size;) {
-            char *longer = mem_printf("%s%s%s", names, *names ? ", " : "",
-                                      strsep(&rest, "\n"));
-
-            free(names);
-            names = longer;
-        }
-        text = mem_printf(_("Held back while in use: %s"), names);
-        free(names);
-        free(all);
-    } else {
-        return false;
+    if (item->file != NULL && item->file->reason != NULL) {
+        return item->file->reason;
     }
-    safe = text_safe_string(text);
-    (void)snprintf(out, size, "%s", safe);
-    free(safe);
-    free(text);
-    return true;
+    return item->transfer != NULL ? item->transfer->reason : NULL;
 }
 
 bool version_advice(const struct main_item *item, bool is_brief, char *out,
@@ -131,15 +108,12 @@ bool version_advice(const struct main_item *item, bool is_brief, char *out,
 {
     char summary[WORDING_SENTENCE];
 
-    version_summary(item, false, summary, sizeof(summary));
+    version_counts(item, false, summary, sizeof(summary));
     if (version_is_damaged(item)) {
         snprintf(out, size, "%s",
                  is_brief ? _("This copy differs.  v Repair")
                           : _("This copy differs from what was shared.  "
                               "v Repair"));
-    } else if (item != NULL && item->file != NULL &&
-               version_backlog(item->file, out, size)) {
-        return true;
     } else if (summary[0] != '\0' && is_brief) {
         snprintf(out, size, "%s", summary);
     } else if (version_has_changes(item)) {

@@ -8,7 +8,6 @@
 
 struct main_item;
 struct model;
-struct row_file;
 
 /* Each is false for NULL. */
 bool version_has_changes(const struct main_item *item); /* not published yet */
@@ -24,8 +23,8 @@ const char *version_counts(const struct main_item *item, bool is_brief,
 const char *version_summary(const struct main_item *item, bool is_brief,
                             char *out, size_t size);
 
-/* A sentence on that, with the cause or the files; false when nothing does. */
-bool version_backlog(const struct row_file *f, char *out, size_t size);
+/* The sentence on that; else the transfer's reason, or NULL. */
+const char *version_reason(const struct main_item *item);
 
 /* What needs the user, and the keys for it; false when nothing does. */
 bool version_advice(const struct main_item *item, bool is_brief, char *out,
