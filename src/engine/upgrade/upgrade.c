@@ -26,6 +26,7 @@
 #include "engine/index/profiledb.h"
 #include "engine/tracker/profile.h"
 #include "engine/upgrade/firstprofile.h"
+#include "engine/upgrade/olddecay.h"
 #include "engine/upgrade/olditem.h"
 #include "engine/upgrade/oldrecords.h"
 #include "util/clock.h"
@@ -395,6 +396,7 @@ void upgrade_finish(struct core *c)
                                          has_file(c->state_dir, OBSOLETE)};
 
     delete_more(mem_dup(&deletion, sizeof deletion));
+    olddecay_record(c);
     if (has_file(c->state_dir, KEPT)) {
         core_notice(c, NOTICE_WARNING, NULL, NULL,
                     _("Some records of an older version could not be upgraded. "

@@ -23,8 +23,8 @@ int upgrade_items(const char *state_dir);
 /* Has a process begun with old items, and not ended? */
 bool upgrade_has_begun(const char *state_dir);
 
-/* Let workers delete the old files that are left, and warn as long as some are
- * kept that could not be upgraded. */
+/* Before the loop runs: let workers delete the old files that are left, record
+ * old decay, and warn as long as some are kept that could not be upgraded. */
 void upgrade_finish(struct core *c);
 
 #endif /* P2P_ENGINE_UPGRADE_H */

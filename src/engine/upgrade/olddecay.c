@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/upgrade/olddecay.h"
+
+#include "engine/core/core.h"
+#include "engine/index/decay.h"
+#include "engine/index/index.h"
+#include "engine/index/profiledb.h"
+#include "engine/store/choice.h"
+#include "engine/store/item.h"
+#include "engine/store/storage_stamp.h"
+#include "engine/tracker/profile.h"
+#include "engine/transfer/transfer_heal.h"
+#include "engine/transfer/transfer_pool.h"
+#include "util/err.h"
+#include "wire/manifest.h"
+
+enum {
+    CLOCK_SLACK_S = 60, /* between a ctime and a serial, the tracker's time */
+    NS_PER_S = 1000000000,
+};
+
+static const char done[] = "old decay recorded"; /* in the table meta */
+
+/* Those that nobody has written to since their version was published. */
+static bool record_files(struct profiledb *db, const struct item_record *r)
+{
+    bool has_any = false;
+
+    for (size_t i = 0; i < r->manifest->file_count; i++) {
+        const struct manifest_file *f = &r->manifest->files[i];
+        const struct storage_stamp *s = &r->stamps[i];
+
+        if (!choice_is_whole(f, r->good) && s->size == f->size &&
+            s->ctime_ns != 0 &&
+            s->ctime_ns / NS_PER_S + CLOCK_SLACK_S <
+                (int64_t)r->listing.serial) {
+            decay_note_file(db, f->root, INDEX_STAMP_OF(s), true);
+            has_any = true;
+        }
+    }
+    return has_any;
+}
+
+void olddecay_record(struct core *c)
+{
+    struct profiledb *db = profile_db(c->profile);
+    struct index_row *row;
+    size_t cursor = 0;
+
+    if (profiledb_get(db, PROFILEDB_META, done, sizeof done - 1, NULL, NULL) ==
+        0) {
+        return;
+    }
+    while ((row = index_next(c->index, NULL, &cursor)) != NULL) {
+        struct item_record *r = NULL;
+        struct transfer *t;
+
+        if (row->is_original && (row->is_directory || row->needs_details) &&
+            item_load(db, row->hash, &r, &(struct err){0}) == 0 &&
+            r->stamps != NULL && r->good != NULL && record_files(db, r) &&
+            (t = transfer_of(c, row)) != NULL) {
+            transfer_confirm(t, 0); /* its check records the roots */
+        }
+        item_record_free(r);
+    }
+    profiledb_put(db, PROFILEDB_META, done, sizeof done - 1, "", 0);
+}
