@@ -232,8 +232,7 @@ class Story:
         self.log.append('published')
 
     def take(self, is_cut=False, ways=(DOWNLOAD, FOLLOW)):
-        """False when bob was killed. A copy that he has changed is not called verified when no
-        version is due."""
+        """False when bob was killed. A copy that he has changed is not called complete."""
         if is_cut:
             self.plan_cut(self.bob, self.races)
         line = self.random.choice(ways) % (self.name, self.into)
@@ -241,8 +240,9 @@ class Story:
         kills = self.bob.cuts['bob', 'killed']
         reply = self.bob.ask(line)
         self.bob.spare()
-        self.expect(not reply or reply['ok'] or self.marks and reply['error']['code'] == 'verify',
-                    str(reply))
+        self.expect(not reply or reply['ok'] or self.marks and (
+            reply['error']['code'] == 'verify' or 'changed on disk' in reply['error']['message']),
+            str(reply))
         return kills == self.bob.cuts['bob', 'killed']
 
     def wait(self, condition, what):

@@ -54,7 +54,7 @@ def changed_then_renamed(lab: Lab, anna: Client, bob: Client) -> None:
 
 def only_an_untouched_file_keeps_its_hash(lab: Lab, anna: Client, bob: Client) -> None:
     for name, is_checked in ('music', False), ('songs', True):
-        top = fill(lab.path(name), {'dir/large': LARGE, 'tagged': 40000, 'reborn': 40000})
+        top = fill(lab.path(name), {'dir/large': LARGE, 'tagged': 40000, 'reborn': 40000, 'z': 1})
         anna.do('upload_file %s club' % top)
         for old, new in ('tagged', 'retagged'), ('reborn', 'newborn'):
             status = os.stat(top + '/' + old)

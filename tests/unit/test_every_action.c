@@ -637,6 +637,8 @@ static const struct {
     {"--replace", "--replace"},
     {"--repair", "--repair"},
     {"--once", "--once"},
+    {"--fresh", "--fresh"},
+    {"--as=NAME", "--as b.txt"},
     {"--into=DIRECTORY", "--into ./x"},
     {"--max=SIZE", "--max 1G"},
     {"--copies=N", "--copies 3"},

@@ -25,6 +25,7 @@
 #include "engine/tracker/profile.h"
 #include "engine/transfer/announce.h"
 #include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_decay.h"
 #include "engine/transfer/transfer_choice.h"
 #include "engine/transfer/transfer_pool.h"
 #include "engine/transfer/transfer_view.h"
@@ -154,6 +155,26 @@ filejob_verify_start(struct disk_port *port, struct content *content,
     f.verify = ops;
     f.verify_arg = arg;
     return (struct filejob_verify *)&f;
+}
+
+void transfer_decay_record(struct transfer *t, struct bitfield *good,
+                           void (*then)(struct transfer *t,
+                                        struct bitfield *good))
+{
+    then(t, good);
+}
+
+bool transfer_decay_has_any(const struct transfer *t)
+{
+    (void)t;
+    return false;
+}
+
+char *transfer_decay_text(const struct transfer *t, bool is_repaired)
+{
+    (void)t;
+    (void)is_repaired;
+    return NULL;
 }
 
 void filejob_verify_cancel(struct filejob_verify *v)
