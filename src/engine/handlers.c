@@ -17,6 +17,7 @@
 #include "engine/command/lookcmd.h"
 #include "engine/command/newscmd.h"
 #include "engine/command/limitcmd.h"
+#include "engine/command/repair.h"
 #include "engine/command/requestcmd.h"
 #include "engine/command/sharecmd.h"
 #include "engine/command/torrentcmd.h"
@@ -210,6 +211,7 @@ void handlers_cancel_all(struct core *c)
 {
     sharecmd_cancel_all(c);
     lookcmd_cancel_group(c, NULL);
+    repair_cancel_all(c);
     backlog_cancel_all(c);
     copywait_cancel_all(c);
 }
