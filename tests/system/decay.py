@@ -226,7 +226,8 @@ def main() -> None:
         anna = lab.member('anna', 'club')
         bob = lab.member('bob', 'club', anna)
         for name, part in (('album', shared_again), ('letters', edited_or_accepted),
-                           ('watched', watched), ('other', single_file_and_moved_folder)):
+                           ('watched', watched), ('other', single_file_and_moved_folder),
+                           ('archive', served)):
             part(lab.path('disk', name), anna, bob, Decayer(disk.source))
         with plugged(lab, 'exfat', lab.path('usb')):
             without_ctimes(lab.path('usb', 'stick'), anna, bob)

@@ -192,6 +192,14 @@ static void follow_model(struct sharecmd *s)
     }
 }
 
+/* A single file has nothing else to publish. */
+static void refuse_decayed(struct sharecmd *s)
+{
+    sharing_end(s, P2P_EIO,
+                _("it has decayed on disk; 'verify --repair' fetches the good "
+                  "content, and 'upload_file --replace' publishes this one"));
+}
+
 static void on_hashed(void *arg, int code, const char *why, struct manifest *m,
                       struct storage_stamp *stamps)
 {
@@ -204,6 +212,8 @@ static void on_hashed(void *arg, int code, const char *why, struct manifest *m,
         on_hashed_again(s);
     } else if (code != 0) {
         sharing_end(s, code, why);
+    } else if (!m->is_directory && s->good != NULL) {
+        refuse_decayed(s);
     } else if (s->is_wanted != NULL && !s->is_wanted(s->arg)) {
         sharing_end(s, P2P_EVERIFY, _("the file is being written"));
     } else if (s->model != NULL) {

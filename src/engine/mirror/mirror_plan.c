@@ -180,7 +180,8 @@ static bool is_as_refused(const struct mirror_refusal *before,
 {
     struct storage_stamp stamp = before->stamp;
 
-    stamp.ctime_ns = 0;
+    /* An edit that keeps size and date ends decay. */
+    stamp.ctime_ns = before->cause == LEFTOUT_DECAYED ? stamp.ctime_ns : 0;
     return storage_stamp_compare(&stamp, &now->stamp) != STAMP_CHANGED &&
            (before->is_unpublished ||
             dirscan_same_rights(&before->rights, &now->rights));

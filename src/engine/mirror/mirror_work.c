@@ -34,6 +34,7 @@ struct mirror_step {
     struct dirscan_file file;      /* of a withdrawal only the path */
     uint8_t hash[INDEX_HASH];      /* of the item before */
     bool has_file, has_old, is_running, is_hashed;
+    bool is_decayed;
     bool has_changed; /* again, while it was running */
     char *name;       /* as listed, while a new file is being shared */
     uint64_t order;   /* of sharecmd */
@@ -288,7 +289,8 @@ static void refuse(struct mirror *s, const struct mirror_step *w, int code,
     const char *path = w->file.path;
     const struct mirror_refusal why = {.stamp = w->file.stamp,
                                        .rights = w->file.rights,
-                                       .cause = w->is_hashed ? LEFTOUT_REFUSED
+                                       .cause = w->is_decayed  ? LEFTOUT_DECAYED
+                                                : w->is_hashed ? LEFTOUT_REFUSED
                                                 : code == P2P_EACCES
                                                     ? LEFTOUT_PERMISSION
                                                     : LEFTOUT_UNREADABLE};
@@ -452,6 +454,13 @@ static bool is_wanted(void *arg)
            !treewatch_is_in_use(w->mirror->watch, w->file.path, 1);
 }
 
+static void on_left_out(void *arg, const struct leftout *l)
+{
+    struct mirror_step *w = arg;
+
+    w->is_decayed = l->totals[LEFTOUT_DECAYED] > 0;
+}
+
 /* Two paths may give one name; false when the other was first. */
 static bool take_name(struct mirror *s, struct mirror_step *w)
 {
@@ -488,6 +497,7 @@ static bool start_sharing(struct mirror *s, struct mirror_step *w,
         .top = s->directory,
         .name = name,
         .replaces = old != NULL ? w->hash : NULL,
+        .on_left_out = on_left_out,
         .is_wanted = is_wanted,
         .on_end = on_shared,
         .arg = w,

@@ -688,11 +688,28 @@ static void build_manifest(struct share *s, struct err *e)
     free(name);
 }
 
+static void keep_decayed(struct share *s)
+{
+    for (size_t i = 0; s->guards_decay && i < s->tree.count; i++) {
+        const struct tree_file *f = &s->tree.files[i];
+        merkle_hash root;
+
+        if (f->source == 0 && f->piece_count > 0) {
+            merkle_file_root((const merkle_hash *)s->hashes + f->first_piece,
+                             f->piece_count, f->stamp.size, s->piece_length,
+                             root);
+            (void)carry_keep_decayed(s->known, &s->tree, i, root);
+        }
+    }
+}
+
 static int keep_entries(struct share *s, struct err *e)
 {
-    int rv =
-        family_hold(&s->tree, has_base(s) ? s->known->record->manifest : NULL,
-                    s->recent, e);
+    int rv;
+
+    keep_decayed(s);
+    rv = family_hold(&s->tree, has_base(s) ? s->known->record->manifest : NULL,
+                     s->recent, e);
 
     if (rv == 0 && has_base(s)) {
         rv = carry_keep(s->known, &s->tree, s->recent, e);
@@ -708,29 +725,6 @@ static int keep_entries(struct share *s, struct err *e)
     return rv;
 }
 
-/* A single file has nothing else to publish. */
-static int keep_decayed(struct share *s, struct err *e)
-{
-    for (size_t i = 0; s->guards_decay && i < s->tree.count; i++) {
-        const struct tree_file *f = &s->tree.files[i];
-        merkle_hash root;
-
-        if (f->source == 0 && f->piece_count > 0) {
-            merkle_file_root((const merkle_hash *)s->hashes + f->first_piece,
-                             f->piece_count, f->stamp.size, s->piece_length,
-                             root);
-            (void)carry_keep_decayed(s->known, &s->tree, i, root);
-        }
-    }
-    return s->tree.is_directory || !s->tree.files->is_decayed
-               ? 0
-               : err_set(e, P2P_EIO,
-                         _("%s has decayed on disk; 'verify --repair' fetches "
-                           "the good content, and 'upload_file --replace' "
-                           "publishes this one"),
-                         s->tree.path);
-}
-
 static void finish_work(void *arg)
 {
     struct chunk *c = arg;
@@ -739,8 +733,7 @@ static void finish_work(void *arg)
     if (atomic_load(&s->is_cancelled)) {
         return;
     }
-    if (tree_finish(&s->tree, &c->err) == 0 && keep_decayed(s, &c->err) == 0 &&
-        keep_entries(s, &c->err) == 0) {
+    if (tree_finish(&s->tree, &c->err) == 0 && keep_entries(s, &c->err) == 0) {
         if (has_base(s) && s->is_all_known && s->parent == NULL &&
             carry_is_same(s->known, &s->tree)) {
             s->manifest = manifest_ref(s->known->record->manifest);
