@@ -32,6 +32,20 @@ def shared_inside(lab: Lab, anna: Client, bob: Client) -> None:
     check(os.path.exists(bob.home + '/trip/best/a'), 'what is shared from inside a download stays')
 
 
+def served_again(lab: Lab, anna: Client, bob: Client) -> None:
+    top = fill(lab.path('archive'), {'letter': 10})
+    anna.do('serve %s club' % top)
+    bob.do('download_file club letter')
+    anna.do('unserve ' + top)
+    anna.do('forget club letter')
+    os.remove(top + '/letter')
+    anna.do('download_file club letter %s/' % top)
+    anna.do('serve %s club' % top)
+    anna.do('unserve ' + top)
+    anna.do('remove club letter')
+    check(os.listdir(top) == ['letter'], 'a file that was served is an original too')
+
+
 def main() -> None:
     with Lab() as lab:
         anna = lab.member('anna', 'club')
@@ -39,6 +53,7 @@ def main() -> None:
         fetched_back(lab, anna, bob, 'shared', '')
         fetched_back(lab, anna, bob, 'watched', '--watch')
         shared_inside(lab, anna, bob)
+        served_again(lab, anna, bob)
 
 
 run(main)

@@ -237,7 +237,7 @@ static bool is_unchanged(const struct mirror *s, const struct index_row *row,
     struct storage_stamp hashed = placerow_stamp(row);
 
     /* A check that found other content has stamped the file anew. */
-    return row->state != INDEX_DAMAGED &&
+    return row->state != INDEX_DAMAGED && row->is_original &&
            (g == NULL || strcmp(row->group_id, group_roster(g)->group) == 0) &&
            storage_stamp_compare(&hashed, &file->stamp) != STAMP_CHANGED;
 }

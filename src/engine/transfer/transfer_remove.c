@@ -205,9 +205,9 @@ static bool holds_original(const struct transfer *t)
 void transfer_remove_data(struct transfer *t, bool with_original,
                           uint64_t request)
 {
-    bool keeps = !with_original && !t->record->has_base &&
-                 (t->record->is_original || t->is_origin ||
-                  is_used_by_other(t) || holds_original(t));
+    bool keeps =
+        !with_original && !t->record->has_base &&
+        (t->record->is_original || is_used_by_other(t) || holds_original(t));
 
     remove_as(t, keeps ? TRANSFER_DATA_KEPT : TRANSFER_DATA_GOES, request);
 }
