@@ -18,6 +18,7 @@
 #include "engine/mirror/mirrors_parts.h"
 #include "engine/mirror/survey.h"
 #include "engine/mirror/watches.h"
+#include "engine/share/sharing.h"
 #include "engine/store/carry.h"
 #include "engine/store/tree.h"
 #include "engine/tracker/catalog.h"
@@ -160,7 +161,8 @@ struct flush {
     /* The original that is compared with its version. */
     struct profiledb *db;
     uint8_t hash[INDEX_HASH];
-    char *place, *top;        /* the latter holds its files */
+    char *place, *top; /* the latter holds its files */
+    char *downloads;
     enum leftout_cause cause; /* of a difference that is not named yet */
 };
 
@@ -173,6 +175,7 @@ static void flush_free(void *flush)
     command_free(f->command);
     free(f->place);
     free(f->top);
+    free(f->downloads);
     free(f);
 }
 
@@ -209,8 +212,10 @@ static void compare_work(void *flush)
     struct carry *item = carry_load(f->db, f->hash, NULL);
     struct leftout skipped = {0};
     struct rows rows;
-    struct survey_job s = {
-        .cancel = &f->is_canceled, .rows = &rows, .left_out = &skipped};
+    struct survey_job s = {.cancel = &f->is_canceled,
+                           .downloads = f->downloads,
+                           .rows = &rows,
+                           .left_out = &skipped};
 
     rows_init(&rows, ROWS_CHANGES);
     if (item == NULL || survey_run(&s, item, &(struct err){0}) < 0) {
@@ -248,6 +253,7 @@ static void start_comparing(struct flush *f, const struct index_row *row)
     memcpy(f->hash, row->hash, sizeof f->hash);
     f->place = mem_join(row->directory, row->file_name);
     f->top = mem_strdup(row->is_directory ? f->place : row->directory);
+    f->downloads = sharing_list_downloads(f->core, row->group);
     f->cause = !is_watched                                ? LEFTOUT_UNWATCHED
                : b.cause != NULL || row->run != INDEX_RUN ? LEFTOUT_STOPPED
                                                           : LEFTOUT_BUSY;

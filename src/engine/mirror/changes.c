@@ -18,6 +18,7 @@
 #include "engine/order/inquiry.h"
 #include "engine/place/placerow.h"
 #include "engine/place/places.h"
+#include "engine/share/sharing.h"
 #include "engine/store/carry.h"
 #include "engine/store/item.h"
 #include "engine/tracker/catalog.h"
@@ -46,6 +47,7 @@ struct changes_query {
     struct profiledb *db;
     struct command *command;
     uint8_t hash[INDEX_HASH];
+    char *downloads;
     struct manifest *newest; /* NULL: that is the one here */
     atomic_bool is_canceled;
     struct rows rows;
@@ -57,6 +59,7 @@ static void question_free(void *question)
     struct changes_query *q = question;
 
     manifest_free(q->newest);
+    free(q->downloads);
     command_free(q->command);
     rows_close(&q->rows);
     free(q);
@@ -120,7 +123,8 @@ static void question_work(void *question)
 {
     struct changes_query *q = question;
     struct carry *item = carry_load(q->db, q->hash, NULL);
-    struct survey_job s = {.cancel = &q->is_canceled, .rows = &q->rows};
+    struct survey_job s = {
+        .cancel = &q->is_canceled, .downloads = q->downloads, .rows = &q->rows};
 
     if (item == NULL) {
         (void)err_set(&q->err, P2P_ENOENT,
@@ -196,6 +200,9 @@ static void on_listed(void *arg, int code, const char *text,
         }
     }
     memcpy(q->hash, row->hash, sizeof q->hash);
+    if (row->is_original) {
+        q->downloads = sharing_list_downloads(q->core, row->group);
+    }
     if (f != NULL && f->serial > row->serial) {
         inquiry_start(q->core, (struct listing[]){catalog_listing(f)},
                       on_newest, q);
@@ -244,6 +251,7 @@ struct count {
     struct timer *patience;
     int64_t started_ms;
     atomic_bool is_canceled;
+    char *downloads;
     struct original *originals;
     size_t size;
 };
@@ -276,6 +284,7 @@ static void count_free(void *count)
         free(n->originals[i].path);
     }
     free(n->originals);
+    free(n->downloads);
     free(n);
 }
 
@@ -291,6 +300,7 @@ static void count_work(void *count)
         struct stat status;
 
         if (item != NULL) {
+            o->survey.downloads = n->downloads;
             (void)survey_run(&o->survey, item, &(struct err){0});
         } else if (o->path != NULL && stat(o->path, &status) == 0) {
             storage_make_stamp(&status, &now);
@@ -386,6 +396,7 @@ static struct count *start_count(struct changes *all, const char *group)
         return NULL;
     }
     n->all = all;
+    n->downloads = sharing_list_downloads(c, group);
     n->db = profile_db(c->profile);
     n->started_ms = loop_now_ms(c->loop);
     LIST_INSERT_HEAD(&all->counts, n, link);

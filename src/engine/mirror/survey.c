@@ -155,9 +155,12 @@ int survey_run(struct survey_job *s, const struct carry *item, struct err *e)
     char *path = mem_printf("%s/%s", r->directory, r->file_name);
     struct bitfield *met;
     struct tree t;
-    int rv = tree_scan(
-        &t, &(struct tree_setup){.path = path, .model = m, .cancel = s->cancel},
-        e);
+    int rv = tree_scan(&t,
+                       &(struct tree_setup){.path = path,
+                                            .downloads = s->downloads,
+                                            .model = m,
+                                            .cancel = s->cancel},
+                       e);
 
     free(path);
     if (rv < 0) {

@@ -14,6 +14,7 @@ struct leftout;
 
 struct survey_job {
     const atomic_bool *cancel;
+    const char *downloads; /* sharing_list_downloads(); or NULL */
     /* Gets a row for each change, and then a file of the old size is hashed.
      * NULL: only stamps are compared. */
     struct rows *rows;
