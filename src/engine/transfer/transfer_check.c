@@ -65,7 +65,8 @@ void transfer_describe_damage(const struct transfer *t, char *out, size_t size)
                    "are offered"),
                  (unsigned)sum.pieces_here, (unsigned)sum.pieces);
     }
-    if (t->unreadable == NULL && decay == NULL && is_own_original(t)) {
+    if (t->unreadable == NULL && decay == NULL && is_own_original(t) &&
+        !t->row->is_up_to_date) {
         size_t length = strlen(out);
 
         snprintf(out + length, size - length, "; %s",
