@@ -187,12 +187,14 @@ def choice(lab, anna, bob):
 def own_changes(lab, anna, bob):
     f = Folder(lab, anna, bob, 'edited')
     mine = sha256(make_file(f.copy + '/b', 100, 'mine'))
-    for path in 'a', 'sub/c':
-        f.write(path)
-        f.share()
-        message = bob.refused('download_file club edited', 'verify')
-        check(tree(f.copy) == dict(tree(f.source), b=mine) and 'changed on disk: b;' in message,
-              'a changed file stays, and is named: ' + message)
+    f.write('a')
+    f.share()
+    f.update()
+    check(tree(f.copy) == dict(tree(f.source), b=mine), 'a changed file stays')
+    f.write('sub/c')
+    f.share()
+    f.update()
+    check(tree(f.copy) == dict(tree(f.source), b=mine), 'also the next time')
 
 
 def own_part(lab, anna, bob):

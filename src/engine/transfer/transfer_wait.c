@@ -20,7 +20,6 @@
 #include "engine/store/storage_copy.h"
 #include "engine/tracker/session.h"
 #include "engine/transfer/announce.h"
-#include "engine/transfer/transfer_missing.h"
 #include "engine/transfer/transfer_names.h"
 #include "engine/transfer/transfer_stage.h"
 #include "engine/transfer/transfer_view.h"
@@ -215,16 +214,10 @@ static void refuse(struct transfer *t, uint64_t request, int code,
 void transfer_answer_waiters(struct transfer *t, int code, const char *why)
 {
     struct waiting *w;
-    char *damage;
 
     if (code == 0 && (t->more != NULL || t->asked != NULL)) {
         return; /* more was chosen meanwhile */
     }
-    /* An update leaves a changed file as it is. */
-    damage = code == 0 && transfer_has_command(t) && t->is_damaged &&
-                     !t->record->is_original
-                 ? transfer_missing_damage(t)
-                 : NULL;
     while (!STAILQ_EMPTY(&t->waiters)) {
         w = STAILQ_FIRST(&t->waiters);
         STAILQ_REMOVE_HEAD(&t->waiters, link);
@@ -233,8 +226,6 @@ void transfer_answer_waiters(struct transfer *t, int code, const char *why)
         } else if (t->obstacle != NULL) {
             core_reply(t->core, w->request,
                        t->is_repairing ? P2P_EVERIFY : P2P_EEXIST, t->obstacle);
-        } else if (damage != NULL && (w->request & CORE_OWN_REQUEST) == 0) {
-            core_reply(t->core, w->request, P2P_EVERIFY, damage);
         } else if (w->directory != NULL && transfer_is_partial(t)) {
             refuse_copy(t, w->request);
         } else if (w->directory != NULL) {
@@ -246,7 +237,6 @@ void transfer_answer_waiters(struct transfer *t, int code, const char *why)
         }
         waiting_free(w);
     }
-    free(damage);
     if (code == 0) {
         free(t->obstacle);
         t->obstacle = NULL;
