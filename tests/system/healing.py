@@ -118,6 +118,23 @@ def changed_blocks_travel(lab: Lab, alice: Client, bob: Client) -> None:
     check(bob.transfer('disk')['reused'] == 8 * MIB - 3 * BLOCK, 'only changed blocks travel')
 
 
+def repair_during_an_update(lab: Lab, alice: Client, bob: Client) -> None:
+    source = fill(lab.path('diary'), {'edited': 100, 'grows': 100})
+    alice.do('upload_file %s club' % source)
+    bob.do('download_file club diary')
+    make_file(bob.home + '/diary/edited', 100, 'mine')
+    alice.do('upload_file %s club' % fill(source, {'grows': 200}))
+    alice.do('stop_share club diary')
+    bob.do('follow club diary')
+    wait_for(lambda: os.path.exists(bob.home + '/diary.part'), 'the update to begin')
+    bob.send('verify club diary --repair')
+    wait_for(lambda: 'diary waits' in bob.log(), 'the repair to wait for it')
+    alice.do('resume club diary')
+    check(bob.answer()['ok'] and tree(bob.home + '/diary') == tree(source),
+          'a repair that waited for an update still repairs')
+    bob.do('unfollow club diary')
+
+
 def restart(lab: Lab, client: Client, days: int) -> None:
     """On a disk that misreads the file to which NAME.rot points, so many days later."""
     client.do('list')
@@ -176,6 +193,7 @@ def main() -> None:
         changed_blocks_travel(lab, alice, bob)
         flipped_bytes(lab, alice, bob, carol)
         changed_folder(lab, alice, bob)
+        repair_during_an_update(lab, alice, bob)
         rule_10_decay(lab, alice)
 
 

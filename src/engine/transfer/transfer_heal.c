@@ -24,7 +24,8 @@ static void repair(struct transfer *t, uint64_t request)
         transfer_postpone(t, request, repair);
     } else if (!t->record->complete && transfer_is_update(t) &&
                !transfer_is_going(t)) {
-        transfer_answer_later(t, request, NULL, NULL);
+        /* That leaves changed files as they are. */
+        transfer_when_complete(t, request, repair);
     } else {
         t->repair_request = request;
         transfer_verify(t, request);

@@ -50,6 +50,7 @@ struct waiting {
     struct transfer *transfer;
     uint64_t request;
     char *directory, *file_name; /* a copy is wanted there; NULL: none */
+    void (*then)(struct transfer *t, uint64_t request); /* or NULL */
 };
 
 /* Something asked for while the files were being opened, or a verification

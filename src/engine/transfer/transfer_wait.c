@@ -226,6 +226,9 @@ void transfer_answer_waiters(struct transfer *t, int code, const char *why)
         } else if (t->obstacle != NULL) {
             core_reply(t->core, w->request,
                        t->is_repairing ? P2P_EVERIFY : P2P_EEXIST, t->obstacle);
+        } else if (w->then != NULL) {
+            inflight_disown(t->core->inflight, w->request, w);
+            (void)transfer_postpone(t, w->request, w->then);
         } else if (w->directory != NULL && transfer_is_partial(t)) {
             refuse_copy(t, w->request);
         } else if (w->directory != NULL) {
@@ -273,15 +276,11 @@ static void cancel_wait(void *waiting)
     free(text);
 }
 
-void transfer_answer_later(struct transfer *t, uint64_t request,
-                           const char *directory, const char *file_name)
+static struct waiting *add_waiter(struct transfer *t, uint64_t request,
+                                  const char *directory, const char *file_name)
 {
-    struct waiting *w;
+    struct waiting *w = mem_calloc(1, sizeof *w);
 
-    if (request == 0) {
-        return;
-    }
-    w = mem_calloc(1, sizeof *w);
     w->transfer = t;
     w->request = request;
     inflight_own(t->core->inflight, request, cancel_wait, w);
@@ -298,6 +297,21 @@ void transfer_answer_later(struct transfer *t, uint64_t request,
         !timer_is_running(t->core->patience)) {
         timer_start(t->core->patience, PATIENCE_MS);
     }
+    return w;
+}
+
+void transfer_answer_later(struct transfer *t, uint64_t request,
+                           const char *directory, const char *file_name)
+{
+    if (request != 0) {
+        (void)add_waiter(t, request, directory, file_name);
+    }
+}
+
+void transfer_when_complete(struct transfer *t, uint64_t request,
+                            void (*then)(struct transfer *t, uint64_t request))
+{
+    add_waiter(t, request, NULL, NULL)->then = then;
 }
 
 void transfer_cancel_copies(struct core *c)

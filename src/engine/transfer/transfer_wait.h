@@ -20,6 +20,10 @@ void transfer_reply_row(struct transfer *t, uint64_t request);
 void transfer_answer_later(struct transfer *t, uint64_t request,
                            const char *directory, const char *file_name);
 void transfer_answer_waiters(struct transfer *t, int code, const char *why);
+
+/* Wait like those; `then` is postponed in place of a success. */
+void transfer_when_complete(struct transfer *t, uint64_t request,
+                            void (*then)(struct transfer *t, uint64_t request));
 void transfer_cancel_copies(struct core *c);
 
 /* Do `act` with the next transfer_do_postponed(); or refuse all of them, since
