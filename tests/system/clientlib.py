@@ -20,7 +20,8 @@ import tempfile
 import time
 
 BUILD = os.environ.get('builddir', '.')
-DEADLINE = 120  # seconds; instrumented builds on a busy machine are slow
+# Seconds. ThreadSanitizer hashes some 15 MiB a second, and less on a busy machine.
+DEADLINE = 600 if os.environ.get('INSTRUMENTED') == '' else 120
 
 # As in run-test, for tests that are started by hand.
 os.environ['P2PTUI_NET_ROUTER'] = 'off'
