@@ -219,10 +219,9 @@ def alone_for_a_week(club, gone):
     library = club.lab.path('clockshift.so')
     club.carl.stop()
     club.bob.kill()
-    if os.environ.get('INSTRUMENTED') != '':  # sanitizers want to be loaded first
-        subprocess.run(['cc', '-shared', '-fPIC', '-o', library,
-                        HERE + '/../lib/clockshift.c', '-ldl'], check=True)
-        club.bob.prefix = ['env', 'LD_PRELOAD=' + library, 'CLOCKSHIFT=%d' % WEEK]
+    subprocess.run(['cc', '-shared', '-fPIC', '-o', library,
+                    HERE + '/../lib/clockshift.c', '-ldl'], check=True)
+    club.bob.prefix = ['env', 'LD_PRELOAD=' + library, 'CLOCKSHIFT=%d' % WEEK]
     club.start(club.bob)
     check(club.knows(club.bob) == club.history.hash(),
           'alone, a week later: bob has what he knew, and lets members in')

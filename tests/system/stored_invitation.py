@@ -3,7 +3,6 @@
 """An invitation of release 0.1 keeps its role, its uses and its end. The programs' clock is set to
 the week of the sample."""
 import os
-import sys
 import time
 
 from clientlib import check, run
@@ -17,9 +16,6 @@ def at_time(lab, when):
 
 
 def main():
-    if os.environ.get('INSTRUMENTED') == '':
-        print('sanitizers want to be loaded first')
-        sys.exit(77)
     with SampleLab() as lab:
         facts = unpack(lab.dir)
         invitation, = facts['invites']

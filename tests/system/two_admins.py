@@ -16,11 +16,10 @@ YEAR = 365 * 86400
 
 
 def admin(lab, owner, name, years):
-    if os.environ.get('INSTRUMENTED') != '':  # sanitizers want to be first
-        library = lab.path(name + '.so')
-        subprocess.run(['cc', '-shared', '-fPIC', '-o', library,
-                        os.path.join(HERE, '../lib/clockshift.c'), '-ldl'], check=True)
-        os.environ.update(LD_PRELOAD=library, CLOCKSHIFT=str(years * YEAR))
+    library = lab.path(name + '.so')
+    subprocess.run(['cc', '-shared', '-fPIC', '-o', library,
+                    os.path.join(HERE, '../lib/clockshift.c'), '-ldl'], check=True)
+    os.environ.update(LD_PRELOAD=library, CLOCKSHIFT=str(years * YEAR))
     client = lab.client(name)
     os.environ.pop('LD_PRELOAD', None)
     client.do('create_user ' + name)

@@ -22,9 +22,6 @@ def with_clock(lab, name, library, seconds):
 
 
 def main():
-    if os.environ.get('INSTRUMENTED') == '':
-        print('sanitizers want to be loaded first')
-        sys.exit(77)
     with Lab() as lab:
         library = lab.path('clockshift.so')
         if subprocess.run([os.environ.get('CC', 'cc'), '-shared', '-fPIC', '-o',
