@@ -149,6 +149,7 @@ def served(top: str, anna: Client, bob: Client, decay: Decayer) -> None:
         decay(top + '/' + name)
         anna.refused('verify club ' + name, 'verify')
     subprocess.run(['chmod', '-R', 'g+w', top], check=True)
+    anna.do('list')  # its last command gives the exit status
     anna.stop()
     anna.start()
     row, = anna.do('serve %s club' % top)
