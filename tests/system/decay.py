@@ -152,7 +152,7 @@ def served(top: str, anna: Client, bob: Client, decay: Decayer) -> None:
     anna.do('list')  # its last command gives the exit status
     anna.stop()
     anna.start()
-    row, = anna.do('serve %s club' % top)
+    row = anna.do('serve %s club' % top)
     check({(entry['path'], entry['cause']) for entry in row['left_out']}
           == {(name, 'decayed') for name in before}, 'serve names them')
     check(before == {name: version(bob, name) for name in before}, 'a restart publishes none')
@@ -213,7 +213,7 @@ def found_by_release_0_2(lab: Lab, anna: Client) -> None:
         old.stop()
         old.build = None
         old.start()
-        wait_for(lambda: 'decayed' in old.transfer('year').get('reason', ''), 'the upgrade')
+        wait_for(lambda: 'decayed' in (old.transfer('year')['reason'] or ''), 'the upgrade')
         os.chmod(top + '/rots', 0o600)
         check(share(old, top) == [('rots', 'decayed')], 'decay that 0.2 found stays known')
         check('1 changed' in old.log(), 'and an edit that it found is published')
