@@ -11,6 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/command/repair.h"
 #include "engine/disk/disk.h"
 #include "engine/server/server.h"
 #include "engine/store/item.h"
@@ -165,4 +166,12 @@ const char *itemlab_asked(const char *method, const char *key)
 {
     return json_string_value(
         json_object_get(corelab_call(&lab, method)->params, key));
+}
+
+void repair_start(struct core *c, const uint8_t hash[32], uint64_t request)
+{
+    (void)c;
+    (void)hash;
+    (void)request;
+    fail_msg("no original is repaired here");
 }

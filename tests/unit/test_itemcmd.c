@@ -12,7 +12,6 @@
 #include <string.h>
 
 #include "engine/command/itemcmd.h"
-#include "engine/command/repair.h"
 #include "engine/index/index.h"
 #include "engine/order/order_book.h"
 #include "engine/order/order_control.h"
@@ -22,14 +21,6 @@
 #include "util/err.h"
 #include "util/map.h"
 #include "util/mem.h"
-
-void repair_start(struct core *c, const uint8_t hash[32], uint64_t request)
-{
-    (void)c;
-    (void)hash;
-    (void)request;
-    fail_msg("no original is repaired here");
-}
 
 static void run(void (*handler)(struct core *, const struct command *),
                 uint64_t request, const char *name)
