@@ -7,7 +7,7 @@ import subprocess
 
 from clientlib import Client, Lab, check, make_file, run, sha256, wait_for
 from folderlib import works
-from placelib import Disk, enter_namespace, fill, plugged, tree
+from placelib import Disk, enter_namespace, fill, listed, plugged, tree
 from publishlib import check_download, contents, version, wait_listed
 from releaselib import RELEASE_0_2, release_build
 
@@ -160,7 +160,7 @@ def served(top: str, anna: Client, bob: Client, decay: Decayer) -> None:
     check(sha256(top + '/repaired') == good, 'a served file is repaired')
     edit_unseen(top + '/tagged')
     wait_for(lambda: version(bob, 'tagged') != before['tagged'], 'an edit of a decayed file')
-    share(anna, top + '/taken', '--replace')
+    anna.do('upload_file %s/taken club --replace' % top)
     check_download(bob, top + '/taken')
 
 
@@ -178,6 +178,33 @@ def single_file_and_moved_folder(top: str, anna: Client, bob: Client, decay: Dec
     check(share(anna, top + '/new/trip') == [('rots', 'decayed')], 'a folder in a new place')
     check(before == (version(bob, 'film'), version(bob, 'trip')), 'neither makes a version')
     check(len(contents(bob, 'trip')) == 2, 'and the entry stays')
+
+
+def anywhere(top: str, anna: Client, bob: Client, decay: Decayer) -> None:
+    fill(top, {'one/sub/rots': 5000, 'one/same': 10, 'two/same': 11, 'dir/2019/p': 5000})
+    share(anna, top + '/one')
+    anna.do('serve %s/dir club' % top)
+    bob.do('download_file club one')
+    good = sha256(top + '/one/sub/rots')
+    for item, name in ('one', 'one/sub/rots'), ('2019--p', 'dir/2019/p'):
+        decay(top + '/' + name)
+        anna.refused('verify club ' + item, 'verify')
+    shutil.copy(top + '/one/sub/rots', top + '/one/copy')
+    check(share(anna, top + '/one') == [('copy', 'decayed'), ('sub/rots', 'decayed')], 'a copy')
+    os.remove(top + '/one/copy')
+    os.rename(top + '/one/sub', top + '/two/sub')
+    check(share(anna, top + '/two') == [('sub/rots', 'decayed')], 'in another folder')
+    share(anna, top + '/one')
+    os.rename(top + '/two/sub', top + '/one/sub')
+    check(share(anna, top + '/one') == [('sub/rots', 'decayed')], 'and back, a version later')
+    check(contents(bob, 'one') == {'same': 10}, 'it is in no version')
+    check(sha256(bob.home + '/one/sub/rots') == good, 'and the good copy stays')
+
+    os.rename(top + '/dir/2019', top + '/dir/2020')
+    wait_for(lambda: '2020/p is not shared: it has decayed' in anna.log(), 'a served file')
+    anna.do('upload_file %s/dir/2020/p club --replace' % top)
+    bob.do('download_file club 2020--p')
+    check('p' not in listed(bob), '--replace accepts it under its served name')
 
 
 def without_ctimes(top: str, anna: Client, bob: Client) -> None:
@@ -228,7 +255,7 @@ def main() -> None:
         bob = lab.member('bob', 'club', anna)
         for name, part in (('album', shared_again), ('letters', edited_or_accepted),
                            ('watched', watched), ('other', single_file_and_moved_folder),
-                           ('archive', served)):
+                           ('archive', served), ('moved', anywhere)):
             part(lab.path('disk', name), anna, bob, Decayer(disk.source))
         with plugged(lab, 'exfat', lab.path('usb')):
             without_ctimes(lab.path('usb', 'stick'), anna, bob)

@@ -212,7 +212,7 @@ static void on_hashed(void *arg, int code, const char *why, struct manifest *m,
         on_hashed_again(s);
     } else if (code != 0) {
         sharing_end(s, code, why);
-    } else if (!m->is_directory && s->good != NULL) {
+    } else if (!m->is_directory && s->report.left_out_count > 0) {
         refuse_decayed(s);
     } else if (s->is_wanted != NULL && !s->is_wanted(s->arg)) {
         sharing_end(s, P2P_EVERIFY, _("the file is being written"));
@@ -357,7 +357,7 @@ static void start_hashing(struct sharecmd *s, const char *root_pem)
         .leaves_path = s->leaves_path,
         .root_pem = root_pem,
         .keeps_litter = s->keeps_litter,
-        .accepts_decay = s->takes_over,
+        .accepts_decay = s->takes_over || s->accepts_decay,
         .is_for_old_tracker = publication_has_old_tracker(s->core, s->group),
         .model = s->model != NULL ? s->model : s->first.namesake,
         .parent = s->parent != NULL && s->first.namesake == NULL
@@ -454,6 +454,7 @@ uint64_t sharecmd_order(struct core *c, const struct sharecmd_order *order)
     s->is_served = order->top != NULL;
     s->recent = order->recent;
     s->is_early = order->is_early;
+    s->accepts_decay = order->accepts_decay;
     s->on_left_out = order->on_left_out;
     s->is_private = order->is_private;
     s->keeps_litter = order->keeps_litter;

@@ -40,7 +40,7 @@ struct sharecmd_order {
     /* Of a watch, as in struct share_setup; borrowed until on_end. */
     const struct map *recent;
     bool (*is_private)(const char *name);
-    bool keeps_litter, is_early;
+    bool keeps_litter, is_early, accepts_decay;
     void (*on_left_out)(void *arg, const struct leftout *l);
     /* Asked when the file is hashed: is it still what should be shared? May be
      * NULL. */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* Keys in the table meta, with empty values: "decay GOOD BAD" and
- * "decay GOOD INODE/CTIME/MTIME". */
+/* Keys in the table meta, with empty values: "decay GOOD BAD", "decay GOOD
+ * INODE/CTIME/MTIME" and "decay bad BAD". */
 #include "config.h"
 
 #include "engine/index/decay.h"
@@ -42,6 +42,14 @@ static char *file_key(const uint8_t good[ROOT], const struct index_stamp *file)
     return key;
 }
 
+static char *bad_key(const uint8_t bad[ROOT])
+{
+    char hex[2 * ROOT + 1];
+
+    hex_encode(bad, ROOT, hex);
+    return mem_printf("decay bad %s", hex);
+}
+
 /* Both take `key`. */
 static void put(struct profiledb *db, char *key, bool is_true)
 {
@@ -65,6 +73,17 @@ void decay_note_root(struct profiledb *db, const uint8_t good[32],
                      const uint8_t bad[32])
 {
     put(db, root_key(good, bad), true);
+    put(db, bad_key(bad), true);
+}
+
+bool decay_is_bad(struct profiledb *db, const uint8_t root[32])
+{
+    return has(db, bad_key(root));
+}
+
+void decay_accept(struct profiledb *db, const uint8_t root[32])
+{
+    put(db, bad_key(root), false);
 }
 
 bool decay_has_root(struct profiledb *db, const uint8_t good[32],
@@ -93,7 +112,7 @@ static void on_finding(void *has_any, const struct profiledb_row *row)
 
 bool decay_has_any(struct profiledb *db, const uint8_t good[32])
 {
-    char *prefix = key_of(good, "");
+    char *prefix = good != NULL ? key_of(good, "") : mem_strdup("decay ");
     bool has_any = false;
 
     (void)profiledb_each(db, PROFILEDB_META, prefix, strlen(prefix), on_finding,

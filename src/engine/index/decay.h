@@ -20,13 +20,18 @@ void decay_note_root(struct profiledb *db, const uint8_t good[32],
 bool decay_has_root(struct profiledb *db, const uint8_t good[32],
                     const uint8_t bad[32]);
 
-/* The same of a file, which spares hashing it. Without a ctime (0) it is known
+/* Is it the bad content of any finding, and not accepted by the user? */
+bool decay_is_bad(struct profiledb *db, const uint8_t root[32]);
+void decay_accept(struct profiledb *db, const uint8_t root[32]);
+
+/* A finding by stamp, which spares hashing. Without a ctime (0) it is known
  * by its date, which proves nothing: then it is only the last verdict. */
 void decay_note_file(struct profiledb *db, const uint8_t good[32],
                      const struct index_stamp *file, bool is_decayed);
 bool decay_has_file(struct profiledb *db, const uint8_t good[32],
                     const struct index_stamp *file);
 
+/* NULL: about any content. */
 bool decay_has_any(struct profiledb *db, const uint8_t good[32]);
 
 #endif /* P2P_ENGINE_DECAY_H */

@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "engine/core/core.h"
+#include "engine/disk/mounts.h"
 #include "engine/group/group.h"
 #include "engine/index/index.h"
 #include "engine/index/profiledb.h"
@@ -136,6 +137,28 @@ void mirror_wait(struct mirror *s, uint64_t request)
 {
     mirroranswer_wait(&s->answer, request);
     s->asked_ms = loop_now_ms(s->core->loop);
+}
+
+bool mirror_accept(struct mirror *s, const struct command *command)
+{
+    const char *path = command->path + strlen(s->directory) + 1;
+    const struct mirror_refusal *r;
+
+    if (s->state.now != MIRROR_ON ||
+        !mounts_is_below(command->path, s->directory) || path[-1] != '/' ||
+        command->as != NULL ||
+        (command->group != NULL && strcmp(command->group, s->group) != 0)) {
+        return false;
+    }
+    r = map_get_text(s->refused, path);
+    if (r == NULL || r->cause != LEFTOUT_DECAYED) {
+        return false;
+    }
+    free(map_remove_text(s->refused, path));
+    mem_set_string(&s->accepted, path);
+    mirror_wait(s, command->request);
+    treewatch_scan(s->watch, NULL, 0);
+    return true;
 }
 
 void mirror_stop(struct mirror *s, const char *why)
@@ -288,6 +311,7 @@ void mirror_free(struct mirror *s)
     timer_free(s->plan.timer);
     map_free(s->disks, free);
     free(s->disks_prefix);
+    free(s->accepted);
     map_free(s->refused, free);
     map_free(s->held, free);
     map_free(s->steps, NULL);

@@ -26,6 +26,7 @@
 #include "util/log.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/text.h"
 #include "wire/manifest.h"
 
 struct mirror_step {
@@ -497,6 +498,7 @@ static bool start_sharing(struct mirror *s, struct mirror_step *w,
         .top = s->directory,
         .name = name,
         .replaces = old != NULL ? w->hash : NULL,
+        .accepts_decay = text_equal(s->accepted, w->file.path),
         .on_left_out = on_left_out,
         .is_wanted = is_wanted,
         .on_end = on_shared,
@@ -504,6 +506,9 @@ static bool start_sharing(struct mirror *s, struct mirror_step *w,
     };
 
     w->order = sharecmd_order(s->core, &order);
+    if (order.accepts_decay) {
+        mem_set_string(&s->accepted, NULL);
+    }
     free(name);
     free(path);
     return w->order != 0;

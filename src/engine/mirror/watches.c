@@ -13,6 +13,7 @@
 #include "engine/index/index.h"
 #include "engine/index/profiledb.h"
 #include "engine/mirror/dirscan.h"
+#include "engine/mirror/mirror.h"
 #include "engine/mirror/mirrorplan.h"
 #include "engine/mirror/mirrors_parts.h"
 #include "engine/mirror/treewatch.h"
@@ -648,6 +649,14 @@ static void on_shared(const struct sharecmd *s)
 
 void watches_share(struct core *c, const struct command *command)
 {
+    bool replaces = (command->options & COMMAND_OPTION_REPLACE) != 0 &&
+                    command->path != NULL;
+
+    for (size_t i = 0; replaces && i < c->mirrors->count; i++) {
+        if (mirror_accept(c->mirrors->all[i], command)) {
+            return;
+        }
+    }
     sharecmd_run(c, command, on_shared);
 }
 

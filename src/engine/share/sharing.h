@@ -85,7 +85,7 @@ struct sharecmd {
     char *top;
     bool is_served, has_withdrawn;
     const struct map *recent; /* of a watch, as in struct share_setup */
-    bool is_early;
+    bool is_early, accepts_decay;
     void (*on_left_out)(void *arg, const struct leftout *l);
     bool (*is_private)(const char *name);
     struct listing in_the_way; /* what withdraw_old() withdraws */

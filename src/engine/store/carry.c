@@ -244,40 +244,50 @@ bool carry_is_same(const struct carry *c, const struct tree *t)
 
 /* ---- Decay --------------------------------------------------------------- */
 
-static bool is_decay_of(const struct carry *c, uint32_t source,
-                        const struct storage_stamp *stamp, const uint8_t *root)
+static bool keep_old_entry(struct tree *t, size_t file, uint32_t source)
 {
-    const struct manifest_file *old =
-        source > 0 ? &c->record->manifest->files[source - 1] : NULL;
-
-    if (old == NULL || old->size != stamp->size || old->size == 0) {
-        return false;
-    }
-    if (root == NULL) {
-        return stamp->ctime_ns != 0 &&
-               decay_has_file(c->db, old->root, INDEX_STAMP_OF(stamp));
-    }
-    if (!decay_has_root(c->db, old->root, root)) {
-        return false;
-    }
-    decay_note_file(c->db, old->root, INDEX_STAMP_OF(stamp), true);
+    t->files[file].source = source;
+    t->files[file].is_decayed = true;
+    leftout_add(&t->left_out, t->files[file].path, LEFTOUT_DECAYED);
     return true;
 }
 
-bool carry_keep_decayed(const struct carry *c, struct tree *t, size_t file,
-                        const uint8_t *root)
+void carry_skip_decayed(const struct carry *c, struct tree *t, size_t file)
 {
-    struct tree_file *f = &t->files[file];
-    uint32_t source = source_at(c, t, file);
+    const struct storage_stamp *stamp = &t->files[file].stamp;
+    uint32_t at = source_at(c, t, file);
 
-    if (!is_decay_of(c, source, &f->stamp, root) &&
-        !is_decay_of(c, source = carry_find(c, &f->stamp), &f->stamp, root)) {
-        return false;
+    if (at > 0 && stamp->ctime_ns != 0 &&
+        decay_has_file(c->db, c->record->manifest->files[at - 1].root,
+                       INDEX_STAMP_OF(stamp))) {
+        (void)keep_old_entry(t, file, at);
     }
-    f->source = source;
-    f->is_decayed = true;
-    leftout_add(&t->left_out, f->path, LEFTOUT_DECAYED);
-    return true;
+}
+
+bool carry_keep_decayed(const struct carry *c, struct tree *t, size_t file,
+                        const uint8_t root[32])
+{
+    const struct manifest *m = c->record->manifest;
+    const struct storage_stamp *stamp = &t->files[file].stamp;
+    uint32_t at = source_at(c, t, file);
+    size_t start = at > 0 ? at - 1 : 0;
+
+    for (size_t n = 0; n < m->file_count; n++) {
+        const struct manifest_file *old =
+            &m->files[(start + n) % m->file_count];
+
+        if (old->size != stamp->size) {
+            continue;
+        }
+        if (memcmp(old->root, root, sizeof old->root) == 0) {
+            return true; /* it is published as it is already */
+        }
+        if (decay_has_root(c->db, old->root, root)) {
+            decay_note_file(c->db, old->root, INDEX_STAMP_OF(stamp), true);
+            return keep_old_entry(t, file, source_of(c, old));
+        }
+    }
+    return false;
 }
 
 /* The verdict of the last check holds if that saw the same bad content. */

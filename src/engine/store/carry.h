@@ -64,11 +64,12 @@ bool carry_match(const struct carry *c, struct tree *t);
 /* After carry_keep(): would its manifest have the entries of the item's? */
 bool carry_is_same(const struct carry *c, const struct tree *t);
 
-/* If this file of `t` is recorded as the decay of one of the item's, it takes
- * that one's hashes, and is named as left out. `root` is that of its content;
- * with NULL only the stamp can tell. */
+/* A file of `t` that is recorded as the decay of one of the item's takes that
+ * one's hashes, and is named as left out: before hashing by its stamp, or after
+ * it by its `root`. False when the item has no entry for it. */
+void carry_skip_decayed(const struct carry *c, struct tree *t, size_t file);
 bool carry_keep_decayed(const struct carry *c, struct tree *t, size_t file,
-                        const uint8_t *root);
+                        const uint8_t root[32]);
 
 /* The pieces of `m`, the manifest of `t`, that fit; bitfield_free(). */
 struct bitfield *carry_find_good(const struct carry *c, const struct tree *t,

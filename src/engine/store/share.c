@@ -29,6 +29,7 @@
 #include "crypto/merkle.h"
 #include "crypto/sha256.h"
 #include "engine/disk/disk.h"
+#include "engine/index/decay.h"
 #include "engine/index/profiledb.h"
 #include "engine/store/carry.h"
 #include "engine/store/family.h"
@@ -72,7 +73,9 @@ struct share {
 
     struct profiledb *db;
     uint8_t known_item[MANIFEST_HASH];
-    bool has_known, is_base, is_all_known, guards_decay;
+    bool has_known, is_base, is_all_known;
+    bool is_next;        /* the result has the name of the known item */
+    bool has_findings;   /* of decay, anywhere in the profile */
     struct carry *known; /* or NULL */
     uint8_t *parent;
     struct map *recent;
@@ -300,7 +303,8 @@ static uint32_t choose_piece_length(const struct share *s)
     if (base == NULL) {
         return usual;
     }
-    most = base->size / base->piece_length > MANY_PIECES || s->tree.held != NULL
+    most = base->size / base->piece_length > MANY_PIECES ||
+                   s->tree.held != NULL || s->known->record->good != NULL
                ? MANIFEST_PIECES_MAX / 2
                : MANY_PIECES;
     return usual > base->piece_length &&
@@ -320,22 +324,20 @@ static const char *item_name(const struct share *s)
     return s->name != NULL ? s->name : s->tree.name;
 }
 
-/* Could the result take the place of the known item's good copies? Taking over
- * from another path is not meant to accept decay as well. */
-static bool guards_decay(const struct share *s)
+/* Taking an item over from another path is not meant to accept decay too. */
+static void plan_decay(struct share *s)
 {
     const struct item_record *r = s->known != NULL ? s->known->record : NULL;
-    char *place;
-    bool is_accepted;
 
-    if (r == NULL || strcmp(item_name(s), r->manifest->true_name) != 0) {
-        return false;
+    s->has_findings = s->db != NULL && decay_has_any(s->db, NULL);
+    s->is_next = r != NULL && strcmp(item_name(s), r->manifest->true_name) == 0;
+    if (s->is_next && s->accepts_decay) {
+        char *place =
+            mem_join(r->directory[1] != '\0' ? r->directory : "", r->file_name);
+
+        s->accepts_decay = strcmp(place, s->tree.path) == 0;
+        free(place);
     }
-    place = mem_join(strcmp(r->directory, "/") != 0 ? r->directory : "",
-                     r->file_name);
-    is_accepted = s->accepts_decay && strcmp(place, s->tree.path) == 0;
-    free(place);
-    return !is_accepted;
 }
 
 static int make_leaves(struct share *s, struct err *e)
@@ -376,10 +378,11 @@ static void plan_work(void *arg)
         return;
     }
     s->is_all_known = has_known_pieces(s) && carry_match(s->known, &s->tree);
-    s->guards_decay = guards_decay(s);
+    plan_decay(s);
     for (size_t i = 0; i < s->tree.count; i++) {
-        if (s->tree.files[i].source == 0 && s->guards_decay) {
-            (void)carry_keep_decayed(s->known, &s->tree, i, NULL);
+        if (s->tree.files[i].source == 0 && s->has_findings && s->is_next &&
+            !s->accepts_decay) {
+            carry_skip_decayed(s->known, &s->tree, i);
         }
         c->bytes +=
             s->tree.files[i].source > 0 ? s->tree.files[i].stamp.size : 0;
@@ -688,28 +691,37 @@ static void build_manifest(struct share *s, struct err *e)
     free(name);
 }
 
-static void keep_decayed(struct share *s)
+/* Without an old entry it is left out; the caller refuses a single file. */
+static void hold_decayed(struct share *s)
 {
-    for (size_t i = 0; s->guards_decay && i < s->tree.count; i++) {
-        const struct tree_file *f = &s->tree.files[i];
+    struct tree *t = &s->tree;
+
+    for (size_t i = 0; s->has_findings && i < t->count; i++) {
+        struct tree_file *f = &t->files[i];
         merkle_hash root;
 
-        if (f->source == 0 && f->piece_count > 0) {
-            merkle_file_root((const merkle_hash *)s->hashes + f->first_piece,
-                             f->piece_count, f->stamp.size, s->piece_length,
-                             root);
-            (void)carry_keep_decayed(s->known, &s->tree, i, root);
+        if (f->piece_count == 0 || atomic_load(&f->failure) != LEFTOUT_NONE) {
+            continue;
+        }
+        merkle_file_root((const merkle_hash *)s->hashes + f->first_piece,
+                         f->piece_count, f->stamp.size, s->piece_length, root);
+        if (!decay_is_bad(s->db, root)) {
+            continue;
+        }
+        if (s->accepts_decay) {
+            decay_accept(s->db, root);
+        } else if (!(s->is_next && carry_keep_decayed(s->known, t, i, root)) &&
+                   tree_fail(t, i, LEFTOUT_DECAYED, -1, &(struct err){0}) < 0) {
+            tree_leave_out(t, f->path, LEFTOUT_DECAYED);
         }
     }
 }
 
 static int keep_entries(struct share *s, struct err *e)
 {
-    int rv;
-
-    keep_decayed(s);
-    rv = family_hold(&s->tree, has_base(s) ? s->known->record->manifest : NULL,
-                     s->recent, e);
+    int rv =
+        family_hold(&s->tree, has_base(s) ? s->known->record->manifest : NULL,
+                    s->recent, e);
 
     if (rv == 0 && has_base(s)) {
         rv = carry_keep(s->known, &s->tree, s->recent, e);
@@ -733,6 +745,7 @@ static void finish_work(void *arg)
     if (atomic_load(&s->is_cancelled)) {
         return;
     }
+    hold_decayed(s);
     if (tree_finish(&s->tree, &c->err) == 0 && keep_entries(s, &c->err) == 0) {
         if (has_base(s) && s->is_all_known && s->parent == NULL &&
             carry_is_same(s->known, &s->tree)) {
@@ -768,7 +781,7 @@ static void hand_over(struct share *s)
     if (has_base(s)) {
         s->ops->on_base(s->arg, s->known->record->manifest);
     }
-    if (s->tree.left_out.totals[LEFTOUT_DECAYED] > 0) {
+    if (s->tree.left_out.totals[LEFTOUT_DECAYED] > 0 && s->is_next) {
         s->ops->on_decay(s->arg, carry_find_good(s->known, &s->tree, m));
     }
     if (s->is_all_known) {
