@@ -157,11 +157,10 @@ filejob_verify_start(struct disk_port *port, struct content *content,
     return (struct filejob_verify *)&f;
 }
 
-void transfer_decay_record(struct transfer *t, struct bitfield *good,
-                           void (*then)(struct transfer *t,
-                                        struct bitfield *good))
+void transfer_decay_record(struct transfer *t, int code, const char *why,
+                           struct bitfield *good, transfer_decay_cb then)
 {
-    then(t, good);
+    then(t, code, why, good);
 }
 
 bool transfer_decay_has_any(const struct transfer *t)

@@ -279,10 +279,11 @@ static void conclude(struct transfer *t, int code, const char *why,
     t->on_checked(t);
 }
 
-static void on_decay_recorded(struct transfer *t, struct bitfield *good)
+static void on_decay_recorded(struct transfer *t, int code, const char *why,
+                              struct bitfield *good)
 {
     if (transfer_is_in(t, STAGE_HASHING) && !t->core->is_stopping) {
-        conclude(t, 0, NULL, good);
+        conclude(t, code, why, good);
     } else {
         bitfield_free(good);
         t->on_checked(t);
@@ -295,8 +296,8 @@ static void on_hashed(void *arg, int code, const char *why,
     struct transfer *t = arg;
 
     t->verify = NULL;
-    if (code == 0 && !bitfield_is_full(good)) {
-        transfer_decay_record(t, good, on_decay_recorded);
+    if (!bitfield_is_full(good)) {
+        transfer_decay_record(t, code, why, good, on_decay_recorded);
     } else {
         conclude(t, code, why, good);
     }

@@ -17,6 +17,7 @@
 #include "engine/store/storage.h"
 #include "engine/transfer/transfer_stage.h"
 #include "util/bitfield.h"
+#include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
 
@@ -26,7 +27,8 @@ struct decay_job {
     struct storage_stamp *stamps; /* under which the files were hashed */
     struct bitfield *good;
     struct bitfield *untouched; /* files that were whole under that stamp */
-    void (*then)(struct transfer *t, struct bitfield *good);
+    struct err err;             /* of the check */
+    transfer_decay_cb then;
 };
 
 /* ---- On a worker -------------------------------------------------------- */
@@ -87,9 +89,12 @@ static void judge(const struct decay_job *j, uint32_t file,
     bool is_decayed = bitfield_test(j->untouched, file) ||
                       decay_has_root(db, good, root) ||
                       (stamp->ctime_ns != 0 && decay_has_file(db, good, stamp));
+    bool has_root = memcmp(root, good, sizeof(merkle_hash)) != 0;
 
-    decay_note_file(db, good, stamp, is_decayed);
-    if (is_decayed && memcmp(root, good, sizeof(merkle_hash)) != 0) {
+    if (has_root || j->err.code == 0) { /* else it may only be unreadable */
+        decay_note_file(db, good, stamp, is_decayed);
+    }
+    if (is_decayed && has_root) {
         decay_note_root(db, good, root);
     }
 }
@@ -144,13 +149,12 @@ static void record_done(void *arg)
 
     j->good = NULL;
     j->transfer->jobs--;
-    j->then(j->transfer, good);
+    j->then(j->transfer, j->err.code, j->err.text, good);
     job_free(j);
 }
 
-void transfer_decay_record(struct transfer *t, struct bitfield *good,
-                           void (*then)(struct transfer *t,
-                                        struct bitfield *good))
+void transfer_decay_record(struct transfer *t, int code, const char *why,
+                           struct bitfield *good, transfer_decay_cb then)
 {
     const struct item_record *r = t->record;
     /* Without a ctime it may be an edit. An original is then held back all the
@@ -166,6 +170,9 @@ void transfer_decay_record(struct transfer *t, struct bitfield *good,
         .good = good,
         .untouched = bitfield_new((uint32_t)r->manifest->file_count),
         .then = then};
+    if (code != 0) {
+        (void)err_set(&j->err, code, "%s", why);
+    }
     for (uint32_t i = 0;
          r->stamps != NULL && j->stamps != NULL && i < r->manifest->file_count;
          i++) {

@@ -12,11 +12,13 @@ struct bitfield;
 struct storage_stamp;
 struct transfer;
 
-/* Record the decay that the check with the result `good` has found, before the
- * item's record takes the new stamps. `then` gets `good` back, later. */
-void transfer_decay_record(struct transfer *t, struct bitfield *good,
-                           void (*then)(struct transfer *t,
-                                        struct bitfield *good));
+typedef void (*transfer_decay_cb)(struct transfer *t, int code, const char *why,
+                                  struct bitfield *good);
+
+/* Record the decay that the check with this result has found, before the
+ * item's record takes the new stamps. `then` gets the result back, later. */
+void transfer_decay_record(struct transfer *t, int code, const char *why,
+                           struct bitfield *good, transfer_decay_cb then);
 
 /* Is this file, with this stamp, recorded as decayed? */
 bool transfer_decay_has(const struct transfer *t, uint32_t file,
