@@ -33,6 +33,7 @@ static bool record_files(struct profiledb *db, const struct item_record *r)
         const struct storage_stamp *s = &r->stamps[i];
 
         if (!choice_is_whole(f, r->good) && s->size == f->size &&
+            (!f->has_mtime || f->mtime == s->mtime_ns / NS_PER_S) &&
             s->ctime_ns != 0 &&
             s->ctime_ns / NS_PER_S + CLOCK_SLACK_S <
                 (int64_t)r->listing.serial) {
