@@ -7,7 +7,7 @@ import os
 import threading
 from typing import Iterator
 
-from clientlib import Client, Lab, check, make_file, run, wait_for
+from clientlib import Client, Lab, check, make_file, restart_without_privileges, run, wait_for
 from placelib import fill
 from publishlib import check_download, contents, wait_listed
 
@@ -62,6 +62,15 @@ def written_through_mmap(lab: Lab, anna: Client, bob: Client) -> None:
         check_download(bob, top)
 
 
+def unreadable_journal(lab: Lab, anna: Client) -> None:
+    top = fill(lab.path('locked'), {'db': 100, 'db-journal': 100, 'other': 1})
+    os.chmod(top + '/db-journal', 0)
+    restart_without_privileges(anna)
+    row, = anna.do('upload_file %s club' % top)
+    check({(entry['path'], entry['cause']) for entry in row['left_out']}
+          == {('db-journal', 'no_permission'), ('db', 'unreadable')}, 'it is not called busy')
+
+
 def main() -> None:
     with Lab() as lab:
         anna = lab.member('anna', 'club')
@@ -70,6 +79,7 @@ def main() -> None:
         held_together(lab, anna, bob, 'new-journal', {'db': 100}, 'db-journal')
         held_together(lab, anna, bob, 'old-journal', {'db': 100, 'db-journal': 200}, 'db')
         written_through_mmap(lab, anna, bob)
+        unreadable_journal(lab, anna)
 
 
 run(main)

@@ -3,7 +3,9 @@
 
 #include "engine/store/family.h"
 
+#include <errno.h>
 #include <stdlib.h>
+#include <unistd.h>
 
 #include "engine/disk/beneath.h"
 #include "engine/disk/sidecar.h"
@@ -13,7 +15,7 @@
 #include "util/mem.h"
 
 /* The values of a map by stem. */
-static char at_rest, in_use;
+static char at_rest, in_use, unreadable;
 
 static void note_sidecar(struct map *families, const char *path)
 {
@@ -47,8 +49,10 @@ static bool has_changed(const struct tree *t, const struct tree_file *f)
     return !storage_stamp_equal(&f->stamp, &now);
 }
 
-static void note_held(struct map *families, const struct map *held)
+/* A member that cannot be read will not come to rest by itself. */
+static void note_held(struct map *families, const struct tree *t)
 {
+    const struct map *held = t->held;
     size_t cursor = 0, size;
     const void *key;
 
@@ -56,7 +60,11 @@ static void note_held(struct map *families, const struct map *held)
         char *path = mem_strndup(key, size);
 
         if (state_of(families, path) != NULL || sidecar_stem(path) < size) {
-            set_in_use(families, path);
+            (void)map_put(families, path, sidecar_stem(path),
+                          faccessat(t->dir, path, R_OK, 0) < 0 &&
+                                  errno != ENOENT
+                              ? &unreadable
+                              : &in_use);
         }
         free(path);
     }
@@ -75,7 +83,7 @@ static struct map *find_families(const struct tree *t,
     for (size_t i = 0; i < old_count; i++) {
         note_sidecar(families, base->files[i].true_path);
     }
-    note_held(families, t->held);
+    note_held(families, t);
     for (size_t i = 0; map_count(families) > 0 && i < t->count; i++) {
         if (state_of(families, t->files[i].path) == &at_rest &&
             has_changed(t, &t->files[i])) {
@@ -105,14 +113,20 @@ int family_hold(struct tree *t, const struct manifest *base,
     base = base != NULL && base->is_directory ? base : NULL;
     families = find_families(t, base, recent);
     for (size_t i = 0; map_count(families) > 0 && i < t->count; i++) {
-        if (state_of(families, t->files[i].path) == &in_use) {
-            (void)tree_fail(t, i, LEFTOUT_CHANGED, P2P_EVERIFY, e);
+        const char *state = state_of(families, t->files[i].path);
+
+        if (state != NULL && state != &at_rest) {
+            (void)tree_fail(
+                t, i, state == &in_use ? LEFTOUT_CHANGED : LEFTOUT_UNREADABLE,
+                P2P_EVERIFY, e);
             has_dropped = true;
         }
     }
     for (size_t i = 0;
          map_count(families) > 0 && base != NULL && i < base->file_count; i++) {
-        if (state_of(families, base->files[i].true_path) == &in_use) {
+        const char *state = state_of(families, base->files[i].true_path);
+
+        if (state != NULL && state != &at_rest) {
             tree_hold(t, base->files[i].true_path);
         }
     }
