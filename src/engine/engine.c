@@ -392,6 +392,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     c->index = index_new();
     transfer_pool_open(c);
     c->shares = map_new();
+    c->repairs = map_new();
     engine_set_hooks(c);
     c->on_first_tracker = on_first_tracker;
     c->on_ended = on_ended;
@@ -491,6 +492,7 @@ static void close_core(struct engine *e)
     places_close(e->places);
     sharecmd_drop_all(c);
     map_free(c->shares, NULL);
+    map_free(c->repairs, NULL);
     limits_free(c->limits);
     map_free(c->groups, NULL);
     timer_free(c->tick);

@@ -20,15 +20,22 @@
 #include "engine/transfer/transfer_heal.h"
 #include "engine/transfer/transfer_pool.h"
 #include "engine/transfer/transfer_view.h"
+#include "net/loop.h"
 #include "util/err.h"
 #include "util/intl.h"
+#include "util/map.h"
 #include "util/mem.h"
+
+/* The holders of a version that was just published are still updating. */
+enum { PAUSE_MS = 500, PAUSES = 10 };
 
 struct repair {
     struct core *core;
     uint64_t request;
     struct repairjob job;    /* a worker's, unless `glimpse` loads */
     struct glimpse *glimpse; /* until its pieces are written */
+    struct timer *pause;
+    unsigned pauses;
     bool is_loading, is_canceled;
 };
 
@@ -62,6 +69,8 @@ static void finish(struct repair *r)
     const struct item_record *record = r->job.record;
 
     inflight_disown(r->core->inflight, r->request, r);
+    (void)map_remove(r->core->repairs, r->job.hash, INDEX_HASH);
+    timer_free(r->pause);
     if (r->is_canceled) {
         (void)err_set(&r->job.failure, P2P_ECANCELED, _("canceled"));
     }
@@ -100,6 +109,13 @@ static void on_loaded(void *arg, int code, const char *why,
 {
     struct repair *r = arg;
 
+    if (code == P2P_EAGAIN && r->pauses < PAUSES) {
+        r->pauses++;
+        glimpse_end(r->glimpse);
+        r->glimpse = NULL;
+        timer_start(r->pause, PAUSE_MS);
+        return;
+    }
     r->is_loading = false;
     if (code == 0) {
         r->job.fetched = content_ref(content);
@@ -109,24 +125,32 @@ static void on_loaded(void *arg, int code, const char *why,
     submit_step(r);
 }
 
-static void step_done(void *arg)
+static void fetch(void *arg)
 {
     struct repair *r = arg;
     const struct repairjob *j = &r->job;
-    struct core *c = r->core;
     struct endpoint near[GLIMPSE_HOLDERS];
+
+    r->is_loading = true;
+    r->glimpse = glimpse_start(r->core, j->record->group, j->record->manifest,
+                               j->first, j->count, on_loaded, r);
+    glimpse_set_holders(
+        r->glimpse, near,
+        lan_locate(r->core->lan, j->hash, near, GLIMPSE_HOLDERS));
+}
+
+static void step_done(void *arg)
+{
+    struct repair *r = arg;
+    struct core *c = r->core;
 
     glimpse_end(r->glimpse);
     r->glimpse = NULL;
     r->is_canceled |= c->is_stopping;
-    if (j->count == 0 || r->is_canceled) {
+    if (r->job.count == 0 || r->is_canceled) {
         finish(r);
     } else {
-        r->is_loading = true;
-        r->glimpse = glimpse_start(c, j->record->group, j->record->manifest,
-                                   j->first, j->count, on_loaded, r);
-        glimpse_set_holders(r->glimpse, near,
-                            lan_locate(c->lan, j->hash, near, GLIMPSE_HOLDERS));
+        fetch(r);
     }
     core_ask_ended(c);
 }
@@ -144,8 +168,15 @@ static void cancel(void *repair)
 
 void repair_start(struct core *c, const uint8_t hash[32], uint64_t request)
 {
-    struct repair *r = mem_calloc(1, sizeof *r);
+    struct repair *r;
 
+    if (map_get(c->repairs, hash, INDEX_HASH) != NULL) {
+        core_reply(c, request, P2P_EBUSY, _("it is being repaired already"));
+        return;
+    }
+    r = mem_calloc(1, sizeof *r);
+    (void)map_put(c->repairs, hash, INDEX_HASH, r);
+    r->pause = timer_new(c->loop, fetch, r);
     r->core = c;
     r->request = request;
     r->is_canceled = inflight_is_canceled(c->inflight, request);

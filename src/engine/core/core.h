@@ -130,7 +130,8 @@ struct core {
     struct groups *known; /* all of them; NULL while nobody is logged in */
     struct index *index;
     struct transfer_pool *pool;
-    struct map *shares; /* request number -> struct sharecmd */
+    struct map *repairs; /* hash -> struct repair */
+    struct map *shares;  /* request number -> struct sharecmd */
     struct inflight *inflight;
     struct core_orders *orders;
     TAILQ_HEAD(, inquiry) inquiries;
