@@ -33,6 +33,12 @@ def main() -> None:
               'a watch leaves out what a rule brings')
         check('later (a download from the same group)' in anna.log(), 'and names it')
 
+        with open(top + '/in/note', 'w') as f:
+            f.write('my own note')
+        anna.refused('verify club note', 'verify')
+        anna.do('upload_file %s club' % top)
+        check('in/note' in contents(bob, 'anna-all'), 'a file saved in the place of one is shared')
+
         anna.do('create_group other')
         row, = anna.do('upload_file %s other' % top)
         check(row['files'] == 5, 'another group gets all of it')

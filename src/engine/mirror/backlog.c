@@ -292,7 +292,7 @@ static void name_rest(struct flush *f, const struct index_row *row)
         if (b.cause != NULL) {
             name_path(f, mirror_directory(v->all[i]), NULL, LEFTOUT_STOPPED);
         }
-        name_all(f, mirror_directory(v->all[i]), &b.left_out, LEFTOUT_BUSY);
+        name_all(f, mirror_directory(v->all[i]), &b.left_out, LEFTOUT_DOWNLOAD);
     }
     if (row != NULL && row->is_original && !row->is_origin &&
         row->state >= INDEX_COMPLETE) {

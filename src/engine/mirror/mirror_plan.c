@@ -15,6 +15,7 @@
 #include "engine/mirror/mirror_work.h"
 #include "engine/mirror/treewatch.h"
 #include "engine/place/placerow.h"
+#include "engine/share/sharing.h"
 #include "engine/tracker/profile.h"
 #include "msgq/rows.h"
 #include "net/loop.h"
@@ -189,9 +190,9 @@ static bool is_as_refused(const struct mirror_refusal *before,
 
 /* Is the file a download from this group, or in one? Served again, it would go
  * back and forth between members who follow each other. */
-static bool is_download(const struct mirror *s, const char *relative)
+static bool is_download(const struct mirror *s, const struct dirscan_file *file)
 {
-    char *path = mem_printf("%s/%s", s->directory, relative), own[PATH_MAX];
+    char *path = mem_printf("%s/%s", s->directory, file->path), own[PATH_MAX];
     const struct index_row *row = NULL;
 
     while (row == NULL && strlen(path) > strlen(s->directory)) {
@@ -201,7 +202,9 @@ static bool is_download(const struct mirror *s, const char *relative)
         do {
             row = index_at(s->core->index, path, name, row);
         } while (row != NULL &&
-                 (row->is_original || row->state == INDEX_ORDERED ||
+                 (!sharing_is_download(row) ||
+                  (!row->is_directory && row->state == INDEX_COMPLETE &&
+                   row->size != file->stamp.size) ||
                   strcmp(row->group, s->group) != 0 ||
                   mirror_work_path(s, row, own)));
     }
@@ -214,7 +217,7 @@ static void share(struct mirror *s, const struct dirscan_file *file,
                   const struct index_row *row)
 {
     const struct mirror_refusal *before = map_get_text(s->refused, file->path);
-    bool is_foreign = is_download(s, file->path);
+    bool is_foreign = is_download(s, file);
 
     if (!is_foreign && (before == NULL || !is_as_refused(before, file))) {
         free(map_remove_text(s->refused, file->path));

@@ -23,6 +23,12 @@ const char *sharing_name(const struct sharecmd *s)
     return s->item_name != NULL ? s->item_name : s->name;
 }
 
+bool sharing_is_download(const struct index_row *row)
+{
+    return !row->is_original && row->state != INDEX_ORDERED && !row->is_away &&
+           (row->is_directory || row->state != INDEX_DAMAGED);
+}
+
 char *sharing_list_downloads(const struct core *c, const char *group)
 {
     const struct index_row *row;
@@ -32,7 +38,7 @@ char *sharing_list_downloads(const struct core *c, const char *group)
     while ((row = index_next(c->index, group, &cursor)) != NULL) {
         size_t size;
 
-        if (row->is_original) {
+        if (!sharing_is_download(row)) {
             continue;
         }
         size = strlen(row->directory) + strlen(row->file_name) + 2;

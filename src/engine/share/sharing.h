@@ -27,6 +27,7 @@ struct sharing_first {
     struct receipt_report report;
 };
 
+struct index_row;
 struct leftout;
 struct sharecmd;
 
@@ -95,6 +96,9 @@ struct sharecmd {
 };
 
 const char *sharing_name(const struct sharecmd *s); /* of the item */
+
+/* Does a download lie at its place, and not something of the user's? */
+bool sharing_is_download(const struct index_row *row);
 
 /* The places of a group's downloads, for exclusion_add_downloads(); free(). */
 char *sharing_list_downloads(const struct core *c, const char *group);
