@@ -32,6 +32,15 @@ def shared_inside(lab: Lab, anna: Client, bob: Client) -> None:
     check(os.path.exists(bob.home + '/trip/best/a'), 'what is shared from inside a download stays')
 
 
+def shared_around(lab: Lab, anna: Client, bob: Client) -> None:
+    anna.do('upload_file %s club' % fill(lab.path('wedding'), {'a': 10}))
+    bob.do('download_file club wedding %s/' % lab.path('pictures'))
+    bob.do('create_group family')
+    bob.do('upload_file %s family' % lab.path('pictures'))
+    bob.do('remove club wedding')
+    check(os.path.exists(lab.path('pictures', 'wedding', 'a')), 'so does a part of a shared folder')
+
+
 def served_again(lab: Lab, anna: Client, bob: Client) -> None:
     top = fill(lab.path('archive'), {'letter': 10})
     anna.do('serve %s club' % top)
@@ -53,6 +62,7 @@ def main() -> None:
         fetched_back(lab, anna, bob, 'shared', '')
         fetched_back(lab, anna, bob, 'watched', '--watch')
         shared_inside(lab, anna, bob)
+        shared_around(lab, anna, bob)
         served_again(lab, anna, bob)
 
 

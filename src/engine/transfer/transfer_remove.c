@@ -187,27 +187,40 @@ static bool is_used_by_other(const struct transfer *t)
     return false;
 }
 
-/* Is something inside the folder shared on its own? */
-static bool holds_original(const struct transfer *t)
+/* A folder for the download's own group leaves it out. */
+static bool is_nested(const struct index_row *o, const struct index_row *row,
+                      const char *place)
 {
-    char *top = mem_join(t->record->directory, t->record->file_name);
-    const struct index_row *o = NULL;
+    char *top = o->is_directory && strcmp(o->group, row->group) != 0
+                    ? mem_join(o->directory, o->file_name)
+                    : NULL;
+    bool is = mounts_is_below(o->directory, place) ||
+              (top != NULL && mounts_is_below(place, top));
+
+    free(top);
+    return is;
+}
+
+/* Is something inside it shared, or a folder around it? */
+static bool is_in_original(const struct transfer *t)
+{
+    char *place = mem_join(t->record->directory, t->record->file_name);
+    const struct index_row *o;
     size_t cursor = 0;
 
-    while (t->row->is_directory &&
-           (o = index_next(t->core->index, NULL, &cursor)) != NULL &&
-           !(o->is_original && mounts_is_below(o->directory, top))) {
-    }
-    free(top);
+    do {
+        o = index_next(t->core->index, NULL, &cursor);
+    } while (o != NULL && !(o->is_original && is_nested(o, t->row, place)));
+    free(place);
     return o != NULL;
 }
 
 void transfer_remove_data(struct transfer *t, bool with_original,
                           uint64_t request)
 {
-    bool keeps =
-        !with_original && !t->record->has_base &&
-        (t->record->is_original || is_used_by_other(t) || holds_original(t));
+    bool keeps = !with_original && !t->record->has_base &&
+                 (t->record->is_original || is_used_by_other(t) ||
+                  (t->record->complete && is_in_original(t)));
 
     remove_as(t, keeps ? TRANSFER_DATA_KEPT : TRANSFER_DATA_GOES, request);
 }
