@@ -23,6 +23,7 @@
 #include "util/fd.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/text.h"
 
 enum {
     RESTLESS_WRITES = 4, /* in a row, each within SHARE_QUIET_MS */
@@ -65,6 +66,7 @@ struct treewatch {
     struct treewatch_setup setup;
     bool keeps_litter;
     STAILQ_HEAD(, queued_event) queue;
+    const struct queued_event *last; /* of these */
     size_t queued;
     struct mounts_watch *mounts;
     struct map *watched; /* watch number -> path of a directory */
@@ -254,12 +256,14 @@ static void enqueue(struct treewatch *w, const struct dirwatch_event *e)
     q->event.name = e->name != NULL ? memcpy(q->name, e->name, size) : NULL;
     q->event.change = w->queued > QUEUE_MAX ? DIRWATCH_LOST : e->change;
     STAILQ_INSERT_TAIL(&w->queue, q, link);
+    w->last = q;
 }
 
 static void drain_queue(struct treewatch *w, bool replays)
 {
     struct queued_event *q;
 
+    w->last = NULL;
     while ((q = STAILQ_FIRST(&w->queue)) != NULL) {
         STAILQ_REMOVE_HEAD(&w->queue, link);
         if (replays) {
@@ -270,6 +274,17 @@ static void drain_queue(struct treewatch *w, bool replays)
     w->queued = 0;
 }
 
+/* As the kernel does, so that a fast writer in another tree fills no queue. */
+static bool is_repeat(const struct treewatch *w, const struct dirwatch_event *e)
+{
+    const struct dirwatch_event *last =
+        w->last != NULL ? &w->last->event : NULL;
+
+    return last != NULL && last->watch == e->watch &&
+           last->change == e->change && e->name != NULL &&
+           text_equal(last->name, e->name);
+}
+
 static void broadcast(void *arg, const struct dirwatch_event *e)
 {
     const struct treewatch_hub *hub = arg;
@@ -277,10 +292,10 @@ static void broadcast(void *arg, const struct dirwatch_event *e)
 
     LIST_FOREACH(w, &hub->watches, link)
     {
-        if (w->scan != NULL && !w->scan->is_done) {
-            enqueue(w, e);
-        } else {
+        if (w->scan == NULL || w->scan->is_done) {
             on_event(w, e);
+        } else if (!is_repeat(w, e)) {
+            enqueue(w, e);
         }
     }
 }

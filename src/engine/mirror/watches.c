@@ -118,6 +118,9 @@ static struct item_watch *watch_of(const struct watches *all,
     struct item_watch *w;
     size_t cursor = 0;
 
+    if (!row->is_original && !row->is_watched) {
+        return NULL;
+    }
     while ((w = map_next(all->by_key, &cursor, NULL, NULL)) != NULL) {
         if (strcmp(strrchr(w->path, '/') + 1, row->file_name) == 0 &&
             row == sharing_find_own(w->core, w->group, name_of(w), w->path)) {
