@@ -60,7 +60,7 @@ def vanished(lab: Lab, anna: Client, bob: Client) -> None:
     os.rename(top + '-gone', top)
     wait_cause(anna, 'top', 'vanished')
     anna.stop()
-    check('top: changes are not published: most of its files have vanished' in
+    check('top: changes are not published: it stopped when most of its files had' in
           command(lab, anna, 'list_files club').stdout, 'after a restart, and as text')
     anna.start()
     anna.do('upload_file %s club' % top)

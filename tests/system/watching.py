@@ -103,7 +103,7 @@ def rule_7_mass_deletion_waits(lab: Lab, anna: Client, bob: Client) -> None:
     before = version(bob, 'top')
     shutil.rmtree(top + '/moved')
     fill(top, {'b': 1})
-    wait_told(anna, '21 of its 22 files have vanished')
+    wait_told(anna, '21 of its 22 files had vanished')
     check(version(bob, 'top') == before, 'nothing is published')
     check(listed(anna)['top']['files_removed'] == 21, 'the row tells')
     anna.do('upload_file %s club' % top)

@@ -207,8 +207,8 @@ static void show_block(struct item_watch *w, const char *text)
     if (w->block == BLOCK_VANISHED) {
         set_problem(w, "vanished",
                     text != NULL ? text
-                                 : _("most of its files have vanished; if that "
-                                     "is intended, share it again"));
+                                 : _("it stopped when most of its files had "
+                                     "vanished; share it again to go on"));
     } else if (w->block == BLOCK_NEWER) {
         set_problem(
             w, "newer_version",

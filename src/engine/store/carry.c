@@ -420,8 +420,8 @@ int carry_keep(const struct carry *c, struct tree *t, const struct map *recent,
     if (recent != NULL && a.vanished > CARRY_VANISHED_MIN &&
         a.vanished > m->file_count / 2) {
         return err_set(e, P2P_ERANGE,
-                       _("%u of its %zu files have vanished; if that is "
-                         "intended, share it again"),
+                       _("it stopped when %u of its %zu files had vanished; "
+                         "share it again to go on"),
                        (unsigned)a.vanished, m->file_count);
     }
     return t->count + t->extra_count > before ? tree_rearrange(t, e) : 0;
