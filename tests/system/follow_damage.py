@@ -89,6 +89,14 @@ def row_of_a_rule(lab: Lab, anna: Client, bob: Client, into: str) -> None:
     bob.do('unfollow club album')
 
 
+def hidden_beside_a_rule(lab: Lab, anna: Client, bob: Client, into: str) -> None:
+    bob.do('follow club --into ' + into)
+    anna.do('upload_file %s club' % fill(lab.path('project'), {'.env': 10}))
+    check('project' in bob.refused(ONCE, 'io'), '--once ends beside a rule that also leaves it')
+    bob.do('unfollow club')
+    anna.do('unpublish club project')
+
+
 def older_original(lab: Lab, anna: Client, bob: Client, into: str) -> None:
     anna.do('upload_file %s club' % make_file(lab.path('twin'), 100))
     bob.do('upload_file %s club' % shutil.copy2(lab.path('twin'), into))
@@ -103,7 +111,7 @@ def main() -> None:
     with Lab() as lab:
         anna = lab.member('anna', 'club')
         bob = lab.member('bob', 'club', anna)
-        for part in folder, single_files, row_of_a_rule, older_original:
+        for part in folder, single_files, row_of_a_rule, hidden_beside_a_rule, older_original:
             part(lab, anna, bob, bob.home + '/club')
 
 

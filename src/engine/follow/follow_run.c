@@ -342,7 +342,8 @@ static void decide(struct follow_item *i, const struct catalog_file *f,
     state = follow_decide(&facts);
     if (state == FOLLOW_DONE) {
         follow_rule_drop_item(i);
-    } else if (i->state == FOLLOW_FAILED && facts.is_ordered) {
+    } else if ((i->state == FOLLOW_FAILED || i->state == FOLLOW_HIDDEN) &&
+               facts.is_ordered) {
         return; /* by another rule: the two would take turns without a pause */
     } else if (state != FOLLOW_WANTED) {
         i->state = state;
