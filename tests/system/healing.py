@@ -8,8 +8,9 @@ import signal
 import sys
 from typing import Iterable, List
 
-from clientlib import Client, Lab, check, freeze, make_file, run, sha256, wait_for
-from placelib import fill, tree
+from clientlib import (Client, Lab, check, freeze, make_file, restart_without_privileges, run,
+                       sha256, wait_for)
+from placelib import fill, listed, tree
 from profilelib import journal_size, rows
 from samplelib import preload
 
@@ -135,6 +136,30 @@ def repair_during_an_update(lab: Lab, alice: Client, bob: Client) -> None:
     bob.do('unfollow club diary')
 
 
+def repair_that_failed_once(lab: Lab, alice: Client) -> None:
+    fred = lab.member('fred', 'club', alice)
+    source = fill(lab.path('scans'), {'a': 100, 'sub/b': 100, 'sub/c': 100})
+    alice.do('upload_file %s club' % source)
+    fred.do('download_file club scans')
+    restart_without_privileges(fred)
+    top = fred.home + '/scans'
+    os.truncate(top + '/sub/b', 0)
+    os.chmod(top + '/sub', 0)
+    check(not fred.ask('verify club scans --repair')['ok'], 'a repair fails in a closed folder')
+    os.chmod(top + '/sub', 0o755)
+    fred.do('list')
+    fred.stop()
+    fred.start()
+    wait_for(lambda: fred.ask('verify club scans --repair')['ok'], 'the next repair')
+    check(tree(top) == tree(source), 'it succeeds only when the copy is whole')
+
+    os.truncate(top + '/a', 0)
+    alice.do('upload_file %s club' % fill(source, {'new': 1}))
+    wait_for(lambda: listed(fred)['scans']['update'], 'the next version')
+    check('download_file' in fred.refused('verify club scans --repair', 'not_found'),
+          'it does not wait for a version that nobody offers')
+
+
 def restart(lab: Lab, client: Client, days: int) -> None:
     """On a disk that misreads the file to which NAME.rot points, so many days later."""
     client.do('list')
@@ -195,6 +220,7 @@ def main() -> None:
         changed_folder(lab, alice, bob)
         repair_during_an_update(lab, alice, bob)
         rule_10_decay(lab, alice)
+        repair_that_failed_once(lab, alice)
 
 
 run(main)

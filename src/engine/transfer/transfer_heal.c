@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "engine/core/core.h"
+#include "engine/index/index.h"
 #include "engine/store/item.h"
 #include "engine/store/storage.h"
 #include "engine/transfer/transfer.h"
@@ -26,6 +27,9 @@ static void repair(struct transfer *t, uint64_t request)
                !transfer_is_going(t)) {
         /* That leaves changed files as they are. */
         transfer_when_complete(t, request, repair);
+        if (t->record->wish != ITEM_RUN) {
+            transfer_resume(t, 0);
+        }
     } else {
         t->repair_request = request;
         transfer_verify(t, request);
@@ -45,10 +49,12 @@ static void tell_result(struct transfer *t, uint64_t request)
         transfer_postpone(t, request, tell_result);
     } else if (transfer_is_lost(t) || transfer_check_is_due(t)) {
         core_reply(t->core, request, P2P_EIO, t->reason);
-    } else if (t->is_damaged) {
+    } else if (t->is_damaged || transfer_has_blocked(t) ||
+               !t->record->complete) {
         transfer_refuse_unfit(t, request);
     } else {
-        transfer_reply_row(t, request);
+        transfer_answer_later(t, request, NULL, NULL);
+        transfer_answer_waiters(t, 0, NULL);
     }
 }
 
@@ -105,7 +111,20 @@ static void repair_decay(struct transfer *t)
         }
     }
     transfer_remember(t);
-    transfer_update_repair(t, 0);
+    transfer_update_repair(t, true);
+}
+
+static void repair_download(struct transfer *t, uint64_t request)
+{
+    if (t->is_damaged && t->row->wish != INDEX_THIS_VERSION) {
+        core_reply(t->core, request, P2P_ENOENT,
+                   _("this version is no longer shared; 'download_file' "
+                     "brings the newest"));
+        return;
+    }
+    transfer_remember(t);
+    transfer_when_complete(t, request, tell_result);
+    transfer_update_repair(t, false);
 }
 
 /* After the check: for that request, or with 0 for the decay that it found. */
@@ -120,8 +139,7 @@ static void transfer_heal(struct transfer *t, uint64_t request)
             repair_decay(t);
         }
     } else if (!t->record->is_original) {
-        transfer_remember(t);
-        transfer_update_repair(t, request);
+        repair_download(t, request);
     } else if (transfer_decay_has_any(t)) {
         t->repair_original(t->core, t->hash, request);
     } else {

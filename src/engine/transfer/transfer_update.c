@@ -122,18 +122,20 @@ bool transfer_update_prepare(struct transfer *older, struct item_record *r)
 
 /* ---- Repairing ---------------------------------------------------------- */
 
-void transfer_update_repair(struct transfer *t, uint64_t request)
+void transfer_update_repair(struct transfer *t, bool is_only_decay)
 {
     struct item_record *r = t->record;
 
-    transfer_answer_later(t, request, NULL, NULL);
     if (r->complete) {
         transfer_choice_end_update(t);
         r->has_base = true;
         r->has_part = false;
-        r->keeps_deleted = request == 0; /* only decay, then */
+        r->keeps_deleted = is_only_decay;
         memcpy(r->base, t->hash, sizeof r->base);
         transfer_choice_renew(t);
+        if (r->blocked != NULL && !is_only_decay) {
+            choice_add(t->more, r->blocked);
+        }
         transfer_run(t);
     }
 }

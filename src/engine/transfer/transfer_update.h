@@ -22,9 +22,8 @@ bool transfer_is_update(const struct transfer *t);
  * False while that is being opened, or its download is being ended. */
 bool transfer_update_prepare(struct transfer *older, struct item_record *r);
 
-/* Download again the files of a complete download that do not fit. `request`
- * (0: none) is answered when they do. */
-void transfer_update_repair(struct transfer *t, uint64_t request);
+/* Download again the files of a complete download that do not fit. */
+void transfer_update_repair(struct transfer *t, bool is_only_decay);
 
 /* It is withdrawn or replaced, and so no longer offered or downloaded. Its row
  * stays for a later version; only that of a replaced one is listed. */
