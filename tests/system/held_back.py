@@ -1,7 +1,9 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """A file that stays open or never rests is named, and holds back those that belong to it."""
+import contextlib
 import os
+import sqlite3
 
 from backloglib import command, growing, run_parts
 from clientlib import Client, Lab, check, run, wait_for
@@ -67,4 +69,23 @@ def database(lab: Lab, anna: Client, bob: Client) -> None:
     wait_for(lambda: sizes() == {'db': 10, 'db-wal': 3, 'other': 4}, 'all of them')
 
 
-run(lambda: run_parts(watched, served, database))
+def real_database(lab: Lab, anna: Client, bob: Client) -> None:
+    """A withdrawal deletes nothing, so a served journal would stay beside later states."""
+    def rows_at_bob() -> int:
+        row, = bob.do('download_file club db')
+        with contextlib.closing(sqlite3.connect('file:%s?immutable=1' % row['path'], uri=True)) as c:
+            return c.execute('SELECT count(*) FROM t').fetchone()[0]
+    top = fill(lab.path('top'), {'travel': 512, 'travel-journal': 512})
+    db = sqlite3.connect(top + '/db', isolation_level=None)
+    db.executescript('PRAGMA journal_mode=wal; CREATE TABLE t(x); INSERT INTO t VALUES(1)')
+    for name in os.listdir(top):
+        os.utime(os.path.join(top, name), (1, 1))
+    check(busy(anna.do('serve %s club' % top)) == {'db'}, 'an idle database needs its -wal')
+    check(set(listed(bob)) == {'travel', 'travel-journal'}, 'neither is served; namesakes are')
+    wait_told(anna, 'db is held back')
+    db.close()
+    wait_for(lambda: 'db' in listed(bob), 'the closed database')
+    check(rows_at_bob() == 1 and len(listed(bob)) == 3, 'it is whole by itself')
+
+
+run(lambda: run_parts(watched, served, database, real_database))

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
 /* sidecar: files that are valid only together, such as an SQLite database and
- * its journals. They share a stem. No I/O. */
+ * its journals. They share a stem. */
 #ifndef P2P_ENGINE_SIDECAR_H
 #define P2P_ENGINE_SIDECAR_H
 
@@ -13,5 +13,10 @@ size_t sidecar_stem(const char *path);
 /* Is it one that is written through mmap()? That changes the file's stamp only
  * if the page was clean, and on tmpfs never. */
 bool sidecar_is_mapped(const char *path);
+
+/* Is the stem of `name` in `dir` an SQLite database? And is that incomplete
+ * without a journal that lies beside it? Workers. */
+bool sidecar_has_database(int dir, const char *name);
+bool sidecar_is_needed(int dir, const char *name);
 
 #endif /* P2P_ENGINE_SIDECAR_H */

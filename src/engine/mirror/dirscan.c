@@ -17,6 +17,7 @@
 #include "engine/disk/exclusion.h"
 #include "engine/disk/guard.h"
 #include "engine/disk/mounts.h"
+#include "engine/disk/sidecar.h"
 #include "engine/mirror/dirwatch.h"
 #include "engine/store/tree.h"
 #include "util/err.h"
@@ -59,7 +60,7 @@ static void add_dir(struct dirscan *d, const char *path, int watch)
 
 /* `path` is taken. */
 static void add_file(struct dirscan *d, char *path, const struct stat *status,
-                     bool has_ctime)
+                     bool has_ctime, bool needs_journal)
 {
     struct dirscan_file *f;
 
@@ -76,6 +77,7 @@ static void add_file(struct dirscan *d, char *path, const struct stat *status,
     f = &d->files[d->file_count++];
     memset(f, 0, sizeof *f);
     f->path = path;
+    f->needs_journal = needs_journal;
     storage_make_stamp(status, &f->stamp);
     f->stamp.ctime_ns = has_ctime ? f->stamp.ctime_ns : 0;
     f->rights = (struct dirscan_rights){status->st_mode, status->st_uid,
@@ -101,6 +103,8 @@ static void watch_directory(struct dirscan *d, int notify, int fd,
     }
     d->is_unwatched = true;
 }
+
+enum { PAGE_MIN = 512 /* bytes, in SQLite */ };
 
 /* One walk. */
 struct dir_walk {
@@ -229,6 +233,13 @@ static bool examine(const struct dir_walk *w, const struct dir_level *parent,
         return false;
     }
     cause = find_cause(w, name, path, parent->depth, status->st_mode);
+    /* As an item of its own, a journal would outlive its state of the database.
+     */
+    if (cause == LEFTOUT_NONE && S_ISREG(status->st_mode) &&
+        name[sidecar_stem(name)] != '\0' &&
+        sidecar_has_database(parent->fd, name)) {
+        cause = LEFTOUT_TEMPORARY;
+    }
     if (cause != LEFTOUT_NONE) {
         leftout_add(&w->d->left_out, path, cause);
     }
@@ -248,7 +259,10 @@ static void walk_entry(const struct dir_walk *w, const struct dir_level *parent,
     if (!examine(w, parent, name, path, &status)) {
         free(path);
     } else if (S_ISREG(status.st_mode)) {
-        add_file(w->d, path, &status, parent->has_ctime);
+        /* A database is a whole number of pages. */
+        add_file(w->d, path, &status, parent->has_ctime,
+                 status.st_size > 0 && status.st_size % PAGE_MIN == 0 &&
+                     sidecar_is_needed(parent->fd, name));
     } else {
         if (open_below(w, parent, name, path, &below)) {
             walk_directory(w, &below, path);

@@ -33,6 +33,7 @@ struct dirscan_file {
     char *path; /* relative, '/'-joined */
     struct storage_stamp stamp;
     struct dirscan_rights rights;
+    bool needs_journal; /* sidecar_is_needed() */
 };
 
 struct dirscan_dir {

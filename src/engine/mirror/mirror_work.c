@@ -129,6 +129,7 @@ void mirror_work_hold(struct mirror *s, const char *path,
         touch_row(s, row);
     }
     h->size = file != NULL ? file->stamp.size : 1;
+    h->needs_journal = file != NULL && file->needs_journal;
     h->is_new = row == NULL;
     if (!timer_is_running(s->release)) {
         timer_start(s->release, MIRROR_RELEASE_MS);
@@ -149,6 +150,11 @@ void mirror_work_release(struct mirror *s, const char *path)
     free(h);
 }
 
+static bool stays_held(const struct mirror *s, const struct mirror_hold *h)
+{
+    return h->needs_journal || treewatch_is_in_use(s->watch, h->path, h->size);
+}
+
 /* Rest is no event, and the close of a file is none for its sidecars. */
 void mirror_work_on_release(void *mirror)
 {
@@ -160,8 +166,9 @@ void mirror_work_on_release(void *mirror)
     while ((h = map_next(s->held, &cursor, NULL, NULL)) != NULL) {
         if (!treewatch_is_in_use(s->watch, h->path, h->size)) {
             treewatch_scan(s->watch, h->path, 0);
-        } else if (!h->is_told && h->since_ms + BACKLOG_NOTICE_MS <=
-                                      loop_now_ms(s->core->loop)) {
+        }
+        if (stays_held(s, h) && !h->is_told &&
+            h->since_ms + BACKLOG_NOTICE_MS <= loop_now_ms(s->core->loop)) {
             h->is_told = true;
             if (told++ < MIRROR_NOTICES) {
                 core_notice(s->core, NOTICE_WARNING, s->group, NULL,
@@ -203,7 +210,7 @@ bool mirror_work_is_flushed(const struct mirror *s, int64_t since_ms)
     cursor = 0;
     do {
         h = map_next(s->held, &cursor, NULL, NULL);
-    } while (h != NULL && treewatch_is_in_use(s->watch, h->path, h->size));
+    } while (h != NULL && stays_held(s, h));
     return h == NULL;
 }
 
@@ -217,7 +224,8 @@ void mirror_work_add(struct mirror *s, const char *path,
     int64_t planned_ms = w != NULL ? w->planned_ms : loop_now_ms(s->core->loop);
 
     mirror_work_drop(s, path);
-    if (treewatch_is_in_use(s->watch, path,
+    if ((file != NULL && file->needs_journal) ||
+        treewatch_is_in_use(s->watch, path,
                             file != NULL ? file->stamp.size : 1)) {
         mirror_work_hold(s, path, file, row);
         return;

@@ -20,7 +20,8 @@ struct map;
 struct mirror_hold {
     int64_t since_ms;
     uint64_t size;
-    bool is_new; /* the file has no item yet */
+    bool is_new;        /* the file has no item yet */
+    bool needs_journal; /* at the last scan */
     bool is_told;
     char path[];
 };
