@@ -259,6 +259,7 @@ static const struct rowfield transfer_fields[] = {
     FIELD(U32, transfer, bad_blocks, "bad_blocks"),
     FIELD(BOOL, transfer, is_origin, "origin"),
     FIELD(BOOL, transfer, is_original, "original"),
+    FIELD(BOOL, transfer, has_decayed, "decayed"),
     FIELD(TEXT, transfer, left_out, "left_out"),
     FIELD(TEXT, transfer, left_out_summary, NULL),
     FIELD(U32, transfer, left_out_count, "left_out_count"),

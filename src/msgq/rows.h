@@ -130,6 +130,7 @@ struct row_transfer {
     uint64_t reused;   /* bytes of `have` that an older version gave */
     uint32_t bad_blocks;
     bool is_origin;   /* of a directory that is served */
+    bool has_decayed; /* some of `changed` have, and are not published */
     bool is_original; /* shared from where it lies, not loaded */
     /* Of a folder that was shared here. The list (msgq/leftout.h) is only in
      * the answer to that command; else NULL. */

@@ -79,8 +79,10 @@ void transfer_describe_damage(const struct transfer *t, char *out, size_t size)
 void transfer_refuse_damaged(struct transfer *t, uint64_t request)
 {
     int code = t->unreadable != NULL ? t->unreadable_code : P2P_EVERIFY;
-    const char *why = t->unreadable != NULL
-                          ? t->unreadable
+    char *decay = transfer_decay_text(t, false);
+    const char *why = t->unreadable != NULL ? t->unreadable
+                      : decay != NULL
+                          ? decay
                           : _("its files on this computer have changed; move "
                               "them away to download it again");
 
@@ -89,6 +91,7 @@ void transfer_refuse_damaged(struct transfer *t, uint64_t request)
     } else if (t->more == NULL) { /* or what is missing comes again */
         transfer_answer_waiters(t, code, why);
     }
+    free(decay);
 }
 
 /* Say to the user how it ended: `bad` pieces do not fit. */

@@ -18,6 +18,7 @@
 #include "engine/store/content.h"
 #include "engine/store/item.h"
 #include "engine/swarm/swarm.h"
+#include "engine/transfer/transfer_decay.h"
 #include "engine/transfer/transfer_missing.h"
 #include "engine/transfer/transfer_stage.h"
 #include "engine/transfer/transfer_why.h"
@@ -399,6 +400,7 @@ static void fill_names(const struct transfer *t,
     if ((t->is_damaged || transfer_has_blocked(t)) && t->unreadable == NULL &&
         !transfer_is_checking(t)) {
         row->changed = transfer_missing_lines(t);
+        row->has_decayed = transfer_decay_has_any(t);
     }
     if (transfer_is_in(t, STAGE_LOADING) && transfer_why_is_alone(loaded) &&
         row->files_here > 0) {

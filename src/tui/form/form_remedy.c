@@ -248,9 +248,10 @@ static struct remedies for_code(const struct ui *ui, const struct command *c,
     case P2P_ENOENT:
         return (struct remedies){c->group != NULL ? &list : NULL, NULL};
     case P2P_EVERIFY:
-        return (struct remedies){t != NULL && t->is_original ? &reshare
-                                 : c->kind == COMMAND_VERIFY ? &repair
-                                                             : NULL,
+        return (struct remedies){t != NULL && t->has_decayed   ? &repair
+                                 : t != NULL && t->is_original ? &reshare
+                                 : c->kind == COMMAND_VERIFY   ? &repair
+                                                               : NULL,
                                  NULL};
     case P2P_ENOTRACKER:
     case P2P_ECONNECT:

@@ -32,7 +32,8 @@ bool version_has_update(const struct main_item *item)
 bool version_is_damaged(const struct main_item *item)
 {
     return item != NULL && item->transfer != NULL &&
-           item->transfer->changed != NULL && !item->transfer->is_original;
+           (item->transfer->has_decayed ||
+            (item->transfer->changed != NULL && !item->transfer->is_original));
 }
 
 static void list_changes(const struct row_file *f, bool is_brief, char *out,
@@ -88,6 +89,10 @@ const char *version_summary(const struct main_item *item, bool is_brief,
 {
     const struct row_file *f = item != NULL ? item->file : NULL;
 
+    if (item != NULL && item->transfer != NULL && item->transfer->has_decayed) {
+        snprintf(out, size, "%s", _("decayed"));
+        return out;
+    }
     if (f == NULL || (f->cause == NULL && f->held_back == NULL)) {
         return version_counts(item, is_brief, out, size);
     }
