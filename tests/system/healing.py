@@ -158,6 +158,7 @@ def repair_that_failed_once(lab: Lab, alice: Client) -> None:
     wait_for(lambda: listed(fred)['scans']['update'], 'the next version')
     check('download_file' in fred.refused('verify club scans --repair', 'not_found'),
           'it does not wait for a version that nobody offers')
+    fred.do('list')  # its last command gives the exit status
 
 
 def restart(lab: Lab, client: Client, days: int) -> None:

@@ -46,6 +46,19 @@ def while_the_tracker_is_away(lab: Lab, d: Dump) -> None:
     wait_for(lambda: d.holds(sun='sun', mon='mon', tue='sat'), 'the kept download')
 
 
+def same_content_anew(lab: Lab, d: Dump) -> None:
+    """With the same date it is the very item that is here."""
+    d.bob.stop()
+    for day in 'one', 'two':
+        d.anna.do('unpublish club dump')
+        d.anna.ask('forget club dump')
+        d.sums[day] = sha256(make_file(lab.path('dump'), 3000, 'same'))
+        os.utime(lab.path('dump'), (1, 1))
+        d.anna.do('upload_file %s club' % lab.path('dump'))
+        d.download_in(day)
+    check(d.holds(one='one', two='two'), 'an equal file is copied there')
+
+
 def main() -> None:
     with Lab() as lab:
         anna = lab.member('anna', 'club')
@@ -68,6 +81,7 @@ def main() -> None:
         d.download_in('tue')
         check(d.holds(mon='mon', tue='sat'), 'and a command in its directory')
         while_the_tracker_is_away(lab, d)
+        same_content_anew(lab, d)
 
 
 run(main)

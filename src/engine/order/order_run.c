@@ -766,6 +766,12 @@ static void examine(struct order *o)
     struct order_attempt *a = o->attempt;
     struct index_row *row = find_held(o);
 
+    if (o->anew_directory != NULL && row != NULL && row == held_version(o) &&
+        row->state == INDEX_COMPLETE && a->is_listed &&
+        row->serial < a->listing.serial) {
+        o->is_usual =
+            false; /* the same content was shared anew: it is copied */
+    }
     if (o->anew_directory != NULL && a->manifest == NULL && a->err.code == 0 &&
         row != NULL && held_version(o) == NULL) {
         inquiry_start(core_of(o), &a->listing, on_lineage, await(o, true));
