@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 """A rule knows its disk under another device number, and goes on after a restore to a new one."""
 import os
+import shutil
 import subprocess
 
 from clientlib import Client, Lab, check, make_file, run, sha256, skip_part, wait_for
@@ -92,9 +93,31 @@ def restored_by_tar(lab: Lab, anna: Client, bob: Client) -> None:
     restored(lab, anna, bob, 'tar -C {0} -c into | tar -C {1} -x')
 
 
+def restored_from_an_old_backup(lab: Lab, anna: Client, bob: Client) -> None:
+    point, top = lab.path('point'), lab.path('all', 'top')
+    anna.do('upload_file %s club' % fill(top, {'a': 10, 'sub/late': 10}))
+    anna.do('upload_file %s club' % make_file(lab.path('all', 'song'), 10))
+    with plugged(lab, 'ext4', point) as first:
+        bob.do('follow club --once --into %s/into' % point)
+        bob.do('follow club --into %s/into' % point)
+        bob.stop()
+        shutil.copytree(point + '/into', lab.path('backup'),
+                        ignore=shutil.ignore_patterns('sub', 'song'))
+        first.unplug()
+    with plugged(lab, 'ext4', point, 'second'):
+        shutil.copytree(lab.path('backup'), point + '/into')
+        bob.start()
+        bob.do('follow club')
+        bob.stop()
+        bob.start()
+        bob.do('follow club --once --into %s/into' % point)
+        check(tree(point + '/into') == tree(lab.path('all')), 'what the backup lacks comes again')
+        bob.stop()
+
+
 def main() -> None:
     enter_namespace()
-    for part in device_number, restored_by_cp, restored_by_tar:
+    for part in device_number, restored_by_cp, restored_by_tar, restored_from_an_old_backup:
         with Lab() as lab:
             anna = lab.member('anna', 'club')
             part(lab, anna, lab.member('bob', 'club', anna))

@@ -130,15 +130,17 @@ static void mark_again(void *unused, const struct profiledb_row *row)
     (void)has_mark((const char *)row->key + strlen("dir "), true);
 }
 
-void follow_place_begin(struct profiledb *db, const char *directory,
+bool follow_place_begin(struct profiledb *db, const char *directory,
                         bool accepts)
 {
     char *disk = mem_printf("disk %s", directory);
     char *made = mem_printf("dir %s/", directory);
+    bool is_new;
 
     place_note(db, directory);
-    if (place_check_mounted(db, directory, &(struct err){0}) == 0 &&
-        !is_on_its_disk(db, directory) && accepts) {
+    is_new = place_check_mounted(db, directory, &(struct err){0}) == 0 &&
+             !is_on_its_disk(db, directory) && accepts;
+    if (is_new) {
         profiledb_delete(db, PROFILEDB_FOLLOWS, disk, strlen(disk));
         (void)is_on_its_disk(db, directory);
         (void)profiledb_each(db, PROFILEDB_FOLLOWS, made, strlen(made),
@@ -146,6 +148,7 @@ void follow_place_begin(struct profiledb *db, const char *directory,
     }
     free(made);
     free(disk);
+    return is_new;
 }
 
 static int refuse_foreign(const char *path, struct err *e)

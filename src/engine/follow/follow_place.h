@@ -17,8 +17,9 @@ struct follow_place {
 };
 
 /* At the command: remembers the disk of `directory`; one that has replaced the
- * known one only if it `accepts`. */
-void follow_place_begin(struct profiledb *db, const char *directory,
+ * known one only if it `accepts`.
+ * True when it has accepted another. */
+bool follow_place_begin(struct profiledb *db, const char *directory,
                         bool accepts);
 
 /* A code when nothing can go into a rule's `directory`; P2P_ENOENT when its

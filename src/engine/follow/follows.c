@@ -10,6 +10,7 @@
 #include "engine/core/saves.h"
 #include "engine/disk/disk.h"
 #include "engine/follow/follow_place.h"
+#include "engine/follow/follow_refill.h"
 #include "engine/follow/follow_run.h"
 #include "engine/group/group.h"
 #include "engine/group/route.h"
@@ -168,6 +169,7 @@ struct rule_look {
     struct rows rows;
     bool begins;     /* at the command; with a request it accepts a disk */
     bool needs_disk; /* without it, files only seem to be removed */
+    bool has_new_disk;
     struct err err;
 };
 
@@ -180,7 +182,8 @@ static void look_work(void *arg)
         char *others = row->reason;
 
         if (l->begins) {
-            follow_place_begin(l->db, row->path, l->request != 0);
+            l->has_new_disk =
+                follow_place_begin(l->db, row->path, l->request != 0);
         }
         if (follow_place_check_top(l->db, row->path, &l->err) < 0) {
             row->reason = others != NULL
@@ -201,6 +204,13 @@ static void look_done(void *arg)
 {
     struct rule_look *l = arg;
 
+    if (l->has_new_disk) {
+        l->has_new_disk = false;
+        follow_refill(l->core,
+                      ((struct row_follow *)rows_at(&l->rows, 0))->path,
+                      look_done, l);
+        return;
+    }
     if (l->needs_disk && l->err.code == P2P_ENOENT) {
         core_reply(l->core, l->request, P2P_EIO, l->err.text);
     } else if (l->request != 0) {
