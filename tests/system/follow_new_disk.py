@@ -110,6 +110,7 @@ def restored_from_an_old_backup(lab: Lab, anna: Client, bob: Client) -> None:
         bob.do('follow club')
         bob.stop()
         bob.start()
+        check('answered' not in reason(bob), 'a tracker that is being called stops no rule')
         bob.do('follow club --once --into %s/into' % point)
         check(tree(point + '/into') == tree(lab.path('all')), 'what the backup lacks comes again')
         bob.stop()

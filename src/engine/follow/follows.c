@@ -647,8 +647,35 @@ void follows_unfollow(struct core *c, const struct command *command)
             : _("you do not follow that; 'follows' lists what you do"));
 }
 
+static void list_rules(void *arg, int code, const char *text,
+                       const struct catalog *k)
+{
+    struct core_request *r = arg;
+
+    (void)code;
+    (void)text;
+    (void)k;
+    if (r->core->is_stopping) {
+        core_reply(r->core, r->request, P2P_ECANCELED, _("p2ptui is stopping"));
+    } else {
+        look(r->core, NULL, (struct rule_look){.request = r->request});
+    }
+    core_request_free(r);
+}
+
+/* Right after a start, a tracker that has not answered yet stops no rule. */
 void follows_list(struct core *c, const struct command *command)
 {
+    struct follow_rule *r;
+
+    TAILQ_FOREACH(r, &follows_of(c)->rules, link)
+    {
+        if (follow_rule_group(r) != NULL && !route_is_open(c, r->group)) {
+            filelist_ask_known(c->files, r->group, r->name, list_rules,
+                               core_request_new(c, command));
+            return;
+        }
+    }
     look(c, NULL, (struct rule_look){.request = command->request});
 }
 
