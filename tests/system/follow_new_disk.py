@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: MIT
 """A rule knows its disk under another device number, and goes on after a restore to a new one."""
 import os
-import shutil
 import subprocess
 
 from clientlib import Client, Lab, check, make_file, run, sha256, skip_part, wait_for
@@ -95,17 +94,18 @@ def restored_by_tar(lab: Lab, anna: Client, bob: Client) -> None:
 
 def restored_from_an_old_backup(lab: Lab, anna: Client, bob: Client) -> None:
     point, top = lab.path('point'), lab.path('all', 'top')
-    anna.do('upload_file %s club' % fill(top, {'a': 10, 'sub/late': 10}))
-    anna.do('upload_file %s club' % make_file(lab.path('all', 'song'), 10))
+    anna.do('upload_file %s club' % fill(top, {'a': 10}))
     with plugged(lab, 'ext4', point) as first:
-        bob.do('follow club --once --into %s/into' % point)
         bob.do('follow club --into %s/into' % point)
+        arrives(bob, top, point + '/into/top')
+        subprocess.run(['cp', '-a', point + '/into', lab.path('backup')], check=True)
+        anna.do('upload_file %s club' % fill(top, {'sub/late': 10}))
+        anna.do('upload_file %s club' % make_file(lab.path('all', 'song'), 10))
+        arrives(bob, lab.path('all'), point + '/into')
         bob.stop()
-        shutil.copytree(point + '/into', lab.path('backup'),
-                        ignore=shutil.ignore_patterns('sub', 'song'))
         first.unplug()
     with plugged(lab, 'ext4', point, 'second'):
-        shutil.copytree(lab.path('backup'), point + '/into')
+        subprocess.run(['cp', '-a', lab.path('backup'), point + '/into'], check=True)
         bob.start()
         bob.do('follow club')
         bob.stop()

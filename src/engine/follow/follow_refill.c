@@ -3,11 +3,14 @@
 
 #include "engine/follow/follow_refill.h"
 
+#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "engine/core/core.h"
+#include "engine/disk/disk.h"
 #include "engine/disk/mounts.h"
+#include "engine/disk/part.h"
 #include "engine/index/index.h"
 #include "engine/place/places.h"
 #include "engine/transfer/transfer.h"
@@ -15,7 +18,9 @@
 #include "engine/transfer/transfer_view.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
+#include "util/fd.h"
 #include "util/mem.h"
+#include "wire/manifest.h"
 
 enum { POLL_MS = 50 };
 
@@ -25,6 +30,7 @@ struct refill {
     size_t cursor;
     struct timer *timer;
     uint8_t hash[INDEX_HASH]; /* of the row that is looked at */
+    char *place;              /* likewise */
     void (*then)(void *arg);
     void *arg;
 };
@@ -51,29 +57,59 @@ static void on_timer(void *arg)
     core_ask_ended(c);
 }
 
-/* A forgotten item is new to the rule. */
-static void on_looked(void *arg, enum place_state state, const char *why)
+static struct index_row *row_of(const struct refill *f)
 {
-    struct refill *f = arg;
     struct index_row *row =
         f->core->is_stopping ? NULL : index_get(f->core->index, f->hash);
 
-    (void)why;
-    if (row == NULL || transfer_is_going(row->transfer)) {
-        state = PLACE_HERE;
-    }
-    if (state == PLACE_MISSING) {
-        transfer_pool_forget(f->core, row, 0);
-    } else if (state == PLACE_PARTLY && row->transfer != NULL &&
-               !row->is_partial) {
+    return row != NULL && !transfer_is_going(row->transfer) ? row : NULL;
+}
+
+/* A restored folder has an older version's mark, or none. */
+static void mark_work(void *arg)
+{
+    const struct refill *f = arg;
+    struct manifest mark = {.is_directory = true};
+    int top = open(f->place, O_PATH | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+
+    memcpy(mark.hash, f->hash, sizeof mark.hash);
+    part_mark(&mark, top, ".", PART_FINAL);
+    fd_close(top);
+}
+
+static void mark_done(void *arg)
+{
+    struct refill *f = arg;
+    struct index_row *row = row_of(f);
+
+    if (row != NULL && row->transfer != NULL) {
         struct bitfield *all = bitfield_new(row->files);
 
         bitfield_set_all(all);
         transfer_wait_for(row->transfer, all, NULL, NULL, 0);
         bitfield_free(all);
+    }
+    timer_start(f->timer, POLL_MS);
+}
+
+static void on_looked(void *arg, enum place_state state, const char *why)
+{
+    struct refill *f = arg;
+    struct index_row *row = row_of(f);
+
+    (void)why;
+    if (row != NULL && state == PLACE_PARTLY && !row->is_partial) {
+        free(f->place);
+        f->place = mem_join(row->directory, row->file_name);
         f->core->asks++;
-        timer_start(f->timer, POLL_MS);
+        disk_submit(f->core->port, &(struct disk_job){.work = mark_work,
+                                                      .done = mark_done,
+                                                      .arg = f,
+                                                      .class = DISK_NORMAL});
         return;
+    }
+    if (row != NULL && state == PLACE_MISSING) {
+        transfer_pool_forget(f->core, row, 0); /* so it is new to the rule */
     }
     look_at_next(f);
 }
@@ -93,6 +129,7 @@ static void look_at_next(struct refill *f)
     }
     f->then(f->arg);
     timer_free(f->timer);
+    free(f->place);
     free(f->directory);
     free(f);
 }
