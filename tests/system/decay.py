@@ -181,12 +181,13 @@ def single_file_and_moved_folder(top: str, anna: Client, bob: Client, decay: Dec
 
 
 def anywhere(top: str, anna: Client, bob: Client, decay: Decayer) -> None:
-    fill(top, {'one/sub/rots': 5000, 'one/same': 10, 'two/same': 11, 'dir/2019/p': 5000})
+    fill(top, {'one/sub/rots': 5000, 'one/same': 10, 'two/same': 11, 'dir/2019/p': 5000,
+               'dir/kept/q': 5000})
     share(anna, top + '/one')
     anna.do('serve %s/dir club' % top)
     bob.do('download_file club one')
     good = sha256(top + '/one/sub/rots')
-    for item, name in ('one', 'one/sub/rots'), ('2019--p', 'dir/2019/p'):
+    for item, name in ('one', 'one/sub/rots'), ('2019--p', 'dir/2019/p'), ('kept--q', 'dir/kept/q'):
         decay(top + '/' + name)
         anna.refused('verify club ' + item, 'verify')
     shutil.copy(top + '/one/sub/rots', top + '/one/copy')
@@ -204,7 +205,10 @@ def anywhere(top: str, anna: Client, bob: Client, decay: Decayer) -> None:
     wait_for(lambda: '2020/p is not shared: it has decayed' in anna.log(), 'a served file')
     anna.do('upload_file %s/dir/2020/p club --replace' % top)
     bob.do('download_file club 2020--p')
-    check('p' not in listed(bob), '--replace accepts it under its served name')
+    anna.do('upload_file %s/dir/kept/q club --replace' % top)
+    row, = bob.do('download_file club kept--q')
+    check(sha256(row['path']) == sha256(top + '/dir/kept/q') and not {'p', 'q'} & set(listed(bob)),
+          '--replace accepts it under its served name')
 
 
 def without_ctimes(top: str, anna: Client, bob: Client) -> None:

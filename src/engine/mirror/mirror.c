@@ -139,6 +139,20 @@ void mirror_wait(struct mirror *s, uint64_t request)
     s->asked_ms = loop_now_ms(s->core->loop);
 }
 
+static bool is_damaged(const struct mirror *s, const char *path)
+{
+    const char *slash = strrchr(path, '/');
+    char *directory = mem_strndup(path, (size_t)(slash - path));
+    const struct index_row *row = NULL;
+
+    do {
+        row = index_at(s->core->index, directory, slash + 1, row);
+    } while (row != NULL && !(row->is_origin && row->state == INDEX_DAMAGED &&
+                              strcmp(row->group, s->group) == 0));
+    free(directory);
+    return row != NULL;
+}
+
 bool mirror_accept(struct mirror *s, const struct command *command)
 {
     const char *path = command->path + strlen(s->directory) + 1;
@@ -151,7 +165,8 @@ bool mirror_accept(struct mirror *s, const struct command *command)
         return false;
     }
     r = map_get_text(s->refused, path);
-    if (r == NULL || r->cause != LEFTOUT_DECAYED) {
+    if (r != NULL ? r->cause != LEFTOUT_DECAYED
+                  : !is_damaged(s, command->path)) {
         return false;
     }
     free(map_remove_text(s->refused, path));
