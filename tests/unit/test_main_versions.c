@@ -133,6 +133,31 @@ static void one_key_shares_the_changes(void **state)
     stage_close(&s);
 }
 
+static void a_decayed_original_is_repaired(void **state)
+{
+    struct event *e = event_new(EVENT_ROWS);
+    struct command *c;
+    struct rows files;
+    struct stage s;
+
+    (void)state;
+    open_items(&s, GLYPH_FULL);
+    rows_init(&files, ROWS_FILES);
+    rows_init(&e->rows, ROWS_TRANSFERS);
+    add_item(3, &files, &e->rows);
+    rows_close(&files);
+    e->rows.transfers->have -= MIB;
+    e->rows.transfers->has_decayed = true;
+    stage_post(&s, e);
+    press_on(&s, "thesis", 'v');
+    assert_true(stage_shows(&s, "decayed"));
+    assert_false(stage_shows(&s, "all here"));
+    c = stage_take(&s, COMMAND_VERIFY);
+    assert_int_equal(c->options, COMMAND_OPTION_REPAIR);
+    command_free(c);
+    stage_close(&s);
+}
+
 static void a_backlog_shows_with_its_reason(void **state)
 {
     struct event *e = event_new(EVENT_ROWS);
@@ -360,6 +385,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(rows_look_as_agreed),
         cmocka_unit_test(one_key_shares_the_changes),
+        cmocka_unit_test(a_decayed_original_is_repaired),
         cmocka_unit_test(a_backlog_shows_with_its_reason),
         cmocka_unit_test(enter_lists_changes_and_d_takes_them),
         cmocka_unit_test(a_folder_is_followed_where_it_lies),

@@ -13,7 +13,6 @@
 #include "tui/ui/main_state.h"
 #include "tui/ui/ui.h"
 #include "tui/ui/version.h"
-#include "tui/ui/version.h"
 #include "tui/ui/wording.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -33,6 +32,10 @@ static void say_done(const struct main_item *item, struct phrase *p)
 
     if (version_has_update(item)) {
         phrase_add(p, ROLE_FRAME, "%s", _("old version here"));
+        return;
+    }
+    if (t != NULL && !main_transfer_has_all(t)) {
+        phrase_add(p, ROLE_WARNING, "%d%%", main_item_percent(item));
         return;
     }
     phrase_sign(p, ROLE_HAVE, GLYPH_DONE);
