@@ -86,6 +86,11 @@ def real_database(lab: Lab, anna: Client, bob: Client) -> None:
     db.close()
     wait_for(lambda: 'db' in listed(bob), 'the closed database')
     check(rows_at_bob() == 1 and len(listed(bob)) == 3, 'it is whole by itself')
+    with contextlib.closing(sqlite3.connect(top + '/db', isolation_level=None)) as db:
+        db.execute('INSERT INTO t VALUES(2)')
+        check('not_published' in anna.ask('wait club db --copies 1').get('warnings', []),
+              'wait names a database whose commit is only in its -wal')
+    wait_for(lambda: rows_at_bob() == 2, 'that commit')
 
 
 run(lambda: run_parts(watched, served, database, real_database))

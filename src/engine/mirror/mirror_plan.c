@@ -282,7 +282,11 @@ static void compare_row(struct mirror *s, struct index_row *row)
     (void)bitfield_set(s->plan.known, (uint32_t)(file - found->files));
     if (is_unchanged(s, row, file)) {
         mirror_work_drop(s, path);
-        mirror_work_release(s, path);
+        if (file->needs_journal) { /* which has changes that no item has */
+            mirror_work_hold(s, path, file, row);
+        } else {
+            mirror_work_release(s, path);
+        }
         placerow_set_back(s->core, row);
     } else {
         share(s, file, row);

@@ -164,11 +164,10 @@ void mirror_work_on_release(void *mirror)
     unsigned told = 0;
 
     while ((h = map_next(s->held, &cursor, NULL, NULL)) != NULL) {
-        if (!treewatch_is_in_use(s->watch, h->path, h->size)) {
+        if (!stays_held(s, h)) {
             treewatch_scan(s->watch, h->path, 0);
-        }
-        if (stays_held(s, h) && !h->is_told &&
-            h->since_ms + BACKLOG_NOTICE_MS <= loop_now_ms(s->core->loop)) {
+        } else if (!h->is_told && h->since_ms + BACKLOG_NOTICE_MS <=
+                                      loop_now_ms(s->core->loop)) {
             h->is_told = true;
             if (told++ < MIRROR_NOTICES) {
                 core_notice(s->core, NOTICE_WARNING, s->group, NULL,

@@ -202,6 +202,12 @@ static void on_entry_event(struct treewatch *w, const char *path,
         note_activity(w, path);
     }
     treewatch_scan(w, path, TREEWATCH_GATHER_MS);
+    if (!e->is_directory && path[sidecar_stem(path)] != '\0') {
+        char *stem = mem_strndup(path, sidecar_stem(path));
+
+        treewatch_scan(w, stem, TREEWATCH_GATHER_MS); /* it may need this one */
+        free(stem);
+    }
 }
 
 /* A directory's own events come from its parent as well, unless it is the top.
