@@ -4,7 +4,7 @@
 import os
 import shutil
 
-from clientlib import Client, Lab, check, run
+from clientlib import Client, Lab, check, run, wait_for
 from placelib import fill, tree
 
 
@@ -30,6 +30,19 @@ def shared_inside(lab: Lab, anna: Client, bob: Client) -> None:
     bob.do('upload_file %s/trip/best club' % bob.home)
     bob.do('remove club trip')
     check(os.path.exists(bob.home + '/trip/best/a'), 'what is shared from inside a download stays')
+
+
+def shared_inside_a_part(lab: Lab, anna: Client, bob: Client) -> None:
+    anna.do('upload_file %s club' % fill(lab.path('tour'), {'first': 10, 'second': 20}))
+    bob.do('download_file club tour --only first')
+    bob.do('upload_file %s/tour/first club' % bob.home)
+    anna.do('stop_share club tour')
+    bob.send('download_file club tour')
+    wait_for(lambda: os.path.exists(bob.home + '/tour.part'), 'the rest to be asked for')
+    bob.kill()
+    bob.start()
+    bob.do('remove club tour')
+    check(os.path.exists(bob.home + '/tour/first'), 'also while the download is unfinished')
 
 
 def shared_around(lab: Lab, anna: Client, bob: Client) -> None:
@@ -62,6 +75,7 @@ def main() -> None:
         fetched_back(lab, anna, bob, 'shared', '')
         fetched_back(lab, anna, bob, 'watched', '--watch')
         shared_inside(lab, anna, bob)
+        shared_inside_a_part(lab, anna, bob)
         shared_around(lab, anna, bob)
         served_again(lab, anna, bob)
 

@@ -191,7 +191,8 @@ static bool is_used_by_other(const struct transfer *t)
 static bool is_nested(const struct index_row *o, const struct index_row *row,
                       const char *place)
 {
-    char *top = o->is_directory && strcmp(o->group, row->group) != 0
+    char *top = row->state >= INDEX_COMPLETE && o->is_directory &&
+                        strcmp(o->group, row->group) != 0
                     ? mem_join(o->directory, o->file_name)
                     : NULL;
     bool is = mounts_is_below(o->directory, place) ||
@@ -218,9 +219,9 @@ static bool is_in_original(const struct transfer *t)
 void transfer_remove_data(struct transfer *t, bool with_original,
                           uint64_t request)
 {
-    bool keeps = !with_original && !t->record->has_base &&
-                 (t->record->is_original || is_used_by_other(t) ||
-                  (t->record->complete && is_in_original(t)));
+    bool keeps =
+        !with_original && !t->record->has_base &&
+        (t->record->is_original || is_used_by_other(t) || is_in_original(t));
 
     remove_as(t, keeps ? TRANSFER_DATA_KEPT : TRANSFER_DATA_GOES, request);
 }
