@@ -34,7 +34,7 @@ struct repair {
     uint64_t request;
     struct repairjob job;    /* a worker's, unless `glimpse` loads */
     struct glimpse *glimpse; /* until its pieces are written */
-    struct timer *pause;
+    struct timer *pause;     /* while it waits for a holder */
     unsigned pauses;
     bool is_loading, is_canceled;
 };
@@ -104,6 +104,8 @@ static void submit_step(struct repair *r)
                                                   .class = DISK_BULK});
 }
 
+static void fetch(void *arg);
+
 static void on_loaded(void *arg, int code, const char *why,
                       struct content *content)
 {
@@ -113,6 +115,7 @@ static void on_loaded(void *arg, int code, const char *why,
         r->pauses++;
         glimpse_end(r->glimpse);
         r->glimpse = NULL;
+        r->pause = timer_new(r->core->loop, fetch, r);
         timer_start(r->pause, PAUSE_MS);
         return;
     }
@@ -131,6 +134,8 @@ static void fetch(void *arg)
     const struct repairjob *j = &r->job;
     struct endpoint near[GLIMPSE_HOLDERS];
 
+    timer_free(r->pause);
+    r->pause = NULL;
     r->is_loading = true;
     r->glimpse = glimpse_start(r->core, j->record->group, j->record->manifest,
                                j->first, j->count, on_loaded, r);
@@ -176,7 +181,6 @@ void repair_start(struct core *c, const uint8_t hash[32], uint64_t request)
     }
     r = mem_calloc(1, sizeof *r);
     (void)map_put(c->repairs, hash, INDEX_HASH, r);
-    r->pause = timer_new(c->loop, fetch, r);
     r->core = c;
     r->request = request;
     r->is_canceled = inflight_is_canceled(c->inflight, request);
