@@ -160,7 +160,7 @@ def served(top: str, anna: Client, bob: Client, decay: Decayer) -> None:
     check(sha256(top + '/repaired') == good, 'a served file is repaired')
     edit_unseen(top + '/tagged')
     wait_for(lambda: version(bob, 'tagged') != before['tagged'], 'an edit of a decayed file')
-    anna.do('upload_file %s/taken club --replace' % top)
+    share(anna, top + '/taken', '--replace')
     check_download(bob, top + '/taken')
 
 

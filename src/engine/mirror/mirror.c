@@ -139,41 +139,18 @@ void mirror_wait(struct mirror *s, uint64_t request)
     s->asked_ms = loop_now_ms(s->core->loop);
 }
 
-static bool is_damaged(const struct mirror *s, const char *path)
-{
-    const char *slash = strrchr(path, '/');
-    char *directory = mem_strndup(path, (size_t)(slash - path));
-    const struct index_row *row = NULL;
-
-    do {
-        row = index_at(s->core->index, directory, slash + 1, row);
-    } while (row != NULL && !(row->is_origin && row->state == INDEX_DAMAGED &&
-                              strcmp(row->group, s->group) == 0));
-    free(directory);
-    return row != NULL;
-}
-
 bool mirror_accept(struct mirror *s, const struct command *command)
 {
-    const char *path = command->path + strlen(s->directory) + 1;
-    const struct mirror_refusal *r;
+    const char *path;
 
-    if (s->state.now != MIRROR_ON ||
-        !mounts_is_below(command->path, s->directory) || path[-1] != '/' ||
-        command->as != NULL ||
+    if (s->state.now != MIRROR_ON || command->as != NULL ||
+        !mounts_is_below(command->path, s->directory) ||
         (command->group != NULL && strcmp(command->group, s->group) != 0)) {
         return false;
     }
-    r = map_get_text(s->refused, path);
-    if (r != NULL ? r->cause != LEFTOUT_DECAYED
-                  : !is_damaged(s, command->path)) {
-        return false;
-    }
-    free(map_remove_text(s->refused, path));
-    mem_set_string(&s->accepted, path);
-    mirror_wait(s, command->request);
-    treewatch_scan(s->watch, NULL, 0);
-    return true;
+    path = command->path + strlen(s->directory);
+    path += *path == '/';
+    return strchr(path, '/') != NULL && mirror_work_accept(s, path, command);
 }
 
 void mirror_stop(struct mirror *s, const char *why)
@@ -326,7 +303,6 @@ void mirror_free(struct mirror *s)
     timer_free(s->plan.timer);
     map_free(s->disks, free);
     free(s->disks_prefix);
-    free(s->accepted);
     map_free(s->refused, free);
     map_free(s->held, free);
     map_free(s->steps, NULL);

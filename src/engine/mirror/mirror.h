@@ -42,9 +42,8 @@ void mirror_stop(struct mirror *s, const char *why);
 /* Answer `request` when all that is there is shared, or cannot be. */
 void mirror_wait(struct mirror *s, uint64_t request);
 
-/* `upload_file --replace` of a file here that has decayed: it is published
- * under its served name, and the answer is that of `serve`. False for any
- * other. */
+/* `upload_file --replace` of a decayed file in a subdirectory, which must keep
+ * its served name. False for any other path. */
 bool mirror_accept(struct mirror *s, const struct command *command);
 
 /* As in watches.h. Without `row` the backlog is that of the whole directory;

@@ -62,7 +62,6 @@ struct mirror {
     const char *away_cause; /* the same as a word for scripts */
 
     struct map *refused; /* path -> struct mirror_refusal */
-    char *accepted;      /* the path of mirror_accept(), until its step */
     struct map *held;    /* path -> struct mirror_hold */
     struct map *steps;   /* path -> struct mirror_step, waiting or under way */
     struct map *names;   /* listed names of the shares under way */

@@ -26,7 +26,6 @@
 #include "util/log.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "util/text.h"
 #include "wire/manifest.h"
 
 struct mirror_step {
@@ -505,7 +504,6 @@ static bool start_sharing(struct mirror *s, struct mirror_step *w,
         .top = s->directory,
         .name = name,
         .replaces = old != NULL ? w->hash : NULL,
-        .accepts_decay = text_equal(s->accepted, w->file.path),
         .on_left_out = on_left_out,
         .is_wanted = is_wanted,
         .on_end = on_shared,
@@ -513,12 +511,60 @@ static bool start_sharing(struct mirror *s, struct mirror_step *w,
     };
 
     w->order = sharecmd_order(s->core, &order);
-    if (order.accepts_decay) {
-        mem_set_string(&s->accepted, NULL);
-    }
     free(name);
     free(path);
     return w->order != 0;
+}
+
+static void on_accepted(void *arg, int code, const char *text)
+{
+    struct core_request *r = arg;
+
+    core_reply(r->core, r->request, code, code != 0 ? text : NULL);
+    core_request_free(r);
+}
+
+static const struct index_row *row_at(const struct mirror *s, const char *full)
+{
+    const char *slash = strrchr(full, '/');
+    char *directory = mem_strndup(full, (size_t)(slash - full)), own[PATH_MAX];
+    const struct index_row *row = NULL;
+
+    do {
+        row = index_at(s->core->index, directory, slash + 1, row);
+    } while (row != NULL && !mirror_work_path(s, row, own));
+    free(directory);
+    return row;
+}
+
+bool mirror_work_accept(struct mirror *s, const char *path,
+                        const struct command *command)
+{
+    const struct mirror_refusal *refusal = map_get_text(s->refused, path);
+    const struct index_row *old = row_at(s, command->path);
+    struct core_request *r;
+    char *name;
+
+    if (old != NULL ? old->state != INDEX_DAMAGED
+                    : refusal == NULL || refusal->cause != LEFTOUT_DECAYED) {
+        return false;
+    }
+    r = core_request_new(s->core, command);
+    name = manifest_served_name(
+        path, old != NULL && !mirrorplan_is_named(path, false, old->name));
+    if (sharecmd_order(s->core, &(struct sharecmd_order){
+                                    .group = s->group,
+                                    .path = command->path,
+                                    .top = s->directory,
+                                    .name = name,
+                                    .replaces = old != NULL ? old->hash : NULL,
+                                    .accepts_decay = true,
+                                    .on_end = on_accepted,
+                                    .arg = r}) == 0) {
+        on_accepted(r, P2P_EACCES, _("you are not in its group"));
+    }
+    free(name);
+    return true;
 }
 
 static bool start_withdrawal(struct mirror *s, struct mirror_step *w,

@@ -8,6 +8,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+struct command;
 struct dirscan_file;
 struct index_row;
 struct mirror;
@@ -43,5 +44,9 @@ void mirror_work_run(struct mirror *s);
  * has room for PATH_MAX bytes. */
 bool mirror_work_path(const struct mirror *s, const struct index_row *row,
                       char *path);
+
+/* For mirror_accept(); false unless the file has decayed. */
+bool mirror_work_accept(struct mirror *s, const char *path,
+                        const struct command *command);
 
 #endif /* P2P_ENGINE_MIRROR_WORK_H */
