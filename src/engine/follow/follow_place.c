@@ -130,25 +130,24 @@ static void mark_again(void *unused, const struct profiledb_row *row)
     (void)has_mark((const char *)row->key + strlen("dir "), true);
 }
 
-bool follow_place_begin(struct profiledb *db, const char *directory,
-                        bool accepts)
+bool follow_place_begin(struct profiledb *db, const char *directory)
+{
+    place_note(db, directory);
+    return place_check_mounted(db, directory, &(struct err){0}) == 0 &&
+           !is_on_its_disk(db, directory);
+}
+
+void follow_place_accept(struct profiledb *db, const char *directory)
 {
     char *disk = mem_printf("disk %s", directory);
     char *made = mem_printf("dir %s/", directory);
-    bool is_new;
 
-    place_note(db, directory);
-    is_new = place_check_mounted(db, directory, &(struct err){0}) == 0 &&
-             !is_on_its_disk(db, directory) && accepts;
-    if (is_new) {
-        profiledb_delete(db, PROFILEDB_FOLLOWS, disk, strlen(disk));
-        (void)is_on_its_disk(db, directory);
-        (void)profiledb_each(db, PROFILEDB_FOLLOWS, made, strlen(made),
-                             mark_again, NULL); /* a copy may lack the marks */
-    }
+    profiledb_delete(db, PROFILEDB_FOLLOWS, disk, strlen(disk));
+    (void)is_on_its_disk(db, directory);
+    (void)profiledb_each(db, PROFILEDB_FOLLOWS, made, strlen(made), mark_again,
+                         NULL); /* a copy may lack the marks */
     free(made);
     free(disk);
-    return is_new;
 }
 
 static int refuse_foreign(const char *path, struct err *e)

@@ -16,11 +16,10 @@ struct follow_place {
     char by[CARD_ID_SIZE], user[CARD_NAME_SIZE];
 };
 
-/* At the command: remembers the disk of `directory`; one that has replaced the
- * known one only if it `accepts`.
- * True when it has accepted another. */
-bool follow_place_begin(struct profiledb *db, const char *directory,
-                        bool accepts);
+/* At the command: remember the disk of a rule's `directory`. True when it is
+ * another than before, which only follow_place_accept() makes the rule's. */
+bool follow_place_begin(struct profiledb *db, const char *directory);
+void follow_place_accept(struct profiledb *db, const char *directory);
 
 /* A code when nothing can go into a rule's `directory`; P2P_ENOENT when its
  * disk is not there. */

@@ -16,6 +16,7 @@
 #include "engine/transfer/transfer.h"
 #include "engine/transfer/transfer_pool.h"
 #include "engine/transfer/transfer_view.h"
+#include "msgq/rows.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
 #include "util/fd.h"
@@ -26,36 +27,17 @@ enum { POLL_MS = 50 };
 
 struct refill {
     struct core *core;
-    char *directory;
+    const struct row_follow *rule;
     size_t cursor;
-    struct timer *timer;
     uint8_t hash[INDEX_HASH]; /* of the row that is looked at */
     char *place;              /* likewise */
+    struct timer *timer;      /* while its transfer is waited for */
+    void (*step)(struct refill *f);
     void (*then)(void *arg);
     void *arg;
 };
 
 static void look_at_next(struct refill *f);
-
-/* The wish for the missing files is stored only after the check of the others,
- * and a script's engine ends with the answer. */
-static void on_timer(void *arg)
-{
-    struct refill *f = arg;
-    struct core *c = f->core;
-    const struct index_row *row = index_get(c->index, f->hash);
-    const struct transfer *t = row != NULL ? row->transfer : NULL;
-
-    if (!c->is_stopping && t != NULL &&
-        (transfer_is_opening(t) || transfer_state(t) == TRANSFER_CHECKING ||
-         (transfer_state(t) == TRANSFER_QUEUED &&
-          row->state != INDEX_INCOMPLETE))) {
-        timer_start(f->timer, POLL_MS);
-        return;
-    }
-    look_at_next(f);
-    core_ask_ended(c);
-}
 
 static struct index_row *row_of(const struct refill *f)
 {
@@ -63,6 +45,34 @@ static struct index_row *row_of(const struct refill *f)
         f->core->is_stopping ? NULL : index_get(f->core->index, f->hash);
 
     return row != NULL && !transfer_is_going(row->transfer) ? row : NULL;
+}
+
+static void on_timer(void *arg)
+{
+    struct refill *f = arg;
+    struct core *c = f->core;
+    const struct index_row *row = row_of(f);
+    const struct transfer *t = row != NULL ? row->transfer : NULL;
+
+    if (t != NULL &&
+        (transfer_is_opening(t) || transfer_state(t) == TRANSFER_CHECKING ||
+         (transfer_state(t) == TRANSFER_QUEUED &&
+          row->state != INDEX_INCOMPLETE))) {
+        timer_start(f->timer, POLL_MS);
+        return;
+    }
+    timer_free(f->timer);
+    f->step(f);
+    core_ask_ended(c);
+}
+
+/* Until the item is checked, or is stored as unfinished. */
+static void when_settled(struct refill *f, void (*step)(struct refill *f))
+{
+    f->core->asks++;
+    f->step = step;
+    f->timer = timer_new(f->core->loop, on_timer, f);
+    timer_start(f->timer, 0);
 }
 
 /* A restored folder has an older version's mark, or none. */
@@ -89,29 +99,60 @@ static void mark_done(void *arg)
         transfer_wait_for(row->transfer, all, NULL, NULL, 0);
         bitfield_free(all);
     }
-    timer_start(f->timer, POLL_MS);
+    when_settled(f, look_at_next);
+    core_ask_ended(f->core);
+}
+
+/* So it is new to the rule. */
+static void forget(struct refill *f)
+{
+    if (row_of(f) != NULL) {
+        transfer_pool_forget(f->core, row_of(f), 0);
+    }
+    look_at_next(f);
+}
+
+/* A folder in which nothing fits is not the copy. */
+static void fill(struct refill *f)
+{
+    const struct index_row *row = row_of(f);
+
+    if (row == NULL || row->is_away || row->pieces_have == 0) {
+        forget(f);
+        return;
+    }
+    free(f->place);
+    f->place = mem_join(row->directory, row->file_name);
+    f->core->asks++;
+    disk_submit(f->core->port, &(struct disk_job){.work = mark_work,
+                                                  .done = mark_done,
+                                                  .arg = f,
+                                                  .class = DISK_NORMAL});
 }
 
 static void on_looked(void *arg, enum place_state state, const char *why)
 {
     struct refill *f = arg;
-    struct index_row *row = row_of(f);
+    const struct index_row *row = row_of(f);
 
     (void)why;
     if (row != NULL && state == PLACE_PARTLY && !row->is_partial) {
-        free(f->place);
-        f->place = mem_join(row->directory, row->file_name);
-        f->core->asks++;
-        disk_submit(f->core->port, &(struct disk_job){.work = mark_work,
-                                                      .done = mark_done,
-                                                      .arg = f,
-                                                      .class = DISK_NORMAL});
-        return;
+        when_settled(f, fill);
+    } else if (state == PLACE_MISSING) {
+        forget(f);
+    } else {
+        look_at_next(f);
     }
-    if (row != NULL && state == PLACE_MISSING) {
-        transfer_pool_forget(f->core, row, 0); /* so it is new to the rule */
-    }
-    look_at_next(f);
+}
+
+static bool is_of_rule(const struct row_follow *rule,
+                       const struct index_row *row)
+{
+    return !row->is_original && row->state != INDEX_ORDERED &&
+           (row->run == INDEX_RUN ||
+            (row->is_retired && row->wish == INDEX_NEWEST)) &&
+           (rule->name == NULL || strcmp(rule->name, row->name) == 0) &&
+           mounts_is_below(row->directory, rule->path);
 }
 
 static void look_at_next(struct refill *f)
@@ -119,30 +160,23 @@ static void look_at_next(struct refill *f)
     struct index_row *row;
 
     while (!f->core->is_stopping &&
-           (row = index_next(f->core->index, NULL, &f->cursor)) != NULL) {
-        if (!row->is_original && row->state != INDEX_ORDERED &&
-            mounts_is_below(row->directory, f->directory)) {
+           (row = index_next(f->core->index, f->rule->group, &f->cursor)) !=
+               NULL) {
+        if (is_of_rule(f->rule, row)) {
             memcpy(f->hash, row->hash, sizeof f->hash);
             places_look(f->core, row, on_looked, f);
             return;
         }
     }
     f->then(f->arg);
-    timer_free(f->timer);
     free(f->place);
-    free(f->directory);
     free(f);
 }
 
-void follow_refill(struct core *c, const char *directory,
+void follow_refill(struct core *c, const struct row_follow *rule,
                    void (*then)(void *arg), void *arg)
 {
-    struct refill *f = mem_alloc(sizeof *f);
+    const struct refill f = {.core = c, .rule = rule, .then = then, .arg = arg};
 
-    *f = (struct refill){.core = c,
-                         .directory = mem_strdup(directory),
-                         .timer = timer_new(c->loop, on_timer, f),
-                         .then = then,
-                         .arg = arg};
-    look_at_next(f);
+    look_at_next(mem_dup(&f, sizeof f));
 }

@@ -181,9 +181,13 @@ static void look_work(void *arg)
         struct row_follow *row = rows_at(&l->rows, n);
         char *others = row->reason;
 
-        if (l->begins) {
-            l->has_new_disk =
-                follow_place_begin(l->db, row->path, l->request != 0);
+        if (l->has_new_disk) { /* and it is refilled */
+            follow_place_accept(l->db, row->path);
+            l->has_new_disk = false;
+        } else if (l->begins && follow_place_begin(l->db, row->path) &&
+                   l->request != 0) {
+            l->has_new_disk = true;
+            return;
         }
         if (follow_place_check_top(l->db, row->path, &l->err) < 0) {
             row->reason = others != NULL
@@ -200,15 +204,14 @@ static void look_drop(void *arg)
     free(arg);
 }
 
+static void submit_look(void *arg);
+
 static void look_done(void *arg)
 {
     struct rule_look *l = arg;
 
     if (l->has_new_disk) {
-        l->has_new_disk = false;
-        follow_refill(l->core,
-                      ((struct row_follow *)rows_at(&l->rows, 0))->path,
-                      look_done, l);
+        follow_refill(l->core, rows_at(&l->rows, 0), submit_look, l);
         return;
     }
     if (l->needs_disk && l->err.code == P2P_ENOENT) {
@@ -219,8 +222,26 @@ static void look_done(void *arg)
     look_drop(l);
 }
 
-/* At `only`, or with NULL at all of the user's rules. In the lane of the
- * admissions, and so before them. */
+/* In the lane of the admissions, and so before them. A disk whose refill was
+ * interrupted is not accepted. */
+static void submit_look(void *arg)
+{
+    struct rule_look *l = arg;
+
+    if (l->core->is_stopping) {
+        core_reply(l->core, l->request, P2P_ECANCELED, _("p2ptui is stopping"));
+        look_drop(l);
+        return;
+    }
+    disk_submit(l->core->port, &(struct disk_job){.work = look_work,
+                                                  .done = look_done,
+                                                  .drop = look_drop,
+                                                  .arg = l,
+                                                  .lane = follows_of(l->core),
+                                                  .class = DISK_NORMAL});
+}
+
+/* At `only`, or with NULL at all of the user's rules. */
 static void look(struct core *c, struct follow_rule *only, struct rule_look l)
 {
     struct follow_rule *r;
@@ -234,12 +255,7 @@ static void look(struct core *c, struct follow_rule *only, struct rule_look l)
             add_row(&l.rows, r);
         }
     }
-    disk_submit(c->port, &(struct disk_job){.work = look_work,
-                                            .done = look_done,
-                                            .drop = look_drop,
-                                            .arg = mem_dup(&l, sizeof l),
-                                            .lane = follows_of(c),
-                                            .class = DISK_NORMAL});
+    submit_look(mem_dup(&l, sizeof l));
 }
 
 /* One notice for all that was newly left out; a failure may pass at once. */
