@@ -82,7 +82,8 @@ def shared_again(top: str, anna: Client, bob: Client, decay: Decayer) -> None:
     anna.start()
     check(share(anna, top) == [('renamed', 'decayed')], 'also with another ctime and name')
     row = anna.transfer('album')
-    check(row['decayed'] and 'decayed' in row['reason'] and row['have'] < row['size'], 'the row knows it')
+    check(row['decayed'] and 'decayed' in row['reason'] and row['have'] < row['size'],
+          'the row knows it')
     bob.do('download_file club album')
     check(tree(bob.home + '/album') == dict(tree(top), renamed=good),
           'the edit and the new name arrive, and the good content stays')

@@ -73,7 +73,8 @@ def real_database(lab: Lab, anna: Client, bob: Client) -> None:
     """A withdrawal deletes nothing, so a served journal would stay beside later states."""
     def rows_at_bob() -> int:
         row, = bob.do('download_file club db')
-        with contextlib.closing(sqlite3.connect('file:%s?immutable=1' % row['path'], uri=True)) as c:
+        uri = 'file:%s?immutable=1' % row['path']
+        with contextlib.closing(sqlite3.connect(uri, uri=True)) as c:
             return c.execute('SELECT count(*) FROM t').fetchone()[0]
     top = fill(lab.path('top'), {'travel': 512, 'travel-journal': 512})
     db = sqlite3.connect(top + '/db', isolation_level=None)

@@ -114,7 +114,7 @@ static void record_work(void *arg)
             find_root(j, &m->files[i], roots[i]);
         }
     }
-    if (bitfield_count(suspects) > 0 &&
+    if (j->stamps != NULL && bitfield_count(suspects) > 0 &&
         storage_stamp_all(content_storage(j->content), m, now, NULL) == 0) {
         for (uint32_t i = 0; i < m->file_count; i++) {
             if (bitfield_test(suspects, i) &&
