@@ -116,9 +116,28 @@ def restored_from_an_old_backup(lab: Lab, anna: Client, bob: Client) -> None:
         bob.stop()
 
 
+def rules_of_one_directory(lab: Lab, anna: Client, bob: Client) -> None:
+    point, source = lab.path('point'), fill(lab.path('all'), {'one': 10, 'two': 10})
+    with plugged(lab, 'ext4', point) as first:
+        for name in 'one', 'two':
+            anna.do('upload_file %s/%s club' % (source, name))
+            bob.do('follow club %s --into %s/into' % (name, point))
+        arrives(bob, source, point + '/into')
+        bob.stop()
+        first.unplug()
+    with plugged(lab, 'ext4', point, 'second'):
+        bob.start()
+        check('removed' not in str(bob.do('follow club one')), 'nothing is called removed')
+        bob.do('follow club two --once --into %s/into' % point)
+        check(os.path.exists(point + '/into/two'), 'the other rule is refilled as well')
+        arrives(bob, source, point + '/into')
+        bob.stop()
+
+
 def main() -> None:
     enter_namespace()
-    for part in device_number, restored_by_cp, restored_by_tar, restored_from_an_old_backup:
+    for part in (device_number, restored_by_cp, restored_by_tar, restored_from_an_old_backup,
+                 rules_of_one_directory):
         with Lab() as lab:
             anna = lab.member('anna', 'club')
             part(lab, anna, lab.member('bob', 'club', anna))

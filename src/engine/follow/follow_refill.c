@@ -11,15 +11,16 @@
 #include "engine/disk/disk.h"
 #include "engine/disk/mounts.h"
 #include "engine/disk/part.h"
+#include "engine/follow/follow_rule.h"
 #include "engine/index/index.h"
 #include "engine/place/places.h"
 #include "engine/transfer/transfer.h"
 #include "engine/transfer/transfer_pool.h"
 #include "engine/transfer/transfer_view.h"
-#include "msgq/rows.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
 #include "util/fd.h"
+#include "util/map.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 
@@ -27,7 +28,8 @@ enum { POLL_MS = 50 };
 
 struct refill {
     struct core *core;
-    const struct row_follow *rule;
+    struct follows *all;
+    const char *directory;
     size_t cursor;
     uint8_t hash[INDEX_HASH]; /* of the row that is looked at */
     char *place;              /* likewise */
@@ -145,14 +147,50 @@ static void on_looked(void *arg, enum place_state state, const char *why)
     }
 }
 
-static bool is_of_rule(const struct row_follow *rule,
-                       const struct index_row *row)
+static bool is_refilled(const struct refill *f, const struct follow_rule *r)
 {
-    return !row->is_original && row->state != INDEX_ORDERED &&
-           (row->run == INDEX_RUN ||
-            (row->is_retired && row->wish == INDEX_NEWEST)) &&
-           (rule->name == NULL || strcmp(rule->name, row->name) == 0) &&
-           mounts_is_below(row->directory, rule->path);
+    return r->once == 0 && strcmp(r->directory, f->directory) == 0;
+}
+
+static bool is_of_rule(const struct refill *f, const struct index_row *row)
+{
+    const struct follow_rule *r;
+
+    if (row->is_original || row->state == INDEX_ORDERED ||
+        (row->run != INDEX_RUN &&
+         !(row->is_retired && row->wish == INDEX_NEWEST)) ||
+        !mounts_is_below(row->directory, f->directory)) {
+        return false;
+    }
+    TAILQ_FOREACH(r, &f->all->rules, link)
+    {
+        if (is_refilled(f, r) && strcmp(r->group, row->group) == 0 &&
+            (r->name == NULL || strcmp(r->name, row->name) == 0)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* What was ordered meanwhile has failed for want of the disk. */
+static void retry_failed(const struct refill *f)
+{
+    const struct follow_rule *r;
+
+    TAILQ_FOREACH(r, &f->all->rules, link)
+    {
+        struct follow_item *i;
+        size_t cursor = 0;
+
+        while (is_refilled(f, r) &&
+               (i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
+            if (i->state == FOLLOW_FAILED) {
+                i->failures = 0;
+                i->due_ms = loop_now_ms(f->core->loop);
+                follow_rule_touch(i);
+            }
+        }
+    }
 }
 
 static void look_at_next(struct refill *f)
@@ -160,23 +198,29 @@ static void look_at_next(struct refill *f)
     struct index_row *row;
 
     while (!f->core->is_stopping &&
-           (row = index_next(f->core->index, f->rule->group, &f->cursor)) !=
-               NULL) {
-        if (is_of_rule(f->rule, row)) {
+           (row = index_next(f->core->index, NULL, &f->cursor)) != NULL) {
+        if (is_of_rule(f, row)) {
             memcpy(f->hash, row->hash, sizeof f->hash);
             places_look(f->core, row, on_looked, f);
             return;
         }
     }
     f->then(f->arg);
+    if (!f->core->is_stopping) {
+        retry_failed(f);
+    }
     free(f->place);
     free(f);
 }
 
-void follow_refill(struct core *c, const struct row_follow *rule,
+void follow_refill(struct follows *all, const char *directory,
                    void (*then)(void *arg), void *arg)
 {
-    const struct refill f = {.core = c, .rule = rule, .then = then, .arg = arg};
+    const struct refill f = {.core = all->core,
+                             .all = all,
+                             .directory = directory,
+                             .then = then,
+                             .arg = arg};
 
     look_at_next(mem_dup(&f, sizeof f));
 }

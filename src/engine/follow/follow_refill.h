@@ -5,12 +5,11 @@
 #ifndef P2P_ENGINE_FOLLOW_REFILL_H
 #define P2P_ENGINE_FOLLOW_REFILL_H
 
-struct core;
-struct row_follow;
+struct follows;
 
-/* Look at each download of the rule, which is borrowed until `then`. That comes
- * early when the engine stops. */
-void follow_refill(struct core *c, const struct row_follow *rule,
+/* Look at the downloads of all rules with this directory, which is borrowed
+ * until `then`. That comes early when the engine stops. */
+void follow_refill(struct follows *all, const char *directory,
                    void (*then)(void *arg), void *arg);
 
 #endif /* P2P_ENGINE_FOLLOW_REFILL_H */

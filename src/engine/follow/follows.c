@@ -211,7 +211,10 @@ static void look_done(void *arg)
     struct rule_look *l = arg;
 
     if (l->has_new_disk) {
-        follow_refill(l->core, rows_at(&l->rows, 0), submit_look, l);
+        struct row_follow *row = rows_at(&l->rows, 0);
+
+        mem_set_string(&row->reason, NULL); /* it calls the files removed */
+        follow_refill(follows_of(l->core), row->path, submit_look, l);
         return;
     }
     if (l->needs_disk && l->err.code == P2P_ENOENT) {
