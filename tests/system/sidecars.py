@@ -7,8 +7,9 @@ import os
 import threading
 from typing import Iterator
 
-from clientlib import Client, Lab, check, make_file, restart_without_privileges, run, wait_for
-from placelib import fill
+from clientlib import (Client, Lab, check, make_file, restart_without_privileges, run, skip_part,
+                       wait_for)
+from placelib import bytes_read, fill
 from publishlib import check_download, contents, wait_listed
 
 
@@ -71,6 +72,19 @@ def unreadable_journal(lab: Lab, anna: Client) -> None:
           == {('db-journal', 'no_permission'), ('db', 'unreadable')}, 'it is not called busy')
 
 
+def beside_a_directory(lab: Lab, anna: Client, bob: Client) -> None:
+    if os.geteuid() != 0:
+        skip_part('only root may see what was read')
+        return
+    top = fill(lab.path('served'), {'travel/a': 4 << 20})
+    anna.do('serve %s club' % top)
+    before = bytes_read(anna)
+    for name in 'travel-journal', 'last':
+        fill(top, {name: 10})
+        wait_for(lambda: name in [row['name'] for row in bob.do('list_files club')], name)
+    check(bytes_read(anna) - before < 2 << 20, 'a directory is no database: it is not read')
+
+
 def main() -> None:
     with Lab() as lab:
         anna = lab.member('anna', 'club')
@@ -79,6 +93,7 @@ def main() -> None:
         held_together(lab, anna, bob, 'new-journal', {'db': 100}, 'db-journal')
         held_together(lab, anna, bob, 'old-journal', {'db': 100, 'db-journal': 200}, 'db')
         written_through_mmap(lab, anna, bob)
+        beside_a_directory(lab, anna, bob)
         unreadable_journal(lab, anna)
 
 

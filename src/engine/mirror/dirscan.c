@@ -264,6 +264,7 @@ static void walk_entry(const struct dir_walk *w, const struct dir_level *parent,
                  status.st_size > 0 && status.st_size % PAGE_MIN == 0 &&
                      sidecar_is_needed(parent->fd, name));
     } else {
+        w->d->has_directories = true;
         if (open_below(w, parent, name, path, &below)) {
             walk_directory(w, &below, path);
         }
