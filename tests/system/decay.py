@@ -204,10 +204,10 @@ def anywhere(top: str, anna: Client, bob: Client, decay: Decayer) -> None:
 
     os.rename(top + '/dir/2019', top + '/dir/2020')
     wait_for(lambda: '2020/p is not shared: it has decayed' in anna.log(), 'a served file')
-    anna.do('upload_file %s/dir/2020/p club --replace' % top)
-    bob.do('download_file club 2020--p')
-    anna.do('upload_file %s/dir/kept/q club --replace' % top)
-    row, = bob.do('download_file club kept--q')
+    for path in '2020/p', 'kept/q':
+        shared, = anna.do('upload_file %s/dir/%s club --replace' % (top, path))
+        row, = bob.do('download_file club ' + path.replace('/', '--'))
+        check(shared['hash'] == row['hash'], 'the answer is the row of the new item')
     check(sha256(row['path']) == sha256(top + '/dir/kept/q') and not {'p', 'q'} & set(listed(bob)),
           '--replace accepts it under its served name')
 

@@ -18,6 +18,7 @@
 #include "engine/transfer/publication.h"
 #include "engine/transfer/transfer_row.h"
 #include "engine/transfer/transfer_view.h"
+#include "engine/transfer/transfer_wait.h"
 #include "msgq/rows.h"
 #include "net/loop.h"
 #include "trust/listing.h"
@@ -516,32 +517,43 @@ static bool start_sharing(struct mirror *s, struct mirror_step *w,
     return w->order != 0;
 }
 
+/* The current item of a file that is served to `group`. */
+static struct index_row *row_at(const struct core *c, const char *group,
+                                const char *path)
+{
+    const char *slash = strrchr(path, '/');
+    char *directory = mem_strndup(path, (size_t)(slash - path));
+    struct index_row *row = NULL;
+
+    do {
+        row = index_at(c->index, directory, slash + 1, row);
+    } while (row != NULL && !(row->is_origin && !row->is_retired &&
+                              !transfer_is_going(row->transfer) &&
+                              strcmp(row->group, group) == 0));
+    free(directory);
+    return row;
+}
+
 static void on_accepted(void *arg, int code, const char *text)
 {
     struct core_request *r = arg;
+    struct transfer *t =
+        code == 0 ? transfer_of(r->core, row_at(r->core, r->group, r->path))
+                  : NULL;
 
-    core_reply(r->core, r->request, code, code != 0 ? text : NULL);
+    if (t != NULL) {
+        transfer_reply_row(t, r->request);
+    } else {
+        core_reply(r->core, r->request, code, code != 0 ? text : NULL);
+    }
     core_request_free(r);
-}
-
-static const struct index_row *row_at(const struct mirror *s, const char *full)
-{
-    const char *slash = strrchr(full, '/');
-    char *directory = mem_strndup(full, (size_t)(slash - full)), own[PATH_MAX];
-    const struct index_row *row = NULL;
-
-    do {
-        row = index_at(s->core->index, directory, slash + 1, row);
-    } while (row != NULL && !mirror_work_path(s, row, own));
-    free(directory);
-    return row;
 }
 
 bool mirror_work_accept(struct mirror *s, const char *path,
                         const struct command *command)
 {
     const struct mirror_refusal *refusal = map_get_text(s->refused, path);
-    const struct index_row *old = row_at(s, command->path);
+    const struct index_row *old = row_at(s->core, s->group, command->path);
     struct core_request *r;
     char *name;
 
@@ -550,6 +562,7 @@ bool mirror_work_accept(struct mirror *s, const char *path,
         return false;
     }
     r = core_request_new(s->core, command);
+    mem_set_string(&r->group, s->group);
     name = manifest_served_name(
         path, old != NULL && !mirrorplan_is_named(path, false, old->name));
     if (sharecmd_order(s->core, &(struct sharecmd_order){
