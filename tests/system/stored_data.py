@@ -120,10 +120,14 @@ def joins_and_downloads(lab, owner, tracker):
 
 
 def hosted(lab, facts):
+    """The state is compared before hana is back: she renews her certificate at once."""
+    tracker = lab.server('hana')
+    tracker.data, tracker.log = lab.path('hana', 'tracker'), lab.path('hosted.log')
+    check(tracker.start().order('state-hash') == facts['hosted'], 'the state of the hosted tracker')
+    tracker.stop()
     hana = lab.person('hana')
     host = hana.do('host')
     check((host['state'], host['line']) == ('running', facts['host']), 'the hosted tracker is back')
-    check(lab.operate(hana, 'state-hash').stdout == facts['hosted'], 'with its state')
     expect(hana, facts['hana'])
     joins_and_downloads(lab, hana, facts['host'])
 
