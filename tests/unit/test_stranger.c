@@ -144,32 +144,26 @@ static void causes_are_not_cut(void **state)
     assert_true(sharing_is_running(ui()->sharing));
 }
 
-/* Never over another file. */
-static void another_name_renames(void **state)
+static void another_name_keeps_the_file(void **state)
 {
     char dir[] = "/tmp/p2p-test-stranger-XXXXXX";
     char *old = mem_printf("%s/a", mkdtemp(dir));
-    char *taken = mem_printf("%s2", old), *new = mem_printf("%s23", old);
     struct command *c;
 
     (void)state;
     assert_int_equal(fd_create_file(old, "a", 1, 0600), 0);
-    assert_int_equal(fd_create_file(taken, "b", 1, 0600), 0);
     sharing_add(ui(), old, "dev_team", 0, 1, false);
     sharing_start(ui());
     form_hashing(ui());
     refuse(COMMAND_UPLOAD_FILE, P2P_EEXIST, "there is an item called a");
     stage_key(&s, KEY_RETURN);
     type_line("2");
-    assert_true(stage_shows(&s, "is there already"));
-    type_line("3");
     c = stage_take(&s, COMMAND_UPLOAD_FILE);
-    assert_string_equal(c->path, new);
-    assert_int_equal(unlink(new) | unlink(taken) | rmdir(dir), 0);
+    assert_string_equal(c->path, old);
+    assert_string_equal(c->as, "a2");
+    assert_int_equal(unlink(old) | rmdir(dir), 0);
     command_free(c);
     free(old);
-    free(taken);
-    free(new);
 }
 
 static void refused_download_is_not_announced(void **state)
@@ -370,7 +364,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(refusals_lead_on),
         TEST(causes_are_not_cut),
-        TEST(another_name_renames),
+        TEST(another_name_keeps_the_file),
         TEST(refused_download_is_not_announced),
         TEST(short_list_leaves_rows_to_the_band),
         TEST(ages_make_a_frame_due),
