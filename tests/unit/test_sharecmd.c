@@ -67,6 +67,7 @@ static struct {
 struct share *share_start(const struct share_setup *setup)
 {
     assert_string_equal(setup->root_pem, "root");
+    free(setup->downloads);
     hashing.ops = setup->ops;
     hashing.arg = setup->arg;
     return (struct share *)(void *)&hashing;
