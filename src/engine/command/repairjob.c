@@ -277,8 +277,10 @@ static void advance(struct repairjob *j)
 
 void repairjob_step(struct repairjob *j)
 {
-    if (j->record == NULL &&
-        item_load(j->db, j->hash, &j->record, &j->failure) < 0) {
+    if (j->record == NULL) {
+        (void)item_load(j->db, j->hash, &j->record, &j->failure);
+    }
+    if (j->record == NULL) {
         return;
     }
     if (j->fetched != NULL) {
