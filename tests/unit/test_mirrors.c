@@ -28,6 +28,7 @@
 #include "engine/transfer/transfer_pool.h"
 #include "engine/transfer/transfer_row.h"
 #include "engine/transfer/transfer_view.h"
+#include "engine/transfer/transfer_wait.h"
 #include "lib/corelab.h"
 #include "lib/sample.h"
 #include "msgq/command.h"
@@ -209,6 +210,19 @@ void placerow_set_running(struct core *c, struct index_row *row,
 {
     (void)c;
     row->run = is_running ? INDEX_RUN : INDEX_STOPPED;
+}
+
+struct transfer *transfer_of(struct core *c, struct index_row *row)
+{
+    (void)c;
+    return row != NULL ? row->transfer : NULL;
+}
+
+void transfer_reply_row(struct transfer *t, uint64_t request)
+{
+    (void)t;
+    (void)request;
+    fail_msg("no test here accepts a decayed file");
 }
 
 bool transfer_is_going(const struct transfer *t)
