@@ -24,6 +24,8 @@ class Libtorrent:
             'listen_interfaces': '127.0.0.1:0s',
             'enable_dht': False, 'enable_lsd': False, 'enable_upnp': False,
             'enable_natpmp': False, 'allow_multiple_connections_per_ip': True,
+            # A call may come before the item does; the default pause is a minute.
+            'min_reconnect_time': 1, 'max_failcount': 31,
             'enable_outgoing_utp': False, 'enable_incoming_utp': False,
             'alert_mask': lt.alert.category_t.all_categories,
         })
