@@ -3,7 +3,6 @@
 
 #include "engine/mirror/dirscan.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -14,14 +13,13 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "engine/disk/exclusion.h"
 #include "engine/disk/guard.h"
 #include "engine/disk/mounts.h"
 #include "engine/disk/sidecar.h"
+#include "engine/disk/treewalk.h"
 #include "engine/mirror/dirwatch.h"
 #include "engine/store/tree.h"
 #include "util/err.h"
-#include "util/fd.h"
 #include "util/intl.h"
 #include "util/log.h"
 #include "util/map.h"
@@ -49,78 +47,63 @@ bool dirscan_is_ignored(const char *name)
            (*name == '#' && end > name + 1 && end[-1] == '#');
 }
 
-static void add_dir(struct dirscan *d, const char *path, int watch)
-{
-    if (d->dir_count == d->dir_room) {
-        d->dir_room = d->dir_room * 2 + 16;
-        d->dirs = mem_resize(d->dirs, d->dir_room, sizeof *d->dirs);
-    }
-    d->dirs[d->dir_count++] = (struct dirscan_dir){mem_strdup(path), watch};
-}
+enum { PAGE_MIN = 512 /* bytes, in SQLite */ };
 
-/* `path` is taken. */
-static void add_file(struct dirscan *d, char *path, const struct stat *status,
-                     bool has_ctime, bool needs_journal)
+/* One walk. The data of a directory is not NULL if its ctimes can be used. */
+struct dir_walk {
+    struct treewalk walk;
+    struct dirscan *d;
+    const struct dirscan_request *request;
+    size_t top_length;
+};
+
+static int add_file(void *arg, const struct treewalk_entry *x)
 {
+    struct dirscan *d = ((struct dir_walk *)arg)->d;
+    const struct stat *status = &x->status;
     struct dirscan_file *f;
 
     if (d->file_count == DIRSCAN_FILES_MAX) {
         d->is_partial = true;
-        leftout_add(&d->left_out, path, LEFTOUT_TOO_MANY);
-        free(path);
-        return;
+        leftout_add(&d->left_out, x->path, LEFTOUT_TOO_MANY);
+        return 0;
     }
     if (d->file_count == d->file_room) {
         d->file_room = d->file_room * 2 + 64;
         d->files = mem_resize(d->files, d->file_room, sizeof *d->files);
     }
     f = &d->files[d->file_count++];
-    memset(f, 0, sizeof *f);
-    f->path = path;
-    f->needs_journal = needs_journal;
+    *f = (struct dirscan_file){
+        .path = mem_strdup(x->path),
+        .rights = {status->st_mode, status->st_uid, status->st_gid},
+        /* A database is a whole number of pages. */
+        .needs_journal = status->st_size > 0 &&
+                         status->st_size % PAGE_MIN == 0 &&
+                         sidecar_is_needed(x->parent->fd, x->name)};
     storage_make_stamp(status, &f->stamp);
-    f->stamp.ctime_ns = has_ctime ? f->stamp.ctime_ns : 0;
-    f->rights = (struct dirscan_rights){status->st_mode, status->st_uid,
-                                        status->st_gid};
+    f->stamp.ctime_ns = x->parent->data != NULL ? f->stamp.ctime_ns : 0;
+    return 0;
 }
 
 static void watch_directory(struct dirscan *d, int notify, int fd,
                             const char *path)
 {
-    int watch;
+    int watch = dirwatch_add(notify, fd);
 
-    if (notify < 0) {
+    if (watch < 0) {
+        if (!d->is_unwatched) {
+            log_warn("mirror", "cannot watch %s: %s",
+                     path[0] != '\0' ? path : "it", strerror(errno));
+        }
+        d->is_unwatched = true;
         return;
     }
-    watch = dirwatch_add(notify, fd);
-    if (watch >= 0) {
-        add_dir(d, path, watch);
-        return;
+    if (d->dir_count == d->dir_room) {
+        d->dir_room = d->dir_room * 2 + 16;
+        d->dirs = mem_resize(d->dirs, d->dir_room, sizeof *d->dirs);
     }
-    if (!d->is_unwatched) {
-        log_warn("mirror", "cannot watch %s: %s", path[0] != '\0' ? path : "it",
-                 strerror(errno));
-    }
-    d->is_unwatched = true;
+    d->dirs[d->dir_count++] = (struct dirscan_dir){mem_strdup(path), watch};
 }
-
-enum { PAGE_MIN = 512 /* bytes, in SQLite */ };
-
-/* One walk. */
-struct dir_walk {
-    struct dirscan *d;
-    const struct dirscan_request *request;
-    struct exclusion exclusion;
-    size_t top_length;
-};
-
-/* An open directory on the way. */
-struct dir_level {
-    int fd;
-    unsigned depth; /* 1: the top */
-    uint64_t mount;
-    bool has_ctime;
-};
 
 static void add_mount(struct dirscan *d, int fd, const char *path)
 {
@@ -134,219 +117,81 @@ static void add_mount(struct dirscan *d, int fd, const char *path)
         (struct dirscan_mount){mem_strdup(path), mounts_identity(fd)};
 }
 
-/* `above` is NULL for the top. */
-static struct dir_level enter(const struct dir_walk *w,
-                              const struct dir_level *above, int fd,
-                              const char *path)
+static int on_directory(void *arg, struct treewalk_dir *dir)
 {
-    struct dir_level level = {.fd = fd, .depth = 1, .mount = mounts_id(fd, "")};
-    char *absolute;
+    struct dir_walk *w = arg;
 
-    if (above != NULL) {
-        level.depth += above->depth;
-        level.has_ctime = above->has_ctime;
+    if (dir->is_mount) {
+        add_mount(w->d, dir->fd, dir->path);
     }
-    if (above == NULL || above->mount != level.mount) {
-        add_mount(w->d, fd, path);
-        level.has_ctime = false;
-    }
-    if (!level.has_ctime) { /* the root of a new disk may have whole seconds */
-        absolute = mem_printf("%s/%s", w->request->top, path);
-        level.has_ctime = guard_works(absolute);
+    /* The root of a new disk may have whole seconds. */
+    if (dir->is_mount || dir->data == NULL) {
+        char *absolute = mem_join(w->request->top, dir->path);
+
+        dir->data = guard_works(absolute) ? w : NULL;
         free(absolute);
     }
-    return level;
+    if (dir->only == NULL && (dir->depth > 1 || w->d->paths == NULL)) {
+        w->d->has_directories = true;
+        if (w->request->notify >= 0) {
+            watch_directory(w->d, w->request->notify, dir->fd, dir->path);
+        }
+    }
+    return w->request->is_flat ? 0 : treewalk_read(&w->walk, dir);
 }
 
-/* A call for the entry at `path` failed with errno. */
-static void note_unread(struct dirscan *d, const char *path)
+static int on_left_out(void *arg, const char *path, enum leftout_cause cause)
 {
-    enum leftout_cause cause = leftout_from_errno(errno);
+    struct dirscan *d = ((struct dir_walk *)arg)->d;
+    enum leftout_cause failure = leftout_from_errno(errno);
 
-    if (*path == '\0') {
+    if (cause != LEFTOUT_NONE) {
+        leftout_add(&d->left_out, path, cause);
+    } else if (*path == '\0') {
         d->is_partial = true;
-    } else if (cause != LEFTOUT_VANISHED) { /* or it went while we looked */
+    } else if (failure != LEFTOUT_VANISHED) { /* or it went while we looked */
         d->unread = d->unread != NULL ? d->unread : map_new();
         (void)map_put_text(d->unread, path, d);
         leftout_add(&d->left_out, path,
-                    cause != LEFTOUT_NONE ? cause : LEFTOUT_UNREADABLE);
+                    failure != LEFTOUT_NONE ? failure : LEFTOUT_UNREADABLE);
     }
+    return 0;
 }
 
-/* False when it is left out. */
-static bool open_below(const struct dir_walk *w, const struct dir_level *parent,
-                       const char *name, const char *path,
-                       struct dir_level *out)
+static enum leftout_cause judge(void *arg, const struct treewalk_entry *x,
+                                enum leftout_cause rule)
 {
-    int fd;
+    const struct dir_walk *w = arg;
+    const mode_t mode = x->status.st_mode;
 
-    if (parent->depth == DIRSCAN_DEPTH_MAX) {
-        leftout_add(&w->d->left_out, path, LEFTOUT_TOO_DEEP);
-        return false;
-    }
-    fd = openat(parent->fd, name,
-                O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
-    if (fd < 0) {
-        note_unread(w->d, path);
-        return false;
-    }
-    if (exclusion_holds_keys(fd)) {
-        leftout_add(&w->d->left_out, path, LEFTOUT_KEYS);
-        close(fd);
-        return false;
-    }
-    *out = enter(w, parent, fd, path);
-    return true;
-}
-
-static enum leftout_cause find_cause(const struct dir_walk *w, const char *name,
-                                     const char *path, unsigned depth,
-                                     mode_t mode)
-{
-    enum leftout_cause cause;
-
-    if (dirscan_is_ignored(name) && !w->request->only_directories) {
+    if (dirscan_is_ignored(x->name) && !w->request->only_directories) {
         return LEFTOUT_TEMPORARY;
     }
-    cause = exclusion_cause(&w->exclusion, path, S_ISDIR(mode));
-    if (cause != LEFTOUT_NONE) {
-        return cause;
+    if (rule != LEFTOUT_NONE) {
+        return rule;
     }
     /* An item's name has "--" for '/', and its place is an absolute path. */
-    if (strlen(path) + depth - 1 > MANIFEST_PATH_MAX ||
-        w->top_length + 1 + strlen(path) >= PATH_MAX) {
+    if (strlen(x->path) + x->parent->depth - 1 > MANIFEST_PATH_MAX ||
+        w->top_length + 1 + strlen(x->path) >= PATH_MAX) {
         return LEFTOUT_TOO_LONG;
     }
-    return S_ISREG(mode) || S_ISDIR(mode) ? LEFTOUT_NONE
-           : S_ISLNK(mode)                ? LEFTOUT_LINK
-                                          : LEFTOUT_SPECIAL;
+    if (S_ISDIR(mode)) {
+        return x->parent->depth == DIRSCAN_DEPTH_MAX ? LEFTOUT_TOO_DEEP
+                                                     : LEFTOUT_NONE;
+    }
+    if (!S_ISREG(mode)) {
+        return S_ISLNK(mode) ? LEFTOUT_LINK : LEFTOUT_SPECIAL;
+    }
+    /* As an item, a journal would outlive its state of the database. */
+    return x->name[sidecar_stem(x->name)] != '\0' &&
+                   sidecar_has_database(x->parent->fd, x->name)
+               ? LEFTOUT_TEMPORARY
+               : LEFTOUT_NONE;
 }
 
-/* Is this a file or directory that is not left out? */
-static bool examine(const struct dir_walk *w, const struct dir_level *parent,
-                    const char *name, const char *path, struct stat *status)
+static bool is_file(const struct dirent *entry)
 {
-    enum leftout_cause cause;
-
-    if (fstatat(parent->fd, name, status, AT_SYMLINK_NOFOLLOW) < 0) {
-        note_unread(w->d, path);
-        return false;
-    }
-    cause = find_cause(w, name, path, parent->depth, status->st_mode);
-    /* As an item of its own, a journal would outlive its state of the database.
-     */
-    if (cause == LEFTOUT_NONE && S_ISREG(status->st_mode) &&
-        name[sidecar_stem(name)] != '\0' &&
-        sidecar_has_database(parent->fd, name)) {
-        cause = LEFTOUT_TEMPORARY;
-    }
-    if (cause != LEFTOUT_NONE) {
-        leftout_add(&w->d->left_out, path, cause);
-    }
-    return cause == LEFTOUT_NONE;
-}
-
-static void walk_directory(const struct dir_walk *w,
-                           const struct dir_level *level, const char *path);
-
-/* `path` is taken. */
-static void walk_entry(const struct dir_walk *w, const struct dir_level *parent,
-                       const char *name, char *path)
-{
-    struct dir_level below;
-    struct stat status;
-
-    if (!examine(w, parent, name, path, &status)) {
-        free(path);
-    } else if (S_ISREG(status.st_mode)) {
-        /* A database is a whole number of pages. */
-        add_file(w->d, path, &status, parent->has_ctime,
-                 status.st_size > 0 && status.st_size % PAGE_MIN == 0 &&
-                     sidecar_is_needed(parent->fd, name));
-    } else {
-        w->d->has_directories = true;
-        if (open_below(w, parent, name, path, &below)) {
-            walk_directory(w, &below, path);
-        }
-        free(path);
-    }
-}
-
-/* Closes the directory. Recursion ends at DIRSCAN_DEPTH_MAX. */
-static void walk_directory(const struct dir_walk *w,
-                           const struct dir_level *level, const char *path)
-{
-    DIR *dir = fdopendir(level->fd);
-    struct dirent *entry;
-
-    if (dir == NULL) {
-        fd_close(level->fd);
-        note_unread(w->d, path);
-        return;
-    }
-    watch_directory(w->d, w->request->notify, level->fd, path);
-    if (w->request->is_flat) {
-        closedir(dir);
-        return;
-    }
-    do {
-        errno = 0;
-        entry = readdir(dir);
-        if (entry == NULL && errno != 0) {
-            note_unread(w->d, path);
-        } else if (entry != NULL && strcmp(entry->d_name, ".") != 0 &&
-                   strcmp(entry->d_name, "..") != 0 &&
-                   (entry->d_type != DT_REG || !w->request->only_directories)) {
-            walk_entry(w, level, entry->d_name,
-                       path[0] == '\0'
-                           ? mem_strdup(entry->d_name)
-                           : mem_printf("%s/%s", path, entry->d_name));
-        }
-    } while (entry != NULL && !atomic_load(w->request->cancel));
-    closedir(dir);
-}
-
-/* Go on from `name`, which is a part of `path`. The directories on the way pass
- * the same checks as in a walk of all. */
-static void walk_path(const struct dir_walk *w, const struct dir_level *parent,
-                      char *path, char *name)
-{
-    char *slash = strchr(name, '/');
-    struct dir_level below;
-    struct stat status;
-
-    if (slash == NULL) {
-        walk_entry(w, parent, name, mem_strdup(path));
-        return;
-    }
-    *slash = '\0';
-    if (map_get_text(w->d->paths, path) == NULL && /* or it is walked anyway */
-        examine(w, parent, name, path, &status) && S_ISDIR(status.st_mode) &&
-        open_below(w, parent, name, path, &below)) {
-        *slash = '/';
-        walk_path(w, &below, path, slash + 1);
-        close(below.fd);
-    }
-}
-
-static void walk_top(const struct dir_walk *w, int fd)
-{
-    struct dir_level top = enter(w, NULL, fd, "");
-    const void *key;
-    size_t cursor = 0, length;
-
-    if (w->d->paths == NULL) {
-        walk_directory(w, &top, "");
-        return;
-    }
-    while (!atomic_load(w->request->cancel) &&
-           map_next(w->d->paths, &cursor, &key, &length) != NULL) {
-        char *path = mem_strndup(key, length);
-
-        walk_path(w, &top, path, path);
-        free(path);
-    }
-    close(fd);
+    return entry->d_type == DT_REG;
 }
 
 static int compare_files(const void *a, const void *b)
@@ -411,25 +256,36 @@ int dirscan_run(const struct dirscan_request *r, struct dirscan *out,
                 struct err *e)
 {
     const char *top = r->top;
-    struct dir_walk w = {.d = out, .request = r, .top_length = strlen(top)};
+    struct dir_walk w = {
+        .walk = {.cancel = r->cancel,
+                 .paths = r->paths,
+                 .passes_over = r->only_directories ? is_file : NULL,
+                 .judge = judge,
+                 .on_left_out = on_left_out,
+                 .on_file = add_file,
+                 .on_directory = on_directory,
+                 .arg = &w},
+        .d = out,
+        .request = r,
+        .top_length = strlen(top)};
     int fd = open(top, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     int rv;
 
     *out = (struct dirscan){.paths = r->paths,
-                            .has_directories =
-                                r->has_directories || r->paths == NULL,
+                            .has_directories = r->has_directories,
                             .is_remounted = r->is_remounted};
     if (fd < 0) {
         return err_set_errno(e, errno, _("cannot read %s"), top);
     }
     rv = exclusion_check_place(top, e);
-    rv = rv == 0 ? exclusion_open(&w.exclusion, top, r->keeps_litter, e) : rv;
+    rv = rv == 0 ? exclusion_open(&w.walk.exclusion, top, r->keeps_litter, e)
+                 : rv;
     if (rv < 0) {
         close(fd);
         return rv;
     }
-    walk_top(&w, fd);
-    exclusion_close(&w.exclusion);
+    (void)treewalk_run(&w.walk, fd);
+    exclusion_close(&w.walk.exclusion);
     if (out->file_count > 0) {
         qsort(out->files, out->file_count, sizeof *out->files, compare_files);
     }

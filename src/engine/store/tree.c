@@ -3,7 +3,6 @@
 
 #include "engine/store/tree.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -13,9 +12,8 @@
 #include <unistd.h>
 
 #include "engine/disk/beneath.h"
-#include "engine/disk/exclusion.h"
-#include "engine/disk/mounts.h"
 #include "engine/disk/sidecar.h"
+#include "engine/disk/treewalk.h"
 #include "engine/store/removal.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -29,22 +27,15 @@
 
 enum { NOTE_ENTRIES = 256 /* fewer need no memory to speak of */ };
 
-/* One walk. */
+/* One walk. The data of a directory is the set of its names so far, folded. */
 struct tree_scan {
     struct tree *t;
     const char *top; /* for messages */
     const struct tree_setup *setup;
-    struct exclusion exclusion;
+    struct treewalk walk;
     struct map *kept; /* paths of the model, and their directories; or NULL */
     bool needs_standins;
-};
-
-/* A directory of the walk. */
-struct tree_level {
-    DIR *dir;
-    const char *path; /* of the directory; "" for the top */
-    unsigned depth;
-    struct map *names; /* folded, of what was met */
+    struct err *err;
 };
 
 static char present; /* the value in a map that is a set */
@@ -74,22 +65,18 @@ bool tree_is_below(const struct map *set, const char *path)
     return false;
 }
 
-static int leave_out(struct tree_scan *s, const char *path,
-                     enum leftout_cause cause)
+/* With LEFTOUT_NONE a call for the entry at `path` has failed with errno. */
+static int leave_out(void *arg, const char *path, enum leftout_cause cause)
 {
+    struct tree_scan *s = arg;
+
+    cause = cause != LEFTOUT_NONE ? cause : leftout_from_errno(errno);
+    if (cause == LEFTOUT_NONE || *path == '\0') {
+        return err_set_errno(s->err, errno, _("cannot read %s/%s"), s->top,
+                             path);
+    }
     tree_leave_out(s->t, path, cause);
     return 0;
-}
-
-/* A call for the entry at `path` failed with errno. */
-static int leave_out_failed(struct tree_scan *s, const char *path,
-                            struct err *e)
-{
-    enum leftout_cause cause = leftout_from_errno(errno);
-
-    return cause != LEFTOUT_NONE && *path != '\0'
-               ? leave_out(s, path, cause)
-               : err_set_errno(e, errno, _("cannot read %s/%s"), s->top, path);
 }
 
 static void note_size(const struct tree_scan *s, bool is_whole)
@@ -257,7 +244,7 @@ static int scan_link(struct tree_scan *s, int parent, const char *name,
     char *target;
 
     if (length < 0) {
-        return leave_out_failed(s, path, e);
+        return leave_out(s, path, LEFTOUT_NONE);
     }
     text[length] = '\0';
     target = find_target(s, path, text);
@@ -273,109 +260,60 @@ static int scan_link(struct tree_scan *s, int parent, const char *name,
     return add_extra(s, path, target, e);
 }
 
-static int scan_directory(struct tree_scan *s, int fd, const char *path,
-                          unsigned depth, struct err *e);
-
-static int scan_below(struct tree_scan *s, const struct tree_level *l,
-                      const char *name, const char *path, struct err *e)
+static enum leftout_cause judge(void *arg, const struct treewalk_entry *x,
+                                enum leftout_cause rule)
 {
-    int fd = openat(dirfd(l->dir), name,
-                    O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+    const struct tree_scan *s = arg;
+    const struct tree_setup *setup = s->setup;
+    struct storage_stamp stamp;
 
-    if (fd < 0) {
-        return leave_out_failed(s, path, e);
+    if (rule != LEFTOUT_NONE &&
+        !(rule == LEFTOUT_LITTER && setup->keeps != NULL &&
+          setup->keeps(setup->arg, x->path)) &&
+        (s->kept == NULL || map_get_text(s->kept, x->path) == NULL)) {
+        return rule;
     }
-    if (exclusion_holds_keys(fd)) {
-        close(fd);
-        return leave_out(s, path, LEFTOUT_KEYS);
-    }
-    if (s->setup->on_mount != NULL &&
-        mounts_id(fd, "") != mounts_id(dirfd(l->dir), "")) {
-        s->setup->on_mount(s->setup->arg, path);
-    }
-    return scan_directory(s, fd, path, l->depth + 1, e);
-}
-
-static enum leftout_cause find_cause(const struct tree_scan *s,
-                                     const struct tree_level *l,
-                                     const char *path, bool is_directory)
-{
-    enum leftout_cause cause =
-        exclusion_cause(&s->exclusion, path, is_directory);
-
-    if (cause == LEFTOUT_LITTER && s->setup->keeps != NULL &&
-        s->setup->keeps(s->setup->arg, path)) {
-        cause = LEFTOUT_NONE;
-    }
-    if (cause != LEFTOUT_NONE &&
-        (s->kept == NULL || map_get_text(s->kept, path) == NULL)) {
-        return cause;
-    }
-    return strlen(path) > MANIFEST_PATH_MAX ? LEFTOUT_TOO_LONG
-           : l->depth > MANIFEST_DEPTH_MAX  ? LEFTOUT_TOO_DEEP
-                                            : LEFTOUT_NONE;
-}
-
-static int scan_entry(struct tree_scan *s, const struct tree_level *l,
-                      const char *name, const char *path, struct err *e)
-{
-    int parent = dirfd(l->dir);
-    enum leftout_cause cause;
-    struct stat status;
-
-    if (fstatat(parent, name, &status, AT_SYMLINK_NOFOLLOW) < 0) {
-        return leave_out_failed(s, path, e);
-    }
-    cause = find_cause(s, l, path, S_ISDIR(status.st_mode));
-    if (cause == LEFTOUT_NONE && s->setup->filter != NULL) {
-        struct storage_stamp stamp;
-
-        storage_make_stamp(&status, &stamp);
-        cause = s->setup->filter(s->setup->arg, path,
-                                 S_ISREG(status.st_mode) ? &stamp : NULL);
-    }
-    if (cause != LEFTOUT_NONE) {
-        return leave_out(s, path, cause);
-    }
-    if (S_ISREG(status.st_mode)) { /* an empty one is never opened */
-        return status.st_size == 0 && faccessat(parent, name, R_OK, 0) < 0
-                   ? leave_out_failed(s, path, e)
-                   : add_file(s, path, &status, e);
-    }
-    if (S_ISLNK(status.st_mode)) {
-        return scan_link(s, parent, name, path, e);
-    }
-    return S_ISDIR(status.st_mode) ? scan_below(s, l, name, path, e)
-                                   : leave_out(s, path, LEFTOUT_SPECIAL);
+    storage_make_stamp(&x->status, &stamp);
+    return strlen(x->path) > MANIFEST_PATH_MAX     ? LEFTOUT_TOO_LONG
+           : x->parent->depth > MANIFEST_DEPTH_MAX ? LEFTOUT_TOO_DEEP
+           : setup->filter != NULL
+               ? setup->filter(setup->arg, x->path,
+                               S_ISREG(x->status.st_mode) ? &stamp : NULL)
+               : LEFTOUT_NONE;
 }
 
 /* Names that differ only in case are one name on some systems, so no manifest
- * may hold both. False when one is there already. */
-static bool remember_name(struct map *names, const char *name)
+ * may hold both. */
+static void note_name(struct tree_scan *s, struct map *names, const char *name)
 {
-    char *folded = text_fold(name);
-    bool is_new = map_put_text(names, folded, &present) == NULL;
+    s->t->hidden += *name == '.';
+    if (!s->needs_standins) {
+        char *folded = text_fold(name);
 
-    free(folded);
-    return is_new;
+        s->needs_standins = !standin_is_portable(name, strlen(name)) ||
+                            map_put_text(names, folded, &present) != NULL;
+        free(folded);
+    }
 }
 
-static int scan_name(struct tree_scan *s, const struct tree_level *l,
-                     const char *name, struct err *e)
+static int on_file(void *arg, const struct treewalk_entry *x)
 {
-    size_t before = s->t->count + s->t->extra_count;
-    char *path = *l->path == '\0' ? mem_strdup(name) : mem_join(l->path, name);
-    int rv = atomic_load(s->setup->cancel)
-                 ? err_set(e, P2P_ECANCELED, _("canceled"))
-                 : scan_entry(s, l, name, path, e);
+    struct tree_scan *s = arg;
+    size_t before = s->t->extent.files;
+    int parent = x->parent->fd, rv;
 
-    if (s->t->count + s->t->extra_count > before) {
-        s->t->hidden += *name == '.';
-        s->needs_standins = s->needs_standins ||
-                            !standin_is_portable(name, strlen(name)) ||
-                            !remember_name(l->names, name);
+    if (S_ISREG(x->status.st_mode)) { /* an empty one is never opened */
+        rv = x->status.st_size == 0 && faccessat(parent, x->name, R_OK, 0) < 0
+                 ? leave_out(s, x->path, LEFTOUT_NONE)
+                 : add_file(s, x->path, &x->status, s->err);
+    } else {
+        rv = S_ISLNK(x->status.st_mode)
+                 ? scan_link(s, parent, x->name, x->path, s->err)
+                 : leave_out(s, x->path, LEFTOUT_SPECIAL);
     }
-    free(path);
+    if (s->t->extent.files > before) {
+        note_name(s, x->parent->data, x->name);
+    }
     return rv;
 }
 
@@ -392,38 +330,31 @@ static int count_directory(struct tree_scan *s, unsigned depth, struct err *e)
                          s->top, MANIFEST_FILES_MAX);
 }
 
-/* `fd` is taken. Recursion ends at MANIFEST_DEPTH_MAX. */
-static int scan_directory(struct tree_scan *s, int fd, const char *path,
-                          unsigned depth, struct err *e)
+static int on_directory(void *arg, struct treewalk_dir *d)
 {
-    struct tree_level l = {.dir = fdopendir(fd), .path = path, .depth = depth};
-    size_t before = s->t->count + s->t->extra_count;
-    struct dirent *entry;
-    int rv = 0;
+    struct tree_scan *s = arg;
+    const char *slash = strrchr(d->path, '/');
+    size_t before = s->t->extent.files;
+    int rv;
 
-    if (l.dir == NULL) {
-        fd_close(fd);
-        return leave_out_failed(s, path, e);
+    if (d->depth > 1) {
+        note_name(s, d->data, slash != NULL ? slash + 1 : d->path);
     }
-    l.names = map_new();
-    do {
-        errno = 0;
-        entry = readdir(l.dir);
-        if (entry == NULL && errno != 0) {
-            rv = leave_out_failed(s, path, e);
-        }
-        if (entry != NULL && strcmp(entry->d_name, ".") != 0 &&
-            strcmp(entry->d_name, "..") != 0 &&
-            strncmp(entry->d_name, REMOVAL_PLACE, strlen(REMOVAL_PLACE)) != 0) {
-            rv = scan_name(s, &l, entry->d_name, e);
-        }
-    } while (entry != NULL && rv == 0);
-    map_free(l.names, NULL);
-    closedir(l.dir);
-    if (rv == 0 && *path != '\0' && s->t->count + s->t->extra_count == before) {
-        return add_extra(s, path, NULL, e);
+    if (d->depth > 1 && d->is_mount && s->setup->on_mount != NULL) {
+        s->setup->on_mount(s->setup->arg, d->path);
     }
-    return rv == 0 ? count_directory(s, depth, e) : rv;
+    d->data = map_new();
+    rv = treewalk_read(&s->walk, d);
+    map_free(d->data, NULL);
+    if (rv == 0 && d->depth > 1 && s->t->extent.files == before) {
+        return add_extra(s, d->path, NULL, s->err);
+    }
+    return rv == 0 ? count_directory(s, d->depth, s->err) : rv;
+}
+
+static bool is_removal(const struct dirent *entry)
+{
+    return strncmp(entry->d_name, REMOVAL_PLACE, strlen(REMOVAL_PLACE)) == 0;
 }
 
 /* ---- Stand-ins, and what remains ---------------------------------------- */
@@ -715,23 +646,24 @@ static int scan_top(struct tree_scan *s, const struct tree_setup *setup,
 {
     struct tree *t = s->t;
     int fd = openat(t->dir, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    int rv = fd >= 0
-                 ? exclusion_open(&s->exclusion, s->top, setup->keeps_litter, e)
-                 : err_set_errno(e, errno, _("cannot open %s"), s->top);
+    int rv = fd >= 0 ? exclusion_open(&s->walk.exclusion, s->top,
+                                      setup->keeps_litter, e)
+                     : err_set_errno(e, errno, _("cannot open %s"), s->top);
 
     if (rv < 0) {
         fd_close(fd);
         return rv;
     }
-    exclusion_add_downloads(&s->exclusion, s->top, setup->downloads);
+    exclusion_add_downloads(&s->walk.exclusion, s->top, setup->downloads);
     s->kept =
         setup->model != NULL ? tree_collect_paths(setup->model, true) : NULL;
-    rv = scan_directory(s, fd, "", 1, e);
+    rv = treewalk_run(&s->walk, fd);
+    rv = rv == P2P_ECANCELED ? err_set(e, rv, _("canceled")) : rv;
     if (t->extent.files >= NOTE_ENTRIES) {
         note_size(s, rv == 0);
     }
     map_free(s->kept, NULL);
-    exclusion_close(&s->exclusion);
+    exclusion_close(&s->walk.exclusion);
     return rv == 0 ? arrange(t, s->needs_standins, e) : rv;
 }
 
@@ -771,7 +703,16 @@ static int resolve(struct tree *t, struct err *e)
 int tree_scan(struct tree *t, const struct tree_setup *setup, struct err *e)
 {
     size_t length = strlen(setup->path);
-    struct tree_scan s = {.t = t, .setup = setup};
+    struct tree_scan s = {.t = t,
+                          .setup = setup,
+                          .err = e,
+                          .walk = {.cancel = setup->cancel,
+                                   .passes_over = is_removal,
+                                   .judge = judge,
+                                   .on_left_out = leave_out,
+                                   .on_file = on_file,
+                                   .on_directory = on_directory,
+                                   .arg = &s}};
     int rv = 0;
 
     memset(t, 0, sizeof *t);
