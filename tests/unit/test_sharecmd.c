@@ -66,7 +66,9 @@ static struct {
 
 struct share *share_start(const struct share_setup *setup)
 {
-    assert_string_equal(setup->root_pem, "root");
+    if (setup->parent == NULL) { /* else it is that of the first result */
+        assert_string_equal(setup->root_pem, "root");
+    }
     free(setup->downloads);
     hashing.ops = setup->ops;
     hashing.arg = setup->arg;
@@ -593,8 +595,11 @@ static void order_of_touched_file(void **state)
 }
 
 /* After a power cut the group may hold what we published and never noted. */
-static void order_clears_left_over(void **state)
+static void order_follows_left_over(void **state)
 {
+    struct manifest *m = sample_single("song", OLD, CLUB_PIECE);
+    char *info = base64_encode(m->info, m->info_size);
+
     (void)state;
     order(0);
     hashed(NEW, 0);
@@ -602,9 +607,12 @@ static void order_clears_left_over(void **state)
     corelab_answer(&lab, "item.publish", P2P_EEXIST, NULL);
     corelab_answer(&lab, "swarm.peers", 0,
                    json_pack("{s:[{s:s}]}", "peers", "user", "bob"));
-    corelab_answer(&lab, "item.unpublish", 0, NULL);
+    corelab_answer(&lab, "item.get", 0, json_pack("{s:s}", "info", info));
+    hashed(NEW, 0);
     corelab_answer(&lab, "item.publish", 0, NULL);
     assert_ended(0);
+    free(info);
+    manifest_free(m);
 }
 
 /* Another computer of ours shares it: nobody takes it away from there. */
@@ -633,7 +641,7 @@ int main(void)
         TEST(share_canceled_while_publishing),
         TEST(order_replaces_item),
         TEST(order_of_touched_file),
-        TEST(order_clears_left_over),
+        TEST(order_follows_left_over),
         TEST(order_leaves_other_computer),
     };
 

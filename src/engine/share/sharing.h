@@ -84,12 +84,12 @@ struct sharecmd {
     char *item_name;      /* or NULL: `name` */
     /* Of an order; NULL when a command asked for it. */
     char *top;
-    bool is_served, has_withdrawn;
+    bool is_served;
     const struct map *recent; /* of a watch, as in struct share_setup */
     bool is_early, accepts_decay;
     void (*on_left_out)(void *arg, const struct leftout *l);
     bool (*is_private)(const char *name);
-    struct listing in_the_way; /* what withdraw_old() withdraws */
+    struct listing in_the_way; /* becomes the parent, if nobody else has it */
     bool (*is_wanted)(void *arg);
     void (*on_end)(void *arg, int code, const char *text);
     void *arg;

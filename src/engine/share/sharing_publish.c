@@ -50,7 +50,6 @@ static void refuse_twin(struct sharecmd *s)
     sharing_end(s, P2P_EEXIST, sentence);
 }
 
-static void withdraw_old(struct sharecmd *s);
 static void send_item(struct sharecmd *s);
 static void share_nearby(struct sharecmd *s);
 
@@ -60,6 +59,23 @@ static bool is_manifest(const struct manifest *m, const char *hash)
 
     return m != NULL && hex_decode(hash, bytes, sizeof bytes) == 0 &&
            memcmp(m->hash, bytes, sizeof bytes) == 0;
+}
+
+/* A manifest names its base, so it is built again. */
+static void on_parent(void *arg, int code, const char *text, struct manifest *m)
+{
+    struct sharecmd *s = arg;
+
+    manifest_free(s->parent);
+    s->parent = m;
+    if (!sharing_go_on(s)) {
+        return;
+    }
+    if (code != 0) {
+        sharing_end(s, code, text);
+    } else {
+        s->hash_again(s);
+    }
 }
 
 /* Does another computer of ours offer the item that is in the way? */
@@ -83,7 +99,8 @@ static void on_holders(void *arg, int code, const char *text, json_t *result)
             return;
         }
     }
-    withdraw_old(s);
+    s->is_looking = true;
+    inquiry_start(s->core, &s->in_the_way, on_parent, s);
 }
 
 /* What the group lists as mine under its name. */
@@ -98,23 +115,6 @@ static const struct catalog_file *find_own(const struct sharecmd *s,
     return f;
 }
 
-/* A manifest names its base, so it is built again. */
-static void on_parent(void *arg, int code, const char *text, struct manifest *m)
-{
-    struct sharecmd *s = arg;
-
-    manifest_free(s->parent);
-    s->parent = m;
-    if (!sharing_go_on(s)) {
-        return;
-    }
-    if (code != 0) {
-        sharing_end(s, code, text);
-    } else {
-        s->hash_again(s);
-    }
-}
-
 /* `f` is not the version that was followed. It may be one that this computer
  * sent before it lost its power, or one that it has published meanwhile. */
 static void follow_other(struct sharecmd *s, const struct catalog_file *f)
@@ -124,7 +124,7 @@ static void follow_other(struct sharecmd *s, const struct catalog_file *f)
     const struct index_row *here =
         sharing_find_own(s->core, s->group, sharing_name(s), s->path);
 
-    if (s->is_served && !s->has_withdrawn &&
+    if (s->is_served &&
         (row == NULL ||
          (s->has_old && row == index_get(s->core->index, s->replaces)))) {
         s->in_the_way = l;
@@ -444,31 +444,5 @@ void sharing_publish(struct sharecmd *s)
         s->is_first = sharing_base(s) == NULL || is_same ||
                       (old != NULL && strcmp(old->by, s->listing.by) != 0);
         send_item(s);
-    }
-}
-
-static void on_withdrawn(void *arg, int code, const char *text)
-{
-    struct sharecmd *s = arg;
-
-    s->publication = NULL;
-    if (code != 0 && code != P2P_ENOENT && code != P2P_EACCES) {
-        sharing_end(s, code, text);
-    } else {
-        s->is_first = true;
-        send_item(s);
-    }
-}
-
-static void withdraw_old(struct sharecmd *s)
-{
-    static const struct publication_ops ops = {.on_done = on_withdrawn};
-    struct err e = {0};
-
-    s->has_withdrawn = true;
-    s->publication = publication_start(s->core, PUBLICATION_WITHDRAW, s->group,
-                                       &s->in_the_way, &ops, s, &e);
-    if (s->publication == NULL) {
-        sharing_end(s, e.code, e.text);
     }
 }
