@@ -21,6 +21,7 @@
 #include "engine/mirror/mirror_parts.h"
 #include "engine/mirror/changes.h"
 #include "engine/mirror/mirrors.h"
+#include "engine/mirror/recovery.h"
 #include "engine/mirror/watches.h"
 #include "engine/place/placerow.h"
 #include "engine/transfer/filelist.h"
@@ -166,6 +167,7 @@ struct changes *changes_new(struct core *c)
 UNUSED_PART(watches_free, watches)
 UNUSED_PART(watches_load, watches)
 UNUSED_PART(watches_wake, watches)
+UNUSED_PART(recovery_run, mirrors)
 UNUSED_PART(changes_stop, changes)
 UNUSED_PART(changes_free, changes)
 

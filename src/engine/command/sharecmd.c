@@ -466,6 +466,13 @@ uint64_t sharecmd_order(struct core *c, const struct sharecmd_order *order)
     if (s->has_old) {
         memcpy(s->replaces, order->replaces, sizeof s->replaces);
     }
+    if (order->model != NULL) {
+        s->model = manifest_ref(order->model);
+        s->piece_length = s->model->piece_length;
+        s->listing = *order->listing;
+        snprintf(s->publisher, sizeof s->publisher, "%s",
+                 profile_user(c->profile));
+    }
     (void)split_path(s, order->path);
     start_hashing(s, group_root_pem(g));
     return s->request;

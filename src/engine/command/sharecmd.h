@@ -37,6 +37,10 @@ struct sharecmd_order {
     /* 32 bytes: the item that this file was before, or NULL. When the content
      * is the same nothing is published; otherwise its next version is. */
     const uint8_t *replaces;
+    /* Of mine and listed, or NULL: only this version is taken, and nothing is
+     * published. */
+    const struct manifest *model;
+    const struct listing *listing;
     /* Of a watch, as in struct share_setup; borrowed until on_end. */
     const struct map *recent;
     bool (*is_private)(const char *name);

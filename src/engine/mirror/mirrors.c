@@ -16,6 +16,7 @@
 #include "engine/mirror/mirrorlist.h"
 #include "engine/mirror/mirrorplan.h"
 #include "engine/mirror/mirrors_parts.h"
+#include "engine/mirror/recovery.h"
 #include "engine/mirror/treewatch.h"
 #include "engine/mirror/watches.h"
 #include "engine/place/placerow.h"
@@ -23,6 +24,7 @@
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/log.h"
+#include "util/map.h"
 #include "util/mem.h"
 #include "util/text.h"
 
@@ -51,6 +53,7 @@ struct mirrors *mirrors_new(struct core *c)
     v->hub = treewatch_hub_new();
     v->watches = watches_new(c);
     v->changes = changes_new(c);
+    v->recovered = map_new();
     return v;
 }
 
@@ -87,6 +90,7 @@ void mirrors_free(struct mirrors *v)
     watches_free(v->watches);
     treewatch_hub_free(v->hub);
     changes_free(v->changes);
+    map_free(v->recovered, NULL);
     free(v->all);
     free(v);
 }
@@ -157,6 +161,7 @@ void mirrors_load_new(struct mirrors *v)
 
 void mirrors_load(struct mirrors *v)
 {
+    recovery_run(v);
     mirrors_load_new(v);
     watches_load(v->watches);
 }
@@ -298,6 +303,7 @@ void mirrors_end_command(struct core *c, const struct command *command)
 void mirrors_session_ready(struct mirrors *v)
 {
     watches_wake(v->watches);
+    recovery_run(v);
     for (size_t i = v->count; i > 0; i--) {
         mirror_wake(v->all[i - 1]); /* it may be gone afterwards */
     }

@@ -25,6 +25,7 @@ struct mirrors {
     struct treewatch_hub *hub;
     struct watches *watches;
     struct changes *changes;
+    struct map *recovered; /* a set: the hashes that recovery.c has taken up */
 };
 
 #endif /* P2P_ENGINE_MIRRORS_PARTS_H */

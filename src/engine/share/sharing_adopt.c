@@ -206,6 +206,9 @@ static void add_item(struct sharecmd *s)
     struct item_record *r = mem_calloc(1, sizeof *r);
     struct transfer *t;
 
+    if (s->has_old) {
+        sharing_put_note(s); /* a kill may come before on_stored() */
+    }
     r->group = mem_strdup(s->group);
     r->name = mem_strdup(s->manifest->name);
     r->directory = mem_strdup(s->directory);

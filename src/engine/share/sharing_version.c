@@ -3,6 +3,7 @@
 
 #include "engine/share/sharing_version.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -12,6 +13,7 @@
 #include "engine/index/index.h"
 #include "engine/index/profiledb.h"
 #include "engine/share/sharing.h"
+#include "engine/store/item.h"
 #include "engine/tracker/profile.h"
 #include "engine/transfer/transfer.h"
 #include "engine/transfer/transfer_pool.h"
@@ -24,8 +26,10 @@
 #include "util/standin.h"
 #include "util/text.h"
 
-#define NOTE_KEY "sent %s/%s/%s" /* group id, name, hash; in the table meta */
-#define ALIAS_KEY "as %s %s"     /* group, path; likewise */
+/* In the table meta. */
+#define NOTE_PREFIX "sent "
+#define NOTE_KEY NOTE_PREFIX "%s/%s/%s" /* group id, name, hash */
+#define ALIAS_KEY "as %s %s"            /* group, path */
 
 static bool lies_at(const struct index_row *row, const char *path)
 {
@@ -151,13 +155,18 @@ static void flush_done(void *arg)
     }
 }
 
-void sharing_note(struct sharecmd *s, void (*then)(struct sharecmd *s))
+void sharing_put_note(const struct sharecmd *s)
 {
     char *key = note_key(s, s->listing.hash);
 
     profiledb_put(profile_db(s->core->profile), PROFILEDB_META, key,
                   strlen(key), s->path, strlen(s->path));
     free(key);
+}
+
+void sharing_note(struct sharecmd *s, void (*then)(struct sharecmd *s))
+{
+    sharing_put_note(s);
     s->after_note = then;
     s->is_looking = true;
     disk_submit(s->core->port, &(struct disk_job){.work = flush_work,
@@ -196,18 +205,54 @@ bool sharing_has_notes(struct core *c, const struct index_row *row)
     return has_any;
 }
 
-static void forget_notes(const struct sharecmd *s, const char *hash)
+static void forget_note(struct core *c, const struct listing *l)
 {
-    char *key = note_key(s, hash);
+    char *key = mem_printf(NOTE_KEY, l->group, l->name, l->hash);
 
-    profiledb_delete_prefix(profile_db(s->core->profile), PROFILEDB_META, key,
-                            strlen(key));
+    profiledb_delete(profile_db(c->profile), PROFILEDB_META, key, strlen(key));
     free(key);
 }
 
 void sharing_forget_note(const struct sharecmd *s)
 {
-    forget_notes(s, s->listing.hash);
+    forget_note(s->core, &s->listing);
+}
+
+struct note_walk {
+    const struct core *core;
+    sharing_note_cb cb;
+    void *arg;
+};
+
+static void visit_note(void *arg, const struct profiledb_row *row)
+{
+    const struct note_walk *w = arg;
+    const char *path = (const char *)row->value;
+    char *key = mem_strdup((const char *)row->key), *rest = key;
+    const char *group = strsep(&rest, "/"), *name = strsep(&rest, "/");
+    bool is_left = !row->is_damaged && rest != NULL && *path == '/';
+    struct listing l = {0};
+    const struct sharecmd *s;
+    size_t cursor = 0;
+
+    while (is_left && (s = map_next(w->core->shares, &cursor, NULL, NULL))) {
+        is_left = strcmp(s->path, path) != 0;
+    }
+    if (is_left) {
+        (void)snprintf(l.group, sizeof l.group, "%s",
+                       group + strlen(NOTE_PREFIX));
+        (void)snprintf(l.name, sizeof l.name, "%s", name);
+        (void)snprintf(l.hash, sizeof l.hash, "%s", rest);
+        w->cb(w->arg, &l, path);
+    }
+    free(key);
+}
+
+void sharing_each_note(struct core *c, sharing_note_cb cb, void *arg)
+{
+    (void)profiledb_each(profile_db(c->profile), PROFILEDB_META, NOTE_PREFIX,
+                         strlen(NOTE_PREFIX), visit_note,
+                         &(struct note_walk){c, cb, arg});
 }
 
 /* ---- Names --------------------------------------------------------------- */
@@ -233,7 +278,8 @@ void sharing_save_alias(const struct sharecmd *s)
 {
     char *key = mem_printf(ALIAS_KEY, s->group, s->path);
 
-    if (s->on_end == NULL && s->model == NULL && s->item_name != NULL) {
+    /* An order with a model finishes a command. */
+    if ((s->on_end == NULL) == (s->model == NULL) && s->item_name != NULL) {
         profiledb_put(profile_db(s->core->profile), PROFILEDB_META, key,
                       strlen(key), s->item_name, strlen(s->item_name));
     }
@@ -264,38 +310,77 @@ struct index_row *sharing_find_later(const struct sharecmd *s)
                : NULL;
 }
 
-/* A later version may have been stored first. */
-static bool is_superseded(const struct sharecmd *s, const struct index_row *row,
-                          const struct index_row *shared)
+/* A later version may have been stored first. An item has one original. */
+static bool is_earlier(const struct index_row *row,
+                       const struct index_row *shared, const char *path)
 {
-    bool is_old = is_base(s, row);
-    bool is_earlier = lies_at(row, s->path) && row->serial <= shared->serial;
+    return row->serial <= shared->serial &&
+           (lies_at(row, path) ||
+            (row->is_original && shared->is_original &&
+             strcmp(row->group_id, shared->group_id) == 0));
+}
 
-    return row != shared && !transfer_is_going(row->transfer) &&
-           ((is_old && s->is_served) ||
-            (is_own(s->core, row, s->group) &&
-             strcmp(row->by, s->listing.by) == 0 && (is_old || is_earlier)));
+/* An open item leaves the profile later, which must not be after the note. */
+static void forget_row(struct core *c, struct index_row *row,
+                       const struct index_row *shared)
+{
+    if (row->transfer != NULL) {
+        item_forget(profile_db(c->profile), row->hash);
+    }
+    transfer_pass_waiters(row->transfer, shared->transfer);
+    transfer_pool_forget(c, row, 0);
+}
+
+/* `s` has made `shared`; NULL after a restart. */
+static void retire(struct core *c, const struct index_row *shared,
+                   const char *path, const struct sharecmd *s)
+{
+    const char *by = s != NULL ? s->listing.by : shared->by;
+    struct index_row *row = NULL;
+
+    while ((row = index_named(c->index, shared->name, row)) != NULL) {
+        bool is_old = s != NULL && is_base(s, row);
+
+        if (row != shared && !transfer_is_going(row->transfer) &&
+            ((is_old && s->is_served) ||
+             (is_own(c, row, shared->group) && strcmp(row->by, by) == 0 &&
+              (is_old || is_earlier(row, shared, path))))) {
+            forget_row(c, row, shared);
+            row = NULL;
+        }
+    }
 }
 
 void sharing_retire(const struct sharecmd *s)
 {
-    struct index *x = s->core->index;
-    const struct index_row *shared = index_listed(x, &s->listing);
-    struct index_row *row = NULL;
+    const struct index_row *shared = index_listed(s->core->index, &s->listing);
 
     if (shared == NULL) {
         return;
     }
-    while ((row = index_named(x, s->listing.name, row)) != NULL) {
-        if (is_superseded(s, row, shared)) {
-            transfer_pass_waiters(row->transfer, shared->transfer);
-            transfer_pool_forget(s->core, row, 0);
-            row = NULL;
-        }
-    }
+    retire(s->core, shared, s->path, s);
     if (!s->is_served) {
-        forget_notes(s, "");
+        char *all = note_key(s, "");
+
+        profiledb_delete_prefix(profile_db(s->core->profile), PROFILEDB_META,
+                                all, strlen(all));
+        free(all);
+    } else if (s->has_old) {
+        sharing_forget_note(s);
     }
+}
+
+bool sharing_settle_note(struct core *c, const struct listing *l,
+                         const char *path)
+{
+    const struct index_row *row = index_get_hex(c->index, l->hash);
+
+    if (row == NULL || !is_own(c, row, row->group)) {
+        return false;
+    }
+    retire(c, row, path, NULL);
+    forget_note(c, l);
+    return true;
 }
 
 bool sharing_is_replaced(const struct core *c, const uint8_t hash[32])

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: MIT */
 /* sharing_version: what is shared as the next version of an item of mine.
  *
- * Each hash is noted in the profile before it goes to the tracker. After a
- * crash the note tells a version that this computer sent from one of another.
+ * Each hash is noted in the profile before it goes to the tracker, and before
+ * its row is stored beside an older one. After a crash the note tells a version
+ * that this computer sent from one of another, and what is left to do.
  */
 #ifndef P2P_ENGINE_SHARING_VERSION_H
 #define P2P_ENGINE_SHARING_VERSION_H
@@ -12,6 +13,7 @@
 
 struct core;
 struct index_row;
+struct listing;
 struct manifest;
 struct sharecmd;
 
@@ -39,9 +41,19 @@ char *sharing_describe_changes(const struct sharecmd *s);
 
 /* `then` follows when the note is durable, unless `s` was canceled. */
 void sharing_note(struct sharecmd *s, void (*then)(struct sharecmd *s));
+void sharing_put_note(const struct sharecmd *s); /* without waiting */
 bool sharing_is_noted(const struct sharecmd *s, const char *hash);
 bool sharing_has_notes(struct core *c, const struct index_row *row);
 void sharing_forget_note(const struct sharecmd *s);
+
+/* The notes that no share is working on. `l` has group, name and hash. */
+typedef void (*sharing_note_cb)(void *arg, const struct listing *l,
+                                const char *path);
+void sharing_each_note(struct core *c, sharing_note_cb cb, void *arg);
+
+/* If its version has a row: forget those before it and the note. Else false. */
+bool sharing_settle_note(struct core *c, const struct listing *l,
+                         const char *path);
 
 /* The version that has overtaken s->manifest at its path, or NULL. */
 struct index_row *sharing_find_later(const struct sharecmd *s);
