@@ -3,6 +3,7 @@
 """A served file that is deleted while the tracker is away leaves its list when it is back,
 whichever version it knows. "Withdrawn" is not said of one that stays."""
 import os
+import shutil
 
 from backloglib import run_parts
 from clientlib import Client, Lab, check, run, wait_for
@@ -48,4 +49,22 @@ def item_of_another(lab: Lab, anna: Client, bob: Client) -> None:
           'only its publisher withdraws an item')
 
 
-run(lambda: run_parts(delete_newer, delete_newer_and_restart, item_of_another))
+def folder_and_file(lab: Lab, anna: Client, bob: Client) -> None:
+    """One takes the other's name, while it is watched or while the engine is off."""
+    top = fill(lab.path('top'), {'trip/a': 1, 'trip/deep/b': 2})
+    anna.do('serve %s club' % top)
+    for is_off in False, True:
+        for remove, sizes in ((shutil.rmtree, {'trip': 3}), (os.remove, {'trip/deep/b': 4})):
+            if is_off:
+                anna.stop()
+            remove(top + '/trip')
+            fill(top, sizes)
+            if is_off:
+                anna.start()
+            names = [path.replace('/', '--') for path in sizes]
+            wait_for(lambda: list(listed(bob)) == names, 'only %s to be listed' % names)
+            wait_for(lambda: [row['name'] for row in anna.do('show_downloads')] == names,
+                     'and held')
+
+
+run(lambda: run_parts(delete_newer, delete_newer_and_restart, item_of_another, folder_and_file))
