@@ -66,6 +66,10 @@ const uint8_t *watch_hash(struct core *c)
 static void on_row(void *arg, const struct index_row *row, bool is_removed)
 {
     struct core *c = (void *)((char *)arg - offsetof(struct core, fronts));
+    const struct catalog *k =
+        c->is_stopping ? NULL : filelist_loaded(c->files, row->group);
+    const struct catalog_file *f =
+        k != NULL ? catalog_named(k, row->name) : NULL;
     const struct index_row *other = NULL;
     char hex[2 * INDEX_HASH + 1];
 
@@ -73,6 +77,11 @@ static void on_row(void *arg, const struct index_row *row, bool is_removed)
     core_touch_transfer(c, hex);
     if (is_removed) {
         core_touch_file(c, row->group, hex);
+    }
+    for (; f != NULL; f = catalog_next_named(f)) {
+        if (strcmp(f->by, row->by) != 0) {
+            core_touch_file(c, row->group, f->hash);
+        }
     }
     while ((other = index_named(c->index, row->name, other)) != NULL) {
         if (other != row && strcmp(other->group, row->group) == 0) {
@@ -300,7 +309,8 @@ static void add_transfer(void *arg, const char *key, struct rows *rows)
                !transfer_update_hides(f->core, row)) {
         struct row_transfer *t = rows_add(rows);
 
-        transfer_row_fill(f->core, row, t);
+        transfer_row_fill_listed(
+            f->core, filelist_loaded(f->core->files, row->group), row, t);
         t->is_only_here = filelist_is_only_here(f->core->files, row);
         /* Scripts know it as failed; it continues without the user. */
         if (t->state == TRANSFER_FAILED && text_equal(t->cause, "away")) {

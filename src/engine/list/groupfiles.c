@@ -19,6 +19,7 @@
 #include "engine/tracker/profile.h"
 #include "net/loop.h"
 #include "util/err.h"
+#include "util/hex.h"
 #include "util/intl.h"
 #include "util/log.h"
 #include "util/mem.h"
@@ -291,6 +292,8 @@ static void look_at_limit(struct groupfiles *s)
 
 void groupfiles_tell(struct groupfiles *s)
 {
+    const struct index_row *row = NULL;
+    char hex[CARD_HASH_SIZE];
     const struct catalog_file *f;
 
     if (s->catalog == NULL) {
@@ -304,9 +307,11 @@ void groupfiles_tell(struct groupfiles *s)
             s->core->orders->note_file(s->core, s->group, f, NULL);
         }
         core_touch_file(s->core, s->group, f->hash);
-        if (s->core->is_watched &&
-            index_get_hex(s->core->index, f->hash) != NULL) {
-            core_touch_transfer(s->core, f->hash);
+        /* Also its namesakes, whose labels depend on it. */
+        while (s->core->is_watched &&
+               (row = index_named(s->core->index, f->name, row)) != NULL) {
+            hex_encode(row->hash, INDEX_HASH, hex);
+            core_touch_transfer(s->core, hex);
         }
     }
     look_at_limit(s);

@@ -617,7 +617,8 @@ static void fill_row(const struct group_list *list,
     const struct index_row *here = index_listed(s->core->index, &l);
 
     row->group = mem_strdup(s->group);
-    row->name = catalog_label(s->catalog, f);
+    row->name =
+        transfer_row_label(s->core, s->catalog, s->group, &l, f->publisher);
     row->publisher = mem_strdup(f->publisher);
     row->hash = mem_strdup(f->hash);
     row->size = f->size;

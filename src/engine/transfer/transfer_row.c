@@ -12,6 +12,7 @@
 #include "engine/index/index.h"
 #include "engine/policy/budget.h"
 #include "engine/store/item.h"
+#include "engine/tracker/catalog.h"
 #include "engine/tracker/profile.h"
 #include "engine/transfer/transfer_stage.h"
 #include "engine/transfer/transfer_view.h"
@@ -23,14 +24,18 @@
 
 /* ---- Finding ------------------------------------------------------------ */
 
+static bool has_name(const struct index_row *row, const char *group)
+{
+    return (row->wish != INDEX_NOT_WANTED || row->run == INDEX_RUN) &&
+           (group == NULL || strcmp(row->group, group) == 0);
+}
+
 static bool is_called(const struct index_row *row, const char *group,
                       const char *words)
 {
     struct listing l;
 
-    if (row->state == INDEX_ORDERED ||
-        (row->wish == INDEX_NOT_WANTED && row->run != INDEX_RUN) ||
-        (group != NULL && strcmp(row->group, group) != 0)) {
+    if (row->state == INDEX_ORDERED || !has_name(row, group)) {
         return false;
     }
     indexrow_listing(row, &l);
@@ -59,22 +64,51 @@ struct index_row *transfer_row_named(struct core *c, const char *group,
     return found;
 }
 
-/* How `row` is told from another file of its name; free(). */
-static char *label_beside(const struct index_row *row,
-                          const struct index_row *other)
+char *transfer_row_label(struct core *c, const struct catalog *k,
+                         const char *group, const struct listing *l,
+                         const char *publisher)
 {
-    char hex[2 * INDEX_HASH + 1];
+    const struct catalog_file *f = k != NULL ? catalog_get(k, l->hash) : NULL;
+    const bool is_listed = f != NULL && f->publisher != NULL;
+    const struct catalog_file *o = k != NULL ? catalog_named(k, l->name) : NULL;
+    const struct index_row *own = index_get_hex(c->index, l->hash), *row = NULL;
+    const char *by = is_listed ? f->by : l->by;
+    bool has_namesake = false, needs_hash = false;
 
-    hex_encode(row->hash, INDEX_HASH, hex);
-    return strcmp(row->publisher, other->publisher) != 0
-               ? mem_printf("%s/%s", row->publisher, row->name)
-               : mem_printf("%.*s/%s", LISTING_HASH_SHORT, hex, row->name);
+    publisher = is_listed ? f->publisher : publisher;
+    for (; o != NULL; o = catalog_next_named(o)) {
+        if (o != f && o->publisher != NULL &&
+            (is_listed || strcmp(o->by, by) != 0)) {
+            has_namesake = true;
+            needs_hash |= strcmp(o->publisher, publisher) == 0;
+        }
+    }
+    while ((row = index_named(c->index, l->name, row)) != NULL) {
+        if (row != own && has_name(row, group) && row->by[0] != '\0' &&
+            strcmp(row->by, by) != 0) {
+            has_namesake = true;
+            needs_hash |= strcmp(row->publisher, publisher) == 0;
+        }
+    }
+    return !has_namesake || by[0] == '\0' ? mem_strdup(l->name)
+           : needs_hash
+               ? mem_printf("%.*s/%s", LISTING_HASH_SHORT, l->hash, l->name)
+               : mem_join(publisher, l->name);
 }
 
-static int refuse_namesakes(const struct index_row *a,
+static char *label_of(struct core *c, const struct catalog *k,
+                      const struct index_row *row)
+{
+    struct listing l;
+
+    indexrow_listing(row, &l);
+    return transfer_row_label(c, k, row->group, &l, row->publisher);
+}
+
+static int refuse_namesakes(struct core *c, const struct index_row *a,
                             const struct index_row *b, struct err *e)
 {
-    char *one = label_beside(a, b), *other = label_beside(b, a);
+    char *one = label_of(c, NULL, a), *other = label_of(c, NULL, b);
 
     err_set(e, P2P_EINVAL,
             _("several files have this name; say which, as in %s or %s"), one,
@@ -100,7 +134,7 @@ int transfer_row_choose(struct core *c, const char *group, const char *name,
                            name, (*out)->group, row->group);
         }
         if (strcmp(row->by, (*out)->by) != 0) {
-            return refuse_namesakes(*out, row, e);
+            return refuse_namesakes(c, *out, row, e);
         }
     }
     return 0;
@@ -255,24 +289,25 @@ static void fill_idle(struct core *c, const struct index_row *row,
     }
 }
 
-void transfer_row_fill(struct core *c, const struct index_row *row,
-                       struct row_transfer *out)
+void transfer_row_fill_listed(struct core *c, const struct catalog *k,
+                              const struct index_row *row,
+                              struct row_transfer *out)
 {
     const struct transfer *t = transfer_to_show(row);
-    const struct index_row *other = NULL;
 
     if (t != NULL) {
         transfer_fill_row(t, out);
     } else {
         fill_idle(c, row, out);
     }
-    while ((other = index_named(c->index, row->name, other)) != NULL) {
-        if (strcmp(other->group, row->group) == 0 && row->by[0] != '\0' &&
-            other->by[0] != '\0' && strcmp(other->by, row->by) != 0) {
-            free(out->name);
-            out->name = label_beside(row, other);
-        }
-    }
+    free(out->name);
+    out->name = label_of(c, k, row);
+}
+
+void transfer_row_fill(struct core *c, const struct index_row *row,
+                       struct row_transfer *out)
+{
+    transfer_row_fill_listed(c, NULL, row, out);
 }
 
 void transfer_row_fill_file(struct core *c, const struct index_row *row,

@@ -8,6 +8,7 @@
 
 #include "msgq/rows.h"
 
+struct catalog;
 struct core;
 struct err;
 struct index_row;
@@ -42,5 +43,16 @@ void transfer_row_fill(struct core *c, const struct index_row *row,
                        struct row_transfer *out);
 void transfer_row_fill_file(struct core *c, const struct index_row *row,
                             struct row_file *out);
+
+/* An item's name in every list; free(). It is "bob/NAME" while another of that
+ * name is on this computer or in the catalog `k` (NULL: none is loaded). */
+char *transfer_row_label(struct core *c, const struct catalog *k,
+                         const char *group, const struct listing *l,
+                         const char *publisher);
+
+/* transfer_row_fill() for a list, under that name. */
+void transfer_row_fill_listed(struct core *c, const struct catalog *k,
+                              const struct index_row *row,
+                              struct row_transfer *out);
 
 #endif /* P2P_ENGINE_TRANSFER_ROW_H */

@@ -444,21 +444,17 @@ const struct row_group *model_group(const struct model *m, const char *name)
     return NULL;
 }
 
-/* "bob/notes" of the group is just "notes" while no other one is here. Without
- * this version, another of the name stands for it. */
+/* Without this version, another of the name stands for it. */
 const struct row_transfer *model_transfer_of(const struct model *m,
                                              const char *group,
                                              const struct row_file *f)
 {
-    const char *slash = strrchr(f->name, '/');
     const struct row_transfer *t =
         rowset_find(m->transfers, ROWSET_KEY, f->hash, group, NULL);
 
-    if (t != NULL && (text_equal(t->name, f->name) ||
-                      (slash != NULL && text_equal(t->name, slash + 1)))) {
-        return t;
-    }
-    return rowset_find(m->transfers, ROWSET_NAME, f->name, group, NULL);
+    return t != NULL
+               ? t
+               : rowset_find(m->transfers, ROWSET_NAME, f->name, group, NULL);
 }
 
 const struct row_transfer *model_transfer(const struct model *m,
