@@ -144,7 +144,9 @@ static void on_numbers(void *arg, const struct server_item_stats *items,
     while ((row = index_next(l->core->index, NULL, &cursor)) != NULL) {
         if ((!l->shared || is_shared(l->core, row)) &&
             !transfer_update_hides(l->core, row)) {
-            transfer_row_fill(l->core, row, rows_add(&rows));
+            transfer_row_fill_listed(
+                l->core, filelist_loaded(l->core->files, row->group), row,
+                rows_add(&rows));
         }
     }
     sharecmd_fill_rows(l->core, &rows);

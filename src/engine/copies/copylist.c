@@ -163,10 +163,13 @@ static void ask(struct copy_query *q)
 static void add_file(struct copy_query *q, const struct catalog *k,
                      const struct catalog_file *f)
 {
-    *(struct row_file *)rows_add(&q->files) =
-        (struct row_file){.name = catalog_label(k, f),
-                          .hash = mem_strdup(f->hash),
-                          .seeders = f->piece_count > 0 ? f->seeders : 0};
+    const struct listing l = catalog_listing(f);
+
+    *(struct row_file *)rows_add(&q->files) = (struct row_file){
+        .name = transfer_row_label(q->errand->core, k,
+                                   q->errand->command->group, &l, f->publisher),
+        .hash = mem_strdup(f->hash),
+        .seeders = f->piece_count > 0 ? f->seeders : 0};
 }
 
 static void on_listed(void *arg, int code, const char *text,
