@@ -196,6 +196,7 @@ enum {
     COMMAND_OPTION_ONCE = 8,    /* FOLLOW: catch up, and keep no rule */
     COMMAND_OPTION_HIDDEN = 16, /* FOLLOW: hidden names too */
     COMMAND_OPTION_FRESH = 32,  /* LIST_FILES: only the tracker's list */
+    COMMAND_OPTION_ADOPT = 64,  /* DOWNLOAD_FILE, FOLLOW: what lies there */
 };
 
 #define COMMAND_ALL "all" /* litter is shared, too */

@@ -196,7 +196,7 @@ static void open_content(void)
             &setup.storage, &e);
     } else {
         rv = storage_open_at(
-            &(struct storage_site){.m = m, .directory = tool.directory}, true,
+            &(struct storage_site){.m = m, .directory = tool.directory},
             &setup.storage, &e);
     }
     if (rv < 0) {

@@ -38,21 +38,21 @@ void sample_write(const char *directory, const char *path, uint64_t size);
 char *sample_directory(void);
 void sample_remove(char *directory);
 
-/* A storage under the paths of the file tree. */
+/* A storage under the paths of the file tree, staged as NAME.part. */
 static inline int storage_create(const struct manifest *m,
                                  const char *directory, const char *name,
                                  struct storage **out, struct err *e)
 {
-    return storage_create_at(&(struct storage_site){m, NULL, directory, name},
-                             out, e);
+    return storage_create_at(
+        &(struct storage_site){m, NULL, directory, name, NULL}, out, e);
 }
 
 static inline int storage_open(const struct manifest *m, const char *directory,
-                               const char *name, bool complete,
-                               struct storage **out, struct err *e)
+                               const char *name, struct storage **out,
+                               struct err *e)
 {
-    return storage_open_at(&(struct storage_site){m, NULL, directory, name},
-                           complete, out, e);
+    return storage_open_at(
+        &(struct storage_site){m, NULL, directory, name, NULL}, out, e);
 }
 
 #endif /* P2P_TESTS_SAMPLE_H */

@@ -487,7 +487,7 @@ struct lab_node *lab_node(struct lab *l, const char *name, struct membership *m,
         write_files(n);
         rv = storage_open_at(
             &(struct storage_site){.m = setup.manifest, .directory = n->dir},
-            true, &setup.storage, &e);
+            &setup.storage, &e);
     } else {
         rv = storage_create_at(
             &(struct storage_site){.m = setup.manifest, .directory = n->dir},

@@ -12,7 +12,7 @@ import subprocess
 import time
 
 import trackerlib
-from clientlib import Failure, Lab, check, freeze, make_file, run, wait_for
+from clientlib import Failure, Lab, Staging, check, freeze, make_file, run, wait_for
 
 KILLS = int(os.environ.get('P2P_TEST_KILLS', 50))
 SIZE = int(os.environ.get('P2P_TEST_SIZE', 400 * 1000 * 1000))
@@ -114,7 +114,7 @@ def removal(lab, alice, bob, erin):
     big = make_file(lab.path('big.bin'), SIZE, 7)
     alice.do('set_role lab erin admin')
     alice.do('share %s lab' % big)
-    part = os.path.join(bob.home, 'big.bin.part')
+    part = Staging(bob.home + '/big.bin')
     bob.send('download_file lab big.bin')
     wait_for(lambda: os.path.exists(part) and os.stat(part).st_blocks > 8192,
              'the transfer to run')

@@ -6,6 +6,7 @@ directory. Waiting is always for a condition with a deadline, never for time
 alone. Every process a test started is ended by its pid.
 """
 import contextlib
+import glob
 import hashlib
 import json
 import os
@@ -31,6 +32,23 @@ os.environ.pop('XDG_RUNTIME_DIR', None)
 
 class Failure(Exception):
     pass
+
+
+class Staging:
+    """The staging of the download at `path`, whose name is looked up at each use."""
+
+    def __init__(self, path, below=''):
+        self.path, self.below = os.fspath(path), below
+
+    def __fspath__(self):
+        found = glob.glob(glob.escape(self.path) + '.' + '[0-9a-f]' * 8 + '.part')
+        return (found[0] if found else self.path + '.00000000.part') + self.below
+
+    def __str__(self):
+        return os.fspath(self)
+
+    def __add__(self, below):
+        return Staging(self.path, self.below + below)
 
 
 def wait_for(condition, what, seconds=DEADLINE):

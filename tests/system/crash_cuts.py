@@ -9,7 +9,7 @@ import sys
 
 import crashlib
 import tracelib
-from clientlib import DEADLINE, Failure, Lab, check, make_file, run
+from clientlib import DEADLINE, Failure, Lab, Staging, check, make_file, run
 from samplelib import SampleLab, expect, unpack
 
 SHORT = 25  # images of each trace
@@ -114,7 +114,7 @@ def update():
                 raise Failure('an acknowledged update has lost %s' % wrong())
             victim.do('login victim')
             victim.do(download)
-            if wrong() or os.path.exists(copy + '.part'):
+            if wrong() or os.path.exists(Staging(copy)):
                 raise Failure('the update has left album.part, or %s' % wrong())
         try_cuts(trace, victim, verify, 'update')
 

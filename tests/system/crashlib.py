@@ -5,7 +5,7 @@ import os
 import random
 import sys
 
-from clientlib import Failure, make_file, wait_for
+from clientlib import Failure, Staging, make_file, wait_for
 
 IS_FULL = sys.argv[1:] == ['full']
 SEED = int(os.environ.get('P2P_TEST_SEED', 1))
@@ -76,8 +76,8 @@ def right_bytes(lab, client, item):
     """Of a download, in whole pieces. A file under its final name must be whole."""
     count = 0
     for name in (name for name in THEIRS if name.split('/')[0] == item):
-        # NAME.part first: the client may rename it between the two reads.
-        part = read(os.path.join(client.home, name.replace(item, item + '.part', 1)))
+        # The staging first: the client may rename it between the two reads.
+        part = read(Staging(os.path.join(client.home, item), name[len(item):]))
         source, final = read(lab.path('files', name)), read(os.path.join(client.home, name))
         if final not in (None, source):
             raise Failure('%s has its name, but not its content' % name)

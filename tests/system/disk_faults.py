@@ -11,7 +11,7 @@ import struct
 import subprocess
 from functools import partial
 
-from clientlib import Failure, Lab, check, make_file, run, sha256, wait_for
+from clientlib import Failure, Lab, Staging, check, make_file, run, sha256, wait_for
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 PLAN = struct.Struct('5q24s256s')
@@ -198,12 +198,12 @@ class Story:
         self.giver.do('upload_file %s club 2M' % self.lab.path(name))
         self.taker.do('limit down 1M')
         self.taker.send('download_file club ' + name)
-        part = os.path.join(self.taker.home, name + '.part')
+        part = Staging(os.path.join(self.taker.home, name))
         wait_for(lambda: os.path.exists(part), 'the download to begin')
         self.taker.kill()  # it goes on without a waiting command
         self.taker.start()
         wait_for(lambda: self.taker.transfer(name)['have'], 'a first piece')
-        self.disk.fail(1, SYNC, part, error)
+        self.disk.fail(1, SYNC, str(part), error)
         row = wait_for(lambda: (lambda r: r['cause'] in ('disk_full', 'quota') and r)(
             self.taker.transfer(name)), 'the failed sync')
         check(row['have'] == 0, 'unsynced pieces do not count: ' + row['reason'])
@@ -214,7 +214,7 @@ class Story:
     def syncs_keep_failing(self):
         """The disk shows free space all the while, as a thin volume does."""
         name = self.share('file')
-        self.disk.fail(EVERY_TURN, SYNC, name + '.part', errno.ENOSPC)
+        self.disk.fail(EVERY_TURN, SYNC, '.part', errno.ENOSPC)
         self.taker.send('download_file club ' + name)
         wait_for(lambda: name + ': next try in 10 s' in self.taker.log(), 'a longer pause')
         self.taker.kill()

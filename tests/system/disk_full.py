@@ -9,7 +9,7 @@ import subprocess
 import sys
 import time
 
-from clientlib import Lab, check, make_file, run, sha256, wait_for
+from clientlib import Lab, Staging, check, make_file, run, sha256, wait_for
 
 SIZE = 40 * 1024 * 1024
 MOUNT = '/bin/mount' if os.path.exists('/bin/mount') else 'mount'
@@ -133,7 +133,7 @@ def with_small_disk(lab, small):
     before = len(taker.log())
     giver.do('limit up 256K')
     taker.send('download_file club data.bin %s/' % small)
-    wait_for(lambda: has_data(small + '/data.bin.part') or taker.has_answer(),
+    wait_for(lambda: has_data(Staging(small + '/data.bin')) or taker.has_answer(),
              'the download to begin')
     wait_for(lambda: room(small) > SIZE, 'what was kept for undo to give way')
     wait_for(lambda: take_room(small), 'another program to take the room')

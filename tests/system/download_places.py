@@ -10,7 +10,7 @@ import pathlib
 import shutil
 import subprocess
 
-from clientlib import BUILD, Lab, check, make_file, run, sha256
+from clientlib import BUILD, Lab, Staging, check, make_file, run, sha256
 
 SIZE = 3 * 1024 * 1024
 
@@ -63,6 +63,7 @@ def there_already(lab, giver, taker):
         os.rename(here, name)
         taker.do('download_file club kept.bin')
         check(sha256(here) == sha256(path), name + ' is taken again')
+    os.remove(here + '.part')
     taker.do('remove club kept.bin')
     for offset in SIZE - 1, SIZE:
         shutil.copyfile(path, here)
@@ -78,75 +79,42 @@ def there_already(lab, giver, taker):
     check(sha256(giver.home + '/kept.bin') == sha256(path),
           'a copy made by hand is taken, and given to others')
     taker.do('remove club kept.bin')
-    check(os.path.exists(here), 'it is an original, which stays')
-
-
-def with_a_choice(taker, box, first, second):
-    """Nobody offers in/first."""
-    os.makedirs(box + '.part/in')
-    pathlib.Path(box + '.part/in/first').write_bytes(first)
-    own = pathlib.Path(box + '.part/second')
-    own.write_text('mine')
-    taker.refused('download_file club box --only in', 'exists')
-    check(own.read_text() == 'mine' and not os.path.exists(box), '--only leaves my own, too')
-    shutil.copyfile(second, own)
-    os.symlink('in/first', box + '.part/link')
-    taker.do('download_file club box --only in')
-    check(pathlib.Path(box + '/in/first').read_bytes() == first, '--only uses what is there')
-    check(sha256(own) == sha256(second), 'and keeps what is not selected')
-    taker.do('download_file club box')
-    check(os.readlink(box + '/link') == 'in/first' and not os.path.exists(box + '.part'),
-          'the rest leaves no .part')
+    check(os.path.exists(here), 'it was there before, and stays')
 
 
 def parts_there(lab, giver, taker):
-    """A NAME.part that p2ptui did not make."""
+    """A plain NAME.part gives what blocks it has, and stays as it is."""
     path = make_file(lab.path('half.bin'), SIZE, 8)
     data = pathlib.Path(path).read_bytes()
     here = taker.home + '/half.bin'
     part = pathlib.Path(here + '.part')
     giver.do('upload_file %s club' % path)
     half = data[:SIZE // 2]
-    for own, cause in ((b'mine', 'other content'), (data[::-1], 'other content'),
-                       (bytes(SIZE), 'no piece'), (data + b'more', 'is longer'),
-                       (data[:SIZE // 3] + data[:SIZE // 3:-1], 'other content')):
+    for own, most in ((b'mine', SIZE), (data[::-1], SIZE), (bytes(SIZE), SIZE),
+                      (data + b'more', 0), (half + b'cut', SIZE // 2),
+                      (half + bytes(SIZE // 2), SIZE // 2), (data[:-1] + b'!', 16384)):
         part.write_bytes(own)
-        said = taker.refused('download_file club half.bin', 'exists')
-        check(cause in said, 'the refusal names its cause: ' + said)
-        check(part.read_bytes() == own, 'a file of my own is left as it is')
-    for begun in half + b'cut', half + bytes(SIZE // 2), data[:-1] + b'!':
-        part.unlink(missing_ok=True)
-        part.write_bytes(begun)
-        with open(part, 'rb') as same:
-            taker.do('download_file club half.bin')
-            check(same.read() == data and sha256(here) == sha256(path), 'it is completed')
+        row, = taker.do('download_file club half.bin')
+        check(sha256(here) == sha256(path) and row['total_down'] <= most, 'only the rest comes')
         taker.do('remove club half.bin')
+        check(part.read_bytes() == own, 'a file of my own is left as it is')
 
     os.makedirs(lab.path('box', 'in'))
     first = make_file(lab.path('box', 'in', 'first'), SIZE, 9)
     second = make_file(lab.path('box', 'second'), 100, 10)
     os.symlink('in/first', lab.path('box', 'link'))
     giver.do('upload_file %s club' % lab.path('box'))
-    box = taker.home + '/box'
+    box, expected = taker.home + '/box', sha256(first)
     os.makedirs(box + '.part/in')
-    shutil.copyfile(first, box + '.part/in/first')
-    for name, cause in (('in/notes', 'in/notes is not in'), ('link', 'part/link is not in'),
-                        ('second', 'box.part/second has other content')):
-        own = pathlib.Path(box + '.part', name)
-        own.write_text('mine')
-        said = taker.refused('download_file club box', 'exists')
-        check(cause in said, 'the refusal names its cause: ' + said)
-        check(own.read_text() == 'mine', 'a folder with a file of my own is left')
-        own.unlink()
-    os.symlink('in/first', box + '.part/link')
-    kept = pathlib.Path(first).read_bytes()
-    pathlib.Path(first).write_bytes(b'')  # so that it cannot be downloaded
+    shutil.move(first, box + '.part/in/first')  # so that it cannot be downloaded
+    own = pathlib.Path(box + '.part/second')
+    own.write_text('mine')
+    taker.do('download_file club box --only in')
+    check(sha256(box + '/in/first') == expected, '--only uses what is there')
     taker.do('download_file club box')
-    check(os.path.getsize(box + '/in/first') == SIZE and
-          sha256(box + '/second') == sha256(second), 'only what it lacks is downloaded')
-    check(os.readlink(box + '/link') == 'in/first', "the item's own link is no obstacle")
-    taker.do('remove club box')
-    with_a_choice(taker, box, kept, second)
+    check(sha256(box + '/second') == sha256(second) and os.readlink(box + '/link') == 'in/first'
+          and not os.path.exists(Staging(box)), 'the rest comes')
+    check(own.read_text() == 'mine' and sha256(box + '.part/in/first') == expected, 'all stays')
     for who in giver, taker:
         who.do('forget club box')
 

@@ -3,8 +3,8 @@
 """What lies at a place decides what a command does there, not how it came there.
 
 A cell is a kind of item, a disk, a past and a command. Its outcome is compared with
-expected(), which states docs/folders.md. With -v each cell that differs is printed; further
-arguments are patterns like 'folder/older/*/download' that choose cells."""
+expected(), which states docs/folders.md. Arguments are patterns like
+'folder/older/*/download' that choose cells."""
 import fnmatch
 import glob
 import itertools
@@ -58,19 +58,6 @@ IS_MAIN = 'downloaded', 'tar'
 HAS_ROW = IS_MAIN + ('second',)  # the profile knows of a copy at this place
 HAS_OTHER_COPY = 'second', 'cp-a', 'cp-r'
 COMMANDS = 'download', 'adopt', 'follow'
-
-# The cells that are still wrong, as 'KINDS DISKS PASTS COMMANDS'. A cell that is right must
-# leave this list, and none may enter it.
-EXCEPTIONS = [
-    '* * * adopt',
-    '* older,older_partial,older_edited,clashing second,moved,cp-a,cp-r,forgotten,lost download',
-    'folder older,older_partial,older_edited,clashing lost follow',
-    'folder partial second,cp-a,cp-r download',
-    'folder edited cp-r download',
-    'file older lost follow',
-    'file edited moved,cp-a,cp-r,forgotten,lost download',
-    'file clashing downloaded,tar download',
-]
 
 
 class Outcome(NamedTuple):
@@ -130,6 +117,8 @@ class Cell:
         """No row and no mark say whose it is, and it has content of no known version. `cp -r`
         drops the mark, and so does a program that replaces a single file."""
         is_unmarked = self.past == 'cp-r' or self.kind == 'file'
+        if self.kind == 'file' and self.disk.written and ITEM not in self.disk.written:
+            return True  # a folder is no copy of a file
         return self.past not in HAS_ROW and is_unmarked and bool(self.disk.written)
 
     def base(self) -> Tree:
@@ -251,10 +240,6 @@ class Cell:
             return 'the refusal has changed the place'
         return None
 
-    def is_excepted(self) -> bool:
-        return any(all(column == '*' or word in column.split(',')
-                       for word, column in zip(self.words, line.split())) for line in EXCEPTIONS)
-
 
 def delete(path: str) -> None:
     (shutil.rmtree if os.path.isdir(path) else os.remove)(path)
@@ -286,14 +271,13 @@ def has_attributes(path: str) -> bool:
 
 
 def main() -> None:
-    is_verbose = '-v' in sys.argv
     with Lab() as lab:
         if not has_attributes(lab.config):
             return skip_part('the mark of a copy needs extended attributes')
         anna = lab.member('anna', 'club')
         bob, carl = lab.member('bob', 'club', anna), lab.member('carl', 'club', anna)
         users = dict(dict.fromkeys(PASTS, bob), lost=carl)
-        cells = all_cells(lab, [word for word in sys.argv[1:] if word != '-v'] or ['*'])
+        cells = all_cells(lab, sys.argv[1:] or ['*'])
         for cell in cells:
             cell.publish(anna, cell.disk.version)
         for cell in cells:
@@ -307,21 +291,20 @@ def main() -> None:
                 cell.publish(anna, cell.new)
         carl.start()
 
-        faults, differing = [], 0
+        faults = []
         for cell in cells:
             found = cell.act(users[cell.past])
             harm = cell.harm(found, users[cell.past])
             differs = found != cell.expected()
-            differing += differs
-            if harm or (differs and (is_verbose or not cell.is_excepted())):
+            if harm or differs:
                 describe(cell, found)
             if harm:
                 faults.append('%s: %s' % (cell.title, harm))
-            if differs != cell.is_excepted():
-                faults.append(cell.title + (' differs' if differs else ' is no exception any more'))
+            if differs:
+                faults.append(cell.title + ' differs')
         for user in bob, carl:
             user.do('list')  # its last command gives the exit status
-    check(not faults, '\n'.join(faults) or '%d cells, %d exceptions' % (len(cells), differing))
+    check(not faults, '\n'.join(faults) or '%d cells' % len(cells))
 
 
 if __name__ == '__main__':

@@ -6,7 +6,7 @@ import json
 import os
 import subprocess
 
-from clientlib import BUILD, DEADLINE, Lab, check, make_file, run, sha256, wait_for
+from clientlib import BUILD, DEADLINE, Lab, Staging, check, make_file, run, sha256, wait_for
 
 SIZES = {'a.jpg': 100000, 'b.jpg': 100000, 'edited.jpg': 100000, 'empty': 0,
          'sub/c.jpg': 300000, 'sub/deleted.jpg': 5000}
@@ -58,7 +58,7 @@ def holder_goes_off(lab, alice, bob):
     alice.do('upload_file %s club' % top)
     bob.do('limit down 32K')
     bob.send('download_file club slow')
-    wait_for(lambda: len(tree(here + '.part')) >= 16, 'longer than a stall lasts')
+    wait_for(lambda: len(tree(Staging(here))) >= 16, 'longer than a stall lasts')
     check(not os.path.exists(here), 'a slow download gets its name only at the end')
     alice.kill()
     wait_for(lambda: 'files are in ' + here in bob.log(), 'the notice')
@@ -123,7 +123,7 @@ def edit_stays_named(lab, alice, bob):
     check(not row['partial'] and row['changed'] == [], 'put back, it counts again')
 
     make_file(here + '/a.jpg', 5, 'my own')
-    bob.refused('download_file club album', 'exists')
+    bob.refused('download_file club album', 'verify')
     is_named(bob, 'a.jpg')
     os.remove(here + '/a.jpg')
     bob.do('download_file club album')
@@ -177,8 +177,8 @@ def main():
         check(tree(bob.home + '/photos') == whole and os.listdir(bob.home) == ['photos'],
               'it goes on by itself, and ends like any download')
         check(missing(bob) == [] and not bob.transfer('photos')['partial'], 'nothing is missing')
-        check(dave.answer()['ok'], 'the waiting command ends')
-        check('a.jpg' in carol.answer()['error']['message'], 'an edit is reported')
+        for member in carol, dave:
+            check('a.jpg' in member.answer()['error']['message'], 'an edit is reported')
         check(carol.do('why club photos')['changed'] == 'a.jpg', 'and stays named')
         for member in carol, dave:
             here = tree(member.home + '/photos')
@@ -187,7 +187,8 @@ def main():
         edit_stays_named(lab, alice, bob)
         holder_goes_off(lab, alice, bob)
         only_file_comes_back(lab, alice, bob)
-        carol.kill()  # or it ends with the status of that refusal
+        for member in carol, dave:
+            member.kill()  # or it ends with the status of that refusal
 
 
 run(main)

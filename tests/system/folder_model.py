@@ -19,7 +19,7 @@ import struct
 import sys
 from concurrent.futures import ThreadPoolExecutor
 
-from clientlib import Failure, Lab, check, run, wait_for
+from clientlib import Failure, Lab, Staging, check, run, wait_for
 from profilelib import rows
 from samplelib import killat
 
@@ -359,7 +359,7 @@ class Story:
         copy = contents(self.copy)
         self.expect(contents(self.source).items() <= copy.items(), 'the repair is not whole')
         self.expect_marks([*copy.values(), *self.trash()], self.marks)
-        self.expect(not os.path.exists(self.copy + '.part'), 'a .part is left')
+        self.expect(not os.path.exists(Staging(self.copy)), 'a .part is left')
         self.bob.do('forget club ' + self.name)
         self.alice.do('unpublish club ' + self.name)
 

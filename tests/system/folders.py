@@ -7,7 +7,7 @@ import subprocess
 import tarfile
 import zipfile
 
-from clientlib import BUILD, Lab, check, make_file, run, sha256, wait_for
+from clientlib import BUILD, Lab, Staging, check, make_file, run, sha256, wait_for
 from profilelib import SEQUENTIAL, has_flag
 
 HOSTILE = 'a\tb\r\n\x1b]52;c;x\x07\x9b2J\u202e' + 'and many harmless words' * 3
@@ -87,7 +87,7 @@ def load_some(alice, bob, carol, top):
     bob.refused('get g trip --only 9.jpg', 'not_found')
     row = bob.do('get g trip --only 1.jpg --only=raw --only empty')[0]
     first = ['1.jpg', 'empty', 'raw/a', 'raw/deep/b']
-    check(tree(here) == first and not os.path.exists(here + '.part'),
+    check(tree(here) == first and not os.path.exists(Staging(here)),
           'only the chosen files, under their names')
     check(row['size'] == row['have'] == row['total_down'] == 450011
           and row['files_here'] == 4 and row['partial'], 'and no byte more')
@@ -126,7 +126,8 @@ def keep_what_is_the_users(bob, top):
     os.remove(here + '/2.jpg')
     bob.do('get g trip --only 4.jpg')
     check('2.jpg' not in tree(here), 'what was deleted does not come back')
-    bob.refused('get g trip --only 5.jpg', 'exists')
+    theirs = bob.do('get g trip --only 5.jpg')[0]
+    check(theirs['changed'] == ['1.jpg'], 'an own file gives up its name, and an edit stays')
     before = tree(here)
     bob.do('remove g trip')
     check([read(here + '/' + n) for n in tree(here)] == ['edited', 'my own'],
@@ -134,7 +135,6 @@ def keep_what_is_the_users(bob, top):
     bob.do('undo')
     check(tree(here) == before, 'undo')
     os.remove(here + '/1.jpg')
-    os.remove(here + '/5.jpg')
     check(not bob.do('get g trip')[0]['partial']
           and os.path.isdir(here + '/hollow')
           and all(sha256(here + '/' + n) == sha256(top + '/' + n)
@@ -162,7 +162,7 @@ def add_while_it_loads(lab, alice, bob):
     alice.do('share %s g 16384' % lab.path('films'))
     bob.do('limit down 256K')
     bob.send('get g films --only a --sequential')
-    wait_for(lambda: os.path.exists(bob.home + '/films.part/a'), 'a byte')
+    wait_for(lambda: os.path.exists(Staging(bob.home + '/films', '/a')), 'a byte')
     bob.kill()
     bob.start()
     wait_for(lambda: sum(here()) >= 8, 'some pieces')
@@ -226,7 +226,7 @@ def keep_own_directories(lab, alice, bob):
     bob.do('undo')
     os.mkdir(here + '.part')
     write(here + '.part/b', 'my own')
-    bob.refused('get g own --only b', 'exists')
+    bob.do('get g own --only b')
     check(read(here + '.part/b') == 'my own', 'a foreign .part is not written to')
     bob.do('forget g own')
 

@@ -5,7 +5,7 @@ import itertools
 import os
 import shutil
 
-from clientlib import Client, Lab, check, make_file, run, sha256, wait_for
+from clientlib import Client, Lab, Staging, check, make_file, run, sha256, wait_for
 from folderlib import disk
 from placelib import enter_namespace
 
@@ -44,7 +44,7 @@ def main() -> None:
             name = 'larger%d' % next(numbers)
             share(lab, anna, name, size + 1)
             wait_for(lambda: (bob.transfer(name) or {}).get('cause') == 'disk_full', name)
-            return not os.path.exists('%s/%s.part' % (stick, name))
+            return not os.path.exists(Staging(os.path.join(stick, name)))
         wait_for(is_held_back, 'a larger one to wait without a file')
         bob.stop()
 

@@ -5,7 +5,7 @@ tree, within its directory and its limit."""
 import os
 import shutil
 
-from clientlib import (Lab, check, make_file, restart_without_privileges, run, sha256,
+from clientlib import (Lab, Staging, check, make_file, restart_without_privileges, run, sha256,
                        wait_for)
 
 
@@ -112,7 +112,7 @@ def replaced_while_it_comes(lab, anna, bob, into):
     bob.do('limit down 20K')
     write(top, 'a', 1, 2000000)
     anna.do('upload_file %s club' % top)
-    wait_for(lambda: os.path.exists(into + '/slow.part'), 'the download to begin')
+    wait_for(lambda: os.path.exists(Staging(into + '/slow')), 'the download to begin')
     write(top, 'a', 2)
     anna.do('upload_file %s club' % top)
     arrives(into + '/slow/a', top + '/a')

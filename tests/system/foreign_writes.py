@@ -5,7 +5,7 @@ before it is called complete, and only what is bad is loaded again."""
 import os
 import signal
 
-from clientlib import Lab, check, freeze, make_file, run, sha256, wait_for
+from clientlib import Lab, Staging, check, freeze, make_file, run, sha256, wait_for
 
 SIZE = 64 * 1024 * 1024
 
@@ -56,9 +56,9 @@ def main():
         met = 0
         for how in ('overwritten', 'truncated') * 3:
             taker.send('download_file club data.bin')
-            in_time = stop_in_the_middle(giver, taker, path + '.part')
+            in_time = stop_in_the_middle(giver, taker, Staging(path))
             if in_time:
-                meddle(path + '.part', how)
+                meddle(Staging(path), how)
                 met += 1
             giver.process.send_signal(signal.SIGCONT)
             reply = taker.answer()
@@ -68,8 +68,8 @@ def main():
             taker.do('remove club data.bin')
         # The same just before a kill -9, which cuts our own writes short, too.
         taker.send('download_file club data.bin')
-        if stop_in_the_middle(giver, taker, path + '.part'):
-            meddle(path + '.part', 'overwritten')
+        if stop_in_the_middle(giver, taker, Staging(path)):
+            meddle(Staging(path), 'overwritten')
             taker.kill()
             taker.start()
         giver.process.send_signal(signal.SIGCONT)

@@ -8,8 +8,8 @@ import signal
 import sys
 from typing import Iterable, List
 
-from clientlib import (Client, Lab, check, freeze, make_file, restart_without_privileges, run,
-                       sha256, wait_for)
+from clientlib import (Client, Lab, Staging, check, freeze, make_file, restart_without_privileges,
+                       run, sha256, wait_for)
 from placelib import fill, listed, tree
 from profilelib import journal_size, rows
 from samplelib import preload
@@ -127,7 +127,7 @@ def repair_during_an_update(lab: Lab, alice: Client, bob: Client) -> None:
     alice.do('upload_file %s club' % fill(source, {'grows': 200}))
     alice.do('stop_share club diary')
     bob.do('follow club diary')
-    wait_for(lambda: os.path.exists(bob.home + '/diary.part'), 'the update to begin')
+    wait_for(lambda: os.path.exists(Staging(bob.home + '/diary')), 'the update to begin')
     bob.send('verify club diary --repair')
     wait_for(lambda: 'diary waits' in bob.log(), 'the repair to wait for it')
     alice.do('resume club diary')
@@ -189,7 +189,7 @@ def rule_10_decay(lab: Lab, alice: Client) -> None:
     erin.do('stop_share club letters')
     restart(lab, dora, 31)
     wait_for(lambda: 'has decayed' in dora.log(), 'the background check')
-    wait_for(lambda: os.path.exists(top + '.part'), 'the repair to begin')
+    wait_for(lambda: os.path.exists(Staging(top)), 'the repair to begin')
     dora.stop()
     dora.start()
     erin.do('resume club letters')

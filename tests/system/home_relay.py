@@ -5,7 +5,7 @@ import os
 
 import clientlib
 import netlab
-from clientlib import HomeLab, check, make_file, sha256, wait_for
+from clientlib import HomeLab, Staging, check, make_file, sha256, wait_for
 
 CARRIER = '100.64'
 
@@ -27,7 +27,7 @@ def share(giver, name, group, size=100000):
 def stays_apart(taker, group, name):
     """The download is left waiting."""
     taker.send('download_file %s %s' % (group, name))
-    wait_for(lambda: os.path.exists(os.path.join(taker.home, name + '.part')), 'its start')
+    wait_for(lambda: os.path.exists(Staging(os.path.join(taker.home, name))), 'its start')
     taker.kill()
     taker.start()
     wait_for(lambda: 'is not reachable' in str(taker.transfer(name)), 'the obstacle')

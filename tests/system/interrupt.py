@@ -13,8 +13,8 @@ import subprocess
 import threading
 import time
 
-from clientlib import (BUILD, DEADLINE, Failure, Lab, check, end_engines, freeze, make_file, run,
-                       wait_for)
+from clientlib import (BUILD, DEADLINE, Failure, Lab, Staging, check, end_engines, freeze,
+                       make_file, run, wait_for)
 
 STOPS = int(os.environ.get('P2P_TEST_STOPS', 40))
 
@@ -51,7 +51,7 @@ def connections_to(port):
 
 
 def loading(lab, name):
-    part = lab.path(name + '-home', 'big.bin.part')
+    part = Staging(lab.path(name + '-home', 'big.bin'))
     return os.path.exists(part) and os.stat(part).st_size > 0
 
 

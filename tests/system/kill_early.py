@@ -5,8 +5,7 @@ start: no .part stays that nobody knows of."""
 import os
 import time
 
-from clientlib import DEADLINE, Failure, Lab, check, make_file, run, sha256, \
-    wait_for
+from clientlib import DEADLINE, Failure, Lab, Staging, check, make_file, run, sha256, wait_for
 
 ROUNDS = int(os.environ.get('P2P_TEST_KILLS', 10))
 SIZE = 24 * 1024 * 1024
@@ -27,7 +26,7 @@ def main():
         giver = lab.member('giver', 'club')
         taker = lab.member('taker', 'club', giver)
         giver.do('upload_file %s club' % source)
-        part = taker.home + '/data.bin.part'
+        part = Staging(taker.home + '/data.bin')
         for count in range(ROUNDS):
             taker.send('download_file club data.bin')
             wait_at_once(part)

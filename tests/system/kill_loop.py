@@ -4,7 +4,7 @@
 verified piece, and ends right."""
 import os
 
-from clientlib import Lab, check, make_file, run, sha256, wait_for
+from clientlib import Lab, Staging, check, make_file, run, sha256, wait_for
 from profilelib import journal_size
 
 KILLS = int(os.environ.get('P2P_TEST_KILLS', 50))
@@ -28,7 +28,7 @@ def main():
             while kills < KILLS:
                 before = journal_size(victim)
                 grown = wait_for(lambda: journal_size(victim) > before or
-                                 not os.path.exists(victim.home + '/big.bin.part'),
+                                 not os.path.exists(Staging(victim.home + '/big.bin')),
                                  'another piece')
                 assert grown
                 victim.kill()

@@ -7,7 +7,7 @@ import os
 import re
 import resource
 
-from clientlib import Client, Lab, check, engine_of, make_file, run, sha256, wait_for
+from clientlib import Client, Lab, Staging, check, engine_of, make_file, run, sha256, wait_for
 from folderlib import DATE, compare, disk, entries
 from releaselib import release_build
 
@@ -67,7 +67,7 @@ def usual_disk(lab: Lab, giver: Client, taker: Client, source: str) -> None:
           'only the control character keeps its stand-in')
     taker.do('remove club a:b%2E')
     row = taker.do('download_file club a:b%%2E %s/' % os.path.dirname(source))[0]
-    check(row['original'] and not row['renamed'], 'a folder with all true names is taken')
+    check(not row['total_down'] and not row['renamed'], 'a folder with all true names is taken')
     taker.do('forget club a:b%2E')
     longest = make_file(lab.path('x' * 255), 1000)
     name = giver.do('upload_file %s club' % longest)[0]['name']
@@ -94,21 +94,16 @@ def upgrade(lab: Lab, giver: Client, source: str) -> None:
 
 def forgotten(lab: Lab, giver: Client, source: str) -> None:
     old = lab.member('older', 'club', giver, build=release_build())
-    paths = []
-    for to in old.home + '/', old.home + '/named':
-        paths.append(old.do('download_file club a:b%%2E %s --only=Vol%%2E' % to)[0]['path'])
-        old.do('forget club a:b%2E')
+    path = old.do('download_file club a:b%%2E %s/ --only=Vol%%2E' % old.home)[0]['path']
+    old.do('forget club a:b%2E')
     old.stop()
-    os.rename(paths[1], paths[1] + '.part')  # as if it had been interrupted
     old.build = None
     old.start()
     expected = sorted(str(v[0]) for v in entries(source).values())
-    for path, to in zip(paths, (old.home + '/', paths[1])):
-        row = old.do('download_file club a:b%%2E %s' % to)[0]
-        check(row['path'] == path and sorted(str(v[0]) for v in entries(path).values()) == expected
-              and {'path': 'Vol.', 'saved_as': 'Vol%2E'} in row['renamed'],
-              'a forgotten download of release 0.1 goes on, with each file once')
-        old.do('forget club a:b%2E')
+    row = old.do('download_file club a:b%%2E %s/' % old.home)[0]
+    check(row['path'] == path and sorted(str(v[0]) for v in entries(path).values()) == expected
+          and {'path': 'Vol.', 'saved_as': 'Vol%2E'} in row['renamed'],
+          'a forgotten download of release 0.1 goes on, with each file once')
     old.stop()
 
 
@@ -125,7 +120,7 @@ def later_choice(lab: Lab, giver: Client) -> None:
         check('huge' in taker.refused('download_file club mixed' + rest, 'too_big'), 'it is named')
         wait_for(lambda: taker.transfer('mixed')['state'] == state, 'the earlier state')
     taker.do('download_file club mixed --only=last')
-    check(sorted(os.listdir(path)) == ['first', 'last'] and not os.path.exists(path + '.part'),
+    check(sorted(os.listdir(path)) == ['first', 'last'] and not os.path.exists(Staging(path)),
           'a refused choice leaves the download as it was')
     taker.stop()
 

@@ -6,7 +6,7 @@ import os
 import shutil
 import time
 
-from clientlib import Lab, check, make_file, run, sha256, wait_for
+from clientlib import Lab, Staging, check, make_file, run, sha256, wait_for
 
 SIZE = 8 * 1024 * 1024
 NAMES = ('a.bin', 'b.bin', 'c.bin')
@@ -40,7 +40,7 @@ def main():
         print('noticed after %.1f s' % (time.monotonic() - began))
 
         for name in ('a.bin', 'c.bin'):
-            path = '%s/stuff.part/%s' % (taker.home, name)
+            path = Staging(taker.home + '/stuff', '/' + name)
             wait_for(lambda: os.path.exists(path) and sha256(path) == want[name],
                      '%s from a giver that lacks b.bin' % name)
             print('ok: %s is loaded' % name)
@@ -56,7 +56,7 @@ def main():
               'after a start what is intact is shared: %d of %d'
               % (row['pieces_have'], total))
         later.send('download_file club stuff')
-        path = later.home + '/stuff.part/c.bin'
+        path = Staging(later.home + '/stuff', '/c.bin')
         wait_for(lambda: os.path.exists(path) and sha256(path) == want['c.bin'],
                  'c.bin after the start')
 

@@ -4,7 +4,7 @@
 import os
 import shutil
 
-from clientlib import Client, Lab, check, run, wait_for
+from clientlib import Client, Lab, Staging, check, run, wait_for
 from placelib import fill, tree
 
 
@@ -38,7 +38,7 @@ def shared_inside_a_part(lab: Lab, anna: Client, bob: Client) -> None:
     bob.do('upload_file %s/tour/first club' % bob.home)
     anna.do('stop_share club tour')
     bob.send('download_file club tour')
-    wait_for(lambda: os.path.exists(bob.home + '/tour.part'), 'the rest to be asked for')
+    wait_for(lambda: os.path.exists(Staging(bob.home + '/tour')), 'the rest to be asked for')
     bob.kill()
     bob.start()
     bob.do('remove club tour')

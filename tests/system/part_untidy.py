@@ -1,28 +1,29 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""People save files into our NAME.part, and delete from it: nothing is lost, nothing stalls."""
+"""People save files into a staging, and delete from it: nothing is lost, nothing stalls."""
 import os
+import re
 import shutil
+import subprocess
 
-from clientlib import (Client, Lab, check, make_file, restart_without_privileges, run, sha256,
-                       wait_for)
+from clientlib import (Client, Lab, Staging, check, make_file, restart_without_privileges, run,
+                       sha256, wait_for)
 from updates import Folder, tree
 
 OUR_NANOSECONDS = 0, 271828100  # of a date, and the sign of guard.c
 
 
 def trashed(bob: Client, f: Folder) -> dict[str, str]:
-    top = f.copy + '.part/'
-    return {row['path'][len(top):]: sha256(row['place']) for row in bob.do('trash')
-            if row['path'].startswith(top)}
+    return {row['path'].partition('.part/')[2]: sha256(row['place']) for row in bob.do('trash')
+            if row['path'].startswith(f.copy + '.')}
 
 
 def begin(f: Folder, *own: str) -> dict[str, str]:
-    """A paused update, with files of the user in its NAME.part."""
+    """A paused update, with files of the user in its staging."""
     f.begin_slowly()
     f.bob.do('pause ' + f.name)
     f.bob.do('limit down off')
-    return {path: sha256(make_file(f.copy + '.part/' + path, 100, path)) for path in own}
+    return {path: sha256(make_file(Staging(f.copy, '/' + path), 100, path)) for path in own}
 
 
 def finish(f: Folder, mine: dict[str, str]) -> None:
@@ -31,17 +32,76 @@ def finish(f: Folder, mine: dict[str, str]) -> None:
     found = trashed(f.bob, f)
     check(found.items() >= mine.items(), 'own files are in the trash: %s' % found)
     check(all(os.stat(row['place']).st_mtime_ns % 10**9 not in OUR_NANOSECONDS
-              for row in f.bob.do('trash') if row['path'].startswith(f.copy + '.part/')),
+              for row in f.bob.do('trash') if row['path'].startswith(f.copy + '.')),
           'of ours only those that the kill left without their time')
-    wait_for(lambda: f.copy + '.part that' in f.bob.log(), 'the notice')
+    wait_for(lambda: re.search(re.escape(f.copy) + r'\.\w{8}\.part that', f.bob.log()), 'the notice')
 
 
 def same_version(lab: Lab, anna: Client, bob: Client) -> None:
     """b is a name of the item, but not of the update."""
     f = Folder(lab, anna, bob, 'same')
     mine = begin(f, '.DS_Store', 'b')
-    os.mkdir(f.copy + '.part/New Folder')
+    os.mkdir(Staging(f.copy, '/New Folder'))
     finish(f, mine)
+
+
+def names_of_the_update(lab: Lab, anna: Client, bob: Client) -> None:
+    f = Folder(lab, anna, bob, 'named')
+    mine = begin(f, 'a')
+    came = max(tree(Staging(f.copy)))
+    mine[came] = sha256(make_file(Staging(f.copy, '/' + came), 16000, 'the same size'))
+    finish(f, mine)
+
+
+def replaced(lab: Lab, anna: Client, bob: Client) -> None:
+    f = Folder(lab, anna, bob, 'replaced')
+    f.begin_slowly()
+    bob.kill()
+    staging = str(Staging(f.copy))
+    shutil.rmtree(staging)
+    os.mkdir(staging)
+    mine = {name: sha256(make_file(staging + '/' + name, 100)) for name in ('a', 'notes')}
+    bob.start()
+    bob.do('limit down off')
+    finish(f, mine)
+
+
+def removed(lab: Lab, anna: Client, bob: Client) -> None:
+    f = Folder(lab, anna, bob, 'removed')
+    mine = begin(f, 'a')
+    bob.do('remove club removed')
+    check(trashed(bob, f).items() >= mine.items(), 'remove puts an own file into the trash')
+
+
+def second_profile(lab: Lab, anna: Client, bob: Client) -> None:
+    carl = lab.member('carl', 'club', anna)
+    source, copy = make_file(lab.path('both'), 1 << 20), lab.path('got', 'both')
+    anna.do('upload_file %s club' % source)
+    bob.do('limit down 16K')
+    bob.send('download_file club both ' + copy)
+    wait_for(lambda: os.path.exists(Staging(copy)) and os.stat(Staging(copy)).st_blocks, 'a block')
+    check('another p2ptui' in carl.refused('download_file club both ' + copy, 'busy'), 'it waits')
+    bob.kill()
+    carl.do('download_file club both ' + copy)
+    check(sha256(copy) == sha256(source) and not os.path.exists(Staging(copy)), 'or takes over')
+    bob.start()
+    bob.do('limit down off')
+
+
+def plain_part(lab: Lab, anna: Client, bob: Client) -> None:
+    """cp -a copies the mark too."""
+    f = Folder(lab, anna, bob, 'plain', '--only sub')
+    subprocess.run(['cp', '-a', f.copy, f.copy + '.part'], check=True)
+    make_file(f.copy + '.part/a', 100)
+    mine = tree(f.copy + '.part')
+    f.update('--only a')
+    f.write('a', 'sub/c')
+    f.share()
+    f.update()
+    f.update()
+    check(f.is_current(), 'a NAME.part is in the way of nothing')
+    bob.do('remove club plain')
+    check(tree(f.copy + '.part') == mine, 'and nothing changes it')
 
 
 def newer_version(lab: Lab, anna: Client, bob: Client) -> None:
@@ -65,18 +125,18 @@ def nothing_to_download(lab: Lab, anna: Client, bob: Client) -> None:
 def files_deleted(lab: Lab, anna: Client, bob: Client) -> None:
     f = Folder(lab, anna, bob, 'thinned')
     begin(f)
-    for path in tree(f.copy + '.part'):
-        os.remove(f.copy + '.part/' + path)
+    for path in tree(Staging(f.copy)):
+        os.remove(Staging(f.copy, '/' + path))
     f.update()
     check(f.is_current(), 'an update downloads them again')
 
-    bob.do('forget club thinned')
+    bob.do('remove club thinned')
     bob.do('limit down 32K')
     f.copy = lab.path('first', 'thinned')
     bob.send('download_file club thinned %s/' % lab.path('first'))
-    wait_for(lambda: len(tree(f.copy + '.part')) >= 4, 'the first files')
-    for path in tree(f.copy + '.part'):
-        os.remove(f.copy + '.part/' + path)
+    wait_for(lambda: len(tree(Staging(f.copy))) >= 4, 'the first files')
+    for path in tree(Staging(f.copy)):
+        os.remove(Staging(f.copy, '/' + path))
     check(bob.answer(120)['ok'] and f.is_current(), 'and so does a download that runs')
     bob.do('limit down off')
 
@@ -97,8 +157,8 @@ def deleted_after_a_restart(lab: Lab, anna: Client, bob: Client) -> None:
     f = Folder(lab, anna, bob, 'holes')
     f.write('big', size=6 << 20)
     f.share()
-    stop_half_way(bob, 'holes', f.copy + '.part/big')
-    os.remove(f.copy + '.part/big')
+    stop_half_way(bob, 'holes', Staging(f.copy, '/big'))
+    os.remove(Staging(f.copy, '/big'))
     f.update()
     check(f.is_current(), 'zeros do not pass for the pieces of a deleted file')
 
@@ -106,12 +166,13 @@ def deleted_after_a_restart(lab: Lab, anna: Client, bob: Client) -> None:
 def renamed_too_early(lab: Lab, anna: Client, bob: Client) -> None:
     source, copy = make_file(lab.path('film'), 6 << 20), lab.path('got', 'film')
     anna.do('upload_file %s club' % source)
-    stop_half_way(bob, 'film ' + copy, copy + '.part')
+    stop_half_way(bob, 'film ' + copy, Staging(copy))
     bob.stop()
-    os.rename(copy + '.part', copy)
+    staging = str(Staging(copy))
+    os.rename(staging, copy)
     bob.start()
     bob.refused('download_file club film ' + copy, 'exists')
-    os.rename(copy, copy + '.part')
+    os.rename(copy, staging)
     bob.do('download_file club film ' + copy)
     check(sha256(copy) == sha256(source), 'half a file is not taken as finished by its name')
 
@@ -130,14 +191,14 @@ def read_only(lab: Lab, anna: Client, bob: Client) -> None:
 
     f = Folder(lab, anna, bob, 'locked')
     mine = begin(f, 'thesis')
-    os.mkdir(f.copy + '.part/ro')
-    stays = sha256(make_file(f.copy + '.part/ro/x', 100))
-    os.chmod(f.copy + '.part/ro', 0o555)
+    os.mkdir(Staging(f.copy, '/ro'))
+    stays = sha256(make_file(Staging(f.copy, '/ro/x'), 100))
+    os.chmod(Staging(f.copy, '/ro'), 0o555)
     f.write('b')
     f.share()
     f.update()
-    os.chmod(f.copy + '.part/ro', 0o755)
-    check(tree(f.copy) == tree(f.source) and tree(f.copy + '.part') == {'ro/x': stays} and
+    os.chmod(Staging(f.copy, '/ro'), 0o755)
+    check(tree(f.copy) == tree(f.source) and tree(Staging(f.copy)) == {'ro/x': stays} and
           trashed(bob, f).items() >= mine.items(), 'what cannot be moved stays, and stops nothing')
 
 
@@ -145,7 +206,8 @@ def main() -> None:
     with Lab() as lab:
         anna = lab.member('anna', 'club')
         bob = lab.member('bob', 'club', anna)
-        for part in (same_version, newer_version, nothing_to_download, files_deleted,
+        for part in (same_version, names_of_the_update, replaced, removed, second_profile,
+                     plain_part, newer_version, nothing_to_download, files_deleted,
                      deleted_after_a_restart, renamed_too_early, read_only):
             part(lab, anna, bob)
 

@@ -8,7 +8,7 @@ import subprocess
 import threading
 import time
 
-from clientlib import Lab, check, make_file, run, wait_for
+from clientlib import Lab, Staging, check, make_file, run, wait_for
 from profilelib import met
 from peerlib import BLOCK, EXTENDED, Ended, Peer, bdecode, context
 from trackerlib import log_in
@@ -126,7 +126,7 @@ class Club:
         for client in self.bob, self.carl:
             client.do('download_file club held')
             client.send('download_file club wanted')
-            wait_for(lambda: os.path.exists(client.home + '/wanted.part'), 'a start')
+            wait_for(lambda: os.path.exists(Staging(client.home + '/wanted')), 'a start')
         wait_for(lambda: met(self.carl), 'carl to meet bob')
         for client in self.bob, self.carl:
             client.kill()

@@ -5,7 +5,8 @@ import os
 import shutil
 import subprocess
 
-from clientlib import BUILD, Client, Lab, check, make_file, run, sha256, skip_part, wait_for
+from clientlib import (BUILD, Client, Lab, Staging, check, make_file, run, sha256, skip_part,
+                       wait_for)
 from placelib import bytes_read, fill, tree, wait_away, wait_sharing
 
 ALBUM = {'a.jpg': 100000, 'empty': 0, 'sub/b.jpg': 300000, 'sub/c.txt': 10}
@@ -41,7 +42,7 @@ def folder_deleted_half_way(lab: Lab, alice: Client, bob: Client) -> None:
     alice.do('upload_file %s club' % source)
     bob.do('limit down 100K')
     bob.send('download_file club film %s/' % lab.path('first'))
-    wait_for(lambda: os.path.exists(lab.path('first', 'film.part')), 'the download to begin')
+    wait_for(lambda: os.path.exists(Staging(lab.path('first', 'film'))), 'the download to begin')
     bob.kill()
     shutil.rmtree(lab.path('first'))
     bob.start()

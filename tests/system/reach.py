@@ -7,7 +7,7 @@ import os
 
 import clientlib
 import netlab
-from clientlib import Lab, check, make_file, sha256, wait_for
+from clientlib import Lab, Staging, check, make_file, sha256, wait_for
 
 SIZE = 3 << 20
 
@@ -186,7 +186,7 @@ def apart():
                 giver.do('upload_file %s lab' % path)
                 taker.send('download_file lab ' + name)
                 wait_for(lambda: os.path.exists(
-                    os.path.join(taker.home, name + '.part')),
+                    Staging(os.path.join(taker.home, name))),
                          'the download to begin')
                 taker.kill()
                 lab.tracker.ip = way

@@ -13,7 +13,7 @@ import time
 
 import clientlib
 import netlab
-from clientlib import Lab, check, sha256, wait_for
+from clientlib import Lab, Staging, check, sha256, wait_for
 from clusterlib import Cluster
 from reachlib import Player
 
@@ -53,7 +53,7 @@ def explained(net, lab):
     alice, bob = two_apart(net, lab)
     share(alice, 'big', 16 << 20)
     bob.send('download_file lab big')
-    wait_for(lambda: os.path.exists(os.path.join(bob.home, 'big.part')), 'its start')
+    wait_for(lambda: os.path.exists(Staging(bob.home + '/big')), 'its start')
     bob.kill()
     bob.start()  # the download goes on, and he can be asked
     text = 'member alice is not reachable: your router gives every connection another port'

@@ -13,7 +13,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import clientlib
 import netlab
-from clientlib import DEADLINE, Lab, check, make_file, wait_for
+from clientlib import DEADLINE, Lab, Staging, check, make_file, wait_for
 from evillib import Evil
 from reachlib import Player, heard, key_of, knock_words, prove, token
 
@@ -154,7 +154,7 @@ def named(third):
         item, = alice.do('list_files lab')
         key, group_id = key_of(lab, 'alice'), bob.session.history('lab').id
         alice.send('download_file lab plans')
-        wait_for(lambda: os.path.exists(alice.home + '/plans.part'), 'the download')
+        wait_for(lambda: os.path.exists(Staging(alice.home + '/plans')), 'the download')
         peer = dict(user_id=bob.user_id, seed=True,
                     addresses=['%s:%d' % (third.address, SHUT + n) for n in range(10)])
         with contextlib.closing(Evil(lab)) as evil:
@@ -189,7 +189,7 @@ def loopback_calls(tracker, home):
         carol.stop()
         item, = alice.do('list_files lab')
         alice.send('download_file lab plans')
-        wait_for(lambda: os.path.exists(alice.home + '/plans.part'), 'the download')
+        wait_for(lambda: os.path.exists(Staging(alice.home + '/plans')), 'the download')
         with contextlib.closing(Evil(lab)) as evil:
             evil.open()
             evil.hear('alice', 'swarm.announce')

@@ -16,7 +16,7 @@ import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
 
-from clientlib import Failure, Lab, check, freeze, make_file, run, wait_for
+from clientlib import Failure, Lab, Staging, check, freeze, make_file, run, wait_for
 from folderlib import entries
 from placelib import fill
 
@@ -171,7 +171,7 @@ class Follower:
         with self.lock:
             with self.held():
                 self.copy_database()
-                is_updating = os.path.exists(self.copy + '.part')
+                is_updating = os.path.exists(Staging(self.copy))
             commits = self.commits()
         if commits is None and not is_updating:
             raise Failure("bob's database is malformed between updates")

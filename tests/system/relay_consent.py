@@ -6,7 +6,7 @@ import subprocess
 
 import clientlib
 import netlab
-from clientlib import BUILD, DEADLINE, Lab, check, make_file, sha256, wait_for
+from clientlib import BUILD, DEADLINE, Lab, Staging, check, make_file, sha256, wait_for
 from evillib import Evil
 from reachlib import Player, token
 
@@ -56,7 +56,7 @@ def asked_in_turn(net, lab):
         wait_for(lambda: client.do('whoami')['reach'] == 'open', 'the test of its port')
     path = share(bob, 'ours')
     carol.send('download_file lab ours')
-    wait_for(lambda: os.path.exists(os.path.join(carol.home, 'ours.part')), 'its start')
+    wait_for(lambda: os.path.exists(Staging(carol.home + '/ours')), 'its start')
     wait_for(lambda: times_asked(first) + times_asked(second), 'a question')
     if times_asked(second):
         first, second = second, first

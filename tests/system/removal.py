@@ -6,7 +6,7 @@ where it was."""
 import os
 import subprocess
 
-from clientlib import BUILD, Lab, check, make_file, run, sha256, wait_for
+from clientlib import BUILD, Lab, Staging, check, make_file, run, sha256, wait_for
 
 SIZE = 5 * 1024 * 1024
 
@@ -60,7 +60,7 @@ def unfinished(lab, giver, taker):
     path = make_file(lab.path('long.bin'), 8 * SIZE, 7)
     giver.do('upload_file %s club 64K' % path)
     taker.send('download_file club long.bin')
-    part = os.path.join(taker.home, 'long.bin.part')
+    part = Staging(taker.home + '/long.bin')
     wait_for(lambda: os.path.exists(part) or taker.has_answer(), 'a beginning')
     taker.kill()
     taker.start()

@@ -4,7 +4,7 @@
 real file of 300 MB: share, list, download, compare, quit."""
 import os
 
-from clientlib import Lab, check, make_file, run, sha256, wait_for
+from clientlib import Lab, Staging, check, make_file, run, sha256, wait_for
 
 SIZE = int(os.environ.get('P2P_TEST_SIZE', 300 * 1000 * 1000))
 
@@ -36,7 +36,7 @@ def main():
             check(reply['ok'], '%s has it: %s' % (client.name, reply.get('error')))
             check(sha256(client.home + '/big movie ü.bin') == expected,
                   'SHA-256 at %s is equal' % client.name)
-        check(not os.path.exists(bob.home + '/big movie ü.bin.part'),
+        check(not os.path.exists(Staging(bob.home + '/big movie ü.bin')),
               'no partial name is left')
         wait_for(lambda: alice.do('list_files friends')[0]['seeders'] == 4,
                  'all four to be seeders')

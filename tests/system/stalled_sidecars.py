@@ -5,7 +5,7 @@ their names together or not at all."""
 import os
 import shutil
 
-from clientlib import Client, Lab, check, run, wait_for
+from clientlib import Client, Lab, Staging, check, run, wait_for
 from placelib import fill, tree
 
 
@@ -19,7 +19,7 @@ def share_without(anna: Client, top: str, path: str) -> None:
 def finish(anna: Client, top: str, path: str, copy: str) -> None:
     shutil.move(top + '.' + path, top + '/' + path)
     anna.do('verify club ' + os.path.basename(top))
-    wait_for(lambda: not os.path.exists(copy + '.part'), 'the rest')
+    wait_for(lambda: not os.path.exists(Staging(copy)), 'the rest')
     wait_for(lambda: sorted(os.listdir(copy)) == sorted(os.listdir(top)), 'all names')
     check(tree(copy) == tree(top), 'they come with the rest')
 

@@ -8,7 +8,7 @@ import shutil
 import subprocess
 import sys
 
-from clientlib import Lab, check, make_file, run, sha256, wait_for
+from clientlib import Lab, Staging, check, make_file, run, sha256, wait_for
 from profilelib import stored_items
 
 
@@ -48,6 +48,9 @@ def small_file(lab, giver, taker):
     giver.do('stop_share club small')
     taker.send('download_file club small')
     wait_for(lambda: 'small' in stored_items(taker), 'its record')
+    here = taker.home + '/small'
+    wait_for(lambda: os.path.exists(Staging(here)), 'its staging')
+    staging = str(Staging(here))
     taker.kill()
     begun = shutil.copytree(taker.state, lab.path('begun'), ignore=shutil.ignore_patterns('socket'))
 
@@ -60,14 +63,13 @@ def small_file(lab, giver, taker):
     syncs = [call for _, call in syncs_of(lab, taker, 'download_file club small')
              if taker.state in call or taker.home in call]
     check(len(syncs) <= 6, 'a small file waits for the disk %d times' % len(syncs))
-    here = taker.home + '/small'
     for moment in 'writing', 'renaming', 'recording':
         taker.kill()
         rewind()
         if moment != 'recording':
-            os.rename(here, here + '.part')
+            os.rename(here, staging)
         if moment == 'writing':
-            make_file(here + '.part', 16384, seed=2)
+            make_file(staging, 16384, seed=2)
         taker.start()
         taker.do('download_file club small')
         check(sha256(here) == sha256(path), 'whole, when killed before ' + moment)
@@ -77,8 +79,8 @@ def small_file(lab, giver, taker):
     rewind()
     edited = sha256(make_file(here, 16384, seed=3))
     taker.start()
-    taker.refused('download_file club small', 'exists')
-    check(sha256(here) == edited, 'an edit stays when a power cut takes the stamps')
+    check(not taker.ask('download_file club small')['ok'] and sha256(here) == edited,
+          'an edit stays when a power cut takes the stamps')
     taker.kill()  # or it ends with the status of that refusal
 
 

@@ -4,7 +4,7 @@
 fine. The download ends right and the culprit is named."""
 import os
 
-from clientlib import Lab, check, make_file, run, sha256, wait_for
+from clientlib import Lab, Staging, check, make_file, run, sha256, wait_for
 from samplelib import preload
 
 SIZE = 96 * 1024 * 1024 + 1
@@ -37,7 +37,7 @@ def main():
 
         victim = lab.member('victim', 'lab', good)
         victim.send('download_file lab data.bin')
-        part = victim.home + '/data.bin.part'
+        part = Staging(victim.home + '/data.bin')
         wait_for(lambda: os.path.exists(part) and
                  os.stat(part).st_blocks * 512 > SIZE // 50,
                  'the download to run')

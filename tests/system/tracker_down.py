@@ -6,7 +6,7 @@ import os
 import signal
 import time
 
-from clientlib import Lab, check, make_file, run, sha256, wait_for
+from clientlib import Lab, Staging, check, make_file, run, sha256, wait_for
 from profilelib import journal_size
 
 SIZE = 384 * 1024 * 1024
@@ -85,7 +85,7 @@ def flapping(lab, giver, early, source):
     giver.do('stop_share club data.bin')
     lab.clients[1].do('stop_share club data.bin')
     early.send('download_file club data.bin')
-    wait_for(lambda: os.path.exists(early.home + '/data.bin.part'),
+    wait_for(lambda: os.path.exists(Staging(early.home + '/data.bin')),
              'the download to start')
     for count in range(RESTARTS):
         lab.tracker.kill()

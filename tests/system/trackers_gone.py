@@ -5,7 +5,7 @@ find their swarm by those they met, are introduced to those they never met, and
 complete; who was removed before stays outside."""
 import os
 
-from clientlib import Lab, check, make_file, run, sha256, wait_for
+from clientlib import Lab, Staging, check, make_file, run, sha256, wait_for
 from profilelib import journal_size, journals, met
 
 SIZE = 384 * 1024 * 1024
@@ -37,7 +37,7 @@ def begin(client):
     wait_for(lambda: journal_size(client) and met(client),
              'first data at ' + client.name)
     client.kill()
-    check(os.path.exists(client.home + '/data.bin.part'),
+    check(os.path.exists(Staging(client.home + '/data.bin')),
           client.name + ' was killed in the middle')
 
 

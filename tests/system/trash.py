@@ -5,7 +5,7 @@ import os
 import subprocess
 import sys
 
-from clientlib import Lab, check, make_file, run, sha256, wait_for
+from clientlib import Lab, Staging, check, make_file, run, sha256, wait_for
 from placelib import tree
 
 MIB = 1 << 20
@@ -35,7 +35,7 @@ def rule_3_trash_and_restore(lab, anna, bob, directory, name):
     os.rename(source + '/c', source + '/d')
     anna.do('upload_file %s club' % source)
     bob.do('download_file club ' + name)
-    check(bob.do('trash') == [] and not os.path.exists(copy + '.part'), 'a rename leaves nothing')
+    check(bob.do('trash') == [] and not os.path.exists(Staging(copy)), 'a rename leaves nothing')
 
 
 def names_as_people_type_them(lab, anna, bob):

@@ -6,7 +6,7 @@ import os
 import shutil
 import struct
 
-from clientlib import Client, Lab, check, make_file, run, sha256, skip_part, wait_for
+from clientlib import Client, Lab, Staging, check, make_file, run, sha256, skip_part, wait_for
 from placelib import fill
 
 GROUP = 4242 if os.geteuid() == 0 else (os.getgroups() or [os.getgid()])[-1]
@@ -98,8 +98,8 @@ def staging(lab: Lab, anna: Client, bob: Client) -> None:
         anna.do('upload_file %s club' % lab.path('own', name))
         bob.do('limit down 20K')
         bob.do('follow club ' + name)
-        part = '%s/%s.part' % (bob.home, name)
-        wait_for(lambda: os.path.exists(part) and mode(part) & 0o077 == 0, 'a private ' + part)
+        part = Staging(os.path.join(bob.home, name))
+        wait_for(lambda: os.path.exists(part) and mode(part) & 0o077 == 0, 'a private staging')
         bob.do('limit down off')
         wait_for(lambda: os.path.getsize(bob.home + '/' + path) == 300000, 'the update')
         check(mode(bob.home + '/' + path) == 0o600, path + ' stays private')

@@ -3,8 +3,9 @@
 """Downloading again updates the copy where it lies, whatever comes between."""
 import os
 import shutil
+import time
 
-from clientlib import Lab, check, make_file, run, sha256, wait_for
+from clientlib import Lab, Staging, check, make_file, run, sha256, wait_for
 
 
 def tree(top):
@@ -40,7 +41,7 @@ class Folder:
         return [row for row in self.bob.do('show_downloads') if row['name'] == self.name]
 
     def is_current(self):
-        return tree(self.copy) == tree(self.source) and not os.path.exists(self.copy + '.part')
+        return tree(self.copy) == tree(self.source) and not os.path.exists(Staging(self.copy))
 
     def begin_slowly(self):
         """An update that has some of its files, and no command that waits."""
@@ -48,65 +49,46 @@ class Folder:
         self.share()
         self.bob.do('limit down 32K')
         self.bob.send('download_file club ' + self.name)
-        wait_for(lambda: len(tree(self.copy + '.part')) >= 3, 'the first files')
+        wait_for(lambda: len(tree(Staging(self.copy))) >= 3, 'the first files')
         self.bob.kill()
         self.bob.start()
         check(tree(self.copy) == self.first, 'the old copy is whole meanwhile')
         check(len(self.rows()) == 1, 'an update is one row')
 
 
-def removed_without_part(lab, anna, bob):
+def without_a_trash(lab, anna, bob, place='got'):
     """It comes first, so that a file can be in the place of the trash."""
-    f = Folder(lab, anna, bob, 'shrunk')
-    os.remove(f.source + '/a')
-    f.share()
-    os.mkdir(f.copy + '.part')
-    make_file(f.copy + '.part/b', 100)
-    make_file(bob.state + '/trash', 1)
-    check(not bob.ask('download_file club shrunk')['ok'], 'no update without a trash')
-    bob.do('remove club shrunk')
-    check(list(tree(f.copy + '.part')) == ['b'], "removing it leaves the user's own NAME.part")
-    check(tree(f.copy) == f.first, 'and the copy')
-    os.remove(bob.state + '/trash')
-
-
-def resumed_beside_own_part(lab, anna, bob, place='got'):
-    """The update needs a NAME.part only when it is resumed."""
     f = Folder(lab, anna, bob, 'resumed', place=place)
     os.remove(f.source + '/a')
     f.share()
-    os.mkdir(f.copy + '.part')
-    mine = {'b': sha256(make_file(f.copy + '.part/b', 100))}
     trash = bob.state + '/trash' if place == 'got' else lab.path(place, '.p2ptui-trash')
     make_file(trash, 1)
     check(not bob.ask('download_file club resumed')['ok'], 'no update without a trash')
+    bob.do('remove club resumed')
+    check(tree(f.copy) == f.first, 'removing it leaves the copy')
+    check(not bob.ask('download_file club resumed')['ok'], 'which is still known')
     bob.do('list')
     bob.stop()
     os.remove(trash)
     os.remove(f.copy + '/b')
     bob.start()
-    answer = bob.ask('download_file club resumed')
-    check(tree(f.copy + '.part') == mine, "the user's own NAME.part stays")
-    check(not answer['ok'] and '.part exists' in answer['error']['message'], str(answer))
-    shutil.rmtree(f.copy + '.part')
     f.update()
-    check(f.is_current(), 'without it the update goes on')
+    check(f.is_current(), 'the update goes on, and needs a staging only now')
 
 
 def begun_elsewhere(lab, anna, bob, place='got'):
-    """NAME.part has a piece of the new version, but no mark."""
+    """A plain NAME.part has pieces of the new version."""
     f = Folder(lab, anna, bob, 'begun', '--only sub', place)
     f.write('a', 'sub/c', 'sub/d')
     f.share()
     os.makedirs(f.copy + '.part/sub')
     for path in 'a', 'sub/c':
         shutil.copyfile(f.source + '/' + path, f.copy + '.part/' + path)
-    bob.refused('download_file club begun', 'exists')
-    check(len(tree(f.copy + '.part')) == 2, 'a file that is not selected would be lost')
-    os.remove(f.copy + '.part/a')
+    before = tree(f.copy + '.part')
     row, = f.update()
     check(tree(f.copy + '/sub') == tree(f.source + '/sub') and row['total_down'] == 50000 and
-          not os.path.exists(f.copy + '.part'), 'the update downloads only the rest')
+          not os.path.exists(Staging(f.copy)), 'the update downloads only the rest')
+    check(tree(f.copy + '.part') == before, 'and leaves NAME.part as it is')
 
     source, copy = make_file(lab.path('speech'), 200000), lab.path(place, 'speech')
     anna.do('upload_file %s club' % source)
@@ -116,25 +98,6 @@ def begun_elsewhere(lab, anna, bob, place='got'):
     os.truncate(copy + '.part', 1 << 17)
     row, = bob.do('download_file club speech')
     check(sha256(copy) == sha256(source) and row['total_down'] == 1 << 17, 'also of one file')
-
-
-def part_replaced(lab, anna, bob):
-    f = Folder(lab, anna, bob, 'replaced')
-    f.begin_slowly()
-    bob.kill()
-    shutil.rmtree(f.copy + '.part')
-    os.mkdir(f.copy + '.part')
-    mine = {name: sha256(make_file(f.copy + '.part/' + name, 100)) for name in ('a', 'notes')}
-    bob.start()
-    bob.do('limit down off')
-    for _ in 'resumed', 'overtaken':
-        answer = bob.ask('download_file club replaced')
-        check(tree(f.copy + '.part') == mine and not answer['ok'], str(answer))
-        f.write('b')
-        f.share()
-    shutil.rmtree(f.copy + '.part')
-    f.update()
-    check(f.is_current(), "without the user's NAME.part the update goes on")
 
 
 def in_place(lab, anna, bob):
@@ -172,7 +135,7 @@ def single_file(lab, anna, bob):
         anna.do('upload_file %s club' % make_file(lab.path('film'), size, size))
         bob.do('download_file club film %s' % lab.path('got', 'mine'))
         check(sha256(lab.path('got', 'mine')) == sha256(lab.path('film')), '%d bytes' % size)
-        check(not os.path.exists(lab.path('got', 'mine.part')), 'nothing is left')
+        check(not os.path.exists(Staging(lab.path('got', 'mine'))), 'nothing is left')
 
 
 def choice(lab, anna, bob):
@@ -203,14 +166,9 @@ def own_part(lab, anna, bob):
     bob.do('download_file club talk %s' % copy)
     make_file(copy, 50000, 'damage')
     mine = sha256(make_file(copy + '.part', 70000, 'mine'))
-    for _ in range(2):
-        answer = bob.ask('verify club talk --repair')
-        check(os.path.exists(copy + '.part') and sha256(copy + '.part') == mine,
-              "the user's own NAME.part stays")
-        check(not answer['ok'] and '.part exists' in answer['error']['message'], str(answer))
-    os.remove(copy + '.part')
     bob.do('verify club talk --repair')
-    check(sha256(copy) == sha256(lab.path('talk')), 'without it the copy is repaired')
+    check(sha256(copy) == sha256(lab.path('talk')), 'the copy is repaired')
+    check(sha256(copy + '.part') == mine, "the user's own NAME.part stays")
 
 
 def original(lab, anna, bob):
@@ -249,11 +207,11 @@ def interrupted(lab, anna, bob):
     f.begin_slowly()
     bob.do('pause ended')
     bob.do('remove club ended')
-    check(tree(f.copy) == f.first and not os.path.exists(f.copy + '.part') and len(f.rows()) == 1,
+    check(tree(f.copy) == f.first and not os.path.exists(Staging(f.copy)) and len(f.rows()) == 1,
           'removing an update leaves the old copy, and its row')
     bob.do('undo')
     bob.do('forget club ended')
-    check(tree(f.copy) == f.first and tree(f.copy + '.part'), 'undo and forget keep what came')
+    check(tree(f.copy) == f.first and tree(Staging(f.copy)), 'undo and forget keep what came')
     bob.do('limit down off')
     f.update()
     check(f.is_current(), 'and it can be taken up')
@@ -263,8 +221,8 @@ def newer_meanwhile(lab, anna, bob):
     f = Folder(lab, anna, bob, 'overtaken')
     f.begin_slowly()
     bob.send('download_file club overtaken')
-    wait_for(lambda: len(tree(f.copy + '.part')) >= 8, 'more files')
-    came = {path: os.stat(f.copy + '.part/' + path).st_ino for path in tree(f.copy + '.part')}
+    wait_for(lambda: len(tree(Staging(f.copy))) >= 8, 'more files')
+    came = {path: os.stat(Staging(f.copy, '/' + path)).st_ino for path in tree(Staging(f.copy))}
     swapped = max(came)
     os.remove(f.source + '/' + swapped)
     f.write(swapped + '/inside', size=100)
@@ -285,7 +243,7 @@ def change_taken_back(lab, anna, bob):
     f.share()
     bob.do('limit down off')
     f.update()
-    check(f.is_current(), "a skipped version's files do not stay in NAME.part")
+    check(f.is_current(), "a skipped version's files do not stay in the staging")
 
 
 def rest_is_missing(lab, anna, bob):
@@ -355,21 +313,22 @@ def two_versions_of_one_base(lab, anna, bob):
     f.write('a')
     f.share()
     f.update()
-    mine = tree(f.copy)
+    mine, shared = tree(f.copy), time.time()
     with_all_stopped(restore)
+    wait_for(lambda: time.time() > shared + 2, 'a higher serial, which is the time')
     f.write('a')
     f.share()
     bob.start()
-    answer = bob.ask('download_file club forked')
-    check(not answer['ok'] and 'one earlier version' in answer['error']['message'], str(answer))
-    check(tree(f.copy) == mine and len(f.rows()) == 1, 'a conflict is reported, not applied')
+    f.update()
+    check(f.is_current() and len(f.rows()) == 1, 'the higher serial counts, whatever its base')
+    check(mine['a'] in [sha256(row['place']) for row in bob.do('trash')], 'the other is kept')
 
 
 def main():
     with Lab() as lab:
         anna = lab.member('anna', 'club')
         bob = lab.member('bob', 'club', anna)
-        for part in (removed_without_part, resumed_beside_own_part, part_replaced, in_place,
+        for part in (without_a_trash, in_place,
                      single_file, choice, own_changes, own_part, begun_elsewhere,
                      original, interrupted, newer_meanwhile, change_taken_back,
                      rule_2_a_withdrawal_removes_nothing, rest_is_missing, kept_order,

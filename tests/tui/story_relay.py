@@ -4,7 +4,7 @@
 import os
 
 from screenlib import Stage, clientlib, require_tmux
-from clientlib import HomeLab, check, make_file, wait_for
+from clientlib import HomeLab, Staging, check, make_file, wait_for
 import netlab
 
 
@@ -53,7 +53,7 @@ def main():
         dave = screen(member, office)
         dave.keys(':half typ')
         carol.send('download_file lab two')
-        wait_for(lambda: os.path.exists(os.path.join(carol.home, 'two.part')), 'its start')
+        wait_for(lambda: os.path.exists(Staging(carol.home + '/two')), 'its start')
         carol.kill()
         carol.start()
         wait_for(lambda: 'dave was asked' in str(carol.do('why lab two')), 'the question')

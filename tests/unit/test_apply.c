@@ -23,6 +23,7 @@
 #include "engine/disk/exclusion.h"
 #include "engine/index/profiledb.h"
 #include "engine/store/item.h"
+#include "engine/store/item_base.h"
 #include "engine/store/removal.h"
 #include "engine/update/apply.h"
 #include "engine/update/diff.h"
@@ -38,6 +39,7 @@
 #include "wire/manifest.h"
 
 enum { ENTRIES = 64, TEXT = 4096, SEEDS = 300, DAY = 86400 };
+#define STAGING "top.3fa9c1d2.part"
 #define NOON 1700049600
 #define KEPT " (my changes 2023-11-15)"
 
@@ -178,6 +180,7 @@ static struct item_record *record_with(struct manifest *m)
                               .name = mem_strdup("top"),
                               .directory = mem_strdup(home),
                               .file_name = mem_strdup("top"),
+                              .staging = mem_strdup(STAGING),
                               .manifest = m};
     return r;
 }
@@ -228,8 +231,8 @@ static struct storage_stamp *build(const struct apply_task *t)
     built_count = 0;
     for (uint32_t i = 0; i < m->file_count; i++) {
         char *path = m->is_directory
-                         ? mem_printf("top.part/%s", m->files[i].path)
-                         : mem_strdup("top.part");
+                         ? mem_printf(STAGING "/%s", m->files[i].path)
+                         : mem_strdup(STAGING);
 
         if (bitfield_test(result.missing, i) &&
             strcmp(content_of(&m->files[i]), "none") != 0) {
@@ -249,15 +252,16 @@ enum { FOLLOWS = 1, REPAIRS = 2 };
 static int update(const char *tree, int how)
 {
     struct item_record *new = record_of(tree);
-    const struct apply_task t = {.db = db,
-                                 .old = held,
-                                 .new = new,
-                                 .brings_back = how != FOLLOWS,
-                                 .is_repair = how == REPAIRS};
-    struct storage_stamp *built = build(&t);
+    const struct apply_task t = {db, held, new, how != FOLLOWS};
+    struct storage_stamp *built;
     struct apply_result result;
-    int rv = apply_update(&t, built, &result, NULL);
+    int rv;
 
+    new->mode = how == FOLLOWS   ? ITEM_FOLLOW
+                : how == REPAIRS ? ITEM_REPAIR
+                                 : ITEM_FETCH;
+    built = build(&t);
+    rv = apply_update(&t, built, &result, NULL);
     free(built);
     rv = rv == 0 ? (int)bitfield_count(result.missing) : rv;
     snprintf(notice, TEXT, "%s", result.notice != NULL ? result.notice : "");
@@ -267,7 +271,7 @@ static int update(const char *tree, int how)
         new->good = result.good;
         result.stamps = NULL;
         result.good = NULL;
-        item_forget(db, held->manifest->hash);
+        item_base_drop(db, held);
     }
     item_record_free(rv == 0 ? held : new);
     held = rv == 0 ? new : held;
@@ -418,7 +422,7 @@ static void rule_4_own_file_with_the_name_of_the_part(void **unused)
     assert_string_equal(tree_at(home), "top.part=my top=1");
 }
 
-/* The first edit is in the trash, or in top.part, when the repair is cut. */
+/* The first edit is in the trash, or in the staging, when the repair is cut. */
 static void rule_5_two_edits_around_a_cut_repair(void **unused)
 {
     (void)unused;
@@ -433,7 +437,6 @@ static void rule_5_two_edits_around_a_cut_repair(void **unused)
         write_file("top/a", "second");
         clock_freeze(clock_now_us(), clock_wall() + 1);
         assert_int_equal(update("a=1 b=2", REPAIRS), 0);
-        (void)rmdir(at("top.part")); /* it has no mark here */
         assert_int_equal(restore("top/a", "was1"), 0);
         assert_int_equal(restore("top/a", "was2"), i == 0 ? P2P_ENOENT : 0);
         assert_string_equal(tree_at(home),
@@ -443,7 +446,7 @@ static void rule_5_two_edits_around_a_cut_repair(void **unused)
     }
 }
 
-/* Removing the update would delete top.part. */
+/* Removing the update would delete the staging. */
 static void rule_5_edit_returns_when_the_trash_is_full(void **unused)
 {
     (void)unused;
@@ -451,7 +454,7 @@ static void rule_5_edit_returns_when_the_trash_is_full(void **unused)
     write_file("top/a", "mine");
     failing_rename = renames + 2;
     assert_true(update("a=1", REPAIRS) < 0);
-    assert_string_equal(tree_at(home), "top.part/a=1 top/a=mine");
+    assert_string_equal(tree_at(home), STAGING "/a=1 top/a=mine");
 }
 
 static void failed_plan_does_not_grow(void **unused)
@@ -469,7 +472,7 @@ static void failed_plan_does_not_grow(void **unused)
     renames_left = -1;
     plan_resume_all(db);
     assert_tree("a=1 b=2 c=3 d=4");
-    assert_int_equal(plan_load_done(db, held->manifest->hash, &done, NULL), 0);
+    assert_int_equal(plan_load_done(db, held, &done, NULL), 0);
     assert_in_range(buf_length(&done), 1, 400);
     buf_close(&done);
 }
@@ -627,7 +630,7 @@ static void update_of_random_trees(void **unused)
             renames_left = -1;
             plan_resume_all(db);
             assert_tree(new);
-            removal_delete_scratch(at("top.part"));
+            removal_delete_scratch(at(STAGING));
             assert_int_equal(update(skips ? newer : new, FOLLOWS), 0);
             mem_set_string(&new, skips ? newer : new);
         }

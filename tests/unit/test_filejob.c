@@ -18,6 +18,7 @@
 #include "../lib/sample.h"
 #include "engine/disk/disk.h"
 #include "engine/disk/filecache.h"
+#include "engine/disk/staging.h"
 #include "engine/index/profiledb.h"
 #include "engine/store/content.h"
 #include "engine/store/filejob.h"
@@ -25,6 +26,7 @@
 #include "engine/store/journal.h"
 #include "engine/store/storage.h"
 #include "engine/store/sweep.h"
+#include "engine/update/storage_update.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
 #include "util/clock.h"
@@ -63,6 +65,7 @@ static int set_up(void **state)
     f.r->name = mem_strdup("stuff");
     f.r->directory = mem_strdup(f.directory);
     f.r->file_name = mem_strdup("stuff");
+    f.r->staging = staging_name("stuff", "", "stuff");
     f.r->manifest = sample_manifest("stuff", true, PIECE, files, 2);
     assert_int_equal(item_make_directory(f.directory, f.r->manifest, NULL), 0);
     *state = &f;
@@ -95,8 +98,7 @@ static void load_all(struct fixture *f)
     uint8_t *data = mem_alloc(PIECE);
     struct journal *j = NULL;
 
-    assert_int_equal(
-        storage_create(m, f->directory, "stuff", &f->storage, NULL), 0);
+    assert_int_equal(storage_create_at(ITEM_SITE(f->r), &f->storage, NULL), 0);
     assert_int_equal(item_save(f->db, f->r, NULL), 0);
     assert_int_equal(
         journal_open(path, m->hash, PIECES, verified, doubtful, &j, NULL), 0);
@@ -126,7 +128,15 @@ static int open_as(struct fixture *f, enum filejob_origin origin)
 {
     storage_unref(f->storage);
     f->storage = NULL;
-    filejob_open(f->port, f->db, f->r, origin, NULL, on_opened, f);
+    if (f->r->complete) {
+        filejob_open(f->port, f->db, f->r, origin, NULL, on_opened, f);
+    } else {
+        const struct filejob_wish w = {
+            .previous = origin == FILEJOB_DISK ? item_record_copy(f->r) : NULL};
+
+        filejob_open_download(f->port, f->db, item_record_copy(f->r), &w,
+                              storage_update_open, on_opened, f);
+    }
     loop_run(f->loop, "test");
     return f->result.err.code;
 }
@@ -138,7 +148,7 @@ static void open_again(struct fixture *f)
 
 static char *part_of(const struct fixture *f, const char *file)
 {
-    return mem_printf("%s/stuff.part/%s", f->directory, file);
+    return mem_printf("%s/%s/%s", f->directory, f->r->staging, file);
 }
 
 /* Everything is where it was: nothing is loaded twice. */
@@ -269,20 +279,23 @@ static void filejob_leaves_alone_what_was_taken_away(void **state)
 }
 
 /* A download whose place is taken leaves nothing of itself, and what has the
- * place as it is, also at the next start after a kill in between. */
+ * place as it is. One that has begun goes on beside it. */
 static void filejob_touches_nothing_of_others(void **state)
 {
     struct fixture *f = *state;
     char *own = mem_printf("%s/stuff", f->directory);
     char *part = part_of(f, "");
+    struct stat status;
 
     assert_int_equal(fd_replace_file(own, "mine", 4, 0600), 0);
     assert_int_equal(open_as(f, FILEJOB_DOWNLOAD), P2P_EEXIST);
     assert_false(item_exists(f->db, f->r->manifest->hash));
-    assert_int_equal(item_save(f->db, f->r, NULL), 0);
-    assert_int_equal(open_as(f, FILEJOB_DISK), P2P_EEXIST);
-    assert_true(is_there(own));
     assert_false(is_there(part));
+    assert_int_equal(item_save(f->db, f->r, NULL), 0);
+    open_again(f);
+    assert_false(storage_has_base(f->result.storage));
+    assert_int_equal(stat(own, &status), 0);
+    assert_int_equal(status.st_size, 4);
     free(own);
     free(part);
 }

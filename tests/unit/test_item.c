@@ -202,7 +202,7 @@ static void item_save_replaces(void **state)
     save(f);
     f->r->chosen = bitfield_new(3);
     bitfield_set(f->r->chosen, 2);
-    item_save_chosen(f->db, f->r->manifest, f->r->chosen);
+    item_update(f->db, f->r);
     load_all(f, 1);
     assert_true(bitfield_test(f->found[0]->chosen, 2));
     bitfield_free(f->r->chosen);

@@ -388,9 +388,7 @@ static uint32_t run_and_kill(struct fixture *f, const struct manifest *m,
     uint32_t i;
     pid_t child;
 
-    if (storage_open(m, f->directory, NULL, false, &s, &f->e) < 0) {
-        assert_int_equal(storage_create(m, f->directory, NULL, &s, &f->e), 0);
-    }
+    assert_int_equal(storage_create(m, f->directory, NULL, &s, &f->e), 0);
     assert_int_equal(
         journal_open(path, m->hash, MANY, verified, doubtful, &j, &f->e), 0);
     for (i = 0; i < MANY; i++) {

@@ -15,7 +15,7 @@
 #include "../lib/sample.h"
 #include "engine/disk/layout.h"
 #include "engine/disk/naming.h"
-#include "engine/disk/part.h"
+#include "engine/disk/staging.h"
 #include "engine/store/choice.h"
 #include "engine/store/hasher.h"
 #include "util/err.h"
@@ -252,7 +252,7 @@ static void check_layout(const struct manifest *m, struct model *d)
 
     assert_int_equal(choose(m, d, &l), 0);
     own = layout_own_name(l) != NULL ? layout_own_name(l) : m->true_name;
-    part = part_name(own);
+    part = staging_name(own, "group", m->name);
     check_name(d, own, m->true_name);
     assert_true(can_hold(d, part));
     for (size_t i = 0; i < m->file_count; i++) {

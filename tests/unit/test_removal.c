@@ -17,6 +17,7 @@
 #include "engine/index/profiledb.h"
 #include "engine/store/item.h"
 #include "engine/store/removal.h"
+#include "util/bitfield.h"
 #include "util/clock.h"
 #include "util/err.h"
 #include "util/hex.h"
@@ -86,7 +87,7 @@ static bool is_known(const struct fixture *f)
 
 static void take(struct fixture *f)
 {
-    assert_int_equal(removal_take(f->db, f->r, "mine", NULL, &f->e), 0);
+    assert_int_equal(removal_take(f->db, f->r, NULL, &f->e), 0);
     assert_false(is_known(f));
     assert_false(exists(f, "mine/a"));
     assert_false(exists(f, "mine/three"));
@@ -116,24 +117,29 @@ static void removal_take_leaves_foreign_files(void **state)
     struct fixture *f = *state;
 
     sample_write(f->home, "mine/a/b/foreign", 3);
-    assert_int_equal(removal_take(f->db, f->r, "mine", NULL, &f->e), 0);
+    assert_int_equal(removal_take(f->db, f->r, NULL, &f->e), 0);
     assert_true(exists(f, "mine/a/b/foreign"));
     assert_false(exists(f, "mine/a/b/two"));
     assert_false(exists(f, "mine/a/one"));
 }
 
-/* A download that is not finished goes with its .part, and comes back. */
+/* A download that is not finished goes with its staging, and comes back. */
 static void removal_take_unfinished(void **state)
 {
     struct fixture *f = *state;
     struct item_record *back = NULL;
+    struct bitfield *placed = bitfield_new(3);
 
+    f->r->complete = false;
+    f->r->staging = mem_strdup("mine.part");
+    item_update(f->db, f->r);
     sample_write(f->home, "mine.part/a/b/two", 5);
-    assert_int_equal(removal_take(f->db, f->r, "mine.part", NULL, &f->e), 0);
+    assert_int_equal(removal_take(f->db, f->r, placed, &f->e), 0);
     assert_false(exists(f, "mine.part"));
     assert_true(exists(f, "mine/a/one"));
     assert_int_equal(removal_undo(f->db, &back, &f->e), 0);
     assert_true(exists(f, "mine.part/a/b/two"));
+    bitfield_free(placed);
     item_record_free(back);
 }
 

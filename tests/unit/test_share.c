@@ -280,7 +280,7 @@ static void share_start_directory(void **state)
     assert_int_equal(share(&f, "stuff/", PIECE), 0);
     expected = sample_manifest("stuff", true, PIECE, files, SOME + MANY);
     check_against(&f, expected);
-    assert_int_equal(storage_open(f.m, f.directory, NULL, true, &s, &e), 0);
+    assert_int_equal(storage_open(f.m, f.directory, NULL, &s, &e), 0);
     storage_expect(s, f.stamps);
     for (i = 0; i < f.m->piece_count; i++) {
         uint8_t leaves[PIECE / BLOCK][32];

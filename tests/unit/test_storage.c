@@ -25,6 +25,7 @@
 #include "engine/disk/disk.h"
 #include "engine/disk/filecache.h"
 #include "engine/store/storage.h"
+#include "engine/store/storage_files.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
 #include "util/clock.h"
@@ -412,11 +413,10 @@ static void storage_write_is_ours(void **state)
     write_all(f);
     assert_int_equal(storage_sync(f->s, &f->e), 0);
     assert_int_equal(storage_finish(f->s, &f->e), 0);
-    assert_true(storage_is_ours(f->s));
+    assert_int_equal(bitfield_count(f->s->touched), 0);
 }
 
-/* Something that has the name already is never touched: not at the start, not
- * at the end. */
+/* Something that has the name already is never touched. */
 static void storage_create_never_overwrites(void **state)
 {
     struct fixture *f = *state;
@@ -424,15 +424,9 @@ static void storage_create_never_overwrites(void **state)
     char *path = at(f, "file");
 
     f->m = sample_single("file", PIECE, PIECE);
-    sample_write(f->directory, "file", 10);
-    assert_int_equal(storage_create(f->m, f->directory, NULL, &f->s, &f->e),
-                     P2P_EEXIST);
-    assert_false(exists(f, "file.part"));
-    assert_null(f->s);
-    assert_int_equal(storage_create(f->m, f->directory, "other", &f->s, &f->e),
-                     0);
+    create(f);
     write_all(f);
-    sample_write(f->directory, "other", 10);
+    sample_write(f->directory, "file", 10);
     assert_int_equal(storage_finish(f->s, &f->e), P2P_EEXIST);
     assert_false(storage_is_complete(f->s));
     beneath_act_old(true);
@@ -444,27 +438,6 @@ static void storage_create_never_overwrites(void **state)
     free(path);
 }
 
-/* A user's own file called NAME.part is left alone; ours is taken again. */
-static void storage_create_foreign_part(void **state)
-{
-    struct fixture *f = *state;
-    bool matches = false;
-
-    f->m = sample_single("file", PIECE, PIECE);
-    sample_write(f->directory, "file.part", 100);
-    assert_int_equal(storage_create(f->m, f->directory, NULL, &f->s, &f->e),
-                     P2P_EEXIST);
-    assert_null(f->s);
-    assert_int_equal(storage_create(f->m, f->directory, "mine", &f->s, &f->e),
-                     0);
-    storage_unref(f->s); /* nothing was written: empty, so it may be taken */
-    assert_int_equal(storage_create(f->m, f->directory, "mine", &f->s, &f->e),
-                     0);
-    assert_int_equal(storage_hash_piece(f->s, 0, f->leaves, &matches, &f->e),
-                     0);
-    assert_false(matches);
-}
-
 /* What a former run left is found again, at every stage. */
 static void storage_open_resumes(void **state)
 {
@@ -472,15 +445,14 @@ static void storage_open_resumes(void **state)
     bool matches = false;
 
     make_tree(f);
-    assert_int_equal(
-        storage_open(f->m, f->directory, NULL, false, &f->s, &f->e),
-        P2P_ENOENT);
+    assert_int_equal(storage_open(f->m, f->directory, NULL, &f->s, &f->e),
+                     P2P_ENOENT);
     assert_null(f->s);
     create(f);
     write_piece(f, 0);
     storage_unref(f->s);
-    assert_int_equal(
-        storage_open(f->m, f->directory, NULL, false, &f->s, &f->e), 0);
+    create(f);
+    assert_true(storage_was_begun(f->s));
     assert_false(storage_is_complete(f->s));
     check_piece(f, 0);
     assert_int_equal(storage_hash_piece(f->s, 1, f->leaves, &matches, &f->e),
@@ -493,34 +465,8 @@ static void storage_open_resumes(void **state)
     write_all(f);
     assert_int_equal(storage_finish(f->s, &f->e), 0);
     storage_unref(f->s);
-    assert_int_equal(storage_open(f->m, f->directory, NULL, true, &f->s, &f->e),
-                     0);
+    assert_int_equal(storage_open(f->m, f->directory, NULL, &f->s, &f->e), 0);
     check_all(f);
-    storage_unref(f->s);
-    /* As after a crash between the rename and the note of it. */
-    assert_int_equal(
-        storage_open(f->m, f->directory, NULL, false, &f->s, &f->e), 0);
-    assert_true(storage_is_complete(f->s));
-    check_all(f);
-}
-
-/* Another file under the final name is not mistaken for a finished download. */
-static void storage_open_foreign_final(void **state)
-{
-    struct fixture *f = *state;
-
-    f->m = sample_single("file", PIECE, PIECE);
-    sample_write(f->directory, "file", PIECE);
-    assert_int_equal(
-        storage_open(f->m, f->directory, NULL, false, &f->s, &f->e), 0);
-    assert_true(storage_is_complete(f->s)); /* equal content: fine */
-    storage_unref(f->s);
-    f->s = NULL;
-    sample_write(f->directory, "file", PIECE - 1);
-    assert_int_equal(
-        storage_open(f->m, f->directory, NULL, false, &f->s, &f->e),
-        P2P_ENOENT);
-    assert_null(f->s);
 }
 
 /* Requests outside a piece are errors. */
@@ -720,11 +666,10 @@ static void storage_write_odd_files(void **state)
     assert_int_equal(truncate(victim, 5), 0);
     storage_unref(f->s);
     assert_int_equal(symlink(victim, part), 0);
-    assert_true(storage_open(f->m, f->directory, NULL, false, &f->s, &f->e) <
-                0);
-    assert_int_equal(storage_create(f->m, f->directory, NULL, &f->s, &f->e),
-                     P2P_EEXIST);
     f->s = NULL;
+    if (storage_create(f->m, f->directory, NULL, &f->s, &f->e) == 0) {
+        assert_true(storage_write(f->s, 0, 0, f->data, PIECE, &f->e) < 0);
+    }
     free(victim);
     free(part);
 }
@@ -807,10 +752,10 @@ static void storage_keeps_few_files_open(void **state)
     }
     f->m = sample_manifest("stuff", true, PIECE, files, MANY);
     create(f);
-    assert_int_equal(open_data_files(f), 0);
+    assert_int_equal(open_data_files(f), 1); /* the lock of the staging */
     write_all(f);
     assert_int_equal(filecache_count(), FILECACHE_MAX);
-    assert_int_equal(open_data_files(f), FILECACHE_MAX + 1); /* for syncfs() */
+    assert_int_equal(open_data_files(f), FILECACHE_MAX + 2); /* and syncfs() */
     assert_int_equal(storage_finish(f->s, &f->e), 0);
     assert_int_equal(open_data_files(f), 0);
     check_all(f);
@@ -1038,10 +983,8 @@ int main(void)
         TEST(storage_hash_piece_ends_with_the_workers),
         TEST(storage_write_is_ours),
         TEST(storage_create_never_overwrites),
-        TEST(storage_create_foreign_part),
         TEST(storage_write_two_make_one_file),
         TEST(storage_open_resumes),
-        TEST(storage_open_foreign_final),
         TEST(storage_read_out_of_range),
         TEST(storage_read_many_parts),
         TEST(storage_read_changed_file),

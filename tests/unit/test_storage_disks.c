@@ -22,7 +22,7 @@
 #include "../lib/sample.h"
 #include "engine/disk/guard.h"
 #include "engine/store/storage.h"
-#include "engine/store/storage_copy.h"
+#include "engine/store/storage_files.h"
 #include "util/bitfield.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -172,18 +172,11 @@ static void assert_dated(struct storage *s, const struct manifest *m)
 static void dates_come_before_stamps(void **state)
 {
     struct fixture *f = *state;
-    atomic_bool is_cancelled = false;
-    struct storage *copy = NULL;
 
     download(f);
     assert_int_equal(storage_finish(f->s, &f->e), 0);
     assert_dated(f->s, f->m);
-    assert_true(storage_is_ours(f->s));
-    assert_int_equal(
-        storage_copy(f->s, f->directory, "copy", &is_cancelled, &copy, &f->e),
-        0);
-    assert_dated(copy, f->m);
-    storage_unref(copy);
+    assert_int_equal(bitfield_count(f->s->touched), 0);
 }
 
 /* A date must not hide what another program wrote, now or at the next start. */
@@ -201,8 +194,8 @@ static void dates_keep_the_guard(void **state)
     if (guard_works(f->directory)) {
         assert_int_equal(storage_finish(f->s, &f->e), P2P_EVERIFY);
         storage_unref(f->s);
-        assert_int_equal(
-            storage_open(f->m, f->directory, NULL, false, &f->s, &f->e), 0);
+        assert_int_equal(storage_create(f->m, f->directory, NULL, &f->s, &f->e),
+                         0);
         assert_int_equal(storage_find_damaged(f->s, 0, damaged, &f->e), 0);
         assert_int_equal(bitfield_count(damaged), 1);
         assert_true(bitfield_test(damaged, f->m->files[2].first_piece));

@@ -58,6 +58,8 @@ static struct fixture {
     struct transfer *t;
     /* The workers; NULL: nothing to do. */
     filejob_opened_cb on_opened;
+    struct item_record *download; /* that is being opened */
+    struct filejob_wish wish;
     struct {
         enum filejob_stamps which;
         filejob_stamped_cb cb;
@@ -101,23 +103,24 @@ void filejob_open(struct disk_port *port, struct profiledb *db,
     f.opened_arg = arg;
 }
 
-void filejob_open_update(struct disk_port *port, struct profiledb *db,
-                         struct item_record *r, enum filejob_origin origin,
-                         filejob_opener opener, filejob_opened_cb cb, void *arg)
+void filejob_open_download(struct disk_port *port, struct profiledb *db,
+                           struct item_record *r, const struct filejob_wish *w,
+                           filejob_opener opener, filejob_opened_cb cb,
+                           void *arg)
 {
     (void)opener;
-    filejob_open(port, db, r, origin, NULL, cb, arg);
-}
-
-void filejob_reopen(struct disk_port *port, struct profiledb *db,
-                    struct item_record *r, const struct bitfield *wanted,
-                    struct bitfield *before, filejob_opened_cb cb, void *arg)
-{
-    (void)wanted;
-    bitfield_free(before);
     assert_null(f.swarm);
     assert_int_equal(f.stamping_count, 0);
+    f.download = r;
+    f.wish = *w;
     filejob_open(port, db, r, FILEJOB_DISK, NULL, cb, arg);
+}
+
+void filejob_wish_close(const struct filejob_wish *w)
+{
+    item_record_free(w->previous);
+    bitfield_free(w->asked);
+    free(w->others);
 }
 
 void filejob_stamp(struct disk_port *port, struct content *content,
@@ -204,27 +207,37 @@ static struct bitfield *pieces(uint32_t have)
     return b;
 }
 
+static void end_opening(struct filejob_opened *result)
+{
+    const struct filejob_wish wish = f.wish;
+    filejob_opened_cb cb = f.on_opened;
+
+    result->record = f.download;
+    result->wish = &wish;
+    f.download = NULL;
+    f.wish = (struct filejob_wish){0};
+    f.on_opened = NULL;
+    cb(f.opened_arg, result);
+    item_record_free(result->record);
+    filejob_wish_close(&wish);
+}
+
 /* The files are open, and `have` pieces are there. */
 static void opened(uint32_t have, bool has_changed)
 {
     struct filejob_opened result = {.verified = pieces(have),
                                     .has_changed = has_changed};
-    filejob_opened_cb cb = f.on_opened;
 
     assert_int_equal(storage_create(transfer_manifest(f.t), f.directory, "song",
                                     &result.storage, NULL),
                      0);
-    f.on_opened = NULL;
-    cb(f.opened_arg, &result);
+    end_opening(&result);
 }
 
 static void not_opened(int code)
 {
-    struct filejob_opened result = {.err = {.code = code, .text = "no files"}};
-    filejob_opened_cb cb = f.on_opened;
-
-    f.on_opened = NULL;
-    cb(f.opened_arg, &result);
+    end_opening(
+        &(struct filejob_opened){.err = {.code = code, .text = "no files"}});
 }
 
 static void next_stamped(int code)

@@ -236,7 +236,7 @@ static int replace_decayed(struct repairjob *j, int home, const char *path,
         j->fd = -1;
         planfile_pack(&steps, &s);
         rv = plan_run(j->db, j->record, &steps, e);
-        plan_save_done(j->db, j->hash, NULL);
+        plan_save_done(j->db, j->record, NULL);
     }
     buf_close(&steps);
     free(staged);

@@ -9,7 +9,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "engine/disk/part.h"
+#include "engine/disk/staging.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/intl.h"
@@ -98,7 +98,7 @@ void exclusion_add_downloads(struct exclusion *x, const char *top,
 
         if (strncmp(directory, real, length) == 0 &&
             (directory[length] == '/' || directory[length] == '\0')) {
-            char *part = part_name(slash + 1);
+            char *part = staging_plain_name(slash + 1);
 
             add_download(x, directory + length, slash + 1);
             add_download(x, directory + length, part);
@@ -128,8 +128,9 @@ enum leftout_cause exclusion_cause(const struct exclusion *x, const char *path,
         strncmp(name, EXCLUSION_REPAIR, strlen(EXCLUSION_REPAIR)) == 0) {
         return LEFTOUT_LITTER; /* whatever the patterns say */
     }
-    if (verdict != IGNORE_EXCLUDED && x->downloads != NULL &&
-        map_get_text(x->downloads, path) != NULL) {
+    if (verdict != IGNORE_EXCLUDED &&
+        (staging_is_name(name) ||
+         (x->downloads != NULL && map_get_text(x->downloads, path) != NULL))) {
         return LEFTOUT_DOWNLOAD;
     }
     if (verdict != IGNORE_NO_MATCH) {

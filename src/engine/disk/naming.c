@@ -10,7 +10,7 @@
 #include <strings.h>
 
 #include "engine/disk/layout.h"
-#include "engine/disk/part.h"
+#include "engine/disk/staging.h"
 #include "engine/disk/probe.h"
 #include "util/err.h"
 #include "util/intl.h"
@@ -138,14 +138,14 @@ static char *make_form(const struct naming_node *n, int form)
 
 /* ---- Choosing ----------------------------------------------------------- */
 
-/* The item's own name is needed with ".part" too. 1, 0 or a code. */
+/* The item's own name is needed for its staging too. 1, 0 or a code. */
 static int reserve(const struct naming_disk *disk, const struct naming_node *n,
                    const char *name)
 {
     int rv = disk->reserve(disk->arg, name);
 
     if (rv > 0 && n->end == 0) {
-        char *part = part_name(name);
+        char *part = staging_name(name, "", "");
 
         rv = disk->reserve(disk->arg, part);
         free(part);

@@ -15,9 +15,10 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "engine/disk/beneath.h"
+#include "engine/disk/mark.h"
 #include "engine/disk/mounts.h"
 #include "engine/disk/naming.h"
-#include "engine/disk/part.h"
 #include "engine/index/profiledb.h"
 #include "engine/store/place.h"
 #include "util/fd.h"
@@ -105,20 +106,24 @@ static bool is_on_its_disk(struct profiledb *db, const char *directory)
     return is_same;
 }
 
-/* As with a NAME.part, an empty directory is taken; with `takes_any`, each. */
+/* A directory that holds nothing is taken; with `takes_any`, each. */
 static bool has_mark(const char *path, bool takes_any)
 {
-    static const struct manifest mark = {.is_directory = true,
-                                         .hash = "follow"};
+    static const struct mark own = {.version = "follow"};
     const char *name = strrchr(path, '/') + 1;
     char *parent = mem_strndup(path, (size_t)(name - path));
     int dir = open(parent, O_PATH | O_CLOEXEC);
-    bool result = part_is_ours(&mark, dir, name, true) ||
-                  part_adopt(&mark, dir, name, PART_FINAL);
+    int top = beneath_open(dir, name, O_PATH | O_DIRECTORY, 0);
+    struct mark found;
+    bool result = top >= 0 && (mark_read(dir, name, &found)
+                                   ? memcmp(&found, &own, sizeof own) == 0
+                                   : !mark_is_possible(dir, name));
 
-    if (!result && takes_any) {
-        part_mark(&mark, dir, name, PART_FINAL);
+    if (top >= 0 && !result && (takes_any || !place_has_entries(path))) {
+        mark_write(dir, name, &own);
+        result = true;
     }
+    fd_close(top);
     fd_close(dir);
     free(parent);
     return result;

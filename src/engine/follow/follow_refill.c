@@ -3,26 +3,22 @@
 
 #include "engine/follow/follow_refill.h"
 
-#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "engine/core/core.h"
-#include "engine/disk/disk.h"
 #include "engine/disk/mounts.h"
-#include "engine/disk/part.h"
 #include "engine/follow/follow_rule.h"
 #include "engine/index/index.h"
 #include "engine/place/places.h"
 #include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_ask.h"
 #include "engine/transfer/transfer_pool.h"
 #include "engine/transfer/transfer_view.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
-#include "util/fd.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "wire/manifest.h"
 
 enum { POLL_MS = 50 };
 
@@ -32,7 +28,6 @@ struct refill {
     const char *directory;
     size_t cursor;
     uint8_t hash[INDEX_HASH]; /* of the row that is looked at */
-    char *place;              /* likewise */
     struct timer *timer;      /* while its transfer is waited for */
     void (*step)(struct refill *f);
     void (*then)(void *arg);
@@ -77,34 +72,6 @@ static void when_settled(struct refill *f, void (*step)(struct refill *f))
     timer_start(f->timer, 0);
 }
 
-/* A restored folder has an older version's mark, or none. */
-static void mark_work(void *arg)
-{
-    const struct refill *f = arg;
-    struct manifest mark = {.is_directory = true};
-    int top = open(f->place, O_PATH | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
-
-    memcpy(mark.hash, f->hash, sizeof mark.hash);
-    part_mark(&mark, top, ".", PART_FINAL);
-    fd_close(top);
-}
-
-static void mark_done(void *arg)
-{
-    struct refill *f = arg;
-    struct index_row *row = row_of(f);
-
-    if (row != NULL && row->transfer != NULL) {
-        struct bitfield *all = bitfield_new(row->files);
-
-        bitfield_set_all(all);
-        transfer_wait_for(row->transfer, all, NULL, NULL, 0);
-        bitfield_free(all);
-    }
-    when_settled(f, look_at_next);
-    core_ask_ended(f->core);
-}
-
 /* So it is new to the rule. */
 static void forget(struct refill *f)
 {
@@ -123,13 +90,14 @@ static void fill(struct refill *f)
         forget(f);
         return;
     }
-    free(f->place);
-    f->place = mem_join(row->directory, row->file_name);
-    f->core->asks++;
-    disk_submit(f->core->port, &(struct disk_job){.work = mark_work,
-                                                  .done = mark_done,
-                                                  .arg = f,
-                                                  .class = DISK_NORMAL});
+    if (row->transfer != NULL) {
+        struct transfer_ask ask = {.files = bitfield_new(row->files)};
+
+        bitfield_set_all(ask.files);
+        transfer_wait_for(row->transfer, &ask, 0);
+        bitfield_free(ask.files);
+    }
+    when_settled(f, look_at_next);
 }
 
 static void on_looked(void *arg, enum place_state state, const char *why)
@@ -209,7 +177,6 @@ static void look_at_next(struct refill *f)
     if (!f->core->is_stopping) {
         retry_failed(f);
     }
-    free(f->place);
     free(f);
 }
 

@@ -91,7 +91,7 @@ static void compare_files(struct survey_job *s, const struct carry *c,
     struct storage *storage = NULL;
 
     if (s->rows != NULL) {
-        (void)storage_open_at(ITEM_SITE(r), true, &storage, &(struct err){0});
+        (void)storage_open_at(ITEM_SITE(r), &storage, &(struct err){0});
     }
     for (size_t i = 0; i < t->count; i++) {
         const struct tree_file *f = &t->files[i];

@@ -17,8 +17,13 @@ static bool is_wanted_elsewhere(const struct order_facts *f)
 
 enum order_verdict order_decide(const struct order_facts *f)
 {
-    if (f->held != NULL && f->place == PLACE_MISSING && f->is_followed) {
+    if (f->held != NULL && f->place == PLACE_MISSING &&
+        (f->is_followed || (f->is_forbidden && !is_wanted_elsewhere(f)))) {
         return ORDER_REFUSE;
+    }
+    if (f->held != NULL && f->adopts && !f->held->is_original &&
+        f->listed != NULL && f->place != PLACE_UNMOUNTED && !f->is_followed) {
+        return ORDER_DOWNLOAD;
     }
     if (f->held != NULL && f->place != PLACE_MISSING) {
         if (f->is_older) {

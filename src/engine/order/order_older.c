@@ -22,7 +22,7 @@ static struct index_row *next_version(const struct order *o,
                          : NULL;
 }
 
-static bool is_at_target(const struct order *o, const struct index_row *row)
+bool order_is_at_target(const struct order *o, const struct index_row *row)
 {
     return strcmp(row->directory, o->target->directory) == 0 &&
            (o->file_name == NULL || strcmp(row->file_name, o->file_name) == 0);
@@ -34,7 +34,7 @@ struct index_row *order_older(const struct order *o)
 
     while ((row = next_version(o, row)) != NULL) {
         if (memcmp(row->hash, o->hash, INDEX_HASH) != 0 &&
-            (is_at_target(o, row) ||
+            (order_is_at_target(o, row) ||
              (o->is_usual && !o->is_pinned && !o->is_anew)) &&
             (best == NULL || (best->is_original != row->is_original
                                   ? best->is_original
@@ -75,14 +75,6 @@ int order_older_check(struct order *o, const struct transfer *older,
                        _("the new version of %s is signed by %s, not by who "
                          "shared it, and so does not change your copy"),
                        o->name, a->publisher);
-    }
-    if (old->has_base && a->manifest->has_base &&
-        memcmp(old->base, a->manifest->base, sizeof old->base) == 0) {
-        return err_set(&a->err, P2P_EEXIST,
-                       _("the new version of %s and your copy were both made "
-                         "from one earlier version, so yours stays; download "
-                         "the new one to another place"),
-                       o->name);
     }
     if (listing_is_by_author(transfer_listing(older), group_roster(g)) &&
         transfer_listing(older)->serial >= a->listing.serial) {

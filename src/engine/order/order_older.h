@@ -3,10 +3,14 @@
 #ifndef P2P_ENGINE_ORDER_OLDER_H
 #define P2P_ENGINE_ORDER_OLDER_H
 
+#include <stdbool.h>
+
 struct group;
 struct index_row;
 struct order;
 struct transfer;
+
+bool order_is_at_target(const struct order *o, const struct index_row *row);
 
 /* The row of another version of its item where the order wants that: the newest
  * there, and a download rather than an original. NULL when there is none, or a

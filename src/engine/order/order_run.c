@@ -8,13 +8,13 @@
 #include <string.h>
 
 #include "engine/core/inflight.h"
-#include "engine/disk/naming.h"
 #include "engine/group/group.h"
 #include "engine/group/route.h"
 #include "engine/index/index.h"
 #include "engine/order/inquiry.h"
 #include "engine/order/order_decide.h"
 #include "engine/order/order_older.h"
+#include "engine/order/order_place.h"
 #include "engine/order/order_search.h"
 #include "engine/order/order_target.h"
 #include "engine/place/places.h"
@@ -23,8 +23,8 @@
 #include "engine/tracker/catalog.h"
 #include "engine/transfer/filelist.h"
 #include "engine/transfer/transfer.h"
+#include "engine/transfer/transfer_ask.h"
 #include "engine/transfer/transfer_choice.h"
-#include "engine/transfer/transfer_names.h"
 #include "engine/transfer/transfer_pool.h"
 #include "engine/transfer/transfer_row.h"
 #include "engine/transfer/transfer_update.h"
@@ -315,36 +315,6 @@ bool order_run_take_event(struct core *c, struct event *e)
 
 /* ---- Downloading -------------------------------------------------------- */
 
-static struct index_row *held_at(struct core *c, const char *directory,
-                                 const char *file_name)
-{
-    struct index_row *row = NULL;
-
-    do {
-        row = index_at(c->index, directory, file_name, row);
-    } while (row != NULL && row->state == INDEX_ORDERED);
-    return row;
-}
-
-/* Beside a namesake from somebody else: "IMG_0001 (bob).JPG". A name that is
- * too long for that stays, and is refused as any that is taken. */
-static char *choose_name(const struct order *o, const struct manifest *m)
-{
-    const char *name = o->file_name != NULL ? o->file_name : naming_usual(m);
-    const struct index_row *there =
-        held_at(core_of(o), o->target->directory, name);
-    const char *dot = m->is_directory ? NULL : strrchr(name + 1, '.');
-    size_t stem = dot != NULL ? (size_t)(dot - name) : strlen(name);
-
-    if (there == NULL || strcmp(there->by, o->by) == 0 ||
-        strcmp(name, naming_usual(m)) != 0 ||
-        strlen(name) + strlen(o->attempt->publisher) + 3 > TEXT_COMPONENT_MAX) {
-        return mem_strdup(name);
-    }
-    return mem_printf("%.*s (%s)%s", (int)stem, name, o->attempt->publisher,
-                      name + stem);
-}
-
 /* Its own choice must be right; that of an earlier order is added if it is. */
 static int choose_files(struct order *o, struct bitfield **out)
 {
@@ -374,20 +344,22 @@ static void adopt(struct order *o, struct bitfield *chosen,
     struct core *c = core_of(o);
     struct item_record *r = mem_calloc(1, sizeof *r);
 
-    if (older != NULL && !transfer_update_prepare(older, r)) {
+    if (older != NULL && !transfer_update_prepare(older)) {
         bitfield_free(chosen);
         free(r);
         a->poll = examine;
         return;
     }
-    r->keeps_deleted = r->has_base && o->is_followed;
+    r->mode = o->is_followed ? ITEM_FOLLOW : ITEM_FETCH;
     r->chosen = chosen;
     r->directory = mem_strdup(
-        o->is_followed && !r->has_base ? a->directory : o->target->directory);
-    r->file_name = r->has_base      ? mem_strdup(o->file_name)
+        o->is_followed && older == NULL ? a->directory : o->target->directory);
+    r->file_name = older != NULL    ? mem_strdup(o->file_name)
                    : o->is_followed ? mem_strdup(a->file_name)
-                                    : choose_name(o, a->manifest);
-    r->is_alone = held_at(c, r->directory, r->file_name) == NULL;
+                                    : order_place_new_name(o, a->manifest);
+    r->entry = older != NULL ? ITEM_ENTER_COPY
+                             : order_place_entry(o, r->directory, r->file_name);
+    r->is_further = transfer_is_further(older);
     r->is_sequential = o->is_sequential;
     r->group = mem_strdup(o->group);
     r->name = mem_strdup(a->manifest->name);
@@ -581,45 +553,30 @@ static struct index_row *find_held(const struct order *o)
                : NULL;
 }
 
-/* The name that is asked for; NULL when any will do. Beside a namesake, or on a
- * disk that refuses its name, the item has another one, and needs no copy. */
-static const char *wanted_name(const struct order *o, const struct transfer *t)
-{
-    const char *usual = naming_usual(transfer_manifest(t));
-    const char *name = o->file_name != NULL ? o->file_name : usual;
-
-    return strcmp(name, usual) == 0 &&
-                   strcmp(o->target->directory, transfer_directory(t)) == 0 &&
-                   (transfer_names_is_renamed(t) ||
-                    held_at(core_of(o), o->target->directory, name) != NULL)
-               ? NULL
-               : name;
-}
-
+/* An update without --only keeps its choice. */
 static void wait_for(struct order *o, struct transfer *t, const char *copy)
 {
-    char *directory = copy != NULL ? mem_strdup(o->target->directory) : NULL;
-    char *file_name = mem_strdup(copy);
-    struct bitfield *files = NULL;
+    struct transfer_ask ask = {0};
 
-    if (choice_parse(transfer_manifest(t), o->only, &files, &o->attempt->err) <
-        0) {
+    if (copy != NULL) {
+        ask.directory = mem_strdup(o->target->directory);
+        ask.file_name = mem_strdup(copy);
+        ask.entry = order_place_entry(o, ask.directory, copy);
+    }
+    if (!o->is_followed && (o->only != NULL || !transfer_is_update(t)) &&
+        choice_parse(transfer_manifest(t), o->only, &ask.files,
+                     &o->attempt->err) < 0) {
         refuse(o);
     } else {
         if (o->is_sequential) {
             transfer_choice_in_order(t, 0);
         }
         order_book_hide(o);
-        if (o->is_followed || (o->only == NULL && transfer_is_update(t))) {
-            transfer_wait_at(t, directory, file_name,
-                             hand_over(o)); /* its choice stays */
-        } else {
-            transfer_wait_for(t, files, directory, file_name, hand_over(o));
-        }
+        transfer_wait_for(t, &ask, hand_over(o));
     }
-    bitfield_free(files);
-    free(directory);
-    free(file_name);
+    bitfield_free(ask.files);
+    free(ask.directory);
+    free(ask.file_name);
 }
 
 /* One version has one row, so a copy of it elsewhere is forgotten. */
@@ -645,7 +602,9 @@ static void update(struct order *o, const struct index_row *older)
 
 static void explain_refusal(struct order *o, const struct order_facts *f)
 {
-    if (f->held != NULL && f->place == PLACE_MISSING && f->is_followed) {
+    if (f->is_forbidden) {
+        set_error(o, P2P_EACCES, transfer_reason(f->held->transfer));
+    } else if (f->held != NULL && f->place == PLACE_MISSING && f->is_followed) {
         err_set(&o->attempt->err, P2P_ENOENT,
                 _("%s/%s was deleted or moved; 'download_file' brings it back"),
                 f->held->directory, f->held->file_name);
@@ -667,11 +626,14 @@ static void decide(struct order *o, struct index_row *row,
         .held = row,
         .place = t != NULL ? place : PLACE_MISSING, /* or has no record */
         .directory = o->is_usual ? NULL : o->target->directory,
-        .file_name = t != NULL ? wanted_name(o, t) : NULL,
+        .file_name = t != NULL ? order_place_name(o, t) : NULL,
         .is_changed = t != NULL && !row->is_original &&
-                      transfer_was_complete(t) && !transfer_is_complete(t),
+                      transfer_was_complete(t) && !transfer_is_complete(t) &&
+                      !order_place_has_copy(o, row, order_place_name(o, t)),
+        .adopts = o->adopts && row != NULL && order_is_at_target(o, row),
         .is_older = row != NULL && o->attempt->is_listed &&
                     row != held_version(o) && row == order_older(o),
+        .is_forbidden = row != NULL && transfer_is_forbidden(row->transfer),
         .is_followed = o->is_followed,
     };
 
@@ -761,6 +723,19 @@ static void on_lineage(void *arg, int code, const char *text,
     examine(o);
 }
 
+/* A version has one row, which a further copy gives up when its command ends.
+ */
+static bool is_of_other_command(const struct order *o,
+                                const struct index_row *row)
+{
+    if (!transfer_is_further(row->transfer) ||
+        (!o->is_usual && order_is_at_target(o, row))) {
+        return false;
+    }
+    transfer_end_further(row->transfer);
+    return true;
+}
+
 static void examine(struct order *o)
 {
     struct order_attempt *a = o->attempt;
@@ -775,7 +750,8 @@ static void examine(struct order *o)
     if (o->anew_directory != NULL && a->manifest == NULL && a->err.code == 0 &&
         row != NULL && held_version(o) == NULL) {
         inquiry_start(core_of(o), &a->listing, on_lineage, await(o, true));
-    } else if (row != NULL && transfer_is_going(row->transfer)) {
+    } else if (row != NULL && (transfer_is_going(row->transfer) ||
+                               is_of_other_command(o, row))) {
         o->attempt->poll = examine;
     } else if (row == NULL || (row->transfer != NULL &&
                                transfer_is_being_created(row->transfer))) {

@@ -21,6 +21,7 @@ struct order_wish {
     bool is_of_script; /* with is_usual: an item that was shared anew goes here
                         */
     bool is_sequential;
+    bool adopts; /* whatever lies at the place is the base */
     /* For orders_enqueue(). A follower's order brings back no file that the
      * user has deleted. It is for one version, is not stored, and its end is
      * told in no notice. */

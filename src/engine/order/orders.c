@@ -33,6 +33,7 @@ static struct order *order_of(struct core *c, const struct order_wish *w)
     o->anew_directory =
         w->is_usual && w->is_of_script ? mem_strdup(w->directory) : NULL;
     o->is_sequential = w->is_sequential;
+    o->adopts = w->adopts;
     o->is_followed = w->is_followed;
     o->is_pinned = w->is_followed;
     (void)order_target_is_fresh(o->target, 0);

@@ -9,6 +9,7 @@
 
 #include "engine/core/core.h"
 #include "engine/disk/guard.h"
+#include "engine/disk/staging.h"
 #include "engine/index/index.h"
 #include "engine/place/placerow.h"
 #include "engine/store/choice.h"
@@ -28,8 +29,10 @@ void placeprobe_init(struct placeprobe *p, const struct index_row *row)
 
     *p = (struct placeprobe){.directory = mem_strdup(row->directory),
                              .name = mem_strdup(row->file_name),
-                             .hashed = placerow_stamp(row),
-                             .is_complete = row->state != INDEX_INCOMPLETE};
+                             .hashed = placerow_stamp(row)};
+    if (row->state == INDEX_INCOMPLETE) {
+        p->staging = staging_name(row->file_name, row->group_id, row->name);
+    }
     memcpy(p->hash, row->hash, sizeof p->hash);
     if (t != NULL && transfer_content(t) != NULL && !transfer_is_lost(t)) {
         p->content = content_ref(transfer_content(t));
@@ -43,6 +46,7 @@ void placeprobe_close(struct placeprobe *p)
     bitfield_free(p->chosen);
     free(p->directory);
     free(p->name);
+    free(p->staging);
     free(p->why);
 }
 
@@ -96,12 +100,11 @@ void placeprobe_take(struct placeprobe *p, struct profiledb *db)
     struct err e = {0};
 
     if (!compare_file(p, path)) {
-        p->state =
-            place_look_at(db, p->directory, p->name, p->is_complete, s, &e);
+        p->state = place_look_at(db, p->directory, p->name, p->staging, s, &e);
     }
     if (p->state != PLACE_HERE) {
         p->why = mem_strdup(e.text);
-    } else if (p->looks_inside && p->is_complete && s != NULL &&
+    } else if (p->looks_inside && p->staging == NULL && s != NULL &&
                content_manifest(p->content)->is_directory) {
         compare_inside(p);
     }

@@ -18,10 +18,10 @@ struct core;
 struct placeprobe {
     uint8_t hash[INDEX_HASH];
     char *directory, *name;
+    char *staging;               /* NULL: it is complete */
     struct storage_stamp hashed; /* of a single file; or its inode is 0 */
     struct content *content;     /* of its transfer, or NULL */
     struct bitfield *chosen;
-    bool is_complete;
     bool looks_inside; /* at each file of a folder */
     bool notes_mounts; /* place_note() */
 

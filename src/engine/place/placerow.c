@@ -96,9 +96,8 @@ static void set_place(struct item_record *r, const struct placerow_files *at)
         mem_dup(at->stamps, r->manifest->file_count * sizeof *r->stamps);
     bitfield_free(r->good);
     bitfield_free(r->chosen);
-    bitfield_free(r->blocked);
     r->good = choice_copy(at->good);
-    r->chosen = r->blocked = NULL;
+    r->chosen = NULL;
 }
 
 /* item_save() begins anew, but who sent the item and when is still true. */

@@ -492,7 +492,7 @@ static void on_look_step(void *arg)
                (transfer_is_opening(t) ||
                 (transfer_is_being_looked_at(t) && w->steps++ < CHECK_STEPS))) {
         timer_start(w->timer, CHECK_STEP_MS);
-    } else if (t != NULL && row->is_directory && w->probe.is_complete &&
+    } else if (t != NULL && row->is_directory && w->probe.staging == NULL &&
                w->probe.content == NULL && transfer_content(t) != NULL &&
                !transfer_is_lost(t)) {
         submit_look(w, row);

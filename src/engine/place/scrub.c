@@ -85,7 +85,7 @@ static bool open_item(struct scrub_step *k)
 
     if (item_load(k->db, k->hash, &k->record, &e) < 0 ||
         k->record->stamps == NULL ||
-        storage_open_at(ITEM_SITE(k->record), true, &k->storage, &e) < 0) {
+        storage_open_at(ITEM_SITE(k->record), &k->storage, &e) < 0) {
         return false;
     }
     storage_expect(k->storage, k->record->stamps);

@@ -3,27 +3,26 @@
 
 #include "engine/store/filejob.h"
 
+#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "engine/disk/disk.h"
-#include "engine/disk/layout.h"
-#include "engine/disk/naming.h"
-#include "engine/disk/part.h"
 #include "engine/index/profiledb.h"
 #include "engine/store/choice.h"
 #include "engine/store/content.h"
 #include "engine/store/item.h"
+#include "engine/store/item_base.h"
 #include "engine/store/journal.h"
 #include "engine/store/leaves.h"
 #include "engine/store/removal.h"
 #include "engine/store/storage.h"
-#include "engine/store/storage_choice.h"
 #include "engine/store/storage_sync.h"
 #include "util/bitfield.h"
 #include "util/fd.h"
+#include "util/intl.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 
@@ -32,15 +31,10 @@ enum {
 };
 
 struct filejob_opening {
-    struct item_record *record; /* borrowed while the job runs */
-    /* The loop reads the record of a new item, so its names are chosen in a
-     * copy, which owns them until the loop takes them. */
-    struct item_record *adopted, named;
-    struct bitfield *all; /* named.chosen, if the worker made it */
+    struct item_record *record; /* borrowed, but for a download */
     struct profiledb *db;
-    const struct bitfield *wanted; /* borrowed */
-    struct bitfield *before;       /* the choice before it grew; or NULL */
-    filejob_opener opener;         /* of an update; or NULL */
+    filejob_opener opener; /* of a download; or NULL */
+    struct filejob_wish wish;
     char *leaves_path;
     enum filejob_origin origin;
     struct filejob_opened result;
@@ -48,15 +42,19 @@ struct filejob_opening {
     void *arg;
 };
 
+void filejob_wish_close(const struct filejob_wish *w)
+{
+    item_record_free(w->previous);
+    bitfield_free(w->asked);
+    free(w->others);
+}
+
 static void opening_free(void *arg)
 {
     struct filejob_opening *o = arg;
 
-    bitfield_free(o->all);
-    bitfield_free(o->before);
-    bitfield_free(o->named.blocked);
-    layout_unref(o->named.layout);
-    free(o->named.file_name);
+    item_record_free(o->result.record);
+    filejob_wish_close(&o->wish);
     free(o->leaves_path);
     free(o);
 }
@@ -76,11 +74,13 @@ static int save_new(struct filejob_opening *o, const struct item_record *r)
 {
     struct err *e = &o->result.err;
     bool comes_again = r->is_served || r->is_ordered;
-    int rv = item_save(o->db, r, e);
+    int rv = item_begin(o->db, o->wish.previous, r, e);
 
     if (rv == 0 && (!comes_again || profiledb_failure(o->db, NULL) < 0)) {
         rv = profiledb_flush(o->db, e);
-        if (rv < 0) {
+        if (rv < 0 && o->wish.previous != NULL) {
+            (void)item_begin(o->db, r, o->wish.previous, NULL);
+        } else if (rv < 0) {
             item_forget(o->db, r->manifest->hash);
         }
     }
@@ -91,7 +91,7 @@ static int open_shared(struct filejob_opening *o)
 {
     struct item_record *r = o->record;
     struct err *e = &o->result.err;
-    int rv = storage_open_at(ITEM_SITE(r), true, &o->result.storage, e);
+    int rv = storage_open_at(ITEM_SITE(r), &o->result.storage, e);
 
     if (rv == 0) {
         storage_expect(o->result.storage, r->stamps);
@@ -135,39 +135,12 @@ static int check_all(struct filejob_opening *o)
     int rv;
 
     for (uint32_t i = 0; i < bitfield_size(all); i++) {
-        if (skipped == NULL || !bitfield_test(skipped, i)) {
+        if (!bitfield_test(skipped, i)) {
             (void)bitfield_set(all, i);
         }
     }
     rv = check_doubtful(o, all, false);
     bitfield_free(all);
-    return rv;
-}
-
-/* Did a download ever begin to load? Then it has a journal. */
-static bool was_begun(const struct filejob_opening *o)
-{
-    char *path =
-        item_file(profiledb_dir(o->db), o->record->manifest->hash, "journal");
-    bool is_there = access(path, F_OK) == 0;
-
-    free(path);
-    return is_there;
-}
-
-/* Files that were being loaded and are gone were taken away by somebody; those
- * of a download that was killed before it began were never made. */
-static int open_files(struct filejob_opening *o)
-{
-    struct item_record *r = o->record;
-    const bool is_complete = r->complete || o->result.is_complete_again;
-    int rv = storage_open_at(ITEM_SITE(r), is_complete, &o->result.storage,
-                             &o->result.err);
-
-    if (rv == P2P_ENOENT && !is_complete && !was_begun(o)) {
-        rv =
-            storage_create_at(ITEM_SITE(r), &o->result.storage, &o->result.err);
-    }
     return rv;
 }
 
@@ -249,7 +222,7 @@ static int read_journal(struct filejob_opening *o)
     if (rv == 0 && j != NULL) {
         rv = unrecord_bad(o, j, doubtful);
     }
-    if (rv == 0 && !storage_is_complete(o->result.storage)) {
+    if (rv == 0) {
         storage_trust(o->result.storage);
     }
     journal_close(j);
@@ -259,138 +232,88 @@ static int read_journal(struct filejob_opening *o)
     return rv;
 }
 
-static int open_chosen(struct filejob_opening *o, bool has_found_part)
+/* It must not vouch for another staging, also after a power cut. */
+static int drop_journal(struct filejob_opening *o)
 {
-    struct filejob_opened *out = &o->result;
-    int rv = storage_choice_open(o->record, o->wanted != NULL, &out->storage,
-                                 &out->err);
+    char *path =
+        item_file(profiledb_dir(o->db), o->record->manifest->hash, "journal");
+    int rv = unlink(path) == 0 ? 1
+             : errno == ENOENT ? 0
+                               : err_from_errno(errno);
 
-    if (rv == 0 && o->origin == FILEJOB_DISK) {
-        rv = read_journal(o);
-    }
-    if (rv == 0) {
-        rv = storage_choice_settle(out->storage, o->record, o->wanted,
-                                   o->before, out->verified, &out->err);
-    }
-    rv = rv == 0 && has_found_part ? check_all(o) : rv;
+    *strrchr(path, '/') = '\0';
+    rv = rv > 0 ? fd_sync_dir(path) : rv;
     if (rv < 0) {
-        return rv;
+        (void)err_set(&o->result.err, rv, _("cannot write %s: %s"), path,
+                      _(err_text(rv)));
     }
-    if (o->origin != FILEJOB_DISK) {
-        return save_new(o, o->record);
-    }
-    item_update(o->db, o->record);
-    return profiledb_flush(o->db, &out->err);
-}
-
-/* First the item, then its files: a kill between the two leaves no file that
- * nobody knows of, and open_remembered() makes what is missing. */
-static int begin_download(struct filejob_opening *o)
-{
-    struct item_record *r = o->record;
-    struct filejob_opened *out = &o->result;
-    int rv = storage_take_part(r, &out->storage, &out->err);
-
-    rv = rv == 0 ? save_new(o, r) : rv;
-    if (rv == 0 && out->storage == NULL) {
-        rv = storage_create_at(ITEM_SITE(r), &out->storage, &out->err);
-    }
-    if (rv == 0 && storage_was_begun(out->storage)) {
-        rv = check_all(o);
-    }
-    if (rv < 0) {
-        item_forget(o->db, r->manifest->hash);
-    }
+    free(path);
     return rv;
 }
 
-/* `layout` is handed over. */
-static void set_names(struct item_record *r, struct item_layout *layout,
-                      const char *name)
+/* A download whose files were all taken away is not begun anew unasked. */
+static int check_begun(struct filejob_opening *o)
 {
-    layout_unref(r->layout);
-    r->layout = layout;
-    mem_set_string(&r->file_name, name);
+    const struct item_record *r = o->record;
+    char *journal =
+        item_file(profiledb_dir(o->db), r->manifest->hash, "journal");
+    const bool was_begun = access(journal, F_OK) == 0;
+
+    free(journal);
+    return was_begun && place_look(o->db, r->directory, r->file_name,
+                                   r->staging, &o->result.err) != PLACE_HERE
+               ? o->result.err.code
+               : 0;
 }
 
-static int find_as(struct filejob_opening *o, struct item_layout *layout,
-                   const char *name, bool *was_loaded)
+/* A kill leaves no staging that no row knows of. */
+static int begin_download(struct filejob_opening *o, bool overtakes)
 {
-    struct item_record *r = o->record;
-    struct storage_site at = {r->manifest, layout, r->directory, name};
-    int rv = storage_find(&at, &o->result.storage, was_loaded, &o->result.err);
+    int rv = o->wish.previous == NULL ? save_new(o, o->record) : 0;
 
-    if (rv == 0) {
-        set_names(r, layout, name);
-    } else {
-        layout_unref(layout);
-    }
-    return rv;
+    return rv < 0 ? rv
+                  : storage_begin(o->result.storage,
+                                  overtakes ? o->wish.previous : NULL,
+                                  &o->result.err);
 }
 
-/* Choose the names, and look for the item under them. A copy that came another
- * way may have all true names, and one of release 0.1 has the stand-ins. */
-static int find_download(struct filejob_opening *o, bool *was_loaded)
-{
-    struct item_record *r = o->record;
-    const struct manifest *m = r->manifest;
-    const char *asked = o->adopted->file_name;
-    bool is_usual = strcmp(asked, naming_usual(m)) == 0;
-    int rv =
-        naming_choose_in(m, r->directory, asked, &r->layout, &o->result.err);
-
-    if (rv < 0) {
-        return rv;
-    }
-    if (layout_own_name(r->layout) != NULL) {
-        mem_set_string(&r->file_name, layout_own_name(r->layout));
-    }
-    rv = storage_find(ITEM_SITE(r), &o->result.storage, was_loaded,
-                      &o->result.err);
-    if (rv == P2P_ENOENT && m->has_standins) {
-        rv = find_as(o, layout_original(m), is_usual ? m->true_name : asked,
-                     was_loaded);
-    }
-    if (rv == P2P_ENOENT && m->has_standins) {
-        const char *name = is_usual ? m->name : asked;
-
-        rv = find_as(o, NULL, name, was_loaded);
-        if (rv == P2P_ENOENT && storage_choice_has_standins(r, name)) {
-            set_names(r, NULL, name);
-        }
-    }
-    return rv;
-}
-
-/* What lies there already need not be loaded. Unless we put it there it is
- * somebody's original. */
+/* Files that an overtaken download has completed wait for no other, or they
+ * would wait as long as new versions come. */
 static int open_download(struct filejob_opening *o)
 {
-    bool was_loaded = false;
-    int rv = find_download(o, &was_loaded);
-    struct item_record r = *o->record;
+    const struct item_record *previous = o->wish.previous;
+    const bool was_loading = previous != NULL && !previous->complete;
+    const bool goes_on =
+        was_loading && item_is_one_version(previous, o->record);
+    struct filejob_opened *out = &o->result;
+    int rv = goes_on ? check_begun(o) : 0;
 
-    if (rv == P2P_ENOENT && r.chosen == NULL && storage_choice_is_begun(&r)) {
-        o->all = bitfield_new((uint32_t)r.manifest->file_count);
-        bitfield_set_all(o->all);
-        r.chosen = o->record->chosen = o->all;
+    rv = rv == 0
+             ? o->opener(o->db, o->record, &o->wish, &out->storage, &out->err)
+             : rv;
+    if (rv == 0 && !(goes_on && storage_was_begun(out->storage)) &&
+        o->record->manifest->piece_count > JOURNAL_NEEDLESS) {
+        rv = drop_journal(o);
     }
-    if (rv == P2P_ENOENT && r.chosen != NULL) {
-        rv = storage_choice_claim(&r, &o->result.err);
-        return rv < 0 ? rv : open_chosen(o, rv > 0);
+    rv = rv == 0 ? begin_download(o, was_loading && !goes_on) : rv;
+    if (rv == 0 && storage_was_begun(out->storage)) {
+        rv = goes_on ? read_journal(o) : check_all(o);
     }
     if (rv < 0) {
-        return rv == P2P_ENOENT ? begin_download(o) : rv;
+        if (previous == NULL) {
+            item_forget(o->db, o->record->manifest->hash);
+        }
+        return rv;
     }
-    bitfield_set_all(o->result.verified);
-    o->result.was_there = true;
-    o->result.is_original = !was_loaded;
-    r.complete = true;
-    r.chosen = NULL;
-    r.is_original = !was_loaded;
-    r.stamps = storage_expected(o->result.storage);
-    rv = save_new(o, &r);
-    free(r.stamps);
+    storage_put_placed(out->storage, out->verified);
+    if (goes_on) {
+        item_update(o->db, o->record);
+    } else if (previous != NULL) {
+        rv = save_new(o, o->record);
+    }
+    if (rv == 0 && was_loading && !goes_on) {
+        (void)storage_finish_some(out->storage, out->verified, NULL);
+    }
     return rv;
 }
 
@@ -412,13 +335,10 @@ static int open_remembered(struct filejob_opening *o)
     struct err *e = &o->result.err;
     size_t count = r->manifest->file_count;
     struct storage_stamp *now;
-    int rv = open_files(o);
+    int rv = storage_open_at(ITEM_SITE(r), &o->result.storage, e);
 
     if (rv < 0) {
         return rv;
-    }
-    if (!r->complete && !o->result.is_complete_again) {
-        return read_journal(o);
     }
     now = mem_calloc(count + 1, sizeof *now);
     rv = storage_stamp_all(o->result.storage, r->manifest, now, e);
@@ -432,73 +352,15 @@ static int open_remembered(struct filejob_opening *o)
     return rv;
 }
 
-static int reopen_chosen(struct filejob_opening *o)
-{
-    struct item_record *r = o->record;
-    int rv = open_chosen(o, false);
-    const bool is_blocked = rv == P2P_EEXIST && o->wanted != NULL;
-
-    if ((rv != P2P_ETOOBIG && !is_blocked) || o->before == NULL) {
-        return rv;
-    }
-    o->result.refusal = o->result.err;
-    o->result.is_complete_again = is_blocked; /* that needs no NAME.part */
-    storage_unref(o->result.storage);
-    o->result.storage = NULL;
-    bitfield_copy(r->chosen, o->before);
-    if (is_blocked) {
-        choice_put_chosen(r->manifest, r->chosen, o->result.verified);
-        return open_remembered(o);
-    }
-    bitfield_clear_all(o->result.verified);
-    return open_chosen(o, false);
-}
-
-static int open_update(struct filejob_opening *o)
-{
-    struct filejob_opened *out = &o->result;
-    struct item_record *r = o->record;
-    bool is_new = o->origin != FILEJOB_DISK, has_choice = r->chosen != NULL;
-    int rv = o->opener(o->db, r, is_new, &out->storage, &out->err);
-
-    o->all = has_choice ? NULL : r->chosen;
-    if (rv == 0 && (!is_new || storage_was_begun(out->storage))) {
-        rv = storage_was_begun(out->storage) ? check_all(o) : read_journal(o);
-    }
-    if (rv < 0) {
-        return rv;
-    }
-    storage_choice_fill(out->storage, out->verified);
-    if (!is_new) {
-        item_update(o->db, r);
-    }
-    return is_new ? save_new(o, r) : 0;
-}
-
-/* The journal of an item that was lost must not vouch for a new one. */
 static int open_by_origin(struct filejob_opening *o)
 {
-    const struct item_record *r = o->record;
-    const char *state_dir = profiledb_dir(o->db);
-    int rv = item_make_directory(state_dir, r->manifest, &o->result.err);
+    int rv = item_make_directory(profiledb_dir(o->db), o->record->manifest,
+                                 &o->result.err);
 
-    if (rv < 0) {
-        return rv;
-    }
-    if (o->origin == FILEJOB_DISK && o->opener == NULL) {
-        return r->chosen != NULL && !r->complete ? reopen_chosen(o)
-                                                 : open_remembered(o);
-    }
-    if (o->origin != FILEJOB_DISK &&
-        r->manifest->piece_count > JOURNAL_NEEDLESS) {
-        char *journal = item_file(state_dir, r->manifest->hash, "journal");
-
-        (void)unlink(journal);
-        free(journal);
-    }
-    return o->opener != NULL            ? open_update(o)
+    return rv < 0                       ? rv
+           : o->opener != NULL          ? open_download(o)
            : o->origin == FILEJOB_SHARE ? open_shared(o)
-                                        : open_download(o);
+                                        : open_remembered(o);
 }
 
 /* Nothing is made in the mount point of a disk that is gone. */
@@ -516,7 +378,7 @@ static int open_in_place(struct filejob_opening *o)
         place_note(o->db, path);
     } else if (rv < 0 && o->origin == FILEJOB_DISK) {
         out->place =
-            place_look(o->db, r->directory, r->file_name, r->complete, &why);
+            place_look(o->db, r->directory, r->file_name, r->staging, &why);
         if (out->place != PLACE_HERE) {
             out->err = why;
             rv = why.code;
@@ -532,14 +394,6 @@ static void opening_work(void *arg)
     const struct item_record *r = o->record;
     int rv;
 
-    if (o->origin != FILEJOB_DISK) {
-        o->adopted = o->record;
-        o->named = *r;
-        o->named.layout =
-            o->origin == FILEJOB_SHARE ? layout_ref(r->layout) : NULL;
-        o->named.file_name = mem_strdup(r->file_name);
-        o->record = &o->named;
-    }
     o->result.verified = bitfield_new(o->record->manifest->piece_count);
     if (r->complete) {
         choice_put_chosen(r->manifest, r->chosen, o->result.verified);
@@ -558,16 +412,7 @@ static void opening_done(void *arg)
 {
     struct filejob_opening *o = arg;
 
-    if (o->adopted != NULL) {
-        set_names(o->adopted, layout_ref(o->named.layout), o->named.file_name);
-        o->adopted->blocked = choice_copy(o->named.blocked);
-        manifest_free(o->adopted->base_manifest);
-        o->adopted->base_manifest = NULL;
-        o->adopted->has_part = o->named.has_part;
-    }
-    if (o->all != NULL) {
-        o->adopted->chosen = choice_copy(o->all);
-    }
+    o->result.wish = &o->wish;
     o->cb(o->arg, &o->result);
     opening_free(o);
 }
@@ -597,31 +442,23 @@ void filejob_open(struct disk_port *port, struct profiledb *db,
     submit_opening(port, &o);
 }
 
-void filejob_open_update(struct disk_port *port, struct profiledb *db,
-                         struct item_record *r, enum filejob_origin origin,
-                         filejob_opener opener, filejob_opened_cb cb, void *arg)
+void filejob_open_download(struct disk_port *port, struct profiledb *db,
+                           struct item_record *r, const struct filejob_wish *w,
+                           filejob_opener opener, filejob_opened_cb cb,
+                           void *arg)
 {
-    submit_opening(port, &(struct filejob_opening){.record = r,
-                                                   .db = db,
-                                                   .origin = origin,
-                                                   .opener = opener,
-                                                   .cb = cb,
-                                                   .arg = arg});
-}
+    const bool is_new =
+        w->previous == NULL || !item_is_one_version(w->previous, r);
 
-void filejob_reopen(struct disk_port *port, struct profiledb *db,
-                    struct item_record *r, const struct bitfield *wanted,
-                    struct bitfield *before, filejob_opened_cb cb, void *arg)
-{
-    struct filejob_opening o = {.record = r,
-                                .db = db,
-                                .wanted = wanted,
-                                .before = before,
-                                .origin = FILEJOB_DISK,
-                                .cb = cb,
-                                .arg = arg};
-
-    submit_opening(port, &o);
+    submit_opening(port, &(struct filejob_opening){
+                             .record = r,
+                             .db = db,
+                             .opener = opener,
+                             .wish = *w,
+                             .origin = is_new ? FILEJOB_DOWNLOAD : FILEJOB_DISK,
+                             .result.record = r,
+                             .cb = cb,
+                             .arg = arg});
 }
 
 /* ---- Stamping ---------------------------------------------------------- */
@@ -700,7 +537,7 @@ void filejob_stamp(struct disk_port *port, struct content *content,
 
 struct place_job {
     struct content *content;
-    char *name;
+    char *name, *staging;
     enum place_state state;
     struct err err;
     filejob_placed_cb cb;
@@ -713,7 +550,7 @@ static void place_work(void *arg)
     const struct storage *s = content_storage(j->content);
 
     j->state = place_look_at(content_db(j->content), storage_directory(s),
-                             j->name, storage_is_complete(s), s, &j->err);
+                             j->name, j->staging, s, &j->err);
 }
 
 static void place_drop(void *arg)
@@ -722,6 +559,7 @@ static void place_drop(void *arg)
 
     content_unref(j->content);
     free(j->name);
+    free(j->staging);
     free(j);
 }
 
@@ -738,6 +576,7 @@ void filejob_look(struct disk_port *port, struct content *content,
 {
     struct place_job j = {.content = content_ref(content),
                           .name = mem_strdup(r->file_name),
+                          .staging = mem_strdup(r->staging),
                           .cb = cb,
                           .arg = arg};
 
@@ -940,32 +779,41 @@ static void forgetting_free(void *arg)
     free(f);
 }
 
+/* Of an unfinished download only the staging goes, unless we have made all
+ * that is at its place for this version. */
+static struct bitfield *find_ours(struct forgetting *f, struct storage *s)
+{
+    struct item_record r = *f->record;
+    struct bitfield *ours;
+
+    if (r.complete) {
+        return r.is_original ? choice_copy(r.chosen)
+                             : removal_unchanged(&r, r.chosen, &f->changed);
+    }
+    if (storage_is_update(s) || r.is_adopted || r.is_original ||
+        (!storage_has_base(s) && bitfield_count(storage_placed(s)) == 0)) {
+        return bitfield_new((uint32_t)r.manifest->file_count);
+    }
+    r.stamps = storage_expected(s);
+    ours = removal_unchanged(&r, r.chosen, &f->changed);
+    free(r.stamps);
+    return ours;
+}
+
 static void forget_work(void *arg)
 {
     struct forgetting *f = arg;
-    const struct item_record *r = f->record;
     struct profiledb *db = content_db(f->content);
-    const struct storage *s = content_storage(f->content);
-    const struct bitfield *files =
-        storage_is_complete(s) ? r->chosen : storage_choice_placed(s);
-    struct bitfield *ours = NULL;
-    char *top;
+    struct storage *s = content_storage(f->content);
 
-    /* An update with nothing to download has made no NAME.part. */
-    if (!f->delete_data || (r->has_base && storage_wanted_bytes(s) == 0)) {
-        item_forget(db, content_manifest(f->content)->hash);
-        return;
+    if (!f->delete_data) {
+        item_forget_row(db, content_manifest(f->content)->hash);
+    } else if ((f->err.code = storage_rescue_all(s, &f->err)) == 0) {
+        struct bitfield *ours = find_ours(f, s);
+
+        f->err.code = removal_take(db, f->record, ours, &f->err);
+        bitfield_free(ours);
     }
-    if (r->has_base) { /* only NAME.part is its own */
-        files = ours = bitfield_new((uint32_t)r->manifest->file_count);
-    } else if (!r->is_original &&
-               (storage_is_complete(s) || r->chosen != NULL)) {
-        files = ours = removal_unchanged(r, files, &f->changed);
-    }
-    top = r->has_base ? part_name(r->file_name) : storage_top(s);
-    f->err.code = removal_take(db, r, top, files, &f->err);
-    bitfield_free(ours);
-    free(top);
 }
 
 static void forget_done(void *arg)

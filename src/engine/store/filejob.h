@@ -6,6 +6,7 @@
 #define P2P_ENGINE_FILEJOB_H
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
 #include "engine/store/place.h"
@@ -25,44 +26,50 @@ enum filejob_origin {
     FILEJOB_DOWNLOAD, /* new: remember it; find or make the files */
 };
 
+/* What a download starts from, beside its record. All is owned. */
+struct filejob_wish {
+    struct item_record *previous; /* what the copy's row has said; or NULL */
+    struct bitfield *asked; /* NULL, or the only deleted files that come back */
+    /* The hashes of the item's other rows. Afterwards: of those whose copy has
+     * moved to this place. */
+    uint8_t (*others)[32];
+    size_t other_count;
+    bool is_by_author; /* its listing; else it replaces no other version */
+};
+void filejob_wish_close(const struct filejob_wish *w);
+
 /* What opening found. On failure `storage` is NULL. */
 struct filejob_opened {
     struct err err;
-    enum place_state place;  /* after a failure */
-    struct err refusal;      /* of a further choice; the earlier one is open */
-    bool is_complete_again;  /* after that refusal; not yet in the record */
-    struct storage *storage; /* reference handed over */
+    enum place_state place;    /* after a failure */
+    struct storage *storage;   /* reference handed over */
     struct bitfield *verified; /* pieces that are there; handed over */
     bool has_changed; /* complete once, but some files are not what was hashed:
                          their pieces are not among `verified` */
-    bool was_there;   /* a new download is complete: its files were found, */
-    bool is_original; /* and somebody else had put them there */
+    /* Of a download, and borrowed. The caller may swap the record with its own.
+     */
+    struct item_record *record;
+    const struct filejob_wish *wish;
 };
 typedef void (*filejob_opened_cb)(void *arg,
                                   const struct filejob_opened *result);
 
-/* Open the files of `r`, which must not be touched until `cb` runs.
- * `leaves_path` (SHARE; may be NULL) becomes the item's leaves file. */
+/* Open the files of the complete `r`, which must not be touched until `cb`
+ * runs. `leaves_path` (SHARE; may be NULL) becomes the item's leaves file. */
 void filejob_open(struct disk_port *port, struct profiledb *db,
                   struct item_record *r, enum filejob_origin origin,
                   const char *leaves_path, filejob_opened_cb cb, void *arg);
 
-/* The same for an unfinished record with a base, whose storage `opener` makes
- * on the worker. Pieces that it skips are there if their file is placed. */
+/* The same for an unfinished one, which is taken, like the members of `w`. On
+ * the worker `opener` makes its storage; then it is stored in place of the
+ * previous one. */
 typedef int (*filejob_opener)(struct profiledb *db, struct item_record *r,
-                              bool is_new, struct storage **out, struct err *e);
-void filejob_open_update(struct disk_port *port, struct profiledb *db,
-                         struct item_record *r, enum filejob_origin origin,
-                         filejob_opener opener, filejob_opened_cb cb,
-                         void *arg);
-
-/* filejob_open() once more, after r->chosen has grown; nothing loads meanwhile.
- * `wanted` is borrowed: see storage_choice_settle(). The choice `before` is
- * handed over; it returns if a file is too big for the disk, or a foreign
- * NAME.part is in the way. */
-void filejob_reopen(struct disk_port *port, struct profiledb *db,
-                    struct item_record *r, const struct bitfield *wanted,
-                    struct bitfield *before, filejob_opened_cb cb, void *arg);
+                              struct filejob_wish *w, struct storage **out,
+                              struct err *e);
+void filejob_open_download(struct disk_port *port, struct profiledb *db,
+                           struct item_record *r, const struct filejob_wish *w,
+                           filejob_opener opener, filejob_opened_cb cb,
+                           void *arg);
 
 typedef void (*filejob_done_cb)(void *arg, int code, const char *why);
 

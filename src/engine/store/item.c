@@ -10,10 +10,13 @@
 
 #include "crypto/sha256.h"
 #include "engine/disk/layout.h"
+#include "engine/disk/staging.h"
 #include "engine/index/indexrow.h"
 #include "engine/index/pack.h"
 #include "engine/index/profiledb.h"
+#include "engine/store/choice.h"
 #include "engine/store/hasher.h"
+#include "engine/store/item_internal.h"
 #include "engine/store/itemrow.h"
 #include "engine/store/journal.h"
 #include "engine/store/storage_stamp.h"
@@ -32,36 +35,14 @@ enum {
     NAMES_MAX = 2 * MANIFEST_PATHS_MAX,
 };
 
-/* Stored in the keys of the table aside. */
-enum item_part {
-    ROW,
-    DETAILS,
-    CHOSEN,
-    BLOCKED,
-    MANIFEST,
-    NAMES,
-    STAMPS,
-    RECEIPT,
-    PLAN,
-    PLAN_DONE,
-    PARTS,
-    SINCE = UINT8_MAX, /* when it was put aside */
-};
-
 static const struct {
     enum profiledb_table table;
     uint8_t letter; /* behind the hash, or 0 */
 } parts[PARTS] = {
-    [ROW] = {PROFILEDB_ITEMS, 0},
-    [DETAILS] = {PROFILEDB_DETAILS, 0},
-    [CHOSEN] = {PROFILEDB_DETAILS, 'c'},
-    [BLOCKED] = {PROFILEDB_DETAILS, 'b'},
-    [MANIFEST] = {PROFILEDB_MANIFESTS, 0},
-    [NAMES] = {PROFILEDB_MANIFESTS, 'n'},
-    [STAMPS] = {PROFILEDB_STAMPS, 0},
-    [RECEIPT] = {PROFILEDB_RECEIPTS, 0},
-    [PLAN] = {PROFILEDB_PLANS, ITEM_PLAN},
-    [PLAN_DONE] = {PROFILEDB_PLANS, ITEM_PLAN_DONE},
+    [ROW] = {PROFILEDB_ITEMS, 0},          [DETAILS] = {PROFILEDB_DETAILS, 0},
+    [CHOSEN] = {PROFILEDB_DETAILS, 'c'},   [BLOCKED] = {PROFILEDB_DETAILS, 'b'},
+    [MANIFEST] = {PROFILEDB_MANIFESTS, 0}, [NAMES] = {PROFILEDB_MANIFESTS, 'n'},
+    [STAMPS] = {PROFILEDB_STAMPS, 0},      [RECEIPT] = {PROFILEDB_RECEIPTS, 0},
 };
 
 static const char *const files[] = {"journal", "leaves"};
@@ -72,20 +53,15 @@ enum {
     IS_COMPLETE = 1,
     HAS_CHOICE = 2,
     HAS_NAMES = 4,
-    HAS_BASE = 8,
+    HAS_BASE = 8, /* this and the next two are of release 0.2 */
     KEEPS_DELETED = 16,
-    HAS_PART = 32
+    HAS_PART = 32,
+    HAS_STAGING = 64,
+    IS_ADOPTED = 128,
+    IS_FURTHER = 256,
 };
 
 /* ---- Rows and files of an item ------------------------------------------ */
-
-struct stored {
-    struct profiledb *db;
-    const uint8_t *hash;
-    bool is_aside;
-    struct profiledb_batch *batch; /* takes the changes */
-    bool *has_failed;              /* set by a read that fails; or NULL */
-};
 
 struct item_key {
     enum profiledb_table table;
@@ -95,9 +71,10 @@ struct item_key {
 
 static struct item_key key_of(const struct stored *s, enum item_part part)
 {
-    struct item_key k = {.table = PROFILEDB_ASIDE, .size = sizeof k.bytes};
+    struct item_key k = {.size = sizeof k.bytes};
 
-    if (s->is_aside) {
+    if (s->shelf != SHELF_ROWS) {
+        k.table = s->shelf == SHELF_BASES ? PROFILEDB_COPIES : PROFILEDB_ASIDE;
         k.bytes[0] = (uint8_t)part;
         memcpy(k.bytes + 1, s->hash, MANIFEST_HASH);
     } else {
@@ -130,8 +107,8 @@ static int get_needed(const struct stored *s, enum item_part part,
 {
     int rv = get(s, part, value, size);
 
-    if (rv == P2P_ENOENT && !s->is_aside && item_exists(s->db, s->hash) &&
-        profiledb_check(s->db)) {
+    if (rv == P2P_ENOENT && s->shelf == SHELF_ROWS &&
+        item_exists(s->db, s->hash) && profiledb_check(s->db)) {
         rv = get(s, part, value, size);
     }
     return rv;
@@ -153,6 +130,16 @@ static void put_buf(const struct stored *s, enum item_part part,
     buf_close(value);
 }
 
+void item_put_since(const struct stored *s, int64_t since_ms)
+{
+    struct buf value;
+
+    buf_init(&value, PACK_MAX);
+    pack_number(&value, (uint64_t)since_ms);
+    pack_bytes(&value, s->version, MANIFEST_HASH);
+    put_buf(s, SINCE, &value);
+}
+
 static void drop(const struct stored *s, enum item_part part)
 {
     struct item_key k = key_of(s, part);
@@ -160,19 +147,41 @@ static void drop(const struct stored *s, enum item_part part)
     profiledb_batch_delete(s->batch, k.table, k.bytes, k.size);
 }
 
-static void drop_all(const struct stored *s)
+void item_drop_all(const struct stored *s)
 {
     for (int part = 0; part < PARTS; part++) {
         drop(s, part);
     }
-    if (s->is_aside) {
+    if (s->shelf != SHELF_ROWS) {
         drop(s, SINCE);
     }
 }
 
+static struct stored reading(struct profiledb *db, const uint8_t hash[32])
+{
+    return (struct stored){.db = db, .hash = hash, .version = hash};
+}
+
 static struct stored begin(struct profiledb *db, const uint8_t hash[32])
 {
-    return (struct stored){db, hash, false, profiledb_batch_new(), NULL};
+    struct stored s = reading(db, hash);
+
+    s.batch = profiledb_batch_new();
+    return s;
+}
+
+void item_copy_all(const struct stored *from, const struct stored *to)
+{
+    item_drop_all(to);
+    for (int part = 0; part < PARTS; part++) {
+        uint8_t *value;
+        size_t size;
+
+        if (get(from, part, &value, &size) == 0) {
+            put(to, part, value, size);
+        }
+        free(value);
+    }
 }
 
 char *item_file(const char *state_dir, const uint8_t hash[32], const char *name)
@@ -194,17 +203,32 @@ char *item_aside_file(const char *state_dir, const uint8_t hash[32],
 
 static char *path_of(const struct stored *s, const char *name)
 {
-    return (s->is_aside ? item_aside_file : item_file)(profiledb_dir(s->db),
-                                                       s->hash, name);
+    return (s->shelf == SHELF_ASIDE ? item_aside_file : item_file)(
+        profiledb_dir(s->db), s->hash, name);
 }
 
-static void delete_files(const struct stored *s)
+void item_delete_files(const struct stored *s)
 {
     for (size_t i = 0; i < FILES; i++) {
         char *path = path_of(s, files[i]);
 
         (void)unlink(path);
         free(path);
+    }
+}
+
+/* Without its journal a download is hashed again. */
+void item_move_files(const struct stored *from, const struct stored *to)
+{
+    for (size_t i = 0; i < FILES; i++) {
+        char *old = path_of(from, files[i]);
+        char *new = path_of(to, files[i]);
+
+        if (rename(old, new) != 0) {
+            (void)unlink(old);
+        }
+        free(new);
+        free(old);
     }
 }
 
@@ -235,14 +259,41 @@ void item_record_free(struct item_record *r)
     free(r->name);
     free(r->directory);
     free(r->file_name);
+    free(r->staging);
     manifest_free(r->manifest);
-    manifest_free(r->base_manifest);
     layout_unref(r->layout);
     free(r->stamps);
     bitfield_free(r->chosen);
-    bitfield_free(r->blocked);
     bitfield_free(r->good);
     free(r);
+}
+
+struct item_record *item_record_copy(const struct item_record *r)
+{
+    struct item_record *copy = mem_dup(r, sizeof *r);
+
+    copy->group = mem_strdup(r->group);
+    copy->name = mem_strdup(r->name);
+    copy->directory = mem_strdup(r->directory);
+    copy->file_name = mem_strdup(r->file_name);
+    copy->staging = mem_strdup(r->staging);
+    copy->manifest = manifest_ref(r->manifest);
+    copy->layout = layout_ref(r->layout);
+    copy->chosen = choice_copy(r->chosen);
+    copy->good = choice_copy(r->good);
+    if (r->stamps != NULL) {
+        copy->stamps =
+            mem_calloc(r->manifest->file_count + 1, sizeof *r->stamps);
+        memcpy(copy->stamps, r->stamps,
+               r->manifest->file_count * sizeof *r->stamps);
+    }
+    return copy;
+}
+
+bool item_is_one_version(const struct item_record *a,
+                         const struct item_record *b)
+{
+    return memcmp(a->manifest->hash, b->manifest->hash, MANIFEST_HASH) == 0;
 }
 
 /* ---- Writing ------------------------------------------------------------ */
@@ -293,14 +344,15 @@ static void put_details(const struct stored *s, const struct item_record *r,
     pack_number(&out, (r->complete ? IS_COMPLETE : 0U) |
                           (r->chosen != NULL ? HAS_CHOICE : 0U) |
                           (r->layout != NULL ? HAS_NAMES : 0U) |
-                          (r->has_base ? HAS_BASE : 0U) |
-                          (r->keeps_deleted ? KEEPS_DELETED : 0U) |
-                          (r->has_part ? HAS_PART : 0U));
+                          (r->staging != NULL ? HAS_STAGING : 0U) |
+                          (r->is_adopted ? IS_ADOPTED : 0U) |
+                          (r->is_further ? IS_FURTHER : 0U));
     pack_number(&out, r->listing.entries);
     pack_text(&out, r->listing.signer);
     pack_text(&out, r->listing.signature);
-    if (r->has_base) {
-        pack_bytes(&out, r->base, sizeof r->base);
+    if (r->staging != NULL) {
+        pack_text(&out, r->staging);
+        pack_number(&out, r->mode);
     }
     put_buf(s, DETAILS, &out);
     free(encoded);
@@ -345,7 +397,6 @@ static void put_record(const struct stored *s, const struct item_record *r,
 {
     put_details(s, r, row);
     put_bits(s, CHOSEN, r->chosen);
-    put_bits(s, BLOCKED, r->blocked);
     if (r->stamps != NULL && (r->complete || is_new)) {
         put_stamps(s, r->manifest->file_count, r->stamps, r->good, is_new);
     }
@@ -395,7 +446,7 @@ static int put_names(const struct stored *s, const struct item_record *r,
     return 0;
 }
 
-static bool has_part(const struct stored *s, enum item_part part)
+bool item_has_part(const struct stored *s, enum item_part part)
 {
     uint8_t *value;
     size_t size;
@@ -407,27 +458,33 @@ static bool has_part(const struct stored *s, enum item_part part)
 
 bool item_exists(struct profiledb *db, const uint8_t hash[32])
 {
-    return has_part(&(struct stored){.db = db, .hash = hash}, ROW);
+    return item_has_part(&(struct stored){.db = db, .hash = hash}, ROW);
+}
+
+int item_put_all(const struct stored *s, const struct item_record *r,
+                 struct err *e)
+{
+    struct index_row row;
+
+    if (item_has_part(s, DETAILS)) {
+        item_drop_all(s);
+    }
+    put_manifest(s, r->manifest);
+    itemrow_of(r, &row);
+    put_record(s, r, &row, true);
+    put_row(s, &row);
+    return put_names(s, r, e);
 }
 
 int item_save(struct profiledb *db, const struct item_record *r, struct err *e)
 {
     struct stored s = begin(db, r->manifest->hash);
-    struct index_row row;
-    int rv;
+    int rv = item_put_all(&s, r, e);
 
-    if (has_part(&s, DETAILS)) {
-        drop_all(&s);
-    }
-    put_manifest(&s, r->manifest);
-    rv = put_names(&s, r, e);
     if (rv < 0) {
         profiledb_batch_free(s.batch);
         return rv;
     }
-    itemrow_of(r, &row);
-    put_record(&s, r, &row, true);
-    put_row(&s, &row);
     profiledb_submit(db, s.batch);
     return 0;
 }
@@ -447,22 +504,34 @@ static void keep_progress(struct index_row *row, const struct index_row *old)
     }
 }
 
-void item_update(struct profiledb *db, const struct item_record *r)
+void item_put_changes(const struct stored *s, const struct item_record *r)
 {
-    struct stored s = begin(db, r->manifest->hash);
     struct index_row row, old;
     uint8_t *value;
     size_t size;
 
     itemrow_of(r, &row);
-    put_record(&s, r, &row, false);
-    if (get(&s, ROW, &value, &size) == 0 &&
-        indexrow_decode(s.hash, value, size, &old)) {
+    put_record(s, r, &row, false);
+    if (r->chosen != NULL) {
+        drop(s, BLOCKED);
+    }
+    if (!r->complete && r->stamps == NULL) {
+        drop(s, STAMPS);
+    }
+    if (get(s, ROW, &value, &size) == 0 &&
+        indexrow_decode(s->hash, value, size, &old)) {
         keep_progress(&row, &old);
     }
-    put_row(&s, &row);
-    profiledb_submit(db, s.batch);
+    put_row(s, &row);
     free(value);
+}
+
+void item_update(struct profiledb *db, const struct item_record *r)
+{
+    struct stored s = begin(db, r->manifest->hash);
+
+    item_put_changes(&s, r);
+    profiledb_submit(db, s.batch);
 }
 
 void item_save_manifest(struct profiledb *db, const struct manifest *m)
@@ -473,31 +542,13 @@ void item_save_manifest(struct profiledb *db, const struct manifest *m)
     profiledb_submit(db, s.batch);
 }
 
-void item_save_chosen(struct profiledb *db, const struct manifest *m,
-                      const struct bitfield *chosen)
-{
-    struct stored s = begin(db, m->hash);
-
-    put_bits(&s, CHOSEN, chosen);
-    profiledb_submit(db, s.batch);
-}
-
-void item_save_stamps(struct profiledb *db, const struct manifest *m,
-                      const struct storage_stamp *stamps)
-{
-    struct stored s = begin(db, m->hash);
-
-    put_stamps(&s, m->file_count, stamps, NULL, true);
-    profiledb_submit(db, s.batch);
-}
-
 void item_forget(struct profiledb *db, const uint8_t hash[32])
 {
     struct stored s = begin(db, hash);
 
-    drop_all(&s);
+    item_drop_all(&s);
     profiledb_submit(db, s.batch);
-    delete_files(&s);
+    item_delete_files(&s);
 }
 
 /* ---- Reading ------------------------------------------------------------ */
@@ -531,22 +582,24 @@ static bool unpack_row(struct unpack *u, const uint8_t hash[32],
     return indexrow_decode(hash, value, size, out);
 }
 
-static void unpack_base(struct unpack *u, unsigned flags, struct item_record *r)
+/* Without a name of its own it was begun by an older release. */
+static void unpack_staging(struct unpack *u, unsigned flags,
+                           struct item_record *r)
 {
-    size_t size = 0;
-    const uint8_t *base =
-        (flags & HAS_BASE) != 0 ? unpack_bytes(u, &size) : NULL;
-
-    r->keeps_deleted = (flags & KEEPS_DELETED) != 0;
-    r->has_part = (flags & HAS_PART) != 0;
-    r->has_base = size == sizeof r->base;
-    if (r->has_base) {
-        memcpy(r->base, base, size);
+    r->is_adopted = (flags & IS_ADOPTED) != 0;
+    r->is_further = (flags & IS_FURTHER) != 0;
+    r->mode = (flags & KEEPS_DELETED) != 0 ? ITEM_FOLLOW : ITEM_FETCH;
+    if ((flags & HAS_STAGING) != 0) {
+        r->staging = mem_strdup(unpack_text(u));
+        r->mode = (enum item_mode)unpack_number(u);
+    } else if ((flags & IS_COMPLETE) == 0 &&
+               (flags & (HAS_BASE | HAS_PART)) != HAS_BASE) {
+        r->staging = staging_plain_name(r->file_name);
     }
 }
 
 static int read_details(const struct stored *s, struct item_record *r,
-                        unsigned *flags)
+                        unsigned *flags, uint8_t old_base[32])
 {
     struct listing *l = &r->listing;
     struct unpack u = {0};
@@ -555,13 +608,20 @@ static int read_details(const struct stored *s, struct item_record *r,
     int rv = get_needed(s, DETAILS, &value, &u.left);
 
     u.at = value;
-    if (rv == 0 && unpack_row(&u, s->hash, &row)) {
+    if (rv == 0 && unpack_row(&u, s->version, &row)) {
         take_row(r, &row);
         *flags = (unsigned)unpack_number(&u);
         l->entries = (uint32_t)unpack_number(&u);
         copy_text(l->signer, sizeof l->signer, unpack_text(&u));
         copy_text(l->signature, sizeof l->signature, unpack_text(&u));
-        unpack_base(&u, *flags, r);
+        unpack_staging(&u, *flags, r);
+        if (old_base != NULL && (*flags & HAS_BASE) != 0) {
+            size_t size;
+            const uint8_t *base = unpack_bytes(&u, &size);
+
+            memcpy(old_base, size == MANIFEST_HASH ? base : s->hash,
+                   MANIFEST_HASH);
+        }
     } else if (rv == 0) {
         rv = P2P_EVERIFY;
     }
@@ -578,7 +638,7 @@ static int read_row_instead(const struct stored *s, struct item_record *r,
     size_t size;
     int rv = get(s, ROW, &value, &size);
 
-    if (rv == 0 && indexrow_decode(s->hash, value, size, &row)) {
+    if (rv == 0 && indexrow_decode(s->version, value, size, &row)) {
         take_row(r, &row);
         *flags = (row.state != INDEX_INCOMPLETE ? IS_COMPLETE : 0U) |
                  (row.is_partial ? HAS_CHOICE : 0U);
@@ -626,7 +686,7 @@ static int parse_manifest(const struct stored *s, struct unpack *u,
                         layers_size > 0 ? layers : (const uint8_t *)"de",
                         layers_size > 0 ? layers_size : 2, &engine_hasher, out,
                         &why) < 0 ||
-         memcmp((*out)->hash, s->hash, MANIFEST_HASH) != 0)) {
+         memcmp((*out)->hash, s->version, MANIFEST_HASH) != 0)) {
         rv = P2P_EVERIFY;
     }
     buf_close(&info);
@@ -711,7 +771,13 @@ static bool read_choice(const struct stored *s, struct item_record *r,
     int rv = read_bits(s, CHOSEN, count, &r->chosen);
 
     if (rv == 0) {
-        rv = read_bits(s, BLOCKED, count, &r->blocked);
+        struct bitfield *blocked;
+
+        rv = read_bits(s, BLOCKED, count, &blocked);
+        if (blocked != NULL) {
+            choice_add(r->chosen, blocked);
+        }
+        bitfield_free(blocked);
         return rv == 0 || rv == P2P_ENOENT;
     }
     if (rv == P2P_ENOENT && !is_needed) {
@@ -771,8 +837,8 @@ static int refuse(const struct stored *s, const struct item_record *r, int rv,
                    r->name, r->group, r->directory);
 }
 
-static int load(struct stored s, const struct manifest *known,
-                struct item_record **out, struct err *e)
+int item_get_all(struct stored s, const struct manifest *known,
+                 struct item_record **out, struct err *e)
 {
     struct item_record *r = mem_calloc(1, sizeof *r);
     bool has_failed = false, is_whole;
@@ -780,7 +846,7 @@ static int load(struct stored s, const struct manifest *known,
     int rv;
 
     s.has_failed = &has_failed;
-    is_whole = read_details(&s, r, &flags) == 0;
+    is_whole = read_details(&s, r, &flags, NULL) == 0;
     rv = is_whole ? 0 : read_row_instead(&s, r, &flags);
     r->manifest = known != NULL ? manifest_ref(known) : NULL;
     rv = rv == 0 && known == NULL ? read_manifest(&s, r) : rv;
@@ -789,7 +855,7 @@ static int load(struct stored s, const struct manifest *known,
         copy_text(r->listing.name, sizeof r->listing.name, r->manifest->name);
         r->complete = (flags & IS_COMPLETE) != 0;
         is_whole &= read_stamps(&s, r);
-        is_whole &= !r->manifest->is_directory ||
+        is_whole &= (!r->manifest->is_directory && (flags & HAS_CHOICE) == 0) ||
                     read_choice(&s, r, (flags & HAS_CHOICE) != 0);
     }
     if (rv < 0 || has_failed) {
@@ -797,7 +863,10 @@ static int load(struct stored s, const struct manifest *known,
         item_record_free(r);
         return rv;
     }
-    if (!is_whole && !s.is_aside) {
+    if (!r->complete && r->staging == NULL) {
+        r->staging = staging_name(r->file_name, r->listing.group, r->name);
+    }
+    if (!is_whole && s.shelf == SHELF_ROWS) {
         heal(&s, r);
     }
     *out = r;
@@ -807,21 +876,34 @@ static int load(struct stored s, const struct manifest *known,
 int item_load(struct profiledb *db, const uint8_t hash[32],
               struct item_record **out, struct err *e)
 {
-    return load((struct stored){.db = db, .hash = hash}, NULL, out, e);
+    return item_get_all(reading(db, hash), NULL, out, e);
 }
 
 int item_load_with(struct profiledb *db, const struct manifest *m,
                    struct item_record **out, struct err *e)
 {
-    return load((struct stored){.db = db, .hash = m->hash}, m, out, e);
+    return item_get_all(reading(db, m->hash), m, out, e);
+}
+
+bool item_load_old_base(struct profiledb *db, const uint8_t hash[32],
+                        uint8_t base[32])
+{
+    struct item_record *r = mem_calloc(1, sizeof *r);
+    const struct stored s = reading(db, hash);
+    unsigned flags = 0;
+
+    (void)read_details(&s, r, &flags, base);
+    item_record_free(r);
+    return (flags & HAS_BASE) != 0;
 }
 
 int item_load_listing(struct profiledb *db, const uint8_t hash[32],
                       struct listing *out)
 {
     struct item_record *r = mem_calloc(1, sizeof *r);
+    const struct stored s = reading(db, hash);
     unsigned flags;
-    int rv = read_details(&(struct stored){.db = db, .hash = hash}, r, &flags);
+    int rv = read_details(&s, r, &flags, NULL);
 
     *out = r->listing;
     item_record_free(r);
@@ -885,116 +967,4 @@ int item_each_row(struct profiledb *db, item_row_cb found, void *arg,
     return rv < 0 ? err_set(e, rv, _("cannot read %s/profile.db"),
                             profiledb_dir(db))
                   : 0;
-}
-
-/* ---- Aside -------------------------------------------------------------- */
-
-/* Returns the other side. Without its journal a download is hashed again. */
-static struct stored change_sides(const struct stored *from)
-{
-    struct stored to = *from;
-
-    to.is_aside = !from->is_aside;
-    drop_all(&to);
-    for (int part = 0; part < PARTS; part++) {
-        uint8_t *value;
-        size_t size;
-
-        if (get(from, part, &value, &size) == 0) {
-            put(&to, part, value, size);
-        }
-        free(value);
-    }
-    drop_all(from);
-    for (size_t i = 0; i < FILES; i++) {
-        char *old = path_of(from, files[i]);
-        char *new = path_of(&to, files[i]);
-
-        if (rename(old, new) != 0) {
-            (void)unlink(old);
-        }
-        free(new);
-        free(old);
-    }
-    return to;
-}
-
-void item_put_aside(struct profiledb *db, const uint8_t hash[32],
-                    int64_t since_ms)
-{
-    char *directory = item_aside_file(profiledb_dir(db), hash, "");
-    struct stored s = begin(db, hash);
-    struct buf since;
-
-    (void)fd_make_dirs(directory); /* else the data is deleted at once */
-    s = change_sides(&s);
-    buf_init(&since, PACK_MAX);
-    pack_number(&since, (uint64_t)since_ms);
-    put_buf(&s, SINCE, &since);
-    profiledb_submit(db, s.batch);
-    free(directory);
-}
-
-static void end_aside(const struct stored *s)
-{
-    char *directory = path_of(s, "");
-
-    profiledb_submit(s->db, s->batch);
-    delete_files(s);
-    (void)rmdir(directory);
-    free(directory);
-}
-
-int item_take_back(struct profiledb *db, const uint8_t hash[32], struct err *e)
-{
-    struct stored s = {db, hash, true, NULL, NULL};
-
-    if (item_exists(db, hash)) {
-        return err_set(e, P2P_EEXIST, "this item is there already");
-    }
-    s.batch = profiledb_batch_new();
-    (void)change_sides(&s);
-    end_aside(&s);
-    return 0;
-}
-
-void item_drop_aside(struct profiledb *db, const uint8_t hash[32])
-{
-    struct stored s = {db, hash, true, profiledb_batch_new(), NULL};
-
-    drop_all(&s);
-    end_aside(&s);
-}
-
-/* One whose time is damaged counts as old. */
-static void list_one(void *arg, const struct profiledb_row *row)
-{
-    struct unpack u = {.at = row->value, .left = row->size};
-    struct item_aside one = {
-        .since_ms = row->is_damaged ? 0 : (int64_t)unpack_number(&u)};
-
-    if (row->key_size == 1 + sizeof one.hash) {
-        memcpy(one.hash, row->key + 1, sizeof one.hash);
-        (void)buf_append(arg, &one, sizeof one);
-    }
-}
-
-size_t item_list_aside(struct profiledb *db, struct item_aside **out)
-{
-    const uint8_t prefix = SINCE;
-    struct buf list;
-    size_t size;
-
-    buf_init(&list, PACK_MAX);
-    (void)profiledb_each(db, PROFILEDB_ASIDE, &prefix, 1, list_one, &list);
-    size = buf_length(&list);
-    *out = size > 0 ? mem_dup(buf_head(&list), size) : NULL;
-    buf_close(&list);
-    return size / sizeof **out;
-}
-
-int item_load_aside(struct profiledb *db, const uint8_t hash[32],
-                    struct item_record **out, struct err *e)
-{
-    return load((struct stored){db, hash, true, NULL, NULL}, NULL, out, e);
 }

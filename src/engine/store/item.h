@@ -4,15 +4,12 @@
  *   table      key      value
  *   items      HASH     its row of the index (indexrow.h)
  *   details    HASH     that row as the record has it, and the signature
- *              HASH c   a bit for each file, when not all were asked for at
- * once HASH b   a bit for each file that left the choice: it did not fit
+ *              HASH c   a bit for each file, when not all were asked for
  *   manifests  HASH     info and layers, exact bytes
  *              DIGEST   a group's certificate, which is cut out of them
  *              HASH n   local names that are not those of the tree (layout.h)
  *   stamps     HASH     of each file that was hashed; which pieces fitted
  *   receipts   HASH     who gave each piece (receipt.h)
- *   plans      HASH p   the running plan of an update from it (update/plan.h)
- *              HASH d   the steps that are done
  *
  * An item of several pieces also has the files pieces/HASH.journal (journal.h)
  * and pieces/HASH.leaves (leaves.h). A removed item has its rows in the table
@@ -38,26 +35,21 @@ struct storage_stamp;
 struct bitfield;
 struct err;
 
-enum { ITEM_PLAN = 'p', ITEM_PLAN_DONE = 'd' };
-
 /* The argument for storage_open_at() and its like. */
 #define ITEM_SITE(r)                                                    \
     (&(struct storage_site){(r)->manifest, (r)->layout, (r)->directory, \
-                            (r)->file_name})
+                            (r)->file_name, (r)->staging})
 
 void item_record_free(struct item_record *r); /* NULL is allowed. */
+struct item_record *item_record_copy(const struct item_record *r);
+bool item_is_one_version(const struct item_record *a,
+                         const struct item_record *b);
 
 /* Store a new item as a whole, in place of one with its hash. */
 int item_save(struct profiledb *db, const struct item_record *r, struct err *e);
 
 /* Store all but manifest and layout; many stamps only if they have changed. */
 void item_update(struct profiledb *db, const struct item_record *r);
-
-/* Only the choice, or the stamps, of an unfinished folder. */
-void item_save_chosen(struct profiledb *db, const struct manifest *m,
-                      const struct bitfield *chosen);
-void item_save_stamps(struct profiledb *db, const struct manifest *m,
-                      const struct storage_stamp *stamps);
 
 /* Only its row of the index, unless that is stored already. */
 void item_save_row(struct profiledb *db, const struct index_row *row);
@@ -87,6 +79,11 @@ int item_load_with(struct profiledb *db, const struct manifest *m,
 /* Only its listing; 0 or a negative code. */
 int item_load_listing(struct profiledb *db, const uint8_t hash[32],
                       struct listing *out);
+
+/* Release 0.2 gave the version that an update replaces a row of its own. True,
+ * with the hash of that, if this record is such an update. */
+bool item_load_old_base(struct profiledb *db, const uint8_t hash[32],
+                        uint8_t base[32]);
 
 /* Items that were removed and may come back. Workers.
  * item_take_back() gives P2P_EEXIST when the item is there again. */

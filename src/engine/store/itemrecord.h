@@ -11,36 +11,43 @@
 
 enum item_wish { ITEM_RUN, ITEM_PAUSED, ITEM_STOPPED };
 
+/* What an unfinished download does about the files that are at its place.
+ * Stored: add at the end only. */
+enum item_mode {
+    ITEM_FETCH,  /* deleted ones come back */
+    ITEM_FOLLOW, /* they stay deleted */
+    ITEM_REPAIR, /* they come back, and changed ones are replaced */
+    ITEM_MEND,   /* only those that have a stamp and do not fit are replaced */
+};
+
+/* What a new download may find at its place, and go on from. */
+enum item_entry {
+    ITEM_ENTER_COPY,  /* a copy of the item */
+    ITEM_ENTER_ANY,   /* --adopt */
+    ITEM_ENTER_WHOLE, /* only all that it wants: the place is another item's */
+};
+
 struct item_record {
     char *group, *name;     /* as published */
     char *directory;        /* absolute, where the data lies */
     char *file_name;        /* name there (differs from `name` on request) */
+    char *staging;          /* beside that (staging.h), until it is complete */
     struct listing listing; /* as it counted when it came */
     char publisher[CARD_NAME_SIZE]; /* who signed that */
     bool is_withdrawn;              /* from its group, while we were away */
     bool is_served;  /* of a directory, which gives it again; not kept */
     bool is_ordered; /* by an order that no command waits for; not kept */
-    bool is_alone;   /* no other item has its place; not kept */
     enum item_wish wish;
     bool complete;    /* all verified, under its final name */
     bool is_original; /* shared from where it lies, not loaded */
     bool is_sequential;
-    /* An update: the version with the hash `base` lies at the same place, until
-     * this one is complete. It may be this version, which is then repaired. */
-    bool has_base;
-    bool keeps_deleted; /* files of the base that are missing stay so */
-    bool has_part;      /* it has made a NAME.part, or inherits one */
-    uint8_t base[32];
-    struct manifest *base_manifest; /* until it is opened, or NULL; owned */
-    /* Until then too: manifest and layout of the update that it has overtaken,
-     * or NULL. Its transfer frees it. */
-    struct item_record *skipped;
+    bool is_adopted; /* files of it lay there before we wrote */
+    bool is_further; /* not the item's main copy: it has a row only meanwhile */
+    enum item_mode mode;
+    enum item_entry entry; /* not kept */
     struct bitfield
-        *chosen; /* files that `complete` is about; NULL: all; owned */
-    /* Wanted, but another file was in its place. Only the bits that are not in
-     * `chosen` count. NULL: none; owned. */
-    struct bitfield *blocked;
-    uint32_t rank;                /* in the queue, lowest first; 0: none yet */
+        *chosen;   /* files that `complete` is about; NULL: all; owned */
+    uint32_t rank; /* in the queue, lowest first; 0: none yet */
     struct manifest *manifest;    /* owned */
     struct item_layout *layout;   /* owned; like `manifest` it never changes */
     struct storage_stamp *stamps; /* file_count, when complete; owned */

@@ -16,7 +16,7 @@
 #include <sys/stat.h>
 
 #include "engine/disk/mounts.h"
-#include "engine/disk/part.h"
+#include "engine/disk/staging.h"
 #include "engine/index/profiledb.h"
 #include "engine/store/storage.h"
 #include "util/clock.h"
@@ -64,7 +64,7 @@ static uint64_t directory_state(const struct profiledb *db, const char *path,
     return *mount != 0 ? key[0] | 1 : 0;
 }
 
-static bool has_entries(const char *path)
+bool place_has_entries(const char *path)
 {
     DIR *dir = opendir(path);
     const struct dirent *entry;
@@ -101,7 +101,7 @@ static void check_point(struct point_search *s, const char *point)
         return;
     }
     s->is_for_name = true;
-    if (!has_entries(point)) {
+    if (!place_has_entries(point)) {
         s->code = err_set(s->err, P2P_ENOENT,
                           _("no disk is mounted at %s (if none belongs there, "
                             "put any file into that directory)"),
@@ -195,7 +195,7 @@ void place_infer(struct profiledb *db, const char *directory, const char *name,
         *cut = '\0';
     }
     if (status.st_dev != 0 && (status.st_dev != device || may_be_bound)) {
-        if (point[0] != '\0' && !has_entries(point)) {
+        if (point[0] != '\0' && !place_has_entries(point)) {
             remember(db, point);
         } else if (device != 0 && status.st_dev != device &&
                    strlen(point) < strlen(directory) && cut != NULL) {
@@ -271,22 +271,30 @@ void place_served_store(struct profiledb *db, const char *prefix,
     free(key);
 }
 
-/* 0 or an errno. */
-static int find(const char *path, const char *directory, const char *name,
-                bool is_complete)
+static bool exists(const char *directory, const char *name)
 {
-    char *part = part_name(name);
-    char *other = mem_printf("%s/%s", directory, part);
+    char *path = mem_join(directory, name);
+    struct stat status;
+    bool result = lstat(path, &status) == 0;
+
+    free(path);
+    return result;
+}
+
+/* 0 or an errno. It may get its final name between two looks. */
+static int find(const char *path, const char *directory, const char *name,
+                const char *staging)
+{
+    char *plain = staging_plain_name(name);
     struct stat status;
     int number = lstat(path, &status) == 0 ? 0 : errno;
 
-    /* It may have got its final name between the two. */
-    if (number == ENOENT && !is_complete &&
-        (lstat(other, &status) == 0 || lstat(path, &status) == 0)) {
+    if (number == ENOENT && staging != NULL &&
+        (exists(directory, staging) || exists(directory, plain) ||
+         exists(directory, name))) {
         number = 0;
     }
-    free(other);
-    free(part);
+    free(plain);
     return number;
 }
 
@@ -298,11 +306,12 @@ char *place_missing_text(const char *directory, const char *name)
 }
 
 enum place_state place_look(struct profiledb *db, const char *directory,
-                            const char *name, bool is_complete, struct err *e)
+                            const char *name, const char *staging,
+                            struct err *e)
 {
     char *path =
         mem_printf("%s/%s", directory[1] != '\0' ? directory : "", name);
-    int number = find(path, directory, name, is_complete);
+    int number = find(path, directory, name, staging);
     enum place_state state = number == 0 ? PLACE_HERE : PLACE_MISSING;
 
     if (place_check_mounted(db, path, e) < 0) {
@@ -318,10 +327,10 @@ enum place_state place_look(struct profiledb *db, const char *directory,
 }
 
 enum place_state place_look_at(struct profiledb *db, const char *directory,
-                               const char *name, bool is_complete,
+                               const char *name, const char *staging,
                                const struct storage *s, struct err *e)
 {
-    enum place_state state = place_look(db, directory, name, is_complete, e);
+    enum place_state state = place_look(db, directory, name, staging, e);
 
     if (state == PLACE_HERE && s != NULL && !storage_has_directory(s)) {
         (void)err_set(e, P2P_ENOENT, _("%s was mounted anew"), directory);

@@ -21,17 +21,21 @@ enum place_state {
     PLACE_PARTLY,    /* a folder that lacks files; only from places.h */
 };
 
-/* Is DIRECTORY/NAME there, or the .part of one that is not complete? `e` gets
- * the reason if not. */
+/* Is DIRECTORY/NAME there, or the `staging` (NULL: none) of an unfinished one?
+ * `e` gets the reason if not. */
 enum place_state place_look(struct profiledb *db, const char *directory,
-                            const char *name, bool is_complete, struct err *e);
+                            const char *name, const char *staging,
+                            struct err *e);
 
 /* The same for an open storage (NULL: none). A download whose directory has
  * been replaced, as by a remount, counts as unmounted: it must be opened anew.
  */
 enum place_state place_look_at(struct profiledb *db, const char *directory,
-                               const char *name, bool is_complete,
+                               const char *name, const char *staging,
                                const struct storage *s, struct err *e);
+
+/* False for an empty or a missing directory. */
+bool place_has_entries(const char *path);
 
 /* The reason where nothing more is known; free(). Does not block. */
 char *place_missing_text(const char *directory, const char *name);

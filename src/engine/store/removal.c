@@ -14,7 +14,6 @@
 #include "engine/disk/beneath.h"
 #include "engine/disk/extras.h"
 #include "engine/disk/layout.h"
-#include "engine/disk/part.h"
 #include "engine/index/profiledb.h"
 #include "engine/store/choice.h"
 #include "engine/store/item.h"
@@ -96,12 +95,6 @@ static int delete_files(const struct manifest *m, const struct item_layout *l,
     return number == 0 ? 0 : -1;
 }
 
-int removal_delete(const struct manifest *m, const struct item_layout *l,
-                   int dir, const char *top)
-{
-    return delete_files(m, l, NULL, dir, top);
-}
-
 /* What is not there was never loaded, or is moved already. */
 static int move_file(int from, int to, const char *path)
 {
@@ -144,29 +137,24 @@ static int move_top(const struct manifest *m, const struct item_layout *l,
     return 0;
 }
 
-/* Beside the .part there may be the files of an earlier choice. */
-static bool has_two_tops(const struct item_record *r, const char *top)
-{
-    return r->chosen != NULL && strcmp(top, r->file_name) != 0;
-}
-
-static const struct bitfield *files_in(const struct item_record *r,
-                                       const char *top,
-                                       const struct bitfield *placed)
-{
-    return placed != NULL && strcmp(top, r->file_name) == 0 ? placed
-                                                            : r->chosen;
-}
-
 static int move_all(const struct item_record *r, const struct bitfield *placed,
-                    int from, int to, const char *top)
+                    int from, int to)
 {
-    int rv = move_top(r->manifest, r->layout, files_in(r, top, placed), from,
-                      to, top);
+    int rv = move_top(r->manifest, r->layout, placed, from, to, r->file_name);
 
-    return rv == 0 && has_two_tops(r, top)
-               ? move_top(r->manifest, r->layout, placed, from, to,
-                          r->file_name)
+    return rv == 0 && r->staging != NULL
+               ? move_top(r->manifest, r->layout, NULL, from, to, r->staging)
+               : rv;
+}
+
+static int delete_all(const struct item_record *r,
+                      const struct bitfield *placed, int dir)
+{
+    int rv = delete_files(r->manifest, r->layout, placed, dir, r->file_name);
+
+    return r->staging != NULL && delete_files(r->manifest, r->layout, NULL, dir,
+                                              r->staging) < 0
+               ? -1
                : rv;
 }
 
@@ -215,7 +203,6 @@ static int open_home(const struct item_record *r)
 /* Delete what lies aside of the item. */
 static void empty_places(struct profiledb *db, const struct item_record *r)
 {
-    char *part = part_name(r->file_name);
     int place;
 
     for (place = 0; place < PLACES; place++) {
@@ -223,14 +210,12 @@ static void empty_places(struct profiledb *db, const struct item_record *r)
         int dir = open_place(path);
 
         if (dir >= 0) {
-            (void)removal_delete(r->manifest, r->layout, dir, r->file_name);
-            (void)removal_delete(r->manifest, r->layout, dir, part);
+            (void)delete_all(r, NULL, dir);
             close(dir);
             (void)rmdir(path);
         }
         free(path);
     }
-    free(part);
 }
 
 static bool is_on(const char *path, dev_t disk)
@@ -331,8 +316,7 @@ static bool hash_matches(const struct item_record *r,
     uint8_t(*leaves)[32] = mem_calloc(
         r->manifest->piece_length / MERKLE_BLOCK + 1, sizeof *leaves);
     struct err e = {0};
-    bool matches =
-        *s != NULL || storage_open_at(ITEM_SITE(r), true, s, &e) == 0;
+    bool matches = *s != NULL || storage_open_at(ITEM_SITE(r), s, &e) == 0;
 
     for (uint32_t i = 0; matches && i < f->piece_count; i++) {
         if (storage_hash_piece(*s, f->first_piece + i, leaves, &matches, &e) <
@@ -422,22 +406,26 @@ static int make_place(const char *path)
 }
 
 static int take_to(struct profiledb *db, const struct item_record *r, int from,
-                   const char *top, const struct bitfield *placed, int place)
+                   const struct bitfield *placed, int place)
 {
     char *path = place_path(db, r, place);
     int dir = make_place(path);
-    int rv = dir < 0 ? -1 : move_all(r, placed, from, dir, top);
+    int rv = dir < 0 ? -1 : move_all(r, placed, from, dir);
     int number = errno;
 
     if (rv == 0) {
         (void)fd_sync_dir(path);
     }
-    if (rv == 0 && has_extras(r->chosen)) {
+    if (rv == 0 && has_extras(r->chosen) &&
+        (r->complete || placed == NULL || bitfield_count(placed) > 0)) {
         extras_delete(r->manifest, r->layout, from,
-                      top);          /* they are easily made again */
+                      r->file_name); /* they are easily made again */
     } else if (rv < 0 && dir >= 0) { /* it goes as a whole or stays */
-        (void)move_all(r, placed, dir, from, top);
-        remove_empty(r->manifest, r->layout, dir, top);
+        (void)move_all(r, placed, dir, from);
+        remove_empty(r->manifest, r->layout, dir, r->file_name);
+        if (r->staging != NULL) {
+            remove_empty(r->manifest, r->layout, dir, r->staging);
+        }
         (void)rmdir(path);
     }
     fd_close(dir);
@@ -474,7 +462,7 @@ static int put_aside(struct profiledb *db, const uint8_t hash[32], int home,
 }
 
 int removal_take(struct profiledb *db, const struct item_record *r,
-                 const char *top, const struct bitfield *placed, struct err *e)
+                 const struct bitfield *placed, struct err *e)
 {
     const uint8_t *hash = r->manifest->hash;
     int from = open_home(r);
@@ -490,21 +478,16 @@ int removal_take(struct profiledb *db, const struct item_record *r,
         return rv;
     }
     errno = ENOSPC;
-    rv = rv > 0 ? -1 : take_to(db, r, from, top, placed, PLACE_STATE);
+    rv = rv > 0 ? -1 : take_to(db, r, from, placed, PLACE_STATE);
     if (rv < 0 && errno == EXDEV) {
-        rv = take_to(db, r, from, top, placed, PLACE_BESIDE);
+        rv = take_to(db, r, from, placed, PLACE_BESIDE);
     }
     if (rv < 0 && cannot_be_kept(errno)) {
-        rv = delete_files(r->manifest, r->layout, files_in(r, top, placed),
-                          from, top);
-        if (rv == 0 && has_two_tops(r, top)) {
-            rv = delete_files(r->manifest, r->layout, placed, from,
-                              r->file_name);
-        }
+        rv = delete_all(r, placed, from);
     }
     if (rv < 0) {
         rv = err_set_errno(e, errno, _("cannot delete %s/%s"), r->directory,
-                           top);
+                           r->file_name);
         (void)item_take_back(db, hash, NULL);
     }
     (void)fd_sync_dir(r->directory); /* or a power cut brings the files back */
@@ -517,20 +500,10 @@ int removal_take(struct profiledb *db, const struct item_record *r,
 static int bring_back_from(const struct item_record *r, const char *path,
                            int to, struct err *e)
 {
-    char *part = part_name(r->file_name);
     int dir = open_place(path);
     int rv = 0;
 
-    if (dir >= 0 && r->manifest->is_directory &&
-        faccessat(dir, part, F_OK, 0) == 0 &&
-        !part_make_directory(r->has_base ? r->base : r->manifest->hash, to,
-                             part)) {
-        rv = err_set(e, P2P_EEXIST, _("%s/%s exists already"), r->directory,
-                     part);
-    } else if (dir >= 0 && (move_top(r->manifest, r->layout, r->chosen, dir, to,
-                                     r->file_name) < 0 ||
-                            move_top(r->manifest, r->layout, r->chosen, dir, to,
-                                     part) < 0)) {
+    if (dir >= 0 && move_all(r, r->chosen, dir, to) < 0) {
         rv = err_set_errno(e, errno, _("cannot put %s/%s back"), r->directory,
                            r->file_name);
     }
@@ -538,7 +511,6 @@ static int bring_back_from(const struct item_record *r, const char *path,
         close(dir);
         (void)rmdir(path);
     }
-    free(part);
     return rv;
 }
 

@@ -17,8 +17,6 @@
 #include <stdint.h>
 
 struct bitfield;
-struct item_layout;
-struct manifest;
 struct item_record;
 struct profiledb;
 struct err;
@@ -28,11 +26,6 @@ enum { REMOVAL_KEEP_S = 600 /* how long removed data can come back */ };
 #define REMOVAL_PLACE ".p2ptui-removed-" /* and the hash */
 
 const void *removal_lane(void);
-
-/* Delete the item's files `top` or `top`/... below `dir`, and directories that
- * are empty then. -1 with errno of the first that could not be deleted. */
-int removal_delete(const struct manifest *m, const struct item_layout *l,
-                   int dir, const char *top);
 
 /* Delete a directory that nobody else writes to, with all that is in it. */
 void removal_delete_scratch(const char *path);
@@ -44,11 +37,11 @@ struct bitfield *removal_unchanged(const struct item_record *r,
                                    const struct bitfield *files,
                                    char **changed);
 
-/* Forget the item and put its data, which has the name `top` now, aside. Where
+/* Forget the item and put its data aside, with its staging. Where
  * there is no place for that it is deleted at once. On failure all is as it
  * was. From under its final name only the `placed` files go (NULL: all). */
 int removal_take(struct profiledb *db, const struct item_record *r,
-                 const char *top, const struct bitfield *placed, struct err *e);
+                 const struct bitfield *placed, struct err *e);
 
 /* Bring back what was removed last: its record, or P2P_ENOENT. */
 int removal_undo(struct profiledb *db, struct item_record **out, struct err *e);

@@ -225,9 +225,9 @@ static bool was_renamed(struct storage *s, size_t file, bool was_placed)
 {
     bool result;
 
-    pthread_mutex_lock(&s->lock);
+    pthread_mutex_lock(&s->name_lock);
     result = !was_placed && storage_is_placed(s, file);
-    pthread_mutex_unlock(&s->lock);
+    pthread_mutex_unlock(&s->name_lock);
     return result;
 }
 
@@ -473,13 +473,19 @@ int storage_read_cached(struct storage *s, uint32_t piece, uint32_t offset,
 
 /* The first of our writes that go on at the same time sees whether the file is
  * as the last one left it. */
-static void begin_write(struct storage *s, size_t file,
-                        struct filecache_file *f)
+static int begin_write(struct storage *s, size_t file, struct filecache_file *f)
 {
     pthread_mutex_lock(&s->lock);
-    (void)is_touched(s, file, f);
+    if (is_touched(s, file, f)) {
+        pthread_mutex_unlock(&s->lock);
+        if (storage_claim(s, file, f->fd) < 0) {
+            return err_from_errno(errno);
+        }
+        pthread_mutex_lock(&s->lock);
+    }
     s->writers[file]++;
     pthread_mutex_unlock(&s->lock);
+    return 0;
 }
 
 static void end_write(struct storage *s, size_t file, struct filecache_file *f)
@@ -556,13 +562,15 @@ int storage_write_next(struct storage *s, int *dir, uint32_t piece,
     if (rv < 0) {
         return rv;
     }
-    begin_write(s, at.file, f);
-    rv = fd_pwrite_all(f->fd, data, size, at.offset);
+    rv = begin_write(s, at.file, f);
+    if (rv == 0) {
+        rv = fd_pwrite_all(f->fd, data, size, at.offset);
+        end_write(s, at.file, f);
+    }
     if (rv < 0) {
-        (void)err_set(e, rv, _("cannot write %s%s: %s"), s->path, PART_SUFFIX,
+        (void)err_set(e, rv, _("cannot write %s/%s: %s"), s->directory, s->part,
                       _(err_text(rv)));
     }
-    end_write(s, at.file, f);
     /* Behind the write, so that a sync that runs now is not the last one. */
     storage_note_piece(s, piece, at.file, size);
     filecache_release(f);
@@ -581,11 +589,13 @@ bool storage_clone(struct storage *s, uint32_t piece, uint32_t offset,
         get_file(s, at.file, true, &f, NULL) < 0) {
         return false;
     }
-    begin_write(s, at.file, f);
-    is_cloned = ioctl(f->fd, FICLONERANGE,
-                      &(struct file_clone_range){from, at.offset, size,
-                                                 at.offset}) == 0;
-    end_write(s, at.file, f);
+    is_cloned = begin_write(s, at.file, f) == 0;
+    if (is_cloned) {
+        is_cloned = ioctl(f->fd, FICLONERANGE,
+                          &(struct file_clone_range){from, at.offset, size,
+                                                     at.offset}) == 0;
+        end_write(s, at.file, f);
+    }
     storage_note_piece(s, piece, at.file, 0);
     filecache_release(f);
     return is_cloned;
@@ -695,15 +705,24 @@ bool storage_is_complete(const struct storage *s)
     return atomic_load(&s->is_complete);
 }
 
-char *storage_top(const struct storage *s)
+bool storage_has_base(const struct storage *s)
 {
-    return atomic_load(&s->is_complete) ? mem_strdup(s->name)
-                                        : storage_part_name(s);
+    return s->has_base;
 }
 
-const struct storage_base *storage_base(const struct storage *s)
+bool storage_is_update(const struct storage *s)
 {
-    return s->base;
+    return s->is_update;
+}
+
+bool storage_has_source(const struct storage *s, size_t file)
+{
+    return s->sources != NULL && s->sources[file].path != NULL;
+}
+
+const struct bitfield *storage_placed(const struct storage *s)
+{
+    return s->placed;
 }
 
 const struct bitfield *storage_skipped(const struct storage *s)

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: MIT */
 /* storage: the files of one item on this computer.
  *
- * A download lies at its final place from the first byte: sparse, under the
- * name NAME.part until every piece is verified, then renamed (never over
- * something that exists). Files are opened beneath the target directory only
- * (openat2 RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS, or component by component
- * where the kernel lacks it). A shared file is served only while its stamp is
- * the one that was hashed (storage_stamp.h).
+ * A download lies at its final place from the first byte: sparse, in its
+ * staging (disk/staging.h) until every piece is verified, then renamed (never
+ * over something that exists). Files are opened beneath the target directory
+ * only (openat2 RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS, or component by
+ * component where the kernel lacks it). A shared file is served only while its
+ * stamp is the one that was hashed (storage_stamp.h).
  *
  * Functions marked "worker" block and are called from disk jobs; several
  * workers may use one storage at once.
@@ -29,49 +29,48 @@ struct manifest;
 struct err;
 struct iovec;
 
-/* Prepare a download; the directory is made when missing. Worker. Refuses when
- * the final name exists (P2P_EEXIST) and there is no .part of ours, or a .part
- * that is not. */
+/* Prepare a download that is only renamed at its end, and knows nothing of what
+ * lies at its place; update/storage_update.h does. Worker. */
 int storage_create_at(const struct storage_site *at, struct storage **out,
                       struct err *e);
 
-/* Before that, for a .part that is not ours: set `*out` if it is an unfinished
- * copy of the item, else P2P_EEXIST. 0 also when there is none. Worker. */
-int storage_take_part(const struct item_record *r, struct storage **out,
-                      struct err *e);
+/* For `count` pieces from `first` on, in a directory that is thrown away. */
+int storage_create_scratch(const struct manifest *m, const char *directory,
+                           uint32_t first, uint32_t count, struct storage **out,
+                           struct err *e);
 
-/* Is the .part in `dir` an unfinished copy of the item, with none but `files`
- * (NULL: all)? Else it may be somebody's own: P2P_EEXIST with the cause. */
-int storage_check_part(const struct item_record *r, int dir,
-                       const struct bitfield *files, struct err *e);
+/* For one of update/storage_update.h: make its staging, or clear what lies
+ * there and is not needed. `overtaken` (may be NULL) was downloaded into it.
+ * Worker. */
+int storage_begin(struct storage *s, const struct item_record *overtaken,
+                  struct err *e);
 
 /* Does its path still lead to the directory that it writes to? Worker. */
 bool storage_has_directory(const struct storage *s);
 
-/* Did storage_create_at() find a .part of this item, which may hold pieces? */
+/* Was its staging there already, which may hold pieces? */
 bool storage_was_begun(const struct storage *s);
 
-/* Take what has the final name already, when every piece of it matches: the
- * storage is complete and has its stamps. No file is written to. P2P_ENOENT
- * when there is nothing, or something else. Worker. */
-int storage_find(const struct storage_site *at, struct storage **out,
-                 bool *was_loaded, struct err *e);
-
-/* Open what a former run left (.part, or the complete item). Worker. P2P_ENOENT
- * when it is gone. Without `complete` the storage may still turn out to be
- * complete: the former run ended right after the rename. */
-int storage_open_at(const struct storage_site *at, bool complete,
-                    struct storage **out, struct err *e);
+/* Open a complete item. Worker. P2P_ENOENT when it is gone. */
+int storage_open_at(const struct storage_site *at, struct storage **out,
+                    struct err *e);
 struct storage *storage_ref(struct storage *s);
 void storage_unref(struct storage *s); /* NULL is allowed; any thread */
 
 const char *storage_directory(const struct storage *s);
 const char *storage_path(const struct storage *s); /* final absolute path */
 const struct item_layout *storage_layout(const struct storage *s);
-char *storage_top(const struct storage *s); /* "NAME.part" or "NAME"; free() */
 bool storage_is_complete(const struct storage *s);
 
-const struct storage_base *storage_base(const struct storage *s); /* or NULL */
+/* Did its place hold something of the item; of another version? */
+bool storage_has_base(const struct storage *s);
+bool storage_is_update(const struct storage *s);
+
+/* The files that have their final name; NULL if all had from the start. */
+const struct bitfield *storage_placed(const struct storage *s);
+
+/* Of the files that are not downloaded, only placed ones are `verified`. */
+void storage_put_placed(const struct storage *s, struct bitfield *verified);
 
 /* Pieces that are not to be loaded (NULL: none), and the bytes of the others.
  */
@@ -107,7 +106,9 @@ int storage_write_next(struct storage *s, int *dir, uint32_t piece,
                        uint32_t offset, const void *data, size_t size,
                        struct err *e);
 
-/* Write the blocks of a piece that the base's file at its path has too, and set
+bool storage_has_source(const struct storage *s, size_t file);
+
+/* Write the blocks of a piece that the source of its file has too, and set
  * them in `blocks`. Unless `leaves` are known that is all or none, and all sets
  * the leaves. 1, or 0 when the file has nothing there, or a code. Worker. */
 int storage_reuse_piece(struct storage *s, uint32_t piece,
@@ -135,13 +136,14 @@ struct bitfield *storage_take_bad(struct storage *s); /* or NULL; any thread */
 struct storage_task;
 bool storage_finish_all(const struct storage_task *tasks, size_t count);
 
-/* The same for some `files` of a choice; the storage stays incomplete. Those
- * that prove bad stay in the .part. Worker. */
-int storage_finish_some(struct storage *s, const struct bitfield *files,
+/* The same for the files that are whole in `verified`; the storage stays
+ * incomplete. 1, or 0 when none waits for its name, or a code. Worker. */
+int storage_finish_some(struct storage *s, const struct bitfield *verified,
                         struct err *e);
 
-/* Are all files as our last write left them? Worker. */
-bool storage_is_ours(struct storage *s);
+/* Before the staging is deleted: what others wrote there goes to the trash.
+ * Worker. */
+int storage_rescue_all(struct storage *s, struct err *e);
 
 /* Read and hash one piece: leaves (SHA-256 each) into `leaves` (room for
  * piece_length/16384) and whether it matches the manifest. Worker. */

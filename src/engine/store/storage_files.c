@@ -10,15 +10,16 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "crypto/merkle.h"
+#include "crypto/sha256.h"
 #include "engine/disk/attributes.h"
 #include "engine/disk/beneath.h"
 #include "engine/disk/guard.h"
 #include "engine/disk/layout.h"
+#include "engine/disk/staging.h"
 #include "engine/store/choice.h"
-#include "engine/store/item.h"
-#include "engine/store/storage_site.h"
+#include "engine/store/storage.h"
 #include "engine/store/storage_stamp.h"
-#include "engine/store/itemrecord.h"
 #include "util/bitfield.h"
 #include "util/clock.h"
 #include "util/err.h"
@@ -28,6 +29,7 @@
 #include "wire/manifest.h"
 
 #define NS_PER_S INT64_C(1000000000)
+enum { RESCUES_MAX = 5 /* then somebody writes to it all the time */ };
 
 /* ---- Life --------------------------------------------------------------- */
 
@@ -44,11 +46,14 @@ struct storage *storage_new(const struct storage_site *at)
     s->directory = mem_strdup(directory);
     s->name = mem_strdup(at->name != NULL ? at->name : m->name);
     s->layout = layout_ref(at->layout);
-    s->part = part_name(s->name);
+    s->part = at->staging != NULL ? mem_strdup(at->staging)
+                                  : staging_plain_name(s->name);
     s->path = mem_printf("%s%s%s", directory,
                          strcmp(directory, "/") == 0 ? "" : "/", s->name);
     pthread_mutex_init(&s->lock, NULL);
     pthread_mutex_init(&s->sync_lock, NULL);
+    pthread_mutex_init(&s->name_lock, NULL);
+    pthread_mutex_init(&s->claim_lock, NULL);
     s->dirty = bitfield_new((uint32_t)m->file_count);
     s->unsynced = bitfield_new(m->piece_count);
     s->syncfs_fd = -1;
@@ -68,6 +73,9 @@ void storage_free(struct storage *s)
 {
     pthread_mutex_destroy(&s->lock);
     pthread_mutex_destroy(&s->sync_lock);
+    pthread_mutex_destroy(&s->name_lock);
+    pthread_mutex_destroy(&s->claim_lock);
+    staging_unlock(s->staging_lock);
     bitfield_free(s->chosen);
     bitfield_free(s->placed);
     bitfield_free(s->skipped);
@@ -79,12 +87,13 @@ void storage_free(struct storage *s)
     bitfield_free(s->unsynced);
     fd_close(s->syncfs_fd);
     layout_unref(s->layout);
-    if (s->base != NULL) {
-        item_record_free(s->base->record);
-        free(s->base->files);
-        free(s->base);
-        bitfield_free(s->update.wanted);
-        free(s->update.notice);
+    for (size_t i = 0; s->sources != NULL && i < s->m->file_count; i++) {
+        free(s->sources[i].directory);
+        free(s->sources[i].path);
+    }
+    free(s->sources);
+    if (s->ops != NULL) {
+        s->ops->free(s);
     }
     free(s->writers);
     free(s->stamps);
@@ -123,11 +132,6 @@ char *storage_final_path(const struct storage *s, size_t file)
 char *storage_relative_path(const struct storage *s, size_t file)
 {
     return path_below(s, storage_is_placed(s, file) ? s->name : s->part, file);
-}
-
-char *storage_part_name(const struct storage *s)
-{
-    return mem_strdup(s->part);
 }
 
 /* Drivers of FAT, exFAT and NTFS refuse some characters with ENOENT or EINVAL.
@@ -256,10 +260,7 @@ static int make_file(struct storage *s, int dir, size_t file, const char *path,
         errno = ENOENT;
         return -1;
     }
-    (void)part_make_directory(s->base != NULL ? s->base->record->manifest->hash
-                                              : s->m->hash,
-                              dir, s->part);
-    if (s->base != NULL) {
+    if (s->has_base && mkdirat(dir, s->part, 0777) == 0) {
         attributes_make_private(dir, s->part);
     }
     parent = beneath_open_parent(dir, path, true, &last);
@@ -302,18 +303,112 @@ static void note_touched(struct storage *s, size_t file)
     pthread_mutex_unlock(&s->lock);
 }
 
+/* A block of zeros is one that was never written. */
+static bool has_gap(uint8_t (*leaves)[32], uint32_t length)
+{
+    static const uint8_t zeros[MERKLE_BLOCK];
+    uint32_t last = (length - 1) / MERKLE_BLOCK;
+    uint8_t empty[32] = {0};
+
+    for (uint32_t i = 0; i <= last; i++) {
+        if (i == 0 || i == last) {
+            sha256_digest(zeros,
+                          i < last ? MERKLE_BLOCK : length - i * MERKLE_BLOCK,
+                          empty);
+        }
+        if (memcmp(leaves[i], empty, sizeof empty) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A kill within a write of ours leaves no sign either, but then each piece is
+ * verified or unfinished. */
+static bool has_foreign_piece(struct storage *s, const struct manifest_file *f)
+{
+    uint8_t(*leaves)[32] =
+        mem_calloc(s->m->piece_length / MERKLE_BLOCK, sizeof *leaves);
+    bool fits = true;
+
+    for (uint32_t i = 0; i < f->piece_count && fits; i++) {
+        uint64_t offset;
+        uint32_t length;
+
+        (void)manifest_piece(s->m, f->first_piece + i, &offset, &length);
+        fits =
+            storage_hash_piece(s, f->first_piece + i, leaves, &fits, NULL) ==
+                0 &&
+            (fits || (bitfield_test(s->assumed, (uint32_t)(f - s->m->files)) &&
+                      has_gap(leaves, length)));
+    }
+    free(leaves);
+    return !fits;
+}
+
+/* With `claim_lock`. While we write ourselves it does not show. */
+static int claim(struct storage *s, size_t file, int fd)
+{
+    const struct manifest_file *f = &s->m->files[file];
+    struct storage_stamp now = {0};
+    struct stat status;
+    int rv = 0;
+
+    pthread_mutex_lock(&s->lock);
+    if (s->writers[file] == 0 && fstat(fd, &status) == 0) {
+        storage_make_stamp(&status, &now);
+    }
+    pthread_mutex_unlock(&s->lock);
+    if (now.size == 0 || guard_get(now.mtime_ns) != GUARD_NONE ||
+        (now.size == f->size &&
+         (!s->is_guarded || storage_is_our_time(s, file, now.mtime_ns)))) {
+        return 0;
+    }
+    if (s->ops != NULL && (now.size != f->size || has_foreign_piece(s, f))) {
+        char *path = storage_relative_path(s, file);
+
+        errno = EBUSY;
+        rv = ++s->rescues % (RESCUES_MAX + s->m->file_count) == 0
+                 ? -1
+                 : s->ops->rescue(s, path);
+        free(path);
+    }
+    if (rv == 0) {
+        note_touched(s, file);
+        guard_put(fd, GUARD_TOUCHED);
+    }
+    return rv;
+}
+
+int storage_claim(struct storage *s, size_t file, int fd)
+{
+    int rv;
+
+    pthread_mutex_lock(&s->claim_lock);
+    rv = claim(s, file, fd);
+    pthread_mutex_unlock(&s->claim_lock);
+    return rv;
+}
+
 /* Bring a file we write to its size; refuse one with a second name, which may
  * lie outside. */
-static int prepare_file(struct storage *s, size_t file, int fd,
-                        const struct stat *status)
+static int prepare_file(struct storage *s, size_t file, int fd)
 {
-    bool is_new = status->st_size == 0 && !is_seen(s, file);
+    struct stat status;
+    bool is_new;
 
-    if (status->st_nlink > 1) {
+    if (fstat(fd, &status) < 0) {
+        return -1;
+    }
+    is_new = status.st_size == 0 && !is_seen(s, file);
+    if (status.st_nlink > 1) {
         errno = EMLINK;
         return -1;
     }
-    if ((uint64_t)status->st_size == s->m->files[file].size) {
+    if (claim(s, file, fd) < 0) {
+        return -1;
+    }
+    if ((uint64_t)status.st_size == s->m->files[file].size) {
         return 0;
     }
     if (ftruncate(fd, (off_t)s->m->files[file].size) < 0) {
@@ -339,9 +434,13 @@ int storage_open_beneath(struct storage *s, int dir, size_t file, bool writable,
             fd = beneath_open_file(dir, path, O_RDWR, &status);
         }
     }
-    if (fd >= 0 && writable && prepare_file(s, file, fd, &status) < 0) {
-        fd_close(fd);
-        return -1;
+    if (fd >= 0 && writable) {
+        pthread_mutex_lock(&s->claim_lock);
+        if (prepare_file(s, file, fd) < 0) {
+            fd_close(fd);
+            fd = -1;
+        }
+        pthread_mutex_unlock(&s->claim_lock);
     }
     return fd;
 }

@@ -4,11 +4,10 @@
  *
  * Names on disk, beneath the target directory:
  *
- *   one file      NAME.part          --storage_finish--> NAME
- *   a directory   NAME.part/a/b.txt  --storage_finish--> NAME/a/b.txt
+ *   one file      STAGING          --storage_finish--> NAME
+ *   a directory   STAGING/a/b.txt  --storage_finish--> NAME/a/b.txt
  *
- * When only some files are chosen, each is moved by itself: NAME may hold those
- * of an earlier choice, which are "placed" and never written to.
+ * NAME may hold some files already, which are "placed" and never written to.
  *
  * Files of a directory are made when their first byte is written.
  *
@@ -24,19 +23,33 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "engine/disk/part.h"
+#include "engine/disk/mark.h"
 
 struct bitfield;
 struct err;
 struct item_layout;
+struct item_record;
 struct manifest;
-struct profiledb;
 struct stat;
-struct storage_base;
+struct staging_lock;
+struct storage;
 struct storage_site;
+struct storage_source;
 struct storage_stamp;
 
 enum { STORAGE_SYNC_FEW = 64 }; /* files: they are always synced one by one */
+
+/* What only update/storage_update.c can do for a storage; for workers. */
+struct storage_ops {
+    int (*stage)(struct storage *s, int dir,
+                 const struct item_record *overtaken, struct err *e);
+    /* Give the chosen files their names. 1 when one rename does that. */
+    int (*apply)(struct storage *s, struct err *e);
+    /* Copy a staged file that somebody else wrote to the trash; -1 with errno.
+     */
+    int (*rescue)(struct storage *s, const char *path);
+    void (*free)(struct storage *s);
+};
 
 struct storage {
     atomic_uint refs;
@@ -46,24 +59,23 @@ struct storage {
     char *name, *part;
     char *path; /* directory/name */
     atomic_bool is_complete;
-    bool was_begun; /* its .part was there before */
+    bool was_begun; /* its staging was there before */
+    struct staging_lock *staging_lock;
+    struct mark mark; /* for when it is finished */
 
-    /* NULL unless only a part of it is loaded, or has its final name. */
-    struct bitfield *chosen;          /* files */
-    struct bitfield *_Atomic placed;  /* files */
-    struct bitfield *_Atomic skipped; /* pieces */
+    /* NULL in one that is complete from the start. */
+    struct bitfield *chosen;  /* files; also NULL for all */
+    struct bitfield *placed;  /* files */
+    struct bitfield *skipped; /* pieces */
     uint64_t wanted_bytes;
     bool is_scratch; /* it never gets a final name */
 
-    struct storage_base *base; /* of an update; or NULL */
-    struct storage_update {    /* update/storage_update.c */
-        int (*apply)(struct storage *s, struct err *e); /* gives the names */
-        struct profiledb *db;
-        struct manifest *manifest; /* `m` */
-        struct bitfield *wanted;   /* files; NULL: all */
-        char *notice;              /* under the lock */
-        bool brings_back, has_part, is_done;
-    } update;
+    /* These never change once it is open. */
+    const struct storage_ops *ops;  /* or NULL */
+    struct storage_update *update;  /* theirs */
+    struct storage_source *sources; /* for each file; or NULL */
+    bool has_base, is_update;       /* the latter: of another version */
+    bool may_clone;
 
     pthread_mutex_t lock;
     struct storage_stamp *stamps; /* what files must look like, or NULL */
@@ -80,20 +92,23 @@ struct storage {
     uint64_t device, inode; /* of `directory` at first; 0: it was missing */
     atomic_size_t undated;  /* files whose date the disk did not take */
     const atomic_bool *is_cancelled; /* nobody wants it any more; or NULL */
+    unsigned rescues;                /* under `claim_lock` */
     unsigned tries;                  /* how often that was found at the end */
     struct bitfield *bad;            /* the pieces that were bad then */
-    int sync_code;             /* of a failed sync, until storage_take_lost() */
-    pthread_mutex_t sync_lock; /* one sync at a time; taken before `lock` */
+    int sync_code; /* of a failed sync, until storage_take_lost() */
+    /* These are taken before `lock`. */
+    pthread_mutex_t sync_lock;  /* one sync at a time */
+    pthread_mutex_t name_lock;  /* while files get their names */
+    pthread_mutex_t claim_lock; /* while a file is made ready for a write */
 };
 
 /* With one reference, nothing on the disk yet. */
 struct storage *storage_new(const struct storage_site *at);
 void storage_free(struct storage *s); /* without asking for references */
 
-/* "NAME.part" or "NAME", and below it the file; free(). */
+/* STAGING or NAME, and below it the file; free(). */
 char *storage_relative_path(const struct storage *s, size_t file);
 char *storage_final_path(const struct storage *s, size_t file); /* "NAME/..." */
-char *storage_part_name(const struct storage *s);
 
 /* Does the file lie under its final name? */
 bool storage_is_placed(const struct storage *s, size_t file);
@@ -119,6 +134,14 @@ int storage_open_directory(const struct storage *s, struct err *e);
 /* Open a file below it, and make one that is to be written; -1 with errno. */
 int storage_open_beneath(struct storage *s, int dir, size_t file, bool writable,
                          const char *path);
+
+/* Before a write: rescue the file if somebody else wrote to it. -1 with errno.
+ */
+int storage_claim(struct storage *s, size_t file, int fd);
+
+/* Lock the staging if it is there; and before that make it if not. */
+int storage_lock(struct storage *s, int dir, struct err *e);
+int storage_stage(struct storage *s, int dir, struct err *e);
 
 /* Give a file whose content is complete the date that the manifest has for it.
  * False when there is none, or the file system refuses. */

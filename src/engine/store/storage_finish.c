@@ -13,24 +13,20 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "engine/disk/attributes.h"
 #include "engine/disk/beneath.h"
 #include "engine/disk/dirsync.h"
 #include "engine/disk/disk.h"
 #include "engine/disk/extras.h"
 #include "engine/disk/filecache.h"
 #include "engine/disk/guard.h"
-#include "engine/disk/part.h"
-#include "engine/disk/sidecar.h"
+#include "engine/disk/staging.h"
 #include "engine/store/choice.h"
-#include "engine/store/itemrecord.h"
 #include "engine/store/storage_files.h"
 #include "engine/store/storage_sync.h"
 #include "util/bitfield.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/intl.h"
-#include "util/map.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 
@@ -143,9 +139,6 @@ void storage_trust(struct storage *s)
     int dir = storage_open_directory(s, NULL);
     uint32_t i;
 
-    if (dir >= 0 && s->base == NULL) { /* after an older release, or a kill */
-        part_set_stage(s->m, dir, s->part, PART_UNFINISHED);
-    }
     for (i = 0; i < bitfield_size(s->touched) && dir >= 0; i++) {
         char *path;
         int fd;
@@ -167,19 +160,26 @@ void storage_trust(struct storage *s)
     }
 }
 
-bool storage_is_ours(struct storage *s)
+int storage_rescue_all(struct storage *s, struct err *e)
 {
-    struct storage_stamp *now = mem_calloc(s->m->file_count + 1, sizeof *now);
-    size_t missing = 0;
-    bool result = storage_look(s, now, &missing, NULL) == 0 && missing == 0;
+    int dir = storage_open_directory(s, NULL);
+    int rv = 0;
 
-    for (size_t i = 0; i < s->m->file_count && result; i++) {
-        result = now[i].size == s->m->files[i].size &&
-                 (now[i].size == 0 || !s->is_guarded ||
-                  storage_is_our_time(s, i, now[i].mtime_ns));
+    for (size_t i = 0; dir >= 0 && rv == 0 && i < s->m->file_count; i++) {
+        char *path = storage_relative_path(s, i);
+        struct stat status;
+        int fd = storage_is_placed(s, i)
+                     ? -1
+                     : beneath_open_file(dir, path, O_RDONLY, &status);
+
+        if (fd >= 0 && storage_claim(s, i, fd) < 0) {
+            rv = STORAGE_FAIL(s, _("cannot delete %s/%s"), path, e);
+        }
+        fd_close(fd);
+        free(path);
     }
-    free(now);
-    return result;
+    fd_close(dir);
+    return rv;
 }
 
 /* ---- At the end --------------------------------------------------------- */
@@ -204,6 +204,7 @@ static int hash_again(struct storage *s, size_t file, struct err *e)
     return rv;
 }
 
+/* Opening it for a write gives it its size. */
 static int make_empty(struct storage *s, int dir, size_t file, const char *path,
                       struct err *e)
 {
@@ -296,9 +297,15 @@ static int complete_file(struct storage *s, struct beneath_cache *cache,
     const struct manifest_file *f = &s->m->files[file];
     char *path = storage_relative_path(s, file);
     struct stat status;
-    int rv = f->size == 0 ? make_empty(s, dir, file, path, e) : 0;
+    const bool is_there = beneath_stat_next(cache, dir, path, &status) == 0;
+    int rv = 0;
 
-    if (rv == 0 && beneath_stat_next(cache, dir, path, &status) < 0) {
+    if (f->size == 0 || (is_there && (uint64_t)status.st_size > f->size)) {
+        rv = make_empty(s, dir, file, path, e);
+        if (rv == 0 && beneath_stat(dir, path, &status) < 0) {
+            rv = STORAGE_FAIL(s, _("cannot examine %s/%s"), path, e);
+        }
+    } else if (!is_there) {
         rv = STORAGE_FAIL(s, _("cannot examine %s/%s"), path, e);
     }
     if (rv == 0) {
@@ -346,14 +353,6 @@ static int complete_files(struct storage *s, struct err *e)
         }
     }
     beneath_cache_close(&cache);
-    if (rv == 0 && s->m->extra_count > 0 && s->chosen == NULL) {
-        char *part = storage_part_name(s);
-
-        if (extras_make(s->m, s->layout, dir, part) < 0) {
-            rv = STORAGE_FAIL(s, _("cannot make %s/%s"), part, e);
-        }
-        free(part);
-    }
     if (rv == 0) {
         storage_expect(s, stamps);
     }
@@ -380,8 +379,8 @@ static int tell_bad(struct storage *s, struct err *e)
         s->tries = 0; /* until somebody asks for it again */
         return err_set(
             e, P2P_EVERIFY,
-            _("another program keeps writing to %s%s; end it, then 'resume'"),
-            s->path, PART_SUFFIX);
+            _("another program keeps writing to %s/%s; end it, then 'resume'"),
+            s->directory, s->part);
     }
     return err_set(e, P2P_EVERIFY,
                    ngettext("another program wrote to it meanwhile: %u piece "
@@ -400,70 +399,26 @@ struct bitfield *storage_take_bad(struct storage *s)
     return bad;
 }
 
-static int place_file(struct storage *s, int dir, size_t file, struct err *e)
-{
-    char *from = storage_relative_path(s, file);
-    char *to = storage_final_path(s, file);
-    const char *last;
-    int old = beneath_open_parent(dir, from, false, &last);
-    int new = old < 0 ? -1 : beneath_open_parent(dir, to, true, &last);
-    int rv = 0;
-
-    if (new >= 0) {
-        attributes_prepare(old, last, new, last,
-                           s->m->files[file].is_executable, false);
-    }
-    pthread_mutex_lock(&s->lock); /* readers see both or neither */
-    if (new < 0 || beneath_rename(old, last, new, last) < 0) {
-        rv = STORAGE_FAIL(s, _("cannot give %s/%s its final name"), from, e);
-    } else {
-        renew_ctime(s, dir, to, &s->stamps[file]);
-        (void)bitfield_set(s->placed, (uint32_t)file);
-        (void)bitfield_set(s->dirty, (uint32_t)file); /* its new directory */
-    }
-    pthread_mutex_unlock(&s->lock);
-    beneath_remove_parents(dir, from);
-    fd_close(new);
-    fd_close(old);
-    free(to);
-    free(from);
-    return rv;
-}
-
-/* Links and empty directories come with the last file. */
-static int place_chosen(struct storage *s, int dir, struct err *e)
-{
-    char *part = storage_part_name(s);
-    int rv = 0;
-
-    for (size_t i = 0; i < s->m->file_count && rv == 0; i++) {
-        rv = storage_is_pending(s, i) ? place_file(s, dir, i, e) : 0;
-    }
-    (void)unlinkat(dir, part, AT_REMOVEDIR);
-    free(part);
-    if (rv == 0 && bitfield_is_full(s->chosen) &&
-        extras_make(s->m, s->layout, dir, s->name) < 0) {
-        rv = STORAGE_FAIL(s, _("cannot make %s/%s"), s->name, e);
-    }
-    filecache_forget(s); /* open for writing */
-    return rv == 0 ? storage_sync(s, e) : rv;
-}
-
 static int place_whole(struct storage *s, int dir, struct err *e)
 {
-    char *part = storage_part_name(s);
     int rv = 0;
 
+    if (s->m->extra_count > 0 &&
+        extras_make(s->m, s->layout, dir, s->part) < 0) {
+        return STORAGE_FAIL(s, _("cannot make %s/%s"), s->part, e);
+    }
     pthread_mutex_lock(&s->lock); /* readers see both or neither */
-    if (beneath_rename(dir, part, dir, s->name) < 0) {
-        rv = STORAGE_FAIL(s, _("cannot give %s/%s its final name"), part, e);
+    if (beneath_rename(dir, s->part, dir, s->name) < 0) {
+        rv = STORAGE_FAIL(s, _("cannot give %s/%s its final name"), s->part, e);
     } else if (!s->m->is_directory) {
         renew_ctime(s, dir, s->name, s->stamps);
+    }
+    if (rv == 0 && s->placed != NULL) {
+        bitfield_set_all(s->placed);
     }
     atomic_store(&s->is_complete, rv == 0);
     pthread_mutex_unlock(&s->lock);
     filecache_forget(s); /* open for writing */
-    free(part);
     return rv;
 }
 
@@ -485,27 +440,12 @@ static int sync_and_place(struct storage *s, struct err *e)
     if (dir < 0) {
         return dir;
     }
-    rv = s->base != NULL     ? s->update.apply(s, e)
-         : s->chosen != NULL ? place_chosen(s, dir, e)
-                             : place_whole(s, dir, e);
+    pthread_mutex_lock(&s->name_lock);
+    rv = s->ops != NULL ? s->ops->apply(s, e) : 1;
+    rv = rv > 0 ? place_whole(s, dir, e) : rv;
+    pthread_mutex_unlock(&s->name_lock);
     close(dir);
     return rv;
-}
-
-/* Of a NAME.part that is itself renamed. */
-static void set_stage(const struct storage *s, enum part_stage stage)
-{
-    const struct manifest *m =
-        s->base != NULL ? s->base->record->manifest : s->m;
-    const bool is_used = s->base == NULL || s->update.has_part;
-    int dir = is_used && (!s->m->is_directory || s->chosen == NULL)
-                  ? storage_open_directory(s, NULL)
-                  : -1;
-
-    if (dir >= 0) {
-        part_set_stage(m, dir, s->part, stage);
-        close(dir);
-    }
 }
 
 static int give_name(struct storage *s, struct err *e)
@@ -513,14 +453,18 @@ static int give_name(struct storage *s, struct err *e)
     int rv = 0;
 
     if (!atomic_load(&s->is_complete)) { /* or only the last sync failed */
-        set_stage(s, PART_FINAL); /* before the stamps, for their ctime */
+        int dir = storage_open_directory(s, NULL);
+
+        mark_write(dir, s->part, &s->mark); /* before the stamps' ctime */
+        fd_close(dir);
         rv = complete_files(s, e);
         rv = rv == 0 ? tell_bad(s, e) : rv;
         rv = rv == 0 ? sync_and_place(s, e) : rv;
-        if (rv != 0) {
-            set_stage(s, PART_UNFINISHED);
-        }
         atomic_store(&s->is_complete, rv == 0);
+    }
+    if (rv == 0) {
+        staging_unlock(s->staging_lock);
+        s->staging_lock = NULL;
     }
     return rv;
 }
@@ -559,55 +503,53 @@ bool storage_finish_all(const struct storage_task *tasks, size_t count)
     return true;
 }
 
-/* A database without its journal is another database. */
-static void hold_back_sidecars(struct storage *s, const struct bitfield *all)
+/* The chosen files that are whole in `verified`, but for `bad` pieces; and the
+ * placed ones, which keep their stamps. Returns the bytes of the former. */
+static uint64_t choose_whole(struct storage *s, const struct bitfield *verified,
+                             const struct bitfield *bad)
 {
-    struct map *stems = map_new();
+    uint64_t bytes = 0;
 
-    for (uint32_t i = 0; i < s->m->file_count; i++) {
-        const char *path = s->m->files[i].true_path;
-
-        if (bitfield_test(all, i) && !bitfield_test(s->chosen, i)) {
-            map_put(stems, path, sidecar_stem(path), s);
-        }
-    }
-    for (uint32_t i = 0; i < s->m->file_count; i++) {
-        const char *path = s->m->files[i].true_path;
-
-        if (!bitfield_test(s->placed, i) &&
-            map_get(stems, path, sidecar_stem(path)) != NULL) {
-            bitfield_clear(s->chosen, i);
-        }
-    }
-    map_free(stems, NULL);
-}
-
-int storage_finish_some(struct storage *s, const struct bitfield *files,
-                        struct err *e)
-{
-    struct bitfield *all = s->chosen;
-    int rv;
-
-    s->chosen = choice_copy(files);
-    choice_add(s->chosen, s->placed); /* they keep their stamps */
-    for (uint32_t i = 0; i < s->m->file_count; i++) {
-        if (!bitfield_test(all, i)) {
-            bitfield_clear(s->chosen, i);
-        }
-    }
-    rv = complete_files(s, e);
     for (uint32_t i = 0; i < s->m->file_count; i++) {
         const struct manifest_file *f = &s->m->files[i];
 
-        if (f->piece_count > 0 &&
-            bitfield_count_range(s->bad, f->first_piece,
-                                 f->first_piece + f->piece_count) > 0) {
+        if (!storage_is_pending(s, i)) {
+            continue;
+        }
+        if (!choice_is_whole(f, verified) ||
+            (bad != NULL && f->piece_count > 0 &&
+             bitfield_count_range(bad, f->first_piece,
+                                  f->first_piece + f->piece_count) > 0)) {
             bitfield_clear(s->chosen, i);
+        } else {
+            bytes += f->size;
         }
     }
-    hold_back_sidecars(s, all);
-    rv = rv == 0 ? sync_and_place(s, e) : rv;
+    return bytes;
+}
+
+int storage_finish_some(struct storage *s, const struct bitfield *verified,
+                        struct err *e)
+{
+    struct bitfield *all = s->chosen;
+    bool has_some;
+    int rv = 0;
+
+    s->chosen = choice_copy(all);
+    has_some = choose_whole(s, verified, NULL) > 0 &&
+               bitfield_count(s->chosen) < bitfield_count(all);
+    if (has_some) {
+        rv = complete_files(s, e);
+        (void)choose_whole(s, verified, s->bad);
+        rv = rv == 0 ? sync_and_place(s, e) : rv;
+        rv = rv == 0 ? sync_directory(s, e) : rv;
+    }
     bitfield_free(s->chosen);
     s->chosen = all;
-    return rv == 0 ? sync_directory(s, e) : rv;
+    for (uint32_t i = 0; i < s->m->file_count; i++) {
+        if (bitfield_test(s->placed, i)) {
+            choice_put_pieces(&s->m->files[i], s->skipped, true);
+        }
+    }
+    return rv < 0 ? rv : has_some;
 }

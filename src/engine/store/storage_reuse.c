@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* storage_reuse: blocks of a changed file that its old version has too. */
+/* storage_reuse: blocks that a file on this computer has already. */
 #include "config.h"
 
 #include "engine/store/storage.h"
@@ -13,8 +13,6 @@
 #include "crypto/merkle.h"
 #include "crypto/sha256.h"
 #include "engine/disk/beneath.h"
-#include "engine/disk/layout.h"
-#include "engine/store/itemrecord.h"
 #include "engine/store/storage_files.h"
 #include "util/bitfield.h"
 #include "util/clock.h"
@@ -25,7 +23,7 @@
 
 enum { CLONE_LEAST = 4 * MANIFEST_BLOCK };
 
-/* What the old file holds at the place of a piece. */
+/* What the source holds at the place of a piece. */
 struct old_piece {
     uint32_t piece;
     int fd;
@@ -34,20 +32,13 @@ struct old_piece {
     uint32_t length; /* of the new piece; `data` is filled up with zeros */
 };
 
-static int open_old(const struct storage *s, const struct manifest_file *f,
-                    struct stat *status)
+static int open_source(const struct storage_source *source, struct stat *status)
 {
-    const struct item_record *r = s->base->record;
-    uint32_t file = s->base->files[f - s->m->files];
-    char *path = r->manifest->is_directory
-                     ? mem_printf("%s/%s", r->file_name,
-                                  layout_file(r->layout, r->manifest, file))
-                     : mem_strdup(r->file_name);
-    int dir = storage_open_directory(s, NULL);
-    int fd = dir < 0 ? -1 : beneath_open_file(dir, path, O_RDONLY, status);
+    int dir = open(source->directory, O_PATH | O_DIRECTORY | O_CLOEXEC);
+    int fd =
+        dir < 0 ? -1 : beneath_open_file(dir, source->path, O_RDONLY, status);
 
     fd_close(dir);
-    free(path);
     return fd;
 }
 
@@ -66,16 +57,14 @@ static bool read_old(struct old_piece *o, uint64_t offset)
 }
 
 /* A clone holds what was hashed only if the file has not changed since, which
- * a young ctime may not show. A repair keeps off the extents that went bad. */
+ * a young ctime may not show. */
 static bool clone_span(struct storage *s, const struct old_piece *o,
                        uint32_t offset, uint32_t size)
 {
     struct stat now;
 
     return size >= CLONE_LEAST && o->status.st_ctime < clock_wall() - 1 &&
-           memcmp(s->base->record->manifest->hash, s->m->hash, MANIFEST_HASH) !=
-               0 &&
-           storage_clone(s, o->piece, offset, size, o->fd) &&
+           s->may_clone && storage_clone(s, o->piece, offset, size, o->fd) &&
            fstat(o->fd, &now) == 0 && now.st_ctime == o->status.st_ctime;
 }
 
@@ -112,7 +101,7 @@ int storage_reuse_piece(struct storage *s, uint32_t piece,
     merkle_hash *found = mem_calloc(count, sizeof *found), root;
     int rv = 0;
 
-    o.fd = open_old(s, f, &o.status);
+    o.fd = open_source(&s->sources[f - s->m->files], &o.status);
     if (read_old(&o, offset)) {
         sha256_leaves(o.data, o.length, found);
         merkle_piece_root((const merkle_hash *)found, count, f->size,

@@ -3,10 +3,7 @@
 #ifndef P2P_ENGINE_STORAGE_SITE_H
 #define P2P_ENGINE_STORAGE_SITE_H
 
-#include <stdint.h>
-
 struct item_layout;
-struct item_record;
 struct manifest;
 
 /* `m` is borrowed and must outlive the storage. */
@@ -15,14 +12,13 @@ struct storage_site {
     struct item_layout *layout; /* the paths below `name` */
     const char *directory;      /* absolute */
     const char *name;           /* NULL: that of the manifest */
+    const char *staging;        /* beside it; NULL: "NAME.part" */
 };
 
-/* What an update starts from. It never changes, so any thread may read it. */
-struct storage_base {
-    struct item_record *record; /* a copy of the stored one */
-    /* For each file, one of the base or UINT32_MAX. A file that is built in
-     * NAME.part replaces that one. */
-    uint32_t *files;
+/* A file on this computer that may have blocks of one that is downloaded. */
+struct storage_source {
+    char *directory;
+    char *path; /* beneath that; NULL: there is none */
 };
 
 #endif /* P2P_ENGINE_STORAGE_SITE_H */

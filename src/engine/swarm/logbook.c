@@ -11,7 +11,6 @@
 #include "engine/store/journal.h"
 #include "engine/store/leaves.h"
 #include "engine/store/storage.h"
-#include "engine/store/storage_choice.h"
 #include "engine/store/storage_sync.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
@@ -77,8 +76,7 @@ static void free_entries(struct logbook_entry *e)
 static bool is_placed(const struct logbook_batch *b, uint32_t piece)
 {
     const struct manifest *m = content_manifest(b->content);
-    const struct bitfield *placed =
-        storage_choice_placed(content_storage(b->content));
+    const struct bitfield *placed = storage_placed(content_storage(b->content));
     uint64_t offset;
     uint32_t length;
 

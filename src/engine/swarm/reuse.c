@@ -34,10 +34,13 @@ struct reuse {
 void reuse_start(struct swarm *s)
 {
     const struct storage *storage = content_storage(s->content);
-    const struct storage_base *base = storage_base(storage);
+    size_t first = 0;
     struct reuse *r;
 
-    if (base == NULL) {
+    while (first < s->m->file_count && !storage_has_source(storage, first)) {
+        first++;
+    }
+    if (first == s->m->file_count) {
         return;
     }
     r = s->reuse = mem_calloc(1, sizeof *r);
@@ -45,9 +48,9 @@ void reuse_start(struct swarm *s)
     r->due = bitfield_new(s->m->piece_count);
     r->differing = bitfield_new(s->m->piece_count);
     r->scratch = bitfield_new(s->m->piece_count);
-    for (size_t i = 0; i < s->m->file_count; i++) {
+    for (size_t i = first; i < s->m->file_count; i++) {
         choice_put_pieces(&s->m->files[i], r->held,
-                          base->files[i] != UINT32_MAX);
+                          storage_has_source(storage, i));
     }
     bitfield_subtract(r->held, content_verified(s->content));
     if (storage_skipped(storage) != NULL) {

@@ -110,7 +110,7 @@ struct swarm *swarm_new(const struct swarm_setup *setup)
     s->hungry_ms = INT64_MIN / 2;
     s->sources = mem_calloc(s->m->piece_count + 1, 1);
     /* The unchanged files of an update are reused too. */
-    held = storage_base(content_storage(s->content)) != NULL ? '=' : '.';
+    held = storage_is_update(content_storage(s->content)) ? '=' : '.';
     for (uint32_t i = 0; i < s->m->piece_count; i++) {
         s->sources[i] = bitfield_test(verified, i) ? held : '\0';
     }

@@ -30,7 +30,8 @@ enum {
     PROFILE_PORT_MAX = 16,         /* bytes of the file "port" */
     /* Raise it with any change to a file of the profile that the release before
      * would misread, drop or overwrite. */
-    PROFILE_FORMAT = 2,
+    PROFILE_FORMAT = 3,
+    FIRST_DB_FORMAT = 2,
     PROFILE_PINS_MAX = 1024, /* trackers remembered */
     PROFILE_COMPUTER = 16,   /* digits */
 };
@@ -301,7 +302,7 @@ static int open_db(struct profile *p, struct err *e)
     bool is_missing = !has_file(p, "profile.db");
     char *path = path_of(p, "profile.db");
 
-    p->is_db_new = is_missing && read_format(p) < PROFILE_FORMAT;
+    p->is_db_new = is_missing && read_format(p) < FIRST_DB_FORMAT;
     if (is_missing && !p->is_db_new) {
         (void)fd_create_file(path, "", 0, 0600);
     }

@@ -16,7 +16,7 @@
 #include "engine/store/item.h"
 #include "engine/store/removal.h"
 #include "engine/store/storage.h"
-#include "engine/store/storage_choice.h"
+#include "engine/store/storage.h"
 #include "engine/swarm/swarm.h"
 #include "engine/tracker/endpoint.h"
 #include "engine/tracker/membership.h"
@@ -222,7 +222,7 @@ static void make_work(void *arg)
     struct content_setup setup = {.state_dir = g->directory, .group = g->group};
     char *place = item_file(g->directory, g->m->hash, "data");
 
-    if (storage_choice_scratch(g->m, place, g->first, g->count, &setup.storage,
+    if (storage_create_scratch(g->m, place, g->first, g->count, &setup.storage,
                                &g->err) == 0) {
         setup.manifest = manifest_ref(g->m);
         setup.verified = bitfield_new(g->m->piece_count);

@@ -16,6 +16,7 @@
 #include "engine/store/content.h"
 #include "engine/store/filejob.h"
 #include "engine/store/item.h"
+#include "engine/store/item_base.h"
 #include "engine/store/itemrow.h"
 #include "engine/store/storage.h"
 #include "engine/swarm/swarm.h"
@@ -62,8 +63,8 @@ static void on_swarm_stopped(void *arg)
     struct transfer *t = arg;
 
     transfer_swarm_ended(t);
-    if (t->record->has_base && !t->record->complete && !t->core->is_stopping &&
-        !transfer_is_lost(t) &&
+    if (!t->record->complete && !t->core->is_stopping && !transfer_is_lost(t) &&
+        storage_is_complete(content_storage(t->content)) &&
         storage_update_is_done(content_storage(t->content))) {
         on_complete(t); /* its renames could not be stopped any more */
     }
@@ -111,10 +112,15 @@ static void on_stamped(void *arg, int code, const char *why,
     struct transfer *t = arg;
 
     t->jobs--;
+    if (t->is_finishing && code == 0 &&
+        (t->content == NULL ||
+         storage_update_has_base(content_storage(t->content)))) {
+        item_base_drop(profile_db(t->core->profile), t->record);
+    }
+    t->is_finishing = false;
     if (code == 0) {
         free(t->record->stamps);
         t->record->stamps = stamps;
-        transfer_choice_end_update(t);
         transfer_update_row(t);
     } else {
         core_warn(t->core, 0, "not_stored", t->record->group, "%s: %s",
@@ -127,7 +133,9 @@ static void on_stamped(void *arg, int code, const char *why,
     transfer_run(t);
     /* It is all there, whether or not it can be served just now. */
     transfer_answer_waiters(t, 0, NULL);
+    t->is_update = false;
     transfer_do_postponed(t);
+    transfer_end_further(t);
 }
 
 static void take_stamps(struct transfer *t, enum filejob_stamps which)
@@ -141,16 +149,17 @@ static void on_complete(void *arg)
     struct transfer *t = arg;
     const struct group *g = group_find(t->core, t->record->group);
 
-    if (t->record->has_base && !transfer_choice_applied(t)) {
+    if (!transfer_choice_applied(t)) {
         transfer_run(t);
         return;
     }
-    t->record->complete = true;
+    t->record->complete = t->is_finishing = true;
+    mem_set_string(&t->record->staging, NULL);
     transfer_receipt_finish(t);
     transfer_choice_finish(t);
-    if (t->record->has_base && t->is_damaged) {
-        t->record->good = choice_copy(content_verified(t->content));
-    }
+    bitfield_free(t->record->good);
+    t->record->good =
+        t->is_damaged ? choice_copy(content_verified(t->content)) : NULL;
     take_stamps(t, FILEJOB_STAMPS_HASHED);
     if (g != NULL &&
         listing_state(&t->record->listing, group_roster(g)) != LISTING_COUNTS) {
@@ -166,7 +175,7 @@ static void on_empty(void *arg)
     core_stir(t->core);
 }
 
-/* Only an opening finds out which files have left NAME.part. */
+/* Only an opening finds out which files have left the staging. */
 static bool close_if_files_gone(struct transfer *t)
 {
     if (t->failure == P2P_ENOENT && !t->record->complete &&
@@ -363,8 +372,7 @@ void transfer_on_looked(struct transfer *t, bool needs_check)
 
 static void serve(struct transfer *t)
 {
-    bool has_changes = t->is_damaged || transfer_has_blocked(t);
-    bool is_known = t->row->is_offered && t->told_ms == 0 && !has_changes;
+    bool is_known = t->row->is_offered && t->told_ms == 0 && !t->is_damaged;
     char text[ERR_TEXT_MAX];
 
     if (t->record->wish != ITEM_RUN) {
@@ -373,10 +381,10 @@ static void serve(struct transfer *t)
     }
     server_serve(t->core->server, t->content, membership_of(t));
     index_set_offered(t->core->index, t->row, true);
-    if (has_changes) {
+    if (t->is_damaged) {
         transfer_describe_damage(t, text, sizeof text);
     }
-    transfer_move(t, STAGE_SHARING, has_changes ? text : NULL);
+    transfer_move(t, STAGE_SHARING, t->is_damaged ? text : NULL);
     transfer_check_watch(t, transfer_on_looked);
     if (!is_known) { /* else it was announced from its row */
         transfer_announce(t, t->is_damaged || transfer_is_partial(t)
@@ -539,16 +547,13 @@ bool transfer_go_away(struct transfer *t, enum place_state state,
 static void open_files(struct transfer *t, enum filejob_origin origin,
                        const char *leaves_path)
 {
-    struct profiledb *db = profile_db(t->core->profile);
-
-    t->jobs++;
-    if (t->record->has_base && !t->record->complete) {
-        filejob_open_update(t->core->port, db, t->record, origin,
-                            storage_update_open, on_opened, t);
-    } else {
-        filejob_open(t->core->port, db, t->record, origin, leaves_path,
-                     on_opened, t);
+    if (!t->record->complete) {
+        transfer_choice_open(t, on_opened);
+        return;
     }
+    t->jobs++;
+    filejob_open(t->core->port, profile_db(t->core->profile), t->record, origin,
+                 leaves_path, on_opened, t);
 }
 
 void transfer_come_back(struct transfer *t)
@@ -572,21 +577,8 @@ void transfer_come_back(struct transfer *t)
 
 /* ---- Opening ------------------------------------------------------------ */
 
-/* A repair that cannot begin leaves the copy as it was. */
-static void cancel_repair(struct transfer *t)
-{
-    struct item_record *r = t->record;
-
-    if (t->asked != NULL && r->has_base && r->stamps != NULL &&
-        memcmp(r->base, t->hash, sizeof t->hash) == 0) {
-        bitfield_free(t->asked);
-        t->asked = NULL;
-        r->has_base = r->keeps_deleted = false;
-        r->complete = true;
-    }
-}
-
-/* Opening failed: a new item is not here, a remembered one is away. */
+/* Opening failed: a new item is not here, a remembered one is away. One
+ * that cannot have more files goes on with those that it had. */
 static void fail(struct transfer *t, const struct filejob_opened *result)
 {
     int code = result->err.code;
@@ -605,27 +597,39 @@ static void fail(struct transfer *t, const struct filejob_opened *result)
         transfer_try_remove(t);
         return;
     }
-    cancel_repair(t);
+    if (t->is_reopening) {
+        t->is_reopening = false;
+        core_notice(t->core, NOTICE_ERROR, t->record->group, t->record->name,
+                    "%s: %s", t->record->name, why);
+        transfer_answer_waiters(t, code, why);
+        open_files(t, FILEJOB_DISK, NULL);
+        return;
+    }
     mark_away(t, result->place, code, why);
+    transfer_end_further(t);
 }
 
 static void take_files(struct transfer *t, const struct filejob_opened *result)
 {
     struct content_setup setup = {
-        .manifest = t->record->manifest,
         .storage = result->storage,
         .state_dir = t->core->state_dir,
         .db = profile_db(t->core->profile),
         .is_resumed = t->origin == FILEJOB_DISK,
-        .group = t->record->group,
     };
 
     t->jobs--;
-    t->record->complete |= result->is_complete_again;
     if (result->err.code != 0) {
         fail(t, result);
         return;
     }
+    if (result->record != NULL) {
+        const struct item_record before = *t->record;
+
+        *t->record = *result->record;
+        *result->record = before;
+    }
+    t->is_reopening = false;
     t->row->is_away = t->row->is_away_told = false;
     t->row->was_here = true;
     if (t->origin == FILEJOB_DISK && t->record->complete) {
@@ -635,26 +639,14 @@ static void take_files(struct transfer *t, const struct filejob_opened *result)
     if (t->origin == FILEJOB_SHARE && t->record->good != NULL) {
         bitfield_copy(result->verified, t->record->good);
     }
+    setup.manifest = t->record->manifest;
+    setup.group = t->record->group;
     setup.verified = result->verified;
     t->content = content_new(&setup);
     content_set_origin(t->content, t->is_origin);
     transfer_choice_opened(t, result);
-    if (result->is_original) {
-        t->record->is_original = true;
-        if (t->data == TRANSFER_DATA_GOES) { /* asked for before we knew */
-            t->data = TRANSFER_DATA_KEPT;
-        }
-    }
     if (transfer_is_going(t)) {
         transfer_try_remove(t);
-        return;
-    }
-    if (t->record->complete) {
-        transfer_choice_end_update(t); /* a kill may have come before it */
-    }
-    if (result->was_there) {
-        transfer_move(t, STAGE_QUEUED, NULL);
-        on_complete(t);
         return;
     }
     if (!STAILQ_EMPTY(&t->waiters) && t->record->wish != ITEM_RUN) {
@@ -677,6 +669,7 @@ static void take_files(struct transfer *t, const struct filejob_opened *result)
         transfer_run(t);
     }
     transfer_do_postponed(t);
+    transfer_end_further(t);
 }
 
 static void on_opened(void *arg, const struct filejob_opened *result)
@@ -715,13 +708,11 @@ void transfer_adopt(struct core *c, struct item_record *r,
                     uint64_t request)
 {
     struct transfer *t = mem_calloc(1, sizeof *t);
+    struct transfer_ask ask = {0};
 
     t->core = c;
     t->record = r;
     t->origin = origin;
-    t->asked = origin == FILEJOB_DOWNLOAD && !r->has_base
-                   ? choice_copy(r->chosen)
-                   : NULL;
     r->is_original = r->is_original || origin == FILEJOB_SHARE;
     memcpy(t->hash, r->manifest->hash, MANIFEST_HASH);
     hex_encode(t->hash, MANIFEST_HASH, t->hex);
@@ -730,6 +721,11 @@ void transfer_adopt(struct core *c, struct item_record *r,
     transfer_stage_init(t);
     transfer_receipt_open(t);
     enter_index(t);
-    transfer_answer_later(t, request, NULL, NULL);
+    if (origin == FILEJOB_DOWNLOAD && r->mode == ITEM_FETCH) {
+        ask.files = bitfield_new((uint32_t)r->manifest->file_count);
+        bitfield_set_all(ask.files);
+    }
+    transfer_answer_later(t, request, &ask);
+    bitfield_free(ask.files);
     open_files(t, origin, leaves_path);
 }

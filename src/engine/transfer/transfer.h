@@ -20,11 +20,11 @@
 #include "engine/store/filejob.h"
 #include "msgq/rows.h"
 
-struct bitfield;
 struct core;
 struct endpoint;
 struct err;
 struct transfer;
+struct transfer_ask;
 struct item_record;
 struct listing;
 struct membership;
@@ -81,19 +81,18 @@ void transfer_set_lacking(struct transfer *t, bool lacks_files);
 /* What the item's owner can ask. Each answers `request`; while the files are
  * being opened it is done as soon as they are. */
 void transfer_wait(struct transfer *t, uint64_t request); /* when complete */
-/* The same; when it lies in another place it is copied to `directory` under
- * `file_name`. */
-void transfer_wait_at(struct transfer *t, const char *directory,
-                      const char *file_name, uint64_t request);
-/* The same for some files of a folder, which are wanted from now on. */
-void transfer_wait_for(struct transfer *t, const struct bitfield *files,
-                       const char *directory, const char *file_name,
+/* The same for what is asked, which is copied; its files are wanted from now
+ * on. */
+void transfer_wait_for(struct transfer *t, const struct transfer_ask *ask,
                        uint64_t request);
 void transfer_pause(struct transfer *t, uint64_t request);
 void transfer_resume(struct transfer *t, uint64_t request);
 void transfer_stop(struct transfer *t, uint64_t request);
 void transfer_verify(struct transfer *t, uint64_t request);
 void transfer_remove(struct transfer *t, uint64_t request);
+
+/* A further copy has a row only while a command waits for it. */
+void transfer_end_further(struct transfer *t);
 
 /* Before the removal of a replaced version: those who wait for it to be shared
  * get the answer of `next`, if that is. Either may be NULL. */

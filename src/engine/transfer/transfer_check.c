@@ -19,7 +19,6 @@
 #include "engine/store/item.h"
 #include "engine/store/storage.h"
 #include "engine/tracker/profile.h"
-#include "engine/transfer/transfer_choice.h"
 #include "engine/transfer/transfer_decay.h"
 #include "engine/transfer/transfer_missing.h"
 #include "engine/transfer/transfer_stage.h"
@@ -170,18 +169,6 @@ static void note_gone(struct transfer *t)
     free(now);
 }
 
-static void refuse_blocked(struct transfer *t)
-{
-    char *names = transfer_missing_text(t, MISSING_IN_SENTENCE);
-    char *text = mem_printf(_("changed on disk: %s; move your version away, "
-                              "then repeat 'download_file'"),
-                            names);
-
-    core_reply(t->core, t->verify_request, P2P_EVERIFY, text);
-    free(text);
-    free(names);
-}
-
 void transfer_refuse_unfit(struct transfer *t, uint64_t request)
 {
     char *decay = transfer_decay_text(t, false);
@@ -201,12 +188,10 @@ void transfer_refuse_unfit(struct transfer *t, uint64_t request)
     free(decay);
 }
 
-static void answer(struct transfer *t, uint32_t bad, bool is_blocked)
+static void answer(struct transfer *t, uint32_t bad)
 {
-    if (is_blocked && (bad == 0 || t->unreadable == NULL)) {
-        refuse_blocked(t);
-    } else if (bad == 0) { /* when it is offered again */
-        transfer_answer_later(t, t->verify_request, NULL, NULL);
+    if (bad == 0) { /* when it is offered again */
+        transfer_answer_later(t, t->verify_request, NULL);
     } else if (t->unreadable != NULL) {
         transfer_refuse_damaged(t, t->verify_request);
     } else {
@@ -240,7 +225,6 @@ static void conclude(struct transfer *t, int code, const char *why,
     const bool is_news =
         (code != 0 || !is_told(t, good)) && !is_verified_next(t);
     uint32_t bad;
-    bool is_blocked;
 
     bitfield_free(t->known);
     t->known = NULL;
@@ -260,23 +244,20 @@ static void conclude(struct transfer *t, int code, const char *why,
     }
     bitfield_free(good);
     note_damage(t, bad, code, why);
-    is_blocked =
-        bad > 0 ? transfer_has_blocked(t) : !transfer_choice_unblock(t);
     /* A folder may lack links and empty files, which have no pieces. */
-    if (repairs &&
-        (t->record->is_original
-             ? bad > 0 && code == 0
-             : bad > 0 || is_blocked || t->record->manifest->is_directory)) {
+    if (repairs && (t->record->is_original
+                        ? bad > 0 && code == 0
+                        : bad > 0 || t->record->manifest->is_directory)) {
         transfer_postpone(t, t->verify_request, t->core->pool->heal);
         t->verify_request = 0;
     } else {
-        if (is_news && (bad > 0 || !is_blocked)) {
+        if (is_news) {
             tell_checked(t, bad);
         }
         if (is_news && code == 0 && transfer_decay_has_any(t)) {
             transfer_postpone(t, 0, t->core->pool->heal);
         }
-        answer(t, bad, is_blocked);
+        answer(t, bad);
     }
     transfer_move(t, STAGE_QUEUED, NULL);
     t->on_checked(t);

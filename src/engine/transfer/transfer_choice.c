@@ -7,12 +7,11 @@
 #include <string.h>
 
 #include "engine/core/core.h"
-#include "engine/disk/layout.h"
 #include "engine/index/index.h"
 #include "engine/store/choice.h"
 #include "engine/store/content.h"
 #include "engine/store/item.h"
-#include "engine/store/storage_choice.h"
+#include "engine/store/storage.h"
 #include "engine/tracker/profile.h"
 #include "engine/transfer/transfer_missing.h"
 #include "engine/transfer/transfer_names.h"
@@ -53,30 +52,80 @@ void transfer_choice_any_order(struct transfer *t, uint64_t request)
     set_order(t, false, request);
 }
 
-/* What was complete is looked at again: a file may have been deleted since. */
 bool transfer_choice_add(struct transfer *t, const struct bitfield *files)
 {
     const struct item_record *r = t->record;
-    bool is_settling = t->asked != NULL; /* such files leave the choice now */
+    const bool is_chosen =
+        r->chosen == NULL ||
+        bitfield_next_missing(r->chosen, files, 0) == BITFIELD_NONE;
 
-    if (r->chosen == NULL ||
-        (transfer_is_lost(t) && r->complete && !t->is_emptied) ||
-        (!r->complete && !is_settling &&
-         bitfield_next_missing(r->chosen, files, 0) == BITFIELD_NONE)) {
+    if (transfer_is_lost(t) && r->complete && !t->is_emptied) {
+        return false;
+    }
+    if (is_chosen && !t->is_reopening && !(t->lacks_files && r->complete)) {
         return false;
     }
     if (t->more == NULL) {
         t->more = bitfield_new(bitfield_size(files));
+        t->mode = r->complete ? ITEM_FETCH : r->mode;
     }
     choice_add(t->more, files);
     return true;
 }
 
+static bool is_of_item(const struct index_row *row, const struct transfer *t)
+{
+    return row != t->row && row->state != INDEX_ORDERED &&
+           !transfer_is_going(row->transfer) &&
+           strcmp(row->name, t->row->name) == 0 &&
+           strcmp(row->by, t->row->by) == 0 &&
+           strcmp(row->group_id, t->row->group_id) == 0;
+}
+
+/* The row of another version of this copy. */
+static struct index_row *find_previous(const struct transfer *t)
+{
+    struct index_row *row = NULL;
+
+    do {
+        row =
+            index_at(t->core->index, t->row->directory, t->row->file_name, row);
+    } while (row != NULL && (!is_of_item(row, t) || row->is_original));
+    return row;
+}
+
+/* `next` is taken, and so is `asked`. */
+static void open_as(struct transfer *t, struct item_record *next,
+                    const struct item_record *previous, struct bitfield *asked,
+                    filejob_opened_cb on_opened)
+{
+    struct filejob_wish w = {
+        .previous = previous != NULL ? item_record_copy(previous) : NULL,
+        .asked = asked};
+
+    transfer_fill_wish(t, next, &w);
+    t->jobs++;
+    filejob_open_download(t->core->port, profile_db(t->core->profile), next, &w,
+                          storage_update_open, on_opened, t);
+}
+
+void transfer_choice_open(struct transfer *t, filejob_opened_cb on_opened)
+{
+    const struct index_row *row = find_previous(t);
+    const struct item_record *previous = t->origin == FILEJOB_DISK ? t->record
+                                         : row != NULL && row->transfer != NULL
+                                             ? row->transfer->record
+                                             : NULL;
+
+    t->is_update |= previous != NULL && previous != t->record;
+    open_as(t, item_record_copy(t->record), previous, NULL, on_opened);
+}
+
+/* Its own record stays as it is until the opening has succeeded. */
 void transfer_choice_reopen(struct transfer *t, filejob_opened_cb on_opened)
 {
-    struct item_record *r = t->record;
-    bool was_complete = r->complete;
-    struct bitfield *before;
+    struct item_record *next;
+    struct bitfield *asked = t->more;
 
     if (!transfer_is_lost(t)) {
         transfer_withdraw(t);
@@ -88,102 +137,56 @@ void transfer_choice_reopen(struct transfer *t, filejob_opened_cb on_opened)
     }
     transfer_move(t, STAGE_OPENING, NULL);
     transfer_close_files(t);
-    t->asked = t->more;
     t->more = NULL;
-    before = choice_copy(r->chosen);
-    if (r->chosen != NULL) {
-        choice_add(r->chosen, t->asked);
+    t->is_reopening = true;
+    next = item_record_copy(t->record);
+    if (next->chosen != NULL) {
+        choice_add(next->chosen, asked);
     }
-    r->complete = false;
-    r->wish = ITEM_RUN;
-    t->jobs++;
-    if (r->has_base) {
-        bitfield_free(before);
-        filejob_open_update(t->core->port, profile_db(t->core->profile), r,
-                            FILEJOB_DISK, storage_update_open, on_opened, t);
-        return;
+    if (!next->complete || t->mode != ITEM_FETCH) {
+        bitfield_free(asked);
+        asked = NULL;
     }
-    filejob_reopen(t->core->port, profile_db(t->core->profile), r,
-                   was_complete ? t->asked : NULL, before, on_opened, t);
-}
-
-/* The other files are downloaded all the same; if all were asked for, the
- * refusal waits for them. */
-static void tell_in_the_way(struct transfer *t)
-{
-    const struct item_record *r = t->record;
-    uint32_t file = bitfield_next_missing(r->chosen, t->asked, 0);
-    struct err e = {0};
-
-    mem_set_string(&t->obstacle, NULL); /* it may have been moved away */
-    if (file != BITFIELD_NONE) {
-        err_set(&e, t->is_repairing ? P2P_EVERIFY : P2P_EEXIST,
-                _("%s/%s/%s is another file, and stays; move it away to "
-                  "download this one"),
-                r->directory, r->file_name,
-                layout_file(r->layout, r->manifest, file));
-        if (!bitfield_is_full(t->asked)) {
-            transfer_answer_waiters(t, e.code, e.text);
-            return;
-        }
-        core_notice(t->core, NOTICE_WARNING, r->group, r->name, "%s", e.text);
-        t->obstacle = mem_strdup(e.text);
-    }
-}
-
-static void tell_of_own_files(struct transfer *t)
-{
-    const struct item_record *r = t->record;
-    char *notice = storage_update_take_notice(content_storage(t->content));
-
-    if (notice != NULL) {
-        core_notice(t->core, NOTICE_WARNING, r->group, r->name, "%s", notice);
-        free(notice);
-    }
+    free(next->stamps);
+    bitfield_free(next->good);
+    next->stamps = NULL;
+    next->good = NULL;
+    next->complete = false;
+    next->wish = ITEM_RUN;
+    next->mode = t->mode;
+    open_as(t, next, t->record, asked, on_opened);
 }
 
 void transfer_choice_opened(struct transfer *t,
                             const struct filejob_opened *result)
 {
-    struct item_record *r = t->record;
+    struct core *c = t->core;
+    struct index_row *row;
 
-    item_record_free(r->skipped);
-    r->skipped = NULL;
-    tell_of_own_files(t);
-    if (r->manifest->is_directory) {
+    if (t->record->manifest->is_directory) {
         t->sum = choice_tally_new();
     }
-    if (t->origin == FILEJOB_DOWNLOAD && t->asked == NULL &&
-        r->chosen != NULL && !r->has_base) {
-        t->asked = bitfield_new(bitfield_size(r->chosen)); /* begun earlier */
-        bitfield_set_all(t->asked);
+    if (result->record == NULL) {
+        return;
     }
-    if (result->was_there) {
-        bitfield_free(r->chosen);
-        bitfield_free(t->more);
-        r->chosen = NULL;
-        t->more = NULL;
-    } else if (result->refusal.code != 0) {
-        core_notice(t->core, NOTICE_ERROR, r->group, r->name, "%s: %s", r->name,
-                    result->refusal.text);
-        transfer_answer_waiters(t, result->refusal.code, result->refusal.text);
-    } else if (t->asked != NULL && !r->has_base) {
-        tell_in_the_way(t);
+    t->is_update = storage_is_update(result->storage);
+    transfer_tell_own_files(t->core, t->record, content_storage(t->content));
+    while ((row = find_previous(t)) != NULL) { /* it is the base now */
+        item_forget(profile_db(c->profile), row->hash);
+        c->pool->forget(c, row, 0);
     }
-    bitfield_free(t->asked);
-    t->asked = NULL;
+    for (size_t i = 0; i < result->wish->other_count; i++) {
+        row = index_get(c->index, result->wish->others[i]);
+        if (row != NULL && is_of_item(row, t)) {
+            c->pool->forget(c, row, 0);
+        }
+    }
 }
 
 void transfer_choice_finish(struct transfer *t)
 {
-    struct item_record *r = t->record;
+    const struct item_record *r = t->record;
 
-    /* They were about an earlier choice, and go together: stamps alone would
-     * vouch for files that did not fit. */
-    free(r->stamps);
-    bitfield_free(r->good);
-    r->stamps = NULL;
-    r->good = NULL;
     if (transfer_is_partial(t)) {
         core_notice(t->core, NOTICE_DONE, r->group, r->name,
                     _("%s: %u of %zu files are here: %s/%s"), r->name,
@@ -192,49 +195,16 @@ void transfer_choice_finish(struct transfer *t)
     } else if (STAILQ_EMPTY(&t->waiters) || transfer_has_command(t)) {
         /* Orders without a command are told together. */
         core_notice(t->core, NOTICE_DONE, r->group, r->name,
-                    r->has_base ? _("%s is up to date: %s/%s")
-                                : _("%s is verified: %s/%s"),
+                    t->is_update ? _("%s is up to date: %s/%s")
+                                 : _("%s is verified: %s/%s"),
                     r->name, r->directory, r->file_name);
     }
     transfer_names_tell(t);
 }
 
-bool transfer_choice_unblock(struct transfer *t)
+void transfer_choice_renew(struct transfer *t, enum item_mode mode)
 {
-    const struct item_record *r = t->record;
-    struct bitfield *back;
-    bool are_all_back = true;
-
-    if (!transfer_has_blocked(t)) {
-        return true;
-    }
-    if (r->wish != ITEM_RUN) { /* a new choice would share it again */
-        return false;
-    }
-    back = bitfield_new(bitfield_size(r->blocked));
-    for (uint32_t i = 0; i < r->manifest->file_count; i++) {
-        const struct manifest_file *f = &r->manifest->files[i];
-
-        if (!transfer_is_blocked(t, i)) {
-            continue;
-        }
-        if (f->size > 0 && choice_is_whole(f, content_verified(t->content))) {
-            (void)bitfield_set(back, i);
-        } else {
-            are_all_back = false;
-        }
-    }
-    if (bitfield_count(back) > 0) {
-        (void)transfer_choice_add(t, back);
-    }
-    bitfield_free(back);
-    return are_all_back;
-}
-
-/* ---- Updates ------------------------------------------------------------ */
-
-void transfer_choice_renew(struct transfer *t)
-{
+    t->mode = mode;
     if (t->more == NULL) {
         t->more = bitfield_new((uint32_t)t->record->manifest->file_count);
     }
@@ -262,13 +232,15 @@ bool transfer_choice_applied(struct transfer *t)
     const struct item_record *r = t->record;
     struct storage *s = content_storage(t->content);
 
-    tell_of_own_files(t);
+    transfer_tell_own_files(t->core, t->record, content_storage(t->content));
     if (storage_update_is_done(s)) {
         t->renewals = 0;
-        take_placed(t, storage_choice_placed(s));
+        if (storage_placed(s) != NULL) {
+            take_placed(t, storage_placed(s));
+        }
         return true;
     }
-    transfer_choice_renew(t);
+    transfer_choice_renew(t, r->mode);
     if (++t->renewals % RENEWALS_MAX == 0) {
         transfer_move(t, STAGE_FAILED,
                       _("another program keeps changing its files; end it, "
@@ -278,38 +250,4 @@ bool transfer_choice_applied(struct transfer *t)
         transfer_answer_waiters(t, P2P_EVERIFY, t->reason);
     }
     return false;
-}
-
-/* The base, or an unfinished update whose removal a kill has cut short. */
-static struct index_row *find_superseded(const struct transfer *t)
-{
-    const struct item_record *r = t->record;
-    struct index_row *row = NULL;
-
-    while ((row = index_at(t->core->index, r->directory, r->file_name, row)) !=
-               NULL &&
-           (row == t->row || row->state == INDEX_ORDERED ||
-            transfer_is_going(row->transfer) ||
-            (memcmp(row->hash, r->base, INDEX_HASH) != 0 &&
-             (row->state != INDEX_INCOMPLETE || row->serial >= t->row->serial ||
-              strcmp(row->name, r->name) != 0)))) {
-    }
-    return row;
-}
-
-void transfer_choice_end_update(struct transfer *t)
-{
-    struct item_record *r = t->record;
-    struct index_row *row;
-
-    if (!r->has_base) {
-        return;
-    }
-    while ((row = find_superseded(t)) != NULL) {
-        /* Before the record drops its base: a transfer is forgotten later. */
-        item_forget(profile_db(t->core->profile), row->hash);
-        t->core->pool->forget(t->core, row, 0);
-    }
-    r->has_base = r->keeps_deleted = false;
-    transfer_remember(t);
 }

@@ -13,6 +13,7 @@
 #include <stdint.h>
 
 #include "engine/store/filejob.h"
+#include "engine/store/itemrecord.h"
 
 struct transfer;
 
@@ -20,27 +21,22 @@ struct transfer;
 void transfer_choice_in_order(struct transfer *t, uint64_t request);
 void transfer_choice_any_order(struct transfer *t, uint64_t request);
 
-/* For transfer.c. False when these files are on their way already. Otherwise
+/* For transfer.c. False when these files are here, or on their way. Otherwise
  * transfer_choice_reopen() is due each time that something has ended. */
 bool transfer_choice_add(struct transfer *t, const struct bitfield *files);
 void transfer_choice_reopen(struct transfer *t, filejob_opened_cb on_opened);
+
+/* Open an unfinished one: it is new, or goes on as its record says. */
+void transfer_choice_open(struct transfer *t, filejob_opened_cb on_opened);
 void transfer_choice_opened(struct transfer *t,
                             const struct filejob_opened *result);
 void transfer_choice_finish(struct transfer *t);
 
-/* An update is such a choice. Have it opened anew at the next transfer_run().
- */
-void transfer_choice_renew(struct transfer *t);
+/* Have it opened anew at the next transfer_run(). */
+void transfer_choice_renew(struct transfer *t, enum item_mode mode);
 
 /* Its swarm has finished. False when the disk has changed meanwhile: it is
  * renewed then, or has failed. */
 bool transfer_choice_applied(struct transfer *t);
-
-/* Its record is stored as complete: the base goes. */
-void transfer_choice_end_update(struct transfer *t);
-
-/* After hashing: choose again those that fit now. False when any other stays.
- */
-bool transfer_choice_unblock(struct transfer *t);
 
 #endif /* P2P_ENGINE_TRANSFER_CHOICE_H */

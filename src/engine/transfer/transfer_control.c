@@ -160,8 +160,8 @@ void transfer_stop(struct transfer *t, uint64_t request)
     transfer_reply_row(t, request);
 }
 
-void transfer_wait_at(struct transfer *t, const char *directory,
-                      const char *file_name, uint64_t request)
+static void wait_as_chosen(struct transfer *t, const struct transfer_ask *ask,
+                           uint64_t request)
 {
     if (transfer_is_going(t)) {
         core_reply(t->core, request, P2P_EBUSY,
@@ -169,16 +169,21 @@ void transfer_wait_at(struct transfer *t, const char *directory,
         return;
     }
     if (transfer_is_lost(t) && !t->comes_back) { /* for its disk */
-        transfer_answer_later(t, request, directory, file_name);
+        transfer_answer_later(t, request, ask);
         core_notice(t->core, NOTICE_WARNING, t->record->group, t->record->name,
                     _("%s waits: %s"), t->record->name, t->reason);
         return;
     }
-    if (t->is_damaged && !transfer_is_checking(t) && !transfer_is_lost(t)) {
-        transfer_refuse_damaged(t, request);
+    if (!transfer_is_checking(t) && !transfer_is_lost(t) && !t->is_update &&
+        !transfer_is_elsewhere(t, ask) && transfer_has_changed(t, ask->files)) {
+        if (t->record->chosen != NULL && t->unreadable == NULL) {
+            transfer_refuse_changed(t, request, true);
+        } else {
+            transfer_refuse_damaged(t, request);
+        }
         return;
     }
-    transfer_answer_later(t, request, directory, file_name);
+    transfer_answer_later(t, request, ask);
     if (transfer_is_in(t, STAGE_SHARING)) {
         transfer_answer_waiters(t, 0, NULL);
     } else if (t->record->wish != ITEM_RUN || transfer_is_in(t, STAGE_FAILED) ||
@@ -189,32 +194,21 @@ void transfer_wait_at(struct transfer *t, const char *directory,
     }
 }
 
-/* Missing files come as a choice of all does: each under its final name, beside
- * those that are there. An original is not filled for the sake of a copy. */
-static void begin_repair(struct transfer *t, const char *directory)
-{
-    struct item_record *r = t->record;
-
-    if (t->lacks_files && r->complete && r->chosen == NULL &&
-        !transfer_is_in(t, STAGE_OPENING) && !transfer_is_going(t) &&
-        (directory == NULL || !r->is_original)) {
-        r->chosen = bitfield_new((uint32_t)r->manifest->file_count);
-        bitfield_set_all(r->chosen);
-        t->is_repairing = true;
-    }
-    t->lacks_files = false;
-}
-
-void transfer_wait_for(struct transfer *t, const struct bitfield *files,
-                       const char *directory, const char *file_name,
+/* An original is not filled for the sake of a copy. */
+void transfer_wait_for(struct transfer *t, const struct transfer_ask *ask,
                        uint64_t request)
 {
-    begin_repair(t, directory);
-    if (transfer_is_going(t) || !transfer_choice_add(t, files)) {
-        transfer_wait_at(t, directory, file_name, request);
+    bool has_more;
+
+    t->lacks_files &= ask->directory == NULL || !t->record->is_original;
+    has_more = ask->files != NULL && !transfer_is_going(t) &&
+               transfer_choice_add(t, ask->files);
+    t->lacks_files = false;
+    if (!has_more) {
+        wait_as_chosen(t, ask, request);
         return;
     }
-    transfer_answer_later(t, request, directory, file_name);
+    transfer_answer_later(t, request, ask);
     if (transfer_is_lost(t)) {
         transfer_come_back(t);
     } else if (t->content != NULL && !transfer_is_checking(t)) {
@@ -225,7 +219,7 @@ void transfer_wait_for(struct transfer *t, const struct bitfield *files,
 
 void transfer_wait(struct transfer *t, uint64_t request)
 {
-    transfer_wait_at(t, NULL, NULL, request);
+    wait_as_chosen(t, &(struct transfer_ask){0}, request);
 }
 
 /* ---- Its files --------------------------------------------------------- */

@@ -23,7 +23,8 @@ static void repair(struct transfer *t, uint64_t request)
 {
     if (transfer_is_opening(t)) {
         transfer_postpone(t, request, repair);
-    } else if (!t->record->complete && transfer_is_update(t) &&
+    } else if (!t->record->complete &&
+               (t->is_update || t->record->mode != ITEM_FETCH) &&
                !transfer_is_going(t)) {
         /* That leaves changed files as they are. */
         transfer_when_complete(t, request, repair);
@@ -49,11 +50,10 @@ static void tell_result(struct transfer *t, uint64_t request)
         transfer_postpone(t, request, tell_result);
     } else if (transfer_is_lost(t) || transfer_check_is_due(t)) {
         core_reply(t->core, request, P2P_EIO, t->reason);
-    } else if (t->is_damaged || transfer_has_blocked(t) ||
-               !t->record->complete) {
+    } else if (t->is_damaged || !t->record->complete) {
         transfer_refuse_unfit(t, request);
     } else {
-        transfer_answer_later(t, request, NULL, NULL);
+        transfer_answer_later(t, request, NULL);
         transfer_answer_waiters(t, 0, NULL);
     }
 }
@@ -111,7 +111,7 @@ static void repair_decay(struct transfer *t)
         }
     }
     transfer_remember(t);
-    transfer_update_repair(t, true);
+    transfer_update_repair(t, ITEM_MEND);
 }
 
 static void repair_download(struct transfer *t, uint64_t request)
@@ -124,7 +124,7 @@ static void repair_download(struct transfer *t, uint64_t request)
     }
     transfer_remember(t);
     transfer_when_complete(t, request, tell_result);
-    transfer_update_repair(t, false);
+    transfer_update_repair(t, ITEM_REPAIR);
 }
 
 /* After the check: for that request, or with 0 for the decay that it found. */
@@ -153,4 +153,5 @@ static void transfer_heal(struct transfer *t, uint64_t request)
 void transfer_heal_open(struct core *c)
 {
     c->pool->heal = transfer_heal;
+    c->pool->restore = transfer_update_restore;
 }

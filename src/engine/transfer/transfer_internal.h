@@ -8,6 +8,8 @@
 
 #include "engine/store/filejob.h"
 
+struct core;
+struct index_row;
 struct transfer;
 
 /* Do what the user wished for, if its files are open. */
@@ -23,6 +25,9 @@ void transfer_on_looked(struct transfer *t, bool needs_check);
 
 /* Go on with a removal once nothing uses the item. */
 void transfer_try_remove(struct transfer *t);
+
+/* Remove the row. If it `was_update`, its base may get one again. */
+void transfer_unlist(struct core *c, struct index_row *row, bool was_update);
 
 /* Out of the index and released; nothing may be under way. */
 void transfer_forget(struct transfer *t);

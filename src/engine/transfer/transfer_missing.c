@@ -11,7 +11,6 @@
 #include "engine/store/content.h"
 #include "engine/store/item.h"
 #include "engine/store/storage.h"
-#include "engine/store/storage_choice.h"
 #include "engine/store/storage_sync.h"
 #include "engine/transfer/transfer_stage.h"
 #include "engine/transfer/transfer_why.h"
@@ -32,12 +31,12 @@ enum {
 /* A named file that the user has changed is not waited for. */
 static bool is_wanted(const struct transfer *t, size_t file)
 {
-    const struct bitfield *placed =
-        storage_choice_placed(content_storage(t->content));
+    const struct bitfield *skipped =
+        storage_skipped(content_storage(t->content));
 
     return choice_has(t->record->chosen, file) &&
-           (t->record->complete || placed == NULL ||
-            !bitfield_test(placed, (uint32_t)file));
+           (t->record->complete || skipped == NULL ||
+            !choice_is_whole(&t->record->manifest->files[file], skipped));
 }
 
 /* `stamps` may be NULL. */
@@ -74,10 +73,9 @@ static uint32_t list_missing(const struct transfer *t, const char *separator,
     uint32_t count = 0;
 
     for (uint32_t file = 0; file < m->file_count; file++) {
-        bool is_missing = is_wanted(t, file)
-                              ? !choice_is_whole(&m->files[file], have) ||
-                                    has_grown(t, stamps, file)
-                              : transfer_is_blocked(t, file);
+        bool is_missing =
+            is_wanted(t, file) && (!choice_is_whole(&m->files[file], have) ||
+                                   has_grown(t, stamps, file));
         bool is_deleted =
             stamps != NULL && stamps[file].inode == 0 && is_wanted(t, file);
 
@@ -143,9 +141,26 @@ char *transfer_missing_text(const struct transfer *t, uint32_t most)
     return name_some(t, most, true);
 }
 
+char *transfer_missing_changes(const struct transfer *t)
+{
+    char *names =
+        t->record->complete ? name_some(t, MISSING_IN_SENTENCE, false) : NULL;
+    char *text =
+        mem_printf(t->record->is_original || names == NULL
+                       ? _("changed on disk: %s; move your version away, "
+                           "then repeat 'download_file'")
+                       : _("changed on disk: %s; 'verify --repair' downloads "
+                           "it again, and moves yours to the trash"),
+                   names != NULL ? names : t->record->file_name);
+
+    free(names);
+    return text;
+}
+
 char *transfer_missing_damage(const struct transfer *t)
 {
-    char *names, *text;
+    char *names;
+    bool has_changes;
 
     if (transfer_is_in(t, STAGE_LOST)) {
         return t->failure != P2P_ENOENT ? mem_strdup(t->reason) : NULL;
@@ -153,20 +168,10 @@ char *transfer_missing_damage(const struct transfer *t)
     if (t->unreadable != NULL) {
         return mem_strdup(t->unreadable);
     }
-    names = t->is_damaged || transfer_has_blocked(t)
-                ? name_some(t, MISSING_IN_SENTENCE, false)
-                : NULL;
-    text = names == NULL
-               ? NULL
-               : mem_printf(
-                     t->record->is_original
-                         ? _("changed on disk: %s; move your version away, "
-                             "then repeat 'download_file'")
-                         : _("changed on disk: %s; 'verify --repair' downloads "
-                             "it again, and moves yours to the trash"),
-                     names);
+    names = t->is_damaged ? name_some(t, 1, false) : NULL;
+    has_changes = names != NULL;
     free(names);
-    return text;
+    return has_changes ? transfer_missing_changes(t) : NULL;
 }
 
 /* ---- Final names for the complete files ---------------------------------- */
@@ -174,7 +179,7 @@ char *transfer_missing_damage(const struct transfer *t)
 struct placing {
     struct transfer *transfer; /* only touched on the loop */
     struct content *content;
-    struct bitfield *files;
+    struct bitfield *verified;
     struct err err;
 };
 
@@ -182,8 +187,8 @@ static void placing_work(void *arg)
 {
     struct placing *p = arg;
 
-    p->err.code = storage_choice_place(
-        content_storage(p->content), content_db(p->content), p->files, &p->err);
+    p->err.code =
+        storage_finish_some(content_storage(p->content), p->verified, &p->err);
 }
 
 static void placing_drop(void *arg)
@@ -191,7 +196,7 @@ static void placing_drop(void *arg)
     struct placing *p = arg;
 
     content_unref(p->content);
-    bitfield_free(p->files);
+    bitfield_free(p->verified);
     free(p);
 }
 
@@ -205,7 +210,7 @@ static void tell_placed(const struct transfer *t, const struct bitfield *placed,
         core_notice(t->core, NOTICE_WARNING, r->group, r->name,
                     _("%s: the complete files cannot get their names yet: %s"),
                     r->name, e->text);
-    } else if (names != NULL && placed != NULL) {
+    } else if (names != NULL && e->code > 0) {
         core_notice(t->core, NOTICE_WARNING, r->group, r->name,
                     _("%s: %u of %u files are in %s/%s; missing: %s"), r->name,
                     (unsigned)bitfield_count(placed),
@@ -215,18 +220,32 @@ static void tell_placed(const struct transfer *t, const struct bitfield *placed,
     free(names);
 }
 
+/* The user may have put one there by hand, which the swarm still wants. */
+static bool has_unverified(const struct transfer *t,
+                           const struct bitfield *placed)
+{
+    uint32_t i = bitfield_next_set(placed, 0);
+
+    while (i != BITFIELD_NONE &&
+           choice_is_whole(&t->record->manifest->files[i],
+                           content_verified(t->content))) {
+        i = bitfield_next_set(placed, i + 1);
+    }
+    return i != BITFIELD_NONE;
+}
+
 static void placing_done(void *arg)
 {
     struct placing *p = arg;
     struct transfer *t = p->transfer;
-    const struct bitfield *placed =
-        storage_choice_placed(content_storage(p->content));
+    const struct bitfield *placed = storage_placed(content_storage(p->content));
 
-    if (placed != NULL && t->record->chosen == NULL) {
-        t->record->chosen = bitfield_new(bitfield_size(placed));
-        bitfield_set_all(t->record->chosen);
-    }
     tell_placed(t, placed, &p->err);
+    if (transfer_is_in(t, STAGE_LOADING) && t->more == NULL &&
+        has_unverified(t, placed)) {
+        t->more = bitfield_new(bitfield_size(placed));
+        t->mode = t->record->mode;
+    }
     placing_drop(p);
     t->jobs--;
     t->stall.is_placing = false;
@@ -236,37 +255,15 @@ static void placing_done(void *arg)
     t->stall.on_placed(t);
 }
 
-/* NULL when no file with content is complete and without its final name. */
-static struct bitfield *find_complete(const struct transfer *t)
-{
-    const struct manifest *m = t->record->manifest;
-    struct bitfield *files = bitfield_new((uint32_t)m->file_count);
-    uint64_t bytes = 0;
-
-    for (uint32_t i = 0; i < m->file_count; i++) {
-        if (is_wanted(t, i) &&
-            choice_is_whole(&m->files[i], content_verified(t->content))) {
-            (void)bitfield_set(files, i);
-            bytes += m->files[i].size;
-        }
-    }
-    if (bytes == 0) {
-        bitfield_free(files);
-        return NULL;
-    }
-    return files;
-}
-
 /* In the lane of the journal, so that the download cannot finish meanwhile; and
- * nothing is requested, because directories of the .part are removed. */
+ * nothing is requested, because directories of the staging are removed. */
 static void place_complete(struct transfer *t)
 {
-    struct placing p = {.transfer = t, .files = find_complete(t)};
+    const struct placing p = {.transfer = t,
+                              .content = content_ref(t->content),
+                              .verified =
+                                  choice_copy(content_verified(t->content))};
 
-    if (p.files == NULL) {
-        return;
-    }
-    p.content = content_ref(t->content);
     t->jobs++;
     t->stall.is_placing = true;
     swarm_set_queued(t->swarm, true);

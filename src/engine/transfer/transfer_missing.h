@@ -32,6 +32,9 @@ char *transfer_missing_text(const struct transfer *t, uint32_t most);
  * the way out; free(). NULL when it is whole but for deleted files. */
 char *transfer_missing_damage(const struct transfer *t);
 
+/* The same sentence when files are known to be changed; never NULL. */
+char *transfer_missing_changes(const struct transfer *t);
+
 /* How many chosen files should be empty, and were not at the last look. They
  * have no piece that could show it. */
 uint32_t transfer_missing_count_grown(const struct transfer *t);

@@ -264,7 +264,8 @@ void transfer_names_tell(struct transfer *t)
 
     STAILQ_FOREACH(w, &t->waiters, link)
     {
-        if (w->directory == NULL && !core_is_of_screen(t->core, w->request)) {
+        if (w->ask.directory == NULL &&
+            !core_is_of_screen(t->core, w->request)) {
             return;
         }
     }

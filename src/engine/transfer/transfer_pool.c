@@ -14,6 +14,7 @@
 #include "engine/index/profiledb.h"
 #include "engine/server/server.h"
 #include "engine/store/item.h"
+#include "engine/store/item_base.h"
 #include "engine/tracker/profile.h"
 #include "engine/transfer/announce.h"
 #include "engine/transfer/transfer.h"
@@ -480,9 +481,9 @@ void transfer_pool_forget(struct core *c, struct index_row *row,
     }
     stop_offering(c, row);
     server_withdraw(c->server, row->hash); /* somebody may wait for it */
-    item_forget(profile_db(c->profile), row->hash);
+    item_forget_row(profile_db(c->profile), row->hash);
     c->pool->large_drops += is_large(row);
-    index_remove(c->index, row);
+    transfer_unlist(c, row, row->state == INDEX_INCOMPLETE);
     core_stir(c);
     core_reply(c, request, 0, NULL);
 }

@@ -13,6 +13,7 @@
 #include "engine/store/content.h"
 #include "engine/store/item.h"
 #include "engine/tracker/profile.h"
+#include "engine/store/storage.h"
 #include "engine/transfer/transfer_stage.h"
 #include "engine/transfer/transfer_wait.h"
 #include "net/loop.h"
@@ -71,7 +72,8 @@ static void changed(struct transfer *t)
  * unchanged files. */
 static void note_unchanged(struct transfer *t, uint32_t first)
 {
-    if (t->record->has_base && receipt_is_blank(t->receipt)) {
+    if (storage_has_base(content_storage(t->content)) &&
+        receipt_is_blank(t->receipt)) {
         const uint64_t here = transfer_sum(t).bytes_here;
 
         receipt_reuse(t->receipt, here > first ? here - first : 0);

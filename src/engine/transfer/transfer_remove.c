@@ -11,6 +11,7 @@
 #include "engine/index/index.h"
 #include "engine/store/content.h"
 #include "engine/store/item.h"
+#include "engine/store/item_base.h"
 #include "engine/tracker/profile.h"
 #include "engine/transfer/transfer.h"
 #include "engine/transfer/transfer_check.h"
@@ -45,29 +46,40 @@ void transfer_drop(struct transfer *t)
         t->record->manifest = NULL; /* goes with the content */
     }
     content_unref(t->content);
-    item_record_free(t->record->skipped);
     item_record_free(t->record);
     bitfield_free(t->known);
     receipt_free(t->receipt);
     bitfield_free(t->more);
-    bitfield_free(t->asked);
     timer_free(t->stall.timer);
     timer_free(t->recheck.timer);
-    free(t->obstacle);
     choice_tally_free(t->sum);
     free(t->reason);
     free(t->unreadable);
     free(t);
 }
 
+void transfer_unlist(struct core *c, struct index_row *row, bool was_update)
+{
+    uint8_t copy[ITEM_COPY_KEY], hash[INDEX_HASH];
+
+    item_copy_key_of_row(row, copy);
+    memcpy(hash, row->hash, sizeof hash);
+    index_remove(c->index, row);
+    if (was_update && c->pool->restore != NULL) {
+        c->pool->restore(c, copy, hash);
+    }
+}
+
 void transfer_forget(struct transfer *t)
 {
     struct index_row *row = t->row;
-    struct index *x = t->core->index;
+    struct core *c = t->core;
+    const bool was_update =
+        !t->record->complete && !t->record->is_further && transfer_is_going(t);
 
     transfer_forget_group_wait(t);
     transfer_drop(t);
-    index_remove(x, row);
+    transfer_unlist(c, row, was_update);
 }
 
 /* The answer to who asked for the removal: what became of the data. */
@@ -76,7 +88,7 @@ static void tell_removed(struct transfer *t, const char *changed)
     const struct item_record *r = t->record;
     char *name = spelling_shown(r->name), *text = NULL;
 
-    if (r->has_base) {
+    if (t->is_update || (r->is_adopted && !r->complete)) {
         text =
             mem_printf(_("the update of %s is ended; what is in %s/%s stays"),
                        name, r->directory, r->file_name);
@@ -88,6 +100,12 @@ static void tell_removed(struct transfer *t, const char *changed)
         text = mem_printf(_("%s is removed; 'undo' brings it back within 10 "
                             "minutes"),
                           name);
+    } else if (t->data == TRANSFER_DATA_KEPT && !r->is_original &&
+               r->is_adopted) {
+        text =
+            mem_printf(_("%s is forgotten; %s/%s stays: it was there before, "
+                         "and only 'remove --delete' deletes it"),
+                       name, r->directory, r->file_name);
     } else if (t->data == TRANSFER_DATA_KEPT) {
         text = mem_printf(_("%s is forgotten; %s/%s stays: it was shared from "
                             "there, and only 'remove --delete' deletes it"),
@@ -113,6 +131,7 @@ static void on_forgotten(void *arg, int code, const char *why)
     struct transfer *t = arg;
 
     t->jobs--;
+    transfer_tell_own_files(t->core, t->record, content_storage(t->content));
     if (code == 0) {
         tell_removed(t, why);
         transfer_forget(t);
@@ -134,7 +153,7 @@ void transfer_try_remove(struct transfer *t)
     }
     transfer_move(t, STAGE_FORGETTING, NULL);
     if (t->content == NULL) { /* its files could not be opened */
-        item_forget(profile_db(t->core->profile), t->hash);
+        item_forget_row(profile_db(t->core->profile), t->hash);
         core_reply(t->core, t->remove_request, 0,
                    t->data == TRANSFER_DATA_STAYS
                        ? NULL
@@ -170,6 +189,14 @@ static void remove_as(struct transfer *t, enum transfer_data data,
 void transfer_remove(struct transfer *t, uint64_t request)
 {
     remove_as(t, TRANSFER_DATA_STAYS, request);
+}
+
+void transfer_end_further(struct transfer *t)
+{
+    if (t->record->is_further && STAILQ_EMPTY(&t->waiters) &&
+        !transfer_is_going(t)) {
+        transfer_remove(t, 0);
+    }
 }
 
 /* Is the same place shared or loaded as another item, too? */
@@ -219,9 +246,10 @@ static bool is_in_original(const struct transfer *t)
 void transfer_remove_data(struct transfer *t, bool with_original,
                           uint64_t request)
 {
-    bool keeps =
-        !with_original && !t->record->has_base &&
-        (t->record->is_original || is_used_by_other(t) || is_in_original(t));
+    bool keeps = !with_original && !t->is_update &&
+                 (t->record->is_original ||
+                  (t->record->is_adopted && t->record->complete) ||
+                  is_used_by_other(t) || is_in_original(t));
 
     remove_as(t, keeps ? TRANSFER_DATA_KEPT : TRANSFER_DATA_GOES, request);
 }

@@ -9,6 +9,7 @@
 
 #include "engine/core/core.h"
 #include "engine/diary/receipt.h"
+#include "engine/group/group.h"
 #include "engine/index/index.h"
 #include "engine/server/server.h"
 #include "engine/store/content.h"
@@ -85,7 +86,7 @@ static void add_progress(const struct transfer *t, struct index_row *row)
     row->state = has_changes ? INDEX_DAMAGED : row->state;
     row->pieces_have = bitfield_count(content_verified(t->content));
     row->needs_details =
-        has_changes || transfer_has_blocked(t) ||
+        has_changes || t->record->is_further ||
         (t->record->complete ? row->is_partial || t->record->stamps == NULL
                              : row->run == INDEX_RUN);
 }
@@ -225,23 +226,6 @@ bool transfer_is_checking(const struct transfer *t)
     return transfer_is_in(t, STAGE_LOOKING) || transfer_is_in(t, STAGE_HASHING);
 }
 
-bool transfer_is_blocked(const struct transfer *t, uint32_t file)
-{
-    const struct item_record *r = t->record;
-
-    return r->complete && r->blocked != NULL &&
-           bitfield_test(r->blocked, file) && !choice_has(r->chosen, file);
-}
-
-bool transfer_has_blocked(const struct transfer *t)
-{
-    const struct item_record *r = t->record;
-
-    return t->content != NULL && r->complete && r->blocked != NULL &&
-           r->chosen != NULL &&
-           bitfield_next_missing(r->chosen, r->blocked, 0) != BITFIELD_NONE;
-}
-
 struct choice_sum transfer_sum(const struct transfer *t)
 {
     const struct item_record *r = t->record;
@@ -255,6 +239,23 @@ struct choice_sum transfer_sum(const struct transfer *t)
         sum.files_here = sum.files;
     }
     return sum;
+}
+
+void transfer_fill_wish(const struct transfer *t, const struct item_record *r,
+                        struct filejob_wish *w)
+{
+    const struct group *g = group_find(t->core, r->group);
+    const struct index_row *row = NULL;
+
+    w->is_by_author =
+        g != NULL && listing_is_by_author(&r->listing, group_roster(g));
+    while ((row = index_version(t->core->index, r->listing.group, r->listing.by,
+                                r->name, row)) != NULL) {
+        if (!index_is_at(row, r->directory, r->file_name)) {
+            w->others = mem_resize(w->others, w->other_count + 1, INDEX_HASH);
+            memcpy(w->others[w->other_count++], row->hash, INDEX_HASH);
+        }
+    }
 }
 
 /* Without content it is being opened anew, which stores the record. */

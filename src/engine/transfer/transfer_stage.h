@@ -15,7 +15,9 @@
 
 #include "engine/store/choice.h"
 #include "engine/store/filejob.h"
+#include "engine/store/itemrecord.h"
 #include "engine/swarm/swarm.h"
+#include "engine/transfer/transfer_ask.h"
 #include "msgq/event.h"
 #include "util/state.h"
 #include "wire/manifest.h"
@@ -23,7 +25,6 @@
 struct core;
 struct content;
 struct index_row;
-struct item_record;
 struct timer;
 struct transfer;
 
@@ -49,7 +50,8 @@ struct waiting {
     STAILQ_ENTRY(waiting) link;
     struct transfer *transfer;
     uint64_t request;
-    char *directory, *file_name; /* a copy is wanted there; NULL: none */
+    bool was_complete;       /* when it came */
+    struct transfer_ask ask; /* its members are owned */
     void (*then)(struct transfer *t, uint64_t request); /* or NULL */
 };
 
@@ -132,6 +134,8 @@ struct transfer_pool {
     struct places *places;
     void (*heal)(struct transfer *t, uint64_t request); /* transfer_heal.h */
     void (*forget)(struct core *c, struct index_row *row, uint64_t request);
+    void (*restore)(struct core *c, const uint8_t copy[32],
+                    const uint8_t ended[32]); /* transfer_update.h */
     LIST_HEAD(, transfer_watcher) watchers;
     uint64_t large_drops;
     struct map *reading;     /* hash -> struct record_job */
@@ -175,8 +179,11 @@ struct transfer {
     int64_t receipt_rest_ms; /* until then no peer's end has it written */
 
     /* transfer_choice.c */
-    struct bitfield *more;    /* files to be added once nothing runs; or NULL */
-    struct bitfield *asked;   /* those that it is being opened for */
+    struct bitfield *more; /* files to be added once nothing runs; or NULL */
+    enum item_mode mode;   /* for that opening */
+    bool is_reopening;
+    bool is_finishing;        /* complete, but not stored so */
+    bool is_update;           /* of another version, until it is complete */
     struct choice_tally *sum; /* of a folder whose files are open */
     unsigned renewals;        /* since an update last ended */
 
@@ -196,11 +203,10 @@ struct transfer {
     struct transfer_recheck recheck;
 
     /* While it is away, or may be. */
-    int failure;       /* why the disk was last given up: a code */
-    bool is_emptied;   /* a folder whose top is there, but no file */
-    bool comes_back;   /* when its last swarm has stopped */
-    bool lacks_files;  /* at the last look: a download brings them again */
-    bool is_repairing; /* it does so now */
+    int failure;      /* why the disk was last given up: a code */
+    bool is_emptied;  /* a folder whose top is there, but no file */
+    bool comes_back;  /* when its last swarm has stopped */
+    bool lacks_files; /* at the last look: a download brings them again */
 
     /* transfer_missing.c */
     struct transfer_stall stall;
@@ -211,7 +217,6 @@ struct transfer {
     /* transfer_wait.c */
     STAILQ_HEAD(, waiting) waiters; /* commands answered when complete */
     STAILQ_HEAD(, postponed) postponed;
-    char *obstacle;    /* their answer, if a file of the user is in the way */
     bool is_explained; /* who waits knows why nothing comes */
 
     enum transfer_data data;
@@ -251,6 +256,10 @@ bool transfer_has_command(const struct transfer *t);
 /* The files that are wanted, and what is here of them. */
 struct choice_sum transfer_sum(const struct transfer *t);
 
+/* Add what the loop knows for the opening of `r`, which is of its item. */
+void transfer_fill_wish(const struct transfer *t, const struct item_record *r,
+                        struct filejob_wish *w);
+
 /* Its record has changed: store it (saves.h). */
 void transfer_remember(struct transfer *t);
 
@@ -263,10 +272,5 @@ void transfer_withdraw(struct transfer *t);
 /* Its swarm becomes the ending one, which calls on_stopped: then forget it. */
 void transfer_end_swarm(struct transfer *t);
 void transfer_swarm_ended(struct transfer *t);
-
-/* Files that a complete transfer lacks because the user's own were in their
- * place (item.h). */
-bool transfer_is_blocked(const struct transfer *t, uint32_t file);
-bool transfer_has_blocked(const struct transfer *t);
 
 #endif /* P2P_ENGINE_TRANSFER_STAGE_H */

@@ -7,9 +7,10 @@
 #include <string.h>
 
 #include "engine/core/core.h"
-#include "engine/disk/layout.h"
 #include "engine/index/index.h"
 #include "engine/store/item.h"
+#include "engine/store/item_base.h"
+#include "engine/store/itemrow.h"
 #include "engine/tracker/profile.h"
 #include "engine/transfer/transfer.h"
 #include "engine/transfer/transfer_choice.h"
@@ -19,7 +20,6 @@
 #include "engine/transfer/transfer_view.h"
 #include "engine/transfer/transfer_wait.h"
 #include "util/intl.h"
-#include "util/mem.h"
 #include "wire/manifest.h"
 
 /* ---- The older version -------------------------------------------------- */
@@ -79,19 +79,17 @@ bool transfer_update_hides(struct core *c, const struct index_row *row)
 
 bool transfer_is_update(const struct transfer *t)
 {
-    return t->record->has_base;
+    return t->is_update;
 }
 
-static bool is_repair(const struct transfer *t)
+bool transfer_is_further(const struct transfer *t)
 {
-    return t->record->has_base &&
-           memcmp(t->record->base, t->hash, sizeof t->hash) == 0;
+    return t != NULL && t->record->is_further;
 }
 
-bool transfer_update_prepare(struct transfer *older, struct item_record *r)
+bool transfer_update_prepare(struct transfer *older)
 {
     const struct item_record *old = older->record;
-    bool is_update;
 
     if (transfer_is_in(older, STAGE_OPENING)) {
         return false;
@@ -100,42 +98,44 @@ bool transfer_update_prepare(struct transfer *older, struct item_record *r)
         (!old->complete && (old->wish == ITEM_RUN || older->swarm != NULL))) {
         transfer_update_retire(older->core, older->row, true);
     }
-    if (old->complete ? old->has_base && older->jobs > 0
-                      : older->ending != NULL ||
-                            older->jobs > (unsigned)older->waits_for_group) {
-        return false;
+    return old->complete ? !older->is_finishing
+                         : older->ending == NULL &&
+                               older->jobs <= (unsigned)older->waits_for_group;
+}
+
+void transfer_update_restore(struct core *c, const uint8_t copy[32],
+                             const uint8_t ended[32])
+{
+    struct profiledb *db = profile_db(c->profile);
+    struct item_record *base;
+    uint8_t hash[INDEX_HASH];
+
+    if (c->is_stopping || item_base_load(db, copy, &base) < 0) {
+        return;
     }
-    is_update = !old->complete && old->has_base && !is_repair(older);
-    r->has_base = true;
-    r->has_part = !old->complete && (!old->has_base || old->has_part);
-    memcpy(r->base, is_update ? old->base : older->hash, sizeof r->base);
-    if (is_update) {
-        r->skipped = mem_calloc(1, sizeof *r->skipped);
-        r->skipped->manifest = manifest_ref(old->manifest);
-        r->skipped->layout = layout_ref(old->layout);
-        transfer_remove(older, 0);
-    } else {
-        r->base_manifest = manifest_ref(old->manifest);
+    memcpy(hash, base->manifest->hash, sizeof hash);
+    base->wish = ITEM_STOPPED;
+    base->is_withdrawn = true;
+    base->is_further = false;
+    if (base->complete && memcmp(hash, ended, sizeof hash) != 0 &&
+        index_get(c->index, hash) == NULL &&
+        index_at(c->index, base->directory, base->file_name, NULL) == NULL &&
+        item_save(db, base, NULL) == 0) {
+        struct index_row row;
+
+        itemrow_of(base, &row);
+        row.is_retired = true;
+        transfer_update_retire(c, index_put(c->index, &row), true);
     }
-    return true;
+    item_record_free(base);
 }
 
 /* ---- Repairing ---------------------------------------------------------- */
 
-void transfer_update_repair(struct transfer *t, bool is_only_decay)
+void transfer_update_repair(struct transfer *t, enum item_mode mode)
 {
-    struct item_record *r = t->record;
-
-    if (r->complete) {
-        transfer_choice_end_update(t);
-        r->has_base = true;
-        r->has_part = false;
-        r->keeps_deleted = is_only_decay;
-        memcpy(r->base, t->hash, sizeof r->base);
-        transfer_choice_renew(t);
-        if (r->blocked != NULL && !is_only_decay) {
-            choice_add(t->more, r->blocked);
-        }
+    if (t->record->complete) {
+        transfer_choice_renew(t, mode);
         transfer_run(t);
     }
 }

@@ -201,6 +201,11 @@ bool transfer_is_lost(const struct transfer *t)
     return transfer_is_in(t, STAGE_LOST);
 }
 
+bool transfer_is_forbidden(const struct transfer *t)
+{
+    return t != NULL && transfer_is_lost(t) && t->failure == P2P_EACCES;
+}
+
 bool transfer_is_emptied(const struct transfer *t)
 {
     return transfer_is_lost(t) && t->is_emptied;
@@ -316,7 +321,7 @@ uint8_t *transfer_bitmap(const struct transfer *t, size_t *size)
     const struct bitfield *have;
     uint8_t *bits;
 
-    if (t->content == NULL || t->record->has_base) { /* nearly all is there */
+    if (t->content == NULL || t->is_update) { /* nearly all is there */
         return NULL;
     }
     have = content_verified(t->content);
@@ -397,8 +402,7 @@ static void fill_names(const struct transfer *t,
 {
     char *names, *reason = row->reason;
 
-    if ((t->is_damaged || transfer_has_blocked(t)) && t->unreadable == NULL &&
-        !transfer_is_checking(t)) {
+    if (t->is_damaged && t->unreadable == NULL && !transfer_is_checking(t)) {
         row->changed = transfer_missing_lines(t);
         row->has_decayed = transfer_decay_has_any(t);
     }

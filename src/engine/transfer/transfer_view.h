@@ -37,6 +37,7 @@ struct transfer *transfer_live(const struct core *c, const uint8_t hash[32]);
 
 /* Were its files not to be opened? Then only removing it helps. */
 bool transfer_is_lost(const struct transfer *t);
+bool transfer_is_forbidden(const struct transfer *t); /* lost, by permissions */
 bool transfer_is_emptied(const struct transfer *t); /* lost, but for its top */
 bool transfer_is_being_looked_at(const struct transfer *t);
 bool transfer_is_opening(const struct transfer *t); /* or soon will be */

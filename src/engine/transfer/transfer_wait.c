@@ -17,13 +17,15 @@
 #include "engine/store/content.h"
 #include "engine/store/item.h"
 #include "engine/store/storage.h"
-#include "engine/store/storage_copy.h"
 #include "engine/tracker/session.h"
 #include "engine/transfer/announce.h"
+#include "engine/transfer/transfer_missing.h"
 #include "engine/transfer/transfer_names.h"
 #include "engine/transfer/transfer_stage.h"
 #include "engine/transfer/transfer_view.h"
+#include "engine/update/storage_update.h"
 #include "net/loop.h"
+#include "util/bitfield.h"
 #include "util/clock.h"
 #include "util/err.h"
 #include "util/intl.h"
@@ -33,14 +35,26 @@
 
 enum { PATIENCE_MS = 5000 /* members are called meanwhile */ };
 
+void transfer_tell_own_files(struct core *c, const struct item_record *r,
+                             struct storage *s)
+{
+    char *notice = storage_update_take_notice(s);
+
+    if (notice != NULL) {
+        core_notice(c, NOTICE_WARNING, r->group, r->name, "%s", notice);
+        free(notice);
+    }
+}
+
 /* ---- Copies ------------------------------------------------------------- */
 
 /* The item was here already, and is wanted in another place. */
 struct copying {
     struct core *core;
     uint64_t request;
-    struct content *content;
-    char *directory, *file_name;
+    struct profiledb *db;
+    struct item_record *record; /* of the copy */
+    struct filejob_wish wish;
     struct storage *copy;
     uint8_t hash[MANIFEST_HASH];
     atomic_bool is_cancelled;
@@ -52,9 +66,8 @@ static void copy_drop(void *arg)
     struct copying *k = arg;
 
     storage_unref(k->copy);
-    content_unref(k->content);
-    free(k->directory);
-    free(k->file_name);
+    item_record_free(k->record);
+    filejob_wish_close(&k->wish);
     free(k);
 }
 
@@ -62,9 +75,14 @@ static void copy_work(void *arg)
 {
     struct copying *k = arg;
 
-    k->err.code =
-        storage_copy(content_storage(k->content), k->directory, k->file_name,
-                     &k->is_cancelled, &k->copy, &k->err);
+    char *path = mem_join(k->record->directory, k->record->file_name);
+
+    k->err.code = storage_update_copy(k->db, k->record, &k->wish,
+                                      &k->is_cancelled, &k->copy, &k->err);
+    if (k->err.code == 0) {
+        place_note(k->db, path);
+    }
+    free(path);
 }
 
 /* The answer is about the copy, and says where the item is shared from. */
@@ -82,7 +100,7 @@ static void tell_copied(const struct copying *k, const struct transfer *t)
         name = spelling_shown(t->record->name);
         copied = mem_printf(_("%s was on this computer already: copied to "
                               "%s/%s, and still shared from %s"),
-                            name, k->directory,
+                            name, k->record->directory,
                             strrchr(storage_path(k->copy), '/') + 1, row->path);
         differs = transfer_names_fill_row(t, k->copy, row);
         e->text = differs != NULL ? mem_printf("%s; %s", copied, differs)
@@ -103,6 +121,9 @@ static void copy_done(void *arg)
     if (t != NULL && t->copies > 0) {
         t->copies--;
     }
+    if (k->copy != NULL) {
+        transfer_tell_own_files(k->core, k->record, k->copy);
+    }
     if (k->err.code < 0) {
         core_reply(k->core, k->request, k->err.code, k->err.text);
     } else {
@@ -118,6 +139,25 @@ static void cancel_copy(void *copying)
     atomic_store(&k->is_cancelled, true);
 }
 
+static struct item_record *further_record(const struct item_record *main_copy,
+                                          const struct transfer_ask *ask)
+{
+    const struct item_record r = {
+        .group = main_copy->group,
+        .name = main_copy->name,
+        .directory = ask->directory,
+        .file_name = ask->file_name,
+        .listing = main_copy->listing,
+        .is_further = true,
+        .entry = ask->entry,
+        .chosen = ask->files != NULL && !bitfield_is_full(ask->files)
+                      ? ask->files
+                      : NULL,
+        .manifest = main_copy->manifest};
+
+    return item_record_copy(&r);
+}
+
 static void start_copy(struct transfer *t, struct waiting *w)
 {
     struct copying *k = mem_calloc(1, sizeof *k);
@@ -125,13 +165,14 @@ static void start_copy(struct transfer *t, struct waiting *w)
                            .done = copy_done,
                            .drop = copy_drop,
                            .arg = k,
+                           .lane = t->core->pool, /* two may name one place */
                            .class = DISK_BULK};
 
     k->core = t->core;
     k->request = w->request;
-    k->content = content_ref(t->content);
-    k->directory = mem_strdup(w->directory);
-    k->file_name = mem_strdup(w->file_name);
+    k->db = content_db(t->content);
+    k->record = further_record(t->record, &w->ask);
+    transfer_fill_wish(t, k->record, &k->wish);
     memcpy(k->hash, t->hash, sizeof k->hash);
     t->copies++;
     inflight_own(t->core->inflight, k->request, cancel_copy, k);
@@ -168,8 +209,9 @@ void transfer_reply_row(struct transfer *t, uint64_t request)
 
 static void waiting_free(struct waiting *w)
 {
-    free(w->directory);
-    free(w->file_name);
+    bitfield_free(w->ask.files);
+    free(w->ask.directory);
+    free(w->ask.file_name);
     free(w);
 }
 
@@ -211,11 +253,49 @@ static void refuse(struct transfer *t, uint64_t request, int code,
     rows_close(&rows);
 }
 
+/* Of an unfinished one: it is neither there nor to be downloaded. */
+static bool is_changed(const struct transfer *t, const struct manifest_file *f)
+{
+    return !choice_is_whole(f, content_verified(t->content)) &&
+           (t->record->complete ||
+            choice_is_whole(f, storage_skipped(content_storage(t->content))));
+}
+
+bool transfer_has_changed(const struct transfer *t,
+                          const struct bitfield *files)
+{
+    const struct item_record *r = t->record;
+
+    if (files == NULL || bitfield_is_full(files) || t->content == NULL) {
+        return t->is_damaged;
+    }
+    for (uint32_t i = 0; i < r->manifest->file_count; i++) {
+        if (bitfield_test(files, i) && choice_has(r->chosen, i) &&
+            is_changed(t, &r->manifest->files[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Scripts know the code `verify` only of a whole copy that was complete. */
+void transfer_refuse_changed(struct transfer *t, uint64_t request,
+                             bool was_complete)
+{
+    char *text = transfer_missing_changes(t);
+
+    core_reply(t->core, request,
+               was_complete && t->record->chosen == NULL ? P2P_EVERIFY
+                                                         : P2P_EEXIST,
+               text);
+    free(text);
+}
+
 void transfer_answer_waiters(struct transfer *t, int code, const char *why)
 {
     struct waiting *w;
 
-    if (code == 0 && (t->more != NULL || t->asked != NULL)) {
+    if (code == 0 && (t->more != NULL || t->is_reopening)) {
         return; /* more was chosen meanwhile */
     }
     while (!STAILQ_EMPTY(&t->waiters)) {
@@ -223,16 +303,16 @@ void transfer_answer_waiters(struct transfer *t, int code, const char *why)
         STAILQ_REMOVE_HEAD(&t->waiters, link);
         if (code != 0) {
             refuse(t, w->request, code, why);
-        } else if (t->obstacle != NULL) {
-            core_reply(t->core, w->request,
-                       t->is_repairing ? P2P_EVERIFY : P2P_EEXIST, t->obstacle);
         } else if (w->then != NULL) {
             inflight_disown(t->core->inflight, w->request, w);
             (void)transfer_postpone(t, w->request, w->then);
-        } else if (w->directory != NULL && transfer_is_partial(t)) {
+        } else if (w->ask.directory != NULL && transfer_is_partial(t)) {
             refuse_copy(t, w->request);
-        } else if (w->directory != NULL) {
+        } else if (w->ask.directory != NULL) {
             start_copy(t, w);
+        } else if (w->ask.files != NULL && !t->is_update &&
+                   transfer_has_changed(t, w->ask.files)) {
+            transfer_refuse_changed(t, w->request, w->was_complete);
         } else if ((w->request & CORE_OWN_REQUEST) != 0) {
             core_reply(t->core, w->request, 0, NULL); /* nobody reads a row */
         } else {
@@ -240,18 +320,14 @@ void transfer_answer_waiters(struct transfer *t, int code, const char *why)
         }
         waiting_free(w);
     }
-    if (code == 0) {
-        free(t->obstacle);
-        t->obstacle = NULL;
-        t->is_repairing = false;
-    }
 }
 
-static bool is_elsewhere(const struct transfer *t, const char *directory,
-                         const char *file_name)
+bool transfer_is_elsewhere(const struct transfer *t,
+                           const struct transfer_ask *ask)
 {
-    return directory != NULL && (strcmp(directory, t->record->directory) != 0 ||
-                                 strcmp(file_name, t->record->file_name) != 0);
+    return ask->directory != NULL &&
+           (strcmp(ask->directory, t->record->directory) != 0 ||
+            strcmp(ask->file_name, t->record->file_name) != 0);
 }
 
 /* The first place may be a disk on which it never finishes. */
@@ -277,19 +353,22 @@ static void cancel_wait(void *waiting)
 }
 
 static struct waiting *add_waiter(struct transfer *t, uint64_t request,
-                                  const char *directory, const char *file_name)
+                                  const struct transfer_ask *ask)
 {
     struct waiting *w = mem_calloc(1, sizeof *w);
 
     w->transfer = t;
     w->request = request;
+    w->was_complete = t->record->complete;
     inflight_own(t->core->inflight, request, cancel_wait, w);
-    if (is_elsewhere(t, directory, file_name)) {
-        w->directory = mem_strdup(directory);
-        w->file_name = mem_strdup(file_name);
+    w->ask.files = ask != NULL ? choice_copy(ask->files) : NULL;
+    if (ask != NULL && transfer_is_elsewhere(t, ask)) {
+        w->ask.directory = mem_strdup(ask->directory);
+        w->ask.file_name = mem_strdup(ask->file_name);
+        w->ask.entry = ask->entry;
         if (!t->record->complete &&
-            strcmp(directory, t->record->directory) != 0) {
-            tell_elsewhere(t, directory);
+            strcmp(ask->directory, t->record->directory) != 0) {
+            tell_elsewhere(t, ask->directory);
         }
     }
     STAILQ_INSERT_TAIL(&t->waiters, w, link);
@@ -301,17 +380,17 @@ static struct waiting *add_waiter(struct transfer *t, uint64_t request,
 }
 
 void transfer_answer_later(struct transfer *t, uint64_t request,
-                           const char *directory, const char *file_name)
+                           const struct transfer_ask *ask)
 {
     if (request != 0) {
-        (void)add_waiter(t, request, directory, file_name);
+        (void)add_waiter(t, request, ask);
     }
 }
 
 void transfer_when_complete(struct transfer *t, uint64_t request,
                             void (*then)(struct transfer *t, uint64_t request))
 {
-    add_waiter(t, request, NULL, NULL)->then = then;
+    add_waiter(t, request, NULL)->then = then;
 }
 
 void transfer_cancel_copies(struct core *c)

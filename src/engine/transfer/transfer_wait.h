@@ -7,10 +7,19 @@
 #define P2P_ENGINE_TRANSFER_WAIT_H
 
 #include <stdbool.h>
+#include <stdbool.h>
 #include <stdint.h>
 
+struct bitfield;
 struct core;
+struct item_record;
+struct storage;
 struct transfer;
+struct transfer_ask;
+
+/* Which of the user's files `s` has renamed, or put into the trash. */
+void transfer_tell_own_files(struct core *c, const struct item_record *r,
+                             struct storage *s);
 
 /* Answer with the transfer's row, at once. `request` 0: nobody. */
 void transfer_reply_row(struct transfer *t, uint64_t request);
@@ -18,8 +27,17 @@ void transfer_reply_row(struct transfer *t, uint64_t request);
 /* Answer `request` (0: nobody) together with those who wait. When a place is
  * named where the item does not lie, it is copied there first. */
 void transfer_answer_later(struct transfer *t, uint64_t request,
-                           const char *directory, const char *file_name);
+                           const struct transfer_ask *ask /* or NULL */);
 void transfer_answer_waiters(struct transfer *t, int code, const char *why);
+
+bool transfer_is_elsewhere(const struct transfer *t,
+                           const struct transfer_ask *ask);
+
+/* Has the user changed one of `files` (NULL: any), which therefore stays? */
+bool transfer_has_changed(const struct transfer *t,
+                          const struct bitfield *files);
+void transfer_refuse_changed(struct transfer *t, uint64_t request,
+                             bool was_complete);
 
 /* Wait like those; `then` is postponed in place of a success. */
 void transfer_when_complete(struct transfer *t, uint64_t request,

@@ -207,18 +207,13 @@ static void say_slow(const struct core *core, const struct swarm_stats *s,
     }
 }
 
-static bool has_changes(const struct transfer *t)
-{
-    return t->is_damaged || transfer_has_blocked(t);
-}
-
 /* The word for the sentence that a stage came with. */
 static const char *stage_cause(const struct transfer *t,
                                const struct swarm_stats *s)
 {
     if (!transfer_is_in(t, STAGE_WAITING)) {
-        return has_changes(t) ? "damaged"
-                              : transfer_state_word(transfer_stage_shown(t));
+        return t->is_damaged ? "damaged"
+                             : transfer_state_word(transfer_stage_shown(t));
     }
     if (s->reason == SWARM_REASON_DISK_FULL) {
         return "disk_full";
@@ -275,8 +270,8 @@ void transfer_why(const struct transfer *t, const struct swarm_stats *loaded,
             missing(row, size));
     } else if (t->reason != NULL) {
         say(row, stage_cause(t, loaded), "%s", t->reason);
-    } else if (has_changes(t) && (transfer_is_in(t, STAGE_STOPPED) ||
-                                  transfer_is_in(t, STAGE_QUEUED))) {
+    } else if (t->is_damaged && (transfer_is_in(t, STAGE_STOPPED) ||
+                                 transfer_is_in(t, STAGE_QUEUED))) {
         say(row, "damaged", "%s",
             t->unreadable != NULL ? t->unreadable
             : t->row->wish == INDEX_NEWEST && !t->row->is_original

@@ -9,6 +9,7 @@
 #include "engine/disk/disk.h"
 #include "engine/index/index.h"
 #include "engine/store/item.h"
+#include "engine/store/item_base.h"
 #include "engine/store/removal.h"
 #include "engine/tracker/profile.h"
 #include "engine/transfer/transfer.h"
@@ -92,6 +93,7 @@ static void expire_work(void *db)
 {
     plan_resume_all(db);
     trash_expire(db);
+    item_base_expire(db);
 }
 
 static void expire_done(void *db)

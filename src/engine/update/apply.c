@@ -12,14 +12,14 @@
 #include <unistd.h>
 
 #include "engine/disk/beneath.h"
-#include "engine/disk/extras.h"
 #include "engine/disk/guard.h"
 #include "engine/disk/layout.h"
-#include "engine/disk/part.h"
+#include "engine/disk/mark.h"
 #include "engine/disk/sidecar.h"
 #include "engine/index/pack.h"
 #include "engine/store/choice.h"
-#include "engine/store/itemrecord.h"
+#include "engine/store/item.h"
+#include "engine/store/item_base.h"
 #include "engine/update/leftovers.h"
 #include "engine/update/plan.h"
 #include "engine/update/planfile.h"
@@ -63,34 +63,6 @@ struct planner {
 
 /* ---- Entries ------------------------------------------------------------ */
 
-static struct planfile describe(const struct item_record *r, const char *top,
-                                size_t i)
-{
-    const struct manifest *m = r->manifest;
-    struct planfile f = {0};
-    const char *local, *target;
-
-    if (i < m->file_count) {
-        const struct manifest_file *x = &m->files[i];
-
-        f = (struct planfile){.is_executable = x->is_executable,
-                              .has_mtime = x->has_mtime,
-                              .mtime = x->mtime,
-                              .size = x->size};
-        memcpy(f.root, x->root, x->size > 0 ? sizeof f.root : 0);
-        local = layout_file(r->layout, m, i);
-    } else {
-        local = layout_extra(r->layout, m, i - m->file_count);
-        target = layout_target(r->layout, m, i - m->file_count);
-        f.is_directory = target == NULL;
-        f.link = f.own_link =
-            target != NULL ? extras_link_text(local, target) : NULL;
-    }
-    f.path = f.own_path =
-        m->is_directory ? mem_join(top, local) : mem_strdup(top);
-    return f;
-}
-
 /* Links and empty directories come with the last file. */
 static bool is_chosen(const struct item_record *r, const struct planfile *f,
                       size_t i)
@@ -115,12 +87,6 @@ static bool is_same(const struct planfile *a, const struct planfile *b)
            a->size == b->size && memcmp(a->root, b->root, sizeof a->root) == 0;
 }
 
-static void free_texts(const struct planfile *f)
-{
-    free(f->own_path);
-    free(f->own_link);
-}
-
 static void let_go(struct planner *p, const char *path)
 {
     struct node *h = map_remove_text(p->paths, path);
@@ -139,16 +105,9 @@ static void hold(struct planner *p, const struct planfile *f)
     map_put_text(p->paths, f->path, h);
 }
 
-static bool is_one_version(const struct apply_task *t)
+static bool is_repair(const struct planner *p)
 {
-    return memcmp(t->old->manifest->hash, t->new->manifest->hash,
-                  MANIFEST_HASH) == 0;
-}
-
-/* Then a stamp of a file that does not fit says that it has decayed. */
-static bool mends_decay(const struct apply_task *t)
-{
-    return !t->is_repair && is_one_version(t);
+    return p->t->new->mode == ITEM_REPAIR;
 }
 
 /* Stamps are taken anew after a change, so they prove nothing without `good`.
@@ -166,20 +125,20 @@ static void load_held(struct planner *p)
     }
     p->held = mem_calloc(count + 1, sizeof *p->held);
     for (size_t i = 0; i < m->file_count + m->extra_count; i++) {
-        struct planfile f = describe(r, r->file_name, i);
+        struct planfile f = planfile_describe(r, r->file_name, i);
 
         if (i < m->file_count && r->stamps != NULL &&
             (r->good == NULL || choice_is_whole(&m->files[i], r->good))) {
             f.stamp = r->stamps[i];
         } else if (i < m->file_count && r->stamps != NULL &&
-                   r->stamps[i].inode != 0 && mends_decay(p->t)) {
+                   r->stamps[i].inode != 0 && p->t->new->mode == ITEM_MEND) {
             f.stamp = r->stamps[i];
             memset(f.root, 0, sizeof f.root); /* as an older content */
         }
         if (is_chosen(r, &f, i)) {
             hold(p, &f);
         } else {
-            free_texts(&f);
+            planfile_close(&f);
         }
     }
     while (planfile_unpack(&u, &s)) {
@@ -255,7 +214,7 @@ static int settle_path(struct planner *p, size_t i)
         state = examine(p, &w->old->f, STAMP_ASSUMED, &w->f.stamp);
         w->is_settled = state == PLANFILE_ABSENT ? !p->brings_back
                         : state == PLANFILE_FITS ? same
-                                                 : same && !p->t->is_repair;
+                                                 : same && !is_repair(p);
         if (w->is_settled && state == PLANFILE_OTHER) {
             note_changed(p, i);
         }
@@ -342,7 +301,7 @@ static int survey(struct planner *p)
     p->wanted_count = r->manifest->file_count + r->manifest->extra_count;
     p->wanted = mem_calloc(p->wanted_count + 1, sizeof *p->wanted);
     for (size_t i = 0; i < p->wanted_count && rv == 0; i++) {
-        p->wanted[i].f = describe(r, r->file_name, i);
+        p->wanted[i].f = planfile_describe(r, r->file_name, i);
         p->wanted[i].old = map_get_text(p->paths, p->wanted[i].f.path);
         rv = settle_path(p, i);
     }
@@ -383,10 +342,10 @@ static bool swaps(const struct node *h)
     return other != NULL && other->to != NULL && other->to->old == h;
 }
 
-static void add_arrival(struct planner *p, size_t i, const char *part)
+static void add_arrival(struct planner *p, size_t i)
 {
     struct node *w = &p->wanted[i];
-    struct plan_step s = {.action = PLAN_MAKE, .replaces_any = p->t->is_repair};
+    struct plan_step s = {.action = PLAN_MAKE, .replaces_any = is_repair(p)};
     struct planfile staged = {0};
     char *key = spelling_key(w->f.path);
 
@@ -398,7 +357,7 @@ static void add_arrival(struct planner *p, size_t i, const char *part)
         s.action = PLAN_MOVE;
         s.from = w->from->f.path;
     } else if (is_file(&w->f)) {
-        staged = describe(p->t->new, part, i);
+        staged = planfile_describe(p->t->new, p->t->new->staging, i);
         s.action = PLAN_PLACE;
         s.from = staged.path;
         w->f.stamp = p->built[i];
@@ -411,7 +370,7 @@ static void add_arrival(struct planner *p, size_t i, const char *part)
         s.old = w->old->f;
     }
     add_step(p, s, w, w->from);
-    free_texts(&staged);
+    planfile_close(&staged);
 }
 
 /* Names that differ only in case may be one on this disk. */
@@ -467,13 +426,9 @@ static void add_removals(struct planner *p, struct buf *first, bool is_whole)
     map_free(needed, NULL);
 }
 
-static void add_stems(struct map *stems, const struct node *nodes, size_t count)
+static void add_stem(struct map *stems, const struct node *n)
 {
-    for (const struct node *n = nodes; n < nodes + count; n++) {
-        if (n->f.path[sidecar_stem(n->f.path)] != '\0') {
-            map_put(stems, n->f.path, sidecar_stem(n->f.path), stems);
-        }
-    }
+    map_put(stems, n->f.path, sidecar_stem(n->f.path), stems);
 }
 
 static bool has_stem(const struct map *stems, const struct node *n)
@@ -482,14 +437,22 @@ static bool has_stem(const struct map *stems, const struct node *n)
            map_get(stems, n->f.path, sidecar_stem(n->f.path)) != NULL;
 }
 
-/* A database and its journals, old or new, change only with the last plan,
- * which also removes files. */
+/* A database and its journals get their names together. Old journals go only
+ * with the last plan. */
 static void hold_back_sidecars(struct planner *p)
 {
     struct map *stems = map_new();
 
-    add_stems(stems, p->held, p->held_count);
-    add_stems(stems, p->wanted, p->wanted_count);
+    for (const struct node *h = p->held; h < p->held + p->held_count; h++) {
+        if (h->f.path[sidecar_stem(h->f.path)] != '\0') {
+            add_stem(stems, h);
+        }
+    }
+    for (uint32_t i = 0; i < p->t->new->manifest->file_count; i++) {
+        if (bitfield_test(p->out->missing, i)) {
+            add_stem(stems, &p->wanted[i]);
+        }
+    }
     for (uint32_t i = 0; i < p->t->new->manifest->file_count; i++) {
         struct node *w = &p->wanted[i];
 
@@ -508,7 +471,7 @@ static void hold_back_sidecars(struct planner *p)
 }
 
 /* A file counts as missing until its step is known to be done. */
-static int run_plan(struct planner *p, const char *part)
+static int run_plan(struct planner *p)
 {
     size_t files = p->t->new->manifest->file_count;
     bool is_whole = bitfield_count(p->out->missing) == 0;
@@ -520,7 +483,7 @@ static int run_plan(struct planner *p, const char *part)
     }
     for (size_t i = 0; i < (is_whole ? p->wanted_count : files); i++) {
         if (!p->wanted[i].is_settled) {
-            add_arrival(p, i, part);
+            add_arrival(p, i);
         }
         if (!p->wanted[i].is_settled && i < files) {
             (void)bitfield_set(p->out->missing, (uint32_t)i);
@@ -565,7 +528,6 @@ static char *make_notice(const struct planner *p, unsigned kept,
 /* The user is told once, so PLAN_KEPT leaves the stored steps. */
 static int take_results(struct planner *p)
 {
-    const uint8_t *hash = p->t->old->manifest->hash;
     size_t earlier = buf_length(&p->done);
     const char *first = NULL;
     unsigned kept = 0;
@@ -575,7 +537,7 @@ static int take_results(struct planner *p)
 
     buf_clear(&p->done);
     buf_clear(&p->steps);
-    rv = plan_load_done(p->t->db, hash, &p->done, p->e);
+    rv = plan_load_done(p->t->db, p->t->old, &p->done, p->e);
     u = (struct unpack){buf_head(&p->done), buf_length(&p->done), false};
     while (planfile_unpack(&u, &s)) {
         if (s.action == PLAN_KEPT) {
@@ -588,60 +550,27 @@ static int take_results(struct planner *p)
         planfile_pack(&p->steps, &s);
     }
     if (kept > 0) {
-        plan_save_done(p->t->db, hash, &p->steps);
+        plan_save_done(p->t->db, p->t->old, &p->steps);
     }
     p->out->notice = make_notice(p, kept, first);
     return rv;
 }
 
-/* Whatever stayed there would be in the way of the next update. */
-static void remove_part(const struct planner *p, const char *part)
+/* Mostly only the directories of the built files are left in the staging. */
+static void clean_up(const struct planner *p)
 {
     const struct item_record *r = p->t->new;
-    struct leftovers *l = leftovers_new(p->t->db, r, p->home.fd, part);
-    char *earlier = p->out->notice, *notice;
 
-    leftovers_find(l, r->manifest, r->layout);
-    notice = leftovers_clear(l);
-    (void)unlinkat(p->home.fd, part,
-                   r->manifest->is_directory ? AT_REMOVEDIR : 0);
-    if (notice != NULL) {
-        p->out->notice = earlier == NULL
-                             ? mem_strdup(notice)
-                             : mem_printf("%s; %s", earlier, notice);
-        free(earlier);
-        free(notice);
-    }
-}
-
-/* Mostly only the directories of the built files are left in NAME.part. */
-static void clean_up(const struct planner *p, const char *part)
-{
-    const struct item_record *r = p->t->new;
-    struct manifest mark = {.is_directory = r->manifest->is_directory};
-    bool is_ours;
-
-    memcpy(mark.hash, p->t->old->manifest->hash, sizeof mark.hash);
-    is_ours = part_is_unfinished(&mark, p->home.fd, part, r->has_part);
     for (size_t i = 0; i < r->manifest->file_count; i++) {
         if (is_built(p, i)) {
-            struct planfile f = describe(r, part, i);
+            struct planfile f = planfile_describe(r, r->staging, i);
 
             beneath_remove_parents(p->home.fd, f.own_path);
-            free_texts(&f);
+            planfile_close(&f);
         }
     }
-    if (is_ours && unlinkat(p->home.fd, part, AT_REMOVEDIR) < 0 &&
-        errno != ENOENT) {
-        remove_part(p, part);
-    }
+    p->out->trashed = leftovers_clear(p->t->db, r, p->home.fd, NULL, NULL);
     (void)fd_sync_dir(r->directory); /* or a power cut brings it back */
-    if (r->manifest->is_directory) {
-        part_mark(r->manifest, p->home.fd, r->file_name, PART_FINAL);
-    }
-    if (is_one_version(p->t)) {
-        plan_save_done(p->t->db, r->manifest->hash, NULL);
-    }
 }
 
 /* A missing folder is away, not a folder of deleted files. */
@@ -671,9 +600,19 @@ static int open_home(struct planner *p)
                : 0;
 }
 
-/* A directory with neither our mark nor one of our files is not the copy. Only
- * a command for a complete one takes it for that. After a kill the mark may be
- * the new version's already. */
+static bool has_mark(const struct planner *p)
+{
+    struct mark found, own;
+
+    item_mark(p->t->old, &own);
+    return mark_read(p->home.fd, p->t->old->file_name, &found) &&
+           (memcmp(found.item, own.item, MARK_ITEM) == 0 ||
+            memcmp(found.version, own.version, MARK_VERSION) == 0 ||
+            memcmp(found.version, p->t->new->manifest->hash, MARK_VERSION) ==
+                0);
+}
+
+/* What has neither our mark nor one of our files is not the copy. */
 static int check_top(struct planner *p)
 {
     const struct item_record *r = p->t->old;
@@ -681,11 +620,8 @@ static int check_top(struct planner *p)
     struct stat status;
     int state = PLANFILE_ABSENT;
 
-    if (!r->manifest->is_directory || is_one_version(p->t) ||
-        (p->t->brings_back && r->complete) ||
-        beneath_stat(p->home.fd, r->file_name, &status) < 0 ||
-        part_is_ours(r->manifest, p->home.fd, r->file_name, false) ||
-        part_is_ours(p->t->new->manifest, p->home.fd, r->file_name, false)) {
+    if (p->t->is_sure || beneath_stat(p->home.fd, r->file_name, &status) < 0 ||
+        has_mark(p)) {
         return 0;
     }
     for (size_t i = 0; i < p->held_count && state != PLANFILE_FITS; i++) {
@@ -703,21 +639,20 @@ static int begin(struct planner *p)
 {
     const struct apply_task *t = p->t;
     uint32_t files = (uint32_t)t->new->manifest->file_count;
-    int rv = plan_resume(t->db, t->old->manifest->hash, p->e);
+    int rv = plan_resume(t->db, t->old, p->e);
 
     *p->out = (struct apply_result){
         .missing = bitfield_new(files),
         .in_place = bitfield_new(files),
         .stamps = mem_calloc(files + 1, sizeof *p->out->stamps)};
     p->home.fd = -1;
-    p->brings_back = t->brings_back || t->is_repair ||
-                     (!t->old->complete && !mends_decay(t));
+    p->brings_back = t->new->mode != ITEM_MEND &&
+                     (t->new->mode != ITEM_FOLLOW || !t->old->complete);
     p->paths = map_new();
     p->taken = map_new();
     buf_init(&p->done, PACK_MAX);
     buf_init(&p->steps, PACK_MAX);
-    rv = rv == 0 ? plan_load_done(t->db, t->old->manifest->hash, &p->done, p->e)
-                 : rv;
+    rv = rv == 0 ? plan_load_done(t->db, t->old, &p->done, p->e) : rv;
     rv = rv == 0 ? open_home(p) : rv;
     load_held(p);
     rv = rv == 0 ? check_top(p) : rv;
@@ -738,10 +673,10 @@ static int end(struct planner *p, int rv)
         }
     }
     for (size_t i = 0; i < p->held_count; i++) {
-        free_texts(&p->held[i].f);
+        planfile_close(&p->held[i].f);
     }
     for (size_t i = 0; i < p->wanted_count; i++) {
-        free_texts(&p->wanted[i].f);
+        planfile_close(&p->wanted[i].f);
     }
     free(p->held);
     free(p->wanted);
@@ -765,15 +700,22 @@ int apply_update(const struct apply_task *t, const struct storage_stamp *built,
                  struct apply_result *out, struct err *e)
 {
     struct planner p = {.t = t, .built = built, .out = out, .e = e};
-    char *part = part_name(t->new->file_name);
     int rv = begin(&p);
 
-    rv = rv == 0 ? run_plan(&p, part) : rv;
+    rv = rv == 0 ? run_plan(&p) : rv;
     rv = rv == 0 ? take_results(&p) : rv;
-    if (rv == 0 && bitfield_count(out->missing) == 0) {
-        clean_up(&p, part);
+    if (rv == 0 && t->new->manifest->is_directory && !t->new->is_original) {
+        struct mark mark;
+
+        item_mark(t->new, &mark);
+        if (bitfield_count(out->missing) > 0) { /* it is no version yet */
+            memset(mark.version, 0, sizeof mark.version);
+        }
+        mark_write(p.home.fd, t->new->file_name, &mark);
     }
-    free(part);
+    if (rv == 0 && bitfield_count(out->missing) == 0) {
+        clean_up(&p);
+    }
     return end(&p, rv);
 }
 

@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: MIT */
-/* apply: turns the copy of one version of an item into the next, in place.
+/* apply: turns the copy of one version of an item into another, in place.
  *
- * `old` and `new` have the same directory and file name; for a repair they have
- * the same hash too. Both are only read, and neither is stored or forgotten
- * here. What an update has done so far is kept under the hash of `old` until
- * item_forget(), so any call may be repeated, also after a crash or with a
- * still newer version. All functions are for workers.
+ * `old` and `new` have the same directory and file name; for a repair or a
+ * larger choice they have the same hash too. Both are only read. What has been
+ * done so far is kept until item_base_drop(), so any call may be repeated, also
+ * after a crash or with a still newer version. All functions are for workers.
  */
 #ifndef P2P_ENGINE_APPLY_H
 #define P2P_ENGINE_APPLY_H
@@ -22,32 +21,32 @@ struct storage_stamp;
 struct apply_task {
     struct profiledb *db;
     const struct item_record *old, *new; /* only new->chosen are wanted */
-    bool brings_back;                    /* files that the user has deleted */
-    bool is_repair; /* and those that he changed; his go to the trash */
+    bool is_sure; /* whatever is at the place is the copy; else P2P_EEXIST */
 };
 
 /* All bits and stamps are those of the files of `new`. */
 struct apply_result {
-    struct bitfield *missing;  /* must be built in NAME.part */
+    struct bitfield *missing;  /* must be built in the staging */
     struct bitfield *in_place; /* have their final name and content */
     /* A wanted file in neither set is one that the user has deleted (inode 0)
      * or changed, or, after apply_survey(), one that will be moved. */
     struct storage_stamp *stamps;
     struct bitfield *good; /* the pieces of `in_place`; NULL: all */
     char *notice; /* about the user's own files, for core_notice(); or NULL */
+    unsigned trashed; /* files in the staging that we did not write */
 };
 
-/* Whenever the download is opened, before NAME.part is looked at: it finishes
+/* Whenever the download is opened, before the staging is looked at: it finishes
  * renames that a crash has interrupted. */
 int apply_survey(const struct apply_task *t, struct apply_result *out,
                  struct err *e);
 
-/* `built` (may be NULL) has a stamp for each file that lies in NAME.part
+/* `built` (may be NULL) has a stamp for each file that lies in the staging
  * verified, dated, with its mode, and synced, also for empty ones; the others
  * have inode 0. They get their names, and all is synced.
  *
- * With nothing missing the update is done and NAME.part is gone: store `new` as
- * complete with out->stamps and out->good, then forget `old`. Otherwise only
+ * With nothing missing the update is done and the staging is gone: store `new`
+ * as complete with out->stamps and out->good, then drop `old`. Otherwise only
  * what was in the way has been removed. */
 int apply_update(const struct apply_task *t, const struct storage_stamp *built,
                  struct apply_result *out, struct err *e);

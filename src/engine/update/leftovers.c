@@ -4,6 +4,7 @@
 #include "engine/update/leftovers.h"
 
 #include <dirent.h>
+#include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
@@ -11,12 +12,13 @@
 
 #include "engine/disk/beneath.h"
 #include "engine/disk/guard.h"
-#include "engine/disk/layout.h"
 #include "engine/index/profiledb.h"
 #include "engine/store/itemrecord.h"
+#include "engine/update/planfile.h"
 #include "engine/update/trash.h"
+#include "util/bitfield.h"
+#include "util/err.h"
 #include "util/fd.h"
-#include "util/intl.h"
 #include "util/log.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -25,29 +27,12 @@
 struct leftovers {
     struct profiledb *db;
     const struct item_record *item;
-    const char *part;
     int dir;
     struct map *downloaded, *kept; /* sets of paths */
     char *trash;                   /* made and locked for the first file */
     int trash_fd;
     unsigned trashed;
 };
-
-struct leftovers *leftovers_new(struct profiledb *db,
-                                const struct item_record *r, int dir,
-                                const char *part)
-{
-    struct leftovers *l = mem_alloc(sizeof *l);
-
-    *l = (struct leftovers){.db = db,
-                            .item = r,
-                            .part = part,
-                            .dir = dir,
-                            .downloaded = map_new(),
-                            .kept = map_new(),
-                            .trash_fd = -1};
-    return l;
-}
 
 /* Our files have their full size from the start, and the guard's sign or, if
  * they are small, their date. */
@@ -63,57 +48,81 @@ static bool is_as_written(const struct manifest_file *f,
              (is_dated || !is_guarded || f->size == 0)));
 }
 
-void leftovers_find(struct leftovers *l, const struct manifest *m,
-                    const struct item_layout *layout)
+static void find_downloaded(struct leftovers *l, const struct item_record *r)
 {
     const bool is_guarded = guard_works(l->item->directory);
     struct beneath_cache cache = {0};
 
-    for (size_t i = 0; m->is_directory && i < m->file_count; i++) {
-        char *path = mem_join(l->part, layout_file(layout, m, i));
+    for (size_t i = 0; i < r->manifest->file_count; i++) {
+        const struct planfile f = planfile_describe(r, l->item->staging, i);
         struct stat status;
 
-        if (beneath_stat_next(&cache, l->dir, path, &status) == 0 &&
-            is_as_written(&m->files[i], &status, is_guarded)) {
-            (void)map_put_text(l->downloaded, path, l);
+        if (beneath_stat_next(&cache, l->dir, f.path, &status) == 0 &&
+            is_as_written(&r->manifest->files[i], &status, is_guarded)) {
+            (void)map_put_text(l->downloaded, f.path, l);
         }
-        free(path);
+        planfile_close(&f);
     }
     beneath_cache_close(&cache);
 }
 
-bool leftovers_is_downloaded(const struct leftovers *l, const char *path)
+/* A file of the overtaken version gets its new size and our sign, so that
+ * storage_claim() does not take it for the user's. */
+static void keep_file(struct leftovers *l, size_t file, bool is_overtaken)
 {
-    return map_get_text(l->downloaded, path) != NULL;
-}
+    const struct planfile f =
+        planfile_describe(l->item, l->item->staging, file);
+    struct stat status;
 
-void leftovers_keep(struct leftovers *l, const char *path)
-{
-    (void)map_put_text(l->kept, path, l);
+    if (beneath_stat(l->dir, f.path, &status) == 0 && S_ISREG(status.st_mode) &&
+        status.st_nlink == 1) {
+        int fd = is_overtaken && map_get_text(l->downloaded, f.path) != NULL
+                     ? beneath_open_file(l->dir, f.path, O_RDWR, &status)
+                     : -1;
+
+        (void)map_put_text(l->kept, f.path, l);
+        if (fd >= 0 && ftruncate(fd, (off_t)f.size) == 0) {
+            guard_put(fd, GUARD_OURS);
+        }
+        fd_close(fd);
+    }
+    planfile_close(&f);
 }
 
 /* The row is stored first, or a crash would leave files that nobody lists. */
-static void open_trash(struct leftovers *l)
+static int open_in_trash(struct leftovers *l, const char *path,
+                         const char **name)
 {
     char date[TRASH_DATE_MAX];
 
-    trash_lock();
-    if (trash_make(l->db, l->item, date, &l->trash, NULL) == 0 &&
-        profiledb_flush(l->db, NULL) == 0) {
-        l->trash_fd = trash_open(l->trash, l->item->directory);
+    if (l->trash == NULL) {
+        int rv;
+
+        trash_lock();
+        rv = trash_make(l->db, l->item, date, &l->trash, NULL);
+        rv = rv == 0 ? profiledb_flush(l->db, NULL) : rv;
+        l->trash_fd = rv == 0 ? trash_open(l->trash, l->item->directory) : -1;
+        errno = err_is_no_room(rv) ? ENOSPC : EIO;
+    }
+    return l->trash_fd < 0 ? -1
+                           : beneath_open_parent(l->trash_fd, path, true, name);
+}
+
+static void close_trash(const struct leftovers *l)
+{
+    if (l->trash != NULL) {
+        trash_settle(l->db, l->trash);
+        trash_unlock();
+        fd_close(l->trash_fd);
+        free(l->trash);
     }
 }
 
 static void move_to_trash(struct leftovers *l, int parent, const char *path)
 {
     const char *name;
-    int to;
+    int to = open_in_trash(l, path, &name);
 
-    if (l->trash == NULL) {
-        open_trash(l);
-    }
-    to = l->trash_fd < 0 ? -1
-                         : beneath_open_parent(l->trash_fd, path, true, &name);
     if (to >= 0 && beneath_rename(parent, name, to, name) == 0) {
         l->trashed++;
     } else {
@@ -123,60 +132,86 @@ static void move_to_trash(struct leftovers *l, int parent, const char *path)
     fd_close(to);
 }
 
-/* False when `name` is no directory to walk. */
-static bool clear_directory(struct leftovers *l, int parent, const char *name,
-                            const char *path, unsigned depth)
+static void clear(struct leftovers *l, int parent, const char *name,
+                  const char *path, unsigned depth)
 {
     int fd = beneath_open(parent, name, O_RDONLY | O_DIRECTORY, 0);
     DIR *dir = fd < 0 || depth > MANIFEST_DEPTH_MAX ? NULL : fdopendir(fd);
+    const bool is_kept = map_get_text(l->kept, path) != NULL;
     const struct dirent *d;
 
     if (dir == NULL) {
         fd_close(fd);
-        return false;
+        if (is_kept && (depth > 0 || !l->item->manifest->is_directory)) {
+            return;
+        }
+        if (map_get_text(l->downloaded, path) != NULL) {
+            (void)unlinkat(parent, name, 0);
+        } else {
+            move_to_trash(l, parent, path);
+        }
+        return;
     }
     while ((d = readdir(dir)) != NULL) {
         char *one = mem_join(path, d->d_name);
-        bool stays = strcmp(d->d_name, ".") == 0 ||
-                     strcmp(d->d_name, "..") == 0 ||
-                     map_get_text(l->kept, one) != NULL;
 
-        if (!stays && leftovers_is_downloaded(l, one)) {
-            (void)unlinkat(fd, d->d_name, 0);
-        } else if (!stays &&
-                   clear_directory(l, fd, d->d_name, one, depth + 1)) {
-            (void)unlinkat(fd, d->d_name, AT_REMOVEDIR);
-        } else if (!stays) {
-            move_to_trash(l, fd, one);
+        if (strcmp(d->d_name, ".") != 0 && strcmp(d->d_name, "..") != 0) {
+            clear(l, fd, d->d_name, one, depth + 1);
         }
         free(one);
     }
     closedir(dir);
-    return true;
+    if (!is_kept) {
+        (void)unlinkat(parent, name, AT_REMOVEDIR);
+    }
 }
 
-char *leftovers_clear(struct leftovers *l)
+unsigned leftovers_clear(struct profiledb *db, const struct item_record *r,
+                         int dir, const struct item_record *overtaken,
+                         const struct bitfield *needed)
 {
-    char *notice = NULL;
+    struct leftovers l = {.db = db, .item = r, .dir = dir};
+    struct stat status;
 
-    (void)clear_directory(l, l->dir, l->part, l->part, 0);
-    if (l->trash != NULL) {
-        trash_settle(l->db, l->trash);
-        trash_unlock();
+    if (beneath_stat(dir, r->staging, &status) < 0) {
+        return 0;
     }
-    if (l->trashed > 0) {
-        notice =
-            mem_printf(ngettext("%u file in %s/%s that may be yours went to "
-                                "the trash; 'restore' it to another place",
-                                "%u files in %s/%s that may be yours went to "
-                                "the trash; 'restore' them to another place",
-                                l->trashed),
-                       l->trashed, l->item->directory, l->part);
+    l.downloaded = map_new();
+    l.kept = map_new();
+    if (overtaken != NULL) {
+        find_downloaded(&l, overtaken);
     }
-    fd_close(l->trash_fd);
-    map_free(l->downloaded, NULL);
-    map_free(l->kept, NULL);
-    free(l->trash);
-    free(l);
-    return notice;
+    for (uint32_t i = 0; needed != NULL && i < r->manifest->file_count; i++) {
+        if (bitfield_test(needed, i)) {
+            keep_file(&l, i, overtaken != NULL);
+        }
+    }
+    if (needed != NULL && r->manifest->is_directory) {
+        (void)map_put_text(l.kept, r->staging, &l);
+    }
+    find_downloaded(&l, r);
+    clear(&l, dir, r->staging, r->staging, 0);
+    close_trash(&l);
+    map_free(l.downloaded, NULL);
+    map_free(l.kept, NULL);
+    return l.trashed;
+}
+
+int leftovers_rescue(struct profiledb *db, const struct item_record *r,
+                     const char *path)
+{
+    struct leftovers l = {.db = db, .item = r};
+    char *from = mem_join(r->directory, path);
+    const char *name;
+    int to = open_in_trash(&l, path, &name);
+    int rv = to < 0 || trash_copy(from, to, name) < 0
+                 ? -1
+                 : beneath_sync_parents(l.trash_fd, path, "");
+    int number = errno;
+
+    fd_close(to);
+    close_trash(&l);
+    free(from);
+    errno = number;
+    return rv;
 }

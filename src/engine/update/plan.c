@@ -18,7 +18,8 @@
 #include "engine/disk/guard.h"
 #include "engine/index/pack.h"
 #include "engine/index/profiledb.h"
-#include "engine/store/item.h"
+#include "engine/store/item_base.h"
+#include "engine/store/itemrecord.h"
 #include "engine/update/planfile.h"
 #include "engine/update/trash.h"
 #include "util/buf.h"
@@ -27,9 +28,8 @@
 #include "util/intl.h"
 #include "util/log.h"
 #include "util/mem.h"
-#include "wire/manifest.h"
 
-enum { KEY = MANIFEST_HASH + 1, EXTENSION_MAX = 32, KEPT_TRIES = 10000 };
+enum { KEY = ITEM_COPY_KEY + 1, EXTENSION_MAX = 32, KEPT_TRIES = 10000 };
 
 struct execution {
     struct plan_top home, trash;
@@ -196,7 +196,7 @@ static int adjust(const struct execution *r, struct plan_step *s,
 }
 
 /* Without an exchange the name is free between two renames. What the trash
- * cannot take goes back, since NAME.part may be deleted. */
+ * cannot take goes back, since the staging may be deleted. */
 static int replace(const struct execution *r, int dir,
                    const struct plan_step *s)
 {
@@ -368,15 +368,15 @@ static int sync_steps(int dir, const char *top, struct unpack u, struct err *e)
     return rv < 0 ? err_set(e, rv, _("cannot sync %s"), top) : 0;
 }
 
-static int load(struct profiledb *db, const uint8_t hash[32], char row,
+static int load(struct profiledb *db, const uint8_t *copy, char row,
                 struct buf *out, struct err *e)
 {
     uint8_t key[KEY], *value = NULL;
     size_t size;
     int rv;
 
-    memcpy(key, hash, MANIFEST_HASH);
-    key[MANIFEST_HASH] = (uint8_t)row;
+    memcpy(key, copy, ITEM_COPY_KEY);
+    key[ITEM_COPY_KEY] = (uint8_t)row;
     rv = profiledb_get(db, PROFILEDB_PLANS, key, KEY, &value, &size);
     rv = rv == 0 ? buf_append(out, value, size) : rv;
     free(value);
@@ -386,13 +386,13 @@ static int load(struct profiledb *db, const uint8_t hash[32], char row,
                : err_set(e, rv, _("cannot read %s"), "profile.db");
 }
 
-static void save(struct profiledb *db, const uint8_t hash[32], char row,
+static void save(struct profiledb *db, const uint8_t *copy, char row,
                  const struct buf *value)
 {
     uint8_t key[KEY];
 
-    memcpy(key, hash, MANIFEST_HASH);
-    key[MANIFEST_HASH] = (uint8_t)row;
+    memcpy(key, copy, ITEM_COPY_KEY);
+    key[ITEM_COPY_KEY] = (uint8_t)row;
     if (value != NULL) {
         profiledb_put(db, PROFILEDB_PLANS, key, KEY, buf_head(value),
                       buf_length(value));
@@ -401,16 +401,23 @@ static void save(struct profiledb *db, const uint8_t hash[32], char row,
     }
 }
 
-int plan_load_done(struct profiledb *db, const uint8_t hash[32],
+int plan_load_done(struct profiledb *db, const struct item_record *old,
                    struct buf *out, struct err *e)
 {
-    return load(db, hash, ITEM_PLAN_DONE, out, e);
+    uint8_t copy[ITEM_COPY_KEY];
+
+    item_copy_key(old, copy);
+    return load(db, copy, ITEM_PLAN_DONE, out, e);
 }
 
-void plan_save_done(struct profiledb *db, const uint8_t hash[32],
+void plan_save_done(struct profiledb *db, const struct item_record *old,
                     const struct buf *steps)
 {
-    save(db, hash, ITEM_PLAN_DONE, steps);
+    uint8_t copy[ITEM_COPY_KEY];
+
+    item_copy_key(old, copy);
+    save(db, copy, ITEM_PLAN_DONE,
+         steps != NULL && buf_length(steps) > 0 ? steps : NULL);
 }
 
 /* If the item is there, its disk is not away: the user has deleted the trash.
@@ -431,7 +438,7 @@ static bool has_item(int home, struct unpack u)
     return result;
 }
 
-static int carry_out(struct profiledb *db, const uint8_t hash[32],
+static int carry_out(struct profiledb *db, const uint8_t *copy,
                      const struct buf *plan, struct err *e)
 {
     struct unpack u = {buf_head(plan), buf_length(plan), false};
@@ -449,7 +456,7 @@ static int carry_out(struct profiledb *db, const uint8_t hash[32],
     buf_init(&r.steps, PACK_MAX);
     rv = r.trash.fd < 0 ? err_set_errno(e, errno, _("cannot open %s"),
                                         r.home.fd < 0 ? home : trash)
-                        : plan_load_done(db, hash, &r.done, e);
+                        : load(db, copy, ITEM_PLAN_DONE, &r.done, e);
     if (rv == 0) {
         pass_attributes(&r, u);
         rv = run_steps(&r, home, u, e);
@@ -458,10 +465,10 @@ static int carry_out(struct profiledb *db, const uint8_t hash[32],
         rv = rv == 0
                  ? buf_append(&r.done, buf_head(&r.steps), buf_length(&r.steps))
                  : rv;
-        plan_save_done(db, hash, &r.done);
+        save(db, copy, ITEM_PLAN_DONE, &r.done);
     }
     if (rv == 0) {
-        save(db, hash, ITEM_PLAN, NULL);
+        save(db, copy, ITEM_PLAN, NULL);
         rv = profiledb_flush(db, e); /* before an empty trash goes */
     }
     if (rv == 0) {
@@ -478,9 +485,11 @@ int plan_run(struct profiledb *db, const struct item_record *old,
              const struct buf *steps, struct err *e)
 {
     char date[TRASH_DATE_MAX], *trash;
+    uint8_t copy[ITEM_COPY_KEY];
     struct buf plan;
     int rv;
 
+    item_copy_key(old, copy);
     trash_lock();
     rv = trash_make(db, old, date, &trash, e);
     buf_init(&plan, PACK_MAX);
@@ -489,38 +498,47 @@ int plan_run(struct profiledb *db, const struct item_record *old,
     pack_text(&plan, date);
     rv = rv == 0 ? buf_append(&plan, buf_head(steps), buf_length(steps)) : rv;
     if (rv == 0) {
-        save(db, old->manifest->hash, ITEM_PLAN, &plan);
+        save(db, copy, ITEM_PLAN, &plan);
         rv = profiledb_flush(db, e);
     }
-    rv = rv == 0 ? carry_out(db, old->manifest->hash, &plan, e) : rv;
+    rv = rv == 0 ? carry_out(db, copy, &plan, e) : rv;
     trash_unlock();
     buf_close(&plan);
     free(trash);
     return rv;
 }
 
-int plan_resume(struct profiledb *db, const uint8_t hash[32], struct err *e)
+static int resume(struct profiledb *db, const uint8_t *copy, struct err *e)
 {
     struct buf plan;
     int rv;
 
     buf_init(&plan, PACK_MAX);
     trash_lock();
-    rv = load(db, hash, ITEM_PLAN, &plan, e);
+    rv = load(db, copy, ITEM_PLAN, &plan, e);
     if (rv == 0 && buf_length(&plan) > 0) {
-        rv = carry_out(db, hash, &plan, e);
+        rv = carry_out(db, copy, &plan, e);
     }
     trash_unlock();
     buf_close(&plan);
     return rv;
 }
 
+int plan_resume(struct profiledb *db, const struct item_record *old,
+                struct err *e)
+{
+    uint8_t copy[ITEM_COPY_KEY];
+
+    item_copy_key(old, copy);
+    return resume(db, copy, e);
+}
+
 static void resume_row(void *db, const struct profiledb_row *row)
 {
     struct err e = {0};
 
-    if (row->key_size == KEY && row->key[MANIFEST_HASH] == ITEM_PLAN &&
-        plan_resume(db, row->key, &e) < 0) {
+    if (row->key_size == KEY && row->key[ITEM_COPY_KEY] == ITEM_PLAN &&
+        resume(db, row->key, &e) < 0) {
         log_warn("update", "%s", e.text);
     }
 }

@@ -2,7 +2,7 @@
 /* plan: carries out the steps of an update (planfile.h) so that a crash loses
  * nothing. They are committed first, and each can be repeated.
  *
- * The table `plans` has two rows under the hash of the old version: the plan
+ * The table `plans` has two rows under the key of the copy: the plan
  * while it runs, and the steps that all plans so far have carried out. All
  * functions are for workers.
  */
@@ -22,13 +22,14 @@ int plan_run(struct profiledb *db, const struct item_record *old,
              const struct buf *steps, struct err *e);
 
 /* Finish the plan that a crash or an error has interrupted, if there is one. */
-int plan_resume(struct profiledb *db, const uint8_t hash[32], struct err *e);
+int plan_resume(struct profiledb *db, const struct item_record *old,
+                struct err *e);
 void plan_resume_all(struct profiledb *db);
 
 /* Append the steps that were carried out, with the stamps that they left. */
-int plan_load_done(struct profiledb *db, const uint8_t hash[32],
+int plan_load_done(struct profiledb *db, const struct item_record *old,
                    struct buf *out, struct err *e);
-void plan_save_done(struct profiledb *db, const uint8_t hash[32],
+void plan_save_done(struct profiledb *db, const struct item_record *old,
                     const struct buf *steps);
 
 #endif /* P2P_ENGINE_PLAN_H */

@@ -13,9 +13,46 @@
 #include "engine/disk/beneath.h"
 #include "engine/disk/disk.h"
 #include "engine/disk/extras.h"
+#include "engine/disk/layout.h"
 #include "engine/index/pack.h"
+#include "engine/store/itemrecord.h"
 #include "util/fd.h"
 #include "util/mem.h"
+#include "wire/manifest.h"
+
+struct planfile planfile_describe(const struct item_record *r, const char *top,
+                                  size_t i)
+{
+    const struct manifest *m = r->manifest;
+    struct planfile f = {0};
+    const char *local, *target;
+
+    if (i < m->file_count) {
+        const struct manifest_file *x = &m->files[i];
+
+        f = (struct planfile){.is_executable = x->is_executable,
+                              .has_mtime = x->has_mtime,
+                              .mtime = x->mtime,
+                              .size = x->size};
+        memcpy(f.root, x->root, x->size > 0 ? sizeof f.root : 0);
+        local = layout_file(r->layout, m, i);
+    } else {
+        local = layout_extra(r->layout, m, i - m->file_count);
+        target = layout_target(r->layout, m, i - m->file_count);
+        f.is_directory = target == NULL;
+        f.link = f.own_link =
+            target != NULL ? extras_link_text(local, target) : NULL;
+    }
+    f.path = f.own_path =
+        m->is_directory ? mem_join(top, local) : mem_strdup(top);
+    return f;
+}
+
+void planfile_close(const struct planfile *f)
+{
+    free(f->own_path);
+    free(f->own_link);
+}
 
 /* ---- As bytes ----------------------------------------------------------- */
 

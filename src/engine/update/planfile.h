@@ -4,12 +4,14 @@
 #define P2P_ENGINE_PLANFILE_H
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
 #include "engine/store/storage_stamp.h"
 
 struct beneath_cache;
 struct buf;
+struct item_record;
 struct unpack;
 
 struct planfile {
@@ -23,9 +25,15 @@ struct planfile {
     struct storage_stamp stamp; /* inode 0: only the hash tells */
 };
 
+/* File `i` of `r`, or behind the files its links and empty directories, below
+ * `top`. */
+struct planfile planfile_describe(const struct item_record *r, const char *top,
+                                  size_t i);
+void planfile_close(const struct planfile *f);
+
 enum plan_action {
     PLAN_REMOVE, /* `old` goes to the trash, if it is still that */
-    PLAN_PLACE,  /* `new` comes from NAME.part, in place of `old` if any */
+    PLAN_PLACE,  /* `new` comes from the staging, in place of `old` if any */
     PLAN_MOVE,   /* the same from its old name, or from that in the trash */
     PLAN_ADJUST, /* `new` only gets its date or mode */
     PLAN_MAKE,   /* a link or an empty directory */

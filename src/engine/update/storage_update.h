@@ -1,29 +1,43 @@
 /* SPDX-License-Identifier: MIT */
-/* storage_update: the storage of a record that has a base. It is a choice
- * (storage_choice.h) whose placed files are the unchanged ones, and whose
- * storage_finish() ends in apply_update().
- *
- * NAME.part bears the mark of the base, so a still newer version takes it over.
+/* storage_update: the storage of a download, which brings its place from what
+ * lies there, the base, to the wanted version. Its placed files are those that
+ * are there already, and storage_finish() ends in apply_update(). With nothing
+ * at the place, that is one rename. For workers.
  */
 #ifndef P2P_ENGINE_STORAGE_UPDATE_H
 #define P2P_ENGINE_STORAGE_UPDATE_H
 
+#include <stdatomic.h>
 #include <stdbool.h>
 
 struct err;
+struct filejob_wish;
 struct item_record;
 struct profiledb;
 struct storage;
 
 /* A filejob_opener. A new record gets its names, and the choice of its base. */
 int storage_update_open(struct profiledb *db, struct item_record *r,
-                        bool is_new, struct storage **out, struct err *e);
+                        struct filejob_wish *w, struct storage **out,
+                        struct err *e);
+
+/* The same to its end for a further copy, with the blocks of the main one,
+ * which is among w->others. It is stored as the base of its place.
+ * P2P_ECANCELED soon after `is_cancelled` is set. `*out` is set also after an
+ * error. */
+int storage_update_copy(struct profiledb *db, struct item_record *r,
+                        struct filejob_wish *w, const atomic_bool *is_cancelled,
+                        struct storage **out, struct err *e);
 
 /* After storage_finish(): false when the disk has changed meanwhile, so that
- * more must be downloaded. */
+ * more must be downloaded. Any thread. */
 bool storage_update_is_done(const struct storage *s);
 
-/* What the user is to be told about his own files, once; free(). Or NULL. */
+/* Is one stored for it? Any thread, after storage_finish(). */
+bool storage_update_has_base(const struct storage *s);
+
+/* What the user is to be told about his own files, once; free(). Or NULL. Any
+ * thread. */
 char *storage_update_take_notice(struct storage *s);
 
 #endif /* P2P_ENGINE_STORAGE_UPDATE_H */

@@ -440,8 +440,7 @@ void trash_list(struct profiledb *db, struct rows *out)
     free_bins(list);
 }
 
-/* To another file system. -1 with errno. */
-static int copy_out(const char *from, int dir, const char *name)
+int trash_copy(const char *from, int dir, const char *name)
 {
     struct stat status;
     int old = open(from, O_RDONLY | O_NOFOLLOW | O_CLOEXEC);
@@ -502,7 +501,7 @@ static int bring_back(const char *place, const char *top, const char *path,
     int rv = parent < 0 ? -1 : beneath_rename(AT_FDCWD, place, parent, name);
 
     if (rv < 0 && parent >= 0 && errno == EXDEV) {
-        rv = copy_out(place, parent, name);
+        rv = trash_copy(place, parent, name);
     }
     rv = rv == 0 ? beneath_sync_parents(dir, path, "") : rv;
     if (rv < 0 && errno == EEXIST) {

@@ -55,6 +55,9 @@ int trash_make(struct profiledb *db, const struct item_record *r,
 /* -1 with errno, also while the disk of `home` is away. */
 int trash_open(const char *place, const char *home);
 
+/* A synced copy with the attributes and times of `from`; -1 with errno. */
+int trash_copy(const char *from, int dir, const char *name);
+
 /* Count what it holds, and delete it if that is nothing. */
 void trash_settle(struct profiledb *db, const char *place);
 

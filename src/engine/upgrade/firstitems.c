@@ -24,7 +24,8 @@
 #include "engine/disk/beneath.h"
 #include "engine/disk/disk.h"
 #include "engine/disk/guard.h"
-#include "engine/disk/part.h"
+#include "engine/disk/mark.h"
+#include "engine/disk/staging.h"
 #include "engine/group/group.h"
 #include "engine/index/index.h"
 #include "engine/index/profiledb.h"
@@ -232,12 +233,11 @@ static int write_journal(const char *from, const char *to,
     return rv;
 }
 
-static void mark_part(const struct manifest *m, int dir, const char *top,
-                      enum part_stage stage)
+static void sign_files(const struct manifest *m, int dir, const char *top)
 {
     struct stat status;
 
-    for (size_t i = 0; m->is_directory && i < m->file_count; i++) {
+    for (size_t i = 0; i < m->file_count; i++) {
         int fd = open_file(m, i, dir, top, &status);
 
         if (fd >= 0) {
@@ -245,44 +245,44 @@ static void mark_part(const struct manifest *m, int dir, const char *top,
             close(fd);
         }
     }
-    part_mark(m, dir, top, stage);
 }
 
-/* Marking changes the times that the journal is judged by, so one that an
+/* Signing changes the times that the journal is judged by, so one that an
  * earlier attempt wrote stays. */
 static int carry_part(const struct carrying *k, const char *journal,
-                      const struct manifest *old, const struct item_record *r,
+                      const struct manifest *old, struct item_record *r,
                       struct err *e)
 {
     const struct manifest *m = r->manifest;
     char *to = item_file(profiledb_dir(k->db), m->hash, "journal");
-    char *top = part_name(r->file_name);
     int dir = open(r->directory, O_PATH | O_DIRECTORY | O_CLOEXEC);
-    int fd = dir < 0 ? -1 : part_open(m, dir, top), cause = errno, rv = 0;
+    struct stat status;
+    struct mark mark;
+    int rv = 0;
 
-    if (fd < 0 && part_is_ours(old, dir, r->file_name, true)) {
-        mem_set_string(&top, r->file_name); /* killed right after the rename */
-        fd = part_open(m, dir, top);
-    }
-    if (fd < 0 && !part_is_ours(m, dir, r->file_name, false)) {
-        rv = err_set_errno(e, cause, _("cannot open %s/%s"), r->directory, top);
-    } else if (fd >= 0 && part_owner(old, fd) == PART_FOREIGN &&
-               part_owner(m, fd) == PART_FOREIGN) {
+    free(r->staging);
+    r->staging = staging_plain_name(r->file_name);
+    if (beneath_stat(dir, r->staging, &status) < 0) {
+        /* Or it was killed right after the rename. */
+        if (beneath_stat(dir, r->file_name, &status) < 0) {
+            rv =
+                err_set_errno(e, dir < 0 ? ENOENT : errno,
+                              _("cannot open %s/%s"), r->directory, r->staging);
+        }
+    } else if (mark_read(dir, r->staging, &mark) &&
+               memcmp(mark.version, old->hash, MARK_VERSION) != 0 &&
+               memcmp(mark.version, m->hash, MARK_VERSION) != 0) {
         rv = err_set(e, P2P_EEXIST, _("%s/%s exists already"), r->directory,
-                     top);
-    } else if (fd >= 0) {
+                     r->staging);
+    } else {
         if (m->piece_count > JOURNAL_NEEDLESS && !exists(to)) {
-            rv = write_journal(journal, to, old, m, dir, top, e);
+            rv = write_journal(journal, to, old, m, dir, r->staging, e);
         }
         if (rv == 0) {
-            mark_part(m, dir, top,
-                      strcmp(top, r->file_name) == 0 ? PART_FINAL
-                                                     : PART_UNFINISHED);
+            sign_files(m, dir, r->staging);
         }
     }
-    fd_close(fd);
     fd_close(dir);
-    free(top);
     free(to);
     return rv;
 }

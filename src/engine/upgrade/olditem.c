@@ -17,6 +17,7 @@
 #include "engine/index/index.h"
 #include "engine/index/pack.h"
 #include "engine/index/profiledb.h"
+#include "engine/store/choice.h"
 #include "engine/store/hasher.h"
 #include "engine/store/item.h"
 #include "engine/store/journal.h"
@@ -338,7 +339,13 @@ int olditem_read(const char *directory, const uint8_t hash[32],
         rv = read_choice(directory, "chosen", r->manifest, &r->chosen, e);
     }
     if (rv == 0 && r->chosen != NULL) {
-        rv = read_choice(directory, "blocked", r->manifest, &r->blocked, e);
+        struct bitfield *blocked = NULL;
+
+        rv = read_choice(directory, "blocked", r->manifest, &blocked, e);
+        if (blocked != NULL) {
+            choice_add(r->chosen, blocked);
+        }
+        bitfield_free(blocked);
     }
     rv = rv == 0 ? read_names(directory, r, e) : rv;
     if (rv == 0) {

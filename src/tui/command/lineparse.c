@@ -440,6 +440,7 @@ static void set_flag(struct command *c, const char *name)
         {"--watch", 0, COMMAND_OPTION_WATCH},
         {"--replace", 0, COMMAND_OPTION_REPLACE},
         {"--repair", 0, COMMAND_OPTION_REPAIR},
+        {"--adopt", 0, COMMAND_OPTION_ADOPT},
         {"--once", 0, COMMAND_OPTION_ONCE},
         {"--fresh", 0, COMMAND_OPTION_FRESH},
     };

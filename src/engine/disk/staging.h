@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: MIT */
+/* staging: the file or directory in which a download lies until its files get
+ * their names. It is called NAME.3fa9c1d2.part, with digits that depend only on
+ * the item. So whatever has that name is ours, also after a lost profile.
+ */
+#ifndef P2P_ENGINE_STAGING_H
+#define P2P_ENGINE_STAGING_H
+
+#include <stdbool.h>
+
+/* For `item` of a group under the local `name`, which is cut if need be. Both
+ * results are for free(). */
+char *staging_name(const char *name, const char *group_id, const char *item);
+
+/* "NAME.part", as other programs and the releases up to 0.2 call it. */
+char *staging_plain_name(const char *name);
+
+bool staging_is_name(const char *name);
+
+/* Keep other processes out of what `fd` is open on. NULL when one was first.
+ * Where the disk has no locks, all get one. Any thread. */
+struct staging_lock;
+struct staging_lock *staging_lock(int fd);
+void staging_unlock(struct staging_lock *l); /* NULL is allowed */
+
+#endif /* P2P_ENGINE_STAGING_H */

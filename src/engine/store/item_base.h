@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: MIT */
+/* item_base: what a place holds of an item while no complete row says so. It is
+ * the record of the version that was complete there last: a download starts
+ * from it, and it is all that is kept of a further or a forgotten copy.
+ *
+ * Its key in the table copies is mark_item() and a digest of the path. The
+ * plans of a copy (update/plan.h) have that key too. Any thread may call.
+ */
+#ifndef P2P_ENGINE_ITEM_BASE_H
+#define P2P_ENGINE_ITEM_BASE_H
+
+#include <stdint.h>
+
+struct err;
+struct index_row;
+struct item_record;
+struct mark;
+struct profiledb;
+
+enum { ITEM_COPY_KEY = 32, ITEM_PLAN = 'p', ITEM_PLAN_DONE = 'd' };
+
+void item_copy_key(const struct item_record *r, uint8_t out[ITEM_COPY_KEY]);
+void item_copy_key_of_row(const struct index_row *row,
+                          uint8_t out[ITEM_COPY_KEY]);
+void item_mark(const struct item_record *r, struct mark *out);
+
+/* P2P_ENOENT when the copy has none. `out` may be NULL. */
+int item_base_load(struct profiledb *db, const uint8_t copy[ITEM_COPY_KEY],
+                   struct item_record **out);
+
+/* Those of the item's other copies. `found` takes each. */
+typedef void (*item_base_cb)(void *arg, struct item_record *base);
+void item_base_each(struct profiledb *db, const struct item_record *r,
+                    item_base_cb found, void *arg);
+
+void item_base_save(struct profiledb *db, const struct item_record *base);
+
+/* Together with the steps that were carried out on it. */
+void item_base_drop(struct profiledb *db, const struct item_record *r);
+
+/* In one commit, store the unfinished `r` in place of `previous` (may be NULL),
+ * which becomes the base if it is complete. */
+int item_begin(struct profiledb *db, const struct item_record *previous,
+               const struct item_record *r, struct err *e);
+
+/* item_forget(), but a complete download becomes the base of its place. */
+void item_forget_row(struct profiledb *db, const uint8_t hash[32]);
+
+/* Drop those that are a month old and have nothing at their place. Worker. */
+void item_base_expire(struct profiledb *db);
+
+#endif /* P2P_ENGINE_ITEM_BASE_H */

@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: MIT */
+/* base: is what lies at a place a copy of the item, though nothing stored says
+ * so? It is if it has the item's mark, or all its files are of versions that
+ * are known, or it has all that are wanted. For workers.
+ */
+#ifndef P2P_ENGINE_BASE_H
+#define P2P_ENGINE_BASE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+struct err;
+struct item_record;
+struct profiledb;
+
+struct base_search {
+    struct profiledb *db;
+    const struct item_record *wanted;
+    int dir;                          /* its directory */
+    struct item_record *const *known; /* versions that it may replace */
+    size_t known_count;
+    bool replaces_any; /* also one that is not known */
+};
+
+/* Stores the base that it finds (store/item_base.h), or refuses with
+ * P2P_EEXIST. `*is_ours`: a download has made it. */
+int base_find(const struct base_search *s, struct item_record **out,
+              bool *is_ours, struct err *e);
+
+/* One that holds nothing yet; it is not stored. */
+struct item_record *base_empty(const struct item_record *wanted);
+
+/* For a new download: the names under which most of its files are there. A copy
+ * that came another way may have all true names, or those of release 0.1. */
+void base_choose_names(struct item_record *r, int dir, const char *asked);
+
+#endif /* P2P_ENGINE_BASE_H */

@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: MIT */
+/* oldupdates: unfinished downloads of the releases up to 0.2 get a base
+ * (store/item_base.h). They go on in their NAME.part, as their records say.
+ */
+#ifndef P2P_ENGINE_OLDUPDATES_H
+#define P2P_ENGINE_OLDUPDATES_H
+
+struct profiledb;
+
+/* Before the rows are loaded. It blocks, and may be repeated after a kill. */
+void oldupdates_convert(struct profiledb *db);
+
+#endif /* P2P_ENGINE_OLDUPDATES_H */
