@@ -24,6 +24,7 @@ enum { ERR_COUNT = sizeof(err_table) / sizeof(err_table[0]) };
 
 static const struct err_entry *find_code(int code)
 {
+    code = code == P2P_EOCCUPIED ? P2P_EEXIST : code;
     for (size_t i = 0; i < ERR_COUNT; i++) {
         if (err_table[i].code == code) {
             return &err_table[i];

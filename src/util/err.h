@@ -48,6 +48,8 @@ enum {
 #define ERR_ENUM(name, number, word, text) P2P_##name = number,
     ERR_CODES(ERR_ENUM)
 #undef ERR_ENUM
+    /* P2P_EEXIST, with its word and text, where --adopt is a way out. */
+    P2P_EOCCUPIED = -100,
 };
 
 enum { ERR_TEXT_MAX = 512 /* bytes of an error text, with its NUL */ };

@@ -629,7 +629,7 @@ static int check_top(struct planner *p)
     }
     return state == PLANFILE_FITS
                ? 0
-               : err_set(p->e, P2P_EEXIST,
+               : err_set(p->e, P2P_EOCCUPIED,
                          _("%s/%s exists already, and has none of the files "
                            "that were downloaded there"),
                          r->directory, r->file_name);

@@ -21,7 +21,7 @@ struct storage_stamp;
 struct apply_task {
     struct profiledb *db;
     const struct item_record *old, *new; /* only new->chosen are wanted */
-    bool is_sure; /* whatever is at the place is the copy; else P2P_EEXIST */
+    bool is_sure; /* anything at the place is the copy; else P2P_EOCCUPIED */
 };
 
 /* All bits and stamps are those of the files of `new`. */

@@ -209,7 +209,7 @@ struct item_record *base_empty(const struct item_record *wanted)
 static int refuse(const struct item_record *r, struct err *e)
 {
     return err_set(
-        e, P2P_EEXIST,
+        e, r->entry == ITEM_ENTER_WHOLE ? P2P_EEXIST : P2P_EOCCUPIED,
         r->entry == ITEM_ENTER_WHOLE
             ? _("%s/%s exists already, and is shared as something else")
             : _("%s/%s exists already, with other content; --adopt uses what "

@@ -23,7 +23,8 @@ struct base_search {
 };
 
 /* Stores the base that it finds (store/item_base.h), or refuses with
- * P2P_EEXIST. `*is_ours`: a download has made it. */
+ * P2P_EOCCUPIED; P2P_EEXIST at another item's place. `*is_ours`: a download has
+ * made it. */
 int base_find(const struct base_search *s, struct item_record **out,
               bool *is_ours, struct err *e);
 

@@ -378,7 +378,7 @@ static int try_stored_base(struct opener *o, bool is_absent)
     } else {
         o->is_sure = is_sure_of(o, o->base);
         rv = survey(o);
-        if (rv != P2P_EEXIST || previous != NULL) {
+        if (rv != P2P_EOCCUPIED || previous != NULL) {
             return rv;
         }
         rv = 0;

@@ -540,6 +540,7 @@ const char *plainout_hint(int code)
     case P2P_ETIMEDOUT:
         return _("try again");
     case P2P_EEXIST:
+    case P2P_EOCCUPIED:
         return _("choose another name or place");
     case P2P_EROFS:
         return _("choose another place, or mount it writable");
