@@ -22,7 +22,7 @@ enum order_verdict order_decide(const struct order_facts *f)
         return ORDER_REFUSE;
     }
     if (f->held != NULL && f->adopts && !f->held->is_original &&
-        f->listed != NULL && f->place != PLACE_UNMOUNTED && !f->is_followed) {
+        f->listed != NULL && f->place != PLACE_UNMOUNTED) {
         return ORDER_DOWNLOAD;
     }
     if (f->held != NULL && f->place != PLACE_MISSING) {
