@@ -63,7 +63,7 @@ static int remove_directory(int dir, const char *path)
     return rv;
 }
 
-static char *kept_path(const char *path, bool is_directory, const char *date,
+static char *kept_path(const char *path, bool is_directory, const char *label,
                        int number)
 {
     const char *slash = strrchr(path, '/');
@@ -77,9 +77,9 @@ static char *kept_path(const char *path, bool is_directory, const char *date,
         dot = name + strlen(name);
     }
     if (number > 1) {
-        snprintf(mark, sizeof mark, " (my changes %s %d)", date, number);
+        snprintf(mark, sizeof mark, " (%s %d)", label, number);
     } else {
-        snprintf(mark, sizeof mark, " (my changes %s)", date);
+        snprintf(mark, sizeof mark, " (%s)", label);
     }
     room = NAME_MAX - strlen(mark) - strlen(dot);
     stem = (size_t)(dot - name) < room ? (size_t)(dot - name) : room;
@@ -89,24 +89,37 @@ static char *kept_path(const char *path, bool is_directory, const char *date,
     return mem_printf("%.*s%s%s", (int)(name + stem - path), path, mark, dot);
 }
 
+char *plan_move_aside(int dir, const char *path, bool is_directory,
+                      const char *word, const char *date)
+{
+    char *label = mem_printf("%s %s", word, date), *to = NULL;
+    int number = EEXIST;
+
+    for (int i = 1; i < KEPT_TRIES && to == NULL && number == EEXIST; i++) {
+        to = kept_path(path, is_directory, label, i);
+        if (move(dir, path, dir, to, false) < 0) {
+            number = errno;
+            mem_set_string(&to, NULL);
+        }
+    }
+    free(label);
+    errno = number;
+    return to;
+}
+
 /* Give what the user has at `path` another name. */
 static int keep(struct execution *r, const char *path, bool is_directory)
 {
-    int rv = -1, number = EEXIST;
+    char *to =
+        plan_move_aside(r->home.fd, path, is_directory, "my changes", r->date);
 
-    for (int i = 1; i < KEPT_TRIES && rv < 0 && number == EEXIST; i++) {
-        char *to = kept_path(path, is_directory, r->date, i);
-
-        rv = move(r->home.fd, path, r->home.fd, to, false);
-        number = errno;
-        if (rv == 0) {
-            planfile_pack(&r->done,
-                          &(struct plan_step){.action = PLAN_KEPT, .from = to});
-        }
-        free(to);
+    if (to == NULL) {
+        return -1;
     }
-    errno = number;
-    return rv;
+    planfile_pack(&r->done,
+                  &(struct plan_step){.action = PLAN_KEPT, .from = to});
+    free(to);
+    return 0;
 }
 
 /* Whatever still stands at `path`, or in place of one of its directories, is

@@ -32,4 +32,9 @@ int plan_load_done(struct profiledb *db, const struct item_record *old,
 void plan_save_done(struct profiledb *db, const struct item_record *old,
                     const struct buf *steps);
 
+/* Rename `path` below `dir` to a free "NAME (WORD DATE).EXT". Returns the new
+ * path, for free(), or NULL with errno. */
+char *plan_move_aside(int dir, const char *path, bool is_directory,
+                      const char *word, const char *date);
+
 #endif /* P2P_ENGINE_PLAN_H */
