@@ -93,16 +93,17 @@ def rule_9_only_its_own_places(lab, anna, bob, into):
     arrives(into + '/note.txt', share(lab, anna, 'note.txt'))
     arrives(into + '/note (carl).txt', share(lab, carl, 'note.txt'))
     os.mkdir(into + '/mine')
+    make_file(into + '/mine/own', 10)
     share(lab, anna, 'mine', {'a': 4})
     is_left(bob, 'mine', 'exists already')
     share(lab, anna, '.profile')
     share(lab, anna, 'deep', {'a': 5, 'x/.git/config': 6})
     for name in '.profile', 'deep':
         is_left(bob, name, '--hidden')
-    check(os.listdir(into + '/mine') == [] and not {'.profile', 'deep'} & set(os.listdir(into)),
-          'nothing of these is written')
+    check(os.listdir(into + '/mine') == ['own']
+          and not {'.profile', 'deep'} & set(os.listdir(into)), 'nothing of these is written')
     wait_for(lambda: 'not downloaded' in bob.log(), 'a notice')
-    os.rmdir(into + '/mine')
+    os.unlink(into + '/mine/own')
     check(bob.do('follow club --hidden')[0]['into'] == into, 'a rule keeps its directory')
     for path in '.profile', 'deep/x/.git/config', 'mine/a':
         arrives(into + '/' + path, lab.path('of-anna', path))

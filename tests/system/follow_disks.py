@@ -1,14 +1,14 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """'follow' writes nothing where its disk or its directories have been replaced, and an update
-knows its NAME.part on a disk without extended attributes."""
+knows its staging on a disk without extended attributes."""
 import os
 import shutil
 
 from clientlib import Client, Lab, check, make_file, run, wait_for
 from folderlib import disk
 from placelib import enter_namespace, fill, plugged, tree
-from updates import Folder, begun_elsewhere, resumed_beside_own_part
+from updates import Folder, begun_elsewhere, without_a_trash
 
 
 def is_left(bob: Client, words: str, count: int = 1) -> None:
@@ -67,11 +67,14 @@ def another_directory(lab: Lab, anna: Client, bob: Client) -> None:
     fill(served, {'trip/a': 11, 'trip/b': 10})
     is_left(bob, 'exists already', 3)
     check(tree(into) == before and bob.do('trash') == [], "the user's directories stay as they are")
+    bob.do('follow club --adopt')
+    arrives(bob, into + '/top/c', into + '/trip/b')
+    check(set(before.values()) <= set(tree(into).values()), 'adoption keeps their files')
 
 
 def part_without_marks(lab: Lab, anna: Client, bob: Client) -> None:
     with disk(lab, 'ramfs'):
-        resumed_beside_own_part(lab, anna, bob, 'ramfs')
+        without_a_trash(lab, anna, bob, 'ramfs')
         begun_elsewhere(lab, anna, bob, 'ramfs')
         f = Folder(lab, anna, bob, 'ours', place='ramfs')
         f.begin_slowly()
@@ -79,7 +82,14 @@ def part_without_marks(lab: Lab, anna: Client, bob: Client) -> None:
         f.share()
         bob.do('limit down off')
         f.update()
-        check(f.is_current(), 'its own NAME.part is known after a kill')
+        check(f.is_current(), 'its own staging is known after a kill')
+        into, served = lab.path('ramfs', 'into'), fill(lab.path('served'), {'trip/a': 10})
+        anna.do('serve %s club' % served)
+        bob.do('follow club --into ' + into)
+        arrives(bob, into + '/trip/a')
+        fill(into, {'trip/mine': 5})
+        fill(served, {'trip/b': 10})
+        arrives(bob, into + '/trip/b')
 
 
 def main() -> None:

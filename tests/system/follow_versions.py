@@ -76,6 +76,7 @@ def rule_9_served_tree(lab, anna, bob, into):
     for path in outside, into + '/mine':
         os.mkdir(path)
     os.symlink(outside, into + '/link')
+    write(into, 'mine/own', 1)
     for path in 'trip/day/a.jpg', 'trip/b', 'mine/c', 'link/d', 'album/e':
         write(top, path, path)
     anna.do('serve %s club' % top)
@@ -83,7 +84,7 @@ def rule_9_served_tree(lab, anna, bob, into):
         arrives(into + '/' + path, top + '/' + path)
     for name in 'mine', 'link', 'album':
         is_left(bob, name + ' exists already')
-    check(os.listdir(outside) + os.listdir(into + '/mine') == []
+    check(os.listdir(outside) + os.listdir(into + '/mine') == ['own']
           and not os.path.exists(into + '/album/e'), 'no other directory is entered')
     write(lab.path('of-carl'), 'trip/b', 5)
     carl.do('serve %s club' % lab.path('of-carl'))

@@ -6,6 +6,7 @@
 #include "trust/listing.h"
 #include "util/err.h"
 
+struct follow_known;
 struct manifest;
 struct profiledb;
 
@@ -14,6 +15,10 @@ struct follow_place {
     char *directory; /* the same for a new item; afterwards the item's */
     char *file_name; /* NULL: its own */
     char by[CARD_ID_SIZE], user[CARD_NAME_SIZE];
+    const char *author;         /* the `by` of its listing */
+    struct follow_known *known; /* NULL until it is needed */
+    bool adopts;
+    char *cleared, *aside; /* a path that gave way, and its new name; free() */
 };
 
 /* At the command: remember the disk of a rule's `directory`. True when it is
@@ -26,13 +31,15 @@ void follow_place_accept(struct profiledb *db, const char *directory);
 int follow_place_check_top(struct profiledb *db, const char *directory,
                            struct err *e);
 
-/* A code when another disk or directory has taken the place. */
-int follow_place_check(struct profiledb *db, const struct follow_place *p,
-                       struct err *e);
+/* These two give P2P_EOCCUPIED for a directory that is not ours, and P2P_EAGAIN
+ * when they need `known`. Calls must not overlap. */
 
-/* Claims the top-level name for `by`, and makes the directories of a served
- * file. P2P_EEXIST for one that is there and was not made so. Calls must not
- * overlap. */
+/* For an update: has another disk or directory taken the place? */
+int follow_place_check(struct profiledb *db, const struct manifest *m,
+                       struct follow_place *p, struct err *e);
+
+/* For a new item: claims the top-level name for `by`, makes the directories of
+ * a served file, and moves withdrawn files out of its way. */
 int follow_place_prepare(struct profiledb *db, const struct manifest *m,
                          struct follow_place *p, struct err *e);
 

@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/follow/follow_known.h"
 #include "engine/group/group.h"
 #include "engine/index/pack.h"
 #include "engine/index/profiledb.h"
@@ -140,6 +141,7 @@ void follow_rule_free(struct follow_rule *r)
     TAILQ_REMOVE(&r->all->rules, r, link);
     follow_rule_drop_items(r);
     map_free(r->items, NULL);
+    follow_known_unref(r->known);
     free(r->key);
     free(r->group);
     free(r->by);

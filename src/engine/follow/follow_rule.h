@@ -18,13 +18,16 @@ struct follow_item {
     enum follow_state state;
     uint8_t hash[INDEX_HASH]; /* the version that the rest is about */
     uint64_t cost;            /* bytes */
+    uint64_t held_size;       /* of the version that its update replaces */
     int64_t since_ms, due_ms; /* wanted since; 0 or the next look */
     int64_t resume_ms;        /* 0 or the next try of its failed transfer */
     uint64_t urgency;         /* for a volunteer: lowest first */
     unsigned failures;
     char *why; /* of the last failure */
     bool is_dirty, is_update, is_told;
-    bool needs_look; /* --once believes no copy without one */
+    bool needs_look;  /* --once believes no copy without one */
+    bool may_adopt;   /* it was listed when --adopt was given */
+    bool is_occupied; /* its last order ended in P2P_EOCCUPIED */
     char by[CARD_ID_SIZE];
     char name[];
 };
@@ -51,6 +54,8 @@ struct follow_rule {
     bool has_wanted, is_fresh; /* a volunteer orders only right after a list */
     uint32_t entries;          /* of the roster, when the list was asked for */
     int64_t listed_ms, ask_pause_ms, moved_ms;
+    struct follow_known *known; /* while admissions ask for it; or NULL */
+    int64_t known_ms;
 };
 
 struct follows {

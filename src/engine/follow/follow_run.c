@@ -9,6 +9,7 @@
 
 #include "engine/disk/disk.h"
 #include "engine/disk/mounts.h"
+#include "engine/follow/follow_known.h"
 #include "engine/follow/follow_place.h"
 #include "engine/group/group.h"
 #include "engine/index/index.h"
@@ -41,7 +42,8 @@ enum {
     RETRY_DOUBLINGS = 10,
     RESUME_MS = 8000, /* of a failed transfer, doubled likewise */
     RESUME_DOUBLINGS = 8,
-    ROOM_MS = 5000, /* the trash may have shrunk */
+    ROOM_MS = 5000,  /* the trash may have shrunk */
+    KNOWN_MS = 1000, /* of a snapshot: a second try gets a new one */
     /* Others see a download only once it runs, so a volunteer orders little. */
     VOLUNTEER_FILES = 32,
     VOLUNTEER_BYTES = 64 << 20,
@@ -111,6 +113,9 @@ uint64_t follow_run_count(struct follow_rule *r)
                                       : row->chosen_size;
 
             r->used += size;
+            if (i != NULL && row->state == INDEX_INCOMPLETE) {
+                r->used += i->held_size; /* its row has gone to the update */
+            }
             updates += i != NULL && i->is_update ? size : 0;
         }
     }
@@ -155,6 +160,8 @@ static void order(struct follow_item *i, const struct catalog_file *f,
         .words = i->name,
         .directory = held != NULL ? held->directory : r->directory,
         .file_name = held != NULL ? held->file_name : NULL,
+        /* Adopting a copy that can be updated would undo its deletions. */
+        .adopts = i->may_adopt && (held == NULL || i->is_occupied),
         .is_followed = true};
     struct err e = {0};
 
@@ -164,6 +171,7 @@ static void order(struct follow_item *i, const struct catalog_file *f,
     }
     i->state = FOLLOW_COMING;
     i->is_update = held != NULL;
+    i->held_size = held != NULL ? held->chosen_size : 0;
     i->needs_look = false; /* the download examines each file */
     i->due_ms = 0;
     r->used += i->cost;
@@ -432,6 +440,26 @@ static void walk(struct follow_rule *r, const struct catalog *k)
     }
 }
 
+void follow_run_adopt(struct follow_rule *r, const struct catalog *k)
+{
+    struct follow_item *i;
+    size_t cursor = 0;
+
+    walk(r, k);
+    r->is_walked = false;
+    while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
+        i->may_adopt = true;
+    }
+}
+
+static void expire_known(struct follow_rule *r)
+{
+    if (now_of(r) - r->known_ms >= KNOWN_MS || map_count(r->items) == 0) {
+        follow_known_unref(r->known);
+        r->known = NULL;
+    }
+}
+
 void follow_run_changes(struct follow_rule *r)
 {
     struct catalog *k = filelist_catalog(core_of(r)->files, r->group);
@@ -452,6 +480,7 @@ void follow_run_changes(struct follow_rule *r)
     if (!TAILQ_EMPTY(&r->dirty)) {
         timer_start(r->all->soon, 1);
     }
+    expire_known(r);
 }
 
 void follow_run_on_row(void *follows, const struct index_row *row,
@@ -613,7 +642,8 @@ struct admission {
     struct profiledb *db;
     struct manifest *manifest, *base; /* `base`: only for the cost */
     struct follow_place place;
-    bool is_update;
+    char author[CARD_ID_SIZE];
+    bool is_update, needs_known;
     uint64_t cost;
     struct err err;
     orders_admitted_cb cb;
@@ -629,6 +659,9 @@ static void admission_free(void *arg)
     free(a->place.top);
     free(a->place.directory);
     free(a->place.file_name);
+    free(a->place.cleared);
+    free(a->place.aside);
+    follow_known_unref(a->place.known);
     free(a);
 }
 
@@ -639,9 +672,10 @@ static void admission_work(void *arg)
 
     a->cost = d != NULL ? d->bytes : a->cost;
     diff_free(d);
-    if (follow_place_check(a->db, &a->place, &a->err) == 0 && !a->is_update) {
-        (void)follow_place_prepare(a->db, a->manifest, &a->place, &a->err);
-    }
+    a->needs_known =
+        (a->is_update ? follow_place_check : follow_place_prepare)(
+            a->db, a->manifest, &a->place, &a->err) == P2P_EAGAIN &&
+        a->err.code == 0;
 }
 
 /* False when an update turns out too large. */
@@ -655,12 +689,56 @@ static bool take_room(struct follow_item *i, uint64_t cost)
     return fits;
 }
 
+/* What has moved aside is the user's now; its item may return as a new one. */
+static void note_aside(struct core *c, const struct follow_place *p)
+{
+    struct index_row *row;
+    size_t cursor = 0;
+
+    while ((row = index_next(c->index, NULL, &cursor)) != NULL) {
+        char *path = follow_known_is_withdrawn(row)
+                         ? mem_join(row->directory, row->file_name)
+                         : NULL;
+
+        if (path != NULL && mounts_is_below(path, p->cleared)) {
+            transfer_pool_forget(c, row, 0);
+        }
+        free(path);
+    }
+    core_notice(c, NOTICE_WARNING, NULL, NULL,
+                _("%s was in the way of a new file, and is now called %s"),
+                p->cleared, p->aside);
+}
+
+static struct follow_known *known_of(struct follow_rule *r)
+{
+    struct core *c = core_of(r);
+
+    expire_known(r);
+    if (r->known == NULL) {
+        r->known = follow_known_new(filelist_catalog(c->files, r->group),
+                                    c->index, r->group);
+        r->known_ms = now_of(r);
+    }
+    return follow_known_ref(r->known);
+}
+
+static void submit_admission(struct admission *a);
+
 static void admission_done(void *arg)
 {
     struct admission *a = arg;
     struct follow_item *i =
         map_get(a->all->ordered, a->manifest->hash, INDEX_HASH);
 
+    if (a->place.aside != NULL && !a->all->core->is_stopping) {
+        note_aside(a->all->core, &a->place);
+    }
+    if (i != NULL && a->needs_known) {
+        a->place.known = known_of(i->rule);
+        submit_admission(a);
+        return;
+    }
     if (i == NULL || (a->err.code == 0 && !take_room(i, a->cost))) {
         err_set(&a->err, P2P_ECANCELED, "%s", _("canceled"));
     }
@@ -674,6 +752,16 @@ static void admission_drop(void *arg)
 
     a->cb(a->arg, NULL, NULL, NULL);
     admission_free(a);
+}
+
+static void submit_admission(struct admission *a)
+{
+    disk_submit(a->all->core->port, &(struct disk_job){.work = admission_work,
+                                                       .done = admission_done,
+                                                       .drop = admission_drop,
+                                                       .arg = a,
+                                                       .lane = a->all,
+                                                       .class = DISK_NORMAL});
 }
 
 /* Only its author's signature puts an item among his others. */
@@ -714,21 +802,19 @@ static void admit(void *follows, const struct order_wish *w,
                             .place.top = mem_strdup(i->rule->directory),
                             .place.directory = mem_strdup(w->directory),
                             .place.file_name = mem_strdup(w->file_name),
+                            .place.author = a->author,
+                            .place.adopts = i->may_adopt,
                             .is_update = i->is_update,
                             .cost = m->size,
                             .cb = cb,
                             .arg = arg};
+    memcpy(a->author, i->by, sizeof a->author);
     set_owner(&a->place, i->rule, l);
     if (held != NULL && mounts_is_below(held->directory, i->rule->directory) &&
         transfer_of(c, held) != NULL) {
         a->base = manifest_ref(transfer_manifest(held->transfer));
     }
-    disk_submit(c->port, &(struct disk_job){.work = admission_work,
-                                            .done = admission_done,
-                                            .drop = admission_drop,
-                                            .arg = a,
-                                            .lane = all,
-                                            .class = DISK_NORMAL});
+    submit_admission(a);
 }
 
 static void on_end(void *follows, const uint8_t hash[32], int code,
@@ -741,6 +827,8 @@ static void on_end(void *follows, const uint8_t hash[32], int code,
         return;
     }
     i->rule->is_counted &= code == 0;
+    i->is_occupied = code == P2P_EOCCUPIED;
+    i->may_adopt &= code != 0;
     if (code != 0 && i->state != FOLLOW_HIDDEN) {
         fail(i, FOLLOW_FAILED, why != NULL ? why : _(err_text(code)));
     }

@@ -12,9 +12,15 @@
 #include "engine/follow/follow_rule.h"
 #include "engine/order/orders.h"
 
+struct catalog;
+
 extern const struct orders_follower follow_run_follower;
 void follow_run_on_row(void *follows, const struct index_row *row,
                        bool is_removed);
+
+/* The items that are listed now may adopt what lies at their places. That is
+ * not stored, so no later item renames a file that the user has put there. */
+void follow_run_adopt(struct follow_rule *r, const struct catalog *k);
 
 /* Look at some of what has changed; `soon` is started if more is left. */
 void follow_run_changes(struct follow_rule *r);

@@ -142,6 +142,17 @@ static uint32_t count_pending(const struct follow_rule *r)
     return count;
 }
 
+static bool is_adoptable(const struct follow_rule *r)
+{
+    const struct follow_item *i;
+    size_t cursor = 0;
+
+    do {
+        i = map_next(r->items, &cursor, NULL, NULL);
+    } while (i != NULL && !(i->is_occupied && i->state == FOLLOW_FAILED));
+    return i != NULL;
+}
+
 static void add_row(struct rows *rows, struct follow_rule *r)
 {
     *(struct row_follow *)rows_add(rows) = (struct row_follow){
@@ -158,7 +169,8 @@ static void add_row(struct rows *rows, struct follow_rule *r)
         .used = follow_run_count(r),
         .copies = r->goal,
         .pending = count_pending(r),
-        .takes_hidden = r->takes_hidden};
+        .takes_hidden = r->takes_hidden,
+        .is_adoptable = is_adoptable(r)};
 }
 
 /* Rows on their way to a worker, which adds what stops a rule on its disk. */
@@ -365,7 +377,8 @@ static bool is_settled(const struct follow_rule *r, int64_t now)
 static void end_once(struct follow_rule *r)
 {
     const uint32_t count = count_pending(r);
-    char *reason, *text;
+    struct event *e;
+    char *reason;
 
     if (count == 0) {
         inflight_disown(r->all->core->inflight, r->once, r);
@@ -377,11 +390,19 @@ static void end_once(struct follow_rule *r)
         return;
     }
     reason = reason_of(r, false);
-    text = mem_printf(ngettext("%u file is not up to date: %s",
-                               "%u files are not up to date: %s", count),
-                      count, reason != NULL ? reason : "");
-    end_rule(r, P2P_EIO, text);
-    free(text);
+    e = event_new(EVENT_REPLY);
+    e->request = r->once;
+    e->code = P2P_EIO;
+    if (is_adoptable(r)) {
+        rows_init(&e->rows, ROWS_FIELDS);
+        core_add_field(&e->rows, "adoptable", "", "yes");
+    }
+    e->text = mem_printf(ngettext("%u file is not up to date: %s",
+                                  "%u files are not up to date: %s", count),
+                         count, reason != NULL ? reason : "");
+    core_post(r->all->core, e);
+    r->once = 0;
+    end_rule(r, 0, NULL);
     free(reason);
 }
 
@@ -535,7 +556,7 @@ static char *choose_directory(const struct pending_follow *p,
 }
 
 static void begin_rule(const struct pending_follow *p, const struct group *g,
-                       const struct catalog_file *f)
+                       const struct catalog *k, const struct catalog_file *f)
 {
     const struct command *command = p->command;
     struct core *c = p->core;
@@ -554,6 +575,9 @@ static void begin_rule(const struct pending_follow *p, const struct group *g,
     r->takes_hidden = (command->options & COMMAND_OPTION_HIDDEN) != 0;
     r->moved_ms = loop_now_ms(c->loop);
     follow_rule_note_group(c, group_roster(g)->group);
+    if ((command->options & COMMAND_OPTION_ADOPT) != 0) {
+        follow_run_adopt(r, k);
+    }
     if ((command->options & COMMAND_OPTION_ONCE) != 0) {
         r->once = command->request;
         inflight_own(c->inflight, r->once, cancel, r);
@@ -575,6 +599,12 @@ static void begin_rule(const struct pending_follow *p, const struct group *g,
     look(c, r, (struct rule_look){.request = command->request, .begins = true});
 }
 
+static bool needs_fresh_list(const struct command *command)
+{
+    return (command->options & (COMMAND_OPTION_ONCE | COMMAND_OPTION_ADOPT)) !=
+           0;
+}
+
 /* A whole group can be followed while its tracker is away. */
 static void on_first_list(void *arg, int code, const char *text,
                           const struct catalog *k)
@@ -590,14 +620,14 @@ static void on_first_list(void *arg, int code, const char *text,
         core_reply(c, command->request, P2P_ECANCELED, _("canceled"));
     } else if (code != 0 &&
                (code != P2P_ENOTRACKER || g == NULL || command->name != NULL ||
-                (command->options & COMMAND_OPTION_ONCE) != 0)) {
+                needs_fresh_list(command))) {
         core_reply(c, command->request, code, text);
     } else if (command->name != NULL &&
                (f = catalog_choose(k, command->name, &e)) == NULL) {
         core_reply(c, command->request, e.code, e.text);
     } else {
         filelist_warn_if_old(c->files, command->group, command->request);
-        begin_rule(p, g, f);
+        begin_rule(p, g, k, f);
     }
     command_free(p->command);
     free(p->usual);
@@ -616,8 +646,7 @@ void follows_follow(struct core *c, const struct command *command)
         *p = (struct pending_follow){
             c, command_copy(command),
             mem_strdup(core_download_dir(c, command->request))};
-        ((command->options & COMMAND_OPTION_ONCE) != 0 ? filelist_ask
-                                                       : filelist_ask_known)(
+        (needs_fresh_list(command) ? filelist_ask : filelist_ask_known)(
             c->files, command->group, command->name, on_first_list, p);
     }
 }

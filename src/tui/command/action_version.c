@@ -113,7 +113,7 @@ static const struct action rows[] = {
      .why_not = why_not_unwatch, .done = N_("%s is no longer kept up to date")},
     {"file.follow", ACTION_MENU_FILE, N_("Follow..."), "F", N_("Follow"),
      "follow", NULL,
-     "GROUP [FILE] [--into=DIRECTORY] [--max=SIZE] [--copies=N] [--hidden] [--once]",
+     "GROUP [FILE] [--into=DIRECTORY] [--max=SIZE] [--copies=N] [--hidden] [--once] [--adopt]",
      N_("download new files and new versions automatically"),
      ACTION_IN_GROUPS | ACTION_IN_FILES, COMMAND_FOLLOW, .group_in_use = true,
      .or_group = true, .why_not = why_not_follow, .form = form_follow,
