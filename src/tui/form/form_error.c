@@ -176,7 +176,15 @@ void form_error(struct ui *ui, const struct ui_request *r,
     dialog_set_data(d, refusal, error_dialog_free);
     dialog_add_blank(d);
     dialog_add_text(d, what);
-    add_reason(d, r->kind, ui_reply_text(e), e->code);
+    if (remedy_can_adopt(e)) {
+        dialog_add_blank(d);
+        dialog_add_entry(d, _("What to do"),
+                         _("Adopt makes it your copy. Nothing of yours is "
+                           "deleted, but a file that differs may be renamed."),
+                         ERROR_LABELS);
+    } else {
+        add_reason(d, r->kind, ui_reply_text(e), e->code);
+    }
     for (size_t i = 0; i < count; i++) {
         dialog_add_button(d, ERROR_REMEDY + (int)i,
                           _(refusal->remedies[i]->label), 0);

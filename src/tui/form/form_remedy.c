@@ -128,6 +128,14 @@ static void repair_copy(struct ui *ui, const struct command *refused)
     ui_send(ui, c, NULL);
 }
 
+static void adopt_place(struct ui *ui, const struct command *refused)
+{
+    struct command *c = command_copy(refused);
+
+    c->options |= COMMAND_OPTION_ADOPT;
+    ui_send(ui, c, NULL);
+}
+
 static void ask_to_join(struct ui *ui, const struct command *c)
 {
     want(ui, COMMAND_JOIN_GROUP, c->group);
@@ -175,6 +183,7 @@ static void show_usage(struct ui *ui, const struct command *c)
 static const struct remedy again = {N_("Try again"), try_again},
                            reshare = {N_("Share again"), share_again},
                            repair = {N_("Repair"), repair_copy},
+                           adopt = {N_("Adopt"), adopt_place},
                            other_file = {N_("Another file"), share_another},
                            renamed = {N_("Another name"), share_as},
                            unpublish = {N_("Unpublish the other"),
@@ -280,6 +289,12 @@ static bool is_about_place(int code)
            code == P2P_EROFS || code == P2P_EIO;
 }
 
+bool remedy_can_adopt(const struct event *e)
+{
+    return e->code == P2P_EOCCUPIED ||
+           rows_value(&e->rows, "adoptable") != NULL;
+}
+
 static struct remedies choose(const struct ui *ui, const struct command *c,
                               const struct event *e)
 {
@@ -289,6 +304,9 @@ static struct remedies choose(const struct ui *ui, const struct command *c,
 
     if (e->code == P2P_ENOTLOGIN || e->code == P2P_EAUTH) {
         return (struct remedies){&login, NULL};
+    }
+    if (remedy_can_adopt(e)) {
+        return (struct remedies){downloads ? &other_place : &again, &adopt};
     }
     /* For a member the same code may come from the disk. */
     if (downloads &&

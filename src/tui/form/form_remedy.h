@@ -3,6 +3,7 @@
 #ifndef P2P_TUI_FORM_REMEDY_H
 #define P2P_TUI_FORM_REMEDY_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
 struct command;
@@ -20,5 +21,8 @@ struct remedy {
  * their number. */
 size_t remedy_find(const struct ui *ui, const struct command *refused,
                    const struct event *e, const struct remedy *out[REMEDY_MAX]);
+
+/* Does the engine say that --adopt overcomes this refusal? */
+bool remedy_can_adopt(const struct event *e);
 
 #endif /* P2P_TUI_FORM_REMEDY_H */

@@ -24,6 +24,7 @@
 enum {
     VERSION_OTHER = FORM_BROWSE + 1, /* a dialog's second action */
     FOLLOW_GROUP,
+    FOLLOW_ADOPT,
     FOLLOW_WIDTH = 72,
     FOLLOW_NUMBER_MAX = 24, /* bytes of a field */
 };
@@ -84,8 +85,14 @@ static bool on_follow(struct ui *ui, struct dialog *d, int button)
         return true;
     }
     c->kind = button == VERSION_OTHER ? COMMAND_UNFOLLOW : COMMAND_FOLLOW;
-    return (button != FORM_SEND || read_limits(d, c)) &&
-           form_answer(ui, d, button == VERSION_OTHER ? FORM_SEND : button);
+    if (button != FORM_SEND && button != FOLLOW_ADOPT) {
+        return form_answer(ui, d, button == VERSION_OTHER ? FORM_SEND : button);
+    }
+    if (!read_limits(d, c)) {
+        return false;
+    }
+    c->options |= button == FOLLOW_ADOPT ? COMMAND_OPTION_ADOPT : 0;
+    return form_answer(ui, d, FORM_SEND);
 }
 
 static bool complete_place(struct ui *ui, struct dialog *d, struct edit *e)
@@ -164,6 +171,9 @@ static void ask_to_follow(struct ui *ui, const struct row_follow *rule,
     dialog_add_blank(d);
     add_limits(d, rule);
     dialog_add_button(d, FORM_SEND, _("Follow"), 0);
+    if (rule->is_adoptable) {
+        dialog_add_button(d, FOLLOW_ADOPT, _("Adopt"), 0);
+    }
     if (exists) {
         dialog_add_button(d, VERSION_OTHER, _("Unfollow"), 0);
     } else if (rule->name != NULL) {
