@@ -118,7 +118,7 @@ class Cell:
         drops the mark, and so does a program that replaces a single file."""
         is_unmarked = self.past == 'cp-r' or self.kind == 'file'
         if self.kind == 'file' and self.disk.written and ITEM not in self.disk.written:
-            return True  # a folder is no copy of a file
+            return self.command != 'follow' or self.past not in HAS_ROW  # a folder is no file
         return self.past not in HAS_ROW and is_unmarked and bool(self.disk.written)
 
     def base(self) -> Tree:

@@ -23,6 +23,7 @@
 #include "engine/store/item.h"
 #include "engine/store/item_base.h"
 #include "engine/store/storage_files.h"
+#include "engine/update/further.h"
 #include "engine/update/storage_update.h"
 #include "engine/update/trash.h"
 #include "msgq/rows.h"
@@ -439,7 +440,7 @@ static int copy_to(const char *name, bool cancels)
     }
     wish.others = mem_dup(r->manifest->hash, MANIFEST_HASH);
     wish.other_count = 1;
-    return storage_update_copy(db, r, &wish, &is_cancelled, &s, NULL);
+    return further_update(db, r, &wish, &is_cancelled, &s, NULL);
 }
 
 static void copy_is_dated_or_leaves_nothing(void **unused)

@@ -66,10 +66,6 @@ const uint8_t *watch_hash(struct core *c)
 static void on_row(void *arg, const struct index_row *row, bool is_removed)
 {
     struct core *c = (void *)((char *)arg - offsetof(struct core, fronts));
-    const struct catalog *k =
-        c->is_stopping ? NULL : filelist_loaded(c->files, row->group);
-    const struct catalog_file *f =
-        k != NULL ? catalog_named(k, row->name) : NULL;
     const struct index_row *other = NULL;
     char hex[2 * INDEX_HASH + 1];
 
@@ -77,11 +73,6 @@ static void on_row(void *arg, const struct index_row *row, bool is_removed)
     core_touch_transfer(c, hex);
     if (is_removed) {
         core_touch_file(c, row->group, hex);
-    }
-    for (; f != NULL; f = catalog_next_named(f)) {
-        if (strcmp(f->by, row->by) != 0) {
-            core_touch_file(c, row->group, f->hash);
-        }
     }
     while ((other = index_named(c->index, row->name, other)) != NULL) {
         if (other != row && strcmp(other->group, row->group) == 0) {

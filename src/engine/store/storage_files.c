@@ -10,15 +10,13 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "crypto/merkle.h"
-#include "crypto/sha256.h"
 #include "engine/disk/attributes.h"
 #include "engine/disk/beneath.h"
 #include "engine/disk/guard.h"
 #include "engine/disk/layout.h"
 #include "engine/disk/staging.h"
 #include "engine/store/choice.h"
-#include "engine/store/storage.h"
+#include "engine/store/storage_site.h"
 #include "engine/store/storage_stamp.h"
 #include "util/bitfield.h"
 #include "util/clock.h"
@@ -29,7 +27,6 @@
 #include "wire/manifest.h"
 
 #define NS_PER_S INT64_C(1000000000)
-enum { RESCUES_MAX = 5 /* then somebody writes to it all the time */ };
 
 /* ---- Life --------------------------------------------------------------- */
 
@@ -303,56 +300,12 @@ static void note_touched(struct storage *s, size_t file)
     pthread_mutex_unlock(&s->lock);
 }
 
-/* A block of zeros is one that was never written. */
-static bool has_gap(uint8_t (*leaves)[32], uint32_t length)
-{
-    static const uint8_t zeros[MERKLE_BLOCK];
-    uint32_t last = (length - 1) / MERKLE_BLOCK;
-    uint8_t empty[32] = {0};
-
-    for (uint32_t i = 0; i <= last; i++) {
-        if (i == 0 || i == last) {
-            sha256_digest(zeros,
-                          i < last ? MERKLE_BLOCK : length - i * MERKLE_BLOCK,
-                          empty);
-        }
-        if (memcmp(leaves[i], empty, sizeof empty) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* A kill within a write of ours leaves no sign either, but then each piece is
- * verified or unfinished. */
-static bool has_foreign_piece(struct storage *s, const struct manifest_file *f)
-{
-    uint8_t(*leaves)[32] =
-        mem_calloc(s->m->piece_length / MERKLE_BLOCK, sizeof *leaves);
-    bool fits = true;
-
-    for (uint32_t i = 0; i < f->piece_count && fits; i++) {
-        uint64_t offset;
-        uint32_t length;
-
-        (void)manifest_piece(s->m, f->first_piece + i, &offset, &length);
-        fits =
-            storage_hash_piece(s, f->first_piece + i, leaves, &fits, NULL) ==
-                0 &&
-            (fits || (bitfield_test(s->assumed, (uint32_t)(f - s->m->files)) &&
-                      has_gap(leaves, length)));
-    }
-    free(leaves);
-    return !fits;
-}
-
 /* With `claim_lock`. While we write ourselves it does not show. */
 static int claim(struct storage *s, size_t file, int fd)
 {
     const struct manifest_file *f = &s->m->files[file];
     struct storage_stamp now = {0};
     struct stat status;
-    int rv = 0;
 
     pthread_mutex_lock(&s->lock);
     if (s->writers[file] == 0 && fstat(fd, &status) == 0) {
@@ -364,20 +317,12 @@ static int claim(struct storage *s, size_t file, int fd)
          (!s->is_guarded || storage_is_our_time(s, file, now.mtime_ns)))) {
         return 0;
     }
-    if (s->ops != NULL && (now.size != f->size || has_foreign_piece(s, f))) {
-        char *path = storage_relative_path(s, file);
-
-        errno = EBUSY;
-        rv = ++s->rescues % (RESCUES_MAX + s->m->file_count) == 0
-                 ? -1
-                 : s->ops->rescue(s, path);
-        free(path);
+    if (s->ops != NULL && s->ops->rescue(s, file, now.size) < 0) {
+        return -1;
     }
-    if (rv == 0) {
-        note_touched(s, file);
-        guard_put(fd, GUARD_TOUCHED);
-    }
-    return rv;
+    note_touched(s, file);
+    guard_put(fd, GUARD_TOUCHED);
+    return 0;
 }
 
 int storage_claim(struct storage *s, size_t file, int fd)

@@ -45,9 +45,9 @@ struct storage_ops {
                  const struct item_record *overtaken, struct err *e);
     /* Give the chosen files their names. 1 when one rename does that. */
     int (*apply)(struct storage *s, struct err *e);
-    /* Copy a staged file that somebody else wrote to the trash; -1 with errno.
-     */
-    int (*rescue)(struct storage *s, const char *path);
+    /* A staged file of this size lacks our sign: copy it to the trash if
+     * somebody else wrote it. -1 with errno. */
+    int (*rescue)(struct storage *s, size_t file, uint64_t size);
     void (*free)(struct storage *s);
 };
 
@@ -92,7 +92,6 @@ struct storage {
     uint64_t device, inode; /* of `directory` at first; 0: it was missing */
     atomic_size_t undated;  /* files whose date the disk did not take */
     const atomic_bool *is_cancelled; /* nobody wants it any more; or NULL */
-    unsigned rescues;                /* under `claim_lock` */
     unsigned tries;                  /* how often that was found at the end */
     struct bitfield *bad;            /* the pieces that were bad then */
     int sync_code; /* of a failed sync, until storage_take_lost() */

@@ -172,19 +172,22 @@ static void note_gone(struct transfer *t)
 void transfer_refuse_unfit(struct transfer *t, uint64_t request)
 {
     char *decay = transfer_decay_text(t, false);
+    char *names = transfer_missing_text(t, MISSING_IN_SENTENCE);
+    char *text = mem_printf(
+        "%s%s%s", names != NULL ? names : "", names != NULL ? ": " : "",
+        t->record->is_original
+            ? _("some pieces on disk no longer match; put the file "
+                "back, share it again, or move it away and download it")
+            : _("some pieces on disk no longer match; 'verify "
+                "--repair' downloads them again"));
 
     if (t->unreadable != NULL) {
         core_reply(t->core, request, t->unreadable_code, t->unreadable);
     } else {
-        core_reply(
-            t->core, request, P2P_EVERIFY,
-            decay != NULL ? decay
-            : t->record->is_original
-                ? _("some pieces on disk no longer match; put the file "
-                    "back, share it again, or move it away and download it")
-                : _("some pieces on disk no longer match; 'verify "
-                    "--repair' downloads them again"));
+        core_reply(t->core, request, P2P_EVERIFY, decay != NULL ? decay : text);
     }
+    free(text);
+    free(names);
     free(decay);
 }
 

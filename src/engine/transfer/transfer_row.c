@@ -83,7 +83,8 @@ char *transfer_row_label(struct core *c, const struct catalog *k,
             needs_hash |= strcmp(o->publisher, publisher) == 0;
         }
     }
-    while ((row = index_named(c->index, l->name, row)) != NULL) {
+    /* A listed one is called the same on every computer. */
+    while (!is_listed && (row = index_named(c->index, l->name, row)) != NULL) {
         if (row != own && has_name(row, group) && row->by[0] != '\0' &&
             strcmp(row->by, by) != 0) {
             has_namesake = true;

@@ -23,6 +23,7 @@
 #include "engine/transfer/transfer_names.h"
 #include "engine/transfer/transfer_stage.h"
 #include "engine/transfer/transfer_view.h"
+#include "engine/update/further.h"
 #include "engine/update/storage_update.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
@@ -77,8 +78,8 @@ static void copy_work(void *arg)
 
     char *path = mem_join(k->record->directory, k->record->file_name);
 
-    k->err.code = storage_update_copy(k->db, k->record, &k->wish,
-                                      &k->is_cancelled, &k->copy, &k->err);
+    k->err.code = further_update(k->db, k->record, &k->wish, &k->is_cancelled,
+                                 &k->copy, &k->err);
     if (k->err.code == 0) {
         place_note(k->db, path);
     }

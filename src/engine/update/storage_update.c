@@ -7,11 +7,8 @@
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
-#include "engine/disk/attributes.h"
 #include "engine/disk/beneath.h"
-#include "engine/disk/filecache.h"
 #include "engine/disk/layout.h"
 #include "engine/disk/naming.h"
 #include "engine/disk/staging.h"
@@ -21,28 +18,18 @@
 #include "engine/store/item_base.h"
 #include "engine/store/storage.h"
 #include "engine/store/storage_files.h"
-#include "engine/store/storage_room.h"
 #include "engine/update/apply.h"
 #include "engine/update/base.h"
 #include "engine/update/diff.h"
-#include "engine/update/leftovers.h"
 #include "engine/update/plan.h"
 #include "engine/update/sources.h"
+#include "engine/update/storage_update_internal.h"
 #include "util/bitfield.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
-
-struct storage_update {
-    struct profiledb *db;
-    struct item_record *wanted, *base; /* the latter: NULL for nothing */
-    char *notice;                      /* these two under the storage's lock */
-    unsigned trashed;
-    bool is_sure; /* as in struct apply_task */
-    bool is_done;
-};
 
 /* One opening. */
 struct opener {
@@ -127,159 +114,6 @@ static void drop_deleted(struct item_record *r, struct bitfield *missing,
         bitfield_clear(r->chosen, i);
         bitfield_clear(missing, i);
     }
-}
-
-/* ---- What the storage asks for ------------------------------------------ */
-
-static void take_result(struct storage *s, const struct apply_result *result)
-{
-    struct storage_update *u = s->update;
-
-    pthread_mutex_lock(&s->lock);
-    for (uint32_t i = 0; i < s->m->file_count; i++) {
-        if (bitfield_test(result->in_place, i)) {
-            s->stamps[i] = result->stamps[i];
-            (void)bitfield_set(s->placed, i);
-        } else if (u->is_done || bitfield_test(s->placed, i)) {
-            s->stamps[i] =
-                u->is_done ? result->stamps[i] : (struct storage_stamp){0};
-            bitfield_clear(s->placed, i);
-        }
-    }
-    if (result->notice != NULL) {
-        mem_set_string(&u->notice, result->notice);
-    }
-    u->trashed += result->trashed;
-    pthread_mutex_unlock(&s->lock);
-}
-
-static int stage(struct storage *s, int dir,
-                 const struct item_record *overtaken, struct err *e)
-{
-    struct storage_update *u = s->update;
-    struct bitfield *needed = choice_copy(s->chosen);
-    bool is_needed;
-    int rv;
-
-    bitfield_subtract(needed, s->placed);
-    is_needed = bitfield_count(needed) > 0 || !s->has_base;
-    u->trashed += leftovers_clear(u->db, u->wanted, dir, overtaken,
-                                  is_needed ? needed : NULL);
-    bitfield_free(needed);
-    if (!is_needed) {
-        return 0;
-    }
-    rv = storage_stage(s, dir, e);
-    if (rv == 0 && s->has_base &&
-        (s->m->is_directory || access(s->path, F_OK) == 0)) {
-        attributes_make_private(dir, s->part); /* the copy may be */
-    }
-    return rv == 0 ? storage_check_size(s, dir, e) : rv;
-}
-
-static int apply_to_base(struct storage *s, struct err *e)
-{
-    struct storage_update *u = s->update;
-    const struct apply_task task = {u->db, u->base, u->wanted, u->is_sure};
-    struct storage_stamp *built = storage_expected(s);
-    struct apply_result result = {0};
-    int rv;
-
-    for (size_t i = 0; i < s->m->file_count; i++) {
-        if (!storage_is_pending(s, i)) {
-            built[i] = (struct storage_stamp){0};
-        }
-    }
-    filecache_forget(s); /* open for writing */
-    rv = apply_update(&task, built, &result, e);
-    if (rv == 0) {
-        u->is_done = bitfield_count(result.missing) == 0;
-        take_result(s, &result);
-    }
-    filecache_forget(s);
-    apply_result_free(&result);
-    free(built);
-    return rv;
-}
-
-static int apply(struct storage *s, struct err *e)
-{
-    struct storage_update *u = s->update;
-    struct stat status;
-
-    if (u->base == NULL && bitfield_is_full(s->chosen)) {
-        return 1;
-    }
-    if (u->base == NULL && lstat(s->path, &status) == 0) {
-        return err_set(e, P2P_EEXIST, _("%s exists already"), s->path);
-    }
-    if (u->base == NULL) { /* the plan commits it */
-        u->base = base_empty(u->wanted);
-        item_base_save(u->db, u->base);
-    }
-    return apply_to_base(s, e);
-}
-
-static int rescue(struct storage *s, const char *path)
-{
-    int rv = leftovers_rescue(s->update->db, s->update->wanted, path);
-
-    pthread_mutex_lock(&s->lock);
-    s->update->trashed += rv == 0;
-    pthread_mutex_unlock(&s->lock);
-    return rv;
-}
-
-static void free_update(struct storage *s)
-{
-    item_record_free(s->update->wanted);
-    item_record_free(s->update->base);
-    free(s->update->notice);
-    free(s->update);
-}
-
-bool storage_update_is_done(const struct storage *s)
-{
-    return s->update == NULL || s->update->is_done ||
-           (storage_is_complete(s) && s->update->base == NULL);
-}
-
-bool storage_update_has_base(const struct storage *s)
-{
-    return s->update != NULL && s->update->base != NULL;
-}
-
-char *storage_update_take_notice(struct storage *s)
-{
-    struct storage_update *u = s->update;
-    char *notice, *both;
-    unsigned trashed;
-
-    if (u == NULL) {
-        return NULL;
-    }
-    pthread_mutex_lock(&s->lock);
-    notice = u->notice;
-    trashed = u->trashed;
-    u->notice = NULL;
-    u->trashed = 0;
-    pthread_mutex_unlock(&s->lock);
-    if (trashed > 0) {
-        char *text =
-            mem_printf(ngettext("%u file in %s/%s that may be yours went to "
-                                "the trash; 'restore' it to another place",
-                                "%u files in %s/%s that may be yours went to "
-                                "the trash; 'restore' them to another place",
-                                trashed),
-                       trashed, s->directory, s->part);
-
-        both = notice != NULL ? mem_printf("%s; %s", notice, text)
-                              : mem_strdup(text);
-        free(text);
-        free(notice);
-        notice = both;
-    }
-    return notice;
 }
 
 /* ---- The base ----------------------------------------------------------- */
@@ -473,7 +307,6 @@ static bool has_staging(const struct storage *s, int dir)
 
 static struct storage *make_storage(struct opener *o)
 {
-    static const struct storage_ops ops = {stage, apply, rescue, free_update};
     const struct item_record *r = o->r;
     struct storage *s = storage_new(ITEM_SITE(r));
     const struct storage_update u = {.db = o->db,
@@ -481,7 +314,7 @@ static struct storage *make_storage(struct opener *o)
                                      .base = o->base,
                                      .is_sure = o->is_sure};
 
-    s->ops = &ops;
+    s->ops = &storage_update_ops;
     s->update = mem_dup(&u, sizeof u);
     s->has_base = o->base != NULL;
     s->is_update = s->has_base && !item_is_one_version(o->base, r);
@@ -494,7 +327,7 @@ static struct storage *make_storage(struct opener *o)
     s->stamps = mem_calloc(r->manifest->file_count + 1, sizeof *s->stamps);
     s->wanted_bytes = 0;
     if (s->has_base) {
-        take_result(s, &o->survey);
+        storage_update_take(s, &o->survey);
     }
     if (o->is_found) { /* whoever made them may not have synced */
         bitfield_copy(s->dirty, s->placed);
@@ -567,103 +400,4 @@ int storage_update_open(struct profiledb *db, struct item_record *r,
     apply_result_free(&o.survey);
     fd_close(o.dir);
     return rv;
-}
-
-/* ---- A further copy ----------------------------------------------------- */
-
-/* 1, 0 when its source lacks it, or a code. */
-static int copy_piece(struct storage *s, uint32_t piece, uint8_t (*leaves)[32],
-                      struct err *e)
-{
-    uint64_t offset;
-    uint32_t length;
-    const struct manifest_file *f =
-        manifest_piece(s->m, piece, &offset, &length);
-    struct bitfield *blocks = bitfield_new((length - 1) / MANIFEST_BLOCK + 1);
-    int rv = storage_has_source(s, (size_t)(f - s->m->files))
-                 ? storage_reuse_piece(s, piece, leaves, false, blocks, e)
-                 : 0;
-
-    rv = rv < 0 ? rv : bitfield_is_full(blocks);
-    bitfield_free(blocks);
-    return rv;
-}
-
-static int copy_pieces(struct storage *s, const atomic_bool *is_cancelled,
-                       struct err *e)
-{
-    uint8_t(*leaves)[32] =
-        mem_calloc(s->m->piece_length / MANIFEST_BLOCK, sizeof *leaves);
-    int rv = 1;
-
-    for (uint32_t i = bitfield_next_clear(s->skipped, 0);
-         i != BITFIELD_NONE && rv > 0;
-         i = bitfield_next_clear(s->skipped, i + 1)) {
-        rv = atomic_load(is_cancelled)
-                 ? err_set(e, P2P_ECANCELED, "%s", _(err_text(P2P_ECANCELED)))
-                 : copy_piece(s, i, leaves, e);
-    }
-    free(leaves);
-    return rv != 0
-               ? rv
-               : err_set(e, P2P_EVERIFY,
-                         _("%s is no longer what was published; 'verify' it"),
-                         s->update->wanted->name);
-}
-
-/* False when a file that the user has changed stays. */
-static bool store_copy(struct profiledb *db, struct item_record *r,
-                       struct storage *s)
-{
-    bool is_whole = true;
-
-    r->complete = true;
-    mem_set_string(&r->staging, NULL);
-    r->stamps = storage_expected(s);
-    r->good = bitfield_new(s->m->piece_count);
-    for (uint32_t i = 0; i < s->m->file_count; i++) {
-        choice_put_pieces(&s->m->files[i], r->good,
-                          bitfield_test(s->placed, i));
-        is_whole &= bitfield_test(s->placed, i) || !choice_has(r->chosen, i);
-    }
-    if (!r->is_original) {
-        item_base_save(db, r);
-    }
-    plan_save_done(db, r, NULL);
-    return is_whole;
-}
-
-int storage_update_copy(struct profiledb *db, struct item_record *r,
-                        struct filejob_wish *w, const atomic_bool *is_cancelled,
-                        struct storage **out, struct err *e)
-{
-    int rv = storage_update_open(db, r, w, out, e);
-    struct storage *s = *out;
-
-    rv = rv == 0 ? storage_begin(s, NULL, e) : rv;
-    if (rv < 0) {
-        return rv;
-    }
-    rv = copy_pieces(s, is_cancelled, e);
-    rv = rv < 0 ? rv : storage_finish(s, e);
-    if (rv == 0 && !storage_update_is_done(s)) {
-        rv = err_set(e, P2P_EVERIFY, _("%s has changed on disk"), s->path);
-    }
-    if (rv < 0) {
-        int dir = storage_open_directory(s, NULL);
-
-        filecache_forget(s);
-        if (plan_resume(db, r, NULL) == 0) { /* else it needs the staging */
-            (void)leftovers_clear(db, r, dir, NULL, NULL);
-        }
-        fd_close(dir);
-        return rv;
-    }
-    return store_copy(db, r, s) || s->is_update
-               ? 0
-               : err_set(
-                     e, P2P_EEXIST,
-                     _("%s has changed on disk; --adopt brings it back, and "
-                       "keeps your version beside it"),
-                     s->path);
 }

@@ -7,7 +7,6 @@
 #ifndef P2P_ENGINE_STORAGE_UPDATE_H
 #define P2P_ENGINE_STORAGE_UPDATE_H
 
-#include <stdatomic.h>
 #include <stdbool.h>
 
 struct err;
@@ -20,14 +19,6 @@ struct storage;
 int storage_update_open(struct profiledb *db, struct item_record *r,
                         struct filejob_wish *w, struct storage **out,
                         struct err *e);
-
-/* The same to its end for a further copy, with the blocks of the main one,
- * which is among w->others. It is stored as the base of its place.
- * P2P_ECANCELED soon after `is_cancelled` is set. `*out` is set also after an
- * error. */
-int storage_update_copy(struct profiledb *db, struct item_record *r,
-                        struct filejob_wish *w, const atomic_bool *is_cancelled,
-                        struct storage **out, struct err *e);
 
 /* After storage_finish(): false when the disk has changed meanwhile, so that
  * more must be downloaded. Any thread. */
