@@ -35,6 +35,7 @@
 #include "engine/order/inquiry.h"
 #include "engine/order/orders.h"
 #include "engine/place/places.h"
+#include "engine/place/placesource.h"
 #include "engine/reach/reach.h"
 #include "engine/reach/reach_consent.h"
 #include "engine/server/server.h"
@@ -53,6 +54,7 @@
 #include "engine/transfer/upkeep.h"
 #include "engine/transfer/ways.h"
 #include "engine/trunk/dialer.h"
+#include "engine/update/siblings.h"
 #include "engine/upgrade/firstlogin.h"
 #include "engine/upgrade/upgrade.h"
 #include "engine/web/weblink.h"
@@ -390,6 +392,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     c->is_dir_named = setup->is_dir_named;
     c->groups = map_new();
     c->index = index_new();
+    c->siblings = siblings_new(c->index, placesource_is_allowed, c);
     transfer_pool_open(c);
     c->shares = map_new();
     c->repairs = map_new();
@@ -510,6 +513,7 @@ static void close_core(struct engine *e)
     saves_close(c);
     inflight_free(c->inflight);
     drop_outbox(c);
+    siblings_free(c->siblings);
     index_free(c->index);
     loop_free(c->loop);
     profile_close(c->profile);

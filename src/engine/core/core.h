@@ -112,6 +112,7 @@ struct core {
     struct lan *lan; /* NULL while the engine stops */
     struct looks *looks;
     struct undo *undo;
+    struct siblings *siblings;
     struct weblinks *web;
     bool hosts, can_undo, is_double_nat; /* as in struct event_session */
     struct diary *diary;

@@ -75,6 +75,7 @@ struct index_row {
     bool is_watched : 1;    /* mirror/watches.h */
     bool is_up_to_date : 1; /* and nothing hinders that watch */
     bool was_here : 1;      /* its place was seen since the start */
+    bool is_sibling : 1;    /* update/siblings.c knows it */
 };
 
 /* The value for the key `row->hash`; free(). */

@@ -44,9 +44,12 @@ struct filejob_opening {
 
 void filejob_wish_close(const struct filejob_wish *w)
 {
+    struct buf siblings = w->siblings;
+
     item_record_free(w->previous);
     bitfield_free(w->asked);
     free(w->others);
+    buf_close(&siblings);
 }
 
 static void opening_free(void *arg)

@@ -10,6 +10,7 @@
 #include <stdint.h>
 
 #include "engine/store/place.h"
+#include "util/buf.h"
 #include "util/err.h"
 
 struct disk_port;
@@ -34,7 +35,8 @@ struct filejob_wish {
      * moved to this place. */
     uint8_t (*others)[32];
     size_t other_count;
-    bool is_by_author; /* its listing; else it replaces no other version */
+    bool is_by_author;   /* its listing; else it replaces no other version */
+    struct buf siblings; /* packed: root, directory and path of each source */
 };
 void filejob_wish_close(const struct filejob_wish *w);
 

@@ -18,6 +18,7 @@
 #include "engine/transfer/transfer_stage.h"
 #include "engine/transfer/transfer_view.h"
 #include "engine/transfer/transfer_wait.h"
+#include "engine/update/siblings.h"
 #include "engine/update/storage_update.h"
 #include "util/bitfield.h"
 #include "util/intl.h"
@@ -105,8 +106,9 @@ static void open_as(struct transfer *t, struct item_record *next,
 
     transfer_fill_wish(t, next, &w);
     t->jobs++;
-    filejob_open_download(t->core->port, profile_db(t->core->profile), next, &w,
-                          storage_update_open, on_opened, t);
+    siblings_open_download(t->core->siblings, t->core->port,
+                           profile_db(t->core->profile), next, &w, on_opened,
+                           t);
 }
 
 void transfer_choice_open(struct transfer *t, filejob_opened_cb on_opened)

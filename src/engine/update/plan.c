@@ -511,6 +511,7 @@ int plan_run(struct profiledb *db, const struct item_record *old,
     pack_text(&plan, date);
     rv = rv == 0 ? buf_append(&plan, buf_head(steps), buf_length(steps)) : rv;
     if (rv == 0) {
+        trash_note_roots(db, old, trash, steps);
         save(db, copy, ITEM_PLAN, &plan);
         rv = profiledb_flush(db, e);
     }

@@ -10,20 +10,27 @@
 #include "engine/disk/beneath.h"
 #include "engine/disk/layout.h"
 #include "engine/disk/staging.h"
+#include "engine/index/pack.h"
+#include "engine/store/filejob.h"
 #include "engine/store/itemrecord.h"
 #include "engine/store/storage.h"
 #include "engine/store/storage_files.h"
+#include "engine/update/trash.h"
 #include "util/fd.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/text.h"
 #include "wire/manifest.h"
 
-/* A file or folder in which sources are looked for. */
-struct source_top {
-    const char *directory, *name;
+/* A smaller item of which no copy is known is not worth a look at the trash. */
+enum { TRASH_LEAST = 1 << 20 };
+
+struct source_search {
+    struct storage *s;
+    struct map *roots; /* of the files that need a source -> first in `twins` */
+    void **twins;      /* for each file: the next with its root */
+    char *directory;   /* the last one that was looked into */
     int dir;
-    const struct manifest *m;
-    const struct item_layout *layout;
 };
 
 static bool needs_source(const struct storage *s, size_t file)
@@ -33,67 +40,85 @@ static bool needs_source(const struct storage *s, size_t file)
 }
 
 /* Is there a file of at least `size` bytes? */
-static void offer(struct storage *s, size_t file, const struct source_top *top,
-                  size_t its_file, uint64_t size)
+static bool offer(struct source_search *k, size_t file, const char *directory,
+                  const char *path, uint64_t size)
 {
-    char *path =
-        top->m->is_directory
-            ? mem_join(top->name, layout_file(top->layout, top->m, its_file))
-            : mem_strdup(top->name);
+    struct storage *s = k->s;
     struct stat status;
 
-    if (beneath_stat(top->dir, path, &status) < 0 || !S_ISREG(status.st_mode) ||
-        (uint64_t)status.st_size < size) {
-        free(path);
-        return;
+    if (!text_equal(k->directory, directory)) {
+        mem_set_string(&k->directory, directory);
+        fd_close(k->dir);
+        k->dir = open(directory, O_PATH | O_DIRECTORY | O_CLOEXEC);
+    }
+    if (k->dir < 0 || beneath_stat(k->dir, path, &status) < 0 ||
+        !S_ISREG(status.st_mode) || (uint64_t)status.st_size < size) {
+        return false;
     }
     if (s->sources == NULL) {
         s->sources = mem_calloc(s->m->file_count, sizeof *s->sources);
     }
     s->sources[file] =
-        (struct storage_source){mem_strdup(top->directory), path};
+        (struct storage_source){mem_strdup(directory), mem_strdup(path)};
+    return true;
 }
 
-static void find_by_root(struct storage *s, const struct item_record *r)
+static void offer_root(void *search, const uint8_t *root, const char *directory,
+                       const char *path)
+{
+    struct source_search *k = search;
+
+    for (void **twin = map_get(k->roots, root, MANIFEST_HASH); twin != NULL;
+         twin = *twin) {
+        const size_t file = (size_t)(twin - k->twins);
+
+        if (!offer(k, file, directory, path, k->s->m->files[file].size)) {
+            return;
+        }
+    }
+    (void)map_remove(k->roots, root, MANIFEST_HASH);
+}
+
+static char *path_of(const struct manifest *m, const struct item_layout *layout,
+                     const char *name, size_t file)
+{
+    return m->is_directory ? mem_join(name, layout_file(layout, m, file))
+                           : mem_strdup(name);
+}
+
+static void find_in_copy(struct source_search *k, const struct item_record *r)
 {
     const struct manifest *m = r->manifest;
-    const struct source_top top = {
-        r->directory, r->file_name,
-        open(r->directory, O_PATH | O_DIRECTORY | O_CLOEXEC), m, r->layout};
-    /* For each file that is needed: the next with its root, plus 1. */
-    size_t *twins = mem_calloc(s->m->file_count + 1, sizeof *twins);
-    struct map *roots = map_new();
 
-    for (size_t i = 0; top.dir >= 0 && i < s->m->file_count; i++) {
-        if (needs_source(s, i)) {
-            const size_t *next =
-                map_put(roots, s->m->files[i].root, MANIFEST_HASH, &twins[i]);
+    for (size_t i = 0; i < m->file_count && map_count(k->roots) > 0; i++) {
+        if (m->files[i].size > 0 &&
+            map_get(k->roots, m->files[i].root, MANIFEST_HASH) != NULL) {
+            char *path = path_of(m, r->layout, r->file_name, i);
 
-            twins[i] = next != NULL ? (size_t)(next - twins) + 1 : 0;
+            offer_root(k, m->files[i].root, r->directory, path);
+            free(path);
         }
     }
-    for (size_t k = 0; k < m->file_count && map_count(roots) > 0; k++) {
-        const struct manifest_file *f = &m->files[k];
-        const size_t *first =
-            f->size > 0 ? map_get(roots, f->root, MANIFEST_HASH) : NULL;
-
-        for (size_t n = first != NULL ? (size_t)(first - twins) + 1 : 0; n > 0;
-             n = twins[n - 1]) {
-            offer(s, n - 1, &top, k, f->size);
-            if (!storage_has_source(s, n - 1)) {
-                break;
-            }
-            (void)map_remove(roots, f->root, MANIFEST_HASH);
-        }
-    }
-    map_free(roots, NULL);
-    free(twins);
-    fd_close(top.dir);
 }
 
-static void find_by_path(struct storage *s, int dir, const char *name)
+static void find_in_siblings(struct source_search *k, const struct buf *found)
 {
-    const struct source_top top = {s->directory, name, dir, s->m, s->layout};
+    struct unpack u = {buf_head(found), buf_length(found), false};
+
+    while (u.left > 0 && !u.has_failed) {
+        size_t size;
+        const uint8_t *root = unpack_bytes(&u, &size);
+        const char *directory = unpack_text(&u), *path = unpack_text(&u);
+
+        if (!u.has_failed) {
+            offer_root(k, root, directory, path);
+        }
+    }
+}
+
+static void find_by_path(struct source_search *k, int dir, const char *name)
+{
+    const struct storage *s = k->s;
     struct stat status;
 
     if (strcmp(name, s->part) == 0 || beneath_stat(dir, name, &status) < 0) {
@@ -101,22 +126,44 @@ static void find_by_path(struct storage *s, int dir, const char *name)
     }
     for (size_t i = 0; i < s->m->file_count; i++) {
         if (needs_source(s, i)) {
-            offer(s, i, &top, i, 1);
+            char *path = path_of(s->m, s->layout, name, i);
+
+            (void)offer(k, i, s->directory, path, 1);
+            free(path);
         }
     }
 }
 
-void sources_find(struct storage *s, int dir,
+void sources_find(struct storage *s, int dir, struct profiledb *db,
+                  const struct item_record *r, const struct filejob_wish *w,
                   const struct item_record *const *copies, size_t count)
 {
+    struct source_search k = {s, map_new(),
+                              mem_calloc(s->m->file_count + 1, sizeof(void *)),
+                              NULL, -1};
     char *plain = staging_plain_name(s->name);
 
+    for (size_t i = 0; i < s->m->file_count; i++) {
+        if (needs_source(s, i)) {
+            k.twins[i] = map_put(k.roots, s->m->files[i].root, MANIFEST_HASH,
+                                 (void *)&k.twins[i]);
+        }
+    }
     for (size_t i = 0; i < count; i++) {
-        find_by_root(s, copies[i]);
+        find_in_copy(&k, copies[i]);
     }
-    find_by_path(s, dir, plain);
+    if (w->is_by_author && map_count(k.roots) > 0 &&
+        (count > 0 || s->m->size >= TRASH_LEAST)) {
+        trash_each_root(db, r, offer_root, &k);
+    }
+    find_in_siblings(&k, &w->siblings);
+    find_by_path(&k, dir, plain);
     if (s->has_base) {
-        find_by_path(s, dir, s->name);
+        find_by_path(&k, dir, s->name);
     }
+    map_free(k.roots, NULL);
+    free((void *)k.twins);
+    free(k.directory);
+    fd_close(k.dir);
     free(plain);
 }

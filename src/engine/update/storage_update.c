@@ -367,7 +367,7 @@ static void find_sources(const struct opener *o, struct storage *s)
             copies[count++] = r;
         }
     }
-    sources_find(s, o->dir, copies, count);
+    sources_find(s, o->dir, o->db, o->r, o->w, copies, count);
     free(copies);
 }
 

@@ -16,6 +16,7 @@
 #include <unistd.h>
 
 #include "crypto/random.h"
+#include "crypto/sha256.h"
 #include "engine/disk/attributes.h"
 #include "engine/disk/beneath.h"
 #include "engine/disk/disk.h"
@@ -24,6 +25,7 @@
 #include "engine/index/profiledb.h"
 #include "engine/store/itemrecord.h"
 #include "engine/store/removal.h"
+#include "engine/update/planfile.h"
 #include "msgq/rows.h"
 #include "util/buf.h"
 #include "util/clock.h"
@@ -39,6 +41,8 @@ enum {
     DAY_S = 86400,
     AWAY_S = 30 * DAY_S, /* then a disk does not come back */
     COPY_STEP = 1 << 30,
+    ROOTS_PREFIX = 17, /* bytes of the key that are the item's */
+    ROOTS_KEY = ROOTS_PREFIX + SHA256_SIZE,
 };
 
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
@@ -168,6 +172,81 @@ static int64_t until(const struct bin *b)
     return b->time_ms / 1000 + (int64_t)atomic_load(&keep_days) * DAY_S;
 }
 
+/* ---- Roots -------------------------------------------------------------- */
+
+struct roots_walk {
+    const struct listing *listing;
+    trash_root_cb found;
+    void *arg;
+};
+
+static void roots_key(const char *group, const char *name, const char *place,
+                      uint8_t out[ROOTS_KEY])
+{
+    char *item = mem_join(group, name);
+
+    out[0] = 't'; /* no enum item_part */
+    sha256_digest(item, strlen(item), out + 1);
+    sha256_digest(place, strlen(place), out + ROOTS_PREFIX);
+    free(item);
+}
+
+void trash_note_roots(struct profiledb *db, const struct item_record *r,
+                      const char *place, const struct buf *steps)
+{
+    struct unpack u = {buf_head(steps), buf_length(steps), false};
+    uint8_t key[ROOTS_KEY];
+    struct plan_step s;
+    struct buf value;
+
+    buf_init(&value, PACK_MAX);
+    pack_text(&value, r->listing.group);
+    pack_text(&value, r->listing.by);
+    pack_text(&value, place);
+    while (planfile_unpack(&u, &s)) {
+        if (s.old.path != NULL && s.old.size > 0) {
+            pack_bytes(&value, s.old.root, sizeof s.old.root);
+            pack_text(&value, s.old.path);
+        }
+    }
+    roots_key(r->group, r->name, place, key);
+    profiledb_put(db, PROFILEDB_COPIES, key, sizeof key, buf_head(&value),
+                  buf_length(&value));
+    buf_close(&value);
+}
+
+static void visit_roots(void *walk, const struct profiledb_row *row)
+{
+    const struct roots_walk *w = walk;
+    struct unpack u = {row->value, row->is_damaged ? 0 : row->size, false};
+    const char *group = unpack_text(&u), *by = unpack_text(&u);
+    const char *place = unpack_text(&u);
+
+    if (!text_equal(group, w->listing->group) ||
+        !text_equal(by, w->listing->by)) {
+        return;
+    }
+    while (u.left > 0 && !u.has_failed) {
+        size_t size;
+        const uint8_t *root = unpack_bytes(&u, &size);
+        const char *path = unpack_text(&u);
+
+        if (!u.has_failed && size == SHA256_SIZE) {
+            w->found(w->arg, root, place, path);
+        }
+    }
+}
+
+void trash_each_root(struct profiledb *db, const struct item_record *r,
+                     trash_root_cb found, void *arg)
+{
+    uint8_t key[ROOTS_KEY];
+
+    roots_key(r->group, r->name, "", key);
+    (void)profiledb_each(db, PROFILEDB_COPIES, key, ROOTS_PREFIX, visit_roots,
+                         &(struct roots_walk){&r->listing, found, arg});
+}
+
 /* ---- Directories -------------------------------------------------------- */
 
 /* A rename between two mounts fails before it looks for its file. */
@@ -287,7 +366,10 @@ static uint64_t walk(const struct bin *b, int parent, const char *name,
 static void forget(struct profiledb *db, struct bin *b)
 {
     char *top = mem_strdup(b->place);
+    uint8_t key[ROOTS_KEY];
 
+    roots_key(b->group, b->name, b->place, key);
+    profiledb_delete(db, PROFILEDB_COPIES, key, sizeof key);
     profiledb_delete(db, PROFILEDB_TRASH, b->place, strlen(b->place));
     b->bytes = 0;
     *strrchr(top, '/') = '\0';

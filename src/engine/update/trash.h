@@ -5,6 +5,8 @@
  *   STATE/trash/DATE-RANDOM/NAME/...           or, on another file system,
  *   DIRECTORY/.p2ptui-trash/DATE-RANDOM/NAME/...
  *
+ * A row in the table `copies` has the roots of those files.
+ *
  * The functions are for workers, unless they say otherwise.
  */
 #ifndef P2P_ENGINE_TRASH_H
@@ -13,6 +15,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+struct buf;
 struct err;
 struct item_record;
 struct profiledb;
@@ -40,6 +43,12 @@ void trash_list(struct profiledb *db, struct rows *out);
 int trash_restore(struct profiledb *db, const char *path, const char *to,
                   char **where, struct err *e);
 
+/* The files that versions of this item have left there. Some may be gone. */
+typedef void (*trash_root_cb)(void *arg, const uint8_t *root, const char *place,
+                              const char *path);
+void trash_each_root(struct profiledb *db, const struct item_record *r,
+                     trash_root_cb found, void *arg);
+
 /* ---- Filling it, between trash_lock() and trash_unlock() ----------------- */
 
 void trash_lock(void);
@@ -51,6 +60,10 @@ enum { TRASH_DATE_MAX = 16 };
  * an error. */
 int trash_make(struct profiledb *db, const struct item_record *r,
                char date[TRASH_DATE_MAX], char **place, struct err *e);
+
+/* Keep the roots of the files that these steps (planfile.h) may move there. */
+void trash_note_roots(struct profiledb *db, const struct item_record *r,
+                      const char *place, const struct buf *steps);
 
 /* -1 with errno, also while the disk of `home` is away. */
 int trash_open(const char *place, const char *home);
