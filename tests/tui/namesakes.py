@@ -48,7 +48,7 @@ def main() -> None:
         anna.do('download_file club bob/notes')
         anna.do('stop_share club bob/notes')
         bob.do('leave_group club')
-        expect(anna, screen, {'anna/notes'}, both)
+        expect(anna, screen, {'notes'}, {'notes', 'bob/notes'})
         anna.do('forget club bob/notes')
         expect(anna, screen, {'notes'}, {'notes'})
         steps.quit_all(screen)

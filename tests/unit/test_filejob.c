@@ -279,7 +279,7 @@ static void filejob_leaves_alone_what_was_taken_away(void **state)
 }
 
 /* A download whose place is taken leaves nothing of itself, and what has the
- * place as it is. One that has begun goes on beside it. */
+ * place as it is. One that has begun waits. */
 static void filejob_touches_nothing_of_others(void **state)
 {
     struct fixture *f = *state;
@@ -288,12 +288,11 @@ static void filejob_touches_nothing_of_others(void **state)
     struct stat status;
 
     assert_int_equal(fd_replace_file(own, "mine", 4, 0600), 0);
-    assert_int_equal(open_as(f, FILEJOB_DOWNLOAD), P2P_EEXIST);
+    assert_int_equal(open_as(f, FILEJOB_DOWNLOAD), P2P_EOCCUPIED);
     assert_false(item_exists(f->db, f->r->manifest->hash));
     assert_false(is_there(part));
     assert_int_equal(item_save(f->db, f->r, NULL), 0);
-    open_again(f);
-    assert_false(storage_has_base(f->result.storage));
+    assert_int_equal(open_as(f, FILEJOB_DISK), P2P_EOCCUPIED);
     assert_int_equal(stat(own, &status), 0);
     assert_int_equal(status.st_size, 4);
     free(own);

@@ -100,9 +100,15 @@ static int tear_down(void **unused)
 
 static int open_download(void)
 {
+    const struct item_record *previous = wish.previous;
+    const bool overtakes = previous != NULL && !previous->complete &&
+                           !item_is_one_version(previous, r);
+    int rv;
+
     storage_unref(s);
     s = NULL;
-    return storage_update_open(db, r, &wish, &s, NULL);
+    rv = storage_update_open(db, r, &wish, &s, NULL);
+    return rv < 0 ? rv : storage_begin(s, overtakes ? previous : NULL, NULL);
 }
 
 static void write_piece(uint32_t piece)
@@ -207,7 +213,8 @@ static void assert_refused(void)
 {
     uint8_t key[ITEM_COPY_KEY];
 
-    assert_int_equal(open_download(), P2P_EEXIST);
+    assert_int_equal(open_download(),
+                     r->entry == ITEM_ENTER_WHOLE ? P2P_EEXIST : P2P_EOCCUPIED);
     assert_int_equal(size_of(r->staging), -1);
     item_copy_key(r, key);
     assert_int_equal(item_base_load(db, key, NULL), P2P_ENOENT);
@@ -366,7 +373,7 @@ static void base_find_never_goes_back(void **unused)
     store();
     item_forget_row(db, r->manifest->hash);
     want_folder(1, "top");
-    assert_int_equal(open_download(), P2P_EEXIST);
+    assert_int_equal(open_download(), P2P_EOCCUPIED);
     assert_int_equal(size_of("top/c"), 2);
 }
 
@@ -385,7 +392,7 @@ static void sources_find_in_their_order(void **unused)
     put_file("top", "b", 4);
     put_file("top", "c", 1);
     want_folder(2, "top");
-    assert_int_equal(open_download(), P2P_EEXIST);
+    assert_int_equal(open_download(), P2P_EOCCUPIED);
     r->entry = ITEM_ENTER_ANY;
     assert_int_equal(open_download(), 0);
     assert_string_equal(s->sources[A].path, "first/a");
