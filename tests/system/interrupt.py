@@ -74,7 +74,7 @@ def command_line(lab, alice):
                   and answers[0]['error']['code'] == 'canceled',
                   'the command is answered, the next one not begun')
             said = answers[0]['error']['message']
-            check(re.search(r'\d%.*continues.*/big\.bin\.part', said),
+            check(re.search(r'\d%.*continues.*/big\.bin\.\w{8}\.part', said),
                   'what is there, and how to go on: ' + said)
             check(took < 4, 'at once (%.2f s)' % took)
     finally:

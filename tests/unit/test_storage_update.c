@@ -28,6 +28,7 @@
 #include "engine/update/trash.h"
 #include "msgq/rows.h"
 #include "util/bitfield.h"
+#include "util/clock.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/mem.h"
@@ -524,12 +525,18 @@ static void storage_claim_rescues_an_edit_beside_zeros(void **unused)
 /* A kill within a write leaves our bytes without the sign. */
 static void storage_claim_knows_our_own_bytes(void **unused)
 {
+    struct bitfield *damaged;
+
     (void)unused;
     begin_file();
+    damaged = bitfield_new(r->manifest->piece_count);
     assert_int_equal(utimensat(dir, r->staging, NULL, 0), 0);
     assert_int_equal(open_download(), 0);
+    assert_int_equal(
+        storage_find_damaged(s, clock_wall_ms() * 1000000, damaged, NULL), 0);
     finish();
     assert_int_equal(count_trash(), 0);
+    bitfield_free(damaged);
 }
 
 static void storage_rescue_all_before_a_removal(void **unused)

@@ -14,7 +14,7 @@ struct storage;
 uint64_t storage_unallocated(struct storage *s);
 
 /* Before the first byte: P2P_ETOOBIG when the disk cannot hold the largest file
- * to be downloaded. The .part exists; it is removed then, if it is empty. */
+ * to be downloaded. The staging exists; it is removed then, if it is empty. */
 int storage_check_size(struct storage *s, int dir, struct err *e);
 int storage_refuse_size(const struct storage *s, size_t file, struct err *e);
 

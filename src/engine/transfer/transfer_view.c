@@ -367,9 +367,9 @@ char *transfer_stopped_text(const struct transfer *t)
         return mem_strdup(_("canceled"));
     }
     return mem_printf(
-        _("stopped at %d%%; the same command continues with %s/%s.part"),
+        _("stopped at %d%%; the same command continues with %s/%s"),
         (int)((double)sum.bytes_here * 100 / (double)sum.bytes), r->directory,
-        r->file_name);
+        r->staging);
 }
 
 /* Loading with nobody to load from is waiting. */

@@ -2,7 +2,7 @@
 /* The steps, each of which can be repeated after a kill:
  *
  *   1. the journal is written for the new hash, and the leaves are kept
- *   2. NAME.part gets the new hash as its mark
+ *   2. the files in NAME.part get the guard's sign
  *   3. the rows are committed: first items, then served directories
  *   4. each is marked as carried, so that what is removed later stays so
  */
