@@ -126,8 +126,69 @@ def in_place(lab, anna, bob):
     f.update(lab.path('other') + '/')
     check(tree(f.copy) == second and tree(lab.path('other', 'plain')) == tree(f.source),
           'another place makes a new copy')
+    f.update()
+    check(f.is_current(), 'and the first is still the main one')
+
+
+def backups(lab, anna, bob):
+    f = Folder(lab, anna, bob, 'saved')
+    stick, backup = lab.path('stick') + '/', lab.path('stick', 'saved')
+    f.update(stick)
+    f.update(stick + ' --only a')
+    os.rename(backup, lab.path('first stick'))
+    f.write('a', 'b')
+    f.share()
+    f.update(stick)
+    os.rename(backup, lab.path('second stick'))
+    os.rename(lab.path('first stick'), backup)
+    f.write('b')
+    f.share()
+    f.update(stick)
+    check(tree(backup) == tree(f.source), 'two disks take turns at one path')
+    saved = tree(backup)
+    f.write('a')
+    f.share()
+    f.update()
+    check(f.is_current() and tree(backup) == saved, 'a backup is not updated unnamed')
+    shutil.rmtree(f.copy)
+    f.update(stick)
+    bob.ask('remove club saved')
+    check(tree(backup) == tree(f.source), 'nor removed, also when the main copy is gone')
+    shutil.rmtree(backup)
+    os.mkdir(backup)
+    make_file(backup + '/a', 10)
+    bob.refused('download_file club saved ' + stick, 'exists')
+
+
+def spared(lab, anna, bob):
+    f = Folder(lab, anna, bob, 'spared')
+    bob.refused('download_file club spared %s/ --adopt --only none' % lab.path('got'), 'not_found')
+    check(len(f.rows()) == 1, 'a refused adoption forgets nothing')
+    bob.do('forget club spared')
+    shutil.rmtree(f.copy)
+    shutil.copytree(f.source, f.copy)
     f.update(lab.path('got') + '/')
-    check(f.is_current(), 'and the old one can still be updated')
+    bob.do('remove club spared')
+    check(tree(f.copy) == f.first, 'what lay there before is not deleted')
+
+
+def namesakes(lab, anna, bob):
+    carl = lab.member('carl', 'club', anna)
+    for who in anna, carl:
+        who.do('upload_file %s club' % make_file(who.home + '/twin', 300000, who.name))
+    anna.do('stop_share club anna/twin')
+    place = lab.path('got', 'twins')
+    bob.send('download_file club anna/twin ' + place)
+    wait_for(lambda: os.path.exists(Staging(place)), 'the first staging')
+    first = str(Staging(place))
+    bob.kill()
+    bob.start()
+    bob.do('download_file club carl/twin ' + place)
+    check(sha256(place) == sha256(carl.home + '/twin') and os.path.exists(first),
+          'each has a staging of its own')
+    bob.do('remove club anna/twin')
+    check(os.path.exists(place), 'and removes only that')
+    carl.stop()
 
 
 def single_file(lab, anna, bob):
@@ -328,7 +389,7 @@ def main():
     with Lab() as lab:
         anna = lab.member('anna', 'club')
         bob = lab.member('bob', 'club', anna)
-        for part in (without_a_trash, in_place,
+        for part in (without_a_trash, in_place, backups, spared, namesakes,
                      single_file, choice, own_changes, own_part, begun_elsewhere,
                      original, interrupted, newer_meanwhile, change_taken_back,
                      rule_2_a_withdrawal_removes_nothing, rest_is_missing, kept_order,

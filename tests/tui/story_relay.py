@@ -25,7 +25,7 @@ def main():
         for client in bob, carol, member:
             client.do('join %s %s' % (line, client.name))
         for name in 'one', 'two':
-            bob.do('upload_file %s lab' % make_file(lab.path(name), 3 << 20))
+            bob.do('upload_file %s lab' % make_file(lab.path(name), 3 << 20, name))
         member.do('upload_file %s lab' % make_file(lab.path('notes'), 1000))
         founder.stop()
         member.stop()

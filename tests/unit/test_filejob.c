@@ -65,7 +65,7 @@ static int set_up(void **state)
     f.r->name = mem_strdup("stuff");
     f.r->directory = mem_strdup(f.directory);
     f.r->file_name = mem_strdup("stuff");
-    f.r->staging = staging_name("stuff", "", "stuff");
+    f.r->staging = staging_name("stuff", "", "", "stuff");
     f.r->manifest = sample_manifest("stuff", true, PIECE, files, 2);
     assert_int_equal(item_make_directory(f.directory, f.r->manifest, NULL), 0);
     *state = &f;

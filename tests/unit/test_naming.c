@@ -252,7 +252,7 @@ static void check_layout(const struct manifest *m, struct model *d)
 
     assert_int_equal(choose(m, d, &l), 0);
     own = layout_own_name(l) != NULL ? layout_own_name(l) : m->true_name;
-    part = staging_name(own, "group", m->name);
+    part = staging_name(own, "group", "by", m->name);
     check_name(d, own, m->true_name);
     assert_true(can_hold(d, part));
     for (size_t i = 0; i < m->file_count; i++) {

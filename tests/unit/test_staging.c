@@ -44,9 +44,9 @@ static int tear_down(void **unused)
 /* Unfinished downloads are found by it, so it never changes. */
 static void staging_name_depends_on_the_item(void **unused)
 {
-    char *names[] = {staging_name("mine", "club", "song"),
-                     staging_name("mine", "club", "tune"),
-                     staging_name("mine", "band", "song"),
+    char *names[] = {staging_name("mine", "club", "ann", "song"),
+                     staging_name("mine", "club", "ann", "tune"),
+                     staging_name("mine", "band", "ann", "song"),
                      staging_plain_name("mine")};
 
     (void)unused;
@@ -69,9 +69,9 @@ static void staging_name_of_long_names(void **unused)
         char *one, *other;
 
         memset(name, 'a', length);
-        one = staging_name(name, "club", "song");
+        one = staging_name(name, "club", "ann", "song");
         name[length - 1] = 'b';
-        other = staging_name(name, "club", "song");
+        other = staging_name(name, "club", "ann", "song");
         assert_true(strlen(one) <= NAME_MAX && staging_is_name(one));
         assert_string_not_equal(one, other);
         free(one);

@@ -17,7 +17,6 @@
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/log.h"
-#include "util/map.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 
@@ -144,24 +143,6 @@ bool extras_is_link(int dir, const char *path, const char *text)
     fd_close(parent);
     return size == (ssize_t)strlen(text) &&
            memcmp(now, text, (size_t)size) == 0;
-}
-
-void extras_list_links(const struct manifest *m, const struct item_layout *l,
-                       int dir, const char *top, struct map *paths)
-{
-    for (size_t i = 0; i < m->extra_count; i++) {
-        if (m->extras[i].target != NULL) {
-            const char *local = layout_extra(l, m, i);
-            char *path = mem_printf("%s/%s", top, local);
-            char *text = extras_link_text(local, layout_target(l, m, i));
-
-            if (extras_is_link(dir, path, text)) {
-                (void)map_put_text(paths, path, paths);
-            }
-            free(text);
-            free(path);
-        }
-    }
 }
 
 void extras_delete(const struct manifest *m, const struct item_layout *l,

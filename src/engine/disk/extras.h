@@ -11,7 +11,6 @@
 
 struct item_layout;
 struct manifest;
-struct map;
 
 /* Make what is not there yet, and put it on disk. A file system without links
  * goes without them. -1 with errno. */
@@ -25,10 +24,6 @@ char *extras_link_text(const char *path, const char *target);
 /* A link with this text, or a directory for NULL; not synced. -1 with errno. */
 int extras_make_one(int dir, const char *path, const char *link);
 bool extras_is_link(int dir, const char *path, const char *text);
-
-/* Add the item's links that are there, with their own text, to a set. */
-void extras_list_links(const struct manifest *m, const struct item_layout *l,
-                       int dir, const char *top, struct map *paths);
 
 /* Delete links, and directories that are empty. What has taken the place of
  * one stays. */

@@ -145,7 +145,7 @@ static int reserve(const struct naming_disk *disk, const struct naming_node *n,
     int rv = disk->reserve(disk->arg, name);
 
     if (rv > 0 && n->end == 0) {
-        char *part = staging_name(name, "", "");
+        char *part = staging_name(name, "", "", "");
 
         rv = disk->reserve(disk->arg, part);
         free(part);

@@ -13,7 +13,7 @@
 #include <sys/queue.h>
 #include <sys/stat.h>
 
-#include "crypto/sha256.h"
+#include "engine/disk/mark.h"
 #include "util/fd.h"
 #include "util/hex.h"
 #include "util/mem.h"
@@ -44,16 +44,15 @@ static char *with_tail(const char *name, const char *tail)
     return result;
 }
 
-char *staging_name(const char *name, const char *group_id, const char *item)
+char *staging_name(const char *name, const char *group_id, const char *by,
+                   const char *item)
 {
-    char *key = mem_printf("%s/%s", group_id, item);
-    uint8_t digest[SHA256_SIZE];
+    uint8_t digest[MARK_ITEM];
     char tail[TAIL + 1] = ".";
 
-    sha256_digest(key, strlen(key), digest);
+    mark_item(group_id, by, item, digest);
     hex_encode(digest, DIGITS / 2, tail + 1);
     memcpy(tail + 1 + DIGITS, SUFFIX, sizeof SUFFIX);
-    free(key);
     return with_tail(name, tail);
 }
 

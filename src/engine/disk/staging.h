@@ -10,7 +10,8 @@
 
 /* For `item` of a group under the local `name`, which is cut if need be. Both
  * results are for free(). */
-char *staging_name(const char *name, const char *group_id, const char *item);
+char *staging_name(const char *name, const char *group_id, const char *by,
+                   const char *item);
 
 /* "NAME.part", as other programs and the releases up to 0.2 call it. */
 char *staging_plain_name(const char *name);

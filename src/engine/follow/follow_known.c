@@ -52,7 +52,8 @@ bool follow_known_is_withdrawn(const struct index_row *row)
 
 static void add_withdrawn(struct map *set, const struct index_row *row)
 {
-    char *staging = staging_name(row->file_name, row->group_id, row->name);
+    char *staging =
+        staging_name(row->file_name, row->group_id, row->by, row->name);
 
     add(set, mem_printf("0 %s/%s", row->directory, staging));
     if (row->state != INDEX_INCOMPLETE) {

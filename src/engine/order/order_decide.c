@@ -21,7 +21,7 @@ enum order_verdict order_decide(const struct order_facts *f)
         (f->is_followed || (f->is_forbidden && !is_wanted_elsewhere(f)))) {
         return ORDER_REFUSE;
     }
-    if (f->held != NULL && f->adopts && !f->held->is_original &&
+    if (f->held != NULL && f->adopts && !f->is_older && !f->held->is_original &&
         f->listed != NULL && f->place != PLACE_UNMOUNTED) {
         return ORDER_DOWNLOAD;
     }

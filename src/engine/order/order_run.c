@@ -357,9 +357,11 @@ static void adopt(struct order *o, struct bitfield *chosen,
     r->file_name = older != NULL    ? mem_strdup(o->file_name)
                    : o->is_followed ? mem_strdup(a->file_name)
                                     : order_place_new_name(o, a->manifest);
-    r->entry = older != NULL ? ITEM_ENTER_COPY
-                             : order_place_entry(o, r->directory, r->file_name);
-    r->is_further = transfer_is_further(older);
+    r->entry = older == NULL ? order_place_entry(o, r->directory, r->file_name)
+               : o->adopts   ? ITEM_ENTER_ANY
+                             : ITEM_ENTER_COPY;
+    r->is_further = older != NULL ? transfer_is_further(older)
+                                  : !o->is_usual && !o->is_followed;
     r->is_sequential = o->is_sequential;
     r->group = mem_strdup(o->group);
     r->name = mem_strdup(a->manifest->name);
@@ -616,6 +618,20 @@ static void explain_refusal(struct order *o, const struct order_facts *f)
     }
 }
 
+/* Before its row is forgotten, so that nothing is left to fail. */
+static bool can_adopt(struct order *o, const struct transfer *t)
+{
+    struct order_attempt *a = o->attempt;
+    struct bitfield *files = NULL;
+    int rv = choice_parse(transfer_manifest(t), o->only, &files, &a->err);
+
+    if (a->manifest == NULL) {
+        a->manifest = manifest_ref(transfer_manifest(t));
+    }
+    bitfield_free(files);
+    return rv == 0;
+}
+
 static void decide(struct order *o, struct index_row *row,
                    enum place_state place)
 {
@@ -640,6 +656,10 @@ static void decide(struct order *o, struct index_row *row,
     o->attempt->is_update = false;
     switch (order_decide(&facts)) {
     case ORDER_DOWNLOAD:
+        if (facts.adopts && t != NULL && !can_adopt(o, t)) {
+            refuse(o);
+            break;
+        }
         if (row != NULL) {
             transfer_pool_forget(core_of(o), row, 0);
         }

@@ -31,7 +31,8 @@ void placeprobe_init(struct placeprobe *p, const struct index_row *row)
                              .name = mem_strdup(row->file_name),
                              .hashed = placerow_stamp(row)};
     if (row->state == INDEX_INCOMPLETE) {
-        p->staging = staging_name(row->file_name, row->group_id, row->name);
+        p->staging =
+            staging_name(row->file_name, row->group_id, row->by, row->name);
     }
     memcpy(p->hash, row->hash, sizeof p->hash);
     if (t != NULL && transfer_content(t) != NULL && !transfer_is_lost(t)) {

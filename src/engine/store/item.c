@@ -864,7 +864,8 @@ int item_get_all(struct stored s, const struct manifest *known,
         return rv;
     }
     if (!r->complete && r->staging == NULL) {
-        r->staging = staging_name(r->file_name, r->listing.group, r->name);
+        r->staging = staging_name(r->file_name, r->listing.group, r->listing.by,
+                                  r->name);
     }
     if (!is_whole && s.shelf == SHELF_ROWS) {
         heal(&s, r);

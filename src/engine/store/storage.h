@@ -45,6 +45,9 @@ int storage_create_scratch(const struct manifest *m, const char *directory,
 int storage_begin(struct storage *s, const struct item_record *overtaken,
                   struct err *e);
 
+/* Make the staging in its directory `dir` unless it is there, and lock it. */
+int storage_stage(struct storage *s, int dir, struct err *e);
+
 /* Does its path still lead to the directory that it writes to? Worker. */
 bool storage_has_directory(const struct storage *s);
 

@@ -138,10 +138,6 @@ int storage_open_beneath(struct storage *s, int dir, size_t file, bool writable,
  */
 int storage_claim(struct storage *s, size_t file, int fd);
 
-/* Lock the staging if it is there; and before that make it if not. */
-int storage_lock(struct storage *s, int dir, struct err *e);
-int storage_stage(struct storage *s, int dir, struct err *e);
-
 /* Give a file whose content is complete the date that the manifest has for it.
  * False when there is none, or the file system refuses. */
 bool storage_put_date(const struct storage *s, size_t file, int fd);

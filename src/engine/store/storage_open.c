@@ -65,7 +65,7 @@ static int make_file(const struct storage *s, int dir)
     return fd < 0 ? -1 : close(fd);
 }
 
-int storage_lock(struct storage *s, int dir, struct err *e)
+static int lock_staging(struct storage *s, int dir, struct err *e)
 {
     int fd = beneath_open(dir, s->part, O_RDONLY | O_NONBLOCK | O_NOCTTY, 0);
     struct staging_lock *before = s->staging_lock;
@@ -98,7 +98,7 @@ int storage_stage(struct storage *s, int dir, struct err *e)
             (void)bitfield_set(s->dirty, i);
         }
     }
-    return storage_lock(s, dir, e);
+    return lock_staging(s, dir, e);
 }
 
 int storage_create_at(const struct storage_site *at, struct storage **out,
@@ -156,7 +156,7 @@ int storage_begin(struct storage *s, const struct item_record *overtaken,
                   struct err *e)
 {
     int dir = storage_open_directory(s, e);
-    int rv = dir < 0 ? dir : storage_lock(s, dir, e);
+    int rv = dir < 0 ? dir : lock_staging(s, dir, e);
 
     rv = rv == 0 ? s->ops->stage(s, dir, overtaken, e) : rv;
     fd_close(dir);

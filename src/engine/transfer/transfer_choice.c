@@ -113,7 +113,8 @@ static void open_as(struct transfer *t, struct item_record *next,
 
 void transfer_choice_open(struct transfer *t, filejob_opened_cb on_opened)
 {
-    const struct index_row *row = find_previous(t);
+    const struct index_row *row =
+        t->record->entry != ITEM_ENTER_WHOLE ? find_previous(t) : NULL;
     const struct item_record *previous = t->origin == FILEJOB_DISK ? t->record
                                          : row != NULL && row->transfer != NULL
                                              ? row->transfer->record
@@ -173,7 +174,8 @@ void transfer_choice_opened(struct transfer *t,
     }
     t->is_update = storage_is_update(result->storage);
     transfer_tell_own_files(t->core, t->record, content_storage(t->content));
-    while ((row = find_previous(t)) != NULL) { /* it is the base now */
+    while (result->wish->previous != NULL &&
+           (row = find_previous(t)) != NULL) { /* it is the base now */
         item_forget(profile_db(c->profile), row->hash);
         c->pool->forget(c, row, 0);
     }
@@ -189,7 +191,13 @@ void transfer_choice_finish(struct transfer *t)
 {
     const struct item_record *r = t->record;
 
-    if (transfer_is_partial(t)) {
+    if (r->is_further) {
+        core_notice(
+            t->core, NOTICE_DONE, r->group, r->name,
+            _("%s is up to date in %s/%s; that is a further copy, which "
+              "is not shared, and changes only when you name it"),
+            r->name, r->directory, r->file_name);
+    } else if (transfer_is_partial(t)) {
         core_notice(t->core, NOTICE_DONE, r->group, r->name,
                     _("%s: %u of %zu files are here: %s/%s"), r->name,
                     (unsigned)bitfield_count(r->chosen),

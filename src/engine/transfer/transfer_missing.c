@@ -36,6 +36,7 @@ static bool is_wanted(const struct transfer *t, size_t file)
 
     return choice_has(t->record->chosen, file) &&
            (t->record->complete || skipped == NULL ||
+            t->record->manifest->files[file].size == 0 ||
             !choice_is_whole(&t->record->manifest->files[file], skipped));
 }
 

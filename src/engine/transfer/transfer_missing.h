@@ -2,8 +2,7 @@
 /* transfer_missing: a folder of which some files cannot be had.
  *
  * When its download has found no holder for some seconds, the complete files
- * get their final names. From then on it is stored like a choice of all files
- * (storage_choice.h), and waits for the rest.
+ * get their final names. It goes on waiting for the rest.
  */
 #ifndef P2P_ENGINE_TRANSFER_MISSING_H
 #define P2P_ENGINE_TRANSFER_MISSING_H

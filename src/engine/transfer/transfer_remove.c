@@ -193,8 +193,8 @@ void transfer_remove(struct transfer *t, uint64_t request)
 
 void transfer_end_further(struct transfer *t)
 {
-    if (t->record->is_further && STAILQ_EMPTY(&t->waiters) &&
-        !transfer_is_going(t)) {
+    if (t->record->is_further && !transfer_is_in(t, STAGE_OPENING) &&
+        STAILQ_EMPTY(&t->waiters) && !transfer_is_going(t)) {
         transfer_remove(t, 0);
     }
 }

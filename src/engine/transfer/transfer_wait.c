@@ -76,14 +76,8 @@ static void copy_work(void *arg)
 {
     struct copying *k = arg;
 
-    char *path = mem_join(k->record->directory, k->record->file_name);
-
     k->err.code = further_update(k->db, k->record, &k->wish, &k->is_cancelled,
                                  &k->copy, &k->err);
-    if (k->err.code == 0) {
-        place_note(k->db, path);
-    }
-    free(path);
 }
 
 /* The answer is about the copy, and says where the item is shared from. */

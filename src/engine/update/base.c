@@ -183,7 +183,23 @@ static struct item_record *move_to(const struct item_record *version,
     base->stamps = NULL;
     base->good = NULL;
     base->is_original = false;
+    base->is_further = wanted->is_further;
     return base;
+}
+
+/* The selection was that of another copy. */
+static void choose_present(struct item_record *base, int dir)
+{
+    for (uint32_t i = 0; base->chosen != NULL && i < base->manifest->file_count;
+         i++) {
+        const struct planfile f = planfile_describe(base, base->file_name, i);
+        struct stat status;
+
+        if (beneath_stat(dir, f.path, &status) == 0) {
+            (void)bitfield_set(base->chosen, i);
+        }
+        planfile_close(&f);
+    }
 }
 
 static const struct item_record *find_marked(const struct base_search *s,
@@ -234,6 +250,7 @@ int base_find(const struct base_search *s, struct item_record **out,
     if (marked != NULL && r->entry == ITEM_ENTER_COPY) {
         *out = move_to(marked, r);
         (*out)->is_adopted = true;
+        choose_present(*out, s->dir);
     } else if (find_files(s, *is_ours, &found)) {
         *out = base_empty(r);
         (*out)->is_adopted = map_count(found.paths) > 0;

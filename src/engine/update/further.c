@@ -9,6 +9,7 @@
 #include "engine/store/choice.h"
 #include "engine/store/item_base.h"
 #include "engine/store/itemrecord.h"
+#include "engine/store/place.h"
 #include "engine/store/storage.h"
 #include "engine/store/storage_files.h"
 #include "engine/update/leftovers.h"
@@ -67,7 +68,7 @@ static bool store_copy(struct profiledb *db, struct item_record *r,
 {
     bool is_whole = true;
 
-    r->complete = true;
+    r->complete = r->is_further = true;
     mem_set_string(&r->staging, NULL);
     r->stamps = storage_expected(s);
     r->good = bitfield_new(s->m->piece_count);
@@ -87,9 +88,16 @@ int further_update(struct profiledb *db, struct item_record *r,
                    struct filejob_wish *w, const atomic_bool *is_cancelled,
                    struct storage **out, struct err *e)
 {
-    int rv = storage_update_open(db, r, w, out, e);
-    struct storage *s = *out;
+    char *path = mem_join(r->directory, r->file_name);
+    int rv = place_check_mounted(db, path, e);
+    struct storage *s;
 
+    rv = rv == 0 ? storage_update_open(db, r, w, out, e) : rv;
+    if (rv == 0) {
+        place_note(db, path);
+    }
+    free(path);
+    s = *out;
     rv = rv == 0 ? storage_begin(s, NULL, e) : rv;
     if (rv < 0) {
         return rv;

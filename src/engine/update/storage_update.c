@@ -10,6 +10,7 @@
 
 #include "engine/disk/beneath.h"
 #include "engine/disk/layout.h"
+#include "engine/disk/mark.h"
 #include "engine/disk/naming.h"
 #include "engine/disk/staging.h"
 #include "engine/store/choice.h"
@@ -44,6 +45,7 @@ struct opener {
     size_t known_count;
     bool has_main; /* one of them has a row, and is at its place */
     struct item_record *base;
+    bool was_further; /* this one, when it was last complete */
     bool knows_newer;
     bool is_found, is_sure; /* of the base */
     struct apply_result survey;
@@ -171,27 +173,50 @@ static int survey(struct opener *o)
     if (old != NULL && !item_is_one_version(old, o->r) &&
         (old == previous || old->complete)) {
         inherit_choice(o->r, old);
+    } else if (old != NULL && old != previous && old->complete &&
+               o->r->chosen != NULL) {
+        if (old->chosen != NULL) {
+            choice_add(o->r->chosen, old->chosen);
+        } else {
+            bitfield_set_all(o->r->chosen);
+        }
     }
     return o->base != NULL ? apply_survey(&task, &o->survey, o->e) : 0;
 }
 
-/* A row vouches for its place, and so does a further copy; but `follow` enters
- * no directory that has taken the place of a folder. */
+/* A row vouches for its place, but `follow` enters no directory that has taken
+ * the place of a folder. An editor drops the mark of a single file. */
 static bool is_sure_of(const struct opener *o, const struct item_record *base)
 {
     const bool is_folder = base->manifest->is_directory;
 
     if (o->w->previous == NULL) {
-        return base->is_further && is_folder == S_ISDIR(o->there.st_mode);
+        return base->is_further && !is_folder && S_ISREG(o->there.st_mode);
     }
     return !is_folder ||
            (base->complete ? o->r->mode != ITEM_FOLLOW : base->is_adopted);
 }
 
+/* As when two disks take turns, or an older backup was put back. */
+static bool is_other_version(const struct opener *o)
+{
+    static const uint8_t unfinished[MARK_VERSION];
+    struct mark found, own;
+
+    item_mark(o->base, &own);
+    return o->base->complete && !o->base->is_original &&
+           mark_read(o->dir, o->r->file_name, &found) &&
+           memcmp(found.item, own.item, MARK_ITEM) == 0 &&
+           memcmp(found.version, own.version, MARK_VERSION) != 0 &&
+           memcmp(found.version, unfinished, MARK_VERSION) != 0 &&
+           (o->w->previous == NULL ||
+            (o->w->previous->complete && o->base->manifest->is_directory));
+}
+
 /* 0 also when it has none, or something else lies there now. */
 static int try_stored_base(struct opener *o, bool is_absent)
 {
-    const struct item_record *previous = o->w->previous;
+    struct item_record *previous = o->w->previous;
     uint8_t key[ITEM_COPY_KEY];
     int rv = 0;
 
@@ -203,8 +228,9 @@ static int try_stored_base(struct opener *o, bool is_absent)
                    ? 0
                    : err_set(o->e, rv, _("cannot read %s"), "profile.db");
     }
-    if (previous == NULL && (is_absent || o->r->entry != ITEM_ENTER_COPY ||
-                             !may_replace(o, o->base))) {
+    o->was_further = o->base->is_further && o->r->entry == ITEM_ENTER_COPY;
+    if ((o->r->entry != ITEM_ENTER_COPY && !is_absent) || is_other_version(o) ||
+        (previous == NULL && (is_absent || !may_replace(o, o->base)))) {
         rv = plan_resume(o->db, o->base, o->e);
         if (rv == 0 && is_absent) {
             item_base_drop(o->db, o->base);
@@ -219,6 +245,9 @@ static int try_stored_base(struct opener *o, bool is_absent)
     }
     add_known(o, o->base);
     o->base = NULL;
+    if (previous != NULL) {
+        previous->complete = false; /* so that it does not become the base */
+    }
     return rv;
 }
 
@@ -250,9 +279,13 @@ static int find_base(struct opener *o)
         rv = is_absent ? survey(o) : search_base(o);
     }
     if (rv == 0 && o->base != NULL) {
-        o->r->is_adopted = o->base->is_adopted;
-        o->r->is_further |= o->w->previous == NULL && o->has_main;
+        o->r->is_adopted =
+            o->base->is_adopted || (o->w->previous == NULL && !o->is_found);
     }
+    if (o->w->previous == NULL) { /* so far it says that its place was named */
+        o->r->is_further &= o->has_main || o->was_further;
+    }
+    o->r->entry = ITEM_ENTER_COPY; /* of the next opening */
     if (!o->is_found || o->r->is_further) {
         o->w->other_count = 0; /* none has moved here */
     }
@@ -290,7 +323,8 @@ static int open_directory(struct opener *o)
     free(r->staging);
     r->staging = previous != NULL && previous->staging != NULL
                      ? mem_strdup(previous->staging)
-                     : staging_name(r->file_name, r->listing.group, r->name);
+                     : staging_name(r->file_name, r->listing.group,
+                                    r->listing.by, r->name);
     free(asked);
     return rv;
 }
@@ -362,8 +396,7 @@ static void find_sources(const struct opener *o, struct storage *s)
     for (size_t i = 0; i < o->known_count; i++) {
         const struct item_record *r = o->known[i];
 
-        if (!item_is_one_version(r, o->r) &&
-            (r->wish == ITEM_RUN || r->is_withdrawn)) {
+        if (!item_is_one_version(r, o->r) && r->wish == ITEM_RUN) {
             copies[count++] = r;
         }
     }

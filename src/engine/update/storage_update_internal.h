@@ -15,6 +15,7 @@ struct storage_update {
     char *notice;                      /* these two under the storage's lock */
     unsigned trashed;
     unsigned rescues; /* under its claim_lock */
+    uint64_t changes; /* of the profile, with its row */
     bool is_sure;     /* as in struct apply_task */
     bool is_done;
 };

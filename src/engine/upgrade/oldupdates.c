@@ -59,8 +59,14 @@ static void convert_update(struct profiledb *db, struct item_record *r,
 /* A choice gave its files their names one by one, and noted their stamps. */
 static void convert_choice(struct profiledb *db, const struct item_record *r)
 {
-    struct item_record *base = item_record_copy(r);
+    uint8_t key[ITEM_COPY_KEY];
+    struct item_record *base;
 
+    item_copy_key(r, key);
+    if (item_base_load(db, key, NULL) == 0) { /* by a run that was killed */
+        return;
+    }
+    base = item_record_copy(r);
     for (uint32_t i = 0; base->stamps != NULL && i < bitfield_size(r->chosen);
          i++) {
         if (base->stamps[i].inode == 0) {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* storage_ops: what the storage of a download does with its staging and its
- * base once it is open; declared in storage_update.h. */
+/* storage_update_ops: what the storage of a download does with its staging and
+ * its base once it is open; declared in storage_update.h. */
 #include "config.h"
 
 #include "engine/update/storage_update.h"
@@ -15,6 +15,7 @@
 #include "crypto/sha256.h"
 #include "engine/disk/attributes.h"
 #include "engine/disk/filecache.h"
+#include "engine/index/profiledb.h"
 #include "engine/store/choice.h"
 #include "engine/store/item.h"
 #include "engine/store/item_base.h"
@@ -63,6 +64,7 @@ static int stage(struct storage *s, int dir,
     bool is_needed;
     int rv;
 
+    u->changes = profiledb_changes(u->db);
     bitfield_subtract(needed, s->placed);
     is_needed = bitfield_count(needed) > 0 || !s->has_base;
     u->trashed += leftovers_clear(u->db, u->wanted, dir, overtaken,
@@ -110,6 +112,10 @@ static int apply(struct storage *s, struct err *e)
     struct stat status;
 
     if (u->base == NULL && bitfield_is_full(s->chosen)) {
+        if (profiledb_durable(u->db) <
+            u->changes) { /* or a kill would leave it as somebody's own */
+            (void)profiledb_flush(u->db, NULL);
+        }
         return 1;
     }
     if (u->base == NULL && lstat(s->path, &status) == 0) {
