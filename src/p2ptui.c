@@ -16,7 +16,7 @@
 #include "attach/background.h"
 #include "attach/channel.h"
 #include "engine/engine.h"
-#include "engine/update/trash.h"
+#include "engine/local/update/trash.h"
 #include "engine/upgrade/firstprofile.h"
 #include "engine/upgrade/upgrade.h"
 #include "msgq/command.h"

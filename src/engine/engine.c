@@ -9,56 +9,57 @@
 #include <string.h>
 
 #include "crypto/random.h"
-#include "engine/command/grouplist.h"
-#include "engine/command/lookcmd.h"
-#include "engine/command/newscmd.h"
-#include "engine/command/restore.h"
-#include "engine/command/sharecmd.h"
-#include "engine/command/trackercmd.h"
-#include "engine/command/watch.h"
-#include "engine/core/inflight.h"
-#include "engine/core/login.h"
-#include "engine/core/saves.h"
-#include "engine/core/trackernews.h"
-#include "engine/diary/diary.h"
-#include "engine/disk/disk.h"
+#include "engine/core/diary/diary.h"
+#include "engine/core/session/session.h"
+#include "engine/core/state/inflight.h"
+#include "engine/core/state/login.h"
+#include "engine/core/state/saves.h"
+#include "engine/core/state/trackernews.h"
 #include "engine/engine_internal.h"
-#include "engine/follow/follows.h"
-#include "engine/group/certify.h"
-#include "engine/group/gossip.h"
-#include "engine/group/group.h"
+#include "engine/front/changes/changes.h"
+#include "engine/front/command/grouplist.h"
+#include "engine/front/command/lookcmd.h"
+#include "engine/front/command/newscmd.h"
+#include "engine/front/command/restore.h"
+#include "engine/front/command/trackercmd.h"
+#include "engine/front/command/watch.h"
+#include "engine/front/host/hostcmd.h"
+#include "engine/front/web/weblink.h"
+#include "engine/front/web/weblinkcmd.h"
+#include "engine/group/history/certify.h"
+#include "engine/group/history/gossip.h"
+#include "engine/group/history/group.h"
+#include "engine/group/reach/reach.h"
+#include "engine/group/reach/reach_consent.h"
 #include "engine/handlers.h"
-#include "engine/host/hostcmd.h"
-#include "engine/index/index.h"
-#include "engine/lan/lan.h"
-#include "engine/mirror/mirrors.h"
-#include "engine/order/inquiry.h"
-#include "engine/order/orders.h"
-#include "engine/place/places.h"
-#include "engine/place/placesource.h"
-#include "engine/reach/reach.h"
-#include "engine/reach/reach_consent.h"
-#include "engine/server/server.h"
-#include "engine/store/sweep.h"
-#include "engine/swarm/swarm.h"
-#include "engine/tracker/profile.h"
-#include "engine/tracker/session.h"
-#include "engine/transfer/announce.h"
-#include "engine/transfer/filelist.h"
-#include "engine/transfer/transfer.h"
-#include "engine/transfer/transfer_pool.h"
-#include "engine/transfer/transfer_queue.h"
-#include "engine/transfer/transfer_view.h"
-#include "engine/transfer/transfer_wait.h"
-#include "engine/transfer/undo.h"
-#include "engine/transfer/upkeep.h"
-#include "engine/transfer/ways.h"
-#include "engine/trunk/dialer.h"
-#include "engine/update/siblings.h"
+#include "engine/local/disk/disk.h"
+#include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/store/sweep.h"
+#include "engine/local/update/siblings.h"
+#include "engine/peers/server/server.h"
+#include "engine/peers/swarm/swarm.h"
+#include "engine/peers/trunk/dialer.h"
+#include "engine/sync/follow/follows.h"
+#include "engine/sync/lan/lan.h"
+#include "engine/sync/mirror/mirrors.h"
+#include "engine/sync/order/inquiry.h"
+#include "engine/sync/order/orders.h"
+#include "engine/sync/place/places.h"
+#include "engine/sync/place/placesource.h"
+#include "engine/sync/share/sharecmd.h"
+#include "engine/sync/transfer/announce.h"
+#include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer.h"
+#include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_queue.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "engine/sync/transfer/transfer_wait.h"
+#include "engine/sync/transfer/undo.h"
+#include "engine/sync/transfer/upkeep.h"
+#include "engine/sync/transfer/ways.h"
 #include "engine/upgrade/firstlogin.h"
 #include "engine/upgrade/upgrade.h"
-#include "engine/web/weblink.h"
-#include "engine/web/weblinkcmd.h"
 #include "msgq/link.h"
 #include "net/loop.h"
 #include "net/netwatch.h"
@@ -287,6 +288,7 @@ static void start_stop(struct engine *e, uint64_t request)
     timer_stop(e->core.tick);
     timer_stop(e->core.files_timer);
     end_lan(&e->core);
+    changes_stop(&e->core);
     mirrors_stop(e->core.mirrors);
     if (e->core.session != NULL) {
         session_stop(e->core.session); /* who waits for an answer is told */
@@ -430,6 +432,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     c->gossip = gossip_new(c);
     c->dialer = ways_new_dialer(c, setup->listen_host);
     c->mirrors = mirrors_new(c);
+    changes_open(c);
     weblinks_open(c, &setup->links, weblinkcmd_resume);
     e->restore = restore_new(c);
     e->news = trackernews_new(c);
@@ -466,6 +469,7 @@ static void close_core(struct engine *e)
     /* First what tells others of its end, while they are all there. */
     end_lan(c);
     dialer_free(c->dialer);
+    changes_close(c);
     mirrors_free(c->mirrors);
     announce_free(c->announce);
     group_forget_all(c);

@@ -9,8 +9,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "engine/core/limits.h"
-#include "engine/web/weblisten.h"
+#include "engine/core/state/limits.h"
+#include "engine/front/web/weblisten.h"
 
 struct engine;
 struct link;

@@ -5,7 +5,7 @@
 
 #include <pthread.h>
 
-#include "engine/core/core.h"
+#include "engine/core/state/core.h"
 #include "util/contact.h"
 
 struct engine {

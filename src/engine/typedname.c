@@ -6,13 +6,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/core/inflight.h"
-#include "engine/index/index.h"
-#include "engine/place/places.h"
-#include "engine/tracker/catalog.h"
-#include "engine/transfer/filelist.h"
-#include "engine/transfer/transfer_pool.h"
-#include "engine/transfer/transfer_row.h"
+#include "engine/core/state/inflight.h"
+#include "engine/group/catalog/catalog.h"
+#include "engine/local/index/index.h"
+#include "engine/sync/place/places.h"
+#include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_row.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"

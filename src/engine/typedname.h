@@ -8,7 +8,7 @@
 #ifndef P2P_ENGINE_TYPEDNAME_H
 #define P2P_ENGINE_TYPEDNAME_H
 
-#include "engine/command/errand.h"
+#include "engine/front/command/errand.h"
 
 /* The label of my group that `typed` is another composition of; else `typed`,
  * which may be NULL. free(). */

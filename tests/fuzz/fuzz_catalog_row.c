@@ -4,8 +4,8 @@
 
 #include <string.h>
 
-#include "engine/tracker/catalog.h"
-#include "engine/tracker/catalog_store.h"
+#include "engine/group/catalog/catalog.h"
+#include "engine/group/catalog/catalog_store.h"
 #include "tests/fuzz/fuzz.h"
 
 enum { FIXED = 93 /* bytes */ };

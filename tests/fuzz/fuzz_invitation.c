@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-#include "engine/group/hostline.h"
+#include "engine/group/history/hostline.h"
 #include "tests/fuzz/fuzz.h"
 #include "trust/invitation.h"
 #include "trust/roster.h"

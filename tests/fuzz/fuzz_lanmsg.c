@@ -5,8 +5,8 @@
 
 #include <string.h>
 
-#include "engine/lan/lanmsg.h"
-#include "engine/tracker/catalog.h"
+#include "engine/group/catalog/catalog.h"
+#include "engine/sync/lan/lanmsg.h"
 #include "tests/fuzz/fuzz.h"
 #include "wire/peermsg.h"
 

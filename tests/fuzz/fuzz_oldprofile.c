@@ -14,10 +14,10 @@
 #include <unistd.h>
 
 #include "crypto/sha256.h"
-#include "engine/disk/crc32c.h"
-#include "engine/disk/layout.h"
-#include "engine/store/item.h"
-#include "engine/store/journal.h"
+#include "engine/local/disk/crc32c.h"
+#include "engine/local/disk/layout.h"
+#include "engine/local/store/item.h"
+#include "engine/local/store/journal.h"
 #include "engine/upgrade/firstitems.h"
 #include "engine/upgrade/firstprofile.h"
 #include "engine/upgrade/olditem.h"

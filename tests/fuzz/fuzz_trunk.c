@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-#include "engine/trunk/trunk.h"
+#include "engine/peers/trunk/trunk.h"
 #include "net/conn.h"
 #include "net/loop.h"
 #include "tests/fuzz/fuzz.h"

@@ -8,8 +8,8 @@
 
 #include "crypto/merkle.h"
 #include "crypto/sha256.h"
-#include "engine/web/webpage.h"
-#include "engine/web/webpath.h"
+#include "engine/front/web/webpage.h"
+#include "engine/front/web/webpath.h"
 #include "tests/fuzz/fuzz.h"
 #include "util/err.h"
 #include "util/mem.h"

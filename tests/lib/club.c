@@ -11,11 +11,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/group/gossip.h"
-#include "engine/group/group.h"
-#include "engine/index/profiledb.h"
-#include "engine/store/serials.h"
-#include "engine/tracker/catalog.h"
+#include "engine/group/catalog/catalog.h"
+#include "engine/group/history/gossip.h"
+#include "engine/group/history/group.h"
+#include "engine/local/index/profiledb.h"
+#include "engine/local/store/serials.h"
 #include "lib/club.h"
 #include "lib/corelab.h"
 #include "lib/sample.h"

@@ -7,17 +7,17 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include "engine/index/index.h"
+#include "engine/local/index/index.h"
 #include "lib/corelab.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/core/inflight.h"
-#include "engine/core/saves.h"
-#include "engine/lan/lan.h"
-#include "engine/tracker/profile.h"
+#include "engine/core/state/inflight.h"
+#include "engine/core/state/saves.h"
+#include "engine/local/profile/profile.h"
+#include "engine/sync/lan/lan.h"
 #include "lib/sample.h"
 #include "lib/signin.h"
 #include "msgq/event.h"

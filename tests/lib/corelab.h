@@ -9,8 +9,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "engine/core/core.h"
-#include "engine/tracker/session.h"
+#include "engine/core/session/session.h"
+#include "engine/core/state/core.h"
 
 #define CORELAB_PIN \
     "1111111111111111111111111111111111111111111111111111111111111111"

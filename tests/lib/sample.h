@@ -8,7 +8,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "engine/store/storage.h"
+#include "engine/local/store/storage.h"
 
 struct manifest;
 

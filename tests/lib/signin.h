@@ -6,8 +6,8 @@
 #include <string.h>
 
 #include "crypto/sha256.h"
-#include "engine/tracker/identity.h"
-#include "engine/tracker/profile.h"
+#include "engine/local/profile/identity.h"
+#include "engine/local/profile/profile.h"
 #include "util/hex.h"
 #include "util/text.h"
 

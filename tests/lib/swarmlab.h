@@ -8,8 +8,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "engine/tracker/endpoint.h"
-#include "engine/swarm/swarm.h"
+#include "engine/peers/member/endpoint.h"
+#include "engine/peers/swarm/swarm.h"
 
 struct cert;
 struct content;

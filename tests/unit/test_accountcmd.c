@@ -8,10 +8,10 @@
 
 #include <cmocka.h>
 
-#include "engine/command/accountcmd.h"
-#include "engine/core/login.h"
-#include "engine/core/saves.h"
-#include "engine/disk/disk.h"
+#include "engine/core/state/login.h"
+#include "engine/core/state/saves.h"
+#include "engine/front/command/accountcmd.h"
+#include "engine/local/disk/disk.h"
 #include "lib/corelab.h"
 #include "lib/signin.h"
 #include "net/loop.h"

@@ -10,11 +10,11 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "engine/index/index.h"
-#include "engine/server/server.h"
-#include "engine/tracker/endpoint.h"
-#include "engine/tracker/uplink.h"
-#include "engine/transfer/announce.h"
+#include "engine/core/session/uplink.h"
+#include "engine/local/index/index.h"
+#include "engine/peers/member/endpoint.h"
+#include "engine/peers/server/server.h"
+#include "engine/sync/transfer/announce.h"
 #include "lib/corelab.h"
 #include "net/loop.h"
 #include "util/err.h"

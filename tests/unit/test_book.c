@@ -11,7 +11,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "engine/policy/book.h"
+#include "engine/peers/policy/book.h"
 
 static int set_up(void **state)
 {

@@ -11,9 +11,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/store/serials.h"
-#include "engine/tracker/catalog.h"
-#include "engine/tracker/profile.h"
+#include "engine/group/catalog/catalog.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/store/serials.h"
 #include "lib/itemlab.h"
 #include "util/err.h"
 #include "util/mem.h"

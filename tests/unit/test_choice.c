@@ -10,7 +10,7 @@
 #include <stdlib.h>
 
 #include "../lib/sample.h"
-#include "engine/store/choice.h"
+#include "engine/local/store/choice.h"
 #include "util/bitfield.h"
 #include "wire/manifest.h"
 

@@ -8,8 +8,8 @@
 #include <cmocka.h>
 
 #include "../lib/sample.h"
-#include "engine/store/content.h"
-#include "engine/store/storage.h"
+#include "engine/local/store/content.h"
+#include "engine/local/store/storage.h"
 #include "util/bitfield.h"
 #include "util/err.h"
 #include "wire/manifest.h"

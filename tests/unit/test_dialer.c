@@ -11,10 +11,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "engine/index/index.h"
-#include "engine/server/server.h"
-#include "engine/tracker/membership.h"
-#include "engine/trunk/dialer.h"
+#include "engine/local/index/index.h"
+#include "engine/peers/member/membership.h"
+#include "engine/peers/server/server.h"
+#include "engine/peers/trunk/dialer.h"
 #include "lib/swarmlab.h"
 #include "msgq/rows.h"
 #include "net/conn.h"

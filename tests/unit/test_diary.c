@@ -10,9 +10,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "engine/diary/lately.h"
-#include "engine/diary/receipt.h"
-#include "engine/diary/traffic.h"
+#include "engine/core/diary/lately.h"
+#include "engine/core/diary/receipt.h"
+#include "engine/core/diary/traffic.h"
 
 #define NOW INT64_C(1800000000)
 

@@ -17,7 +17,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "engine/disk/disk.h"
+#include "engine/local/disk/disk.h"
 #include "net/loop.h"
 #include "util/mem.h"
 

@@ -14,9 +14,9 @@
 #include <unistd.h>
 
 #include "../lib/sample.h"
-#include "engine/disk/extras.h"
-#include "engine/disk/mounts.h"
-#include "engine/store/hasher.h"
+#include "engine/local/disk/extras.h"
+#include "engine/local/disk/mounts.h"
+#include "engine/local/store/hasher.h"
 #include "util/err.h"
 #include "util/mem.h"
 #include "wire/manifest.h"

@@ -11,10 +11,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/index/profiledb.h"
-#include "engine/tracker/catalog.h"
-#include "engine/tracker/profile.h"
-#include "engine/transfer/filelist.h"
+#include "engine/group/catalog/catalog.h"
+#include "engine/local/index/profiledb.h"
+#include "engine/local/profile/profile.h"
+#include "engine/sync/transfer/filelist.h"
 #include "lib/itemlab.h"
 #include "util/err.h"
 #include "util/mem.h"

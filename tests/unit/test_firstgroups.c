@@ -9,8 +9,8 @@
 
 #include <stdlib.h>
 
-#include "engine/disk/disk.h"
-#include "engine/group/group.h"
+#include "engine/group/history/group.h"
+#include "engine/local/disk/disk.h"
 #include "engine/upgrade/firstgroups.h"
 #include "engine/upgrade/firstprofile.h"
 #include "lib/corelab.h"

@@ -7,8 +7,8 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include "engine/follow/follow_decide.h"
-#include "engine/index/indexrow.h"
+#include "engine/local/index/indexrow.h"
+#include "engine/sync/follow/follow_decide.h"
 
 static const struct index_row whole = {.state = INDEX_COMPLETE};
 static const struct index_row half = {.state = INDEX_INCOMPLETE};

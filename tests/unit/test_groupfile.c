@@ -12,7 +12,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "engine/tracker/groupfile.h"
+#include "engine/local/profile/groupfile.h"
 #include "lib/people.h"
 #include "lib/sample.h"
 #include "trust/history.h"

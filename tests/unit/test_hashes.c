@@ -14,9 +14,9 @@
 #include <unistd.h>
 
 #include "crypto/merkle.h"
-#include "engine/peer/hashes.h"
-#include "engine/store/content.h"
-#include "engine/store/leaves.h"
+#include "engine/local/store/content.h"
+#include "engine/local/store/leaves.h"
+#include "engine/peers/peer/hashes.h"
 #include "lib/swarmlab.h"
 #include "util/bitfield.h"
 #include "util/buf.h"

@@ -11,7 +11,7 @@
 
 #include <cmocka.h>
 
-#include "engine/index/index.h"
+#include "engine/local/index/index.h"
 #include "util/err.h"
 
 enum { IDS = 300, STEPS = 4000 };

@@ -10,7 +10,7 @@
 
 #include <string.h>
 
-#include "engine/tracker/introduce.h"
+#include "engine/peers/member/introduce.h"
 
 static struct peermsg_address at(const char *text)
 {

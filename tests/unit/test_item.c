@@ -17,11 +17,11 @@
 #include <unistd.h>
 
 #include "../lib/sample.h"
-#include "engine/disk/layout.h"
-#include "engine/index/indexrow.h"
-#include "engine/index/profiledb.h"
-#include "engine/store/item.h"
-#include "engine/store/storage.h"
+#include "engine/local/disk/layout.h"
+#include "engine/local/index/indexrow.h"
+#include "engine/local/index/profiledb.h"
+#include "engine/local/store/item.h"
+#include "engine/local/store/storage.h"
 #include "util/bitfield.h"
 #include "util/err.h"
 #include "util/fd.h"

@@ -10,10 +10,10 @@
 #include <cmocka.h>
 
 #include "../lib/sample.h"
-#include "engine/index/profiledb.h"
-#include "engine/store/item.h"
-#include "engine/store/item_base.h"
-#include "engine/update/plan.h"
+#include "engine/local/index/profiledb.h"
+#include "engine/local/store/item.h"
+#include "engine/local/store/item_base.h"
+#include "engine/local/update/plan.h"
 #include "util/bitfield.h"
 #include "util/buf.h"
 #include "util/clock.h"

@@ -11,12 +11,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/command/itemcmd.h"
-#include "engine/index/index.h"
-#include "engine/order/order_book.h"
-#include "engine/order/order_control.h"
-#include "engine/order/orders.h"
-#include "engine/place/places.h"
+#include "engine/front/command/itemcmd.h"
+#include "engine/local/index/index.h"
+#include "engine/sync/order/order_book.h"
+#include "engine/sync/order/order_control.h"
+#include "engine/sync/order/orders.h"
+#include "engine/sync/place/places.h"
 #include "lib/itemlab.h"
 #include "util/err.h"
 #include "util/map.h"

@@ -19,9 +19,9 @@
 #include <unistd.h>
 
 #include "../lib/sample.h"
-#include "engine/disk/crc32c.h"
-#include "engine/store/journal.h"
-#include "engine/store/storage.h"
+#include "engine/local/disk/crc32c.h"
+#include "engine/local/store/journal.h"
+#include "engine/local/store/storage.h"
 #include "util/bitfield.h"
 #include "util/err.h"
 #include "util/fd.h"

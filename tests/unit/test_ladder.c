@@ -10,7 +10,7 @@
 
 #include <stdlib.h>
 
-#include "engine/policy/ladder.h"
+#include "engine/peers/policy/ladder.h"
 
 static const struct ladder_hints usual = {.has_help = true};
 

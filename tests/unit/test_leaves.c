@@ -13,8 +13,8 @@
 
 #include "../lib/sample.h"
 #include "crypto/sha256.h"
-#include "engine/store/item.h"
-#include "engine/store/leaves.h"
+#include "engine/local/store/item.h"
+#include "engine/local/store/leaves.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/mem.h"

@@ -11,7 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/server/mailbox.h"
+#include "engine/peers/server/mailbox.h"
 #include "net/loop.h"
 
 static char letter, last;

@@ -14,11 +14,11 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "engine/disk/disk.h"
-#include "engine/server/doorway.h"
-#include "engine/swarm/peercache.h"
-#include "engine/swarm/swarm.h"
-#include "engine/trunk/lobby.h"
+#include "engine/local/disk/disk.h"
+#include "engine/peers/server/doorway.h"
+#include "engine/peers/swarm/peercache.h"
+#include "engine/peers/swarm/swarm.h"
+#include "engine/peers/trunk/lobby.h"
 #include "lib/swarmlab.h"
 #include "util/fd.h"
 #include "wire/manifest.h"

@@ -18,12 +18,12 @@
 #include <unistd.h>
 
 #include "crypto/random.h"
-#include "engine/peer/hashes.h"
-#include "engine/peer/peer.h"
-#include "engine/peer/runpool.h"
-#include "engine/policy/turns.h"
-#include "engine/store/content.h"
-#include "engine/tracker/membership.h"
+#include "engine/local/store/content.h"
+#include "engine/peers/member/membership.h"
+#include "engine/peers/peer/hashes.h"
+#include "engine/peers/peer/peer.h"
+#include "engine/peers/peer/runpool.h"
+#include "engine/peers/policy/turns.h"
 #include "lib/swarmlab.h"
 #include "msgq/rows.h"
 #include "net/conn.h"

@@ -11,7 +11,7 @@
 
 #include <cmocka.h>
 
-#include "engine/tracker/membership.h"
+#include "engine/peers/member/membership.h"
 #include "lib/people.h"
 
 static bool lets_in(const struct history *h, const struct cert *leaf)

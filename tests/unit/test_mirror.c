@@ -17,10 +17,10 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "engine/index/profiledb.h"
-#include "engine/mirror/dirscan.h"
-#include "engine/mirror/mirrorlist.h"
-#include "engine/mirror/mirrorplan.h"
+#include "engine/local/index/profiledb.h"
+#include "engine/sync/mirror/dirscan.h"
+#include "engine/sync/mirror/mirrorlist.h"
+#include "engine/sync/mirror/mirrorplan.h"
 #include "net/loop.h"
 #include "net/readable.h"
 #include "util/err.h"

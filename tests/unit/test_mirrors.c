@@ -13,23 +13,22 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "engine/command/sharecmd.h"
-#include "engine/core/inflight.h"
-#include "engine/disk/disk.h"
-#include "engine/group/group.h"
-#include "engine/index/index.h"
-#include "engine/mirror/mirror_parts.h"
-#include "engine/mirror/changes.h"
-#include "engine/mirror/mirrors.h"
-#include "engine/mirror/recovery.h"
-#include "engine/mirror/watches.h"
-#include "engine/place/placerow.h"
-#include "engine/transfer/filelist.h"
-#include "engine/transfer/publication.h"
-#include "engine/transfer/transfer_pool.h"
-#include "engine/transfer/transfer_row.h"
-#include "engine/transfer/transfer_view.h"
-#include "engine/transfer/transfer_wait.h"
+#include "engine/core/state/inflight.h"
+#include "engine/group/history/group.h"
+#include "engine/local/disk/disk.h"
+#include "engine/local/index/index.h"
+#include "engine/sync/mirror/mirror_parts.h"
+#include "engine/sync/mirror/mirrors.h"
+#include "engine/sync/mirror/recovery.h"
+#include "engine/sync/mirror/watches.h"
+#include "engine/sync/place/placerow.h"
+#include "engine/sync/share/sharecmd.h"
+#include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/publication.h"
+#include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_row.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "engine/sync/transfer/transfer_wait.h"
 #include "lib/corelab.h"
 #include "lib/sample.h"
 #include "msgq/command.h"
@@ -153,12 +152,6 @@ struct watches *watches_new(struct core *c)
     return NULL;
 }
 
-struct changes *changes_new(struct core *c)
-{
-    (void)c;
-    return NULL;
-}
-
 #define UNUSED_PART(name, type) \
     void name(struct type *all) \
     {                           \
@@ -168,8 +161,6 @@ UNUSED_PART(watches_free, watches)
 UNUSED_PART(watches_load, watches)
 UNUSED_PART(watches_wake, watches)
 UNUSED_PART(recovery_run, mirrors)
-UNUSED_PART(changes_stop, changes)
-UNUSED_PART(changes_free, changes)
 
 void watches_replaced(struct watches *all, const struct index_row *row)
 {

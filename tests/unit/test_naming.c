@@ -13,11 +13,11 @@
 #include <unistd.h>
 
 #include "../lib/sample.h"
-#include "engine/disk/layout.h"
-#include "engine/disk/naming.h"
-#include "engine/disk/staging.h"
-#include "engine/store/choice.h"
-#include "engine/store/hasher.h"
+#include "engine/local/disk/layout.h"
+#include "engine/local/disk/naming.h"
+#include "engine/local/disk/staging.h"
+#include "engine/local/store/choice.h"
+#include "engine/local/store/hasher.h"
 #include "util/err.h"
 #include "util/map.h"
 #include "util/mem.h"

@@ -7,8 +7,8 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include "engine/index/indexrow.h"
-#include "engine/order/order_decide.h"
+#include "engine/local/index/indexrow.h"
+#include "engine/sync/order/order_decide.h"
 #include "trust/listing.h"
 
 static const struct listing listed;

@@ -10,8 +10,8 @@
 
 #include <string.h>
 
-#include "engine/policy/origin.h"
-#include "engine/store/content.h"
+#include "engine/local/store/content.h"
+#include "engine/peers/policy/origin.h"
 #include "lib/swarmlab.h"
 #include "msgq/rows.h"
 #include "util/bitfield.h"

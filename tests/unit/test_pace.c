@@ -12,7 +12,7 @@
 
 #include <string.h>
 
-#include "engine/policy/pace.h"
+#include "engine/peers/policy/pace.h"
 
 enum {
     TAKERS = 20,

@@ -12,9 +12,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/store/content.h"
-#include "engine/server/doorway.h"
-#include "engine/tracker/membership.h"
+#include "engine/local/store/content.h"
+#include "engine/peers/member/membership.h"
+#include "engine/peers/server/doorway.h"
 #include "lib/swarmlab.h"
 #include "msgq/rows.h"
 #include "net/conn.h"

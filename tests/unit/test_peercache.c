@@ -10,8 +10,8 @@
 #include <stdio.h>
 
 #include "../lib/sample.h"
-#include "engine/index/profiledb.h"
-#include "engine/swarm/peercache.h"
+#include "engine/local/index/profiledb.h"
+#include "engine/peers/swarm/peercache.h"
 #include "util/clock.h"
 
 static void meet(struct profiledb *db, const char *user, int n)

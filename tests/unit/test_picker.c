@@ -9,7 +9,7 @@
 
 #include <string.h>
 
-#include "engine/policy/picker.h"
+#include "engine/peers/policy/picker.h"
 #include "util/bitfield.h"
 #include "util/buf.h"
 #include "util/err.h"

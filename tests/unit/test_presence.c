@@ -7,7 +7,7 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include "engine/group/presence.h"
+#include "engine/group/history/presence.h"
 
 static void assert_list(json_t *list, const char *expected)
 {

@@ -17,7 +17,7 @@
 #include <unistd.h>
 
 #include "crypto/cert.h"
-#include "engine/tracker/profile.h"
+#include "engine/local/profile/profile.h"
 #include "lib/sample.h"
 #include "lib/signin.h"
 #include "util/contact.h"

@@ -19,8 +19,8 @@
 #include <unistd.h>
 
 #include "../lib/sample.h"
-#include "engine/index/dbfile.h"
-#include "engine/index/profiledb.h"
+#include "engine/local/index/dbfile.h"
+#include "engine/local/index/profiledb.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/mem.h"

@@ -11,8 +11,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/transfer/filelist.h"
-#include "engine/transfer/publication.h"
+#include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/publication.h"
 #include "lib/itemlab.h"
 #include "lib/sample.h"
 #include "util/err.h"

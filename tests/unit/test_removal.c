@@ -14,9 +14,9 @@
 #include <unistd.h>
 
 #include "../lib/sample.h"
-#include "engine/index/profiledb.h"
-#include "engine/store/item.h"
-#include "engine/store/removal.h"
+#include "engine/local/index/profiledb.h"
+#include "engine/local/store/item.h"
+#include "engine/local/store/removal.h"
 #include "util/bitfield.h"
 #include "util/clock.h"
 #include "util/err.h"

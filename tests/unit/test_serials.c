@@ -11,10 +11,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/diary/visit.h"
-#include "engine/index/profiledb.h"
-#include "engine/store/serials.h"
-#include "engine/tracker/profile.h"
+#include "engine/group/catalog/visit.h"
+#include "engine/local/index/profiledb.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/store/serials.h"
 #include "lib/itemlab.h"
 
 #define DB profile_db(lab.core.profile)

@@ -14,11 +14,11 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "engine/index/index.h"
-#include "engine/store/content.h"
-#include "engine/tracker/membership.h"
-#include "engine/server/server.h"
-#include "engine/swarm/swarm.h"
+#include "engine/local/index/index.h"
+#include "engine/local/store/content.h"
+#include "engine/peers/member/membership.h"
+#include "engine/peers/server/server.h"
+#include "engine/peers/swarm/swarm.h"
 #include "lib/swarmlab.h"
 #include "net/conn.h"
 #include "msgq/rows.h"

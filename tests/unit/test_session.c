@@ -17,9 +17,9 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "engine/tracker/profile.h"
-#include "engine/tracker/session.h"
-#include "engine/tracker/vigil.h"
+#include "engine/core/session/session.h"
+#include "engine/core/session/vigil.h"
+#include "engine/local/profile/profile.h"
 #include "lib/linetracker.h"
 #include "lib/sample.h"
 #include "lib/signin.h"

@@ -13,8 +13,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/tracker/profile.h"
-#include "engine/tracker/session.h"
+#include "engine/core/session/session.h"
+#include "engine/local/profile/profile.h"
 #include "lib/linetracker.h"
 #include "lib/sample.h"
 #include "lib/signin.h"

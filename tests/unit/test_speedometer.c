@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "engine/policy/speedometer.h"
+#include "engine/peers/policy/speedometer.h"
 
 enum { BLOCK = 16384, START_MS = 100000 };
 

@@ -17,8 +17,8 @@
 #include <cmocka.h>
 
 #include "../lib/sample.h"
-#include "engine/disk/mark.h"
-#include "engine/disk/staging.h"
+#include "engine/local/disk/mark.h"
+#include "engine/local/disk/staging.h"
 #include "util/hex.h"
 
 static char *home;

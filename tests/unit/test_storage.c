@@ -21,11 +21,11 @@
 #include <unistd.h>
 
 #include "../lib/sample.h"
-#include "engine/disk/beneath.h"
-#include "engine/disk/disk.h"
-#include "engine/disk/filecache.h"
-#include "engine/store/storage.h"
-#include "engine/store/storage_files.h"
+#include "engine/local/disk/beneath.h"
+#include "engine/local/disk/disk.h"
+#include "engine/local/disk/filecache.h"
+#include "engine/local/store/storage.h"
+#include "engine/local/store/storage_files.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
 #include "util/clock.h"

@@ -20,9 +20,9 @@
 #include <unistd.h>
 
 #include "../lib/sample.h"
-#include "engine/disk/guard.h"
-#include "engine/store/storage.h"
-#include "engine/store/storage_files.h"
+#include "engine/local/disk/guard.h"
+#include "engine/local/store/storage.h"
+#include "engine/local/store/storage_files.h"
 #include "util/bitfield.h"
 #include "util/err.h"
 #include "util/fd.h"

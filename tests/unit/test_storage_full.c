@@ -18,7 +18,7 @@
 #include <unistd.h>
 
 #include "../lib/sample.h"
-#include "engine/store/storage.h"
+#include "engine/local/store/storage.h"
 #include "util/err.h"
 #include "util/mem.h"
 #include "wire/manifest.h"

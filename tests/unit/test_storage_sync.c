@@ -16,8 +16,8 @@
 #include <unistd.h>
 
 #include "../lib/sample.h"
-#include "engine/store/storage.h"
-#include "engine/store/storage_sync.h"
+#include "engine/local/store/storage.h"
+#include "engine/local/store/storage_sync.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/mem.h"

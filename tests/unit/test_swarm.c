@@ -13,8 +13,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "engine/store/content.h"
-#include "engine/tracker/membership.h"
+#include "engine/local/store/content.h"
+#include "engine/peers/member/membership.h"
 #include "msgq/event.h"
 #include "msgq/rows.h"
 #include "lib/swarmlab.h"

@@ -11,7 +11,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "engine/swarm/swarm.h"
+#include "engine/peers/swarm/swarm.h"
 #include "lib/swarmlab.h"
 #include "wire/manifest.h"
 

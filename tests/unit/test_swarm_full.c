@@ -18,7 +18,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "engine/store/content.h"
+#include "engine/local/store/content.h"
 #include "lib/swarmlab.h"
 #include "msgq/event.h"
 #include "util/bitfield.h"

@@ -15,7 +15,7 @@
 #include <string.h>
 
 #include "engine/engine.h"
-#include "engine/tracker/profile.h"
+#include "engine/local/profile/profile.h"
 #include "lib/linetracker.h"
 #include "lib/sample.h"
 #include "lib/signin.h"

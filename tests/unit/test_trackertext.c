@@ -11,7 +11,7 @@
 
 #include <cmocka.h>
 
-#include "engine/tracker/trackertext.h"
+#include "engine/core/session/trackertext.h"
 #include "tracker/state/plan.h"
 #include "tracker/state/plan_card.h"
 

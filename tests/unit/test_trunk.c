@@ -11,8 +11,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/server/ferry.h"
-#include "engine/trunk/trunk.h"
+#include "engine/peers/server/ferry.h"
+#include "engine/peers/trunk/trunk.h"
 #include "lib/swarmlab.h"
 #include "lib/tcppair.h"
 #include "net/conn.h"

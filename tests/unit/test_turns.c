@@ -12,7 +12,7 @@
 
 #include <string.h>
 
-#include "engine/policy/turns.h"
+#include "engine/peers/policy/turns.h"
 
 enum {
     MEMBERS = 200,

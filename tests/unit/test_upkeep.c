@@ -11,9 +11,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/transfer/filelist.h"
-#include "engine/transfer/transfer_view.h"
-#include "engine/transfer/upkeep.h"
+#include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "engine/sync/transfer/upkeep.h"
 #include "lib/itemlab.h"
 #include "util/err.h"
 

@@ -14,10 +14,10 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "engine/peer/hashes.h"
-#include "engine/peer/runpool.h"
-#include "engine/peer/upload.h"
-#include "engine/store/content.h"
+#include "engine/local/store/content.h"
+#include "engine/peers/peer/hashes.h"
+#include "engine/peers/peer/runpool.h"
+#include "engine/peers/peer/upload.h"
 #include "lib/swarmlab.h"
 #include "lib/tcppair.h"
 #include "net/conn.h"

@@ -11,7 +11,7 @@
 
 #include <pthread.h>
 
-#include "engine/policy/valve.h"
+#include "engine/peers/policy/valve.h"
 
 enum { KIB = 1024, MIB = 1024 * KIB, BOOKINGS = 100000 };
 

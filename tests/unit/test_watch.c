@@ -11,10 +11,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/command/grouplist.h"
-#include "engine/command/newscmd.h"
-#include "engine/command/watch.h"
-#include "engine/transfer/transfer_view.h"
+#include "engine/front/command/grouplist.h"
+#include "engine/front/command/newscmd.h"
+#include "engine/front/command/watch.h"
+#include "engine/sync/transfer/transfer_view.h"
 #include "lib/itemlab.h"
 
 static char club[] = "club", name[] = "bob/a";

@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/web/webpage.h"
+#include "engine/front/web/webpage.h"
 #include "util/buf.h"
 #include "util/mem.h"
 #include "util/text.h"

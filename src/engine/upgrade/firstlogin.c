@@ -6,11 +6,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "engine/command/accountcmd.h"
-#include "engine/core/core.h"
-#include "engine/core/inflight.h"
-#include "engine/core/login.h"
-#include "engine/tracker/session.h"
+#include "engine/core/session/session.h"
+#include "engine/core/state/core.h"
+#include "engine/core/state/inflight.h"
+#include "engine/core/state/login.h"
+#include "engine/front/command/accountcmd.h"
 #include "engine/upgrade/firstgroups.h"
 #include "engine/upgrade/firstprofile.h"
 #include "util/err.h"

@@ -6,11 +6,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/index/indexrow.h"
-#include "engine/index/profiledb.h"
-#include "engine/store/item.h"
-#include "engine/store/item_base.h"
-#include "engine/store/storage_stamp.h"
+#include "engine/local/index/indexrow.h"
+#include "engine/local/index/profiledb.h"
+#include "engine/local/store/item.h"
+#include "engine/local/store/item_base.h"
+#include "engine/local/store/storage_stamp.h"
 #include "util/bitfield.h"
 #include "wire/manifest.h"
 

@@ -21,10 +21,10 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "engine/core/core.h"
-#include "engine/disk/disk.h"
-#include "engine/index/profiledb.h"
-#include "engine/tracker/profile.h"
+#include "engine/core/state/core.h"
+#include "engine/local/disk/disk.h"
+#include "engine/local/index/profiledb.h"
+#include "engine/local/profile/profile.h"
 #include "engine/upgrade/firstprofile.h"
 #include "engine/upgrade/olddecay.h"
 #include "engine/upgrade/olditem.h"

@@ -492,7 +492,7 @@ static bool has_room(struct swarmdb *db, const struct owner *o)
     return true;
 }
 
-/* Clients know these sentences: engine/tracker/trackertext.c. */
+/* Clients know these sentences: engine/core/session/trackertext.c. */
 static int check_room(struct swarmdb *db, const struct owner *o, struct err *e)
 {
     if (o->joined.count >= SWARMDB_SESSION_MAX) {

@@ -41,7 +41,7 @@ static int check_total(const struct registry *r, const struct mutation *c,
                          "this tracker has no room for more files");
 }
 
-/* Clients know these sentences: engine/tracker/trackertext.c. */
+/* Clients know these sentences: engine/core/session/trackertext.c. */
 static int used_up(const char *whose, int64_t quota, const char *unit,
                    struct err *e)
 {

@@ -1,0 +1,961 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/core/session/uplink.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/queue.h>
+
+#include "crypto/cert.h"
+#include "crypto/random.h"
+#include "crypto/tlsctx.h"
+#include "engine/core/session/uplink_internal.h"
+#include "engine/local/profile/identity.h"
+#include "engine/local/profile/profile.h"
+#include "net/conn.h"
+#include "net/dial.h"
+#include "net/loop.h"
+#include "net/timeout.h"
+#include "util/buf.h"
+#include "util/clock.h"
+#include "util/contact.h"
+#include "util/err.h"
+#include "util/hex.h"
+#include "util/intl.h"
+#include "util/log.h"
+#include "util/mem.h"
+#include "util/package.h"
+#include "util/state.h"
+#include "util/text.h"
+#include "wire/jsonrpc.h"
+#include "wire/protocol.h"
+
+#define TO(s) STATE_BIT(UPLINK_##s)
+static const struct state_rule uplink_rules[] = {
+    [UPLINK_IDLE] = {"idle", TO(DIALING) | TO(ENDED)},
+    [UPLINK_DIALING] = {"dialing", TO(HANDSHAKE) | TO(WAITING) | TO(ENDED)},
+    [UPLINK_HANDSHAKE] = {"handshake", TO(GREETING) | TO(WAITING) | TO(ENDED)},
+    [UPLINK_GREETING] = {"greeting", TO(READY) | TO(WAITING) | TO(ENDED)},
+    [UPLINK_READY] = {"ready", TO(WAITING) | TO(ENDED)},
+    [UPLINK_WAITING] = {"waiting", TO(DIALING) | TO(ENDED)},
+    [UPLINK_ENDED] = {"ended", 0},
+};
+#undef TO
+
+static void lose(struct uplink *u, int code, const char *why);
+
+static bool is_in(const struct uplink *u, enum uplink_state state)
+{
+    return u->state.now == (int)state;
+}
+
+/* ---- Calls ------------------------------------------------------------- */
+
+static void call_free(struct uplink_call *c)
+{
+    jsonrpc_wipe(c->params);
+    json_decref(c->params);
+    free(c->method);
+    free(c->tied);
+    free(c);
+}
+
+/* Unlink first: the callback may make calls or free the session's owner. */
+static void call_finish(struct uplink *u, struct uplink_call *c, int code,
+                        const char *text, json_t *result)
+{
+    TAILQ_REMOVE(&u->calls, c, link);
+    if (c->cb != NULL) {
+        c->cb(c->arg, code, text, result);
+    }
+    call_free(c);
+}
+
+static void arm_deadline(struct uplink *u)
+{
+    int64_t first = INT64_MAX;
+    int64_t now = loop_now_ms(u->loop);
+    struct uplink_call *c;
+
+    TAILQ_FOREACH(c, &u->calls, link)
+    {
+        if (c->deadline_ms < first) {
+            first = c->deadline_ms;
+        }
+    }
+    if (first == INT64_MAX) {
+        timer_stop(u->deadline);
+    } else {
+        timer_start(u->deadline, first > now ? first - now : 0);
+    }
+}
+
+/* A manifest of many MB takes its time on a slow line: as long as bytes leave,
+ * nobody has been silent. */
+static bool is_sending(struct uplink *u)
+{
+    uint64_t out = u->conn != NULL ? conn_bytes_out(u->conn) : 0;
+    bool moved = out != u->sent_out;
+
+    u->sent_out = out;
+    return moved && u->conn != NULL && conn_queued(u->conn) > 0;
+}
+
+static void extend_deadlines(struct uplink *u)
+{
+    int64_t least = loop_now_ms(u->loop) + u->call_ms;
+    struct uplink_call *c;
+
+    TAILQ_FOREACH(c, &u->calls, link)
+    {
+        c->deadline_ms = c->deadline_ms > least ? c->deadline_ms : least;
+    }
+    arm_deadline(u);
+}
+
+static void on_deadline(void *arg)
+{
+    struct uplink *u = arg;
+    int64_t now = loop_now_ms(u->loop);
+    struct uplink_call *c, *next;
+    char text[ERR_TEXT_MAX];
+
+    for (c = TAILQ_FIRST(&u->calls); c != NULL; c = next) {
+        next = TAILQ_NEXT(c, link);
+        if (c->deadline_ms > now) {
+            continue;
+        }
+        if (uplink_is_ready(u)) {
+            snprintf(text, sizeof text, _("%s did not answer in time"),
+                     u->address);
+            call_finish(u, c, P2P_ETIMEDOUT, text, NULL);
+        } else if (c->bound) {
+            call_finish(u, c, P2P_ECLOSED, err_text(P2P_ECLOSED), NULL);
+        } else if (u->problem_code == P2P_ENOTSUP) {
+            call_finish(u, c, P2P_ENOTSUP, u->problem, NULL);
+        } else {
+            snprintf(text, sizeof text, _("no tracker can be reached: %s"),
+                     u->problem != NULL ? u->problem : _("no answer"));
+            call_finish(u, c, P2P_ENOTRACKER,
+                        uplink_absence(u) != NULL ? uplink_absence(u) : text,
+                        NULL);
+        }
+        next = TAILQ_FIRST(&u->calls); /* callbacks may have changed it */
+    }
+    arm_deadline(u);
+}
+
+static void send_line(struct uplink *u, char *line, size_t length)
+{
+    conn_write(u->conn, line, length);
+    mem_wipe(line, length); /* login secrets pass through here */
+    free(line);
+    u->asked_ms = loop_now_ms(u->loop);
+}
+
+static void keep_watch(struct uplink *u)
+{
+    if (u->vigil.is_member && !timer_is_running(u->watch)) {
+        timer_start(u->watch, VIGIL_TICK_MS);
+    }
+}
+
+static void send_call(struct uplink *u, struct uplink_call *c)
+{
+    size_t length;
+    char *line = jsonrpc_write_request(c->id, c->method, json_incref(c->params),
+                                       &length);
+
+    log_trace("uplink", "-> %s", c->method);
+    c->length = length;
+    c->sent = true;
+    c->is_repeated = c->was_sent;
+    c->was_sent = true;
+    send_line(u, line, length);
+    keep_watch(u);
+}
+
+static struct uplink_call *add_call(struct uplink *u, const char *method,
+                                    json_t *params, uplink_answer_cb cb,
+                                    void *arg)
+{
+    struct uplink_call *c = mem_calloc(1, sizeof *c);
+
+    c->id = ++u->next_id;
+    c->method = mem_strdup(method);
+    c->params = params != NULL ? params : json_object();
+    c->cb = cb;
+    c->arg = arg;
+    c->deadline_ms = loop_now_ms(u->loop) + u->call_ms;
+    TAILQ_INSERT_TAIL(&u->calls, c, link);
+    arm_deadline(u);
+    return c;
+}
+
+void uplink_call(struct uplink *u, const char *method, json_t *params,
+                 uplink_answer_cb cb, void *arg)
+{
+    struct uplink_call *c = add_call(u, method, params, cb, arg);
+
+    if (is_in(u, UPLINK_READY)) {
+        send_call(u, c);
+    }
+}
+
+void uplink_call_tied(struct uplink *u, const char *pin, const char *method,
+                      json_t *params, uplink_answer_cb cb, void *arg)
+{
+    uplink_call(u, method, params, cb, arg);
+    TAILQ_LAST(&u->calls, call_list)->tied = mem_strdup(pin);
+}
+
+void uplink_call_now(struct uplink *u, const char *method, json_t *params,
+                     uplink_answer_cb cb, void *arg)
+{
+    struct uplink_call *c = add_call(u, method, params, cb, arg);
+
+    c->bound = true;
+    if (is_in(u, UPLINK_READY)) {
+        send_call(u, c);
+    } else {
+        c->deadline_ms = loop_now_ms(u->loop);
+        arm_deadline(u);
+    }
+}
+
+void uplink_hand_over(struct uplink *from, struct uplink *to, bool with_sent)
+{
+    bool is_same = strcmp(from->known, to->known) == 0;
+    struct uplink_call *c, *next;
+
+    for (c = TAILQ_FIRST(&from->calls); c != NULL; c = next) {
+        next = TAILQ_NEXT(c, link);
+        if (c->internal || c->bound || (c->sent && !with_sent)) {
+            continue;
+        }
+        if (c->tied != NULL ? strcmp(c->tied, to->known) != 0
+                            : !is_same && c->was_sent && from->logged_in) {
+            continue; /* another tracker would not know if it is done already */
+        }
+        TAILQ_REMOVE(&from->calls, c, link);
+        c->id = ++to->next_id;
+        c->sent = false;
+        TAILQ_INSERT_TAIL(&to->calls, c, link);
+        if (is_in(to, UPLINK_READY)) {
+            send_call(to, c);
+        }
+    }
+    arm_deadline(from);
+    arm_deadline(to);
+}
+
+void uplink_forget(struct uplink *u, const void *arg)
+{
+    struct uplink_call *c;
+
+    TAILQ_FOREACH(c, &u->calls, link)
+    {
+        if (c->arg == arg) {
+            c->cb = NULL;
+        }
+    }
+}
+
+/* ---- State ------------------------------------------------------------- */
+
+static void set_problem(struct uplink *u, int code, const char *text)
+{
+    mem_set_string(&u->problem, text);
+    u->problem_code = code;
+}
+
+static void tell_state(struct uplink *u)
+{
+    u->is_renewing = false;
+    u->ops->on_state(u->arg, u);
+}
+
+static void become_ready(struct uplink *u)
+{
+    struct uplink_call *c;
+
+    state_move(&u->state, UPLINK_READY);
+    u->is_vain = false;
+    u->ready_ms = loop_now_ms(u->loop);
+    set_problem(u, 0, NULL);
+    keep_watch(u);
+    tell_state(u);
+    TAILQ_FOREACH(c, &u->calls, link)
+    {
+        if (!c->sent && !c->internal && is_in(u, UPLINK_READY)) {
+            send_call(u, c);
+        }
+    }
+}
+
+static void remember_pin(struct uplink *u)
+{
+    uint8_t pin[CONTACT_PIN_SIZE];
+    struct err e = {0};
+
+    if (hex_decode(u->known, pin, sizeof pin) == 0 &&
+        profile_add_pin(u->profile, &u->tracker, pin, &e) < 0) {
+        log_warn("uplink", "%s", e.text);
+    }
+}
+
+/* ---- Greeting ---------------------------------------------------------- */
+
+static void greet(struct uplink *u);
+
+static const struct deposit *deposit_of(const struct uplink *u)
+{
+    return u->key == NULL ? profile_deposit(u->profile, u->known) : NULL;
+}
+
+static void end_greeting(struct uplink *u)
+{
+    struct greeting outcome = u->greeting; /* who hears it may renew */
+
+    u->logged_in = outcome.is_logged_in;
+    if (u->logged_in) {
+        remember_pin(u);
+    }
+    if (outcome.news != GREETING_AS_USUAL) {
+        u->ops->on_account(u->arg, u, &outcome);
+    }
+    if (is_in(u, UPLINK_GREETING)) {
+        become_ready(u);
+    }
+}
+
+static int read_hello(struct uplink *u, json_t *result, struct err *e)
+{
+    const char *owner = json_string_value(json_object_get(result, "owner"));
+    const char *version = NULL;
+    int64_t time = 0;
+
+    jsonrpc_get_text(result, "version", false, 64, &version, NULL);
+    jsonrpc_get_integer(result, "time", false, 1, INT32_MAX * INT64_C(4), &time,
+                        NULL);
+    u->clock_ahead = time > 0 ? time - clock_wall() : 0;
+    vigil_hear(&u->vigil, result);
+    mem_set_string(&u->version, version);
+    snprintf(u->owner, sizeof u->owner, "%s",
+             owner != NULL && text_is_name(owner) ? owner : "");
+    u->abilities = protocol_abilities(result);
+    u->delay_ms = (int32_t)(loop_now_ms(u->loop) - u->asked_ms);
+    if (json_integer_value(json_object_get(result, "protocol")) <= 0) {
+        return err_set(e, P2P_EPROTO, "%s",
+                       _("it does not speak the protocol of p2p-tracker"));
+    }
+    return protocol_is_too_new(result) ? uplink_explain_mismatch(u, true, e)
+                                       : 0;
+}
+
+static void on_greeting(void *arg, int code, const char *text, json_t *result)
+{
+    struct uplink *u = arg;
+    struct err e;
+
+    if (u->greeting.step == GREETING_HELLO && code == 0 &&
+        read_hello(u, result, &e) < 0) {
+        code = e.code;
+        text = e.text;
+    }
+    greeting_hear(&u->greeting, u->profile, u->key == NULL ? u->known : NULL,
+                  code, text, result);
+    if (u->greeting.step == GREETING_DONE) {
+        end_greeting(u);
+    } else if (u->greeting.step == GREETING_FAILED) {
+        lose(u, code, text);
+    } else {
+        greet(u);
+    }
+}
+
+static void greet(struct uplink *u)
+{
+    json_t *params;
+    const char *method = greeting_say(&u->greeting, u->profile, u->known,
+                                      conn_address(u->conn), &params);
+    struct uplink_call *c = add_call(u, method, params, on_greeting, u);
+
+    c->internal = true;
+    send_call(u, c);
+}
+
+/* ---- One connection ---------------------------------------------------- */
+
+static bool fits_line(const struct uplink *u, const char *pin)
+{
+    return u->half[0] != '\0' && strncmp(pin, u->half, strlen(u->half)) == 0;
+}
+
+/* Trust on first use: a tracker of which nothing is known is accepted once. */
+static bool is_acceptable(const struct uplink *u, const char *pin)
+{
+    return strcmp(pin, u->known) == 0 || fits_line(u, pin) ||
+           (u->known[0] == '\0' && u->half[0] == '\0');
+}
+
+static const struct key *key_for(void *arg, const uint8_t pin[32])
+{
+    struct uplink *u = arg;
+    char hex[sizeof u->pin];
+
+    hex_encode(pin, CONTACT_PIN_SIZE, hex);
+    if (!is_acceptable(u, hex)) {
+        return NULL;
+    }
+    if (u->key != NULL || profile_deposit(u->profile, hex) == NULL) {
+        return u->key;
+    }
+    pubkey_of(profile_key(u->profile), u->shown);
+    return profile_key(u->profile);
+}
+
+static int check_pin(struct uplink *u, struct err *e)
+{
+    struct cert *cert = conn_peer_cert(u->conn);
+    bool is_first = u->known[0] == '\0';
+    uint8_t pin[CONTACT_PIN_SIZE];
+
+    if (cert == NULL) {
+        return err_set(e, P2P_ETLS, _("%s showed no certificate"), u->address);
+    }
+    cert_pin(cert, pin);
+    u->cert_until = cert_not_after(cert);
+    cert_free(cert);
+    hex_encode(pin, sizeof pin, u->pin);
+    if (!is_acceptable(u, u->pin)) {
+        return err_set(
+            e, P2P_EPIN,
+            _("The tracker at %s is not the one you know. It was reinstalled, "
+              "or somebody has taken its place. It learned nothing about you. "
+              "Ask its operator for its new line: 'tracker add LINE' accepts "
+              "the new certificate."),
+            u->address);
+    }
+    if (!is_first && strcmp(u->known, u->pin) != 0) {
+        uplink_fail_calls(u, P2P_EPIN,
+                          err_text(P2P_EPIN)); /* they meant the one before */
+    }
+    memcpy(u->known, u->pin, sizeof u->known);
+    if (fits_line(u, u->pin)) { /* looking at a line stores nothing */
+        u->tracker.has_pin = true;
+        memcpy(u->tracker.pin, pin, sizeof pin);
+        return 0;
+    }
+    remember_pin(u);
+    if (is_first) {
+        u->ops->on_new_pin(u->arg, u);
+    }
+    return 0;
+}
+
+static void on_conn_open(void *arg)
+{
+    struct uplink *u = arg;
+    struct err e = {0};
+
+    if (check_pin(u, &e) < 0) {
+        lose(u, e.code, e.text);
+        return;
+    }
+    state_move(&u->state, UPLINK_GREETING);
+    u->heard_ms = loop_now_ms(u->loop);
+    u->sent_out = 0;
+    memset(&u->greeting, 0, sizeof u->greeting);
+    u->ops->on_open(u->arg, u);
+    greet(u);
+}
+
+static struct uplink_call *find_call(struct uplink *u, json_t *id)
+{
+    struct uplink_call *c;
+
+    if (!json_is_integer(id)) {
+        return NULL;
+    }
+    TAILQ_FOREACH(c, &u->calls, link)
+    {
+        if (c->sent && c->id == json_integer_value(id)) {
+            return c;
+        }
+    }
+    return NULL;
+}
+
+/* Who was turned away at the door is not to be told to log in. */
+static const char *reason_for(const struct uplink *u, int code,
+                              const char *said)
+{
+    return code == P2P_ENOTLOGIN && uplink_refusal(u) != NULL
+               ? uplink_refusal(u)
+               : said;
+}
+
+/* Before the answer is taken, so that its call can go to another member. */
+static void notice_minority(struct uplink *u, const struct jsonrpc_message *m)
+{
+    if (u->vigil.is_member && !u->vigil.is_read_only && uplink_is_ready(u) &&
+        (text_equal(m->method, "server.stale") ||
+         text_equal(m->error_word, err_word(P2P_ENOMAJORITY)) ||
+         text_equal(m->error_word, err_word(P2P_ETIMEDOUT)))) {
+        u->vigil.is_read_only = true;
+        keep_watch(u);
+        tell_state(u);
+    }
+    if (text_equal(m->method, "server.stale") &&
+        vigil_hear_age(&u->vigil, m->params, clock_wall())) {
+        tell_state(u);
+    }
+}
+
+static void take_refusal(struct uplink *u, struct uplink_call *c,
+                         const struct jsonrpc_message *m)
+{
+    int code =
+        m->error_word != NULL ? err_from_word(m->error_word) : P2P_EPROTO;
+    struct err e;
+
+    if (protocol_is_mismatch(m->error_message) &&
+        (code == P2P_ENOTSUP || package_compare_version(u->version) != 0)) {
+        uplink_explain_mismatch(u, package_compare_version(u->version) > 0, &e);
+        call_finish(u, c, e.code, e.text, NULL);
+    } else if (code == P2P_ENOMAJORITY &&
+               c->is_repeated) { /* it speaks for one try */
+        call_finish(
+            u, c, P2P_ETIMEDOUT,
+            _("no majority has confirmed the change; it may still be made"),
+            NULL);
+    } else {
+        call_finish(u, c, code, reason_for(u, code, m->error_message), NULL);
+    }
+}
+
+static void handle_message(struct uplink *u, struct jsonrpc_message *m)
+{
+    struct uplink_call *c = find_call(u, m->id);
+
+    switch (m->kind) {
+    case JSONRPC_NOTIFICATION:
+        log_trace("uplink", "<- %s", m->method);
+        json_object_set_new(m->params, "said_by",
+                            json_string(uplink_far_end(u)));
+        u->ops->on_push(u->arg, u, m->method, m->params);
+        break;
+    case JSONRPC_RESULT:
+        if (c != NULL) {
+            call_finish(u, c, 0, NULL, m->result);
+        }
+        break;
+    case JSONRPC_ERROR:
+        if (c != NULL) {
+            take_refusal(u, c, m);
+        }
+        break;
+    case JSONRPC_REQUEST:
+        log_trace("uplink", "the tracker called %s", m->method);
+        break;
+    }
+}
+
+/* Answer all complete lines. A callback may close this connection, and then
+ * another one may exist already, so the connection is compared each time. */
+static void take_lines(struct uplink *u)
+{
+    struct conn *conn = u->conn;
+    struct jsonrpc_message m;
+    struct err e = {0};
+    char *line;
+    size_t length, used;
+    int rv;
+
+    while (u->conn == conn) {
+        rv = jsonrpc_take_long_line(&u->in, JSONRPC_ANSWER_MAX, &u->searched,
+                                    &line, &length, &used);
+        if (rv == 0) {
+            break;
+        }
+        if (rv > 0) {
+            rv = jsonrpc_parse(line, length, &m, &e);
+        }
+        if (rv < 0) {
+            lose(u, P2P_EPROTO, _("the tracker sent an invalid message"));
+            return;
+        }
+        mem_wipe(line, length); /* it may have held a sealed seed */
+        buf_consume(&u->in, used);
+        notice_minority(u, &m);
+        handle_message(u, &m);
+        jsonrpc_close(&m);
+    }
+    if (u->conn == conn) {
+        arm_deadline(u);
+    }
+}
+
+static void on_conn_readable(void *arg)
+{
+    struct uplink *u = arg;
+    struct conn *conn = u->conn;
+    uint8_t *room;
+    ssize_t got;
+
+    do {
+        room = buf_reserve(&u->in, CONN_RECORD);
+        if (room == NULL) {
+            lose(u, P2P_ETOOBIG, _("the tracker sent a line that is too long"));
+            return;
+        }
+        got = conn_read(conn, room, CONN_RECORD);
+        if (got > 0) {
+            buf_commit(&u->in, (size_t)got);
+            u->heard_ms = loop_now_ms(u->loop);
+            take_lines(u);
+            if (vigil_wake(&u->vigil) && uplink_is_ready(u)) {
+                keep_watch(u);
+                tell_state(u);
+            }
+        }
+    } while (got > 0 && u->conn == conn);
+}
+
+static void on_conn_close(void *arg, int code, const char *why)
+{
+    lose(arg, code != 0 ? code : P2P_ECLOSED, why);
+}
+
+static const struct conn_ops uplink_conn_ops = {
+    .on_open = on_conn_open,
+    .on_readable = on_conn_readable,
+    .on_close = on_conn_close,
+};
+
+static void on_dialed(void *arg, int fd, const char *why)
+{
+    struct uplink *u = arg;
+    struct conn_setup setup = {
+        .loop = u->loop,
+        .fd = fd,
+        .tls = u->tls,
+        .sni = u->tracker.host,
+        .ops = &uplink_conn_ops,
+        .arg = u,
+    };
+
+    u->dial = NULL;
+    if (fd < 0) {
+        lose(u, P2P_ECONNECT, why);
+        return;
+    }
+    state_move(&u->state, UPLINK_HANDSHAKE);
+    u->conn = conn_new(&setup);
+}
+
+static void dial(struct uplink *u)
+{
+    state_move(&u->state, UPLINK_DIALING);
+    u->dial = dial_start(u->loop, u->tracker.host, u->tracker.port, u->from,
+                         on_dialed, u);
+}
+
+/* Drop what belongs to one connection; calls of users stay. */
+static void drop_conn(struct uplink *u)
+{
+    struct uplink_call *c, *next;
+
+    if (u->dial != NULL) {
+        dial_cancel(u->dial);
+        u->dial = NULL;
+    }
+    conn_free(u->conn);
+    u->conn = NULL;
+    buf_clear(&u->in);
+    u->searched = 0;
+    vigil_wake(&u->vigil);
+    u->shown[0] = '\0';
+    u->delay_ms = -1;
+    for (c = TAILQ_FIRST(&u->calls); c != NULL; c = next) {
+        next = TAILQ_NEXT(c, link);
+        c->sent = false;
+        if (c->internal) {
+            TAILQ_REMOVE(&u->calls, c, link);
+            call_free(c);
+        }
+    }
+}
+
+/* Calls that mean one connection end with it. */
+static void end_bound(struct uplink *u, const char *why)
+{
+    struct uplink_call *c, *next;
+
+    for (c = TAILQ_FIRST(&u->calls); c != NULL; c = next) {
+        next = TAILQ_NEXT(c, link);
+        if (c->bound) {
+            call_finish(u, c, P2P_ECLOSED, why, NULL);
+            next = TAILQ_FIRST(&u->calls); /* callbacks may have changed it */
+        }
+    }
+}
+
+/* Who just asked should not wait longer. Calls that were sent once wait for a
+ * tracker to come back. */
+void uplink_fail_calls(struct uplink *u, int code, const char *text)
+{
+    struct uplink_call *c, *next;
+
+    for (c = TAILQ_FIRST(&u->calls); c != NULL; c = next) {
+        next = TAILQ_NEXT(c, link);
+        if (!c->internal && (!c->was_sent || code == P2P_EPIN)) {
+            call_finish(u, c, code, text, NULL);
+            next = TAILQ_FIRST(&u->calls);
+        }
+    }
+}
+
+static int64_t next_delay(struct uplink *u, bool was_ready)
+{
+    int64_t most = u->ops->is_spare(u->arg, u) ? UPLINK_SPARE_SOON_MS
+                                               : UPLINK_RETRY_SOON_MS;
+    int64_t delay, share, now = loop_now_ms(u->loop);
+
+    if (was_ready && now - u->ready_ms >= UPLINK_STABLE_MS) {
+        u->retry_ms = UPLINK_RETRY_MIN_MS;
+    }
+    u->lost_ms = was_ready || u->lost_ms == 0 ? now : u->lost_ms;
+    share = (now - u->lost_ms) / UPLINK_RETRY_SHARE;
+    if (share > most) {
+        most = share < UPLINK_RETRY_MAX_MS ? share : UPLINK_RETRY_MAX_MS;
+    }
+    u->retry_ms = u->retry_ms < most ? u->retry_ms : most;
+    delay = u->retry_ms / 2 + random_below((uint32_t)u->retry_ms / 2 + 1);
+    u->retry_ms *= 2;
+    return delay;
+}
+
+static void lose(struct uplink *u, int code, const char *why)
+{
+    bool was_ready = is_in(u, UPLINK_READY);
+
+    why = why != NULL ? why : _(err_text(code));
+    log_info("uplink", "tracker %s: %s", u->address, why);
+    set_problem(u, code, why);
+    drop_conn(u);
+    u->is_vain = !was_ready;
+    state_move(&u->state, UPLINK_WAITING);
+    timer_start(u->retry, next_delay(u, was_ready));
+    end_bound(u, u->problem);
+    tell_state(u);
+}
+
+static void on_retry(void *arg)
+{
+    struct uplink *u = arg;
+
+    u->is_vain = false;
+    dial(u);
+}
+
+void uplink_hurry(struct uplink *u)
+{
+    if (is_in(u, UPLINK_WAITING)) {
+        u->is_vain = false;
+        timer_start(u->retry, 0);
+    }
+}
+
+void uplink_renew(struct uplink *u)
+{
+    const struct deposit *own = deposit_of(u);
+
+    if (u->conn != NULL && uplink_refusal(u) == NULL &&
+        strcmp(u->shown, own != NULL ? own->card.key : "") == 0) {
+        return;
+    }
+    u->logged_in = false;
+    u->greeting.news = GREETING_AS_USUAL;
+    if (u->conn != NULL) {
+        u->is_renewing = true;
+        drop_conn(u);
+        state_move(&u->state, UPLINK_WAITING);
+        end_bound(u, err_text(P2P_ECLOSED));
+    }
+    uplink_hurry(u);
+}
+
+void uplink_expect(struct uplink *u, const uint8_t half[16])
+{
+    hex_encode(half, CONTACT_PIN_SIZE / 2, u->half);
+    if (!is_in(u, UPLINK_READY)) {
+        set_problem(u, 0, NULL); /* the next try tells */
+    }
+    uplink_hurry(u);
+}
+
+void uplink_moved(struct uplink *u)
+{
+    if (is_in(u, UPLINK_DIALING) ||
+        (u->conn != NULL && conn_is_stranded(u->conn))) {
+        lose(u, P2P_ECLOSED, _("this computer changed its network"));
+    }
+    uplink_hurry(u);
+}
+
+static void on_ping_answer(void *arg, int code, const char *text,
+                           json_t *result)
+{
+    struct uplink *u = arg;
+
+    (void)text;
+    if (code == 0 && u->conn != NULL) {
+        u->delay_ms = (int32_t)(loop_now_ms(u->loop) - u->asked_ms);
+        if (vigil_hear(&u->vigil, result)) {
+            tell_state(u);
+        }
+    }
+}
+
+static void on_watch(void *arg)
+{
+    struct uplink *u = arg;
+    int64_t now = loop_now_ms(u->loop);
+    size_t before = u->under_way;
+
+    if (!uplink_is_ready(u) || u->vigil.is_silent) {
+        return;
+    }
+    u->under_way = conn_queued(u->conn) + conn_unacked(u->conn);
+    if (!TAILQ_EMPTY(&u->calls)) {
+        keep_watch(u);
+        if (u->under_way < before) { /* a long line is on its way */
+            vigil_wake(&u->vigil);
+        } else if (vigil_wait(&u->vigil, TAILQ_FIRST(&u->calls)->length, now)) {
+            tell_state(u);
+        }
+    } else if (u->vigil.is_read_only) {
+        keep_watch(u);
+    }
+    if (uplink_is_ready(u) && u->vigil.is_read_only &&
+        now - u->pinged_ms >= VIGIL_ASK_MS) {
+        u->pinged_ms = now;
+        uplink_call_now(u, "server.ping", NULL, on_ping_answer, u);
+    }
+}
+
+void uplink_ping(struct uplink *u)
+{
+    if (u->conn == NULL || is_in(u, UPLINK_HANDSHAKE)) {
+        return; /* conn has a time limit of its own for that */
+    }
+    if (is_sending(u)) {
+        u->heard_ms = loop_now_ms(u->loop);
+        extend_deadlines(u);
+    } else if (loop_now_ms(u->loop) - u->heard_ms >= timeout_dead_ms()) {
+        lose(u, P2P_ETIMEDOUT, _("the tracker stopped answering"));
+        return;
+    }
+    if (is_in(u, UPLINK_READY)) {
+        uplink_call_now(u, "server.ping", NULL, on_ping_answer, u);
+    }
+}
+
+void uplink_drop_unheard(struct uplink *u, uint32_t ms)
+{
+    if (u->conn != NULL && conn_is_unheard(u->conn, ms)) {
+        lose(u, P2P_ETIMEDOUT, _("the tracker stopped answering"));
+    }
+}
+
+/* ---- Life -------------------------------------------------------------- */
+
+struct uplink *uplink_new(const struct uplink_setup *setup)
+{
+    struct uplink *u = mem_calloc(1, sizeof *u);
+
+    state_init(&u->state, uplink_rules, "uplink", UPLINK_IDLE);
+    u->loop = setup->loop;
+    u->profile = setup->profile;
+    u->ops = setup->ops;
+    u->arg = setup->arg;
+    u->call_ms = setup->call_ms;
+    u->from = setup->from;
+    u->tracker = *setup->tracker;
+    u->retry_ms = UPLINK_RETRY_MIN_MS;
+    u->delay_ms = -1;
+    u->key = setup->key;
+    u->tls = tlsctx_new_tracker_asking(key_for, u);
+    /* What the user says now counts for more than what was seen. */
+    if (u->tracker.has_pin ||
+        profile_find_pin(u->profile, &u->tracker, u->tracker.pin)) {
+        hex_encode(u->tracker.pin, CONTACT_PIN_SIZE, u->known);
+    }
+    if (u->tracker.has_half_pin) {
+        hex_encode(setup->tracker->pin, CONTACT_PIN_SIZE / 2, u->half);
+        if (!fits_line(u, u->known)) {
+            u->known[0] = '\0';
+        }
+    }
+    buf_init(&u->in, JSONRPC_ANSWER_MAX + CONN_RECORD);
+    TAILQ_INIT(&u->calls);
+    u->retry = timer_new(u->loop, on_retry, u);
+    u->watch = timer_new(u->loop, on_watch, u);
+    u->deadline = timer_new(u->loop, on_deadline, u);
+    contact_format(&u->tracker, u->address, sizeof u->address);
+    return u;
+}
+
+void uplink_start(struct uplink *u)
+{
+    if (is_in(u, UPLINK_IDLE)) {
+        dial(u);
+    }
+}
+
+static void cancel_calls(struct uplink *u)
+{
+    struct uplink_call *c;
+
+    while ((c = TAILQ_FIRST(&u->calls)) != NULL) {
+        call_finish(u, c, P2P_ECANCELED, err_text(P2P_ECANCELED), NULL);
+    }
+}
+
+void uplink_stop(struct uplink *u)
+{
+    if (is_in(u, UPLINK_ENDED)) {
+        return;
+    }
+    state_move(&u->state, UPLINK_ENDED);
+    drop_conn(u);
+    timer_stop(u->retry);
+    cancel_calls(u);
+    timer_stop(u->deadline);
+}
+
+void uplink_free(struct uplink *u)
+{
+    if (u == NULL) {
+        return;
+    }
+    uplink_stop(u);
+    cancel_calls(u);
+    timer_free(u->retry);
+    timer_free(u->watch);
+    timer_free(u->deadline);
+    tlsctx_unref(u->tls);
+    buf_close(&u->in);
+    free(u->version);
+    free(u->problem);
+    free(u);
+}
+
+bool uplink_may_know_us(const struct uplink *u)
+{
+    return uplink_refusal(u) == NULL && deposit_of(u) != NULL;
+}

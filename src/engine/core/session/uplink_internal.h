@@ -1,0 +1,107 @@
+/* SPDX-License-Identifier: MIT */
+/* uplink_internal: an uplink laid open to its own files: uplink.c acts, and
+ * uplink_facts.c and absence.c answer questions. */
+#ifndef P2P_ENGINE_UPLINK_INTERNAL_H
+#define P2P_ENGINE_UPLINK_INTERNAL_H
+
+#include <sys/queue.h>
+
+#include "crypto/pubkey.h"
+#include "engine/core/session/uplink.h"
+#include "util/buf.h"
+#include "util/contact.h"
+#include "util/err.h"
+#include "util/state.h"
+#include "util/text.h"
+
+enum uplink_state {
+    UPLINK_IDLE,
+    UPLINK_DIALING,
+    UPLINK_HANDSHAKE,
+    UPLINK_GREETING,
+    UPLINK_READY,
+    UPLINK_WAITING,
+    UPLINK_ENDED,
+};
+
+struct uplink_call {
+    TAILQ_ENTRY(uplink_call) link;
+    int64_t id;
+    char *method;
+    json_t *params; /* kept until answered, to be sent again */
+    uplink_answer_cb cb;
+    void *arg;
+    int64_t deadline_ms;
+    size_t length;    /* of its line, once it was sent */
+    bool sent;        /* on the connection there is now */
+    bool was_sent;    /* on any connection: waits for the next one */
+    bool is_repeated; /* and an earlier try may have had its effect */
+    bool internal;    /* of the greeting: belongs to one connection */
+    bool bound;       /* so does this one; its end is told */
+    char *tied;       /* the only pin that may get it, or NULL */
+};
+TAILQ_HEAD(call_list, uplink_call);
+
+/* Of absence.c; the same in all uplinks with one pin. */
+struct uplink_away {
+    char pin[2 * CONTACT_PIN_SIZE + 1]; /* whose row was read, or "" */
+    char owner[TEXT_NAME_MAX + 1];      /* or "" */
+    int64_t since;                      /* seconds since 1970; 0: it answers */
+    bool was_seen;           /* to go; else it may have gone earlier */
+    bool may_have_moved;     /* set only in the first of them */
+    char text[ERR_TEXT_MAX]; /* or "" */
+};
+
+struct uplink {
+    struct state state;
+    struct loop *loop;
+    struct profile *profile;
+    const struct uplink_ops *ops;
+    void *arg;
+    struct contact tracker;
+    bool is_vain; /* every try since the last success failed */
+    int64_t retry_ms;
+    int64_t lost_ms;  /* since when it fails; 0: it never has */
+    int64_t ready_ms; /* since when it is READY */
+    struct tlsctx *tls;
+    struct dial *dial;
+    struct conn *conn;
+    struct buf in;
+    size_t searched; /* bytes of `in` that hold no newline */
+    struct call_list calls;
+    int64_t next_id;
+    struct timer *retry;    /* runs in WAITING */
+    struct timer *deadline; /* runs while calls wait */
+    int64_t heard_ms, asked_ms, pinged_ms;
+    const char *from;
+    int64_t call_ms;   /* a call without an answer by then timed out */
+    uint64_t sent_out; /* conn_bytes_out() when last looked at */
+    bool logged_in;
+    bool is_renewing;
+    struct greeting greeting; /* of the last connection */
+    const struct key *key;
+    char shown[PUBKEY_SIZE]; /* the profile's key on this connection, or "" */
+    char half[CONTACT_PIN_SIZE + 1];      /* of a line, or "" */
+    char known[2 * CONTACT_PIN_SIZE + 1]; /* or "" */
+    char address[CONTACT_HOST_MAX + 16];
+    char pin[2 * CONTACT_PIN_SIZE + 1];
+    int64_t cert_until;
+    char *version;
+    uint64_t abilities;            /* ABILITY_BIT()s */
+    int64_t clock_ahead;           /* seconds, of the tracker's clock */
+    char owner[TEXT_NAME_MAX + 1]; /* as its hello names him, or "" */
+    struct uplink_away absence;
+    char *problem;
+    int problem_code;
+    int32_t delay_ms;
+    struct vigil vigil;
+    struct timer
+        *watch;       /* runs while a member owes an answer, or is read-only */
+    size_t under_way; /* bytes to it, when last looked at */
+};
+
+/* P2P_ENOTSUP, with the side that must be upgraded. */
+int uplink_explain_mismatch(const struct uplink *u, bool is_tracker_newer,
+                            struct err *e);
+
+#endif /* P2P_ENGINE_UPLINK_INTERNAL_H */

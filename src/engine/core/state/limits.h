@@ -1,0 +1,57 @@
+/* SPDX-License-Identifier: MIT */
+/* limits: the speed limits and priorities that a person has set. They are kept
+ * in profile.db; those that hold at this time of day make the
+ * budget of both threads.
+ *
+ * The limit for all is a setting, too. Of the setting and the command, the one
+ * that was changed last counts.
+ */
+#ifndef P2P_ENGINE_LIMITS_H
+#define P2P_ENGINE_LIMITS_H
+
+#include "engine/peers/policy/budget.h"
+
+struct core;
+struct event;
+struct limits;
+struct rows;
+
+#define LIMITS_KEY "rules" /* of their row */
+
+enum { LIMITS_MAX = 256 /* rules */ };
+
+struct limits_settings {
+    struct speed all[SPEED_DIRECTIONS];
+    bool exempts_lan;
+    unsigned dscp;
+    unsigned at_once; /* downloads; 0: any number */
+};
+
+/* When the server is there. */
+struct limits *limits_new(struct core *c, const struct limits_settings *s);
+void limits_free(struct limits *l); /* NULL is allowed. */
+
+/* What holds now. NULL is allowed: nothing is limited. */
+struct budget *limits_budget(const struct limits *l);
+unsigned limits_at_once(const struct limits *l);
+
+/* A setting was changed, which may be one of ours. */
+void limits_setting(struct limits *l, const char *key, const char *value);
+
+/* Is there a rule about the same? Put one in its place (copied); rate 0 and
+ * priority 1 only take that away. `request` is answered with `sentence` once
+ * that is on the disk. */
+bool limits_have(const struct limits *l, const struct budget_rule *r);
+void limits_put(struct limits *l, const struct budget_rule *r, uint64_t request,
+                const char *sentence);
+
+/* Send no block to anybody, or do so again. */
+void limits_hold_uploads(struct limits *l, bool is_held);
+
+/* With each tick: notes the rates, and whether the clock was set. */
+void limits_tick(struct limits *l);
+
+void limits_fill_rows(const struct limits *l, struct rows *rows);
+void limits_fill_rates(const struct limits *l, struct event *e);
+
+#endif /* P2P_ENGINE_LIMITS_H */

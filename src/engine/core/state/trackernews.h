@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: MIT */
+/* trackernews: tells the user what happens to the trackers of the list: one is
+ * lost, is back, shows another certificate, or has another time than this
+ * computer. Each is told once.
+ */
+#ifndef P2P_ENGINE_TRACKERNEWS_H
+#define P2P_ENGINE_TRACKERNEWS_H
+
+#include "engine/core/session/uplink.h"
+
+struct core;
+struct trackernews;
+
+struct trackernews *trackernews_new(struct core *c); /* keeps `c` */
+void trackernews_free(struct trackernews *n);
+
+/* The session's state has changed: compare it with the last look. */
+void trackernews_update(struct trackernews *n);
+
+/* What a tracker says of the account. */
+void trackernews_account(struct trackernews *n, const struct uplink *u,
+                         const struct greeting *g);
+
+#endif /* P2P_ENGINE_TRACKERNEWS_H */

@@ -1,0 +1,384 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/front/changes/backlog.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/state/core.h"
+#include "engine/core/state/inflight.h"
+#include "engine/front/copies/copywait.h"
+#include "engine/group/catalog/catalog.h"
+#include "engine/group/history/group.h"
+#include "engine/group/history/route.h"
+#include "engine/local/disk/disk.h"
+#include "engine/local/disk/mounts.h"
+#include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/scan/carry.h"
+#include "engine/local/scan/tree.h"
+#include "engine/sync/mirror/mirror.h"
+#include "engine/sync/mirror/mirrors_parts.h"
+#include "engine/sync/mirror/survey.h"
+#include "engine/sync/mirror/watches.h"
+#include "engine/sync/share/sharing.h"
+#include "engine/sync/transfer/transfer_row.h"
+#include "net/loop.h"
+#include "util/buf.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/standin.h"
+#include "util/text.h"
+
+enum { ROUND_MS = 100 /* between two calls of a flush */ };
+
+/* False when nothing publishes the changes of `row`. */
+static bool get_backlog(const struct core *c, const struct index_row *row,
+                        struct backlog_state *out)
+{
+    const struct mirrors *v = c->mirrors;
+
+    *out = (struct backlog_state){0};
+    for (size_t i = 0; row->is_origin && i < v->count; i++) {
+        if (mirror_get_backlog(v->all[i], row, out)) {
+            return true;
+        }
+    }
+    return !row->is_origin && watches_get_backlog(v->watches, row, out);
+}
+
+/* Does it differ from its version only by newer files that are held back? */
+static bool is_ahead(struct core *c, const struct index_row *row)
+{
+    struct backlog_state b = {0};
+    const uint32_t *n = b.left_out.totals;
+    bool is = get_backlog(c, row, &b) && row->run == INDEX_RUN &&
+              !row->is_away && n[LEFTOUT_BUSY] > 0 &&
+              n[LEFTOUT_DECAYED] + n[LEFTOUT_UNREADABLE] == 0;
+
+    leftout_close(&b.left_out);
+    return is;
+}
+
+/* ---- Rows ---------------------------------------------------------------- */
+
+static char *describe_held(const char *lines, uint32_t count)
+{
+    int length = (int)strcspn(lines, "\n");
+
+    return count > 1
+               ? mem_printf(
+                     _("held back while in use: %.*s and others, %u in all"),
+                     length, lines, (unsigned)count)
+               : mem_printf(_("held back while in use: %.*s"), length, lines);
+}
+
+void backlog_fill_row(struct core *c, const struct catalog_file *f,
+                      struct row_file *out)
+{
+    const struct index_row *row = index_get_hex(c->index, f->hash);
+    struct backlog_state b = {0};
+    struct buf lines;
+
+    if ((row == NULL || !get_backlog(c, row, &b)) &&
+        text_equal(f->by, profile_user_id(c->profile))) {
+        (void)watches_get_stop(c->mirrors->watches, out->group, f->name, &b);
+    }
+    out->cause = mem_strdup(b.cause);
+    buf_init(&lines, 2 * (size_t)LEFTOUT_BYTES_MAX);
+    for (size_t i = 0; i < b.left_out.count; i++) {
+        if (b.left_out.entries[i].cause == LEFTOUT_BUSY) {
+            buf_printf(&lines, "%s\n", b.left_out.entries[i].path);
+        }
+    }
+    if (buf_length(&lines) > 0) {
+        out->held_back =
+            mem_strndup((const char *)buf_head(&lines), buf_length(&lines));
+    }
+    if (b.reason != NULL) {
+        out->reason = mem_printf(_("changes are not published: %s"), b.reason);
+    } else if (out->held_back != NULL) {
+        out->reason =
+            describe_held(out->held_back, b.left_out.totals[LEFTOUT_BUSY]);
+    }
+    buf_close(&lines);
+    leftout_close(&b.left_out);
+}
+
+/* Paths in a struct leftout are printable. */
+static bool is_below(const struct map *set, const char *path)
+{
+    char *printable = standin_printable(path, strlen(path));
+    bool is = tree_is_below(set, printable);
+
+    free(printable);
+    return is;
+}
+
+void backlog_mark_changes(struct core *c, const struct index_row *row,
+                          uint64_t request, struct rows *changes)
+{
+    struct leftout busy = {0};
+    struct backlog_state b;
+    struct map *set;
+
+    if (row == NULL || !get_backlog(c, row, &b)) {
+        return;
+    }
+    set = map_new();
+    for (size_t i = 0; i < b.left_out.count; i++) {
+        if (b.left_out.entries[i].cause == LEFTOUT_BUSY) {
+            leftout_add(&busy, b.left_out.entries[i].path, LEFTOUT_BUSY);
+            (void)map_put_text(set, b.left_out.entries[i].path, set);
+        }
+    }
+    for (size_t i = 0; i < changes->count; i++) {
+        struct row_change *x = &changes->changes[i];
+
+        x->is_held_back = x->source == CHANGE_ON_DISK && is_below(set, x->path);
+    }
+    core_warn_left_out(c, request, row->group, &busy);
+    map_free(set, NULL);
+    leftout_close(&busy);
+    leftout_close(&b.left_out);
+}
+
+/* ---- wait ---------------------------------------------------------------- */
+
+struct flush {
+    struct core *core;
+    struct command *command;
+    int64_t since_ms;
+    struct timer *timer; /* NULL while a worker compares */
+    bool has_told_absence;
+    atomic_bool is_canceled;
+    struct leftout left_out; /* absolute paths */
+    struct map *named;       /* a set of the same */
+
+    /* The original that is compared with its version. */
+    struct profiledb *db;
+    uint8_t hash[INDEX_HASH];
+    char *place, *top; /* the latter holds its files */
+    char *downloads;
+    enum leftout_cause cause; /* of a difference that is not named yet */
+};
+
+static void flush_free(void *flush)
+{
+    struct flush *f = flush;
+
+    leftout_close(&f->left_out);
+    map_free(f->named, NULL);
+    command_free(f->command);
+    free(f->place);
+    free(f->top);
+    free(f->downloads);
+    free(f);
+}
+
+/* Unless it, or a directory above it, is named already. */
+static void name_path(struct flush *f, const char *top, const char *path,
+                      enum leftout_cause cause)
+{
+    char *full = path != NULL ? mem_join(top, path) : mem_strdup(top);
+    char *printable = standin_printable(full, strlen(full));
+
+    if (!tree_is_below(f->named, printable)) {
+        leftout_add(&f->left_out, full, cause);
+        (void)map_put_text(f->named, printable, f);
+    }
+    free(printable);
+    free(full);
+}
+
+/* Closes `l`. */
+static void name_all(struct flush *f, const char *top, struct leftout *l,
+                     enum leftout_cause last)
+{
+    for (size_t i = 0; i < l->count; i++) {
+        if (l->entries[i].cause <= last) {
+            name_path(f, top, l->entries[i].path, l->entries[i].cause);
+        }
+    }
+    leftout_close(l);
+}
+
+static void compare_work(void *flush)
+{
+    struct flush *f = flush;
+    struct carry *item = carry_load(f->db, f->hash, NULL);
+    struct leftout skipped = {0};
+    struct rows rows;
+    struct survey_job s = {.cancel = &f->is_canceled,
+                           .downloads = f->downloads,
+                           .rows = &rows,
+                           .left_out = &skipped};
+
+    rows_init(&rows, ROWS_CHANGES);
+    if (item == NULL || survey_run(&s, item, &(struct err){0}) < 0) {
+        name_path(f, f->place, NULL, LEFTOUT_UNREADABLE);
+    }
+    f->left_out.total += skipped.total - (uint32_t)skipped.count;
+    name_all(f, f->top, &skipped, LEFTOUT_CAUSES);
+    for (size_t i = 0; i < rows.count; i++) {
+        name_path(f, f->top, rows.changes[i].path, f->cause);
+        if (rows.changes[i].from != NULL) {
+            name_path(f, f->top, rows.changes[i].from, f->cause);
+        }
+    }
+    rows_close(&rows);
+    carry_free(item);
+}
+
+static void compare_done(void *flush)
+{
+    struct flush *f = flush;
+
+    if (!atomic_load(&f->is_canceled)) {
+        core_warn_left_out(f->core, f->command->request, f->command->group,
+                           &f->left_out);
+        copywait_run(f->core, f->command, is_ahead);
+    }
+    flush_free(f);
+}
+
+static void start_comparing(struct flush *f, const struct index_row *row)
+{
+    struct backlog_state b;
+    bool is_watched = get_backlog(f->core, row, &b);
+
+    memcpy(f->hash, row->hash, sizeof f->hash);
+    f->place = mem_join(row->directory, row->file_name);
+    f->top = mem_strdup(row->is_directory ? f->place : row->directory);
+    f->downloads = sharing_list_downloads(f->core, row->group);
+    f->cause = !is_watched                                ? LEFTOUT_UNWATCHED
+               : b.cause != NULL || row->run != INDEX_RUN ? LEFTOUT_STOPPED
+                                                          : LEFTOUT_BUSY;
+    name_all(f, f->top, &b.left_out, LEFTOUT_CAUSES);
+    disk_submit(f->core->port, &(struct disk_job){.work = compare_work,
+                                                  .done = compare_done,
+                                                  .drop = flush_free,
+                                                  .arg = f,
+                                                  .class = DISK_BULK});
+}
+
+/* A name that is not here may be that of a new file in any served directory. */
+static bool is_meant(const struct flush *f, const struct mirror *s,
+                     const struct index_row *row)
+{
+    return strcmp(mirror_group(s), f->command->group) == 0 &&
+           (row == NULL ||
+            (row->is_origin &&
+             mounts_is_below(row->directory, mirror_directory(s))));
+}
+
+/* What a served directory leaves out on purpose is no matter of one file. */
+static void name_rest(struct flush *f, const struct index_row *row)
+{
+    const struct mirrors *v = f->core->mirrors;
+    const char *stopped = watches_get_stop(v->watches, f->command->group,
+                                           listing_name_in(f->command->name),
+                                           &(struct backlog_state){0});
+
+    for (size_t i = 0; i < v->count; i++) {
+        struct backlog_state b = {0};
+
+        if (is_meant(f, v->all[i], row)) {
+            (void)mirror_get_backlog(v->all[i], NULL, &b);
+        }
+        if (b.cause != NULL) {
+            name_path(f, mirror_directory(v->all[i]), NULL, LEFTOUT_STOPPED);
+        }
+        name_all(f, mirror_directory(v->all[i]), &b.left_out, LEFTOUT_DOWNLOAD);
+    }
+    if (row != NULL && row->is_original && !row->is_origin &&
+        row->state >= INDEX_COMPLETE) {
+        start_comparing(f, row);
+        return;
+    }
+    if (stopped != NULL) {
+        name_path(f, stopped, NULL, LEFTOUT_STOPPED);
+    }
+    compare_done(f);
+}
+
+static bool flush_all(const struct flush *f, const struct index_row *row)
+{
+    const struct mirrors *v = f->core->mirrors;
+    bool is_done = row == NULL || watches_flush(v->watches, row, f->since_ms);
+
+    for (size_t i = 0; i < v->count; i++) {
+        if (is_meant(f, v->all[i], row)) {
+            is_done &= mirror_flush(v->all[i], f->since_ms);
+        }
+    }
+    return is_done;
+}
+
+static void on_round(void *flush)
+{
+    struct flush *f = flush;
+    struct core *c = f->core;
+    const char *group = f->command->group;
+    const struct index_row *row =
+        transfer_row_named(c, group, f->command->name);
+
+    if (group_find(c, group) == NULL || flush_all(f, row)) {
+        timer_free(f->timer);
+        f->timer = NULL;
+        name_rest(f, row);
+        return;
+    }
+    if (!f->has_told_absence && !route_is_open(c, group) &&
+        loop_now_ms(c->loop) > f->since_ms + BACKLOG_NOTICE_MS) {
+        f->has_told_absence = true;
+        core_notice(c, NOTICE_WARNING, group, NULL,
+                    _("Waiting for the tracker to publish the changes: %s"),
+                    route_absence(c, group));
+    }
+    timer_start(f->timer, ROUND_MS);
+}
+
+static void cancel(void *flush)
+{
+    struct flush *f = flush;
+
+    core_reply(f->core, f->command->request, P2P_ECANCELED,
+               _("the latest changes may not be published yet"));
+    atomic_store(&f->is_canceled, true);
+    if (f->timer != NULL) {
+        timer_free(f->timer);
+        flush_free(f);
+    }
+}
+
+void backlog_wait(struct core *c, const struct command *command)
+{
+    struct flush *f;
+
+    if (command->group == NULL || command->name == NULL) {
+        core_reply(c, command->request, P2P_EUSAGE,
+                   _("name a group and a file"));
+        return;
+    }
+    if (core_refuse_without_tracker(c, command->request)) {
+        return;
+    }
+    f = mem_calloc(1, sizeof *f);
+    f->core = c;
+    f->command = command_copy(command);
+    f->since_ms = loop_now_ms(c->loop);
+    f->timer = timer_new(c->loop, on_round, f);
+    f->named = map_new();
+    f->db = profile_db(c->profile);
+    inflight_own(c->inflight, command->request, cancel, f);
+    on_round(f);
+}
+
+void backlog_cancel_all(struct core *c)
+{
+    inflight_cancel_each(c->inflight, cancel);
+}

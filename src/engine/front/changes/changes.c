@@ -1,0 +1,476 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/front/changes/changes.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "engine/core/state/core.h"
+#include "engine/core/state/inflight.h"
+#include "engine/front/changes/backlog.h"
+#include "engine/front/command/itemcmd.h"
+#include "engine/group/catalog/catalog.h"
+#include "engine/local/disk/disk.h"
+#include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/scan/carry.h"
+#include "engine/local/store/item.h"
+#include "engine/local/update/diff.h"
+#include "engine/sync/mirror/mirrors_parts.h"
+#include "engine/sync/mirror/survey.h"
+#include "engine/sync/order/inquiry.h"
+#include "engine/sync/place/placerow.h"
+#include "engine/sync/place/places.h"
+#include "engine/sync/share/sharing.h"
+#include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_row.h"
+#include "net/loop.h"
+#include "util/err.h"
+#include "util/hex.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/text.h"
+#include "wire/manifest.h"
+
+enum {
+    COUNT_MS = 3000,    /* between two counts for a screen, */
+    COUNT_FACTOR = 30,  /* and so many times what the last one took */
+    PATIENCE_MS = 2000, /* of "list_files" with a slow disk */
+};
+
+/* ---- The command --------------------------------------------------------- */
+
+struct changes_query {
+    struct core *core;
+    struct profiledb *db;
+    struct command *command;
+    uint8_t hash[INDEX_HASH];
+    char *downloads;
+    struct manifest *newest; /* NULL: that is the one here */
+    atomic_bool is_canceled;
+    struct rows rows;
+    struct err err;
+};
+
+static void question_free(void *question)
+{
+    struct changes_query *q = question;
+
+    manifest_free(q->newest);
+    free(q->downloads);
+    command_free(q->command);
+    rows_close(&q->rows);
+    free(q);
+}
+
+static void answer(void *question)
+{
+    struct changes_query *q = question;
+
+    if (atomic_load(&q->is_canceled)) {
+        core_reply(q->core, q->command->request, P2P_ECANCELED, _("canceled"));
+    } else if (q->err.code != 0) {
+        core_reply(q->core, q->command->request, q->err.code, q->err.text);
+    } else {
+        backlog_mark_changes(q->core, index_get(q->core->index, q->hash),
+                             q->command->request, &q->rows);
+        core_reply_rows(q->core, q->command->request, &q->rows);
+    }
+    question_free(q);
+}
+
+static void add_difference(struct rows *rows, const struct manifest *old,
+                           const struct manifest *new)
+{
+    static const enum change_kind kinds[] = {[DIFF_NEW] = CHANGE_NEW,
+                                             [DIFF_CHANGED] = CHANGE_CHANGED,
+                                             [DIFF_MOVED] = CHANGE_RENAMED};
+    struct diff *d = diff_new(old, new);
+
+    for (size_t i = 0; i < new->file_count + new->extra_count; i++) {
+        bool is_file = i < new->file_count;
+        size_t x = i - new->file_count;
+        enum diff_kind kind = is_file ? d->new_files[i].kind : d->new_extras[x];
+
+        if (kind != DIFF_SAME) {
+            survey_add_row(rows, CHANGE_IN_NEWEST, kinds[kind],
+                           is_file ? new->files[i].true_path
+                                   : new->extras[x].true_path,
+                           kind == DIFF_MOVED
+                               ? old->files[d->new_files[i].content].true_path
+                               : NULL,
+                           is_file ? new->files[i].size : 0);
+        }
+    }
+    for (size_t i = 0; i < old->file_count + old->extra_count; i++) {
+        bool is_file = i < old->file_count;
+        size_t x = i - old->file_count;
+
+        if ((is_file ? d->old_files[i].kind : d->old_extras[x]) ==
+            DIFF_REMOVED) {
+            survey_add_row(rows, CHANGE_IN_NEWEST, CHANGE_REMOVED,
+                           is_file ? old->files[i].true_path
+                                   : old->extras[x].true_path,
+                           NULL, is_file ? old->files[i].size : 0);
+        }
+    }
+    diff_free(d);
+}
+
+static void question_work(void *question)
+{
+    struct changes_query *q = question;
+    struct carry *item = carry_load(q->db, q->hash, NULL);
+    struct survey_job s = {
+        .cancel = &q->is_canceled, .downloads = q->downloads, .rows = &q->rows};
+
+    if (item == NULL) {
+        (void)err_set(&q->err, P2P_ENOENT,
+                      _("no complete version of %s is on this computer"),
+                      q->command->name);
+    } else if (survey_run(&s, item, &q->err) == 0 && q->newest != NULL) {
+        add_difference(&q->rows, item->record->manifest, q->newest);
+    }
+    carry_free(item);
+}
+
+static void cancel(void *question)
+{
+    struct changes_query *q = question;
+
+    atomic_store(&q->is_canceled, true);
+}
+
+static void on_newest(void *arg, int code, const char *text, struct manifest *m)
+{
+    struct changes_query *q = arg;
+
+    q->newest = m;
+    if (code != 0 || q->core->is_stopping) {
+        (void)err_set(&q->err, code != 0 ? code : P2P_ECANCELED, "%s",
+                      text != NULL ? text : _("canceled"));
+        answer(q);
+        return;
+    }
+    inflight_own(q->core->inflight, q->command->request, cancel, q);
+    disk_submit(q->core->port, &(struct disk_job){.work = question_work,
+                                                  .done = answer,
+                                                  .drop = question_free,
+                                                  .arg = q,
+                                                  .class = DISK_BULK});
+}
+
+/* The newest complete version of a listed item that is here, or NULL. */
+static struct index_row *find_held(struct index *x,
+                                   const struct catalog_file *f)
+{
+    const struct listing l = catalog_listing(f);
+    struct index_row *row = NULL, *best = NULL;
+
+    while ((row = index_version(x, l.group, l.by, l.name, row)) != NULL) {
+        if (row->state >= INDEX_COMPLETE &&
+            (best == NULL || row->serial > best->serial)) {
+            best = row;
+        }
+    }
+    return best;
+}
+
+static void on_listed(void *arg, int code, const char *text,
+                      const struct catalog *k)
+{
+    struct changes_query *q = arg;
+    const struct catalog_file *f =
+        k != NULL ? catalog_choose(k, q->command->name, &(struct err){0})
+                  : NULL;
+    struct index_row *row = f != NULL ? find_held(q->core->index, f) : NULL;
+
+    if (code == P2P_ECANCELED) {
+        on_newest(q, code, text, NULL);
+        return;
+    }
+    if (row == NULL) {
+        f = NULL;
+        if (transfer_row_choose(q->core, q->command->group, q->command->name,
+                                &row, &q->err) < 0) {
+            answer(q);
+            return;
+        }
+    }
+    memcpy(q->hash, row->hash, sizeof q->hash);
+    if (row->is_original) {
+        q->downloads = sharing_list_downloads(q->core, row->group);
+    }
+    if (f != NULL && f->serial > row->serial) {
+        inquiry_start(q->core, (struct listing[]){catalog_listing(f)},
+                      on_newest, q);
+    } else {
+        on_newest(q, 0, NULL, NULL);
+    }
+}
+
+void changes_command(struct core *c, const struct command *command)
+{
+    struct changes_query *q;
+
+    if (command->group == NULL || command->name == NULL) {
+        core_reply(c, command->request, P2P_EUSAGE,
+                   _("name a group and a file"));
+        return;
+    }
+    q = mem_calloc(1, sizeof *q);
+    q->core = c;
+    q->db = profile_db(c->profile);
+    q->command = command_copy(command);
+    rows_init(&q->rows, ROWS_CHANGES);
+    if (c->session == NULL) {
+        on_listed(q, P2P_ENOTRACKER, NULL, NULL);
+    } else {
+        filelist_ask_known(c->files, command->group, command->name, on_listed,
+                           q);
+    }
+}
+
+/* ---- Counts in the rows -------------------------------------------------- */
+
+struct original {
+    uint8_t hash[INDEX_HASH];
+    char *path; /* of a single file, else NULL */
+    struct storage_stamp stamp;
+    struct survey_job survey;
+};
+
+/* One pass over the originals of a group. */
+struct count {
+    LIST_ENTRY(count) link;
+    struct changes *all; /* NULL: the engine ends */
+    struct profiledb *db;
+    struct command *command; /* that waits for it, or NULL */
+    struct timer *patience;
+    int64_t started_ms;
+    atomic_bool is_canceled;
+    char *downloads;
+    struct original *originals;
+    size_t size;
+};
+
+struct changes {
+    struct core *core;
+    struct timer *timer;
+    int64_t next_ms;
+    LIST_HEAD(, count) counts;
+};
+
+static void release(void *count)
+{
+    struct count *n = count;
+
+    if (n->command != NULL) {
+        itemcmd_list_files(n->all->core, n->command);
+    }
+    command_free(n->command);
+    timer_free(n->patience);
+    n->command = NULL;
+    n->patience = NULL;
+}
+
+static void count_free(void *count)
+{
+    struct count *n = count;
+
+    for (size_t i = 0; i < n->size; i++) {
+        free(n->originals[i].path);
+    }
+    free(n->originals);
+    free(n->downloads);
+    free(n);
+}
+
+static void count_work(void *count)
+{
+    struct count *n = count;
+
+    for (size_t i = 0; i < n->size && !atomic_load(&n->is_canceled); i++) {
+        struct original *o = &n->originals[i];
+        struct carry *item =
+            o->path == NULL ? carry_load(n->db, o->hash, NULL) : NULL;
+        struct storage_stamp now;
+        struct stat status;
+
+        if (item != NULL) {
+            o->survey.downloads = n->downloads;
+            (void)survey_run(&o->survey, item, &(struct err){0});
+        } else if (o->path != NULL && stat(o->path, &status) == 0) {
+            storage_make_stamp(&status, &now);
+            o->survey.counts[CHANGE_CHANGED] |=
+                now.size != o->stamp.size || now.mtime_ns != o->stamp.mtime_ns;
+        }
+        carry_free(item);
+    }
+}
+
+static void on_look(void *arg, enum place_state state, const char *why)
+{
+    (void)arg; /* the look has brought the row up to date */
+    (void)state;
+    (void)why;
+}
+
+/* An original that is shown as changed must not count as a copy. */
+static void set_counts(struct core *c, struct index_row *row, const uint32_t *n)
+{
+    uint32_t changed = n[CHANGE_CHANGED] + n[CHANGE_RENAMED];
+    char hex[2 * INDEX_HASH + 1];
+
+    if (row != NULL &&
+        (row->files_new != n[CHANGE_NEW] || row->files_changed != changed ||
+         row->files_removed != n[CHANGE_REMOVED])) {
+        row->files_new = n[CHANGE_NEW];
+        row->files_changed = changed;
+        row->files_removed = n[CHANGE_REMOVED];
+        hex_encode(row->hash, INDEX_HASH, hex);
+        core_touch_file(c, row->group, hex);
+        if (changed + n[CHANGE_REMOVED] > 0 && row->state == INDEX_COMPLETE) {
+            places_look(c, row, on_look, NULL);
+        }
+    }
+}
+
+static void count_done(void *count)
+{
+    struct count *n = count;
+
+    if (n->all != NULL) {
+        struct core *c = n->all->core;
+        int64_t now = loop_now_ms(c->loop);
+
+        for (size_t i = 0; i < n->size; i++) {
+            set_counts(c, index_get(c->index, n->originals[i].hash),
+                       n->originals[i].survey.counts);
+        }
+        n->all->next_ms = now + COUNT_FACTOR * (now - n->started_ms);
+        LIST_REMOVE(n, link);
+        release(n);
+    }
+    count_free(n);
+}
+
+static void add_original(struct count *n, const struct index_row *row)
+{
+    struct original *o;
+
+    if ((n->size & (n->size + 1)) == 0) { /* the room doubles */
+        n->originals = mem_resize(n->originals, 2 * n->size + 1, sizeof *o);
+    }
+    o = &n->originals[n->size++];
+    *o = (struct original){.stamp = placerow_stamp(row),
+                           .survey.cancel = &n->is_canceled};
+    memcpy(o->hash, row->hash, sizeof o->hash);
+    if (!row->is_directory) {
+        o->path = mem_printf("%s/%s", row->directory, row->file_name);
+        o->survey.counts[CHANGE_CHANGED] = row->state == INDEX_DAMAGED;
+    }
+}
+
+/* NULL when there is nothing to count. */
+static struct count *start_count(struct changes *all, const char *group)
+{
+    struct core *c = all->core;
+    struct count *n = mem_calloc(1, sizeof *n);
+    struct index_row *row;
+    size_t cursor = 0;
+
+    while ((row = index_next(c->index, group, &cursor)) != NULL) {
+        if (row->is_up_to_date || row->is_away) {
+            set_counts(c, row, (uint32_t[CHANGE_REMOVED + 1]){0});
+        } else if (row->is_original && !row->is_origin &&
+                   row->state >= INDEX_COMPLETE &&
+                   text_equal(row->by, profile_user_id(c->profile))) {
+            add_original(n, row);
+        }
+    }
+    if (n->size == 0 || c->is_stopping) {
+        count_free(n);
+        return NULL;
+    }
+    n->all = all;
+    n->downloads = sharing_list_downloads(c, group);
+    n->db = profile_db(c->profile);
+    n->started_ms = loop_now_ms(c->loop);
+    LIST_INSERT_HEAD(&all->counts, n, link);
+    disk_submit(c->port, &(struct disk_job){.work = count_work,
+                                            .done = count_done,
+                                            .drop = count_free,
+                                            .arg = n,
+                                            .class = DISK_BULK});
+    return n;
+}
+
+static void on_timer(void *arg)
+{
+    struct changes *all = arg;
+    bool is_due = LIST_EMPTY(&all->counts) &&
+                  loop_now_ms(all->core->loop) >= all->next_ms;
+    const char *group;
+    size_t cursor = 0;
+
+    while ((group = core_next_watched(all->core, &cursor)) != NULL) {
+        if (is_due) {
+            (void)start_count(all, group);
+        }
+    }
+    timer_start(all->timer, COUNT_MS);
+}
+
+/* A disk that does not answer keeps one worker, and no more. */
+void changes_list_files(struct core *c, const struct command *command)
+{
+    struct changes *all = c->mirrors->changes;
+    struct count *n = command->group != NULL && LIST_EMPTY(&all->counts) &&
+                              !core_is_of_screen(all->core, command->request)
+                          ? start_count(all, command->group)
+                          : NULL;
+
+    if (n == NULL) {
+        itemcmd_list_files(all->core, command);
+        return;
+    }
+    n->command = command_copy(command);
+    n->patience = timer_new(all->core->loop, release, n);
+    timer_start(n->patience, PATIENCE_MS);
+}
+
+void changes_open(struct core *c)
+{
+    struct changes *all = mem_calloc(1, sizeof *all);
+
+    all->core = c;
+    all->timer = timer_new(c->loop, on_timer, all);
+    timer_start(all->timer, COUNT_MS);
+    c->mirrors->changes = all;
+}
+
+void changes_stop(struct core *c)
+{
+    struct changes *all = c->mirrors->changes;
+    struct count *n;
+
+    timer_stop(all->timer);
+    inflight_cancel_each(all->core->inflight, cancel);
+    while ((n = LIST_FIRST(&all->counts)) != NULL) {
+        LIST_REMOVE(n, link);
+        release(n);
+        n->all = NULL;
+        atomic_store(&n->is_canceled, true);
+    }
+}
+
+void changes_close(struct core *c)
+{
+    struct changes *all = c->mirrors->changes;
+
+    timer_free(all->timer);
+    free(all);
+}

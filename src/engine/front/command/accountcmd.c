@@ -1,0 +1,389 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/front/command/accountcmd.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "crypto/random.h"
+#include "engine/core/session/session.h"
+#include "engine/core/state/core.h"
+#include "engine/core/state/inflight.h"
+#include "engine/core/state/login.h"
+#include "engine/group/history/group.h"
+#include "engine/group/history/survey.h"
+#include "engine/local/index/index.h"
+#include "engine/local/profile/identity.h"
+#include "engine/local/profile/profile.h"
+#include "engine/peers/server/server.h"
+#include "engine/peers/trunk/dialer.h"
+#include "engine/sync/transfer/upkeep.h"
+#include "trust/roster.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/text.h"
+
+enum {
+    ACCOUNT_WORD = 5,            /* letters of a made-up word */
+    ACCOUNT_WORD_ASKED = 3,      /* words before the one that is typed */
+    ACCOUNT_SESSIONS_MAX = 1024, /* that a tracker is believed */
+};
+
+/* An answer that waits for the groups. */
+struct account_answer {
+    struct core *core;
+    struct event *reply; /* NULL: posted */
+    enum command_kind kind;
+};
+
+static struct account_answer *answer_new(struct core *c,
+                                         const struct command *command)
+{
+    struct account_answer *a = mem_calloc(1, sizeof *a);
+
+    a->core = c;
+    a->kind = command->kind;
+    a->reply = event_new(EVENT_REPLY);
+    a->reply->request = command->request;
+    return a;
+}
+
+static unsigned count_away(const struct core *c, const char *group)
+{
+    const struct index_row *row;
+    unsigned count = 0;
+    size_t cursor = 0;
+
+    while ((row = index_next(c->index, group, &cursor)) != NULL) {
+        count += row->is_away && !row->is_withdrawn &&
+                 text_equal(row->publisher, profile_user(c->profile));
+    }
+    return count;
+}
+
+static void warn_of_away_items(struct core *c, uint64_t request)
+{
+    const struct group *g;
+    size_t cursor = 0;
+
+    while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
+        unsigned count = count_away(c, group_name(g));
+
+        if (count > 0) {
+            core_warn(c, request, "not_signed", group_name(g),
+                      ngettext("%u item of %s is away; with the new password "
+                               "it may be unlisted until it is back",
+                               "%u items of %s are away; with the new password "
+                               "they may be unlisted until they are back",
+                               count),
+                      count, group_name(g));
+        }
+    }
+}
+
+static void post_answer(void *arg)
+{
+    struct account_answer *a = arg;
+    const char *user = profile_user(a->core->profile);
+    size_t count = map_count(a->core->groups);
+
+    if (a->kind == COMMAND_PASSWD) {
+        warn_of_away_items(a->core, a->reply->request);
+        a->reply->text =
+            mem_strdup(_("Done. All other computers must log in again."));
+    } else if (a->kind == COMMAND_LOGIN && user != NULL) {
+        a->reply->text =
+            mem_printf(ngettext("Welcome back, %s. %zu group.",
+                                "Welcome back, %s. %zu groups.", count),
+                       user, count);
+    }
+    core_post(a->core, a->reply);
+    a->reply = NULL;
+}
+
+static void send_answer(void *arg)
+{
+    struct account_answer *a = arg;
+
+    if (a->reply != NULL) {
+        post_answer(a);
+    }
+    free(a);
+}
+
+/* A thief may have led a group to a tracker that takes no new card. */
+static void warn_of_old_keys(struct core *c)
+{
+    const struct card *own = profile_card(c->profile);
+    const struct group *g;
+    size_t cursor = 0;
+
+    while (own != NULL &&
+           (g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
+        if (group_me(g) != NULL && group_me(g)->card.number < own->number) {
+            core_notice(c, NOTICE_WARNING, group_name(g), NULL,
+                        _("Computers with your old password still have access "
+                          "to %s, until its tracker accepts the new one. If it "
+                          "never does, use 'move_group'."),
+                        group_name(g));
+        }
+    }
+}
+
+/* What was shared with an old key counts again before the program may end. */
+static void on_synced(void *arg)
+{
+    struct account_answer *a = arg;
+
+    warn_of_old_keys(a->core);
+    upkeep_wait(a->core->upkeep, send_answer, a);
+}
+
+static void on_done(void *arg, int code, const char *text, struct rows *fields)
+{
+    struct account_answer *a = arg;
+
+    if (code != 0) {
+        core_reply(a->core, a->reply->request, code, text);
+        event_free(a->reply);
+        free(a);
+        return;
+    }
+    if (a->kind != COMMAND_LOGIN || rows_value(fields, "opened_by") != NULL) {
+        a->reply->rows = *fields;
+        rows_init(fields, ROWS_NONE);
+    }
+    if (a->kind == COMMAND_CREATE_USER) {
+        send_answer(a);
+        return;
+    }
+    /* The account is changed: a cancellation ends only the wait for groups. */
+    inflight_own(a->core->inflight, a->reply->request, post_answer, a);
+    if (inflight_is_canceled(a->core->inflight, a->reply->request)) {
+        post_answer(a);
+    }
+    group_sync_all(a->core, on_synced, a);
+}
+
+void accountcmd_answer(struct core *c, const struct command *command, int code,
+                       const char *text, struct rows *fields)
+{
+    on_done(answer_new(c, command), code, text, fields);
+}
+
+void accountcmd_create(struct core *c, const struct command *command)
+{
+    login_create(c, command, on_done, answer_new(c, command));
+}
+
+void accountcmd_login(struct core *c, const struct command *command)
+{
+    if (command->user == NULL || command->secret == NULL) {
+        core_reply(c, command->request, P2P_EUSAGE,
+                   _("login needs a user name and a password"));
+        return;
+    }
+    login_enter(c, command, on_done, answer_new(c, command));
+}
+
+void accountcmd_passwd(struct core *c, const struct command *command)
+{
+    login_passwd(c, command, on_done, answer_new(c, command));
+}
+
+void accountcmd_make_password(struct core *c, const struct command *command)
+{
+    uint8_t random[WORDS_COUNT * 2];
+    char words[WORDS_SIZE];
+    struct rows rows;
+
+    random_fill(random, sizeof random);
+    words_make(random, words);
+    rows_init(&rows, ROWS_FIELDS);
+    core_add_field(&rows, "password", _("Password"), words);
+    core_reply_rows(c, command->request, &rows);
+    mem_wipe(random, sizeof random);
+    mem_wipe(words, sizeof words);
+}
+
+static bool is_asked_word(const char *note, const char *typed)
+{
+    const char *word = note + (size_t)ACCOUNT_WORD_ASKED * (ACCOUNT_WORD + 1);
+
+    typed += strspn(typed, " ");
+    return strncasecmp(typed, word, ACCOUNT_WORD) == 0 &&
+           typed[ACCOUNT_WORD + strspn(typed + ACCOUNT_WORD, " ")] == '\0';
+}
+
+void accountcmd_note(struct core *c, const struct command *command)
+{
+    const char *note = profile_note(c->profile);
+    struct err e = {0};
+    struct rows rows;
+
+    if (note == NULL) {
+        core_reply(c, command->request, P2P_ENOENT,
+                   _("This computer keeps no copy of a password."));
+    } else if (command->text == NULL) {
+        rows_init(&rows, ROWS_FIELDS);
+        login_add_note(c, note, profile_identity(c->profile)->note_is_spare,
+                       &rows);
+        core_reply_rows(c, command->request, &rows);
+    } else if (!is_asked_word(note, command->text)) {
+        core_reply(c, command->request, P2P_EVERIFY,
+                   _("That is not the fourth word. Check your recovery note."));
+    } else if (profile_drop_note(c->profile, &e) < 0) {
+        core_reply(c, command->request, e.code, e.text);
+    } else {
+        core_post_session(c);
+        core_reply(c, command->request, 0, NULL);
+    }
+}
+
+static void on_sessions(void *arg, int code, const char *text, json_t *result)
+{
+    struct core_request *r = arg;
+    json_t *list = json_object_get(result, "sessions");
+    struct rows rows;
+
+    rows_init(&rows, ROWS_SESSIONS);
+    for (size_t i = 0; i < json_array_size(list) && i < ACCOUNT_SESSIONS_MAX;
+         i++) {
+        json_t *one = json_array_get(list, i);
+        struct row_session *row;
+
+        if (json_is_string(json_object_get(one, "address"))) {
+            row = rows_add(&rows);
+            row->address = core_json_text(one, "address");
+            row->since = core_json_integer(one, "since");
+            row->is_own = json_is_true(json_object_get(one, "own"));
+        }
+    }
+    if (code == 0) {
+        core_reply_rows(r->core, r->request, &rows);
+    } else {
+        core_reply(r->core, r->request, code, text);
+    }
+    core_request_free(r);
+}
+
+void accountcmd_sessions(struct core *c, const struct command *command)
+{
+    if (!core_refuse_without_tracker(c, command->request)) {
+        session_probe(c->session);
+        survey_start(c, "account.sessions", json_object(), "sessions",
+                     on_sessions, core_request_new(c, command));
+    }
+}
+
+/* What the downloads of this run needed to reach other members. */
+static void add_counts(struct rows *rows, const struct dialer *d)
+{
+    struct dialer_counts n = dialer_counts(d);
+
+    core_add_number(rows, "handshakes", _("Handshakes"), n.handshakes);
+    core_add_number(rows, "meetings", _("Meetings"), n.meetings);
+    core_add_number(rows, "relays", _("Relays asked"), n.relays);
+}
+
+static void reply_whoami(struct core *c, uint64_t request)
+{
+    const char *hex = c->session != NULL ? session_pin(c->session) : NULL;
+    char port[16], pin[80];
+    struct rows rows;
+
+    if (profile_user(c->profile) == NULL) {
+        core_reply(c, request, P2P_ENOTLOGIN, NULL);
+        return;
+    }
+    snprintf(port, sizeof port, "%u", (unsigned)server_port(c->server));
+    rows_init(&rows, ROWS_FIELDS);
+    core_add_field(&rows, "user", _("User"), profile_user(c->profile));
+    core_add_field(&rows, "user_id", _("User ID"), profile_user_id(c->profile));
+    core_add_field(&rows, "tracker", _("Tracker"),
+                   c->session != NULL ? session_tracker(c->session) : NULL);
+    snprintf(pin, sizeof pin, "sha256:%s", hex != NULL ? hex : "");
+    core_add_field(&rows, "tracker_pin", _("Tracker's pin"),
+                   hex != NULL ? pin : NULL);
+    core_add_field(
+        &rows, "connected", _("Connected"),
+        c->session != NULL && session_is_connected(c->session) ? "yes" : "no");
+    core_add_field(&rows, "listen_port", _("Peer port"), port);
+    core_add_field(&rows, "reach", _("From outside"),
+                   callable_word(c->callable));
+    core_add_field(&rows, "state_dir", _("State directory"),
+                   profile_dir(c->profile));
+    add_counts(&rows, c->dialer);
+    core_reply_rows(c, request, &rows);
+}
+
+/* Right after the start nothing is known of the tracker yet, so these wait
+ * until it answers or cannot be reached. */
+struct account_question {
+    struct core *core;
+    uint64_t request;
+    void (*reply)(struct core *c, uint64_t request);
+};
+
+static void on_pinged(void *arg, int code, const char *text, json_t *result)
+{
+    struct account_question *q = arg;
+
+    (void)code;
+    (void)text;
+    (void)result;
+    q->reply(q->core, q->request);
+    free(q);
+}
+
+static void reply_when_known(struct core *c, uint64_t request,
+                             void (*reply)(struct core *c, uint64_t request))
+{
+    struct account_question *q;
+
+    if (c->session == NULL || session_is_connected(c->session) ||
+        session_problem(c->session) != NULL) {
+        reply(c, request);
+        return;
+    }
+    q = mem_calloc(1, sizeof *q);
+    q->core = c;
+    q->request = request;
+    q->reply = reply;
+    session_call(c->session, "server.ping", NULL, on_pinged, q);
+}
+
+void accountcmd_whoami(struct core *c, const struct command *command)
+{
+    reply_when_known(c, command->request, reply_whoami);
+}
+
+static void reply_logout(struct core *c, uint64_t request)
+{
+    core_post_session(c);
+    core_reply(c, request, 0, NULL);
+}
+
+void accountcmd_logout(struct core *c, const struct command *command)
+{
+    struct err e = {0};
+
+    if (profile_user(c->profile) == NULL) {
+        core_reply(c, command->request, P2P_ENOTLOGIN, _("not logged in"));
+    } else if (c->logins != NULL) {
+        core_reply(c, command->request, P2P_EBUSY, NULL);
+    } else if (profile_log_out(c->profile, &e) < 0) {
+        core_reply(c, command->request, e.code, e.text);
+    } else {
+        if (c->session != NULL) {
+            session_renew(c->session);
+        }
+        c->on_user_change(c);
+        reply_when_known(c, command->request, reply_logout);
+    }
+}

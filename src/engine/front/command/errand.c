@@ -1,0 +1,481 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/front/command/errand.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "crypto/cert.h"
+#include "engine/core/session/entries.h"
+#include "engine/core/session/session.h"
+#include "engine/core/state/inflight.h"
+#include "engine/core/state/login.h"
+#include "engine/group/history/certify.h"
+#include "engine/group/history/groupdamage.h"
+#include "engine/local/disk/disk.h"
+#include "engine/local/profile/identity.h"
+#include "engine/local/profile/profile.h"
+#include "net/loop.h"
+#include "trust/history.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/text.h"
+
+enum { GLANCE_MS = 1000 /* for a tracker that has just come back */ };
+
+/* ---- Life -------------------------------------------------------------- */
+
+static void find_route(struct errand *e)
+{
+    struct route to = route_of(e->core, e->command->group);
+
+    memcpy(e->pin, to.pin, sizeof e->pin);
+    memcpy(e->name, to.name, sizeof e->name);
+}
+
+struct errand *errand_new(struct core *c, const struct command *command)
+{
+    struct errand *e = mem_calloc(1, sizeof *e);
+
+    e->core = c;
+    e->command = command_copy(command);
+    find_route(e);
+    return e;
+}
+
+struct errand *errand_about_group(struct core *c, const struct command *command)
+{
+    if (route_of(c, command->group).name[0] == '\0') {
+        core_reply(
+            c, command->request, P2P_EINVAL,
+            _("a group name is 1 to 64 bytes of text, without control or "
+              "invisible characters and without leading or trailing spaces"));
+        return NULL;
+    }
+    return core_refuse_without_tracker(c, command->request)
+               ? NULL
+               : errand_new(c, command);
+}
+
+static void release(struct errand *e)
+{
+    inflight_disown(e->core->inflight, e->command->request, e);
+    timer_free(e->timer);
+    command_free(e->command);
+    json_decref(e->result);
+    history_free(e->history);
+    key_free(e->master);
+    rows_close(&e->rows);
+    mem_wipe(e, sizeof *e);
+    free(e);
+}
+
+static void succeed(struct errand *e, const char *text)
+{
+    struct event *reply = event_new(EVENT_REPLY);
+
+    core_warn_if_old(e->core, e->command->request, e->rows.kind);
+    reply->request = e->command->request;
+    reply->text = mem_strdup(text);
+    reply->rows = e->rows;
+    rows_init(&e->rows, ROWS_NONE);
+    core_post(e->core, reply);
+    release(e);
+}
+
+void errand_done(struct errand *e)
+{
+    succeed(e, NULL);
+}
+
+void errand_fail(struct errand *e, int code, const char *text)
+{
+    /* A failure carries no note, and secrets do not belong in notices. */
+    if (rows_value(&e->rows, "spare") != NULL &&
+        (e->command->number & COMMAND_KEEP_COPY) == 0) {
+        core_notice(e->core, NOTICE_WARNING, NULL, NULL, "%s",
+                    _("Your account was created anyway. 'passwd --stolen' "
+                      "gives you a spare password for it."));
+    }
+    core_reply(e->core, e->command->request, code, text);
+    release(e);
+}
+
+void errand_end(struct errand *e, int code, const char *format, ...)
+{
+    char text[ERR_TEXT_MAX];
+    va_list args;
+
+    va_start(args, format);
+    vsnprintf(text, sizeof text, format, args);
+    va_end(args);
+    if (code == 0) {
+        succeed(e, text);
+    } else {
+        errand_fail(e, code, text);
+    }
+}
+
+/* What was sent to the tracker cannot be recalled. */
+static void cancel_write(void *errand)
+{
+    const struct errand *e = errand;
+
+    core_abandon(e->core, e->command->request,
+                 _("the tracker has not answered; the change may still be "
+                   "made"));
+}
+
+static void begin_write(struct errand *e, errand_step next)
+{
+    e->next = next;
+    e->has_written = true;
+    inflight_own(e->core->inflight, e->command->request, cancel_write, e);
+}
+
+void errand_resume(void *errand, int code, const char *text)
+{
+    struct errand *e = errand;
+    bool is_last = e->next == errand_done;
+
+    e->group = group_find_id(e->core, e->group_id);
+    if (code != 0) {
+        errand_fail(e, code, text);
+    } else if (!is_last && e->core->is_stopping) {
+        errand_fail(e, P2P_ECANCELED, _("p2ptui is stopping"));
+    } else if (!is_last && !e->has_written &&
+               inflight_is_canceled(e->core->inflight, e->command->request)) {
+        errand_fail(e, P2P_ECANCELED, NULL);
+    } else if (!is_last && e->group_id[0] != '\0' && e->group == NULL) {
+        errand_end(e, P2P_EACCES,
+                   _("you are not a member of %s; ask with 'join_group', or "
+                     "for an invitation"),
+                   e->command->group);
+    } else {
+        e->next(e);
+    }
+}
+
+/* ---- The group --------------------------------------------------------- */
+
+static void dispatch(struct errand *e)
+{
+    const struct group *g;
+
+    find_route(e);
+    g = route_group(e->core, e->pin, e->name);
+    if (g != NULL) {
+        mem_set_string(&e->command->group, group_name(g));
+    }
+    e->handler(e->core, e->command);
+    release(e);
+}
+
+void errand_dispatch(struct core *c, const struct command *command,
+                     errand_handler handler)
+{
+    struct errand *e;
+
+    if (command->group == NULL || command->kind == COMMAND_WATCH ||
+        c->known == NULL) {
+        handler(c, command);
+        return;
+    }
+    e = errand_new(c, command);
+    e->handler = handler;
+    e->next = dispatch;
+    if (route_group(c, e->pin, e->name) == NULL &&
+        (profile_identity(c->profile)->count > 1 ||
+         strchr(command->group, '@') != NULL)) {
+        if (c->session != NULL) {
+            session_probe(c->session);
+        }
+        group_sync_all(c, errand_go_on, e);
+    } else {
+        dispatch(e);
+    }
+}
+
+static void set_group(struct errand *e, struct group *g)
+{
+    e->group = g;
+    memcpy(e->group_id, group_id(g), sizeof e->group_id);
+    mem_set_string(&e->command->group, group_name(g));
+    memcpy(e->pin, group_pin(g), sizeof e->pin);
+    memcpy(e->name, group_roster(g)->name, sizeof e->name);
+}
+
+bool errand_adopt(struct errand *e)
+{
+    if (e->core->known == NULL) {
+        errand_fail(e, P2P_ENOTLOGIN, NULL);
+        return false;
+    }
+    set_group(e, group_adopt(e->core, e->pin, e->history));
+    e->history = NULL;
+    return true;
+}
+
+static void on_group(void *arg, int code, const char *text, struct group *g)
+{
+    if (code == 0) {
+        set_group(arg, g);
+    }
+    errand_resume(arg, code, text);
+}
+
+static void on_viewed(void *arg, int code, const char *text, struct group *g)
+{
+    struct errand *e = arg;
+    const char *damage = groupdamage_text(e->core, e->command->group);
+
+    if (damage != NULL) { /* the answer may list a removed member */
+        core_warn(e->core, e->command->request, "damaged_history",
+                  e->command->group, "%s", damage);
+    }
+    err_set(&e->trouble, code, "%s", text != NULL ? text : err_text(code));
+    on_group(e, code == P2P_ECANCELED ? code : 0, text, g);
+}
+
+static void find_group(struct errand *e, errand_step next,
+                       group_ready_cb on_synced)
+{
+    struct group *g;
+
+    if (e == NULL) {
+        return;
+    }
+    e->next = next;
+    g = group_find(e->core, e->command->group);
+    if (g != NULL) {
+        group_sync(g, on_synced, e);
+    } else {
+        group_need(e->core, e->command->group, on_group, e);
+    }
+}
+
+void errand_open(struct errand *e, errand_step next)
+{
+    find_group(e, next, on_group);
+}
+
+void errand_view(struct errand *e, errand_step next)
+{
+    find_group(e, next, on_viewed);
+}
+
+static void on_glanced(void *arg, int code, const char *text, struct group *g)
+{
+    struct errand *e = arg;
+
+    timer_stop(e->timer);
+    on_viewed(e, code, text, g);
+}
+
+static void on_glance_tick(void *arg)
+{
+    struct errand *e = arg;
+    const struct session *s = e->core->session;
+    struct group *g = group_find(e->core, e->command->group);
+
+    if (g == NULL || s == NULL || session_is_in_at(s, e->pin) ||
+        session_absence(s, e->pin) == NULL) {
+        timer_start(e->timer, GLANCE_MS);
+    } else {
+        group_forget_waiter(e->core, e);
+        on_viewed(e, P2P_ENOTRACKER, NULL, g);
+    }
+}
+
+void errand_glance(struct errand *e, errand_step next)
+{
+    if (e != NULL && group_find(e->core, e->command->group) != NULL) {
+        e->timer = timer_new(e->core->loop, on_glance_tick, e);
+        timer_start(e->timer, GLANCE_MS);
+    }
+    find_group(e, next, on_glanced);
+}
+
+bool errand_may(struct errand *e, enum roster_role least)
+{
+    if (group_me(e->group)->role < least) {
+        errand_fail(e, P2P_EACCES, NULL);
+        return false;
+    }
+    return true;
+}
+
+const struct roster_member *errand_member(struct errand *e)
+{
+    const struct roster_member *m;
+
+    if (e->command->user == NULL) {
+        errand_fail(e, P2P_EUSAGE, _("name a user"));
+        return NULL;
+    }
+    m = roster_find_name(group_roster(e->group), e->command->user);
+    if (m == NULL) {
+        errand_fail(e, P2P_ENOENT, "no such member");
+    }
+    return m;
+}
+
+void errand_act(struct errand *e, const struct act_order *order,
+                errand_step next)
+{
+    begin_write(e, next);
+    act_start(e->group, order, on_group, e);
+}
+
+void errand_go_on(void *errand)
+{
+    errand_resume(errand, 0, NULL);
+}
+
+void errand_certify(struct errand *e, errand_step next)
+{
+    e->next = next;
+    certify_members(e->core, e->group, errand_go_on, e);
+}
+
+/* ---- The tracker ------------------------------------------------------- */
+
+void errand_answered(void *errand, int code, const char *text, json_t *result)
+{
+    struct errand *e = errand;
+
+    json_decref(e->result);
+    e->result = json_incref(result);
+    errand_resume(e, code, text);
+}
+
+static void on_answer(void *arg, int code, const char *text, json_t *result)
+{
+    struct errand *e = arg;
+
+    if (code == 0 && e->pin[0] == '\0') { /* it stays with who has answered */
+        snprintf(e->pin, sizeof e->pin, "%s", session_pin(e->core->session));
+    }
+    errand_answered(e, code, text, result);
+}
+
+void errand_call(struct errand *e, const char *method, json_t *params,
+                 errand_step next)
+{
+    e->next = next;
+    session_call_to(e->core->session, e->pin, method, params, on_answer, e);
+}
+
+void errand_write(struct errand *e, const char *method, json_t *params,
+                  errand_step next)
+{
+    begin_write(e, next);
+    session_write(e->core->session, e->pin, method, params, on_answer, e);
+}
+
+static int take_page(void *arg, uint32_t from, struct entry **entries,
+                     size_t count, struct err *err)
+{
+    const struct errand *e = arg;
+
+    if (from == 0 && count == 0) {
+        return err_set(err, P2P_EPROTO, "%s", err_text(P2P_EPROTO));
+    }
+    return entries_append(e->history, entries, count, err);
+}
+
+void errand_read(struct errand *e, json_t *which, errand_step next)
+{
+    e->next = next;
+    history_free(e->history);
+    e->history = history_new();
+    entries_read(&(struct entries_setup){.session = e->core->session,
+                                         .pin = e->pin,
+                                         .port = e->core->port,
+                                         .which = which,
+                                         .take = take_page,
+                                         .on_end = on_answer,
+                                         .arg = e});
+}
+
+/* ---- What is slow on purpose ------------------------------------------- */
+
+static void on_unlocked(void *arg, int code, const char *text,
+                        const struct key *master)
+{
+    struct errand *e = arg;
+
+    if (code == 0) {
+        e->master = key_copy(master);
+    }
+    errand_resume(e, code, text);
+}
+
+void errand_unlock(struct errand *e, errand_step next)
+{
+    e->next = next;
+    if (e->command->secret == NULL) {
+        errand_fail(e, P2P_EPASSWORD, NULL);
+    } else {
+        login_unlock(e->core, e->command->secret, on_unlocked, e);
+    }
+}
+
+struct errand_job {
+    struct errand *errand;
+    char group[ENTRY_HASH_SIZE];
+    int code;
+};
+
+static void make_numbers(void *arg)
+{
+    struct errand_job *j = arg;
+
+    j->code = numbers_make(j->group, j->errand->person.id, j->errand->numbers);
+}
+
+static void on_numbers(void *arg)
+{
+    struct errand_job *j = arg;
+    struct errand *e = j->errand;
+    struct group *g = group_find_id(e->core, j->group);
+
+    if (j->code == 0 && g != NULL) {
+        group_set_note(g, "numbers", e->person.id, e->numbers);
+    }
+    errand_resume(e, j->code, NULL);
+    free(j);
+}
+
+static void drop_numbers(void *arg)
+{
+    struct errand_job *j = arg;
+
+    release(j->errand);
+    free(j);
+}
+
+void errand_numbers(struct errand *e, const char *group, errand_step next)
+{
+    const char *known =
+        e->group != NULL ? group_note(e->group, "numbers", e->person.id) : NULL;
+    struct errand_job *j;
+
+    if (known != NULL) {
+        snprintf(e->numbers, sizeof e->numbers, "%s", known);
+        next(e);
+        return;
+    }
+    j = mem_calloc(1, sizeof *j);
+    j->errand = e;
+    memcpy(j->group, group, sizeof j->group);
+    e->next = next;
+    disk_submit(e->core->port, &(struct disk_job){.work = make_numbers,
+                                                  .done = on_numbers,
+                                                  .drop = drop_numbers,
+                                                  .arg = j,
+                                                  .class = DISK_NORMAL});
+}

@@ -1,0 +1,123 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/front/command/exportcmd.h"
+
+#include <stdlib.h>
+
+#include "crypto/cert.h"
+#include "engine/core/state/core.h"
+#include "engine/group/history/certify.h"
+#include "engine/group/history/group.h"
+#include "engine/local/profile/profile.h"
+#include "trust/passkey.h"
+#include "util/clock.h"
+#include "util/err.h"
+#include "util/fd.h"
+#include "util/intl.h"
+#include "util/mem.h"
+
+enum { DAY = 86400 /* seconds */ };
+
+static int write_files(const struct core_request *r, const struct group *g,
+                       const struct cert *own, struct err *e)
+{
+    static const char *const names[] = {"key.pem", "cert.pem", "root.pem",
+                                        "passkey"};
+    char *key = key_to_pem(profile_key(r->core->profile));
+    char *cert = cert_to_pem(own);
+    char *pass = passkey_make(profile_key(r->core->profile), group_id(g));
+    const char *texts[] = {key, cert, group_root_pem(g), pass};
+    int rv = fd_make_dirs(r->path);
+
+    if (rv < 0) {
+        (void)err_set(e, rv, "%s: %s", r->path, _(err_text(rv)));
+    }
+    for (size_t i = 0; i < sizeof names / sizeof names[0] && rv == 0; i++) {
+        char *path = mem_printf("%s/%s", r->path, names[i]);
+
+        rv = profile_write_private(path, texts[i], e);
+        free(path);
+    }
+    mem_free_secret(key);
+    mem_free_secret(pass);
+    free(cert);
+    return rv;
+}
+
+/* `left`: seconds that the creator's signature lasts. */
+static char *describe(const struct group *g, int64_t left)
+{
+    const char *signer = certify_signer(g);
+    int days = (int)((left + DAY / 2) / DAY);
+
+    if (left > 0) {
+        return mem_printf(ngettext("Whoever has key.pem can act as you. Export "
+                                   "again within %d day.",
+                                   "Whoever has key.pem can act as you. Export "
+                                   "again within %d days.",
+                                   days),
+                          days);
+    }
+    if (signer != NULL) {
+        return mem_printf(_("Whoever has key.pem can act as you. libtorrent "
+                            "will refuse cert.pem: export again after the "
+                            "group's founder, %s, has been online."),
+                          signer);
+    }
+    return mem_strdup(
+        _("Whoever has key.pem can act as you. libtorrent will refuse "
+          "cert.pem: only the group's founder could sign it, and has left."));
+}
+
+static void answer(const struct core_request *r, const struct group *g)
+{
+    struct cert *own = certify_own(r->core, g);
+    char *text =
+        describe(g, own != NULL ? cert_not_after(own) - clock_wall() : 0);
+    struct err e = {0};
+    int rv;
+
+    if (own == NULL) {
+        own = cert_make_member(profile_key(r->core->profile), clock_wall());
+    }
+    rv = write_files(r, g, own, &e);
+    core_reply(r->core, r->request, rv, rv < 0 ? e.text : text);
+    cert_free(own);
+    free(text);
+}
+
+static void on_certified(void *arg)
+{
+    struct core_request *r = arg;
+    const struct group *g = group_find(r->core, r->group);
+
+    if (g != NULL) {
+        answer(r, g);
+    } else {
+        core_reply(r->core, r->request, P2P_ECANCELED, NULL);
+    }
+    core_request_free(r);
+}
+
+static void on_group(void *arg, int code, const char *text, struct group *g)
+{
+    struct core_request *r = arg;
+
+    if (code == 0) {
+        certify_members(r->core, g, on_certified, r);
+    } else {
+        core_reply(r->core, r->request, code, text);
+        core_request_free(r);
+    }
+}
+
+void exportcmd_member(struct core *c, const struct command *command)
+{
+    if (command->group == NULL || command->path == NULL) {
+        core_reply(c, command->request, P2P_EUSAGE,
+                   _("export_member needs a group and a directory"));
+        return;
+    }
+    group_need(c, command->group, on_group, core_request_new(c, command));
+}

@@ -1,0 +1,678 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/front/command/itemcmd.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/diary/receipt.h"
+#include "engine/core/session/session.h"
+#include "engine/core/state/core.h"
+#include "engine/core/state/inflight.h"
+#include "engine/front/command/downloadcmd.h"
+#include "engine/front/command/repair.h"
+#include "engine/group/catalog/catalog.h"
+#include "engine/group/history/route.h"
+#include "engine/local/disk/disk.h"
+#include "engine/local/index/index.h"
+#include "engine/local/store/removal.h"
+#include "engine/peers/server/server.h"
+#include "engine/sync/order/order_control.h"
+#include "engine/sync/place/places.h"
+#include "engine/sync/share/sharecmd.h"
+#include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/publication.h"
+#include "engine/sync/transfer/transfer.h"
+#include "engine/sync/transfer/transfer_choice.h"
+#include "engine/sync/transfer/transfer_heal.h"
+#include "engine/sync/transfer/transfer_names.h"
+#include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_receipt.h"
+#include "engine/sync/transfer/transfer_row.h"
+#include "engine/sync/transfer/transfer_update.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "engine/sync/transfer/undo.h"
+#include "msgq/leftout.h"
+#include "msgq/rowfeed.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/mem.h"
+
+/* ---- Files of a group -------------------------------------------------- */
+
+static void answer(void *arg, int code, const char *text)
+{
+    struct core_request *r = arg;
+
+    core_reply(r->core, r->request, code, text);
+    core_request_free(r);
+}
+
+static void on_files(void *arg, int code, const char *text,
+                     const struct catalog *k)
+{
+    struct core_request *r = arg;
+    struct rows rows;
+
+    if (k == NULL) {
+        answer(r, code, text);
+        return;
+    }
+    filelist_warn_if_old(r->core->files, r->group, r->request);
+    if (core_is_of_screen(r->core, r->request) &&
+        catalog_totals(k)->files > ROWFEED_PART) {
+        answer(r, 0, NULL); /* its feed brings them */
+        return;
+    }
+    filelist_fill(r->core->files, r->group,
+                  !core_is_of_screen(r->core, r->request), &rows);
+    core_reply_rows(r->core, r->request, &rows);
+    core_request_free(r);
+}
+
+/* Members may have stood in for the tracker. */
+static void on_fresh_files(void *arg, int code, const char *text,
+                           const struct catalog *k)
+{
+    const struct core_request *r = arg;
+
+    if (k != NULL && filelist_is_old(r->core->files, r->group)) {
+        answer(arg, P2P_ENOTRACKER, NULL);
+    } else {
+        on_files(arg, code, text, k);
+    }
+}
+
+void itemcmd_list_files(struct core *c, const struct command *command)
+{
+    if (command->group == NULL) {
+        core_reply(c, command->request, P2P_EUSAGE,
+                   _("list_files needs a group"));
+        return;
+    }
+    if (core_refuse_without_tracker(c, command->request)) {
+        return;
+    }
+    if ((command->options & COMMAND_OPTION_FRESH) != 0) {
+        filelist_ask(c->files, command->group, NULL, on_fresh_files,
+                     core_request_new(c, command));
+    } else {
+        filelist_ask_known(c->files, command->group, NULL, on_files,
+                           core_request_new(c, command));
+    }
+}
+
+void itemcmd_refresh_files(struct core *c)
+{
+    filelist_refresh(c->files);
+}
+
+/* ---- What is here ------------------------------------------------------ */
+
+/* What a "list" or "show_downloads" waits for: the server's newest numbers. */
+struct item_listing {
+    struct core *core;
+    uint64_t request;
+    bool shared; /* only what is offered, or would be if its files were fit */
+};
+
+static bool is_shared(struct core *c, const struct index_row *row)
+{
+    const struct transfer *t = row->transfer;
+
+    if (t != NULL && transfer_is_announced(t) && transfer_pieces_have(t) > 0) {
+        return true;
+    }
+    return (t != NULL ? transfer_was_complete(t)
+                      : row->state >= INDEX_COMPLETE) &&
+           transfer_row_state(c, row) != TRANSFER_STOPPED;
+}
+
+static void on_numbers(void *arg, const struct server_item_stats *items,
+                       size_t count, struct rows *peers)
+{
+    struct item_listing *l = arg;
+    const struct index_row *row;
+    struct rows rows;
+    size_t cursor = 0;
+
+    (void)peers;
+    transfer_tick_all(l->core, items, count);
+    rows_init(&rows, ROWS_TRANSFERS);
+    while ((row = index_next(l->core->index, NULL, &cursor)) != NULL) {
+        if ((!l->shared || is_shared(l->core, row)) &&
+            !transfer_update_hides(l->core, row)) {
+            transfer_row_fill_listed(
+                l->core, filelist_loaded(l->core->files, row->group), row,
+                rows_add(&rows));
+        }
+    }
+    sharecmd_fill_rows(l->core, &rows);
+    core_reply_rows(l->core, l->request, &rows);
+    core_ask_ended(l->core);
+    free(l);
+}
+
+static void reply_transfers(struct core *c, uint64_t request, bool shared);
+
+static void reply_all(struct transfer *t, uint64_t request)
+{
+    reply_transfers(transfer_core(t), request, false);
+}
+
+static void reply_shared(struct transfer *t, uint64_t request)
+{
+    reply_transfers(transfer_core(t), request, true);
+}
+
+/* Not before it is known what became of the files since the last run. */
+static void reply_transfers(struct core *c, uint64_t request, bool shared)
+{
+    struct item_listing *l;
+
+    if (transfer_wait_opened(c, request, shared ? reply_shared : reply_all)) {
+        return;
+    }
+    l = mem_calloc(1, sizeof *l);
+    l->core = c;
+    l->request = request;
+    l->shared = shared;
+    c->asks++;
+    server_ask_stats(c->server, NULL, on_numbers, l);
+}
+
+static void on_seen(void *arg)
+{
+    struct item_listing *l = arg;
+
+    if (l->core->is_stopping) {
+        core_reply(l->core, l->request, P2P_ECANCELED, _("p2ptui is stopping"));
+    } else {
+        reply_transfers(l->core, l->request, l->shared);
+    }
+    free(l);
+}
+
+static void reply_when_seen(struct item_listing l)
+{
+    places_when_seen(l.core, on_seen, mem_dup(&l, sizeof l));
+}
+
+void itemcmd_show_downloads(struct core *c, const struct command *command)
+{
+    reply_when_seen((struct item_listing){c, command->request, false});
+}
+
+void itemcmd_list(struct core *c, const struct command *command)
+{
+    reply_when_seen((struct item_listing){c, command->request, true});
+}
+
+/* The transfer a command names, or NULL after refusing. */
+static struct transfer *find(struct core *c, const struct command *command)
+{
+    struct transfer *t = NULL;
+    struct err e = {0};
+
+    if (command->name == NULL) {
+        core_reply(c, command->request, P2P_EUSAGE, err_text(P2P_EUSAGE));
+        return NULL;
+    }
+    if (transfer_find_named(c, command->group, command->name, &t, &e) < 0) {
+        core_reply(c, command->request, e.code, e.text);
+        return NULL;
+    }
+    return t;
+}
+
+static void add_report(struct rows *rows, const struct receipt_report *r)
+{
+    if (r->left_out != NULL) {
+        core_add_number(rows, "hidden_names", _("Hidden names"), r->hidden);
+        core_add_number(rows, "litter", _("Litter"), r->litter);
+        core_add_number(rows, "left_out_count", _("Left out in all"),
+                        r->left_out_count);
+        core_add_field(rows, LEFTOUT_KEY, _("Left out"), r->left_out);
+    }
+}
+
+void itemcmd_info(struct core *c, const struct command *command)
+{
+    struct index_row *ordered =
+        order_control_named(c, command->group, command->name);
+    struct transfer *t = ordered == NULL ? find(c, command) : NULL;
+    struct row_transfer row = {0};
+    struct rows holder, rows;
+
+    if (t == NULL && ordered == NULL) {
+        return;
+    }
+    rows_init(&holder, ROWS_TRANSFERS);
+    if (t != NULL) {
+        transfer_fill_row(t, rows_add(&holder));
+    } else {
+        transfer_row_fill(c, ordered, rows_add(&holder));
+    }
+    row = holder.transfers[0];
+    rows_init(&rows, ROWS_FIELDS);
+    core_add_field(&rows, "name", _("Name"), row.name);
+    core_add_field(&rows, "group", _("Group"), row.group);
+    core_add_field(&rows, "hash", _("Hash"), row.hash);
+    core_add_field(&rows, "path", _("Path"), row.path);
+    core_add_field(&rows, "state", _("State"), transfer_state_word(row.state));
+    if (row.reason != NULL) {
+        core_add_field(&rows, "cause", _("Cause"), row.cause);
+        core_add_field(&rows, "reason", _("Reason"), row.reason);
+    }
+    transfer_add_names(t, &row, &rows);
+    core_add_number(&rows, "size", _("Size"), row.size);
+    core_add_number(&rows, "have", _("Verified here"), row.have);
+    core_add_number(&rows, "piece_length", _("Piece length"), row.piece_length);
+    core_add_number(&rows, "pieces", _("Pieces"), row.piece_count);
+    core_add_number(&rows, "pieces_have", _("Pieces here"), row.pieces_have);
+    core_add_number(&rows, "peers", _("Peers"), row.peers);
+    core_add_number(&rows, "downloaded", _("Downloaded"), row.total_down);
+    core_add_number(&rows, "uploaded", _("Uploaded"), row.total_up);
+    core_add_number(&rows, "bad_blocks", _("Bad blocks refused"),
+                    row.bad_blocks);
+    if (t != NULL) {
+        transfer_names_add_fields(t, &rows);
+        add_report(&rows, transfer_receipt_report(t));
+    }
+    core_reply_rows(c, command->request, &rows);
+    rows_close(&holder);
+}
+
+void itemcmd_pieces(struct core *c, const struct command *command)
+{
+    struct transfer *t = find(c, command);
+
+    if (t != NULL) {
+        transfer_receipt_reply(t, command->request);
+    }
+}
+
+/* ---- Peers ------------------------------------------------------------- */
+
+static void on_served_peers(void *arg, const struct server_item_stats *items,
+                            size_t count, struct rows *peers)
+{
+    struct core_request *r = arg;
+    struct transfer *t = transfer_find(r->core, r->group, r->name);
+
+    (void)items;
+    (void)count;
+    if (t != NULL) {
+        transfer_get_peers(t, peers);
+    }
+    core_reply_rows(r->core, r->request, peers);
+    core_ask_ended(r->core);
+    core_request_free(r);
+}
+
+void itemcmd_peers(struct core *c, const struct command *command)
+{
+    struct transfer *t = find(c, command);
+
+    if (t != NULL) {
+        c->asks++;
+        server_ask_stats(c->server, transfer_hash(t), on_served_peers,
+                         core_request_new(c, command));
+    }
+}
+
+static void fill_holder(json_t *one, struct row_peer *p)
+{
+    json_t *best = json_array_get(json_object_get(one, "addresses"), 0);
+
+    p->letter = ' ';
+    p->user = core_json_text(one, "user");
+    p->address = mem_strdup(json_string_value(best));
+    p->is_seed = json_is_true(json_object_get(one, "seed"));
+    p->way = WAY_NONE;
+    p->load = -1;
+    p->rtt_ms = -1;
+}
+
+static void on_located(void *arg, int code, const char *text, json_t *result)
+{
+    struct core_request *r = arg;
+    struct rows rows;
+    json_t *one;
+    size_t i;
+
+    if (code != 0) {
+        core_reply(r->core, r->request, code, text);
+        core_request_free(r);
+        return;
+    }
+    rows_init(&rows, ROWS_PEERS);
+    json_array_foreach(json_object_get(result, "peers"), i, one)
+    {
+        fill_holder(one, rows_add(&rows));
+    }
+    core_reply_rows(r->core, r->request, &rows);
+    core_request_free(r);
+}
+
+static void on_item_to_locate(void *arg, int code, const char *text,
+                              const struct catalog *k)
+{
+    struct core_request *r = arg;
+    const struct catalog_file *f;
+    struct err e = {0};
+
+    if (code != 0) {
+        answer(r, code, text);
+    } else if ((f = catalog_find(k, r->name, &e)) == NULL) {
+        answer(r, e.code, e.text);
+    } else {
+        route_call(r->core, r->group, "swarm.locate",
+                   json_pack("{s:s,s:I}", "hash", f->hash, "piece",
+                             (json_int_t)strtoll(r->text, NULL, 10)),
+                   on_located, r);
+    }
+}
+
+void itemcmd_locate(struct core *c, const struct command *command)
+{
+    struct core_request *r;
+
+    if (command->group == NULL || command->name == NULL ||
+        command->number < 0) {
+        core_reply(c, command->request, P2P_EUSAGE,
+                   _("locate needs a group, a file and a piece number"));
+        return;
+    }
+    if (core_refuse_without_tracker(c, command->request)) {
+        return;
+    }
+    r = core_request_new(c, command);
+    free(r->text);
+    r->text = mem_printf("%lld", (long long)command->number);
+    filelist_ask(c->files, command->group, command->name, on_item_to_locate, r);
+}
+
+/* ---- Pause, stop, remove ----------------------------------------------- */
+
+/* Items that are being opened act, and are stored, only afterwards. */
+static void reply_opened(struct transfer *t, uint64_t request)
+{
+    if (!transfer_wait_opened(transfer_core(t), request, reply_opened)) {
+        core_reply(transfer_core(t), request, 0, NULL);
+    }
+}
+
+/* A command for all downloads; it stops at each that a worker must read. */
+struct for_all {
+    struct core *core;
+    void (*act)(struct transfer *t, uint64_t request);
+    uint64_t request;
+    size_t cursor;
+};
+
+static void each_transfer(void *arg)
+{
+    struct for_all *a = arg;
+    struct core *c = a->core;
+    struct index_row *row;
+
+    while ((row = index_next(c->index, NULL, &a->cursor)) != NULL) {
+        struct transfer *t;
+
+        if (row->transfer == NULL &&
+            (row->state != INDEX_INCOMPLETE || a->act == transfer_pause)) {
+            continue;
+        }
+        if (transfer_must_wait(c, row)) {
+            a->cursor--;
+            transfer_when_open(c, row, each_transfer, a);
+            return;
+        }
+        if ((t = transfer_of(c, row)) != NULL && !transfer_is_complete(t)) {
+            a->act(t, 0);
+        }
+    }
+    if (c->is_stopping) {
+        core_reply(c, a->request, P2P_ECANCELED, _("p2ptui is stopping"));
+    } else if (!transfer_wait_opened(c, a->request, reply_opened)) {
+        core_reply(c, a->request, 0, NULL);
+    }
+    free(a);
+}
+
+static void one_or_all(struct core *c, const struct command *command,
+                       void (*act)(struct transfer *t, uint64_t request))
+{
+    struct transfer *t;
+
+    if (command->name == NULL) {
+        const struct for_all all = {c, act, command->request, 0};
+
+        each_transfer(mem_dup(&all, sizeof all));
+        return;
+    }
+    t = find(c, command);
+    if (t != NULL) {
+        act(t, command->request);
+    }
+}
+
+void itemcmd_pause(struct core *c, const struct command *command)
+{
+    one_or_all(c, command, transfer_pause);
+}
+
+void itemcmd_resume(struct core *c, const struct command *command)
+{
+    one_or_all(c, command, transfer_resume);
+}
+
+void itemcmd_sequential(struct core *c, const struct command *command)
+{
+    one_or_all(c, command,
+               command->number == COMMAND_OFF ? transfer_choice_any_order
+                                              : transfer_choice_in_order);
+}
+
+/* Of a copy that is gone there is nothing to repair from. */
+static bool download_again(struct core *c, const struct transfer *t,
+                           uint64_t request)
+{
+    const struct index_row *row = index_get(c->index, transfer_hash(t));
+    struct command *again;
+
+    if (!row->is_away || row->is_unmounted || row->is_original) {
+        return false;
+    }
+    again = command_new(COMMAND_DOWNLOAD_FILE, request);
+    again->group = mem_strdup(row->group);
+    again->name = mem_strdup(row->name);
+    again->path = mem_printf(
+        "%s/%s", row->directory,
+        strcmp(row->file_name, row->name) != 0 ? row->file_name : "");
+    downloadcmd_run(c, again);
+    command_free(again);
+    return true;
+}
+
+void itemcmd_verify(struct core *c, const struct command *command)
+{
+    struct transfer *t = find(c, command);
+
+    if (t == NULL) {
+        return;
+    }
+    if ((command->options & COMMAND_OPTION_REPAIR) == 0) {
+        transfer_verify(t, command->request);
+    } else if (!download_again(c, t, command->request)) {
+        transfer_repair(t, command->request, repair_start);
+    }
+}
+
+void itemcmd_stop_share(struct core *c, const struct command *command)
+{
+    struct transfer *t = find(c, command);
+
+    if (t != NULL) {
+        transfer_stop(t, command->request);
+    }
+}
+
+static void on_item_to_withdraw(void *arg, int code, const char *text,
+                                const struct catalog *k)
+{
+    static const struct publication_ops ops = {.on_done = answer};
+    struct core_request *r = arg;
+    const struct catalog_file *f;
+    struct err e = {0};
+
+    if (code != 0 || inflight_is_canceled(r->core->inflight, r->request)) {
+        answer(r, code != 0 ? code : P2P_ECANCELED, text);
+        return;
+    }
+    f = catalog_find(k, r->name, &e);
+    if (e.code == P2P_EVERIFY) { /* what a former member left may go, too */
+        f = catalog_named(k, r->name);
+        f = f != NULL && f->check == CATALOG_SIGNED ? f : NULL;
+    }
+    if (f == NULL || publication_start(r->core, PUBLICATION_WITHDRAW, r->group,
+                                       (struct listing[]){catalog_listing(f)},
+                                       &ops, r, &e) == NULL) {
+        answer(r, e.code, e.text);
+    }
+}
+
+void itemcmd_unpublish(struct core *c, const struct command *command)
+{
+    if (command->group == NULL || command->name == NULL) {
+        core_reply(c, command->request, P2P_EUSAGE,
+                   _("unpublish needs a group and a file"));
+        return;
+    }
+    if (!core_refuse_without_tracker(c, command->request)) {
+        filelist_ask(c->files, command->group, command->name,
+                     on_item_to_withdraw, core_request_new(c, command));
+    }
+}
+
+void itemcmd_remove(struct core *c, const struct command *command)
+{
+    struct transfer *t = find(c, command);
+
+    if (t != NULL) {
+        transfer_remove_data(t, command->number == COMMAND_DELETE_ORIGINAL,
+                             command->request);
+        undo_soon(c->undo);
+    }
+}
+
+void itemcmd_forget(struct core *c, const struct command *command)
+{
+    struct index_row *row;
+    struct err e = {0};
+
+    if (command->name == NULL) {
+        core_reply(c, command->request, P2P_EUSAGE, err_text(P2P_EUSAGE));
+    } else if (transfer_row_choose(c, command->group, command->name, &row, &e) <
+               0) {
+        core_reply(c, command->request, e.code, e.text);
+    } else {
+        transfer_pool_forget(c, row, command->request);
+    }
+}
+
+static bool is_finished(struct core *c, const struct index_row *row)
+{
+    if (row->wish != INDEX_NOT_WANTED && !row->is_away &&
+        (row->wish == INDEX_NEWEST || transfer_update_hides(c, row))) {
+        return false; /* an update needs it */
+    }
+    return (row->is_away && !row->is_unmounted) ||
+           transfer_row_is_unreadable(row) ||
+           (row->state == INDEX_COMPLETE &&
+            transfer_row_state(c, row) == TRANSFER_STOPPED);
+}
+
+static void no_work(void *arg)
+{
+    (void)arg;
+}
+
+static void drop_request(void *arg)
+{
+    core_request_free(arg);
+}
+
+static void on_cleared(void *arg)
+{
+    const struct core_request *r = arg;
+
+    answer(arg, 0, r->text);
+}
+
+void itemcmd_clear(struct core *c, const struct command *command)
+{
+    struct index_row *row;
+    size_t cursor = 0;
+    unsigned count = order_control_clear(c);
+    struct core_request *r = core_request_new(c, command);
+
+    while ((row = index_next(c->index, NULL, &cursor)) != NULL) {
+        if (is_finished(c, row)) {
+            transfer_pool_forget(c, row, 0);
+            count++;
+        }
+    }
+    free(r->text);
+    r->text =
+        mem_printf(ngettext("%u file is forgotten; its data stays",
+                            "%u files are forgotten; their data stays", count),
+                   count);
+    /* In their lane, so that the answer follows the removals. */
+    disk_submit(c->port, &(struct disk_job){.work = no_work,
+                                            .done = on_cleared,
+                                            .drop = drop_request,
+                                            .arg = r,
+                                            .lane = removal_lane(),
+                                            .class = DISK_NORMAL});
+}
+
+/* ---- Peers, by order of the user --------------------------------------- */
+
+void itemcmd_announce(struct core *c, const struct command *command)
+{
+    struct transfer *t = find(c, command);
+
+    if (t == NULL || core_refuse_without_tracker(c, command->request)) {
+        return;
+    }
+    if (transfer_call_peers(t)) {
+        core_reply(c, command->request, 0, _("Asking for peers now"));
+    } else {
+        core_reply(c, command->request, P2P_EINVAL,
+                   _("it is not being downloaded, so no peers are needed"));
+    }
+}
+
+void itemcmd_drop_peer(struct core *c, const struct command *command)
+{
+    struct transfer *t = find(c, command);
+    char text[ERR_TEXT_MAX];
+
+    if (t == NULL) {
+        return;
+    }
+    if (command->user == NULL || !transfer_drop_user(t, command->user)) {
+        snprintf(text, sizeof text, _("%s is not connected for this file"),
+                 command->user != NULL ? command->user : "?");
+        core_reply(c, command->request, P2P_ENOENT, text);
+        return;
+    }
+    snprintf(text, sizeof text,
+             _("%s is disconnected, and may reconnect in 10 minutes"),
+             command->user);
+    core_reply(c, command->request, 0, text);
+}

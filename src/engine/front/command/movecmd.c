@@ -1,0 +1,206 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/front/command/movecmd.h"
+
+#include <string.h>
+
+#include "engine/core/session/entries.h"
+#include "engine/core/state/login.h"
+#include "engine/front/command/errand.h"
+#include "engine/front/command/trackercmd.h"
+#include "engine/group/history/hostline.h"
+#include "engine/sync/transfer/upkeep.h"
+#include "trust/history.h"
+#include "util/hex.h"
+#include "util/intl.h"
+#include "util/mem.h"
+
+bool movecmd_is_declined(const struct group *g)
+{
+    return group_note(g, "host", "declined") != NULL;
+}
+
+static void tell_moved(struct errand *e)
+{
+    errand_end(
+        e, 0,
+        e->trouble.code == 0
+            ? _("%s uses the tracker %s now. Its members follow automatically.")
+            : _("%s uses the tracker %s now. Its members follow when they "
+                "connect to a member who knows this, or with an invitation."),
+        e->command->group, session_address_at(e->core->session, e->pin));
+}
+
+static void wait_for_files(struct errand *e)
+{
+    e->next = tell_moved;
+    upkeep_wait(e->core->upkeep, errand_go_on, e);
+}
+
+static void arrive(struct errand *e)
+{
+    errand_open(e, wait_for_files);
+}
+
+/* A line, an address, or the host of a tracker in the list. */
+static int read_target(const struct errand *e, struct invitation *out,
+                       struct err *err)
+{
+    const struct session *s = e->core->session;
+    const char *text = e->command->text != NULL ? e->command->text : "";
+    const char *pin = session_pin_of(s, text);
+
+    if (contact_is_line(text)) {
+        return invitation_find(text, out, err);
+    }
+    if (pin != NULL && strchr(text, ':') == NULL &&
+        strcmp(text, session_host_at(s, pin)) == 0) {
+        text = session_address_at(s, pin); /* with its port */
+    }
+    out->tracker_count = 1;
+    return contact_parse_tracker(text, out->trackers, err);
+}
+
+static bool is_own(const struct errand *e, const char *pin)
+{
+    char own[2 * INVITATION_HALF + 1];
+
+    hex_encode(e->line.pin, sizeof e->line.pin, own);
+    return strncmp(pin, own, strlen(own)) == 0;
+}
+
+static void sign(struct errand *e)
+{
+    char addresses[INVITATION_HOSTS][CONTACT_HOST_MAX + 16];
+    struct act_order order = {.act = ENTRY_MEET,
+                              .argument = {e->pin},
+                              .refuge = e->trouble.code != 0 ? e->pin : NULL};
+
+    if (!is_own(e, e->pin)) {
+        (void)read_target(e, &e->line, NULL);
+    }
+    for (int i = 0; i < e->line.tracker_count; i++) {
+        contact_format(&e->line.trackers[i], addresses[i], sizeof addresses[i]);
+        order.argument[i + 1] = addresses[i];
+    }
+    errand_act(e, &order, arrive);
+}
+
+/* `round` entries are there. */
+static void bring_history(struct errand *e)
+{
+    const struct history *h = group_history(e->group);
+    uint32_t count = h->roster->count - e->round;
+    json_t *params;
+
+    if (e->round >= h->roster->count) {
+        sign(e);
+        return;
+    }
+    params = entries_pack(e->group_id, e->round, h->entries + e->round, &count);
+    json_object_set_new(params, "hidden",
+                        json_boolean(group_is_hidden(e->group)));
+    e->round += count;
+    errand_write(e, "group.write", params, bring_history);
+}
+
+static void on_account(void *arg, int code, const char *text, struct rows *note)
+{
+    (void)note;
+    errand_resume(arg, code, text);
+}
+
+static void log_in(struct errand *e)
+{
+    const struct group *namesake =
+        route_group(e->core, e->pin, group_roster(e->group)->name);
+
+    if (namesake != NULL && namesake != e->group) {
+        errand_end(e, P2P_EEXIST,
+                   _("you are in another group of this name there: %s"),
+                   group_name(namesake));
+        return;
+    }
+    e->next = bring_history;
+    login_ensure(e->core, e->pin, e->command, on_account, e);
+}
+
+static void on_visited(void *arg, int code, const char *text)
+{
+    struct errand *e = arg;
+
+    if (code != 0 && code != P2P_ECANCELED && e->person.name[0] != '\0') {
+        errand_end(e, code,
+                   _("%s offers no tracker that the group can reach now, and "
+                     "no tracker of that name answers"),
+                   e->person.name);
+    } else {
+        errand_resume(e, code, text);
+    }
+}
+
+static void visit(struct errand *e)
+{
+    struct invitation to;
+    struct err err = {0};
+
+    e->next = log_in;
+    if (read_target(e, &to, &err) < 0) {
+        errand_fail(e, err.code, err.text);
+    } else if (contact_is_line(e->command->text)) {
+        trackercmd_visit(e->core, &to, e->pin, errand_resume, e);
+    } else {
+        trackercmd_visit_address(e->core, to.trackers, e->pin, on_visited, e);
+    }
+}
+
+/* Without an offer the name is that of a host, which may be the same. */
+static void on_offers(void *arg, int code, const char *text, json_t *result)
+{
+    struct errand *e = arg;
+    const struct group *g = group_find_id(e->core, e->group_id);
+    char line[INVITATION_MAX];
+
+    (void)text;
+    if (code == 0 && g != NULL &&
+        hostline_find(g, result, e->person.name, line) != NULL) {
+        mem_set_string(&e->command->text, line);
+    }
+    errand_go_on(e);
+}
+
+static void find_tracker(struct errand *e)
+{
+    const struct roster *r = group_roster(e->group);
+    const char *name = e->command->text;
+    const struct roster_member *m =
+        name != NULL ? roster_find_name(r, name) : NULL;
+
+    if (!errand_may(e, ROSTER_ADMIN)) {
+        return;
+    }
+    if (m == NULL || e->trouble.code != 0 ||
+        session_pin_of(e->core->session, name) != NULL) {
+        visit(e);
+    } else if (m == group_me(e->group) && is_own(e, group_pin(e->group))) {
+        group_set_note(e->group, "host", "declined", "yes");
+        errand_end(e, 0, _("%s stays on this computer."), e->command->group);
+    } else {
+        e->person = m->card;
+        e->next = visit;
+        session_call_to(e->core->session, e->pin, "group.hosts",
+                        json_pack("{s:s}", "group", r->name), on_offers, e);
+    }
+}
+
+void movecmd_run(struct core *c, const struct command *command,
+                 const struct invitation *own)
+{
+    struct errand *e = errand_about_group(c, command);
+
+    if (e != NULL && own != NULL) {
+        e->line = *own;
+    }
+    errand_view(e, find_tracker);
+}

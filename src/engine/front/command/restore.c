@@ -1,0 +1,193 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/front/command/restore.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/state/core.h"
+#include "engine/group/history/group.h"
+#include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/scan/share.h"
+#include "engine/local/store/item.h"
+#include "engine/sync/order/inquiry.h"
+#include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_row.h"
+#include "net/loop.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+struct restore {
+    struct core *core;
+    struct map *lost; /* hash -> struct lost */
+    struct timer *soon;
+};
+
+struct lost {
+    struct restore *all;
+    uint8_t hash[INDEX_HASH];
+    bool is_asked;
+    struct share *hashing; /* NULL until the one try; ended after that */
+};
+
+static bool is_lost(const struct index_row *row)
+{
+    return row != NULL && transfer_row_is_unreadable(row);
+}
+
+static void on_open(void *arg)
+{
+    struct lost *l = arg;
+    struct core *c = l->all->core;
+    const struct index_row *row =
+        c->is_stopping ? NULL : index_get(c->index, l->hash);
+
+    if (row != NULL && row->transfer != NULL) {
+        core_notice(c, NOTICE_DONE, row->group, row->name,
+                    _("The record of %s in group %s was damaged, and is "
+                      "restored"),
+                    row->name, row->group);
+        free(map_remove(l->all->lost, l->hash, sizeof l->hash));
+    }
+}
+
+/* Takes `m`. If that was not all that it lacked, it is not asked for again. */
+static void restore(struct lost *l, struct manifest *m)
+{
+    struct core *c = l->all->core;
+    struct index_row *row = index_get(c->index, l->hash);
+
+    l->is_asked = m != NULL && memcmp(m->hash, l->hash, sizeof l->hash) == 0;
+    if (l->is_asked && is_lost(row) && !c->is_stopping) {
+        item_save_manifest(profile_db(c->profile), m);
+        transfer_when_open(c, row, on_open, l);
+    }
+    manifest_free(m);
+}
+
+static void on_progress(void *arg, uint64_t done, uint64_t total)
+{
+    const struct lost *l = arg;
+
+    (void)done;
+    (void)total;
+    if (l->all->core->is_stopping) {
+        share_cancel(l->hashing);
+    }
+}
+
+static void on_hashed(void *arg, int code, const char *why, struct manifest *m,
+                      struct storage_stamp *stamps)
+{
+    (void)code;
+    (void)why;
+    free(stamps);
+    restore(arg, m);
+}
+
+/* Unchanged files give the same manifest. Nothing is published. */
+static void hash_again(struct lost *l, const struct index_row *row,
+                       const struct group *g)
+{
+    static const struct share_ops ops = {.on_progress = on_progress,
+                                         .on_done = on_hashed};
+    struct core *c = l->all->core;
+    char *path = mem_printf("%s/%s", row->directory, row->file_name);
+    /* The next start deletes it. */
+    char *leaves = mem_printf("%s/leaves-%p.new", c->state_dir, (void *)l);
+
+    l->hashing = share_start(
+        &(struct share_setup){.port = c->port,
+                              .path = path,
+                              .name = row->is_origin ? row->name : NULL,
+                              .root_pem = group_root_pem(g),
+                              .piece_length = row->piece_length,
+                              .keeps_litter = row->litter == 0,
+                              .leaves_path = leaves,
+                              .ops = &ops,
+                              .arg = l});
+    free(leaves);
+    free(path);
+}
+
+static void on_manifest(void *arg, int code, const char *text,
+                        struct manifest *m)
+{
+    struct lost *l = arg;
+    struct core *c = l->all->core;
+    const struct index_row *row =
+        c->is_stopping ? NULL : index_get(c->index, l->hash);
+    const struct group *g =
+        is_lost(row) ? group_find_id(c, row->group_id) : NULL;
+
+    (void)text;
+    if (code < 0 && g != NULL && row->have == row->size && l->hashing == NULL) {
+        hash_again(l, row, g);
+    } else {
+        restore(l, m);
+    }
+}
+
+static void ask_all(void *arg)
+{
+    struct restore *r = arg;
+    struct listing listing;
+    size_t cursor = 0;
+    struct lost *l;
+
+    while (!r->core->is_stopping &&
+           (l = map_next(r->lost, &cursor, NULL, NULL)) != NULL) {
+        const struct index_row *row = index_get(r->core->index, l->hash);
+
+        if (!l->is_asked && is_lost(row)) {
+            l->is_asked = true;
+            indexrow_listing(row, &listing);
+            inquiry_start(r->core, &listing, on_manifest, l);
+        }
+    }
+}
+
+void restore_retry(struct restore *r)
+{
+    if (map_count(r->lost) > 0) {
+        timer_start(r->soon, 0);
+    }
+}
+
+static void on_row(void *arg, const struct index_row *row, bool is_removed)
+{
+    struct restore *r = arg;
+
+    if (is_removed || !is_lost(row)) {
+        return;
+    }
+    if (map_get(r->lost, row->hash, sizeof row->hash) == NULL) {
+        struct lost *l = mem_calloc(1, sizeof *l);
+
+        l->all = r;
+        memcpy(l->hash, row->hash, sizeof l->hash);
+        map_put(r->lost, l->hash, sizeof l->hash, l);
+    }
+    restore_retry(r);
+}
+
+struct restore *restore_new(struct core *c)
+{
+    struct restore *r = mem_alloc(sizeof *r);
+
+    *r = (struct restore){c, map_new(), timer_new(c->loop, ask_all, r)};
+    index_observe(c->index, on_row, r);
+    return r;
+}
+
+void restore_free(struct restore *r)
+{
+    index_unobserve(r->core->index, r);
+    timer_free(r->soon);
+    map_free(r->lost, free);
+    free(r);
+}

@@ -1,0 +1,220 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/front/copies/copylist.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/state/inflight.h"
+#include "engine/front/command/errand.h"
+#include "engine/group/catalog/catalog.h"
+#include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
+#include "engine/sync/place/places.h"
+#include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_row.h"
+#include "trust/lines.h"
+#include "util/clock.h"
+#include "util/mem.h"
+
+struct copy_query {
+    struct errand *errand;
+    struct rows files; /* ROWS_FILES with name, hash and seeders */
+    size_t done;
+    bool is_old; /* the tracker knows only who is online */
+};
+
+struct index_row *copylist_own(struct core *c, const char *hash)
+{
+    struct index_row *row = hash != NULL ? index_get_hex(c->index, hash) : NULL;
+
+    return row != NULL && transfer_row_is_whole(row) && row->run == INDEX_RUN
+               ? row
+               : NULL;
+}
+
+bool copylist_add(struct core *c, struct rows *rows, const char *group,
+                  const char *name, json_t *copy)
+{
+    const struct group *g = group_find(c, group);
+    const char *own = profile_computer(c->profile);
+    const char *user = copy != NULL
+                           ? json_string_value(json_object_get(copy, "user_id"))
+                           : profile_user_id(c->profile);
+    const char *id = copy != NULL
+                         ? json_string_value(json_object_get(copy, "computer"))
+                         : own;
+    const struct roster_member *m =
+        g != NULL && user != NULL ? roster_find(group_roster(g), user) : NULL;
+    const bool is_online = !json_is_false(json_object_get(copy, "online"));
+
+    if (m == NULL || (id != NULL && !lines_is_hex(id, strlen(own))) ||
+        (copy != NULL && m == group_me(g) && text_equal(id, own))) {
+        return false;
+    }
+    *(struct row_copy *)rows_add(rows) = (struct row_copy){
+        .group = mem_strdup(group),
+        .name = mem_strdup(name),
+        .user = mem_strdup(m->card.name),
+        .computer = mem_strdup(id),
+        .heard = is_online ? clock_wall() : core_json_integer(copy, "heard"),
+        .is_online = is_online,
+        .is_own = copy == NULL};
+    return true;
+}
+
+static void end(struct copy_query *q, int code, const char *text)
+{
+    if (code == 0) {
+        errand_done(q->errand);
+    } else {
+        errand_fail(q->errand, code, text);
+    }
+    rows_close(&q->files);
+    free(q);
+}
+
+/* The next file is done. Seeders at a tracker of 0.1 count once for each user.
+ */
+static void take_file(struct copy_query *q, const json_t *copies)
+{
+    const struct row_file *f = &q->files.files[q->done++];
+    struct errand *e = q->errand;
+    json_t *users = json_object();
+
+    if (copylist_own(e->core, f->hash) != NULL) {
+        (void)copylist_add(e->core, &e->rows, e->command->group, f->name, NULL);
+    }
+    for (size_t i = 0; i < json_array_size(copies); i++) {
+        json_t *one = json_array_get(copies, i);
+        const char *user = json_string_value(json_object_get(one, "user_id"));
+
+        if (!q->is_old || (json_is_true(json_object_get(one, "seed")) &&
+                           user != NULL && !json_object_get(users, user))) {
+            json_object_set_new(users, user, json_true());
+            (void)copylist_add(e->core, &e->rows, e->command->group, f->name,
+                               one);
+        }
+    }
+    json_decref(users);
+}
+
+static void ask(struct copy_query *q);
+
+static void on_answer(void *arg, int code, const char *text, json_t *result)
+{
+    struct copy_query *q = arg;
+    const json_t *page = json_object_get(result, "copies");
+    const struct errand *e = q->errand;
+
+    if (inflight_is_canceled(e->core->inflight, e->command->request)) {
+        code = P2P_ECANCELED;
+    } else if (code == P2P_ENOTSUP && !q->is_old) {
+        q->is_old = true;
+        code = 0;
+    } else if (q->is_old && (code == 0 || code == P2P_ENOENT)) {
+        take_file(q, json_object_get(result, "peers"));
+        code = 0;
+    } else if (code == 0 && json_array_size(page) == 0) {
+        code = P2P_EPROTO;
+    }
+    if (code != 0) {
+        end(q, code, text);
+        return;
+    }
+    for (size_t i = 0; i < json_array_size(page) && q->done < q->files.count;
+         i++) {
+        take_file(q, json_array_get(page, i));
+    }
+    ask(q);
+}
+
+static void ask(struct copy_query *q)
+{
+    const struct row_file *files = q->files.files;
+    const struct core *c = q->errand->core;
+    const char *group = q->errand->command->group;
+    json_t *hashes;
+
+    while (q->is_old && q->done < q->files.count &&
+           files[q->done].seeders == 0) {
+        take_file(q, NULL);
+    }
+    if (q->done == q->files.count || c->is_stopping) {
+        end(q, c->is_stopping ? P2P_ECANCELED : 0, NULL);
+    } else if (q->is_old) {
+        route_call(
+            c, group, "swarm.locate",
+            json_pack("{s:s,s:i}", "hash", files[q->done].hash, "piece", 0),
+            on_answer, q);
+    } else {
+        hashes = json_array();
+        for (size_t i = q->done;
+             i < q->files.count && i < q->done + COPYLIST_PAGE; i++) {
+            json_array_append_new(hashes, json_string(files[i].hash));
+        }
+        route_call(c, group, "copy.list",
+                   json_pack("{s:s,s:o}", "group", group, "hashes", hashes),
+                   on_answer, q);
+    }
+}
+
+static void add_file(struct copy_query *q, const struct catalog *k,
+                     const struct catalog_file *f)
+{
+    const struct listing l = catalog_listing(f);
+
+    *(struct row_file *)rows_add(&q->files) = (struct row_file){
+        .name = transfer_row_label(q->errand->core, k,
+                                   q->errand->command->group, &l, f->publisher),
+        .hash = mem_strdup(f->hash),
+        .seeders = f->piece_count > 0 ? f->seeders : 0};
+}
+
+static void on_listed(void *arg, int code, const char *text,
+                      const struct catalog *k)
+{
+    struct copy_query *q = arg;
+    const char *name = q->errand->command->name;
+    const struct catalog_file *f = NULL;
+    struct err e = {0};
+    size_t cursor = 0;
+
+    if (code != 0 ||
+        (name != NULL && (f = catalog_find(k, name, &e)) == NULL)) {
+        end(q, code != 0 ? code : e.code, code != 0 ? text : e.text);
+        return;
+    }
+    if (f != NULL) {
+        add_file(q, k, f);
+    }
+    while (name == NULL && (f = catalog_next(k, &cursor)) != NULL) {
+        if (f->publisher != NULL) {
+            add_file(q, k, f);
+        }
+    }
+    rows_sort(&q->files, "name");
+    ask(q);
+}
+
+static void begin(struct errand *e)
+{
+    struct copy_query *q = mem_calloc(1, sizeof *q);
+
+    q->errand = e;
+    rows_init(&q->files, ROWS_FILES);
+    rows_init(&e->rows, ROWS_COPIES);
+    filelist_ask(e->core->files, e->command->group, e->command->name, on_listed,
+                 q);
+}
+
+void copylist_run(struct core *c, const struct command *command)
+{
+    struct errand *e = errand_about_group(c, command);
+
+    if (e != NULL) {
+        e->next = begin;
+        places_when_seen(c, errand_go_on, e);
+    }
+}

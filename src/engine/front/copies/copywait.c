@@ -1,0 +1,368 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/front/copies/copywait.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "crypto/random.h"
+#include "engine/core/state/core.h"
+#include "engine/core/state/inflight.h"
+#include "engine/front/copies/copylist.h"
+#include "engine/group/catalog/catalog.h"
+#include "engine/group/history/group.h"
+#include "engine/group/history/route.h"
+#include "engine/local/index/index.h"
+#include "engine/sync/place/places.h"
+#include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_row.h"
+#include "net/loop.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/mem.h"
+
+enum { TICKET_RANDOM = 8, TICKET_SIZE = 48 };
+
+struct copywait {
+    struct core *core;
+    struct command *command;
+    copywait_ahead_fn is_ahead;
+    char hash[CARD_HASH_SIZE]; /* of the newest version */
+    char ticket[TICKET_SIZE];  /* the request and a secret; new with the hash */
+    json_t *known;             /* keys: user id and computer; "" is this one */
+    struct rows rows;          /* of these */
+    struct timer *timer;
+    int64_t pause_ms;
+    int64_t moved_ms; /* when `uploaded` changed last */
+    uint64_t uploaded;
+    bool is_looking, is_asking, has_told_absence;
+};
+
+/* A look at the disk, for a ticket of this computer or another. */
+struct copy_look {
+    struct core *core;
+    json_t *question; /* as in copy.asked; without "user_id" if it is ours */
+};
+
+static const char *text_of(json_t *object, const char *key)
+{
+    const char *text = json_string_value(json_object_get(object, key));
+
+    return text != NULL ? text : "";
+}
+
+static size_t goal_of(const struct copywait *w)
+{
+    return w->command->number > 0 ? (size_t)w->command->number : COPYWAIT_GOAL;
+}
+
+static void end(struct copywait *w, int code, const char *text)
+{
+    struct core *c = w->core;
+
+    filelist_forget(c->files, w);
+    session_forget(c->session, w);
+    if (code == 0) {
+        core_reply_rows(c, w->command->request, &w->rows);
+    } else {
+        core_reply(c, w->command->request, code, text);
+        rows_close(&w->rows);
+    }
+    timer_free(w->timer);
+    json_decref(w->known);
+    command_free(w->command);
+    free(w);
+}
+
+static void cancel(void *owner)
+{
+    struct copywait *w = owner;
+    char *text = mem_printf(_("computers that confirmed %s: %zu of %zu"),
+                            w->command->name, w->rows.count, goal_of(w));
+
+    end(w, P2P_ECANCELED, text);
+    free(text);
+}
+
+/* The wait that this answer is meant for, or NULL. */
+static struct copywait *wait_of(const struct core *c, json_t *answer)
+{
+    const char *ticket = text_of(answer, "ticket");
+    struct copywait *w =
+        inflight_owner(c->inflight, strtoull(ticket, NULL, 10), cancel);
+
+    return w != NULL && strcmp(w->ticket, ticket) == 0 &&
+                   strcmp(w->hash, text_of(answer, "hash")) == 0
+               ? w
+               : NULL;
+}
+
+static size_t count_of_user(const struct copywait *w, const char *user_id)
+{
+    const char *key;
+    json_t *value;
+    size_t count = 0;
+
+    json_object_foreach(w->known, key, value)
+    {
+        count += strncmp(key, user_id, CARD_ID_SIZE - 1) == 0;
+    }
+    return count;
+}
+
+/* `copy` is NULL for this computer. */
+static void confirm(struct copywait *w, json_t *copy)
+{
+    const char *user_id = text_of(copy, "user_id");
+    char *key = mem_printf("%s%s", user_id, text_of(copy, "computer"));
+
+    if (json_object_get(w->known, key) == NULL &&
+        count_of_user(w, user_id) < COPYWAIT_OF_USER &&
+        copylist_add(w->core, &w->rows, w->command->group, w->command->name,
+                     copy)) {
+        json_object_set_new(w->known, key, json_true());
+    }
+    free(key);
+    if (w->rows.count >= goal_of(w)) {
+        end(w, 0, NULL);
+    }
+}
+
+void copywait_confirmed(struct core *c, json_t *params)
+{
+    struct copywait *w = wait_of(c, params);
+
+    if (w != NULL) {
+        confirm(w, params);
+    }
+}
+
+/* ---- Looking at the disk ------------------------------------------------ */
+
+static void on_sent(void *arg, int code, const char *text, json_t *result)
+{
+    (void)arg; /* the waiter asks again */
+    (void)code;
+    (void)text;
+    (void)result;
+}
+
+static void on_look(void *arg, enum place_state state, const char *why)
+{
+    struct copy_look *l = arg;
+    struct core *c = l->core;
+    const struct index_row *row =
+        c->is_stopping ? NULL : copylist_own(c, text_of(l->question, "hash"));
+    const struct group *g = row != NULL ? group_find(c, row->group) : NULL;
+    const bool is_whole = g != NULL && state == PLACE_HERE &&
+                          transfer_row_state(c, row) == TRANSFER_SHARING;
+    const bool is_ours = json_object_get(l->question, "user_id") == NULL;
+    struct copywait *w =
+        is_ours && !c->is_stopping ? wait_of(c, l->question) : NULL;
+
+    (void)why;
+    if (w != NULL) {
+        w->is_looking = false;
+    }
+    if (is_whole && w != NULL) {
+        confirm(w, NULL);
+    } else if (is_whole && !is_ours) {
+        (void)session_call_all(c->session, group_pin(g), "copy.confirm",
+                               json_incref(l->question), on_sent, NULL);
+    }
+    json_decref(l->question);
+    free(l);
+}
+
+/* False when there is nothing to look at. */
+static bool look(struct core *c, const char *hash, const char *ticket,
+                 const char *asker)
+{
+    struct index_row *row = c->is_stopping ? NULL : copylist_own(c, hash);
+    struct copy_look l = {.core = c};
+
+    if (row != NULL) {
+        l.question = json_pack("{s:s,s:s,s:s*}", "hash", hash, "ticket", ticket,
+                               "user_id", asker);
+        places_look(c, row, on_look, mem_dup(&l, sizeof l));
+    }
+    return row != NULL;
+}
+
+void copywait_asked(struct core *c, json_t *params)
+{
+    if (strlen(text_of(params, "ticket")) < TICKET_SIZE &&
+        strlen(text_of(params, "user_id")) < CARD_ID_SIZE &&
+        places_count_looks(c, on_look) < COPYWAIT_LOOKS) {
+        (void)look(c, text_of(params, "hash"), text_of(params, "ticket"),
+                   text_of(params, "user_id"));
+    }
+}
+
+/* ---- Rounds ------------------------------------------------------------- */
+
+/* A tracker that is away may come back. */
+static void on_asked(void *arg, int code, const char *text, json_t *result)
+{
+    struct copywait *w = arg;
+
+    (void)text;
+    (void)result;
+    w->is_asking = false;
+    if (code == P2P_ENOTSUP &&
+        (goal_of(w) > 1 || !copylist_own(w->core, w->hash))) {
+        end(w, code,
+            _("the tracker is too old to have copies confirmed; 'copies' "
+              "shows who is online with the file"));
+    }
+}
+
+static void start_over(struct copywait *w, const char *hash)
+{
+    char secret[2 * TICKET_RANDOM + 1];
+
+    random_hex(TICKET_RANDOM, secret);
+    (void)snprintf(w->ticket, sizeof w->ticket, "%" PRIu64 "-%s",
+                   w->command->request, secret);
+    memcpy(w->hash, hash, sizeof w->hash);
+    json_object_clear(w->known);
+    rows_close(&w->rows);
+    rows_init(&w->rows, ROWS_COPIES);
+    w->is_looking = false;
+    w->pause_ms = COPYWAIT_FIRST_MS;
+    w->moved_ms = loop_now_ms(w->core->loop);
+}
+
+/* Once for each absence; this computer's own copy needs no tracker. */
+static void tell_absence(struct copywait *w)
+{
+    struct core *c = w->core;
+    const char *group = w->command->group;
+    const bool is_absent =
+        !route_is_open(c, group) || filelist_is_old(c->files, group);
+
+    if (is_absent && !w->has_told_absence &&
+        (goal_of(w) > 1 || !copylist_own(c, w->hash))) {
+        core_notice(c, NOTICE_WARNING, group, w->command->name,
+                    _("Waiting for the tracker to have the copies of %s "
+                      "confirmed: %s"),
+                    w->command->name, route_absence(c, group));
+    }
+    w->has_told_absence = is_absent;
+}
+
+/* The tracker may still lack a version that was shared without it. */
+static bool has_later_original(const struct core *c,
+                               const struct catalog_file *f)
+{
+    const struct listing l = catalog_listing(f);
+    const struct index_row *row = NULL;
+
+    do {
+        row = index_version(c->index, l.group, l.by, l.name, row);
+    } while (row != NULL && !(row->is_original && row->serial > l.serial &&
+                              row != index_listed(c->index, &l)));
+    return row != NULL;
+}
+
+/* Downloads cannot finish when a file that is held back has lost its published
+ * content before anybody had it. The original is one of the leechers then. */
+static bool has_stalled(struct copywait *w, const struct catalog_file *f)
+{
+    struct core *c = w->core;
+    const struct index_row *row = index_get_hex(c->index, f->hash);
+    struct rows rows;
+
+    if (row == NULL || f->seeders > 0 || f->leechers < 2 ||
+        !w->is_ahead(c, row)) {
+        w->moved_ms = loop_now_ms(c->loop);
+        return false;
+    }
+    rows_init(&rows, ROWS_TRANSFERS);
+    transfer_row_fill(c, row, rows_add(&rows));
+    if (rows.transfers->total_up != w->uploaded) {
+        w->uploaded = rows.transfers->total_up;
+        w->moved_ms = loop_now_ms(c->loop);
+    }
+    rows_close(&rows);
+    return loop_now_ms(c->loop) - w->moved_ms > COPYWAIT_STALL_MS;
+}
+
+static void ask_holders(struct copywait *w)
+{
+    const struct index_row *row = index_get_hex(w->core->index, w->hash);
+
+    if (!w->is_asking) {
+        w->is_asking = true;
+        route_call(w->core, w->command->group, "copy.ask",
+                   json_pack("{s:s,s:s,s:o}", "hash", w->hash, "ticket",
+                             w->ticket, "known", json_copy(w->known)),
+                   on_asked, w);
+    }
+    if (row != NULL && w->is_ahead(w->core, row)) {
+        confirm(w, NULL);
+    } else if (!w->is_looking && json_object_get(w->known, "") == NULL) {
+        w->is_looking = look(w->core, w->hash, w->ticket, NULL);
+    }
+}
+
+static void on_listed(void *arg, int code, const char *text,
+                      const struct catalog *k)
+{
+    struct copywait *w = arg;
+    struct err e = {0};
+    const struct catalog_file *f =
+        code == 0 ? catalog_find(k, w->command->name, &e) : NULL;
+
+    if (f == NULL) {
+        end(w, code != 0 ? code : e.code, code != 0 ? text : e.text);
+        return;
+    }
+    if (strcmp(w->hash, f->hash) != 0) {
+        start_over(w, f->hash);
+    }
+    if (has_stalled(w, f)) {
+        end(w, P2P_EBUSY,
+            _("nobody can get a whole copy while a file keeps changing; close "
+              "it, or list it in .p2pignore"));
+        return;
+    }
+    tell_absence(w);
+    timer_start(w->timer, w->pause_ms);
+    w->pause_ms *= w->pause_ms < COPYWAIT_PAUSE_MS ? 2 : 1;
+    if (!has_later_original(w->core, f)) {
+        ask_holders(w);
+    }
+}
+
+static void on_round(void *arg)
+{
+    struct copywait *w = arg;
+
+    filelist_ask_known(w->core->files, w->command->group, w->command->name,
+                       on_listed, w);
+}
+
+void copywait_run(struct core *c, const struct command *command,
+                  copywait_ahead_fn is_ahead)
+{
+    struct copywait *w = mem_alloc(sizeof *w);
+
+    *w = (struct copywait){.core = c,
+                           .command = command_copy(command),
+                           .is_ahead = is_ahead,
+                           .known = json_object(),
+                           .timer = timer_new(c->loop, on_round, w),
+                           .pause_ms = COPYWAIT_FIRST_MS};
+    rows_init(&w->rows, ROWS_COPIES);
+    inflight_own(c->inflight, command->request, cancel, w);
+    on_round(w);
+}
+
+void copywait_cancel_all(struct core *c)
+{
+    inflight_cancel_each(c->inflight, cancel);
+}

@@ -1,0 +1,484 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/front/host/hostcmd.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/queue.h>
+
+#include "engine/core/session/session.h"
+#include "engine/core/state/core.h"
+#include "engine/front/command/invitecmd.h"
+#include "engine/front/command/movecmd.h"
+#include "engine/front/command/trackercmd.h"
+#include "engine/front/host/hostfiles.h"
+#include "engine/front/host/hosting.h"
+#include "engine/front/host/hostnews.h"
+#include "engine/front/host/hostoffer.h"
+#include "engine/group/history/act.h"
+#include "engine/group/history/group.h"
+#include "net/loop.h"
+#include "net/readable.h"
+#include "trust/roster.h"
+#include "util/child.h"
+#include "util/err.h"
+#include "util/hex.h"
+#include "util/intl.h"
+#include "util/ipscope.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/text.h"
+
+enum {
+    HOSTCMD_NEWS_MS = 25000, /* more than a router is given */
+    HOSTCMD_RELOAD_MS = 10000,
+};
+
+/* A command under way. It waits for p2p-tracker to end, or for the news. */
+struct hostjob {
+    LIST_ENTRY(hostjob) link;
+    struct core *core;
+    struct command *command;
+    struct child child;
+    struct readable *output; /* while the child runs */
+    struct timer *wait;      /* runs while the news are waited for */
+    void (*next)(struct hostjob *j);
+    uint64_t relay; /* of 'host relay': the rate that is waited for, */
+    int64_t due_ms; /* and until when */
+};
+
+struct hostcmd {
+    struct core *core;
+    struct hosting *hosting;
+    struct hostoffer *offer;
+    char warned[INVITATION_MAX]; /* the line of the last warning */
+    bool has_told_relay;
+    LIST_HEAD(, hostjob) jobs;
+};
+
+/* ---- Jobs ---------------------------------------------------------------- */
+
+static void on_waited(void *arg)
+{
+    struct hostjob *j = arg;
+
+    j->next(j);
+}
+
+static struct hostjob *job_new(struct core *c, const struct command *command)
+{
+    struct hostjob *j = mem_calloc(1, sizeof *j);
+
+    j->core = c;
+    j->command = command_copy(command);
+    j->wait = timer_new(c->loop, on_waited, j);
+    LIST_INSERT_HEAD(&c->host->jobs, j, link);
+    return j;
+}
+
+static void job_free(struct hostjob *j)
+{
+    LIST_REMOVE(j, link);
+    readable_free(j->output);
+    if (j->child.pid != 0) {
+        hostfiles_finish(&j->child, NULL);
+    }
+    timer_free(j->wait);
+    command_free(j->command);
+    free(j);
+}
+
+static void job_end(struct hostjob *j, int code, const char *text)
+{
+    core_reply(j->core, j->command->request, code, text);
+    job_free(j);
+}
+
+static void on_output(void *arg)
+{
+    struct hostjob *j = arg;
+    struct err e = {0};
+
+    if (child_read(&j->child) == 0) {
+        return;
+    }
+    readable_free(j->output);
+    j->output = NULL;
+    if (hostfiles_finish(&j->child, &e) < 0) {
+        job_end(j, e.code, e.text);
+    } else {
+        j->next(j);
+    }
+}
+
+/* `e` says whether the child could be started. */
+static void after_child(struct hostjob *j, const struct err *e,
+                        void (*next)(struct hostjob *j))
+{
+    j->next = next;
+    if (e->code < 0) {
+        job_end(j, e->code, e->text);
+    } else if (readable_new(j->core->loop, j->child.fd, on_output, j,
+                            &j->output) < 0) {
+        job_end(j, P2P_EINTERNAL, NULL);
+    }
+}
+
+static void after_news(struct hostjob *j, void (*next)(struct hostjob *j))
+{
+    j->next = next;
+    if (hosting_is_asking(j->core->host->hosting)) {
+        timer_start(j->wait, HOSTCMD_NEWS_MS);
+    } else {
+        next(j);
+    }
+}
+
+/* A name counts as public. */
+static bool is_public(const char *address)
+{
+    struct contact at;
+
+    return address != NULL && contact_parse_tracker(address, &at, NULL) == 0 &&
+           (ipscope_text(at.host) == IPSCOPE_FAR ||
+            ipscope_text(at.host) == IPSCOPE_NONE);
+}
+
+/* Once, however many groups there are. */
+static void warn_of_change(struct hostcmd *h, const struct hostnews *n)
+{
+    char line[INVITATION_MAX];
+
+    invitation_write(&n->line, line);
+    if (strcmp(line, h->warned) != 0) {
+        memcpy(h->warned, line, sizeof line);
+        core_notice(h->core, NOTICE_WARNING, NULL, NULL,
+                    _("Your home address has changed. Friends who do not "
+                      "reconnect automatically need 'tracker add %s'"),
+                    line);
+    }
+}
+
+void hostcmd_tell_group(struct hostcmd *h, struct group *g)
+{
+    const struct hostnews *n = hosting_news(h->hosting);
+    const char *before = group_roster(g)->place.addresses[0];
+    char pin[2 * CONTACT_PIN_SIZE + 1];
+    char addresses[INVITATION_HOSTS][CONTACT_HOST_MAX + 16];
+    struct act_order order = {.act = ENTRY_MEET, .argument = {pin}};
+
+    hostoffer_look(h->offer, g);
+    if (n == NULL || hosting_is_asking(h->hosting) ||
+        n->reach == HOSTNEWS_COMPUTER || group_me(g)->role < ROSTER_ADMIN) {
+        return;
+    }
+    hex_encode(n->local.pin, CONTACT_PIN_SIZE, pin);
+    for (int i = 0; i < n->line.tracker_count; i++) {
+        contact_format(&n->line.trackers[i], addresses[i], sizeof addresses[i]);
+        order.argument[i + 1] = addresses[i];
+    }
+    /* A router that is away for a while makes nobody forget the way in. */
+    if (!text_equal(group_pin(g), pin) ||
+        (is_public(before) && !is_public(order.argument[1]) &&
+         n->reach != HOSTNEWS_VPN)) {
+        return;
+    }
+    if (before != NULL && !text_equal(before, order.argument[1]) &&
+        n->reach != HOSTNEWS_VPN) {
+        warn_of_change(h, n);
+    }
+    act_start(g, &order, NULL, NULL); /* unless it says so already */
+}
+
+void hostcmd_offers_changed(struct hostcmd *h, const char *group)
+{
+    hostoffer_refresh(h->offer, group);
+}
+
+static void report_running(struct hostcmd *h)
+{
+    core_set_session_flag(h->core, &h->core->hosts,
+                          hosting_is_asking(h->hosting) ||
+                              hosting_news(h->hosting) != NULL);
+}
+
+static void look(struct hostcmd *h)
+{
+    hosting_look(h->hosting);
+    report_running(h);
+}
+
+/* Once in a run: connections come and go. */
+static void tell_relay(struct hostcmd *h)
+{
+    const struct hostnews *n = hosting_news(h->hosting);
+    char *text;
+
+    if (n == NULL || n->relay_links == 0 || h->has_told_relay) {
+        return;
+    }
+    h->has_told_relay = true;
+    text = hostnews_relay(n);
+    core_notice(h->core, NOTICE_INFO, NULL, NULL,
+                _("Members are connected through this computer. %s"), text);
+    free(text);
+}
+
+static void on_news(void *arg)
+{
+    struct hostcmd *h = arg;
+    struct hostjob *j;
+    struct group *g;
+    size_t cursor = 0;
+
+    report_running(h);
+    if (hosting_is_asking(h->hosting)) {
+        return;
+    }
+    tell_relay(h);
+    while ((g = map_next(h->core->groups, &cursor, NULL, NULL)) != NULL) {
+        hostcmd_tell_group(h, g);
+    }
+    LIST_FOREACH(j, &h->jobs, link)
+    {
+        if (timer_is_running(j->wait)) {
+            timer_start(j->wait, 0);
+        }
+    }
+}
+
+/* ---- Commands ------------------------------------------------------------ */
+
+static void describe(struct hostjob *j)
+{
+    const struct hosting *hosting = j->core->host->hosting;
+    struct rows rows;
+    char *dir;
+
+    if (hosting_is_asking(hosting)) {
+        job_end(j, P2P_ETIMEDOUT, _("your tracker does not answer"));
+        return;
+    }
+    dir = hostfiles_dir(j->core);
+    hostnews_describe(hosting_news(hosting), dir, &rows);
+    hostoffer_describe(j->core->host->offer, &rows);
+    core_reply_rows(j->core, j->command->request, &rows);
+    free(dir);
+    job_free(j);
+}
+
+void hostcmd_show(struct core *c, const struct command *command)
+{
+    look(c->host);
+    after_news(job_new(c, command), describe);
+}
+
+static void on_reached(void *arg, int code, const char *text)
+{
+    struct hostjob *j = arg;
+    struct err e = {0};
+
+    if (code < 0) {
+        job_end(j, code, text);
+    } else if (trackercmd_keep_primary(j->core, &e) < 0) {
+        job_end(j, e.code, e.text);
+    } else {
+        after_news(j, describe);
+    }
+}
+
+static void reach(struct hostjob *j)
+{
+    const struct hostnews *n = hosting_news(j->core->host->hosting);
+    struct invitation line;
+
+    if (n == NULL) {
+        job_end(j, P2P_ENOTRACKER, _("your tracker does not answer"));
+        return;
+    }
+    line = n->line;
+    line.trackers[0] = n->local;
+    line.tracker_count = 1;
+    trackercmd_reach(j->core, &line, on_reached, j);
+}
+
+static void started(struct hostjob *j)
+{
+    struct err e = {0};
+
+    if (hostfiles_want(j->core, true, &e) < 0) {
+        job_end(j, e.code, e.text);
+        return;
+    }
+    look(j->core->host);
+    after_news(j, reach);
+}
+
+void hostcmd_start(struct core *c, const struct command *command)
+{
+    struct hostjob *j = job_new(c, command);
+    struct err e = {0};
+
+    hostfiles_start(c, command->text, &j->child, &e);
+    after_child(j, &e, started);
+}
+
+static void stopped(struct hostjob *j)
+{
+    job_end(j, 0,
+            _("Your tracker is off. Its groups cannot be joined or changed "
+              "until 'host start'."));
+}
+
+void hostcmd_stop(struct core *c, const struct command *command)
+{
+    struct hostjob *j = job_new(c, command);
+    struct err e = {0};
+
+    if (hostfiles_want(c, false, &e) == 0) {
+        hostfiles_run(c, "stop", NULL, &j->child, &e);
+    }
+    after_child(j, &e, stopped);
+}
+
+static void await_relay(struct hostjob *j)
+{
+    const struct hostnews *n = hosting_news(j->core->host->hosting);
+    int64_t left = j->due_ms - loop_now_ms(j->core->loop);
+
+    if (n == NULL || (n->relay == j->relay && !n->relays_for_all)) {
+        describe(j);
+    } else if (left > 0) {
+        timer_start(j->wait, left);
+    } else {
+        job_end(j, P2P_ETIMEDOUT,
+                _("your tracker has not taken the change; 'host stop' and "
+                  "'host start' make it do so, or tell why not"));
+    }
+}
+
+static void confirm_relay(struct hostjob *j)
+{
+    j->due_ms = loop_now_ms(j->core->loop) + HOSTCMD_RELOAD_MS;
+    j->next = await_relay;
+    await_relay(j);
+}
+
+void hostcmd_relay(struct core *c, const struct command *command)
+{
+    struct hostjob *j = job_new(c, command);
+    struct err e = {0};
+
+    if (hostfiles_set_relay(c, command->text != NULL ? command->text : "",
+                            &j->relay, &e) < 0) {
+        job_end(j, e.code, e.text);
+        return;
+    }
+    look(c->host);
+    after_news(j, confirm_relay);
+}
+
+static void saved(struct hostjob *j)
+{
+    char *text = mem_printf(
+        _("The copy is in %s. Keep it private: it holds the tracker's key."),
+        j->command->path);
+
+    job_end(j, 0, text);
+    free(text);
+}
+
+void hostcmd_backup(struct core *c, const struct command *command)
+{
+    struct hostjob *j = job_new(c, command);
+    struct err e = {0};
+
+    hostfiles_run(c, "backup", command->path, &j->child, &e);
+    after_child(j, &e, saved);
+}
+
+static void invite(struct hostjob *j)
+{
+    const struct hostnews *n = hosting_news(j->core->host->hosting);
+    char *dir = hostfiles_dir(j->core);
+    struct rows reach;
+
+    rows_init(&reach, ROWS_FIELDS);
+    if (n != NULL) {
+        hostnews_add_reach(n, dir, &reach);
+    }
+    invitecmd_make(j->core, j->command, n != NULL ? &n->line : NULL, &reach);
+    rows_close(&reach);
+    free(dir);
+    job_free(j);
+}
+
+void hostcmd_invite(struct core *c, const struct command *command)
+{
+    after_news(job_new(c, command), invite);
+}
+
+static void move(struct hostjob *j)
+{
+    const struct hostnews *n = hosting_news(j->core->host->hosting);
+
+    movecmd_run(j->core, j->command, n != NULL ? &n->line : NULL);
+    job_free(j);
+}
+
+void hostcmd_move(struct core *c, const struct command *command)
+{
+    after_news(job_new(c, command), move);
+}
+
+/* ---- Life ---------------------------------------------------------------- */
+
+struct hostcmd *hostcmd_new(struct core *c)
+{
+    struct hostcmd *h = mem_calloc(1, sizeof *h);
+
+    h->core = c;
+    h->hosting = hosting_new(c, on_news, h);
+    h->offer = hostoffer_new(c, h->hosting);
+    return h;
+}
+
+void hostcmd_resume(struct hostcmd *h)
+{
+    struct child child;
+    struct err e = {0};
+
+    if (hostfiles_is_wanted(h->core) &&
+        (hostfiles_start(h->core, NULL, &child, &e) < 0 ||
+         hostfiles_finish(&child, &e) < 0)) {
+        core_notice(h->core, NOTICE_WARNING, NULL, NULL,
+                    _("Your tracker does not start: %s"), e.text);
+    }
+    hosting_look(h->hosting);
+}
+
+void hostcmd_session_ready(struct hostcmd *h)
+{
+    if (hosting_news(h->hosting) == NULL && !hosting_is_asking(h->hosting)) {
+        hosting_look(h->hosting);
+    }
+}
+
+void hostcmd_cancel_all(struct hostcmd *h)
+{
+    struct hostjob *j, *next;
+
+    for (j = LIST_FIRST(&h->jobs); j != NULL; j = next) {
+        next = LIST_NEXT(j, link);
+        job_end(j, P2P_ECANCELED, NULL);
+    }
+}
+
+void hostcmd_free(struct hostcmd *h)
+{
+    hostcmd_cancel_all(h);
+    hostoffer_free(h->offer);
+    hosting_free(h->hosting);
+    free(h);
+}

@@ -1,0 +1,340 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/front/host/hostfiles.h"
+
+#include <errno.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "engine/core/state/core.h"
+#include "engine/local/profile/profile.h"
+#include "engine/peers/server/server.h"
+#include "net/bulletin.h"
+#include "net/listener.h"
+#include "util/child.h"
+#include "util/conf.h"
+#include "util/contact.h"
+#include "util/err.h"
+#include "util/fd.h"
+#include "util/intl.h"
+#include "util/ipscope.h"
+#include "util/log.h"
+#include "util/mem.h"
+#include "util/spelling.h"
+#include "util/text.h"
+#include "util/textfile.h"
+#include "util/units.h"
+
+#define HOSTFILES_PROGRAM "p2p-tracker"
+#define HOSTFILES_RELAY "1M" /* a second: a part of a home's uplink */
+
+enum {
+    HOSTFILES_PORTS = 50, /* that are tried when others have the usual one */
+    HOSTFILES_WAIT_MS = 15000,
+};
+
+/* One account gets a fifth of the total, which has to hold a full group. */
+#define QUOTA_NOTE \
+    "# Whoever finds it can make an account, but not store more than this.\n"
+#define QUOTA_TOTAL "5G"
+
+static const char first_config[] =
+    "# The tracker that p2ptui starts; p2p-tracker(8) explains the keys.\n"
+    "http = off\n" QUOTA_NOTE "quota-total = " QUOTA_TOTAL "\n";
+
+char *hostfiles_dir(const struct core *c)
+{
+    return mem_printf("%s/tracker", c->state_dir);
+}
+
+static char *config_path(const struct core *c)
+{
+    return mem_printf("%s/tracker/p2p-tracker.conf", c->state_dir);
+}
+
+static char *mark_path(const struct core *c)
+{
+    return mem_printf("%s/hosting", c->state_dir);
+}
+
+static int complain(int rv, const char *path, struct err *e)
+{
+    return rv < 0 ? err_set(e, rv, "%s: %s", path, _(err_file_text(rv))) : rv;
+}
+
+bool hostfiles_is_wanted(const struct core *c)
+{
+    char *path = mark_path(c);
+    bool is_there = access(path, F_OK) == 0;
+
+    free(path);
+    return is_there;
+}
+
+int hostfiles_want(const struct core *c, bool is_wanted, struct err *e)
+{
+    char *path = mark_path(c);
+    int rv = 0;
+
+    if (is_wanted) {
+        rv = fd_replace_file(path, "", 0, 0600);
+    } else if (unlink(path) != 0 && errno != ENOENT) {
+        rv = err_from_errno(errno);
+    }
+    complain(rv, path, e);
+    free(path);
+    return rv;
+}
+
+/* ---- The configuration --------------------------------------------------- */
+
+static uint16_t free_port(const struct core *c, const char *host)
+{
+    /* Where no friend can come, the usual port is left to others. */
+    bool is_any = ipscope_text(host) == IPSCOPE_SELF;
+    struct listener *l;
+
+    for (int i = 0; i < HOSTFILES_PORTS; i++) {
+        /* The one after a tracker's port is for its figures. */
+        uint16_t port = (uint16_t)(is_any ? 0 : CONTACT_TRACKER_PORT + 2 * i);
+
+        if (listener_new(c->loop, host, port, NULL, NULL, &l, NULL) == 0) {
+            port = listener_port(l);
+            listener_free(l);
+            return port;
+        }
+    }
+    return CONTACT_TRACKER_PORT; /* the tracker will say what is wrong */
+}
+
+/* It listens at the addresses at which this program does. */
+static char *new_config(const struct core *c)
+{
+    struct contact at = {.port = free_port(c, server_host(c->server))};
+    char text[CONTACT_HOST_MAX + 10];
+
+    snprintf(at.host, sizeof at.host, "%s", server_host(c->server));
+    contact_format(&at, text, sizeof text);
+    return mem_printf("%slisten = %s\n", first_config, text + (text[0] == ':'));
+}
+
+/* `value` NULL takes it out. */
+static void set(char **text, const char *key, const char *value)
+{
+    char *changed =
+        conf_edit(*text, (const char *[]){key, NULL}, &value, value != NULL);
+
+    free(*text);
+    *text = changed;
+}
+
+static int set_address(char **text, const char *address, struct err *e)
+{
+    char plain[CONTACT_HOST_MAX + 10];
+    struct contact at;
+
+    if (strcmp(address, "auto") == 0) {
+        set(text, "address", NULL);
+        return 0;
+    }
+    if (contact_parse_tracker(address, &at, e) < 0) {
+        return P2P_EINVAL;
+    }
+    contact_format(&at, plain, sizeof plain);
+    set(text, "address", plain);
+    return 0;
+}
+
+/* Setting it would change nothing, so no other line overrides it. */
+static bool has_only(const char *text, const char *key, const char *value)
+{
+    char *copy = mem_strdup(text);
+    bool is_same;
+
+    set(&copy, key, value);
+    is_same = strcmp(copy, text) == 0;
+    free(copy);
+    return is_same;
+}
+
+/* Raise the quotas that release 0.1 wrote, unless they were edited. Its note
+ * goes, so that the same values stay when the user sets them later. */
+static void raise_quotas(char **text)
+{
+    static const char note[] = "# Whoever finds it can make an account, but "
+                               "cannot fill this computer.\n";
+    char *old = *text;
+    const char *at = strstr(old, note);
+
+    if (at == NULL) {
+        return;
+    }
+    *text = mem_printf("%.*s" QUOTA_NOTE "%s", (int)(at - old), old,
+                       at + strlen(note));
+    if (has_only(old, "quota-total", "1G")) {
+        set(text, "quota-total", QUOTA_TOTAL);
+    }
+    if (has_only(old, "items-total", "200000")) {
+        set(text, "items-total", NULL);
+    }
+    free(old);
+}
+
+/* 1 when it was changed. */
+static int configure(const struct core *c, const char *path,
+                     const char *address, struct err *e)
+{
+    struct textfile_form form = {0};
+    struct err why = {0};
+    char *old = NULL, *text;
+    int rv = textfile_read(path, CONF_FILE_MAX, &old, &form, &why);
+
+    if (rv < 0 && rv != P2P_ENOENT) {
+        return err_set(e, rv, "%s", why.text);
+    }
+    text = old != NULL ? mem_strdup(old) : new_config(c);
+    raise_quotas(&text);
+    set(&text, "router", c->asks_router ? "on" : "off");
+    if (has_only(text, "relay", NULL) && has_only(text, "owner-relay", NULL)) {
+        set(&text, "owner-relay", HOSTFILES_RELAY);
+    }
+    if (profile_user_id(c->profile) != NULL) {
+        set(&text, "owner", profile_user_id(c->profile));
+    }
+    rv = address != NULL ? set_address(&text, address, e) : 0;
+    if (rv == 0 && !text_equal(text, old)) {
+        rv = textfile_replace(path, text, &form, 0600);
+        rv = rv < 0 ? complain(rv, path, e) : 1;
+    }
+    free(text);
+    free(old);
+    return rv;
+}
+
+/* Change one key of an existing file. A tracker that runs reads it again, which
+ * ends no session. */
+static int reconfigure(const struct core *c, const char *key, const char *value,
+                       struct err *e)
+{
+    struct textfile_form form = {0};
+    char *path = config_path(c), *dir = hostfiles_dir(c), *text = NULL;
+    int rv = textfile_read(path, CONF_FILE_MAX, &text, &form, e), fd = -1;
+    pid_t pid;
+
+    if (rv >= 0 && !has_only(text, key, value)) {
+        set(&text, key, value);
+        rv = complain(textfile_replace(path, text, &form, 0600), path, e);
+        fd = rv >= 0 ? bulletin_open(dir) : -1;
+    }
+    pid = fd >= 0 ? bulletin_author(fd) : 0;
+    if (fd >= 0 && (pid <= 0 || kill(pid, SIGHUP) != 0)) {
+        rv = err_set(e, P2P_EACCES, "%s",
+                     _("this takes effect when your tracker is started again"));
+    }
+    fd_close(fd);
+    free(text);
+    free(dir);
+    free(path);
+    return rv < 0 ? rv : 0;
+}
+
+void hostfiles_update_owner(const struct core *c)
+{
+    const char *id = profile_user_id(c->profile);
+    struct err e = {0};
+
+    if (id != NULL && hostfiles_is_wanted(c) &&
+        reconfigure(c, "owner", id, &e) < 0) {
+        log_warn("host", "%s", e.text);
+    }
+}
+
+int hostfiles_set_relay(const struct core *c, const char *speed, uint64_t *rate,
+                        struct err *e)
+{
+    int is_on = spelling_switch(speed);
+    char text[UNITS_TEXT];
+    int rv = units_read_size(is_on < 0 ? speed
+                             : is_on   ? HOSTFILES_RELAY
+                                       : "0",
+                             rate, e);
+
+    if (rv < 0) {
+        return rv;
+    }
+    snprintf(text, sizeof text, "%llu", (unsigned long long)*rate);
+    rv = reconfigure(c, "owner-relay", text, e);
+    if (rv == P2P_ENOENT) {
+        return err_set(e, rv, "%s",
+                       _("you have no tracker; 'host start' starts one"));
+    }
+    return rv < 0 ? rv : reconfigure(c, "relay", NULL, e);
+}
+
+/* ---- The program --------------------------------------------------------- */
+
+int hostfiles_run(const struct core *c, const char *verb, const char *argument,
+                  struct child *out, struct err *e)
+{
+    char *program = child_beside(HOSTFILES_PROGRAM);
+    char *dir = hostfiles_dir(c);
+    char *config = config_path(c);
+    /* A mistake in the file must keep nobody from stopping or saving it. */
+    bool starts = strstr(verb, "start") != NULL;
+    const char *argv[] = {program,
+                          "--data-dir",
+                          dir,
+                          "--config",
+                          starts ? config : "/dev/null",
+                          "--quiet",
+                          verb,
+                          argument,
+                          NULL};
+    int rv = child_start(out, program, argv);
+
+    if (rv < 0) {
+        err_set(e, rv,
+                _("cannot run %s: %s. It comes with p2ptui; is it installed?"),
+                program, _(err_text(rv)));
+    }
+    free(program);
+    free(dir);
+    free(config);
+    return rv;
+}
+
+int hostfiles_start(const struct core *c, const char *address,
+                    struct child *out, struct err *e)
+{
+    char *dir = hostfiles_dir(c);
+    char *config = config_path(c);
+    int rv = complain(fd_make_dirs(dir), dir, e);
+
+    if (rv == 0) {
+        rv = configure(c, config, address, e);
+    }
+    free(dir);
+    free(config);
+    return rv < 0
+               ? rv
+               : hostfiles_run(c, rv > 0 ? "restart" : "start", NULL, out, e);
+}
+
+int hostfiles_finish(struct child *child, struct err *e)
+{
+    const char *complaint;
+
+    if (child_end(child, HOSTFILES_WAIT_MS) == 0) {
+        return 0;
+    }
+    complaint = strstr(child->said, HOSTFILES_PROGRAM ": ");
+    if (complaint == NULL) {
+        return err_set(e, P2P_EIO, "%s", _("p2p-tracker did not finish"));
+    }
+    return err_set(e, P2P_EIO, "%.*s", (int)strcspn(complaint, "\n"),
+                   complaint);
+}

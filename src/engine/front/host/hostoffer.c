@@ -1,0 +1,271 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/front/host/hostoffer.h"
+
+#include <glob.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/session/session.h"
+#include "engine/core/state/core.h"
+#include "engine/front/command/movecmd.h"
+#include "engine/front/host/hosting.h"
+#include "engine/front/host/hostnews.h"
+#include "engine/group/history/group.h"
+#include "engine/group/history/hostline.h"
+#include "trust/roster.h"
+#include "util/clock.h"
+#include "util/hex.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/text.h"
+
+enum { HOSTOFFER_UPTIME = 24 * 3600 /* seconds that count as always on */ };
+
+struct hostoffer {
+    struct core *core;
+    const struct hosting *hosting;
+    bool has_battery;
+    struct map *advice; /* group id -> a sentence for 'host' */
+};
+
+struct hosts_call {
+    struct hostoffer *offer;
+    char group[CARD_ID_SIZE];
+};
+
+/* ---- This computer ------------------------------------------------------- */
+
+/* The first line of a file of the kernel; "" when it is missing. */
+static const char *read_value(const char *dir, const char *name, char out[32])
+{
+    char *path = mem_printf("%s/%s", dir, name);
+    FILE *f = fopen(path, "re");
+
+    if (f == NULL || fgets(out, 32, f) == NULL) {
+        out[0] = '\0';
+    }
+    if (f != NULL) {
+        fclose(f);
+    }
+    free(path);
+    return out;
+}
+
+/* That of a mouse has the scope "Device", and a UPS another type. */
+static bool has_battery(void)
+{
+    char value[32];
+    glob_t found = {0};
+    bool has = false;
+
+    (void)glob("/sys/class/power_supply/*", 0, NULL, &found);
+    for (size_t i = 0; i < found.gl_pathc && !has; i++) {
+        const char *dir = found.gl_pathv[i];
+
+        has = text_equal(read_value(dir, "type", value), "Battery\n") &&
+              !text_equal(read_value(dir, "scope", value), "Device\n");
+    }
+    globfree(&found);
+    return has;
+}
+
+static long read_number(const char *dir, const char *name)
+{
+    char value[32];
+
+    return strtol(read_value(dir, name, value), NULL, 10);
+}
+
+static bool is_always_on(const struct hostoffer *o)
+{
+    return !o->has_battery &&
+           read_number("/proc", "uptime") >= HOSTOFFER_UPTIME &&
+           read_number("/sys/power/suspend_stats", "success") == 0;
+}
+
+static bool meets_here(const struct hostoffer *o, const struct group *g)
+{
+    const struct hostnews *n = hosting_news(o->hosting);
+    uint8_t pin[CONTACT_PIN_SIZE];
+
+    return n != NULL && hex_decode(group_pin(g), pin, sizeof pin) == 0 &&
+           memcmp(pin, n->local.pin, sizeof pin) == 0;
+}
+
+/* Only a tracker of 'host start' names an owner. */
+static bool meets_at_member(const struct session *s, const struct group *g)
+{
+    for (size_t n = 0; n < session_count(s); n++) {
+        const struct uplink *u = session_uplink(s, n);
+
+        if (text_equal(uplink_known_pin(u), group_pin(g)) &&
+            uplink_owner(u) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* ---- What users are told ------------------------------------------------- */
+
+/* Takes `text`, which may be NULL. Returns whether it is news. */
+static bool set_advice(struct hostoffer *o, const struct group *g, char *text)
+{
+    char *before = map_remove(o->advice, group_id(g), strlen(group_id(g)));
+    bool is_new = text != NULL && !text_equal(text, before);
+
+    if (text != NULL) {
+        (void)map_put_text(o->advice, group_id(g), text);
+    }
+    free(before);
+    return is_new;
+}
+
+static void offer_move(struct hostoffer *o, const struct group *g,
+                       const char *user)
+{
+    char *text = mem_printf(_("%s uses the tracker on this laptop, and %s's "
+                              "computer is always on. 'move_group %s %s' "
+                              "moves it there."),
+                            group_name(g), user, group_name(g), user);
+    struct event *e;
+
+    if (!set_advice(o, g, text) || movecmd_is_declined(g)) {
+        return;
+    }
+    e = event_new(EVENT_NOTICE);
+    e->level = NOTICE_WARNING;
+    e->time = clock_wall();
+    e->warning = mem_strdup("better_host");
+    e->group = mem_strdup(group_name(g));
+    e->user = mem_strdup(user);
+    e->text = mem_strdup(text);
+    core_post(o->core, e);
+}
+
+static void suggest_hosting(struct hostoffer *o, struct group *g)
+{
+    char *text = mem_printf(_("The tracker of %s is on a laptop. With 'host "
+                              "start' you offer this computer instead."),
+                            group_name(g));
+
+    set_advice(o, g, text);
+    if (group_note(g, "host", "suggested") == NULL) {
+        group_set_note(g, "host", "suggested", "yes");
+        core_warn(o->core, 0, "could_host", group_name(g), "%s", text);
+    }
+}
+
+/* An older tracker refuses the call, and nothing is offered. */
+static void on_hosts(void *arg, int code, const char *text, json_t *result)
+{
+    struct hosts_call *call = arg;
+    struct hostoffer *o = call->offer;
+    struct group *g = code == 0 ? group_find_id(o->core, call->group) : NULL;
+    const struct roster_member *m;
+    char line[INVITATION_MAX];
+
+    (void)text;
+    free(call);
+    if (g == NULL || hosting_is_asking(o->hosting)) { /* its news ask again */
+        return;
+    }
+    m = meets_here(o, g) ? hostline_find(g, result, NULL, line) : NULL;
+    if (m != NULL && o->has_battery) {
+        offer_move(o, g, m->card.name);
+    } else if (json_is_true(json_object_get(result, "laptop")) &&
+               hosting_news(o->hosting) == NULL && is_always_on(o) &&
+               o->core->callable < CALLABLE_CLOSED) {
+        suggest_hosting(o, g);
+    } else {
+        set_advice(o, g, NULL);
+    }
+}
+
+void hostoffer_describe(const struct hostoffer *o, struct rows *rows)
+{
+    const struct group *g;
+    size_t cursor = 0;
+
+    while ((g = map_next(o->core->groups, &cursor, NULL, NULL)) != NULL) {
+        const char *text = map_get_text(o->advice, group_id(g));
+
+        if (text != NULL) {
+            core_add_field(rows, "offer", _("Offer"), text);
+            return;
+        }
+    }
+}
+
+/* ---- Asking -------------------------------------------------------------- */
+
+/* NULL when this computer has no part in it. */
+static json_t *params_for(const struct hostoffer *o, const struct group *g)
+{
+    const struct hostnews *n = hosting_news(o->hosting);
+    json_t *params;
+    char *offer;
+
+    if (meets_here(o, g)) {
+        return o->has_battery ? json_pack("{s:b}", "laptop", 1) : NULL;
+    }
+    if (!meets_at_member(o->core->session, g) || !is_always_on(o)) {
+        return NULL;
+    }
+    offer = n != NULL ? hostline_sign(o->core, &n->line) : mem_strdup("");
+    params = json_pack("{s:s}", "offer", offer);
+    free(offer);
+    return params;
+}
+
+void hostoffer_look(struct hostoffer *o, struct group *g)
+{
+    struct session *s = o->core->session;
+    struct hosts_call *call;
+    json_t *params;
+
+    if (s == NULL || hosting_is_asking(o->hosting)) {
+        return;
+    }
+    params = session_is_in_at(s, group_pin(g)) ? params_for(o, g) : NULL;
+    if (params == NULL) {
+        set_advice(o, g, NULL);
+        return;
+    }
+    call = mem_calloc(1, sizeof *call);
+    call->offer = o;
+    snprintf(call->group, sizeof call->group, "%s", group_id(g));
+    json_object_set_new(params, "group", json_string(group_roster(g)->name));
+    session_call_to(s, group_pin(g), "group.hosts", params, on_hosts, call);
+}
+
+void hostoffer_refresh(struct hostoffer *o, const char *group)
+{
+    struct group *g;
+    size_t cursor = 0;
+
+    while ((g = map_next(o->core->groups, &cursor, NULL, NULL)) != NULL) {
+        if ((group == NULL || text_equal(group, group_name(g))) &&
+            meets_here(o, g)) {
+            hostoffer_look(o, g);
+        }
+    }
+}
+
+struct hostoffer *hostoffer_new(struct core *c, const struct hosting *hosting)
+{
+    struct hostoffer *o = mem_calloc(1, sizeof *o);
+
+    *o = (struct hostoffer){c, hosting, has_battery(), map_new()};
+    return o;
+}
+
+void hostoffer_free(struct hostoffer *o)
+{
+    map_free(o->advice, free);
+    free(o);
+}

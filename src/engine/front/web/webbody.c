@@ -1,0 +1,743 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/front/web/webbody.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/front/web/webpage.h"
+#include "engine/front/web/webpath.h"
+#include "engine/front/web/webroute.h"
+#include "engine/front/web/websource.h"
+#include "engine/peers/policy/valve.h"
+#include "http/httpd.h"
+#include "net/interfaces.h"
+#include "net/loop.h"
+#include "util/buf.h"
+#include "util/err.h"
+#include "util/hex.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "wire/httpfield.h"
+#include "wire/httpreq.h"
+#include "wire/manifest.h"
+#include "wire/zip.h"
+
+enum {
+    PIECE = 64 * 1024,
+    FIELDS_MAX = 32 * 1024,
+    LOOK_MS = 10000, /* then a ZIP begins without a look at further items */
+};
+_Static_assert(WEBROUTE_ITEMS_MAX == 10000, "webpage_words.c names it");
+
+/* no-cache: a browser asks again, so an ended link shows nothing more. */
+#define FIELDS                             \
+    "X-Content-Type-Options: nosniff\r\n"  \
+    "Referrer-Policy: no-referrer\r\n"     \
+    "X-Robots-Tag: noindex, nofollow\r\n"  \
+    "Cache-Control: private, no-cache\r\n" \
+    "Content-Security-Policy: "
+#define PAGE_FIELDS FIELDS WEBPAGE_POLICY "\r\nVary: Accept-Language\r\n"
+#define PAGE_TYPE "text/html; charset=utf-8"
+#define ATTACHMENT_FIELDS FIELDS "sandbox; default-src 'none'\r\n"
+/* A browser's player loads the file again, from the same origin. */
+#define INLINE_FIELDS                                                        \
+    FIELDS "sandbox allow-same-origin; default-src 'none'; img-src 'self'; " \
+           "media-src 'self'; style-src 'unsafe-inline'\r\n"
+
+/* All guests of an item take turns at one valve, so that many connections get
+ * no more of a speed limit than one member's swarm. */
+struct guest_valve {
+    struct webbodies *all;
+    const struct webroute_item *item;
+    char *group;
+    struct valve valve;
+    struct timer *timer;
+    TAILQ_HEAD(, webbody) waiting;
+    unsigned users;
+};
+
+/* The entries of a ZIP that come from one item: files, then empty folders. */
+struct zip_span {
+    size_t end; /* the number of the first entry after them */
+    struct webpath files;
+    const char *name;
+    size_t *folders; /* among the manifest's extras */
+};
+
+struct webbody {
+    struct webbodies *all;
+    LIST_ENTRY(webbody) link;
+    struct httpd_exchange *x; /* NULL: gone before the answer came */
+    struct httpreq *request;
+    struct webroute *route;
+    bool is_answered, is_near;
+
+    /* The head waits for the first byte, so that a failure can be said. */
+    int status; /* 0: it is sent */
+    const char *type;
+    uint64_t length;
+    struct buf fields;
+
+    const struct webroute_item *item; /* that is being read */
+    struct websource *source;
+    uint64_t left; /* bytes of its file */
+    struct guest_valve *share;
+    TAILQ_ENTRY(webbody) turn;
+    bool is_queued;
+
+    struct zip *zip;
+    struct zip_span *spans; /* one for each item */
+    char *folder;           /* the name of the only span */
+    char *entry;            /* the path that describe() gave last */
+    size_t looked;          /* items that were looked at before the head */
+    int64_t look_until_ms;
+};
+
+struct webbodies {
+    struct webbodies_setup setup;
+    LIST_HEAD(, webbody) bodies;
+    struct budget *budget;
+    struct map *shares; /* by item */
+};
+
+static void pump(void *arg);
+
+/* ---- Speed limits ------------------------------------------------------- */
+
+static void open_valve(struct guest_valve *s)
+{
+    if (s->all->budget != NULL) {
+        valve_init(&s->valve, s->all->budget, SPEED_UP, s->group,
+                   s->item->listing.name, s->item->listing.size);
+    }
+}
+
+/* Bytes that may go now. If none, the timer or a new budget will bring some. */
+static size_t allowance(struct guest_valve *s)
+{
+    int64_t now = loop_now_ms(s->all->setup.loop);
+    size_t blocks;
+
+    if (s->all->budget == NULL || s->all->budget->holds_uploads) {
+        return s->all->budget == NULL ? PIECE : 0;
+    }
+    blocks = valve_allow(&s->valve, "", PIECE / BUDGET_BLOCK, now);
+    if (blocks == 0) {
+        int64_t wait = valve_due_ms(&s->valve) - now;
+
+        timer_start(s->timer, wait > 0 ? wait : 1);
+    }
+    return blocks * (size_t)s->valve.block;
+}
+
+static void release_share(struct guest_valve *s)
+{
+    if (s != NULL && --s->users == 0) {
+        map_remove(s->all->shares, (const void *)&s->item, sizeof(void *));
+        valve_close(&s->valve);
+        timer_free(s->timer);
+        free(s->group);
+        free(s);
+    }
+}
+
+static void dequeue(struct webbody *b)
+{
+    if (b->is_queued) {
+        TAILQ_REMOVE(&b->share->waiting, b, turn);
+        b->is_queued = false;
+    }
+}
+
+static void on_portion(void *arg)
+{
+    struct guest_valve *s = arg;
+    struct webbody *b;
+
+    s->users++;
+    valve_collect(&s->valve, loop_now_ms(s->all->setup.loop));
+    while ((b = TAILQ_FIRST(&s->waiting)) != NULL && allowance(s) > 0) {
+        dequeue(b);
+        pump(b);
+    }
+    release_share(s);
+}
+
+static struct guest_valve *use_share(struct webbody *b)
+{
+    struct webbodies *all = b->all;
+    struct guest_valve *s =
+        map_get(all->shares, (const void *)&b->item, sizeof(void *));
+
+    if (s == NULL) {
+        s = mem_alloc(sizeof *s);
+        *s = (struct guest_valve){
+            .all = all,
+            .item = b->item,
+            .group = mem_strdup(b->route->group),
+            .timer = timer_new(all->setup.loop, on_portion, s)};
+        TAILQ_INIT(&s->waiting);
+        open_valve(s);
+        map_put(all->shares, (const void *)&s->item, sizeof(void *), s);
+    }
+    s->users++;
+    return s;
+}
+
+static bool is_near(const struct webbodies *all, const char *host)
+{
+    char *address =
+        mem_printf(strchr(host, ':') != NULL ? "[%s]:1" : "%s:1", host);
+    bool is_it = all->setup.is_direct && all->budget != NULL &&
+                 all->budget->exempts_lan && interfaces_are_near(address);
+
+    free(address);
+    return is_it;
+}
+
+/* ---- The end ------------------------------------------------------------ */
+
+static void close_item(struct webbody *b)
+{
+    dequeue(b);
+    release_share(b->share);
+    websource_close(b->source);
+    b->item = NULL;
+    b->share = NULL;
+    b->source = NULL;
+}
+
+static void free_body(struct webbody *b)
+{
+    close_item(b);
+    for (size_t i = 0; b->spans != NULL && i < b->route->item_count; i++) {
+        free(b->spans[i].folders);
+    }
+    if (b->is_answered) {
+        b->all->setup.send(b->all->setup.arg, b->route);
+    }
+    LIST_REMOVE(b, link);
+    zip_free(b->zip);
+    buf_close(&b->fields);
+    free(b->spans);
+    free(b->folder);
+    free(b->entry);
+    free(b);
+}
+
+static void on_gone(void *arg)
+{
+    struct webbody *b = arg;
+
+    b->x = NULL;
+    if (b->is_answered) {
+        free_body(b);
+    } else {
+        atomic_store(&b->route->is_cut, true);
+    }
+}
+
+static void finish(struct webbody *b)
+{
+    httpd_end(b->x);
+    free_body(b);
+}
+
+static const char *language(const struct httpreq *r)
+{
+    return webpage_languages[httpfield_language(r, webpage_languages,
+                                                WEBPAGE_LANGUAGES)];
+}
+
+static void send_problem(struct httpd_exchange *x, const struct httpreq *r,
+                         enum webpage_problem problem)
+{
+    struct buf page;
+
+    buf_init(&page, WEBPAGE_MAX);
+    webpage_write_problem(problem, language(r), &page);
+    httpd_answer(x,
+                 problem == WEBPAGE_UNAVAILABLE ? 503
+                 : problem == WEBPAGE_TOO_MANY  ? 403
+                                                : 404,
+                 PAGE_TYPE, PAGE_FIELDS, buf_head(&page), buf_length(&page));
+    buf_close(&page);
+}
+
+/* Once the head has left, all that can be done is to break off. */
+static void fail(struct webbody *b, enum webpage_problem problem)
+{
+    if (b->status == 0) {
+        finish(b);
+    } else {
+        send_problem(b->x, b->request, problem);
+        free_body(b);
+    }
+}
+
+/* ---- Bytes -------------------------------------------------------------- */
+
+static bool send_head(struct webbody *b)
+{
+    int status = b->status;
+
+    b->status = 0;
+    return status == 0 || buf_append(&b->fields, "", 1) < 0 ||
+           httpd_begin(b->x, status, b->type, b->length,
+                       (const char *)buf_head(&b->fields));
+}
+
+/* `p` is all that this response may cause to be downloaded. */
+static void open_item(struct webbody *b, const struct webroute_item *item,
+                      const struct webpath *p)
+{
+    const struct manifest *m = item->manifest;
+
+    if (item != b->item) {
+        char *path = m->is_directory && p->length > 0
+                         ? mem_strndup(m->files[p->first].path, p->length)
+                         : NULL;
+
+        close_item(b);
+        b->item = item;
+        b->share = use_share(b);
+        b->source = websource_open(
+            b->all->setup.sources,
+            &(struct websource_setup){.group = b->route->group,
+                                      .listing = &item->listing,
+                                      .publisher = item->publisher,
+                                      .manifest = m,
+                                      .path = path,
+                                      .is_patient = b->status == 0,
+                                      .on_ready = pump,
+                                      .arg = b});
+        free(path);
+    }
+}
+
+/* As websource_read(). */
+static int send_piece(struct webbody *b)
+{
+    const struct budget *budget = b->all->budget;
+    bool is_exempt = b->is_near && budget != NULL && budget->exempts_lan &&
+                     !budget->holds_uploads;
+    size_t size = is_exempt ? PIECE : allowance(b->share);
+    void *data;
+    int got;
+
+    if (size == 0) {
+        TAILQ_INSERT_TAIL(&b->share->waiting, b, turn);
+        b->is_queued = true;
+        return P2P_EAGAIN;
+    }
+    data = mem_alloc(size < b->left ? size : b->left);
+    got = websource_read(b->source, data, size < b->left ? size : b->left);
+    if (got <= 0) {
+        free(data);
+        return got;
+    }
+    if (!is_exempt) {
+        valve_spend(&b->share->valve, "", (uint64_t)got,
+                    loop_now_ms(b->all->setup.loop));
+    }
+    if (b->zip != NULL) {
+        zip_content(b->zip, data, (size_t)got);
+    }
+    b->left -= (uint64_t)got;
+    atomic_fetch_add(&b->route->sent, (uint64_t)got);
+    (void)send_head(b);
+    httpd_write_take(b->x, data, (size_t)got, free, data);
+    return got;
+}
+
+/* ---- ZIP ---------------------------------------------------------------- */
+
+/* The item of an entry, whose number becomes that within the item. */
+static size_t span_of(const struct webbody *b, size_t *entry)
+{
+    size_t low = 0, high = b->route->item_count;
+
+    while (low < high) {
+        size_t middle = low + (high - low) / 2;
+
+        if (b->spans[middle].end <= *entry) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+    *entry -= low > 0 ? b->spans[low - 1].end : 0;
+    return low;
+}
+
+static int64_t time_of(const struct webroute_item *item,
+                       const struct manifest_file *f)
+{
+    return f->has_mtime ? f->mtime : item->time;
+}
+
+static void describe(void *arg, size_t entry, struct zip_entry *out)
+{
+    struct webbody *b = arg;
+    size_t i = span_of(b, &entry);
+    const struct webroute_item *item = b->route->items[i];
+    const struct manifest *m = item->manifest;
+    const struct zip_span *s = &b->spans[i];
+    size_t skip = s->files.length + (s->files.length > 0);
+
+    out->folder = m->is_directory ? s->name : NULL;
+    out->is_directory = entry >= s->files.count;
+    if (out->is_directory) {
+        out->path = m->extras[s->folders[entry - s->files.count]].path + skip;
+        out->mtime = item->time;
+    } else {
+        const struct manifest_file *f = &m->files[s->files.first + entry];
+
+        out->path = m->is_directory ? f->path + skip : s->name;
+        out->size = f->size;
+        out->mtime = time_of(item, f);
+        out->is_executable = f->is_executable;
+    }
+    if (m->is_directory && strchr(out->path, '%') != NULL) {
+        free(b->entry);
+        b->entry = webpath_readable(m, out->path - skip, skip,
+                                    skip + strlen(out->path));
+        out->path = b->entry;
+    }
+}
+
+/* Symbolic links are left out: most who unpack it have none. */
+static void add_span(struct webbody *b, size_t i, const struct webpath *p,
+                     const char *name)
+{
+    const struct manifest *m = b->route->items[i]->manifest;
+    size_t *folders = mem_calloc(m->extra_count, sizeof *folders), count = 0;
+
+    for (size_t k = 0; k < m->extra_count; k++) {
+        const char *path = m->extras[k].path;
+
+        if (m->extras[k].target == NULL &&
+            (p->length == 0 ||
+             strncmp(path, m->files[p->first].path, p->length + 1) == 0)) {
+            folders[count++] = k;
+        }
+    }
+    b->spans[i] =
+        (struct zip_span){(i > 0 ? b->spans[i - 1].end : 0) + p->count + count,
+                          *p, name, folders};
+}
+
+/* What lies between two files. False after the last. */
+static bool send_records(struct webbody *b)
+{
+    enum zip_step step;
+    struct buf records;
+    size_t entry;
+
+    buf_init(&records, ZIP_STEP_MAX);
+    step = zip_next(b->zip, &records, &entry);
+    httpd_write(b->x, buf_head(&records), buf_length(&records));
+    atomic_fetch_add(&b->route->sent, buf_length(&records));
+    buf_close(&records);
+    if (step == ZIP_CONTENT) {
+        size_t i = span_of(b, &entry), file = b->spans[i].files.first + entry;
+
+        b->left = b->route->items[i]->manifest->files[file].size;
+        open_item(b, b->route->items[i], &b->spans[i].files);
+        websource_seek(b->source, file, 0, b->left);
+    }
+    return step != ZIP_END;
+}
+
+/* Send the head if it may become whole. False: not yet, or `b` is gone. */
+static bool begin_zip(struct webbody *b)
+{
+    while (b->looked < b->route->item_count &&
+           (b->source != NULL ||
+            loop_now_ms(b->all->setup.loop) < b->look_until_ms)) {
+        int rv;
+
+        open_item(b, b->route->items[b->looked], &b->spans[b->looked].files);
+        rv = websource_look(b->source);
+        if (rv < 0) {
+            if (rv != P2P_EAGAIN) {
+                fail(b, WEBPAGE_UNAVAILABLE);
+            }
+            return false;
+        }
+        close_item(b);
+        b->looked++;
+    }
+    return send_head(b);
+}
+
+static void pump(void *arg)
+{
+    struct webbody *b = arg;
+
+    if (b->zip != NULL && b->status != 0 && !begin_zip(b)) {
+        return;
+    }
+    while (b->is_answered && !b->is_queued && httpd_has_room(b->x)) {
+        int got = b->left > 0 ? send_piece(b) : 1;
+
+        if (got == P2P_EAGAIN) {
+            return;
+        }
+        if (got <= 0) {
+            fail(b, WEBPAGE_UNAVAILABLE);
+            return;
+        }
+        if (b->left == 0 && (b->zip == NULL || !send_records(b))) {
+            finish(b);
+            return;
+        }
+    }
+}
+
+/* Of the whole group with NULL. */
+static void send_zip(struct webbody *b, const struct webpath *p,
+                     const char *title)
+{
+    const struct webroute *r = b->route;
+    char *name = mem_printf("%s.zip", title);
+
+    b->spans = mem_calloc(r->item_count, sizeof *b->spans);
+    for (size_t i = 0; i < r->item_count; i++) {
+        const struct manifest *m = r->items[i]->manifest;
+
+        if (p == NULL) {
+            add_span(b, i, &(struct webpath){.count = m->file_count},
+                     r->entries[i].name);
+        } else {
+            const char *path =
+                p->length > 0 ? m->files[p->first].path : m->name;
+            char *all = webpath_readable(
+                NULL, path, 0, p->length > 0 ? p->length : strlen(path));
+
+            b->folder = all;
+            add_span(b, i, p,
+                     strrchr(all, '/') != NULL ? strrchr(all, '/') + 1 : all);
+        }
+    }
+    b->zip = zip_new(r->item_count > 0 ? b->spans[r->item_count - 1].end : 0,
+                     describe, b);
+    b->type = "application/zip";
+    b->length = zip_size(b->zip);
+    (void)buf_append_text(&b->fields, ATTACHMENT_FIELDS);
+    (void)httpfield_add_disposition(&b->fields, false, name);
+    free(name);
+    if (strcmp(b->request->method, "HEAD") != 0) {
+        b->look_until_ms = loop_now_ms(b->all->setup.loop) + LOOK_MS;
+        pump(b);
+    } else {
+        (void)send_head(b);
+        finish(b);
+    }
+}
+
+/* ---- What was asked for ------------------------------------------------- */
+
+static void send_file(struct webbody *b, const struct webpath *p)
+{
+    const struct webroute_item *item = b->route->items[0];
+    const struct manifest_file *f = &item->manifest->files[p->first];
+    char *name = webpath_name(item->manifest, p);
+    const char *type = webpath_type(name);
+    bool is_inline = type != NULL && strcmp(b->request->query, "download") != 0;
+    char etag[2 * sizeof f->root + 3] = "\"empty\"";
+    struct httpfield_range range;
+
+    if (f->size > 0) {
+        hex_encode(f->root, sizeof f->root, etag + 1);
+        etag[sizeof etag - 2] = '"';
+    }
+    range = httpfield_select(b->request, etag, f->size);
+    b->status = range.status;
+    b->type = type != NULL ? type : "application/octet-stream";
+    b->length = b->left = range.length;
+    (void)buf_append_text(&b->fields,
+                          is_inline ? INLINE_FIELDS : ATTACHMENT_FIELDS);
+    (void)httpfield_add_file(&b->fields, &range, etag, f->size,
+                             time_of(item, f));
+    (void)httpfield_add_disposition(&b->fields, is_inline, name);
+    free(name);
+    if (b->left == 0 || strcmp(b->request->method, "HEAD") == 0) {
+        (void)send_head(b);
+        finish(b);
+    } else {
+        open_item(b, item, p);
+        websource_seek(b->source, p->first, range.first, b->left);
+        pump(b);
+    }
+}
+
+static void send_page(struct webbody *b, const char *title,
+                      struct webpage_entry *entries, size_t count)
+{
+    size_t length = strlen(b->route->path);
+    char *path = mem_strndup(b->route->path + 1, length > 1 ? length - 2 : 0);
+    struct buf page;
+
+    buf_init(&page, WEBPAGE_MAX);
+    webpage_write(&(struct webpage){.language = language(b->request),
+                                    .title = title,
+                                    .path = path,
+                                    .until = b->route->until,
+                                    .query = b->request->query,
+                                    .entries = entries,
+                                    .count = count,
+                                    .left_out = b->route->left_out},
+                  &page);
+    if (httpd_begin(b->x, 200, PAGE_TYPE, buf_length(&page), PAGE_FIELDS)) {
+        httpd_write(b->x, buf_head(&page), buf_length(&page));
+        atomic_fetch_add(&b->route->sent, buf_length(&page));
+    }
+    buf_close(&page);
+    free(path);
+    finish(b);
+}
+
+/* Relative, because a proxy may have put a prefix before the token. */
+static void add_slash(struct webbody *b)
+{
+    char *name = httpfield_encode(strrchr(b->request->path, '/') + 1);
+
+    (void)buf_printf(&b->fields, PAGE_FIELDS "Location: ./%s/\r\n", name);
+    free(name);
+    b->status = 302;
+    b->type = PAGE_TYPE;
+    (void)send_head(b);
+    finish(b);
+}
+
+/* The group's top with NULL. */
+static void send_folder(struct webbody *b, const struct webpath *p)
+{
+    const struct webroute *r = b->route;
+    const struct manifest *m = p != NULL ? r->items[0]->manifest : NULL;
+    struct webpath top;
+    char *title;
+
+    if (!r->wants_zip && strrchr(b->request->path, '/')[1] != '\0') {
+        add_slash(b);
+        return;
+    }
+    if (p != NULL && r->wants_zip) {
+        title = webpath_name(m, p);
+    } else if (!r->is_of_group && webpath_find(m, r->top, "", &top)) {
+        title = webpath_name(m, &top);
+    } else {
+        title = mem_strdup(r->group);
+    }
+    if (r->wants_zip) {
+        send_zip(b, p, title);
+    } else if (p == NULL) {
+        send_page(b, title, r->entries, r->entry_count);
+    } else {
+        size_t count;
+        struct webpage_entry *entries = webpath_list(m, p, &count);
+
+        send_page(b, title, entries, count);
+        webpath_free_list(entries, count);
+    }
+    free(title);
+}
+
+void webbody_answer(struct webroute *r)
+{
+    struct webbody *b = r->response;
+    struct webpath p;
+
+    b->is_answered = true;
+    b->is_near = r->item_count > 0 && is_near(b->all, r->address);
+    if (b->x == NULL) {
+        free_body(b);
+    } else if (r->outcome == WEBROUTE_NO_LINK || atomic_load(&r->is_cut)) {
+        fail(b, WEBPAGE_NO_LINK);
+    } else if (r->outcome == WEBROUTE_UNAVAILABLE) {
+        fail(b, WEBPAGE_UNAVAILABLE);
+    } else if (r->outcome == WEBROUTE_TOO_MANY) {
+        fail(b, WEBPAGE_TOO_MANY);
+    } else if (r->outcome == WEBROUTE_GROUP) {
+        send_folder(b, NULL);
+    } else if (r->outcome == WEBROUTE_NO_FILE ||
+               !webpath_find(r->items[0]->manifest, r->top, r->rest, &p)) {
+        fail(b, WEBPAGE_NO_FILE);
+    } else if (p.is_folder) {
+        send_folder(b, &p);
+    } else {
+        send_file(b, &p);
+    }
+}
+
+void webbody_request(void *arg, struct httpd_exchange *x, struct httpreq *r)
+{
+    static const struct httpd_watch watch = {pump, on_gone};
+    struct webbodies *all = arg;
+    struct webroute *route = mem_calloc(1, sizeof *route);
+    const char *rest = webpath_split(r->path, route->token);
+    struct webbody *b;
+
+    if (rest == NULL) {
+        send_problem(x, r, WEBPAGE_NO_LINK);
+        free(route);
+        return;
+    }
+    b = mem_alloc(sizeof *b);
+    *b = (struct webbody){
+        .all = all, .x = x, .request = r, .route = route, .status = 200};
+    buf_init(&b->fields, FIELDS_MAX);
+    LIST_INSERT_HEAD(&all->bodies, b, link);
+    httpd_watch(x, &watch, b);
+    route->path = mem_strdup(rest);
+    route->address = mem_strdup(httpd_address(x));
+    route->wants_zip = strcmp(r->query, "zip") == 0;
+    route->response = b;
+    all->setup.send(all->setup.arg, route);
+}
+
+void webbodies_check(struct webbodies *all, struct budget *budget)
+{
+    struct budget *before = all->budget;
+    size_t cursor = 0;
+    struct guest_valve *s;
+
+    for (struct webbody *b = LIST_FIRST(&all->bodies), *next; b != NULL;
+         b = next) {
+        next = LIST_NEXT(b, link);
+        if (b->is_answered && atomic_load(&b->route->is_cut)) {
+            fail(b, WEBPAGE_NO_LINK);
+        }
+    }
+    all->budget = budget;
+    while (budget != before &&
+           (s = map_next(all->shares, &cursor, NULL, NULL)) != NULL) {
+        valve_close(&s->valve);
+        open_valve(s);
+        timer_start(s->timer, 0);
+    }
+    budget_unref(before);
+}
+
+struct webbodies *webbodies_new(const struct webbodies_setup *setup)
+{
+    struct webbodies *all = mem_alloc(sizeof *all);
+
+    *all = (struct webbodies){.setup = *setup, .shares = map_new()};
+    return all;
+}
+
+void webbodies_free(struct webbodies *all)
+{
+    for (struct webbody *b = LIST_FIRST(&all->bodies), *next; b != NULL;
+         b = next) {
+        next = LIST_NEXT(b, link);
+        free_body(b);
+    }
+    budget_unref(all->budget);
+    map_free(all->shares, NULL);
+    free(all);
+}

@@ -1,0 +1,482 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/front/web/weblink.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "crypto/random.h"
+#include "engine/core/state/core.h"
+#include "engine/front/web/webserver.h"
+#include "engine/group/catalog/catalog.h"
+#include "engine/group/history/group.h"
+#include "engine/local/index/index.h"
+#include "engine/local/index/jsonrow.h"
+#include "engine/local/profile/profile.h"
+#include "engine/sync/transfer/filelist.h"
+#include "net/loop.h"
+#include "util/clock.h"
+#include "util/hex.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/text.h"
+
+enum {
+    TICK_S = 10,        /* between storing counts and looking at listeners */
+    REFRESH_MS = 10000, /* between two lists that guests make us ask for */
+    KEY_SIZE = CARD_ID_SIZE + LISTING_NAME_SIZE,
+};
+
+/* ---- One link ----------------------------------------------------------- */
+
+struct weblink *weblink_new(void)
+{
+    struct weblink *l = mem_calloc(1, sizeof *l);
+
+    l->items = json_object();
+    l->guests = json_array();
+    return l;
+}
+
+void weblink_free(struct weblink *l)
+{
+    if (l != NULL) {
+        free(l->group_id);
+        free(l->name);
+        free(l->path);
+        json_decref(l->items);
+        json_decref(l->guests);
+        free(l);
+    }
+}
+
+static const char *item_key(const char *by, const char *name,
+                            char out[KEY_SIZE])
+{
+    snprintf(out, KEY_SIZE, "%s/%s", by, name);
+    return out;
+}
+
+void weblink_cover(struct weblink *l, const char *by, const char *name)
+{
+    char key[KEY_SIZE];
+
+    json_object_set_new(l->items, item_key(by, name, key), json_true());
+}
+
+const char *weblink_id(const struct weblink *l, char out[WEBLINK_ID_SIZE])
+{
+    snprintf(out, WEBLINK_ID_SIZE, "%08" PRIx32, l->id);
+    return out;
+}
+
+static struct weblink *find(const struct weblinks *w, uint64_t id)
+{
+    struct weblink *l = TAILQ_FIRST(&w->list);
+
+    while (l != NULL && l->id != id) {
+        l = TAILQ_NEXT(l, entry);
+    }
+    return l;
+}
+
+/* ---- What may leave ----------------------------------------------------- */
+
+const char *weblink_refusal(const struct group *g, bool is_local)
+{
+    const struct roster_member *me = g != NULL ? group_me(g) : NULL;
+
+    if (me == NULL) {
+        return _("you are not in its group");
+    }
+    if (group_is_damaged(g)) {
+        return _("the group's history on this computer is damaged");
+    }
+    return is_local || me->role >= ROSTER_MEMBER
+               ? NULL
+               : _("readers can make links only for their own computer, with "
+                   "--local");
+}
+
+const char *weblink_withholds(struct core *c, const struct weblink *l,
+                              const struct catalog_file *f)
+{
+    const char *group = group_roster(group_find_id(c, l->group_id))->group;
+    const struct index_row *own = index_get_hex(c->index, f->hash), *row = NULL;
+    bool is_held = false;
+    char key[KEY_SIZE];
+
+    if (json_object_get(l->items, item_key(f->by, f->name, key)) == NULL ||
+        f->publisher == NULL || f->is_replaced || catalog_file_is_older(f) ||
+        (own != NULL && own->is_withdrawn)) {
+        return _("it is not in the group's list any more");
+    }
+    while ((row = index_version(c->index, group, f->by, f->name, row))) {
+        /* Who stopped a version does not want the next one handed out. */
+        if (row->run == INDEX_STOPPED && !row->is_retired &&
+            (own == NULL || row == own)) {
+            return _("you have stopped sharing it; 'resume' shares it again");
+        }
+        is_held |= !row->is_partial && (!row->is_away || row == own);
+    }
+    /* No guest of a group brings back what was removed from this disk. */
+    return is_held || l->name != NULL ? NULL : _("it is not on this computer");
+}
+
+static const struct group *usable_group(struct core *c, const struct weblink *l)
+{
+    const struct group *g = group_find_id(c, l->group_id);
+
+    return clock_wall() < l->until && weblink_refusal(g, l->is_local) == NULL
+               ? g
+               : NULL;
+}
+
+/* The time that it takes depends on the number of links alone. */
+const struct weblink *weblinks_match(const struct weblinks *w,
+                                     const char *token)
+{
+    const struct weblink *l, *found = NULL;
+    uint8_t hash[SHA256_SIZE];
+
+    sha256_digest(token, strlen(token), hash);
+    TAILQ_FOREACH(l, &w->list, entry)
+    {
+        volatile uint8_t difference = 0;
+
+        for (size_t i = 0; i < sizeof hash; i++) {
+            difference |= hash[i] ^ l->hash[i];
+        }
+        found = difference == 0 ? l : found;
+    }
+    return found;
+}
+
+static bool resolve(void *arg, const char *token, bool is_local,
+                    struct webserver_scope *out)
+{
+    struct weblinks *w = arg;
+    const struct weblink *l = weblinks_match(w, token);
+    const struct group *g = l != NULL ? usable_group(w->core, l) : NULL;
+
+    if (g == NULL || l->is_local != is_local) {
+        return false;
+    }
+    if (loop_now_ms(w->core->loop) - w->refreshed_ms >= REFRESH_MS) {
+        timer_start(w->refresh, 0);
+    }
+    *out = (struct webserver_scope){.id = l->id,
+                                    .group = group_name(g),
+                                    .name = l->name,
+                                    .path = l->path,
+                                    .until = l->until};
+    return true;
+}
+
+static bool covers(void *arg, uint64_t id, const struct catalog_file *f)
+{
+    struct weblinks *w = arg;
+    const struct weblink *l = find(w, id);
+
+    return l != NULL && usable_group(w->core, l) != NULL &&
+           weblink_withholds(w->core, l, f) == NULL;
+}
+
+/* The tracker's notices keep a list true only once it was asked for. */
+static void on_refresh(void *arg)
+{
+    struct weblinks *w = arg;
+    struct core *c = w->core;
+    const struct weblink *l;
+
+    w->refreshed_ms = loop_now_ms(c->loop);
+    TAILQ_FOREACH(l, &w->list, entry)
+    {
+        const struct group *g = usable_group(c, l);
+
+        if (g != NULL && c->session != NULL &&
+            !filelist_is_current(c->files, group_name(g))) {
+            filelist_ask(c->files, group_name(g), FILELIST_HELD, NULL, NULL);
+        }
+    }
+}
+
+static void on_sent(void *arg, uint64_t id, const char *address, uint64_t bytes)
+{
+    struct weblink *l = find(arg, id);
+    json_int_t sum = (json_int_t)bytes;
+    json_t *guest;
+    size_t i;
+
+    if (l == NULL) {
+        return;
+    }
+    json_array_foreach(l->guests, i, guest)
+    {
+        if (text_equal(json_string_value(json_array_get(guest, 0)), address)) {
+            sum += json_integer_value(json_array_get(guest, 1));
+            json_array_remove(l->guests, i);
+            break;
+        }
+    }
+    json_array_insert_new(
+        l->guests, 0,
+        json_pack("[s,I,I]", address, sum, (json_int_t)clock_wall()));
+    json_array_remove(l->guests, WEBLINK_GUESTS);
+    l->sent += (int64_t)bytes;
+    l->is_changed = true;
+}
+
+/* ---- In the profile ----------------------------------------------------- */
+
+/* A link has two rows, since the items may be many and the counts change. */
+static const char link_rows[] = "link", count_rows[] = "link-counts";
+
+static char *row_key(const struct weblinks *w, const char *kind,
+                     const struct weblink *l)
+{
+    char id[WEBLINK_ID_SIZE];
+
+    return mem_printf("%s/%s/%s", kind, w->user_id,
+                      l != NULL ? weblink_id(l, id) : "");
+}
+
+/* Takes `value`; NULL deletes the row. */
+static void put(struct weblinks *w, const char *kind, const struct weblink *l,
+                json_t *value)
+{
+    struct profiledb *db = profile_db(w->core->profile);
+    char *key = row_key(w, kind, l);
+
+    if (l->is_for_player) {
+        json_decref(value);
+    } else if (value != NULL) {
+        jsonrow_put(db, PROFILEDB_NOTES, key, value);
+    } else {
+        profiledb_delete(db, PROFILEDB_NOTES, key, strlen(key));
+    }
+    free(key);
+}
+
+static void save_counts(struct weblinks *w)
+{
+    struct weblink *l;
+
+    TAILQ_FOREACH(l, &w->list, entry)
+    {
+        if (l->is_changed) {
+            put(w, count_rows, l,
+                json_pack("{s:I,s:O}", "sent", (json_int_t)l->sent, "guests",
+                          l->guests));
+        }
+        l->is_changed = false;
+    }
+}
+
+static void insert(struct weblinks *w, struct weblink *l)
+{
+    struct weblink *later = TAILQ_FIRST(&w->list);
+
+    while (later != NULL && later->number <= l->number) {
+        later = TAILQ_NEXT(later, entry);
+    }
+    if (later != NULL) {
+        TAILQ_INSERT_BEFORE(later, l, entry);
+    } else {
+        TAILQ_INSERT_TAIL(&w->list, l, entry);
+    }
+    w->count++;
+}
+
+static void load_counts(struct weblinks *w, struct weblink *l)
+{
+    char *key = row_key(w, count_rows, l);
+    json_t *row =
+        jsonrow_get(profile_db(w->core->profile), PROFILEDB_NOTES, key, NULL);
+
+    l->sent = core_json_integer(row, "sent");
+    json_array_extend(l->guests, json_object_get(row, "guests"));
+    json_decref(row);
+    free(key);
+}
+
+static void on_row(void *arg, const struct profiledb_row *row)
+{
+    struct weblinks *w = arg;
+    struct profiledb *db = profile_db(w->core->profile);
+    json_t *j = json_loadb((const char *)row->value, row->size, 0, NULL);
+    const char *hash = json_string_value(json_object_get(j, "hash"));
+    struct weblink *l = weblink_new();
+
+    l->id = (uint32_t)core_json_integer(j, "id");
+    l->group_id = core_json_text(j, "group");
+    l->name = core_json_text(j, "name");
+    l->path = core_json_text(j, "path");
+    l->made = core_json_integer(j, "made");
+    l->until = core_json_integer(j, "until");
+    l->number = core_json_integer(j, "number");
+    l->is_local = json_is_true(json_object_get(j, "local"));
+    if (row->is_damaged || hash == NULL || l->group_id == NULL ||
+        hex_decode(hash, l->hash, sizeof l->hash) < 0 ||
+        json_object_update(l->items, json_object_get(j, "items")) < 0) {
+        profiledb_report(db, "%s", _("A link was damaged, and has ended."));
+        profiledb_delete(db, PROFILEDB_NOTES, row->key, row->key_size);
+        weblink_free(l);
+    } else {
+        load_counts(w, l);
+        insert(w, l);
+    }
+    json_decref(j);
+}
+
+void weblinks_add(struct weblinks *w, struct weblink *l,
+                  char token[WEBLINK_TOKEN_SIZE])
+{
+    char hash[2 * SHA256_SIZE + 1];
+
+    for (const struct weblink *o = TAILQ_FIRST(&w->list); o != NULL;
+         o = TAILQ_NEXT(o, entry)) {
+        l->number = o->number + 1;
+    }
+    do {
+        random_fill(&l->id, sizeof l->id);
+    } while (l->id == 0 || find(w, l->id) != NULL);
+    random_hex(WEBLINK_RANDOM, token);
+    sha256_digest(token, strlen(token), l->hash);
+    hex_encode(l->hash, sizeof l->hash, hash);
+    insert(w, l);
+    put(w, link_rows, l,
+        json_pack("{s:I,s:s,s:s,s:s*,s:s*,s:I,s:I,s:b,s:O,s:I}", "id",
+                  (json_int_t)l->id, "hash", hash, "group", l->group_id, "name",
+                  l->name, "path", l->path, "made", (json_int_t)l->made,
+                  "until", (json_int_t)l->until, "local", l->is_local, "items",
+                  l->items, "number", (json_int_t)l->number));
+}
+
+static void drop(struct weblinks *w, struct weblink *l)
+{
+    TAILQ_REMOVE(&w->list, l, entry);
+    w->count--;
+    weblink_free(l);
+}
+
+void weblinks_end(struct weblinks *w, struct weblink *l)
+{
+    put(w, link_rows, l, NULL);
+    put(w, count_rows, l, NULL);
+    drop(w, l);
+}
+
+/* ---- All of them -------------------------------------------------------- */
+
+void weblinks_settle(struct core *c)
+{
+    struct weblinks *w = c->web;
+    int64_t now = clock_wall(), wait_s = TICK_S;
+    bool has_links[2] = {false, false}; /* by is_local */
+    struct weblink *next;
+
+    if (c->is_stopping) {
+        return;
+    }
+    for (struct weblink *l = TAILQ_FIRST(&w->list); l != NULL; l = next) {
+        next = TAILQ_NEXT(l, entry);
+        if (l->until <= now) {
+            weblinks_end(w, l);
+        } else {
+            has_links[l->is_local] = true;
+            wait_s = l->until - now < wait_s ? l->until - now : wait_s;
+        }
+    }
+    save_counts(w);
+    if (w->count > 0) {
+        timer_start(w->tick, wait_s * 1000);
+    }
+    /* Only the public listener is ever waited for. */
+    weblisten_keep(w->listen, false,
+                   has_links[false] || !LIST_EMPTY(&w->commands));
+    weblisten_keep(w->listen, true, has_links[true]);
+}
+
+void weblinks_group_lost(struct core *c)
+{
+    struct weblink *next;
+
+    for (struct weblink *l = TAILQ_FIRST(&c->web->list); l != NULL; l = next) {
+        next = TAILQ_NEXT(l, entry);
+        if (group_find_id(c, l->group_id) == NULL) {
+            weblinks_end(c->web, l);
+        }
+    }
+    weblinks_settle(c);
+}
+
+static void on_tick(void *arg)
+{
+    weblinks_settle(arg);
+}
+
+static void unload(struct weblinks *w)
+{
+    struct weblink *next;
+
+    save_counts(w);
+    for (struct weblink *l = TAILQ_FIRST(&w->list); l != NULL; l = next) {
+        next = TAILQ_NEXT(l, entry);
+        drop(w, l);
+    }
+}
+
+void weblinks_load(struct core *c)
+{
+    struct weblinks *w = c->web;
+
+    if (c->is_stopping) {
+        return;
+    }
+    unload(w);
+    mem_set_string(&w->user_id, profile_user_id(c->profile));
+    if (w->user_id != NULL) {
+        char *prefix = row_key(w, link_rows, NULL);
+
+        (void)profiledb_each(profile_db(c->profile), PROFILEDB_NOTES, prefix,
+                             strlen(prefix), on_row, w);
+        free(prefix);
+    }
+    weblinks_settle(c);
+    timer_start(w->refresh, 0);
+}
+
+void weblinks_stop(struct core *c)
+{
+    weblisten_keep(c->web->listen, false, false);
+    weblisten_keep(c->web->listen, true, false);
+    unload(c->web);
+}
+
+void weblinks_open(struct core *c, const struct weblisten_settings *settings,
+                   void (*on_listener)(struct core *c))
+{
+    static const struct webserver_ops ops = {
+        .resolve = resolve, .covers = covers, .on_sent = on_sent};
+    struct weblinks *w = mem_calloc(1, sizeof *w);
+
+    w->core = c;
+    TAILQ_INIT(&w->list);
+    w->listen = weblisten_new(c, settings, &ops, w, on_listener);
+    w->tick = timer_new(c->loop, on_tick, c);
+    w->refresh = timer_new(c->loop, on_refresh, w);
+    c->web = w;
+}
+
+void weblinks_close(struct core *c)
+{
+    weblisten_free(c->web->listen);
+    timer_free(c->web->tick);
+    timer_free(c->web->refresh);
+    free(c->web->user_id);
+    free(c->web);
+}

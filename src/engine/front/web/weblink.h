@@ -1,0 +1,94 @@
+/* SPDX-License-Identifier: MIT */
+/* weblink: the links for browsers of who is logged in, and what each lets a
+ * guest have. Only the SHA-256 of a link's token is kept. Lives on p2p-dl.
+ */
+#ifndef P2P_ENGINE_WEBLINK_H
+#define P2P_ENGINE_WEBLINK_H
+
+#include <jansson.h>
+#include <stdbool.h>
+#include <stdint.h>
+#include <sys/queue.h>
+
+#include "crypto/sha256.h"
+#include "engine/front/web/weblisten.h"
+
+struct catalog_file;
+struct core;
+struct group;
+
+enum {
+    WEBLINK_RANDOM = 16, /* bytes of a token */
+    WEBLINK_TOKEN_SIZE = 2 * WEBLINK_RANDOM + 1,
+    WEBLINK_ID_SIZE = 9, /* 8 hex digits and a NUL */
+    WEBLINK_MAX = 1000,
+    WEBLINK_GUESTS = 32, /* addresses that a link remembers */
+};
+
+struct weblink {
+    TAILQ_ENTRY(weblink) entry;
+    uint32_t id; /* no secret */
+    uint8_t hash[SHA256_SIZE];
+    char *group_id;
+    char *name;     /* of its item; NULL: it is the group's link */
+    char *path;     /* inside that item, or NULL */
+    json_t *items;  /* that it covers, by "BY/NAME" */
+    json_t *guests; /* [address, bytes, time] each, the latest first */
+    int64_t made, until, sent;
+    int64_t number; /* rises in the order of their making */
+    bool is_local;
+    bool is_for_player; /* neither stored nor listed */
+    bool is_changed;    /* since it was stored */
+};
+
+struct weblinks {
+    struct core *core;
+    TAILQ_HEAD(, weblink) list;
+    unsigned count;
+    char *user_id; /* whose they are, or NULL */
+    struct weblisten *listen;
+    LIST_HEAD(, weblinkcmd) commands; /* that wait for a listener */
+    struct timer *tick, *refresh;
+    int64_t refreshed_ms;
+};
+
+/* Make c->web; `on_listener` is that of weblisten_new(). */
+void weblinks_open(struct core *c, const struct weblisten_settings *settings,
+                   void (*on_listener)(struct core *c));
+void weblinks_close(struct core *c);
+
+/* At the start, and when somebody else or nobody is logged in. */
+void weblinks_load(struct core *c);
+
+/* The engine stops: store the counts, and close the listeners. */
+void weblinks_stop(struct core *c);
+
+/* End the links whose time is over, cut what ended ones were sending, and keep
+ * the listeners that the others need. */
+void weblinks_settle(struct core *c);
+
+/* I am out of some group: its links stay ended even if I come back. */
+void weblinks_group_lost(struct core *c);
+
+/* Takes `l`, which lacks only id and hash, and stores it. */
+void weblinks_add(struct weblinks *w, struct weblink *l,
+                  char token[WEBLINK_TOKEN_SIZE]);
+void weblinks_end(struct weblinks *w, struct weblink *l); /* then settle */
+
+const struct weblink *weblinks_match(const struct weblinks *w,
+                                     const char *token); /* or NULL */
+
+struct weblink *weblink_new(void);
+void weblink_free(struct weblink *l); /* one that was not added; or NULL */
+void weblink_cover(struct weblink *l, const char *by, const char *name);
+const char *weblink_id(const struct weblink *l, char out[WEBLINK_ID_SIZE]);
+
+/* Why I may not have such a link in `g` (NULL: I am not in it), as a sentence;
+ * NULL when I may. */
+const char *weblink_refusal(const struct group *g, bool is_local);
+
+/* Why this item may not leave by the link now, or NULL. I am in its group. */
+const char *weblink_withholds(struct core *c, const struct weblink *l,
+                              const struct catalog_file *f);
+
+#endif /* P2P_ENGINE_WEBLINK_H */

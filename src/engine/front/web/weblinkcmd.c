@@ -1,0 +1,682 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/front/web/weblinkcmd.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+
+#include "engine/core/state/core.h"
+#include "engine/core/state/inflight.h"
+#include "engine/core/state/saves.h"
+#include "engine/front/web/weblink.h"
+#include "engine/front/web/webpath.h"
+#include "engine/front/web/webroute.h"
+#include "engine/group/catalog/catalog.h"
+#include "engine/group/history/group.h"
+#include "engine/local/index/index.h"
+#include "engine/local/store/choice.h"
+#include "engine/sync/order/inquiry.h"
+#include "engine/sync/place/places.h"
+#include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_row.h"
+#include "util/clock.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/text.h"
+#include "wire/httpfield.h"
+#include "wire/manifest.h"
+
+enum {
+    WEBLINK_USUAL_S = 7 * 24 * 3600,
+    WEBLINK_PLAYER_S = 24 * 3600,
+    WEBLINK_LONGEST_S = 3650 * 24 * 3600,
+};
+
+struct weblinkcmd {
+    LIST_ENTRY(weblinkcmd) entry; /* while it waits for the router */
+    struct core *core;
+    struct command *command;
+    struct weblink *link;
+    char *title;               /* of its file or folder, for people */
+    char hash[CARD_HASH_SIZE]; /* of its item */
+    bool is_file;
+    bool is_answered; /* it was canceled, and ends at its next step */
+};
+
+static char *why_not(struct core *c, const struct weblink *l,
+                     const struct group *g);
+
+/* Takes `more`. */
+static void append(char **text, const char *gap, char *more)
+{
+    char *before = *text;
+
+    *text = before != NULL ? mem_printf("%s%s%s", before, gap, more)
+                           : mem_strdup(more);
+    free(before);
+    free(more);
+}
+
+/* The item, with the path in it; NULL for a group's link. */
+static char *name_of(const struct weblink *l)
+{
+    return l->path != NULL ? mem_join(l->name, l->path) : mem_strdup(l->name);
+}
+
+static const char *title_of(const struct weblinkcmd *m)
+{
+    return m->title != NULL ? m->title : m->command->group;
+}
+
+/* ---- The answer --------------------------------------------------------- */
+
+static char *url_of(const struct weblinkcmd *m, const char *base,
+                    const char *token)
+{
+    char *name = httpfield_encode(m->is_file ? title_of(m) : "");
+    char *url = mem_printf("%s/%s/%s", base, token, name);
+
+    free(name);
+    return url;
+}
+
+/* Takes `value`; NULL adds nothing. */
+static void add(struct rows *rows, const char *key, const char *label,
+                char *value)
+{
+    if (value != NULL) {
+        core_add_field(rows, key, label, value);
+    }
+    mem_free_secret(value);
+}
+
+static char *message_of(const struct weblinkcmd *m, const char *url,
+                        const struct weblisten_place *p)
+{
+    char *text = mem_printf(_("Here is %s:"), title_of(m));
+    const time_t until = (time_t)m->link->until;
+    char end[sizeof "2026-12-31 23:59"] = "";
+    struct tm tm;
+
+    if (localtime_r(&until, &tm) != NULL) {
+        strftime(end, sizeof end, "%Y-%m-%d %H:%M", &tm);
+    }
+    append(&text, "\n", mem_strdup(url));
+    append(&text, "\n",
+           mem_printf(_("The link works until %s, while my computer is on."),
+                      end));
+    if (strcmp(p->reach, "home") == 0) {
+        append(&text, " ", mem_strdup(_("It works only in my home network.")));
+    }
+    if (p->pin != NULL) {
+        append(&text, " ",
+               mem_strdup(_("Your browser will warn once, because my computer "
+                            "made its own certificate: choose Advanced or Show "
+                            "Details, and continue.")));
+    }
+    return text;
+}
+
+static char *note_of(const struct weblinkcmd *m,
+                     const struct weblisten_place *p)
+{
+    if (m->link->is_local || strcmp(p->reach, "everywhere") == 0) {
+        return NULL;
+    }
+    if (strcmp(p->reach, "computer") == 0) {
+        return mem_strdup(_("This link works only on this computer, which "
+                            "listens in no network."));
+    }
+    return mem_printf(_("This link works at home only: this computer cannot be "
+                        "called from the internet. Forward TCP port %u in your "
+                        "router and set link.address, or ask a member who can "
+                        "be called for a link."),
+                      p->port);
+}
+
+/* curl -OJ overwrites nothing, but knows only ASCII names. Others are written
+ * out, unless a shell would read something into them: for PowerShell, curly
+ * quotes end a string, too. */
+static char *curl_of(const struct weblinkcmd *m, const char *url,
+                     const char *pin)
+{
+    const char *title = title_of(m), *c = title;
+    char *line;
+
+    while (*c != '\0' && (unsigned char)*c < 0x80) {
+        c++;
+    }
+    line = *c == '\0' || strpbrk(title, "\"$`!%#/\\") != NULL ||
+                   strstr(title, "“") != NULL || strstr(title, "”") != NULL ||
+                   strstr(title, "„") != NULL
+               ? mem_strdup("curl -fOJ")
+               : mem_printf("curl -fo \"./%s%s\"", title,
+                            m->is_file ? "" : ".zip");
+    if (pin != NULL) { /* -k drops the check of the issuer, not of the pin */
+        append(&line, " ", mem_printf("-k --pinnedpubkey %s", pin));
+    }
+    append(&line, " ", mem_printf("\"%s%s\"", url, m->is_file ? "" : "?zip"));
+    return line;
+}
+
+static void answer(const struct weblinkcmd *m, const char *token)
+{
+    const struct weblink *l = m->link;
+    char id[WEBLINK_ID_SIZE], *url;
+    struct weblisten_place p;
+    struct rows rows;
+
+    weblisten_place(m->core->web->listen, l->is_local, &p);
+    url = url_of(m, p.base, token);
+    rows_init(&rows, ROWS_FIELDS);
+    core_add_field(&rows, "url", _("Link"), url);
+    core_add_field(&rows, "id", _("Id"), weblink_id(l, id));
+    core_add_number(&rows, "until", _("Until"), (uint64_t)l->until);
+    add(&rows, "curl", "curl", curl_of(m, url, p.pin));
+    core_add_field(&rows, "group", _("Group"), m->command->group);
+    add(&rows, "name", _("Name"), name_of(l));
+    add(&rows, "message", _("Message"), message_of(m, url, &p));
+    core_add_field(&rows, "reach", _("Reach"), p.reach);
+    core_add_field(&rows, "certificate", _("Certificate"), p.certificate);
+    add(&rows, "note", _("Limit"), note_of(m, &p));
+    add(&rows, "trouble", _("Reason"),
+        why_not(m->core, l, group_find_id(m->core, l->group_id)));
+    if (p.base_at_home != NULL) {
+        add(&rows, "home_url", _("At home"), url_of(m, p.base_at_home, token));
+    }
+    core_reply_rows(m->core, m->command->request, &rows);
+    weblisten_place_close(&p);
+    mem_free_secret(url);
+}
+
+/* ---- Making one --------------------------------------------------------- */
+
+static void finish(struct weblinkcmd *m, int code, const char *text)
+{
+    if (!m->is_answered) {
+        core_reply(m->core, m->command->request, code, text);
+    }
+    weblinks_settle(m->core);
+    weblink_free(m->link);
+    command_free(m->command);
+    free(m->title);
+    free(m);
+}
+
+static void cancel(void *arg)
+{
+    struct weblinkcmd *m = arg;
+
+    m->is_answered = true;
+    core_reply(m->core, m->command->request, P2P_ECANCELED, _("canceled"));
+}
+
+/* Asked after each wait. False: it has ended. */
+static bool goes_on(struct weblinkcmd *m, int code, const char *text)
+{
+    struct core *c = m->core;
+    const char *refusal;
+
+    if (code != 0) {
+        finish(m, code, text);
+    } else if (m->is_answered || c->is_stopping) {
+        finish(m, P2P_ECANCELED, _("p2ptui is stopping"));
+    } else if ((refusal = weblink_refusal(group_find(c, m->command->group),
+                                          m->link->is_local)) != NULL) {
+        finish(m, P2P_EACCES, refusal);
+    } else {
+        return true;
+    }
+    return false;
+}
+
+static bool is_first(const struct weblinks *w, bool is_local)
+{
+    const struct weblink *l = TAILQ_FIRST(&w->list);
+
+    while (l != NULL && l->is_local != is_local) {
+        l = TAILQ_NEXT(l, entry);
+    }
+    return l == NULL;
+}
+
+static void make(struct weblinkcmd *m)
+{
+    struct weblinks *w = m->core->web;
+    struct weblink *l = m->link;
+    char token[WEBLINK_TOKEN_SIZE];
+    struct err e = {0};
+    int rv = w->count < WEBLINK_MAX
+                 ? weblisten_open(w->listen, l->is_local,
+                                  is_first(w, l->is_local), &e)
+                 : err_set(&e, P2P_ETOOBIG,
+                           _("at most %d links exist at once; 'unlink' ends "
+                             "some"),
+                           WEBLINK_MAX);
+
+    if (rv == 0 && !l->is_local && weblisten_is_asking(w->listen)) {
+        LIST_INSERT_HEAD(&w->commands, m, entry);
+        return;
+    }
+    if (rv == 0) {
+        l->made = clock_wall();
+        l->until = l->made + (m->command->seconds > 0 ? m->command->seconds
+                              : l->is_for_player      ? WEBLINK_PLAYER_S
+                                                      : WEBLINK_USUAL_S);
+        weblinks_add(w, l, token);
+        answer(m, token);
+        mem_wipe(token, sizeof token);
+        m->link = NULL;
+        m->is_answered = true;
+    }
+    finish(m, rv, e.text);
+}
+
+void weblinkcmd_resume(struct core *c)
+{
+    struct weblinkcmd *m;
+
+    while ((m = LIST_FIRST(&c->web->commands)) != NULL &&
+           (c->is_stopping || !weblisten_is_asking(c->web->listen))) {
+        LIST_REMOVE(m, entry);
+        if (goes_on(m, 0, NULL)) {
+            make(m);
+        }
+    }
+}
+
+static void on_looked(void *arg, enum place_state state, const char *why)
+{
+    (void)state;
+    (void)why;
+    if (goes_on(arg, 0, NULL)) {
+        make(arg);
+    }
+}
+
+/* So that the answer can warn of a copy that is changed or away. */
+static void look_and_make(struct weblinkcmd *m)
+{
+    struct index_row *row = index_get_hex(m->core->index, m->hash);
+
+    if (row != NULL && row->state >= INDEX_COMPLETE) {
+        places_look(m->core, row, on_looked, m);
+    } else {
+        make(m);
+    }
+}
+
+static void on_manifest(void *arg, int code, const char *text,
+                        struct manifest *manifest)
+{
+    struct weblinkcmd *m = arg;
+    const char *typed = m->command->text;
+    struct err e = {0};
+    size_t first;
+
+    if (code == 0) {
+        code =
+            choice_resolve(manifest, typed, strlen(typed), &m->link->path, &e);
+        text = e.text;
+    }
+    if (code == 0) {
+        choice_find(manifest, m->link->path, strlen(m->link->path), &first);
+        m->is_file = strcmp(manifest->files[first].path, m->link->path) == 0;
+        free(m->title);
+        m->title = webpath_readable(
+            manifest, m->link->path,
+            (size_t)(listing_name_in(m->link->path) - m->link->path),
+            strlen(m->link->path));
+    }
+    manifest_free(manifest);
+    if (goes_on(m, code, text)) {
+        look_and_make(m);
+    }
+}
+
+/* FILE is an item, or an item and a path in it. */
+static const struct catalog_file *choose(const struct catalog *k,
+                                         struct command *command, struct err *e)
+{
+    const char *typed = command->name, *slash = strchr(typed, '/');
+    const struct catalog_file *f = catalog_choose(k, typed, e);
+
+    /* The item itself may be USER/NAME. */
+    for (int i = 0; i < 2 && f == NULL && e->code == P2P_ENOENT &&
+                    slash != NULL && command->text == NULL;
+         i++, slash = strchr(slash + 1, '/')) {
+        char *item = mem_strndup(typed, (size_t)(slash - typed));
+        struct err other = {0};
+
+        f = catalog_choose(k, item, &other);
+        if (f != NULL) {
+            command->text = mem_strdup(slash + 1);
+        } else if (other.code != P2P_ENOENT) {
+            *e = other;
+        }
+        free(item);
+    }
+    return f;
+}
+
+static void cover_item(struct weblinkcmd *m, const struct catalog_file *f)
+{
+    struct core *c = m->core;
+    const struct listing listing = catalog_listing(f);
+    const struct index_row *row = index_listed(c->index, &listing);
+    const char *inside = m->command->text, *why;
+    struct manifest *manifest;
+
+    m->link->name = mem_strdup(f->name);
+    m->title = webpath_readable(NULL, f->name, 0, strlen(f->name));
+    memcpy(m->hash, f->hash, sizeof m->hash);
+    weblink_cover(m->link, f->by, f->name);
+    if ((why = weblink_withholds(c, m->link, f)) != NULL) {
+        finish(m, P2P_EINVAL, why);
+    } else if (inside == NULL || inside[0] == '\0') {
+        m->is_file = !f->is_directory;
+        look_and_make(m);
+    } else if (!f->is_directory) {
+        finish(m, P2P_ENOENT, _("it is a file, and has nothing inside"));
+    } else if (row != NULL && row->state != INDEX_ORDERED &&
+               (manifest = transfer_read_manifest(c, row)) != NULL) {
+        on_manifest(m, 0, NULL, manifest);
+    } else {
+        inquiry_start(c, &listing, on_manifest, m);
+    }
+}
+
+static void cover_group(struct weblinkcmd *m)
+{
+    const struct index_row *row;
+    size_t cursor = 0;
+
+    while ((row = index_next(m->core->index, m->command->group, &cursor))) {
+        if (row->state == INDEX_COMPLETE && !row->is_partial &&
+            !row->is_withdrawn && row->run != INDEX_STOPPED) {
+            weblink_cover(m->link, row->by, row->name);
+        }
+    }
+    if (json_object_size(m->link->items) > 0) {
+        make(m);
+    } else {
+        finish(m, P2P_ENOENT,
+               _("a group's link covers what this computer holds and shares, "
+                 "which is nothing; download something first, or name a file"));
+    }
+}
+
+static void on_listed(void *arg, int code, const char *text,
+                      const struct catalog *k)
+{
+    struct weblinkcmd *m = arg;
+    const struct catalog_file *f;
+    struct err e = {0};
+
+    if (!goes_on(m, code, text)) {
+        return;
+    }
+    m->link->group_id =
+        mem_strdup(group_id(group_find(m->core, m->command->group)));
+    if (m->command->name == NULL) {
+        cover_group(m);
+    } else if ((f = choose(k, m->command, &e)) != NULL) {
+        cover_item(m, f);
+    } else {
+        finish(m, e.code, e.text);
+    }
+}
+
+/* True when it has answered. */
+static bool refuse(struct core *c, const struct command *command)
+{
+    if (c->web->user_id == NULL) {
+        core_reply(c, command->request, P2P_ENOTLOGIN, NULL);
+    } else if (command->group == NULL && command->kind != COMMAND_LINKS) {
+        core_reply(c, command->request, P2P_EUSAGE, _("name a group"));
+    } else if (command->seconds < 0 || command->seconds > WEBLINK_LONGEST_S) {
+        core_reply(c, command->request, P2P_EINVAL,
+                   _("a link lasts ten years at most"));
+    } else if (command->kind != COMMAND_LINK && command->group != NULL &&
+               group_find(c, command->group) == NULL) {
+        core_reply(c, command->request, P2P_ENOENT,
+                   _("you are not in such a group"));
+    } else {
+        return false;
+    }
+    return true;
+}
+
+void weblinkcmd_make(struct core *c, const struct command *command)
+{
+    const char *name = command->name;
+    struct weblinkcmd *m;
+
+    if (refuse(c, command) ||
+        core_refuse_without_tracker(c, command->request)) {
+        return;
+    }
+    m = mem_calloc(1, sizeof *m);
+    m->core = c;
+    m->command = command_copy(command);
+    m->link = weblink_new();
+    m->link->is_for_player = (command->number & COMMAND_PLAY) != 0;
+    m->link->is_local = (command->number & (COMMAND_LOCAL | COMMAND_PLAY)) != 0;
+    if (!m->link->is_for_player) {
+        saves_require(c, command->request);
+    }
+    inflight_own(c->inflight, command->request, cancel, m);
+    filelist_ask_known(c->files, command->group,
+                       name != NULL && strchr(name, '/') == NULL ? name : NULL,
+                       on_listed, m);
+}
+
+/* ---- Those that exist --------------------------------------------------- */
+
+/* Why guests get "try again later" for an item, or NULL; free(). */
+static char *trouble_of(struct core *c, const struct catalog_file *f)
+{
+    const struct index_row *held = index_get_hex(c->index, f->hash);
+    struct row_transfer *row;
+    struct rows rows;
+    char *why = NULL;
+
+    if (held != NULL) {
+        rows_init(&rows, ROWS_TRANSFERS);
+        row = rows_add(&rows);
+        transfer_row_fill(c, held, row);
+        if (row->state == TRANSFER_CHECKING) {
+            why = mem_strdup(_("it may have changed, and is being checked"));
+        } else if (row->state == TRANSFER_FAILED ||
+                   row->state == TRANSFER_WAITING ||
+                   webroute_is_spoiled(held)) {
+            why = mem_strdup(row->reason);
+        }
+        rows_close(&rows);
+    }
+    if (why == NULL && (held == NULL || held->state < INDEX_COMPLETE) &&
+        f->seeders + f->near_seeders == 0) {
+        why = mem_strdup(_("it is not here, and nobody online has all of it"));
+    }
+    return why;
+}
+
+/* The first item that a group's page leaves out, and why; free(). */
+static char *trouble_in(struct core *c, const struct weblink *l,
+                        const struct catalog *k)
+{
+    const struct catalog_file *f;
+    size_t cursor = 0;
+    char *text = NULL, *why;
+
+    while (text == NULL && (f = catalog_next(k, &cursor)) != NULL) {
+        if (webroute_is_spoiled(index_get_hex(c->index, f->hash)) &&
+            weblink_withholds(c, l, f) == NULL &&
+            (why = trouble_of(c, f)) != NULL) {
+            text = catalog_label(k, f);
+            append(&text, ": ", why);
+        }
+    }
+    return text;
+}
+
+static char *why_not(struct core *c, const struct weblink *l,
+                     const struct group *g)
+{
+    const struct catalog *k = filelist_loaded(c->files, group_name(g));
+    const char *why = weblink_refusal(g, l->is_local);
+
+    why = why != NULL ? why : weblisten_trouble(c->web->listen, l->is_local);
+    if (why != NULL || k == NULL) {
+        return mem_strdup(why);
+    }
+    if (l->name == NULL) {
+        return trouble_in(c, l, k);
+    }
+    why = _("it is not in the group's list any more");
+    for (const struct catalog_file *f = catalog_named(k, l->name);
+         f != NULL && why != NULL; f = catalog_next_named(f)) {
+        /* An unchecked signature is no reason: a request checks it. */
+        why = f->check < CATALOG_SIGNED ? NULL : weblink_withholds(c, l, f);
+        if (why == NULL && f->check >= CATALOG_SIGNED) {
+            return trouble_of(c, f);
+        }
+    }
+    return mem_strdup(why);
+}
+
+/* As name_of(), but USER/NAME where others have shared that name too. */
+static char *label_of(struct core *c, const struct weblink *l,
+                      const struct group *g)
+{
+    const struct catalog *k = filelist_loaded(c->files, group_name(g));
+    char *name = NULL;
+
+    for (const struct catalog_file *f =
+             k != NULL && l->name != NULL ? catalog_named(k, l->name) : NULL;
+         f != NULL && name == NULL; f = catalog_next_named(f)) {
+        name = weblink_withholds(c, l, f) == NULL ? catalog_label(k, f) : NULL;
+    }
+    if (name != NULL && l->path != NULL) {
+        append(&name, "/", mem_strdup(l->path));
+    }
+    return name != NULL ? name : name_of(l);
+}
+
+static void fill_row(struct core *c, const struct weblink *l,
+                     const struct group *g, struct row_link *row)
+{
+    char id[WEBLINK_ID_SIZE];
+    json_t *guest;
+    size_t i;
+
+    *row = (struct row_link){.id = mem_strdup(weblink_id(l, id)),
+                             .group = mem_strdup(group_name(g)),
+                             .name = label_of(c, l, g),
+                             .reason = why_not(c, l, g),
+                             .sent = (uint64_t)l->sent,
+                             .made = l->made,
+                             .until = l->until,
+                             .is_local = l->is_local};
+    json_array_foreach(l->guests, i, guest)
+    {
+        const char *address;
+        json_int_t bytes, when;
+
+        if (json_unpack(guest, "[s,I,I]", &address, &bytes, &when) == 0) {
+            append(&row->guests, "\n",
+                   mem_printf("%s\t%" PRId64 "\t%" PRId64, address,
+                              (int64_t)bytes, (int64_t)when));
+            row->fetched = i == 0 ? when : row->fetched;
+        }
+    }
+}
+
+/* Its group, if the command is about that. */
+static const struct group *meant(struct core *c, const struct weblink *l,
+                                 const struct command *command)
+{
+    const struct group *g = group_find_id(c, l->group_id);
+
+    return command->group == NULL || g == group_find(c, command->group) ? g
+                                                                        : NULL;
+}
+
+void weblinkcmd_list(struct core *c, const struct command *command)
+{
+    const struct weblink *l;
+    const struct group *g;
+    struct rows rows;
+
+    if (refuse(c, command)) {
+        return;
+    }
+    weblinks_settle(c);
+    rows_init(&rows, ROWS_LINKS);
+    TAILQ_FOREACH(l, &c->web->list, entry)
+    {
+        if (!l->is_for_player && (g = meant(c, l, command)) != NULL) {
+            fill_row(c, l, g, rows_add(&rows));
+        }
+    }
+    core_reply_rows(c, command->request, &rows);
+}
+
+static const struct weblink *find_by_url(const struct weblinks *w,
+                                         const char *url)
+{
+    const struct weblink *l = NULL;
+
+    while (l == NULL && url != NULL && (url = strchr(url, '/')) != NULL) {
+        char token[WEBSERVER_TOKEN_MAX + 1];
+
+        l = webpath_split(url++, token) != NULL ? weblinks_match(w, token)
+                                                : NULL;
+    }
+    return l;
+}
+
+void weblinkcmd_end(struct core *c, const struct command *command)
+{
+    char id[WEBLINK_ID_SIZE];
+    const struct weblink *by_url = find_by_url(c->web, command->text);
+    struct weblink *next;
+    uint64_t ended = 0;
+    struct rows rows;
+
+    if (refuse(c, command)) {
+        return;
+    }
+    saves_require(c, command->request);
+    for (struct weblink *l = TAILQ_FIRST(&c->web->list); l != NULL; l = next) {
+        next = TAILQ_NEXT(l, entry);
+        if (meant(c, l, command) != NULL &&
+            (command->text == NULL || l == by_url ||
+             text_equal(command->text, weblink_id(l, id)))) {
+            ended += !l->is_for_player;
+            weblinks_end(c->web, l);
+        }
+    }
+    weblinks_settle(c);
+    if (ended == 0 && command->text != NULL) {
+        core_reply(c, command->request, P2P_ENOENT,
+                   _("this group has no such link; 'links' lists them"));
+        return;
+    }
+    rows_init(&rows, ROWS_FIELDS);
+    core_add_number(&rows, "ended", _("Links ended"), ended);
+    core_reply_rows(c, command->request, &rows);
+}
+
+void weblinkcmd_setting(struct core *c, const struct command *command)
+{
+    if (weblisten_set(c->web->listen, command->name,
+                      command->path != NULL ? command->path : command->text)) {
+        weblinks_settle(c);
+    }
+}

@@ -1,0 +1,443 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/front/web/weblisten.h"
+
+#include <arpa/inet.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "crypto/cert.h"
+#include "crypto/random.h"
+#include "crypto/tlsctx.h"
+#include "engine/core/state/core.h"
+#include "engine/front/web/webserver.h"
+#include "engine/local/index/jsonrow.h"
+#include "engine/local/profile/profile.h"
+#include "engine/peers/server/server.h"
+#include "net/gateway.h"
+#include "net/interfaces.h"
+#include "net/loop.h"
+#include "net/portmap.h"
+#include "trust/invitation.h"
+#include "util/clock.h"
+#include "util/contact.h"
+#include "util/err.h"
+#include "util/fd.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/text.h"
+
+enum {
+    /* Above the ports that browsers refuse, and below those that the kernel
+     * gives to outgoing connections while p2ptui does not run. */
+    PORT_FIRST = 20000,
+    PORT_COUNT = 12000,
+    PORT_TRIES = 20,
+    ROUTER_MS = 15000,        /* that a new link waits for it */
+    RENEW_S = 30 * 24 * 3600, /* before a self-signed certificate ends */
+    INTERFACES = 16,
+};
+
+struct weblisten {
+    struct core *core;
+    struct weblisten_settings set;
+    const struct webserver_ops *ops;
+    void *arg;
+    struct webserver *servers[2]; /* by is_local */
+    struct err troubles[2];
+    /* Of the public one. */
+    struct contact bound;
+    struct cert *self_signed; /* or NULL */
+    uint64_t files_stamp;     /* of the user's certificate when it was read */
+    struct portmap *portmap;
+    struct timer *patience; /* runs while the router is waited for */
+    void (*on_router)(struct core *c);
+};
+
+static bool is_set(const char *setting)
+{
+    return setting != NULL && setting[0] != '\0';
+}
+
+/* ---- Certificates ------------------------------------------------------- */
+
+/* The key is kept for ever, since friends have pinned it. */
+static int load_self_signed(struct weblisten *l, struct tlsctx **out,
+                            struct err *e)
+{
+    char *path = mem_join(l->core->state_dir, "link-key"), *pem = NULL;
+    int rv =
+        fd_read_file(path, (size_t)2 * CERT_PEM_MAX, (uint8_t **)&pem, NULL);
+    struct key *k = NULL;
+    struct cert *c = NULL;
+
+    if (rv == P2P_ENOENT) {
+        k = key_new();
+        rv = 0;
+    } else if (rv < 0 || key_from_pem(pem, &k, NULL) < 0) {
+        rv = err_set(e, P2P_EIO,
+                     _("cannot read %s; if you delete it, links get a new key"),
+                     path);
+    }
+    if (rv == 0 && ((c = cert_for_key(k, pem)) == NULL ||
+                    cert_not_after(c) - RENEW_S < clock_wall())) {
+        char *key = key_to_pem(k), *cert;
+
+        cert_free(c);
+        c = cert_make_web(k, clock_wall());
+        cert = cert_to_pem(c);
+        mem_free_secret(pem);
+        pem = mem_printf("%s%s", key, cert);
+        rv = profile_write_private(path, pem, e);
+        mem_free_secret(key);
+        free(cert);
+    }
+    if (rv == 0) {
+        *out = tlsctx_new_web(k, c);
+        cert_free(l->self_signed);
+        l->self_signed = cert_copy(c);
+    }
+    cert_free(c);
+    key_free(k);
+    mem_free_secret(pem);
+    free(path);
+    return rv;
+}
+
+static const char *key_path(const struct weblisten *l)
+{
+    return is_set(l->set.key) ? l->set.key : l->set.certificate;
+}
+
+static uint64_t stamp_of(const char *path)
+{
+    struct stat st;
+
+    return stat(path, &st) < 0
+               ? 0
+               : (uint64_t)st.st_ctim.tv_sec * 1000000000 +
+                     (uint64_t)st.st_ctim.tv_nsec + (uint64_t)st.st_ino;
+}
+
+static uint64_t files_stamp(const struct weblisten *l)
+{
+    return stamp_of(l->set.certificate) + stamp_of(key_path(l));
+}
+
+/* `out` stays NULL behind a proxy. */
+static int load_tls(struct weblisten *l, struct tlsctx **out, struct err *e)
+{
+    if (is_set(l->set.url)) {
+        return 0;
+    }
+    if (!is_set(l->set.certificate)) {
+        return load_self_signed(l, out, e);
+    }
+    l->files_stamp = files_stamp(l);
+    return tlsctx_load_web(l->set.certificate, key_path(l), out, e);
+}
+
+static void renew_tls(struct weblisten *l)
+{
+    bool is_due = l->self_signed != NULL
+                      ? cert_not_after(l->self_signed) - RENEW_S < clock_wall()
+                      : !is_set(l->set.url) && files_stamp(l) != l->files_stamp;
+    struct tlsctx *tls = NULL;
+    struct err e = {0};
+
+    if (is_due && load_tls(l, &tls, &e) == 0) {
+        webserver_set_tls(l->servers[false], tls);
+    } else if (is_due && l->self_signed == NULL) {
+        core_notice(l->core, NOTICE_WARNING, NULL, NULL,
+                    _("Links keep their old certificate: %s"), e.text);
+    }
+    tlsctx_unref(tls);
+}
+
+/* ---- Listening ---------------------------------------------------------- */
+
+static void on_router(void *arg)
+{
+    struct weblisten *l = arg;
+
+    timer_stop(l->patience);
+    l->on_router(l->core);
+}
+
+/* Links name the port, so it is kept in the profile. */
+static int listen_at_last_port(struct weblisten *l, struct webserver_setup *s,
+                               bool may_move, struct err *e)
+{
+    struct profiledb *db = profile_db(l->core->profile);
+    const char *key = s->is_local ? "link-port-local" : "link-port";
+    json_t *row = jsonrow_get(db, PROFILEDB_META, key, NULL);
+    uint16_t last = (uint16_t)core_json_integer(row, "port");
+    struct webserver **out = &l->servers[s->is_local];
+    int rv;
+
+    json_decref(row);
+    s->port = last;
+    rv = last != 0 ? webserver_new(s, out, e) : P2P_EBUSY;
+    for (int i = 0;
+         i < PORT_TRIES && rv == P2P_EBUSY && (may_move || last == 0); i++) {
+        s->port = (uint16_t)(PORT_FIRST + random_below(PORT_COUNT));
+        rv = webserver_new(s, out, e);
+    }
+    if (rv == 0 && s->port != last) {
+        jsonrow_put(db, PROFILEDB_META, key,
+                    json_pack("{s:i}", "port", s->port));
+    }
+    return rv;
+}
+
+static int open_public(struct weblisten *l, struct webserver_setup *s,
+                       bool may_move, struct err *e)
+{
+    struct core *c = l->core;
+    int rv = 0;
+
+    l->bound = (struct contact){0};
+    if (is_set(l->set.listen)) {
+        rv = contact_parse_listen(l->set.listen, &l->bound, e);
+    }
+    if (l->bound.host[0] == '\0') {
+        snprintf(l->bound.host, sizeof l->bound.host, "%s",
+                 is_set(l->set.url) ? "127.0.0.1" : server_host(c->server));
+    }
+    rv = rv == 0 ? load_tls(l, &s->tls, e) : rv;
+    s->host = l->bound.host;
+    s->port = l->bound.port;
+    if (rv == 0) {
+        rv = s->port != 0 ? webserver_new(s, &l->servers[false], e)
+                          : listen_at_last_port(l, s, may_move, e);
+    }
+    l->bound.port = s->port;
+    /* The plain port behind a proxy is never opened to the world. */
+    if (rv == 0 && c->asks_router && s->tls != NULL) {
+        l->portmap =
+            portmap_new(c->loop, s->host, s->port, c->state_dir, on_router, l);
+    }
+    if (portmap_state(l->portmap)->result == PORTMAP_ASKING) {
+        timer_start(l->patience, ROUTER_MS);
+    }
+    tlsctx_unref(s->tls);
+    return rv;
+}
+
+int weblisten_open(struct weblisten *l, bool is_local, bool may_move,
+                   struct err *e)
+{
+    struct webserver_setup s = {.core = l->core,
+                                .host = "127.0.0.1",
+                                .is_local = is_local,
+                                .ops = l->ops,
+                                .arg = l->arg};
+
+    if (l->servers[is_local] != NULL) {
+        return 0;
+    }
+    return is_local ? listen_at_last_port(l, &s, may_move, e)
+                    : open_public(l, &s, may_move, e);
+}
+
+static void shut(struct weblisten *l, bool is_local)
+{
+    webserver_free(l->servers[is_local]);
+    l->servers[is_local] = NULL;
+    l->troubles[is_local].code = 0;
+    if (!is_local) {
+        portmap_free(l->portmap);
+        l->portmap = NULL;
+        cert_free(l->self_signed);
+        l->self_signed = NULL;
+        if (timer_is_running(l->patience)) {
+            timer_start(l->patience, 0);
+        }
+    }
+}
+
+void weblisten_keep(struct weblisten *l, bool is_local, bool is_wanted)
+{
+    struct err *trouble = &l->troubles[is_local];
+    bool was_told = trouble->code != 0;
+
+    if (!is_wanted) {
+        shut(l, is_local);
+    } else if (l->servers[is_local] == NULL) {
+        trouble->code = weblisten_open(l, is_local, false, trouble);
+        if (trouble->code != 0 && !was_told) {
+            core_notice(l->core, NOTICE_WARNING, NULL, NULL,
+                        _("Your links do not work now: %s"), trouble->text);
+        }
+    } else {
+        trouble->code = 0;
+        webserver_recheck(l->servers[is_local]);
+        if (!is_local) {
+            renew_tls(l);
+        }
+    }
+}
+
+const char *weblisten_trouble(const struct weblisten *l, bool is_local)
+{
+    return l->troubles[is_local].code != 0 ? l->troubles[is_local].text : NULL;
+}
+
+bool weblisten_is_asking(const struct weblisten *l)
+{
+    return timer_is_running(l->patience);
+}
+
+/* ---- Addresses ---------------------------------------------------------- */
+
+static char *https_at(const struct contact *c)
+{
+    char text[CONTACT_HOST_MAX + 10];
+
+    contact_format(c, text, sizeof text);
+    return mem_printf(
+        "https://%.*s",
+        (int)(strlen(text) - (c->port == 443 ? strlen(":443") : 0)), text);
+}
+
+/* The address that the router sees, if it listens there; else the first. */
+static struct contact own_address(const struct weblisten *l)
+{
+    char all[INTERFACES][ADDRESS_TEXT_MAX], inside[INET_ADDRSTRLEN] = "";
+    size_t count =
+        interfaces_list(l->bound.host, l->bound.port, all, INTERFACES);
+    struct contact best = l->bound, c;
+    struct gateway g;
+
+    if (ipscope_text(best.host) == IPSCOPE_NONE) {
+        snprintf(best.host, sizeof best.host, "127.0.0.1");
+    }
+    if (gateway_find(&g)) {
+        inet_ntop(AF_INET, g.inside, inside, sizeof inside);
+    }
+    for (size_t i = 0; i < count && contact_parse(all[i], &c, NULL) == 0; i++) {
+        if (i == 0 || strcmp(c.host, inside) == 0) {
+            best = c;
+        }
+    }
+    return best;
+}
+
+static void find_public(const struct weblisten *l, struct weblisten_place *out)
+{
+    const struct portmap_state *router = portmap_state(l->portmap);
+    struct contact own = own_address(l), c = own;
+    enum ipscope scope = ipscope_text(own.host);
+
+    if (is_set(l->set.address) &&
+        contact_parse_listen_or(l->set.address,
+                                router->port != 0 ? router->port : own.port, &c,
+                                NULL) == 0) {
+        scope = invitation_scope(c.host);
+    } else if (router->result == PORTMAP_OPEN) {
+        inet_ntop(AF_INET, router->outside, c.host, sizeof c.host);
+        c.port = router->port;
+        scope = ipscope_text(c.host);
+        out->base_at_home = https_at(&own); /* few routers lead back in */
+    } else if (scope == IPSCOPE_FAR && l->core->callable > CALLABLE_OPEN) {
+        scope = IPSCOPE_HOME; /* a firewall stops calls to the peer port */
+    }
+    out->base = https_at(&c);
+    out->reach = scope == IPSCOPE_FAR    ? "everywhere"
+                 : scope == IPSCOPE_SELF ? "computer"
+                                         : "home";
+}
+
+void weblisten_place(const struct weblisten *l, bool is_local,
+                     struct weblisten_place *out)
+{
+    *out =
+        (struct weblisten_place){.port = webserver_port(l->servers[is_local])};
+    if (is_local) {
+        out->base = mem_printf("http://127.0.0.1:%u", out->port);
+        out->reach = "computer";
+        out->certificate = "none";
+    } else if (is_set(l->set.url)) {
+        size_t length = strlen(l->set.url);
+
+        out->base =
+            mem_strndup(l->set.url, length - (l->set.url[length - 1] == '/'));
+        out->reach = "everywhere";
+        out->certificate = "proxy";
+    } else {
+        find_public(l, out);
+        out->pin = l->self_signed != NULL ? cert_key_pin(l->self_signed) : NULL;
+        out->certificate = out->pin != NULL ? "self-signed" : "own";
+    }
+}
+
+void weblisten_place_close(struct weblisten_place *p)
+{
+    free(p->base);
+    free(p->base_at_home);
+    free(p->pin);
+}
+
+/* ---- Life --------------------------------------------------------------- */
+
+bool weblisten_set(struct weblisten *l, const char *key, const char *value)
+{
+    char **setting = text_equal(key, "link.listen")        ? &l->set.listen
+                     : text_equal(key, "link.address")     ? &l->set.address
+                     : text_equal(key, "link.url")         ? &l->set.url
+                     : text_equal(key, "link.certificate") ? &l->set.certificate
+                     : text_equal(key, "link.key")         ? &l->set.key
+                                                           : NULL;
+
+    if (setting == NULL) {
+        return false;
+    }
+    if (setting != &l->set.address && !text_equal(*setting, value)) {
+        shut(l, false);
+    }
+    mem_set_string(setting, value);
+    return true;
+}
+
+static void copy_settings(struct weblisten_settings *to,
+                          const struct weblisten_settings *from)
+{
+    mem_set_string(&to->listen, from->listen);
+    mem_set_string(&to->address, from->address);
+    mem_set_string(&to->url, from->url);
+    mem_set_string(&to->certificate, from->certificate);
+    mem_set_string(&to->key, from->key);
+}
+
+void weblisten_settings_close(struct weblisten_settings *s)
+{
+    copy_settings(s, &(struct weblisten_settings){0});
+}
+
+struct weblisten *weblisten_new(struct core *c,
+                                const struct weblisten_settings *settings,
+                                const struct webserver_ops *ops, void *arg,
+                                void (*cb)(struct core *c))
+{
+    struct weblisten *l = mem_calloc(1, sizeof *l);
+
+    l->core = c;
+    l->ops = ops;
+    l->arg = arg;
+    l->on_router = cb;
+    l->patience = timer_new(c->loop, on_router, l);
+    copy_settings(&l->set, settings);
+    return l;
+}
+
+void weblisten_free(struct weblisten *l)
+{
+    shut(l, false);
+    shut(l, true);
+    timer_free(l->patience);
+    weblisten_settings_close(&l->set);
+    free(l);
+}

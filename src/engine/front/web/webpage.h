@@ -1,0 +1,65 @@
+/* SPDX-License-Identifier: MIT */
+/* webpage: the HTML that a browser gets for a folder or a group. No I/O.
+ *
+ * A page has no script and loads only photos of its own folder. Its addresses
+ * are relative, so the URL of a folder must end in '/':
+ *
+ *   ./NAME  ./NAME?download  ./NAME/  ../  ./?zip  ./?page=N  ./?photos=N
+ */
+#ifndef P2P_ENGINE_WEB_WEBPAGE_H
+#define P2P_ENGINE_WEB_WEBPAGE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "engine/front/web/webpage_words.h"
+
+struct buf;
+
+enum {
+    WEBPAGE_ROWS = 500,             /* entries on one page */
+    WEBPAGE_NAME_MAX = 1024,        /* bytes */
+    WEBPAGE_MAX = 12 * 1024 * 1024, /* bytes that `out` must be able to take */
+};
+
+/* The Content-Security-Policy of these pages. It has no "sandbox", under which
+ * browsers load all photos at once. */
+#define WEBPAGE_POLICY                                                      \
+    "default-src 'none'; img-src 'self' data:; style-src 'unsafe-inline'; " \
+    "base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
+
+struct webpage_entry {
+    const char *name;    /* any bytes; percent-encoded in URLs */
+    const char *type;    /* media type if it opens in the browser, else NULL */
+    uint64_t size;       /* bytes; of a folder: all below it */
+    uint64_t file_count; /* of a folder: all below it */
+    int64_t mtime;       /* seconds since 1970; 0 when unknown */
+    bool is_folder;
+};
+
+struct webpage {
+    const char *language; /* one of webpage_languages, or NULL */
+    const char *title;    /* the name of what the link's top stands for */
+    const char *path;     /* from there to this folder, '/'-joined; or "" */
+    int64_t until;        /* seconds since 1970; 0 when it has no end */
+    const char *query;    /* of the request, after '?'; or NULL */
+    struct webpage_entry *entries; /* all of the folder; this sorts them */
+    size_t count;
+    size_t left_out; /* items of a group that are changed or away */
+};
+
+void webpage_write(const struct webpage *page, struct buf *out);
+
+enum webpage_problem {
+    WEBPAGE_NO_LINK,     /* wrong or ended */
+    WEBPAGE_NO_FILE,     /* the link is good, the path is not */
+    WEBPAGE_UNAVAILABLE, /* not now: nobody who has it is online, or busy */
+    WEBPAGE_TOO_MANY,    /* items for one ZIP */
+};
+
+/* The bytes depend on the arguments alone. */
+void webpage_write_problem(enum webpage_problem problem, const char *language,
+                           struct buf *out);
+
+#endif /* P2P_ENGINE_WEB_WEBPAGE_H */

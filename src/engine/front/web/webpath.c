@@ -1,0 +1,208 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/front/web/webpath.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "engine/front/web/webpage.h"
+#include "engine/local/store/choice.h"
+#include "util/mem.h"
+#include "util/spelling.h"
+#include "util/standin.h"
+#include "wire/manifest.h"
+
+const char *webpath_split(const char *path, char token[WEBSERVER_TOKEN_MAX + 1])
+{
+    size_t length = path[0] == '/' ? strcspn(path + 1, "/") : 0;
+
+    if (length == 0 || length > WEBSERVER_TOKEN_MAX) {
+        return NULL;
+    }
+    memcpy(token, path + 1, length);
+    token[length] = '\0';
+    return path + 1 + length;
+}
+
+static bool locate(const struct manifest *m, const char *path, size_t length,
+                   struct webpath *out)
+{
+    out->length = length;
+    out->count = choice_find(m, path, length, &out->first);
+    out->is_folder = length == 0 || (out->count > 0 &&
+                                     m->files[out->first].path[length] == '/');
+    return length == 0 || out->count > 0;
+}
+
+/* The entry of `folder` that begins with file number `file`. */
+static struct webpath entry_at(const struct manifest *m,
+                               const struct webpath *folder, size_t file)
+{
+    const char *path = m->files[file].path;
+    size_t skip = folder->length + (folder->length > 0);
+    struct webpath entry;
+
+    (void)locate(m, path, skip + strcspn(path + skip, "/"), &entry);
+    return entry;
+}
+
+char *webpath_readable(const struct manifest *m, const char *path, size_t from,
+                       size_t to)
+{
+    size_t length = strcspn(path + from, "/"), first;
+    char *name = mem_strndup(path + from, length),
+         *shown = spelling_shown(name);
+    char *twin = mem_printf("%.*s%s", (int)from, path, shown);
+    char *rest = from + length < to
+                     ? webpath_readable(m, path, from + length + 1, to)
+                     : NULL;
+    bool is_fit =
+        standin_is_portable(shown, strlen(shown)) &&
+        standin_is_harmless(shown) &&
+        (m == NULL || choice_find(m, twin, strlen(twin), &first) == 0);
+    char *out = mem_printf("%s%s%s", is_fit ? shown : name,
+                           rest != NULL ? "/" : "", rest != NULL ? rest : "");
+
+    free(name);
+    free(shown);
+    free(twin);
+    free(rest);
+    return out;
+}
+
+char *webpath_name(const struct manifest *m, const struct webpath *p)
+{
+    const struct manifest_file top = {.path = m->name,
+                                      .true_path = m->true_name};
+    const struct manifest_file *f = p->length > 0 ? &m->files[p->first] : &top;
+    size_t to = p->length > 0 ? p->length : strlen(m->name), from = to;
+    char *name;
+
+    while (from > 0 && f->path[from - 1] != '/') {
+        from--;
+    }
+    name = choice_shown(f, from, to);
+    if (strchr(name, '%') != NULL &&
+        strncmp(name, f->path + from, to - from) == 0) {
+        free(name);
+        name = webpath_readable(f != &top ? m : NULL, f->path, from, to);
+    }
+    return name;
+}
+
+static bool is_called(const struct manifest *m, const struct webpath *p,
+                      const char *name, size_t length)
+{
+    char *shown = webpath_name(m, p);
+    bool is_it = strlen(shown) == length && memcmp(shown, name, length) == 0;
+
+    free(shown);
+    return is_it;
+}
+
+/* A name that has a stand-in is out of order, and must be searched for. */
+static bool enter(const struct manifest *m, struct webpath *p, const char *name,
+                  size_t length)
+{
+    const struct webpath folder = *p;
+    char *path = mem_printf("%.*s%s%.*s", (int)p->length,
+                            p->length > 0 ? m->files[p->first].path : "",
+                            p->length > 0 ? "/" : "", (int)length, name);
+    bool is_found =
+        locate(m, path, strlen(path), p) && is_called(m, p, name, length);
+
+    free(path);
+    for (size_t i = folder.first;
+         !is_found && m->has_standins && i < folder.first + folder.count;
+         i += p->count) {
+        *p = entry_at(m, &folder, i);
+        is_found = is_called(m, p, name, length);
+    }
+    return is_found;
+}
+
+bool webpath_find(const struct manifest *m, const char *top, const char *rest,
+                  struct webpath *out)
+{
+    top = m->is_directory || *top != '\0' ? top : m->files[0].path;
+    if (!locate(m, top, strlen(top), out)) {
+        return false;
+    }
+    rest += *rest == '/';
+    if (!out->is_folder) {
+        const char *slash = strrchr(top, '/');
+
+        return *rest == '\0' || is_called(m, out, rest, strlen(rest)) ||
+               strcmp(rest, slash != NULL ? slash + 1 : top) == 0;
+    }
+    while (*rest != '\0') {
+        size_t length = strcspn(rest, "/");
+
+        if (length == 0 || !out->is_folder || !enter(m, out, rest, length)) {
+            return false;
+        }
+        rest += length + (out->is_folder && rest[length] == '/');
+    }
+    return true;
+}
+
+struct webpage_entry *webpath_list(const struct manifest *m,
+                                   const struct webpath *folder, size_t *count)
+{
+    struct webpage_entry *entries = mem_calloc(folder->count, sizeof *entries);
+
+    *count = 0;
+    for (size_t i = folder->first; i < folder->first + folder->count;) {
+        const struct webpath p = entry_at(m, folder, i);
+        struct webpage_entry *e = &entries[(*count)++];
+
+        e->name = webpath_name(m, &p);
+        e->type = p.is_folder ? NULL : webpath_type(e->name);
+        e->is_folder = p.is_folder;
+        e->file_count = p.count;
+        for (; i < p.first + p.count; i++) {
+            const struct manifest_file *f = &m->files[i];
+
+            e->size += f->size;
+            e->mtime =
+                f->has_mtime && f->mtime > e->mtime ? f->mtime : e->mtime;
+        }
+    }
+    return entries;
+}
+
+void webpath_free_list(struct webpage_entry *entries, size_t count)
+{
+    for (size_t i = 0; i < count; i++) {
+        free((void *)(uintptr_t)entries[i].name);
+    }
+    free(entries);
+}
+
+/* No HTML, SVG or XML, which hold scripts, and no PDF, which browsers do not
+ * show in a sandbox. */
+const char *webpath_type(const char *name)
+{
+    static const char *const types[][2] = {
+        {"jpg", "image/jpeg"},       {"jpeg", "image/jpeg"},
+        {"png", "image/png"},        {"gif", "image/gif"},
+        {"webp", "image/webp"},      {"avif", "image/avif"},
+        {"mp3", "audio/mpeg"},       {"m4a", "audio/mp4"},
+        {"aac", "audio/aac"},        {"flac", "audio/flac"},
+        {"ogg", "audio/ogg"},        {"opus", "audio/ogg"},
+        {"wav", "audio/wav"},        {"mp4", "video/mp4"},
+        {"m4v", "video/mp4"},        {"mov", "video/quicktime"},
+        {"webm", "video/webm"},      {"ogv", "video/ogg"},
+        {"mkv", "video/x-matroska"}, {"txt", "text/plain; charset=utf-8"},
+    };
+    const char *dot = strrchr(name, '.');
+
+    for (size_t i = 0; dot != NULL && i < sizeof types / sizeof *types; i++) {
+        if (strcasecmp(dot + 1, types[i][0]) == 0) {
+            return types[i][1];
+        }
+    }
+    return NULL;
+}

@@ -1,0 +1,50 @@
+/* SPDX-License-Identifier: MIT */
+/* webpath: what the path of a URL names in a manifest. No I/O, so no path leads
+ * to anything that was not shared.
+ */
+#ifndef P2P_ENGINE_WEBPATH_H
+#define P2P_ENGINE_WEBPATH_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "engine/front/web/webscope.h"
+
+struct manifest;
+struct webpage_entry;
+
+/* A file or folder of a manifest. */
+struct webpath {
+    size_t first, count; /* the files at or below it */
+    size_t length;       /* of its path, with which all of theirs begin */
+    bool is_folder;
+};
+
+/* Copy the token of "/TOKEN..."; what follows it is "" or begins with '/'.
+ * NULL when there is none. */
+const char *webpath_split(const char *path,
+                          char token[WEBSERVER_TOKEN_MAX + 1]);
+
+/* Follow `rest`, as webpath_split() gave it, from `top`: a path as the manifest
+ * spells it, or "". If `top` is a file, `rest` may be its name. */
+bool webpath_find(const struct manifest *m, const char *top, const char *rest,
+                  struct webpath *out);
+
+/* The names in [from, to) of a path, those in Latin-1 as the screen shows them,
+ * unless a neighbour in `m` (or NULL) is called so; free(). */
+char *webpath_readable(const struct manifest *m, const char *path, size_t from,
+                       size_t to);
+
+/* Its name for people, which `rest` may use; free(). */
+char *webpath_name(const struct manifest *m, const struct webpath *p);
+
+/* What a folder holds. */
+struct webpage_entry *webpath_list(const struct manifest *m,
+                                   const struct webpath *folder, size_t *count);
+void webpath_free_list(struct webpage_entry *entries, size_t count);
+
+/* The media type of a file that a browser may show, since it cannot run; NULL
+ * for all others. */
+const char *webpath_type(const char *name);
+
+#endif /* P2P_ENGINE_WEBPATH_H */

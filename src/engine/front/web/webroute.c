@@ -1,0 +1,574 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/front/web/webroute.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/diary/diary.h"
+#include "engine/core/state/core.h"
+#include "engine/front/web/webpage.h"
+#include "engine/front/web/webpath.h"
+#include "engine/group/catalog/catalog.h"
+#include "engine/local/index/index.h"
+#include "engine/peers/swarm/swarm_ops.h"
+#include "engine/sync/order/inquiry.h"
+#include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_pool.h"
+#include "net/loop.h"
+#include "util/clock.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/spelling.h"
+#include "wire/manifest.h"
+
+enum {
+    CHECK_MS = 1000,
+    KEEP_MS = 30000,    /* a manifest that no request uses */
+    LOADS_AT_ONCE = 16, /* then the loop does other things */
+    REST_FACTOR = 4,    /* after a request, in times of what it took */
+    ZIPPED_MAX = 4 * WEBROUTE_ITEMS_MAX, /* items of all that are being sent */
+};
+
+struct kept {
+    struct webroute_item item;
+    struct webroutes *all; /* NULL: gone while this was loading */
+    unsigned users;
+    int64_t used_ms;
+    bool is_loading;
+};
+
+struct webroutes {
+    struct webserver_setup setup;
+    struct core *core;
+    const struct webroute_ops *ops;
+    void *arg;
+    TAILQ_HEAD(, webroute) routes;
+    struct map *kept; /* by hash and signature */
+    size_t uses;      /* of those */
+    struct timer *tick, *step;
+    struct timer *rest; /* guests must not keep p2p-dl from members */
+};
+
+/* ---- Manifests ---------------------------------------------------------- */
+
+static void free_kept(void *arg)
+{
+    struct kept *k = arg;
+
+    k->all = NULL;
+    if (!k->is_loading) {
+        manifest_free(k->item.manifest);
+        free(k->item.publisher);
+        free(k);
+    }
+}
+
+static struct webroute_item *use(struct webroutes *all,
+                                 const struct catalog_file *f)
+{
+    const struct listing l = catalog_listing(f);
+    char *key = mem_join(l.hash, l.signature);
+    struct kept *k = map_get_text(all->kept, key);
+
+    if (k == NULL) {
+        k = mem_calloc(1, sizeof *k);
+        k->item =
+            (struct webroute_item){l, mem_strdup(f->publisher), f->time, NULL};
+        k->all = all;
+        map_put_text(all->kept, key, k);
+    }
+    k->users++;
+    all->uses++;
+    free(key);
+    return &k->item;
+}
+
+static void answer(struct webroute *r, enum webroute_outcome outcome)
+{
+    r->outcome = outcome;
+    r->is_waiting = false;
+    r->is_answered = true;
+    r->all->ops->on_answer(r->all->arg, r);
+}
+
+static void refuse_users(const struct kept *k)
+{
+    for (struct webroute *r = TAILQ_FIRST(&k->all->routes); r != NULL;
+         r = TAILQ_NEXT(r, link)) {
+        for (size_t i = 0; r->is_waiting && i < r->item_count; i++) {
+            if (r->items[i] == &k->item) {
+                answer(r, WEBROUTE_UNAVAILABLE);
+            }
+        }
+    }
+}
+
+static void on_manifest(void *arg, int code, const char *text,
+                        struct manifest *m)
+{
+    struct kept *k = arg;
+
+    (void)code;
+    (void)text;
+    k->item.manifest = m;
+    k->is_loading = false;
+    if (k->all == NULL) {
+        free_kept(k);
+    } else if (m == NULL) {
+        refuse_users(k);
+    } else {
+        timer_start(k->all->step, 0);
+    }
+}
+
+static void load(void *arg)
+{
+    struct kept *k = arg;
+    struct core *c = k->all != NULL ? k->all->core : NULL;
+    const struct index_row *row;
+    struct manifest *m = NULL;
+
+    k->is_loading = true;
+    if (c == NULL || c->is_stopping) {
+        on_manifest(k, 0, NULL, NULL);
+        return;
+    }
+    row = index_get_hex(c->index, k->item.listing.hash);
+    if (row != NULL && row->order == NULL) {
+        if (row->transfer == NULL && transfer_read_first(c, row, load, k)) {
+            return;
+        }
+        m = transfer_read_manifest(c, row);
+    }
+    if (m != NULL) {
+        on_manifest(k, 0, NULL, m);
+    } else {
+        inquiry_start(c, &k->item.listing, on_manifest, k);
+    }
+}
+
+/* ---- What a link covers ------------------------------------------------- */
+
+static bool resolve(const struct webroute *r, struct webserver_scope *scope)
+{
+    const struct webserver_setup *s = &r->all->setup;
+
+    return s->ops->resolve(s->arg, r->token, s->is_local, scope);
+}
+
+static bool is_covered(const struct webroute *r, const struct catalog_file *f)
+{
+    const struct webserver_setup *s = &r->all->setup;
+
+    return s->ops->covers(s->arg, r->id, f);
+}
+
+/* The first of that name; by anybody with NULL. */
+static const struct catalog_file *find_named(const struct webroute *r,
+                                             const struct catalog *k,
+                                             const char *name, const char *by)
+{
+    const struct catalog_file *f = catalog_named(k, name);
+
+    while (f != NULL &&
+           ((by != NULL && strcmp(f->by, by) != 0) || !is_covered(r, f))) {
+        f = catalog_next_named(f);
+    }
+    return f;
+}
+
+/* A response may end with the version that it began with. */
+static bool is_allowed(const struct webroute *r)
+{
+    struct webserver_scope scope;
+    const struct catalog *k;
+
+    if (!resolve(r, &scope) || scope.id != r->id) {
+        return false;
+    }
+    k = filelist_loaded(r->all->core->files, r->group);
+    for (size_t i = 0; k != NULL && i < r->item_count; i++) {
+        const struct listing *l = &r->items[i]->listing;
+
+        if (find_named(r, k, l->name, l->by) == NULL) {
+            return false;
+        }
+    }
+    return k != NULL;
+}
+
+static void advance(struct webroute *r)
+{
+    unsigned missing = 0;
+
+    for (size_t i = 0; i < r->item_count && missing < LOADS_AT_ONCE; i++) {
+        struct kept *k = (struct kept *)r->items[i];
+
+        missing += k->item.manifest == NULL;
+        if (k->item.manifest == NULL && !k->is_loading && r->is_waiting) {
+            load(k);
+        }
+    }
+    if (missing == 0) {
+        answer(r, is_allowed(r) ? r->outcome : WEBROUTE_NO_LINK);
+    }
+}
+
+static void on_step(void *arg)
+{
+    const struct webroutes *all = arg;
+
+    for (struct webroute *r = TAILQ_FIRST(&all->routes); r != NULL;
+         r = TAILQ_NEXT(r, link)) {
+        if (r->is_waiting) {
+            advance(r);
+        }
+    }
+}
+
+bool webroute_is_spoiled(const struct index_row *row)
+{
+    return row != NULL && (row->is_away || row->state == INDEX_DAMAGED);
+}
+
+struct label_search {
+    const struct webroute *route;
+    const struct catalog *catalog;
+    const char *wanted;
+    const struct catalog_file *file;
+    bool has_any, has_own; /* by the same publisher */
+};
+
+/* Also those in another case, which many disks take for the same file. */
+static void visit_namesakes(struct label_search *n, const char *name,
+                            catalog_visitor *visit)
+{
+    char *key = spelling_name_key(name);
+
+    catalog_visit_alike(
+        n->catalog, &(struct spelling_search){.keys = {key, key}}, visit, n);
+    free(key);
+}
+
+static void note_namesake(void *arg, struct catalog_file *o)
+{
+    struct label_search *n = arg;
+
+    if (o != n->file && is_covered(n->route, o)) {
+        n->has_any = true;
+        n->has_own |= strcmp(o->publisher, n->file->publisher) == 0;
+    }
+}
+
+/* An item's name in a group's page and ZIP: "zero (alice).txt"; free(). */
+static char *label(const struct webroute *r, const struct catalog *k,
+                   const struct catalog_file *f)
+{
+    struct label_search n = {r, k, .file = f};
+    char *name = webpath_readable(NULL, f->name, 0, strlen(f->name)), *out;
+    const char *dot = strrchr(name, '.');
+
+    visit_namesakes(&n, f->name, note_namesake);
+    if (!n.has_any) {
+        return name;
+    }
+    if (dot == NULL || dot == name || f->is_directory ||
+        strchr(dot, '(') != NULL) {
+        dot = name + strlen(name);
+    }
+    out = mem_printf("%.*s (%s)%s", (int)(dot - name), name, f->publisher, dot);
+    if (n.has_own || catalog_named(k, out) != NULL) {
+        free(out);
+        out = mem_printf("%.*s (%s %.8s)%s", (int)(dot - name), name,
+                         f->publisher, f->hash, dot);
+    }
+    free(name);
+    return out;
+}
+
+static void note_labelled(void *arg, struct catalog_file *f)
+{
+    struct label_search *n = arg;
+
+    if (n->file == NULL && is_covered(n->route, f)) {
+        char *name = label(n->route, n->catalog, f);
+
+        n->file = strcmp(name, n->wanted) == 0 ? f : NULL;
+        free(name);
+    }
+}
+
+static const struct catalog_file *find_labelled(struct webroute *r,
+                                                const struct catalog *k)
+{
+    size_t length = strcspn(r->path + 1, "/");
+    char *wanted = mem_strndup(r->path + 1, length);
+    const char *open = strrchr(wanted, '(');
+    struct label_search n = {r, k, .wanted = wanted};
+
+    visit_namesakes(&n, wanted, note_labelled);
+    if (open != NULL && open > wanted && strchr(open, ')') != NULL) {
+        char *name = mem_printf("%.*s%s", (int)(open - 1 - wanted), wanted,
+                                strchr(open, ')') + 1);
+
+        visit_namesakes(&n, name, note_labelled);
+        free(name);
+    }
+    r->rest = r->path + 1 + length;
+    free(wanted);
+    return n.file;
+}
+
+static enum webroute_outcome list_group(struct webroute *r,
+                                        const struct catalog *k)
+{
+    const struct catalog_file *f;
+    size_t cursor = 0, most = catalog_totals(k)->files;
+
+    if (r->wants_zip && r->all->uses > ZIPPED_MAX) {
+        return WEBROUTE_UNAVAILABLE;
+    }
+    r->entries = mem_calloc(most, sizeof *r->entries);
+    r->items = mem_calloc(r->wants_zip ? most : 0, sizeof(void *));
+    while (r->entry_count < most && (f = catalog_next(k, &cursor)) != NULL) {
+        if (!is_covered(r, f)) {
+            continue;
+        }
+        if (webroute_is_spoiled(index_get_hex(r->all->core->index, f->hash))) {
+            r->left_out++;
+            continue;
+        }
+        r->entries[r->entry_count++] = (struct webpage_entry){
+            .name = label(r, k, f),
+            .type = f->is_directory ? NULL : webpath_type(f->name),
+            .size = f->size,
+            .file_count = f->files,
+            .mtime = f->time,
+            .is_folder = f->is_directory};
+        if (r->wants_zip && r->item_count == WEBROUTE_ITEMS_MAX) {
+            return WEBROUTE_TOO_MANY;
+        }
+        if (r->wants_zip) {
+            r->items[r->item_count++] = use(r->all, f);
+        }
+    }
+    return r->entry_count == 0 && r->left_out > 0 ? WEBROUTE_UNAVAILABLE
+                                                  : WEBROUTE_GROUP;
+}
+
+static enum webroute_outcome choose(struct webroute *r, const struct catalog *k)
+{
+    struct webserver_scope scope;
+    const struct catalog_file *f;
+
+    if (!resolve(r, &scope) || scope.id != r->id) {
+        return WEBROUTE_NO_LINK;
+    }
+    r->top = mem_strdup(scope.path != NULL ? scope.path : "");
+    r->rest = r->path;
+    r->until = scope.until;
+    r->is_of_group = scope.name == NULL;
+    if (r->is_of_group && strlen(r->path) <= 1) {
+        return list_group(r, k);
+    }
+    f = r->is_of_group ? find_labelled(r, k)
+                       : find_named(r, k, scope.name, NULL);
+    if (f == NULL) {
+        return r->is_of_group ? WEBROUTE_NO_FILE : WEBROUTE_NO_LINK;
+    }
+    r->items = mem_alloc(sizeof(void *));
+    r->items[r->item_count++] = use(r->all, f);
+    return WEBROUTE_ITEM;
+}
+
+/* Short work seldom spans a tick of the clock, but many of them do. */
+static void rest_after(struct webroutes *all, int64_t start_ms)
+{
+    int64_t took_ms = clock_now_ms() - start_ms;
+
+    if (took_ms > 0) {
+        timer_start(all->rest, (1 + REST_FACTOR) * took_ms);
+    }
+}
+
+static void on_catalog(void *arg, int code, const char *text,
+                       const struct catalog *k)
+{
+    struct webroute *r = arg;
+    int64_t start_ms = clock_now_ms();
+
+    (void)text;
+    /* All who have waited for the catalog get it in one turn. */
+    r->is_put_off = timer_is_running(r->all->rest);
+    if (r->is_put_off) {
+        return;
+    }
+    r->outcome = code == 0 ? choose(r, k) : WEBROUTE_UNAVAILABLE;
+    rest_after(r->all, start_ms);
+    r->is_waiting = r->outcome == WEBROUTE_GROUP || r->outcome == WEBROUTE_ITEM;
+    if (r->is_waiting) {
+        advance(r);
+    } else {
+        answer(r, r->outcome);
+    }
+}
+
+static void ask(struct webroute *r)
+{
+    struct webserver_scope scope;
+
+    r->is_put_off = false;
+    if (atomic_load(&r->is_cut) || !resolve(r, &scope)) {
+        answer(r, WEBROUTE_NO_LINK);
+    } else if (timer_is_running(r->all->rest)) {
+        r->is_put_off = true;
+    } else {
+        int64_t start_ms = clock_now_ms();
+
+        r->id = scope.id;
+        mem_set_string(&r->group, scope.group);
+        filelist_ask_stored(r->all->core->files, r->group, scope.name,
+                            on_catalog, r);
+        rest_after(r->all, start_ms);
+    }
+}
+
+static void on_rested(void *arg)
+{
+    const struct webroutes *all = arg;
+
+    for (struct webroute *r = TAILQ_FIRST(&all->routes); r != NULL;
+         r = TAILQ_NEXT(r, link)) {
+        if (r->is_put_off &&
+            (!timer_is_running(all->rest) || atomic_load(&r->is_cut))) {
+            ask(r);
+        }
+    }
+}
+
+void webroute_start(struct webroutes *all, struct webroute *r)
+{
+    r->all = all;
+    r->counted_ms = loop_now_ms(all->core->loop);
+    TAILQ_INSERT_TAIL(&all->routes, r, link);
+    if (!timer_is_running(all->tick)) {
+        timer_start(all->tick, CHECK_MS);
+    }
+    ask(r);
+}
+
+/* ---- While it is sent --------------------------------------------------- */
+
+static void count(struct webroute *r)
+{
+    const struct webserver_setup *s = &r->all->setup;
+    uint64_t bytes = atomic_exchange(&r->sent, 0);
+    int64_t now = loop_now_ms(s->core->loop);
+
+    if (bytes > 0) {
+        s->ops->on_sent(s->arg, r->id, r->address, bytes);
+    }
+    if (!s->is_local) {
+        diary_count(s->core->diary,
+                    &(struct swarm_tally){.user = "(links)",
+                                          .up = bytes,
+                                          .brief_up = bytes,
+                                          .ms = now - r->counted_ms});
+    }
+    r->counted_ms = now;
+}
+
+void webroutes_check(struct webroutes *all)
+{
+    for (struct webroute *r = TAILQ_FIRST(&all->routes); r != NULL;
+         r = TAILQ_NEXT(r, link)) {
+        if (r->is_waiting && atomic_load(&r->is_cut)) {
+            answer(r, WEBROUTE_UNAVAILABLE);
+        } else if (r->is_answered && r->item_count > 0 && !is_allowed(r)) {
+            atomic_store(&r->is_cut, true);
+        }
+    }
+    all->ops->on_checked(all->arg);
+}
+
+static void on_tick(void *arg)
+{
+    struct webroutes *all = arg;
+    int64_t now = loop_now_ms(all->core->loop);
+    size_t cursor = 0, length;
+    const void *key;
+    struct kept *k;
+
+    for (struct webroute *r = TAILQ_FIRST(&all->routes); r != NULL;
+         r = TAILQ_NEXT(r, link)) {
+        count(r);
+    }
+    webroutes_check(all);
+    while ((k = map_next(all->kept, &cursor, &key, &length)) != NULL) {
+        if (k->users == 0 && !k->is_loading && now - k->used_ms > KEEP_MS) {
+            free_kept(map_remove(all->kept, key, length));
+        }
+    }
+    if (!TAILQ_EMPTY(&all->routes) || map_count(all->kept) > 0) {
+        timer_start(all->tick, CHECK_MS);
+    }
+}
+
+void webroute_end(struct webroute *r)
+{
+    if (r->all != NULL) {
+        count(r);
+        r->all->uses -= r->item_count;
+        TAILQ_REMOVE(&r->all->routes, r, link);
+        if (!r->is_answered) {
+            filelist_forget(r->all->core->files, r);
+        }
+    }
+    for (size_t i = 0; i < r->item_count; i++) {
+        struct kept *k = (struct kept *)r->items[i];
+
+        k->users--;
+        k->used_ms = r->counted_ms;
+    }
+    webpath_free_list(r->entries, r->entry_count);
+    free(r->items);
+    free(r->path);
+    free(r->address);
+    free(r->group);
+    free(r->top);
+    free(r);
+}
+
+struct webroutes *webroutes_new(const struct webserver_setup *setup,
+                                const struct webroute_ops *ops, void *arg)
+{
+    struct webroutes *all = mem_alloc(sizeof *all);
+
+    *all = (struct webroutes){
+        .setup = *setup,
+        .core = setup->core,
+        .ops = ops,
+        .arg = arg,
+        .kept = map_new(),
+        .tick = timer_new(setup->core->loop, on_tick, all),
+        .step = timer_new(setup->core->loop, on_step, all),
+        .rest = timer_new(setup->core->loop, on_rested, all)};
+    TAILQ_INIT(&all->routes);
+    return all;
+}
+
+void webroutes_free(struct webroutes *all)
+{
+    for (struct webroute *r = TAILQ_FIRST(&all->routes), *next; r != NULL;
+         r = next) {
+        next = TAILQ_NEXT(r, link);
+        webroute_end(r);
+    }
+    map_free(all->kept, free_kept);
+    timer_free(all->tick);
+    timer_free(all->step);
+    timer_free(all->rest);
+    free(all);
+}

@@ -1,0 +1,79 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/group/history/groupplace.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/session/session.h"
+#include "engine/core/state/core.h"
+#include "engine/local/profile/profile.h"
+#include "trust/roster.h"
+#include "util/contact.h"
+#include "util/hex.h"
+#include "util/intl.h"
+#include "util/log.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+static void bring_account(struct core *c, const struct roster_place *place,
+                          const char *label)
+{
+    struct err e = {0};
+
+    if (profile_add_tracker(c->profile, place->pin, &e) < 0) {
+        log_warn("group", "%s: %s", label, e.text);
+        return;
+    }
+    session_renew(c->session);
+    core_notice(c, NOTICE_INFO, label, NULL,
+                _("%s uses the tracker %s now, and your account follows. If "
+                  "your account is new there, your password works there after "
+                  "the next 'passwd'."),
+                label, place->addresses[0]);
+}
+
+void groupplace_follow(struct core *c, const struct roster *r,
+                       const char *label)
+{
+    const struct roster_place *place = &r->place;
+    struct contact at;
+
+    if (place->pin[0] == '\0' || c->session == NULL ||
+        profile_user(c->profile) == NULL) {
+        return;
+    }
+    if (profile_deposit(c->profile, place->pin) == NULL) {
+        bring_account(c, place, label);
+    }
+    for (int i = 0; i < ROSTER_ADDRESSES_MAX && place->addresses[i] != NULL;
+         i++) {
+        if (contact_parse_tracker(place->addresses[i], &at, NULL) == 0 &&
+            hex_decode(place->pin, at.pin, sizeof at.pin) == 0) {
+            at.has_pin = true;
+            session_suggest(c->session, &at);
+        }
+    }
+}
+
+char *groupplace_label(const struct core *c, const struct roster *r,
+                       const char *pin)
+{
+    const char *name = r->name;
+    char *label = mem_strdup(name);
+
+    /* A name such as lab@HOST must not pass for the lab of that tracker. */
+    if (c->session != NULL &&
+        (map_get_text(c->groups, label) != NULL ||
+         (strchr(label, '@') != NULL &&
+          session_pin_of(c->session, strrchr(label, '@') + 1) != NULL))) {
+        free(label);
+        label = mem_printf("%s@%s", name, session_host_at(c->session, pin));
+    }
+    if (map_get_text(c->groups, label) != NULL) {
+        free(label);
+        label = mem_printf("%s@%s", name, r->group);
+    }
+    return label;
+}

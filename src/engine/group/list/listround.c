@@ -1,0 +1,698 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/group/list/listround.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/state/core.h"
+#include "engine/group/catalog/catalog.h"
+#include "engine/group/history/group.h"
+#include "engine/group/history/route.h"
+#include "engine/group/list/groupfiles.h"
+#include "engine/local/disk/disk.h"
+#include "engine/local/index/index.h"
+#include "net/loop.h"
+#include "util/clock.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/state.h"
+#include "wire/jsonrpc.h"
+
+enum {
+    TICK_MS = 250,   /* counted, so that our own delays are nobody's silence */
+    GATHER_MS = 300, /* for the lists of neighbours that are there already */
+    PAGES_MAX = 1000 /* of a round: twice the largest list */
+};
+
+/* One round answers all who asked before it began:
+ *
+ *   IDLE -> SYNCING -> LISTING -> (a signer knew more: CATCHING_UP) -> CHECKING
+ *           the tracker is away: (no neighbour yet: SEEKING) -> CHECKING
+ */
+enum round_state {
+    ROUND_IDLE,
+    ROUND_SYNCING,
+    ROUND_LISTING,
+    ROUND_CATCHING_UP,
+    ROUND_SEEKING,
+    ROUND_CHECKING
+};
+
+#define TO(s) STATE_BIT(ROUND_##s)
+static const struct state_rule round_rules[] = {
+    [ROUND_IDLE] = {"idle", TO(SYNCING)},
+    [ROUND_SYNCING] = {"syncing",
+                       TO(LISTING) | TO(SEEKING) | TO(CHECKING) | TO(IDLE)},
+    [ROUND_LISTING] = {"listing",
+                       TO(CATCHING_UP) | TO(SEEKING) | TO(CHECKING) | TO(IDLE)},
+    [ROUND_CATCHING_UP] = {"catching up",
+                           TO(SEEKING) | TO(CHECKING) | TO(IDLE)},
+    [ROUND_SEEKING] = {"seeking", TO(CHECKING) | TO(IDLE)},
+    [ROUND_CHECKING] = {"checking", TO(IDLE)},
+};
+#undef TO
+
+struct ask {
+    STAILQ_ENTRY(ask) link;
+    enum listround_need need;
+    char *name;
+    listround_cb cb; /* NULL: forgotten */
+    void *arg;
+};
+STAILQ_HEAD(asks, ask);
+
+struct listround {
+    struct groupfiles *files;
+    struct core *core;
+    struct state round;
+    struct asks present, later; /* for this round, and for the next */
+    struct asks stored;         /* these wait for signatures only */
+    struct asks early;          /* for the stored list, which is being loaded */
+    bool is_for_command;        /* somebody wants the newest history */
+    bool is_checking;           /* a job is under way */
+    bool is_unanswered;         /* while CHECKING */
+    unsigned pages, base;       /* so far; catalog_number at the first */
+    bool has_base;   /* the pages began with a whole list, or at our revision */
+    struct err away; /* how the tracker failed */
+    bool has_sought; /* neighbours, since the tracker last answered */
+    struct timer *seeking, *ticking, *yielding;
+    size_t unannounced;         /* rows, when `yielding` last ended */
+    int64_t silent_ms;          /* that a stored list waits in this round */
+    int64_t heard_ms, quiet_ms; /* the tracker's last sign, and time since */
+};
+
+struct check_job {
+    struct listround *round; /* the loop's */
+    size_t count;
+    struct listing listings[LISTROUND_BATCH];
+    bool is_signed[LISTROUND_BATCH];
+};
+
+static void begin_round(struct listround *r);
+
+/* ---- Answers ------------------------------------------------------------ */
+
+static bool is_for_held(const struct ask *a)
+{
+    return a->name != NULL && strcmp(a->name, LISTROUND_HELD) == 0;
+}
+
+static void answer_first(struct listround *r, struct asks *asks, int code,
+                         const char *text)
+{
+    struct groupfiles *s = r->files;
+    struct ask *a = STAILQ_FIRST(asks);
+    struct err e;
+
+    STAILQ_REMOVE_HEAD(asks, link);
+    if (code == 0 && groupfiles_load(s) == NULL) {
+        code = P2P_EACCES;
+        text = err_text(code);
+    }
+    if (code == 0 && s->is_nearby && a->name != NULL && asks != &r->stored &&
+        (is_for_held(a) ||
+         catalog_fit(s->catalog, a->name) == SPELLING_OTHER)) {
+        code = P2P_ENOTRACKER;
+        err_set(&e, code, _("no reachable member has such a file, and %s"),
+                route_absence(s->core, s->group));
+        text = e.text;
+    }
+    if (a->cb != NULL) {
+        a->cb(a->arg, code, text, code == 0 ? s->catalog : NULL);
+    }
+    free(a->name);
+    free(a);
+}
+
+static void answer_all(struct listround *r, struct asks *asks, int code,
+                       const char *text)
+{
+    while (!STAILQ_EMPTY(asks)) {
+        answer_first(r, asks, code, text);
+    }
+}
+
+static void want(struct listround *r, const struct ask *a)
+{
+    struct groupfiles *s = r->files;
+    const struct index_row *row;
+    size_t cursor = 0;
+
+    if (!is_for_held(a)) {
+        catalog_want(s->catalog, a->name);
+    } else if (!s->has_checked_held) {
+        s->has_checked_held = true;
+        while ((row = index_next(r->core->index, s->group, &cursor)) != NULL) {
+            catalog_want(s->catalog, row->name);
+        }
+    }
+}
+
+/* ---- The stored list ---------------------------------------------------- */
+
+static bool may_be_old(const struct ask *a)
+{
+    return a->need == LISTROUND_KNOWN || a->need == LISTROUND_SCREEN;
+}
+
+static void take_patient(struct listround *r, struct asks *from)
+{
+    struct asks rest = STAILQ_HEAD_INITIALIZER(rest);
+    struct ask *a;
+
+    while ((a = STAILQ_FIRST(from)) != NULL) {
+        STAILQ_REMOVE_HEAD(from, link);
+        if (may_be_old(a) && groupfiles_has_list(r->files)) {
+            groupfiles_set_confirmed(r->files, false);
+            want(r, a);
+            STAILQ_INSERT_TAIL(&r->stored, a, link);
+        } else {
+            STAILQ_INSERT_TAIL(&rest, a, link);
+        }
+    }
+    STAILQ_CONCAT(from, &rest);
+}
+
+static bool has_waited_enough(const struct listround *r)
+{
+    if (r->round.now == ROUND_SEEKING) {
+        return !route_is_open(r->core, r->files->group) &&
+               r->quiet_ms >= (r->has_sought ? 0 : LISTROUND_GLANCE_MS);
+    }
+    return r->round.now != ROUND_IDLE && r->round.now != ROUND_CHECKING &&
+           r->quiet_ms >= r->silent_ms &&
+           r->heard_ms == route_heard_ms(r->core, r->files->group);
+}
+
+/* The round goes on, for those who need the tracker. */
+static void stop_waiting(struct listround *r)
+{
+    take_patient(r, &r->present);
+    take_patient(r, &r->later);
+    if (!STAILQ_EMPTY(&r->stored)) {
+        listround_check(r);
+    }
+}
+
+static void on_tick(void *arg)
+{
+    struct listround *r = arg;
+    int64_t heard_ms = route_heard_ms(r->core, r->files->group);
+
+    r->quiet_ms = heard_ms == r->heard_ms ? r->quiet_ms + TICK_MS : 0;
+    r->heard_ms = heard_ms;
+    if (r->round.now != ROUND_IDLE && r->round.now != ROUND_CHECKING) {
+        timer_start(r->ticking, TICK_MS);
+    }
+    if (has_waited_enough(r)) {
+        stop_waiting(r);
+    }
+}
+
+/* Members are called only once the tracker is given up, and know who holds. */
+static void start_ticking(struct listround *r)
+{
+    const struct groupfiles_neighbours *ops = r->files->lan->ops;
+    const struct group *g = group_find(r->core, r->files->group);
+
+    r->silent_ms = LISTROUND_SILENT_MS;
+    if (ops != NULL && g != NULL && groupfiles_away(r->files) == NULL &&
+        ops->knows_any(g)) {
+        r->silent_ms += LISTROUND_SEEK_MS;
+    }
+    r->heard_ms = route_heard_ms(r->core, r->files->group);
+    r->quiet_ms = 0;
+    timer_start(r->ticking, TICK_MS);
+}
+
+/* ---- A round ------------------------------------------------------------ */
+
+static void end_round(struct listround *r, int code, const char *text)
+{
+    timer_stop(r->ticking);
+    if (code == P2P_ENOTRACKER || code == P2P_ETIMEDOUT) {
+        take_patient(r, &r->present);
+    }
+    answer_all(r, &r->present, code, text);
+    if (r->core->is_stopping) {
+        answer_all(r, &r->later, code, text);
+    }
+    state_move(&r->round, ROUND_IDLE);
+    if (!STAILQ_EMPTY(&r->stored)) {
+        listround_check(r);
+    }
+    begin_round(r);
+}
+
+static void seek(struct listround *r, int code, const char *text)
+{
+    err_set(&r->away, code, "%s", text != NULL ? text : _(err_text(code)));
+    state_move(&r->round, ROUND_SEEKING);
+    timer_start(r->seeking, groupfiles_has_neighbours(r->files)
+                                ? GATHER_MS
+                                : LISTROUND_SEEK_MS);
+    start_ticking(r);
+    if (has_waited_enough(r) && !groupfiles_has_neighbours(r->files)) {
+        stop_waiting(r);
+    }
+}
+
+/* The group; or NULL, and the round has ended or waits for neighbours. */
+static struct group *go_on(struct listround *r, int code, const char *text)
+{
+    struct group *g = NULL;
+
+    if (r->is_for_command && groupfiles_seek(r->files, code)) {
+        seek(r, code, text);
+    } else if (code != 0) {
+        end_round(r, code, text);
+    } else if (r->core->is_stopping) {
+        end_round(r, P2P_ECANCELED, _("p2ptui is stopping"));
+    } else if ((g = groupfiles_load(r->files)) == NULL) {
+        end_round(r, P2P_EACCES, err_text(P2P_EACCES));
+    }
+    return g;
+}
+
+static void check_work(void *arg)
+{
+    struct check_job *j = arg;
+
+    for (size_t i = 0; i < j->count; i++) {
+        j->is_signed[i] = listing_is_signed(&j->listings[i]);
+    }
+}
+
+static void check_done(void *arg)
+{
+    struct check_job *j = arg;
+    struct listround *r = j->round;
+    struct groupfiles *s = r->files;
+
+    r->is_checking = false;
+    if (groupfiles_open(s) != NULL && s->catalog != NULL) {
+        for (size_t i = 0; i < j->count; i++) {
+            catalog_checked(s->catalog, &j->listings[i], j->is_signed[i]);
+        }
+        groupfiles_save(s);
+    }
+    free(j);
+    listround_check(r);
+}
+
+static bool start_job(struct listround *r)
+{
+    struct catalog *k = r->core->is_stopping ? NULL : r->files->catalog;
+    struct check_job *j = mem_alloc(sizeof *j);
+
+    j->round = r;
+    j->count =
+        k != NULL ? catalog_take_wanted(k, j->listings, LISTROUND_BATCH) : 0;
+    if (j->count == 0) {
+        free(j);
+        return false;
+    }
+    r->is_checking = true;
+    disk_submit(r->core->port, &(struct disk_job){.work = check_work,
+                                                  .done = check_done,
+                                                  .drop = free,
+                                                  .arg = j,
+                                                  .class = DISK_NORMAL});
+    return true;
+}
+
+void listround_check(struct listround *r)
+{
+    groupfiles_tell(r->files);
+    if (r->is_checking || start_job(r)) {
+        return;
+    }
+    while (!r->is_checking && !STAILQ_EMPTY(&r->stored)) {
+        answer_first(r, &r->stored, r->core->is_stopping ? P2P_ECANCELED : 0,
+                     NULL);
+    }
+    if (r->round.now == ROUND_CHECKING && r->is_unanswered) {
+        r->is_unanswered = false; /* who is answered may call this again */
+        if (go_on(r, 0, NULL) != NULL) {
+            end_round(r, 0, NULL);
+        }
+    }
+}
+
+static void begin_checking(struct listround *r)
+{
+    const struct ask *a;
+
+    if (groupfiles_load(r->files) != NULL) {
+        STAILQ_FOREACH(a, &r->present, link)
+        {
+            want(r, a);
+        }
+        if (core_watches(r->core, r->files->group)) {
+            catalog_want(r->files->catalog, NULL);
+        }
+    }
+    state_move(&r->round, ROUND_CHECKING);
+    r->is_unanswered = true;
+    listround_check(r);
+}
+
+static void end_seeking(void *arg)
+{
+    struct listround *r = arg;
+
+    timer_stop(r->seeking);
+    r->has_sought = true;
+    if (groupfiles_has_neighbours(r->files)) {
+        groupfiles_take_offers(r->files);
+        begin_checking(r);
+    } else if (!r->core->is_stopping &&
+               route_is_open(r->core, r->files->group)) {
+        state_move(&r->round, ROUND_IDLE); /* the tracker is back: ask it */
+        STAILQ_CONCAT(&r->present, &r->later);
+        STAILQ_CONCAT(&r->later, &r->present);
+        begin_round(r);
+    } else {
+        end_round(r, r->away.code, r->away.text);
+    }
+}
+
+/* When the tracker's history is another or a false one, its files are judged by
+ * the one that is known here. */
+static struct group *after_sync(struct listround *r, int code, const char *text)
+{
+    bool goes_on =
+        code == P2P_EVERIFY && group_find(r->core, r->files->group) != NULL;
+
+    return go_on(r, goes_on ? 0 : code, text);
+}
+
+static void on_caught_up(void *arg, int code, const char *text, struct group *g)
+{
+    (void)g;
+    if (after_sync(arg, code, text) != NULL) {
+        begin_checking(arg);
+    }
+}
+
+static void end_list(struct listround *r, struct group *g)
+{
+    struct groupfiles *s = r->files;
+
+    s->has_gap = r->has_sought = false;
+    groupfiles_set_confirmed(s, true);
+    groupfiles_clear(s, s->holders);
+    if (catalog_totals(s->catalog)->ahead == 0) {
+        begin_checking(r);
+    } else if (r->is_for_command) {
+        state_move(&r->round, ROUND_CATCHING_UP);
+        group_sync(g, on_caught_up, r);
+    } else {
+        group_doubt(g);
+        begin_checking(r);
+    }
+}
+
+/* A difference that breaks off leaves the old revision: taking it again from
+ * there is right. The pages of a whole list leave none until the last. */
+static void take_page(struct listround *r, json_t *page, bool is_last)
+{
+    struct groupfiles *s = r->files;
+    json_t *removed = json_object_get(page, "removed");
+    bool has_rows = json_array_size(json_object_get(page, "items")) > 0;
+
+    if (removed == NULL) {
+        r->has_base = true;
+        s->head.revision = -1;
+    }
+    catalog_take(s->catalog, page);
+    s->is_nearby = false;
+    s->has_checked_held &= !has_rows;
+    if (is_last && r->has_base) {
+        s->head.revision = core_json_integer(page, "revision");
+        s->head.time = clock_wall();
+    }
+    if (has_rows || removed == NULL || json_array_size(removed) > 0) {
+        groupfiles_save(s);
+    } else {
+        groupfiles_save_soon(s);
+    }
+}
+
+static void ask_page(struct listround *r, const char *cursor);
+
+static void on_page(void *arg, int code, const char *text, json_t *page)
+{
+    struct listround *r = arg;
+    struct group *g = go_on(r, code, text);
+    const char *next = json_string_value(json_object_get(page, "next"));
+
+    if (g == NULL) {
+        return;
+    }
+    if (++r->pages > PAGES_MAX) {
+        end_round(r, P2P_EPROTO, _("the tracker's list of files does not end"));
+    } else if (r->base != r->files->catalog_number) {
+        ask_page(r, NULL);
+    } else {
+        take_page(r, page, next == NULL);
+        if (next != NULL) {
+            groupfiles_tell(r->files);
+            ask_page(r, next);
+        } else {
+            end_list(r, g);
+        }
+    }
+}
+
+/* A tracker of 0.1 ignores the limit, and sends one page. */
+static void ask_page(struct listround *r, const char *cursor)
+{
+    const struct groupfiles *s = r->files;
+    json_t *params = json_pack("{s:s,s:b,s:i,s:s*}", "group", s->group, "watch",
+                               core_watches(r->core, s->group), "limit",
+                               JSONRPC_PAGE_MAX, "cursor", cursor);
+
+    if (cursor == NULL) {
+        r->base = s->catalog_number;
+        r->has_base = s->head.revision >= 0;
+    }
+    if (cursor == NULL && r->has_base) {
+        json_object_set_new(params, "since", json_integer(s->head.revision));
+    }
+    route_call(r->core, s->group, "item.list", params, on_page, r);
+}
+
+static void on_synced(void *arg, int code, const char *text, struct group *g)
+{
+    struct listround *r = arg;
+
+    (void)g;
+    if (after_sync(r, code, text) != NULL) {
+        state_move(&r->round, ROUND_LISTING);
+        r->pages = 0;
+        ask_page(r, NULL);
+    }
+}
+
+/* The history that is kept may not know yet that a signer was removed. The
+ * screen and upkeep ask after each sync, so they must not cause one. */
+static void on_group(void *arg, int code, const char *text, struct group *g)
+{
+    struct listround *r = arg;
+
+    if (code == 0 && groupfiles_has_neighbours(r->files)) {
+        session_retry(r->core->session);
+        end_seeking(r);
+    } else if (code == 0 && r->is_for_command) {
+        group_sync(g, on_synced, r);
+    } else {
+        on_synced(r, code, text, g);
+    }
+}
+
+static void begin_round(struct listround *r)
+{
+    const struct ask *a;
+
+    if (r->round.now != ROUND_IDLE || STAILQ_EMPTY(&r->later) ||
+        groupfiles_must_wait(r->files)) {
+        return;
+    }
+    STAILQ_CONCAT(&r->present, &r->later);
+    r->is_for_command = false;
+    STAILQ_FOREACH(a, &r->present, link)
+    {
+        r->is_for_command |= a->need >= LISTROUND_FRESH;
+    }
+    state_move(&r->round, ROUND_SYNCING);
+    start_ticking(r);
+    group_need(r->core, r->files->group, on_group, r);
+}
+
+/* ---- Questions ---------------------------------------------------------- */
+
+static void take_early(struct listround *r)
+{
+    struct ask *a;
+
+    while ((a = STAILQ_FIRST(&r->early)) != NULL &&
+           !groupfiles_must_wait(r->files)) {
+        if (groupfiles_has_list(r->files) || r->files->is_nearby) {
+            STAILQ_REMOVE_HEAD(&r->early, link);
+            want(r, a);
+            STAILQ_INSERT_TAIL(&r->stored, a, link);
+            listround_check(r);
+        } else {
+            answer_first(r, &r->early, P2P_ENOTRACKER,
+                         route_absence(r->files->core, r->files->group));
+        }
+    }
+}
+
+void listround_resume(struct listround *r)
+{
+    take_early(r);
+    begin_round(r);
+}
+
+/* A list from before our announces would count us as no holder: each file would
+ * be fetched and stored, and all again with the next list. */
+static void on_yielded(void *arg)
+{
+    struct listround *r = arg;
+    const struct index *x = r->core->index;
+    const struct index_row *row;
+    size_t cursor = 0, before = r->unannounced;
+
+    r->unannounced = 0;
+    while ((row = index_next(x, NULL, &cursor)) != NULL) {
+        r->unannounced += row->is_due && row->is_offered;
+    }
+    if (r->unannounced > 0 && (before == 0 || r->unannounced < before)) {
+        timer_start(r->yielding, LISTROUND_YIELD_MS);
+    } else {
+        begin_round(r);
+    }
+}
+
+void listround_ask(struct listround *r, enum listround_need need,
+                   const char *name, listround_cb cb, void *arg)
+{
+    struct ask *a = mem_alloc(sizeof *a);
+    struct asks refused = STAILQ_HEAD_INITIALIZER(refused);
+
+    *a = (struct ask){.need = need,
+                      .name = name != NULL ? mem_strdup(listing_name_in(name))
+                                           : NULL,
+                      .cb = cb,
+                      .arg = arg};
+    if (r->core->is_stopping) {
+        STAILQ_INSERT_TAIL(&refused, a, link);
+        answer_all(r, &refused, P2P_ECANCELED, _("p2ptui is stopping"));
+    } else if (need != LISTROUND_STORED) {
+        STAILQ_INSERT_TAIL(&r->later, a, link);
+        if (may_be_old(a) && has_waited_enough(r)) {
+            stop_waiting(r);
+        }
+        if (need != LISTROUND_ENGINE || !groupfiles_is_slow(r->files)) {
+            begin_round(r);
+        } else if (!timer_is_running(r->yielding)) {
+            timer_start(r->yielding, LISTROUND_YIELD_MS);
+        }
+    } else {
+        STAILQ_INSERT_TAIL(&r->early, a, link);
+        take_early(r);
+    }
+}
+
+void listround_forget(struct listround *r, const void *arg)
+{
+    struct asks *const all[] = {&r->present, &r->later, &r->stored, &r->early};
+    struct ask *a;
+
+    for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
+        STAILQ_FOREACH(a, all[i], link)
+        {
+            a->cb = a->arg == arg ? NULL : a->cb;
+        }
+    }
+}
+
+bool listround_has_waiting(const struct listround *r, const void *arg)
+{
+    const struct ask *a = STAILQ_FIRST(&r->later);
+
+    while (a != NULL && a->arg != arg) {
+        a = STAILQ_NEXT(a, link);
+    }
+    return a != NULL;
+}
+
+bool listround_is_idle(const struct listround *r)
+{
+    return r->round.now == ROUND_IDLE;
+}
+
+bool listround_is_checking(const struct listround *r)
+{
+    return r->is_checking;
+}
+
+bool listround_turn_to_neighbours(struct listround *r)
+{
+    if (r->round.now == ROUND_IDLE || r->round.now == ROUND_CHECKING ||
+        !groupfiles_has_neighbours(r->files)) {
+        return false;
+    }
+    /* What was under way when the tracker went would wait for its limit. */
+    group_forget_waiter(r->core, r);
+    session_forget(r->core->session, r);
+    end_seeking(r);
+    return true;
+}
+
+void listround_stop_seeking(struct listround *r)
+{
+    if (r->round.now == ROUND_SEEKING) {
+        timer_start(r->seeking, 0);
+    }
+}
+
+/* ---- Life --------------------------------------------------------------- */
+
+struct listround *listround_new(struct groupfiles *s)
+{
+    struct listround *r = mem_calloc(1, sizeof *r);
+
+    r->files = s;
+    r->core = s->core;
+    state_init(&r->round, round_rules, "filelist", ROUND_IDLE);
+    STAILQ_INIT(&r->present);
+    STAILQ_INIT(&r->later);
+    STAILQ_INIT(&r->stored);
+    STAILQ_INIT(&r->early);
+    r->seeking = timer_new(s->core->loop, end_seeking, r);
+    r->ticking = timer_new(s->core->loop, on_tick, r);
+    r->yielding = timer_new(s->core->loop, on_yielded, r);
+    return r;
+}
+
+void listround_cancel(struct listround *r)
+{
+    answer_all(r, &r->early, P2P_ECANCELED, _("canceled"));
+    answer_all(r, &r->stored, P2P_ECANCELED, _("canceled"));
+    answer_all(r, &r->present, P2P_ECANCELED, _("canceled"));
+    answer_all(r, &r->later, P2P_ECANCELED, _("canceled"));
+}
+
+void listround_free(struct listround *r)
+{
+    timer_free(r->seeking);
+    timer_free(r->ticking);
+    timer_free(r->yielding);
+    free(r);
+}

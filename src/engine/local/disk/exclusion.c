@@ -1,0 +1,199 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/local/disk/exclusion.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "engine/local/disk/staging.h"
+#include "util/err.h"
+#include "util/fd.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/textfile.h"
+#include "wire/ignore.h"
+
+static int read_patterns(struct exclusion *x, const char *path, struct err *e)
+{
+    struct stat status;
+    char *text;
+    int rv;
+
+    if (stat(path, &status) < 0) {
+        return errno == ENOENT
+                   ? 0
+                   : err_set_errno(e, errno, _("cannot read %s"), path);
+    }
+    if (!S_ISREG(status.st_mode)) { /* a pipe would block */
+        return err_set(e, P2P_EINVAL, _("%s is not a regular file"), path);
+    }
+    if (status.st_size > IGNORE_TEXT_MAX) {
+        return err_set(e, P2P_ETOOBIG, _("%s is larger than %d bytes"), path,
+                       IGNORE_TEXT_MAX);
+    }
+    rv = textfile_read(path, IGNORE_TEXT_MAX, &text, NULL, e);
+    if (rv == 0) {
+        x->patterns = ignore_parse(text);
+        free(text);
+    }
+    return rv;
+}
+
+int exclusion_open(struct exclusion *x, const char *top, bool keeps_litter,
+                   struct err *e)
+{
+    char *path = mem_printf("%s/" EXCLUSION_FILE, top);
+    int rv;
+
+    *x = (struct exclusion){.keeps_litter = keeps_litter};
+    rv = read_patterns(x, path, e);
+    free(path);
+    return rv;
+}
+
+/* `known` keeps the real paths of the directories; "" for a missing one. */
+static const char *real_directory(struct map *known, const char *path,
+                                  size_t length)
+{
+    char *real = map_get(known, path, length);
+
+    if (real == NULL) {
+        char *typed = mem_strndup(path, length + 1);
+
+        real = realpath(typed, NULL);
+        real = real != NULL ? real : mem_strdup("");
+        (void)map_put(known, path, length, real);
+        free(typed);
+    }
+    return real;
+}
+
+static void add_download(struct exclusion *x, const char *directory,
+                         const char *name)
+{
+    char *path =
+        *directory != '\0' ? mem_join(directory + 1, name) : mem_strdup(name);
+
+    x->downloads = x->downloads != NULL ? x->downloads : map_new();
+    (void)map_put_text(x->downloads, path, x);
+    free(path);
+}
+
+void exclusion_add_downloads(struct exclusion *x, const char *top,
+                             const char *paths)
+{
+    char *real = paths != NULL && *paths != '\0' ? realpath(top, NULL) : NULL;
+    size_t length = real != NULL ? strlen(real) : 0;
+    struct map *known = map_new();
+
+    for (; real != NULL && *paths != '\0'; paths += strlen(paths) + 1) {
+        const char *slash = strrchr(paths, '/');
+        const char *directory =
+            real_directory(known, paths, (size_t)(slash - paths));
+
+        if (strncmp(directory, real, length) == 0 &&
+            (directory[length] == '/' || directory[length] == '\0')) {
+            char *part = staging_plain_name(slash + 1);
+
+            add_download(x, directory + length, slash + 1);
+            add_download(x, directory + length, part);
+            free(part);
+        }
+    }
+    map_free(known, free);
+    free(real);
+}
+
+void exclusion_close(struct exclusion *x)
+{
+    map_free(x->downloads, NULL);
+    x->downloads = NULL;
+    ignore_free(x->patterns);
+    x->patterns = NULL;
+}
+
+enum leftout_cause exclusion_cause(const struct exclusion *x, const char *path,
+                                   bool is_directory)
+{
+    enum ignore_verdict verdict = ignore_match(x->patterns, path, is_directory);
+    const char *slash = strrchr(path, '/');
+    const char *name = slash != NULL ? slash + 1 : path;
+
+    if (strcmp(name, EXCLUSION_TRASH) == 0 ||
+        strncmp(name, EXCLUSION_REPAIR, strlen(EXCLUSION_REPAIR)) == 0) {
+        return LEFTOUT_LITTER; /* whatever the patterns say */
+    }
+    if (verdict != IGNORE_EXCLUDED &&
+        (staging_is_name(name) ||
+         (x->downloads != NULL && map_get_text(x->downloads, path) != NULL))) {
+        return LEFTOUT_DOWNLOAD;
+    }
+    if (verdict != IGNORE_NO_MATCH) {
+        return verdict == IGNORE_EXCLUDED ? LEFTOUT_IGNORED : LEFTOUT_NONE;
+    }
+    return !x->keeps_litter && ignore_is_litter(name) ? LEFTOUT_LITTER
+                                                      : LEFTOUT_NONE;
+}
+
+static bool has_file(int directory, const char *name)
+{
+    struct stat status;
+
+    return fstatat(directory, name, &status, 0) == 0 && S_ISREG(status.st_mode);
+}
+
+bool exclusion_holds_keys(int directory)
+{
+    /* The first name and one of the others: one alone may be chance. */
+    static const char *const signs[][4] = {
+        {"account", "known-trackers", "last-user", "trackers"},
+        {"known-trackers", "lock", "last-user", "trackers"},
+        {"tracker.key", "tracker.db", "tracker.crt", "lock"},
+        {"tracker.db", "tracker.crt", "lock", "p2p-tracker.conf"},
+    };
+
+    for (size_t i = 0; i < sizeof signs / sizeof signs[0]; i++) {
+        if (has_file(directory, signs[i][0]) &&
+            (has_file(directory, signs[i][1]) ||
+             has_file(directory, signs[i][2]) ||
+             has_file(directory, signs[i][3]))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+int exclusion_check_place(const char *path, struct err *e)
+{
+    char *real = realpath(path, NULL);
+    int rv = 0;
+
+    if (real == NULL) {
+        return err_set_errno(e, errno, _("cannot share %s"), path);
+    }
+    while (rv == 0 && *real != '\0') {
+        int fd = open(real, O_PATH | O_DIRECTORY | O_CLOEXEC);
+
+        if (fd >= 0 && exclusion_holds_keys(fd)) {
+            rv = err_set(e, P2P_EINVAL,
+                         _("%s holds the keys of a profile or tracker; nothing "
+                           "in it is ever shared"),
+                         real);
+        }
+        if (strcmp(strrchr(real, '/') + 1, EXCLUSION_TRASH) == 0) {
+            rv = err_set(e, P2P_EINVAL,
+                         _("%s is the trash, which is never shared; 'restore' "
+                           "brings a file back"),
+                         real);
+        }
+        fd_close(fd);
+        *strrchr(real, '/') = '\0';
+    }
+    free(real);
+    return rv;
+}

@@ -1,0 +1,76 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/local/disk/mark.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/xattr.h>
+
+#include "crypto/sha256.h"
+#include "engine/local/disk/beneath.h"
+#include "util/fd.h"
+#include "util/hex.h"
+#include "util/mem.h"
+
+/* Its 48 bytes fit into an inode of ext4. Release 0.2 wrote only the version,
+ * and 0.1 that in hex. */
+#define ATTRIBUTE "user.p2ptui.item"
+enum { HEX_LENGTH = 2 * MARK_VERSION };
+
+void mark_item(const char *group_id, const char *by, const char *name,
+               uint8_t out[MARK_ITEM])
+{
+    char *key = mem_printf("%s/%s/%s", group_id, by, name);
+    uint8_t digest[SHA256_SIZE];
+
+    sha256_digest(key, strlen(key), digest);
+    memcpy(out, digest, MARK_ITEM);
+    free(key);
+}
+
+static int open_top(int dir, const char *name)
+{
+    return beneath_open(dir, name, O_RDONLY | O_NONBLOCK | O_NOCTTY, 0);
+}
+
+bool mark_read(int dir, const char *name, struct mark *out)
+{
+    char value[HEX_LENGTH + 1] = "";
+    int fd = open_top(dir, name);
+    ssize_t length = fd < 0 ? -1 : fgetxattr(fd, ATTRIBUTE, value, HEX_LENGTH);
+
+    fd_close(fd);
+    *out = (struct mark){0};
+    if (length == MARK_VERSION || length == sizeof *out) {
+        memcpy(out, value, (size_t)length);
+        return true;
+    }
+    return length == HEX_LENGTH &&
+           hex_decode(value, out->version, MARK_VERSION) >= 0;
+}
+
+void mark_write(int dir, const char *name, const struct mark *m)
+{
+    int fd = open_top(dir, name);
+
+    if (fd >= 0) {
+        (void)fsetxattr(fd, ATTRIBUTE, m, sizeof *m, 0);
+    }
+    fd_close(fd);
+}
+
+/* Replacing an attribute that is not there fails on any disk, but says why. */
+bool mark_is_possible(int dir, const char *name)
+{
+    int fd = open_top(dir, name);
+    bool result =
+        fd < 0 ||
+        fsetxattr(fd, ATTRIBUTE ".probe", "", 0, XATTR_REPLACE) == 0 ||
+        errno == ENODATA;
+
+    fd_close(fd);
+    return result;
+}

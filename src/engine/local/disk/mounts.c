@@ -1,0 +1,242 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/local/disk/mounts.h"
+
+#include <fcntl.h>
+#include <linux/magic.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/ioctl.h>
+#include <sys/stat.h>
+#include <sys/sysmacros.h>
+#include <sys/vfs.h>
+#include <unistd.h>
+
+#include "net/readable.h"
+#include "util/fd.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+#define MOUNTINFO "/proc/self/mountinfo"
+
+/* Older headers lack some of these. */
+enum {
+    EXFAT_TYPE = 0x2011bab0,
+    FUSE_TYPE = 0x65735546,
+    NTFS_TYPE = 0x7366746e,
+    XFS_TYPE = 0x58465342,
+    UUID_SIZE = 16,
+    XFS_GEOMETRY_SIZE = 112,
+    XFS_GEOMETRY_UUID = 64, /* offset */
+};
+#define GET_XFS_GEOMETRY _IOR('X', 124, uint8_t[XFS_GEOMETRY_SIZE])
+#define GET_UUID _IOR(0x15, 0, uint8_t[1 + UUID_SIZE]) /* since Linux 6.9 */
+
+/* The last two bits of an identity: what it is made of. */
+enum { KIND_MASK = 3, KIND_UUID = 0, KIND_FSID = 2 };
+
+struct mounts_watch {
+    int fd;
+    struct readable *changes;
+    struct map *mounts; /* "NUMBER DEVICE ROOT POINT" -> mount point */
+    void (*cb)(void *arg, const char *point);
+    void *arg;
+};
+
+/* Before Linux 5.8 only the device is known, which a bind mount may share. */
+uint64_t mounts_id(int dir, const char *path)
+{
+    struct stat status;
+#ifdef STATX_MNT_ID
+    struct statx more;
+
+    if (statx(dir, path, AT_EMPTY_PATH, STATX_MNT_ID, &more) == 0 &&
+        (more.stx_mask & STATX_MNT_ID) != 0) {
+        return more.stx_mnt_id + 1;
+    }
+#endif
+    return fstatat(dir, path, &status, AT_EMPTY_PATH) == 0
+               ? (uint64_t)status.st_dev + 1
+               : 0;
+}
+
+/* Of the directory that is mounted, which tells bind mounts apart. */
+static uint64_t root_inode(int dir)
+{
+    uint64_t id = mounts_id(dir, ""), inode = 0;
+    int at = openat(dir, ".", O_PATH | O_CLOEXEC);
+    struct stat status;
+
+    while (at >= 0 && mounts_id(at, "") == id && fstat(at, &status) == 0 &&
+           status.st_ino != inode) {
+        int parent = openat(at, "..", O_PATH | O_CLOEXEC);
+
+        inode = status.st_ino;
+        close(at);
+        at = parent;
+    }
+    fd_close(at);
+    return inode;
+}
+
+/* `dir` may be an O_PATH descriptor, which takes no ioctl. */
+static bool read_uuid(int dir, bool is_xfs, uint64_t uuid[2])
+{
+    uint8_t answer[XFS_GEOMETRY_SIZE] = {0};
+    int fd = openat(dir, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    bool is_read =
+        fd >= 0 && ioctl(fd, is_xfs ? GET_XFS_GEOMETRY : GET_UUID, answer) == 0;
+
+    fd_close(fd);
+    memcpy(uuid, answer + (is_xfs ? XFS_GEOMETRY_UUID : 1), UUID_SIZE);
+    return is_read && (uuid[0] | uuid[1]) != 0;
+}
+
+/* The fsid of XFS and F2FS is only the device number, so the upper half comes
+ * from the UUID. The lower half stays as release 0.2 stored it. */
+uint64_t mounts_identity(int dir)
+{
+    const uint64_t prime = UINT64_C(0x100000001b3);
+    struct statfs disk;
+    struct stat status;
+    uint64_t fsid, root, id, uuid[2];
+
+    if (fstatfs(dir, &disk) < 0 || fstat(dir, &status) < 0 ||
+        disk.f_type == MSDOS_SUPER_MAGIC || disk.f_type == EXFAT_TYPE ||
+        disk.f_type == NTFS_TYPE ||
+        (disk.f_type == FUSE_TYPE && major(status.st_dev) != 0)) {
+        return MOUNTS_ANONYMOUS;
+    }
+    memcpy(&fsid, &disk.f_fsid, sizeof fsid);
+    root = root_inode(dir);
+    id = ((fsid * prime + (uint64_t)disk.f_type) * prime + root) << 2;
+    if (memcmp(&disk.f_fsid, (uint32_t[2]){(uint32_t)status.st_dev},
+               sizeof fsid) != 0 ||
+        !read_uuid(dir, disk.f_type == XFS_TYPE, uuid)) {
+        return id | KIND_FSID;
+    }
+    return (siphash(uuid, (const uint8_t *)&root, sizeof root) | 1) << 32 |
+           (uint32_t)id | KIND_UUID;
+}
+
+bool mounts_is_same(uint64_t stored, uint64_t now)
+{
+    if (now == 0 || (now & KIND_MASK) != KIND_UUID) {
+        return stored == now;
+    }
+    return (stored & KIND_MASK) == KIND_UUID
+               ? stored >> 32 == now >> 32
+               : (uint32_t)stored == ((uint32_t)now | KIND_FSID);
+}
+
+bool mounts_is_below(const char *path, const char *top)
+{
+    size_t length = strcmp(top, "/") == 0 ? 0 : strlen(top);
+
+    return strncmp(path, top, length) == 0 &&
+           (path[length] == '/' || path[length] == '\0');
+}
+
+/* Blanks and backslashes stand as \ooo. */
+static char *unescape(const char *from)
+{
+    char *text = mem_strdup(from), *to = text;
+
+    while (*from != '\0') {
+        if (from[0] == '\\' && strspn(from + 1, "01234567") >= 3) {
+            *to++ =
+                (char)((from[1] & 3) << 6 | (from[2] & 7) << 3 | (from[3] & 7));
+            from += 4;
+        } else {
+            *to++ = *from++;
+        }
+    }
+    *to = '\0';
+    return text;
+}
+
+static struct map *read_mounts(void)
+{
+    struct map *mounts = map_new();
+    FILE *f = fopen(MOUNTINFO, "re");
+    char *line = NULL;
+    size_t room = 0;
+
+    while (f != NULL && getline(&line, &room, f) > 0) {
+        char *point = line;
+
+        for (int field = 0; field < 4; field++) {
+            point += strcspn(point, " ");
+            point += *point == ' ';
+        }
+        point[strcspn(point, " \n")] = '\0';
+        free(map_put_text(mounts, line, unescape(point)));
+    }
+    free(line);
+    if (f != NULL) {
+        (void)fclose(f);
+    }
+    return mounts;
+}
+
+static unsigned tell_missing(const struct mounts_watch *w,
+                             const struct map *all, const struct map *others)
+{
+    const char *point;
+    const void *key;
+    size_t cursor = 0, length;
+    unsigned count = 0;
+
+    while ((point = map_next(all, &cursor, &key, &length)) != NULL) {
+        if (map_get(others, key, length) == NULL) {
+            w->cb(w->arg, point);
+            count++;
+        }
+    }
+    return count;
+}
+
+/* A disk that was mounted again at once may have got its old line. */
+static void on_change(void *arg)
+{
+    struct mounts_watch *w = arg;
+    struct map *before = w->mounts;
+    unsigned count;
+
+    w->mounts = read_mounts();
+    count = tell_missing(w, before, w->mounts);
+    if (count + tell_missing(w, w->mounts, before) == 0) {
+        w->cb(w->arg, NULL);
+    }
+    map_free(before, free);
+}
+
+struct mounts_watch *mounts_watch_new(struct loop *l,
+                                      void (*cb)(void *arg, const char *point),
+                                      void *arg)
+{
+    struct mounts_watch *w = mem_calloc(1, sizeof *w);
+
+    w->cb = cb;
+    w->arg = arg;
+    w->fd = open(MOUNTINFO, O_RDONLY | O_CLOEXEC);
+    w->mounts = read_mounts();
+    if (w->fd < 0 ||
+        readable_new_urgent(l, w->fd, on_change, w, &w->changes) < 0) {
+        mounts_watch_free(w);
+        return NULL;
+    }
+    return w;
+}
+
+void mounts_watch_free(struct mounts_watch *w)
+{
+    if (w != NULL) {
+        readable_free(w->changes);
+        fd_close(w->fd);
+        map_free(w->mounts, free);
+        free(w);
+    }
+}

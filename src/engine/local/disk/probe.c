@@ -1,0 +1,169 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/local/disk/probe.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <stdbool.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "util/err.h"
+#include "util/fd.h"
+#include "util/mem.h"
+
+struct probe {
+    const char *directory;
+    char *path; /* of the trials; NULL: not tried yet */
+    int dir;    /* -1: it could not be made */
+    int code;   /* why not, unless that is no failure */
+    bool takes_all;
+    char **reserved;
+    size_t count, capacity;
+};
+
+struct probe *probe_new(const char *directory)
+{
+    struct probe *p = mem_calloc(1, sizeof *p);
+
+    p->directory = directory;
+    p->dir = -1;
+    return p;
+}
+
+void probe_release(struct probe *p)
+{
+    while (p->count > 0) {
+        char *name = p->reserved[--p->count];
+
+        (void)unlinkat(p->dir, name, 0);
+        free(name);
+    }
+}
+
+void probe_free(struct probe *p)
+{
+    probe_release(p);
+    if (p->dir >= 0) {
+        close(p->dir);
+        (void)rmdir(p->path);
+    }
+    free(p->reserved);
+    free(p->path);
+    free(p);
+}
+
+/* Drivers refuse a name with many codes (exfat-fuse: ENOENT), but not these. */
+static int refusal_or_failure(int number)
+{
+    return number == ENOSPC || number == EDQUOT || number == EIO ||
+                   number == EMFILE || number == ENFILE || number == ENOMEM ||
+                   number == EINTR || number == ENOTCONN || number == ESTALE
+               ? err_from_errno(number)
+               : 0;
+}
+
+static bool exists(const struct probe *p, const char *name)
+{
+    struct stat status;
+
+    return fstatat(p->dir, name, &status, AT_SYMLINK_NOFOLLOW) == 0;
+}
+
+static int create(struct probe *p, const char *name)
+{
+    int fd =
+        openat(p->dir, name, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+
+    if (fd < 0) {
+        return refusal_or_failure(errno);
+    }
+    close(fd);
+    if (p->count == p->capacity) {
+        p->capacity = 2 * p->capacity + 8;
+        p->reserved = mem_resize(p->reserved, p->capacity, sizeof *p->reserved);
+    }
+    p->reserved[p->count++] = mem_strdup(name);
+    return 1;
+}
+
+/* vfat and Windows accept a last dot or blank, and drop it. */
+static int try_name(struct probe *p, const char *name)
+{
+    size_t length = strlen(name);
+    char *bare;
+    bool was_free;
+    int rv;
+
+    while (length > 0 && strchr(". ", name[length - 1]) != NULL) {
+        length--;
+    }
+    bare = mem_strndup(name, length);
+    was_free = name[length] != '\0' && !exists(p, bare);
+    rv = create(p, name);
+    if (rv > 0 && was_free && exists(p, bare)) {
+        (void)unlinkat(p->dir, name, 0);
+        free(p->reserved[--p->count]);
+        rv = 0;
+    }
+    free(bare);
+    return rv;
+}
+
+/* Most file systems take any bytes. A few trials spare them all others. */
+static bool takes_all(struct probe *p)
+{
+    static const char *const names[] = {
+        "\xff:?*\"<>|\\", "CON", "con", "a.", "b ", "\xc3\xa9", "e\xcc\x81"};
+    char longest[NAME_MAX + 1] = {0};
+    bool result = try_name(p, memset(longest, 'x', NAME_MAX)) > 0;
+
+    for (size_t i = 0; i < sizeof names / sizeof names[0] && result; i++) {
+        result = try_name(p, names[i]) > 0;
+    }
+    probe_release(p);
+    return result;
+}
+
+static int begin(struct probe *p)
+{
+    if (p->path != NULL) {
+        return p->code;
+    }
+    p->path = mem_printf("%s/.p2ptui-probe-XXXXXX", p->directory);
+    (void)fd_make_dirs(p->directory);
+    if (mkdtemp(p->path) == NULL) {
+        p->code = refusal_or_failure(errno);
+    } else if ((p->dir = open(p->path, O_PATH | O_DIRECTORY | O_NOFOLLOW |
+                                           O_CLOEXEC)) < 0) {
+        p->code = err_from_errno(errno);
+        (void)rmdir(p->path);
+    }
+    p->takes_all = p->dir < 0 || takes_all(p);
+    return p->code;
+}
+
+int probe_reserve(struct probe *p, const char *name)
+{
+    int rv = begin(p);
+
+    return rv < 0 ? rv : p->takes_all ? 1 : try_name(p, name);
+}
+
+int probe_links(struct probe *p)
+{
+    int rv = begin(p);
+
+    if (rv < 0 || p->dir < 0) {
+        return rv < 0 ? rv : 1;
+    }
+    if (symlinkat("target", p->dir, "link") < 0) {
+        return refusal_or_failure(errno);
+    }
+    (void)unlinkat(p->dir, "link", 0);
+    return 1;
+}

@@ -1,0 +1,63 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/local/disk/sidecar.h"
+
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "engine/local/disk/beneath.h"
+#include "util/fd.h"
+#include "util/mem.h"
+
+size_t sidecar_stem(const char *path)
+{
+    const char *dash = strrchr(path, '-');
+
+    if (dash != NULL && dash > path && dash[-1] != '/' &&
+        (strcmp(dash, "-wal") == 0 || strcmp(dash, "-shm") == 0 ||
+         strcmp(dash, "-journal") == 0)) {
+        return (size_t)(dash - path);
+    }
+    return strlen(path);
+}
+
+bool sidecar_is_mapped(const char *path)
+{
+    return strcmp(path + sidecar_stem(path), "-shm") == 0;
+}
+
+/* Up to `size` bytes from the start of the stem of `name` with this suffix. */
+static size_t read_head(int dir, const char *name, const char *suffix,
+                        void *head, size_t size)
+{
+    char *path = mem_printf("%.*s%s", (int)sidecar_stem(name), name, suffix);
+    struct stat status;
+    int fd = beneath_open_file(dir, path, O_RDONLY, &status);
+    ssize_t got = fd >= 0 ? pread(fd, head, size, 0) : 0;
+
+    fd_close(fd);
+    free(path);
+    return got > 0 ? (size_t)got : 0;
+}
+
+bool sidecar_has_database(int dir, const char *name)
+{
+    static const char magic[] = "SQLite format 3";
+    char head[sizeof magic];
+
+    return read_head(dir, name, "", head, sizeof head) == sizeof head &&
+           memcmp(head, magic, sizeof magic) == 0;
+}
+
+/* A journal that is only kept for reuse is empty, or begins with zeros. */
+bool sidecar_is_needed(int dir, const char *name)
+{
+    char first;
+
+    return ((read_head(dir, name, "-wal", &first, 1) == 1 && first != 0) ||
+            (read_head(dir, name, "-journal", &first, 1) == 1 && first != 0)) &&
+           sidecar_has_database(dir, name);
+}

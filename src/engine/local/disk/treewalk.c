@@ -1,0 +1,133 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/local/disk/treewalk.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/local/disk/mounts.h"
+#include "util/err.h"
+#include "util/fd.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+/* `d` has its descriptor, which is taken, its path and `only`. */
+static int enter(const struct treewalk *w, const struct treewalk_dir *parent,
+                 struct treewalk_dir d)
+{
+    int rv;
+
+    d.depth = parent->depth + 1;
+    d.mount = mounts_id(d.fd, "");
+    d.is_mount = d.depth == 1 || d.mount != parent->mount;
+    d.data = parent->data;
+    rv = w->on_directory(w->arg, &d);
+    fd_close(d.fd);
+    return rv;
+}
+
+/* With `only` it is on the way there, and passes the same checks. */
+static int examine(const struct treewalk *w, struct treewalk_entry *x,
+                   const char *only)
+{
+    struct treewalk_dir d = {.path = x->path, .only = only};
+    enum leftout_cause cause;
+
+    if (fstatat(x->parent->fd, x->name, &x->status, AT_SYMLINK_NOFOLLOW) < 0) {
+        return w->on_left_out(w->arg, x->path, LEFTOUT_NONE);
+    }
+    cause = exclusion_cause(&w->exclusion, x->path, S_ISDIR(x->status.st_mode));
+    cause = w->judge(w->arg, x, cause);
+    if (cause != LEFTOUT_NONE) {
+        return w->on_left_out(w->arg, x->path, cause);
+    }
+    if (!S_ISDIR(x->status.st_mode)) {
+        return only == NULL ? w->on_file(w->arg, x) : 0;
+    }
+    d.fd = openat(x->parent->fd, x->name,
+                  O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+    if (d.fd < 0) {
+        return w->on_left_out(w->arg, x->path, LEFTOUT_NONE);
+    }
+    if (exclusion_holds_keys(d.fd)) {
+        fd_close(d.fd);
+        return w->on_left_out(w->arg, x->path, LEFTOUT_KEYS);
+    }
+    return enter(w, x->parent, d);
+}
+
+/* The first component of `rest`, a path of `size` bytes in `d`. */
+static int visit(const struct treewalk *w, const struct treewalk_dir *d,
+                 const char *rest, size_t size)
+{
+    char *name = mem_strndup(rest, size), *only = strchr(name, '/'), *path;
+    int rv = atomic_load(w->cancel) ? P2P_ECANCELED : 0;
+
+    if (only != NULL) {
+        *only++ = '\0';
+    }
+    path = *d->path == '\0' ? mem_strdup(name) : mem_join(d->path, name);
+    /* A directory that is named itself is walked anyway. */
+    if (rv == 0 && (only == NULL || map_get_text(w->paths, path) == NULL)) {
+        rv = examine(
+            w,
+            &(struct treewalk_entry){.parent = d, .name = name, .path = path},
+            only);
+    }
+    free(path);
+    free(name);
+    return rv;
+}
+
+static int read_all(const struct treewalk *w, struct treewalk_dir *d)
+{
+    DIR *dir = fdopendir(d->fd);
+    const struct dirent *entry;
+    int rv = 0;
+
+    if (dir == NULL) {
+        return w->on_left_out(w->arg, d->path, LEFTOUT_NONE);
+    }
+    do {
+        errno = 0;
+        entry = readdir(dir);
+        if (entry == NULL && errno != 0) {
+            rv = w->on_left_out(w->arg, d->path, LEFTOUT_NONE);
+        } else if (entry != NULL && strcmp(entry->d_name, ".") != 0 &&
+                   strcmp(entry->d_name, "..") != 0 &&
+                   (w->passes_over == NULL || !w->passes_over(entry))) {
+            rv = visit(w, d, entry->d_name, strlen(entry->d_name));
+        }
+    } while (entry != NULL && rv == 0);
+    closedir(dir);
+    d->fd = -1;
+    return rv;
+}
+
+/* The judge ends the recursion, at its limit of depth. */
+int treewalk_read(const struct treewalk *w, struct treewalk_dir *d)
+{
+    const void *path;
+    size_t cursor = 0, size;
+    int rv = 0;
+
+    if (d->only != NULL) {
+        return visit(w, d, d->only, strlen(d->only));
+    }
+    if (d->depth > 1 || w->paths == NULL) {
+        return read_all(w, d);
+    }
+    while (rv == 0 && map_next(w->paths, &cursor, &path, &size) != NULL) {
+        rv = visit(w, d, path, size);
+    }
+    return rv;
+}
+
+int treewalk_run(const struct treewalk *w, int fd)
+{
+    return enter(w, &(struct treewalk_dir){0},
+                 (struct treewalk_dir){.fd = fd, .path = ""});
+}

@@ -1,0 +1,94 @@
+/* SPDX-License-Identifier: MIT */
+/* indexrow: what is known of an item without its record and manifest, and the
+ * stored form of that. A row is one version at one place.
+ */
+#ifndef P2P_ENGINE_INDEXROW_H
+#define P2P_ENGINE_INDEXROW_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+struct listing;
+struct order;
+struct transfer;
+
+enum { INDEX_HASH = 32 /* bytes */ };
+
+/* These three are stored: add at the end only. */
+enum index_state {
+    INDEX_ORDERED, /* no manifest yet, so no record and no transfer */
+    INDEX_INCOMPLETE,
+    INDEX_COMPLETE,
+    INDEX_DAMAGED, /* complete once, but not every piece fits */
+};
+enum index_run { INDEX_RUN, INDEX_PAUSED, INDEX_STOPPED };
+enum index_wish { INDEX_THIS_VERSION, INDEX_NEWEST, INDEX_NOT_WANTED };
+
+/* Of a single file, as it was hashed. All zero: a folder, or not known. */
+struct index_stamp {
+    int64_t mtime_ns, ctime_ns;
+    uint64_t inode, device;
+};
+
+struct index_row {
+    uint8_t hash[INDEX_HASH];
+    const char *group;                /* its name here */
+    const char *group_id, *by, *name; /* the key, as in its listing */
+    const char *publisher;            /* who signed that last */
+    const char *directory, *file_name;
+    const char *givers, *left_out_summary; /* as in struct row_transfer */
+    uint64_t serial, size;
+    uint64_t signature;         /* indexrow_signature() of its listing */
+    uint64_t chosen_size, have; /* bytes of the files that are wanted */
+    int64_t finished;           /* as in struct row_transfer */
+    uint64_t reused;            /* the same */
+    struct index_stamp stamp;
+    uint32_t took_ms;
+    uint32_t piece_count, piece_length, pieces_have;
+    uint32_t files, files_here; /* of a folder; 0 for a file */
+    uint32_t left_out_count, litter, hidden;
+    uint32_t rank;            /* in the queue, lowest first; 0: none yet */
+    uint8_t state, run, wish; /* the enums above */
+    bool is_directory : 1;
+    bool is_partial : 1;  /* not all files are wanted */
+    bool is_original : 1; /* shared from where it lies */
+    bool is_sequential : 1;
+    bool is_withdrawn : 1;  /* from its group, while we were away */
+    bool is_retired : 1;    /* stopped by that, and not by the user */
+    bool needs_details : 1; /* the row does not say all, so it is never idle */
+
+    /* Not stored, and kept by index_put(). */
+    struct transfer *transfer; /* index_set_transfer(); NULL: idle or ordered */
+    struct order *order;       /* or NULL */
+    uint64_t given;            /* bytes served by earlier transfers */
+    uint64_t taken;            /* and downloaded */
+    uint32_t bad_blocks;
+    uint32_t files_new, files_changed, files_removed; /* changes.h */
+    uint16_t tracker;      /* announce.c: which one was told; 0: none */
+    bool is_due;           /* announce.c */
+    bool is_offered;       /* index_set_offered() */
+    bool is_origin;        /* of a directory that is served */
+    bool is_away : 1;      /* its place is missing (place/places.h) */
+    bool is_unmounted : 1; /* if so: its disk is */
+    bool is_away_told : 1;
+    bool is_watched : 1;    /* mirror/watches.h */
+    bool is_up_to_date : 1; /* and nothing hinders that watch */
+    bool was_here : 1;      /* its place was seen since the start */
+    bool is_sibling : 1;    /* update/siblings.c knows it */
+};
+
+/* The value for the key `row->hash`; free(). */
+uint8_t *indexrow_encode(const struct index_row *row, size_t *size);
+
+/* The texts of `out` point into `value`. False: it is no row. */
+bool indexrow_decode(const uint8_t hash[INDEX_HASH], const uint8_t *value,
+                     size_t size, struct index_row *out);
+
+/* Tells listings of one version apart; not for checking them. */
+uint64_t indexrow_signature(const struct listing *l);
+
+/* Its listing without entries, signer and signature. */
+void indexrow_listing(const struct index_row *row, struct listing *out);
+
+#endif /* P2P_ENGINE_INDEXROW_H */

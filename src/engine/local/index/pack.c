@@ -1,0 +1,110 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/local/index/pack.h"
+
+#include <string.h>
+
+#include "util/bitfield.h"
+#include "util/buf.h"
+
+void pack_number(struct buf *out, uint64_t number)
+{
+    uint8_t bytes[10];
+    size_t size = 0;
+
+    for (; number >= 0x80; number >>= 7) {
+        bytes[size++] = (uint8_t)(number | 0x80);
+    }
+    bytes[size++] = (uint8_t)number;
+    (void)buf_append(out, bytes, size);
+}
+
+void pack_bytes(struct buf *out, const void *data, size_t size)
+{
+    pack_number(out, size);
+    if (size > 0) {
+        (void)buf_append(out, data, size);
+    }
+}
+
+void pack_text(struct buf *out, const char *text)
+{
+    pack_bytes(out, text, text != NULL ? strlen(text) + 1 : 0);
+}
+
+static void fail(struct unpack *u)
+{
+    u->has_failed = true;
+    u->left = 0;
+}
+
+uint64_t unpack_number(struct unpack *u)
+{
+    uint64_t number = 0;
+
+    for (unsigned shift = 0; shift < 64 && u->left > 0; shift += 7) {
+        uint8_t byte = *u->at++;
+
+        u->left--;
+        number |= (uint64_t)(byte & 0x7f) << shift;
+        if (byte < 0x80) {
+            return number;
+        }
+    }
+    fail(u);
+    return 0;
+}
+
+const uint8_t *unpack_bytes(struct unpack *u, size_t *size)
+{
+    uint64_t count = unpack_number(u);
+    const uint8_t *bytes = u->at;
+
+    if (count > u->left) {
+        fail(u);
+        count = 0;
+    }
+    *size = (size_t)count;
+    if (count > 0) {
+        u->at += count;
+        u->left -= count;
+    }
+    return bytes;
+}
+
+const char *unpack_text(struct unpack *u)
+{
+    size_t size;
+    const uint8_t *bytes = unpack_bytes(u, &size);
+
+    if (size > 0 && bytes[size - 1] != 0) {
+        fail(u);
+    }
+    return size > 0 && !u->has_failed ? (const char *)bytes : NULL;
+}
+
+void pack_bits(struct buf *out, const struct bitfield *bits)
+{
+    size_t size = bits != NULL ? bitfield_wire_size(bits) : 0;
+
+    pack_number(out, size);
+    if (size > 0) {
+        bitfield_to_wire(bits, buf_reserve(out, size));
+        buf_commit(out, size);
+    }
+}
+
+struct bitfield *unpack_bits(struct unpack *u, size_t count)
+{
+    size_t size;
+    const uint8_t *wire = unpack_bytes(u, &size);
+    struct bitfield *bits = size > 0 ? bitfield_new((uint32_t)count) : NULL;
+
+    if (bits != NULL && bitfield_from_wire(bits, wire, size) < 0) {
+        bitfield_free(bits);
+        u->has_failed = true;
+        return NULL;
+    }
+    return bits;
+}

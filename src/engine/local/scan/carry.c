@@ -1,0 +1,428 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/local/scan/carry.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/local/disk/guard.h"
+#include "engine/local/disk/layout.h"
+#include "engine/local/index/decay.h"
+#include "engine/local/scan/tree.h"
+#include "engine/local/store/choice.h"
+#include "engine/local/store/item.h"
+#include "engine/local/store/place.h"
+#include "util/bitfield.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/text.h"
+#include "wire/ignore.h"
+
+enum { FLAPPING_MAX = 2 /* files that come and go, such as locks */ };
+
+struct carry *carry_load(struct profiledb *db, const uint8_t hash[32],
+                         const struct manifest *parsed)
+{
+    struct item_record *r = NULL;
+    struct err e = {0};
+    int rv = parsed != NULL && memcmp(parsed->hash, hash, MANIFEST_HASH) == 0
+                 ? item_load_with(db, parsed, &r, &e)
+                 : item_load(db, hash, &r, &e);
+    struct carry *c;
+
+    if (rv < 0 || r->stamps == NULL) {
+        item_record_free(r);
+        return NULL;
+    }
+    c = mem_alloc(sizeof *c);
+    *c = (struct carry){db, r, map_new(), map_new(),
+                        tree_collect_paths(r->manifest, false)};
+    return c;
+}
+
+static bool is_gone(const struct storage_stamp *s)
+{
+    return s->inode == 0 && s->device != 0;
+}
+
+/* A tree that has not changed is compared in order, without the maps. */
+static const struct carry *mapped(const struct carry *c)
+{
+    const struct item_record *r = c->record;
+
+    if (map_count(c->paths) > 0) {
+        return c;
+    }
+    for (size_t i = 0; i < r->manifest->file_count; i++) {
+        struct manifest_file *f = &r->manifest->files[i];
+        const struct storage_stamp *s = &r->stamps[i];
+
+        (void)map_put_text(c->paths, layout_file(r->layout, r->manifest, i), f);
+        (void)map_put(c->inodes, is_gone(s) ? &s->device : &s->inode,
+                      sizeof s->inode, f);
+    }
+    return c;
+}
+
+void carry_free(struct carry *c)
+{
+    if (c != NULL) {
+        map_free(c->paths, NULL);
+        map_free(c->inodes, NULL);
+        map_free(c->others, NULL);
+        item_record_free(c->record);
+        free(c);
+    }
+}
+
+static uint32_t source_of(const struct carry *c, const struct manifest_file *f)
+{
+    return f != NULL ? (uint32_t)(f - c->record->manifest->files) + 1 : 0;
+}
+
+bool carry_has(const struct carry *c, const char *path)
+{
+    return map_get_text(mapped(c)->paths, path) != NULL ||
+           map_get_text(c->others, path) != NULL;
+}
+
+bool carry_has_litter(const struct carry *c)
+{
+    const struct manifest *m = c->record->manifest;
+    bool has = false;
+
+    for (size_t i = 0; !has && i < m->file_count; i++) {
+        has = ignore_lies_in_litter(m->files[i].true_path);
+    }
+    return has;
+}
+
+uint32_t carry_at(const struct carry *c, const struct tree *t, const char *path)
+{
+    if (!t->is_directory || !c->record->manifest->is_directory) {
+        return t->is_directory == c->record->manifest->is_directory;
+    }
+    return source_of(c, map_get_text(mapped(c)->paths, path));
+}
+
+static uint32_t source_at(const struct carry *c, const struct tree *t, size_t i)
+{
+    const struct manifest *m = c->record->manifest;
+
+    return t->is_directory && m->is_directory && i < m->file_count &&
+                   strcmp(layout_file(c->record->layout, m, i),
+                          t->files[i].path) == 0
+               ? (uint32_t)i + 1
+               : carry_at(c, t, t->files[i].path);
+}
+
+uint32_t carry_find(const struct carry *c, const struct storage_stamp *stamp)
+{
+    uint32_t n = source_of(
+        c, map_get(mapped(c)->inodes, &stamp->inode, sizeof stamp->inode));
+    const struct storage_stamp *s = n > 0 ? &c->record->stamps[n - 1] : NULL;
+
+    if (s != NULL && is_gone(s)) {
+        return c->record->manifest->files[n - 1].size == stamp->size ? n : 0;
+    }
+    return s != NULL && storage_stamp_equal(s, stamp) ? n : 0;
+}
+
+/* A check stores the stamps of changed files, too. */
+static bool is_intact(const struct item_record *r, uint32_t file)
+{
+    const struct manifest_file *f = &r->manifest->files[file];
+
+    return choice_has(r->chosen, file) && f->size == r->stamps[file].size &&
+           (r->good == NULL || choice_is_whole(f, r->good));
+}
+
+void carry_note_gone(const struct item_record *r, struct storage_stamp *now)
+{
+    for (uint32_t i = 0; r->stamps != NULL && i < r->manifest->file_count;
+         i++) {
+        const struct storage_stamp *was = &r->stamps[i];
+
+        if (now[i].inode == 0 && is_gone(was)) {
+            now[i] = *was;
+        } else if (now[i].inode == 0) {
+            now[i] = (struct storage_stamp){
+                .ctime_ns = is_intact(r, i) ? was->ctime_ns : 0,
+                .device = was->inode};
+        }
+    }
+}
+
+uint32_t carry_guess_renamed(const struct carry *c,
+                             const struct storage_stamp *stamp)
+{
+    const struct item_record *r = c->record;
+    uint32_t n = carry_find(c, stamp);
+
+    if (n > 0 && is_gone(&r->stamps[n - 1])) {
+        return r->stamps[n - 1].ctime_ns != 0 &&
+                       r->manifest->files[n - 1].mtime ==
+                           stamp->mtime_ns / 1000000000
+                   ? n
+                   : 0;
+    }
+    return n > 0 && is_intact(r, n - 1) ? n : 0;
+}
+
+/* Is this the very file that was hashed as `file`, and untouched since? */
+static bool is_proven(const struct item_record *r, uint32_t file,
+                      const struct storage_stamp *now)
+{
+    const struct storage_stamp *was = &r->stamps[file];
+
+    return is_gone(was)
+               ? was->device == now->inode && was->ctime_ns == now->ctime_ns
+               : is_intact(r, file) &&
+                     storage_stamp_compare(was, now) == STAMP_PROVEN;
+}
+
+/* A rename changes the ctime of a file, but not of those in a directory. */
+static uint32_t find_source(const struct carry *c, const struct tree *t,
+                            struct tree_file *f, bool has_inodes)
+{
+    const struct item_record *r = c->record;
+    uint32_t at = source_at(c, t, (size_t)(f - t->files));
+    uint32_t moved;
+
+    f->stamp.ctime_ns = has_inodes ? f->stamp.ctime_ns : 0;
+    if (at > 0 && is_intact(r, at - 1) &&
+        storage_stamp_compare(&r->stamps[at - 1], &f->stamp) ==
+            (has_inodes ? STAMP_PROVEN : STAMP_ASSUMED)) {
+        return at;
+    }
+    moved = has_inodes ? carry_find(c, &f->stamp) : 0;
+    return moved > 0 && is_proven(r, moved - 1, &f->stamp) ? moved : 0;
+}
+
+bool carry_match(const struct carry *c, struct tree *t)
+{
+    const struct manifest *m = c->record->manifest;
+    bool has_inodes = guard_works(t->path);
+    bool is_all =
+        m->is_directory == t->is_directory && m->file_count == t->count;
+
+    for (size_t i = 0; i < t->count; i++) {
+        struct tree_file *f = &t->files[i];
+
+        f->source = find_source(c, t, f, has_inodes);
+        is_all =
+            is_all && f->source == i + 1 &&
+            f->stamp.device == c->record->stamps[i].device &&
+            (!t->is_directory || strcmp(m->files[i].true_path, f->path) == 0);
+    }
+    return is_all;
+}
+
+bool carry_is_same(const struct carry *c, const struct tree *t)
+{
+    const struct manifest *m = c->record->manifest;
+    bool is_same = m->is_directory && m->file_count == t->count &&
+                   m->extra_count == t->extra_count;
+
+    for (size_t i = 0; is_same && i < t->count; i++) {
+        is_same = t->files[i].source == i + 1 &&
+                  t->files[i].is_executable == m->files[i].is_executable &&
+                  strcmp(t->files[i].path, m->files[i].true_path) == 0;
+    }
+    for (size_t i = 0; is_same && i < t->extra_count; i++) {
+        const char *target = t->extras[i].target;
+
+        is_same = strcmp(t->extras[i].path, m->extras[i].true_path) == 0 &&
+                  (target != NULL ? text_equal(target, m->extras[i].true_target)
+                                  : m->extras[i].true_target == NULL);
+    }
+    return is_same;
+}
+
+/* ---- Decay --------------------------------------------------------------- */
+
+static bool keep_old_entry(struct tree *t, size_t file, uint32_t source)
+{
+    t->files[file].source = source;
+    t->files[file].is_decayed = true;
+    leftout_add(&t->left_out, t->files[file].path, LEFTOUT_DECAYED);
+    return true;
+}
+
+void carry_skip_decayed(const struct carry *c, struct tree *t, size_t file)
+{
+    const struct storage_stamp *stamp = &t->files[file].stamp;
+    uint32_t at = source_at(c, t, file);
+
+    if (at > 0 && stamp->ctime_ns != 0 &&
+        decay_has_file(c->db, c->record->manifest->files[at - 1].root,
+                       INDEX_STAMP_OF(stamp))) {
+        (void)keep_old_entry(t, file, at);
+    }
+}
+
+bool carry_keep_decayed(const struct carry *c, struct tree *t, size_t file,
+                        const uint8_t root[32])
+{
+    const struct manifest *m = c->record->manifest;
+    const struct storage_stamp *stamp = &t->files[file].stamp;
+    uint32_t at = source_at(c, t, file);
+    size_t start = at > 0 ? at - 1 : 0;
+
+    for (size_t n = 0; n < m->file_count; n++) {
+        const struct manifest_file *old =
+            &m->files[(start + n) % m->file_count];
+
+        if (old->size != stamp->size) {
+            continue;
+        }
+        if (memcmp(old->root, root, sizeof old->root) == 0) {
+            return true; /* it is published as it is already */
+        }
+        if (decay_has_root(c->db, old->root, root)) {
+            decay_note_file(c->db, old->root, INDEX_STAMP_OF(stamp), true);
+            return keep_old_entry(t, file, source_of(c, old));
+        }
+    }
+    return false;
+}
+
+/* The verdict of the last check holds if that saw the same bad content. */
+struct bitfield *carry_find_good(const struct carry *c, const struct tree *t,
+                                 const struct manifest *m)
+{
+    const struct item_record *r = c->record;
+    struct bitfield *good = bitfield_new(m->piece_count);
+
+    bitfield_set_all(good);
+    for (size_t i = 0; i < t->count; i++) {
+        const struct manifest_file *old =
+            t->files[i].is_decayed ? &r->manifest->files[t->files[i].source - 1]
+                                   : NULL;
+        bool has_verdict =
+            old != NULL && r->good != NULL && !choice_is_whole(old, r->good) &&
+            storage_stamp_compare(&r->stamps[t->files[i].source - 1],
+                                  &t->files[i].stamp) == STAMP_PROVEN;
+
+        for (uint32_t k = 0; old != NULL && k < old->piece_count; k++) {
+            if (!has_verdict || !bitfield_test(r->good, old->first_piece + k)) {
+                bitfield_clear(good, m->files[i].first_piece + k);
+            }
+        }
+    }
+    return good;
+}
+
+/* ---- Entries that are not in the tree ------------------------------------ */
+
+struct absence {
+    const struct carry *carry;
+    struct tree *tree;
+    const struct map *recent;
+    char *directory; /* the last one whose mounts were looked at */
+    uint32_t going, vanished;
+};
+
+static bool lacks_disk(struct absence *a, const char *path)
+{
+    const char *slash = strrchr(path, '/');
+    char *relative =
+        mem_strndup(path, slash != NULL ? (size_t)(slash - path) : 0);
+    char *full = mem_printf("%s/%s", a->tree->path, relative);
+    bool lacks = slash != NULL && !text_equal(a->directory, relative) &&
+                 place_check_mounted(a->carry->db, full, &(struct err){0}) < 0;
+
+    if (lacks) {
+        tree_leave_out(a->tree, relative, LEFTOUT_UNREADABLE);
+    }
+    free(a->directory);
+    a->directory = relative;
+    free(full);
+    return lacks;
+}
+
+static bool must_stay(struct absence *a, const char *path)
+{
+    if (tree_is_below(a->tree->held, path) || lacks_disk(a, path)) {
+        return true;
+    }
+    a->going += tree_is_below(a->recent, path);
+    return tree_is_below(a->recent, path);
+}
+
+static void keep_file(struct absence *a, uint32_t file)
+{
+    const struct item_record *r = a->carry->record;
+    const struct manifest_file *old = &r->manifest->files[file];
+    struct tree_file *f = tree_add_file(a->tree, old->true_path);
+
+    /* With no stamp it is checked before any of it is served. */
+    f->stamp = is_intact(r, file) ? r->stamps[file]
+                                  : (struct storage_stamp){.size = old->size};
+    f->mtime = old->mtime;
+    f->is_executable = old->is_executable;
+    f->source = file + 1;
+    a->tree->size += old->size;
+}
+
+static void keep_files(struct absence *a)
+{
+    const struct carry *c = a->carry;
+    const struct manifest *m = c->record->manifest;
+    struct bitfield *here = bitfield_new((uint32_t)m->file_count + 1);
+    struct bitfield *moved = bitfield_new((uint32_t)m->file_count + 1);
+
+    for (size_t i = 0; i < a->tree->count; i++) {
+        (void)bitfield_set(here, source_at(c, a->tree, i));
+    }
+    (void)bitfield_set(here, 0);
+    for (size_t i = 0; i < a->tree->count && !bitfield_is_full(here); i++) {
+        (void)bitfield_set(moved, carry_find(c, &a->tree->files[i].stamp));
+    }
+    for (uint32_t i = 0; i < m->file_count; i++) {
+        if (bitfield_test(here, i + 1)) {
+            continue;
+        }
+        if (must_stay(a, m->files[i].true_path)) {
+            keep_file(a, i);
+        } else {
+            a->vanished += !bitfield_test(moved, i + 1);
+        }
+    }
+    bitfield_free(here);
+    bitfield_free(moved);
+}
+
+int carry_keep(const struct carry *c, struct tree *t, const struct map *recent,
+               struct err *e)
+{
+    const struct manifest *m = c->record->manifest;
+    struct absence a = {.carry = c, .tree = t, .recent = recent};
+    size_t before = t->count + t->extra_count;
+
+    if (!m->is_directory || !t->is_directory) {
+        return 0;
+    }
+    keep_files(&a);
+    for (size_t i = 0; i < m->extra_count; i++) {
+        if (must_stay(&a, m->extras[i].true_path)) {
+            tree_add_extra(t, m->extras[i].true_path,
+                           mem_strdup(m->extras[i].true_target));
+        }
+    }
+    free(a.directory);
+    if (a.going > FLAPPING_MAX) {
+        return err_set(e, P2P_EVERIFY, _("files are being deleted"));
+    }
+    if (recent != NULL && a.vanished > CARRY_VANISHED_MIN &&
+        a.vanished > m->file_count / 2) {
+        return err_set(e, P2P_ERANGE,
+                       _("it stopped when %u of its %zu files had vanished; "
+                         "share it again to go on"),
+                       (unsigned)a.vanished, m->file_count);
+    }
+    return t->count + t->extra_count > before ? tree_rearrange(t, e) : 0;
+}

@@ -1,0 +1,998 @@
+/* SPDX-License-Identifier: MIT */
+/* The happy path:
+ *
+ *   share_start --scan job--> start_hashing --chunk jobs, a few at a time-->
+ *   all hashed --finish job: check the files again, make the manifest-->
+ *   on_done
+ *
+ * A failure or share_cancel() stops new jobs; on_done follows when the last
+ * one under way came back. When the port goes away the jobs are dropped, the
+ * last one releases everything, and on_done is not called.
+ *
+ * Chunks write to disjoint parts of `hashes` and of the leaves file, so that
+ * workers need no lock; the pool orders them before the finish job.
+ */
+#include "config.h"
+
+#include "engine/local/scan/share.h"
+
+#include <assert.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <stdatomic.h>
+#include <stdbool.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "crypto/merkle.h"
+#include "crypto/sha256.h"
+#include "engine/local/disk/disk.h"
+#include "engine/local/index/decay.h"
+#include "engine/local/index/profiledb.h"
+#include "engine/local/scan/carry.h"
+#include "engine/local/scan/family.h"
+#include "engine/local/scan/tree.h"
+#include "engine/local/store/hasher.h"
+#include "engine/local/store/item.h"
+#include "engine/local/store/leaves.h"
+#include "engine/local/store/place.h"
+#include "util/clock.h"
+#include "util/err.h"
+#include "util/fd.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/standin.h"
+#include "wire/manifest.h"
+
+enum {
+    CHUNK_BYTES = 4 * 1024 * 1024, /* a job: long enough to cost nothing to
+                                      hand over, short enough to stop soon */
+    CHUNK_PIECES = 64,             /* of small files, each opened */
+    PROGRESS_MS = 250,
+    MANY_PIECES = 32768, /* a version that grows past it gets longer ones */
+    INFO_FILE = 68,      /* "1:", "d0:d6:lengthi1e11:pieces root32:...ee" */
+    INFO_EMPTY = 19,
+    INFO_DATE = 19, /* "5:mtimei1700000000e" */
+};
+
+struct share {
+    atomic_uint refs; /* jobs under way */
+    atomic_bool is_cancelled;
+    struct disk_port *port;
+    char *path, *top, *name, *downloads;
+    char *root_pem;
+    char *leaves_path;
+    uint32_t piece_length;
+    bool keeps_litter, accepts_decay, is_for_old_tracker;
+    struct manifest *model, *parsed;
+    const struct share_ops *ops;
+    void *arg;
+
+    struct profiledb *db;
+    uint8_t known_item[MANIFEST_HASH];
+    bool has_known, is_base, is_all_known;
+    bool is_next;        /* the result has the name of the known item */
+    bool has_findings;   /* of decay, anywhere in the profile */
+    struct carry *known; /* or NULL */
+    uint8_t *parent;
+    struct map *recent;
+    int64_t quiet_ms; /* on the wall clock: when an early one goes on; or 0 */
+    bool (*is_private)(const char *name);
+
+    struct tree tree;
+    uint32_t piece_count;
+    uint8_t (*hashes)[32]; /* of pieces */
+    int leaves_fd;
+    struct manifest *manifest;
+
+    /* The loop's. */
+    uint32_t next_piece;
+    unsigned under_way;
+    bool is_early, is_waiting; /* the latter holds a reference */
+    uint64_t done;
+    int64_t told_ms; /* last on_progress */
+    struct err err;  /* the first failure */
+};
+
+/* One job: the whole scan, some pieces, or the end. */
+struct chunk {
+    struct share *s;
+    uint32_t first, end; /* pieces */
+    uint64_t bytes;
+    struct err err;
+};
+
+static void share_unref(struct share *s)
+{
+    if (atomic_fetch_sub(&s->refs, 1) != 1) {
+        return;
+    }
+    if (s->leaves_fd >= 0) { /* not handed over */
+        close(s->leaves_fd);
+        (void)unlink(s->leaves_path);
+    }
+    tree_close(&s->tree);
+    manifest_free(s->manifest);
+    manifest_free(s->model);
+    manifest_free(s->parsed);
+    carry_free(s->known);
+    map_free(s->recent, NULL);
+    free(s->parent);
+    free(s->hashes);
+    free(s->leaves_path);
+    free(s->root_pem);
+    free(s->path);
+    free(s->top);
+    free(s->name);
+    free(s->downloads);
+    free(s);
+}
+
+static void drop(void *arg)
+{
+    struct chunk *c = arg;
+
+    share_unref(c->s);
+    free(c);
+}
+
+static void submit(struct share *s, struct chunk *c, void (*work)(void *),
+                   void (*done)(void *))
+{
+    c->s = s;
+    atomic_fetch_add(&s->refs, 1);
+    s->under_way++;
+    disk_submit(s->port, &(struct disk_job){.work = work,
+                                            .done = done,
+                                            .drop = drop,
+                                            .arg = c,
+                                            .class = DISK_BULK});
+}
+
+/* ---- On workers: scanning ----------------------------------------------- */
+
+/* Bytes that a file takes in the info dictionary, at least. */
+static size_t info_bytes(const struct tree_file *f)
+{
+    const char *slash = strrchr(f->path, '/');
+    size_t name = strlen(slash != NULL ? slash + 1 : f->path);
+    size_t digits = (size_t)(name > 9) + (name > 99); /* beyond the first */
+
+    for (uint64_t rest = f->stamp.size / 10; rest > 0; rest /= 10) {
+        digits++;
+    }
+    return name + digits + (f->stamp.size > 0 ? INFO_FILE : INFO_EMPTY);
+}
+
+/* Said now, not after hours of hashing. */
+static int check_extent(const struct share *s, struct err *e)
+{
+    const struct manifest_extent *x = &s->tree.extent;
+    size_t info = x->info + s->tree.count * INFO_DATE;
+    /* Directories and extras take info too, which is not in x->info. */
+    size_t paths = manifest_paths_limit(
+        info + (x->directories + s->tree.extra_count) * NAME_MAX);
+
+    if (info > MANIFEST_INFO_MAX) {
+        return err_set(e, P2P_ETOOBIG,
+                       _("%s has too many files: their names take more than "
+                         "the limit of %d MiB; share it in parts"),
+                       s->path, MANIFEST_INFO_MAX >> 20);
+    }
+    if (x->paths > paths) {
+        return tree_refuse_paths(&s->tree, paths, e);
+    }
+    return s->is_for_old_tracker ? tree_check_old(x, s->tree.name, e) : 0;
+}
+
+static int number_pieces(struct share *s, struct err *e)
+{
+    uint64_t pieces = 0, all = 0; /* to hash; with those that are known */
+    size_t i;
+
+    for (i = 0; i < s->tree.count; i++) {
+        struct tree_file *f = &s->tree.files[i];
+        uint64_t count =
+            (f->stamp.size + s->piece_length - 1) / s->piece_length;
+
+        if (count > MANIFEST_PIECES_MAX - all) {
+            return err_set(e, P2P_ETOOBIG,
+                           _("%s has more than the limit of %d pieces; give a "
+                             "larger piece size, up to %dM"),
+                           s->path, MANIFEST_PIECES_MAX,
+                           MANIFEST_PIECE_MAX >> 20);
+        }
+        f->first_piece = (uint32_t)pieces;
+        f->piece_count = f->source == 0 ? (uint32_t)count : 0;
+        pieces += f->piece_count;
+        all += count;
+        s->tree.extent.info += info_bytes(f);
+    }
+    s->piece_count = (uint32_t)pieces;
+    return check_extent(s, e);
+}
+
+static bool is_piece_length(uint32_t length)
+{
+    return length >= MANIFEST_PIECE_MIN && length <= MANIFEST_PIECE_MAX &&
+           (length & (length - 1)) == 0;
+}
+
+/* A file that was only renamed is as quiet as its content. */
+static bool is_fresh(const struct share *s, const struct storage_stamp *stamp)
+{
+    int64_t now = clock_wall_ms();
+    int64_t age_ms =
+        (now > s->quiet_ms ? now : s->quiet_ms) - stamp->ctime_ns / 1000000;
+
+    return age_ms >= 0 && age_ms < SHARE_QUIET_MS &&
+           carry_find(s->known, stamp) == 0;
+}
+
+static enum leftout_cause filter(void *arg, const char *path,
+                                 const struct storage_stamp *stamp)
+{
+    const struct share *s = arg;
+    const char *slash = strrchr(path, '/');
+
+    if (s->is_private(slash != NULL ? slash + 1 : path) &&
+        !carry_has(s->known, path)) {
+        return LEFTOUT_TEMPORARY;
+    }
+    return map_get_text(s->recent, path) != NULL ||
+                   (stamp != NULL && is_fresh(s, stamp))
+               ? LEFTOUT_CHANGED
+               : LEFTOUT_NONE;
+}
+
+static void on_mount(void *arg, const char *point)
+{
+    const struct share *s = arg;
+    char *path = mem_printf("%s/%s", s->tree.path, point);
+
+    place_note(s->db, path);
+    free(path);
+}
+
+/* Litter that --all has put into the last version stays in the next. */
+static bool is_in_base(void *arg, const char *path)
+{
+    const struct share *s = arg;
+
+    return s->is_base && s->known != NULL && carry_has(s->known, path);
+}
+
+static void scan_work(void *arg)
+{
+    struct chunk *c = arg;
+    struct share *s = c->s;
+    struct tree_setup setup = {
+        .path = s->path,
+        .top = s->top,
+        .keeps_litter = s->keeps_litter,
+        .is_shared = true,
+        .downloads = s->downloads,
+        .model = s->model,
+        .keeps = is_in_base,
+        .cancel = &s->is_cancelled,
+        .filter = s->recent != NULL ? filter : NULL,
+        .on_mount = s->db != NULL && s->top == NULL ? on_mount : NULL,
+        .arg = s};
+
+    if (s->recent != NULL &&
+        (!s->is_base ||
+         (s->known = carry_load(s->db, s->known_item, s->parsed)) == NULL)) {
+        (void)err_set(&c->err, P2P_ENOENT,
+                      _("its last version is not here; share it again"));
+        return;
+    }
+    (void)tree_scan(&s->tree, &setup, &c->err);
+}
+
+/* With another length all is hashed, and travels, again. */
+static uint32_t choose_piece_length(const struct share *s)
+{
+    uint32_t usual = manifest_choose_piece_length(s->tree.size);
+    const struct manifest *base =
+        s->is_base && s->known != NULL ? s->known->record->manifest : NULL;
+    uint64_t most;
+
+    if (base == NULL) {
+        return usual;
+    }
+    most = base->size / base->piece_length > MANY_PIECES ||
+                   s->tree.held != NULL || s->known->record->good != NULL
+               ? MANIFEST_PIECES_MAX / 2
+               : MANY_PIECES;
+    return usual > base->piece_length &&
+                   s->tree.size / base->piece_length > most
+               ? usual
+               : base->piece_length;
+}
+
+static bool has_known_pieces(const struct share *s)
+{
+    return s->known != NULL &&
+           s->known->record->manifest->piece_length == s->piece_length;
+}
+
+static const char *item_name(const struct share *s)
+{
+    return s->name != NULL ? s->name : s->tree.name;
+}
+
+/* Taking an item over from another path is not meant to accept decay too. */
+static void plan_decay(struct share *s)
+{
+    const struct item_record *r = s->known != NULL ? s->known->record : NULL;
+
+    s->has_findings = s->db != NULL && decay_has_any(s->db, NULL);
+    s->is_next = r != NULL && strcmp(item_name(s), r->manifest->true_name) == 0;
+    if (s->is_next && s->accepts_decay) {
+        char *place =
+            mem_join(r->directory[1] != '\0' ? r->directory : "", r->file_name);
+
+        s->accepts_decay = strcmp(place, s->tree.path) == 0;
+        free(place);
+    }
+}
+
+static int make_leaves(struct share *s, struct err *e)
+{
+    (void)unlink(s->leaves_path);
+    s->leaves_fd =
+        open(s->leaves_path, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW,
+             0600);
+    return s->leaves_fd < 0
+               ? err_set_errno(e, errno, _("cannot make %s"), s->leaves_path)
+               : 0;
+}
+
+static void plan_work(void *arg)
+{
+    struct chunk *c = arg;
+    struct share *s = c->s;
+
+    if (s->has_known && s->known == NULL) {
+        s->known = carry_load(s->db, s->known_item, s->parsed);
+        if (s->is_base && s->known != NULL &&
+            s->tree.left_out.totals[LEFTOUT_LITTER] > 0 &&
+            carry_has_litter(s->known)) {
+            tree_close(&s->tree); /* the base was not known at the first scan */
+            scan_work(c);
+        }
+    }
+    if (c->err.code != 0) {
+        return;
+    }
+    if (s->piece_length == 0) {
+        s->piece_length = choose_piece_length(s);
+    }
+    if (!is_piece_length(s->piece_length)) {
+        (void)err_set(&c->err, P2P_EINVAL,
+                      "the piece length must be a power of two from 16 KiB to "
+                      "16 MiB");
+        return;
+    }
+    s->is_all_known = has_known_pieces(s) && carry_match(s->known, &s->tree);
+    plan_decay(s);
+    for (size_t i = 0; i < s->tree.count; i++) {
+        if (s->tree.files[i].source == 0 && s->has_findings && s->is_next &&
+            !s->accepts_decay) {
+            carry_skip_decayed(s->known, &s->tree, i);
+        }
+        c->bytes +=
+            s->tree.files[i].source > 0 ? s->tree.files[i].stamp.size : 0;
+    }
+    if (number_pieces(s, &c->err) == 0) {
+        s->hashes = mem_calloc((size_t)s->piece_count + 1, sizeof *s->hashes);
+        (void)make_leaves(s, &c->err);
+    }
+}
+
+/* ---- On workers: hashing ------------------------------------------------ */
+
+/* The file that holds a piece. */
+static size_t find_file(const struct tree *t, uint32_t piece)
+{
+    size_t low = 0;
+    size_t high = t->count;
+
+    while (high - low > 1) { /* the last one that starts at or before it */
+        size_t middle = low + (high - low) / 2;
+
+        if (t->files[middle].first_piece <= piece) {
+            low = middle;
+        } else {
+            high = middle;
+        }
+    }
+    return low;
+}
+
+/* Leaves of one piece; `length` bytes at `offset` of the open file. */
+static int hash_piece(struct share *s, int fd, uint64_t offset, uint32_t length,
+                      uint8_t (*leaves)[32])
+{
+    uint8_t *buffer = disk_scratch();
+    uint32_t done;
+
+    for (done = 0; done < length; done += DISK_BUFFER) {
+        uint32_t now =
+            length - done < DISK_BUFFER ? length - done : DISK_BUFFER;
+        int rv;
+
+        if (atomic_load_explicit(&s->is_cancelled, memory_order_relaxed)) {
+            return P2P_ECANCELED;
+        }
+        rv = fd_pread_all(fd, buffer, now, offset + done);
+        if (rv < 0) {
+            return rv == P2P_ERANGE ? P2P_EVERIFY : rv; /* shorter now */
+        }
+        sha256_leaves(buffer, now, leaves + done / MERKLE_BLOCK);
+    }
+    return 0;
+}
+
+static uint64_t leaves_place(const struct share *s, uint32_t piece)
+{
+    return (uint64_t)piece * (s->piece_length / MERKLE_BLOCK) * SHA256_SIZE;
+}
+
+static int keep_leaves(const struct share *s, uint32_t piece, uint32_t count,
+                       const uint8_t (*leaves)[32], struct err *e)
+{
+    int rv = fd_pwrite_all(s->leaves_fd, leaves, (size_t)count * SHA256_SIZE,
+                           leaves_place(s, piece));
+
+    return rv < 0 ? err_set(e, rv, _("cannot write %s: %s"), s->leaves_path,
+                            _(err_text(rv)))
+                  : 0;
+}
+
+static int fail_reading(struct share *s, size_t file, int code, struct err *e)
+{
+    const char *path = s->tree.files[file].path;
+
+    if (code == P2P_EVERIFY) {
+        (void)err_set(e, code, _("%s changed while it was hashed"), path);
+        return tree_fail(&s->tree, file, LEFTOUT_CHANGED, code, e);
+    }
+    (void)err_set(e, code, _("cannot read %s: %s"), path, _(err_text(code)));
+    return tree_fail(&s->tree, file,
+                     code == P2P_ECANCELED ? LEFTOUT_NONE : LEFTOUT_UNREADABLE,
+                     code, e);
+}
+
+static int hash_one(struct share *s, size_t file, int fd, uint32_t piece,
+                    struct chunk *c)
+{
+    const struct tree_file *f = &s->tree.files[file];
+    uint64_t offset = (uint64_t)(piece - f->first_piece) * s->piece_length;
+    uint64_t rest = f->stamp.size - offset;
+    uint32_t length = rest < s->piece_length ? (uint32_t)rest : s->piece_length;
+    uint32_t count = (length - 1) / MERKLE_BLOCK + 1;
+    uint8_t(*leaves)[32] = mem_calloc(count, sizeof *leaves);
+    int rv = hash_piece(s, fd, offset, length, leaves);
+
+    if (rv < 0) {
+        rv = fail_reading(s, file, rv, &c->err);
+    } else {
+        merkle_piece_root((const merkle_hash *)leaves, count, f->stamp.size,
+                          s->piece_length, s->hashes[piece]);
+        c->bytes += length;
+    }
+    if (rv == 0 && leaves_are_kept(f->stamp.size) &&
+        atomic_load(&f->failure) == LEFTOUT_NONE) {
+        rv =
+            keep_leaves(s, piece, count, (const uint8_t(*)[32])leaves, &c->err);
+    }
+    free(leaves);
+    return rv;
+}
+
+/* The pieces of one file that belong to the chunk; *piece moves behind them. */
+static int hash_file(struct share *s, size_t file, uint32_t *piece,
+                     struct chunk *c)
+{
+    struct tree_file *f = &s->tree.files[file];
+    uint32_t at = *piece, end = f->first_piece + f->piece_count;
+    int fd = -1;
+    int rv = f->piece_count > 0 ? tree_open(&s->tree, file, &fd, &c->err) : 0;
+
+    *piece = end = end < c->end ? end : c->end;
+    if (fd < 0) {
+        return rv;
+    }
+    if (f->piece_count > 1) {
+        (void)posix_fadvise(fd, 0, 0, POSIX_FADV_SEQUENTIAL);
+    }
+    while (at < end && rv == 0 && atomic_load(&f->failure) == LEFTOUT_NONE) {
+        rv = hash_one(s, file, fd, at++, c);
+    }
+    close(fd);
+    return rv;
+}
+
+static void chunk_work(void *arg)
+{
+    struct chunk *c = arg;
+    struct share *s = c->s;
+    size_t file = find_file(&s->tree, c->first);
+    uint32_t piece = c->first;
+
+    while (piece < c->end) {
+        if (atomic_load(&s->is_cancelled)) {
+            return;
+        }
+        if (hash_file(s, file, &piece, c) < 0) {
+            return;
+        }
+        file++;
+    }
+}
+
+/* ---- On workers: the end ------------------------------------------------ */
+
+static const struct manifest_file *known_file(const struct share *s,
+                                              const struct tree_file *f)
+{
+    return f->source > 0 ? &s->known->record->manifest->files[f->source - 1]
+                         : NULL;
+}
+
+/* Leaves that cannot be read are left as holes, and made when a peer asks. */
+static int copy_leaves(const struct share *s, int fd, uint64_t size,
+                       uint64_t from, uint64_t to)
+{
+    uint64_t bytes = (size + MERKLE_BLOCK - 1) / MERKLE_BLOCK * SHA256_SIZE;
+    int rv = 0;
+
+    for (uint64_t at = 0; leaves_are_kept(size) && at < bytes && rv == 0;
+         at += DISK_BUFFER) {
+        size_t now = bytes - at < DISK_BUFFER ? bytes - at : DISK_BUFFER;
+
+        if (fd >= 0 && fd_pread_all(fd, disk_scratch(), now, from + at) == 0) {
+            rv = fd_pwrite_all(s->leaves_fd, disk_scratch(), now, to + at);
+        }
+    }
+    return rv;
+}
+
+/* Known files were not hashed, and those that failed have left gaps: the leaves
+ * move to the pieces that they have in the manifest. */
+static int gather_leaves(struct share *s, struct err *e)
+{
+    const struct manifest *m = s->manifest;
+    int hashed = s->leaves_fd, rv = make_leaves(s, e);
+    int known = has_known_pieces(s) ? leaves_open(profiledb_dir(s->db),
+                                                  s->known->record->manifest)
+                                    : -1;
+
+    for (size_t i = 0; i < m->file_count && rv == 0; i++) {
+        const struct tree_file *f = &s->tree.files[i];
+        const struct manifest_file *old = known_file(s, f);
+
+        rv = copy_leaves(
+            s, old != NULL ? known : hashed, f->stamp.size,
+            leaves_place(s, old != NULL ? old->first_piece : f->first_piece),
+            leaves_place(s, m->files[i].first_piece));
+    }
+    if (rv == 0 && s->known != NULL &&
+        ftruncate(s->leaves_fd, (off_t)leaves_place(s, m->piece_count)) < 0) {
+        rv = err_from_errno(errno);
+    }
+    fd_close(known);
+    fd_close(hashed);
+    return rv < 0 ? err_set(e, rv, _("cannot write %s: %s"), s->leaves_path,
+                            _(err_text(rv)))
+                  : 0;
+}
+
+static const char *or_else(const char *standin, const char *path)
+{
+    return standin != NULL ? standin : path;
+}
+
+/* A directory with only a file of its own name would be read as that file. */
+static void tell_apart(struct tree *t, const char *name)
+{
+    struct tree_file *f = &t->files[0];
+
+    if (t->is_directory && t->count == 1 && t->extra_count == 0 &&
+        strcmp(or_else(f->standin, f->path), name) == 0) {
+        free(f->standin);
+        f->standin = standin_hashed(f->path);
+    }
+}
+
+static void fill_source(const struct share *s, const char *name,
+                        struct manifest_source_file *files)
+{
+    size_t i;
+
+    for (i = 0; i < s->tree.count; i++) {
+        const struct tree_file *f = &s->tree.files[i];
+        const struct manifest_file *old = known_file(s, f);
+        uint8_t(*hashes)[32] = s->hashes + f->first_piece;
+
+        files[i].path =
+            s->tree.is_directory ? or_else(f->standin, f->path) : name;
+        files[i].true_path = f->standin != NULL ? f->path : NULL;
+        files[i].has_mtime = true;
+        files[i].mtime = f->mtime;
+        files[i].is_executable = f->is_executable;
+        files[i].size = f->stamp.size;
+        files[i].piece_count = f->piece_count;
+        if (f->piece_count > 0) {
+            merkle_file_root((const merkle_hash *)hashes, f->piece_count,
+                             f->stamp.size, s->piece_length, files[i].root);
+        }
+        files[i].layer = f->piece_count > 1 ? hashes[0] : NULL;
+        if (old != NULL) {
+            files[i].piece_count = old->piece_count;
+            files[i].layer = old->layer;
+            memcpy(files[i].root, old->root, sizeof old->root);
+        }
+    }
+    for (i = 0; i < s->tree.extra_count; i++) {
+        struct manifest_source_file *to = &files[s->tree.count + i];
+        const struct tree_extra *x = &s->tree.extras[i];
+
+        to->path = or_else(x->standin, x->path);
+        to->true_path = x->standin != NULL ? x->path : NULL;
+        to->link = or_else(x->target_standin, x->target);
+        to->true_link = x->target_standin != NULL ? x->target : NULL;
+        to->is_directory = to->link == NULL;
+    }
+}
+
+static bool has_base(const struct share *s)
+{
+    return s->is_base && s->known != NULL;
+}
+
+/* Of a served file in a subdirectory, whose name alone is ambiguous. */
+static const char *served_path(const struct share *s)
+{
+    const char *path = s->top != NULL ? s->path + strlen(s->top) : "";
+
+    path += strspn(path, "/");
+    return strchr(path, '/') != NULL ? path : NULL;
+}
+
+static void build_manifest(struct share *s, struct err *e)
+{
+    char *name = standin_name(item_name(s));
+    struct manifest_source source = {
+        .name = name,
+        .true_name = item_name(s),
+        .is_directory = s->tree.is_directory,
+        .piece_length = s->piece_length,
+        .root_pem = s->root_pem,
+        .served_path = served_path(s),
+        .base = s->parent != NULL ? s->parent
+                : has_base(s)     ? s->known_item
+                                  : NULL,
+        .file_count = s->tree.count + s->tree.extra_count,
+    };
+
+    tell_apart(&s->tree, name);
+    source.files = mem_calloc(source.file_count, sizeof *source.files);
+    fill_source(s, name, source.files);
+    if (manifest_build(&source, &engine_hasher, &s->manifest, e) == 0 &&
+        s->is_for_old_tracker) {
+        (void)tree_check_old(&s->manifest->extent, name, e);
+    }
+    free(source.files);
+    free(name);
+}
+
+/* Without an old entry it is left out; the caller refuses a single file. */
+static void hold_decayed(struct share *s)
+{
+    struct tree *t = &s->tree;
+
+    for (size_t i = 0; s->has_findings && i < t->count; i++) {
+        struct tree_file *f = &t->files[i];
+        merkle_hash root;
+
+        if (f->piece_count == 0 || atomic_load(&f->failure) != LEFTOUT_NONE) {
+            continue;
+        }
+        merkle_file_root((const merkle_hash *)s->hashes + f->first_piece,
+                         f->piece_count, f->stamp.size, s->piece_length, root);
+        if (!decay_is_bad(s->db, root)) {
+            continue;
+        }
+        if (s->accepts_decay) {
+            decay_accept(s->db, root);
+        } else if (!(s->is_next && carry_keep_decayed(s->known, t, i, root)) &&
+                   tree_fail(t, i, LEFTOUT_DECAYED, -1, &(struct err){0}) < 0) {
+            tree_leave_out(t, f->path, LEFTOUT_DECAYED);
+        }
+    }
+}
+
+static int keep_entries(struct share *s, struct err *e)
+{
+    int rv =
+        family_hold(&s->tree, has_base(s) ? s->known->record->manifest : NULL,
+                    s->recent, e);
+
+    if (rv == 0 && has_base(s)) {
+        rv = carry_keep(s->known, &s->tree, s->recent, e);
+    }
+    for (size_t i = 0; i < s->tree.count && rv == 0; i++) {
+        if (s->tree.files[i].source > 0 && !has_known_pieces(s)) {
+            rv = err_set(e, P2P_EIO,
+                         _("%s cannot be read now, and another piece size "
+                           "needs every file"),
+                         s->tree.files[i].path);
+        }
+    }
+    return rv;
+}
+
+static void finish_work(void *arg)
+{
+    struct chunk *c = arg;
+    struct share *s = c->s;
+
+    if (atomic_load(&s->is_cancelled)) {
+        return;
+    }
+    hold_decayed(s);
+    if (tree_finish(&s->tree, &c->err) == 0 && keep_entries(s, &c->err) == 0) {
+        if (has_base(s) && s->is_all_known && s->parent == NULL &&
+            carry_is_same(s->known, &s->tree)) {
+            s->manifest = manifest_ref(s->known->record->manifest);
+        } else {
+            build_manifest(s, &c->err);
+        }
+    }
+    if (c->err.code == 0 &&
+        (s->known != NULL || s->manifest->piece_count != s->piece_count)) {
+        (void)gather_leaves(s, &c->err);
+    }
+}
+
+/* ---- On the loop -------------------------------------------------------- */
+
+static void hand_over(struct share *s)
+{
+    const struct manifest *m = s->manifest;
+    struct storage_stamp *stamps = mem_calloc(m->file_count, sizeof *stamps);
+    struct manifest *given = s->manifest;
+    size_t i;
+
+    assert(m->file_count == s->tree.count);
+    for (i = 0; i < m->file_count; i++) {
+        assert(!m->is_directory ||
+               strcmp(m->files[i].true_path, s->tree.files[i].path) == 0);
+        stamps[i] = s->tree.files[i].stamp;
+    }
+    close(s->leaves_fd);
+    s->leaves_fd = -1;
+    s->manifest = NULL;
+    if (has_base(s)) {
+        s->ops->on_base(s->arg, s->known->record->manifest);
+    }
+    if (s->tree.left_out.totals[LEFTOUT_DECAYED] > 0 && s->is_next) {
+        s->ops->on_decay(s->arg, carry_find_good(s->known, &s->tree, m));
+    }
+    if (s->is_all_known) {
+        s->ops->on_all_known(s->arg);
+    }
+    if (s->ops->on_report != NULL) {
+        s->ops->on_report(s->arg, s->tree.path, &s->tree.left_out,
+                          s->tree.hidden);
+    }
+    s->ops->on_done(s->arg, 0, "", given, stamps);
+}
+
+/* on_done is due when the last job came back. */
+static void end_if_idle(struct share *s)
+{
+    if (s->under_way > 0) {
+        return;
+    }
+    if (atomic_load(&s->is_cancelled)) {
+        s->ops->on_done(s->arg, P2P_ECANCELED, "canceled", NULL, NULL);
+    } else if (s->err.code < 0) {
+        s->ops->on_done(s->arg, s->err.code, s->err.text, NULL, NULL);
+    } else {
+        hand_over(s);
+    }
+}
+
+static bool has_ended(const struct share *s)
+{
+    return s->err.code < 0 || atomic_load(&s->is_cancelled);
+}
+
+/* A job came back: note its failure. The caller releases its reference. */
+static struct share *take_result(struct chunk *c)
+{
+    struct share *s = c->s;
+
+    s->under_way--;
+    s->done += c->bytes;
+    if (s->err.code == 0 && c->err.code < 0) {
+        s->err = c->err;
+    }
+    free(c);
+    return s;
+}
+
+static void finish_done(void *arg)
+{
+    struct share *s = take_result(arg);
+
+    end_if_idle(s);
+    share_unref(s);
+}
+
+static void tell_progress(struct share *s)
+{
+    int64_t now = clock_now_ms();
+
+    if (now - s->told_ms >= PROGRESS_MS) {
+        s->told_ms = now;
+        s->ops->on_progress(s->arg, s->done, s->tree.size);
+    }
+}
+
+/* Cut the next chunk: some megabytes, also across files. */
+static struct chunk *next_chunk(struct share *s)
+{
+    struct chunk *c = mem_calloc(1, sizeof *c);
+    uint32_t count = CHUNK_BYTES / s->piece_length;
+
+    count = count < 1 ? 1 : count > CHUNK_PIECES ? CHUNK_PIECES : count;
+    c->first = s->next_piece;
+    c->end =
+        s->piece_count - c->first > count ? c->first + count : s->piece_count;
+    s->next_piece = c->end;
+    return c;
+}
+
+static void chunk_done(void *arg);
+
+/* Keep all workers busy with one more waiting for each. */
+static void go_on(struct share *s)
+{
+    unsigned most = 2 * disk_threads(disk_of(s->port));
+
+    while (!has_ended(s) && s->next_piece < s->piece_count &&
+           s->under_way < most) {
+        submit(s, next_chunk(s), chunk_work, chunk_done);
+    }
+    if (has_ended(s)) {
+        end_if_idle(s);
+    } else if (s->under_way == 0 && s->is_early) {
+        s->is_waiting = true;
+        atomic_fetch_add(&s->refs, 1);
+        s->ops->on_progress(s->arg, s->tree.size, s->tree.size);
+    } else if (s->under_way == 0) {
+        submit(s, mem_calloc(1, sizeof(struct chunk)), finish_work,
+               finish_done);
+    }
+}
+
+static void chunk_done(void *arg)
+{
+    struct share *s = take_result(arg);
+
+    if (!has_ended(s)) {
+        tell_progress(s);
+    }
+    go_on(s);
+    share_unref(s);
+}
+
+static void set_known(struct share *s, const uint8_t *hash)
+{
+    s->has_known = hash != NULL;
+    if (hash != NULL) {
+        memcpy(s->known_item, hash, sizeof s->known_item);
+    }
+}
+
+static void find_base(struct share *s, const char *path)
+{
+    if (s->ops->find_name != NULL) {
+        mem_set_string(&s->name, s->ops->find_name(s->arg, path));
+    }
+    set_known(s, s->ops->find_base != NULL ? s->ops->find_base(s->arg, path)
+                                           : NULL);
+    s->is_base = s->has_known;
+}
+
+static void scan_done(void *arg)
+{
+    struct share *s = take_result(arg);
+
+    if (has_ended(s)) {
+        end_if_idle(s);
+        share_unref(s);
+        return;
+    }
+    if (!s->has_known) {
+        find_base(s, s->tree.path);
+    }
+    if (!s->has_known && s->ops->find_known != NULL) {
+        set_known(s, s->ops->find_known(s->arg, s->tree.size, s->tree.count,
+                                        &s->tree.files->stamp));
+    }
+    submit(s, mem_calloc(1, sizeof(struct chunk)), plan_work, chunk_done);
+    share_unref(s);
+}
+
+static void take_watch(struct share *s, const struct share_setup *setup)
+{
+    const void *path;
+    size_t size, cursor = 0;
+
+    s->recent = map_new();
+    s->is_early = setup->is_early;
+    s->quiet_ms = s->is_early ? clock_wall_ms() + SHARE_QUIET_MS : 0;
+    while (!s->is_early &&
+           map_next(setup->recent, &cursor, &path, &size) != NULL) {
+        (void)map_put(s->recent, path, size, s);
+    }
+    s->is_private = setup->is_private;
+    find_base(s, s->path);
+}
+
+struct share *share_start(const struct share_setup *setup)
+{
+    struct share *s = mem_calloc(1, sizeof *s);
+
+    s->port = setup->port;
+    s->db = setup->db;
+    s->path = mem_strdup(setup->path);
+    s->top = mem_strdup(setup->top);
+    s->name = mem_strdup(setup->name);
+    s->downloads = setup->downloads;
+    s->root_pem = mem_strdup(setup->root_pem);
+    s->leaves_path = mem_strdup(setup->leaves_path);
+    s->piece_length = setup->piece_length;
+    s->keeps_litter = setup->keeps_litter;
+    s->accepts_decay = setup->accepts_decay;
+    s->is_for_old_tracker = setup->is_for_old_tracker;
+    s->model = setup->model != NULL ? manifest_ref(setup->model) : NULL;
+    s->parsed = setup->parsed != NULL ? manifest_ref(setup->parsed) : NULL;
+    s->ops = setup->ops;
+    s->arg = setup->arg;
+    s->leaves_fd = -1;
+    s->tree.dir = -1;
+    s->told_ms = INT64_MIN / 2;
+    s->parent =
+        setup->parent != NULL ? mem_dup(setup->parent, MANIFEST_HASH) : NULL;
+    if (setup->recent != NULL) {
+        take_watch(s, setup);
+    }
+    submit(s, mem_calloc(1, sizeof(struct chunk)), scan_work, scan_done);
+    return s;
+}
+
+void share_resume(struct share *s)
+{
+    s->is_early = false;
+    if (s->is_waiting) {
+        s->is_waiting = false;
+        submit(s, mem_calloc(1, sizeof(struct chunk)), finish_work,
+               finish_done);
+        atomic_fetch_sub(&s->refs, 1);
+    }
+}
+
+void share_cancel(struct share *s)
+{
+    atomic_store(&s->is_cancelled, true);
+    share_resume(s);
+}

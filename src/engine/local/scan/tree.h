@@ -1,0 +1,122 @@
+/* SPDX-License-Identifier: MIT */
+/* tree: the files of something that is going to be shared, in the order a
+ * manifest has them (bencode keys: raw bytes of the stand-ins, component by
+ * component).
+ */
+#ifndef P2P_ENGINE_TREE_H
+#define P2P_ENGINE_TREE_H
+
+#include <stdatomic.h>
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "engine/local/store/storage_stamp.h"
+#include "msgq/leftout.h"
+#include "wire/manifest.h"
+
+struct err;
+struct map;
+
+struct tree_file {
+    char *path;    /* relative to the top; the name itself for a single file */
+    char *standin; /* the path in a manifest; NULL: the same */
+    struct storage_stamp stamp;
+    int64_t mtime; /* seconds */
+    bool is_executable;
+    atomic_int failure;                /* enum leftout_cause */
+    uint32_t first_piece, piece_count; /* the user's */
+    uint32_t source; /* carry.h: the file that has its hashes, plus 1; or 0 */
+    bool is_decayed; /* its content no longer has them */
+};
+
+struct tree_extra {
+    char *path;
+    char *target; /* of a symbolic link, in the tree; NULL: empty directory */
+    char *standin, *target_standin; /* as that of a file */
+};
+
+struct tree {
+    char *path;       /* of the top: no link, and no "." or ".." in it */
+    const char *name; /* its last component */
+    bool is_directory;
+    int dir; /* paths are relative to it */
+    struct tree_file *files;
+    size_t count;
+    size_t room, extra_room;
+    uint64_t size;             /* bytes of all files */
+    struct tree_extra *extras; /* what is there beside files; in no order */
+    size_t extra_count;
+    struct manifest_extent
+        extent; /* at least; info and layers are the user's */
+    struct leftout left_out;
+    struct map *held; /* a set: left out for what may pass; or NULL */
+    uint32_t hidden;  /* names below the top that begin with a dot */
+};
+
+struct tree_setup {
+    const char *path; /* absolute: a file, or a directory with all below */
+    const char *top;  /* a directory that holds it; no symbolic link is followed
+                         on the way from there. NULL: none */
+    bool keeps_litter;
+    bool is_shared;        /* so a lack of memory is blamed on it (mem.h) */
+    const char *downloads; /* for exclusion_add_downloads() */
+    const struct manifest *model; /* no rule leaves its paths out; or NULL */
+    /* Is this litter shared all the same? Or NULL. */
+    bool (*keeps)(void *arg, const char *path);
+    const atomic_bool *cancel; /* stops it early, with P2P_ECANCELED */
+    /* May leave out more; `stamp` is NULL unless it is a file. Or NULL. */
+    enum leftout_cause (*filter)(void *arg, const char *path,
+                                 const struct storage_stamp *stamp);
+    void (*on_mount)(void *arg, const char *point); /* or NULL */
+    void *arg;
+};
+
+/* Look at the files. Blocks. An entry of a directory that cannot be shared is
+ * left out; it is an error when no file remains. On failure nothing is left to
+ * close. */
+int tree_scan(struct tree *t, const struct tree_setup *setup, struct err *e);
+void tree_close(struct tree *t);
+
+void tree_hold(struct tree *t, const char *path); /* add it to `held` */
+void tree_leave_out(struct tree *t, const char *path, enum leftout_cause cause);
+
+/* Entries that the scan did not find; `target` is taken. tree_rearrange()
+ * follows, and drops the later of two entries that exclude each other. */
+struct tree_file *tree_add_file(struct tree *t, const char *path);
+void tree_add_extra(struct tree *t, const char *path, char *target);
+int tree_rearrange(struct tree *t, struct err *e);
+
+/* Is `path`, or a directory above it, in the set (NULL: an empty one)? */
+bool tree_is_below(const struct map *set, const char *path);
+
+/* The set of a manifest's true paths and of the directories above them. */
+struct map *tree_collect_paths(const struct manifest *m, bool with_files);
+
+/* Its paths take more than `limit` bytes: P2P_ETOOBIG with a sentence. */
+int tree_refuse_paths(const struct tree *t, size_t limit, struct err *e);
+
+/* A file failed, as `e` says with the code `code`. In a directory it is marked
+ * with `cause`, `e` is cleared and the result is 0; for a single file, or with
+ * LEFTOUT_NONE, it is `code`. Any thread, also tree_open(). */
+int tree_fail(struct tree *t, size_t file, enum leftout_cause cause, int code,
+              struct err *e);
+
+/* Open a file for reading, when it is still what was seen; the caller closes
+ * it. Otherwise *fd is -1, and the result that of tree_fail(): P2P_EVERIFY for
+ * a single file that has changed. */
+int tree_open(struct tree *t, size_t file, int *fd, struct err *e);
+
+/* tree_fail() for each file that is no longer what was seen; then those that
+ * are marked are left out. Blocks. */
+int tree_finish(struct tree *t, struct err *e);
+
+/* Why release 0.1 does not take such an item, as a clause; NULL when it does.
+ * free(). */
+char *tree_old_excess(const struct manifest_extent *x);
+
+/* The same as the refusal for a tracker of 0.1: 0 or P2P_ETOOBIG. */
+int tree_check_old(const struct manifest_extent *x, const char *name,
+                   struct err *e);
+
+#endif /* P2P_ENGINE_TREE_H */

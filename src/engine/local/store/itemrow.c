@@ -1,0 +1,62 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/local/store/itemrow.h"
+
+#include <string.h>
+
+#include "engine/local/index/indexrow.h"
+#include "engine/local/store/itemrecord.h"
+#include "engine/local/store/storage_stamp.h"
+#include "util/bitfield.h"
+#include "wire/manifest.h"
+
+static void add_content(const struct item_record *r, struct index_row *out)
+{
+    const struct manifest *m = r->manifest;
+    const struct storage_stamp *s = r->stamps;
+    bool is_intact = r->good == NULL || bitfield_is_full(r->good);
+
+    memcpy(out->hash, m->hash, sizeof out->hash);
+    out->state = r->complete ? INDEX_COMPLETE : INDEX_INCOMPLETE;
+    out->size = m->size;
+    out->chosen_size = m->size;
+    out->piece_count = m->piece_count;
+    out->piece_length = m->piece_length;
+    out->is_directory = m->is_directory;
+    out->files = m->is_directory ? (uint32_t)m->file_count : 0;
+    if (r->complete && s != NULL && !m->is_directory) {
+        out->stamp =
+            (struct index_stamp){s->mtime_ns, s->ctime_ns, s->inode, s->device};
+        out->have = m->size;
+        out->pieces_have = m->piece_count;
+        out->needs_details = !r->is_original || !is_intact;
+    }
+}
+
+void itemrow_of(const struct item_record *r, struct index_row *out)
+{
+    static const uint8_t runs[] = {[ITEM_RUN] = INDEX_RUN,
+                                   [ITEM_PAUSED] = INDEX_PAUSED,
+                                   [ITEM_STOPPED] = INDEX_STOPPED};
+
+    *out = (struct index_row){
+        .group = r->group,
+        .group_id = r->listing.group,
+        .by = r->listing.by,
+        .name = r->name,
+        .publisher = r->publisher,
+        .directory = r->directory,
+        .file_name = r->file_name,
+        .serial = r->listing.serial,
+        .signature = indexrow_signature(&r->listing),
+        .rank = r->rank,
+        .run = runs[r->wish],
+        .is_partial = r->chosen != NULL && !bitfield_is_full(r->chosen),
+        .is_original = r->is_original,
+        .is_sequential = r->is_sequential,
+        .is_withdrawn = r->is_withdrawn,
+        .needs_details = true,
+    };
+    add_content(r, out);
+}

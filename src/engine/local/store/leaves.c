@@ -1,0 +1,161 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/local/store/leaves.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdbool.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/uio.h>
+#include <unistd.h>
+
+#include "crypto/merkle.h"
+#include "crypto/sha256.h"
+#include "engine/local/store/item.h"
+#include "engine/local/store/journal.h"
+#include "util/err.h"
+#include "util/fd.h"
+#include "util/log.h"
+#include "wire/manifest.h"
+
+/* Every piece has room for a full set. */
+static uint64_t offset_of(const struct manifest *m, uint32_t piece)
+{
+    return (uint64_t)piece * (m->piece_length / MERKLE_BLOCK) * SHA256_SIZE;
+}
+
+static uint32_t count_of(const struct manifest *m, uint32_t piece)
+{
+    uint64_t offset;
+    uint32_t length;
+
+    (void)manifest_piece(m, piece, &offset, &length);
+    return (length - 1) / MERKLE_BLOCK + 1;
+}
+
+bool leaves_are_kept(uint64_t file_size)
+{
+    return file_size > MERKLE_BLOCK;
+}
+
+/* False, and nothing is copied, when the piece's leaves are in the file. */
+static bool copy_root(const struct manifest *m, uint32_t piece, uint8_t *leaf)
+{
+    uint64_t offset;
+    uint32_t length;
+    const struct manifest_file *f = manifest_piece(m, piece, &offset, &length);
+
+    if (leaves_are_kept(f->size)) {
+        return false;
+    }
+    memcpy(leaf, f->root, SHA256_SIZE);
+    return true;
+}
+
+static bool lead_to_piece(const struct manifest *m, uint32_t piece,
+                          const uint8_t (*leaves)[32])
+{
+    const uint8_t *expected = manifest_piece_hash(m, piece);
+    uint64_t offset;
+    uint32_t length;
+    const struct manifest_file *file =
+        manifest_piece(m, piece, &offset, &length);
+    merkle_hash root;
+
+    merkle_piece_root((const merkle_hash *)leaves, count_of(m, piece),
+                      file->size, m->piece_length, root);
+    return memcmp(root, expected, sizeof root) == 0;
+}
+
+int leaves_open(const char *state_dir, const struct manifest *m)
+{
+    char *path;
+    int fd, rv;
+
+    if (m->piece_count <= JOURNAL_NEEDLESS) {
+        return P2P_ENOENT;
+    }
+    path = item_file(state_dir, m->hash, "leaves");
+    fd = open(path, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+    if (fd < 0 || posix_fallocate(fd, 0, 1) != 0) { /* empty means damaged */
+        fd_close(fd);
+        fd = open(path, O_RDWR | O_CLOEXEC | O_NOFOLLOW);
+    }
+    rv = fd >= 0 ? fd : err_from_errno(errno);
+    free(path);
+    return rv;
+}
+
+int leaves_read(int fd, const struct manifest *m, uint32_t piece,
+                uint8_t (*leaves)[32])
+{
+    static const uint8_t hole[SHA256_SIZE];
+    int rv;
+
+    if (piece >= m->piece_count) {
+        return P2P_ERANGE;
+    }
+    if (copy_root(m, piece, leaves[0])) {
+        return 0;
+    }
+    rv = fd_pread_all(fd, leaves, (size_t)count_of(m, piece) * SHA256_SIZE,
+                      offset_of(m, piece));
+    if (rv == P2P_ERANGE) {
+        return lseek(fd, 0, SEEK_END) == 0 ? P2P_EVERIFY : P2P_ENOENT;
+    }
+    if (rv == 0 && !lead_to_piece(m, piece, (const uint8_t(*)[32])leaves)) {
+        return memcmp(leaves[0], hole, sizeof hole) == 0 ? P2P_ENOENT
+                                                         : P2P_EVERIFY;
+    }
+    return rv;
+}
+
+int leaves_read_cached(int fd, const struct manifest *m, uint32_t piece,
+                       uint8_t (*leaves)[32])
+{
+    struct iovec part = {.iov_base = leaves,
+                         .iov_len = (size_t)count_of(m, piece) * SHA256_SIZE};
+    int rv;
+
+    if (copy_root(m, piece, leaves[0])) {
+        return 0;
+    }
+    rv = fd_preadv_cached(fd, &part, 1, offset_of(m, piece));
+    if (rv == 0 && !lead_to_piece(m, piece, (const uint8_t(*)[32])leaves)) {
+        return P2P_ENOENT;
+    }
+    return rv;
+}
+
+int leaves_write(int fd, const struct manifest *m, uint32_t piece,
+                 const uint8_t (*leaves)[32], uint32_t count)
+{
+    uint8_t root[SHA256_SIZE];
+
+    if (piece >= m->piece_count || count != count_of(m, piece)) {
+        return P2P_ERANGE;
+    }
+    if (copy_root(m, piece, root)) {
+        return 0;
+    }
+    return fd_pwrite_all(fd, leaves, (size_t)count * SHA256_SIZE,
+                         offset_of(m, piece));
+}
+
+void leaves_keep(const char *state_dir, const struct manifest *m,
+                 const char *path)
+{
+    char *to = item_file(state_dir, m->hash, "leaves");
+
+    if (m->piece_count <= JOURNAL_NEEDLESS) {
+        (void)unlink(path);
+    } else if (rename(path, to) != 0) {
+        log_warn("item", "cannot keep %s: %s", to,
+                 err_text(err_from_errno(errno)));
+        (void)unlink(path);
+    }
+    free(to);
+}

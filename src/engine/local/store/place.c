@@ -1,0 +1,340 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/local/store/place.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <limits.h>
+#include <mntent.h>
+#include <stdatomic.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "engine/local/disk/mounts.h"
+#include "engine/local/disk/staging.h"
+#include "engine/local/index/profiledb.h"
+#include "engine/local/store/storage.h"
+#include "util/clock.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+#define KEY "mount " /* in the table meta, before each mount point */
+
+struct point_search {
+    const char *path;
+    struct err *err;
+    int code;
+    size_t directory; /* bytes of `path` before its last slash */
+    bool
+        is_for_name; /* the result may not hold for the rest of the directory */
+};
+
+static _Atomic uint64_t points_remembered;
+
+static size_t directory_length(const char *path)
+{
+    const char *slash = strrchr(path, '/');
+
+    return slash != NULL ? (size_t)(slash - path) : 0;
+}
+
+/* Thousands of items go into one directory, and what was found out for one
+ * holds for the next while this stays the same: the profile, the directory, its
+ * mount, the remembered points and, for fstab, the second. 0: it is missing. */
+static uint64_t directory_state(const struct profiledb *db, const char *path,
+                                uint64_t *mount)
+{
+    char *directory = mem_strndup(path, directory_length(path));
+    uint64_t facts[] = {(uintptr_t)db, 0, atomic_load(&points_remembered),
+                        (uint64_t)clock_wall()};
+    uint64_t key[2] = {0};
+
+    facts[1] = *mount =
+        directory[0] != '\0' ? mounts_id(AT_FDCWD, directory) : 0;
+    key[0] = siphash(key, (const uint8_t *)facts, sizeof facts);
+    key[0] = siphash(key, (const uint8_t *)directory, strlen(directory));
+    free(directory);
+    return *mount != 0 ? key[0] | 1 : 0;
+}
+
+bool place_has_entries(const char *path)
+{
+    DIR *dir = opendir(path);
+    const struct dirent *entry;
+    bool has_one = dir == NULL && (errno == EACCES || errno == ENOTDIR);
+
+    while (dir != NULL && !has_one && (entry = readdir(dir)) != NULL) {
+        has_one =
+            strcmp(entry->d_name, ".") != 0 && strcmp(entry->d_name, "..") != 0;
+    }
+    if (dir != NULL) {
+        closedir(dir);
+    }
+    return has_one;
+}
+
+/* Links are followed, so one that leads to another disk is a mount point. */
+static bool is_mounted(const char *point)
+{
+    char *parent =
+        mem_strndup(point, (size_t)(strrchr(point, '/') - point) + 1);
+    uint64_t id = mounts_id(AT_FDCWD, point);
+    bool result = id != 0 && id != mounts_id(AT_FDCWD, parent);
+
+    free(parent);
+    return result;
+}
+
+static void check_point(struct point_search *s, const char *point)
+{
+    s->is_for_name |= directory_length(point) == s->directory &&
+                      strncmp(point, s->path, s->directory) == 0;
+    if (s->code != 0 || point[0] != '/' || point[1] == '\0' ||
+        !mounts_is_below(s->path, point) || is_mounted(point)) {
+        return;
+    }
+    s->is_for_name = true;
+    if (!place_has_entries(point)) {
+        s->code = err_set(s->err, P2P_ENOENT,
+                          _("no disk is mounted at %s (if none belongs there, "
+                            "put any file into that directory)"),
+                          point);
+    }
+}
+
+static void on_remembered(void *arg, const struct profiledb_row *row)
+{
+    if (!row->is_damaged) {
+        check_point(arg, (const char *)row->key + strlen(KEY));
+    }
+}
+
+static void check_fstab(struct point_search *s)
+{
+    FILE *f = setmntent("/etc/fstab", "re");
+    struct mntent entry;
+    char line[PATH_MAX];
+
+    while (f != NULL && getmntent_r(f, &entry, line, sizeof line) != NULL) {
+        check_point(s, entry.mnt_dir);
+    }
+    if (f != NULL) {
+        endmntent(f);
+    }
+}
+
+int place_check_mounted(struct profiledb *db, const char *path, struct err *e)
+{
+    static _Thread_local uint64_t passed;
+    struct point_search s = {path, e, 0, directory_length(path), false};
+    uint64_t mount, state = directory_state(db, path, &mount);
+
+    if (state != 0 && state == passed) {
+        return 0;
+    }
+    (void)profiledb_each(db, PROFILEDB_META, KEY, strlen(KEY), on_remembered,
+                         &s);
+    check_fstab(&s);
+    passed = s.is_for_name ? 0 : state;
+    return s.code;
+}
+
+static void remember(struct profiledb *db, const char *point)
+{
+    char *key = mem_printf(KEY "%s", point);
+
+    if (profiledb_get(db, PROFILEDB_META, key, strlen(key), NULL, NULL) < 0) {
+        profiledb_put(db, PROFILEDB_META, key, strlen(key), "", 0);
+        atomic_fetch_add(&points_remembered, 1);
+    }
+    free(key);
+}
+
+void place_note(struct profiledb *db, const char *path)
+{
+    static _Thread_local uint64_t noted;
+    char *point = mem_strdup(path);
+    uint64_t above, state = directory_state(db, path, &above);
+    size_t end = state != 0 && state == noted ? directory_length(path) : 0;
+
+    noted = state;
+    above = end > 0 ? above : mounts_id(AT_FDCWD, "/");
+    while (path[end] != '\0') {
+        uint64_t id;
+
+        end += 1 + strcspn(path + end + 1, "/");
+        point[end] = '\0';
+        id = mounts_id(AT_FDCWD, point);
+        if (id != 0 && id != above) {
+            remember(db, point);
+        }
+        above = id;
+        point[end] = path[end];
+    }
+    free(point);
+}
+
+/* The deepest directory that exists is the mount point if it is empty. Or the
+ * one below was, and went with its disk. */
+void place_infer(struct profiledb *db, const char *directory, const char *name,
+                 uint64_t device, bool may_be_bound)
+{
+    char *point = mem_printf("%s/%s", directory, name), *cut = NULL;
+    struct stat status = {0};
+
+    while (stat(point[0] != '\0' ? point : "/", &status) < 0 &&
+           errno == ENOENT && point[0] != '\0') {
+        cut = strrchr(point, '/');
+        *cut = '\0';
+    }
+    if (status.st_dev != 0 && (status.st_dev != device || may_be_bound)) {
+        if (point[0] != '\0' && !place_has_entries(point)) {
+            remember(db, point);
+        } else if (device != 0 && status.st_dev != device &&
+                   strlen(point) < strlen(directory) && cut != NULL) {
+            *cut = '/';
+            remember(db, point);
+        }
+    }
+    free(point);
+}
+
+struct served_load {
+    struct map *mounts;
+    size_t skip;
+};
+
+char *place_served_prefix(const char *group, const char *top)
+{
+    return mem_printf("disk %s %s//", group, top);
+}
+
+struct place_mount *place_served_get(struct map *mounts, const char *path)
+{
+    struct place_mount *m = map_get_text(mounts, path);
+
+    if (m == NULL) {
+        m = mem_calloc(1, sizeof *m + strlen(path) + 1);
+        memcpy(m->path, path, strlen(path) + 1);
+        (void)map_put_text(mounts, path, m);
+    }
+    return m;
+}
+
+static void on_served(void *arg, const struct profiledb_row *row)
+{
+    const struct served_load *l = arg;
+
+    if (!row->is_damaged) {
+        place_served_get(l->mounts, (const char *)row->key + l->skip)
+            ->identity = row->size > 0
+                             ? strtoull((const char *)row->value, NULL, 16)
+                             : PLACE_UNSEEN;
+    }
+}
+
+struct map *place_served_load(struct profiledb *db, const char *prefix,
+                              const char *top)
+{
+    struct served_load l = {map_new(), strlen(prefix)};
+    char *below = mem_printf(KEY "%s/", top);
+
+    (void)profiledb_each(db, PROFILEDB_META, prefix, l.skip, on_served, &l);
+    if (place_served_get(l.mounts, "")->identity == PLACE_UNSEEN) {
+        l.skip = strlen(below);
+        (void)profiledb_each(db, PROFILEDB_META, below, l.skip, on_served, &l);
+    }
+    free(below);
+    return l.mounts;
+}
+
+void place_served_store(struct profiledb *db, const char *prefix,
+                        const char *path, uint64_t identity)
+{
+    char *key = mem_printf("%s%s", prefix, path);
+    char value[sizeof "ffffffffffffffff"];
+    int size = snprintf(value, sizeof value, "%" PRIx64, identity);
+
+    if (identity == 0) {
+        profiledb_delete(db, PROFILEDB_META, key, strlen(key));
+    } else {
+        profiledb_put(db, PROFILEDB_META, key, strlen(key), value,
+                      (size_t)size);
+    }
+    free(key);
+}
+
+static bool exists(const char *directory, const char *name)
+{
+    char *path = mem_join(directory, name);
+    struct stat status;
+    bool result = lstat(path, &status) == 0;
+
+    free(path);
+    return result;
+}
+
+/* 0 or an errno. It may get its final name between two looks. */
+static int find(const char *path, const char *directory, const char *name,
+                const char *staging)
+{
+    char *plain = staging_plain_name(name);
+    struct stat status;
+    int number = lstat(path, &status) == 0 ? 0 : errno;
+
+    if (number == ENOENT && staging != NULL &&
+        (exists(directory, staging) || exists(directory, plain) ||
+         exists(directory, name))) {
+        number = 0;
+    }
+    free(plain);
+    return number;
+}
+
+char *place_missing_text(const char *directory, const char *name)
+{
+    return mem_printf(
+        _("%s/%s is missing: moved, or on a disk that is not mounted"),
+        directory[1] != '\0' ? directory : "", name);
+}
+
+enum place_state place_look(struct profiledb *db, const char *directory,
+                            const char *name, const char *staging,
+                            struct err *e)
+{
+    char *path =
+        mem_printf("%s/%s", directory[1] != '\0' ? directory : "", name);
+    int number = find(path, directory, name, staging);
+    enum place_state state = number == 0 ? PLACE_HERE : PLACE_MISSING;
+
+    if (place_check_mounted(db, path, e) < 0) {
+        state = PLACE_UNMOUNTED;
+    } else if (number == ENOENT || number == ENOTDIR) {
+        (void)err_set(e, P2P_ENOENT, _("%s is missing"), path);
+    } else if (number != 0) {
+        (void)err_set_errno(e, number, _("cannot open %s"), path);
+        state = number == EACCES ? PLACE_MISSING : PLACE_UNMOUNTED;
+    }
+    free(path);
+    return state;
+}
+
+enum place_state place_look_at(struct profiledb *db, const char *directory,
+                               const char *name, const char *staging,
+                               const struct storage *s, struct err *e)
+{
+    enum place_state state = place_look(db, directory, name, staging, e);
+
+    if (state == PLACE_HERE && s != NULL && !storage_has_directory(s)) {
+        (void)err_set(e, P2P_ENOENT, _("%s was mounted anew"), directory);
+        return PLACE_UNMOUNTED;
+    }
+    return state;
+}

@@ -1,0 +1,652 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/local/store/removal.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "engine/local/disk/beneath.h"
+#include "engine/local/disk/extras.h"
+#include "engine/local/disk/layout.h"
+#include "engine/local/index/profiledb.h"
+#include "engine/local/store/choice.h"
+#include "engine/local/store/item.h"
+#include "engine/local/store/storage.h"
+#include "engine/local/store/storage_stamp.h"
+#include "util/bitfield.h"
+#include "util/clock.h"
+#include "util/err.h"
+#include "util/fd.h"
+#include "util/hex.h"
+#include "util/intl.h"
+#include "util/log.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+#include "crypto/merkle.h"
+
+enum {
+    AWAY_S = 30 * 86400,                /* then a disk does not come back */
+    DEPTH_MAX = MANIFEST_DEPTH_MAX + 2, /* directories inside each other */
+};
+
+const void *removal_lane(void)
+{
+    static const char lane;
+
+    return &lane;
+}
+
+/* ---- Files of an item --------------------------------------------------- */
+
+static char *path_of(const struct manifest *m, const struct item_layout *l,
+                     const char *top, size_t file)
+{
+    return m->is_directory ? mem_printf("%s/%s", top, layout_file(l, m, file))
+                           : mem_strdup(top);
+}
+
+static bool is_gone(int number)
+{
+    return number == ENOENT || number == ENOTDIR;
+}
+
+/* What has the name of a file that was not chosen is somebody else's. */
+static size_t next_file(const struct bitfield *chosen, size_t from)
+{
+    return chosen == NULL ? from : bitfield_next_set(chosen, (uint32_t)from);
+}
+
+/* Links and empty directories come with the last file. */
+static bool has_extras(const struct bitfield *chosen)
+{
+    return chosen == NULL || bitfield_is_full(chosen);
+}
+
+static int delete_files(const struct manifest *m, const struct item_layout *l,
+                        const struct bitfield *chosen, int dir, const char *top)
+{
+    int number = 0;
+    size_t i;
+
+    for (i = next_file(chosen, 0); i < m->file_count;
+         i = next_file(chosen, i + 1)) {
+        char *path = path_of(m, l, top, i);
+        const char *last;
+        int parent = beneath_open_parent(dir, path, false, &last);
+
+        if ((parent < 0 || unlinkat(parent, last, 0) < 0) && !is_gone(errno) &&
+            number == 0) {
+            number = errno;
+        }
+        fd_close(parent);
+        beneath_remove_parents(dir, path);
+        free(path);
+    }
+    if (has_extras(chosen)) {
+        extras_delete(m, l, dir, top);
+    }
+    errno = number;
+    return number == 0 ? 0 : -1;
+}
+
+/* What is not there was never loaded, or is moved already. */
+static int move_file(int from, int to, const char *path)
+{
+    const char *last;
+    struct stat status;
+    int old = beneath_open_parent(from, path, false, &last);
+    int new = -1;
+    int rv = old < 0 ? -1 : fstatat(old, last, &status, AT_SYMLINK_NOFOLLOW);
+
+    if (rv == 0) {
+        new = beneath_open_parent(to, path, true, &last);
+        rv = new < 0 ? -1 : beneath_rename(old, last, new, last);
+    }
+    fd_close(new);
+    fd_close(old);
+    return rv < 0 && !is_gone(errno) ? -1 : 0;
+}
+
+static int move_top(const struct manifest *m, const struct item_layout *l,
+                    const struct bitfield *chosen, int from, int to,
+                    const char *top)
+{
+    size_t i;
+
+    for (i = next_file(chosen, 0); i < m->file_count;
+         i = next_file(chosen, i + 1)) {
+        char *path = path_of(m, l, top, i);
+        int rv = move_file(from, to, path);
+        int number = errno;
+
+        if (rv == 0) {
+            beneath_remove_parents(from, path);
+        }
+        free(path);
+        if (rv < 0) {
+            errno = number;
+            return -1;
+        }
+    }
+    return 0;
+}
+
+static int move_all(const struct item_record *r, const struct bitfield *placed,
+                    int from, int to)
+{
+    int rv = move_top(r->manifest, r->layout, placed, from, to, r->file_name);
+
+    return rv == 0 && r->staging != NULL
+               ? move_top(r->manifest, r->layout, NULL, from, to, r->staging)
+               : rv;
+}
+
+static int delete_all(const struct item_record *r,
+                      const struct bitfield *placed, int dir)
+{
+    int rv = delete_files(r->manifest, r->layout, placed, dir, r->file_name);
+
+    return r->staging != NULL && delete_files(r->manifest, r->layout, NULL, dir,
+                                              r->staging) < 0
+               ? -1
+               : rv;
+}
+
+/* Directories that were made for what did not come. */
+static void remove_empty(const struct manifest *m, const struct item_layout *l,
+                         int dir, const char *top)
+{
+    size_t i;
+
+    for (i = 0; i < m->file_count; i++) {
+        char *path = path_of(m, l, top, i);
+
+        beneath_remove_parents(dir, path);
+        free(path);
+    }
+}
+
+/* ---- Places ------------------------------------------------------------- */
+
+enum { PLACE_STATE, PLACE_BESIDE, PLACES };
+
+/* Where data may lie aside; free(). */
+static char *place_path(struct profiledb *db, const struct item_record *r,
+                        int place)
+{
+    char hex[2 * MANIFEST_HASH + 1];
+
+    if (place == PLACE_STATE) {
+        return item_aside_file(profiledb_dir(db), r->manifest->hash, "data");
+    }
+    hex_encode(r->manifest->hash, MANIFEST_HASH, hex);
+    return mem_printf("%s/" REMOVAL_PLACE "%.16s", r->directory, hex);
+}
+
+static int open_place(const char *path)
+{
+    return open(path, O_PATH | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+}
+
+/* The user's own directory may be reached through a link. */
+static int open_home(const struct item_record *r)
+{
+    return open(r->directory, O_PATH | O_DIRECTORY | O_CLOEXEC);
+}
+
+/* Delete what lies aside of the item. */
+static void empty_places(struct profiledb *db, const struct item_record *r)
+{
+    int place;
+
+    for (place = 0; place < PLACES; place++) {
+        char *path = place_path(db, r, place);
+        int dir = open_place(path);
+
+        if (dir >= 0) {
+            (void)delete_all(r, NULL, dir);
+            close(dir);
+            (void)rmdir(path);
+        }
+        free(path);
+    }
+}
+
+static bool is_on(const char *path, dev_t disk)
+{
+    struct stat status;
+
+    return stat(path, &status) == 0 && status.st_dev == disk;
+}
+
+/* May it lie beside its old place, on a disk that is not plugged in now? */
+static bool is_away(struct profiledb *db, const struct item_record *r)
+{
+    char *kept = place_path(db, r, PLACE_STATE);
+    bool result = access(kept, F_OK) < 0 && access(r->directory, F_OK) < 0;
+
+    free(kept);
+    return result;
+}
+
+/* Delete a directory of ours with all that is in it; links are not followed.
+ * False when it is not there. */
+static bool delete_tree(int parent, const char *name, int depth)
+{
+    int fd =
+        openat(parent, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+    DIR *dir = fd >= 0 ? fdopendir(fd) : NULL;
+    struct dirent *entry;
+
+    if (dir == NULL) {
+        fd_close(fd);
+        return false;
+    }
+    while ((entry = readdir(dir)) != NULL) {
+        const char *one = entry->d_name;
+
+        if (strcmp(one, ".") != 0 && strcmp(one, "..") != 0 &&
+            unlinkat(fd, one, 0) < 0 && depth < DEPTH_MAX) {
+            (void)delete_tree(fd, one, depth + 1);
+        }
+    }
+    closedir(dir);
+    (void)unlinkat(parent, name, AT_REMOVEDIR);
+    return true;
+}
+
+void removal_delete_scratch(const char *path)
+{
+    (void)delete_tree(AT_FDCWD, path, 0);
+}
+
+/* Its record is damaged, so nobody knows its files any more. Only
+ * removal_take() puts something into the state directory: that may go as a
+ * whole. What lies beside its old place cannot be told from other people's
+ * files. */
+static void drop_unknown(struct profiledb *db, const uint8_t hash[32],
+                         const struct err *why)
+{
+    char *data = item_aside_file(profiledb_dir(db), hash, "data");
+
+    if (delete_tree(AT_FDCWD, data, 0)) {
+        log_warn("removal", "%s; what was removed is deleted", why->text);
+    } else if (why->code != P2P_ENOENT) {
+        log_warn(
+            "removal",
+            "%s; what was removed may still lie in a directory " REMOVAL_PLACE
+            "* where it was: delete that yourself",
+            why->text);
+    }
+    free(data);
+}
+
+/* Forget it, and delete what lies aside of it. What cannot be reached now is
+ * deleted another time, if `waits`. */
+static void drop(struct profiledb *db, const uint8_t hash[32], bool waits)
+{
+    struct item_record *r = NULL;
+    struct err e = {0};
+
+    if (item_load_aside(db, hash, &r, &e) == 0) {
+        waits = waits && is_away(db, r);
+        empty_places(db, r);
+        item_record_free(r);
+    } else {
+        waits = false;
+        drop_unknown(db, hash, &e);
+    }
+    if (!waits) {
+        item_drop_aside(db, hash);
+    }
+}
+
+/* ---- Changed files ------------------------------------------------------ */
+
+/* `*s` is opened at the first need. */
+static bool hash_matches(const struct item_record *r,
+                         const struct manifest_file *f, struct storage **s)
+{
+    uint8_t(*leaves)[32] = mem_calloc(
+        r->manifest->piece_length / MERKLE_BLOCK + 1, sizeof *leaves);
+    struct err e = {0};
+    bool matches = *s != NULL || storage_open_at(ITEM_SITE(r), s, &e) == 0;
+
+    for (uint32_t i = 0; matches && i < f->piece_count; i++) {
+        if (storage_hash_piece(*s, f->first_piece + i, leaves, &matches, &e) <
+            0) {
+            matches = false;
+        }
+    }
+    free(leaves);
+    return matches;
+}
+
+/* Stamps are taken anew after a change, so they prove nothing without `good`.
+ */
+static bool is_unchanged(const struct item_record *r, size_t file,
+                         const struct stat *status, struct storage **s)
+{
+    const struct manifest_file *f = &r->manifest->files[file];
+    struct storage_stamp now;
+
+    storage_make_stamp(status, &now);
+    if (!S_ISREG(status->st_mode) || now.size != f->size) {
+        return false;
+    }
+    if (r->stamps != NULL && (r->good == NULL || choice_is_whole(f, r->good)) &&
+        storage_stamp_compare(&r->stamps[file], &now) == STAMP_PROVEN) {
+        return true;
+    }
+    return hash_matches(r, f, s);
+}
+
+struct bitfield *removal_unchanged(const struct item_record *r,
+                                   const struct bitfield *files, char **changed)
+{
+    const struct manifest *m = r->manifest;
+    struct bitfield *result = bitfield_new((uint32_t)m->file_count);
+    struct storage *s = NULL;
+    int home = open_home(r);
+
+    *changed = NULL;
+    for (size_t i = next_file(files, 0); i < m->file_count;
+         i = next_file(files, i + 1)) {
+        char *path = path_of(m, r->layout, r->file_name, i);
+        const char *last;
+        struct stat status;
+        int parent =
+            home < 0 ? -1 : beneath_open_parent(home, path, false, &last);
+
+        /* What cannot be examined cannot be moved: removal_take() says why. */
+        if (parent < 0 ||
+            fstatat(parent, last, &status, AT_SYMLINK_NOFOLLOW) < 0 ||
+            is_unchanged(r, i, &status, &s)) {
+            bitfield_set(result, (uint32_t)i);
+        } else if (*changed == NULL) {
+            *changed = mem_printf("%s/%s", r->directory, path);
+        } else { /* several: their folder */
+            free(*changed);
+            *changed = mem_printf("%s/%s/", r->directory, r->file_name);
+        }
+        fd_close(parent);
+        free(path);
+    }
+    storage_unref(s);
+    fd_close(home);
+    return result;
+}
+
+/* ---- Taking away -------------------------------------------------------- */
+
+/* EXDEV when somebody else was first: what is put there would be theirs. */
+static int make_place(const char *path)
+{
+    struct stat status;
+    int dir;
+
+    if (mkdir(path, 0700) == 0) {
+        return open_place(path);
+    }
+    dir = errno == EEXIST ? open_place(path) : -1;
+    if (dir >= 0 && fstat(dir, &status) == 0 && status.st_uid == geteuid()) {
+        return dir;
+    }
+    if (dir >= 0) {
+        close(dir);
+        errno = EXDEV;
+    }
+    return -1;
+}
+
+static int take_to(struct profiledb *db, const struct item_record *r, int from,
+                   const struct bitfield *placed, int place)
+{
+    char *path = place_path(db, r, place);
+    int dir = make_place(path);
+    int rv = dir < 0 ? -1 : move_all(r, placed, from, dir);
+    int number = errno;
+
+    if (rv == 0) {
+        (void)fd_sync_dir(path);
+    }
+    if (rv == 0 && has_extras(r->chosen) &&
+        (r->complete || placed == NULL || bitfield_count(placed) > 0)) {
+        extras_delete(r->manifest, r->layout, from,
+                      r->file_name); /* they are easily made again */
+    } else if (rv < 0 && dir >= 0) { /* it goes as a whole or stays */
+        (void)move_all(r, placed, dir, from);
+        remove_empty(r->manifest, r->layout, dir, r->file_name);
+        if (r->staging != NULL) {
+            remove_empty(r->manifest, r->layout, dir, r->staging);
+        }
+        (void)rmdir(path);
+    }
+    fd_close(dir);
+    free(path);
+    errno = number;
+    return rv;
+}
+
+/* Moving needs a little room, and a file system around all of it. */
+static bool cannot_be_kept(int number)
+{
+    return number == EXDEV || number == ENOSPC || number == EDQUOT ||
+           number == ENAMETOOLONG;
+}
+
+/* The record first, since nothing would delete data that it does not know of.
+ * 1 when the disk of both is full: only a deletion makes room for a commit. */
+static int put_aside(struct profiledb *db, const uint8_t hash[32], int home,
+                     struct err *e)
+{
+    struct stat status;
+    int rv;
+
+    item_put_aside(db, hash, clock_wall_ms());
+    rv = profiledb_flush(db, e);
+    if (err_is_no_room(rv) && fstat(home, &status) == 0 &&
+        is_on(profiledb_dir(db), status.st_dev)) {
+        return 1;
+    }
+    if (rv < 0) {
+        (void)item_take_back(db, hash, NULL);
+    }
+    return rv;
+}
+
+int removal_take(struct profiledb *db, const struct item_record *r,
+                 const struct bitfield *placed, struct err *e)
+{
+    const uint8_t *hash = r->manifest->hash;
+    int from = open_home(r);
+    int rv;
+
+    if (from < 0 && !is_gone(errno)) {
+        return err_set_errno(e, errno, _("cannot open %s"), r->directory);
+    }
+    drop(db, hash, false); /* of an earlier time */
+    rv = put_aside(db, hash, from, e);
+    if (rv < 0 || from < 0) {
+        fd_close(from);
+        return rv;
+    }
+    errno = ENOSPC;
+    rv = rv > 0 ? -1 : take_to(db, r, from, placed, PLACE_STATE);
+    if (rv < 0 && errno == EXDEV) {
+        rv = take_to(db, r, from, placed, PLACE_BESIDE);
+    }
+    if (rv < 0 && cannot_be_kept(errno)) {
+        rv = delete_all(r, placed, from);
+    }
+    if (rv < 0) {
+        rv = err_set_errno(e, errno, _("cannot delete %s/%s"), r->directory,
+                           r->file_name);
+        (void)item_take_back(db, hash, NULL);
+    }
+    (void)fd_sync_dir(r->directory); /* or a power cut brings the files back */
+    close(from);
+    return rv;
+}
+
+/* ---- And back ----------------------------------------------------------- */
+
+static int bring_back_from(const struct item_record *r, const char *path,
+                           int to, struct err *e)
+{
+    int dir = open_place(path);
+    int rv = 0;
+
+    if (dir >= 0 && move_all(r, r->chosen, dir, to) < 0) {
+        rv = err_set_errno(e, errno, _("cannot put %s/%s back"), r->directory,
+                           r->file_name);
+    }
+    if (dir >= 0) {
+        close(dir);
+        (void)rmdir(path);
+    }
+    return rv;
+}
+
+static int bring_back(struct profiledb *db, const struct item_record *r,
+                      struct err *e)
+{
+    int rv = fd_make_dirs(r->directory);
+    int to = rv < 0 ? -1 : open_home(r);
+    int place;
+
+    if (to < 0) {
+        return err_set(e, rv < 0 ? rv : err_from_errno(errno),
+                       _("cannot open %s"), r->directory);
+    }
+    for (place = 0; place < PLACES && rv == 0; place++) {
+        char *path = place_path(db, r, place);
+
+        rv = bring_back_from(r, path, to, e);
+        free(path);
+    }
+    if (rv == 0 && r->complete && r->manifest->extra_count > 0 &&
+        has_extras(r->chosen) &&
+        extras_make(r->manifest, r->layout, to, r->file_name) < 0) {
+        log_warn("removal", "%s: %s", r->name, err_text(err_from_errno(errno)));
+    }
+    (void)fd_sync_dir(r->directory); /* before the record says they are here */
+    close(to);
+    return rv;
+}
+
+/* The newest that still counts. */
+static bool find_newest(struct profiledb *db, uint8_t hash[32])
+{
+    int64_t newest = (clock_wall() - REMOVAL_KEEP_S) * 1000;
+    struct item_aside *list;
+    size_t count = item_list_aside(db, &list);
+    bool found = false;
+    size_t i;
+
+    for (i = 0; i < count; i++) {
+        if (list[i].since_ms >= newest) {
+            newest = list[i].since_ms;
+            memcpy(hash, list[i].hash, sizeof list[i].hash);
+            found = true;
+        }
+    }
+    free(list);
+    return found;
+}
+
+int removal_undo(struct profiledb *db, struct item_record **out, struct err *e)
+{
+    uint8_t hash[MANIFEST_HASH];
+    struct item_record *r = NULL;
+    int rv;
+
+    if (!find_newest(db, hash)) {
+        return err_set(e, P2P_ENOENT,
+                       _("nothing was removed in the last 10 minutes"));
+    }
+    rv = item_load_aside(db, hash, &r, e);
+    if (rv == 0 && item_exists(db, hash)) {
+        rv = err_set(e, P2P_EEXIST,
+                     _("%s is on this computer again; 'remove' that first"),
+                     r->name);
+    }
+    rv = rv == 0 ? bring_back(db, r, e) : rv;
+    rv = rv == 0 ? item_take_back(db, hash, e) : rv;
+    if (rv < 0) {
+        item_record_free(r);
+        return rv;
+    }
+    for (size_t i = 0; r->stamps != NULL && i < r->manifest->file_count; i++) {
+        r->stamps[i].ctime_ns = 0; /* the renames have changed it */
+    }
+    item_update(db, r);
+    *out = r;
+    return 0;
+}
+
+int64_t removal_clear(struct profiledb *db)
+{
+    int64_t now = clock_wall();
+    struct item_aside *list;
+    size_t count = item_list_aside(db, &list);
+    int64_t next = -1;
+    size_t i;
+
+    for (i = 0; i < count; i++) {
+        int64_t left = list[i].since_ms / 1000 + REMOVAL_KEEP_S - now;
+
+        /* Or the clock was set back by more than a correction. */
+        if (left <= 0 || left > INT64_C(2) * REMOVAL_KEEP_S) {
+            drop(db, list[i].hash, left > -AWAY_S);
+        } else if (next < 0 || left < next) {
+            next = left;
+        }
+    }
+    free(list);
+    return next;
+}
+
+static bool lies_on(struct profiledb *db, const uint8_t hash[32], dev_t disk)
+{
+    struct item_record *r = NULL;
+    bool result = false;
+    int place;
+
+    if (item_load_aside(db, hash, &r, NULL) < 0) {
+        return false;
+    }
+    for (place = 0; place < PLACES && !result; place++) {
+        char *path = place_path(db, r, place);
+
+        result = is_on(path, disk);
+        free(path);
+    }
+    item_record_free(r);
+    return result;
+}
+
+void removal_make_room(struct profiledb *db, const char *directory)
+{
+    struct stat status;
+    struct item_aside *list;
+    size_t count;
+    size_t i;
+
+    if (stat(directory, &status) < 0) {
+        return;
+    }
+    count = item_list_aside(db, &list);
+    for (i = 0; i < count; i++) {
+        if (lies_on(db, list[i].hash, status.st_dev)) {
+            drop(db, list[i].hash, true);
+        }
+    }
+    free(list);
+}

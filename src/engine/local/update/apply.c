@@ -1,0 +1,730 @@
+/* SPDX-License-Identifier: MIT */
+/* It compares local paths, not the manifests (diff.h): names may differ from
+ * one layout to the next, and an earlier plan may have replaced some files. */
+#include "config.h"
+
+#include "engine/local/update/apply.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "engine/local/disk/beneath.h"
+#include "engine/local/disk/guard.h"
+#include "engine/local/disk/layout.h"
+#include "engine/local/disk/mark.h"
+#include "engine/local/disk/sidecar.h"
+#include "engine/local/index/pack.h"
+#include "engine/local/store/choice.h"
+#include "engine/local/store/item.h"
+#include "engine/local/store/item_base.h"
+#include "engine/local/update/leftovers.h"
+#include "engine/local/update/plan.h"
+#include "engine/local/update/planfile.h"
+#include "util/bitfield.h"
+#include "util/buf.h"
+#include "util/err.h"
+#include "util/fd.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/spelling.h"
+#include "wire/manifest.h"
+
+/* What we have put into the item's place, or want there. */
+struct node {
+    struct planfile f; /* its texts are owned */
+    struct node *twin; /* held: the next one with this root that may move */
+    struct node *old;  /* wanted: what is held at its path */
+    struct node *from; /* wanted: what moves there */
+    struct node *to;   /* held: where it moves */
+    enum { FATE_OPEN, FATE_STAYS, FATE_MOVES, FATE_REPLACED } fate; /* held */
+    bool is_settled; /* wanted: it needs no step, or gets none */
+};
+
+struct planner {
+    const struct apply_task *t;
+    const struct storage_stamp *built;
+    struct apply_result *out;
+    struct err *e;
+    struct plan_top home;
+    bool brings_back;
+    struct buf done;
+    struct node *held, *wanted; /* files first, then extras */
+    size_t held_count, wanted_count;
+    struct map *paths; /* of `held` */
+    struct buf steps;
+    struct map *taken; /* spelling_key() of the paths that they make; with the
+                          NUL too, unless it is a directory */
+    unsigned stay;     /* files that the user has changed */
+};
+
+/* ---- Entries ------------------------------------------------------------ */
+
+/* Links and empty directories come with the last file. */
+static bool is_chosen(const struct item_record *r, const struct planfile *f,
+                      size_t i)
+{
+    return i < r->manifest->file_count
+               ? choice_has(r->chosen, i)
+               : (r->chosen == NULL || bitfield_is_full(r->chosen)) &&
+                     (f->is_directory || !layout_omits_links(r->layout));
+}
+
+static bool is_file(const struct planfile *f)
+{
+    return f->link == NULL && !f->is_directory;
+}
+
+static bool is_same(const struct planfile *a, const struct planfile *b)
+{
+    if (a->link != NULL && b->link != NULL) {
+        return strcmp(a->link, b->link) == 0;
+    }
+    return is_file(a) == is_file(b) && a->is_directory == b->is_directory &&
+           a->size == b->size && memcmp(a->root, b->root, sizeof a->root) == 0;
+}
+
+static void let_go(struct planner *p, const char *path)
+{
+    struct node *h = map_remove_text(p->paths, path);
+
+    if (h != NULL) {
+        h->fate = FATE_STAYS;
+    }
+}
+
+static void hold(struct planner *p, const struct planfile *f)
+{
+    struct node *h = &p->held[p->held_count++];
+
+    let_go(p, f->path);
+    h->f = *f;
+    map_put_text(p->paths, f->path, h);
+}
+
+static bool is_repair(const struct planner *p)
+{
+    return p->t->new->mode == ITEM_REPAIR;
+}
+
+/* Stamps are taken anew after a change, so they prove nothing without `good`.
+ */
+static void load_held(struct planner *p)
+{
+    const struct item_record *r = p->t->old;
+    const struct manifest *m = r->manifest;
+    struct unpack u = {buf_head(&p->done), buf_length(&p->done), false};
+    size_t count = m->file_count + m->extra_count;
+    struct plan_step s;
+
+    for (struct unpack all = u; planfile_unpack(&all, &s);) {
+        count++;
+    }
+    p->held = mem_calloc(count + 1, sizeof *p->held);
+    for (size_t i = 0; i < m->file_count + m->extra_count; i++) {
+        struct planfile f = planfile_describe(r, r->file_name, i);
+
+        if (i < m->file_count && r->stamps != NULL &&
+            (r->good == NULL || choice_is_whole(&m->files[i], r->good))) {
+            f.stamp = r->stamps[i];
+        } else if (i < m->file_count && r->stamps != NULL &&
+                   r->stamps[i].inode != 0 && p->t->new->mode == ITEM_MEND) {
+            f.stamp = r->stamps[i];
+            memset(f.root, 0, sizeof f.root); /* as an older content */
+        }
+        if (is_chosen(r, &f, i)) {
+            hold(p, &f);
+        } else {
+            planfile_close(&f);
+        }
+    }
+    while (planfile_unpack(&u, &s)) {
+        if (s.action == PLAN_REMOVE || s.action == PLAN_LEAVE) {
+            let_go(p, s.old.path);
+        } else if (s.action != PLAN_KEPT) {
+            s.new.path = s.new.own_path = mem_strdup(s.new.path);
+            s.new.link = s.new.own_link = mem_strdup(s.new.link);
+            hold(p, &s.new);
+        }
+    }
+}
+
+/* ---- What is here ------------------------------------------------------- */
+
+static int examine(struct planner *p, const struct planfile *f,
+                   enum storage_likeness enough, struct storage_stamp *now)
+{
+    int state = planfile_examine(&p->home, f->path, f, enough, now);
+
+    return state >= 0 ? state
+                      : err_set_errno(p->e, errno, _("cannot examine %s/%s"),
+                                      p->t->old->directory, f->path);
+}
+
+static void put_in_place(struct planner *p, size_t i,
+                         const struct storage_stamp *stamp)
+{
+    if (i < p->t->new->manifest->file_count) {
+        bitfield_clear(p->out->missing, (uint32_t)i);
+        (void)bitfield_set(p->out->in_place, (uint32_t)i);
+        p->out->stamps[i] = *stamp;
+    }
+}
+
+static void add_step(struct planner *p, struct plan_step s,
+                     const struct node *w, const struct node *source)
+{
+    s.new = w->f;
+    s.file = (uint32_t)(w - p->wanted);
+    if (source != NULL) {
+        s.sets_mode = source->f.is_executable != w->f.is_executable;
+        s.sets_date = source->f.has_mtime && w->f.has_mtime &&
+                      source->f.mtime != w->f.mtime;
+    }
+    if (s.action != PLAN_ADJUST || s.sets_mode || s.sets_date) {
+        planfile_pack(&p->steps, &s);
+    }
+}
+
+/* Its stamp tells it from a deleted one. */
+static void note_changed(struct planner *p, size_t i)
+{
+    struct stat status;
+
+    p->stay++;
+    if (i < p->t->new->manifest->file_count &&
+        beneath_stat(p->home.fd, p->wanted[i].f.path, &status) == 0 &&
+        S_ISREG(status.st_mode)) {
+        storage_make_stamp(&status, &p->out->stamps[i]);
+    }
+}
+
+/* What is unchanged, unwanted or deleted by the user needs nothing. */
+static int settle_path(struct planner *p, size_t i)
+{
+    struct node *w = &p->wanted[i];
+    bool same = w->old != NULL && is_same(&w->old->f, &w->f);
+    int state = PLANFILE_OTHER;
+
+    w->is_settled = !is_chosen(p->t->new, &w->f, i);
+    if (!w->is_settled && w->old != NULL && (same || !p->brings_back)) {
+        state = examine(p, &w->old->f, STAMP_ASSUMED, &w->f.stamp);
+        w->is_settled = state == PLANFILE_ABSENT ? !p->brings_back
+                        : state == PLANFILE_FITS ? same
+                                                 : same && !is_repair(p);
+        if (w->is_settled && state == PLANFILE_OTHER) {
+            note_changed(p, i);
+        }
+    }
+    if (w->is_settled && w->old != NULL) {
+        w->old->fate = FATE_STAYS;
+    }
+    if (w->is_settled && state == PLANFILE_FITS) {
+        put_in_place(p, i, &w->f.stamp);
+        add_step(p, (struct plan_step){.action = PLAN_ADJUST}, w, w->old);
+    }
+    return state < 0 ? state : 0;
+}
+
+/* A deleted file stays deleted under its new name too. */
+static int find_source(struct planner *p, struct map *roots, struct node *w)
+{
+    struct node *h = map_remove(roots, w->f.root, sizeof w->f.root);
+
+    for (; h != NULL && w->from == NULL && !w->is_settled; h = h->twin) {
+        int state = examine(p, &h->f, STAMP_PROVEN, &w->f.stamp);
+
+        if (state < 0) {
+            return state;
+        }
+        if (state == PLANFILE_FITS && h->f.size == w->f.size) {
+            h->f.stamp = w->f.stamp;
+            h->fate = FATE_MOVES;
+            h->to = w;
+            w->from = h;
+        } else if (state == PLANFILE_ABSENT && !p->brings_back &&
+                   w->old == NULL) {
+            w->is_settled = true;
+        }
+    }
+    if (h != NULL) {
+        map_put(roots, w->f.root, sizeof w->f.root, h);
+    }
+    return 0;
+}
+
+static bool is_built(const struct planner *p, size_t i)
+{
+    return p->built != NULL && p->built[i].inode != 0;
+}
+
+/* The user may have the same file there already. */
+static int find_content(struct planner *p, struct map *roots, size_t i)
+{
+    struct node *w = &p->wanted[i];
+    struct storage_stamp now;
+    int rv;
+
+    if (w->is_settled || is_built(p, i)) {
+        return 0;
+    }
+    rv = find_source(p, roots, w);
+    if (rv < 0 || w->from != NULL || w->is_settled) {
+        return rv;
+    }
+    w->f.stamp = (struct storage_stamp){0};
+    w->is_settled = true;
+    (void)bitfield_set(p->out->missing, (uint32_t)i);
+    if (w->old != NULL && w->old->f.stamp.inode != 0 &&
+        examine(p, &w->old->f, STAMP_ASSUMED, &now) == PLANFILE_FITS) {
+        return 0;
+    }
+    rv = examine(p, &w->f, STAMP_PROVEN, &now);
+    if (rv == PLANFILE_FITS) {
+        put_in_place(p, i, &now);
+        let_go(p, w->f.path);
+    }
+    return rv < 0 ? rv : 0;
+}
+
+static int survey(struct planner *p)
+{
+    const struct item_record *r = p->t->new;
+    struct beneath_cache cache = {0};
+    struct map *roots = map_new();
+    int rv = 0;
+
+    p->home.cache = &cache;
+    p->wanted_count = r->manifest->file_count + r->manifest->extra_count;
+    p->wanted = mem_calloc(p->wanted_count + 1, sizeof *p->wanted);
+    for (size_t i = 0; i < p->wanted_count && rv == 0; i++) {
+        p->wanted[i].f = planfile_describe(r, r->file_name, i);
+        p->wanted[i].old = map_get_text(p->paths, p->wanted[i].f.path);
+        rv = settle_path(p, i);
+    }
+    for (size_t i = p->held_count; i-- > 0;) {
+        struct node *h = &p->held[i];
+
+        if (h->fate == FATE_OPEN && h->f.size > 0) {
+            h->twin = map_put(roots, h->f.root, sizeof h->f.root, h);
+        }
+    }
+    for (size_t i = 0; i < r->manifest->file_count && rv == 0; i++) {
+        rv = find_content(p, roots, i);
+    }
+    map_free(roots, NULL);
+    beneath_cache_close(&cache);
+    p->home.cache = NULL;
+    return rv;
+}
+
+/* ---- Steps -------------------------------------------------------------- */
+
+static void add_directories(struct map *to, const char *path, void *value)
+{
+    size_t length = strlen(path);
+
+    while (length-- > 0) {
+        if (path[length] == '/') {
+            map_put(to, path, length, value);
+        }
+    }
+}
+
+/* Do two files take each other's names? */
+static bool swaps(const struct node *h)
+{
+    const struct node *other = h->to != NULL ? h->to->old : NULL;
+
+    return other != NULL && other->to != NULL && other->to->old == h;
+}
+
+static void add_arrival(struct planner *p, size_t i)
+{
+    struct node *w = &p->wanted[i];
+    struct plan_step s = {.action = PLAN_MAKE, .replaces_any = is_repair(p)};
+    struct planfile staged = {0};
+    char *key = spelling_key(w->f.path);
+
+    add_directories(p->taken, key, p);
+    map_put(p->taken, key, strlen(key), p);
+    map_put(p->taken, key, strlen(key) + !w->f.is_directory, p);
+    free(key);
+    if (w->from != NULL) {
+        s.action = PLAN_MOVE;
+        s.from = w->from->f.path;
+    } else if (is_file(&w->f)) {
+        staged = planfile_describe(p->t->new, p->t->new->staging, i);
+        s.action = PLAN_PLACE;
+        s.from = staged.path;
+        w->f.stamp = p->built[i];
+    }
+    if (is_file(&w->f) && w->old != NULL && is_file(&w->old->f) &&
+        w->old->fate == FATE_OPEN) {
+        w->old->fate = FATE_REPLACED;
+        s.old = w->old->f;
+    } else if (w->old != NULL && swaps(w->old)) {
+        s.old = w->old->f;
+    }
+    add_step(p, s, w, w->from);
+    planfile_close(&staged);
+}
+
+/* Names that differ only in case may be one on this disk. */
+static bool is_in_the_way(const struct planner *p, const char *path)
+{
+    char *key = spelling_key(path), *slash;
+    bool result = map_get(p->taken, key, strlen(key)) != NULL;
+
+    while (!result && (slash = strrchr(key, '/')) != NULL) {
+        *slash = '\0';
+        result = map_get(p->taken, key, strlen(key) + 1) != NULL;
+    }
+    free(key);
+    return result;
+}
+
+/* Those that must come first go to `first`, the others behind all steps. A
+ * moved file that neither replaces one nor is in the way is gone by then. */
+static void add_removals(struct planner *p, struct buf *first, bool is_whole)
+{
+    struct map *needed = map_new();
+
+    for (size_t i = 0; i < p->wanted_count; i++) {
+        add_directories(needed, p->wanted[i].f.path, p);
+        if (p->wanted[i].f.is_directory) {
+            map_put_text(needed, p->wanted[i].f.path, p);
+        }
+    }
+    for (const struct node *h = p->held; h < p->held + p->held_count; h++) {
+        struct plan_step s = {.action = PLAN_REMOVE, .old = h->f};
+        struct storage_stamp now;
+
+        if (h->fate == FATE_STAYS || h->fate == FATE_REPLACED ||
+            (h->f.is_directory && map_get_text(needed, h->f.path) != NULL)) {
+            continue;
+        }
+        for (uint32_t k = 0; h->f.path[k] != '\0'; k++) {
+            if (h->f.path[k] == '/' && map_get(needed, h->f.path, k) != NULL) {
+                s.stays = k;
+            }
+        }
+        if ((h->to != NULL && h->to->old != NULL &&
+             h->to->old->fate == FATE_REPLACED) ||
+            is_in_the_way(p, h->f.path)) {
+            s.action = swaps(h) ? PLAN_LEAVE : PLAN_REMOVE;
+            planfile_pack(first, &s);
+        } else if (is_whole || h->to != NULL) {
+            p->stay += planfile_examine(&p->home, h->f.path, &h->f,
+                                        STAMP_ASSUMED, &now) == PLANFILE_OTHER;
+            planfile_pack(&p->steps, &s);
+        }
+    }
+    map_free(needed, NULL);
+}
+
+static void add_stem(struct map *stems, const struct node *n)
+{
+    map_put(stems, n->f.path, sidecar_stem(n->f.path), stems);
+}
+
+static bool has_stem(const struct map *stems, const struct node *n)
+{
+    return n != NULL &&
+           map_get(stems, n->f.path, sidecar_stem(n->f.path)) != NULL;
+}
+
+/* A database and its journals get their names together. Old journals go only
+ * with the last plan. */
+static void hold_back_sidecars(struct planner *p)
+{
+    struct map *stems = map_new();
+
+    for (const struct node *h = p->held; h < p->held + p->held_count; h++) {
+        if (h->f.path[sidecar_stem(h->f.path)] != '\0') {
+            add_stem(stems, h);
+        }
+    }
+    for (uint32_t i = 0; i < p->t->new->manifest->file_count; i++) {
+        if (bitfield_test(p->out->missing, i)) {
+            add_stem(stems, &p->wanted[i]);
+        }
+    }
+    for (uint32_t i = 0; i < p->t->new->manifest->file_count; i++) {
+        struct node *w = &p->wanted[i];
+
+        if (w->is_settled ||
+            !(has_stem(stems, w) || has_stem(stems, w->from))) {
+            continue;
+        }
+        w->is_settled = true;
+        (void)bitfield_set(p->out->missing, i);
+        if (w->from != NULL) {
+            w->from->fate = FATE_OPEN;
+            w->from->to = NULL;
+        }
+    }
+    map_free(stems, NULL);
+}
+
+/* A file counts as missing until its step is known to be done. */
+static int run_plan(struct planner *p)
+{
+    size_t files = p->t->new->manifest->file_count;
+    bool is_whole = bitfield_count(p->out->missing) == 0;
+    struct buf all;
+    int rv;
+
+    if (!is_whole) {
+        hold_back_sidecars(p);
+    }
+    for (size_t i = 0; i < (is_whole ? p->wanted_count : files); i++) {
+        if (!p->wanted[i].is_settled) {
+            add_arrival(p, i);
+        }
+        if (!p->wanted[i].is_settled && i < files) {
+            (void)bitfield_set(p->out->missing, (uint32_t)i);
+        }
+    }
+    buf_init(&all, PACK_MAX);
+    add_removals(p, &all, is_whole);
+    rv = buf_append(&all, buf_head(&p->steps), buf_length(&p->steps));
+    if (rv == 0 && buf_length(&all) > 0) {
+        rv = plan_run(p->t->db, p->t->old, &all, p->e);
+    }
+    buf_close(&all);
+    return rv;
+}
+
+/* ---- Results ------------------------------------------------------------ */
+
+static char *make_notice(const struct planner *p, unsigned kept,
+                         const char *first)
+{
+    const char *directory = p->t->new->directory;
+
+    if (kept == 1) {
+        return mem_printf(_("your own version is kept as %s/%s"), directory,
+                          first);
+    }
+    if (kept > 1) {
+        return mem_printf(_("%u of your own files are kept under other names, "
+                            "such as %s/%s"),
+                          kept, directory, first);
+    }
+    return p->stay == 0
+               ? NULL
+               : mem_printf(ngettext("%u file that you changed in %s/%s stays "
+                                     "as it is",
+                                     "%u files that you changed in %s/%s stay "
+                                     "as they are",
+                                     p->stay),
+                            p->stay, directory, p->t->new->file_name);
+}
+
+/* The user is told once, so PLAN_KEPT leaves the stored steps. */
+static int take_results(struct planner *p)
+{
+    size_t earlier = buf_length(&p->done);
+    const char *first = NULL;
+    unsigned kept = 0;
+    struct plan_step s;
+    struct unpack u;
+    int rv;
+
+    buf_clear(&p->done);
+    buf_clear(&p->steps);
+    rv = plan_load_done(p->t->db, p->t->old, &p->done, p->e);
+    u = (struct unpack){buf_head(&p->done), buf_length(&p->done), false};
+    while (planfile_unpack(&u, &s)) {
+        if (s.action == PLAN_KEPT) {
+            first = kept++ == 0 ? s.from : first;
+            continue;
+        }
+        if (s.new.path != NULL && buf_length(&p->done) - u.left > earlier) {
+            put_in_place(p, s.file, &s.new.stamp);
+        }
+        planfile_pack(&p->steps, &s);
+    }
+    if (kept > 0) {
+        plan_save_done(p->t->db, p->t->old, &p->steps);
+    }
+    p->out->notice = make_notice(p, kept, first);
+    return rv;
+}
+
+/* Mostly only the directories of the built files are left in the staging. */
+static void clean_up(const struct planner *p)
+{
+    const struct item_record *r = p->t->new;
+
+    for (size_t i = 0; i < r->manifest->file_count; i++) {
+        if (is_built(p, i)) {
+            struct planfile f = planfile_describe(r, r->staging, i);
+
+            beneath_remove_parents(p->home.fd, f.own_path);
+            planfile_close(&f);
+        }
+    }
+    p->out->trashed = leftovers_clear(p->t->db, r, p->home.fd, NULL, NULL);
+    (void)fd_sync_dir(r->directory); /* or a power cut brings it back */
+}
+
+/* A missing folder is away, not a folder of deleted files. */
+static int open_home(struct planner *p)
+{
+    const struct item_record *r = p->t->old;
+    struct stat status;
+
+    p->home.fd = open(r->directory, O_PATH | O_DIRECTORY | O_CLOEXEC);
+    if (p->home.fd < 0) {
+        return err_set_errno(p->e, errno, _("cannot open %s"), r->directory);
+    }
+    p->home.has_ctimes = guard_works(r->directory);
+    if (!r->manifest->is_directory) {
+        return 0;
+    }
+    if (beneath_stat(p->home.fd, r->file_name, &status) < 0) {
+        return p->brings_back || buf_length(&p->done) > 0
+                   ? 0
+                   : err_set_errno(p->e, errno, _("cannot examine %s/%s"),
+                                   r->directory, r->file_name);
+    }
+    return S_ISLNK(status.st_mode)
+               ? err_set(p->e, P2P_EINVAL,
+                         _("%s/%s is a link; nothing is updated through one"),
+                         r->directory, r->file_name)
+               : 0;
+}
+
+static bool has_mark(const struct planner *p)
+{
+    struct mark found, own;
+
+    item_mark(p->t->old, &own);
+    return mark_read(p->home.fd, p->t->old->file_name, &found) &&
+           (memcmp(found.item, own.item, MARK_ITEM) == 0 ||
+            memcmp(found.version, own.version, MARK_VERSION) == 0 ||
+            memcmp(found.version, p->t->new->manifest->hash, MARK_VERSION) ==
+                0);
+}
+
+/* What has neither our mark nor one of our files is not the copy. */
+static int check_top(struct planner *p)
+{
+    const struct item_record *r = p->t->old;
+    struct storage_stamp now;
+    struct stat status;
+    int state = PLANFILE_ABSENT;
+
+    if (p->t->is_sure || beneath_stat(p->home.fd, r->file_name, &status) < 0 ||
+        has_mark(p)) {
+        return 0;
+    }
+    for (size_t i = 0; i < p->held_count && state != PLANFILE_FITS; i++) {
+        state = examine(p, &p->held[i].f, STAMP_ASSUMED, &now);
+    }
+    return state == PLANFILE_FITS
+               ? 0
+               : err_set(p->e, P2P_EOCCUPIED,
+                         _("%s/%s exists already, and has none of the files "
+                           "that were downloaded there"),
+                         r->directory, r->file_name);
+}
+
+static int begin(struct planner *p)
+{
+    const struct apply_task *t = p->t;
+    uint32_t files = (uint32_t)t->new->manifest->file_count;
+    int rv = plan_resume(t->db, t->old, p->e);
+
+    *p->out = (struct apply_result){
+        .missing = bitfield_new(files),
+        .in_place = bitfield_new(files),
+        .stamps = mem_calloc(files + 1, sizeof *p->out->stamps)};
+    p->home.fd = -1;
+    p->brings_back = t->new->mode != ITEM_MEND &&
+                     (t->new->mode != ITEM_FOLLOW || !t->old->complete);
+    p->paths = map_new();
+    p->taken = map_new();
+    buf_init(&p->done, PACK_MAX);
+    buf_init(&p->steps, PACK_MAX);
+    rv = rv == 0 ? plan_load_done(t->db, t->old, &p->done, p->e) : rv;
+    rv = rv == 0 ? open_home(p) : rv;
+    load_held(p);
+    rv = rv == 0 ? check_top(p) : rv;
+    return rv == 0 ? survey(p) : rv;
+}
+
+static int end(struct planner *p, int rv)
+{
+    const struct manifest *m = p->t->new->manifest;
+
+    if (rv < 0) {
+        apply_result_free(p->out);
+    } else if (bitfield_count(p->out->in_place) < m->file_count) {
+        p->out->good = bitfield_new(m->piece_count);
+        for (uint32_t i = 0; i < m->file_count; i++) {
+            choice_put_pieces(&m->files[i], p->out->good,
+                              bitfield_test(p->out->in_place, i));
+        }
+    }
+    for (size_t i = 0; i < p->held_count; i++) {
+        planfile_close(&p->held[i].f);
+    }
+    for (size_t i = 0; i < p->wanted_count; i++) {
+        planfile_close(&p->wanted[i].f);
+    }
+    free(p->held);
+    free(p->wanted);
+    map_free(p->paths, NULL);
+    map_free(p->taken, NULL);
+    buf_close(&p->done);
+    buf_close(&p->steps);
+    fd_close(p->home.fd);
+    return rv;
+}
+
+int apply_survey(const struct apply_task *t, struct apply_result *out,
+                 struct err *e)
+{
+    struct planner p = {.t = t, .out = out, .e = e};
+
+    return end(&p, begin(&p));
+}
+
+int apply_update(const struct apply_task *t, const struct storage_stamp *built,
+                 struct apply_result *out, struct err *e)
+{
+    struct planner p = {.t = t, .built = built, .out = out, .e = e};
+    int rv = begin(&p);
+
+    rv = rv == 0 ? run_plan(&p) : rv;
+    rv = rv == 0 ? take_results(&p) : rv;
+    if (rv == 0 && t->new->manifest->is_directory && !t->new->is_original) {
+        struct mark mark;
+
+        item_mark(t->new, &mark);
+        if (bitfield_count(out->missing) > 0) { /* it is no version yet */
+            memset(mark.version, 0, sizeof mark.version);
+        }
+        mark_write(p.home.fd, t->new->file_name, &mark);
+    }
+    if (rv == 0 && bitfield_count(out->missing) == 0) {
+        clean_up(&p);
+    }
+    return end(&p, rv);
+}
+
+void apply_result_free(struct apply_result *r)
+{
+    bitfield_free(r->missing);
+    bitfield_free(r->in_place);
+    bitfield_free(r->good);
+    free(r->stamps);
+    free(r->notice);
+    *r = (struct apply_result){0};
+}

@@ -1,0 +1,265 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/local/update/base.h"
+
+#include <dirent.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/local/disk/beneath.h"
+#include "engine/local/disk/guard.h"
+#include "engine/local/disk/layout.h"
+#include "engine/local/disk/mark.h"
+#include "engine/local/disk/naming.h"
+#include "engine/local/index/pack.h"
+#include "engine/local/store/choice.h"
+#include "engine/local/store/item.h"
+#include "engine/local/store/item_base.h"
+#include "engine/local/update/plan.h"
+#include "engine/local/update/planfile.h"
+#include "util/bitfield.h"
+#include "util/buf.h"
+#include "util/err.h"
+#include "util/fd.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+/* ---- Names -------------------------------------------------------------- */
+
+static size_t count_present(const struct manifest *m, int dir,
+                            const struct item_layout *layout, const char *name)
+{
+    struct beneath_cache cache = {0};
+    struct stat status;
+    size_t count = beneath_stat(dir, name, &status) == 0;
+
+    for (size_t i = 0; count > 0 && m->is_directory && i < m->file_count; i++) {
+        char *path = mem_join(name, layout_file(layout, m, i));
+
+        count += beneath_stat_next(&cache, dir, path, &status) == 0;
+        free(path);
+    }
+    beneath_cache_close(&cache);
+    return count;
+}
+
+/* `layout` is handed over. */
+static void try_names(struct item_record *r, int dir,
+                      struct item_layout *layout, const char *name)
+{
+    const size_t count = count_present(r->manifest, dir, layout, name);
+
+    if (count > r->manifest->is_directory &&
+        count > count_present(r->manifest, dir, r->layout, r->file_name)) {
+        layout_unref(r->layout);
+        r->layout = layout_ref(layout);
+        mem_set_string(&r->file_name, name);
+    }
+    layout_unref(layout);
+}
+
+void base_choose_names(struct item_record *r, int dir, const char *asked)
+{
+    const struct manifest *m = r->manifest;
+    const bool is_usual = strcmp(asked, naming_usual(m)) == 0;
+
+    if (layout_own_name(r->layout) != NULL) {
+        mem_set_string(&r->file_name, layout_own_name(r->layout));
+    }
+    if (m->has_standins) {
+        try_names(r, dir, layout_original(m), is_usual ? m->true_name : asked);
+        try_names(r, dir, NULL, is_usual ? m->name : asked);
+    }
+}
+
+/* ---- By its content ----------------------------------------------------- */
+
+struct findings {
+    struct plan_top top;
+    struct map *paths; /* of the files and links that fit */
+    struct buf steps;  /* as if we had put them there */
+};
+
+/* Returns how many of its chosen files are not there. */
+static size_t find_version(struct findings *found, const struct item_record *r,
+                           const char *name)
+{
+    const struct manifest *m = r->manifest;
+    size_t missing = 0;
+
+    for (size_t i = 0; i < m->file_count + m->extra_count; i++) {
+        struct plan_step s = {.action = PLAN_ADJUST,
+                              .new = planfile_describe(r, name, i)};
+        struct storage_stamp now;
+
+        if (map_get_text(found->paths, s.new.path) == NULL &&
+            planfile_examine(&found->top, s.new.path, &s.new, STAMP_PROVEN,
+                             &now) == PLANFILE_FITS) {
+            s.new.stamp = now;
+            planfile_pack(&found->steps, &s);
+            if (!s.new.is_directory) {
+                (void)map_put_text(found->paths, s.new.path, found);
+            }
+        } else {
+            missing += i < m->file_count && choice_has(r->chosen, i);
+        }
+        planfile_close(&s.new);
+    }
+    return missing;
+}
+
+/* Is anything at or below `path` neither found nor a readable directory? */
+static bool has_other(const struct findings *found, const char *path,
+                      unsigned depth)
+{
+    int fd;
+    DIR *list;
+    const struct dirent *entry;
+    bool result = false;
+
+    if (map_get_text(found->paths, path) != NULL) {
+        return false;
+    }
+    fd = beneath_open(found->top.fd, path, O_RDONLY | O_DIRECTORY, 0);
+    list = fd < 0 || depth > MANIFEST_DEPTH_MAX ? NULL : fdopendir(fd);
+    if (list == NULL) {
+        fd_close(fd);
+        return true;
+    }
+    while (!result && (entry = readdir(list)) != NULL) {
+        char *below = mem_join(path, entry->d_name);
+
+        result = strcmp(entry->d_name, ".") != 0 &&
+                 strcmp(entry->d_name, "..") != 0 &&
+                 has_other(found, below, depth + 1);
+        free(below);
+    }
+    closedir(list);
+    return result;
+}
+
+static bool find_files(const struct base_search *s, bool is_marked,
+                       struct findings *found)
+{
+    const struct item_record *r = s->wanted;
+    struct beneath_cache cache = {0};
+    bool is_whole;
+
+    found->top = (struct plan_top){s->dir, guard_works(r->directory), &cache};
+    is_whole = find_version(found, r, r->file_name) == 0;
+    for (size_t i = 0; i < s->known_count && r->entry != ITEM_ENTER_WHOLE;
+         i++) {
+        (void)find_version(found, s->known[i], r->file_name);
+    }
+    beneath_cache_close(&cache);
+    found->top.cache = NULL;
+    return is_whole || r->entry == ITEM_ENTER_ANY ||
+           (r->entry == ITEM_ENTER_COPY &&
+            (is_marked || !has_other(found, r->file_name, 0)));
+}
+
+/* ---- By its mark -------------------------------------------------------- */
+
+static bool is_version(const struct mark *mark, const struct item_record *r)
+{
+    return memcmp(mark->version, r->manifest->hash, MARK_VERSION) == 0;
+}
+
+/* Only its content says that it is still that. */
+static struct item_record *move_to(const struct item_record *version,
+                                   const struct item_record *wanted)
+{
+    struct item_record *base = item_record_copy(version);
+
+    mem_set_string(&base->directory, wanted->directory);
+    mem_set_string(&base->file_name, wanted->file_name);
+    memcpy(base->listing.by, wanted->listing.by, sizeof base->listing.by);
+    free(base->stamps);
+    bitfield_free(base->good);
+    base->stamps = NULL;
+    base->good = NULL;
+    base->is_original = false;
+    base->is_further = wanted->is_further;
+    return base;
+}
+
+/* The selection was that of another copy. */
+static void choose_present(struct item_record *base, int dir)
+{
+    for (uint32_t i = 0; base->chosen != NULL && i < base->manifest->file_count;
+         i++) {
+        const struct planfile f = planfile_describe(base, base->file_name, i);
+        struct stat status;
+
+        if (beneath_stat(dir, f.path, &status) == 0) {
+            (void)bitfield_set(base->chosen, i);
+        }
+        planfile_close(&f);
+    }
+}
+
+static const struct item_record *find_marked(const struct base_search *s,
+                                             const struct mark *mark)
+{
+    for (size_t i = 0; i < s->known_count; i++) {
+        if (s->known[i]->complete && is_version(mark, s->known[i])) {
+            return s->known[i];
+        }
+    }
+    return is_version(mark, s->wanted) ? s->wanted : NULL;
+}
+
+struct item_record *base_empty(const struct item_record *wanted)
+{
+    struct item_record *base = move_to(wanted, wanted);
+
+    bitfield_free(base->chosen);
+    base->chosen = bitfield_new((uint32_t)base->manifest->file_count);
+    return base;
+}
+
+static int refuse(const struct item_record *r, struct err *e)
+{
+    return err_set(
+        e, r->entry == ITEM_ENTER_WHOLE ? P2P_EEXIST : P2P_EOCCUPIED,
+        r->entry == ITEM_ENTER_WHOLE
+            ? _("%s/%s exists already, and is shared as something else")
+            : _("%s/%s exists already, with other content; --adopt uses what "
+                "matches, and keeps the rest"),
+        r->directory[1] != '\0' ? r->directory : "", r->file_name);
+}
+
+int base_find(const struct base_search *s, struct item_record **out,
+              bool *is_ours, struct err *e)
+{
+    const struct item_record *r = s->wanted, *marked;
+    struct findings found = {.paths = map_new()};
+    struct mark mark, own;
+
+    item_mark(r, &own);
+    (void)mark_read(s->dir, r->file_name, &mark);
+    marked = find_marked(s, &mark);
+    *is_ours = marked != NULL ||
+               (s->replaces_any && memcmp(mark.item, own.item, MARK_ITEM) == 0);
+    buf_init(&found.steps, PACK_MAX);
+    *out = NULL;
+    if (marked != NULL && r->entry == ITEM_ENTER_COPY) {
+        *out = move_to(marked, r);
+        (*out)->is_adopted = true;
+        choose_present(*out, s->dir);
+    } else if (find_files(s, *is_ours, &found)) {
+        *out = base_empty(r);
+        (*out)->is_adopted = map_count(found.paths) > 0;
+    }
+    if (*out != NULL) {
+        item_base_save(s->db, *out);
+        plan_save_done(s->db, *out, &found.steps);
+    }
+    buf_close(&found.steps);
+    map_free(found.paths, NULL);
+    return *out != NULL ? 0 : refuse(r, e);
+}

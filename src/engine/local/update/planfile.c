@@ -1,0 +1,208 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/local/update/planfile.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "crypto/merkle.h"
+#include "engine/local/disk/beneath.h"
+#include "engine/local/disk/disk.h"
+#include "engine/local/disk/extras.h"
+#include "engine/local/disk/layout.h"
+#include "engine/local/index/pack.h"
+#include "engine/local/store/itemrecord.h"
+#include "util/fd.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+struct planfile planfile_describe(const struct item_record *r, const char *top,
+                                  size_t i)
+{
+    const struct manifest *m = r->manifest;
+    struct planfile f = {0};
+    const char *local, *target;
+
+    if (i < m->file_count) {
+        const struct manifest_file *x = &m->files[i];
+
+        f = (struct planfile){.is_executable = x->is_executable,
+                              .has_mtime = x->has_mtime,
+                              .mtime = x->mtime,
+                              .size = x->size};
+        memcpy(f.root, x->root, x->size > 0 ? sizeof f.root : 0);
+        local = layout_file(r->layout, m, i);
+    } else {
+        local = layout_extra(r->layout, m, i - m->file_count);
+        target = layout_target(r->layout, m, i - m->file_count);
+        f.is_directory = target == NULL;
+        f.link = f.own_link =
+            target != NULL ? extras_link_text(local, target) : NULL;
+    }
+    f.path = f.own_path =
+        m->is_directory ? mem_join(top, local) : mem_strdup(top);
+    return f;
+}
+
+void planfile_close(const struct planfile *f)
+{
+    free(f->own_path);
+    free(f->own_link);
+}
+
+/* ---- As bytes ----------------------------------------------------------- */
+
+static void pack_file(struct buf *out, const struct planfile *f)
+{
+    const uint64_t numbers[] = {f->is_directory,
+                                f->is_executable,
+                                f->has_mtime,
+                                (uint64_t)f->mtime,
+                                f->size,
+                                f->stamp.size,
+                                (uint64_t)f->stamp.mtime_ns,
+                                (uint64_t)f->stamp.ctime_ns,
+                                f->stamp.inode,
+                                f->stamp.device};
+
+    pack_text(out, f->path);
+    if (f->path != NULL) {
+        pack_text(out, f->link);
+        pack_bytes(out, f->root, sizeof f->root);
+        for (size_t i = 0; i < sizeof numbers / sizeof *numbers; i++) {
+            pack_number(out, numbers[i]);
+        }
+    }
+}
+
+static void unpack_file(struct unpack *u, struct planfile *f)
+{
+    const uint8_t *root;
+    size_t size;
+
+    *f = (struct planfile){.path = unpack_text(u)};
+    if (f->path == NULL) {
+        return;
+    }
+    f->link = unpack_text(u);
+    root = unpack_bytes(u, &size);
+    if (size == sizeof f->root) {
+        memcpy(f->root, root, size);
+    }
+    f->is_directory = unpack_number(u) != 0;
+    f->is_executable = unpack_number(u) != 0;
+    f->has_mtime = unpack_number(u) != 0;
+    f->mtime = (int64_t)unpack_number(u);
+    f->size = unpack_number(u);
+    f->stamp.size = unpack_number(u);
+    f->stamp.mtime_ns = (int64_t)unpack_number(u);
+    f->stamp.ctime_ns = (int64_t)unpack_number(u);
+    f->stamp.inode = unpack_number(u);
+    f->stamp.device = unpack_number(u);
+}
+
+void planfile_pack(struct buf *out, const struct plan_step *s)
+{
+    pack_number(out, s->action);
+    pack_file(out, &s->old);
+    pack_file(out, &s->new);
+    pack_text(out, s->from);
+    pack_number(out, s->file);
+    pack_number(out, s->stays);
+    pack_number(out, s->sets_date);
+    pack_number(out, s->sets_mode);
+    pack_number(out, s->replaces_any);
+}
+
+bool planfile_unpack(struct unpack *u, struct plan_step *s)
+{
+    s->action = (enum plan_action)unpack_number(u);
+    unpack_file(u, &s->old);
+    unpack_file(u, &s->new);
+    s->from = unpack_text(u);
+    s->file = (uint32_t)unpack_number(u);
+    s->stays = (uint32_t)unpack_number(u);
+    s->sets_date = unpack_number(u) != 0;
+    s->sets_mode = unpack_number(u) != 0;
+    s->replaces_any = unpack_number(u) != 0;
+    return !u->has_failed;
+}
+
+/* ---- On disk ------------------------------------------------------------ */
+
+/* A root does not depend on the piece length, so the buffer serves as one. */
+static bool has_root(int fd, const struct planfile *f)
+{
+    uint64_t count = (f->size + DISK_BUFFER - 1) / DISK_BUFFER, i;
+    merkle_hash *pieces = mem_calloc(count, sizeof *pieces);
+    merkle_hash leaves[DISK_BUFFER / MERKLE_BLOCK], root;
+    uint8_t *data = disk_scratch();
+
+    for (i = 0; i < count; i++) {
+        uint64_t left = f->size - i * DISK_BUFFER;
+        uint32_t size = left < DISK_BUFFER ? (uint32_t)left : DISK_BUFFER;
+
+        if (fd_pread_all(fd, data, size, i * DISK_BUFFER) < 0) {
+            break;
+        }
+        sha256_leaves(data, size, leaves);
+        merkle_piece_root(leaves, (size + MERKLE_BLOCK - 1) / MERKLE_BLOCK,
+                          f->size, DISK_BUFFER, pieces[i]);
+    }
+    merkle_file_root(pieces, count, f->size, DISK_BUFFER, root);
+    free(pieces);
+    return i == count && memcmp(root, f->root, sizeof root) == 0;
+}
+
+/* A file that cannot be read, or changes meanwhile, is not ours. */
+static bool has_content(int dir, const char *path, const struct planfile *f,
+                        const struct storage_stamp *before)
+{
+    struct storage_stamp after = {0};
+    struct stat status;
+    int fd = beneath_open_file(dir, path, O_RDONLY, &status);
+
+    if (fd >= 0 && (f->size == 0 || has_root(fd, f)) &&
+        beneath_stat(dir, path, &status) == 0) {
+        storage_make_stamp(&status, &after);
+    }
+    fd_close(fd);
+    return storage_stamp_equal(before, &after);
+}
+
+int planfile_examine(const struct plan_top *top, const char *path,
+                     const struct planfile *f, enum storage_likeness enough,
+                     struct storage_stamp *now)
+{
+    enum storage_likeness likeness;
+    struct stat status;
+    bool fits;
+
+    *now = (struct storage_stamp){0};
+    if (beneath_stat_next(top->cache, top->fd, path, &status) < 0) {
+        return errno == ENOENT || errno == ENOTDIR || errno == ELOOP
+                   ? PLANFILE_ABSENT
+                   : -1;
+    }
+    if (f->link != NULL || f->is_directory) {
+        fits = f->is_directory ? S_ISDIR(status.st_mode)
+                               : extras_is_link(top->fd, path, f->link);
+        return fits ? PLANFILE_FITS : PLANFILE_OTHER;
+    }
+    if (!S_ISREG(status.st_mode) || (uint64_t)status.st_size != f->size) {
+        return PLANFILE_OTHER;
+    }
+    storage_make_stamp(&status, now);
+    now->ctime_ns = top->has_ctimes ? now->ctime_ns : 0;
+    likeness = storage_stamp_compare(&f->stamp, now);
+    if (enough == STAMP_CHANGED ? storage_stamp_equal(&f->stamp, now)
+                                : likeness >= enough) {
+        now->ctime_ns = likeness == STAMP_ASSUMED ? 0 : now->ctime_ns;
+        return PLANFILE_FITS;
+    }
+    return has_content(top->fd, path, f, now) ? PLANFILE_FITS : PLANFILE_OTHER;
+}

@@ -1,0 +1,357 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/local/update/siblings.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/local/disk/disk.h"
+#include "engine/local/index/index.h"
+#include "engine/local/index/pack.h"
+#include "engine/local/store/choice.h"
+#include "engine/local/store/item.h"
+#include "engine/local/update/diff.h"
+#include "engine/local/update/planfile.h"
+#include "engine/local/update/storage_update.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+enum {
+    BUCKETS = 1 << 16,
+    TRIES = 8, /* for one root */
+    /* Reading is paid from a credit, so that its cost does not grow with the
+     * rows. The unit is one file of a manifest; a wanted block earns one. */
+    FIRST_CREDIT = 1 << 15,
+    ITEM_COST = 16,
+    FOLDER_CLASSES = 32, /* by log2 of the cost; they stand in for a size */
+};
+
+/* A row that is not read yet, by size; or a file of one, by root. */
+struct sibling {
+    struct sibling *next;
+    uint64_t key;
+    uint8_t hash[INDEX_HASH];
+    char path[]; /* "" or "/...", behind the row's file name */
+};
+
+struct siblings {
+    struct index *index;
+    siblings_judge judge;
+    void *arg;
+    struct sibling **buckets; /* NULL until a download needs them */
+    uint64_t secret[2], credit;
+    size_t count, stale; /* entries; at most so many are of removed rows */
+    unsigned searches;   /* under way */
+};
+
+struct sibling_search {
+    struct siblings *s;
+    uint64_t secret[2]; /* of the group */
+    const struct manifest_file **files;
+    size_t file_count;
+    struct sibling *unread, *read;
+    struct disk_port *port;
+    struct profiledb *db;
+    struct item_record *record;
+    struct filejob_wish wish;
+    filejob_opened_cb cb;
+    void *arg;
+};
+
+/* ---- The table ---------------------------------------------------------- */
+
+static void group_secret(const struct siblings *s, const char *group_id,
+                         uint64_t out[2])
+{
+    out[0] = siphash(s->secret, (const uint8_t *)group_id, strlen(group_id));
+    out[1] = s->secret[1];
+}
+
+static uint64_t size_key(const uint64_t secret[2], uint64_t size)
+{
+    return siphash(secret, (const uint8_t *)&size, sizeof size);
+}
+
+static uint64_t cost_of(const struct index_row *row)
+{
+    return ITEM_COST + (uint64_t)row->files + row->piece_count / 8;
+}
+
+static void push(struct sibling **list, uint64_t key, const uint8_t *hash,
+                 const char *path)
+{
+    const size_t size = strlen(path) + 1;
+    struct sibling *n = mem_alloc(sizeof *n + size);
+
+    n->next = *list;
+    n->key = key;
+    memcpy(n->hash, hash, INDEX_HASH);
+    memcpy(n->path, path, size);
+    *list = n;
+}
+
+static void move_first(struct sibling **from, struct sibling **to)
+{
+    struct sibling *n = *from;
+
+    *from = n->next;
+    n->next = *to;
+    *to = n;
+}
+
+static void free_list(struct sibling *n)
+{
+    for (struct sibling *next; n != NULL; n = next) {
+        next = n->next;
+        free(n);
+    }
+}
+
+static void clear(struct siblings *s)
+{
+    for (size_t i = 0; s->buckets != NULL && i < BUCKETS; i++) {
+        free_list(s->buckets[i]);
+    }
+    free(s->buckets);
+    s->buckets = NULL;
+    s->count = s->stale = 0;
+    index_unobserve(s->index, s);
+}
+
+static bool is_useful(const struct index_row *row)
+{
+    return row->state >= INDEX_COMPLETE && row->size > MANIFEST_BLOCK;
+}
+
+static void add_row(struct siblings *s, struct index_row *row)
+{
+    uint64_t secret[2], key;
+
+    group_secret(s, row->group_id, secret);
+    key = size_key(secret, row->is_directory
+                               ? 63 - (uint64_t)__builtin_clzll(cost_of(row))
+                               : row->size);
+    push(&s->buckets[key % BUCKETS], key, row->hash, "");
+    row->is_sibling = true;
+    s->count++;
+}
+
+static void on_row(void *siblings, const struct index_row *row, bool is_removed)
+{
+    struct siblings *s = siblings;
+
+    if (is_removed && row->is_sibling) {
+        s->stale += 1 + (size_t)row->files;
+    } else if (!is_removed && !row->is_sibling && is_useful(row)) {
+        add_row(s, index_get(s->index, row->hash));
+    }
+}
+
+/* Anew when half of it may be stale. */
+static void prepare(struct siblings *s)
+{
+    struct index_row *row;
+    size_t cursor = 0;
+
+    if (s->searches == 0 && s->stale > s->count / 2 + FIRST_CREDIT) {
+        clear(s);
+    }
+    if (s->buckets == NULL) {
+        s->buckets = mem_calloc(BUCKETS, sizeof(struct sibling *));
+        while ((row = index_next(s->index, NULL, &cursor)) != NULL) {
+            row->is_sibling = false;
+            on_row(s, row, false);
+        }
+        index_observe(s->index, on_row, s);
+    }
+}
+
+struct siblings *siblings_new(struct index *x, siblings_judge judge, void *arg)
+{
+    struct siblings s = {x, judge, arg, .credit = FIRST_CREDIT};
+
+    siphash_secret(s.secret);
+    return mem_dup(&s, sizeof s);
+}
+
+void siblings_free(struct siblings *s)
+{
+    if (s != NULL) {
+        clear(s);
+        free(s);
+    }
+}
+
+/* ---- A search ----------------------------------------------------------- */
+
+/* An update looks only for what its previous version lacks. */
+static void choose_files(struct sibling_search *k)
+{
+    const struct item_record *r = k->record, *old = k->wish.previous;
+    struct diff *d =
+        old != NULL && old->complete && !item_is_one_version(old, r)
+            ? diff_new(old->manifest, r->manifest)
+            : NULL;
+
+    k->files =
+        mem_calloc(r->manifest->file_count + 1, sizeof(struct manifest_file *));
+    for (uint32_t i = 0; i < r->manifest->file_count; i++) {
+        const struct manifest_file *f = &r->manifest->files[i];
+
+        if (f->size > MANIFEST_BLOCK && choice_has(r->chosen, i) &&
+            (d == NULL || d->new_files[i].content == DIFF_NONE)) {
+            k->files[k->file_count++] = f;
+            k->s->credit += f->size / MANIFEST_BLOCK;
+        }
+    }
+    diff_free(d);
+}
+
+static void take_unread(struct sibling_search *k, uint64_t size)
+{
+    struct siblings *s = k->s;
+    const uint64_t key = size_key(k->secret, size);
+    struct sibling **at = &s->buckets[key % BUCKETS];
+
+    while (*at != NULL) {
+        const struct index_row *row =
+            (*at)->key == key ? index_get(s->index, (*at)->hash) : NULL;
+        const uint64_t cost = row != NULL ? cost_of(row) : 0;
+
+        if ((*at)->key != key ||
+            (row != NULL &&
+             index_is_at(row, k->record->directory, k->record->file_name))) {
+            at = &(*at)->next;
+        } else if (cost <= s->credit) {
+            s->credit -= cost;
+            s->count--;
+            move_first(at, &k->unread);
+        } else {
+            return;
+        }
+    }
+}
+
+static void read_work(void *search)
+{
+    struct sibling_search *k = search;
+
+    for (const struct sibling *n = k->unread; n != NULL; n = n->next) {
+        struct item_record *r;
+
+        if (disk_is_ending() || item_load(k->db, n->hash, &r, NULL) < 0) {
+            continue;
+        }
+        for (uint32_t i = 0; i < r->manifest->file_count; i++) {
+            const struct planfile f = planfile_describe(r, r->file_name, i);
+
+            if (f.size > MANIFEST_BLOCK) {
+                push(&k->read, siphash(k->secret, f.root, sizeof f.root),
+                     n->hash, f.path + strlen(r->file_name));
+            }
+            planfile_close(&f);
+        }
+        item_record_free(r);
+    }
+}
+
+/* `judged` keeps the rows that have passed. */
+static void find_file(struct sibling_search *k, const struct manifest_file *f,
+                      struct map *judged)
+{
+    const struct siblings *s = k->s;
+    const uint64_t key = siphash(k->secret, f->root, sizeof f->root);
+    int tries = TRIES;
+
+    for (const struct sibling *n = s->buckets[key % BUCKETS];
+         n != NULL && tries > 0; n = n->next) {
+        struct index_row *row =
+            n->key == key ? index_get(s->index, n->hash) : NULL;
+
+        tries -= row != NULL;
+        if (row != NULL && (map_get(judged, n->hash, INDEX_HASH) != NULL ||
+                            s->judge(s->arg, row, k->record))) {
+            char *path = mem_printf("%s%s", row->file_name, n->path);
+
+            (void)map_put(judged, n->hash, INDEX_HASH, row);
+            pack_bytes(&k->wish.siblings, f->root, sizeof f->root);
+            pack_text(&k->wish.siblings, row->directory);
+            pack_text(&k->wish.siblings, path);
+            free(path);
+        }
+    }
+}
+
+static void search_free(struct sibling_search *k)
+{
+    free_list(k->unread);
+    free_list(k->read);
+    free(k->files);
+    free(k);
+}
+
+static void search_drop(void *search)
+{
+    struct sibling_search *k = search;
+
+    item_record_free(k->record);
+    filejob_wish_close(&k->wish);
+    search_free(k);
+}
+
+static void search_done(void *search)
+{
+    struct sibling_search *k = search;
+    struct map *judged = map_new();
+
+    k->s->searches--;
+    for (; k->read != NULL; k->s->count++) {
+        move_first(&k->read, &k->s->buckets[k->read->key % BUCKETS]);
+    }
+    buf_init(&k->wish.siblings, PACK_MAX);
+    for (size_t i = 0; i < k->file_count; i++) {
+        find_file(k, k->files[i], judged);
+    }
+    map_free(judged, NULL);
+    filejob_open_download(k->port, k->db, k->record, &k->wish,
+                          storage_update_open, k->cb, k->arg);
+    search_free(k);
+}
+
+void siblings_open_download(struct siblings *s, struct disk_port *port,
+                            struct profiledb *db, struct item_record *r,
+                            const struct filejob_wish *w, filejob_opened_cb cb,
+                            void *arg)
+{
+    struct sibling_search *k;
+
+    if (s == NULL || r->manifest->size <= MANIFEST_BLOCK) {
+        filejob_open_download(port, db, r, w, storage_update_open, cb, arg);
+        return;
+    }
+    k = mem_alloc(sizeof *k);
+    *k = (struct sibling_search){
+        s, .port = port, .db = db, .record = r, .wish = *w, cb, arg};
+    choose_files(k);
+    if (k->file_count > 0) {
+        prepare(s);
+        group_secret(s, r->listing.group, k->secret);
+        for (size_t i = 0; i < k->file_count + FOLDER_CLASSES; i++) {
+            take_unread(k, i < k->file_count ? k->files[i]->size
+                                             : i - k->file_count);
+        }
+    }
+    /* An earlier search may be reading what this one needs. */
+    if (s->searches++ > 0 ? k->file_count == 0 : k->unread == NULL) {
+        search_done(k);
+        return;
+    }
+    disk_submit(port, &(struct disk_job){.work = read_work,
+                                         .done = search_done,
+                                         .drop = search_drop,
+                                         .arg = k,
+                                         .lane = s,
+                                         .class = DISK_NORMAL});
+}

@@ -1,0 +1,436 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/local/update/storage_update.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/local/disk/beneath.h"
+#include "engine/local/disk/layout.h"
+#include "engine/local/disk/mark.h"
+#include "engine/local/disk/naming.h"
+#include "engine/local/disk/staging.h"
+#include "engine/local/store/choice.h"
+#include "engine/local/store/filejob.h"
+#include "engine/local/store/item.h"
+#include "engine/local/store/item_base.h"
+#include "engine/local/store/storage.h"
+#include "engine/local/store/storage_files.h"
+#include "engine/local/update/apply.h"
+#include "engine/local/update/base.h"
+#include "engine/local/update/diff.h"
+#include "engine/local/update/plan.h"
+#include "engine/local/update/sources.h"
+#include "engine/local/update/storage_update_internal.h"
+#include "util/bitfield.h"
+#include "util/err.h"
+#include "util/fd.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+/* One opening. */
+struct opener {
+    struct profiledb *db;
+    struct item_record *r;
+    struct filejob_wish *w;
+    struct err *e;
+    int dir;
+    struct stat there;          /* what has its name */
+    bool is_new;                /* no row was about this version */
+    struct item_record **known; /* the item's other copies */
+    size_t known_count;
+    bool has_main; /* one of them has a row, and is at its place */
+    struct item_record *base;
+    bool was_further; /* this one, when it was last complete */
+    bool knows_newer;
+    bool is_found, is_sure; /* of the base */
+    struct apply_result survey;
+};
+
+/* ---- The choice --------------------------------------------------------- */
+
+/* Was all wanted in the nearest directory above `path` that `old` has? */
+static bool is_in_choice(const struct manifest *old,
+                         const struct bitfield *wanted, const char *path)
+{
+    for (size_t length = strlen(path); length-- > 0;) {
+        size_t first, count = path[length] == '/'
+                                  ? choice_find(old, path, length, &first)
+                                  : 0;
+
+        if (count > 0) {
+            return bitfield_count_range(wanted, (uint32_t)first,
+                                        (uint32_t)(first + count)) == count;
+        }
+    }
+    return false;
+}
+
+static bool was_wanted(const struct bitfield *wanted, uint32_t file)
+{
+    return file != DIFF_NONE && bitfield_test(wanted, file);
+}
+
+/* Choices add up, as they do for one version. */
+static void inherit_choice(struct item_record *r, const struct item_record *old)
+{
+    const struct bitfield *wanted = old->chosen;
+    struct diff *d;
+
+    if (wanted == NULL || bitfield_is_full(wanted) ||
+        !r->manifest->is_directory) {
+        bitfield_free(r->chosen);
+        r->chosen = NULL;
+        return;
+    }
+    if (r->chosen == NULL) {
+        r->chosen = bitfield_new((uint32_t)r->manifest->file_count);
+    }
+    d = diff_new(old->manifest, r->manifest);
+    for (uint32_t i = 0; i < r->manifest->file_count; i++) {
+        const struct diff_file *f = &d->new_files[i];
+
+        if (was_wanted(wanted, f->at_path) || was_wanted(wanted, f->content) ||
+            is_in_choice(old->manifest, wanted, r->manifest->files[i].path)) {
+            (void)bitfield_set(r->chosen, i);
+        }
+    }
+    diff_free(d);
+}
+
+/* Files that the user has deleted, and does not ask for now, leave the choice.
+ */
+static void drop_deleted(struct item_record *r, struct bitfield *missing,
+                         const struct bitfield *asked)
+{
+    for (uint32_t i = bitfield_next_missing(asked, missing, 0);
+         i != BITFIELD_NONE; i = bitfield_next_missing(asked, missing, i + 1)) {
+        if (r->chosen == NULL) {
+            r->chosen = bitfield_new(bitfield_size(missing));
+            bitfield_set_all(r->chosen);
+        }
+        bitfield_clear(r->chosen, i);
+        bitfield_clear(missing, i);
+    }
+}
+
+/* ---- The base ----------------------------------------------------------- */
+
+/* Only its author's later version changes a copy. */
+static bool may_replace(const struct opener *o, const struct item_record *old)
+{
+    return item_is_one_version(old, o->r) ||
+           (o->w->is_by_author && old->listing.serial < o->r->listing.serial);
+}
+
+static void add_known(void *opener, struct item_record *r)
+{
+    struct opener *o = opener;
+
+    if (!may_replace(o, r)) {
+        o->knows_newer = true;
+        item_record_free(r);
+        return;
+    }
+    o->known =
+        mem_resize(o->known, o->known_count + 1, sizeof(struct item_record *));
+    o->known[o->known_count++] = r;
+}
+
+/* Leaves those in w->others whose place is missing. */
+static void load_known(struct opener *o)
+{
+    size_t missing = 0;
+
+    for (size_t i = 0; i < o->w->other_count; i++) {
+        struct item_record *r;
+
+        if (item_load(o->db, o->w->others[i], &r, NULL) < 0) {
+            continue;
+        }
+        if (!r->is_original && place_look(o->db, r->directory, r->file_name,
+                                          r->staging, NULL) == PLACE_MISSING) {
+            memmove(o->w->others[missing++], o->w->others[i], MANIFEST_HASH);
+        } else {
+            o->has_main |= !r->is_original && !r->is_further;
+        }
+        add_known(o, r);
+    }
+    o->w->other_count = missing;
+    item_base_each(o->db, o->r, add_known, o);
+}
+
+static int survey(struct opener *o)
+{
+    const struct item_record *previous = o->w->previous;
+    const struct item_record *old = previous != NULL ? previous : o->base;
+    const struct apply_task task = {o->db, o->base, o->r, o->is_sure};
+
+    if (old != NULL && !item_is_one_version(old, o->r) &&
+        (old == previous || old->complete)) {
+        inherit_choice(o->r, old);
+    } else if (old != NULL && old != previous && old->complete &&
+               o->r->chosen != NULL) {
+        if (old->chosen != NULL) {
+            choice_add(o->r->chosen, old->chosen);
+        } else {
+            bitfield_set_all(o->r->chosen);
+        }
+    }
+    return o->base != NULL ? apply_survey(&task, &o->survey, o->e) : 0;
+}
+
+/* A row vouches for its place, but `follow` enters no directory that has taken
+ * the place of a folder. An editor drops the mark of a single file. */
+static bool is_sure_of(const struct opener *o, const struct item_record *base)
+{
+    const bool is_folder = base->manifest->is_directory;
+
+    if (o->w->previous == NULL) {
+        return base->is_further && !is_folder && S_ISREG(o->there.st_mode);
+    }
+    return !is_folder ||
+           (base->complete ? o->r->mode != ITEM_FOLLOW : base->is_adopted);
+}
+
+/* As when two disks take turns, or an older backup was put back. */
+static bool is_other_version(const struct opener *o)
+{
+    static const uint8_t unfinished[MARK_VERSION];
+    struct mark found, own;
+
+    item_mark(o->base, &own);
+    return o->base->complete && !o->base->is_original &&
+           mark_read(o->dir, o->r->file_name, &found) &&
+           memcmp(found.item, own.item, MARK_ITEM) == 0 &&
+           memcmp(found.version, own.version, MARK_VERSION) != 0 &&
+           memcmp(found.version, unfinished, MARK_VERSION) != 0 &&
+           (o->w->previous == NULL ||
+            (o->w->previous->complete && o->base->manifest->is_directory));
+}
+
+/* 0 also when it has none, or something else lies there now. */
+static int try_stored_base(struct opener *o, bool is_absent)
+{
+    struct item_record *previous = o->w->previous;
+    uint8_t key[ITEM_COPY_KEY];
+    int rv = 0;
+
+    item_copy_key(o->r, key);
+    if (previous != NULL && previous->complete) {
+        o->base = item_record_copy(previous);
+    } else if ((rv = item_base_load(o->db, key, &o->base)) < 0) {
+        return rv == P2P_ENOENT
+                   ? 0
+                   : err_set(o->e, rv, _("cannot read %s"), "profile.db");
+    }
+    o->was_further = o->base->is_further && o->r->entry == ITEM_ENTER_COPY;
+    if ((o->r->entry != ITEM_ENTER_COPY && !is_absent) || is_other_version(o) ||
+        (previous == NULL && (is_absent || !may_replace(o, o->base)))) {
+        rv = plan_resume(o->db, o->base, o->e);
+        if (rv == 0 && is_absent) {
+            item_base_drop(o->db, o->base);
+        }
+    } else {
+        o->is_sure = is_sure_of(o, o->base);
+        rv = survey(o);
+        if (rv != P2P_EOCCUPIED || previous != NULL) {
+            return rv;
+        }
+        rv = 0;
+    }
+    add_known(o, o->base);
+    o->base = NULL;
+    if (previous != NULL) {
+        previous->complete = false; /* so that it does not become the base */
+    }
+    return rv;
+}
+
+static int search_base(struct opener *o)
+{
+    const struct base_search search = {
+        o->db,    o->r,           o->dir,
+        o->known, o->known_count, o->w->is_by_author && !o->knows_newer};
+    bool is_ours;
+    int rv = base_find(&search, &o->base, &is_ours, o->e);
+
+    if (rv < 0) {
+        return rv;
+    }
+    o->is_found = o->is_sure = true;
+    o->r->is_original |= o->r->entry == ITEM_ENTER_WHOLE && !is_ours;
+    if (is_ours && !o->is_new) { /* a kill came right after the rename */
+        o->base->is_adopted = o->r->is_adopted;
+    }
+    return survey(o);
+}
+
+static int find_base(struct opener *o)
+{
+    const bool is_absent = beneath_stat(o->dir, o->r->file_name, &o->there) < 0;
+    int rv = try_stored_base(o, is_absent);
+
+    if (rv == 0 && o->base == NULL) {
+        rv = is_absent ? survey(o) : search_base(o);
+    }
+    if (rv == 0 && o->base != NULL) {
+        o->r->is_adopted =
+            o->base->is_adopted || (o->w->previous == NULL && !o->is_found);
+    }
+    if (o->w->previous == NULL) { /* so far it says that its place was named */
+        o->r->is_further &= o->has_main || o->was_further;
+    }
+    o->r->entry = ITEM_ENTER_COPY; /* of the next opening */
+    if (!o->is_found || o->r->is_further) {
+        o->w->other_count = 0; /* none has moved here */
+    }
+    return rv;
+}
+
+/* ---- Opening ------------------------------------------------------------ */
+
+static int open_directory(struct opener *o)
+{
+    struct item_record *r = o->r;
+    const struct item_record *previous = o->w->previous;
+    char *asked = mem_strdup(r->file_name);
+    int rv =
+        layout_is_name(asked)
+            ? 0
+            : err_set(o->e, P2P_EINVAL, _("this cannot be the name of a file"));
+
+    if (rv == 0 && o->is_new) {
+        layout_unref(r->layout);
+        r->layout = NULL;
+        rv = naming_choose_in(r->manifest, r->directory, asked, &r->layout,
+                              o->e);
+    }
+    rv = rv == 0 && previous == NULL
+             ? storage_make_directory(r->directory, o->e)
+             : rv;
+    o->dir = rv < 0 ? -1 : open(r->directory, O_PATH | O_DIRECTORY | O_CLOEXEC);
+    if (rv == 0 && o->dir < 0) {
+        rv = err_set_errno(o->e, errno, _("cannot open %s"), r->directory);
+    }
+    if (rv == 0 && previous == NULL) {
+        base_choose_names(r, o->dir, asked);
+    }
+    free(r->staging);
+    r->staging = previous != NULL && previous->staging != NULL
+                     ? mem_strdup(previous->staging)
+                     : staging_name(r->file_name, r->listing.group,
+                                    r->listing.by, r->name);
+    free(asked);
+    return rv;
+}
+
+static bool has_staging(const struct storage *s, int dir)
+{
+    struct stat status;
+
+    return beneath_stat(dir, s->part, &status) == 0 &&
+           (s->m->is_directory
+                ? S_ISDIR(status.st_mode)
+                : S_ISREG(status.st_mode) && status.st_nlink == 1);
+}
+
+static struct storage *make_storage(struct opener *o)
+{
+    const struct item_record *r = o->r;
+    struct storage *s = storage_new(ITEM_SITE(r));
+    const struct storage_update u = {.db = o->db,
+                                     .wanted = item_record_copy(r),
+                                     .base = o->base,
+                                     .is_sure = o->is_sure};
+
+    s->ops = &storage_update_ops;
+    s->update = mem_dup(&u, sizeof u);
+    s->has_base = o->base != NULL;
+    s->is_update = s->has_base && !item_is_one_version(o->base, r);
+    s->may_clone = r->mode < ITEM_REPAIR; /* or it shares the bad extents */
+    item_mark(r, &s->mark);
+    s->was_begun = has_staging(s, o->dir);
+    s->chosen = bitfield_new((uint32_t)r->manifest->file_count);
+    s->placed = bitfield_new((uint32_t)r->manifest->file_count);
+    s->skipped = bitfield_new(r->manifest->piece_count);
+    s->stamps = mem_calloc(r->manifest->file_count + 1, sizeof *s->stamps);
+    s->wanted_bytes = 0;
+    if (s->has_base) {
+        storage_update_take(s, &o->survey);
+    }
+    if (o->is_found) { /* whoever made them may not have synced */
+        bitfield_copy(s->dirty, s->placed);
+    }
+    for (uint32_t i = 0; i < r->manifest->file_count; i++) {
+        if (choice_has(s->has_base ? o->survey.missing : r->chosen, i)) {
+            (void)bitfield_set(s->chosen, i);
+            s->wanted_bytes += s->m->files[i].size;
+        } else {
+            choice_put_pieces(&s->m->files[i], s->skipped, true);
+        }
+    }
+    choice_add(s->chosen, s->placed);
+    return s;
+}
+
+/* What the user has stopped gives nothing that he has not asked for. */
+static void find_sources(const struct opener *o, struct storage *s)
+{
+    const struct item_record **copies =
+        mem_calloc(o->known_count + 1, sizeof(const struct item_record *));
+    size_t count = 0;
+
+    for (size_t i = 0; i < o->known_count; i++) {
+        if (item_is_one_version(o->known[i], o->r)) {
+            copies[count++] = o->known[i];
+        }
+    }
+    if (o->base != NULL) {
+        copies[count++] = o->base;
+    }
+    for (size_t i = 0; i < o->known_count; i++) {
+        const struct item_record *r = o->known[i];
+
+        if (!item_is_one_version(r, o->r) && r->wish == ITEM_RUN) {
+            copies[count++] = r;
+        }
+    }
+    sources_find(s, o->dir, o->db, o->r, o->w, copies, count);
+    free(copies);
+}
+
+int storage_update_open(struct profiledb *db, struct item_record *r,
+                        struct filejob_wish *w, struct storage **out,
+                        struct err *e)
+{
+    struct opener o = {.db = db, .r = r, .w = w, .e = e};
+    int rv;
+
+    o.is_new = w->previous == NULL || !item_is_one_version(w->previous, r);
+    rv = open_directory(&o);
+    if (rv == 0) {
+        load_known(&o);
+        rv = find_base(&o);
+    }
+    if (rv == 0 && w->asked != NULL && o.base != NULL) {
+        drop_deleted(r, o.survey.missing, w->asked);
+    }
+    if (rv == 0) {
+        *out = make_storage(&o);
+        find_sources(&o, *out);
+    } else {
+        item_record_free(o.base);
+    }
+    while (o.known_count > 0) {
+        item_record_free(o.known[--o.known_count]);
+    }
+    free(o.known);
+    apply_result_free(&o.survey);
+    fd_close(o.dir);
+    return rv;
+}

@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: MIT */
+/* storage_update_internal: what the files of storage_update.h share. */
+#ifndef P2P_ENGINE_STORAGE_UPDATE_INTERNAL_H
+#define P2P_ENGINE_STORAGE_UPDATE_INTERNAL_H
+
+#include <stdbool.h>
+
+#include "engine/local/store/storage_files.h"
+
+struct apply_result;
+
+struct storage_update {
+    struct profiledb *db;
+    struct item_record *wanted, *base; /* the latter: NULL for nothing */
+    char *notice;                      /* these two under the storage's lock */
+    unsigned trashed;
+    unsigned rescues; /* under its claim_lock */
+    uint64_t changes; /* of the profile, with its row */
+    bool is_sure;     /* as in struct apply_task */
+    bool is_done;
+};
+
+extern const struct storage_ops storage_update_ops;
+
+/* Note which files are in place, and what is to be told. */
+void storage_update_take(struct storage *s, const struct apply_result *result);
+
+#endif /* P2P_ENGINE_STORAGE_UPDATE_INTERNAL_H */

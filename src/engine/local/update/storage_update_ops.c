@@ -1,0 +1,250 @@
+/* SPDX-License-Identifier: MIT */
+/* storage_update_ops: what the storage of a download does with its staging and
+ * its base once it is open; declared in storage_update.h. */
+#include "config.h"
+
+#include "engine/local/update/storage_update.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "crypto/merkle.h"
+#include "crypto/sha256.h"
+#include "engine/local/disk/attributes.h"
+#include "engine/local/disk/filecache.h"
+#include "engine/local/index/profiledb.h"
+#include "engine/local/store/choice.h"
+#include "engine/local/store/item.h"
+#include "engine/local/store/item_base.h"
+#include "engine/local/store/storage.h"
+#include "engine/local/store/storage_files.h"
+#include "engine/local/store/storage_room.h"
+#include "engine/local/update/apply.h"
+#include "engine/local/update/base.h"
+#include "engine/local/update/leftovers.h"
+#include "engine/local/update/storage_update_internal.h"
+#include "util/bitfield.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+enum { RESCUES_MAX = 5 /* then somebody writes to it all the time */ };
+
+void storage_update_take(struct storage *s, const struct apply_result *result)
+{
+    struct storage_update *u = s->update;
+
+    pthread_mutex_lock(&s->lock);
+    for (uint32_t i = 0; i < s->m->file_count; i++) {
+        if (bitfield_test(result->in_place, i)) {
+            s->stamps[i] = result->stamps[i];
+            (void)bitfield_set(s->placed, i);
+        } else if (u->is_done || bitfield_test(s->placed, i)) {
+            s->stamps[i] =
+                u->is_done ? result->stamps[i] : (struct storage_stamp){0};
+            bitfield_clear(s->placed, i);
+        }
+    }
+    if (result->notice != NULL) {
+        mem_set_string(&u->notice, result->notice);
+    }
+    u->trashed += result->trashed;
+    pthread_mutex_unlock(&s->lock);
+}
+
+static int stage(struct storage *s, int dir,
+                 const struct item_record *overtaken, struct err *e)
+{
+    struct storage_update *u = s->update;
+    struct bitfield *needed = choice_copy(s->chosen);
+    bool is_needed;
+    int rv;
+
+    u->changes = profiledb_changes(u->db);
+    bitfield_subtract(needed, s->placed);
+    is_needed = bitfield_count(needed) > 0 || !s->has_base;
+    u->trashed += leftovers_clear(u->db, u->wanted, dir, overtaken,
+                                  is_needed ? needed : NULL);
+    bitfield_free(needed);
+    if (!is_needed) {
+        return 0;
+    }
+    rv = storage_stage(s, dir, e);
+    if (rv == 0 && s->has_base &&
+        (s->m->is_directory || access(s->path, F_OK) == 0)) {
+        attributes_make_private(dir, s->part); /* the copy may be */
+    }
+    return rv == 0 ? storage_check_size(s, dir, e) : rv;
+}
+
+static int apply_to_base(struct storage *s, struct err *e)
+{
+    struct storage_update *u = s->update;
+    const struct apply_task task = {u->db, u->base, u->wanted, u->is_sure};
+    struct storage_stamp *built = storage_expected(s);
+    struct apply_result result = {0};
+    int rv;
+
+    for (size_t i = 0; i < s->m->file_count; i++) {
+        if (!storage_is_pending(s, i)) {
+            built[i] = (struct storage_stamp){0};
+        }
+    }
+    filecache_forget(s); /* open for writing */
+    rv = apply_update(&task, built, &result, e);
+    if (rv == 0) {
+        u->is_done = bitfield_count(result.missing) == 0;
+        storage_update_take(s, &result);
+    }
+    filecache_forget(s);
+    apply_result_free(&result);
+    free(built);
+    return rv;
+}
+
+static int apply(struct storage *s, struct err *e)
+{
+    struct storage_update *u = s->update;
+    struct stat status;
+
+    if (u->base == NULL && bitfield_is_full(s->chosen)) {
+        if (profiledb_durable(u->db) <
+            u->changes) { /* or a kill would leave it as somebody's own */
+            (void)profiledb_flush(u->db, NULL);
+        }
+        return 1;
+    }
+    if (u->base == NULL && lstat(s->path, &status) == 0) {
+        return err_set(e, P2P_EEXIST, _("%s exists already"), s->path);
+    }
+    if (u->base == NULL) { /* the plan commits it */
+        u->base = base_empty(u->wanted);
+        item_base_save(u->db, u->base);
+    }
+    return apply_to_base(s, e);
+}
+
+/* A block of zeros is one that was never written. */
+static bool has_gap(uint8_t (*leaves)[32], uint32_t length)
+{
+    static const uint8_t zeros[MERKLE_BLOCK];
+    uint32_t last = (length - 1) / MERKLE_BLOCK;
+    uint8_t empty[32] = {0};
+
+    for (uint32_t i = 0; i <= last; i++) {
+        if (i == 0 || i == last) {
+            sha256_digest(zeros,
+                          i < last ? MERKLE_BLOCK : length - i * MERKLE_BLOCK,
+                          empty);
+        }
+        if (memcmp(leaves[i], empty, sizeof empty) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A kill within a write of ours leaves no sign either, but then each piece is
+ * verified or unfinished. */
+static bool has_foreign_piece(struct storage *s, const struct manifest_file *f)
+{
+    uint8_t(*leaves)[32] =
+        mem_calloc(s->m->piece_length / MERKLE_BLOCK, sizeof *leaves);
+    bool fits = true;
+
+    for (uint32_t i = 0; i < f->piece_count && fits; i++) {
+        uint64_t offset;
+        uint32_t length;
+
+        (void)manifest_piece(s->m, f->first_piece + i, &offset, &length);
+        fits =
+            storage_hash_piece(s, f->first_piece + i, leaves, &fits, NULL) ==
+                0 &&
+            (fits || (bitfield_test(s->assumed, (uint32_t)(f - s->m->files)) &&
+                      has_gap(leaves, length)));
+    }
+    free(leaves);
+    return !fits;
+}
+
+static int rescue(struct storage *s, size_t file, uint64_t size)
+{
+    const struct manifest_file *f = &s->m->files[file];
+    struct storage_update *u = s->update;
+    char *path;
+    int rv;
+
+    if (size == f->size && !has_foreign_piece(s, f)) {
+        return 0;
+    }
+    if (++u->rescues % (RESCUES_MAX + s->m->file_count) == 0) {
+        errno = EBUSY;
+        return -1;
+    }
+    path = storage_relative_path(s, file);
+    rv = leftovers_rescue(u->db, u->wanted, path);
+    free(path);
+    pthread_mutex_lock(&s->lock);
+    u->trashed += rv == 0;
+    pthread_mutex_unlock(&s->lock);
+    return rv;
+}
+
+static void free_update(struct storage *s)
+{
+    item_record_free(s->update->wanted);
+    item_record_free(s->update->base);
+    free(s->update->notice);
+    free(s->update);
+}
+
+const struct storage_ops storage_update_ops = {stage, apply, rescue,
+                                               free_update};
+
+bool storage_update_is_done(const struct storage *s)
+{
+    return s->update == NULL || s->update->is_done ||
+           (storage_is_complete(s) && s->update->base == NULL);
+}
+
+bool storage_update_has_base(const struct storage *s)
+{
+    return s->update != NULL && s->update->base != NULL;
+}
+
+char *storage_update_take_notice(struct storage *s)
+{
+    struct storage_update *u = s->update;
+    char *notice, *both;
+    unsigned trashed;
+
+    if (u == NULL) {
+        return NULL;
+    }
+    pthread_mutex_lock(&s->lock);
+    notice = u->notice;
+    trashed = u->trashed;
+    u->notice = NULL;
+    u->trashed = 0;
+    pthread_mutex_unlock(&s->lock);
+    if (trashed > 0) {
+        char *text =
+            mem_printf(ngettext("%u file in %s/%s that may be yours went to "
+                                "the trash; 'restore' it to another place",
+                                "%u files in %s/%s that may be yours went to "
+                                "the trash; 'restore' them to another place",
+                                trashed),
+                       trashed, s->directory, s->part);
+
+        both = notice != NULL ? mem_printf("%s; %s", notice, text)
+                              : mem_strdup(text);
+        free(text);
+        free(notice);
+        notice = both;
+    }
+    return notice;
+}

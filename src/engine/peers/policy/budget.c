@@ -1,0 +1,126 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/peers/policy/budget.h"
+
+#include <stdlib.h>
+
+#include "util/mem.h"
+#include "util/text.h"
+
+struct budget_rule budget_rule_copy(const struct budget_rule *r)
+{
+    struct budget_rule copy = *r;
+
+    copy.group = mem_strdup(r->group);
+    copy.name = mem_strdup(r->name);
+    copy.user = mem_strdup(r->user);
+    return copy;
+}
+
+void budget_rule_close(struct budget_rule *r)
+{
+    free(r->group);
+    free(r->name);
+    free(r->user);
+}
+
+static bool covers(const struct budget_rule *r, const char *group,
+                   const char *name)
+{
+    return (r->group == NULL || text_equal(r->group, group)) &&
+           (r->name == NULL || text_equal(r->name, name));
+}
+
+bool budget_rule_limits(const struct budget_rule *r, enum speed_direction d,
+                        const char *group, const char *name)
+{
+    return r->speed.rate > 0 && r->direction == d && covers(r, group, name);
+}
+
+struct budget *budget_new(const struct budget_rule *rules, size_t count,
+                          int64_t now_ms)
+{
+    struct budget *b = mem_calloc(1, sizeof *b + count * sizeof b->buckets[0]);
+
+    atomic_init(&b->refs, 1);
+    b->count = count;
+    for (size_t i = 0; i < count; i++) {
+        b->buckets[i].rule = budget_rule_copy(&rules[i]);
+        atomic_init(&b->buckets[i].booked_us, now_ms * 1000);
+    }
+    return b;
+}
+
+struct budget *budget_ref(struct budget *b)
+{
+    atomic_fetch_add(&b->refs, 1);
+    return b;
+}
+
+void budget_unref(struct budget *b)
+{
+    if (b == NULL || atomic_fetch_sub(&b->refs, 1) > 1) {
+        return;
+    }
+    for (size_t i = 0; i < b->count; i++) {
+        budget_rule_close(&b->buckets[i].rule);
+    }
+    free(b);
+}
+
+unsigned budget_priority(const struct budget *b, const char *group,
+                         const char *name)
+{
+    for (size_t i = 0; b != NULL && i < b->count; i++) {
+        const struct budget_rule *r = &b->buckets[i].rule;
+
+        if (r->priority > 0 && covers(r, group, name)) {
+            return r->priority;
+        }
+    }
+    return 1;
+}
+
+uint64_t budget_lowest(const struct budget *b, enum speed_direction d,
+                       const char *group, const char *name)
+{
+    uint64_t lowest = 0;
+
+    for (size_t i = 0; b != NULL && i < b->count; i++) {
+        const struct budget_rule *r = &b->buckets[i].rule;
+
+        if (r->user == NULL && budget_rule_limits(r, d, group, name) &&
+            (lowest == 0 || r->speed.rate < lowest)) {
+            lowest = r->speed.rate;
+        }
+    }
+    return lowest;
+}
+
+static int64_t cost_us(const struct budget_bucket *k, int64_t bytes)
+{
+    return bytes * 1000000 / (int64_t)k->rule.speed.rate;
+}
+
+int64_t budget_book(struct budget_bucket *k, int64_t bytes, int64_t now_ms)
+{
+    int64_t slack = BUDGET_SLACK_MS * INT64_C(1000);
+    int64_t block = cost_us(k, BUDGET_BLOCK);
+    int64_t earliest = now_ms * 1000 - (block > slack ? block : slack);
+    int64_t booked = atomic_load(&k->booked_us), begin;
+
+    do {
+        begin = booked > earliest ? booked : earliest;
+        if (earliest - booked > BUDGET_REST_MS * INT64_C(1000)) {
+            begin = now_ms * 1000 - block;
+        }
+    } while (!atomic_compare_exchange_weak(&k->booked_us, &booked,
+                                           begin + cost_us(k, bytes)));
+    return begin / 1000;
+}
+
+void budget_refund(struct budget_bucket *k, int64_t bytes)
+{
+    atomic_fetch_sub(&k->booked_us, cost_us(k, bytes));
+}

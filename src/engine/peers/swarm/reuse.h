@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: MIT */
+/* reuse: an update requests only the blocks that the old file lacks.
+ *
+ * Each piece of a changed file is withheld from the picker until it is known
+ * what the old file gives:
+ *
+ *   due -> hashed by a worker -> fits: written, and verified
+ *                             -> differs: its leaves are requested -> due
+ * again: the blocks that fit are written, and the picker gets the rest
+ *
+ * A peer that gives no leaves is asked for whole pieces.
+ */
+#ifndef P2P_ENGINE_REUSE_H
+#define P2P_ENGINE_REUSE_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "engine/peers/swarm/intake.h"
+
+struct bitfield;
+struct member;
+struct swarm;
+
+void reuse_start(struct swarm *s); /* sets s->reuse if it is an update */
+void reuse_free(struct swarm *s);
+
+/* All others need s->reuse. */
+void reuse_work(struct swarm *s); /* give due pieces to workers */
+void reuse_ask_leaves(struct swarm *s, struct member *m);
+void reuse_done(struct swarm *s, uint32_t piece, enum intake_reuse result);
+
+/* The part of `offer` that `m` may be asked for; valid until the next call. */
+const struct bitfield *reuse_mask(struct swarm *s, const struct member *m,
+                                  const struct bitfield *offer);
+
+/* The leaves of a piece are known; true when it waited for them. */
+bool reuse_take_leaves(struct swarm *s, uint32_t piece);
+void reuse_give_up(struct swarm *s, uint32_t piece); /* it is requested */
+
+#endif /* P2P_ENGINE_REUSE_H */

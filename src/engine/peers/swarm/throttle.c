@@ -1,0 +1,461 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/peers/swarm/throttle.h"
+
+#include <stdlib.h>
+
+#include "engine/peers/member/membership.h"
+#include "engine/peers/swarm/swarm_parts.h"
+#include "net/interfaces.h"
+#include "net/loop.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+enum {
+    THROTTLE_AHEAD_MS = 400,  /* of a limit are under way, and a round trip */
+    THROTTLE_LEAD_MS = 2000,  /* without a block: it leads no more */
+    THROTTLE_SAVED = 4 << 20, /* bytes that a follower may catch up */
+};
+
+/* The download of the highest priority from one person. */
+struct throttle_lead {
+    const struct swarm *swarm; /* or NULL */
+    uint64_t progress;         /* bytes that came, by the priority */
+    int64_t until_ms;
+    bool is_awaited;
+};
+
+struct throttle {
+    struct wake *wake;
+    _Atomic(struct budget *) next; /* from another thread; or NULL */
+    struct budget *budget;
+    LIST_HEAD(, throttle_swarm) swarms;
+    struct map *leads; /* by the name of the giver */
+};
+
+static const char *user_of(const struct member *m)
+{
+    return m->swarm->parties[m->party].user;
+}
+
+/* NULL: nothing limits it. */
+static struct valve *valve_of(const struct member *m, enum speed_direction d)
+{
+    struct valve *v = &m->swarm->throttle.valves[d];
+
+    return v->count == 0 || m->throttle.is_exempt ? NULL : v;
+}
+
+const struct valve_account *throttle_tightest(const struct member *m,
+                                              enum speed_direction d)
+{
+    const struct valve *v = valve_of(m, d);
+
+    return v != NULL ? valve_tightest(v, user_of(m)) : NULL;
+}
+
+/* ---- Waiting ----------------------------------------------------------- */
+
+static void await_portion(struct swarm *s)
+{
+    int64_t down = valve_due_ms(&s->throttle.valves[SPEED_DOWN]);
+    int64_t up = valve_due_ms(&s->throttle.valves[SPEED_UP]);
+    int64_t due = down < up ? down : up, now = loop_now_ms(s->loop);
+
+    if (due != VALVE_NEVER) {
+        timer_start(s->throttle.timer, due > now ? due - now : 0);
+    }
+}
+
+/* People come before connections: a new one costs nothing and has spent none.
+ */
+struct throttle_turn {
+    uint64_t by_user, spent;
+    uint32_t slot;
+};
+
+static int compare_turns(const void *left, const void *right)
+{
+    const struct throttle_turn *a = left, *b = right;
+
+    if (a->by_user != b->by_user) {
+        return a->by_user > b->by_user ? 1 : -1;
+    }
+    return (a->spent > b->spent) - (a->spent < b->spent);
+}
+
+static void go_on(struct swarm *s, enum speed_direction d)
+{
+    struct throttle_turn turns[MEMBERS_MAX];
+    size_t count = 0;
+
+    for (uint32_t i = 0; i < s->slots; i++) {
+        const struct member *m = s->members[i];
+
+        if (m != NULL && m->was_active) {
+            turns[count++] = (struct throttle_turn){
+                s->parties[m->party].spent[d], m->throttle.spent[d], i};
+        }
+    }
+    qsort(turns, count, sizeof turns[0], compare_turns);
+    for (size_t i = 0; i < count; i++) {
+        struct member *m = s->members[turns[i].slot];
+
+        if (m != NULL && d == SPEED_DOWN) {
+            s->above->fill(s, m);
+        } else if (m != NULL && peer_is_active(m->peer)) {
+            upload_pump(peer_upload(m->peer));
+        }
+    }
+}
+
+static void on_timer(void *arg)
+{
+    struct swarm *s = arg;
+
+    stopwatch_set(&s->throttle.yielding, false, loop_now_ms(s->loop));
+    for (enum speed_direction d = 0; d < SPEED_DIRECTIONS; d++) {
+        valve_collect(&s->throttle.valves[d], loop_now_ms(s->loop));
+        go_on(s, d);
+    }
+    await_portion(s);
+}
+
+static size_t allow(struct member *m, enum speed_direction d, size_t blocks)
+{
+    struct valve *v = valve_of(m, d);
+
+    if (v != NULL) {
+        blocks =
+            valve_allow(v, user_of(m), blocks, loop_now_ms(m->swarm->loop));
+        await_portion(m->swarm);
+    }
+    return blocks;
+}
+
+static void spend(struct member *m, enum speed_direction d, uint64_t bytes)
+{
+    struct valve *v = valve_of(m, d);
+
+    if (v != NULL) {
+        m->throttle.spent[d] += bytes;
+        m->swarm->parties[m->party].spent[d] += bytes;
+        valve_spend(v, user_of(m), bytes, loop_now_ms(m->swarm->loop));
+        await_portion(m->swarm);
+    }
+}
+
+/* ---- Giving ------------------------------------------------------------ */
+
+static unsigned may_send(void *arg, unsigned blocks)
+{
+    struct member *m = arg;
+    const struct throttle *t = m->swarm->throttle.owner;
+
+    if (t != NULL && t->budget->holds_uploads) {
+        return 0;
+    }
+    blocks = (unsigned)allow(m, SPEED_UP, blocks);
+    stopwatch_set(&m->throttle.held, blocks == 0, loop_now_ms(m->swarm->loop));
+    return blocks;
+}
+
+static void on_send(void *arg, size_t bytes)
+{
+    spend(arg, SPEED_UP, bytes);
+}
+
+const struct budget_rule *throttle_holds_taker(const struct member *m)
+{
+    const struct valve_account *a = throttle_tightest(m, SPEED_UP);
+
+    return a != NULL && m->throttle.held.percent >= STOPWATCH_MOSTLY
+               ? &a->bucket->rule
+               : NULL;
+}
+
+/* ---- Priorities -------------------------------------------------------- */
+
+static bool leads(const struct throttle_lead *l)
+{
+    return l != NULL && l->swarm != NULL &&
+           loop_now_ms(l->swarm->loop) < l->until_ms;
+}
+
+static void wake_followers(struct throttle *t, struct throttle_lead *l)
+{
+    struct throttle_swarm *o;
+
+    if (!l->is_awaited) {
+        return;
+    }
+    l->is_awaited = false;
+    LIST_FOREACH(o, &t->swarms, link)
+    {
+        if (o->yielding.is_running) {
+            timer_start(o->timer, 0);
+        }
+    }
+}
+
+/* It gets all of a limit of the giver's, so nobody takes any of that from it.
+ * The highest priority gets nine tenths of one that is shared. */
+static bool fills_their_limit(const struct member *m)
+{
+    return m->load.limit > 0 &&
+           m->down.per_second > 0.93 * (double)m->load.limit;
+}
+
+/* Else what it gets says nothing of what the others may have. */
+static bool waits_for_line(const struct member *m)
+{
+    const struct valve_account *a = throttle_tightest(m, SPEED_DOWN);
+
+    return peer_requests(m->peer) > 0 && !fills_their_limit(m) &&
+           (a == NULL || a->wait.percent < STOPWATCH_MOSTLY);
+}
+
+void throttle_came(struct member *m, uint64_t bytes)
+{
+    const struct swarm *s = m->swarm;
+    struct throttle *t = s->throttle.owner;
+    struct throttle_lead *l;
+
+    if (s->throttle.priority <= 1) {
+        return;
+    }
+    l = map_get_text(t->leads, user_of(m));
+    if (l == NULL) {
+        l = mem_calloc(1, sizeof *l);
+        (void)map_put_text(t->leads, user_of(m), l);
+    }
+    if (!leads(l) || l->swarm == s ||
+        (l->swarm->throttle.priority < s->throttle.priority &&
+         waits_for_line(m))) {
+        l->swarm = waits_for_line(m) ? s : NULL;
+        l->progress += bytes / s->throttle.priority;
+        l->until_ms = loop_now_ms(s->loop) + THROTTLE_LEAD_MS;
+        wake_followers(t, l);
+    }
+}
+
+static size_t follow(struct member *m, size_t blocks)
+{
+    struct throttle_swarm *own = &m->swarm->throttle;
+    struct throttle_member *f = &m->throttle;
+    struct throttle_lead *l = NULL;
+    size_t earned;
+
+    if (own->owner != NULL && map_count(own->owner->leads) > 0) {
+        l = map_get_text(own->owner->leads, user_of(m));
+    }
+    if (!leads(l) || l->swarm->throttle.priority <= own->priority) {
+        f->is_following = false;
+        return blocks;
+    }
+    if (!f->is_following) {
+        f->followed = l->progress;
+    } else if (l->progress - f->followed > THROTTLE_SAVED) {
+        f->followed = l->progress - THROTTLE_SAVED;
+    }
+    f->is_following = true;
+    earned = (size_t)(l->progress - f->followed) * own->priority / BUDGET_BLOCK;
+    if (earned >= blocks) {
+        return blocks;
+    }
+    l->is_awaited = true;
+    stopwatch_set(&own->yielding, true, loop_now_ms(m->swarm->loop));
+    return earned;
+}
+
+/* ---- Loading ----------------------------------------------------------- */
+
+/* All that is under way may come at once, after a giver has hesitated. */
+uint32_t throttle_window(const struct member *m, uint32_t blocks)
+{
+    const struct valve *v = valve_of(m, SPEED_DOWN);
+    uint64_t rate = v != NULL ? valve_lowest(v, user_of(m)) : 0;
+    uint64_t most =
+        (rate * (THROTTLE_AHEAD_MS + m->rtt_ms) / 1000 + PACE_LEAST) /
+        BUDGET_BLOCK;
+
+    return rate > 0 && most < blocks ? (uint32_t)most : blocks;
+}
+
+size_t throttle_may_ask(struct member *m, size_t blocks)
+{
+    size_t allowed = follow(m, allow(m, SPEED_DOWN, blocks));
+
+    if (allowed < blocks) {
+        pace_held(&m->pace);
+    }
+    return allowed;
+}
+
+void throttle_asked(struct member *m, uint64_t bytes)
+{
+    if (m->throttle.is_following) {
+        m->throttle.followed += bytes / m->swarm->throttle.priority;
+    }
+    spend(m, SPEED_DOWN, bytes);
+}
+
+void throttle_refused(struct member *m, uint64_t bytes)
+{
+    struct valve *v = valve_of(m, SPEED_DOWN);
+
+    if (v != NULL) {
+        valve_refund(v, user_of(m), bytes);
+    }
+}
+
+/* ---- Swarms ------------------------------------------------------------ */
+
+void throttle_joined(struct swarm *s, struct member *m)
+{
+    static const struct upload_gate gate = {may_send, on_send};
+    struct upload *u = peer_upload(m->peer);
+    const struct budget *b;
+
+    if (s->throttle.owner == NULL) {
+        return;
+    }
+    b = s->throttle.owner->budget;
+    m->throttle = (struct throttle_member){
+        .held = m->throttle.held, /* for `why`, until it is measured anew */
+        .is_exempt = b->exempts_lan && b->count > 0 &&
+                     m->way.kind != WAY_RELAY &&
+                     interfaces_are_near(peer_address(m->peer))};
+    upload_set_gate(
+        u, b->holds_uploads || valve_of(m, SPEED_UP) != NULL ? &gate : NULL, m);
+}
+
+static void apply_budget(struct swarm *s)
+{
+    struct budget *b = s->throttle.owner->budget;
+    const char *group = membership_group(s->membership);
+
+    s->throttle.priority = budget_priority(b, group, s->m->name);
+    for (enum speed_direction d = 0; d < SPEED_DIRECTIONS; d++) {
+        valve_close(&s->throttle.valves[d]);
+        valve_init(&s->throttle.valves[d], b, d, group, s->m->name, s->m->size);
+    }
+    for (uint32_t i = 0; i < s->slots; i++) {
+        if (s->members[i] != NULL && s->members[i]->was_active) {
+            throttle_joined(s, s->members[i]);
+            timer_start(s->throttle.timer, 0);
+        }
+    }
+}
+
+void throttle_enter(struct swarm *s, struct throttle *t)
+{
+    if (t != NULL) {
+        s->throttle.owner = t;
+        s->throttle.swarm = s;
+        s->throttle.timer = timer_new(s->loop, on_timer, s);
+        LIST_INSERT_HEAD(&t->swarms, &s->throttle, link);
+        apply_budget(s);
+    }
+}
+
+void throttle_leave(struct swarm *s)
+{
+    struct throttle *t = s->throttle.owner;
+    struct throttle_lead *l;
+    size_t cursor = 0;
+
+    if (t == NULL) {
+        return;
+    }
+    LIST_REMOVE(&s->throttle, link);
+    while ((l = map_next(t->leads, &cursor, NULL, NULL)) != NULL) {
+        if (l->swarm == s) {
+            l->swarm = NULL;
+            wake_followers(t, l);
+        }
+    }
+    valve_close(&s->throttle.valves[SPEED_DOWN]);
+    valve_close(&s->throttle.valves[SPEED_UP]);
+    timer_free(s->throttle.timer);
+}
+
+void throttle_lap(struct swarm *s, int64_t begin_ms, int64_t now_ms)
+{
+    valve_lap(&s->throttle.valves[SPEED_DOWN], begin_ms, now_ms);
+    valve_lap(&s->throttle.valves[SPEED_UP], begin_ms, now_ms);
+    stopwatch_lap(&s->throttle.yielding, begin_ms, now_ms);
+    stopwatch_set(&s->throttle.yielding, false, now_ms); /* it asks anew */
+    for (uint32_t i = 0; i < s->party_count; i++) {
+        s->parties[i].spent[SPEED_DOWN] /= 2;
+        s->parties[i].spent[SPEED_UP] /= 2;
+    }
+    for (uint32_t i = 0; i < s->slots; i++) {
+        struct member *m = s->members[i];
+
+        if (m == NULL || !m->was_active) {
+            continue;
+        }
+        m->throttle.spent[SPEED_DOWN] -= m->throttle.spent[SPEED_DOWN] / 2;
+        m->throttle.spent[SPEED_UP] -= m->throttle.spent[SPEED_UP] / 2;
+        stopwatch_lap(&m->throttle.held, begin_ms, now_ms);
+        if (upload_waiting(peer_upload(m->peer)) == 0) {
+            stopwatch_set(&m->throttle.held, false, now_ms);
+        }
+    }
+}
+
+void throttle_rest(struct swarm *s)
+{
+    valve_rest(&s->throttle.valves[SPEED_DOWN]);
+    valve_rest(&s->throttle.valves[SPEED_UP]);
+}
+
+/* ---- Life -------------------------------------------------------------- */
+
+static void on_budget(void *arg)
+{
+    struct throttle *t = arg;
+    struct budget *old = t->budget, *next = atomic_exchange(&t->next, NULL);
+    struct throttle_swarm *o;
+
+    if (next == NULL) {
+        return;
+    }
+    t->budget = next;
+    LIST_FOREACH(o, &t->swarms, link)
+    {
+        apply_budget(o->swarm);
+    }
+    budget_unref(old);
+}
+
+struct throttle *throttle_new(struct loop *l)
+{
+    struct throttle *t = mem_calloc(1, sizeof *t);
+
+    t->wake = wake_new(l, on_budget, t);
+    t->budget = budget_new(NULL, 0, 0);
+    t->leads = map_new();
+    return t;
+}
+
+void throttle_free(struct throttle *t)
+{
+    if (t == NULL) {
+        return;
+    }
+    wake_free(t->wake);
+    budget_unref(t->budget);
+    budget_unref(atomic_load(&t->next));
+    map_free(t->leads, free);
+    free(t);
+}
+
+void throttle_set_budget(struct throttle *t, struct budget *b)
+{
+    budget_unref(atomic_exchange(&t->next, budget_ref(b)));
+    wake_send(t->wake);
+}

@@ -1,0 +1,191 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/follow/follow_known.h"
+
+#include <dirent.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "engine/group/catalog/catalog.h"
+#include "engine/local/disk/staging.h"
+#include "engine/local/index/index.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/standin.h"
+#include "wire/manifest.h"
+
+struct follow_known {
+    unsigned refs;
+    struct map *served;    /* "BY SIZE NAME" */
+    struct map *withdrawn; /* "SIZE PATH"; a staging file has size 0 */
+    struct map *foreign;   /* paths: each file of a directory asks about it */
+};
+
+/* Both take `key`. */
+static void add(struct map *set, char *key)
+{
+    (void)map_put_text(set, key, set);
+    free(key);
+}
+
+static bool has(const struct map *set, char *key)
+{
+    const bool result = map_get_text(set, key) != NULL;
+
+    free(key);
+    return result;
+}
+
+static char *served_key(const char *by, uint64_t size, const char *name)
+{
+    return mem_printf("%s %" PRIu64 " %s", by, size, name);
+}
+
+bool follow_known_is_withdrawn(const struct index_row *row)
+{
+    return row->is_withdrawn && row->wish == INDEX_NOT_WANTED &&
+           !row->is_original && !row->is_directory;
+}
+
+static void add_withdrawn(struct map *set, const struct index_row *row)
+{
+    char *staging =
+        staging_name(row->file_name, row->group_id, row->by, row->name);
+
+    add(set, mem_printf("0 %s/%s", row->directory, staging));
+    if (row->state != INDEX_INCOMPLETE) {
+        add(set, mem_printf("%" PRIu64 " %s/%s", row->size, row->directory,
+                            row->file_name));
+    }
+    free(staging);
+}
+
+struct follow_known *follow_known_new(const struct catalog *k,
+                                      const struct index *x, const char *group)
+{
+    const struct follow_known known = {1, map_new(), map_new(), map_new()};
+    const struct catalog_file *f;
+    const struct index_row *row;
+    size_t cursor = 0;
+
+    while ((f = catalog_next(k, &cursor)) != NULL) {
+        if (f->publisher != NULL && !f->is_directory) {
+            add(known.served, served_key(f->by, f->size, f->name));
+        }
+    }
+    for (cursor = 0; (row = index_next(x, group, &cursor)) != NULL;) {
+        if (row->state >= INDEX_COMPLETE && !row->is_original) {
+            add(known.served, served_key(row->by, row->size, row->name));
+        }
+        if (follow_known_is_withdrawn(row)) {
+            add_withdrawn(known.withdrawn, row);
+        }
+    }
+    return mem_dup(&known, sizeof known);
+}
+
+struct follow_known *follow_known_ref(struct follow_known *known)
+{
+    if (known != NULL) {
+        known->refs++;
+    }
+    return known;
+}
+
+void follow_known_unref(struct follow_known *known)
+{
+    if (known != NULL && --known->refs == 0) {
+        map_free(known->served, NULL);
+        map_free(known->withdrawn, NULL);
+        map_free(known->foreign, NULL);
+        free(known);
+    }
+}
+
+/* ---- On the disk -------------------------------------------------------- */
+
+struct search {
+    const struct follow_known *known;
+    bool (*fits)(const struct search *s, const char *path, uint64_t size);
+    const char *by, *served;
+    size_t top_length, files;
+};
+
+static bool is_staging(const char *path)
+{
+    return staging_is_name(strrchr(path, '/') + 1);
+}
+
+static bool is_served(const struct search *s, const char *path, uint64_t size)
+{
+    char *served = mem_printf("%s%s", s->served, path + s->top_length);
+    bool result = is_staging(path);
+
+    for (int is_second = 0; is_second < 2 && !result; is_second++) {
+        char *true_name = manifest_served_name(served, is_second);
+        char *name = standin_name(true_name);
+
+        result = has(s->known->served, served_key(s->by, size, name));
+        free(name);
+        free(true_name);
+    }
+    free(served);
+    return result;
+}
+
+static bool is_withdrawn(const struct search *s, const char *path,
+                         uint64_t size)
+{
+    return has(s->known->withdrawn,
+               mem_printf("%" PRIu64 " %s", is_staging(path) ? 0 : size, path));
+}
+
+static bool all_fit(struct search *s, const char *path, unsigned depth)
+{
+    const struct dirent *entry;
+    struct stat status;
+    bool result = lstat(path, &status) == 0;
+    DIR *list;
+
+    if (result && S_ISREG(status.st_mode)) {
+        s->files++;
+        return s->fits(s, path, (uint64_t)status.st_size);
+    }
+    if (!result || !S_ISDIR(status.st_mode) || depth > MANIFEST_DEPTH_MAX ||
+        (list = opendir(path)) == NULL) {
+        return false;
+    }
+    while (result && (entry = readdir(list)) != NULL) {
+        char *below = mem_join(path, entry->d_name);
+
+        result = strcmp(entry->d_name, ".") == 0 ||
+                 strcmp(entry->d_name, "..") == 0 ||
+                 all_fit(s, below, depth + 1);
+        free(below);
+    }
+    closedir(list);
+    return result;
+}
+
+bool follow_known_has_only_served(struct follow_known *known, const char *path,
+                                  const char *by, const char *served)
+{
+    struct search s = {known, is_served, by, served, strlen(path), 0};
+
+    if (map_get_text(known->foreign, path) == NULL && all_fit(&s, path, 0)) {
+        return true;
+    }
+    add(known->foreign, mem_strdup(path));
+    return false;
+}
+
+bool follow_known_has_only_withdrawn(struct follow_known *known,
+                                     const char *path)
+{
+    struct search s = {.known = known, .fits = is_withdrawn};
+
+    return all_fit(&s, path, 0) && s.files > 0;
+}

@@ -1,0 +1,355 @@
+/* SPDX-License-Identifier: MIT */
+/* Keys in the table "follows", each with a `by` as its value: "top PATH", the
+ * owner of a top-level name, and "dir PATH", a directory of ours that can bear
+ * no mark. "disk PATH" has the identity of the disk of a rule's directory.
+ */
+#include "config.h"
+
+#include "engine/sync/follow/follow_place.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "engine/local/disk/mark.h"
+#include "engine/local/disk/mounts.h"
+#include "engine/local/disk/naming.h"
+#include "engine/local/index/profiledb.h"
+#include "engine/local/store/place.h"
+#include "engine/local/update/plan.h"
+#include "engine/local/update/trash.h"
+#include "engine/sync/follow/follow_known.h"
+#include "util/clock.h"
+#include "util/fd.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/standin.h"
+#include "util/text.h"
+#include "wire/manifest.h"
+
+char *follow_place_component(const char *name)
+{
+    char *out = mem_strdup(name);
+
+    for (char *at = out; *at != '\0'; at++) {
+        if (*at == '/' || (at == out && *at == '.')) {
+            *at = '_';
+        }
+    }
+    return out;
+}
+
+/* Has `key`, which is taken, this value? With `may_take`, a new one gets it. */
+static bool has_value(struct profiledb *db, char *key, const char *value,
+                      bool may_take)
+{
+    uint8_t *found = NULL;
+    bool result = may_take;
+
+    if (profiledb_get(db, PROFILEDB_FOLLOWS, key, strlen(key), &found, NULL) ==
+        0) {
+        result = strcmp((char *)found, value) == 0;
+    } else if (may_take) {
+        profiledb_put(db, PROFILEDB_FOLLOWS, key, strlen(key), value,
+                      strlen(value));
+    }
+    free(found);
+    free(key);
+    return result;
+}
+
+/* The nearest directory that exists counts. The profile's own disk is never
+ * another, though some file systems get a new identity at each boot. */
+static uint64_t disk_of(struct profiledb *db, const char *directory)
+{
+    char *path = mem_printf("/.%s", directory);
+    uint64_t disk;
+    int fd;
+
+    while ((fd = open(path, O_PATH | O_CLOEXEC)) < 0 && strlen(path) > 2) {
+        *strrchr(path, '/') = '\0';
+    }
+    disk = mounts_id(fd, "") == mounts_id(AT_FDCWD, profiledb_dir(db))
+               ? 0
+               : mounts_identity(fd);
+    fd_close(fd);
+    free(path);
+    return disk;
+}
+
+static bool is_on_its_disk(struct profiledb *db, const char *directory)
+{
+    const uint64_t disk = disk_of(db, directory);
+    char *key = mem_printf("disk %s", directory);
+    char *value = mem_printf("%" PRIx64, disk);
+    uint8_t *stored = NULL;
+    const bool is_same =
+        profiledb_get(db, PROFILEDB_FOLLOWS, key, strlen(key), &stored, NULL) <
+            0 ||
+        mounts_is_same(strtoull((char *)stored, NULL, 16), disk);
+
+    if (is_same && !text_equal((char *)stored, value)) {
+        profiledb_put(db, PROFILEDB_FOLLOWS, key, strlen(key), value,
+                      strlen(value));
+    }
+    free(stored);
+    free(value);
+    free(key);
+    return is_same;
+}
+
+bool follow_place_begin(struct profiledb *db, const char *directory)
+{
+    place_note(db, directory);
+    return place_check_mounted(db, directory, &(struct err){0}) == 0 &&
+           !is_on_its_disk(db, directory);
+}
+
+void follow_place_accept(struct profiledb *db, const char *directory)
+{
+    char *disk = mem_printf("disk %s", directory);
+
+    profiledb_delete(db, PROFILEDB_FOLLOWS, disk, strlen(disk));
+    (void)is_on_its_disk(db, directory);
+    free(disk);
+}
+
+int follow_place_check_top(struct profiledb *db, const char *directory,
+                           struct err *e)
+{
+    if (place_check_mounted(db, directory, e) < 0) {
+        return P2P_ENOENT;
+    }
+    if (!is_on_its_disk(db, directory)) {
+        return err_set(e, P2P_ENOENT,
+                       _("%s is on another disk than before; 'follow' without "
+                         "--once accepts that"),
+                       directory);
+    }
+    return access(directory, W_OK | X_OK) < 0 && errno != ENOENT
+               ? err_set_errno(e, errno, _("cannot write %s"), directory)
+               : 0;
+}
+
+static int check_disk(struct profiledb *db, const struct follow_place *p,
+                      struct err *e)
+{
+    struct err top = {0};
+
+    if (mounts_is_below(p->directory, p->top) &&
+        follow_place_check_top(db, p->top, &top) == P2P_ENOENT) {
+        *e = top;
+        return P2P_ENOENT;
+    }
+    return 0;
+}
+
+/* ---- The directories of served files ------------------------------------ */
+
+static int refuse(const char *path, struct err *e)
+{
+    return err_set(e, P2P_EOCCUPIED,
+                   _("%s exists already, with other content; --adopt uses "
+                     "what matches, and keeps the rest"),
+                   path);
+}
+
+/* Make the directory at `path` ours, if it is empty or has only what is served
+ * below `served`. One with another item's mark is that item. */
+static int claim(struct profiledb *db, const struct follow_place *p,
+                 const char *path, const char *served, struct err *e)
+{
+    static const struct mark own = {.version = "follow"};
+    const char *name = strrchr(path, '/') + 1;
+    char *parent = mem_strndup(path, (size_t)(name - path));
+    const int dir = open(parent, O_PATH | O_CLOEXEC);
+    struct mark found;
+    const bool is_marked = mark_read(dir, name, &found);
+    const bool takes_row = !is_marked && !mark_is_possible(dir, name);
+    const bool is_ours =
+        takes_row ? has_value(db, mem_printf("dir %s", path), p->by, false)
+                  : memcmp(&found, &own, sizeof own) == 0;
+    int rv = 0;
+
+    if (!is_ours && !p->adopts && place_has_entries(path)) {
+        rv = p->known == NULL ? P2P_EAGAIN
+             : is_marked || !follow_known_has_only_served(p->known, path,
+                                                          p->author, served)
+                 ? refuse(path, e)
+                 : 0;
+    }
+    if (!is_ours && rv == 0 && takes_row) {
+        (void)has_value(db, mem_printf("dir %s", path), p->by, true);
+    } else if (!is_ours && rv == 0) {
+        mark_write(dir, name, &own);
+    }
+    fd_close(dir);
+    free(parent);
+    return rv;
+}
+
+/* download_file puts a served file anywhere, but under the name of its item. */
+int follow_place_check(struct profiledb *db, const struct manifest *m,
+                       struct follow_place *p, struct err *e)
+{
+    const char *slash =
+        m->served_path != NULL ? strrchr(m->served_path, '/') : NULL;
+    int rv = check_disk(db, p, e);
+
+    if (rv == 0 && slash != NULL && text_equal(slash + 1, p->file_name) &&
+        mounts_is_below(p->directory, p->top) &&
+        strcmp(p->directory, p->top) != 0) {
+        char *served =
+            mem_strndup(m->served_path, (size_t)(slash - m->served_path));
+
+        rv = claim(db, p, p->directory, served, e);
+        free(served);
+    }
+    return rv;
+}
+
+static int move_aside(struct follow_place *p, const char *name,
+                      bool is_directory, const char *word, struct err *e)
+{
+    const int dir = open(p->directory, O_PATH | O_CLOEXEC);
+    const time_t now = (time_t)(clock_wall_ms() / 1000);
+    char date[TRASH_DATE_MAX] = "";
+    struct tm local;
+    int rv = 0;
+
+    if (localtime_r(&now, &local) != NULL) {
+        (void)strftime(date, sizeof date, "%Y-%m-%d", &local);
+    }
+    p->aside = plan_move_aside(dir, name, is_directory, word, date);
+    if (p->aside != NULL) {
+        p->cleared = mem_join(p->directory, name);
+    } else {
+        rv = err_set_errno(e, errno, _("cannot update %s/%s"), p->directory,
+                           name);
+    }
+    fd_close(dir);
+    return rv;
+}
+
+/* What else lies at the item's own name is for its download to judge. */
+static int clear_way(struct follow_place *p, const char *name, bool is_last,
+                     struct err *e)
+{
+    char *path = mem_join(p->directory, name);
+    struct stat st;
+    int rv = 0;
+
+    if (lstat(path, &st) < 0 || (!is_last && S_ISDIR(st.st_mode))) {
+        rv = 0;
+    } else if (p->known == NULL) {
+        rv = P2P_EAGAIN;
+    } else if (follow_known_has_only_withdrawn(p->known, path)) {
+        rv = move_aside(p, name, S_ISDIR(st.st_mode), "withdrawn", e);
+    } else if (!is_last) {
+        rv = p->adopts ? move_aside(p, name, false, "my changes", e)
+                       : refuse(path, e);
+    }
+    free(path);
+    return rv;
+}
+
+static int enter(struct profiledb *db, struct follow_place *p, const char *name,
+                 const char *served, struct err *e)
+{
+    char *path = mem_join(p->directory, name);
+    int rv;
+
+    (void)fd_make_dirs(p->directory);
+    rv = mkdir(path, 0777) < 0 && errno != EEXIST
+             ? err_set_errno(e, errno, _("cannot make %s/%s"), p->directory,
+                             name)
+             : claim(db, p, path, served, e);
+    free(p->directory);
+    p->directory = path;
+    return rv;
+}
+
+/* ---- A new item --------------------------------------------------------- */
+
+static bool owns(struct profiledb *db, const char *name,
+                 const struct follow_place *p, bool may_take)
+{
+    return has_value(db, mem_printf("top %s/%s", p->directory, name), p->by,
+                     may_take);
+}
+
+static bool exists(const struct follow_place *p, const char *name)
+{
+    char *path = mem_join(p->directory, name);
+    const bool result = access(path, F_OK) == 0;
+
+    free(path);
+    return result;
+}
+
+/* Replaces `*name` by "NAME (bob).EXT" if it is another member's. After a lost
+ * profile only the disk tells who came second. */
+static int claim_top(struct profiledb *db, const struct follow_place *p,
+                     char **name, bool is_file, struct err *e)
+{
+    const char *dot = is_file ? strrchr(*name + 1, '.') : NULL;
+    size_t stem = dot != NULL ? (size_t)(dot - *name) : strlen(*name);
+    char *user = follow_place_component(p->user);
+    char *second =
+        mem_printf("%.*s (%s)%s", (int)stem, *name, user, *name + stem);
+
+    free(user);
+    if (owns(db, *name, p, !exists(p, *name) || !exists(p, second))) {
+        free(second);
+        return 0;
+    }
+    free(*name);
+    *name = second;
+    return owns(db, second, p, true)
+               ? 0
+               : err_set(e, P2P_EEXIST, _("%s/%s belongs to another member"),
+                         p->directory, second);
+}
+
+int follow_place_prepare(struct profiledb *db, const struct manifest *m,
+                         struct follow_place *p, struct err *e)
+{
+    const char *path =
+        m->served_path != NULL ? m->served_path : naming_usual(m);
+    int rv = check_disk(db, p, e);
+
+    for (const char *at = path; rv == 0; at += strcspn(at, "/") + 1) {
+        size_t length = strcspn(at, "/");
+        char *name = mem_strndup(at, length), *served;
+        bool is_last = at[length] == '\0';
+
+        if (!standin_is_harmless(name)) {
+            char *safe = standin_name(name);
+
+            free(name);
+            name = safe;
+        }
+        if (at == path) {
+            rv = claim_top(db, p, &name, is_last && !m->is_directory, e);
+        }
+        rv = rv == 0 ? clear_way(p, name, is_last, e) : rv;
+        if (is_last) {
+            free(p->file_name);
+            p->file_name = name;
+            break;
+        }
+        served = mem_strndup(path, (size_t)(at - path) + length);
+        rv = rv == 0 ? enter(db, p, name, served, e) : rv;
+        free(served);
+        free(name);
+    }
+    if (rv == P2P_EAGAIN) {
+        mem_set_string(&p->directory, p->top);
+    }
+    return rv;
+}

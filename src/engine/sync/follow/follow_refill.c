@@ -1,0 +1,193 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/follow/follow_refill.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/state/core.h"
+#include "engine/local/disk/mounts.h"
+#include "engine/local/index/index.h"
+#include "engine/sync/follow/follow_rule.h"
+#include "engine/sync/place/places.h"
+#include "engine/sync/transfer/transfer.h"
+#include "engine/sync/transfer/transfer_ask.h"
+#include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "net/loop.h"
+#include "util/bitfield.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+enum { POLL_MS = 50 };
+
+struct refill {
+    struct core *core;
+    struct follows *all;
+    const char *directory;
+    size_t cursor;
+    uint8_t hash[INDEX_HASH]; /* of the row that is looked at */
+    struct timer *timer;      /* while its transfer is waited for */
+    void (*step)(struct refill *f);
+    void (*then)(void *arg);
+    void *arg;
+};
+
+static void look_at_next(struct refill *f);
+
+static struct index_row *row_of(const struct refill *f)
+{
+    struct index_row *row =
+        f->core->is_stopping ? NULL : index_get(f->core->index, f->hash);
+
+    return row != NULL && !transfer_is_going(row->transfer) ? row : NULL;
+}
+
+static void on_timer(void *arg)
+{
+    struct refill *f = arg;
+    struct core *c = f->core;
+    const struct index_row *row = row_of(f);
+    const struct transfer *t = row != NULL ? row->transfer : NULL;
+
+    if (t != NULL &&
+        (transfer_is_opening(t) || transfer_state(t) == TRANSFER_CHECKING ||
+         (transfer_state(t) == TRANSFER_QUEUED &&
+          row->state != INDEX_INCOMPLETE))) {
+        timer_start(f->timer, POLL_MS);
+        return;
+    }
+    timer_free(f->timer);
+    f->step(f);
+    core_ask_ended(c);
+}
+
+/* Until the item is checked, or is stored as unfinished. */
+static void when_settled(struct refill *f, void (*step)(struct refill *f))
+{
+    f->core->asks++;
+    f->step = step;
+    f->timer = timer_new(f->core->loop, on_timer, f);
+    timer_start(f->timer, 0);
+}
+
+/* So it is new to the rule. */
+static void forget(struct refill *f)
+{
+    if (row_of(f) != NULL) {
+        transfer_pool_forget(f->core, row_of(f), 0);
+    }
+    look_at_next(f);
+}
+
+/* A folder in which nothing fits is not the copy. */
+static void fill(struct refill *f)
+{
+    const struct index_row *row = row_of(f);
+
+    if (row == NULL || row->is_away || row->pieces_have == 0) {
+        forget(f);
+        return;
+    }
+    if (row->transfer != NULL) {
+        struct transfer_ask ask = {.files = bitfield_new(row->files)};
+
+        bitfield_set_all(ask.files);
+        transfer_wait_for(row->transfer, &ask, 0);
+        bitfield_free(ask.files);
+    }
+    when_settled(f, look_at_next);
+}
+
+static void on_looked(void *arg, enum place_state state, const char *why)
+{
+    struct refill *f = arg;
+    const struct index_row *row = row_of(f);
+
+    (void)why;
+    if (row != NULL && state == PLACE_PARTLY && !row->is_partial) {
+        when_settled(f, fill);
+    } else if (state == PLACE_MISSING) {
+        forget(f);
+    } else {
+        look_at_next(f);
+    }
+}
+
+static bool is_refilled(const struct refill *f, const struct follow_rule *r)
+{
+    return r->once == 0 && strcmp(r->directory, f->directory) == 0;
+}
+
+static bool is_of_rule(const struct refill *f, const struct index_row *row)
+{
+    const struct follow_rule *r;
+
+    if (row->is_original || row->state == INDEX_ORDERED ||
+        (row->run != INDEX_RUN &&
+         !(row->is_retired && row->wish == INDEX_NEWEST)) ||
+        !mounts_is_below(row->directory, f->directory)) {
+        return false;
+    }
+    TAILQ_FOREACH(r, &f->all->rules, link)
+    {
+        if (is_refilled(f, r) && strcmp(r->group, row->group) == 0 &&
+            (r->name == NULL || strcmp(r->name, row->name) == 0)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* What was ordered meanwhile has failed for want of the disk. */
+static void retry_failed(const struct refill *f)
+{
+    const struct follow_rule *r;
+
+    TAILQ_FOREACH(r, &f->all->rules, link)
+    {
+        struct follow_item *i;
+        size_t cursor = 0;
+
+        while (is_refilled(f, r) &&
+               (i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
+            if (i->state == FOLLOW_FAILED) {
+                i->failures = 0;
+                i->due_ms = loop_now_ms(f->core->loop);
+                follow_rule_touch(i);
+            }
+        }
+    }
+}
+
+static void look_at_next(struct refill *f)
+{
+    struct index_row *row;
+
+    while (!f->core->is_stopping &&
+           (row = index_next(f->core->index, NULL, &f->cursor)) != NULL) {
+        if (is_of_rule(f, row)) {
+            memcpy(f->hash, row->hash, sizeof f->hash);
+            places_look(f->core, row, on_looked, f);
+            return;
+        }
+    }
+    f->then(f->arg);
+    if (!f->core->is_stopping) {
+        retry_failed(f);
+    }
+    free(f);
+}
+
+void follow_refill(struct follows *all, const char *directory,
+                   void (*then)(void *arg), void *arg)
+{
+    const struct refill f = {.core = all->core,
+                             .all = all,
+                             .directory = directory,
+                             .then = then,
+                             .arg = arg};
+
+    look_at_next(mem_dup(&f, sizeof f));
+}

@@ -1,0 +1,256 @@
+/* SPDX-License-Identifier: MIT */
+/* Keys in the table "follows": "rule GROUP_KEY BY NAME" (pack.h), and without a
+ * value "group GROUP_ID" and "removed GROUP_ID BY NAME".
+ */
+#include "config.h"
+
+#include "engine/sync/follow/follow_rule.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/group/history/group.h"
+#include "engine/local/index/pack.h"
+#include "engine/local/index/profiledb.h"
+#include "engine/local/profile/profile.h"
+#include "engine/sync/follow/follow_known.h"
+#include "engine/sync/order/orders.h"
+#include "net/loop.h"
+#include "util/buf.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+static const char *id_of(const struct follow_rule *r)
+{
+    return strchr(r->key, '/') + 1;
+}
+
+struct group *follow_rule_group(struct follow_rule *r)
+{
+    struct core *c = r->all->core;
+    struct group *g = group_find(c, r->group);
+    size_t cursor = 0;
+
+    while (g == NULL || strcmp(group_key(g), r->key) != 0) {
+        if ((g = map_next(c->groups, &cursor, NULL, NULL)) == NULL) {
+            return NULL;
+        }
+    }
+    if (cursor > 0) {
+        mem_set_string(&r->group, group_name(g));
+    }
+    return g;
+}
+
+bool follow_rule_is_mine(const struct follow_rule *r)
+{
+    const char *user = profile_user_id(r->all->core->profile);
+
+    return user != NULL && strncmp(r->key, user, strcspn(r->key, "/")) == 0;
+}
+
+bool follow_rule_covers(const struct follow_rule *r, const char *group_id,
+                        const char *by, const char *name)
+{
+    return strncmp(group_id, id_of(r), strlen(id_of(r))) == 0 &&
+           (r->name == NULL ||
+            (strcmp(r->name, name) == 0 && strcmp(r->by, by) == 0));
+}
+
+/* ---- Items -------------------------------------------------------------- */
+
+struct follow_item *follow_rule_item(struct follow_rule *r, const char *by,
+                                     const char *name, bool may_add)
+{
+    char *key = mem_printf("%s%s", by, name);
+    struct follow_item *i = map_get_text(r->items, key);
+
+    if (i == NULL && may_add) {
+        i = mem_calloc(1, sizeof *i + strlen(name) + 1);
+        i->rule = r;
+        snprintf(i->by, sizeof i->by, "%s", by);
+        memcpy(i->name, name, strlen(name) + 1);
+        map_put_text(r->items, key, i);
+    }
+    free(key);
+    return i;
+}
+
+void follow_rule_touch(struct follow_item *i)
+{
+    if (i != NULL && !i->is_dirty) {
+        i->is_dirty = true;
+        TAILQ_INSERT_TAIL(&i->rule->dirty, i, link);
+        timer_start(i->rule->all->soon, 0);
+    }
+}
+
+void follow_rule_drop_item(struct follow_item *i)
+{
+    struct follow_rule *r = i->rule;
+    char *key = mem_printf("%s%s", i->by, i->name);
+
+    if (map_get(r->all->ordered, i->hash, INDEX_HASH) == i) {
+        map_remove(r->all->ordered, i->hash, INDEX_HASH);
+        orders_cancel_followed(r->all->core, i->hash);
+    }
+    if (i->is_dirty) {
+        TAILQ_REMOVE(&r->dirty, i, link);
+    }
+    map_remove_text(r->items, key);
+    free(key);
+    free(i->why);
+    free(i);
+}
+
+/* ---- Rules -------------------------------------------------------------- */
+
+struct follow_rule *follow_rule_new(struct follows *all, const char *key,
+                                    const char *group, const char *by,
+                                    const char *name)
+{
+    struct follow_rule *r = mem_calloc(1, sizeof *r);
+
+    r->all = all;
+    r->key = mem_strdup(key);
+    r->group = mem_strdup(group);
+    r->by = mem_strdup(by);
+    r->name = mem_strdup(name);
+    r->items = map_new();
+    TAILQ_INIT(&r->dirty);
+    TAILQ_INSERT_TAIL(&all->rules, r, link);
+    timer_start(all->soon, 0);
+    return r;
+}
+
+void follow_rule_drop_items(struct follow_rule *r)
+{
+    struct follow_item *i;
+    size_t cursor = 0;
+
+    while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
+        follow_rule_drop_item(i);
+    }
+    r->is_walked = false;
+}
+
+void follow_rule_free(struct follow_rule *r)
+{
+    TAILQ_REMOVE(&r->all->rules, r, link);
+    follow_rule_drop_items(r);
+    map_free(r->items, NULL);
+    follow_known_unref(r->known);
+    free(r->key);
+    free(r->group);
+    free(r->by);
+    free(r->name);
+    free(r->directory);
+    free(r);
+}
+
+/* ---- In the profile ----------------------------------------------------- */
+
+/* `key` is taken; a NULL `value` deletes. */
+static void set(struct core *c, char *key, const void *value, size_t size)
+{
+    if (value != NULL) {
+        profiledb_put(profile_db(c->profile), PROFILEDB_FOLLOWS, key,
+                      strlen(key), value, size);
+    } else {
+        profiledb_delete(profile_db(c->profile), PROFILEDB_FOLLOWS, key,
+                         strlen(key));
+    }
+    free(key);
+}
+
+static bool has(struct core *c, char *key)
+{
+    int rv = profiledb_get(profile_db(c->profile), PROFILEDB_FOLLOWS, key,
+                           strlen(key), NULL, NULL);
+
+    free(key);
+    return rv == 0;
+}
+
+static char *rule_key(const struct follow_rule *r)
+{
+    return r->name != NULL ? mem_printf("rule %s %s %s", r->key, r->by, r->name)
+                           : mem_printf("rule %s", r->key);
+}
+
+void follow_rule_store(const struct follow_rule *r)
+{
+    const char *const texts[] = {r->key, r->group, r->by, r->name,
+                                 r->directory};
+    struct buf value;
+
+    buf_init(&value, PACK_MAX);
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
+        pack_text(&value, texts[i]);
+    }
+    pack_number(&value, r->max);
+    pack_number(&value, r->goal);
+    pack_number(&value, r->takes_hidden);
+    set(r->all->core, rule_key(r), buf_head(&value), buf_length(&value));
+    buf_close(&value);
+}
+
+void follow_rule_delete(const struct follow_rule *r)
+{
+    set(r->all->core, rule_key(r), NULL, 0);
+}
+
+static void on_stored(void *arg, const struct profiledb_row *row)
+{
+    struct follows *all = arg;
+    struct unpack u = {.at = row->value, .left = row->size};
+    const char *key = unpack_text(&u), *group = unpack_text(&u);
+    const char *by = unpack_text(&u), *name = unpack_text(&u);
+    const char *directory = unpack_text(&u);
+    uint64_t max = unpack_number(&u), goal = unpack_number(&u);
+    bool takes_hidden = unpack_number(&u) != 0;
+    struct follow_rule *r;
+
+    if (row->is_damaged || u.has_failed || key == NULL || group == NULL ||
+        directory == NULL || strchr(key, '/') == NULL ||
+        (by == NULL) != (name == NULL)) {
+        core_notice(all->core, NOTICE_ERROR, NULL, NULL, "%s",
+                    _("A rule of 'follow' is lost: its record was damaged. "
+                      "'follows' lists the others."));
+        set(all->core, mem_strndup((const char *)row->key, row->key_size), NULL,
+            0);
+        return;
+    }
+    r = follow_rule_new(all, key, group, by, name);
+    r->directory = mem_strdup(directory);
+    r->max = max;
+    r->goal = (uint32_t)goal;
+    r->takes_hidden = takes_hidden;
+}
+
+void follow_rule_load_all(struct follows *all)
+{
+    (void)profiledb_each(profile_db(all->core->profile), PROFILEDB_FOLLOWS,
+                         "rule ", strlen("rule "), on_stored, all);
+}
+
+void follow_rule_note_group(struct core *c, const char *group_id)
+{
+    set(c, mem_printf("group %s", group_id), "", 0);
+}
+
+void follow_rule_decline(struct core *c, const char *group_id, const char *by,
+                         const char *name, bool is_declined)
+{
+    if (has(c, mem_printf("group %s", group_id))) {
+        set(c, mem_printf("removed %s %s %s", group_id, by, name),
+            is_declined ? "" : NULL, 0);
+    }
+}
+
+bool follow_rule_is_declined(struct core *c, const struct listing *l)
+{
+    return has(c, mem_printf("removed %s %s %s", l->group, l->by, l->name));
+}

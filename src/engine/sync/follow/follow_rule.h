@@ -1,0 +1,101 @@
+/* SPDX-License-Identifier: MIT */
+/* follow_rule: a rule, the items that it is not done with, and its rows in
+ * profile.db; for the files of this folder alone.
+ */
+#ifndef P2P_ENGINE_FOLLOW_RULE_H
+#define P2P_ENGINE_FOLLOW_RULE_H
+
+#include <sys/queue.h>
+
+#include "engine/core/state/core.h"
+#include "engine/local/index/indexrow.h"
+#include "engine/sync/follow/follow_decide.h"
+#include "trust/listing.h"
+
+struct follow_item {
+    TAILQ_ENTRY(follow_item) link; /* while is_dirty */
+    struct follow_rule *rule;
+    enum follow_state state;
+    uint8_t hash[INDEX_HASH]; /* the version that the rest is about */
+    uint64_t cost;            /* bytes */
+    uint64_t held_size;       /* of the version that its update replaces */
+    int64_t since_ms, due_ms; /* wanted since; 0 or the next look */
+    int64_t resume_ms;        /* 0 or the next try of its failed transfer */
+    uint64_t urgency;         /* for a volunteer: lowest first */
+    unsigned failures;
+    char *why; /* of the last failure */
+    bool is_dirty, is_update, is_told;
+    bool needs_look;  /* --once believes no copy without one */
+    bool may_adopt;   /* it was listed when --adopt was given */
+    bool is_occupied; /* its last order ended in P2P_EOCCUPIED */
+    char by[CARD_ID_SIZE];
+    char name[];
+};
+
+struct follow_rule {
+    TAILQ_ENTRY(follow_rule) link;
+    struct follows *all;
+    char *key, *group; /* group_key(), and its last known label */
+    char *by, *name;   /* NULL: the whole group */
+    char *directory;
+    uint64_t max; /* 0: none */
+    uint32_t goal;
+    bool takes_hidden;
+    bool is_leaving; /* the user has asked to leave or delete its group */
+    uint64_t once;   /* the command that it ends with; 0: it is stored */
+
+    struct map *items; /* `by` and name, joined -> follow_item */
+    TAILQ_HEAD(, follow_item) dirty;
+    uint64_t used;  /* at least what follow_run_count() would find */
+    uint64_t trash; /* of that, when it was counted */
+    bool is_counted, is_walked, is_asking;
+    bool has_dropped; /* some file has left the catalog; it has no `by` then */
+    bool is_listed;   /* the tracker has answered */
+    bool has_wanted, is_fresh; /* a volunteer orders only right after a list */
+    uint32_t entries;          /* of the roster, when the list was asked for */
+    int64_t listed_ms, ask_pause_ms, moved_ms;
+    struct follow_known *known; /* while admissions ask for it; or NULL */
+    int64_t known_ms;
+};
+
+struct follows {
+    struct core *core;
+    TAILQ_HEAD(, follow_rule) rules;
+    struct map *ordered; /* hash -> its follow_item */
+    struct timer *soon, *tick;
+    bool has_seen_places;
+    void (*on_rules)(struct core *c);
+};
+
+struct follow_rule *follow_rule_new(struct follows *all, const char *key,
+                                    const char *group, const char *by,
+                                    const char *name);
+void follow_rule_free(struct follow_rule *r);
+void follow_rule_store(const struct follow_rule *r);
+void follow_rule_delete(const struct follow_rule *r);
+void follow_rule_load_all(struct follows *all);
+
+/* NULL while the user is not in it, or another is logged in. */
+struct group *follow_rule_group(struct follow_rule *r);
+
+/* Was it made by the user who is logged in? */
+bool follow_rule_is_mine(const struct follow_rule *r);
+
+/* Does it name the item or its group? `group_id` as in a listing. */
+bool follow_rule_covers(const struct follow_rule *r, const char *group_id,
+                        const char *by, const char *name);
+
+/* What the user removes from a group that was ever followed is remembered. */
+void follow_rule_note_group(struct core *c, const char *group_id);
+void follow_rule_decline(struct core *c, const char *group_id, const char *by,
+                         const char *name, bool is_declined);
+bool follow_rule_is_declined(struct core *c, const struct listing *l);
+
+/* NULL unless it is there or `may_add`. */
+struct follow_item *follow_rule_item(struct follow_rule *r, const char *by,
+                                     const char *name, bool may_add);
+void follow_rule_touch(struct follow_item *i); /* NULL is allowed */
+void follow_rule_drop_item(struct follow_item *i);
+void follow_rule_drop_items(struct follow_rule *r);
+
+#endif /* P2P_ENGINE_FOLLOW_RULE_H */

@@ -1,0 +1,838 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/follow/follow_run.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/group/catalog/catalog.h"
+#include "engine/group/history/group.h"
+#include "engine/local/disk/disk.h"
+#include "engine/local/disk/mounts.h"
+#include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/update/diff.h"
+#include "engine/local/update/trash.h"
+#include "engine/sync/follow/follow_known.h"
+#include "engine/sync/follow/follow_place.h"
+#include "engine/sync/place/places.h"
+#include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer.h"
+#include "engine/sync/transfer/transfer_missing.h"
+#include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_queue.h"
+#include "engine/sync/transfer/transfer_row.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "net/loop.h"
+#include "util/hex.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/text.h"
+#include "wire/manifest.h"
+
+enum {
+    BATCH = 2000,      /* items in a turn of the loop */
+    LOOKS_MAX = 64,    /* at once */
+    OWN_MS = 2000,     /* my listing may come before its row does */
+    COUNTED_MS = 5000, /* until the tracker counts who has just shared it */
+    RETRY_MS = 2000,   /* doubled with each failure, */
+    RETRY_DOUBLINGS = 10,
+    RESUME_MS = 8000, /* of a failed transfer, doubled likewise */
+    RESUME_DOUBLINGS = 8,
+    ROOM_MS = 5000,  /* the trash may have shrunk */
+    KNOWN_MS = 1000, /* of a snapshot: a second try gets a new one */
+    /* Others see a download only once it runs, so a volunteer orders little. */
+    VOLUNTEER_FILES = 32,
+    VOLUNTEER_BYTES = 64 << 20,
+};
+
+static struct core *core_of(const struct follow_rule *r)
+{
+    return r->all->core;
+}
+
+static int64_t now_of(const struct follow_rule *r)
+{
+    return loop_now_ms(core_of(r)->loop);
+}
+
+/* ---- Facts -------------------------------------------------------------- */
+
+static const struct catalog_file *newest(const struct follow_item *i)
+{
+    const struct catalog *k =
+        filelist_loaded(core_of(i->rule)->files, i->rule->group);
+    const struct catalog_file *f = k != NULL ? catalog_named(k, i->name) : NULL;
+    const struct catalog_file *best = NULL;
+
+    for (; f != NULL; f = catalog_next_named(f)) {
+        if (f->publisher != NULL && strcmp(f->by, i->by) == 0 &&
+            !catalog_file_is_older(f) &&
+            (best == NULL || f->serial > best->serial)) {
+            best = f;
+        }
+    }
+    return best;
+}
+
+/* Of several copies an original counts first, then the newest. */
+static struct index_row *find_held(struct index *x, const struct listing *l)
+{
+    struct index_row *row = NULL, *best = NULL;
+
+    while ((row = index_version(x, l->group, l->by, l->name, row)) != NULL) {
+        if (best == NULL || row->is_original ||
+            (!best->is_original && row->serial > best->serial)) {
+            best = row;
+        }
+    }
+    return best;
+}
+
+uint64_t follow_run_count(struct follow_rule *r)
+{
+    const struct index_row *row;
+    size_t cursor = 0;
+    uint64_t updates = 0;
+
+    r->used = r->trash =
+        trash_size(profile_db(core_of(r)->profile), r->directory);
+    r->is_counted = true;
+    while ((row = index_next(core_of(r)->index, r->group, &cursor)) != NULL) {
+        if (!row->is_original && (!row->is_away || row->is_unmounted) &&
+            mounts_is_below(row->directory, r->directory) &&
+            follow_rule_covers(r, row->group_id, row->by, row->name)) {
+            const struct follow_item *i =
+                map_get(r->all->ordered, row->hash, INDEX_HASH);
+
+            const uint64_t size = i != NULL && row->state < INDEX_COMPLETE
+                                      ? i->cost
+                                      : row->chosen_size;
+
+            r->used += size;
+            if (i != NULL && row->state == INDEX_INCOMPLETE) {
+                r->used += i->held_size; /* its row has gone to the update */
+            }
+            updates += i != NULL && i->is_update ? size : 0;
+        }
+    }
+    return r->used - updates;
+}
+
+/* The rows are counted again only when the running sum leaves too little. */
+static uint64_t room_for(struct follow_rule *r, uint64_t cost)
+{
+    if (r->max == 0) {
+        return UINT64_MAX;
+    }
+    if (!r->is_counted && cost + r->used > r->max) {
+        (void)follow_run_count(r);
+    }
+    return r->max > r->used ? r->max - r->used : 0;
+}
+
+/* ---- Ordering ----------------------------------------------------------- */
+
+static void fail(struct follow_item *i, enum follow_state state,
+                 const char *why)
+{
+    struct follow_rule *r = i->rule;
+    unsigned doublings =
+        i->failures < RETRY_DOUBLINGS ? i->failures : RETRY_DOUBLINGS;
+
+    i->failures += state == FOLLOW_FAILED;
+    i->state = state;
+    i->due_ms =
+        state == FOLLOW_FAILED ? now_of(r) + (RETRY_MS << doublings) : 0;
+    mem_set_string(&i->why, why);
+    timer_start(r->all->soon, 0);
+}
+
+static void order(struct follow_item *i, const struct catalog_file *f,
+                  const struct index_row *held)
+{
+    struct follow_rule *r = i->rule;
+    const struct order_wish w = {
+        .group = r->group,
+        .words = i->name,
+        .directory = held != NULL ? held->directory : r->directory,
+        .file_name = held != NULL ? held->file_name : NULL,
+        /* Adopting a copy that can be updated would undo its deletions. */
+        .adopts = i->may_adopt && (held == NULL || i->is_occupied),
+        .is_followed = true};
+    struct err e = {0};
+
+    if (orders_enqueue(core_of(r), &w, f, &e) < 0) {
+        fail(i, FOLLOW_FAILED, e.text);
+        return;
+    }
+    i->state = FOLLOW_COMING;
+    i->is_update = held != NULL;
+    i->held_size = held != NULL ? held->chosen_size : 0;
+    i->needs_look = false; /* the download examines each file */
+    i->due_ms = 0;
+    r->used += i->cost;
+    r->moved_ms = now_of(r);
+    map_put(r->all->ordered, i->hash, INDEX_HASH, i);
+}
+
+static uint64_t dice(const char *seed, const uint8_t hash[INDEX_HASH])
+{
+    static const uint64_t no_secret[2];
+    const uint64_t key[2] = {
+        siphash(no_secret, (const uint8_t *)seed, strlen(seed)), 0};
+
+    return siphash(key, hash, INDEX_HASH);
+}
+
+static uint32_t copies_of(const struct catalog_file *f)
+{
+    const uint32_t listed =
+        (uint32_t)f->copies.online + f->copies.recent + f->leechers;
+    const uint32_t offered = (uint32_t)f->near_seeders + f->near_leechers;
+
+    return listed > offered ? listed : offered;
+}
+
+/* Rarest first; among equals each volunteer has another sequence. */
+static void volunteer(struct follow_item *i, const struct catalog_file *f,
+                      const struct roster *roster)
+{
+    struct profile *p = core_of(i->rule)->profile;
+    const struct roster_member *me = roster_find(roster, profile_user_id(p));
+    const uint64_t own = dice(profile_computer(p), i->hash);
+    const int64_t delay = follow_delay_ms(
+        me != NULL ? (uint32_t)(me - roster->members) : 0, roster->member_count,
+        i->rule->goal - copies_of(f), dice("", i->hash), own);
+
+    i->due_ms = i->since_ms + delay;
+    i->urgency =
+        (uint64_t)copies_of(f) << 48 | (uint64_t)delay << 16 | own >> 48;
+}
+
+static void want(struct follow_item *i, const struct catalog_file *f,
+                 const struct index_row *held, bool has_turn)
+{
+    struct follow_rule *r = i->rule;
+    const struct roster *roster = group_roster(follow_rule_group(r));
+    const struct listing l = catalog_listing(f);
+    const int64_t now = now_of(r);
+    const bool was_blocked = i->state == FOLLOW_BLOCKED;
+
+    i->since_ms = i->state == FOLLOW_WANTED ? i->since_ms : now;
+    i->state = FOLLOW_WANTED;
+    i->due_ms = i->since_ms;
+    i->urgency = 0;
+    if (r->goal > 0 && held == NULL) {
+        volunteer(i, f, roster);
+    }
+    if (text_equal(i->by, profile_user_id(core_of(r)->profile))) {
+        i->due_ms += OWN_MS;
+    }
+    if (!listing_is_by_author(&l, roster) &&
+        (held != NULL || roster_find(roster, i->by) != NULL)) {
+        fail(i, FOLLOW_BLOCKED,
+             _("its newest version is not signed by the member who shared it"));
+    } else if (r->goal > 0 && held == NULL &&
+               f->seeders + f->near_seeders == 0) {
+        if (was_blocked || now - i->since_ms >= COUNTED_MS) {
+            fail(i, FOLLOW_BLOCKED, _("nobody online has it"));
+        }
+    } else if (i->due_ms <= now && (i->urgency == 0 || has_turn)) {
+        order(i, f, held);
+    }
+}
+
+static void begin_version(struct follow_item *i, const uint8_t hash[INDEX_HASH])
+{
+    if (map_get(i->rule->all->ordered, i->hash, INDEX_HASH) == i) {
+        map_remove(i->rule->all->ordered, i->hash, INDEX_HASH);
+        orders_cancel_followed(core_of(i->rule), i->hash);
+        i->rule->is_counted = false;
+    }
+    memcpy(i->hash, hash, INDEX_HASH);
+    i->state = FOLLOW_DONE;
+    i->cost = i->failures = 0;
+    i->resume_ms = 0;
+    i->is_told = false;
+}
+
+/* A rule for the item comes before one for its group. */
+static bool yields(const struct follow_rule *r, const struct listing *l)
+{
+    const struct follow_rule *other;
+
+    TAILQ_FOREACH(other, &r->all->rules, link)
+    {
+        if (r->name == NULL && r->once == 0 && other->name != NULL &&
+            other->once == 0 && strcmp(other->key, r->key) == 0 &&
+            follow_rule_covers(other, l->group, l->by, l->name)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* What it finds changes the row, and so comes to follow_run_on_row(). */
+static void on_looked(void *core, enum place_state state, const char *why)
+{
+    struct core *c = core;
+
+    (void)state;
+    (void)why;
+    if (!c->is_stopping) {
+        timer_start(((struct follows *)orders_follower_arg(c))->soon, 0);
+    }
+}
+
+size_t follow_run_count_looks(struct core *c)
+{
+    return places_count_looks(c, on_looked);
+}
+
+static bool is_checking(const struct index_row *row)
+{
+    return row->transfer != NULL &&
+           transfer_state(row->transfer) == TRANSFER_CHECKING;
+}
+
+/* The facts about a copy of the newest version. */
+static void inspect(struct follow_item *i, struct index_row *row,
+                    struct follow_facts *facts)
+{
+    if (row->is_original && facts->is_own) {
+        return;
+    }
+    if (i->needs_look && row->state != INDEX_INCOMPLETE) {
+        places_look(core_of(i->rule), row, on_looked, core_of(i->rule));
+    }
+    i->needs_look = false;
+    facts->is_checking = is_checking(row);
+    free(i->why);
+    i->why = transfer_row_is_unreadable(row)
+                 ? mem_strdup(_("its record is damaged; share or download it "
+                                "again at its place, or 'forget' it"))
+             : row->transfer != NULL && !facts->is_checking
+                 ? transfer_missing_damage(row->transfer)
+                 : NULL;
+    facts->is_damaged = i->why != NULL;
+}
+
+static void decide(struct follow_item *i, const struct catalog_file *f,
+                   const struct listing *l, bool has_turn)
+{
+    struct follow_rule *r = i->rule;
+    struct core *c = core_of(r);
+    struct index_row *same = index_get(c->index, i->hash);
+    const bool is_here = same != NULL && same->state != INDEX_ORDERED;
+    struct follow_facts facts = {
+        .is_newest = is_here,
+        .held = is_here ? same : find_held(c->index, l),
+        .is_ordered = same != NULL && !is_here,
+        .is_own = text_equal(i->by, profile_user_id(c->profile)),
+        .goal = r->goal,
+        .copies = copies_of(f)};
+    enum follow_state state;
+
+    if (is_here) {
+        inspect(i, same, &facts);
+    }
+    if (facts.held == NULL ||
+        !mounts_is_below(facts.held->directory, r->directory)) {
+        i->cost = f->size; /* that of an update is known with its manifest */
+    }
+    facts.is_declined = facts.held == NULL && follow_rule_is_declined(c, l);
+    facts.cost = i->cost;
+    facts.room = room_for(r, is_here ? 0 : i->cost);
+    state = follow_decide(&facts);
+    if (state == FOLLOW_DONE) {
+        follow_rule_drop_item(i);
+    } else if ((i->state == FOLLOW_FAILED || i->state == FOLLOW_HIDDEN) &&
+               facts.is_ordered) {
+        return; /* by another rule: the two would take turns without a pause */
+    } else if (state != FOLLOW_WANTED) {
+        i->state = state;
+        i->due_ms = state == FOLLOW_NO_ROOM ? now_of(r) + ROOM_MS : 0;
+    } else if (i->state != FOLLOW_HIDDEN &&
+               (i->state != FOLLOW_FAILED || i->due_ms <= now_of(r))) {
+        want(i, f, facts.held, has_turn);
+    }
+}
+
+static void examine(struct follow_item *i, bool has_turn)
+{
+    const struct catalog_file *f = newest(i);
+    uint8_t hash[INDEX_HASH];
+    struct listing l;
+
+    if (f != NULL) {
+        l = catalog_listing(f);
+    }
+    if (f == NULL || yields(i->rule, &l)) {
+        follow_rule_drop_item(i);
+        return;
+    }
+    (void)hex_decode(f->hash, hash, sizeof hash);
+    if (memcmp(hash, i->hash, sizeof hash) != 0) {
+        begin_version(i, hash);
+    }
+    if (map_get(i->rule->all->ordered, hash, sizeof hash) != i) {
+        decide(i, f, &l, has_turn);
+    }
+}
+
+/* ---- Changes ------------------------------------------------------------ */
+
+static void touch_file(struct follow_rule *r, const struct catalog_file *f)
+{
+    if (r->name != NULL && strcmp(r->name, f->name) != 0) {
+        return;
+    }
+    if (f->is_dropped) {
+        r->has_dropped = true;
+    } else if (r->by == NULL || strcmp(r->by, f->by) == 0) {
+        follow_rule_touch(follow_rule_item(r, f->by, f->name, true));
+    }
+}
+
+/* The catalog has one queue for all rules of its group. */
+static void read_changes(struct follow_rule *first, struct catalog *k)
+{
+    const bool is_new = !catalog_has_reader(k, CATALOG_FOR_FOLLOW);
+    const struct catalog_file *f;
+    struct follow_rule *r;
+
+    catalog_add_reader(k, CATALOG_FOR_FOLLOW);
+    do {
+        f = catalog_next_changed(k, CATALOG_FOR_FOLLOW);
+        TAILQ_FOREACH(r, &first->all->rules, link)
+        {
+            if (strcmp(r->key, first->key) != 0) {
+                continue;
+            }
+            r->is_walked &= !is_new;
+            if (f != NULL && r->is_walked) {
+                touch_file(r, f);
+            }
+        }
+    } while (f != NULL);
+}
+
+static void walk(struct follow_rule *r, const struct catalog *k)
+{
+    const struct catalog_file *f;
+    struct follow_item *i;
+    size_t cursor = 0;
+
+    r->is_walked = true;
+    (void)follow_run_count(r);
+    while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
+        follow_rule_touch(i);
+    }
+    for (cursor = 0; (f = catalog_next(k, &cursor)) != NULL;) {
+        touch_file(r, f);
+    }
+    for (cursor = 0; (i = map_next(r->items, &cursor, NULL, NULL)) != NULL;) {
+        i->needs_look = r->once != 0;
+    }
+}
+
+void follow_run_adopt(struct follow_rule *r, const struct catalog *k)
+{
+    struct follow_item *i;
+    size_t cursor = 0;
+
+    walk(r, k);
+    r->is_walked = false;
+    while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
+        i->may_adopt = true;
+    }
+}
+
+static void expire_known(struct follow_rule *r)
+{
+    if (now_of(r) - r->known_ms >= KNOWN_MS || map_count(r->items) == 0) {
+        follow_known_unref(r->known);
+        r->known = NULL;
+    }
+}
+
+void follow_run_changes(struct follow_rule *r)
+{
+    struct catalog *k = filelist_catalog(core_of(r)->files, r->group);
+    struct follow_item *i;
+
+    read_changes(r, k);
+    if (!r->is_walked) {
+        walk(r, k);
+    }
+    for (int n = 0; n < BATCH && (i = TAILQ_FIRST(&r->dirty)) != NULL; n++) {
+        if (i->needs_look && follow_run_count_looks(core_of(r)) >= LOOKS_MAX) {
+            return;
+        }
+        TAILQ_REMOVE(&r->dirty, i, link);
+        i->is_dirty = false;
+        examine(i, false);
+    }
+    if (!TAILQ_EMPTY(&r->dirty)) {
+        timer_start(r->all->soon, 1);
+    }
+    expire_known(r);
+}
+
+void follow_run_on_row(void *follows, const struct index_row *row,
+                       bool is_removed)
+{
+    const bool is_gone = is_removed || row->is_away;
+    struct follow_rule *r;
+
+    TAILQ_FOREACH(r, &((struct follows *)follows)->rules, link)
+    {
+        if (follow_rule_covers(r, row->group_id, row->by, row->name)) {
+            struct follow_item *i = follow_rule_item(
+                r, row->by, row->name,
+                is_gone || row->needs_details || is_checking(row));
+
+            r->is_counted &= !is_gone || row->state == INDEX_ORDERED;
+            if (i != NULL && i->state == FOLLOW_REMOVED && !is_gone) {
+                r->used += row->chosen_size;
+            }
+            follow_rule_touch(i);
+        }
+    }
+}
+
+/* ---- What was put off --------------------------------------------------- */
+
+static int compare_urgency(const void *left, const void *right)
+{
+    uint64_t a = (*(struct follow_item *const *)left)->urgency;
+    uint64_t b = (*(struct follow_item *const *)right)->urgency;
+
+    return (a > b) - (a < b);
+}
+
+bool follow_run_is_moving(const struct follow_item *i)
+{
+    struct core *c = core_of(i->rule);
+    const struct index_row *row = index_get(c->index, i->hash);
+
+    if (row != NULL && row->transfer != NULL) {
+        return !transfer_queue_is_stalled(row->transfer) &&
+               !transfer_queue_is_parked(row->transfer);
+    }
+    return row != NULL && transfer_row_state(c, row) == TRANSFER_QUEUED;
+}
+
+/* Nobody watches a follower, so a failed transfer is resumed: after growing
+ * pauses, or a single time for --once. */
+static void resume_failed(struct follow_item *i)
+{
+    struct follow_rule *r = i->rule;
+    struct core *c = core_of(r);
+    struct index_row *row = index_get(c->index, i->hash);
+    const bool is_due = i->resume_ms != 0 || r->once != 0;
+    unsigned doublings =
+        i->failures < RESUME_DOUBLINGS ? i->failures : RESUME_DOUBLINGS;
+
+    if (i->resume_ms > now_of(r) || row == NULL || row->is_away ||
+        row->state != INDEX_INCOMPLETE || row->run == INDEX_PAUSED ||
+        transfer_row_state(c, row) != TRANSFER_FAILED ||
+        (is_due && transfer_must_wait(c, row))) {
+        return;
+    }
+    i->resume_ms =
+        r->once != 0 ? INT64_MAX : now_of(r) + (RESUME_MS << doublings);
+    if (is_due && transfer_of(c, row) != NULL) {
+        i->failures++;
+        r->moved_ms = now_of(r);
+        transfer_resume(row->transfer, 0);
+    }
+}
+
+struct eviction {
+    struct profiledb *db;
+    uint64_t bytes;
+    char directory[];
+};
+
+static void evict_work(void *arg)
+{
+    const struct eviction *e = arg;
+
+    (void)trash_make_room(e->db, e->directory, NULL, e->bytes);
+}
+
+/* Where the setting allows it, and only if that is enough for `cost`. */
+static void evict_trash(struct follow_rule *r, uint64_t cost)
+{
+    struct eviction *e;
+    uint64_t needed;
+
+    (void)follow_run_count(r);
+    needed = r->used + cost;
+    if (needed > r->max && needed - r->max <= r->trash) {
+        e = mem_alloc(sizeof *e + strlen(r->directory) + 1);
+        e->db = profile_db(core_of(r)->profile);
+        e->bytes = needed - r->max;
+        memcpy(e->directory, r->directory, strlen(r->directory) + 1);
+        disk_submit(core_of(r)->port, &(struct disk_job){.work = evict_work,
+                                                         .done = free,
+                                                         .drop = free,
+                                                         .arg = e,
+                                                         .lane = r->all,
+                                                         .class = DISK_NORMAL});
+    }
+}
+
+void follow_run_due(struct follow_rule *r)
+{
+    struct follow_item *i, **due = mem_calloc(map_count(r->items) + 1,
+                                              sizeof(struct follow_item *));
+    size_t cursor = 0, count = 0, files = 0;
+    uint64_t bytes = 0, least = UINT64_MAX;
+
+    r->has_wanted = false;
+    while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
+        const bool is_due = i->due_ms != 0 && i->due_ms <= now_of(r);
+
+        if (r->has_dropped && newest(i) == NULL) {
+            follow_rule_touch(i);
+        } else if (i->state == FOLLOW_COMING && follow_run_is_moving(i)) {
+            files++;
+            bytes += i->cost;
+        } else if (i->state == FOLLOW_COMING) {
+            resume_failed(i);
+        } else if (is_due && i->state == FOLLOW_WANTED && i->urgency != 0) {
+            due[count++] = i;
+        } else if (is_due) {
+            least =
+                i->state == FOLLOW_NO_ROOM && i->cost < least ? i->cost : least;
+            follow_rule_touch(i);
+        }
+        r->has_wanted |= i->state == FOLLOW_WANTED;
+    }
+    if (files > 0 || r->has_wanted) {
+        r->moved_ms = now_of(r);
+    }
+    count = r->is_fresh ? count : 0;
+    r->is_fresh = false;
+    r->has_dropped = false;
+    if (least != UINT64_MAX) {
+        evict_trash(r, least);
+    }
+    qsort(due, count, sizeof(struct follow_item *), compare_urgency);
+    for (size_t n = 0;
+         n < count && files++ < VOLUNTEER_FILES + count / VOLUNTEER_FILES &&
+         bytes < VOLUNTEER_BYTES;
+         n++) {
+        bytes += due[n]->cost;
+        examine(due[n], true);
+    }
+    free(due);
+}
+
+/* ---- With the manifest -------------------------------------------------- */
+
+struct admission {
+    struct follows *all;
+    struct profiledb *db;
+    struct manifest *manifest, *base; /* `base`: only for the cost */
+    struct follow_place place;
+    char author[CARD_ID_SIZE];
+    bool is_update, needs_known;
+    uint64_t cost;
+    struct err err;
+    orders_admitted_cb cb;
+    void *arg;
+};
+
+static void admission_free(void *arg)
+{
+    struct admission *a = arg;
+
+    manifest_free(a->manifest);
+    manifest_free(a->base);
+    free(a->place.top);
+    free(a->place.directory);
+    free(a->place.file_name);
+    free(a->place.cleared);
+    free(a->place.aside);
+    follow_known_unref(a->place.known);
+    free(a);
+}
+
+static void admission_work(void *arg)
+{
+    struct admission *a = arg;
+    struct diff *d = a->base != NULL ? diff_new(a->base, a->manifest) : NULL;
+
+    a->cost = d != NULL ? d->bytes : a->cost;
+    diff_free(d);
+    a->needs_known =
+        (a->is_update ? follow_place_check : follow_place_prepare)(
+            a->db, a->manifest, &a->place, &a->err) == P2P_EAGAIN &&
+        a->err.code == 0;
+}
+
+/* False when an update turns out too large. */
+static bool take_room(struct follow_item *i, uint64_t cost)
+{
+    const uint64_t more = cost > i->cost ? cost - i->cost : 0;
+    const bool fits = more <= room_for(i->rule, more);
+
+    i->cost = cost;
+    i->rule->used += fits ? more : 0;
+    return fits;
+}
+
+/* What has moved aside is the user's now; its item may return as a new one. */
+static void note_aside(struct core *c, const struct follow_place *p)
+{
+    struct index_row *row;
+    size_t cursor = 0;
+
+    while ((row = index_next(c->index, NULL, &cursor)) != NULL) {
+        char *path = follow_known_is_withdrawn(row)
+                         ? mem_join(row->directory, row->file_name)
+                         : NULL;
+
+        if (path != NULL && mounts_is_below(path, p->cleared)) {
+            transfer_pool_forget(c, row, 0);
+        }
+        free(path);
+    }
+    core_notice(c, NOTICE_WARNING, NULL, NULL,
+                _("%s was in the way of a new file, and is now called %s"),
+                p->cleared, p->aside);
+}
+
+static struct follow_known *known_of(struct follow_rule *r)
+{
+    struct core *c = core_of(r);
+
+    expire_known(r);
+    if (r->known == NULL) {
+        r->known = follow_known_new(filelist_catalog(c->files, r->group),
+                                    c->index, r->group);
+        r->known_ms = now_of(r);
+    }
+    return follow_known_ref(r->known);
+}
+
+static void submit_admission(struct admission *a);
+
+static void admission_done(void *arg)
+{
+    struct admission *a = arg;
+    struct follow_item *i =
+        map_get(a->all->ordered, a->manifest->hash, INDEX_HASH);
+
+    if (a->place.aside != NULL && !a->all->core->is_stopping) {
+        note_aside(a->all->core, &a->place);
+    }
+    if (i != NULL && a->needs_known) {
+        a->place.known = known_of(i->rule);
+        submit_admission(a);
+        return;
+    }
+    if (i == NULL || (a->err.code == 0 && !take_room(i, a->cost))) {
+        err_set(&a->err, P2P_ECANCELED, "%s", _("canceled"));
+    }
+    a->cb(a->arg, &a->err, a->place.directory, a->place.file_name);
+    admission_free(a);
+}
+
+static void admission_drop(void *arg)
+{
+    struct admission *a = arg;
+
+    a->cb(a->arg, NULL, NULL, NULL);
+    admission_free(a);
+}
+
+static void submit_admission(struct admission *a)
+{
+    disk_submit(a->all->core->port, &(struct disk_job){.work = admission_work,
+                                                       .done = admission_done,
+                                                       .drop = admission_drop,
+                                                       .arg = a,
+                                                       .lane = a->all,
+                                                       .class = DISK_NORMAL});
+}
+
+/* Only its author's signature puts an item among his others. */
+static void set_owner(struct follow_place *p, struct follow_rule *r,
+                      const struct listing *l)
+{
+    const struct group *g = follow_rule_group(r);
+    const struct roster_member *m =
+        g != NULL ? roster_find_key(group_roster(g), l->signer) : NULL;
+
+    snprintf(p->by, sizeof p->by, "%s", m != NULL ? m->card.id : "");
+    snprintf(p->user, sizeof p->user, "%s", m != NULL ? m->card.name : "");
+}
+
+static void admit(void *follows, const struct order_wish *w,
+                  const struct listing *l, const struct manifest *m,
+                  orders_admitted_cb cb, void *arg)
+{
+    struct follows *all = follows;
+    struct core *c = all->core;
+    struct follow_item *i = map_get(all->ordered, m->hash, INDEX_HASH);
+    struct index_row *held = find_held(c->index, l);
+    struct admission *a;
+
+    if (i == NULL || (m->has_hidden && !i->rule->takes_hidden)) {
+        if (i != NULL) {
+            fail(i, FOLLOW_HIDDEN,
+                 _("it has hidden names; allow them when you follow "
+                   "(--hidden)"));
+        }
+        cb(arg, &(struct err){.code = P2P_ECANCELED}, NULL, NULL);
+        return;
+    }
+    a = mem_alloc(sizeof *a);
+    *a = (struct admission){.all = all,
+                            .db = profile_db(c->profile),
+                            .manifest = manifest_ref(m),
+                            .place.top = mem_strdup(i->rule->directory),
+                            .place.directory = mem_strdup(w->directory),
+                            .place.file_name = mem_strdup(w->file_name),
+                            .place.author = a->author,
+                            .place.adopts = i->may_adopt,
+                            .is_update = i->is_update,
+                            .cost = m->size,
+                            .cb = cb,
+                            .arg = arg};
+    memcpy(a->author, i->by, sizeof a->author);
+    set_owner(&a->place, i->rule, l);
+    if (held != NULL && mounts_is_below(held->directory, i->rule->directory) &&
+        transfer_of(c, held) != NULL) {
+        a->base = manifest_ref(transfer_manifest(held->transfer));
+    }
+    submit_admission(a);
+}
+
+static void on_end(void *follows, const uint8_t hash[32], int code,
+                   const char *why)
+{
+    struct follows *all = follows;
+    struct follow_item *i = map_remove(all->ordered, hash, INDEX_HASH);
+
+    if (i == NULL) {
+        return;
+    }
+    i->rule->is_counted &= code == 0;
+    i->is_occupied = code == P2P_EOCCUPIED;
+    i->may_adopt &= code != 0;
+    if (code != 0 && i->state != FOLLOW_HIDDEN) {
+        fail(i, FOLLOW_FAILED, why != NULL ? why : _(err_text(code)));
+    }
+    follow_rule_touch(i);
+}
+
+const struct orders_follower follow_run_follower = {admit, on_end};

@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: MIT */
+/* follow_run: from changes of catalogs and rows to orders.
+ *
+ *   changed item -> follow_decide() -> order -> its manifest -> hidden names,
+ *   --max, follow_place_prepare() -> transfer -> the order's end
+ *
+ * A catalog is walked once for each rule; after that only changes are seen.
+ */
+#ifndef P2P_ENGINE_FOLLOW_RUN_H
+#define P2P_ENGINE_FOLLOW_RUN_H
+
+#include "engine/sync/follow/follow_rule.h"
+#include "engine/sync/order/orders.h"
+
+struct catalog;
+
+extern const struct orders_follower follow_run_follower;
+void follow_run_on_row(void *follows, const struct index_row *row,
+                       bool is_removed);
+
+/* The items that are listed now may adopt what lies at their places. That is
+ * not stored, so no later item renames a file that the user has put there. */
+void follow_run_adopt(struct follow_rule *r, const struct catalog *k);
+
+/* Look at some of what has changed; `soon` is started if more is left. */
+void follow_run_changes(struct follow_rule *r);
+
+/* How many copies are being looked at for --once. */
+size_t follow_run_count_looks(struct core *c);
+
+/* Look at what was put off. */
+void follow_run_due(struct follow_rule *r);
+
+/* Of FOLLOW_COMING: does its download run, or wait only for its turn? */
+bool follow_run_is_moving(const struct follow_item *i);
+
+/* Sets `used`: bytes below its directory, those on their way, and their trash.
+ * The result leaves out running updates, whose old files may count twice. */
+uint64_t follow_run_count(struct follow_rule *r);
+
+#endif /* P2P_ENGINE_FOLLOW_RUN_H */

@@ -1,0 +1,838 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/follow/follows.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/state/inflight.h"
+#include "engine/core/state/saves.h"
+#include "engine/group/catalog/catalog.h"
+#include "engine/group/history/group.h"
+#include "engine/group/history/route.h"
+#include "engine/local/disk/disk.h"
+#include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
+#include "engine/sync/follow/follow_place.h"
+#include "engine/sync/follow/follow_refill.h"
+#include "engine/sync/follow/follow_run.h"
+#include "engine/sync/order/order_control.h"
+#include "engine/sync/place/places.h"
+#include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_row.h"
+#include "net/loop.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/spelling.h"
+#include "util/text.h"
+#include "util/units.h"
+
+enum {
+    TICK_MS = 500,
+    TICK_PER_MS = 20,   /* items that make the pause 1 ms longer */
+    ASK_MAX_MS = 60000, /* the pause doubles while the list is not current */
+    POLL_MS = 15000,
+    PATIENCE_MS = 10000, /* of --once, while all that is missing stands still */
+    NAMED_MAX = 10,      /* items in a reason */
+};
+
+static struct follows *follows_of(const struct core *c)
+{
+    return c->orders != NULL ? orders_follower_arg(c) : NULL;
+}
+
+/* ---- As people see it --------------------------------------------------- */
+
+/* Who has just shared it tells the tracker only next that he holds it. */
+static char *why_stalled(const struct follow_item *i,
+                         const struct index_row *row)
+{
+    struct core *c = i->rule->all->core;
+    struct rows rows;
+    struct row_transfer *t;
+    char *why = NULL;
+
+    rows_init(&rows, ROWS_TRANSFERS);
+    t = rows_add(&rows);
+    transfer_row_fill(c, row, t);
+    if (t->reason == NULL && t->have < t->size) {
+        why = mem_strdup(_("its download is not moving"));
+    } else if (!text_equal(t->cause, "no_holder") ||
+               loop_now_ms(c->loop) - i->since_ms >= FILELIST_FRESH_MS) {
+        why = mem_strdup(t->reason);
+    }
+    rows_close(&rows);
+    return why;
+}
+
+static char *why_of(const struct follow_item *i)
+{
+    struct core *c = i->rule->all->core;
+    const struct index_row *row = index_get(c->index, i->hash);
+    char size[UNITS_TEXT], max[UNITS_TEXT], *why = NULL;
+
+    switch (i->state) {
+    case FOLLOW_REMOVED:
+        return mem_strdup(_("you removed it; download_file brings it back"));
+    case FOLLOW_AWAY:
+        return mem_strdup(_("its disk is not mounted"));
+    case FOLLOW_NO_ROOM:
+        return mem_printf(_("its %s would pass --max %s"),
+                          units_size(i->cost, size),
+                          units_size(i->rule->max, max));
+    case FOLLOW_ORIGINAL:
+        return mem_strdup(_("your copy is an original, and is never updated; "
+                            "download the new version to another place"));
+    case FOLLOW_DAMAGED:
+    case FOLLOW_BLOCKED:
+    case FOLLOW_HIDDEN:
+    case FOLLOW_FAILED:
+        return mem_strdup(i->why);
+    default:
+        break;
+    }
+    if (i->state == FOLLOW_COMING && row == NULL) {
+        why = mem_strdup(_("you paused it"));
+    } else if (i->state == FOLLOW_COMING && !follow_run_is_moving(i)) {
+        why = why_stalled(i, row);
+    }
+    return why;
+}
+
+/* "a: why; b: why; and 7 more" for what is not simply on its way; or NULL. */
+static char *reason_of(const struct follow_rule *r, bool with_removed)
+{
+    const struct follow_item *i;
+    size_t cursor = 0;
+    unsigned count = 0;
+    char *text = NULL, *why, *longer;
+
+    while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
+        why = with_removed || i->state != FOLLOW_REMOVED ? why_of(i) : NULL;
+        if (why != NULL && count++ < NAMED_MAX) {
+            char *name = spelling_shown(i->name);
+
+            longer = mem_printf("%s%s%s: %s", text != NULL ? text : "",
+                                text != NULL ? "; " : "", name, why);
+            free(name);
+            free(text);
+            text = longer;
+        }
+        free(why);
+    }
+    if (count > NAMED_MAX) {
+        longer = mem_printf(_("%s; and %u more"), text, count - NAMED_MAX);
+        free(text);
+        text = longer;
+    }
+    return text;
+}
+
+static uint32_t count_pending(const struct follow_rule *r)
+{
+    const struct follow_item *i;
+    size_t cursor = 0;
+    uint32_t count = 0;
+
+    while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
+        count += i->state != FOLLOW_REMOVED && i->state != FOLLOW_DONE;
+    }
+    return count;
+}
+
+static bool is_adoptable(const struct follow_rule *r)
+{
+    const struct follow_item *i;
+    size_t cursor = 0;
+
+    do {
+        i = map_next(r->items, &cursor, NULL, NULL);
+    } while (i != NULL && !(i->is_occupied && i->state == FOLLOW_FAILED));
+    return i != NULL;
+}
+
+static void add_row(struct rows *rows, struct follow_rule *r)
+{
+    *(struct row_follow *)rows_add(rows) = (struct row_follow){
+        .group = mem_strdup(r->group),
+        .name = mem_strdup(r->name),
+        .path = mem_strdup(r->directory),
+        .reason = follow_rule_group(r) == NULL
+                      ? mem_strdup(_("you are not in its group"))
+                  : route_is_open(r->all->core, r->group) ||
+                          filelist_has_neighbours(r->all->core->files, r->group)
+                      ? reason_of(r, true)
+                      : mem_strdup(route_absence(r->all->core, r->group)),
+        .max = r->max,
+        .used = follow_run_count(r),
+        .copies = r->goal,
+        .pending = count_pending(r),
+        .takes_hidden = r->takes_hidden,
+        .is_adoptable = is_adoptable(r)};
+}
+
+/* Rows on their way to a worker, which adds what stops a rule on its disk. */
+struct rule_look {
+    struct core *core;
+    struct profiledb *db;
+    uint64_t request; /* is answered with `rows`; or 0 */
+    struct rows rows;
+    bool begins;     /* at the command; with a request it accepts a disk */
+    bool needs_disk; /* without it, files only seem to be removed */
+    bool has_new_disk;
+    struct err err;
+};
+
+static void look_work(void *arg)
+{
+    struct rule_look *l = arg;
+
+    for (size_t n = 0; n < l->rows.count; n++) {
+        struct row_follow *row = rows_at(&l->rows, n);
+        char *others = row->reason;
+
+        if (l->has_new_disk) { /* and it is refilled */
+            follow_place_accept(l->db, row->path);
+            l->has_new_disk = false;
+        } else if (l->begins && follow_place_begin(l->db, row->path) &&
+                   l->request != 0) {
+            l->has_new_disk = true;
+            return;
+        }
+        if (follow_place_check_top(l->db, row->path, &l->err) < 0) {
+            row->reason = others != NULL
+                              ? mem_printf("%s; %s", l->err.text, others)
+                              : mem_strdup(l->err.text);
+            free(others);
+        }
+    }
+}
+
+static void look_drop(void *arg)
+{
+    rows_close(&((struct rule_look *)arg)->rows);
+    free(arg);
+}
+
+static void submit_look(void *arg);
+
+static void look_done(void *arg)
+{
+    struct rule_look *l = arg;
+
+    if (l->has_new_disk) {
+        struct row_follow *row = rows_at(&l->rows, 0);
+
+        mem_set_string(&row->reason, NULL); /* it calls the files removed */
+        follow_refill(follows_of(l->core), row->path, submit_look, l);
+        return;
+    }
+    if (l->needs_disk && l->err.code == P2P_ENOENT) {
+        core_reply(l->core, l->request, P2P_EIO, l->err.text);
+    } else if (l->request != 0) {
+        core_reply_rows(l->core, l->request, &l->rows);
+    }
+    look_drop(l);
+}
+
+/* In the lane of the admissions, and so before them. A disk whose refill was
+ * interrupted is not accepted. */
+static void submit_look(void *arg)
+{
+    struct rule_look *l = arg;
+
+    if (l->core->is_stopping) {
+        core_reply(l->core, l->request, P2P_ECANCELED, _("p2ptui is stopping"));
+        look_drop(l);
+        return;
+    }
+    disk_submit(l->core->port, &(struct disk_job){.work = look_work,
+                                                  .done = look_done,
+                                                  .drop = look_drop,
+                                                  .arg = l,
+                                                  .lane = follows_of(l->core),
+                                                  .class = DISK_NORMAL});
+}
+
+/* At `only`, or with NULL at all of the user's rules. */
+static void look(struct core *c, struct follow_rule *only, struct rule_look l)
+{
+    struct follow_rule *r;
+
+    l.core = c;
+    l.db = profile_db(c->profile);
+    rows_init(&l.rows, ROWS_FOLLOWS);
+    TAILQ_FOREACH(r, &follows_of(c)->rules, link)
+    {
+        if (only != NULL ? r == only : r->once == 0 && follow_rule_is_mine(r)) {
+            add_row(&l.rows, r);
+        }
+    }
+    submit_look(mem_dup(&l, sizeof l));
+}
+
+/* One notice for all that was newly left out; a failure may pass at once. */
+static void tell_left(struct follow_rule *r)
+{
+    struct follow_item *i, *first = NULL;
+    size_t cursor = 0;
+    unsigned count = 0;
+    char *name, *why;
+
+    while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
+        if (!i->is_told && i->state >= FOLLOW_ORIGINAL &&
+            (i->state != FOLLOW_FAILED || i->failures > 1)) {
+            i->is_told = true;
+            first = count++ == 0 ? i : first;
+        }
+    }
+    if (first == NULL) {
+        return;
+    }
+    name = spelling_shown(first->name);
+    why = why_of(first);
+    if (count == 1) {
+        core_notice(r->all->core, NOTICE_WARNING, r->group, first->name,
+                    _("%s is not downloaded: %s"), name, why);
+    } else {
+        core_notice(r->all->core, NOTICE_WARNING, r->group, NULL,
+                    ngettext("%u file is not downloaded; the first is %s: %s",
+                             "%u files are not downloaded; the first is %s: %s",
+                             count),
+                    count, name, why);
+    }
+    free(name);
+    free(why);
+}
+
+static bool is_followed(void *follows, const struct listing *l)
+{
+    struct follow_rule *r;
+
+    TAILQ_FOREACH(r, &((struct follows *)follows)->rules, link)
+    {
+        if (r->once == 0 && follow_rule_covers(r, l->group, l->by, l->name) &&
+            follow_rule_group(r) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* ---- The end of a rule -------------------------------------------------- */
+
+static void show(const struct follow_rule *r)
+{
+    if (!r->all->core->is_stopping) {
+        core_touch_file(r->all->core, r->group, NULL);
+        r->all->on_rules(r->all->core);
+    }
+}
+
+static void end_rule(struct follow_rule *r, int code, const char *text)
+{
+    struct follows *all = r->all;
+    struct catalog *k = filelist_loaded(all->core->files, r->group);
+    struct follow_rule *other;
+
+    core_reply(all->core, r->once, code, text);
+    show(r);
+    filelist_forget(all->core->files, r);
+    TAILQ_FOREACH(other, &all->rules, link)
+    {
+        if (other != r && strcmp(other->key, r->key) == 0) {
+            other->is_walked = false; /* it takes over */
+            k = NULL;
+        }
+    }
+    if (k != NULL) {
+        catalog_remove_reader(k, CATALOG_FOR_FOLLOW);
+    }
+    follow_rule_free(r);
+    timer_start(all->soon, 0);
+}
+
+static void cancel(void *rule)
+{
+    end_rule(rule, P2P_ECANCELED, _("canceled"));
+}
+
+static bool is_settled(const struct follow_rule *r, int64_t now)
+{
+    const struct follow_item *i;
+    size_t cursor = 0;
+
+    while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
+        if (i->is_dirty || i->state == FOLLOW_WANTED ||
+            (i->state == FOLLOW_FAILED && i->failures < 2) ||
+            (i->state == FOLLOW_COMING && now - r->moved_ms < PATIENCE_MS)) {
+            return false;
+        }
+    }
+    return r->is_walked && follow_run_count_looks(r->all->core) == 0;
+}
+
+static void end_once(struct follow_rule *r)
+{
+    const uint32_t count = count_pending(r);
+    struct event *e;
+    char *reason;
+
+    if (count == 0) {
+        inflight_disown(r->all->core->inflight, r->once, r);
+        look(r->all->core, r,
+             (struct rule_look){.request = r->once,
+                                .needs_disk = map_count(r->items) > 0});
+        r->once = 0;
+        end_rule(r, 0, NULL);
+        return;
+    }
+    reason = reason_of(r, false);
+    e = event_new(EVENT_REPLY);
+    e->request = r->once;
+    e->code = P2P_EIO;
+    if (is_adoptable(r)) {
+        rows_init(&e->rows, ROWS_FIELDS);
+        core_add_field(&e->rows, "adoptable", "", "yes");
+    }
+    e->text = mem_printf(ngettext("%u file is not up to date: %s",
+                                  "%u files are not up to date: %s", count),
+                         count, reason != NULL ? reason : "");
+    core_post(r->all->core, e);
+    r->once = 0;
+    end_rule(r, 0, NULL);
+    free(reason);
+}
+
+/* ---- Keeping up --------------------------------------------------------- */
+
+static void on_list(void *rule, int code, const char *text,
+                    const struct catalog *k)
+{
+    struct follow_rule *r = rule;
+
+    (void)text;
+    (void)k;
+    r->is_asking = false;
+    r->is_listed = r->is_fresh = code == 0;
+    r->listed_ms = loop_now_ms(r->all->core->loop);
+    timer_start(r->all->soon, 0);
+}
+
+/* No notice brings the counts of copies, so a volunteer asks for them. */
+static int64_t poll_pause_ms(const struct follow_rule *r, const struct group *g)
+{
+    if (r->goal == 0) {
+        return INT64_MAX;
+    }
+    return r->has_wanted || r->entries != group_roster(g)->count ? TICK_MS
+                                                                 : POLL_MS;
+}
+
+/* True when it will have to ask for the list again. */
+static bool keep_list(struct follow_rule *r, const struct group *g)
+{
+    struct core *c = r->all->core;
+    const int64_t age_ms = loop_now_ms(c->loop) - r->listed_ms;
+
+    if (r->is_asking || !route_is_open(c, r->group)) {
+        r->ask_pause_ms *= r->is_asking;
+        /* Members tell who holds what without being asked. */
+        r->is_fresh |=
+            r->goal > 0 && filelist_has_neighbours(c->files, r->group);
+        return false;
+    }
+    r->is_listed &= filelist_is_current(c->files, r->group);
+    r->ask_pause_ms *= !r->is_listed;
+    if (age_ms >= (r->is_listed ? poll_pause_ms(r, g) : r->ask_pause_ms)) {
+        r->is_asking = true;
+        r->entries = group_roster(g)->count;
+        r->ask_pause_ms +=
+            r->ask_pause_ms < ASK_MAX_MS ? r->ask_pause_ms + TICK_MS : 0;
+        filelist_ask(c->files, r->group, r->name, on_list, r);
+    }
+    return !r->is_listed || r->goal > 0;
+}
+
+static void run_rules(struct follows *all, bool is_tick)
+{
+    struct follow_rule *r, *next = TAILQ_FIRST(&all->rules);
+    size_t items = 0;
+    bool is_waiting = false;
+
+    while ((r = next) != NULL && all->has_seen_places) {
+        const struct group *g = follow_rule_group(r);
+
+        next = TAILQ_NEXT(r, link);
+        if (g == NULL && r->once != 0) {
+            end_rule(r, P2P_EACCES, _("you are not in its group"));
+        }
+        if (g == NULL || filelist_must_wait(all->core->files, r->group)) {
+            is_waiting |= g != NULL;
+            continue;
+        }
+        is_waiting |= keep_list(r, g);
+        follow_run_changes(r);
+        if (is_tick || r->is_fresh) {
+            follow_run_due(r);
+        }
+        items += map_count(r->items);
+        if (is_tick && r->once == 0) {
+            tell_left(r);
+        } else if (r->once != 0 && (is_tick || map_count(r->items) == 0) &&
+                   is_settled(r, loop_now_ms(all->core->loop))) {
+            end_once(r);
+        }
+    }
+    if ((items > 0 || is_waiting) && !timer_is_running(all->tick)) {
+        timer_start(all->tick, TICK_MS + items / TICK_PER_MS);
+    }
+}
+
+static void on_soon(void *follows)
+{
+    run_rules(follows, false);
+}
+
+static void on_tick(void *follows)
+{
+    run_rules(follows, true);
+}
+
+void follows_wake(struct core *c)
+{
+    if (follows_of(c) != NULL && !TAILQ_EMPTY(&follows_of(c)->rules)) {
+        timer_start(follows_of(c)->soon, 0);
+    }
+}
+
+/* ---- Commands ----------------------------------------------------------- */
+
+static struct follow_rule *find(const struct core *c, const struct group *g,
+                                const char *by, const char *name)
+{
+    struct follow_rule *r;
+
+    TAILQ_FOREACH(r, &follows_of(c)->rules, link)
+    {
+        if (g != NULL && r->once == 0 && strcmp(r->key, group_key(g)) == 0 &&
+            text_equal(r->by, by) && text_equal(r->name, name)) {
+            return r;
+        }
+    }
+    return NULL;
+}
+
+bool follows_has_group(const struct core *c, const struct group *g)
+{
+    return follows_of(c) != NULL && find(c, g, NULL, NULL) != NULL;
+}
+
+struct pending_follow {
+    struct core *core;
+    struct command *command;
+    char *usual; /* the download directory of who asked */
+};
+
+static char *choose_directory(const struct pending_follow *p,
+                              const struct follow_rule *before)
+{
+    char *component, *path;
+    size_t length;
+
+    if (p->command->path == NULL && before != NULL) {
+        return mem_strdup(before->directory);
+    }
+    component = follow_place_component(p->command->group);
+    path = p->command->path != NULL ? mem_strdup(p->command->path)
+                                    : mem_printf("%s/%s", p->usual, component);
+    for (length = strlen(path); length > 1 && path[length - 1] == '/';) {
+        path[--length] = '\0';
+    }
+    free(component);
+    return path;
+}
+
+static void begin_rule(const struct pending_follow *p, const struct group *g,
+                       const struct catalog *k, const struct catalog_file *f)
+{
+    const struct command *command = p->command;
+    struct core *c = p->core;
+    const char *by = f != NULL ? f->by : NULL,
+               *name = f != NULL ? f->name : NULL;
+    struct follow_rule *before = find(c, g, by, name);
+    char *directory =
+        choose_directory(p, before != NULL ? before : find(c, g, NULL, NULL));
+    struct follow_rule *r =
+        follow_rule_new(follows_of(c), group_key(g), group_name(g), by, name);
+
+    r->directory = directory;
+    r->max = (uint64_t)command->bytes;
+    r->goal =
+        command->number < UINT16_MAX ? (uint32_t)command->number : UINT16_MAX;
+    r->takes_hidden = (command->options & COMMAND_OPTION_HIDDEN) != 0;
+    r->moved_ms = loop_now_ms(c->loop);
+    follow_rule_note_group(c, group_roster(g)->group);
+    if ((command->options & COMMAND_OPTION_ADOPT) != 0) {
+        follow_run_adopt(r, k);
+    }
+    if ((command->options & COMMAND_OPTION_ONCE) != 0) {
+        r->once = command->request;
+        inflight_own(c->inflight, r->once, cancel, r);
+        look(c, r, (struct rule_look){.begins = true});
+        return;
+    }
+    if (before != NULL) {
+        end_rule(before, 0, NULL);
+    }
+    if (f != NULL) {
+        follow_rule_decline(c, group_roster(g)->group, by, name, false);
+    }
+    follow_rule_store(r);
+    saves_require(c, command->request);
+    show(r);
+    if (r->all->has_seen_places) {
+        follow_run_changes(r);
+    }
+    look(c, r, (struct rule_look){.request = command->request, .begins = true});
+}
+
+static bool needs_fresh_list(const struct command *command)
+{
+    return (command->options & (COMMAND_OPTION_ONCE | COMMAND_OPTION_ADOPT)) !=
+           0;
+}
+
+/* A whole group can be followed while its tracker is away. */
+static void on_first_list(void *arg, int code, const char *text,
+                          const struct catalog *k)
+{
+    struct pending_follow *p = arg;
+    const struct command *command = p->command;
+    struct core *c = p->core;
+    const struct group *g = group_find(c, command->group);
+    const struct catalog_file *f = NULL;
+    struct err e = {0};
+
+    if (c->is_stopping || inflight_is_canceled(c->inflight, command->request)) {
+        core_reply(c, command->request, P2P_ECANCELED, _("canceled"));
+    } else if (code != 0 &&
+               (code != P2P_ENOTRACKER || g == NULL || command->name != NULL ||
+                needs_fresh_list(command))) {
+        core_reply(c, command->request, code, text);
+    } else if (command->name != NULL &&
+               (f = catalog_choose(k, command->name, &e)) == NULL) {
+        core_reply(c, command->request, e.code, e.text);
+    } else {
+        filelist_warn_if_old(c->files, command->group, command->request);
+        begin_rule(p, g, k, f);
+    }
+    command_free(p->command);
+    free(p->usual);
+    free(p);
+}
+
+void follows_follow(struct core *c, const struct command *command)
+{
+    struct pending_follow *p;
+
+    if (command->group == NULL || command->bytes < 0 || command->number < 0 ||
+        (command->path != NULL && command->path[0] != '/')) {
+        core_reply(c, command->request, P2P_EUSAGE, NULL);
+    } else if (!core_refuse_without_tracker(c, command->request)) {
+        p = mem_alloc(sizeof *p);
+        *p = (struct pending_follow){
+            c, command_copy(command),
+            mem_strdup(core_download_dir(c, command->request))};
+        (needs_fresh_list(command) ? filelist_ask : filelist_ask_known)(
+            c->files, command->group, command->name, on_first_list, p);
+    }
+}
+
+/* The item may be listed no more, or be called by its label. */
+static bool is_meant(struct follow_rule *r, const struct command *command)
+{
+    const bool has_group = follow_rule_group(r) != NULL;
+    const struct catalog_file *f;
+
+    if (r->once != 0 || !follow_rule_is_mine(r) ||
+        !text_equal(r->group, command->group)) {
+        return false;
+    }
+    if (r->name == NULL || command->name == NULL) {
+        return command->name == NULL;
+    }
+    f = has_group
+            ? catalog_find(filelist_catalog(r->all->core->files, r->group),
+                           command->name, &(struct err){0})
+            : NULL;
+    return f != NULL
+               ? strcmp(f->by, r->by) == 0 && strcmp(f->name, r->name) == 0
+               : strcmp(r->name, command->name) == 0;
+}
+
+void follows_unfollow(struct core *c, const struct command *command)
+{
+    struct follow_rule *r, *next = TAILQ_FIRST(&follows_of(c)->rules);
+    unsigned count = 0;
+
+    while ((r = next) != NULL) {
+        next = TAILQ_NEXT(r, link);
+        if (is_meant(r, command)) {
+            follow_rule_delete(r);
+            end_rule(r, 0, NULL);
+            count++;
+        }
+    }
+    saves_require(c, command->request);
+    core_reply(
+        c, command->request, count > 0 ? 0 : P2P_ENOENT,
+        count > 0 ? NULL
+        : follows_has_group(c, group_find(c, command->group))
+            ? _("you follow its whole group; 'remove' leaves out one file")
+            : _("you do not follow that; 'follows' lists what you do"));
+}
+
+static void list_rules(void *arg, int code, const char *text,
+                       const struct catalog *k)
+{
+    struct core_request *r = arg;
+
+    (void)code;
+    (void)text;
+    (void)k;
+    if (r->core->is_stopping) {
+        core_reply(r->core, r->request, P2P_ECANCELED, _("p2ptui is stopping"));
+    } else {
+        look(r->core, NULL, (struct rule_look){.request = r->request});
+    }
+    core_request_free(r);
+}
+
+/* Right after a start, a tracker that has not answered yet stops no rule. */
+void follows_list(struct core *c, const struct command *command)
+{
+    struct follow_rule *r;
+
+    TAILQ_FOREACH(r, &follows_of(c)->rules, link)
+    {
+        if (follow_rule_group(r) != NULL && !route_is_open(c, r->group)) {
+            filelist_ask_known(c->files, r->group, r->name, list_rules,
+                               core_request_new(c, command));
+            return;
+        }
+    }
+    look(c, NULL, (struct rule_look){.request = command->request});
+}
+
+static void decline(struct core *c, const struct index_row *row)
+{
+    if (row != NULL) {
+        follow_rule_decline(c, row->group_id, row->by, row->name, true);
+    }
+}
+
+/* The note counts only while the item has no row, so a refusal does no harm. */
+void follows_note_command(struct core *c, const struct command *command)
+{
+    struct index_row *row = NULL;
+    struct follow_rule *r;
+    size_t cursor = 0;
+
+    if (command->kind == COMMAND_LEAVE_GROUP ||
+        command->kind == COMMAND_DELETE_GROUP) {
+        TAILQ_FOREACH(r, &follows_of(c)->rules, link)
+        {
+            r->is_leaving |= follow_rule_group(r) != NULL &&
+                             text_equal(r->group, command->group);
+        }
+    }
+    if ((command->kind == COMMAND_REMOVE || command->kind == COMMAND_FORGET) &&
+        command->name != NULL) {
+        (void)transfer_row_choose(c, command->group, command->name, &row,
+                                  &(struct err){0});
+        decline(c, row);
+        decline(c, order_control_named(c, command->group, command->name));
+    }
+    while (command->kind == COMMAND_CLEAR &&
+           (row = index_next(c->index, NULL, &cursor)) != NULL) {
+        decline(c, row->is_away || row->run == INDEX_STOPPED ? row : NULL);
+    }
+}
+
+void follows_group_lost(struct core *c, const char *group)
+{
+    struct follow_rule *r, *next = NULL;
+
+    if (follows_of(c) != NULL) {
+        next = TAILQ_FIRST(&follows_of(c)->rules);
+    }
+    while ((r = next) != NULL) {
+        next = TAILQ_NEXT(r, link);
+        if (r->once != 0 || !text_equal(r->group, group) ||
+            follow_rule_group(r) != NULL) {
+            continue;
+        }
+        if (r->is_leaving) {
+            follow_rule_delete(r);
+            end_rule(r, 0, NULL);
+        } else {
+            follow_rule_drop_items(r);
+            show(r);
+        }
+    }
+}
+
+/* ---- Life --------------------------------------------------------------- */
+
+static void on_places_seen(void *core)
+{
+    struct core *c = core;
+
+    if (!c->is_stopping) {
+        follows_of(c)->has_seen_places = true;
+        look(c, NULL, (struct rule_look){0}); /* it renews disk identities */
+        follows_wake(c);
+    }
+}
+
+void follows_open(struct core *c, void (*on_rules)(struct core *c))
+{
+    struct follows *all = mem_calloc(1, sizeof *all);
+
+    all->core = c;
+    all->on_rules = on_rules;
+    TAILQ_INIT(&all->rules);
+    all->ordered = map_new();
+    all->soon = timer_new(c->loop, on_soon, all);
+    all->tick = timer_new(c->loop, on_tick, all);
+    orders_set_follower(c, &follow_run_follower, all);
+    index_observe(c->index, follow_run_on_row, all);
+    filelist_set_followed(c->files, is_followed, all);
+    follow_rule_load_all(all);
+    places_when_seen(c, on_places_seen, c);
+}
+
+void follows_stop(struct core *c)
+{
+    while (!TAILQ_EMPTY(&follows_of(c)->rules)) {
+        end_rule(TAILQ_FIRST(&follows_of(c)->rules), P2P_ECANCELED,
+                 _("p2ptui is stopping"));
+    }
+}
+
+void follows_close(struct core *c)
+{
+    struct follows *all = follows_of(c);
+
+    if (all != NULL) {
+        index_unobserve(c->index, all);
+        orders_set_follower(c, NULL, NULL);
+        map_free(all->ordered, NULL);
+        timer_free(all->soon);
+        timer_free(all->tick);
+        free(all);
+    }
+}

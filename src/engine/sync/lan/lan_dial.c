@@ -1,0 +1,439 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/lan/lan_dial.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/state/core.h"
+#include "engine/core/state/limits.h"
+#include "engine/group/history/group.h"
+#include "engine/group/history/route.h"
+#include "engine/peers/member/membership.h"
+#include "engine/sync/lan/addressbook.h"
+#include "engine/sync/lan/lan_line.h"
+#include "engine/sync/lan/talk.h"
+#include "net/loop.h"
+#include "trust/history.h"
+#include "util/contact.h"
+#include "util/log.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+enum { TARGETS_MAX = 4096 /* then all are forgotten */ };
+
+static int64_t now_of(const struct lan *l)
+{
+    return loop_now_ms(l->core->loop);
+}
+
+static bool is_away(const struct lan *l, const struct group *g)
+{
+    return !route_is_open(l->core, group_name(g));
+}
+
+/* ---- One address -------------------------------------------------------- */
+
+static struct lan_target *target_of(struct lan *l, const char *key,
+                                    const char *address)
+{
+    char *name = mem_printf("%s %s", key, address);
+    struct lan_target *t = map_get_text(l->targets, name);
+
+    if (t == NULL) {
+        t = mem_calloc(1, sizeof *t);
+        map_put_text(l->targets, name, t);
+    }
+    free(name);
+    return t;
+}
+
+/* The call there, or a talk with the computer that is there. */
+static struct lan_line *line_to(const struct lan *l, const char *key,
+                                const char *address, const struct lan_target *t)
+{
+    struct lan_line *k;
+
+    TAILQ_FOREACH(k, &l->lines, link)
+    {
+        if (k->target == t ||
+            (k->neighbour != NULL && strcmp(k->key, key) == 0 &&
+             (strcmp(k->other.id, t->id) == 0 ||
+              strcmp(k->other.address, address) == 0))) {
+            break;
+        }
+    }
+    return k;
+}
+
+/* NULL: it has failed in this round, or is this computer. */
+static struct lan_line *reach(struct lan *l, const char *key,
+                              const char *address)
+{
+    struct lan_target *t = target_of(l, key, address);
+    struct lan_line *k = line_to(l, key, address, t);
+    struct contact at;
+
+    if (k != NULL || t->round == l->round || strcmp(t->id, l->id) == 0 ||
+        map_get_text(l->ring.people, key) == NULL ||
+        contact_parse(address, &at, NULL) < 0) {
+        return k;
+    }
+    t->round = l->round;
+    l->calls++;
+    log_trace("lan", "calling %s", address);
+    return lan_line_dial(l, key, at.host, at.port, t);
+}
+
+static bool is_promising(const struct lan_line *k)
+{
+    return talk_is_connected(k->other.talk) ||
+           now_of(k->lan) - k->begun_ms < LAN_HEAD_START_MS;
+}
+
+/* Whether one of his computers answers, or may in a moment. */
+static bool call_member(struct lan *l, const struct card *who,
+                        const struct endpoint *at, bool is_kept)
+{
+    bool is_there = false;
+
+    for (size_t i = 0; i < at->count; i++) {
+        struct lan_line *k = reach(l, who->key, at->addresses[i]);
+
+        if (k != NULL) {
+            k->is_wanted |= is_kept;
+            is_there |= is_promising(k);
+        }
+    }
+    return is_there;
+}
+
+/* ---- One group ---------------------------------------------------------- */
+
+static int compare_ids(const void *left, const void *right)
+{
+    const struct roster_member *const *a = left, *const *b = right;
+
+    return strcmp((*a)->card.id, (*b)->card.id);
+}
+
+/* How many entries somebody needs to know the group's new place, while that is
+ * news for an admin to tell; else 0. The old tracker cannot tell it. */
+static uint32_t entries_of_news(const struct lan *l, const struct group *g)
+{
+    const struct history *h = group_history(g);
+    const struct roster_member *me = group_me(g);
+    uint32_t n = h->roster->count - 1;
+
+    if (h->roster->place.pin[0] == '\0' || l->core->session == NULL ||
+        me == NULL || me->role < ROSTER_ADMIN) {
+        return 0;
+    }
+    while (h->entries[n]->act != ENTRY_MEET) {
+        n--;
+    }
+    return h->entries[n]->time > route_time(l->core, group_name(g)) - LAN_NEWS_S
+               ? n + 1
+               : 0;
+}
+
+/* When nobody else answers, or for news: a port may have been opened since. */
+static unsigned try_closed(struct lan *l, const struct group *g,
+                           const struct roster_member *const *order,
+                           unsigned hubs, uint32_t news)
+{
+    struct addressbook_entry e;
+    unsigned tried = 0;
+
+    for (uint32_t i = 0;
+         i < group_roster(g)->member_count && tried < LAN_CANDIDATES; i++) {
+        if (addressbook_get(g, order[i]->card.id, &e) && e.closed.count > 0 &&
+            (hubs > 0 || e.entries < news)) {
+            tried++;
+            hubs -= call_member(l, &order[i]->card, &e.closed, hubs > 0) &&
+                    hubs > 0;
+        }
+    }
+    return tried;
+}
+
+/* Admins make removals, so they are asked even when they are no hubs. Returns
+ * whether a later round may have something to do. */
+static bool plan_group(struct lan *l, const struct group *g)
+{
+    const struct roster *r = group_roster(g);
+    const struct roster_member *order[ROSTER_MEMBERS_MAX];
+    uint32_t news = entries_of_news(l, g);
+    unsigned hubs = is_away(l, g) ? LAN_HUBS : 0, tried = 0;
+    unsigned admins = l->synced != NULL ? hubs : 0;
+    struct addressbook_entry e;
+
+    if (hubs == 0 && news == 0) {
+        return false;
+    }
+    for (uint32_t i = 0; i < r->member_count; i++) {
+        order[i] = &r->members[i];
+    }
+    qsort(order, r->member_count, sizeof(struct roster_member *), compare_ids);
+    for (uint32_t i = 0; i < r->member_count && tried < LAN_CANDIDATES; i++) {
+        const struct card *who = &order[i]->card;
+        bool is_admin = admins > 0 && order[i]->role >= ROSTER_ADMIN;
+
+        if ((hubs == 0 && news == 0 && !is_admin) ||
+            !addressbook_get(g, who->id, &e) || e.at.count == 0 ||
+            (hubs == 0 && e.entries >= news && !is_admin)) {
+            continue;
+        }
+        tried++;
+        if (call_member(l, who, &e.at, hubs > 0)) {
+            hubs -= hubs > 0;
+            admins -= is_admin;
+        }
+    }
+    if (hubs == LAN_HUBS || news > 0) {
+        tried += try_closed(l, g, order, hubs == LAN_HUBS ? hubs : 0, news);
+    }
+    return tried > 0;
+}
+
+/* ---- Holding uploads ---------------------------------------------------- */
+
+static void end_hold(void *arg)
+{
+    struct lan *l = arg;
+
+    timer_stop(l->hold);
+    map_free(l->synced, NULL);
+    l->synced = NULL;
+    limits_hold_uploads(l->core->limits, false);
+}
+
+void lan_dial_hold(struct lan *l)
+{
+    map_free(l->synced, NULL);
+    l->synced = map_new();
+    limits_hold_uploads(l->core->limits, true);
+    timer_stop(l->hold);
+    l->has_called = false;
+}
+
+/* Calls that are under way count: a former member may be the first to answer.
+ */
+static bool has_asked_all(const struct lan *l, const struct group *g)
+{
+    const struct lan_line *k;
+    bool has_any = false;
+
+    TAILQ_FOREACH(k, &l->lines, link)
+    {
+        if (membership_find(group_membership(g), k->key) == NULL) {
+            continue;
+        }
+        if (k->neighbour == NULL || !neighbour_is_synced(k->neighbour, g)) {
+            return false;
+        }
+        has_any = true;
+    }
+    if (!addressbook_has_any(g) && l->discovery == NULL) {
+        return true;
+    }
+    return l->has_called && is_away(l, g) && (has_any || l->discovery == NULL);
+}
+
+static void review_hold(struct lan *l)
+{
+    const struct group *g;
+    size_t cursor = 0;
+
+    if (l->synced == NULL) {
+        return;
+    }
+    if (!timer_is_running(l->hold)) {
+        timer_start(l->hold, LAN_HOLD_MS);
+    }
+    while ((g = map_next(l->core->groups, &cursor, NULL, NULL)) != NULL) {
+        if (map_get_text(l->synced, group_id(g)) == NULL &&
+            !has_asked_all(l, g)) {
+            return;
+        }
+    }
+    end_hold(l);
+}
+
+/* ---- All groups --------------------------------------------------------- */
+
+/* An older program ends the talk by silence. */
+static bool is_needed(const struct lan_line *k)
+{
+    const struct group *g;
+    size_t cursor = 0;
+
+    if (k->is_wanted || k->neighbour == NULL || k->ping_ms == 0) {
+        return true;
+    }
+    while (k->target == NULL &&
+           (g = map_next(k->lan->core->groups, &cursor, NULL, NULL)) != NULL) {
+        if (neighbour_is_away(k->neighbour, g) ||
+            (is_away(k->lan, g) && neighbour_is_in(k->neighbour, g))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void note_current(const struct lan_line *k)
+{
+    struct group *g;
+    size_t cursor = 0;
+
+    while ((g = map_next(k->lan->core->groups, &cursor, NULL, NULL)) != NULL) {
+        if (neighbour_is_current(k->neighbour, g)) {
+            addressbook_set_current(
+                g, membership_find(group_membership(g), k->key)->id);
+        }
+    }
+}
+
+/* Returns when to look again; -1: not by the clock. */
+static int64_t end_needless(struct lan *l)
+{
+    int64_t wait = -1;
+    struct lan_line *next;
+
+    for (struct lan_line *k = TAILQ_FIRST(&l->lines); k != NULL; k = next) {
+        int64_t age = now_of(l) - k->begun_ms;
+        int64_t left = k->target != NULL && age < LAN_HEAD_START_MS
+                           ? LAN_HEAD_START_MS - age
+                       : is_needed(k) ? -1
+                                      : LAN_LINGER_MS - age;
+
+        next = TAILQ_NEXT(k, link);
+        if (age >= LAN_LINGER_MS && !is_needed(k)) {
+            note_current(k);
+            lan_line_free(k);
+        } else if (left > 0 && (wait < 0 || left < wait)) {
+            wait = left;
+        }
+    }
+    return wait;
+}
+
+static void on_review(void *arg)
+{
+    struct lan *l = arg;
+    const struct group *g;
+    struct lan_line *k;
+    size_t cursor = 0;
+    bool has_work = false;
+    int64_t wait;
+
+    TAILQ_FOREACH(k, &l->lines, link)
+    {
+        k->is_wanted = false;
+    }
+    while (l->has_called &&
+           (g = map_next(l->core->groups, &cursor, NULL, NULL)) != NULL) {
+        has_work |= plan_group(l, g);
+    }
+    if (has_work && !timer_is_running(l->next_round)) {
+        int64_t most =
+            (int64_t)LAN_PAUSE_EACH_MS * (l->calls + (l->calls == 0));
+
+        most = most < LAN_SELDOM_MS ? most : LAN_SELDOM_MS;
+        l->round_pause_ms =
+            2 * l->round_pause_ms < most ? 2 * l->round_pause_ms : most;
+        timer_start(l->next_round, l->round_pause_ms);
+    }
+    wait = end_needless(l);
+    if (wait >= 0) {
+        timer_start(l->review, wait);
+    }
+    review_hold(l);
+}
+
+static void forget_targets(struct lan *l)
+{
+    struct lan_line *next;
+
+    for (struct lan_line *k = TAILQ_FIRST(&l->lines); k != NULL; k = next) {
+        next = TAILQ_NEXT(k, link);
+        if (k->target != NULL) {
+            lan_line_free(k);
+        }
+    }
+    map_free(l->targets, free);
+    l->targets = map_new();
+}
+
+static void on_round(void *arg)
+{
+    struct lan *l = arg;
+
+    if (map_count(l->targets) > TARGETS_MAX) {
+        forget_targets(l);
+    }
+    l->round++;
+    l->calls = 0;
+    l->has_called = true;
+
+    on_review(l);
+}
+
+void lan_dial_look(struct lan *l, bool is_anew)
+{
+    if (is_anew) {
+        l->has_called = !TAILQ_EMPTY(&l->lines) && l->has_called;
+        l->round_pause_ms = LAN_FIRST_MS;
+        timer_start(l->next_round, LAN_FIRST_MS);
+    }
+    timer_start(l->review, 0);
+}
+
+void lan_dial_synced(struct lan *l, const struct group *g)
+{
+    if (l->synced != NULL) {
+        map_put_text(l->synced, group_id(g), l);
+    }
+    lan_dial_look(l, entries_of_news(l, g) == group_roster(g)->count);
+}
+
+void lan_dial_hurry(struct lan *l)
+{
+    struct lan_line *k;
+
+    if (l->away == 0 || now_of(l) < l->hurried_ms) {
+        return;
+    }
+    l->hurried_ms = now_of(l) + LAN_HURRY_MS;
+    if (l->core->session != NULL) {
+        session_retry(l->core->session);
+    }
+    TAILQ_FOREACH(k, &l->lines, link)
+    {
+        if (k->is_wanted) {
+            lan_line_probe(k);
+        }
+    }
+    timer_start(l->next_round, 0);
+}
+
+void lan_dial_open(struct lan *l)
+{
+    l->targets = map_new();
+    l->round_pause_ms = LAN_FIRST_MS;
+    l->next_round = timer_new(l->core->loop, on_round, l);
+    l->review = timer_new(l->core->loop, on_review, l);
+    l->hold = timer_new(l->core->loop, end_hold, l);
+    lan_dial_hold(l);
+    timer_start(l->look, 0);
+}
+
+void lan_dial_close(struct lan *l)
+{
+    map_free(l->targets, free);
+    map_free(l->synced, NULL);
+    timer_free(l->next_round);
+    timer_free(l->review);
+    timer_free(l->hold);
+}

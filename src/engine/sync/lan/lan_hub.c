@@ -1,0 +1,526 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/lan/lan_hub.h"
+
+#include <arpa/inet.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/state/core.h"
+#include "engine/group/history/group.h"
+#include "engine/group/history/route.h"
+#include "engine/group/reach/reach.h"
+#include "engine/group/reach/reach_consent.h"
+#include "engine/group/reach/reach_hub.h"
+#include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
+#include "engine/peers/member/introduce.h"
+#include "engine/peers/member/membership.h"
+#include "engine/sync/lan/addressbook.h"
+#include "engine/sync/lan/lanmsg.h"
+#include "engine/sync/lan/talk.h"
+#include "engine/sync/transfer/transfer_row.h"
+#include "net/loop.h"
+#include "net/timeout.h"
+#include "util/clock.h"
+#include "util/contact.h"
+#include "util/err.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+struct lan_line *lan_hub_find(const struct lan *l, uint64_t ticket)
+{
+    struct lan_line *k = l != NULL ? TAILQ_FIRST(&l->lines) : NULL;
+
+    while (k != NULL && k->other.way.ticket != ticket) {
+        k = TAILQ_NEXT(k, link);
+    }
+    return k;
+}
+
+/* NULL unless he is a member of `g`, which may be NULL. */
+static const char *user_in(const struct lan_line *k, const struct group *g)
+{
+    const struct membership_user *u =
+        g != NULL && k->neighbour != NULL
+            ? membership_find(group_membership(g), k->key)
+            : NULL;
+
+    return u != NULL ? u->id : NULL;
+}
+
+/* Two in our LAN talk with each other. */
+static bool are_joined(const struct lan_line *a, const struct lan_line *b)
+{
+    return a != b && a->neighbour != NULL && b->neighbour != NULL &&
+           !(a->is_by_beacon && b->is_by_beacon);
+}
+
+/* ---- Files -------------------------------------------------------------- */
+
+/* What `from` holds, if `to` misses its tracker; or NULL. */
+static const struct catalog_offer *offer_for(const struct lan_line *to,
+                                             const struct lan_line *from,
+                                             const char *hash)
+{
+    const struct catalog_offer *o =
+        are_joined(to, from) ? neighbour_offer(from->neighbour, hash) : NULL;
+    const struct group *g =
+        o != NULL ? group_find_id(to->lan->core, o->listing.group) : NULL;
+
+    return g != NULL && neighbour_is_away(to->neighbour, g) &&
+                   listing_state(&o->listing, group_roster(g)) !=
+                       LISTING_UNKNOWN
+               ? o
+               : NULL;
+}
+
+/* Of too many, one with all of the file is among those who are named. */
+static void add_holder(struct lanmsg_forwarded *f, const struct lan_line *k,
+                       const struct catalog_offer *o)
+{
+    const struct group *g = group_find_id(k->lan->core, o->listing.group);
+    struct lanmsg_holder h = {.has_all = o->has_all};
+
+    memcpy(h.user_id, user_in(k, g), sizeof h.user_id);
+    memcpy(h.id, k->other.id, sizeof h.id);
+    if (f->count < LANMSG_HOLDERS) {
+        f->holders[f->count++] = h;
+    } else if (o->has_all) {
+        f->holders[f->seeders % LANMSG_HOLDERS] = h;
+    }
+    f->seeders += o->has_all;
+    f->leechers += !o->has_all;
+}
+
+static bool counts(struct core *c, const struct listing *l)
+{
+    return listing_state(l, group_roster(group_find_id(c, l->group))) ==
+           LISTING_COUNTS;
+}
+
+/* Anybody can sign a listing that claims a later history, so that one yields.
+ */
+static bool forward(struct lan_line *to, const char *hash,
+                    struct lanmsg_forwarded *out)
+{
+    struct core *c = to->lan->core;
+    const struct lan_line *k;
+
+    *out = (struct lanmsg_forwarded){.count = 0};
+    TAILQ_FOREACH(k, &to->lan->lines, link)
+    {
+        const struct catalog_offer *o = offer_for(to, k, hash);
+
+        if (o != NULL && (out->count == 0 || (!counts(c, &out->offer.listing) &&
+                                              counts(c, &o->listing)))) {
+            *out = (struct lanmsg_forwarded){.offer = *o};
+        }
+        if (o != NULL &&
+            strcmp(o->listing.group, out->offer.listing.group) == 0) {
+            add_holder(out, k, o);
+        }
+    }
+    return out->count > 0;
+}
+
+/* Nobody learns that something moves in a group that he is not in. */
+static void on_offer(struct lan_line *from, const struct listing *l)
+{
+    const struct group *g = group_find_id(from->lan->core, l->group);
+    const struct lan_line *k;
+
+    TAILQ_FOREACH(k, &from->lan->lines, link)
+    {
+        if (are_joined(from, k) && neighbour_is_away(k->neighbour, g)) {
+            neighbour_retell(k->neighbour, l->hash);
+        }
+    }
+}
+
+static bool is_checked(struct lan_line *of, const struct listing *l)
+{
+    const struct lan_line *k;
+
+    TAILQ_FOREACH(k, &of->lan->lines, link)
+    {
+        const struct listing *known =
+            k->neighbour != NULL ? neighbour_listing(k->neighbour, l->hash)
+                                 : NULL;
+
+        if (known != NULL && listing_equal(known, l)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+struct lan_proxy {
+    struct core *core;
+    uint64_t asker; /* 0: he has his answer */
+    struct timer *patience;
+};
+
+static void answer_asker(struct lan_proxy *p, int code, json_t *result)
+{
+    const struct lan_line *k = lan_hub_find(p->core->lan, p->asker);
+
+    if (k != NULL && p->asker != 0) {
+        talk_reply(k->other.talk, code, json_incref(result));
+    }
+    p->asker = 0;
+}
+
+/* Before the asker's own limit, which would end his talk with us. */
+static void on_silent_holder(void *arg)
+{
+    answer_asker(arg, P2P_ETIMEDOUT, NULL);
+}
+
+static void on_proxied(void *arg, int code, const char *text, json_t *result)
+{
+    struct lan_proxy *p = arg;
+
+    (void)text;
+    answer_asker(p, code, result);
+    timer_free(p->patience);
+    free(p);
+}
+
+/* Each item.get goes to the next holder: the last one may have lied. */
+static bool proxy(struct lan_line *asker, const char *method, json_t *params)
+{
+    struct core *c = asker->lan->core;
+    const char *hash = lanmsg_text(params, "hash");
+    const struct index_row *own = index_get_hex(c->index, hash);
+    const struct lan_line *k, *holders[LAN_TALKS];
+    struct lan_proxy *p;
+    size_t count = 0;
+
+    if (own != NULL && transfer_row_is_announced(own) && !own->is_withdrawn) {
+        return false;
+    }
+    TAILQ_FOREACH(k, &asker->lan->lines, link)
+    {
+        if (count < LAN_TALKS && offer_for(asker, k, hash) != NULL) {
+            holders[count++] = k;
+        }
+    }
+    if (count == 0) {
+        return false;
+    }
+    p = mem_alloc(sizeof *p);
+    *p = (struct lan_proxy){c, asker->other.way.ticket,
+                            timer_new(c->loop, on_silent_holder, p)};
+    timer_start(p->patience, timeout_ms(TIMEOUT_REQUEST) / 2);
+    asker->turn += strcmp(method, "item.get") == 0;
+    talk_call(holders[asker->turn % count]->other.talk, method,
+              json_pack("{s:s,s:I,s:b}", "hash", hash, "part",
+                        (json_int_t)core_json_integer(params, "part"), "inline",
+                        true),
+              on_proxied, p);
+    return true;
+}
+
+/* ---- Addresses ---------------------------------------------------------- */
+
+/* We sign only a host that we know to be ours, or he could make others call
+ * anybody in our name. */
+void lan_hub_tell_address(struct lan_line *k)
+{
+    const struct lan *l = k->lan;
+    struct contact at = {.port = l->port};
+    char outside[INET_ADDRSTRLEN] = "", address[ENDPOINT_ADDRESS];
+    bool is_ours = talk_is_from(k->other.talk, k->seen);
+    int64_t now = clock_wall();
+
+    (void)inet_ntop(AF_INET, l->router.outside, outside, sizeof outside);
+    if (!is_ours && l->router.port != 0 && strcmp(outside, k->seen) == 0) {
+        at.port = l->router.port;
+        is_ours = true;
+    }
+    if (k->neighbour == NULL || k->is_by_beacon ||
+        now - k->signed_at < LAN_SIGN_S ||
+        (!is_ours && l->core->callable != CALLABLE_OPEN) ||
+        l->core->callable >= CALLABLE_CLOSED) {
+        return;
+    }
+    k->signed_at = now;
+    memcpy(at.host, k->seen, sizeof k->seen);
+    contact_format(&at, address, sizeof address);
+    talk_notify(
+        k->other.talk, "lan.address",
+        lanmsg_write_address(address, now,
+                             is_ours ? profile_key(l->core->profile) : NULL));
+}
+
+static bool may_pass(const char *address, const struct lan_line *k)
+{
+    struct peermsg_address a, there;
+
+    return introduce_from_text(address, &a) &&
+           introduce_from_text(k->other.address, &there) &&
+           introduce_may_pass(&a, &there);
+}
+
+static void pass_address(const struct lan_line *of, const struct lan_line *to,
+                         const struct group *g)
+{
+    if (of->address != NULL && are_joined(of, to) && user_in(of, g) != NULL &&
+        neighbour_is_away(to->neighbour, g) &&
+        may_pass(lanmsg_text(of->address, "address"), to)) {
+        talk_notify(to->other.talk, "lan.address", json_incref(of->address));
+    }
+}
+
+static bool is_at(const char *address, const char *host)
+{
+    struct contact c;
+
+    return contact_parse(address, &c, NULL) == 0 && strcmp(c.host, host) == 0;
+}
+
+/* A member names only the host that he talks from; another's needs that one's
+ * recent signature. */
+static void take_address(struct lan_line *k, const struct lanmsg_address *a,
+                         json_t *params)
+{
+    struct core *c = k->lan->core;
+    bool is_own = a->signer[0] == '\0' || strcmp(a->signer, k->key) == 0;
+    const struct lan_line *to;
+    struct group *g;
+    size_t cursor = 0;
+
+    if (!may_pass(a->address, k) ||
+        (is_own ? !is_at(a->address, k->host)
+                : llabs(clock_wall() - a->time) > LAN_SIGNED_S)) {
+        return;
+    }
+    if (is_own && a->signer[0] != '\0') {
+        json_decref(k->address);
+        k->address = json_pack("{s:s,s:I,s:s,s:s}", "address", a->address,
+                               "time", (json_int_t)a->time, "signer", a->signer,
+                               "signature", lanmsg_text(params, "signature"));
+    }
+    while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
+        const struct membership_user *u =
+            membership_find(group_membership(g), is_own ? k->key : a->signer);
+
+        if (u == NULL || user_in(k, g) == NULL) {
+            continue;
+        }
+        addressbook_put_address(g, u->id, a->address,
+                                is_own ? INT64_MAX : a->time);
+        for (to = TAILQ_FIRST(&k->lan->lines); is_own && to != NULL;
+             to = TAILQ_NEXT(to, link)) {
+            pass_address(k, to, g);
+        }
+    }
+    timer_start(k->lan->review, 0);
+}
+
+static void on_state(struct lan_line *to, const struct group *g)
+{
+    struct lan *l = to->lan;
+    int64_t now = loop_now_ms(l->core->loop);
+    const struct lan_line *k;
+
+    if (neighbour_is_away(to->neighbour, g)) {
+        TAILQ_FOREACH(k, &l->lines, link)
+        {
+            if (are_joined(to, k)) {
+                neighbour_retell_all(to->neighbour, k->neighbour, g);
+                pass_address(k, to, g);
+            }
+        }
+    } else if (to->ping_ms > 0 && l->core->session != NULL &&
+               now - l->retried_ms >= LAN_RETRY_MIN_MS) {
+        l->retried_ms = now;
+        session_retry(l->core->session); /* he has the tracker */
+    }
+}
+
+const struct neighbour_ops *lan_hub_ops(void)
+{
+    static const struct neighbour_ops ops = {.on_offer = on_offer,
+                                             .on_state = on_state,
+                                             .forward = forward,
+                                             .is_checked = is_checked};
+
+    return &ops;
+}
+
+/* ---- Introductions ------------------------------------------------------ */
+
+static struct lan_line *find_giver(const struct lan *l, const struct group *g,
+                                   json_t *wish)
+{
+    struct lan_line *k;
+
+    TAILQ_FOREACH(k, &l->lines, link)
+    {
+        if (k->ping_ms > 0 &&
+            text_equal(user_in(k, g), lanmsg_text(wish, "user_id")) &&
+            strcmp(k->other.id, lanmsg_text(wish, "id")) == 0) {
+            break;
+        }
+    }
+    return k;
+}
+
+/* As the tracker's methods of these names. */
+static int introduce(struct lan *l, const struct group *g, const char *asker,
+                     const char *method, json_t *wish)
+{
+    const struct lan_line *giver =
+        asker != NULL ? find_giver(l, g, wish) : NULL;
+    json_t *notice;
+    int rv;
+
+    if (giver == NULL) {
+        return P2P_ENOENT;
+    }
+    notice = json_pack("{s:s,s:s,s:s,s:s,s:s}", "group_id", group_id(g),
+                       "user_id", asker, "giver", user_in(giver, g), "ticket",
+                       lanmsg_text(wish, "ticket"), "proof",
+                       lanmsg_text(wish, "proof"));
+    rv = reach_help(l->core->reach, g, method, notice);
+    if (rv == 0) {
+        talk_notify(giver->other.talk, method, json_incref(notice));
+    } else if (rv == P2P_ENOTSUP &&
+               json_is_true(json_object_get(wish, "failed"))) {
+        reach_consent_ask(l->core, g, asker, user_in(giver, g));
+    }
+    json_decref(notice);
+    return rv;
+}
+
+static bool is_wish(const char *method)
+{
+    return strcmp(method, "reach.meet") == 0 ||
+           strcmp(method, "reach.relay") == 0;
+}
+
+static bool may_wish(struct lan_line *k)
+{
+    return ratelimit_take(&k->wishes, 1, loop_now_ms(k->lan->core->loop));
+}
+
+bool lan_hub_answer(struct lan_line *k, const char *method, json_t *params)
+{
+    const struct group *g =
+        group_find_id(k->lan->core, lanmsg_text(params, "group_id"));
+    int rv;
+
+    if (!is_wish(method)) {
+        return json_is_true(json_object_get(params, "forward")) &&
+               (strcmp(method, "item.get") == 0 ||
+                strcmp(method, "item.get_part") == 0) &&
+               proxy(k, method, params);
+    }
+    rv = may_wish(k) ? introduce(k->lan, g, user_in(k, g), method, params)
+                     : P2P_EBUSY;
+    if (rv == P2P_ENOTSUP && json_is_true(json_object_get(params, "failed")) &&
+        reach_consent_may_ask(k->lan->core)) {
+        talk_notify(k->other.talk, "reach.asked",
+                    json_pack("{s:s,s:s++,s:s}", "group_id", group_id(g), "key",
+                              lanmsg_text(params, "user_id"), "/",
+                              lanmsg_text(params, "id"), "user_id",
+                              membership_own_user_id(group_membership(g))));
+    }
+    talk_reply(k->other.talk, rv, rv == 0 ? json_object() : NULL);
+    return true;
+}
+
+static void describe(const struct lan_line *k, const struct group *g,
+                     struct reach_hub *out)
+{
+    memcpy(out->user_id, user_in(k, g), sizeof out->user_id);
+    snprintf(out->address, sizeof out->address, "%s",
+             k->address != NULL && k->port == 0
+                 ? lanmsg_text(k->address, "address")
+                 : k->other.address);
+}
+
+bool lan_hub_hear(struct lan_line *k, const char *method, json_t *params)
+{
+    struct group *g =
+        group_find_id(k->lan->core, lanmsg_text(params, "group_id"));
+    struct lanmsg_address a;
+    struct reach_hub hub;
+
+    if (strcmp(method, "lan.address") == 0) {
+        if (!lanmsg_read_address(params, &a)) {
+            return false;
+        }
+        if (may_wish(k)) { /* each may cost a write */
+            take_address(k, &a, params);
+        }
+    } else if (strcmp(method, "reach.asked") == 0 &&
+               text_equal(user_in(k, g), lanmsg_text(params, "user_id"))) {
+        reach_consent_push(k->lan->core, g, method, params);
+    } else if (is_wish(method) && user_in(k, g) != NULL) {
+        describe(k, g, &hub);
+        reach_hub_push(k->lan->core->reach, g, &hub, method, params);
+    }
+    return true;
+}
+
+/* Our own port is a rendezvous too, for one who has called it. */
+static int ask_self(void *arg, const struct group *g, json_t *wish,
+                    struct reach_hub *out)
+{
+    struct lan *l = arg;
+    const struct lan_line *giver = find_giver(l, g, wish);
+    struct contact self = {.port = l->port};
+    bool is_everywhere = ipscope_text(l->host) == IPSCOPE_NONE;
+
+    if (giver == NULL || giver->target != NULL || giver->is_by_beacon) {
+        return P2P_ENOENT;
+    }
+    snprintf(self.host, sizeof self.host, "%s",
+             is_everywhere ? "127.0.0.1" : l->host);
+    contact_format(&self, out->address, sizeof out->address);
+    return introduce(l, g, membership_own_user_id(group_membership(g)),
+                     "reach.meet", wish);
+}
+
+static bool ask(void *arg, const struct group *g, size_t n, const char *method,
+                json_t *wish, struct reach_hub *out, talk_answer_cb cb,
+                void *cb_arg)
+{
+    const struct lan *l = arg;
+    const struct lan_line *k, *giver = find_giver(l, g, wish);
+
+    TAILQ_FOREACH(k, &l->lines, link)
+    {
+        if (k != giver && k->ping_ms > 0 && user_in(k, g) != NULL &&
+            (k->target != NULL || k->address != NULL) && n-- == 0) {
+            describe(k, g, out);
+            talk_call(k->other.talk, method, json_incref(wish), cb, cb_arg);
+            return true;
+        }
+    }
+    return false;
+}
+
+static void forget(void *arg, const void *cb_arg)
+{
+    const struct lan *l = arg;
+    const struct lan_line *k;
+
+    TAILQ_FOREACH(k, &l->lines, link)
+    {
+        talk_forget(k->other.talk, cb_arg);
+    }
+}
+
+const struct reach_hubs *lan_hub_for_reach(void)
+{
+    static const struct reach_hubs ops = {
+        .ask_self = ask_self, .ask = ask, .forget = forget};
+
+    return &ops;
+}

@@ -1,0 +1,406 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/lan/lan_line.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/state/core.h"
+#include "engine/group/history/group.h"
+#include "engine/local/index/index.h"
+#include "engine/sync/lan/addressbook.h"
+#include "engine/sync/lan/lan_hub.h"
+#include "engine/sync/lan/lanmsg.h"
+#include "engine/sync/lan/talk.h"
+#include "engine/sync/transfer/transfer.h"
+#include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_row.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "net/loop.h"
+#include "trust/lines.h"
+#include "trust/roster.h"
+#include "util/contact.h"
+#include "util/err.h"
+#include "util/hex.h"
+#include "util/log.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+enum {
+    CROSSING_MS = 3000, /* within which both may have called each other */
+    LASTING_MS = 10000, /* longer than a needless talk lingers */
+    WISHES_PER_SECOND = 10,
+    WISHES_BURST = 64,
+};
+
+void lan_line_free(struct lan_line *k)
+{
+    TAILQ_REMOVE(&k->lan->lines, k, link);
+    neighbour_free(k->neighbour);
+    talk_free(k->other.talk);
+    timer_free(k->ping);
+    json_decref(k->address);
+    free(k);
+}
+
+/* Those with this key; "" counts the guests, NULL all others. */
+static unsigned count_lines(const struct lan *l, const char *key)
+{
+    const struct lan_line *k;
+    unsigned count = 0;
+
+    TAILQ_FOREACH(k, &l->lines, link)
+    {
+        count += key != NULL ? strcmp(k->key, key) == 0 : k->key[0] != '\0';
+    }
+    return count;
+}
+
+static bool has_room(const struct lan *l, const char *key)
+{
+    return count_lines(l, NULL) < LAN_TALKS &&
+           count_lines(l, key) < LAN_TALKS_EACH;
+}
+
+static void send_history(struct core *c, const struct gossip_way *way,
+                         const struct peermsg_history *h)
+{
+    const struct lan_line *k = lan_hub_find(c->lan, way->ticket);
+    char id[ENTRY_HASH_SIZE];
+
+    hex_encode(way->item, sizeof way->item, id);
+    if (k != NULL) {
+        neighbour_tell_history(k->neighbour, group_find_id(c, id), h);
+    }
+}
+
+/* ---- Signs of life ------------------------------------------------------ */
+
+void lan_line_probe(struct lan_line *k)
+{
+    if (k->neighbour != NULL && k->ping_ms > 0) {
+        talk_notify(k->other.talk, "lan.alive", NULL);
+    }
+}
+
+/* When neither misses a tracker, a talk with an older program ends by silence.
+ */
+static void on_ping(void *arg)
+{
+    struct lan_line *k = arg;
+
+    if (k->ping_ms == 0 && k->lan->away > 0) {
+        talk_notify(k->other.talk, "lan.ping", NULL);
+    } else if (k->port != 0) {
+        lan_line_probe(k);
+    }
+    if (k->ping_ms > 0 || k->lan->away > 0) {
+        neighbour_look(k->neighbour);
+    }
+    lan_hub_tell_address(k);
+    timer_start(k->ping, k->ping_ms > 0 ? k->ping_ms : LAN_OLD_PING_MS);
+}
+
+static int64_t clamp_ping(int64_t ms)
+{
+    return ms < LAN_PING_MIN_MS   ? LAN_PING_MIN_MS
+           : ms > LAN_PING_MAX_MS ? LAN_PING_MAX_MS
+                                  : ms;
+}
+
+/* ---- Greeting ----------------------------------------------------------- */
+
+static void on_open(void *arg, const char *key)
+{
+    struct lan_line *k = arg;
+    const struct lan *l = k->lan;
+
+    if (k->port != 0 || has_room(l, key)) {
+        memcpy(k->key, key, sizeof k->key);
+        k->ping_ms =
+            clamp_ping((int64_t)map_count(l->ring.people) * LAN_PING_EACH_MS);
+        talk_notify(k->other.talk, "lan.hello",
+                    json_pack("{s:s,s:i,s:I,s:s}", "id", l->id, "port", l->port,
+                              "ping_ms", (json_int_t)k->ping_ms, "seen",
+                              k->host));
+    }
+}
+
+static struct lan_line *find_twin(const struct lan_line *of)
+{
+    struct lan_line *k;
+
+    TAILQ_FOREACH(k, &of->lan->lines, link)
+    {
+        if (k->neighbour != NULL && strcmp(k->key, of->key) == 0 &&
+            strcmp(k->other.id, of->other.id) == 0) {
+            break;
+        }
+    }
+    return k;
+}
+
+/* A member comes or goes with its files, and the lists show both. */
+static void show_change(struct core *c)
+{
+    if (c->on_files != NULL) {
+        c->on_files(c);
+    }
+}
+
+static void welcome(struct lan_line *k)
+{
+    struct lan_line *twin = find_twin(k);
+
+    if (twin != NULL) {
+        lan_line_free(twin);
+    }
+    log_info("lan", "a member is at %s", k->other.address);
+    k->neighbour = neighbour_new(&k->other);
+    show_change(k->lan->core);
+    if (k->ping_ms > 0) {
+        talk_allow_silence(k->other.talk,
+                           k->port != 0 ? 0 : k->ping_ms + LAN_PING_LATE_MS);
+    }
+    lan_hub_tell_address(k);
+    timer_start(k->ping, k->ping_ms > 0 ? k->ping_ms : LAN_OLD_PING_MS);
+}
+
+/* Beacons lead to new calls all the time. Who calls our port again has lost the
+ * old talk. */
+static bool is_needless(const struct lan_line *k)
+{
+    const struct lan_line *twin = find_twin(k);
+
+    return twin != NULL && (k->is_by_beacon || k->port != 0 ||
+                            k->begun_ms - twin->begun_ms < CROSSING_MS);
+}
+
+/* Both call, and in both families. Who has the lower id chooses one talk by
+ * going on there. */
+static bool hear_hello(struct lan_line *k, json_t *params)
+{
+    const char *id = lanmsg_text(params, "id");
+    int64_t port = core_json_integer(params, "port");
+    int64_t ping_ms = core_json_integer(params, "ping_ms");
+    struct contact where = {.port =
+                                k->target != NULL ? k->port : (uint16_t)port};
+    int order = strcmp(k->lan->id, id);
+
+    if (k->key[0] == '\0' || !lines_is_hex(id, ENDPOINT_ID - 1) || port < 1 ||
+        port > UINT16_MAX) {
+        return false;
+    }
+    memcpy(k->other.id, id, sizeof k->other.id);
+    if (k->target != NULL) {
+        memcpy(k->target->id, id, sizeof k->target->id);
+    }
+    memcpy(where.host, k->host, sizeof k->host);
+    contact_format(&where, k->other.address, sizeof k->other.address);
+    snprintf(k->seen, sizeof k->seen, "%s", lanmsg_text(params, "seen"));
+    if (ping_ms <= 0 || k->port == 0) {
+        k->ping_ms = ping_ms > 0 ? clamp_ping(ping_ms) : 0;
+    }
+    if (order == 0 || (order < 0 && is_needless(k))) {
+        return false;
+    }
+    if (order < 0) {
+        welcome(k);
+    }
+    return true;
+}
+
+/* ---- Messages ----------------------------------------------------------- */
+
+/* Once in a talk, since it costs a call for each download. */
+static void hear_relay(struct lan_line *k)
+{
+    size_t cursor = 0;
+    struct transfer *t;
+
+    while (!k->has_said_relay &&
+           (t = index_next_transfer(k->lan->core->index, &cursor)) != NULL) {
+        (void)transfer_call_peers(t);
+    }
+    k->has_said_relay = true;
+}
+
+static bool on_notice(void *arg, const char *method, json_t *params)
+{
+    struct lan_line *k = arg;
+
+    if (k->other.id[0] == '\0') {
+        return strcmp(method, "lan.hello") == 0 && hear_hello(k, params);
+    }
+    if (k->neighbour == NULL) {
+        welcome(k);
+    }
+    if (strcmp(method, "lan.history") == 0) {
+        timer_start(k->lan->review, 0);
+    } else if (strcmp(method, "lan.relay") == 0) {
+        hear_relay(k);
+    }
+    return lan_hub_hear(k, method, params) &&
+           neighbour_hear(k->neighbour, method, params);
+}
+
+static bool on_request(void *arg, const char *method, json_t *params)
+{
+    struct lan_line *k = arg;
+
+    if (k->neighbour == NULL) {
+        talk_reply(k->other.talk, P2P_ENOENT, NULL);
+        return true;
+    }
+    return lan_hub_answer(k, method, params) ||
+           neighbour_answer(k->neighbour, method, params);
+}
+
+static void on_room(void *arg)
+{
+    struct lan_line *k = arg;
+
+    if (k->neighbour != NULL) {
+        neighbour_go_on(k->neighbour);
+    }
+}
+
+/* ---- Programs that have no talks at their port -------------------------- */
+
+struct lan_old_call {
+    struct core *core;
+    uint8_t hash[INDEX_HASH];
+    struct endpoint to;
+};
+
+static void on_item_open(void *arg)
+{
+    struct lan_old_call *q = arg;
+    struct transfer *t =
+        q->core->is_stopping ? NULL : transfer_live(q->core, q->hash);
+
+    if (t != NULL) {
+        transfer_call(t, &q->to);
+    }
+    free(q);
+}
+
+/* They compare histories only on a connection for an item. */
+static void call_about_items(const struct lan_line *k)
+{
+    struct lan_old_call q = {.core = k->lan->core, .to.count = 1};
+    struct contact where = {.port = k->port};
+    struct addressbook_entry e;
+    const struct group *g;
+    size_t cursor = 0;
+
+    memcpy(where.host, k->host, sizeof k->host);
+    contact_format(&where, q.to.addresses[0], sizeof q.to.addresses[0]);
+    while ((g = map_next(q.core->groups, &cursor, NULL, NULL)) != NULL) {
+        const struct roster_member *m =
+            roster_find_key(group_roster(g), k->key);
+        struct index_row *row = m != NULL && addressbook_get(g, m->card.id, &e)
+                                    ? index_get_hex(q.core->index, e.item)
+                                    : NULL;
+
+        if (row != NULL && transfer_row_is_announced(row)) {
+            memcpy(q.hash, row->hash, sizeof q.hash);
+            transfer_when_open(q.core, row, on_item_open,
+                               mem_dup(&q, sizeof q));
+        }
+    }
+}
+
+/* ---- Life --------------------------------------------------------------- */
+
+/* A hub that has no use for us ends each talk soon: then the pauses grow. */
+static void call_again(const struct lan_line *k)
+{
+    struct lan *l = k->lan;
+
+    if (loop_now_ms(l->core->loop) - k->begun_ms >= LASTING_MS) {
+        l->round_pause_ms = LAN_FIRST_MS;
+        timer_start(l->next_round, LAN_FIRST_MS);
+    }
+}
+
+static void on_close(void *arg)
+{
+    struct lan_line *k = arg;
+    struct lan *l = k->lan;
+
+    if (k->neighbour != NULL && k->is_by_beacon) {
+        l->pause_ms = LAN_FIRST_MS;
+        timer_start(l->call, LAN_FIRST_MS);
+    } else if (k->neighbour != NULL && k->is_wanted) {
+        call_again(k);
+    } else if (k->target != NULL && k->ping_ms == 0 &&
+               talk_is_connected(k->other.talk)) {
+        call_about_items(k);
+    }
+    if (k->neighbour != NULL) {
+        show_change(l->core);
+    }
+    lan_line_free(k);
+    timer_start(l->review, 0);
+}
+
+static struct lan_line *line_new(struct lan *l, const char *host,
+                                 bool is_by_beacon)
+{
+    static const struct talk_ops ops = {.on_open = on_open,
+                                        .on_notice = on_notice,
+                                        .on_request = on_request,
+                                        .on_room = on_room,
+                                        .on_close = on_close};
+    struct lan_line *k = mem_calloc(1, sizeof *k);
+
+    k->lan = l;
+    k->is_by_beacon = is_by_beacon;
+    k->begun_ms = loop_now_ms(l->core->loop);
+    k->ping = timer_new(l->core->loop, on_ping, k);
+    ratelimit_init(&k->wishes, WISHES_PER_SECOND, WISHES_BURST, k->begun_ms);
+    snprintf(k->host, sizeof k->host, "%s", host);
+    k->other = (struct neighbour_setup){
+        .core = l->core,
+        .talk = talk_new(l->core->loop, &l->ring, &ops, k),
+        .key = k->key,
+        .total = &l->files,
+        .way = {.ticket = ++l->tickets, .send = send_history},
+        .ops = lan_hub_ops(),
+        .line = k,
+    };
+    TAILQ_INSERT_TAIL(&l->lines, k, link);
+    return k;
+}
+
+struct lan_line *lan_line_dial(struct lan *l, const char *key, const char *host,
+                               uint16_t port, struct lan_target *target)
+{
+    struct lan_line *k;
+
+    if (!has_room(l, key)) {
+        return NULL;
+    }
+    k = line_new(l, host, target == NULL);
+    k->port = port;
+    k->target = target;
+    memcpy(k->key, key, sizeof k->key);
+    talk_dial(k->other.talk, key, host, port, l->host, target != NULL);
+    return k;
+}
+
+void lan_line_accept(struct lan *l, int fd, const char *host, bool is_by_beacon)
+{
+    struct lan_line *oldest = TAILQ_FIRST(&l->lines);
+
+    while (oldest != NULL && oldest->key[0] != '\0') {
+        oldest = TAILQ_NEXT(oldest, link);
+    }
+    if (oldest != NULL && count_lines(l, "") >= LAN_GUESTS) {
+        lan_line_free(oldest);
+    }
+    talk_accept(line_new(l, host, is_by_beacon)->other.talk, fd);
+}

@@ -1,0 +1,312 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/mirror/dirscan.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "engine/local/disk/guard.h"
+#include "engine/local/disk/mounts.h"
+#include "engine/local/disk/sidecar.h"
+#include "engine/local/disk/treewalk.h"
+#include "engine/local/scan/tree.h"
+#include "engine/sync/mirror/dirwatch.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/log.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+/* What editors, browsers, rsync and p2ptui itself call a file that is not
+ * finished. Names with a dot in front are hidden anyway. */
+static const char *const ignored[] = {
+    ".part",     ".tmp",        ".temp",     ".swp",     ".swx",
+    ".download", ".crdownload", ".filepart", ".partial", ".aria2",
+};
+
+/* Not by fnmatch(), which converts each name to wide characters. */
+bool dirscan_is_ignored(const char *name)
+{
+    const char *end = name + strlen(name), *extension = strrchr(name, '.');
+
+    for (size_t i = 0; i < sizeof ignored / sizeof ignored[0]; i++) {
+        if (extension != NULL && strcmp(ignored[i], extension) == 0) {
+            return true;
+        }
+    }
+    return *name == '.' || (end > name && end[-1] == '~') ||
+           (*name == '#' && end > name + 1 && end[-1] == '#');
+}
+
+enum { PAGE_MIN = 512 /* bytes, in SQLite */ };
+
+/* One walk. The data of a directory is not NULL if its ctimes can be used. */
+struct dir_walk {
+    struct treewalk walk;
+    struct dirscan *d;
+    const struct dirscan_request *request;
+    size_t top_length;
+};
+
+static int add_file(void *arg, const struct treewalk_entry *x)
+{
+    struct dirscan *d = ((struct dir_walk *)arg)->d;
+    const struct stat *status = &x->status;
+    struct dirscan_file *f;
+
+    if (d->file_count == DIRSCAN_FILES_MAX) {
+        d->is_partial = true;
+        leftout_add(&d->left_out, x->path, LEFTOUT_TOO_MANY);
+        return 0;
+    }
+    if (d->file_count == d->file_room) {
+        d->file_room = d->file_room * 2 + 64;
+        d->files = mem_resize(d->files, d->file_room, sizeof *d->files);
+    }
+    f = &d->files[d->file_count++];
+    *f = (struct dirscan_file){
+        .path = mem_strdup(x->path),
+        .rights = {status->st_mode, status->st_uid, status->st_gid},
+        /* A database is a whole number of pages. */
+        .needs_journal = status->st_size > 0 &&
+                         status->st_size % PAGE_MIN == 0 &&
+                         sidecar_is_needed(x->parent->fd, x->name)};
+    storage_make_stamp(status, &f->stamp);
+    f->stamp.ctime_ns = x->parent->data != NULL ? f->stamp.ctime_ns : 0;
+    return 0;
+}
+
+static void watch_directory(struct dirscan *d, int notify, int fd,
+                            const char *path)
+{
+    int watch = dirwatch_add(notify, fd);
+
+    if (watch < 0) {
+        if (!d->is_unwatched) {
+            log_warn("mirror", "cannot watch %s: %s",
+                     path[0] != '\0' ? path : "it", strerror(errno));
+        }
+        d->is_unwatched = true;
+        return;
+    }
+    if (d->dir_count == d->dir_room) {
+        d->dir_room = d->dir_room * 2 + 16;
+        d->dirs = mem_resize(d->dirs, d->dir_room, sizeof *d->dirs);
+    }
+    d->dirs[d->dir_count++] = (struct dirscan_dir){mem_strdup(path), watch};
+}
+
+static void add_mount(struct dirscan *d, int fd, const char *path)
+{
+    for (size_t i = 0; i < d->mount_count; i++) {
+        if (strcmp(d->mounts[i].path, path) == 0) {
+            return;
+        }
+    }
+    d->mounts = mem_resize(d->mounts, d->mount_count + 1, sizeof *d->mounts);
+    d->mounts[d->mount_count++] =
+        (struct dirscan_mount){mem_strdup(path), mounts_identity(fd)};
+}
+
+static int on_directory(void *arg, struct treewalk_dir *dir)
+{
+    struct dir_walk *w = arg;
+
+    if (dir->is_mount) {
+        add_mount(w->d, dir->fd, dir->path);
+    }
+    /* The root of a new disk may have whole seconds. */
+    if (dir->is_mount || dir->data == NULL) {
+        char *absolute = mem_join(w->request->top, dir->path);
+
+        dir->data = guard_works(absolute) ? w : NULL;
+        free(absolute);
+    }
+    if (dir->only == NULL && (dir->depth > 1 || w->d->paths == NULL)) {
+        w->d->has_directories = true;
+        if (w->request->notify >= 0) {
+            watch_directory(w->d, w->request->notify, dir->fd, dir->path);
+        }
+    }
+    return w->request->is_flat ? 0 : treewalk_read(&w->walk, dir);
+}
+
+static int on_left_out(void *arg, const char *path, enum leftout_cause cause)
+{
+    struct dirscan *d = ((struct dir_walk *)arg)->d;
+    enum leftout_cause failure = leftout_from_errno(errno);
+
+    if (cause != LEFTOUT_NONE) {
+        leftout_add(&d->left_out, path, cause);
+    } else if (*path == '\0') {
+        d->is_partial = true;
+    } else if (failure != LEFTOUT_VANISHED) { /* or it went while we looked */
+        d->unread = d->unread != NULL ? d->unread : map_new();
+        (void)map_put_text(d->unread, path, d);
+        leftout_add(&d->left_out, path,
+                    failure != LEFTOUT_NONE ? failure : LEFTOUT_UNREADABLE);
+    }
+    return 0;
+}
+
+static enum leftout_cause judge(void *arg, const struct treewalk_entry *x,
+                                enum leftout_cause rule)
+{
+    const struct dir_walk *w = arg;
+    const mode_t mode = x->status.st_mode;
+
+    if (dirscan_is_ignored(x->name) && !w->request->only_directories) {
+        return LEFTOUT_TEMPORARY;
+    }
+    if (rule != LEFTOUT_NONE) {
+        return rule;
+    }
+    /* An item's name has "--" for '/', and its place is an absolute path. */
+    if (strlen(x->path) + x->parent->depth - 1 > MANIFEST_PATH_MAX ||
+        w->top_length + 1 + strlen(x->path) >= PATH_MAX) {
+        return LEFTOUT_TOO_LONG;
+    }
+    if (S_ISDIR(mode)) {
+        return x->parent->depth == DIRSCAN_DEPTH_MAX ? LEFTOUT_TOO_DEEP
+                                                     : LEFTOUT_NONE;
+    }
+    if (!S_ISREG(mode)) {
+        return S_ISLNK(mode) ? LEFTOUT_LINK : LEFTOUT_SPECIAL;
+    }
+    /* As an item, a journal would outlive its state of the database. */
+    return x->name[sidecar_stem(x->name)] != '\0' &&
+                   sidecar_has_database(x->parent->fd, x->name)
+               ? LEFTOUT_TEMPORARY
+               : LEFTOUT_NONE;
+}
+
+static bool is_file(const struct dirent *entry)
+{
+    return entry->d_type == DT_REG;
+}
+
+static int compare_files(const void *a, const void *b)
+{
+    return strcmp(((const struct dirscan_file *)a)->path,
+                  ((const struct dirscan_file *)b)->path);
+}
+
+static int compare_path(const void *path, const void *file)
+{
+    return strcmp(path, ((const struct dirscan_file *)file)->path);
+}
+
+const struct dirscan_file *dirscan_find(const struct dirscan *d,
+                                        const char *path)
+{
+    return d->file_count == 0 ? NULL
+                              : bsearch(path, d->files, d->file_count,
+                                        sizeof *d->files, compare_path);
+}
+
+bool dirscan_covers(const struct dirscan *d, const char *path)
+{
+    return d->paths == NULL || tree_is_below(d->paths, path);
+}
+
+bool dirscan_may_hold(const struct dirscan *d, const char *path)
+{
+    return d->is_partial || !dirscan_covers(d, path) ||
+           tree_is_below(d->unread, path);
+}
+
+/* A directory that is moved away gives no event for each of its files. */
+void dirscan_forget_gone(const struct dirscan *d, struct map *m,
+                         void (*drop)(void *value))
+{
+    const struct map *walked = d->has_directories ? m : d->paths;
+    const void *key;
+    size_t cursor = 0, length;
+
+    while (map_next(walked, &cursor, &key, &length) != NULL) {
+        char *path = mem_strndup(key, length);
+        void *value =
+            dirscan_find(d, path) == NULL && !dirscan_may_hold(d, path)
+                ? map_remove_text(m, path)
+                : NULL;
+
+        if (value != NULL && drop != NULL) {
+            drop(value);
+        }
+        free(path);
+    }
+}
+
+bool dirscan_same_rights(const struct dirscan_rights *a,
+                         const struct dirscan_rights *b)
+{
+    return a->mode == b->mode && a->user == b->user && a->group == b->group;
+}
+
+int dirscan_run(const struct dirscan_request *r, struct dirscan *out,
+                struct err *e)
+{
+    const char *top = r->top;
+    struct dir_walk w = {
+        .walk = {.cancel = r->cancel,
+                 .paths = r->paths,
+                 .passes_over = r->only_directories ? is_file : NULL,
+                 .judge = judge,
+                 .on_left_out = on_left_out,
+                 .on_file = add_file,
+                 .on_directory = on_directory,
+                 .arg = &w},
+        .d = out,
+        .request = r,
+        .top_length = strlen(top)};
+    int fd = open(top, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    int rv;
+
+    *out = (struct dirscan){.paths = r->paths,
+                            .has_directories = r->has_directories,
+                            .is_remounted = r->is_remounted};
+    if (fd < 0) {
+        return err_set_errno(e, errno, _("cannot read %s"), top);
+    }
+    rv = exclusion_check_place(top, e);
+    rv = rv == 0 ? exclusion_open(&w.walk.exclusion, top, r->keeps_litter, e)
+                 : rv;
+    if (rv < 0) {
+        close(fd);
+        return rv;
+    }
+    (void)treewalk_run(&w.walk, fd);
+    exclusion_close(&w.walk.exclusion);
+    if (out->file_count > 0) {
+        qsort(out->files, out->file_count, sizeof *out->files, compare_files);
+    }
+    return 0;
+}
+
+void dirscan_close(struct dirscan *d)
+{
+    for (size_t i = 0; i < d->file_count; i++) {
+        free(d->files[i].path);
+    }
+    for (size_t i = 0; i < d->dir_count; i++) {
+        free(d->dirs[i].path);
+    }
+    for (size_t i = 0; i < d->mount_count; i++) {
+        free(d->mounts[i].path);
+    }
+    free(d->mounts);
+    free(d->files);
+    free(d->dirs);
+    leftout_close(&d->left_out);
+    map_free(d->unread, NULL);
+    memset(d, 0, sizeof *d);
+}

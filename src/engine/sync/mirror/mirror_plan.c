@@ -1,0 +1,458 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/mirror/mirror_plan.h"
+
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/state/core.h"
+#include "engine/group/history/group.h"
+#include "engine/local/disk/mounts.h"
+#include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
+#include "engine/sync/mirror/mirror_parts.h"
+#include "engine/sync/mirror/mirror_work.h"
+#include "engine/sync/mirror/treewatch.h"
+#include "engine/sync/place/placerow.h"
+#include "engine/sync/share/sharing.h"
+#include "msgq/rows.h"
+#include "net/loop.h"
+#include "trust/roster.h"
+#include "util/bitfield.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+enum { PLAN_SLICE = 4096 /* rows or files in one turn of the loop */ };
+
+/* ---- Away ---------------------------------------------------------------- */
+
+/* Do shared files lie below `top`, and was none found? A `serve` also accepts a
+ * restore that has not kept their times. */
+static bool has_lost_all(const struct mirror *s, const char *top)
+{
+    const struct index_row *row;
+    char path[PATH_MAX];
+    size_t cursor = 0;
+    bool has_any = false;
+
+    while ((row = index_next(s->core->index, s->group, &cursor)) != NULL) {
+        const struct dirscan_file *file;
+
+        if (!mirror_work_path(s, row, path) ||
+            (top[0] != '\0' && !mounts_is_below(path, top))) {
+            continue;
+        }
+        file = dirscan_find(s->plan.found, path);
+        if (file != NULL && file->stamp.size == row->size &&
+            (file->stamp.mtime_ns == row->stamp.mtime_ns ||
+             mirroranswer_is_due(&s->answer))) {
+            return false;
+        }
+        has_any = true;
+    }
+    return has_any;
+}
+
+static void set_away(struct mirror *s, int code, const char *cause,
+                     const char *why)
+{
+    if (s->away.code == 0) {
+        core_notice(s->core, NOTICE_WARNING, s->group, NULL,
+                    _("%s is away: %s. Its files stay listed, and are served "
+                      "again when it is back"),
+                    s->directory, why);
+    }
+    (void)err_set(&s->away, code, "%s", why);
+    s->away_cause = cause;
+    s->is_settled = false;
+    core_touch_file(s->core, s->group, NULL);
+}
+
+static uint64_t identity_in(const struct dirscan *found, const char *path)
+{
+    for (size_t i = 0; i < found->mount_count; i++) {
+        if (strcmp(found->mounts[i].path, path) == 0) {
+            return found->mounts[i].identity;
+        }
+    }
+    return 0;
+}
+
+/* A top that is seen for the first time is only doubted when it is empty. */
+static bool is_doubtful(const struct place_mount *m, uint64_t now,
+                        const struct dirscan *found)
+{
+    if (m->path[0] == '\0' && m->identity == 0) {
+        return found->file_count == 0;
+    }
+    return !mounts_is_same(m->identity, now) ||
+           (now == MOUNTS_ANONYMOUS && (found->is_remounted || m->is_away));
+}
+
+/* On another mount, or none, files are away until a known one is found. */
+static void check_disk(struct mirror *s, struct place_mount *m)
+{
+    uint64_t now = identity_in(s->plan.found, m->path);
+    bool was_away = m->is_away;
+
+    m->is_away = is_doubtful(m, now, s->plan.found) && has_lost_all(s, m->path);
+    if (m->is_away ? !was_away : now != m->identity) {
+        m->identity = m->is_away ? m->identity : now;
+        place_served_store(profile_db(s->core->profile), s->disks_prefix,
+                           m->path, m->identity);
+    }
+    if (m->is_away && !was_away && m->path[0] != '\0') {
+        core_notice(s->core, NOTICE_WARNING, s->group, NULL,
+                    _("%s/%s is away: its disk is not mounted. Its files stay "
+                      "listed, and are served again when it is back"),
+                    s->directory, m->path);
+    }
+}
+
+static bool is_away(const struct mirror *s, const char *path)
+{
+    const struct place_mount *m;
+    size_t cursor = 0;
+
+    while ((m = map_next(s->disks, &cursor, NULL, NULL)) != NULL) {
+        if (m->is_away &&
+            (m->path[0] == '\0' || mounts_is_below(path, m->path))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Did the scan pass through this directory, or walk it? */
+static bool was_met(const struct dirscan *found, const char *directory)
+{
+    const void *key;
+    size_t cursor = 0, length, own = strlen(directory);
+
+    while (map_next(found->paths, &cursor, &key, &length) != NULL) {
+        if (length > own && memcmp(key, directory, own) == 0 &&
+            ((const char *)key)[own] == '/') {
+            return true;
+        }
+    }
+    return own == 0 || dirscan_covers(found, directory);
+}
+
+/* Did a scan of some paths meet only disks that are known and here? */
+static bool disks_agree(const struct mirror *s, const struct dirscan *found)
+{
+    const struct place_mount *m;
+    size_t cursor = 0;
+
+    while ((m = map_next(s->disks, &cursor, NULL, NULL)) != NULL) {
+        if ((m->is_away || identity_in(found, m->path) != m->identity) &&
+            was_met(found, m->path)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static void check_disks(struct mirror *s)
+{
+    struct place_mount *m;
+    size_t cursor = 0;
+
+    while ((m = map_next(s->disks, &cursor, NULL, NULL)) != NULL) {
+        check_disk(s, m);
+    }
+    if (is_away(s, "")) {
+        set_away(
+            s, P2P_ENOENT, "other_disk",
+            _("its disk is not mounted, or is another one (after a restore, "
+              "'serve' it again; to serve other files, 'unserve' it first)"));
+    } else {
+        s->away.code = 0;
+    }
+}
+
+/* ---- Rows and files ------------------------------------------------------ */
+
+static bool is_as_refused(const struct mirror_refusal *before,
+                          const struct dirscan_file *now)
+{
+    struct storage_stamp stamp = before->stamp;
+
+    /* An edit that keeps size and date ends decay. */
+    stamp.ctime_ns = before->cause == LEFTOUT_DECAYED ? stamp.ctime_ns : 0;
+    return storage_stamp_compare(&stamp, &now->stamp) != STAMP_CHANGED &&
+           (before->is_unpublished ||
+            dirscan_same_rights(&before->rights, &now->rights));
+}
+
+/* Is the file a download from this group, or in one? Served again, it would go
+ * back and forth between members who follow each other. */
+static bool is_download(const struct mirror *s, const struct dirscan_file *file)
+{
+    char *path = mem_printf("%s/%s", s->directory, file->path), own[PATH_MAX];
+    const struct index_row *row = NULL;
+
+    while (row == NULL && strlen(path) > strlen(s->directory)) {
+        char *name = strrchr(path, '/');
+
+        *name++ = '\0';
+        do {
+            row = index_at(s->core->index, path, name, row);
+        } while (row != NULL &&
+                 (!sharing_is_download(row) ||
+                  (!row->is_directory && row->state == INDEX_COMPLETE &&
+                   row->size != file->stamp.size) ||
+                  strcmp(row->group, s->group) != 0 ||
+                  mirror_work_path(s, row, own)));
+    }
+    free(path);
+    return row != NULL;
+}
+
+/* Unless it is a download, or was refused as it is. */
+static void share(struct mirror *s, const struct dirscan_file *file,
+                  const struct index_row *row)
+{
+    const struct mirror_refusal *before = map_get_text(s->refused, file->path);
+    bool is_foreign = is_download(s, file);
+
+    if (!is_foreign && (before == NULL || !is_as_refused(before, file))) {
+        free(map_remove_text(s->refused, file->path));
+        mirror_work_add(s, file->path, file, row);
+        s->is_count_stale |= s->plan.found->paths != NULL &&
+                             map_get_text(s->held, file->path) == NULL;
+        return;
+    }
+    mirror_work_release(s, file->path);
+    if (s->plan.found->paths == NULL) {
+        mirroranswer_refuse(&s->answer, file,
+                            is_foreign ? LEFTOUT_DOWNLOAD : before->cause);
+    }
+}
+
+static bool is_unchanged(const struct mirror *s, const struct index_row *row,
+                         const struct dirscan_file *file)
+{
+    const struct group *g = group_find(s->core, s->group);
+    struct storage_stamp hashed = placerow_stamp(row);
+
+    /* A check that found other content has stamped the file anew. */
+    return row->state != INDEX_DAMAGED && row->is_original &&
+           (g == NULL || strcmp(row->group_id, group_roster(g)->group) == 0) &&
+           storage_stamp_compare(&hashed, &file->stamp) != STAMP_CHANGED;
+}
+
+/* A scan that stopped at its limit has not seen every row: these get one of
+ * their own. */
+static void compare_unseen(struct mirror *s, struct index_row *row,
+                           const char *path)
+{
+    const struct dirscan *found = s->plan.found;
+
+    if (found->paths == NULL && found->file_count == DIRSCAN_FILES_MAX &&
+        mirroranswer_count_unseen(&s->answer, row->size)) {
+        treewatch_scan(s->watch, path, 0);
+    } else if (!dirscan_may_hold(found, path)) {
+        mirror_work_add(s, path, NULL, row);
+    }
+}
+
+static void compare_row(struct mirror *s, struct index_row *row)
+{
+    struct dirscan *found = s->plan.found;
+    const struct dirscan_file *file;
+    char path[PATH_MAX];
+
+    if (!mirror_work_path(s, row, path)) {
+        return;
+    }
+    placerow_set_origin(row, true);
+    if (found == NULL || is_away(s, path)) {
+        (void)placerow_set_away(s->core, row, PLACE_UNMOUNTED, NULL);
+        return;
+    }
+    file = dirscan_find(found, path);
+    if (file == NULL) {
+        compare_unseen(s, row, path);
+        return;
+    }
+    (void)bitfield_set(s->plan.known, (uint32_t)(file - found->files));
+    if (is_unchanged(s, row, file)) {
+        mirror_work_drop(s, path);
+        if (file->needs_journal) { /* which has changes that no item has */
+            mirror_work_hold(s, path, file, row);
+        } else {
+            mirror_work_release(s, path);
+        }
+        placerow_set_back(s->core, row);
+    } else {
+        share(s, file, row);
+    }
+}
+
+/* Without a directory among the paths, the index knows the rows by place. */
+static void compare_paths(struct mirror *s)
+{
+    const void *key;
+    size_t cursor = 0, length;
+
+    while (map_next(s->plan.found->paths, &cursor, &key, &length) != NULL) {
+        char *path =
+            mem_printf("%s/%.*s", s->directory, (int)length, (const char *)key);
+        char *name = strrchr(path, '/');
+        struct index_row *row = NULL;
+
+        mirror_work_drop(s, path + strlen(s->directory) + 1);
+        *name++ = '\0';
+        while ((row = index_at(s->core->index, path, name, row)) != NULL) {
+            compare_row(s, row);
+        }
+        free(path);
+    }
+}
+
+/* False when a slice is used up. */
+static bool compare_rows(struct mirror *s)
+{
+    struct mirror_plan *p = &s->plan;
+
+    for (int i = 0; i < PLAN_SLICE && !p->has_seen_rows; i++) {
+        struct index_row *row =
+            index_next(s->core->index, s->group, &p->row_cursor);
+
+        p->has_seen_rows = row == NULL;
+        if (row != NULL) {
+            compare_row(s, row);
+        }
+    }
+    return p->has_seen_rows;
+}
+
+static bool compare_files(struct mirror *s)
+{
+    struct mirror_plan *p = &s->plan;
+
+    for (int i = 0; i < PLAN_SLICE && p->file_cursor < p->found->file_count;
+         i++, p->file_cursor++) {
+        const struct dirscan_file *file = &p->found->files[p->file_cursor];
+
+        if (!bitfield_test(p->known, (uint32_t)p->file_cursor) &&
+            !is_away(s, file->path)) {
+            share(s, file, NULL);
+        }
+    }
+    return p->file_cursor == p->found->file_count;
+}
+
+/* ---- Scans --------------------------------------------------------------- */
+
+/* Only a withdrawal stays held without its file. */
+static void release_gone(struct mirror *s)
+{
+    const struct dirscan *found = s->plan.found;
+    const struct mirror_hold *h;
+    size_t cursor = 0;
+
+    while ((h = map_next(s->held, &cursor, NULL, NULL)) != NULL) {
+        if (found == NULL || is_away(s, h->path) ||
+            (dirscan_covers(found, h->path) &&
+             dirscan_find(found, h->path) == NULL &&
+             (h->is_new || !treewatch_is_in_use(s->watch, h->path, 1)))) {
+            mirror_work_release(s, h->path);
+        }
+    }
+}
+
+void mirror_plan_on_timer(void *mirror)
+{
+    struct mirror *s = mirror;
+
+    if (!compare_rows(s) || !compare_files(s)) {
+        timer_start(s->plan.timer, 1);
+        return;
+    }
+    release_gone(s);
+    if (s->plan.found->paths == NULL) {
+        s->planned_ms = loop_now_ms(s->core->loop);
+    }
+    bitfield_free(s->plan.known);
+    s->plan = (struct mirror_plan){.timer = s->plan.timer};
+    treewatch_go_on(s->watch);
+    mirror_work_run(s);
+}
+
+/* The new plan holds all of the old one. */
+static void begin_whole(struct mirror *s, struct dirscan *found)
+{
+    if (s->problem.code != 0 || s->away.code != 0) {
+        core_touch_file(s->core, s->group, NULL);
+    }
+    mirror_work_drop_all(s);
+    timer_stop(s->retry);
+    s->problem.code = s->full.code = 0;
+    s->is_count_stale = false;
+    check_disks(s);
+    mirroranswer_count(&s->answer, found);
+}
+
+static void tell_unwatched(struct mirror *s, const struct dirscan *found)
+{
+    if (found->is_unwatched && !s->told_unwatched) {
+        s->told_unwatched = true;
+        core_notice(s->core, NOTICE_WARNING, s->group, NULL,
+                    _("Some changes in %s are seen only once a minute: this "
+                      "system cannot watch more directories "
+                      "(fs.inotify.max_user_watches)"),
+                    s->directory);
+    }
+}
+
+void mirror_plan_on_scan(void *mirror, struct dirscan *found)
+{
+    struct mirror *s = mirror;
+    bool is_whole = found->paths == NULL;
+
+    for (size_t i = 0; i < found->mount_count; i++) {
+        (void)place_served_get(s->disks, found->mounts[i].path);
+    }
+    if (!is_whole && !disks_agree(s, found)) {
+        treewatch_scan(s->watch, NULL, 0);
+        treewatch_go_on(s->watch);
+        return;
+    }
+    s->plan.found = found;
+    s->plan.known = bitfield_new((uint32_t)found->file_count);
+    dirscan_forget_gone(found, s->refused, free);
+    tell_unwatched(s, found);
+    s->told = mirrornews_tell_failed(s->core, s->group, &found->left_out,
+                                     s->told, is_whole);
+    if (is_whole) {
+        begin_whole(s, found);
+    } else if (!found->has_directories) {
+        compare_paths(s);
+        s->plan.has_seen_rows = true;
+    }
+    mirror_plan_on_timer(s);
+}
+
+void mirror_plan_on_failure(void *mirror, const struct err *e)
+{
+    struct mirror *s = mirror;
+    struct index_row *row;
+    size_t cursor = 0;
+
+    mirror_work_drop_all(s);
+    release_gone(s);
+    while (s->away.code == 0 &&
+           (row = index_next(s->core->index, s->group, &cursor)) != NULL) {
+        compare_row(s, row);
+    }
+    set_away(s, e->code, e->code == P2P_ENOENT ? "away" : "error",
+             e->code == P2P_ENOENT
+                 ? _("the directory is missing, or its disk is not mounted")
+                 : e->text);
+    mirror_work_run(s);
+}

@@ -1,0 +1,82 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/mirror/mirrornews.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/state/core.h"
+#include "msgq/leftout.h"
+#include "util/intl.h"
+#include "util/map.h"
+
+struct map *mirrornews_tell_failed(struct core *c, const char *group,
+                                   const struct leftout *left_out,
+                                   struct map *told, bool is_whole)
+{
+    struct map *now = is_whole ? map_new() : told;
+    unsigned fresh = 0;
+
+    for (size_t i = 0; i < left_out->count; i++) {
+        const struct leftout_entry *entry = &left_out->entries[i];
+
+        if (entry->cause > LEFTOUT_KEYS || entry->cause == LEFTOUT_TOO_MANY) {
+            continue;
+        }
+        if (map_get_text(told, entry->path) == NULL &&
+            fresh++ < MIRRORNEWS_NAMED) {
+            char *words = leftout_describe(entry);
+
+            core_notice(c, NOTICE_WARNING, group, NULL, _("Left out: %s"),
+                        words);
+            free(words);
+        }
+        (void)map_put_text(now, entry->path, now);
+    }
+    if (fresh > MIRRORNEWS_NAMED) {
+        core_notice(c, NOTICE_WARNING, group, NULL,
+                    _("Left out: %u more; 'serve' names them"),
+                    fresh - MIRRORNEWS_NAMED);
+    }
+    if (is_whole) {
+        map_free(told, NULL);
+    }
+    return now;
+}
+
+void mirrornews_add(struct mirrornews *n, const char *path)
+{
+    size_t length = strlen(path);
+
+    path += length < sizeof n->last ? 0 : length - sizeof n->last + 1;
+    n->count++;
+    snprintf(n->last, sizeof n->last, "%s", path);
+}
+
+void mirrornews_tell(struct core *c, const char *group,
+                     struct mirrornews *shared, struct mirrornews *withdrawn)
+{
+    if (withdrawn->count == 1) {
+        core_notice(c, NOTICE_INFO, group, NULL, _("%s is withdrawn from %s"),
+                    withdrawn->last, group);
+    } else if (withdrawn->count > 1) {
+        core_notice(c, NOTICE_INFO, group, NULL,
+                    ngettext("%u file is withdrawn from %s",
+                             "%u files are withdrawn from %s",
+                             withdrawn->count),
+                    withdrawn->count, group);
+    }
+    if (shared->count == 1) {
+        core_notice(c, NOTICE_DONE, group, NULL, _("%s is shared with %s"),
+                    shared->last, group);
+    } else if (shared->count > 1) {
+        core_notice(c, NOTICE_DONE, group, NULL,
+                    ngettext("%u file is shared with %s",
+                             "%u files are shared with %s", shared->count),
+                    shared->count, group);
+    }
+    shared->count = 0;
+    withdrawn->count = 0;
+}

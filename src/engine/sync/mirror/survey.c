@@ -1,0 +1,188 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/mirror/survey.h"
+
+#include <stdlib.h>
+#include <sys/stat.h>
+
+#include "engine/local/disk/beneath.h"
+#include "engine/local/disk/layout.h"
+#include "engine/local/scan/carry.h"
+#include "engine/local/scan/tree.h"
+#include "engine/local/store/choice.h"
+#include "engine/local/store/item.h"
+#include "engine/local/store/storage.h"
+#include "util/bitfield.h"
+#include "util/err.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/text.h"
+
+void survey_add_row(struct rows *rows, enum change_source source,
+                    enum change_kind kind, const char *path, const char *from,
+                    uint64_t size)
+{
+    struct row_change *row = rows_add(rows);
+
+    *row = (struct row_change){.path = mem_strdup(path),
+                               .from = mem_strdup(from),
+                               .kind = kind,
+                               .source = source,
+                               .size = size};
+}
+
+static void add(struct survey_job *s, enum change_kind kind, const char *path,
+                const char *from, uint64_t size)
+{
+    s->counts[kind]++;
+    if (s->rows != NULL) {
+        survey_add_row(s->rows, CHANGE_ON_DISK, kind, path, from, size);
+    }
+}
+
+static bool has_old_content(const struct survey_job *s, struct storage *storage,
+                            const struct manifest *m, uint32_t file)
+{
+    const struct manifest_file *f = &m->files[file];
+    uint8_t(*leaves)[32] =
+        mem_calloc(m->piece_length / MANIFEST_BLOCK, sizeof *leaves);
+    bool matches = true;
+
+    for (uint32_t i = 0; matches && i < f->piece_count; i++) {
+        if (atomic_load(s->cancel) ||
+            storage_hash_piece(storage, f->first_piece + i, leaves, &matches,
+                               &(struct err){0}) < 0) {
+            matches = false;
+        }
+    }
+    free(leaves);
+    return matches;
+}
+
+static bool is_same(const struct survey_job *s, struct storage *storage,
+                    const struct item_record *r, const struct tree_file *f,
+                    uint32_t file)
+{
+    const struct manifest_file *old = &r->manifest->files[file];
+
+    if (f->source == file + 1 || f->stamp.size != old->size) {
+        return f->source == file + 1;
+    }
+    return storage != NULL
+               ? has_old_content(s, storage, r->manifest, file)
+               : f->stamp.mtime_ns == r->stamps[file].mtime_ns &&
+                     (r->good == NULL || choice_is_whole(old, r->good));
+}
+
+/* A copy may lie on a disk that has no modes. */
+static bool has_other_mode(const struct item_record *r,
+                           const struct tree_file *f, uint32_t file)
+{
+    return r->is_original &&
+           f->is_executable != r->manifest->files[file].is_executable;
+}
+
+/* `met` gets the numbers of the item's files that were found, plus 1. */
+static void compare_files(struct survey_job *s, const struct carry *c,
+                          const struct tree *t, struct bitfield *met)
+{
+    const struct item_record *r = c->record;
+    struct storage *storage = NULL;
+
+    if (s->rows != NULL) {
+        (void)storage_open_at(ITEM_SITE(r), &storage, &(struct err){0});
+    }
+    for (size_t i = 0; i < t->count; i++) {
+        const struct tree_file *f = &t->files[i];
+        uint32_t at = carry_at(c, t, f->path);
+
+        (void)bitfield_set(met, at);
+        if (at > 0 && (has_other_mode(r, f, at - 1) ||
+                       !is_same(s, storage, r, f, at - 1))) {
+            add(s, CHANGE_CHANGED, f->path, NULL, f->stamp.size);
+        }
+    }
+    storage_unref(storage);
+    for (size_t i = 0; i < t->count; i++) {
+        const struct tree_file *f = &t->files[i];
+        uint32_t source =
+            f->source > 0 ? f->source : carry_guess_renamed(c, &f->stamp);
+        bool has_moved = source > 0 && !bitfield_test(met, source);
+
+        if (carry_at(c, t, f->path) == 0) {
+            add(s, has_moved ? CHANGE_RENAMED : CHANGE_NEW, f->path,
+                has_moved ? r->manifest->files[source - 1].true_path : NULL,
+                f->stamp.size);
+            (void)bitfield_set(met, source);
+        }
+    }
+}
+
+static void compare_extras(struct survey_job *s, const struct carry *c,
+                           const struct tree *t)
+{
+    const struct item_record *r = c->record;
+    struct map *found = map_new();
+    struct stat status;
+
+    for (size_t i = 0; i < t->extra_count; i++) {
+        (void)map_put_text(found, t->extras[i].path, &t->extras[i]);
+        if (!carry_has(c, t->extras[i].path)) {
+            add(s, CHANGE_NEW, t->extras[i].path, NULL, 0);
+        }
+    }
+    for (size_t i = 0; i < r->manifest->extra_count; i++) {
+        const char *path = layout_extra(r->layout, r->manifest, i);
+        const struct tree_extra *x = map_get_text(found, path);
+
+        if (x != NULL &&
+            !text_equal(x->target, layout_target(r->layout, r->manifest, i))) {
+            add(s, CHANGE_CHANGED, path, NULL, 0);
+        } else if (r->chosen == NULL && !layout_omits_links(r->layout) &&
+                   !tree_is_below(t->held, path) &&
+                   beneath_stat(t->dir, path, &status) < 0) {
+            add(s, CHANGE_REMOVED, path, NULL, 0);
+        }
+    }
+    map_free(found, NULL);
+}
+
+int survey_run(struct survey_job *s, const struct carry *item, struct err *e)
+{
+    const struct item_record *r = item->record;
+    const struct manifest *m = r->manifest;
+    char *path = mem_printf("%s/%s", r->directory, r->file_name);
+    struct bitfield *met;
+    struct tree t;
+    int rv = tree_scan(&t,
+                       &(struct tree_setup){.path = path,
+                                            .downloads = s->downloads,
+                                            .model = m,
+                                            .cancel = s->cancel},
+                       e);
+
+    free(path);
+    if (rv < 0) {
+        return rv;
+    }
+    met = bitfield_new((uint32_t)m->file_count + 1);
+    (void)carry_match(item, &t);
+    compare_files(s, item, &t, met);
+    for (uint32_t i = 0; i < m->file_count; i++) {
+        const struct manifest_file *f = &m->files[i];
+
+        if (!bitfield_test(met, i + 1) && choice_has(r->chosen, i) &&
+            !tree_is_below(t.held, f->true_path)) {
+            add(s, CHANGE_REMOVED, f->true_path, NULL, f->size);
+        }
+    }
+    compare_extras(s, item, &t);
+    if (s->left_out != NULL) {
+        *s->left_out = t.left_out;
+        t.left_out = (struct leftout){0};
+    }
+    bitfield_free(met);
+    tree_close(&t);
+    return 0;
+}

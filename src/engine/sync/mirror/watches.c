@@ -1,0 +1,777 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/mirror/watches.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/state/core.h"
+#include "engine/local/disk/mounts.h"
+#include "engine/local/index/index.h"
+#include "engine/local/index/profiledb.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/scan/share.h"
+#include "engine/sync/mirror/dirscan.h"
+#include "engine/sync/mirror/mirror.h"
+#include "engine/sync/mirror/mirrorplan.h"
+#include "engine/sync/mirror/mirrors_parts.h"
+#include "engine/sync/mirror/treewatch.h"
+#include "engine/sync/share/sharecmd.h"
+#include "engine/sync/share/sharing.h"
+#include "engine/sync/share/sharing_version.h"
+#include "engine/sync/transfer/transfer_row.h"
+#include "net/loop.h"
+#include "util/err.h"
+#include "util/hex.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/text.h"
+
+enum {
+    GATHER_MS = 100, /* so that a burst of changes is one version */
+    RETRY_MAX_MS = 300000,
+    PAUSE_MS = 250,        /* after a version, */
+    PAUSE_HASHES = 64,     /* and 1 ms for so many of its files and pieces, */
+    STREAK_MAX = 16,       /* times the versions in a row; */
+    STREAK_GAP_MS = 10000, /* such a gap ends the row */
+    TOLD_MAX = 100,
+    EARLY_FILES = 1000, /* fewer are scanned in no time */
+};
+
+/* Why a watch waits until the user shares again. The letters are stored. */
+enum watch_block {
+    BLOCK_NONE = 0,
+    BLOCK_UNKNOWN = ' ', /* stored by release 0.2 */
+    BLOCK_VANISHED = 'v',
+    BLOCK_NEWER = 'n',
+};
+
+/* The changes of a path since it was last quiet. */
+struct burst {
+    int64_t first_ms, last_ms;
+    bool is_long; /* it has lasted BACKLOG_NOTICE_MS */
+};
+
+struct item_watch {
+    struct core *core;
+    /* Stored. */
+    char *key; /* "USER_ID/GROUP/NAME" */
+    char *group, *path;
+    uint64_t disk; /* mounts_identity() of `top`; 0: not seen yet */
+    bool is_directory, keeps_litter;
+    enum watch_block block;
+
+    char *top;
+    struct treewatch *tree;
+    struct map *recent; /* path -> struct burst */
+    struct map *told;   /* a set: paths that were left out */
+    struct timer *timer;
+    struct timer *early; /* for on_early() */
+    uint64_t order;      /* under way, or 0 */
+    bool is_early;       /* it waits for the end of the quiet period */
+    uint8_t version[INDEX_HASH];
+    bool is_due, is_away, is_ended;
+    int64_t resume_ms, retry_ms;
+    unsigned streak;
+    char *problem;           /* that was told last */
+    const char *cause;       /* the same as a word for scripts */
+    struct leftout left_out; /* by the last order */
+    int64_t began_ms;        /* the last order */
+    int64_t checked_ms;      /* the same, of the last one that had a result */
+    bool is_partial;         /* that order has passed over a change */
+    struct watches *all;
+};
+
+struct watches {
+    struct core *core;
+    struct map *by_key;
+};
+
+static const char *name_of(const struct item_watch *w)
+{
+    return strrchr(w->key, '/') + 1;
+}
+
+static char *key_of(const struct core *c, const char *group, const char *name)
+{
+    const char *user = profile_user_id(c->profile);
+
+    return mem_printf("%s/%s/%s", user != NULL ? user : "", group, name);
+}
+
+static struct item_watch *find(const struct watches *all, const char *group,
+                               const char *name)
+{
+    char *key = key_of(all->core, group, name);
+    struct item_watch *w = map_get_text(all->by_key, key);
+
+    free(key);
+    return w;
+}
+
+static struct item_watch *watch_of(const struct watches *all,
+                                   const struct index_row *row)
+{
+    struct item_watch *w;
+    size_t cursor = 0;
+
+    if (!row->is_original && !row->is_watched) {
+        return NULL;
+    }
+    while ((w = map_next(all->by_key, &cursor, NULL, NULL)) != NULL) {
+        if (strcmp(strrchr(w->path, '/') + 1, row->file_name) == 0 &&
+            row == sharing_find_own(w->core, w->group, name_of(w), w->path)) {
+            break;
+        }
+    }
+    return w;
+}
+
+static void save(const struct item_watch *w)
+{
+    char *value = mem_printf("%d%d%d%c%" PRIx64 " %s", w->is_directory,
+                             w->keeps_litter, w->block != BLOCK_NONE,
+                             w->block != BLOCK_NONE ? (int)w->block : ' ',
+                             w->disk, w->path);
+
+    profiledb_put(profile_db(w->core->profile), PROFILEDB_WATCHED, w->key,
+                  strlen(w->key), value, strlen(value));
+    free(value);
+}
+
+/* Its row, which shows the watch from now on; or NULL. */
+static struct index_row *mark_row(const struct item_watch *w)
+{
+    struct index_row *row =
+        sharing_find_own(w->core, w->group, name_of(w), w->path);
+    char hex[2 * INDEX_HASH + 1];
+
+    if (row != NULL) {
+        row->is_watched = !w->is_ended;
+        row->is_up_to_date = !w->is_ended && w->problem == NULL;
+        index_changed(w->core->index, row);
+        hex_encode(row->hash, INDEX_HASH, hex);
+        core_touch_file(w->core, w->group, hex);
+    }
+    return row;
+}
+
+static void watch_free(void *watch)
+{
+    struct item_watch *w = watch;
+
+    sharecmd_abandon(w->core, w->order);
+    treewatch_free(w->tree);
+    timer_free(w->timer);
+    timer_free(w->early);
+    map_free(w->recent, free);
+    map_free(w->told, NULL);
+    leftout_close(&w->left_out);
+    free(w->problem);
+    free(w->top);
+    free(w->path);
+    free(w->group);
+    free(w->key);
+    free(w);
+}
+
+static void end(struct item_watch *w)
+{
+    w->is_ended = true;
+    (void)mark_row(w);
+    (void)map_remove_text(w->all->by_key, w->key);
+    profiledb_delete(profile_db(w->core->profile), PROFILEDB_WATCHED, w->key,
+                     strlen(w->key));
+    watch_free(w);
+}
+
+/* NULL: there is none any more. */
+static void set_problem(struct item_watch *w, const char *cause,
+                        const char *text)
+{
+    if (text != NULL && !text_equal(text, w->problem)) {
+        core_notice(w->core, NOTICE_WARNING, w->group, name_of(w),
+                    _("Changes to %s are not published: %s"), name_of(w), text);
+    }
+    mem_set_string(&w->problem, text);
+    w->cause = text != NULL ? cause : NULL;
+    (void)mark_row(w);
+}
+
+/* The problem that remains while its disk is here. `text` may be NULL. */
+static void show_block(struct item_watch *w, const char *text)
+{
+    if (w->block == BLOCK_VANISHED) {
+        set_problem(w, "vanished",
+                    text != NULL ? text
+                                 : _("it stopped when most of its files had "
+                                     "vanished; share it again to go on"));
+    } else if (w->block == BLOCK_NEWER) {
+        set_problem(
+            w, "newer_version",
+            text != NULL
+                ? text
+                : _("another computer of yours has published a newer version; "
+                    "'upload_file --replace' publishes this one over it"));
+    } else {
+        set_problem(w, "error",
+                    w->block != BLOCK_NONE
+                        ? _("it waits until you share it again")
+                        : NULL);
+    }
+}
+
+static void tell_left_out(struct item_watch *w, const struct leftout_entry *x)
+{
+    char *words;
+
+    if (map_count(w->told) < TOLD_MAX &&
+        map_put_text(w->told, x->path, w) == NULL) {
+        words = leftout_describe(x);
+        core_notice(w->core, NOTICE_WARNING, w->group, name_of(w),
+                    x->cause == LEFTOUT_TEMPORARY
+                        ? _("%s: %s is published only when you share again")
+                        : _("%s: %s is not updated"),
+                    name_of(w), words);
+        free(words);
+    }
+}
+
+/* ---- Publishing ---------------------------------------------------------- */
+
+static void drop_early(struct item_watch *w)
+{
+    if (w->is_early) {
+        sharecmd_abandon(w->core, w->order);
+        timer_stop(w->early);
+        w->order = 0;
+        w->is_early = false;
+        timer_start(w->timer, 0);
+    }
+}
+
+/* In a folder an order tells whether the path counts, and what goes with it. */
+static void name_busy(struct item_watch *w, const char *path)
+{
+    if (w->is_directory) {
+        w->is_due = true;
+        timer_start(w->timer, 0);
+    } else if (w->left_out.count == 0) {
+        leftout_add(&w->left_out, path, LEFTOUT_BUSY);
+        tell_left_out(w, w->left_out.entries);
+        (void)mark_row(w);
+    }
+}
+
+/* A burst of changes gets one early order, in its first gap. */
+static void note_change(struct item_watch *w, const char *path)
+{
+    int64_t now = loop_now_ms(w->core->loop);
+    struct burst *b = map_get_text(w->recent, path);
+
+    drop_early(w);
+    if (map_count(w->recent) == 0 || timer_is_running(w->early)) {
+        timer_start(w->early, GATHER_MS);
+    }
+    if (b == NULL) {
+        b = mem_dup(&(struct burst){.first_ms = now}, sizeof *b);
+        (void)map_put_text(w->recent, path, b);
+    }
+    b->last_ms = now;
+    if (!b->is_long && now - b->first_ms >= BACKLOG_NOTICE_MS) {
+        b->is_long = true;
+        name_busy(w, path);
+    }
+    if (!timer_is_running(w->timer)) {
+        timer_start(w->timer, SHARE_QUIET_MS + GATHER_MS);
+    }
+}
+
+static void look_in(struct item_watch *w, int64_t delay_ms)
+{
+    drop_early(w);
+    w->is_due = true;
+    w->resume_ms = loop_now_ms(w->core->loop) + delay_ms;
+    timer_start(w->timer, delay_ms);
+}
+
+static void retry(struct item_watch *w)
+{
+    w->retry_ms =
+        w->retry_ms < RETRY_MAX_MS / 2 ? w->retry_ms * 2 + 1000 : RETRY_MAX_MS;
+    look_in(w, w->retry_ms);
+}
+
+/* The tracker handles the whole manifest of each version. */
+static void pause_after(struct item_watch *w, const struct index_row *row)
+{
+    int64_t now = loop_now_ms(w->core->loop);
+
+    w->streak = now - w->resume_ms > STREAK_GAP_MS
+                    ? 1
+                    : w->streak + (w->streak < STREAK_MAX);
+    w->resume_ms =
+        now + PAUSE_MS +
+        (int64_t)w->streak * (row->files + row->piece_count) / PAUSE_HASHES;
+}
+
+static void on_end(void *arg, int code, const char *text)
+{
+    struct item_watch *w = arg;
+    const struct index_row *row;
+
+    w->order = 0;
+    if (w->is_early) { /* the folder may be in the middle of a change */
+        drop_early(w);
+        return;
+    }
+    if (code != P2P_EAGAIN && !mirrorplan_is_transient(code)) {
+        w->checked_ms = w->began_ms;
+    }
+    w->is_partial |= code != 0;
+    if (code == P2P_ERANGE || code == P2P_EEXIST) {
+        w->block = code == P2P_ERANGE ? BLOCK_VANISHED : BLOCK_NEWER;
+        save(w);
+        show_block(w, text);
+        return;
+    }
+    if (code != P2P_EVERIFY && code != P2P_EAGAIN && code != P2P_ECANCELED &&
+        !w->is_away) {
+        set_problem(w, "error", code != 0 ? text : NULL);
+    }
+    if (code != 0) {
+        retry(w);
+    } else {
+        row = mark_row(w);
+        if (row != NULL && memcmp(row->hash, w->version, INDEX_HASH) != 0) {
+            pause_after(w, row);
+        }
+        w->retry_ms = 0;
+        timer_start(w->timer, 0);
+    }
+}
+
+static void on_left_out(void *arg, const struct leftout *l)
+{
+    struct item_watch *w = arg;
+
+    leftout_close(&w->left_out);
+    for (size_t i = 0; i < l->count; i++) {
+        struct leftout_entry x = l->entries[i];
+        const struct burst *b = map_get_text(w->recent, x.path);
+        bool is_news = x.cause != LEFTOUT_IGNORED &&
+                       x.cause != LEFTOUT_LITTER && x.cause != LEFTOUT_VANISHED;
+
+        if (x.cause == LEFTOUT_CHANGED) {
+            x.cause = LEFTOUT_BUSY;
+            w->is_partial = true;
+            is_news = b != NULL && b->is_long;
+            if (b == NULL) { /* no event may follow; "" holds no file back */
+                note_change(w, "");
+            }
+        }
+        leftout_add(&w->left_out, x.path, x.cause);
+        if (is_news) {
+            tell_left_out(w, &x);
+        }
+    }
+}
+
+static void publish(struct item_watch *w, const struct index_row *row)
+{
+    const struct sharecmd_order order = {.group = w->group,
+                                         .path = w->path,
+                                         .name = name_of(w),
+                                         .recent = w->recent,
+                                         .is_early = w->is_early,
+                                         .is_private = dirscan_is_ignored,
+                                         .keeps_litter = w->keeps_litter,
+                                         .on_left_out = on_left_out,
+                                         .on_end = on_end,
+                                         .arg = w};
+
+    w->is_due = false;
+    memcpy(w->version, row->hash, sizeof w->version);
+    w->order = row->run == INDEX_RUN ? sharecmd_order(w->core, &order) : 0;
+    if (w->order == 0) {
+        retry(w);
+    } else {
+        w->began_ms = loop_now_ms(w->core->loop);
+        w->is_partial = map_count(w->recent) > 0;
+    }
+}
+
+/* Forget the paths that are quiet; when will the next one be? */
+static int64_t settle(struct item_watch *w, int64_t now)
+{
+    int64_t next = INT64_MAX;
+    const struct burst *b;
+    size_t cursor = 0, size;
+    const void *path;
+
+    while ((b = map_next(w->recent, &cursor, &path, &size)) != NULL) {
+        if (b->last_ms + SHARE_QUIET_MS <= now) {
+            w->is_due = true;
+            free(map_remove(w->recent, path, size));
+        } else if (b->last_ms + SHARE_QUIET_MS < next) {
+            next = b->last_ms + SHARE_QUIET_MS;
+        }
+    }
+    return next;
+}
+
+static bool may_publish(const struct item_watch *w)
+{
+    return !w->is_away && w->block == BLOCK_NONE && !w->core->is_stopping &&
+           find(w->all, w->group, name_of(w)) == w;
+}
+
+/* A large folder is scanned and hashed during the quiet period. Any further
+ * change drops that work, so at its end the order covers all of `recent`. */
+static void on_early(void *arg)
+{
+    struct item_watch *w = arg;
+    const struct index_row *row =
+        sharing_find_own(w->core, w->group, name_of(w), w->path);
+
+    if (row == NULL || row->files < EARLY_FILES || row->is_withdrawn ||
+        row->run != INDEX_RUN || !may_publish(w) ||
+        (w->is_early && memcmp(row->hash, w->version, INDEX_HASH) != 0)) {
+        drop_early(w);
+    } else if (treewatch_is_busy(w->tree)) { /* events may be missing */
+        drop_early(w);
+        timer_start(w->early, GATHER_MS);
+    } else if (w->is_early) {
+        (void)settle(w, INT64_MAX);
+        w->is_due = w->is_early = false;
+        sharecmd_resume(w->core, w->order);
+    } else if (w->order == 0 && !w->is_due && map_count(w->recent) > 0 &&
+               w->resume_ms <= loop_now_ms(w->core->loop) + SHARE_QUIET_MS) {
+        w->is_early = true;
+        timer_start(w->early, SHARE_QUIET_MS);
+        publish(w, row);
+    }
+}
+
+static void on_timer(void *arg)
+{
+    struct item_watch *w = arg;
+    int64_t now = loop_now_ms(w->core->loop), next = settle(w, now);
+    const struct index_row *row;
+
+    if (w->is_due && now < w->resume_ms) {
+        timer_start(w->timer, w->resume_ms - now);
+        return;
+    }
+    if (next != INT64_MAX) {
+        timer_start(w->timer, next - now + GATHER_MS);
+    }
+    if (!w->is_due || w->order != 0 || !may_publish(w) ||
+        (!w->is_directory && next != INT64_MAX)) {
+        return;
+    }
+    row = mark_row(w);
+    if (row == NULL ||
+        (row->is_withdrawn && !sharing_has_notes(w->core, row))) {
+        core_notice(w->core, NOTICE_INFO, w->group, name_of(w),
+                    _("%s is no longer kept up to date: it is not shared from "
+                      "here any more"),
+                    name_of(w));
+        end(w);
+    } else {
+        publish(w, row);
+    }
+}
+
+/* ---- The disk ------------------------------------------------------------ */
+
+static void on_change(void *arg, const char *path)
+{
+    struct item_watch *w = arg;
+
+    if (w->is_directory || strcmp(path, strrchr(w->path, '/') + 1) == 0) {
+        note_change(w, path);
+        if (w->retry_ms > 0) { /* it may have mended what failed */
+            w->retry_ms = 0;
+            look_in(w, SHARE_QUIET_MS + GATHER_MS);
+        }
+    }
+}
+
+/* After a scan of all, changes may have been missed, and may go on. */
+static void on_scan(void *arg, struct dirscan *found)
+{
+    struct item_watch *w = arg;
+    uint64_t disk = found->mounts[0].identity;
+    bool was_away = w->is_away;
+
+    if (w->disk == 0 || (w->disk != disk && mounts_is_same(w->disk, disk))) {
+        w->disk = disk;
+        save(w);
+    }
+    w->is_away = disk != w->disk;
+    if (w->is_away) {
+        set_problem(w, "other_disk",
+                    _("its disk is not mounted, or it is another one; if "
+                      "that is intended, repeat 'upload_file'"));
+    } else if (found->paths == NULL) {
+        look_in(w, SHARE_QUIET_MS);
+    }
+    if (was_away && !w->is_away) {
+        show_block(w, NULL);
+    }
+    treewatch_go_on(w->tree);
+}
+
+static void on_failure(void *arg, const struct err *e)
+{
+    struct item_watch *w = arg;
+
+    w->is_away = true;
+    set_problem(w, e->code == P2P_ENOENT ? "away" : "error", e->text);
+}
+
+/* `from` has the stored fields; its key is taken. */
+static struct item_watch *begin(struct watches *all,
+                                const struct item_watch *from)
+{
+    struct core *c = all->core;
+    struct item_watch *w = mem_dup(from, sizeof *w);
+    size_t parent = (size_t)(strrchr(from->path, '/') - from->path);
+
+    w->core = c;
+    w->all = all;
+    w->group = mem_strdup(from->group);
+    w->path = mem_strdup(from->path);
+    w->top = w->is_directory ? mem_strdup(w->path)
+                             : mem_strndup(w->path, parent > 0 ? parent : 1);
+    w->recent = map_new();
+    w->told = map_new();
+    w->timer = timer_new(c->loop, on_timer, w);
+    w->early = timer_new(c->loop, on_early, w);
+    w->is_away = true; /* until it is seen */
+    w->tree =
+        treewatch_new(&(struct treewatch_setup){.hub = c->mirrors->hub,
+                                                .loop = c->loop,
+                                                .port = c->port,
+                                                .top = w->top,
+                                                .on_change = on_change,
+                                                .is_flat = !w->is_directory,
+                                                .on_scan = on_scan,
+                                                .on_failure = on_failure,
+                                                .arg = w});
+    treewatch_keep_litter(w->tree, w->keeps_litter);
+    treewatch_scan(w->tree, NULL, 0);
+    (void)map_put_text(all->by_key, w->key, w);
+    show_block(w, NULL);
+    return w;
+}
+
+/* ---- All of them --------------------------------------------------------- */
+
+struct watches *watches_new(struct core *c)
+{
+    struct watches *all = mem_alloc(sizeof *all);
+
+    *all = (struct watches){c, map_new()};
+    return all;
+}
+
+void watches_free(struct watches *all)
+{
+    map_free(all->by_key, watch_free);
+    free(all);
+}
+
+static void on_stored(void *arg, const struct profiledb_row *row)
+{
+    struct watches *all = arg;
+    struct profiledb *db = profile_db(all->core->profile);
+    const char *key = (const char *)row->key, *value = (const char *)row->value;
+    const char *group = strchr(key, '/'), *name = strrchr(key, '/');
+    struct item_watch w = {.path = strchr(value, '/')};
+
+    if (row->is_damaged || group == name || w.path == NULL || row->size < 4) {
+        profiledb_report(db, _("the record of a watch is damaged; repeat "
+                               "'upload_file --watch'"));
+        profiledb_delete(db, PROFILEDB_WATCHED, row->key, row->key_size);
+        return;
+    }
+    w.key = mem_strdup(key);
+    w.group = mem_strndup(group + 1, (size_t)(name - group) - 1);
+    w.is_directory = value[0] == '1';
+    w.keeps_litter = value[1] == '1';
+    w.block = value[2] == '1' ? (enum watch_block)value[3] : BLOCK_NONE;
+    w.disk = strtoull(value + 4, NULL, 16);
+    (void)begin(all, &w);
+    free(w.group);
+}
+
+void watches_load(struct watches *all)
+{
+    (void)profiledb_each(profile_db(all->core->profile), PROFILEDB_WATCHED,
+                         NULL, 0, on_stored, all);
+}
+
+/* It begins anew, since the user has agreed to what is there now. */
+static void on_shared(const struct sharecmd *s)
+{
+    struct watches *all = s->core->mirrors->watches;
+    const char *name = s->item_name != NULL ? s->item_name : s->name;
+    struct item_watch *old = find(all, s->group, name);
+    bool goes_on = old != NULL && (s->has_old || s->takes_over ||
+                                   strcmp(old->path, s->path) != 0);
+    const struct index_row *row = index_listed(all->core->index, &s->listing);
+    bool is_own = row != NULL &&
+                  row == sharing_find_own(all->core, s->group, name, s->path);
+
+    if (!is_own) {
+        if (s->watches) {
+            core_warn(all->core, s->request, "not_watched", s->group,
+                      _("%s is not kept up to date: it is a copy of what is "
+                        "shared from elsewhere"),
+                      name);
+        }
+        return;
+    }
+    if (old != NULL) {
+        end(old);
+    }
+    if (s->watches || goes_on) {
+        save(begin(
+            all, &(struct item_watch){.key = key_of(all->core, s->group, name),
+                                      .group = s->group,
+                                      .path = s->path,
+                                      .is_directory = row->is_directory,
+                                      .keeps_litter = s->keeps_litter}));
+    }
+}
+
+void watches_share(struct core *c, const struct command *command)
+{
+    bool replaces = (command->options & COMMAND_OPTION_REPLACE) != 0 &&
+                    command->path != NULL;
+
+    for (size_t i = 0; replaces && i < c->mirrors->count; i++) {
+        if (mirror_accept(c->mirrors->all[i], command)) {
+            return;
+        }
+    }
+    sharecmd_run(c, command, on_shared);
+}
+
+void watches_unwatch(struct core *c, const struct command *command)
+{
+    struct watches *all = c->mirrors->watches;
+    struct index_row *row = NULL;
+    struct item_watch *w = NULL;
+    struct err e = {0};
+
+    if (command->group != NULL && command->name != NULL) {
+        w = find(all, command->group, command->name);
+        if (w == NULL && transfer_row_choose(all->core, command->group,
+                                             command->name, &row, &e) == 0) {
+            w = watch_of(all, row);
+            (void)err_set(&e, P2P_ENOENT, _("%s is not kept up to date"),
+                          command->name);
+        }
+    }
+    if (w != NULL) {
+        end(w);
+        core_reply(all->core, command->request, 0, NULL);
+    } else {
+        core_reply(all->core, command->request,
+                   e.code != 0 ? e.code : P2P_EUSAGE,
+                   e.code != 0 ? e.text : _("name a group and a file"));
+    }
+}
+
+bool watches_get_backlog(const struct watches *all, const struct index_row *row,
+                         struct backlog_state *out)
+{
+    const struct item_watch *w = watch_of(all, row);
+
+    if (w == NULL) {
+        return false;
+    }
+    out->cause = w->cause;
+    out->reason = w->problem;
+    for (size_t i = 0; w->cause == NULL && i < w->left_out.count; i++) {
+        leftout_add(&out->left_out, w->left_out.entries[i].path,
+                    w->left_out.entries[i].cause);
+    }
+    return true;
+}
+
+void watches_replaced(struct watches *all, const struct index_row *row)
+{
+    struct item_watch *w = watch_of(all, row);
+
+    if (w != NULL) {
+        w->block = BLOCK_NEWER;
+        save(w);
+        show_block(w, NULL);
+    }
+}
+
+const char *watches_get_stop(const struct watches *all, const char *group,
+                             const char *name, struct backlog_state *out)
+{
+    const struct item_watch *w;
+    size_t cursor = 0;
+
+    while ((w = map_next(all->by_key, &cursor, NULL, NULL)) != NULL) {
+        if (w->cause != NULL && find(all, group, name_of(w)) == w &&
+            mirrorplan_is_named(name_of(w), false, name)) {
+            *out =
+                (struct backlog_state){.cause = w->cause, .reason = w->problem};
+            return w->path;
+        }
+    }
+    return NULL;
+}
+
+/* One order as soon as all is quiet, and one more for files that were not. */
+bool watches_flush(struct watches *all, const struct index_row *row,
+                   int64_t since_ms)
+{
+    struct item_watch *w = watch_of(all, row);
+    int64_t now = loop_now_ms(all->core->loop);
+    int64_t late_ms = since_ms + BACKLOG_FLUSH_MS;
+
+    if (w == NULL || w->block != BLOCK_NONE || row->run != INDEX_RUN ||
+        (w->is_away && w->problem != NULL) ||
+        w->checked_ms >=
+            (w->is_partial || w->order != 0 ? late_ms : since_ms)) {
+        return true;
+    }
+    if (w->order != 0) {
+        return false;
+    }
+    if (now >= late_ms && !w->is_directory && map_count(w->recent) > 0) {
+        name_busy(w, row->file_name);
+        return true;
+    }
+    if (now >= late_ms ? w->began_ms < late_ms
+                       : w->began_ms < since_ms && map_count(w->recent) == 0) {
+        look_in(w, 0);
+    }
+    return false;
+}
+
+void watches_wake(struct watches *all)
+{
+    struct item_watch *w;
+    size_t cursor = 0;
+
+    while ((w = map_next(all->by_key, &cursor, NULL, NULL)) != NULL) {
+        (void)mark_row(w);
+        if (w->is_due && !w->is_away) {
+            w->retry_ms = 0;
+            look_in(w, SHARE_QUIET_MS);
+        }
+    }
+}

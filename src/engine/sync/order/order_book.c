@@ -1,0 +1,572 @@
+/* SPDX-License-Identifier: MIT */
+/* A value in the table "orders" (pack.h): flags, the typed words, `only`, the
+ * cause of a failure, and the row as indexrow.c writes it.
+ */
+#include "config.h"
+
+#include "engine/sync/order/order_book.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "crypto/sha256.h"
+#include "engine/core/session/absence.h"
+#include "engine/group/history/group.h"
+#include "engine/group/history/route.h"
+#include "engine/local/index/index.h"
+#include "engine/local/index/pack.h"
+#include "engine/local/index/profiledb.h"
+#include "engine/local/profile/profile.h"
+#include "engine/sync/order/order_target.h"
+#include "engine/sync/transfer/transfer_queue.h"
+#include "net/loop.h"
+#include "util/buf.h"
+#include "util/hex.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+enum {
+    STORED_USUAL = 1,
+    STORED_FILE_NAME = 2,
+    STORED_NO_DISK = 4,
+    STORED_ADOPTS = 8
+};
+
+struct orders *order_book_of(const struct core *c)
+{
+    return (struct orders *)c->orders;
+}
+
+static struct profiledb *db_of(const struct orders *all)
+{
+    return profile_db(all->core->profile);
+}
+
+static const char *or_empty(const char *text)
+{
+    return text != NULL ? text : "";
+}
+
+static char *copy_unless_empty(const char *text)
+{
+    return text[0] != '\0' ? mem_strdup(text) : NULL;
+}
+
+/* ---- In memory ---------------------------------------------------------- */
+
+static struct order *allocate(struct orders *all, const char *name,
+                              const char *directory)
+{
+    struct order *o = mem_calloc(1, sizeof *o);
+
+    o->all = all;
+    o->name = mem_strdup(name);
+    o->target = order_target_get(&all->targets, directory);
+    o->list = ORDERS_STARTING;
+    TAILQ_INSERT_TAIL(&all->lists[o->list], o, link);
+    return o;
+}
+
+struct order *order_book_new(struct orders *all, const char *group,
+                             const char *words, const char *directory)
+{
+    struct order *o = allocate(all, words, directory);
+    char *key = mem_printf("%s/%s", or_empty(group), words);
+
+    o->group = mem_strdup(group);
+    o->rank = ++all->last_rank;
+    sha256_digest(key, strlen(key), o->hash);
+    memset(o->hash, 0, INDEX_HASH / 2);
+    free(key);
+    return o;
+}
+
+void order_book_free_attempt(struct order_attempt *a)
+{
+    manifest_free(a->manifest);
+    free(a->words);
+    free(a->directory);
+    free(a->file_name);
+    free(a);
+}
+
+static void end_attempt(struct order *o)
+{
+    if (o->attempt != NULL && o->attempt->is_busy) {
+        o->attempt->order = NULL;
+    } else if (o->attempt != NULL) {
+        order_book_free_attempt(o->attempt);
+    }
+    o->attempt = NULL;
+}
+
+void order_book_move(struct order *o, enum order_list list)
+{
+    TAILQ_REMOVE(&o->all->lists[o->list], o, link);
+    o->list = list;
+    TAILQ_INSERT_TAIL(&o->all->lists[list], o, link);
+    if (list != ORDERS_STARTING && list != ORDERS_RUNNING) {
+        end_attempt(o);
+    }
+}
+
+void order_book_make_ready(struct order *o)
+{
+    const struct index_row *row = order_book_row(o);
+
+    order_book_move(o, o->size > TRANSFER_QUEUE_SMALL ? ORDERS_LARGE
+                                                      : ORDERS_SMALL);
+    if (o->cause != ORDER_NO_CAUSE && row != NULL) {
+        index_changed(o->all->core->index, row);
+    }
+    o->cause = ORDER_NO_CAUSE;
+    mem_set_string(&o->detail, NULL);
+}
+
+void order_book_free(struct order *o)
+{
+    TAILQ_REMOVE(&o->all->lists[o->list], o, link);
+    order_target_unref(o->target);
+    end_attempt(o);
+    free(o->group);
+    free(o->group_id);
+    free(o->by);
+    free(o->name);
+    free(o->file_name);
+    free(o->only);
+    free(o->anew_directory);
+    free(o->detail);
+    free(o);
+}
+
+/* ---- Rows --------------------------------------------------------------- */
+
+struct index_row *order_book_row(const struct order *o)
+{
+    struct index_row *row = index_get(o->all->core->index, o->hash);
+
+    return row != NULL && row->state == INDEX_ORDERED && row->order == o ? row
+                                                                         : NULL;
+}
+
+void order_book_hide(struct order *o)
+{
+    struct index_row *row = order_book_row(o);
+
+    if (row != NULL) {
+        index_remove(o->all->core->index, row);
+    }
+}
+
+static struct index_row row_of(const struct order *o)
+{
+    struct index_row row = {
+        .group = or_empty(o->group),
+        .group_id = or_empty(o->group_id),
+        .by = or_empty(o->by),
+        .name = listing_name_in(o->name),
+        .publisher = "",
+        .directory = o->target->directory,
+        .file_name =
+            o->file_name != NULL ? o->file_name : listing_name_in(o->name),
+        .serial = o->serial,
+        .size = o->size,
+        .chosen_size = o->size,
+        .rank = o->rank,
+        .state = INDEX_ORDERED,
+        .run = o->cause == ORDER_PAUSED ? INDEX_PAUSED : INDEX_RUN,
+        .wish = o->is_pinned ? INDEX_THIS_VERSION : INDEX_NEWEST,
+        .is_partial = o->only != NULL,
+        .is_sequential = o->is_sequential,
+    };
+
+    memcpy(row.hash, o->hash, INDEX_HASH);
+    return row;
+}
+
+static void show(struct order *o, struct index_row *row)
+{
+    const struct group *g =
+        o->by != NULL ? group_find(o->all->core, o->group) : NULL;
+    const struct roster_member *m =
+        g != NULL ? roster_find(group_roster(g), o->by) : NULL;
+
+    row->publisher = m != NULL ? m->card.name : "";
+    index_put(o->all->core->index, row)->order = o;
+    map_put(o->all->by_hash, o->hash, INDEX_HASH, o);
+    o->is_stored = true;
+}
+
+static void store(const struct order *o, const struct index_row *row)
+{
+    unsigned flags = (o->is_usual ? STORED_USUAL : 0) |
+                     (o->adopts ? STORED_ADOPTS : 0) |
+                     (o->file_name != NULL ? STORED_FILE_NAME : 0) |
+                     (o->cause == ORDER_NO_DISK ? STORED_NO_DISK : 0);
+    size_t size;
+    uint8_t *encoded = indexrow_encode(row, &size);
+    struct buf value;
+
+    buf_init(&value, PACK_MAX);
+    pack_number(&value, flags);
+    pack_text(&value, o->by == NULL ? o->name : NULL);
+    pack_text(&value, o->only);
+    pack_text(&value, o->cause == ORDER_FAILED ? o->detail : NULL);
+    pack_bytes(&value, encoded, size);
+    pack_text(&value, o->anew_directory);
+    profiledb_put(db_of(o->all), PROFILEDB_ORDERS, o->hash, INDEX_HASH,
+                  buf_head(&value), buf_length(&value));
+    buf_close(&value);
+    free(encoded);
+}
+
+static void unstore(struct order *o)
+{
+    if (o->is_stored) {
+        order_book_hide(o);
+        map_remove(o->all->by_hash, o->hash, INDEX_HASH);
+        profiledb_delete(db_of(o->all), PROFILEDB_ORDERS, o->hash, INDEX_HASH);
+        o->is_stored = false;
+    }
+}
+
+static void tell_follower(struct order *o, int code, const char *why)
+{
+    if (o->is_followed && o->all->follower != NULL) {
+        o->all->follower->on_end(o->all->follower_arg, o->hash, code, why);
+    }
+    o->is_followed = false;
+}
+
+void order_book_drop(struct order *o)
+{
+    tell_follower(o, P2P_ECANCELED, NULL);
+    unstore(o);
+    order_book_free(o);
+}
+
+struct order *order_book_twin(const struct order *o)
+{
+    struct order *twin = map_get(o->all->by_hash, o->hash, INDEX_HASH);
+
+    return twin != o ? twin : NULL;
+}
+
+void order_book_inherit_place(struct order *o)
+{
+    const struct order *twin = order_book_twin(o);
+
+    if (twin != NULL && twin->cause != ORDER_FAILED && o->is_usual &&
+        !twin->is_followed) {
+        order_target_unref(o->target);
+        o->target = order_target_get(&o->all->targets, twin->target->directory);
+        mem_set_string(&o->file_name, twin->file_name);
+        o->is_usual = twin->is_usual;
+        if (twin->anew_directory == NULL) {
+            mem_set_string(&o->anew_directory, NULL);
+        }
+    }
+}
+
+/* As with a download under way, choices add up. */
+static void inherit(struct order *o, const struct order *twin)
+{
+    char *only = o->only != NULL && twin->only != NULL
+                     ? mem_printf("%s\n%s", twin->only, o->only)
+                     : NULL;
+
+    free(o->only);
+    o->only = only;
+    o->is_sequential |= twin->is_sequential;
+    o->rank = twin->rank;
+    order_book_inherit_place(o);
+}
+
+static void tell_replaced(const struct order *o, const struct order *twin)
+{
+    const struct index_row now = row_of(o), before = row_of(twin);
+
+    if (o->target != twin->target ||
+        strcmp(now.file_name, before.file_name) != 0) {
+        core_notice(o->all->core, NOTICE_WARNING, o->group, now.name,
+                    _("%s will be downloaded to %s/%s instead of %s/%s"),
+                    now.name, now.directory, now.file_name, before.directory,
+                    before.file_name);
+    }
+}
+
+static void replace_twin(struct order *o)
+{
+    struct order *twin = order_book_twin(o);
+
+    if (twin == NULL) {
+        return;
+    }
+    if (twin->cause != ORDER_FAILED) {
+        inherit(o, twin);
+    }
+    if (twin->cause != ORDER_FAILED && twin->request == 0 &&
+        !twin->is_followed) {
+        tell_replaced(o, twin);
+    }
+    twin->is_stored = false; /* its row and its value are overwritten */
+    if (twin->request == 0) {
+        if (!o->is_followed) {
+            tell_follower(twin, P2P_ECANCELED, NULL);
+        }
+        order_book_free(twin);
+    }
+}
+
+bool order_book_keep(struct order *o, struct err *e)
+{
+    struct index *x = o->all->core->index;
+    const struct index_row *there = index_get(x, o->hash);
+    struct index_row row;
+
+    if (there != NULL ? there->state != INDEX_ORDERED
+                      : index_check_room(x, 1, e) < 0) {
+        return false;
+    }
+    replace_twin(o);
+    row = row_of(o);
+    if (!o->is_followed) { /* a follower orders anew after a start */
+        store(o, &row);
+    }
+    show(o, &row);
+    return true;
+}
+
+bool order_book_hold(struct order *o, enum order_cause cause,
+                     const char *detail)
+{
+    const struct index_row *row = order_book_row(o);
+
+    o->cause = cause;
+    mem_set_string(&o->detail, detail);
+    order_book_move(o, cause >= ORDER_PAUSED ? ORDERS_ASIDE : ORDERS_HELD);
+    if (row == NULL || o->list == ORDERS_ASIDE || cause == ORDER_NO_DISK) {
+        return order_book_keep(o, NULL);
+    }
+    index_changed(o->all->core->index, row); /* such a cause is not stored */
+    return true;
+}
+
+void order_book_bind(struct order *o, const struct listing *l)
+{
+    uint8_t hash[INDEX_HASH];
+    bool was_stored = o->is_stored;
+
+    if (hex_decode(l->hash, hash, sizeof hash) < 0 ||
+        memcmp(hash, o->hash, sizeof hash) == 0) {
+        return;
+    }
+    unstore(o);
+    memcpy(o->hash, hash, sizeof hash);
+    mem_set_string(&o->group_id, l->group);
+    mem_set_string(&o->by, l->by);
+    mem_set_string(&o->name, l->name);
+    o->size = l->size;
+    o->serial = l->serial;
+    if (was_stored) {
+        (void)order_book_keep(o, NULL);
+    }
+}
+
+/* ---- After a start ------------------------------------------------------ */
+
+struct stored_order {
+    uint64_t flags;
+    const char *words, *only, *failure, *anew_directory; /* or NULL */
+    struct index_row row;
+};
+
+static void restore(struct orders *all, struct stored_order *s)
+{
+    struct index_row *row = &s->row;
+    struct order *o =
+        allocate(all, s->words != NULL ? s->words : row->name, row->directory);
+
+    memcpy(o->hash, row->hash, INDEX_HASH);
+    o->group = copy_unless_empty(row->group);
+    o->group_id = copy_unless_empty(row->group_id);
+    o->by = copy_unless_empty(row->by);
+    o->size = row->size;
+    o->serial = row->serial;
+    o->rank = row->rank;
+    o->is_usual = (s->flags & STORED_USUAL) != 0;
+    o->adopts = (s->flags & STORED_ADOPTS) != 0;
+    o->is_pinned = row->wish == INDEX_THIS_VERSION;
+    o->is_sequential = row->is_sequential;
+    if ((s->flags & STORED_FILE_NAME) != 0) {
+        o->file_name = mem_strdup(row->file_name);
+    }
+    o->only = mem_strdup(s->only);
+    o->anew_directory = mem_strdup(s->anew_directory);
+    o->detail = mem_strdup(s->failure);
+    o->cause = o->detail != NULL          ? ORDER_FAILED
+               : row->run == INDEX_PAUSED ? ORDER_PAUSED
+                                          : ORDER_NO_CAUSE;
+    if ((s->flags & STORED_NO_DISK) != 0 && o->cause == ORDER_NO_CAUSE) {
+        o->cause = ORDER_NO_DISK;
+        o->target->mount.code = P2P_ENOENT; /* until it is looked at */
+        (void)order_target_is_fresh(o->target, 0);
+    }
+    all->first_rank = o->rank < all->first_rank ? o->rank : all->first_rank;
+    all->last_rank = o->rank > all->last_rank ? o->rank : all->last_rank;
+    show(o, row);
+}
+
+static bool read_order(struct orders *all, const struct profiledb_row *r)
+{
+    struct unpack u = {.at = r->value, .left = r->size};
+    struct stored_order s = {.flags = unpack_number(&u)};
+    const uint8_t *encoded;
+    size_t size = 0;
+
+    s.words = unpack_text(&u);
+    s.only = unpack_text(&u);
+    s.failure = unpack_text(&u);
+    encoded = unpack_bytes(&u, &size);
+    s.anew_directory = u.left > 0 ? unpack_text(&u) : NULL; /* since 0.3 */
+    if (r->is_damaged || r->key_size != INDEX_HASH || u.has_failed ||
+        !indexrow_decode(r->key, encoded, size, &s.row) ||
+        s.row.state != INDEX_ORDERED) {
+        core_notice(all->core, NOTICE_ERROR, NULL, NULL, "%s",
+                    _("A download that had not begun is lost: its record was "
+                      "damaged. Ask for the file again."));
+        return false;
+    }
+    if (index_get(all->core->index, r->key) != NULL) {
+        return false; /* it has begun */
+    }
+    restore(all, &s);
+    return true;
+}
+
+static void on_stored(void *arg, const struct profiledb_row *r)
+{
+    if (!read_order(arg, r)) {
+        profiledb_delete(db_of(arg), PROFILEDB_ORDERS, r->key, r->key_size);
+    }
+}
+
+static int compare_ranks(const void *left, const void *right)
+{
+    uint32_t a = (*(struct order *const *)left)->rank;
+    uint32_t b = (*(struct order *const *)right)->rank;
+
+    return (a > b) - (a < b);
+}
+
+void order_book_load(struct orders *all)
+{
+    struct order **sorted, *o;
+    size_t count = 0, cursor = 0;
+
+    (void)profiledb_each(db_of(all), PROFILEDB_ORDERS, "", 0, on_stored, all);
+    sorted = mem_calloc(map_count(all->by_hash) + 1, sizeof(struct order *));
+    while ((o = map_next(all->by_hash, &cursor, NULL, NULL)) != NULL) {
+        sorted[count++] = o;
+    }
+    qsort(sorted, count, sizeof(struct order *), compare_ranks);
+    for (size_t i = 0; i < count; i++) {
+        if (sorted[i]->cause == ORDER_NO_CAUSE) {
+            order_book_make_ready(sorted[i]);
+        } else {
+            order_book_move(sorted[i], sorted[i]->cause >= ORDER_PAUSED
+                                           ? ORDERS_ASIDE
+                                           : ORDERS_HELD);
+        }
+    }
+    free(sorted);
+}
+
+/* ---- As people see it --------------------------------------------------- */
+
+void order_book_tally(struct order *o, int code, const char *why)
+{
+    struct order_tally *y = code == 0 ? &o->all->done : &o->all->failed;
+
+    if (o->is_followed) {
+        tell_follower(o, code, why);
+        return;
+    }
+    o->all->tallied_ms = loop_now_ms(o->all->core->loop);
+    if (y->count++ == 0) {
+        mem_set_string(&y->group, o->group);
+        mem_set_string(&y->name, o->name);
+        mem_set_string(&y->why, why);
+    }
+    timer_start(o->all->soon, 0);
+}
+
+static const struct {
+    enum transfer_state state;
+    const char *word, *reason;
+} shown[] = {
+    [ORDER_NO_CAUSE] = {TRANSFER_QUEUED, "queue",
+                        N_("starts after those before it")},
+    [ORDER_SLOW_TRACKER] = {TRANSFER_WAITING, "no_tracker",
+                            N_("the tracker has not answered yet; it begins "
+                               "when it does")},
+    [ORDER_NO_TRACKER] = {TRANSFER_WAITING, "no_tracker", NULL},
+    [ORDER_NO_HOLDER] = {TRANSFER_WAITING, "no_holder",
+                         N_("nobody online has it; it begins when a holder "
+                            "comes online")},
+    [ORDER_BEHIND_STALLED] = {TRANSFER_WAITING, "queue",
+                              N_("earlier downloads from the same member are "
+                                 "not moving; it starts after them")},
+    [ORDER_NO_DISK] = {TRANSFER_WAITING, "away",
+                       N_("its disk is not mounted; it begins when the disk "
+                          "is back")},
+    [ORDER_NO_ROOM] = {TRANSFER_WAITING, "disk_full",
+                       N_("disk full; make room, it begins automatically")},
+    [ORDER_NO_QUOTA] = {TRANSFER_WAITING, "quota",
+                        N_("your quota on the disk is used up; make room, it "
+                           "begins automatically")},
+    [ORDER_LOGGED_OUT] = {TRANSFER_STOPPED, "stopped",
+                          N_("nobody who may download it is logged in")},
+    [ORDER_PAUSED] = {TRANSFER_PAUSED, "paused",
+                      N_("you paused it; it begins when you resume")},
+    [ORDER_FAILED] = {TRANSFER_FAILED, "failed", NULL},
+};
+
+char *order_book_awaits(const struct order *o, const char *why)
+{
+    const struct session *s = o->all->core->session;
+    struct route r = route_of(o->all->core, o->group);
+    char *advice = NULL, *text;
+
+    for (size_t i = 0; s != NULL && advice == NULL && i < session_count(s);
+         i++) {
+        const struct uplink *u = session_uplink(s, i);
+
+        if (u != NULL && text_equal(uplink_known_pin(u), r.pin)) {
+            advice = absence_advice(u);
+        }
+    }
+    text = mem_printf(_("%s; the download is kept, and begins when the tracker "
+                        "or a member who has the file can be reached%s%s"),
+                      why, advice != NULL ? ". " : "",
+                      advice != NULL ? advice : "");
+    free(advice);
+    return text;
+}
+
+enum transfer_state order_book_fill(const struct order *o,
+                                    struct row_transfer *row)
+{
+    if (row != NULL) {
+        row->cause = mem_strdup(shown[o->cause].word);
+        row->reason =
+            o->cause == ORDER_NO_TRACKER
+                ? order_book_awaits(o, route_absence(o->all->core, o->group))
+                : mem_strdup(o->cause == ORDER_FAILED
+                                 ? o->detail
+                                 : _(shown[o->cause].reason));
+    }
+    return shown[o->cause].state;
+}

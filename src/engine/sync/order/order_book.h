@@ -1,0 +1,161 @@
+/* SPDX-License-Identifier: MIT */
+/* order_book: an order, the lists of all, and their rows in the index and in
+ * profile.db; for the files of this folder alone.
+ */
+#ifndef P2P_ENGINE_ORDER_BOOK_H
+#define P2P_ENGINE_ORDER_BOOK_H
+
+#include <sys/queue.h>
+
+#include "engine/core/state/core.h"
+#include "engine/local/index/indexrow.h"
+#include "engine/sync/order/order_target.h"
+#include "engine/sync/order/order_wish.h"
+#include "trust/listing.h"
+#include "util/err.h"
+
+struct manifest;
+
+enum order_list {
+    ORDERS_SMALL, /* ready; these two have a window each */
+    ORDERS_LARGE,
+    ORDERS_STARTING, /* order_run.c */
+    ORDERS_RUNNING,  /* a transfer has it, and answers order->request */
+    ORDERS_HELD,     /* until its cause is gone */
+    ORDERS_ASIDE,    /* until the user acts: paused or failed */
+    ORDERS_LISTS
+};
+enum { ORDERS_WINDOWS = ORDERS_LARGE + 1 };
+
+enum order_cause {
+    ORDER_NO_CAUSE,
+    ORDER_SLOW_TRACKER, /* of one that is still starting */
+    ORDER_NO_TRACKER,
+    ORDER_NO_HOLDER,
+    ORDER_BEHIND_STALLED,
+    ORDER_NO_DISK,
+    ORDER_NO_ROOM,
+    ORDER_NO_QUOTA,
+    ORDER_LOGGED_OUT,
+    ORDER_PAUSED,
+    ORDER_FAILED,
+};
+
+/* What only a starting or running order needs. */
+struct order_attempt {
+    struct order *order; /* NULL: given up; its callback frees it */
+    int64_t begun_ms;
+    void (*poll)(struct order *o); /* its next step, tried at each `soon` */
+    bool is_busy;                  /* a callback will come */
+    bool asks_tracker;             /* for that */
+    bool is_listed;                /* `listing` is set */
+    bool is_new;                   /* its transfer was made for it */
+    bool is_update;                /* of an older version at its target */
+    bool is_stalled;
+    char *words;                 /* as typed */
+    char *directory, *file_name; /* as its follower has admitted it */
+    struct listing listing;
+    char publisher[CARD_NAME_SIZE];
+    struct manifest *manifest;
+    struct err err; /* of the file list; later the transfer's answer */
+};
+
+struct order {
+    TAILQ_ENTRY(order) link;
+    struct orders *all;
+    enum order_list list;
+    /* Until the name is resolved: a digest of group and words, after zeros. */
+    uint8_t hash[INDEX_HASH];
+    char *group, *group_id; /* NULL: any of my groups; not known yet */
+    char *by;               /* NULL: `name` is the user's words */
+    char *name;
+    uint64_t size, serial;
+    struct order_target *target;
+    char *file_name; /* NULL: the item's own */
+    char *only;      /* paths in a folder, one a line; NULL: all */
+    /* For an item whose manifest names no base; NULL: that updates too. */
+    char *anew_directory;
+    uint32_t rank;
+    uint32_t turn; /* 1 + the place in the queue that was asked for; or 0 */
+    enum order_cause cause;
+    char *detail;     /* of the cause, or NULL */
+    uint64_t request; /* a command that waits; running: also our own; or 0 */
+    struct order_attempt *attempt;
+    bool is_usual;    /* nobody asked for this place */
+    bool is_pinned;   /* this version, not the newest */
+    bool is_anew;     /* it goes to `anew_directory` */
+    bool is_unlisted; /* only members have told of it */
+    bool is_sequential;
+    bool adopts;
+    bool is_followed; /* as in struct order_wish */
+    bool is_stored;   /* in profile.db and `by_hash` */
+};
+
+TAILQ_HEAD(order_queue, order);
+
+struct orders {
+    struct core_orders hooks; /* first: core->orders */
+    struct core *core;
+    struct order_queue lists[ORDERS_LISTS];
+    struct map *by_hash;    /* stored orders */
+    struct map *by_request; /* running ones */
+    struct order_targets targets;
+    struct newer *newer;
+    struct map *stalled; /* `by` -> its stalled transfers, as size_t */
+    uint32_t first_rank, last_rank;
+    uint64_t requests; /* made by ourselves */
+    struct timer *soon, *tick, *retry;
+    struct order_tally { /* ended unattended, and not told yet */
+        unsigned count;
+        char *group, *name, *why; /* of the first */
+    } done, failed;
+    int64_t tallied_ms;
+    const struct orders_follower *follower; /* or NULL */
+    void *follower_arg;
+};
+
+struct orders *order_book_of(const struct core *c);
+
+/* In ORDERS_STARTING, and not stored. */
+struct order *order_book_new(struct orders *all, const char *group,
+                             const char *words, const char *directory);
+void order_book_move(struct order *o, enum order_list list);
+void order_book_make_ready(struct order *o);
+
+/* Give it a version; a stored order changes its row. */
+void order_book_bind(struct order *o, const struct listing *l);
+
+/* The other stored order for this file, or NULL. */
+struct order *order_book_twin(const struct order *o);
+
+/* Without a place of its own it takes its twin's. */
+void order_book_inherit_place(struct order *o);
+
+/* Store it and show its row, in place of its twin. False when the item is on
+ * this computer, or the index is full (`e`, NULL allowed, says so then). */
+bool order_book_keep(struct order *o, struct err *e);
+
+/* To ORDERS_HELD or ORDERS_ASIDE, and order_book_keep(). */
+bool order_book_hold(struct order *o, enum order_cause cause,
+                     const char *detail);
+
+/* Its row, while that is in state INDEX_ORDERED; or NULL. */
+struct index_row *order_book_row(const struct order *o);
+void order_book_hide(struct order *o);
+
+/* End it for good; or only in memory. */
+void order_book_drop(struct order *o);
+void order_book_free(struct order *o);
+void order_book_free_attempt(struct order_attempt *a);
+
+/* Count it for the next notice, or tell its follower; `code` is 0 when the file
+ * is here. */
+void order_book_tally(struct order *o, int code, const char *why);
+
+void order_book_load(struct orders *all);
+/* `why` a download waits for the tracker, and what comes next; to be freed. */
+char *order_book_awaits(const struct order *o, const char *why);
+enum transfer_state order_book_fill(const struct order *o,
+                                    struct row_transfer *row);
+
+#endif /* P2P_ENGINE_ORDER_BOOK_H */

@@ -1,0 +1,40 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/order/order_decide.h"
+
+#include <string.h>
+
+#include "engine/local/index/indexrow.h"
+
+static bool is_wanted_elsewhere(const struct order_facts *f)
+{
+    return f->directory != NULL &&
+           (strcmp(f->directory, f->held->directory) != 0 ||
+            (f->file_name != NULL &&
+             strcmp(f->file_name, f->held->file_name) != 0));
+}
+
+enum order_verdict order_decide(const struct order_facts *f)
+{
+    if (f->held != NULL && f->place == PLACE_MISSING &&
+        (f->is_followed || (f->is_forbidden && !is_wanted_elsewhere(f)))) {
+        return ORDER_REFUSE;
+    }
+    if (f->held != NULL && f->adopts && !f->is_older && !f->held->is_original &&
+        f->listed != NULL && f->place != PLACE_UNMOUNTED) {
+        return ORDER_DOWNLOAD;
+    }
+    if (f->held != NULL && f->place != PLACE_MISSING) {
+        if (f->is_older) {
+            return f->held->is_original ? ORDER_REFUSE : ORDER_UPDATE;
+        }
+        if (!is_wanted_elsewhere(f)) {
+            return ORDER_LEAVE;
+        }
+        if (f->place == PLACE_HERE && (!f->is_changed || f->listed == NULL)) {
+            return ORDER_COPY;
+        }
+    }
+    return f->listed != NULL ? ORDER_DOWNLOAD : ORDER_REFUSE;
+}

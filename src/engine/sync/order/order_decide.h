@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: MIT */
+/* order_decide: the one answer to "is it here already?". No I/O. */
+#ifndef P2P_ENGINE_ORDER_DECIDE_H
+#define P2P_ENGINE_ORDER_DECIDE_H
+
+#include <stdbool.h>
+
+#include "engine/local/store/place.h"
+
+struct index_row;
+struct listing;
+
+struct order_facts {
+    const struct listing *listed; /* the catalog's version; NULL: none counts */
+    const struct index_row *held; /* NULL: not on this computer */
+    enum place_state place;       /* of `held`, just looked at */
+    const char *directory;        /* that the user named; NULL: any */
+    const char *file_name;        /* NULL: any */
+    bool is_changed;              /* `held` is a download that was changed */
+    bool is_older;    /* `held` is an older version, where this one is wanted */
+    bool adopts;      /* the place of `held`: its content decides anew */
+    bool is_followed; /* what the user has deleted stays so */
+    bool is_forbidden; /* `held` counts as missing, but may only not be read */
+};
+
+enum order_verdict {
+    ORDER_DOWNLOAD, /* a held row is forgotten first */
+    ORDER_LEAVE,    /* it is, or will be, where it is wanted */
+    ORDER_COPY,
+    ORDER_UPDATE,
+    ORDER_REFUSE,
+};
+
+enum order_verdict order_decide(const struct order_facts *f);
+
+#endif /* P2P_ENGINE_ORDER_DECIDE_H */

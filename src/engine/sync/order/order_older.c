@@ -1,0 +1,88 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/order/order_older.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/group/history/group.h"
+#include "engine/local/index/index.h"
+#include "engine/sync/order/order_book.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+static struct index_row *next_version(const struct order *o,
+                                      const struct index_row *row)
+{
+    return o->by != NULL ? index_version(o->all->core->index, o->group_id,
+                                         o->by, o->name, row)
+                         : NULL;
+}
+
+bool order_is_at_target(const struct order *o, const struct index_row *row)
+{
+    return strcmp(row->directory, o->target->directory) == 0 &&
+           (o->file_name == NULL || strcmp(row->file_name, o->file_name) == 0);
+}
+
+struct index_row *order_older(const struct order *o)
+{
+    struct index_row *row = NULL, *best = NULL;
+
+    while ((row = next_version(o, row)) != NULL) {
+        if (memcmp(row->hash, o->hash, INDEX_HASH) != 0 &&
+            (order_is_at_target(o, row) ||
+             (o->is_usual && !o->is_pinned && !o->is_anew)) &&
+            (best == NULL || (best->is_original != row->is_original
+                                  ? best->is_original
+                                  : row->serial > best->serial))) {
+            best = row;
+        }
+    }
+    return best != NULL && (!o->is_pinned || best->serial < o->serial) ? best
+                                                                       : NULL;
+}
+
+void order_older_fix_target(struct order *o)
+{
+    struct index_row *row = NULL;
+    bool is_found = o->is_usual || o->file_name != NULL;
+
+    while (!is_found && (row = next_version(o, row)) != NULL) {
+        char *path = mem_printf("%s/%s", row->directory, row->file_name);
+
+        is_found = row->is_directory && strcmp(path, o->target->directory) == 0;
+        if (is_found) {
+            order_target_unref(o->target);
+            o->target = order_target_get(&o->all->targets, row->directory);
+            o->file_name = mem_strdup(row->file_name);
+        }
+        free(path);
+    }
+}
+
+int order_older_check(struct order *o, const struct transfer *older,
+                      const struct group *g)
+{
+    struct order_attempt *a = o->attempt;
+    const struct manifest *old = transfer_manifest(older);
+
+    if (!listing_is_by_author(&a->listing, group_roster(g))) {
+        return err_set(&a->err, P2P_EVERIFY,
+                       _("the new version of %s is signed by %s, not by who "
+                         "shared it, and so does not change your copy"),
+                       o->name, a->publisher);
+    }
+    if (listing_is_by_author(transfer_listing(older), group_roster(g)) &&
+        transfer_listing(older)->serial >= a->listing.serial) {
+        return err_set(&a->err, P2P_EVERIFY,
+                       _("your copy of %s is newer than what the tracker "
+                         "lists, and stays"),
+                       o->name);
+    }
+    o->is_usual &= !old->has_hidden; /* they were asked for */
+    return 0;
+}

@@ -1,0 +1,94 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/order/order_place.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/local/disk/naming.h"
+#include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/store/item_base.h"
+#include "engine/sync/order/order_book.h"
+#include "engine/sync/transfer/transfer_names.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "util/mem.h"
+#include "util/text.h"
+#include "wire/manifest.h"
+
+static struct index_row *held_at(struct core *c, const char *directory,
+                                 const char *file_name)
+{
+    struct index_row *row = NULL;
+
+    do {
+        row = index_at(c->index, directory, file_name, row);
+    } while (row != NULL && row->state == INDEX_ORDERED);
+    return row;
+}
+
+/* What belongs to another item, or lies in an original, is not written to. */
+enum item_entry order_place_entry(const struct order *o, const char *directory,
+                                  const char *file_name)
+{
+    const struct index_row *row = held_at(o->all->core, directory, file_name);
+    char *above = mem_strdup(directory), *slash;
+
+    while (row == NULL && (slash = strrchr(above, '/')) != NULL) {
+        *slash = '\0';
+        row = held_at(o->all->core, slash > above ? above : "/", slash + 1);
+        row = row != NULL && row->is_original ? row : NULL;
+    }
+    free(above);
+    return row != NULL ? ITEM_ENTER_WHOLE
+           : o->adopts ? ITEM_ENTER_ANY
+                       : ITEM_ENTER_COPY;
+}
+
+/* Beside a namesake from somebody else: "IMG_0001 (bob).JPG". A name that is
+ * too long for that stays, and is refused as any that is taken. */
+char *order_place_new_name(const struct order *o, const struct manifest *m)
+{
+    const char *name = o->file_name != NULL ? o->file_name : naming_usual(m);
+    const struct index_row *there =
+        held_at(o->all->core, o->target->directory, name);
+    const char *dot = m->is_directory ? NULL : strrchr(name + 1, '.');
+    size_t stem = dot != NULL ? (size_t)(dot - name) : strlen(name);
+
+    if (there == NULL || strcmp(there->by, o->by) == 0 ||
+        strcmp(name, naming_usual(m)) != 0 ||
+        strlen(name) + strlen(o->attempt->publisher) + 3 > TEXT_COMPONENT_MAX) {
+        return mem_strdup(name);
+    }
+    return mem_printf("%.*s (%s)%s", (int)stem, name, o->attempt->publisher,
+                      name + stem);
+}
+
+/* The name that is asked for; NULL when any will do. Beside a namesake, or on a
+ * disk that refuses its name, the item has another one, and needs no copy. */
+const char *order_place_name(const struct order *o, const struct transfer *t)
+{
+    const char *usual = naming_usual(transfer_manifest(t));
+    const char *name = o->file_name != NULL ? o->file_name : usual;
+
+    return strcmp(name, usual) == 0 &&
+                   strcmp(o->target->directory, transfer_directory(t)) == 0 &&
+                   (transfer_names_is_renamed(t) ||
+                    held_at(o->all->core, o->target->directory, name) != NULL)
+               ? NULL
+               : name;
+}
+
+/* Is a copy of its item remembered at the place that it names? */
+bool order_place_has_copy(const struct order *o, const struct index_row *held,
+                          const char *file_name)
+{
+    struct index_row there = *held;
+    uint8_t key[ITEM_COPY_KEY];
+
+    there.directory = o->target->directory;
+    there.file_name = file_name != NULL ? file_name : held->file_name;
+    item_copy_key_of_row(&there, key);
+    return item_base_load(profile_db(o->all->core->profile), key, NULL) == 0;
+}

@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: MIT */
+/* order_place: what the profile says of the place that an order names. */
+#ifndef P2P_ENGINE_ORDER_PLACE_H
+#define P2P_ENGINE_ORDER_PLACE_H
+
+#include <stdbool.h>
+
+#include "engine/local/store/itemrecord.h"
+
+struct index_row;
+struct order;
+struct transfer;
+
+enum item_entry order_place_entry(const struct order *o, const char *directory,
+                                  const char *file_name);
+
+/* The name there: of a new download (free()), and of an item that is here. */
+char *order_place_new_name(const struct order *o, const struct manifest *m);
+const char *order_place_name(const struct order *o, const struct transfer *t);
+
+bool order_place_has_copy(const struct order *o, const struct index_row *held,
+                          const char *file_name);
+
+#endif /* P2P_ENGINE_ORDER_PLACE_H */

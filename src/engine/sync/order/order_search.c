@@ -1,0 +1,170 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/order/order_search.h"
+
+#include <stdlib.h>
+
+#include "engine/core/session/session.h"
+#include "engine/core/state/core.h"
+#include "engine/group/catalog/catalog.h"
+#include "engine/group/history/group.h"
+#include "engine/group/history/survey.h"
+#include "engine/sync/transfer/filelist.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+struct order_search {
+    struct core *core;
+    char *words;
+    char *group, *other_group; /* the best, and a second one as good */
+    enum spelling_fit fit;
+    unsigned lists;     /* answers still to come */
+    struct err problem; /* why a list could not be read */
+    order_search_cb cb;
+    void *arg;
+};
+
+struct searched_group {
+    struct order_search *search;
+    char *group;
+};
+
+static void end_one(struct order_search *s)
+{
+    struct err e = {0};
+
+    if (--s->lists > 0) {
+        return;
+    }
+    if (s->other_group != NULL) {
+        err_set(&e, P2P_EINVAL,
+                _("%s is in %s and in %s; say which: download_file GROUP "
+                  "FILE"),
+                s->words, s->group, s->other_group);
+    } else if (s->group == NULL && s->problem.code != 0) {
+        e = s->problem;
+    } else if (s->group == NULL) {
+        err_set(&e, P2P_ENOENT,
+                _("none of your groups has a file %s; 'list_files GROUP' "
+                  "shows what is there"),
+                s->words);
+    }
+    s->cb(s->arg, e.code, e.text, e.code == 0 ? s->group : NULL);
+    free(s->words);
+    free(s->group);
+    free(s->other_group);
+    free(s);
+}
+
+static void note_problem(struct order_search *s, int code, const char *text)
+{
+    if (s->problem.code == 0) {
+        err_set(&s->problem, code, "%s",
+                text != NULL ? text : _(err_text(code)));
+    }
+}
+
+static void note_match(struct order_search *s, const char *group,
+                       enum spelling_fit fit)
+{
+    if (fit > s->fit) {
+        s->fit = fit;
+        mem_set_string(&s->group, group);
+        mem_set_string(&s->other_group, NULL);
+    } else if (fit == s->fit && s->other_group == NULL) {
+        s->other_group = mem_strdup(group);
+    }
+}
+
+static void on_known_list(void *arg, int code, const char *text,
+                          const struct catalog *k)
+{
+    struct searched_group *g = arg;
+    struct order_search *s = g->search;
+    struct err e = {0};
+
+    (void)code;
+    (void)text;
+    if (k != NULL &&
+        (catalog_find(k, s->words, &e) != NULL || e.code == P2P_EINVAL)) {
+        note_match(s, g->group, catalog_fit(k, s->words));
+    }
+    free(g->group);
+    free(g);
+    end_one(s);
+}
+
+static void on_list(void *arg, int code, const char *text,
+                    const struct catalog *k)
+{
+    struct searched_group *g = arg;
+    struct order_search *s = g->search;
+
+    if (code != 0) {
+        note_problem(
+            s,
+            code == P2P_ENOTRACKER || code == P2P_ECANCELED ? code : P2P_ENOENT,
+            text);
+    }
+    if (code == P2P_ENOTRACKER) {
+        filelist_ask_stored(s->core->files, g->group, s->words, on_known_list,
+                            g);
+    } else {
+        on_known_list(g, code, text, k);
+    }
+}
+
+static void search_in(struct order_search *s, const char *group)
+{
+    struct searched_group *g = mem_calloc(1, sizeof *g);
+
+    g->search = s;
+    g->group = mem_strdup(group);
+    s->lists++;
+    filelist_ask(s->core->files, group, s->words, on_list, g);
+}
+
+static void on_groups(void *arg, int code, const char *text, json_t *result)
+{
+    struct order_search *s = arg;
+    const struct group *g;
+    json_t *one;
+    size_t i, cursor = 0;
+
+    if (code != 0) {
+        note_problem(s, code, text);
+    }
+    json_array_foreach(json_object_get(result, "groups"), i, one)
+    {
+        const char *group = json_string_value(json_object_get(one, "group"));
+        const char *role = json_string_value(json_object_get(one, "role"));
+
+        if (group != NULL && role != NULL &&
+            group_role_from_word(role) >= GROUP_READER) {
+            search_in(s, group);
+        }
+    }
+    while (code == P2P_ENOTRACKER &&
+           (g = map_next(s->core->groups, &cursor, NULL, NULL)) != NULL) {
+        search_in(s, group_name(g));
+    }
+    end_one(s);
+}
+
+void order_search_start(struct core *c, const char *words, order_search_cb cb,
+                        void *arg)
+{
+    struct order_search *s = mem_calloc(1, sizeof *s);
+
+    s->core = c;
+    s->words = mem_strdup(words);
+    s->lists = 1; /* the list of groups */
+    s->cb = cb;
+    s->arg = arg;
+    session_probe(c->session);
+    survey_start(c, "group.list", json_pack("{s:b}", "mine", 1), "groups",
+                 on_groups, s);
+}

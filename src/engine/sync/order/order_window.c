@@ -1,0 +1,380 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/order/order_window.h"
+
+#include <stdlib.h>
+
+#include "engine/core/state/limits.h"
+#include "engine/group/catalog/catalog.h"
+#include "engine/group/history/route.h"
+#include "engine/local/index/index.h"
+#include "engine/sync/lan/lan.h"
+#include "engine/sync/order/inquiry.h"
+#include "engine/sync/order/order_run.h"
+#include "engine/sync/order/order_target.h"
+#include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_queue.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "net/loop.h"
+#include "util/hex.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/spelling.h"
+
+enum {
+    TICK_MS = 500,
+    PATIENCE_MS = 2000, /* for a tracker's answer, or a transfer's first peer */
+    QUIET_MS = 10000,   /* without a result: those so far are told */
+    RETRY_MS = 3000,
+    RETRY_PER_MS = 10, /* held orders that make the pause 1 ms longer */
+};
+
+/* ---- What holds an order back ------------------------------------------- */
+
+static void count_stalled(struct orders *all, const char *by)
+{
+    size_t *count = map_get_text(all->stalled, by);
+
+    if (count == NULL) {
+        count = mem_calloc(1, sizeof *count);
+        map_put_text(all->stalled, by, count);
+    }
+    ++*count;
+}
+
+/* Only a transfer judges room (swarm/room.c); larger orders wait behind it. */
+static void note_no_room(const struct order *o)
+{
+    if (o->target->too_large == 0 || o->size < o->target->too_large) {
+        o->target->too_large = o->size;
+    }
+}
+
+static void look_at_running(struct orders *all, int64_t now)
+{
+    struct order_target *target;
+    struct order *o;
+    size_t cursor = 0;
+
+    while ((target = map_next(all->targets.by_directory, &cursor, NULL,
+                              NULL)) != NULL) {
+        target->too_large = 0;
+    }
+    map_free(all->stalled, free);
+    all->stalled = map_new();
+    TAILQ_FOREACH(o, &all->lists[ORDERS_RUNNING], link)
+    {
+        const struct index_row *row = index_get(all->core->index, o->hash);
+        struct transfer *t = row != NULL ? row->transfer : NULL;
+
+        if (t != NULL && o->turn > 0 && transfer_queue_has(t)) {
+            transfer_queue_move(t, o->turn - 1, 0);
+            o->turn = 0;
+        }
+        o->attempt->is_stalled = now - o->attempt->begun_ms >= PATIENCE_MS &&
+                                 (t == NULL || transfer_queue_is_stalled(t));
+        if (t != NULL && transfer_state(t) == TRANSFER_WAITING) {
+            note_no_room(o);
+        } else if (o->attempt->is_stalled && t != NULL &&
+                   row->run == INDEX_RUN) {
+            count_stalled(all, row->by);
+        }
+    }
+}
+
+static bool has_source(const struct order *o, const char *hex)
+{
+    struct core *c = o->all->core;
+
+    if (c->session == NULL) {
+        return false;
+    }
+    if (route_is_open(c, o->group)) {
+        return true;
+    }
+    return o->by != NULL
+               ? c->lan != NULL && lan_next_holder(c->lan, hex, 0) != 0
+               : o->group != NULL &&
+                     filelist_has_neighbours(c->files, o->group);
+}
+
+static enum order_cause holder_cause(const struct order *o, const char *hex)
+{
+    const size_t *stalled =
+        o->by != NULL ? map_get_text(o->all->stalled, o->by) : NULL;
+    const struct catalog *k;
+    const struct catalog_file *f;
+
+    if (stalled == NULL || *stalled < ORDER_STALLED_FEW) {
+        return ORDER_NO_CAUSE;
+    }
+    k = filelist_loaded(o->all->core->files, o->group);
+    f = k != NULL ? catalog_get(k, hex) : NULL;
+    if (f != NULL && f->seeders + f->leechers == 0) {
+        return ORDER_NO_HOLDER;
+    }
+    return *stalled < ORDER_STALLED_MAX ? ORDER_NO_CAUSE : ORDER_BEHIND_STALLED;
+}
+
+/* As far as it is known without asking anybody. */
+static enum order_cause cause_of(struct order *o)
+{
+    char hex[2 * INDEX_HASH + 1];
+    enum order_cause cause;
+
+    if (o->request != 0 || order_book_row(o) == NULL) {
+        return ORDER_NO_CAUSE;
+    }
+    if (!order_run_has_group(o)) {
+        return ORDER_LOGGED_OUT;
+    }
+    hex_encode(o->hash, INDEX_HASH, hex);
+    if (!has_source(o, hex)) {
+        return ORDER_NO_TRACKER;
+    }
+    cause = order_run_disk_cause(o);
+    return cause != ORDER_NO_CAUSE ? cause : holder_cause(o, hex);
+}
+
+/* Ask what may end the cause, once for each group. */
+static void refresh(const struct order *o, struct map *asked)
+{
+    struct core *c = o->all->core;
+
+    if (o->cause == ORDER_NO_DISK) {
+        (void)order_target_is_fresh(o->target,
+                                    loop_now_ms(c->loop) - RETRY_MS / 2);
+    } else if (o->group == NULL || map_get_text(asked, o->group) != NULL) {
+        return;
+    } else if (o->cause == ORDER_NO_HOLDER) {
+        map_put_text(asked, o->group, c);
+        filelist_ask(c->files, o->group, o->name, NULL, NULL);
+    } else if (o->cause == ORDER_NO_TRACKER) {
+        map_put_text(asked, o->group, c);
+        (void)filelist_seek(c->files, o->group, P2P_ENOTRACKER);
+    }
+}
+
+void order_window_on_retry(void *orders)
+{
+    struct orders *all = orders;
+    struct order *o, *next = TAILQ_FIRST(&all->lists[ORDERS_HELD]);
+    struct map *asked;
+
+    if (all->core->is_stopping) {
+        return;
+    }
+    asked = map_new();
+    look_at_running(all, loop_now_ms(all->core->loop));
+    while ((o = next) != NULL) {
+        enum order_cause cause = cause_of(o);
+
+        next = TAILQ_NEXT(o, link);
+        if (cause == ORDER_NO_CAUSE) {
+            order_book_make_ready(o);
+            continue;
+        }
+        if (cause != o->cause) {
+            o->cause = cause;
+            index_changed(all->core->index, order_book_row(o));
+        }
+        refresh(o, asked);
+    }
+    map_free(asked, NULL);
+    timer_start(all->soon, 0);
+}
+
+/* ---- The window --------------------------------------------------------- */
+
+static enum order_list window_of(const struct order *o)
+{
+    return o->size > TRANSFER_QUEUE_SMALL ? ORDERS_LARGE : ORDERS_SMALL;
+}
+
+static bool is_unattended(const struct order *o)
+{
+    return o->request == 0 || (o->request & CORE_OWN_REQUEST) != 0;
+}
+
+static void count_active(struct orders *all, size_t out[ORDERS_WINDOWS])
+{
+    const struct order *o;
+
+    out[ORDERS_SMALL] = out[ORDERS_LARGE] = 0;
+    for (int list = ORDERS_STARTING; list <= ORDERS_RUNNING; list++) {
+        TAILQ_FOREACH(o, &all->lists[list], link)
+        {
+            out[window_of(o)] += is_unattended(o) && !o->attempt->is_stalled;
+        }
+    }
+}
+
+/* Not before a quarter is free, so that manifests are asked for together. */
+static void fill(struct orders *all, enum order_list list, size_t active,
+                 size_t size)
+{
+    struct order *o;
+
+    if (active > size - size / 4) {
+        return;
+    }
+    while (active < size && (o = TAILQ_FIRST(&all->lists[list])) != NULL) {
+        enum order_cause cause = cause_of(o);
+
+        if (cause != ORDER_NO_CAUSE) {
+            (void)order_book_hold(o, cause, NULL);
+        } else {
+            active++;
+            order_run_begin(o);
+        }
+    }
+}
+
+/* A step may end any order, so the list is turned over instead of walked. */
+static void poll_starting(struct orders *all)
+{
+    struct order_queue *list = &all->lists[ORDERS_STARTING];
+    struct order *o;
+    size_t left = 0;
+
+    TAILQ_FOREACH(o, list, link)
+    {
+        left++;
+    }
+    for (; left > 0 && (o = TAILQ_FIRST(list)) != NULL; left--) {
+        void (*poll)(struct order *) = o->attempt->poll;
+
+        order_book_move(o, ORDERS_STARTING);
+        o->attempt->poll = NULL;
+        if (poll != NULL) {
+            poll(o);
+        }
+    }
+}
+
+static bool has_any(const struct orders *all, enum order_list list)
+{
+    return !TAILQ_EMPTY(&all->lists[list]);
+}
+
+static void start_timers(struct orders *all, size_t active)
+{
+    if (!timer_is_running(all->tick) &&
+        (active > 0 || has_any(all, ORDERS_STARTING) ||
+         all->done.count + all->failed.count > 0)) {
+        timer_start(all->tick, TICK_MS);
+    }
+    if (!timer_is_running(all->retry) && has_any(all, ORDERS_HELD)) {
+        timer_start(all->retry,
+                    RETRY_MS + map_count(all->by_hash) / RETRY_PER_MS);
+    }
+}
+
+void order_window_on_soon(void *orders)
+{
+    struct orders *all = orders;
+    unsigned at_once = limits_at_once(all->core->limits);
+    size_t active[ORDERS_WINDOWS];
+
+    if (all->core->is_stopping) {
+        return;
+    }
+    count_active(all, active);
+    fill(all, ORDERS_SMALL, active[ORDERS_SMALL], ORDER_WINDOW_SMALL);
+    fill(all, ORDERS_LARGE, active[ORDERS_LARGE],
+         at_once > 0 ? at_once + ORDER_WINDOW_LARGE : ORDER_WINDOW_SMALL);
+    poll_starting(all);
+    inquiry_flush(all->core);
+    start_timers(all, active[ORDERS_SMALL] + active[ORDERS_LARGE]);
+}
+
+/* ---- The tick ----------------------------------------------------------- */
+
+/* From then on it is listed, and outlasts a kill. One at a time: it may end
+ * its twin. */
+static bool keep_slow(struct orders *all, int64_t now)
+{
+    struct order *o;
+
+    TAILQ_FOREACH(o, &all->lists[ORDERS_STARTING], link)
+    {
+        if (o->cause == ORDER_NO_CAUSE && o->attempt->asks_tracker &&
+            now - o->attempt->begun_ms >= PATIENCE_MS &&
+            order_run_has_group(o)) {
+            o->cause = ORDER_SLOW_TRACKER;
+            (void)order_book_keep(o, NULL);
+            return true;
+        }
+    }
+    return false;
+}
+
+static void tell_done(struct core *c, const struct order_tally *y, bool is_all)
+{
+    char *name = spelling_shown(y->name);
+
+    if (y->count == 1) {
+        core_notice(c, NOTICE_DONE, y->group, y->name, _("%s is downloaded"),
+                    name);
+    } else if (!is_all) {
+        core_notice(c, NOTICE_INFO, y->group, NULL,
+                    ngettext("%u file is downloaded; others are waiting",
+                             "%u files are downloaded; others are waiting",
+                             y->count),
+                    y->count);
+    } else {
+        core_notice(c, NOTICE_DONE, y->group, NULL,
+                    ngettext("%u file is downloaded", "%u files are downloaded",
+                             y->count),
+                    y->count);
+    }
+    free(name);
+}
+
+static void tell_failed(struct core *c, const struct order_tally *y)
+{
+    char *name = spelling_shown(y->name);
+
+    if (y->count == 1) {
+        core_notice(c, NOTICE_ERROR, y->group, y->name,
+                    _("%s is not downloaded: %s"), name, y->why);
+    } else {
+        core_notice(c, NOTICE_ERROR, y->group, NULL,
+                    ngettext("%u file is not downloaded; the first is %s: %s",
+                             "%u files are not downloaded; the first is %s: %s",
+                             y->count),
+                    y->count, name, y->why);
+    }
+    free(name);
+}
+
+void order_window_tell(struct orders *all)
+{
+    if (all->done.count > 0) {
+        tell_done(all->core, &all->done, TAILQ_EMPTY(&all->lists[ORDERS_HELD]));
+    }
+    if (all->failed.count > 0) {
+        tell_failed(all->core, &all->failed);
+    }
+    all->done.count = all->failed.count = 0;
+}
+
+void order_window_on_tick(void *orders)
+{
+    struct orders *all = orders;
+    int64_t now = loop_now_ms(all->core->loop);
+    size_t active[ORDERS_WINDOWS];
+
+    look_at_running(all, now);
+    while (keep_slow(all, now)) {
+    }
+    count_active(all, active);
+    if (now - all->tallied_ms >= QUIET_MS ||
+        (active[ORDERS_SMALL] + active[ORDERS_LARGE] == 0 &&
+         !has_any(all, ORDERS_SMALL) && !has_any(all, ORDERS_LARGE))) {
+        order_window_tell(all);
+    }
+    order_window_on_soon(all);
+}

@@ -1,0 +1,157 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/place/placeprobe.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "engine/core/state/core.h"
+#include "engine/local/disk/guard.h"
+#include "engine/local/disk/staging.h"
+#include "engine/local/index/index.h"
+#include "engine/local/store/choice.h"
+#include "engine/local/store/content.h"
+#include "engine/local/store/storage.h"
+#include "engine/sync/place/placerow.h"
+#include "engine/sync/transfer/transfer.h"
+#include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "util/bitfield.h"
+#include "util/err.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+void placeprobe_init(struct placeprobe *p, const struct index_row *row)
+{
+    const struct transfer *t = row->transfer;
+
+    *p = (struct placeprobe){.directory = mem_strdup(row->directory),
+                             .name = mem_strdup(row->file_name),
+                             .hashed = placerow_stamp(row)};
+    if (row->state == INDEX_INCOMPLETE) {
+        p->staging =
+            staging_name(row->file_name, row->group_id, row->by, row->name);
+    }
+    memcpy(p->hash, row->hash, sizeof p->hash);
+    if (t != NULL && transfer_content(t) != NULL && !transfer_is_lost(t)) {
+        p->content = content_ref(transfer_content(t));
+        p->chosen = choice_copy(transfer_chosen(t));
+    }
+}
+
+void placeprobe_close(struct placeprobe *p)
+{
+    content_unref(p->content);
+    bitfield_free(p->chosen);
+    free(p->directory);
+    free(p->name);
+    free(p->staging);
+    free(p->why);
+}
+
+/* ---- On a worker --------------------------------------------------------- */
+
+/* False when there is no such file. */
+static bool compare_file(struct placeprobe *p, const char *path)
+{
+    struct storage_stamp now;
+    struct stat status;
+
+    if (p->hashed.inode == 0 || lstat(path, &status) < 0) {
+        return false;
+    }
+    storage_make_stamp(&status, &now);
+    if (storage_stamp_compare(&p->hashed, &now) == STAMP_CHANGED) {
+        now.ctime_ns = guard_works(p->directory) ? now.ctime_ns : 0;
+        p->has_changed =
+            storage_stamp_compare(&p->hashed, &now) == STAMP_CHANGED;
+    }
+    return true;
+}
+
+static void compare_inside(struct placeprobe *p)
+{
+    const struct manifest *m = content_manifest(p->content);
+    struct storage *s = content_storage(p->content);
+    struct storage_stamp *hashed = storage_expected(s);
+    struct storage_stamp *now = mem_calloc(m->file_count + 1, sizeof *now);
+    size_t missing;
+    bool is_seen = hashed != NULL && storage_look(s, now, &missing, NULL) == 0;
+
+    for (size_t i = 0; is_seen && i < m->file_count; i++) {
+        if (choice_has(p->chosen, i)) {
+            p->lacks_files |= now[i].inode == 0;
+            p->has_changed |=
+                (m->files[i].size | now[i].size | hashed[i].size) != 0 &&
+                (now[i].inode | hashed[i].inode) != 0 &&
+                storage_stamp_compare(&hashed[i], &now[i]) == STAMP_CHANGED;
+        }
+    }
+    free(now);
+    free(hashed);
+}
+
+void placeprobe_take(struct placeprobe *p, struct profiledb *db)
+{
+    char *path = mem_printf("%s/%s", p->directory, p->name);
+    const struct storage *s =
+        p->content != NULL ? content_storage(p->content) : NULL;
+    struct err e = {0};
+
+    if (!compare_file(p, path)) {
+        p->state = place_look_at(db, p->directory, p->name, p->staging, s, &e);
+    }
+    if (p->state != PLACE_HERE) {
+        p->why = mem_strdup(e.text);
+    } else if (p->looks_inside && p->staging == NULL && s != NULL &&
+               content_manifest(p->content)->is_directory) {
+        compare_inside(p);
+    }
+    if (p->state == PLACE_HERE && p->notes_mounts) {
+        place_note(db, path);
+    }
+    free(path);
+}
+
+/* ---- On the loop --------------------------------------------------------- */
+
+struct index_row *placeprobe_row(const struct placeprobe *p, struct core *c)
+{
+    struct index_row *row = index_get(c->index, p->hash);
+
+    return row != NULL && row->state != INDEX_ORDERED && !c->is_stopping &&
+                   index_is_at(row, p->directory, p->name)
+               ? row
+               : NULL;
+}
+
+/* A served directory hashes its changed files itself. */
+bool placeprobe_apply(const struct placeprobe *p, struct core *c)
+{
+    struct index_row *row = placeprobe_row(p, c);
+
+    if (row == NULL) {
+        return true;
+    }
+    if (row->transfer != NULL && !transfer_is_lost(row->transfer) &&
+        (p->content == NULL || p->content != transfer_content(row->transfer))) {
+        return true; /* opening its files was a later look */
+    }
+    if (p->state != PLACE_HERE) {
+        return placerow_set_away(c, row, p->state, p->why);
+    }
+    if (!p->has_changed) {
+        placerow_set_back(c, row);
+    } else if (row->is_origin && !p->looks_inside) {
+        return true;
+    } else if (row->transfer == NULL) {
+        transfer_when_open(c, row, NULL, NULL); /* opening looks, too */
+    } else if (transfer_is_lost(row->transfer)) {
+        transfer_come_back(row->transfer);
+    } else {
+        transfer_recheck(row->transfer);
+    }
+    return true;
+}

@@ -1,0 +1,161 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/place/placerow.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/state/core.h"
+#include "engine/local/disk/layout.h"
+#include "engine/local/index/index.h"
+#include "engine/local/index/profiledb.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/store/choice.h"
+#include "engine/local/store/item.h"
+#include "engine/local/store/itemrow.h"
+#include "engine/sync/transfer/transfer.h"
+#include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "util/bitfield.h"
+#include "util/err.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+struct storage_stamp placerow_stamp(const struct index_row *row)
+{
+    return (struct storage_stamp){.size = row->size,
+                                  .mtime_ns = row->stamp.mtime_ns,
+                                  .ctime_ns = row->stamp.ctime_ns,
+                                  .inode = row->stamp.inode,
+                                  .device = row->stamp.device};
+}
+
+void placerow_set_origin(struct index_row *row, bool is_origin)
+{
+    row->is_origin = is_origin;
+    if (row->transfer != NULL) {
+        transfer_set_origin(row->transfer, is_origin);
+    }
+}
+
+void placerow_set_running(struct core *c, struct index_row *row,
+                          bool is_running)
+{
+    struct transfer *t = row->transfer;
+
+    if (t != NULL && !is_running) {
+        transfer_stop(t, 0);
+    } else if (t != NULL && transfer_state(t) == TRANSFER_STOPPED) {
+        transfer_resume(t, 0);
+    }
+    transfer_pool_set_running(c, row, is_running);
+}
+
+bool placerow_set_away(struct core *c, struct index_row *row,
+                       enum place_state state, const char *why)
+{
+    char *text;
+    bool is_done;
+
+    if (row->transfer == NULL) {
+        row->is_unmounted = state == PLACE_UNMOUNTED;
+        transfer_pool_set_away(c, row, true);
+        return true;
+    }
+    text = why != NULL ? mem_strdup(why)
+                       : place_missing_text(row->directory, row->file_name);
+    is_done = transfer_go_away(row->transfer, state, text);
+    free(text);
+    return is_done;
+}
+
+void placerow_set_back(struct core *c, struct index_row *row)
+{
+    if (!row->is_away) {
+        return;
+    }
+    if (row->transfer != NULL) {
+        transfer_come_back(row->transfer);
+    } else if (row->is_directory || row->state != INDEX_COMPLETE) {
+        transfer_when_open(c, row, NULL, NULL);
+    } else {
+        transfer_pool_set_away(c, row, false);
+    }
+}
+
+static void set_place(struct item_record *r, const struct placerow_files *at)
+{
+    r->is_original = true;
+    mem_set_string(&r->directory, at->directory);
+    mem_set_string(&r->file_name, at->name);
+    layout_unref(r->layout);
+    r->layout = layout_original(r->manifest);
+    free(r->stamps);
+    r->stamps =
+        mem_dup(at->stamps, r->manifest->file_count * sizeof *r->stamps);
+    bitfield_free(r->good);
+    bitfield_free(r->chosen);
+    r->good = choice_copy(at->good);
+    r->chosen = NULL;
+}
+
+/* item_save() begins anew, but who sent the item and when is still true. */
+static void save_moved(struct core *c, const struct item_record *r)
+{
+    struct profiledb *db = profile_db(c->profile);
+    const uint8_t *hash = r->manifest->hash;
+    uint8_t *receipt = NULL;
+    size_t size = 0;
+    int rv = profiledb_get(db, PROFILEDB_RECEIPTS, hash, INDEX_HASH, &receipt,
+                           &size);
+
+    (void)item_save(db, r, &(struct err){0});
+    if (rv == 0) {
+        profiledb_put(db, PROFILEDB_RECEIPTS, hash, INDEX_HASH, receipt, size);
+    }
+    free(receipt);
+}
+
+static bool move_idle(struct core *c, struct index_row *row,
+                      const struct placerow_files *at)
+{
+    struct profiledb *db = profile_db(c->profile);
+    struct index_row moved = *row, fresh;
+    struct item_record *r = transfer_read(c, row);
+
+    if (r == NULL) {
+        return false;
+    }
+    set_place(r, at);
+    r->wish = row->run == INDEX_RUN ? ITEM_RUN : ITEM_STOPPED;
+    save_moved(c, r);
+    itemrow_of(r, &fresh);
+    moved.directory = fresh.directory;
+    moved.file_name = fresh.file_name;
+    moved.stamp = fresh.stamp;
+    moved.is_original = fresh.is_original;
+    row = index_put(c->index, &moved);
+    item_save_row(db, row);
+    transfer_pool_set_away(c, row, false);
+    item_record_free(r);
+    return true;
+}
+
+bool placerow_move(struct core *c, struct index_row *row,
+                   const struct placerow_files *at)
+{
+    struct item_record *r;
+
+    if (row->transfer == NULL) {
+        return move_idle(c, row, at);
+    }
+    r = transfer_close(row->transfer);
+    if (r == NULL) {
+        return false;
+    }
+    set_place(r, at);
+    save_moved(c, r);
+    transfer_come_back(row->transfer);
+    return true;
+}

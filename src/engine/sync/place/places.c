@@ -1,0 +1,621 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/place/places.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/queue.h>
+
+#include "engine/core/state/core.h"
+#include "engine/local/disk/disk.h"
+#include "engine/local/disk/filecache.h"
+#include "engine/local/disk/mounts.h"
+#include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
+#include "engine/sync/place/placeprobe.h"
+#include "engine/sync/place/scrub.h"
+#include "engine/sync/transfer/transfer.h"
+#include "engine/sync/transfer/transfer_heal.h"
+#include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "msgq/rows.h"
+#include "net/loop.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+enum {
+    SWEEP_ROWS = 1024,     /* in one job */
+    SWEEP_FOLDERS = 32,    /* of them; each may be opened */
+    SWEEP_START_MS = 1000, /* before many rows, so that commands go first */
+    SWEEP_PAUSE_MS = 10,
+    SAMPLE_FIRST = 8,  /* away rows of a directory that every poll looks at, */
+    SAMPLE_STEP = 256, /* and of the others each so-manyth */
+    POLL_MS = 500,
+    POLL_MAX_MS = 8000,
+    ROUND_MS = 600000,  /* between sweeps of all rows, */
+    ROUND_FILE_MS = 10, /* and so much more for each file */
+    TELL_MS = 200,      /* for one notice to cover many */
+    CHECK_STEP_MS = 20, /* a command waits for a short check */
+    CHECK_STEPS = 100,
+};
+
+/* Which rows a sweep is for; each includes those before it. */
+enum sweep_kind {
+    SWEEP_NONE,
+    SWEEP_SAMPLE,
+    SWEEP_AWAY,
+    SWEEP_MOUNT,
+    SWEEP_ALL
+};
+
+struct place_sweep {
+    enum sweep_kind kind;
+    struct map *points; /* SWEEP_MOUNT: of the mounts that came or went */
+};
+
+struct place_batch {
+    struct places *places;
+    struct profiledb *db;
+    bool closes_files;
+    size_t count;
+    struct placeprobe probes[SWEEP_ROWS];
+};
+
+/* A places_look(), or with `on_seen` a places_when_seen(). */
+struct place_wait {
+    LIST_ENTRY(place_wait) link;
+    struct places *places;
+    struct profiledb *db;
+    struct placeprobe probe;
+    struct timer *timer;
+    unsigned steps;
+    bool skips_files;
+    places_look_cb on_look;
+    void (*on_seen)(void *arg);
+    void *arg;
+};
+
+struct places {
+    struct scrub *scrub;
+    struct core *core;
+    struct mounts_watch *mounts;
+    void (*on_mounts)(void *arg);
+    void *arg;
+    LIST_HEAD(, place_wait) looks, waits;
+
+    struct place_sweep now, next;
+    size_t cursor;
+    struct map *directories; /* met by this sweep -> how many of their rows */
+    bool is_working;
+    struct timer *step;
+
+    struct timer *poll, *tell, *round;
+    int64_t poll_ms;
+    unsigned polls;
+    uint64_t
+        polled_files; /* by the last sample: the more, the longer the pause */
+    char *
+        why; /* the first reason that a sweep has found since the last notice */
+};
+
+static struct places *places_of(const struct core *c)
+{
+    return *transfer_pool_places(c);
+}
+
+/* ---- Sweeps -------------------------------------------------------------- */
+
+static void ask_sweep(struct places *p, enum sweep_kind kind, int64_t delay_ms)
+{
+    p->next.kind = kind > p->next.kind ? kind : p->next.kind;
+    if (!p->is_working) {
+        timer_start(p->step, delay_ms);
+    }
+}
+
+/* How many rows of its directory this sweep has met before. */
+static size_t count_in_directory(struct places *p, const struct index_row *row)
+{
+    size_t *count = map_get_text(p->directories, row->directory);
+
+    if (count == NULL) {
+        count = mem_calloc(1, sizeof *count);
+        (void)map_put_text(p->directories, row->directory, count);
+    }
+    return (*count)++;
+}
+
+static bool is_below_mount(const struct places *p, const char *directory,
+                           bool or_above)
+{
+    const char *point;
+    size_t cursor = 0;
+
+    while ((point = map_next(p->now.points, &cursor, NULL, NULL)) != NULL &&
+           !mounts_is_below(directory, point) &&
+           !(or_above && mounts_is_below(point, directory))) {
+    }
+    return point != NULL;
+}
+
+/* A path may lead to a mount through a link: the first row of each directory is
+ * looked at in any case, and if that is missing, all are. */
+static bool is_swept(struct places *p, const struct index_row *row)
+{
+    size_t nth;
+
+    if (row->state == INDEX_ORDERED) {
+        return false;
+    }
+    if (p->now.kind == SWEEP_SAMPLE && row->is_away) {
+        nth = count_in_directory(p, row);
+        return nth < SAMPLE_FIRST || (nth + p->polls) % SAMPLE_STEP == 0;
+    }
+    return row->is_away || p->now.kind == SWEEP_ALL ||
+           (p->now.kind == SWEEP_MOUNT &&
+            (is_below_mount(p, row->directory, row->is_directory) ||
+             count_in_directory(p, row) == 0));
+}
+
+static void sweep_work(void *arg)
+{
+    struct place_batch *j = arg;
+
+    if (j->closes_files) { /* they may be of the disk before */
+        filecache_close_idle(0);
+    }
+    for (size_t i = 0; i < j->count && !disk_is_ending(); i++) {
+        placeprobe_take(&j->probes[i], j->db);
+    }
+}
+
+static void sweep_drop(void *arg)
+{
+    struct place_batch *j = arg;
+
+    for (size_t i = 0; i < j->count; i++) {
+        placeprobe_close(&j->probes[i]);
+    }
+    free(j);
+}
+
+/* A sample that has news stands for the rows that were passed over. */
+static void apply(struct places *p, const struct placeprobe *probe)
+{
+    struct index_row *row = placeprobe_row(probe, p->core);
+    bool was_away = row != NULL && row->is_away;
+
+    if (row == NULL) {
+        return;
+    }
+    if (!placeprobe_apply(probe, p->core)) {
+        p->next.kind = SWEEP_ALL;
+    }
+    if (probe->state == PLACE_HERE) {
+        p->polled_files += row->files;
+        row->was_here = true;
+    }
+    if (was_away && probe->state == PLACE_HERE && !probe->has_changed &&
+        p->now.kind == SWEEP_SAMPLE) {
+        ask_sweep(p, SWEEP_AWAY, 0);
+    } else if (!was_away && row->is_away) {
+        if (p->why == NULL && !row->is_origin) {
+            p->why = mem_strdup(probe->why);
+        }
+        if (p->now.kind == SWEEP_MOUNT &&
+            !is_below_mount(p, row->directory, false)) {
+            ask_sweep(p, SWEEP_ALL, 0);
+        }
+    } else if (p->now.kind == SWEEP_ALL && row->is_directory && !row->is_away) {
+        transfer_when_open(p->core, row, NULL, NULL); /* that looks inside */
+    }
+}
+
+static void sweep_done(void *arg)
+{
+    struct place_batch *j = arg;
+    struct places *p = j->places;
+
+    for (size_t i = 0; i < j->count; i++) {
+        apply(p, &j->probes[i]);
+    }
+    sweep_drop(j);
+    p->is_working = false;
+    timer_start(p->step, LIST_EMPTY(&p->waits) ? SWEEP_PAUSE_MS : 0);
+}
+
+/* False at the end of the rows. */
+static bool submit_rows(struct places *p)
+{
+    struct place_batch *j = mem_calloc(1, sizeof *j);
+    const struct index_row *row;
+    unsigned folders = 0;
+
+    j->places = p;
+    j->db = profile_db(p->core->profile);
+    j->closes_files = p->cursor == 0 && p->now.points != NULL;
+    while (j->count < SWEEP_ROWS && folders < SWEEP_FOLDERS &&
+           (row = index_next(p->core->index, NULL, &p->cursor)) != NULL) {
+        if (is_swept(p, row)) {
+            placeprobe_init(&j->probes[j->count], row);
+            j->probes[j->count].looks_inside =
+                p->now.kind == SWEEP_ALL && row->is_directory;
+            j->probes[j->count++].notes_mounts =
+                p->now.kind == SWEEP_ALL &&
+                (row->is_directory || count_in_directory(p, row) == 0);
+            folders += row->is_directory;
+            p->polled_files++;
+        }
+    }
+    if (j->count == 0) {
+        free(j);
+        return false;
+    }
+    p->is_working = true;
+    disk_submit(p->core->port, &(struct disk_job){.work = sweep_work,
+                                                  .done = sweep_done,
+                                                  .drop = sweep_drop,
+                                                  .arg = j,
+                                                  .class = DISK_NORMAL});
+    return true;
+}
+
+static void wait_free(struct place_wait *w)
+{
+    LIST_REMOVE(w, link);
+    placeprobe_close(&w->probe);
+    timer_free(w->timer);
+    free(w);
+}
+
+static void end_waits(struct places *p)
+{
+    while (!LIST_EMPTY(&p->waits)) {
+        struct place_wait *w = LIST_FIRST(&p->waits);
+        void (*on_seen)(void *arg) = w->on_seen;
+        void *arg = w->arg;
+
+        wait_free(w);
+        on_seen(arg);
+    }
+}
+
+static void end_sweep(struct places *p)
+{
+    if (p->polled_files > 0 && p->now.kind == SWEEP_SAMPLE) {
+        timer_start(p->poll, p->poll_ms + (int64_t)(p->polled_files / 4));
+    }
+    if (p->now.kind == SWEEP_ALL) {
+        timer_start(p->round,
+                    ROUND_MS + ROUND_FILE_MS * (int64_t)p->polled_files);
+    }
+    map_free(p->directories, free);
+    map_free(p->now.points, free);
+    p->directories = NULL;
+    p->now = (struct place_sweep){0};
+    if (p->next.kind != SWEEP_NONE) {
+        timer_start(p->step, p->next.kind == SWEEP_ALL ? POLL_MS : 0);
+    }
+    end_waits(p);
+}
+
+static void on_step(void *arg)
+{
+    struct places *p = arg;
+
+    if (p->core->is_stopping) {
+        end_waits(p);
+        return;
+    }
+    if (p->now.kind == SWEEP_NONE) {
+        p->now = p->next;
+        p->next = (struct place_sweep){0};
+        p->cursor = p->polled_files = 0;
+        p->directories = map_new();
+    }
+    if (transfer_pool_is_busy(p->core)) {
+        timer_start(p->step, SWEEP_PAUSE_MS);
+    } else if (!submit_rows(p)) {
+        end_sweep(p);
+    }
+}
+
+void places_when_seen(struct core *c, void (*cb)(void *arg), void *arg)
+{
+    struct places *p = places_of(c);
+    struct place_wait *w;
+
+    if (p->now.kind < SWEEP_MOUNT && p->next.kind < SWEEP_MOUNT) {
+        cb(arg);
+        return;
+    }
+    w = mem_calloc(1, sizeof *w);
+    w->on_seen = cb;
+    w->arg = arg;
+    LIST_INSERT_HEAD(&p->waits, w, link);
+    ask_sweep(p, SWEEP_NONE, 0);
+}
+
+/* Or a copy that nobody asks for would count long after it was changed. */
+static void on_round(void *arg)
+{
+    ask_sweep(arg, SWEEP_ALL, 0);
+}
+
+static void on_mount(void *arg, const char *point)
+{
+    struct places *p = arg;
+
+    if (p->next.points == NULL) {
+        p->next.points = map_new();
+    }
+    if (point != NULL) {
+        free(map_put_text(p->next.points, point, mem_strdup(point)));
+    }
+    ask_sweep(p, SWEEP_MOUNT, 0);
+    if (p->on_mounts != NULL) {
+        p->on_mounts(p->arg);
+    }
+}
+
+/* ---- Rows that are away -------------------------------------------------- */
+
+/* A directory that is moved back gives no event. */
+static void on_poll(void *arg)
+{
+    struct places *p = arg;
+
+    p->polls++;
+    p->poll_ms =
+        p->poll_ms * 3 / 2 < POLL_MAX_MS ? p->poll_ms * 3 / 2 : POLL_MAX_MS;
+    if (p->now.kind != SWEEP_NONE || p->next.kind != SWEEP_NONE) {
+        timer_start(p->poll, p->poll_ms);
+    } else {
+        ask_sweep(p, SWEEP_SAMPLE, 0);
+    }
+}
+
+static void tell(struct places *p, const struct index_row *first,
+                 unsigned count)
+{
+    char *missing = place_missing_text(first->directory, first->file_name);
+    const char *why =
+        first->transfer != NULL && transfer_is_lost(first->transfer)
+            ? transfer_reason(first->transfer)
+        : p->why != NULL ? p->why
+                         : missing;
+
+    if (count == 1) {
+        core_notice(
+            p->core, NOTICE_WARNING, first->group, first->name,
+            first->is_unmounted
+                ? _("%s is away: %s. It continues when that is back; or "
+                    "'forget' it")
+            : first->is_original ? _("%s is away: %s. Put it back, share it "
+                                     "from its new place, or 'forget' it")
+                                 : _("%s is away: %s. Put it back, download it "
+                                     "again, or 'forget' it"),
+            first->name, why);
+    } else {
+        core_notice(p->core, NOTICE_WARNING, NULL, NULL,
+                    ngettext("%s and %u more item are away: %s. They continue "
+                             "when they are back",
+                             "%s and %u more items are away: %s. They continue "
+                             "when they are back",
+                             count - 1),
+                    first->name, count - 1, why);
+    }
+    free(missing);
+}
+
+/* A served directory has a notice of its own. */
+static void on_tell(void *arg)
+{
+    struct places *p = arg;
+    const struct index_row *first = NULL;
+    struct index_row *row;
+    size_t cursor = 0;
+    unsigned count = 0;
+
+    if (p->now.kind >= SWEEP_MOUNT) {
+        timer_start(p->tell, TELL_MS);
+        return;
+    }
+    while ((row = index_next(p->core->index, NULL, &cursor)) != NULL) {
+        if (row->is_away && !row->is_away_told && !row->is_origin) {
+            first = count++ == 0 ? row : first;
+        }
+        row->is_away_told = row->is_away;
+    }
+    if (first != NULL) {
+        tell(p, first, count);
+    }
+    mem_set_string(&p->why, NULL);
+    p->poll_ms = POLL_MS;
+    timer_start(p->poll, p->poll_ms);
+}
+
+static void on_row(void *arg, const struct index_row *row, bool is_removed)
+{
+    struct places *p = arg;
+
+    if (!is_removed && row->is_away && !row->is_away_told &&
+        !timer_is_running(p->tell)) {
+        timer_start(p->tell, TELL_MS);
+    }
+}
+
+/* ---- One row ------------------------------------------------------------- */
+
+static void end_look(struct place_wait *w, enum place_state state,
+                     const char *why)
+{
+    w->on_look(w->arg, state, why);
+    wait_free(w);
+}
+
+/* A folder of which only directories are left cannot be opened. */
+static void judge(struct place_wait *w, struct index_row *row)
+{
+    struct transfer *t = row->transfer;
+    bool is_lost = t != NULL && transfer_is_lost(t);
+    bool lacks_files = is_lost ? transfer_is_emptied(t) : w->probe.lacks_files;
+    char *why = is_lost ? mem_strdup(transfer_reason(t)) : NULL;
+
+    if (t != NULL && !w->skips_files) {
+        transfer_set_lacking(t, lacks_files);
+    }
+    end_look(w,
+             lacks_files && (is_lost || !row->is_original) ? PLACE_PARTLY
+             : is_lost                                     ? PLACE_MISSING
+                                                           : PLACE_HERE,
+             why);
+    free(why);
+}
+
+static void submit_look(struct place_wait *w, const struct index_row *row);
+
+/* Opening shows no missing file that is empty, or was known to be missing, so a
+ * folder is looked at once more when it is open. */
+static void on_look_step(void *arg)
+{
+    struct place_wait *w = arg;
+    struct index_row *row = placeprobe_row(&w->probe, w->places->core);
+    const struct transfer *t = row != NULL ? row->transfer : NULL;
+
+    if (row == NULL) {
+        end_look(w, PLACE_HERE, NULL);
+    } else if (t != NULL &&
+               (transfer_is_opening(t) ||
+                (transfer_is_being_looked_at(t) && w->steps++ < CHECK_STEPS))) {
+        timer_start(w->timer, CHECK_STEP_MS);
+    } else if (t != NULL && row->is_directory && w->probe.staging == NULL &&
+               w->probe.content == NULL && transfer_content(t) != NULL &&
+               !transfer_is_lost(t)) {
+        submit_look(w, row);
+    } else {
+        judge(w, row);
+    }
+}
+
+static void look_work(void *arg)
+{
+    struct place_wait *w = arg;
+
+    placeprobe_take(&w->probe, w->db);
+}
+
+static void look_done(void *arg)
+{
+    struct place_wait *w = arg;
+    struct core *c = w->places->core;
+    struct index_row *row = placeprobe_row(&w->probe, c);
+
+    (void)placeprobe_apply(&w->probe, c);
+    if (w->probe.state != PLACE_HERE) {
+        end_look(w, w->probe.state, w->probe.why);
+    } else if (row != NULL && (row->is_directory || row->transfer != NULL ||
+                               transfer_must_wait(c, row))) {
+        transfer_when_open(c, row, on_look_step, w);
+    } else {
+        on_look_step(w);
+    }
+}
+
+static void submit_look(struct place_wait *w, const struct index_row *row)
+{
+    placeprobe_close(&w->probe);
+    placeprobe_init(&w->probe, row);
+    w->probe.looks_inside = !w->skips_files;
+    disk_submit(w->places->core->port,
+                &(struct disk_job){.work = look_work,
+                                   .done = look_done,
+                                   .arg = w,
+                                   .class = DISK_NORMAL});
+}
+
+void places_look_if(struct core *c, struct index_row *row, bool looks_inside,
+                    places_look_cb cb, void *arg)
+{
+    struct place_wait *w = mem_calloc(1, sizeof *w);
+
+    w->places = places_of(c);
+    w->db = profile_db(c->profile);
+    w->timer = timer_new(c->loop, on_look_step, w);
+    w->skips_files = !looks_inside;
+    w->on_look = cb;
+    w->arg = arg;
+    LIST_INSERT_HEAD(&w->places->looks, w, link);
+    submit_look(w, row);
+}
+
+void places_look(struct core *c, struct index_row *row, places_look_cb cb,
+                 void *arg)
+{
+    places_look_if(c, row, true, cb, arg);
+}
+
+size_t places_count_looks(struct core *c, places_look_cb cb)
+{
+    const struct place_wait *w;
+    size_t count = 0;
+
+    LIST_FOREACH(w, &places_of(c)->looks, link)
+    {
+        count += w->on_look == cb;
+    }
+    return count;
+}
+
+/* ---- Life ---------------------------------------------------------------- */
+
+void places_observe(struct core *c, void (*cb)(void *arg), void *arg)
+{
+    places_of(c)->on_mounts = cb;
+    places_of(c)->arg = arg;
+}
+
+struct places *places_open(struct core *c, unsigned check_days)
+{
+    struct places *p = mem_calloc(1, sizeof *p);
+
+    *transfer_pool_places(c) = p;
+    p->core = c;
+    transfer_heal_open(c);
+    p->scrub = scrub_open(c, check_days);
+    p->mounts = mounts_watch_new(c->loop, on_mount, p);
+    p->step = timer_new(c->loop, on_step, p);
+    p->poll = timer_new(c->loop, on_poll, p);
+    p->round = timer_new(c->loop, on_round, p);
+    p->tell = timer_new(c->loop, on_tell, p);
+    index_observe(c->index, on_row, p);
+    ask_sweep(p, SWEEP_ALL,
+              index_count(c->index, NULL) > SWEEP_ROWS ? SWEEP_START_MS : 0);
+    return p;
+}
+
+void places_close(struct places *p)
+{
+    if (p == NULL) {
+        return;
+    }
+    while (!LIST_EMPTY(&p->looks)) {
+        end_look(LIST_FIRST(&p->looks), PLACE_HERE, NULL);
+    }
+    end_waits(p);
+    index_unobserve(p->core->index, p);
+    scrub_close(p->scrub);
+    mounts_watch_free(p->mounts);
+    timer_free(p->step);
+    timer_free(p->poll);
+    timer_free(p->tell);
+    timer_free(p->round);
+    map_free(p->directories, free);
+    map_free(p->now.points, free);
+    map_free(p->next.points, free);
+    free(p->why);
+    free(p);
+}

@@ -1,0 +1,156 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/share/sharing.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "engine/core/state/core.h"
+#include "engine/core/state/inflight.h"
+#include "engine/local/index/index.h"
+#include "net/loop.h"
+#include "util/bitfield.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+const char *sharing_name(const struct sharecmd *s)
+{
+    return s->item_name != NULL ? s->item_name : s->name;
+}
+
+bool sharing_is_download(const struct index_row *row)
+{
+    return !row->is_original && row->state != INDEX_ORDERED &&
+           (row->is_directory || row->state != INDEX_DAMAGED);
+}
+
+char *sharing_list_downloads(const struct core *c, const char *group)
+{
+    const struct index_row *row;
+    size_t cursor = 0, used = 0, room = 1;
+    char *paths = mem_alloc(room);
+
+    while ((row = index_next(c->index, group, &cursor)) != NULL) {
+        size_t size;
+
+        if (!sharing_is_download(row)) {
+            continue;
+        }
+        size = strlen(row->directory) + strlen(row->file_name) + 2;
+        if (used + size >= room) {
+            room = 2 * (used + size);
+            paths = mem_resize(paths, room, 1);
+        }
+        (void)snprintf(paths + used, size, "%s/%s", row->directory,
+                       row->file_name);
+        used += size;
+    }
+    paths[used] = '\0';
+    return paths;
+}
+
+void sharing_close_first(struct sharing_first *first)
+{
+    if (first->leaves_path != NULL) {
+        unlink(first->leaves_path);
+    }
+    manifest_free(first->namesake);
+    manifest_free(first->manifest);
+    free(first->stamps);
+    bitfield_free(first->good);
+    free(first->leaves_path);
+    free(first->report.left_out);
+    memset(first, 0, sizeof *first);
+}
+
+void sharing_drop(struct sharecmd *s)
+{
+    timer_free(s->retry);
+    sharing_close_first(&s->first);
+    free(s->report.left_out);
+    if (s->leaves_path != NULL) {
+        unlink(s->leaves_path); /* gone already when it was adopted */
+    }
+    inflight_disown(s->core->inflight, s->request, s);
+    map_remove(s->core->shares, &s->request, sizeof s->request);
+    if (map_count(s->core->shares) == 0) {
+        mem_set_blame(NULL);
+    }
+    manifest_free(s->manifest);
+    manifest_free(s->model);
+    manifest_free(s->base);
+    manifest_free(s->parent);
+    free(s->stamps);
+    bitfield_free(s->good);
+    free(s->leaves_path);
+    free(s->top);
+    free(s->item_name);
+    free(s->group);
+    free(s->directory);
+    free(s->name);
+    free(s->path);
+    free(s);
+}
+
+void sharing_end(struct sharecmd *s, int code, const char *text)
+{
+    void (*on_end)(void *arg, int code, const char *text) = s->on_end;
+    void *arg = s->arg;
+    char why[ERR_TEXT_MAX];
+
+    if (on_end == NULL) {
+        core_reply(s->core, s->request, code, text);
+        sharing_drop(s);
+        return;
+    }
+    snprintf(why, sizeof why, "%s",
+             text != NULL ? text
+             : code != 0  ? _(err_text(code))
+                          : "");
+    sharing_drop(s); /* first: the next order may come inside the call */
+    on_end(arg, code, why);
+}
+
+bool sharing_go_on(struct sharecmd *s)
+{
+    s->is_looking = false;
+    if (s->is_canceled || s->core->is_stopping) {
+        sharing_end(s, P2P_ECANCELED, _("canceled"));
+        return false;
+    }
+    return true;
+}
+
+void sharing_tell_progress(struct sharecmd *s, enum transfer_state phase,
+                           uint64_t done, uint64_t total)
+{
+    struct event *e;
+    int64_t ms;
+
+    if (phase != s->phase) {
+        s->phase = phase;
+        s->started_ms = loop_now_ms(s->core->loop);
+    }
+    ms = loop_now_ms(s->core->loop) - s->started_ms;
+    s->done = done;
+    s->total = total;
+    core_stir(s->core);
+    if (s->on_end != NULL) {
+        return; /* no command waits for it */
+    }
+    e = event_new(EVENT_PROGRESS);
+    e->request = s->request;
+    e->progress.phase = phase;
+    e->progress.done = done;
+    e->progress.total = total;
+    e->progress.rate = ms > 0 ? done * 1000 / (uint64_t)ms : 0;
+    e->progress.eta = e->progress.rate > 0
+                          ? (int64_t)((total - done) / e->progress.rate)
+                          : -1;
+    core_post(s->core, e);
+}

@@ -1,0 +1,446 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/share/sharing_adopt.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/state/core.h"
+#include "engine/core/state/inflight.h"
+#include "engine/local/disk/layout.h"
+#include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/scan/tree.h"
+#include "engine/local/store/choice.h"
+#include "engine/local/store/item.h"
+#include "engine/sync/place/placerow.h"
+#include "engine/sync/place/places.h"
+#include "engine/sync/share/sharing.h"
+#include "engine/sync/share/sharing_version.h"
+#include "engine/sync/transfer/transfer.h"
+#include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_receipt.h"
+#include "engine/sync/transfer/transfer_row.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "msgq/leftout.h"
+#include "net/loop.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/mem.h"
+
+enum { BUSY_MS = 20, BUSY_TRIES = 500 /* while a worker has the item */ };
+
+static bool is_same_place(const struct sharecmd *s, const char *directory,
+                          const char *name)
+{
+    return strcmp(directory, s->directory) == 0 && strcmp(name, s->name) == 0;
+}
+
+/* ---- The report ---------------------------------------------------------- */
+
+/* A screen shows no answer, so its log gets the first entries one by one. */
+static void tell_entries(const struct sharecmd *s, const char *name)
+{
+    enum { NAMED = 20 };
+    const char *list = s->report.left_out;
+    struct leftout_entry entry;
+
+    for (int i = 0; i < NAMED && leftout_next(&list, &entry); i++) {
+        char *words = leftout_describe(&entry);
+
+        core_notice(s->core, NOTICE_INFO, s->group, name, _("Left out: %s"),
+                    words);
+        free(words);
+        free(entry.path);
+    }
+}
+
+static void warn_if_too_large(const struct sharecmd *s, const char *name)
+{
+    char *cause = tree_old_excess(&s->extent);
+
+    if (cause != NULL) {
+        core_warn(s->core, s->request, "needs_upgrade", s->group,
+                  _("Members with p2ptui 0.1 must upgrade to download %s: %s"),
+                  name, cause);
+    }
+    free(cause);
+}
+
+/* Tell what a folder's item lacks; `t` keeps it for the answer and for info. */
+static void tell_report(struct sharecmd *s, struct transfer *t)
+{
+    const struct receipt_report *r = &s->report;
+    char *summary = leftout_summary(r->left_out, r->left_out_count);
+    const char *name = transfer_name(t);
+
+    if (r->left_out_count > 1 && core_is_of_screen(s->core, s->request)) {
+        tell_entries(s, name);
+    }
+    if (summary != NULL) {
+        core_notice(s->core,
+                    r->left_out_count > r->litter ? NOTICE_WARNING
+                                                  : NOTICE_INFO,
+                    s->group, name, "%s", summary);
+    }
+    free(summary);
+    if (r->hidden > 0) {
+        core_notice(s->core, NOTICE_INFO, s->group, name,
+                    ngettext("%u hidden name is included in %s",
+                             "%u hidden names are included in %s", r->hidden),
+                    (unsigned)r->hidden, name);
+    }
+    warn_if_too_large(s, name);
+    if (s->has_lost_dates) {
+        core_warn(s->core, s->request, "no_dates", s->group,
+                  _("%s is shared without modification times: it has too many "
+                    "files; share it in parts to keep them"),
+                  name);
+    }
+    if (is_same_place(s, transfer_directory(t), transfer_file_name(t))) {
+        transfer_receipt_set_report(t, r);
+    }
+}
+
+/* ---- Files that were moved ------------------------------------------------
+ */
+
+static bool is_same_file(const struct index_row *row,
+                         const struct storage_stamp *stamp)
+{
+    struct storage_stamp hashed = placerow_stamp(row);
+
+    return storage_stamp_equal(&hashed, stamp);
+}
+
+/* Equal numbers are only a hint, and the name is the better one. */
+bool sharing_find_former(struct sharecmd *s, uint64_t size, size_t count,
+                         const struct storage_stamp *first)
+{
+    const struct index_row *row, *best = NULL;
+    size_t cursor = 0;
+
+    while ((row = index_next(s->core->index, s->group, &cursor)) != NULL) {
+        if (row->size == size &&
+            (row->is_directory ? row->files == count
+                               : is_same_file(row, first)) &&
+            row->state >= INDEX_COMPLETE &&
+            (best == NULL || strcmp(row->file_name, s->name) == 0)) {
+            best = row;
+        }
+    }
+    s->has_former = best != NULL;
+    if (best != NULL) {
+        memcpy(s->former, best->hash, sizeof s->former);
+    }
+    return s->has_former;
+}
+
+static bool is_proven(const struct sharecmd *s, const struct index_row *row)
+{
+    return s->is_former && memcmp(s->former, row->hash, sizeof s->former) == 0;
+}
+
+/* A rename changes the ctime of a single file, so its hash must tell. */
+static bool needs_root(const struct sharecmd *s, const struct index_row *row)
+{
+    return !is_proven(s, row) && !row->is_directory &&
+           !s->manifest->is_directory;
+}
+
+static bool has_same_content(const struct sharecmd *s,
+                             const struct index_row *row)
+{
+    struct manifest *m =
+        needs_root(s, row) ? transfer_read_manifest(s->core, row) : NULL;
+    bool is_same = m != NULL ? memcmp(m->files->root, s->manifest->files->root,
+                                      MANIFEST_HASH) == 0
+                             : is_proven(s, row);
+
+    manifest_free(m);
+    return is_same;
+}
+
+static bool move_here(const struct sharecmd *s, struct index_row *row)
+{
+    return placerow_move(
+        s->core, row,
+        &(struct placerow_files){s->directory, s->name, s->stamps, s->good});
+}
+
+static bool read_first(struct sharecmd *s, const struct index_row *row,
+                       void (*then)(void *arg))
+{
+    s->is_looking = transfer_read_first(s->core, row, then, s);
+    return s->is_looking;
+}
+
+static void look(struct sharecmd *s, struct index_row *row, places_look_cb cb)
+{
+    s->is_looking = true;
+    places_look(s->core, row, cb, s);
+}
+
+/* ---- A new item ---------------------------------------------------------- */
+
+/* Only now may the old version go, and "serve" count it: its answer waits for
+ * what is queued. */
+static void on_stored(void *arg)
+{
+    struct sharecmd *s = arg;
+    const struct index_row *row = index_listed(s->core->index, &s->listing);
+
+    if (!s->core->is_stopping) {
+        sharing_retire(s);
+    }
+    if (s->is_adopted) {
+        sharing_drop(s);
+    } else if (sharing_go_on(s)) {
+        sharing_end(s, row != NULL ? 0 : P2P_ENOENT, NULL);
+    }
+}
+
+static void add_item(struct sharecmd *s)
+{
+    struct item_record *r = mem_calloc(1, sizeof *r);
+    struct transfer *t;
+
+    if (s->has_old) {
+        sharing_put_note(s); /* a kill may come before on_stored() */
+    }
+    r->group = mem_strdup(s->group);
+    r->name = mem_strdup(s->manifest->name);
+    r->directory = mem_strdup(s->directory);
+    r->file_name = mem_strdup(s->name);
+    r->listing = s->listing;
+    memcpy(r->publisher, s->publisher, sizeof r->publisher);
+    r->is_served = s->is_served;
+    r->wish = ITEM_RUN;
+    r->complete = true;
+    r->manifest = s->manifest;
+    r->layout = s->has_standins_on_disk ? NULL : layout_original(s->manifest);
+    r->stamps = s->stamps;
+    r->good = choice_copy(s->good);
+    s->manifest = NULL;
+    s->stamps = NULL;
+    transfer_adopt(s->core, r, FILEJOB_SHARE, s->leaves_path,
+                   s->on_end == NULL ? s->request : 0);
+    mem_set_string(&s->leaves_path, NULL); /* the adoption renames it */
+    t = transfer_live(s->core, r->manifest->hash);
+    if (s->is_served) {
+        transfer_set_origin(t, true);
+    } else if (r->manifest->is_directory && s->on_end != NULL) {
+        transfer_receipt_set_report(t, &s->report);
+    } else if (r->manifest->is_directory) {
+        tell_report(s, t);
+    }
+    if (s->on_shared != NULL) {
+        s->on_shared(s);
+    }
+    s->is_looking = true;
+    s->is_adopted = s->on_end == NULL;
+    if (s->is_adopted) {
+        inflight_disown(s->core->inflight, s->request, s);
+    }
+    transfer_when_stored(t, on_stored, s);
+}
+
+/* Under its old name a renamed item is served from the new path, too. */
+static void move_former(void *arg)
+{
+    struct sharecmd *s = arg;
+    struct index_row *row =
+        s->has_former ? index_get(s->core->index, s->former) : NULL;
+
+    if (!sharing_go_on(s)) {
+        return;
+    }
+    if (row != NULL && !row->is_origin) {
+        if (read_first(s, row, move_former)) {
+            return;
+        }
+        (void)move_here(s, row);
+    }
+    s->has_former = false;
+    sharing_adopt(s);
+}
+
+static void on_former_looked(void *arg, enum place_state state, const char *why)
+{
+    struct sharecmd *s = arg;
+
+    (void)why;
+    s->has_former = state == PLACE_MISSING;
+    move_former(s);
+}
+
+/* ---- An item that is known ------------------------------------------------
+ */
+
+static void on_opened(void *arg)
+{
+    if (sharing_go_on(arg)) {
+        sharing_adopt(arg);
+    }
+}
+
+static void keep_item(struct sharecmd *s, struct index_row *row)
+{
+    /* A file that was only touched has no new listing, and needs no transfer.
+     */
+    struct index_row *needed = s->listing.hash[0] != '\0' ? row : NULL;
+    struct transfer *t;
+
+    if (transfer_must_wait(s->core, needed)) {
+        s->is_looking = true;
+        transfer_when_open(s->core, row, on_opened, s);
+        return;
+    }
+    t = needed != NULL ? transfer_of(s->core, row) : NULL;
+    if (t != NULL) {
+        transfer_set_listing(t, &s->listing, s->publisher);
+    }
+    if (t == NULL || !transfer_is_being_stored(t)) { /* else on_stored() does */
+        sharing_retire(s);
+    }
+    if (s->on_end != NULL) {
+        placerow_set_origin(row, s->is_served);
+        sharing_end(s, 0, NULL);
+    } else if (t == NULL) {
+        sharing_end(s, P2P_ECANCELED, _("canceled"));
+    } else {
+        if (s->manifest->is_directory) {
+            tell_report(s, t);
+        }
+        if (s->on_shared != NULL) {
+            s->on_shared(s);
+        }
+        transfer_resume(t, s->request);
+        sharing_drop(s);
+    }
+}
+
+static void on_retry(void *arg)
+{
+    sharing_adopt(arg);
+}
+
+static void retry(struct sharecmd *s)
+{
+    if (s->tries++ == BUSY_TRIES) {
+        sharing_end(s, P2P_EBUSY,
+                    _("it is being removed; try again in a moment"));
+        return;
+    }
+    if (s->retry == NULL) {
+        s->retry = timer_new(s->core->loop, on_retry, s);
+    }
+    timer_start(s->retry, BUSY_MS);
+}
+
+static void move_item(struct sharecmd *s, struct index_row *row);
+
+static void on_read(void *arg)
+{
+    struct sharecmd *s = arg;
+    struct index_row *row = index_get(s->core->index, s->manifest->hash);
+
+    if (!sharing_go_on(s)) {
+        return;
+    }
+    if (row != NULL && row->transfer == NULL && row->state != INDEX_ORDERED) {
+        move_item(s, row);
+    } else {
+        sharing_adopt(s);
+    }
+}
+
+static void move_item(struct sharecmd *s, struct index_row *row)
+{
+    if (row->transfer != NULL && s->listing.hash[0] != '\0') {
+        transfer_set_listing(row->transfer, &s->listing, s->publisher);
+    }
+    if (s->has_standins_on_disk || row->state == INDEX_INCOMPLETE) {
+        transfer_pool_forget(s->core, row, 0);
+        retry(s);
+    } else if (read_first(s, row, on_read)) {
+        return;
+    } else if (move_here(s, row)) {
+        keep_item(s, row);
+    } else if (row->transfer == NULL) { /* its record is unreadable */
+        transfer_pool_forget(s->core, row, 0);
+        add_item(s);
+    } else {
+        retry(s);
+    }
+}
+
+/* It has another place. Unless that is gone or spoilt, these files are a copy.
+ */
+static void on_looked(void *arg, enum place_state state, const char *why)
+{
+    struct sharecmd *s = arg;
+    struct index_row *row;
+
+    (void)why;
+    if (!sharing_go_on(s)) {
+        return;
+    }
+    row = index_get(s->core->index, s->manifest->hash);
+    if (row == NULL) {
+        add_item(s);
+    } else if (state != PLACE_HERE || row->state == INDEX_DAMAGED ||
+               s->takes_over ||
+               (row->transfer != NULL &&
+                transfer_state(row->transfer) == TRANSFER_CHECKING)) {
+        move_item(s, row);
+    } else if (s->on_end != NULL) {
+        sharing_end(s, P2P_EEXIST,
+                    _("the same file is here already, in another place"));
+    } else if (row->state == INDEX_COMPLETE && !row->is_partial) {
+        keep_item(s, row);
+    } else if (row->state == INDEX_INCOMPLETE && row->have == 0) {
+        move_item(s, row); /* the download may wait for this very copy */
+    } else {
+        sharing_end(s, P2P_EEXIST,
+                    _("this item is here already, but not complete; 'remove' "
+                      "it first to share your own copy"));
+    }
+}
+
+void sharing_adopt(struct sharecmd *s)
+{
+    struct index *x = s->core->index;
+    struct index_row *row = index_get(x, s->manifest->hash);
+    struct index_row *former = s->has_former ? index_get(x, s->former) : NULL;
+    struct index_row *later = row == NULL ? sharing_find_later(s) : NULL;
+
+    sharing_save_alias(s);
+    if (later != NULL && transfer_row_listing(s->core, later, &s->listing)) {
+        keep_item(s, later);
+    } else if (row == NULL || row->state == INDEX_ORDERED) {
+        if (former != NULL && needs_root(s, former) &&
+            read_first(s, former, on_opened)) {
+            return;
+        }
+        if (former != NULL && has_same_content(s, former)) {
+            look(s, former, on_former_looked);
+        } else {
+            add_item(s);
+        }
+    } else if (transfer_is_going(row->transfer)) {
+        retry(s);
+    } else if (transfer_row_is_unreadable(row)) {
+        transfer_pool_forget(s->core, row, 0);
+        add_item(s);
+    } else if (row->state == INDEX_INCOMPLETE ||
+               !is_same_place(s, row->directory, row->file_name)) {
+        look(s, row, on_looked);
+    } else if (is_proven(s, row) && row->is_original && !row->is_away &&
+               !row->is_partial && row->state == INDEX_COMPLETE) {
+        keep_item(s, row);
+    } else {
+        move_item(s, row);
+    }
+}

@@ -1,0 +1,448 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/share/sharing_publish.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/session/session.h"
+#include "engine/core/state/core.h"
+#include "engine/core/state/inflight.h"
+#include "engine/group/catalog/catalog.h"
+#include "engine/group/history/group.h"
+#include "engine/group/history/route.h"
+#include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
+#include "engine/sync/order/inquiry.h"
+#include "engine/sync/share/sharing.h"
+#include "engine/sync/share/sharing_adopt.h"
+#include "engine/sync/share/sharing_version.h"
+#include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/publication.h"
+#include "engine/sync/transfer/transfer_row.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "util/err.h"
+#include "util/hex.h"
+#include "util/intl.h"
+#include "util/mem.h"
+
+enum { ROUNDS_MAX = 4 /* while others keep publishing under its name */ };
+
+static void refuse_twin(struct sharecmd *s)
+{
+    char sentence[ERR_TEXT_MAX];
+
+    snprintf(
+        sentence, sizeof sentence,
+        s->is_served ? _("%s already holds another item called %s; rename "
+                         "yours, or unpublish the other one first")
+        : s->has_old
+            ? _("%s has a newer version of %s, from another computer or "
+                "path of yours; 'upload_file --replace' publishes this one "
+                "over it")
+            : _("%s already holds another item called %s; share yours with "
+                "'upload_file --as NAME', or as its next version with "
+                "'--replace'"),
+        s->group, s->manifest->name);
+    sharing_forget_note(s);
+    sharing_end(s, P2P_EEXIST, sentence);
+}
+
+static void send_item(struct sharecmd *s);
+static void share_nearby(struct sharecmd *s);
+
+static bool is_manifest(const struct manifest *m, const char *hash)
+{
+    uint8_t bytes[MANIFEST_HASH];
+
+    return m != NULL && hex_decode(hash, bytes, sizeof bytes) == 0 &&
+           memcmp(m->hash, bytes, sizeof bytes) == 0;
+}
+
+/* A manifest names its base, so it is built again. */
+static void on_parent(void *arg, int code, const char *text, struct manifest *m)
+{
+    struct sharecmd *s = arg;
+
+    manifest_free(s->parent);
+    s->parent = m;
+    if (!sharing_go_on(s)) {
+        return;
+    }
+    if (code != 0) {
+        sharing_end(s, code, text);
+    } else {
+        s->hash_again(s);
+    }
+}
+
+/* Does another computer of ours offer the item that is in the way? */
+static void on_holders(void *arg, int code, const char *text, json_t *result)
+{
+    struct sharecmd *s = arg;
+    const char *own = profile_user(s->core->profile);
+    const char *user;
+    json_t *peer;
+    size_t i;
+
+    if (code != 0) {
+        sharing_end(s, code, text);
+        return;
+    }
+    json_array_foreach(json_object_get(result, "peers"), i, peer)
+    {
+        user = json_string_value(json_object_get(peer, "user"));
+        if (own == NULL || user == NULL || strcmp(user, own) == 0) {
+            refuse_twin(s);
+            return;
+        }
+    }
+    s->is_looking = true;
+    inquiry_start(s->core, &s->in_the_way, on_parent, s);
+}
+
+/* What the group lists as mine under its name. */
+static const struct catalog_file *find_own(const struct sharecmd *s,
+                                           const struct catalog *k)
+{
+    const struct catalog_file *f = catalog_named(k, s->listing.name);
+
+    while (f != NULL && (f->is_nearby || strcmp(f->by, s->listing.by) != 0)) {
+        f = catalog_next_named(f);
+    }
+    return f;
+}
+
+/* `f` is not the version that was followed. It may be one that this computer
+ * sent before it lost its power, or one that it has published meanwhile. */
+static void follow_other(struct sharecmd *s, const struct catalog_file *f)
+{
+    const struct listing l = catalog_listing(f);
+    const struct index_row *row = index_listed(s->core->index, &l);
+    const struct index_row *here =
+        sharing_find_own(s->core, s->group, sharing_name(s), s->path);
+
+    if (s->is_served &&
+        (row == NULL ||
+         (s->has_old && row == index_get(s->core->index, s->replaces)))) {
+        s->in_the_way = l;
+        route_call(s->core, s->group, "swarm.peers",
+                   json_pack("{s:s}", "hash", f->hash), on_holders, s);
+    } else if (!s->is_served && s->model == NULL &&
+               (s->takes_over || sharing_is_noted(s, f->hash) ||
+                (here != NULL && here->serial >= f->serial))) {
+        s->is_looking = true;
+        inquiry_start(s->core, &l, on_parent, s);
+    } else {
+        refuse_twin(s);
+    }
+}
+
+/* As a notice, and in the answer to a command; `text` is taken. */
+static void tell(const struct sharecmd *s, char *text)
+{
+    core_notice(s->core, NOTICE_DONE, s->group, s->manifest->name, "%s", text);
+    inflight_set_text(s->core->inflight, s->request, text);
+    free(text);
+}
+
+/* The version before, if it is signed as mine; else NULL. */
+static const struct index_row *own_old(const struct sharecmd *s)
+{
+    const struct index_row *old =
+        s->has_old ? index_get(s->core->index, s->replaces) : NULL;
+
+    return old != NULL && strcmp(old->by, s->listing.by) == 0 &&
+                   strcmp(old->group_id, s->listing.group) == 0 &&
+                   strcmp(old->publisher, profile_user(s->core->profile)) == 0
+               ? old
+               : NULL;
+}
+
+/* Is the version before newer than `f`, as one shared without the tracker? */
+static bool is_ahead_of(const struct sharecmd *s, const struct catalog_file *f)
+{
+    const struct index_row *old = own_old(s);
+
+    return old != NULL && s->parent == NULL && old->serial > f->serial;
+}
+
+static void keep_listing(struct sharecmd *s, const struct listing *l,
+                         const char *publisher)
+{
+    if (s->on_end == NULL && is_manifest(s->base, l->hash)) {
+        tell(s, mem_printf(_("%s is up to date in %s: nothing has changed"),
+                           s->manifest->name, s->group));
+    }
+    s->listing = *l;
+    snprintf(s->publisher, sizeof s->publisher, "%s", publisher);
+    sharing_adopt(s);
+}
+
+/* A watch brings back nothing that somebody may have withdrawn. */
+static bool leaves_it_to_upkeep(const struct sharecmd *s)
+{
+    const struct index_row *old = index_get(s->core->index, s->replaces);
+
+    return s->recent != NULL &&
+           (old == NULL || !sharing_has_notes(s->core, old));
+}
+
+static void on_compared(void *arg, int code, const char *text,
+                        const struct catalog *k)
+{
+    struct sharecmd *s = arg;
+    const struct catalog_file *same, *own;
+
+    if (code != 0 && filelist_seek(s->core->files, s->group, code)) {
+        share_nearby(s);
+        return;
+    }
+    if (code != 0) {
+        sharing_end(s, code, text);
+        return;
+    }
+    same = catalog_get(k, s->listing.hash);
+    own = find_own(s, k);
+    if (same != NULL && same->publisher != NULL &&
+        inquiry_fits((struct listing[]){catalog_listing(same)}, s->manifest)) {
+        keep_listing(s, (struct listing[]){catalog_listing(same)},
+                     same->publisher);
+    } else if (own == NULL && leaves_it_to_upkeep(s)) {
+        sharing_end(s, P2P_EAGAIN, NULL);
+    } else if (s->rounds++ == ROUNDS_MAX) {
+        refuse_twin(s);
+    } else if (own == NULL || own == same ||
+               (s->manifest->has_base &&
+                is_manifest(sharing_base(s), own->hash))) {
+        s->is_first = own == NULL || own == same;
+        send_item(s);
+    } else if (s->base != NULL && is_ahead_of(s, own)) {
+        /* Made from `own`, it would not update the copies of its true base. */
+        s->is_first = false;
+        s->skips_versions = true;
+        send_item(s);
+    } else {
+        follow_other(s, own);
+    }
+}
+
+static void compare(struct sharecmd *s)
+{
+    filelist_ask(s->core->files, s->group, s->listing.name, on_compared, s);
+}
+
+/* The newest of mine under its name, listed or offered. */
+static const struct catalog_file *find_newest(const struct sharecmd *s,
+                                              const struct catalog *k)
+{
+    const struct catalog_file *f = catalog_named(k, s->listing.name),
+                              *best = NULL;
+
+    for (; f != NULL; f = catalog_next_named(f)) {
+        if (strcmp(f->by, s->listing.by) == 0 &&
+            (!f->is_nearby || strcmp(f->signer, s->listing.signer) == 0) &&
+            (best == NULL || f->serial > best->serial)) {
+            best = f;
+        }
+    }
+    return best;
+}
+
+/* Have I shared something else under this name from here? */
+static bool has_twin(const struct sharecmd *s)
+{
+    char *words = mem_printf("%s/%s", s->publisher, s->listing.name);
+    const struct index_row *row = transfer_row_named(s->core, s->group, words);
+    const struct transfer *t = row != NULL ? row->transfer : NULL;
+
+    free(words);
+    return row != NULL && row != index_listed(s->core->index, &s->listing) &&
+           (t != NULL ? !transfer_is_going(t) && !transfer_is_withdrawn(t)
+                      : row->state != INDEX_ORDERED && !row->is_withdrawn &&
+                            !transfer_row_is_unreadable(row));
+}
+
+static void tell_published(const struct sharecmd *s);
+
+/* Two versions may be shared within a second, the unit of serials. */
+static void sign_after(struct sharecmd *s, uint64_t serial)
+{
+    if (s->listing.serial <= serial) {
+        s->listing.serial = serial + 1;
+        listing_sign(&s->listing, profile_key(s->core->profile));
+    }
+}
+
+static void adopt_nearby(struct sharecmd *s)
+{
+    if (s->on_end == NULL && sharing_base(s) != NULL) {
+        s->is_first = false;
+        tell_published(s);
+    }
+    if (s->on_end == NULL) {
+        core_notice(
+            s->core, NOTICE_WARNING, s->group, s->manifest->name,
+            _("%s is shared with the members you can reach; the rest of %s "
+              "sees it when the tracker is back"),
+            s->manifest->name, s->group);
+    }
+    sharing_adopt(s);
+}
+
+/* Neighbours hear of all that is served, and upkeep.c brings to the tracker
+ * what it lacks. So only the tracker's refusals are left to do. */
+static void share_nearby(struct sharecmd *s)
+{
+    const struct roster *r = group_roster(group_find(s->core, s->group));
+    const struct catalog *k = filelist_catalog(s->core->files, s->group);
+    const struct catalog_file *f = find_newest(s, k);
+    const struct index_row *old =
+        s->has_old ? index_get(s->core->index, s->replaces) : NULL;
+    struct listing before;
+    const bool is_shared = old != NULL && !old->is_withdrawn &&
+                           transfer_row_listing(s->core, old, &before) &&
+                           !catalog_is_gone(k, &before);
+
+    if (listing_state(&s->listing, r) != LISTING_COUNTS) {
+        sharing_end(s, P2P_EACCES, _(err_text(P2P_EACCES)));
+    } else if (!is_shared && leaves_it_to_upkeep(s)) {
+        sharing_end(s, P2P_EAGAIN, NULL);
+    } else if (is_shared && is_manifest(s->manifest, before.hash) &&
+               listing_state(&before, r) == LISTING_COUNTS) {
+        /* A new serial would undo a withdrawal that was missed here. */
+        keep_listing(s, &before, old->publisher);
+    } else if (f != NULL && strcmp(f->hash, s->listing.hash) != 0 &&
+               !is_manifest(sharing_base(s), f->hash) && !is_ahead_of(s, f)) {
+        if (s->is_served || s->rounds++ >= ROUNDS_MAX) {
+            refuse_twin(s);
+        } else {
+            follow_other(s, f);
+        }
+    } else if (old == NULL && s->parent == NULL && has_twin(s)) {
+        refuse_twin(s);
+    } else {
+        sign_after(s, f != NULL && f->is_nearby ? f->serial : 0);
+        adopt_nearby(s);
+    }
+}
+
+static void tell_published(const struct sharecmd *s)
+{
+    const char *name = s->manifest->name;
+    char *changes = NULL;
+
+    if (s->is_first) {
+        core_notice(s->core, NOTICE_DONE, s->group, name,
+                    _("%s is shared with %s"), name, s->group);
+    } else {
+        changes = sharing_describe_changes(s);
+        tell(s,
+             mem_printf(_("%s is updated in %s: %s"), name, s->group, changes));
+    }
+    free(changes);
+}
+
+static void on_published(void *arg, int code, const char *text)
+{
+    struct sharecmd *s = arg;
+
+    s->publication = NULL;
+    if (code == 0 && !s->is_served) {
+        tell_published(s);
+    }
+    if (code == 0) {
+        sharing_adopt(s);
+    } else if (code == P2P_EEXIST || (code == P2P_ENOENT && !s->is_first)) {
+        compare(s);
+    } else if (filelist_seek(s->core->files, s->group, code)) {
+        share_nearby(s);
+    } else {
+        sharing_end(s, code, text);
+    }
+}
+
+static const struct manifest *manifest_of(void *arg)
+{
+    const struct sharecmd *s = arg;
+
+    return s->manifest;
+}
+
+static void on_sent(void *arg, uint64_t done, uint64_t total)
+{
+    sharing_tell_progress(arg, TRANSFER_PUBLISHING, done, total);
+}
+
+static void start_sending(struct sharecmd *s)
+{
+    static const struct publication_ops ops = {.manifest = manifest_of,
+                                               .on_progress = on_sent,
+                                               .on_done = on_published};
+    struct err e = {0};
+
+    s->publication =
+        s->is_first || s->skips_versions
+            ? publication_start(
+                  s->core, s->is_first ? PUBLICATION_NEW : PUBLICATION_RESTORE,
+                  s->group, &s->listing, &ops, s, &e)
+            : publication_start_version(s->core, s->group, &s->listing,
+                                        sharing_base(s), &ops, s, &e);
+    if (s->publication == NULL) {
+        sharing_end(s, e.code, e.text);
+    }
+}
+
+/* False when it has ended instead. */
+static bool sign(struct sharecmd *s)
+{
+    struct err e = {0};
+
+    if (publication_sign(s->core, s->group, s->manifest, &s->listing, &e) < 0) {
+        sharing_end(s, e.code, e.text);
+        return false;
+    }
+    snprintf(s->publisher, sizeof s->publisher, "%s",
+             profile_user(s->core->profile));
+    sign_after(s, own_old(s) != NULL ? own_old(s)->serial : 0);
+    return true;
+}
+
+/* The list may have raised the serial. Of the many files of a served directory
+ * none waits for a note. */
+static void send_item(struct sharecmd *s)
+{
+    if (s->rounds > 0 && !sign(s)) {
+        return;
+    }
+    if (s->is_served) {
+        start_sending(s);
+    } else {
+        sharing_note(s, start_sending);
+    }
+}
+
+void sharing_publish(struct sharecmd *s)
+{
+    const struct index_row *old =
+        s->has_old ? index_get(s->core->index, s->replaces) : NULL;
+    bool is_same = s->has_old &&
+                   memcmp(s->manifest->hash, s->replaces, MANIFEST_HASH) == 0;
+
+    if (is_same && s->is_served && s->base != NULL) { /* only touched */
+        sharing_adopt(s);
+    } else if (!sign(s)) {
+        return;
+    } else if (filelist_has_neighbours(s->core->files, s->group)) {
+        session_retry(s->core->session);
+        share_nearby(s);
+    } else if (s->has_old && !s->is_served) {
+        compare(s);
+    } else {
+        s->is_first = sharing_base(s) == NULL || is_same ||
+                      (old != NULL && strcmp(old->by, s->listing.by) != 0);
+        send_item(s);
+    }
+}

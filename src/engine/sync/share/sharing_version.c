@@ -1,0 +1,398 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/share/sharing_version.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/state/core.h"
+#include "engine/group/history/group.h"
+#include "engine/local/disk/disk.h"
+#include "engine/local/index/index.h"
+#include "engine/local/index/profiledb.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/store/item.h"
+#include "engine/local/update/diff.h"
+#include "engine/sync/share/sharing.h"
+#include "engine/sync/transfer/transfer.h"
+#include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/standin.h"
+#include "util/text.h"
+
+/* In the table meta. */
+#define NOTE_PREFIX "sent "
+#define NOTE_KEY NOTE_PREFIX "%s/%s/%s" /* group id, name, hash */
+#define ALIAS_KEY "as %s %s"            /* group, path */
+
+static bool lies_at(const struct index_row *row, const char *path)
+{
+    const char *slash = strrchr(path, '/');
+    size_t length = slash > path ? (size_t)(slash - path) : 1;
+
+    return strcmp(row->file_name, slash + 1) == 0 &&
+           strlen(row->directory) == length &&
+           memcmp(row->directory, path, length) == 0;
+}
+
+static bool is_own(const struct core *c, const struct index_row *row,
+                   const char *group)
+{
+    return strcmp(row->group, group) == 0 &&
+           text_equal(row->by, profile_user_id(c->profile)) &&
+           row->state >= INDEX_COMPLETE && !transfer_is_going(row->transfer);
+}
+
+bool sharing_is_of_group(struct core *c, const struct index_row *row)
+{
+    const struct group *g = group_find(c, row->group);
+
+    return g != NULL && strcmp(row->group_id, group_roster(g)->group) == 0;
+}
+
+struct index_row *sharing_find_own(struct core *c, const char *group,
+                                   const char *name, const char *path)
+{
+    char *listed = standin_name(name);
+    struct index_row *row = NULL, *best = NULL;
+
+    while ((row = index_named(c->index, listed, row)) != NULL) {
+        if (is_own(c, row, group) && !row->is_origin &&
+            sharing_is_of_group(c, row) &&
+            (path == NULL || (lies_at(row, path) && !row->is_partial)) &&
+            (best == NULL || row->serial > best->serial)) {
+            best = row;
+        }
+    }
+    free(listed);
+    return best;
+}
+
+const struct manifest *sharing_base(const struct sharecmd *s)
+{
+    return s->parent != NULL ? s->parent : s->base;
+}
+
+bool sharing_is_unchanged(const struct sharecmd *s)
+{
+    const struct manifest *base = sharing_base(s);
+    bool is_same = base != NULL && manifest_same_content(base, s->manifest);
+
+    for (size_t i = 0; is_same && i < base->file_count; i++) {
+        is_same =
+            base->files[i].is_executable == s->manifest->files[i].is_executable;
+    }
+    return is_same;
+}
+
+static void add_part(char **text, char *part, uint32_t count)
+{
+    if (count > 0) {
+        char *longer = *text != NULL ? mem_printf("%s, %s", *text, part)
+                                     : mem_strdup(part);
+
+        free(*text);
+        *text = longer;
+    }
+    free(part);
+}
+
+char *sharing_describe_changes(const struct sharecmd *s)
+{
+    struct diff *d = diff_new(sharing_base(s), s->manifest);
+    unsigned n[DIFF_KINDS];
+    char *text = NULL;
+
+    for (size_t i = 0; i < DIFF_KINDS; i++) {
+        n[i] = d->files[i] + d->extras[i];
+    }
+    add_part(&text,
+             mem_printf(ngettext("%u new", "%u new", n[DIFF_NEW]), n[DIFF_NEW]),
+             n[DIFF_NEW]);
+    add_part(&text,
+             mem_printf(ngettext("%u changed", "%u changed", n[DIFF_CHANGED]),
+                        n[DIFF_CHANGED]),
+             n[DIFF_CHANGED]);
+    add_part(&text,
+             mem_printf(ngettext("%u renamed", "%u renamed", n[DIFF_MOVED]),
+                        n[DIFF_MOVED]),
+             n[DIFF_MOVED]);
+    add_part(&text,
+             mem_printf(ngettext("%u removed", "%u removed", n[DIFF_REMOVED]),
+                        n[DIFF_REMOVED]),
+             n[DIFF_REMOVED]);
+    diff_free(d);
+    return text != NULL ? text : mem_strdup(_("the same content"));
+}
+
+/* ---- Notes --------------------------------------------------------------- */
+
+static char *note_key(const struct sharecmd *s, const char *hash)
+{
+    return mem_printf(NOTE_KEY, s->listing.group, s->listing.name, hash);
+}
+
+/* A profile that cannot be written refuses the item later. */
+static void flush_work(void *arg)
+{
+    const struct sharecmd *s = arg;
+
+    (void)profiledb_flush(profile_db(s->core->profile), &(struct err){0});
+}
+
+static void flush_done(void *arg)
+{
+    struct sharecmd *s = arg;
+
+    if (sharing_go_on(s)) {
+        s->after_note(s);
+    }
+}
+
+void sharing_put_note(const struct sharecmd *s)
+{
+    char *key = note_key(s, s->listing.hash);
+
+    profiledb_put(profile_db(s->core->profile), PROFILEDB_META, key,
+                  strlen(key), s->path, strlen(s->path));
+    free(key);
+}
+
+void sharing_note(struct sharecmd *s, void (*then)(struct sharecmd *s))
+{
+    sharing_put_note(s);
+    s->after_note = then;
+    s->is_looking = true;
+    disk_submit(s->core->port, &(struct disk_job){.work = flush_work,
+                                                  .done = flush_done,
+                                                  .arg = s,
+                                                  .class = DISK_NORMAL});
+}
+
+bool sharing_is_noted(const struct sharecmd *s, const char *hash)
+{
+    char *key = note_key(s, hash);
+    uint8_t *path = NULL;
+    bool is_noted = profiledb_get(profile_db(s->core->profile), PROFILEDB_META,
+                                  key, strlen(key), &path, NULL) == 0 &&
+                    strcmp((const char *)path, s->path) == 0;
+
+    free(path);
+    free(key);
+    return is_noted;
+}
+
+static void on_note(void *has_any, const struct profiledb_row *row)
+{
+    (void)row;
+    *(bool *)has_any = true;
+}
+
+bool sharing_has_notes(struct core *c, const struct index_row *row)
+{
+    char *key = mem_printf(NOTE_KEY, row->group_id, row->name, "");
+    bool has_any = false;
+
+    (void)profiledb_each(profile_db(c->profile), PROFILEDB_META, key,
+                         strlen(key), on_note, &has_any);
+    free(key);
+    return has_any;
+}
+
+static void forget_note(struct core *c, const struct listing *l)
+{
+    char *key = mem_printf(NOTE_KEY, l->group, l->name, l->hash);
+
+    profiledb_delete(profile_db(c->profile), PROFILEDB_META, key, strlen(key));
+    free(key);
+}
+
+void sharing_forget_note(const struct sharecmd *s)
+{
+    forget_note(s->core, &s->listing);
+}
+
+struct note_walk {
+    const struct core *core;
+    sharing_note_cb cb;
+    void *arg;
+};
+
+static void visit_note(void *arg, const struct profiledb_row *row)
+{
+    const struct note_walk *w = arg;
+    const char *path = (const char *)row->value;
+    char *key = mem_strdup((const char *)row->key), *rest = key;
+    const char *group = strsep(&rest, "/"), *name = strsep(&rest, "/");
+    bool is_left = !row->is_damaged && rest != NULL && *path == '/';
+    struct listing l = {0};
+    const struct sharecmd *s;
+    size_t cursor = 0;
+
+    while (is_left && (s = map_next(w->core->shares, &cursor, NULL, NULL))) {
+        is_left = strcmp(s->path, path) != 0;
+    }
+    if (is_left) {
+        (void)snprintf(l.group, sizeof l.group, "%s",
+                       group + strlen(NOTE_PREFIX));
+        (void)snprintf(l.name, sizeof l.name, "%s", name);
+        (void)snprintf(l.hash, sizeof l.hash, "%s", rest);
+        w->cb(w->arg, &l, path);
+    }
+    free(key);
+}
+
+void sharing_each_note(struct core *c, sharing_note_cb cb, void *arg)
+{
+    (void)profiledb_each(profile_db(c->profile), PROFILEDB_META, NOTE_PREFIX,
+                         strlen(NOTE_PREFIX), visit_note,
+                         &(struct note_walk){c, cb, arg});
+}
+
+/* ---- Names --------------------------------------------------------------- */
+
+char *sharing_find_alias(const struct sharecmd *s, const char *path)
+{
+    char *key = mem_printf(ALIAS_KEY, s->group, path);
+    uint8_t *name = NULL;
+
+    if (profiledb_get(profile_db(s->core->profile), PROFILEDB_META, key,
+                      strlen(key), &name, NULL) == 0 &&
+        (sharing_find_own(s->core, s->group, (char *)name, path) == NULL ||
+         sharing_find_own(s->core, s->group, strrchr(path, '/') + 1, path) !=
+             NULL)) {
+        free(name);
+        name = NULL;
+    }
+    free(key);
+    return (char *)name;
+}
+
+void sharing_save_alias(const struct sharecmd *s)
+{
+    char *key = mem_printf(ALIAS_KEY, s->group, s->path);
+
+    /* An order with a model finishes a command. */
+    if ((s->on_end == NULL) == (s->model == NULL) && s->item_name != NULL) {
+        profiledb_put(profile_db(s->core->profile), PROFILEDB_META, key,
+                      strlen(key), s->item_name, strlen(s->item_name));
+    }
+    free(key);
+}
+
+/* ---- Older versions ------------------------------------------------------ */
+
+static bool is_base(const struct sharecmd *s, const struct index_row *row)
+{
+    return s->has_old && memcmp(row->hash, s->replaces, INDEX_HASH) == 0;
+}
+
+struct index_row *sharing_find_later(const struct sharecmd *s)
+{
+    struct index_row *row =
+        s->is_served || s->model != NULL
+            ? NULL
+            : sharing_find_own(s->core, s->group, sharing_name(s), s->path);
+
+    if (row == NULL || is_base(s, row) || strcmp(row->by, s->listing.by) != 0) {
+        return NULL;
+    }
+    /* After a wait, `s` already has the listing of that row. */
+    return row->serial > s->listing.serial ||
+                   row == index_listed(s->core->index, &s->listing)
+               ? row
+               : NULL;
+}
+
+/* A later version may have been stored first. An item has one original. */
+static bool is_earlier(const struct index_row *row,
+                       const struct index_row *shared, const char *path)
+{
+    return row->serial <= shared->serial &&
+           (lies_at(row, path) ||
+            (row->is_original && shared->is_original &&
+             strcmp(row->group_id, shared->group_id) == 0));
+}
+
+/* An open item leaves the profile later, which must not be after the note. */
+static void forget_row(struct core *c, struct index_row *row,
+                       const struct index_row *shared)
+{
+    if (row->transfer != NULL) {
+        item_forget(profile_db(c->profile), row->hash);
+    }
+    transfer_pass_waiters(row->transfer, shared->transfer);
+    transfer_pool_forget(c, row, 0);
+}
+
+/* `s` has made `shared`; NULL after a restart. */
+static void retire(struct core *c, const struct index_row *shared,
+                   const char *path, const struct sharecmd *s)
+{
+    const char *by = s != NULL ? s->listing.by : shared->by;
+    struct index_row *row = NULL;
+
+    while ((row = index_named(c->index, shared->name, row)) != NULL) {
+        bool is_old = s != NULL && is_base(s, row);
+
+        if (row != shared && !transfer_is_going(row->transfer) &&
+            ((is_old && s->is_served) ||
+             (is_own(c, row, shared->group) && strcmp(row->by, by) == 0 &&
+              (is_old || is_earlier(row, shared, path))))) {
+            forget_row(c, row, shared);
+            row = NULL;
+        }
+    }
+}
+
+void sharing_retire(const struct sharecmd *s)
+{
+    const struct index_row *shared = index_listed(s->core->index, &s->listing);
+
+    if (shared == NULL) {
+        return;
+    }
+    retire(s->core, shared, s->path, s);
+    if (!s->is_served) {
+        char *all = note_key(s, "");
+
+        profiledb_delete_prefix(profile_db(s->core->profile), PROFILEDB_META,
+                                all, strlen(all));
+        free(all);
+    } else if (s->has_old) {
+        sharing_forget_note(s);
+    }
+}
+
+bool sharing_settle_note(struct core *c, const struct listing *l,
+                         const char *path)
+{
+    const struct index_row *row = index_get_hex(c->index, l->hash);
+
+    if (row == NULL || !is_own(c, row, row->group)) {
+        return false;
+    }
+    retire(c, row, path, NULL);
+    forget_note(c, l);
+    return true;
+}
+
+bool sharing_is_replaced(const struct core *c, const uint8_t hash[32])
+{
+    const struct sharecmd *s;
+    size_t cursor = 0;
+
+    while ((s = map_next(c->shares, &cursor, NULL, NULL)) != NULL) {
+        if (s->has_old && s->listing.hash[0] != '\0' &&
+            memcmp(s->replaces, hash, sizeof s->replaces) == 0) {
+            return true;
+        }
+    }
+    return false;
+}

@@ -1,0 +1,278 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/transfer/glimpse.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "crypto/random.h"
+#include "engine/core/state/core.h"
+#include "engine/group/history/group.h"
+#include "engine/group/history/route.h"
+#include "engine/local/disk/disk.h"
+#include "engine/local/store/content.h"
+#include "engine/local/store/item.h"
+#include "engine/local/store/removal.h"
+#include "engine/local/store/storage.h"
+#include "engine/local/store/storage.h"
+#include "engine/peers/member/endpoint.h"
+#include "engine/peers/member/membership.h"
+#include "engine/peers/swarm/swarm.h"
+#include "engine/sync/transfer/announce.h"
+#include "net/loop.h"
+#include "util/bitfield.h"
+#include "util/err.h"
+#include "util/hex.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+#define SCRATCH "%s/look"
+
+struct glimpse {
+    struct core *core;
+    char *group, *directory;
+    struct manifest *m;
+    uint32_t first, count;
+    uint8_t
+        peer_id[CORE_PEER_ID]; /* its own, or it is a twin of the download */
+    struct content *content;
+    struct endpoint holders[GLIMPSE_HOLDERS];
+    size_t holder_count;
+    struct err err;
+    struct swarm *swarm;
+    struct timer *timer;
+    uint64_t bytes;  /* that had come at the last look */
+    bool is_waiting; /* for a worker or the tracker */
+    bool is_decided, is_ended;
+    glimpse_cb cb;
+    void *arg;
+};
+
+/* ---- The end ------------------------------------------------------------ */
+
+static void glimpse_free(void *arg)
+{
+    struct glimpse *g = arg;
+
+    content_unref(g->content);
+    manifest_free(g->m);
+    free(g->directory);
+    free(g->group);
+    free(g);
+}
+
+static void delete_work(void *arg)
+{
+    removal_delete_scratch(((struct glimpse *)arg)->directory);
+}
+
+static void delete_scratch(void *arg)
+{
+    struct glimpse *g = arg;
+    struct core *c = g->core;
+
+    swarm_free(g->swarm);
+    timer_free(g->timer);
+    disk_submit(c->port, &(struct disk_job){.work = delete_work,
+                                            .done = glimpse_free,
+                                            .drop = glimpse_free,
+                                            .arg = g,
+                                            .class = DISK_NORMAL});
+    core_ask_ended(c);
+}
+
+void glimpse_end(struct glimpse *g)
+{
+    if (g == NULL) {
+        return;
+    }
+    g->is_decided = true;
+    g->is_ended = true;
+    timer_stop(g->timer);
+    if (g->swarm != NULL) {
+        swarm_stop(g->swarm);
+    } else if (!g->is_waiting) {
+        delete_scratch(g);
+    }
+}
+
+void glimpse_clean_up(const char *state_dir)
+{
+    char *path = mem_printf(SCRATCH, state_dir);
+
+    removal_delete_scratch(path);
+    free(path);
+}
+
+/* ---- Loading ------------------------------------------------------------ */
+
+/* It is told in the next turn: a swarm cannot be stopped inside its own call.
+ */
+static void decide(void *arg, int code, const char *why)
+{
+    struct glimpse *g = arg;
+
+    if (!g->is_decided) {
+        g->is_decided = true;
+        g->err.code = code;
+        snprintf(g->err.text, sizeof g->err.text, "%s",
+                 why != NULL ? why : err_text(code));
+        timer_start(g->timer, 0);
+    }
+}
+
+static void on_complete(void *arg)
+{
+    decide(arg, 0, "");
+}
+
+static void on_timer(void *arg)
+{
+    struct glimpse *g = arg;
+    struct swarm_stats stats;
+
+    if (g->is_decided) {
+        g->cb(g->arg, g->err.code, g->err.text, g->content);
+        return;
+    }
+    swarm_get_stats(g->swarm, &stats);
+    if (stats.total_down == g->bytes) {
+        decide(g, P2P_ETIMEDOUT,
+               _("no holder is sending it now; try again later"));
+    } else {
+        g->bytes = stats.total_down;
+        timer_start(g->timer, GLIMPSE_SILENT_MS);
+    }
+}
+
+static void load(struct glimpse *g, struct membership *m, json_t *peers)
+{
+    static const struct swarm_ops ops = {.on_complete = on_complete,
+                                         .on_parked = decide,
+                                         .on_stopped = delete_scratch};
+    struct core *c = g->core;
+    struct endpoint p;
+
+    g->swarm = swarm_new(&(struct swarm_setup){
+        .loop = c->loop,
+        .port = c->port,
+        .throttle = c->throttle,
+        .content = g->content,
+        .membership = m,
+        .load = true,
+        .sequential = true,
+        .dialer = c->dialer,
+        .peer_id = g->peer_id,
+        .ops = &ops,
+        .arg = g,
+    });
+    for (size_t i = 0; i < g->holder_count; i++) {
+        swarm_add_peer(g->swarm, &g->holders[i]);
+    }
+    for (size_t i = 0; i < json_array_size(peers); i++) {
+        if (announce_read_peer(c->announce, json_array_get(peers, i), &p)) {
+            swarm_add_peer(g->swarm, &p);
+        }
+    }
+    timer_start(g->timer, GLIMPSE_SILENT_MS);
+}
+
+void glimpse_set_holders(struct glimpse *g, const struct endpoint *holders,
+                         size_t count)
+{
+    memcpy(g->holders, holders, count * sizeof *holders);
+    g->holder_count = count;
+}
+
+void glimpse_set_membership(struct glimpse *g, struct membership *m)
+{
+    if (g->swarm != NULL && strcmp(g->group, membership_group(m)) == 0) {
+        swarm_set_membership(g->swarm, m);
+    }
+}
+
+static void on_located(void *arg, int code, const char *text, json_t *result)
+{
+    struct glimpse *g = arg;
+    struct group *group = group_find(g->core, g->group);
+    json_t *peers = json_object_get(result, "peers");
+
+    g->is_waiting = false;
+    if (g->is_ended) {
+        delete_scratch(g);
+    } else if (code != 0) {
+        decide(g, code, text);
+    } else if (group == NULL || group_membership(group) == NULL) {
+        decide(g, P2P_EACCES, _("you are not in its group"));
+    } else if (json_array_size(peers) + g->holder_count == 0) {
+        decide(g, P2P_EAGAIN, _("nobody online has it; try again later"));
+    } else {
+        load(g, group_membership(group), peers);
+    }
+}
+
+/* ---- The beginning ------------------------------------------------------ */
+
+static void make_work(void *arg)
+{
+    struct glimpse *g = arg;
+    struct content_setup setup = {.state_dir = g->directory, .group = g->group};
+    char *place = item_file(g->directory, g->m->hash, "data");
+
+    if (storage_create_scratch(g->m, place, g->first, g->count, &setup.storage,
+                               &g->err) == 0) {
+        setup.manifest = manifest_ref(g->m);
+        setup.verified = bitfield_new(g->m->piece_count);
+        g->content = content_new(&setup);
+    }
+    free(place);
+}
+
+static void make_done(void *arg)
+{
+    struct glimpse *g = arg;
+    char hash[2 * MANIFEST_HASH + 1];
+    struct err e = g->err;
+
+    if (g->content == NULL || g->is_ended || g->holder_count > 0) {
+        on_located(g, e.code, e.text, NULL);
+        return;
+    }
+    hex_encode(g->m->hash, MANIFEST_HASH, hash);
+    route_call(
+        g->core, g->group, "swarm.locate",
+        json_pack("{s:s,s:I}", "hash", hash, "piece", (json_int_t)g->first),
+        on_located, g);
+}
+
+struct glimpse *glimpse_start(struct core *c, const char *group,
+                              const struct manifest *m, uint32_t first,
+                              uint32_t count, glimpse_cb cb, void *arg)
+{
+    struct glimpse *g = mem_alloc(sizeof *g);
+    char id[ENDPOINT_ID];
+
+    *g = (struct glimpse){.core = c,
+                          .group = mem_strdup(group),
+                          .m = manifest_ref(m),
+                          .first = first,
+                          .count = count,
+                          .timer = timer_new(c->loop, on_timer, g),
+                          .is_waiting = true,
+                          .cb = cb,
+                          .arg = arg};
+    memcpy(g->peer_id, c->peer_id, CORE_PEER_ID);
+    random_fill(g->peer_id + CORE_PEER_ID / 2, CORE_PEER_ID / 2);
+    endpoint_id(g->peer_id, id);
+    g->directory = mem_printf(SCRATCH "/%s", c->state_dir, id);
+    c->asks++;
+    disk_submit(c->port, &(struct disk_job){.work = make_work,
+                                            .done = make_done,
+                                            .drop = glimpse_free,
+                                            .arg = g,
+                                            .class = DISK_NORMAL});
+    return g;
+}

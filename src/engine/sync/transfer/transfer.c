@@ -1,0 +1,731 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/transfer/transfer.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/diary/receipt.h"
+#include "engine/core/state/core.h"
+#include "engine/group/history/gossip.h"
+#include "engine/group/history/group.h"
+#include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/store/content.h"
+#include "engine/local/store/filejob.h"
+#include "engine/local/store/item.h"
+#include "engine/local/store/item_base.h"
+#include "engine/local/store/itemrow.h"
+#include "engine/local/store/storage.h"
+#include "engine/local/update/storage_update.h"
+#include "engine/peers/member/membership.h"
+#include "engine/peers/server/server.h"
+#include "engine/peers/swarm/swarm.h"
+#include "engine/sync/transfer/announce.h"
+#include "engine/sync/transfer/transfer_check.h"
+#include "engine/sync/transfer/transfer_choice.h"
+#include "engine/sync/transfer/transfer_internal.h"
+#include "engine/sync/transfer/transfer_missing.h"
+#include "engine/sync/transfer/transfer_queue.h"
+#include "engine/sync/transfer/transfer_receipt.h"
+#include "engine/sync/transfer/transfer_stage.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "engine/sync/transfer/transfer_wait.h"
+#include "net/conn.h"
+#include "net/loop.h"
+#include "util/bitfield.h"
+#include "util/err.h"
+#include "util/hex.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+static void on_opened(void *arg, const struct filejob_opened *result);
+static void on_complete(void *arg);
+
+void transfer_announce(struct transfer *t, const char *event)
+{
+    t->told_ms = loop_now_ms(t->core->loop);
+    announce_item(t->core->announce, t->hash, event);
+}
+
+static struct membership *membership_of(struct transfer *t)
+{
+    struct group *g = group_find(t->core, t->record->group);
+
+    return g != NULL ? group_membership(g) : NULL;
+}
+
+static void on_swarm_stopped(void *arg)
+{
+    struct transfer *t = arg;
+
+    transfer_swarm_ended(t);
+    if (!t->record->complete && !t->core->is_stopping && !transfer_is_lost(t) &&
+        storage_is_complete(content_storage(t->content)) &&
+        storage_update_is_done(content_storage(t->content))) {
+        on_complete(t); /* its renames could not be stopped any more */
+    }
+    transfer_receipt_save(t);
+    if (transfer_is_in(t, STAGE_LOST)) {
+        transfer_close_files(t);
+        if (t->comes_back) {
+            transfer_come_back(t);
+        }
+    } else if (transfer_is_in(t, STAGE_QUEUED) &&
+               (!t->record->complete || t->more != NULL)) {
+        transfer_run(t); /* that waited for it */
+    }
+    t->core->on_ended(t->core);
+    transfer_try_remove(t);
+}
+
+/* ---- Loading ----------------------------------------------------------- */
+
+static void on_job_ended(struct transfer *t)
+{
+    if (t->more != NULL) { /* it waited for this job */
+        transfer_run(t);
+    }
+    transfer_try_remove(t);
+}
+
+static void on_piece(void *arg, uint32_t piece)
+{
+    struct transfer *t = arg;
+
+    (void)piece;
+    core_stir(t->core);
+    transfer_queue_note(t);
+    transfer_missing_watch(t, on_job_ended);
+    if (loop_now_ms(t->core->loop) - t->told_ms >= ANNOUNCE_HAVE_MS) {
+        transfer_announce(t, NULL);
+    }
+}
+
+/* Stamps of a complete item. */
+static void on_stamped(void *arg, int code, const char *why,
+                       struct storage_stamp *stamps)
+{
+    struct transfer *t = arg;
+
+    t->jobs--;
+    if (t->is_finishing && code == 0 &&
+        (t->content == NULL ||
+         storage_update_has_base(content_storage(t->content)))) {
+        item_base_drop(profile_db(t->core->profile), t->record);
+    }
+    t->is_finishing = false;
+    if (code == 0) {
+        free(t->record->stamps);
+        t->record->stamps = stamps;
+        transfer_update_row(t);
+    } else {
+        core_warn(t->core, 0, "not_stored", t->record->group, "%s: %s",
+                  t->record->name, why);
+    }
+    if (transfer_is_going(t)) {
+        transfer_try_remove(t);
+        return;
+    }
+    transfer_run(t);
+    /* It is all there, whether or not it can be served just now. */
+    transfer_answer_waiters(t, 0, NULL);
+    t->is_update = false;
+    transfer_do_postponed(t);
+    transfer_end_further(t);
+}
+
+static void take_stamps(struct transfer *t, enum filejob_stamps which)
+{
+    t->jobs++;
+    filejob_stamp(t->core->port, t->content, t->record, which, on_stamped, t);
+}
+
+static void on_complete(void *arg)
+{
+    struct transfer *t = arg;
+    const struct group *g = group_find(t->core, t->record->group);
+
+    if (!transfer_choice_applied(t)) {
+        transfer_run(t);
+        return;
+    }
+    t->record->complete = t->is_finishing = true;
+    mem_set_string(&t->record->staging, NULL);
+    transfer_receipt_finish(t);
+    transfer_choice_finish(t);
+    bitfield_free(t->record->good);
+    t->record->good =
+        t->is_damaged ? choice_copy(content_verified(t->content)) : NULL;
+    take_stamps(t, FILEJOB_STAMPS_HASHED);
+    if (g != NULL &&
+        listing_state(&t->record->listing, group_roster(g)) != LISTING_COUNTS) {
+        t->core->on_unsigned(t->core, t->record->group);
+    }
+}
+
+/* Nothing ticks while nothing moves, but the reason for that may be new. */
+static void on_empty(void *arg)
+{
+    struct transfer *t = arg;
+
+    core_stir(t->core);
+}
+
+/* Only an opening finds out which files have left the staging. */
+static bool close_if_files_gone(struct transfer *t)
+{
+    if (t->failure == P2P_ENOENT && !t->record->complete &&
+        ++t->renewals % RENEWALS_MAX != 0) {
+        (void)transfer_close(t);
+    }
+    return transfer_is_lost(t);
+}
+
+static void on_place(void *arg, enum place_state state, const char *why)
+{
+    struct transfer *t = arg;
+    bool is_emptied = transfer_check_is_due(t) && t->failure == P2P_ENOENT;
+
+    t->jobs--;
+    if (!transfer_is_in(t, STAGE_FAILED) ||
+        ((state != PLACE_HERE || is_emptied) &&
+         transfer_go_away(t, state, state != PLACE_HERE ? why : t->reason))) {
+        on_job_ended(t);
+    } else if (transfer_check_is_due(t)) {
+        transfer_check_watch(t, transfer_on_looked);
+        transfer_do_postponed(t);
+    } else if (close_if_files_gone(t)) {
+        transfer_come_back(t);
+    } else {
+        core_notice(t->core, NOTICE_ERROR, t->record->group, t->record->name,
+                    "%s: %s", t->record->name, t->reason);
+        transfer_answer_waiters(t, t->failure, t->reason);
+    }
+}
+
+/* An error of the disk may only mean that it was unplugged. */
+static void look_at_place(struct transfer *t)
+{
+    t->jobs++;
+    filejob_look(t->core->port, t->content, t->record, on_place, t);
+}
+
+static void on_parked(void *arg, int code, const char *why)
+{
+    struct transfer *t = arg;
+    char *text;
+
+    if (code == 0 && t->record->wish != ITEM_RUN) {
+        transfer_move(t, STAGE_PAUSED, NULL);
+        return;
+    }
+    if (code == 0) {
+        transfer_move(t, STAGE_LOADING, NULL);
+        transfer_missing_watch(t, on_job_ended);
+        core_notice(t->core, NOTICE_INFO, t->record->group, t->record->name,
+                    _("%s is resumed"), t->record->name);
+        return;
+    }
+    t->is_explained = true;
+    text = transfer_parked_text(code, why);
+    transfer_move(t, err_is_no_room(code) ? STAGE_WAITING : STAGE_FAILED, text);
+    if (err_is_no_room(code)) {
+        core_notice(t->core, NOTICE_ERROR, t->record->group, t->record->name,
+                    "%s: %s", t->record->name, text);
+    } else {
+        t->failure = code;
+        look_at_place(t);
+    }
+    free(text);
+}
+
+static void on_touched(void *arg, const char *why)
+{
+    struct transfer *t = arg;
+
+    core_notice(t->core, NOTICE_WARNING, t->record->group, t->record->name,
+                "%s: %s", t->record->name, why);
+}
+
+static void on_banned(void *arg, const char *user, const char *address,
+                      uint32_t piece)
+{
+    struct transfer *t = arg;
+
+    core_notice(t->core, NOTICE_WARNING, t->record->group, t->record->name,
+                _("%s (%s) sent bad data for piece %u of %s and is banned; the "
+                  "piece is requested elsewhere"),
+                user, address, (unsigned)piece, t->record->name);
+}
+
+static void on_swarm_hungry(void *arg)
+{
+    struct transfer *t = arg;
+
+    announce_hungry(t->core->announce, t->hash);
+}
+
+/* The swarm of a download that ended serves on for those it had. */
+static void on_unreadable(void *arg, int code, const char *why)
+{
+    struct transfer *t = arg;
+
+    (void)code;
+    transfer_changed(t, why);
+}
+
+static void on_stranger(void *arg)
+{
+    struct transfer *t = arg;
+
+    gossip_doubt(t->core->gossip, t->record->group);
+}
+
+static void answer_history(struct core *c, const struct gossip_way *way,
+                           const struct peermsg_history *h)
+{
+    struct transfer *t = transfer_live(c, way->item);
+
+    if (t != NULL && t->swarm != NULL) {
+        swarm_answer_history(t->swarm, way->ticket, h);
+    }
+}
+
+static void on_history(void *arg, uint64_t ticket, const char *user,
+                       const struct peermsg_history *h)
+{
+    struct transfer *t = arg;
+    struct gossip_way way = {.ticket = ticket, .send = answer_history};
+
+    memcpy(way.item, t->hash, sizeof way.item);
+    gossip_hear(t->core->gossip, t->record->group, user, &way, h);
+}
+
+static const struct swarm_ops transfer_swarm_ops = {
+    .on_stranger = on_stranger,
+    .on_history = on_history,
+    .on_unreadable = on_unreadable,
+    .on_tally = transfer_receipt_tally,
+    .on_given = transfer_receipt_given,
+    .on_piece = on_piece,
+    .on_readable = transfer_tell_progress,
+    .on_complete = on_complete,
+    .on_parked = on_parked,
+    .on_empty = on_empty,
+    .on_touched = on_touched,
+    .on_banned = on_banned,
+    .on_hungry = on_swarm_hungry,
+    .on_stopped = on_swarm_stopped,
+};
+
+static void load(struct transfer *t)
+{
+    struct swarm_setup setup = {
+        .loop = t->core->loop,
+        .port = t->core->port,
+        .throttle = t->core->throttle,
+        .content = t->content,
+        .membership = membership_of(t),
+        .load = true,
+        .sequential = t->record->is_sequential,
+        .reserve = t->core->reserve,
+        .listen_port = server_port(t->core->server),
+        .dialer = t->core->dialer,
+        .peer_id = t->core->peer_id,
+        .ops = &transfer_swarm_ops,
+        .arg = t,
+    };
+
+    if (t->ending != NULL) { /* one item has one swarm at a time */
+        transfer_move(t, STAGE_QUEUED, NULL);
+        return;
+    }
+    if (t->swarm == NULL) {
+        t->swarm = swarm_new(&setup);
+    }
+    if (t->record->wish != ITEM_RUN) {
+        swarm_set_paused(t->swarm, true);
+        transfer_move(t, STAGE_PAUSED, NULL);
+        return;
+    }
+    server_expect(t->core->server, t->hash, setup.membership);
+    transfer_move(t, STAGE_LOADING, NULL);
+    transfer_queue_enter(t);
+    transfer_missing_watch(t, on_job_ended);
+    transfer_announce(t, "started");
+}
+
+/* ---- Serving ----------------------------------------------------------- */
+
+void transfer_on_looked(struct transfer *t, bool needs_check)
+{
+    if (needs_check) {
+        transfer_check(t, 0, transfer_on_checked);
+    } else {
+        on_job_ended(t);
+    }
+}
+
+static void serve(struct transfer *t)
+{
+    bool is_known = t->row->is_offered && t->told_ms == 0 && !t->is_damaged;
+    char text[ERR_TEXT_MAX];
+
+    if (t->record->wish != ITEM_RUN) {
+        transfer_move(t, STAGE_STOPPED, NULL);
+        return;
+    }
+    server_serve(t->core->server, t->content, membership_of(t));
+    index_set_offered(t->core->index, t->row, true);
+    if (t->is_damaged) {
+        transfer_describe_damage(t, text, sizeof text);
+    }
+    transfer_move(t, STAGE_SHARING, t->is_damaged ? text : NULL);
+    transfer_check_watch(t, transfer_on_looked);
+    if (!is_known) { /* else it was announced from its row */
+        transfer_announce(t, t->is_damaged || transfer_is_partial(t)
+                                 ? "started"
+                                 : "completed");
+    }
+}
+
+/* ---- Starting ---------------------------------------------------------- */
+
+static void on_group_ready(void *arg, int code, const char *text,
+                           struct group *g)
+{
+    struct transfer *t = arg;
+
+    (void)g;
+    t->jobs--;
+    t->waits_for_group = false;
+    if (t->core->is_stopping || transfer_is_checking(t) ||
+        transfer_is_in(t, STAGE_FAILED)) {
+        return; /* after a check it runs again */
+    }
+    if (code == 0 && transfer_is_of_other_group(t)) {
+        code = P2P_EACCES;
+        text = _("it belongs to an earlier group of this name; 'forget' it");
+    }
+    if (code != 0) {
+        if (!transfer_is_in(t, STAGE_SHARING)) {
+            transfer_move(t, STAGE_WAITING, text);
+        }
+        /* It goes on by itself once it can, but nobody should wait for what
+         * may never come. A download that is complete is what was asked for. */
+        if (t->record->complete && t->origin != FILEJOB_SHARE) {
+            transfer_answer_waiters(t, 0, NULL);
+        } else {
+            transfer_answer_waiters(t, code, text);
+        }
+        return;
+    }
+    if (t->record->complete) {
+        serve(t);
+        transfer_answer_waiters(t, 0, NULL);
+    } else {
+        load(t);
+    }
+}
+
+void transfer_run(struct transfer *t)
+{
+    if (t->content == NULL || transfer_is_going(t) || t->core->is_stopping ||
+        transfer_is_checking(t) || transfer_is_in(t, STAGE_FAILED) ||
+        transfer_is_lost(t)) {
+        return;
+    }
+    if (transfer_check_is_due(t)) { /* it failed last time */
+        transfer_check(t, 0, transfer_on_checked);
+        return;
+    }
+    if (t->more != NULL) {
+        transfer_forget_group_wait(t);
+        transfer_choice_reopen(t, on_opened);
+        return;
+    }
+    if (t->ending != NULL && !t->record->complete) {
+        transfer_move(t, STAGE_QUEUED, NULL); /* on_swarm_stopped() goes on */
+        return;
+    }
+    if (t->record->complete && t->record->wish != ITEM_RUN) {
+        transfer_move(t, STAGE_STOPPED, NULL);
+        return;
+    }
+    if (t->waits_for_group) {
+        return;
+    }
+    t->jobs++;
+    t->waits_for_group = true;
+    group_need(t->core, t->record->group, on_group_ready, t);
+}
+
+/* Its files were hashed, or could not be; or something else ends it all. */
+void transfer_on_checked(struct transfer *t)
+{
+    if (transfer_is_going(t)) {
+        transfer_try_remove(t);
+    } else if (transfer_is_in(t, STAGE_FAILED)) {
+        look_at_place(t);
+    } else if (t->unreadable != NULL) {
+        transfer_refuse_damaged(t, 0);
+        transfer_run(t);
+        transfer_do_postponed(t);
+    } else if (!t->core->is_stopping) {
+        if (t->is_damaged) {
+            transfer_refuse_damaged(t, 0);
+        }
+        take_stamps(t, FILEJOB_STAMPS_HASHED);
+    }
+}
+
+void transfer_changed(struct transfer *t, const char *why)
+{
+    if (t->content == NULL || transfer_is_lost(t) || !t->record->complete ||
+        transfer_is_checking(t) || transfer_is_going(t)) {
+        return;
+    }
+    if (!t->is_origin) {
+        core_notice(t->core, NOTICE_WARNING, t->record->group, t->record->name,
+                    _("%s: %s; checking which pieces still match"),
+                    t->record->name, why);
+    }
+    transfer_check(t, 0, transfer_on_checked);
+}
+
+/* ---- Away --------------------------------------------------------------- */
+
+static void mark_away(struct transfer *t, enum place_state state, int code,
+                      const char *why)
+{
+    t->failure = code;
+    t->is_emptied = state == PLACE_HERE && code == P2P_ENOENT &&
+                    t->record->complete && t->record->manifest->is_directory;
+    t->row->is_away = true;
+    t->row->is_unmounted = state == PLACE_UNMOUNTED;
+    transfer_move(t, STAGE_LOST, why);
+    if (state != PLACE_UNMOUNTED) {
+        transfer_answer_waiters(t, code, t->reason);
+    }
+    transfer_do_postponed(t);
+}
+
+struct item_record *transfer_close(struct transfer *t)
+{
+    if (transfer_is_going(t) || t->jobs > (unsigned)t->waits_for_group) {
+        return NULL;
+    }
+    transfer_forget_group_wait(t);
+    transfer_check_end(t, _("its files are no longer there"));
+    transfer_withdraw(t);
+    transfer_end_swarm(t);
+    transfer_move(t, STAGE_LOST, t->reason);
+    if (t->ending == NULL) {
+        transfer_close_files(t);
+    }
+    return t->record;
+}
+
+bool transfer_go_away(struct transfer *t, enum place_state state,
+                      const char *why)
+{
+    char *text = mem_strdup(why); /* it may be t->reason, which closing frees */
+    const bool is_closed = transfer_close(t) != NULL;
+
+    if (is_closed) {
+        t->comes_back = false;
+        mark_away(t, state, P2P_ENOENT, text);
+    }
+    free(text);
+    return is_closed || transfer_is_going(t);
+}
+
+static void open_files(struct transfer *t, enum filejob_origin origin,
+                       const char *leaves_path)
+{
+    if (!t->record->complete) {
+        transfer_choice_open(t, on_opened);
+        return;
+    }
+    t->jobs++;
+    filejob_open(t->core->port, profile_db(t->core->profile), t->record, origin,
+                 leaves_path, on_opened, t);
+}
+
+void transfer_come_back(struct transfer *t)
+{
+    if (!transfer_is_lost(t) || t->core->is_stopping) {
+        return;
+    }
+    t->comes_back = t->ending != NULL;
+    if (t->comes_back) {
+        return;
+    }
+    t->is_waking = t->row->is_away; /* its row is shown meanwhile */
+    t->core->pool->waking += t->is_waking;
+    if (t->more != NULL) {
+        transfer_choice_reopen(t, on_opened);
+        return;
+    }
+    transfer_move(t, STAGE_OPENING, NULL);
+    open_files(t, FILEJOB_DISK, NULL);
+}
+
+/* ---- Opening ------------------------------------------------------------ */
+
+/* Opening failed: a new item is not here, a remembered one is away. One
+ * that cannot have more files goes on with those that it had. */
+static void fail(struct transfer *t, const struct filejob_opened *result)
+{
+    int code = result->err.code;
+    const char *why = result->err.text;
+
+    if (t->origin != FILEJOB_DISK) {
+        transfer_answer_waiters(t, code, why);
+        if (transfer_is_going(t)) { /* what could not be made is gone */
+            core_reply(t->core, t->remove_request, 0, NULL);
+        }
+        transfer_refuse_postponed(t, code, why);
+        transfer_forget(t);
+        return;
+    }
+    if (transfer_is_going(t)) {
+        transfer_try_remove(t);
+        return;
+    }
+    if (t->is_reopening) {
+        t->is_reopening = false;
+        core_notice(t->core, NOTICE_ERROR, t->record->group, t->record->name,
+                    "%s: %s", t->record->name, why);
+        transfer_answer_waiters(t, code, why);
+        open_files(t, FILEJOB_DISK, NULL);
+        return;
+    }
+    mark_away(t, result->place, code, why);
+    transfer_end_further(t);
+}
+
+static void take_files(struct transfer *t, const struct filejob_opened *result)
+{
+    struct content_setup setup = {
+        .storage = result->storage,
+        .state_dir = t->core->state_dir,
+        .db = profile_db(t->core->profile),
+        .is_resumed = t->origin == FILEJOB_DISK,
+    };
+
+    t->jobs--;
+    if (result->err.code != 0) {
+        fail(t, result);
+        return;
+    }
+    if (result->record != NULL) {
+        const struct item_record before = *t->record;
+
+        *t->record = *result->record;
+        *result->record = before;
+    }
+    t->is_reopening = false;
+    t->row->is_away = t->row->is_away_told = false;
+    t->row->was_here = true;
+    if (t->origin == FILEJOB_DISK && t->record->complete) {
+        t->record->wish = t->row->run == INDEX_RUN ? ITEM_RUN : ITEM_STOPPED;
+    }
+    t->record->is_withdrawn |= t->row->wish != INDEX_THIS_VERSION;
+    if (t->origin == FILEJOB_SHARE && t->record->good != NULL) {
+        bitfield_copy(result->verified, t->record->good);
+    }
+    setup.manifest = t->record->manifest;
+    setup.group = t->record->group;
+    setup.verified = result->verified;
+    t->content = content_new(&setup);
+    content_set_origin(t->content, t->is_origin);
+    transfer_choice_opened(t, result);
+    if (transfer_is_going(t)) {
+        transfer_try_remove(t);
+        return;
+    }
+    if (!STAILQ_EMPTY(&t->waiters) && t->record->wish != ITEM_RUN) {
+        t->record->wish = ITEM_RUN; /* somebody wants it now */
+        transfer_remember(t);
+    }
+    if (t->record->complete && !result->has_changed &&
+        (transfer_sum(t).pieces_here <
+             transfer_sum(t).pieces || /* known from last time */
+         transfer_missing_count_grown(t) > 0)) {
+        t->is_damaged = true;
+        if (t->origin != FILEJOB_SHARE) { /* its answer names the decay */
+            transfer_refuse_damaged(t, 0);
+        }
+    }
+    if (result->has_changed && t->record->manifest->piece_count > 0) {
+        transfer_check_opened(t, transfer_on_checked);
+    } else {
+        transfer_move(t, STAGE_QUEUED, NULL);
+        transfer_run(t);
+    }
+    transfer_do_postponed(t);
+    transfer_end_further(t);
+}
+
+static void on_opened(void *arg, const struct filejob_opened *result)
+{
+    struct transfer *t = arg;
+    struct opening_waiter *waiters = t->on_open;
+
+    t->core->pool->waking -= t->is_waking;
+    t->is_waking = false;
+    t->on_open = NULL;
+    take_files(t, result); /* which may be its end */
+    transfer_tell_opened(waiters);
+}
+
+static void enter_index(struct transfer *t)
+{
+    struct index *x = t->core->index;
+    struct index_row row;
+
+    t->row = index_get(x, t->hash);
+    t->is_waking = t->origin == FILEJOB_DISK && t->row != NULL &&
+                   t->row->state != INDEX_ORDERED;
+    t->core->pool->waking += t->is_waking;
+    if (!t->is_waking) {
+        itemrow_of(t->record, &row);
+        t->row = index_put(x, &row);
+    }
+    t->is_origin = t->row->is_origin;
+    t->given_before = t->row->given;
+    t->used_ms = loop_now_ms(t->core->loop);
+    index_set_transfer(x, t->row, t);
+}
+
+void transfer_adopt(struct core *c, struct item_record *r,
+                    enum filejob_origin origin, const char *leaves_path,
+                    uint64_t request)
+{
+    struct transfer *t = mem_calloc(1, sizeof *t);
+    struct transfer_ask ask = {0};
+
+    t->core = c;
+    t->record = r;
+    t->origin = origin;
+    r->is_original = r->is_original || origin == FILEJOB_SHARE;
+    memcpy(t->hash, r->manifest->hash, MANIFEST_HASH);
+    hex_encode(t->hash, MANIFEST_HASH, t->hex);
+    STAILQ_INIT(&t->waiters);
+    STAILQ_INIT(&t->postponed);
+    transfer_stage_init(t);
+    transfer_receipt_open(t);
+    enter_index(t);
+    if (origin == FILEJOB_DOWNLOAD && r->mode == ITEM_FETCH) {
+        ask.files = bitfield_new((uint32_t)r->manifest->file_count);
+        bitfield_set_all(ask.files);
+    }
+    transfer_answer_later(t, request, &ask);
+    bitfield_free(ask.files);
+    open_files(t, origin, leaves_path);
+}

@@ -1,0 +1,144 @@
+/* SPDX-License-Identifier: MIT */
+/* transfer: one item on this computer from the engine's point of view: loading
+ * (a swarm on this thread), served (by the server), paused, stopped, checked.
+ *
+ *   OPENING --files are open--> QUEUED --its group is known------> LOADING
+ *           --they changed--> HASHING     --it is complete--> SHARING
+ *   LOADING --complete--> SHARING;  LOADING <--> PAUSED, SHARING <--> STOPPED
+ *   SHARING --files changed--> LOOKING --> HASHING --what fits--> QUEUED
+ *   any --its place is missing--> LOST (away) --it is back--> OPENING
+ *   any --transfer_remove--> REMOVING --nothing uses it--> FORGETTING --> gone
+ *
+ * The table of all moves is in transfer_stage.c.
+ */
+#ifndef P2P_ENGINE_TRANSFER_H
+#define P2P_ENGINE_TRANSFER_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "engine/local/store/filejob.h"
+#include "msgq/rows.h"
+
+struct core;
+struct endpoint;
+struct err;
+struct transfer;
+struct transfer_ask;
+struct item_record;
+struct listing;
+struct membership;
+struct conn;
+struct server_item_stats;
+struct event_pieces;
+
+/* Take over `r` (with its manifest) and start. `leaves_path` (FILEJOB_SHARE
+ * only, may be NULL) is a file that becomes the item's leaves. `request` (0:
+ * none) is answered when the item is shared, or complete, or failed. */
+void transfer_adopt(struct core *c, struct item_record *r,
+                    enum filejob_origin origin, const char *leaves_path,
+                    uint64_t request);
+
+/* transfer_of() the row with this hash, or of transfer_row_named(). */
+struct transfer *transfer_find_hash(struct core *c, const uint8_t hash[32]);
+struct transfer *transfer_find_listed(struct core *c, const struct listing *l);
+struct transfer *transfer_find(struct core *c, const char *group,
+                               const char *name);
+
+/* The same for transfer_row_choose(). */
+int transfer_find_named(struct core *c, const char *group, const char *name,
+                        struct transfer **out, struct err *e);
+
+/* Mark it as served from a directory: others take it from here last. What
+ * changes on the disk is then the directory's business, not the user's. */
+void transfer_set_origin(struct transfer *t, bool is_origin);
+
+/* Keep a signature that counts, or that the item is out of its group. While an
+ * idle item is opened, that is done afterwards. */
+void transfer_set_listing(struct transfer *t, const struct listing *l,
+                          const char *publisher);
+void transfer_set_withdrawn(struct transfer *t);
+
+/* Its place is missing: offer nothing, and close its files. Who waits for it
+ * goes on waiting only for a disk. False, and nothing happens, while a worker
+ * has it. */
+bool transfer_go_away(struct transfer *t, enum place_state state,
+                      const char *why);
+
+/* The same without a word, so that its record may be changed; NULL when busy.
+ */
+struct item_record *transfer_close(struct transfer *t);
+
+/* Open its files again after one of these. */
+void transfer_come_back(struct transfer *t);
+
+/* A look has found files that are not as they were hashed. */
+void transfer_recheck(struct transfer *t);
+
+/* Files of a complete folder are missing: transfer_wait_for() brings them. */
+void transfer_set_lacking(struct transfer *t, bool lacks_files);
+
+/* What the item's owner can ask. Each answers `request`; while the files are
+ * being opened it is done as soon as they are. */
+void transfer_wait(struct transfer *t, uint64_t request); /* when complete */
+/* The same for what is asked, which is copied; its files are wanted from now
+ * on. */
+void transfer_wait_for(struct transfer *t, const struct transfer_ask *ask,
+                       uint64_t request);
+void transfer_pause(struct transfer *t, uint64_t request);
+void transfer_resume(struct transfer *t, uint64_t request);
+void transfer_stop(struct transfer *t, uint64_t request);
+void transfer_verify(struct transfer *t, uint64_t request);
+void transfer_remove(struct transfer *t, uint64_t request);
+
+/* A further copy has a row only while a command waits for it. */
+void transfer_end_further(struct transfer *t);
+
+/* Before the removal of a replaced version: those who wait for it to be shared
+ * get the answer of `next`, if that is. Either may be NULL. */
+void transfer_pass_waiters(struct transfer *t, struct transfer *next);
+
+/* Remove it with what was downloaded. An original that is shared from where it
+ * lies is only deleted when `with_original` says so. */
+void transfer_remove_data(struct transfer *t, bool with_original,
+                          uint64_t request);
+
+/* True while the files of an item from the profile are being
+ * opened: `act` is called later, and may have to wait again. */
+bool transfer_wait_opened(struct core *c, uint64_t request,
+                          void (*act)(struct transfer *t, uint64_t request));
+
+/* Close everything that runs (the engine ends); who waits is told so. Later
+ * transfer_all_are_shut() says when it is done. */
+void transfer_shut_down_all(struct core *c);
+bool transfer_all_are_shut(struct core *c);
+
+/* Events. */
+void transfer_set_membership(struct core *c, struct membership *m);
+void transfer_incoming(struct core *c, const uint8_t hash[32],
+                       struct conn *parcel, const uint8_t handshake[68]);
+void transfer_changed_on_disk(struct core *c, const uint8_t hash[32],
+                              const char *why);
+void transfer_unpublished(struct core *c, const uint8_t hash[32],
+                          const char *by, bool is_replaced);
+/* Stop all of a group (NULL: of every group); `why` is shown and answered. */
+void transfer_enter_group(struct core *c, const char *group);
+void transfer_leave_group(struct core *c, const char *group, const char *why);
+void transfer_resume_all(struct core *c); /* after a login */
+void transfer_add_peer(struct transfer *t, const struct endpoint *p);
+void transfer_drop_peer(struct transfer *t, const char *key);
+/* It wants the item and cannot reach us. */
+void transfer_call(struct transfer *t, const struct endpoint *p);
+
+/* Ask the tracker for members and call those that are known; false when it is
+ * not being loaded. */
+bool transfer_call_peers(struct transfer *t);
+
+/* This computer has other addresses than before. */
+void transfer_moved_all(struct core *c);
+
+/* End the connections of a user and refuse it for SWARM_REFUSED_MS. False when
+ * it is surely not connected. */
+bool transfer_drop_user(struct transfer *t, const char *user);
+
+#endif /* P2P_ENGINE_TRANSFER_H */

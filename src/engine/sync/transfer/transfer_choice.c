@@ -1,0 +1,263 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/transfer/transfer_choice.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/state/core.h"
+#include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/store/choice.h"
+#include "engine/local/store/content.h"
+#include "engine/local/store/item.h"
+#include "engine/local/store/storage.h"
+#include "engine/local/update/siblings.h"
+#include "engine/local/update/storage_update.h"
+#include "engine/sync/transfer/transfer_missing.h"
+#include "engine/sync/transfer/transfer_names.h"
+#include "engine/sync/transfer/transfer_stage.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "engine/sync/transfer/transfer_wait.h"
+#include "util/bitfield.h"
+#include "util/intl.h"
+#include "util/mem.h"
+
+static void set_order(struct transfer *t, bool is_sequential, uint64_t request)
+{
+    if (transfer_is_in(t, STAGE_OPENING)) { /* a worker has the record */
+        transfer_postpone(t, request,
+                          is_sequential ? transfer_choice_in_order
+                                        : transfer_choice_any_order);
+        return;
+    }
+    if (t->content != NULL && !transfer_is_going(t)) {
+        t->record->is_sequential = is_sequential;
+        transfer_remember(t);
+    }
+    if (t->swarm != NULL) {
+        swarm_set_sequential(t->swarm, is_sequential);
+    }
+    core_stir(t->core);
+    transfer_reply_row(t, request);
+}
+
+void transfer_choice_in_order(struct transfer *t, uint64_t request)
+{
+    set_order(t, true, request);
+}
+
+void transfer_choice_any_order(struct transfer *t, uint64_t request)
+{
+    set_order(t, false, request);
+}
+
+bool transfer_choice_add(struct transfer *t, const struct bitfield *files)
+{
+    const struct item_record *r = t->record;
+    const bool is_chosen =
+        r->chosen == NULL ||
+        bitfield_next_missing(r->chosen, files, 0) == BITFIELD_NONE;
+
+    if (transfer_is_lost(t) && r->complete && !t->is_emptied) {
+        return false;
+    }
+    if (is_chosen && !t->is_reopening && !(t->lacks_files && r->complete)) {
+        return false;
+    }
+    if (t->more == NULL) {
+        t->more = bitfield_new(bitfield_size(files));
+        t->mode = r->complete ? ITEM_FETCH : r->mode;
+    }
+    choice_add(t->more, files);
+    return true;
+}
+
+static bool is_of_item(const struct index_row *row, const struct transfer *t)
+{
+    return row != t->row && row->state != INDEX_ORDERED &&
+           !transfer_is_going(row->transfer) &&
+           strcmp(row->name, t->row->name) == 0 &&
+           strcmp(row->by, t->row->by) == 0 &&
+           strcmp(row->group_id, t->row->group_id) == 0;
+}
+
+/* The row of another version of this copy. */
+static struct index_row *find_previous(const struct transfer *t)
+{
+    struct index_row *row = NULL;
+
+    do {
+        row =
+            index_at(t->core->index, t->row->directory, t->row->file_name, row);
+    } while (row != NULL && (!is_of_item(row, t) || row->is_original));
+    return row;
+}
+
+/* `next` is taken, and so is `asked`. */
+static void open_as(struct transfer *t, struct item_record *next,
+                    const struct item_record *previous, struct bitfield *asked,
+                    filejob_opened_cb on_opened)
+{
+    struct filejob_wish w = {
+        .previous = previous != NULL ? item_record_copy(previous) : NULL,
+        .asked = asked};
+
+    transfer_fill_wish(t, next, &w);
+    t->jobs++;
+    siblings_open_download(t->core->siblings, t->core->port,
+                           profile_db(t->core->profile), next, &w, on_opened,
+                           t);
+}
+
+void transfer_choice_open(struct transfer *t, filejob_opened_cb on_opened)
+{
+    const struct index_row *row =
+        t->record->entry != ITEM_ENTER_WHOLE ? find_previous(t) : NULL;
+    const struct item_record *previous = t->origin == FILEJOB_DISK ? t->record
+                                         : row != NULL && row->transfer != NULL
+                                             ? row->transfer->record
+                                             : NULL;
+
+    t->is_update |= previous != NULL && previous != t->record;
+    open_as(t, item_record_copy(t->record), previous, NULL, on_opened);
+}
+
+/* Its own record stays as it is until the opening has succeeded. */
+void transfer_choice_reopen(struct transfer *t, filejob_opened_cb on_opened)
+{
+    struct item_record *next;
+    struct bitfield *asked = t->more;
+
+    if (!transfer_is_lost(t)) {
+        transfer_withdraw(t);
+        transfer_end_swarm(t);
+        transfer_move(t, STAGE_QUEUED, NULL);
+    }
+    if (t->ending != NULL || t->jobs > 0) {
+        return;
+    }
+    transfer_move(t, STAGE_OPENING, NULL);
+    transfer_close_files(t);
+    t->more = NULL;
+    t->is_reopening = true;
+    next = item_record_copy(t->record);
+    if (next->chosen != NULL) {
+        choice_add(next->chosen, asked);
+    }
+    if (!next->complete || t->mode != ITEM_FETCH) {
+        bitfield_free(asked);
+        asked = NULL;
+    }
+    free(next->stamps);
+    bitfield_free(next->good);
+    next->stamps = NULL;
+    next->good = NULL;
+    next->complete = false;
+    next->wish = ITEM_RUN;
+    next->mode = t->mode;
+    open_as(t, next, t->record, asked, on_opened);
+}
+
+void transfer_choice_opened(struct transfer *t,
+                            const struct filejob_opened *result)
+{
+    struct core *c = t->core;
+    struct index_row *row;
+
+    if (t->record->manifest->is_directory) {
+        t->sum = choice_tally_new();
+    }
+    if (result->record == NULL) {
+        return;
+    }
+    t->is_update = storage_is_update(result->storage);
+    transfer_tell_own_files(t->core, t->record, content_storage(t->content));
+    while (result->wish->previous != NULL &&
+           (row = find_previous(t)) != NULL) { /* it is the base now */
+        item_forget(profile_db(c->profile), row->hash);
+        c->pool->forget(c, row, 0);
+    }
+    for (size_t i = 0; i < result->wish->other_count; i++) {
+        row = index_get(c->index, result->wish->others[i]);
+        if (row != NULL && is_of_item(row, t)) {
+            c->pool->forget(c, row, 0);
+        }
+    }
+}
+
+void transfer_choice_finish(struct transfer *t)
+{
+    const struct item_record *r = t->record;
+
+    if (r->is_further) {
+        core_notice(
+            t->core, NOTICE_DONE, r->group, r->name,
+            _("%s is up to date in %s/%s; that is a further copy, which "
+              "is not shared, and changes only when you name it"),
+            r->name, r->directory, r->file_name);
+    } else if (transfer_is_partial(t)) {
+        core_notice(t->core, NOTICE_DONE, r->group, r->name,
+                    _("%s: %u of %zu files are here: %s/%s"), r->name,
+                    (unsigned)bitfield_count(r->chosen),
+                    r->manifest->file_count, r->directory, r->file_name);
+    } else if (STAILQ_EMPTY(&t->waiters) || transfer_has_command(t)) {
+        /* Orders without a command are told together. */
+        core_notice(t->core, NOTICE_DONE, r->group, r->name,
+                    t->is_update ? _("%s is up to date: %s/%s")
+                                 : _("%s is verified: %s/%s"),
+                    r->name, r->directory, r->file_name);
+    }
+    transfer_names_tell(t);
+}
+
+void transfer_choice_renew(struct transfer *t, enum item_mode mode)
+{
+    t->mode = mode;
+    if (t->more == NULL) {
+        t->more = bitfield_new((uint32_t)t->record->manifest->file_count);
+    }
+    transfer_move(t, STAGE_QUEUED, NULL);
+}
+
+/* Moved files were not among the verified, and the user's own are not. */
+static void take_placed(struct transfer *t, const struct bitfield *placed)
+{
+    const struct item_record *r = t->record;
+    struct bitfield *verified = content_verified(t->content);
+
+    for (uint32_t i = 0; i < r->manifest->file_count; i++) {
+        bool is_placed = bitfield_test(placed, i);
+
+        choice_put_pieces(&r->manifest->files[i], verified, is_placed);
+        t->is_damaged |= !is_placed && choice_has(r->chosen, i) &&
+                         r->manifest->files[i].size > 0;
+    }
+    t->is_damaged |= transfer_missing_count_grown(t) > 0;
+}
+
+bool transfer_choice_applied(struct transfer *t)
+{
+    const struct item_record *r = t->record;
+    struct storage *s = content_storage(t->content);
+
+    transfer_tell_own_files(t->core, t->record, content_storage(t->content));
+    if (storage_update_is_done(s)) {
+        t->renewals = 0;
+        if (storage_placed(s) != NULL) {
+            take_placed(t, storage_placed(s));
+        }
+        return true;
+    }
+    transfer_choice_renew(t, r->mode);
+    if (++t->renewals % RENEWALS_MAX == 0) {
+        transfer_move(t, STAGE_FAILED,
+                      _("another program keeps changing its files; end it, "
+                        "then 'resume'"));
+        core_notice(t->core, NOTICE_ERROR, r->group, r->name, "%s: %s", r->name,
+                    t->reason);
+        transfer_answer_waiters(t, P2P_EVERIFY, t->reason);
+    }
+    return false;
+}

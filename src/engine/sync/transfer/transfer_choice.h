@@ -1,0 +1,42 @@
+/* SPDX-License-Identifier: MIT */
+/* transfer_choice: which files of an item are loaded, and in which order.
+ *
+ * A transfer is complete when the chosen files are here, and is served like any
+ * other. When more are chosen it is closed and opened anew:
+ *
+ *   any --transfer_choice_add--> QUEUED --nothing uses it--> OPENING
+ */
+#ifndef P2P_ENGINE_TRANSFER_CHOICE_H
+#define P2P_ENGINE_TRANSFER_CHOICE_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "engine/local/store/filejob.h"
+#include "engine/local/store/itemrecord.h"
+
+struct transfer;
+
+/* Load from the beginning to the end, or the rarest first. Both answer. */
+void transfer_choice_in_order(struct transfer *t, uint64_t request);
+void transfer_choice_any_order(struct transfer *t, uint64_t request);
+
+/* For transfer.c. False when these files are here, or on their way. Otherwise
+ * transfer_choice_reopen() is due each time that something has ended. */
+bool transfer_choice_add(struct transfer *t, const struct bitfield *files);
+void transfer_choice_reopen(struct transfer *t, filejob_opened_cb on_opened);
+
+/* Open an unfinished one: it is new, or goes on as its record says. */
+void transfer_choice_open(struct transfer *t, filejob_opened_cb on_opened);
+void transfer_choice_opened(struct transfer *t,
+                            const struct filejob_opened *result);
+void transfer_choice_finish(struct transfer *t);
+
+/* Have it opened anew at the next transfer_run(). */
+void transfer_choice_renew(struct transfer *t, enum item_mode mode);
+
+/* Its swarm has finished. False when the disk has changed meanwhile: it is
+ * renewed then, or has failed. */
+bool transfer_choice_applied(struct transfer *t);
+
+#endif /* P2P_ENGINE_TRANSFER_CHOICE_H */

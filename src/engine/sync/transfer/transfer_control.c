@@ -1,0 +1,554 @@
+/* SPDX-License-Identifier: MIT */
+/* transfer_control: what users, groups and the server ask of transfers;
+ * declared in transfer.h. */
+#include "config.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/state/core.h"
+#include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/store/content.h"
+#include "engine/local/store/item.h"
+#include "engine/peers/member/membership.h"
+#include "engine/peers/server/server.h"
+#include "engine/sync/transfer/announce.h"
+#include "engine/sync/transfer/transfer.h"
+#include "engine/sync/transfer/transfer_check.h"
+#include "engine/sync/transfer/transfer_choice.h"
+#include "engine/sync/transfer/transfer_internal.h"
+#include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_stage.h"
+#include "engine/sync/transfer/transfer_update.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "engine/sync/transfer/transfer_wait.h"
+#include "net/conn.h"
+#include "net/loop.h"
+#include "util/bitfield.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/text.h"
+
+/* Not for those that members ask for, which may never end. */
+bool transfer_wait_opened(struct core *c, uint64_t request,
+                          void (*act)(struct transfer *t, uint64_t request))
+{
+    struct transfer *t;
+    size_t cursor = 0;
+
+    while ((t = index_next_transfer(c->index, &cursor)) != NULL) {
+        if (t->origin == FILEJOB_DISK && transfer_is_in(t, STAGE_OPENING) &&
+            !t->row->is_offered) {
+            transfer_postpone(t, request, act)->is_for_all = true;
+            return true;
+        }
+    }
+    return false;
+}
+
+/* While files are opened the record belongs to the worker: what is asked now
+ * is done afterwards. True when `act` is not to go on. */
+static bool refuse_busy(struct transfer *t, uint64_t request,
+                        void (*act)(struct transfer *t, uint64_t request))
+{
+    if (transfer_is_going(t)) {
+        core_reply(t->core, request, P2P_EBUSY, _("it is being removed"));
+    } else if (transfer_is_opening(t)) {
+        transfer_postpone(t, request, act);
+    } else if (transfer_is_lost(t)) {
+        core_reply(t->core, request, P2P_EIO, t->reason);
+    } else if (transfer_is_checking(t) && act == transfer_verify) {
+        transfer_postpone(t, request, act); /* not all is hashed this time */
+    } else if (transfer_is_checking(t)) {
+        core_reply(t->core, request, P2P_EBUSY,
+                   _("its files are being checked; try again after that"));
+    } else {
+        return false;
+    }
+    return true;
+}
+
+/* ---- What the user asks ------------------------------------------------ */
+
+void transfer_pause(struct transfer *t, uint64_t request)
+{
+    if (refuse_busy(t, request, transfer_pause)) {
+        return;
+    }
+    if (t->record->complete) {
+        transfer_stop(t, request);
+        return;
+    }
+    t->record->wish = ITEM_PAUSED;
+    transfer_remember(t);
+    if (t->swarm != NULL) {
+        swarm_set_paused(t->swarm, true);
+    }
+    transfer_withdraw(t);
+    transfer_move(t, STAGE_PAUSED, NULL);
+    transfer_reply_row(t, request);
+}
+
+void transfer_resume(struct transfer *t, uint64_t request)
+{
+    if (refuse_busy(t, request, transfer_resume)) {
+        return;
+    }
+    if (t->row->wish != INDEX_THIS_VERSION && STAILQ_EMPTY(&t->waiters)) {
+        core_reply(t->core, request, P2P_ENOENT,
+                   _("this version is no longer shared; 'download_file' "
+                     "brings the newest"));
+        return;
+    }
+    t->record->wish = ITEM_RUN;
+    transfer_remember(t);
+    if (transfer_is_in(t, STAGE_FAILED) || transfer_is_in(t, STAGE_WAITING)) {
+        transfer_move(t, STAGE_QUEUED, NULL);
+        if (t->swarm != NULL) {
+            swarm_retry(t->swarm);
+        }
+    }
+    if (t->swarm != NULL) {
+        swarm_set_paused(t->swarm, false);
+    }
+    if (!transfer_is_in(t, STAGE_SHARING)) {
+        transfer_run(t);
+    }
+    transfer_reply_row(t, request);
+}
+
+void transfer_pass_waiters(struct transfer *t, struct transfer *next)
+{
+    struct waiting *w;
+    struct postponed *p;
+
+    if (t == NULL || next == NULL || !transfer_is_in(next, STAGE_SHARING)) {
+        return;
+    }
+    while ((w = STAILQ_FIRST(&t->waiters)) != NULL) {
+        STAILQ_REMOVE_HEAD(&t->waiters, link);
+        w->transfer = next;
+        STAILQ_INSERT_TAIL(&next->waiters, w, link);
+        transfer_answer_waiters(next, 0, NULL);
+    }
+    STAILQ_FOREACH(p, &t->postponed, link)
+    {
+        if (p->act == transfer_resume) {
+            transfer_reply_row(next, p->request);
+            p->request = 0;
+        }
+    }
+}
+
+void transfer_stop(struct transfer *t, uint64_t request)
+{
+    if (refuse_busy(t, request, transfer_stop)) {
+        return;
+    }
+    if (!t->record->complete) {
+        transfer_pause(t, request);
+        return;
+    }
+    t->record->wish = ITEM_STOPPED;
+    transfer_remember(t);
+    transfer_withdraw(t);
+    transfer_end_swarm(t);
+    transfer_move(t, STAGE_STOPPED, NULL);
+    transfer_reply_row(t, request);
+}
+
+static void wait_as_chosen(struct transfer *t, const struct transfer_ask *ask,
+                           uint64_t request)
+{
+    if (transfer_is_going(t)) {
+        core_reply(t->core, request, P2P_EBUSY,
+                   _("it is being removed; try again in a moment"));
+        return;
+    }
+    if (transfer_is_lost(t) && !t->comes_back) { /* for its disk */
+        transfer_answer_later(t, request, ask);
+        core_notice(t->core, NOTICE_WARNING, t->record->group, t->record->name,
+                    _("%s waits: %s"), t->record->name, t->reason);
+        return;
+    }
+    if (!transfer_is_checking(t) && !transfer_is_lost(t) && !t->is_update &&
+        !transfer_is_elsewhere(t, ask) && transfer_has_changed(t, ask->files)) {
+        if (t->record->chosen != NULL && t->unreadable == NULL) {
+            transfer_refuse_changed(t, request, true);
+        } else {
+            transfer_refuse_damaged(t, request);
+        }
+        return;
+    }
+    transfer_answer_later(t, request, ask);
+    if (transfer_is_in(t, STAGE_SHARING)) {
+        transfer_answer_waiters(t, 0, NULL);
+    } else if (t->record->wish != ITEM_RUN || transfer_is_in(t, STAGE_FAILED) ||
+               transfer_is_in(t, STAGE_WAITING)) {
+        transfer_resume(t, 0);
+    } else if (transfer_is_in(t, STAGE_STOPPED) && t->jobs == 0) {
+        transfer_run(t); /* its group was left; perhaps it is ours again */
+    }
+}
+
+/* An original is not filled for the sake of a copy. */
+void transfer_wait_for(struct transfer *t, const struct transfer_ask *ask,
+                       uint64_t request)
+{
+    bool has_more;
+
+    t->lacks_files &= ask->directory == NULL || !t->record->is_original;
+    has_more = ask->files != NULL && !transfer_is_going(t) &&
+               transfer_choice_add(t, ask->files);
+    t->lacks_files = false;
+    if (!has_more) {
+        wait_as_chosen(t, ask, request);
+        return;
+    }
+    transfer_answer_later(t, request, ask);
+    if (transfer_is_lost(t)) {
+        transfer_come_back(t);
+    } else if (t->content != NULL && !transfer_is_checking(t)) {
+        transfer_move(t, STAGE_QUEUED, NULL);
+        transfer_run(t);
+    }
+}
+
+void transfer_wait(struct transfer *t, uint64_t request)
+{
+    wait_as_chosen(t, &(struct transfer_ask){0}, request);
+}
+
+/* ---- Its files --------------------------------------------------------- */
+
+void transfer_set_origin(struct transfer *t, bool is_origin)
+{
+    t->is_origin = t->row->is_origin = is_origin;
+    if (t->content != NULL) {
+        content_set_origin(t->content, is_origin);
+    }
+}
+
+/* What is to be kept once the worker has given the record back. */
+struct amendment {
+    struct core *core;
+    uint8_t hash[MANIFEST_HASH];
+    bool is_withdrawal;
+    struct listing listing;
+    char publisher[CARD_NAME_SIZE];
+};
+
+static void amend(void *arg)
+{
+    struct amendment *a = arg;
+    struct transfer *t =
+        a->core->is_stopping ? NULL : transfer_live(a->core, a->hash);
+
+    if (t != NULL && a->is_withdrawal) {
+        transfer_set_withdrawn(t);
+    } else if (t != NULL) {
+        transfer_set_listing(t, &a->listing, a->publisher);
+    }
+    free(a);
+}
+
+static void amend_later(struct transfer *t, const struct listing *l,
+                        const char *publisher)
+{
+    struct amendment *a = mem_calloc(1, sizeof *a);
+
+    a->core = t->core;
+    memcpy(a->hash, t->hash, sizeof a->hash);
+    a->is_withdrawal = l == NULL;
+    if (l != NULL) {
+        a->listing = *l;
+        snprintf(a->publisher, sizeof a->publisher, "%s", publisher);
+    }
+    transfer_after_opening(t, amend, a);
+}
+
+void transfer_set_listing(struct transfer *t, const struct listing *l,
+                          const char *publisher)
+{
+    struct item_record *r = t->record;
+
+    if (t->is_waking) {
+        amend_later(t, l, publisher);
+        return;
+    }
+    /* Another group may copy the root, and so have an item of the same hash. */
+    if (t->content == NULL || transfer_is_going(t) ||
+        strcmp(r->listing.group, l->group) != 0 ||
+        strcmp(r->name, l->name) != 0 || r->listing.size != l->size ||
+        (!r->is_withdrawn && listing_equal(&r->listing, l))) {
+        return;
+    }
+    r->listing = *l;
+    r->is_withdrawn = false;
+    t->row->wish = INDEX_THIS_VERSION;
+    t->row->is_retired = false;
+    snprintf(r->publisher, sizeof r->publisher, "%s", publisher);
+    if (t->core->on_item != NULL) {
+        t->core->on_item(t->core, t->hash);
+    }
+    transfer_remember(t);
+}
+
+void transfer_set_withdrawn(struct transfer *t)
+{
+    if (t->is_waking) {
+        amend_later(t, NULL, NULL);
+    } else if (t->content != NULL && !transfer_is_going(t)) {
+        t->record->is_withdrawn = true;
+        transfer_remember(t);
+    }
+}
+
+void transfer_recheck(struct transfer *t)
+{
+    if (t->record->complete && t->jobs == 0 && !transfer_is_checking(t) &&
+        !transfer_is_going(t)) {
+        transfer_check(t, 0, transfer_on_checked);
+    }
+}
+
+void transfer_set_lacking(struct transfer *t, bool lacks_files)
+{
+    t->lacks_files = lacks_files;
+}
+
+void transfer_verify(struct transfer *t, uint64_t request)
+{
+    if (transfer_check_joined(t, request) ||
+        refuse_busy(t, request, transfer_verify)) {
+        return;
+    }
+    if (!t->record->complete) {
+        core_reply(t->core, request, P2P_EBUSY,
+                   _("it is not complete; the download verifies every piece"));
+        return;
+    }
+    transfer_check(t, request, transfer_on_checked);
+}
+
+void transfer_changed_on_disk(struct core *c, const uint8_t hash[32],
+                              const char *why)
+{
+    struct transfer *t = /* opening looks, too */
+        transfer_must_wait(c, index_get(c->index, hash))
+            ? NULL
+            : transfer_find_hash(c, hash);
+
+    if (t != NULL) {
+        transfer_changed(t, why);
+    }
+}
+
+/* ---- What the tracker and the server tell ------------------------------- */
+
+void transfer_set_membership(struct core *c, struct membership *m)
+{
+    const struct transfer_group *g =
+        map_get_text(c->pool->groups, membership_group(m));
+    struct transfer *t;
+    size_t cursor = 0;
+
+    while ((t = index_next_transfer(c->index, &cursor)) != NULL) {
+        if (strcmp(t->record->group, membership_group(m)) != 0) {
+            continue;
+        }
+        if (t->swarm != NULL) {
+            swarm_set_membership(t->swarm, m);
+        } else if (transfer_is_in(t, STAGE_WAITING) && t->jobs == 0) {
+            transfer_run(t); /* it waited for its group */
+        }
+    }
+    if (g != NULL && g->reason != NULL && !g->is_left) {
+        transfer_pool_offer(c, g->name);
+    }
+}
+
+void transfer_incoming(struct core *c, const uint8_t hash[32],
+                       struct conn *parcel, const uint8_t handshake[68])
+{
+    struct transfer *t = transfer_live(c, hash);
+
+    if (t == NULL || t->swarm == NULL) {
+        conn_free(parcel);
+        return;
+    }
+    swarm_add_incoming(t->swarm, parcel, handshake);
+    core_stir(c);
+}
+
+void transfer_unpublished(struct core *c, const uint8_t hash[32],
+                          const char *by, bool is_replaced)
+{
+    struct index_row *row = index_get(c->index, hash);
+
+    if (row == NULL || row->state == INDEX_ORDERED ||
+        row->wish != INDEX_THIS_VERSION || transfer_is_going(row->transfer)) {
+        return;
+    }
+    if (!is_replaced) {
+        core_notice(
+            c, NOTICE_INFO, row->group, row->name,
+            _("%s was withdrawn from %s by %s, says the tracker; your copy "
+              "stays on disk"),
+            row->name, row->group, by);
+    }
+    if (row->is_original && text_equal(row->by, profile_user_id(c->profile))) {
+        transfer_pool_forget(c, row, 0);
+    } else {
+        transfer_update_retire(c, row, is_replaced);
+    }
+}
+
+void transfer_enter_group(struct core *c, const char *group)
+{
+    struct transfer *t;
+    size_t cursor = 0;
+
+    while ((t = index_next_transfer(c->index, &cursor)) != NULL) {
+        if (strcmp(t->record->group, group) == 0 && t->jobs == 0 &&
+            t->swarm == NULL && !transfer_is_announced(t)) {
+            transfer_run(t);
+        }
+    }
+    transfer_pool_offer(c, group);
+}
+
+void transfer_resume_all(struct core *c)
+{
+    struct transfer *t;
+    size_t cursor = 0;
+
+    while ((t = index_next_transfer(c->index, &cursor)) != NULL) {
+        if (transfer_is_announced(t)) {
+            transfer_announce(t, NULL);
+        } else if (t->jobs == 0 && t->swarm == NULL) {
+            transfer_run(t);
+        }
+    }
+    transfer_pool_offer(c, NULL);
+    announce_all(c->announce);
+}
+
+/* ---- Peers -------------------------------------------------------------- */
+
+void transfer_add_peer(struct transfer *t, const struct endpoint *p)
+{
+    if (t->swarm != NULL && !t->record->complete) {
+        swarm_add_peer(t->swarm, p);
+    }
+}
+
+void transfer_drop_peer(struct transfer *t, const char *key)
+{
+    if (t->swarm != NULL) {
+        swarm_drop_peer(t->swarm, key);
+    }
+}
+
+void transfer_call(struct transfer *t, const struct endpoint *p)
+{
+    if (transfer_is_in(t, STAGE_SHARING)) {
+        server_call(t->core->server, t->hash, p);
+    } else if (t->swarm != NULL) {
+        swarm_call(t->swarm, p);
+    }
+}
+
+bool transfer_call_peers(struct transfer *t)
+{
+    if (t->swarm == NULL || t->record->complete ||
+        transfer_is_in(t, STAGE_PAUSED)) {
+        return false;
+    }
+    announce_hungry(t->core->announce, t->hash);
+    swarm_hurry(t->swarm);
+    return true;
+}
+
+void transfer_moved_all(struct core *c)
+{
+    size_t cursor = 0;
+    struct transfer *t = index_next_transfer(c->index, &cursor);
+
+    while (t != NULL) {
+        if (t->swarm != NULL) {
+            swarm_moved(t->swarm);
+        }
+        t = index_next_transfer(c->index, &cursor);
+    }
+}
+
+bool transfer_drop_user(struct transfer *t, const char *user)
+{
+    int64_t until_ms = loop_now_ms(t->core->loop) + SWARM_REFUSED_MS;
+    bool was_here = false;
+
+    if (t->swarm != NULL) {
+        was_here = swarm_refuse_user(t->swarm, user, until_ms);
+    }
+    if (transfer_is_in(t, STAGE_SHARING)) {
+        server_drop_user(t->core->server, t->hash, user);
+    }
+    return was_here || transfer_is_in(t, STAGE_SHARING);
+}
+
+/* ---- Many end at once --------------------------------------------------- */
+
+void transfer_leave_group(struct core *c, const char *group, const char *why)
+{
+    struct transfer *t;
+    size_t cursor = 0;
+
+    while ((t = index_next_transfer(c->index, &cursor)) != NULL) {
+        if ((group != NULL && strcmp(t->record->group, group) != 0) ||
+            transfer_is_going(t) || transfer_is_in(t, STAGE_LOST) ||
+            transfer_is_in(t, STAGE_FAILED)) {
+            continue;
+        }
+        transfer_withdraw(t);
+        transfer_end_swarm(t);
+        if (!transfer_is_in(t, STAGE_OPENING) && !transfer_is_checking(t)) {
+            transfer_move(t, STAGE_STOPPED, why); /* they learn it later */
+        }
+        transfer_answer_waiters(t, P2P_EACCES, why);
+    }
+    transfer_pool_withdraw(c, group, why);
+}
+
+void transfer_shut_down_all(struct core *c)
+{
+    struct transfer *t;
+    size_t cursor = 0;
+    char *text;
+
+    transfer_cancel_copies(c);
+    while ((t = index_next_transfer(c->index, &cursor)) != NULL) {
+        transfer_check_end(t, _("p2ptui is stopping"));
+        text = transfer_stopped_text(t);
+        transfer_answer_waiters(t, P2P_ECANCELED, text);
+        free(text);
+        transfer_refuse_postponed(t, P2P_ECANCELED, _("p2ptui is stopping"));
+        transfer_end_swarm(t);
+    }
+}
+
+bool transfer_all_are_shut(struct core *c)
+{
+    struct transfer *t;
+    size_t cursor = 0;
+
+    while ((t = index_next_transfer(c->index, &cursor)) != NULL) {
+        if (t->swarm != NULL || t->ending != NULL) {
+            return false;
+        }
+    }
+    return true;
+}

@@ -1,0 +1,313 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/transfer/transfer_missing.h"
+
+#include <stdlib.h>
+
+#include "engine/core/state/core.h"
+#include "engine/local/disk/disk.h"
+#include "engine/local/disk/layout.h"
+#include "engine/local/store/content.h"
+#include "engine/local/store/item.h"
+#include "engine/local/store/storage.h"
+#include "engine/local/store/storage_sync.h"
+#include "engine/sync/transfer/transfer_stage.h"
+#include "engine/sync/transfer/transfer_why.h"
+#include "net/loop.h"
+#include "util/bitfield.h"
+#include "util/buf.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/text.h"
+
+enum {
+    LOOK_MS = 1000,
+    STALL_LOOKS = 5, /* in a row without a holder */
+};
+
+/* ---- Names -------------------------------------------------------------- */
+
+/* A named file that the user has changed is not waited for. */
+static bool is_wanted(const struct transfer *t, size_t file)
+{
+    const struct bitfield *skipped =
+        storage_skipped(content_storage(t->content));
+
+    return choice_has(t->record->chosen, file) &&
+           (t->record->complete || skipped == NULL ||
+            t->record->manifest->files[file].size == 0 ||
+            !choice_is_whole(&t->record->manifest->files[file], skipped));
+}
+
+/* `stamps` may be NULL. */
+static bool has_grown(const struct transfer *t,
+                      const struct storage_stamp *stamps, size_t file)
+{
+    return stamps != NULL && t->record->manifest->files[file].size == 0 &&
+           stamps[file].size > 0 && is_wanted(t, file);
+}
+
+uint32_t transfer_missing_count_grown(const struct transfer *t)
+{
+    struct storage_stamp *stamps =
+        storage_expected(content_storage(t->content));
+    uint32_t count = 0;
+
+    for (size_t file = 0; file < t->record->manifest->file_count; file++) {
+        count += has_grown(t, stamps, file);
+    }
+    free(stamps);
+    return count;
+}
+
+/* Appends the first `most` names. Returns how many files there are. */
+static uint32_t list_missing(const struct transfer *t, const char *separator,
+                             uint32_t most, bool with_deleted, struct buf *out)
+{
+    const struct manifest *m = t->record->manifest;
+    const struct item_layout *layout =
+        storage_layout(content_storage(t->content));
+    const struct bitfield *have = content_verified(t->content);
+    struct storage_stamp *stamps =
+        t->is_damaged ? storage_expected(content_storage(t->content)) : NULL;
+    uint32_t count = 0;
+
+    for (uint32_t file = 0; file < m->file_count; file++) {
+        bool is_missing =
+            is_wanted(t, file) && (!choice_is_whole(&m->files[file], have) ||
+                                   has_grown(t, stamps, file));
+        bool is_deleted =
+            stamps != NULL && stamps[file].inode == 0 && is_wanted(t, file);
+
+        if (is_missing && (with_deleted || !is_deleted) && ++count <= most) {
+            char *name =
+                text_safe_string(m->is_directory ? layout_file(layout, m, file)
+                                                 : t->record->file_name);
+
+            (void)buf_printf(out, "%s%s", count > 1 ? separator : "", name);
+            free(name);
+        }
+    }
+    free(stamps);
+    return count;
+}
+
+static char *join_missing(const struct transfer *t, const char *separator,
+                          uint32_t most, bool with_deleted, uint32_t *count)
+{
+    struct buf names;
+    char *text = NULL;
+
+    *count = 0;
+    if (t->content == NULL ||
+        (with_deleted && !t->record->manifest->is_directory)) {
+        return NULL;
+    }
+    buf_init(&names, SIZE_MAX / 2);
+    *count = list_missing(t, separator, most, with_deleted, &names);
+    if (*count > 0) {
+        text = mem_strndup((const char *)buf_head(&names), buf_length(&names));
+    }
+    buf_close(&names);
+    return text;
+}
+
+char *transfer_missing_lines(const struct transfer *t)
+{
+    uint32_t count;
+
+    return join_missing(t, "\n", MISSING_IN_LIST, true, &count);
+}
+
+static char *name_some(const struct transfer *t, uint32_t most,
+                       bool with_deleted)
+{
+    uint32_t count;
+    char *names = join_missing(t, ", ", most, with_deleted, &count);
+    char *text;
+
+    if (count <= most) {
+        return names;
+    }
+    text =
+        mem_printf(ngettext("%s and %u more", "%s and %u more", count - most),
+                   names, (unsigned)(count - most));
+    free(names);
+    return text;
+}
+
+char *transfer_missing_text(const struct transfer *t, uint32_t most)
+{
+    return name_some(t, most, true);
+}
+
+char *transfer_missing_changes(const struct transfer *t)
+{
+    char *names =
+        t->record->complete ? name_some(t, MISSING_IN_SENTENCE, false) : NULL;
+    char *text =
+        mem_printf(t->record->is_original || names == NULL
+                       ? _("changed on disk: %s; move your version away, "
+                           "then repeat 'download_file'")
+                       : _("changed on disk: %s; 'verify --repair' downloads "
+                           "it again, and moves yours to the trash"),
+                   names != NULL ? names : t->record->file_name);
+
+    free(names);
+    return text;
+}
+
+char *transfer_missing_damage(const struct transfer *t)
+{
+    char *names;
+    bool has_changes;
+
+    if (transfer_is_in(t, STAGE_LOST)) {
+        return t->failure != P2P_ENOENT ? mem_strdup(t->reason) : NULL;
+    }
+    if (t->unreadable != NULL) {
+        return mem_strdup(t->unreadable);
+    }
+    names = t->is_damaged ? name_some(t, 1, false) : NULL;
+    has_changes = names != NULL;
+    free(names);
+    return has_changes ? transfer_missing_changes(t) : NULL;
+}
+
+/* ---- Final names for the complete files ---------------------------------- */
+
+struct placing {
+    struct transfer *transfer; /* only touched on the loop */
+    struct content *content;
+    struct bitfield *verified;
+    struct err err;
+};
+
+static void placing_work(void *arg)
+{
+    struct placing *p = arg;
+
+    p->err.code =
+        storage_finish_some(content_storage(p->content), p->verified, &p->err);
+}
+
+static void placing_drop(void *arg)
+{
+    struct placing *p = arg;
+
+    content_unref(p->content);
+    bitfield_free(p->verified);
+    free(p);
+}
+
+static void tell_placed(const struct transfer *t, const struct bitfield *placed,
+                        const struct err *e)
+{
+    const struct item_record *r = t->record;
+    char *names = transfer_missing_text(t, MISSING_IN_SENTENCE);
+
+    if (e->code < 0) {
+        core_notice(t->core, NOTICE_WARNING, r->group, r->name,
+                    _("%s: the complete files cannot get their names yet: %s"),
+                    r->name, e->text);
+    } else if (names != NULL && e->code > 0) {
+        core_notice(t->core, NOTICE_WARNING, r->group, r->name,
+                    _("%s: %u of %u files are in %s/%s; missing: %s"), r->name,
+                    (unsigned)bitfield_count(placed),
+                    (unsigned)transfer_sum(t).files, r->directory, r->file_name,
+                    names);
+    }
+    free(names);
+}
+
+/* The user may have put one there by hand, which the swarm still wants. */
+static bool has_unverified(const struct transfer *t,
+                           const struct bitfield *placed)
+{
+    uint32_t i = bitfield_next_set(placed, 0);
+
+    while (i != BITFIELD_NONE &&
+           choice_is_whole(&t->record->manifest->files[i],
+                           content_verified(t->content))) {
+        i = bitfield_next_set(placed, i + 1);
+    }
+    return i != BITFIELD_NONE;
+}
+
+static void placing_done(void *arg)
+{
+    struct placing *p = arg;
+    struct transfer *t = p->transfer;
+    const struct bitfield *placed = storage_placed(content_storage(p->content));
+
+    tell_placed(t, placed, &p->err);
+    if (transfer_is_in(t, STAGE_LOADING) && t->more == NULL &&
+        has_unverified(t, placed)) {
+        t->more = bitfield_new(bitfield_size(placed));
+        t->mode = t->record->mode;
+    }
+    placing_drop(p);
+    t->jobs--;
+    t->stall.is_placing = false;
+    if (t->swarm != NULL) {
+        swarm_set_queued(t->swarm, t->turn.is_queued);
+    }
+    t->stall.on_placed(t);
+}
+
+/* In the lane of the journal, so that the download cannot finish meanwhile; and
+ * nothing is requested, because directories of the staging are removed. */
+static void place_complete(struct transfer *t)
+{
+    const struct placing p = {.transfer = t,
+                              .content = content_ref(t->content),
+                              .verified =
+                                  choice_copy(content_verified(t->content))};
+
+    t->jobs++;
+    t->stall.is_placing = true;
+    swarm_set_queued(t->swarm, true);
+    disk_submit(t->core->port, &(struct disk_job){.work = placing_work,
+                                                  .done = placing_done,
+                                                  .drop = placing_drop,
+                                                  .arg = mem_dup(&p, sizeof p),
+                                                  .lane = t->content,
+                                                  .class = DISK_NORMAL});
+}
+
+static void on_look(void *arg)
+{
+    struct transfer *t = arg;
+    struct swarm_stats stats;
+
+    if (!transfer_is_in(t, STAGE_LOADING) || t->swarm == NULL ||
+        t->record->complete) {
+        return;
+    }
+    swarm_get_stats(t->swarm, &stats);
+    t->stall.looks = transfer_why_is_alone(&stats) ? t->stall.looks + 1 : 0;
+    if (t->stall.looks < STALL_LOOKS || t->stall.is_placing ||
+        storage_has_unsynced(content_storage(t->content))) {
+        timer_start(t->stall.timer, LOOK_MS);
+    } else {
+        place_complete(t);
+    }
+}
+
+void transfer_missing_watch(struct transfer *t,
+                            void (*on_placed)(struct transfer *t))
+{
+    if (!t->record->manifest->is_directory ||
+        bitfield_count(content_verified(t->content)) == 0) {
+        return;
+    }
+    if (t->stall.timer == NULL) {
+        t->stall.timer = timer_new(t->core->loop, on_look, t);
+    }
+    t->stall.on_placed = on_placed;
+    t->stall.looks = 0;
+    if (!timer_is_running(t->stall.timer)) {
+        timer_start(t->stall.timer, LOOK_MS);
+    }
+}

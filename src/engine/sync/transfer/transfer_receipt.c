@@ -1,0 +1,215 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/transfer/transfer_receipt.h"
+
+#include <stdlib.h>
+
+#include "engine/core/diary/diary.h"
+#include "engine/core/diary/receipt.h"
+#include "engine/core/state/core.h"
+#include "engine/local/index/pack.h"
+#include "engine/local/index/profiledb.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/store/content.h"
+#include "engine/local/store/item.h"
+#include "engine/local/store/storage.h"
+#include "engine/sync/transfer/transfer_stage.h"
+#include "engine/sync/transfer/transfer_wait.h"
+#include "net/loop.h"
+#include "util/bitfield.h"
+#include "util/buf.h"
+#include "util/clock.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/mem.h"
+
+void transfer_receipt_open(struct transfer *t)
+{
+    uint8_t *kept = NULL;
+    size_t size = 0;
+
+    if (t->origin == FILEJOB_DISK &&
+        profiledb_get(profile_db(t->core->profile), PROFILEDB_RECEIPTS, t->hash,
+                      sizeof t->hash, &kept, &size) == P2P_EVERIFY) {
+        profiledb_report(profile_db(t->core->profile),
+                         _("The record of who sent %s in group %s was damaged, "
+                           "and is dropped"),
+                         t->record->name, t->record->group);
+        profiledb_delete(profile_db(t->core->profile), PROFILEDB_RECEIPTS,
+                         t->hash, sizeof t->hash);
+    }
+    t->receipt = receipt_new(t->record->manifest->piece_count, kept, size);
+    free(kept);
+}
+
+void transfer_receipt_save(struct transfer *t)
+{
+    struct buf value;
+
+    if (t->receipt_due_ms != 0 && !transfer_is_in(t, STAGE_FORGETTING)) {
+        t->receipt_due_ms = 0;
+        buf_init(&value, PACK_MAX);
+        receipt_pack(t->receipt, &value);
+        profiledb_put(profile_db(t->core->profile), PROFILEDB_RECEIPTS, t->hash,
+                      sizeof t->hash, buf_head(&value), buf_length(&value));
+        buf_close(&value);
+    }
+}
+
+static void changed(struct transfer *t)
+{
+    int64_t now = loop_now_ms(t->core->loop);
+
+    if (t->receipt_due_ms == 0) {
+        t->receipt_due_ms = now + TRANSFER_RECEIPT_MS;
+    } else if (now >= t->receipt_due_ms) {
+        transfer_receipt_save(t);
+    }
+}
+
+/* All that an update has before its first piece, of `first` bytes, lies in
+ * unchanged files. */
+static void note_unchanged(struct transfer *t, uint32_t first)
+{
+    if (storage_has_base(content_storage(t->content)) &&
+        receipt_is_blank(t->receipt)) {
+        const uint64_t here = transfer_sum(t).bytes_here;
+
+        receipt_reuse(t->receipt, here > first ? here - first : 0);
+    }
+}
+
+void transfer_receipt_finish(struct transfer *t)
+{
+    struct row_transfer row = {0};
+
+    note_unchanged(t, 0);
+    receipt_finish(t->receipt, clock_wall());
+    changed(t);
+    transfer_receipt_save(t);
+    receipt_fill_row(t->receipt, &row);
+    diary_add(t->core->diary,
+              (struct lately_news){.kind = LATELY_DONE,
+                                   .group = t->record->group,
+                                   .name = t->record->name,
+                                   .detail = row.givers,
+                                   .bytes = transfer_sum(t).bytes,
+                                   .took_ms = row.took_ms});
+    free(row.givers);
+    free(row.last_holder);
+    free(row.left_out_summary);
+}
+
+/* A new item is stored once its files are open. */
+static void save_report(struct transfer *t, uint64_t request)
+{
+    if (transfer_is_in(t, STAGE_OPENING)) {
+        transfer_postpone(t, request, save_report);
+        return;
+    }
+    changed(t);
+    transfer_receipt_save(t);
+}
+
+void transfer_receipt_set_report(struct transfer *t,
+                                 const struct receipt_report *report)
+{
+    receipt_set_report(t->receipt, report);
+    save_report(t, 0);
+}
+
+const struct receipt_report *transfer_receipt_report(const struct transfer *t)
+{
+    return receipt_report(t->receipt);
+}
+
+static void note_taker(struct transfer *t, const struct swarm_tally *y)
+{
+    diary_add(
+        t->core->diary,
+        (struct lately_news){
+            .kind = LATELY_TOOK,
+            .user = y->user,
+            .group = t->record->group,
+            .name = t->record->name,
+            .bytes = y->total_up,
+            .is_part = !y->has_all && y->total_up < t->record->manifest->size,
+        });
+}
+
+/* Perhaps nothing follows; but a member can come and go faster than we write.
+ */
+static void save_early(struct transfer *t)
+{
+    int64_t now = loop_now_ms(t->core->loop);
+
+    if (now >= t->receipt_rest_ms) {
+        t->receipt_rest_ms = now + TRANSFER_RECEIPT_MS;
+        transfer_receipt_save(t);
+    }
+}
+
+void transfer_receipt_tally(void *transfer, const struct swarm_tally *y)
+{
+    struct transfer *t = transfer;
+
+    diary_count(t->core->diary, y);
+    if (y->is_last && y->total_up > 0) {
+        note_taker(t, y);
+    }
+    if (t->record->complete) {
+        return;
+    }
+    if (y->down > 0) {
+        receipt_loading(t->receipt, loop_now_ms(t->core->loop), y->ms);
+    }
+    if (y->has_all) {
+        receipt_holder(t->receipt, y->user, clock_wall());
+    }
+    changed(t);
+    if (y->is_last && t->content != NULL &&
+        !bitfield_is_full(content_verified(t->content))) {
+        save_early(t);
+    }
+}
+
+void transfer_receipt_given(void *transfer, uint32_t piece, const char *user,
+                            uint32_t reused)
+{
+    struct transfer *t = transfer;
+    uint64_t offset;
+    uint32_t length;
+
+    manifest_piece(t->record->manifest, piece, &offset, &length);
+    note_unchanged(t, length);
+    receipt_reuse(t->receipt, reused);
+    receipt_piece(t->receipt, piece, length - reused, user);
+    changed(t);
+}
+
+static void fill(const struct transfer *t, struct rows *rows)
+{
+    rows_init(rows, ROWS_PIECES);
+    for (uint32_t i = 0; i < t->record->manifest->piece_count; i++) {
+        struct row_piece *row = rows_add(rows);
+
+        row->piece = i;
+        row->is_here = t->content != NULL &&
+                       bitfield_test(content_verified(t->content), i);
+        row->giver =
+            row->is_here ? mem_strdup(receipt_giver(t->receipt, i)) : NULL;
+    }
+}
+
+void transfer_receipt_reply(struct transfer *t, uint64_t request)
+{
+    struct rows rows;
+
+    if (transfer_is_in(t, STAGE_OPENING)) {
+        transfer_postpone(t, request, transfer_receipt_reply);
+        return;
+    }
+    fill(t, &rows);
+    core_reply_rows(t->core, request, &rows);
+}

@@ -1,0 +1,255 @@
+/* SPDX-License-Identifier: MIT */
+/* transfer_remove: the end of one item; declared in transfer.h. */
+#include "config.h"
+
+#include <stdlib.h>
+
+#include "engine/core/diary/receipt.h"
+#include "engine/core/state/core.h"
+#include "engine/group/history/group.h"
+#include "engine/local/disk/mounts.h"
+#include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/store/content.h"
+#include "engine/local/store/item.h"
+#include "engine/local/store/item_base.h"
+#include "engine/sync/transfer/transfer.h"
+#include "engine/sync/transfer/transfer_check.h"
+#include "engine/sync/transfer/transfer_internal.h"
+#include "engine/sync/transfer/transfer_stage.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "engine/sync/transfer/transfer_wait.h"
+#include "net/loop.h"
+#include "util/bitfield.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/spelling.h"
+
+void transfer_forget_group_wait(struct transfer *t)
+{
+    if (t->waits_for_group) {
+        group_forget_waiter(t->core, t);
+        t->waits_for_group = false;
+        t->jobs--;
+    }
+}
+
+void transfer_drop(struct transfer *t)
+{
+    transfer_tell_opened(t->on_open); /* only when the engine ends */
+    transfer_check_end(t, _("stopped"));
+    transfer_answer_waiters(t, P2P_ECANCELED, _("stopped"));
+    transfer_refuse_postponed(t, P2P_ECANCELED, _("stopped"));
+    swarm_free(t->swarm);
+    swarm_free(t->ending);
+    if (t->content != NULL) {
+        t->record->manifest = NULL; /* goes with the content */
+    }
+    content_unref(t->content);
+    item_record_free(t->record);
+    bitfield_free(t->known);
+    receipt_free(t->receipt);
+    bitfield_free(t->more);
+    timer_free(t->stall.timer);
+    timer_free(t->recheck.timer);
+    choice_tally_free(t->sum);
+    free(t->reason);
+    free(t->unreadable);
+    free(t);
+}
+
+void transfer_unlist(struct core *c, struct index_row *row, bool was_update)
+{
+    uint8_t copy[ITEM_COPY_KEY], hash[INDEX_HASH];
+
+    item_copy_key_of_row(row, copy);
+    memcpy(hash, row->hash, sizeof hash);
+    index_remove(c->index, row);
+    if (was_update && c->pool->restore != NULL) {
+        c->pool->restore(c, copy, hash);
+    }
+}
+
+void transfer_forget(struct transfer *t)
+{
+    struct index_row *row = t->row;
+    struct core *c = t->core;
+    const bool was_update =
+        !t->record->complete && !t->record->is_further && transfer_is_going(t);
+
+    transfer_forget_group_wait(t);
+    transfer_drop(t);
+    transfer_unlist(c, row, was_update);
+}
+
+/* The answer to who asked for the removal: what became of the data. */
+static void tell_removed(struct transfer *t, const char *changed)
+{
+    const struct item_record *r = t->record;
+    char *name = spelling_shown(r->name), *text = NULL;
+
+    if (t->is_update || (r->is_adopted && !r->complete)) {
+        text =
+            mem_printf(_("the update of %s is ended; what is in %s/%s stays"),
+                       name, r->directory, r->file_name);
+    } else if (t->data == TRANSFER_DATA_GOES && changed != NULL) {
+        text = mem_printf(
+            _("%s is removed, but what has changed on disk stays: %s"), name,
+            changed);
+    } else if (t->data == TRANSFER_DATA_GOES) {
+        text = mem_printf(_("%s is removed; 'undo' brings it back within 10 "
+                            "minutes"),
+                          name);
+    } else if (t->data == TRANSFER_DATA_KEPT && !r->is_original &&
+               r->is_adopted) {
+        text =
+            mem_printf(_("%s is forgotten; %s/%s stays: it was there before, "
+                         "and only 'remove --delete' deletes it"),
+                       name, r->directory, r->file_name);
+    } else if (t->data == TRANSFER_DATA_KEPT) {
+        text = mem_printf(_("%s is forgotten; %s/%s stays: it was shared from "
+                            "there, and only 'remove --delete' deletes it"),
+                          name, r->directory, r->file_name);
+    }
+    core_reply(t->core, t->remove_request, 0, text);
+    free(name);
+    free(text);
+}
+
+/* 'clear' removes many, with no request for each. */
+static void refuse_removal(struct transfer *t, int code, const char *why)
+{
+    if (t->remove_request == 0) {
+        core_warn(t->core, 0, "not_stored", t->record->group,
+                  _("%s is back at the next start: %s"), t->record->name, why);
+    }
+    core_reply(t->core, t->remove_request, code, why);
+}
+
+static void on_forgotten(void *arg, int code, const char *why)
+{
+    struct transfer *t = arg;
+
+    t->jobs--;
+    transfer_tell_own_files(t->core, t->record, content_storage(t->content));
+    if (code == 0) {
+        tell_removed(t, why);
+        transfer_forget(t);
+        return;
+    }
+    refuse_removal(t, code, why);
+    /* It is still on the disk, so it stays in the list. */
+    t->remove_request = 0;
+    core_notice(t->core, NOTICE_ERROR, t->record->group, t->record->name,
+                "%s: %s", t->record->name, why);
+    transfer_move(t, STAGE_FAILED, why);
+}
+
+void transfer_try_remove(struct transfer *t)
+{
+    if (!transfer_is_in(t, STAGE_REMOVING) || t->ending != NULL ||
+        t->jobs > 0) {
+        return;
+    }
+    transfer_move(t, STAGE_FORGETTING, NULL);
+    if (t->content == NULL) { /* its files could not be opened */
+        item_forget_row(profile_db(t->core->profile), t->hash);
+        core_reply(t->core, t->remove_request, 0,
+                   t->data == TRANSFER_DATA_STAYS
+                       ? NULL
+                       : _("it is forgotten; its files are away, so nothing is "
+                           "deleted"));
+        transfer_forget(t);
+        return;
+    }
+    t->jobs++;
+    filejob_forget(t->core->port, t->content, t->record,
+                   t->data == TRANSFER_DATA_GOES, on_forgotten, t);
+}
+
+static void remove_as(struct transfer *t, enum transfer_data data,
+                      uint64_t request)
+{
+    if (transfer_is_going(t)) {
+        core_reply(t->core, request, P2P_EBUSY, _("it is being removed"));
+        return;
+    }
+    t->data = data;
+    t->remove_request = request;
+    transfer_withdraw(t);
+    transfer_answer_waiters(t, P2P_ECANCELED, _("it was removed"));
+    transfer_check_end(t, _("it was removed"));
+    transfer_forget_group_wait(t);
+    transfer_move(t, STAGE_REMOVING, NULL);
+    transfer_refuse_postponed(t, P2P_ECANCELED, _("it was removed"));
+    transfer_end_swarm(t);
+    transfer_try_remove(t);
+}
+
+void transfer_remove(struct transfer *t, uint64_t request)
+{
+    remove_as(t, TRANSFER_DATA_STAYS, request);
+}
+
+void transfer_end_further(struct transfer *t)
+{
+    if (t->record->is_further && !transfer_is_in(t, STAGE_OPENING) &&
+        STAILQ_EMPTY(&t->waiters) && !transfer_is_going(t)) {
+        transfer_remove(t, 0);
+    }
+}
+
+/* Is the same place shared or loaded as another item, too? */
+static bool is_used_by_other(const struct transfer *t)
+{
+    const struct index_row *o = NULL;
+
+    while ((o = index_at(t->core->index, t->record->directory,
+                         t->record->file_name, o)) != NULL) {
+        if (o != t->row && o->state != INDEX_ORDERED &&
+            !transfer_is_going(o->transfer)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A folder for the download's own group leaves it out. */
+static bool is_nested(const struct index_row *o, const struct index_row *row,
+                      const char *place)
+{
+    char *top = row->state >= INDEX_COMPLETE && o->is_directory &&
+                        strcmp(o->group, row->group) != 0
+                    ? mem_join(o->directory, o->file_name)
+                    : NULL;
+    bool is = mounts_is_below(o->directory, place) ||
+              (top != NULL && mounts_is_below(place, top));
+
+    free(top);
+    return is;
+}
+
+/* Is something inside it shared, or a folder around it? */
+static bool is_in_original(const struct transfer *t)
+{
+    char *place = mem_join(t->record->directory, t->record->file_name);
+    const struct index_row *o;
+    size_t cursor = 0;
+
+    do {
+        o = index_next(t->core->index, NULL, &cursor);
+    } while (o != NULL && !(o->is_original && is_nested(o, t->row, place)));
+    free(place);
+    return o != NULL;
+}
+
+void transfer_remove_data(struct transfer *t, bool with_original,
+                          uint64_t request)
+{
+    bool keeps = !with_original && !t->is_update &&
+                 (t->record->is_original ||
+                  (t->record->is_adopted && t->record->complete) ||
+                  is_used_by_other(t) || is_in_original(t));
+
+    remove_as(t, keeps ? TRANSFER_DATA_KEPT : TRANSFER_DATA_GOES, request);
+}

@@ -1,0 +1,330 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/transfer/transfer_row.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/state/core.h"
+#include "engine/core/state/limits.h"
+#include "engine/group/catalog/catalog.h"
+#include "engine/group/history/group.h"
+#include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/store/item.h"
+#include "engine/peers/policy/budget.h"
+#include "engine/sync/transfer/transfer_stage.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "engine/sync/transfer/transfer_why.h"
+#include "util/hex.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+/* ---- Finding ------------------------------------------------------------ */
+
+static bool has_name(const struct index_row *row, const char *group)
+{
+    return (row->wish != INDEX_NOT_WANTED || row->run == INDEX_RUN) &&
+           (group == NULL || strcmp(row->group, group) == 0);
+}
+
+static bool is_called(const struct index_row *row, const char *group,
+                      const char *words)
+{
+    struct listing l;
+
+    if (row->state == INDEX_ORDERED || !has_name(row, group)) {
+        return false;
+    }
+    indexrow_listing(row, &l);
+    return listing_is_called(&l, row->publisher, words);
+}
+
+static struct index_row *next_called(struct core *c, const char *group,
+                                     const char *words, struct index_row *row)
+{
+    do {
+        row = index_named(c->index, listing_name_in(words), row);
+    } while (row != NULL && !is_called(row, group, words));
+    return row;
+}
+
+struct index_row *transfer_row_named(struct core *c, const char *group,
+                                     const char *name)
+{
+    struct index_row *row = NULL, *found = NULL;
+
+    while ((row = next_called(c, group, name, row)) != NULL) {
+        if (found == NULL || row->serial > found->serial) {
+            found = row;
+        }
+    }
+    return found;
+}
+
+char *transfer_row_label(struct core *c, const struct catalog *k,
+                         const char *group, const struct listing *l,
+                         const char *publisher)
+{
+    const struct catalog_file *f = k != NULL ? catalog_get(k, l->hash) : NULL;
+    const bool is_listed = f != NULL && f->publisher != NULL;
+    const struct catalog_file *o = k != NULL ? catalog_named(k, l->name) : NULL;
+    const struct index_row *own = index_get_hex(c->index, l->hash), *row = NULL;
+    const char *by = is_listed ? f->by : l->by;
+    bool has_namesake = false, needs_hash = false;
+
+    publisher = is_listed ? f->publisher : publisher;
+    for (; o != NULL; o = catalog_next_named(o)) {
+        if (o != f && o->publisher != NULL &&
+            (is_listed || strcmp(o->by, by) != 0)) {
+            has_namesake = true;
+            needs_hash |= strcmp(o->publisher, publisher) == 0;
+        }
+    }
+    /* A listed one is called the same on every computer. */
+    while (!is_listed && (row = index_named(c->index, l->name, row)) != NULL) {
+        if (row != own && has_name(row, group) && row->by[0] != '\0' &&
+            strcmp(row->by, by) != 0) {
+            has_namesake = true;
+            needs_hash |= strcmp(row->publisher, publisher) == 0;
+        }
+    }
+    return !has_namesake || by[0] == '\0' ? mem_strdup(l->name)
+           : needs_hash
+               ? mem_printf("%.*s/%s", LISTING_HASH_SHORT, l->hash, l->name)
+               : mem_join(publisher, l->name);
+}
+
+static char *label_of(struct core *c, const struct catalog *k,
+                      const struct index_row *row)
+{
+    struct listing l;
+
+    indexrow_listing(row, &l);
+    return transfer_row_label(c, k, row->group, &l, row->publisher);
+}
+
+static int refuse_namesakes(struct core *c, const struct index_row *a,
+                            const struct index_row *b, struct err *e)
+{
+    char *one = label_of(c, NULL, a), *other = label_of(c, NULL, b);
+
+    err_set(e, P2P_EINVAL,
+            _("several files have this name; say which, as in %s or %s"), one,
+            other);
+    free(one);
+    free(other);
+    return P2P_EINVAL;
+}
+
+int transfer_row_choose(struct core *c, const char *group, const char *name,
+                        struct index_row **out, struct err *e)
+{
+    struct index_row *row = NULL;
+
+    *out = transfer_row_named(c, group, name);
+    if (*out == NULL) {
+        return err_set(e, P2P_ENOENT, _("%s is not on this computer"), name);
+    }
+    while ((row = next_called(c, group, name, row)) != NULL) {
+        if (strcmp(row->group, (*out)->group) != 0) {
+            return err_set(e, P2P_EINVAL,
+                           _("%s is in %s and in %s; say which group you mean"),
+                           name, (*out)->group, row->group);
+        }
+        if (strcmp(row->by, (*out)->by) != 0) {
+            return refuse_namesakes(c, *out, row, e);
+        }
+    }
+    return 0;
+}
+
+/* ---- Reading ------------------------------------------------------------ */
+
+bool transfer_row_listing(struct core *c, const struct index_row *row,
+                          struct listing *out)
+{
+    if (row->transfer != NULL) {
+        *out = *transfer_listing(row->transfer);
+        return true;
+    }
+    return row->state != INDEX_ORDERED &&
+           item_load_listing(profile_db(c->profile), row->hash, out) == 0;
+}
+
+bool transfer_row_is_announced(const struct index_row *row)
+{
+    return row->is_offered ||
+           (row->transfer != NULL && transfer_is_announced(row->transfer));
+}
+
+bool transfer_row_is_whole(const struct index_row *row)
+{
+    return row->state == INDEX_COMPLETE && !row->is_partial && !row->is_away &&
+           (row->transfer == NULL || transfer_is_complete(row->transfer));
+}
+
+bool transfer_row_is_unreadable(const struct index_row *row)
+{
+    return row->state == INDEX_DAMAGED && row->transfer == NULL;
+}
+
+/* While an idle item is opened, its row knows more than its transfer. */
+static const struct transfer *transfer_to_show(const struct index_row *row)
+{
+    return row->transfer != NULL && !row->transfer->is_waking ? row->transfer
+                                                              : NULL;
+}
+
+static bool is_of_other_group(struct core *c, const struct index_row *row)
+{
+    const struct group *g = group_find(c, row->group);
+
+    return g != NULL && strcmp(row->group_id, group_roster(g)->group) != 0;
+}
+
+static enum transfer_state
+idle_state(struct core *c, const struct index_row *row, const char **reason)
+{
+    const struct transfer_group *g;
+
+    *reason = NULL;
+    if (row->state == INDEX_ORDERED) {
+        return c->orders->fill(row->order, NULL);
+    }
+    if (row->is_offered) {
+        return TRANSFER_SHARING;
+    }
+    if (row->is_away) {
+        return TRANSFER_FAILED;
+    }
+    if (transfer_row_is_unreadable(row)) {
+        *reason = _("its record is damaged; share or download it again at its "
+                    "place, or 'forget' it");
+        return TRANSFER_FAILED;
+    }
+    if (row->run != INDEX_RUN) {
+        return row->state == INDEX_COMPLETE ? TRANSFER_STOPPED
+                                            : TRANSFER_PAUSED;
+    }
+    if (row->state == INDEX_COMPLETE && is_of_other_group(c, row)) {
+        *reason = _("it belongs to an earlier group of this name; 'forget' it");
+        return TRANSFER_WAITING;
+    }
+    g = map_get_text(c->pool->groups, row->group);
+    if (row->state != INDEX_COMPLETE || g == NULL || g->reason == NULL) {
+        return TRANSFER_QUEUED;
+    }
+    *reason = g->reason;
+    return g->is_left ? TRANSFER_STOPPED : TRANSFER_WAITING;
+}
+
+enum transfer_state transfer_row_state(struct core *c,
+                                       const struct index_row *row)
+{
+    const struct transfer *t = transfer_to_show(row);
+    const char *reason;
+
+    return t != NULL ? transfer_state(t) : idle_state(c, row, &reason);
+}
+
+static void fill_counts(const struct index_row *row, struct row_transfer *out)
+{
+    out->size = row->chosen_size;
+    out->have = row->have;
+    out->files = row->files;
+    out->files_here = row->files_here;
+    out->piece_count = row->piece_count;
+    out->piece_length = row->piece_length;
+    out->pieces_have = row->pieces_have;
+    out->total_down = row->taken;
+    out->total_up = row->given;
+    out->bad_blocks = row->bad_blocks;
+    out->eta = row->have < row->chosen_size ? -1 : 0;
+    out->finished = row->finished;
+    out->reused = row->reused;
+    out->took_ms = row->took_ms;
+    out->left_out_count = row->left_out_count;
+    out->litter = row->litter;
+    out->hidden = row->hidden;
+}
+
+static void fill_idle(struct core *c, const struct index_row *row,
+                      struct row_transfer *out)
+{
+    const char *reason;
+
+    out->group = mem_strdup(row->group);
+    out->name = mem_strdup(row->name);
+    out->hash = mem_alloc(2 * INDEX_HASH + 1);
+    hex_encode(row->hash, INDEX_HASH, out->hash);
+    out->path = mem_printf("%s/%s", row->directory, row->file_name);
+    out->state = idle_state(c, row, &reason);
+    out->givers = mem_strdup(row->givers);
+    out->left_out_summary = mem_strdup(row->left_out_summary);
+    out->is_partial = row->is_partial;
+    out->is_sequential = row->is_sequential;
+    out->is_origin = row->is_origin;
+    out->is_original = row->is_original;
+    out->limit_down = budget_lowest(limits_budget(c->limits), SPEED_DOWN,
+                                    row->group, row->name);
+    out->limit_up = budget_lowest(limits_budget(c->limits), SPEED_UP,
+                                  row->group, row->name);
+    out->priority =
+        budget_priority(limits_budget(c->limits), row->group, row->name);
+    fill_counts(row, out);
+    if (row->is_away) {
+        char *why = place_missing_text(row->directory, row->file_name);
+
+        transfer_why_away(why, out);
+        out->have = out->files_here = out->pieces_have = 0;
+        free(why);
+    } else {
+        if (row->state == INDEX_ORDERED) {
+            (void)c->orders->fill(row->order, out);
+        } else {
+            transfer_why_idle(c, reason, out);
+        }
+    }
+}
+
+void transfer_row_fill_listed(struct core *c, const struct catalog *k,
+                              const struct index_row *row,
+                              struct row_transfer *out)
+{
+    const struct transfer *t = transfer_to_show(row);
+
+    if (t != NULL) {
+        transfer_fill_row(t, out);
+    } else {
+        fill_idle(c, row, out);
+    }
+    free(out->name);
+    out->name = label_of(c, k, row);
+}
+
+void transfer_row_fill(struct core *c, const struct index_row *row,
+                       struct row_transfer *out)
+{
+    transfer_row_fill_listed(c, NULL, row, out);
+}
+
+void transfer_row_fill_file(struct core *c, const struct index_row *row,
+                            struct row_file *out)
+{
+    const struct transfer *t = transfer_to_show(row);
+
+    out->files_new = row->files_new;
+    out->files_changed = row->files_changed;
+    out->files_removed = row->files_removed;
+    out->is_watched = row->is_watched;
+    if (t != NULL) {
+        transfer_fill_file(t, out);
+        return;
+    }
+    out->state = transfer_row_state(c, row);
+    out->have = row->is_away ? 0 : row->have;
+    out->files_here = out->is_directory && !row->is_away ? row->files_here : 0;
+}

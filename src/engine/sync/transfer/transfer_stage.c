@@ -1,0 +1,320 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/transfer/transfer_stage.h"
+
+#include <assert.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/diary/receipt.h"
+#include "engine/core/state/core.h"
+#include "engine/group/history/group.h"
+#include "engine/local/index/index.h"
+#include "engine/local/store/content.h"
+#include "engine/local/store/filejob.h"
+#include "engine/local/store/item.h"
+#include "engine/local/store/itemrow.h"
+#include "engine/peers/server/server.h"
+#include "engine/sync/transfer/announce.h"
+#include "net/loop.h"
+#include "util/bitfield.h"
+#include "util/err.h"
+#include "util/log.h"
+#include "util/mem.h"
+
+#define TO(s) STATE_BIT(STAGE_##s)
+
+/* Where a transfer goes whose files are open and are not being checked. */
+#define ANYWHERE                                                         \
+    (TO(QUEUED) | TO(WAITING) | TO(LOADING) | TO(PAUSED) | TO(SHARING) | \
+     TO(STOPPED) | TO(FAILED) | TO(LOOKING) | TO(LOST) | TO(REMOVING))
+
+static const struct state_rule rules[] = {
+    [STAGE_OPENING] = {"opening",
+                       TO(LOST) | TO(QUEUED) | TO(HASHING) | TO(REMOVING)},
+    [STAGE_LOST] = {"lost", TO(OPENING) | TO(REMOVING)},
+    [STAGE_QUEUED] = {"queued", ANYWHERE | TO(OPENING)},
+    [STAGE_WAITING] = {"waiting", ANYWHERE},
+    [STAGE_LOADING] = {"loading", ANYWHERE},
+    [STAGE_PAUSED] = {"paused", ANYWHERE},
+    [STAGE_SHARING] = {"sharing", TO(QUEUED) | TO(STOPPED) | TO(LOOKING) |
+                                      TO(LOST) | TO(REMOVING)},
+    [STAGE_STOPPED] = {"stopped", ANYWHERE & ~TO(FAILED)},
+    [STAGE_FAILED] = {"failed", ANYWHERE & ~(TO(WAITING) | TO(SHARING))},
+    [STAGE_LOOKING] = {"looking", TO(HASHING) | TO(FAILED) | TO(REMOVING)},
+    [STAGE_HASHING] = {"hashing", TO(QUEUED) | TO(LOST) | TO(REMOVING)},
+    [STAGE_REMOVING] = {"removing", TO(FORGETTING)},
+    [STAGE_FORGETTING] = {"forgetting", TO(FAILED)},
+};
+
+static const enum transfer_state shown[] = {
+    [STAGE_OPENING] = TRANSFER_QUEUED,     [STAGE_LOST] = TRANSFER_FAILED,
+    [STAGE_QUEUED] = TRANSFER_QUEUED,      [STAGE_WAITING] = TRANSFER_WAITING,
+    [STAGE_LOADING] = TRANSFER_LOADING,    [STAGE_PAUSED] = TRANSFER_PAUSED,
+    [STAGE_SHARING] = TRANSFER_SHARING,    [STAGE_STOPPED] = TRANSFER_STOPPED,
+    [STAGE_FAILED] = TRANSFER_FAILED,      [STAGE_LOOKING] = TRANSFER_CHECKING,
+    [STAGE_HASHING] = TRANSFER_CHECKING,   [STAGE_REMOVING] = TRANSFER_STOPPED,
+    [STAGE_FORGETTING] = TRANSFER_STOPPED,
+};
+
+void transfer_stage_init(struct transfer *t)
+{
+    state_init(&t->stage, rules, "transfer", STAGE_OPENING);
+}
+
+bool transfer_is_at_rest(const struct transfer *t)
+{
+    if (transfer_is_in(t, STAGE_LOST)) {
+        return t->failure == P2P_ENOENT; /* a row knows no other reason */
+    }
+    if (!t->record->complete) {
+        return transfer_is_in(t, STAGE_PAUSED);
+    }
+    return transfer_is_in(t, STAGE_SHARING) ||
+           transfer_is_in(t, STAGE_STOPPED) || transfer_is_in(t, STAGE_WAITING);
+}
+
+static void add_progress(const struct transfer *t, struct index_row *row)
+{
+    struct choice_sum sum = transfer_sum(t);
+    bool has_changes = t->is_damaged || t->unreadable != NULL;
+
+    row->chosen_size = sum.bytes;
+    row->have = sum.bytes_here;
+    row->files_here = row->is_directory ? sum.files_here : 0;
+    row->state = has_changes ? INDEX_DAMAGED : row->state;
+    row->pieces_have = bitfield_count(content_verified(t->content));
+    row->needs_details =
+        has_changes || t->record->is_further ||
+        (t->record->complete ? row->is_partial || t->record->stamps == NULL
+                             : row->run == INDEX_RUN);
+}
+
+void transfer_update_row(struct transfer *t)
+{
+    struct row_transfer kept = {0};
+    struct index_row row;
+
+    if (t->content == NULL || transfer_is_in(t, STAGE_LOST) ||
+        transfer_is_in(t, STAGE_REMOVING) ||
+        transfer_is_in(t, STAGE_FORGETTING)) {
+        index_changed(t->core->index, t->row);
+        return;
+    }
+    itemrow_of(t->record, &row);
+    add_progress(t, &row);
+    receipt_fill_row(t->receipt, &kept);
+    row.wish = t->row->wish;
+    row.is_retired = t->row->is_retired;
+    row.finished = kept.finished;
+    row.reused = kept.reused;
+    row.took_ms =
+        kept.took_ms < UINT32_MAX ? (uint32_t)kept.took_ms : UINT32_MAX;
+    row.givers = kept.givers;
+    row.left_out_summary = kept.left_out_summary;
+    row.left_out_count = kept.left_out_count;
+    row.litter = kept.litter;
+    row.hidden = kept.hidden;
+    index_put(t->core->index, &row);
+    free(kept.givers);
+    free(kept.last_holder);
+    free(kept.left_out_summary);
+}
+
+/* A sweep walks all transfers, so many must come to rest for the next. */
+static void settle(struct transfer *t)
+{
+    struct transfer_pool *p = t->core->pool;
+
+    t->used_ms = loop_now_ms(t->core->loop);
+    if (++p->settled > POOL_SPARE + index_count_transfers(t->core->index) / 4) {
+        p->is_pressed = true;
+        timer_start(p->sweep, 0);
+    } else if (!timer_is_running(p->sweep)) {
+        timer_start(p->sweep, POOL_IDLE_MS);
+    }
+}
+
+void transfer_after_opening(struct transfer *t, void (*cb)(void *arg),
+                            void *arg)
+{
+    struct opening_waiter *w = mem_alloc(sizeof *w);
+
+    *w = (struct opening_waiter){t->on_open, cb, arg};
+    t->on_open = w;
+}
+
+void transfer_tell_opened(struct opening_waiter *list)
+{
+    struct opening_waiter *oldest = NULL, *w;
+
+    while ((w = list) != NULL) {
+        list = w->next;
+        w->next = oldest;
+        oldest = w;
+    }
+    while ((w = oldest) != NULL) {
+        oldest = w->next;
+        w->cb(w->arg);
+        free(w);
+    }
+}
+
+void transfer_tell_progress(void *transfer)
+{
+    const struct transfer *t = transfer;
+    const struct transfer_watcher *w;
+
+    LIST_FOREACH(w, &t->core->pool->watchers, link)
+    {
+        timer_start(w->timer, 0);
+    }
+}
+
+void transfer_move(struct transfer *t, enum transfer_stage stage,
+                   const char *reason)
+{
+    char *text = mem_strdup(reason); /* it may be the old one */
+
+    log_trace("transfer", "%s: %s", t->record->name, rules[stage].name);
+    if (!transfer_is_in(t, stage)) {
+        state_move(&t->stage, (int)stage);
+    }
+    free(t->reason);
+    t->reason = text;
+    if (t->row->is_offered && stage != STAGE_QUEUED && stage != STAGE_SHARING &&
+        !transfer_is_checking(t)) {
+        transfer_withdraw(t);
+    }
+    transfer_update_row(t);
+    if (transfer_is_at_rest(t)) {
+        settle(t);
+    }
+    if (t->core->on_item != NULL) {
+        t->core->on_item(t->core, t->hash);
+    }
+    transfer_tell_progress(t);
+    core_stir(t->core);
+}
+
+enum transfer_state transfer_stage_shown(const struct transfer *t)
+{
+    return shown[t->stage.now];
+}
+
+bool transfer_is_in(const struct transfer *t, enum transfer_stage stage)
+{
+    return t->stage.now == (int)stage;
+}
+
+bool transfer_has_command(const struct transfer *t)
+{
+    const struct waiting *w;
+
+    STAILQ_FOREACH(w, &t->waiters, link)
+    {
+        if ((w->request & CORE_OWN_REQUEST) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool transfer_is_checking(const struct transfer *t)
+{
+    return transfer_is_in(t, STAGE_LOOKING) || transfer_is_in(t, STAGE_HASHING);
+}
+
+struct choice_sum transfer_sum(const struct transfer *t)
+{
+    const struct item_record *r = t->record;
+    const struct bitfield *have =
+        t->content != NULL ? content_verified(t->content) : NULL;
+    struct choice_sum sum =
+        choice_tally(t->sum, r->manifest, r->chosen, have, r->complete);
+
+    if (have == NULL && r->complete) {
+        sum.bytes_here = sum.bytes;
+        sum.files_here = sum.files;
+    }
+    return sum;
+}
+
+void transfer_fill_wish(const struct transfer *t, const struct item_record *r,
+                        struct filejob_wish *w)
+{
+    const struct group *g = group_find(t->core, r->group);
+    const struct index_row *row = NULL;
+
+    w->is_by_author =
+        g != NULL && listing_is_by_author(&r->listing, group_roster(g));
+    while ((row = index_version(t->core->index, r->listing.group, r->listing.by,
+                                r->name, row)) != NULL) {
+        if (!index_is_at(row, r->directory, r->file_name)) {
+            w->others = mem_resize(w->others, w->other_count + 1, INDEX_HASH);
+            memcpy(w->others[w->other_count++], row->hash, INDEX_HASH);
+        }
+    }
+}
+
+/* Without content it is being opened anew, which stores the record. */
+void transfer_remember(struct transfer *t)
+{
+    if (t->content != NULL && !transfer_is_in(t, STAGE_FORGETTING)) {
+        item_update(content_db(t->content), t->record);
+        transfer_update_row(t);
+    }
+}
+
+void transfer_close_files(struct transfer *t)
+{
+    if (t->content != NULL) {
+        (void)manifest_ref(t->record->manifest); /* it outlives this content */
+        content_unref(t->content);
+    }
+    bitfield_free(t->known);
+    choice_tally_free(t->sum);
+    mem_set_string(&t->unreadable, NULL);
+    t->content = NULL;
+    t->known = NULL;
+    t->sum = NULL;
+    t->is_damaged = false;
+    t->origin = FILEJOB_DISK;
+}
+
+void transfer_withdraw(struct transfer *t)
+{
+    index_set_offered(t->core->index, t->row, false);
+    server_withdraw(t->core->server, t->hash);
+    announce_leave(t->core->announce, t->hash);
+    t->given_before += t->served.total_up;
+    memset(&t->served, 0, sizeof t->served);
+}
+
+/* What was moved in all, and nothing moves any more. */
+static void take_last_numbers(struct transfer *t)
+{
+    swarm_get_stats(t->ending, &t->loaded);
+    t->loaded.rate_down = 0;
+    t->loaded.rate_up = 0;
+    t->loaded.peers = 0;
+}
+
+void transfer_end_swarm(struct transfer *t)
+{
+    if (t->swarm != NULL) {
+        assert(t->ending == NULL);
+        t->ending = t->swarm;
+        t->swarm = NULL;
+        swarm_stop(t->ending);
+        take_last_numbers(t);
+    }
+}
+
+void transfer_swarm_ended(struct transfer *t)
+{
+    take_last_numbers(t);
+    swarm_free(t->ending);
+    t->ending = NULL;
+}

@@ -1,0 +1,276 @@
+/* SPDX-License-Identifier: MIT */
+/* transfer_stage: what a transfer is made of, and which state follows which;
+ * for the files transfer*.c alone.
+ *
+ * They call each other one way: transfer moves it, transfercheck looks at its
+ * files, transferwait answers who waits, transferview reads it, and this is
+ * below them all.
+ */
+#ifndef P2P_ENGINE_TRANSFER_STAGE_H
+#define P2P_ENGINE_TRANSFER_STAGE_H
+
+#include <stdbool.h>
+#include <stdint.h>
+#include <sys/queue.h>
+
+#include "engine/local/store/choice.h"
+#include "engine/local/store/filejob.h"
+#include "engine/local/store/itemrecord.h"
+#include "engine/peers/swarm/swarm.h"
+#include "engine/sync/transfer/transfer_ask.h"
+#include "msgq/event.h"
+#include "util/state.h"
+#include "wire/manifest.h"
+
+struct core;
+struct content;
+struct index_row;
+struct timer;
+struct transfer;
+
+/* Its files are open in all but the first two. */
+enum transfer_stage {
+    STAGE_OPENING,
+    STAGE_LOST,    /* away: they cannot be opened, and are tried again */
+    STAGE_QUEUED,  /* runs when its group and its last swarm let it */
+    STAGE_WAITING, /* for its group, or for room on the disk */
+    STAGE_LOADING,
+    STAGE_PAUSED,
+    STAGE_SHARING, /* by the server thread */
+    STAGE_STOPPED,
+    STAGE_FAILED,
+    STAGE_LOOKING,  /* nothing is verified: are the files as they were? */
+    STAGE_HASHING,  /* and those that are not are hashed */
+    STAGE_REMOVING, /* nothing may use it any more */
+    STAGE_FORGETTING,
+};
+
+/* A command that is answered when the transfer is complete. */
+struct waiting {
+    STAILQ_ENTRY(waiting) link;
+    struct transfer *transfer;
+    uint64_t request;
+    bool was_complete;       /* when it came */
+    struct transfer_ask ask; /* its members are owned */
+    void (*then)(struct transfer *t, uint64_t request); /* or NULL */
+};
+
+/* Something asked for while the files were being opened, or a verification
+ * while some of them were checked; done after that. */
+struct postponed {
+    STAILQ_ENTRY(postponed) link;
+    void (*act)(struct transfer *t, uint64_t request);
+    uint64_t request;
+    bool is_for_all; /* of items: the removal of this one does not end it */
+};
+
+/* What becomes of the data when it is removed. */
+enum transfer_data {
+    TRANSFER_DATA_STAYS,
+    TRANSFER_DATA_GOES,
+    TRANSFER_DATA_KEPT, /* it was asked to go, but is an original */
+};
+
+/* Where it stands in the queue. */
+struct transfer_turn {
+    bool is_large, is_queued;
+    uint64_t large_until; /* pieces that are here, at least */
+    uint32_t place;       /* among those that wait, from 1; else 0 */
+    int64_t starts_in;    /* seconds; 0: not known */
+};
+
+/* A folder's download that may be waiting for a holder. */
+struct transfer_stall {
+    struct timer *timer; /* or NULL */
+    unsigned looks;      /* in a row without a holder */
+    bool is_placing;     /* a worker gives complete files their names */
+    void (*on_placed)(struct transfer *t);
+};
+
+/* A damaged item, whose files may be put back. */
+struct transfer_recheck {
+    struct timer *timer; /* or NULL */
+    unsigned looks;      /* since the last check */
+    unsigned checks;     /* that these looks have caused, in a row */
+    void (*on_looked)(struct transfer *t, bool needs_check);
+};
+
+/* Who wants to know when its files are open. */
+struct opening_waiter {
+    struct opening_waiter *next;
+    void (*cb)(void *arg);
+    void *arg;
+};
+
+/* Its timer is made to fire when a transfer has moved, or more can be read. */
+struct transfer_watcher {
+    LIST_ENTRY(transfer_watcher) link;
+    struct timer *timer;
+};
+
+enum {
+    RENEWALS_MAX = 3, /* openings in a row for files that keep changing */
+    POOL_IDLE_MS = 20000,
+    POOL_SPARE = 128, /* idle transfers, beyond which they go early */
+};
+
+/* Why the idle items of a group are not offered. */
+struct transfer_group {
+    struct core *core;
+    char *name;
+    char *reason; /* or NULL */
+    bool is_left; /* else they wait for it */
+    bool is_asking;
+    bool is_ready; /* its idle items are offered */
+};
+
+struct transfer_pool {
+    struct map *groups; /* name -> struct transfer_group */
+    struct timer *sweep, *trim;
+    size_t changes; /* of rows, since `trim` was last put off */
+    size_t settled; /* transfers that came to rest since the last sweep */
+    size_t waking;
+    bool is_pressed;
+    struct places *places;
+    void (*heal)(struct transfer *t, uint64_t request); /* transfer_heal.h */
+    void (*forget)(struct core *c, struct index_row *row, uint64_t request);
+    void (*restore)(struct core *c, const uint8_t copy[32],
+                    const uint8_t ended[32]); /* transfer_update.h */
+    LIST_HEAD(, transfer_watcher) watchers;
+    uint64_t large_drops;
+    struct map *reading;     /* hash -> struct record_job */
+    struct map *verifying;   /* hash -> request, see transfer_pool_expect() */
+    bool has_failed;         /* the last of those */
+    struct record_job *lent; /* during a callback of transfer_read_first() */
+};
+
+struct transfer {
+    struct core *core;
+    struct index_row *row;
+    char hex[2 * MANIFEST_HASH + 1];
+    uint8_t hash[MANIFEST_HASH];
+    struct item_record *record; /* its manifest is the content's */
+    enum filejob_origin origin;
+    bool is_origin;          /* of a directory that is served */
+    struct content *content; /* NULL while opening */
+    struct state stage;
+    char *reason;         /* of the stage, for people; or NULL */
+    unsigned jobs;        /* callbacks that will still come */
+    bool waits_for_group; /* one of them is group_need() */
+
+    struct swarm *swarm;  /* loading, or serving those it had */
+    struct swarm *ending; /* the last one, until it has stopped */
+    struct swarm_stats loaded, served;
+    uint64_t given_before; /* bytes served before it was withdrawn last */
+    uint32_t rates_down[EVENT_HISTORY], rates_up[EVENT_HISTORY]; /* as there */
+    int64_t rates_ms, told_ms;
+
+    /* transfer_pool.c */
+    bool is_waking;     /* it was idle, and its files are being opened */
+    bool awaits_server; /* the answer to server_rest() */
+    bool is_leaving;    /* nobody has used it since that question */
+    int64_t used_ms;
+    unsigned copies;                /* to other places, under way */
+    struct opening_waiter *on_open; /* the newest first */
+
+    /* transfer_receipt.c */
+    struct receipt *receipt;
+    int64_t receipt_due_ms;  /* when it is to be written; 0: it is */
+    int64_t receipt_rest_ms; /* until then no peer's end has it written */
+
+    /* transfer_choice.c */
+    struct bitfield *more; /* files to be added once nothing runs; or NULL */
+    enum item_mode mode;   /* for that opening */
+    bool is_reopening;
+    bool is_finishing;        /* complete, but not stored so */
+    bool is_update;           /* of another version, until it is complete */
+    struct choice_tally *sum; /* of a folder whose files are open */
+    unsigned renewals;        /* since an update last ended */
+
+    /* transfer_check.c */
+    struct bitfield *known; /* pieces that need not be hashed; NULL when no
+                               check is due */
+    struct filejob_verify *verify;
+    uint64_t verify_done;
+    uint64_t verify_request;
+    uint64_t repair_request; /* if that is it, a repair follows */
+    void (*repair_original)(struct core *c, const uint8_t hash[32],
+                            uint64_t request);
+    void (*on_checked)(struct transfer *t);
+    bool is_damaged;  /* complete once, but not every piece fits */
+    char *unreadable; /* why: pieces could not be read; NULL: changed */
+    int unreadable_code;
+    struct transfer_recheck recheck;
+
+    /* While it is away, or may be. */
+    int failure;      /* why the disk was last given up: a code */
+    bool is_emptied;  /* a folder whose top is there, but no file */
+    bool comes_back;  /* when its last swarm has stopped */
+    bool lacks_files; /* at the last look: a download brings them again */
+
+    /* transfer_missing.c */
+    struct transfer_stall stall;
+
+    /* transfer_queue.c */
+    struct transfer_turn turn;
+
+    /* transfer_wait.c */
+    STAILQ_HEAD(, waiting) waiters; /* commands answered when complete */
+    STAILQ_HEAD(, postponed) postponed;
+    bool is_explained; /* who waits knows why nothing comes */
+
+    enum transfer_data data;
+    uint64_t remove_request;
+};
+
+void transfer_stage_init(struct transfer *t);
+
+/* Go to `stage`, or stay there; `reason` (copied) is shown, or NULL. */
+void transfer_move(struct transfer *t, enum transfer_stage stage,
+                   const char *reason);
+
+/* Readers may go on, or must end; `transfer` is one. */
+void transfer_tell_progress(void *transfer);
+
+/* Its row says what its record does, unless a worker has that. */
+void transfer_update_row(struct transfer *t);
+
+/* Is it in a stage that a row can stand for? */
+bool transfer_is_at_rest(const struct transfer *t);
+
+/* Call `cb` when its files are open, or it goes: who ends the opening takes
+ * t->on_open first, and passes it to transfer_tell_opened(). */
+void transfer_after_opening(struct transfer *t, void (*cb)(void *arg),
+                            void *arg);
+void transfer_tell_opened(struct opening_waiter *list);
+
+/* The word for it that people know. */
+enum transfer_state transfer_stage_shown(const struct transfer *t);
+
+bool transfer_is_in(const struct transfer *t, enum transfer_stage stage);
+bool transfer_is_checking(const struct transfer *t);
+
+/* Does a command wait for it? An order of the engine's own is none. */
+bool transfer_has_command(const struct transfer *t);
+
+/* The files that are wanted, and what is here of them. */
+struct choice_sum transfer_sum(const struct transfer *t);
+
+/* Add what the loop knows for the opening of `r`, which is of its item. */
+void transfer_fill_wish(const struct transfer *t, const struct item_record *r,
+                        struct filejob_wish *w);
+
+/* Its record has changed: store it (saves.h). */
+void transfer_remember(struct transfer *t);
+
+/* Let go of its content, which nothing may use any more. */
+void transfer_close_files(struct transfer *t);
+
+/* Offer it no longer. */
+void transfer_withdraw(struct transfer *t);
+
+/* Its swarm becomes the ending one, which calls on_stopped: then forget it. */
+void transfer_end_swarm(struct transfer *t);
+void transfer_swarm_ended(struct transfer *t);
+
+#endif /* P2P_ENGINE_TRANSFER_STAGE_H */

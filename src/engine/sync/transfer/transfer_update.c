@@ -1,0 +1,141 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/transfer/transfer_update.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/state/core.h"
+#include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/store/item.h"
+#include "engine/local/store/item_base.h"
+#include "engine/local/store/itemrow.h"
+#include "engine/sync/transfer/transfer.h"
+#include "engine/sync/transfer/transfer_choice.h"
+#include "engine/sync/transfer/transfer_internal.h"
+#include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_stage.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "engine/sync/transfer/transfer_wait.h"
+#include "util/intl.h"
+#include "wire/manifest.h"
+
+/* ---- The older version -------------------------------------------------- */
+
+static void halt(struct transfer *t, uint64_t request)
+{
+    struct item_record *r = t->record;
+
+    if (transfer_is_in(t, STAGE_OPENING)) {
+        transfer_postpone(t, request, halt);
+        return;
+    }
+    r->wish = r->complete ? ITEM_STOPPED : ITEM_PAUSED;
+    r->is_withdrawn = true;
+    transfer_remember(t);
+    transfer_withdraw(t);
+    transfer_end_swarm(t);
+    if (!transfer_is_lost(t) && !transfer_is_checking(t)) {
+        transfer_move(t, r->complete ? STAGE_STOPPED : STAGE_PAUSED, NULL);
+    }
+    transfer_answer_waiters(t, P2P_ECANCELED,
+                            _("it was withdrawn from its group"));
+}
+
+void transfer_update_retire(struct core *c, struct index_row *row,
+                            bool is_replaced)
+{
+    row->is_retired |= row->run == INDEX_RUN;
+    row->wish = is_replaced ? INDEX_NEWEST : INDEX_NOT_WANTED;
+    row->is_withdrawn = true;
+    transfer_pool_set_running(c, row, false);
+    if (row->transfer != NULL && !transfer_is_going(row->transfer)) {
+        halt(row->transfer, 0);
+    }
+    item_save_row(profile_db(c->profile), row);
+    index_changed(c->index, row);
+    core_stir(c);
+}
+
+bool transfer_update_hides(struct core *c, const struct index_row *row)
+{
+    const struct index_row *other = NULL;
+
+    if (row->wish == INDEX_NOT_WANTED && row->run != INDEX_RUN) {
+        return true;
+    }
+    while (row->state != INDEX_ORDERED && !row->is_original &&
+           (other = index_named(c->index, row->name, other)) != NULL) {
+        if (other->serial > row->serial && strcmp(other->by, row->by) == 0 &&
+            strcmp(other->group_id, row->group_id) == 0 &&
+            index_is_at(other, row->directory, row->file_name)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool transfer_is_update(const struct transfer *t)
+{
+    return t->is_update;
+}
+
+bool transfer_is_further(const struct transfer *t)
+{
+    return t != NULL && t->record->is_further;
+}
+
+bool transfer_update_prepare(struct transfer *older)
+{
+    const struct item_record *old = older->record;
+
+    if (transfer_is_in(older, STAGE_OPENING)) {
+        return false;
+    }
+    if (older->row->wish == INDEX_NOT_WANTED ||
+        (!old->complete && (old->wish == ITEM_RUN || older->swarm != NULL))) {
+        transfer_update_retire(older->core, older->row, true);
+    }
+    return old->complete ? !older->is_finishing
+                         : older->ending == NULL &&
+                               older->jobs <= (unsigned)older->waits_for_group;
+}
+
+void transfer_update_restore(struct core *c, const uint8_t copy[32],
+                             const uint8_t ended[32])
+{
+    struct profiledb *db = profile_db(c->profile);
+    struct item_record *base;
+    uint8_t hash[INDEX_HASH];
+
+    if (c->is_stopping || item_base_load(db, copy, &base) < 0) {
+        return;
+    }
+    memcpy(hash, base->manifest->hash, sizeof hash);
+    base->wish = ITEM_STOPPED;
+    base->is_withdrawn = true;
+    base->is_further = false;
+    if (base->complete && memcmp(hash, ended, sizeof hash) != 0 &&
+        index_get(c->index, hash) == NULL &&
+        index_at(c->index, base->directory, base->file_name, NULL) == NULL &&
+        item_save(db, base, NULL) == 0) {
+        struct index_row row;
+
+        itemrow_of(base, &row);
+        row.is_retired = true;
+        transfer_update_retire(c, index_put(c->index, &row), true);
+    }
+    item_record_free(base);
+}
+
+/* ---- Repairing ---------------------------------------------------------- */
+
+void transfer_update_repair(struct transfer *t, enum item_mode mode)
+{
+    if (t->record->complete) {
+        transfer_choice_renew(t, mode);
+        transfer_run(t);
+    }
+}

@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: MIT */
+/* transfer_update: a download that replaces another version of its copy.
+ * docs/internals/versions.md has the steps.
+ */
+#ifndef P2P_ENGINE_TRANSFER_UPDATE_H
+#define P2P_ENGINE_TRANSFER_UPDATE_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "engine/local/store/itemrecord.h"
+
+struct core;
+struct index_row;
+struct transfer;
+
+/* Lists leave out what is withdrawn, and what an update is about to replace. */
+bool transfer_update_hides(struct core *c, const struct index_row *row);
+
+bool transfer_is_update(const struct transfer *t);
+bool transfer_is_further(const struct transfer *t); /* NULL is allowed */
+
+/* Before a new version is adopted at the place of `older`, whose row it takes.
+ * False while that is being opened or stored, or its download is being ended.
+ */
+bool transfer_update_prepare(struct transfer *older);
+
+/* The unfinished row of a copy (item_base.h) is gone: the version that it was
+ * to replace is listed again. */
+void transfer_update_restore(struct core *c, const uint8_t copy[32],
+                             const uint8_t ended[32]);
+
+/* Download again the files of a complete download that do not fit. */
+void transfer_update_repair(struct transfer *t, enum item_mode mode);
+
+/* It is withdrawn or replaced, and so no longer offered or downloaded. Its row
+ * stays for a later version; only that of a replaced one is listed. */
+void transfer_update_retire(struct core *c, struct index_row *row,
+                            bool is_replaced);
+
+#endif /* P2P_ENGINE_TRANSFER_UPDATE_H */

@@ -1,0 +1,294 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/transfer/undo.h"
+
+#include <stdlib.h>
+
+#include "engine/core/state/core.h"
+#include "engine/local/disk/disk.h"
+#include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/store/item.h"
+#include "engine/local/store/item_base.h"
+#include "engine/local/store/removal.h"
+#include "engine/local/update/plan.h"
+#include "engine/local/update/trash.h"
+#include "engine/sync/transfer/transfer.h"
+#include "engine/sync/transfer/transfer_row.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "net/loop.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+enum { TRASH_CHECK_MS = 3600 * 1000 };
+
+struct clearing;
+
+struct undo {
+    struct core *core;
+    struct timer *timer, *trash_timer;
+    struct clearing *clearing; /* under way */
+};
+
+static void set_can_undo(struct core *c, bool value)
+{
+    core_set_session_flag(c, &c->can_undo, value);
+}
+
+/* ---- For good ----------------------------------------------------------- */
+
+struct clearing {
+    struct undo *undo; /* NULL once nobody waits */
+    struct profiledb *db;
+    int64_t next; /* seconds, or -1 */
+};
+
+static void clear_work(void *arg)
+{
+    struct clearing *k = arg;
+
+    k->next = removal_clear(k->db);
+}
+
+static void clear_done(void *arg)
+{
+    struct clearing *k = arg;
+
+    if (k->undo != NULL) {
+        k->undo->clearing = NULL;
+        if (k->next >= 0) {
+            timer_start(k->undo->timer, k->next * 1000);
+        }
+        set_can_undo(k->undo->core, timer_is_running(k->undo->timer));
+    }
+    free(k);
+}
+
+static void on_timer(void *arg)
+{
+    struct undo *u = arg;
+    struct clearing *k;
+    struct disk_job job = {.work = clear_work,
+                           .done = clear_done,
+                           .drop = free,
+                           .lane = removal_lane(),
+                           .class = DISK_BULK};
+
+    if (u->clearing != NULL) {
+        return;
+    }
+    k = mem_calloc(1, sizeof *k);
+    k->undo = u;
+    k->db = profile_db(u->core->profile);
+    u->clearing = k;
+    job.arg = k;
+    disk_submit(u->core->port, &job);
+}
+
+/* A plan does not wait for a login: its folder is between two versions. */
+static void expire_work(void *db)
+{
+    plan_resume_all(db);
+    trash_expire(db);
+    item_base_expire(db);
+}
+
+static void expire_done(void *db)
+{
+    (void)db;
+}
+
+static void on_trash_timer(void *arg)
+{
+    struct undo *u = arg;
+
+    disk_submit(u->core->port,
+                &(struct disk_job){.work = expire_work,
+                                   .done = expire_done,
+                                   .arg = profile_db(u->core->profile),
+                                   .class = DISK_NORMAL});
+    timer_start(u->trash_timer, TRASH_CHECK_MS);
+}
+
+struct undo *undo_new(struct core *c)
+{
+    struct undo *u = mem_calloc(1, sizeof *u);
+
+    u->core = c;
+    u->timer = timer_new(c->loop, on_timer, u);
+    timer_start(u->timer, 0); /* what the last run left */
+    u->trash_timer = timer_new(c->loop, on_trash_timer, u);
+    timer_start(u->trash_timer, 0);
+    return u;
+}
+
+void undo_free(struct undo *u)
+{
+    if (u == NULL) {
+        return;
+    }
+    if (u->clearing != NULL) {
+        u->clearing->undo = NULL;
+    }
+    timer_free(u->timer);
+    timer_free(u->trash_timer);
+    free(u);
+}
+
+void undo_soon(struct undo *u)
+{
+    if (!timer_is_running(u->timer)) {
+        timer_start(u->timer, (int64_t)REMOVAL_KEEP_S * 1000);
+    }
+    set_can_undo(u->core, true);
+}
+
+/* ---- The trash ---------------------------------------------------------- */
+
+struct trash_job {
+    struct core *core;
+    uint64_t request;
+    struct profiledb *db;
+    char *path, *to; /* of 'restore' */
+    struct rows rows;
+    struct err err;
+};
+
+static void trash_work(void *arg)
+{
+    struct trash_job *j = arg;
+    char *where;
+
+    if (j->path == NULL) {
+        trash_list(j->db, &j->rows);
+        return;
+    }
+    j->err.code = trash_restore(j->db, j->path, j->to, &where, &j->err);
+    core_add_field(&j->rows, "path", _("Path"), where != NULL ? where : "");
+    free(where);
+}
+
+static void trash_drop(void *arg)
+{
+    struct trash_job *j = arg;
+
+    rows_close(&j->rows);
+    free(j->path);
+    free(j->to);
+    free(j);
+}
+
+static void trash_done(void *arg)
+{
+    struct trash_job *j = arg;
+
+    if (j->err.code < 0) {
+        core_reply(j->core, j->request, j->err.code, j->err.text);
+    } else {
+        core_reply_rows(j->core, j->request, &j->rows);
+    }
+    trash_drop(j);
+}
+
+void undo_trash_command(struct core *c, const struct command *command)
+{
+    struct trash_job *j;
+
+    if (command->kind == COMMAND_RESTORE &&
+        (command->path == NULL || command->path[0] != '/' ||
+         (command->text != NULL && command->text[0] != '/'))) {
+        core_reply(c, command->request, P2P_EINVAL, NULL);
+        return;
+    }
+    j = mem_calloc(1, sizeof *j);
+    *j = (struct trash_job){
+        .core = c, .request = command->request, .db = profile_db(c->profile)};
+    rows_init(&j->rows, ROWS_FIELDS);
+    if (command->kind == COMMAND_RESTORE) {
+        j->path = mem_strdup(command->path);
+        j->to = mem_strdup(command->text);
+    }
+    disk_submit(c->port, &(struct disk_job){.work = trash_work,
+                                            .done = trash_done,
+                                            .drop = trash_drop,
+                                            .arg = j,
+                                            .class = DISK_NORMAL});
+}
+
+/* ---- Back --------------------------------------------------------------- */
+
+struct returning {
+    struct core *core;
+    uint64_t request;
+    struct profiledb *db;
+    struct item_record *record;
+    struct err err;
+    bool has_more;
+};
+
+static void return_work(void *arg)
+{
+    struct returning *r = arg;
+    struct item_aside *list;
+
+    r->err.code = removal_undo(r->db, &r->record, &r->err);
+    r->has_more = item_list_aside(r->db, &list) > 0;
+    free(list);
+}
+
+static void return_drop(void *arg)
+{
+    struct returning *r = arg;
+
+    item_record_free(r->record);
+    free(r);
+}
+
+static bool is_here(const struct core *c, const uint8_t *hash)
+{
+    const struct index_row *row = index_get(c->index, hash);
+
+    return row != NULL && row->state != INDEX_ORDERED &&
+           !transfer_row_is_unreadable(row);
+}
+
+static void return_done(void *arg)
+{
+    struct returning *r = arg;
+    struct core *c = r->core;
+    char *text;
+
+    set_can_undo(c, r->has_more);
+    if (r->err.code < 0) {
+        core_reply(c, r->request, r->err.code, r->err.text);
+    } else if (is_here(c, r->record->manifest->hash)) {
+        core_reply(c, r->request, P2P_EEXIST, NULL);
+    } else {
+        text = mem_printf(_("%s is back"), r->record->name);
+        transfer_adopt(c, r->record, FILEJOB_DISK, NULL, 0);
+        r->record = NULL;
+        core_refresh_files_soon(c);
+        core_reply(c, r->request, 0, text);
+        free(text);
+    }
+    return_drop(r);
+}
+
+void undo_command(struct core *c, const struct command *command)
+{
+    struct returning *r = mem_calloc(1, sizeof *r);
+    struct disk_job job = {.work = return_work,
+                           .done = return_done,
+                           .drop = return_drop,
+                           .arg = r,
+                           .lane = removal_lane(),
+                           .class = DISK_NORMAL};
+
+    r->core = c;
+    r->request = command->request;
+    r->db = profile_db(c->profile);
+    disk_submit(c->port, &job);
+}
