@@ -34,7 +34,8 @@ def finish(f: Folder, mine: dict[str, str]) -> None:
     check(all(os.stat(row['place']).st_mtime_ns % 10**9 not in OUR_NANOSECONDS
               for row in f.bob.do('trash') if row['path'].startswith(f.copy + '.')),
           'of ours only those that the kill left without their time')
-    wait_for(lambda: re.search(re.escape(f.copy) + r'\.\w{8}\.part that', f.bob.log()), 'the notice')
+    wait_for(lambda: re.search(re.escape(f.copy) + r'\.\w{8}\.part that', f.bob.log()),
+             'the notice')
 
 
 def same_version(lab: Lab, anna: Client, bob: Client) -> None:

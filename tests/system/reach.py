@@ -182,7 +182,7 @@ def apart():
             for giver, taker, way in ((alice, bob, '[%s]' % tracker.address6),
                                       (bob, alice, tracker.address)):
                 name = giver.name + '.bin'
-                path = make_file(os.path.join(giver.home, name), SIZE)
+                path = make_file(os.path.join(giver.home, name), SIZE, name)
                 giver.do('upload_file %s lab' % path)
                 taker.send('download_file lab ' + name)
                 wait_for(lambda: os.path.exists(

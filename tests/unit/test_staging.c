@@ -50,7 +50,7 @@ static void staging_name_depends_on_the_item(void **unused)
                      staging_plain_name("mine")};
 
     (void)unused;
-    assert_string_equal(names[0], "mine.c29b76d4.part");
+    assert_string_equal(names[0], "mine.d45d55f5.part");
     assert_string_not_equal(names[0], names[1]);
     assert_string_not_equal(names[0], names[2]);
     assert_string_equal(names[3], "mine.part");
