@@ -9,6 +9,7 @@
 
 #include "engine/core/state/core.h"
 #include "engine/local/index/indexrow.h"
+#include "engine/local/store/place.h"
 #include "engine/sync/order/order_target.h"
 #include "engine/sync/order/order_wish.h"
 #include "trust/listing.h"
@@ -41,11 +42,20 @@ enum order_cause {
     ORDER_FAILED,
 };
 
+/* The last look at the place of a row; all zero: none. */
+struct order_look {
+    uint8_t hash[INDEX_HASH];
+    enum place_state place;
+    bool was_away;
+};
+
 /* What only a starting or running order needs. */
 struct order_attempt {
     struct order *order; /* NULL: given up; its callback frees it */
     int64_t begun_ms;
-    void (*poll)(struct order *o); /* its next step, tried at each `soon` */
+    enum { ORDER_HAS_WISH, ORDER_HAS_TRANSFER, ORDER_HAS_WITHDRAWAL } has;
+    struct order_look look;
+    uint8_t forgotten[INDEX_HASH]; /* the last row that was in its way */
     bool is_busy;                  /* a callback will come */
     bool asks_tracker;             /* for that */
     bool is_listed;                /* `listing` is set */

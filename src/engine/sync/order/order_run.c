@@ -44,8 +44,7 @@ enum {
     SUCCESSOR_MS = 3000,  /* from a withdrawal to the next version */
 };
 
-static void examine(struct order *o);
-static void after_check(struct order *o);
+static void reconcile(struct order *o, const struct group *ready);
 static bool take_withdrawal(struct order *o, bool is_own);
 
 static struct core *core_of(const struct order *o)
@@ -243,6 +242,7 @@ static uint64_t hand_over(struct order *o)
     }
     order_book_move(o, ORDERS_RUNNING);
     o->cause = ORDER_NO_CAUSE;
+    o->attempt->has = ORDER_HAS_TRANSFER;
     o->attempt->begun_ms = loop_now_ms(core_of(o)->loop);
     map_put(o->all->by_request, &o->request, sizeof o->request, o);
     return o->request;
@@ -280,7 +280,6 @@ static bool take_answer(struct order *o, const struct event *e, bool is_own)
     inflight_own(core_of(o)->inflight, o->request, cancel, o);
     set_error(o, e->code, e->text);
     order_book_move(o, ORDERS_STARTING);
-    o->attempt->poll = after_failure;
     return true;
 }
 
@@ -347,7 +346,7 @@ static void adopt(struct order *o, struct bitfield *chosen,
     if (older != NULL && !transfer_update_prepare(older)) {
         bitfield_free(chosen);
         free(r);
-        a->poll = examine;
+        a->look = (struct order_look){0}; /* the next waits for its files */
         return;
     }
     r->mode = o->is_followed ? ITEM_FOLLOW : ITEM_FETCH;
@@ -372,6 +371,7 @@ static void adopt(struct order *o, struct bitfield *chosen,
     r->manifest = a->manifest;
     a->manifest = NULL;
     a->is_new = true;
+    a->is_update = older != NULL;
     order_book_hide(o);
     transfer_adopt(c, r, FILEJOB_DOWNLOAD, NULL, hand_over(o));
     core_stir(c);
@@ -406,9 +406,6 @@ static int check_manifest(const struct order *o, const struct group *g)
     return index_get(x, o->hash) != NULL ? 0 : index_check_room(x, 1, e);
 }
 
-static void on_group(void *arg, int code, const char *text, struct group *g);
-static void check_target(struct order *o);
-
 static void on_admitted(void *arg, const struct err *e, const char *directory,
                         const char *file_name)
 {
@@ -423,7 +420,7 @@ static void on_admitted(void *arg, const struct err *e, const char *directory,
     } else {
         o->attempt->directory = mem_strdup(directory);
         o->attempt->file_name = mem_strdup(file_name);
-        group_need(core_of(o), o->group, on_group, await(o, true));
+        reconcile(o, NULL);
     }
 }
 
@@ -439,36 +436,11 @@ static void ask_follower(struct order *o)
 static void on_group(void *arg, int code, const char *text, struct group *g)
 {
     struct order *o = resume(arg);
-    struct bitfield *chosen = NULL;
-    struct index_row *row;
-    struct transfer *older;
 
-    if (o == NULL) {
-        return;
-    }
-    row = o->attempt->is_update ? order_older(o) : NULL;
-    if (code == 0 && row != NULL && !row->is_original &&
-        transfer_must_wait(core_of(o), row)) {
-        o->attempt->poll = check_target;
-        return;
-    }
-    older = code == 0 && row != NULL && !row->is_original
-                ? transfer_of(core_of(o), row)
-                : NULL;
-    if (code != 0) {
+    if (o != NULL && code != 0) {
         fail(o, code, text);
-    } else if (held_version(o) != NULL ||
-               (o->attempt->is_update &&
-                (older == NULL || transfer_is_going(older)))) {
-        examine(o); /* another command was faster */
-    } else if ((older != NULL && order_older_check(o, older, g) < 0) ||
-               check_manifest(o, g) < 0 || choose_files(o, &chosen) < 0) {
-        refuse(o);
-    } else if (o->is_followed && o->attempt->directory == NULL) {
-        bitfield_free(chosen);
-        ask_follower(o);
-    } else {
-        adopt(o, chosen, older);
+    } else if (o != NULL) {
+        reconcile(o, g);
     }
 }
 
@@ -476,56 +448,76 @@ static void on_manifest(void *arg, int code, const char *text,
                         struct manifest *m)
 {
     struct order_attempt *a = arg;
-    struct order *o;
 
     a->manifest = m;
-    o = resume(a);
-    if (o != NULL && code != 0) {
-        fail(o, code, text);
-    } else if (o != NULL) {
-        group_need(core_of(o), o->group, on_group, await(o, true));
-    }
+    on_group(a, code, text, NULL);
 }
 
 /* A command on a full disk gets a transfer all the same, which waits. */
-static void check_target(struct order *o)
+static bool is_target_ready(struct order *o)
 {
-    struct order_attempt *a = o->attempt;
     enum order_cause cause;
 
-    if (!order_target_is_fresh(
-            o->target, a->begun_ms - (o->request != 0 ? 0 : LOOK_VALID_MS))) {
-        a->poll = check_target;
-        return;
+    if (!order_target_is_fresh(o->target,
+                               o->attempt->begun_ms -
+                                   (o->request != 0 ? 0 : LOOK_VALID_MS))) {
+        return false;
     }
     cause = order_run_disk_cause(o);
     if (cause == ORDER_NO_DISK) {
         set_error(o, P2P_EIO, o->target->mount.text);
-        defer(o, cause);
     } else if (cause != ORDER_NO_CAUSE && o->request == 0) {
         set_error(o, P2P_ENOSPC, NULL);
-        defer(o, cause);
-    } else if (a->manifest != NULL) {
-        group_need(core_of(o), o->group, on_group, await(o, true));
     } else {
+        return true;
+    }
+    defer(o, cause);
+    return false;
+}
+
+/* `older` is the version at the place, or NULL. */
+static void fetch(struct order *o, struct transfer *older,
+                  const struct group *ready)
+{
+    struct order_attempt *a = o->attempt;
+    struct bitfield *chosen = NULL;
+
+    if (a->err.code != 0) {
+        give_up(o); /* the stored list has named it */
+    } else if (!is_target_ready(o)) {
+        return;
+    } else if (a->manifest == NULL) {
         inquiry_add(core_of(o), &a->listing, on_manifest, await(o, true));
         timer_start(o->all->soon, 0);
+    } else if (ready == NULL) {
+        group_need(core_of(o), o->group, on_group, await(o, true));
+    } else if ((older != NULL && order_older_check(o, older, ready) < 0) ||
+               check_manifest(o, ready) < 0 || choose_files(o, &chosen) < 0) {
+        refuse(o);
+    } else if (o->is_followed && a->directory == NULL) {
+        bitfield_free(chosen);
+        ask_follower(o);
+    } else {
+        adopt(o, chosen, older);
     }
 }
 
-static void download(struct order *o)
+/* A row that is in the way. */
+static void forget(struct order *o, struct index_row *row)
 {
-    const struct index_row *row = held_version(o);
+    struct order_attempt *a = o->attempt;
 
-    if (row != NULL && transfer_is_going(row->transfer)) {
-        o->attempt->poll = download;
-    } else if (row != NULL) {
-        fail(o, P2P_EBUSY, _("its earlier copy could not be forgotten"));
-    } else if (o->attempt->err.code != 0) {
-        give_up(o); /* the stored list has named it */
-    } else {
-        check_target(o);
+    if (transfer_is_going(row->transfer)) {
+        return;
     }
+    if (memcmp(a->forgotten, row->hash, INDEX_HASH) == 0) {
+        fail(o, P2P_EBUSY, _("its earlier copy could not be forgotten"));
+        return;
+    }
+    memcpy(a->forgotten, row->hash, INDEX_HASH);
+    a->look = (struct order_look){0};
+    transfer_pool_forget(core_of(o), row, 0);
+    timer_start(o->all->soon, 0);
 }
 
 /* ---- What is here ------------------------------------------------------- */
@@ -582,7 +574,8 @@ static void wait_for(struct order *o, struct transfer *t, const char *copy)
 }
 
 /* One version has one row, so a copy of it elsewhere is forgotten. */
-static void update(struct order *o, const struct index_row *older)
+static void update(struct order *o, struct transfer *t,
+                   const struct index_row *older, const struct group *ready)
 {
     struct index_row *elsewhere = held_version(o);
     struct order_target *target =
@@ -592,14 +585,14 @@ static void update(struct order *o, const struct index_row *older)
     order_target_unref(o->target);
     o->target = target;
     mem_set_string(&o->file_name, older->file_name);
-    o->attempt->is_update = true;
     if (o->cause == ORDER_SLOW_TRACKER) { /* kept before its place was known */
         (void)order_book_keep(o, NULL);
     }
-    if (elsewhere != NULL && !transfer_is_going(elsewhere->transfer)) {
-        transfer_pool_forget(core_of(o), elsewhere, 0);
+    if (elsewhere != NULL) {
+        forget(o, elsewhere);
+    } else {
+        fetch(o, t, ready);
     }
-    download(o);
 }
 
 static void explain_refusal(struct order *o, const struct order_facts *f)
@@ -633,7 +626,7 @@ static bool can_adopt(struct order *o, const struct transfer *t)
 }
 
 static void decide(struct order *o, struct index_row *row,
-                   enum place_state place)
+                   enum place_state place, const struct group *ready)
 {
     struct transfer *t =
         place != PLACE_MISSING ? transfer_of(core_of(o), row) : NULL;
@@ -653,32 +646,24 @@ static void decide(struct order *o, struct index_row *row,
         .is_followed = o->is_followed,
     };
 
-    o->attempt->is_update = false;
     switch (order_decide(&facts)) {
     case ORDER_DOWNLOAD:
         if (facts.adopts && t != NULL && !can_adopt(o, t)) {
             refuse(o);
-            break;
-        }
-        if (row != NULL) {
-            transfer_pool_forget(core_of(o), row, 0);
-        }
-        if (facts.is_older || (row != NULL && order_older(o) != NULL)) {
-            examine(o); /* an update that could not be opened leaves its base */
+        } else if (row != NULL) {
+            forget(o, row);
         } else {
-            download(o);
+            fetch(o, NULL, ready);
         }
         break;
     case ORDER_UPDATE:
-        update(o, row);
+        update(o, t, row, ready);
         break;
     case ORDER_LEAVE:
         wait_for(o, t, NULL);
         break;
     case ORDER_COPY:
-        if (transfer_state(t) == TRANSFER_CHECKING) {
-            o->attempt->poll = after_check;
-        } else {
+        if (transfer_state(t) != TRANSFER_CHECKING) {
             wait_for(o, t, facts.file_name);
         }
         break;
@@ -689,32 +674,26 @@ static void decide(struct order *o, struct index_row *row,
     }
 }
 
-/* Another look could begin another check. */
-static void after_check(struct order *o)
-{
-    struct index_row *row = find_held(o);
-
-    if (row != NULL && !transfer_is_going(row->transfer) && !row->is_away) {
-        decide(o, row, PLACE_HERE);
-    } else {
-        examine(o);
-    }
-}
-
 static void on_looked(void *arg, enum place_state place, const char *why)
 {
     struct order *o = resume(arg);
-    struct index_row *row = o != NULL ? find_held(o) : NULL;
+    const struct index_row *row;
 
     (void)why;
-    if (place != PLACE_MISSING && row != NULL &&
-        transfer_must_wait(core_of(o), row)) {
-        o->attempt->poll = examine;
-    } else if (row != NULL && !transfer_is_going(row->transfer)) {
-        decide(o, row, place);
-    } else if (o != NULL) {
-        examine(o);
+    if (o == NULL) {
+        return;
     }
+    row = index_get(core_of(o)->index, o->attempt->look.hash);
+    o->attempt->look.place = place;
+    o->attempt->look.was_away = row != NULL && row->is_away;
+    reconcile(o, NULL);
+}
+
+/* Another look could begin another check, so one serves while it holds. */
+static bool look_holds(const struct order_look *l, const struct index_row *row)
+{
+    return memcmp(l->hash, row->hash, INDEX_HASH) == 0 &&
+           l->was_away == row->is_away;
 }
 
 /* Scripts of 0.1, which had no versions, expect each item where they run. */
@@ -740,7 +719,7 @@ static void on_lineage(void *arg, int code, const char *text,
         mem_set_string(&o->file_name, NULL);
         o->is_usual = true;
     }
-    examine(o);
+    reconcile(o, NULL);
 }
 
 /* A version has one row, which a further copy gives up when its command ends.
@@ -756,7 +735,9 @@ static bool is_of_other_command(const struct order *o,
     return true;
 }
 
-static void examine(struct order *o)
+/* The next step follows from what is known now. `ready` is its group, if that
+ * has just said so. A branch that does nothing waits for the next call. */
+static void reconcile(struct order *o, const struct group *ready)
 {
     struct order_attempt *a = o->attempt;
     struct index_row *row = find_held(o);
@@ -772,16 +753,20 @@ static void examine(struct order *o)
         inquiry_start(core_of(o), &a->listing, on_lineage, await(o, true));
     } else if (row != NULL && (transfer_is_going(row->transfer) ||
                                is_of_other_command(o, row))) {
-        o->attempt->poll = examine;
+        a->look = (struct order_look){0};
     } else if (row == NULL || (row->transfer != NULL &&
                                transfer_is_being_created(row->transfer))) {
-        decide(o, row, PLACE_HERE);
-    } else {
+        decide(o, row, PLACE_HERE, ready);
+    } else if (!look_holds(&a->look, row)) {
+        memcpy(a->look.hash, row->hash, INDEX_HASH);
         /* An update examines each file itself. */
         places_look_if(core_of(o), row,
-                       !o->is_followed || !o->attempt->is_listed ||
+                       !o->is_followed || !a->is_listed ||
                            row == held_version(o),
                        on_looked, await(o, false));
+    } else if (a->look.place == PLACE_MISSING ||
+               !transfer_must_wait(core_of(o), row)) {
+        decide(o, row, a->look.place, ready);
     }
 }
 
@@ -839,7 +824,7 @@ static void take_list(struct order *o, const struct catalog *k, struct err *e)
         defer(o, o->is_unlisted ? ORDER_NO_HOLDER : ORDER_NO_TRACKER);
         return;
     }
-    examine(o);
+    reconcile(o, NULL);
 }
 
 static void on_stored_list(void *arg, int code, const char *text,
@@ -916,7 +901,7 @@ void order_run_begin(struct order *o)
     begin_attempt(o);
     if (core_of(o)->session == NULL) {
         set_error(o, P2P_ENOTRACKER, NULL);
-        examine(o);
+        reconcile(o, NULL);
     } else if (o->group != NULL) {
         ask_list(o);
     } else {
@@ -930,7 +915,7 @@ void order_run_known(struct order *o, const struct listing *l,
     begin_attempt(o);
     o->attempt->manifest = m;
     set_version(o, l, publisher);
-    examine(o);
+    reconcile(o, NULL);
 }
 
 /* ---- A withdrawal, which a new version may follow ------------------------ */
@@ -946,11 +931,10 @@ static void await_successor(struct order *o)
     if (f != NULL && o->cause == ORDER_PAUSED) {
         (void)order_book_hold(o, ORDER_PAUSED, NULL);
     } else if (f != NULL) {
+        o->attempt->has = ORDER_HAS_WISH;
         ask_list(o);
-    } else if (loop_now_ms(core_of(o)->loop) - o->attempt->begun_ms <
+    } else if (loop_now_ms(core_of(o)->loop) - o->attempt->begun_ms >=
                SUCCESSOR_MS) {
-        o->attempt->poll = await_successor;
-    } else {
         set_error(o, P2P_ENOENT, _("it was withdrawn from its group"));
         refuse(o);
     }
@@ -964,7 +948,7 @@ bool order_run_withdrawn(struct order *o)
     }
     order_book_move(o, ORDERS_HELD); /* that ends its attempt */
     begin_attempt(o);
-    o->attempt->poll = await_successor;
+    o->attempt->has = ORDER_HAS_WITHDRAWAL;
     return true;
 }
 
@@ -978,4 +962,22 @@ static bool take_withdrawal(struct order *o, bool is_own)
     }
     o->request = is_own ? 0 : o->request;
     return order_run_withdrawn(o);
+}
+
+void order_run_reconcile(struct order *o)
+{
+    if (o->attempt == NULL || o->attempt->is_busy) {
+        return;
+    }
+    switch (o->attempt->has) {
+    case ORDER_HAS_WISH:
+        reconcile(o, NULL);
+        break;
+    case ORDER_HAS_TRANSFER:
+        after_failure(o);
+        break;
+    case ORDER_HAS_WITHDRAWAL:
+        await_successor(o);
+        break;
+    }
 }

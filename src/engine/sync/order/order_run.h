@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: MIT */
 /* order_run: the steps from an order to a transfer, and its end.
  *
- *   find the group -> its file list -> look at what is here -> order_decide()
- *     download: forget a missing copy -> look at the target -> manifest ->
- * adopt leave, copy: wait for the transfer
+ * Answers only add to what the attempt knows. From that and the index,
+ * order_run_reconcile() takes the next step: look at the place, order_decide(),
+ * get the manifest, and hand the order to a transfer.
  *
  * Any function may free the order.
  */
@@ -17,6 +17,9 @@ void order_run_begin(struct order *o);
 /* The same for a version that counts; `m` is its manifest, and is taken. */
 void order_run_known(struct order *o, const struct listing *l,
                      const char *publisher, struct manifest *m);
+
+/* For any order in ORDERS_STARTING, at any time. */
+void order_run_reconcile(struct order *o);
 
 /* Is the user in a group that could have it? */
 bool order_run_has_group(struct order *o);

@@ -233,7 +233,7 @@ static void fill(struct orders *all, enum order_list list, size_t active,
 }
 
 /* A step may end any order, so the list is turned over instead of walked. */
-static void poll_starting(struct orders *all)
+static void reconcile_starting(struct orders *all)
 {
     struct order_queue *list = &all->lists[ORDERS_STARTING];
     struct order *o;
@@ -244,13 +244,8 @@ static void poll_starting(struct orders *all)
         left++;
     }
     for (; left > 0 && (o = TAILQ_FIRST(list)) != NULL; left--) {
-        void (*poll)(struct order *) = o->attempt->poll;
-
         order_book_move(o, ORDERS_STARTING);
-        o->attempt->poll = NULL;
-        if (poll != NULL) {
-            poll(o);
-        }
+        order_run_reconcile(o);
     }
 }
 
@@ -285,7 +280,7 @@ void order_window_on_soon(void *orders)
     fill(all, ORDERS_SMALL, active[ORDERS_SMALL], ORDER_WINDOW_SMALL);
     fill(all, ORDERS_LARGE, active[ORDERS_LARGE],
          at_once > 0 ? at_once + ORDER_WINDOW_LARGE : ORDER_WINDOW_SMALL);
-    poll_starting(all);
+    reconcile_starting(all);
     inquiry_flush(all->core);
     start_timers(all, active[ORDERS_SMALL] + active[ORDERS_LARGE]);
 }
