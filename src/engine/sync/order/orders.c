@@ -4,6 +4,7 @@
 #include "engine/sync/order/orders.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
@@ -124,12 +125,28 @@ static void end(struct order *o, int code, const char *why)
     order_book_drop(o);
 }
 
+static void withdraw(struct order *o)
+{
+    if (!order_run_withdrawn(o)) {
+        end(o, P2P_ENOENT, _("it was withdrawn from its group"));
+    }
+}
+
+/* A command's order is not stored while it starts. */
 void orders_unpublished(struct core *c, const uint8_t hash[32])
 {
-    struct order *o = map_get(order_book_of(c)->by_hash, hash, INDEX_HASH);
+    struct orders *all = order_book_of(c);
+    struct order *o = map_get(all->by_hash, hash, INDEX_HASH), *next;
 
-    if (o != NULL && o->list != ORDERS_RUNNING && !order_run_withdrawn(o)) {
-        end(o, P2P_ENOENT, _("it was withdrawn from its group"));
+    if (o != NULL && o->list != ORDERS_RUNNING) {
+        withdraw(o);
+    }
+    for (o = TAILQ_FIRST(&all->lists[ORDERS_STARTING]); o != NULL; o = next) {
+        next = TAILQ_NEXT(o, link);
+        if (o->attempt != NULL && o->attempt->has != ORDER_HAS_WITHDRAWAL &&
+            memcmp(o->hash, hash, INDEX_HASH) == 0) {
+            withdraw(o);
+        }
     }
 }
 
