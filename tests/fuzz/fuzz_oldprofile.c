@@ -35,9 +35,8 @@
 enum { JOURNAL_HEADER = 64, JOURNAL_RECORD = 16, CRC = 4 };
 
 static const char *const names[] = {
-    "item",    "info",     "layers",         "stamps",
-    "chosen",  "blocked",  "names",          "journal",
-    "session", "trackers", "added-trackers", "known-trackers"};
+    "item",    "info",    "layers",   "stamps",         "chosen",
+    "journal", "session", "trackers", "added-trackers", "known-trackers"};
 enum { NAMES = sizeof names / sizeof names[0] };
 
 static char *dir;
@@ -108,8 +107,7 @@ static void write_files(uint8_t hash[SHA256_SIZE])
         }
         if (strcmp(names[i], "info") == 0) {
             sha256_digest(data, size, hash);
-        } else if (strcmp(names[i], "stamps") == 0 ||
-                   strcmp(names[i], "names") == 0) {
+        } else if (strcmp(names[i], "stamps") == 0) {
             sha256_digest(data, size, data + size);
             size += SHA256_SIZE;
         }

@@ -9,7 +9,6 @@ from clientlib import BUILD
 RELEASE_0_1 = 'ad7620d4'
 RELEASE_0_2 = 'e2584490'
 RELEASES = RELEASE_0_1, RELEASE_0_2
-FORMAT_1 = '26261b2a'  # the last version that kept a profile in files
 TESTS = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 
 

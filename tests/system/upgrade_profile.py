@@ -1,19 +1,17 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """A profile that release 0.1 wrote, with items in every state and two users, is upgraded in place:
-whole, without hashing, not on a full disk, and once more after 0.1 has run again. With "full", one
-of profile format 1 too."""
+whole, without hashing, not on a full disk, and once more after 0.1 has run again."""
 import fcntl
 import glob
 import os
 import shutil
 import signal
 import subprocess
-import sys
 
 from clientlib import (BUILD, DEADLINE, Lab, check, freeze, make_file, run, sha256, skip_part,
                        wait_for)
-from releaselib import FORMAT_1, RELEASE_0_1, release_build
+from releaselib import release_build
 from samplelib import expect, stored, tree
 
 LARGE = 48 << 20
@@ -46,24 +44,7 @@ def begin_download(giver, anna, name):
     giver.do('limit up none')
 
 
-def only_in_format_1(lab, giver, anna):
-    files(lab, {'odd/back\\slash': 9, 'odd/dot.': 9, 'pair/a': 9, 'pair/b': 9, 'tidy/kept': 9,
-                'tidy/Thumbs.db': 9, 'latin-\udce9/old': 9})
-    os.symlink(lab.path('latin-\udce9'), lab.path('link'))
-    for name in 'odd', 'pair':
-        giver.do('upload_file %s lab' % lab.path(name))
-    anna.do('download_file lab odd')
-    anna.do('download_file lab pair --only=a')
-    make_file(anna.home + '/pair/b', 5)
-    anna.ask('download_file lab pair')
-    anna.do('upload_file %s lab' % lab.path('tidy'))
-    anna.do('serve %s lab' % lab.path('link'))
-    text = b''.join(data for _, data in tree(anna.state).values())
-    check(all(glob.glob(anna.state + '/items/*/' + name) for name in ('names', 'blocked'))
-          and b'directory_hex' in text and b'directory_base64' in text, 'all of format 1')
-
-
-def fill(lab, giver, anna, commit):
+def fill(lab, giver, anna):
     files(lab, {'large': LARGE, 'half': 1 << 20, 'stopped': 70000, 'withdrawn': 9, 'removed': 70000,
                 'again': 70000, 'album/a': 70000, 'album/b': 9, 'plan': 9, 'public/p': 9,
                 'mine': 70000, 'unseen': 9, 'hers': 9, 'fresh': 9})
@@ -84,8 +65,6 @@ def fill(lab, giver, anna, commit):
                  'compare lab giver ' + giver.do('numbers lab')['numbers']):
         anna.do(line)
     giver.do('upload_file %s lab' % lab.path('unseen'))
-    if commit == FORMAT_1:
-        only_in_format_1(lab, giver, anna)
     for line in ('logout', 'create_user berta', 'create_group den',
                  'upload_file %s den' % lab.path('hers'), 'logout', 'login anna'):
         anna.do(line)
@@ -173,6 +152,16 @@ def second_front_end(lab, anna):
           'another front end says why it waits')
 
 
+def format_1(lab, anna):
+    state = copy_of(lab, anna, 'unreleased')
+    with open(state + '/format', 'w') as f:
+        f.write('1\n')
+    before = tree(state)
+    done = start_once(state)
+    check(done.returncode == 1 and 'never released' in done.stderr and tree(state) == before,
+          'format 1 is refused, and untouched')
+
+
 def bytes_read(client):
     with open('/proc/%d/io' % client.process.pid) as f:
         return int(f.readline().split()[1])
@@ -220,42 +209,30 @@ def old_once_more(lab, anna, old):
     check('has it at %s/stopped' % anna.home in anna.log(), 'a second copy is named')
 
 
-def upgrade(commit):
-    old = release_build(commit)
+def main():
+    old = release_build()
     with Lab() as lab:
         giver = lab.member('giver', 'lab')
         anna = lab.member('anna', 'lab', giver, build=old)
-        fill(lab, giver, anna, commit)
+        fill(lab, giver, anna)
         switch(anna, old)
         facts, unseen = answers(anna), news(anna)
-        report = anna.ask('info lab tidy').get('result', {}).get('litter')
         had = states(anna)
         anna.do('version')
         anna.stop()
-        for part in without_room, with_damage, second_front_end:
+        for part in without_room, with_damage, second_front_end, format_1:
             part(lab, anna)
         anna.build = BUILD
         anna.start()
         expect(anna, facts)
         wait_for(lambda: states(anna) == had, 'the states %s' % had)
         check(news(anna) == unseen and 'unseen' in unseen and 'plan' not in unseen, 'what is new')
-        check(anna.ask('info lab tidy').get('result', {}).get('litter') == report, 'the report')
         check(bytes_read(anna) < LARGE / 2, 'nothing is hashed')
         check(not [path for path in tree(anna.state) if os.path.basename(path) in (
             'items', 'items.upgraded', 'not-upgraded', 'notes', 'serials', 'visit', 'limits',
             'served', 'diary')], 'no old file is left')
         is_whole(lab, giver, anna)
-        if commit == RELEASE_0_1:
-            old_once_more(lab, anna, old)
-        else:
-            anna.stop()
-            check('newer version' in start_once(anna.state, old).stderr, 'format 1 refuses it')
-
-
-def main():
-    upgrade(RELEASE_0_1)
-    if sys.argv[1:] == ['full']:
-        upgrade(FORMAT_1)
+        old_once_more(lab, anna, old)
 
 
 run(main)

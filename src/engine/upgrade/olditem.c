@@ -17,7 +17,6 @@
 #include "engine/local/index/index.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
-#include "engine/local/store/choice.h"
 #include "engine/local/store/hasher.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/journal.h"
@@ -44,7 +43,6 @@ enum {
     STAMPS_HEADER = 16,
     STAMPS_MAX = STAMPS_HEADER + MANIFEST_FILES_MAX * STAMP +
                  MANIFEST_PIECES_MAX / 8 + SHA256_SIZE,
-    NAMES_MAX = 256 << 20,
     TEXT_MAX = 16 << 20,
 };
 #define STAMPS_MAGIC "p2pstmp" /* and 2; before 0.1 it was 1 */
@@ -120,21 +118,6 @@ static int get_text(const struct conf *c, const char *key, char **out,
     }
     *out = mem_strdup(value);
     return 0;
-}
-
-static int get_path(const struct conf *c, const char *key, const char *hex_key,
-                    char **out, struct err *e)
-{
-    const char *hex = conf_get(c, hex_key);
-
-    if (hex == NULL) {
-        return get_text(c, key, out, e);
-    }
-    *out = mem_calloc(strlen(hex) / 2 + 1, 1);
-    return hex_decode(hex, *out, strlen(hex) / 2) == 0
-               ? 0
-               : err_set(e, P2P_EINVAL, "%s: \"%s\" is not understood",
-                         conf_path(c), hex_key);
 }
 
 static int get_wish(const struct conf *c, enum item_wish *out, struct err *e)
@@ -216,10 +199,8 @@ static int read_record(const char *directory, struct item_record *r,
     }
     rv = get_text(c, "group", &r->group, e);
     rv = rv == 0 ? get_text(c, "name", &r->name, e) : rv;
-    rv = rv == 0 ? get_path(c, "directory", "directory_hex", &r->directory, e)
-                 : rv;
-    rv = rv == 0 ? get_path(c, "file_name", "file_name_hex", &r->file_name, e)
-                 : rv;
+    rv = rv == 0 ? get_text(c, "directory", &r->directory, e) : rv;
+    rv = rv == 0 ? get_text(c, "file_name", &r->file_name, e) : rv;
     rv = rv == 0 ? get_wish(c, &r->wish, e) : rv;
     rv = rv == 0 ? check_record(r, path, e) : rv;
     r->complete = is_yes(c, "complete");
@@ -248,48 +229,23 @@ static bool read_good(const uint8_t *at, size_t size, struct item_record *r)
     return false;
 }
 
-static int read_choice(const char *directory, const char *name,
-                       const struct manifest *m, struct bitfield **out,
+static int read_choice(const char *directory, struct item_record *r,
                        struct err *e)
 {
     uint8_t *bits = NULL;
     size_t size = 0;
-    int rv =
-        read_part(directory, name, MANIFEST_FILES_MAX / 8 + 1, &bits, &size, e);
+    int rv = read_part(directory, "chosen", MANIFEST_FILES_MAX / 8 + 1, &bits,
+                       &size, e);
 
     if (rv < 0) {
         return rv == P2P_ENOENT ? 0 : rv;
     }
-    *out = bitfield_new((uint32_t)m->file_count);
-    if (bitfield_from_wire(*out, bits, size) < 0) {
-        rv = err_set(e, P2P_EINVAL, _("%s is damaged"), name);
+    r->chosen = bitfield_new((uint32_t)r->manifest->file_count);
+    if (bitfield_from_wire(r->chosen, bits, size) < 0) {
+        rv = err_set(e, P2P_EINVAL, _("%s is damaged"), "chosen");
     }
     free(bits);
     return rv;
-}
-
-/* Without the file the entries lie under the paths of the file tree. */
-static int read_names(const char *directory, struct item_record *r,
-                      struct err *e)
-{
-    uint8_t digest[SHA256_SIZE];
-    uint8_t *data = NULL;
-    size_t size = 0;
-    int rv = read_part(directory, "names", NAMES_MAX, &data, &size, e);
-
-    if (rv < 0) {
-        return rv == P2P_ENOENT ? 0 : rv;
-    }
-    rv = P2P_EINVAL;
-    if (size > SHA256_SIZE) {
-        size -= SHA256_SIZE;
-        sha256_digest(data, size, digest);
-        if (memcmp(digest, data + size, SHA256_SIZE) == 0) {
-            rv = layout_parse(r->manifest, (char *)data, size, &r->layout);
-        }
-    }
-    free(data);
-    return rv < 0 ? err_set(e, rv, _("%s is damaged"), "names") : 0;
 }
 
 /* Stamps of a complete item. Without good ones the files count as changed. */
@@ -336,18 +292,8 @@ int olditem_read(const char *directory, const uint8_t hash[32],
         rv = err_set(e, P2P_EVERIFY, _("%s is damaged"), "info");
     }
     if (rv == 0 && r->manifest->is_directory) {
-        rv = read_choice(directory, "chosen", r->manifest, &r->chosen, e);
+        rv = read_choice(directory, r, e);
     }
-    if (rv == 0 && r->chosen != NULL) {
-        struct bitfield *blocked = NULL;
-
-        rv = read_choice(directory, "blocked", r->manifest, &blocked, e);
-        if (blocked != NULL) {
-            choice_add(r->chosen, blocked);
-        }
-        bitfield_free(blocked);
-    }
-    rv = rv == 0 ? read_names(directory, r, e) : rv;
     if (rv == 0) {
         snprintf(r->listing.name, sizeof r->listing.name, "%s",
                  r->manifest->name);
@@ -372,7 +318,6 @@ static void pack_count(struct buf *out, const json_t *value)
 static void pack_receipt(struct buf *out, const json_t *old, uint32_t pieces)
 {
     const json_t *givers = json_object_get(old, "givers");
-    const json_t *report = json_object_get(old, "report");
     const char *hex = json_string_value(json_object_get(old, "from"));
     uint8_t *from = mem_alloc((size_t)pieces + 1);
 
@@ -388,10 +333,10 @@ static void pack_receipt(struct buf *out, const json_t *old, uint32_t pieces)
     }
     pack_bytes(out, from,
                hex != NULL && hex_decode(hex, from, pieces) == 0 ? pieces : 0);
-    pack_text(out, json_string_value(json_object_get(report, "left_out")));
-    pack_count(out, json_object_get(report, "count"));
-    pack_count(out, json_object_get(report, "litter"));
-    pack_count(out, json_object_get(report, "hidden"));
+    pack_text(out, NULL); /* no report of what was left out */
+    pack_number(out, 0);
+    pack_number(out, 0);
+    pack_number(out, 0);
     free(from);
 }
 
@@ -588,9 +533,9 @@ int olditem_move_files(struct profiledb *db, const char *path,
 
 void olditem_delete(const char *path)
 {
-    static const char *const names[] = {"item",    "info",  "stamps", "leaves",
-                                        "receipt", "peers", "layers", "journal",
-                                        "chosen",  "names", "blocked"};
+    static const char *const names[] = {"item",   "info",    "stamps",
+                                        "leaves", "receipt", "peers",
+                                        "layers", "journal", "chosen"};
     static const char *const endings[] = {"", ".new"};
 
     for (size_t n = 0; n < 2; n++) {

@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: MIT */
-/* olditem: an item of profile format 1, a directory with these files:
+/* olditem: an item of release 0.1, a directory with these files:
  *
  *   item             key = value: group, name, place, wish, signature
  *   info, layers     the manifest
  *   stamps           of each file that was hashed, and the pieces that fitted
- *   chosen, blocked  a bit for each file
- *   names            the layout, and its SHA-256
+ *   chosen           a bit for each file
  *   receipt, peers   JSON; an address a line
  *   journal, leaves  as today
  *   data/            of a removed item, what 'undo' brings back

@@ -12,7 +12,6 @@
 #include "engine/core/state/limits.h"
 #include "engine/group/catalog/visit.h"
 #include "engine/group/history/groupnote.h"
-#include "engine/local/disk/crc32c.h"
 #include "engine/local/index/jsonrow.h"
 #include "engine/local/store/place.h"
 #include "engine/local/store/serials.h"
@@ -21,7 +20,6 @@
 #include "trust/listing.h"
 #include "util/err.h"
 #include "util/fd.h"
-#include "util/hex.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/text.h"
@@ -65,24 +63,6 @@ static bool import_limits(const struct old_file *f)
     return json_is_array(f->json);
 }
 
-/* A path that is not UTF-8 is in base64. */
-static char *served_directory(const json_t *one)
-{
-    const char *coded =
-        json_string_value(json_object_get(one, "directory_base64"));
-    uint8_t *bytes;
-    size_t size;
-    char *path;
-
-    if (coded == NULL ||
-        base64_decode(coded, OLD_FILE_MAX, &bytes, &size) < 0) {
-        return mem_strdup(json_string_value(json_object_get(one, "directory")));
-    }
-    path = mem_strndup((const char *)bytes, size);
-    free(bytes);
-    return path;
-}
-
 void oldrecords_add_served(struct profiledb *db,
                            const struct mirrorlist_entry *entry)
 {
@@ -103,20 +83,16 @@ static bool import_served(const struct old_file *f)
 
     json_array_foreach(f->json, i, one)
     {
-        char *directory = served_directory(one);
-        /* Release 0.1 served litter and wrote no "all". */
-        struct mirrorlist_entry entry = {
-            .directory = directory,
-            .keeps_litter = !json_is_false(json_object_get(one, "all"))};
+        struct mirrorlist_entry entry = {.keeps_litter = true}; /* as 0.1 did */
 
-        if (json_unpack(one, "{s:s,s:s}", "user_id", &entry.user_id, "group",
-                        &entry.group) < 0 ||
-            directory == NULL || directory[0] != '/') {
+        if (json_unpack(one, "{s:s,s:s,s:s}", "user_id", &entry.user_id,
+                        "group", &entry.group, "directory",
+                        &entry.directory) < 0 ||
+            entry.directory[0] != '/') {
             is_whole = false;
         } else {
             oldrecords_add_served(f->db, &entry);
         }
-        free(directory);
     }
     return is_whole;
 }
@@ -135,39 +111,18 @@ static bool import_diary(const struct old_file *f)
 
 /* ---- Of a group, or of a user ------------------------------------------- */
 
-/* Format 1 has one of the notes that keep members out; release 0.1 has none. */
-static bool has_good_checksum(const json_t *notes)
-{
-    static const char *const subjects[] = {"suspended", "outdated"};
-    json_int_t stored = json_integer_value(json_object_get(notes, "checksum"));
-    uint32_t crc = 0;
-
-    for (size_t i = 0; i < sizeof subjects / sizeof subjects[0]; i++) {
-        const json_t *some = json_object_get(notes, subjects[i]);
-        char *text = json_object_size(some) > 0
-                         ? json_dumps(some, JSON_COMPACT | JSON_SORT_KEYS)
-                         : NULL;
-
-        crc = text != NULL ? crc32c(crc, text, strlen(text)) : crc;
-        free(text);
-    }
-    return stored == 0 || stored == crc;
-}
-
 static bool import_notes(const struct old_file *f)
 {
     int rv;
     json_t *kept = jsonrow_get(f->db, PROFILEDB_NOTES, f->key, &rv);
     json_t *notes = json_object();
-    bool is_whole = json_is_object(f->json) && has_good_checksum(f->json);
+    bool is_whole = json_is_object(f->json);
 
     json_object_update(notes, f->json);
     json_object_update_recursive(notes, kept);
-    if (strchr(f->key, '/') != NULL) { /* else its keys are names of groups */
-        json_object_del(notes, "checksum");
-        if (!is_whole || (rv < 0 && rv != P2P_ENOENT)) {
-            json_object_set_new(notes, GROUPNOTE_DAMAGED, json_true());
-        }
+    if (strchr(f->key, '/') != NULL && /* else its keys are names of groups */
+        (!is_whole || (rv < 0 && rv != P2P_ENOENT))) {
+        json_object_set_new(notes, GROUPNOTE_DAMAGED, json_true());
     }
     jsonrow_put(f->db, PROFILEDB_NOTES, f->key, notes);
     json_decref(kept);

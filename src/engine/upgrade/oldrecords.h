@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* oldrecords: the small files of profile format 1: limits, served, diary, and
- * below groups/ notes, serials and visit. What the database has already stays.
+/* oldrecords: the small files of release 0.1: limits, served, diary, and below
+ * groups/ notes, serials and visit. What the database has already stays.
  */
 #ifndef P2P_ENGINE_OLDRECORDS_H
 #define P2P_ENGINE_OLDRECORDS_H

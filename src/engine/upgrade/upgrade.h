@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* upgrade: moves the files of release 0.1 and of profile format 1 into
- * profile.db. Release 0.1 ignores the format and may write such files again, so
- * each start looks for them, and adds them to what the database has.
+/* upgrade: moves the files of release 0.1 into profile.db. That release ignores
+ * the format and may write such files again, so each start looks for them, and
+ * adds them to what the database has.
  */
 #ifndef P2P_ENGINE_UPGRADE_H
 #define P2P_ENGINE_UPGRADE_H

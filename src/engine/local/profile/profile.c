@@ -31,6 +31,7 @@ enum {
     /* Raise it with any change to a file of the profile that the release before
      * would misread, drop or overwrite. */
     PROFILE_FORMAT = 3,
+    UNRELEASED_FORMAT = 1,
     FIRST_DB_FORMAT = 2,
     PROFILE_PINS_MAX = 1024, /* trackers remembered */
     PROFILE_COMPUTER = 16,   /* digits */
@@ -237,6 +238,14 @@ static int check_format(const struct profile *p, struct err *e)
                          "upgrade p2ptui. Nothing was changed. If none has run "
                          "here, %s/format is damaged: delete it"),
                        p->dir, p->dir);
+    }
+    /* Beside a database, a 1 is a flipped bit. */
+    if (read_format(p) == UNRELEASED_FORMAT && !has_file(p, "profile.db")) {
+        return err_set(e, P2P_ENOTSUP,
+                       _("the profile in %s was written by a version that was "
+                         "never released: open it once with p2ptui 0.2, or "
+                         "move it away and log in again. Nothing was changed"),
+                       p->dir);
     }
     return 0;
 }
