@@ -144,7 +144,7 @@ check-quickstart: dist
 
 # The tests that "make check" runs in a short form.
 full_tests = reach_matrix healing crash_kills crash_cuts migration_kill \
-	away_many link_zip first_kill real_input
+	upgrade_unfinished away_many link_zip first_kill real_input
 check-full: all tests/lib/netswitch
 	for name in $(full_tests); do \
 		$(run_python) $(srcdir)/tests/system/$$name.py full || test $$? = 77 || exit 1; \
