@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "engine/local/disk/filecache.h"
+#include "engine/local/index/profiledb.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/itemrecord.h"
@@ -62,6 +63,19 @@ static int copy_pieces(struct storage *s, const atomic_bool *is_cancelled,
                          s->m->name);
 }
 
+/* No row says what it is, should a kill come right after the rename. A base
+ * whose place is empty is dropped. */
+static int store_intent(struct profiledb *db, const struct item_record *r,
+                        struct err *e)
+{
+    struct item_record intent = *r;
+
+    intent.complete = true;
+    intent.staging = NULL;
+    item_base_save(db, &intent);
+    return profiledb_flush(db, e);
+}
+
 /* False when a file that the user has changed stays. */
 static bool store_copy(struct profiledb *db, struct item_record *r,
                        struct storage *s)
@@ -103,6 +117,9 @@ int further_update(struct profiledb *db, struct item_record *r,
         return rv;
     }
     rv = copy_pieces(s, is_cancelled, e);
+    if (rv > 0 && !s->has_base) {
+        rv = store_intent(db, r, e);
+    }
     rv = rv < 0 ? rv : storage_finish(s, e);
     if (rv == 0 && !storage_update_is_done(s)) {
         rv = err_set(e, P2P_EVERIFY, _("%s has changed on disk"), s->path);

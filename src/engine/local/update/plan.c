@@ -414,6 +414,19 @@ static void save(struct profiledb *db, const uint8_t *copy, char row,
     }
 }
 
+bool plan_was_begun(struct profiledb *db, const struct item_record *old)
+{
+    uint8_t key[KEY];
+
+    item_copy_key(old, key);
+    key[ITEM_COPY_KEY] = ITEM_PLAN;
+    if (profiledb_get(db, PROFILEDB_PLANS, key, KEY, NULL, NULL) == 0) {
+        return true;
+    }
+    key[ITEM_COPY_KEY] = ITEM_PLAN_DONE;
+    return profiledb_get(db, PROFILEDB_PLANS, key, KEY, NULL, NULL) == 0;
+}
+
 int plan_load_done(struct profiledb *db, const struct item_record *old,
                    struct buf *out, struct err *e)
 {

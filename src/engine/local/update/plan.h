@@ -26,6 +26,9 @@ int plan_resume(struct profiledb *db, const struct item_record *old,
                 struct err *e);
 void plan_resume_all(struct profiledb *db);
 
+/* Has any plan run since `old` was complete? */
+bool plan_was_begun(struct profiledb *db, const struct item_record *old);
+
 /* Append the steps that were carried out, with the stamps that they left. */
 int plan_load_done(struct profiledb *db, const struct item_record *old,
                    struct buf *out, struct err *e);

@@ -148,8 +148,10 @@ static void load_known(struct opener *o)
 
     for (size_t i = 0; i < o->w->other_count; i++) {
         struct item_record *r;
+        const int rv = item_load(o->db, o->w->others[i], &r, NULL);
 
-        if (item_load(o->db, o->w->others[i], &r, NULL) < 0) {
+        if (rv < 0) {
+            o->has_main |= rv == P2P_ENOENT; /* it is just being updated */
             continue;
         }
         if (!r->is_original && place_look(o->db, r->directory, r->file_name,
@@ -210,7 +212,8 @@ static bool is_other_version(const struct opener *o)
            memcmp(found.version, own.version, MARK_VERSION) != 0 &&
            memcmp(found.version, unfinished, MARK_VERSION) != 0 &&
            (o->w->previous == NULL ||
-            (o->w->previous->complete && o->base->manifest->is_directory));
+            (o->w->previous->complete && o->base->manifest->is_directory)) &&
+           !plan_was_begun(o->db, o->base);
 }
 
 /* 0 also when it has none, or something else lies there now. */
@@ -343,10 +346,13 @@ static struct storage *make_storage(struct opener *o)
 {
     const struct item_record *r = o->r;
     struct storage *s = storage_new(ITEM_SITE(r));
-    const struct storage_update u = {.db = o->db,
-                                     .wanted = item_record_copy(r),
-                                     .base = o->base,
-                                     .is_sure = o->is_sure};
+    const struct storage_update u = {
+        .db = o->db,
+        .wanted = item_record_copy(r),
+        .base = o->base,
+        .is_sure = o->is_sure,
+        /* Its row replaces one after the staging. */
+        .changes = o->w->previous != NULL ? UINT64_MAX : 0};
 
     s->ops = &storage_update_ops;
     s->update = mem_dup(&u, sizeof u);

@@ -64,7 +64,9 @@ static int stage(struct storage *s, int dir,
     bool is_needed;
     int rv;
 
-    u->changes = profiledb_changes(u->db);
+    if (u->changes == 0) {
+        u->changes = profiledb_changes(u->db);
+    }
     bitfield_subtract(needed, s->placed);
     is_needed = bitfield_count(needed) > 0 || !s->has_base;
     u->trashed += leftovers_clear(u->db, u->wanted, dir, overtaken,

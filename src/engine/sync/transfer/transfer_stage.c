@@ -251,7 +251,9 @@ void transfer_fill_wish(const struct transfer *t, const struct item_record *r,
         g != NULL && listing_is_by_author(&r->listing, group_roster(g));
     while ((row = index_version(t->core->index, r->listing.group, r->listing.by,
                                 r->name, row)) != NULL) {
-        if (!index_is_at(row, r->directory, r->file_name)) {
+        if (!index_is_at(row, r->directory, r->file_name) &&
+            (row->transfer == NULL ||
+             row->transfer->stage.now < STAGE_REMOVING)) {
             w->others = mem_resize(w->others, w->other_count + 1, INDEX_HASH);
             memcpy(w->others[w->other_count++], row->hash, INDEX_HASH);
         }
