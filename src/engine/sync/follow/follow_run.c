@@ -24,6 +24,7 @@
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_queue.h"
 #include "engine/sync/transfer/transfer_row.h"
+#include "engine/sync/transfer/transfer_update.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "net/loop.h"
 #include "util/hex.h"
@@ -78,14 +79,16 @@ static const struct catalog_file *newest(const struct follow_item *i)
     return best;
 }
 
-/* Of several copies an original counts first, then the newest. */
+/* Of several copies an original counts first, then the newest; a further one
+ * never. */
 static struct index_row *find_held(struct index *x, const struct listing *l)
 {
     struct index_row *row = NULL, *best = NULL;
 
     while ((row = index_version(x, l->group, l->by, l->name, row)) != NULL) {
-        if (best == NULL || row->is_original ||
-            (!best->is_original && row->serial > best->serial)) {
+        if (!transfer_is_further(row->transfer) &&
+            (best == NULL || row->is_original ||
+             (!best->is_original && row->serial > best->serial))) {
             best = row;
         }
     }
