@@ -317,6 +317,9 @@ static void replace_twin(struct order *o)
             tell_follower(twin, P2P_ECANCELED, NULL);
         }
         order_book_free(twin);
+    } else if (twin->list == ORDERS_ASIDE) { /* nobody could resume it */
+        order_book_make_ready(twin);
+        timer_start(o->all->soon, 0);
     }
 }
 

@@ -61,9 +61,10 @@ struct order_attempt {
     bool is_listed;                /* `listing` is set */
     bool is_new;                   /* its transfer was made for it */
     bool is_update;                /* of an older version at its target */
+    bool has_joined_rule;          /* transfer_is_of_rule() */
     bool is_stalled;
     char *words;                 /* as typed */
-    char *directory, *file_name; /* as its follower has admitted it */
+    char *directory, *file_name; /* admitted by its follower, or begun */
     struct listing listing;
     char publisher[CARD_NAME_SIZE];
     struct manifest *manifest;

@@ -262,10 +262,24 @@ static void after_failure(struct order *o)
     }
 }
 
+/* The update of a rule brings no deleted file back; a command does. */
+static bool is_left_lacking(const struct order *o)
+{
+    const struct index_row *row = index_get(core_of(o)->index, o->hash);
+
+    return o->attempt->has_joined_rule && row != NULL &&
+           row->state == INDEX_DAMAGED;
+}
+
 static bool take_answer(struct order *o, const struct event *e, bool is_own)
 {
     timer_start(o->all->soon, 0);
     if (e->code == P2P_ECANCELED && take_withdrawal(o, is_own)) {
+        return true;
+    }
+    if (e->code == 0 && !is_own && is_left_lacking(o)) {
+        order_book_move(o, ORDERS_HELD); /* that ends its attempt */
+        order_run_begin(o);
         return true;
     }
     if (e->code == 0 || e->code == P2P_ECANCELED ||
@@ -288,7 +302,7 @@ static void say_where(const struct order *o, struct event *e)
 {
     char *name = spelling_shown(o->name), *more = e->text;
     char *where = mem_printf(_("%s is up to date: %s/%s"), name,
-                             o->target->directory, o->file_name);
+                             o->attempt->directory, o->attempt->file_name);
 
     e->text =
         more != NULL ? mem_printf("%s; %s", where, more) : mem_strdup(where);
@@ -314,52 +328,51 @@ bool order_run_take_event(struct core *c, struct event *e)
 
 /* ---- Downloading -------------------------------------------------------- */
 
-/* Its own choice must be right; that of an earlier order is added if it is. */
-static int choose_files(struct order *o, struct bitfield **out)
+/* The choice of an earlier order is added, if it is right. NULL: all. */
+static struct bitfield *choose_files(struct order *o)
 {
-    struct order_attempt *a = o->attempt;
-    struct bitfield *both;
-    struct err ignored = {0};
+    const struct manifest *m = o->attempt->manifest;
+    struct bitfield *files = NULL, *both;
 
-    if (choice_parse(a->manifest, o->only, out, &a->err) < 0) {
-        return a->err.code;
-    }
+    (void)choice_parse(m, o->only, &files, &(struct err){0});
     if (order_book_twin(o) != NULL && order_book_keep(o, NULL) &&
-        choice_parse(a->manifest, o->only, &both, &ignored) == 0) {
-        bitfield_free(*out);
-        *out = both;
+        choice_parse(m, o->only, &both, &(struct err){0}) == 0) {
+        bitfield_free(files);
+        files = both;
     }
-    if (bitfield_is_full(*out)) {
-        bitfield_free(*out);
-        *out = NULL;
+    if (bitfield_is_full(files)) {
+        bitfield_free(files);
+        files = NULL;
     }
-    return 0;
+    return files;
 }
 
-static void adopt(struct order *o, struct bitfield *chosen,
-                  struct transfer *older)
+static void adopt(struct order *o, const struct index_row *older)
 {
     struct order_attempt *a = o->attempt;
     struct core *c = core_of(o);
-    struct item_record *r = mem_calloc(1, sizeof *r);
+    struct item_record *r;
 
-    if (older != NULL && !transfer_update_prepare(older)) {
-        bitfield_free(chosen);
-        free(r);
+    if (older != NULL && !transfer_update_prepare(older->transfer)) {
         a->look = (struct order_look){0}; /* the next waits for its files */
         return;
     }
+    r = mem_calloc(1, sizeof *r);
     r->mode = o->is_followed ? ITEM_FOLLOW : ITEM_FETCH;
-    r->chosen = chosen;
-    r->directory = mem_strdup(
-        o->is_followed && older == NULL ? a->directory : o->target->directory);
-    r->file_name = older != NULL    ? mem_strdup(o->file_name)
-                   : o->is_followed ? mem_strdup(a->file_name)
-                                    : order_place_new_name(o, a->manifest);
+    r->chosen = choose_files(o);
+    if (older != NULL) {
+        mem_set_string(&a->directory, older->directory);
+        mem_set_string(&a->file_name, older->file_name);
+    } else if (!o->is_followed) {
+        a->directory = mem_strdup(o->target->directory);
+        a->file_name = order_place_new_name(o, a->manifest);
+    }
+    r->directory = mem_strdup(a->directory);
+    r->file_name = mem_strdup(a->file_name);
     r->entry = older == NULL ? order_place_entry(o, r->directory, r->file_name)
                : o->adopts   ? ITEM_ENTER_ANY
                              : ITEM_ENTER_COPY;
-    r->is_further = older != NULL ? transfer_is_further(older)
+    r->is_further = older != NULL ? transfer_is_further(older->transfer)
                                   : !o->is_usual && !o->is_followed;
     r->is_sequential = o->is_sequential;
     r->group = mem_strdup(o->group);
@@ -475,30 +488,42 @@ static bool is_target_ready(struct order *o)
     return false;
 }
 
-/* `older` is the version at the place, or NULL. */
-static void fetch(struct order *o, struct transfer *older,
-                  const struct group *ready)
+/* Has it a manifest that it may download? `older` is the version at the place,
+ * or NULL. Otherwise it is asked for, or the order ends. */
+static bool is_checked(struct order *o, const struct index_row *older,
+                       const struct group *ready)
 {
     struct order_attempt *a = o->attempt;
-    struct bitfield *chosen = NULL;
+    struct bitfield *files = NULL;
 
-    if (a->err.code != 0) {
-        give_up(o); /* the stored list has named it */
-    } else if (!is_target_ready(o)) {
-        return;
-    } else if (a->manifest == NULL) {
+    if (a->manifest == NULL) {
         inquiry_add(core_of(o), &a->listing, on_manifest, await(o, true));
         timer_start(o->all->soon, 0);
     } else if (ready == NULL) {
         group_need(core_of(o), o->group, on_group, await(o, true));
-    } else if ((older != NULL && order_older_check(o, older, ready) < 0) ||
-               check_manifest(o, ready) < 0 || choose_files(o, &chosen) < 0) {
+    } else if ((older != NULL &&
+                order_older_check(o, older->transfer, ready) < 0) ||
+               check_manifest(o, ready) < 0 ||
+               choice_parse(a->manifest, o->only, &files, &a->err) < 0) {
         refuse(o);
-    } else if (o->is_followed && a->directory == NULL) {
-        bitfield_free(chosen);
+    } else {
+        bitfield_free(files);
+        return true;
+    }
+    return false;
+}
+
+static void fetch(struct order *o, const struct index_row *older,
+                  const struct group *ready)
+{
+    if (o->attempt->err.code != 0) {
+        give_up(o); /* the stored list has named it */
+    } else if (!is_target_ready(o) || !is_checked(o, older, ready)) {
+        return;
+    } else if (o->is_followed && o->attempt->directory == NULL) {
         ask_follower(o);
     } else {
-        adopt(o, chosen, older);
+        adopt(o, older);
     }
 }
 
@@ -557,7 +582,8 @@ static void wait_for(struct order *o, struct transfer *t, const char *copy)
         ask.file_name = mem_strdup(copy);
         ask.entry = order_place_entry(o, ask.directory, copy);
     }
-    if (!o->is_followed && (o->only != NULL || !transfer_is_update(t)) &&
+    if (!o->is_followed &&
+        (o->only != NULL || copy != NULL || !transfer_is_update(t)) &&
         choice_parse(transfer_manifest(t), o->only, &ask.files,
                      &o->attempt->err) < 0) {
         refuse(o);
@@ -566,6 +592,7 @@ static void wait_for(struct order *o, struct transfer *t, const char *copy)
             transfer_choice_in_order(t, 0);
         }
         order_book_hide(o);
+        o->attempt->has_joined_rule = copy == NULL && transfer_is_of_rule(t);
         transfer_wait_for(t, &ask, hand_over(o));
     }
     bitfield_free(ask.files);
@@ -574,8 +601,8 @@ static void wait_for(struct order *o, struct transfer *t, const char *copy)
 }
 
 /* One version has one row, so a copy of it elsewhere is forgotten. */
-static void update(struct order *o, struct transfer *t,
-                   const struct index_row *older, const struct group *ready)
+static void update(struct order *o, const struct index_row *older,
+                   const struct group *ready)
 {
     struct index_row *elsewhere = held_version(o);
     struct order_target *target =
@@ -588,10 +615,10 @@ static void update(struct order *o, struct transfer *t,
     if (o->cause == ORDER_SLOW_TRACKER) { /* kept before its place was known */
         (void)order_book_keep(o, NULL);
     }
-    if (elsewhere != NULL) {
+    if (elsewhere == NULL) {
+        fetch(o, older, ready);
+    } else if (is_checked(o, older, ready)) {
         forget(o, elsewhere);
-    } else {
-        fetch(o, t, ready);
     }
 }
 
@@ -611,18 +638,20 @@ static void explain_refusal(struct order *o, const struct order_facts *f)
     }
 }
 
-/* Before its row is forgotten, so that nothing is left to fail. */
-static bool can_adopt(struct order *o, const struct transfer *t)
+/* A command that is refused forgets nothing. One that has to wait for the
+ * tracker needs the row. */
+static void replace(struct order *o, struct index_row *row,
+                    const struct group *ready)
 {
     struct order_attempt *a = o->attempt;
-    struct bitfield *files = NULL;
-    int rv = choice_parse(transfer_manifest(t), o->only, &files, &a->err);
 
-    if (a->manifest == NULL) {
-        a->manifest = manifest_ref(transfer_manifest(t));
+    if (a->manifest == NULL && row->transfer != NULL &&
+        row == held_version(o)) {
+        a->manifest = manifest_ref(transfer_manifest(row->transfer));
     }
-    bitfield_free(files);
-    return rv == 0;
+    if (a->err.code != 0 || is_checked(o, NULL, ready)) {
+        forget(o, row);
+    }
 }
 
 static void decide(struct order *o, struct index_row *row,
@@ -648,16 +677,14 @@ static void decide(struct order *o, struct index_row *row,
 
     switch (order_decide(&facts)) {
     case ORDER_DOWNLOAD:
-        if (facts.adopts && t != NULL && !can_adopt(o, t)) {
-            refuse(o);
-        } else if (row != NULL) {
-            forget(o, row);
+        if (row != NULL) {
+            replace(o, row, ready);
         } else {
             fetch(o, NULL, ready);
         }
         break;
     case ORDER_UPDATE:
-        update(o, t, row, ready);
+        update(o, row, ready);
         break;
     case ORDER_LEAVE:
         wait_for(o, t, NULL);

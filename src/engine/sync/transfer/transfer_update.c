@@ -82,6 +82,11 @@ bool transfer_is_update(const struct transfer *t)
     return t->is_update;
 }
 
+bool transfer_is_of_rule(const struct transfer *t)
+{
+    return t->is_update && t->record->mode == ITEM_FOLLOW;
+}
+
 bool transfer_is_further(const struct transfer *t)
 {
     return t != NULL && t->record->is_further;

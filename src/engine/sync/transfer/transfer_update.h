@@ -18,6 +18,7 @@ struct transfer;
 bool transfer_update_hides(struct core *c, const struct index_row *row);
 
 bool transfer_is_update(const struct transfer *t);
+bool transfer_is_of_rule(const struct transfer *t); /* such an update */
 bool transfer_is_further(const struct transfer *t); /* NULL is allowed */
 
 /* Before a new version is adopted at the place of `older`, whose row it takes.

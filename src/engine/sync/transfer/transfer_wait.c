@@ -210,16 +210,6 @@ static void waiting_free(struct waiting *w)
     free(w);
 }
 
-static void refuse_copy(struct transfer *t, uint64_t request)
-{
-    char *text = mem_printf(_("the files are in %s/%s, with those chosen "
-                              "before; copy them from there"),
-                            t->record->directory, t->record->file_name);
-
-    core_reply(t->core, request, P2P_EEXIST, text);
-    free(text);
-}
-
 /* A refusal that lists the missing files, if the download waits for some. */
 static void refuse(struct transfer *t, uint64_t request, int code,
                    const char *why)
@@ -301,8 +291,6 @@ void transfer_answer_waiters(struct transfer *t, int code, const char *why)
         } else if (w->then != NULL) {
             inflight_disown(t->core->inflight, w->request, w);
             (void)transfer_postpone(t, w->request, w->then);
-        } else if (w->ask.directory != NULL && transfer_is_partial(t)) {
-            refuse_copy(t, w->request);
         } else if (w->ask.directory != NULL) {
             start_copy(t, w);
         } else if (w->ask.files != NULL && !t->is_update &&
@@ -361,7 +349,7 @@ static struct waiting *add_waiter(struct transfer *t, uint64_t request,
         w->ask.directory = mem_strdup(ask->directory);
         w->ask.file_name = mem_strdup(ask->file_name);
         w->ask.entry = ask->entry;
-        if (!t->record->complete &&
+        if (!t->record->complete && !t->is_update &&
             strcmp(ask->directory, t->record->directory) != 0) {
             tell_elsewhere(t, ask->directory);
         }
