@@ -52,6 +52,17 @@ def busy_and_hidden(lab: Lab, anna: Client, bob: Client) -> None:
     check('.secret' in contents(bob, 'top') and listed(anna)['top']['watched'], 'shared again')
 
 
+def hidden_in_renamed_folder(lab: Lab, anna: Client, bob: Client) -> None:
+    top = watch(lab, anna, {'old/a': 1, 'old/.env': 2, 'old/.git/refs/x': 3, 'old/b~': 4,
+                            'open/c': 5})
+    os.rename(top + '/open', top + '/.closed')
+    os.rename(top + '/old', top + '/new')
+    fill(top, {'new/.secret': 6})
+    check(wait_listed(bob, 'top', 'new/a')
+          == {'new/a': 1, 'new/.env': 2, 'new/.git/refs/x': 3, 'new/b~': 4},
+          'hidden names move with their folder; a new one is left out, whatever it holds')
+
+
 def restart_and_unwatch(lab: Lab, anna: Client, bob: Client) -> None:
     top, song = watch(lab, anna, {'a': 1, 'b': 70000}), lab.path('song')
     make_file(song, 10)
@@ -178,7 +189,7 @@ def main() -> None:
     with ThreadPoolExecutor(6) as pool:
         list(pool.map(in_lab, [busy_and_hidden, restart_and_unwatch, rule_6_away_is_not_deleted,
                                rule_7_mass_deletion_waits, large_folder,
-                               unwatch_while_publishing]))
+                               unwatch_while_publishing, hidden_in_renamed_folder]))
 
 
 enter_namespace()

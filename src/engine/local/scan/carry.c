@@ -3,8 +3,10 @@
 
 #include "engine/local/scan/carry.h"
 
+#include <dirent.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #include "engine/local/disk/guard.h"
 #include "engine/local/disk/layout.h"
@@ -21,7 +23,10 @@
 #include "util/text.h"
 #include "wire/ignore.h"
 
-enum { FLAPPING_MAX = 2 /* files that come and go, such as locks */ };
+enum {
+    FLAPPING_MAX = 2, /* files that come and go, such as locks */
+    SAMPLES_MAX = 64, /* entries of a directory that may have moved */
+};
 
 struct carry *carry_load(struct profiledb *db, const uint8_t hash[32],
                          const struct manifest *parsed)
@@ -185,6 +190,67 @@ static bool is_proven(const struct item_record *r, uint32_t file,
 }
 
 /* A rename changes the ctime of a file, but not of those in a directory. */
+static bool has_moved_file(const struct carry *c, const struct stat *status,
+                           const char *tail)
+{
+    const struct item_record *r = c->record;
+    struct storage_stamp stamp;
+    const char *was;
+    uint32_t n;
+
+    storage_make_stamp(status, &stamp);
+    n = carry_find(c, &stamp);
+    if (n == 0 || !is_proven(r, n - 1, &stamp)) {
+        return false;
+    }
+    was = layout_file(r->layout, r->manifest, n - 1);
+    return strlen(was) >= strlen(tail) &&
+           strcmp(was + strlen(was) - strlen(tail), tail) == 0;
+}
+
+static bool has_moved(const struct carry *c, const char *path, size_t tail,
+                      unsigned *samples)
+{
+    const struct dirent *entry;
+    struct stat status;
+    bool has = false;
+    DIR *list;
+
+    if (lstat(path, &status) < 0) {
+        return false;
+    }
+    if (!S_ISDIR(status.st_mode)) {
+        return has_moved_file(c, &status, path + tail);
+    }
+    list = opendir(path);
+    while (list != NULL && !has && *samples < SAMPLES_MAX &&
+           (entry = readdir(list)) != NULL) {
+        if (strcmp(entry->d_name, ".") != 0 &&
+            strcmp(entry->d_name, "..") != 0) {
+            char *below = mem_join(path, entry->d_name);
+
+            ++*samples;
+            has = has_moved(c, below, tail, samples);
+            free(below);
+        }
+    }
+    if (list != NULL) {
+        closedir(list);
+    }
+    return has;
+}
+
+bool carry_has_moved(const struct carry *c, const char *top, const char *path)
+{
+    char *full = mem_join(top, path);
+    unsigned samples = 0;
+    const bool has =
+        has_moved(c, full, (size_t)(strrchr(full, '/') - full), &samples);
+
+    free(full);
+    return has;
+}
+
 static uint32_t find_source(const struct carry *c, const struct tree *t,
                             struct tree_file *f, bool has_inodes)
 {

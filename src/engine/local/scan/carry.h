@@ -40,6 +40,10 @@ void carry_free(struct carry *c); /* NULL is allowed */
 bool carry_has(const struct carry *c, const char *path);
 bool carry_has_litter(const struct carry *c);
 
+/* Has it the entry at `path` below `top` under the same name, in a directory
+ * that was renamed since? One unchanged file at or below it shows that. */
+bool carry_has_moved(const struct carry *c, const char *top, const char *path);
+
 /* The number of the file at this path of `t`, plus 1; or 0. */
 uint32_t carry_at(const struct carry *c, const struct tree *t,
                   const char *path);

@@ -239,7 +239,8 @@ static enum leftout_cause filter(void *arg, const char *path,
     const char *slash = strrchr(path, '/');
 
     if (s->is_private(slash != NULL ? slash + 1 : path) &&
-        !carry_has(s->known, path)) {
+        !carry_has(s->known, path) &&
+        !carry_has_moved(s->known, s->path, path)) {
         return LEFTOUT_TEMPORARY;
     }
     return map_get_text(s->recent, path) != NULL ||
