@@ -100,6 +100,20 @@ def adoption(lab: Lab, anna: Client, bob: Client) -> None:
     check(sha256(into + '/later') == before['later'], 'a later item adopts nothing')
 
 
+def moved_directory(lab: Lab, anna: Client, bob: Client) -> None:
+    old, new = lab.path('old'), lab.path('new')
+    source = fill(lab.path('source'), {'album/a': 10, 'song': 20})
+    for name in 'album', 'song':
+        anna.do('upload_file %s/%s club' % (source, name))
+    bob.do('follow club --once --into ' + old)
+    os.unlink(old + '/song')
+    os.rename(old, new)
+    anna.do('upload_file %s/album club' % fill(source, {'album/a': 30}))
+    bob.do('follow club --once --into ' + new)
+    check(tree(new + '/album') == tree(source + '/album') and os.listdir(new) == ['album'],
+          'a moved copy is updated, and a deleted one stays so')
+
+
 def room_during_an_update(lab: Lab, anna: Client, bob: Client) -> None:
     into, source = lab.path('into'), fill(lab.path('source'), {'album/a': 400000})
     anna.do('upload_file %s/album club' % source)
@@ -115,4 +129,4 @@ def room_during_an_update(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 run(lambda: run_parts(folder_and_file, own_file_in_the_way, lost_profile, adoption,
-                      room_during_an_update))
+                      moved_directory, room_during_an_update))

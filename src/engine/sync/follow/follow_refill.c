@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "engine/core/state/core.h"
 #include "engine/local/disk/mounts.h"
@@ -26,6 +27,7 @@ struct refill {
     struct core *core;
     struct follows *all;
     const char *directory;
+    const char *group; /* NULL: a refill; else its moved copies are sought */
     size_t cursor;
     uint8_t hash[INDEX_HASH]; /* of the row that is looked at */
     struct timer *timer;      /* while its transfer is waited for */
@@ -100,15 +102,34 @@ static void fill(struct refill *f)
     when_settled(f, look_at_next);
 }
 
+/* Does some end of its path exist below the directory? */
+static bool has_moved_in(const struct refill *f, const struct index_row *row)
+{
+    char *path = mem_join(row->directory, row->file_name);
+    bool has = false;
+
+    for (const char *end = path; !has && end != NULL;
+         end = strchr(end + 1, '/')) {
+        char *there = mem_printf("%s%s", f->directory, end);
+
+        has = access(there, F_OK) == 0;
+        free(there);
+    }
+    free(path);
+    return has;
+}
+
 static void on_looked(void *arg, enum place_state state, const char *why)
 {
     struct refill *f = arg;
     const struct index_row *row = row_of(f);
 
     (void)why;
-    if (row != NULL && state == PLACE_PARTLY && !row->is_partial) {
+    if (row != NULL && state == PLACE_PARTLY && !row->is_partial &&
+        f->group == NULL) {
         when_settled(f, fill);
-    } else if (state == PLACE_MISSING) {
+    } else if (row != NULL && state == PLACE_MISSING &&
+               (f->group == NULL || has_moved_in(f, row))) {
         forget(f);
     } else {
         look_at_next(f);
@@ -127,8 +148,11 @@ static bool is_of_rule(const struct refill *f, const struct index_row *row)
     if (row->is_original || row->state == INDEX_ORDERED ||
         (row->run != INDEX_RUN &&
          !(row->is_retired && row->wish == INDEX_NEWEST)) ||
-        !mounts_is_below(row->directory, f->directory)) {
+        mounts_is_below(row->directory, f->directory) != (f->group == NULL)) {
         return false;
+    }
+    if (f->group != NULL) {
+        return strcmp(f->group, row->group) == 0;
     }
     TAILQ_FOREACH(r, &f->all->rules, link)
     {
@@ -174,7 +198,7 @@ static void look_at_next(struct refill *f)
         }
     }
     f->then(f->arg);
-    if (!f->core->is_stopping) {
+    if (f->group == NULL && !f->core->is_stopping) {
         retry_failed(f);
     }
     free(f);
@@ -186,6 +210,20 @@ void follow_refill(struct follows *all, const char *directory,
     const struct refill f = {.core = all->core,
                              .all = all,
                              .directory = directory,
+                             .then = then,
+                             .arg = arg};
+
+    look_at_next(mem_dup(&f, sizeof f));
+}
+
+void follow_refill_find_moved(struct follows *all, const char *group,
+                              const char *directory, void (*then)(void *arg),
+                              void *arg)
+{
+    const struct refill f = {.core = all->core,
+                             .all = all,
+                             .directory = directory,
+                             .group = group,
                              .then = then,
                              .arg = arg};
 

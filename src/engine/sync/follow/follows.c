@@ -634,6 +634,19 @@ static void on_first_list(void *arg, int code, const char *text,
     free(p);
 }
 
+static void ask_first_list(void *arg)
+{
+    struct pending_follow *p = arg;
+    const struct command *command = p->command;
+
+    if (p->core->is_stopping) {
+        on_first_list(p, P2P_ECANCELED, NULL, NULL);
+    } else {
+        (needs_fresh_list(command) ? filelist_ask : filelist_ask_known)(
+            p->core->files, command->group, command->name, on_first_list, p);
+    }
+}
+
 void follows_follow(struct core *c, const struct command *command)
 {
     struct pending_follow *p;
@@ -646,8 +659,12 @@ void follows_follow(struct core *c, const struct command *command)
         *p = (struct pending_follow){
             c, command_copy(command),
             mem_strdup(core_download_dir(c, command->request))};
-        (needs_fresh_list(command) ? filelist_ask : filelist_ask_known)(
-            c->files, command->group, command->name, on_first_list, p);
+        if (command->path != NULL) {
+            follow_refill_find_moved(follows_of(c), p->command->group,
+                                     p->command->path, ask_first_list, p);
+        } else {
+            ask_first_list(p);
+        }
     }
 }
 
