@@ -3,7 +3,6 @@
 
 #include "engine/sync/order/order_older.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "engine/group/history/group.h"
@@ -11,7 +10,6 @@
 #include "engine/sync/order/order_book.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "util/intl.h"
-#include "util/mem.h"
 #include "wire/manifest.h"
 
 static struct index_row *next_version(const struct order *o,
@@ -44,24 +42,6 @@ struct index_row *order_older(const struct order *o)
     }
     return best != NULL && (!o->is_pinned || best->serial < o->serial) ? best
                                                                        : NULL;
-}
-
-void order_older_fix_target(struct order *o)
-{
-    struct index_row *row = NULL;
-    bool is_found = o->is_usual || o->file_name != NULL;
-
-    while (!is_found && (row = next_version(o, row)) != NULL) {
-        char *path = mem_printf("%s/%s", row->directory, row->file_name);
-
-        is_found = row->is_directory && strcmp(path, o->target->directory) == 0;
-        if (is_found) {
-            order_target_unref(o->target);
-            o->target = order_target_get(&o->all->targets, row->directory);
-            o->file_name = mem_strdup(row->file_name);
-        }
-        free(path);
-    }
 }
 
 int order_older_check(struct order *o, const struct transfer *older,

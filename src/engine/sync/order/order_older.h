@@ -17,9 +17,6 @@ bool order_is_at_target(const struct order *o, const struct index_row *row);
  * pinned order is for an older one. */
 struct index_row *order_older(const struct order *o);
 
-/* A target that is the folder itself means its place, not one inside it. */
-void order_older_fix_target(struct order *o);
-
 /* May the version and manifest of its attempt change `older`? 0, or a code with
  * the attempt's error. */
 int order_older_check(struct order *o, const struct transfer *older,

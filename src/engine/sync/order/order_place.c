@@ -92,3 +92,42 @@ bool order_place_has_copy(const struct order *o, const struct index_row *held,
     item_copy_key_of_row(&there, key);
     return item_base_load(profile_db(o->all->core->profile), key, NULL) == 0;
 }
+
+/* Does the profile know a copy of the item there? */
+static bool is_copy(const struct order *o, const char *directory,
+                    const char *file_name)
+{
+    const struct index_row there = {.group_id = o->group_id,
+                                    .by = o->by,
+                                    .name = o->name,
+                                    .directory = directory,
+                                    .file_name = file_name};
+    const struct index_row *row = NULL;
+    uint8_t key[ITEM_COPY_KEY];
+
+    while ((row = index_version(o->all->core->index, o->group_id, o->by,
+                                o->name, row)) != NULL) {
+        if (index_is_at(row, directory, file_name)) {
+            return true;
+        }
+    }
+    item_copy_key_of_row(&there, key);
+    return item_base_load(profile_db(o->all->core->profile), key, NULL) == 0;
+}
+
+void order_place_fix_target(struct order *o, bool is_folder)
+{
+    const char *path = o->target->directory, *slash = strrchr(path, '/');
+    char *above;
+
+    if (o->is_usual || o->file_name != NULL || !is_folder || slash == NULL) {
+        return;
+    }
+    above = mem_strndup(path, slash > path ? (size_t)(slash - path) : 1);
+    if (is_copy(o, above, slash + 1)) {
+        o->file_name = mem_strdup(slash + 1);
+        order_target_unref(o->target);
+        o->target = order_target_get(&o->all->targets, above);
+    }
+    free(above);
+}

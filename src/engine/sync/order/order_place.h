@@ -21,4 +21,7 @@ const char *order_place_name(const struct order *o, const struct transfer *t);
 bool order_place_has_copy(const struct order *o, const struct index_row *held,
                           const char *file_name);
 
+/* A target that is a copy of the folder means that, not a place inside it. */
+void order_place_fix_target(struct order *o, bool is_folder);
+
 #endif /* P2P_ENGINE_ORDER_PLACE_H */

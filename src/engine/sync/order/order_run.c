@@ -821,7 +821,7 @@ static const struct catalog_file *choose(const struct order *o,
 }
 
 static void set_version(struct order *o, const struct listing *l,
-                        const char *publisher)
+                        const char *publisher, bool is_folder)
 {
     struct order_attempt *a = o->attempt;
 
@@ -831,7 +831,7 @@ static void set_version(struct order *o, const struct listing *l,
     snprintf(a->publisher, sizeof a->publisher, "%s", publisher);
     order_book_bind(o, l);
     order_book_inherit_place(o);
-    order_older_fix_target(o);
+    order_place_fix_target(o, is_folder);
 }
 
 static void take_list(struct order *o, const struct catalog *k, struct err *e)
@@ -844,7 +844,7 @@ static void take_list(struct order *o, const struct catalog *k, struct err *e)
         o->is_pinned |= listing_name_in(o->name) != o->name &&
                         strncmp(o->name, f->hash, LISTING_HASH_SHORT) == 0;
         o->is_unlisted = f->is_nearby;
-        set_version(o, &l, f->publisher);
+        set_version(o, &l, f->publisher, f->is_directory);
     } else if (k != NULL && o->by != NULL && o->request == 0 &&
                (o->is_unlisted || !route_is_open(core_of(o), o->group))) {
         /* It is not withdrawn: its holders are off, or have yet to list it. */
@@ -941,7 +941,7 @@ void order_run_known(struct order *o, const struct listing *l,
 {
     begin_attempt(o);
     o->attempt->manifest = m;
-    set_version(o, l, publisher);
+    set_version(o, l, publisher, m->is_directory);
     reconcile(o, NULL);
 }
 
