@@ -264,7 +264,9 @@ void transfer_fill_wish(const struct transfer *t, const struct item_record *r,
 void transfer_remember(struct transfer *t)
 {
     if (t->content != NULL && !transfer_is_in(t, STAGE_FORGETTING)) {
-        item_update(content_db(t->content), t->record);
+        if (item_exists(content_db(t->content), t->hash)) {
+            item_update(content_db(t->content), t->record);
+        }
         transfer_update_row(t);
     }
 }

@@ -54,7 +54,9 @@ void transfer_update_retire(struct core *c, struct index_row *row,
     if (row->transfer != NULL && !transfer_is_going(row->transfer)) {
         halt(row->transfer, 0);
     }
-    item_save_row(profile_db(c->profile), row);
+    if (item_exists(profile_db(c->profile), row->hash)) {
+        item_save_row(profile_db(c->profile), row);
+    }
     index_changed(c->index, row);
     core_stir(c);
 }
@@ -108,6 +110,17 @@ bool transfer_update_prepare(struct transfer *older)
                                older->jobs <= (unsigned)older->waits_for_group;
 }
 
+static bool has_main_copy(const struct core *c, const struct listing *l)
+{
+    const struct index_row *row = NULL;
+
+    do {
+        row = index_version(c->index, l->group, l->by, l->name, row);
+    } while (row != NULL &&
+             (row->is_original || transfer_is_further(row->transfer)));
+    return row != NULL;
+}
+
 void transfer_update_restore(struct core *c, const uint8_t copy[32],
                              const uint8_t ended[32])
 {
@@ -124,6 +137,7 @@ void transfer_update_restore(struct core *c, const uint8_t copy[32],
     base->is_further = false;
     if (base->complete && memcmp(hash, ended, sizeof hash) != 0 &&
         index_get(c->index, hash) == NULL &&
+        !has_main_copy(c, &base->listing) &&
         index_at(c->index, base->directory, base->file_name, NULL) == NULL &&
         item_save(db, base, NULL) == 0) {
         struct index_row row;
