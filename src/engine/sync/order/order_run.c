@@ -262,24 +262,18 @@ static void after_failure(struct order *o)
     }
 }
 
-/* The update of a rule brings no deleted file back; a command does. */
-static bool is_left_lacking(const struct order *o)
-{
-    const struct index_row *row = index_get(core_of(o)->index, o->hash);
-
-    return o->attempt->has_joined_rule && row != NULL &&
-           row->state == INDEX_DAMAGED;
-}
-
 static bool take_answer(struct order *o, const struct event *e, bool is_own)
 {
     timer_start(o->all->soon, 0);
     if (e->code == P2P_ECANCELED && take_withdrawal(o, is_own)) {
         return true;
     }
-    if (e->code == 0 && !is_own && is_left_lacking(o)) {
-        order_book_move(o, ORDERS_HELD); /* that ends its attempt */
-        order_run_begin(o);
+    /* The update of a rule brings no deleted file back; a command does. */
+    if (e->code == 0 && !is_own && o->attempt->has_joined_rule) {
+        o->attempt->has = ORDER_HAS_WISH;
+        o->attempt->look = (struct order_look){0};
+        inflight_own(core_of(o)->inflight, o->request, cancel, o);
+        order_book_move(o, ORDERS_STARTING);
         return true;
     }
     if (e->code == 0 || e->code == P2P_ECANCELED ||
