@@ -150,6 +150,10 @@ check-full: all tests/lib/netswitch
 		$(run_python) $(srcdir)/tests/system/$$name.py full || test $$? = 77 || exit 1; \
 	done
 
+SIM_SEEDS = 10000
+check-sim: tests/sim/sim_copy
+	tests/sim/sim_copy $(SIM_SEEDS)
+
 CHAOS_SECONDS = 3600
 check-chaos: all tests/lib/netswitch
 	$(run_python) $(srcdir)/tests/chaos/chaos.py $(CHAOS_SECONDS)
@@ -159,9 +163,9 @@ distclean-local:
 
 # One after the other: each part needs the whole machine.
 long_checks = check-clang check-tsan distcheck check-debs check-portable \
-	check-quickstart check-full check-chaos
+	check-quickstart check-full check-sim check-chaos
 check-long:
 	for part in $(long_checks); do $(MAKE) $(AM_MAKEFLAGS) $$part || exit 1; done
 
 .PHONY: check-clang check-tsan check-portable check-quickstart check-full check-chaos \
-	check-long format bench lint fuzz
+	check-sim check-long format bench lint fuzz

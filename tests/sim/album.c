@@ -1,0 +1,208 @@
+/* SPDX-License-Identifier: MIT */
+/* album: the item that is published, a folder or one file, and its versions. */
+#include "config.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "crypto/merkle.h"
+#include "sim/sim.h"
+#include "util/err.h"
+#include "util/hex.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+enum {
+    PIECE = 2 * MERKLE_BLOCK,
+    PIECES_MAX = 3,
+    FAMILY = 16, /* contents that differ only in their first block and size */
+};
+
+/* Some are a file in one version, and a directory in another. */
+const char *const album_paths[SIM_PATHS] = {"a",   "b",   "c",     "a/k", "d",
+                                            "d/x", "d/y", "e/f/z", "e/f"};
+
+unsigned album_path_count(void)
+{
+    return world->is_folder ? SIM_PATHS : 1;
+}
+
+int album_new_content(void)
+{
+    if (world->last_content + 1 == SIM_CONTENTS) {
+        sim_fail("too many contents");
+    }
+    return ++world->last_content;
+}
+
+uint32_t album_size(int content)
+{
+    static const uint32_t sizes[] = {100, 100, 20000, 2 * PIECE + 5, 100};
+
+    return content == CONTENT_EMPTY ? 0 : sizes[content % 5];
+}
+
+void album_fill(int content, uint8_t *out)
+{
+    const uint32_t size = album_size(content);
+
+    for (uint32_t at = 0; at < size; at += MERKLE_BLOCK) {
+        memset(out + at,
+               1 + (content / FAMILY + (int)(at / MERKLE_BLOCK)) % 255,
+               size - at < MERKLE_BLOCK ? size - at : MERKLE_BLOCK);
+    }
+    if (size > 0) {
+        memcpy(out, &content, sizeof content);
+    }
+}
+
+/* ---- Manifests ---------------------------------------------------------- */
+
+static void hash_file(int content, struct manifest_source_file *f,
+                      merkle_hash *pieces)
+{
+    static uint8_t data[PIECES_MAX * PIECE];
+    merkle_hash leaves[PIECE / MERKLE_BLOCK];
+
+    f->size = album_size(content);
+    f->piece_count = (uint32_t)((f->size + PIECE - 1) / PIECE);
+    f->has_mtime = true;
+    f->mtime = 1600000000 + content;
+    album_fill(content, data);
+    for (uint32_t i = 0; i < f->piece_count; i++) {
+        const size_t at = (size_t)i * PIECE;
+        const uint32_t length =
+            f->size - at < PIECE ? (uint32_t)(f->size - at) : PIECE;
+
+        sha256_leaves(data + at, length, leaves);
+        merkle_piece_root((const merkle_hash *)leaves,
+                          (length - 1) / MERKLE_BLOCK + 1, f->size, PIECE,
+                          pieces[i]);
+    }
+    if (f->piece_count > 0) {
+        merkle_file_root((const merkle_hash *)pieces, f->piece_count, f->size,
+                         PIECE, f->root);
+        f->layer = f->piece_count > 1 ? pieces[0] : NULL;
+    }
+}
+
+struct manifest *album_manifest(unsigned version)
+{
+    static const struct manifest_hasher hasher = {sha256_digest,
+                                                  merkle_file_root};
+    struct manifest_source_file files[SIM_PATHS] = {0};
+    merkle_hash pieces[SIM_PATHS][PIECES_MAX];
+    uint8_t base[MANIFEST_HASH];
+    struct manifest_source source = {.name = SIM_ITEM,
+                                     .is_directory = world->is_folder,
+                                     .piece_length = PIECE,
+                                     .root_pem = SIM_ROOT_PEM,
+                                     .files = files};
+    struct manifest *m = NULL;
+    struct err e = {0};
+
+    if (version > 0) {
+        (void)hex_decode(world->versions[version - 1].listing.hash, base,
+                         sizeof base);
+        source.base = base;
+    }
+    for (unsigned i = 0; i < SIM_PATHS; i++) {
+        const int content = world->versions[version].contents[i];
+
+        if (content != CONTENT_NONE) {
+            files[source.file_count].path = album_paths[i];
+            hash_file(content, &files[source.file_count++], pieces[i]);
+        }
+    }
+    if (manifest_build(&source, &hasher, &m, &e) < 0) {
+        sim_fail("%s", e.text);
+    }
+    return m;
+}
+
+bool album_piece(const struct manifest *m, uint32_t piece, uint8_t *out)
+{
+    static uint8_t data[PIECES_MAX * PIECE];
+    const struct version *v = &world->versions[world->version_count - 1];
+    char hex[2 * MANIFEST_HASH + 1];
+    uint64_t offset;
+    uint32_t length;
+    const struct manifest_file *f = manifest_piece(m, piece, &offset, &length);
+    unsigned path = 0;
+
+    hex_encode(m->hash, MANIFEST_HASH, hex);
+    if (strcmp(hex, v->listing.hash) != 0) {
+        return false;
+    }
+    while (world->is_folder && strcmp(album_paths[path], f->path) != 0) {
+        path++;
+    }
+    album_fill(v->contents[path], data);
+    memcpy(out, data + offset, length);
+    return true;
+}
+
+/* ---- Versions ----------------------------------------------------------- */
+
+static bool is_above(const char *above, const char *path)
+{
+    const size_t length = strlen(above);
+
+    return strncmp(above, path, length) == 0 && path[length] == '/';
+}
+
+static void put(struct version *v, unsigned path, int content)
+{
+    for (unsigned i = 0; i < SIM_PATHS; i++) {
+        if (is_above(album_paths[i], album_paths[path]) ||
+            is_above(album_paths[path], album_paths[i])) {
+            v->contents[i] = CONTENT_NONE;
+        }
+    }
+    v->contents[path] = content;
+}
+
+static void change(struct version *v)
+{
+    const unsigned from = sim_below(SIM_PATHS), to = sim_below(SIM_PATHS);
+    const int content = v->contents[from];
+    const unsigned kind = sim_below(10);
+
+    if (kind < 5) { /* removed, or the first half of a rename */
+        v->contents[from] = CONTENT_NONE;
+    }
+    if (kind > 1 && kind < 7 && content != CONTENT_NONE) {
+        put(v, to, content);
+    } else if (kind > 6) {
+        put(v, to, kind == 9 ? CONTENT_EMPTY : album_new_content());
+    }
+}
+
+void album_publish(void)
+{
+    const unsigned number = world->version_count;
+    struct version *v = &world->versions[number];
+    struct manifest *m;
+
+    if (number > 0) {
+        *v = v[-1];
+    }
+    for (unsigned n = number > 0 ? sim_below(4) : 12; n > 0 && world->is_folder;
+         n--) {
+        change(v);
+    }
+    put(v, sim_below(album_path_count()), album_new_content());
+    m = album_manifest(number);
+    hex_encode(m->hash, MANIFEST_HASH, v->listing.hash);
+    v->listing.size = m->size;
+    v->listing.serial = number + 1;
+    played_group_sign(&v->listing);
+    manifest_free(m);
+    world->version_count++;
+    sim_trace("version %u is published, %.8s:", number, v->listing.hash);
+    for (unsigned i = 0; i < SIM_PATHS; i++) {
+        if (v->contents[i] != CONTENT_NONE) {
+            sim_trace("    %s = %d", album_paths[i], v->contents[i]);
+        }
+    }
+}

@@ -1,0 +1,330 @@
+/* SPDX-License-Identifier: MIT */
+/* places: what the user does to her copies, and what must be true of them. */
+#include "config.h"
+
+#include <fcntl.h>
+#include <ftw.h>
+#include <glob.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "sim/sim.h"
+#include "util/fd.h"
+#include "util/mem.h"
+
+enum { SIZE_MAX_KNOWN = 1 << 17, WALK_FDS = 16 };
+
+char *place_directory(unsigned place)
+{
+    static const char *const names[SIM_PLACES] = {"home", "stick", "other"};
+
+    return mem_join(world->root, names[place]);
+}
+
+char *place_top(unsigned place)
+{
+    char *directory = place_directory(place);
+    char *top = mem_join(directory, SIM_ITEM);
+
+    free(directory);
+    return top;
+}
+
+static char *path_in(const char *top, unsigned path)
+{
+    return world->is_folder ? mem_join(top, album_paths[path])
+                            : mem_strdup(top);
+}
+
+static int read_content(const char *path)
+{
+    static uint8_t found[SIZE_MAX_KNOWN], expected[SIZE_MAX_KNOWN];
+    const int fd = open(path, O_RDONLY | O_CLOEXEC);
+    const ssize_t size = fd >= 0 ? read(fd, found, sizeof found) : -1;
+    int content;
+
+    fd_close(fd);
+    if (size <= 0) {
+        return size == 0 ? CONTENT_EMPTY : CONTENT_NONE;
+    }
+    memcpy(&content, found, sizeof content);
+    if (content <= CONTENT_EMPTY || content > world->last_content ||
+        album_size(content) != (size_t)size) {
+        return CONTENT_UNKNOWN;
+    }
+    album_fill(content, expected);
+    return memcmp(found, expected, (size_t)size) == 0 ? content
+                                                      : CONTENT_UNKNOWN;
+}
+
+int place_content(const char *top, unsigned path)
+{
+    char *full = path_in(top, path);
+    const int content = read_content(full);
+
+    free(full);
+    return content;
+}
+
+bool place_exists(unsigned place)
+{
+    char *top = place_top(place);
+    const bool exists = access(top, F_OK) == 0;
+
+    free(top);
+    return exists;
+}
+
+/* ---- The user ----------------------------------------------------------- */
+
+/* In place. The date is its own, since real time hardly passes here. */
+static bool write_content(const char *path, int content)
+{
+    static uint8_t data[SIZE_MAX_KNOWN];
+    const struct timespec date = {.tv_sec = 1700000000 + content};
+    char *parent = mem_strndup(path, (size_t)(strrchr(path, '/') - path));
+    const int fd =
+        fd_make_dirs(parent) == 0
+            ? open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600)
+            : -1;
+
+    free(parent);
+    album_fill(content, data);
+    if (fd >= 0 && (fd_write_all(fd, data, album_size(content)) < 0 ||
+                    futimens(fd, (struct timespec[]){date, date}) < 0)) {
+        sim_fail("cannot write %s", path);
+    }
+    fd_close(fd);
+    return fd >= 0;
+}
+
+static void give_up(int content)
+{
+    if (content > CONTENT_EMPTY && content < SIM_CONTENTS) {
+        world->is_own[content] = false;
+    }
+}
+
+static void write_below(const char *top)
+{
+    char *path = path_in(top, sim_below(album_path_count()));
+    const int before = read_content(path), content = album_new_content();
+
+    if (access(top, F_OK) == 0 && write_content(path, content)) {
+        sim_trace("the user writes %d over %d: %s", content, before, path);
+        give_up(before);
+        world->is_own[content] = world->has_edited = true;
+    }
+    free(path);
+}
+
+void user_write(unsigned place)
+{
+    char *top = place_top(place);
+
+    write_below(top);
+    free(top);
+}
+
+void user_write_in_staging(void)
+{
+    char *pattern = mem_printf("%s/*/" SIM_ITEM ".*.part", world->root);
+    glob_t found;
+
+    if (glob(pattern, 0, NULL, &found) == 0) {
+        write_below(found.gl_pathv[0]);
+        globfree(&found);
+    }
+    free(pattern);
+}
+
+void user_delete(unsigned place)
+{
+    char *top = place_top(place);
+    char *path = path_in(top, sim_below(album_path_count()));
+    const int before = read_content(path);
+
+    if (unlink(path) == 0) {
+        sim_trace("the user deletes %d: %s", before, path);
+        give_up(before);
+        world->has_edited = world->has_left_rule = true;
+    }
+    free(path);
+    free(top);
+}
+
+void user_move(unsigned from, unsigned to)
+{
+    char *old = place_top(from), *new = place_top(to);
+
+    if (!place_exists(to) && rename(old, new) == 0) {
+        sim_trace("the user moves %s to %s", old, new);
+        world->has_left_rule = world->has_moved = true;
+    }
+    free(new);
+    free(old);
+}
+
+/* As cp -r does it: without the mark. */
+void user_copy(unsigned from, unsigned to)
+{
+    char *old = place_top(from), *new = place_top(to);
+    const bool is_free = !place_exists(to);
+
+    for (unsigned i = 0; is_free && i < album_path_count(); i++) {
+        const int content = place_content(old, i);
+        char *path = path_in(new, i);
+
+        if (content > CONTENT_NONE && write_content(path, content)) {
+            sim_trace("the user copies %d to %s", content, path);
+            world->has_copied = true;
+        }
+        free(path);
+    }
+    free(new);
+    free(old);
+}
+
+void user_lose_profile(void)
+{
+    static const char *const endings[] = {"", "-wal", "-shm"};
+
+    sim_trace("profile.db is lost");
+    for (size_t i = 0; i < sizeof endings / sizeof *endings; i++) {
+        char *path =
+            mem_printf("%s/profile/profile.db%s", world->root, endings[i]);
+
+        (void)unlink(path);
+        free(path);
+    }
+    world->has_lost_profile = true;
+    world->is_following = false;
+}
+
+/* ---- Checks ------------------------------------------------------------- */
+
+static bool is_found[SIM_CONTENTS];
+
+static int note_content(const char *path, const struct stat *status, int kind,
+                        struct FTW *where)
+{
+    const int content = kind == FTW_F ? read_content(path) : CONTENT_NONE;
+
+    (void)status, (void)where;
+    is_found[content > CONTENT_NONE ? content : CONTENT_NONE] = true;
+    return 0;
+}
+
+void check_nothing_lost(void)
+{
+    memset(is_found, 0, sizeof is_found);
+    (void)nftw(world->root, note_content, WALK_FDS, FTW_PHYS);
+    for (int content = 0; content <= world->last_content; content++) {
+        if (world->is_own[content] && !is_found[content]) {
+            sim_fail("the user's content %d is lost", content);
+        }
+    }
+}
+
+void check_files_whole(void)
+{
+    for (unsigned place = 0; place < SIM_PLACES; place++) {
+        char *top = place_top(place);
+
+        for (unsigned i = 0; i < album_path_count(); i++) {
+            if (place_content(top, i) == CONTENT_UNKNOWN) {
+                sim_fail("%s in %s is not whole", album_paths[i], top);
+            }
+        }
+        free(top);
+    }
+}
+
+static bool is_published(int content)
+{
+    for (unsigned v = 0; v < world->version_count; v++) {
+        for (unsigned i = 0; i < SIM_PATHS; i++) {
+            if (world->versions[v].contents[i] == content) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+bool place_has(const char *top, unsigned version, bool may_lack)
+{
+    for (unsigned i = 0; i < album_path_count(); i++) {
+        const int wanted = world->versions[version].contents[i];
+        const int found =
+            wanted != CONTENT_NONE ? place_content(top, i) : wanted;
+
+        if (found != wanted &&
+            (found == CONTENT_NONE ? !may_lack : is_published(found))) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static bool is_of_newest(const char *path, const char *directory_end)
+{
+    const struct version *v = &world->versions[world->version_count - 1];
+    char *directory = mem_strndup(path, (size_t)(directory_end - path));
+    char *top = mem_join(directory, SIM_ITEM);
+    bool is = false;
+
+    for (unsigned i = 0; i < album_path_count(); i++) {
+        char *wanted = path_in(top, i);
+
+        is |= v->contents[i] != CONTENT_NONE && strcmp(wanted, path) == 0;
+        free(wanted);
+    }
+    free(top);
+    free(directory);
+    return is;
+}
+
+bool places_know_past(void)
+{
+    return !world->has_lost_profile && !world->has_adopted &&
+           !world->has_copied && !world->has_moved && world->open_removals == 0;
+}
+
+static int refuse_leftover(const char *path, const struct stat *status,
+                           int kind, struct FTW *where)
+{
+    (void)status;
+    if (where->level == 1 && strstr(path + where->base, ".part") != NULL) {
+        sim_fail("a staging is left: %s", path);
+    }
+    if (kind == FTW_F && places_know_past() &&
+        !is_of_newest(path, strchr(path + strlen(world->root) + 1, '/')) &&
+        is_published(read_content(path))) {
+        sim_fail("a file of an older version is left: %s", path);
+    }
+    return 0;
+}
+
+void check_no_leftovers(unsigned place)
+{
+    char *directory = place_directory(place);
+
+    (void)nftw(directory, refuse_leftover, WALK_FDS, FTW_PHYS);
+    free(directory);
+}
+
+static int delete_one(const char *path, const struct stat *status, int kind,
+                      struct FTW *where)
+{
+    (void)status, (void)kind, (void)where;
+    return remove(path);
+}
+
+void places_delete_all(void)
+{
+    (void)nftw(world->root, delete_one, WALK_FDS, FTW_DEPTH | FTW_PHYS);
+}

@@ -1,0 +1,296 @@
+/* SPDX-License-Identifier: MIT */
+/* played_group: a group of two whose tracker always answers, a little later.
+ * Nobody takes anything from this computer. */
+#include "config.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/state/core.h"
+#include "engine/group/catalog/catalog.h"
+#include "engine/group/history/group.h"
+#include "engine/group/history/route.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/store/serials.h"
+#include "engine/peers/server/server.h"
+#include "engine/sync/follow/follows.h"
+#include "engine/sync/order/inquiry.h"
+#include "engine/sync/order/orders.h"
+#include "engine/sync/transfer/announce.h"
+#include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer.h"
+#include "engine/sync/transfer/transfer_pool.h"
+#include "lib/people.h"
+#include "sim/sim.h"
+#include "util/hex.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+struct group {
+    struct person *author;
+    struct history *history;
+    struct core *core;
+    struct catalog *catalog;
+    char *key;
+    unsigned listed; /* the version in it */
+};
+static struct group family;
+
+void played_group_init(void)
+{
+    struct person *user = person_new("anna");
+
+    family.author = person_new("bob");
+    family.history = history_new();
+    if (people_create(family.history, user) < 0 ||
+        people_add(family.history, user->key, family.author, "member") < 0) {
+        sim_fail("%s", people_error.text);
+    }
+    family.key =
+        mem_printf("%s/%.32s", user->card.id, family.history->roster->group);
+    person_free(user);
+}
+
+void played_group_sign(struct listing *l)
+{
+    memcpy(l->group, family.history->roster->group, sizeof l->group);
+    memcpy(l->by, family.author->card.id, sizeof l->by);
+    memcpy(l->name, SIM_ITEM, sizeof SIM_ITEM);
+    l->entries = family.history->roster->count;
+    listing_sign(l, family.author->key);
+}
+
+/* ---- The list ----------------------------------------------------------- */
+
+static void list_version(unsigned version)
+{
+    const struct listing *l = &world->versions[version].listing;
+
+    family.listed = version;
+    if (!catalog_restore(
+            family.catalog,
+            &(struct catalog_row){
+                .file = {.listing = *l, .is_directory = world->is_folder},
+                .number = l->serial,
+                .seeders = 1,
+                .check = CATALOG_SIGNED})) {
+        sim_fail("the catalog does not take version %u", version);
+    }
+    catalog_note(family.catalog, l, false);
+}
+
+void played_group_open(struct core *c)
+{
+    family.core = c;
+    family.catalog =
+        catalog_new(family.history->roster,
+                    serials_open(profile_db(c->profile), SIM_GROUP));
+    map_put_text(c->groups, SIM_GROUP, &family);
+    list_version(world->version_count - 1);
+}
+
+/* As push.c does it. */
+static void on_version(void *arg)
+{
+    const char *replaced = world->versions[family.listed].listing.hash;
+    uint8_t hash[MANIFEST_HASH];
+
+    (void)arg;
+    (void)hex_decode(replaced, hash, sizeof hash);
+    orders_unpublished(family.core, hash);
+    transfer_unpublished(family.core, hash, "bob", true);
+    catalog_drop(family.catalog, replaced);
+    list_version(family.listed + 1);
+    follows_wake(family.core);
+}
+
+void played_group_tell_version(void)
+{
+    sim_later(&family, on_version, NULL);
+}
+
+struct question {
+    LIST_ENTRY(question) link;
+    filelist_cb on_list;
+    inquiry_cb on_manifest;
+    session_answer_cb on_call;
+    void *arg;
+    uint64_t serial;
+};
+static LIST_HEAD(, question) questions;
+
+static void answer(void *arg)
+{
+    struct question q = *(struct question *)arg;
+
+    LIST_REMOVE((struct question *)arg, link);
+    free(arg);
+    if (q.on_list != NULL) {
+        q.on_list(q.arg, 0, NULL, family.catalog);
+    } else if (q.on_call != NULL) {
+        q.on_call(q.arg, P2P_ENOTSUP, "not played", NULL);
+    } else if (q.on_manifest != NULL && q.serial == family.listed + 1) {
+        q.on_manifest(q.arg, 0, NULL, album_manifest(family.listed));
+    } else if (q.on_manifest != NULL) {
+        q.on_manifest(q.arg, P2P_ENOENT, "no such item", NULL);
+    }
+}
+
+static void ask(struct question q)
+{
+    struct question *kept = mem_dup(&q, sizeof q);
+
+    LIST_INSERT_HEAD(&questions, kept, link);
+    sim_later(&family, answer, kept);
+}
+
+void filelist_ask(struct filelist *f, const char *group, const char *name,
+                  filelist_cb cb, void *arg)
+{
+    (void)f, (void)group, (void)name;
+    ask((struct question){.on_list = cb, .arg = arg});
+}
+
+void filelist_ask_known(struct filelist *f, const char *group, const char *name,
+                        filelist_cb cb, void *arg)
+{
+    filelist_ask(f, group, name, cb, arg);
+}
+
+void filelist_ask_stored(struct filelist *f, const char *group,
+                         const char *name, filelist_cb cb, void *arg)
+{
+    (void)f, (void)group, (void)name;
+    cb(arg, 0, NULL, family.catalog);
+}
+
+void filelist_forget(struct filelist *f, const void *arg)
+{
+    struct question *q;
+
+    (void)f;
+    LIST_FOREACH(q, &questions, link)
+    {
+        q->on_list = q->arg == arg ? NULL : q->on_list;
+    }
+}
+
+struct catalog *filelist_catalog(struct filelist *f, const char *group)
+{
+    (void)f, (void)group;
+    return family.catalog;
+}
+
+struct catalog *filelist_loaded(struct filelist *f, const char *group)
+{
+    return filelist_catalog(f, group);
+}
+
+const struct serials *filelist_seen(struct filelist *f, const char *group)
+{
+    return catalog_seen(filelist_catalog(f, group));
+}
+
+void inquiry_add(struct core *c, const struct listing *l, inquiry_cb cb,
+                 void *arg)
+{
+    (void)c;
+    ask((struct question){.on_manifest = cb, .arg = arg, .serial = l->serial});
+}
+
+void inquiry_start(struct core *c, const struct listing *l, inquiry_cb cb,
+                   void *arg)
+{
+    inquiry_add(c, l, cb, arg);
+}
+
+void route_call(const struct core *c, const char *label, const char *method,
+                json_t *params, session_answer_cb cb, void *arg)
+{
+    (void)c, (void)label, (void)method;
+    json_decref(params);
+    ask((struct question){.on_call = cb, .arg = arg});
+}
+
+/* ---- The group ---------------------------------------------------------- */
+
+void group_need(struct core *c, const char *name, group_ready_cb cb, void *arg)
+{
+    cb(arg, 0, NULL, group_find(c, name));
+}
+
+const struct roster *group_roster(const struct group *g)
+{
+    return g->history->roster;
+}
+
+static void on_rested(void *hash)
+{
+    transfer_pool_rested(family.core, hash, false, 0);
+    free(hash);
+}
+
+void server_rest(struct server *s, const uint8_t hash[32])
+{
+    (void)s;
+    sim_later(NULL, on_rested, mem_dup(hash, MANIFEST_HASH));
+}
+
+/* ---- What never changes ------------------------------------------------- */
+
+#pragma GCC diagnostic ignored "-Wunused-parameter"
+/* NOLINTBEGIN(misc-unused-parameters,bugprone-macro-parentheses) */
+#define ALWAYS(declaration, value) \
+    declaration                    \
+    {                              \
+        return value;              \
+    }
+#define NOTHING(declaration) \
+    void declaration         \
+    {                        \
+    }
+
+ALWAYS(struct group *group_find(struct core *c, const char *name), &family)
+ALWAYS(struct group *group_find_id(struct core *c, const char *id), &family)
+ALWAYS(const char *group_name(const struct group *g), SIM_GROUP)
+ALWAYS(const char *group_key(const struct group *g), g->key)
+ALWAYS(const char *group_root_pem(const struct group *g), SIM_ROOT_PEM)
+ALWAYS(struct membership *group_membership(const struct group *g), NULL)
+ALWAYS(bool route_is_open(const struct core *c, const char *label), true)
+ALWAYS(bool filelist_is_current(struct filelist *f, const char *group), true)
+ALWAYS(bool filelist_is_old(struct filelist *f, const char *group), false)
+ALWAYS(bool filelist_must_wait(struct filelist *f, const char *group), false)
+ALWAYS(bool filelist_has_neighbours(struct filelist *f, const char *group),
+       false)
+ALWAYS(bool filelist_is_only_here(struct filelist *f,
+                                  const struct index_row *row),
+       false)
+ALWAYS(uint16_t server_port(const struct server *s), 1)
+ALWAYS(bool announce_is_unanswered(const struct announce *a,
+                                   const uint8_t hash[32]),
+       false)
+ALWAYS(const char *announce_refusal(const struct announce *a,
+                                    const struct index_row *row),
+       NULL)
+
+NOTHING(core_post_session(struct core *c))
+NOTHING(core_set_session_flag(struct core *c, bool *flag, bool value))
+NOTHING(core_warn_if_old(struct core *c, uint64_t request, enum rows_kind kind))
+NOTHING(filelist_warn_if_old(struct filelist *f, const char *group,
+                             uint64_t request))
+NOTHING(filelist_set_followed(struct filelist *f, filelist_followed_cb cb,
+                              void *arg))
+NOTHING(inquiry_flush(struct core *c))
+NOTHING(server_set_budget(struct server *s, struct budget *b))
+NOTHING(server_set_membership(struct server *s, struct membership *m))
+NOTHING(server_serve(struct server *s, struct content *c, struct membership *m))
+NOTHING(server_expect(struct server *s, const uint8_t hash[32],
+                      struct membership *m))
+NOTHING(server_withdraw(struct server *s, const uint8_t hash[32]))
+NOTHING(announce_row(struct announce *a, struct index_row *row))
+NOTHING(announce_item(struct announce *a, const uint8_t hash[32],
+                      const char *event))
+NOTHING(announce_leave(struct announce *a, const uint8_t hash[32]))
+NOTHING(announce_hungry(struct announce *a, const uint8_t hash[32]))
+/* NOLINTEND(misc-unused-parameters,bugprone-macro-parentheses) */

@@ -1,0 +1,276 @@
+/* SPDX-License-Identifier: MIT */
+/* scheduler: jobs and timers on one thread, in an order that the seed decides.
+ */
+#include "config.h"
+
+#include <pthread.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/queue.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include "engine/local/disk/disk.h"
+#include "net/loop.h"
+#include "sim/sim.h"
+#include "util/mem.h"
+
+enum { SLOW_PERCENT = 1, SLOW_MS = 3000 };
+
+struct job {
+    TAILQ_ENTRY(job) link;
+    struct disk_job job;
+    bool has_worked;
+};
+
+struct timer {
+    TAILQ_ENTRY(timer) link; /* while it runs, by `due_ms` */
+    void (*cb)(void *arg);
+    void *arg;
+    int64_t due_ms;
+    bool is_running;
+};
+
+static TAILQ_HEAD(, job) jobs = TAILQ_HEAD_INITIALIZER(jobs);
+static TAILQ_HEAD(, timer) timers = TAILQ_HEAD_INITIALIZER(timers);
+static unsigned job_count;
+
+/* splitmix64 */
+unsigned sim_below(unsigned limit)
+{
+    uint64_t z = world->random += UINT64_C(0x9e3779b97f4a7c15);
+
+    z = (z ^ (z >> 30)) * UINT64_C(0xbf58476d1ce4e5b9);
+    z = (z ^ (z >> 27)) * UINT64_C(0x94d049bb133111eb);
+    return (unsigned)((z ^ (z >> 31)) % limit);
+}
+
+bool sim_chance(unsigned percent)
+{
+    return sim_below(100) < percent;
+}
+
+void sim_trace(const char *format, ...)
+{
+    va_list args;
+
+    if (world->is_verbose) {
+        va_start(args, format);
+        (void)fprintf(stderr, "%7ld ms: ", (long)world->now_ms);
+        (void)vfprintf(stderr, format, args);
+        (void)fputc('\n', stderr);
+        va_end(args);
+    }
+}
+
+void sim_fail(const char *format, ...)
+{
+    va_list args;
+
+    va_start(args, format);
+    (void)fprintf(stderr, "FAILED: seed %lu: ", (unsigned long)world->seed);
+    (void)vfprintf(stderr, format, args);
+    (void)fputc('\n', stderr);
+    va_end(args);
+    _exit(EXIT_FAILURE);
+}
+
+/* ---- Kills -------------------------------------------------------------- */
+
+static void count_down(const char *before)
+{
+    if (world->kill_in > 0 && --world->kill_in == 0) {
+        sim_trace("killed before %s", before);
+        _exit(SIM_KILLED);
+    }
+}
+
+/* Not by the C library's names in C, whose headers may rename them. */
+int sim_renameat2(int from_dir, const char *from, int to_dir, const char *to,
+                  unsigned flags) __asm__("renameat2");
+int sim_unlinkat(int dir, const char *path, int flags) __asm__("unlinkat");
+int sim_fsync(int fd) __asm__("fsync");
+
+int sim_renameat2(int from_dir, const char *from, int to_dir, const char *to,
+                  unsigned flags)
+{
+    count_down("a rename");
+    sim_trace("  rename %s to %s", from, to);
+    return (int)syscall(SYS_renameat2, from_dir, from, to_dir, to, flags);
+}
+
+int sim_unlinkat(int dir, const char *path, int flags)
+{
+    count_down("an unlink");
+    return (int)syscall(SYS_unlinkat, dir, path, flags);
+}
+
+/* A kill loses nothing that the kernel has. */
+int sim_fsync(int fd)
+{
+    (void)fd;
+    count_down("a sync");
+    return 0;
+}
+
+/* The profile is committed only when somebody waits for that, never by the real
+ * clock. */
+int sim_timedwait(
+    pthread_cond_t *condition, pthread_mutex_t *lock,
+    const struct timespec *until) __asm__("pthread_cond_timedwait");
+
+int sim_timedwait(pthread_cond_t *condition, pthread_mutex_t *lock,
+                  const struct timespec *until)
+{
+    (void)until;
+    return pthread_cond_wait(condition, lock);
+}
+
+/* The order of hash tables depends on it. */
+ssize_t sim_getrandom(void *out, size_t size,
+                      unsigned flags) __asm__("getrandom");
+
+ssize_t sim_getrandom(void *out, size_t size, unsigned flags)
+{
+    static uint32_t state;
+
+    (void)flags;
+    for (size_t i = 0; i < size; i++) {
+        state = state * 1664525 + 1013904223;
+        ((uint8_t *)out)[i] = (uint8_t)(state >> 24);
+    }
+    return (ssize_t)size;
+}
+
+/* ---- Timers ------------------------------------------------------------- */
+
+int64_t loop_now_ms(const struct loop *l)
+{
+    (void)l;
+    return world->now_ms;
+}
+
+struct timer *timer_new(struct loop *l, void (*cb)(void *arg), void *arg)
+{
+    (void)l;
+    return mem_dup(&(struct timer){.cb = cb, .arg = arg}, sizeof(struct timer));
+}
+
+void timer_stop(struct timer *t)
+{
+    if (t->is_running) {
+        TAILQ_REMOVE(&timers, t, link);
+    }
+    t->is_running = false;
+}
+
+void timer_start(struct timer *t, int64_t delay_ms)
+{
+    struct timer *later;
+
+    timer_stop(t);
+    t->is_running = true;
+    t->due_ms = world->now_ms + delay_ms;
+    TAILQ_FOREACH(later, &timers, link)
+    {
+        if (later->due_ms > t->due_ms) {
+            TAILQ_INSERT_BEFORE(later, t, link);
+            return;
+        }
+    }
+    TAILQ_INSERT_TAIL(&timers, t, link);
+}
+
+bool timer_is_running(const struct timer *t)
+{
+    return t->is_running;
+}
+
+void timer_free(struct timer *t)
+{
+    if (t != NULL) {
+        timer_stop(t);
+    }
+    free(t);
+}
+
+/* ---- Jobs --------------------------------------------------------------- */
+
+void disk_submit(struct disk_port *p, const struct disk_job *job)
+{
+    struct job *j = mem_calloc(1, sizeof *j);
+
+    (void)p;
+    j->job = *job;
+    j->has_worked = job->work == NULL;
+    TAILQ_INSERT_TAIL(&jobs, j, link);
+    job_count++;
+}
+
+size_t disk_pending(const struct disk_port *p)
+{
+    (void)p;
+    return job_count;
+}
+
+void sim_later(const void *lane, void (*cb)(void *arg), void *arg)
+{
+    disk_submit(NULL, &(struct disk_job){.done = cb, .arg = arg, .lane = lane});
+}
+
+/* Any job, or the first of its lane that is in the same half. */
+static struct job *choose_job(void)
+{
+    struct job *j = TAILQ_FIRST(&jobs), *first;
+
+    for (unsigned n = sim_below(job_count); n > 0; n--) {
+        j = TAILQ_NEXT(j, link);
+    }
+    TAILQ_FOREACH(first, &jobs, link)
+    {
+        if (j->job.lane != NULL && first->job.lane == j->job.lane &&
+            first->has_worked == j->has_worked) {
+            return first;
+        }
+    }
+    return j;
+}
+
+static void run_job(struct job *j)
+{
+    const struct disk_job job = j->job;
+
+    if (!j->has_worked) {
+        j->has_worked = true;
+        job.work(job.arg);
+        return;
+    }
+    TAILQ_REMOVE(&jobs, j, link);
+    job_count--;
+    free(j);
+    if (job.done != NULL) {
+        job.done(job.arg);
+    }
+}
+
+bool sim_step(int64_t until_ms)
+{
+    struct timer *t = TAILQ_FIRST(&timers);
+
+    count_down("a step");
+    world->steps++;
+    world->now_ms += sim_chance(SLOW_PERCENT) ? sim_below(SLOW_MS) : 1;
+    if (job_count > 0 &&
+        (t == NULL || t->due_ms > world->now_ms || sim_chance(50))) {
+        run_job(choose_job());
+        return true;
+    }
+    if (t == NULL || (t->due_ms > until_ms && t->due_ms > world->now_ms)) {
+        return false;
+    }
+    world->now_ms = t->due_ms > world->now_ms ? t->due_ms : world->now_ms;
+    timer_stop(t);
+    t->cb(t->arg);
+    return true;
+}

@@ -1,0 +1,544 @@
+/* SPDX-License-Identifier: MIT */
+/* sim_copy [SEEDS [FIRST]]: an author publishes versions, while a user gives
+ * commands, changes her copies and has the engine killed. No byte of hers is
+ * lost, success is true, a rule catches up by itself, and in the end each place
+ * gives the same result, whatever its past. One seed alone shows its log, and
+ * keeps its files.
+ */
+#include "config.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/mman.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "engine/core/diary/diary.h"
+#include "engine/core/state/core.h"
+#include "engine/core/state/inflight.h"
+#include "engine/core/state/limits.h"
+#include "engine/core/state/saves.h"
+#include "engine/handlers.h"
+#include "engine/local/index/index.h"
+#include "engine/local/index/profiledb.h"
+#include "engine/local/update/siblings.h"
+#include "engine/sync/follow/follows.h"
+#include "engine/sync/order/orders.h"
+#include "engine/sync/place/places.h"
+#include "engine/sync/place/placesource.h"
+#include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_row.h"
+#include "engine/sync/transfer/undo.h"
+#include "engine/sync/transfer/upkeep.h"
+#include "lib/signin.h"
+#include "msgq/link.h"
+#include "net/loop.h"
+#include "sim/sim.h"
+#include "util/err.h"
+#include "util/log.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+enum {
+    ACTS = 40,
+    REQUESTS = 2 * ACTS,
+    PATIENCE_MS = 30 * 60 * 1000,
+    REST_MS = 30000,
+    LIFE_S = 600, /* of real time, against an endless loop */
+    NO_ANSWER = 1,
+};
+
+struct world *world;
+
+static struct core core;
+static struct request {
+    int code; /* or NO_ANSWER */
+    enum command_kind kind;
+    unsigned version, disturbances; /* when it was made */
+} requests[REQUESTS];
+static unsigned last_request, unanswered;
+
+/* ---- The engine --------------------------------------------------------- */
+
+static void ignore_core(struct core *c)
+{
+    (void)c;
+}
+
+static void ignore_timer(void *arg)
+{
+    (void)arg;
+}
+
+static void open_profile(struct core *c)
+{
+    static const uint8_t pin[32] = {1};
+    struct err e = {0};
+
+    c->state_dir = mem_join(world->root, "profile");
+    c->download_dir = place_directory(0);
+    if (profile_open(c->state_dir, &c->profile, &e) < 0 ||
+        (profile_user(c->profile) == NULL &&
+         signin(c->profile, "anna", pin) < 0)) {
+        sim_fail("the profile does not open: %s", e.text);
+    }
+}
+
+/* The parts of engine_new() that a copy needs, in its order. */
+static void start_engine(struct core *c)
+{
+    open_profile(c);
+    c->loop = loop_new();
+    c->link = link_new();
+    c->session = (struct session *)(void *)c; /* only tested against NULL */
+    c->groups = map_new();
+    c->index = index_new();
+    c->siblings = siblings_new(c->index, placesource_is_allowed, c);
+    transfer_pool_open(c);
+    c->shares = map_new();
+    c->repairs = map_new();
+    c->on_ended = ignore_core;
+    STAILQ_INIT(&c->outbox);
+    c->inflight = inflight_new();
+    saves_open(c);
+    c->tick = timer_new(c->loop, ignore_timer, NULL);
+    c->files_timer = timer_new(c->loop, ignore_timer, NULL);
+    c->patience = timer_new(c->loop, ignore_timer, NULL);
+    c->upkeep = upkeep_new(c);
+    orders_open(c);
+    c->undo = undo_new(c);
+    c->diary = diary_new(c, ignore_core);
+    c->limits = limits_new(c, &(struct limits_settings){0});
+    played_group_open(c);
+    transfer_pool_load(c);
+    (void)places_open(c, 0);
+    orders_load(c);
+    follows_open(c, ignore_core);
+    upkeep_look(c->upkeep, SIM_GROUP);
+}
+
+/* Unless something else has happened to the copy since the command, or it may
+ * keep a selection. */
+static void check_success(const struct request *r, const struct event *e)
+{
+    unsigned version = r->version;
+
+    if (r->disturbances != world->disturbances) {
+        return;
+    }
+    while (!place_has(e->rows.transfers[0].path, version, false)) {
+        if (++version == world->version_count) {
+            sim_fail("success, but %s is no version",
+                     e->rows.transfers[0].path);
+        }
+    }
+    world->successes++;
+}
+
+static void take_reply(const struct event *e)
+{
+    struct request *r = &requests[e->request];
+
+    sim_trace("answer %u: %s; %s", (unsigned)e->request,
+              e->code != 0 ? err_text(e->code) : "done",
+              e->text != NULL ? e->text : "");
+    if (r->code != NO_ANSWER) {
+        sim_fail("command %u is answered twice", (unsigned)e->request);
+    }
+    r->code = e->code;
+    unanswered--;
+    world->open_removals -= r->kind == COMMAND_REMOVE;
+    if (e->code == 0 && r->kind == COMMAND_DOWNLOAD_FILE) {
+        check_success(r, e);
+    }
+}
+
+static bool step(int64_t until_ms)
+{
+    const bool has_moved = sim_step(until_ms);
+    char *damage = profiledb_take_damage(profile_db(core.profile));
+    struct event *e;
+
+    if (damage != NULL && !world->has_lost_profile) {
+        sim_fail("%s", damage);
+    }
+    free(damage);
+    if (sim_chance(2)) {
+        (void)profiledb_flush(profile_db(core.profile), NULL);
+    }
+    while ((e = link_receive(core.link)) != NULL) {
+        if (e->kind == EVENT_REPLY && e->request != 0) {
+            take_reply(e);
+        } else if (e->text != NULL) {
+            sim_trace("notice: %s", e->text);
+        }
+        event_free(e);
+    }
+    return has_moved && world->now_ms < until_ms;
+}
+
+static void run_for(int64_t ms)
+{
+    const int64_t until_ms = world->now_ms + ms;
+
+    while (step(until_ms)) {
+    }
+}
+
+/* ---- Commands ----------------------------------------------------------- */
+
+/* Takes its path. */
+static const struct request *send_command(struct command command)
+{
+    char group[] = SIM_GROUP, name[] = SIM_ITEM;
+    struct request *r = &requests[++last_request];
+
+    world->disturbances++;
+    *r = (struct request){
+        .code = NO_ANSWER,
+        .kind = command.kind,
+
+        .version = world->version_count - 1,
+        .disturbances =
+            unanswered == 0 && !world->has_selected ? world->disturbances : 0};
+    unanswered++;
+    world->open_removals += command.kind == COMMAND_REMOVE;
+    command.request = last_request;
+    command.group = group;
+    command.name = name;
+    sim_trace("command %u: %s %s %s, options %d", last_request,
+              command_kind_name(command.kind),
+              command.path != NULL ? command.path : "",
+              command.text != NULL ? command.text : "", (int)command.options);
+    inflight_begin(core.inflight, command.request);
+    saves_watch(&core, command.request);
+    handlers_run(&core, &command);
+    free(command.path);
+    return r;
+}
+
+static const struct request *download(unsigned place, bool adopts)
+{
+    world->has_adopted |= adopts;
+    return send_command(
+        (struct command){.kind = COMMAND_DOWNLOAD_FILE,
+                         .path = place_directory(place),
+                         .options = adopts ? COMMAND_OPTION_ADOPT : 0});
+}
+
+static void download_some(void)
+{
+    char only[] = "d";
+
+    world->has_selected = true;
+    (void)send_command((struct command){
+        .kind = COMMAND_DOWNLOAD_FILE, .number = COMMAND_ONLY, .text = only});
+}
+
+static void control(void)
+{
+    static const enum command_kind kinds[] = {COMMAND_PAUSE,  COMMAND_RESUME,
+                                              COMMAND_RESUME, COMMAND_VERIFY,
+                                              COMMAND_FORGET, COMMAND_REMOVE};
+    const enum command_kind kind =
+        kinds[sim_below(sizeof kinds / sizeof *kinds)];
+
+    world->has_left_rule |= kind != COMMAND_RESUME && kind != COMMAND_VERIFY;
+    (void)send_command((struct command){
+        .kind = kind,
+        .options = kind == COMMAND_VERIFY ? COMMAND_OPTION_REPAIR : 0});
+}
+
+static void publish(void)
+{
+    world->disturbances += world->is_following;
+    album_publish();
+    played_group_tell_version();
+}
+
+static void trace_rows(void)
+{
+    const struct index_row *row;
+    size_t cursor = 0;
+
+    while ((row = index_next(core.index, NULL, &cursor)) != NULL) {
+        struct rows rows;
+        struct row_transfer *shown;
+
+        rows_init(&rows, ROWS_TRANSFERS);
+        shown = rows_add(&rows);
+        transfer_row_fill(&core, row, shown);
+        sim_trace("row of version %u in %s: state %d, shown as %d; %s",
+                  (unsigned)row->serial - 1, row->directory, row->state,
+                  shown->state, shown->reason != NULL ? shown->reason : "");
+        rows_close(&rows);
+    }
+}
+
+static void await_answers(void)
+{
+    const int64_t until_ms = world->now_ms + PATIENCE_MS;
+
+    while (unanswered > 0 && step(until_ms)) {
+    }
+    trace_rows();
+    for (unsigned i = 1; i <= last_request; i++) {
+        /* A repair waits for its own version, which may have no holder. */
+        if (requests[i].code == NO_ANSWER &&
+            requests[i].kind != COMMAND_VERIFY) {
+            sim_fail("command %u is never answered", i);
+        }
+    }
+}
+
+/* ---- A life ------------------------------------------------------------- */
+
+static void touch_copy(void)
+{
+    const unsigned place = sim_chance(60) ? 0 : sim_below(SIM_PLACES);
+    const unsigned kind = sim_below(14);
+
+    world->disturbances++;
+    if (kind < 6) {
+        user_write(place);
+    } else if (kind < 8) {
+        user_delete(place);
+    } else if (kind < 9) {
+        user_move(place, sim_below(SIM_PLACES));
+    } else if (kind < 10) {
+        user_copy(place, sim_below(SIM_PLACES));
+    } else {
+        user_write_in_staging();
+    }
+}
+
+/* The bits of the seed leave kinds of acts out, so that the checks which these
+ * excuse are made often enough. */
+static void act(void)
+{
+    const unsigned kind = sim_below(20);
+    const bool may_touch = (world->seed & 1) != 0;
+    const bool may_control = (world->seed & 2) != 0;
+
+    if (kind < 5) {
+        publish();
+    } else if (kind < 7) {
+        world->is_holder_off = sim_chance(30);
+        sim_trace("the holder is %s", world->is_holder_off ? "off" : "on");
+    } else if (kind < 9) {
+        (void)send_command((struct command){.kind = COMMAND_DOWNLOAD_FILE});
+    } else if (kind < 12) {
+        (void)download(sim_below(SIM_PLACES), may_control && sim_chance(10));
+    } else if (kind < 16 && may_touch) {
+        touch_copy();
+    } else if (kind == 16 && may_control && world->is_folder) {
+        download_some();
+    } else if (kind > 16 && may_control) {
+        control();
+    }
+}
+
+static void check_rule(void)
+{
+    const int64_t until_ms = world->now_ms + PATIENCE_MS;
+    const struct index_row *row;
+    bool has_newest = false;
+
+    while (!has_newest && world->now_ms < until_ms) {
+        size_t cursor = 0;
+
+        run_for(REST_MS);
+        world->now_ms += REST_MS;
+        while ((row = index_next(core.index, NULL, &cursor)) != NULL) {
+            char *top = mem_join(row->directory, row->file_name);
+
+            has_newest |= row->serial == world->version_count &&
+                          place_has(top, world->version_count - 1,
+                                    world->has_selected || world->has_edited);
+            free(top);
+        }
+    }
+    trace_rows();
+    if (!has_newest) {
+        sim_fail("the rule does not catch up");
+    }
+}
+
+static int download_and_wait(unsigned place, bool adopts)
+{
+    const struct request *r = download(place, adopts);
+
+    await_answers();
+    return r->code;
+}
+
+/* A changed file is named, and stays. A second download widens a selection. */
+static void check_place(unsigned place)
+{
+    char *top = place_top(place);
+    int code = download_and_wait(place, false);
+
+    if (code == P2P_EOCCUPIED &&
+        (world->has_lost_profile || world->has_copied || world->has_edited)) {
+        code = download_and_wait(place, true);
+    }
+    if (code == 0 && world->has_selected) {
+        code = download_and_wait(place, false);
+    }
+    if (code != 0 &&
+        !(world->has_edited && (code == P2P_EVERIFY || code == P2P_EEXIST))) {
+        sim_fail("the last download to %s fails: %s", top, err_text(code));
+    }
+    if (code == 0 && !place_has(top, world->version_count - 1, false)) {
+        sim_fail("%s is not the newest version", top);
+    }
+    run_for(REST_MS);
+    if (code == 0) {
+        check_no_leftovers(place);
+    }
+    free(top);
+}
+
+static void finish(void)
+{
+    sim_trace("the faults end");
+    world->kill_in = 0;
+    world->is_holder_off = false;
+    run_for(REST_MS);
+    if (world->has_left_rule) { /* it may be paused */
+        (void)send_command((struct command){.kind = COMMAND_RESUME});
+    }
+    await_answers();
+    if (world->is_following && !world->has_left_rule) {
+        check_rule();
+    }
+    publish();
+    for (unsigned place = 0; place < SIM_PLACES; place++) {
+        check_place(place);
+    }
+}
+
+static void follow(void)
+{
+    const struct request *r = send_command(
+        (struct command){.kind = COMMAND_FOLLOW, .path = place_directory(0)});
+
+    while (r->code == NO_ANSWER) {
+        (void)step(INT64_MAX);
+    }
+    world->is_following = r->code == 0;
+}
+
+static void live(void)
+{
+    static const unsigned pauses[] = {4, 30, 30, 300};
+
+    (void)alarm(LIFE_S);
+    world->kill_in = sim_chance(85) ? 1 + sim_below(800) : 0;
+    start_engine(&core);
+    trace_rows();
+    if ((world->seed & 4) != 0 && !world->is_following) {
+        follow();
+    }
+    while (world->acts_left > 0) {
+        const int64_t until_ms = world->now_ms + REST_MS;
+
+        world->acts_left--;
+        act();
+        for (unsigned n = sim_below(pauses[sim_below(4)]);
+             n > 0 && step(until_ms); n--) {
+        }
+    }
+    finish();
+}
+
+/* ---- A seed ------------------------------------------------------------- */
+
+/* The exit status of `run` in a process of its own. */
+static int in_child(void (*run)(void))
+{
+    const pid_t pid = fork();
+    int status = 0;
+
+    if (pid == 0) {
+        run();
+        _exit(EXIT_SUCCESS);
+    }
+    if (pid < 0 || waitpid(pid, &status, 0) < 0 || !WIFEXITED(status)) {
+        sim_fail("the engine has ended by signal %d", WTERMSIG(status));
+    }
+    return WEXITSTATUS(status);
+}
+
+static void run_seed(void)
+{
+    int status;
+
+    for (unsigned place = 0; place < SIM_PLACES; place++) {
+        char *directory = place_directory(place);
+
+        (void)mkdir(directory, 0700);
+        free(directory);
+    }
+    world->is_folder = sim_chance(80);
+    album_publish();
+    while ((status = in_child(live)) == SIM_KILLED) {
+        world->kills++;
+        check_nothing_lost();
+        check_files_whole();
+        if ((world->seed & 8) != 0 && sim_chance(15)) {
+            user_lose_profile();
+        }
+        if (sim_chance(20) && world->version_count < SIM_VERSIONS / 2) {
+            album_publish();
+        }
+    }
+    if (status != EXIT_SUCCESS) {
+        _exit(status);
+    }
+    check_nothing_lost();
+}
+
+static void begin_world(uint64_t seed, bool is_verbose)
+{
+    *world = (struct world){.seed = seed,
+                            .random = seed,
+                            .is_verbose = is_verbose,
+                            .acts_left = ACTS,
+                            .last_content = CONTENT_EMPTY,
+                            .kills = world->kills,
+                            .successes = world->successes,
+                            .steps = world->steps};
+    (void)snprintf(world->root, sizeof world->root, "%s/p2p-sim-XXXXXX",
+                   access("/dev/shm", W_OK) == 0 ? "/dev/shm" : "/tmp");
+    if (mkdtemp(world->root) == NULL) {
+        sim_fail("cannot make %s", world->root);
+    }
+}
+
+int main(int argc, char **argv)
+{
+    const unsigned long seeds = argc > 1 ? strtoul(argv[1], NULL, 10) : 1;
+    const unsigned long first = argc > 2 ? strtoul(argv[2], NULL, 10) : 0;
+    unsigned long failures = 0;
+
+    world = mmap(NULL, sizeof *world, PROT_READ | PROT_WRITE,
+                 MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+    if (world == MAP_FAILED) {
+        return EXIT_FAILURE;
+    }
+    played_group_init();
+    for (unsigned long seed = first; seed < first + seeds; seed++) {
+        begin_world(seed, seeds == 1);
+        failures += in_child(run_seed) != EXIT_SUCCESS;
+        world->kill_in = 0;
+        if (seeds > 1) {
+            places_delete_all();
+        }
+    }
+    printf(
+        "%lu seeds, %lu failed: %lu steps, %lu kills, %lu successes checked\n",
+        seeds, failures, world->steps, world->kills, world->successes);
+    return failures == 0 && world->successes > 0 ? EXIT_SUCCESS : EXIT_FAILURE;
+}
