@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "engine/local/index/index.h"
+#include "engine/sync/order/order_attempt.h"
 #include "engine/sync/order/order_run.h"
 #include "engine/sync/order/order_window.h"
 #include "engine/sync/transfer/transfer_row.h"
@@ -217,7 +218,7 @@ static void remove_order(struct order *o, const struct command *command)
     char *text =
         mem_printf(_("%s is removed; its download had not begun"), name);
 
-    order_run_release(o, P2P_ECANCELED, _("it was removed"));
+    order_attempt_release(o, P2P_ECANCELED, _("it was removed"));
     order_book_drop(o);
     core_reply(c, command->request, 0, text);
     free(text);

@@ -11,6 +11,7 @@
 #include "engine/local/index/index.h"
 #include "engine/sync/lan/lan.h"
 #include "engine/sync/order/inquiry.h"
+#include "engine/sync/order/order_attempt.h"
 #include "engine/sync/order/order_run.h"
 #include "engine/sync/order/order_target.h"
 #include "engine/sync/transfer/filelist.h"
@@ -127,14 +128,14 @@ static enum order_cause cause_of(struct order *o)
     if (o->request != 0 || order_book_row(o) == NULL) {
         return ORDER_NO_CAUSE;
     }
-    if (!order_run_has_group(o)) {
+    if (!order_attempt_has_group(o)) {
         return ORDER_LOGGED_OUT;
     }
     hex_encode(o->hash, INDEX_HASH, hex);
     if (!has_source(o, hex)) {
         return ORDER_NO_TRACKER;
     }
-    cause = order_run_disk_cause(o);
+    cause = order_attempt_disk_cause(o);
     return cause != ORDER_NO_CAUSE ? cause : holder_cause(o, hex);
 }
 
@@ -245,7 +246,7 @@ static void reconcile_starting(struct orders *all)
     }
     for (; left > 0 && (o = TAILQ_FIRST(list)) != NULL; left--) {
         order_book_move(o, ORDERS_STARTING);
-        order_run_reconcile(o);
+        order_run_continue(o);
     }
 }
 
@@ -297,7 +298,7 @@ static bool keep_slow(struct orders *all, int64_t now)
     {
         if (o->cause == ORDER_NO_CAUSE && o->attempt->asks_tracker &&
             now - o->attempt->begun_ms >= PATIENCE_MS &&
-            order_run_has_group(o)) {
+            order_attempt_has_group(o)) {
             o->cause = ORDER_SLOW_TRACKER;
             (void)order_book_keep(o, NULL);
             return true;

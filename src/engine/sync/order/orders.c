@@ -10,6 +10,7 @@
 #include "engine/group/history/group.h"
 #include "engine/local/index/index.h"
 #include "engine/sync/order/newer.h"
+#include "engine/sync/order/order_attempt.h"
 #include "engine/sync/order/order_run.h"
 #include "engine/sync/order/order_target.h"
 #include "engine/sync/order/order_window.h"
@@ -121,7 +122,7 @@ static void end(struct order *o, int code, const char *why)
     if (o->request == 0) {
         order_book_tally(o, code, why);
     }
-    order_run_release(o, code, why);
+    order_attempt_release(o, code, why);
     order_book_drop(o);
 }
 
@@ -175,7 +176,7 @@ void orders_user_changed(struct core *c)
 
     while ((o = map_next(all->by_hash, &cursor, NULL, NULL)) != NULL) {
         count += o->list != ORDERS_RUNNING && o->cause < ORDER_LOGGED_OUT &&
-                 !order_run_has_group(o);
+                 !order_attempt_has_group(o);
     }
     if (count > 0) {
         core_notice(c, NOTICE_INFO, NULL, NULL,
@@ -273,7 +274,7 @@ void orders_stop(struct core *c)
     while ((o = TAILQ_FIRST(&all->lists[ORDERS_STARTING])) != NULL) {
         order_book_make_ready(o);
     }
-    order_run_cancel_all(c);
+    order_attempt_cancel_all(c);
 }
 
 static void close_tally(struct order_tally *y)

@@ -1,0 +1,500 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/order/order_reconcile.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/group/history/group.h"
+#include "engine/local/index/index.h"
+#include "engine/local/store/choice.h"
+#include "engine/sync/order/inquiry.h"
+#include "engine/sync/order/order_attempt.h"
+#include "engine/sync/order/order_decide.h"
+#include "engine/sync/order/order_older.h"
+#include "engine/sync/order/order_place.h"
+#include "engine/sync/order/order_target.h"
+#include "engine/sync/place/places.h"
+#include "engine/sync/transfer/transfer.h"
+#include "engine/sync/transfer/transfer_ask.h"
+#include "engine/sync/transfer/transfer_choice.h"
+#include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_row.h"
+#include "engine/sync/transfer/transfer_update.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "net/loop.h"
+#include "util/bitfield.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+enum { LOOK_VALID_MS = 1000 /* a look at the target, for orders of a batch */ };
+
+/* ---- Downloading -------------------------------------------------------- */
+
+/* The choice of an earlier order is added, if it is right. NULL: all. */
+static struct bitfield *choose_files(struct order *o)
+{
+    const struct manifest *m = o->attempt->manifest;
+    struct bitfield *files = NULL, *both;
+
+    (void)choice_parse(m, o->only, &files, &(struct err){0});
+    if (order_book_twin(o) != NULL && order_book_keep(o, NULL) &&
+        choice_parse(m, o->only, &both, &(struct err){0}) == 0) {
+        bitfield_free(files);
+        files = both;
+    }
+    if (bitfield_is_full(files)) {
+        bitfield_free(files);
+        files = NULL;
+    }
+    return files;
+}
+
+static void adopt(struct order *o, const struct index_row *older)
+{
+    struct order_attempt *a = o->attempt;
+    struct core *c = o->all->core;
+    struct item_record *r;
+
+    if (older != NULL && !transfer_update_prepare(older->transfer)) {
+        a->look = (struct order_look){0}; /* the next waits for its files */
+        return;
+    }
+    r = mem_calloc(1, sizeof *r);
+    r->mode = o->is_followed ? ITEM_FOLLOW : ITEM_FETCH;
+    r->chosen = choose_files(o);
+    if (older != NULL) {
+        mem_set_string(&a->directory, older->directory);
+        mem_set_string(&a->file_name, older->file_name);
+    } else if (!o->is_followed) {
+        a->directory = mem_strdup(o->target->directory);
+        a->file_name = order_place_new_name(o, a->manifest);
+    }
+    r->directory = mem_strdup(a->directory);
+    r->file_name = mem_strdup(a->file_name);
+    r->entry = older == NULL ? order_place_entry(o, r->directory, r->file_name)
+               : o->adopts   ? ITEM_ENTER_ANY
+                             : ITEM_ENTER_COPY;
+    r->is_further = older != NULL ? transfer_is_further(older->transfer)
+                                  : !o->is_usual && !o->is_followed;
+    r->is_sequential = o->is_sequential;
+    r->group = mem_strdup(o->group);
+    r->name = mem_strdup(a->manifest->name);
+    r->listing = a->listing;
+    memcpy(r->publisher, a->publisher, sizeof r->publisher);
+    r->wish = ITEM_RUN;
+    r->is_ordered = o->is_stored && o->request == 0;
+    r->manifest = a->manifest;
+    a->manifest = NULL;
+    a->is_new = true;
+    a->is_update = older != NULL;
+    order_book_hide(o);
+    transfer_adopt(c, r, FILEJOB_DOWNLOAD, NULL, order_attempt_hand_over(o));
+    core_stir(c);
+}
+
+static int check_manifest(const struct order *o, const struct group *g)
+{
+    const struct manifest *m = o->attempt->manifest;
+    struct index *x = o->all->core->index;
+    struct err *e = &o->attempt->err;
+
+    /* Such files are not seen, and programs obey some of them: none appears
+     * where nobody asked for it. */
+    if (m->has_hidden && o->is_usual) {
+        return err_set(e, P2P_EINVAL,
+                       _("%s has names that begin with a dot; say where to put "
+                         "it: download_file GROUP FILE DIRECTORY/"),
+                       o->name);
+    }
+    if (m->root_pem == NULL || strcmp(m->root_pem, group_root_pem(g)) != 0) {
+        return err_set(e, P2P_EVERIFY,
+                       _("the item was not made for this group: it has "
+                         "another group's certificate"));
+    }
+    return index_get(x, o->hash) != NULL ? 0 : index_check_room(x, 1, e);
+}
+
+static void on_admitted(void *arg, const struct err *e, const char *directory,
+                        const char *file_name)
+{
+    struct order *o = order_attempt_resume(arg);
+
+    if (o == NULL || e == NULL) {
+        return;
+    }
+    if (e->code != 0) {
+        o->attempt->err = *e;
+        order_attempt_refuse(o);
+    } else {
+        o->attempt->directory = mem_strdup(directory);
+        o->attempt->file_name = mem_strdup(file_name);
+        order_reconcile(o, NULL);
+    }
+}
+
+static void ask_follower(struct order *o)
+{
+    const struct order_wish w = {.directory = o->target->directory,
+                                 .file_name = o->file_name};
+
+    o->all->follower->admit(o->all->follower_arg, &w, &o->attempt->listing,
+                            o->attempt->manifest, on_admitted,
+                            order_attempt_await(o, false));
+}
+
+static void on_group(void *arg, int code, const char *text, struct group *g)
+{
+    struct order *o = order_attempt_resume(arg);
+
+    if (o != NULL && code != 0) {
+        order_attempt_fail(o, code, text);
+    } else if (o != NULL) {
+        order_reconcile(o, g);
+    }
+}
+
+static void on_manifest(void *arg, int code, const char *text,
+                        struct manifest *m)
+{
+    struct order_attempt *a = arg;
+
+    a->manifest = m;
+    on_group(a, code, text, NULL);
+}
+
+/* A command on a full disk gets a transfer all the same, which waits. */
+static bool is_target_ready(struct order *o)
+{
+    enum order_cause cause;
+
+    if (!order_target_is_fresh(o->target,
+                               o->attempt->begun_ms -
+                                   (o->request != 0 ? 0 : LOOK_VALID_MS))) {
+        return false;
+    }
+    cause = order_attempt_disk_cause(o);
+    if (cause == ORDER_NO_DISK) {
+        order_attempt_set_error(o, P2P_EIO, o->target->mount.text);
+    } else if (cause != ORDER_NO_CAUSE && o->request == 0) {
+        order_attempt_set_error(o, P2P_ENOSPC, NULL);
+    } else {
+        return true;
+    }
+    order_attempt_defer(o, cause);
+    return false;
+}
+
+/* Has it a manifest that it may download? `older` is the version at the place,
+ * or NULL. Otherwise it is asked for, or the order ends. */
+static bool is_checked(struct order *o, const struct index_row *older,
+                       const struct group *ready)
+{
+    struct order_attempt *a = o->attempt;
+    struct bitfield *files = NULL;
+
+    if (a->manifest == NULL) {
+        inquiry_add(o->all->core, &a->listing, on_manifest,
+                    order_attempt_await(o, true));
+        timer_start(o->all->soon, 0);
+    } else if (ready == NULL) {
+        group_need(o->all->core, o->group, on_group,
+                   order_attempt_await(o, true));
+    } else if ((older != NULL &&
+                order_older_check(o, older->transfer, ready) < 0) ||
+               check_manifest(o, ready) < 0 ||
+               choice_parse(a->manifest, o->only, &files, &a->err) < 0) {
+        order_attempt_refuse(o);
+    } else {
+        bitfield_free(files);
+        return true;
+    }
+    return false;
+}
+
+static void fetch(struct order *o, const struct index_row *older,
+                  const struct group *ready)
+{
+    if (o->attempt->err.code != 0) {
+        order_attempt_give_up(o); /* the stored list has named it */
+    } else if (!is_target_ready(o) || !is_checked(o, older, ready)) {
+        return;
+    } else if (o->is_followed && o->attempt->directory == NULL) {
+        ask_follower(o);
+    } else {
+        adopt(o, older);
+    }
+}
+
+/* A row that is in the way. */
+static void forget(struct order *o, struct index_row *row)
+{
+    struct order_attempt *a = o->attempt;
+
+    if (transfer_is_going(row->transfer)) {
+        return;
+    }
+    if (memcmp(a->forgotten, row->hash, INDEX_HASH) == 0) {
+        order_attempt_fail(o, P2P_EBUSY,
+                           _("its earlier copy could not be forgotten"));
+        return;
+    }
+    memcpy(a->forgotten, row->hash, INDEX_HASH);
+    a->look = (struct order_look){0};
+    transfer_pool_forget(o->all->core, row, 0);
+    timer_start(o->all->soon, 0);
+}
+
+/* ---- What is here ------------------------------------------------------- */
+
+/* While no list is confirmed, the version that is here counts. */
+static struct index_row *find_held(const struct order *o)
+{
+    const struct order_attempt *a = o->attempt;
+    struct index_row *row = a->is_listed ? order_attempt_held(o) : NULL;
+    struct index_row *older = a->is_listed ? order_older(o) : NULL;
+    const struct group *g;
+
+    if (older != NULL &&
+        (row == NULL ||
+         (!o->is_usual && row->state == INDEX_COMPLETE && !row->is_original &&
+          !index_is_at(older, row->directory, row->file_name)))) {
+        return older;
+    }
+    if (row != NULL || a->err.code == 0 || a->err.code == P2P_ECANCELED ||
+        a->err.code == P2P_EINVAL || (o->request == 0 && o->by != NULL)) {
+        return row;
+    }
+    row = transfer_row_named(o->all->core, o->group, a->words);
+    g = row != NULL ? group_find(o->all->core, row->group) : NULL;
+    return g == NULL || strcmp(group_roster(g)->group, row->group_id) == 0
+               ? row
+               : NULL;
+}
+
+/* An update without --only keeps its choice. */
+static void wait_for(struct order *o, struct transfer *t, const char *copy)
+{
+    struct transfer_ask ask = {0};
+
+    if (copy != NULL) {
+        ask.directory = mem_strdup(o->target->directory);
+        ask.file_name = mem_strdup(copy);
+        ask.entry = order_place_entry(o, ask.directory, copy);
+    }
+    if (!o->is_followed &&
+        (o->only != NULL || copy != NULL || !transfer_is_update(t)) &&
+        choice_parse(transfer_manifest(t), o->only, &ask.files,
+                     &o->attempt->err) < 0) {
+        order_attempt_refuse(o);
+    } else {
+        if (o->is_sequential) {
+            transfer_choice_in_order(t, 0);
+        }
+        order_book_hide(o);
+        o->attempt->has_joined_rule = copy == NULL && transfer_is_of_rule(t);
+        transfer_wait_for(t, &ask, order_attempt_hand_over(o));
+    }
+    bitfield_free(ask.files);
+    free(ask.directory);
+    free(ask.file_name);
+}
+
+/* One version has one row, so a copy of it elsewhere is forgotten. */
+static void update(struct order *o, const struct index_row *older,
+                   const struct group *ready)
+{
+    struct index_row *elsewhere = order_attempt_held(o);
+    struct order_target *target =
+        order_target_get(&o->all->targets, older->directory);
+
+    o->is_usual &= target == o->target;
+    order_target_unref(o->target);
+    o->target = target;
+    mem_set_string(&o->file_name, older->file_name);
+    if (o->cause == ORDER_SLOW_TRACKER) { /* kept before its place was known */
+        (void)order_book_keep(o, NULL);
+    }
+    if (elsewhere == NULL) {
+        fetch(o, older, ready);
+    } else if (is_checked(o, older, ready)) {
+        forget(o, elsewhere);
+    }
+}
+
+static void explain_refusal(struct order *o, const struct order_facts *f)
+{
+    if (f->is_forbidden) {
+        order_attempt_set_error(o, P2P_EACCES,
+                                transfer_reason(f->held->transfer));
+    } else if (f->held != NULL && f->place == PLACE_MISSING && f->is_followed) {
+        err_set(&o->attempt->err, P2P_ENOENT,
+                _("%s/%s was deleted or moved; 'download_file' brings it back"),
+                f->held->directory, f->held->file_name);
+    } else if (f->is_older) {
+        err_set(&o->attempt->err, P2P_EEXIST,
+                _("%s/%s is an original, not a download, and is never updated; "
+                  "download the new version to another place"),
+                f->held->directory, f->held->file_name);
+    }
+}
+
+/* A command that is refused forgets nothing. One that has to wait for the
+ * tracker needs the row. */
+static void replace(struct order *o, struct index_row *row,
+                    const struct group *ready)
+{
+    struct order_attempt *a = o->attempt;
+
+    if (a->manifest == NULL && row->transfer != NULL &&
+        row == order_attempt_held(o)) {
+        a->manifest = manifest_ref(transfer_manifest(row->transfer));
+    }
+    if (a->err.code != 0 || is_checked(o, NULL, ready)) {
+        forget(o, row);
+    }
+}
+
+static void decide(struct order *o, struct index_row *row,
+                   enum place_state place, const struct group *ready)
+{
+    struct transfer *t =
+        place != PLACE_MISSING ? transfer_of(o->all->core, row) : NULL;
+    const struct order_facts facts = {
+        .listed = o->attempt->is_listed ? &o->attempt->listing : NULL,
+        .held = row,
+        .place = t != NULL ? place : PLACE_MISSING, /* or has no record */
+        .directory = o->is_usual ? NULL : o->target->directory,
+        .file_name = t != NULL ? order_place_name(o, t) : NULL,
+        .is_changed = t != NULL && !row->is_original &&
+                      transfer_was_complete(t) && !transfer_is_complete(t) &&
+                      !order_place_has_copy(o, row, order_place_name(o, t)),
+        .adopts = o->adopts && row != NULL && order_is_at_target(o, row),
+        .is_older = row != NULL && o->attempt->is_listed &&
+                    row != order_attempt_held(o) && row == order_older(o),
+        .is_forbidden = row != NULL && transfer_is_forbidden(row->transfer),
+        .is_followed = o->is_followed,
+    };
+
+    switch (order_decide(&facts)) {
+    case ORDER_DOWNLOAD:
+        if (row != NULL) {
+            replace(o, row, ready);
+        } else {
+            fetch(o, NULL, ready);
+        }
+        break;
+    case ORDER_UPDATE:
+        update(o, row, ready);
+        break;
+    case ORDER_LEAVE:
+        wait_for(o, t, NULL);
+        break;
+    case ORDER_COPY:
+        if (transfer_state(t) != TRANSFER_CHECKING) {
+            wait_for(o, t, facts.file_name);
+        }
+        break;
+    case ORDER_REFUSE:
+        explain_refusal(o, &facts);
+        order_attempt_give_up(o);
+        break;
+    }
+}
+
+static void on_looked(void *arg, enum place_state place, const char *why)
+{
+    struct order *o = order_attempt_resume(arg);
+    const struct index_row *row;
+
+    (void)why;
+    if (o == NULL) {
+        return;
+    }
+    row = index_get(o->all->core->index, o->attempt->look.hash);
+    o->attempt->look.place = place;
+    o->attempt->look.was_away = row != NULL && row->is_away;
+    order_reconcile(o, NULL);
+}
+
+/* Another look could begin another check, so one serves while it holds. */
+static bool look_holds(const struct order_look *l, const struct index_row *row)
+{
+    return memcmp(l->hash, row->hash, INDEX_HASH) == 0 &&
+           l->was_away == row->is_away;
+}
+
+/* Scripts of 0.1, which had no versions, expect each item where they run. */
+static void on_lineage(void *arg, int code, const char *text,
+                       struct manifest *m)
+{
+    struct order_attempt *a = arg;
+    struct order *o;
+
+    a->manifest = m;
+    o = order_attempt_resume(a);
+    if (o == NULL) {
+        return;
+    }
+    if (code != 0) {
+        order_attempt_fail(o, code, text);
+        return;
+    }
+    o->is_anew = !m->has_base;
+    if (o->is_anew) {
+        order_target_unref(o->target);
+        o->target = order_target_get(&o->all->targets, o->anew_directory);
+        mem_set_string(&o->file_name, NULL);
+        o->is_usual = true;
+    }
+    order_reconcile(o, NULL);
+}
+
+/* A version has one row, which a further copy gives up when its command ends.
+ */
+static bool is_of_other_command(const struct order *o,
+                                const struct index_row *row)
+{
+    if (!transfer_is_further(row->transfer) ||
+        (!o->is_usual && order_is_at_target(o, row))) {
+        return false;
+    }
+    transfer_end_further(row->transfer);
+    return true;
+}
+
+void order_reconcile(struct order *o, const struct group *ready)
+{
+    struct order_attempt *a = o->attempt;
+    struct index_row *row = find_held(o);
+
+    if (o->anew_directory != NULL && row != NULL &&
+        row == order_attempt_held(o) && row->state == INDEX_COMPLETE &&
+        a->is_listed && row->serial < a->listing.serial) {
+        o->is_usual =
+            false; /* the same content was shared anew: it is copied */
+    }
+    if (o->anew_directory != NULL && a->manifest == NULL && a->err.code == 0 &&
+        row != NULL && order_attempt_held(o) == NULL) {
+        inquiry_start(o->all->core, &a->listing, on_lineage,
+                      order_attempt_await(o, true));
+    } else if (row != NULL && (transfer_is_going(row->transfer) ||
+                               is_of_other_command(o, row))) {
+        a->look = (struct order_look){0};
+    } else if (row == NULL || (row->transfer != NULL &&
+                               transfer_is_being_created(row->transfer))) {
+        decide(o, row, PLACE_HERE, ready);
+    } else if (!look_holds(&a->look, row)) {
+        memcpy(a->look.hash, row->hash, INDEX_HASH);
+        /* An update examines each file itself. */
+        places_look_if(o->all->core, row,
+                       !o->is_followed || !a->is_listed ||
+                           row == order_attempt_held(o),
+                       on_looked, order_attempt_await(o, false));
+    } else if (a->look.place == PLACE_MISSING ||
+               !transfer_must_wait(o->all->core, row)) {
+        decide(o, row, a->look.place, ready);
+    }
+}
