@@ -30,6 +30,9 @@ enum {
     END_SIZE_64 = 56,
     LOCATOR_SIZE = 20,
     SLICES = 16,
+    METHOD_DEFLATE = 8,
+    BLOCK_MAX = 0xffff, /* RFC 1951 3.2.4 */
+    BLOCK_HEADER = 5,
 };
 
 struct zip {
@@ -42,7 +45,9 @@ struct zip {
     uint64_t left;   /* bytes that zip_content() has yet to see */
     bool in_content, in_central;
     struct zip_entry entry; /* number `next` */
-    bool is_64;             /* for its size or its offset */
+    uint64_t packed_size;   /* with the headers of its blocks */
+    bool is_64;             /* in the central directory: for size or offset */
+    bool is_local_64; /* for size alone, by which Java reads a descriptor */
     size_t name_size;
     char name[ZIP_NAME_MAX + 4];
 };
@@ -71,13 +76,10 @@ static inline uint32_t slice(uint32_t crc, const uint8_t *from, size_t behind)
            table[behind][(crc >> 24) ^ from[3]];
 }
 
-void zip_content(struct zip *z, const void *data, size_t size)
+static void add_to_crc(struct zip *z, const uint8_t *from, size_t size)
 {
-    const uint8_t *from = data;
     uint32_t crc = ~z->crcs[z->next];
 
-    assert(size <= z->left);
-    z->left -= size;
     for (; size >= SLICES; size -= SLICES, from += SLICES) {
         crc = slice(crc, from, 12) ^ slice(0, from + 4, 8) ^
               slice(0, from + 8, 4) ^ slice(0, from + 12, 0);
@@ -86,6 +88,36 @@ void zip_content(struct zip *z, const void *data, size_t size)
         crc = (crc >> 8) ^ table[0][(crc ^ *from++) & 0xff];
     }
     z->crcs[z->next] = ~crc;
+}
+
+void *zip_content(struct zip *z, const void *data, size_t *size)
+{
+    const uint8_t *from = data, *end = from + *size;
+    uint8_t *out = mem_alloc(*size + BLOCK_HEADER * (*size / BLOCK_MAX + 1));
+    uint8_t *to = out;
+
+    assert(*size <= z->left);
+    add_to_crc(z, from, *size);
+    while (from < end) {
+        size_t room = BLOCK_MAX - (z->entry.size - z->left) % BLOCK_MAX;
+        size_t part = room < (size_t)(end - from) ? room : (size_t)(end - from);
+
+        if (room == BLOCK_MAX) {
+            size_t length = z->left < BLOCK_MAX ? (size_t)z->left : BLOCK_MAX;
+
+            *to++ = z->left == length; /* the last block */
+            *to++ = (uint8_t)length;
+            *to++ = (uint8_t)(length >> 8);
+            *to++ = (uint8_t)~length;
+            *to++ = (uint8_t)(~length >> 8);
+        }
+        memcpy(to, from, part);
+        to += part;
+        from += part;
+        z->left -= part;
+    }
+    *size = (size_t)(to - out);
+    return out;
 }
 
 static void load_entry(struct zip *z)
@@ -107,16 +139,19 @@ static void load_entry(struct zip *z)
         memcpy(z->name + 1, (const char[]){'%', '3', 'A'}, 3);
         z->name_size += 2;
     }
-    z->is_64 = e->size >= UINT32_MAX || z->offset >= UINT32_MAX;
+    z->packed_size =
+        e->size + BLOCK_HEADER * ((e->size + BLOCK_MAX - 1) / BLOCK_MAX);
+    z->is_local_64 = z->packed_size > UINT32_MAX;
+    z->is_64 = z->packed_size >= UINT32_MAX || z->offset >= UINT32_MAX;
 }
 
 /* Step over the local header, content and descriptor of the loaded entry. */
 static void pass_entry(struct zip *z)
 {
     z->offset += LOCAL_SIZE + z->name_size + TIME_EXTRA +
-                 (z->is_64 ? LOCAL_EXTRA_64 : 0);
+                 (z->is_local_64 ? LOCAL_EXTRA_64 : 0);
     if (z->entry.size > 0) {
-        z->offset += z->entry.size + (z->is_64 ? 24 : 16);
+        z->offset += z->packed_size + (z->is_local_64 ? 24 : 16);
     }
     z->next++;
 }
@@ -194,7 +229,9 @@ static void put_header(const struct zip *z, struct buf *out)
 {
     const struct zip_entry *e = &z->entry;
     bool central = z->in_central;
+    bool is_64 = central ? z->is_64 : z->is_local_64;
     uint64_t size = central ? e->size : 0;
+    uint64_t packed_size = central ? z->packed_size : 0;
     uint32_t mode = e->is_directory    ? 040755
                     : e->is_executable ? 0100755
                                        : 0100644;
@@ -206,24 +243,24 @@ static void put_header(const struct zip *z, struct buf *out)
     }
     put(out, 2, z->is_64 ? VERSION_64 : VERSION_PLAIN);
     put(out, 2, FLAG_UTF8 | (e->size > 0 ? FLAG_DESCRIPTOR : 0));
-    put(out, 2, 0); /* stored */
+    put(out, 2, e->size > 0 ? METHOD_DEFLATE : 0);
     put(out, 4, dos_time(e->mtime));
     put(out, 4, central ? z->crcs[z->next] : 0);
-    put(out, 4, z->is_64 ? UINT32_MAX : size);
-    put(out, 4, z->is_64 ? UINT32_MAX : size);
+    put(out, 4, is_64 ? UINT32_MAX : packed_size);
+    put(out, 4, is_64 ? UINT32_MAX : size);
     put(out, 2, z->name_size);
-    put(out, 2, TIME_EXTRA + (z->is_64 ? extra : 0));
+    put(out, 2, TIME_EXTRA + (is_64 ? extra : 0));
     if (central) {
         put(out, 6, 0); /* comment, disk, internal attributes */
         put(out, 4, mode << 16 | (e->is_directory ? DOS_DIRECTORY : 0));
-        put(out, 4, z->is_64 ? UINT32_MAX : z->offset);
+        put(out, 4, is_64 ? UINT32_MAX : z->offset);
     }
     buf_append(out, z->name, z->name_size);
-    if (z->is_64) { /* 4.5.3 */
+    if (is_64) { /* 4.5.3 */
         put(out, 2, 1);
         put(out, 2, extra - 4);
         put(out, 8, size);
-        put(out, 8, size);
+        put(out, 8, packed_size);
         if (central) {
             put(out, 8, z->offset);
         }
@@ -239,8 +276,8 @@ static void put_descriptor(const struct zip *z, struct buf *out)
 {
     put(out, 4, 0x08074b50);
     put(out, 4, z->crcs[z->next]);
-    put(out, z->is_64 ? 8 : 4, z->entry.size);
-    put(out, z->is_64 ? 8 : 4, z->entry.size);
+    put(out, z->is_local_64 ? 8 : 4, z->packed_size);
+    put(out, z->is_local_64 ? 8 : 4, z->entry.size);
 }
 
 /* 4.3.14 to 4.3.16 */

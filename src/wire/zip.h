@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: MIT */
 /* zip: a ZIP archive as a stream whose length is known in advance. No I/O.
  *
- * Files are stored, with UTF-8 names, and ZIP64 where a number needs it
- * (PKWARE's APPNOTE 6.3). Each CRC follows its file in a data descriptor, so a
- * file is read once. The writer keeps four bytes for each entry.
+ * Names are UTF-8, and ZIP64 is used where a number needs it (PKWARE's APPNOTE
+ * 6.3). Each CRC follows its file in a data descriptor, so a file is read once.
+ * Readers of a stream cannot find the end of a stored entry then, so files are
+ * uncompressed deflate blocks. The writer keeps four bytes for each entry.
  */
 #ifndef P2P_WIRE_ZIP_H
 #define P2P_WIRE_ZIP_H
@@ -42,12 +43,15 @@ uint64_t zip_size(const struct zip *z); /* bytes of the whole archive */
 enum zip_step {
     ZIP_MORE,    /* send `out`, and call again */
     ZIP_CONTENT, /* send `out`, then all bytes of the entry *index, which is
-                    not empty, and show them to zip_content() */
+                    not empty, as zip_content() returns them */
     ZIP_END,     /* `out` ends the archive */
 };
 
 /* Append what comes next to `out`, which must have room for ZIP_STEP_MAX. */
 enum zip_step zip_next(struct zip *z, struct buf *out, size_t *index);
-void zip_content(struct zip *z, const void *data, size_t size);
+
+/* The next *size bytes of the entry, as they are sent; free(). Updates *size.
+ */
+void *zip_content(struct zip *z, const void *data, size_t *size);
 
 #endif /* P2P_WIRE_ZIP_H */

@@ -1,13 +1,15 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""A folder as ZIP, read by unzip and by Python, and the memory that sending it takes.
+"""A folder as ZIP, read by unzip, by Python and as a stream, and the memory that sending it takes.
 With the argument "full" one file is over 4 GiB, and the next one begins beyond that."""
 import os
 import shutil
+import struct
 import subprocess
 import sys
 import urllib.request
 import zipfile
+import zlib
 
 import clientlib
 from clientlib import check
@@ -15,6 +17,7 @@ from clientlib import check
 LARGE = (4 << 30) + 12345 if sys.argv[1:] == ['full'] else 64 << 20
 MEMORY_MAX = 20e6
 CHUNK = 1 << 20
+PAGE = 4096
 DATE = 1700000000
 
 
@@ -26,17 +29,39 @@ def kilobytes(pid: int, field: str) -> int:
 def fetch(url: str, path: str, pid: int) -> int:
     """Into a sparse file. Returns by how many bytes the sender grew at most."""
     before = most = kilobytes(pid, 'VmRSS')
+    size = 0
     opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
     with opener.open(url, timeout=clientlib.DEADLINE) as answer, open(path, 'wb') as out:
         while data := answer.read(CHUNK):
-            if data == bytes(CHUNK):
-                out.seek(CHUNK, os.SEEK_CUR)
-            else:
-                out.write(data)
+            for at in range(0, len(data), PAGE):
+                if data[at:at + PAGE] != bytes(PAGE):
+                    os.pwrite(out.fileno(), data[at:at + PAGE], size + at)
+            size += len(data)
             most = max(most, kilobytes(pid, 'VmRSS'))
-        check(out.tell() == int(answer.headers['Content-Length']) > LARGE,
-              'the length, %d, was known in advance' % out.tell())
+        check(size == int(answer.headers['Content-Length']) > LARGE,
+              'the length, %d, was known in advance' % size)
     return 1024 * (most - before)
+
+
+def read_as_stream(path: str) -> list[tuple[str, int]]:
+    """Names and sizes, by the rules of Java's ZipInputStream."""
+    found = []
+    with open(path, 'rb') as f:
+        while f.read(4) == b'PK\3\4':
+            flags, method, name_size, extra_size = struct.unpack('<2xHH16xHH', f.read(26))
+            name = f.read(name_size).decode()
+            start = f.seek(extra_size, os.SEEK_CUR)
+            check(flags & 8 and method == zipfile.ZIP_DEFLATED, name + ' marks its own end')
+            inflater, crc, size = zlib.decompressobj(-zlib.MAX_WBITS), 0, 0
+            while not inflater.eof and (packed := f.read(CHUNK)):
+                data = inflater.decompress(packed)
+                crc, size = zlib.crc32(data, crc), size + len(data)
+            length = f.seek(-len(inflater.unused_data), os.SEEK_CUR) - start
+            descriptor = struct.pack('<4sIQQ' if length > 0xffffffff else '<4sIII',
+                                     b'PK\7\10', crc, length, size)
+            check(f.read(len(descriptor)) == descriptor, 'and its descriptor follows')
+            found.append((name, size))
+    return found
 
 
 def main() -> None:
@@ -57,9 +82,11 @@ def main() -> None:
         if os.environ.get('INSTRUMENTED', 'no'):  # sanitizers keep freed memory
             check(grown < MEMORY_MAX, 'the sender grew by %.1f MB' % (grown / 1e6))
         check(subprocess.run(['unzip', '-tq', archive]).returncode == 0, 'unzip accepts it')
+        files = [('films/large', LARGE), ('films/später.sh', 1000)]
+        check(read_as_stream(archive) == files, 'so does a reader that cannot seek')
         with zipfile.ZipFile(archive) as z:
             check(z.testzip() is None and [(i.filename, i.file_size) for i in z.infolist()]
-                  == [('films/large', LARGE), ('films/später.sh', 1000)], 'so does Python')
+                  == files, 'so does Python')
         subprocess.run(['unzip', '-qj', archive, '*.sh', '-d', lab.path('out')], check=True)
         small = lab.path('out', 'später.sh')
         check(clientlib.sha256(small) == clientlib.sha256(top + '/später.sh')

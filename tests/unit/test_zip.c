@@ -13,7 +13,7 @@
 #include "util/mem.h"
 #include "wire/zip.h"
 
-enum { CONTENT_MAX = 300 };
+enum { BLOCK = 0xffff, CONTENT_MAX = 3 * BLOCK };
 
 static uint8_t content[CONTENT_MAX];
 static uint32_t seed = 1;
@@ -66,15 +66,37 @@ static void write_zip(struct zip_entry *entries, size_t count, struct buf *all)
         buf_clear(&out);
         while (step == ZIP_CONTENT && at < entries[index].size) {
             size_t size = 1 + draw((uint32_t)(entries[index].size - at));
+            size_t sent = size;
+            void *blocks = zip_content(z, content + at, &sent);
 
-            zip_content(z, content + at, size);
-            buf_append(all, content + at, size);
+            buf_append(all, blocks, sent);
+            free(blocks);
             at += size;
         }
     } while (step != ZIP_END);
     assert_int_equal(buf_length(all), zip_size(z));
     buf_close(&out);
     zip_free(z);
+}
+
+/* Follow deflate blocks to the last one; returns what comes after it. */
+static const uint8_t *check_blocks(const uint8_t *at, uint64_t size)
+{
+    size_t done = 0;
+
+    for (bool is_last = size == 0; !is_last;) {
+        size_t length = number(at + 1, 2);
+
+        assert_in_range(at[0], 0, 1);
+        assert_int_equal(number(at + 3, 2), length ^ 0xffff);
+        assert_in_range(length, 1, size - done);
+        assert_memory_equal(at + 5, content + done, length);
+        is_last = at[0] == 1;
+        done += length;
+        at += 5 + length;
+    }
+    assert_int_equal(done, size);
+    return at;
 }
 
 /* Check one central header and what it points to; returns the next one. */
@@ -84,12 +106,14 @@ static const uint8_t *check_entry(const uint8_t *zip, const uint8_t *central,
     const uint8_t *local = zip + number(central + 42, 4);
     size_t length = number(central + 28, 2);
     const uint8_t *data = local + 30 + length + number(local + 28, 2);
+    const uint8_t *end = check_blocks(data, e->size);
     char *name = mem_printf("top/%s%s", e->path, e->is_directory ? "/" : "");
 
     assert_memory_equal(central, "PK\1\2", 4);
     assert_memory_equal(local, "PK\3\4", 4);
     assert_memory_equal(local + 4, central + 6, 10);
     assert_int_equal(number(local + 6, 2), e->size > 0 ? 0x808 : 0x800);
+    assert_int_equal(number(local + 8, 2), e->size > 0 ? 8 : 0);
     assert_int_equal(length, strlen(name));
     assert_memory_equal(central + 46, name, length);
     assert_memory_equal(local + 30, name, length);
@@ -97,12 +121,11 @@ static const uint8_t *check_entry(const uint8_t *zip, const uint8_t *central,
                                               : e->is_executable ? 0100755
                                                                  : 0100644);
     assert_int_equal(number(central + 16, 4), crc_by_bits(content, e->size));
-    assert_int_equal(number(central + 20, 4), e->size);
+    assert_int_equal(number(central + 20, 4), end - data);
     assert_int_equal(number(central + 24, 4), e->size);
     if (e->size > 0) {
-        assert_memory_equal(data, content, e->size);
-        assert_memory_equal(data + e->size, "PK\7\10", 4);
-        assert_memory_equal(data + e->size + 4, central + 16, 12);
+        assert_memory_equal(end, "PK\7\10", 4);
+        assert_memory_equal(end + 4, central + 16, 12);
     }
     free(name);
     return central + 46 + length + number(central + 30, 2);
@@ -152,7 +175,24 @@ static void zip_next_random_entries(void **state)
         content[i] = (uint8_t)draw(256);
     }
     for (size_t count = 0; count < 50; count++) {
-        check_random_zip(count, CONTENT_MAX);
+        check_random_zip(count, 300);
+    }
+    check_random_zip(8, CONTENT_MAX);
+}
+
+static void zip_content_ends_of_blocks(void **state)
+{
+    static const uint64_t sizes[] = {BLOCK - 1, BLOCK, BLOCK + 1, CONTENT_MAX};
+
+    (void)state;
+    for (size_t i = 0; i < sizeof sizes / sizeof *sizes; i++) {
+        struct zip_entry entry = {.path = "a", .size = sizes[i]};
+        struct buf all;
+
+        write_zip(&entry, 1, &all);
+        assert_memory_equal(check_blocks(buf_head(&all) + 40, sizes[i]),
+                            "PK\7\10", 4);
+        buf_close(&all);
     }
 }
 
@@ -195,21 +235,29 @@ static void zip_next_dates(void **state)
     }
 }
 
-/* 0xffffffff itself means "see the ZIP64 field". */
+/* In the central directory, 0xffffffff itself means "see the ZIP64 field". */
 static void zip_next_large_file(void **state)
 {
+    static const uint64_t cases[][4] = {
+        /* with block headers; version; first local extra field; records */
+        {0xfffffffe, 20, 0x5455, 210},
+        {0xffffffff, 45, 0x5455, 238},
+        {0x100000000, 45, 1, 266},
+    };
+
     (void)state;
-    for (uint64_t is_64 = 0; is_64 <= 1; is_64++) {
-        struct zip_entry entry = {.path = "a", .size = 0xfffffffe + is_64};
+    for (size_t i = 0; i < 3; i++) {
+        struct zip_entry entry = {.path = "a",
+                                  .size = cases[i][0] - UINT64_C(5) * 65533};
         struct zip *z = zip_new(1, describe, &entry);
         struct buf out;
         size_t index = 1;
 
         buf_init(&out, ZIP_STEP_MAX);
         assert_int_equal(zip_next(z, &out, &index), ZIP_CONTENT);
-        assert_int_equal(number(buf_head(&out) + 4, 2), is_64 ? 45 : 20);
-        assert_int_equal(number(buf_head(&out) + 31, 2), is_64 ? 1 : 0x5455);
-        assert_int_equal(zip_size(z) - entry.size, is_64 ? 266 : 210);
+        assert_int_equal(number(buf_head(&out) + 4, 2), cases[i][1]);
+        assert_int_equal(number(buf_head(&out) + 31, 2), cases[i][2]);
+        assert_int_equal(zip_size(z) - cases[i][0], cases[i][3]);
         buf_close(&out);
         zip_free(z);
     }
@@ -219,6 +267,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(zip_next_random_entries),
+        cmocka_unit_test(zip_content_ends_of_blocks),
         cmocka_unit_test(zip_next_many_entries),
         cmocka_unit_test(zip_next_drive_letter),
         cmocka_unit_test(zip_next_dates),

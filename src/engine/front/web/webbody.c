@@ -342,13 +342,17 @@ static int send_piece(struct webbody *b)
         valve_spend(&b->share->valve, "", (uint64_t)got,
                     loop_now_ms(b->all->setup.loop));
     }
+    size = (size_t)got;
+    b->left -= size;
     if (b->zip != NULL) {
-        zip_content(b->zip, data, (size_t)got);
+        void *blocks = zip_content(b->zip, data, &size);
+
+        free(data);
+        data = blocks;
     }
-    b->left -= (uint64_t)got;
-    atomic_fetch_add(&b->route->sent, (uint64_t)got);
+    atomic_fetch_add(&b->route->sent, size);
     (void)send_head(b);
-    httpd_write_take(b->x, data, (size_t)got, free, data);
+    httpd_write_take(b->x, data, size, free, data);
     return got;
 }
 
