@@ -137,14 +137,15 @@ static bool decode_path(struct span s, char *out)
 /* Take the authority of "http://host/path" away (RFC 9112 3.2.2). */
 static struct span origin_form(struct span target)
 {
-    static const char scheme[] = "http://";
     const char *end = target.text + target.length;
+    struct span rest = target, scheme;
 
-    if (target.length < sizeof(scheme) ||
-        strncasecmp(target.text, scheme, sizeof(scheme) - 1) != 0) {
+    if (!cut(&rest, ':', &scheme) ||
+        !(span_is(scheme, "http") || span_is(scheme, "https")) ||
+        rest.length <= 2 || memcmp(rest.text, "//", 2) != 0) {
         return target;
     }
-    target.text += sizeof(scheme) - 1;
+    target.text = rest.text + 2;
     while (target.text < end && *target.text != '/') {
         target.text++;
     }
