@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+#include <time.h>
 
 #include "util/buf.h"
 #include "util/clock.h"
@@ -69,15 +70,70 @@ static struct httpfield_range read_range(const char *text, uint64_t size)
     return (struct httpfield_range){206, first, last - first + 1};
 }
 
-/* In the order of 13.2.2. Dates are no validators here: two versions of a file
- * may have the same. */
-struct httpfield_range httpfield_select(const struct httpreq *r,
-                                        const char *etag, uint64_t size)
+/* In `form`, each of "ydhms" is a digit, and "bbb" the month. */
+static bool read_date_as(const char *text, const char *form, int64_t *out)
 {
-    if (r->if_match[0] != '\0' && !lists_etag(r->if_match, etag, false)) {
+    static const char months[] = "JanFebMarAprMayJunJulAugSepOctNovDec";
+    static const char letters[] = "ydhms";
+    struct tm t = {0};
+    int *const numbers[] = {&t.tm_year, &t.tm_mday, &t.tm_hour, &t.tm_min,
+                            &t.tm_sec};
+    size_t month = 0;
+
+    if (strlen(text) != strlen(form)) {
+        return false;
+    }
+    for (size_t i = 0; form[i] != '\0'; i++) {
+        const char *letter = strchr(letters, form[i]);
+
+        if (letter != NULL && text[i] >= '0' && text[i] <= '9') {
+            int *number = numbers[letter - letters];
+
+            *number = 10 * *number + (text[i] - '0');
+        } else if (letter != NULL || (form[i] != 'b' && form[i] != text[i])) {
+            return false;
+        }
+    }
+    text += strcspn(form, "b");
+    while (month < 12 && strncmp(text, months + 3 * month, 3) != 0) {
+        month++;
+    }
+    t.tm_mon = (int)month;
+    t.tm_year += t.tm_year < 70 ? 100 : t.tm_year < 100 ? 0 : -1900;
+    *out = timegm(&t);
+    return month < 12;
+}
+
+/* 5.6.7; the day of the week says nothing. */
+static bool read_date(const char *text, int64_t *out)
+{
+    text += strcspn(text, ", ");
+    return read_date_as(text, ", dd bbb yyyy hh:mm:ss GMT", out) ||
+           read_date_as(text, ", dd-bbb-yy hh:mm:ss GMT", out) ||
+           read_date_as(text, " bbb dd hh:mm:ss yyyy", out) ||
+           read_date_as(text, " bbb  d hh:mm:ss yyyy", out);
+}
+
+/* In the order of 13.2.2. A date in If-Range never matches: two versions of a
+ * file may have the same, and their parts must not be joined. */
+struct httpfield_range httpfield_select(const struct httpreq *r,
+                                        const char *etag, uint64_t size,
+                                        int64_t modified)
+{
+    /* Else Last-Modified does not name it. */
+    bool has_date = modified >= 0 && modified <= clock_wall();
+    int64_t date;
+
+    if (r->if_match[0] != '\0'
+            ? !lists_etag(r->if_match, etag, false)
+            : has_date && read_date(r->if_unmodified_since, &date) &&
+                  modified > date) {
         return (struct httpfield_range){.status = 412};
     }
-    if (lists_etag(r->if_none_match, etag, true)) {
+    if (r->if_none_match[0] != '\0'
+            ? lists_etag(r->if_none_match, etag, true)
+            : has_date && read_date(r->if_modified_since, &date) &&
+                  modified <= date) {
         return (struct httpfield_range){.status = 304};
     }
     if (strcmp(r->method, "GET") != 0 ||

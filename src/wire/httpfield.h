@@ -18,10 +18,11 @@ struct httpfield_range {
     uint64_t length; /* 0 unless 200 or 206 */
 };
 
-/* Judge If-Match, If-None-Match, If-Range and Range for a file of `size` bytes.
+/* Judge the If- fields and Range for a file of `size` bytes.
  * `etag` is strong and has its quotes. Several ranges get the whole file. */
 struct httpfield_range httpfield_select(const struct httpreq *r,
-                                        const char *etag, uint64_t size);
+                                        const char *etag, uint64_t size,
+                                        int64_t modified);
 
 /* The index of the language that Accept-Language likes best, or 0. Only what
  * comes before "-" or "_" is compared: "zh_CN" serves "zh-TW". */

@@ -300,6 +300,10 @@ static int read_field(struct span line, struct fields *f, struct httpreq *r)
         keep(line, r->if_match);
     } else if (span_is(name, "if-none-match")) {
         keep(line, r->if_none_match);
+    } else if (span_is(name, "if-modified-since")) {
+        keep(line, r->if_modified_since);
+    } else if (span_is(name, "if-unmodified-since")) {
+        keep(line, r->if_unmodified_since);
     } else if (span_is(name, "accept-language")) {
         keep(line, r->accept_language);
     } else if (span_is(name, "x-real-ip")) {

@@ -31,6 +31,8 @@ struct httpreq {
     char if_range[HTTPREQ_VALUE_MAX];
     char if_match[HTTPREQ_VALUE_MAX];
     char if_none_match[HTTPREQ_VALUE_MAX];
+    char if_modified_since[HTTPREQ_VALUE_MAX];
+    char if_unmodified_since[HTTPREQ_VALUE_MAX];
     char accept_language[HTTPREQ_VALUE_MAX];
     char real_ip[HTTPREQ_VALUE_MAX]; /* X-Real-IP: anybody may claim one */
 };

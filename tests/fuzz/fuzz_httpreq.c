@@ -34,7 +34,8 @@ static void check_text(const char *text, size_t size)
 /* A range lies inside the file. */
 static void check_range(const struct httpreq *r, uint64_t size)
 {
-    struct httpfield_range range = httpfield_select(r, "\"a\"", size);
+    struct httpfield_range range =
+        httpfield_select(r, "\"a\"", size, 784111777);
 
     REQUIRE(range.first <= size && range.length <= size - range.first);
     REQUIRE(range.status == 200   ? range.length == size

@@ -31,11 +31,15 @@ def one_file(lab: Lab, alice: Client, film: bytes) -> None:
     check(whole.body == film and whole.fields['content-type'] == 'video/mp4', 'a link is its file')
     check(whole.fields['last-modified'] == 'Sun, 09 Sep 2001 01:46:40 GMT', 'with its date')
     check(get(url, method='HEAD') == whole._replace(body=b''), 'HEAD has the same fields')
-    tag = whole.fields['etag']
+    tag, date = whole.fields['etag'], whole.fields['last-modified']
+    earlier = date.replace('2001', '2000')
     for fields, status, body in [({'Range': 'bytes=1000000-3000000'}, 206, film[1000000:3000001]),
                                  ({'Range': 'bytes=-5', 'If-Range': tag}, 206, film[-5:]),
                                  ({'Range': 'bytes=-5', 'If-Range': '"old"'}, 200, film),
                                  ({'Range': 'bytes=%d-' % len(film)}, 416, b''),
+                                 ({'If-Modified-Since': date}, 304, b''),
+                                 ({'If-Modified-Since': earlier}, 200, film),
+                                 ({'If-Unmodified-Since': earlier}, 412, b''),
                                  ({'If-None-Match': tag}, 304, b'')]:
         got = get(url, fields)
         check((got.status, got.body) == (status, body), '%d for %s' % (status, fields))

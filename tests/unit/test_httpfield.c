@@ -18,6 +18,10 @@
 #include "wire/httpreq.h"
 
 #define ETAG "\"v1\""
+#define BEFORE "Sun, 06 Nov 1994 08:49:36 GMT"
+#define THEN "Sun, 06 Nov 1994 08:49:37 GMT"
+
+enum { MODIFIED = 784111777 /* THEN */ };
 
 static const struct httpreq *parse(const char *method, const char *fields)
 {
@@ -73,12 +77,28 @@ static void httpfield_select_by_table(void **state)
         {"Range: bytes=1-\r\nIf-None-Match: \"v0\", W/" ETAG, {304, 0, 0}},
         {"If-None-Match: " ETAG "\r\nIf-None-Match: \"v0\"", {304, 0, 0}},
         {"If-None-Match: \"v11\"", {200, 0, 10000}},
+        {"If-Modified-Since: " THEN, {304, 0, 0}},
+        {"If-Modified-Since: " BEFORE, {200, 0, 10000}},
+        {"If-Modified-Since: Sunday, 06-Nov-94 08:49:37 GMT", {304, 0, 0}},
+        {"If-Modified-Since: Monday, 01-Jan-01 00:00:00 GMT", {304, 0, 0}},
+        {"If-Modified-Since: Sun Nov  6 08:49:37 1994", {304, 0, 0}},
+        {"If-Modified-Since: Wed Nov 16 08:49:37 1994", {304, 0, 0}},
+        {"If-Modified-Since: Sun, 06 Nix 1995 08:49:37 GMT", {200, 0, 10000}},
+        {"If-Modified-Since: " THEN ", " THEN, {200, 0, 10000}},
+        {"If-Modified-Since: " THEN "\r\nIf-None-Match: \"v0\"",
+         {200, 0, 10000}},
+        {"If-Unmodified-Since: " BEFORE, {412, 0, 0}},
+        {"If-Unmodified-Since: Sun Nov  6 08:49:36 1994", {412, 0, 0}},
+        {"If-Unmodified-Since: yesterday", {200, 0, 10000}},
+        {"If-Unmodified-Since: " BEFORE "\r\nIf-Match: " ETAG, {200, 0, 10000}},
+        {"Range: bytes=1-\r\nIf-Unmodified-Since: " THEN, {206, 1, 9999}},
+        {"Range: bytes=1-\r\nIf-Range: " THEN, {200, 0, 10000}},
     };
 
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        struct httpfield_range got =
-            httpfield_select(parse("GET", rows[i].fields), ETAG, 10000);
+        struct httpfield_range got = httpfield_select(
+            parse("GET", rows[i].fields), ETAG, 10000, MODIFIED);
 
         if (got.status != rows[i].range.status ||
             got.first != rows[i].range.first ||
@@ -95,13 +115,23 @@ static void httpfield_select_ignores_range(void **state)
 
     (void)state;
     assert_int_equal(
-        httpfield_select(parse("HEAD", "Range: bytes=1-"), ETAG, 9).status,
+        httpfield_select(parse("HEAD", "Range: bytes=1-"), ETAG, 9, 0).status,
         200);
     assert_int_equal(
-        httpfield_select(parse("GET", "Range: bytes=-1"), ETAG, 0).status, 200);
-    assert_int_equal(httpfield_select(parse("GET", long_one), ETAG, 9).status,
-                     200);
+        httpfield_select(parse("GET", "Range: bytes=-1"), ETAG, 0, 0).status,
+        200);
+    assert_int_equal(
+        httpfield_select(parse("GET", long_one), ETAG, 9, 0).status, 200);
     free(long_one);
+}
+
+/* Its Last-Modified is the time of each answer, so no resume would pass. */
+static void httpfield_select_file_from_the_future(void **state)
+{
+    const struct httpreq *r = parse("GET", "If-Unmodified-Since: " THEN);
+
+    (void)state;
+    assert_int_equal(httpfield_select(r, ETAG, 9, INT64_MAX).status, 200);
 }
 
 static void httpfield_language_by_weight(void **state)
@@ -171,6 +201,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(httpfield_select_by_table),
         cmocka_unit_test(httpfield_select_ignores_range),
+        cmocka_unit_test(httpfield_select_file_from_the_future),
         cmocka_unit_test(httpfield_language_by_weight),
         cmocka_unit_test(httpfield_add_file_golden),
         cmocka_unit_test(httpfield_add_disposition_keeps_names_text),

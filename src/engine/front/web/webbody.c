@@ -558,7 +558,7 @@ static void send_file(struct webbody *b, const struct webpath *p)
         hex_encode(f->root, sizeof f->root, etag + 1);
         etag[sizeof etag - 2] = '"';
     }
-    range = httpfield_select(b->request, etag, f->size);
+    range = httpfield_select(b->request, etag, f->size, time_of(item, f));
     b->status = range.status;
     b->type = type != NULL ? type : "application/octet-stream";
     b->length = b->left = range.length;
