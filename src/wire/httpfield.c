@@ -223,9 +223,12 @@ char *httpfield_encode(const char *name)
 }
 
 /* RFC 6266 appendix D: first a stand-in in ASCII, without what some clients
- * decode or split at, then the true name. */
-int httpfield_add_disposition(struct buf *out, bool is_inline, const char *name)
+ * decode or split at, then the true name. curl reads only the first, and takes
+ * its bytes as they are. */
+int httpfield_add_disposition(struct buf *out, const struct httpreq *r,
+                              bool is_inline, const char *name)
 {
+    bool is_curl = strncmp(r->user_agent, "curl/", 5) == 0;
     char *plain = mem_strdup(name);
     char *encoded = httpfield_encode(name);
     int rv;
@@ -233,7 +236,8 @@ int httpfield_add_disposition(struct buf *out, bool is_inline, const char *name)
     for (size_t i = 0; name[i] != '\0'; i++) {
         unsigned char c = (unsigned char)name[i];
 
-        if (c < ' ' || c > '~' || strchr("\"\\%/;", c) != NULL) {
+        if (c < ' ' || strchr("\"\\/\x7f", c) != NULL ||
+            (!is_curl && (c > '~' || c == '%' || c == ';'))) {
             plain[i] = '_';
         }
     }

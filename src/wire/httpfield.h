@@ -37,8 +37,8 @@ int httpfield_add_file(struct buf *out, const struct httpfield_range *range,
                        const char *etag, uint64_t size, int64_t modified);
 
 /* Content-Disposition (RFC 6266, 8187); at most 80 + 4 * strlen(name) bytes. */
-int httpfield_add_disposition(struct buf *out, bool is_inline,
-                              const char *name);
+int httpfield_add_disposition(struct buf *out, const struct httpreq *r,
+                              bool is_inline, const char *name);
 
 /* Percent-encoded, for a segment of a URL's path; free(). */
 char *httpfield_encode(const char *name);

@@ -306,6 +306,8 @@ static int read_field(struct span line, struct fields *f, struct httpreq *r)
         keep(line, r->if_unmodified_since);
     } else if (span_is(name, "accept-language")) {
         keep(line, r->accept_language);
+    } else if (span_is(name, "user-agent")) {
+        keep(line, r->user_agent);
     } else if (span_is(name, "x-real-ip")) {
         keep(line, r->real_ip);
     }

@@ -44,19 +44,20 @@ static void check_range(const struct httpreq *r, uint64_t size)
 }
 
 /* Whatever bytes a name has, it stays inside its quotes and its line. */
-static void check_name(const uint8_t *data, size_t size)
+static void check_name(const uint8_t *data, size_t size, bool is_curl)
 {
+    static const struct httpreq clients[2] = {[1] = {.user_agent = "curl/8"}};
     char name[256] = "";
     size_t quotes = 0;
     struct buf b;
 
     memcpy(name, data, size < sizeof name ? size : sizeof name - 1);
     buf_init(&b, 80 + 4 * strlen(name));
-    REQUIRE(httpfield_add_disposition(&b, false, name) == 0);
+    REQUIRE(httpfield_add_disposition(&b, &clients[is_curl], false, name) == 0);
     for (size_t i = 0; i < buf_length(&b) - 2; i++) {
         uint8_t c = buf_head(&b)[i];
 
-        REQUIRE(c >= ' ' && c <= '~' && c != '\\');
+        REQUIRE(c >= ' ' && (c <= '~' || (is_curl && c > 0x7f)) && c != '\\');
         quotes += c == '"';
     }
     REQUIRE(quotes == 2);
@@ -80,7 +81,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     int rv = httpreq_parse(text, size, &request);
 
     if (size > 0) {
-        check_name(data, size);
+        check_name(data, size, false);
+        check_name(data, size, true);
     }
     if (rv < 0) {
         REQUIRE(is_status(rv));

@@ -101,10 +101,11 @@ def one_file(lab, alice):
 
 
 def other_alphabets(lab, alice):
-    path = share(alice, 'Ölé 日本')
-    words = shlex.split(alice.do('link lab "Ölé 日本"')['curl'])[1:]
-    check(curl(*words, cwd=lab.dir).returncode == 0
-          and sha256(lab.path('Ölé 日本')) == sha256(path), 'curl saves under the true name')
+    for name in 'Ölé 日本', '100%; a%20b.txt', 'Grüße, 100%!.txt':
+        path = share(alice, name)
+        words = shlex.split(alice.do('link lab "%s"' % name)['curl'])[1:]
+        check(curl(*words, cwd=lab.dir).returncode == 0
+              and sha256(lab.path(name)) == sha256(path), 'curl saves as ' + name)
     share(alice, 'a”;b')
     check(alice.do('link lab "a”;b"')['curl'].isascii(), "PowerShell's quotes are not written out")
     alice.do('unlink lab')

@@ -182,17 +182,23 @@ static void httpfield_add_file_golden(void **state)
 
 static void httpfield_add_disposition_keeps_names_text(void **state)
 {
+    const struct httpreq *r = parse("GET", "User-Agent: Wget/1.21");
     struct buf b;
 
     (void)state;
     buf_init(&b, 1000);
-    assert_int_equal(httpfield_add_disposition(&b, true, "\xe2\x82\xac rates"),
-                     0);
+    assert_int_equal(
+        httpfield_add_disposition(&b, r, true, "\xe2\x82\xac rates"), 0);
     assert_text(&b, "Content-Disposition: inline; filename=\"___ rates\"; "
                     "filename*=UTF-8''%E2%82%AC%20rates\r\n");
-    assert_int_equal(httpfield_add_disposition(&b, false, "a\"\\\r\n%41;'"), 0);
+    assert_int_equal(httpfield_add_disposition(&b, r, false, "a\"\\\r\n%41;'"),
+                     0);
     assert_text(&b, "Content-Disposition: attachment; filename=\"a_____41_'\"; "
                     "filename*=UTF-8''a%22%5C%0D%0A%2541%3B%27\r\n");
+    r = parse("GET", "User-Agent: curl/7.88.1");
+    assert_int_equal(httpfield_add_disposition(&b, r, false, "é%;\"\\\n"), 0);
+    assert_text(&b, "Content-Disposition: attachment; filename=\"é%;___\"; "
+                    "filename*=UTF-8''%C3%A9%25%3B%22%5C%0A\r\n");
     buf_close(&b);
 }
 

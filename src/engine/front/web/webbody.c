@@ -40,11 +40,12 @@ _Static_assert(WEBROUTE_ITEMS_MAX == 10000, "webpage_words.c names it");
     "Content-Security-Policy: "
 #define PAGE_FIELDS FIELDS WEBPAGE_POLICY "\r\nVary: Accept-Language\r\n"
 #define PAGE_TYPE "text/html; charset=utf-8"
-#define ATTACHMENT_FIELDS FIELDS "sandbox; default-src 'none'\r\n"
+#define FILE_VARY "\r\nVary: User-Agent\r\n"
+#define ATTACHMENT_FIELDS FIELDS "sandbox; default-src 'none'" FILE_VARY
 /* A browser's player loads the file again, from the same origin. */
 #define INLINE_FIELDS                                                        \
     FIELDS "sandbox allow-same-origin; default-src 'none'; img-src 'self'; " \
-           "media-src 'self'; style-src 'unsafe-inline'\r\n"
+           "media-src 'self'; style-src 'unsafe-inline'" FILE_VARY
 
 /* All guests of an item take turns at one valve, so that many connections get
  * no more of a speed limit than one member's swarm. */
@@ -531,7 +532,7 @@ static void send_zip(struct webbody *b, const struct webpath *p,
     b->type = "application/zip";
     b->length = zip_size(b->zip);
     (void)buf_append_text(&b->fields, ATTACHMENT_FIELDS);
-    (void)httpfield_add_disposition(&b->fields, false, name);
+    (void)httpfield_add_disposition(&b->fields, b->request, false, name);
     free(name);
     if (strcmp(b->request->method, "HEAD") != 0) {
         b->look_until_ms = loop_now_ms(b->all->setup.loop) + LOOK_MS;
@@ -566,7 +567,7 @@ static void send_file(struct webbody *b, const struct webpath *p)
                           is_inline ? INLINE_FIELDS : ATTACHMENT_FIELDS);
     (void)httpfield_add_file(&b->fields, &range, etag, f->size,
                              time_of(item, f));
-    (void)httpfield_add_disposition(&b->fields, is_inline, name);
+    (void)httpfield_add_disposition(&b->fields, b->request, is_inline, name);
     free(name);
     if (b->left == 0 || strcmp(b->request->method, "HEAD") == 0) {
         (void)send_head(b);

@@ -139,9 +139,10 @@ static char *note_of(const struct weblinkcmd *m,
                       p->port);
 }
 
-/* curl -OJ overwrites nothing, but knows only ASCII names. Others are written
- * out, unless a shell would read something into them: for PowerShell, curly
- * quotes end a string, too. */
+/* curl -OJ overwrites nothing, but takes a name as bytes, which need not be
+ * UTF-8 where it runs. So others than ASCII are written out, unless a shell
+ * would read something into them: for PowerShell, curly quotes end a string,
+ * too. */
 static char *curl_of(const struct weblinkcmd *m, const char *url,
                      const char *pin)
 {
