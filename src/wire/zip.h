@@ -17,7 +17,7 @@ struct buf;
 struct zip;
 
 enum {
-    ZIP_NAME_MAX = 8192,       /* bytes of folder, '/' and path */
+    ZIP_NAME_MAX = 16384,      /* bytes of folder, '/' and path */
     ZIP_STEP_MAX = 128 * 1024, /* bytes that one zip_next() appends */
 };
 

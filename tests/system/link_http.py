@@ -20,8 +20,9 @@ TREE = {'top.txt': b'top', 'empty': b'', 'in/a.jpg': b'a' * 70000, 'in/' + ODD: 
         'inner/secret': b'secret'}
 
 
-def unzip(url: str) -> dict[str, bytes]:
-    with zipfile.ZipFile(io.BytesIO(get(url + '?zip').body)) as z:
+def unzip(url: str, system: str = 'Linux') -> dict[str, bytes]:
+    packed = get(url + '?zip', {'User-Agent': 'Mozilla/5.0 (%s)' % system}).body
+    with zipfile.ZipFile(io.BytesIO(packed)) as z:
         return {name: z.read(name) for name in z.namelist()}
 
 
@@ -137,6 +138,30 @@ def spoiled(lab: Lab, alice: Client) -> None:
     check(reason.startswith(('old: ', 'A.txt: ')), 'links names one that is left out')
 
 
+def share_folder(lab: Lab, alice: Client, name: str, files: dict[str, bytes]) -> str:
+    for path, body in files.items():
+        Path(lab.path(name, path)).parent.mkdir(parents=True, exist_ok=True)
+        Path(lab.path(name, path)).write_bytes(body)
+    alice.do('upload_file %s names' % lab.path(name))
+    return str(alice.do('link names ' + name)['url'])
+
+
+def windows(lab: Lab, alice: Client) -> None:
+    made = {'10:15.wav': '10%3A15.wav', '10%3A15.wav': '10%253A15.wav', '5% a%20b%': '5% a%20b%',
+            'why?/"<*|>"': 'why%3F/%22%3C%2A%7C%3E%22', 'aux.c': 'aux_.c', 'aux_.c': 'aux__.c',
+            'Com1/NUL .tar.gz': 'Com1_/NUL_ .tar.gz', 'LPT²': 'LPT²_', 'com10': 'com10',
+            'con amore.mp3': 'con amore.mp3', 'Grüße': 'Grüße'}
+    files = {path: path.encode() for path in [*made, '?' * 200 + '.txt']}
+    url = share_folder(lab, alice, 'prn', files)
+    check(unzip(url) == {'prn/' + path: body for path, body in files.items()},
+          'a ZIP has the true names')
+    got = {body.decode(): path for path, body in unzip(url, 'Windows NT 10.0').items()}
+    long = got.pop('?' * 200 + '.txt')
+    check(got == {path: 'prn_/' + name for path, name in made.items()}
+          and len(long) < 255 and '?' not in long and long.endswith('.txt'),
+          'but for Windows, names that it can make')
+
+
 def limited(alice: Client, film: bytes) -> None:
     made = alice.do('link club film.mp4')
     alice.do('limit up 200K')
@@ -226,6 +251,7 @@ def main() -> None:
         group(lab, alice, bob, film)
         names(lab, alice)
         spoiled(lab, alice)
+        windows(lab, alice)
         limited(alice, film)
         crowded(lab, alice, bob, film)
         endings(lab, alice, bob, film)

@@ -411,6 +411,17 @@ static void describe(void *arg, size_t entry, struct zip_entry *out)
                                     skip + strlen(out->path));
         out->path = b->entry;
     }
+    if (strstr(b->request->user_agent, "Windows") != NULL) {
+        char *path = out->folder != NULL
+                         ? mem_printf("%s/%s", out->folder, out->path)
+                         : mem_strdup(out->path);
+
+        free(b->entry);
+        b->entry = webpath_for_windows(path);
+        out->folder = NULL;
+        out->path = b->entry;
+        free(path);
+    }
 }
 
 /* Symbolic links are left out: most who unpack it have none. */

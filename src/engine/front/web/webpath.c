@@ -3,16 +3,20 @@
 
 #include "engine/front/web/webpath.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
 #include "engine/front/web/webpage.h"
 #include "engine/local/store/choice.h"
+#include "util/hex.h"
 #include "util/mem.h"
 #include "util/spelling.h"
 #include "util/standin.h"
 #include "wire/manifest.h"
+
+enum { WINDOWS_NAME_MAX = 255 };
 
 const char *webpath_split(const char *path, char token[WEBSERVER_TOKEN_MAX + 1])
 {
@@ -69,6 +73,81 @@ char *webpath_readable(const struct manifest *m, const char *path, size_t from,
     free(shown);
     free(twin);
     free(rest);
+    return out;
+}
+
+/* The length of a device's name at the start of `name`, if only an extension
+ * follows; else 0. Underscores count as blanks do, since one will be added. */
+static size_t device_length(const char *name)
+{
+    static const char *const devices[] = {"CONIN$", "CONOUT$", "CON", "PRN",
+                                          "AUX",    "NUL",     "COM", "LPT"};
+    static const char *const ports[] = {"0", "1", "2", "3", "4", "5", "6",
+                                        "7", "8", "9", "¹", "²", "³"};
+    size_t length = strcspn(name, "._ ");
+    char next = name[length + strspn(name + length, "_ ")];
+
+    for (size_t i = 0;
+         (next == '.' || next == '\0') && i < sizeof devices / sizeof *devices;
+         i++) {
+        size_t size = strlen(devices[i]);
+        bool has_port = i >= 6;
+
+        if (strncasecmp(name, devices[i], size) != 0) {
+            continue;
+        }
+        for (size_t k = 0; k < sizeof ports / sizeof *ports; k++) {
+            const char *port = has_port ? ports[k] : "";
+
+            if (size + strlen(port) == length &&
+                strncmp(name + size, port, strlen(port)) == 0) {
+                return length;
+            }
+        }
+    }
+    return 0;
+}
+
+/* A '%' is escaped only where it would look like one of these escapes. */
+static char *name_for_windows(const char *name)
+{
+    char *out = mem_calloc(3 * strlen(name) + 1, 1), *to = out;
+    size_t device = device_length(name);
+
+    for (size_t i = 0; name[i] != '\0'; i++) {
+        int c = name[i] == '%' ? hex_byte(name + i + 1) : (uint8_t)name[i];
+
+        if (c > 0 && strchr(":?*\"<>|%", c) != NULL) {
+            to += snprintf(to, 4, "%%%02X", (uint8_t)name[i]);
+        } else {
+            *to++ = name[i];
+        }
+        if (i + 1 == device) {
+            *to++ = '_';
+        }
+    }
+    if (to - out > WINDOWS_NAME_MAX) {
+        to = out;
+        out = standin_hashed(to);
+        free(to);
+    }
+    return out;
+}
+
+char *webpath_for_windows(const char *path)
+{
+    size_t length = strcspn(path, "/");
+    char *name = mem_strndup(path, length), *out = name_for_windows(name);
+
+    free(name);
+    if (path[length] == '/') {
+        char *rest = webpath_for_windows(path + length + 1);
+
+        name = out;
+        out = mem_printf("%s/%s", name, rest);
+        free(name);
+        free(rest);
+    }
     return out;
 }
 

@@ -35,6 +35,10 @@ bool webpath_find(const struct manifest *m, const char *top, const char *rest,
 char *webpath_readable(const struct manifest *m, const char *path, size_t from,
                        size_t to);
 
+/* A path of portable names as Windows can make it: "10%3A15.wav", "aux_.c". No
+ * two get the same, and it grows at most threefold; free(). */
+char *webpath_for_windows(const char *path);
+
 /* Its name for people, which `rest` may use; free(). */
 char *webpath_name(const struct manifest *m, const struct webpath *p);
 
