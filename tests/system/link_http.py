@@ -162,6 +162,15 @@ def windows(lab: Lab, alice: Client) -> None:
           'but for Windows, names that it can make')
 
 
+def charsets(lab: Lab, alice: Client) -> None:
+    files = {'new.txt': '日本'.encode() * 50000, 'old.txt': 'Café'.encode('latin-1'),
+             'wide.txt': 'Grüße'.encode('utf-16')}
+    url = share_folder(lab, alice, 'texts', files)
+    check([get(url + name).fields['content-type'] for name in files]
+          == ['text/plain; charset=utf-8', 'text/plain', 'text/plain'],
+          'only UTF-8 is declared as UTF-8')
+
+
 def limited(alice: Client, film: bytes) -> None:
     made = alice.do('link club film.mp4')
     alice.do('limit up 200K')
@@ -252,6 +261,7 @@ def main() -> None:
         names(lab, alice)
         spoiled(lab, alice)
         windows(lab, alice)
+        charsets(lab, alice)
         limited(alice, film)
         crowded(lab, alice, bob, film)
         endings(lab, alice, bob, film)

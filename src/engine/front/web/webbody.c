@@ -350,6 +350,8 @@ static int send_piece(struct webbody *b)
 
         free(data);
         data = blocks;
+    } else if (b->status == 200) {
+        b->type = webpath_check_type(b->type, data, size, b->left > 0);
     }
     atomic_fetch_add(&b->route->sent, size);
     (void)send_head(b);

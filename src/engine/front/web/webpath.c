@@ -14,9 +14,12 @@
 #include "util/mem.h"
 #include "util/spelling.h"
 #include "util/standin.h"
+#include "util/text.h"
 #include "wire/manifest.h"
 
 enum { WINDOWS_NAME_MAX = 255 };
+
+#define UTF8_TEXT "text/plain; charset=utf-8"
 
 const char *webpath_split(const char *path, char token[WEBSERVER_TOKEN_MAX + 1])
 {
@@ -274,7 +277,7 @@ const char *webpath_type(const char *name)
         {"wav", "audio/wav"},        {"mp4", "video/mp4"},
         {"m4v", "video/mp4"},        {"mov", "video/quicktime"},
         {"webm", "video/webm"},      {"ogv", "video/ogg"},
-        {"mkv", "video/x-matroska"}, {"txt", "text/plain; charset=utf-8"},
+        {"mkv", "video/x-matroska"}, {"txt", UTF8_TEXT},
     };
     const char *dot = strrchr(name, '.');
 
@@ -284,4 +287,18 @@ const char *webpath_type(const char *name)
         }
     }
     return NULL;
+}
+
+const char *webpath_check_type(const char *type, const char *data, size_t size,
+                               bool has_more)
+{
+    if (strcmp(type, UTF8_TEXT) != 0) {
+        return type;
+    }
+    for (size_t cut = 0; cut <= (has_more ? 3 : 0) && cut <= size; cut++) {
+        if (text_is_utf8(data, size - cut)) {
+            return type;
+        }
+    }
+    return "text/plain";
 }

@@ -51,4 +51,9 @@ void webpath_free_list(struct webpage_entry *entries, size_t count);
  * for all others. */
 const char *webpath_type(const char *name);
 
+/* `type` without its charset if a file that begins so is not UTF-8: a browser
+ * then guesses. `has_more`: the last character may be cut. */
+const char *webpath_check_type(const char *type, const char *data, size_t size,
+                               bool has_more);
+
 #endif /* P2P_ENGINE_WEBPATH_H */
