@@ -185,6 +185,13 @@ size_t httpfield_language(const struct httpreq *r, const char *const *tags,
     return best;
 }
 
+bool httpfield_is_browser(const struct httpreq *r)
+{
+    const char *at = strstr(r->accept, "application/xhtml+xml");
+
+    return at != NULL && read_weight(at) > 0;
+}
+
 int httpfield_add_file(struct buf *out, const struct httpfield_range *range,
                        const char *etag, uint64_t size, int64_t modified)
 {

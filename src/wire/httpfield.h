@@ -29,6 +29,9 @@ struct httpfield_range httpfield_select(const struct httpreq *r,
 size_t httpfield_language(const struct httpreq *r, const char *const *tags,
                           size_t count);
 
+/* Is it a browser that opens a page? Others do not accept XHTML by name. */
+bool httpfield_is_browser(const struct httpreq *r);
+
 /* These append whole lines, or fail with P2P_ETOOBIG. */
 
 /* ETag, Accept-Ranges, Last-Modified (never in the future), and Content-Range

@@ -304,6 +304,8 @@ static int read_field(struct span line, struct fields *f, struct httpreq *r)
         keep(line, r->if_modified_since);
     } else if (span_is(name, "if-unmodified-since")) {
         keep(line, r->if_unmodified_since);
+    } else if (span_is(name, "accept")) {
+        keep(line, r->accept);
     } else if (span_is(name, "accept-language")) {
         keep(line, r->accept_language);
     } else if (span_is(name, "user-agent")) {

@@ -33,6 +33,7 @@ struct httpreq {
     char if_none_match[HTTPREQ_VALUE_MAX];
     char if_modified_since[HTTPREQ_VALUE_MAX];
     char if_unmodified_since[HTTPREQ_VALUE_MAX];
+    char accept[HTTPREQ_VALUE_MAX];
     char accept_language[HTTPREQ_VALUE_MAX];
     char user_agent[HTTPREQ_VALUE_MAX];
     char real_ip[HTTPREQ_VALUE_MAX]; /* X-Real-IP: anybody may claim one */

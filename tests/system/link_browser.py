@@ -24,6 +24,7 @@ FILES: Dict[str, bytes] = {
     'page.html': b'<script>alert(4)</script>',
     'drawing.svg': b'<svg xmlns="http://www.w3.org/2000/svg" onload="alert(5)"/>',
     ODD: random.Random(1).randbytes(700000),
+    'undecodable.mkv': random.Random(2).randbytes(5000),
     'W' * 120 + '.dat': b'',
     'برنامج الحفل.pdf': b'%PDF-1.4',
 }
@@ -121,8 +122,14 @@ def open_others(b: Browser, folder: str) -> None:
           'markup in a text file stays text')
     b.open(folder)
     b.follow('.row', 'tenor.wav')
-    wait_for(lambda: b.value('document.querySelector("video").duration') == 3,
+    wait_for(lambda: b.value('document.querySelector("audio").duration') == 3,
              'the recording to open in the player')
+    look(b, 'recording', browserlib.DESKTOP[0])
+    b.open(folder)
+    b.follow('.row', 'undecodable.mkv')
+    look(b, 'film', browserlib.DESKTOP[0])
+    check(read(b.download('.main')) == FILES['undecodable.mkv'],
+          'a film that does not play can be downloaded')
 
 
 def main() -> None:

@@ -15,6 +15,7 @@ from linklib import begin, crowd, get, rest_of
 
 M = 1 << 20
 ODD = 'Grüße "<b>" 100%\\.txt'
+BROWSER = {'Accept': 'text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8'}
 TREE = {'top.txt': b'top', 'empty': b'', 'in/a.jpg': b'a' * 70000, 'in/' + ODD: b'odd',
         'in/deep/page.html': b'<script>1</script>', 'in/deep/logo.svg': b'<svg/>',
         'inner/secret': b'secret'}
@@ -55,15 +56,32 @@ def one_file(lab: Lab, alice: Client, film: bytes) -> None:
     check(part.read_bytes() == film and int(size) == len(film) - 1234567, 'curl resumes')
 
 
+def player(alice: Client, film: bytes) -> None:
+    url = alice.do('link club film.mp4')['url']
+    page = get(url, BROWSER)
+    check(page.fields['content-type'].startswith('text/html') and b'<video' in page.body
+          and b'href="?download"' in page.body and 'Accept,' in page.fields['vary'],
+          'a browser gets a player, and a way to download')
+    for query, fields in [('?play', BROWSER), ('?download', BROWSER),
+                          ('', {**BROWSER, 'Range': 'bytes=0-'}),
+                          ('', {'Accept': 'text/html, */*'}),
+                          ('', {'Accept': 'application/xhtml+xml;q=0, */*'})]:
+        check(get(url + query, fields).body == film, 'the film for "%s" %s' % (query, fields))
+    policy = get(url, method='HEAD').fields['content-security-policy']
+    check(policy.startswith("sandbox allow-same-origin allow-scripts; default-src 'none';")
+          and 'script-src' not in policy, "WebKit's player may run, and no other script")
+
+
 def folders(alice: Client) -> None:
     url = alice.do('link club tree/in')['url']
     check(quote(ODD).lower() in get(url).body.decode().lower(), 'a page has true names')
     for path, body in TREE.items():
         if path.startswith('in/'):
-            got = get(url + quote(path[3:]))
+            got = get(url + quote(path[3:]), BROWSER)
             check(got.body == body and got.fields['x-content-type-options'] == 'nosniff'
                   and got.fields['referrer-policy'] == 'no-referrer'
                   and got.fields['content-security-policy'].startswith('sandbox')
+                  and 'allow-scripts' not in got.fields['content-security-policy']
                   and got.fields['content-disposition'].startswith('attachment')
                   == ('deep' in path), path)
     check(get(url + 'deep').fields['location'] == './deep/', 'a folder gets its slash')
@@ -256,6 +274,7 @@ def main() -> None:
         for name in ('film.mp4', 'tree'):
             alice.do('upload_file %s club' % lab.path(name))
         one_file(lab, alice, film)
+        player(alice, film)
         folders(alice)
         group(lab, alice, bob, film)
         names(lab, alice)

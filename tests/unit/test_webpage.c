@@ -169,6 +169,24 @@ static void webpage_write_longest_names(void **state)
     assert_int_equal(count("?download"), WEBPAGE_ROWS);
 }
 
+static void webpage_write_player_in_every_language(void **state)
+{
+    const struct webpage_entry film = {.name = "<b>", .type = "video/mp4"};
+
+    (void)state;
+    for (size_t i = 0; i < WEBPAGE_LANGUAGES; i++) {
+        struct buf out;
+
+        assert_non_null(webpage_words_of(webpage_languages[i])->cannot_play);
+        buf_init(&out, WEBPAGE_MAX);
+        webpage_write_player(&film, webpage_languages[i], NOON, &out);
+        keep(&out);
+        assert_int_equal(count("<video "), 1);
+        assert_int_equal(count("href=\"?download\""), 1);
+        assert_int_equal(count("<b>"), 0);
+    }
+}
+
 static void webpage_write_languages(void **state)
 {
     static const char *const cases[][4] = {
@@ -209,6 +227,7 @@ int main(void)
         cmocka_unit_test(webpage_write_parents),
         cmocka_unit_test(webpage_write_pages),
         cmocka_unit_test(webpage_write_longest_names),
+        cmocka_unit_test(webpage_write_player_in_every_language),
         cmocka_unit_test(webpage_write_languages),
     };
 

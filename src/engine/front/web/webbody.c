@@ -38,14 +38,19 @@ _Static_assert(WEBROUTE_ITEMS_MAX == 10000, "webpage_words.c names it");
     "X-Robots-Tag: noindex, nofollow\r\n"  \
     "Cache-Control: private, no-cache\r\n" \
     "Content-Security-Policy: "
-#define PAGE_FIELDS FIELDS WEBPAGE_POLICY "\r\nVary: Accept-Language\r\n"
+#define PAGE_FIELDS \
+    FIELDS WEBPAGE_POLICY "\r\nVary: Accept, Accept-Language\r\n"
 #define PAGE_TYPE "text/html; charset=utf-8"
-#define FILE_VARY "\r\nVary: User-Agent\r\n"
+#define FILE_VARY "\r\nVary: Accept, User-Agent\r\n"
 #define ATTACHMENT_FIELDS FIELDS "sandbox; default-src 'none'" FILE_VARY
-/* A browser's player loads the file again, from the same origin. */
-#define INLINE_FIELDS                                                        \
-    FIELDS "sandbox allow-same-origin; default-src 'none'; img-src 'self'; " \
-           "media-src 'self'; style-src 'unsafe-inline'" FILE_VARY
+/* A browser's viewer loads the file again, from the same origin. */
+#define INLINE_POLICY                                                      \
+    "; default-src 'none'; img-src 'self' data: blob:; media-src 'self'; " \
+    "style-src 'unsafe-inline'" FILE_VARY
+#define INLINE_FIELDS FIELDS "sandbox allow-same-origin" INLINE_POLICY
+/* WebKit's player is a script. default-src still forbids all others. */
+#define PLAYED_FIELDS \
+    FIELDS "sandbox allow-same-origin allow-scripts" INLINE_POLICY
 
 /* All guests of an item take turns at one valve, so that many connections get
  * no more of a speed limit than one member's swarm. */
@@ -558,6 +563,34 @@ static void send_zip(struct webbody *b, const struct webpath *p,
 
 /* ---- What was asked for ------------------------------------------------- */
 
+/* Closes `page`. */
+static void send_html(struct webbody *b, struct buf *page)
+{
+    if (httpd_begin(b->x, 200, PAGE_TYPE, buf_length(page), PAGE_FIELDS)) {
+        httpd_write(b->x, buf_head(page), buf_length(page));
+        atomic_fetch_add(&b->route->sent, buf_length(page));
+    }
+    buf_close(page);
+    finish(b);
+}
+
+/* A browser's own page for a film that it cannot decode offers no way on. */
+static bool wants_player(const struct httpreq *r, const char *type)
+{
+    return webpage_can_play(type) && httpfield_is_browser(r) &&
+           r->range[0] == '\0' && strcmp(r->query, "download") != 0 &&
+           strcmp(r->query, "play") != 0;
+}
+
+static void send_player(struct webbody *b, const struct webpage_entry *file)
+{
+    struct buf page;
+
+    buf_init(&page, WEBPAGE_MAX);
+    webpage_write_player(file, language(b->request), b->route->until, &page);
+    send_html(b, &page);
+}
+
 static void send_file(struct webbody *b, const struct webpath *p)
 {
     const struct webroute_item *item = b->route->items[0];
@@ -568,6 +601,12 @@ static void send_file(struct webbody *b, const struct webpath *p)
     char etag[2 * sizeof f->root + 3] = "\"empty\"";
     struct httpfield_range range;
 
+    if (wants_player(b->request, type)) {
+        send_player(b, &(struct webpage_entry){
+                           .name = name, .type = type, .size = f->size});
+        free(name);
+        return;
+    }
     if (f->size > 0) {
         hex_encode(f->root, sizeof f->root, etag + 1);
         etag[sizeof etag - 2] = '"';
@@ -576,8 +615,9 @@ static void send_file(struct webbody *b, const struct webpath *p)
     b->status = range.status;
     b->type = type != NULL ? type : "application/octet-stream";
     b->length = b->left = range.length;
-    (void)buf_append_text(&b->fields,
-                          is_inline ? INLINE_FIELDS : ATTACHMENT_FIELDS);
+    (void)buf_append_text(&b->fields, !is_inline ? ATTACHMENT_FIELDS
+                                      : webpage_can_play(type) ? PLAYED_FIELDS
+                                                               : INLINE_FIELDS);
     (void)httpfield_add_file(&b->fields, &range, etag, f->size,
                              time_of(item, f));
     (void)httpfield_add_disposition(&b->fields, b->request, is_inline, name);
@@ -609,13 +649,8 @@ static void send_page(struct webbody *b, const char *title,
                                     .count = count,
                                     .left_out = b->route->left_out},
                   &page);
-    if (httpd_begin(b->x, 200, PAGE_TYPE, buf_length(&page), PAGE_FIELDS)) {
-        httpd_write(b->x, buf_head(&page), buf_length(&page));
-        atomic_fetch_add(&b->route->sent, buf_length(&page));
-    }
-    buf_close(&page);
     free(path);
-    finish(b);
+    send_html(b, &page);
 }
 
 /* Relative, because a proxy may have put a prefix before the token. */

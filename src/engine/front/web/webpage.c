@@ -62,6 +62,8 @@ static const char style[] =
     "background:var(--card);overflow:hidden}"
     "figure img{display:block;width:100%;aspect-ratio:auto 4/3;"
     "max-height:85vh;object-fit:contain}"
+    "video,audio{display:block;width:100%;margin-top:1.25rem}"
+    "video{max-height:70vh;border-radius:1rem;background:#000}"
     "figcaption{display:flex;align-items:center;padding-left:1rem;"
     "justify-content:space-between}figure .get{display:flex;padding:.8rem 1rem}"
     ".none{padding:3rem 1.5rem;margin-top:1.25rem;text-align:center}"
@@ -445,6 +447,20 @@ static void put_pages(const struct html *w, const struct view *v)
     put(w, "</nav>");
 }
 
+static void put_footer(const struct html *w, int64_t until)
+{
+    put(w, "</main>\n<footer>");
+    if (until > 0) {
+        const char *rest;
+
+        put(w, "<p>");
+        rest = put_before(w, w->words->until);
+        put_date(w, until);
+        buf_printf(w->out, "%s</p>", rest);
+    }
+    buf_printf(w->out, "<p>%s</p></footer></html>\n", w->words->origin);
+}
+
 void webpage_write(const struct webpage *page, struct buf *out)
 {
     const struct html w = {out, webpage_words_of(page->language)};
@@ -470,16 +486,37 @@ void webpage_write(const struct webpage *page, struct buf *out)
     if (v.pages > 1) {
         put_pages(&w, &v);
     }
-    put(&w, "</main>\n<footer>");
-    if (page->until > 0) {
-        const char *rest;
+    put_footer(&w, page->until);
+}
 
-        put(&w, "<p>");
-        rest = put_before(&w, w.words->until);
-        put_date(&w, page->until);
-        buf_printf(out, "%s</p>", rest);
-    }
-    buf_printf(out, "<p>%s</p></footer></html>\n", w.words->origin);
+bool webpage_can_play(const char *type)
+{
+    const struct webpage_entry e = {.type = type};
+
+    return has_type(&e, "video/") || has_type(&e, "audio/");
+}
+
+void webpage_write_player(const struct webpage_entry *file,
+                          const char *language, int64_t until, struct buf *out)
+{
+    const struct html w = {out, webpage_words_of(language)};
+
+    put_head(&w, file->name);
+    put(&w, "<header><h1>");
+    put_name(&w, file->name, strlen(file->name));
+    put(&w, "</h1><p>");
+    put_size(&w, file->size);
+    put(&w, "</p></header>\n<main>");
+    put(&w,
+        has_type(file, "video/")
+            ? "<video controls playsinline preload=\"metadata\" "
+              "src=\"?play\"></video>"
+            : "<audio controls preload=\"metadata\" src=\"?play\"></audio>");
+    put(&w, "<nav class=\"do\">");
+    put_button(&w, "class=\"main\" href=\"?download\"", DOWN,
+               w.words->download);
+    buf_printf(out, "</nav><p>%s</p>", w.words->cannot_play);
+    put_footer(&w, until);
 }
 
 void webpage_write_problem(enum webpage_problem problem, const char *language,

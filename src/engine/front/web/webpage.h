@@ -1,10 +1,13 @@
 /* SPDX-License-Identifier: MIT */
-/* webpage: the HTML that a browser gets for a folder or a group. No I/O.
+/* webpage: the HTML that a browser gets for a folder, a group or a film. No
+ * I/O.
  *
- * A page has no script and loads only photos of its own folder. Its addresses
- * are relative, so the URL of a folder must end in '/':
+ * A page has no script and loads only photos of its own folder, or the film
+ * that it plays. Its addresses are relative, so the URL of a folder must end in
+ * '/':
  *
  *   ./NAME  ./NAME?download  ./NAME/  ../  ./?zip  ./?page=N  ./?photos=N
+ *   ?play  ?download
  */
 #ifndef P2P_ENGINE_WEB_WEBPAGE_H
 #define P2P_ENGINE_WEB_WEBPAGE_H
@@ -24,9 +27,10 @@ enum {
 };
 
 /* The Content-Security-Policy of these pages. It has no "sandbox", under which
- * browsers load all photos at once. */
-#define WEBPAGE_POLICY                                                      \
-    "default-src 'none'; img-src 'self' data:; style-src 'unsafe-inline'; " \
+ * browsers load all photos at once. blob: is for the icons of a player. */
+#define WEBPAGE_POLICY                                                   \
+    "default-src 'none'; img-src 'self' data: blob:; media-src 'self'; " \
+    "style-src 'unsafe-inline'; "                                        \
     "base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
 
 struct webpage_entry {
@@ -50,6 +54,13 @@ struct webpage {
 };
 
 void webpage_write(const struct webpage *page, struct buf *out);
+
+/* Is it the media type of a film or recording? NULL is not. */
+bool webpage_can_play(const char *type);
+
+/* A player for such a file, to be sent from the file's own URL. */
+void webpage_write_player(const struct webpage_entry *file,
+                          const char *language, int64_t until, struct buf *out);
 
 enum webpage_problem {
     WEBPAGE_NO_LINK,     /* wrong or ended */

@@ -32,7 +32,8 @@ static const struct webpage_words words[WEBPAGE_LANGUAGES] = {
           "A ZIP holds at most 10,000 items of a group. "
           "Download them one by one."}},
         "Items that are not available right now, "
-        "and are left out of this list and the ZIP: %"},
+        "and are left out of this list and the ZIP: %",
+        "If it does not play here, download it and open it in a player."},
     [DE] = {
         "de", ',', ".", "%d. %m %Y",
         {"Jan.", "Feb.", "März", "Apr.", "Mai", "Juni",
@@ -54,7 +55,9 @@ static const struct webpage_words words[WEBPAGE_LANGUAGES] = {
           "Ein ZIP fasst höchstens 10.000 Einträge einer Gruppe. "
           "Lade sie einzeln herunter."}},
         "Einträge, die gerade nicht verfügbar sind "
-        "und in dieser Liste und im ZIP fehlen: %"},
+        "und in dieser Liste und im ZIP fehlen: %",
+        "Wenn die Wiedergabe hier nicht startet, "
+        "lade die Datei herunter und öffne sie in einem Player."},
     [ES] = {
         "es", ',', "&#8239;", "%d %m %Y",
         {"ene", "feb", "mar", "abr", "may", "jun",
@@ -74,7 +77,8 @@ static const struct webpage_words words[WEBPAGE_LANGUAGES] = {
           "Un ZIP admite como máximo 10&#8239;000 elementos de un grupo. "
           "Descárgalos uno por uno."}},
         "Elementos que no están disponibles por ahora "
-        "y faltan en esta lista y en el ZIP: %"},
+        "y faltan en esta lista y en el ZIP: %",
+        "Si no se reproduce aquí, descárgalo y ábrelo en un reproductor."},
     [SR] = {
         "sr", ',', ".", "%d. %m %Y.",
         {"1.", "2.", "3.", "4.", "5.", "6.",
@@ -94,7 +98,8 @@ static const struct webpage_words words[WEBPAGE_LANGUAGES] = {
           "У ZIP стаје највише 10.000 ставки групе. "
           "Преузмите их једну по једну."}},
         "Ставке које тренутно нису доступне, "
-        "па их нема на овом списку ни у ZIP-у: %"},
+        "па их нема на овом списку ни у ZIP-у: %",
+        "Ако се снимак овде не пушта, преузмите га и отворите у плејеру."},
     [ZH] = {
         "zh-CN", '.', ",", "%Y年%m月%d日",
         {"1", "2", "3", "4", "5", "6", "7", "8", "9", "10", "11", "12"},
@@ -108,7 +113,8 @@ static const struct webpage_words words[WEBPAGE_LANGUAGES] = {
          {"暂时无法获取", "请稍后再试。"},
          {"项目太多，无法打包",
           "一个 ZIP 最多包含群组的 10,000 个项目。请逐个下载。"}},
-        "暂时无法获取、未包含在此列表和 ZIP 中的项目：%"},
+        "暂时无法获取、未包含在此列表和 ZIP 中的项目：%",
+        "如果无法在此播放，请下载后用播放器打开。"},
 };
 /* clang-format on */
 

@@ -26,7 +26,7 @@ struct webpage_words {
     struct {
         const char *title, *text;
     } problems[4]; /* by enum webpage_problem */
-    const char *left_out;
+    const char *left_out, *cannot_play;
 };
 
 /* English for NULL and for other languages than ours. */
