@@ -3,6 +3,7 @@
 """What a guest gets by a link, and what he does not."""
 import io
 import os
+import re
 import shutil
 import subprocess
 import time
@@ -189,6 +190,20 @@ def charsets(lab: Lab, alice: Client) -> None:
           'only UTF-8 is declared as UTF-8')
 
 
+def long_list(lab: Lab, alice: Client) -> None:
+    names = [str(i) for i in range(2000)]
+    url = share_folder(lab, alice, 'many', dict.fromkeys(names, b''))
+
+    def rows(page: bytes) -> list[str]:
+        return re.findall('class="row" href="./([^"]*)"', page.decode())
+    whole = get(url, {'Accept': '*/*'})
+    check(rows(whole.body) == names and b'?page=' not in whole.body
+          and whole.body.endswith(b'</html>\n'), 'a program gets the whole list at once')
+    check(get(url, method='HEAD') == whole._replace(body=b''), 'HEAD knows its length')
+    check(rows(get(url, BROWSER).body) == names[:500], 'a browser gets a page of it')
+    check(rows(get(url + '?page=2').body) == names[500:1000], 'as does whoever asks for one')
+
+
 def limited(alice: Client, film: bytes) -> None:
     made = alice.do('link club film.mp4')
     alice.do('limit up 200K')
@@ -281,6 +296,7 @@ def main() -> None:
         spoiled(lab, alice)
         windows(lab, alice)
         charsets(lab, alice)
+        long_list(lab, alice)
         limited(alice, film)
         crowded(lab, alice, bob, film)
         endings(lab, alice, bob, film)

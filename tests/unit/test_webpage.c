@@ -155,6 +155,40 @@ static void webpage_write_pages(void **state)
     free(entries);
 }
 
+static void webpage_stream_same_html(void **state)
+{
+    static struct webpage_entry entries[WEBPAGE_ROWS];
+    const struct webpage page = {.title = "choir",
+                                 .path = "a/b",
+                                 .until = NOON,
+                                 .entries = entries,
+                                 .count = WEBPAGE_ROWS};
+    struct webpage_stream *s;
+    struct buf out;
+    uint64_t size;
+    size_t parts = 1;
+
+    (void)state;
+    for (size_t i = 0; i < WEBPAGE_ROWS; i++) {
+        entries[i] = (struct webpage_entry){.name = i % 2 ? "<a>" : "b.png",
+                                            .type = i % 2 ? NULL : "image/png",
+                                            .mtime = NOON};
+    }
+    s = webpage_stream_new(&page);
+    size = webpage_stream_size(s);
+    buf_init(&out, WEBPAGE_MAX);
+    while (webpage_stream_next(s, &out)) {
+        parts++;
+    }
+    webpage_stream_free(s);
+    render(page);
+    assert_true(parts > 1);
+    assert_int_equal(size, strlen(html));
+    assert_int_equal(size, buf_length(&out));
+    assert_memory_equal(buf_head(&out), html, size);
+    buf_close(&out);
+}
+
 static void webpage_write_longest_names(void **state)
 {
     static struct webpage_entry entries[WEBPAGE_ROWS];
@@ -226,6 +260,7 @@ int main(void)
         cmocka_unit_test(webpage_write_order),
         cmocka_unit_test(webpage_write_parents),
         cmocka_unit_test(webpage_write_pages),
+        cmocka_unit_test(webpage_stream_same_html),
         cmocka_unit_test(webpage_write_longest_names),
         cmocka_unit_test(webpage_write_player_in_every_language),
         cmocka_unit_test(webpage_write_languages),

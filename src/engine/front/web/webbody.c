@@ -99,6 +99,10 @@ struct webbody {
     char *entry;            /* the path that describe() gave last */
     size_t looked;          /* items that were looked at before the head */
     int64_t look_until_ms;
+
+    struct webpage_stream *list;   /* of which `left` bytes are to come */
+    struct webpage_entry *entries; /* of a folder; a group's are the route's */
+    size_t entry_count;            /* of either */
 };
 
 struct webbodies {
@@ -226,6 +230,10 @@ static void free_body(struct webbody *b)
     }
     LIST_REMOVE(b, link);
     zip_free(b->zip);
+    webpage_stream_free(b->list);
+    if (b->entries != NULL) {
+        webpath_free_list(b->entries, b->entry_count);
+    }
     buf_close(&b->fields);
     free(b->spans);
     free(b->folder);
@@ -496,10 +504,37 @@ static bool begin_zip(struct webbody *b)
     return send_head(b);
 }
 
+/* It breaks off if its dates have changed their length with the time zone. */
+static void pump_list(struct webbody *b)
+{
+    bool has_more = true;
+    struct buf part;
+
+    buf_init(&part, WEBPAGE_MAX);
+    for (; has_more && httpd_has_room(b->x); buf_clear(&part)) {
+        has_more = webpage_stream_next(b->list, &part);
+        if (buf_length(&part) > b->left) {
+            has_more = false;
+        } else {
+            b->left -= buf_length(&part);
+            httpd_write(b->x, buf_head(&part), buf_length(&part));
+            atomic_fetch_add(&b->route->sent, buf_length(&part));
+        }
+    }
+    buf_close(&part);
+    if (!has_more) {
+        finish(b);
+    }
+}
+
 static void pump(void *arg)
 {
     struct webbody *b = arg;
 
+    if (b->list != NULL) {
+        pump_list(b);
+        return;
+    }
     if (b->zip != NULL && b->status != 0 && !begin_zip(b)) {
         return;
     }
@@ -632,25 +667,60 @@ static void send_file(struct webbody *b, const struct webpath *p)
     }
 }
 
+/* Each holds its entries in memory for as long as its guest likes. */
+static void cut_old_lists(const struct webbody *newest)
+{
+    size_t sum = newest->entry_count;
+
+    for (struct webbody *b = LIST_FIRST(&newest->all->bodies), *next; b != NULL;
+         b = next) {
+        next = LIST_NEXT(b, link);
+        if (b != newest && b->list != NULL &&
+            (sum += b->entry_count) > WEBBODY_LISTED_MAX) {
+            finish(b);
+        }
+    }
+}
+
+static void send_list(struct webbody *b, const struct webpage *page)
+{
+    b->list = webpage_stream_new(page);
+    b->left = webpage_stream_size(b->list);
+    b->status = 0;
+    if (httpd_begin(b->x, 200, PAGE_TYPE, b->left, PAGE_FIELDS)) {
+        cut_old_lists(b);
+        pump_list(b);
+    } else {
+        finish(b);
+    }
+}
+
+/* A program that copies a folder does not look for a next page. */
 static void send_page(struct webbody *b, const char *title,
-                      struct webpage_entry *entries, size_t count)
+                      struct webpage_entry *entries)
 {
     size_t length = strlen(b->route->path);
     char *path = mem_strndup(b->route->path + 1, length > 1 ? length - 2 : 0);
-    struct buf page;
+    const struct webpage page = {.language = language(b->request),
+                                 .title = title,
+                                 .path = path,
+                                 .until = b->route->until,
+                                 .query = b->request->query,
+                                 .entries = entries,
+                                 .count = b->entry_count,
+                                 .left_out = b->route->left_out};
 
-    buf_init(&page, WEBPAGE_MAX);
-    webpage_write(&(struct webpage){.language = language(b->request),
-                                    .title = title,
-                                    .path = path,
-                                    .until = b->route->until,
-                                    .query = b->request->query,
-                                    .entries = entries,
-                                    .count = count,
-                                    .left_out = b->route->left_out},
-                  &page);
+    if (page.count > WEBPAGE_ROWS && !httpfield_is_browser(b->request) &&
+        !webpage_is_chosen(page.query)) {
+        send_list(b, &page);
+    } else {
+        struct buf html;
+
+        buf_init(&html, WEBPAGE_MAX);
+        webpage_write(&page, &html);
+        send_html(b, &html);
+    }
     free(path);
-    send_html(b, &page);
 }
 
 /* Relative, because a proxy may have put a prefix before the token. */
@@ -688,13 +758,11 @@ static void send_folder(struct webbody *b, const struct webpath *p)
     if (r->wants_zip) {
         send_zip(b, p, title);
     } else if (p == NULL) {
-        send_page(b, title, r->entries, r->entry_count);
+        b->entry_count = r->entry_count;
+        send_page(b, title, r->entries);
     } else {
-        size_t count;
-        struct webpage_entry *entries = webpath_list(m, p, &count);
-
-        send_page(b, title, entries, count);
-        webpath_free_list(entries, count);
+        b->entries = webpath_list(m, p, &b->entry_count);
+        send_page(b, title, b->entries);
     }
     free(title);
 }

@@ -15,6 +15,10 @@ struct webbodies;
 struct webroute;
 struct websources;
 
+enum {
+    WEBBODY_LISTED_MAX = 1000000 /* entries of lists that are being sent */
+};
+
 struct webbodies_setup {
     struct loop *loop;
     struct websources *sources;

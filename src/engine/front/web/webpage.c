@@ -11,6 +11,7 @@
 #include <time.h>
 
 #include "util/buf.h"
+#include "util/mem.h"
 #include "util/text.h"
 #include "wire/httpfield.h"
 
@@ -18,6 +19,7 @@
 enum {
     GALLERY_PHOTOS = 12,
     THUMBNAILS_MAX = 6 * 1000 * 1000, /* bytes of all photos in a list */
+    STREAM_ROWS = 64,                 /* of one part */
 };
 
 static const char style[] =
@@ -324,6 +326,11 @@ struct view {
     uint64_t files, size; /* of all below the folder */
 };
 
+bool webpage_is_chosen(const char *query)
+{
+    return strncmp(query, "page=", 5) == 0 || strncmp(query, "photos=", 7) == 0;
+}
+
 static struct view view_of(const struct webpage *p)
 {
     const char *query = p->query != NULL ? p->query : "";
@@ -412,18 +419,27 @@ static void put_header(const struct html *w, const struct webpage *p,
     put(w, "</nav></header>\n");
 }
 
+static bool affords_thumbnails(const struct webpage_entry *entries,
+                               size_t count)
+{
+    uint64_t bytes = 0;
+
+    for (size_t i = 0; i < count; i++) {
+        bytes += is_photo(&entries[i]) ? entries[i].size : 0;
+    }
+    return bytes <= THUMBNAILS_MAX;
+}
+
 static void put_list(const struct html *w, const struct webpage *p, size_t page)
 {
     size_t first = (page - 1) * WEBPAGE_ROWS, end = first + WEBPAGE_ROWS;
-    uint64_t photo_bytes = 0;
+    bool has_thumbnails;
 
     end = end < p->count ? end : p->count;
-    for (size_t i = first; i < end; i++) {
-        photo_bytes += is_photo(&p->entries[i]) ? p->entries[i].size : 0;
-    }
+    has_thumbnails = affords_thumbnails(p->entries + first, end - first);
     put(w, "<ul>\n");
     for (size_t i = first; i < end; i++) {
-        put_row(w, &p->entries[i], photo_bytes <= THUMBNAILS_MAX);
+        put_row(w, &p->entries[i], has_thumbnails);
     }
     put(w, "</ul>");
 }
@@ -487,6 +503,74 @@ void webpage_write(const struct webpage *page, struct buf *out)
         put_pages(&w, &v);
     }
     put_footer(&w, page->until);
+}
+
+struct webpage_stream {
+    const struct webpage_words *words;
+    const struct webpage_entry *entries;
+    size_t count, next;
+    int64_t until;
+    bool has_thumbnails;
+    struct buf header;
+};
+
+struct webpage_stream *webpage_stream_new(const struct webpage *page)
+{
+    struct webpage_stream *s = mem_alloc(sizeof *s);
+    const struct html w = {&s->header, webpage_words_of(page->language)};
+    const struct view v = view_of(page);
+
+    *s = (struct webpage_stream){
+        .words = w.words,
+        .entries = page->entries,
+        .count = page->count,
+        .until = page->until,
+        .has_thumbnails = affords_thumbnails(page->entries, page->count)};
+    qsort(page->entries, page->count, sizeof *page->entries, compare_entries);
+    buf_init(&s->header, WEBPAGE_MAX);
+    put_header(&w, page, &v);
+    put(&w, "<main><ul>\n");
+    return s;
+}
+
+void webpage_stream_free(struct webpage_stream *s)
+{
+    if (s != NULL) {
+        buf_close(&s->header);
+        free(s);
+    }
+}
+
+bool webpage_stream_next(struct webpage_stream *s, struct buf *out)
+{
+    const struct html w = {out, s->words};
+
+    if (s->next == 0) {
+        buf_append(out, buf_head(&s->header), buf_length(&s->header));
+    }
+    for (size_t i = 0; i < STREAM_ROWS && s->next < s->count; i++) {
+        put_row(&w, &s->entries[s->next++], s->has_thumbnails);
+    }
+    if (s->next == s->count) {
+        put(&w, "</ul>");
+        put_footer(&w, s->until);
+    }
+    return s->next < s->count;
+}
+
+uint64_t webpage_stream_size(const struct webpage_stream *s)
+{
+    struct webpage_stream trial = *s;
+    struct buf part;
+    uint64_t size = 0;
+
+    buf_init(&part, WEBPAGE_MAX);
+    for (bool has_more = true; has_more; buf_clear(&part)) {
+        has_more = webpage_stream_next(&trial, &part);
+        size += buf_length(&part);
+    }
+    buf_close(&part);
+    return size;
 }
 
 bool webpage_can_play(const char *type)

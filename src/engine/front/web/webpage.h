@@ -55,6 +55,21 @@ struct webpage {
 
 void webpage_write(const struct webpage *page, struct buf *out);
 
+/* Does the query choose one page of the list or of the photos? */
+bool webpage_is_chosen(const char *query);
+
+/* The whole list on one page, in parts of at most WEBPAGE_MAX bytes. */
+struct webpage_stream;
+
+/* Borrows the entries until webpage_stream_free(), and the rest for the call.
+ */
+struct webpage_stream *webpage_stream_new(const struct webpage *page);
+void webpage_stream_free(struct webpage_stream *s); /* NULL is allowed. */
+
+/* Of all parts; it takes as long as writing them. Before the first one. */
+uint64_t webpage_stream_size(const struct webpage_stream *s);
+bool webpage_stream_next(struct webpage_stream *s, struct buf *out); /* more? */
+
 /* Is it the media type of a film or recording? NULL is not. */
 bool webpage_can_play(const char *type);
 

@@ -486,7 +486,8 @@ void webroutes_check(struct webroutes *all)
          r = TAILQ_NEXT(r, link)) {
         if (r->is_waiting && atomic_load(&r->is_cut)) {
             answer(r, WEBROUTE_UNAVAILABLE);
-        } else if (r->is_answered && r->item_count > 0 && !is_allowed(r)) {
+        } else if (r->is_answered && r->item_count + r->entry_count > 0 &&
+                   !is_allowed(r)) {
             atomic_store(&r->is_cut, true);
         }
     }
