@@ -43,6 +43,7 @@ class Browser:
                                   **target)["sessionId"]
         for domain in "Page", "Network", "Log":
             self.call(domain + ".enable")
+        self.call("Page.setLifecycleEventsEnabled", enabled=True)
 
     def _start(self, directory: str) -> None:
         commands, self._to = os.pipe()
@@ -133,9 +134,10 @@ class Browser:
         return answer["result"].get("value")
 
     def open(self, url: str) -> None:
+        """Waits for this very load: that of the first, empty page may come late."""
         since = len(self.events)
-        self.call("Page.navigate", url=url)
-        self.wait("Page.loadEventFired", since)
+        loader = self.call("Page.navigate", url=url)["loaderId"]
+        self.wait("Page.lifecycleEvent", since, name="load", loaderId=loader)
 
     def _tap(self, selector: str, text: str) -> int:
         """In one step, because a photo that arrives moves what is below it."""

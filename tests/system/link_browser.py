@@ -132,6 +132,12 @@ def open_others(b: Browser, folder: str) -> None:
           'a film that does not play can be downloaded')
 
 
+def is_warned(b: Browser, url: str) -> bool:
+    b.open(url)
+    print('the browser says', [e['errorText'] for e in b.seen('Network.loadingFailed')])
+    return bool(b.value('document.getElementById("details-button") !== null'))
+
+
 def main() -> None:
     if browserlib.find() is None:
         netlab.skip('chromium is not installed')
@@ -142,9 +148,12 @@ def main() -> None:
             make_folder(lab.path('Concert'))
             maria.do('upload_file %s choir' % lab.path('Concert'))
             url = maria.do('link choir')['url']
+            # Chromium drops its requests when an address appears.
+            wait_for(lambda: not friend.run('ip', '-6', 'addr', 'show', 'tentative').strip(),
+                     'the network to settle')
             friend.enter()
             with Browser(lab.path('browser')) as b:
-                b.open(url)
+                wait_for(lambda: is_warned(b, url), 'the warning')
                 b.value('document.getElementById("details-button").click()')
                 b.follow('#proceed-link')
                 check(b.value('document.title') == 'choir', 'the warning can be clicked through')
