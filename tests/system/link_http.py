@@ -157,12 +157,13 @@ def spoiled(lab: Lab, alice: Client) -> None:
     check(reason.startswith(('old: ', 'A.txt: ')), 'links names one that is left out')
 
 
-def share_folder(lab: Lab, alice: Client, name: str, files: dict[str, bytes]) -> str:
+def share_folder(lab: Lab, alice: Client, name: str, files: dict[str, bytes],
+                 group: str = 'names') -> str:
     for path, body in files.items():
         Path(lab.path(name, path)).parent.mkdir(parents=True, exist_ok=True)
         Path(lab.path(name, path)).write_bytes(body)
-    alice.do('upload_file %s names' % lab.path(name))
-    return str(alice.do('link names ' + name)['url'])
+    alice.do('upload_file %s %s' % (lab.path(name), group))
+    return str(alice.do('link %s %s' % (group, name))['url'])
 
 
 def windows(lab: Lab, alice: Client) -> None:
@@ -202,6 +203,32 @@ def long_list(lab: Lab, alice: Client) -> None:
     check(get(url, method='HEAD') == whole._replace(body=b''), 'HEAD knows its length')
     check(rows(get(url, BROWSER).body) == names[:500], 'a browser gets a page of it')
     check(rows(get(url + '?page=2').body) == names[500:1000], 'as does whoever asks for one')
+
+
+def versions(lab: Lab, alice: Client, film: bytes) -> None:
+    """The guests read nothing meanwhile, and the film is more than sockets hold."""
+    files = {'film.mp4': film, 'z.txt': b'last'}
+    alice.do('create_group trips')
+    url = share_folder(lab, alice, 'trip', files, 'trips')
+
+    def publish(name: str, body: bytes) -> None:
+        Path(lab.path('trip', name)).write_bytes(body)
+        alice.do('upload_file %s trips' % lab.path('trip'))
+        wait_for(lambda: get(url + name).body == body, 'the version with ' + name)
+
+    playing = begin(url + 'film.mp4', {'Range': 'bytes=5-'})
+    zips = [begin(one + '?zip') for one in (url, alice.do('link trips')['url'])]
+    publish('a.jpg', b'new')
+    publish('b.jpg', b'newer')
+    check(rest_of(playing) == film[5:], 'new versions cut no unchanged file')
+    for one in zips:
+        with zipfile.ZipFile(io.BytesIO(rest_of(one))) as z:
+            check({name[5:]: z.read(name) for name in z.namelist()} == files, 'nor a ZIP of such')
+    playing, packed = begin(url + 'film.mp4'), begin(url + '?zip')
+    publish('z.txt', b'LAST')
+    check(rest_of(playing) == film, "a neighbour's edit does not cut a file")
+    check(len(rest_of(packed)) < int(packed.headers['Content-Length']),
+          'but a ZIP that has yet to send it')
 
 
 def limited(alice: Client, film: bytes) -> None:
@@ -297,6 +324,7 @@ def main() -> None:
         windows(lab, alice)
         charsets(lab, alice)
         long_list(lab, alice)
+        versions(lab, alice, film)
         limited(alice, film)
         crowded(lab, alice, bob, film)
         endings(lab, alice, bob, film)

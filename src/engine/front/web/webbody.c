@@ -8,6 +8,7 @@
 
 #include "engine/front/web/webpage.h"
 #include "engine/front/web/webpath.h"
+#include "engine/front/web/webrenewal.h"
 #include "engine/front/web/webroute.h"
 #include "engine/front/web/websource.h"
 #include "engine/peers/policy/valve.h"
@@ -86,9 +87,20 @@ struct webbody {
     uint64_t length;
     struct buf fields;
 
-    const struct webroute_item *item; /* that is being read */
+    /* What is being read, in terms of `route`: of file number `file` in item
+     * number `span`, the `left` bytes before `end`. */
+    size_t span, file;
+    uint64_t left, end;
+    struct webpath scope; /* all that it may cause to be downloaded */
+    bool needs_seek;
+
+    /* Where that comes from, after a new version. */
+    struct webrenewal *renewal; /* nothing is sent meanwhile */
+    struct webroute *renewed;
+    struct webroute_item **renewed_items; /* for those of `route` */
+
+    const struct webroute_item *item; /* of the source */
     struct websource *source;
-    uint64_t left; /* bytes of its file */
     struct guest_valve *share;
     TAILQ_ENTRY(webbody) turn;
     bool is_queued;
@@ -107,6 +119,7 @@ struct webbody {
 
 struct webbodies {
     struct webbodies_setup setup;
+    struct webrenewal_host renewals;
     LIST_HEAD(, webbody) bodies;
     struct budget *budget;
     struct map *shares; /* by item */
@@ -219,9 +232,19 @@ static void close_item(struct webbody *b)
     b->source = NULL;
 }
 
+static void end_renewed(struct webbody *b)
+{
+    if (b->renewed != NULL) {
+        b->all->setup.send(b->all->setup.arg, b->renewed);
+    }
+    free(b->renewed_items);
+}
+
 static void free_body(struct webbody *b)
 {
     close_item(b);
+    webrenewal_cancel(b->renewal);
+    end_renewed(b);
     for (size_t i = 0; b->spans != NULL && i < b->route->item_count; i++) {
         free(b->spans[i].folders);
     }
@@ -303,11 +326,17 @@ static bool send_head(struct webbody *b)
                        (const char *)buf_head(&b->fields));
 }
 
-/* `p` is all that this response may cause to be downloaded. */
-static void open_item(struct webbody *b, const struct webroute_item *item,
-                      const struct webpath *p)
+static const struct webroute_item *item_now(const struct webbody *b,
+                                            size_t span)
 {
-    const struct manifest *m = item->manifest;
+    return b->renewed != NULL ? b->renewed_items[span] : b->route->items[span];
+}
+
+/* `p` is all that this response may cause to be downloaded. */
+static void open_item(struct webbody *b, size_t span, const struct webpath *p)
+{
+    const struct webroute_item *item = item_now(b, span);
+    const struct manifest *m = b->route->items[span]->manifest;
 
     if (item != b->item) {
         char *path = m->is_directory && p->length > 0
@@ -322,13 +351,71 @@ static void open_item(struct webbody *b, const struct webroute_item *item,
             &(struct websource_setup){.group = b->route->group,
                                       .listing = &item->listing,
                                       .publisher = item->publisher,
-                                      .manifest = m,
+                                      .manifest = item->manifest,
                                       .path = path,
                                       .is_patient = b->status == 0,
                                       .on_ready = pump,
                                       .arg = b});
         free(path);
     }
+}
+
+static void aim(struct webbody *b, size_t span, const struct webpath *scope,
+                size_t file, uint64_t offset)
+{
+    b->span = span;
+    b->scope = *scope;
+    b->file = file;
+    b->end = offset + b->left;
+    b->needs_seek = true;
+}
+
+/* False: the version that is read now does not have the same file. */
+static bool seek(struct webbody *b)
+{
+    const struct manifest *m = item_now(b, b->span)->manifest;
+    const struct manifest_file *f =
+        &b->route->items[b->span]->manifest->files[b->file];
+    size_t file = b->file;
+
+    if (b->renewed != NULL && !webpath_find_same(m, f, &file)) {
+        return false;
+    }
+    open_item(b, b->span, &b->scope);
+    websource_seek(b->source, file, b->end - b->left, b->left);
+    b->needs_seek = false;
+    return true;
+}
+
+static void on_renewed(void *arg, struct webroute *r,
+                       struct webroute_item **items)
+{
+    struct webbody *b = arg;
+
+    b->renewal = NULL;
+    if (r == NULL) {
+        finish(b);
+        return;
+    }
+    end_renewed(b);
+    b->renewed = r;
+    b->renewed_items = items;
+    b->needs_seek = true;
+    pump(b);
+}
+
+/* After a read that failed with `code`, or with 0 for a stale route. */
+static void renew(struct webbody *b, int code)
+{
+    b->renewal = webrenewal_start(&(struct webrenewal_setup){
+        .web = &b->all->renewals,
+        .first = b->route,
+        .from = b->span,
+        .failed = code != 0 ? b->item : NULL,
+        .has_grace = code == 0 || code == P2P_ECANCELED || code == P2P_EBUSY,
+        .on_done = on_renewed,
+        .arg = b});
+    close_item(b);
 }
 
 /* As websource_read(). */
@@ -476,8 +563,7 @@ static bool send_records(struct webbody *b)
         size_t i = span_of(b, &entry), file = b->spans[i].files.first + entry;
 
         b->left = b->route->items[i]->manifest->files[file].size;
-        open_item(b, b->route->items[i], &b->spans[i].files);
-        websource_seek(b->source, file, 0, b->left);
+        aim(b, i, &b->spans[i].files, file, 0);
     }
     return step != ZIP_END;
 }
@@ -490,7 +576,7 @@ static bool begin_zip(struct webbody *b)
             loop_now_ms(b->all->setup.loop) < b->look_until_ms)) {
         int rv;
 
-        open_item(b, b->route->items[b->looked], &b->spans[b->looked].files);
+        open_item(b, b->looked, &b->spans[b->looked].files);
         rv = websource_look(b->source);
         if (rv < 0) {
             if (rv != P2P_EAGAIN) {
@@ -538,10 +624,17 @@ static void pump(void *arg)
     if (b->zip != NULL && b->status != 0 && !begin_zip(b)) {
         return;
     }
-    while (b->is_answered && !b->is_queued && httpd_has_room(b->x)) {
-        int got = b->left > 0 ? send_piece(b) : 1;
+    while (b->is_answered && b->renewal == NULL && !b->is_queued &&
+           httpd_has_room(b->x)) {
+        int got = b->left == 0                ? 1
+                  : b->needs_seek && !seek(b) ? 0
+                                              : send_piece(b);
 
         if (got == P2P_EAGAIN) {
+            return;
+        }
+        if (got < 0 && b->status == 0) {
+            renew(b, got);
             return;
         }
         if (got <= 0) {
@@ -661,8 +754,7 @@ static void send_file(struct webbody *b, const struct webpath *p)
         (void)send_head(b);
         finish(b);
     } else {
-        open_item(b, item, p);
-        websource_seek(b->source, p->first, range.first, b->left);
+        aim(b, 0, p, p->first, range.first);
         pump(b);
     }
 }
@@ -767,11 +859,15 @@ static void send_folder(struct webbody *b, const struct webpath *p)
     free(title);
 }
 
-void webbody_answer(struct webroute *r)
+void webbody_answer(struct webbodies *all, struct webroute *r)
 {
     struct webbody *b = r->response;
     struct webpath p;
 
+    if (r->is_renewal) {
+        webrenewal_answer(&all->renewals, r);
+        return;
+    }
     b->is_answered = true;
     b->is_near = r->item_count > 0 && is_near(b->all, r->address);
     if (b->x == NULL) {
@@ -820,6 +916,19 @@ void webbody_request(void *arg, struct httpd_exchange *x, struct httpreq *r)
     all->setup.send(all->setup.arg, route);
 }
 
+static void check_body(struct webbody *b)
+{
+    const struct webroute *r = b->renewed != NULL ? b->renewed : b->route;
+    bool is_withheld = atomic_load(&r->is_withheld);
+
+    if (atomic_load(&r->is_cut) || (is_withheld && b->status != 0)) {
+        fail(b, WEBPAGE_NO_LINK);
+    } else if ((is_withheld || atomic_load(&r->is_outdated)) &&
+               b->status == 0 && b->renewal == NULL) {
+        renew(b, 0);
+    }
+}
+
 void webbodies_check(struct webbodies *all, struct budget *budget)
 {
     struct budget *before = all->budget;
@@ -829,8 +938,8 @@ void webbodies_check(struct webbodies *all, struct budget *budget)
     for (struct webbody *b = LIST_FIRST(&all->bodies), *next; b != NULL;
          b = next) {
         next = LIST_NEXT(b, link);
-        if (b->is_answered && atomic_load(&b->route->is_cut)) {
-            fail(b, WEBPAGE_NO_LINK);
+        if (b->is_answered) {
+            check_body(b);
         }
     }
     all->budget = budget;
@@ -847,7 +956,10 @@ struct webbodies *webbodies_new(const struct webbodies_setup *setup)
 {
     struct webbodies *all = mem_alloc(sizeof *all);
 
-    *all = (struct webbodies){.setup = *setup, .shares = map_new()};
+    *all =
+        (struct webbodies){.setup = *setup,
+                           .renewals = {setup->loop, setup->send, setup->arg},
+                           .shares = map_new()};
     return all;
 }
 

@@ -31,11 +31,12 @@ struct webbodies_setup {
 struct webbodies *webbodies_new(const struct webbodies_setup *setup);
 void webbodies_free(struct webbodies *all); /* after the httpd */
 
-/* End the responses that are cut. Takes `b`; NULL: no limits. */
+/* End the responses that are cut, renew the stale. Takes `b`; NULL: no limits.
+ */
 void webbodies_check(struct webbodies *all, struct budget *b);
 
 /* on_request of struct httpd_setup, with the bodies as `arg`. */
 void webbody_request(void *arg, struct httpd_exchange *x, struct httpreq *r);
-void webbody_answer(struct webroute *r);
+void webbody_answer(struct webbodies *all, struct webroute *r);
 
 #endif /* P2P_ENGINE_WEBBODY_H */

@@ -230,6 +230,15 @@ bool webpath_find(const struct manifest *m, const char *top, const char *rest,
     return true;
 }
 
+bool webpath_find_same(const struct manifest *m, const struct manifest_file *f,
+                       size_t *out)
+{
+    return choice_find(m, f->path, strlen(f->path), out) == 1 &&
+           strcmp(m->files[*out].path, f->path) == 0 &&
+           m->files[*out].size == f->size &&
+           memcmp(m->files[*out].root, f->root, sizeof f->root) == 0;
+}
+
 struct webpage_entry *webpath_list(const struct manifest *m,
                                    const struct webpath *folder, size_t *count)
 {

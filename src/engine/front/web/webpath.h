@@ -11,6 +11,7 @@
 #include "engine/front/web/webscope.h"
 
 struct manifest;
+struct manifest_file;
 struct webpage_entry;
 
 /* A file or folder of a manifest. */
@@ -29,6 +30,10 @@ const char *webpath_split(const char *path,
  * spells it, or "". If `top` is a file, `rest` may be its name. */
 bool webpath_find(const struct manifest *m, const char *top, const char *rest,
                   struct webpath *out);
+
+/* Has `m` a file with the path and content of `f`? Its number goes to `out`. */
+bool webpath_find_same(const struct manifest *m, const struct manifest_file *f,
+                       size_t *out);
 
 /* The names in [from, to) of a path, those in Latin-1 as the screen shows them,
  * unless a neighbour in `m` (or NULL) is called so; free(). */

@@ -179,24 +179,33 @@ static const struct catalog_file *find_named(const struct webroute *r,
     return f;
 }
 
-/* A response may end with the version that it began with. */
-static bool is_allowed(const struct webroute *r)
+/* Set the route's flags; false if nothing may leave by it. */
+static bool judge(struct webroute *r)
 {
     struct webserver_scope scope;
-    const struct catalog *k;
+    const struct catalog *k =
+        resolve(r, &scope) && scope.id == r->id
+            ? filelist_loaded(r->all->core->files, r->group)
+            : NULL;
 
-    if (!resolve(r, &scope) || scope.id != r->id) {
+    if (k == NULL) {
+        atomic_store(&r->is_cut, true);
         return false;
     }
-    k = filelist_loaded(r->all->core->files, r->group);
-    for (size_t i = 0; k != NULL && i < r->item_count; i++) {
+    for (size_t i = 0; i < r->item_count; i++) {
         const struct listing *l = &r->items[i]->listing;
+        const struct catalog_file *f = catalog_get(k, l->hash);
 
+        if (f != NULL && is_covered(r, f)) {
+            continue;
+        }
         if (find_named(r, k, l->name, l->by) == NULL) {
+            atomic_store(&r->is_withheld, true);
             return false;
         }
+        atomic_store(&r->is_outdated, true);
     }
-    return k != NULL;
+    return true;
 }
 
 static void advance(struct webroute *r)
@@ -212,7 +221,7 @@ static void advance(struct webroute *r)
         }
     }
     if (missing == 0) {
-        answer(r, is_allowed(r) ? r->outcome : WEBROUTE_NO_LINK);
+        answer(r, judge(r) ? r->outcome : WEBROUTE_NO_LINK);
     }
 }
 
@@ -470,7 +479,7 @@ static void count(struct webroute *r)
     if (bytes > 0) {
         s->ops->on_sent(s->arg, r->id, r->address, bytes);
     }
-    if (!s->is_local) {
+    if (!s->is_local && !r->is_renewal) {
         diary_count(s->core->diary,
                     &(struct swarm_tally){.user = "(links)",
                                           .up = bytes,
@@ -486,9 +495,8 @@ void webroutes_check(struct webroutes *all)
          r = TAILQ_NEXT(r, link)) {
         if (r->is_waiting && atomic_load(&r->is_cut)) {
             answer(r, WEBROUTE_UNAVAILABLE);
-        } else if (r->is_answered && r->item_count + r->entry_count > 0 &&
-                   !is_allowed(r)) {
-            atomic_store(&r->is_cut, true);
+        } else if (r->is_answered && r->item_count + r->entry_count > 0) {
+            (void)judge(r);
         }
     }
     all->ops->on_checked(all->arg);

@@ -46,7 +46,8 @@ struct webroute {
     char *path; /* of the URL, after the token */
     char *address;
     bool wants_zip;
-    void *response; /* p2p-web's own */
+    bool is_renewal; /* see webrenewal.h; the first route does the counting */
+    void *response;  /* p2p-web's own */
 
     enum webroute_outcome outcome;
     char *group, *top;
@@ -58,8 +59,10 @@ struct webroute {
     size_t entry_count, item_count;
     size_t left_out; /* of `entries`: spoiled items */
 
-    _Atomic uint64_t sent; /* bytes that p2p-dl has not counted yet */
-    atomic_bool is_cut;    /* it may not go on, or the guest has gone */
+    _Atomic uint64_t sent;   /* bytes that p2p-dl has not counted yet */
+    atomic_bool is_cut;      /* it may not go on, or the guest has gone */
+    atomic_bool is_withheld; /* an item may not leave, in any listed version */
+    atomic_bool is_outdated; /* an item is listed in another version */
 
     /* p2p-dl's own. */
     struct webroutes *all; /* NULL before webroute_start() */
@@ -73,7 +76,7 @@ struct webroute {
 
 struct webroute_ops {
     void (*on_answer)(void *arg, struct webroute *r);
-    void (*on_checked)(void *arg); /* is_cut may have been set */
+    void (*on_checked)(void *arg); /* the flags of routes may have been set */
 };
 
 struct webroutes *webroutes_new(const struct webserver_setup *setup,

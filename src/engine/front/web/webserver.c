@@ -69,7 +69,7 @@ static void on_note(void *arg, void *message)
     if (s->bodies == NULL) {
         /* The last note has overtaken it. */
     } else if (n->kind == NOTE_ANSWER) {
-        webbody_answer(n->route);
+        webbody_answer(s->bodies, n->route);
     } else if (n->kind == NOTE_CHECK) {
         webbodies_check(s->bodies, n->budget);
         n->budget = NULL;
