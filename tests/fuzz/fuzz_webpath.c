@@ -103,7 +103,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         rest = webpath_split(r.path, token);
     }
     for (size_t i = 0; rest != NULL && i < sizeof tops / sizeof *tops; i++) {
-        REQUIRE(rest == r.path + 1 + strlen(token));
+        const char *after = r.path + 1 + strlen(token);
+
+        REQUIRE(rest == after + (strncmp(after, "/./", 3) == 0 ? 2 : 0));
         check(m, tops[i], rest);
     }
     free(head);

@@ -85,6 +85,7 @@ def folders(alice: Client) -> None:
                   and 'allow-scripts' not in got.fields['content-security-policy']
                   and got.fields['content-disposition'].startswith('attachment')
                   == ('deep' in path), path)
+    check(get(url + './a.jpg').body == TREE['in/a.jpg'], 'a path may begin with ./')
     check(get(url + 'deep').fields['location'] == './deep/', 'a folder gets its slash')
     for path in ('../top.txt', '%2e%2e/inner/secret', '..%2Finner/secret', '/top.txt',
                  'top.txt', 'a.jpg/', 'out', 'out/secret', '../?zip'):

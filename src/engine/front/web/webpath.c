@@ -30,7 +30,9 @@ const char *webpath_split(const char *path, char token[WEBSERVER_TOKEN_MAX + 1])
     }
     memcpy(token, path + 1, length);
     token[length] = '\0';
-    return path + 1 + length;
+    path += 1 + length;
+    /* rclone puts "./" before a name with a colon. */
+    return strncmp(path, "/./", 3) == 0 ? path + 2 : path;
 }
 
 static bool locate(const struct manifest *m, const char *path, size_t length,
