@@ -69,9 +69,11 @@ def replaced(lab: Lab, anna: Client, bob: Client) -> None:
 
 def removed(lab: Lab, anna: Client, bob: Client) -> None:
     f = Folder(lab, anna, bob, 'removed')
-    mine = begin(f, 'a')
+    names = [name for name in tree(f.copy) if '/' not in name]
+    mine = begin(f, 'stranger', *names)
     bob.do('remove club removed')
-    check(trashed(bob, f).items() >= mine.items(), 'remove puts an own file into the trash')
+    check(len(names) > 1 and trashed(bob, f).items() >= mine.items(),
+          'remove puts own files into the trash, whether or not the update needs their names')
 
 
 def second_profile(lab: Lab, anna: Client, bob: Client) -> None:

@@ -43,6 +43,9 @@ enum { STORAGE_SYNC_FEW = 64 }; /* files: they are always synced one by one */
 struct storage_ops {
     int (*stage)(struct storage *s, int dir,
                  const struct item_record *overtaken, struct err *e);
+    /* Leave only the needed files in the staging; false when there are none. */
+    bool (*clear)(struct storage *s, int dir,
+                  const struct item_record *overtaken);
     /* Give the chosen files their names. 1 when one rename does that. */
     int (*apply)(struct storage *s, struct err *e);
     /* A staged file of this size lacks our sign: copy it to the trash if

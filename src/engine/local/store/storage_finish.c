@@ -165,6 +165,9 @@ int storage_rescue_all(struct storage *s, struct err *e)
     int dir = storage_open_directory(s, NULL);
     int rv = 0;
 
+    if (dir >= 0 && s->ops != NULL && !storage_is_complete(s)) {
+        (void)s->ops->clear(s, dir, NULL);
+    }
     for (size_t i = 0; dir >= 0 && rv == 0 && i < s->m->file_count; i++) {
         char *path = storage_relative_path(s, i);
         struct stat status;

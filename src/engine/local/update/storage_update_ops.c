@@ -56,23 +56,31 @@ void storage_update_take(struct storage *s, const struct apply_result *result)
     pthread_mutex_unlock(&s->lock);
 }
 
-static int stage(struct storage *s, int dir,
-                 const struct item_record *overtaken, struct err *e)
+static bool clear(struct storage *s, int dir,
+                  const struct item_record *overtaken)
 {
     struct storage_update *u = s->update;
     struct bitfield *needed = choice_copy(s->chosen);
     bool is_needed;
-    int rv;
 
-    if (u->changes == 0) {
-        u->changes = profiledb_changes(u->db);
-    }
     bitfield_subtract(needed, s->placed);
     is_needed = bitfield_count(needed) > 0 || !s->has_base;
     u->trashed += leftovers_clear(u->db, u->wanted, dir, overtaken,
                                   is_needed ? needed : NULL);
     bitfield_free(needed);
-    if (!is_needed) {
+    return is_needed;
+}
+
+static int stage(struct storage *s, int dir,
+                 const struct item_record *overtaken, struct err *e)
+{
+    struct storage_update *u = s->update;
+    int rv;
+
+    if (u->changes == 0) {
+        u->changes = profiledb_changes(u->db);
+    }
+    if (!clear(s, dir, overtaken)) {
         return 0;
     }
     rv = storage_stage(s, dir, e);
@@ -204,8 +212,11 @@ static void free_update(struct storage *s)
     free(s->update);
 }
 
-const struct storage_ops storage_update_ops = {stage, apply, rescue,
-                                               free_update};
+const struct storage_ops storage_update_ops = {.stage = stage,
+                                               .clear = clear,
+                                               .apply = apply,
+                                               .rescue = rescue,
+                                               .free = free_update};
 
 bool storage_update_is_done(const struct storage *s)
 {

@@ -175,11 +175,12 @@ static void on_empty(void *arg)
     core_stir(t->core);
 }
 
-/* Only an opening finds out which files have left the staging. */
+/* Only an opening finds out which files have left the staging, and clears it of
+ * a directory that has the name of one. */
 static bool close_if_files_gone(struct transfer *t)
 {
-    if (t->failure == P2P_ENOENT && !t->record->complete &&
-        ++t->renewals % RENEWALS_MAX != 0) {
+    if ((t->failure == P2P_ENOENT || t->failure == P2P_EINVAL) &&
+        !t->record->complete && ++t->renewals % RENEWALS_MAX != 0) {
         (void)transfer_close(t);
     }
     return transfer_is_lost(t);
