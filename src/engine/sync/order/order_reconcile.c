@@ -393,7 +393,9 @@ static void decide(struct order *o, struct index_row *row,
         wait_for(o, t, NULL);
         break;
     case ORDER_COPY:
-        if (transfer_state(t) != TRANSFER_CHECKING) {
+        /* An older row at the place is updated once this one is complete. */
+        if (transfer_state(t) != TRANSFER_CHECKING &&
+            (row->state != INDEX_INCOMPLETE || order_older(o) == NULL)) {
             wait_for(o, t, facts.file_name);
         }
         break;
