@@ -2,6 +2,7 @@
 /* places: what the user does to her copies, and what must be true of them. */
 #include "config.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <ftw.h>
 #include <glob.h>
@@ -255,6 +256,16 @@ static bool is_published(int content)
     return false;
 }
 
+/* A directory in the place of a file is an edit too, and so is the reverse. */
+static bool is_replaced(const char *top, unsigned path)
+{
+    char *full = path_in(top, path);
+    const bool is = access(full, F_OK) == 0 || errno == ENOTDIR;
+
+    free(full);
+    return is && world->has_edited;
+}
+
 bool place_has(const char *top, unsigned version, bool may_lack)
 {
     for (unsigned i = 0; i < album_path_count(); i++) {
@@ -263,7 +274,8 @@ bool place_has(const char *top, unsigned version, bool may_lack)
             wanted != CONTENT_NONE ? place_content(top, i) : wanted;
 
         if (found != wanted &&
-            (found == CONTENT_NONE ? !may_lack : is_published(found))) {
+            (found == CONTENT_NONE ? !may_lack && !is_replaced(top, i)
+                                   : is_published(found))) {
             return false;
         }
     }
