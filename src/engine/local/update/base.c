@@ -247,7 +247,9 @@ int base_find(const struct base_search *s, struct item_record **out,
                (s->replaces_any && memcmp(mark.item, own.item, MARK_ITEM) == 0);
     buf_init(&found.steps, PACK_MAX);
     *out = NULL;
-    if (marked != NULL && r->entry == ITEM_ENTER_COPY) {
+    /* Files that are restored into a directory leave its newer mark. */
+    if (marked != NULL && r->entry == ITEM_ENTER_COPY &&
+        !(s->had_base && is_version(&mark, r))) {
         *out = move_to(marked, r);
         (*out)->is_adopted = true;
         choose_present(*out, s->dir);

@@ -20,6 +20,7 @@ struct base_search {
     struct item_record *const *known; /* versions that it may replace */
     size_t known_count;
     bool replaces_any; /* also one that is not known */
+    bool had_base;     /* the profile says that another version lies there */
 };
 
 /* Stores the base that it finds (store/item_base.h), or refuses with

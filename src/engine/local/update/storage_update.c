@@ -46,6 +46,7 @@ struct opener {
     bool has_main; /* one of them has a row, and is at its place */
     struct item_record *base;
     bool was_further; /* this one, when it was last complete */
+    bool had_base;    /* one that is passed over */
     bool knows_newer;
     bool is_found, is_sure; /* of the base */
     struct apply_result survey;
@@ -246,6 +247,7 @@ static int try_stored_base(struct opener *o, bool is_absent)
         }
         rv = 0;
     }
+    o->had_base = !item_is_one_version(o->base, o->r);
     add_known(o, o->base);
     o->base = NULL;
     if (previous != NULL) {
@@ -256,9 +258,14 @@ static int try_stored_base(struct opener *o, bool is_absent)
 
 static int search_base(struct opener *o)
 {
-    const struct base_search search = {
-        o->db,    o->r,           o->dir,
-        o->known, o->known_count, o->w->is_by_author && !o->knows_newer};
+    const struct base_search search = {.db = o->db,
+                                       .wanted = o->r,
+                                       .dir = o->dir,
+                                       .known = o->known,
+                                       .known_count = o->known_count,
+                                       .replaces_any = o->w->is_by_author &&
+                                                       !o->knows_newer,
+                                       .had_base = o->had_base};
     bool is_ours;
     int rv = base_find(&search, &o->base, &is_ours, o->e);
 
