@@ -112,7 +112,7 @@ def edit_stays_named(lab, alice, bob):
     is_named(bob, 'edited.jpg')
     bob.do('stop_share club album')
     check(bob.do('why club album')['cause'] == 'damaged', 'also when it is not shared')
-    bob.do('remove club album')
+    bob.do('remove club album --delete')  # its files were there before this download
     check(tree(here) == {'edited.jpg': own}, 'the edit is neither overwritten nor removed')
     bob.do('undo')
     bob.do('resume club album')
