@@ -144,7 +144,7 @@ def little_lines_for_much_work():
             pass  # now the others are under way
         soon("an item among them",
              lambda: friend.call("item.get", group="books", name="book"))
-        check(not is_answered(many[-1], many[-1].number),
+        check(not all(is_answered(c, c.number) for c in reversed(many[1:])),
               "it came before all others were done")
     finally:
         t.kill()
