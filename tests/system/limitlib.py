@@ -2,7 +2,7 @@
 """Downloads that run while a test goes on, and their rates."""
 import time
 
-from clientlib import make_file, wait_for
+from clientlib import wait_for
 from profilelib import stored_items
 
 K = 1024
@@ -10,7 +10,9 @@ M = 1024 * K
 
 
 def share(client, name, size, group='lab'):
-    path = make_file(client.lab.path(name), size, name)
+    path = client.lab.path(name)
+    with open(path, 'wb') as f:
+        f.truncate(size)
     client.do('share %s %s 64K' % (path, group))
 
 

@@ -102,8 +102,8 @@ def main():
     with Lab() as lab:
         alice = lab.member('alice', 'lab')
         bob = lab.member('bob', 'lab', alice)
-        for name in 'abc':
-            share(alice, name, 8 * M)
+        for more, name in enumerate('abc'):  # equal files would come from the disk
+            share(alice, name, 8 * M + more)
         share(alice, 'small', 1000)
         commands(bob)
         queue(alice, bob)
