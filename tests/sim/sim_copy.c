@@ -284,9 +284,7 @@ static void await_answers(void)
     }
     trace_rows();
     for (unsigned i = 1; i <= last_request; i++) {
-        /* A repair waits for its own version, which may have no holder. */
-        if (requests[i].code == NO_ANSWER &&
-            requests[i].kind != COMMAND_VERIFY) {
+        if (requests[i].code == NO_ANSWER) {
             sim_fail("command %u is never answered", i);
         }
     }

@@ -92,15 +92,20 @@ void transfer_pause(struct transfer *t, uint64_t request)
     transfer_reply_row(t, request);
 }
 
+void transfer_refuse_outdated(struct transfer *t, uint64_t request)
+{
+    core_reply(t->core, request, P2P_ENOENT,
+               _("this version is no longer shared; 'download_file' brings "
+                 "the newest"));
+}
+
 void transfer_resume(struct transfer *t, uint64_t request)
 {
     if (refuse_busy(t, request, transfer_resume)) {
         return;
     }
     if (t->row->wish != INDEX_THIS_VERSION && STAILQ_EMPTY(&t->waiters)) {
-        core_reply(t->core, request, P2P_ENOENT,
-                   _("this version is no longer shared; 'download_file' "
-                     "brings the newest"));
+        transfer_refuse_outdated(t, request);
         return;
     }
     t->record->wish = ITEM_RUN;

@@ -19,21 +19,28 @@
 #include "engine/sync/transfer/transfer_wait.h"
 #include "util/intl.h"
 
+/* Nobody gives another version, and its place may be an update's already. */
+static bool is_repairable(const struct transfer *t)
+{
+    return t->row->wish == INDEX_THIS_VERSION;
+}
+
 static void repair(struct transfer *t, uint64_t request)
 {
     if (transfer_is_opening(t)) {
         transfer_postpone(t, request, repair);
-    } else if (!t->record->complete &&
-               (t->is_update || t->record->mode != ITEM_FETCH) &&
-               !transfer_is_going(t)) {
+    } else if (t->record->complete || transfer_is_going(t) ||
+               (!t->is_update && t->record->mode == ITEM_FETCH)) {
+        t->repair_request = request;
+        transfer_verify(t, request);
+    } else if (!is_repairable(t)) {
+        transfer_refuse_outdated(t, request);
+    } else {
         /* That leaves changed files as they are. */
         transfer_when_complete(t, request, repair);
         if (t->record->wish != ITEM_RUN) {
             transfer_resume(t, 0);
         }
-    } else {
-        t->repair_request = request;
-        transfer_verify(t, request);
     }
 }
 
@@ -116,15 +123,15 @@ static void repair_decay(struct transfer *t)
 
 static void repair_download(struct transfer *t, uint64_t request)
 {
-    if (t->is_damaged && t->row->wish != INDEX_THIS_VERSION) {
-        core_reply(t->core, request, P2P_ENOENT,
-                   _("this version is no longer shared; 'download_file' "
-                     "brings the newest"));
-        return;
+    if (is_repairable(t)) {
+        transfer_remember(t);
+        transfer_when_complete(t, request, tell_result);
+        transfer_update_repair(t, ITEM_REPAIR);
+    } else if (t->is_damaged) {
+        transfer_refuse_outdated(t, request);
+    } else {
+        tell_result(t, request);
     }
-    transfer_remember(t);
-    transfer_when_complete(t, request, tell_result);
-    transfer_update_repair(t, ITEM_REPAIR);
 }
 
 /* After the check: for that request, or with 0 for the decay that it found. */

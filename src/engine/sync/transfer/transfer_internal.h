@@ -19,6 +19,9 @@ void transfer_announce(struct transfer *t, const char *event);
 /* The files of a complete item are no longer what was hashed. */
 void transfer_changed(struct transfer *t, const char *why);
 
+/* The answer to a request that needs a version which is shared no more. */
+void transfer_refuse_outdated(struct transfer *t, uint64_t request);
+
 /* The callbacks for transfer_check.h. */
 void transfer_on_checked(struct transfer *t);
 void transfer_on_looked(struct transfer *t, bool needs_check);
