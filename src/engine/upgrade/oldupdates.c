@@ -12,14 +12,28 @@
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/storage_stamp.h"
 #include "util/bitfield.h"
+#include "util/err.h"
 #include "wire/manifest.h"
 
 enum { KEY = ITEM_COPY_KEY + 1 };
 
 static const char done[] = "old updates converted"; /* in the table meta */
 
+/* Of all failures only P2P_EIO may pass: what is missing or damaged stays so.
+ */
+struct conversion {
+    struct profiledb *db;
+    bool has_read_error;
+};
+
+static bool was_read(struct conversion *c, int code)
+{
+    c->has_read_error |= code == P2P_EIO;
+    return code == 0;
+}
+
 /* They were kept under the hash of the base. */
-static void move_plan(struct profiledb *db, const uint8_t hash[INDEX_HASH],
+static void move_plan(struct conversion *c, const uint8_t hash[INDEX_HASH],
                       const struct item_record *r, uint8_t row)
 {
     uint8_t from[KEY], to[KEY], *value;
@@ -28,42 +42,48 @@ static void move_plan(struct profiledb *db, const uint8_t hash[INDEX_HASH],
     memcpy(from, hash, INDEX_HASH);
     item_copy_key(r, to);
     from[ITEM_COPY_KEY] = to[ITEM_COPY_KEY] = row;
-    if (profiledb_get(db, PROFILEDB_PLANS, from, KEY, &value, &size) == 0) {
-        profiledb_put(db, PROFILEDB_PLANS, to, KEY, value, size);
-        profiledb_delete(db, PROFILEDB_PLANS, from, KEY);
+    if (was_read(c, profiledb_get(c->db, PROFILEDB_PLANS, from, KEY, &value,
+                                  &size))) {
+        profiledb_put(c->db, PROFILEDB_PLANS, to, KEY, value, size);
+        profiledb_delete(c->db, PROFILEDB_PLANS, from, KEY);
         free(value);
     }
 }
 
 /* An update had the row of its base beside it, and a repair was its own base.
  */
-static void convert_update(struct profiledb *db, struct item_record *r,
+static void convert_update(struct conversion *c, struct item_record *r,
                            const uint8_t hash[INDEX_HASH])
 {
     struct item_record *base = NULL;
 
-    if (!r->complete && item_load(db, hash, &base, NULL) == 0) {
-        item_base_save(db, base);
-        move_plan(db, hash, base, ITEM_PLAN);
-        move_plan(db, hash, base, ITEM_PLAN_DONE);
+    if (!r->complete && was_read(c, item_load(c->db, hash, &base, NULL))) {
+        item_base_save(c->db, base);
+        move_plan(c, hash, base, ITEM_PLAN);
+        move_plan(c, hash, base, ITEM_PLAN_DONE);
         if (item_is_one_version(base, r)) {
             r->mode = r->mode == ITEM_FOLLOW ? ITEM_MEND : ITEM_REPAIR;
         }
+        item_record_free(base);
+    }
+    if (c->has_read_error) {
+        return;
     }
     if (memcmp(hash, r->manifest->hash, INDEX_HASH) != 0) {
-        item_forget(db, hash);
+        item_forget(c->db, hash);
     }
-    item_record_free(base);
+    item_update(c->db, r);
 }
 
 /* A choice gave its files their names one by one, and noted their stamps. */
-static void convert_choice(struct profiledb *db, const struct item_record *r)
+static void convert_choice(struct conversion *c, const struct item_record *r)
 {
     uint8_t key[ITEM_COPY_KEY];
     struct item_record *base;
 
     item_copy_key(r, key);
-    if (item_base_load(db, key, NULL) == 0) { /* by a run that was killed */
+    /* A run that was killed may have stored it. */
+    if (was_read(c, item_base_load(c->db, key, NULL)) || c->has_read_error) {
         return;
     }
     base = item_record_copy(r);
@@ -73,12 +93,13 @@ static void convert_choice(struct profiledb *db, const struct item_record *r)
             bitfield_clear(base->chosen, i);
         }
     }
-    item_base_save(db, base);
+    item_base_save(c->db, base);
     item_record_free(base);
 }
 
-static void convert(void *db, const struct profiledb_row *stored)
+static void convert(void *arg, const struct profiledb_row *stored)
 {
+    struct conversion *c = arg;
     uint8_t base[INDEX_HASH];
     struct item_record *r;
     struct index_row row;
@@ -89,25 +110,32 @@ static void convert(void *db, const struct profiledb_row *stored)
         (row.state != INDEX_INCOMPLETE && !row.needs_details)) {
         return;
     }
-    is_update = item_load_old_base(db, row.hash, base);
-    if ((!is_update && row.state != INDEX_INCOMPLETE) ||
-        item_load(db, row.hash, &r, NULL) < 0) {
+    is_update = was_read(c, item_load_old_base(c->db, row.hash, base));
+    if (c->has_read_error || (!is_update && row.state != INDEX_INCOMPLETE) ||
+        !was_read(c, item_load(c->db, row.hash, &r, NULL))) {
         return;
     }
     if (is_update) {
-        convert_update(db, r, base);
-        item_update(db, r);
+        convert_update(c, r, base);
     } else if (r->chosen != NULL) {
-        convert_choice(db, r);
+        convert_choice(c, r);
     }
     item_record_free(r);
 }
 
-void oldupdates_convert(struct profiledb *db)
+int oldupdates_convert(struct profiledb *db)
 {
-    if (profiledb_get(db, PROFILEDB_META, done, sizeof done - 1, NULL, NULL) <
-            0 &&
-        profiledb_each(db, PROFILEDB_ITEMS, NULL, 0, convert, db) == 0) {
-        profiledb_put(db, PROFILEDB_META, done, sizeof done - 1, "", 0);
+    struct conversion c = {.db = db};
+
+    if (was_read(&c, profiledb_get(db, PROFILEDB_META, done, sizeof done - 1,
+                                   NULL, NULL))) {
+        return 0;
     }
+    if (c.has_read_error ||
+        profiledb_each(db, PROFILEDB_ITEMS, NULL, 0, convert, &c) < 0 ||
+        c.has_read_error) {
+        return P2P_EIO;
+    }
+    profiledb_put(db, PROFILEDB_META, done, sizeof done - 1, "", 0);
+    return 0;
 }

@@ -7,7 +7,8 @@
 
 struct profiledb;
 
-/* Before the rows are loaded. It blocks, and may be repeated after a kill. */
-void oldupdates_convert(struct profiledb *db);
+/* Before the rows are loaded. It blocks, and may be repeated after a kill.
+ * After P2P_EIO it has to be: no row may be loaded before. */
+int oldupdates_convert(struct profiledb *db);
 
 #endif /* P2P_ENGINE_OLDUPDATES_H */

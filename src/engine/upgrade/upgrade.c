@@ -366,10 +366,12 @@ int upgrade_open_profile(const char *state_dir, struct profile **out,
     }
     free(begun);
     map_free(u.files, free);
+    if (u.err.code == 0 && oldupdates_convert(u.db) < 0) {
+        err_set(&u.err, P2P_EIO, "%s/profile.db: %s", state_dir, strerror(EIO));
+    }
     if (u.err.code < 0) {
         return give_up(&u, e);
     }
-    oldupdates_convert(u.db);
     *out = u.profile;
     return 0;
 }

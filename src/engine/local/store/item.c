@@ -886,16 +886,16 @@ int item_load_with(struct profiledb *db, const struct manifest *m,
     return item_get_all(reading(db, m->hash), m, out, e);
 }
 
-bool item_load_old_base(struct profiledb *db, const uint8_t hash[32],
-                        uint8_t base[32])
+int item_load_old_base(struct profiledb *db, const uint8_t hash[32],
+                       uint8_t base[32])
 {
     struct item_record *r = mem_calloc(1, sizeof *r);
     const struct stored s = reading(db, hash);
     unsigned flags = 0;
+    int rv = read_details(&s, r, &flags, base);
 
-    (void)read_details(&s, r, &flags, base);
     item_record_free(r);
-    return (flags & HAS_BASE) != 0;
+    return rv == 0 && (flags & HAS_BASE) == 0 ? P2P_ENOENT : rv;
 }
 
 int item_load_listing(struct profiledb *db, const uint8_t hash[32],

@@ -80,10 +80,10 @@ int item_load_with(struct profiledb *db, const struct manifest *m,
 int item_load_listing(struct profiledb *db, const uint8_t hash[32],
                       struct listing *out);
 
-/* Release 0.2 gave the version that an update replaces a row of its own. True,
- * with the hash of that, if this record is such an update. */
-bool item_load_old_base(struct profiledb *db, const uint8_t hash[32],
-                        uint8_t base[32]);
+/* Release 0.2 gave the version that an update replaces a row of its own: its
+ * hash. P2P_ENOENT if this record is no such update. */
+int item_load_old_base(struct profiledb *db, const uint8_t hash[32],
+                       uint8_t base[32]);
 
 /* Items that were removed and may come back. Workers.
  * item_take_back() gives P2P_EEXIST when the item is there again. */
