@@ -103,12 +103,11 @@ static void tell_removed(struct transfer *t, const char *changed)
     } else if (t->data == TRANSFER_DATA_KEPT && !r->is_original &&
                r->is_adopted) {
         text =
-            mem_printf(_("%s is forgotten; %s/%s stays: it was there before, "
-                         "and only 'remove --delete' deletes it"),
+            mem_printf(_("%s is forgotten; %s/%s stays: it was there before"),
                        name, r->directory, r->file_name);
     } else if (t->data == TRANSFER_DATA_KEPT) {
         text = mem_printf(_("%s is forgotten; %s/%s stays: it was shared from "
-                            "there, and only 'remove --delete' deletes it"),
+                            "there"),
                           name, r->directory, r->file_name);
     }
     core_reply(t->core, t->remove_request, 0, text);
