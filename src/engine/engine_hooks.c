@@ -466,7 +466,8 @@ void engine_on_moved(void *arg)
     if (c->is_stopping) {
         return;
     }
-    log_info("engine", "this computer has other addresses than before");
+    log_info("engine",
+             "this computer has other addresses than before, or has slept");
     if (c->session != NULL) {
         session_moved(c->session);
     }

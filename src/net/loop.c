@@ -41,6 +41,7 @@ struct loop {
     struct loop_task ready;   /* list head: tasks for the next run */
     struct loop_task running; /* list head: tasks of the present run */
     uint64_t turn;            /* counts turns */
+    unsigned wakings;         /* see loop_wakings() */
     unsigned fired;           /* timers, in this turn */
     int64_t now_ms;           /* the time of this turn, when now_known */
     bool now_known;           /* read the clock once a turn, when asked */
@@ -61,6 +62,8 @@ struct wake {
 struct timer {
     uv_timer_t uv;
     struct loop *loop;
+    int64_t due_ms;   /* by clock_boot_ms(); 0 for a short timer */
+    unsigned wakings; /* of the loop, at its start */
     void (*cb)(void *arg);
     void *arg;
 };
@@ -211,6 +214,11 @@ void loop_assert_owner(const struct loop *l)
     (void)owner;
 }
 
+unsigned loop_wakings(const struct loop *l)
+{
+    return l->wakings;
+}
+
 int64_t loop_now_ms(const struct loop *l)
 {
     struct loop *writable = l->uv.data; /* the same object: a cached value */
@@ -331,6 +339,10 @@ static void on_timer(uv_timer_t *handle)
 {
     struct timer *t = handle->data;
 
+    if (t->due_ms != 0 && t->wakings == t->loop->wakings &&
+        clock_boot_ms() - t->due_ms >= LOOP_SLEEP_MS) {
+        t->loop->wakings++;
+    }
     t->loop->fired++;
     t->cb(t->arg);
 }
@@ -357,6 +369,8 @@ void timer_start(struct timer *t, int64_t delay_ms)
     if (delay_ms <= 0) {
         delay_ms = t->loop->fired >= TIMER_BURST ? 1 : 0;
     }
+    t->due_ms = delay_ms >= LOOP_LONG_TIMER_MS ? clock_boot_ms() + delay_ms : 0;
+    t->wakings = t->loop->wakings;
     uv_timer_start(&t->uv, on_timer, (uint64_t)delay_ms, 0);
 }
 

@@ -25,6 +25,11 @@ void loop_assert_owner(const struct loop *l);
 /* The time of this turn of the loop: monotonic milliseconds. */
 int64_t loop_now_ms(const struct loop *l);
 
+/* How often the computer has slept, or the process was stopped. A long timer
+ * that comes this late tells, so no idle computer is woken to find out. */
+enum { LOOP_LONG_TIMER_MS = 1000, LOOP_SLEEP_MS = 5000 };
+unsigned loop_wakings(const struct loop *l);
+
 struct uv_loop_s *loop_uv(struct loop *l);
 
 /* Something another thread can use to make `cb` run on the loop's thread.

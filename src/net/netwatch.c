@@ -9,21 +9,23 @@
 #include <string.h>
 #include <sys/socket.h>
 #include <unistd.h>
+#include <uv.h>
 
 #include "net/interfaces.h"
 #include "net/loop.h"
 #include "net/readable.h"
 #include "util/mem.h"
 
-enum {
-    NETWATCH_ADDRESSES = 32,
-    NETWATCH_MESSAGES = 8192, /* bytes read at once */
-};
+enum { NETWATCH_ADDRESSES = 32 };
 
 struct netwatch {
+    struct loop *loop;
     int fd;
     struct readable *readable;
     struct timer *calm;
+    uv_prepare_t turn; /* runs before each wait of the loop */
+    unsigned wakings;  /* of the loop, at the last one */
+    bool was_away;     /* counts even if the addresses are the same */
     void (*cb)(void *arg);
     void *arg;
     char known[NETWATCH_ADDRESSES][ADDRESS_TEXT_MAX];
@@ -51,20 +53,46 @@ static void on_calm(void *arg)
 {
     struct netwatch *w = arg;
 
-    if (look(w)) {
+    if (look(w) || w->was_away) {
+        w->was_away = false;
         w->cb(w->arg);
     }
 }
 
-/* What the messages say is not needed: the list is read anew. */
+/* The kernel sends one message in each datagram. */
+struct address_message {
+    struct nlmsghdr head;
+    struct ifaddrmsg address;
+};
+
+/* The list is read anew, but cannot show an address that went and came back. */
 static void on_readable(void *arg)
 {
     struct netwatch *w = arg;
-    char messages[NETWATCH_MESSAGES];
+    struct address_message m;
 
-    while (recv(w->fd, messages, sizeof messages, MSG_DONTWAIT) > 0) {
+    while (recv(w->fd, &m, sizeof m, MSG_DONTWAIT) == (ssize_t)sizeof m) {
+        w->was_away |= m.head.nlmsg_type == RTM_DELADDR &&
+                       m.address.ifa_family == AF_INET &&
+                       m.address.ifa_scope == RT_SCOPE_UNIVERSE;
     }
     timer_start(w->calm, NETWATCH_CALM_MS);
+}
+
+static void on_turn(uv_prepare_t *turn)
+{
+    struct netwatch *w = turn->data;
+
+    if (w->wakings != loop_wakings(w->loop)) {
+        w->wakings = loop_wakings(w->loop);
+        w->was_away = true;
+        timer_start(w->calm, NETWATCH_CALM_MS);
+    }
+}
+
+static void on_closed(uv_handle_t *turn)
+{
+    free(turn->data);
 }
 
 static int open_netlink(void)
@@ -87,14 +115,19 @@ struct netwatch *netwatch_new(struct loop *l, void (*cb)(void *arg), void *arg)
 {
     struct netwatch *w = mem_calloc(1, sizeof *w);
 
+    w->loop = l;
+    w->wakings = loop_wakings(l);
     w->cb = cb;
     w->arg = arg;
+    uv_prepare_init(loop_uv(l), &w->turn);
+    w->turn.data = w;
     w->fd = open_netlink();
     if (w->fd < 0 || readable_new(l, w->fd, on_readable, w, &w->readable) < 0) {
         netwatch_free(w);
         return NULL;
     }
     w->calm = timer_new(l, on_calm, w);
+    uv_prepare_start(&w->turn, on_turn);
     (void)look(w);
     return w;
 }
@@ -109,5 +142,5 @@ void netwatch_free(struct netwatch *w)
     if (w->fd >= 0) {
         close(w->fd);
     }
-    free(w);
+    uv_close((uv_handle_t *)&w->turn, on_closed);
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* netwatch: tells when this computer got or lost an address: another wireless
- * network, a cable pulled out, a VPN.
+ * network, a cable pulled out, a VPN. Waking from sleep counts too: the
+ * router's address may have changed meanwhile.
  */
 #ifndef P2P_NET_NETWATCH_H
 #define P2P_NET_NETWATCH_H

@@ -13,6 +13,7 @@ int64_t
 clock_cpu_us(void);       /* of this thread; what others do costs it nothing */
 int64_t clock_wall(void); /* seconds since 1970; for people and certificates */
 int64_t clock_wall_ms(void);
+int64_t clock_boot_ms(void); /* goes on during sleep; never frozen */
 
 /* For waits with CLOCK_MONOTONIC; never frozen. */
 void clock_deadline(int64_t ms, struct timespec *out);

@@ -58,6 +58,9 @@ static void netwatch_tells_of_a_change(void **state)
     inet_pton(AF_INET, "192.0.2.7", &own.sin_addr);
     assert_int_equal(bind(fd, (struct sockaddr *)&own, sizeof own), 0);
     assert_true(interfaces_have(fd));
+    change("ip addr del 192.0.2.7/24 dev a0 && "
+           "ip addr add 192.0.2.7/24 dev a0"); /* as in a sleep */
+    loop_run(l, "test");
     change("ip addr del 192.0.2.7/24 dev a0");
     loop_run(l, "test");
     assert_false(interfaces_have(fd));
