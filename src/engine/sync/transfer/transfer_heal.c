@@ -89,7 +89,8 @@ static bool is_at_hand(const struct transfer *t)
 
 static bool repairs_itself(const struct transfer *t)
 {
-    return !t->record->is_original && t->record->wish == ITEM_RUN;
+    return !t->record->is_original && t->record->wish == ITEM_RUN &&
+           is_repairable(t);
 }
 
 static void tell_decay(struct transfer *t)
@@ -130,6 +131,10 @@ static void repair_download(struct transfer *t, uint64_t request)
     } else if (t->is_damaged) {
         transfer_refuse_outdated(t, request);
     } else {
+        core_notice(t->core, NOTICE_WARNING, t->record->group, t->record->name,
+                    _("%s is no longer shared in this version, so missing "
+                      "links and empty files are not put back"),
+                    t->record->name);
         tell_result(t, request);
     }
 }
