@@ -9,6 +9,7 @@
 
 #include <errno.h>
 #include <sqlite3.h>
+#include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -23,85 +24,134 @@
 #include "util/mem.h"
 #include "wire/manifest.h"
 
-static int reads_left = -1; /* before the one that fails; -1: none does */
+static int reads_left = -1;                /* before all fail; -1: none does */
+static const struct item_record *old_base; /* of every other record */
 
 static ssize_t failing_pread(int fd, void *to, size_t size, off_t offset)
 {
-    if (reads_left >= 0 && reads_left-- == 0) {
+    if (reads_left == 0) {
         errno = EIO;
         return -1;
     }
+    reads_left -= reads_left > 0;
     return pread(fd, to, size, offset);
 }
 
-/* An unfinished download of one file of two. */
-static struct item_record *make_choice(void)
-{
-    static const struct sample_file files[] = {{"a", 100}, {"b", 200}};
-    struct item_record *r = mem_calloc(1, sizeof *r);
+int __real_item_load_old_base(struct profiledb *db, const uint8_t hash[32],
+                              uint8_t base[32]);
+int __wrap_item_load_old_base(struct profiledb *db, const uint8_t hash[32],
+                              uint8_t base[32]);
 
+/* Only release 0.2 stores the hash of a base in a record. */
+int __wrap_item_load_old_base(struct profiledb *db, const uint8_t hash[32],
+                              uint8_t base[32])
+{
+    int rv = __real_item_load_old_base(db, hash, base);
+
+    if (rv != P2P_ENOENT || old_base == NULL ||
+        memcmp(hash, old_base->manifest->hash, MANIFEST_HASH) == 0) {
+        return rv;
+    }
+    memcpy(base, old_base->manifest->hash, MANIFEST_HASH);
+    return 0;
+}
+
+/* Unfinished. So many files that its manifest takes reads of its own. */
+static struct item_record *make_album(uint64_t file_size)
+{
+    enum { FILES = 300 };
+    struct item_record *r = mem_calloc(1, sizeof *r);
+    struct sample_file files[FILES];
+    char names[FILES][16];
+
+    for (int i = 0; i < FILES; i++) {
+        snprintf(names[i], sizeof names[i], "%03d", i);
+        files[i] = (struct sample_file){names[i], file_size + i};
+    }
     r->group = mem_strdup("family");
     r->name = mem_strdup("album");
     r->directory = mem_strdup("/home/anna");
     r->file_name = mem_strdup("album");
-    r->manifest = sample_manifest("album", true, 65536, files, 2);
+    r->manifest = sample_manifest("album", true, 65536, files, FILES);
     r->listing = (struct listing){
         .group = "1", .by = "2", .name = "album", .size = r->manifest->size};
     hex_encode(r->manifest->hash, MANIFEST_HASH, r->listing.hash);
-    r->chosen = bitfield_new(2);
-    bitfield_set(r->chosen, 0);
     return r;
 }
 
-/* False if the conversion needed fewer reads than that. */
-static bool converts_after_failure(const struct item_record *r, int good_reads)
+/* The result of the first conversion; a second one mends its failure. */
+static int convert_with_error(const struct item_record *r, int good_reads)
 {
+    const struct item_record *expected = old_base != NULL ? old_base : r;
     char *state_dir = sample_directory();
     uint8_t key[ITEM_COPY_KEY];
+    struct item_record *base;
     struct profiledb *db;
-    bool has_failed;
     int rv;
 
     assert_int_equal(profiledb_open(state_dir, &db, NULL), 0);
     assert_int_equal(item_save(db, r, NULL), 0);
+    if (old_base != NULL) {
+        assert_int_equal(item_save(db, old_base, NULL), 0);
+    }
     profiledb_close(db);
     assert_int_equal(profiledb_open(state_dir, &db, NULL), 0);
     reads_left = good_reads;
     rv = oldupdates_convert(db);
-    has_failed = reads_left < 0;
     reads_left = -1;
-    if (rv < 0) {
-        assert_int_equal(rv, P2P_EIO);
-        assert_int_equal(oldupdates_convert(db), 0);
-    }
+    assert_int_equal(oldupdates_convert(db), 0);
     item_copy_key(r, key);
-    assert_int_equal(item_base_load(db, key, NULL), 0);
+    assert_int_equal(item_base_load(db, key, &base), 0);
+    assert_memory_equal(base->manifest->hash, expected->manifest->hash,
+                        MANIFEST_HASH);
+    item_record_free(base);
     profiledb_close(db);
     sample_remove(state_dir);
-    return has_failed;
+    return rv;
 }
 
-static void a_read_error_skips_no_row(void **state)
+static void fail_at_each_read(const struct item_record *r)
 {
     sqlite3_vfs *vfs = sqlite3_vfs_find(NULL);
-    struct item_record *r = make_choice();
     int reads = 0;
 
-    (void)state;
     vfs->xSetSystemCall(vfs, "pread", (sqlite3_syscall_ptr)failing_pread);
     vfs->xSetSystemCall(vfs, "pread64", (sqlite3_syscall_ptr)failing_pread);
-    while (converts_after_failure(r, reads)) {
+    while (convert_with_error(r, reads) == P2P_EIO) {
         reads++;
     }
     vfs->xSetSystemCall(vfs, NULL, NULL);
     assert_true(reads > 2);
+}
+
+static void a_read_error_skips_no_choice(void **state)
+{
+    struct item_record *r = make_album(100);
+
+    (void)state;
+    r->chosen = bitfield_new((uint32_t)r->manifest->file_count);
+    bitfield_set(r->chosen, 0);
+    fail_at_each_read(r);
     item_record_free(r);
+}
+
+static void a_read_error_deletes_no_base(void **state)
+{
+    struct item_record *base = make_album(100), *update = make_album(200);
+
+    (void)state;
+    old_base = base;
+    fail_at_each_read(update);
+    old_base = NULL;
+    item_record_free(base);
+    item_record_free(update);
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(a_read_error_skips_no_row),
+        cmocka_unit_test(a_read_error_skips_no_choice),
+        cmocka_unit_test(a_read_error_deletes_no_base),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -19,8 +19,7 @@ enum { KEY = ITEM_COPY_KEY + 1 };
 
 static const char done[] = "old updates converted"; /* in the table meta */
 
-/* Of all failures only P2P_EIO may pass: what is missing or damaged stays so.
- */
+/* Of all failures only P2P_EIO is transient: loss and damage stay. */
 struct conversion {
     struct profiledb *db;
     bool has_read_error;
