@@ -25,7 +25,7 @@ void loop_assert_owner(const struct loop *l);
 /* The time of this turn of the loop: monotonic milliseconds. */
 int64_t loop_now_ms(const struct loop *l);
 
-/* How often the computer has slept, or the process was stopped. A long timer
+/* How often the computer has slept, or the loop has stood still. A long timer
  * that comes this late tells, so no idle computer is woken to find out. */
 enum { LOOP_LONG_TIMER_MS = 1000, LOOP_SLEEP_MS = 5000 };
 unsigned loop_wakings(const struct loop *l);
