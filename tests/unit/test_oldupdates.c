@@ -37,8 +37,10 @@ static ssize_t failing_pread(int fd, void *to, size_t size, off_t offset)
     return pread(fd, to, size, offset);
 }
 
+// NOLINTNEXTLINE(*-reserved-identifier,cert-dcl*): the linker wants the name
 int __real_item_load_old_base(struct profiledb *db, const uint8_t hash[32],
                               uint8_t base[32]);
+// NOLINTNEXTLINE(*-reserved-identifier,cert-dcl*): the linker wants the name
 int __wrap_item_load_old_base(struct profiledb *db, const uint8_t hash[32],
                               uint8_t base[32]);
 
