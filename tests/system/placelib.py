@@ -79,7 +79,12 @@ def fill(top: str, sizes: dict) -> str:
 
 def tree(top: str) -> dict:
     paths = [os.path.join(folder, name) for folder, _, names in os.walk(top) for name in names]
-    return {os.path.relpath(path, top): sha256(path) for path in paths}
+    try:
+        return {os.path.relpath(path, top): sha256(path) for path in paths}
+    except FileNotFoundError as error:
+        if os.path.islink(error.filename):
+            raise
+        return tree(top)  # a running download has renamed the file
 
 
 def listed(client: Client) -> dict:
