@@ -129,6 +129,7 @@ P2P_NEED([JANSSON], [jansson >= 2.13], [libjansson-dev])
 P2P_NEED([SQLITE], [sqlite3 >= 3.37], [libsqlite3-dev]) dnl STRICT tables
 P2P_NEED([ZSTD], [libzstd >= 1.4.5], [libzstd-dev])
 P2P_NEED([QRENCODE], [libqrencode], [libqrencode-dev])
+P2P_NEED([JPEG], [libjpeg], [libjpeg-dev]) dnl libjpeg-turbo
 P2P_NEED([ARGON2], [libargon2], [libargon2-dev])
 P2P_NEED([UPNP], [miniupnpc >= 2.1], [libminiupnpc-dev])
 P2P_NEED([UTF8PROC], [libutf8proc >= 2.5], [libutf8proc-dev])
