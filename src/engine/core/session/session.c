@@ -9,7 +9,7 @@
 
 #include "crypto/random.h"
 #include "engine/core/session/absence.h"
-#include "engine/core/session/uplinks.h"
+#include "engine/core/session/session_internal.h"
 #include "engine/local/profile/identity.h"
 #include "engine/local/profile/profile.h"
 #include "net/loop.h"
@@ -24,38 +24,6 @@
 #include "util/text.h"
 
 enum { SESSION_OP_BYTES = 16 /* random bytes of an operation id */ };
-
-struct session {
-    struct loop *loop;
-    struct profile *profile;
-    const struct session_ops *ops;
-    void *arg;
-    int64_t call_ms;
-    const char *from;
-    struct uplinks list;
-    bool is_chosen; /* the primary was, by the user */
-    bool is_started;
-    bool is_stopped;
-    struct uplink *gate; /* never dialled: has who waits in session_gather() */
-    struct timer *patience; /* runs while they wait for all */
-    struct uplink *nowhere; /* never dialled: has calls to unknown pins */
-    struct uplink *lobby; /* never dialled: has calls until the trackers file is
-                             known to be good */
-    struct uplink *guest; /* of session_call_as(), or NULL */
-    session_answer_cb guest_cb; /* NULL when that is answered */
-    void *guest_arg;
-    struct timer *probe; /* runs until session_probe() has its outcome */
-    unsigned probes;     /* its pings that are under way */
-    bool is_line_up;     /* one of them was answered */
-    struct timer *tidy;  /* removes in the next turn what has served */
-    struct timer *ping;  /* runs while there is a connection */
-    struct timer *home;  /* runs while the tracker of the last login has time */
-};
-
-static struct uplink *primary(const struct session *s)
-{
-    return s->list.places[s->list.primary].uplink;
-}
 
 /* ---- Who is the primary -------------------------------------------------- */
 
@@ -877,62 +845,6 @@ void session_free(struct session *s)
     free(s);
 }
 
-size_t session_count(const struct session *s)
-{
-    return s->list.count;
-}
-
-size_t session_connected(const struct session *s)
-{
-    return uplinks_count(&s->list, uplink_is_ready);
-}
-
-size_t session_answering(const struct session *s)
-{
-    return uplinks_count(&s->list, uplinks_answers);
-}
-
-size_t session_logins(const struct session *s)
-{
-    return uplinks_count(&s->list, uplinks_is_in);
-}
-
-const struct uplink *session_uplink(const struct session *s, size_t n)
-{
-    return s->list.places[n].uplink;
-}
-
-size_t session_primary(const struct session *s)
-{
-    return s->list.primary;
-}
-
-bool session_is_connected(const struct session *s)
-{
-    return uplink_is_ready(primary(s));
-}
-
-bool session_is_logged_in(const struct session *s)
-{
-    return uplink_is_logged_in(primary(s));
-}
-
-const char *session_tracker(const struct session *s)
-{
-    return uplink_address(primary(s));
-}
-
-const char *session_problem(const struct session *s)
-{
-    return uplink_problem(primary(s));
-}
-
-int session_others(const struct session *s, const char *pin,
-                   struct contact *out, int room)
-{
-    return uplinks_others(&s->list, pin, out, room);
-}
-
 int session_trouble(const struct session *s, struct err *e)
 {
     if (check_file(s, e) == P2P_EUSAGE) {
@@ -942,58 +854,4 @@ int session_trouble(const struct session *s, struct err *e)
         return vigil_explain(uplink_vigil(primary(s)), clock_wall(), e);
     }
     return 0;
-}
-
-const char *session_pin(const struct session *s)
-{
-    return uplink_known_pin(primary(s));
-}
-
-int64_t session_time(const struct session *s, const char *pin)
-{
-    const struct uplink *u = uplinks_serving(&s->list, pin);
-
-    return uplink_time(u != NULL ? u : s->nowhere);
-}
-
-const char *session_pin_of(const struct session *s, const char *host)
-{
-    return uplinks_pin_of(&s->list, host);
-}
-
-const char *session_host_at(const struct session *s, const char *pin)
-{
-    const struct uplink *u = uplinks_serving(&s->list, pin);
-
-    return u != NULL && session_pin_of(s, uplink_contact(u)->host) != NULL
-               ? uplink_contact(u)->host
-               : session_address_at(s, pin);
-}
-
-bool session_is_in_at(const struct session *s, const char *pin)
-{
-    const struct uplink *u = uplinks_serving(&s->list, pin);
-
-    return u != NULL && uplinks_is_in(u);
-}
-
-const char *session_address_at(const struct session *s, const char *pin)
-{
-    const struct uplink *u = uplinks_serving(&s->list, pin);
-
-    return u != NULL ? uplink_address(u) : pin;
-}
-
-const char *session_refusal_at(const struct session *s, const char *pin)
-{
-    const struct uplink *u = uplinks_serving(&s->list, pin);
-
-    return u != NULL ? uplink_refusal(u) : NULL;
-}
-
-const char *session_absence(const struct session *s, const char *pin)
-{
-    const struct uplink *u = uplinks_serving(&s->list, pin);
-
-    return u != NULL ? uplink_absence(u) : NULL;
 }
