@@ -11,14 +11,13 @@
 #include "engine/front/web/webrenewal.h"
 #include "engine/front/web/webroute.h"
 #include "engine/front/web/websource.h"
-#include "engine/peers/policy/valve.h"
+#include "engine/front/web/webvalve.h"
+#include "engine/front/web/webzip.h"
 #include "http/httpd.h"
-#include "net/interfaces.h"
 #include "net/loop.h"
 #include "util/buf.h"
 #include "util/err.h"
 #include "util/hex.h"
-#include "util/map.h"
 #include "util/mem.h"
 #include "wire/httpfield.h"
 #include "wire/httpreq.h"
@@ -26,7 +25,6 @@
 #include "wire/zip.h"
 
 enum {
-    PIECE = 64 * 1024,
     FIELDS_MAX = 32 * 1024,
     LOOK_MS = 10000, /* then a ZIP begins without a look at further items */
 };
@@ -52,26 +50,6 @@ _Static_assert(WEBROUTE_ITEMS_MAX == 10000, "webpage_words.c names it");
 /* WebKit's player is a script. default-src still forbids all others. */
 #define PLAYED_FIELDS \
     FIELDS "sandbox allow-same-origin allow-scripts" INLINE_POLICY
-
-/* All guests of an item take turns at one valve, so that many connections get
- * no more of a speed limit than one member's swarm. */
-struct guest_valve {
-    struct webbodies *all;
-    const struct webroute_item *item;
-    char *group;
-    struct valve valve;
-    struct timer *timer;
-    TAILQ_HEAD(, webbody) waiting;
-    unsigned users;
-};
-
-/* The entries of a ZIP that come from one item: files, then empty folders. */
-struct zip_span {
-    size_t end; /* the number of the first entry after them */
-    struct webpath files;
-    const char *name;
-    size_t *folders; /* among the manifest's extras */
-};
 
 struct webbody {
     struct webbodies *all;
@@ -101,15 +79,11 @@ struct webbody {
 
     const struct webroute_item *item; /* of the source */
     struct websource *source;
-    struct guest_valve *share;
-    TAILQ_ENTRY(webbody) turn;
-    bool is_queued;
+    struct webvalve_user limit;
 
     struct zip *zip;
-    struct zip_span *spans; /* one for each item */
-    char *folder;           /* the name of the only span */
-    char *entry;            /* the path that describe() gave last */
-    size_t looked;          /* items that were looked at before the head */
+    struct webzip *layout;
+    size_t looked; /* items that were looked at before the head */
     int64_t look_until_ms;
 
     struct webpage_stream *list;   /* of which `left` bytes are to come */
@@ -121,114 +95,18 @@ struct webbodies {
     struct webbodies_setup setup;
     struct webrenewal_host renewals;
     LIST_HEAD(, webbody) bodies;
-    struct budget *budget;
-    struct map *shares; /* by item */
+    struct webvalves *valves;
 };
 
 static void pump(void *arg);
-
-/* ---- Speed limits ------------------------------------------------------- */
-
-static void open_valve(struct guest_valve *s)
-{
-    if (s->all->budget != NULL) {
-        valve_init(&s->valve, s->all->budget, SPEED_UP, s->group,
-                   s->item->listing.name, s->item->listing.size);
-    }
-}
-
-/* Bytes that may go now. If none, the timer or a new budget will bring some. */
-static size_t allowance(struct guest_valve *s)
-{
-    int64_t now = loop_now_ms(s->all->setup.loop);
-    size_t blocks;
-
-    if (s->all->budget == NULL || s->all->budget->holds_uploads) {
-        return s->all->budget == NULL ? PIECE : 0;
-    }
-    blocks = valve_allow(&s->valve, "", PIECE / BUDGET_BLOCK, now);
-    if (blocks == 0) {
-        int64_t wait = valve_due_ms(&s->valve) - now;
-
-        timer_start(s->timer, wait > 0 ? wait : 1);
-    }
-    return blocks * (size_t)s->valve.block;
-}
-
-static void release_share(struct guest_valve *s)
-{
-    if (s != NULL && --s->users == 0) {
-        map_remove(s->all->shares, (const void *)&s->item, sizeof(void *));
-        valve_close(&s->valve);
-        timer_free(s->timer);
-        free(s->group);
-        free(s);
-    }
-}
-
-static void dequeue(struct webbody *b)
-{
-    if (b->is_queued) {
-        TAILQ_REMOVE(&b->share->waiting, b, turn);
-        b->is_queued = false;
-    }
-}
-
-static void on_portion(void *arg)
-{
-    struct guest_valve *s = arg;
-    struct webbody *b;
-
-    s->users++;
-    valve_collect(&s->valve, loop_now_ms(s->all->setup.loop));
-    while ((b = TAILQ_FIRST(&s->waiting)) != NULL && allowance(s) > 0) {
-        dequeue(b);
-        pump(b);
-    }
-    release_share(s);
-}
-
-static struct guest_valve *use_share(struct webbody *b)
-{
-    struct webbodies *all = b->all;
-    struct guest_valve *s =
-        map_get(all->shares, (const void *)&b->item, sizeof(void *));
-
-    if (s == NULL) {
-        s = mem_alloc(sizeof *s);
-        *s = (struct guest_valve){
-            .all = all,
-            .item = b->item,
-            .group = mem_strdup(b->route->group),
-            .timer = timer_new(all->setup.loop, on_portion, s)};
-        TAILQ_INIT(&s->waiting);
-        open_valve(s);
-        map_put(all->shares, (const void *)&s->item, sizeof(void *), s);
-    }
-    s->users++;
-    return s;
-}
-
-static bool is_near(const struct webbodies *all, const char *host)
-{
-    char *address =
-        mem_printf(strchr(host, ':') != NULL ? "[%s]:1" : "%s:1", host);
-    bool is_it = all->setup.is_direct && all->budget != NULL &&
-                 all->budget->exempts_lan && interfaces_are_near(address);
-
-    free(address);
-    return is_it;
-}
 
 /* ---- The end ------------------------------------------------------------ */
 
 static void close_item(struct webbody *b)
 {
-    dequeue(b);
-    release_share(b->share);
+    webvalve_leave(&b->limit);
     websource_close(b->source);
     b->item = NULL;
-    b->share = NULL;
     b->source = NULL;
 }
 
@@ -245,9 +123,6 @@ static void free_body(struct webbody *b)
     close_item(b);
     webrenewal_cancel(b->renewal);
     end_renewed(b);
-    for (size_t i = 0; b->spans != NULL && i < b->route->item_count; i++) {
-        free(b->spans[i].folders);
-    }
     if (b->is_answered) {
         b->all->setup.send(b->all->setup.arg, b->route);
     }
@@ -258,9 +133,7 @@ static void free_body(struct webbody *b)
         webpath_free_list(b->entries, b->entry_count);
     }
     buf_close(&b->fields);
-    free(b->spans);
-    free(b->folder);
-    free(b->entry);
+    webzip_free(b->layout);
     free(b);
 }
 
@@ -345,7 +218,8 @@ static void open_item(struct webbody *b, size_t span, const struct webpath *p)
 
         close_item(b);
         b->item = item;
-        b->share = use_share(b);
+        webvalve_join(b->all->valves, &b->limit, b->route->group,
+                      &item->listing);
         b->source = websource_open(
             b->all->setup.sources,
             &(struct websource_setup){.group = b->route->group,
@@ -421,16 +295,11 @@ static void renew(struct webbody *b, int code)
 /* As websource_read(). */
 static int send_piece(struct webbody *b)
 {
-    const struct budget *budget = b->all->budget;
-    bool is_exempt = b->is_near && budget != NULL && budget->exempts_lan &&
-                     !budget->holds_uploads;
-    size_t size = is_exempt ? PIECE : allowance(b->share);
+    size_t size = webvalve_allow(&b->limit);
     void *data;
     int got;
 
     if (size == 0) {
-        TAILQ_INSERT_TAIL(&b->share->waiting, b, turn);
-        b->is_queued = true;
         return P2P_EAGAIN;
     }
     data = mem_alloc(size < b->left ? size : b->left);
@@ -439,11 +308,8 @@ static int send_piece(struct webbody *b)
         free(data);
         return got;
     }
-    if (!is_exempt) {
-        valve_spend(&b->share->valve, "", (uint64_t)got,
-                    loop_now_ms(b->all->setup.loop));
-    }
     size = (size_t)got;
+    webvalve_spend(&b->limit, size);
     b->left -= size;
     if (b->zip != NULL) {
         void *blocks = zip_content(b->zip, data, &size);
@@ -461,92 +327,6 @@ static int send_piece(struct webbody *b)
 
 /* ---- ZIP ---------------------------------------------------------------- */
 
-/* The item of an entry, whose number becomes that within the item. */
-static size_t span_of(const struct webbody *b, size_t *entry)
-{
-    size_t low = 0, high = b->route->item_count;
-
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-
-        if (b->spans[middle].end <= *entry) {
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
-    }
-    *entry -= low > 0 ? b->spans[low - 1].end : 0;
-    return low;
-}
-
-static int64_t time_of(const struct webroute_item *item,
-                       const struct manifest_file *f)
-{
-    return f->has_mtime ? f->mtime : item->time;
-}
-
-static void describe(void *arg, size_t entry, struct zip_entry *out)
-{
-    struct webbody *b = arg;
-    size_t i = span_of(b, &entry);
-    const struct webroute_item *item = b->route->items[i];
-    const struct manifest *m = item->manifest;
-    const struct zip_span *s = &b->spans[i];
-    size_t skip = s->files.length + (s->files.length > 0);
-
-    out->folder = m->is_directory ? s->name : NULL;
-    out->is_directory = entry >= s->files.count;
-    if (out->is_directory) {
-        out->path = m->extras[s->folders[entry - s->files.count]].path + skip;
-        out->mtime = item->time;
-    } else {
-        const struct manifest_file *f = &m->files[s->files.first + entry];
-
-        out->path = m->is_directory ? f->path + skip : s->name;
-        out->size = f->size;
-        out->mtime = time_of(item, f);
-        out->is_executable = f->is_executable;
-    }
-    if (m->is_directory && strchr(out->path, '%') != NULL) {
-        free(b->entry);
-        b->entry = webpath_readable(m, out->path - skip, skip,
-                                    skip + strlen(out->path));
-        out->path = b->entry;
-    }
-    if (strstr(b->request->user_agent, "Windows") != NULL) {
-        char *path = out->folder != NULL
-                         ? mem_printf("%s/%s", out->folder, out->path)
-                         : mem_strdup(out->path);
-
-        free(b->entry);
-        b->entry = webpath_for_windows(path);
-        out->folder = NULL;
-        out->path = b->entry;
-        free(path);
-    }
-}
-
-/* Symbolic links are left out: most who unpack it have none. */
-static void add_span(struct webbody *b, size_t i, const struct webpath *p,
-                     const char *name)
-{
-    const struct manifest *m = b->route->items[i]->manifest;
-    size_t *folders = mem_calloc(m->extra_count, sizeof *folders), count = 0;
-
-    for (size_t k = 0; k < m->extra_count; k++) {
-        const char *path = m->extras[k].path;
-
-        if (m->extras[k].target == NULL &&
-            (p->length == 0 ||
-             strncmp(path, m->files[p->first].path, p->length + 1) == 0)) {
-            folders[count++] = k;
-        }
-    }
-    b->spans[i] =
-        (struct zip_span){(i > 0 ? b->spans[i - 1].end : 0) + p->count + count,
-                          *p, name, folders};
-}
-
 /* What lies between two files. False after the last. */
 static bool send_records(struct webbody *b)
 {
@@ -560,10 +340,10 @@ static bool send_records(struct webbody *b)
     atomic_fetch_add(&b->route->sent, buf_length(&records));
     buf_close(&records);
     if (step == ZIP_CONTENT) {
-        size_t i = span_of(b, &entry), file = b->spans[i].files.first + entry;
+        size_t file, i = webzip_locate(b->layout, entry, &file);
 
         b->left = b->route->items[i]->manifest->files[file].size;
-        aim(b, i, &b->spans[i].files, file, 0);
+        aim(b, i, webzip_scope(b->layout, i), file, 0);
     }
     return step != ZIP_END;
 }
@@ -576,7 +356,7 @@ static bool begin_zip(struct webbody *b)
             loop_now_ms(b->all->setup.loop) < b->look_until_ms)) {
         int rv;
 
-        open_item(b, b->looked, &b->spans[b->looked].files);
+        open_item(b, b->looked, webzip_scope(b->layout, b->looked));
         rv = websource_look(b->source);
         if (rv < 0) {
             if (rv != P2P_EAGAIN) {
@@ -624,7 +404,7 @@ static void pump(void *arg)
     if (b->zip != NULL && b->status != 0 && !begin_zip(b)) {
         return;
     }
-    while (b->is_answered && b->renewal == NULL && !b->is_queued &&
+    while (b->is_answered && b->renewal == NULL && !b->limit.is_queued &&
            httpd_has_room(b->x)) {
         int got = b->left == 0                ? 1
                   : b->needs_seek && !seek(b) ? 0
@@ -655,26 +435,9 @@ static void send_zip(struct webbody *b, const struct webpath *p,
     const struct webroute *r = b->route;
     char *name = mem_printf("%s.zip", title);
 
-    b->spans = mem_calloc(r->item_count, sizeof *b->spans);
-    for (size_t i = 0; i < r->item_count; i++) {
-        const struct manifest *m = r->items[i]->manifest;
-
-        if (p == NULL) {
-            add_span(b, i, &(struct webpath){.count = m->file_count},
-                     r->entries[i].name);
-        } else {
-            const char *path =
-                p->length > 0 ? m->files[p->first].path : m->name;
-            char *all = webpath_readable(
-                NULL, path, 0, p->length > 0 ? p->length : strlen(path));
-
-            b->folder = all;
-            add_span(b, i, p,
-                     strrchr(all, '/') != NULL ? strrchr(all, '/') + 1 : all);
-        }
-    }
-    b->zip = zip_new(r->item_count > 0 ? b->spans[r->item_count - 1].end : 0,
-                     describe, b);
+    b->layout =
+        webzip_new(r, p, strstr(b->request->user_agent, "Windows") != NULL);
+    b->zip = webzip_start(b->layout);
     b->type = "application/zip";
     b->length = zip_size(b->zip);
     (void)buf_append_text(&b->fields, ATTACHMENT_FIELDS);
@@ -727,6 +490,7 @@ static void send_file(struct webbody *b, const struct webpath *p)
     const char *type = webpath_type(name);
     bool is_inline = type != NULL && strcmp(b->request->query, "download") != 0;
     char etag[2 * sizeof f->root + 3] = "\"empty\"";
+    int64_t mtime = f->has_mtime ? f->mtime : item->time;
     struct httpfield_range range;
 
     if (wants_player(b->request, type)) {
@@ -739,15 +503,14 @@ static void send_file(struct webbody *b, const struct webpath *p)
         hex_encode(f->root, sizeof f->root, etag + 1);
         etag[sizeof etag - 2] = '"';
     }
-    range = httpfield_select(b->request, etag, f->size, time_of(item, f));
+    range = httpfield_select(b->request, etag, f->size, mtime);
     b->status = range.status;
     b->type = type != NULL ? type : "application/octet-stream";
     b->length = b->left = range.length;
     (void)buf_append_text(&b->fields, !is_inline ? ATTACHMENT_FIELDS
                                       : webpage_can_play(type) ? PLAYED_FIELDS
                                                                : INLINE_FIELDS);
-    (void)httpfield_add_file(&b->fields, &range, etag, f->size,
-                             time_of(item, f));
+    (void)httpfield_add_file(&b->fields, &range, etag, f->size, mtime);
     (void)httpfield_add_disposition(&b->fields, b->request, is_inline, name);
     free(name);
     if (b->left == 0 || strcmp(b->request->method, "HEAD") == 0) {
@@ -869,7 +632,8 @@ void webbody_answer(struct webbodies *all, struct webroute *r)
         return;
     }
     b->is_answered = true;
-    b->is_near = r->item_count > 0 && is_near(b->all, r->address);
+    b->limit.is_near = r->item_count > 0 && all->setup.is_direct &&
+                       webvalves_is_near(all->valves, r->address);
     if (b->x == NULL) {
         free_body(b);
     } else if (r->outcome == WEBROUTE_NO_LINK || atomic_load(&r->is_cut)) {
@@ -904,8 +668,12 @@ void webbody_request(void *arg, struct httpd_exchange *x, struct httpreq *r)
         return;
     }
     b = mem_alloc(sizeof *b);
-    *b = (struct webbody){
-        .all = all, .x = x, .request = r, .route = route, .status = 200};
+    *b = (struct webbody){.all = all,
+                          .x = x,
+                          .request = r,
+                          .route = route,
+                          .status = 200,
+                          .limit = {.on_turn = pump, .arg = b}};
     buf_init(&b->fields, FIELDS_MAX);
     LIST_INSERT_HEAD(&all->bodies, b, link);
     httpd_watch(x, &watch, b);
@@ -931,10 +699,6 @@ static void check_body(struct webbody *b)
 
 void webbodies_check(struct webbodies *all, struct budget *budget)
 {
-    struct budget *before = all->budget;
-    size_t cursor = 0;
-    struct guest_valve *s;
-
     for (struct webbody *b = LIST_FIRST(&all->bodies), *next; b != NULL;
          b = next) {
         next = LIST_NEXT(b, link);
@@ -942,14 +706,7 @@ void webbodies_check(struct webbodies *all, struct budget *budget)
             check_body(b);
         }
     }
-    all->budget = budget;
-    while (budget != before &&
-           (s = map_next(all->shares, &cursor, NULL, NULL)) != NULL) {
-        valve_close(&s->valve);
-        open_valve(s);
-        timer_start(s->timer, 0);
-    }
-    budget_unref(before);
+    webvalves_set_budget(all->valves, budget);
 }
 
 struct webbodies *webbodies_new(const struct webbodies_setup *setup)
@@ -959,7 +716,7 @@ struct webbodies *webbodies_new(const struct webbodies_setup *setup)
     *all =
         (struct webbodies){.setup = *setup,
                            .renewals = {setup->loop, setup->send, setup->arg},
-                           .shares = map_new()};
+                           .valves = webvalves_new(setup->loop)};
     return all;
 }
 
@@ -970,7 +727,6 @@ void webbodies_free(struct webbodies *all)
         next = LIST_NEXT(b, link);
         free_body(b);
     }
-    budget_unref(all->budget);
-    map_free(all->shares, NULL);
+    webvalves_free(all->valves);
     free(all);
 }

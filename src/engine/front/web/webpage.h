@@ -50,7 +50,8 @@ struct webpage {
     const char *query;    /* of the request, after '?'; or NULL */
     struct webpage_entry *entries; /* all of the folder; this sorts them */
     size_t count;
-    size_t left_out; /* items of a group that are changed or away */
+    size_t left_out;     /* items of a group that are changed or away */
+    const char *section; /* HTML below the heading; or NULL */
 };
 
 void webpage_write(const struct webpage *page, struct buf *out);

@@ -1,0 +1,185 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/front/web/webvalve.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/peers/policy/valve.h"
+#include "net/interfaces.h"
+#include "net/loop.h"
+#include "trust/listing.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+struct webvalves {
+    struct loop *loop;
+    struct budget *budget;
+    struct map *by_item;
+};
+
+struct webvalve {
+    struct webvalves *all;
+    const struct listing *item;
+    char *group;
+    struct valve valve;
+    struct timer *timer;
+    TAILQ_HEAD(, webvalve_user) waiting;
+    unsigned users;
+};
+
+static void open_valve(struct webvalve *s)
+{
+    if (s->all->budget != NULL) {
+        valve_init(&s->valve, s->all->budget, SPEED_UP, s->group, s->item->name,
+                   s->item->size);
+    }
+}
+
+/* Bytes that may go now. If none, the timer or a new budget will bring some. */
+static size_t allowance(struct webvalve *s)
+{
+    int64_t now = loop_now_ms(s->all->loop);
+    size_t blocks;
+
+    if (s->all->budget == NULL || s->all->budget->holds_uploads) {
+        return s->all->budget == NULL ? WEBVALVE_PORTION : 0;
+    }
+    blocks = valve_allow(&s->valve, "", WEBVALVE_PORTION / BUDGET_BLOCK, now);
+    if (blocks == 0) {
+        int64_t wait = valve_due_ms(&s->valve) - now;
+
+        timer_start(s->timer, wait > 0 ? wait : 1);
+    }
+    return blocks * (size_t)s->valve.block;
+}
+
+static void release(struct webvalve *s)
+{
+    if (s != NULL && --s->users == 0) {
+        map_remove(s->all->by_item, (const void *)&s->item, sizeof(void *));
+        valve_close(&s->valve);
+        timer_free(s->timer);
+        free(s->group);
+        free(s);
+    }
+}
+
+static void dequeue(struct webvalve_user *u)
+{
+    if (u->is_queued) {
+        TAILQ_REMOVE(&u->valve->waiting, u, turn);
+        u->is_queued = false;
+    }
+}
+
+static void on_portion(void *arg)
+{
+    struct webvalve *s = arg;
+    struct webvalve_user *u;
+
+    s->users++;
+    valve_collect(&s->valve, loop_now_ms(s->all->loop));
+    while ((u = TAILQ_FIRST(&s->waiting)) != NULL && allowance(s) > 0) {
+        dequeue(u);
+        u->on_turn(u->arg);
+    }
+    release(s);
+}
+
+void webvalve_join(struct webvalves *all, struct webvalve_user *u,
+                   const char *group, const struct listing *item)
+{
+    struct webvalve *s =
+        map_get(all->by_item, (const void *)&item, sizeof(void *));
+
+    if (s == NULL) {
+        s = mem_alloc(sizeof *s);
+        *s = (struct webvalve){.all = all,
+                               .item = item,
+                               .group = mem_strdup(group),
+                               .timer = timer_new(all->loop, on_portion, s)};
+        TAILQ_INIT(&s->waiting);
+        open_valve(s);
+        map_put(all->by_item, (const void *)&s->item, sizeof(void *), s);
+    }
+    s->users++;
+    u->valve = s;
+}
+
+void webvalve_leave(struct webvalve_user *u)
+{
+    dequeue(u);
+    release(u->valve);
+    u->valve = NULL;
+}
+
+static bool is_exempt(const struct webvalve_user *u)
+{
+    const struct budget *budget = u->valve->all->budget;
+
+    return u->is_near && budget != NULL && budget->exempts_lan &&
+           !budget->holds_uploads;
+}
+
+size_t webvalve_allow(struct webvalve_user *u)
+{
+    size_t size = is_exempt(u) ? WEBVALVE_PORTION : allowance(u->valve);
+
+    if (size == 0) {
+        TAILQ_INSERT_TAIL(&u->valve->waiting, u, turn);
+        u->is_queued = true;
+    }
+    return size;
+}
+
+void webvalve_spend(const struct webvalve_user *u, size_t bytes)
+{
+    if (!is_exempt(u)) {
+        valve_spend(&u->valve->valve, "", bytes,
+                    loop_now_ms(u->valve->all->loop));
+    }
+}
+
+bool webvalves_is_near(const struct webvalves *all, const char *host)
+{
+    char *address =
+        mem_printf(strchr(host, ':') != NULL ? "[%s]:1" : "%s:1", host);
+    bool is_it = all->budget != NULL && all->budget->exempts_lan &&
+                 interfaces_are_near(address);
+
+    free(address);
+    return is_it;
+}
+
+void webvalves_set_budget(struct webvalves *all, struct budget *budget)
+{
+    struct budget *before = all->budget;
+    size_t cursor = 0;
+    struct webvalve *s;
+
+    all->budget = budget;
+    while (budget != before &&
+           (s = map_next(all->by_item, &cursor, NULL, NULL)) != NULL) {
+        valve_close(&s->valve);
+        open_valve(s);
+        timer_start(s->timer, 0);
+    }
+    budget_unref(before);
+}
+
+struct webvalves *webvalves_new(struct loop *loop)
+{
+    struct webvalves *all = mem_alloc(sizeof *all);
+
+    *all = (struct webvalves){.loop = loop, .by_item = map_new()};
+    return all;
+}
+
+void webvalves_free(struct webvalves *all)
+{
+    budget_unref(all->budget);
+    map_free(all->by_item, NULL);
+    free(all);
+}

@@ -1,0 +1,48 @@
+/* SPDX-License-Identifier: MIT */
+/* webvalve: the speed limits of guests. All guests of an item take turns at one
+ * valve, so that many connections get no more than one member's swarm. On
+ * p2p-web. */
+#ifndef P2P_ENGINE_WEBVALVE_H
+#define P2P_ENGINE_WEBVALVE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <sys/queue.h>
+
+struct budget;
+struct listing;
+struct loop;
+struct webvalves;
+
+enum { WEBVALVE_PORTION = 64 * 1024 /* bytes that are allowed at once */ };
+
+struct webvalve_user {
+    void (*on_turn)(void *arg);
+    void *arg;
+    bool is_near; /* in our own network */
+
+    /* Set by the functions below. */
+    struct webvalve *valve;
+    TAILQ_ENTRY(webvalve_user) turn;
+    bool is_queued;
+};
+
+struct webvalves *webvalves_new(struct loop *loop);
+void webvalves_free(struct webvalves *all); /* after all users have left */
+
+/* Takes `budget`; NULL: no limits. */
+void webvalves_set_budget(struct webvalves *all, struct budget *budget);
+
+/* Is this guest in our own network, and do the limits spare such? */
+bool webvalves_is_near(const struct webvalves *all, const char *host);
+
+/* The address of `item` identifies the valve; it is borrowed until leaving. */
+void webvalve_join(struct webvalves *all, struct webvalve_user *u,
+                   const char *group, const struct listing *item);
+void webvalve_leave(struct webvalve_user *u); /* also if it never joined */
+
+/* Bytes that may go now. With 0 the user is queued, and on_turn follows. */
+size_t webvalve_allow(struct webvalve_user *u);
+void webvalve_spend(const struct webvalve_user *u, size_t bytes);
+
+#endif /* P2P_ENGINE_WEBVALVE_H */
