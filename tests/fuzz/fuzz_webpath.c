@@ -46,7 +46,7 @@ static void check_entries(const struct manifest *m, const char *top,
                           const char *rest, const struct webpath *folder)
 {
     size_t count, files = 0;
-    struct webpage_entry *entries = webpath_list(m, folder, &count);
+    struct webpage_entry *entries = webpath_list(m, folder, NULL, &count);
     bool has_slash = *rest != '\0' && rest[strlen(rest) - 1] == '/';
 
     for (size_t i = 0; i < count; i++) {

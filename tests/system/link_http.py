@@ -151,9 +151,8 @@ def spoiled(lab: Lab, alice: Client) -> None:
     os.remove(lab.path('A.txt'))
     check(get(url + '?zip').status in (200, 503), "so is a group's, or it is whole")
     wait_for(lambda: b'the ZIP: 2' in get(url).body, 'the page to say what it leaves out')
-    check(b'old' not in get(url).body.split(b'<main>')[1].replace(b'folder', b'')
-          and sorted(unzip(url).values()) == ['Grüße.txt'.encode('latin-1'), b'a.txt'],
-          'page and ZIP have the rest')
+    check(sorted(unzip(url).values()) == [name.encode('latin-1') for name in (
+        'Grüße.txt', 'a.txt', 'old/Grüße.txt', 'old/twins/Grüße.txt')], 'the ZIP has the rest')
     reason = [row['reason'] for row in alice.do('links') if row['group'] == 'names'][0]
     check(reason.startswith(('old: ', 'A.txt: ')), 'links names one that is left out')
 
@@ -165,6 +164,28 @@ def share_folder(lab: Lab, alice: Client, name: str, files: dict[str, bytes],
         Path(lab.path(name, path)).write_bytes(body)
     alice.do('upload_file %s %s' % (lab.path(name), group))
     return str(alice.do('link %s %s' % (group, name))['url'])
+
+
+def edited(lab: Lab, alice: Client) -> None:
+    alice.do('create_group drafts')
+    url = share_folder(lab, alice, 'draft', dict.fromkeys(['a', 'b', 'c', 'in/d'], b'one'),
+                       'drafts')
+    top = alice.do('link drafts')['url']
+    Path(lab.path('draft/a')).write_bytes(b'two')
+    Path(lab.path('draft/c')).write_bytes(b'one more')
+    os.remove(lab.path('draft/in/d'))
+    check(get(url + 'a').status == 503, 'an edited file is refused')
+    for when in 'at once', 'after a restart':
+        wait_for(lambda: b'the ZIP: 3' in get(top).body, "the group's page to count the files")
+        page = get(url).body
+        check(re.findall(b'class="row" href="./([^"]*)"', page) == [b'b']
+              and b'the ZIP: 3' in page and b'"./?zip=available"' in page
+              and get(url + 'b').body == b'one', 'only changed files leave a page, ' + when)
+        with zipfile.ZipFile(io.BytesIO(get(url + '?zip=available').body)) as z:
+            check(z.namelist() == list(unzip(top)) == ['draft/b'], 'and the ZIPs')
+        alice.stop()
+        alice.start()
+        wait_for(lambda: alice.fresh('list_files drafts')['ok'], 'the tracker')
 
 
 def windows(lab: Lab, alice: Client) -> None:
@@ -322,6 +343,7 @@ def main() -> None:
         group(lab, alice, bob, film)
         names(lab, alice)
         spoiled(lab, alice)
+        edited(lab, alice)
         windows(lab, alice)
         charsets(lab, alice)
         long_list(lab, alice)

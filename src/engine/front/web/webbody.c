@@ -15,6 +15,7 @@
 #include "engine/front/web/webzip.h"
 #include "http/httpd.h"
 #include "net/loop.h"
+#include "util/bitfield.h"
 #include "util/buf.h"
 #include "util/err.h"
 #include "util/hex.h"
@@ -357,7 +358,7 @@ static bool begin_zip(struct webbody *b)
         int rv;
 
         open_item(b, b->looked, webzip_scope(b->layout, b->looked));
-        rv = websource_look(b->source);
+        rv = websource_look(b->source, b->route->changed[b->looked]);
         if (rv < 0) {
             if (rv != P2P_EAGAIN) {
                 fail(b, WEBPAGE_UNAVAILABLE);
@@ -552,7 +553,7 @@ static void send_list(struct webbody *b, const struct webpage *page)
 
 /* A program that copies a folder does not look for a next page. */
 static void send_page(struct webbody *b, const char *title,
-                      struct webpage_entry *entries)
+                      struct webpage_entry *entries, size_t left_out)
 {
     size_t length = strlen(b->route->path);
     char *path = mem_strndup(b->route->path + 1, length > 1 ? length - 2 : 0);
@@ -563,7 +564,7 @@ static void send_page(struct webbody *b, const char *title,
                                  .query = b->request->query,
                                  .entries = entries,
                                  .count = b->entry_count,
-                                 .left_out = b->route->left_out};
+                                 .left_out = left_out};
 
     if (page.count > WEBPAGE_ROWS && !httpfield_is_browser(b->request) &&
         !webpage_is_chosen(page.query)) {
@@ -614,10 +615,14 @@ static void send_folder(struct webbody *b, const struct webpath *p)
         send_zip(b, p, title);
     } else if (p == NULL) {
         b->entry_count = r->entry_count;
-        send_page(b, title, r->entries);
+        send_page(b, title, r->entries, r->left_out);
     } else {
-        b->entries = webpath_list(m, p, &b->entry_count);
-        send_page(b, title, b->entries);
+        b->entries = webpath_list(m, p, r->changed[0], &b->entry_count);
+        send_page(b, title, b->entries,
+                  r->changed[0] == NULL
+                      ? 0
+                      : bitfield_count_range(r->changed[0], (uint32_t)p->first,
+                                             (uint32_t)(p->first + p->count)));
     }
     free(title);
 }
@@ -654,6 +659,17 @@ void webbody_answer(struct webbodies *all, struct webroute *r)
     }
 }
 
+/* A folder's plain ?zip is whole or refused: a script sees no page that could
+ * tell it what is missing. */
+static void read_wishes(const struct httpreq *r, struct webroute *route)
+{
+    bool wants_whole = strcmp(r->query, "zip") == 0;
+
+    route->wants_zip = wants_whole || strcmp(r->query, "zip=available") == 0;
+    route->wants_changed =
+        route->wants_zip ? !wants_whole : strrchr(r->path, '/')[1] == '\0';
+}
+
 void webbody_request(void *arg, struct httpd_exchange *x, struct httpreq *r)
 {
     static const struct httpd_watch watch = {pump, on_gone};
@@ -679,7 +695,7 @@ void webbody_request(void *arg, struct httpd_exchange *x, struct httpreq *r)
     httpd_watch(x, &watch, b);
     route->path = mem_strdup(rest);
     route->address = mem_strdup(httpd_address(x));
-    route->wants_zip = strcmp(r->query, "zip") == 0;
+    read_wishes(r, route);
     route->response = b;
     all->setup.send(all->setup.arg, route);
 }

@@ -200,8 +200,11 @@ static void put_header(const struct webhtml *w, const struct webpage *p,
     if (v->is_gallery) {
         webhtml_button(w, "href=\"./\"", WEBHTML_LEFT, w->words->see_list);
     } else if (v->files > 0) {
-        webhtml_button(w, "class=\"main\" href=\"./?zip\"", WEBHTML_DOWN,
-                       w->words->zip);
+        webhtml_button(w,
+                       p->left_out > 0
+                           ? "class=\"main\" href=\"./?zip=available\""
+                           : "class=\"main\" href=\"./?zip\"",
+                       WEBHTML_DOWN, w->words->zip);
     }
     if (!v->is_gallery && v->photos > 1) {
         webhtml_button(w, "href=\"./?photos=1\"", WEBHTML_PHOTO,

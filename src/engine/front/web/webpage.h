@@ -7,7 +7,7 @@
  * '/':
  *
  *   ./NAME  ./NAME?download  ./NAME/  ../  ./?zip  ./?page=N  ./?photos=N
- *   ?play  ?download
+ *   ./?zip=available  ?play  ?download
  */
 #ifndef P2P_ENGINE_WEB_WEBPAGE_H
 #define P2P_ENGINE_WEB_WEBPAGE_H
@@ -50,7 +50,7 @@ struct webpage {
     const char *query;    /* of the request, after '?'; or NULL */
     struct webpage_entry *entries; /* all of the folder; this sorts them */
     size_t count;
-    size_t left_out;     /* items of a group that are changed or away */
+    size_t left_out;     /* files and items that are changed or away */
     const char *section; /* HTML below the heading; or NULL */
 };
 

@@ -10,6 +10,7 @@
 
 #include "engine/front/web/webpage.h"
 #include "engine/local/store/choice.h"
+#include "util/bitfield.h"
 #include "util/hex.h"
 #include "util/mem.h"
 #include "util/spelling.h"
@@ -242,25 +243,31 @@ bool webpath_find_same(const struct manifest *m, const struct manifest_file *f,
 }
 
 struct webpage_entry *webpath_list(const struct manifest *m,
-                                   const struct webpath *folder, size_t *count)
+                                   const struct webpath *folder,
+                                   const struct bitfield *left_out,
+                                   size_t *count)
 {
     struct webpage_entry *entries = mem_calloc(folder->count, sizeof *entries);
 
     *count = 0;
     for (size_t i = folder->first; i < folder->first + folder->count;) {
         const struct webpath p = entry_at(m, folder, i);
-        struct webpage_entry *e = &entries[(*count)++];
+        struct webpage_entry e = {.is_folder = p.is_folder};
 
-        e->name = webpath_name(m, &p);
-        e->type = p.is_folder ? NULL : webpath_type(e->name);
-        e->is_folder = p.is_folder;
-        e->file_count = p.count;
         for (; i < p.first + p.count; i++) {
             const struct manifest_file *f = &m->files[i];
 
-            e->size += f->size;
-            e->mtime =
-                f->has_mtime && f->mtime > e->mtime ? f->mtime : e->mtime;
+            if (left_out == NULL || !bitfield_test(left_out, (uint32_t)i)) {
+                e.file_count++;
+                e.size += f->size;
+                e.mtime =
+                    f->has_mtime && f->mtime > e.mtime ? f->mtime : e.mtime;
+            }
+        }
+        if (e.file_count > 0) {
+            e.name = webpath_name(m, &p);
+            e.type = p.is_folder ? NULL : webpath_type(e.name);
+            entries[(*count)++] = e;
         }
     }
     return entries;

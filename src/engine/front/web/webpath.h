@@ -10,6 +10,7 @@
 
 #include "engine/front/web/webscope.h"
 
+struct bitfield;
 struct manifest;
 struct manifest_file;
 struct webpage_entry;
@@ -47,9 +48,11 @@ char *webpath_for_windows(const char *path);
 /* Its name for people, which `rest` may use; free(). */
 char *webpath_name(const struct manifest *m, const struct webpath *p);
 
-/* What a folder holds. */
+/* What a folder holds, without the files in `left_out` (or NULL). */
 struct webpage_entry *webpath_list(const struct manifest *m,
-                                   const struct webpath *folder, size_t *count);
+                                   const struct webpath *folder,
+                                   const struct bitfield *left_out,
+                                   size_t *count);
 void webpath_free_list(struct webpage_entry *entries, size_t count);
 
 /* The media type of a file that a browser may show, since it cannot run; NULL

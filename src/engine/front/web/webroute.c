@@ -10,6 +10,7 @@
 #include "engine/core/state/core.h"
 #include "engine/front/web/webpage.h"
 #include "engine/front/web/webpath.h"
+#include "engine/front/web/websource.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/index/index.h"
 #include "engine/peers/swarm/swarm_ops.h"
@@ -17,6 +18,7 @@
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "net/loop.h"
+#include "util/bitfield.h"
 #include "util/clock.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -208,6 +210,20 @@ static bool judge(struct webroute *r)
     return true;
 }
 
+static void find_changed(struct webroute *r)
+{
+    r->changed = mem_calloc(r->item_count, sizeof(void *));
+    if (!r->wants_changed && r->outcome != WEBROUTE_GROUP) {
+        return;
+    }
+    for (size_t i = 0; i < r->item_count; i++) {
+        const struct index_row *row =
+            index_get_hex(r->all->core->index, r->items[i]->listing.hash);
+
+        r->changed[i] = websource_changes(row).files;
+    }
+}
+
 static void advance(struct webroute *r)
 {
     unsigned missing = 0;
@@ -221,6 +237,7 @@ static void advance(struct webroute *r)
         }
     }
     if (missing == 0) {
+        find_changed(r);
         answer(r, judge(r) ? r->outcome : WEBROUTE_NO_LINK);
     }
 }
@@ -330,6 +347,30 @@ static const struct catalog_file *find_labelled(struct webroute *r,
     return n.file;
 }
 
+/* False: all of the item is left out. */
+static bool add_entry(struct webroute *r, const struct catalog *k,
+                      const struct catalog_file *f)
+{
+    const struct index_row *row = index_get_hex(r->all->core->index, f->hash);
+    const struct websource_changes changes = websource_changes(row);
+    size_t changed = changes.files != NULL ? bitfield_count(changes.files) : 0;
+
+    if (webroute_is_spoiled(row) && changes.files == NULL) {
+        r->left_out++;
+        return false;
+    }
+    r->left_out += changed;
+    r->entries[r->entry_count++] = (struct webpage_entry){
+        .name = label(r, k, f),
+        .type = f->is_directory ? NULL : webpath_type(f->name),
+        .size = f->size - changes.size,
+        .file_count = f->files - changed,
+        .mtime = f->time,
+        .is_folder = f->is_directory};
+    bitfield_free(changes.files);
+    return true;
+}
+
 static enum webroute_outcome list_group(struct webroute *r,
                                         const struct catalog *k)
 {
@@ -342,20 +383,9 @@ static enum webroute_outcome list_group(struct webroute *r,
     r->entries = mem_calloc(most, sizeof *r->entries);
     r->items = mem_calloc(r->wants_zip ? most : 0, sizeof(void *));
     while (r->entry_count < most && (f = catalog_next(k, &cursor)) != NULL) {
-        if (!is_covered(r, f)) {
+        if (!is_covered(r, f) || !add_entry(r, k, f)) {
             continue;
         }
-        if (webroute_is_spoiled(index_get_hex(r->all->core->index, f->hash))) {
-            r->left_out++;
-            continue;
-        }
-        r->entries[r->entry_count++] = (struct webpage_entry){
-            .name = label(r, k, f),
-            .type = f->is_directory ? NULL : webpath_type(f->name),
-            .size = f->size,
-            .file_count = f->files,
-            .mtime = f->time,
-            .is_folder = f->is_directory};
         if (r->wants_zip && r->item_count == WEBROUTE_ITEMS_MAX) {
             return WEBROUTE_TOO_MANY;
         }
@@ -540,9 +570,11 @@ void webroute_end(struct webroute *r)
 
         k->users--;
         k->used_ms = r->counted_ms;
+        bitfield_free(r->changed != NULL ? r->changed[i] : NULL);
     }
     webpath_free_list(r->entries, r->entry_count);
     free(r->items);
+    free(r->changed);
     free(r->path);
     free(r->address);
     free(r->group);

@@ -16,6 +16,7 @@
 #include "engine/front/web/webscope.h"
 #include "trust/listing.h"
 
+struct bitfield;
 struct index_row;
 struct manifest;
 struct webpage_entry;
@@ -46,6 +47,7 @@ struct webroute {
     char *path; /* of the URL, after the token */
     char *address;
     bool wants_zip;
+    bool wants_changed; /* a group gets them anyway */
     bool is_renewal; /* see webrenewal.h; the first route does the counting */
     void *response;  /* p2p-web's own */
 
@@ -56,8 +58,9 @@ struct webroute {
     int64_t until;
     struct webpage_entry *entries;
     struct webroute_item **items;
+    struct bitfield **changed; /* files to leave out of each item; or NULLs */
     size_t entry_count, item_count;
-    size_t left_out; /* of `entries`: spoiled items */
+    size_t left_out; /* of `entries`: spoiled items, and changed files */
 
     _Atomic uint64_t sent;   /* bytes that p2p-dl has not counted yet */
     atomic_bool is_cut;      /* it may not go on, or the guest has gone */

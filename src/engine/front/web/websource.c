@@ -73,8 +73,8 @@ struct websource {
     char *group, *publisher, *path;
     struct listing listing;
     struct manifest *m;
-    const struct manifest_file *first; /* that is not empty, or NULL */
-    uint32_t end_piece;                /* of the files below `path` */
+    struct bitfield *left_out; /* of a look */
+    uint32_t end_piece;        /* of the files below `path` */
     struct websource_turn turn;
 
     /* p2p-web */
@@ -102,6 +102,7 @@ static void unref(void *source)
     }
     content_unref(s->turn.content);
     manifest_free(s->m);
+    bitfield_free(s->left_out);
     free(s->turn.data);
     free(s->group);
     free(s->publisher);
@@ -125,7 +126,39 @@ static size_t least(uint64_t a, size_t b)
     return a < b ? (size_t)a : b;
 }
 
+static bool is_looked_at(const struct websource *s, size_t file)
+{
+    return s->m->files[file].size > 0 &&
+           (s->left_out == NULL || !bitfield_test(s->left_out, (uint32_t)file));
+}
+
 /* ---- On p2p-dl ---------------------------------------------------------- */
+
+struct websource_changes websource_changes(const struct index_row *row)
+{
+    const struct transfer *t =
+        row != NULL && row->state == INDEX_DAMAGED && !row->is_away
+            ? row->transfer
+            : NULL;
+    const struct content *content = t != NULL ? transfer_content(t) : NULL;
+    struct websource_changes changes = {0};
+    const struct manifest *m;
+
+    if (content == NULL || !row->is_directory ||
+        bitfield_count(content_offered(content)) == 0) {
+        return changes;
+    }
+    m = content_manifest(content);
+    changes.files = bitfield_new((uint32_t)m->file_count);
+    for (uint32_t i = 0; i < m->file_count; i++) {
+        if (choice_has(transfer_chosen(t), i) &&
+            !choice_is_whole(&m->files[i], content_offered(content))) {
+            (void)bitfield_set(changes.files, i);
+            changes.size += m->files[i].size;
+        }
+    }
+    return changes;
+}
 
 /* The copy that this version replaces, wherever it lies; or NULL. */
 static const struct index_row *find_older(const struct websource *s)
@@ -445,7 +478,7 @@ static void look_work(void *source)
                bitfield_test(good, f->first_piece + piece)) {
             piece++;
         }
-        if (f->size > 0 &&
+        if (is_looked_at(s, i) &&
             (piece < f->piece_count ||
              storage_stamp_compare(&hashed[i], &now[i]) == STAMP_CHANGED)) {
             n->file = f;
@@ -573,22 +606,28 @@ void websource_seek(struct websource *s, size_t file, uint64_t offset,
     n->end = offset + length;
 }
 
-int websource_look(struct websource *s)
+int websource_look(struct websource *s, const struct bitfield *left_out)
 {
     uint8_t byte;
     int rv;
 
-    if (s->first == NULL) {
-        return 0;
-    }
     if (!s->is_busy && s->turn.file == NULL) {
-        websource_seek(s, (size_t)(s->first - s->m->files), 0, 1);
+        size_t file, count = choice_find(s->m, s->path, strlen(s->path), &file);
+
+        s->left_out = choice_copy(left_out);
+        for (; count > 0 && !is_looked_at(s, file); count--) {
+            file++;
+        }
+        if (count == 0) {
+            return 0;
+        }
+        websource_seek(s, file, 0, 1);
     }
     rv = websource_read(s, &byte, 1);
     if (rv < 0 || s->turn.has_looked) {
         return rv < 0 ? rv : 0;
     }
-    websource_seek(s, (size_t)(s->first - s->m->files), 0, 0);
+    websource_seek(s, (size_t)(s->turn.file - s->m->files), 0, 0);
     s->turn.has_looked = true;
     return submit(s, look_work, 0, 0);
 }
@@ -614,7 +653,6 @@ struct websource *websource_open(struct websources *all,
     for (const struct manifest_file *f = &s->m->files[first]; count > 0;
          count--, f++) {
         if (f->size > 0) {
-            s->first = s->first != NULL ? s->first : f;
             s->end_piece = f->first_piece + f->piece_count;
         }
     }

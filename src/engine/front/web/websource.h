@@ -9,7 +9,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
+struct bitfield;
 struct core;
+struct index_row;
 struct listing;
 struct loop;
 struct manifest;
@@ -27,6 +29,14 @@ enum {
  * transfers' pool is closed. */
 struct websources *websources_new(struct core *c, struct loop *web);
 void websources_free(struct websources *all); /* NULL is allowed. */
+
+/* The files of a folder that are known to be edited or gone, while others of
+ * them are sound. All zero for any other item. */
+struct websource_changes {
+    struct bitfield *files; /* bitfield_free() */
+    uint64_t size;
+};
+struct websource_changes websource_changes(const struct index_row *row);
 
 /* The rest is for p2p-web. All is copied or referenced. */
 struct websource_setup {
@@ -58,7 +68,8 @@ void websource_seek(struct websource *s, size_t file, uint64_t offset,
 int websource_read(struct websource *s, void *data, size_t size);
 
 /* Instead of seeking and reading: can all below `path` be read, as far as its
- * first byte and the stamps tell? 0, or a code as above. */
-int websource_look(struct websource *s);
+ * first byte and the stamps tell? 0, or a code as above. The files in
+ * `left_out` (or NULL) do not count. */
+int websource_look(struct websource *s, const struct bitfield *left_out);
 
 #endif /* P2P_ENGINE_WEBSOURCE_H */

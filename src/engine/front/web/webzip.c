@@ -9,6 +9,7 @@
 #include "engine/front/web/webpage.h"
 #include "engine/front/web/webpath.h"
 #include "engine/front/web/webroute.h"
+#include "util/bitfield.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 #include "wire/zip.h"
@@ -100,11 +101,14 @@ static void add_span(struct webzip *z, const struct webpath *p,
                      const char *name)
 {
     const struct manifest *m = z->route->items[z->count]->manifest;
+    const struct bitfield *changed = z->route->changed[z->count];
     uint32_t *entries = mem_calloc(p->count + m->extra_count, sizeof *entries);
     size_t files = 0, folders = 0;
 
     for (uint32_t i = (uint32_t)p->first; i < p->first + p->count; i++) {
-        entries[files++] = i;
+        if (changed == NULL || !bitfield_test(changed, i)) {
+            entries[files++] = i;
+        }
     }
     for (uint32_t i = 0; i < m->extra_count; i++) {
         const char *path = m->extras[i].path;
