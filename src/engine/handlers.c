@@ -35,7 +35,7 @@
 #include "engine/sync/mirror/watches.h"
 #include "engine/sync/order/order_control.h"
 #include "engine/sync/share/sharecmd.h"
-#include "engine/sync/transfer/undo.h"
+#include "engine/sync/place/undo.h"
 #include "engine/typedname.h"
 #include "engine/upgrade/firstlogin.h"
 #include "util/err.h"

@@ -29,7 +29,7 @@
 #include "engine/sync/place/placesource.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_row.h"
-#include "engine/sync/transfer/undo.h"
+#include "engine/sync/place/undo.h"
 #include "engine/sync/transfer/upkeep.h"
 #include "lib/signin.h"
 #include "msgq/link.h"

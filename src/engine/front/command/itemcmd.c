@@ -33,7 +33,7 @@
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_update.h"
 #include "engine/sync/transfer/transfer_view.h"
-#include "engine/sync/transfer/undo.h"
+#include "engine/sync/place/undo.h"
 #include "msgq/leftout.h"
 #include "msgq/rowfeed.h"
 #include "util/err.h"

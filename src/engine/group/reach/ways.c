@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/transfer/ways.h"
+#include "engine/group/reach/ways.h"
 
 #include <string.h>
 
