@@ -494,8 +494,8 @@ static void close_core(struct engine *e)
     disk_free(c->disk);
     follows_close(c);
     orders_close(c);
-    lookcmd_free(c->looks);
     transfer_pool_close(c);
+    lookcmd_free(c->looks);
     places_close(e->places);
     sharecmd_drop_all(c);
     map_free(c->shares, NULL);

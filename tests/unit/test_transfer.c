@@ -25,6 +25,7 @@
 #include "engine/peers/swarm/swarm.h"
 #include "engine/sync/transfer/announce.h"
 #include "engine/sync/transfer/transfer.h"
+#include "engine/sync/transfer/transfer_away.h"
 #include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_decay.h"
 #include "engine/sync/transfer/transfer_pool.h"
@@ -91,7 +92,7 @@ static struct fixture {
 /* ---- The workers ------------------------------------------------------- */
 
 void filejob_open(struct disk_port *port, struct profiledb *db,
-                  struct item_record *r, enum filejob_origin origin,
+                  const struct item_record *r, enum filejob_origin origin,
                   const char *leaves_path, filejob_opened_cb cb, void *arg)
 {
     (void)port;
@@ -164,6 +165,15 @@ void transfer_decay_record(struct transfer *t, int code, const char *why,
                            struct bitfield *good, transfer_decay_cb then)
 {
     then(t, code, why, good);
+}
+
+bool transfer_decay_has(const struct transfer *t, uint32_t file,
+                        const struct storage_stamp *stamp)
+{
+    (void)t;
+    (void)file;
+    (void)stamp;
+    return false;
 }
 
 bool transfer_decay_has_any(const struct transfer *t)
@@ -862,7 +872,7 @@ static void transfer_pause_and_resume(void **state)
     assert_int_equal(f.swarms, 1);
 }
 
-/* What is asked while the files are opened is done after that. */
+/* What is asked while the files are opened is answered after that. */
 static void transfer_pause_while_opening(void **state)
 {
     (void)state;
@@ -872,9 +882,8 @@ static void transfer_pause_while_opening(void **state)
     opened(1, false);
     assert_answer(1, 0);
     assert_state(TRANSFER_PAUSED);
-    admitted(0);
-    assert_state(TRANSFER_PAUSED);
-    assert_true(f.swarm->is_paused);
+    assert_null(f.on_group);
+    assert_null(f.swarm);
 }
 
 static void transfer_disk_full_and_room_again(void **state)
@@ -999,7 +1008,7 @@ static void transfer_verify_all_good(void **state)
     transfer_verify(f.t, 1);
     assert_state(TRANSFER_CHECKING);
     assert_true(f.is_served);
-    transfer_stop(f.t, 2);
+    transfer_pause(f.t, 2);
     assert_answer(2, P2P_EBUSY);
     stamped(FILEJOB_STAMPS_LOOK, 0);
     assert_int_equal(f.known, 0); /* all is hashed */
@@ -1133,10 +1142,10 @@ static void transfer_remove_while_loading(void **state)
     assert_gone();
 }
 
-static void answer_for_all(struct transfer *t, uint64_t request)
+static void answer_for_all(void *core)
 {
-    assert_false(transfer_wait_opened(&f.core, request, answer_for_all));
-    core_reply(transfer_core(t), request, 0, NULL);
+    assert_false(transfer_wait_opened(core, answer_for_all, core));
+    core_reply(core, 3, 0, NULL);
 }
 
 static void transfer_remove_while_opening(void **state)
@@ -1144,11 +1153,11 @@ static void transfer_remove_while_opening(void **state)
     (void)state;
     adopt(FILEJOB_DISK, false, 0);
     transfer_pause(f.t, 1);
-    assert_true(transfer_wait_opened(&f.core, 3, answer_for_all));
+    assert_true(transfer_wait_opened(&f.core, answer_for_all, &f.core));
     transfer_remove(f.t, 2);
     assert_answer(1, P2P_ECANCELED);
-    assert_answer(3, 0);
     opened(0, false);
+    assert_answer(3, 0);
     assert_false(f.deletes);
     forgotten(0);
     assert_answer(2, 0);
@@ -1211,7 +1220,7 @@ static void transfer_open_fails(void **state)
     assert_answer(2, P2P_EEXIST);
     assert_gone();
     adopt(FILEJOB_DISK, true, 0);
-    transfer_pause(f.t, 3);
+    transfer_resume(f.t, 3);
     not_opened(P2P_ENOENT);
     assert_state(TRANSFER_FAILED);
     assert_true(transfer_is_lost(f.t));
@@ -1261,10 +1270,8 @@ static void ask_something(void)
     assert_true(request < REQUESTS);
     switch (draw(8)) {
     case 0:
-        transfer_pause(f.t, request);
-        return;
     case 1:
-        transfer_stop(f.t, request);
+        transfer_pause(f.t, request);
         return;
     case 2:
         transfer_verify(f.t, request);

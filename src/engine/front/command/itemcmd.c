@@ -155,44 +155,18 @@ static void on_numbers(void *arg, const struct server_item_stats *items,
     free(l);
 }
 
-static void reply_transfers(struct core *c, uint64_t request, bool shared);
-
-static void reply_all(struct transfer *t, uint64_t request)
-{
-    reply_transfers(transfer_core(t), request, false);
-}
-
-static void reply_shared(struct transfer *t, uint64_t request)
-{
-    reply_transfers(transfer_core(t), request, true);
-}
-
 /* Not before it is known what became of the files since the last run. */
-static void reply_transfers(struct core *c, uint64_t request, bool shared)
-{
-    struct item_listing *l;
-
-    if (transfer_wait_opened(c, request, shared ? reply_shared : reply_all)) {
-        return;
-    }
-    l = mem_calloc(1, sizeof *l);
-    l->core = c;
-    l->request = request;
-    l->shared = shared;
-    c->asks++;
-    server_ask_stats(c->server, NULL, on_numbers, l);
-}
-
 static void on_seen(void *arg)
 {
     struct item_listing *l = arg;
 
     if (l->core->is_stopping) {
         core_reply(l->core, l->request, P2P_ECANCELED, _("p2ptui is stopping"));
-    } else {
-        reply_transfers(l->core, l->request, l->shared);
+        free(l);
+    } else if (!transfer_wait_opened(l->core, on_seen, l)) {
+        l->core->asks++;
+        server_ask_stats(l->core->server, NULL, on_numbers, l);
     }
-    free(l);
 }
 
 static void reply_when_seen(struct item_listing l)
@@ -397,14 +371,6 @@ void itemcmd_locate(struct core *c, const struct command *command)
 
 /* ---- Pause, stop, remove ----------------------------------------------- */
 
-/* Items that are being opened act, and are stored, only afterwards. */
-static void reply_opened(struct transfer *t, uint64_t request)
-{
-    if (!transfer_wait_opened(transfer_core(t), request, reply_opened)) {
-        core_reply(transfer_core(t), request, 0, NULL);
-    }
-}
-
 /* A command for all downloads; it stops at each that a worker must read. */
 struct for_all {
     struct core *core;
@@ -412,6 +378,21 @@ struct for_all {
     uint64_t request;
     size_t cursor;
 };
+
+/* The wish of an item that is being opened is stored only afterwards. */
+static void reply_opened(void *arg)
+{
+    struct for_all *a = arg;
+
+    if (a->core->is_stopping) {
+        core_reply(a->core, a->request, P2P_ECANCELED, _("p2ptui is stopping"));
+    } else if (transfer_wait_opened(a->core, reply_opened, a)) {
+        return;
+    } else {
+        core_reply(a->core, a->request, 0, NULL);
+    }
+    free(a);
+}
 
 static void each_transfer(void *arg)
 {
@@ -435,12 +416,7 @@ static void each_transfer(void *arg)
             a->act(t, 0);
         }
     }
-    if (c->is_stopping) {
-        core_reply(c, a->request, P2P_ECANCELED, _("p2ptui is stopping"));
-    } else if (!transfer_wait_opened(c, a->request, reply_opened)) {
-        core_reply(c, a->request, 0, NULL);
-    }
-    free(a);
+    reply_opened(a);
 }
 
 static void one_or_all(struct core *c, const struct command *command,
@@ -517,7 +493,7 @@ void itemcmd_stop_share(struct core *c, const struct command *command)
     struct transfer *t = find(c, command);
 
     if (t != NULL) {
-        transfer_stop(t, command->request);
+        transfer_pause(t, command->request);
     }
 }
 

@@ -76,16 +76,6 @@ static void cancel(void *looking)
     }
 }
 
-static struct looking *find(struct core *c, uint64_t request)
-{
-    struct looking *l = LIST_FIRST(&c->looks->list);
-
-    while (l != NULL && l->command->request != request) {
-        l = LIST_NEXT(l, link);
-    }
-    return l;
-}
-
 /* ---- With the manifest -------------------------------------------------- */
 
 static void answer_work(void *arg)
@@ -252,21 +242,21 @@ static void on_listed(void *arg, int code, const char *text,
     }
 }
 
-static void on_opened(struct transfer *t, uint64_t request);
-
 /* What is known here is enough, so that it works without a tracker. */
-static void begin(struct looking *l)
+static void begin(void *looking)
 {
+    struct looking *l = looking;
     struct core *c = l->core;
     const struct command *asked = l->command;
-    const struct catalog *k = filelist_loaded(c->files, asked->group);
+    const struct catalog *k =
+        c->is_stopping ? NULL : filelist_loaded(c->files, asked->group);
     const struct catalog_file *f;
     struct transfer *t;
     struct err e = {0};
 
-    if (l->is_answered) {
+    if (l->is_answered || c->is_stopping) {
         end(l, P2P_ECANCELED, NULL);
-    } else if (transfer_wait_opened(c, asked->request, on_opened)) {
+    } else if (transfer_wait_opened(c, begin, l)) {
         return;
     } else if (k != NULL && !filelist_is_old(c->files, asked->group) &&
                (f = catalog_choose(k, asked->name, &e)) != NULL) {
@@ -279,11 +269,6 @@ static void begin(struct looking *l)
     } else {
         filelist_ask_known(c->files, asked->group, asked->name, on_listed, l);
     }
-}
-
-static void on_opened(struct transfer *t, uint64_t request)
-{
-    begin(find(transfer_core(t), request));
 }
 
 void lookcmd_run(struct core *c, const struct command *command)

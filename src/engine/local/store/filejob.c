@@ -31,7 +31,7 @@ enum {
 };
 
 struct filejob_opening {
-    struct item_record *record; /* borrowed, but for a download */
+    struct item_record *record;
     struct profiledb *db;
     filejob_opener opener; /* of a download; or NULL */
     struct filejob_wish wish;
@@ -56,7 +56,7 @@ static void opening_free(void *arg)
 {
     struct filejob_opening *o = arg;
 
-    item_record_free(o->result.record);
+    item_record_free(o->record);
     filejob_wish_close(&o->wish);
     free(o->leaves_path);
     free(o);
@@ -432,10 +432,10 @@ static void submit_opening(struct disk_port *port,
 }
 
 void filejob_open(struct disk_port *port, struct profiledb *db,
-                  struct item_record *r, enum filejob_origin origin,
+                  const struct item_record *r, enum filejob_origin origin,
                   const char *leaves_path, filejob_opened_cb cb, void *arg)
 {
-    struct filejob_opening o = {.record = r,
+    struct filejob_opening o = {.record = item_record_copy(r),
                                 .db = db,
                                 .leaves_path = mem_strdup(leaves_path),
                                 .origin = origin,

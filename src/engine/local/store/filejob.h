@@ -56,10 +56,10 @@ struct filejob_opened {
 typedef void (*filejob_opened_cb)(void *arg,
                                   const struct filejob_opened *result);
 
-/* Open the files of the complete `r`, which must not be touched until `cb`
- * runs. `leaves_path` (SHARE; may be NULL) becomes the item's leaves file. */
+/* Open the files of the complete `r`, which is copied. `leaves_path` (SHARE;
+ * may be NULL) becomes the item's leaves file. */
 void filejob_open(struct disk_port *port, struct profiledb *db,
-                  struct item_record *r, enum filejob_origin origin,
+                  const struct item_record *r, enum filejob_origin origin,
                   const char *leaves_path, filejob_opened_cb cb, void *arg);
 
 /* The same for an unfinished one, which is taken, like the members of `w`. On

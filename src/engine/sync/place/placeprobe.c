@@ -16,6 +16,7 @@
 #include "engine/local/store/storage.h"
 #include "engine/sync/place/placerow.h"
 #include "engine/sync/transfer/transfer.h"
+#include "engine/sync/transfer/transfer_away.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "util/bitfield.h"

@@ -15,6 +15,7 @@
 #include "engine/local/store/item.h"
 #include "engine/local/store/itemrow.h"
 #include "engine/sync/transfer/transfer.h"
+#include "engine/sync/transfer/transfer_away.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "util/bitfield.h"
@@ -45,7 +46,7 @@ void placerow_set_running(struct core *c, struct index_row *row,
     struct transfer *t = row->transfer;
 
     if (t != NULL && !is_running) {
-        transfer_stop(t, 0);
+        transfer_pause(t, 0);
     } else if (t != NULL && transfer_state(t) == TRANSFER_STOPPED) {
         transfer_resume(t, 0);
     }

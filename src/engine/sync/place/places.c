@@ -16,7 +16,7 @@
 #include "engine/sync/place/placeprobe.h"
 #include "engine/sync/place/scrub.h"
 #include "engine/sync/transfer/transfer.h"
-#include "engine/sync/transfer/transfer_heal.h"
+#include "engine/sync/transfer/transfer_update.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "msgq/rows.h"
@@ -584,7 +584,7 @@ struct places *places_open(struct core *c, unsigned check_days)
 
     *transfer_pool_places(c) = p;
     p->core = c;
-    transfer_heal_open(c);
+    transfer_update_open(c);
     p->scrub = scrub_open(c, check_days);
     p->mounts = mounts_watch_new(c->loop, on_mount, p);
     p->step = timer_new(c->loop, on_step, p);

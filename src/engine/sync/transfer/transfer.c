@@ -16,7 +16,6 @@
 #include "engine/local/store/content.h"
 #include "engine/local/store/filejob.h"
 #include "engine/local/store/item.h"
-#include "engine/local/store/item_base.h"
 #include "engine/local/store/itemrow.h"
 #include "engine/local/store/storage.h"
 #include "engine/local/update/storage_update.h"
@@ -40,9 +39,9 @@
 #include "util/hex.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "engine/sync/transfer/transfer_away.h"
 #include "wire/manifest.h"
 
-static void on_opened(void *arg, const struct filejob_opened *result);
 static void on_complete(void *arg);
 
 void transfer_announce(struct transfer *t, const char *event)
@@ -69,28 +68,11 @@ static void on_swarm_stopped(void *arg)
         on_complete(t); /* its renames could not be stopped any more */
     }
     transfer_receipt_save(t);
-    if (transfer_is_in(t, STAGE_LOST)) {
-        transfer_close_files(t);
-        if (t->comes_back) {
-            transfer_come_back(t);
-        }
-    } else if (transfer_is_in(t, STAGE_QUEUED) &&
-               (!t->record->complete || t->more != NULL)) {
-        transfer_run(t); /* that waited for it */
-    }
     t->core->on_ended(t->core);
-    transfer_try_remove(t);
+    transfer_touch(t);
 }
 
 /* ---- Loading ----------------------------------------------------------- */
-
-static void on_job_ended(struct transfer *t)
-{
-    if (t->more != NULL) { /* it waited for this job */
-        transfer_run(t);
-    }
-    transfer_try_remove(t);
-}
 
 static void on_piece(void *arg, uint32_t piece)
 {
@@ -99,49 +81,10 @@ static void on_piece(void *arg, uint32_t piece)
     (void)piece;
     core_stir(t->core);
     transfer_queue_note(t);
-    transfer_missing_watch(t, on_job_ended);
+    transfer_missing_watch(t);
     if (loop_now_ms(t->core->loop) - t->told_ms >= ANNOUNCE_HAVE_MS) {
         transfer_announce(t, NULL);
     }
-}
-
-/* Stamps of a complete item. */
-static void on_stamped(void *arg, int code, const char *why,
-                       struct storage_stamp *stamps)
-{
-    struct transfer *t = arg;
-
-    t->jobs--;
-    if (t->is_finishing && code == 0 &&
-        (t->content == NULL ||
-         storage_update_has_base(content_storage(t->content)))) {
-        item_base_drop(profile_db(t->core->profile), t->record);
-    }
-    t->is_finishing = false;
-    if (code == 0) {
-        free(t->record->stamps);
-        t->record->stamps = stamps;
-        transfer_update_row(t);
-    } else {
-        core_warn(t->core, 0, "not_stored", t->record->group, "%s: %s",
-                  t->record->name, why);
-    }
-    if (transfer_is_going(t)) {
-        transfer_try_remove(t);
-        return;
-    }
-    transfer_run(t);
-    /* It is all there, whether or not it can be served just now. */
-    transfer_answer_waiters(t, 0, NULL);
-    t->is_update = false;
-    transfer_do_postponed(t);
-    transfer_end_further(t);
-}
-
-static void take_stamps(struct transfer *t, enum filejob_stamps which)
-{
-    t->jobs++;
-    filejob_stamp(t->core->port, t->content, t->record, which, on_stamped, t);
 }
 
 static void on_complete(void *arg)
@@ -150,7 +93,7 @@ static void on_complete(void *arg)
     const struct group *g = group_find(t->core, t->record->group);
 
     if (!transfer_choice_applied(t)) {
-        transfer_run(t);
+        transfer_touch(t);
         return;
     }
     t->record->complete = t->is_finishing = true;
@@ -160,7 +103,7 @@ static void on_complete(void *arg)
     bitfield_free(t->record->good);
     t->record->good =
         t->is_damaged ? choice_copy(content_verified(t->content)) : NULL;
-    take_stamps(t, FILEJOB_STAMPS_HASHED);
+    transfer_store_stamps(t);
     if (g != NULL &&
         listing_state(&t->record->listing, group_roster(g)) != LISTING_COUNTS) {
         t->core->on_unsigned(t->core, t->record->group);
@@ -175,46 +118,6 @@ static void on_empty(void *arg)
     core_stir(t->core);
 }
 
-/* Only an opening finds out which files have left the staging, and clears it of
- * a directory that has the name of one. */
-static bool close_if_files_gone(struct transfer *t)
-{
-    if ((t->failure == P2P_ENOENT || t->failure == P2P_EINVAL) &&
-        !t->record->complete && ++t->renewals % RENEWALS_MAX != 0) {
-        (void)transfer_close(t);
-    }
-    return transfer_is_lost(t);
-}
-
-static void on_place(void *arg, enum place_state state, const char *why)
-{
-    struct transfer *t = arg;
-    bool is_emptied = transfer_check_is_due(t) && t->failure == P2P_ENOENT;
-
-    t->jobs--;
-    if (!transfer_is_in(t, STAGE_FAILED) ||
-        ((state != PLACE_HERE || is_emptied) &&
-         transfer_go_away(t, state, state != PLACE_HERE ? why : t->reason))) {
-        on_job_ended(t);
-    } else if (transfer_check_is_due(t)) {
-        transfer_check_watch(t, transfer_on_looked);
-        transfer_do_postponed(t);
-    } else if (close_if_files_gone(t)) {
-        transfer_come_back(t);
-    } else {
-        core_notice(t->core, NOTICE_ERROR, t->record->group, t->record->name,
-                    "%s: %s", t->record->name, t->reason);
-        transfer_answer_waiters(t, t->failure, t->reason);
-    }
-}
-
-/* An error of the disk may only mean that it was unplugged. */
-static void look_at_place(struct transfer *t)
-{
-    t->jobs++;
-    filejob_look(t->core->port, t->content, t->record, on_place, t);
-}
-
 static void on_parked(void *arg, int code, const char *why)
 {
     struct transfer *t = arg;
@@ -226,7 +129,7 @@ static void on_parked(void *arg, int code, const char *why)
     }
     if (code == 0) {
         transfer_move(t, STAGE_LOADING, NULL);
-        transfer_missing_watch(t, on_job_ended);
+        transfer_missing_watch(t);
         core_notice(t->core, NOTICE_INFO, t->record->group, t->record->name,
                     _("%s is resumed"), t->record->name);
         return;
@@ -239,7 +142,7 @@ static void on_parked(void *arg, int code, const char *why)
                     "%s: %s", t->record->name, text);
     } else {
         t->failure = code;
-        look_at_place(t);
+        transfer_away_look(t);
     }
     free(text);
 }
@@ -348,45 +251,27 @@ static void load(struct transfer *t)
     if (t->swarm == NULL) {
         t->swarm = swarm_new(&setup);
     }
-    if (t->record->wish != ITEM_RUN) {
-        swarm_set_paused(t->swarm, true);
-        transfer_move(t, STAGE_PAUSED, NULL);
-        return;
-    }
     server_expect(t->core->server, t->hash, setup.membership);
     transfer_move(t, STAGE_LOADING, NULL);
     transfer_queue_enter(t);
-    transfer_missing_watch(t, on_job_ended);
+    transfer_missing_watch(t);
     transfer_announce(t, "started");
 }
 
 /* ---- Serving ----------------------------------------------------------- */
-
-void transfer_on_looked(struct transfer *t, bool needs_check)
-{
-    if (needs_check) {
-        transfer_check(t, 0, transfer_on_checked);
-    } else {
-        on_job_ended(t);
-    }
-}
 
 static void serve(struct transfer *t)
 {
     bool is_known = t->row->is_offered && t->told_ms == 0 && !t->is_damaged;
     char text[ERR_TEXT_MAX];
 
-    if (t->record->wish != ITEM_RUN) {
-        transfer_move(t, STAGE_STOPPED, NULL);
-        return;
-    }
     server_serve(t->core->server, t->content, membership_of(t));
     index_set_offered(t->core->index, t->row, true);
     if (t->is_damaged) {
         transfer_describe_damage(t, text, sizeof text);
     }
     transfer_move(t, STAGE_SHARING, t->is_damaged ? text : NULL);
-    transfer_check_watch(t, transfer_on_looked);
+    transfer_away_watch(t);
     if (!is_known) { /* else it was announced from its row */
         transfer_announce(t, t->is_damaged || transfer_is_partial(t)
                                  ? "started"
@@ -402,7 +287,6 @@ static void on_group_ready(void *arg, int code, const char *text,
     struct transfer *t = arg;
 
     (void)g;
-    t->jobs--;
     t->waits_for_group = false;
     if (t->core->is_stopping || transfer_is_checking(t) ||
         transfer_is_in(t, STAGE_FAILED)) {
@@ -418,76 +302,28 @@ static void on_group_ready(void *arg, int code, const char *text,
         }
         /* It goes on by itself once it can, but nobody should wait for what
          * may never come. A download that is complete is what was asked for. */
-        if (t->record->complete && t->origin != FILEJOB_SHARE) {
-            transfer_answer_waiters(t, 0, NULL);
-        } else {
-            transfer_answer_waiters(t, code, text);
+        if (!t->record->complete || t->origin == FILEJOB_SHARE) {
+            transfer_refuse_waiters(t, GOAL_COMPLETE, code, text);
         }
-        return;
-    }
-    if (t->record->complete) {
+    } else if (t->record->complete) {
         serve(t);
-        transfer_answer_waiters(t, 0, NULL);
     } else {
         load(t);
     }
+    transfer_touch(t);
 }
 
-void transfer_run(struct transfer *t)
+void transfer_start(struct transfer *t)
 {
-    if (t->content == NULL || transfer_is_going(t) || t->core->is_stopping ||
-        transfer_is_checking(t) || transfer_is_in(t, STAGE_FAILED) ||
-        transfer_is_lost(t)) {
-        return;
-    }
-    if (transfer_check_is_due(t)) { /* it failed last time */
-        transfer_check(t, 0, transfer_on_checked);
-        return;
-    }
-    if (t->more != NULL) {
-        transfer_forget_group_wait(t);
-        transfer_choice_reopen(t, on_opened);
-        return;
-    }
-    if (t->ending != NULL && !t->record->complete) {
-        transfer_move(t, STAGE_QUEUED, NULL); /* on_swarm_stopped() goes on */
-        return;
-    }
-    if (t->record->complete && t->record->wish != ITEM_RUN) {
-        transfer_move(t, STAGE_STOPPED, NULL);
-        return;
-    }
-    if (t->waits_for_group) {
-        return;
-    }
-    t->jobs++;
     t->waits_for_group = true;
     group_need(t->core, t->record->group, on_group_ready, t);
-}
-
-/* Its files were hashed, or could not be; or something else ends it all. */
-void transfer_on_checked(struct transfer *t)
-{
-    if (transfer_is_going(t)) {
-        transfer_try_remove(t);
-    } else if (transfer_is_in(t, STAGE_FAILED)) {
-        look_at_place(t);
-    } else if (t->unreadable != NULL) {
-        transfer_refuse_damaged(t, 0);
-        transfer_run(t);
-        transfer_do_postponed(t);
-    } else if (!t->core->is_stopping) {
-        if (t->is_damaged) {
-            transfer_refuse_damaged(t, 0);
-        }
-        take_stamps(t, FILEJOB_STAMPS_HASHED);
-    }
 }
 
 void transfer_changed(struct transfer *t, const char *why)
 {
     if (t->content == NULL || transfer_is_lost(t) || !t->record->complete ||
-        transfer_is_checking(t) || transfer_is_going(t)) {
+        transfer_is_checking(t) || transfer_is_going(t) ||
+        transfer_is_awaited(t, GOAL_CHECK)) {
         return;
     }
     if (!t->is_origin) {
@@ -495,55 +331,12 @@ void transfer_changed(struct transfer *t, const char *why)
                     _("%s: %s; checking which pieces still match"),
                     t->record->name, why);
     }
-    transfer_check(t, 0, transfer_on_checked);
+    transfer_check_ask(t, SCOPE_CHANGED, 0);
 }
 
-/* ---- Away --------------------------------------------------------------- */
+/* ---- Opening ------------------------------------------------------------ */
 
-static void mark_away(struct transfer *t, enum place_state state, int code,
-                      const char *why)
-{
-    t->failure = code;
-    t->is_emptied = state == PLACE_HERE && code == P2P_ENOENT &&
-                    t->record->complete && t->record->manifest->is_directory;
-    t->row->is_away = true;
-    t->row->is_unmounted = state == PLACE_UNMOUNTED;
-    transfer_move(t, STAGE_LOST, why);
-    if (state != PLACE_UNMOUNTED) {
-        transfer_answer_waiters(t, code, t->reason);
-    }
-    transfer_do_postponed(t);
-}
-
-struct item_record *transfer_close(struct transfer *t)
-{
-    if (transfer_is_going(t) || t->jobs > (unsigned)t->waits_for_group) {
-        return NULL;
-    }
-    transfer_forget_group_wait(t);
-    transfer_check_end(t, _("its files are no longer there"));
-    transfer_withdraw(t);
-    transfer_end_swarm(t);
-    transfer_move(t, STAGE_LOST, t->reason);
-    if (t->ending == NULL) {
-        transfer_close_files(t);
-    }
-    return t->record;
-}
-
-bool transfer_go_away(struct transfer *t, enum place_state state,
-                      const char *why)
-{
-    char *text = mem_strdup(why); /* it may be t->reason, which closing frees */
-    const bool is_closed = transfer_close(t) != NULL;
-
-    if (is_closed) {
-        t->comes_back = false;
-        mark_away(t, state, P2P_ENOENT, text);
-    }
-    free(text);
-    return is_closed || transfer_is_going(t);
-}
+static void on_opened(void *arg, const struct filejob_opened *result);
 
 static void open_files(struct transfer *t, enum filejob_origin origin,
                        const char *leaves_path)
@@ -557,26 +350,46 @@ static void open_files(struct transfer *t, enum filejob_origin origin,
                  leaves_path, on_opened, t);
 }
 
-void transfer_come_back(struct transfer *t)
+void transfer_open_again(struct transfer *t)
 {
-    if (!transfer_is_lost(t) || t->core->is_stopping) {
-        return;
-    }
-    t->comes_back = t->ending != NULL;
-    if (t->comes_back) {
-        return;
-    }
+    t->comes_back = false;
     t->is_waking = t->row->is_away; /* its row is shown meanwhile */
     t->core->pool->waking += t->is_waking;
+    transfer_move(t, STAGE_OPENING, NULL);
+    transfer_close_files(t);
     if (t->more != NULL) {
         transfer_choice_reopen(t, on_opened);
-        return;
+    } else {
+        open_files(t, FILEJOB_DISK, NULL);
     }
-    transfer_move(t, STAGE_OPENING, NULL);
-    open_files(t, FILEJOB_DISK, NULL);
 }
 
-/* ---- Opening ------------------------------------------------------------ */
+/* What commands have changed meanwhile. */
+static void store_changes(struct transfer *t)
+{
+    struct profiledb *db = profile_db(t->core->profile);
+
+    if (t->is_unsaved && item_exists(db, t->hash)) {
+        transfer_remember(t);
+        item_save_row(db, t->row);
+    }
+    transfer_receipt_save(t);
+}
+
+/* The worker's record says what is on the disk, ours what is wished. */
+static void take_record(struct transfer *t, struct item_record *opened)
+{
+    const struct item_record own = *t->record;
+    struct item_record *r = t->record;
+
+    *r = *opened;
+    *opened = own;
+    r->wish = own.wish == ITEM_RUN ? ITEM_RUN : ITEM_PAUSED;
+    r->is_sequential = own.is_sequential;
+    r->is_withdrawn = own.is_withdrawn;
+    r->listing = own.listing;
+    memcpy(r->publisher, own.publisher, sizeof r->publisher);
+}
 
 /* Opening failed: a new item is not here, a remembered one is away. One
  * that cannot have more files goes on with those that it had. */
@@ -586,27 +399,28 @@ static void fail(struct transfer *t, const struct filejob_opened *result)
     const char *why = result->err.text;
 
     if (t->origin != FILEJOB_DISK) {
-        transfer_answer_waiters(t, code, why);
+        transfer_refuse_all(t, code, why);
         if (transfer_is_going(t)) { /* what could not be made is gone */
             core_reply(t->core, t->remove_request, 0, NULL);
         }
-        transfer_refuse_postponed(t, code, why);
         transfer_forget(t);
         return;
     }
     if (transfer_is_going(t)) {
-        transfer_try_remove(t);
+        transfer_touch(t);
         return;
     }
     if (t->is_reopening) {
         t->is_reopening = false;
         core_notice(t->core, NOTICE_ERROR, t->record->group, t->record->name,
                     "%s: %s", t->record->name, why);
-        transfer_answer_waiters(t, code, why);
+        transfer_refuse_waiters(t, GOAL_COMPLETE, code, why);
         open_files(t, FILEJOB_DISK, NULL);
         return;
     }
-    mark_away(t, result->place, code, why);
+    transfer_away_mark(t, result->place, code, why);
+    store_changes(t);
+    transfer_touch(t);
     transfer_end_further(t);
 }
 
@@ -625,17 +439,11 @@ static void take_files(struct transfer *t, const struct filejob_opened *result)
         return;
     }
     if (result->record != NULL) {
-        const struct item_record before = *t->record;
-
-        *t->record = *result->record;
-        *result->record = before;
+        take_record(t, result->record);
     }
     t->is_reopening = false;
     t->row->is_away = t->row->is_away_told = false;
     t->row->was_here = true;
-    if (t->origin == FILEJOB_DISK && t->record->complete) {
-        t->record->wish = t->row->run == INDEX_RUN ? ITEM_RUN : ITEM_STOPPED;
-    }
     t->record->is_withdrawn |= t->row->wish != INDEX_THIS_VERSION;
     if (t->origin == FILEJOB_SHARE && t->record->good != NULL) {
         bitfield_copy(result->verified, t->record->good);
@@ -647,12 +455,8 @@ static void take_files(struct transfer *t, const struct filejob_opened *result)
     content_set_origin(t->content, t->is_origin);
     transfer_choice_opened(t, result);
     if (transfer_is_going(t)) {
-        transfer_try_remove(t);
+        transfer_touch(t);
         return;
-    }
-    if (!STAILQ_EMPTY(&t->waiters) && t->record->wish != ITEM_RUN) {
-        t->record->wish = ITEM_RUN; /* somebody wants it now */
-        transfer_remember(t);
     }
     if (t->record->complete && !result->has_changed &&
         (transfer_sum(t).pieces_here <
@@ -664,13 +468,12 @@ static void take_files(struct transfer *t, const struct filejob_opened *result)
         }
     }
     if (result->has_changed && t->record->manifest->piece_count > 0) {
-        transfer_check_opened(t, transfer_on_checked);
+        transfer_check_opened(t);
     } else {
         transfer_move(t, STAGE_QUEUED, NULL);
-        transfer_run(t);
     }
-    transfer_do_postponed(t);
-    transfer_end_further(t);
+    store_changes(t);
+    transfer_touch(t);
 }
 
 static void on_opened(void *arg, const struct filejob_opened *result)
@@ -697,6 +500,8 @@ static void enter_index(struct transfer *t)
     if (!t->is_waking) {
         itemrow_of(t->record, &row);
         t->row = index_put(x, &row);
+    } else if (t->record->complete) {
+        t->record->wish = t->row->run == INDEX_RUN ? ITEM_RUN : ITEM_STOPPED;
     }
     t->is_origin = t->row->is_origin;
     t->given_before = t->row->given;
@@ -717,8 +522,6 @@ void transfer_adopt(struct core *c, struct item_record *r,
     r->is_original = r->is_original || origin == FILEJOB_SHARE;
     memcpy(t->hash, r->manifest->hash, MANIFEST_HASH);
     hex_encode(t->hash, MANIFEST_HASH, t->hex);
-    STAILQ_INIT(&t->waiters);
-    STAILQ_INIT(&t->postponed);
     transfer_stage_init(t);
     transfer_receipt_open(t);
     enter_index(t);

@@ -9,7 +9,7 @@
  *   any --its place is missing--> LOST (away) --it is back--> OPENING
  *   any --transfer_remove--> REMOVING --nothing uses it--> FORGETTING --> gone
  *
- * The table of all moves is in transfer_stage.c.
+ * transfer_decide.c chooses each step, and transfer_stage.c lists all moves.
  */
 #ifndef P2P_ENGINE_TRANSFER_H
 #define P2P_ENGINE_TRANSFER_H
@@ -53,24 +53,10 @@ int transfer_find_named(struct core *c, const char *group, const char *name,
  * changes on the disk is then the directory's business, not the user's. */
 void transfer_set_origin(struct transfer *t, bool is_origin);
 
-/* Keep a signature that counts, or that the item is out of its group. While an
- * idle item is opened, that is done afterwards. */
+/* Keep a signature that counts, or that the item is out of its group. */
 void transfer_set_listing(struct transfer *t, const struct listing *l,
                           const char *publisher);
 void transfer_set_withdrawn(struct transfer *t);
-
-/* Its place is missing: offer nothing, and close its files. Who waits for it
- * goes on waiting only for a disk. False, and nothing happens, while a worker
- * has it. */
-bool transfer_go_away(struct transfer *t, enum place_state state,
-                      const char *why);
-
-/* The same without a word, so that its record may be changed; NULL when busy.
- */
-struct item_record *transfer_close(struct transfer *t);
-
-/* Open its files again after one of these. */
-void transfer_come_back(struct transfer *t);
 
 /* A look has found files that are not as they were hashed. */
 void transfer_recheck(struct transfer *t);
@@ -78,16 +64,15 @@ void transfer_recheck(struct transfer *t);
 /* Files of a complete folder are missing: transfer_wait_for() brings them. */
 void transfer_set_lacking(struct transfer *t, bool lacks_files);
 
-/* What the item's owner can ask. Each answers `request`; while the files are
- * being opened it is done as soon as they are. */
+/* What the item's owner can ask. Each writes the wish at once, and answers
+ * `request` when that has its effect. */
 void transfer_wait(struct transfer *t, uint64_t request); /* when complete */
 /* The same for what is asked, which is copied; its files are wanted from now
  * on. */
 void transfer_wait_for(struct transfer *t, const struct transfer_ask *ask,
                        uint64_t request);
-void transfer_pause(struct transfer *t, uint64_t request);
+void transfer_pause(struct transfer *t, uint64_t request); /* or stop */
 void transfer_resume(struct transfer *t, uint64_t request);
-void transfer_stop(struct transfer *t, uint64_t request);
 void transfer_verify(struct transfer *t, uint64_t request);
 void transfer_remove(struct transfer *t, uint64_t request);
 
@@ -104,9 +89,9 @@ void transfer_remove_data(struct transfer *t, bool with_original,
                           uint64_t request);
 
 /* True while the files of an item from the profile are being
- * opened: `act` is called later, and may have to wait again. */
-bool transfer_wait_opened(struct core *c, uint64_t request,
-                          void (*act)(struct transfer *t, uint64_t request));
+ * opened: `cb` is called later, and may have to wait again. While the engine
+ * stops it only cleans up. */
+bool transfer_wait_opened(struct core *c, void (*cb)(void *arg), void *arg);
 
 /* Close everything that runs (the engine ends); who waits is told so. Later
  * transfer_all_are_shut() says when it is done. */

@@ -5,6 +5,23 @@
 
 #include "engine/local/store/itemrecord.h"
 
+struct transfer;
+
+/* What a command waits for. A repair passes through all but the first. */
+enum transfer_goal {
+    GOAL_SETTLED, /* the files are open or away, and the wish has its effect */
+    GOAL_CHECK,   /* the start of the next check */
+    GOAL_VERDICT, /* the end of the running one */
+    GOAL_REPAIR,  /* the start of a repair */
+    GOAL_COMPLETE,
+    GOALS,
+};
+
+/* What it wants checked; each includes those before it. */
+enum transfer_scope { SCOPE_NONE, SCOPE_CHANGED, SCOPE_ALL, SCOPE_REPAIR };
+
+typedef void (*transfer_reply_fn)(struct transfer *t, uint64_t request);
+
 struct transfer_ask {
     struct bitfield *files; /* NULL: whatever is chosen, and changed or not */
     char *directory, *file_name; /* a further copy is wanted there; or NULL */

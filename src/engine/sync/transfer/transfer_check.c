@@ -29,13 +29,9 @@
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "engine/sync/transfer/transfer_away.h"
+#include "engine/sync/transfer/transfer_view.h"
 #include "util/text.h"
-
-enum {
-    RECHECK_MS = 2000,
-    RECHECK_IDLE_DOUBLINGS = 5,   /* of the pause, while no peer is connected */
-    RECHECK_CHECK_DOUBLINGS = 11, /* and after checks that were in vain */
-};
 
 /* ---- Words ------------------------------------------------------------- */
 
@@ -88,9 +84,23 @@ void transfer_refuse_damaged(struct transfer *t, uint64_t request)
     if (request != 0) {
         core_reply(t->core, request, code, why);
     } else if (t->more == NULL) { /* or what is missing comes again */
-        transfer_answer_waiters(t, code, why);
+        transfer_refuse_waiters(t, GOAL_COMPLETE, code, why);
     }
     free(decay);
+}
+
+/* Has a user asked for the running check? */
+static bool is_asked(const struct transfer *t)
+{
+    const struct waiting *w;
+
+    STAILQ_FOREACH(w, &t->waiters[GOAL_VERDICT], link)
+    {
+        if (w->scope >= SCOPE_ALL) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* Say to the user how it ended: `bad` pieces do not fit. */
@@ -108,7 +118,7 @@ static void tell_checked(struct transfer *t, uint32_t bad)
                     t->unreadable);
         return;
     }
-    if (t->row->is_up_to_date && t->verify_request == 0) {
+    if (t->row->is_up_to_date && !is_asked(t)) {
         return; /* its watch publishes the changes */
     }
     core_notice(
@@ -169,44 +179,52 @@ static void note_gone(struct transfer *t)
     free(now);
 }
 
-void transfer_refuse_unfit(struct transfer *t, uint64_t request)
+/* A folder may lack links and empty files, which have no pieces. */
+static bool needs_repair(const struct transfer *t)
 {
-    char *decay = transfer_decay_text(t, false);
-    char *names = transfer_missing_text(t, MISSING_IN_SENTENCE);
-    char *text = mem_printf(
-        "%s%s%s", names != NULL ? names : "", names != NULL ? ": " : "",
-        t->record->is_original
-            ? _("some pieces on disk no longer match; put the file "
-                "back, share it again, or move it away and download it")
-            : _("some pieces on disk no longer match; 'verify "
-                "--repair' downloads them again"));
-
-    if (t->unreadable != NULL) {
-        core_reply(t->core, request, t->unreadable_code, t->unreadable);
-    } else {
-        core_reply(t->core, request, P2P_EVERIFY, decay != NULL ? decay : text);
-    }
-    free(text);
-    free(names);
-    free(decay);
+    return t->record->is_original
+               ? t->is_damaged && t->unreadable == NULL
+               : t->is_damaged || t->record->manifest->is_directory;
 }
 
-static void answer(struct transfer *t, uint32_t bad)
+static void pass_to_repair(struct transfer *t)
 {
-    if (bad == 0) { /* when it is offered again */
-        transfer_answer_later(t, t->verify_request, NULL);
-    } else if (t->unreadable != NULL) {
-        transfer_refuse_damaged(t, t->verify_request);
-    } else {
-        transfer_refuse_unfit(t, t->verify_request);
+    struct waiting *w, *next = STAILQ_FIRST(&t->waiters[GOAL_VERDICT]);
+
+    while ((w = next) != NULL) {
+        next = STAILQ_NEXT(w, link);
+        if (w->scope == SCOPE_REPAIR) {
+            w->scope = SCOPE_ALL; /* one repair is all that it gets */
+            if (needs_repair(t)) {
+                transfer_waiter_move(w, GOAL_REPAIR);
+            }
+        }
     }
-    t->verify_request = 0;
+}
+
+/* A success is told when it is offered again. */
+static void answer(struct transfer *t)
+{
+    struct waiting *w;
+
+    while ((w = STAILQ_FIRST(&t->waiters[GOAL_VERDICT])) != NULL) {
+        if (w->request == 0) {
+            (void)transfer_waiter_take(w);
+        } else if (t->is_damaged) {
+            transfer_refuse_unfit(t, transfer_waiter_take(w));
+        } else {
+            transfer_waiter_move(w, GOAL_COMPLETE);
+        }
+    }
+    if (t->is_damaged || t->unreadable != NULL) {
+        transfer_refuse_damaged(t, 0);
+    }
 }
 
 /* Has the last check found all of this, and does nobody ask? */
 static bool is_told(const struct transfer *t, const struct bitfield *good)
 {
-    return t->verify_request == 0 && t->is_damaged && t->unreadable == NULL &&
+    return !is_asked(t) && t->is_damaged && t->unreadable == NULL &&
            t->record->good != NULL && !bitfield_is_full(good) &&
            bitfield_next_missing(good, t->record->good, 0) == BITFIELD_NONE;
 }
@@ -216,15 +234,13 @@ static bool is_verified_next(const struct transfer *t)
     const uint64_t *request =
         map_get(t->core->pool->verifying, t->hash, INDEX_HASH);
 
-    return t->verify_request == 0 && request != NULL &&
+    return !is_asked(t) && request != NULL &&
            !inflight_is_canceled(t->core->inflight, *request);
 }
 
 static void conclude(struct transfer *t, int code, const char *why,
                      struct bitfield *good)
 {
-    bool repairs =
-        t->verify_request != 0 && t->verify_request == t->repair_request;
     const bool is_news =
         (code != 0 || !is_told(t, good)) && !is_verified_next(t);
     uint32_t bad;
@@ -242,28 +258,24 @@ static void conclude(struct transfer *t, int code, const char *why,
     if (code == 0 && bad > 0) {
         note_gone(t);
     }
-    if (code == 0 || (repairs && !t->record->is_original)) {
+    note_damage(t, bad, code, why);
+    pass_to_repair(t);
+    if (code == 0 || transfer_is_awaited(t, GOAL_REPAIR)) {
         keep_verdict(t->record, good);
     }
     bitfield_free(good);
-    note_damage(t, bad, code, why);
-    /* A folder may lack links and empty files, which have no pieces. */
-    if (repairs && (t->record->is_original
-                        ? bad > 0 && code == 0
-                        : bad > 0 || t->record->manifest->is_directory)) {
-        transfer_postpone(t, t->verify_request, t->core->pool->heal);
-        t->verify_request = 0;
-    } else {
-        if (is_news) {
-            tell_checked(t, bad);
+    if (is_news && !transfer_is_awaited(t, GOAL_REPAIR)) {
+        tell_checked(t, bad);
+        if (code == 0 && transfer_decay_has_any(t)) {
+            (void)transfer_waiter_add(t, GOAL_REPAIR, 0);
         }
-        if (is_news && code == 0 && transfer_decay_has_any(t)) {
-            transfer_postpone(t, 0, t->core->pool->heal);
-        }
-        answer(t, bad);
     }
+    answer(t);
     transfer_move(t, STAGE_QUEUED, NULL);
-    t->on_checked(t);
+    if (code == 0 && !t->core->is_stopping) {
+        transfer_store_stamps(t);
+    }
+    transfer_touch(t);
 }
 
 static void on_decay_recorded(struct transfer *t, int code, const char *why,
@@ -273,7 +285,7 @@ static void on_decay_recorded(struct transfer *t, int code, const char *why,
         conclude(t, code, why, good);
     } else {
         bitfield_free(good);
-        t->on_checked(t);
+        transfer_touch(t);
     }
 }
 
@@ -337,14 +349,13 @@ static void on_looked(void *arg, int code, const char *why,
 
     t->jobs--;
     if (!transfer_is_in(t, STAGE_LOOKING) || t->core->is_stopping) {
-        t->on_checked(t);
+        transfer_touch(t);
     } else if (code != 0) {
         t->failure = code;
         transfer_move(t, STAGE_FAILED, why);
-        core_reply(t->core, t->verify_request, code, why);
-        t->verify_request = 0;
-        transfer_answer_waiters(t, code, why);
-        t->on_checked(t);
+        transfer_refuse_waiters(t, GOAL_VERDICT, code, why);
+        transfer_refuse_waiters(t, GOAL_COMPLETE, code, why);
+        transfer_away_look(t);
     } else {
         take_stamps(t, stamps);
         transfer_move(t, STAGE_HASHING, NULL);
@@ -375,15 +386,17 @@ static void offer_doubted(struct transfer *t)
 }
 
 /* Nothing counts as verified until what may have changed is hashed. */
-static void suspend(struct transfer *t, enum transfer_stage stage,
-                    void (*on_checked)(struct transfer *t))
+static void suspend(struct transfer *t, enum transfer_stage stage)
 {
     struct bitfield *have = content_verified(t->content);
+    struct waiting *w;
 
-    t->on_checked = on_checked;
+    while ((w = STAILQ_FIRST(&t->waiters[GOAL_CHECK])) != NULL) {
+        transfer_waiter_move(w, GOAL_VERDICT);
+    }
     bitfield_free(t->known);
     t->known = bitfield_new(bitfield_size(have));
-    if (t->verify_request == 0) { /* who asks for it wants all to be hashed */
+    if (!is_asked(t)) { /* who asks for it wants all to be hashed */
         bitfield_copy(t->known, have);
     }
     offer_doubted(t);
@@ -394,132 +407,32 @@ static void suspend(struct transfer *t, enum transfer_stage stage,
 
 /* Only what looks as expected can be read, so first they are looked at anew; a
  * block must not slip out meanwhile, so the bits go before that. */
-void transfer_check(struct transfer *t, uint64_t request,
-                    void (*on_checked)(struct transfer *t))
+void transfer_check(struct transfer *t)
 {
-    t->verify_request = request;
-    suspend(t, STAGE_LOOKING, on_checked);
+    suspend(t, STAGE_LOOKING);
     t->jobs++;
     filejob_stamp(t->core->port, t->content, t->record, FILEJOB_STAMPS_LOOK,
                   on_looked, t);
 }
 
-void transfer_check_opened(struct transfer *t,
-                           void (*on_checked)(struct transfer *t))
+void transfer_check_opened(struct transfer *t)
 {
-    suspend(t, STAGE_HASHING, on_checked);
+    suspend(t, STAGE_HASHING);
     hash(t);
 }
 
-bool transfer_check_is_due(const struct transfer *t)
+/* A running check of all files that nobody has asked for serves, too. */
+void transfer_check_ask(struct transfer *t, enum transfer_scope scope,
+                        uint64_t request)
 {
-    return t->known != NULL;
-}
+    const bool joins = scope >= SCOPE_ALL && transfer_is_checking(t) &&
+                       !is_asked(t) && bitfield_count(t->known) == 0;
 
-bool transfer_check_joined(struct transfer *t, uint64_t request)
-{
-    if (!transfer_is_checking(t) || t->verify_request != 0 ||
-        bitfield_count(t->known) > 0) {
-        return false;
+    if (transfer_is_going(t)) {
+        core_reply(t->core, request, P2P_EBUSY, _("it is being removed"));
+        return;
     }
-    t->verify_request = request;
-    return true;
-}
-
-void transfer_check_end(struct transfer *t, const char *why)
-{
-    if (t->verify != NULL) {
-        filejob_verify_cancel(t->verify);
-        t->verify = NULL;
-    }
-    core_reply(t->core, t->verify_request, P2P_ECANCELED, why);
-    t->verify_request = 0;
-}
-
-/* ---- Files that are put back ------------------------------------------- */
-
-/* A served directory follows its files itself, and a disk with read errors is
- * left alone. */
-static bool is_watched(const struct transfer *t)
-{
-    return !t->is_origin && t->unreadable == NULL && !t->core->is_stopping &&
-           (transfer_is_in(t, STAGE_SHARING)
-                ? t->is_damaged
-                : transfer_is_in(t, STAGE_FAILED) && transfer_check_is_due(t));
-}
-
-/* Has a damaged file its old size, and is not the one that was hashed? */
-static bool may_be_back(const struct transfer *t,
-                        const struct storage_stamp *now)
-{
-    const struct manifest *m = t->record->manifest;
-    struct storage_stamp *hashed =
-        transfer_check_is_due(t)
-            ? NULL
-            : storage_expected(content_storage(t->content));
-    bool result = false;
-
-    for (size_t i = 0; i < m->file_count && !result; i++) {
-        result =
-            now[i].size == m->files[i].size &&
-            choice_has(t->record->chosen, i) &&
-            (!choice_is_whole(&m->files[i], content_verified(t->content)) ||
-             (hashed != NULL && hashed[i].size != now[i].size)) &&
-            (hashed == NULL ||
-             storage_stamp_compare(&hashed[i], &now[i]) == STAMP_CHANGED);
-    }
-    free(hashed);
-    return result;
-}
-
-/* A check reads the whole file, so a file that keeps changing gets few. */
-static void schedule_look(struct transfer *t)
-{
-    struct transfer_recheck *r = &t->recheck;
-    unsigned idle = t->served.peers > 0 ? 0 : r->looks;
-    int64_t pause = RECHECK_MS + (int64_t)t->record->manifest->file_count / 2;
-
-    timer_start(r->timer, pause << (idle > r->checks ? idle : r->checks));
-}
-
-static void on_relooked(void *arg, int code, const char *why,
-                        struct storage_stamp *stamps)
-{
-    struct transfer *t = arg;
-    struct transfer_recheck *r = &t->recheck;
-    bool needs_check = code == 0 && is_watched(t) && may_be_back(t, stamps);
-
-    (void)why;
-    free(stamps);
-    t->jobs--;
-    r->looks += r->looks < RECHECK_IDLE_DOUBLINGS;
-    r->checks += needs_check && r->checks < RECHECK_CHECK_DOUBLINGS;
-    schedule_look(t);
-    r->on_looked(t, needs_check);
-}
-
-static void on_recheck_timer(void *arg)
-{
-    struct transfer *t = arg;
-
-    if (is_watched(t)) {
-        t->jobs++;
-        filejob_stamp(t->core->port, t->content, t->record, FILEJOB_STAMPS_LOOK,
-                      on_relooked, t);
-    }
-}
-
-void transfer_check_watch(struct transfer *t,
-                          void (*on_look)(struct transfer *t, bool needs_check))
-{
-    struct transfer_recheck *r = &t->recheck;
-
-    if (is_watched(t)) {
-        if (r->timer == NULL) {
-            r->timer = timer_new(t->core->loop, on_recheck_timer, t);
-        }
-        r->on_looked = on_look;
-        r->looks = 0;
-        schedule_look(t);
-    }
+    transfer_waiter_add(t, joins ? GOAL_VERDICT : GOAL_CHECK, request)->scope =
+        scope;
+    transfer_touch(t);
 }

@@ -26,13 +26,7 @@
 
 static void set_order(struct transfer *t, bool is_sequential, uint64_t request)
 {
-    if (transfer_is_in(t, STAGE_OPENING)) { /* a worker has the record */
-        transfer_postpone(t, request,
-                          is_sequential ? transfer_choice_in_order
-                                        : transfer_choice_any_order);
-        return;
-    }
-    if (t->content != NULL && !transfer_is_going(t)) {
+    if (!transfer_is_going(t)) {
         t->record->is_sequential = is_sequential;
         transfer_remember(t);
     }
@@ -40,7 +34,7 @@ static void set_order(struct transfer *t, bool is_sequential, uint64_t request)
         swarm_set_sequential(t->swarm, is_sequential);
     }
     core_stir(t->core);
-    transfer_reply_row(t, request);
+    transfer_when_settled(t, request, transfer_reply_row);
 }
 
 void transfer_choice_in_order(struct transfer *t, uint64_t request)
@@ -130,16 +124,6 @@ void transfer_choice_reopen(struct transfer *t, filejob_opened_cb on_opened)
     struct item_record *next;
     struct bitfield *asked = t->more;
 
-    if (!transfer_is_lost(t)) {
-        transfer_withdraw(t);
-        transfer_end_swarm(t);
-        transfer_move(t, STAGE_QUEUED, NULL);
-    }
-    if (t->ending != NULL || t->jobs > 0) {
-        return;
-    }
-    transfer_move(t, STAGE_OPENING, NULL);
-    transfer_close_files(t);
     t->more = NULL;
     t->is_reopening = true;
     next = item_record_copy(t->record);
@@ -155,7 +139,7 @@ void transfer_choice_reopen(struct transfer *t, filejob_opened_cb on_opened)
     next->stamps = NULL;
     next->good = NULL;
     next->complete = false;
-    next->wish = ITEM_RUN;
+    next->wish = next->wish == ITEM_RUN ? ITEM_RUN : ITEM_PAUSED;
     next->mode = t->mode;
     open_as(t, next, t->record, asked, on_opened);
 }
@@ -202,7 +186,8 @@ void transfer_choice_finish(struct transfer *t)
                     _("%s: %u of %zu files are here: %s/%s"), r->name,
                     (unsigned)bitfield_count(r->chosen),
                     r->manifest->file_count, r->directory, r->file_name);
-    } else if (STAILQ_EMPTY(&t->waiters) || transfer_has_command(t)) {
+    } else if (!transfer_is_awaited(t, GOAL_COMPLETE) ||
+               transfer_has_command(t)) {
         /* Orders without a command are told together. */
         core_notice(t->core, NOTICE_DONE, r->group, r->name,
                     t->is_update ? _("%s is up to date: %s/%s")
@@ -218,7 +203,6 @@ void transfer_choice_renew(struct transfer *t, enum item_mode mode)
     if (t->more == NULL) {
         t->more = bitfield_new((uint32_t)t->record->manifest->file_count);
     }
-    transfer_move(t, STAGE_QUEUED, NULL);
 }
 
 /* Moved files were not among the verified, and the user's own are not. */
@@ -251,13 +235,13 @@ bool transfer_choice_applied(struct transfer *t)
         return true;
     }
     transfer_choice_renew(t, r->mode);
-    if (++t->renewals % RENEWALS_MAX == 0) {
+    if (++t->renewals % RENEWALS_MAX == 0 && transfer_is_in(t, STAGE_LOADING)) {
         transfer_move(t, STAGE_FAILED,
                       _("another program keeps changing its files; end it, "
                         "then 'resume'"));
         core_notice(t->core, NOTICE_ERROR, r->group, r->name, "%s: %s", r->name,
                     t->reason);
-        transfer_answer_waiters(t, P2P_EVERIFY, t->reason);
+        transfer_refuse_waiters(t, GOAL_COMPLETE, P2P_EVERIFY, t->reason);
     }
     return false;
 }

@@ -22,7 +22,7 @@ void transfer_choice_in_order(struct transfer *t, uint64_t request);
 void transfer_choice_any_order(struct transfer *t, uint64_t request);
 
 /* For transfer.c. False when these files are here, or on their way. Otherwise
- * transfer_choice_reopen() is due each time that something has ended. */
+ * transfer_choice_reopen() is due once nothing uses its files. */
 bool transfer_choice_add(struct transfer *t, const struct bitfield *files);
 void transfer_choice_reopen(struct transfer *t, filejob_opened_cb on_opened);
 
@@ -32,7 +32,7 @@ void transfer_choice_opened(struct transfer *t,
                             const struct filejob_opened *result);
 void transfer_choice_finish(struct transfer *t);
 
-/* Have it opened anew at the next transfer_run(). */
+/* Have it opened anew at the next transfer_touch(). */
 void transfer_choice_renew(struct transfer *t, enum item_mode mode);
 
 /* Its swarm has finished. False when the disk has changed meanwhile: it is

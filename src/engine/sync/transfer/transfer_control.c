@@ -16,6 +16,7 @@
 #include "engine/peers/server/server.h"
 #include "engine/sync/transfer/announce.h"
 #include "engine/sync/transfer/transfer.h"
+#include "engine/sync/transfer/transfer_away.h"
 #include "engine/sync/transfer/transfer_check.h"
 #include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_internal.h"
@@ -33,8 +34,7 @@
 #include "util/text.h"
 
 /* Not for those that members ask for, which may never end. */
-bool transfer_wait_opened(struct core *c, uint64_t request,
-                          void (*act)(struct transfer *t, uint64_t request))
+bool transfer_wait_opened(struct core *c, void (*cb)(void *arg), void *arg)
 {
     struct transfer *t;
     size_t cursor = 0;
@@ -42,26 +42,19 @@ bool transfer_wait_opened(struct core *c, uint64_t request,
     while ((t = index_next_transfer(c->index, &cursor)) != NULL) {
         if (t->origin == FILEJOB_DISK && transfer_is_in(t, STAGE_OPENING) &&
             !t->row->is_offered) {
-            transfer_postpone(t, request, act)->is_for_all = true;
+            transfer_after_opening(t, cb, arg);
             return true;
         }
     }
     return false;
 }
 
-/* While files are opened the record belongs to the worker: what is asked now
- * is done afterwards. True when `act` is not to go on. */
-static bool refuse_busy(struct transfer *t, uint64_t request,
-                        void (*act)(struct transfer *t, uint64_t request))
+static bool refuse_busy(struct transfer *t, uint64_t request)
 {
     if (transfer_is_going(t)) {
         core_reply(t->core, request, P2P_EBUSY, _("it is being removed"));
-    } else if (transfer_is_opening(t)) {
-        transfer_postpone(t, request, act);
-    } else if (transfer_is_lost(t)) {
+    } else if (transfer_is_lost(t) && !t->comes_back) {
         core_reply(t->core, request, P2P_EIO, t->reason);
-    } else if (transfer_is_checking(t) && act == transfer_verify) {
-        transfer_postpone(t, request, act); /* not all is hashed this time */
     } else if (transfer_is_checking(t)) {
         core_reply(t->core, request, P2P_EBUSY,
                    _("its files are being checked; try again after that"));
@@ -75,94 +68,70 @@ static bool refuse_busy(struct transfer *t, uint64_t request,
 
 void transfer_pause(struct transfer *t, uint64_t request)
 {
-    if (refuse_busy(t, request, transfer_pause)) {
-        return;
+    if (!refuse_busy(t, request)) {
+        transfer_set_wish(t, t->record->complete ? ITEM_STOPPED : ITEM_PAUSED);
+        transfer_when_settled(t, request, transfer_reply_row);
     }
-    if (t->record->complete) {
-        transfer_stop(t, request);
-        return;
-    }
-    t->record->wish = ITEM_PAUSED;
-    transfer_remember(t);
-    if (t->swarm != NULL) {
-        swarm_set_paused(t->swarm, true);
-    }
-    transfer_withdraw(t);
-    transfer_move(t, STAGE_PAUSED, NULL);
-    transfer_reply_row(t, request);
 }
 
-void transfer_refuse_outdated(struct transfer *t, uint64_t request)
+static void reply_resumed(struct transfer *t, uint64_t request)
 {
-    core_reply(t->core, request, P2P_ENOENT,
-               _("this version is no longer shared; 'download_file' brings "
-                 "the newest"));
+    if (transfer_is_lost(t)) {
+        core_reply(t->core, request, P2P_EIO, t->reason);
+    } else {
+        transfer_reply_row(t, request);
+    }
 }
 
 void transfer_resume(struct transfer *t, uint64_t request)
 {
-    if (refuse_busy(t, request, transfer_resume)) {
+    if (refuse_busy(t, request)) {
         return;
     }
-    if (t->row->wish != INDEX_THIS_VERSION && STAILQ_EMPTY(&t->waiters)) {
+    if (t->row->wish != INDEX_THIS_VERSION &&
+        !transfer_is_awaited(t, GOAL_COMPLETE)) {
         transfer_refuse_outdated(t, request);
         return;
     }
-    t->record->wish = ITEM_RUN;
-    transfer_remember(t);
-    if (transfer_is_in(t, STAGE_FAILED) || transfer_is_in(t, STAGE_WAITING)) {
-        transfer_move(t, STAGE_QUEUED, NULL);
-        if (t->swarm != NULL) {
-            swarm_retry(t->swarm);
-        }
+    transfer_set_wish(t, ITEM_RUN);
+    transfer_when_settled(t, request, reply_resumed);
+}
+
+static void pass_on(struct transfer *t, enum transfer_goal goal,
+                    struct transfer *next)
+{
+    struct waiting *w;
+
+    STAILQ_FOREACH(w, &t->waiters[goal], link)
+    {
+        w->transfer = next;
     }
-    if (t->swarm != NULL) {
-        swarm_set_paused(t->swarm, false);
-    }
-    if (!transfer_is_in(t, STAGE_SHARING)) {
-        transfer_run(t);
-    }
-    transfer_reply_row(t, request);
+    STAILQ_CONCAT(&next->waiters[goal], &t->waiters[goal]);
 }
 
 void transfer_pass_waiters(struct transfer *t, struct transfer *next)
 {
-    struct waiting *w;
-    struct postponed *p;
-
     if (t == NULL || next == NULL || !transfer_is_in(next, STAGE_SHARING)) {
         return;
     }
-    while ((w = STAILQ_FIRST(&t->waiters)) != NULL) {
-        STAILQ_REMOVE_HEAD(&t->waiters, link);
-        w->transfer = next;
-        STAILQ_INSERT_TAIL(&next->waiters, w, link);
-        transfer_answer_waiters(next, 0, NULL);
+    pass_on(t, GOAL_COMPLETE, next);
+    if (t->record->wish == ITEM_RUN) {
+        pass_on(t, GOAL_SETTLED, next);
     }
-    STAILQ_FOREACH(p, &t->postponed, link)
-    {
-        if (p->act == transfer_resume) {
-            transfer_reply_row(next, p->request);
-            p->request = 0;
-        }
-    }
+    transfer_touch(next);
 }
 
-void transfer_stop(struct transfer *t, uint64_t request)
+/* Somebody wants it now. If its group was left, it may be ours again. */
+static void want(struct transfer *t, const struct transfer_ask *ask,
+                 uint64_t request)
 {
-    if (refuse_busy(t, request, transfer_stop)) {
-        return;
+    transfer_answer_later(t, request, ask);
+    if (t->record->wish != ITEM_RUN || transfer_is_in(t, STAGE_FAILED) ||
+        transfer_is_in(t, STAGE_WAITING) || transfer_is_in(t, STAGE_STOPPED)) {
+        transfer_set_wish(t, ITEM_RUN);
+    } else {
+        transfer_touch(t);
     }
-    if (!t->record->complete) {
-        transfer_pause(t, request);
-        return;
-    }
-    t->record->wish = ITEM_STOPPED;
-    transfer_remember(t);
-    transfer_withdraw(t);
-    transfer_end_swarm(t);
-    transfer_move(t, STAGE_STOPPED, NULL);
-    transfer_reply_row(t, request);
 }
 
 static void wait_as_chosen(struct transfer *t, const struct transfer_ask *ask,
@@ -174,7 +143,7 @@ static void wait_as_chosen(struct transfer *t, const struct transfer_ask *ask,
         return;
     }
     if (transfer_is_lost(t) && !t->comes_back) { /* for its disk */
-        transfer_answer_later(t, request, ask);
+        want(t, ask, request);
         core_notice(t->core, NOTICE_WARNING, t->record->group, t->record->name,
                     _("%s waits: %s"), t->record->name, t->reason);
         return;
@@ -188,14 +157,8 @@ static void wait_as_chosen(struct transfer *t, const struct transfer_ask *ask,
         }
         return;
     }
-    transfer_answer_later(t, request, ask);
-    if (transfer_is_in(t, STAGE_SHARING)) {
-        transfer_answer_waiters(t, 0, NULL);
-    } else if (t->record->wish != ITEM_RUN || transfer_is_in(t, STAGE_FAILED) ||
-               transfer_is_in(t, STAGE_WAITING)) {
-        transfer_resume(t, 0);
-    } else if (transfer_is_in(t, STAGE_STOPPED) && t->jobs == 0) {
-        transfer_run(t); /* its group was left; perhaps it is ours again */
+    if (request != 0 || t->row->wish == INDEX_THIS_VERSION) {
+        want(t, ask, request);
     }
 }
 
@@ -213,13 +176,8 @@ void transfer_wait_for(struct transfer *t, const struct transfer_ask *ask,
         wait_as_chosen(t, ask, request);
         return;
     }
-    transfer_answer_later(t, request, ask);
-    if (transfer_is_lost(t)) {
-        transfer_come_back(t);
-    } else if (t->content != NULL && !transfer_is_checking(t)) {
-        transfer_move(t, STAGE_QUEUED, NULL);
-        transfer_run(t);
-    }
+    want(t, ask, request);
+    transfer_come_back(t);
 }
 
 void transfer_wait(struct transfer *t, uint64_t request)
@@ -237,42 +195,10 @@ void transfer_set_origin(struct transfer *t, bool is_origin)
     }
 }
 
-/* What is to be kept once the worker has given the record back. */
-struct amendment {
-    struct core *core;
-    uint8_t hash[MANIFEST_HASH];
-    bool is_withdrawal;
-    struct listing listing;
-    char publisher[CARD_NAME_SIZE];
-};
-
-static void amend(void *arg)
+/* What is away learns of its listing when it is back. */
+static bool takes_listing(const struct transfer *t)
 {
-    struct amendment *a = arg;
-    struct transfer *t =
-        a->core->is_stopping ? NULL : transfer_live(a->core, a->hash);
-
-    if (t != NULL && a->is_withdrawal) {
-        transfer_set_withdrawn(t);
-    } else if (t != NULL) {
-        transfer_set_listing(t, &a->listing, a->publisher);
-    }
-    free(a);
-}
-
-static void amend_later(struct transfer *t, const struct listing *l,
-                        const char *publisher)
-{
-    struct amendment *a = mem_calloc(1, sizeof *a);
-
-    a->core = t->core;
-    memcpy(a->hash, t->hash, sizeof a->hash);
-    a->is_withdrawal = l == NULL;
-    if (l != NULL) {
-        a->listing = *l;
-        snprintf(a->publisher, sizeof a->publisher, "%s", publisher);
-    }
-    transfer_after_opening(t, amend, a);
+    return !transfer_is_going(t) && (!transfer_is_lost(t) || t->comes_back);
 }
 
 void transfer_set_listing(struct transfer *t, const struct listing *l,
@@ -280,13 +206,8 @@ void transfer_set_listing(struct transfer *t, const struct listing *l,
 {
     struct item_record *r = t->record;
 
-    if (t->is_waking) {
-        amend_later(t, l, publisher);
-        return;
-    }
     /* Another group may copy the root, and so have an item of the same hash. */
-    if (t->content == NULL || transfer_is_going(t) ||
-        strcmp(r->listing.group, l->group) != 0 ||
+    if (!takes_listing(t) || strcmp(r->listing.group, l->group) != 0 ||
         strcmp(r->name, l->name) != 0 || r->listing.size != l->size ||
         (!r->is_withdrawn && listing_equal(&r->listing, l))) {
         return;
@@ -304,9 +225,7 @@ void transfer_set_listing(struct transfer *t, const struct listing *l,
 
 void transfer_set_withdrawn(struct transfer *t)
 {
-    if (t->is_waking) {
-        amend_later(t, NULL, NULL);
-    } else if (t->content != NULL && !transfer_is_going(t)) {
+    if (takes_listing(t)) {
         t->record->is_withdrawn = true;
         transfer_remember(t);
     }
@@ -316,7 +235,7 @@ void transfer_recheck(struct transfer *t)
 {
     if (t->record->complete && t->jobs == 0 && !transfer_is_checking(t) &&
         !transfer_is_going(t)) {
-        transfer_check(t, 0, transfer_on_checked);
+        transfer_check_ask(t, SCOPE_CHANGED, 0);
     }
 }
 
@@ -327,16 +246,7 @@ void transfer_set_lacking(struct transfer *t, bool lacks_files)
 
 void transfer_verify(struct transfer *t, uint64_t request)
 {
-    if (transfer_check_joined(t, request) ||
-        refuse_busy(t, request, transfer_verify)) {
-        return;
-    }
-    if (!t->record->complete) {
-        core_reply(t->core, request, P2P_EBUSY,
-                   _("it is not complete; the download verifies every piece"));
-        return;
-    }
-    transfer_check(t, request, transfer_on_checked);
+    transfer_check_ask(t, SCOPE_ALL, request);
 }
 
 void transfer_changed_on_disk(struct core *c, const uint8_t hash[32],
@@ -367,7 +277,7 @@ void transfer_set_membership(struct core *c, struct membership *m)
         }
         if (t->swarm != NULL) {
             swarm_set_membership(t->swarm, m);
-        } else if (transfer_is_in(t, STAGE_WAITING) && t->jobs == 0) {
+        } else if (transfer_is_in(t, STAGE_WAITING)) {
             transfer_run(t); /* it waited for its group */
         }
     }
@@ -418,8 +328,8 @@ void transfer_enter_group(struct core *c, const char *group)
     size_t cursor = 0;
 
     while ((t = index_next_transfer(c->index, &cursor)) != NULL) {
-        if (strcmp(t->record->group, group) == 0 && t->jobs == 0 &&
-            t->swarm == NULL && !transfer_is_announced(t)) {
+        if (strcmp(t->record->group, group) == 0 && t->swarm == NULL &&
+            !transfer_is_announced(t)) {
             transfer_run(t);
         }
     }
@@ -434,7 +344,7 @@ void transfer_resume_all(struct core *c)
     while ((t = index_next_transfer(c->index, &cursor)) != NULL) {
         if (transfer_is_announced(t)) {
             transfer_announce(t, NULL);
-        } else if (t->jobs == 0 && t->swarm == NULL) {
+        } else if (t->swarm == NULL) {
             transfer_run(t);
         }
     }
@@ -523,7 +433,7 @@ void transfer_leave_group(struct core *c, const char *group, const char *why)
         if (!transfer_is_in(t, STAGE_OPENING) && !transfer_is_checking(t)) {
             transfer_move(t, STAGE_STOPPED, why); /* they learn it later */
         }
-        transfer_answer_waiters(t, P2P_EACCES, why);
+        transfer_refuse_waiters(t, GOAL_COMPLETE, P2P_EACCES, why);
     }
     transfer_pool_withdraw(c, group, why);
 }
@@ -536,11 +446,11 @@ void transfer_shut_down_all(struct core *c)
 
     transfer_cancel_copies(c);
     while ((t = index_next_transfer(c->index, &cursor)) != NULL) {
-        transfer_check_end(t, _("p2ptui is stopping"));
+        transfer_check_end(t);
         text = transfer_stopped_text(t);
-        transfer_answer_waiters(t, P2P_ECANCELED, text);
+        transfer_refuse_waiters(t, GOAL_COMPLETE, P2P_ECANCELED, text);
         free(text);
-        transfer_refuse_postponed(t, P2P_ECANCELED, _("p2ptui is stopping"));
+        transfer_refuse_all(t, P2P_ECANCELED, _("p2ptui is stopping"));
         transfer_end_swarm(t);
     }
 }

@@ -9,14 +9,12 @@
 #include "engine/local/index/index.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/storage.h"
-#include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_check.h"
 #include "engine/sync/transfer/transfer_decay.h"
-#include "engine/sync/transfer/transfer_internal.h"
 #include "engine/sync/transfer/transfer_stage.h"
-#include "engine/sync/transfer/transfer_update.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "engine/sync/transfer/transfer_wait.h"
+#include "engine/sync/transfer/transfer_choice.h"
 #include "util/intl.h"
 
 /* Nobody gives another version, and its place may be an update's already. */
@@ -25,66 +23,34 @@ static bool is_repairable(const struct transfer *t)
     return t->row->wish == INDEX_THIS_VERSION;
 }
 
-static void repair(struct transfer *t, uint64_t request)
-{
-    if (transfer_is_opening(t)) {
-        transfer_postpone(t, request, repair);
-    } else if (t->record->complete || transfer_is_going(t) ||
-               (!t->is_update && t->record->mode == ITEM_FETCH)) {
-        t->repair_request = request;
-        transfer_verify(t, request);
-    } else if (!is_repairable(t)) {
-        transfer_refuse_outdated(t, request);
-    } else {
-        /* That leaves changed files as they are. */
-        transfer_when_complete(t, request, repair);
-        if (t->record->wish != ITEM_RUN) {
-            transfer_resume(t, 0);
-        }
-    }
-}
-
 void transfer_repair(struct transfer *t, uint64_t request,
                      transfer_repair_fn repair_original)
 {
     t->repair_original = repair_original;
-    repair(t, request);
-}
-
-static void tell_result(struct transfer *t, uint64_t request)
-{
-    if (transfer_is_opening(t) || transfer_is_checking(t)) {
-        transfer_postpone(t, request, tell_result);
-    } else if (transfer_is_lost(t) || transfer_check_is_due(t)) {
-        core_reply(t->core, request, P2P_EIO, t->reason);
-    } else if (t->is_damaged || !t->record->complete) {
-        transfer_refuse_unfit(t, request);
-    } else {
-        transfer_answer_later(t, request, NULL);
-        transfer_answer_waiters(t, 0, NULL);
-    }
+    transfer_check_ask(t, SCOPE_REPAIR, request);
 }
 
 void transfer_confirm(struct transfer *t, uint64_t request)
 {
-    if (transfer_is_going(t)) {
-        core_reply(t->core, request, P2P_EBUSY, _("it is being removed"));
-    } else if (transfer_is_opening(t) || transfer_is_checking(t)) {
-        transfer_postpone(t, request, transfer_confirm);
-    } else if (transfer_is_lost(t) || !t->record->complete) {
-        transfer_verify(t, request); /* which refuses with the cause */
-    } else {
-        transfer_postpone(t, request, tell_result);
-        transfer_check(t, 0, transfer_on_checked);
-    }
+    transfer_check_ask(t, SCOPE_CHANGED, request);
 }
 
-static bool is_at_hand(const struct transfer *t)
+void transfer_heal_unchecked(struct transfer *t)
 {
-    return t->content != NULL && t->record->complete &&
-           t->record->stamps != NULL && !transfer_is_going(t) &&
-           !transfer_is_lost(t) && !transfer_is_checking(t) &&
-           !t->core->is_stopping;
+    struct waiting *w = STAILQ_FIRST(&t->waiters[GOAL_CHECK]);
+
+    if (transfer_is_lost(t)) {
+        core_reply(t->core, transfer_waiter_take(w), P2P_EIO, t->reason);
+    } else if (w->scope != SCOPE_REPAIR ||
+               (!t->is_update && t->record->mode == ITEM_FETCH)) {
+        core_reply(t->core, transfer_waiter_take(w), P2P_EBUSY,
+                   _("it is not complete; the download verifies every piece"));
+    } else if (!is_repairable(t)) {
+        transfer_refuse_outdated(t, transfer_waiter_take(w));
+    } else { /* an update leaves changed files as they are */
+        transfer_waiter_move(w, GOAL_COMPLETE);
+        transfer_set_wish(t, ITEM_RUN);
+    }
 }
 
 static bool repairs_itself(const struct transfer *t)
@@ -119,51 +85,47 @@ static void repair_decay(struct transfer *t)
         }
     }
     transfer_remember(t);
-    transfer_update_repair(t, ITEM_MEND);
+    transfer_choice_renew(t, ITEM_MEND);
 }
 
-static void repair_download(struct transfer *t, uint64_t request)
+static void repair_download(struct transfer *t, struct waiting *w)
 {
     if (is_repairable(t)) {
-        transfer_remember(t);
-        transfer_when_complete(t, request, tell_result);
-        transfer_update_repair(t, ITEM_REPAIR);
+        transfer_waiter_move(w, GOAL_COMPLETE);
+        transfer_choice_renew(t, ITEM_REPAIR);
+        transfer_set_wish(t, ITEM_RUN);
     } else if (t->is_damaged) {
-        transfer_refuse_outdated(t, request);
+        transfer_refuse_outdated(t, transfer_waiter_take(w));
     } else {
         core_notice(t->core, NOTICE_WARNING, t->record->group, t->record->name,
                     _("%s is no longer shared in this version, so missing "
                       "links and empty files are not put back"),
                     t->record->name);
-        tell_result(t, request);
+        transfer_waiter_move(w, GOAL_COMPLETE);
     }
 }
 
-/* After the check: for that request, or with 0 for the decay that it found. */
-static void transfer_heal(struct transfer *t, uint64_t request)
+void transfer_heal(struct transfer *t)
 {
-    if (!is_at_hand(t)) {
-        core_reply(t->core, request, P2P_EBUSY,
+    struct waiting *w = STAILQ_FIRST(&t->waiters[GOAL_REPAIR]);
+
+    if (t->record->stamps == NULL) {
+        core_reply(t->core, transfer_waiter_take(w), P2P_EBUSY,
                    _("it changed while it was checked; try again"));
-    } else if (request == 0) {
+    } else if (w->request == 0) { /* the check has found decay */
+        (void)transfer_waiter_take(w);
         tell_decay(t);
-        if (repairs_itself(t) && transfer_decay_has_any(t)) {
+        if (repairs_itself(t) && t->more == NULL && transfer_decay_has_any(t)) {
             repair_decay(t);
         }
     } else if (!t->record->is_original) {
-        repair_download(t, request);
+        repair_download(t, w);
     } else if (transfer_decay_has_any(t)) {
-        t->repair_original(t->core, t->hash, request);
+        t->repair_original(t->core, t->hash, transfer_waiter_take(w));
     } else {
-        core_reply(t->core, request, P2P_EINVAL,
+        core_reply(t->core, transfer_waiter_take(w), P2P_EINVAL,
                    _("this is your original, and what differs is no decay, so "
                      "it is not overwritten; share it again, or download a "
                      "copy to another place"));
     }
-}
-
-void transfer_heal_open(struct core *c)
-{
-    c->pool->heal = transfer_heal;
-    c->pool->restore = transfer_update_restore;
 }

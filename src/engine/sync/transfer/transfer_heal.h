@@ -21,7 +21,9 @@ void transfer_repair(struct transfer *t, uint64_t request,
 /* Check the files that have changed, and answer whether it is whole. */
 void transfer_confirm(struct transfer *t, uint64_t request);
 
-/* From now on a check that finds decay is followed by a repair. */
-void transfer_heal_open(struct core *c);
+/* Steps of the reconciler, for the first waiter: after the check, and when the
+ * copy is away or unfinished, so that there can be none. */
+void transfer_heal(struct transfer *t);
+void transfer_heal_unchecked(struct transfer *t);
 
 #endif /* P2P_ENGINE_TRANSFER_HEAL_H */

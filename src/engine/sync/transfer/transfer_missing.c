@@ -253,7 +253,7 @@ static void placing_done(void *arg)
     if (t->swarm != NULL) {
         swarm_set_queued(t->swarm, t->turn.is_queued);
     }
-    t->stall.on_placed(t);
+    transfer_touch(t);
 }
 
 /* In the lane of the journal, so that the download cannot finish meanwhile; and
@@ -295,8 +295,7 @@ static void on_look(void *arg)
     }
 }
 
-void transfer_missing_watch(struct transfer *t,
-                            void (*on_placed)(struct transfer *t))
+void transfer_missing_watch(struct transfer *t)
 {
     if (!t->record->manifest->is_directory ||
         bitfield_count(content_verified(t->content)) == 0) {
@@ -305,7 +304,6 @@ void transfer_missing_watch(struct transfer *t,
     if (t->stall.timer == NULL) {
         t->stall.timer = timer_new(t->core->loop, on_look, t);
     }
-    t->stall.on_placed = on_placed;
     t->stall.looks = 0;
     if (!timer_is_running(t->stall.timer)) {
         timer_start(t->stall.timer, LOOK_MS);

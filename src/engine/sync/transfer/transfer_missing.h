@@ -16,10 +16,8 @@ enum {
     MISSING_IN_LIST = 1000,
 };
 
-/* Watch for a stall, after a start or a new piece. `on_placed` follows each
- * attempt to name files, which counts among t->jobs. */
-void transfer_missing_watch(struct transfer *t,
-                            void (*on_placed)(struct transfer *t));
+/* Watch for a stall, after a start or a new piece. */
+void transfer_missing_watch(struct transfer *t);
 
 /* The wanted files of a folder that lack a piece: at most MISSING_IN_LIST
  * lines, or "a, b, c and 5 more". Safe to print; free(). NULL when there are

@@ -262,7 +262,7 @@ void transfer_names_tell(struct transfer *t)
     struct rows holder;
     char *text;
 
-    STAILQ_FOREACH(w, &t->waiters, link)
+    STAILQ_FOREACH(w, &t->waiters[GOAL_COMPLETE], link)
     {
         if (w->ask.directory == NULL &&
             !core_is_of_screen(t->core, w->request)) {

@@ -25,6 +25,7 @@
 #include "net/loop.h"
 #include "util/log.h"
 #include "util/map.h"
+#include "engine/sync/transfer/transfer_reconcile.h"
 #include "util/mem.h"
 
 enum {
@@ -356,8 +357,8 @@ static bool is_idle(const struct transfer *t)
 {
     return !t->row->needs_details && transfer_is_at_rest(t) && t->jobs == 0 &&
            t->copies == 0 && t->swarm == NULL && t->ending == NULL &&
-           t->known == NULL && t->more == NULL && t->verify_request == 0 &&
-           STAILQ_EMPTY(&t->waiters) && STAILQ_EMPTY(&t->postponed);
+           t->known == NULL && t->more == NULL && !t->waits_for_group &&
+           !transfer_is_awaited(t, GOAL_COMPLETE);
 }
 
 /* Whoever stores a record knows neither its progress nor its receipt. */
@@ -612,6 +613,8 @@ void transfer_pool_set_running(struct core *c, struct index_row *row,
         item_save_row(profile_db(c->profile), row);
         if (t == NULL) {
             reconsider(c, row);
+        } else {
+            t->record->wish = (enum item_wish)row->run;
         }
     }
 }
@@ -709,6 +712,7 @@ static void on_change(void *arg, const struct index_row *row, bool is_removed)
 void transfer_pool_open(struct core *c)
 {
     c->pool = mem_calloc(1, sizeof *c->pool);
+    c->pool->reconcile = transfer_reconcile;
     c->pool->forget = transfer_pool_forget;
     c->pool->groups = map_new();
     c->pool->verifying = map_new();

@@ -47,7 +47,9 @@ void transfer_receipt_save(struct transfer *t)
 {
     struct buf value;
 
-    if (t->receipt_due_ms != 0 && !transfer_is_in(t, STAGE_FORGETTING)) {
+    /* A new item is stored by its opening, which then calls again. */
+    if (t->receipt_due_ms != 0 && !transfer_is_in(t, STAGE_OPENING) &&
+        !transfer_is_in(t, STAGE_FORGETTING)) {
         t->receipt_due_ms = 0;
         buf_init(&value, PACK_MAX);
         receipt_pack(t->receipt, &value);
@@ -101,22 +103,12 @@ void transfer_receipt_finish(struct transfer *t)
     free(row.left_out_summary);
 }
 
-/* A new item is stored once its files are open. */
-static void save_report(struct transfer *t, uint64_t request)
-{
-    if (transfer_is_in(t, STAGE_OPENING)) {
-        transfer_postpone(t, request, save_report);
-        return;
-    }
-    changed(t);
-    transfer_receipt_save(t);
-}
-
 void transfer_receipt_set_report(struct transfer *t,
                                  const struct receipt_report *report)
 {
     receipt_set_report(t->receipt, report);
-    save_report(t, 0);
+    changed(t);
+    transfer_receipt_save(t);
 }
 
 const struct receipt_report *transfer_receipt_report(const struct transfer *t)
@@ -202,14 +194,15 @@ static void fill(const struct transfer *t, struct rows *rows)
     }
 }
 
-void transfer_receipt_reply(struct transfer *t, uint64_t request)
+static void reply_pieces(struct transfer *t, uint64_t request)
 {
     struct rows rows;
 
-    if (transfer_is_in(t, STAGE_OPENING)) {
-        transfer_postpone(t, request, transfer_receipt_reply);
-        return;
-    }
     fill(t, &rows);
     core_reply_rows(t->core, request, &rows);
+}
+
+void transfer_receipt_reply(struct transfer *t, uint64_t request)
+{
+    transfer_when_settled(t, request, reply_pieces);
 }

@@ -6,7 +6,6 @@
 
 #include "engine/core/diary/receipt.h"
 #include "engine/core/state/core.h"
-#include "engine/group/history/group.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
@@ -14,7 +13,6 @@
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
 #include "engine/sync/transfer/transfer.h"
-#include "engine/sync/transfer/transfer_check.h"
 #include "engine/sync/transfer/transfer_internal.h"
 #include "engine/sync/transfer/transfer_stage.h"
 #include "engine/sync/transfer/transfer_view.h"
@@ -25,21 +23,11 @@
 #include "util/mem.h"
 #include "util/spelling.h"
 
-void transfer_forget_group_wait(struct transfer *t)
-{
-    if (t->waits_for_group) {
-        group_forget_waiter(t->core, t);
-        t->waits_for_group = false;
-        t->jobs--;
-    }
-}
-
 void transfer_drop(struct transfer *t)
 {
     transfer_tell_opened(t->on_open); /* only when the engine ends */
-    transfer_check_end(t, _("stopped"));
-    transfer_answer_waiters(t, P2P_ECANCELED, _("stopped"));
-    transfer_refuse_postponed(t, P2P_ECANCELED, _("stopped"));
+    transfer_check_end(t);
+    transfer_refuse_all(t, P2P_ECANCELED, _("stopped"));
     swarm_free(t->swarm);
     swarm_free(t->ending);
     if (t->content != NULL) {
@@ -144,12 +132,8 @@ static void on_forgotten(void *arg, int code, const char *why)
     transfer_move(t, STAGE_FAILED, why);
 }
 
-void transfer_try_remove(struct transfer *t)
+void transfer_finish_removal(struct transfer *t)
 {
-    if (!transfer_is_in(t, STAGE_REMOVING) || t->ending != NULL ||
-        t->jobs > 0) {
-        return;
-    }
     transfer_move(t, STAGE_FORGETTING, NULL);
     if (t->content == NULL) { /* its files could not be opened */
         item_forget_row(profile_db(t->core->profile), t->hash);
@@ -175,14 +159,11 @@ static void remove_as(struct transfer *t, enum transfer_data data,
     }
     t->data = data;
     t->remove_request = request;
-    transfer_withdraw(t);
-    transfer_answer_waiters(t, P2P_ECANCELED, _("it was removed"));
-    transfer_check_end(t, _("it was removed"));
-    transfer_forget_group_wait(t);
+    transfer_refuse_all(t, P2P_ECANCELED, _("it was removed"));
+    transfer_check_end(t);
+    transfer_release(t);
     transfer_move(t, STAGE_REMOVING, NULL);
-    transfer_refuse_postponed(t, P2P_ECANCELED, _("it was removed"));
-    transfer_end_swarm(t);
-    transfer_try_remove(t);
+    transfer_touch(t);
 }
 
 void transfer_remove(struct transfer *t, uint64_t request)
@@ -193,7 +174,7 @@ void transfer_remove(struct transfer *t, uint64_t request)
 void transfer_end_further(struct transfer *t)
 {
     if (t->record->is_further && !transfer_is_in(t, STAGE_OPENING) &&
-        STAILQ_EMPTY(&t->waiters) && !transfer_is_going(t)) {
+        !transfer_is_awaited(t, GOAL_COMPLETE) && !transfer_is_going(t)) {
         transfer_remove(t, 0);
     }
 }

@@ -21,6 +21,9 @@
 #include "util/bitfield.h"
 #include "util/err.h"
 #include "util/log.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/store/item_base.h"
+#include "engine/local/update/storage_update.h"
 #include "util/mem.h"
 
 #define TO(s) STATE_BIT(STAGE_##s)
@@ -61,6 +64,9 @@ static const enum transfer_state shown[] = {
 void transfer_stage_init(struct transfer *t)
 {
     state_init(&t->stage, rules, "transfer", STAGE_OPENING);
+    for (int goal = 0; goal < GOALS; goal++) {
+        STAILQ_INIT(&t->waiters[goal]);
+    }
 }
 
 bool transfer_is_at_rest(const struct transfer *t)
@@ -198,6 +204,44 @@ void transfer_move(struct transfer *t, enum transfer_stage stage,
     core_stir(t->core);
 }
 
+void transfer_touch(struct transfer *t)
+{
+    t->core->pool->reconcile(t);
+}
+
+void transfer_run(struct transfer *t)
+{
+    if (t->stage.now > STAGE_QUEUED && t->stage.now < STAGE_FAILED &&
+        !t->core->is_stopping) {
+        transfer_move(t, STAGE_QUEUED, NULL);
+    }
+    transfer_touch(t);
+}
+
+void transfer_set_wish(struct transfer *t, enum item_wish wish)
+{
+    const bool was_parked =
+        transfer_is_in(t, STAGE_FAILED) || transfer_is_in(t, STAGE_WAITING);
+
+    t->record->wish = wish;
+    t->row->run = (uint8_t)wish;
+    transfer_remember(t);
+    if (was_parked) {
+        transfer_move(t, STAGE_QUEUED, NULL);
+    }
+    if (wish == ITEM_RUN && t->swarm != NULL) {
+        if (was_parked) {
+            swarm_retry(t->swarm);
+        }
+        swarm_set_paused(t->swarm, false);
+    }
+    if (wish == ITEM_RUN && transfer_is_in(t, STAGE_SHARING)) {
+        transfer_touch(t);
+    } else {
+        transfer_run(t);
+    }
+}
+
 enum transfer_state transfer_stage_shown(const struct transfer *t)
 {
     return shown[t->stage.now];
@@ -208,11 +252,16 @@ bool transfer_is_in(const struct transfer *t, enum transfer_stage stage)
     return t->stage.now == (int)stage;
 }
 
+bool transfer_is_awaited(const struct transfer *t, enum transfer_goal goal)
+{
+    return !STAILQ_EMPTY(&t->waiters[goal]);
+}
+
 bool transfer_has_command(const struct transfer *t)
 {
     const struct waiting *w;
 
-    STAILQ_FOREACH(w, &t->waiters, link)
+    STAILQ_FOREACH(w, &t->waiters[GOAL_COMPLETE], link)
     {
         if ((w->request & CORE_OWN_REQUEST) == 0) {
             return true;
@@ -224,6 +273,19 @@ bool transfer_has_command(const struct transfer *t)
 bool transfer_is_checking(const struct transfer *t)
 {
     return transfer_is_in(t, STAGE_LOOKING) || transfer_is_in(t, STAGE_HASHING);
+}
+
+bool transfer_check_is_due(const struct transfer *t)
+{
+    return t->known != NULL;
+}
+
+void transfer_check_end(struct transfer *t)
+{
+    if (t->verify != NULL) {
+        filejob_verify_cancel(t->verify);
+        t->verify = NULL;
+    }
 }
 
 struct choice_sum transfer_sum(const struct transfer *t)
@@ -260,15 +322,65 @@ void transfer_fill_wish(const struct transfer *t, const struct item_record *r,
     }
 }
 
-/* Without content it is being opened anew, which stores the record. */
+/* An opening stores its own copy of the record, so ours comes after that. */
 void transfer_remember(struct transfer *t)
 {
-    if (t->content != NULL && !transfer_is_in(t, STAGE_FORGETTING)) {
-        if (item_exists(content_db(t->content), t->hash)) {
-            item_update(content_db(t->content), t->record);
+    struct profiledb *db = profile_db(t->core->profile);
+
+    t->is_unsaved = transfer_is_in(t, STAGE_OPENING);
+    if (!t->is_unsaved && t->stage.now < STAGE_REMOVING) {
+        if (item_exists(db, t->hash)) {
+            item_update(db, t->record);
         }
         transfer_update_row(t);
     }
+}
+
+/* An update keeps changed files, and succeeds all the same. */
+static void end_update(struct transfer *t)
+{
+    struct waiting *w;
+
+    STAILQ_FOREACH(w, &t->waiters[GOAL_COMPLETE], link)
+    {
+        if (t->is_update && t->more == NULL && w->ask.directory == NULL) {
+            bitfield_free(w->ask.files);
+            w->ask.files = NULL;
+        }
+    }
+    t->is_update &= transfer_is_in(t, STAGE_REMOVING); /* its answer says so */
+}
+
+static void on_stamped(void *arg, int code, const char *why,
+                       struct storage_stamp *stamps)
+{
+    struct transfer *t = arg;
+
+    t->jobs--;
+    if (t->is_finishing && code == 0 &&
+        (t->content == NULL ||
+         storage_update_has_base(content_storage(t->content)))) {
+        item_base_drop(profile_db(t->core->profile), t->record);
+    }
+    t->is_finishing = false;
+    t->origin = FILEJOB_DISK;
+    if (code == 0) {
+        free(t->record->stamps);
+        t->record->stamps = stamps;
+        transfer_update_row(t);
+    } else {
+        core_warn(t->core, 0, "not_stored", t->record->group, "%s: %s",
+                  t->record->name, why);
+    }
+    end_update(t);
+    transfer_run(t);
+}
+
+void transfer_store_stamps(struct transfer *t)
+{
+    t->jobs++;
+    filejob_stamp(t->core->port, t->content, t->record, FILEJOB_STAMPS_HASHED,
+                  on_stamped, t);
 }
 
 void transfer_close_files(struct transfer *t)
@@ -321,4 +433,19 @@ void transfer_swarm_ended(struct transfer *t)
     take_last_numbers(t);
     swarm_free(t->ending);
     t->ending = NULL;
+}
+
+void transfer_forget_group_wait(struct transfer *t)
+{
+    if (t->waits_for_group) {
+        group_forget_waiter(t->core, t);
+        t->waits_for_group = false;
+    }
+}
+
+void transfer_release(struct transfer *t)
+{
+    transfer_forget_group_wait(t);
+    transfer_withdraw(t);
+    transfer_end_swarm(t);
 }

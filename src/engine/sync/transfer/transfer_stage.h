@@ -20,6 +20,7 @@
 #include "engine/sync/transfer/transfer_ask.h"
 #include "msgq/event.h"
 #include "util/state.h"
+#include "engine/sync/transfer/transfer_decide.h"
 #include "wire/manifest.h"
 
 struct core;
@@ -28,40 +29,15 @@ struct index_row;
 struct timer;
 struct transfer;
 
-/* Its files are open in all but the first two. */
-enum transfer_stage {
-    STAGE_OPENING,
-    STAGE_LOST,    /* away: they cannot be opened, and are tried again */
-    STAGE_QUEUED,  /* runs when its group and its last swarm let it */
-    STAGE_WAITING, /* for its group, or for room on the disk */
-    STAGE_LOADING,
-    STAGE_PAUSED,
-    STAGE_SHARING, /* by the server thread */
-    STAGE_STOPPED,
-    STAGE_FAILED,
-    STAGE_LOOKING,  /* nothing is verified: are the files as they were? */
-    STAGE_HASHING,  /* and those that are not are hashed */
-    STAGE_REMOVING, /* nothing may use it any more */
-    STAGE_FORGETTING,
-};
-
-/* A command that is answered when the transfer is complete. */
 struct waiting {
     STAILQ_ENTRY(waiting) link;
     struct transfer *transfer;
-    uint64_t request;
+    uint64_t request; /* 0: the engine itself wants a check or a repair */
+    enum transfer_goal goal;
+    enum transfer_scope scope;
     bool was_complete;       /* when it came */
     struct transfer_ask ask; /* its members are owned */
-    void (*then)(struct transfer *t, uint64_t request); /* or NULL */
-};
-
-/* Something asked for while the files were being opened, or a verification
- * while some of them were checked; done after that. */
-struct postponed {
-    STAILQ_ENTRY(postponed) link;
-    void (*act)(struct transfer *t, uint64_t request);
-    uint64_t request;
-    bool is_for_all; /* of items: the removal of this one does not end it */
+    transfer_reply_fn reply; /* GOAL_SETTLED */
 };
 
 /* What becomes of the data when it is removed. */
@@ -84,7 +60,6 @@ struct transfer_stall {
     struct timer *timer; /* or NULL */
     unsigned looks;      /* in a row without a holder */
     bool is_placing;     /* a worker gives complete files their names */
-    void (*on_placed)(struct transfer *t);
 };
 
 /* A damaged item, whose files may be put back. */
@@ -92,7 +67,6 @@ struct transfer_recheck {
     struct timer *timer; /* or NULL */
     unsigned looks;      /* since the last check */
     unsigned checks;     /* that these looks have caused, in a row */
-    void (*on_looked)(struct transfer *t, bool needs_check);
 };
 
 /* Who wants to know when its files are open. */
@@ -132,7 +106,7 @@ struct transfer_pool {
     size_t waking;
     bool is_pressed;
     struct places *places;
-    void (*heal)(struct transfer *t, uint64_t request); /* transfer_heal.h */
+    void (*reconcile)(struct transfer *t); /* for transfer_touch() */
     void (*forget)(struct core *c, struct index_row *row, uint64_t request);
     void (*restore)(struct core *c, const uint8_t copy[32],
                     const uint8_t ended[32]); /* transfer_update.h */
@@ -156,7 +130,9 @@ struct transfer {
     struct state stage;
     char *reason;         /* of the stage, for people; or NULL */
     unsigned jobs;        /* callbacks that will still come */
-    bool waits_for_group; /* one of them is group_need() */
+    bool waits_for_group; /* that of group_need() will, too */
+    bool is_reconciling;
+    bool is_unsaved; /* its record has changed during the opening */
 
     struct swarm *swarm;  /* loading, or serving those it had */
     struct swarm *ending; /* the last one, until it has stopped */
@@ -192,11 +168,8 @@ struct transfer {
                                check is due */
     struct filejob_verify *verify;
     uint64_t verify_done;
-    uint64_t verify_request;
-    uint64_t repair_request; /* if that is it, a repair follows */
     void (*repair_original)(struct core *c, const uint8_t hash[32],
                             uint64_t request);
-    void (*on_checked)(struct transfer *t);
     bool is_damaged;  /* complete once, but not every piece fits */
     char *unreadable; /* why: pieces could not be read; NULL: changed */
     int unreadable_code;
@@ -215,8 +188,7 @@ struct transfer {
     struct transfer_turn turn;
 
     /* transfer_wait.c */
-    STAILQ_HEAD(, waiting) waiters; /* commands answered when complete */
-    STAILQ_HEAD(, postponed) postponed;
+    STAILQ_HEAD(, waiting) waiters[GOALS];
     bool is_explained; /* who waits knows why nothing comes */
 
     enum transfer_data data;
@@ -228,6 +200,15 @@ void transfer_stage_init(struct transfer *t);
 /* Go to `stage`, or stay there; `reason` (copied) is shown, or NULL. */
 void transfer_move(struct transfer *t, enum transfer_stage stage,
                    const char *reason);
+
+/* Its wish or its state has changed: the reconciler takes the next steps. */
+void transfer_touch(struct transfer *t);
+
+/* The same, and it tries again what it could not: its group, its swarm. */
+void transfer_run(struct transfer *t);
+
+/* Store the wish, and transfer_run(), also after a failure. */
+void transfer_set_wish(struct transfer *t, enum item_wish wish);
 
 /* Readers may go on, or must end; `transfer` is one. */
 void transfer_tell_progress(void *transfer);
@@ -249,6 +230,10 @@ enum transfer_state transfer_stage_shown(const struct transfer *t);
 
 bool transfer_is_in(const struct transfer *t, enum transfer_stage stage);
 bool transfer_is_checking(const struct transfer *t);
+bool transfer_check_is_due(const struct transfer *t); /* it failed last time */
+void transfer_check_end(struct transfer *t);          /* stop hashing */
+
+bool transfer_is_awaited(const struct transfer *t, enum transfer_goal goal);
 
 /* Does a command wait for it? An order of the engine's own is none. */
 bool transfer_has_command(const struct transfer *t);
@@ -272,5 +257,13 @@ void transfer_withdraw(struct transfer *t);
 /* Its swarm becomes the ending one, which calls on_stopped: then forget it. */
 void transfer_end_swarm(struct transfer *t);
 void transfer_swarm_ended(struct transfer *t);
+
+void transfer_forget_group_wait(struct transfer *t);
+
+/* End its offer, its swarm and its wait for the group. */
+void transfer_release(struct transfer *t);
+
+/* Have a worker take the stamps of what was hashed, and store them. */
+void transfer_store_stamps(struct transfer *t);
 
 #endif /* P2P_ENGINE_TRANSFER_STAGE_H */

@@ -20,28 +20,23 @@
 #include "engine/sync/transfer/transfer_view.h"
 #include "engine/sync/transfer/transfer_wait.h"
 #include "util/intl.h"
+#include "util/bitfield.h"
 #include "wire/manifest.h"
 
-/* ---- The older version -------------------------------------------------- */
-
-static void halt(struct transfer *t, uint64_t request)
+/* Nobody gives more files of it. */
+static void halt(struct transfer *t)
 {
     struct item_record *r = t->record;
 
-    if (transfer_is_in(t, STAGE_OPENING)) {
-        transfer_postpone(t, request, halt);
-        return;
+    if (r->complete) {
+        bitfield_free(t->more);
+        t->more = NULL;
     }
-    r->wish = r->complete ? ITEM_STOPPED : ITEM_PAUSED;
     r->is_withdrawn = true;
-    transfer_remember(t);
-    transfer_withdraw(t);
-    transfer_end_swarm(t);
-    if (!transfer_is_lost(t) && !transfer_is_checking(t)) {
-        transfer_move(t, r->complete ? STAGE_STOPPED : STAGE_PAUSED, NULL);
-    }
-    transfer_answer_waiters(t, P2P_ECANCELED,
+    transfer_release(t);
+    transfer_refuse_waiters(t, GOAL_COMPLETE, P2P_ECANCELED,
                             _("it was withdrawn from its group"));
+    transfer_set_wish(t, r->complete ? ITEM_STOPPED : ITEM_PAUSED);
 }
 
 void transfer_update_retire(struct core *c, struct index_row *row,
@@ -52,7 +47,7 @@ void transfer_update_retire(struct core *c, struct index_row *row,
     row->is_withdrawn = true;
     transfer_pool_set_running(c, row, false);
     if (row->transfer != NULL && !transfer_is_going(row->transfer)) {
-        halt(row->transfer, 0);
+        halt(row->transfer);
     }
     if (item_exists(profile_db(c->profile), row->hash)) {
         item_save_row(profile_db(c->profile), row);
@@ -106,8 +101,7 @@ bool transfer_update_prepare(struct transfer *older)
         transfer_update_retire(older->core, older->row, true);
     }
     return old->complete ? !older->is_finishing
-                         : older->ending == NULL &&
-                               older->jobs <= (unsigned)older->waits_for_group;
+                         : older->ending == NULL && older->jobs == 0;
 }
 
 static bool has_main_copy(const struct core *c, const struct listing *l)
@@ -121,8 +115,9 @@ static bool has_main_copy(const struct core *c, const struct listing *l)
     return row != NULL;
 }
 
-void transfer_update_restore(struct core *c, const uint8_t copy[32],
-                             const uint8_t ended[32])
+/* The unfinished row of a copy (item_base.h) is gone. */
+static void restore(struct core *c, const uint8_t copy[32],
+                    const uint8_t ended[32])
 {
     struct profiledb *db = profile_db(c->profile);
     struct item_record *base;
@@ -149,12 +144,7 @@ void transfer_update_restore(struct core *c, const uint8_t copy[32],
     item_record_free(base);
 }
 
-/* ---- Repairing ---------------------------------------------------------- */
-
-void transfer_update_repair(struct transfer *t, enum item_mode mode)
+void transfer_update_open(struct core *c)
 {
-    if (t->record->complete) {
-        transfer_choice_renew(t, mode);
-        transfer_run(t);
-    }
+    c->pool->restore = restore;
 }

@@ -26,13 +26,9 @@ bool transfer_is_further(const struct transfer *t); /* NULL is allowed */
  */
 bool transfer_update_prepare(struct transfer *older);
 
-/* The unfinished row of a copy (item_base.h) is gone: the version that it was
- * to replace is listed again. */
-void transfer_update_restore(struct core *c, const uint8_t copy[32],
-                             const uint8_t ended[32]);
-
-/* Download again the files of a complete download that do not fit. */
-void transfer_update_repair(struct transfer *t, enum item_mode mode);
+/* From now on the version that a removed update was to replace is listed again.
+ */
+void transfer_update_open(struct core *c);
 
 /* It is withdrawn or replaced, and so no longer offered or downloaded. Its row
  * stays for a later version; only that of a replaced one is listed. */

@@ -124,14 +124,13 @@ static enum transfer_pace tick(struct transfer *t, int64_t now)
     shift_rates(t, now);
     moves = t->loaded.rate_down + t->loaded.rate_up + t->served.rate_up > 0 ||
             t->verify != NULL || (t->swarm != NULL && t->record->complete);
-    STAILQ_FOREACH(w, &t->waiters, link)
-    {
-        if ((w->request & CORE_OWN_REQUEST) == 0) {
-            post_progress(t, w->request);
+    for (int goal = GOAL_CHECK; goal < GOALS; goal++) {
+        STAILQ_FOREACH(w, &t->waiters[goal], link)
+        {
+            if (w->request != 0 && (w->request & CORE_OWN_REQUEST) == 0) {
+                post_progress(t, w->request);
+            }
         }
-    }
-    if (t->verify_request != 0) {
-        post_progress(t, t->verify_request);
     }
     t->core->rate_down += t->loaded.rate_down;
     t->core->rate_up += t->loaded.rate_up + t->served.rate_up;
@@ -224,17 +223,12 @@ bool transfer_is_being_stored(const struct transfer *t)
 
 bool transfer_is_being_looked_at(const struct transfer *t)
 {
-    return transfer_is_checking(t) || t->jobs > (unsigned)t->waits_for_group;
+    return transfer_is_checking(t) || t->jobs > 0;
 }
 
 const char *transfer_reason(const struct transfer *t)
 {
     return t->reason;
-}
-
-struct core *transfer_core(const struct transfer *t)
-{
-    return t->core;
 }
 
 const uint8_t *transfer_hash(const struct transfer *t)

@@ -50,7 +50,6 @@ transfer_reason(const struct transfer *t); /* of its stage, or NULL */
 bool transfer_is_of_other_group(const struct transfer *t);
 
 /* Reading. */
-struct core *transfer_core(const struct transfer *t);
 const uint8_t *transfer_hash(const struct transfer *t);
 const char *transfer_group(const struct transfer *t);
 const char *transfer_name(const struct transfer *t);

@@ -32,6 +32,7 @@
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/spelling.h"
+#include "engine/sync/transfer/transfer_decay.h"
 #include "util/units.h"
 
 enum { PATIENCE_MS = 5000 /* members are called meanwhile */ };
@@ -202,12 +203,37 @@ void transfer_reply_row(struct transfer *t, uint64_t request)
     }
 }
 
-static void waiting_free(struct waiting *w)
+static void arm_patience(const struct waiting *w)
 {
+    struct timer *patience = w->transfer->core->patience;
+
+    if (w->goal == GOAL_COMPLETE && (w->request & CORE_OWN_REQUEST) == 0 &&
+        !timer_is_running(patience)) {
+        timer_start(patience, PATIENCE_MS);
+    }
+}
+
+uint64_t transfer_waiter_take(struct waiting *w)
+{
+    const uint64_t request = w->request;
+
+    STAILQ_REMOVE(&w->transfer->waiters[w->goal], w, waiting, link);
+    inflight_disown(w->transfer->core->inflight, request, w);
     bitfield_free(w->ask.files);
     free(w->ask.directory);
     free(w->ask.file_name);
     free(w);
+    return request;
+}
+
+void transfer_waiter_move(struct waiting *w, enum transfer_goal goal)
+{
+    struct transfer *t = w->transfer;
+
+    STAILQ_REMOVE(&t->waiters[w->goal], w, waiting, link);
+    w->goal = goal;
+    STAILQ_INSERT_TAIL(&t->waiters[goal], w, link);
+    arm_patience(w);
 }
 
 /* A refusal that lists the missing files, if the download waits for some. */
@@ -276,32 +302,81 @@ void transfer_refuse_changed(struct transfer *t, uint64_t request,
     free(text);
 }
 
-void transfer_answer_waiters(struct transfer *t, int code, const char *why)
+void transfer_refuse_unfit(struct transfer *t, uint64_t request)
+{
+    char *decay = transfer_decay_text(t, false);
+    char *names = transfer_missing_text(t, MISSING_IN_SENTENCE);
+    char *text = mem_printf(
+        "%s%s%s", names != NULL ? names : "", names != NULL ? ": " : "",
+        t->record->is_original
+            ? _("some pieces on disk no longer match; put the file "
+                "back, share it again, or move it away and download it")
+            : _("some pieces on disk no longer match; 'verify "
+                "--repair' downloads them again"));
+
+    if (t->unreadable != NULL) {
+        core_reply(t->core, request, t->unreadable_code, t->unreadable);
+    } else {
+        core_reply(t->core, request, P2P_EVERIFY, decay != NULL ? decay : text);
+    }
+    free(text);
+    free(names);
+    free(decay);
+}
+
+void transfer_refuse_outdated(struct transfer *t, uint64_t request)
+{
+    core_reply(t->core, request, P2P_ENOENT,
+               _("this version is no longer shared; 'download_file' brings "
+                 "the newest"));
+}
+
+void transfer_refuse_waiters(struct transfer *t, enum transfer_goal goal,
+                             int code, const char *why)
 {
     struct waiting *w;
 
-    if (code == 0 && (t->more != NULL || t->is_reopening)) {
-        return; /* more was chosen meanwhile */
+    while ((w = STAILQ_FIRST(&t->waiters[goal])) != NULL) {
+        refuse(t, transfer_waiter_take(w), code, why);
     }
-    while (!STAILQ_EMPTY(&t->waiters)) {
-        w = STAILQ_FIRST(&t->waiters);
-        STAILQ_REMOVE_HEAD(&t->waiters, link);
-        if (code != 0) {
-            refuse(t, w->request, code, why);
-        } else if (w->then != NULL) {
-            inflight_disown(t->core->inflight, w->request, w);
-            (void)transfer_postpone(t, w->request, w->then);
-        } else if (w->ask.directory != NULL) {
-            start_copy(t, w);
-        } else if (w->ask.files != NULL && !t->is_update &&
-                   transfer_has_changed(t, w->ask.files)) {
-            transfer_refuse_changed(t, w->request, w->was_complete);
-        } else if ((w->request & CORE_OWN_REQUEST) != 0) {
-            core_reply(t->core, w->request, 0, NULL); /* nobody reads a row */
-        } else {
-            reply_row(t, w->request, true);
-        }
-        waiting_free(w);
+}
+
+void transfer_refuse_all(struct transfer *t, int code, const char *why)
+{
+    for (enum transfer_goal goal = 0; goal < GOALS; goal++) {
+        transfer_refuse_waiters(t, goal, code, why);
+    }
+}
+
+void transfer_answer_complete(struct transfer *t)
+{
+    struct waiting *w = STAILQ_FIRST(&t->waiters[GOAL_COMPLETE]);
+    const bool was_complete = w->was_complete;
+
+    if (w->scope == SCOPE_REPAIR) { /* it has waited for an update */
+        transfer_waiter_move(w, GOAL_CHECK);
+    } else if (w->scope != SCOPE_NONE && t->is_damaged) {
+        transfer_refuse_unfit(t, transfer_waiter_take(w));
+    } else if (w->ask.directory != NULL) {
+        start_copy(t, w);
+        (void)transfer_waiter_take(w);
+    } else if (w->ask.files != NULL && transfer_has_changed(t, w->ask.files)) {
+        transfer_refuse_changed(t, transfer_waiter_take(w), was_complete);
+    } else if ((w->request & CORE_OWN_REQUEST) != 0) { /* nobody reads a row */
+        core_reply(t->core, transfer_waiter_take(w), 0, NULL);
+    } else {
+        reply_row(t, transfer_waiter_take(w), true);
+    }
+}
+
+void transfer_answer_settled(struct transfer *t)
+{
+    struct waiting *w;
+
+    while ((w = STAILQ_FIRST(&t->waiters[GOAL_SETTLED])) != NULL) {
+        const transfer_reply_fn reply = w->reply;
+
+        reply(t, transfer_waiter_take(w));
     }
 }
 
@@ -327,25 +402,42 @@ static void tell_elsewhere(const struct transfer *t, const char *directory)
 static void cancel_wait(void *waiting)
 {
     struct waiting *w = waiting;
-    char *text = transfer_stopped_text(w->transfer);
+    struct transfer *t = w->transfer;
+    char *text = transfer_stopped_text(t);
 
-    STAILQ_REMOVE(&w->transfer->waiters, w, waiting, link);
-    refuse(w->transfer, w->request, P2P_ECANCELED, text);
-    waiting_free(w);
+    refuse(t, transfer_waiter_take(w), P2P_ECANCELED, text);
     free(text);
+    transfer_touch(t);
 }
 
-static struct waiting *add_waiter(struct transfer *t, uint64_t request,
-                                  const struct transfer_ask *ask)
+struct waiting *transfer_waiter_add(struct transfer *t, enum transfer_goal goal,
+                                    uint64_t request)
 {
-    struct waiting *w = mem_calloc(1, sizeof *w);
+    struct waiting *w = mem_alloc(sizeof *w);
 
-    w->transfer = t;
-    w->request = request;
-    w->was_complete = t->record->complete;
-    inflight_own(t->core->inflight, request, cancel_wait, w);
-    w->ask.files = ask != NULL ? choice_copy(ask->files) : NULL;
-    if (ask != NULL && transfer_is_elsewhere(t, ask)) {
+    *w = (struct waiting){.transfer = t,
+                          .request = request,
+                          .goal = goal,
+                          .was_complete = t->record->complete};
+    if (goal != GOAL_SETTLED) { /* a wish cannot be taken back */
+        inflight_own(t->core->inflight, request, cancel_wait, w);
+    }
+    STAILQ_INSERT_TAIL(&t->waiters[goal], w, link);
+    arm_patience(w);
+    return w;
+}
+
+void transfer_answer_later(struct transfer *t, uint64_t request,
+                           const struct transfer_ask *ask)
+{
+    struct waiting *w;
+
+    if (request == 0) {
+        return;
+    }
+    w = transfer_waiter_add(t, GOAL_COMPLETE, request);
+    w->ask.files = choice_copy(ask->files);
+    if (transfer_is_elsewhere(t, ask)) {
         w->ask.directory = mem_strdup(ask->directory);
         w->ask.file_name = mem_strdup(ask->file_name);
         w->ask.entry = ask->entry;
@@ -354,79 +446,20 @@ static struct waiting *add_waiter(struct transfer *t, uint64_t request,
             tell_elsewhere(t, ask->directory);
         }
     }
-    STAILQ_INSERT_TAIL(&t->waiters, w, link);
-    if ((request & CORE_OWN_REQUEST) == 0 &&
-        !timer_is_running(t->core->patience)) {
-        timer_start(t->core->patience, PATIENCE_MS);
-    }
-    return w;
 }
 
-void transfer_answer_later(struct transfer *t, uint64_t request,
-                           const struct transfer_ask *ask)
+void transfer_when_settled(struct transfer *t, uint64_t request,
+                           transfer_reply_fn reply)
 {
     if (request != 0) {
-        (void)add_waiter(t, request, ask);
+        transfer_waiter_add(t, GOAL_SETTLED, request)->reply = reply;
+        transfer_touch(t);
     }
-}
-
-void transfer_when_complete(struct transfer *t, uint64_t request,
-                            void (*then)(struct transfer *t, uint64_t request))
-{
-    add_waiter(t, request, NULL)->then = then;
 }
 
 void transfer_cancel_copies(struct core *c)
 {
     inflight_cancel_each(c->inflight, cancel_copy);
-}
-
-/* ---- Asked too early ---------------------------------------------------- */
-
-struct postponed *transfer_postpone(struct transfer *t, uint64_t request,
-                                    void (*act)(struct transfer *t,
-                                                uint64_t request))
-{
-    struct postponed *p = mem_calloc(1, sizeof *p);
-
-    p->act = act;
-    p->request = request;
-    STAILQ_INSERT_TAIL(&t->postponed, p, link);
-    return p;
-}
-
-/* What has to wait once more is put behind the last, and stays there. */
-void transfer_do_postponed(struct transfer *t)
-{
-    struct postponed *p;
-    size_t left = 0;
-
-    STAILQ_FOREACH(p, &t->postponed, link)
-    {
-        left++;
-    }
-    for (; left > 0 && !STAILQ_EMPTY(&t->postponed); left--) {
-        p = STAILQ_FIRST(&t->postponed);
-        STAILQ_REMOVE_HEAD(&t->postponed, link);
-        p->act(t, p->request);
-        free(p);
-    }
-}
-
-void transfer_refuse_postponed(struct transfer *t, int code, const char *why)
-{
-    struct postponed *p;
-
-    while (!STAILQ_EMPTY(&t->postponed)) {
-        p = STAILQ_FIRST(&t->postponed);
-        STAILQ_REMOVE_HEAD(&t->postponed, link);
-        if (p->is_for_all && transfer_is_going(t)) {
-            p->act(t, p->request);
-        } else {
-            core_reply(t->core, p->request, code, why);
-        }
-        free(p);
-    }
 }
 
 /* ---- Why ---------------------------------------------------------------- */
@@ -447,16 +480,12 @@ static char *say_all_is_well(const struct row_transfer *row)
                       units_rate(row->rate_down, rate));
 }
 
-void transfer_answer_why(struct transfer *t, uint64_t request)
+static void reply_why(struct transfer *t, uint64_t request)
 {
     const char *refusal = announce_refusal(t->core->announce, t->row);
     struct row_transfer *row;
     struct rows rows, fields;
 
-    if (transfer_is_in(t, STAGE_OPENING)) {
-        transfer_postpone(t, request, transfer_answer_why);
-        return;
-    }
     rows_init(&rows, ROWS_TRANSFERS);
     row = rows_add(&rows);
     transfer_fill_row(t, row);
@@ -473,6 +502,11 @@ void transfer_answer_why(struct transfer *t, uint64_t request)
     transfer_add_names(t, row, &fields);
     core_reply_rows(t->core, request, &fields);
     rows_close(&rows);
+}
+
+void transfer_answer_why(struct transfer *t, uint64_t request)
+{
+    transfer_when_settled(t, request, reply_why);
 }
 
 /* ---- Patience ----------------------------------------------------------- */
@@ -535,7 +569,9 @@ static void on_members(void *arg, int code, const char *text, json_t *result)
 {
     struct asking *a = arg;
     struct transfer *t = transfer_live(a->core, a->hash);
-    char *why = t != NULL && !STAILQ_EMPTY(&t->waiters) ? why_still(t) : NULL;
+    char *why = t != NULL && transfer_is_awaited(t, GOAL_COMPLETE)
+                    ? why_still(t)
+                    : NULL;
 
     (void)text;
     if (why != NULL) {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* transfer_wait: commands that wait until an item is complete: what they are
+/* transfer_wait: commands that wait for a transfer: what they are
  * answered, the copy they may want elsewhere, and what they are told while
- * nothing comes. Also what was asked too early, and is done a little later.
+ * nothing comes.
  */
 #ifndef P2P_ENGINE_TRANSFER_WAIT_H
 #define P2P_ENGINE_TRANSFER_WAIT_H
@@ -10,12 +10,19 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "engine/sync/transfer/transfer_ask.h"
+
 struct bitfield;
 struct core;
 struct item_record;
 struct storage;
-struct transfer;
-struct transfer_ask;
+struct waiting;
+
+/* Taking a waiter frees it, and leaves its request to the caller. */
+struct waiting *transfer_waiter_add(struct transfer *t, enum transfer_goal goal,
+                                    uint64_t request);
+void transfer_waiter_move(struct waiting *w, enum transfer_goal goal);
+uint64_t transfer_waiter_take(struct waiting *w);
 
 /* Which of the user's files `s` has renamed, or put into the trash. */
 void transfer_tell_own_files(struct core *c, const struct item_record *r,
@@ -27,8 +34,7 @@ void transfer_reply_row(struct transfer *t, uint64_t request);
 /* Answer `request` (0: nobody) together with those who wait. When a place is
  * named where the item does not lie, it is copied there first. */
 void transfer_answer_later(struct transfer *t, uint64_t request,
-                           const struct transfer_ask *ask /* or NULL */);
-void transfer_answer_waiters(struct transfer *t, int code, const char *why);
+                           const struct transfer_ask *ask);
 
 bool transfer_is_elsewhere(const struct transfer *t,
                            const struct transfer_ask *ask);
@@ -39,18 +45,22 @@ bool transfer_has_changed(const struct transfer *t,
 void transfer_refuse_changed(struct transfer *t, uint64_t request,
                              bool was_complete);
 
-/* Wait like those; `then` is postponed in place of a success. */
-void transfer_when_complete(struct transfer *t, uint64_t request,
-                            void (*then)(struct transfer *t, uint64_t request));
+/* For a `verify` that found damage, and a version that is shared no more. */
+void transfer_refuse_unfit(struct transfer *t, uint64_t request);
+void transfer_refuse_outdated(struct transfer *t, uint64_t request);
+
+void transfer_refuse_waiters(struct transfer *t, enum transfer_goal goal,
+                             int code, const char *why);
+void transfer_refuse_all(struct transfer *t, int code, const char *why);
 void transfer_cancel_copies(struct core *c);
 
-/* Do `act` with the next transfer_do_postponed(); or refuse all of them, since
- * the item goes away or could not be opened. */
-struct postponed *transfer_postpone(struct transfer *t, uint64_t request,
-                                    void (*act)(struct transfer *t,
-                                                uint64_t request));
-void transfer_do_postponed(struct transfer *t);
-void transfer_refuse_postponed(struct transfer *t, int code, const char *why);
+/* `reply` only reads the transfer. `request` 0: nobody. */
+void transfer_when_settled(struct transfer *t, uint64_t request,
+                           transfer_reply_fn reply);
+
+/* For the reconciler: the first waiter, and all of them. */
+void transfer_answer_complete(struct transfer *t);
+void transfer_answer_settled(struct transfer *t);
 
 /* For core->patience: say why those stand still that somebody waits for. */
 void transfer_lose_patience(struct core *c);

@@ -1,0 +1,101 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/transfer/transfer_reconcile.h"
+
+#include "engine/core/state/core.h"
+#include "engine/local/index/indexrow.h"
+#include "engine/sync/transfer/transfer.h"
+#include "engine/sync/transfer/transfer_check.h"
+#include "engine/sync/transfer/transfer_heal.h"
+#include "engine/sync/transfer/transfer_internal.h"
+#include "engine/sync/transfer/transfer_stage.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "engine/sync/transfer/transfer_wait.h"
+
+/* The command of an overtaken one returns with the next version. */
+static bool is_abandoned(const struct transfer *t)
+{
+    return t->record->is_further && !transfer_is_awaited(t, GOAL_COMPLETE) &&
+           (t->row->wish == INDEX_THIS_VERSION || t->origin == FILEJOB_DISK);
+}
+
+static enum transfer_step next_step(const struct transfer *t)
+{
+    return transfer_decide(&(struct transfer_facts){
+        .stage = (enum transfer_stage)t->stage.now,
+        .is_stopping = t->core->is_stopping,
+        .is_open = t->content != NULL,
+        .is_complete = t->record->complete,
+        .is_active = t->row->is_offered || t->swarm != NULL,
+        .has_job = t->jobs > 0,
+        .has_ending_swarm = t->ending != NULL,
+        .asks_group = t->waits_for_group,
+        .is_unchecked = transfer_check_is_due(t),
+        .is_new_share = t->origin == FILEJOB_SHARE,
+        .is_abandoned = is_abandoned(t),
+        .is_back = t->comes_back,
+        .wants_run = t->record->wish == ITEM_RUN,
+        .wants_files = t->more != NULL,
+        .wants_check = transfer_is_awaited(t, GOAL_CHECK),
+        .wants_repair = transfer_is_awaited(t, GOAL_REPAIR),
+        .wants_answer = transfer_is_awaited(t, GOAL_COMPLETE),
+    });
+}
+
+static void release(struct transfer *t)
+{
+    transfer_release(t);
+    transfer_move(t, STAGE_QUEUED, NULL);
+}
+
+/* A paused download keeps its swarm, and so its peers. */
+static void stop(struct transfer *t)
+{
+    transfer_forget_group_wait(t);
+    transfer_withdraw(t);
+    if (t->record->complete) {
+        transfer_end_swarm(t);
+    } else if (t->swarm != NULL) {
+        swarm_set_paused(t->swarm, true);
+    }
+    transfer_move(t, t->record->complete ? STAGE_STOPPED : STAGE_PAUSED, NULL);
+}
+
+/* Does its row show the effect of the wish? */
+static bool is_settled(const struct transfer *t)
+{
+    return !transfer_is_opening(t) &&
+           !(transfer_is_in(t, STAGE_QUEUED) && t->jobs > 0);
+}
+
+void transfer_reconcile(struct transfer *t)
+{
+    static void (*const steps[STEP_FORGET])(struct transfer *) = {
+        [STEP_CLOSE] = transfer_close_files,
+        [STEP_OPEN] = transfer_open_again,
+        [STEP_RELEASE] = release,
+        [STEP_START] = transfer_start,
+        [STEP_STOP] = stop,
+        [STEP_ANSWER] = transfer_answer_complete,
+        [STEP_CHECK] = transfer_check,
+        [STEP_REFUSE_CHECK] = transfer_heal_unchecked,
+        [STEP_REPAIR] = transfer_heal,
+        [STEP_REMOVE] = transfer_end_further,
+    };
+    enum transfer_step step;
+
+    if (t->is_reconciling) { /* the loop below sees what has changed */
+        return;
+    }
+    t->is_reconciling = true;
+    while ((step = next_step(t)) != STEP_NONE && step != STEP_FORGET) {
+        steps[step](t);
+    }
+    t->is_reconciling = false;
+    if (step == STEP_FORGET) {
+        transfer_finish_removal(t);
+    } else if (is_settled(t)) {
+        transfer_answer_settled(t);
+    }
+}
