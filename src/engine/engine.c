@@ -56,7 +56,7 @@
 #include "engine/sync/transfer/transfer_view.h"
 #include "engine/sync/transfer/transfer_wait.h"
 #include "engine/sync/place/undo.h"
-#include "engine/sync/transfer/upkeep.h"
+#include "engine/sync/share/upkeep.h"
 #include "engine/group/reach/ways.h"
 #include "engine/upgrade/firstlogin.h"
 #include "engine/upgrade/upgrade.h"

@@ -46,7 +46,7 @@
 #include "engine/sync/transfer/transfer_receipt.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_view.h"
-#include "engine/sync/transfer/upkeep.h"
+#include "engine/sync/share/upkeep.h"
 #include "engine/upgrade/firstgroups.h"
 #include "net/opening.h"
 #include "net/portmap.h"

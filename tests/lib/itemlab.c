@@ -21,7 +21,7 @@
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_view.h"
-#include "engine/sync/transfer/upkeep.h"
+#include "engine/sync/share/upkeep.h"
 #include "lib/itemlab.h"
 #include "lib/sample.h"
 #include "msgq/link.h"

@@ -30,7 +30,7 @@
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/place/undo.h"
-#include "engine/sync/transfer/upkeep.h"
+#include "engine/sync/share/upkeep.h"
 #include "lib/signin.h"
 #include "msgq/link.h"
 #include "net/loop.h"

@@ -13,7 +13,7 @@
 
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_view.h"
-#include "engine/sync/transfer/upkeep.h"
+#include "engine/sync/share/upkeep.h"
 #include "lib/itemlab.h"
 #include "util/err.h"
 

@@ -37,7 +37,7 @@
 #include "engine/sync/mirror/mirrorlist.h"
 #include "engine/sync/mirror/mirrors.h"
 #include "engine/sync/transfer/transfer_pool.h"
-#include "engine/sync/transfer/upkeep.h"
+#include "engine/sync/share/upkeep.h"
 #include "engine/upgrade/olditem.h"
 #include "engine/upgrade/oldrecords.h"
 #include "util/bitfield.h"

@@ -20,7 +20,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/peers/server/server.h"
 #include "engine/peers/trunk/dialer.h"
-#include "engine/sync/transfer/upkeep.h"
+#include "engine/sync/share/upkeep.h"
 #include "trust/roster.h"
 #include "util/err.h"
 #include "util/intl.h"

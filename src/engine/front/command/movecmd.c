@@ -10,7 +10,7 @@
 #include "engine/front/command/errand.h"
 #include "engine/front/command/trackercmd.h"
 #include "engine/group/history/hostline.h"
-#include "engine/sync/transfer/upkeep.h"
+#include "engine/sync/share/upkeep.h"
 #include "trust/history.h"
 #include "util/hex.h"
 #include "util/intl.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/sync/transfer/upkeep.h"
+#include "engine/sync/share/upkeep.h"
 
 #include <stdlib.h>
 #include <string.h>
