@@ -296,7 +296,7 @@ static void add_transfer(void *arg, const char *key, struct rows *rows)
 
     if (hex_decode(key, hash, sizeof hash) != 0) {
         add_share(f, key, rows);
-    } else if ((row = index_get(f->core->index, hash)) != NULL &&
+    } else if ((row = index_wanted(f->core->index, hash)) != NULL &&
                !transfer_update_hides(f->core, row)) {
         struct row_transfer *t = rows_add(rows);
 

@@ -105,7 +105,8 @@ const char *weblink_withholds(struct core *c, const struct weblink *l,
                               const struct catalog_file *f)
 {
     const char *group = group_roster(group_find_id(c, l->group_id))->group;
-    const struct index_row *own = index_get_hex(c->index, f->hash), *row = NULL;
+    const struct index_row *own = index_wanted_hex(c->index, f->hash),
+                           *row = NULL;
     bool is_held = false;
     char key[KEY_SIZE];
 

@@ -384,7 +384,7 @@ static void cover_item(struct weblinkcmd *m, const struct catalog_file *f)
         look_and_make(m);
     } else if (!f->is_directory) {
         finish(m, P2P_ENOENT, _("it is a file, and has nothing inside"));
-    } else if (row != NULL && row->state != INDEX_ORDERED &&
+    } else if (row != NULL &&
                (manifest = transfer_read_manifest(c, row)) != NULL) {
         on_manifest(m, 0, NULL, manifest);
     } else {
@@ -482,7 +482,7 @@ void weblinkcmd_make(struct core *c, const struct command *command)
 /* Why guests get "try again later" for an item, or NULL; free(). */
 static char *trouble_of(struct core *c, const struct catalog_file *f)
 {
-    const struct index_row *held = index_get_hex(c->index, f->hash);
+    const struct index_row *held = index_wanted_hex(c->index, f->hash);
     struct row_transfer *row;
     struct rows rows;
     char *why = NULL;

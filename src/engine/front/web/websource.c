@@ -274,14 +274,14 @@ static int judge_failure(struct websource *s, const struct transfer *t)
 static int examine(struct websource *s)
 {
     struct core *c = s->all->core;
-    struct index_row *row = index_get(c->index, s->m->hash);
+    struct index_row *row = index_wanted(c->index, s->m->hash);
     struct transfer *t;
     int rv;
 
     if (c->is_stopping || (row == NULL && s->was_held)) {
         return P2P_ECANCELED;
     }
-    if (row == NULL || row->state == INDEX_ORDERED) {
+    if (row == NULL || row->order != NULL) {
         rv = row != NULL ? refusal_of(c->orders->fill(row->order, NULL)) : 0;
         return rv < 0 ? rv : order(s);
     }
@@ -310,7 +310,7 @@ static int examine(struct websource *s)
 static bool is_futile(const struct websource *s)
 {
     struct core *c = s->all->core;
-    const struct index_row *held = index_get(c->index, s->m->hash);
+    const struct index_row *held = index_wanted(c->index, s->m->hash);
     const struct catalog *k = filelist_loaded(c->files, s->group);
     const struct catalog_file *f =
         k != NULL ? catalog_get(k, s->listing.hash) : NULL;

@@ -358,8 +358,8 @@ static struct index_node *find(const struct index *x,
     return n;
 }
 
-struct index_row *index_get(const struct index *x,
-                            const uint8_t hash[INDEX_HASH])
+struct index_row *index_wanted(const struct index *x,
+                               const uint8_t hash[INDEX_HASH])
 {
     return (struct index_row *)find(
         x, hash, (uint32_t)siphash(x->secret, hash, INDEX_ID));
@@ -395,12 +395,28 @@ void index_set_offered(struct index *x, struct index_row *row, bool is_offered)
     }
 }
 
-struct index_row *index_get_hex(const struct index *x, const char *hash)
+struct index_row *index_wanted_hex(const struct index *x, const char *hash)
 {
     uint8_t bytes[INDEX_HASH];
 
-    return hex_decode(hash, bytes, sizeof bytes) == 0 ? index_get(x, bytes)
+    return hex_decode(hash, bytes, sizeof bytes) == 0 ? index_wanted(x, bytes)
                                                       : NULL;
+}
+
+static struct index_row *with_record(struct index_row *row)
+{
+    return row != NULL && row->order == NULL ? row : NULL;
+}
+
+struct index_row *index_get(const struct index *x,
+                            const uint8_t hash[INDEX_HASH])
+{
+    return with_record(index_wanted(x, hash));
+}
+
+struct index_row *index_get_hex(const struct index *x, const char *hash)
+{
+    return with_record(index_wanted_hex(x, hash));
 }
 
 struct index_row *index_listed(const struct index *x, const struct listing *l)
@@ -425,9 +441,8 @@ struct index_row *index_version(struct index *x, const char *group_id,
 {
     struct index_row *row = index_named(x, name, after);
 
-    while (row != NULL &&
-           (row->state == INDEX_ORDERED || strcmp(row->by, by) != 0 ||
-            strcmp(row->group_id, group_id) != 0)) {
+    while (row != NULL && (row->order != NULL || strcmp(row->by, by) != 0 ||
+                           strcmp(row->group_id, group_id) != 0)) {
         row = index_named(x, name, row);
     }
     return row;
@@ -446,7 +461,8 @@ struct index_row *index_at(struct index *x, const char *directory,
     struct index_node *n =
         candidate(x, BY_PLACE, code_of_place(x, directory, file_name), after);
 
-    while (n != NULL && !index_is_at(&n->row, directory, file_name)) {
+    while (n != NULL && (n->row.order != NULL ||
+                         !index_is_at(&n->row, directory, file_name))) {
         n = n->next[BY_PLACE];
     }
     return (struct index_row *)n;

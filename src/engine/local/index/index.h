@@ -48,6 +48,12 @@ char *index_find_offered(struct index *x, const uint8_t id[INDEX_ID],
 
 /* ---- Maps. Those with `after` give the next match; begin with NULL. ---- */
 
+/* The row of a version, also while it is only an order. */
+struct index_row *index_wanted(const struct index *x,
+                               const uint8_t hash[INDEX_HASH]);
+struct index_row *index_wanted_hex(const struct index *x, const char *hash);
+
+/* Only a row with a record; so do index_at() and index_version(). */
 struct index_row *index_get(const struct index *x,
                             const uint8_t hash[INDEX_HASH]);
 struct index_row *index_get_hex(const struct index *x, const char *hash);
@@ -63,7 +69,7 @@ struct index_row *index_at(struct index *x, const char *directory,
 bool index_is_at(const struct index_row *row, const char *directory,
                  const char *file_name);
 
-/* The rows of one key, without those that are only ordered. */
+/* The rows of one key. */
 struct index_row *index_version(struct index *x, const char *group_id,
                                 const char *by, const char *name,
                                 const struct index_row *after);

@@ -150,7 +150,8 @@ static bool get_texts(const uint8_t *at, const uint8_t *end,
 static struct index_row row_of(const uint64_t n[NUMBERS])
 {
     return (struct index_row){
-        .state = (uint8_t)n[STATE],
+        /* Release 0.2 stored 0 for an order. */
+        .state = n[STATE] != 0 ? (uint8_t)n[STATE] : INDEX_INCOMPLETE,
         .run = (uint8_t)n[RUN],
         .wish = (uint8_t)n[WISH],
         .is_directory = (n[FLAGS] & IS_DIRECTORY) != 0,

@@ -17,8 +17,7 @@ enum { INDEX_HASH = 32 /* bytes */ };
 
 /* These three are stored: add at the end only. */
 enum index_state {
-    INDEX_ORDERED, /* no manifest yet, so no record and no transfer */
-    INDEX_INCOMPLETE,
+    INDEX_INCOMPLETE = 1,
     INDEX_COMPLETE,
     INDEX_DAMAGED, /* complete once, but not every piece fits */
 };
@@ -58,9 +57,10 @@ struct index_row {
     bool is_retired : 1;    /* stopped by that, and not by the user */
     bool needs_details : 1; /* the row does not say all, so it is never idle */
 
+    struct order *order; /* while it has no manifest, and so no record */
+
     /* Not stored, and kept by index_put(). */
     struct transfer *transfer; /* index_set_transfer(); NULL: idle or ordered */
-    struct order *order;       /* or NULL */
     uint64_t given;            /* bytes served by earlier transfers */
     uint64_t taken;            /* and downloaded */
     uint32_t bad_blocks;

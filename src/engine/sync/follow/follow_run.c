@@ -116,7 +116,8 @@ uint64_t follow_run_count(struct follow_rule *r)
                                       : row->chosen_size;
 
             r->used += size;
-            if (i != NULL && row->state == INDEX_INCOMPLETE) {
+            if (i != NULL && row->state == INDEX_INCOMPLETE &&
+                row->order == NULL) {
                 r->used += i->held_size; /* its row has gone to the update */
             }
             updates += i != NULL && i->is_update ? size : 0;
@@ -329,8 +330,8 @@ static void decide(struct follow_item *i, const struct catalog_file *f,
 {
     struct follow_rule *r = i->rule;
     struct core *c = core_of(r);
-    struct index_row *same = index_get(c->index, i->hash);
-    const bool is_here = same != NULL && same->state != INDEX_ORDERED;
+    struct index_row *same = index_wanted(c->index, i->hash);
+    const bool is_here = same != NULL && same->order == NULL;
     struct follow_facts facts = {
         .is_newest = is_here,
         .held = is_here ? same : find_held(c->index, l),
@@ -499,7 +500,7 @@ void follow_run_on_row(void *follows, const struct index_row *row,
                 r, row->by, row->name,
                 is_gone || row->needs_details || is_checking(row));
 
-            r->is_counted &= !is_gone || row->state == INDEX_ORDERED;
+            r->is_counted &= !is_gone || row->order != NULL;
             if (i != NULL && i->state == FOLLOW_REMOVED && !is_gone) {
                 r->used += row->chosen_size;
             }
@@ -521,7 +522,7 @@ static int compare_urgency(const void *left, const void *right)
 bool follow_run_is_moving(const struct follow_item *i)
 {
     struct core *c = core_of(i->rule);
-    const struct index_row *row = index_get(c->index, i->hash);
+    const struct index_row *row = index_wanted(c->index, i->hash);
 
     if (row != NULL && row->transfer != NULL) {
         return !transfer_queue_is_stalled(row->transfer) &&

@@ -70,7 +70,7 @@ static char *why_stalled(const struct follow_item *i,
 static char *why_of(const struct follow_item *i)
 {
     struct core *c = i->rule->all->core;
-    const struct index_row *row = index_get(c->index, i->hash);
+    const struct index_row *row = index_wanted(c->index, i->hash);
     char size[UNITS_TEXT], max[UNITS_TEXT], *why = NULL;
 
     switch (i->state) {

@@ -427,7 +427,7 @@ void lan_item_changed(struct lan *l, const uint8_t hash[32])
         }
     }
     row = l->away > 0 && (lan_is_on(l) || !TAILQ_EMPTY(&l->lines))
-              ? index_get(l->core->index, hash)
+              ? index_wanted(l->core->index, hash)
               : NULL;
     if (row != NULL) {
         filelist_hear(l->core->files, row->group, NULL);

@@ -48,7 +48,7 @@ struct mirror_step {
 bool mirror_work_path(const struct mirror *s, const struct index_row *row,
                       char *path)
 {
-    return row->state != INDEX_ORDERED && row->state != INDEX_INCOMPLETE &&
+    return row->state != INDEX_INCOMPLETE &&
            (row->is_original || strcmp(row->by, s->user_id) == 0) &&
            !row->is_directory && strcmp(row->group, s->group) == 0 &&
            !transfer_is_going(row->transfer) &&

@@ -162,7 +162,7 @@ static void on_list(void *arg, int code, const char *text,
         return;
     }
     l = catalog_listing(f);
-    if (index_listed(n->core->index, &l) != NULL ||
+    if (index_wanted_hex(n->core->index, l.hash) != NULL ||
         inquiry_is_running(n->core, l.hash)) { /* it is ordered, or followed */
         end_job(n, P2P_ENOENT);
     } else {
@@ -201,7 +201,7 @@ static struct index_row *find_held(struct index *x, const char *group,
     struct index_row *row = NULL, *held = NULL;
 
     while ((row = index_named(x, f->name, row)) != NULL) {
-        if (row->state == INDEX_ORDERED || strcmp(row->by, f->by) != 0 ||
+        if (row->order != NULL || strcmp(row->by, f->by) != 0 ||
             strcmp(row->group, group) != 0 ||
             strcmp(row->group_id, catalog_listing(f).group) != 0) {
             continue;

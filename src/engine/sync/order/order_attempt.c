@@ -212,7 +212,5 @@ uint64_t order_attempt_hand_over(struct order *o)
 
 struct index_row *order_attempt_held(const struct order *o)
 {
-    struct index_row *row = index_get(o->all->core->index, o->hash);
-
-    return row != NULL && row->state != INDEX_ORDERED ? row : NULL;
+    return index_get(o->all->core->index, o->hash);
 }

@@ -145,10 +145,9 @@ void order_book_free(struct order *o)
 
 struct index_row *order_book_row(const struct order *o)
 {
-    struct index_row *row = index_get(o->all->core->index, o->hash);
+    struct index_row *row = index_wanted(o->all->core->index, o->hash);
 
-    return row != NULL && row->state == INDEX_ORDERED && row->order == o ? row
-                                                                         : NULL;
+    return row != NULL && row->order == o ? row : NULL;
 }
 
 void order_book_hide(struct order *o)
@@ -175,7 +174,7 @@ static struct index_row row_of(const struct order *o)
         .size = o->size,
         .chosen_size = o->size,
         .rank = o->rank,
-        .state = INDEX_ORDERED,
+        .state = INDEX_INCOMPLETE,
         .run = o->cause == ORDER_PAUSED ? INDEX_PAUSED : INDEX_RUN,
         .wish = o->is_pinned ? INDEX_THIS_VERSION : INDEX_NEWEST,
         .is_partial = o->only != NULL,
@@ -194,7 +193,8 @@ static void show(struct order *o, struct index_row *row)
         g != NULL ? roster_find(group_roster(g), o->by) : NULL;
 
     row->publisher = m != NULL ? m->card.name : "";
-    index_put(o->all->core->index, row)->order = o;
+    row->order = o;
+    (void)index_put(o->all->core->index, row);
     map_put(o->all->by_hash, o->hash, INDEX_HASH, o);
     o->is_stored = true;
 }
@@ -326,11 +326,10 @@ static void replace_twin(struct order *o)
 bool order_book_keep(struct order *o, struct err *e)
 {
     struct index *x = o->all->core->index;
-    const struct index_row *there = index_get(x, o->hash);
+    const struct index_row *there = index_wanted(x, o->hash);
     struct index_row row;
 
-    if (there != NULL ? there->state != INDEX_ORDERED
-                      : index_check_room(x, 1, e) < 0) {
+    if (there != NULL ? there->order == NULL : index_check_room(x, 1, e) < 0) {
         return false;
     }
     replace_twin(o);
@@ -436,7 +435,7 @@ static bool read_order(struct orders *all, const struct profiledb_row *r)
     s.anew_directory = u.left > 0 ? unpack_text(&u) : NULL; /* since 0.3 */
     if (r->is_damaged || r->key_size != INDEX_HASH || u.has_failed ||
         !indexrow_decode(r->key, encoded, size, &s.row) ||
-        s.row.state != INDEX_ORDERED) {
+        s.row.state != INDEX_INCOMPLETE) {
         core_notice(all->core, NOTICE_ERROR, NULL, NULL, "%s",
                     _("A download that had not begun is lost: its record was "
                       "damaged. Ask for the file again."));

@@ -150,7 +150,7 @@ bool order_book_keep(struct order *o, struct err *e);
 bool order_book_hold(struct order *o, enum order_cause cause,
                      const char *detail);
 
-/* Its row, while that is in state INDEX_ORDERED; or NULL. */
+/* Its row, until that has a record; or NULL. */
 struct index_row *order_book_row(const struct order *o);
 void order_book_hide(struct order *o);
 

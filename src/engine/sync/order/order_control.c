@@ -45,7 +45,7 @@ static int find(struct core *c, const char *group, const char *words,
     do {
         row = index_named(c->index, name, row);
     } while (row != NULL &&
-             (row->state != INDEX_ORDERED || !is_called(row, group, words)));
+             (row->order == NULL || !is_called(row, group, words)));
     *out = row;
     if (row == NULL) {
         return P2P_ENOENT;

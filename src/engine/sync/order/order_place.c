@@ -17,27 +17,18 @@
 #include "util/text.h"
 #include "wire/manifest.h"
 
-static struct index_row *held_at(struct core *c, const char *directory,
-                                 const char *file_name)
-{
-    struct index_row *row = NULL;
-
-    do {
-        row = index_at(c->index, directory, file_name, row);
-    } while (row != NULL && row->state == INDEX_ORDERED);
-    return row;
-}
-
 /* What belongs to another item, or lies in an original, is not written to. */
 enum item_entry order_place_entry(const struct order *o, const char *directory,
                                   const char *file_name)
 {
-    const struct index_row *row = held_at(o->all->core, directory, file_name);
+    const struct index_row *row =
+        index_at(o->all->core->index, directory, file_name, NULL);
     char *above = mem_strdup(directory), *slash;
 
     while (row == NULL && (slash = strrchr(above, '/')) != NULL) {
         *slash = '\0';
-        row = held_at(o->all->core, slash > above ? above : "/", slash + 1);
+        row = index_at(o->all->core->index, slash > above ? above : "/",
+                       slash + 1, NULL);
         row = row != NULL && row->is_original ? row : NULL;
     }
     free(above);
@@ -52,7 +43,7 @@ char *order_place_new_name(const struct order *o, const struct manifest *m)
 {
     const char *name = o->file_name != NULL ? o->file_name : naming_usual(m);
     const struct index_row *there =
-        held_at(o->all->core, o->target->directory, name);
+        index_at(o->all->core->index, o->target->directory, name, NULL);
     const char *dot = m->is_directory ? NULL : strrchr(name + 1, '.');
     size_t stem = dot != NULL ? (size_t)(dot - name) : strlen(name);
 
@@ -75,7 +66,8 @@ const char *order_place_name(const struct order *o, const struct transfer *t)
     return strcmp(name, usual) == 0 &&
                    strcmp(o->target->directory, transfer_directory(t)) == 0 &&
                    (transfer_names_is_renamed(t) ||
-                    held_at(o->all->core, o->target->directory, name) != NULL)
+                    index_at(o->all->core->index, o->target->directory, name,
+                             NULL) != NULL)
                ? NULL
                : name;
 }

@@ -114,7 +114,7 @@ static int check_manifest(const struct order *o, const struct group *g)
                        _("the item was not made for this group: it has "
                          "another group's certificate"));
     }
-    return index_get(x, o->hash) != NULL ? 0 : index_check_room(x, 1, e);
+    return index_wanted(x, o->hash) != NULL ? 0 : index_check_room(x, 1, e);
 }
 
 static void on_admitted(void *arg, const struct err *e, const char *directory,

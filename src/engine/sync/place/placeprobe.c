@@ -122,7 +122,7 @@ struct index_row *placeprobe_row(const struct placeprobe *p, struct core *c)
 {
     struct index_row *row = index_get(c->index, p->hash);
 
-    return row != NULL && row->state != INDEX_ORDERED && !c->is_stopping &&
+    return row != NULL && !c->is_stopping &&
                    index_is_at(row, p->directory, p->name)
                ? row
                : NULL;

@@ -147,7 +147,7 @@ static bool is_swept(struct places *p, const struct index_row *row)
 {
     size_t nth;
 
-    if (row->state == INDEX_ORDERED) {
+    if (row->order != NULL) {
         return false;
     }
     if (p->now.kind == SWEEP_SAMPLE && row->is_away) {

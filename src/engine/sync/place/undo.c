@@ -251,8 +251,7 @@ static bool is_here(const struct core *c, const uint8_t *hash)
 {
     const struct index_row *row = index_get(c->index, hash);
 
-    return row != NULL && row->state != INDEX_ORDERED &&
-           !transfer_row_is_unreadable(row);
+    return row != NULL && !transfer_row_is_unreadable(row);
 }
 
 static void return_done(void *arg)

@@ -25,7 +25,7 @@ const char *sharing_name(const struct sharecmd *s)
 
 bool sharing_is_download(const struct index_row *row)
 {
-    return !row->is_original && row->state != INDEX_ORDERED &&
+    return !row->is_original && row->order == NULL &&
            (row->is_directory || row->state != INDEX_DAMAGED);
 }
 

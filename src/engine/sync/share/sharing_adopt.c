@@ -349,7 +349,7 @@ static void on_read(void *arg)
     if (!sharing_go_on(s)) {
         return;
     }
-    if (row != NULL && row->transfer == NULL && row->state != INDEX_ORDERED) {
+    if (row != NULL && row->transfer == NULL) {
         move_item(s, row);
     } else {
         sharing_adopt(s);
@@ -419,7 +419,7 @@ void sharing_adopt(struct sharecmd *s)
     sharing_save_alias(s);
     if (later != NULL && transfer_row_listing(s->core, later, &s->listing)) {
         keep_item(s, later);
-    } else if (row == NULL || row->state == INDEX_ORDERED) {
+    } else if (row == NULL) {
         if (former != NULL && needs_root(s, former) &&
             read_first(s, former, on_opened)) {
             return;

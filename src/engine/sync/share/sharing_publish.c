@@ -261,7 +261,7 @@ static bool has_twin(const struct sharecmd *s)
     free(words);
     return row != NULL && row != index_listed(s->core->index, &s->listing) &&
            (t != NULL ? !transfer_is_going(t) && !transfer_is_withdrawn(t)
-                      : row->state != INDEX_ORDERED && !row->is_withdrawn &&
+                      : row->order == NULL && !row->is_withdrawn &&
                             !transfer_row_is_unreadable(row));
 }
 

@@ -138,7 +138,7 @@ static bool plan_holding(struct upkeep_step *s, const struct index_row *row,
 
 static bool is_held(const struct index_row *row)
 {
-    return row != NULL && row->state != INDEX_ORDERED && !row->is_away &&
+    return row != NULL && row->order == NULL && !row->is_away &&
            !transfer_row_is_unreadable(row) &&
            !transfer_is_going(row->transfer);
 }
@@ -214,7 +214,7 @@ static bool plan(struct upkeep_step *s, const uint8_t hash[INDEX_HASH],
         return true;
     }
     if (!is_held(row)) {
-        if (row != NULL && row->state != INDEX_ORDERED) {
+        if (row != NULL) {
             map_put(c->upkeep->skipped, hash, INDEX_HASH, s->group);
         }
         return false;

@@ -614,7 +614,7 @@ static void fill_row(const struct group_list *list,
 {
     const struct groupfiles *s = &list->files;
     const struct listing l = catalog_listing(f);
-    const struct index_row *here = index_listed(s->core->index, &l);
+    const struct index_row *here = index_wanted_hex(s->core->index, l.hash);
 
     row->group = mem_strdup(s->group);
     row->name =

@@ -494,8 +494,7 @@ static void enter_index(struct transfer *t)
     struct index_row row;
 
     t->row = index_get(x, t->hash);
-    t->is_waking = t->origin == FILEJOB_DISK && t->row != NULL &&
-                   t->row->state != INDEX_ORDERED;
+    t->is_waking = t->origin == FILEJOB_DISK && t->row != NULL;
     t->core->pool->waking += t->is_waking;
     if (!t->is_waking) {
         itemrow_of(t->record, &row);

@@ -70,8 +70,7 @@ bool transfer_choice_add(struct transfer *t, const struct bitfield *files)
 
 static bool is_of_item(const struct index_row *row, const struct transfer *t)
 {
-    return row != t->row && row->state != INDEX_ORDERED &&
-           !transfer_is_going(row->transfer) &&
+    return row != t->row && !transfer_is_going(row->transfer) &&
            strcmp(row->name, t->row->name) == 0 &&
            strcmp(row->by, t->row->by) == 0 &&
            strcmp(row->group_id, t->row->group_id) == 0;

@@ -304,8 +304,8 @@ void transfer_unpublished(struct core *c, const uint8_t hash[32],
 {
     struct index_row *row = index_get(c->index, hash);
 
-    if (row == NULL || row->state == INDEX_ORDERED ||
-        row->wish != INDEX_THIS_VERSION || transfer_is_going(row->transfer)) {
+    if (row == NULL || row->wish != INDEX_THIS_VERSION ||
+        transfer_is_going(row->transfer)) {
         return;
     }
     if (!is_replaced) {

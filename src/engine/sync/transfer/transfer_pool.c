@@ -106,7 +106,7 @@ static void wake(struct core *c, struct index_row *row)
 
 struct transfer *transfer_of(struct core *c, struct index_row *row)
 {
-    if (row == NULL || row->state == INDEX_ORDERED) {
+    if (row == NULL || row->order != NULL) {
         return NULL;
     }
     if (row->transfer != NULL) {
@@ -172,8 +172,8 @@ static void read_done(void *arg)
 
 static bool needs_worker(const struct index_row *row)
 {
-    return row != NULL && row->transfer == NULL &&
-           row->state != INDEX_ORDERED && is_large(row);
+    return row != NULL && row->transfer == NULL && row->order == NULL &&
+           is_large(row);
 }
 
 static struct record_job *job_new(struct core *c, const struct index_row *row,

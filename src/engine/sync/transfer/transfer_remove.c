@@ -186,8 +186,7 @@ static bool is_used_by_other(const struct transfer *t)
 
     while ((o = index_at(t->core->index, t->record->directory,
                          t->record->file_name, o)) != NULL) {
-        if (o != t->row && o->state != INDEX_ORDERED &&
-            !transfer_is_going(o->transfer)) {
+        if (o != t->row && !transfer_is_going(o->transfer)) {
             return true;
         }
     }

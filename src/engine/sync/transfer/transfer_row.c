@@ -35,7 +35,7 @@ static bool is_called(const struct index_row *row, const char *group,
 {
     struct listing l;
 
-    if (row->state == INDEX_ORDERED || !has_name(row, group)) {
+    if (row->order != NULL || !has_name(row, group)) {
         return false;
     }
     indexrow_listing(row, &l);
@@ -71,7 +71,8 @@ char *transfer_row_label(struct core *c, const struct catalog *k,
     const struct catalog_file *f = k != NULL ? catalog_get(k, l->hash) : NULL;
     const bool is_listed = f != NULL && f->publisher != NULL;
     const struct catalog_file *o = k != NULL ? catalog_named(k, l->name) : NULL;
-    const struct index_row *own = index_get_hex(c->index, l->hash), *row = NULL;
+    const struct index_row *own = index_wanted_hex(c->index, l->hash),
+                           *row = NULL;
     const char *by = is_listed ? f->by : l->by;
     bool has_namesake = false, needs_hash = false;
 
@@ -150,7 +151,7 @@ bool transfer_row_listing(struct core *c, const struct index_row *row,
         *out = *transfer_listing(row->transfer);
         return true;
     }
-    return row->state != INDEX_ORDERED &&
+    return row->order == NULL &&
            item_load_listing(profile_db(c->profile), row->hash, out) == 0;
 }
 
@@ -191,7 +192,7 @@ idle_state(struct core *c, const struct index_row *row, const char **reason)
     const struct transfer_group *g;
 
     *reason = NULL;
-    if (row->state == INDEX_ORDERED) {
+    if (row->order != NULL) {
         return c->orders->fill(row->order, NULL);
     }
     if (row->is_offered) {
@@ -282,7 +283,7 @@ static void fill_idle(struct core *c, const struct index_row *row,
         out->have = out->files_here = out->pieces_have = 0;
         free(why);
     } else {
-        if (row->state == INDEX_ORDERED) {
+        if (row->order != NULL) {
             (void)c->orders->fill(row->order, out);
         } else {
             transfer_why_idle(c, reason, out);

@@ -63,7 +63,7 @@ bool transfer_update_hides(struct core *c, const struct index_row *row)
     if (row->wish == INDEX_NOT_WANTED && row->run != INDEX_RUN) {
         return true;
     }
-    while (row->state != INDEX_ORDERED && !row->is_original &&
+    while (row->order == NULL && !row->is_original &&
            (other = index_named(c->index, row->name, other)) != NULL) {
         if (other->serial > row->serial && strcmp(other->by, row->by) == 0 &&
             strcmp(other->group_id, row->group_id) == 0 &&
