@@ -68,6 +68,7 @@ include src/attach/module.am
 include src/net/module.am
 include src/http/module.am
 include src/router/module.am
+include src/thumbnail/module.am
 include src/engine/module.am
 include src/tracker/module.am
 include src/tui/module.am
@@ -143,11 +144,17 @@ check-quickstart: dist
 	$(SHELL) $(srcdir)/tests/check-quickstart $(distdir).tar.xz || test $$? = 77
 
 # The tests that "make check" runs in a short form.
-full_tests = reach_matrix healing crash_kills crash_cuts migration_kill \
+full_tests = link_browser reach_matrix healing crash_kills crash_cuts migration_kill \
 	upgrade_unfinished away_many link_zip first_kill real_input
 check-full: all tests/lib/netswitch
 	for name in $(full_tests); do \
 		$(run_python) $(srcdir)/tests/system/$$name.py full || test $$? = 77 || exit 1; \
+	done
+
+# Other people's programs at a link.
+check-guests: all tests/lib/netswitch
+	for name in link_clients link_acme; do \
+		$(run_python) $(srcdir)/tests/system/$$name.py || test $$? = 77 || exit 1; \
 	done
 
 SIM_SEEDS = 10000
@@ -163,9 +170,9 @@ distclean-local:
 
 # One after the other: each part needs the whole machine.
 long_checks = check-clang check-tsan distcheck check-debs check-portable \
-	check-quickstart check-full check-sim check-chaos
+	check-quickstart check-full check-guests check-sim check-chaos
 check-long:
 	for part in $(long_checks); do $(MAKE) $(AM_MAKEFLAGS) $$part || exit 1; done
 
 .PHONY: check-clang check-tsan check-portable check-quickstart check-full check-chaos \
-	check-sim check-long format bench lint fuzz
+	check-guests check-sim check-long format bench lint fuzz

@@ -23,6 +23,7 @@
 #include "msgq/event.h"
 #include "msgq/link.h"
 #include "router/router.h"
+#include "thumbnail/thumbnail.h"
 #include "trust/invitation.h"
 #include "tui/view/adopt.h"
 #include "tui/screen/demo.h"
@@ -597,6 +598,7 @@ int main(int argc, char **argv)
     int rv;
 
     router_take_over(argc, argv);
+    thumbnail_take_over(argc, argv);
     prepare_process();
     log_set_level(LOG_LEVEL_WARN);
     rv = options_read(argc, argv, &options, &e);

@@ -57,6 +57,12 @@ int readable_new_urgent(struct loop *l, int fd, void (*cb)(void *arg),
     return start(l, fd, UV_PRIORITIZED, cb, arg, out);
 }
 
+int readable_new_writable(struct loop *l, int fd, void (*cb)(void *arg),
+                          void *arg, struct readable **out)
+{
+    return start(l, fd, UV_WRITABLE, cb, arg, out);
+}
+
 void readable_set(struct readable *r, bool on)
 {
     watch_set(r->watch, on ? r->events : 0);

@@ -18,6 +18,10 @@ int readable_new(struct loop *l, int fd, void (*cb)(void *arg), void *arg,
 int readable_new_urgent(struct loop *l, int fd, void (*cb)(void *arg),
                         void *arg, struct readable **out);
 
+/* The same for room in a pipe. */
+int readable_new_writable(struct loop *l, int fd, void (*cb)(void *arg),
+                          void *arg, struct readable **out);
+
 /* Off: `cb` does not run until it is on again. On when made. */
 void readable_set(struct readable *r, bool on);
 

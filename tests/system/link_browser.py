@@ -1,19 +1,23 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """A friend opens a group's link in Chromium, on a phone and on a desktop.
+With "full" there are 200 camera photos instead of 6.
 With P2P_TEST_PICTURES=DIRECTORY, screenshots are kept there."""
 import os
 import random
 import struct
 import subprocess
+import sys
 import wave
 import zipfile
 import zlib
+from pathlib import Path
 from typing import Dict
 
 import browserlib
 import clientlib
 import netlab
+import photolib
 from browserlib import Browser
 from clientlib import check, wait_for
 
@@ -68,14 +72,11 @@ def see_photos(b: Browser, width: int) -> None:
     b.follow('.row', 'Grüße 照片')
     wait_for(lambda: b.value('document.images[0].naturalWidth') == 720, 'a thumbnail')
     look(b, 'photos', width)
-    b.follow('a[href*=photos]')
-    wait_for(lambda: b.value('document.images[0].naturalWidth') == 720, 'the first photo')
-    check(b.value('document.images.length') == 12, 'the gallery has 12 photos on a page')
-    look(b, 'gallery', width)
+    b.follow('.grid a', 'IMG_12')
     b.follow('a[rel=next]')
-    wait_for(lambda: b.value('document.images[0].naturalWidth') == 960, 'the last photo')
+    check(b.value('document.images[0].naturalWidth') == 960, 'Next leads to the last photo')
     look(b, 'last-photo', width)
-    b.follow('figure a')
+    b.follow('nav a:not([rel])')
     check(b.value('[document.contentType, document.images[0].naturalWidth]')
           == ['image/png', 960], 'a photo opens in the browser')
 
@@ -132,6 +133,58 @@ def open_others(b: Browser, folder: str) -> None:
           'a film that does not play can be downloaded')
 
 
+def received(b: Browser, since: int) -> int:
+    return sum(e['encodedDataLength'] for e in b.seen('Network.loadingFinished', since))
+
+
+def share_album(maria: clientlib.Client, count: int) -> int:
+    """Returns the bytes of its photos."""
+    top = Path(maria.home, 'Summer in the hills')
+    top.mkdir()
+    size = sum((top / ('IMG_%04d.jpg' % n)).write_bytes(
+        photolib.camera_photo(n % (1 + count // 20)) + b'%d' % n) for n in range(count))
+    for name in 'MOV_0001.mov', 'Portrait.heic', 'Torn.jpg', 'Route.gpx':
+        (top / name).write_bytes(b'\xff\xd8')
+    maria.do('upload_file "%s" choir' % top)
+    return size
+
+
+def leaf_through(b: Browser, maria: clientlib.Client, count: int) -> None:
+    size = share_album(maria, count)
+    url = maria.do('link choir "Summer in the hills"')['url']
+    width, since, memory = browserlib.PHONE[0], len(b.events), resident(maria)
+    b.open(url)
+    for n in range(count):
+        wait_for(lambda: b.value('(i => (i.scrollIntoView(), i.complete && i.naturalWidth))'
+                                 '(document.images[%d])' % n) == 378, 'a thumbnail')
+    grid = received(b, since)
+    look(b, 'album-end', width)
+    b.follow('.grid a')
+    widths = set()
+    for _ in range(count):
+        widths.add(b.value('document.images[0].naturalWidth'))
+        b.follow('a[rel=next]')
+    check(widths == {1512} and grid < received(b, since) < size / 10,
+          '%d photos of %.0f MB: the grid costs %.1f MB, and with each at full screen %.1f MB'
+          % (count, size / 1e6, grid / 1e6, received(b, since) / 1e6))
+    grown = resident(maria) - memory
+    check(grown < 20e6 or os.environ.get('INSTRUMENTED') == '',
+          "the engine's memory has grown by %.1f MB" % (grown / 1e6))
+    for screen, scheme in (browserlib.PHONE, 'light'), (browserlib.PHONE[::-1], 'dark'):
+        b.become(screen, scheme, 'en')
+        b.open(url + 'IMG_0001.jpg?view')
+        look(b, 'photo', screen[0])
+        check(b.value('document.documentElement.scrollHeight') == screen[1], 'and the height')
+        b.follow('header a')
+        wait_for(lambda: b.value('document.images[5].complete'), 'the grid again')
+        look(b, 'album', screen[0])
+
+
+def resident(client: clientlib.Client) -> int:
+    pages = Path('/proc/%d/statm' % client.process.pid).read_text().split()[1]
+    return int(pages) * os.sysconf('SC_PAGESIZE')
+
+
 def is_warned(b: Browser, url: str) -> bool:
     b.open(url)
     print('the browser says', [e['errorText'] for e in b.seen('Network.loadingFailed')])
@@ -174,6 +227,7 @@ def main() -> None:
                 check(b.value('document.title') == 'This link does not work',
                       'a wrong link says so')
                 look(b, 'wrong', browserlib.PHONE[0])
+                leaf_through(b, maria, 200 if 'full' in sys.argv else 6)
 
 
 clientlib.run(main)

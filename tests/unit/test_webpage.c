@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "engine/front/web/webpage.h"
+#include "engine/front/web/webviewer.h"
 #include "util/buf.h"
 #include "util/mem.h"
 #include "util/text.h"
@@ -51,8 +52,9 @@ static size_t count(const char *part)
 
 static void render_name(const char *name)
 {
-    struct webpage_entry entries[] = {{.name = name, .type = "image/png"},
-                                      {.name = name, .is_folder = true}};
+    struct webpage_entry entries[] = {
+        {.name = name, .type = "image/png", .size = 1},
+        {.name = name, .is_folder = true}};
 
     render((struct webpage){
         .title = name, .path = "a", .entries = entries, .count = 2});
@@ -131,7 +133,7 @@ static void webpage_write_pages(void **state)
         {"page=0", ">1 / 201<", 500, 0},
         {"page=99999999999999999999999", "<bdi>100000<", 1, 0},
         {"other=7", ">1 / 201<", 500, 0},
-        {"photos=2", "<bdi>24<", 0, 12},
+        {"photos=2", "<bdi>502<", 250, 250},
     };
     struct webpage_entry *entries = mem_calloc(MANY, sizeof *entries);
     char(*names)[8] = mem_calloc(MANY, sizeof *names);
@@ -146,8 +148,8 @@ static void webpage_write_pages(void **state)
         render((struct webpage){
             .query = cases[i].query, .entries = entries, .count = MANY});
         assert_int_equal(count("<li>"), cases[i].rows);
-        assert_int_equal(count("<figure>"), cases[i].photos);
-        assert_true(count("<img") <= cases[i].photos + 1);
+        assert_int_equal(count("?view"), cases[i].photos);
+        assert_int_equal(count("<img"), 0);
         assert_int_equal(count(cases[i].shows), 1);
         assert_int_equal(count("100,001 files · 400&nbsp;GB"), 1);
     }
@@ -197,7 +199,8 @@ static void webpage_write_longest_names(void **state)
     (void)state;
     memset(name, '"', WEBPAGE_NAME_MAX);
     for (size_t i = 0; i < WEBPAGE_ROWS; i++) {
-        entries[i] = (struct webpage_entry){.name = name, .type = "image/png"};
+        entries[i] = (struct webpage_entry){
+            .name = name, .type = "image/png", .size = 1};
     }
     render((struct webpage){.entries = entries, .count = WEBPAGE_ROWS});
     assert_int_equal(count("?download"), WEBPAGE_ROWS);
@@ -217,6 +220,36 @@ static void webpage_write_player_in_every_language(void **state)
         keep(&out);
         assert_int_equal(count("<video "), 1);
         assert_int_equal(count("href=\"?download\""), 1);
+        assert_int_equal(count("<b>"), 0);
+    }
+}
+
+static void webviewer_write_in_every_language(void **state)
+{
+    struct webpage_entry photos[] = {{.name = "\"<b>1", .type = "image/jpeg"},
+                                     {.name = "\"<b>2", .type = "image/jpeg"}};
+    const struct webviewer v = {photos[0].name, WEBVIEWER_SCALED, NOON,
+                                20190231};
+
+    (void)state;
+    for (size_t i = 0; i < WEBPAGE_LANGUAGES; i++) {
+        const struct webpage folder = {.language = webpage_languages[i],
+                                       .entries = photos,
+                                       .count = 2,
+                                       .sharer = "\"<b>",
+                                       .can_scale = true,
+                                       .is_for_browser = true};
+        struct buf out;
+
+        assert_non_null(webpage_words_of(folder.language)->no_preview);
+        buf_init(&out, WEBPAGE_MAX);
+        assert_true(webviewer_write(&folder, &v, &out));
+        keep(&out);
+        assert_int_equal(count("2026"), 1); /* there is no 31 February */
+        assert_int_equal(count("rel=\"next\""), 1);
+        assert_int_equal(count("rel=\"prev\"") + count("<b>"), 0);
+        render(folder);
+        assert_int_equal(count("?view"), 2);
         assert_int_equal(count("<b>"), 0);
     }
 }
@@ -264,6 +297,7 @@ int main(void)
         cmocka_unit_test(webpage_write_longest_names),
         cmocka_unit_test(webpage_write_player_in_every_language),
         cmocka_unit_test(webpage_write_languages),
+        cmocka_unit_test(webviewer_write_in_every_language),
     };
 
     setenv("TZ", "UTC", 1);

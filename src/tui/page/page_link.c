@@ -73,6 +73,8 @@ static const struct page_line made_lines[] = {
     {.kind = PAGE_BLANK, .when = "note"},
     {.kind = PAGE_TEXT, "^{trouble}^", .when = "trouble"},
     {.kind = PAGE_BLANK, .when = "trouble"},
+    {.kind = PAGE_TEXT, "^{no_thumbnails}^", .when = "no_thumbnails"},
+    {.kind = PAGE_BLANK, .when = "no_thumbnails"},
     {.kind = PAGE_DONE,
      N_("Copied, if the terminal allows it; else press l."),
      .when = "!uncopied"},

@@ -645,6 +645,10 @@ char *plainout_reach(const struct rows *r, bool runs_on, char **warnings)
     if (rows_value(r, "url") != NULL && rows_value(r, "trouble") != NULL) {
         put_warning(&b, warnings, "link_trouble", rows_value(r, "trouble"));
     }
+    if (rows_value(r, "no_thumbnails") != NULL) {
+        put_warning(&b, warnings, "no_thumbnails",
+                    rows_value(r, "no_thumbnails"));
+    }
     if (rows_value(r, "url") != NULL && !runs_on) {
         put_warning(&b, warnings, "not_running",
                     _("The link works only while p2ptui runs. 'p2ptui "

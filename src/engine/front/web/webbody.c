@@ -6,12 +6,15 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/front/web/thumbchild.h"
 #include "engine/front/web/webpage.h"
 #include "engine/front/web/webpath.h"
 #include "engine/front/web/webrenewal.h"
 #include "engine/front/web/webroute.h"
 #include "engine/front/web/websource.h"
+#include "engine/front/web/webthumb.h"
 #include "engine/front/web/webvalve.h"
+#include "engine/front/web/webviewer.h"
 #include "engine/front/web/webzip.h"
 #include "http/httpd.h"
 #include "net/loop.h"
@@ -58,7 +61,7 @@ struct webbody {
     struct httpd_exchange *x; /* NULL: gone before the answer came */
     struct httpreq *request;
     struct webroute *route;
-    bool is_answered, is_near;
+    bool is_answered;
 
     /* The head waits for the first byte, so that a failure can be said. */
     int status; /* 0: it is sent */
@@ -82,6 +85,10 @@ struct webbody {
     struct websource *source;
     struct webvalve_user limit;
 
+    bool is_scaling; /* the file goes to `thumb`, not to the guest */
+    struct webthumb *thumb;
+    struct buf scaled; /* what is left to send in place of the file */
+
     struct zip *zip;
     struct webzip *layout;
     size_t looked; /* items that were looked at before the head */
@@ -100,13 +107,21 @@ struct webbodies {
 };
 
 static void pump(void *arg);
+static void pump_scaling(struct webbody *b);
+
+static bool asks_for(const struct webbody *b, const char *query)
+{
+    return strcmp(b->request->query, query) == 0;
+}
 
 /* ---- The end ------------------------------------------------------------ */
 
 static void close_item(struct webbody *b)
 {
     webvalve_leave(&b->limit);
+    webthumb_free(b->thumb);
     websource_close(b->source);
+    b->thumb = NULL;
     b->item = NULL;
     b->source = NULL;
 }
@@ -134,6 +149,7 @@ static void free_body(struct webbody *b)
         webpath_free_list(b->entries, b->entry_count);
     }
     buf_close(&b->fields);
+    buf_close(&b->scaled);
     webzip_free(b->layout);
     free(b);
 }
@@ -229,6 +245,7 @@ static void open_item(struct webbody *b, size_t span, const struct webpath *p)
                                       .manifest = item->manifest,
                                       .path = path,
                                       .is_patient = b->status == 0,
+                                      .is_background = asks_for(b, "thumb"),
                                       .on_ready = pump,
                                       .arg = b});
         free(path);
@@ -257,7 +274,9 @@ static bool seek(struct webbody *b)
         return false;
     }
     open_item(b, b->span, &b->scope);
-    websource_seek(b->source, file, b->end - b->left, b->left);
+    if (buf_length(&b->scaled) == 0) {
+        websource_seek(b->source, file, b->end - b->left, b->left);
+    }
     b->needs_seek = false;
     return true;
 }
@@ -269,7 +288,7 @@ static void on_renewed(void *arg, struct webroute *r,
 
     b->renewal = NULL;
     if (r == NULL) {
-        finish(b);
+        fail(b, WEBPAGE_UNAVAILABLE);
         return;
     }
     end_renewed(b);
@@ -293,6 +312,16 @@ static void renew(struct webbody *b, int code)
     close_item(b);
 }
 
+static int read_piece(struct webbody *b, void *data, size_t size)
+{
+    if (buf_length(&b->scaled) == 0) {
+        return websource_read(b->source, data, size);
+    }
+    memcpy(data, buf_head(&b->scaled), size);
+    buf_consume(&b->scaled, size);
+    return (int)size;
+}
+
 /* As websource_read(). */
 static int send_piece(struct webbody *b)
 {
@@ -304,7 +333,7 @@ static int send_piece(struct webbody *b)
         return P2P_EAGAIN;
     }
     data = mem_alloc(size < b->left ? size : b->left);
-    got = websource_read(b->source, data, size < b->left ? size : b->left);
+    got = read_piece(b, data, size < b->left ? size : b->left);
     if (got <= 0) {
         free(data);
         return got;
@@ -400,6 +429,10 @@ static void pump(void *arg)
 
     if (b->list != NULL) {
         pump_list(b);
+        return;
+    }
+    if (b->is_scaling) {
+        pump_scaling(b);
         return;
     }
     if (b->zip != NULL && b->status != 0 && !begin_zip(b)) {
@@ -523,16 +556,19 @@ static void send_file(struct webbody *b, const struct webpath *p)
     }
 }
 
-/* Each holds its entries in memory for as long as its guest likes. */
-static void cut_old_lists(const struct webbody *newest)
+/* Each holds its list or photo in memory for as long as its guest likes. */
+static void cut_oldest(const struct webbody *newest)
 {
-    size_t sum = newest->entry_count;
+    size_t entries = newest->entry_count, bytes = newest->scaled.capacity;
 
     for (struct webbody *b = LIST_FIRST(&newest->all->bodies), *next; b != NULL;
          b = next) {
         next = LIST_NEXT(b, link);
-        if (b != newest && b->list != NULL &&
-            (sum += b->entry_count) > WEBBODY_LISTED_MAX) {
+        if (b != newest &&
+            ((b->list != NULL &&
+              (entries += b->entry_count) > WEBBODY_LISTED_MAX) ||
+             (b->scaled.capacity > 0 &&
+              (bytes += b->scaled.capacity) > WEBBODY_SCALED_MAX))) {
             finish(b);
         }
     }
@@ -544,7 +580,7 @@ static void send_list(struct webbody *b, const struct webpage *page)
     b->left = webpage_stream_size(b->list);
     b->status = 0;
     if (httpd_begin(b->x, 200, PAGE_TYPE, b->left, PAGE_FIELDS)) {
-        cut_old_lists(b);
+        cut_oldest(b);
         pump_list(b);
     } else {
         finish(b);
@@ -557,16 +593,21 @@ static void send_page(struct webbody *b, const char *title,
 {
     size_t length = strlen(b->route->path);
     char *path = mem_strndup(b->route->path + 1, length > 1 ? length - 2 : 0);
-    const struct webpage page = {.language = language(b->request),
-                                 .title = title,
-                                 .path = path,
-                                 .until = b->route->until,
-                                 .query = b->request->query,
-                                 .entries = entries,
-                                 .count = b->entry_count,
-                                 .left_out = left_out};
+    const struct webpage page = {
+        .language = language(b->request),
+        .title = title,
+        .path = path,
+        .until = b->route->until,
+        .query = b->request->query,
+        .entries = entries,
+        .count = b->entry_count,
+        .left_out = left_out,
+        .sharer = b->route->item_count > 0 ? b->route->items[0]->publisher
+                                           : b->route->maker,
+        .can_scale = thumbchild_works(),
+        .is_for_browser = httpfield_is_browser(b->request)};
 
-    if (page.count > WEBPAGE_ROWS && !httpfield_is_browser(b->request) &&
+    if (page.count > WEBPAGE_ROWS && !page.is_for_browser &&
         !webpage_is_chosen(page.query)) {
         send_list(b, &page);
     } else {
@@ -627,6 +668,162 @@ static void send_folder(struct webbody *b, const struct webpath *p)
     free(title);
 }
 
+/* ---- The gallery -------------------------------------------------------- */
+
+static void send_viewer(struct webbody *b, size_t file,
+                        enum webviewer_source source, uint32_t taken)
+{
+    const struct webroute *r = b->route;
+    const struct manifest *m = r->items[0]->manifest;
+    const struct webviewer v = {
+        strrchr(b->request->path, '/') + 1, source,
+        m->files[file].has_mtime ? m->files[file].mtime : 0, taken};
+    struct webpage page = {.language = language(b->request),
+                           .entries = r->entries,
+                           .count = r->entry_count};
+    struct buf html;
+
+    if (m->is_directory) {
+        const struct webpath folder = webpath_parent(m, file);
+
+        page.entries = b->entries =
+            webpath_list(m, &folder, r->changed[0], &b->entry_count);
+        page.count = b->entry_count;
+    }
+    buf_init(&html, WEBPAGE_MAX);
+    if (webviewer_write(&page, &v, &html)) {
+        send_html(b, &html);
+    } else {
+        fail(b, WEBPAGE_UNAVAILABLE);
+    }
+}
+
+static void send_scaled(struct webbody *b)
+{
+    b->length = b->left = buf_length(&b->scaled);
+    if (send_head(b)) {
+        cut_oldest(b);
+        pump(b);
+    } else {
+        finish(b);
+    }
+}
+
+/* Browsers draw it whatever the status, so a tile shows its name and no sign of
+ * a broken picture. */
+static void send_blank(struct webbody *b, int status)
+{
+    static const char blank[] = "<svg xmlns=\"http://www.w3.org/2000/svg\"/>";
+
+    httpd_answer(b->x, status, "image/svg+xml", ATTACHMENT_FIELDS, blank,
+                 sizeof blank - 1);
+    free_body(b);
+}
+
+/* `code` is of webthumb_read(). */
+static void end_scaling(struct webbody *b, int code, uint32_t taken)
+{
+    webthumb_free(b->thumb);
+    b->thumb = NULL;
+    b->is_scaling = false;
+    if (b->route->wants_view) {
+        send_viewer(b, b->file,
+                    code == 0             ? WEBVIEWER_SCALED
+                    : code == P2P_ENOTSUP ? WEBVIEWER_ORIGINAL
+                                          : WEBVIEWER_NONE,
+                    taken);
+    } else if (code == 0) {
+        send_scaled(b);
+    } else if (code == P2P_ENOTSUP && b->left <= WEBPAGE_SMALL_PICTURE) {
+        buf_clear(&b->fields); /* such as a PNG that is named .jpg */
+        send_file(b, &b->scope);
+    } else {
+        send_blank(b, code == P2P_EINVAL || code == P2P_ENOTSUP ? 404 : 503);
+    }
+}
+
+static void pump_scaling(struct webbody *b)
+{
+    uint32_t taken = 0;
+    int rv;
+
+    if (b->renewal != NULL) {
+        return;
+    }
+    if (b->thumb == NULL && seek(b)) {
+        b->thumb = webthumb_new(
+            b->all->setup.thumbs,
+            &(struct webthumb_setup){
+                .group = b->route->group,
+                .file = &b->route->items[0]->manifest->files[b->file],
+                .source = b->source,
+                .is_tile = asks_for(b, "thumb"),
+                .on_ready = pump,
+                .arg = b});
+    }
+    rv = b->thumb != NULL ? webthumb_read(b->thumb, &b->scaled, &taken)
+                          : P2P_EVERIFY;
+    if (rv == P2P_ECANCELED || rv == P2P_EBUSY) { /* perhaps by a new version */
+        renew(b, rv);
+    } else if (rv != P2P_EAGAIN) {
+        end_scaling(b, rv, taken);
+    }
+}
+
+/* A viewer waits for its picture too, which brings the date. */
+static void start_scaling(struct webbody *b, const struct webpath *p)
+{
+    const struct webroute_item *item = b->route->items[0];
+    const struct manifest_file *f = &item->manifest->files[p->first];
+    char root[2 * sizeof f->root + 1], *etag;
+    bool is_known;
+
+    hex_encode(f->root, sizeof f->root, root);
+    etag = mem_printf("\"%s-%s\"", root, b->request->query);
+    is_known =
+        httpfield_select(b->request, etag, f->size, item->time).status == 304;
+    b->type = "image/jpeg";
+    (void)buf_printf(&b->fields, INLINE_FIELDS "ETag: %s\r\n", etag);
+    free(etag);
+    if (is_known && !b->route->wants_view) {
+        b->status = 304;
+        (void)send_head(b);
+        finish(b);
+        return;
+    }
+    b->is_scaling = true;
+    b->left = f->size;
+    aim(b, 0, p, p->first, 0);
+    pump(b);
+}
+
+/* False: the request is for the file itself. */
+static bool send_for_gallery(struct webbody *b, const struct webpath *p)
+{
+    const struct webroute *r = b->route;
+    const struct manifest *m = r->items[0]->manifest;
+    const char *path = m->files[p->first].path;
+    const struct webpage_entry e = {.name = path, .type = webpath_type(path)};
+    /* A link to one file must not name its neighbours. */
+    bool covers_folder =
+        m->is_directory ? p->length > strlen(r->top) : r->is_of_group;
+
+    if (r->wants_view ? !covers_folder || !webpage_has_tile(&e)
+                      : !asks_for(b, "thumb") && !asks_for(b, "screen")) {
+        return false;
+    }
+    if (webpage_kind(&e) == WEBPAGE_JPEG && thumbchild_works()) {
+        start_scaling(b, p);
+    } else if (r->wants_view) {
+        send_viewer(b, p->first, WEBVIEWER_ORIGINAL, 0);
+    } else {
+        send_blank(b, 404);
+    }
+    return true;
+}
+
+/* ---- Requests ----------------------------------------------------------- */
+
 void webbody_answer(struct webbodies *all, struct webroute *r)
 {
     struct webbody *b = r->response;
@@ -654,7 +851,7 @@ void webbody_answer(struct webbodies *all, struct webroute *r)
         fail(b, WEBPAGE_NO_FILE);
     } else if (p.is_folder) {
         send_folder(b, &p);
-    } else {
+    } else if (!send_for_gallery(b, &p)) {
         send_file(b, &p);
     }
 }
@@ -666,8 +863,11 @@ static void read_wishes(const struct httpreq *r, struct webroute *route)
     bool wants_whole = strcmp(r->query, "zip") == 0;
 
     route->wants_zip = wants_whole || strcmp(r->query, "zip=available") == 0;
+    route->wants_view = strcmp(r->query, "view") == 0;
     route->wants_changed =
-        route->wants_zip ? !wants_whole : strrchr(r->path, '/')[1] == '\0';
+        route->wants_zip
+            ? !wants_whole
+            : route->wants_view || strrchr(r->path, '/')[1] == '\0';
 }
 
 void webbody_request(void *arg, struct httpd_exchange *x, struct httpreq *r)
@@ -704,11 +904,12 @@ static void check_body(struct webbody *b)
 {
     const struct webroute *r = b->renewed != NULL ? b->renewed : b->route;
     bool is_withheld = atomic_load(&r->is_withheld);
+    bool has_begun = b->status == 0 || b->is_scaling;
 
-    if (atomic_load(&r->is_cut) || (is_withheld && b->status != 0)) {
+    if (atomic_load(&r->is_cut) || (is_withheld && !has_begun)) {
         fail(b, WEBPAGE_NO_LINK);
-    } else if ((is_withheld || atomic_load(&r->is_outdated)) &&
-               b->status == 0 && b->renewal == NULL) {
+    } else if ((is_withheld || atomic_load(&r->is_outdated)) && has_begun &&
+               b->renewal == NULL) {
         renew(b, 0);
     }
 }

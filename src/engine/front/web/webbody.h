@@ -14,14 +14,17 @@ struct loop;
 struct webbodies;
 struct webroute;
 struct websources;
+struct webthumbs;
 
 enum {
+    WEBBODY_SCALED_MAX = 32 * 1024 * 1024, /* bytes of photos being sent */
     WEBBODY_LISTED_MAX = 1000000 /* entries of lists that are being sent */
 };
 
 struct webbodies_setup {
     struct loop *loop;
     struct websources *sources;
+    struct webthumbs *thumbs;
     bool is_direct; /* no proxy: the caller's address is the guest's */
     /* Hand a route to p2p-dl: first to be answered, then to be ended. */
     void (*send)(void *arg, struct webroute *r);

@@ -11,6 +11,7 @@
 #include "crypto/random.h"
 #include "engine/core/state/core.h"
 #include "engine/front/web/webserver.h"
+#include "engine/front/web/webthumb.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/local/index/index.h"
@@ -369,6 +370,9 @@ void weblinks_end(struct weblinks *w, struct weblink *l)
     put(w, link_rows, l, NULL);
     put(w, count_rows, l, NULL);
     drop(w, l);
+    if (w->count == 0) {
+        webthumbs_clear_cache(w->core);
+    }
 }
 
 /* ---- All of them -------------------------------------------------------- */

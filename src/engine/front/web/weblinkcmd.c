@@ -11,6 +11,7 @@
 #include "engine/core/state/core.h"
 #include "engine/core/state/inflight.h"
 #include "engine/core/state/saves.h"
+#include "engine/front/web/thumbchild.h"
 #include "engine/front/web/weblink.h"
 #include "engine/front/web/webpath.h"
 #include "engine/front/web/webroute.h"
@@ -187,6 +188,11 @@ static void answer(const struct weblinkcmd *m, const char *token)
     add(&rows, "note", _("Limit"), note_of(m, &p));
     add(&rows, "trouble", _("Reason"),
         why_not(m->core, l, group_find_id(m->core, l->group_id)));
+    if (!m->is_file && !thumbchild_works()) {
+        core_add_field(&rows, "no_thumbnails", _("Limit"),
+                       _("Photos get no thumbnails: this system has no sandbox "
+                         "(seccomp) to decode them in."));
+    }
     if (p.base_at_home != NULL) {
         add(&rows, "home_url", _("At home"), url_of(m, p.base_at_home, token));
     }

@@ -11,12 +11,7 @@
 #include "util/buf.h"
 #include "util/mem.h"
 
-/* We cannot scale photos down, so a phone gets only a few at a time. */
-enum {
-    GALLERY_PHOTOS = 12,
-    THUMBNAILS_MAX = 6 * 1000 * 1000, /* bytes of all photos in a list */
-    STREAM_ROWS = 64,                 /* of one part */
-};
+enum { STREAM_ROWS = 64 /* of one part */ };
 
 static bool has_type(const struct webpage_entry *e, const char *prefix)
 {
@@ -24,9 +19,56 @@ static bool has_type(const struct webpage_entry *e, const char *prefix)
            strncmp(e->type, prefix, strlen(prefix)) == 0;
 }
 
-static bool is_photo(const struct webpage_entry *e)
+enum webpage_kind webpage_kind(const struct webpage_entry *e)
 {
-    return has_type(e, "image/");
+    const char *dot = strrchr(e->name, '.');
+    bool is_heic = dot != NULL && (strcasecmp(dot, ".heic") == 0 ||
+                                   strcasecmp(dot, ".heif") == 0);
+
+    return e->is_folder                ? WEBPAGE_FOLDER
+           : has_type(e, "image/jpeg") ? WEBPAGE_JPEG
+           : has_type(e, "image/")     ? WEBPAGE_PICTURE
+           : has_type(e, "video/")     ? WEBPAGE_FILM
+           : has_type(e, "audio/")     ? WEBPAGE_SOUND
+           : is_heic                   ? WEBPAGE_HEIC
+                                       : WEBPAGE_OTHER;
+}
+
+bool webpage_has_tile(const struct webpage_entry *e)
+{
+    return webpage_kind(e) >= WEBPAGE_FILM;
+}
+
+static const char *icon_of(const struct webpage_entry *e)
+{
+    switch (webpage_kind(e)) {
+    case WEBPAGE_FOLDER:
+        return WEBHTML_FOLDER;
+    case WEBPAGE_OTHER:
+        return WEBHTML_SHEET "M9 13h6M9 17h4";
+    case WEBPAGE_SOUND:
+        return WEBHTML_SOUND;
+    case WEBPAGE_FILM:
+        return WEBHTML_FILM;
+    default:
+        return WEBHTML_PHOTO;
+    }
+}
+
+/* False: it has none. */
+static bool put_thumbnail(const struct webhtml *w,
+                          const struct webpage_entry *e, bool can_scale)
+{
+    bool is_scaled = can_scale && webpage_kind(e) == WEBPAGE_JPEG;
+
+    if (e->size == 0 || !has_type(e, "image/") ||
+        (!is_scaled && e->size > WEBPAGE_SMALL_PICTURE)) {
+        return false;
+    }
+    webhtml_url(w, "<img alt=\"\" loading=\"lazy\" src", e->name,
+                is_scaled ? "?thumb" : "");
+    webhtml_put(w, is_scaled ? ">" : " class=\"whole\">");
+    return true;
 }
 
 static void put_download(const struct webhtml *w, const char *name)
@@ -41,23 +83,17 @@ static void put_download(const struct webhtml *w, const char *name)
 }
 
 static void put_row(const struct webhtml *w, const struct webpage_entry *e,
-                    bool has_thumbnails)
+                    bool can_scale)
 {
     webhtml_url(w, "<li><a class=\"row\" href", e->name,
                 e->is_folder ? "/" : "");
-    if (has_thumbnails && is_photo(e)) {
-        webhtml_url(w, "><img alt=\"\" loading=\"lazy\" src", e->name, "");
-        webhtml_put(w, "><span>");
-    } else {
-        webhtml_put(w, e->is_folder ? "><i class=\"folder\">" : "><i>");
-        webhtml_icon(w, e->is_folder            ? WEBHTML_FOLDER
-                        : is_photo(e)           ? WEBHTML_PHOTO
-                        : has_type(e, "video/") ? WEBHTML_FILM
-                        : has_type(e, "audio/") ? WEBHTML_SOUND
-                                                : WEBHTML_SHEET
-                            "M9 13h6M9 17h4");
-        webhtml_put(w, "</i><span>");
+    webhtml_put(w, ">");
+    if (!put_thumbnail(w, e, can_scale)) {
+        webhtml_put(w, e->is_folder ? "<i class=\"folder\">" : "<i>");
+        webhtml_icon(w, icon_of(e));
+        webhtml_put(w, "</i>");
     }
+    webhtml_put(w, "<span>");
     webhtml_name(w, e->name, strlen(e->name));
     webhtml_put(w, "<small>");
     if (e->is_folder) {
@@ -77,16 +113,17 @@ static void put_row(const struct webhtml *w, const struct webpage_entry *e,
     webhtml_put(w, "\n");
 }
 
-static void put_photo(const struct webhtml *w, const struct webpage_entry *e)
+/* The thumbnail covers the name, if it comes. */
+static void put_tile(const struct webhtml *w, const struct webpage *p, size_t i)
 {
-    webhtml_url(w, "<figure><a href", e->name, "");
-    webhtml_url(w, "><img loading=\"lazy\" src", e->name, "");
-    webhtml_put(w, " alt=\"");
-    webhtml_text(w, e->name, strlen(e->name));
-    webhtml_put(w, "\"></a><figcaption>");
+    const struct webpage_entry *e = &p->entries[i];
+
+    webhtml_url(w, "<a href", e->name, "?view");
+    buf_printf(w->out, " id=\"p%zu\">", i);
+    webhtml_icon(w, icon_of(e));
     webhtml_name(w, e->name, strlen(e->name));
-    put_download(w, e->name);
-    webhtml_put(w, "</figcaption></figure>\n");
+    (void)put_thumbnail(w, e, p->can_scale);
+    webhtml_put(w, "</a>\n");
 }
 
 /* Folders first; "2" before "10"; capitals of ASCII count last. */
@@ -115,6 +152,14 @@ static int compare_entries(const void *left, const void *right)
     return order != 0 ? order : strcmp(a->name, b->name);
 }
 
+void webpage_sort(const struct webpage *page)
+{
+    if (page->count > 0) {
+        qsort(page->entries, page->count, sizeof *page->entries,
+              compare_entries);
+    }
+}
+
 /* The part of a folder that one page shows. */
 struct view {
     bool is_gallery;
@@ -133,16 +178,22 @@ static struct view view_of(const struct webpage *p)
     const char *query = p->query != NULL ? p->query : "";
     const char *number = strchr(query, '=');
     struct view v = {.page = 1};
+    size_t tiles = 0, files = 0;
 
     for (size_t i = 0; i < p->count; i++) {
-        v.photos += is_photo(&p->entries[i]);
+        v.photos += webpage_kind(&p->entries[i]) > WEBPAGE_FILM;
+        tiles += webpage_has_tile(&p->entries[i]);
+        files += !p->entries[i].is_folder;
         v.files += p->entries[i].is_folder ? p->entries[i].file_count : 1;
         v.size += p->entries[i].size;
     }
-    v.is_gallery = v.photos > 0 && strncmp(query, "photos=", 7) == 0;
-    v.pages = v.is_gallery ? (v.photos + GALLERY_PHOTOS - 1) / GALLERY_PHOTOS
-                           : (p->count + WEBPAGE_ROWS - 1) / WEBPAGE_ROWS;
-    if (number != NULL && (v.is_gallery || strncmp(query, "page=", 5) == 0)) {
+    /* An album with its cover, or films with a poster, stay a list. */
+    v.is_gallery = webpage_is_chosen(query)
+                       ? tiles > 0 && strncmp(query, "photos=", 7) == 0
+                       : p->is_for_browser && p->can_scale &&
+                             2 * tiles >= files && 3 * v.photos > tiles;
+    v.pages = (p->count + WEBPAGE_ROWS - 1) / WEBPAGE_ROWS;
+    if (number != NULL && webpage_is_chosen(query)) {
         v.page = strtoul(number + 1, NULL, 10);
         v.page = v.page > v.pages ? v.pages : v.page;
         v.page += v.page == 0;
@@ -189,6 +240,12 @@ static void put_header(const struct webhtml *w, const struct webpage *p,
     webhtml_put(w, "<h1>");
     webhtml_name(w, title, strlen(title));
     webhtml_put(w, "</h1><p>");
+    if (p->sharer != NULL) {
+        const char *rest = webhtml_before(w, w->words->shared_by);
+
+        webhtml_name(w, p->sharer, strlen(p->sharer));
+        buf_printf(w->out, "%s · ", rest);
+    }
     webhtml_files(w, v->files);
     webhtml_size(w, v->size);
     if (p->left_out > 0) {
@@ -197,16 +254,19 @@ static void put_header(const struct webhtml *w, const struct webpage *p,
         buf_printf(w->out, "%zu</strong>", p->left_out);
     }
     webhtml_put(w, "</p><nav class=\"do\">");
-    if (v->is_gallery) {
-        webhtml_button(w, "href=\"./\"", WEBHTML_LEFT, w->words->see_list);
-    } else if (v->files > 0) {
+    if (v->files > 0) {
         webhtml_button(w,
                        p->left_out > 0
                            ? "class=\"main\" href=\"./?zip=available\""
                            : "class=\"main\" href=\"./?zip\"",
                        WEBHTML_DOWN, w->words->zip);
     }
-    if (!v->is_gallery && v->photos > 1) {
+    if (v->is_gallery) {
+        buf_printf(w->out, "<a class=\"icon\" href=\"./?page=1\" title=\"%s\">",
+                   w->words->see_list);
+        webhtml_icon(w, WEBHTML_LIST);
+        webhtml_put(w, "</a>");
+    } else if (v->photos > 1) {
         webhtml_button(w, "href=\"./?photos=1\"", WEBHTML_PHOTO,
                        w->words->see_photos);
     }
@@ -214,30 +274,39 @@ static void put_header(const struct webhtml *w, const struct webpage *p,
     webhtml_put(w, p->section != NULL ? p->section : "");
 }
 
-static bool affords_thumbnails(const struct webpage_entry *entries,
-                               size_t count)
-{
-    uint64_t bytes = 0;
+/* A grid has the folders above it, and the other files below. */
+enum webpage_part { PAGE_PART_ABOVE, PAGE_PART_GRID, PAGE_PART_BELOW };
 
-    for (size_t i = 0; i < count; i++) {
-        bytes += is_photo(&entries[i]) ? entries[i].size : 0;
-    }
-    return bytes <= THUMBNAILS_MAX;
+static enum webpage_part part_of(const struct view *v,
+                                 const struct webpage_entry *e)
+{
+    return !v->is_gallery || e->is_folder ? PAGE_PART_ABOVE
+           : webpage_has_tile(e)          ? PAGE_PART_GRID
+                                          : PAGE_PART_BELOW;
 }
 
-static void put_list(const struct webhtml *w, const struct webpage *p,
-                     size_t page)
+static void put_part(const struct webhtml *w, const struct webpage *p,
+                     const struct view *v, enum webpage_part part)
 {
-    size_t first = (page - 1) * WEBPAGE_ROWS, end = first + WEBPAGE_ROWS;
-    bool has_thumbnails;
+    size_t first = (v->page - 1) * WEBPAGE_ROWS, count = 0;
 
-    end = end < p->count ? end : p->count;
-    has_thumbnails = affords_thumbnails(p->entries + first, end - first);
-    webhtml_put(w, "<ul>\n");
-    for (size_t i = first; i < end; i++) {
-        put_row(w, &p->entries[i], has_thumbnails);
+    for (size_t i = first; i < first + WEBPAGE_ROWS && i < p->count; i++) {
+        if (part_of(v, &p->entries[i]) != part) {
+            continue;
+        }
+        if (count++ == 0) {
+            webhtml_put(w, part == PAGE_PART_GRID ? "<div class=\"grid\">\n"
+                                                  : "<ul>\n");
+        }
+        if (part == PAGE_PART_GRID) {
+            put_tile(w, p, i);
+        } else {
+            put_row(w, &p->entries[i], p->can_scale);
+        }
     }
-    webhtml_put(w, "</ul>");
+    if (count > 0) {
+        webhtml_put(w, part == PAGE_PART_GRID ? "</div>" : "</ul>");
+    }
 }
 
 static void put_pages(const struct webhtml *w, const struct view *v)
@@ -268,19 +337,11 @@ void webpage_write(const struct webpage *page, struct buf *out)
     webhtml_put(&w, "<main>");
     if (page->count == 0) {
         buf_printf(out, "<p class=\"none\">%s</p>", w.words->empty);
-    } else {
-        qsort(page->entries, page->count, sizeof *page->entries,
-              compare_entries);
     }
-    for (size_t i = 0, seen = 0; v.is_gallery && i < page->count; i++) {
-        if (is_photo(&page->entries[i]) &&
-            seen++ / GALLERY_PHOTOS == v.page - 1) {
-            put_photo(&w, &page->entries[i]);
-        }
-    }
-    if (!v.is_gallery && page->count > 0) {
-        put_list(&w, page, v.page);
-    }
+    webpage_sort(page);
+    put_part(&w, page, &v, PAGE_PART_ABOVE);
+    put_part(&w, page, &v, PAGE_PART_GRID);
+    put_part(&w, page, &v, PAGE_PART_BELOW);
     if (v.pages > 1) {
         put_pages(&w, &v);
     }
@@ -292,7 +353,7 @@ struct webpage_stream {
     const struct webpage_entry *entries;
     size_t count, next;
     int64_t until;
-    bool has_thumbnails;
+    bool can_scale;
     struct buf header;
 };
 
@@ -302,13 +363,12 @@ struct webpage_stream *webpage_stream_new(const struct webpage *page)
     const struct webhtml w = {&s->header, webpage_words_of(page->language)};
     const struct view v = view_of(page);
 
-    *s = (struct webpage_stream){
-        .words = w.words,
-        .entries = page->entries,
-        .count = page->count,
-        .until = page->until,
-        .has_thumbnails = affords_thumbnails(page->entries, page->count)};
-    qsort(page->entries, page->count, sizeof *page->entries, compare_entries);
+    *s = (struct webpage_stream){.words = w.words,
+                                 .entries = page->entries,
+                                 .count = page->count,
+                                 .until = page->until,
+                                 .can_scale = page->can_scale};
+    webpage_sort(page);
     buf_init(&s->header, WEBPAGE_MAX);
     put_header(&w, page, &v);
     webhtml_put(&w, "<main><ul>\n");
@@ -331,7 +391,7 @@ bool webpage_stream_next(struct webpage_stream *s, struct buf *out)
         buf_append(out, buf_head(&s->header), buf_length(&s->header));
     }
     for (size_t i = 0; i < STREAM_ROWS && s->next < s->count; i++) {
-        put_row(&w, &s->entries[s->next++], s->has_thumbnails);
+        put_row(&w, &s->entries[s->next++], s->can_scale);
     }
     if (s->next == s->count) {
         webhtml_put(&w, "</ul>");

@@ -7,7 +7,8 @@
  * '/':
  *
  *   ./NAME  ./NAME?download  ./NAME/  ../  ./?zip  ./?page=N  ./?photos=N
- *   ./?zip=available  ?play  ?download
+ *   ./?zip=available  ?play  ?download  ./NAME?view  ./NAME?thumb
+ *   ./NAME?screen
  */
 #ifndef P2P_ENGINE_WEB_WEBPAGE_H
 #define P2P_ENGINE_WEB_WEBPAGE_H
@@ -21,8 +22,9 @@
 struct buf;
 
 enum {
-    WEBPAGE_ROWS = 500,             /* entries on one page */
-    WEBPAGE_NAME_MAX = 1024,        /* bytes */
+    WEBPAGE_ROWS = 500,                  /* entries on one page */
+    WEBPAGE_SMALL_PICTURE = 1024 * 1024, /* bytes; it is its own thumbnail */
+    WEBPAGE_NAME_MAX = 1024,             /* bytes */
     WEBPAGE_MAX = 12 * 1024 * 1024, /* bytes that `out` must be able to take */
 };
 
@@ -51,10 +53,27 @@ struct webpage {
     struct webpage_entry *entries; /* all of the folder; this sorts them */
     size_t count;
     size_t left_out;     /* files and items that are changed or away */
+    const char *sharer;  /* a user's name, or NULL */
+    bool can_scale;      /* JPEGs have ?thumb and ?screen */
+    bool is_for_browser; /* a folder of photos may open as a grid */
     const char *section; /* HTML below the heading; or NULL */
 };
 
 void webpage_write(const struct webpage *page, struct buf *out);
+
+enum webpage_kind {
+    WEBPAGE_FOLDER,
+    WEBPAGE_OTHER,
+    WEBPAGE_SOUND,
+    WEBPAGE_FILM,
+    WEBPAGE_HEIC,
+    WEBPAGE_PICTURE, /* another that browsers show */
+    WEBPAGE_JPEG,
+};
+enum webpage_kind webpage_kind(const struct webpage_entry *e);
+bool webpage_has_tile(const struct webpage_entry *e); /* a picture or a film */
+
+void webpage_sort(const struct webpage *page);
 
 /* Does the query choose one page of the list or of the photos? */
 bool webpage_is_chosen(const char *query);

@@ -233,6 +233,15 @@ bool webpath_find(const struct manifest *m, const char *top, const char *rest,
     return true;
 }
 
+struct webpath webpath_parent(const struct manifest *m, size_t file)
+{
+    const char *path = m->files[file].path, *slash = strrchr(path, '/');
+    struct webpath folder;
+
+    (void)locate(m, path, slash != NULL ? (size_t)(slash - path) : 0, &folder);
+    return folder;
+}
+
 bool webpath_find_same(const struct manifest *m, const struct manifest_file *f,
                        size_t *out)
 {

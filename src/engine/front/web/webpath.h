@@ -32,6 +32,9 @@ const char *webpath_split(const char *path,
 bool webpath_find(const struct manifest *m, const char *top, const char *rest,
                   struct webpath *out);
 
+/* The folder that holds a file. */
+struct webpath webpath_parent(const struct manifest *m, size_t file);
+
 /* Has `m` a file with the path and content of `f`? Its number goes to `out`. */
 bool webpath_find_same(const struct manifest *m, const struct manifest_file *f,
                        size_t *out);

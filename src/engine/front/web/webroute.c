@@ -13,6 +13,7 @@
 #include "engine/front/web/websource.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
 #include "engine/peers/swarm/swarm_ops.h"
 #include "engine/sync/order/inquiry.h"
 #include "engine/sync/transfer/filelist.h"
@@ -406,6 +407,7 @@ static enum webroute_outcome choose(struct webroute *r, const struct catalog *k)
         return WEBROUTE_NO_LINK;
     }
     r->top = mem_strdup(scope.path != NULL ? scope.path : "");
+    r->maker = mem_strdup(profile_user(r->all->core->profile));
     r->rest = r->path;
     r->until = scope.until;
     r->is_of_group = scope.name == NULL;
@@ -416,6 +418,10 @@ static enum webroute_outcome choose(struct webroute *r, const struct catalog *k)
                        : find_named(r, k, scope.name, NULL);
     if (f == NULL) {
         return r->is_of_group ? WEBROUTE_NO_FILE : WEBROUTE_NO_LINK;
+    }
+    if (r->wants_view && r->is_of_group && !f->is_directory) {
+        (void)list_group(r, k);
+        free(r->items);
     }
     r->items = mem_alloc(sizeof(void *));
     r->items[r->item_count++] = use(r->all, f);
@@ -579,6 +585,7 @@ void webroute_end(struct webroute *r)
     free(r->address);
     free(r->group);
     free(r->top);
+    free(r->maker);
     free(r);
 }
 

@@ -47,12 +47,14 @@ struct webroute {
     char *path; /* of the URL, after the token */
     char *address;
     bool wants_zip;
+    bool wants_view;    /* a single file of a group then gets `entries` too */
     bool wants_changed; /* a group gets them anyway */
     bool is_renewal; /* see webrenewal.h; the first route does the counting */
     void *response;  /* p2p-web's own */
 
     enum webroute_outcome outcome;
     char *group, *top;
+    char *maker; /* of the link */
     bool is_of_group;
     const char *rest; /* in `path` */
     int64_t until;

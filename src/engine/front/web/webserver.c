@@ -12,6 +12,7 @@
 #include "engine/front/web/webbody.h"
 #include "engine/front/web/webroute.h"
 #include "engine/front/web/websource.h"
+#include "engine/front/web/webthumb.h"
 #include "engine/peers/server/mailbox.h"
 #include "http/httpd.h"
 #include "net/loop.h"
@@ -29,6 +30,7 @@ struct webserver {
     struct mailbox *to_dl;  /* of struct webroute */
     struct webroutes *routes;
     struct websources *sources;
+    struct webthumbs *thumbs;
 
     /* p2p-web's, while it runs. */
     struct loop *loop;
@@ -121,6 +123,7 @@ static void on_answer(void *arg, struct webroute *r)
     if (!s->is_local && s->told != limits_budget(s->core->limits)) {
         on_checked(s);
     }
+    webthumbs_set_reserve(s->thumbs, s->core->reserve);
     post(s, (struct note){.kind = NOTE_ANSWER, .route = r});
 }
 
@@ -147,6 +150,7 @@ static void release(struct webserver *s)
     mailbox_free(s->to_dl, drop_route);
     webroutes_free(s->routes);
     websources_free(s->sources);
+    webthumbs_free(s->thumbs);
     loop_free(s->loop);
     free(s);
 }
@@ -172,8 +176,9 @@ int webserver_new(const struct webserver_setup *setup, struct webserver **out,
     s->to_dl = mailbox_new(s->loop, s->core->loop, on_route, s);
     s->routes = webroutes_new(setup, &ops, s);
     s->sources = websources_new(s->core, s->loop);
+    s->thumbs = webthumbs_new(s->core, s->loop);
     s->bodies = webbodies_new(&(struct webbodies_setup){
-        s->loop, s->sources, setup->tls != NULL, send_route, s});
+        s->loop, s->sources, s->thumbs, setup->tls != NULL, send_route, s});
     rv =
         httpd_new(&(struct httpd_setup){.loop = s->loop,
                                         .host = setup->host,

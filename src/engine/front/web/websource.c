@@ -75,6 +75,7 @@ struct websource {
     struct manifest *m;
     struct bitfield *left_out; /* of a look */
     uint32_t end_piece;        /* of the files below `path` */
+    bool is_background;
     struct websource_turn turn;
 
     /* p2p-web */
@@ -242,7 +243,9 @@ static int lend(struct websource *s, struct transfer *t)
     struct websource_turn *n = &s->turn;
     struct content *content = transfer_content(t);
 
-    prefer_range(s, t);
+    if (!s->is_background) {
+        prefer_range(s, t);
+    }
     if (!bitfield_test(content_verified(content), piece_at(s))) {
         n->leaf_count = transfer_queue_leaves(
             t, piece_at(s), offset_in_piece(s) / MANIFEST_BLOCK, n->leaves);
@@ -648,6 +651,7 @@ struct websource *websource_open(struct websources *all,
                                                                    : "");
     s->on_ready = setup->on_ready;
     s->arg = setup->arg;
+    s->is_background = setup->is_background;
     s->turn.is_patient = setup->is_patient;
     count = choice_find(s->m, s->path, strlen(s->path), &first);
     for (const struct manifest_file *f = &s->m->files[first]; count > 0;

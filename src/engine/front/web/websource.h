@@ -47,7 +47,8 @@ struct websource_setup {
     /* The file or sub-folder that may be downloaded, as the manifest spells it,
      * without a last slash. NULL or "": the whole item. */
     const char *path;
-    bool is_patient; /* a response has begun: no WEBSOURCE_FUTILE_MS */
+    bool is_patient;    /* a response has begun: no WEBSOURCE_FUTILE_MS */
+    bool is_background; /* its download goes ahead of no other */
     /* After P2P_EAGAIN: read again. Never inside another call of these. */
     void (*on_ready)(void *arg);
     void *arg;
