@@ -3,12 +3,14 @@
 """The scaled photos of a link: what they show, what they cost, and bad ones."""
 import os
 import re
+import select
 import shutil
+import subprocess
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from clientlib import Client, Lab, check, run, skip_part, wait_for
-from linklib import get
+from linklib import crowd, get
 from photolib import PLACE, camera_photo, claiming, decode, encode, exif, landscape, resembles
 
 BROWSER = {'Accept': 'text/html,application/xhtml+xml,*/*'}
@@ -147,6 +149,21 @@ def moving(alice: Client, bob: Client) -> None:
         check({one.status for one in answers} == {200}, 'photos that are not here are downloaded')
 
 
+def children(client: Client) -> list[str]:
+    return subprocess.run(['ps', '-o', 'comm=', '--ppid', str(client.process.pid)],
+                          capture_output=True, text=True).stdout.split()
+
+
+def abandoned(alice: Client) -> None:
+    share(alice, 'slow', {'a.jpg': claiming(encode(SMALL), 15000, 15000)})
+    guests = crowd(alice.do('link family slow')['url'] + 'a.jpg?screen', 32)
+    wait_for(lambda: children(alice) or select.select(guests[3::4], [], [], 0)[0], 'the work')
+    alice.do('unlink family')
+    wait_for(lambda: not children(alice), 'an ended link to leave no process')
+    for one in guests:
+        one.close()
+
+
 def without_sandbox(alice: Client) -> None:
     if not shutil.which('strace'):
         return skip_part('no strace')
@@ -168,6 +185,7 @@ def main() -> None:
         for story in orientations, kinds, bad, single_files, cache:
             story(alice)
         moving(alice, lab.member('bob', 'family', alice))
+        abandoned(alice)
         without_sandbox(alice)
 
 

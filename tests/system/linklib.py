@@ -58,7 +58,8 @@ def crowd(url: str, count: int) -> list[socket.socket]:
     with half a request, and those that ask for `url` and read nothing."""
     parts = urlsplit(url)
     context = trusting()
-    head = ('GET %s HTTP/1.1\r\nHost: %s\r\n\r\n' % (parts.path, parts.netloc)).encode()
+    target = url.split(parts.netloc, 1)[1]
+    head = ('GET %s HTTP/1.1\r\nHost: %s\r\n\r\n' % (target, parts.netloc)).encode()
     held = []
     for i in range(count):
         s = socket.socket()

@@ -908,7 +908,8 @@ static void check_body(struct webbody *b)
 
     if (atomic_load(&r->is_cut) || (is_withheld && !has_begun)) {
         fail(b, WEBPAGE_NO_LINK);
-    } else if ((is_withheld || atomic_load(&r->is_outdated)) && has_begun &&
+    } else if ((is_withheld ||
+                (atomic_load(&r->is_outdated) && b->status == 0)) &&
                b->renewal == NULL) {
         renew(b, 0);
     }
