@@ -230,7 +230,9 @@ static struct engine_setup engine_setup_of(const struct options *o)
         .tracker_s = settings_number(&o->settings, SETTING_TIMEOUT_TRACKER),
     };
 
-    trash_set_days((unsigned)settings_number(&o->settings, SETTING_TRASH_DAYS));
+    trash_set_days((unsigned)settings_number(&o->settings, SETTING_TRASH_DAYS),
+                   settings_origin(&o->settings, SETTING_TRASH_DAYS) !=
+                       ORIGIN_BUILT_IN);
     trash_set_yielding(settings_on(&o->settings, SETTING_TRASH_YIELDS));
     return setup;
 }

@@ -39,6 +39,7 @@
 #include "engine/typedname.h"
 #include "engine/upgrade/firstlogin.h"
 #include "util/err.h"
+#include "engine/sync/place/trashcmd.h"
 #include "util/mem.h"
 
 static void do_cancel(struct core *c, const struct command *command)
@@ -131,8 +132,8 @@ static void (*const handlers[COMMAND_KIND_COUNT])(struct core *,
     [COMMAND_UNPUBLISH] = itemcmd_unpublish,
     [COMMAND_REMOVE] = itemcmd_remove,
     [COMMAND_UNDO] = undo_command,
-    [COMMAND_TRASH] = undo_trash_command,
-    [COMMAND_RESTORE] = undo_trash_command,
+    [COMMAND_TRASH] = trashcmd_run,
+    [COMMAND_RESTORE] = trashcmd_run,
     [COMMAND_FORGET] = itemcmd_forget,
     [COMMAND_CLEAR] = itemcmd_clear,
     [COMMAND_ANNOUNCE] = itemcmd_announce,

@@ -156,7 +156,7 @@
                   downloads go, COMMAND_USUAL_PLACE; text = the trackers        \
                   that it names, as lines of a file, or NULL */                 \
     X(DETACH)  /* it goes; what it has begun goes on */                         \
-    X(SETTING) /* name = key, text = value: the user has changed it */          \
+    X(SETTING) /* name = key, text = value; number: it is no default */         \
     X(QUIT)    /* stop cleanly: leave swarms, flush; EVENT_STOPPED */
 
 enum command_kind {
@@ -197,6 +197,8 @@ enum {
     COMMAND_OPTION_HIDDEN = 16, /* FOLLOW: hidden names too */
     COMMAND_OPTION_FRESH = 32,  /* LIST_FILES: only the tracker's list */
     COMMAND_OPTION_ADOPT = 64,  /* DOWNLOAD_FILE, FOLLOW: what lies there */
+    COMMAND_OPTION_EMPTY =
+        128, /* TRASH: at `path`; text COMMAND_ALL: own too */
 };
 
 #define COMMAND_ALL "all" /* litter is shared, too */

@@ -57,6 +57,26 @@ def names_as_people_type_them(lab, anna, bob):
         check(os.path.exists(copy + '/' + name), ascii(name) + ' is back')
 
 
+def emptied_and_thinned(lab, anna, bob):
+    source, copy = lab.path('logs'), lab.path('got', 'logs')
+    os.mkdir(source)
+    for version in range(7):
+        make_file(source + '/log', MIB + 1, version)
+        anna.do('upload_file %s club' % source)
+        bob.do('download_file club logs %s/' % lab.path('got'))
+    check(len(bob.do('trash')) == 3, 'of a burst the first and the last content stay')
+    check('older_in_trash' in str(bob.ask('restore %s %s' % (copy, lab.path('back')))),
+          'restore says that there are older ones')
+    own = sha256(make_file(copy + '/log', MIB + 1, 'my own'))
+    bob.do('verify club logs --repair')
+    bob.refused('trash --empty ' + lab.path('elsewhere'), 'not_found')
+    bob.refused('trash ' + copy, 'usage')
+    spared = bob.do('trash --empty ' + copy)
+    check([sha256(row['place']) for row in spared] == [own] and len(bob.do('trash')) == 1,
+          'emptying spares and names what the user wrote')
+    check(bob.do('trash --empty --all') == [] == bob.do('trash'), '--all takes that too')
+
+
 def rule_3_no_room(lab, anna, bob, small):
     def publish(seed):
         anna.do('upload_file %s club' % make_file(lab.path('film'), 3 * MIB, seed))
@@ -81,6 +101,7 @@ def main():
         bob = lab.member('bob', 'club', anna)
         rule_3_trash_and_restore(lab, anna, bob, lab.path('got'), 'near')
         names_as_people_type_them(lab, anna, bob)
+        emptied_and_thinned(lab, anna, bob)
         small = lab.path('small')
         os.mkdir(small)
         if subprocess.call(['mount', '-t', 'tmpfs', '-o', 'size=8m', 'tmpfs', small]):

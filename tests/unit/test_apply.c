@@ -310,7 +310,8 @@ static const char *trash_tree(void)
 static int restore(const char *path, const char *to)
 {
     char *where;
-    int rv = trash_restore(db, at(path), to ? at(to) : NULL, &where, NULL);
+    int rv = trash_restore(db, at(path), to ? at(to) : NULL, &where,
+                           &(unsigned){0}, NULL);
 
     free(where);
     return rv;
@@ -343,6 +344,10 @@ static int tear_down(void **unused)
 static void set_day(int day)
 {
     clock_freeze(clock_now_us(), NOON + (int64_t)day * DAY);
+    for (int start = 0; start < 2; start++) { /* so that the day is believed */
+        trash_start(db);
+        trash_expire(db);
+    }
 }
 
 static void rule_3_replaced_files_go_to_the_trash(void **unused)

@@ -637,6 +637,7 @@ static const struct {
     {"--replace", "--replace"},
     {"--repair", "--repair"},
     {"--once", "--once"},
+    {"--empty", "--empty"},
     {"--adopt", "--adopt"},
     {"--fresh", "--fresh"},
     {"--as=NAME", "--as b.txt"},

@@ -197,7 +197,8 @@ static void assert_rescued(uint64_t offset)
 
     assert_int_equal(count_trash(), 1);
     assert_non_null(notice);
-    assert_int_equal(trash_restore(db, from, to, &where, NULL), 0);
+    assert_int_equal(trash_restore(db, from, to, &where, &(unsigned){0}, NULL),
+                     0);
     fd = open(to, O_RDONLY);
     assert_int_equal(pread(fd, text, 4, (off_t)offset), 4);
     assert_string_equal(text, "mine");

@@ -137,7 +137,7 @@ static const struct action rows[] = {
      N_("wait until N computers, this one included, confirm a whole copy"),
      ACTION_IN_FILES, COMMAND_WAIT, .group_in_use = true, .shows_rows = true},
     {"file.trash", ACTION_MENU_FILE, N_("Trash"), NULL, NULL,
-     "trash", NULL, "",
+     "trash", NULL, "[PATH] [--empty] [--all]",
      N_("list the files that updates have replaced or removed"),
      ACTION_ANYWHERE, COMMAND_TRASH, .offline = true, .answer = form_trash},
     {"file.restore", ACTION_MENU_NONE, N_("Restore"), NULL, NULL,

@@ -441,6 +441,7 @@ static void set_flag(struct command *c, const char *name)
         {"--replace", 0, COMMAND_OPTION_REPLACE},
         {"--repair", 0, COMMAND_OPTION_REPAIR},
         {"--adopt", 0, COMMAND_OPTION_ADOPT},
+        {"--empty", 0, COMMAND_OPTION_EMPTY},
         {"--once", 0, COMMAND_OPTION_ONCE},
         {"--fresh", 0, COMMAND_OPTION_FRESH},
     };

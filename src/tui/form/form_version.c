@@ -19,6 +19,7 @@
 #include "util/mem.h"
 #include "util/spelling.h"
 #include "util/text.h"
+#include "tui/form/confirm.h"
 #include "util/units.h"
 
 enum {
@@ -350,6 +351,19 @@ static const struct form restore_form = {
     .hint = N_("Tab Complete, next field  Enter Restore  Esc Cancel"),
 };
 
+enum { TRASH_EMPTY = FORM_BROWSE + 1 };
+
+static void ask_to_empty(struct ui *ui)
+{
+    struct command *c = command_new(COMMAND_TRASH, 0);
+
+    c->options = COMMAND_OPTION_EMPTY;
+    confirm(ui, c, mem_strdup(_("Empty the trash?")),
+            mem_strdup(_("This computer can then give no old version back. "
+                         "Files that may be your own work stay.")),
+            _("Empty it"), _("Cancel"));
+}
+
 static bool on_trash(struct ui *ui, struct dialog *d, int button)
 {
     const struct row_trash *row =
@@ -363,12 +377,16 @@ static bool on_trash(struct ui *ui, struct dialog *d, int button)
         d->on_complete = form_complete_path;
         ui_open(ui, d);
         free(c.text);
+    } else if (button == TRASH_EMPTY) {
+        ask_to_empty(ui);
     }
     return true;
 }
 
 void form_trash(struct ui *ui, struct ui_request *r, struct event *e)
 {
+    char size[UNITS_TEXT], *title;
+    uint64_t total = 0;
     struct dialog *d;
 
     (void)r;
@@ -378,8 +396,14 @@ void form_trash(struct ui *ui, struct ui_request *r, struct event *e)
                        "replace or remove."));
         return;
     }
-    d = form_list(_("Trash"), e, on_trash);
+    for (size_t i = 0; i < e->rows.count; i++) {
+        total += ((const struct row_trash *)rows_at(&e->rows, i))->size;
+    }
+    title = mem_printf("%s (%s)", _("Trash"), units_size(total, size));
+    d = form_list(title, e, on_trash);
+    free(title);
     dialog_add_button(d, FORM_SEND, _("Restore"), 'r');
+    dialog_add_button(d, TRASH_EMPTY, _("Empty it"), 0);
     dialog_add_button(d, FORM_CLOSE, _("Close"), 0);
     d->hint = _("Up Down Choose  Enter Restore  Esc Close");
     ui_open(ui, d);

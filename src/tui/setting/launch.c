@@ -186,6 +186,7 @@ struct command *launch_change(const struct settings *s, enum setting_id id)
     c = command_new(COMMAND_SETTING, 0);
     c->name = mem_strdup(setting_at(id)->key);
     c->text = mem_strdup(settings_value(s, id));
+    c->number = settings_origin(s, id) != ORIGIN_BUILT_IN;
     c->path =
         setting_at(id)->type == SETTING_PATH ? settings_path(s, id) : NULL;
     return c;

@@ -115,7 +115,8 @@ void frontcmd_setting(struct core *c, const struct command *command)
     } else if (text_equal(key, "look.units")) {
         units_use_decimal(text_equal(value, "decimal"));
     } else if (text_equal(key, "download.trash-days") && value != NULL) {
-        trash_set_days((unsigned)strtoul(value, NULL, 10));
+        trash_set_days((unsigned)strtoul(value, NULL, 10),
+                       command->number != 0);
     } else if (text_equal(key, "download.trash-yields") && value != NULL) {
         trash_set_yielding(spelling_switch(value) == 1);
     } else if (text_equal(key, "net.relay") && value != NULL) {

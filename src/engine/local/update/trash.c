@@ -11,13 +11,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/sendfile.h>
 #include <time.h>
 #include <unistd.h>
 
 #include "crypto/random.h"
-#include "crypto/sha256.h"
-#include "engine/local/disk/attributes.h"
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/disk/exclusion.h"
@@ -25,7 +22,6 @@
 #include "engine/local/index/profiledb.h"
 #include "engine/local/store/itemrecord.h"
 #include "engine/local/store/removal.h"
-#include "engine/local/update/planfile.h"
 #include "msgq/rows.h"
 #include "util/buf.h"
 #include "util/clock.h"
@@ -34,36 +30,22 @@
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "util/spelling.h"
+#include "engine/local/update/trash_internal.h"
 #include "util/text.h"
 
 enum {
     DAY_S = 86400,
     AWAY_S = 30 * DAY_S, /* then a disk does not come back */
-    COPY_STEP = 1 << 30,
-    ROOTS_PREFIX = 17, /* bytes of the key that are the item's */
-    ROOTS_KEY = ROOTS_PREFIX + SHA256_SIZE,
 };
 
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static atomic_uint keep_days = 30;
-static atomic_bool is_yielding;
+static atomic_bool is_yielding, keeps_all;
 
-/* The directory of one update. */
-struct bin {
-    char *place, *home, *group, *name;
-    int64_t time_ms;
-    uint64_t bytes;
-};
-
-struct bins {
-    struct bin *all; /* oldest first */
-    size_t count, last;
-};
-
-void trash_set_days(unsigned days)
+void trash_set_days(unsigned days, bool is_explicit)
 {
     atomic_store(&keep_days, days);
+    atomic_store(&keeps_all, is_explicit);
 }
 
 void trash_set_yielding(bool lets_oldest_go)
@@ -130,7 +112,7 @@ static int by_time(const void *a, const void *b)
     return (x->time_ms > y->time_ms) - (x->time_ms < y->time_ms);
 }
 
-static struct bins load(struct profiledb *db, const char *prefix)
+struct bins trash_load(struct profiledb *db, const char *prefix)
 {
     struct bins list = {0};
 
@@ -142,7 +124,7 @@ static struct bins load(struct profiledb *db, const char *prefix)
     return list;
 }
 
-static void free_bins(struct bins list)
+void trash_free_bins(struct bins list)
 {
     for (size_t i = 0; i < list.count; i++) {
         free(list.all[i].place);
@@ -153,8 +135,7 @@ static void free_bins(struct bins list)
     free(list.all);
 }
 
-/* What follows `top` in a path at or below it: "" or "/...". Else NULL. */
-static const char *below(const char *path, const char *top)
+const char *trash_below(const char *path, const char *top)
 {
     size_t length = strlen(top);
 
@@ -170,81 +151,6 @@ static const char *below(const char *path, const char *top)
 static int64_t until(const struct bin *b)
 {
     return b->time_ms / 1000 + (int64_t)atomic_load(&keep_days) * DAY_S;
-}
-
-/* ---- Roots -------------------------------------------------------------- */
-
-struct roots_walk {
-    const struct listing *listing;
-    trash_root_cb found;
-    void *arg;
-};
-
-static void roots_key(const char *group, const char *name, const char *place,
-                      uint8_t out[ROOTS_KEY])
-{
-    char *item = mem_join(group, name);
-
-    out[0] = 't'; /* no enum item_part */
-    sha256_digest(item, strlen(item), out + 1);
-    sha256_digest(place, strlen(place), out + ROOTS_PREFIX);
-    free(item);
-}
-
-void trash_note_roots(struct profiledb *db, const struct item_record *r,
-                      const char *place, const struct buf *steps)
-{
-    struct unpack u = {buf_head(steps), buf_length(steps), false};
-    uint8_t key[ROOTS_KEY];
-    struct plan_step s;
-    struct buf value;
-
-    buf_init(&value, PACK_MAX);
-    pack_text(&value, r->listing.group);
-    pack_text(&value, r->listing.by);
-    pack_text(&value, place);
-    while (planfile_unpack(&u, &s)) {
-        if (s.old.path != NULL && s.old.size > 0) {
-            pack_bytes(&value, s.old.root, sizeof s.old.root);
-            pack_text(&value, s.old.path);
-        }
-    }
-    roots_key(r->group, r->name, place, key);
-    profiledb_put(db, PROFILEDB_COPIES, key, sizeof key, buf_head(&value),
-                  buf_length(&value));
-    buf_close(&value);
-}
-
-static void visit_roots(void *walk, const struct profiledb_row *row)
-{
-    const struct roots_walk *w = walk;
-    struct unpack u = {row->value, row->is_damaged ? 0 : row->size, false};
-    const char *group = unpack_text(&u), *by = unpack_text(&u);
-    const char *place = unpack_text(&u);
-
-    if (!text_equal(group, w->listing->group) ||
-        !text_equal(by, w->listing->by)) {
-        return;
-    }
-    while (u.left > 0 && !u.has_failed) {
-        size_t size;
-        const uint8_t *root = unpack_bytes(&u, &size);
-        const char *path = unpack_text(&u);
-
-        if (!u.has_failed && size == SHA256_SIZE) {
-            w->found(w->arg, root, place, path);
-        }
-    }
-}
-
-void trash_each_root(struct profiledb *db, const struct item_record *r,
-                     trash_root_cb found, void *arg)
-{
-    uint8_t key[ROOTS_KEY];
-
-    roots_key(r->group, r->name, "", key);
-    (void)profiledb_each(db, PROFILEDB_COPIES, key, ROOTS_PREFIX, visit_roots,
-                         &(struct roots_walk){&r->listing, found, arg});
 }
 
 /* ---- Directories -------------------------------------------------------- */
@@ -266,10 +172,10 @@ static bool is_one_disk(const char *a, const char *b)
 
 int trash_open(const char *place, const char *home)
 {
-    const char *rest = below(place, home);
+    const char *rest = trash_below(place, home);
     int dir, fd;
 
-    if (rest == NULL || below(rest, "/" EXCLUSION_TRASH) == NULL) {
+    if (rest == NULL || trash_below(rest, "/" EXCLUSION_TRASH) == NULL) {
         errno = ENODEV;
         return is_one_disk(place, home)
                    ? open(place, O_PATH | O_DIRECTORY | O_CLOEXEC)
@@ -309,7 +215,7 @@ int trash_make(struct profiledb *db, const struct item_record *r,
     rv = rv == 0 ? fd_sync_dir(base) : rv;
     if (rv == 0) {
         save(db, &(struct bin){*place, r->directory, r->group, r->name,
-                               clock_wall_ms(), 0});
+                               trash_clock_stamp(db), 0});
     } else {
         (void)err_set(e, rv, _("cannot make the trash %s: %s"), top,
                       err_text(rv));
@@ -366,10 +272,8 @@ static uint64_t walk(const struct bin *b, int parent, const char *name,
 static void forget(struct profiledb *db, struct bin *b)
 {
     char *top = mem_strdup(b->place);
-    uint8_t key[ROOTS_KEY];
 
-    roots_key(b->group, b->name, b->place, key);
-    profiledb_delete(db, PROFILEDB_COPIES, key, sizeof key);
+    trash_roots_forget(db, b);
     profiledb_delete(db, PROFILEDB_TRASH, b->place, strlen(b->place));
     b->bytes = 0;
     *strrchr(top, '/') = '\0';
@@ -378,7 +282,7 @@ static void forget(struct profiledb *db, struct bin *b)
 }
 
 /* The user may have deleted some of it. */
-static void count(struct profiledb *db, struct bin *b)
+void trash_count(struct profiledb *db, struct bin *b)
 {
     uint64_t bytes = walk(b, AT_FDCWD, b->place, "", NULL);
 
@@ -388,17 +292,35 @@ static void count(struct profiledb *db, struct bin *b)
     }
 }
 
-void trash_settle(struct profiledb *db, const char *place)
+static void settle(struct profiledb *db, struct bin *b)
 {
-    struct bins list = load(db, place);
+    trash_count(db, b);
+    if (rmdir(b->place) == 0) {
+        forget(db, b);
+    }
+}
+
+static void settle_place(struct profiledb *db, const char *place)
+{
+    struct bins list = trash_load(db, place);
 
     if (list.count == 1) {
-        count(db, list.all);
-        if (rmdir(place) == 0) {
-            forget(db, list.all);
-        }
+        settle(db, list.all);
     }
-    free_bins(list);
+    trash_free_bins(list);
+}
+
+void trash_settle(struct profiledb *db, const char *place)
+{
+    struct bins list = trash_load(db, place);
+
+    if (list.count == 1) {
+        if (!atomic_load(&keeps_all)) {
+            trash_roots_thin(db, list.all, settle_place);
+        }
+        settle(db, list.all);
+    }
+    trash_free_bins(list);
 }
 
 static void note_plan(void *arg, const struct profiledb_row *row)
@@ -413,22 +335,28 @@ static void note_plan(void *arg, const struct profiledb_row *row)
 }
 
 /* An interrupted plan still needs its directory. */
+static bool is_in_use(struct profiledb *db, const struct bin *b)
+{
+    const char *place = b->place;
+
+    return profiledb_each(db, PROFILEDB_PLANS, "", 0, note_plan,
+                          (void *)&place) < 0 ||
+           place == NULL;
+}
+
 static void delete_bin(struct profiledb *db, struct bin *b)
 {
     bool is_here = access(b->place, F_OK) == 0;
-    const char *place = b->place;
 
-    if (profiledb_each(db, PROFILEDB_PLANS, "", 0, note_plan, (void *)&place) <
-            0 ||
-        place == NULL) {
+    if (is_in_use(db, b)) {
         return;
     }
     removal_delete_scratch(b->place);
     if (is_here ? access(b->place, F_OK) < 0
-                : clock_wall() > until(b) + AWAY_S) {
+                : trash_clock_agreed() > until(b) + AWAY_S) {
         forget(db, b);
     } else {
-        count(db, b);
+        trash_count(db, b);
     }
 }
 
@@ -436,13 +364,13 @@ static void delete_bin(struct profiledb *db, struct bin *b)
 
 uint64_t trash_size(struct profiledb *db, const char *directory)
 {
-    struct bins list = load(db, "");
+    struct bins list = trash_load(db, "");
     uint64_t sum = 0;
 
     for (size_t i = 0; i < list.count; i++) {
-        sum += below(list.all[i].home, directory) ? list.all[i].bytes : 0;
+        sum += trash_below(list.all[i].home, directory) ? list.all[i].bytes : 0;
     }
-    free_bins(list);
+    trash_free_bins(list);
     return sum;
 }
 
@@ -454,9 +382,9 @@ uint64_t trash_make_room(struct profiledb *db, const char *directory,
     struct stat x, y;
 
     trash_lock();
-    list = load(db, "");
+    list = trash_load(db, "");
     for (struct bin *b = list.all; b < list.all + list.count; b++) {
-        if (directory != NULL ? below(b->home, directory) == NULL
+        if (directory != NULL ? trash_below(b->home, directory) == NULL
                               : stat(disk, &x) < 0 || stat(b->place, &y) < 0 ||
                                     x.st_dev != y.st_dev) {
             continue;
@@ -469,8 +397,17 @@ uint64_t trash_make_room(struct profiledb *db, const char *directory,
         left += b->bytes;
     }
     trash_unlock();
-    free_bins(list);
+    trash_free_bins(list);
     return left;
+}
+
+void trash_start(struct profiledb *db)
+{
+    struct bins list = trash_load(db, "");
+
+    trash_clock_start(db,
+                      list.count > 0 ? list.all[list.count - 1].time_ms : 0);
+    trash_free_bins(list);
 }
 
 void trash_expire(struct profiledb *db)
@@ -478,16 +415,20 @@ void trash_expire(struct profiledb *db)
     struct bins list;
 
     trash_lock();
-    list = load(db, "");
+    list = trash_load(db, "");
+    if (list.count > 0) {
+        (void)trash_clock_stamp(db);
+    }
     for (size_t i = 0; i < list.count && !disk_is_ending(); i++) {
-        if (clock_wall() >= until(&list.all[i])) {
+        if (atomic_load(&keep_days) == 0 ||
+            trash_clock_agreed() >= until(&list.all[i])) {
             delete_bin(db, &list.all[i]);
         } else if (access(list.all[i].place, F_OK) < 0) {
-            count(db, &list.all[i]);
+            trash_count(db, &list.all[i]);
         }
     }
     trash_unlock();
-    free_bins(list);
+    trash_free_bins(list);
 }
 
 /* ---- Commands ----------------------------------------------------------- */
@@ -505,234 +446,82 @@ void trash_list(struct profiledb *db, struct rows *out)
 
     trash_expire(db);
     trash_lock();
-    list = load(db, "");
+    list = trash_load(db, "");
     rows_init(out, ROWS_TRASH);
     for (size_t i = list.count; i-- > 0;) {
         struct bin *b = &list.all[i];
         size_t first = out->count;
 
-        count(db, b);
+        trash_count(db, b);
         (void)walk(b, AT_FDCWD, b->place, "", out);
+        if (!atomic_load(&keeps_all)) {
+            trash_roots_set_until(db, b, out, first);
+        }
         if (out->count > first) {
             qsort(rows_at(out, first), out->count - first,
                   sizeof(struct row_trash), by_path);
         }
     }
     trash_unlock();
-    free_bins(list);
+    trash_free_bins(list);
 }
 
-int trash_copy(const char *from, int dir, const char *name)
+/* False when nothing of it is at or below `e->path`. */
+static bool empty_bin(struct profiledb *db, struct bin *b,
+                      struct trash_emptying *e)
 {
-    struct stat status;
-    int old = open(from, O_RDONLY | O_NOFOLLOW | O_CLOEXEC);
-    int new =
-        old < 0 || fstat(old, &status) < 0
-            ? -1
-            : openat(dir, name, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-    ssize_t size = new < 0 ? -1 : 1;
-    int number;
+    struct trash_roots *roots = trash_roots_load(db, b);
+    const bool is_needed = is_in_use(db, b);
+    bool is_named = false;
+    struct rows files;
 
-    while (size > 0) {
-        size = sendfile(new, old, NULL, COPY_STEP);
-    }
-    if (size == 0) {
-        attributes_copy(old, new);
-        (void)futimens(new,
-                       (struct timespec[]){status.st_atim, status.st_mtim});
-        size = fsync(new);
-    }
-    number = errno;
-    if (size < 0 && new >= 0) {
-        (void)unlinkat(dir, name, 0);
-    }
-    fd_close(new);
-    fd_close(old);
-    errno = number;
-    return (int)size;
-}
+    rows_init(&files, ROWS_TRASH);
+    (void)walk(b, AT_FDCWD, b->place, "", &files);
+    for (size_t i = 0; i < files.count; i++) {
+        struct row_trash *row = rows_at(&files, i);
 
-/* Those above `place` have the attributes that they had in the copy. */
-static int restore_parents(const char *place, int dir, const char *path,
-                           const char **name)
-{
-    size_t cut = strlen(place);
-    char *top;
-    int bin;
-
-    for (const char *at = path; at != NULL; at = strchr(at + 1, '/')) {
-        while (cut > 0 && place[--cut] != '/') {
-        }
-    }
-    top = mem_strndup(place, cut);
-    bin = open(top, O_PATH | O_DIRECTORY | O_CLOEXEC);
-    attributes_make_parents(bin, place + cut + 1, dir, path);
-    fd_close(bin);
-    free(top);
-    return beneath_open_parent(dir, path, true, name);
-}
-
-/* Links are followed only in `top`, the part of the path that was typed or is
- * the item's directory. */
-static int bring_back(const char *place, const char *top, const char *path,
-                      struct err *e)
-{
-    int dir = fd_make_dirs(top) < 0 ? -1 : open(top, O_PATH | O_CLOEXEC);
-    const char *name;
-    int parent = dir < 0 ? -1 : restore_parents(place, dir, path, &name);
-    int rv = parent < 0 ? -1 : beneath_rename(AT_FDCWD, place, parent, name);
-
-    if (rv < 0 && parent >= 0 && errno == EXDEV) {
-        rv = trash_copy(place, parent, name);
-    }
-    rv = rv == 0 ? beneath_sync_parents(dir, path, "") : rv;
-    if (rv < 0 && errno == EEXIST) {
-        rv = err_set(e, P2P_EEXIST,
-                     _("%s/%s exists already; name another place behind it"),
-                     top, path);
-    } else if (rv < 0) {
-        rv = err_set_errno(e, errno, _("cannot put %s/%s back"), top, path);
-    } else if ((rv = fd_sync_dir(top)) == 0) {
-        (void)unlink(place); /* of a copy */
-    }
-    fd_close(parent);
-    fd_close(dir);
-    return rv;
-}
-
-/* Rows come newest first, so the search goes on where the last one ended. */
-static size_t home_length(struct bins *list, const struct row_trash *row)
-{
-    for (size_t n = 0; n < list->count; n++) {
-        if (below(row->place, list->all[list->last].place) != NULL) {
-            return strlen(list->all[list->last].home);
-        }
-        list->last = (list->last > 0 ? list->last : list->count) - 1;
-    }
-    return 0;
-}
-
-static int restore_row(struct bins *list, const struct row_trash *row,
-                       const char *to, const char *rest, struct err *e)
-{
-    char *path =
-        to != NULL ? mem_printf("%s%s", to, rest) : mem_strdup(row->path);
-    size_t cut =
-        to != NULL ? (size_t)(strrchr(to, '/') - to) : home_length(list, row);
-    int rv;
-
-    path[cut] = '\0';
-    rv = bring_back(row->place, cut > 0 ? path : "/", path + cut + 1, e);
-    free(path);
-    return rv;
-}
-
-/* As with mv, a directory that exists takes it under its old name. */
-static char *destination(const char *path, const char *to)
-{
-    struct stat status;
-
-    return to[strlen(to) - 1] == '/' ||
-                   (stat(to, &status) == 0 && S_ISDIR(status.st_mode))
-               ? mem_printf("%.*s%s", (int)(below(to, to) - to), to,
-                            strrchr(path, '/'))
-               : mem_strdup(to);
-}
-
-/* Could `typed` be `path` as a terminal shows it, or as a keyboard gives it? */
-static bool is_spelled(const char *path, const char *typed)
-{
-    char *shown = text_safe_string(path);
-    bool result =
-        strcmp(shown, typed) == 0 || spelling_is_equivalent(path, typed);
-
-    free(shown);
-    return result;
-}
-
-/* The only file that is meant, else `typed`, which is taken over. */
-static char *respell(const struct rows *rows, char *typed)
-{
-    const char *found = NULL;
-
-    for (size_t i = 0; i < rows->count; i++) {
-        const struct row_trash *row = rows_at(rows, i);
-
-        if (below(row->path, typed) != NULL) {
-            return typed;
-        }
-        if (is_spelled(row->path, typed)) {
-            if (found != NULL && strcmp(found, row->path) != 0) {
-                return typed;
-            }
-            found = row->path;
-        }
-    }
-    if (found != NULL) {
-        mem_set_string(&typed, found);
-    }
-    return typed;
-}
-
-/* A relative path starts at the current directory, not at the item. */
-static int refuse_unknown(const struct rows *rows, const char *path,
-                          struct err *e)
-{
-    const char *name = strrchr(path, '/');
-
-    for (size_t i = 0; name != NULL && i < rows->count; i++) {
-        const struct row_trash *row = rows_at(rows, i);
-
-        if (is_spelled(strrchr(row->path, '/'), name)) {
-            return err_set(e, P2P_ENOENT,
-                           _("%s is not in the trash, but %s is"), path,
-                           row->path);
-        }
-    }
-    return err_set(e, P2P_ENOENT, _("%s is not in the trash"), path);
-}
-
-int trash_restore(struct profiledb *db, const char *path, const char *to,
-                  char **where, struct err *e)
-{
-    char *typed = mem_strndup(path, (size_t)(below(path, path) - path));
-    char *target;
-    struct map *seen = map_new();
-    struct bins list = load(db, "");
-    struct rows rows;
-    int rv = 0;
-
-    trash_list(db, &rows);
-    typed = respell(&rows, typed);
-    target = to != NULL && *typed != '\0' ? destination(typed, to) : NULL;
-    *where = mem_strdup(target);
-    trash_lock();
-    for (size_t i = 0; i < rows.count && *typed != '\0'; i++) {
-        struct row_trash *row = rows_at(&rows, i);
-        const char *rest = below(row->path, typed);
-        int one;
-
-        rest = strcmp(row->place, typed) == 0 ? "" : rest;
-        if (rest == NULL || map_put_text(seen, row->path, row) != NULL) {
+        if (trash_below(row->path, e->path) == NULL &&
+            strcmp(row->place, e->path) != 0) {
             continue;
         }
-        if (*where == NULL) {
-            *where = mem_strdup(*rest == '\0' ? row->path : typed);
+        is_named = true;
+        if (is_needed) {
+            (void)err_set(e->err, P2P_EBUSY,
+                          _("an interrupted update still needs %s"), b->place);
+        } else if (!e->takes_own &&
+                   !trash_roots_is_published(roots, row->place +
+                                                        strlen(b->place) + 1)) {
+            *(struct row_trash *)rows_add(e->spared) = *row;
+            *row = (struct row_trash){0};
+        } else if (unlink(row->place) < 0) {
+            (void)err_set_errno(e->err, errno, _("cannot delete %s"),
+                                row->place);
+        } else {
+            e->freed += row->size;
         }
-        one = restore_row(&list, row, target, rest, rv == 0 ? e : NULL);
-        rv = rv == 0 ? one : rv;
     }
-    for (size_t i = 0; i < list.count; i++) {
-        count(db, &list.all[i]);
+    if (is_named && !is_needed) {
+        settle(db, b);
+    }
+    rows_close(&files);
+    trash_roots_free(roots);
+    return is_named;
+}
+
+void trash_empty(struct profiledb *db, struct trash_emptying *e)
+{
+    bool is_known = e->path[0] == '\0';
+    struct bins list;
+
+    rows_init(e->spared, ROWS_TRASH);
+    trash_lock();
+    list = trash_load(db, "");
+    for (size_t i = list.count; i-- > 0;) {
+        is_known |= empty_bin(db, &list.all[i], e);
     }
     trash_unlock();
-    if (map_count(seen) == 0) {
-        rv = refuse_unknown(&rows, path, e);
+    trash_free_bins(list);
+    if (!is_known) {
+        (void)err_set(e->err, P2P_ENOENT, _("%s is not in the trash"), e->path);
     }
-    rows_close(&rows);
-    free_bins(list);
-    map_free(seen, NULL);
-    free(target);
-    free(typed);
-    return rv;
 }

@@ -21,8 +21,9 @@ struct item_record;
 struct profiledb;
 struct rows;
 
-/* The settings, for the whole process; any thread. */
-void trash_set_days(unsigned days);
+/* The settings, for the whole process; any thread. Days that the user has
+ * chosen hold for every file: nothing is thinned. */
+void trash_set_days(unsigned days, bool is_explicit);
 void trash_set_yielding(bool lets_oldest_go);
 
 /* Bytes from items at or below `directory`; any thread. */
@@ -33,15 +34,27 @@ uint64_t trash_size(struct profiledb *db, const char *directory);
 uint64_t trash_make_room(struct profiledb *db, const char *directory,
                          const char *disk, uint64_t bytes);
 
+/* Once at each start, before any other call; any thread. */
+void trash_start(struct profiledb *db);
 void trash_expire(struct profiledb *db);
 
 /* ROWS_TRASH, newest first. */
 void trash_list(struct profiledb *db, struct rows *out);
 
 /* Bring back the newest file that was at `path` or lies there in the trash, or
- * all below it. Nothing is overwritten. `to` may be NULL; free() `*where`. */
+ * all below it. Nothing is overwritten. `to` may be NULL; free() `*where`.
+ * `*older` counts the contents of those files that stay. */
 int trash_restore(struct profiledb *db, const char *path, const char *to,
-                  char **where, struct err *e);
+                  char **where, unsigned *older, struct err *e);
+
+struct trash_emptying {
+    const char *path; /* as for trash_restore(); "": all */
+    bool takes_own;   /* also what is of no version */
+    uint64_t freed;
+    struct rows *spared; /* ROWS_TRASH */
+    struct err *err;     /* the last failure; the other files go all the same */
+};
+void trash_empty(struct profiledb *db, struct trash_emptying *e);
 
 /* The files that versions of this item have left there. Some may be gone. */
 typedef void (*trash_root_cb)(void *arg, const uint8_t *root, const char *place,
@@ -71,7 +84,8 @@ int trash_open(const char *place, const char *home);
 /* A synced copy with the attributes and times of `from`; -1 with errno. */
 int trash_copy(const char *from, int dir, const char *name);
 
-/* Count what it holds, and delete it if that is nothing. */
+/* Thin the earlier ones, count what it holds, and delete it if that is nothing.
+ */
 void trash_settle(struct profiledb *db, const char *place);
 
 #endif /* P2P_ENGINE_TRASH_H */

@@ -117,6 +117,7 @@ struct undo *undo_new(struct core *c)
 {
     struct undo *u = mem_calloc(1, sizeof *u);
 
+    trash_start(profile_db(c->profile));
     u->core = c;
     u->timer = timer_new(c->loop, on_timer, u);
     timer_start(u->timer, 0); /* what the last run left */
@@ -144,78 +145,6 @@ void undo_soon(struct undo *u)
         timer_start(u->timer, (int64_t)REMOVAL_KEEP_S * 1000);
     }
     set_can_undo(u->core, true);
-}
-
-/* ---- The trash ---------------------------------------------------------- */
-
-struct trash_job {
-    struct core *core;
-    uint64_t request;
-    struct profiledb *db;
-    char *path, *to; /* of 'restore' */
-    struct rows rows;
-    struct err err;
-};
-
-static void trash_work(void *arg)
-{
-    struct trash_job *j = arg;
-    char *where;
-
-    if (j->path == NULL) {
-        trash_list(j->db, &j->rows);
-        return;
-    }
-    j->err.code = trash_restore(j->db, j->path, j->to, &where, &j->err);
-    core_add_field(&j->rows, "path", _("Path"), where != NULL ? where : "");
-    free(where);
-}
-
-static void trash_drop(void *arg)
-{
-    struct trash_job *j = arg;
-
-    rows_close(&j->rows);
-    free(j->path);
-    free(j->to);
-    free(j);
-}
-
-static void trash_done(void *arg)
-{
-    struct trash_job *j = arg;
-
-    if (j->err.code < 0) {
-        core_reply(j->core, j->request, j->err.code, j->err.text);
-    } else {
-        core_reply_rows(j->core, j->request, &j->rows);
-    }
-    trash_drop(j);
-}
-
-void undo_trash_command(struct core *c, const struct command *command)
-{
-    struct trash_job *j;
-
-    if (command->kind == COMMAND_RESTORE &&
-        (command->path == NULL || command->path[0] != '/' ||
-         (command->text != NULL && command->text[0] != '/'))) {
-        core_reply(c, command->request, P2P_EINVAL, NULL);
-        return;
-    }
-    j = mem_calloc(1, sizeof *j);
-    *j = (struct trash_job){
-        .core = c, .request = command->request, .db = profile_db(c->profile)};
-    rows_init(&j->rows, ROWS_FIELDS);
-    if (command->kind == COMMAND_RESTORE) {
-        j->path = mem_strdup(command->path);
-        j->to = mem_strdup(command->text);
-    }
-    disk_submit(c->port, &(struct disk_job){.work = trash_work,
-                                            .done = trash_done,
-                                            .drop = trash_drop,
-                                            .arg = j,
-                                            .class = DISK_NORMAL});
 }
 
 /* ---- Back --------------------------------------------------------------- */

@@ -18,7 +18,4 @@ void undo_soon(struct undo *u);
 /* COMMAND_UNDO */
 void undo_command(struct core *c, const struct command *command);
 
-/* 'trash' and 'restore'. The trash of updates expires here too. */
-void undo_trash_command(struct core *c, const struct command *command);
-
 #endif /* P2P_ENGINE_UNDO_H */

@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: MIT */
+/* trash_clock: the age of the trash counts only time with two witnesses: the
+ * wall clock, and the last run's wall clock plus the uptime of this run. */
+#include "config.h"
+
+#include <stdatomic.h>
+#include <stdlib.h>
+
+#include "engine/local/index/pack.h"
+#include "engine/local/index/profiledb.h"
+#include "engine/local/update/trash_internal.h"
+#include "util/buf.h"
+#include "util/clock.h"
+
+static const char key[] = "trash clock";
+
+static _Atomic int64_t boot_wall_ms; /* the boot, by the last run's clock */
+static _Atomic int64_t passed_ms;    /* what the last run had agreed */
+
+void trash_clock_start(struct profiledb *db, int64_t newest_ms)
+{
+    int64_t last_ms = newest_ms, passed = 0;
+    struct unpack u = {0};
+    uint8_t *value;
+
+    if (profiledb_get(db, PROFILEDB_META, key, sizeof key - 1, &value,
+                      &u.left) == 0) {
+        u.at = value;
+        last_ms = (int64_t)unpack_number(&u);
+        passed = (int64_t)unpack_number(&u);
+        free(value);
+    }
+    if (newest_ms ==
+        0) { /* an empty trash has kept no time, and risks nothing */
+        last_ms = clock_wall_ms() >= passed ? clock_wall_ms() : last_ms;
+    }
+    atomic_store(&boot_wall_ms, last_ms - clock_boot_ms());
+    atomic_store(&passed_ms, passed);
+}
+
+static int64_t agreed_ms(void)
+{
+    const int64_t wall = clock_wall_ms();
+    const int64_t counted = atomic_load(&boot_wall_ms) + clock_boot_ms();
+
+    return wall < counted ? wall : counted;
+}
+
+int64_t trash_clock_agreed(void)
+{
+    return agreed_ms() / 1000;
+}
+
+/* A clock that is behind would make a new bin look old. */
+int64_t trash_clock_stamp(struct profiledb *db)
+{
+    const int64_t wall = clock_wall_ms(), passed = atomic_load(&passed_ms);
+    const int64_t stamp =
+        wall >= passed ? wall : atomic_load(&boot_wall_ms) + clock_boot_ms();
+    struct buf value;
+
+    buf_init(&value, PACK_MAX);
+    pack_number(&value, (uint64_t)stamp);
+    pack_number(&value, (uint64_t)agreed_ms());
+    profiledb_put(db, PROFILEDB_META, key, sizeof key - 1, buf_head(&value),
+                  buf_length(&value));
+    buf_close(&value);
+    return stamp;
+}

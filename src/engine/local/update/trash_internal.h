@@ -1,0 +1,65 @@
+/* SPDX-License-Identifier: MIT */
+/* trash_internal: what the files of the trash share; under trash_lock(). */
+#ifndef P2P_ENGINE_TRASH_INTERNAL_H
+#define P2P_ENGINE_TRASH_INTERNAL_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+struct profiledb;
+struct rows;
+struct trash_roots;
+
+/* The directory of one update. */
+struct bin {
+    char *place, *home, *group, *name;
+    int64_t time_ms;
+    uint64_t bytes;
+};
+
+struct bins {
+    struct bin *all; /* oldest first */
+    size_t count, last;
+};
+
+struct bins trash_load(struct profiledb *db, const char *prefix);
+void trash_free_bins(struct bins list);
+void trash_count(struct profiledb *db, struct bin *b);
+
+/* What follows `top` in a path at or below it: "" or "/...". Else NULL. */
+const char *trash_below(const char *path, const char *top);
+
+/* ---- trash_clock.c ---- */
+
+/* `newest_ms` is the time of the newest bin, or 0. */
+void trash_clock_start(struct profiledb *db, int64_t newest_ms);
+
+/* Seconds since 1970 that have surely passed. */
+int64_t trash_clock_agreed(void);
+
+/* The time for a new bin, in ms. It is stored for the next start. */
+int64_t trash_clock_stamp(struct profiledb *db);
+
+/* ---- trash_roots.c ---- */
+
+struct trash_roots *trash_roots_load(struct profiledb *db, const struct bin *b);
+void trash_roots_free(struct trash_roots *roots);
+void trash_roots_forget(struct profiledb *db, const struct bin *b);
+
+/* Has the file at `path` in the bin the content of a version? If not, it may be
+ * the user's own. */
+bool trash_roots_is_published(const struct trash_roots *roots,
+                              const char *path);
+
+/* Delete the interim contents that those in `b` follow. `on_thinned` gets each
+ * bin that has lost one. */
+void trash_roots_thin(struct profiledb *db, const struct bin *b,
+                      void (*on_thinned)(struct profiledb *db,
+                                         const char *place));
+
+/* Shorten `until` of the rows from `first` on that the next update may thin. */
+void trash_roots_set_until(struct profiledb *db, const struct bin *b,
+                           struct rows *rows, size_t first);
+
+#endif /* P2P_ENGINE_TRASH_INTERNAL_H */

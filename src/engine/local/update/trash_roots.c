@@ -1,0 +1,351 @@
+/* SPDX-License-Identifier: MIT */
+/* trash_roots: which published contents a bin has, and which of them are only
+ * interim states of a large file that keeps changing.
+ *
+ * A row: group id, `by`, place, home, time; then for each file its `kept_ms`
+ * and its step.
+ */
+#include "config.h"
+
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "crypto/sha256.h"
+#include "engine/local/index/pack.h"
+#include "engine/local/index/profiledb.h"
+#include "engine/local/store/itemrecord.h"
+#include "engine/local/update/planfile.h"
+#include "engine/local/update/trash.h"
+#include "engine/local/update/trash_internal.h"
+#include "msgq/rows.h"
+#include "util/buf.h"
+#include "util/clock.h"
+#include "util/fd.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/text.h"
+
+enum {
+    ROOTS_PREFIX = 17, /* bytes of the key that are the item's */
+    ROOTS_KEY = ROOTS_PREFIX + SHA256_SIZE,
+    THIN_BYTES = 1 << 20, /* only larger files are thinned, */
+    BRIEF_MS =
+        10 * 60 * 1000,      /* and only contents that were current for less */
+    SAMPLE_MS = 3600 * 1000, /* between those of a burst that stay */
+};
+
+struct trash_note {
+    struct planfile file;
+    /* 0: it was not brief. Else the time of its burst's last content that
+     * stays, which may be this one. */
+    int64_t kept_ms;
+};
+
+struct trash_roots {
+    struct trash_roots *next;
+    uint8_t *value; /* all texts point into it */
+    const char *group_id, *by, *place, *home;
+    int64_t time_ms;
+    struct map *notes; /* by path */
+};
+
+/* ---- Rows --------------------------------------------------------------- */
+
+static void roots_key(const char *group, const char *name, const char *place,
+                      uint8_t out[ROOTS_KEY])
+{
+    char *item = mem_join(group, name);
+
+    out[0] = 't'; /* no enum item_part */
+    sha256_digest(item, strlen(item), out + 1);
+    sha256_digest(place, strlen(place), out + ROOTS_PREFIX);
+    free(item);
+}
+
+static bool read_head(struct unpack *u, struct trash_roots *out)
+{
+    out->group_id = unpack_text(u);
+    out->by = unpack_text(u);
+    out->place = unpack_text(u);
+    out->home = unpack_text(u);
+    out->time_ms = (int64_t)unpack_number(u);
+    return !u->has_failed && out->place != NULL;
+}
+
+static bool read_note(struct unpack *u, struct trash_note *out)
+{
+    struct plan_step s;
+
+    out->kept_ms = (int64_t)unpack_number(u);
+    if (u->has_failed || !planfile_unpack(u, &s)) {
+        return false;
+    }
+    out->file = s.old;
+    return s.old.path != NULL;
+}
+
+/* Takes `value`. */
+static struct trash_roots *parse(uint8_t *value, size_t size)
+{
+    struct trash_roots *roots = mem_calloc(1, sizeof *roots);
+    struct unpack u = {value, size, false};
+    const bool has_head = read_head(&u, roots);
+    struct trash_note note;
+
+    roots->value = value;
+    roots->notes = map_new();
+    while (has_head && read_note(&u, &note)) {
+        free(map_put_text(roots->notes, note.file.path,
+                          mem_dup(&note, sizeof note)));
+    }
+    return roots;
+}
+
+struct trash_roots *trash_roots_load(struct profiledb *db, const struct bin *b)
+{
+    uint8_t key[ROOTS_KEY], *value;
+    size_t size;
+
+    roots_key(b->group, b->name, b->place, key);
+    return profiledb_get(db, PROFILEDB_COPIES, key, sizeof key, &value,
+                         &size) == 0
+               ? parse(value, size)
+               : parse(NULL, 0);
+}
+
+void trash_roots_free(struct trash_roots *roots)
+{
+    for (struct trash_roots *next; roots != NULL; roots = next) {
+        next = roots->next;
+        map_free(roots->notes, free);
+        free(roots->value);
+        free(roots);
+    }
+}
+
+void trash_roots_forget(struct profiledb *db, const struct bin *b)
+{
+    uint8_t key[ROOTS_KEY];
+
+    roots_key(b->group, b->name, b->place, key);
+    profiledb_delete(db, PROFILEDB_COPIES, key, sizeof key);
+}
+
+bool trash_roots_is_published(const struct trash_roots *roots, const char *path)
+{
+    const struct trash_note *note = map_get_text(roots->notes, path);
+    const struct plan_top top = {
+        .fd = note != NULL ? open(roots->place, O_PATH | O_CLOEXEC) : -1};
+    struct storage_stamp now;
+    const bool fits =
+        top.fd >= 0 && planfile_examine(&top, path, &note->file, STAMP_CHANGED,
+                                        &now) == PLANFILE_FITS;
+
+    fd_close(top.fd);
+    return fits;
+}
+
+struct roots_walk {
+    const struct listing *listing;
+    trash_root_cb found;
+    void *arg;
+};
+
+static void visit_roots(void *walk, const struct profiledb_row *row)
+{
+    const struct roots_walk *w = walk;
+    struct unpack u = {row->value, row->is_damaged ? 0 : row->size, false};
+    struct trash_roots head;
+    struct trash_note note;
+
+    if (!read_head(&u, &head) ||
+        !text_equal(head.group_id, w->listing->group) ||
+        !text_equal(head.by, w->listing->by)) {
+        return;
+    }
+    while (read_note(&u, &note)) {
+        if (note.file.size > 0) {
+            w->found(w->arg, note.file.root, head.place, note.file.path);
+        }
+    }
+}
+
+void trash_each_root(struct profiledb *db, const struct item_record *r,
+                     trash_root_cb found, void *arg)
+{
+    uint8_t key[ROOTS_KEY];
+
+    roots_key(r->group, r->name, "", key);
+    (void)profiledb_each(db, PROFILEDB_COPIES, key, ROOTS_PREFIX, visit_roots,
+                         &(struct roots_walk){&r->listing, found, arg});
+}
+
+/* ---- Thinning ----------------------------------------------------------- */
+
+static bool is_brief(int64_t from_ms, int64_t to_ms)
+{
+    return from_ms <= to_ms && to_ms - from_ms < BRIEF_MS;
+}
+
+static bool is_interim(const struct trash_roots *roots, const char *path)
+{
+    const struct trash_note *note = map_get_text(roots->notes, path);
+
+    return note != NULL && note->kept_ms != 0 &&
+           note->kept_ms != roots->time_ms;
+}
+
+/* The bins that a copy has filled briefly before `own`; read at the first use.
+ */
+struct recent_bins {
+    struct profiledb *db;
+    const char *group, *name;
+    const struct trash_roots *own;
+    struct trash_roots *list;
+    bool is_read;
+};
+
+static void add_recent(void *recent, const struct profiledb_row *row)
+{
+    struct recent_bins *r = recent;
+    struct unpack u = {row->value, row->is_damaged ? 0 : row->size, false};
+    struct trash_roots head, *roots;
+
+    if (read_head(&u, &head) && is_brief(head.time_ms, r->own->time_ms) &&
+        text_equal(head.by, r->own->by) &&
+        text_equal(head.home, r->own->home) &&
+        !text_equal(head.place, r->own->place)) {
+        roots = parse(mem_dup(row->value, row->size), row->size);
+        roots->next = r->list;
+        r->list = roots;
+    }
+}
+
+/* The bin with the content before `f`, if `f` is large and was brief. */
+static const struct trash_roots *find_before(struct recent_bins *r,
+                                             const struct planfile *f)
+{
+    const struct trash_roots *best = NULL;
+    uint8_t key[ROOTS_KEY];
+
+    if (f->size <= THIN_BYTES) {
+        return NULL;
+    }
+    if (!r->is_read) {
+        r->is_read = true;
+        roots_key(r->group, r->name, "", key);
+        (void)profiledb_each(r->db, PROFILEDB_COPIES, key, ROOTS_PREFIX,
+                             add_recent, r);
+    }
+    for (const struct trash_roots *at = r->list; at != NULL; at = at->next) {
+        if (map_get_text(at->notes, f->path) != NULL &&
+            (best == NULL || at->time_ms > best->time_ms)) {
+            best = at;
+        }
+    }
+    return best;
+}
+
+/* The last content of a removed file stays. */
+static int64_t choose_kept(struct recent_bins *r, const struct plan_step *s)
+{
+    const struct trash_roots *before =
+        s->action == PLAN_PLACE ? find_before(r, &s->old) : NULL;
+    const struct trash_note *note =
+        before != NULL ? map_get_text(before->notes, s->old.path) : NULL;
+
+    if (note == NULL) {
+        return 0;
+    }
+    return note->kept_ms != 0 && r->own->time_ms - note->kept_ms < SAMPLE_MS
+               ? note->kept_ms
+               : r->own->time_ms;
+}
+
+void trash_note_roots(struct profiledb *db, const struct item_record *r,
+                      const char *place, const struct buf *steps)
+{
+    const struct trash_roots own = {.by = r->listing.by,
+                                    .place = place,
+                                    .home = r->directory,
+                                    .time_ms = clock_wall_ms()};
+    struct recent_bins recent = {db, r->group, r->name, &own, NULL, false};
+    struct unpack u = {buf_head(steps), buf_length(steps), false};
+    uint8_t key[ROOTS_KEY];
+    struct plan_step s;
+    struct buf value;
+
+    buf_init(&value, PACK_MAX);
+    pack_text(&value, r->listing.group);
+    pack_text(&value, own.by);
+    pack_text(&value, own.place);
+    pack_text(&value, own.home);
+    pack_number(&value, (uint64_t)own.time_ms);
+    while (planfile_unpack(&u, &s)) {
+        if (s.replaces_any) { /* the stamp may be that of an edit */
+            s.old.stamp = (struct storage_stamp){0};
+        }
+        if (s.old.path != NULL) {
+            pack_number(&value, (uint64_t)choose_kept(&recent, &s));
+            planfile_pack(&value, &(struct plan_step){.old = s.old});
+        }
+    }
+    roots_key(r->group, r->name, place, key);
+    profiledb_put(db, PROFILEDB_COPIES, key, sizeof key, buf_head(&value),
+                  buf_length(&value));
+    buf_close(&value);
+    trash_roots_free(recent.list);
+}
+
+void trash_roots_thin(struct profiledb *db, const struct bin *b,
+                      void (*on_thinned)(struct profiledb *db,
+                                         const char *place))
+{
+    struct trash_roots *own = trash_roots_load(db, b);
+    struct recent_bins recent = {db, b->group, b->name, own, NULL, false};
+    struct map *thinned = map_new();
+    const struct trash_note *note;
+    size_t cursor = 0;
+
+    while ((note = map_next(own->notes, &cursor, NULL, NULL)) != NULL) {
+        const struct trash_roots *before = find_before(&recent, &note->file);
+        const char *path = note->file.path;
+
+        if (before != NULL && is_interim(before, path) &&
+            trash_roots_is_published(own, path) &&
+            trash_roots_is_published(before, path)) {
+            char *file = mem_join(before->place, path);
+
+            (void)unlink(file); /* or it expires with its bin */
+            (void)map_put_text(thinned, before->place, own);
+            free(file);
+        }
+    }
+    for (const struct trash_roots *at = recent.list; at != NULL;
+         at = at->next) {
+        if (map_get_text(thinned, at->place) != NULL) {
+            on_thinned(db, at->place);
+        }
+    }
+    map_free(thinned, NULL);
+    trash_roots_free(recent.list);
+    trash_roots_free(own);
+}
+
+void trash_roots_set_until(struct profiledb *db, const struct bin *b,
+                           struct rows *rows, size_t first)
+{
+    struct trash_roots *roots =
+        is_brief(b->time_ms, clock_wall_ms()) ? trash_roots_load(db, b) : NULL;
+
+    for (size_t i = first; roots != NULL && i < rows->count; i++) {
+        struct row_trash *row = rows_at(rows, i);
+
+        if (is_interim(roots, row->place + strlen(b->place) + 1)) {
+            row->until = (b->time_ms + BRIEF_MS) / 1000;
+        }
+    }
+    trash_roots_free(roots);
+}

@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: MIT */
+/* trashcmd: the commands `trash` and `restore`. */
+#ifndef P2P_ENGINE_TRASHCMD_H
+#define P2P_ENGINE_TRASHCMD_H
+
+struct command;
+struct core;
+
+void trashcmd_run(struct core *c, const struct command *command);
+
+#endif /* P2P_ENGINE_TRASHCMD_H */
