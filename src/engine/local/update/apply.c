@@ -202,6 +202,24 @@ static void note_changed(struct planner *p, size_t i)
     }
 }
 
+/* A file of ours that stayed outside the selection would be forgotten, and
+ * later taken for the user's. */
+static bool is_wanted(struct planner *p, size_t i)
+{
+    const struct node *w = &p->wanted[i];
+    struct stat status;
+
+    if (is_chosen(p->t->new, &w->f, i)) {
+        return true;
+    }
+    if (w->old == NULL || !is_file(&w->f) ||
+        beneath_stat(p->home.fd, w->f.path, &status) < 0) {
+        return false;
+    }
+    (void)bitfield_set(p->out->added, (uint32_t)i);
+    return true;
+}
+
 /* What is unchanged, unwanted or deleted by the user needs nothing. */
 static int settle_path(struct planner *p, size_t i)
 {
@@ -209,7 +227,7 @@ static int settle_path(struct planner *p, size_t i)
     bool same = w->old != NULL && is_same(&w->old->f, &w->f);
     int state = PLANFILE_OTHER;
 
-    w->is_settled = !is_chosen(p->t->new, &w->f, i);
+    w->is_settled = !is_wanted(p, i);
     if (!w->is_settled && w->old != NULL && (same || !p->brings_back)) {
         state = examine(p, &w->old->f, STAMP_ASSUMED, &w->f.stamp);
         w->is_settled = state == PLANFILE_ABSENT ? !p->brings_back
@@ -644,6 +662,7 @@ static int begin(struct planner *p)
     *p->out = (struct apply_result){
         .missing = bitfield_new(files),
         .in_place = bitfield_new(files),
+        .added = bitfield_new(files),
         .stamps = mem_calloc(files + 1, sizeof *p->out->stamps)};
     p->home.fd = -1;
     p->brings_back = t->new->mode != ITEM_MEND &&
@@ -723,6 +742,7 @@ void apply_result_free(struct apply_result *r)
 {
     bitfield_free(r->missing);
     bitfield_free(r->in_place);
+    bitfield_free(r->added);
     bitfield_free(r->good);
     free(r->stamps);
     free(r->notice);

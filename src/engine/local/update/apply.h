@@ -31,7 +31,8 @@ struct apply_result {
     /* A wanted file in neither set is one that the user has deleted (inode 0)
      * or changed, or, after apply_survey(), one that will be moved. */
     struct storage_stamp *stamps;
-    struct bitfield *good; /* the pieces of `in_place`; NULL: all */
+    struct bitfield *good;  /* the pieces of `in_place`; NULL: all */
+    struct bitfield *added; /* not chosen, but held, and so wanted too */
     char *notice; /* about the user's own files, for core_notice(); or NULL */
     unsigned trashed; /* files in the staging that we did not write */
 };

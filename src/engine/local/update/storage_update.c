@@ -430,6 +430,9 @@ int storage_update_open(struct profiledb *db, struct item_record *r,
         load_known(&o);
         rv = find_base(&o);
     }
+    if (rv == 0 && r->chosen != NULL && o.base != NULL) {
+        choice_add(r->chosen, o.survey.added);
+    }
     if (rv == 0 && w->asked != NULL && o.base != NULL) {
         drop_deleted(r, o.survey.missing, w->asked);
     }
