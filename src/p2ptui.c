@@ -224,6 +224,8 @@ static struct engine_setup engine_setup_of(const struct options *o)
             (size_t)settings_number(&o->settings, SETTING_DISK_MEMORY) << 20,
         .limits = limits_of(&o->settings),
         .links = links_of(&o->settings),
+        .computer_name =
+            mem_strdup(settings_value(&o->settings, SETTING_COMPUTER_NAME)),
         .connect_s = settings_number(&o->settings, SETTING_TIMEOUT_CONNECT),
         .request_s = settings_number(&o->settings, SETTING_TIMEOUT_REQUEST),
         .idle_s = settings_number(&o->settings, SETTING_TIMEOUT_IDLE),
@@ -324,6 +326,7 @@ static void parts_close(struct parts *p)
     link_free(p->link);
     launch_free_words(p->words);
     weblisten_settings_close(&p->engine_setup.links);
+    free(p->engine_setup.computer_name);
     free(p->trackers);
     free(p->settings);
     free(p->wishes);

@@ -23,6 +23,7 @@
 #include "engine/front/command/restore.h"
 #include "engine/front/command/trackercmd.h"
 #include "engine/front/command/watch.h"
+#include "engine/front/computer/logout.h"
 #include "engine/front/host/hostcmd.h"
 #include "engine/front/web/weblink.h"
 #include "engine/front/web/weblinkcmd.h"
@@ -438,6 +439,8 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     e->news = trackernews_new(c);
     c->trackers = trackercmd_new(c, setup->trackers, setup->tracker_count);
     c->host = hostcmd_new(c);
+    c->logout = logout_new(c);
+    profile_set_computer_name(c->profile, setup->computer_name);
     e->sweep = sweep_new(c->loop, c->port, SWEEP_MS);
     c->undo = undo_new(c);
     c->diary = diary_new(c, engine_show_lists);
@@ -481,6 +484,7 @@ static void close_core(struct engine *e)
     weblinks_close(c);
     trackercmd_free(c->trackers);
     hostcmd_free(c->host);
+    logout_free(c->logout);
     restore_free(e->restore);
     trackernews_free(e->news);
     server_free(c->server);

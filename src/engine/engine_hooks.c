@@ -17,6 +17,7 @@
 #include "engine/front/command/newscmd.h"
 #include "engine/front/command/restore.h"
 #include "engine/front/command/trackercmd.h"
+#include "engine/front/computer/logout.h"
 #include "engine/front/host/hostcmd.h"
 #include "engine/front/host/hostfiles.h"
 #include "engine/front/web/weblink.h"
@@ -63,6 +64,7 @@ static void on_session_state(void *arg)
     struct engine *e = arg;
     struct core *c = &e->core;
 
+    logout_report(c);
     group_follow_all(c);
     lan_look(c->lan);
     grouplist_show(c->lists);
@@ -89,6 +91,7 @@ static void on_login(void *arg, size_t n, bool serves)
     const char *pin = uplink_known_pin(session_uplink(c->session, n));
     struct err err = {0};
 
+    logout_register(c, n);
     if (session_save_trackers(c->session, &err) < 0) {
         log_warn("engine", "%s", err.text);
     }

@@ -26,6 +26,7 @@
 #include "engine/front/command/torrentcmd.h"
 #include "engine/front/command/trackercmd.h"
 #include "engine/front/command/watch.h"
+#include "engine/front/computer/sessioncmd.h"
 #include "engine/front/copies/copylist.h"
 #include "engine/front/copies/copywait.h"
 #include "engine/front/host/hostcmd.h"
@@ -67,7 +68,8 @@ static void (*const handlers[COMMAND_KIND_COUNT])(struct core *,
     [COMMAND_CREATE_USER] = accountcmd_create,
     [COMMAND_MAKE_PASSWORD] = accountcmd_make_password,
     [COMMAND_NOTE] = accountcmd_note,
-    [COMMAND_SESSIONS] = accountcmd_sessions,
+    [COMMAND_SESSIONS] = sessioncmd_list,
+    [COMMAND_REVOKE] = sessioncmd_revoke,
     [COMMAND_LOGIN] = firstlogin_run,
     [COMMAND_LOGOUT] = accountcmd_logout,
     [COMMAND_WHOAMI] = accountcmd_whoami,
@@ -213,6 +215,7 @@ void handlers_cancel_all(struct core *c)
     sharecmd_cancel_all(c);
     lookcmd_cancel_group(c, NULL);
     repair_cancel_all(c);
+    sessioncmd_cancel_all(c);
     backlog_cancel_all(c);
     copywait_cancel_all(c);
 }

@@ -10,6 +10,8 @@
 #include "engine/front/command/grouplist.h"
 #include "engine/front/command/itemcmd.h"
 #include "engine/front/command/newscmd.h"
+#include "engine/front/computer/logout.h"
+#include "engine/front/computer/sessioncmd.h"
 #include "engine/front/copies/copywait.h"
 #include "engine/front/host/hostcmd.h"
 #include "engine/group/history/certify.h"
@@ -169,6 +171,8 @@ static const struct {
     const char *method;
     void (*handle)(struct core *c, json_t *params);
 } pushes[] = {
+    {"account.revoked", logout_ordered},
+    {"account.receipt", sessioncmd_receipt},
     {"group.requested", on_requested},
     {"group.rejected", on_rejected},
     {"group.changed", on_group_changed},
@@ -188,6 +192,7 @@ static bool is_costly(size_t i)
 {
     return pushes[i].handle == on_requested || pushes[i].handle == on_hosts ||
            pushes[i].handle == copywait_asked ||
+           pushes[i].handle == logout_ordered ||
            pushes[i].handle == on_rejected || pushes[i].handle == on_certified;
 }
 

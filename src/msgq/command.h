@@ -22,7 +22,8 @@
     X(WHOAMI)         /* ROWS_FIELDS */                                         \
     X(PASSWD)         /* secret = old, secret2 = new, COMMAND_STOLEN,           \
                          COMMAND_KEEP_COPY; the note */                         \
-    X(SESSIONS)       /* ROWS_SESSIONS */                                       \
+    X(SESSIONS)       /* text = COMMAND_ALL or NULL; ROWS_SESSIONS */           \
+    X(REVOKE)         /* text = id or name of a computer: it logs out */        \
     X(CREATE_GROUP)   /* group, COMMAND_HIDDEN */                               \
     X(JOIN_GROUP)     /* group, text = message or NULL; ROWS_FIELDS group,      \
                          owner, numbers */                                      \

@@ -128,6 +128,14 @@ static const struct rowfield session_fields[] = {
     FIELD(I64, session, since, "since", SHOWN(TIME, N_("Since"), N_("SINCE"))),
     FIELD(BOOL, session, is_own, "own",
           SHOWN(YES, N_("This one"), N_("THIS ONE"))),
+    FIELD(BOOL, session, is_online, "online",
+          SHOWN(YES, N_("Online"), N_("ONLINE"))),
+    FIELD(BOOL, session, is_revoked, "revoked",
+          SHOWN(YES, N_("Revoked"), N_("REVOKED"))),
+    FIELD(TEXT, session, id, "id", SHOWN(TEXT, NULL, N_("ID"))),
+    FIELD(TEXT, session, computer, "computer"),
+    FIELD(TEXT, session, computer_name, "computer_name",
+          SHOWN(NAME, N_("Computer"), N_("COMPUTER"))),
     END,
 };
 
@@ -441,6 +449,8 @@ static const struct rowfield copy_fields[] = {
     FIELD(TEXT, copy, name, "name", SHOWN(NAME, N_("Name"), N_("NAME"))),
     FIELD(TEXT, copy, user, "user", SHOWN(NAME, N_("Who"), N_("USER"))),
     FIELD(TEXT, copy, computer, "computer"),
+    FIELD(TEXT, copy, computer_name, "computer_name",
+          SHOWN(NAME, N_("Computer"), N_("COMPUTER"))),
     FIELD(BOOL, copy, is_own, "own",
           SHOWN(YES, N_("This one"), N_("THIS ONE"))),
     FIELD(BOOL, copy, is_online, "online",

@@ -66,8 +66,12 @@ struct row_member {
 /* A computer that is connected to the tracker as me. */
 struct row_session {
     char *address;
-    int64_t since; /* seconds since 1970 */
-    bool is_own;   /* this one */
+    int64_t since;  /* seconds since 1970 */
+    bool is_own;    /* this one */
+    bool is_online; /* else it has no address, and was last heard `since` */
+    bool is_revoked;
+    char *id;                       /* the start of `computer` */
+    char *computer, *computer_name; /* all three NULL before 0.3 */
 };
 
 /* An open invitation. Its line is kept nowhere. */

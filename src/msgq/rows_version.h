@@ -37,8 +37,9 @@ struct row_follow {
 /* A computer that holds the newest version of an item whole. */
 struct row_copy {
     char *group, *name, *user;
-    char *computer; /* its lasting id; NULL: a client of 0.1 */
-    int64_t heard;  /* seconds since 1970 */
+    char *computer;      /* its lasting id; NULL: a client of 0.1 */
+    char *computer_name; /* NULL before 0.3 */
+    int64_t heard;       /* seconds since 1970 */
     bool is_online, is_own;
 };
 

@@ -34,6 +34,7 @@
 #include "tracker/signpost.h"
 #include "tracker/state/plan.h"
 #include "tracker/state/quota.h"
+#include "tracker/store/computers.h"
 #include "tracker/store/keys.h"
 #include "tracker/store/ledger.h"
 #include "tracker/store/reader.h"
@@ -271,6 +272,7 @@ static void on_tick(void *arg)
     struct tracker *t = arg;
 
     copystore_tick(t->copies);
+    computers_tick(t->rpc.computers);
     clients_sweep(t->clients, loop_now_ms(t->loop));
     rpc_reach_sweep(&t->rpc);
     post_relay(t);
@@ -568,6 +570,7 @@ static int open_state(struct tracker *t, struct err *e)
     r->swarmdb = swarmdb_new();
     t->copies = copystore_open(t->loop, r->data_dir, swarmdb_copydb(r->swarmdb),
                                r->registry);
+    r->computers = computers_open(t->loop, r->data_dir);
     t->guests = guests_new(r->registry, r->swarmdb);
     t->clients = clients_new(t->loop, t->wake, r, t->tls, &t->setup.clients);
     r->rendezvous = rendezvous_new(t->loop, RENDEZVOUS_LINKS, NULL, NULL);
@@ -746,6 +749,7 @@ void tracker_free(struct tracker *t)
         ledger_settle(r->ledger);
     }
     clients_free(t->clients);
+    computers_close(r->computers);
     ledger_free(r->ledger);
     cluster_free(r->cluster);
     writer_free(r->writer);

@@ -21,6 +21,7 @@
 #include "tracker/rpc/call.h"
 #include "tracker/rpc/rpc.h"
 #include "tracker/rpc/rpc_card.h"
+#include "tracker/store/computers.h"
 #include "tracker/store/ledger.h"
 #include "tracker/store/worker.h"
 #include "tracker/store/writer.h"
@@ -169,6 +170,7 @@ static void take_back(void)
         swarmdb_drop_session(rpc.swarmdb, sessions[n]->id);
         sessions[n]->has_announced = false;
     }
+    computers_close(rpc.computers);
     REQUIRE(swarmdb_peer_count(rpc.swarmdb) == 0);
     swarmdb_flush(rpc.swarmdb, INT64_MAX / 2, notify_swarm, rpc.notify);
     attempts_free(rpc.attempts);
@@ -204,6 +206,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     if (rpc.registry == NULL) {
         begin();
     }
+    rpc.computers = computers_open(NULL, "/dev/null"); /* stores nothing */
     log_in_all();
     while (size > 0) {
         const uint8_t *newline = memchr(data, '\n', size);

@@ -56,6 +56,7 @@ bob search data
 bob traffic
 bob history lab
 bob sessions
+bob sessions revoke nothing
 bob members lab
 bob list_groups
 bob list_my_groups

@@ -24,13 +24,14 @@ NUMBERS = set('''members online files requests created bytes time since seen
     used max pending'''.split())
 FLAGS = set('''new here partial sequential
     directory origin original seed incoming chokes_us banned connected primary
-    logged_in hidden adoptable away two_histories compared unchecked own
+    logged_in hidden adoptable away two_histories compared unchecked own revoked
     damaged_history update followed watched local decayed'''.split())
 LISTS = {'missing', 'changed', 'renamed', 'skipped_links', 'guests', 'held_back'}
 # The same word is a count in one list and something else in another.
 OTHER = {('upload_file', 'left_out'): list,
          ('limit', 'holds'): bool, ('changes', 'held_back'): bool,
          ('copies', 'online'): bool, ('wait', 'online'): bool,
+         ('sessions', 'online'): bool,
          ('members', 'online'): bool, ('trackers', 'requests'): list,
          ('traffic', 'down'): list, ('traffic', 'up'): list,
          ('look', 'lines'): list, ('trash', 'place'): str,

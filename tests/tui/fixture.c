@@ -530,7 +530,11 @@ static struct event *two_rows(enum rows_kind kind)
                                                      time + 7 * 86400};
         } else if (kind == ROWS_SESSIONS) {
             e->rows.sessions[i] = (struct row_session){
-                mem_printf("192.0.2.%u", i + 7), time, i == 0};
+                .address = mem_printf("192.0.2.%u", i + 7),
+                .since = time,
+                .is_own = i == 0,
+                .is_online = true,
+                .computer_name = i == 0 ? mem_strdup("x230") : NULL};
         } else {
             e->rows.history[i] = (struct row_history){
                 i, time, mem_strdup(who), mem_strdup("add"),

@@ -81,7 +81,7 @@ def second_owner(alice):
 
 def computer_is_gone(maria, words):
     command(maria, 'sessions')
-    maria.wait(r'127\.0\.0\.1.* yes')
+    maria.wait(r'yes .*:.* yes')
     maria.leave_dialog('This one')
     command(maria, 'passwd --stolen')
     maria.wait('Change your password', steps.WORDS)

@@ -24,6 +24,7 @@
 #include "tracker/rpc/rpc.h"
 #include "tracker/rpc/rpc_card.h"
 #include "tracker/rpc/rpc_peers.h"
+#include "tracker/store/computers.h"
 #include "tracker/store/ledger.h"
 #include "tracker/store/reader.h"
 #include "tracker/store/store.h"
@@ -81,6 +82,9 @@ static const struct {
     {"account.get", "yyyyyyyyy", "\"user\":\"owner\",\"login\":\"x\""},
     {"account.card", "yyyyyyyyy", ""},
     {"account.sessions", "nyyyyyyyy", ""},
+    {"account.computer", "nyyyyyyyy", ""},
+    {"account.revoke", "nyyyyyyyy", ""},
+    {"account.receipt", "yyyyyyyyy", ""},
     {"account.whoami", "nyyyyyyyy", ""},
     {"group.write", "nyyyyyyyy", ""},
     {"group.settle", "nyyyyyyyy", ""},
@@ -295,6 +299,7 @@ static int set_up(void **state)
     r->registry = registry_new();
     r->rendezvous = rendezvous_new(f.loop, RENDEZVOUS_LINKS, NULL, NULL);
     r->swarmdb = swarmdb_new();
+    r->computers = computers_open(f.loop, f.dir);
     r->sessions = sessions_new(&session_ops, &f);
     r->attempts = attempts_new();
     r->notify = notify_new(r->registry, r->sessions, r->swarmdb);
@@ -335,6 +340,7 @@ static int tear_down(void **state)
     }
     ledger_free(r->ledger);
     writer_free(r->writer);
+    computers_close(r->computers);
     notify_free(r->notify);
     sessions_free(r->sessions);
     rendezvous_free(r->rendezvous);

@@ -20,6 +20,7 @@
 #include "tracker/online/swarmdb.h"
 #include "tracker/rpc/call.h"
 #include "tracker/rpc/rpc.h"
+#include "tracker/store/computers.h"
 #include "tracker/store/ledger.h"
 #include "tracker/store/reader.h"
 #include "tracker/store/store.h"
@@ -213,6 +214,7 @@ static int set_up(void **state)
     f->loop = loop_new();
     r->registry = registry_new();
     r->swarmdb = swarmdb_new();
+    r->computers = computers_open(f->loop, f->dir);
     r->sessions = sessions_new(&session_ops, f);
     r->attempts = attempts_new();
     r->notify = notify_new(r->registry, r->sessions, r->swarmdb);
@@ -249,6 +251,7 @@ static int tear_down(void **state)
     }
     ledger_free(r->ledger);
     writer_free(r->writer);
+    computers_close(r->computers);
     notify_free(r->notify);
     sessions_free(r->sessions);
     swarmdb_free(r->swarmdb);

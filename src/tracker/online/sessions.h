@@ -36,7 +36,8 @@ struct client_session {
     char user[65];
     char key[PUBKEY_SIZE];                     /* of its certificate, or "" */
     char watched[SESSIONS_WATCHES][RECORD_ID]; /* the newest first; or "" */
-    char *offer; /* of group.hosts, owned; or NULL */
+    char *offer;       /* of group.hosts, owned; or NULL */
+    char computer[17]; /* of account.computer, or "" */
     bool has_announced;
     bool wants_peers;       /* has called group.peers */
     bool is_ending;         /* sessions_trim() has chosen it */

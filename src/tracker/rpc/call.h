@@ -25,6 +25,7 @@
 struct attempts;
 struct buf;
 struct cluster;
+struct computers;
 struct delivery;
 struct notify;
 struct olddb;
@@ -66,6 +67,7 @@ struct rpc {
     uint64_t memory; /* bytes that the process can get */
     struct swarmdb *swarmdb;
     struct sessions *sessions;
+    struct computers *computers;
     struct rendezvous *rendezvous;
     struct attempts *attempts;
     struct worker *parser; /* of long lines */

@@ -14,6 +14,7 @@
 #include "tracker/rpc/rpc_card.h"
 #include "tracker/rpc/rpc_certificate.h"
 #include "tracker/rpc/rpc_cluster.h"
+#include "tracker/rpc/rpc_computer.h"
 #include "tracker/rpc/rpc_copy.h"
 #include "tracker/rpc/rpc_group.h"
 #include "tracker/rpc/rpc_history.h"
@@ -69,7 +70,10 @@ static const struct method methods[] = {
      NULL},
     READ("account.get", ANY, NONE, rpc_card_get),
     READ("account.card", ANY, NONE, rpc_card_show),
-    READ("account.sessions", USER, NONE, rpc_card_sessions),
+    READ("account.sessions", USER, NONE, rpc_computer_sessions),
+    READ("account.computer", USER, NONE, rpc_computer_hello),
+    READ("account.revoke", USER, NONE, rpc_computer_revoke),
+    READ("account.receipt", ANY, NONE, rpc_computer_receipt),
     READ("account.whoami", USER, NONE, rpc_card_whoami),
     WRITE("group.write", USER, NONE, WRITE, rpc_write_entries),
     WRITE("group.settle", USER, NONE, WRITE, rpc_write_settle),
@@ -574,6 +578,7 @@ void rpc_handle_long(struct rpc *r, struct client_session *s, struct buf *line,
 void rpc_forget(struct rpc *r, const struct client_session *s)
 {
     rpc_write_forget(r, s->id);
+    rpc_computer_forget(r, s);
     if (s->pending > 0) {
         worker_cancel(r->parser, s->id);
         worker_cancel(r->loader, s->id);

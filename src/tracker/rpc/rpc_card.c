@@ -251,20 +251,3 @@ int rpc_card_whoami(struct call *c, json_t **result)
                         "created", (json_int_t)u->created);
     return 0;
 }
-
-int rpc_card_sessions(struct call *c, json_t **result)
-{
-    const struct client_session *s =
-        sessions_of_user(c->rpc->sessions, c->session->user_id);
-    int64_t now_ms = clock_now_ms(), now = clock_wall();
-    json_t *list = json_array();
-
-    for (; s != NULL; s = sessions_next_of_user(s)) {
-        json_array_append_new(
-            list, json_pack("{s:s, s:I, s:b}", "address", s->address, "since",
-                            (json_int_t)(now - (now_ms - s->opened_ms) / 1000),
-                            "own", s == c->session));
-    }
-    *result = json_pack("{s:o}", "sessions", list);
-    return 0;
-}

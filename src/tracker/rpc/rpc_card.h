@@ -20,7 +20,6 @@ int rpc_card_put(struct call *c, json_t **result);
 int rpc_card_get(struct call *c, json_t **result);
 int rpc_card_show(struct call *c, json_t **result);
 int rpc_card_whoami(struct call *c, json_t **result);
-int rpc_card_sessions(struct call *c, json_t **result);
 
 /* Does the session's account have its key still? */
 bool rpc_card_has_key(const struct rpc *r, const struct client_session *s);

@@ -12,6 +12,7 @@
 #include "tracker/online/copydb.h"
 #include "tracker/online/swarmdb.h"
 #include "tracker/rpc/call.h"
+#include "tracker/rpc/rpc_computer.h"
 #include "util/buf.h"
 #include "util/clock.h"
 #include "util/hex.h"
@@ -51,9 +52,27 @@ int rpc_copy_settle(struct call *c, json_t **result)
 /* ---- Listing ------------------------------------------------------------ */
 
 struct copy_listing {
+    const struct rpc *rpc;
     struct buf *out;
     unsigned count, total;
 };
+
+static void write_computer(struct copy_listing *l,
+                           const struct copydb_computer *k)
+{
+    char id[ID_TEXT], *quoted;
+    json_t *name;
+
+    (void)snprintf(id, sizeof id, "%016" PRIx64, k->id);
+    buf_printf(l->out, ",\"computer\":\"%s\"", id);
+    name = json_string(rpc_computer_name(l->rpc, k->user_id, id));
+    quoted = name != NULL ? json_dumps(name, JSON_ENCODE_ANY) : NULL;
+    if (quoted != NULL) {
+        buf_printf(l->out, ",\"computer_name\":%s", quoted);
+    }
+    free(quoted);
+    json_decref(name);
+}
 
 static void write_copy(void *arg, const struct swarmdb_copy *copy)
 {
@@ -68,7 +87,7 @@ static void write_copy(void *arg, const struct swarmdb_copy *copy)
                copy->session != 0 ? "true" : "false",
                copy->session != 0 ? clock_wall() : k->heard);
     if (k->id != 0) {
-        buf_printf(l->out, ",\"computer\":\"%016" PRIx64 "\"", k->id);
+        write_computer(l, k);
     }
     buf_append_text(l->out, "}");
     l->total++;
@@ -77,7 +96,7 @@ static void write_copy(void *arg, const struct swarmdb_copy *copy)
 int rpc_copy_list(struct call *c, json_t **result)
 {
     const json_t *hashes = json_object_get(c->params, "hashes");
-    struct copy_listing l = {.out = c->text};
+    struct copy_listing l = {.rpc = c->rpc, .out = c->text};
 
     (void)result; /* written as text */
     if (!json_is_array(hashes) || json_array_size(hashes) > RPC_COPY_ITEMS) {
@@ -120,6 +139,10 @@ static int begin_notice(struct copy_notice *n, const char *method,
 {
     struct call *c = n->call;
     const char *ticket = NULL;
+    const char *name =
+        computer != NULL
+            ? rpc_computer_name(c->rpc, c->session->user_id, computer)
+            : NULL;
 
     if (jsonrpc_get_text(c->params, "ticket", true, TICKET_MAX, &ticket,
                          &c->error) < 0) {
@@ -127,8 +150,9 @@ static int begin_notice(struct copy_notice *n, const char *method,
     }
     n->line = jsonrpc_write_notification(
         method,
-        json_pack("{s:s,s:s,s:s,s:s*}", "hash", c->item->hash, "ticket", ticket,
-                  "user_id", c->session->user_id, "computer", computer),
+        json_pack("{s:s,s:s,s:s,s:s*,s:s*}", "hash", c->item->hash, "ticket",
+                  ticket, "user_id", c->session->user_id, "computer", computer,
+                  "computer_name", name),
         &n->length);
     return 0;
 }

@@ -21,6 +21,10 @@ void form_unlock(struct ui *ui, const struct command *c, const char *title);
 void form_links(struct ui *ui, struct ui_request *r, struct event *e);
 void form_invites(struct ui *ui, struct ui_request *r, struct event *e);
 
+/* The answers to COMMAND_SESSIONS and COMMAND_REVOKE. */
+void form_sessions(struct ui *ui, struct ui_request *r, struct event *e);
+void form_revoked(struct ui *ui, struct ui_request *r, struct event *e);
+
 /* ---- Files and answers -------------------------------------------------- */
 
 /* A browser at `start` (NULL: the present directory), and how a dialog shows

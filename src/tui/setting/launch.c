@@ -30,8 +30,9 @@ static bool is_for_engine(enum setting_id id)
         return id == SETTING_LANGUAGE || id == SETTING_UNITS;
     case SECTION_KEYS:
     case SECTION_NOTICES:
-    case SECTION_ACCOUNT:
         return false;
+    case SECTION_ACCOUNT:
+        return id == SETTING_COMPUTER_NAME;
     default:
         return id != SETTING_RUN_ON &&
                strstr(setting_at(id)->key, ".ask-") == NULL;

@@ -198,6 +198,11 @@ static int check_typed(enum setting_id id, const char *text, struct err *e)
     if (text[0] == '\0') {
         return 0;
     }
+    if (id == SETTING_COMPUTER_NAME && !text_is_name(text)) {
+        return err_set(e, P2P_EUSAGE,
+                       _("%s takes up to %d bytes of visible text"), a->key,
+                       TEXT_NAME_MAX);
+    }
     if (id == SETTING_LIMIT_DOWN || id == SETTING_LIMIT_UP) {
         return speed_parse(text, &(struct speed){0}, e);
     }

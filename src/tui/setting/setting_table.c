@@ -312,6 +312,10 @@ static const struct setting table[SETTING_COUNT] = {
         "account.ask-logout", NULL, "on", N_("Ask before log out"), N_("while transfers run"),
         N_("Asks before logging out ends running transfers."),
         NULL, SECTION_ACCOUNT, SETTING_BOOL, 0, 0, true},
+    [SETTING_COMPUTER_NAME] = {
+        "computer.name", NULL, "", N_("Computer's name"), "",
+        N_("Your trackers and the members of your groups see it. Empty is the host name."),
+        NULL, SECTION_ACCOUNT, SETTING_TEXT, 0, 0, true},
 
     /* ---- Advanced ---- */
     [SETTING_LOG] = {

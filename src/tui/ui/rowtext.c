@@ -71,7 +71,12 @@ enum theme_role rowtext_relation(const struct row_group *g, bool chosen,
 
 static const char *text_of(const struct rowfield *f, const void *row)
 {
-    return *(char *const *)((const char *)row + f->offset);
+    const char *text = *(char *const *)((const char *)row + f->offset);
+
+    /* A computer of an older release is known by its address only. */
+    return text == NULL && f == rows_field(ROWS_SESSIONS, "computer_name")
+               ? ((const struct row_session *)row)->address
+               : text;
 }
 
 const char *rowtext_brief(const struct rowfield *f, const void *row,
@@ -246,13 +251,18 @@ static const struct line_column {
                      {"name", 16},
                      {"user", 10},
                      {"hours", 11}},
-    [ROWS_SESSIONS] = {{"address", 39}, {"since", 16}, {"is_own", 12}},
+    [ROWS_SESSIONS] = {{"computer_name", 21},
+                       {"is_online", 8},
+                       {"since", 16},
+                       {"is_own", 8},
+                       {"is_revoked", 10}},
     [ROWS_INVITES] =
         {{"by", 13}, {"role", 10}, {"uses", 8}, {"made", 16}, {"until", 16}},
     [ROWS_CHANGES] = {{"kind", 9}, {"path", 39}, {"source", 8}, {"size", 9}},
     [ROWS_FOLLOWS] = {{"group", 14}, {"name", 14}, {"path", 28}, {"used", 9}},
-    [ROWS_COPIES] = {{"user", 14},
-                     {"name", 26},
+    [ROWS_COPIES] = {{"user", 10},
+                     {"computer_name", 13},
+                     {"name", 16},
                      {"is_online", 8},
                      {"heard", 16}},
     [ROWS_TRASH] = {{"path", 42}, {"size", 9}, {"time", 16}},

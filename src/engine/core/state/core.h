@@ -109,6 +109,8 @@ struct core {
     struct gossip *gossip;
     struct mirrors *mirrors;
     struct hostcmd *host;
+    struct logout *logout;
+    LIST_HEAD(, revocation) revocations;
     struct lan *lan; /* NULL while the engine stops */
     struct looks *looks;
     struct undo *undo;

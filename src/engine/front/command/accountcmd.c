@@ -13,8 +13,8 @@
 #include "engine/core/state/core.h"
 #include "engine/core/state/inflight.h"
 #include "engine/core/state/login.h"
+#include "engine/front/computer/logout.h"
 #include "engine/group/history/group.h"
-#include "engine/group/history/survey.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/identity.h"
 #include "engine/local/profile/profile.h"
@@ -29,9 +29,8 @@
 #include "util/text.h"
 
 enum {
-    ACCOUNT_WORD = 5,            /* letters of a made-up word */
-    ACCOUNT_WORD_ASKED = 3,      /* words before the one that is typed */
-    ACCOUNT_SESSIONS_MAX = 1024, /* that a tracker is believed */
+    ACCOUNT_WORD = 5,       /* letters of a made-up word */
+    ACCOUNT_WORD_ASKED = 3, /* words before the one that is typed */
 };
 
 /* An answer that waits for the groups. */
@@ -154,6 +153,7 @@ static void on_done(void *arg, int code, const char *text, struct rows *fields)
         free(a);
         return;
     }
+    logout_report(a->core);
     if (a->kind != COMMAND_LOGIN || rows_value(fields, "opened_by") != NULL) {
         a->reply->rows = *fields;
         rows_init(fields, ROWS_NONE);
@@ -242,42 +242,7 @@ void accountcmd_note(struct core *c, const struct command *command)
     } else {
         core_post_session(c);
         core_reply(c, command->request, 0, NULL);
-    }
-}
-
-static void on_sessions(void *arg, int code, const char *text, json_t *result)
-{
-    struct core_request *r = arg;
-    json_t *list = json_object_get(result, "sessions");
-    struct rows rows;
-
-    rows_init(&rows, ROWS_SESSIONS);
-    for (size_t i = 0; i < json_array_size(list) && i < ACCOUNT_SESSIONS_MAX;
-         i++) {
-        json_t *one = json_array_get(list, i);
-        struct row_session *row;
-
-        if (json_is_string(json_object_get(one, "address"))) {
-            row = rows_add(&rows);
-            row->address = core_json_text(one, "address");
-            row->since = core_json_integer(one, "since");
-            row->is_own = json_is_true(json_object_get(one, "own"));
-        }
-    }
-    if (code == 0) {
-        core_reply_rows(r->core, r->request, &rows);
-    } else {
-        core_reply(r->core, r->request, code, text);
-    }
-    core_request_free(r);
-}
-
-void accountcmd_sessions(struct core *c, const struct command *command)
-{
-    if (!core_refuse_without_tracker(c, command->request)) {
-        session_probe(c->session);
-        survey_start(c, "account.sessions", json_object(), "sessions",
-                     on_sessions, core_request_new(c, command));
+        logout_retry(c);
     }
 }
 
@@ -377,13 +342,9 @@ void accountcmd_logout(struct core *c, const struct command *command)
         core_reply(c, command->request, P2P_ENOTLOGIN, _("not logged in"));
     } else if (c->logins != NULL) {
         core_reply(c, command->request, P2P_EBUSY, NULL);
-    } else if (profile_log_out(c->profile, &e) < 0) {
+    } else if (logout_now(c, &e) < 0) {
         core_reply(c, command->request, e.code, e.text);
     } else {
-        if (c->session != NULL) {
-            session_renew(c->session);
-        }
-        c->on_user_change(c);
         reply_when_known(c, command->request, reply_logout);
     }
 }

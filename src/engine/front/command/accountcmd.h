@@ -14,7 +14,6 @@ void accountcmd_whoami(struct core *c, const struct command *command);
 void accountcmd_passwd(struct core *c, const struct command *command);
 void accountcmd_make_password(struct core *c, const struct command *command);
 void accountcmd_note(struct core *c, const struct command *command);
-void accountcmd_sessions(struct core *c, const struct command *command);
 
 /* Answer a login that was done elsewhere; the rest is as in login_cb. */
 void accountcmd_answer(struct core *c, const struct command *command, int code,

@@ -11,6 +11,7 @@
 #include "engine/core/state/limits.h"
 #include "engine/front/command/trackercmd.h"
 #include "engine/front/command/watch.h"
+#include "engine/front/computer/logout.h"
 #include "engine/group/reach/reach.h"
 #include "engine/group/reach/reach_consent.h"
 #include "engine/local/update/trash.h"
@@ -112,6 +113,8 @@ void frontcmd_setting(struct core *c, const struct command *command)
     } else if (text_equal(key, "log.level")) {
         log_set_level(text_equal(value, "more") ? LOG_LEVEL_INFO
                                                 : LOG_LEVEL_WARN);
+    } else if (text_equal(key, "computer.name")) {
+        logout_rename(c, value);
     } else if (text_equal(key, "look.units")) {
         units_use_decimal(text_equal(value, "decimal"));
     } else if (text_equal(key, "download.trash-days") && value != NULL) {

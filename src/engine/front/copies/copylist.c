@@ -45,6 +45,9 @@ bool copylist_add(struct core *c, struct rows *rows, const char *group,
     const char *id = copy != NULL
                          ? json_string_value(json_object_get(copy, "computer"))
                          : own;
+    const char *label =
+        copy != NULL ? json_string_value(json_object_get(copy, "computer_name"))
+                     : profile_computer_name(c->profile);
     const struct roster_member *m =
         g != NULL && user != NULL ? roster_find(group_roster(g), user) : NULL;
     const bool is_online = !json_is_false(json_object_get(copy, "online"));
@@ -58,6 +61,8 @@ bool copylist_add(struct core *c, struct rows *rows, const char *group,
         .name = mem_strdup(name),
         .user = mem_strdup(m->card.name),
         .computer = mem_strdup(id),
+        .computer_name =
+            label != NULL && text_is_name(label) ? mem_strdup(label) : NULL,
         .heard = is_online ? clock_wall() : core_json_integer(copy, "heard"),
         .is_online = is_online,
         .is_own = copy == NULL};

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "crypto/random.h"
 #include "engine/local/disk/crc32c.h"
 #include "crypto/cert.h"
 #include "trust/lines.h"
@@ -181,6 +182,7 @@ static void add_key(struct identity *i, struct key *k)
 void identity_derive_keys(struct identity *i, const uint8_t seed[ACCOUNT_SEED],
                           uint32_t number)
 {
+    random_hex(sizeof i->salt / 2, i->salt);
     while (i->key_count < number) {
         add_key(i, account_member_key(seed, i->key_count + 1));
     }
@@ -258,6 +260,7 @@ char *identity_write(const struct identity *i)
     }
     all = json_pack("{s:o,s:o,s:s,s:b}", "keys", keys, "trackers", trackers,
                     "note", i->note, "note_is_spare", i->note_is_spare);
+    json_object_set_new(all, "salt", json_string(i->salt));
     json_object_set_new(all, "crc32c", json_integer(checksum_of(all)));
     text = json_dumps(all, JSON_INDENT(1));
     json_decref(all);
@@ -314,6 +317,9 @@ struct identity *identity_read(const char *text)
 
     if (!words_read(text_of(all, "note"), i->note)) {
         i->note[0] = '\0';
+    }
+    if (lines_is_hex(text_of(all, "salt"), sizeof i->salt - 1)) {
+        memcpy(i->salt, text_of(all, "salt"), sizeof i->salt);
     }
     i->note_is_spare = json_is_true(json_object_get(all, "note_is_spare"));
     if (!is_whole || !read_keys(i, json_object_get(all, "keys")) ||

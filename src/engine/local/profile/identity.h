@@ -50,6 +50,7 @@ struct identity {
     uint32_t key_count;    /* 0: logged out */
     char note[WORDS_SIZE]; /* words that are not written down yet, or "" */
     bool note_is_spare;
+    char salt[33]; /* new at each login; "" for one of release 0.2 or older */
 };
 
 struct identity *identity_new(void);

@@ -24,6 +24,7 @@
 #include "util/intl.h"
 #include "util/log.h"
 #include "util/mem.h"
+#include "util/text.h"
 
 enum {
     PROFILE_FILE_MAX = 256 * 1024, /* bytes; far above any file kept here */
@@ -46,6 +47,7 @@ struct profile {
     struct contact *pins;
     size_t pin_count;
     char computer[PROFILE_COMPUTER + 1]; /* "" until it is needed */
+    char computer_name[TEXT_NAME_MAX + 1];
 };
 
 static char *path_of(const struct profile *p, const char *name)
@@ -522,6 +524,21 @@ const char *profile_computer(struct profile *p)
     return p->computer;
 }
 
+void profile_set_computer_name(struct profile *p, const char *name)
+{
+    if (name != NULL && text_is_name(name)) {
+        snprintf(p->computer_name, sizeof p->computer_name, "%s", name);
+    } else if (gethostname(p->computer_name, sizeof p->computer_name) != 0) {
+        p->computer_name[0] = '\0';
+    }
+}
+
+const char *profile_computer_name(struct profile *p)
+{
+    return text_is_name(p->computer_name) ? p->computer_name
+                                          : profile_computer(p);
+}
+
 int profile_save_port(struct profile *p, uint16_t port, struct err *e)
 {
     char text[PROFILE_PORT_MAX];
@@ -624,8 +641,10 @@ static int drop_secrets(struct profile *p, bool with_keys, struct err *e)
         .keys = p->identity->keys,
         .key_count = with_keys ? 0 : p->identity->key_count,
     };
-    int rv = save_identity(p, &less, e);
+    int rv;
 
+    memcpy(less.salt, p->identity->salt, sizeof less.salt);
+    rv = save_identity(p, &less, e);
     if (rv == 0) {
         mem_wipe(p->identity->note, sizeof p->identity->note);
         if (with_keys) {

@@ -107,6 +107,10 @@ int profile_save_port(struct profile *p, uint16_t port, struct err *e);
 /* 16 hexadecimal digits that tell this profile from the account's others. */
 const char *profile_computer(struct profile *p);
 
+/* Its name for people; not stored. NULL and "" stand for the host name. */
+void profile_set_computer_name(struct profile *p, const char *name);
+const char *profile_computer_name(struct profile *p);
+
 /* Write private text (mode 0600) to an absolute path. */
 int profile_write_private(const char *path, const char *text, struct err *e);
 

@@ -1,0 +1,377 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/front/computer/sessioncmd.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "engine/core/state/core.h"
+#include "engine/core/state/inflight.h"
+#include "engine/front/computer/logout.h"
+#include "engine/group/history/survey.h"
+#include "engine/local/profile/profile.h"
+#include "net/loop.h"
+#include "trust/lines.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/text.h"
+
+enum {
+    SESSIONS_ROWS_MAX = 1024, /* that a tracker is believed */
+    SHORT_ID = 8,             /* digits that are shown */
+    SHORTEST_ID = 4,          /* and that may be typed */
+    RECEIPT_MS = 10000,       /* for a computer that is online */
+};
+
+/* A 'sessions revoke' whose orders are under way. */
+struct revocation {
+    LIST_ENTRY(revocation) link;
+    struct core *core;
+    uint64_t request;
+    char *name;
+    json_t *logins; /* pin -> the computer's login id there */
+    size_t calls;
+    bool is_online, is_stored;
+    struct err error; /* of a tracker that did not store it */
+    struct timer *deadline;
+};
+
+static const char *text_of(const json_t *object, const char *key)
+{
+    return json_string_value(json_object_get(object, key));
+}
+
+/* NULL for a client or tracker before 0.3. */
+static const char *computer_of(struct core *c, const json_t *one)
+{
+    const char *id = text_of(one, "computer"), *login = text_of(one, "login");
+    const char *name = text_of(one, "computer_name");
+
+    return id != NULL && login != NULL && name != NULL && text_is_name(name) &&
+                   lines_is_hex(id, strlen(profile_computer(c->profile))) &&
+                   lines_is_hex(login, LOGOUT_ID_SIZE - 1)
+               ? id
+               : NULL;
+}
+
+static void ask_trackers(struct core *c, const struct command *command,
+                         session_answer_cb cb)
+{
+    if (!core_refuse_without_tracker(c, command->request)) {
+        session_probe(c->session);
+        survey_start(c, "account.sessions", json_pack("{s:b}", "all", 1),
+                     "sessions", cb, core_request_new(c, command));
+    }
+}
+
+/* ---- The list ----------------------------------------------------------- */
+
+static void add_row(struct core *c, struct rows *rows, json_t *one)
+{
+    struct row_session *row = rows_add(rows);
+    const char *id = computer_of(c, one), *name = text_of(one, "computer_name");
+
+    row->address = core_json_text(one, "address");
+    row->since = core_json_integer(one, "since");
+    row->is_own = json_is_true(json_object_get(one, "own"));
+    row->is_online = row->address != NULL;
+    row->is_revoked = json_is_true(json_object_get(one, "revoked"));
+    if (row->is_own) {
+        id = profile_computer(c->profile);
+        name = profile_computer_name(c->profile);
+    }
+    if (id != NULL) {
+        row->id = mem_strndup(id, SHORT_ID);
+        row->computer = mem_strdup(id);
+        row->computer_name = mem_strdup(name);
+    }
+}
+
+/* Each connection is a row. Returns the other computers, by id. */
+static json_t *add_online(struct core *c, struct rows *rows, const json_t *list)
+{
+    json_t *off = json_object();
+
+    for (size_t i = 0; i < json_array_size(list) && i < SESSIONS_ROWS_MAX;
+         i++) {
+        json_t *one = json_array_get(list, i);
+        const char *id = computer_of(c, one);
+
+        if (text_of(one, "address") != NULL) {
+            add_row(c, rows, one);
+        } else if (id != NULL &&
+                   core_json_integer(one, "since") >=
+                       core_json_integer(json_object_get(off, id), "since")) {
+            json_object_set(off, id, one);
+        }
+    }
+    for (size_t i = 0; i < rows->count; i++) {
+        json_object_del(off, rows->sessions[i].computer);
+    }
+    return off;
+}
+
+static void reply_list(const struct core_request *r, const json_t *list)
+{
+    struct event *e = event_new(EVENT_REPLY);
+    const char *id;
+    json_t *off, *one;
+
+    e->request = r->request;
+    rows_init(&e->rows, ROWS_SESSIONS);
+    off = add_online(r->core, &e->rows, list);
+    if (r->text != NULL || core_is_of_screen(r->core, r->request)) {
+        json_object_foreach(off, id, one)
+        {
+            add_row(r->core, &e->rows, one);
+        }
+    } else if (json_object_size(off) > 0) {
+        e->text = mem_strdup(
+            _("'sessions --all' also lists your computers that are off."));
+    }
+    json_decref(off);
+    core_post(r->core, e);
+}
+
+static void on_list(void *arg, int code, const char *text, json_t *result)
+{
+    struct core_request *r = arg;
+
+    if (code == 0) {
+        reply_list(r, json_object_get(result, "sessions"));
+    } else {
+        core_reply(r->core, r->request, code, text);
+    }
+    core_request_free(r);
+}
+
+void sessioncmd_list(struct core *c, const struct command *command)
+{
+    ask_trackers(c, command, on_list);
+}
+
+/* ---- The answer to a revocation ----------------------------------------- */
+
+static void revocation_free(struct revocation *v)
+{
+    LIST_REMOVE(v, link);
+    session_forget(v->core->session, v);
+    timer_free(v->deadline);
+    json_decref(v->logins);
+    free(v->name);
+    free(v);
+}
+
+static void succeed(struct revocation *v, bool is_out)
+{
+    char *news =
+        mem_printf(is_out ? _("%s is logged out.")
+                          : _("%s will be logged out when it next connects."),
+                   v->name);
+    struct rows rows;
+
+    rows_init(&rows, ROWS_FIELDS);
+    core_add_field(&rows, "state", _("State"), is_out ? "done" : "pending");
+    core_add_field(&rows, "news", _("Now"), news);
+    core_add_field(
+        &rows, "limit", _("Limit"),
+        _("A thief can ignore this: against one, use 'passwd --stolen'."));
+    core_reply_rows(v->core, v->request, &rows);
+    free(news);
+    revocation_free(v);
+}
+
+static void fail(struct revocation *v)
+{
+    core_reply(v->core, v->request, v->error.code,
+               v->error.text[0] != '\0' ? v->error.text : NULL);
+    revocation_free(v);
+}
+
+static void stop_waiting(void *revocation)
+{
+    struct revocation *v = revocation;
+
+    if (v->is_stored) {
+        succeed(v, false);
+    } else {
+        fail(v);
+    }
+}
+
+static void on_stored(void *arg, int code, const char *text, json_t *result)
+{
+    struct revocation *v = arg;
+
+    (void)result;
+    v->is_stored |= code == 0;
+    if (code != 0) {
+        (void)err_set(&v->error, code, "%s", text != NULL ? text : "");
+    }
+    if (--v->calls == 0) {
+        timer_start(v->deadline, v->is_online && v->is_stored ? RECEIPT_MS : 0);
+    }
+}
+
+static bool has_login(const struct revocation *v, const json_t *login)
+{
+    const char *pin;
+    json_t *one;
+
+    json_object_foreach(v->logins, pin, one)
+    {
+        if (json_equal(one, login)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void sessioncmd_receipt(struct core *c, json_t *params)
+{
+    struct revocation *v, *next;
+
+    for (v = LIST_FIRST(&c->revocations); v != NULL; v = next) {
+        next = LIST_NEXT(v, link);
+        if (!has_login(v, json_object_get(params, "login"))) {
+            continue;
+        }
+        if (json_is_true(json_object_get(params, "refused"))) {
+            (void)err_set(
+                &v->error, P2P_EACCES,
+                _("%s stays logged in for now. Its recovery note is not "
+                  "written down, or its profile cannot be saved."),
+                v->name);
+            fail(v);
+        } else {
+            succeed(v, true);
+        }
+    }
+}
+
+void sessioncmd_cancel_all(struct core *c)
+{
+    inflight_cancel_each(c->inflight, stop_waiting);
+}
+
+/* ---- Ordering it -------------------------------------------------------- */
+
+static bool is_id(const char *word, const char *id)
+{
+    return id != NULL && strlen(word) >= SHORTEST_ID &&
+           strncasecmp(word, id, strlen(word)) == 0;
+}
+
+/* A row of the one computer that `word` names, or NULL. */
+static const json_t *find_target(struct core *c, const json_t *list,
+                                 const char *word, struct err *e)
+{
+    const json_t *found = NULL;
+    bool by_id = false; /* which no computer's name can shadow */
+
+    for (size_t i = 0; i < json_array_size(list); i++) {
+        by_id |= is_id(word, computer_of(c, json_array_get(list, i)));
+    }
+    for (size_t i = 0; i < json_array_size(list); i++) {
+        const json_t *one = json_array_get(list, i);
+        const char *id = computer_of(c, one);
+
+        if (id == NULL ||
+            (by_id ? !is_id(word, id)
+                   : strcasecmp(word, text_of(one, "computer_name")) != 0)) {
+            continue;
+        }
+        if (found != NULL && strcmp(id, text_of(found, "computer")) != 0) {
+            (void)err_set(e, P2P_EINVAL, "%s",
+                          _("several computers have this name; 'sessions "
+                            "--all' shows their IDs"));
+            return NULL;
+        }
+        found = one;
+    }
+    if (found == NULL) {
+        (void)err_set(e, P2P_ENOENT, "%s",
+                      _("no such computer; 'sessions --all' shows the IDs. One "
+                        "without an ID, or its tracker, is older than 0.3: "
+                        "'passwd' logs it out"));
+    } else if (text_equal(text_of(found, "computer"),
+                          profile_computer(c->profile))) {
+        (void)err_set(e, P2P_EINVAL, "%s",
+                      _("that is this computer; use 'logout'"));
+        return NULL;
+    }
+    return found;
+}
+
+/* Once for each tracker. */
+static void send_order(struct revocation *v, const json_t *one)
+{
+    const char *pin = text_of(one, "pin"), *login = text_of(one, "login");
+    char order[PUBKEY_SIGNATURE_MAX];
+
+    v->is_online |= text_of(one, "address") != NULL;
+    if (json_object_get(v->logins, pin) == NULL) {
+        json_object_set_new(v->logins, pin, json_string(login));
+        logout_sign(v->core, text_of(one, "computer"), login, order);
+        v->calls += session_call_all(
+            v->core->session, pin, "account.revoke",
+            json_pack("{s:s,s:s}", "login", login, "order", order), on_stored,
+            v);
+    }
+}
+
+static void begin(const struct core_request *r, const json_t *list,
+                  const json_t *target)
+{
+    struct revocation *v = mem_calloc(1, sizeof *v);
+    struct core *c = r->core;
+
+    v->core = c;
+    v->request = r->request;
+    v->name = mem_strdup(text_of(target, "computer_name"));
+    v->logins = json_object();
+    v->deadline = timer_new(c->loop, stop_waiting, v);
+    v->error.code = P2P_ECANCELED;
+    LIST_INSERT_HEAD(&c->revocations, v, link);
+    inflight_own(c->inflight, v->request, stop_waiting, v);
+    for (size_t i = 0; i < json_array_size(list); i++) {
+        const json_t *one = json_array_get(list, i);
+
+        if (text_equal(computer_of(c, one), text_of(target, "computer"))) {
+            send_order(v, one);
+        }
+    }
+    if (v->calls == 0) {
+        v->error.code = P2P_ENOTRACKER;
+        fail(v);
+    }
+}
+
+static void on_targets(void *arg, int code, const char *text, json_t *result)
+{
+    struct core_request *r = arg;
+    struct core *c = r->core;
+    const json_t *list = json_object_get(result, "sessions");
+    struct err e = {0};
+    const json_t *target = find_target(c, list, r->text ? r->text : "", &e);
+
+    if (code != 0) {
+        core_reply(c, r->request, code, text);
+    } else if (c->is_stopping || profile_user(c->profile) == NULL ||
+               inflight_is_canceled(c->inflight, r->request)) {
+        core_reply(c, r->request, P2P_ECANCELED, NULL);
+    } else if (target == NULL) {
+        core_reply(c, r->request, e.code, e.text);
+    } else {
+        begin(r, list, target);
+    }
+    core_request_free(r);
+}
+
+void sessioncmd_revoke(struct core *c, const struct command *command)
+{
+    ask_trackers(c, command, on_targets);
+}
