@@ -345,7 +345,7 @@ static void set_day(int day)
 {
     clock_freeze(clock_now_us(), NOON + (int64_t)day * DAY);
     for (int start = 0; start < 2; start++) { /* so that the day is believed */
-        trash_start(db);
+        trash_start(db, false);
         trash_expire(db);
     }
 }

@@ -41,7 +41,7 @@ static void set_minute(int minute)
 static void start(int minute)
 {
     set_minute(minute);
-    trash_start(db);
+    trash_start(db, false);
     trash_expire(db);
 }
 

@@ -108,6 +108,41 @@ void item_base_each(struct profiledb *db, const struct item_record *r,
     (void)profiledb_each(db, PROFILEDB_COPIES, key, 1 + MARK_ITEM, visit, &w);
 }
 
+struct base_match {
+    const uint8_t *hash;
+    uint8_t copy[ITEM_COPY_KEY];
+    bool is_found;
+};
+
+static void match_version(void *match, const struct profiledb_row *row)
+{
+    struct base_match *m = match;
+    struct unpack u = {row->value, row->size, false};
+    const uint8_t *version;
+    size_t size;
+
+    (void)unpack_number(&u);
+    version = unpack_bytes(&u, &size);
+    if (!row->is_damaged && row->key_size == KEY && size == MANIFEST_HASH &&
+        memcmp(version, m->hash, size) == 0) {
+        memcpy(m->copy, row->key + 1, ITEM_COPY_KEY);
+        m->is_found = true;
+    }
+}
+
+bool item_base_find(struct profiledb *db, const struct listing *item,
+                    const uint8_t hash[32], uint8_t copy[ITEM_COPY_KEY])
+{
+    uint8_t prefix[1 + MARK_ITEM] = {SINCE};
+    struct base_match m = {.hash = hash};
+
+    mark_item(item->group, item->by, item->name, prefix + 1);
+    (void)profiledb_each(db, PROFILEDB_COPIES, prefix, sizeof prefix,
+                         match_version, &m);
+    memcpy(copy, m.copy, ITEM_COPY_KEY);
+    return m.is_found;
+}
+
 static void put(struct profiledb *db, struct profiledb_batch *batch,
                 const struct item_record *base)
 {

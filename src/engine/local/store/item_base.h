@@ -9,11 +9,13 @@
 #ifndef P2P_ENGINE_ITEM_BASE_H
 #define P2P_ENGINE_ITEM_BASE_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 struct err;
 struct index_row;
 struct item_record;
+struct listing;
 struct mark;
 struct profiledb;
 
@@ -27,6 +29,10 @@ void item_mark(const struct item_record *r, struct mark *out);
 /* P2P_ENOENT when the copy has none. `out` may be NULL. */
 int item_base_load(struct profiledb *db, const uint8_t copy[ITEM_COPY_KEY],
                    struct item_record **out);
+
+/* The key of a copy of `item` whose base is this version. */
+bool item_base_find(struct profiledb *db, const struct listing *item,
+                    const uint8_t hash[32], uint8_t copy[ITEM_COPY_KEY]);
 
 /* Those of the item's other copies. `found` takes each. */
 typedef void (*item_base_cb)(void *arg, struct item_record *base);

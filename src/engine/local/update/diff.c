@@ -181,3 +181,13 @@ void diff_free(struct diff *d)
         free(d);
     }
 }
+
+struct diff_counts diff_count(const struct diff *d)
+{
+    struct diff_counts n;
+
+    for (size_t i = 0; i < DIFF_KINDS; i++) {
+        n.of[i] = d->files[i] + d->extras[i];
+    }
+    return n;
+}

@@ -41,4 +41,10 @@ struct diff {
 struct diff *diff_new(const struct manifest *old, const struct manifest *new);
 void diff_free(struct diff *d); /* NULL is allowed. */
 
+/* Files, links and empty directories together. */
+struct diff_counts {
+    uint32_t of[DIFF_KINDS];
+};
+struct diff_counts diff_count(const struct diff *d);
+
 #endif /* P2P_ENGINE_DIFF_H */

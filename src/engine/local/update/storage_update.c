@@ -25,6 +25,7 @@
 #include "engine/local/update/plan.h"
 #include "engine/local/update/sources.h"
 #include "engine/local/update/storage_update_internal.h"
+#include "engine/local/update/versions.h"
 #include "util/bitfield.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -417,6 +418,25 @@ static void find_sources(const struct opener *o, struct storage *s)
     free(copies);
 }
 
+static void keep_version(const struct opener *o, const struct item_record *old)
+{
+    if (old != NULL) {
+        versions_add(o->db,
+                     (struct signed_manifest){&old->listing, old->manifest},
+                     (struct signed_manifest){&o->r->listing, o->r->manifest});
+    }
+}
+
+/* Before their rows and bases go. */
+static void keep_versions(const struct opener *o)
+{
+    keep_version(o, o->w->previous);
+    keep_version(o, o->base);
+    for (size_t i = 0; i < o->known_count; i++) {
+        keep_version(o, o->known[i]);
+    }
+}
+
 int storage_update_open(struct profiledb *db, struct item_record *r,
                         struct filejob_wish *w, struct storage **out,
                         struct err *e)
@@ -437,6 +457,7 @@ int storage_update_open(struct profiledb *db, struct item_record *r,
         drop_deleted(r, o.survey.missing, w->asked);
     }
     if (rv == 0) {
+        keep_versions(&o);
         *out = make_storage(&o);
         find_sources(&o, *out);
     } else {

@@ -26,6 +26,7 @@
 #include "engine/local/update/base.h"
 #include "engine/local/update/leftovers.h"
 #include "engine/local/update/storage_update_internal.h"
+#include "engine/local/update/versions.h"
 #include "util/bitfield.h"
 #include "util/err.h"
 #include "util/intl.h"
@@ -109,6 +110,11 @@ static int apply_to_base(struct storage *s, struct err *e)
     if (rv == 0) {
         u->is_done = bitfield_count(result.missing) == 0;
         storage_update_take(s, &result);
+        versions_add(/* its age is that of its trash */
+                     u->db,
+                     (struct signed_manifest){&u->base->listing,
+                                              u->base->manifest},
+                     (struct signed_manifest){&u->wanted->listing, s->m});
     }
     filecache_forget(s);
     apply_result_free(&result);

@@ -401,13 +401,18 @@ uint64_t trash_make_room(struct profiledb *db, const char *directory,
     return left;
 }
 
-void trash_start(struct profiledb *db)
+void trash_start(struct profiledb *db, bool has_history)
 {
     struct bins list = trash_load(db, "");
 
-    trash_clock_start(db,
+    trash_clock_start(db, has_history,
                       list.count > 0 ? list.all[list.count - 1].time_ms : 0);
     trash_free_bins(list);
+}
+
+bool trash_is_expired(int64_t since_ms)
+{
+    return trash_clock_agreed() >= until(&(struct bin){.time_ms = since_ms});
 }
 
 void trash_expire(struct profiledb *db)

@@ -34,8 +34,10 @@ uint64_t trash_size(struct profiledb *db, const char *directory);
 uint64_t trash_make_room(struct profiledb *db, const char *directory,
                          const char *disk, uint64_t bytes);
 
-/* Once at each start, before any other call; any thread. */
-void trash_start(struct profiledb *db);
+/* Once at each start, before any other call; any thread. `has_history`: more
+ * than the trash depends on its clock. */
+void trash_start(struct profiledb *db, bool has_history);
+bool trash_is_expired(int64_t since_ms);
 void trash_expire(struct profiledb *db);
 
 /* ROWS_TRASH, newest first. */

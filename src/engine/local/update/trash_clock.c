@@ -17,7 +17,8 @@ static const char key[] = "trash clock";
 static _Atomic int64_t boot_wall_ms; /* the boot, by the last run's clock */
 static _Atomic int64_t passed_ms;    /* what the last run had agreed */
 
-void trash_clock_start(struct profiledb *db, int64_t newest_ms)
+void trash_clock_start(struct profiledb *db, bool has_history,
+                       int64_t newest_ms)
 {
     int64_t last_ms = newest_ms, passed = 0;
     struct unpack u = {0};
@@ -30,8 +31,8 @@ void trash_clock_start(struct profiledb *db, int64_t newest_ms)
         passed = (int64_t)unpack_number(&u);
         free(value);
     }
-    if (newest_ms ==
-        0) { /* an empty trash has kept no time, and risks nothing */
+    /* An empty trash has kept no time, and risks nothing. */
+    if (newest_ms == 0 && !has_history) {
         last_ms = clock_wall_ms() >= passed ? clock_wall_ms() : last_ms;
     }
     atomic_store(&boot_wall_ms, last_ms - clock_boot_ms());

@@ -30,10 +30,11 @@ void trash_count(struct profiledb *db, struct bin *b);
 /* What follows `top` in a path at or below it: "" or "/...". Else NULL. */
 const char *trash_below(const char *path, const char *top);
 
-/* ---- trash_clock.c ---- */
+/* ---- trash_clock.c, which needs no lock ---- */
 
 /* `newest_ms` is the time of the newest bin, or 0. */
-void trash_clock_start(struct profiledb *db, int64_t newest_ms);
+void trash_clock_start(struct profiledb *db, bool has_history,
+                       int64_t newest_ms);
 
 /* Seconds since 1970 that have surely passed. */
 int64_t trash_clock_agreed(void);

@@ -14,6 +14,7 @@
 #include "engine/local/store/removal.h"
 #include "engine/local/update/plan.h"
 #include "engine/local/update/trash.h"
+#include "engine/local/update/versions.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_view.h"
@@ -94,6 +95,7 @@ static void expire_work(void *db)
     plan_resume_all(db);
     trash_expire(db);
     item_base_expire(db);
+    versions_expire(db);
 }
 
 static void expire_done(void *db)
@@ -117,7 +119,7 @@ struct undo *undo_new(struct core *c)
 {
     struct undo *u = mem_calloc(1, sizeof *u);
 
-    trash_start(profile_db(c->profile));
+    trash_start(profile_db(c->profile), versions_exist(profile_db(c->profile)));
     u->core = c;
     u->timer = timer_new(c->loop, on_timer, u);
     timer_start(u->timer, 0); /* what the last run left */

@@ -78,6 +78,7 @@ struct sharecmd {
     bool is_first;            /* the tracker lists none before it */
     bool skips_versions;      /* it lacks the base, and lists an older one */
     unsigned rounds;
+    bool is_in_history;
     void (*hash_again)(struct sharecmd *s);
     void (*after_note)(struct sharecmd *s);
     sharing_cb on_shared; /* or NULL */

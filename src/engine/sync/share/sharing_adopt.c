@@ -426,7 +426,7 @@ void sharing_adopt(struct sharecmd *s)
         }
         if (former != NULL && has_same_content(s, former)) {
             look(s, former, on_former_looked);
-        } else {
+        } else if (!sharing_keep_history(s, sharing_adopt)) {
             add_item(s);
         }
     } else if (transfer_is_going(row->transfer)) {

@@ -15,6 +15,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/item.h"
 #include "engine/local/update/diff.h"
+#include "engine/local/update/versions.h"
 #include "engine/sync/share/sharing.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
@@ -284,6 +285,61 @@ void sharing_save_alias(const struct sharecmd *s)
                       strlen(key), s->item_name, strlen(s->item_name));
     }
     free(key);
+}
+
+/* ---- The history --------------------------------------------------------- */
+
+static void keep_version(const struct sharecmd *s, const uint8_t *hash)
+{
+    struct profiledb *db = profile_db(s->core->profile);
+    struct manifest *old;
+    struct listing l;
+
+    if (item_exists(db, hash) && item_load_listing(db, hash, &l) == 0 &&
+        versions_load(db, &l, hash, s->base, &old, NULL) == 0) {
+        (void)snprintf(l.name, sizeof l.name, "%s", old->name);
+        versions_add(db, (struct signed_manifest){&l, old},
+                     (struct signed_manifest){&s->listing, s->manifest});
+        manifest_free(old);
+    }
+}
+
+static void history_work(void *arg)
+{
+    const struct sharecmd *s = arg;
+
+    if (s->has_old) {
+        keep_version(s, s->replaces);
+    }
+    if (s->manifest->has_base &&
+        memcmp(s->manifest->base, s->replaces, MANIFEST_HASH) != 0) {
+        keep_version(s, s->manifest->base);
+    }
+}
+
+/* It is published, so a cancel comes too late. */
+static void history_done(void *arg)
+{
+    struct sharecmd *s = arg;
+
+    s->is_looking = false;
+    if (!s->core->is_stopping || sharing_go_on(s)) {
+        s->after_note(s);
+    }
+}
+
+bool sharing_keep_history(struct sharecmd *s, void (*then)(struct sharecmd *s))
+{
+    if (s->is_in_history || (!s->has_old && !s->manifest->has_base)) {
+        return false;
+    }
+    s->after_note = then;
+    s->is_in_history = s->is_looking = true;
+    disk_submit(s->core->port, &(struct disk_job){.work = history_work,
+                                                  .done = history_done,
+                                                  .arg = s,
+                                                  .class = DISK_NORMAL});
+    return true;
 }
 
 /* ---- Older versions ------------------------------------------------------ */

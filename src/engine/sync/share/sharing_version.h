@@ -64,4 +64,8 @@ void sharing_retire(const struct sharecmd *s);
 /* Is this computer putting another version in its place? */
 bool sharing_is_replaced(const struct core *c, const uint8_t hash[32]);
 
+/* Store the version that it replaces (update/versions.h), and call `then`.
+ * False when there is nothing left to do. */
+bool sharing_keep_history(struct sharecmd *s, void (*then)(struct sharecmd *s));
+
 #endif /* P2P_ENGINE_SHARING_VERSION_H */

@@ -1,0 +1,182 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/local/update/versionfiles.h"
+
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/local/disk/beneath.h"
+#include "engine/local/store/item.h"
+#include "engine/local/store/item_base.h"
+#include "engine/local/update/planfile.h"
+#include "engine/local/update/trash.h"
+#include "util/fd.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+struct root_place {
+    struct root_place *next; /* with the same short root */
+    struct versionfile where;
+    struct planfile file; /* in the trash: only path and root */
+    bool is_examined, fits;
+};
+
+struct versionfiles {
+    struct map *places;      /* short root -> struct root_place */
+    struct map *directories; /* each text once */
+    const char *opened;
+    int dir;
+};
+
+/* Takes `file`. The last one is tried first. */
+static void add(struct versionfiles *v, const char *directory,
+                const struct planfile *file)
+{
+    struct root_place *p = mem_calloc(1, sizeof *p);
+    char *shared = map_get_text(v->directories, directory);
+
+    if (shared == NULL) {
+        shared = mem_strdup(directory);
+        (void)map_put_text(v->directories, directory, shared);
+    }
+    p->file = *file;
+    p->where = (struct versionfile){shared, file->path};
+    p->next = map_put(v->places, file->root, VERSIONFILES_SHORT_ROOT, p);
+}
+
+static void add_copy(struct versionfiles *v, const struct item_record *r)
+{
+    for (size_t i = 0; i < r->manifest->file_count; i++) {
+        if (r->manifest->files[i].size > 0) {
+            struct planfile f = planfile_describe(r, r->file_name, i);
+
+            /* With bad pieces, a stamp does not vouch for the content. */
+            f.stamp = r->complete && r->stamps != NULL && r->good == NULL
+                          ? r->stamps[i]
+                          : (struct storage_stamp){0};
+            add(v, r->directory, &f);
+        }
+    }
+}
+
+static void add_base(void *files, struct item_record *base)
+{
+    add_copy(files, base);
+    item_record_free(base);
+}
+
+static void add_trashed(void *files, const uint8_t *root, const char *place,
+                        const char *path)
+{
+    struct planfile f = {.own_path = mem_strdup(path)};
+
+    f.path = f.own_path;
+    memcpy(f.root, root, sizeof f.root);
+    add(files, place, &f);
+}
+
+struct versionfiles *versionfiles_open(struct profiledb *db,
+                                       const struct item_record *copy)
+{
+    struct versionfiles *v = mem_alloc(sizeof *v);
+    uint8_t key[ITEM_COPY_KEY];
+    struct item_record *base;
+
+    *v = (struct versionfiles){map_new(), map_new(), NULL, -1};
+    item_base_each(db, copy, add_base, v);
+    trash_each_root(db, copy, add_trashed, v);
+    add_copy(v, copy);
+    item_copy_key(copy, key);
+    if (!copy->complete && item_base_load(db, key, &base) == 0) {
+        add_base(v, base);
+    }
+    return v;
+}
+
+static void free_places(void *first)
+{
+    for (struct root_place *p = first, *next; p != NULL; p = next) {
+        next = p->next;
+        planfile_close(&p->file);
+        free(p);
+    }
+}
+
+void versionfiles_free(struct versionfiles *v)
+{
+    if (v != NULL) {
+        map_free(v->places, free_places);
+        map_free(v->directories, free);
+        fd_close(v->dir);
+        free(v);
+    }
+}
+
+static bool examine(struct versionfiles *v, struct root_place *p)
+{
+    struct storage_stamp now;
+    struct stat status;
+
+    if (v->opened != p->where.directory) {
+        v->opened = p->where.directory;
+        fd_close(v->dir);
+        v->dir = open(v->opened, O_PATH | O_DIRECTORY | O_CLOEXEC);
+    }
+    if (v->dir < 0) {
+        return false;
+    }
+    if (p->file.size > 0) {
+        return planfile_examine(&(struct plan_top){.fd = v->dir}, p->file.path,
+                                &p->file, STAMP_CHANGED, &now) == PLANFILE_FITS;
+    }
+    if (beneath_stat(v->dir, p->file.path, &status) < 0) {
+        return false;
+    }
+    p->file.size = (uint64_t)status.st_size;
+    return S_ISREG(status.st_mode);
+}
+
+static struct root_place *find(struct versionfiles *v, const uint8_t *root,
+                               size_t length, uint64_t size)
+{
+    struct root_place *p = map_get(v->places, root, VERSIONFILES_SHORT_ROOT);
+
+    for (; p != NULL; p = p->next) {
+        if (!p->is_examined) {
+            p->is_examined = true;
+            p->fits = examine(v, p);
+        }
+        if (p->fits && p->file.size == size &&
+            memcmp(p->file.root, root, length) == 0) {
+            break;
+        }
+    }
+    return p;
+}
+
+const struct versionfile *versionfiles_find(struct versionfiles *v,
+                                            const struct manifest_file *f)
+{
+    const struct root_place *p = find(v, f->root, sizeof f->root, f->size);
+
+    return p != NULL ? &p->where : NULL;
+}
+
+void versionfiles_reject(struct versionfiles *v, const struct manifest_file *f)
+{
+    struct root_place *p = find(v, f->root, sizeof f->root, f->size);
+
+    if (p != NULL) {
+        p->fits = false;
+    }
+}
+
+bool versionfiles_has(struct versionfiles *v,
+                      const uint8_t root[VERSIONFILES_SHORT_ROOT],
+                      uint64_t size)
+{
+    return find(v, root, VERSIONFILES_SHORT_ROOT, size) != NULL;
+}

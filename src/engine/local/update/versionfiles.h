@@ -1,0 +1,42 @@
+/* SPDX-License-Identifier: MIT */
+/* versionfiles: where the files of any version of an item lie on this computer,
+ * by root: in its copies, or in its trash. A snapshot, for one worker at a
+ * time.
+ */
+#ifndef P2P_ENGINE_VERSIONFILES_H
+#define P2P_ENGINE_VERSIONFILES_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct item_record;
+struct manifest_file;
+struct profiledb;
+struct versionfiles;
+
+enum { VERSIONFILES_SHORT_ROOT = 8 /* bytes */ };
+
+/* `copy` is the record of its row; bases and trash are found from that. */
+struct versionfiles *versionfiles_open(struct profiledb *db,
+                                       const struct item_record *copy);
+void versionfiles_free(struct versionfiles *v); /* NULL is allowed. */
+
+/* Borrowed from `v`; for beneath_open(). */
+struct versionfile {
+    const char *directory, *path;
+};
+
+/* `f` is not empty. The trash is judged by size and a copy by its stamps, so
+ * the reader verifies. NULL when there is none. */
+const struct versionfile *versionfiles_find(struct versionfiles *v,
+                                            const struct manifest_file *f);
+
+/* What was found for `f` has other bytes: the next call finds another. */
+void versionfiles_reject(struct versionfiles *v, const struct manifest_file *f);
+
+/* For counting only. */
+bool versionfiles_has(struct versionfiles *v,
+                      const uint8_t root[VERSIONFILES_SHORT_ROOT],
+                      uint64_t size);
+
+#endif /* P2P_ENGINE_VERSIONFILES_H */

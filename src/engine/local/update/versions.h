@@ -1,0 +1,62 @@
+/* SPDX-License-Identifier: MIT */
+/* versions: the history of an item on this computer: the signed listing and the
+ * manifest of each version that it has published or downloaded.
+ *
+ * A manifest is stored as a reverse patch on its successor. The chain ends at
+ * one that a row or a base (store/item_base.h) holds anyway, so an item with
+ * one version has no history. `item` is the listing of any of its versions.
+ * For workers.
+ */
+#ifndef P2P_ENGINE_VERSIONS_H
+#define P2P_ENGINE_VERSIONS_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "engine/local/update/versionrow.h"
+
+struct err;
+struct manifest;
+struct profiledb;
+struct versionfiles;
+
+struct signed_manifest {
+    const struct listing *listing;
+    const struct manifest *manifest;
+};
+
+/* Nothing happens unless `new` is a later version of the same item. Both are
+ * listed while `new` is held, or is in the history. A repeated call only renews
+ * their age. */
+void versions_add(struct profiledb *db, struct signed_manifest old,
+                  struct signed_manifest new);
+
+struct versions {
+    struct version *all; /* newest first; free() */
+    size_t count;
+};
+
+/* Those that versions_load() can give, with `item` itself if that is held. */
+struct versions versions_list(struct profiledb *db, const struct listing *item);
+
+/* Set `here` of each; the cost is that of one manifest and of the changes. */
+void versions_count_here(struct profiledb *db, struct versions list,
+                         struct versionfiles *files);
+
+/* P2P_ENOENT when there is no such entry, as for an only version. Any thread.
+ */
+int versions_get(struct profiledb *db, const struct listing *item,
+                 const uint8_t hash[32], struct version *out);
+
+/* Checked against `hash`. `near` (or NULL) is a later version at hand, which
+ * shortens the chain. P2P_ENOENT when it is not kept. */
+int versions_load(struct profiledb *db, const struct listing *item,
+                  const uint8_t hash[32], const struct manifest *near,
+                  struct manifest **out, struct err *e);
+
+/* Drop those whose trash has expired. */
+void versions_expire(struct profiledb *db);
+bool versions_exist(struct profiledb *db); /* of any item; any thread */
+
+#endif /* P2P_ENGINE_VERSIONS_H */
