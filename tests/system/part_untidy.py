@@ -5,9 +5,10 @@ import os
 import re
 import shutil
 import subprocess
+import time
 
 from clientlib import (Client, Lab, Staging, check, make_file, restart_without_privileges, run,
-                       sha256, wait_for)
+                       sha256, skip_part, wait_for)
 from updates import Folder, tree
 
 OUR_NANOSECONDS = 0, 271828100  # of a date, and the sign of guard.c
@@ -166,6 +167,28 @@ def deleted_after_a_restart(lab: Lab, anna: Client, bob: Client) -> None:
     check(f.is_current(), 'zeros do not pass for the pieces of a deleted file')
 
 
+def same_size_on_fuse(lab: Lab, anna: Client, bob: Client) -> None:
+    """Such a disk keeps no sign of our writes."""
+    disk = lab.path('fuse')
+    os.mkdir(disk)
+    if shutil.which('bindfs') is None or subprocess.call(['bindfs', disk, disk]) != 0:
+        skip_part('bindfs is missing, or may not mount')
+        return
+    try:
+        anna.do('upload_file %s club' % make_file(lab.path('image'), 6 << 20))
+        stop_half_way(bob, 'image %s/' % disk, Staging(disk + '/image'))
+        bob.kill()
+        mine = sha256(make_file(Staging(disk + '/image'), 6 << 20, 'mine'))
+        os.utime(Staging(disk + '/image'), (time.time() + 60,) * 2)  # a minute later
+        bob.start()
+        bob.do('download_file club image')
+        check(sha256(disk + '/image') == sha256(lab.path('image')), 'no edit passes as verified')
+        check(mine in [sha256(row['place']) for row in bob.do('trash')], 'and it is in the trash')
+        bob.do('forget image')
+    finally:
+        subprocess.call(['umount', '-l', disk])
+
+
 def renamed_too_early(lab: Lab, anna: Client, bob: Client) -> None:
     source, copy = make_file(lab.path('film'), 6 << 20), lab.path('got', 'film')
     anna.do('upload_file %s club' % source)
@@ -211,7 +234,7 @@ def main() -> None:
         bob = lab.member('bob', 'club', anna)
         for part in (same_version, names_of_the_update, replaced, removed, second_profile,
                      plain_part, newer_version, nothing_to_download, files_deleted,
-                     deleted_after_a_restart, renamed_too_early, read_only):
+                     deleted_after_a_restart, same_size_on_fuse, renamed_too_early, read_only):
             part(lab, anna, bob)
 
 

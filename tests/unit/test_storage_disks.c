@@ -27,6 +27,7 @@
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/mem.h"
+#include "util/clock.h"
 #include "wire/manifest.h"
 
 enum { PIECE = 65536, DATE = 1300000001 };
@@ -282,6 +283,23 @@ static void disk_with_fat_limit(void **state)
     assert_too_big(f, "film.mkv has 4");
 }
 
+static void disk_without_guard_sees_a_later_edit(void **state)
+{
+    struct fixture *f = *state;
+    char *path = mem_join(f->directory, "top.part/big");
+    int fd;
+
+    disk.type = FUSE_TYPE;
+    clock_freeze(clock_now_us(), clock_wall() - 60);
+    download(f);
+    clock_thaw();
+    fd = open(path, O_WRONLY | O_CLOEXEC);
+    assert_int_equal(fd_write_all(fd, "mine", 4), 0);
+    close(fd);
+    assert_int_equal(storage_finish(f->s, &f->e), P2P_EVERIFY);
+    free(path);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 int main(void)
@@ -292,6 +310,7 @@ int main(void)
         TEST(dates_out_of_range),
         TEST(disk_without_times_or_directory_sync),
         TEST(disk_without_stable_inodes),
+        TEST(disk_without_guard_sees_a_later_edit),
         TEST(disk_without_sizes),
         TEST(disk_with_fat_limit),
     };

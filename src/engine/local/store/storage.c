@@ -492,7 +492,9 @@ static void end_write(struct storage *s, size_t file, struct filecache_file *f)
 {
     pthread_mutex_lock(&s->lock);
     s->writers[file]--;
-    if (s->writers[file] == 0 && s->is_guarded) {
+    if (!s->is_guarded) {
+        s->written_at[file] = clock_wall();
+    } else if (s->writers[file] == 0) {
         guard_put(f->fd, bitfield_test(s->touched, (uint32_t)file)
                              ? GUARD_TOUCHED
                              : GUARD_OURS);

@@ -59,6 +59,12 @@ struct storage *storage_new(const struct storage_site *at)
     s->assumed = bitfield_new((uint32_t)m->file_count);
     s->writers = mem_calloc(m->file_count + 1, sizeof *s->writers);
     s->is_guarded = guard_works(directory);
+    if (!s->is_guarded) {
+        s->written_at = mem_calloc(m->file_count + 1, sizeof *s->written_at);
+        for (size_t i = 0; i < m->file_count; i++) {
+            s->written_at[i] = clock_wall();
+        }
+    }
     if (stat(directory, &status) == 0) {
         s->device = status.st_dev;
         s->inode = status.st_ino;
@@ -93,6 +99,7 @@ void storage_free(struct storage *s)
         s->ops->free(s);
     }
     free(s->writers);
+    free(s->written_at);
     free(s->stamps);
     free(s->path);
     free(s->part);

@@ -91,6 +91,7 @@ struct storage {
     struct bitfield *touched; /* files others wrote to (guard.h) */
     struct bitfield *assumed; /* files taken for ours at the start */
     unsigned *writers;        /* of each file, how many of our writes run */
+    int64_t *written_at; /* without the guard: its last one, or the opening */
     bool is_guarded;
     uint64_t device, inode; /* of `directory` at first; 0: it was missing */
     atomic_size_t undated;  /* files whose date the disk did not take */

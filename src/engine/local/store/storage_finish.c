@@ -31,6 +31,7 @@
 #include "wire/manifest.h"
 
 enum {
+    WRITEBACK_S = 45, /* until a server has a write, and dates it */
     DATE_STEP_S = 2,  /* of FAT, the coarsest */
     FINISH_TRIES = 5, /* then somebody writes to it all the time */
 };
@@ -96,9 +97,27 @@ static bool is_ours(const struct storage *s, size_t file,
 {
     int64_t apart = now->mtime_ns - written_ns;
 
-    return !s->is_guarded || storage_is_our_time(s, file, now->mtime_ns) ||
-           (guard_get(now->mtime_ns) == GUARD_NONE && apart < KILLED_NS &&
-            apart > -KILLED_NS);
+    if (storage_is_our_time(s, file, now->mtime_ns)) {
+        return true;
+    }
+    if (!s->is_guarded) { /* each write of ours comes before its record */
+        return apart < (DATE_STEP_S + 1) * KILLED_NS;
+    }
+    return guard_get(now->mtime_ns) == GUARD_NONE && apart < KILLED_NS &&
+           apart > -KILLED_NS;
+}
+
+/* Without the guard, storage_claim() sees only another size. */
+static int rescue_unguarded(struct storage *s, size_t file, uint64_t size,
+                            struct err *e)
+{
+    if (s->is_guarded || s->ops == NULL || size != s->m->files[file].size) {
+        return 0;
+    }
+    bitfield_set(s->assumed, (uint32_t)file); /* gaps are no edit */
+    return s->ops->rescue(s, file, size) < 0
+               ? STORAGE_FAIL(s, _("cannot update %s/%s"), s->part, e)
+               : 0;
 }
 
 int storage_find_damaged(struct storage *s, int64_t written_ns,
@@ -129,6 +148,7 @@ int storage_find_damaged(struct storage *s, int64_t written_ns,
         for (uint32_t k = 0; k < f->piece_count; k++) {
             (void)bitfield_set(pieces, f->first_piece + k);
         }
+        rv = rescue_unguarded(s, i, now[i].size, e);
     }
     free(now);
     return rv;
@@ -229,7 +249,9 @@ static bool must_hash(struct storage *s, size_t file,
     pthread_mutex_lock(&s->lock); /* it is still read meanwhile */
     result = stamp->size != s->m->files[file].size ||
              bitfield_test(s->touched, (uint32_t)file) ||
-             (s->is_guarded && !storage_is_our_time(s, file, stamp->mtime_ns));
+             (!storage_is_our_time(s, file, stamp->mtime_ns) &&
+              (s->is_guarded || stamp->mtime_ns / 1000000000 >
+                                    s->written_at[file] + WRITEBACK_S));
     if (result) {
         (void)bitfield_set(s->touched, (uint32_t)file);
     }
@@ -316,7 +338,8 @@ static int complete_file(struct storage *s, struct beneath_cache *cache,
         if (f->size > 0 && must_hash(s, file, stamp)) {
             filecache_forget(s); /* another file may have the name now */
             storage_note_written(s, file, 0); /* by somebody else */
-            rv = hash_again(s, file, e);
+            rv = rescue_unguarded(s, file, stamp->size, e);
+            rv = rv == 0 ? hash_again(s, file, e) : rv;
         }
     }
     if (rv == 0 && needs_date(s, f, &status)) {
