@@ -102,7 +102,6 @@ static void on_commands(void *arg)
                 command->kind == COMMAND_UNSERVE) {
                 saves_require(&e->core, command->request);
             }
-            lan_watch_trackers(e->core.lan);
             handlers_run(&e->core, command);
         }
         command_free(command);

@@ -488,6 +488,11 @@ struct dial *dial_start_any(struct loop *l, const char *const *addresses,
     return d;
 }
 
+bool dial_is_resolving(const struct dial *d)
+{
+    return d->is_looking_up;
+}
+
 void dial_cancel(struct dial *d)
 {
     if (d == NULL || d->is_done) {

@@ -5,6 +5,7 @@
 #ifndef P2P_NET_DIAL_H
 #define P2P_NET_DIAL_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -31,6 +32,9 @@ struct dial *dial_start(struct loop *l, const char *host, uint16_t port,
 struct dial *dial_start_any(struct loop *l, const char *const *addresses,
                             size_t count, const char *from, dial_done_cb cb,
                             void *arg);
+
+/* No packet has gone to the host yet: its name is being looked up. */
+bool dial_is_resolving(const struct dial *d);
 
 /* Give up without a callback. */
 void dial_cancel(struct dial *d);

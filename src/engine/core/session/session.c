@@ -482,7 +482,7 @@ void session_call_at(struct session *s, size_t n, const char *method,
     uplink_call_now(s->list.places[n].uplink, method, params, cb, arg);
 }
 
-void session_drop_unheard(struct session *s, uint32_t ms)
+static void drop_unheard(struct session *s, uint32_t ms)
 {
     for (size_t i = 0; i < s->list.count; i++) {
         uplink_drop_unheard(s->list.places[i].uplink, ms);
@@ -495,7 +495,7 @@ static void on_probed(void *arg)
     struct session *s = arg;
 
     if (s->is_line_up) {
-        session_drop_unheard(s, SESSION_UNHEARD_MS);
+        drop_unheard(s, SESSION_UNHEARD_MS);
     }
     look_again(s);
 }
@@ -614,9 +614,14 @@ void session_suggest(struct session *s, const struct contact *c)
         uplink_expect(s->list.places[n].uplink, c->pin);
     } else if (n == s->list.count && n < CONTACT_LIST_MAX &&
                guesses < SESSION_GUESSES) {
+        const struct uplink *known = uplinks_serving(&s->list, pin);
+
         p = add_place(s, c);
         p->is_extra = true;
         p->is_guess = true;
+        if (known != NULL && uplink_is_unheard(known)) {
+            uplink_presume_unheard(p->uplink);
+        }
     }
 }
 

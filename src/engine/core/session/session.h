@@ -124,9 +124,6 @@ void session_call_at(struct session *s, size_t n, const char *method,
  * without a word. session_gather() waits for the outcome. */
 void session_probe(struct session *s);
 
-/* As uplink_drop_unheard(), at every address. */
-void session_drop_unheard(struct session *s, uint32_t ms);
-
 /* Wait until it is clear which of the account's trackers answer; `cb` may come
  * inside this call. */
 void session_gather(struct session *s, session_answer_cb cb, void *arg);

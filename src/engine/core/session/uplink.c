@@ -9,7 +9,6 @@
 #include <sys/queue.h>
 
 #include "crypto/cert.h"
-#include "crypto/random.h"
 #include "crypto/tlsctx.h"
 #include "engine/core/session/uplink_internal.h"
 #include "engine/local/profile/identity.h"
@@ -153,6 +152,7 @@ static void send_line(struct uplink *u, char *line, size_t length)
     mem_wipe(line, length); /* login secrets pass through here */
     free(line);
     u->asked_ms = loop_now_ms(u->loop);
+    uplink_watch_silence(u);
 }
 
 static void keep_watch(struct uplink *u)
@@ -295,17 +295,6 @@ static void become_ready(struct uplink *u)
     }
 }
 
-static void remember_pin(struct uplink *u)
-{
-    uint8_t pin[CONTACT_PIN_SIZE];
-    struct err e = {0};
-
-    if (hex_decode(u->known, pin, sizeof pin) == 0 &&
-        profile_add_pin(u->profile, &u->tracker, pin, &e) < 0) {
-        log_warn("uplink", "%s", e.text);
-    }
-}
-
 /* ---- Greeting ---------------------------------------------------------- */
 
 static void greet(struct uplink *u);
@@ -321,7 +310,7 @@ static void end_greeting(struct uplink *u)
 
     u->logged_in = outcome.is_logged_in;
     if (u->logged_in) {
-        remember_pin(u);
+        uplink_remember_pin(u);
     }
     if (outcome.news != GREETING_AS_USUAL) {
         u->ops->on_account(u->arg, u, &outcome);
@@ -389,34 +378,6 @@ static void greet(struct uplink *u)
 
 /* ---- One connection ---------------------------------------------------- */
 
-static bool fits_line(const struct uplink *u, const char *pin)
-{
-    return u->half[0] != '\0' && strncmp(pin, u->half, strlen(u->half)) == 0;
-}
-
-/* Trust on first use: a tracker of which nothing is known is accepted once. */
-static bool is_acceptable(const struct uplink *u, const char *pin)
-{
-    return strcmp(pin, u->known) == 0 || fits_line(u, pin) ||
-           (u->known[0] == '\0' && u->half[0] == '\0');
-}
-
-static const struct key *key_for(void *arg, const uint8_t pin[32])
-{
-    struct uplink *u = arg;
-    char hex[sizeof u->pin];
-
-    hex_encode(pin, CONTACT_PIN_SIZE, hex);
-    if (!is_acceptable(u, hex)) {
-        return NULL;
-    }
-    if (u->key != NULL || profile_deposit(u->profile, hex) == NULL) {
-        return u->key;
-    }
-    pubkey_of(profile_key(u->profile), u->shown);
-    return profile_key(u->profile);
-}
-
 static int check_pin(struct uplink *u, struct err *e)
 {
     struct cert *cert = conn_peer_cert(u->conn);
@@ -430,7 +391,7 @@ static int check_pin(struct uplink *u, struct err *e)
     u->cert_until = cert_not_after(cert);
     cert_free(cert);
     hex_encode(pin, sizeof pin, u->pin);
-    if (!is_acceptable(u, u->pin)) {
+    if (!uplink_is_acceptable(u, u->pin)) {
         return err_set(
             e, P2P_EPIN,
             _("The tracker at %s is not the one you know. It was reinstalled, "
@@ -444,12 +405,12 @@ static int check_pin(struct uplink *u, struct err *e)
                           err_text(P2P_EPIN)); /* they meant the one before */
     }
     memcpy(u->known, u->pin, sizeof u->known);
-    if (fits_line(u, u->pin)) { /* looking at a line stores nothing */
+    if (uplink_fits_line(u, u->pin)) { /* looking at a line stores nothing */
         u->tracker.has_pin = true;
         memcpy(u->tracker.pin, pin, sizeof pin);
         return 0;
     }
-    remember_pin(u);
+    uplink_remember_pin(u);
     if (is_first) {
         u->ops->on_new_pin(u->arg, u);
     }
@@ -596,6 +557,9 @@ static void take_lines(struct uplink *u)
     }
     if (u->conn == conn) {
         arm_deadline(u);
+        if (TAILQ_EMPTY(&u->calls)) {
+            timer_stop(u->silence.tick); /* an idle client wakes up rarely */
+        }
     }
 }
 
@@ -636,9 +600,16 @@ static const struct conn_ops uplink_conn_ops = {
     .on_close = on_conn_close,
 };
 
-static void on_dialed(void *arg, int fd, const char *why)
+static void cancel_dials(struct uplink *u)
 {
-    struct uplink *u = arg;
+    dial_cancel(u->dial);
+    dial_cancel(u->silence.redial);
+    u->dial = u->silence.redial = NULL;
+    timer_stop(u->silence.tick);
+}
+
+static void take_socket(struct uplink *u, int fd)
+{
     struct conn_setup setup = {
         .loop = u->loop,
         .fd = fd,
@@ -648,20 +619,50 @@ static void on_dialed(void *arg, int fd, const char *why)
         .arg = u,
     };
 
-    u->dial = NULL;
-    if (fd < 0) {
-        lose(u, P2P_ECONNECT, why);
-        return;
-    }
+    cancel_dials(u);
+    u->is_vain = u->silence.is_unheard = false;
     state_move(&u->state, UPLINK_HANDSHAKE);
     u->conn = conn_new(&setup);
 }
 
+static void on_dialed(void *arg, int fd, const char *why)
+{
+    struct uplink *u = arg;
+
+    u->dial = NULL;
+    if (fd >= 0) {
+        take_socket(u, fd);
+    } else if (u->silence.redial == NULL) {
+        lose(u, P2P_ECONNECT, why);
+    }
+}
+
+static void on_redialed(void *arg, int fd, const char *why)
+{
+    struct uplink *u = arg;
+
+    u->silence.redial = NULL;
+    if (fd >= 0) {
+        take_socket(u, fd);
+    } else if (u->dial == NULL) {
+        lose(u, P2P_ECONNECT, why);
+    }
+}
+
+/* The first dial goes on beside a later one: the line may only be slow. */
 static void dial(struct uplink *u)
 {
-    state_move(&u->state, UPLINK_DIALING);
-    u->dial = dial_start(u->loop, u->tracker.host, u->tracker.port, u->from,
-                         on_dialed, u);
+    bool is_first = u->dial == NULL;
+    struct dial **slot = is_first ? &u->dial : &u->silence.redial;
+
+    if (!is_in(u, UPLINK_DIALING)) {
+        state_move(&u->state, UPLINK_DIALING);
+    }
+    u->is_vain = false;
+    dial_cancel(*slot);
+    *slot = dial_start(u->loop, u->tracker.host, u->tracker.port, u->from,
+                       is_first ? on_dialed : on_redialed, u);
+    uplink_watch_silence(u);
 }
 
 /* Drop what belongs to one connection; calls of users stay. */
@@ -669,10 +670,7 @@ static void drop_conn(struct uplink *u)
 {
     struct uplink_call *c, *next;
 
-    if (u->dial != NULL) {
-        dial_cancel(u->dial);
-        u->dial = NULL;
-    }
+    cancel_dials(u);
     conn_free(u->conn);
     u->conn = NULL;
     buf_clear(&u->in);
@@ -705,38 +703,19 @@ static void end_bound(struct uplink *u, const char *why)
 }
 
 /* Who just asked should not wait longer. Calls that were sent once wait for a
- * tracker to come back. */
+ * tracker that restarts. */
 void uplink_fail_calls(struct uplink *u, int code, const char *text)
 {
     struct uplink_call *c, *next;
 
     for (c = TAILQ_FIRST(&u->calls); c != NULL; c = next) {
         next = TAILQ_NEXT(c, link);
-        if (!c->internal && (!c->was_sent || code == P2P_EPIN)) {
+        if (!c->internal &&
+            (!c->was_sent || code == P2P_EPIN || uplink_is_unheard(u))) {
             call_finish(u, c, code, text, NULL);
             next = TAILQ_FIRST(&u->calls);
         }
     }
-}
-
-static int64_t next_delay(struct uplink *u, bool was_ready)
-{
-    int64_t most = u->ops->is_spare(u->arg, u) ? UPLINK_SPARE_SOON_MS
-                                               : UPLINK_RETRY_SOON_MS;
-    int64_t delay, share, now = loop_now_ms(u->loop);
-
-    if (was_ready && now - u->ready_ms >= UPLINK_STABLE_MS) {
-        u->retry_ms = UPLINK_RETRY_MIN_MS;
-    }
-    u->lost_ms = was_ready || u->lost_ms == 0 ? now : u->lost_ms;
-    share = (now - u->lost_ms) / UPLINK_RETRY_SHARE;
-    if (share > most) {
-        most = share < UPLINK_RETRY_MAX_MS ? share : UPLINK_RETRY_MAX_MS;
-    }
-    u->retry_ms = u->retry_ms < most ? u->retry_ms : most;
-    delay = u->retry_ms / 2 + random_below((uint32_t)u->retry_ms / 2 + 1);
-    u->retry_ms *= 2;
-    return delay;
 }
 
 static void lose(struct uplink *u, int code, const char *why)
@@ -749,17 +728,14 @@ static void lose(struct uplink *u, int code, const char *why)
     drop_conn(u);
     u->is_vain = !was_ready;
     state_move(&u->state, UPLINK_WAITING);
-    timer_start(u->retry, next_delay(u, was_ready));
+    timer_start(u->retry, uplink_next_delay(u, was_ready));
     end_bound(u, u->problem);
     tell_state(u);
 }
 
 static void on_retry(void *arg)
 {
-    struct uplink *u = arg;
-
-    u->is_vain = false;
-    dial(u);
+    dial(arg);
 }
 
 void uplink_hurry(struct uplink *u)
@@ -767,6 +743,8 @@ void uplink_hurry(struct uplink *u)
     if (is_in(u, UPLINK_WAITING)) {
         u->is_vain = false;
         timer_start(u->retry, 0);
+    } else if (is_in(u, UPLINK_DIALING) && u->is_vain) {
+        dial(u);
     }
 }
 
@@ -800,6 +778,7 @@ void uplink_expect(struct uplink *u, const uint8_t half[16])
 
 void uplink_moved(struct uplink *u)
 {
+    u->silence.is_unheard = false;
     if (is_in(u, UPLINK_DIALING) ||
         (u->conn != NULL && conn_is_stranded(u->conn))) {
         lose(u, P2P_ECLOSED, _("this computer changed its network"));
@@ -868,8 +847,29 @@ void uplink_ping(struct uplink *u)
 void uplink_drop_unheard(struct uplink *u, uint32_t ms)
 {
     if (u->conn != NULL && conn_is_unheard(u->conn, ms)) {
+        u->silence.is_unheard = true;
         lose(u, P2P_ETIMEDOUT, _("the tracker stopped answering"));
+        uplink_hurry(u); /* a router may only have forgotten the connection */
     }
+}
+
+/* A first contact has the full time: no members stand in for that tracker. */
+static void on_silence_tick(void *arg)
+{
+    struct uplink *u = arg;
+
+    if (deposit_of(u) == NULL || !uplink_count_silence(u)) {
+        return;
+    }
+    if (u->conn != NULL) {
+        uplink_drop_unheard(u, 0);
+        return;
+    }
+    u->is_vain = u->silence.is_unheard = true;
+    if (u->problem == NULL) {
+        set_problem(u, P2P_ECONNECT, _("no answer"));
+    }
+    tell_state(u);
 }
 
 /* ---- Life -------------------------------------------------------------- */
@@ -889,7 +889,7 @@ struct uplink *uplink_new(const struct uplink_setup *setup)
     u->retry_ms = UPLINK_RETRY_MIN_MS;
     u->delay_ms = -1;
     u->key = setup->key;
-    u->tls = tlsctx_new_tracker_asking(key_for, u);
+    u->tls = tlsctx_new_tracker_asking(uplink_key_for, u);
     /* What the user says now counts for more than what was seen. */
     if (u->tracker.has_pin ||
         profile_find_pin(u->profile, &u->tracker, u->tracker.pin)) {
@@ -897,7 +897,7 @@ struct uplink *uplink_new(const struct uplink_setup *setup)
     }
     if (u->tracker.has_half_pin) {
         hex_encode(setup->tracker->pin, CONTACT_PIN_SIZE / 2, u->half);
-        if (!fits_line(u, u->known)) {
+        if (!uplink_fits_line(u, u->known)) {
             u->known[0] = '\0';
         }
     }
@@ -905,6 +905,7 @@ struct uplink *uplink_new(const struct uplink_setup *setup)
     TAILQ_INIT(&u->calls);
     u->retry = timer_new(u->loop, on_retry, u);
     u->watch = timer_new(u->loop, on_watch, u);
+    u->silence.tick = timer_new(u->loop, on_silence_tick, u);
     u->deadline = timer_new(u->loop, on_deadline, u);
     contact_format(&u->tracker, u->address, sizeof u->address);
     return u;
@@ -947,6 +948,7 @@ void uplink_free(struct uplink *u)
     cancel_calls(u);
     timer_free(u->retry);
     timer_free(u->watch);
+    timer_free(u->silence.tick);
     timer_free(u->deadline);
     tlsctx_unref(u->tls);
     buf_close(&u->in);

@@ -101,7 +101,8 @@ void uplink_forget(struct uplink *u, const void *arg);
  * parameters; `with_sent`: also those that are under way. */
 void uplink_hand_over(struct uplink *from, struct uplink *to, bool with_sent);
 
-/* End calls that were never sent (all with P2P_EPIN) with a code and text. */
+/* End calls that were never sent (all with P2P_EPIN, or if it is unheard) with
+ * a code and text. */
 void uplink_fail_calls(struct uplink *u, int code, const char *text);
 
 /* Do not wait for the next try. */
@@ -116,6 +117,11 @@ void uplink_ping(struct uplink *u);
 
 /* Hang up if not even its computer has answered for `ms`. */
 void uplink_drop_unheard(struct uplink *u, uint32_t ms);
+
+/* Its computer has acknowledged no packet for some seconds. Until it does, each
+ * call waits only for one new dial. The second is for a further address. */
+bool uplink_is_unheard(const struct uplink *u);
+void uplink_presume_unheard(struct uplink *u);
 
 /* The profile has another account, password or none: connect anew if this
  * tracker is concerned. That is no loss, and on_state comes when it is over. */

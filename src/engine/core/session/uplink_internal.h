@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* uplink_internal: an uplink laid open to its own files: uplink.c acts, and
- * uplink_facts.c and absence.c answer questions. */
+/* uplink_internal: an uplink laid open to its own files: uplink.c acts,
+ * uplink_timing.c says when, and uplink_facts.c and absence.c answer questions.
+ */
 #ifndef P2P_ENGINE_UPLINK_INTERNAL_H
 #define P2P_ENGINE_UPLINK_INTERNAL_H
 
@@ -52,6 +53,14 @@ struct uplink_away {
     char text[ERR_TEXT_MAX]; /* or "" */
 };
 
+struct uplink_silence {
+    struct timer *tick; /* runs while its computer owes a packet */
+    int64_t quiet_ms;
+    int64_t rtt_ms;      /* of the last connection */
+    bool is_unheard;     /* given up, and not connected since */
+    struct dial *redial; /* beside one whose SYNs have become rare */
+};
+
 struct uplink {
     struct state state;
     struct loop *loop;
@@ -91,6 +100,7 @@ struct uplink {
     int64_t clock_ahead;           /* seconds, of the tracker's clock */
     char owner[TEXT_NAME_MAX + 1]; /* as its hello names him, or "" */
     struct uplink_away absence;
+    struct uplink_silence silence;
     char *problem;
     int problem_code;
     int32_t delay_ms;
@@ -99,6 +109,19 @@ struct uplink {
         *watch;       /* runs while a member owes an answer, or is read-only */
     size_t under_way; /* bytes to it, when last looked at */
 };
+
+/* Of uplink_pin.c: which certificate is taken, and which key it is shown. */
+bool uplink_fits_line(const struct uplink *u, const char *pin);
+bool uplink_is_acceptable(const struct uplink *u, const char *pin);
+const struct key *uplink_key_for(void *arg, const uint8_t pin[32]);
+void uplink_remember_pin(struct uplink *u);
+
+/* The pause before the next dial. */
+int64_t uplink_next_delay(struct uplink *u, bool was_ready);
+
+/* Something was sent. Then, at each tick: has the silence lasted too long? */
+void uplink_watch_silence(struct uplink *u);
+bool uplink_count_silence(struct uplink *u);
 
 /* P2P_ENOTSUP, with the side that must be upgraded. */
 int uplink_explain_mismatch(const struct uplink *u, bool is_tracker_newer,

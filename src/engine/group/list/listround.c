@@ -251,9 +251,9 @@ static void seek(struct listround *r, int code, const char *text)
 {
     err_set(&r->away, code, "%s", text != NULL ? text : _(err_text(code)));
     state_move(&r->round, ROUND_SEEKING);
-    timer_start(r->seeking, groupfiles_has_neighbours(r->files)
-                                ? GATHER_MS
-                                : LISTROUND_SEEK_MS);
+    timer_start(r->seeking, groupfiles_has_neighbours(r->files) ? GATHER_MS
+                            : r->has_sought ? LISTROUND_GLANCE_MS
+                                            : LISTROUND_SEEK_MS);
     start_ticking(r);
     if (has_waited_enough(r) && !groupfiles_has_neighbours(r->files)) {
         stop_waiting(r);

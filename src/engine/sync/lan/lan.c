@@ -237,34 +237,6 @@ void lan_look(struct lan *l)
     }
 }
 
-static void on_doubt(void *arg)
-{
-    struct lan *l = arg;
-    const struct group *g;
-    size_t cursor = 0;
-
-    if (l->doubts_again) {
-        lan_watch_trackers(l);
-    }
-    while ((g = map_next(l->core->groups, &cursor, NULL, NULL)) != NULL) {
-        if (route_is_open(l->core, group_name(g)) && addressbook_has_any(g)) {
-            session_drop_unheard(l->core->session, LAN_UNHEARD_MS);
-            return;
-        }
-    }
-}
-
-void lan_watch_trackers(struct lan *l)
-{
-    if (l == NULL) {
-        return;
-    }
-    l->doubts_again = timer_is_running(l->doubt);
-    if (!l->doubts_again) {
-        timer_start(l->doubt, LAN_UNHEARD_MS);
-    }
-}
-
 static void on_synced(void *arg, int code, const char *text, struct group *g)
 {
     const struct core *c = arg;
@@ -499,7 +471,6 @@ struct lan *lan_new(struct core *c, const char *host, uint16_t port,
     keyring_init(&l->ring);
     TAILQ_INIT(&l->lines);
     l->look = timer_new(c->loop, on_look, l);
-    l->doubt = timer_new(c->loop, on_doubt, l);
     l->call = timer_new(c->loop, on_call, l);
     l->uses_beacons = uses_beacons;
     lan_dial_open(l);
@@ -519,7 +490,6 @@ void lan_free(struct lan *l)
     lan_dial_close(l);
     keyring_close(&l->ring);
     timer_free(l->look);
-    timer_free(l->doubt);
     timer_free(l->call);
     free(l->host);
     free(l);

@@ -42,10 +42,6 @@ void lan_moved(struct lan *l);
 void lan_item_changed(struct lan *l, const uint8_t hash[32]);
 void lan_set_router(struct lan *l, const struct portmap_state *router);
 
-/* Somebody waits for a command: a tracker whose computer has gone without a
- * word is given up soon, if members can stand in. */
-void lan_watch_trackers(struct lan *l);
-
 /* Is the tracker of some group away? */
 bool lan_stands_in(const struct lan *l);
 

@@ -17,7 +17,6 @@
 enum {
     LAN_FIRST_MS = 1000,    /* that a tracker has before the first call; */
     LAN_SELDOM_MS = 600000, /* then the pauses double, up to this */
-    LAN_UNHEARD_MS = 2500,  /* without a packet from a tracker, for a command */
     LAN_TALKS = 128,        /* with members, */
     LAN_TALKS_EACH = 16,    /* with one of them, */
     LAN_GUESTS = 64,        /* and with who has not proved to be one */
@@ -65,8 +64,7 @@ struct lan {
     uint64_t tickets;
     size_t files;
     unsigned away; /* groups whose tracker is */
-    struct timer *look, *doubt;
-    bool doubts_again; /* a command came while `doubt` ran */
+    struct timer *look;
     /* Beacons: */
     bool uses_beacons;
     struct discovery *discovery; /* NULL: in no LAN, or no use for it */
