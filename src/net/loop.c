@@ -42,6 +42,7 @@ struct loop {
     struct loop_task running; /* list head: tasks of the present run */
     uint64_t turn;            /* counts turns */
     unsigned wakings;         /* see loop_wakings() */
+    int64_t suspended_ms;     /* in all, at the last of them */
     unsigned fired;           /* timers, in this turn */
     int64_t now_ms;           /* the time of this turn, when now_known */
     bool now_known;           /* read the clock once a turn, when asked */
@@ -214,8 +215,21 @@ void loop_assert_owner(const struct loop *l)
     (void)owner;
 }
 
+/* libuv's clock stands still during a suspend. */
+static int64_t suspended_ms(void)
+{
+    return clock_boot_ms() - (int64_t)(uv_hrtime() / 1000000);
+}
+
 unsigned loop_wakings(const struct loop *l)
 {
+    struct loop *writable = l->uv.data;
+    int64_t suspended = suspended_ms();
+
+    if (suspended - l->suspended_ms >= LOOP_SLEEP_MS) {
+        writable->suspended_ms = suspended;
+        writable->wakings++;
+    }
     return l->wakings;
 }
 
@@ -339,7 +353,7 @@ static void on_timer(uv_timer_t *handle)
 {
     struct timer *t = handle->data;
 
-    if (t->due_ms != 0 && t->wakings == t->loop->wakings &&
+    if (t->due_ms != 0 && t->wakings == loop_wakings(t->loop) &&
         clock_boot_ms() - t->due_ms >= LOOP_SLEEP_MS) {
         t->loop->wakings++;
     }

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
+#include <sys/timerfd.h>
 #include <unistd.h>
 #include <uv.h>
 
@@ -22,6 +23,8 @@ struct netwatch {
     struct loop *loop;
     int fd;
     struct readable *readable;
+    int resume_fd;
+    struct readable *resumed;
     struct timer *calm;
     uv_prepare_t turn; /* runs before each wait of the loop */
     unsigned wakings;  /* of the loop, at the last one */
@@ -79,6 +82,21 @@ static void on_readable(void *arg)
     timer_start(w->calm, NETWATCH_CALM_MS);
 }
 
+/* A timer in the far future. The kernel cancels it when the wall clock jumps,
+ * as at a resume; that makes an idle loop take a turn. */
+static void await_resume(void *arg)
+{
+    const struct netwatch *w = arg;
+    const struct itimerspec far = {.it_value.tv_sec = INT32_MAX};
+    uint64_t count;
+
+    if (read(w->resume_fd, &count, sizeof count) > 0) {
+        return; /* it has ended after all, and can still be canceled */
+    }
+    (void)timerfd_settime(
+        w->resume_fd, TFD_TIMER_ABSTIME | TFD_TIMER_CANCEL_ON_SET, &far, NULL);
+}
+
 static void on_turn(uv_prepare_t *turn)
 {
     struct netwatch *w = turn->data;
@@ -121,10 +139,14 @@ struct netwatch *netwatch_new(struct loop *l, void (*cb)(void *arg), void *arg)
     w->arg = arg;
     uv_prepare_init(loop_uv(l), &w->turn);
     w->turn.data = w;
+    w->resume_fd = timerfd_create(CLOCK_REALTIME, TFD_NONBLOCK | TFD_CLOEXEC);
     w->fd = open_netlink();
-    if (w->fd < 0 || readable_new(l, w->fd, on_readable, w, &w->readable) < 0) {
-        netwatch_free(w);
-        return NULL;
+    if (w->fd >= 0) {
+        (void)readable_new(l, w->fd, on_readable, w, &w->readable);
+    }
+    if (w->resume_fd >= 0 &&
+        readable_new(l, w->resume_fd, await_resume, w, &w->resumed) == 0) {
+        await_resume(w);
     }
     w->calm = timer_new(l, on_calm, w);
     uv_prepare_start(&w->turn, on_turn);
@@ -138,7 +160,11 @@ void netwatch_free(struct netwatch *w)
         return;
     }
     readable_free(w->readable);
+    readable_free(w->resumed);
     timer_free(w->calm);
+    if (w->resume_fd >= 0) {
+        close(w->resume_fd);
+    }
     if (w->fd >= 0) {
         close(w->fd);
     }

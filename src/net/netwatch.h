@@ -14,7 +14,7 @@ enum {
     NETWATCH_CALM_MS = 300,
 };
 
-/* NULL when the kernel does not tell: then nothing is ever told. */
+/* Without netlink, only waking is told. */
 struct netwatch *netwatch_new(struct loop *l, void (*cb)(void *arg), void *arg);
 
 /* NULL is allowed; not inside `cb`. */

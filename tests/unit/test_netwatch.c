@@ -16,11 +16,13 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
+#include <sys/timerfd.h>
 #include <unistd.h>
 
 #include "net/interfaces.h"
 #include "net/loop.h"
 #include "net/netwatch.h"
+#include "util/clock.h"
 
 enum { LIMIT_MS = 20000 };
 
@@ -70,9 +72,47 @@ static void netwatch_tells_of_a_change(void **state)
     loop_free(l);
 }
 
+static int resume_fd;
+static int64_t resume_ms = INT64_MAX;
+
+int __real_timerfd_create(int clock, int flags);
+int __wrap_timerfd_create(int clock, int flags);
+int64_t __wrap_clock_boot_ms(void);
+
+int __wrap_timerfd_create(int clock, int flags)
+{
+    return resume_fd = __real_timerfd_create(clock, flags);
+}
+
+int64_t __wrap_clock_boot_ms(void)
+{
+    return clock_now_ms() + (clock_now_ms() >= resume_ms ? 3600000 : 0);
+}
+
+/* As the kernel does: the boot clock jumps, and the timerfd gets readable. */
+static void netwatch_tells_an_idle_loop_of_a_resume(void **state)
+{
+    const struct itimerspec soon = {.it_value.tv_nsec = 200000000};
+    struct loop *l = loop_new();
+    struct netwatch *w = netwatch_new(l, on_change, l);
+    struct timer *limit = timer_new(l, on_limit, NULL);
+
+    (void)state;
+    timer_start(limit, LIMIT_MS);
+    resume_ms = clock_now_ms() + 100;
+    assert_int_equal(timerfd_settime(resume_fd, 0, &soon, NULL), 0);
+    loop_run(l, "test");
+    assert_int_equal(loop_wakings(l), 1);
+    resume_ms = INT64_MAX;
+    timer_free(limit);
+    netwatch_free(w);
+    loop_free(l);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(netwatch_tells_an_idle_loop_of_a_resume),
         cmocka_unit_test(netwatch_tells_of_a_change),
     };
 
