@@ -228,6 +228,10 @@ static int take_listing(struct call *c, struct mutation *mutation)
         return call_refuse(c, P2P_EFULL, "the group has %d items of this name",
                            ROSTER_MEMBERS_MAX);
     }
+    /* Its serial is the time at which it was shared, without this tracker. */
+    if (mutation->is_restored && listing.serial < (uint64_t)mutation->time) {
+        mutation->time = (int64_t)listing.serial;
+    }
     mutation->takes_over =
         mutation->type == MUTATION_PUBLISH && may_take_over(c, &listing);
     mutation->text = mem_strdup(text);
@@ -266,12 +270,12 @@ static struct mutation *take_draft(struct call *c)
         c->error = draft->error;
         return NULL;
     }
+    call_sign(c, mutation);
     if (check_root(mutation, c->group->root_pem, &c->error) < 0 ||
         take_listing(c, mutation) < 0) {
         return NULL;
     }
     draft->mutation = NULL;
-    call_sign(c, mutation);
     bring_quotas(c, mutation);
     return mutation;
 }
