@@ -138,6 +138,12 @@ void lan_call(struct lan *l, uint64_t holder, const char *method,
     assert_int_equal(holder, 0);
 }
 
+void session_set_isolated(struct session *s, bool is_isolated)
+{
+    (void)s;
+    (void)is_isolated;
+}
+
 void session_retry(struct session *s)
 {
     (void)s;

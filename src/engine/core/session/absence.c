@@ -89,6 +89,27 @@ static void describe(struct uplink_away *a, const struct uplink *u)
     }
 }
 
+/* Not if a tracker elsewhere answers, or the silent one is on this computer. */
+static void blame_network(struct uplink_away *a, const struct uplinks *l)
+{
+    struct err e;
+
+    for (size_t i = 0; i < l->count; i++) {
+        const struct uplink *u = l->places[i].uplink;
+
+        if (ipscope_text(u->tracker.host) == IPSCOPE_SELF
+                ? uplinks_has_pin(u, a->pin)
+                : uplink_is_ready(u)) {
+            return;
+        }
+    }
+    err_set(&e, P2P_ENOTRACKER,
+            _("this network probably blocks p2ptui, unless everybody is "
+              "offline: no member answers, and %s"),
+            a->text);
+    memcpy(a->text, e.text, sizeof a->text);
+}
+
 /* Of a tracker in somebody else's home. */
 static bool may_have_moved(const struct uplink_away *a, const struct uplinks *l)
 {
@@ -154,6 +175,9 @@ static void update(struct uplink_away *a, const struct uplinks *l,
                  u->address);
     } else if (is_ours) {
         describe(a, u);
+        if (l->is_isolated) {
+            blame_network(a, l);
+        }
         a->may_have_moved = may_have_moved(a, l);
     }
 }

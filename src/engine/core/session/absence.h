@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* absence: the sentence about a tracker that does not answer: on whose computer
- * it runs, since when it is silent, or that this computer has no route to it.
+ * it runs, since when it is silent, or that the cause is in this computer's
+ * network.
  *
  * Owner and time are kept in profile.db, which is written only when they
  * change. Nobody can know whether the other computer is off, so that is not

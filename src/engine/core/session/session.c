@@ -734,6 +734,12 @@ void session_retry(struct session *s)
     }
 }
 
+void session_set_isolated(struct session *s, bool is_isolated)
+{
+    s->list.is_isolated = is_isolated;
+    look_again(s);
+}
+
 void session_moved(struct session *s)
 {
     size_t i;

@@ -191,6 +191,9 @@ void session_use(struct session *s, size_t n);
 /* This computer has other addresses than before. */
 void session_moved(struct session *s);
 
+/* Members who can be called do not answer either; session_absence() says so. */
+void session_set_isolated(struct session *s, bool is_isolated);
+
 /* Dial all that are not connected, now. */
 void session_retry(struct session *s);
 

@@ -27,6 +27,7 @@ struct uplinks {
     struct uplinks_place places[CONTACT_LIST_MAX];
     size_t count;
     size_t primary;
+    bool is_isolated; /* see session_set_isolated() */
 };
 
 bool uplinks_is_in(const struct uplink *u);    /* connected and logged in */

@@ -107,6 +107,19 @@ int64_t route_time(const struct core *c, const char *label)
     return session_time(c->session, r.pin);
 }
 
+const char *route_owner(const struct core *c, const char *pin)
+{
+    for (size_t i = 0; c->session != NULL && i < session_count(c->session);
+         i++) {
+        const struct uplink *u = session_uplink(c->session, i);
+
+        if (u != NULL && text_equal(uplink_known_pin(u), pin)) {
+            return uplink_owner(u);
+        }
+    }
+    return NULL;
+}
+
 bool route_lacks(const struct core *c, const char *pin, enum ability ability)
 {
     for (size_t i = 0; c->session != NULL && i < session_count(c->session);

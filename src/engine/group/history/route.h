@@ -41,6 +41,9 @@ const char *route_absence(const struct core *c, const char *label);
 /* uplink_heard_ms() of the address of that tracker that was heard last. */
 int64_t route_heard_ms(const struct core *c, const char *label);
 
+/* The user on whose computer the tracker with this pin runs, or NULL. */
+const char *route_owner(const struct core *c, const char *pin);
+
 /* Is a tracker with this pin connected that lacks `ability`? */
 bool route_lacks(const struct core *c, const char *pin, enum ability ability);
 

@@ -12,6 +12,7 @@
 #include "engine/group/history/route.h"
 #include "engine/peers/member/membership.h"
 #include "engine/sync/lan/addressbook.h"
+#include "engine/sync/lan/lan_isolation.h"
 #include "engine/sync/lan/lan_line.h"
 #include "engine/sync/lan/talk.h"
 #include "net/loop.h"
@@ -346,6 +347,9 @@ static void on_review(void *arg)
         timer_start(l->next_round, l->round_pause_ms);
     }
     wait = end_needless(l);
+    if (lan_isolation_review(l) && wait < 0) {
+        wait = LAN_HEAD_START_MS / 2;
+    }
     if (wait >= 0) {
         timer_start(l->review, wait);
     }

@@ -76,7 +76,8 @@ struct lan {
     unsigned round;      /* each address is called once in it */
     unsigned calls;      /* in this round */
     int64_t round_pause_ms, hurried_ms;
-    bool has_called; /* the first round since the tracker went has begun */
+    bool has_called;  /* the first round since the tracker went has begun */
+    bool is_isolated; /* as the session was told last */
     struct timer *next_round, *review;
     struct map *synced; /* ids of groups; NULL unless uploads wait for all */
     struct timer *hold;
