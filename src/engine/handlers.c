@@ -25,6 +25,7 @@
 #include "engine/front/command/requestcmd.h"
 #include "engine/front/command/torrentcmd.h"
 #include "engine/front/command/trackercmd.h"
+#include "engine/front/command/unpublish.h"
 #include "engine/front/command/watch.h"
 #include "engine/front/computer/sessioncmd.h"
 #include "engine/front/copies/copylist.h"
@@ -131,7 +132,7 @@ static void (*const handlers[COMMAND_KIND_COUNT])(struct core *,
     [COMMAND_LINKS] = weblinkcmd_list,
     [COMMAND_UNLINK] = weblinkcmd_end,
     [COMMAND_STOP_SHARE] = itemcmd_stop_share,
-    [COMMAND_UNPUBLISH] = itemcmd_unpublish,
+    [COMMAND_UNPUBLISH] = unpublish_run,
     [COMMAND_REMOVE] = itemcmd_remove,
     [COMMAND_UNDO] = undo_command,
     [COMMAND_TRASH] = trashcmd_run,

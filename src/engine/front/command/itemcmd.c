@@ -23,7 +23,6 @@
 #include "engine/sync/place/places.h"
 #include "engine/sync/share/sharecmd.h"
 #include "engine/sync/transfer/filelist.h"
-#include "engine/sync/transfer/publication.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_heal.h"
@@ -494,43 +493,6 @@ void itemcmd_stop_share(struct core *c, const struct command *command)
 
     if (t != NULL) {
         transfer_pause(t, command->request);
-    }
-}
-
-static void on_item_to_withdraw(void *arg, int code, const char *text,
-                                const struct catalog *k)
-{
-    static const struct publication_ops ops = {.on_done = answer};
-    struct core_request *r = arg;
-    const struct catalog_file *f;
-    struct err e = {0};
-
-    if (code != 0 || inflight_is_canceled(r->core->inflight, r->request)) {
-        answer(r, code != 0 ? code : P2P_ECANCELED, text);
-        return;
-    }
-    f = catalog_find(k, r->name, &e);
-    if (e.code == P2P_EVERIFY) { /* what a former member left may go, too */
-        f = catalog_named(k, r->name);
-        f = f != NULL && f->check == CATALOG_SIGNED ? f : NULL;
-    }
-    if (f == NULL || publication_start(r->core, PUBLICATION_WITHDRAW, r->group,
-                                       (struct listing[]){catalog_listing(f)},
-                                       &ops, r, &e) == NULL) {
-        answer(r, e.code, e.text);
-    }
-}
-
-void itemcmd_unpublish(struct core *c, const struct command *command)
-{
-    if (command->group == NULL || command->name == NULL) {
-        core_reply(c, command->request, P2P_EUSAGE,
-                   _("unpublish needs a group and a file"));
-        return;
-    }
-    if (!core_refuse_without_tracker(c, command->request)) {
-        filelist_ask(c->files, command->group, command->name,
-                     on_item_to_withdraw, core_request_new(c, command));
     }
 }
 

@@ -20,7 +20,6 @@ void itemcmd_resume(struct core *c, const struct command *command);
 void itemcmd_sequential(struct core *c, const struct command *command);
 void itemcmd_verify(struct core *c, const struct command *command);
 void itemcmd_stop_share(struct core *c, const struct command *command);
-void itemcmd_unpublish(struct core *c, const struct command *command);
 void itemcmd_remove(struct core *c, const struct command *command);
 void itemcmd_forget(struct core *c, const struct command *command);
 void itemcmd_clear(struct core *c, const struct command *command);

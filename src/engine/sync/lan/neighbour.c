@@ -289,9 +289,25 @@ void neighbour_go_on(struct neighbour *n)
     }
 }
 
+static void tell_gone(const struct neighbour *n, const struct listing *l)
+{
+    talk_notify(n->is.talk, "lan.gone",
+                json_pack("{s:s,s:I}", "hash", l->hash, "serial",
+                          (json_int_t)l->serial));
+}
+
 /* He does not even learn that something moves in other groups. */
 void neighbour_item_changed(struct neighbour *n, const uint8_t hash[32])
 {
+    char hex[CARD_HASH_SIZE];
+    const struct catalog_offer *his;
+
+    hex_encode(hash, MANIFEST_HASH, hex);
+    his = map_get_text(n->offers, hex);
+    if (his != NULL && group_of(n, &his->listing) != NULL &&
+        neighbour_offer(n, hex) == NULL) {
+        tell_gone(n, &his->listing);
+    }
     if (map_get(n->told, hash, MANIFEST_HASH) != NULL ||
         map_get(n->passed, hash, MANIFEST_HASH) != NULL ||
         is_in_common_group(n, index_get(n->core->index, hash))) {
@@ -584,9 +600,7 @@ static bool take_offer(struct neighbour *n, json_t *row)
         return false;
     }
     if (is_gone(n, group_of(n, l), l)) {
-        talk_notify(n->is.talk, "lan.gone",
-                    json_pack("{s:s,s:I}", "hash", l->hash, "serial",
-                              (json_int_t)l->serial));
+        tell_gone(n, l);
         return true;
     }
     /* A repeated offer is not forwarded again, or two hubs would never end. */

@@ -310,6 +310,11 @@ static void share_nearby(struct sharecmd *s)
         sharing_end(s, P2P_EACCES, _(err_text(P2P_EACCES)));
     } else if (!is_shared && leaves_it_to_upkeep(s)) {
         sharing_end(s, P2P_EAGAIN, NULL);
+    } else if (filelist_is_withdrawing(s->core->files, s->group,
+                                       s->listing.hash)) {
+        sharing_end(s, P2P_ENOTRACKER,
+                    _("its withdrawal still waits for the tracker; share it "
+                      "again when the tracker is back"));
     } else if (is_shared && is_manifest(s->manifest, before.hash) &&
                listing_state(&before, r) == LISTING_COUNTS) {
         /* A new serial would undo a withdrawal that was missed here. */

@@ -192,8 +192,11 @@ static bool follow(struct core *c, struct index_row *row,
 static bool is_withdrawn(const struct catalog *list,
                          const struct catalog_file *f)
 {
-    const struct listing l = catalog_listing(f);
+    struct listing l = catalog_listing(f);
 
+    if (catalog_is_older(list, &l)) { /* the tracker never had the last one */
+        l.serial = serials_newest(catalog_seen(list), &l);
+    }
     return serials_is_withdrawn(catalog_seen(list), &l);
 }
 
@@ -209,7 +212,7 @@ static bool plan(struct upkeep_step *s, const uint8_t hash[INDEX_HASH],
     hex_encode(hash, INDEX_HASH, hex);
     f = catalog_get(list, hex);
     if (f != NULL && is_withdrawn(list, f)) {
-        s->kind = PUBLICATION_WITHDRAW; /* it came back with a backup */
+        s->kind = PUBLICATION_WITHDRAW; /* noted without it, or in a backup */
         s->listing = catalog_listing(f);
         return true;
     }

@@ -372,6 +372,7 @@ void filelist_note(struct filelist *f, const char *group,
 
     if (groupfiles_load(s) != NULL) {
         catalog_note(s->catalog, l, is_withdrawn);
+        group_set_note(groupfiles_open(s), "withdrawing", l->hash, NULL);
         groupfiles_tell(s);
     }
 }
@@ -407,6 +408,11 @@ static void take_published(struct group_list *s, struct group *g, json_t *row)
     catalog_want(s->files.catalog, f->name);
     if (f->entries > group_roster(g)->count) {
         group_doubt(g);
+    }
+    if (serials_is_withdrawn(s->files.seen,
+                             (struct listing[]){catalog_listing(f)})) {
+        s->files.core->on_unsigned(s->files.core,
+                                   s->files.group); /* upkeep.c */
     }
 }
 
@@ -536,6 +542,47 @@ void filelist_hear(struct filelist *f, const char *group,
             FILELIST_GATHER_MS +
                 (k != NULL ? catalog_totals(k)->files / GATHER_PER_MS : 0));
     }
+}
+
+bool filelist_withdraw_later(struct filelist *f, const char *group,
+                             const struct listing *l)
+{
+    struct groupfiles *s = files_of(f, group);
+    struct group *g = groupfiles_load(s);
+    const struct catalog_file *next;
+
+    if (g == NULL) {
+        return false;
+    }
+    catalog_note(s->catalog, l, true);
+    if (!serials_is_withdrawn(s->seen, l)) {
+        return false;
+    }
+    for (const struct catalog_file *one = catalog_named(s->catalog, l->name);
+         one != NULL; one = next) {
+        const struct listing version = catalog_listing(one);
+
+        next = catalog_next_named(one);
+        if (strcmp(version.by, l->by) == 0) {
+            group_set_note(g, "withdrawing", version.hash,
+                           one->is_nearby ? NULL : "yes");
+            catalog_drop(s->catalog, version.hash);
+        }
+    }
+    s->head.revision = -1;
+    s->catalog_number++;
+    groupfiles_save(s);
+    groupfiles_tell(s);
+    f->core->on_unsigned(f->core, group); /* the tracker may just be back */
+    return true;
+}
+
+bool filelist_is_withdrawing(struct filelist *f, const char *group,
+                             const char *hash)
+{
+    const struct group *g = group_find(f->core, group);
+
+    return g != NULL && group_note(g, "withdrawing", hash) != NULL;
 }
 
 void filelist_note_gone(struct filelist *f, const char *group,

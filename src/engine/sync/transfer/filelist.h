@@ -140,6 +140,13 @@ bool filelist_seek(struct filelist *f, const char *group, int code);
 void filelist_hear(struct filelist *f, const char *group,
                    const struct listing *fresh);
 
+/* Note a withdrawal for upkeep.c. False for a listing that is not its author's
+ * newest. Until then the tracker takes no new listing of that hash. */
+bool filelist_withdraw_later(struct filelist *f, const char *group,
+                             const struct listing *l);
+bool filelist_is_withdrawing(struct filelist *f, const char *group,
+                             const char *hash);
+
 /* One of them knows that it was withdrawn. */
 void filelist_note_gone(struct filelist *f, const char *group,
                         const struct listing *l);

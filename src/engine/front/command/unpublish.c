@@ -1,0 +1,150 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/front/command/unpublish.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/state/core.h"
+#include "engine/core/state/inflight.h"
+#include "engine/group/catalog/catalog.h"
+#include "engine/group/history/group.h"
+#include "engine/group/history/route.h"
+#include "engine/local/index/index.h"
+#include "engine/sync/mirror/mirrors.h"
+#include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/publication.h"
+#include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_row.h"
+#include "trust/roster.h"
+#include "util/err.h"
+#include "util/hex.h"
+#include "util/intl.h"
+
+static void answer(struct core_request *r, int code, const char *text)
+{
+    core_reply(r->core, r->request, code, text);
+    core_request_free(r);
+}
+
+static const struct catalog_file *find(const struct catalog *k,
+                                       const char *name, struct err *e)
+{
+    const struct catalog_file *f = catalog_find(k, name, e);
+
+    if (e->code == P2P_EVERIFY) { /* what a former member left may go, too */
+        f = catalog_named(k, name);
+        f = f != NULL && f->check == CATALOG_SIGNED ? f : NULL;
+    }
+    return f;
+}
+
+/* False when the tracker would refuse it, or it cannot be noted. */
+static bool withdraw_here(struct core *c, const struct group *g,
+                          const struct listing *l)
+{
+    const struct roster_member *me = group_me(g);
+    const bool is_mine = strcmp(l->by, me->card.id) == 0;
+    struct index_row *row;
+    uint8_t hash[INDEX_HASH];
+
+    if ((!is_mine && me->role < ROSTER_ADMIN) ||
+        hex_decode(l->hash, hash, sizeof hash) < 0 ||
+        !filelist_withdraw_later(c->files, group_name(g), l)) {
+        return false;
+    }
+    c->on_item(c, hash);
+    row = index_listed(c->index, l);
+    if (row != NULL && row->is_original && is_mine &&
+        !mirrors_unpublished(c->mirrors, hash, false)) {
+        transfer_pool_forget(c, row, 0);
+    }
+    return true;
+}
+
+/* An original that was shared without the tracker may be in no list yet. */
+static bool find_newest(const struct core_request *r, const struct catalog *k,
+                        struct listing *out)
+{
+    struct err e = {0};
+    const struct catalog_file *f = k != NULL ? find(k, r->name, &e) : NULL;
+    const struct index_row *own =
+        transfer_row_named(r->core, r->group, r->name);
+
+    if (own != NULL && own->is_original &&
+        (f != NULL ? strcmp(f->by, own->by) == 0 && f->serial < own->serial
+                   : k == NULL || e.code == P2P_ENOENT)) {
+        return transfer_row_listing(r->core, own, out);
+    }
+    if (f != NULL) {
+        *out = catalog_listing(f);
+    }
+    return f != NULL;
+}
+
+static void on_stored(void *arg, int code, const char *text,
+                      const struct catalog *k)
+{
+    struct core_request *r = arg;
+    const struct group *g = group_find(r->core, r->group);
+    struct listing l;
+    struct err e;
+
+    if (code == P2P_ECANCELED) {
+        answer(r, code, text);
+    } else if (g != NULL && find_newest(r, k, &l) &&
+               withdraw_here(r->core, g, &l)) {
+        err_set(&e, P2P_ENOTRACKER,
+                _("%s is withdrawn for the members you can reach. The others "
+                  "see it until the tracker is told, which p2ptui keeps "
+                  "trying: %s"),
+                l.name, route_absence(r->core, r->group));
+        answer(r, e.code, e.text);
+    } else {
+        answer(r, P2P_ENOTRACKER, route_absence(r->core, r->group));
+    }
+}
+
+static void on_done(void *arg, int code, const char *text)
+{
+    struct core_request *r = arg;
+
+    if (code == P2P_ENOTRACKER &&
+        !inflight_is_canceled(r->core->inflight, r->request)) {
+        filelist_ask_stored(r->core->files, r->group, r->name, on_stored, r);
+    } else {
+        answer(r, code, text);
+    }
+}
+
+static void on_listed(void *arg, int code, const char *text,
+                      const struct catalog *k)
+{
+    static const struct publication_ops ops = {.on_done = on_done};
+    struct core_request *r = arg;
+    const struct catalog_file *f;
+    struct err e = {0};
+
+    if (code != 0 || inflight_is_canceled(r->core->inflight, r->request)) {
+        on_done(r, code != 0 ? code : P2P_ECANCELED, text);
+        return;
+    }
+    f = find(k, r->name, &e);
+    if (f == NULL || publication_start(r->core, PUBLICATION_WITHDRAW, r->group,
+                                       (struct listing[]){catalog_listing(f)},
+                                       &ops, r, &e) == NULL) {
+        answer(r, e.code, e.text);
+    }
+}
+
+void unpublish_run(struct core *c, const struct command *command)
+{
+    if (command->group == NULL || command->name == NULL) {
+        core_reply(c, command->request, P2P_EUSAGE,
+                   _("unpublish needs a group and a file"));
+    } else if (!core_refuse_without_tracker(c, command->request)) {
+        filelist_ask(c->files, command->group, command->name, on_listed,
+                     core_request_new(c, command));
+    }
+}
