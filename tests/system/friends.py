@@ -106,7 +106,7 @@ def one_is_off(lab, ann, ben, cleo, his):
     ben.tracker.kill()
     wait_for(lambda: any(t['problem'] for t in ann.do('trackers')), 'the loss')
     check(away(ann) == ['choir', his], 'the list says what cannot be changed')
-    check(str(ben.tracker) in ann.refused('leave_group choir', 'no_tracker'),
+    check(str(ben.tracker) in ann.refused('invite choir', 'no_tracker'),
           'and so does a change')
     share(lab, cleo, 'garden', 'roses.bin')
     for line in 'news', 'search roses':

@@ -12,6 +12,7 @@
 #include "engine/core/state/inflight.h"
 #include "engine/front/command/errand.h"
 #include "engine/group/catalog/catalog.h"
+#include "engine/group/history/chores.h"
 #include "engine/group/history/groupnews.h"
 #include "engine/local/profile/profile.h"
 #include "net/loop.h"
@@ -235,6 +236,15 @@ static void leave(struct errand *e)
                    _("You left %s on this computer. The others were not told: "
                      "its tracker does not accept changes."),
                    e->command->group);
+    } else if (code == P2P_ENOTRACKER &&
+               group_me(e->group)->role < ROSTER_OWNER &&
+               !group_is_damaged(e->group)) {
+        chores_leave_later(e->group); /* an owner's leave needs the password */
+        errand_end(e, code,
+                   _("You left %s on this computer. The others count you as a "
+                     "member until the tracker is told, which p2ptui keeps "
+                     "trying: %s"),
+                   e->command->group, e->trouble.text);
     } else {
         errand_fail(e, code, e->trouble.text);
     }

@@ -18,6 +18,7 @@
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/map.h"
+#include "util/mem.h"
 
 enum {
     CHORES_WAIT_MAX = 24 * 3600 /* seconds; timers need not reach further */
@@ -137,10 +138,62 @@ static void redo_removal(struct group *g, const struct roster_member *me)
     }
 }
 
+/* ---- Leaving without the tracker --------------------------------------- */
+
+/* The note "leaving" has the length of the history at that time. */
+void chores_leave_later(struct group *g)
+{
+    char *count = mem_printf("%u", (unsigned)g->history->roster->count);
+
+    group_set_note(g, "group", "leaving", count);
+    group_set_note(g, "group", "abandoned", "yes");
+    groupstate_publish(g);
+    free(count);
+}
+
+static void on_left(void *arg, int code, const char *text, struct group *g)
+{
+    char why[ERR_TEXT_MAX];
+
+    (void)arg;
+    if (code != 0 && code != P2P_ECANCELED && code != P2P_ENOTRACKER) {
+        core_notice(g->core, NOTICE_WARNING, g->name, NULL,
+                    _("The tracker has not taken your leave from %s: %s"),
+                    g->name, core_explain(code, text, why));
+    }
+}
+
+/* Any removal since then ends it: a later admission stands. */
+static void finish_leaving(struct group *g, uint32_t from)
+{
+    const char *id = profile_user_id(g->core->profile);
+
+    for (uint32_t i = from; i < g->history->roster->count; i++) {
+        const struct entry *entry = g->history->entries[i];
+
+        if (entry->act == ENTRY_REMOVE && strcmp(entry->argument[0], id) == 0) {
+            group_set_note(g, "group", "abandoned", NULL);
+            group_set_note(g, "group", "leaving", NULL);
+            groupstate_publish(g);
+            return;
+        }
+    }
+    if (STAILQ_EMPTY(&g->acts) && !g->history->roster->is_deleted) {
+        act_start(g,
+                  &(struct act_order){
+                      .act = ENTRY_REMOVE, .argument = {id}, .about = id},
+                  on_left, NULL);
+    }
+}
+
 void chores_run(struct group *g)
 {
     const struct roster_member *me = group_me(g);
+    const char *leaving = group_note(g, "group", "leaving");
 
+    if (leaving != NULL && me == NULL) {
+        finish_leaving(g, (uint32_t)strtoul(leaving, NULL, 10));
+    }
     if (me == NULL || g->is_parted || g->core->session == NULL) {
         return;
     }

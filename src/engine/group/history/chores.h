@@ -10,4 +10,7 @@ struct group;
 
 void chores_run(struct group *g);
 
+/* Be out on this computer now, and sign that when the tracker answers. */
+void chores_leave_later(struct group *g);
+
 #endif /* P2P_ENGINE_CHORES_H */

@@ -798,6 +798,7 @@ void group_set_certificate(struct group *g, const struct cert *own)
 
 void group_set_abandoned(struct group *g, bool is_abandoned)
 {
+    group_set_note(g, "group", "leaving", NULL);
     group_set_note(g, "group", "abandoned", is_abandoned ? "yes" : NULL);
     groupstate_publish(g);
 }

@@ -75,6 +75,8 @@ void groupsync_agree(struct groupsync *s)
         g->is_new = false;
         timer_start(g->chores, 0);
         g->core->on_group(g->core, g);
+    } else if (group_note(g, "group", "leaving") != NULL) {
+        timer_start(g->chores, 0);
     }
 }
 
