@@ -24,6 +24,7 @@
 #include "engine/front/command/trackercmd.h"
 #include "engine/front/command/watch.h"
 #include "engine/front/computer/logout.h"
+#include "engine/front/copies/copywait.h"
 #include "engine/front/host/hostcmd.h"
 #include "engine/front/web/weblink.h"
 #include "engine/front/web/weblinkcmd.h"
@@ -592,6 +593,7 @@ int engine_new(const struct engine_setup *setup, struct engine **out,
     open_session(e);
     e->core.lan = lan_new(&e->core, server_host(e->core.server),
                           server_port(e->core.server), setup->seeks_lan);
+    copywait_listen(&e->core);
     link_set_engine_wake(setup->link, wake_for_commands, e);
     if (pthread_create(&e->thread, NULL, engine_thread, e) != 0) {
         link_set_engine_wake(setup->link, NULL, NULL);

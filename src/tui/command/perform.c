@@ -467,7 +467,12 @@ void perform_answered(struct ui *ui, struct ui_request *r, struct event *e)
         form_unlock(ui, r->again, title);
         return;
     }
-    if (e->code != 0) {
+    if (e->code != 0 && e->rows.kind == ROWS_COPIES && e->text != NULL) {
+        char why[ERR_TEXT_MAX];
+
+        ui_notice_about(ui, NOTICE_WARNING, r->group, "%s",
+                        wording_sentence(e->text, why, sizeof why));
+    } else if (e->code != 0) {
         say_failed(ui, a, r, e);
         return;
     }

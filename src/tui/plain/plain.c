@@ -178,6 +178,9 @@ static void print_event(struct plain *p, const char *name, struct event *e)
         plainout_clear_warnings(&p->warnings);
     } else if (e->code != 0) {
         say(p, 2, mem_printf("p2ptui: %s\n", safe));
+        if (e->rows.kind == ROWS_COPIES) { /* those that are known */
+            plainout_table(&b, &e->rows);
+        }
     } else {
         plainout_table(&b, &e->rows);
         /* What became of it is not for scripts. */

@@ -470,10 +470,11 @@ void plainout_json(struct buf *out, const char *command,
     jsonout_begin_object(&j);
     member_text(&j, "command", command);
     member_bool(&j, "ok", reply->code == 0);
-    if (reply->code == 0) {
+    if (reply->code == 0 || reply->rows.kind == ROWS_COPIES) {
         jsonout_key(&j, "result");
         result_json(&j, &reply->rows);
-    } else {
+    }
+    if (reply->code != 0) {
         jsonout_key(&j, "error");
         jsonout_begin_object(&j);
         member_text(&j, "code", err_word(reply->code));

@@ -73,12 +73,13 @@ static void release(struct errand *e)
     free(e);
 }
 
-static void succeed(struct errand *e, const char *text)
+static void reply_with_rows(struct errand *e, int code, const char *text)
 {
     struct event *reply = event_new(EVENT_REPLY);
 
     core_warn_if_old(e->core, e->command->request, e->rows.kind);
     reply->request = e->command->request;
+    reply->code = code;
     reply->text = mem_strdup(text);
     reply->rows = e->rows;
     rows_init(&e->rows, ROWS_NONE);
@@ -88,7 +89,12 @@ static void succeed(struct errand *e, const char *text)
 
 void errand_done(struct errand *e)
 {
-    succeed(e, NULL);
+    reply_with_rows(e, 0, NULL);
+}
+
+void errand_partial(struct errand *e, int code, const char *text)
+{
+    reply_with_rows(e, code, text);
 }
 
 void errand_fail(struct errand *e, int code, const char *text)
@@ -113,7 +119,7 @@ void errand_end(struct errand *e, int code, const char *format, ...)
     vsnprintf(text, sizeof text, format, args);
     va_end(args);
     if (code == 0) {
-        succeed(e, text);
+        reply_with_rows(e, 0, text);
     } else {
         errand_fail(e, code, text);
     }

@@ -66,6 +66,9 @@ void errand_fail(struct errand *e, int code, const char *text);
 void errand_end(struct errand *e, int code, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
+/* Fail, but with the `rows` that are known. */
+void errand_partial(struct errand *e, int code, const char *text);
+
 /* Find the command's group, as new as the tracker has it; or, only to look at
  * it, as new as it can be had. `e` may be NULL. */
 void errand_open(struct errand *e, errand_step next);

@@ -11,11 +11,13 @@
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
+#include "engine/sync/lan/lan_copy.h"
 #include "engine/sync/place/places.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "trust/lines.h"
 #include "util/clock.h"
+#include "util/intl.h"
 #include "util/mem.h"
 
 struct copy_query {
@@ -105,6 +107,29 @@ static void take_file(struct copy_query *q, const json_t *copies)
     json_decref(users);
 }
 
+/* The rows come with an error: they lack whoever cannot be reached. */
+static void ask_members(struct copy_query *q)
+{
+    struct errand *e = q->errand;
+    const struct group *g = group_find(e->core, e->command->group);
+    struct err why;
+
+    q->is_old = false;
+    while (q->done < q->files.count) {
+        json_t *copies =
+            lan_copy_list(e->core->lan, g, q->files.files[q->done].hash);
+
+        take_file(q, copies);
+        json_decref(copies);
+    }
+    err_set(&why, P2P_ENOTRACKER,
+            _("only the computers that can be reached now are listed: %s"),
+            route_absence(e->core, e->command->group));
+    errand_partial(e, why.code, why.text);
+    rows_close(&q->files);
+    free(q);
+}
+
 static void ask(struct copy_query *q);
 
 static void on_answer(void *arg, int code, const char *text, json_t *result)
@@ -115,6 +140,9 @@ static void on_answer(void *arg, int code, const char *text, json_t *result)
 
     if (inflight_is_canceled(e->core->inflight, e->command->request)) {
         code = P2P_ECANCELED;
+    } else if (code == P2P_ENOTRACKER) {
+        ask_members(q);
+        return;
     } else if (code == P2P_ENOTSUP && !q->is_old) {
         q->is_old = true;
         code = 0;

@@ -16,6 +16,7 @@
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
 #include "engine/local/index/index.h"
+#include "engine/sync/lan/lan_copy.h"
 #include "engine/sync/place/places.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
@@ -44,7 +45,7 @@ struct copywait {
 /* A look at the disk, for a ticket of this computer or another. */
 struct copy_look {
     struct core *core;
-    json_t *question; /* as in copy.asked; without "user_id" if it is ours */
+    json_t *question; /* as in copy.asked, or lan_copy.h; ours names no asker */
 };
 
 static const char *text_of(json_t *object, const char *key)
@@ -159,7 +160,9 @@ static void on_look(void *arg, enum place_state state, const char *why)
     const struct group *g = row != NULL ? group_find(c, row->group) : NULL;
     const bool is_whole = g != NULL && state == PLACE_HERE &&
                           transfer_row_state(c, row) == TRANSFER_SHARING;
-    const bool is_ours = json_object_get(l->question, "user_id") == NULL;
+    const bool is_of_talk = json_object_get(l->question, "talk") != NULL;
+    const bool is_ours =
+        !is_of_talk && json_object_get(l->question, "user_id") == NULL;
     struct copywait *w =
         is_ours && !c->is_stopping ? wait_of(c, l->question) : NULL;
 
@@ -169,6 +172,8 @@ static void on_look(void *arg, enum place_state state, const char *why)
     }
     if (is_whole && w != NULL) {
         confirm(w, NULL);
+    } else if (is_whole && is_of_talk) {
+        lan_copy_confirm(c->lan, l->question);
     } else if (is_whole && !is_ours) {
         (void)session_call_all(c->session, group_pin(g), "copy.confirm",
                                json_incref(l->question), on_sent, NULL);
@@ -177,29 +182,46 @@ static void on_look(void *arg, enum place_state state, const char *why)
     free(l);
 }
 
-/* False when there is nothing to look at. */
-static bool look(struct core *c, const char *hash, const char *ticket,
-                 const char *asker)
+/* False when there is nothing to look at. Takes `question`. */
+static bool look(struct core *c, json_t *question)
 {
-    struct index_row *row = c->is_stopping ? NULL : copylist_own(c, hash);
-    struct copy_look l = {.core = c};
+    struct index_row *row =
+        c->is_stopping ? NULL : copylist_own(c, text_of(question, "hash"));
+    struct copy_look l = {.core = c, .question = question};
 
     if (row != NULL) {
-        l.question = json_pack("{s:s,s:s,s:s*}", "hash", hash, "ticket", ticket,
-                               "user_id", asker);
         places_look(c, row, on_look, mem_dup(&l, sizeof l));
+    } else {
+        json_decref(question);
     }
     return row != NULL;
 }
 
+static void on_question(struct core *c, json_t *question)
+{
+    if (strlen(text_of(question, "ticket")) < TICKET_SIZE &&
+        strlen(text_of(question, "user_id")) < CARD_ID_SIZE &&
+        places_count_looks(c, on_look) < COPYWAIT_LOOKS) {
+        (void)look(c, json_incref(question));
+    }
+}
+
 void copywait_asked(struct core *c, json_t *params)
 {
-    if (strlen(text_of(params, "ticket")) < TICKET_SIZE &&
-        strlen(text_of(params, "user_id")) < CARD_ID_SIZE &&
-        places_count_looks(c, on_look) < COPYWAIT_LOOKS) {
-        (void)look(c, text_of(params, "hash"), text_of(params, "ticket"),
-                   text_of(params, "user_id"));
-    }
+    json_t *question = json_pack(
+        "{s:s,s:s,s:s}", "hash", text_of(params, "hash"), "ticket",
+        text_of(params, "ticket"), "user_id", text_of(params, "user_id"));
+
+    on_question(c, question);
+    json_decref(question);
+}
+
+void copywait_listen(struct core *c)
+{
+    static const struct lan_copy_ops ops = {.on_asked = on_question,
+                                            .on_confirmed = copywait_confirmed};
+
+    lan_copy_set_ops(c->lan, &ops);
 }
 
 /* ---- Rounds ------------------------------------------------------------- */
@@ -247,8 +269,8 @@ static void tell_absence(struct copywait *w)
     if (is_absent && !w->has_told_absence &&
         (goal_of(w) > 1 || !copylist_own(c, w->hash))) {
         core_notice(c, NOTICE_WARNING, group, w->command->name,
-                    _("Waiting for the tracker to have the copies of %s "
-                      "confirmed: %s"),
+                    _("Waiting for the tracker, or for members who can be "
+                      "reached, to confirm the copies of %s: %s"),
                     w->command->name, route_absence(c, group));
     }
     w->has_told_absence = is_absent;
@@ -294,18 +316,24 @@ static bool has_stalled(struct copywait *w, const struct catalog_file *f)
 static void ask_holders(struct copywait *w)
 {
     const struct index_row *row = index_get_hex(w->core->index, w->hash);
+    json_t *question = json_pack("{s:s,s:s,s:o}", "hash", w->hash, "ticket",
+                                 w->ticket, "known", json_copy(w->known));
 
+    if (!route_is_open(w->core, w->command->group)) {
+        lan_copy_ask(w->core->lan, group_find(w->core, w->command->group),
+                     question);
+    }
     if (!w->is_asking) {
         w->is_asking = true;
         route_call(w->core, w->command->group, "copy.ask",
-                   json_pack("{s:s,s:s,s:o}", "hash", w->hash, "ticket",
-                             w->ticket, "known", json_copy(w->known)),
-                   on_asked, w);
+                   json_incref(question), on_asked, w);
     }
+    json_decref(question);
     if (row != NULL && w->is_ahead(w->core, row)) {
         confirm(w, NULL);
     } else if (!w->is_looking && json_object_get(w->known, "") == NULL) {
-        w->is_looking = look(w->core, w->hash, w->ticket, NULL);
+        w->is_looking = look(w->core, json_pack("{s:s,s:s}", "hash", w->hash,
+                                                "ticket", w->ticket));
     }
 }
 

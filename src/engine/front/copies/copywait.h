@@ -30,6 +30,9 @@ void copywait_run(struct core *c, const struct command *command,
                   copywait_ahead_fn is_ahead);
 void copywait_cancel_all(struct core *c);
 
+/* Have c->lan bring the two notices from members, too; see lan_copy.h. */
+void copywait_listen(struct core *c);
+
 /* The two notices. */
 void copywait_asked(struct core *c, json_t *params);
 void copywait_confirmed(struct core *c, json_t *params);

@@ -6,6 +6,7 @@
  *   lan_dial.c     whom to call beyond the LAN (addressbook.c)
  *   lan_line.c     one talk with each computer
  *   lan_hub.c      what is passed on between two talks
+ *   lan_copy.c     who has a whole copy
  *   neighbour.c    what is said in one (lanmsg.c)
  *   talk.c         the connection
  *   discovery.c    beacons

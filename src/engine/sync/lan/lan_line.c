@@ -10,7 +10,9 @@
 #include "engine/core/state/core.h"
 #include "engine/group/history/group.h"
 #include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
 #include "engine/sync/lan/addressbook.h"
+#include "engine/sync/lan/lan_copy.h"
 #include "engine/sync/lan/lan_hub.h"
 #include "engine/sync/lan/lanmsg.h"
 #include "engine/sync/lan/talk.h"
@@ -27,6 +29,8 @@
 #include "util/log.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/text.h"
+#include "wire/jsonrpc.h"
 
 enum {
     CROSSING_MS = 3000, /* within which both may have called each other */
@@ -42,6 +46,7 @@ void lan_line_free(struct lan_line *k)
     talk_free(k->other.talk);
     timer_free(k->ping);
     json_decref(k->address);
+    json_decref(k->computer);
     free(k);
 }
 
@@ -122,9 +127,12 @@ static void on_open(void *arg, const char *key)
         k->ping_ms =
             clamp_ping((int64_t)map_count(l->ring.people) * LAN_PING_EACH_MS);
         talk_notify(k->other.talk, "lan.hello",
-                    json_pack("{s:s,s:i,s:I,s:s}", "id", l->id, "port", l->port,
-                              "ping_ms", (json_int_t)k->ping_ms, "seen",
-                              k->host));
+                    json_pack("{s:s,s:i,s:I,s:s,s:s,s:s*}", "id", l->id, "port",
+                              l->port, "ping_ms", (json_int_t)k->ping_ms,
+                              "seen", k->host, "computer",
+                              profile_computer(l->core->profile),
+                              "computer_name",
+                              profile_computer_name(l->core->profile)));
     }
 }
 
@@ -178,6 +186,16 @@ static bool is_needless(const struct lan_line *k)
                             k->begun_ms - twin->begun_ms < CROSSING_MS);
 }
 
+static json_t *read_computer(json_t *hello)
+{
+    const char *id = NULL, *name = NULL;
+
+    (void)jsonrpc_get_text(hello, "computer", false, TEXT_NAME_MAX, &id, NULL);
+    (void)jsonrpc_get_text(hello, "computer_name", false, TEXT_NAME_MAX, &name,
+                           NULL);
+    return json_pack("{s:s*,s:s*}", "computer", id, "computer_name", name);
+}
+
 /* Both call, and in both families. Who has the lower id chooses one talk by
  * going on there. */
 static bool hear_hello(struct lan_line *k, json_t *params)
@@ -194,6 +212,7 @@ static bool hear_hello(struct lan_line *k, json_t *params)
         return false;
     }
     memcpy(k->other.id, id, sizeof k->other.id);
+    k->computer = read_computer(params);
     if (k->target != NULL) {
         memcpy(k->target->id, id, sizeof k->target->id);
     }
@@ -241,6 +260,8 @@ static bool on_notice(void *arg, const char *method, json_t *params)
         timer_start(k->lan->review, 0);
     } else if (strcmp(method, "lan.relay") == 0) {
         hear_relay(k);
+    } else if (strncmp(method, "copy.", 5) == 0) {
+        lan_copy_hear(k, method, params);
     }
     return lan_hub_hear(k, method, params) &&
            neighbour_hear(k->neighbour, method, params);
@@ -362,6 +383,7 @@ static struct lan_line *line_new(struct lan *l, const char *host,
     k->begun_ms = loop_now_ms(l->core->loop);
     k->ping = timer_new(l->core->loop, on_ping, k);
     ratelimit_init(&k->wishes, WISHES_PER_SECOND, WISHES_BURST, k->begun_ms);
+    k->copy_notices = k->wishes;
     snprintf(k->host, sizeof k->host, "%s", host);
     k->other = (struct neighbour_setup){
         .core = l->core,

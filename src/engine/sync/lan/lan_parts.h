@@ -51,6 +51,9 @@ struct lan_line {
     int64_t signed_at;           /* ours; seconds since 1970 */
     unsigned turn;               /* of the holder who is asked for him */
     struct ratelimit wishes;
+    /* Of lan_copy.c: */
+    json_t *computer; /* what his hello says of it, or NULL */
+    struct ratelimit copy_notices;
 };
 
 struct lan {
@@ -65,6 +68,7 @@ struct lan {
     size_t files;
     unsigned away; /* groups whose tracker is */
     struct timer *look;
+    const struct lan_copy_ops *copy_ops;
     /* Beacons: */
     bool uses_beacons;
     struct discovery *discovery; /* NULL: in no LAN, or no use for it */

@@ -772,6 +772,12 @@ const struct catalog_offer *neighbour_offer(const struct neighbour *n,
     return g != NULL && !is_gone(n, g, &o->listing) ? o : NULL;
 }
 
+const struct lanmsg_forwarded *neighbour_forwarded(const struct neighbour *n,
+                                                   const char *hash)
+{
+    return map_get_text(n->forwarded, hash);
+}
+
 void neighbour_list(const struct neighbour *n, const struct group *g,
                     bool is_forwarded, struct catalog *k)
 {

@@ -97,6 +97,10 @@ size_t neighbour_locate(const struct neighbour *n, const char *hash,
 const struct catalog_offer *neighbour_offer(const struct neighbour *n,
                                             const char *hash);
 
+/* Who else holds it, as he says; or NULL. */
+const struct lanmsg_forwarded *neighbour_forwarded(const struct neighbour *n,
+                                                   const char *hash);
+
 /* He is to hear again of one file; of all that `of` holds in a group. */
 void neighbour_retell(struct neighbour *n, const char *hash);
 void neighbour_retell_all(struct neighbour *n, const struct neighbour *of,

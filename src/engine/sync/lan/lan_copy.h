@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: MIT */
+/* lan_copy: the questions of `wait` and `copies` while the tracker is away. A
+ * hub passes them on, one step:
+ *
+ *   waiter --copy.ask--> (hub --copy.ask-->) holder
+ *   waiter <--copy.confirm-- (hub <--copy.confirm--) holder
+ *
+ * `l` may be NULL, and `hash` is in hex.
+ */
+#ifndef P2P_ENGINE_LAN_COPY_H
+#define P2P_ENGINE_LAN_COPY_H
+
+#include <jansson.h>
+
+struct core;
+struct group;
+struct lan;
+struct lan_line;
+
+/* The parameters are those of the tracker's copy.asked and copy.confirmed. A
+ * question also has "talk", and goes back to lan_copy_confirm(). */
+struct lan_copy_ops {
+    void (*on_asked)(struct core *c, json_t *question);
+    void (*on_confirmed)(struct core *c, json_t *answer);
+};
+void lan_copy_set_ops(struct lan *l, const struct lan_copy_ops *ops);
+
+/* `params`: as for the tracker's copy.ask; borrowed. */
+void lan_copy_ask(const struct lan *l, const struct group *g, json_t *params);
+void lan_copy_confirm(const struct lan *l, json_t *question);
+
+/* A new array, as in copy.list, of the computers that offer all of an item. */
+json_t *lan_copy_list(const struct lan *l, const struct group *g,
+                      const char *hash);
+
+void lan_copy_hear(struct lan_line *k, const char *method, json_t *params);
+
+#endif /* P2P_ENGINE_LAN_COPY_H */
