@@ -99,6 +99,61 @@ static bool is_given_up(const struct history *known,
     return false;
 }
 
+bool history_is_routine(const struct history *h, uint32_t number)
+{
+    const struct entry *entry = h->entries[number];
+
+    while (number-- > 0 &&
+           (entry->act == ENTRY_MEET || entry->act == ENTRY_UNINVITE)) {
+        const struct entry *before = h->entries[number];
+
+        if (entry->act == ENTRY_MEET && before->act == ENTRY_MEET) {
+            return strcmp(before->argument[0], entry->argument[0]) == 0;
+        }
+        if (entry->act == ENTRY_UNINVITE && before->act == ENTRY_INVITE &&
+            strcmp(before->argument[0], entry->argument[0]) == 0) {
+            return strtoll(before->argument[3], NULL, 10) <= entry->time;
+        }
+    }
+    return false;
+}
+
+/* An expired invitation may have made somebody an admin only in `other`. Her
+ * key may be that of a newer card there. */
+static bool is_our_admin(const struct history *known,
+                         const struct history *other, const char *signer)
+{
+    const struct roster_member *m = roster_find_signer(known->roster, signer);
+
+    if (m == NULL && (m = roster_find_signer(other->roster, signer)) != NULL) {
+        m = roster_find(known->roster, m->card.id);
+    }
+    return m != NULL && m->role >= ROSTER_ADMIN;
+}
+
+/* Routine entries change no member, so that admin could sign the same move
+ * after them. */
+static bool yields_to_move(const struct history *known,
+                           const struct history *other, uint32_t parted)
+{
+    bool has_moved = false;
+
+    for (uint32_t i = parted; i < known->roster->count; i++) {
+        if (!history_is_routine(known, i)) {
+            return false;
+        }
+    }
+    for (uint32_t i = parted; i < other->roster->count; i++) {
+        const struct entry *entry = other->entries[i];
+
+        has_moved |=
+            entry->act == ENTRY_MEET &&
+            strcmp(entry->argument[0], known->roster->place.pin) != 0 &&
+            is_our_admin(known, other, entry->signer);
+    }
+    return has_moved;
+}
+
 /* Two owners may settle at once, each for his side: then the lower hash counts,
  * so that all who hear of both end at the same one. Histories without a common
  * entry are two groups, which nobody can make one. */
@@ -128,7 +183,9 @@ enum history_relation history_compare(const struct history *known,
                : ours < theirs ? HISTORY_LONGER
                                : HISTORY_SHORTER;
     }
-    return is_settled(known, other, i) ? HISTORY_SETTLED : HISTORY_PARTED;
+    return is_settled(known, other, i) || yields_to_move(known, other, i)
+               ? HISTORY_SETTLED
+               : HISTORY_PARTED;
 }
 
 bool history_has(const struct history *h, uint32_t number, const char *hash)

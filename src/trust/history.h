@@ -5,7 +5,8 @@
  * A history only grows. Whoever meets a shorter one hands over the rest. When
  * two part at some entry, everybody stays with the one he knows, however long
  * the other is: a tracker and a former admin could make theirs as long as they
- * like. Only an owner's settle entry ends that.
+ * like. Only an owner's settle entry ends that. But a branch of nothing but
+ * routine entries yields to one in which an admin of both moves the group.
  */
 #ifndef P2P_TRUST_HISTORY_H
 #define P2P_TRUST_HISTORY_H
@@ -25,8 +26,7 @@ enum history_relation {
     HISTORY_SAME,
     HISTORY_LONGER,  /* the other one goes on where ours ends */
     HISTORY_SHORTER, /* ours goes on where the other one ends */
-    HISTORY_SETTLED, /* they part, and an owner says that the other one counts
-                      */
+    HISTORY_SETTLED, /* they part, and the other one counts */
     HISTORY_PARTED,  /* they part */
 };
 
@@ -46,6 +46,10 @@ int history_read(struct history *h, const char *text, const char *signature,
 enum history_relation history_compare(const struct history *known,
                                       const struct history *other,
                                       uint32_t *parted);
+
+/* Does a host sign such an entry unasked: other addresses of the same tracker,
+ * or the end of an invitation that has expired? */
+bool history_is_routine(const struct history *h, uint32_t number);
 
 /* Is this the entry with that number? */
 bool history_has(const struct history *h, uint32_t number, const char *hash);

@@ -103,6 +103,72 @@ static void history_parts_until_an_owner_settles(void **state)
     expect(s, HISTORY_PARTED, HISTORY_SETTLED, 3);
 }
 
+#define OLD_PIN \
+    "1111111111111111111111111111111111111111111111111111111111111111"
+#define NEW_PIN \
+    "2222222222222222222222222222222222222222222222222222222222222222"
+
+static void meet(struct history *h, const struct person *p, const char *pin)
+{
+    assert_int_equal(
+        people_act(h, p->key, ENTRY_MEET, pin, "example.org:1", NULL), 0);
+}
+
+/* The host has been away; `known` gets its new address, and an uninvite. */
+static void part_from_host(struct stage *s, const char *invitation_end)
+{
+    const char *key = s->carol->card.master;
+
+    meet(s->known, s->alice, OLD_PIN);
+    assert_int_equal(people_act(s->known, s->alice->key, ENTRY_INVITE, key,
+                                "member", "1", invitation_end, NULL),
+                     0);
+    copy(s, 0);
+    meet(s->known, s->alice, OLD_PIN);
+    assert_int_equal(
+        people_act(s->known, s->alice->key, ENTRY_UNINVITE, key, NULL), 0);
+}
+
+static void history_of_routine_yields_to_a_move(void **state)
+{
+    struct stage *s = *state;
+
+    part_from_host(s, "1");
+    meet(s->other, s->bob, OLD_PIN);
+    expect(s, HISTORY_PARTED, HISTORY_PARTED, 5);
+    meet(s->other, s->bob, NEW_PIN);
+    expect(s, HISTORY_SETTLED, HISTORY_PARTED, 5);
+    assert_int_equal(people_act(s->known, s->alice->key, ENTRY_REMOVE,
+                                s->bob->card.id, NULL),
+                     0);
+    expect(s, HISTORY_PARTED, HISTORY_PARTED, 5);
+}
+
+static void history_of_a_revocation_does_not_yield(void **state)
+{
+    struct stage *s = *state;
+
+    part_from_host(s, "4000000000");
+    meet(s->other, s->bob, NEW_PIN);
+    expect(s, HISTORY_PARTED, HISTORY_PARTED, 5);
+}
+
+static void history_does_not_yield_to_its_own_admin(void **state)
+{
+    struct stage *s = *state;
+
+    meet(s->known, s->alice, OLD_PIN);
+    assert_int_equal(people_add(s->known, s->alice->key, s->carol, "member"),
+                     0);
+    copy(s, 0);
+    meet(s->known, s->alice, OLD_PIN);
+    assert_int_equal(people_act(s->other, s->alice->key, ENTRY_ROLE,
+                                s->carol->card.id, "admin", NULL),
+                     0);
+    meet(s->other, s->carol, NEW_PIN);
+    expect(s, HISTORY_PARTED, HISTORY_PARTED, 5);
+}
+
 /* Who became an owner only in the other history settles nothing. */
 static void history_is_not_settled_by_its_own_owner(void **state)
 {
@@ -193,6 +259,9 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         ON_STAGE(history_grows),
+        ON_STAGE(history_of_routine_yields_to_a_move),
+        ON_STAGE(history_of_a_revocation_does_not_yield),
+        ON_STAGE(history_does_not_yield_to_its_own_admin),
         ON_STAGE(history_parts_until_an_owner_settles),
         ON_STAGE(history_is_not_settled_by_its_own_owner),
         ON_STAGE(history_is_settled_one_way),

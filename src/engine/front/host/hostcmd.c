@@ -18,6 +18,8 @@
 #include "engine/front/host/hostoffer.h"
 #include "engine/group/history/act.h"
 #include "engine/group/history/group.h"
+#include "engine/group/history/headcheck.h"
+#include "engine/sync/lan/lan.h"
 #include "net/loop.h"
 #include "net/readable.h"
 #include "trust/roster.h"
@@ -169,7 +171,7 @@ void hostcmd_tell_group(struct hostcmd *h, struct group *g)
     struct act_order order = {.act = ENTRY_MEET, .argument = {pin}};
 
     hostoffer_look(h->offer, g);
-    if (n == NULL || hosting_is_asking(h->hosting) ||
+    if (n == NULL || hosting_is_asking(h->hosting) || headcheck_is_due(g) ||
         n->reach == HOSTNEWS_COMPUTER || group_me(g)->role < ROSTER_ADMIN) {
         return;
     }
@@ -201,6 +203,7 @@ static void report_running(struct hostcmd *h)
     core_set_session_flag(h->core, &h->core->hosts,
                           hosting_is_asking(h->hosting) ||
                               hosting_news(h->hosting) != NULL);
+    lan_look(h->core->lan); /* headcheck.h */
 }
 
 static void look(struct hostcmd *h)

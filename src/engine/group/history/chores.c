@@ -11,6 +11,7 @@
 #include "engine/group/history/act.h"
 #include "engine/group/history/groupnews.h"
 #include "engine/group/history/groupstate.h"
+#include "engine/group/history/headcheck.h"
 #include "engine/group/history/suspension.h"
 #include "engine/local/profile/profile.h"
 #include "net/loop.h"
@@ -109,7 +110,9 @@ static void redo_lost(struct group *g)
         }
     }
     for (uint32_t i = parted; i < g->lost->roster->count; i++) {
-        redo(g, chronicle_deed(lost, i), decided);
+        if (!history_is_routine(g->lost, i)) { /* a meet would undo a move */
+            redo(g, chronicle_deed(lost, i), decided);
+        }
     }
     map_free(decided, NULL);
     chronicle_free(lost);
@@ -194,7 +197,8 @@ void chores_run(struct group *g)
     if (leaving != NULL && me == NULL) {
         finish_leaving(g, (uint32_t)strtoul(leaving, NULL, 10));
     }
-    if (me == NULL || g->is_parted || g->core->session == NULL) {
+    if (me == NULL || g->is_parted || g->core->session == NULL ||
+        headcheck_is_due(g)) {
         return;
     }
     act_renew_card(g, NULL, NULL);

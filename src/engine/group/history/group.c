@@ -15,6 +15,7 @@
 #include "engine/core/state/core.h"
 #include "engine/group/history/act.h"
 #include "engine/group/history/chores.h"
+#include "engine/group/history/formertracker.h"
 #include "engine/group/history/groupdamage.h"
 #include "engine/group/history/groupplace.h"
 #include "engine/group/history/groupstate.h"
@@ -571,37 +572,6 @@ void group_sync_all(struct core *c, void (*cb)(void *arg), void *arg)
     }
 }
 
-static void on_former_told(void *arg, int code, const char *text,
-                           json_t *result)
-{
-    (void)text;
-    (void)result;
-    if (code != P2P_ECANCELED && code != P2P_ENOTRACKER &&
-        code != P2P_ENOMAJORITY) {
-        group_set_note(arg, "group", "former", NULL);
-    }
-}
-
-/* It may have been off when the group left, and members still go there. It gets
- * the entry that led away, and nothing that came after. */
-static void tell_former(struct group *g, const char *pin)
-{
-    struct entry *const *entries = g->history->entries;
-    uint32_t left = 0, one = 1;
-
-    for (uint32_t i = 0; i < g->history->roster->count; i++) {
-        if (entries[i]->act == ENTRY_MEET &&
-            strcmp(entries[i]->argument[0], g->pin) != 0) {
-            left = 0;
-        } else if (entries[i]->act == ENTRY_MEET && left == 0) {
-            left = i;
-        }
-    }
-    session_write(g->core->session, pin, "group.write",
-                  entries_pack(g->id, left, entries + left, &one),
-                  on_former_told, g);
-}
-
 void group_session_ready(struct core *c, const char *pin)
 {
     struct group_tour *t = mem_alloc(sizeof *t);
@@ -616,7 +586,7 @@ void group_session_ready(struct core *c, const char *pin)
             t->open++;
             groupsync_start(g->sync, on_equal, t);
         } else if (text_equal(group_note(g, "group", "former"), pin)) {
-            tell_former(g, pin);
+            formertracker_tell(g);
         }
     }
     session_call_to(c->session, pin, "group.list",
@@ -684,6 +654,7 @@ int group_offer(struct group *g, const char *who, uint32_t from,
     rv = groupstate_take(g, who, from, entries, count, NULL);
     if (strcmp(head, g->history->roster->head) != 0) {
         groupsync_start(g->sync, NULL, NULL); /* the tracker may lack them */
+        formertracker_tell(g);
     }
     return rv < 0 ? rv : 0;
 }

@@ -7,6 +7,7 @@
  *
  *   group.c       all groups, and finding those that are not here yet
  *   chores.c      what is done without being asked
+ *   headcheck.c   when a host has to hear the members first
  *   act.c         signing a change, anew when somebody else was faster
  *   groupsync.c   making the tracker's history and ours equal
  *   groupstate.c  the object; taking entries, and noticing two histories

@@ -51,6 +51,7 @@ struct group {
     STAILQ_HEAD(, act) acts; /* the first is under way */
     struct timer *chores;
     bool is_ending;
+    unsigned heads_checked; /* loop_wakings() + 1 at headcheck_end() */
 };
 
 #endif /* P2P_ENGINE_GROUP_PARTS_H */

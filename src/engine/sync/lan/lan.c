@@ -11,6 +11,7 @@
 #include "engine/core/state/core.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
+#include "engine/group/history/headcheck.h"
 #include "engine/group/history/route.h"
 #include "engine/group/list/groupfiles.h"
 #include "engine/group/reach/reach.h"
@@ -295,6 +296,7 @@ void lan_moved(struct lan *l)
     l->away = 0;
     lan_look(l);
     while ((g = map_next(l->core->groups, &cursor, NULL, NULL)) != NULL) {
+        headcheck_reset(g);
         if (route_is_open(l->core, group_name(g))) {
             group_sync(g, on_synced, l->core);
         }

@@ -85,7 +85,9 @@ struct lan {
     struct timer *next_round, *review;
     struct map *synced; /* ids of groups; NULL unless uploads wait for all */
     struct timer *hold;
-    int64_t retried_ms; /* the trackers, on a member's word */
+    unsigned wakings;    /* loop_wakings() when the talks began anew */
+    struct timer *heads; /* runs while members are asked for headcheck.h */
+    int64_t retried_ms;  /* the trackers, on a member's word */
 };
 
 #endif /* P2P_ENGINE_LAN_PARTS_H */
