@@ -195,6 +195,19 @@ bool transfer_is_withdrawn(const struct transfer *t)
     return false;
 }
 
+void filelist_ask_known(struct filelist *f, const char *group, const char *name,
+                        filelist_cb cb, void *arg)
+{
+    filelist_ask(f, group, name, cb, arg);
+}
+
+bool filelist_is_withdrawing(struct filelist *f, const char *group,
+                             const char *hash)
+{
+    (void)f, (void)group, (void)hash;
+    return false;
+}
+
 void filelist_forget(struct filelist *f, const void *arg)
 {
     (void)f;

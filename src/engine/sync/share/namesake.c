@@ -156,7 +156,8 @@ void namesake_start(const struct namesake_setup *setup,
          catalog_named(k, setup->own->name) == NULL)) {
         finish(n);
     } else {
-        filelist_ask(files, setup->group, setup->own->name, on_catalog, n);
+        filelist_ask_known(files, setup->group, setup->own->name, on_catalog,
+                           n);
     }
 }
 
