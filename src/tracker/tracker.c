@@ -29,6 +29,7 @@
 #include "tracker/online/swarmdb.h"
 #include "tracker/rpc/call.h"
 #include "tracker/rpc/rpc.h"
+#include "tracker/rpc/rpc_escrow.h"
 #include "tracker/rpc/rpc_reach.h"
 #include "tracker/rpc/rpc_status.h"
 #include "tracker/signpost.h"
@@ -760,6 +761,7 @@ void tracker_free(struct tracker *t)
     swarmdb_free(r->swarmdb);
     rendezvous_free(r->rendezvous);
     attempts_free(r->attempts);
+    rpc_escrow_close(r);
     registry_free(r->registry);
     reader_close(r->reader);
     reader_close(r->part_reader);

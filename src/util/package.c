@@ -29,6 +29,7 @@ static const struct {
     [ABILITY_VERSIONS] = {"versions", PACKAGE_TRACKER},
     [ABILITY_COPIES] = {"copies", PACKAGE_TRACKER},
     [ABILITY_LINKS] = {"links", PACKAGE_CLIENT},
+    [ABILITY_RECOVERY] = {"recovery", PACKAGE_TRACKER},
 };
 
 uint64_t package_abilities(enum package_program program)

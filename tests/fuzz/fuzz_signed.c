@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* The texts that people sign: entries, cards and listings. Each has one
- * spelling only, and an entry that is refused leaves the roster as it was.
+/* The texts that people sign: entries, cards, escrows and listings. Each has
+ * one spelling only, and an entry that is refused leaves the roster as it was.
  *
  * Input: such texts with a NUL between them; the entries make one history.
  * Signatures and the hash of the entry before are left out or made to fit,
@@ -13,6 +13,7 @@
 #include "crypto/cert.h"
 #include "tests/fuzz/fuzz.h"
 #include "trust/chronicle.h"
+#include "trust/escrow.h"
 #include "trust/listing.h"
 #include "util/mem.h"
 
@@ -48,6 +49,24 @@ static void try_listing(const char *text)
     }
 }
 
+static void try_escrow(const char *text)
+{
+    static struct key *k;
+    struct escrow a, b;
+
+    if (escrow_parse(text, &a)) {
+        char *again;
+
+        k = k != NULL ? k : key_new();
+        again = escrow_write(&a, k);
+        REQUIRE(escrow_parse(again, &b) && escrow_is_of(&b, &a.card));
+        REQUIRE(strcmp(a.pin, b.pin) == 0 &&
+                memcmp(a.box, b.box, sizeof a.box) == 0);
+        REQUIRE(!escrow_read(again, &b)); /* a stranger has signed it */
+        free(again);
+    }
+}
+
 static void try_entry(struct history *h, char *text)
 {
     char *previous = strchr(text, '\n');
@@ -79,6 +98,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     }
     for (size_t at = 0; at < size; at += strlen(texts + at) + 1) {
         try_card(texts + at);
+        try_escrow(texts + at);
         try_listing(texts + at);
         try_entry(h, texts + at);
     }

@@ -133,6 +133,12 @@ static const struct {
     {"reach.test", "nyyyyyyyy", TICKET "\"port\":1"},
     {"reach.meet", "nnnnyyyyn", RUN TICKET "\"user_id\":\"7\""},
     {"reach.relay", "nnnnyyyyn", RUN TICKET "\"user_id\":\"7\""},
+    {"group.escrows", "nnnnyyyyn", "\"escrows\":7"},
+    {"recovery.escrow", "yyyyyyyyy", "\"user\":\"owner\""},
+    {"recovery.groups", "nyyyyyyyy", ""},
+    {"recovery.entries", "nyyyyyyyy", ""},
+    {"recovery.serve", "nyyyyyyyy", ""},
+    {"recovery.reply", "nyyyyyyyy", "\"ticket\":0"},
     {"upgrade.claim", "yyyyyyyyy", ""},
     {"upgrade.groups", "nyyyyyyyy", ""},
 };

@@ -40,6 +40,8 @@ struct client_session {
     char computer[17]; /* of account.computer, or "" */
     bool has_announced;
     bool wants_peers;       /* has called group.peers */
+    bool wants_escrows;     /* has called group.escrows */
+    bool serves_recovery;   /* has called recovery.serve */
     bool is_ending;         /* sessions_trim() has chosen it */
     struct ratelimit meets; /* calls of reach.* */
     int64_t relay;          /* bytes a second that it offers to a new link */

@@ -41,6 +41,13 @@ enum {
     CALL_INTERVAL = 600, /* seconds between announces: sessions tell of
                             changes themselves, this only heals */
     CALL_DELIVERIES = 16,
+    CALL_FORWARDS = 64,
+};
+
+/* A call that waits for another session's answer. */
+struct call_forward {
+    struct call_later *later; /* NULL: this place is free */
+    uint64_t helper;          /* that session */
 };
 
 /* What an account may take; settings of the operator. 0: no limit. */
@@ -78,6 +85,9 @@ struct rpc {
     struct reader *part_reader;
     size_t rebuilding; /* bytes of manifests that patches lead to */
     struct delivery *deliveries[CALL_DELIVERIES]; /* that wait for a page */
+    struct call_forward forwards[CALL_FORWARDS];
+    struct map *escrows;  /* of rpc_escrow.c; NULL before the first */
+    size_t escrows_swept; /* their number after the last sweep */
     struct notify *notify;
     const char *owner; /* as in struct tracker_setup; NULL is like "" */
     bool relays_for_owner_only;

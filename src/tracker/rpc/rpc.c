@@ -16,12 +16,14 @@
 #include "tracker/rpc/rpc_cluster.h"
 #include "tracker/rpc/rpc_computer.h"
 #include "tracker/rpc/rpc_copy.h"
+#include "tracker/rpc/rpc_escrow.h"
 #include "tracker/rpc/rpc_group.h"
 #include "tracker/rpc/rpc_history.h"
 #include "tracker/rpc/rpc_item.h"
 #include "tracker/rpc/rpc_operator.h"
 #include "tracker/rpc/rpc_peers.h"
 #include "tracker/rpc/rpc_reach.h"
+#include "tracker/rpc/rpc_recovery.h"
 #include "tracker/rpc/rpc_status.h"
 #include "tracker/rpc/rpc_swarm.h"
 #include "tracker/rpc/rpc_upgrade.h"
@@ -127,6 +129,12 @@ static const struct method methods[] = {
     READ("reach.test", USER, NONE, rpc_reach_test),
     READ("reach.meet", GROUP, READER, rpc_reach_meet),
     READ("reach.relay", GROUP, READER, rpc_reach_relay),
+    READ("group.escrows", GROUP, READER, rpc_escrow_exchange),
+    READ("recovery.escrow", ANY, NONE, rpc_recovery_escrow),
+    READ("recovery.groups", USER, NONE, rpc_recovery_groups),
+    READ("recovery.entries", USER, NONE, rpc_recovery_entries),
+    READ("recovery.serve", USER, NONE, rpc_recovery_serve),
+    READ("recovery.reply", USER, NONE, rpc_recovery_reply),
     READ("upgrade.claim", ANY, NONE, rpc_upgrade_claim),
     READ("upgrade.groups", USER, NONE, rpc_upgrade_groups),
 };
@@ -579,6 +587,7 @@ void rpc_forget(struct rpc *r, const struct client_session *s)
 {
     rpc_write_forget(r, s->id);
     rpc_computer_forget(r, s);
+    rpc_recovery_forget(r, s);
     if (s->pending > 0) {
         worker_cancel(r->parser, s->id);
         worker_cancel(r->loader, s->id);

@@ -9,6 +9,7 @@
 #include "tracker/online/attempts.h"
 #include "tracker/online/notify.h"
 #include "tracker/rpc/call.h"
+#include "tracker/state/plan_card.h"
 #include "tracker/upgrade/olddb.h"
 #include "trust/account.h"
 #include "util/clock.h"
@@ -132,6 +133,9 @@ int rpc_card_put(struct call *c, json_t **result)
         mutation_free(mutation);
         return c->error.code;
     }
+    mutation->replaces_bare =
+        plan_card_fills(user_of(c->rpc, c->session), mutation) &&
+        call_all_have(c->rpc, ABILITY_RECOVERY);
     mutation->text = mem_strdup(text);
     mutation->signature = mem_strdup(signature);
     later = call_defer(c);

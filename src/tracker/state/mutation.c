@@ -63,6 +63,7 @@ static const struct field fields[] = {
     FIELD(43, HASH, replaces, 64),
     FIELD(44, BLOB, patch, MUTATION_BLOB_MAX),
     FIELD(45, INT, takes_over, 8),
+    FIELD(46, INT, replaces_bare, 8),
 };
 
 enum { FIELDS = sizeof(fields) / sizeof(fields[0]) };

@@ -82,6 +82,7 @@ struct mutation {
     int64_t is_hidden;         /* a new group that is not listed */
     int64_t from;              /* number of the first of the entries */
     int64_t has_raised_limits; /* else the PLAN_OLD_ ones hold, as in 0.1 */
+    int64_t replaces_bare;     /* a card of the same number that has no box */
     /* Entries that replace a history which ends with `hash`: the roster before
      * them. It follows from what is stored, so it is not encoded. */
     struct roster *common;

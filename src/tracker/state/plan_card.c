@@ -21,6 +21,12 @@ static bool is_good(const struct record_blob *box, const char *login,
             account_fits(proof, login, box->data));
 }
 
+bool plan_card_fills(const struct record_user *known, const struct mutation *c)
+{
+    return known != NULL && known->box.size + known->box_spare.size == 0 &&
+           c->box.size > 0;
+}
+
 static int check(const struct registry *r, const struct mutation *c,
                  const struct card *card, const struct record_user *known,
                  struct err *e)
@@ -49,7 +55,8 @@ static int check(const struct registry *r, const struct mutation *c,
         return err_set(e, P2P_EACCES, "the account is locked");
     }
     if (card->number < known->number ||
-        (card->number == known->number && strcmp(c->text, known->card) != 0)) {
+        (card->number == known->number && strcmp(c->text, known->card) != 0 &&
+         !(c->replaces_bare != 0 && plan_card_fills(known, c)))) {
         return err_set(e, P2P_EEXIST, "the account has a newer password");
     }
     return 0;

@@ -5,6 +5,7 @@
 #ifndef P2P_TRACKER_PLAN_CARD_H
 #define P2P_TRACKER_PLAN_CARD_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 struct mutation;
@@ -23,5 +24,8 @@ int plan_card_put(const struct registry *r, const struct mutation *c,
 /* An operator deletes an account; its card cannot bring it back. */
 void plan_card_drop(const struct record_user *u, int64_t now,
                     struct effects *out);
+
+/* Does it bring the first box of an account? `known` may be NULL. */
+bool plan_card_fills(const struct record_user *known, const struct mutation *c);
 
 #endif /* P2P_TRACKER_PLAN_CARD_H */
