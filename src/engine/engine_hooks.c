@@ -20,10 +20,13 @@
 #include "engine/front/computer/logout.h"
 #include "engine/front/host/hostcmd.h"
 #include "engine/front/host/hostfiles.h"
+#include "engine/front/recovery/rescue.h"
 #include "engine/front/web/weblink.h"
 #include "engine/group/history/certify.h"
 #include "engine/group/history/gossip.h"
 #include "engine/group/history/group.h"
+#include "engine/group/history/groupescrow.h"
+#include "engine/group/history/route.h"
 #include "engine/group/reach/reach.h"
 #include "engine/group/reach/reach_consent.h"
 #include "engine/group/reach/reach_give.h"
@@ -70,6 +73,7 @@ static void on_session_state(void *arg)
     grouplist_show(c->lists);
     core_post_session(c);
     trackernews_update(e->news);
+    rescue_offer(c);
     trackercmd_update(c->trackers);
     core_stir(c); /* downloads may wait for another reason now */
     if (!session_is_connected(c->session) ||
@@ -284,6 +288,10 @@ static void on_group(struct core *c, struct group *g)
     announce_moved(c->announce);
     lan_synced(c->lan, g);
     restore_retry(((struct engine *)c)->restore);
+    if (route_is_open(c, group_name(g))) { /* else a helper has shown it */
+        profile_trust_tracker(c->profile, group_roster(g)->place.pin);
+    }
+    groupescrow_sync(g);
     certify_members(c, g, NULL, NULL);
     filelist_follow(c->files, group_name(g));
     firstgroups_carry(c, g);

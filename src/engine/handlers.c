@@ -31,6 +31,7 @@
 #include "engine/front/copies/copylist.h"
 #include "engine/front/copies/copywait.h"
 #include "engine/front/host/hostcmd.h"
+#include "engine/front/recovery/rescue.h"
 #include "engine/front/web/weblinkcmd.h"
 #include "engine/sync/follow/follows.h"
 #include "engine/sync/mirror/mirrors.h"
@@ -97,6 +98,7 @@ static void (*const handlers[COMMAND_KIND_COUNT])(struct core *,
     [COMMAND_NUMBERS] = requestcmd_numbers,
     [COMMAND_COMPARE] = requestcmd_compare,
     [COMMAND_HISTORY] = groupcmd_history,
+    [COMMAND_ASK_MEMBERS] = rescue_ask_members,
     [COMMAND_MOVE_GROUP] = hostcmd_move,
     [COMMAND_SETTLE] = groupcmd_settle,
     [COMMAND_INVITE] = hostcmd_invite,

@@ -16,6 +16,7 @@
 #include "engine/front/host/hostcmd.h"
 #include "engine/group/history/certify.h"
 #include "engine/group/history/group.h"
+#include "engine/group/history/groupescrow.h"
 #include "engine/group/history/route.h"
 #include "engine/group/reach/reach.h"
 #include "engine/group/reach/reach_consent.h"
@@ -252,6 +253,14 @@ void push_handle(struct core *c, int64_t *spent_ms, const char *pin,
         if (may_cost(spent_ms)) {
             lan_hear_peers(c, pin, params);
         }
+        return;
+    }
+    if (strcmp(method, "group.escrows") == 0 && may_cost(spent_ms)) {
+        groupescrow_push(c, pin, params);
+        return;
+    }
+    if (strncmp(method, "recovery.", strlen("recovery.")) == 0) {
+        hostcmd_recovery_push(c->host, pin, method, params);
         return;
     }
     if (strncmp(method, "reach.", 6) == 0) {

@@ -31,6 +31,7 @@
     X(DELETE_GROUP)   /* group, secret */                                       \
     X(TRANSFER_GROUP) /* group, user, secret */                                 \
     X(MOVE_GROUP)     /* group, text: address or line of a tracker; secret */   \
+    X(ASK_MEMBERS)    /* group; ROWS_FIELDS members, last_change, verdict */    \
     X(SETTLE)         /* group, secret: our history counts */                   \
     X(SET_ROLE)       /* group, user, text = role word; secret for an owner     \
                        */                                                       \
@@ -180,13 +181,14 @@ enum {
     COMMAND_AS_SCREEN = 2, /* ATTACH: it gets what no screen has seen */
     COMMAND_ONLY_ME =
         1, /* QUIT: others go on, and so does an engine that stays */
-    COMMAND_KEEP_COPY = 1, /* of the note, until it is written down */
-    COMMAND_STOLEN = 2,    /* the spare password is made anew, too */
-    COMMAND_UPGRADE = 4,   /* LOGIN: may claim an account from before 0.1 */
-    COMMAND_HIDDEN = 1,    /* the group stands in no list */
-    COMMAND_LOCAL = 1,     /* LINK: plain HTTP, for this computer only */
-    COMMAND_PLAY = 2,      /* and for a player: not stored, not listed */
-    COMMAND_AS_READER = 1  /* may load, but not share */
+    COMMAND_KEEP_COPY = 1,  /* of the note, until it is written down */
+    COMMAND_STOLEN = 2,     /* the spare password is made anew, too */
+    COMMAND_UPGRADE = 4,    /* LOGIN: may claim an account from before 0.1 */
+    COMMAND_WORDS_ONLY = 8, /* LOGIN: a chosen password is not tried */
+    COMMAND_HIDDEN = 1,     /* the group stands in no list */
+    COMMAND_LOCAL = 1,      /* LINK: plain HTTP, for this computer only */
+    COMMAND_PLAY = 2,       /* and for a player: not stored, not listed */
+    COMMAND_AS_READER = 1   /* may load, but not share */
 };
 
 /* Bits of `options`. */

@@ -8,6 +8,7 @@
 #include <cmocka.h>
 
 #include "engine/local/index/index.h"
+#include "engine/sync/lan/lan_poll.h"
 #include "lib/corelab.h"
 
 #include <stdio.h>
@@ -111,6 +112,29 @@ void session_call_as(struct session *s, const char *pin, const struct key *key,
 bool lan_is_on(const struct lan *l)
 {
     return l != NULL;
+}
+
+uint16_t lan_outside_port(const struct lan *l)
+{
+    (void)l;
+    return 0;
+}
+
+void lan_poll(struct lan *l, const struct group *g, group_ready_cb cb,
+              void *arg)
+{
+    (void)l;
+    (void)g;
+    cb(arg, P2P_ECANCELED, NULL, NULL);
+}
+
+bool lan_poll_agrees(const struct lan *l, const struct group *g,
+                     const char *key)
+{
+    (void)l;
+    (void)g;
+    (void)key;
+    return false;
 }
 
 bool lan_stands_in(const struct lan *l)
@@ -229,6 +253,12 @@ const char *session_pin(const struct session *s)
 {
     (void)s;
     return CORELAB_PIN;
+}
+
+size_t session_primary(const struct session *s)
+{
+    (void)s;
+    return 0;
 }
 
 size_t session_count(const struct session *s)

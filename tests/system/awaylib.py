@@ -88,8 +88,9 @@ class Homes:
     def __init__(self, net: netlab.Net, lab: HomeLab) -> None:
         self.net, self.lab = net, lab
         self.alice = self.home('alice', True)
-        for line in 'host start', 'create_user alice', 'create_group lab':
-            self.alice.do(line)
+        self.alice.do('host start')
+        self.words = self.alice.do('create_user alice')['spare']
+        self.alice.do('create_group lab')
 
     def home(self, name: str, is_open: bool) -> Member:
         router = self.net.router(name + '-r', delay=10)

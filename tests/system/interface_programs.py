@@ -55,6 +55,7 @@ bob limit
 bob search data
 bob traffic
 bob history lab
+bob ask_members lab
 bob sessions
 bob sessions revoke nothing
 bob members lab

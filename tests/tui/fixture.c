@@ -11,6 +11,7 @@
 #include "msgq/link.h"
 #include "tests/tui/trackers.h"
 #include "util/err.h"
+#include "util/intl.h"
 #include "util/mem.h"
 
 #define GROUP "dev_team"
@@ -601,6 +602,11 @@ static struct event *rows_for(const struct command *c)
     case COMMAND_LOGIN:
         return strcmp(c->secret, "spare") == 0 ? FIELDS("opened_by", "spare")
                                                : NULL;
+    case COMMAND_ASK_MEMBERS:
+        return FIELDS("members", "alice, bob, carol", "date", "2026-11-21",
+                      "verdict",
+                      _("No other member answered. Check this list yourself: "
+                        "it may be out of date."));
     case COMMAND_NUMBERS:
         return FIELDS("numbers", FIXTURE_NUMBERS);
     case COMMAND_JOIN_GROUP:

@@ -12,6 +12,7 @@
 #include "tests/tui/stage.h"
 #include "tui/page/page.h"
 #include "tui/screen/screen.h"
+#include "tui/ui/ui.h"
 #include "util/intl.h"
 #include "util/mem.h"
 
@@ -53,6 +54,10 @@ static const struct scene {
     {"changed", LOGGED_OUT, "", "password_changed"},
     {"changed-gone", LOGGED_OUT, "g", "password_changed"},
     {"move", MEMBER, "!", "better_host"},
+    {"recover", NEW, "r", NULL},
+    {"rescue", MEMBER, ":ask_members\n", NULL},
+    {"help-back", MEMBER, "\v", NULL},
+    {"help-back-line", MEMBER, "\v\f", NULL},
     {"owner", MEMBER, "!", "one_owner"},
     {"relay", MEMBER, "!", "relay_wanted"},
     {NULL, NEW, NULL, NULL},
@@ -68,6 +73,11 @@ void pages_press(struct stage *s, const char *keys)
     for (; *keys != '\0'; keys++) {
         if (*keys == '\a') {
             page_gone(screen_ui(s->screen)); /* it is in a menu only */
+        } else if (*keys == '\v') {
+            page_help_back(screen_ui(s->screen));
+        } else if (*keys == '\f') {
+            page_set(page_of(ui_dialog(screen_ui(s->screen))), "line",
+                     FIXTURE_LINE);
         } else {
             stage_key(s, *keys == '\n' ? KEY_RETURN : *keys);
         }

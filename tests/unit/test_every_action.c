@@ -556,6 +556,7 @@ static const struct {
     const char *id, *line, *why;
 } not_typed[] = {
     {"group.open", "list_files dev_team", NULL},
+    {"account.help_back", "host start", NULL},
     {"account.stolen", "passwd --stolen", NULL},
     {"file.download_to", "download_file dev_team team-offsite.mkv ./x", NULL},
     {"file.publish", "upload_file ./x dev_team", NULL},
@@ -647,6 +648,7 @@ static const struct {
     {"--copies=N", "--copies 3"},
     {"NEW_PATH", "./x"},
     {"--stolen", "--stolen"},
+    {"--note", "--note"},
     {"--upgrade", "--upgrade"},
     {"--qr", "--qr"},
     {"--local", "--local"},

@@ -130,6 +130,7 @@ void firstlogin_run(struct core *c, const struct command *command)
 
     if (c->session == NULL || command->user == NULL ||
         command->secret == NULL ||
+        (command->number & COMMAND_WORDS_ONLY) != 0 ||
         !(firstprofile_exists(c->state_dir) ||
           (command->number & COMMAND_UPGRADE) != 0)) {
         accountcmd_login(c, command);

@@ -297,7 +297,7 @@ static void autostart(struct ui *ui, const struct command *c)
 /* clang-format off */
 static const struct action rows[] = {
     {"account.login", ACTION_MENU_ACCOUNT, N_("Log in..."), NULL, NULL,
-     "login", NULL, "USER [PASSWORD] [--upgrade]",
+     "login", NULL, "USER [PASSWORD] [--upgrade] [--note]",
      N_("log in; the login lasts until you log out"),
      ACTION_ANYWHERE, COMMAND_LOGIN, .offline = true, .form = log_in,
      .done = N_("Logged in as %s"), .failed = N_("Cannot log in as %s")},
@@ -333,6 +333,11 @@ static const struct action rows[] = {
      NULL, NULL, "",
      N_("lock out a computer of yours that is lost or stolen"),
      ACTION_ANYWHERE, COMMAND_PASSWD, .form = lock_out},
+    {"account.help_back", ACTION_MENU_ACCOUNT, N_("Help somebody back in"), NULL, NULL,
+     NULL, NULL, "",
+     N_("let an owner or admin whose tracker is gone log in through you"),
+     ACTION_ANYWHERE, ACTION_LOCAL, .why_not = why_not_log_out,
+     .act = page_help_back},
     {"account.replace", ACTION_MENU_NONE, N_("New account"), NULL, NULL,
      "replace_account", NULL, "USER",
      N_("a thief has your password: continue as the new account USER"),

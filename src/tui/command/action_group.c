@@ -633,6 +633,12 @@ static void move_group(struct ui *ui, struct command *c)
     form_open(ui, &move_form, c);
 }
 
+static bool rescue_group(struct ui *ui, struct command *c)
+{
+    page_rescue(ui, c->group, NULL);
+    return true;
+}
+
 /* ---- What has changed --------------------------------------------------- */
 
 static void refresh_groups(struct ui *ui, const struct ui_request *r)
@@ -791,6 +797,11 @@ static const struct action rows[] = {
      ACTION_ANYWHERE, COMMAND_MOVE_GROUP, .group_in_use = true, .offline = true,
      .roles = DECIDES, .why_not = why_not_inside, .form = move_group,
      .after = end_offer},
+    {"group.rescue", ACTION_MENU_GROUP, N_("Tracker is gone..."), NULL, NULL,
+     "ask_members", NULL, "GROUP",
+     N_("ask the members for the newest history, before a move"),
+     ACTION_ANYWHERE, COMMAND_ASK_MEMBERS, .group_in_use = true, .offline = true,
+     .roles = DECIDES, .why_not = why_not_inside, .show = rescue_group},
     {"group.history", ACTION_MENU_GROUP, N_("History"), "H", NULL,
      "history", NULL, "GROUP",
      N_("show who joined and left, and who decided it"),

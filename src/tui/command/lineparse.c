@@ -433,6 +433,7 @@ static void set_flag(struct command *c, const char *name)
         {"--delete", COMMAND_DELETE_ORIGINAL, 0},
         {"--hidden", COMMAND_HIDDEN, COMMAND_OPTION_HIDDEN},
         {"--stolen", COMMAND_STOLEN, 0},
+        {"--note", COMMAND_WORDS_ONLY, 0},
         {"--upgrade", COMMAND_UPGRADE, 0},
         {"--sequential", COMMAND_IN_ORDER, 0},
         {"--local", COMMAND_LOCAL, 0},

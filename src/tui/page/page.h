@@ -208,6 +208,12 @@ struct page *page_password(struct ui *ui, int64_t bits); /* of COMMAND_PASSWD */
 void page_after_spare(struct page *p); /* it is the value "present" */
 struct page *page_gone(struct ui *ui);
 
+void page_recover(struct ui *ui); /* the login, from a recovery note */
+/* The groups without a tracker are the values "1" to "stranded". */
+void page_after_recovery(struct page *p);
+void page_rescue(struct ui *ui, const char *group, const char *helper_line);
+void page_help_back(struct ui *ui);
+
 /* `c` is a COMMAND_INVITE. The second turns a page that knows its "group". */
 void page_invite(struct ui *ui, struct command *c);
 void page_turn_to_invite(struct page *p);

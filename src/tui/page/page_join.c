@@ -303,6 +303,14 @@ static const struct page_line first_lines[] = {
      .key = 'l'},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_CHOICE,
+     N_("~I have a recovery note~"),
+     N_("Computer lost"),
+     .name = "recover",
+     .when = "!me",
+     .keys = "^r^",
+     .key = 'r'},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_CHOICE,
      N_("~a demo with made-up people; nothing is sent~"),
      N_("Look around"),
      .name = "demo",
@@ -359,6 +367,8 @@ static bool first_key(struct page *p, int key)
     }
     if (key == 'l') {
         page_login(p->ui, NULL);
+    } else if (key == 'r') {
+        page_recover(p->ui);
     } else if (key == 'a' && page_has(p, "host")) {
         page_register(p->ui, NULL, true);
     } else if (key == 'd') {

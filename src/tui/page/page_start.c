@@ -17,6 +17,7 @@
 #include "tui/ui/setup.h"
 #include "tui/ui/ui.h"
 #include "tui/widget/dialog.h"
+#include "util/contact.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -385,6 +386,9 @@ static void hear_upgrade(struct page *p, const struct event *e)
 {
     if (text_equal(e->warning, "weak_password")) {
         page_set_flag(p, "upgraded", true);
+    } else if (text_equal(e->warning, "tracker_gone")) {
+        page_set_number(p, "stranded", page_number(p, "stranded") + 1);
+        page_set(p, page_get(p, "stranded"), e->group);
     } else if (e->kind == EVENT_NOTICE && e->level == NOTICE_WARNING &&
                e->group == NULL && !page_has(p, "third")) {
         page_set(p,
@@ -403,12 +407,14 @@ static void on_logged_in(struct page *p, const struct event *e)
     ui_notice(p->ui, NOTICE_DONE, _("%s d downloads a file."),
               ui_reply_text(e));
     page_close_below(p);
-    if (page_has(p, "gone")) {
+    if (page_has(p, "stranded")) {
+        page_after_recovery(p);
+    } else if (page_has(p, "gone")) {
         struct page *next = page_gone(p->ui);
 
         page_set(next, "present", page_get(p, "present"));
         page_close(p);
-    } else if (rows_value(&e->rows, "opened_by") != NULL) {
+    } else if (text_equal(rows_value(&e->rows, "opened_by"), "spare")) {
         page_after_spare(p);
     } else if (page_has(p, "upgraded")) {
         page_turn(p, &upgraded_page);
@@ -570,4 +576,65 @@ void page_login(struct ui *ui, const char *user)
                !page_has(p, "me")) {
         page_say(p, last->level, "%s", last->text);
     }
+}
+
+static const struct page_line recover_lines[] = {
+    {.kind = PAGE_TEXT, N_("*I have a recovery note*")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT,
+     N_("Is the tracker on your note gone, too? Ask a member of your group to "
+        "choose \"Help somebody back in\" in the menu Account, and to send you "
+        "the line. That works for owners and admins.")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_FIELD,
+     N_("~or the member's line~"),
+     N_("Tracker"),
+     .name = "address",
+     .width = 32},
+    {.kind = PAGE_FIELD,
+     NULL,
+     NC_("account", "Name"),
+     .name = "user",
+     .width = 32},
+    {.kind = PAGE_FIELD,
+     N_("~Ctrl-T shows it~"),
+     N_("Five words"),
+     .name = "present",
+     .width = 32,
+     .flags = PAGE_SECRET},
+    {.kind = PAGE_SAYS,
+     N_("The words stay on this computer. Tell them to nobody.")},
+    {.kind = PAGE_KEYS, N_("Enter Log in  Tab Next  Esc Back")},
+    {.kind = PAGE_END},
+};
+
+static void log_in_with_words(struct page *p)
+{
+    send_login(p, COMMAND_WORDS_ONLY);
+}
+
+/* The member's line counts, whether the note comes before or after it. */
+static bool paste_line_or_note(struct page *p, const char *text)
+{
+    const char *line = contact_find_line(text);
+    char *before = mem_strdup(page_get(p, "address"));
+    bool is_taken = line != NULL || paste_note(p, text);
+
+    if (line != NULL) {
+        page_give(p, "address", mem_strndup(line, strnlen(line, EDIT_MAX / 2)));
+        page_focus(p, "user");
+    } else if (argument_is_invitation(before)) {
+        page_set(p, "address", before);
+    }
+    free(before);
+    return is_taken;
+}
+
+void page_recover(struct ui *ui)
+{
+    static const struct page_table table = {
+        recover_lines, .enter = log_in_with_words, .paste = paste_line_or_note,
+        .hear = hear_login};
+
+    page_open(ui, &table);
 }

@@ -674,6 +674,9 @@ const char *plainout_advice(const char *warning)
          N_(" 'set net.relay 1024' says yes, for all your groups; 'set "
             "net.relay 0' says no.")},
         {"better_host", N_(" With your own name instead, it stays here.")},
+        {"tracker_gone",
+         N_(" If the tracker is gone for good, 'move_group GROUP LINE' moves "
+            "the group; 'host start' gives a line, here or at a member's.")},
         {"password_changed",
          N_(" Was it not you? Then somebody knows it: 'login' with the five "
             "words on your recovery note, then 'replace_account'. If they "

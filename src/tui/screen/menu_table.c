@@ -27,7 +27,8 @@ static const struct menu_row rows[] = {
     {ACTION_MENU_ACCOUNT, .ids = {"account.login", "account.create"},
      .is_for_guests = true},
     {ACTION_MENU_ACCOUNT, .ids = {"account.note", "account.join",
-     "account.show", "account.password", "account.stolen"}, .joins = true},
+     "account.show", "account.password", "account.stolen",
+     "account.help_back"}, .joins = true},
     {MORE(ACTION_MENU_ACCOUNT), .ids = {"account.sessions",
      "account.autostart"}, .joins = true},
     {ACTION_MENU_ACCOUNT, .ids = {"account.logout", "screen.quit",
@@ -39,7 +40,7 @@ static const struct menu_row rows[] = {
      "group.leave"}},
     {ACTION_MENU_GROUP, N_("Manage"), .ids = {"group.set_role", "group.invites",
      "group.accept_all", "group.settle", "group.transfer", "group.move",
-     "group.delete", "file.follow"}},
+     "group.rescue", "group.delete", "file.follow"}},
     {MORE(ACTION_MENU_GROUP), .joins = true},
 
     {ACTION_MENU_FILE, .ids = {"file.share", "file.download",

@@ -90,6 +90,7 @@ static bool has_trouble(const struct ui *ui)
     return ui->model.session != NULL &&
            ui->model.session->session.problem != NULL &&
            model_concern(&ui->model) != CONCERN_TRACKER &&
+           model_concern(&ui->model) != CONCERN_RESCUE &&
            model_concern(&ui->model) != CONCERN_RELAY;
 }
 
@@ -281,6 +282,9 @@ static bool reminds(const struct ui *ui, int room, char *out, size_t size)
     } else if (which == CONCERN_TRACKER) {
         snprintf(out, size, "%s",
                  _("Not the tracker you know; ! says what to do"));
+    } else if (which == CONCERN_RESCUE) {
+        snprintf(out, size, _("%s needs a new tracker.  ! Look"),
+                 ui->model.concerns[which]->group);
     } else if (which == CONCERN_INVITES) {
         snprintf(out, size, "%s  %s", ui->model.concerns[which]->text,
                  _("! Look"));

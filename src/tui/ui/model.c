@@ -223,6 +223,8 @@ static void keep_concern(struct model *m, struct event *e)
 {
     if (text_equal(e->warning, "other_tracker")) {
         replace(&m->concerns[CONCERN_TRACKER], e);
+    } else if (text_equal(e->warning, "tracker_gone")) {
+        replace(&m->concerns[CONCERN_RESCUE], e);
     } else if (text_equal(e->warning, "one_owner")) {
         replace(&m->concerns[CONCERN_OWNER], e);
     } else if (text_equal(e->warning, "better_host")) {
@@ -254,6 +256,7 @@ static bool is_over(const struct model *m, enum concern which)
                                          m->session->session.trackers_total;
     }
     return g == NULL || g->role < GROUP_ADMIN ||
+           (which == CONCERN_RESCUE && !g->is_away) ||
            (which == CONCERN_OWNER && g->owners > 1);
 }
 

@@ -29,6 +29,7 @@ struct model_notice {
 /* Notices that stay until they are dealt with, the most urgent first. */
 enum concern {
     CONCERN_TRACKER,   /* another one answers in its place */
+    CONCERN_RESCUE,    /* the tracker of my group seems gone for good */
     CONCERN_INVITES,   /* have ended with a removal */
     CONCERN_FRIEND,    /* came with an invitation of mine */
     CONCERN_RELAY,     /* I am asked to relay */

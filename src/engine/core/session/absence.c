@@ -209,6 +209,13 @@ void absence_update(const struct uplinks *l)
     }
 }
 
+int64_t absence_seconds(const struct uplink *u)
+{
+    return u->problem != NULL && u->absence.since != 0
+               ? clock_wall() - u->absence.since
+               : 0;
+}
+
 char *absence_advice(const struct uplink *u)
 {
     return u->absence.may_have_moved

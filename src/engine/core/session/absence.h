@@ -10,6 +10,8 @@
 #ifndef P2P_ENGINE_ABSENCE_H
 #define P2P_ENGINE_ABSENCE_H
 
+#include <stdint.h>
+
 struct uplink;
 struct uplinks;
 
@@ -19,5 +21,8 @@ void absence_update(const struct uplinks *l);
 /* What to do if a tracker at somebody's home stays away, to be freed. NULL
  * otherwise, and for all of its addresses but the first. */
 char *absence_advice(const struct uplink *u);
+
+/* For how long its tracker has been called in vain; 0 unless it still is. */
+int64_t absence_seconds(const struct uplink *u);
 
 #endif /* P2P_ENGINE_ABSENCE_H */

@@ -130,8 +130,9 @@ static void ask(struct entries *r)
     json_decref(r->result);
     r->result = NULL;
     json_object_set_new(params, "from", json_integer(r->setup.from));
-    session_call_to(r->setup.session, r->pin, "group.entries", params, on_page,
-                    r);
+    session_call_to(r->setup.session, r->pin,
+                    r->setup.method != NULL ? r->setup.method : "group.entries",
+                    params, on_page, r);
 }
 
 struct entries *entries_read(const struct entries_setup *setup)

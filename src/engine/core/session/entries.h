@@ -20,8 +20,9 @@ struct entries_setup {
     struct session *session;
     const char *pin; /* of the tracker; copied */
     struct disk_port *port;
-    json_t *which;     /* taken: the parameter that names the group */
-    const char *group; /* hash of its first entry; NULL when not known */
+    json_t *which;      /* taken: the parameter that names the group */
+    const char *group;  /* hash of its first entry; NULL when not known */
+    const char *method; /* static; NULL: group.entries */
     uint32_t from;
     /* A page; it takes the entries. An error ends the reading. */
     int (*take)(void *arg, uint32_t from, struct entry **entries, size_t count,

@@ -13,11 +13,11 @@
 #include "engine/core/session/session.h"
 #include "engine/core/state/core.h"
 #include "engine/core/state/inflight.h"
+#include "engine/core/state/login_seed.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/profile/identity.h"
 #include "engine/local/profile/profile.h"
 #include "util/err.h"
-#include "util/hex.h"
 #include "util/intl.h"
 #include "util/log.h"
 #include "util/mem.h"
@@ -25,51 +25,17 @@
 #include "util/text.h"
 #include "util/twin.h"
 
-/* Each kind is a list of steps. A step ends with proceed(), now or later. */
-struct login;
-typedef void (*login_step)(struct login *l);
-
-struct login {
-    struct login *later;
-    struct core *core;
-    const login_step *step; /* the next one */
-    uint64_t request;
-    login_cb cb;
-    login_unlock_cb unlock_cb;
-    void *arg;
-    char *user;
-    struct passforms typed;
-    struct passforms names; /* of a typed user: the salt has its bytes */
-    size_t form, name_form; /* those that are tried */
-    char *fresh;            /* what the seed is put under */
-    int64_t bits;
-    bool may_enter; /* when the name is taken */
-
-    char target[IDENTITY_PIN_SIZE]; /* the tracker that it is about */
-    char source[IDENTITY_PIN_SIZE]; /* where the seed comes from */
-    struct account_secret secret;   /* of that form there */
-    struct deposit found;           /* what was there */
-    uint8_t seed[ACCOUNT_SEED];
-
-    struct identity *next;  /* the account as it will be */
-    uint32_t number;        /* of its cards; lower ones are made anew */
-    char words[WORDS_SIZE]; /* new ones to write down, or "" */
-    bool words_are_spare;
-    bool keeps_spare;
-    bool came_with_spare;
-    char proof[CARD_HASH_SIZE]; /* of the password at `target` */
-
-    bool is_committed; /* the profile has the new account */
-    bool is_working;   /* a worker has it */
-    int code;          /* of the worker */
-    unsigned pings;
-};
+/* A helper may have shown an old card, while a thief has the key of a later
+ * one.
+ */
+enum { LOGIN_KEYS_SKIPPED = 16 };
 
 static void login_free(void *arg)
 {
     struct login *l = arg;
 
     identity_free(l->next);
+    json_decref(l->salts);
     free(l->user);
     passform_close(&l->typed);
     passform_close(&l->names);
@@ -106,8 +72,9 @@ static void tell(struct login *l, int code, const char *text)
     if (code == 0) {
         login_add_note(l->core, l->words, l->words_are_spare, &fields);
     }
-    if (l->came_with_spare) {
-        core_add_field(&fields, "opened_by", _("Opened by"), "spare");
+    if (l->came_with_spare || l->salts != NULL) {
+        core_add_field(&fields, "opened_by", _("Opened by"),
+                       l->salts != NULL ? "escrow" : "spare");
     }
     l->cb(l->arg, code, text, &fields);
     rows_close(&fields);
@@ -215,14 +182,10 @@ static void reach_any(struct login *l)
 /* Five words open what is kept here; anything else needs a tracker. */
 static int rank_source(const struct login *l, const struct deposit *d)
 {
-    char words[WORDS_SIZE];
-    bool is_here = false;
+    bool is_here =
+        d->spare.is_there && login_seed_words_form(l) < l->typed.count;
 
-    for (size_t i = 0; d->spare.is_there && i < l->typed.count; i++) {
-        is_here = is_here || words_read(l->typed.forms[i], words);
-    }
-    mem_wipe(words, sizeof words);
-    if (d->is_bare) {
+    if (d->is_bare || (!is_here && !deposit_has_password(d))) {
         return -1;
     }
     return 4 * is_here + 2 * session_is_in_at(l->core->session, d->pin) +
@@ -257,48 +220,9 @@ static void choose_source(struct login *l)
 
 /* ---- From the password to the seed --------------------------------------- */
 
-static void work_stretch(void *arg)
-{
-    struct login *l = arg;
-    uint8_t pin[CERT_PIN_SIZE];
-
-    l->code = hex_decode(l->source, pin, sizeof pin);
-    if (l->code == 0) {
-        l->code =
-            account_secret(l->typed.forms[l->form], pin, l->user, &l->secret);
-    }
-}
-
 static void stretch(struct login *l)
 {
-    in_worker(l, work_stretch);
-}
-
-/* Only a box that the card names counts, with the seed of that card: a tracker
- * has those of earlier passwords, too, and can make cards of its own. */
-static bool open_box(struct login *l, struct deposit_box box)
-{
-    struct deposit *d = &l->found;
-    char master[PUBKEY_SIZE];
-    struct key *k;
-
-    if (!box.is_there || account_open(box.sealed, &l->secret, l->seed) < 0) {
-        return false;
-    }
-    account_login_hash(l->secret.login, box.login);
-    mem_wipe(&d->password, sizeof d->password);
-    if (account_fits(d->card.password, box.login, box.sealed)) {
-        d->password = box;
-    }
-    if (account_fits(d->card.spare, box.login, box.sealed)) {
-        d->spare = box;
-    } else if (!d->password.is_there) {
-        return false;
-    }
-    k = account_master_key(l->seed);
-    pubkey_of(k, master);
-    key_free(k);
-    return strcmp(master, d->card.master) == 0;
+    in_worker(l, login_seed_stretch);
 }
 
 /* No address leads to it any more, as when it was set up anew. */
@@ -316,20 +240,15 @@ static bool has_outer_blank(const char *password)
                           strchr(" \t", password[length - 1]) != NULL);
 }
 
-/* Each form of the password with each form of the name. */
-static bool take_next_form(struct login *l)
+static void refuse_password(struct login *l)
 {
-    if (l->form + 1 < l->typed.count) {
-        l->form++;
-        return true;
-    }
-    if (l->name_form + 1 >= l->names.count) {
-        return false;
-    }
-    l->form = 0;
-    mem_set_string(&l->user, l->names.forms[++l->name_form]);
-    return true;
+    proceed(l, P2P_EAUTH,
+            _("Name or password is wrong. The spare password works here, "
+              "too. In the five words, capitals, spaces and hyphens do not "
+              "matter."));
 }
+
+static void recover(struct login *l);
 
 static void on_fetched(void *arg, int code, const char *text, json_t *result)
 {
@@ -337,8 +256,11 @@ static void on_fetched(void *arg, int code, const char *text, json_t *result)
 
     if ((code == P2P_EAUTH ||
          (code == P2P_ENOTRACKER && l->found.spare.is_there)) &&
-        take_next_form(l)) {
+        login_seed_next_form(l)) {
         turn_to(l, l->step - 2); /* stretch() and fetch() again */
+    } else if (code == P2P_EAUTH && l->may_recover &&
+               login_seed_words_form(l) < l->typed.count) {
+        recover(l);
     } else if (code == P2P_EAUTH && l->may_enter &&
                profile_user(l->core->profile) != NULL) {
         proceed(l, P2P_EACCES,
@@ -351,17 +273,21 @@ static void on_fetched(void *arg, int code, const char *text, json_t *result)
                 _("Name or password is wrong. The password begins or ends "
                   "with a blank, which counts."));
     } else if (code == P2P_EAUTH) {
-        proceed(l, code,
-                _("Name or password is wrong. The spare password works here, "
-                  "too. In the five words, capitals, spaces and hyphens do not "
-                  "matter."));
+        refuse_password(l);
     } else if (code == P2P_ENOTRACKER && l->found.spare.is_there &&
                is_source_gone(l)) {
         proceed(l, P2P_EAUTH,
                 _("The tracker that knew your password is gone. Type the five "
                   "words on your recovery note."));
+    } else if (code == P2P_ENOTRACKER && l->found.spare.is_there) {
+        struct err e = {0};
+
+        err_set(&e, code,
+                _("%s; the five words on your recovery note work without it"),
+                text != NULL ? text : _(err_text(code)));
+        proceed(l, code, e.text);
     } else if (code == 0 && (!deposit_read(result, &l->found) ||
-                             !open_box(l, l->found.password) ||
+                             !login_seed_open(l, l->found.password) ||
                              l->found.card.number > IDENTITY_KEYS_MAX)) {
         proceed(l, P2P_EVERIFY,
                 _("The tracker sent something that is not your account. Tell "
@@ -373,7 +299,7 @@ static void on_fetched(void *arg, int code, const char *text, json_t *result)
 
 static void fetch(struct login *l)
 {
-    if (open_box(l, l->found.spare)) {
+    if (login_seed_open(l, l->found.spare)) {
         go_on(l);
         return;
     }
@@ -435,9 +361,9 @@ static bool begin_anew(struct login *l)
     return true;
 }
 
-static struct deposit *place_target(struct login *l)
+static struct deposit *place(struct login *l, const char *pin)
 {
-    struct deposit *d = identity_place(l->next, l->target);
+    struct deposit *d = identity_place(l->next, pin);
 
     if (d == NULL) {
         struct err e = {0};
@@ -451,43 +377,20 @@ static struct deposit *place_target(struct login *l)
     return d;
 }
 
-/* A made-up password is what to write down; beside another one the spare. */
-static void make_words(struct login *l)
-{
-    uint8_t random[WORDS_COUNT * 2];
-
-    if (!l->next->note_is_spare) {
-        mem_wipe(l->next->note, WORDS_SIZE); /* the password before */
-    }
-    l->words_are_spare = !words_read(l->fresh, l->words);
-    if (l->words_are_spare && l->keeps_spare) {
-        l->words[0] = '\0';
-        return;
-    }
-    if (l->words_are_spare) {
-        random_fill(random, sizeof random);
-        words_make(random, l->words);
-        mem_wipe(random, sizeof random);
-    }
-    mem_wipe(l->next->note, WORDS_SIZE);
-    if ((l->bits & COMMAND_KEEP_COPY) != 0) {
-        memcpy(l->next->note, l->words, WORDS_SIZE);
-        l->next->note_is_spare = l->words_are_spare;
-    }
-}
-
 static void plan_new(struct login *l)
 {
-    if (begin_anew(l) && place_target(l) != NULL) {
+    if (begin_anew(l) && place(l, l->target) != NULL) {
         random_fill(l->seed, sizeof l->seed);
         l->number = 1;
-        make_words(l);
+        login_seed_make_words(l);
         go_on(l);
     }
 }
 
 static void plan_spread(struct login *l)
 {
+    struct deposit *d;
+
     if (!l->found.password.is_there && is_source_gone(l)) {
         core_notice(l->core, NOTICE_WARNING, NULL, NULL, "%s",
                     _("The five words are your password there; 'passwd' sets "
@@ -500,13 +403,17 @@ static void plan_spread(struct login *l)
     }
     l->next = identity_copy(profile_identity(l->core->profile));
     l->number = l->next->key_count;
-    if (place_target(l) != NULL) {
+    d = place(l, l->target);
+    if (d != NULL) {
+        d->card.number = 0; /* a bare card is made anew, too */
+        d->is_distrusted = false;
         go_on(l);
     }
 }
 
 static void plan_passwd(struct login *l)
 {
+    size_t distrusted = 0;
     struct deposit *d;
 
     l->next = identity_copy(profile_identity(l->core->profile));
@@ -520,9 +427,19 @@ static void plan_passwd(struct login *l)
     for (size_t n = 0; n < l->next->count; n++) {
         l->keeps_spare |= (l->bits & COMMAND_STOLEN) == 0 &&
                           deposit_has_spare(&l->next->deposits[n]);
+        distrusted += l->next->deposits[n].is_distrusted;
     }
-    make_words(l);
-    if (l->number > IDENTITY_KEYS_MAX) {
+    if (distrusted > 0 && (l->bits & COMMAND_STOLEN) != 0 &&
+        l->number + LOGIN_KEYS_SKIPPED <= IDENTITY_KEYS_MAX) {
+        l->number += LOGIN_KEYS_SKIPPED;
+    }
+    login_seed_make_words(l);
+    if (distrusted == l->next->count && l->words_are_spare) {
+        proceed(l, P2P_EINVAL,
+                _("Move your group first, or take five generated words: a "
+                  "password of your own goes neither to the lost tracker nor "
+                  "to the helper's."));
+    } else if (l->number > IDENTITY_KEYS_MAX) {
         struct err e = {0};
 
         err_set(&e, P2P_EFULL,
@@ -557,7 +474,8 @@ static void take_found(struct login *l, struct deposit *d)
     } else {
         deposit_settle(d, d);
     }
-    if (!l->found.password.is_there) {
+    d->is_distrusted &= !l->found.password.is_there;
+    if (!l->found.password.is_there && l->salts == NULL) {
         l->came_with_spare = true;
         core_notice(l->core, NOTICE_INFO, NULL, NULL,
                     _("You used your spare password. Choose a new password "
@@ -583,38 +501,15 @@ static void plan_enter(struct login *l)
             l->number = l->next->deposits[n].card.number;
         }
     }
-    d = place_target(l);
+    d = place(l, l->source);
     if (d != NULL) {
         take_found(l, d);
     }
 }
 
-static void work_seal(void *arg)
-{
-    struct login *l = arg;
-
-    identity_derive_keys(l->next, l->seed, l->number);
-    for (size_t n = 0; n < l->next->count && l->code == 0; n++) {
-        struct deposit *d = &l->next->deposits[n];
-
-        if (d->card.number == l->number) {
-            continue;
-        }
-        if (!l->keeps_spare || !deposit_has_spare(d)) {
-            deposit_drop_spare(d);
-        }
-        snprintf(d->card.name, sizeof d->card.name, "%s", l->user);
-        l->code = deposit_seal(d, l->seed, l->fresh, false);
-        if (l->code == 0 && l->words_are_spare && l->words[0] != '\0') {
-            l->code = deposit_seal(d, l->seed, l->words, true);
-        }
-        deposit_sign(d, l->seed, l->number);
-    }
-}
-
 static void seal(struct login *l)
 {
-    in_worker(l, work_seal);
+    in_worker(l, login_seed_seal);
 }
 
 /* ---- Making it so -------------------------------------------------------- */
@@ -769,6 +664,98 @@ static void allow_entering(struct login *l)
     go_on(l);
 }
 
+/* ---- From an escrow ------------------------------------------------------ */
+
+static void on_escrow(void *arg, int code, const char *text, json_t *result);
+
+static void ask_for_escrow(struct login *l, const char *proof)
+{
+    session_call_to(l->core->session, l->target, "recovery.escrow",
+                    json_pack("{s:s,s:s*}", "user", l->user, "proof", proof),
+                    on_escrow, l);
+}
+
+static void recover(struct login *l)
+{
+    ask_for_escrow(l, NULL);
+}
+
+/* The secret itself would be a login at the tracker of that salt. */
+static void prove_words(struct login *l)
+{
+    char proof[CARD_HASH_SIZE];
+
+    account_login_hash(l->secret.login, proof);
+    ask_for_escrow(l, proof);
+}
+
+static void plan_bare(struct login *l)
+{
+    bool is_new = identity_find(l->next, l->target) == NULL;
+    struct deposit *d = place(l, l->target);
+
+    if (d == NULL) {
+        return;
+    }
+    if (is_new || (d->card.number < l->number && d->is_bare)) {
+        deposit_make_bare(d, identity_find(l->next, l->source));
+    }
+    d->is_distrusted |= is_new;
+    identity_find(l->next, l->source)->is_distrusted = true;
+    go_on(l);
+}
+
+/* The helper may have missed a new password of which this computer knows. */
+static void check_newest(struct login *l)
+{
+    const struct identity *own = profile_identity(l->core->profile);
+
+    for (size_t n = 0; own != NULL && n < own->count; n++) {
+        const struct card *card = &own->deposits[n].card;
+
+        if (strcmp(card->id, l->found.card.id) == 0 &&
+            card->number > l->found.card.number) {
+            proceed(l, P2P_EAUTH,
+                    _("That is an earlier password. Log in with the new one."));
+            return;
+        }
+    }
+    go_on(l);
+}
+
+static void on_escrow(void *arg, int code, const char *text, json_t *result)
+{
+    static const login_step steps[] = {
+        stretch, prove_words, check_newest, plan_enter,   plan_bare,
+        seal,    commit,      greet,        check_let_in, NULL};
+    struct login *l = arg;
+    bool has_tried = l->salts != NULL;
+
+    if (!has_tried) {
+        l->salts = json_copy(json_object_get(result, "salts"));
+    }
+    if (code == P2P_ENOENT || code == P2P_ENOTSUP) {
+        refuse_password(l);
+    } else if (code != 0) {
+        proceed(l, code, text);
+    } else if (has_tried &&
+               login_seed_open_escrow(
+                   l, json_string_value(json_object_get(result, "escrow")))) {
+        go_on(l);
+    } else if (login_seed_next_salt(l)) {
+        turn_to(l, steps);
+    } else if (has_tried) {
+        proceed(l, P2P_EAUTH,
+                _("Name or password is wrong. These are not the five words of "
+                  "your newest recovery note."));
+    } else {
+        proceed(
+            l, P2P_EAUTH,
+            _("Name or password is wrong. If a member is helping you back in: "
+              "p2ptui must be running there, and 'host' there must name you."));
+    }
+}
+
 /* ---- The kinds ----------------------------------------------------------- */
 
 static const login_step new_steps[] = {check_name, check_fresh,  plan_new,
@@ -783,9 +770,10 @@ static const login_step spread_steps[] = {
 static void decide_create(struct login *l)
 {
     const struct profile *p = l->core->profile;
+    const struct deposit *d = profile_deposit(p, l->target);
     bool is_own = profile_user(p) != NULL &&
                   twin_equal(profile_user(p), l->user) &&
-                  profile_deposit(p, l->target) == NULL;
+                  (d == NULL || d->is_bare);
 
     turn_to(l, is_own ? spread_steps : new_steps);
 }
@@ -890,7 +878,10 @@ void login_create(struct core *c, const struct command *command, login_cb cb,
 void login_enter(struct core *c, const struct command *command, login_cb cb,
                  void *arg)
 {
-    enqueue(c, login_new(command, command->secret, cb, arg), enter_steps);
+    struct login *l = login_new(command, command->secret, cb, arg);
+
+    l->may_recover = true;
+    enqueue(c, l, enter_steps);
 }
 
 void login_ensure(struct core *c, const char *pin,
@@ -901,6 +892,27 @@ void login_ensure(struct core *c, const char *pin,
 
     snprintf(l->target, sizeof l->target, "%s", pin);
     enqueue(c, l, steps);
+}
+
+void login_spread(struct core *c, const char *pin,
+                  const struct command *command, login_cb cb, void *arg)
+{
+    struct login *l = login_new(command, command->secret, cb, arg);
+
+    snprintf(l->target, sizeof l->target, "%s", pin);
+    enqueue(c, l, spread_steps);
+}
+
+int login_with_card(struct core *c, const char *pin, struct err *e)
+{
+    int rv = 0;
+
+    if (profile_user(c->profile) != NULL &&
+        profile_deposit(c->profile, pin) == NULL) {
+        rv = profile_add_tracker(c->profile, pin, e);
+        session_renew(c->session);
+    }
+    return rv;
 }
 
 static void on_claimed(void *arg, int code, const char *text, json_t *result)

@@ -13,6 +13,7 @@
 
 struct command;
 struct core;
+struct err;
 struct key;
 struct rows;
 
@@ -43,6 +44,14 @@ void login_passwd(struct core *c, const struct command *command, login_cb cb,
  * when the command has none and one is needed. */
 void login_ensure(struct core *c, const char *pin,
                   const struct command *command, login_cb cb, void *arg);
+
+/* Bring the password to a tracker that has only the card. */
+void login_spread(struct core *c, const char *pin,
+                  const struct command *command, login_cb cb, void *arg);
+
+/* Log in there with the card alone, unless the account is there or there is
+ * none. Later calls wait for it. */
+int login_with_card(struct core *c, const char *pin, struct err *e);
 
 /* A new account under a name that this tracker has reserved since before
  * release 0.1. The tracker is shown the password. */

@@ -9,11 +9,14 @@
 #include <strings.h>
 
 #include "crypto/random.h"
+#include "engine/core/session/passform.h"
 #include "engine/core/session/session.h"
 #include "engine/core/state/core.h"
 #include "engine/core/state/inflight.h"
 #include "engine/core/state/login.h"
 #include "engine/front/computer/logout.h"
+#include "engine/front/recovery/reclaim.h"
+#include "engine/front/recovery/rescue.h"
 #include "engine/group/history/group.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/identity.h"
@@ -143,6 +146,20 @@ static void on_synced(void *arg)
     upkeep_wait(a->core->upkeep, send_answer, a);
 }
 
+static void on_groups_found(void *arg)
+{
+    struct account_answer *a = arg;
+
+    if (a->kind == COMMAND_LOGIN && a->reply != NULL) {
+        reclaim_groups(
+            a->core, a->reply->request,
+            text_equal(rows_value(&a->reply->rows, "opened_by"), "escrow"),
+            on_synced, a);
+    } else {
+        on_synced(a);
+    }
+}
+
 static void on_done(void *arg, int code, const char *text, struct rows *fields)
 {
     struct account_answer *a = arg;
@@ -167,7 +184,7 @@ static void on_done(void *arg, int code, const char *text, struct rows *fields)
     if (inflight_is_canceled(a->core->inflight, a->reply->request)) {
         post_answer(a);
     }
-    group_sync_all(a->core, on_synced, a);
+    group_sync_all(a->core, on_groups_found, a);
 }
 
 void accountcmd_answer(struct core *c, const struct command *command, int code,
@@ -181,11 +198,28 @@ void accountcmd_create(struct core *c, const struct command *command)
     login_create(c, command, on_done, answer_new(c, command));
 }
 
+static bool are_words(const char *typed)
+{
+    char *usual = passform_usual(typed), words[WORDS_SIZE];
+    bool are = words_read(usual, words);
+
+    mem_wipe(words, sizeof words);
+    mem_free_secret(usual);
+    return are;
+}
+
 void accountcmd_login(struct core *c, const struct command *command)
 {
     if (command->user == NULL || command->secret == NULL) {
         core_reply(c, command->request, P2P_EUSAGE,
                    _("login needs a user name and a password"));
+        return;
+    }
+    if ((command->number & COMMAND_WORDS_ONLY) != 0 &&
+        !are_words(command->secret)) {
+        core_reply(c, command->request, P2P_EAUTH,
+                   _("These are not five words of a recovery note. Nothing was "
+                     "sent."));
         return;
     }
     login_enter(c, command, on_done, answer_new(c, command));
@@ -283,6 +317,7 @@ static void reply_whoami(struct core *c, uint64_t request)
                    callable_word(c->callable));
     core_add_field(&rows, "state_dir", _("State directory"),
                    profile_dir(c->profile));
+    rescue_describe(c, &rows);
     add_counts(&rows, c->dialer);
     core_reply_rows(c, request, &rows);
 }

@@ -3,13 +3,18 @@
 
 #include "engine/front/command/movecmd.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "engine/core/session/entries.h"
 #include "engine/core/state/login.h"
 #include "engine/front/command/errand.h"
 #include "engine/front/command/trackercmd.h"
+#include "engine/front/recovery/rescue.h"
 #include "engine/group/history/hostline.h"
+#include "engine/local/profile/identity.h"
+#include "engine/local/profile/profile.h"
+#include "engine/sync/lan/lan_poll.h"
 #include "engine/sync/share/upkeep.h"
 #include "trust/history.h"
 #include "util/hex.h"
@@ -23,6 +28,21 @@ bool movecmd_is_declined(const struct group *g)
 
 static void tell_moved(struct errand *e)
 {
+    const struct deposit *there = profile_deposit(e->core->profile, e->pin);
+    char *limits = e->trouble.code != 0 ? rescue_owner_limits(e->group) : NULL;
+
+    if (limits != NULL) {
+        core_warn(e->core, e->command->request, "needs_owner",
+                  e->command->group, "%s", limits);
+    }
+    free(limits);
+    if (there != NULL && !deposit_has_password(there)) {
+        core_warn(e->core, e->command->request, "password_not_there", NULL,
+                  "%s",
+                  _("That tracker has your account, but not your password. "
+                    "'passwd' sets it; the five words on your recovery note "
+                    "count as the old one."));
+    }
     errand_end(
         e, 0,
         e->trouble.code == 0
@@ -111,6 +131,38 @@ static void on_account(void *arg, int code, const char *text, struct rows *note)
     errand_resume(arg, code, text);
 }
 
+/* Only a tracker has the box that a chosen password opens. */
+static bool can_check_password(const struct core *c)
+{
+    const struct identity *own = profile_identity(c->profile);
+
+    for (size_t n = 0; n < own->count; n++) {
+        if (deposit_has_password(&own->deposits[n]) &&
+            session_is_in_at(c->session, own->deposits[n].pin)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* 'host start' has brought only the card to our own tracker. */
+static void bring_account(struct errand *e)
+{
+    struct core *c = e->core;
+    const struct deposit *there = profile_deposit(c->profile, e->pin);
+    bool has_password = can_check_password(c);
+    struct err err = {0};
+
+    if (has_password && there != NULL && there->is_bare && is_own(e, e->pin) &&
+        e->trouble.code == 0 && !route_lacks(c, e->pin, ABILITY_RECOVERY)) {
+        login_spread(c, e->pin, e->command, on_account, e);
+    } else if (!has_password && login_with_card(c, e->pin, &err) < 0) {
+        errand_fail(e, err.code, err.text);
+    } else {
+        login_ensure(c, e->pin, e->command, on_account, e);
+    }
+}
+
 static void log_in(struct errand *e)
 {
     const struct group *namesake =
@@ -123,7 +175,7 @@ static void log_in(struct errand *e)
         return;
     }
     e->next = bring_history;
-    login_ensure(e->core, e->pin, e->command, on_account, e);
+    bring_account(e);
 }
 
 static void on_visited(void *arg, int code, const char *text)
@@ -170,6 +222,33 @@ static void on_offers(void *arg, int code, const char *text, json_t *result)
     errand_go_on(e);
 }
 
+/* Another admin may have been first, or have demoted us. */
+static void review(struct errand *e)
+{
+    if (strcmp(e->pin, group_pin(e->group)) != 0) {
+        errand_end(e, P2P_EAGAIN, _("%s has moved to %s already"),
+                   e->command->group,
+                   session_address_at(e->core->session, group_pin(e->group)));
+    } else if (errand_may(e, ROSTER_ADMIN)) {
+        bool is_unseen = rescue_is_unseen(e->group);
+
+        rescue_warn(e->core, e->command->request, "members_asked", e->group);
+        if (is_unseen) {
+            errand_fail(e, P2P_EAGAIN,
+                        _("Members know more than you were shown. Check the "
+                          "list, and move again."));
+        } else {
+            visit(e);
+        }
+    }
+}
+
+static void on_polled(void *arg, int code, const char *text, struct group *g)
+{
+    (void)g;
+    errand_resume(arg, code, text);
+}
+
 static void find_tracker(struct errand *e)
 {
     const struct roster *r = group_roster(e->group);
@@ -180,8 +259,10 @@ static void find_tracker(struct errand *e)
     if (!errand_may(e, ROSTER_ADMIN)) {
         return;
     }
-    if (m == NULL || e->trouble.code != 0 ||
-        session_pin_of(e->core->session, name) != NULL) {
+    if (e->trouble.code != 0) {
+        e->next = review;
+        lan_poll(e->core->lan, e->group, on_polled, e);
+    } else if (m == NULL || session_pin_of(e->core->session, name) != NULL) {
         visit(e);
     } else if (m == group_me(e->group) && is_own(e, group_pin(e->group))) {
         group_set_note(e->group, "host", "declined", "yes");

@@ -9,6 +9,7 @@
 
 #include "engine/core/session/session.h"
 #include "engine/core/state/core.h"
+#include "engine/core/state/login.h"
 #include "engine/front/command/invitecmd.h"
 #include "engine/front/command/movecmd.h"
 #include "engine/front/command/trackercmd.h"
@@ -16,6 +17,7 @@
 #include "engine/front/host/hosting.h"
 #include "engine/front/host/hostnews.h"
 #include "engine/front/host/hostoffer.h"
+#include "engine/front/recovery/helper.h"
 #include "engine/group/history/act.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/headcheck.h"
@@ -55,6 +57,7 @@ struct hostcmd {
     struct hosting *hosting;
     struct hostoffer *offer;
     char warned[INVITATION_MAX]; /* the line of the last warning */
+    char pin[SESSION_PIN_SIZE];  /* of our tracker; "" until it has run */
     bool has_told_relay;
     LIST_HEAD(, hostjob) jobs;
 };
@@ -228,6 +231,24 @@ static void tell_relay(struct hostcmd *h)
     free(text);
 }
 
+static void serve_recovery(struct hostcmd *h)
+{
+    const struct hostnews *n = hosting_news(h->hosting);
+
+    if (n != NULL) {
+        hex_encode(n->local.pin, CONTACT_PIN_SIZE, h->pin);
+        helper_serve(h->core, h->pin);
+    }
+}
+
+void hostcmd_recovery_push(struct hostcmd *h, const char *pin,
+                           const char *method, json_t *params)
+{
+    if (strcmp(pin, h->pin) == 0) {
+        helper_answer(h->core, pin, method, params);
+    }
+}
+
 static void on_news(void *arg)
 {
     struct hostcmd *h = arg;
@@ -240,6 +261,7 @@ static void on_news(void *arg)
         return;
     }
     tell_relay(h);
+    serve_recovery(h);
     while ((g = map_next(h->core->groups, &cursor, NULL, NULL)) != NULL) {
         hostcmd_tell_group(h, g);
     }
@@ -265,6 +287,7 @@ static void describe(struct hostjob *j)
     }
     dir = hostfiles_dir(j->core);
     hostnews_describe(hosting_news(hosting), dir, &rows);
+    helper_describe(j->core, &rows);
     hostoffer_describe(j->core->host->offer, &rows);
     core_reply_rows(j->core, j->command->request, &rows);
     free(dir);
@@ -277,6 +300,29 @@ void hostcmd_show(struct core *c, const struct command *command)
     after_news(job_new(c, command), describe);
 }
 
+static void on_probed(void *arg, int code, const char *text, json_t *result)
+{
+    (void)result;
+    if (code < 0) {
+        job_end(arg, code, text);
+    } else {
+        after_news(arg, describe);
+    }
+}
+
+/* We help only with groups whose tracker is known to be away. */
+static void on_greeted(void *arg, int code, const char *text, json_t *result)
+{
+    struct hostjob *j = arg;
+
+    if (code < 0) {
+        on_probed(j, code, text, result);
+    } else {
+        session_probe(j->core->session);
+        session_gather(j->core->session, on_probed, j);
+    }
+}
+
 static void on_reached(void *arg, int code, const char *text)
 {
     struct hostjob *j = arg;
@@ -284,10 +330,12 @@ static void on_reached(void *arg, int code, const char *text)
 
     if (code < 0) {
         job_end(j, code, text);
-    } else if (trackercmd_keep_primary(j->core, &e) < 0) {
+    } else if (trackercmd_keep_primary(j->core, &e) < 0 ||
+               login_with_card(j->core, session_pin(j->core->session), &e) <
+                   0) {
         job_end(j, e.code, e.text);
     } else {
-        after_news(j, describe);
+        session_call(j->core->session, "server.ping", NULL, on_greeted, j);
     }
 }
 
@@ -463,6 +511,7 @@ void hostcmd_resume(struct hostcmd *h)
 
 void hostcmd_session_ready(struct hostcmd *h)
 {
+    serve_recovery(h);
     if (hosting_news(h->hosting) == NULL && !hosting_is_asking(h->hosting)) {
         hosting_look(h->hosting);
     }

@@ -5,6 +5,8 @@
 #ifndef P2P_ENGINE_HOSTCMD_H
 #define P2P_ENGINE_HOSTCMD_H
 
+#include <jansson.h>
+
 struct command;
 struct core;
 struct group;
@@ -25,6 +27,10 @@ void hostcmd_tell_group(struct hostcmd *h, struct group *g);
 
 /* As hostoffer_refresh(). */
 void hostcmd_offers_changed(struct hostcmd *h, const char *group);
+
+/* A push recovery.*; it counts only from our own tracker. */
+void hostcmd_recovery_push(struct hostcmd *h, const char *pin,
+                           const char *method, json_t *params);
 
 /* Answer who still waits; after trackercmd_stop(). */
 void hostcmd_cancel_all(struct hostcmd *h);

@@ -71,6 +71,17 @@ static bool is_made_up(const struct deposit *d)
     return strcmp(d->card.password, d->card.spare) == 0;
 }
 
+bool deposit_has_password(const struct deposit *d)
+{
+    return !d->is_bare && strcmp(d->card.password, no_proof) != 0;
+}
+
+void deposit_drop_password(struct deposit *d)
+{
+    mem_wipe(&d->password, sizeof d->password);
+    memcpy(d->card.password, no_proof, sizeof no_proof);
+}
+
 bool deposit_has_spare(const struct deposit *d)
 {
     return !d->is_bare && !is_made_up(d) &&
@@ -96,6 +107,13 @@ void deposit_settle(struct deposit *d, const struct deposit *theirs)
         d->password = d->spare;
     }
     d->is_due = false;
+}
+
+void deposit_make_bare(struct deposit *d, const struct deposit *other)
+{
+    deposit_settle(d, other);
+    d->is_due = true;
+    d->is_bare = true;
 }
 
 static void put_box(json_t *object, const char *name, const char *login_name,
@@ -256,6 +274,9 @@ char *identity_write(const struct identity *i)
         }
         json_object_set_new(one, "due", json_boolean(d->is_due));
         json_object_set_new(one, "bare", json_boolean(d->is_bare));
+        if (d->is_distrusted) {
+            json_object_set_new(one, "distrusted", json_true());
+        }
         json_object_set_new(trackers, d->pin, one);
     }
     all = json_pack("{s:o,s:o,s:s,s:b}", "keys", keys, "trackers", trackers,
@@ -303,6 +324,7 @@ static bool read_deposits(struct identity *i, json_t *trackers)
         memcpy(d->pin, pin, sizeof d->pin);
         d->is_due = json_is_true(json_object_get(one, "due"));
         d->is_bare = json_is_true(json_object_get(one, "bare"));
+        d->is_distrusted = json_is_true(json_object_get(one, "distrusted"));
     }
     return i->count > 0;
 }

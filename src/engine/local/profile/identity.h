@@ -41,6 +41,7 @@ struct deposit {
     struct deposit_box password, spare;
     bool is_due;  /* the tracker has not taken it yet */
     bool is_bare; /* the card is another tracker's: no password works there */
+    bool is_distrusted; /* lost, or a helper's: no chosen password goes there */
 };
 
 struct identity {
@@ -80,6 +81,9 @@ int deposit_seal(struct deposit *d, const uint8_t seed[ACCOUNT_SEED],
 void deposit_sign(struct deposit *d, const uint8_t seed[ACCOUNT_SEED],
                   uint32_t number);
 
+bool deposit_has_password(const struct deposit *d);
+void deposit_drop_password(struct deposit *d);
+
 /* Is there a spare password other than the password? */
 bool deposit_has_spare(const struct deposit *d);
 void deposit_drop_spare(struct deposit *d);
@@ -93,5 +97,8 @@ bool deposit_read(json_t *object, struct deposit *out);
 
 /* The tracker has the card of `theirs`, which may be `d` itself. */
 void deposit_settle(struct deposit *d, const struct deposit *theirs);
+
+/* The tracker is to get the card of `other`, and no box. */
+void deposit_make_bare(struct deposit *d, const struct deposit *other);
 
 #endif /* P2P_ENGINE_IDENTITY_H */

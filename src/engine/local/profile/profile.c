@@ -597,14 +597,25 @@ int profile_add_tracker(struct profile *p, const char *pin, struct err *e)
                        IDENTITY_TRACKERS_MAX / 2);
     }
     d = identity_place(i, pin);
-    deposit_settle(d, i->deposits);
-    d->is_due = true;
-    d->is_bare = true;
+    deposit_make_bare(d, i->deposits);
     rv = save_identity(p, i, e);
     if (rv < 0) {
         i->count--;
     }
     return rv;
+}
+
+void profile_trust_tracker(struct profile *p, const char *pin)
+{
+    struct deposit *d = identity_find(p->identity, pin);
+    struct err e = {0};
+
+    if (d != NULL && d->is_distrusted) {
+        d->is_distrusted = false;
+        if (save_identity(p, p->identity, &e) < 0) {
+            log_warn("profile", "%s", e.text);
+        }
+    }
 }
 
 void profile_settle(struct profile *p, const char *pin,

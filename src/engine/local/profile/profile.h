@@ -71,6 +71,9 @@ void profile_settle(struct profile *p, const char *pin,
  * there, and the next new password goes there, too. */
 int profile_add_tracker(struct profile *p, const char *pin, struct err *e);
 
+/* The next password goes to this tracker, whatever its kind. */
+void profile_trust_tracker(struct profile *p, const char *pin);
+
 /* The kept copy of five words, or NULL. */
 const char *profile_note(const struct profile *p);
 int profile_drop_note(struct profile *p, struct err *e);

@@ -22,6 +22,7 @@
 #include "engine/sync/lan/lan_dial.h"
 #include "engine/sync/lan/lan_hub.h"
 #include "engine/sync/lan/lan_line.h"
+#include "engine/sync/lan/lan_poll.h"
 #include "engine/sync/lan/lanmsg.h"
 #include "engine/sync/transfer/filelist.h"
 #include "net/loop.h"
@@ -106,6 +107,11 @@ void lan_set_router(struct lan *l, const struct portmap_state *router)
         lan_hub_tell_address(k);
     }
     lan_dial_hurry(l); /* with a new address the old talks are dead */
+}
+
+uint16_t lan_outside_port(const struct lan *l)
+{
+    return l != NULL ? l->router.port : 0;
 }
 
 /* ---- Where members are -------------------------------------------------- */
@@ -475,6 +481,7 @@ struct lan *lan_new(struct core *c, const char *host, uint16_t port,
     l->look = timer_new(c->loop, on_look, l);
     l->call = timer_new(c->loop, on_call, l);
     l->uses_beacons = uses_beacons;
+    lan_poll_open(l);
     lan_dial_open(l);
     reach_set_hubs(c->reach, lan_hub_for_reach(), l);
     filelist_set_neighbours(c->files, &ops, l);
@@ -489,6 +496,7 @@ void lan_free(struct lan *l)
     filelist_set_neighbours(l->core->files, NULL, NULL);
     hang_up(l);
     reach_set_hubs(l->core->reach, NULL, NULL);
+    lan_poll_close(l);
     lan_dial_close(l);
     keyring_close(&l->ring);
     timer_free(l->look);

@@ -4,6 +4,7 @@
  *
  *   lan.c          what the engine sees, and when beacons are sent
  *   lan_dial.c     whom to call beyond the LAN (addressbook.c)
+ *   lan_poll.c     asking all members before a decision
  *   lan_line.c     one talk with each computer
  *   lan_hub.c      what is passed on between two talks
  *   lan_copy.c     who has a whole copy
@@ -33,6 +34,9 @@ struct portmap_state;
 struct lan *lan_new(struct core *c, const char *host, uint16_t port,
                     bool uses_beacons);
 void lan_free(struct lan *l);
+
+/* That the router has opened for us, or 0. */
+uint16_t lan_outside_port(const struct lan *l);
 
 /* Is this computer in a LAN where members are looked for? */
 bool lan_is_on(const struct lan *l);

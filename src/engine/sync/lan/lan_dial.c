@@ -111,6 +111,12 @@ static bool call_member(struct lan *l, const struct card *who,
     return is_there;
 }
 
+void lan_dial_call(struct lan *l, const struct card *who,
+                   const struct endpoint *at)
+{
+    (void)call_member(l, who, at, false);
+}
+
 /* ---- One group ---------------------------------------------------------- */
 
 static int compare_ids(const void *left, const void *right)
@@ -317,7 +323,8 @@ static bool is_needed(const struct lan_line *k)
     const struct group *g;
     size_t cursor = 0;
 
-    if (k->is_wanted || k->neighbour == NULL || k->ping_ms == 0) {
+    if (k->is_wanted || k->neighbour == NULL || k->ping_ms == 0 ||
+        !STAILQ_EMPTY(&k->lan->polls)) {
         return true;
     }
     while (k->target == NULL &&
@@ -402,6 +409,9 @@ static void on_review(void *arg)
     }
     review_hold(l);
     review_headchecks(l);
+    if (!STAILQ_EMPTY(&l->polls)) {
+        timer_start(l->poll_look, 0);
+    }
 }
 
 static void forget_targets(struct lan *l)

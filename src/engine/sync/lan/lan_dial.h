@@ -10,6 +10,8 @@
 
 #include "engine/sync/lan/lan_parts.h"
 
+struct card;
+
 enum {
     LAN_HUBS = 3,              /* talks that are kept for a group */
     LAN_CANDIDATES = 64,       /* members of it who are tried */
@@ -26,6 +28,10 @@ void lan_dial_close(struct lan *l);
 
 /* Groups or trackers have changed; `is_anew`: the pauses start again. */
 void lan_dial_look(struct lan *l, bool is_anew);
+
+/* Call those of the addresses that have not failed in this round. */
+void lan_dial_call(struct lan *l, const struct card *who,
+                   const struct endpoint *at);
 
 /* Somebody waits: try the trackers and the members now. */
 void lan_dial_hurry(struct lan *l);

@@ -88,6 +88,9 @@ struct lan {
     unsigned wakings;    /* loop_wakings() when the talks began anew */
     struct timer *heads; /* runs while members are asked for headcheck.h */
     int64_t retried_ms;  /* the trackers, on a member's word */
+    /* Of lan_poll.c: */
+    STAILQ_HEAD(, lan_poll) polls;
+    struct timer *poll_look;
 };
 
 #endif /* P2P_ENGINE_LAN_PARTS_H */

@@ -1,0 +1,140 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/lan/lan_poll.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/state/core.h"
+#include "engine/group/history/group.h"
+#include "engine/peers/member/membership.h"
+#include "engine/sync/lan/addressbook.h"
+#include "engine/sync/lan/lan_dial.h"
+#include "net/loop.h"
+#include "trust/roster.h"
+#include "util/err.h"
+#include "util/mem.h"
+
+struct lan_poll {
+    STAILQ_ENTRY(lan_poll) link;
+    char group_id[CARD_ID_SIZE];
+    int64_t due_ms;
+    group_ready_cb cb;
+    void *arg;
+};
+
+static bool agrees(const struct lan_line *k, const struct group *g)
+{
+    return k->neighbour != NULL && neighbour_is_synced(k->neighbour, g);
+}
+
+bool lan_poll_agrees(const struct lan *l, const struct group *g,
+                     const char *key)
+{
+    const struct lan_line *k = l != NULL ? TAILQ_FIRST(&l->lines) : NULL;
+
+    while (k != NULL && (strcmp(k->key, key) != 0 || !agrees(k, g))) {
+        k = TAILQ_NEXT(k, link);
+    }
+    return k != NULL;
+}
+
+static void call_members(struct lan *l, const struct group *g)
+{
+    const struct roster *r = group_roster(g);
+    struct addressbook_entry e;
+    unsigned called = 0;
+
+    for (enum roster_role role = ROSTER_OWNER; role > ROSTER_NOBODY; role--) {
+        for (uint32_t i = 0; i < r->member_count && called < LAN_CANDIDATES;
+             i++) {
+            const struct card *who = &r->members[i].card;
+
+            if (r->members[i].role == role && addressbook_get(g, who->id, &e)) {
+                lan_dial_call(l, who, &e.at);
+                lan_dial_call(l, who, &e.closed);
+                called++;
+            }
+        }
+    }
+}
+
+/* Until the next look, the keyring may lack members. */
+static bool has_heard_all(const struct lan *l, const struct group *g)
+{
+    const struct lan_line *k;
+
+    TAILQ_FOREACH(k, &l->lines, link)
+    {
+        if (membership_find(group_membership(g), k->key) != NULL &&
+            !agrees(k, g) &&
+            (k->neighbour != NULL || !lan_poll_agrees(l, g, k->key))) {
+            return false;
+        }
+    }
+    return !timer_is_running(l->look);
+}
+
+static void end(struct lan *l, struct lan_poll *p, int code, struct group *g)
+{
+    STAILQ_REMOVE(&l->polls, p, lan_poll, link);
+    timer_start(l->review, 0); /* talks were kept for it */
+    p->cb(p->arg, code, NULL, g);
+    free(p);
+}
+
+static void on_look(void *arg)
+{
+    struct lan *l = arg;
+    int64_t now = loop_now_ms(l->core->loop);
+    struct lan_poll *next;
+
+    for (struct lan_poll *p = STAILQ_FIRST(&l->polls); p != NULL; p = next) {
+        struct group *g = group_find_id(l->core, p->group_id);
+
+        next = STAILQ_NEXT(p, link);
+        if (g != NULL) {
+            call_members(l, g);
+        }
+        if (g == NULL || now >= p->due_ms || has_heard_all(l, g)) {
+            end(l, p, g != NULL ? 0 : P2P_EACCES, g);
+        }
+    }
+    if (!STAILQ_EMPTY(&l->polls) && !timer_is_running(l->poll_look)) {
+        timer_start(l->poll_look, STAILQ_FIRST(&l->polls)->due_ms - now);
+    }
+}
+
+void lan_poll(struct lan *l, const struct group *g, group_ready_cb cb,
+              void *arg)
+{
+    struct lan_poll *p;
+
+    if (l == NULL) {
+        cb(arg, P2P_ECANCELED, NULL, NULL);
+        return;
+    }
+    p = mem_alloc(sizeof *p);
+    *p = (struct lan_poll){.due_ms = loop_now_ms(l->core->loop) + LAN_HOLD_MS,
+                           .cb = cb,
+                           .arg = arg};
+    memcpy(p->group_id, group_id(g), sizeof p->group_id);
+    STAILQ_INSERT_TAIL(&l->polls, p, link);
+    l->round++; /* addresses that have failed are called again */
+    timer_start(l->poll_look, 0);
+}
+
+void lan_poll_open(struct lan *l)
+{
+    STAILQ_INIT(&l->polls);
+    l->poll_look = timer_new(l->core->loop, on_look, l);
+}
+
+void lan_poll_close(struct lan *l)
+{
+    while (!STAILQ_EMPTY(&l->polls)) {
+        end(l, STAILQ_FIRST(&l->polls), P2P_ECANCELED, NULL);
+    }
+    timer_free(l->poll_look);
+}
