@@ -233,9 +233,16 @@ static bool plan(struct upkeep_step *s, const uint8_t hash[INDEX_HASH],
         *is_early = !follow(c, row, f, list);
         return false;
     }
-    return !row->is_withdrawn && transfer_row_listing(c, row, &s->listing) &&
-           !catalog_is_older(list, &s->listing) &&
-           !serials_is_withdrawn(catalog_seen(list), &s->listing) &&
+    if (row->is_withdrawn || !transfer_row_listing(c, row, &s->listing)) {
+        return false;
+    }
+    if (catalog_is_older(list, &s->listing)) {
+        if (f == NULL && !row->is_original) { /* we have missed the notice */
+            transfer_unpublished(c, hash, NULL, true);
+        }
+        return false;
+    }
+    return !serials_is_withdrawn(catalog_seen(list), &s->listing) &&
            plan_holding(s, row, f) && !(*is_early = transfer_must_wait(c, row));
 }
 
