@@ -17,16 +17,18 @@
 #include "net/loop.h"
 #include "net/readable.h"
 #include "util/buf.h"
+#include "util/err.h"
 #include "util/fd.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "wire/httpbody.h"
 #include "wire/httpreq.h"
 
 /*   READING --head--> ANSWERING --httpd_end--> SENDING --all left--> READING
  *                         |                       |
  *                         +-------> CLOSING <-----+ without keep-alive
  *
- * Nothing is read until an answer has left, so who does not read cannot make
+ * No head is read until an answer has left, so who does not read cannot make
  * answers pile up. One timer bounds every phase.
  */
 enum phase { READING, ANSWERING, SENDING, CLOSING };
@@ -57,7 +59,9 @@ struct httpd_exchange {
     struct timer *timer;
     enum phase phase;
     struct buf in;
-    struct httpreq *request; /* while ANSWERING */
+    struct httpreq *request;    /* while ANSWERING */
+    struct httpbody body;       /* of that */
+    void (*on_more)(void *arg); /* while the handler waits for it */
     const struct httpd_watch *watch;
     void *arg;
     uint64_t owed; /* bytes of the body */
@@ -88,6 +92,9 @@ static void note_progress(struct httpd_exchange *x, int64_t patience_ms)
 /* Who asks for more while an answer is stuck is no paused player. */
 static int64_t stall_ms(const struct httpd_exchange *x)
 {
+    if (x->on_more != NULL) {
+        return HTTPD_BODY_MS;
+    }
     return x->phase == SENDING && buf_length(&x->in) > 0
                ? HTTPD_REQUEST_MS
                : x->server->setup.stall_ms;
@@ -98,6 +105,7 @@ static void leave_handler(struct httpd_exchange *x, enum phase next)
     x->server->answering--;
     x->phase = next;
     x->watch = NULL;
+    x->on_more = NULL;
     free(x->request);
     x->request = NULL;
 }
@@ -146,6 +154,7 @@ static void dispatch(struct httpd_exchange *x, const struct httpreq *r)
     x->has_head = false;
     x->request = mem_alloc(sizeof *r);
     *x->request = *r;
+    x->body = httpbody_of(r);
     h->answering++;
     conn_pause(x->conn);
     note_progress(x, stall_ms(x));
@@ -161,8 +170,11 @@ static void dispatch(struct httpd_exchange *x, const struct httpreq *r)
 static void take_request(struct httpd_exchange *x)
 {
     struct httpreq r;
-    int used =
-        httpreq_parse((const char *)buf_head(&x->in), buf_length(&x->in), &r);
+    bool takes_bodies = x->server->setup.takes_bodies;
+    const char *head = (const char *)buf_head(&x->in);
+    int used = takes_bodies
+                   ? httpreq_parse_with_body(head, buf_length(&x->in), &r)
+                   : httpreq_parse(head, buf_length(&x->in), &r);
 
     if (used < 0) {
         refuse(x, -used, NULL);
@@ -170,7 +182,8 @@ static void take_request(struct httpd_exchange *x)
         if (buf_length(&x->in) >= HTTPREQ_HEAD_MAX) {
             refuse(x, 431, NULL);
         }
-    } else if (strcmp(r.method, "GET") != 0 && strcmp(r.method, "HEAD") != 0) {
+    } else if (!takes_bodies && strcmp(r.method, "GET") != 0 &&
+               strcmp(r.method, "HEAD") != 0) {
         refuse(x, 405, "GET, HEAD");
     } else {
         buf_consume(&x->in, (size_t)used);
@@ -181,7 +194,14 @@ static void take_request(struct httpd_exchange *x)
 static void on_readable(void *arg)
 {
     struct httpd_exchange *x = arg;
+    void (*on_more)(void *arg) = x->on_more;
 
+    if (on_more != NULL) {
+        x->on_more = NULL;
+        conn_pause(x->conn);
+        note_progress(x, stall_ms(x));
+        on_more(x->arg);
+    }
     while (x->phase == READING) {
         size_t room = HTTPREQ_HEAD_MAX - buf_length(&x->in);
         ssize_t n = conn_read(x->conn, buf_reserve(&x->in, room), room);
@@ -252,12 +272,13 @@ static void on_close(void *arg, int code, const char *why)
     drop(arg);
 }
 
-/* A player that seeks hangs up; what is fetched for it would be in vain. */
+/* A player that seeks hangs up; what is fetched for it would be in vain. What
+ * has arrived of a body is still worth reading. */
 static void on_ended(void *arg)
 {
     struct httpd_exchange *x = arg;
 
-    if (x->phase == ANSWERING) {
+    if (x->phase == ANSWERING && x->body.state == HTTPBODY_DONE) {
         drop(x);
     }
 }
@@ -298,6 +319,44 @@ void httpd_watch(struct httpd_exchange *x, const struct httpd_watch *w,
     x->arg = arg;
 }
 
+/* First what came along with the head. */
+static ssize_t read_raw(struct httpd_exchange *x, uint8_t *data, size_t size)
+{
+    if (buf_length(&x->in) == 0) {
+        return conn_read(x->conn, data, size);
+    }
+    size = size < buf_length(&x->in) ? size : buf_length(&x->in);
+    memcpy(data, buf_head(&x->in), size);
+    buf_consume(&x->in, size);
+    return (ssize_t)size;
+}
+
+ssize_t httpd_read(struct httpd_exchange *x, uint8_t *data, size_t size,
+                   void (*on_more)(void *arg))
+{
+    static const char go_on[] = "HTTP/1.1 100 Continue\r\n\r\n";
+    size_t got = 0, wanted;
+    ssize_t n;
+
+    if (x->request->expects_continue) {
+        x->request->expects_continue = false;
+        conn_write(x->conn, go_on, sizeof go_on - 1);
+    }
+    while ((wanted = httpbody_wanted(&x->body, size - got)) > 0 &&
+           (n = read_raw(x, data + got, wanted)) > 0) {
+        got += httpbody_take(&x->body, data + got, (size_t)n) ? (size_t)n : 0;
+    }
+    if (x->body.state == HTTPBODY_BROKEN) {
+        return P2P_EPROTO;
+    }
+    if (got == 0 && wanted > 0) {
+        x->on_more = on_more;
+        conn_resume(x->conn);
+    }
+    note_progress(x, stall_ms(x));
+    return x->on_more != NULL ? P2P_EAGAIN : (ssize_t)got;
+}
+
 const char *httpd_address(const struct httpd_exchange *x)
 {
     struct sockaddr_storage parsed;
@@ -320,6 +379,10 @@ bool httpd_begin(struct httpd_exchange *x, int status, const char *type,
     struct buf out;
 
     assert(!x->has_head);
+    if (x->body.state != HTTPBODY_DONE) {
+        x->request->keep_alive = false;
+        conn_pause(x->conn);
+    }
     buf_init(&out, HEAD_MAX);
     x->has_head =
         httpreq_head(&out, x->request, status, type, length, fields) == 0;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* httpd: an HTTP/1.1 server for GET and HEAD on one loop, with or without TLS.
+/* httpd: an HTTP/1.1 server on one loop, with or without TLS.
  *
  * Happy path: on_request -> now or later httpd_begin() -> httpd_write() while
  * httpd_has_room(), again after each on_room -> httpd_end().
@@ -14,6 +14,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <sys/types.h>
 
 struct err;
 struct httpd;
@@ -26,6 +27,7 @@ enum {
     HTTPD_CONNECTIONS = 1024,
     HTTPD_REQUEST_MS = 10000,    /* for a whole request: no slow loris */
     HTTPD_KEEP_ALIVE_MS = 60000, /* between two requests */
+    HTTPD_BODY_MS = 60000,       /* between two bytes of a request's body */
     HTTPD_STALL_MS = 3600000,    /* a player may pause so long */
     HTTPD_UNREAD_MAX = 32 * 1024 * 1024, /* of long answers that have ended */
 };
@@ -39,6 +41,7 @@ struct httpd_setup {
                              process's descriptors if that is less */
     int64_t stall_ms;     /* an answer may stand still; 0: HTTPD_STALL_MS */
     bool is_behind_proxy; /* believe X-Real-IP */
+    bool takes_bodies;    /* and all methods; else only GET and HEAD */
     /* `r` lives as long as `x`. Clear r->keep_alive to close afterwards. */
     void (*on_request)(void *arg, struct httpd_exchange *x, struct httpreq *r);
     void *arg;
@@ -62,6 +65,12 @@ struct httpd_watch {
 /* Needed by whoever keeps `x` beyond on_request. */
 void httpd_watch(struct httpd_exchange *x, const struct httpd_watch *w,
                  void *arg);
+
+/* The next bytes of the request's body: how many, or 0 at its end. P2P_EPROTO
+ * for bad chunks. P2P_EAGAIN: `on_more` follows, with the watch's `arg`. An
+ * answer before the end closes the connection. */
+ssize_t httpd_read(struct httpd_exchange *x, uint8_t *data, size_t size,
+                   void (*on_more)(void *arg));
 
 /* The caller's address, without port; valid as long as `x`. */
 const char *httpd_address(const struct httpd_exchange *x);

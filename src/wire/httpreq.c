@@ -36,7 +36,7 @@ struct fields {
     size_t count;
     size_t hosts;
     size_t lengths; /* Content-Length fields */
-    bool has_body;  /* one of them is not 0 */
+    bool allows_body;
     bool has_coding;
     bool wants_close;
     bool wants_keep_alive;
@@ -235,14 +235,16 @@ static void read_connection(struct span value, struct fields *f)
     }
 }
 
-/* Read a Content-Length: only digits; we want no body. */
-static int read_length(struct span value, struct fields *f)
+/* Read a Content-Length: only digits. */
+static int read_length(struct span value, struct fields *f, uint64_t *length)
 {
     for (size_t i = 0; i < value.length; i++) {
         if (value.text[i] < '0' || value.text[i] > '9') {
             return BAD_REQUEST;
         }
-        f->has_body = f->has_body || value.text[i] != '0';
+        *length = *length >= UINT64_MAX / 10
+                      ? UINT64_MAX
+                      : *length * 10 + (uint64_t)(value.text[i] - '0');
     }
     f->lengths++;
     return value.length > 0 ? 0 : BAD_REQUEST;
@@ -268,6 +270,29 @@ static void keep(struct span value, char out[HTTPREQ_VALUE_MAX])
                    length > 0 ? "," : "", (int)value.length, value.text);
 }
 
+static void read_upload_field(struct span name, struct span value,
+                              struct httpreq *r)
+{
+    if (span_is(name, "expect")) {
+        r->expects_continue = span_is(value, "100-continue");
+    } else if (span_is(name, "content-range")) {
+        r->has_content_range = true;
+    } else if (span_is(name, "content-type")) {
+        keep(value, r->content_type);
+    } else if (span_is(name, "x-http-method-override")) {
+        keep(value, r->method_override);
+    } else if (span_is(name, "tus-resumable")) {
+        keep(value, r->tus_resumable);
+    } else if (span_is(name, "upload-length")) {
+        keep(value, r->upload_length);
+    } else if (span_is(name, "upload-offset")) {
+        keep(value, r->upload_offset);
+    } else if (span_is(name, "upload-metadata")) {
+        (void)snprintf(r->upload_metadata, sizeof r->upload_metadata, "%.*s",
+                       (int)value.length, value.text);
+    }
+}
+
 /* Read one field line. A line that begins with a blank (obsolete folding) has
  * no token as its name and is refused. */
 static int read_field(struct span line, struct fields *f, struct httpreq *r)
@@ -286,9 +311,10 @@ static int read_field(struct span line, struct fields *f, struct httpreq *r)
         return check_host(line, f);
     }
     if (span_is(name, "content-length")) {
-        return read_length(line, f);
+        return read_length(line, f, &r->content_length);
     }
     if (span_is(name, "transfer-encoding")) {
+        r->is_chunked = !f->has_coding && span_is(line, "chunked");
         f->has_coding = true;
     } else if (span_is(name, "connection")) {
         read_connection(line, f);
@@ -312,6 +338,8 @@ static int read_field(struct span line, struct fields *f, struct httpreq *r)
         keep(line, r->user_agent);
     } else if (span_is(name, "x-real-ip")) {
         keep(line, r->real_ip);
+    } else {
+        read_upload_field(name, line, r);
     }
     return 0;
 }
@@ -323,6 +351,7 @@ static int check_fields(const struct fields *f, int minor,
     bool expects_body = strcmp(r->method, "POST") == 0 ||
                         strcmp(r->method, "PUT") == 0 ||
                         strcmp(r->method, "PATCH") == 0;
+    bool takes_body = expects_body && f->allows_body;
 
     if (f->hosts > 1 || (minor > 0 && f->hosts == 0)) {
         return BAD_REQUEST;
@@ -331,9 +360,12 @@ static int check_fields(const struct fields *f, int minor,
         return BAD_REQUEST; /* two readings of one request: smuggling */
     }
     if (f->has_coding) {
-        return NOT_IMPLEMENTED;
+        return takes_body && r->is_chunked && minor > 0 ? 0 : NOT_IMPLEMENTED;
     }
-    if (f->has_body) {
+    if (takes_body && strcmp(r->method, "POST") == 0) {
+        return 0; /* tus clients create an upload without any length */
+    }
+    if (r->content_length > 0 && !takes_body) {
         return HAS_BODY;
     }
     if (expects_body && f->lengths == 0) {
@@ -351,10 +383,11 @@ static int wait_for_line(size_t used, size_t size)
     return size > HTTPREQ_HEAD_MAX ? HEAD_TOO_LARGE : 0;
 }
 
-int httpreq_parse(const char *data, size_t size, struct httpreq *out)
+static int parse(const char *data, size_t size, bool allows_body,
+                 struct httpreq *out)
 {
     struct httpreq r = {.keep_alive = false};
-    struct fields f = {0};
+    struct fields f = {.allows_body = allows_body};
     struct span line;
     size_t used;
     int minor;
@@ -394,8 +427,19 @@ int httpreq_parse(const char *data, size_t size, struct httpreq *out)
         return rv;
     }
     r.keep_alive = !f.wants_close && (minor > 0 || f.wants_keep_alive);
+    r.expects_continue = r.expects_continue && minor > 0;
     *out = r;
     return (int)used;
+}
+
+int httpreq_parse(const char *data, size_t size, struct httpreq *out)
+{
+    return parse(data, size, false, out);
+}
+
+int httpreq_parse_with_body(const char *data, size_t size, struct httpreq *out)
+{
+    return parse(data, size, true, out);
 }
 
 static const char *reason_of(int status)
@@ -405,6 +449,8 @@ static const char *reason_of(int status)
         const char *reason;
     } reasons[] = {
         {200, "OK"},
+        {201, "Created"},
+        {204, "No Content"},
         {206, "Partial Content"},
         {301, "Moved Permanently"},
         {302, "Found"},
@@ -414,10 +460,12 @@ static const char *reason_of(int status)
         {404, "Not Found"},
         {405, "Method Not Allowed"},
         {408, "Request Timeout"},
+        {409, "Conflict"},
         {411, "Length Required"},
         {412, "Precondition Failed"},
         {413, "Content Too Large"},
         {414, "URI Too Long"},
+        {415, "Unsupported Media Type"},
         {416, "Range Not Satisfiable"},
         {429, "Too Many Requests"},
         {431, "Request Header Fields Too Large"},
@@ -425,6 +473,7 @@ static const char *reason_of(int status)
         {501, "Not Implemented"},
         {503, "Service Unavailable"},
         {505, "HTTP Version Not Supported"},
+        {507, "Insufficient Storage"},
     };
 
     for (size_t i = 0; i < sizeof(reasons) / sizeof(reasons[0]); i++) {
@@ -461,7 +510,7 @@ int httpreq_head(struct buf *out, const struct httpreq *r, int status,
     httpreq_date(clock_wall(), date);
     (void)buf_printf(out, "HTTP/1.1 %d %s\r\nDate: %s\r\n", status,
                      reason_of(status), date);
-    if (status != 304) {
+    if (status != 204 && status != 304) {
         (void)buf_printf(out,
                          "Content-Type: %s\r\nContent-Length: %" PRIu64 "\r\n",
                          type, length);

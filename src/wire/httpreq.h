@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* httpreq: the head of an HTTP/1.1 request, and answers. No I/O.
  *
- * Strict: CRLF line ends, Host required in 1.1, no request body, limits on
+ * Strict: CRLF line ends, Host required in 1.1, limits on
  * everything (RFC 9112).
  */
 #ifndef P2P_WIRE_HTTPREQ_H
@@ -17,8 +17,9 @@ enum {
     HTTPREQ_HEAD_MAX = 8192, /* bytes of request line and fields */
     HTTPREQ_LINE_MAX = 4096, /* bytes of the request line */
     HTTPREQ_FIELDS_MAX = 32,
-    HTTPREQ_VALUE_MAX = 256, /* bytes that are kept of a field */
-    HTTPREQ_DATE_MAX = 40,   /* "Sun, 06 Nov 1994 08:49:37 GMT" and a NUL */
+    HTTPREQ_VALUE_MAX = 256,     /* bytes that are kept of a field */
+    HTTPREQ_METADATA_MAX = 2048, /* and of Upload-Metadata */
+    HTTPREQ_DATE_MAX = 40,       /* "Sun, 06 Nov 1994 08:49:37 GMT" and a NUL */
 };
 
 struct httpreq {
@@ -37,6 +38,16 @@ struct httpreq {
     char accept_language[HTTPREQ_VALUE_MAX];
     char user_agent[HTTPREQ_VALUE_MAX];
     char real_ip[HTTPREQ_VALUE_MAX]; /* X-Real-IP: anybody may claim one */
+    /* The body, for httpbody.h. */
+    uint64_t content_length; /* UINT64_MAX: at least that */
+    bool is_chunked, expects_continue, has_content_range;
+    /* For uploadreq.h. */
+    char content_type[HTTPREQ_VALUE_MAX];
+    char method_override[HTTPREQ_VALUE_MAX];
+    char tus_resumable[HTTPREQ_VALUE_MAX];
+    char upload_length[HTTPREQ_VALUE_MAX];
+    char upload_offset[HTTPREQ_VALUE_MAX];
+    char upload_metadata[HTTPREQ_METADATA_MAX];
 };
 
 /* Read one head from `data`. Returns the bytes used (> 0), 0 when more are
@@ -44,6 +55,9 @@ struct httpreq {
  * method with a body that tells no length), -413 (any body), -414, -431, -501
  * (long method, transfer coding), -505. `out` is filled only with > 0. */
 int httpreq_parse(const char *data, size_t size, struct httpreq *out);
+
+/* The same, but POST, PUT and PATCH may have a body, also a chunked one. */
+int httpreq_parse_with_body(const char *data, size_t size, struct httpreq *out);
 
 /* Decode the next value of `name` in a query, and move *query behind it.
  * Returns its length, without the NUL that is added; -1 when there is none, or
@@ -55,7 +69,7 @@ int httpreq_parameter(const char **query, const char *name, char *out,
 void httpreq_date(int64_t seconds, char out[HTTPREQ_DATE_MAX]);
 
 /* Append the head of an answer: Date, Content-Type and Content-Length (neither
- * with 304), `fields` (whole lines with CRLF, or ""), Connection. 0, or
+ * with 204 or 304), `fields` (whole lines with CRLF, or ""), Connection. 0, or
  * P2P_ETOOBIG with `out` unchanged. */
 int httpreq_head(struct buf *out, const struct httpreq *r, int status,
                  const char *type, uint64_t length, const char *fields);
