@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
+#include <sys/statvfs.h>
 #include <sys/vfs.h>
 #include <unistd.h>
 
@@ -23,6 +24,21 @@
 #include "wire/manifest.h"
 
 #define FAT_FILE_MAX UINT64_C(0xffffffff)
+
+enum { ROOM_PART = 20 /* the reserve is no more than this part of a disk */ };
+
+uint64_t storage_free_space(const char *directory, uint64_t *reserve)
+{
+    struct statvfs disk;
+    uint64_t part;
+
+    if (statvfs(directory, &disk) < 0 || disk.f_blocks == 0) {
+        return UINT64_MAX;
+    }
+    part = (uint64_t)disk.f_blocks * disk.f_frsize / ROOM_PART;
+    *reserve = *reserve < part ? *reserve : part;
+    return (uint64_t)disk.f_bavail * disk.f_frsize;
+}
 
 uint64_t storage_unallocated(struct storage *s)
 {

@@ -9,6 +9,10 @@
 struct err;
 struct storage;
 
+/* Free bytes on the disk of `directory`. A small disk lowers *reserve. One that
+ * cannot tell has UINT64_MAX: it is written to until it refuses. */
+uint64_t storage_free_space(const char *directory, uint64_t *reserve);
+
 /* Wanted bytes that have no blocks on the disk yet: a file system without holes
  * gives a file all of them at once. */
 uint64_t storage_unallocated(struct storage *s);

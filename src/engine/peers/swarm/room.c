@@ -5,7 +5,6 @@
 
 #include <stdatomic.h>
 #include <stdlib.h>
-#include <sys/statvfs.h>
 
 #include "engine/local/disk/disk.h"
 #include "engine/local/store/content.h"
@@ -24,7 +23,6 @@
 
 enum {
     ROOM_MS = 1000, /* while it loads: less than the reserve comes in that */
-    ROOM_PART = 20, /* the reserve is no more than this part of a disk */
 };
 
 /* The swarm holds on to it: a worker may drop it at the end of all. */
@@ -38,19 +36,10 @@ struct look {
     bool holds_requests; /* only touched on the loop */
 };
 
-/* A disk that cannot tell is written to until it refuses. */
 static void measure(struct look *l)
 {
-    struct statvfs disk;
-    uint64_t part;
-
-    l->free = UINT64_MAX;
-    if (statvfs(storage_directory(content_storage(l->content)), &disk) == 0 &&
-        disk.f_blocks > 0) {
-        l->free = (uint64_t)disk.f_bavail * disk.f_frsize;
-        part = (uint64_t)disk.f_blocks * disk.f_frsize / ROOM_PART;
-        l->reserve = l->reserve < part ? l->reserve : part;
-    }
+    l->free = storage_free_space(storage_directory(content_storage(l->content)),
+                                 &l->reserve);
 }
 
 /* Blocks that the files have already are not needed again. When they have all,
