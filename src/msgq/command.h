@@ -188,6 +188,8 @@ enum {
     COMMAND_HIDDEN = 1,     /* the group stands in no list */
     COMMAND_LOCAL = 1,      /* LINK: plain HTTP, for this computer only */
     COMMAND_PLAY = 2,       /* and for a player: not stored, not listed */
+    COMMAND_HOME = 4,       /* LINK: plain HTTP, for this network only */
+    COMMAND_UPLOAD = 8,     /* LINK: guests may add `bytes`; 0: the usual */
     COMMAND_AS_READER = 1   /* may load, but not share */
 };
 

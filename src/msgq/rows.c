@@ -162,6 +162,10 @@ static const struct rowfield link_fields[] = {
     FIELD(I64, link, fetched, "fetched", SHOWN(TIME, N_("When"), N_("WHEN"))),
     FIELD(TEXT, link, guests, "guests", .lines = true, .words = guest_words),
     FIELD(TEXT, link, reason, "reason"),
+    FIELD(BOOL, link, is_home, "home"),
+    FIELD(U64, link, quota, "quota"),
+    FIELD(U64, link, added, "added"),
+    FIELD(U64, link, added_files, "added_files"),
     END,
 };
 

@@ -92,7 +92,9 @@ struct row_link {
     uint64_t sent;      /* bytes, to all guests */
     int64_t made, until; /* seconds since 1970 */
     int64_t fetched;     /* last; 0: never */
-    bool is_local;
+    uint64_t quota;      /* bytes that guests may add; 0: none */
+    uint64_t added, added_files;
+    bool is_local, is_home;
 };
 
 /* Something that was done to a group. */

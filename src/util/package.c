@@ -30,6 +30,7 @@ static const struct {
     [ABILITY_COPIES] = {"copies", PACKAGE_TRACKER},
     [ABILITY_LINKS] = {"links", PACKAGE_CLIENT},
     [ABILITY_RECOVERY] = {"recovery", PACKAGE_TRACKER},
+    [ABILITY_LINK_UPLOADS] = {"link-uploads", PACKAGE_CLIENT},
 };
 
 uint64_t package_abilities(enum package_program program)

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "engine/front/web/thumbchild.h"
+#include "engine/front/web/webform.h"
 #include "engine/front/web/webpage.h"
 #include "engine/front/web/webpath.h"
 #include "engine/front/web/webrenewal.h"
@@ -41,8 +42,8 @@ _Static_assert(WEBROUTE_ITEMS_MAX == 10000, "webpage_words.c names it");
     "X-Robots-Tag: noindex, nofollow\r\n"  \
     "Cache-Control: private, no-cache\r\n" \
     "Content-Security-Policy: "
-#define PAGE_FIELDS \
-    FIELDS WEBPAGE_POLICY "\r\nVary: Accept, Accept-Language\r\n"
+#define PAGE_VARY "\r\nVary: Accept, Accept-Language\r\n"
+#define PAGE_FIELDS FIELDS WEBPAGE_POLICY PAGE_VARY
 #define PAGE_TYPE "text/html; charset=utf-8"
 #define FILE_VARY "\r\nVary: Accept, User-Agent\r\n"
 #define ATTACHMENT_FIELDS FIELDS "sandbox; default-src 'none'" FILE_VARY
@@ -488,10 +489,28 @@ static void send_zip(struct webbody *b, const struct webpath *p,
 
 /* ---- What was asked for ------------------------------------------------- */
 
+/* Only the top has it, since guests' directories are made there. */
+static bool has_form(const struct webbody *b)
+{
+    return b->route->upload.inbox != NULL && strcmp(b->route->path, "/") == 0;
+}
+
+/* As httpd_begin(). */
+static bool begin_page(const struct webbody *b, uint64_t length)
+{
+    char *more = has_form(b) ? webform_policy() : mem_strdup("");
+    char *fields = mem_printf(FIELDS WEBPAGE_POLICY "%s" PAGE_VARY, more);
+    bool has_body = httpd_begin(b->x, 200, PAGE_TYPE, length, fields);
+
+    free(fields);
+    free(more);
+    return has_body;
+}
+
 /* Closes `page`. */
 static void send_html(struct webbody *b, struct buf *page)
 {
-    if (httpd_begin(b->x, 200, PAGE_TYPE, buf_length(page), PAGE_FIELDS)) {
+    if (begin_page(b, buf_length(page))) {
         httpd_write(b->x, buf_head(page), buf_length(page));
         atomic_fetch_add(&b->route->sent, buf_length(page));
     }
@@ -579,7 +598,7 @@ static void send_list(struct webbody *b, const struct webpage *page)
     b->list = webpage_stream_new(page);
     b->left = webpage_stream_size(b->list);
     b->status = 0;
-    if (httpd_begin(b->x, 200, PAGE_TYPE, b->left, PAGE_FIELDS)) {
+    if (begin_page(b, b->left)) {
         cut_oldest(b);
         pump_list(b);
     } else {
@@ -593,10 +612,12 @@ static void send_page(struct webbody *b, const char *title,
 {
     size_t length = strlen(b->route->path);
     char *path = mem_strndup(b->route->path + 1, length > 1 ? length - 2 : 0);
+    char *form = has_form(b) ? webform_html(language(b->request)) : NULL;
     const struct webpage page = {
         .language = language(b->request),
         .title = title,
         .path = path,
+        .section = form,
         .until = b->route->until,
         .query = b->request->query,
         .entries = entries,
@@ -617,6 +638,7 @@ static void send_page(struct webbody *b, const char *title,
         webpage_write(&page, &html);
         send_html(b, &html);
     }
+    free(form);
     free(path);
 }
 
@@ -934,7 +956,7 @@ struct webbodies *webbodies_new(const struct webbodies_setup *setup)
     *all =
         (struct webbodies){.setup = *setup,
                            .renewals = {setup->loop, setup->send, setup->arg},
-                           .valves = webvalves_new(setup->loop)};
+                           .valves = webvalves_new(setup->loop, SPEED_UP)};
     return all;
 }
 

@@ -4,12 +4,16 @@
 #include "engine/front/web/weblink.h"
 
 #include <inttypes.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "crypto/random.h"
+#include "engine/core/diary/diary.h"
 #include "engine/core/state/core.h"
+#include "engine/front/web/webhome.h"
+#include "engine/front/web/webinbox.h"
 #include "engine/front/web/webserver.h"
 #include "engine/front/web/webthumb.h"
 #include "engine/group/catalog/catalog.h"
@@ -20,6 +24,7 @@
 #include "engine/sync/transfer/filelist.h"
 #include "net/loop.h"
 #include "util/clock.h"
+#include "util/err.h"
 #include "util/hex.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -27,6 +32,7 @@
 
 enum {
     TICK_S = 10,        /* between storing counts and looking at listeners */
+    HOME_TICK_S = 2,    /* the same while a link depends on the network */
     REFRESH_MS = 10000, /* between two lists that guests make us ask for */
     KEY_SIZE = CARD_ID_SIZE + LISTING_NAME_SIZE,
 };
@@ -48,6 +54,9 @@ void weblink_free(struct weblink *l)
         free(l->group_id);
         free(l->name);
         free(l->path);
+        free(l->network);
+        free(l->inside);
+        webinbox_unref(l->inbox);
         json_decref(l->items);
         json_decref(l->guests);
         free(l);
@@ -86,7 +95,7 @@ static struct weblink *find(const struct weblinks *w, uint64_t id)
 
 /* ---- What may leave ----------------------------------------------------- */
 
-const char *weblink_refusal(const struct group *g, bool is_local)
+const char *weblink_refusal(const struct group *g, enum webserver_kind kind)
 {
     const struct roster_member *me = g != NULL ? group_me(g) : NULL;
 
@@ -96,7 +105,7 @@ const char *weblink_refusal(const struct group *g, bool is_local)
     if (group_is_damaged(g)) {
         return _("the group's history on this computer is damaged");
     }
-    return is_local || me->role >= ROSTER_MEMBER
+    return kind == WEBSERVER_LOCAL || me->role >= ROSTER_MEMBER
                ? NULL
                : _("readers can make links only for their own computer, with "
                    "--local");
@@ -128,11 +137,50 @@ const char *weblink_withholds(struct core *c, const struct weblink *l,
     return is_held || l->name != NULL ? NULL : _("it is not on this computer");
 }
 
+bool weblink_is_away(const struct weblinks *w, const struct weblink *l)
+{
+    return l->kind == WEBSERVER_HOME &&
+           !text_equal(l->network, weblisten_home(w->listen)->identity);
+}
+
+/* The newest version of its item that is shared from this computer. */
+static const struct index_row *find_original(struct core *c,
+                                             const struct weblink *l)
+{
+    const struct group *g = group_find_id(c, l->group_id);
+    const struct index_row *row = NULL, *best = NULL;
+    char key[KEY_SIZE];
+
+    while (g != NULL && l->name != NULL &&
+           (row = index_named(c->index, l->name, row)) != NULL) {
+        if (row->is_original &&
+            text_equal(row->group_id, group_roster(g)->group) &&
+            json_object_get(l->items, item_key(row->by, row->name, key)) !=
+                NULL &&
+            (best == NULL || row->serial > best->serial)) {
+            best = row;
+        }
+    }
+    return best;
+}
+
+const struct index_row *weblink_original(struct core *c,
+                                         const struct weblink *l)
+{
+    const struct index_row *row = find_original(c, l);
+
+    return row != NULL && row->is_directory && !row->is_withdrawn &&
+                   !row->is_away && row->run != INDEX_STOPPED &&
+                   text_equal(row->by, c->web->user_id)
+               ? row
+               : NULL;
+}
+
 static const struct group *usable_group(struct core *c, const struct weblink *l)
 {
     const struct group *g = group_find_id(c, l->group_id);
 
-    return clock_wall() < l->until && weblink_refusal(g, l->is_local) == NULL
+    return clock_wall() < l->until && weblink_refusal(g, l->kind) == NULL
                ? g
                : NULL;
 }
@@ -157,24 +205,29 @@ const struct weblink *weblinks_match(const struct weblinks *w,
     return found;
 }
 
-static bool resolve(void *arg, const char *token, bool is_local,
-                    struct webserver_scope *out)
+static bool resolve(void *arg, const char *token, enum webserver_kind kind,
+                    const char *address, struct webserver_scope *out)
 {
     struct weblinks *w = arg;
     const struct weblink *l = weblinks_match(w, token);
     const struct group *g = l != NULL ? usable_group(w->core, l) : NULL;
 
-    if (g == NULL || l->is_local != is_local) {
+    if (g == NULL || l->kind != kind || weblink_is_away(w, l) ||
+        (kind == WEBSERVER_HOME && address != NULL &&
+         !webhome_contains(weblisten_home(w->listen), address))) {
         return false;
     }
     if (loop_now_ms(w->core->loop) - w->refreshed_ms >= REFRESH_MS) {
         timer_start(w->refresh, 0);
     }
-    *out = (struct webserver_scope){.id = l->id,
-                                    .group = group_name(g),
-                                    .name = l->name,
-                                    .path = l->path,
-                                    .until = l->until};
+    *out = (struct webserver_scope){
+        .id = l->id,
+        .group = group_name(g),
+        .name = l->name,
+        .path = l->path,
+        .until = l->until,
+        .inbox = l->inbox,
+        .original = l->inbox != NULL ? weblink_original(w->core, l) : NULL};
     return true;
 }
 
@@ -232,6 +285,44 @@ static void on_sent(void *arg, uint64_t id, const char *address, uint64_t bytes)
     l->is_changed = true;
 }
 
+static void tell_added(struct core *c, const char *group, const char *item,
+                       const char *path)
+{
+    char *directory = mem_strndup(path, strcspn(path, "/"));
+    char *who = mem_printf(_("%s (by a link)"), directory);
+
+    core_notice(c, NOTICE_INFO, group, item, _("A guest added %s to %s."), path,
+                item);
+    diary_add(c->diary, (struct lately_news){.kind = LATELY_UPDATED,
+                                             .user = who,
+                                             .group = group,
+                                             .name = item,
+                                             .added = 1});
+    free(who);
+    free(directory);
+}
+
+static void on_upload(void *arg, uint64_t id, const char *added, int code)
+{
+    const struct weblinks *w = arg;
+    struct weblink *l = find(w, id);
+    const struct group *g = l != NULL ? usable_group(w->core, l) : NULL;
+    bool is_guests_own = code == P2P_ENOENT || code == P2P_EEXIST ||
+                         code == P2P_ERANGE || code == P2P_EINVAL;
+
+    if (g != NULL && added != NULL) {
+        tell_added(w->core, group_name(g), l->name, added);
+    } else if (g != NULL && code < 0 && !is_guests_own && code != l->told) {
+        l->told = code;
+        core_notice(
+            w->core, NOTICE_WARNING, group_name(g), l->name,
+            _("A guest could not add a file to %s: %s"), l->name,
+            code == P2P_EFULL
+                ? _("it does not fit into the link's quota")
+                : _(err_file_text(code == P2P_EBUSY ? P2P_ENOENT : code)));
+    }
+}
+
 /* ---- In the profile ----------------------------------------------------- */
 
 /* A link has two rows, since the items may be many and the counts change. */
@@ -281,7 +372,17 @@ static void save_counts(struct weblinks *w)
 static void insert(struct weblinks *w, struct weblink *l)
 {
     struct weblink *later = TAILQ_FIRST(&w->list);
+    char id[WEBLINK_ID_SIZE];
 
+    if (l->quota > 0) {
+        l->inbox = webinbox_open(
+            &(struct webinbox_setup){.db = profile_db(w->core->profile),
+                                     .user_id = w->user_id,
+                                     .link_id = weblink_id(l, id),
+                                     .inside = l->inside,
+                                     .quota = (uint64_t)l->quota,
+                                     .reserve = w->core->reserve});
+    }
     while (later != NULL && later->number <= l->number) {
         later = TAILQ_NEXT(later, entry);
     }
@@ -305,6 +406,21 @@ static void load_counts(struct weblinks *w, struct weblink *l)
     free(key);
 }
 
+/* It is stored in base64, since it need not be UTF-8. */
+static char *read_inside(const json_t *row)
+{
+    const char *text = json_string_value(json_object_get(row, "inside"));
+    uint8_t *data = NULL;
+    size_t size;
+    char *path =
+        text != NULL && base64_decode(text, PATH_MAX, &data, &size) == 0
+            ? mem_strndup((const char *)data, size)
+            : NULL;
+
+    free(data);
+    return path;
+}
+
 static void on_row(void *arg, const struct profiledb_row *row)
 {
     struct weblinks *w = arg;
@@ -320,7 +436,12 @@ static void on_row(void *arg, const struct profiledb_row *row)
     l->made = core_json_integer(j, "made");
     l->until = core_json_integer(j, "until");
     l->number = core_json_integer(j, "number");
-    l->is_local = json_is_true(json_object_get(j, "local"));
+    l->network = core_json_text(j, "network");
+    l->quota = core_json_integer(j, "quota");
+    l->inside = read_inside(j);
+    l->kind = json_is_true(json_object_get(j, "local")) ? WEBSERVER_LOCAL
+              : l->network != NULL                      ? WEBSERVER_HOME
+                                                        : WEBSERVER_PUBLIC;
     if (row->is_damaged || hash == NULL || l->group_id == NULL ||
         hex_decode(hash, l->hash, sizeof l->hash) < 0 ||
         json_object_update(l->items, json_object_get(j, "items")) < 0) {
@@ -338,6 +459,8 @@ void weblinks_add(struct weblinks *w, struct weblink *l,
                   char token[WEBLINK_TOKEN_SIZE])
 {
     char hash[2 * SHA256_SIZE + 1];
+    char *inside =
+        l->inside != NULL ? base64_encode(l->inside, strlen(l->inside)) : NULL;
 
     for (const struct weblink *o = TAILQ_FIRST(&w->list); o != NULL;
          o = TAILQ_NEXT(o, entry)) {
@@ -351,11 +474,14 @@ void weblinks_add(struct weblinks *w, struct weblink *l,
     hex_encode(l->hash, sizeof l->hash, hash);
     insert(w, l);
     put(w, link_rows, l,
-        json_pack("{s:I,s:s,s:s,s:s*,s:s*,s:I,s:I,s:b,s:O,s:I}", "id",
-                  (json_int_t)l->id, "hash", hash, "group", l->group_id, "name",
-                  l->name, "path", l->path, "made", (json_int_t)l->made,
-                  "until", (json_int_t)l->until, "local", l->is_local, "items",
-                  l->items, "number", (json_int_t)l->number));
+        json_pack("{s:I,s:s,s:s,s:s*,s:s*,s:I,s:I,s:b,s:O,s:I,s:s*,s:I,s:s*}",
+                  "id", (json_int_t)l->id, "hash", hash, "group", l->group_id,
+                  "name", l->name, "path", l->path, "made", (json_int_t)l->made,
+                  "until", (json_int_t)l->until, "local",
+                  l->kind == WEBSERVER_LOCAL, "items", l->items, "number",
+                  (json_int_t)l->number, "network", l->network, "quota",
+                  (json_int_t)l->quota, "inside", inside));
+    free(inside);
 }
 
 static void drop(struct weblinks *w, struct weblink *l)
@@ -369,6 +495,14 @@ void weblinks_end(struct weblinks *w, struct weblink *l)
 {
     put(w, link_rows, l, NULL);
     put(w, count_rows, l, NULL);
+    if (l->inbox != NULL) {
+        const struct index_row *row = find_original(w->core, l);
+        char *top =
+            row != NULL ? mem_join(row->directory, row->file_name) : NULL;
+
+        webinbox_end(l->inbox, top, w->core->port);
+        free(top);
+    }
     drop(w, l);
     if (w->count == 0) {
         webthumbs_clear_cache(w->core);
@@ -381,7 +515,7 @@ void weblinks_settle(struct core *c)
 {
     struct weblinks *w = c->web;
     int64_t now = clock_wall(), wait_s = TICK_S;
-    bool has_links[2] = {false, false}; /* by is_local */
+    bool has_links[WEBSERVER_KINDS] = {false};
     struct weblink *next;
 
     if (c->is_stopping) {
@@ -392,7 +526,10 @@ void weblinks_settle(struct core *c)
         if (l->until <= now) {
             weblinks_end(w, l);
         } else {
-            has_links[l->is_local] = true;
+            has_links[l->kind] |= !weblink_is_away(w, l);
+            if (l->kind == WEBSERVER_HOME && wait_s > HOME_TICK_S) {
+                wait_s = HOME_TICK_S;
+            }
             wait_s = l->until - now < wait_s ? l->until - now : wait_s;
         }
     }
@@ -400,10 +537,11 @@ void weblinks_settle(struct core *c)
     if (w->count > 0) {
         timer_start(w->tick, wait_s * 1000);
     }
-    /* Only the public listener is ever waited for. */
-    weblisten_keep(w->listen, false,
-                   has_links[false] || !LIST_EMPTY(&w->commands));
-    weblisten_keep(w->listen, true, has_links[true]);
+    for (enum webserver_kind k = 0; k < WEBSERVER_KINDS; k++) {
+        weblisten_keep(w->listen, k,
+                       has_links[k] || (!LIST_EMPTY(&w->commands) &&
+                                        weblisten_is_asking(w->listen, k)));
+    }
 }
 
 void weblinks_group_lost(struct core *c)
@@ -450,6 +588,7 @@ void weblinks_load(struct core *c)
         (void)profiledb_each(profile_db(c->profile), PROFILEDB_NOTES, prefix,
                              strlen(prefix), on_row, w);
         free(prefix);
+        webinbox_sweep(profile_db(c->profile), w->user_id, c->port);
     }
     weblinks_settle(c);
     timer_start(w->refresh, 0);
@@ -457,16 +596,19 @@ void weblinks_load(struct core *c)
 
 void weblinks_stop(struct core *c)
 {
-    weblisten_keep(c->web->listen, false, false);
-    weblisten_keep(c->web->listen, true, false);
+    for (enum webserver_kind k = 0; k < WEBSERVER_KINDS; k++) {
+        weblisten_keep(c->web->listen, k, false);
+    }
     unload(c->web);
 }
 
 void weblinks_open(struct core *c, const struct weblisten_settings *settings,
                    void (*on_listener)(struct core *c))
 {
-    static const struct webserver_ops ops = {
-        .resolve = resolve, .covers = covers, .on_sent = on_sent};
+    static const struct webserver_ops ops = {.resolve = resolve,
+                                             .covers = covers,
+                                             .on_sent = on_sent,
+                                             .on_upload = on_upload};
     struct weblinks *w = mem_calloc(1, sizeof *w);
 
     w->core = c;

@@ -36,7 +36,12 @@ struct weblink {
     json_t *guests; /* [address, bytes, time] each, the latest first */
     int64_t made, until, sent;
     int64_t number; /* rises in the order of their making */
-    bool is_local;
+    enum webserver_kind kind;
+    char *network; /* of one at home: webhome.h's identity */
+    int64_t quota; /* bytes that guests may add; 0: none */
+    char *inside;  /* if so: `path` as the disk spells it */
+    struct webinbox *inbox;
+    int told; /* the last failure of an upload that the user has heard of */
     bool is_for_player; /* neither stored nor listed */
     bool is_changed;    /* since it was stored */
 };
@@ -85,7 +90,14 @@ const char *weblink_id(const struct weblink *l, char out[WEBLINK_ID_SIZE]);
 
 /* Why I may not have such a link in `g` (NULL: I am not in it), as a sentence;
  * NULL when I may. */
-const char *weblink_refusal(const struct group *g, bool is_local);
+const char *weblink_refusal(const struct group *g, enum webserver_kind kind);
+
+/* Is it a link for home, and this computer elsewhere? */
+bool weblink_is_away(const struct weblinks *w, const struct weblink *l);
+
+/* Its item, if that is a folder which this computer publishes now; or NULL. */
+const struct index_row *weblink_original(struct core *c,
+                                         const struct weblink *l);
 
 /* Why this item may not leave by the link now, or NULL. I am in its group. */
 const char *weblink_withholds(struct core *c, const struct weblink *l,

@@ -12,6 +12,8 @@
 #include "engine/core/state/inflight.h"
 #include "engine/core/state/saves.h"
 #include "engine/front/web/thumbchild.h"
+#include "engine/front/web/webhome.h"
+#include "engine/front/web/webinbox.h"
 #include "engine/front/web/weblink.h"
 #include "engine/front/web/webpath.h"
 #include "engine/front/web/webroute.h"
@@ -29,12 +31,14 @@
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/text.h"
+#include "util/units.h"
 #include "wire/httpfield.h"
 #include "wire/manifest.h"
 
 enum {
     WEBLINK_USUAL_S = 7 * 24 * 3600,
     WEBLINK_PLAYER_S = 24 * 3600,
+    WEBLINK_HOME_S = 24 * 3600,
     WEBLINK_LONGEST_S = 3650 * 24 * 3600,
 };
 
@@ -48,6 +52,9 @@ struct weblinkcmd {
     bool is_file;
     bool is_answered; /* it was canceled, and ends at its next step */
 };
+
+static const char needs_folder[] =
+    N_("--upload needs a folder that you share from this computer");
 
 static char *why_not(struct core *c, const struct weblink *l,
                      const struct group *g);
@@ -114,6 +121,12 @@ static char *message_of(const struct weblinkcmd *m, const char *url,
     if (strcmp(p->reach, "home") == 0) {
         append(&text, " ", mem_strdup(_("It works only in my home network.")));
     }
+    if (m->link->kind == WEBSERVER_HOME) {
+        append(&text, " ", mem_strdup(_("It is not encrypted.")));
+    }
+    if (m->link->quota > 0) {
+        append(&text, " ", mem_strdup(_("You can add your own files there.")));
+    }
     if (p->pin != NULL) {
         append(&text, " ",
                mem_strdup(_("Your browser will warn once, because my computer "
@@ -126,7 +139,8 @@ static char *message_of(const struct weblinkcmd *m, const char *url,
 static char *note_of(const struct weblinkcmd *m,
                      const struct weblisten_place *p)
 {
-    if (m->link->is_local || strcmp(p->reach, "everywhere") == 0) {
+    if (m->link->kind != WEBSERVER_PUBLIC ||
+        strcmp(p->reach, "everywhere") == 0) {
         return NULL;
     }
     if (strcmp(p->reach, "computer") == 0) {
@@ -166,6 +180,29 @@ static char *curl_of(const struct weblinkcmd *m, const char *url,
     return line;
 }
 
+static void add_upload(const struct weblinkcmd *m, const char *url,
+                       const char *pin, struct rows *rows)
+{
+    const struct index_row *row = weblink_original(m->core, m->link);
+    char size[UNITS_TEXT];
+
+    units_size((uint64_t)m->link->quota, size);
+    core_add_number(rows, "quota", _("Quota"), (uint64_t)m->link->quota);
+    core_add_number(rows, "quota_files", _("Files"), WEBINBOX_FILES);
+    add(rows, "curl_upload", "curl",
+        mem_printf("curl --fail-with-body%s%s -T FILE \"%s\"",
+                   pin != NULL ? " -k --pinnedpubkey " : "",
+                   pin != NULL ? pin : "", url));
+    add(rows, "upload", _("Quota"),
+        mem_printf(
+            row != NULL && row->is_watched
+                ? _("Guests can add %s, in up to %d files. These go to the "
+                    "group at once, in your name.")
+                : _("Guests can add %s, in up to %d files. These go to the "
+                    "group, in your name, when you share the folder again."),
+            units_round(size), WEBINBOX_FILES));
+}
+
 static void answer(const struct weblinkcmd *m, const char *token)
 {
     const struct weblink *l = m->link;
@@ -173,7 +210,7 @@ static void answer(const struct weblinkcmd *m, const char *token)
     struct weblisten_place p;
     struct rows rows;
 
-    weblisten_place(m->core->web->listen, l->is_local, &p);
+    weblisten_place(m->core->web->listen, l->kind, &p);
     url = url_of(m, p.base, token);
     rows_init(&rows, ROWS_FIELDS);
     core_add_field(&rows, "url", _("Link"), url);
@@ -192,6 +229,9 @@ static void answer(const struct weblinkcmd *m, const char *token)
         core_add_field(&rows, "no_thumbnails", _("Limit"),
                        _("Photos get no thumbnails: this system has no sandbox "
                          "(seccomp) to decode them in."));
+    }
+    if (l->quota > 0) {
+        add_upload(m, url, p.pin, &rows);
     }
     if (p.base_at_home != NULL) {
         add(&rows, "home_url", _("At home"), url_of(m, p.base_at_home, token));
@@ -234,7 +274,7 @@ static bool goes_on(struct weblinkcmd *m, int code, const char *text)
     } else if (m->is_answered || c->is_stopping) {
         finish(m, P2P_ECANCELED, _("p2ptui is stopping"));
     } else if ((refusal = weblink_refusal(group_find(c, m->command->group),
-                                          m->link->is_local)) != NULL) {
+                                          m->link->kind)) != NULL) {
         finish(m, P2P_EACCES, refusal);
     } else {
         return true;
@@ -242,11 +282,11 @@ static bool goes_on(struct weblinkcmd *m, int code, const char *text)
     return false;
 }
 
-static bool is_first(const struct weblinks *w, bool is_local)
+static bool is_first(const struct weblinks *w, enum webserver_kind kind)
 {
     const struct weblink *l = TAILQ_FIRST(&w->list);
 
-    while (l != NULL && l->is_local != is_local) {
+    while (l != NULL && l->kind != kind) {
         l = TAILQ_NEXT(l, entry);
     }
     return l == NULL;
@@ -259,22 +299,25 @@ static void make(struct weblinkcmd *m)
     char token[WEBLINK_TOKEN_SIZE];
     struct err e = {0};
     int rv = w->count < WEBLINK_MAX
-                 ? weblisten_open(w->listen, l->is_local,
-                                  is_first(w, l->is_local), &e)
+                 ? weblisten_open(w->listen, l->kind, is_first(w, l->kind), &e)
                  : err_set(&e, P2P_ETOOBIG,
                            _("at most %d links exist at once; 'unlink' ends "
                              "some"),
                            WEBLINK_MAX);
 
-    if (rv == 0 && !l->is_local && weblisten_is_asking(w->listen)) {
+    if (rv == 0 && weblisten_is_asking(w->listen, l->kind)) {
         LIST_INSERT_HEAD(&w->commands, m, entry);
         return;
     }
     if (rv == 0) {
         l->made = clock_wall();
-        l->until = l->made + (m->command->seconds > 0 ? m->command->seconds
-                              : l->is_for_player      ? WEBLINK_PLAYER_S
-                                                      : WEBLINK_USUAL_S);
+        l->until = l->made + (m->command->seconds > 0     ? m->command->seconds
+                              : l->is_for_player          ? WEBLINK_PLAYER_S
+                              : l->kind == WEBSERVER_HOME ? WEBLINK_HOME_S
+                                                          : WEBLINK_USUAL_S);
+        if (l->kind == WEBSERVER_HOME) {
+            l->network = mem_strdup(weblisten_home(w->listen)->identity);
+        }
         weblinks_add(w, l, token);
         answer(m, token);
         mem_wipe(token, sizeof token);
@@ -286,13 +329,15 @@ static void make(struct weblinkcmd *m)
 
 void weblinkcmd_resume(struct core *c)
 {
-    struct weblinkcmd *m;
-
-    while ((m = LIST_FIRST(&c->web->commands)) != NULL &&
-           (c->is_stopping || !weblisten_is_asking(c->web->listen))) {
-        LIST_REMOVE(m, entry);
-        if (goes_on(m, 0, NULL)) {
-            make(m);
+    for (struct weblinkcmd *m = LIST_FIRST(&c->web->commands), *next; m != NULL;
+         m = next) {
+        next = LIST_NEXT(m, entry);
+        if (c->is_stopping ||
+            !weblisten_is_asking(c->web->listen, m->link->kind)) {
+            LIST_REMOVE(m, entry);
+            if (goes_on(m, 0, NULL)) {
+                make(m);
+            }
         }
     }
 }
@@ -311,11 +356,26 @@ static void look_and_make(struct weblinkcmd *m)
 {
     struct index_row *row = index_get_hex(m->core->index, m->hash);
 
-    if (row != NULL && row->state >= INDEX_COMPLETE) {
+    if (m->link->quota > 0 &&
+        (m->is_file || weblink_original(m->core, m->link) == NULL)) {
+        finish(m, P2P_EINVAL, _(needs_folder));
+    } else if (row != NULL && row->state >= INDEX_COMPLETE) {
         places_look(m->core, row, on_looked, m);
     } else {
         make(m);
     }
+}
+
+/* The folder `path`, in which `f` lies, with its true names; free(). */
+static char *path_on_disk(const struct manifest_file *f, const char *path)
+{
+    const char *whole = f->true_path != NULL ? f->true_path : f->path;
+    size_t length = strcspn(whole, "/");
+
+    for (; (path = strchr(path, '/')) != NULL; path++) {
+        length += 1 + strcspn(whole + length + 1, "/");
+    }
+    return mem_strndup(whole, length);
 }
 
 static void on_manifest(void *arg, int code, const char *text,
@@ -334,6 +394,10 @@ static void on_manifest(void *arg, int code, const char *text,
     if (code == 0) {
         choice_find(manifest, m->link->path, strlen(m->link->path), &first);
         m->is_file = strcmp(manifest->files[first].path, m->link->path) == 0;
+        if (m->link->quota > 0) {
+            m->link->inside =
+                path_on_disk(&manifest->files[first], m->link->path);
+        }
         free(m->title);
         m->title = webpath_readable(
             manifest, m->link->path,
@@ -449,6 +513,13 @@ static bool refuse(struct core *c, const struct command *command)
     } else if (command->seconds < 0 || command->seconds > WEBLINK_LONGEST_S) {
         core_reply(c, command->request, P2P_EINVAL,
                    _("a link lasts ten years at most"));
+    } else if ((command->number & COMMAND_HOME) != 0 &&
+               (command->number & COMMAND_LOCAL) != 0) {
+        core_reply(c, command->request, P2P_EUSAGE,
+                   _("choose either --home or --local"));
+    } else if ((command->number & COMMAND_UPLOAD) != 0 &&
+               command->name == NULL) {
+        core_reply(c, command->request, P2P_EINVAL, _(needs_folder));
     } else if (command->kind != COMMAND_LINK && command->group != NULL &&
                group_find(c, command->group) == NULL) {
         core_reply(c, command->request, P2P_ENOENT,
@@ -473,7 +544,14 @@ void weblinkcmd_make(struct core *c, const struct command *command)
     m->command = command_copy(command);
     m->link = weblink_new();
     m->link->is_for_player = (command->number & COMMAND_PLAY) != 0;
-    m->link->is_local = (command->number & (COMMAND_LOCAL | COMMAND_PLAY)) != 0;
+    m->link->kind = (command->number & (COMMAND_LOCAL | COMMAND_PLAY)) != 0
+                        ? WEBSERVER_LOCAL
+                    : (command->number & COMMAND_HOME) != 0 ? WEBSERVER_HOME
+                                                            : WEBSERVER_PUBLIC;
+    if ((command->number & COMMAND_UPLOAD) != 0) {
+        m->link->quota =
+            command->bytes > 0 ? command->bytes : WEBINBOX_USUAL_QUOTA;
+    }
     if (!m->link->is_for_player) {
         saves_require(c, command->request);
     }
@@ -536,9 +614,12 @@ static char *why_not(struct core *c, const struct weblink *l,
                      const struct group *g)
 {
     const struct catalog *k = filelist_loaded(c->files, group_name(g));
-    const char *why = weblink_refusal(g, l->is_local);
+    const char *why = weblink_refusal(g, l->kind);
 
-    why = why != NULL ? why : weblisten_trouble(c->web->listen, l->is_local);
+    why = why != NULL ? why : weblisten_trouble(c->web->listen, l->kind);
+    if (why == NULL && weblink_is_away(c->web, l)) {
+        why = _("it was made in another network, or at another address");
+    }
     if (why != NULL || k == NULL) {
         return mem_strdup(why);
     }
@@ -589,7 +670,18 @@ static void fill_row(struct core *c, const struct weblink *l,
                              .sent = (uint64_t)l->sent,
                              .made = l->made,
                              .until = l->until,
-                             .is_local = l->is_local};
+                             .is_local = l->kind == WEBSERVER_LOCAL,
+                             .is_home = l->kind == WEBSERVER_HOME};
+    if (l->inbox != NULL) {
+        const struct webinbox_totals t = webinbox_totals(l->inbox);
+
+        row->quota = t.quota;
+        row->added = t.bytes;
+        row->added_files = t.files;
+        if (row->reason == NULL && weblink_original(c, l) == NULL) {
+            row->reason = mem_strdup(_(needs_folder));
+        }
+    }
     json_array_foreach(l->guests, i, guest)
     {
         const char *address;

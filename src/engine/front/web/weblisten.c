@@ -13,6 +13,7 @@
 #include "crypto/random.h"
 #include "crypto/tlsctx.h"
 #include "engine/core/state/core.h"
+#include "engine/front/web/webhome.h"
 #include "engine/front/web/webserver.h"
 #include "engine/local/index/jsonrow.h"
 #include "engine/local/profile/profile.h"
@@ -38,6 +39,8 @@ enum {
     PORT_TRIES = 20,
     ROUTER_MS = 15000,        /* that a new link waits for it */
     RENEW_S = 30 * 24 * 3600, /* before a self-signed certificate ends */
+    ARP_MS = 1200, /* that a new home link waits for an unknown router */
+    HOME_MS = 100, /* for which a look at the network holds */
     INTERFACES = 16,
 };
 
@@ -46,8 +49,12 @@ struct weblisten {
     struct weblisten_settings set;
     const struct webserver_ops *ops;
     void *arg;
-    struct webserver *servers[2]; /* by is_local */
-    struct err troubles[2];
+    struct webserver *servers[WEBSERVER_KINDS];
+    struct err troubles[WEBSERVER_KINDS];
+    /* Of the one at home. */
+    struct webhome home, home_bound;
+    int64_t home_ms;
+    struct timer *arp;
     /* Of the public one. */
     struct contact bound;
     struct cert *self_signed; /* or NULL */
@@ -149,7 +156,7 @@ static void renew_tls(struct weblisten *l)
     struct err e = {0};
 
     if (is_due && load_tls(l, &tls, &e) == 0) {
-        webserver_set_tls(l->servers[false], tls);
+        webserver_set_tls(l->servers[WEBSERVER_PUBLIC], tls);
     } else if (is_due && l->self_signed == NULL) {
         core_notice(l->core, NOTICE_WARNING, NULL, NULL,
                     _("Links keep their old certificate: %s"), e.text);
@@ -171,11 +178,13 @@ static void on_router(void *arg)
 static int listen_at_last_port(struct weblisten *l, struct webserver_setup *s,
                                bool may_move, struct err *e)
 {
+    static const char *const keys[WEBSERVER_KINDS] = {
+        "link-port", "link-port-local", "link-port-home"};
     struct profiledb *db = profile_db(l->core->profile);
-    const char *key = s->is_local ? "link-port-local" : "link-port";
+    const char *key = keys[s->kind];
     json_t *row = jsonrow_get(db, PROFILEDB_META, key, NULL);
     uint16_t last = (uint16_t)core_json_integer(row, "port");
-    struct webserver **out = &l->servers[s->is_local];
+    struct webserver **out = &l->servers[s->kind];
     int rv;
 
     json_decref(row);
@@ -211,7 +220,7 @@ static int open_public(struct weblisten *l, struct webserver_setup *s,
     s->host = l->bound.host;
     s->port = l->bound.port;
     if (rv == 0) {
-        rv = s->port != 0 ? webserver_new(s, &l->servers[false], e)
+        rv = s->port != 0 ? webserver_new(s, &l->servers[WEBSERVER_PUBLIC], e)
                           : listen_at_last_port(l, s, may_move, e);
     }
     l->bound.port = s->port;
@@ -227,28 +236,73 @@ static int open_public(struct weblisten *l, struct webserver_setup *s,
     return rv;
 }
 
-int weblisten_open(struct weblisten *l, bool is_local, bool may_move,
+const struct webhome *weblisten_home(struct weblisten *l)
+{
+    int64_t now = loop_now_ms(l->core->loop);
+
+    if (l->home_ms == 0 || now - l->home_ms >= HOME_MS) {
+        l->home = webhome_find(server_host(l->core->server));
+        l->home_ms = now;
+    }
+    return &l->home;
+}
+
+static void on_arp(void *arg)
+{
+    const struct weblisten *l = arg;
+
+    l->on_router(l->core);
+}
+
+static int open_home(struct weblisten *l, struct webserver_setup *s,
+                     bool may_move, struct err *e)
+{
+    l->home_bound = *weblisten_home(l);
+    if (l->home_bound.host[0] == '\0') {
+        return err_set(e, P2P_EINVAL,
+                       _("this computer is in no private IPv4 network, which "
+                         "--home needs"));
+    }
+    if (l->home_bound.awaits_router) {
+        timer_start(l->arp, ARP_MS);
+    }
+    s->host = l->home_bound.host;
+    return listen_at_last_port(l, s, may_move, e);
+}
+
+static void close_if_moved(struct weblisten *l)
+{
+    if (l->servers[WEBSERVER_HOME] != NULL &&
+        strcmp(l->home_bound.host, weblisten_home(l)->host) != 0) {
+        webserver_free(l->servers[WEBSERVER_HOME]);
+        l->servers[WEBSERVER_HOME] = NULL;
+    }
+}
+
+int weblisten_open(struct weblisten *l, enum webserver_kind kind, bool may_move,
                    struct err *e)
 {
     struct webserver_setup s = {.core = l->core,
                                 .host = "127.0.0.1",
-                                .is_local = is_local,
+                                .kind = kind,
                                 .ops = l->ops,
                                 .arg = l->arg};
 
-    if (l->servers[is_local] != NULL) {
+    close_if_moved(l);
+    if (l->servers[kind] != NULL) {
         return 0;
     }
-    return is_local ? listen_at_last_port(l, &s, may_move, e)
-                    : open_public(l, &s, may_move, e);
+    return kind == WEBSERVER_HOME    ? open_home(l, &s, may_move, e)
+           : kind == WEBSERVER_LOCAL ? listen_at_last_port(l, &s, may_move, e)
+                                     : open_public(l, &s, may_move, e);
 }
 
-static void shut(struct weblisten *l, bool is_local)
+static void shut(struct weblisten *l, enum webserver_kind kind)
 {
-    webserver_free(l->servers[is_local]);
-    l->servers[is_local] = NULL;
-    l->troubles[is_local].code = 0;
-    if (!is_local) {
+    webserver_free(l->servers[kind]);
+    l->servers[kind] = NULL;
+    l->troubles[kind].code = 0;
+    if (kind == WEBSERVER_PUBLIC) {
         portmap_free(l->portmap);
         l->portmap = NULL;
         cert_free(l->self_signed);
@@ -259,36 +313,40 @@ static void shut(struct weblisten *l, bool is_local)
     }
 }
 
-void weblisten_keep(struct weblisten *l, bool is_local, bool is_wanted)
+void weblisten_keep(struct weblisten *l, enum webserver_kind kind,
+                    bool is_wanted)
 {
-    struct err *trouble = &l->troubles[is_local];
+    struct err *trouble = &l->troubles[kind];
     bool was_told = trouble->code != 0;
 
+    close_if_moved(l);
     if (!is_wanted) {
-        shut(l, is_local);
-    } else if (l->servers[is_local] == NULL) {
-        trouble->code = weblisten_open(l, is_local, false, trouble);
+        shut(l, kind);
+    } else if (l->servers[kind] == NULL) {
+        trouble->code = weblisten_open(l, kind, false, trouble);
         if (trouble->code != 0 && !was_told) {
             core_notice(l->core, NOTICE_WARNING, NULL, NULL,
                         _("Your links do not work now: %s"), trouble->text);
         }
     } else {
         trouble->code = 0;
-        webserver_recheck(l->servers[is_local]);
-        if (!is_local) {
+        webserver_recheck(l->servers[kind]);
+        if (kind == WEBSERVER_PUBLIC) {
             renew_tls(l);
         }
     }
 }
 
-const char *weblisten_trouble(const struct weblisten *l, bool is_local)
+const char *weblisten_trouble(const struct weblisten *l,
+                              enum webserver_kind kind)
 {
-    return l->troubles[is_local].code != 0 ? l->troubles[is_local].text : NULL;
+    return l->troubles[kind].code != 0 ? l->troubles[kind].text : NULL;
 }
 
-bool weblisten_is_asking(const struct weblisten *l)
+bool weblisten_is_asking(const struct weblisten *l, enum webserver_kind kind)
 {
-    return timer_is_running(l->patience);
+    return kind != WEBSERVER_LOCAL &&
+           timer_is_running(kind == WEBSERVER_HOME ? l->arp : l->patience);
 }
 
 /* ---- Addresses ---------------------------------------------------------- */
@@ -351,12 +409,15 @@ static void find_public(const struct weblisten *l, struct weblisten_place *out)
                                          : "home";
 }
 
-void weblisten_place(const struct weblisten *l, bool is_local,
+void weblisten_place(const struct weblisten *l, enum webserver_kind kind,
                      struct weblisten_place *out)
 {
-    *out =
-        (struct weblisten_place){.port = webserver_port(l->servers[is_local])};
-    if (is_local) {
+    *out = (struct weblisten_place){.port = webserver_port(l->servers[kind])};
+    if (kind == WEBSERVER_HOME) {
+        out->base = mem_printf("http://%s:%u", l->home_bound.host, out->port);
+        out->reach = "home";
+        out->certificate = "none";
+    } else if (kind == WEBSERVER_LOCAL) {
         out->base = mem_printf("http://127.0.0.1:%u", out->port);
         out->reach = "computer";
         out->certificate = "none";
@@ -396,7 +457,7 @@ bool weblisten_set(struct weblisten *l, const char *key, const char *value)
         return false;
     }
     if (setting != &l->set.address && !text_equal(*setting, value)) {
-        shut(l, false);
+        shut(l, WEBSERVER_PUBLIC);
     }
     mem_set_string(setting, value);
     return true;
@@ -428,6 +489,7 @@ struct weblisten *weblisten_new(struct core *c,
     l->ops = ops;
     l->arg = arg;
     l->on_router = cb;
+    l->arp = timer_new(c->loop, on_arp, l);
     l->patience = timer_new(c->loop, on_router, l);
     copy_settings(&l->set, settings);
     return l;
@@ -435,8 +497,10 @@ struct weblisten *weblisten_new(struct core *c,
 
 void weblisten_free(struct weblisten *l)
 {
-    shut(l, false);
-    shut(l, true);
+    for (enum webserver_kind k = 0; k < WEBSERVER_KINDS; k++) {
+        shut(l, k);
+    }
+    timer_free(l->arp);
     timer_free(l->patience);
     weblisten_settings_close(&l->set);
     free(l);

@@ -1,17 +1,18 @@
 /* SPDX-License-Identifier: MIT */
-/* weblisten: the two listeners for links, their ports, certificate and address.
- * The local one is plain HTTP on 127.0.0.1. The public one is HTTPS, or plain
- * HTTP for a reverse proxy. Lives on p2p-dl.
+/* weblisten: the listeners for links, their ports, certificate and address.
+ * Lives on p2p-dl.
  */
 #ifndef P2P_ENGINE_WEBLISTEN_H
 #define P2P_ENGINE_WEBLISTEN_H
 
 #include <stdbool.h>
 
+#include "engine/front/web/webscope.h"
+
 struct core;
 struct err;
+struct webhome;
 struct weblisten;
-struct webserver_ops;
 
 /* The settings link.*; NULL or "" when not set. */
 struct weblisten_settings {
@@ -42,21 +43,26 @@ bool weblisten_set(struct weblisten *l, const char *key, const char *value);
 
 /* Listen, or not any more. While links exist this is called every few seconds:
  * it tries a port again that was taken, and loads a renewed certificate. */
-void weblisten_keep(struct weblisten *l, bool is_local, bool is_wanted);
+void weblisten_keep(struct weblisten *l, enum webserver_kind kind,
+                    bool is_wanted);
 
 /* Listen for a new link. The port of earlier ones is given up only when it is
  * taken and `may_move`. */
-int weblisten_open(struct weblisten *l, bool is_local, bool may_move,
+int weblisten_open(struct weblisten *l, enum webserver_kind kind, bool may_move,
                    struct err *e);
 
 /* Why a listener that is wanted does not listen, or NULL. */
-const char *weblisten_trouble(const struct weblisten *l, bool is_local);
+const char *weblisten_trouble(const struct weblisten *l,
+                              enum webserver_kind kind);
 
-/* The router has yet to answer for the public listener. */
-bool weblisten_is_asking(const struct weblisten *l);
+/* The router has yet to answer for this listener. */
+bool weblisten_is_asking(const struct weblisten *l, enum webserver_kind kind);
+
+/* The network that this computer is in now. */
+const struct webhome *weblisten_home(struct weblisten *l);
 
 /* Of one that is open. */
-void weblisten_place(const struct weblisten *l, bool is_local,
+void weblisten_place(const struct weblisten *l, enum webserver_kind kind,
                      struct weblisten_place *out);
 void weblisten_place_close(struct weblisten_place *p);
 

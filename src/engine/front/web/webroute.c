@@ -8,6 +8,7 @@
 
 #include "engine/core/diary/diary.h"
 #include "engine/core/state/core.h"
+#include "engine/front/web/webinbox.h"
 #include "engine/front/web/webpage.h"
 #include "engine/front/web/webpath.h"
 #include "engine/front/web/websource.h"
@@ -158,7 +159,7 @@ static bool resolve(const struct webroute *r, struct webserver_scope *scope)
 {
     const struct webserver_setup *s = &r->all->setup;
 
-    return s->ops->resolve(s->arg, r->token, s->is_local, scope);
+    return s->ops->resolve(s->arg, r->token, s->kind, r->address, scope);
 }
 
 static bool is_covered(const struct webroute *r, const struct catalog_file *f)
@@ -410,6 +411,7 @@ static enum webroute_outcome choose(struct webroute *r, const struct catalog *k)
     r->maker = mem_strdup(profile_user(r->all->core->profile));
     r->rest = r->path;
     r->until = scope.until;
+    r->upload.inbox = webinbox_ref(scope.inbox);
     r->is_of_group = scope.name == NULL;
     if (r->is_of_group && strlen(r->path) <= 1) {
         return list_group(r, k);
@@ -460,6 +462,29 @@ static void on_catalog(void *arg, int code, const char *text,
     }
 }
 
+static void answer_upload(struct webroute *r, const struct webserver_scope *s)
+{
+    r->id = s->id;
+    r->group = mem_strdup(s->group);
+    r->upload.inbox = webinbox_ref(s->inbox);
+    if (s->original != NULL) {
+        r->upload.top =
+            mem_join(s->original->directory, s->original->file_name);
+        indexrow_listing(s->original, &r->upload.item);
+        r->upload.item.size = UINT64_MAX; /* a small item gets small portions */
+    }
+    answer(r, WEBROUTE_ITEM);
+}
+
+static void judge_upload(struct webroute *r)
+{
+    struct webserver_scope s;
+
+    if (!resolve(r, &s) || s.inbox != r->upload.inbox || s.original == NULL) {
+        atomic_store(&r->is_cut, true);
+    }
+}
+
 static void ask(struct webroute *r)
 {
     struct webserver_scope scope;
@@ -467,6 +492,8 @@ static void ask(struct webroute *r)
     r->is_put_off = false;
     if (atomic_load(&r->is_cut) || !resolve(r, &scope)) {
         answer(r, WEBROUTE_NO_LINK);
+    } else if (r->is_upload) {
+        answer_upload(r, &scope);
     } else if (timer_is_running(r->all->rest)) {
         r->is_put_off = true;
     } else {
@@ -510,14 +537,17 @@ static void count(struct webroute *r)
 {
     const struct webserver_setup *s = &r->all->setup;
     uint64_t bytes = atomic_exchange(&r->sent, 0);
+    uint64_t received = atomic_exchange(&r->received, 0);
     int64_t now = loop_now_ms(s->core->loop);
 
-    if (bytes > 0) {
+    if (bytes > 0 || received > 0) {
         s->ops->on_sent(s->arg, r->id, r->address, bytes);
     }
-    if (!s->is_local && !r->is_renewal) {
+    if (s->kind != WEBSERVER_LOCAL && !r->is_renewal) {
         diary_count(s->core->diary,
                     &(struct swarm_tally){.user = "(links)",
+                                          .down = received,
+                                          .brief_down = received,
                                           .up = bytes,
                                           .brief_up = bytes,
                                           .ms = now - r->counted_ms});
@@ -531,6 +561,8 @@ void webroutes_check(struct webroutes *all)
          r = TAILQ_NEXT(r, link)) {
         if (r->is_waiting && atomic_load(&r->is_cut)) {
             answer(r, WEBROUTE_UNAVAILABLE);
+        } else if (r->is_upload) {
+            judge_upload(r);
         } else if (r->is_answered && r->item_count + r->entry_count > 0) {
             (void)judge(r);
         }
@@ -565,6 +597,10 @@ void webroute_end(struct webroute *r)
 {
     if (r->all != NULL) {
         count(r);
+        if (r->is_upload) {
+            r->all->setup.ops->on_upload(r->all->setup.arg, r->id,
+                                         r->upload.added, r->upload.code);
+        }
         r->all->uses -= r->item_count;
         TAILQ_REMOVE(&r->all->routes, r, link);
         if (!r->is_answered) {
@@ -586,6 +622,9 @@ void webroute_end(struct webroute *r)
     free(r->group);
     free(r->top);
     free(r->maker);
+    webinbox_unref(r->upload.inbox);
+    free(r->upload.top);
+    free(r->upload.added);
     free(r);
 }
 

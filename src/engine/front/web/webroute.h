@@ -46,6 +46,7 @@ struct webroute {
     char token[WEBSERVER_TOKEN_MAX + 1];
     char *path; /* of the URL, after the token */
     char *address;
+    bool is_upload; /* it needs no catalog, and gets no items */
     bool wants_zip;
     bool wants_view;    /* a single file of a group then gets `entries` too */
     bool wants_changed; /* a group gets them anyway */
@@ -64,6 +65,15 @@ struct webroute {
     size_t entry_count, item_count;
     size_t left_out; /* of `entries`: spoiled items, and changed files */
 
+    struct {
+        struct webinbox *inbox; /* of the link, or NULL */
+        char *top;              /* of the item; NULL: it takes nothing now */
+        struct listing item;
+        char *added; /* p2p-web's result, for on_upload() */
+        int code;
+    } upload;
+
+    _Atomic uint64_t received;
     _Atomic uint64_t sent;   /* bytes that p2p-dl has not counted yet */
     atomic_bool is_cut;      /* it may not go on, or the guest has gone */
     atomic_bool is_withheld; /* an item may not leave, in any listed version */

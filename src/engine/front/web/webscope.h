@@ -8,23 +8,36 @@
 
 struct catalog_file;
 struct core;
+struct index_row;
 struct tlsctx;
+struct webinbox;
 
 enum { WEBSERVER_TOKEN_MAX = 32 /* characters */ };
+
+/* A link works on one listener. */
+enum webserver_kind {
+    WEBSERVER_PUBLIC, /* HTTPS, or plain HTTP for a reverse proxy */
+    WEBSERVER_LOCAL,  /* plain HTTP on 127.0.0.1, without speed limits */
+    WEBSERVER_HOME,   /* plain HTTP in a private network */
+    WEBSERVER_KINDS
+};
 
 /* What a link covers. The texts are borrowed until the loop's next turn. */
 struct webserver_scope {
     uint64_t id; /* of the link; not 0 */
     const char *group;
-    const char *name; /* of its item; NULL: it is the group's link */
-    const char *path; /* of a file or folder inside that item; or NULL */
-    int64_t until;    /* seconds since 1970; 0: it does not end */
+    const char *name;       /* of its item; NULL: it is the group's link */
+    const char *path;       /* of a file or folder inside that item; or NULL */
+    int64_t until;          /* seconds since 1970; 0: it does not end */
+    struct webinbox *inbox; /* NULL: guests add nothing */
+    const struct index_row *original; /* to which they may add now, or NULL */
 };
 
 struct webserver_ops {
-    /* False: there is no such link on this listener, or it has ended. */
-    bool (*resolve)(void *arg, const char *token, bool is_local,
-                    struct webserver_scope *out);
+    /* False: there is no such link on this listener and for this caller, or it
+     * has ended. `address` is NULL for a caller who was let in before. */
+    bool (*resolve)(void *arg, const char *token, enum webserver_kind kind,
+                    const char *address, struct webserver_scope *out);
     /* May this item, which counts in the group's catalog, leave by that link
      * now? */
     bool (*covers)(void *arg, uint64_t id, const struct catalog_file *f);
@@ -32,6 +45,9 @@ struct webserver_ops {
      * and at its end; the link may have ended. */
     void (*on_sent)(void *arg, uint64_t id, const char *address,
                     uint64_t bytes);
+    /* A request has added GUEST/NAME (or NULL), and ended with this code of
+     * webinbox.h. */
+    void (*on_upload)(void *arg, uint64_t id, const char *added, int code);
 };
 
 struct webserver_setup {
@@ -39,7 +55,7 @@ struct webserver_setup {
     const char *host;   /* "" = all addresses */
     uint16_t port;      /* 0 = a free one */
     struct tlsctx *tls; /* referenced; NULL: plain HTTP */
-    bool is_local;      /* for resolve(); speed limits do not hold there */
+    enum webserver_kind kind;
     const struct webserver_ops *ops;
     void *arg;
 };

@@ -13,12 +13,14 @@
 #include "engine/front/web/webroute.h"
 #include "engine/front/web/websource.h"
 #include "engine/front/web/webthumb.h"
+#include "engine/front/web/webupload.h"
 #include "engine/peers/server/mailbox.h"
 #include "http/httpd.h"
 #include "net/loop.h"
 #include "util/child.h"
 #include "util/err.h"
 #include "util/mem.h"
+#include "wire/uploadreq.h"
 
 struct webserver {
     struct core *core;
@@ -36,6 +38,7 @@ struct webserver {
     struct loop *loop;
     struct httpd *httpd;
     struct webbodies *bodies;
+    struct webuploads *uploads;
 };
 
 struct note {
@@ -59,6 +62,7 @@ static void free_note(void *message)
 static void close_web(struct webserver *s)
 {
     httpd_free(s->httpd);
+    webuploads_free(s->uploads);
     webbodies_free(s->bodies);
     s->bodies = NULL;
 }
@@ -70,9 +74,12 @@ static void on_note(void *arg, void *message)
 
     if (s->bodies == NULL) {
         /* The last note has overtaken it. */
+    } else if (n->kind == NOTE_ANSWER && n->route->is_upload) {
+        webupload_answer(n->route);
     } else if (n->kind == NOTE_ANSWER) {
         webbody_answer(s->bodies, n->route);
     } else if (n->kind == NOTE_CHECK) {
+        webuploads_check(s->uploads, n->budget);
         webbodies_check(s->bodies, n->budget);
         n->budget = NULL;
     } else if (n->kind == NOTE_TLS) {
@@ -82,6 +89,17 @@ static void on_note(void *arg, void *message)
         loop_stop(s->loop);
     }
     free_note(n);
+}
+
+static void on_request(void *arg, struct httpd_exchange *x, struct httpreq *r)
+{
+    const struct webserver *s = arg;
+
+    if (uploadreq_is_one(r)) {
+        webupload_request(s->uploads, x, r);
+    } else {
+        webbody_request(s->bodies, x, r);
+    }
 }
 
 static void send_route(void *arg, struct webroute *r)
@@ -167,28 +185,30 @@ int webserver_new(const struct webserver_setup *setup, struct webserver **out,
 {
     static const struct webroute_ops ops = {on_answer, on_checked};
     struct webserver *s = mem_calloc(1, sizeof *s);
+    bool is_direct = setup->tls != NULL || setup->kind != WEBSERVER_PUBLIC;
     int rv;
 
     s->core = setup->core;
-    s->is_local = setup->is_local;
+    s->is_local = setup->kind == WEBSERVER_LOCAL;
     s->loop = loop_new();
     s->to_web = mailbox_new(s->core->loop, s->loop, on_note, s);
     s->to_dl = mailbox_new(s->loop, s->core->loop, on_route, s);
     s->routes = webroutes_new(setup, &ops, s);
     s->sources = websources_new(s->core, s->loop);
     s->thumbs = webthumbs_new(s->core, s->loop);
+    s->uploads = webuploads_new(&(struct webuploads_setup){
+        s->loop, s->core->disk, is_direct, send_route, s});
     s->bodies = webbodies_new(&(struct webbodies_setup){
-        s->loop, s->sources, s->thumbs, setup->tls != NULL, send_route, s});
-    rv =
-        httpd_new(&(struct httpd_setup){.loop = s->loop,
-                                        .host = setup->host,
-                                        .port = setup->port,
-                                        .tls = setup->tls,
-                                        .is_behind_proxy = setup->tls == NULL &&
-                                                           !setup->is_local,
-                                        .on_request = webbody_request,
-                                        .arg = s->bodies},
-                  &s->httpd, e);
+        s->loop, s->sources, s->thumbs, is_direct, send_route, s});
+    rv = httpd_new(&(struct httpd_setup){.loop = s->loop,
+                                         .host = setup->host,
+                                         .port = setup->port,
+                                         .tls = setup->tls,
+                                         .is_behind_proxy = !is_direct,
+                                         .takes_bodies = true,
+                                         .on_request = on_request,
+                                         .arg = s},
+                   &s->httpd, e);
     if (rv == 0) {
         s->port = httpd_port(s->httpd);
         rv = start_thread(s, e);

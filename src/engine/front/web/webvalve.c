@@ -15,6 +15,7 @@
 
 struct webvalves {
     struct loop *loop;
+    enum speed_direction direction;
     struct budget *budget;
     struct map *by_item;
 };
@@ -29,11 +30,16 @@ struct webvalve {
     unsigned users;
 };
 
+static bool is_held(const struct webvalves *all)
+{
+    return all->direction == SPEED_UP && all->budget->holds_uploads;
+}
+
 static void open_valve(struct webvalve *s)
 {
     if (s->all->budget != NULL) {
-        valve_init(&s->valve, s->all->budget, SPEED_UP, s->group, s->item->name,
-                   s->item->size);
+        valve_init(&s->valve, s->all->budget, s->all->direction, s->group,
+                   s->item->name, s->item->size);
     }
 }
 
@@ -43,7 +49,7 @@ static size_t allowance(struct webvalve *s)
     int64_t now = loop_now_ms(s->all->loop);
     size_t blocks;
 
-    if (s->all->budget == NULL || s->all->budget->holds_uploads) {
+    if (s->all->budget == NULL || is_held(s->all)) {
         return s->all->budget == NULL ? WEBVALVE_PORTION : 0;
     }
     blocks = valve_allow(&s->valve, "", WEBVALVE_PORTION / BUDGET_BLOCK, now);
@@ -120,7 +126,7 @@ static bool is_exempt(const struct webvalve_user *u)
     const struct budget *budget = u->valve->all->budget;
 
     return u->is_near && budget != NULL && budget->exempts_lan &&
-           !budget->holds_uploads;
+           !is_held(u->valve->all);
 }
 
 size_t webvalve_allow(struct webvalve_user *u)
@@ -169,11 +175,12 @@ void webvalves_set_budget(struct webvalves *all, struct budget *budget)
     budget_unref(before);
 }
 
-struct webvalves *webvalves_new(struct loop *loop)
+struct webvalves *webvalves_new(struct loop *loop, enum speed_direction d)
 {
     struct webvalves *all = mem_alloc(sizeof *all);
 
-    *all = (struct webvalves){.loop = loop, .by_item = map_new()};
+    *all =
+        (struct webvalves){.loop = loop, .direction = d, .by_item = map_new()};
     return all;
 }
 

@@ -9,6 +9,8 @@
 #include <stddef.h>
 #include <sys/queue.h>
 
+#include "util/speed.h"
+
 struct budget;
 struct listing;
 struct loop;
@@ -27,7 +29,7 @@ struct webvalve_user {
     bool is_queued;
 };
 
-struct webvalves *webvalves_new(struct loop *loop);
+struct webvalves *webvalves_new(struct loop *loop, enum speed_direction d);
 void webvalves_free(struct webvalves *all); /* after all users have left */
 
 /* Takes `budget`; NULL: no limits. */

@@ -15,6 +15,7 @@
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/spelling.h"
 #include "util/textfile.h"
 #include "wire/ignore.h"
 
@@ -117,6 +118,11 @@ void exclusion_close(struct exclusion *x)
     x->patterns = NULL;
 }
 
+static bool is_upload(const char *name)
+{
+    return strncmp(name, EXCLUSION_UPLOAD, strlen(EXCLUSION_UPLOAD)) == 0;
+}
+
 enum leftout_cause exclusion_cause(const struct exclusion *x, const char *path,
                                    bool is_directory)
 {
@@ -124,7 +130,7 @@ enum leftout_cause exclusion_cause(const struct exclusion *x, const char *path,
     const char *slash = strrchr(path, '/');
     const char *name = slash != NULL ? slash + 1 : path;
 
-    if (strcmp(name, EXCLUSION_TRASH) == 0 ||
+    if (strcmp(name, EXCLUSION_TRASH) == 0 || is_upload(name) ||
         strncmp(name, EXCLUSION_REPAIR, strlen(EXCLUSION_REPAIR)) == 0) {
         return LEFTOUT_LITTER; /* whatever the patterns say */
     }
@@ -147,16 +153,30 @@ static bool has_file(int directory, const char *name)
     return fstatat(directory, name, &status, 0) == 0 && S_ISREG(status.st_mode);
 }
 
+/* The first name and one of the others: one alone may be chance. */
+static const char *const signs[][4] = {
+    {"account", "known-trackers", "last-user", "trackers"},
+    {"known-trackers", "lock", "last-user", "trackers"},
+    {"tracker.key", "tracker.db", "tracker.crt", "lock"},
+    {"tracker.db", "tracker.crt", "lock", "p2p-tracker.conf"},
+};
+
+bool exclusion_is_key_name(const char *name)
+{
+    char *key = spelling_key(name);
+    bool is_it = false;
+
+    for (size_t i = 0; i < sizeof signs / sizeof signs[0]; i++) {
+        for (size_t k = 0; k < sizeof signs[0] / sizeof signs[0][0]; k++) {
+            is_it |= strcmp(key, signs[i][k]) == 0;
+        }
+    }
+    free(key);
+    return is_it;
+}
+
 bool exclusion_holds_keys(int directory)
 {
-    /* The first name and one of the others: one alone may be chance. */
-    static const char *const signs[][4] = {
-        {"account", "known-trackers", "last-user", "trackers"},
-        {"known-trackers", "lock", "last-user", "trackers"},
-        {"tracker.key", "tracker.db", "tracker.crt", "lock"},
-        {"tracker.db", "tracker.crt", "lock", "p2p-tracker.conf"},
-    };
-
     for (size_t i = 0; i < sizeof signs / sizeof signs[0]; i++) {
         if (has_file(directory, signs[i][0]) &&
             (has_file(directory, signs[i][1]) ||
@@ -190,6 +210,11 @@ int exclusion_check_place(const char *path, struct err *e)
                          _("%s is the trash, which is never shared; 'restore' "
                            "brings a file back"),
                          real);
+        }
+        if (is_upload(strrchr(real, '/') + 1)) {
+            rv = err_set(
+                e, P2P_EINVAL,
+                _("%s holds unfinished uploads, which are never shared"), real);
         }
         fd_close(fd);
         *strrchr(real, '/') = '\0';

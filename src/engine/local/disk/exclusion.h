@@ -13,6 +13,7 @@
 #define EXCLUSION_FILE ".p2pignore"
 #define EXCLUSION_TRASH ".p2ptui-trash"    /* update/trash.h */
 #define EXCLUSION_REPAIR ".p2ptui-repair-" /* command/repairjob.h */
+#define EXCLUSION_UPLOAD ".p2ptui-upload-" /* web/webfolder.h */
 
 struct err;
 struct ignore;
@@ -43,6 +44,7 @@ enum leftout_cause exclusion_cause(const struct exclusion *x, const char *path,
 
 /* Is this open directory a profile, a tracker's directory, or a copy of one? */
 bool exclusion_holds_keys(int directory);
+bool exclusion_is_key_name(const char *name); /* it may count towards that */
 
 /* P2P_EINVAL when `path` is such a directory or lies in one. */
 int exclusion_check_place(const char *path, struct err *e);

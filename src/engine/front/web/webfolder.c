@@ -1,0 +1,320 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/front/web/webfolder.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "crypto/sha256.h"
+#include "engine/local/disk/beneath.h"
+#include "engine/local/disk/disk.h"
+#include "engine/local/disk/exclusion.h"
+#include "util/err.h"
+#include "util/fd.h"
+#include "util/hex.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/spelling.h"
+#include "wire/manifest.h"
+#include "wire/uploadreq.h"
+
+enum { DIRECTORY = O_RDONLY | O_DIRECTORY | O_CLOEXEC };
+
+static int code_of(int result)
+{
+    return result < 0 ? err_from_errno(errno) : 0;
+}
+
+int webfolder_open(struct webfolder *f, const char *top, const char *inside,
+                   const char *link_id)
+{
+    *f = (struct webfolder){
+        .top = top,
+        .inside = inside,
+        .path = inside != NULL ? mem_join(top, inside) : mem_strdup(top),
+        .parts = mem_printf(EXCLUSION_UPLOAD "%s", link_id)};
+    f->fd = open(top, DIRECTORY);
+    if (f->fd >= 0 && inside != NULL) {
+        int item = f->fd;
+
+        f->fd = beneath_open(item, inside, DIRECTORY, 0);
+        fd_close(item);
+    }
+    return code_of(f->fd);
+}
+
+void webfolder_close(struct webfolder *f)
+{
+    fd_close(f->fd);
+    free(f->path);
+    free(f->parts);
+}
+
+static DIR *list(const struct webfolder *f, const char *path)
+{
+    int fd = openat(f->fd, path, DIRECTORY | O_NOFOLLOW);
+    DIR *dir = fd >= 0 ? fdopendir(fd) : NULL;
+
+    if (dir == NULL) {
+        fd_close(fd);
+    }
+    return dir;
+}
+
+/* ---- Names -------------------------------------------------------------- */
+
+/* Cuts `path`. */
+static bool is_left_out(const struct exclusion *x, char *path)
+{
+    for (unsigned depth = 0;
+         depth < MANIFEST_DEPTH_MAX &&
+         exclusion_cause(x, path, depth > 0) == LEFTOUT_NONE;
+         depth++) {
+        char *slash = strrchr(path, '/');
+
+        if (slash == NULL) {
+            return false;
+        }
+        *slash = '\0';
+    }
+    return true;
+}
+
+int webfolder_check_names(const struct webfolder *f, const char *directory,
+                          const char *name)
+{
+    char *path = f->inside != NULL
+                     ? mem_printf("%s/%s/%s", f->inside, directory, name)
+                     : mem_join(directory, name);
+    struct exclusion x;
+    int rv = exclusion_open(&x, f->top, false, NULL) < 0 ? P2P_EIO : 0;
+
+    if (rv == 0 &&
+        (exclusion_is_key_name(name) || strlen(path) > MANIFEST_PATH_MAX ||
+         is_left_out(&x, path))) {
+        rv = P2P_EINVAL;
+    }
+    exclusion_close(&x);
+    free(path);
+    return rv;
+}
+
+char *webfolder_numbered(const char *name, unsigned number, bool is_file)
+{
+    const char *dot = is_file ? strrchr(name, '.') : NULL;
+    size_t stem = dot != NULL ? (size_t)(dot - name) : strlen(name);
+
+    return number == 1 ? mem_strdup(name)
+                       : mem_printf("%.*s (%u)%s", (int)stem, name, number,
+                                    name + stem);
+}
+
+/* A twin in another case would give the owner's entry a stand-in. */
+char *webfolder_free_name(const struct webfolder *f, const char *guest)
+{
+    DIR *dir = list(f, ".");
+    const struct dirent *entry;
+    struct map *taken = map_new();
+    char *name = NULL, *key = NULL;
+    unsigned number = 1;
+
+    while (dir != NULL && (entry = readdir(dir)) != NULL) {
+        free(key);
+        key = spelling_key(entry->d_name);
+        (void)map_put_text(taken, key, taken);
+    }
+    do {
+        free(name);
+        free(key);
+        name = webfolder_numbered(guest, number++, false);
+        key = spelling_key(name);
+    } while (map_get_text(taken, key) != NULL);
+    if (dir != NULL) {
+        closedir(dir);
+    }
+    map_free(taken, NULL);
+    free(key);
+    return name;
+}
+
+int webfolder_make_directory(const struct webfolder *f, uint64_t *stamp)
+{
+    char *path = mem_join(f->parts, WEBFOLDER_NEW);
+    int parts = beneath_open(f->fd, f->parts, DIRECTORY, 0);
+    int rv = code_of(parts < 0 ? -1 : mkdirat(parts, WEBFOLDER_NEW, 0777));
+
+    *stamp = webfolder_stamp(f, path);
+    fd_close(parts);
+    free(path);
+    return rv == P2P_EEXIST ? 0 : rv;
+}
+
+/* Numbers of inodes are used again at once. */
+static uint64_t birth_of(int fd)
+{
+#ifdef STATX_BTIME
+    struct statx x;
+
+    if (statx(fd, "", AT_EMPTY_PATH, STATX_BTIME, &x) == 0 &&
+        (x.stx_mask & STATX_BTIME) != 0) {
+        return (uint64_t)x.stx_btime.tv_sec << 32 | x.stx_btime.tv_nsec;
+    }
+#endif
+    (void)fd;
+    return 0;
+}
+
+uint64_t webfolder_stamp(const struct webfolder *f, const char *path)
+{
+    int fd = beneath_open(f->fd, path, O_PATH, 0);
+    struct stat s;
+    uint64_t stamp = 0;
+
+    if (fd >= 0 && fstat(fd, &s) == 0 && !S_ISLNK(s.st_mode)) {
+        stamp = S_ISDIR(s.st_mode)
+                    ? birth_of(fd) + s.st_ino
+                    : ((uint64_t)s.st_mtim.tv_sec << 32) +
+                          (uint64_t)s.st_mtim.tv_nsec + (uint64_t)s.st_size;
+        stamp += stamp == 0;
+    }
+    fd_close(fd);
+    return stamp;
+}
+
+/* ---- Parts -------------------------------------------------------------- */
+
+int webfolder_create(const struct webfolder *f, const char *id)
+{
+    char *path = mem_join(f->parts, id);
+    int fd = mkdirat(f->fd, f->parts, 0700) < 0 && errno != EEXIST
+                 ? -1
+                 : beneath_open(f->fd, path, O_WRONLY | O_CREAT | O_EXCL, 0666);
+    int rv = code_of(fd);
+
+    fd_close(fd);
+    free(path);
+    return rv;
+}
+
+/* A descriptor, or a code. */
+static int open_part(const struct webfolder *f, const char *id, uint64_t size)
+{
+    char *path = mem_join(f->parts, id);
+    struct stat status;
+    int fd = beneath_open_file(f->fd, path, O_RDWR, &status);
+
+    if (fd < 0) {
+        fd = err_from_errno(errno);
+    } else if ((uint64_t)status.st_size < size) {
+        fd_close(fd);
+        fd = P2P_ENOENT;
+    }
+    free(path);
+    return fd;
+}
+
+int webfolder_check(const struct webfolder *f, const char *id, uint64_t size)
+{
+    int fd = open_part(f, id, size);
+
+    fd_close(fd);
+    return fd < 0 ? fd : 0;
+}
+
+int webfolder_write(const struct webfolder *f, const char *id, uint64_t offset,
+                    const uint8_t *data, size_t size)
+{
+    int fd = open_part(f, id, offset), rv;
+
+    if (fd < 0) {
+        return fd;
+    }
+    rv = fd_pwrite_all(fd, data, size, offset);
+    /* NFS reports a failed write only here. */
+    return close(fd) < 0 ? err_from_errno(errno) : rv;
+}
+
+int webfolder_sync(const struct webfolder *f, const char *id, uint64_t size)
+{
+    int fd = open_part(f, id, size), rv;
+
+    disk_step_aside();
+    rv = fd < 0 ? fd : code_of(fsync(fd));
+    disk_step_back();
+    fd_close(fd);
+    return rv;
+}
+
+int webfolder_hash(const struct webfolder *f, const char *id, uint64_t size,
+                   struct sha256 *sum)
+{
+    int fd = open_part(f, id, size), rv = fd < 0 ? fd : 0;
+
+    for (uint64_t at = 0; rv == 0 && at < size; at += DISK_BUFFER) {
+        size_t length =
+            size - at < DISK_BUFFER ? (size_t)(size - at) : DISK_BUFFER;
+
+        rv = disk_is_ending() ? P2P_ECANCELED
+                              : fd_pread_all(fd, disk_scratch(), length, at);
+        sha256_add(sum, disk_scratch(), rv == 0 ? length : 0);
+    }
+    fd_close(fd);
+    return rv;
+}
+
+int webfolder_rename(const struct webfolder *f, const char *id,
+                     const char *path)
+{
+    const char *name = NULL;
+    int from = beneath_open(f->fd, f->parts, DIRECTORY, 0);
+    int to = from < 0 ? -1 : beneath_open_parent(f->fd, path, false, &name);
+    int rv = code_of(to < 0 ? -1 : beneath_rename(from, id, to, name));
+
+    fd_close(from);
+    fd_close(to);
+    return rv;
+}
+
+int webfolder_sync_name(const struct webfolder *f, const char *path)
+{
+    return code_of(beneath_sync_parents(f->fd, path, "") < 0
+                       ? -1
+                       : fd_sync_open_dir(f->fd));
+}
+
+void webfolder_remove(const struct webfolder *f, const char *id)
+{
+    int parts = beneath_open(f->fd, f->parts, DIRECTORY, 0);
+
+    if (parts >= 0) {
+        (void)unlinkat(parts, id, 0);
+        (void)unlinkat(parts, WEBFOLDER_NEW, AT_REMOVEDIR);
+        fd_close(parts);
+        (void)unlinkat(f->fd, f->parts, AT_REMOVEDIR);
+    }
+}
+
+int webfolder_remove_all(const struct webfolder *f)
+{
+    DIR *dir = list(f, f->parts);
+    const struct dirent *entry;
+    uint8_t id[UPLOADREQ_ID_BYTES];
+
+    if (dir == NULL) {
+        return errno == ENOENT ? 0 : err_from_errno(errno);
+    }
+    while ((entry = readdir(dir)) != NULL) {
+        if (hex_decode(entry->d_name, id, sizeof id) == 0) {
+            (void)unlinkat(dirfd(dir), entry->d_name, 0);
+        }
+    }
+    (void)unlinkat(dirfd(dir), WEBFOLDER_NEW, AT_REMOVEDIR);
+    closedir(dir);
+    return code_of(unlinkat(f->fd, f->parts, AT_REMOVEDIR));
+}

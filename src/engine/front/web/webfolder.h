@@ -1,0 +1,67 @@
+/* SPDX-License-Identifier: MIT */
+/* webfolder: the folder to which a link's guests add files, on the disk. All
+ * functions block, follow no symbolic link below the item, and replace nothing.
+ *
+ *   .p2ptui-upload-LINK/ID   a part: an unfinished upload, which no scan sees
+ *   GUEST/NAME               a finished one
+ */
+#ifndef P2P_ENGINE_WEBFOLDER_H
+#define P2P_ENGINE_WEBFOLDER_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+struct sha256;
+
+struct webfolder {
+    const char *top;    /* of the item */
+    const char *inside; /* the folder's path in that, or NULL */
+    char *path;         /* both */
+    char *parts;        /* the name of their directory */
+    int fd;
+};
+
+/* The texts are borrowed. Close it also after a failure. */
+int webfolder_open(struct webfolder *f, const char *top, const char *inside,
+                   const char *link_id);
+void webfolder_close(struct webfolder *f);
+
+/* P2P_EINVAL if a scan would not publish such a file. */
+int webfolder_check_names(const struct webfolder *f, const char *directory,
+                          const char *name);
+
+/* "IMG (2).jpg"; the name itself for 1. free() */
+char *webfolder_numbered(const char *name, unsigned number, bool is_file);
+
+/* A guest's name, with a number if an entry has it in any case; free(). */
+char *webfolder_free_name(const struct webfolder *f, const char *guest);
+
+/* Make an empty directory beside the parts, for webfolder_rename(). */
+#define WEBFOLDER_NEW "directory"
+int webfolder_make_directory(const struct webfolder *f, uint64_t *stamp);
+
+/* Tells a directory from a later one of that name, and a file from its edited
+ * self. 0: neither is there. */
+uint64_t webfolder_stamp(const struct webfolder *f, const char *path);
+
+/* ---- Parts: P2P_ENOENT if one is gone or shorter than it was ---- */
+
+int webfolder_create(const struct webfolder *f, const char *id);
+int webfolder_check(const struct webfolder *f, const char *id, uint64_t size);
+int webfolder_write(const struct webfolder *f, const char *id, uint64_t offset,
+                    const uint8_t *data, size_t size);
+int webfolder_sync(const struct webfolder *f, const char *id, uint64_t size);
+int webfolder_hash(const struct webfolder *f, const char *id, uint64_t size,
+                   struct sha256 *sum);
+
+/* Give it its `path`, or P2P_EEXIST; then make that name durable. */
+int webfolder_rename(const struct webfolder *f, const char *id,
+                     const char *path);
+int webfolder_sync_name(const struct webfolder *f, const char *path);
+
+/* The directory of the parts goes with the last. */
+void webfolder_remove(const struct webfolder *f, const char *id);
+int webfolder_remove_all(const struct webfolder *f);
+
+#endif /* P2P_ENGINE_WEBFOLDER_H */

@@ -1,0 +1,278 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/front/web/webform.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "crypto/sha256.h"
+#include "engine/front/web/webhtml.h"
+#include "engine/front/web/webpage_words.h"
+#include "util/buf.h"
+#include "util/hex.h"
+#include "util/mem.h"
+#include "util/text.h"
+
+enum { FORM_MAX = 32 * 1024, SCRIPT_WORDS = 10 };
+
+/* The script finds its words in data attributes, so it has one hash. */
+static const char *const keys[SCRIPT_WORDS] = {
+    "sending", "waiting", "sent", "equal",      "name",
+    "ended",   "quota",   "full", "unreadable", "failed"};
+
+/* HTML; '%' stands for a value. */
+static const struct webform_words {
+    const char *language, *add, *guest, *no_script, *later, *reload;
+    const char *of_script[SCRIPT_WORDS];
+} words[WEBPAGE_LANGUAGES] = {
+    {"en",
+     "Add files",
+     "Your name",
+     "Adding files needs JavaScript.",
+     "They appear here once the folder’s owner has shared them.",
+     "Reload",
+     {"Sending % – keep this page open", "No connection. Trying again…",
+      "Arrived: %", "already there: %",
+      "This file name, or your name, is not allowed.", "The link has ended.",
+      "It is more than this link still takes.", "The receiver’s disk is full.",
+      "It cannot be read. Choose it again.",
+      "The receiver could not save it."}},
+    {"de",
+     "Dateien hinzufügen",
+     "Dein Name",
+     "Zum Hinzufügen von Dateien wird JavaScript gebraucht.",
+     "Sie erscheinen hier, sobald der Besitzer des Ordners sie geteilt hat.",
+     "Neu laden",
+     {"Sende % – lass diese Seite offen", "Keine Verbindung. Neuer Versuch …",
+      "Angekommen: %", "schon da: %",
+      "Dieser Dateiname oder dein Name ist nicht erlaubt.",
+      "Der Link ist abgelaufen.", "Das ist mehr, als dieser Link noch annimmt.",
+      "Die Festplatte des Empfängers ist voll.",
+      "Nicht lesbar. Wähle die Datei noch einmal.",
+      "Der Empfänger konnte sie nicht speichern."}},
+    {"es",
+     "Añadir archivos",
+     "Tu nombre",
+     "Para añadir archivos hace falta JavaScript.",
+     "Aparecerán aquí cuando el dueño de la carpeta los haya compartido.",
+     "Recargar",
+     {"Enviando % – no cierres esta página",
+      "Sin conexión. Continuará por sí solo…", "Recibidos: %", "ya estaban: %",
+      "No se admite este nombre de archivo, o tu nombre.",
+      "El enlace ha caducado.", "Es más de lo que este enlace aún admite.",
+      "El disco del destinatario está lleno.",
+      "No se puede leer. Elígelo de nuevo.",
+      "El destinatario no pudo guardarlo."}},
+    {"sr",
+     "Додај датотеке",
+     "Ваше име",
+     "За додавање датотека потребан је JavaScript.",
+     "Појавиће се овде када их власник фасцикле подели.",
+     "Освежи",
+     {"Шаље се % – не затварајте страницу", "Нема везе. Наставиће се само…",
+      "Стигло: %", "већ постоји: %",
+      "Ово име датотеке или ваше име није дозвољено.", "Линк је истекао.",
+      "То је више него што овај линк још прима.", "Диск примаоца је пун.",
+      "Не може да се прочита. Изаберите је поново.",
+      "Прималац није могао да је сачува."}},
+    {"zh",
+     "添加文件",
+     "您的名字",
+     "添加文件需要 JavaScript。",
+     "文件夹的所有者共享后，它们会显示在这里。",
+     "刷新",
+     {"正在发送 %，请保持此页面打开", "连接已断开，将自动继续……", "已送达：%",
+      "已存在：%", "不允许使用此文件名或您填写的名字。", "链接已过期。",
+      "超出了此链接的剩余配额。", "接收者的磁盘已满。",
+      "无法读取，请重新选择。", "接收者无法保存此文件。"}},
+};
+
+static const char style[] =
+    "#add-form{margin:0 0 1.25rem;padding:.8rem;border:1px solid var(--line);"
+    "border-radius:1rem;background:var(--card)}"
+    "#add-row{display:flex;flex-wrap:wrap;gap:.6rem}"
+    "#add-row>*{min-height:3.1rem;padding:0 1rem;border-radius:.8rem;"
+    "font:inherit}"
+    "#add-guest{flex:9 8rem;min-width:0;border:1px solid var(--line);"
+    "background:var(--back);color:inherit}"
+    "#add-guest::placeholder{color:var(--dim)}"
+    "#add-row button{flex:auto;display:flex;gap:.5rem;align-items:center;"
+    "justify-content:center;border:0;background:var(--accent);"
+    "color:var(--on);font-weight:600;cursor:pointer}"
+    "#add-bar{width:100%;height:.6rem;margin-top:1rem;appearance:none;"
+    "border:0;border-radius:1rem;overflow:hidden;background:var(--line)}"
+    "#add-bar::-webkit-progress-bar{background:none}"
+    "#add-bar::-webkit-progress-value{background:var(--accent)}"
+    "#add-bar::-moz-progress-bar{background:var(--accent)}"
+    "#add-form p:not(:empty){margin:.6rem .2rem 0;font-size:.95rem}"
+    "#add-state,#add-failed bdi{color:var(--text);font-weight:600}"
+    "#add-failed{max-height:14rem;overflow:auto}"
+    "#add-failed p{padding-left:.6rem;border-left:3px solid #d9534f}";
+
+static const char script[] =
+    "const $ = id => document.getElementById('add-' + id);"
+    "const words = $('form').dataset, queue = [], memory = {};"
+    "let count, done, sent, equal, total, before;"
+    "function stored(key, value) {"
+    " if (value !== undefined) memory[key] = value;"
+    " try {"
+    "  if (value !== undefined) localStorage.setItem(key, value);"
+    "  return memory[key] || localStorage.getItem(key);"
+    " } catch (e) { return memory[key]; }"
+    "}"
+    "const base64 = text =>"
+    " btoa(String.fromCharCode(...new TextEncoder().encode(text)));"
+    "const say = text => { $('state').textContent = text; };"
+    "function show(offset) {"
+    " $('bar').value = (before + offset) / (total || 1);"
+    " say(words.sending.replace('%', (done + 1) + ' / ' + count));"
+    "}"
+    /* A connection that has died in silence is given up after a minute. */
+    "const ask = (method, url, fields, body) => new Promise(resolve => {"
+    " const x = new XMLHttpRequest();"
+    " let timer;"
+    " const alive = () => {"
+    "  clearTimeout(timer);"
+    "  timer = setTimeout(() => x.abort(), 60000);"
+    " };"
+    " x.upload.onprogress = e => {"
+    "  alive();"
+    "  if (body) show(fields['Upload-Offset'] + e.loaded);"
+    " };"
+    " x.onloadend = () => { clearTimeout(timer); resolve(x); };"
+    " x.open(method, url);"
+    " x.setRequestHeader('Tus-Resumable', '1.0.0');"
+    " for (const name in fields) x.setRequestHeader(name, fields[name]);"
+    " alive();"
+    " x.send(body);"
+    "});"
+    /* Returns why it failed, or nothing. After a failure a PATCH is empty,
+     * because a browser may miss a refusal while it sends. Pieces are sized
+     * for seconds, since buffers hide the progress of a slow line. */
+    "async function send(file, guest) {"
+    " const key = [file.size, file.lastModified, file.name].join('/');"
+    " let url = stored(key), offset = null, failures = 0, size = 1 << 18;"
+    " for (;;) {"
+    "  const start = Date.now();"
+    "  let x, body;"
+    "  if (!url) {"
+    "   x = await ask('POST', './', {'Upload-Length': file.size,"
+    "    'Upload-Metadata':"
+    "     'filename ' + base64(file.name) + ',guest ' + base64(guest)});"
+    "  } else if (offset === null) {"
+    "   x = await ask('HEAD', url);"
+    "  } else {"
+    "   body = file.slice(offset, offset + (failures ? 0 : size));"
+    "   try { body = await new Response(body).arrayBuffer(); }"
+    "   catch (e) { return words.unreadable; }"
+    "   x = await ask('PATCH', url, {'Upload-Offset': offset,"
+    "    'Content-Type': 'application/offset+octet-stream'}, body);"
+    "  }"
+    "  if (x.status < 300 && x.getResponseHeader('Upload-Offset')) {"
+    "   url = url || stored(key, x.getResponseHeader('Location'));"
+    "   show(offset = +x.getResponseHeader('Upload-Offset'));"
+    "   if (offset === file.size) {"
+    "    if (x.getResponseHeader('P2P-Skipped')) equal++;"
+    "    return;"
+    "   }"
+    "   if (body) failures = 0;"
+    "   if (body && Date.now() - start < 2000)"
+    "    size = Math.min(4 * size, 1 << 24);"
+    "  } else if (x.status === 404 && url) {"
+    "   url = null;"
+    "  } else if ([0, 408, 409, 429, 502, 503, 504].includes(x.status)) {"
+    "   offset = null;"
+    "   size = 1 << 16;"
+    "   say(words.waiting);"
+    "   await new Promise(go => setTimeout(go,"
+    "    Math.min(500 * ++failures, 5000)));"
+    "  } else {"
+    "   return {400: words.name, 404: words.ended, 413: words.quota,"
+    "    507: words.full}[x.status] || words.failed;"
+    "  }"
+    " }"
+    "}"
+    "async function run() {"
+    " $('failed').textContent = '';"
+    " $('bar').hidden = false;"
+    " $('after').hidden = true;"
+    " for (; queue.length; queue.shift(), done++) {"
+    "  const [file, guest] = queue[0];"
+    "  show(0);"
+    "  const why = await send(file, guest);"
+    "  before += file.size;"
+    "  if (why) {"
+    "   const line = document.createElement('p');"
+    "   line.append(document.createElement('bdi'), ': ' + why);"
+    "   line.firstChild.textContent = file.name;"
+    "   $('failed').append(line);"
+    "  } else sent++;"
+    " }"
+    " $('bar').hidden = true;"
+    " $('after').hidden = !sent;"
+    " say((sent === count ? '✓ ' : '') +"
+    "  words.sent.replace('%', sent + ' / ' + count) +"
+    "  (equal ? ' · ' + words.equal.replace('%', equal) : ''));"
+    "}"
+    "$('files').onchange = e => {"
+    " const idle = !queue.length, guest = $('guest').value;"
+    " if (idle) count = done = sent = equal = total = before = 0;"
+    " stored('guest', guest);"
+    " for (const file of e.target.files) {"
+    "  queue.push([file, guest]);"
+    "  count++;"
+    "  total += file.size;"
+    " }"
+    " e.target.value = '';"
+    " if (idle && queue.length) run();"
+    "};"
+    "$('choose').onclick = () => $('files').click();"
+    "onbeforeunload = e => { if (queue.length) e.preventDefault(); };"
+    "$('guest').value = stored('guest') || '';"
+    "$('form').hidden = false;";
+
+char *webform_html(const char *language)
+{
+    const struct webform_words *w = &words[WEBPAGE_LANGUAGES - 1];
+    struct buf out;
+    char *html;
+
+    while (w != words && !text_equal(w->language, language)) {
+        w--;
+    }
+    buf_init(&out, FORM_MAX);
+    buf_printf(&out, "<style>%s</style><section id=\"add-form\" hidden", style);
+    for (size_t i = 0; i < SCRIPT_WORDS; i++) {
+        buf_printf(&out, " data-%s=\"%s\"", keys[i], w->of_script[i]);
+    }
+    buf_printf(&out,
+               "><div id=\"add-row\"><input id=\"add-guest\" maxlength=\"32\" "
+               "autocomplete=\"given-name\" placeholder=\"%s\" "
+               "aria-label=\"%s\"><button id=\"add-choose\">",
+               w->guest, w->guest);
+    webhtml_icon(&(struct webhtml){.out = &out}, "M12 5v14M5 12h14");
+    buf_printf(&out,
+               "%s</button></div>"
+               "<input id=\"add-files\" type=\"file\" multiple hidden>"
+               "<progress id=\"add-bar\" hidden></progress>"
+               "<p id=\"add-state\" role=\"status\"></p>"
+               "<div id=\"add-failed\" role=\"alert\"></div>"
+               "<p id=\"add-after\" hidden>%s <a href=\"./\">%s</a></p>"
+               "</section><noscript><p>%s</p><br></noscript>\n"
+               "<script>%s</script>\n",
+               w->add, w->later, w->reload, w->no_script, script);
+    html = mem_strndup((const char *)buf_head(&out), buf_length(&out));
+    buf_close(&out);
+    return html;
+}
+
+char *webform_policy(void)
+{
+    char text[BASE64_LENGTH(SHA256_SIZE) + 1] = "";
+    uint8_t hash[SHA256_SIZE];
+
+    sha256_digest(script, strlen(script), hash);
+    (void)base64_write(hash, sizeof hash, text);
+    return mem_printf("; connect-src 'self'; script-src 'sha256-%s'", text);
+}
