@@ -44,6 +44,7 @@ static const struct scene {
     {"link", MEMBER, "B", NULL},
     {"link-made", MEMBER, "B\n", NULL},
     {"link-local", MEMBER, "Bw\n", NULL},
+    {"link-phone", MEMBER, ":link dev_team photos --home --upload\n", NULL},
     {"asked", MEMBER, ":join_group book-swap\n", NULL},
     {"request", MEMBER, "3ra48213 90517 338", NULL},
     {"compare", MEMBER, "3\t\tj\n", NULL},

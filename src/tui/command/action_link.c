@@ -45,6 +45,12 @@ static void ask_for_link(struct ui *ui, struct command *c)
     page_link(ui, c);
 }
 
+static void ask_for_folder(struct ui *ui, const struct command *c)
+{
+    (void)c;
+    form_phone(ui);
+}
+
 /* clang-format off */
 static const struct action rows[] = {
     {"file.play", ACTION_MENU_FILE, N_("Play"), "E", N_("Play"),
@@ -52,11 +58,16 @@ static const struct action rows[] = {
      N_("play a film or a recording, also while it downloads"),
      ACTION_IN_FILES, ACTION_LOCAL, .why_not = why_not_play, .run = form_play},
     {"link.make", ACTION_MENU_FILE, N_("Browser link..."), "B", N_("Link"),
-     "link", NULL, "GROUP [FILE] [--for=TIME] [--local] [--qr]",
+     "link", NULL,
+     "GROUP [FILE] [--for=TIME] [--local] [--qr] [--home] [--upload[=SIZE]]",
      N_("make a link by which a browser or player gets a file, folder or group"),
      ACTION_IN_GROUPS | ACTION_IN_FILES, COMMAND_LINK, .group_in_use = true,
      .or_group = true, .why_not = why_not_link, .form = ask_for_link,
      .answer = page_link_made},
+    {"link.phone", ACTION_MENU_FILE, N_("From my phone..."), NULL, NULL,
+     NULL, NULL, "",
+     N_("send photos and files from a phone into a folder that you share"),
+     ACTION_ANYWHERE, ACTION_LOCAL, .run = ask_for_folder},
     {"link.list", ACTION_MENU_FILE, N_("Links"), NULL, NULL,
      "links", NULL, "",
      N_("list your links, with who fetched how much, and when"),

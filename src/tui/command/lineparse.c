@@ -437,6 +437,8 @@ static void set_flag(struct command *c, const char *name)
         {"--upgrade", COMMAND_UPGRADE, 0},
         {"--sequential", COMMAND_IN_ORDER, 0},
         {"--local", COMMAND_LOCAL, 0},
+        {"--home", COMMAND_HOME, 0},
+        {"--upload", COMMAND_UPLOAD, 0},
         {"--off", COMMAND_OFF, 0},
         {"--watch", 0, COMMAND_OPTION_WATCH},
         {"--replace", 0, COMMAND_OPTION_REPLACE},
@@ -453,6 +455,16 @@ static void set_flag(struct command *c, const char *name)
             c->options |= flags[i].option;
         }
     }
+}
+
+/* The command has 0 for the usual one. */
+static int set_quota(struct command *c, const char *word, struct err *e)
+{
+    int rv = set_number(c, "SIZE", word, e);
+
+    return rv == 0 && c->bytes == 0
+               ? err_set(e, P2P_EUSAGE, _("SIZE must be more than 0"))
+               : rv;
 }
 
 /* The options are taken, and the other words fill the places. */
@@ -474,6 +486,9 @@ static int fill_with_options(struct lineparse *p, char **words, size_t count,
         } else if (option.value[0] == '\0') {
             set_flag(p->command, option.name);
             p->command->with_code |= strcmp(option.name, "--qr") == 0;
+        } else if (option.value_is_optional) {
+            set_flag(p->command, option.name);
+            rv = equals != NULL ? set_quota(p->command, equals + 1, e) : 0;
         } else if (equals != NULL) {
             rv = set_field(p, option.value, equals + 1, e);
         } else if (i + 1 < count) {

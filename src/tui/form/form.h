@@ -66,6 +66,7 @@ void form_trash(struct ui *ui, struct ui_request *r, struct event *e);
 /* Give the film or recording that `about` names to a player, by a local link.
  */
 void form_play(struct ui *ui, const struct command *about);
+void form_phone(struct ui *ui); /* a folder for "link --home --upload" */
 
 /* Copy what is chosen; of an item its name, hash or place. */
 void form_copy(struct ui *ui);

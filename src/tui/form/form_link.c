@@ -15,6 +15,7 @@
 #include "tui/ui/wording.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/spelling.h"
 #include "util/units.h"
 
 /* Rows for guests; always as many, so that the dialog keeps its size. */
@@ -51,6 +52,12 @@ static void show_guests(struct dialog *d)
                                                             sizeof sentence)
                        : *guests == '\0' ? _("Nobody has used it yet.")
                                          : _("The latest visitors:"));
+    if (l->quota > 0 && l->reason == NULL) {
+        char *text = wording_link_uploads(l);
+
+        dialog_set_text(p, text);
+        free(text);
+    }
     for (int i = 1; i <= LINK_GUESTS; i++) {
         char *text = *guests != '\0' ? guest_text(guests) : mem_strdup(" ");
 
@@ -96,6 +103,81 @@ void form_links(struct ui *ui, struct ui_request *r, struct event *e)
     d->hint = _("Up Down Choose  x End link  Esc Close");
     d->on_change = show_guests;
     show_guests(d);
+    ui_open(ui, d);
+}
+
+/* ---- From my phone ------------------------------------------------------ */
+
+/* The rows of the list; the model's may change while it is open. */
+struct phone_folders {
+    size_t count;
+    struct command *links[];
+};
+
+static void free_folders(void *data)
+{
+    struct phone_folders *f = data;
+
+    while (f->count > 0) {
+        command_free(f->links[--f->count]);
+    }
+    free(f);
+}
+
+static bool on_folder(struct ui *ui, struct dialog *d, int button)
+{
+    const struct phone_folders *f = d->data;
+
+    if (button == FORM_SEND) {
+        ui_send(ui, command_copy(f->links[dialog_chosen(d, "row")]), NULL);
+    }
+    return true;
+}
+
+static void add_folder(struct dialog *d, const struct row_transfer *t)
+{
+    struct phone_folders *f = d->data;
+    struct command *c = command_new(COMMAND_LINK, 0);
+    char *name = spelling_shown(t->name);
+    char *row = mem_printf("%s  (%s)", name, t->group);
+
+    c->group = mem_strdup(t->group);
+    c->name = mem_strdup(t->name);
+    c->number = COMMAND_HOME | COMMAND_UPLOAD;
+    f->links[f->count++] = c;
+    dialog_list_add(d, dialog_part(d, "row"), row, NULL);
+    free(row);
+    free(name);
+}
+
+void form_phone(struct ui *ui)
+{
+    const struct rows *all = model_rows(&ui->model, ROWS_TRANSFERS);
+    struct phone_folders *f =
+        mem_calloc(1, sizeof *f + all->count * sizeof(struct command *));
+    struct dialog *d = dialog_new(_("From my phone"), NULL);
+
+    dialog_set_data(d, f, free_folders);
+    dialog_add_text(d, _("Which folder shall get the files?"));
+    dialog_add_blank(d);
+    dialog_add_list(d, "row");
+    for (size_t i = 0; i < all->count; i++) {
+        const struct row_transfer *t = &all->transfers[i];
+
+        if (t->is_original && t->files > 0 && t->state != TRANSFER_STOPPED) {
+            add_folder(d, t);
+        }
+    }
+    if (f->count == 0) {
+        dialog_free(d);
+        form_message(ui, _("From my phone"),
+                     _("A phone sends into a folder that you share from this "
+                       "computer. Share one first."));
+        return;
+    }
+    dialog_add_button(d, FORM_SEND, _("Show QR code"), 0);
+    dialog_add_button(d, FORM_CLOSE, _("Cancel"), 0);
+    d->on_button = on_folder;
     ui_open(ui, d);
 }
 

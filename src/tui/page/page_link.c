@@ -38,8 +38,12 @@ static void describe(struct page *p)
     wording_clock(until, false, clock);
     page_give(p, "day", mem_printf("%s, %s", day, clock + (clock[0] == ' ')));
     page_set(p, "whom",
-             page_has(p, "local") ? _("this computer only")
-                                  : _("whoever has the link"));
+             page_has(p, "local")   ? _("this computer only")
+             : page_has(p, "plain") ? _("this network only")
+                                    : _("whoever has the link"));
+    page_set(p, "may",
+             page_has(p, "adds") ? _("download, and add files")
+                                 : _("download only"));
     page_set_flag(p, "uncopied", p->ui->cannot_copy);
     free(day);
 }
@@ -66,7 +70,11 @@ static const struct page_line made_lines[] = {
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT,
      N_("^It works only in this computer's network.^"),
-     .when = "home"},
+     .when = "home !plain"},
+    {.kind = PAGE_TEXT,
+     N_("^Only in this network, and not encrypted.^"),
+     .when = "plain"},
+    {.kind = PAGE_BLANK, .when = "plain"},
     {.kind = PAGE_TEXT,
      N_("^It works only on this computer.^"),
      .when = "computer !local"},
@@ -75,6 +83,8 @@ static const struct page_line made_lines[] = {
     {.kind = PAGE_BLANK, .when = "trouble"},
     {.kind = PAGE_TEXT, "^{no_thumbnails}^", .when = "no_thumbnails"},
     {.kind = PAGE_BLANK, .when = "no_thumbnails"},
+    {.kind = PAGE_TEXT, "{upload}", .when = "upload"},
+    {.kind = PAGE_BLANK, .when = "upload"},
     {.kind = PAGE_DONE,
      N_("Copied, if the terminal allows it; else press l."),
      .when = "!uncopied"},
@@ -112,6 +122,30 @@ static const struct page_line made_lines[] = {
         "is pasted: l shows the link alone, for the mouse, and c the QR code, "
         "for a phone.\n\nFile > Lists > Links shows who fetched how much, and "
         "ends a link.")},
+    {.kind = PAGE_END},
+};
+
+/* One for home that takes files is scanned rather than sent. */
+static const struct page_line phone_lines[] = {
+    {.kind = PAGE_TEXT, N_("*A link to {what}*")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT,
+     N_("Scan the code with a phone in this Wi-Fi, and tap \"Add files\".")},
+    {.kind = PAGE_TEXT,
+     N_("QR code for a phone"),
+     .keys = "*c*",
+     .when = "!code"},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT, N_("^Only in this network, and not encrypted.^")},
+    {.kind = PAGE_TEXT, "^{trouble}^", .when = "trouble"},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT, "{upload}"},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT, "{day}", N_("~Until~")},
+    {.kind = PAGE_SAYS,
+     N_("The link is shown only now. It works while p2ptui runs here.")},
+    {.kind = PAGE_KEYS,
+     N_("Enter Done  y Copy link  l Link alone  x End link")},
     {.kind = PAGE_END},
 };
 
@@ -162,10 +196,25 @@ static void draw_made(struct page *p, struct canvas *body)
     page_draw_line(p, body, !page_has(p, "computer"));
 }
 
+/* Guests' files are named as they arrive. */
+static void hear_made(struct page *p, const struct event *e)
+{
+    if (e->kind == EVENT_NOTICE && page_has(p, "upload") &&
+        text_equal(e->group, page_get(p, "group")) &&
+        text_equal(e->name, page_get(p, "name"))) {
+        page_say(p, e->level, "%s", e->text);
+    }
+}
+
 static const struct page_table made_page = {
-    made_lines,       .labels = 10,       .is_copied_from = true,
-    .key = made_key,  .update = describe, .enter = page_close,
-    .draw = draw_made};
+    made_lines,        .labels = 10,       .is_copied_from = true,
+    .key = made_key,   .update = describe, .enter = page_close,
+    .draw = draw_made, .hear = hear_made};
+
+static const struct page_table phone_page = {
+    phone_lines,       .labels = 7,        .is_copied_from = true,
+    .key = made_key,   .update = describe, .enter = page_close,
+    .draw = draw_made, .hear = hear_made};
 
 static void on_made(struct page *p, const struct event *e)
 {
@@ -176,9 +225,16 @@ static void on_made(struct page *p, const struct event *e)
     page_give(p, "short", opener_short_link(page_get(p, "url")));
     page_set_flag(p, "computer", text_equal(reach, "computer"));
     page_set_flag(p, "home", text_equal(reach, "home"));
+    page_set_flag(p, "plain",
+                  page_has(p, "home") &&
+                      text_equal(page_get(p, "certificate"), "none"));
     page_set(p, "reach", ""); /* the first row would take it for a tracker's */
     page_set_flag(p, "warns",
                   text_equal(page_get(p, "certificate"), "self-signed"));
+    if (page_has(p, "plain") && page_has(p, "upload")) {
+        page_turn(p, &phone_page);
+        return;
+    }
     page_turn(p, &made_page);
     copy(p, page_has(p, "local") ? "line" : "message");
 }
@@ -213,6 +269,7 @@ static const struct page_line ask_lines[] = {
      N_("~Good for~"),
      .keys = "*w*",
      .when = "!reader"},
+    {.kind = PAGE_TEXT, "{may}", N_("~Guests~"), .keys = "*g*", .when = "own"},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT,
      N_("As a reader you can make links for this computer only."),
@@ -241,7 +298,10 @@ static void make(struct page *p)
     c->name = value_or_null(p, "item");
     c->text = value_or_null(p, "inside");
     c->seconds = spans[page_number(p, "span")];
-    c->number = page_has(p, "local") ? COMMAND_LOCAL : 0;
+    c->number = page_has(p, "local")   ? COMMAND_LOCAL
+                : page_has(p, "plain") ? COMMAND_HOME
+                                       : 0;
+    c->number |= page_has(p, "adds") ? COMMAND_UPLOAD : 0;
     page_send(p, c, on_made, NULL);
 }
 
@@ -256,7 +316,12 @@ static bool ask_key(struct page *p, int key)
                         span +
                             ((size_t)span + 1 < sizeof spans / sizeof *spans));
     } else if (key == 'w' && !page_has(p, "reader")) {
-        page_set_flag(p, "local", !page_has(p, "local"));
+        bool was_local = page_has(p, "local");
+
+        page_set_flag(p, "local", !was_local && !page_has(p, "plain"));
+        page_set_flag(p, "plain", was_local);
+    } else if (key == 'g' && page_has(p, "own")) {
+        page_set_flag(p, "adds", !page_has(p, "adds"));
     } else if (key == 'a') {
         page_finish(p, command_new(COMMAND_LINKS, 0));
     } else {
@@ -279,6 +344,10 @@ void page_link(struct ui *ui, struct command *c)
     page_set_number(p, "span", LINK_USUAL_SPAN);
     page_set_flag(p, "reader", is_reader);
     page_set_flag(p, "local", is_reader);
+    page_set_flag(p, "own",
+                  main_item_find(ui, c->group, c->name, &item) &&
+                      main_item_is_folder(&item) && item.transfer != NULL &&
+                      item.transfer->is_original);
     page_set_flag(p, "absent",
                   main_item_find(ui, c->group, c->name, &item) &&
                       main_item_have(&item) < main_item_size(&item));

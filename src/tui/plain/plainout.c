@@ -239,6 +239,11 @@ static void put_guests(struct buf *out, const struct rows *r)
         if (l->reason != NULL) {
             buf_printf(out, "%s: %s\n", l->id, all);
         }
+        if (l->quota > 0) {
+            free(all);
+            all = wording_link_uploads(l);
+            buf_printf(out, "%s: %s\n", l->id, all);
+        }
         mem_set_string(&all, l->guests);
         for (rest = all; rest != NULL;) {
             char *line = strsep(&rest, "\n");
@@ -605,7 +610,8 @@ char *plainout_link(const struct rows *link)
 {
     struct buf b;
 
-    if (text_equal(rows_value(link, "certificate"), "none")) {
+    if (text_equal(rows_value(link, "certificate"), "none") &&
+        text_equal(rows_value(link, "reach"), "computer")) {
         return mem_strdup(""); /* a local one is for no friend */
     }
     buf_init(&b, (size_t)1 << 20);
@@ -617,6 +623,11 @@ char *plainout_link(const struct rows *link)
     }
     buf_printf(&b, "\n%s\n", _("In a terminal:"));
     put_lines(&b, rows_value(link, "curl"));
+    if (rows_value(link, "upload") != NULL) {
+        put_lines(&b, rows_value(link, "curl_upload"));
+        buf_append_text(&b, "\n");
+        put_lines(&b, rows_value(link, "upload"));
+    }
     return take_text(&b);
 }
 

@@ -24,9 +24,11 @@ bool argument_at(const char *text, size_t n, struct argument *out)
     out->optional = text[0] == '[';
     out->rest = memmem(text, length, "...", 3) != NULL;
     text += out->optional ? 1 : 0;
-    snprintf(out->name, sizeof out->name, "%.*s", (int)strcspn(text, "]=. "),
-             text);
+    snprintf(out->name, sizeof out->name, "%.*s",
+             (int)strcspn(text, *text == '-' ? "[]=. " : "]=. "), text);
     text += strlen(out->name);
+    out->value_is_optional = text[0] == '[';
+    text += out->value_is_optional ? 1 : 0;
     text += text[0] == '=' ? 1 : 0;
     snprintf(out->value, sizeof out->value, "%.*s", (int)strcspn(text, "]. "),
              text);

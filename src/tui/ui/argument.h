@@ -16,7 +16,7 @@
  *   TIME                seconds ("7d")
  *
  * Options stand last: "[--hidden]" sets a bit of number, "[--for=TIME]" has a
- * value.
+ * value, and "[--upload[=SIZE]]" may have one.
  *
  * Typed lines, completion and the fields of forms use the same names.
  */
@@ -35,6 +35,7 @@ struct argument {
     char value[ARGUMENT_NAME]; /* of an option: "TIME"; or "" */
     bool optional;             /* "[TO]" may be left out */
     bool rest;                 /* "TEXT..." takes the rest of the line */
+    bool value_is_optional;
 };
 
 /* The n-th of the text (from 0); false after the last. */

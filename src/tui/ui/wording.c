@@ -399,3 +399,12 @@ char *wording_path(const char *path)
 
     return mem_printf("%s%s", home > 0 ? "~" : "", path + home);
 }
+
+char *wording_link_uploads(const struct row_link *l)
+{
+    char files[UNITS_TEXT], added[UNITS_TEXT], quota[UNITS_TEXT];
+
+    return mem_printf(_("Files added by guests: %s (%s of %s)"),
+                      units_count(l->added_files, files),
+                      units_size(l->added, added), units_size(l->quota, quota));
+}

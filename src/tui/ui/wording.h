@@ -86,4 +86,7 @@ char *wording_path(const char *path); /* "~/Downloads" */
 /* `text` with each of its paths written so. */
 const char *wording_paths(const char *text, char *out, size_t size);
 
+/* What guests have added by a link with a quota; free(). */
+char *wording_link_uploads(const struct row_link *l);
+
 #endif /* P2P_TUI_WORDING_H */
