@@ -261,6 +261,9 @@ def behind_nginx(lab, alice):
         check(b'a.bin' in trusted(lab, '-L', folder['url'] + '2024').stdout
               and trusted(lab, folder['url'] + '?zip').stdout.startswith(b'PK'),
               'and pages and ZIP, below its prefix')
+        sent = make_file(lab.path('sent'), 2000000)
+        check(trusted(lab, '-T', sent, alice.do('link lab photos --upload')['url']).stdout
+              == b'Added guest/sent\n', 'and takes more than the usual megabyte')
     finally:
         nginx.terminate()
         nginx.wait()

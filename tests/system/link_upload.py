@@ -1,0 +1,270 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""Guests add files by a link: with curl, by tus, and with tuspy as a foreign client."""
+import base64
+import glob
+import http.client
+import itertools
+import os
+import random
+import shutil
+import socket
+import struct
+import subprocess
+import time
+from pathlib import Path
+from typing import Iterable, Optional, Union
+from urllib.parse import quote, urljoin, urlsplit
+
+import clientlib
+from clientlib import DEADLINE, Client, Lab, check, wait_for
+from linklib import Answer, get
+from samplelib import killat
+
+TUS = {'Tus-Resumable': '1.0.0'}
+PATCH = {**TUS, 'Content-Type': 'application/offset+octet-stream'}
+DATA = random.Random(1).randbytes(600000)
+Body = Union[bytes, Iterable[bytes]]
+
+
+def ask(method: str, url: str, fields: dict[str, str], body: Optional[Body] = None) -> Answer:
+    conn = http.client.HTTPConnection(urlsplit(url).netloc, timeout=DEADLINE)
+    try:
+        conn.request(method, url[url.index('/', 8):], body, fields)
+        r = conn.getresponse()
+        return Answer(r.status, {k.lower(): v for k, v in r.getheaders()}, r.read())
+    finally:
+        conn.close()
+
+
+def put(url: str, path: Union[str, bytes], data: bytes) -> Answer:
+    return ask('PUT', url + quote(path), {}, data)
+
+
+def post(url: str, name: str, size: int, guest: str = '') -> Answer:
+    names = tuple(base64.b64encode(text.encode()).decode() for text in (name, guest))
+    return ask('POST', url, {**TUS, 'Upload-Length': str(size),
+                             'Upload-Metadata': 'filename %s,guest %s' % names})
+
+
+def create(url: str, name: str, size: int, guest: str = '') -> str:
+    return urljoin(url, post(url, name, size, guest).fields['location'])
+
+
+def patch(upload: str, offset: int, data: Body) -> Answer:
+    return ask('PATCH', upload, {**PATCH, 'Upload-Offset': str(offset)}, data)
+
+
+def offset_of(upload: str) -> int:
+    return int(ask('HEAD', upload, TUS).fields.get('upload-offset', -1))
+
+
+def half_sent(method: str, url: str) -> socket.socket:
+    s = socket.create_connection(('127.0.0.1', urlsplit(url).port or 0), DEADLINE)
+    fields = {**PATCH, 'Host': 'a', 'Upload-Offset': 0, 'Content-Length': len(DATA)}
+    head = ''.join('%s: %s\r\n' % field for field in fields.items())
+    s.sendall(('%s %s HTTP/1.1\r\n%s\r\n' % (method, url, head)).encode() + DATA[:300000])
+    return s
+
+
+def parts(top: Path) -> list[str]:
+    return glob.glob('%s/.p2ptui-upload-*' % top)
+
+
+def share(alice: Client, name: str, options: str = '--upload --local') -> tuple[Path, str]:
+    top = Path(alice.lab.path(name))
+    (top / 'Anna').mkdir(parents=True)
+    (top / 'Anna/own.txt').write_text(name)
+    (top / '.p2pignore').write_text('*.raw\nprivate/\n')
+    alice.do('upload_file %s club' % top)
+    return top, alice.do('link club %s %s' % (name, options))['url']
+
+
+def with_curl(alice: Client) -> None:
+    top, _ = share(alice, 'curl')
+    link = alice.do('link club curl --upload')
+    Path(alice.home, 'Grüße 1.bin').write_bytes(DATA * 2)
+    alice.do('limit down 600K')
+    start = time.monotonic()
+    said = subprocess.check_output(
+        link['curl_upload'].replace('FILE', '"Grüße 1.bin" -s --noproxy "*"'),
+        shell=True, cwd=alice.home).decode()
+    check(time.monotonic() - start > 1.4, 'the download limit holds')
+    alice.do('limit down none')
+    added = top / 'guest/Grüße 1.bin'
+    check(said == 'Added guest/Grüße 1.bin\n' and added.read_bytes() == DATA * 2
+          and added.stat().st_mode & 0o111 == 0 and not parts(top), 'the curl line adds a file')
+    row = alice.do('links')[-1]
+    check((row['quota'], row['added'], row['added_files']) == (10 << 30, 2 * len(DATA), 1),
+          'links counts it')
+    wait_for(lambda: 'guest (by a link) added 1 file to curl'
+             in [line['text'] for line in alice.do('lately')], 'the owner to be told')
+    wait_for(lambda: alice.do('list_files club')[0]['files_new'] == 1, 'the row to say "1 new"')
+
+
+def names(alice: Client) -> None:
+    top, url = share(alice, 'names')
+    for n, (sent, stored) in enumerate([
+            (b'anna/own.txt', 'anna (2)/own.txt'), (b'Anna. /own.txt', 'anna (2)/own (2).txt'),
+            (b'Anna/OWN.txt', 'anna (2)/OWN (3).txt'), (b'Gr\xfc\xdfe', 'guest/Grüße')]):
+        check(put(url, sent, bytes(n)).status == 201 and (top / stored).read_bytes() == bytes(n),
+              '%r becomes %s' % (sent, stored))
+    before = sorted(top.rglob('*'))
+    check(put(url, 'Ben/again', bytes(2)).body.startswith(b'Skipped'), 'an equal file is skipped')
+    for name in ['.p2pignore', '..', '../x', 'a/b/c', 'a\\b', 'x' * 231, 'a\nb', 'a\0b', 'end.',
+                 'a\u202egpj.exe', 'account', 'Trackers', 'Thumbs.db', 'a.01234567.part', 'a.raw']:
+        check(put(url, name, b'odd').status == post(url, name, 3).status == 400,
+              '%.20r is refused' % name)
+    for guest in '..', '../x', '.git', 'private', 'lost+found', '\x1b[2J', 'x' * 65:
+        check(post(url, 'a', 3, guest).status == 400, 'so is the guest %.20r' % guest)
+    check(ask('DELETE', url + 'Anna/own.txt', TUS).status == 405
+          and sorted(top.rglob('*')) == before, 'none of that has changed the folder')
+    shutil.rmtree(top / 'guest')
+    (top / 'guest').mkdir()
+    check(put(url, 'a', bytes(3)).body == b'Added guest (2)/a\n',
+          'a deleted file may come again, but not into a directory that the owner made')
+    shutil.rmtree(top / 'guest (2)')
+    (top / 'guest (2)').symlink_to('Anna')
+    check(put(url, 'b', b'b').body == b'Added guest (3)/b\n', 'nor through a symbolic link')
+    inner = alice.do('link club names/Anna --upload --local')['url']
+    alice.stop()
+    alice.start()
+    alice.do('links')
+    check(put(inner, 'c', b'c').status == 201 and (top / 'Anna/guest/c').exists(),
+          'a link to a folder inside adds there')
+
+
+def refusals(alice: Client) -> None:
+    top, plain = share(alice, 'refusals', '--local')
+    answer = put(plain, 'a', b'a')
+    check(answer.status == 405 and b'--upload' in answer.body, 'a plain link takes no file')
+    check(b'<script' not in get(plain).body, 'and has no script')
+    check(put(urljoin(plain, '/wrong/'), 'a', b'a').status == 404, 'nor does a wrong one')
+    for words, code in [('--upload', 'invalid'), ('refusals/Anna/own.txt --upload', 'invalid'),
+                        ('refusals --upload=0', 'usage'), ('refusals --home --local', 'usage')]:
+        alice.refused('link club ' + words, code)
+    bob = alice.lab.member('bob', 'club', alice)
+    bob.refused('link club refusals --upload', 'invalid')
+    bob.kill()
+    url = alice.do('link club refusals --local --upload=1000')['url']
+    create(url, 'a', 600)
+    answer = put(url, 'b', bytes(401))
+    check(answer.status == 413 and b'1000 bytes' in answer.body, 'a spent quota is named')
+    check(put(url, 'b', bytes(400)).status == 201, 'what fits is taken')
+    alice.do('stop_share club refusals')
+    check(put(url, 'c', b'').status == 503, 'a stopped folder takes nothing')
+
+
+def protocol(alice: Client) -> None:
+    top, url = share(alice, 'tus')
+    check(ask('OPTIONS', url, {}).fields['tus-extension'] == 'creation'
+          and ask('POST', url, {'Upload-Length': '1'}).status == 412
+          and ask('POST', url, TUS).status == 400, 'tus is announced, and its fields needed')
+    with half_sent('PUT', url + 'cut'):
+        wait_for(lambda: parts(top), 'a part')
+    wait_for(lambda: not parts(top), 'a PUT that was cut to leave nothing')
+    upload = create(url, 'film', len(DATA))
+    with half_sent('PATCH', upload) as stale:
+        wait_for(lambda: offset_of(upload) == 300000, 'half of it')
+        check([patch(upload, 0, b'a').status, patch(upload, 300000, DATA[:300001]).status,
+               ask('PATCH', upload, TUS, b'a').status, patch(url + '?upload=0', 0, b'a').status]
+              == [409, 413, 415, 404], 'wrong PATCHes are refused')
+        check(patch(upload, 300000, iter([DATA[300000:300001], DATA[300001:400000]]))
+              .fields['upload-offset'] == '400000', 'another connection goes on, in chunks')
+        stale.sendall(b'late')
+        check(stale.recv(99).startswith(b'HTTP/1.1 409'), 'and the first can write no more')
+    (top / '.p2pignore').write_text('!*\n')
+    alice.do('upload_file %s club --all' % top)
+    check(alice.transfer('tus')['files'] == 2, 'no pattern or option shares a part')
+    alice.refused('upload_file %s club' % parts(top)[0], 'invalid')
+    ask('POST', upload, {**PATCH, 'X-HTTP-Method-Override': 'PATCH', 'Upload-Offset': '400000'},
+        DATA[400000:])
+    check((top / 'guest/film').read_bytes() == DATA, 'the file is exact')
+    upload = create(url, 'left', len(DATA))
+    with half_sent('PATCH', upload) as running:
+        wait_for(lambda: offset_of(upload) == 300000, 'half of another')
+        alice.do('unlink club ' + url)
+        check(running.recv(99).startswith(b'HTTP/1.1 503'), 'unlink cuts an upload')
+    wait_for(lambda: not parts(top), 'the parts to end with the link')
+
+
+def foreign_client(alice: Client) -> None:
+    try:
+        from tusclient.client import TusClient
+    except ImportError:
+        clientlib.skip_part('python3-tuspy is not installed')
+        return
+    top, url = share(alice, 'foreign')
+    source = Path(alice.home, 'source')
+    source.write_bytes(DATA)
+    os.environ['no_proxy'] = '*'
+    first = TusClient(url).uploader(str(source), chunk_size=100000,
+                                    metadata={'filename': 'film', 'guest': 'Tus'})
+    first.upload(stop_at=200000)
+    alice.kill()
+    alice.start()
+    alice.do('links')
+    second = TusClient(url).uploader(str(source), url=first.url, chunk_size=100000)
+    check(second.offset == 200000, 'tuspy finds its offset after kill -9')
+    second.upload()
+    check((top / 'Tus/film').read_bytes() == DATA, 'and sends the rest')
+
+
+def kills(alice: Client) -> None:
+    """Before every second write, sync or rename of a guest's first file."""
+    top, url = share(alice, 'kills')
+    countdown = Path(alice.lab.path('countdown'))
+    countdown.write_bytes(bytes(16))
+    alice.stop()
+    alice.prefix = killat(alice.lab) + ['KILLAT_FILE=%s' % countdown]
+    alice.start()
+    alice.do('links')
+    with open(countdown, 'r+b', buffering=0) as f:
+        for n in itertools.count(1, 2):
+            guest, data = 'g%d-' % n, DATA[:n]
+            upload = create(url, 'a', n, guest)
+            os.pwrite(f.fileno(), struct.pack('q', n), 0)
+            try:
+                status = patch(upload, 0, data).status
+            except ConnectionError:
+                status = 0
+            alice.kill()
+            os.pwrite(f.fileno(), bytes(8), 0)
+            alice.start()
+            alice.do('links')
+            if status == 0 and offset_of(upload) == 0:
+                patch(upload, 0, data)
+            check(put(url, guest + '/a', data).status == 200
+                  and [p.read_bytes() for p in top.glob(guest + '*/*')] == [data]
+                  and len(list(top.glob(guest + '*'))) == 1, 'write %d: it is there once' % n)
+            if status != 0:
+                break
+
+
+def full_disk(alice: Client) -> None:
+    disk = alice.lab.path('small')
+    os.mkdir(disk)
+    if subprocess.run(['mount', '-t', 'tmpfs', '-o', 'size=4m', 'tmpfs', disk]).returncode != 0:
+        clientlib.skip_part('no tmpfs can be mounted')
+        return
+    try:
+        top, url = share(alice, 'small')
+        check(post(url, 'a', 4100000).status == 507, 'the reserve of the disk is kept')
+        upload = create(url, 'a', len(DATA))
+        (top / 'filler').write_bytes(bytes(3800000))
+        answer = patch(upload, 0, DATA[:1000])
+        check(answer.status == 507 and b'disk is full' in answer.body, 'a full disk is named')
+        (top / 'filler').unlink()
+        check(patch(upload, 0, DATA).status == 204, 'with room it goes on')
+    finally:
+        subprocess.run(['umount', '-l', disk])
+
+
+def main() -> None:
+    with Lab() as lab:
+        alice = lab.member('alice', 'club')
+        for part in with_curl, names, refusals, protocol, foreign_client, kills, full_disk:
+            part(alice)
+
+
+clientlib.run(main)
