@@ -9,7 +9,7 @@ import sys
 
 TOP = os.environ.get('srcdir', '.')
 UNITS = {'KiB': 1 << 10, 'MiB': 1 << 20, 'GiB': 1 << 30, 'TiB': 1 << 40,
-         'minutes': 60, 'hour': 3600, 'days': 86400}
+         'minutes': 60, 'hour': 3600, 'days': 86400, 'day': 86400}
 NUMBER = re.compile(r'(\d+(?:,\d{3})*)(?: (%s)\b)?' % '|'.join(UNITS))
 # An enumerator, a default of the tracker's setup, or a macro.
 DEFINITION = re.compile(r'\b([A-Z][A-Z0-9_]*|s->[a-z_.]+) =\s+([\dA-Z(][^,;}]*)'
