@@ -145,7 +145,7 @@ check-quickstart: dist
 
 # The tests that "make check" runs in a short form.
 full_tests = away_silent home_return link_phone \
-	rescue_admin rescue_release \
+	rescue_admin rescue_founder rescue_release \
 	link_browser reach_matrix healing crash_kills crash_cuts migration_kill \
 	upgrade_unfinished away_many link_zip first_kill real_input
 check-full: all tests/lib/netswitch
