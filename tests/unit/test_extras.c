@@ -165,21 +165,45 @@ static void extras_allow_run_modes(void **state)
 }
 
 /* Of one XFS disk: as release 0.2 stored it, and under two device numbers. */
-static void mounts_is_same_earlier_identity(void **state)
+static void mounts_compare_earlier_identity(void **state)
 {
     const uint64_t stored = 0x78903a584eed7be2, first = 0xc65cfb074eed7be0,
                    second = 0xc65cfb074ef90884;
 
     (void)state;
-    assert_true(mounts_is_same(stored, first));
-    assert_true(mounts_is_same(first, second));
-    assert_false(mounts_is_same(stored, second));
-    assert_false(mounts_is_same(first, first ^ UINT64_C(1) << 40));
-    assert_false(mounts_is_same(first, 0));
-    assert_false(mounts_is_same(0, first));
+    assert_int_equal(mounts_compare(stored, first), MOUNTS_SAME);
+    assert_int_equal(mounts_compare(first, second), MOUNTS_SAME);
+    assert_int_equal(mounts_compare(stored, second), MOUNTS_OTHER);
+    assert_int_equal(mounts_compare(first, first ^ UINT64_C(1) << 40),
+                     MOUNTS_OTHER);
+    assert_int_equal(mounts_compare(first, 0), MOUNTS_OTHER);
+    assert_int_equal(mounts_compare(0, first), MOUNTS_OTHER);
 }
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
+
+/* Release 0.2 stored `plain` for a watch or a served directory, 0 for a rule,
+ * and 1 for a FAT disk. */
+static void mounts_compare_disk_of_the_profile(void **state)
+{
+    const int dir = open("/proc", O_PATH | O_CLOEXEC);
+    const uint64_t plain = mounts_identity(dir, 0),
+                   own = mounts_identity(dir, mounts_id(dir, "")),
+                   reboot = UINT64_C(1) << 40;
+
+    (void)state;
+    close(dir);
+    assert_int_equal(mounts_compare(plain, own), MOUNTS_SAME);
+    assert_int_equal(mounts_compare(own, plain), MOUNTS_SAME);
+    assert_int_equal(mounts_compare(own, own ^ reboot), MOUNTS_ASSUMED);
+    assert_int_equal(mounts_compare(own, plain ^ reboot), MOUNTS_OTHER);
+    assert_int_equal(mounts_compare(plain ^ reboot, own), MOUNTS_OTHER);
+    assert_int_equal(mounts_compare(0, own), MOUNTS_ASSUMED);
+    assert_int_equal(mounts_compare(0, 1), MOUNTS_OTHER);
+    assert_int_equal(mounts_compare(1, 1), MOUNTS_ASSUMED);
+    assert_int_equal(mounts_compare(1, own), MOUNTS_OTHER);
+    assert_int_equal(mounts_compare(own, 1), MOUNTS_OTHER);
+}
 
 int main(void)
 {
@@ -188,7 +212,8 @@ int main(void)
         TEST(extras_make_link_in_the_way),
         TEST(extras_delete_keeps_foreign_files),
         TEST(extras_allow_run_modes),
-        TEST(mounts_is_same_earlier_identity),
+        TEST(mounts_compare_earlier_identity),
+        TEST(mounts_compare_disk_of_the_profile),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

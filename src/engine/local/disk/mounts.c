@@ -34,8 +34,8 @@ enum {
 #define GET_XFS_GEOMETRY _IOR('X', 124, uint8_t[XFS_GEOMETRY_SIZE])
 #define GET_UUID _IOR(0x15, 0, uint8_t[1 + UUID_SIZE]) /* since Linux 6.9 */
 
-/* The last two bits of an identity: what it is made of. */
-enum { KIND_MASK = 3, KIND_UUID = 0, KIND_FSID = 2 };
+/* The last two bits of an identity, and the identities that tell nothing. */
+enum { HAS_PROFILE = 1, BY_FSID = 2, ANONYMOUS = 1, ANONYMOUS_PROFILE = 5 };
 
 struct mounts_watch {
     int fd;
@@ -96,8 +96,9 @@ static bool read_uuid(int dir, bool is_xfs, uint64_t uuid[2])
 
 /* The fsid of XFS and F2FS is only the device number, so the upper half comes
  * from the UUID. The lower half stays as release 0.2 stored it. */
-uint64_t mounts_identity(int dir)
+uint64_t mounts_identity(int dir, uint64_t profile)
 {
+    const uint64_t own = mounts_id(dir, "") == profile ? HAS_PROFILE : 0;
     const uint64_t prime = UINT64_C(0x100000001b3);
     struct statfs disk;
     struct stat status;
@@ -107,28 +108,53 @@ uint64_t mounts_identity(int dir)
         disk.f_type == MSDOS_SUPER_MAGIC || disk.f_type == EXFAT_TYPE ||
         disk.f_type == NTFS_TYPE ||
         (disk.f_type == FUSE_TYPE && major(status.st_dev) != 0)) {
-        return MOUNTS_ANONYMOUS;
+        return own != 0 ? ANONYMOUS_PROFILE : ANONYMOUS;
     }
     memcpy(&fsid, &disk.f_fsid, sizeof fsid);
     root = root_inode(dir);
-    id = ((fsid * prime + (uint64_t)disk.f_type) * prime + root) << 2;
+    id = ((fsid * prime + (uint64_t)disk.f_type) * prime + root) << 2 | own;
     if (memcmp(&disk.f_fsid, (uint32_t[2]){(uint32_t)status.st_dev},
                sizeof fsid) != 0 ||
         !read_uuid(dir, disk.f_type == XFS_TYPE, uuid)) {
-        return id | KIND_FSID;
+        return id | BY_FSID;
     }
     return (siphash(uuid, (const uint8_t *)&root, sizeof root) | 1) << 32 |
-           (uint32_t)id | KIND_UUID;
+           (uint32_t)id;
 }
 
-bool mounts_is_same(uint64_t stored, uint64_t now)
+static bool is_equal(uint64_t stored, uint64_t now)
 {
-    if (now == 0 || (now & KIND_MASK) != KIND_UUID) {
+    if ((now & BY_FSID) != 0) {
         return stored == now;
     }
-    return (stored & KIND_MASK) == KIND_UUID
+    return (stored & BY_FSID) == 0
                ? stored >> 32 == now >> 32
-               : (uint32_t)stored == ((uint32_t)now | KIND_FSID);
+               : (uint32_t)stored == ((uint32_t)now | BY_FSID);
+}
+
+static bool is_anonymous(uint64_t identity)
+{
+    return identity == ANONYMOUS || identity == ANONYMOUS_PROFILE;
+}
+
+static bool has_profile(uint64_t identity)
+{
+    return identity >= ANONYMOUS_PROFILE && (identity & HAS_PROFILE) != 0;
+}
+
+/* Some file systems get a new identity at each boot. For that reason `follow`
+ * of release 0.2 stored 0 for the profile's disk. */
+enum mounts_match mounts_compare(uint64_t stored, uint64_t now)
+{
+    if (now > ANONYMOUS_PROFILE &&
+        is_equal(stored | HAS_PROFILE, now | HAS_PROFILE)) {
+        return MOUNTS_SAME;
+    }
+    if ((is_anonymous(stored) && is_anonymous(now)) ||
+        ((stored == 0 || has_profile(stored)) && has_profile(now))) {
+        return MOUNTS_ASSUMED;
+    }
+    return stored == now ? MOUNTS_SAME : MOUNTS_OTHER;
 }
 
 bool mounts_is_below(const char *path, const char *top)

@@ -11,18 +11,22 @@
 struct loop;
 struct mounts_watch;
 
-/* The identity of a FAT, exFAT or NTFS disk, which tells nothing. */
-#define MOUNTS_ANONYMOUS UINT64_C(1)
+enum mounts_match {
+    MOUNTS_SAME,
+    MOUNTS_ASSUMED, /* both FAT, exFAT or NTFS, or both the profile's disk */
+    MOUNTS_OTHER,
+};
 
 /* The number of the mount of `path` below `dir` ("": of `dir` itself), valid
  * until it is unmounted; 0 with errno. Blocks. */
 uint64_t mounts_id(int dir, const char *path);
 
-/* A number for the disk or directory that is mounted; never 0. Blocks. */
-uint64_t mounts_identity(int dir);
+/* The stored form of the disk or directory that is mounted; never 0. `profile`
+ * is the profile's mounts_id(). Blocks. */
+uint64_t mounts_identity(int dir, uint64_t profile);
 
-/* Is `now` the disk that was `stored`? If the numbers differ, store `now`. */
-bool mounts_is_same(uint64_t stored, uint64_t now);
+/* The rule for "the same disk". Who goes on with `now` stores it. */
+enum mounts_match mounts_compare(uint64_t stored, uint64_t now);
 
 /* Is `path` the directory `top`, or below it? Only the texts are compared. */
 bool mounts_is_below(const char *path, const char *top);

@@ -63,8 +63,7 @@ static bool has_value(struct profiledb *db, char *key, const char *value,
     return result;
 }
 
-/* The nearest directory that exists counts. The profile's own disk is never
- * another, though some file systems get a new identity at each boot. */
+/* The nearest directory that exists counts. */
 static uint64_t disk_of(struct profiledb *db, const char *directory)
 {
     char *path = mem_printf("/.%s", directory);
@@ -74,24 +73,24 @@ static uint64_t disk_of(struct profiledb *db, const char *directory)
     while ((fd = open(path, O_PATH | O_CLOEXEC)) < 0 && strlen(path) > 2) {
         *strrchr(path, '/') = '\0';
     }
-    disk = mounts_id(fd, "") == mounts_id(AT_FDCWD, profiledb_dir(db))
-               ? 0
-               : mounts_identity(fd);
+    disk = mounts_identity(fd, mounts_id(AT_FDCWD, profiledb_dir(db)));
     fd_close(fd);
     free(path);
     return disk;
 }
 
-static bool is_on_its_disk(struct profiledb *db, const char *directory)
+static bool is_on_its_disk(struct profiledb *db, const char *directory,
+                           bool accepts)
 {
     const uint64_t disk = disk_of(db, directory);
     char *key = mem_printf("disk %s", directory);
     char *value = mem_printf("%" PRIx64, disk);
     uint8_t *stored = NULL;
-    const bool is_same =
-        profiledb_get(db, PROFILEDB_FOLLOWS, key, strlen(key), &stored, NULL) <
-            0 ||
-        mounts_is_same(strtoull((char *)stored, NULL, 16), disk);
+    const bool is_same = accepts ||
+                         profiledb_get(db, PROFILEDB_FOLLOWS, key, strlen(key),
+                                       &stored, NULL) < 0 ||
+                         mounts_compare(strtoull((char *)stored, NULL, 16),
+                                        disk) != MOUNTS_OTHER;
 
     if (is_same && !text_equal((char *)stored, value)) {
         profiledb_put(db, PROFILEDB_FOLLOWS, key, strlen(key), value,
@@ -107,16 +106,12 @@ bool follow_place_begin(struct profiledb *db, const char *directory)
 {
     place_note(db, directory);
     return place_check_mounted(db, directory, &(struct err){0}) == 0 &&
-           !is_on_its_disk(db, directory);
+           !is_on_its_disk(db, directory, false);
 }
 
 void follow_place_accept(struct profiledb *db, const char *directory)
 {
-    char *disk = mem_printf("disk %s", directory);
-
-    profiledb_delete(db, PROFILEDB_FOLLOWS, disk, strlen(disk));
-    (void)is_on_its_disk(db, directory);
-    free(disk);
+    (void)is_on_its_disk(db, directory, true);
 }
 
 int follow_place_check_top(struct profiledb *db, const char *directory,
@@ -125,7 +120,7 @@ int follow_place_check_top(struct profiledb *db, const char *directory,
     if (place_check_mounted(db, directory, e) < 0) {
         return P2P_ENOENT;
     }
-    if (!is_on_its_disk(db, directory)) {
+    if (!is_on_its_disk(db, directory, false)) {
         return err_set(e, P2P_ENOENT,
                        _("%s is on another disk than before; 'follow' without "
                          "--once accepts that"),

@@ -105,7 +105,7 @@ static void watch_directory(struct dirscan *d, int notify, int fd,
     d->dirs[d->dir_count++] = (struct dirscan_dir){mem_strdup(path), watch};
 }
 
-static void add_mount(struct dirscan *d, int fd, const char *path)
+static void add_mount(struct dirscan *d, const char *path, uint64_t identity)
 {
     for (size_t i = 0; i < d->mount_count; i++) {
         if (strcmp(d->mounts[i].path, path) == 0) {
@@ -114,7 +114,7 @@ static void add_mount(struct dirscan *d, int fd, const char *path)
     }
     d->mounts = mem_resize(d->mounts, d->mount_count + 1, sizeof *d->mounts);
     d->mounts[d->mount_count++] =
-        (struct dirscan_mount){mem_strdup(path), mounts_identity(fd)};
+        (struct dirscan_mount){mem_strdup(path), identity};
 }
 
 static int on_directory(void *arg, struct treewalk_dir *dir)
@@ -122,7 +122,8 @@ static int on_directory(void *arg, struct treewalk_dir *dir)
     struct dir_walk *w = arg;
 
     if (dir->is_mount) {
-        add_mount(w->d, dir->fd, dir->path);
+        add_mount(w->d, dir->path,
+                  mounts_identity(dir->fd, w->request->profile_mount));
     }
     /* The root of a new disk may have whole seconds. */
     if (dir->is_mount || dir->data == NULL) {

@@ -48,7 +48,8 @@ struct dirscan_mount {
 };
 
 struct dirscan_request {
-    const char *top; /* absolute */
+    const char *top;        /* absolute */
+    uint64_t profile_mount; /* for mounts_identity() */
     bool keeps_litter;
     bool only_directories; /* hidden ones too */
     bool is_flat;          /* only the top itself */

@@ -196,6 +196,7 @@ static void turn_on(struct mirror *s)
                                           .loop = s->core->loop,
                                           .port = s->core->port,
                                           .top = s->directory,
+                                          .state_dir = s->core->state_dir,
                                           .on_scan = mirror_plan_on_scan,
                                           .on_failure = mirror_plan_on_failure,
                                           .arg = s};

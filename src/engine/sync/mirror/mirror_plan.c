@@ -85,11 +85,14 @@ static uint64_t identity_in(const struct dirscan *found, const char *path)
 static bool is_doubtful(const struct place_mount *m, uint64_t now,
                         const struct dirscan *found)
 {
+    const enum mounts_match match = mounts_compare(m->identity, now);
+
     if (m->path[0] == '\0' && m->identity == 0) {
         return found->file_count == 0;
     }
-    return !mounts_is_same(m->identity, now) ||
-           (now == MOUNTS_ANONYMOUS && (found->is_remounted || m->is_away));
+    return match == MOUNTS_OTHER ||
+           (match == MOUNTS_ASSUMED &&
+            (now != m->identity || found->is_remounted || m->is_away));
 }
 
 /* On another mount, or none, files are away until a known one is found. */

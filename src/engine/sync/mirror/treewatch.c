@@ -429,6 +429,7 @@ static void fill_request(struct treewatch *w, struct treewatch_job *n)
     n->top = mem_strdup(w->setup.top);
     n->request = (struct dirscan_request){
         .top = n->top,
+        .profile_mount = mounts_id(AT_FDCWD, w->setup.state_dir),
         .keeps_litter = w->keeps_litter,
         .notify = n->hub->notify >= 0
                       ? fcntl(n->hub->notify, F_DUPFD_CLOEXEC, 0)

@@ -34,7 +34,8 @@ struct treewatch_setup {
     struct treewatch_hub *hub;
     struct loop *loop;
     struct disk_port *port;
-    const char *top; /* absolute and without links; borrowed */
+    const char *top;       /* absolute and without links; borrowed */
+    const char *state_dir; /* borrowed */
     /* `found` is valid, and no other scan comes, until treewatch_go_on(). */
     void (*on_scan)(void *arg, struct dirscan *found);
     /* The top, or its .p2pignore, cannot be read. */

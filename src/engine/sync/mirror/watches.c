@@ -508,11 +508,11 @@ static void on_scan(void *arg, struct dirscan *found)
     uint64_t disk = found->mounts[0].identity;
     bool was_away = w->is_away;
 
-    if (w->disk == 0 || (w->disk != disk && mounts_is_same(w->disk, disk))) {
+    w->is_away = w->disk != 0 && mounts_compare(w->disk, disk) == MOUNTS_OTHER;
+    if (!w->is_away && w->disk != disk) {
         w->disk = disk;
         save(w);
     }
-    w->is_away = disk != w->disk;
     if (w->is_away) {
         set_problem(w, "other_disk",
                     _("its disk is not mounted, or it is another one; if "
@@ -558,6 +558,7 @@ static struct item_watch *begin(struct watches *all,
                                                 .loop = c->loop,
                                                 .port = c->port,
                                                 .top = w->top,
+                                                .state_dir = c->state_dir,
                                                 .on_change = on_change,
                                                 .is_flat = !w->is_directory,
                                                 .on_scan = on_scan,
