@@ -271,6 +271,7 @@ static const struct rowfield transfer_fields[] = {
     FIELD(U32, transfer, bad_blocks, "bad_blocks"),
     FIELD(BOOL, transfer, is_origin, "origin"),
     FIELD(BOOL, transfer, is_original, "original"),
+    FIELD(BOOL, transfer, is_adopted, NULL),
     FIELD(BOOL, transfer, has_decayed, "decayed"),
     FIELD(TEXT, transfer, left_out, "left_out"),
     FIELD(TEXT, transfer, left_out_summary, NULL),

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 """A refused download and a rule that is held up offer adoption as a button."""
 import os
+import shutil
 
 import steps
 from screenlib import Stage, clientlib, require_tmux
@@ -36,6 +37,15 @@ def main() -> None:
             screen.wait('Cannot .* ' + name, 'Adopt')
             screen.keys('Tab', 'Enter')
             is_adopted(lab.path(name + 's'), name, hashes)
+
+        anna.do('upload_file %s club' % make_file(lab.path('film'), 300))
+        found = shutil.copy(lab.path('film'), lab.path('songs'))
+        bob.do('download_file club film %s/' % lab.path('songs'))
+        screen.wait('film')
+        screen.type(':remove club film --delete\n')
+        screen.wait('also what was there before')
+        screen.keys('y')
+        wait_for(lambda: not os.path.exists(found), 'the deletion that the dialog has named')
 
         hashes = clash(lab, anna, 'notes', 'into')
         bob.do('follow club --into ' + lab.path('into'))

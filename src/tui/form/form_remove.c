@@ -178,10 +178,12 @@ static void describe_file(const struct ui *ui, struct dialog *d,
     free(name);
 }
 
-/* An original that was shared from where it lies may be the only copy. */
+/* The choice is `remove --delete`, so it names what `remove` would spare. */
 static const char *label_of(const struct ui *ui, const struct choice *choice,
                             struct command *const *c, size_t count)
 {
+    const char *label = _(choice->label);
+
     for (size_t i = 0; choice->kind == COMMAND_REMOVE && i < count; i++) {
         const struct row_transfer *t = transfer_of(ui, c[i]);
 
@@ -190,11 +192,13 @@ static const char *label_of(const struct ui *ui, const struct choice *choice,
                        ? _("Delete from this computer, also your originals")
                        : _("Delete your original from this computer");
         }
-        if (t != NULL && count == 1 && !main_transfer_has_all(t)) {
+        if (t != NULL && t->is_adopted) {
+            label = _("Delete from this computer, also what was there before");
+        } else if (t != NULL && count == 1 && !main_transfer_has_all(t)) {
             return _("Cancel the download, and delete the unfinished file");
         }
     }
-    return _(choice->label);
+    return label;
 }
 
 static const char *effect_of(const struct ui *ui, const struct choice *choice,
@@ -244,8 +248,8 @@ static const char *first_choice(const struct ui *ui, struct command *const *c,
         const struct row_transfer *t = transfer_of(ui, c[i]);
 
         is_here = is_here || t != NULL;
-        keeps =
-            keeps && (t == NULL || main_transfer_has_all(t) || t->is_original);
+        keeps = keeps && (t == NULL || main_transfer_has_all(t) ||
+                          t->is_original || t->is_adopted);
     }
     while (choice->kind != (keeps && is_here ? COMMAND_FORGET : kind)) {
         choice++;

@@ -57,7 +57,6 @@ enum {
     KEEPS_DELETED = 16,
     HAS_PART = 32,
     HAS_STAGING = 64,
-    IS_ADOPTED = 128,
     IS_FURTHER = 256,
 };
 
@@ -345,7 +344,6 @@ static void put_details(const struct stored *s, const struct item_record *r,
                           (r->chosen != NULL ? HAS_CHOICE : 0U) |
                           (r->layout != NULL ? HAS_NAMES : 0U) |
                           (r->staging != NULL ? HAS_STAGING : 0U) |
-                          (r->is_adopted ? IS_ADOPTED : 0U) |
                           (r->is_further ? IS_FURTHER : 0U));
     pack_number(&out, r->listing.entries);
     pack_text(&out, r->listing.signer);
@@ -569,6 +567,7 @@ static void take_row(struct item_record *r, const struct index_row *row)
     r->is_withdrawn = row->is_withdrawn;
     r->wish = (enum item_wish)row->run;
     r->is_original = row->is_original;
+    r->is_adopted = row->is_adopted;
     r->is_sequential = row->is_sequential;
     r->rank = row->rank;
 }
@@ -586,7 +585,6 @@ static bool unpack_row(struct unpack *u, const uint8_t hash[32],
 static void unpack_staging(struct unpack *u, unsigned flags,
                            struct item_record *r)
 {
-    r->is_adopted = (flags & IS_ADOPTED) != 0;
     r->is_further = (flags & IS_FURTHER) != 0;
     r->mode = (flags & KEEPS_DELETED) != 0 ? ITEM_FOLLOW : ITEM_FETCH;
     if ((flags & HAS_STAGING) != 0) {

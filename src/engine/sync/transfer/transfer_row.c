@@ -269,6 +269,7 @@ static void fill_idle(struct core *c, const struct index_row *row,
     out->is_sequential = row->is_sequential;
     out->is_origin = row->is_origin;
     out->is_original = row->is_original;
+    out->is_adopted = row->is_adopted && row->state != INDEX_INCOMPLETE;
     out->limit_down = budget_lowest(limits_budget(c->limits), SPEED_DOWN,
                                     row->group, row->name);
     out->limit_up = budget_lowest(limits_budget(c->limits), SPEED_UP,

@@ -457,6 +457,7 @@ void transfer_fill_row(const struct transfer *t, struct row_transfer *row)
     row->bad_blocks = loaded.bad_blocks + t->row->bad_blocks;
     row->is_origin = t->is_origin;
     row->is_original = t->record->is_original;
+    row->is_adopted = t->record->is_adopted && t->record->complete;
     fill_limits(t, row);
     transfer_why(t, &loaded, row);
     fill_names(t, &loaded, row);
