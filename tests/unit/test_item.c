@@ -7,15 +7,14 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include <errno.h>
 #include <fcntl.h>
-#include <sqlite3.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "../lib/faultyread.h"
 #include "../lib/sample.h"
 #include "engine/local/disk/layout.h"
 #include "engine/local/index/indexrow.h"
@@ -304,41 +303,25 @@ static void item_load_heals(void **state)
     }
 }
 
-static int reads_left = -1;
-
-static ssize_t failing_pread(int fd, void *data, size_t size, off_t offset)
-{
-    if (reads_left == 0) {
-        errno = EIO;
-        return -1;
-    }
-    reads_left -= reads_left > 0;
-    return pread(fd, data, size, offset);
-}
-
 /* Whichever row the disk fails at, the item is whole afterwards. */
 static void item_load_outlasts_failed_reads(void **state)
 {
-    sqlite3_vfs *vfs = sqlite3_vfs_find("unix");
     struct fixture *f = *state;
     struct item_record *r = NULL;
 
     make_complete(f);
     save(f);
-    vfs->xSetSystemCall(vfs, "pread", (sqlite3_syscall_ptr)failing_pread);
-    vfs->xSetSystemCall(vfs, "pread64", (sqlite3_syscall_ptr)failing_pread);
     for (int n = 0; r == NULL; n++) {
         int rv;
 
         profiledb_close(f->db);
         assert_int_equal(profiledb_open(f->state_dir, &f->db, NULL), 0);
-        reads_left = n;
+        faultyread_all_after(n);
         rv = item_load(f->db, f->r->manifest->hash, &r, &f->e);
-        reads_left = -1;
+        (void)faultyread_stop();
         assert_true(rv == P2P_EIO || (rv == 0 && n > 2));
         assert_reported(f, false);
     }
-    vfs->xSetSystemCall(vfs, NULL, NULL);
     assert_non_null(r->stamps);
     item_record_free(r);
 }

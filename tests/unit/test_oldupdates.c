@@ -7,12 +7,10 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include <errno.h>
-#include <sqlite3.h>
 #include <stdio.h>
 #include <string.h>
-#include <unistd.h>
 
+#include "../lib/faultyread.h"
 #include "../lib/sample.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/store/item.h"
@@ -24,18 +22,7 @@
 #include "util/mem.h"
 #include "wire/manifest.h"
 
-static int reads_left = -1;                /* before all fail; -1: none does */
 static const struct item_record *old_base; /* of every other record */
-
-static ssize_t failing_pread(int fd, void *to, size_t size, off_t offset)
-{
-    if (reads_left == 0) {
-        errno = EIO;
-        return -1;
-    }
-    reads_left -= reads_left > 0;
-    return pread(fd, to, size, offset);
-}
 
 // NOLINTNEXTLINE(*-reserved-identifier,cert-dcl*): the linker wants the name
 int __real_item_load_old_base(struct profiledb *db, const uint8_t hash[32],
@@ -98,9 +85,9 @@ static int convert_with_error(const struct item_record *r, int good_reads)
     }
     profiledb_close(db);
     assert_int_equal(profiledb_open(state_dir, &db, NULL), 0);
-    reads_left = good_reads;
+    faultyread_all_after(good_reads);
     rv = oldupdates_convert(db);
-    reads_left = -1;
+    (void)faultyread_stop();
     assert_int_equal(oldupdates_convert(db), 0);
     item_copy_key(r, key);
     assert_int_equal(item_base_load(db, key, &base), 0);
@@ -114,15 +101,11 @@ static int convert_with_error(const struct item_record *r, int good_reads)
 
 static void fail_at_each_read(const struct item_record *r)
 {
-    sqlite3_vfs *vfs = sqlite3_vfs_find(NULL);
     int reads = 0;
 
-    vfs->xSetSystemCall(vfs, "pread", (sqlite3_syscall_ptr)failing_pread);
-    vfs->xSetSystemCall(vfs, "pread64", (sqlite3_syscall_ptr)failing_pread);
     while (convert_with_error(r, reads) == P2P_EIO) {
         reads++;
     }
-    vfs->xSetSystemCall(vfs, NULL, NULL);
     assert_true(reads > 2);
 }
 

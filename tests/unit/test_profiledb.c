@@ -7,7 +7,6 @@
 #include <stdint.h>
 #include <cmocka.h>
 
-#include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
 #include <sqlite3.h>
@@ -18,6 +17,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "../lib/faultyread.h"
 #include "../lib/sample.h"
 #include "engine/local/index/dbfile.h"
 #include "engine/local/index/profiledb.h"
@@ -374,39 +374,25 @@ static void crash_in_salvage_loses_nothing(void **state)
     }
 }
 
-static int reads_left = -1;
-
-static ssize_t failing_pread(int fd, void *data, size_t size, off_t offset)
-{
-    if (reads_left >= 0 && reads_left-- == 0) {
-        errno = EIO;
-        return -1;
-    }
-    return pread(fd, data, size, offset);
-}
-
 static void failed_read_is_no_damage(void **state)
 {
-    sqlite3_vfs *vfs = sqlite3_vfs_find("unix");
     struct fixture *f = *state;
     uint64_t items;
 
     fill(f);
-    vfs->xSetSystemCall(vfs, "pread", (sqlite3_syscall_ptr)failing_pread);
-    vfs->xSetSystemCall(vfs, "pread64", (sqlite3_syscall_ptr)failing_pread);
     for (int n = 0; n < 12; n++) {
         reopen(f);
-        reads_left = n;
+        faultyread_one_after(n);
         assert_int_equal(count_rows(f, PROFILEDB_ITEMS, ""), KEYS);
-        assert_int_equal(reads_left, -1);
-        reads_left = n;
+        assert_true(faultyread_stop());
+        faultyread_one_after(n);
         assert_false(profiledb_check(f->db));
         assert_null(profiledb_take_damage(f->db));
         shut(f);
-        reads_left = n;
+        faultyread_one_after(n);
         (void)dbfile_salvage(f->path, &items, NULL);
     }
-    vfs->xSetSystemCall(vfs, NULL, NULL);
+    (void)faultyread_stop();
     reopen(f);
     assert_int_equal(count_rows(f, PROFILEDB_ITEMS, ""), KEYS);
 }
