@@ -1,17 +1,18 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Many items and large folders, beside release 0.1 where it can take them.
+"""Many items and large folders, beside releases 0.1 and 0.2 where they can take them.
 
-    bench_index.py [served] [start] [all] [folder]
+    bench_index.py [served] [start] [all] [items] [folder]
 
   served   19,500 served files of 1 KB: profile, memory, start, one download
   start    the start with 200,000 served files
   all      marking all of 10,000, then of 100,000 files on the screen, and downloading them
+  items    only the 10,000 of "all"
   folder   sharing and downloading a folder of 50,000, then of 500,000 files
 
 Environment:
   BENCH_SCALE   divides every count, for a quick look (1)
-  BENCH_RIVALS  "0.1", or empty
+  BENCH_RIVALS  "0.1 0.2", or fewer
 """
 import contextlib
 import os
@@ -27,7 +28,7 @@ sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), '..'
 import clientlib  # noqa: E402
 import goals  # noqa: E402
 from clientlib import Client, Failure, Lab, run, wait_for  # noqa: E402
-from rivals import build_release, cpu_of, cpu_of_pid  # noqa: E402
+from rivals import build_releases, cpu_of, cpu_of_pid, memory, reset_peak  # noqa: E402
 
 SCALE = int(os.environ.get('BENCH_SCALE', 1))
 PATIENCE = 3600  # seconds
@@ -47,11 +48,6 @@ def make_tree(top: str, count: int, size: int, per_directory: Optional[int] = No
 
 def disk_bytes(top: str) -> int:
     return int(subprocess.check_output(['du', '-s', '-B1', top]).split()[0])
-
-
-def memory(client: Client, field: str) -> int:
-    with open('/proc/%d/status' % client.process.pid) as f:
-        return next(int(line.split()[1]) * 1024 for line in f if line.startswith(field))
 
 
 def settle(*clients: Client) -> None:
@@ -110,35 +106,44 @@ def served(build: Optional[str]) -> dict[str, float]:
         serve(lab, anna, 19500 // SCALE, GROUP_OF_0_1 // SCALE)
         settle(anna)
         figures = {'profile, MB': disk_bytes(anna.state) / MB,
-                   'memory at rest after serve, MB': memory(anna, 'VmRSS') / MB}
+                   'memory at rest after serve, MB': memory(anna.process, 'VmRSS')}
         figures['CPU s until the first answer'] = statistics.median(
             start_cost(anna) for _ in range(3))
-        figures['memory at rest after a start, MB'] = memory(anna, 'VmRSS') / MB
+        figures['memory at rest after a start, MB'] = memory(anna.process, 'VmRSS')
         figures['one download, against an empty profile'] = (
             download_cost(lab, anna, bob, 'second') / alone)
         return figures
 
 
-def bench_served(old: Optional[str]) -> None:
-    theirs, ours = served(old) if old else {}, served(None)
+def bench_served(old: dict[str, str]) -> None:
+    theirs, ours = served(old['0.1']) if '0.1' in old else {}, served(None)
     for (what, value), most in zip(ours.items(), (50, 40, 0.3, 40, 1.3)):
         print('%-42s %8.2f   0.1: %8.2f' % (what, value, theirs.get(what, float('nan'))))
         goals.at_most(what, value, most)
 
 
-def bench_start(_: Optional[str]) -> None:
-    count = 200000 // SCALE
-    with Lab() as lab:
-        anna = lab.member('anna', 'club')
+def start(name: str, build: Optional[str], count: int) -> tuple[float, float]:
+    with Lab(build=build) as lab:
+        anna = lab.member('anna', 'club', build=build)
         began = time.monotonic()
         serve(lab, anna, count, count)
-        print('%d files are served after %.0f s and %.1f CPU s'
-              % (count, time.monotonic() - began, cpu_of(anna.process)))
+        print('%s: %d files are served after %.0f s and %.1f CPU s'
+              % (name, count, time.monotonic() - began, cpu_of(anna.process)))
         settle(anna)
         used = statistics.median(start_cost(anna) for _ in range(3))
-        print('after a start: %.1f CPU s until rest, memory %.0f MB, profile %.0f MB'
-              % (cpu_of(anna.process), memory(anna, 'VmRSS') / MB, disk_bytes(anna.state) / MB))
-        goals.at_most('CPU s until the first answer with %d' % count, used, 0.3)
+        resident = memory(anna.process, 'VmRSS')
+        print('start: %.3f CPU s until an answer, %.1f until rest, memory %.0f MB, profile %.0f MB'
+              % (used, cpu_of(anna.process), resident, disk_bytes(anna.state) / MB))
+        return used, resident
+
+
+def bench_start(old: dict[str, str]) -> None:
+    count = 200000 // SCALE
+    ours = start('p2ptui', None, count)
+    goals.at_most('CPU s until the first answer with %d' % count, ours[0], 0.3)
+    if '0.2' in old:
+        for what, value, theirs in zip(('CPU', 'memory'), ours, start('0.2', old['0.2'], count)):
+            goals.at_most(what + ' of a start against 0.2', value / theirs, 1.05)
 
 
 @contextlib.contextmanager
@@ -155,7 +160,7 @@ def screen_of(lab: Lab, client: Client) -> Iterator[list[str]]:
         subprocess.call(tmux + ['kill-server'])
 
 
-def download_all(build: Optional[str], count: int) -> float:
+def download_all(title: str, build: Optional[str], count: int) -> float:
     with Lab(build=build) as lab:
         anna = lab.member('anna', 'club', build=build)
         bob = lab.member('bob', 'club', anna, build=build)
@@ -181,58 +186,63 @@ def download_all(build: Optional[str], count: int) -> float:
             used = [cpu_of_pid(pid) - old for pid, old in zip(pids, before)]
         subprocess.check_call(['diff', '-r', lab.path('top'), bob.home])
         print('%s, %d files in %.1f s; CPU s: engine %.2f, screen %.2f, giver %.2f; tracker %.2f'
-              % ('0.1' if build else 'p2ptui', count, took, *used), flush=True)
+              % (title, count, took, *used), flush=True)
         return sum(used[:3])
 
 
-def bench_all(old: Optional[str]) -> None:
+def bench_items(old: dict[str, str]) -> Optional[float]:
     if shutil.which('tmux') is None:
         print('left out: tmux is not installed')
-        return
+        return None
     count = 10000 // SCALE
-    if old:
-        download_all(old, count)
-    few = download_all(None, count)
-    goals.at_most('CPU s of engine, screen and giver for %d' % count, few, 5)
-    goals.at_most('the same for ten times as many, as a multiple',
-                  download_all(None, 10 * count) / few, 12)
+    for name, build in old.items():
+        download_all(name, build, count)
+    used = download_all('p2ptui', None, count)
+    goals.at_most('CPU s of engine, screen and giver for %d' % count, used, 5)
+    return used
 
 
-def folder(build: Optional[str], count: int) -> dict[str, float]:
+def bench_all(old: dict[str, str]) -> None:
+    few = bench_items(old)
+    if few is not None:
+        goals.at_most('the same for ten times as many, as a multiple',
+                      download_all('p2ptui', None, 100000 // SCALE) / few, 12)
+
+
+def folder(title: str, build: Optional[str], count: int) -> dict[str, float]:
     with Lab(build=build) as lab:
         anna = lab.member('anna', 'club', build=build)
         bob = lab.member('bob', 'club', anna, build=build)
         top = make_tree(lab.path('photos'), count, 100, 1000)
         for one in anna, bob:  # the peak so far is the password hash's
-            with open('/proc/%d/clear_refs' % one.process.pid, 'w') as f:
-                f.write('5')
+            reset_peak(one.process)
         figures = {'share, CPU s': cost(anna, 'upload_file %s club' % top),
-                   'share, most memory, MB': memory(anna, 'VmHWM') / MB}
+                   'share, most memory, MB': memory(anna.process, 'VmHWM')}
         before = cpu_of(anna.process)
         figures['download, CPU s of both'] = (cost(bob, 'download_file club photos')
                                               + cpu_of(anna.process) - before)
-        figures['download, most memory, MB'] = memory(bob, 'VmHWM') / MB
+        figures['download, most memory, MB'] = memory(bob.process, 'VmHWM')
         subprocess.check_call(['diff', '-r', top, bob.home + '/photos'])
-        print('%s, %d files: %s' % ('0.1' if build else 'p2ptui', count, '; '.join(
+        print('%s, %d files: %s' % (title, count, '; '.join(
             '%s %.1f' % pair for pair in figures.items())), flush=True)
         return figures
 
 
-def bench_folder(old: Optional[str]) -> None:
+def bench_folder(old: dict[str, str]) -> None:
     count = 50000 // SCALE
-    if old:
-        folder(old, count)
-    few, many = folder(None, count), folder(None, 10 * count)
+    for name, build in old.items():
+        folder(name, build, count)
+    few, many = folder('p2ptui', None, count), folder('p2ptui', None, 10 * count)
     for what in few:
         goals.at_most(what + ', ten times the files as a multiple', many[what] / few[what], 12)
 
 
 def main() -> None:
     parts = {'served': bench_served, 'start': bench_start, 'all': bench_all, 'folder': bench_folder}
-    old = build_release() if '0.1' in os.environ.get('BENCH_RIVALS', '0.1').split() else None
+    old = build_releases(os.environ.get('BENCH_RIVALS', '0.1 0.2').split())
     for name in sys.argv[1:] or parts:
         print('-- ' + name, flush=True)
-        parts[name](old)
+        {**parts, 'items': bench_items}[name](old)
     goals.finish()
 
 

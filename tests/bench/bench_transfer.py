@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 """One seeder to one downloader on the loopback: wall time and CPU seconds per
 GiB of both ends, for a large file, a middle one, and a directory of many small
-files. In the same interleaved rounds, where they are installed: release 0.1,
+files. In the same interleaved rounds, where they are installed: 0.1 and 0.2,
 rsync over ssh, Syncthing, libtorrent over TLS (large file), the rsync daemon
 (small files); and the floor (large file), see bench_conn.c.
 
@@ -11,7 +11,7 @@ Environment:
   BENCH_FILES   how many files of 16 KiB (10000; 0: none)
   BENCH_ROUNDS  rounds of each (5)
   BENCH_RIVALS  who is measured besides
-                ("0.1 ssh syncthing floor libtorrent rsync")
+                ("0.1 0.2 ssh syncthing floor libtorrent rsync")
   BENCH_OTHER   build directory of another version, measured as well
 Wall times depend on what else the machine does; CPU seconds and ratios are what
 to quote. Python's start (about 0.1 s of CPU) is inside libtorrent's rows.
@@ -33,12 +33,13 @@ sys.path.insert(0, os.path.join(os.path.dirname(HERE), 'system'))
 import clientlib  # noqa: E402
 import goals  # noqa: E402
 from clientlib import Failure, Lab, make_file, run, wait_for  # noqa: E402
-from rivals import SSHD, RsyncOverSsh, Syncthing, build_release, cpu_of, free_port  # noqa: E402
+from rivals import (SSHD, RsyncOverSsh, Syncthing, build_releases, cpu_of, free_port,  # noqa: E402
+                    memory, reset_peak)
 
 SIZES = [int(word) for word in os.environ.get('BENCH_SIZES', '2048 256').split()]
 FILES = int(os.environ.get('BENCH_FILES', 10000))
 ROUNDS = int(os.environ.get('BENCH_ROUNDS', 5))
-RIVALS = os.environ.get('BENCH_RIVALS', '0.1 ssh syncthing floor libtorrent rsync').split()
+RIVALS = os.environ.get('BENCH_RIVALS', '0.1 0.2 ssh syncthing floor libtorrent rsync').split()
 OTHER = os.environ.get('BENCH_OTHER')
 LIBTORRENT_MIB = 512  # smaller files would measure Python's start
 
@@ -60,6 +61,7 @@ class Ours:
         self.lab.__exit__(*why)
 
     def share(self, path):
+        self.peaks = []
         before = cpu_of(self.seeder.process)
         self.seeder.do('upload_file %s bench' % path, 600)
         print('%s shares %s in %.2f CPU s'
@@ -68,11 +70,14 @@ class Ours:
     def load(self, path):
         name = os.path.basename(path)
         ends = self.seeder.process, self.loader.process
+        for end in ends:
+            reset_peak(end)
         before = [cpu_of(end) for end in ends]
         start = time.monotonic()
         self.loader.do('download_file bench %s' % name, 600)
         wall = time.monotonic() - start
         used = [cpu_of(end) - old for end, old in zip(ends, before)]
+        self.peaks.append(sum(memory(end, 'VmHWM') for end in ends))
         return wall, used[0], used[1], self.loader.home + '/' + name
 
     def clear(self, path):
@@ -240,6 +245,10 @@ def measure(title, path, gib, contenders):
               % (name, wall, gib * 1073.741824 / wall, send / gib,
                  receive / gib, (send + receive) / gib, first[0] / wall,
                  first[1] / (send + receive)), flush=True)
+    peaks = {one.name: statistics.median(one.peaks) for one in contenders if isinstance(one, Ours)}
+    print('  most memory of both ends, MB: ' + ', '.join('%s %.1f' % x for x in peaks.items()))
+    if '0.2' in peaks:
+        goals.at_most('memory for %s against 0.2' % title, peaks['p2ptui'] / peaks['0.2'], 1.05)
     return cpu
 
 
@@ -264,7 +273,7 @@ def has(rival, *programs):
 
 
 def judge(title, rows):
-    for name, limit in ('floor', 1.15), ('0.1', 1.05):
+    for name, limit in ('floor', 1.15), ('0.1', 1.05), ('0.2', 1.05):
         if name in rows:
             goals.at_most('CPU of %s against %s' % (title, name),
                           rows['p2ptui'] / rows[name], limit)
@@ -289,7 +298,7 @@ def compare(ours, others):
 
 def main():
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))  # end what was started
-    builds = {'0.1': build_release() if '0.1' in RIVALS else None, 'other': OTHER}
+    builds = {**build_releases(RIVALS), 'other': OTHER}
     with contextlib.ExitStack() as stack:
         ours = stack.enter_context(Ours('p2ptui', clientlib.BUILD))
         others = [stack.enter_context(Ours(name, build))

@@ -15,19 +15,35 @@ import urllib.request
 from typing import Any, Optional
 
 from clientlib import BUILD, Failure, wait_for
-from releaselib import RELEASE_0_1, TESTS
+from releaselib import RELEASE_0_1, RELEASE_0_2, TESTS
 
 Row = tuple[float, float, float, str]
 SSHD = shutil.which('sshd', path='/usr/sbin:/usr/bin')
 
 
-def build_release() -> Optional[str]:
-    """Release 0.1 with the default flags; None without the git history."""
-    directory = os.path.join(BUILD, 'releases', RELEASE_0_1 + '-O2')
-    status = subprocess.call(['sh', TESTS + '/build-release', RELEASE_0_1, directory, '-g -O2'])
-    if status not in (0, 77):
-        raise Failure('release 0.1 cannot be built')
-    return directory if status == 0 else None
+def build_releases(rivals: list[str]) -> dict[str, str]:
+    """The releases among `rivals`, built with the default flags; none without the git history."""
+    builds = {}
+    for name, commit in ('0.1', RELEASE_0_1), ('0.2', RELEASE_0_2):
+        if name in rivals:
+            directory = os.path.join(BUILD, 'releases', commit + '-O2')
+            status = subprocess.call(['sh', TESTS + '/build-release', commit, directory, '-g -O2'])
+            if status == 0:
+                builds[name] = directory
+            elif status != 77:
+                raise Failure('release %s cannot be built' % name)
+    return builds
+
+
+def memory(process: subprocess.Popen, field: str) -> float:
+    """VmRSS or VmHWM, in MB."""
+    with open('/proc/%d/status' % process.pid) as f:
+        return next(int(line.split()[1]) * 1024 / 1e6 for line in f if line.startswith(field))
+
+
+def reset_peak(process: subprocess.Popen) -> None:
+    with open('/proc/%d/clear_refs' % process.pid, 'w') as f:
+        f.write('5')
 
 
 def cpu_of_pid(pid: int) -> float:
