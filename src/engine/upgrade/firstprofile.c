@@ -10,6 +10,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "engine/local/store/place.h"
 #include "util/conf.h"
 #include "util/contact.h"
 #include "util/err.h"
@@ -20,19 +21,10 @@
 
 enum { LIST_FILE_MAX = 256 * 1024 };
 
-static bool exists(const char *dir, const char *name)
-{
-    char *path = mem_printf("%s/%s", dir, name);
-    bool is_there = access(path, F_OK) == 0;
-
-    free(path);
-    return is_there;
-}
-
 static bool is_first_profile(const char *dir)
 {
-    return !exists(dir, "account") &&
-           (exists(dir, "session") || exists(dir, "keys"));
+    return !place_exists(dir, "account") &&
+           (place_exists(dir, "session") || place_exists(dir, "keys"));
 }
 
 bool firstprofile_exists(const char *state_dir)
@@ -72,7 +64,7 @@ static int move_entry(const char *dir, const char *old_dir, const char *name)
     char *to = mem_printf("%s/%s", old_dir, name);
     int rv = 0;
 
-    if (exists(dir, name) && exists(old_dir, name)) {
+    if (place_exists(dir, name) && place_exists(old_dir, name)) {
         rv = P2P_EEXIST; /* the old program has run once more */
     } else if (rename(from, to) != 0 && errno != ENOENT) {
         rv = err_from_errno(errno);
@@ -164,7 +156,7 @@ char *firstprofile_user(const char *old_dir)
 bool firstprofile_has_item(const char *old_dir, const char *hash)
 {
     char *name = mem_printf("items/%s", hash);
-    bool is_there = exists(old_dir, name);
+    bool is_there = place_exists(old_dir, name);
 
     free(name);
     return is_there;

@@ -25,6 +25,7 @@
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/store/place.h"
 #include "engine/upgrade/firstprofile.h"
 #include "engine/upgrade/olddecay.h"
 #include "engine/upgrade/olditem.h"
@@ -66,18 +67,9 @@ struct upgrade {
     struct err err;
 };
 
-static bool has_file(const char *dir, const char *name)
-{
-    char *path = mem_printf("%s/%s", dir, name);
-    bool is_there = access(path, F_OK) == 0;
-
-    free(path);
-    return is_there;
-}
-
 static bool has_old_items(const char *dir)
 {
-    return has_file(dir, ITEMS) || has_file(dir, IMPORTED);
+    return place_exists(dir, ITEMS) || place_exists(dir, IMPORTED);
 }
 
 static void fail(struct upgrade *u, int code, const char *path)
@@ -389,7 +381,7 @@ int upgrade_items(const char *state_dir)
 
 bool upgrade_has_begun(const char *state_dir)
 {
-    return has_file(state_dir, BEGUN);
+    return place_exists(state_dir, BEGUN);
 }
 
 void upgrade_finish(struct core *c)
@@ -397,11 +389,11 @@ void upgrade_finish(struct core *c)
     const struct upgrade deletion = {.dir = c->state_dir,
                                      .core = c,
                                      .has_more =
-                                         has_file(c->state_dir, OBSOLETE)};
+                                         place_exists(c->state_dir, OBSOLETE)};
 
     delete_more(mem_dup(&deletion, sizeof deletion));
     olddecay_record(c);
-    if (has_file(c->state_dir, KEPT)) {
+    if (place_exists(c->state_dir, KEPT)) {
         core_notice(c, NOTICE_WARNING, NULL, NULL,
                     _("Some records of an older version could not be upgraded. "
                       "Share or download again, at its old place, what "

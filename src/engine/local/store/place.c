@@ -271,7 +271,7 @@ void place_served_store(struct profiledb *db, const char *prefix,
     free(key);
 }
 
-static bool exists(const char *directory, const char *name)
+bool place_exists(const char *directory, const char *name)
 {
     char *path = mem_join(directory, name);
     struct stat status;
@@ -290,8 +290,8 @@ static int find(const char *path, const char *directory, const char *name,
     int number = lstat(path, &status) == 0 ? 0 : errno;
 
     if (number == ENOENT && staging != NULL &&
-        (exists(directory, staging) || exists(directory, plain) ||
-         exists(directory, name))) {
+        (place_exists(directory, staging) || place_exists(directory, plain) ||
+         place_exists(directory, name))) {
         number = 0;
     }
     free(plain);

@@ -34,6 +34,9 @@ enum place_state place_look_at(struct profiledb *db, const char *directory,
                                const char *name, const char *staging,
                                const struct storage *s, struct err *e);
 
+/* Is the name taken, be it by a dangling link? */
+bool place_exists(const char *directory, const char *name);
+
 /* False for an empty or a missing directory. */
 bool place_has_entries(const char *path);
 

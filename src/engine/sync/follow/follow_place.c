@@ -278,15 +278,6 @@ static bool owns(struct profiledb *db, const char *name,
                      may_take);
 }
 
-static bool exists(const struct follow_place *p, const char *name)
-{
-    char *path = mem_join(p->directory, name);
-    const bool result = access(path, F_OK) == 0;
-
-    free(path);
-    return result;
-}
-
 /* Replaces `*name` by "NAME (bob).EXT" if it is another member's. After a lost
  * profile only the disk tells who came second. */
 static int claim_top(struct profiledb *db, const struct follow_place *p,
@@ -299,7 +290,9 @@ static int claim_top(struct profiledb *db, const struct follow_place *p,
         mem_printf("%.*s (%s)%s", (int)stem, *name, user, *name + stem);
 
     free(user);
-    if (owns(db, *name, p, !exists(p, *name) || !exists(p, second))) {
+    if (owns(db, *name, p,
+             !place_exists(p->directory, *name) ||
+                 !place_exists(p->directory, second))) {
         free(second);
         return 0;
     }
