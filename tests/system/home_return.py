@@ -55,13 +55,11 @@ def acts(one: Member) -> list[str]:
 def found(story: Homes) -> tuple[Member, Member]:
     carol, bob = story.friend('carol', True), story.friend('bob')
     story.alice.do('set_role lab carol admin')
-    carol.do('create_group own')
-    carol.do('move_group own ' + carol.do('host start')['line'])
     return carol, bob
 
 
 def move(carol: Member) -> None:
-    carol.do('move_group lab ' + carol.do('host')['line'])
+    carol.do('move_group lab ' + carol.do('host start')['line'])
 
 
 def all_follow(carol: Member, *others: Member) -> None:
