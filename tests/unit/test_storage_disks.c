@@ -285,6 +285,7 @@ static void disk_with_fat_limit(void **state)
 
 static void disk_without_guard_sees_a_later_edit(void **state)
 {
+    static uint8_t data[PIECE];
     struct fixture *f = *state;
     char *path = mem_join(f->directory, "top.part/big");
     int fd;
@@ -296,6 +297,9 @@ static void disk_without_guard_sees_a_later_edit(void **state)
     fd = open(path, O_WRONLY | O_CLOEXEC);
     assert_int_equal(fd_write_all(fd, "mine", 4), 0);
     close(fd);
+    /* Our next write does not hide it. */
+    assert_int_equal(
+        storage_write(f->s, 1, 0, data, sample_piece(f->m, 1, data), &f->e), 0);
     assert_int_equal(storage_finish(f->s, &f->e), P2P_EVERIFY);
     free(path);
 }

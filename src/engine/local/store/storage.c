@@ -257,7 +257,7 @@ static bool is_touched(struct storage *s, size_t file,
     if (s->writers[file] == 0 && fstat(f->fd, &status) == 0) {
         storage_make_stamp(&status, &stamp);
         if (stamp.size != s->m->files[file].size ||
-            (s->is_guarded && !storage_is_our_time(s, file, stamp.mtime_ns))) {
+            storage_is_foreign_time(s, file, stamp.mtime_ns)) {
             bitfield_set(s->touched, (uint32_t)file);
         }
     }

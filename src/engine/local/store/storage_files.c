@@ -239,6 +239,16 @@ bool storage_is_our_time(const struct storage *s, size_t file, int64_t mtime_ns)
            (f->has_mtime && mtime_ns == date_of(f) * NS_PER_S);
 }
 
+bool storage_is_foreign_time(const struct storage *s, size_t file,
+                             int64_t mtime_ns)
+{
+    enum { WRITEBACK_S = 45 /* until a server has a write, and dates it */ };
+
+    return !storage_is_our_time(s, file, mtime_ns) &&
+           (s->is_guarded ||
+            mtime_ns / NS_PER_S > s->written_at[file] + WRITEBACK_S);
+}
+
 /* ---- Open files --------------------------------------------------------- */
 
 static bool is_seen(struct storage *s, size_t file)
@@ -313,15 +323,22 @@ static int claim(struct storage *s, size_t file, int fd)
     const struct manifest_file *f = &s->m->files[file];
     struct storage_stamp now = {0};
     struct stat status;
+    bool is_foreign;
 
     pthread_mutex_lock(&s->lock);
     if (s->writers[file] == 0 && fstat(fd, &status) == 0) {
         storage_make_stamp(&status, &now);
     }
+    is_foreign = storage_is_foreign_time(s, file, now.mtime_ns);
+    if (is_foreign && !s->is_guarded) {
+        /* It may be only a server's clock: gaps are no edit, and one look will
+         * do. */
+        is_foreign = !bitfield_test(s->assumed, (uint32_t)file);
+        bitfield_set(s->assumed, (uint32_t)file);
+    }
     pthread_mutex_unlock(&s->lock);
     if (now.size == 0 || guard_get(now.mtime_ns) != GUARD_NONE ||
-        (now.size == f->size &&
-         (!s->is_guarded || storage_is_our_time(s, file, now.mtime_ns)))) {
+        (now.size == f->size && !is_foreign)) {
         return 0;
     }
     if (s->ops != NULL && s->ops->rescue(s, file, now.size) < 0) {

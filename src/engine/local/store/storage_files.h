@@ -146,6 +146,10 @@ int storage_claim(struct storage *s, size_t file, int fd);
  * False when there is none, or the file system refuses. */
 bool storage_put_date(const struct storage *s, size_t file, int fd);
 
+/* Does this time show a write of somebody else? Under the lock. */
+bool storage_is_foreign_time(const struct storage *s, size_t file,
+                             int64_t mtime_ns);
+
 /* Is this time the guard's sign, or the date, which takes its place? */
 bool storage_is_our_time(const struct storage *s, size_t file,
                          int64_t mtime_ns);

@@ -31,7 +31,6 @@
 #include "wire/manifest.h"
 
 enum {
-    WRITEBACK_S = 45, /* until a server has a write, and dates it */
     DATE_STEP_S = 2,  /* of FAT, the coarsest */
     FINISH_TRIES = 5, /* then somebody writes to it all the time */
 };
@@ -107,14 +106,19 @@ static bool is_ours(const struct storage *s, size_t file,
            apart > -KILLED_NS;
 }
 
-/* Without the guard, storage_claim() sees only another size. */
+/* Without the guard, storage_claim() looks once, and not back before the
+ * opening. */
 static int rescue_unguarded(struct storage *s, size_t file, uint64_t size,
-                            struct err *e)
+                            bool has_gaps, struct err *e)
 {
     if (s->is_guarded || s->ops == NULL || size != s->m->files[file].size) {
         return 0;
     }
-    bitfield_set(s->assumed, (uint32_t)file); /* gaps are no edit */
+    if (has_gaps) {
+        bitfield_set(s->assumed, (uint32_t)file);
+    } else {
+        bitfield_clear(s->assumed, (uint32_t)file);
+    }
     return s->ops->rescue(s, file, size) < 0
                ? STORAGE_FAIL(s, _("cannot update %s/%s"), s->part, e)
                : 0;
@@ -148,7 +152,7 @@ int storage_find_damaged(struct storage *s, int64_t written_ns,
         for (uint32_t k = 0; k < f->piece_count; k++) {
             (void)bitfield_set(pieces, f->first_piece + k);
         }
-        rv = rescue_unguarded(s, i, now[i].size, e);
+        rv = rescue_unguarded(s, i, now[i].size, true, e);
     }
     free(now);
     return rv;
@@ -249,9 +253,7 @@ static bool must_hash(struct storage *s, size_t file,
     pthread_mutex_lock(&s->lock); /* it is still read meanwhile */
     result = stamp->size != s->m->files[file].size ||
              bitfield_test(s->touched, (uint32_t)file) ||
-             (!storage_is_our_time(s, file, stamp->mtime_ns) &&
-              (s->is_guarded || stamp->mtime_ns / 1000000000 >
-                                    s->written_at[file] + WRITEBACK_S));
+             storage_is_foreign_time(s, file, stamp->mtime_ns);
     if (result) {
         (void)bitfield_set(s->touched, (uint32_t)file);
     }
@@ -338,7 +340,7 @@ static int complete_file(struct storage *s, struct beneath_cache *cache,
         if (f->size > 0 && must_hash(s, file, stamp)) {
             filecache_forget(s); /* another file may have the name now */
             storage_note_written(s, file, 0); /* by somebody else */
-            rv = rescue_unguarded(s, file, stamp->size, e);
+            rv = rescue_unguarded(s, file, stamp->size, false, e);
             rv = rv == 0 ? hash_again(s, file, e) : rv;
         }
     }
