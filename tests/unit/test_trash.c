@@ -158,6 +158,7 @@ static void expire_after_a_clock_that_was_behind(void **state)
     (void)state;
     update(0, SMALL);
     start(-3650 * DAY);
+    start(-3650 * DAY);
     update(-3650 * DAY, SMALL);
     start(DAY);
     start(DAY);

@@ -62,7 +62,7 @@ int64_t trash_clock_stamp(struct profiledb *db)
 
     buf_init(&value, PACK_MAX);
     pack_number(&value, (uint64_t)stamp);
-    pack_number(&value, (uint64_t)agreed_ms());
+    pack_number(&value, (uint64_t)(wall >= passed ? agreed_ms() : passed));
     profiledb_put(db, PROFILEDB_META, key, sizeof key - 1, buf_head(&value),
                   buf_length(&value));
     buf_close(&value);
