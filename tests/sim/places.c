@@ -70,7 +70,7 @@ int place_content(const char *top, unsigned path)
     return content;
 }
 
-bool place_exists(unsigned place)
+bool place_is_taken(unsigned place)
 {
     char *top = place_top(place);
     const bool exists = access(top, F_OK) == 0;
@@ -161,7 +161,7 @@ void user_move(unsigned from, unsigned to)
 {
     char *old = place_top(from), *new = place_top(to);
 
-    if (!place_exists(to) && rename(old, new) == 0) {
+    if (!place_is_taken(to) && rename(old, new) == 0) {
         sim_trace("the user moves %s to %s", old, new);
         world->has_left_rule = world->has_moved = true;
     }
@@ -173,7 +173,7 @@ void user_move(unsigned from, unsigned to)
 void user_copy(unsigned from, unsigned to)
 {
     char *old = place_top(from), *new = place_top(to);
-    const bool is_free = !place_exists(to);
+    const bool is_free = !place_is_taken(to);
 
     for (unsigned i = 0; is_free && i < album_path_count(); i++) {
         const int content = place_content(old, i);

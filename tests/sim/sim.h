@@ -101,7 +101,7 @@ bool album_piece(const struct manifest *m, uint32_t piece, uint8_t *out);
 char *place_directory(unsigned place); /* free() */
 char *place_top(unsigned place);
 int place_content(const char *top, unsigned path);
-bool place_exists(unsigned place);
+bool place_is_taken(unsigned place);
 
 void user_write(unsigned place);
 void user_write_in_staging(void);
