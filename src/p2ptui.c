@@ -30,6 +30,7 @@
 #include "tui/setting/launch.h"
 #include "tui/setting/options.h"
 #include "tui/plain/plain.h"
+#include "tui/plain/plainhelp.h"
 #include "tui/plain/plainout.h"
 #include "tui/ui/recorder.h"
 #include "tui/ui/setup.h"
@@ -595,6 +596,16 @@ static int run(struct options *o)
     return status;
 }
 
+static void print_help(void)
+{
+    struct buf overview;
+
+    buf_init(&overview, UINT16_MAX);
+    plainhelp_overview(&overview);
+    options_print_help(&overview);
+    buf_close(&overview);
+}
+
 int main(int argc, char **argv)
 {
     struct options options;
@@ -613,7 +624,7 @@ int main(int argc, char **argv)
         e.code = rv;
         status = complain(&options, &e);
     } else if (options.mode == OPTIONS_HELP) {
-        options_print_help();
+        print_help();
     } else if (options.mode == OPTIONS_VERSION) {
         options_print_version();
     } else if (options.mode == OPTIONS_PRINT_CONFIG) {

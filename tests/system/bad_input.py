@@ -153,6 +153,14 @@ def lines(shell):
     offered, _, others = shell.do('help').partition('Only on the full screen:')
     if '  redraw ' in offered or 'redraw' not in others or '  use ' not in offered:
         raise Failure('help does not offer just what works without the screen')
+    first, stops, rest = (part.split('\n')[1:] for part in offered.split('\n\n'))
+    names = [line.split()[0] for line in rest if line.startswith('  ')]
+    if (len(first), len(stops)) != (10, 5) or any(
+            line.split()[0].strip(',') not in names for line in first + stops):
+        raise Failure('help does not begin with ten commands and five ways to stop')
+    for one, partner in ('copies', 'wait'), ('trash', 'restore'), ('follow', 'unfollow'):
+        if names[names.index(one) + 1] != partner:
+            raise Failure('help parts %s from %s' % (partner, one))
     shell.wrong('help for nothing', 2, 'usage', '-c', 'help frobnicate')
     shell.wrong('only on the screen', 2, 'usage', '-c', 'find x', says='screen')
 

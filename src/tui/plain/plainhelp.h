@@ -19,4 +19,7 @@ void plainhelp_text(struct buf *b, const struct action *only,
  * screen. */
 void plainhelp_rows(struct rows *rows, const struct action *only);
 
+/* The first commands to learn, and the ways to stop. */
+void plainhelp_overview(struct buf *b);
+
 #endif /* P2P_TUI_PLAINHELP_H */

@@ -133,7 +133,7 @@ static void print_entry(const struct option_entry *o)
     free(left);
 }
 
-void options_print_help(void)
+void options_print_help(const struct buf *overview)
 {
     size_t i;
 
@@ -142,6 +142,7 @@ void options_print_help(void)
                    "   or: p2ptui [OPTION]... TRACKER_HOST TRACKER_PORT "
                    "[LISTEN_PORT]\n"
                    "Private group file sharing from a terminal.\n\n"));
+    fwrite(buf_head(overview), 1, buf_length(overview), stdout);
     for (i = 0; i < ENTRIES; i++) {
         print_entry(&entries[i]);
     }

@@ -14,6 +14,7 @@
 #include "tui/setting/setting.h"
 #include "util/contact.h"
 
+struct buf;
 struct err;
 
 enum {
@@ -58,7 +59,7 @@ struct options {
 int options_read(int argc, char **argv, struct options *out, struct err *e);
 void options_close(struct options *o);
 
-void options_print_help(void);
+void options_print_help(const struct buf *overview); /* of the commands */
 void options_print_version(void);
 void options_print_config(const struct options *o);
 
