@@ -158,6 +158,40 @@ static void a_decayed_original_is_repaired(void **state)
     stage_close(&s);
 }
 
+static void edit_songs(struct stage *s)
+{
+    struct event *e = event_new(EVENT_ROWS);
+    struct rows files;
+
+    rows_init(&files, ROWS_FILES);
+    rows_init(&e->rows, ROWS_TRANSFERS);
+    add_item(2, &files, &e->rows);
+    rows_close(&files);
+    e->rows.transfers->changed = mem_strdup("lyrics.txt\n");
+    stage_post(s, e);
+    main_state_choose_file(screen_ui(s->screen), "songs");
+}
+
+static void a_friend_leaves_warnings_in_sight(void **state)
+{
+    struct event *e = event_new(EVENT_NOTICE);
+    struct stage s;
+
+    (void)state;
+    open_items(&s, GLYPH_FULL);
+    ui_notice(screen_ui(s.screen), NOTICE_WARNING, "The disk is full");
+    e->text = mem_strdup("ben joined");
+    e->user = mem_strdup("ben");
+    e->group = mem_strdup(GROUP);
+    stage_post(&s, e);
+    assert_true(stage_shows(&s, "The disk is full"));
+    screen_tick(s.screen, s.now_ms += TOAST_WARNING_MS);
+    assert_true(stage_shows(&s, "ben joined"));
+    edit_songs(&s);
+    assert_true(stage_shows(&s, "This copy differs"));
+    stage_close(&s);
+}
+
 static void a_backlog_shows_with_its_reason(void **state)
 {
     struct event *e = event_new(EVENT_ROWS);
@@ -386,6 +420,7 @@ int main(void)
         cmocka_unit_test(rows_look_as_agreed),
         cmocka_unit_test(one_key_shares_the_changes),
         cmocka_unit_test(a_decayed_original_is_repaired),
+        cmocka_unit_test(a_friend_leaves_warnings_in_sight),
         cmocka_unit_test(a_backlog_shows_with_its_reason),
         cmocka_unit_test(enter_lists_changes_and_d_takes_them),
         cmocka_unit_test(a_folder_is_followed_where_it_lies),

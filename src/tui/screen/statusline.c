@@ -11,10 +11,12 @@
 #include "tui/command/perform.h"
 #include "tui/terminal/draw.h"
 #include "tui/terminal/key.h"
+#include "tui/ui/main_state.h"
 #include "tui/ui/notice.h"
 #include "tui/ui/panes.h"
 #include "tui/ui/tables.h"
 #include "tui/ui/ui.h"
+#include "tui/ui/version.h"
 #include "tui/ui/wording.h"
 #include "tui/widget/dialog.h"
 #include "util/intl.h"
@@ -224,28 +226,6 @@ static bool first_file_waits(const struct ui *ui, char *out, size_t size)
     return true;
 }
 
-bool statusline_takes_enter(const struct ui *ui)
-{
-    const struct event *s = ui->model.session;
-
-    return model_concern(&ui->model) == CONCERN_FRIEND &&
-           ui->toast.text == NULL && s != NULL && s->session.problem == NULL &&
-           model_parted_group(&ui->model, ui->group) == NULL &&
-           (tables_contexts(ui) & ACTION_IN_FILES) != 0;
-}
-
-static void friend_came(const struct ui *ui, int room, char *out, size_t size)
-{
-    const struct event *told = ui->model.concerns[CONCERN_FRIEND];
-    const char *key =
-        statusline_takes_enter(ui) ? _("Enter Look") : _("! Look");
-
-    snprintf(out, size, "%s  %s", told->text, key);
-    if (cell_width(out) > room) {
-        snprintf(out, size, _("%s joined.  %s"), told->user, key);
-    }
-}
-
 static bool group_is_away(const struct ui *ui, char *out, size_t size)
 {
     const struct row_group *g = model_group(&ui->model, ui->group);
@@ -269,6 +249,42 @@ static bool group_is_away(const struct ui *ui, char *out, size_t size)
     return true;
 }
 
+/* What is wrong with the group or with the chosen file comes before news. */
+static bool warns(const struct ui *ui, int columns, char *out, size_t size)
+{
+    const struct main_item *item =
+        ui->view_id == VIEW_MAIN ? main_state_item(ui) : NULL;
+
+    return group_is_away(ui, out, size) ||
+           (version_is_damaged(item) &&
+            (tables_contexts(ui) & ACTION_IN_FILES) != 0 &&
+            version_advice(item, columns < STATUS_MICRO, out, size));
+}
+
+bool statusline_takes_enter(const struct ui *ui)
+{
+    const struct event *s = ui->model.session;
+    char warning[WORDING_SENTENCE];
+
+    return model_concern(&ui->model) == CONCERN_FRIEND &&
+           !warns(ui, 0, warning, sizeof(warning)) && ui->toast.text == NULL &&
+           s != NULL && s->session.problem == NULL &&
+           model_parted_group(&ui->model, ui->group) == NULL &&
+           (tables_contexts(ui) & ACTION_IN_FILES) != 0;
+}
+
+static void friend_came(const struct ui *ui, int room, char *out, size_t size)
+{
+    const struct event *told = ui->model.concerns[CONCERN_FRIEND];
+    const char *key =
+        statusline_takes_enter(ui) ? _("Enter Look") : _("! Look");
+
+    snprintf(out, size, "%s  %s", told->text, key);
+    if (cell_width(out) > room) {
+        snprintf(out, size, _("%s joined.  %s"), told->user, key);
+    }
+}
+
 /* What stands there until it is dealt with; false when nothing does. */
 static bool reminds(const struct ui *ui, int room, char *out, size_t size)
 {
@@ -288,11 +304,11 @@ static bool reminds(const struct ui *ui, int room, char *out, size_t size)
     } else if (which == CONCERN_INVITES) {
         snprintf(out, size, "%s  %s", ui->model.concerns[which]->text,
                  _("! Look"));
-    } else if (which == CONCERN_FRIEND) {
+    } else if (which == CONCERN_FRIEND && !warns(ui, room, out, size)) {
         friend_came(ui, room, out, size);
     } else if (which == CONCERN_RELAY) {
         snprintf(out, size, "%s  %s", _("Relay for two members?"), _("! Look"));
-    } else if (group_is_away(ui, out, size) ||
+    } else if (warns(ui, room, out, size) ||
                (ui->first_file != NULL && first_file_waits(ui, out, size))) {
         return true;
     } else if (which == CONCERN_MOVE) {

@@ -302,7 +302,8 @@ static void add_toast(struct ui *ui, const struct event *e)
 static void show_notice(struct ui *ui, const struct event *e)
 {
     if (e->user != NULL || text_equal(e->warning, "other_tracker")) {
-        if (ui->toast.level != NOTICE_ERROR) {
+        if (e->user != NULL ? !toast_warns(&ui->toast)
+                            : ui->toast.level != NOTICE_ERROR) {
             toast_clear(&ui->toast);
         }
     } else if (!text_equal(e->warning, "one_owner") &&

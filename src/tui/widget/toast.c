@@ -41,13 +41,19 @@ static int64_t life_ms(const struct toast *t)
     return -1;
 }
 
-/* Good news leave the time to read a warning. */
+/* News and requests leave the time to read a warning. */
 static int64_t least_ms(const struct toast *t)
 {
-    bool milder = t->next == NULL || t->next_level < NOTICE_ASK;
+    bool milder = t->next == NULL || t->next_level < NOTICE_WARNING;
 
     return t->level == NOTICE_WARNING && milder ? TOAST_INFO_MS
                                                 : TOAST_LEAST_MS;
+}
+
+bool toast_warns(const struct toast *t)
+{
+    return (t->text != NULL && t->level >= NOTICE_WARNING) ||
+           (t->next != NULL && t->next_level >= NOTICE_WARNING);
 }
 
 static void show_next(struct toast *t, int64_t now_ms)
@@ -68,7 +74,7 @@ static bool keeps_next(const struct toast *t, enum notice_level level,
                        int64_t time)
 {
     if (t->next != NULL && t->next_level == NOTICE_WARNING) {
-        return level < NOTICE_ASK && time >= t->next_time &&
+        return level < NOTICE_WARNING && time >= t->next_time &&
                (uint64_t)time - (uint64_t)t->next_time <= 1;
     }
     return t->next != NULL && t->next_level == NOTICE_ERROR &&

@@ -32,6 +32,9 @@ void toast_clear(struct toast *t); /* nothing is shown, and nothing waits */
 void toast_add(struct toast *t, enum notice_level level, int64_t time,
                const char *text, int64_t now_ms);
 
+/* A warning or an error is shown, or waits. */
+bool toast_warns(const struct toast *t);
+
 /* A key was pressed: what is shown has been seen. An error goes, and nothing
  * else is in the way of what comes next. True when something changed. */
 bool toast_seen(struct toast *t, int64_t now_ms);
