@@ -115,6 +115,8 @@ def repair(bob, path):
         steps.press_until_gone(bob, 'Enter', 'Cannot verify')
     else:  # a slow answer opens no dialog; the status line names the key
         bob.keys('v')
+    bob.wait('Undo the changes')
+    steps.press_until_gone(bob, 'y', 'Undo the changes')
 
 
 def main():

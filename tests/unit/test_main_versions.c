@@ -192,6 +192,25 @@ static void a_friend_leaves_warnings_in_sight(void **state)
     stage_close(&s);
 }
 
+static void repair_asks_before_it_undoes_an_edit(void **state)
+{
+    struct command *c;
+    struct stage s;
+
+    (void)state;
+    open_items(&s, GLYPH_FULL);
+    edit_songs(&s);
+    stage_key(&s, 'v');
+    assert_true(stage_shows(&s, "lyrics.txt"));
+    stage_key(&s, KEY_RETURN);
+    assert_null(stage_take(&s, COMMAND_VERIFY));
+    stage_type(&s, "vy");
+    c = stage_take(&s, COMMAND_VERIFY);
+    assert_int_equal(c->options, COMMAND_OPTION_REPAIR);
+    command_free(c);
+    stage_close(&s);
+}
+
 static void a_backlog_shows_with_its_reason(void **state)
 {
     struct event *e = event_new(EVENT_ROWS);
@@ -421,6 +440,7 @@ int main(void)
         cmocka_unit_test(one_key_shares_the_changes),
         cmocka_unit_test(a_decayed_original_is_repaired),
         cmocka_unit_test(a_friend_leaves_warnings_in_sight),
+        cmocka_unit_test(repair_asks_before_it_undoes_an_edit),
         cmocka_unit_test(a_backlog_shows_with_its_reason),
         cmocka_unit_test(enter_lists_changes_and_d_takes_them),
         cmocka_unit_test(a_folder_is_followed_where_it_lies),

@@ -75,15 +75,6 @@ static void watch(struct ui *ui, const struct command *c)
     form_publish(ui, c, COMMAND_OPTION_WATCH);
 }
 
-static void repair(struct ui *ui, const struct command *about)
-{
-    struct command *c = command_copy(about);
-
-    c->kind = COMMAND_VERIFY;
-    c->options = COMMAND_OPTION_REPAIR;
-    ui_send(ui, c, NULL);
-}
-
 /* ---- The rows ----------------------------------------------------------- */
 
 /* clang-format off */
@@ -92,7 +83,7 @@ static const struct action rows[] = {
     {"file.repair", ACTION_MENU_FILE, N_("Repair"), NULL, NULL,
      NULL, NULL, "GROUP FILE",
      N_("download the blocks that differ; the old content goes to the trash"),
-     ACTION_IN_FILES, ACTION_LOCAL, .why_not = why_not_repair, .run = repair},
+     ACTION_IN_FILES, ACTION_LOCAL, .why_not = why_not_repair, .run = form_repair},
     {"file.publish", ACTION_MENU_FILE, N_("Share changes"), "S", N_("Share changes"),
      NULL, NULL, "GROUP FILE",
      N_("publish what has changed as the next version"),

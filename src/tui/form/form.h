@@ -56,6 +56,8 @@ bool form_may_unpublish(const struct ui *ui, const char *group,
 
 /* Follow the folder that `c` names, or else its group; or change that rule. */
 void form_follow(struct ui *ui, struct command *c);
+/* Asks first where that would undo edits. */
+void form_repair(struct ui *ui, const struct command *about);
 /* Share the original that `about` names again, with COMMAND_OPTION_ bits. */
 void form_publish(struct ui *ui, const struct command *about, int64_t options);
 /* The answers to COMMAND_FOLLOWS, COMMAND_CHANGES and COMMAND_TRASH. */

@@ -120,14 +120,6 @@ static void try_again(struct ui *ui, const struct command *c)
     ui_send(ui, command_copy(c), NULL);
 }
 
-static void repair_copy(struct ui *ui, const struct command *refused)
-{
-    struct command *c = command_copy(refused);
-
-    c->options |= COMMAND_OPTION_REPAIR;
-    ui_send(ui, c, NULL);
-}
-
 static void adopt_place(struct ui *ui, const struct command *refused)
 {
     struct command *c = command_copy(refused);
@@ -182,7 +174,7 @@ static void show_usage(struct ui *ui, const struct command *c)
 
 static const struct remedy again = {N_("Try again"), try_again},
                            reshare = {N_("Share again"), share_again},
-                           repair = {N_("Repair"), repair_copy},
+                           repair = {N_("Repair"), form_repair},
                            adopt = {N_("Adopt"), adopt_place},
                            other_file = {N_("Another file"), share_another},
                            renamed = {N_("Another name"), share_as},

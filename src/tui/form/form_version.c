@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tui/form/confirm.h"
 #include "tui/form/form.h"
 #include "tui/setting/pathname.h"
 #include "tui/setting/setting.h"
@@ -28,6 +29,7 @@ enum {
     FOLLOW_ADOPT,
     FOLLOW_WIDTH = 72,
     FOLLOW_NUMBER_MAX = 24, /* bytes of a field */
+    REPAIR_NAMES = 4,       /* changed files that the question lists */
 };
 
 static void free_rows(void *rows)
@@ -335,6 +337,50 @@ void form_changes(struct ui *ui, struct ui_request *r, struct event *e)
     ui_open(ui, d);
     free(title);
     free(name);
+}
+
+/* ---- Repair ------------------------------------------------------------- */
+
+static void add_changed(struct dialog *d, const char *lines)
+{
+    for (int i = 0; lines != NULL && *lines != '\0' && i <= REPAIR_NAMES; i++) {
+        int length = (int)strcspn(lines, "\n");
+
+        if (i < REPAIR_NAMES) {
+            dialog_add_format(d, "%.*s", length, lines)->indent = 2;
+        } else {
+            dialog_add_text(d, "...")->indent = 2;
+        }
+        lines += length + (lines[length] != '\0');
+    }
+}
+
+/* In an original only decayed files are repaired, never edited ones. */
+void form_repair(struct ui *ui, const struct command *about)
+{
+    const struct row_transfer *t =
+        model_transfer(&ui->model, about->group, about->name);
+    struct command *c = command_copy(about);
+    struct dialog *d;
+
+    c->kind = COMMAND_VERIFY;
+    c->options = COMMAND_OPTION_REPAIR;
+    if (t != NULL && t->is_original) {
+        ui_send(ui, c, NULL);
+        return;
+    }
+    d = confirm_new(mem_strdup(_("Undo the changes in this copy?")), &c, 1);
+    if (t != NULL && t->path != NULL) {
+        char *path = wording_path(t->path);
+
+        dialog_add_text(d, path);
+        add_changed(d, t->changed);
+        dialog_add_blank(d);
+        free(path);
+    }
+    dialog_add_text(d, _("Repair brings back what was shared. Files that you "
+                         "edited go to the trash."));
+    confirm_open(ui, d, _("Repair"), _("Cancel"));
 }
 
 /* ---- The trash ---------------------------------------------------------- */
