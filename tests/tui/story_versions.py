@@ -45,7 +45,7 @@ def share_folder(carol):
     carol.keys('Space')
     carol.wait('Keep up to date', r'\(o\) yes', '--watch')
     carol.keys('F7')
-    carol.wait(steps.row('photos/', '1! +✓ +↻'))
+    carol.wait(steps.row('photos/', '1! +✓ +⇧'))
 
 
 def leaving_names_the_only_copy(carol):
@@ -74,7 +74,7 @@ def unfollow(bob):
 
 def share_changes(carol, folder):
     command(carol, 'unwatch photos')
-    carol.wait('↻', gone=True)
+    carol.wait('⇧', gone=True)
     add_photos(folder, range(6, 26))
     change_film(folder)
     carol.wait(steps.row('photos/', '20 new, 1 changed'))

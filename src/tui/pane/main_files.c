@@ -121,7 +121,7 @@ void main_files_describe(const struct ui *ui, int pane, struct pane_title *t)
     }
     if (g->is_followed && v->filter == NULL && !v->is_typing) {
         phrase_add(&t->after, ROLE_FRAME, " ");
-        phrase_sign(&t->after, ROLE_FRAME, GLYPH_AUTOMATIC);
+        phrase_sign(&t->after, ROLE_FRAME, GLYPH_FOLLOWED);
         phrase_add(&t->after, ROLE_FRAME, " %s",
                    v->layout >= LAYOUT_NARROW ? _("followed") : "");
     }
@@ -273,7 +273,8 @@ static void say_automatic(const struct ui *ui, const struct main_item *item,
         return;
     }
     if (!is_heard(ui)) {
-        phrase_sign(p, ROLE_FRAME, GLYPH_AUTOMATIC);
+        phrase_sign(p, ROLE_FRAME,
+                    f->is_watched ? GLYPH_WATCHED : GLYPH_FOLLOWED);
     }
     if (wide || is_heard(ui)) {
         phrase_add(p, ROLE_FRAME, p->width > 0 ? " %s" : "%s",

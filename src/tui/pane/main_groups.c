@@ -58,7 +58,7 @@ static void say_mark(const struct row_group *g, bool words, struct phrase *p)
                    words ? ngettext("%u new", "%u new", g->news) : "%u",
                    g->news);
     } else if (g->is_followed) {
-        phrase_sign(p, ROLE_FRAME, GLYPH_AUTOMATIC);
+        phrase_sign(p, ROLE_FRAME, GLYPH_FOLLOWED);
     }
 }
 

@@ -65,12 +65,13 @@ static const struct {
         "you"),
      {GLYPH_LIT, GLYPH_DONE, GLYPH_NONE, GLYPH_DOWN, GLYPH_UP}},
     {N_("Lists"),
-     N_("%s chosen, + marked, %s automatic; copies: 1! only one, +1 off; "
-        "members: %s compared, ? unchecked"),
-     {GLYPH_CHOSEN, GLYPH_AUTOMATIC, GLYPH_DONE}},
+     N_("%s chosen, + marked, %s followed, %s kept up to date; copies: 1! only "
+        "one, +1 off"),
+     {GLYPH_CHOSEN, GLYPH_FOLLOWED, GLYPH_WATCHED}},
     {N_("Others"),
-     N_("%s online, %s partly, %s away. Load: how busy a peer says that it is"),
-     {GLYPH_LIT, GLYPH_HALF_LIT, GLYPH_UNLIT}},
+     N_("%s online, %s partly, %s away; %s compared, ? unchecked. Load: how "
+        "busy a peer says that it is"),
+     {GLYPH_LIT, GLYPH_HALF_LIT, GLYPH_UNLIT, GLYPH_DONE}},
     {N_("Notices"),
      N_("%s done, i information, ? somebody waits for you, ! warning, %s "
         "error"),
