@@ -459,6 +459,7 @@ void page_turn_to_invite(struct page *p)
         struct command *c = page_command(p, COMMAND_UPLOAD_FILE, NULL);
 
         c->path = pathname_absolute(page_get(p, "file"));
+        c->options = newcomer_share_options(c->path);
         page_give(p, "shared",
                   mem_printf(_("%s is being read. "), pathname_base(c->path)));
         ui_send(p->ui, c, on_shared)->dialog = p->dialog;

@@ -335,7 +335,8 @@ static bool invite(struct guide_talk *t, char *group, const char *file)
     char *text = file == NULL ? NULL : pathname_absolute(file);
 
     if (text != NULL &&
-        !CALL(t, COMMAND_UPLOAD_FILE, .group = group, .path = text)) {
+        !CALL(t, COMMAND_UPLOAD_FILE, .group = group, .path = text,
+              .options = newcomer_share_options(text))) {
         put(t->last->text, "\n");
     }
     free(text);

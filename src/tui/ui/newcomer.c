@@ -6,8 +6,10 @@
 #include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <time.h>
 
+#include "msgq/command.h"
 #include "msgq/rows.h"
 #include "util/contact.h"
 #include "util/err.h"
@@ -91,6 +93,14 @@ bool newcomer_has_room(const char *folder, uint64_t size)
     int rv = fd_free_space(folder, &room);
 
     return rv == 0 ? size <= room / 2 : rv == P2P_ENOTSUP;
+}
+
+int64_t newcomer_share_options(const char *path)
+{
+    struct stat st;
+
+    return stat(path, &st) == 0 && S_ISDIR(st.st_mode) ? COMMAND_OPTION_WATCH
+                                                       : 0;
 }
 
 char *newcomer_tracker(const char *address)

@@ -19,6 +19,9 @@ char *newcomer_people(const struct rows *invitation);
 /* May a file be loaded unasked? Not if it takes over half of the room. */
 bool newcomer_has_room(const char *folder, uint64_t size);
 
+/* COMMAND_OPTION_ bits of a first share: a folder is kept up to date. */
+int64_t newcomer_share_options(const char *path);
+
 char *newcomer_tracker(const char *address); /* without the usual port */
 char *newcomer_day(int64_t seconds);         /* "24 December" */
 
