@@ -126,7 +126,7 @@ def main():
         second = lab.member('bob', 'trip', first)
         carol = open_screen(stage, lab, first, (80, 24))
         bob = open_screen(stage, lab, second, (120, 36))
-        folder, copy = carol.home + '/photos', second.home + '/trip/photos'
+        folder, copy = carol.home + '/photos', second.home + '/photos'
 
         def arrives(name):
             wait_for(lambda: os.path.exists(copy + name) and

@@ -187,7 +187,7 @@ static void ask_to_follow(struct ui *ui, const struct row_follow *rule,
     ui_open(ui, d);
 }
 
-/* A folder that is here already stays where it is. */
+/* Where a download would go; a folder that is here stays where it is. */
 static void propose_rule(struct ui *ui, char *group, char *name)
 {
     const struct row_transfer *t =
@@ -199,7 +199,7 @@ static void propose_rule(struct ui *ui, char *group, char *name)
     rule.path =
         t != NULL && t->path != NULL
             ? mem_strndup(t->path, (size_t)(pathname_base(t->path) - t->path))
-            : mem_printf("%s/%s", base != NULL ? base : ".", group);
+            : mem_strdup(base != NULL ? base : ".");
     ask_to_follow(ui, &rule, false);
     free(rule.path);
     free(usual);

@@ -547,7 +547,9 @@ static char *choose_directory(const struct pending_follow *p,
     }
     component = follow_place_component(p->command->group);
     path = p->command->path != NULL ? mem_strdup(p->command->path)
-                                    : mem_printf("%s/%s", p->usual, component);
+           : core_is_of_screen(p->core, p->command->request)
+               ? mem_strdup(p->usual)
+               : mem_printf("%s/%s", p->usual, component);
     for (length = strlen(path); length > 1 && path[length - 1] == '/';) {
         path[--length] = '\0';
     }
