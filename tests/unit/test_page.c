@@ -107,6 +107,16 @@ static void page_join_takes_a_paste_and_enter(void **state)
     assert_null(ui_dialog(screen_ui(s.screen)));
 }
 
+static void page_join_follows_with_one_key(void **state)
+{
+    (void)state;
+    pages_open(&s, "join");
+    stage_key(&s, KEY_F1 + 1);
+    sent(COMMAND_JOIN);
+    assert_string_equal(sent(COMMAND_FOLLOW)->path, "/home/carol/Downloads");
+    assert_null(taken->name);
+}
+
 static void page_join_without_loading(void **state)
 {
     (void)state;
@@ -358,6 +368,7 @@ int main(void)
         TEST(page_looks),
         TEST(page_first_survives_a_stray_letter),
         TEST(page_join_takes_a_paste_and_enter),
+        TEST(page_join_follows_with_one_key),
         TEST(page_join_without_loading),
         TEST(page_join_chooses_a_group_that_was_listed),
         TEST(page_join_offers_another_name),

@@ -108,7 +108,10 @@ static const struct page_line join_lines[] = {
      .when = "newest",
      .width = 36,
      .flags = PAGE_PATH | PAGE_QUIET},
-    {.kind = PAGE_BLANK},
+    {.kind = PAGE_CHECK,
+     N_("get all files and their changes"),
+     N_("Follow"),
+     .name = "follow"},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT,
      N_("~People choose their names themselves. Join only if you know who sent "
@@ -117,9 +120,10 @@ static const struct page_line join_lines[] = {
     {.kind = PAGE_SAYS,
      N_("Nobody in the group sees you before you press Enter.")},
     {.kind = PAGE_KEYS,
-     N_("Enter Join, download  Tab Next  Esc Not now"),
+     N_("Enter Join, download  F2 Join, follow  Tab Next  Esc Not now"),
      .when = "load"},
-    {.kind = PAGE_KEYS, N_("Enter Join  Tab Next  Esc Not now")},
+    {.kind = PAGE_KEYS,
+     N_("Enter Join  F2 Join, follow  Tab Next  Esc Not now")},
     {.kind = PAGE_HELP,
      N_("Enter joins, from every field. Tab goes to the next, and Space "
         "switches [x]. Esc keeps the invitation for the next start.\n\nThe "
@@ -127,6 +131,16 @@ static const struct page_line join_lines[] = {
         "else on this computer.")},
     {.kind = PAGE_END},
 };
+
+/* A rule would leave an item with hidden names out, so it replaces no download
+ * that was asked for. */
+static void follow_group(struct page *p)
+{
+    struct command *c = page_command(p, COMMAND_FOLLOW, NULL);
+
+    c->path = pathname_absolute(page_get(p, "folder"));
+    ui_send(p->ui, c, NULL);
+}
 
 static void on_joined(struct page *p, const struct event *e)
 {
@@ -151,6 +165,9 @@ static void on_joined(struct page *p, const struct event *e)
         mem_set_string(&ui->first_file, page_get(p, "newest"));
         free(folder);
     }
+    if (page_has(p, "follow")) {
+        follow_group(p);
+    }
     page_forget_notices(p);
     if (model_has_note(&ui->model)) {
         ui_notice(ui, NOTICE_WARNING, "%s",
@@ -171,6 +188,16 @@ static void join(struct page *p)
         c->text = mem_strdup(page_get(p, "message"));
         page_send(p, c, on_joined, page_account_failed);
     }
+}
+
+static bool join_key(struct page *p, int key)
+{
+    if (key != KEY_F1 + 1) {
+        return put_off(p, key);
+    }
+    page_set_flag(p, "follow", true);
+    join(p);
+    return true;
 }
 
 /* The tracker is that of the invitation, and the room that of the usual folder.
@@ -206,8 +233,8 @@ static void propose_download(struct page *p)
 
 static void on_looked_at(struct page *p, const struct event *e)
 {
-    static const struct page_table table = {join_lines, .enter = join,
-                                            .key = put_off, .update = describe};
+    static const struct page_table table = {
+        join_lines, .enter = join, .key = join_key, .update = describe};
 
     page_take(p, &e->rows);
     page_give(p, "people", newcomer_people(&e->rows));
