@@ -60,7 +60,7 @@ def leaving_names_the_only_copy(carol):
 def follow(bob):
     bob.wait('photos/')
     bob.keys('F')
-    bob.wait('Follow photos', 'Size limit')
+    bob.wait('Follow photos', 'More')
     bob.keys('Enter')
     bob.wait(steps.row('photos/', '2 +✓ +↻'))
 
@@ -68,7 +68,7 @@ def follow(bob):
 def unfollow(bob):
     bob.keys('F')
     bob.wait('Unfollow')
-    bob.keys(*['Down'] * 6, 'Enter')
+    bob.keys(*['Down'] * 2, 'Enter')
     bob.wait('↻', gone=True)
 
 

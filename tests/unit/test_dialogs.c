@@ -166,14 +166,9 @@ static void dialogs_share_marked_files(void **state)
     stage_key(&s, KEY_TAB);
     stage_key(&s, KEY_SPACE); /* the second group */
     assert_true(stage_shows(&s, "with film-club"));
-    free(stage_draw(&s, 120, 36));
-    stage_key(&s, KEY_TAB);
-    stage_key(&s, KEY_TAB);
-    stage_key(&s, KEY_TAB);
-    stage_key(&s, KEY_TAB);
-    stage_key(&s, KEY_TAB);
-    stage_key(&s, KEY_TAB);
-    stage_key(&s, KEY_SPACE); /* pieces of 1 MiB */
+    assert_false(stage_shows_at(&s, 120, 36, "Size of a piece"));
+    stage_type(&s, "\t\t\t\t\t\r\t\t"); /* More */
+    stage_key(&s, KEY_SPACE);           /* pieces of 1 MiB */
     stage_key(&s, KEY_F1 + 6);
     c = stage_take(&s, COMMAND_UPLOAD_FILE);
     assert_non_null(c);
@@ -239,10 +234,10 @@ static void dialogs_share_litter(void **state)
     assert_false(stage_shows(&s, "Litter"));
     stage_key(&s, KEY_ARROW_LEFT);
     stage_type(&s, " ");
+    assert_false(stage_shows(&s, "Litter"));
+    stage_type(&s, "\t\t\t\t\t\t\t\r"); /* More */
     assert_true(stage_shows(&s, "(o) leave out"));
-    for (int i = 0; i < 7; i++) { /* three groups, then twice two choices */
-        stage_key(&s, KEY_TAB);
-    }
+    stage_type(&s, "\t\t\t\t\t"); /* past the sizes */
     stage_key(&s, KEY_SPACE);
     assert_true(stage_shows(&s, "(o) include"));
     assert_true(stage_shows(&s, "dev_team --all"));

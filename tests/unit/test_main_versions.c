@@ -270,6 +270,15 @@ static void enter_lists_changes_and_d_takes_them(void **state)
     stage_close(&s);
 }
 
+static void press_more(struct stage *s)
+{
+    assert_false(stage_shows(s, "Size limit"));
+    stage_key(s, KEY_BACK_TAB);
+    stage_key(s, KEY_BACK_TAB);
+    assert_true(stage_shows_at(s, 40, 24, "More"));
+    stage_key(s, KEY_RETURN);
+}
+
 static void a_folder_is_followed_where_it_lies(void **state)
 {
     struct command *c;
@@ -278,7 +287,8 @@ static void a_folder_is_followed_where_it_lies(void **state)
     (void)state;
     open_items(&s, GLYPH_FULL);
     press_on(&s, "recipes", 'F');
-    stage_type(&s, "\t2G\tx");
+    press_more(&s);
+    stage_type(&s, "2G\tx");
     stage_key(&s, KEY_RETURN);
     assert_true(stage_shows(&s, "Type a number from 1 on"));
     stage_key(&s, KEY_ERASE);
@@ -302,8 +312,9 @@ static void hidden_names_are_allowed_at_40_columns(void **state)
     (void)state;
     open_items(&s, GLYPH_FULL);
     press_on(&s, "recipes", 'F');
+    press_more(&s);
     assert_true(stage_shows_at(&s, 40, 24, "[Cancel]"));
-    for (int i = 0; i < 4; i++) {
+    for (int i = 0; i < 3; i++) {
         stage_key(&s, KEY_ARROW_DOWN);
     }
     stage_key(&s, ' ');

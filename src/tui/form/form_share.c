@@ -27,6 +27,7 @@
 enum {
     SHARE_GO = 1,
     SHARE_CLOSE = 2,
+    SHARE_MORE = 3,
     SHARE_GROUPS = 12,
     SHARE_SIZES = 3,
     SHARE_LITTER_PARTS = 4,
@@ -50,10 +51,10 @@ struct form_share {
     struct browser *browser;
     struct share_group groups[SHARE_GROUPS];
     int count;
-    bool wide;
+    bool wide, shows_more;
     /* Parts that change; the first of several. */
     struct part *name, *facts, *access, *groups_at, *pieces, *automatic, *sizes;
-    struct part *pieces_text, *litter, *watch;
+    struct part *litter, *watch;
     bool had_folder;          /* among the targets, at the last look */
     struct browser_mark here; /* the file under the cursor, as if marked */
 };
@@ -174,41 +175,35 @@ static void show_entry(struct form_share *s)
     free(path);
 }
 
-static void show_pieces(struct form_share *s, struct dialog *d,
-                        const struct targets *t)
+static void show_pieces(struct form_share *s, const struct targets *t)
 {
     bool one = t->count == 1 && !t->has_folder;
-    int64_t own = chosen_length(d);
     uint64_t size = one ? t->bytes : 0;
     uint32_t length = piece_length_for(size);
     char length_text[UNITS_TEXT], count_text[UNITS_TEXT];
 
-    if (!one) {
-        dialog_set_text(s->automatic, _("automatic: by the size of each"));
-        dialog_set_text(s->pieces_text, _("by the size of each"));
+    if (!one || !s->wide) {
+        dialog_set_text(s->automatic, s->wide
+                                          ? _("automatic: by the size of each")
+                                          : _("automatic"));
         return;
     }
     set_line(s->automatic,
              mem_printf(
                  _("automatic: %s, %s pieces"), units_size(length, length_text),
                  units_count(piece_count_for(size, length), count_text)));
-    length = own > 0 ? (uint32_t)own : length;
-    set_line(
-        s->pieces_text,
-        mem_printf(own > 0 ? _("%s\n%s pieces") : _("%s (auto)\n%s pieces"),
-                   units_size(length, length_text),
-                   units_count(piece_count_for(size, length), count_text)));
 }
 
-/* In a narrow dialog it takes the place of the text about pieces. */
-static void show_litter(struct form_share *s, bool has_folder)
+/* In a narrow dialog these choices take the place of the entry's facts. */
+static void show_more(struct form_share *s, bool has_folder)
 {
-    for (int i = 0; i < SHARE_LITTER_PARTS; i++) {
-        s->litter[i].hidden = !has_folder;
+    for (struct part *p = s->name; p < s->groups_at - 1; p++) {
+        p->hidden = s->wide ? p == s->access : s->shows_more;
     }
-    s->litter[0].hidden = !has_folder || !s->wide;
-    s->pieces->hidden = has_folder && !s->wide;
-    s->pieces_text->hidden = has_folder || s->wide;
+    for (struct part *p = s->pieces; p < s->litter + SHARE_LITTER_PARTS; p++) {
+        p->hidden = !s->shows_more || (p >= s->litter && !has_folder) ||
+                    (p == s->litter && !s->wide);
+    }
 }
 
 /* On for a folder and off for files, until the user says otherwise. */
@@ -418,8 +413,8 @@ static void on_change(struct dialog *d)
     d->hint = hint_of(s);
     show_title(s, d, &t);
     show_entry(s);
-    show_pieces(s, d, &t);
-    show_litter(s, t.has_folder);
+    show_pieces(s, &t);
+    show_more(s, t.has_folder);
     propose_watch(s, d, t.has_folder);
     show_button(d, &t);
     dialog_set_foot(d, foot, text);
@@ -461,19 +456,13 @@ static void label_groups(struct form_share *s)
 static void on_layout(struct dialog *d, bool wide)
 {
     struct form_share *s = d->data;
-    int i;
 
     s->wide = wide;
-    s->access->hidden = wide;
     s->watch[0].hidden = s->watch[SHARE_WATCH_PARTS - 1].hidden = !wide;
-    s->automatic->hidden = !wide;
-    for (i = 0; i < SHARE_SIZES; i++) {
-        s->sizes[i].hidden = !wide;
-    }
+    s->sizes[SHARE_SIZES - 1].beside = wide;
     s->litter[SHARE_LITTER_PARTS - 1].beside = wide;
     dialog_set_text(&s->litter[1],
                     wide ? _("Litter, such as Thumbs.db") : _("Litter"));
-    dialog_set_text(s->pieces, wide ? _("Size of a piece") : _("Pieces"));
     label_groups(s);
     on_change(d);
 }
@@ -569,6 +558,12 @@ static bool on_share(struct ui *ui, struct dialog *d, int button)
     size_t i;
 
     mem_set_string(&ui->share_path, s->browser->path);
+    if (button == SHARE_MORE) {
+        s->shows_more = dialog_button(d, SHARE_MORE)->hidden = true;
+        on_change(d);
+        dialog_focus(d, s->automatic);
+        return false;
+    }
     if (button != SHARE_GO) {
         return true;
     }
@@ -656,9 +651,7 @@ static void add_choices(struct form_share *s, struct dialog *d)
         dialog_add_radio(d, "group", NULL, s->groups[i].name)->indent = 2;
     }
     add_watch(s, d);
-    s->pieces = dialog_add_text(d, _("Pieces"));
-    s->pieces_text = dialog_add_text(d, "");
-    s->pieces_text->indent = 2;
+    s->pieces = dialog_add_text(d, _("Size of a piece"));
     s->automatic = dialog_add_radio(d, "size", NULL, _("automatic"));
     s->automatic->indent = 2;
     s->sizes = d->parts + d->part_count;
@@ -689,6 +682,7 @@ static void add_parts(struct form_share *s, struct dialog *d)
     add_choices(s, d);
     add_litter(s, d);
     dialog_add_button(d, SHARE_GO, _("Share"), 0)->shortcut = KEY_F1 + 6;
+    dialog_add_button(d, SHARE_MORE, _("More"), 0);
     dialog_add_button(d, SHARE_CLOSE, _("Cancel"), 0);
 }
 

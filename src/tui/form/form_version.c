@@ -27,6 +27,7 @@ enum {
     VERSION_OTHER = FORM_BROWSE + 1, /* a dialog's second action */
     FOLLOW_GROUP,
     FOLLOW_ADOPT,
+    FOLLOW_MORE,
     FOLLOW_WIDTH = 72,
     FOLLOW_NUMBER_MAX = 24, /* bytes of a field */
     REPAIR_NAMES = 4,       /* changed files that the question lists */
@@ -79,10 +80,25 @@ static bool read_limits(struct dialog *d, struct command *c)
     return true;
 }
 
+/* The limits are the last parts. */
+static void show_limits(struct dialog *d, bool shows)
+{
+    for (struct part *p = dialog_part(d, "max"); p < d->parts + d->part_count;
+         p++) {
+        p->hidden = !shows;
+    }
+    dialog_button(d, FOLLOW_MORE)->hidden = shows;
+}
+
 static bool on_follow(struct ui *ui, struct dialog *d, int button)
 {
     struct command *c = d->data;
 
+    if (button == FOLLOW_MORE) {
+        show_limits(d, true);
+        dialog_focus(d, dialog_part(d, "max"));
+        return false;
+    }
     if (button == FOLLOW_GROUP) {
         form_follow(ui, &(struct command){.group = c->group});
         return true;
@@ -183,7 +199,9 @@ static void ask_to_follow(struct ui *ui, const struct row_follow *rule,
         dialog_add_button(d, FOLLOW_GROUP, _("The group"), 0);
     }
     dialog_add_button(d, FORM_BROWSE, _("Browse"), 0);
+    dialog_add_button(d, FOLLOW_MORE, _("More"), 0);
     dialog_add_button(d, FORM_CLOSE, _("Cancel"), 0);
+    show_limits(d, rule->max > 0 || rule->copies > 0 || rule->takes_hidden);
     ui_open(ui, d);
 }
 

@@ -24,7 +24,7 @@ enum {
     DIALOG_CANCEL = -2,    /* Esc */
     DIALOG_GUARD_MS = 300, /* a question ignores what was typed ahead */
     DIALOG_PARTS = 48,
-    DIALOG_BUTTONS = 5,
+    DIALOG_BUTTONS = 6,
     DIALOG_KEYS = 4,       /* that do something without a button */
     DIALOG_LIST_ROWS = 10, /* of a list shown at once */
 };
