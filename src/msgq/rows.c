@@ -80,6 +80,7 @@ static const struct rowfield group_fields[] = {
     FIELD(TEXT, group, key, "key"),
     FIELD(U32, group, news, NULL),
     FIELD(I64, group, visited, NULL),
+    FIELD(U32, group, files, NULL),
     FIELD(U32, group, only_here, NULL),
     FIELD(U32, group, owners, "owners"),
     FIELD(U32, group, invites, "invites"),

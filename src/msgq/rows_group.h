@@ -29,7 +29,8 @@ struct row_group {
     uint64_t bytes;     /* of all items; 0 to outsiders */
     uint32_t news;      /* files of others that were not seen yet */
     int64_t visited;    /* when they were seen last; 0: never */
-    uint32_t only_here; /* for a screen: items that no other computer has */
+    uint32_t files;     /* for a screen: in all items; 0: not counted */
+    uint32_t only_here; /* those of them that no other computer has */
     uint32_t owners;
     uint32_t invites;       /* that are open */
     bool is_hidden;         /* stands in no list of the tracker */

@@ -85,8 +85,9 @@ static json_t *preview(const struct registry *r, const struct record_group *g)
     const struct record_item *newest = registry_newest_item(r, g->id);
 
     return json_pack(
-        "{s:I, s:o*}", "items",
-        (json_int_t)registry_group_count(r, g->id, RECORD_ITEM), "newest",
+        "{s:I, s:I, s:o*}", "files", (json_int_t)registry_group_files(r, g->id),
+        "items", (json_int_t)registry_group_count(r, g->id, RECORD_ITEM),
+        "newest",
         newest == NULL ? NULL
                        : json_pack("{s:s, s:I}", "name", newest->name, "size",
                                    (json_int_t)newest->size));

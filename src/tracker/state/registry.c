@@ -22,7 +22,7 @@
  * first record comes and point to the records of registry.all. */
 struct shelf {
     struct map *of[RECORD_KINDS];
-    int64_t bytes;                    /* of the items */
+    int64_t bytes, files;             /* of the items */
     int64_t stored;                   /* bytes of their manifests */
     const struct record_item *newest; /* NULL: to be looked for */
 };
@@ -367,6 +367,7 @@ static void count_item(struct registry *r, const struct record_item *i,
                                i->parts.size / SHA256_SIZE * RECORD_PART_MAX);
 
     group->bytes += sign * i->size;
+    group->files += sign * (i->files > 0 ? i->files : 1);
     group->stored += sign * stored;
     user->stored += sign * stored;
     r->stored += sign * (int64_t)(i->info.size + i->layers.size);
@@ -892,6 +893,13 @@ int64_t registry_group_bytes(const struct registry *r, const char *group_id)
     const struct shelf *s = map_get_text(r->groups, group_id);
 
     return s == NULL ? 0 : s->bytes;
+}
+
+int64_t registry_group_files(const struct registry *r, const char *group_id)
+{
+    const struct shelf *s = map_get_text(r->groups, group_id);
+
+    return s == NULL ? 0 : s->files;
 }
 
 int64_t registry_group_stored(const struct registry *r, const char *group_id)

@@ -159,7 +159,8 @@ size_t registry_user_count(const struct registry *r, const char *user_id,
 /* Content of all items together. */
 uint64_t registry_item_bytes(const struct registry *r);
 
-/* Bytes of all items of a group. */
+/* Files and bytes in all items of a group. */
+int64_t registry_group_files(const struct registry *r, const char *group_id);
 int64_t registry_group_bytes(const struct registry *r, const char *group_id);
 
 /* Bytes of all manifests, of those of a group, and of what a user has

@@ -432,7 +432,7 @@ static void use_group(struct ui *ui, const struct command *c)
 static void ask_to_remove(struct ui *ui, struct command *c)
 {
     const struct row_group *g = model_group(&ui->model, c->group);
-    unsigned files = g == NULL ? 0 : g->items;
+    unsigned files = version_group_files(g);
     struct dialog *d =
         confirm_new(mem_printf(_("Remove %s from the group?"), c->user), &c, 1);
 
@@ -502,8 +502,10 @@ static unsigned shared_in(const struct ui *ui, const char *group)
     for (i = 0; i < r->count; i++) {
         const struct row_transfer *t = &r->transfers[i];
 
-        count += t->group != NULL && group != NULL &&
-                 strcmp(t->group, group) == 0 && t->state == TRANSFER_SHARING;
+        if (group != NULL && text_equal(t->group, group) &&
+            t->state == TRANSFER_SHARING) {
+            count += t->files > 0 ? t->files_here : 1;
+        }
     }
     return count;
 }
@@ -511,7 +513,7 @@ static unsigned shared_in(const struct ui *ui, const char *group)
 static char *leaving_text(const struct ui *ui, const char *group)
 {
     const struct row_group *g = model_group(&ui->model, group);
-    unsigned mine = shared_in(ui, group), all = g == NULL ? 0 : g->items;
+    unsigned mine = shared_in(ui, group), all = version_group_files(g);
     char *loses =
         mem_printf(ngettext("You can no longer download its %u file.",
                             "You can no longer download its %u files.", all),
@@ -566,7 +568,7 @@ static void ask_to_delete(struct ui *ui, struct command *c)
 {
     const struct row_group *g = model_group(&ui->model, c->group);
     unsigned members = g == NULL ? 0 : g->members;
-    unsigned files = g == NULL ? 0 : g->items;
+    unsigned files = version_group_files(g);
     struct dialog *d =
         confirm_new(mem_printf(_("Delete %s for everyone?"), c->group), &c, 1);
     char *lose = mem_printf(ngettext("%u member loses the group.",

@@ -54,7 +54,7 @@ static void want(struct ui *ui, struct wanted *w, const struct selection *at)
         return;
     }
     if (at->inside == NULL) {
-        w->files++;
+        w->files += main_item_files(&item);
         w->bytes += main_item_size(&item);
     } else if ((only = folder_marked(ui, &w->files, &w->bytes)) == NULL) {
         return;

@@ -298,7 +298,9 @@ void form_hashing(struct ui *ui)
         on_change(s->dialog);
         return;
     }
-    title = is_one_group(s)
+    title = s->count == 1 && s->items[0].is_directory
+                ? mem_printf(_("Sharing a folder with %s"), s->items[0].group)
+            : is_one_group(s)
                 ? mem_printf(ngettext("Sharing %zu file with %s",
                                       "Sharing %zu files with %s",
                                       (unsigned long)s->count),

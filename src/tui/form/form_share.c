@@ -408,7 +408,7 @@ static void on_change(struct dialog *d)
     struct form_share *s = d->data;
     struct targets t = find_targets(s);
     char *foot = describe_targets(s, &t);
-    char *text = promise(s, chosen_group(s, d), t.count);
+    char *text = promise(s, chosen_group(s, d), t.count + t.has_folder);
 
     d->hint = hint_of(s);
     show_title(s, d, &t);

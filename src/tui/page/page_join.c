@@ -97,7 +97,7 @@ static const struct page_line join_lines[] = {
     PAGE_UNLOCK_LINE,
     {.kind = PAGE_BLANK},
     {.kind = PAGE_CHECK,
-     N_("{newest}  ~{size}, the newest file~"),
+     N_("{newest}  ~{size}, the newest~"),
      N_("Download now"),
      .name = "load",
      .when = "newest"},

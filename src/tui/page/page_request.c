@@ -14,6 +14,7 @@
 #include "tui/terminal/key.h"
 #include "tui/ui/newcomer.h"
 #include "tui/ui/ui.h"
+#include "tui/ui/version.h"
 #include "tui/ui/wording.h"
 #include "tui/widget/dialog.h"
 #include "util/intl.h"
@@ -386,12 +387,12 @@ void page_compare(struct ui *ui, struct command *c)
     page_set(p, "group", c->group);
     page_set(p, "user", c->user);
     page_set_flag(p, "asks", c->kind == COMMAND_ACCEPT_REQUEST);
-    if (g != NULL && g->items > 0) {
-        page_give(
-            p, "files",
-            mem_printf(ngettext("the %u file of %s, and new ones",
-                                "all %u files of %s, old ones too", g->items),
-                       g->items, g->name));
+    if (version_group_files(g) > 0) {
+        page_give(p, "files",
+                  mem_printf(ngettext("the %u file of %s, and new ones",
+                                      "all %u files of %s, old ones too",
+                                      version_group_files(g)),
+                             version_group_files(g), g->name));
     }
     for (size_t i = 0; i < r->count; i++) {
         if (text_equal(r->requests[i].group, c->group) &&

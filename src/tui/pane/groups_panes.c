@@ -15,6 +15,7 @@
 #include "tui/ui/notice.h"
 #include "tui/ui/rowtext.h"
 #include "tui/ui/ui.h"
+#include "tui/ui/version.h"
 #include "tui/ui/wording.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -171,7 +172,8 @@ static struct here count_here(const struct ui *ui, const char *group)
         const struct row_transfer *t = &r->transfers[i];
 
         if (t->group != NULL && strcmp(t->group, group) == 0) {
-            sum.complete += t->size > 0 && t->have == t->size;
+            sum.complete += t->files > 0 ? t->files_here
+                                         : t->size > 0 && t->have == t->size;
             sum.down += t->total_down;
             sum.up += t->total_up;
         }
@@ -186,11 +188,12 @@ static void draw_files(const struct ui *ui, struct canvas *c, int x, int y,
     char size[UNITS_TEXT];
 
     if (g->role < GROUP_READER) {
-        draw_format(c, x, y, c->width - x, ROLE_TEXT, "%u", g->items);
+        draw_format(c, x, y, c->width - x, ROLE_TEXT, "%u",
+                    version_group_files(g));
         return;
     }
-    x += draw_format(c, x, y, c->width - x, ROLE_TEXT, _("%u, %s"), g->items,
-                     units_size(g->bytes, size));
+    x += draw_format(c, x, y, c->width - x, ROLE_TEXT, _("%u, %s"),
+                     version_group_files(g), units_size(g->bytes, size));
     if (here > 0 && c->width >= GROUPS_LIST_WIDE) {
         draw_format(c, x, y, c->width - x, ROLE_TEXT, _(", %u complete here"),
                     here);
@@ -413,8 +416,8 @@ static int draw_asker(struct ui *ui, struct canvas *c, bool wide)
                      "share new ones.",
                      "If you accept, %s can read all %u files and share new "
                      "ones.",
-                     g->items),
-            q->user, g->items);
+                     version_group_files(g)),
+            q->user, version_group_files(g));
 
         y += 1 + draw_wrapped(c, 2, y + 1, c->width - 4, 0, 2, ROLE_TEXT, text);
         free(text);

@@ -63,7 +63,8 @@ static void count_files(const struct ui *ui, struct pane_title *t)
                  v->t.wide ? _("%s of %s files  Esc shows all") : _("%s of %s"),
                  count, units_count(files->shown_sum.files, all));
     } else if (main_state_is_cut(ui)) {
-        snprintf(t->right, sizeof(t->right), _("the newest %s"), count);
+        snprintf(t->right, sizeof(t->right), _("the newest %s"),
+                 units_count(main_state_count(ui), count));
     } else if (listed > 0) {
         snprintf(t->right, sizeof(t->right),
                  ngettext("%s file, %s", "%s files, %s", (unsigned long)listed),

@@ -39,6 +39,14 @@ enum transfer_state main_item_state(const struct main_item *item)
     return item->transfer != NULL ? item->transfer->state : item->file->state;
 }
 
+uint32_t main_item_files(const struct main_item *item)
+{
+    uint32_t files =
+        item->file != NULL ? item->file->files : item->transfer->files;
+
+    return files > 0 ? files : 1;
+}
+
 uint64_t main_item_size(const struct main_item *item)
 {
     return item->file != NULL ? item->file->size : item->transfer->size;
@@ -351,13 +359,14 @@ struct rowlist_source main_state_files(const struct ui *ui)
                                    v->items.clock};
 }
 
-/* Inside a folder the files of its folders count, too. */
+/* A folder counts as its files; inside one, ".." has none. */
 struct rowlist_sum main_state_weigh(const struct ui *ui, const void *row)
 {
     const struct main_item *item = row;
     bool holds = main_state_is_inside(ui) && item->file->is_directory;
 
-    return (struct rowlist_sum){holds ? item->file->files : 1,
+    return (struct rowlist_sum){holds ? item->file->files
+                                      : main_item_files(item),
                                 main_item_size(item)};
 }
 

@@ -179,6 +179,7 @@ bool main_item_find(const struct ui *ui, const char *group, const char *name,
 
 /* What is known of an item from either row. */
 enum transfer_state main_item_state(const struct main_item *item);
+uint32_t main_item_files(const struct main_item *item); /* at least 1 */
 uint64_t main_item_size(const struct main_item *item);
 uint64_t main_item_have(const struct main_item *item);
 bool main_item_is_folder(const struct main_item *item);

@@ -133,6 +133,11 @@ bool version_advice(const struct main_item *item, bool is_brief, char *out,
     return true;
 }
 
+unsigned version_group_files(const struct row_group *g)
+{
+    return g == NULL ? 0 : g->files > g->items ? g->files : g->items;
+}
+
 char *version_only_here(const struct model *m, const char *group)
 {
     const struct rows *all = model_rows(m, ROWS_GROUPS);

@@ -8,6 +8,7 @@
 
 struct main_item;
 struct model;
+struct row_group;
 
 /* Each is false for NULL. */
 bool version_has_changes(const struct main_item *item); /* not published yet */
@@ -29,6 +30,9 @@ const char *version_reason(const struct main_item *item);
 /* What needs the user, and the keys for it; false when nothing does. */
 bool version_advice(const struct main_item *item, bool is_brief, char *out,
                     size_t size);
+
+/* The files in all items of a group; 0 for NULL. */
+unsigned version_group_files(const struct row_group *g);
 
 /* A sentence on the files of `group` (NULL: of all groups) that no other
  * computer has, for free(); NULL when there are none. */

@@ -34,7 +34,7 @@ enum {
 };
 
 struct news_count {
-    uint32_t only_here;
+    struct filelist_count all;
     uint32_t files;
     int64_t visited;
     uint32_t items; /* new or not */
@@ -221,7 +221,8 @@ void newscmd_fill_group(const struct newscmd *n, struct row_group *row)
 
     if (count != NULL) {
         row->news = count->files;
-        row->only_here = count->only_here;
+        row->files = count->all.files;
+        row->only_here = count->all.only_here;
         row->visited = count->visited;
     }
     /* The tracker's figures are as old as the last list of groups. */
@@ -390,11 +391,13 @@ static void on_recount(void *arg)
     while (!n->core->is_stopping &&
            (g = map_next(n->core->groups, &cursor, NULL, NULL)) != NULL) {
         struct news_count *count = map_get_text(n->counts, group_name(g));
-        uint32_t now = filelist_count_only_here(n->core->files, group_name(g));
+        struct filelist_count now =
+            filelist_count(n->core->files, group_name(g));
 
         if (count != NULL) {
-            has_changed |= count->only_here != now;
-            count->only_here = now;
+            has_changed |= count->all.files != now.files ||
+                           count->all.only_here != now.only_here;
+            count->all = now;
             n->recount_ms += count->items / NEWS_FILES_PER_MS;
         }
     }

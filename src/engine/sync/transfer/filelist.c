@@ -640,18 +640,22 @@ bool filelist_is_only_here(struct filelist *f, const struct index_row *row)
            (file == NULL || copies_online(s, file) <= row->is_offered);
 }
 
-uint32_t filelist_count_only_here(struct filelist *f, const char *group)
+struct filelist_count filelist_count(struct filelist *f, const char *group)
 {
     const struct groupfiles *s = files_of(f, group);
     const struct catalog_file *file;
-    uint32_t count = 0;
+    struct filelist_count count = {0};
     size_t cursor = 0;
 
     while (s->catalog != NULL && (file = catalog_next(s->catalog, &cursor))) {
         const struct index_row *own =
             copies_known(file) <= 1 ? whole_row(s, file) : NULL;
+        const uint32_t files = file->files > 0 ? file->files : 1;
 
-        count += own != NULL && copies_known(file) <= own->is_offered;
+        count.files += files;
+        if (own != NULL && copies_known(file) <= own->is_offered) {
+            count.only_here += files;
+        }
     }
     return count;
 }

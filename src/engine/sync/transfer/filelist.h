@@ -92,11 +92,15 @@ void filelist_fill_row(struct filelist *f, const char *group,
                        const struct catalog_file *file, struct row_file *row);
 json_t *filelist_holders(struct filelist *f, const char *group);
 
-/* Is it whole here, and on no other computer that is online? How many items of
- * a group are whole here and on no other computer at all; that walks its list.
- */
+/* Is it whole here, and on no other computer that is online? */
 bool filelist_is_only_here(struct filelist *f, const struct index_row *row);
-uint32_t filelist_count_only_here(struct filelist *f, const char *group);
+
+/* The files in a group's items, and in those that are whole here and on no
+ * other computer at all; that walks its list. */
+struct filelist_count {
+    uint32_t files, only_here;
+};
+struct filelist_count filelist_count(struct filelist *f, const char *group);
 
 /* Who knows row_file.is_followed. */
 typedef bool (*filelist_followed_cb)(void *arg, const struct listing *l);
