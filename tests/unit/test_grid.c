@@ -77,7 +77,7 @@ static void grid_build_shades(void **state)
                                   "####");
 
     (void)state;
-    assert_grid(e, GRID_STATE, 5, ".:==#");
+    assert_grid(e, GRID_STATE, 5, ".::=#");
     event_free(e);
 }
 

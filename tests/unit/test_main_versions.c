@@ -133,6 +133,43 @@ static void one_key_shares_the_changes(void **state)
     stage_close(&s);
 }
 
+static void small_pieces_are_told_from_bytes(void **state)
+{
+    struct event *e = fixture_transfers(0);
+    struct stage s;
+
+    (void)state;
+    stage_open(&s, GLYPH_FULL);
+    assert_false(stage_shows(&s, "of the pieces"));
+    for (size_t i = 0; i < e->rows.count; i++) {
+        e->rows.transfers[i].files = 2845;
+        e->rows.transfers[i].piece_count = 3000;
+        e->rows.transfers[i].pieces_have = 2700;
+    }
+    stage_post(&s, e);
+    assert_true(stage_shows(&s, "90% of the pieces, 62% of the bytes"));
+    stage_close(&s);
+}
+
+static void all_here_agrees_with_the_row(void **state)
+{
+    struct event *e = event_new(EVENT_ROWS);
+    struct rows files;
+    struct stage s;
+
+    (void)state;
+    open_items(&s, GLYPH_FULL);
+    rows_init(&files, ROWS_FILES);
+    rows_init(&e->rows, ROWS_TRANSFERS);
+    add_item(0, &files, &e->rows);
+    rows_close(&files);
+    e->rows.transfers->size = --e->rows.transfers->have;
+    stage_post(&s, e);
+    assert_true(stage_shows(&s, "99%"));
+    assert_false(stage_shows(&s, "all here"));
+    stage_close(&s);
+}
+
 static void a_decayed_original_is_repaired(void **state)
 {
     struct event *e = event_new(EVENT_ROWS);
@@ -449,6 +486,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(rows_look_as_agreed),
         cmocka_unit_test(one_key_shares_the_changes),
+        cmocka_unit_test(small_pieces_are_told_from_bytes),
+        cmocka_unit_test(all_here_agrees_with_the_row),
         cmocka_unit_test(a_decayed_original_is_repaired),
         cmocka_unit_test(a_friend_leaves_warnings_in_sight),
         cmocka_unit_test(repair_asks_before_it_undoes_an_edit),

@@ -19,8 +19,10 @@
 #include "util/units.h"
 
 enum {
-    PIECES_NOTE = 4,            /* rows of a sentence under the map at most */
-    PIECES_FACTS = 3,           /* rows under the map at rest */
+    PIECES_NOTE = 4,    /* rows of a sentence under the map at most */
+    PIECES_FACTS = 3,   /* rows under the map at rest */
+    PIECES_LEGEND = 76, /* columns in which the legend is one row */
+    PIECES_SKEW = 10,   /* percent between pieces and bytes that is told */
     PIECES_TODAY_S = 18 * 3600, /* for so long a time of day says when */
 };
 
@@ -34,7 +36,8 @@ static void say_done(const struct main_item *item, struct phrase *p)
         phrase_add(p, ROLE_FRAME, "%s", _("old version here"));
         return;
     }
-    if (t != NULL && !main_transfer_has_all(t)) {
+    if (t != NULL && t->is_partial ? !main_transfer_has_all(t)
+                                   : main_item_percent(item) < 100) {
         phrase_add(p, ROLE_WARNING, "%d%%", main_item_percent(item));
         return;
     }
@@ -193,28 +196,47 @@ void main_pieces_strip(struct ui *ui, struct canvas *c)
     }
 }
 
-/* Under the map: the cell at the cursor, why it is slow, or the legend. */
+/* A small file is a whole piece, so cells can fill faster than bytes come.
+ * Returns the rows that it took to say so. */
+static int draw_skew(const struct main_item *item, struct canvas *c)
+{
+    const struct row_transfer *t = item->transfer;
+    int pieces = draw_percent(t->pieces_have, t->piece_count);
+
+    if (t->files == 0 || abs(pieces - main_item_percent(item)) < PIECES_SKEW) {
+        return 0;
+    }
+    draw_format(c, 1, 0, c->width - 2, ROLE_TEXT,
+                _("%d%% of the pieces, %d%% of the bytes"), pieces,
+                main_item_percent(item));
+    return 1;
+}
+
+/* Under the map: the legend, and the cell at the cursor or why it is slow. */
 static void draw_with_note(struct ui *ui, const char *reason, bool focused,
                            struct canvas *c)
 {
-    int room = c->width - 2,
-        rows = focused ? 2 : draw_wrapped_lines(room, reason);
     char text[WORDING_SENTENCE];
-    struct canvas map;
+    const char *note =
+        reason != NULL ? wording_sentence(reason, text, sizeof(text)) : NULL;
+    int room = c->width - 2, legend = room < PIECES_LEGEND ? 2 : 1;
+    int rows = focused ? 1 : note != NULL ? draw_wrapped_lines(room, note) : 0;
+    struct canvas map, below;
 
-    rows = rows < 1 ? 1 : rows > PIECES_NOTE ? PIECES_NOTE : rows;
-    map = canvas_inside(c, 1, 0, room, c->height - rows);
+    rows = rows > PIECES_NOTE ? PIECES_NOTE : rows;
+    while (legend > 0 && c->height - rows - legend < 2) {
+        legend--;
+    }
+    map = canvas_inside(c, 1, 0, room, c->height - rows - legend);
+    below = canvas_inside(c, 0, map.height, room + 1, legend);
     draw_map(ui, &map);
+    piecemap_legend(&ui->main->map, &below, 1, 0);
     if (focused) {
         piecemap_describe(&ui->main->map, main_state_pieces(ui),
                           main_state_peers(ui), text, sizeof(text));
-        draw_cut(c, 1, map.height, room, ROLE_TEXT, text);
-    }
-    if (reason != NULL && !focused) {
-        draw_wrapped(c, 1, map.height, room, 0, rows, ROLE_TEXT,
-                     wording_sentence(reason, text, sizeof(text)));
-    } else {
-        piecemap_legend(&ui->main->map, c, 1, c->height - 1);
+        draw_cut(c, 1, c->height - 1, room, ROLE_TEXT, text);
+    } else if (note != NULL) {
+        draw_wrapped(c, 1, c->height - rows, room, 0, rows, ROLE_TEXT, note);
     }
 }
 
@@ -320,8 +342,10 @@ void main_pieces_draw(struct ui *ui, int pane, struct canvas *c)
     } else if (main_state_pieces(ui) == NULL) {
         item_draw_about(ui, item, c, 1);
     } else {
-        struct canvas above = canvas_inside(
-            c, 0, 0, c->width, c->height - draw_reuse(item->transfer, c));
+        int top = draw_skew(item, c);
+        struct canvas above =
+            canvas_inside(c, 0, top, c->width,
+                          c->height - top - draw_reuse(item->transfer, c));
 
         draw_with_note(ui, reason_of(item), tables_has_focus(ui, pane), &above);
     }

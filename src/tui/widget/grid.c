@@ -127,7 +127,7 @@ static enum glyph shade(uint32_t have, uint32_t of)
     if (have == of) {
         return GLYPH_BLOCK;
     }
-    return (uint64_t)have * 3 < of ? GLYPH_LIGHT : GLYPH_MEDIUM;
+    return (uint64_t)have * 2 <= of ? GLYPH_LIGHT : GLYPH_MEDIUM;
 }
 
 static void show_shade(struct grid_cell *cell, uint32_t have, uint32_t of)

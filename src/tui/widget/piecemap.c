@@ -185,7 +185,7 @@ static void draw_piece(const struct piecemap *m, const struct event_pieces *p,
     draw_format(c, x, y + m->cell_rows - 1, width, ROLE_FRAME, "%u", piece);
 }
 
-static void draw_cells(const struct piecemap *m, const struct event_pieces *p,
+static void draw_cells(struct piecemap *m, const struct event_pieces *p,
                        struct canvas *c)
 {
     struct grid_cell *cells = mem_calloc(m->cells, sizeof(*cells));
@@ -195,10 +195,13 @@ static void draw_cells(const struct piecemap *m, const struct event_pieces *p,
     if (m->kind == GRID_STATE) {
         grid_light_up(p, m->first, m->count, &m->light, cells, m->cells);
     }
+    m->has_bad = m->has_unheld = false;
     for (i = 0; i < m->cells; i++) {
         int x = m->gutter + (int)(i % m->columns) * m->cell_columns;
         int y = (int)(i / m->columns) * m->cell_rows;
 
+        m->has_bad |= cells[i].character == '!';
+        m->has_unheld |= cells[i].character == '-';
         if (m->cell_rows > 1) {
             draw_piece(m, p, m->first + i, &cells[i], c, x, y);
             continue;
@@ -500,34 +503,39 @@ void piecemap_describe(const struct piecemap *m, const struct event_pieces *p,
 }
 
 struct legend {
-    struct phrase words;
-    int room;
+    struct canvas *c;
+    int left, x, y;
 };
 
 /* A sign, or `letters`, and what that means; whole or not at all. */
 static void explain(struct legend *l, enum theme_role role, enum glyph sign,
                     const char *letters, const char *meaning)
 {
-    struct phrase p = l->words;
+    struct phrase p = {0};
 
-    phrase_add(&p, role, "%s%s", p.width > 0 ? "  " : "", letters);
+    phrase_add(&p, role, "%s", letters);
     if (sign == GLYPH_MEDIUM) {
         phrase_sign(&p, role, GLYPH_LIGHT);
     }
     if (sign != GLYPH_COUNT) {
         phrase_sign(&p, role, sign);
     }
-    phrase_add(&p, ROLE_FRAME, " %s", meaning);
-    if (p.width <= l->room) {
-        l->words = p;
+    phrase_add(&p, ROLE_FRAME, p.width > 0 ? " %s" : "%s", meaning);
+    if (l->x + p.width > l->c->width && l->y + 1 < l->c->height) {
+        l->x = l->left;
+        l->y++;
+    }
+    if (l->x + p.width <= l->c->width) {
+        l->x += phrase_draw(&p, l->c, l->x, l->y, p.width) + 2;
     }
 }
 
+/* The signs that nobody would guess come before colours and the scale. */
 static void draw_state_legend(const struct piecemap *m, struct canvas *c, int x,
                               int y)
 {
     enum theme_role here = m->light.is_still ? ROLE_ASH : ROLE_IN_TONE + 1;
-    struct legend l = {.room = c->width - x};
+    struct legend l = {c, x, x, y};
     char scale[MAP_ROOMY * 4];
 
     if (m->has_reused) {
@@ -540,20 +548,26 @@ static void draw_state_legend(const struct piecemap *m, struct canvas *c, int x,
     } else {
         explain(&l, here, GLYPH_MEDIUM, "", _("part"));
     }
-    if (!m->light.is_still && c->cells->has_tones) {
-        explain(&l, ROLE_IN_TONE + 4, GLYPH_BLOCK, "", _("just in"));
-    }
     if (!m->light.is_still) {
         explain(&l, ROLE_TITLE, GLYPH_COUNT, "abc", _("from"));
+        explain(&l, ROLE_TITLE, GLYPH_COUNT, "?", _("checking"));
+    }
+    if (m->has_bad) {
+        explain(&l, ROLE_ERROR, GLYPH_COUNT, "!", _("bad"));
+    }
+    if (m->has_unheld) {
+        explain(&l, ROLE_ERROR, GLYPH_COUNT, "-", _("nobody online"));
+    }
+    if (m->light.peers == NULL) {
+        explain(&l, ROLE_RULE, GLYPH_NONE, "", _("missing"));
+    }
+    if (!m->light.is_still && c->cells->has_tones) {
+        explain(&l, ROLE_IN_TONE + 4, GLYPH_BLOCK, "", _("just in"));
     }
     if (m->gutter == 0) {
         piecemap_scale(m, scale, sizeof(scale));
         explain(&l, ROLE_FRAME, GLYPH_COUNT, "", scale);
-    } else {
-        explain(&l, ROLE_ERROR, GLYPH_COUNT, "-", _("nobody online has it"));
-        explain(&l, ROLE_ERROR, GLYPH_COUNT, "!", _("bad, asked again"));
     }
-    phrase_draw(&l.words, c, x, y, l.room);
 }
 
 void piecemap_legend(const struct piecemap *m, struct canvas *c, int x, int y)

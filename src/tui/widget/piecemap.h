@@ -28,7 +28,7 @@ struct piecemap {
     struct grid_light light; /* for the next drawing */
     bool is_big;             /* likewise: few pieces grow to fill the room */
     /* As drawn last. */
-    bool has_reused;
+    bool has_reused, has_bad, has_unheld;
     uint32_t pieces, first, count;       /* of the item; shown */
     uint32_t cells, columns;             /* cells in a row */
     int cell_columns, cell_rows, gutter; /* of the screen */
@@ -67,7 +67,7 @@ void piecemap_scale(const struct piecemap *m, char *out, size_t size);
 void piecemap_describe(const struct piecemap *m, const struct event_pieces *p,
                        const struct rows *peers, char *out, size_t size);
 
-/* Signs of this kind and their meaning in one row, as many as fit. */
+/* Signs of this kind and their meaning from row `y` on, as many as fit. */
 void piecemap_legend(const struct piecemap *m, struct canvas *c, int x, int y);
 
 #endif /* P2P_TUI_PIECEMAP_H */
