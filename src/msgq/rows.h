@@ -71,6 +71,8 @@ struct row_file {
     bool is_new;   /* somebody else's, and not there at the last visit */
     char *holders; /* of a watched one: others online who have all of it, one a
                       line */
+    char *holders_off;    /* the same of computers that are off */
+    uint32_t files_added; /* by this version, if that is known */
     uint32_t seeders, leechers;
     uint32_t piece_count, piece_length;
     bool is_directory;

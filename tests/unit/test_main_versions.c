@@ -115,6 +115,31 @@ static void rows_look_as_agreed(void **state)
     stage_assert_looks("versions", open_items);
 }
 
+static void rest_shows_changes_and_people(void **state)
+{
+    struct event *e = event_new(EVENT_ROWS);
+    struct rows here;
+    struct stage s;
+
+    (void)state;
+    open_items(&s, GLYPH_FULL);
+    e->group = mem_strdup(GROUP);
+    rows_init(&e->rows, ROWS_FILES);
+    rows_init(&here, ROWS_TRANSFERS);
+    add_item(2, &e->rows, &here);
+    rows_close(&here);
+    e->rows.files->holders = mem_strdup("bob");
+    e->rows.files->holders_off = mem_strdup("dave");
+    e->rows.files->files_added = 20;
+    stage_post(&s, e);
+    main_state_choose_file(screen_ui(s.screen), "songs");
+    screen_tick(s.screen, s.now_ms += 60000);
+    assert_true(stage_shows(&s, "bob added 20 files"));
+    assert_true(stage_shows(&s, "Behind      ● carol  ● erin"));
+    stage_assert_size(&s, "rest", 80, 24);
+    stage_close(&s);
+}
+
 static void one_key_shares_the_changes(void **state)
 {
     struct command *c;
@@ -485,6 +510,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(rows_look_as_agreed),
+        cmocka_unit_test(rest_shows_changes_and_people),
         cmocka_unit_test(one_key_shares_the_changes),
         cmocka_unit_test(small_pieces_are_told_from_bytes),
         cmocka_unit_test(all_here_agrees_with_the_row),

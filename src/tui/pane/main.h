@@ -40,6 +40,9 @@ void main_peers_describe(const struct ui *ui, int pane, struct pane_title *t);
 void main_holders_draw(const struct ui *ui, const struct phrase *summary,
                        struct canvas *c);
 
+/* What happened last to the band's file, under a title. */
+void main_news_of_item(const struct ui *ui, struct canvas *c);
+
 /* What is new: how its list is called, what happened, and the last day. */
 void main_news_name(const struct ui *ui, struct pane_title *t);
 void main_news_lately(struct ui *ui, int pane, struct canvas *c);

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* The pane Peers while nothing moves: who has the file, and who gave it. */
+/* The pane Peers while nothing moves: who has the file, who is behind, who is
+ * off, and who gave it. */
 #include "config.h"
 
 #include "tui/pane/main.h"
@@ -8,16 +9,21 @@
 #include <string.h>
 
 #include "tui/terminal/draw.h"
+#include "tui/ui/age.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/ui.h"
+#include "tui/ui/version.h"
+#include "tui/ui/wording.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/text.h"
 #include "util/units.h"
 
 enum {
     HOLDERS_NAME = 14, /* columns */
     HOLDERS_BAR = 24,  /* at most */
     HOLDERS_FIGURES = 5,
+    HOLDERS_NAMED = 50, /* of more peers a tracker may name only some */
 };
 
 /* The first of "alice 64%, bob 36%", or a name alone. Returns the rest. */
@@ -54,38 +60,112 @@ static int draw_givers(const char *givers, struct canvas *c, int y)
     return y + 1;
 }
 
-/* As many names in a row as fit. */
-static int draw_names(const char *names, struct canvas *c, int y)
+enum standing { HAS_IT, IS_BEHIND, IS_OFF, STANDINGS };
+
+static bool has_line(const char *lines, const char *name)
 {
-    int x = 1;
+    while (lines != NULL && name != NULL && *lines != '\0') {
+        size_t length = strcspn(lines, "\n");
 
-    while (*names != '\0' && y < c->height) {
-        size_t length = strcspn(names, "\n");
-        char *name = mem_strndup(names, length);
+        if (length == strlen(name) && memcmp(lines, name, length) == 0) {
+            return true;
+        }
+        lines += length + (lines[length] != '\0');
+    }
+    return false;
+}
 
-        if (x > 1 && x + 2 + cell_width(name) > c->width) {
-            x = 1;
+/* Somebody who is off may have it, too. */
+static bool stands(const struct ui *ui, const struct row_member *m,
+                   enum standing standing)
+{
+    const struct main_item *item = ui->main->band.item;
+    const struct row_file *f = item->file;
+    bool is_me = text_equal(m->user, model_user(&ui->model));
+    bool has_it =
+        is_me ? main_item_percent(item) == 100 && !version_has_update(item)
+              : has_line(f->holders, m->user) ||
+                    has_line(f->holders_off, m->user);
+
+    if (standing == IS_BEHIND) {
+        return !has_it && m->online &&
+               f->seeders + f->leechers <= HOLDERS_NAMED;
+    }
+    return standing == HAS_IT ? has_it : !m->online;
+}
+
+/* A title and as many names as fit into `c`; returns the rows that it took. */
+static int draw_standing(const struct ui *ui, const struct rows *members,
+                         enum standing standing, struct canvas *c)
+{
+    static const char *const titles[] = {NC_("member", "Up to date"),
+                                         NC_("member", "Behind"),
+                                         NC_("member", "Offline")};
+    int left = 0, x, y = 0;
+
+    for (int i = 0; i < STANDINGS; i++) {
+        int width = cell_width(intl_in_context(titles[i]));
+
+        left = width > left ? width : left;
+    }
+    x = left += 3;
+    for (size_t i = 0; i < members->count && y < c->height; i++) {
+        const struct row_member *m = &members->members[i];
+        struct phrase p = {0};
+        char age[WORDING_MAX];
+
+        if (m->user == NULL || !stands(ui, m, standing)) {
+            continue;
+        }
+        phrase_sign(&p, m->online ? ROLE_HAVE : ROLE_FRAME,
+                    m->online ? GLYPH_LIT : GLYPH_UNLIT);
+        phrase_add(&p, ROLE_TEXT, " %s",
+                   text_equal(m->user, model_user(&ui->model)) ? _("you")
+                                                               : m->user);
+        if (standing == IS_OFF && m->seen > 0) {
+            age_note(ui, c, m->seen);
+        }
+        if (standing == IS_OFF && m->seen > 0 && m->seen <= ui_wall(ui) - 60) {
+            phrase_add(&p, ROLE_FRAME, " %s",
+                       wording_age(m->seen, ui_wall(ui), age));
+        }
+        if (x > left && x + p.width >= c->width) {
+            x = left;
             y++;
         }
-        canvas_sign(c, x, y, GLYPH_LIT, ROLE_HAVE);
-        x += 4 + draw_name(c, x + 2, y, c->width - x - 2, ROLE_TEXT, name);
-        free(name);
-        names += length + (names[length] != '\0');
+        x += phrase_draw(&p, c, x, y, c->width - x - 1) + 2;
     }
+    if (x == left) {
+        return 0;
+    }
+    if (y == c->height) {
+        canvas_sign(c, c->width - 1, --y, GLYPH_CUT, ROLE_FRAME);
+    }
+    draw_cut(c, 1, 0, left - 1, ROLE_FRAME, intl_in_context(titles[standing]));
     return y + 1;
 }
 
 static int draw_holders(const struct ui *ui, const struct phrase *summary,
                         struct canvas *c)
 {
-    const struct row_file *f = ui->main->band.item->file;
+    const struct main_item *item = ui->main->band.item;
+    const struct row_group *g = model_group(&ui->model, item->group);
+    const struct rows *members =
+        model_rows_of(&ui->model, ROWS_MEMBERS, item->group, NULL);
+    int y = 0;
 
-    if (f != NULL && f->holders != NULL && f->holders[0] != '\0') {
-        draw_cut(c, 1, 0, c->width - 1, ROLE_FRAME, _("Online with all of it"));
-        return draw_names(f->holders, c, 1);
+    if (g == NULL || g->is_away || members->count == 0 || item->file == NULL ||
+        (item->file->holders == NULL && item->file->holders_off == NULL)) {
+        phrase_draw(summary, c, 1, 0, c->width - 1);
+        return 1;
     }
-    phrase_draw(summary, c, 1, 0, c->width - 1);
-    return 1;
+    for (enum standing s = HAS_IT; s < STANDINGS; s++) {
+        struct canvas rows = canvas_inside(
+            c, 0, y, c->width, (c->height - y) / (int)(STANDINGS - s));
+
+        y += draw_standing(ui, members, s, &rows);
+    }
+    return y;
 }
 
 void main_holders_draw(const struct ui *ui, const struct phrase *summary,
@@ -95,7 +175,7 @@ void main_holders_draw(const struct ui *ui, const struct phrase *summary,
     const struct row_transfer *t = item->transfer;
     int y = draw_holders(ui, summary, c) + 1;
 
-    if (t != NULL && t->givers != NULL) {
+    if (t != NULL && t->givers != NULL && y + 1 < c->height) {
         y = draw_givers(t->givers, c, y);
     }
     if (t != NULL && t->total_up > 0) {

@@ -91,6 +91,74 @@ void main_news_lately(struct ui *ui, int pane, struct canvas *c)
     }
 }
 
+/* Without the item's name, which the pane has no room for. */
+static void draw_change(const struct ui *ui, const struct row_lately *l,
+                        struct canvas *c, int y)
+{
+    const char *user = l->user != NULL ? l->user : "";
+    int clock = wording_clock_width(false),
+        x = 2 + (clock > NEWS_DAY ? clock : NEWS_DAY);
+    char when[WORDING_MAX];
+    struct phrase p = {0};
+
+    if (l->kind == LATELY_DONE) {
+        phrase_add(&p, ROLE_FRAME, "%s", _("it arrived here"));
+    } else if (l->kind == LATELY_TOOK) {
+        phrase_add(&p, ROLE_FRAME, _("%s downloaded from you"), user);
+    } else if (l->kind == LATELY_SHARED) {
+        phrase_add(&p, ROLE_TEXT, _("%s shared it"), user);
+    } else if (l->files == 0) {
+        phrase_add(&p, ROLE_TEXT, _("%s changed it"), user);
+    } else {
+        phrase_add(&p, ROLE_TEXT,
+                   ngettext("%s added %u file", "%s added %u files", l->files),
+                   user, l->files);
+    }
+    canvas_text(c, 1, y, x - 1, ROLE_FRAME,
+                wording_when(l->time, ui_wall(ui), when));
+    phrase_draw(&p, c, x, y, c->width - x - 1);
+}
+
+/* Lately lacks one's own versions and old ones; the list has the newest. */
+void main_news_of_item(const struct ui *ui, struct canvas *c)
+{
+    const struct main_item *item = ui->main->band.item;
+    const struct rows *r = model_rows(&ui->model, ROWS_LATELY);
+    struct row_lately newest = {0};
+    int y = 1;
+
+    if (item->file != NULL) {
+        newest = (struct row_lately){.time = item->file->time,
+                                     .kind = item->file->files_added > 0
+                                                 ? LATELY_UPDATED
+                                                 : LATELY_SHARED,
+                                     .user = item->file->publisher,
+                                     .files = item->file->files_added};
+    }
+    for (size_t i = 0; i < r->count && y < c->height; i++) {
+        const struct row_lately *l = &r->lately[i];
+
+        if (!text_equal(l->name, item->name) ||
+            !text_equal(l->group, item->group)) {
+            continue;
+        }
+        if (newest.user != NULL && l->time < newest.time) {
+            draw_change(ui, &newest, c, y++);
+        }
+        if (l->time < newest.time || l->kind == LATELY_SHARED ||
+            l->kind == LATELY_UPDATED) {
+            newest.user = NULL;
+        }
+        draw_change(ui, l, c, y++);
+    }
+    if (newest.user != NULL) {
+        draw_change(ui, &newest, c, y++);
+    }
+    if (y > 1 && c->height > 1) {
+        draw_cut(c, 1, 0, c->width - 2, ROLE_TITLE, _("Last changes"));
+    }
+}
+
 /* Large below what is new, else small at the side. */
 void main_news_day(struct ui *ui, int pane, struct canvas *c)
 {

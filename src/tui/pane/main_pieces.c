@@ -15,12 +15,10 @@
 #include "tui/ui/version.h"
 #include "tui/ui/wording.h"
 #include "util/intl.h"
-#include "util/mem.h"
 #include "util/units.h"
 
 enum {
     PIECES_NOTE = 4,    /* rows of a sentence under the map at most */
-    PIECES_FACTS = 3,   /* rows under the map at rest */
     PIECES_LEGEND = 76, /* columns in which the legend is one row */
     PIECES_SKEW = 10,   /* percent between pieces and bytes that is told */
     PIECES_TODAY_S = 18 * 3600, /* for so long a time of day says when */
@@ -126,7 +124,7 @@ static void say_since(const struct ui *ui, const struct row_transfer *t,
 {
     char text[WORDING_MAX];
 
-    if (t->finished > 0) {
+    if (t->finished > 0 && (in_full || t->reused == 0)) {
         phrase_add(p, ROLE_FRAME, _(" since %s"),
                    ui_wall(ui) - t->finished < PIECES_TODAY_S
                        ? wording_clock(t->finished, false, text)
@@ -258,73 +256,52 @@ static int draw_reuse(const struct row_transfer *t, struct canvas *c)
     return 1;
 }
 
-static void draw_facts(const struct ui *ui, struct canvas *c, int y)
+/* From row `y` on; returns the next free one. */
+static int draw_facts(const struct ui *ui, struct canvas *c, int y)
 {
     const struct main_item *item = ui->main->band.item;
-    char size[UNITS_TEXT], count[UNITS_TEXT];
+    char text[WORDING_SENTENCE];
     struct phrase state = {0};
     int room = c->width - 2;
 
-    main_pieces_summary(ui, false, &state);
-    if (item->transfer == NULL) {
-        phrase_add(&state, ROLE_KEY, "  d");
-        phrase_add(&state, ROLE_FRAME, " %s", _("Download"));
+    if (reason_of(item) != NULL) {
+        y +=
+            draw_wrapped(c, 1, y, room, 0, c->height - y, ROLE_WARNING,
+                         wording_sentence(reason_of(item), text, sizeof(text)));
+    } else {
+        main_pieces_summary(ui, false, &state);
+        if (item->transfer == NULL) {
+            phrase_add(&state, ROLE_KEY, "  d");
+            phrase_add(&state, ROLE_FRAME, " %s", _("Download"));
+        }
+        phrase_draw(&state, c, 1, y++, room);
     }
-    phrase_draw(&state, c, 1, y++, room);
-    draw_format(
-        c, 1, y++, room, ROLE_FRAME,
-        ngettext("%s piece of %s", "%s pieces of %s", main_item_pieces(item)),
-        units_count(main_item_pieces(item), count),
-        units_size(main_item_pieces(item) == 1 ? main_item_size(item)
-                                               : main_item_piece_length(item),
-                   size));
     if (item->transfer != NULL && item->transfer->path != NULL) {
         char *path = wording_path(item->transfer->path);
 
-        draw_name(c, 1, y, room, ROLE_FRAME, path);
+        draw_name(c, 1, y++, room, ROLE_FRAME, path);
         free(path);
     }
+    return y;
 }
 
-/* All pieces are here, or none: the map takes the rows that it needs. */
-static void draw_at_rest(struct ui *ui, struct canvas *c)
+/* One row says how much is here; Tab brings the whole map. */
+static void draw_at_rest(const struct ui *ui, struct canvas *c)
 {
-    const struct main_item *item = ui->main->band.item;
-    /* More pieces than cells look the same, and the number is a tracker's. */
-    uint32_t cells = (uint32_t)(c->width * c->height);
-    struct event_pieces all = {.piece_count = main_item_pieces(item) < cells
-                                                  ? main_item_pieces(item)
-                                                  : cells};
-    size_t bytes = all.piece_count / 8 + 1;
-    struct canvas map =
-        canvas_inside(c, 1, 0, c->width - 2, c->height - PIECES_FACTS);
-    struct piecemap *m = band_map(ui);
-    int rows = 0;
+    int y = draw_facts(ui, c, 1);
+    struct canvas below;
 
-    m->light.is_still = false;
-    if (all.piece_count < (uint32_t)map.width / 3) { /* less than a row */
-        draw_bar_in(&map, 0, 0, map.width, main_item_percent(item),
-                    ROLE_IN_TONE + 1);
-        draw_facts(ui, c, 2);
-        return;
-    }
-    all.have = mem_calloc(bytes, 1);
-    memset(all.have, item->transfer != NULL ? 0xff : 0, bytes);
-    piecemap_draw(m, &all, &map, 0, false, MAIN_PIECES);
-    free(all.have);
-    if (m->cells > 0) {
-        rows = (int)((m->cells + m->columns - 1) / m->columns) * m->cell_rows;
-    }
-    draw_facts(ui, c, rows + (rows + PIECES_FACTS < c->height));
+    draw_bar_in(c, 1, 0, c->width - 2, main_item_percent(ui->main->band.item),
+                ROLE_IN_TONE + 1);
+    y += c->height - y > PIECES_NOTE;
+    below = canvas_inside(c, 0, y, c->width, c->height - y);
+    main_news_of_item(ui, &below);
 }
 
 static bool is_at_rest(const struct ui *ui, const struct main_item *item)
 {
     return !band_is_open(ui) && ui->main->map.kind == GRID_STATE &&
-           (item->transfer == NULL ||
-            (main_item_is_complete(item) && reason_of(item) == NULL &&
-             !item->transfer->is_partial &&
-             (item->transfer->reused == 0 || main_state_pieces(ui) == NULL)));
+           (item->transfer == NULL || main_item_is_complete(item));
 }
 
 void main_pieces_draw(struct ui *ui, int pane, struct canvas *c)

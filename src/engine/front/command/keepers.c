@@ -27,6 +27,21 @@ bool keepers_is_other_member(const struct group *g, const char *user)
     return false;
 }
 
+/* Of a seed in swarm.locate, or of a computer that is off in copy.list. */
+static const char *holder_of(const struct group *g, const json_t *one)
+{
+    const char *id = json_string_value(json_object_get(one, "user_id"));
+    const struct roster_member *m =
+        id != NULL ? roster_find(group_roster(g), id) : NULL;
+
+    if (json_is_true(json_object_get(one, "seed"))) {
+        return json_string_value(json_object_get(one, "user"));
+    }
+    return m != NULL && json_is_false(json_object_get(one, "online"))
+               ? m->card.name
+               : NULL;
+}
+
 /* One a line, each once, by the alphabet. */
 static char *names_of(const struct group *g, const json_t *peers)
 {
@@ -35,11 +50,9 @@ static char *names_of(const struct group *g, const json_t *peers)
 
     rows_init(&people, ROWS_MEMBERS);
     for (size_t i = 0; i < json_array_size(peers) && i < KEEPERS_MAX; i++) {
-        const json_t *one = json_array_get(peers, i);
-        const char *user = json_string_value(json_object_get(one, "user"));
+        const char *user = holder_of(g, json_array_get(peers, i));
 
-        if (json_is_true(json_object_get(one, "seed")) &&
-            keepers_is_other_member(g, user)) {
+        if (keepers_is_other_member(g, user)) {
             ((struct row_member *)rows_add(&people))->user = mem_strdup(user);
         }
     }
@@ -56,21 +69,46 @@ static char *names_of(const struct group *g, const json_t *peers)
     return lines;
 }
 
-static void on_peers(void *arg, int code, const char *text, json_t *result)
+static void take_names(struct core_request *r, int code, const char *key,
+                       const json_t *list)
 {
-    struct core_request *r = arg;
     const struct group *g = code == 0 ? group_find(r->core, r->group) : NULL;
+    json_t *known =
+        g != NULL ? json_object_get(filelist_holders(r->core->files, r->group),
+                                    r->text)
+                  : NULL;
 
-    (void)text;
-    if (g != NULL) {
-        char *names = names_of(g, json_object_get(result, "peers"));
+    if (known != NULL) {
+        char *names = names_of(g, list);
 
-        json_object_set_new(filelist_holders(r->core->files, r->group), r->text,
-                            json_string(names));
+        json_object_set_new(known, key, json_string(names));
         core_touch_file(r->core, r->group, r->text);
         free(names);
     }
     core_request_free(r);
+}
+
+static void on_peers(void *arg, int code, const char *text, json_t *result)
+{
+    (void)text;
+    take_names(arg, code, "online", json_object_get(result, "peers"));
+}
+
+static void on_copies(void *arg, int code, const char *text, json_t *result)
+{
+    (void)text;
+    take_names(arg, code, "off",
+               json_array_get(json_object_get(result, "copies"), 0));
+}
+
+static struct core_request *request_for(struct core *c, char *group,
+                                        const char *hash)
+{
+    struct core_request *r =
+        core_request_new(c, &(struct command){.group = group});
+
+    r->text = mem_strdup(hash);
+    return r;
 }
 
 static void ask_for(struct core *c, const struct core_front *front)
@@ -80,18 +118,23 @@ static void ask_for(struct core *c, const struct core_front *front)
     struct err e = {0};
     const struct catalog_file *f =
         k != NULL ? catalog_find(k, front->name, &e) : NULL;
-    struct core_request *r;
 
-    if (f == NULL || f->seeders == 0 || f->piece_count == 0 ||
+    if (f == NULL || f->seeders + f->copies.off == 0 || f->piece_count == 0 ||
         json_object_get(known, f->hash) != NULL) {
         return;
     }
-    json_object_set_new(known, f->hash, json_null()); /* asked */
-    r = core_request_new(c, &(struct command){.group = front->group});
-    r->text = mem_strdup(f->hash);
-    route_call(c, r->group, "swarm.locate",
-               json_pack("{s:s,s:i}", "hash", r->text, "piece", 0), on_peers,
-               r);
+    json_object_set_new(known, f->hash, json_object()); /* asked */
+    if (f->seeders > 0) {
+        route_call(c, front->group, "swarm.locate",
+                   json_pack("{s:s,s:i}", "hash", f->hash, "piece", 0),
+                   on_peers, request_for(c, front->group, f->hash));
+    }
+    if (f->copies.off > 0) {
+        route_call(
+            c, front->group, "copy.list",
+            json_pack("{s:s,s:[s]}", "group", front->group, "hashes", f->hash),
+            on_copies, request_for(c, front->group, f->hash));
+    }
 }
 
 void keepers_ask(struct core *c)

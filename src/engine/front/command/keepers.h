@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* keepers: the names of who is online with all of a file that a screen shows.
- */
+/* keepers: the names of who has all of a file that a screen shows. */
 #ifndef P2P_ENGINE_KEEPERS_H
 #define P2P_ENGINE_KEEPERS_H
 

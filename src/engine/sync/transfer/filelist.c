@@ -676,7 +676,11 @@ static void fill_row(const struct group_list *list,
     row->time = f->time;
     row->is_new = visit_mark(s->visit, row->hash) != VISIT_SEEN &&
                   !text_equal(f->publisher, profile_user(s->core->profile));
-    row->holders = core_json_text(s->holders, row->hash);
+    row->holders =
+        core_json_text(json_object_get(s->holders, row->hash), "online");
+    row->holders_off =
+        core_json_text(json_object_get(s->holders, row->hash), "off");
+    row->files_added = f->added;
     row->seeders = s->is_confirmed ? f->seeders : f->near_seeders;
     row->leechers = s->is_confirmed ? f->leechers : f->near_leechers;
     /* Who has just shared it has it, and tells the tracker so only next. */
