@@ -461,6 +461,8 @@ static void the_last_copy_asks_despite_the_setting(void **state)
     stage_type(&s, ":remove thesis --delete\r");
     assert_null(stage_take(&s, COMMAND_REMOVE));
     assert_true(stage_shows(&s, "No other computer confirms a copy"));
+    assert_true(stage_shows(&s, "this folder of 90 files?"));
+    assert_true(stage_shows(&s, "│   /data/thesis"));
     stage_close(&s);
     settings_close(&settings);
 }

@@ -12,13 +12,14 @@
 #include "tui/ui/batch.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/ui.h"
+#include "tui/ui/wording.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/spelling.h"
 #include "util/text.h"
 #include "util/units.h"
 
-enum { REMOVE_WIDTH = 76, REMOVE_INDENT = 4 };
+enum { REMOVE_WIDTH = 76, REMOVE_INDENT = 4, REMOVE_PATHS = 5 };
 
 /* From the mildest to the widest in effect. */
 static const struct choice {
@@ -257,20 +258,62 @@ static const char *first_choice(const struct ui *ui, struct command *const *c,
     return choice->label;
 }
 
+/* The name stands for an item that is not on this computer. */
+static void add_paths(const struct ui *ui, struct dialog *d,
+                      struct command *const *c, size_t count)
+{
+    for (size_t i = 0; i < count && i < REMOVE_PATHS; i++) {
+        const struct row_transfer *t = transfer_of(ui, c[i]);
+        bool is_here = t != NULL && t->path != NULL;
+        char *text =
+            is_here ? wording_path(t->path) : spelling_shown(c[i]->name);
+
+        if (is_here || count > 1) {
+            dialog_add_text(d, text)->indent = 2;
+        }
+        free(text);
+    }
+    if (count > REMOVE_PATHS) {
+        dialog_add_format(d, _("and %zu more"), count - REMOVE_PATHS)->indent =
+            2;
+    }
+}
+
+static char *title_of(const struct ui *ui, struct command *const *c,
+                      size_t count)
+{
+    char number[UNITS_TEXT];
+    bool is_folder = false;
+    size_t files = 0;
+
+    for (size_t i = 0; i < count; i++) {
+        struct main_item item;
+        bool is_known = main_item_find(ui, c[i]->group, c[i]->name, &item);
+
+        files += is_known ? main_item_files(&item) : 1;
+        is_folder = is_known && main_item_is_folder(&item);
+    }
+    if (count > 1) {
+        return mem_printf(_("Stop or remove %zu files?"), files);
+    }
+    return is_folder
+               ? mem_printf(ngettext("Stop or remove this folder of %s file?",
+                                     "Stop or remove this folder of %s files?",
+                                     files),
+                            units_count(files, number))
+               : mem_strdup(_("Stop or remove this file?"));
+}
+
 void form_remove(struct ui *ui, struct command *const *c, size_t count)
 {
-    struct dialog *d = confirm_new(
-        count > 1 ? mem_printf(_("Stop or remove %zu files?"), count)
-                  : mem_strdup(_("Stop or remove this file?")),
-        c, count);
+    struct dialog *d = confirm_new(title_of(ui, c, count), c, count);
 
     d->width = REMOVE_WIDTH;
     d->arrows_choose = true;
     if (count == 1) {
         describe_file(ui, d, c[0]);
-    } else {
-        confirm_add_names(d, c, count, 2);
     }
+    add_paths(ui, d, c, count);
     dialog_add_blank(d);
     add_choices(ui, d, c, count);
     dialog_choose(d, "choice", first_choice(ui, c, count));
