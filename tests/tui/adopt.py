@@ -54,7 +54,7 @@ def main() -> None:
         screen.wait('Change or stop')
         screen.keys('Enter')
         screen.wait('Follow club', 'Adopt')
-        screen.keys(*['BTab'] * 4, 'Enter')
+        screen.keys(*['BTab'] * 5, 'Enter')
         is_adopted(lab.path('into'), 'notes', hashes)
         steps.quit_all(screen)
 

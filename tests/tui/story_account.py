@@ -74,7 +74,7 @@ def wait_for_holder(stage, alice):
     alice.stop()
     carol = stage.screen('carol', options=(line,))
     carol.wait('Join, download', steps.WORDS)
-    carol.keys('BTab', 'C-u', 'songs', 'Enter')
+    carol.keys('BTab', 'BTab', 'C-u', 'songs', 'Enter')
     carol.wait('The download starts when alice or another holder is online')
     alice.start()
     carol.wait(steps.row('song.ogg', steps.HERE))
