@@ -182,7 +182,12 @@ static void on_hosting(struct page *p, const struct event *e)
 {
     page_take(p, &e->rows);
     forget_mistake(p);
-    found(p);
+    if (rows_value(&e->rows, "password_here") != NULL &&
+        !page_has(p, "locked")) {
+        page_account_failed(p, &(struct event){.code = P2P_EPASSWORD});
+    } else {
+        found(p);
+    }
 }
 
 static bool check_file(struct page *p)

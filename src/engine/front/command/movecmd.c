@@ -145,18 +145,24 @@ static bool can_check_password(const struct core *c)
     return false;
 }
 
+bool movecmd_can_bring_password(const struct core *c, const char *pin)
+{
+    const struct deposit *there = profile_deposit(c->profile, pin);
+
+    return there != NULL && there->is_bare && c->session != NULL &&
+           can_check_password(c) && !route_lacks(c, pin, ABILITY_RECOVERY);
+}
+
 /* 'host start' has brought only the card to our own tracker. */
 static void bring_account(struct errand *e)
 {
     struct core *c = e->core;
-    const struct deposit *there = profile_deposit(c->profile, e->pin);
-    bool has_password = can_check_password(c);
     struct err err = {0};
 
-    if (has_password && there != NULL && there->is_bare && is_own(e, e->pin) &&
-        e->trouble.code == 0 && !route_lacks(c, e->pin, ABILITY_RECOVERY)) {
+    if (is_own(e, e->pin) && e->trouble.code == 0 &&
+        movecmd_can_bring_password(c, e->pin)) {
         login_spread(c, e->pin, e->command, on_account, e);
-    } else if (!has_password && login_with_card(c, e->pin, &err) < 0) {
+    } else if (!can_check_password(c) && login_with_card(c, e->pin, &err) < 0) {
         errand_fail(e, err.code, err.text);
     } else {
         login_ensure(c, e->pin, e->command, on_account, e);

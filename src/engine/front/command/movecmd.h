@@ -18,6 +18,9 @@ struct invitation;
 /* The user wants the group to stay on this computer. */
 bool movecmd_is_declined(const struct group *g);
 
+/* That tracker has only our card, and one with the password answers. */
+bool movecmd_can_bring_password(const struct core *c, const char *pin);
+
 /* `own` as for invitecmd_make(). */
 void movecmd_run(struct core *c, const struct command *command,
                  const struct invitation *own);

@@ -287,6 +287,9 @@ static void describe(struct hostjob *j)
     }
     dir = hostfiles_dir(j->core);
     hostnews_describe(hosting_news(hosting), dir, &rows);
+    if (movecmd_can_bring_password(j->core, j->core->host->pin)) {
+        core_add_field(&rows, "password_here", _("Your password"), "no");
+    }
     helper_describe(j->core, &rows);
     hostoffer_describe(j->core->host->offer, &rows);
     core_reply_rows(j->core, j->command->request, &rows);
