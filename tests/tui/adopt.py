@@ -41,10 +41,10 @@ def main() -> None:
         anna.do('upload_file %s club' % make_file(lab.path('film'), 300))
         found = shutil.copy(lab.path('film'), lab.path('songs'))
         bob.do('download_file club film %s/' % lab.path('songs'))
-        screen.wait('film')
+        screen.wait('film .*✓')
         screen.type(':remove club film --delete\n')
         screen.wait('also what was there before')
-        screen.keys('y')
+        steps.press_until_gone(screen, 'y', 'also what was there before')
         wait_for(lambda: not os.path.exists(found), 'the deletion that the dialog has named')
 
         hashes = clash(lab, anna, 'notes', 'into')
