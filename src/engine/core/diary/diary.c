@@ -127,14 +127,17 @@ static void changed(struct diary *d)
     }
 }
 
-void diary_add(struct diary *d, struct lately_news n)
+bool diary_add(struct diary *d, struct lately_news n)
 {
+    bool is_news = false;
+
     if (open_for_user(d)) {
         n.time = n.time > 0 && n.time < clock_wall() ? n.time : clock_wall();
-        lately_add(d->lately, &n);
+        is_news = lately_add(d->lately, &n);
         d->has_news = true;
         changed(d);
     }
+    return is_news;
 }
 
 static void add_rates(struct diary *d, const struct swarm_tally *y)

@@ -24,7 +24,7 @@ struct diary *diary_new(struct core *c, void (*on_rates)(struct core *c));
 void diary_free(struct diary *d); /* keeps it; before the disk's port goes */
 
 /* For these, `d` may be NULL. A time of 0, or one to come, is now. */
-void diary_add(struct diary *d, struct lately_news n);
+bool diary_add(struct diary *d, struct lately_news n); /* as lately_add() */
 void diary_count(struct diary *d, const struct swarm_tally *y);
 void diary_fill_member(const struct diary *d, struct row_member *row);
 /* Bytes per second of transfers that were too brief for a rate of their own. */

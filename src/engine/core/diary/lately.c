@@ -19,6 +19,8 @@ struct lately_line {
     uint32_t files;
     uint64_t bytes;
     bool is_part;
+    uint64_t serial;
+    struct diff_counts changes;
 };
 
 struct lately {
@@ -78,6 +80,8 @@ static struct lately_line line_of(const struct lately_news *n)
         .files = n->kind == LATELY_UPDATED ? n->added : n->name != NULL,
         .bytes = n->bytes,
         .is_part = n->is_part,
+        .serial = n->serial,
+        .changes = n->changes,
     };
 }
 
@@ -88,7 +92,8 @@ static bool is_alike(const struct lately_line *a, const struct lately_line *b)
         return false;
     }
     if (a->kind == LATELY_UPDATED) {
-        return llabs(a->time - b->time) <= LATELY_CLOSE_S &&
+        return (a->serial == b->serial ||
+                llabs(a->time - b->time) <= LATELY_CLOSE_S) &&
                strcmp(a->name, b->name) == 0;
     }
     if (a->files == 0) {
@@ -100,9 +105,18 @@ static bool is_alike(const struct lately_line *a, const struct lately_line *b)
            (strcmp(a->name, b->name) == 0 || !(a->is_part || b->is_part));
 }
 
-void lately_add(struct lately *l, const struct lately_news *n)
+static bool is_counted(const struct diff_counts *changes)
+{
+    static const struct diff_counts none;
+
+    return changes != NULL && memcmp(changes, &none, sizeof none) != 0;
+}
+
+/* The line of an item's updates has the changes of the last. */
+bool lately_add(struct lately *l, const struct lately_news *n)
 {
     struct lately_line line = line_of(n);
+    bool is_news = true;
 
     for (size_t i = 0; i < l->count; i++) {
         const struct lately_line *o = &l->lines[i];
@@ -113,11 +127,20 @@ void lately_add(struct lately *l, const struct lately_news *n)
                                          : strcmp(o->name, line.name) != 0);
             line.bytes += o->bytes;
             line.time = o->time > line.time ? o->time : line.time;
+            is_news = o->serial < line.serial || !is_counted(&o->changes);
+            if (o->serial > line.serial || !is_news) {
+                line.serial = o->serial;
+                line.changes = o->changes;
+            }
             drop(l, i);
             break;
         }
     }
+    if (is_counted(&line.changes)) {
+        line.files = line.changes.of[DIFF_NEW];
+    }
     insert(l, &line);
+    return is_news;
 }
 
 /* ---- In words ----------------------------------------------------------- */
@@ -153,12 +176,18 @@ static char *took_text(const struct lately_line *o, const char *size)
                       o->user, o->name, size);
 }
 
-char *lately_version_text(const char *user, const char *name, uint32_t added)
+char *lately_version_text(const char *user, const char *name,
+                          const struct diff_counts *changes)
 {
-    return added == 0 ? mem_printf(_("%s updated %s"), user, name)
-                      : mem_printf(ngettext("%s added %u file to %s",
-                                            "%s added %u files to %s", added),
-                                   user, added, name);
+    char *counts, *text;
+
+    if (!is_counted(changes)) {
+        return mem_printf(_("%s updated %s"), user, name);
+    }
+    counts = diff_describe(changes);
+    text = mem_printf(_("%s updated %s: %s"), user, name, counts);
+    free(counts);
+    return text;
 }
 
 static char *text_of(const struct lately_line *o)
@@ -174,7 +203,7 @@ static char *text_of(const struct lately_line *o)
                             : mem_printf(_("%s shared %s with %s"), o->user,
                                          o->name, o->group);
     case LATELY_UPDATED:
-        return lately_version_text(o->user, o->name, o->files);
+        return lately_version_text(o->user, o->name, &o->changes);
     case LATELY_DONE:
         return done_text(o, units_size(o->bytes, size));
     case LATELY_TOOK:
@@ -221,6 +250,15 @@ void lately_fill(const struct lately *l, struct rows *rows)
  */
 
 #define LINE_FORM "[i,I,s,s,s,s,i,I,I,b]"
+enum { LINE_FIELDS = 10 /* an update has its serial and its changes behind */ };
+
+static void append_changes(json_t *kept, const struct lately_line *o)
+{
+    json_array_append_new(kept, json_integer((json_int_t)o->serial));
+    for (size_t i = 0; i < DIFF_KINDS; i++) {
+        json_array_append_new(kept, json_integer(o->changes.of[i]));
+    }
+}
 
 json_t *lately_to_json(const struct lately *l)
 {
@@ -228,12 +266,15 @@ json_t *lately_to_json(const struct lately *l)
 
     for (size_t i = l->count; i > 0; i--) {
         const struct lately_line *o = &l->lines[i - 1];
+        json_t *kept =
+            json_pack(LINE_FORM, (int)o->kind, (json_int_t)o->time, o->user,
+                      o->group, o->name, o->detail, (int)o->files,
+                      (json_int_t)o->bytes, (json_int_t)o->took_ms, o->is_part);
 
-        json_array_append_new(
-            all, json_pack(LINE_FORM, (int)o->kind, (json_int_t)o->time,
-                           o->user, o->group, o->name, o->detail, (int)o->files,
-                           (json_int_t)o->bytes, (json_int_t)o->took_ms,
-                           o->is_part));
+        if (o->kind == LATELY_UPDATED) {
+            append_changes(kept, o);
+        }
+        json_array_append_new(all, kept);
     }
     return all;
 }
@@ -257,6 +298,12 @@ static void read_line(struct lately *l, json_t *kept)
     line.bytes = (uint64_t)bytes;
     line.took_ms = took_ms;
     line.is_part = is_part != 0;
+    line.serial =
+        (uint64_t)json_integer_value(json_array_get(kept, LINE_FIELDS));
+    for (size_t i = 0; i < DIFF_KINDS; i++) {
+        line.changes.of[i] = (uint32_t)json_integer_value(
+            json_array_get(kept, LINE_FIELDS + 1 + i));
+    }
     insert(l, &line);
 }
 

@@ -9,6 +9,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "engine/local/update/diff.h"
 #include "msgq/rows.h"
 
 struct lately;
@@ -27,9 +28,11 @@ struct lately_news {
     const char *user, *group, *name; /* as in struct row_lately, or NULL */
     const char *detail;              /* DONE: the givers; ASKS: the message */
     uint64_t bytes;
-    uint32_t added;  /* UPDATED: files */
-    int64_t took_ms; /* DONE */
-    bool is_part;    /* TOOK: the taker does not have all of it */
+    uint32_t added;             /* UPDATED: files */
+    uint64_t serial;            /* UPDATED */
+    struct diff_counts changes; /* UPDATED; zeros: not known */
+    int64_t took_ms;            /* DONE */
+    bool is_part;               /* TOOK: the taker does not have all of it */
 };
 
 /* `kept` is what lately_to_json() gave, or NULL. */
@@ -37,10 +40,12 @@ struct lately *lately_new(const json_t *kept);
 void lately_free(struct lately *l); /* NULL is allowed. */
 json_t *lately_to_json(const struct lately *l);
 
-/* "alice added 20 files to photos"; free(). */
-char *lately_version_text(const char *user, const char *name, uint32_t added);
+/* "alice updated photos: 20 new"; free(). `changes` may be NULL. */
+char *lately_version_text(const char *user, const char *name,
+                          const struct diff_counts *changes);
 
-void lately_add(struct lately *l, const struct lately_news *n);
+/* False when it knew the changes of that version, or a later version. */
+bool lately_add(struct lately *l, const struct lately_news *n);
 void lately_fill(const struct lately *l, struct rows *rows); /* ROWS_LATELY */
 
 #endif /* P2P_ENGINE_LATELY_H */

@@ -126,6 +126,7 @@ static void mark_file(const struct news_look *l, const struct catalog_file *f)
                                        .group = l->group,
                                        .name = f->name,
                                        .added = f->added,
+                                       .serial = f->serial,
                                        .bytes = f->is_version ? 0 : f->size});
     }
     if (mark < l->least) {

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
@@ -190,4 +191,39 @@ struct diff_counts diff_count(const struct diff *d)
         n.of[i] = d->files[i] + d->extras[i];
     }
     return n;
+}
+
+static void add_part(char **text, char *part, uint32_t count)
+{
+    if (count > 0) {
+        char *longer = *text != NULL ? mem_printf("%s, %s", *text, part)
+                                     : mem_strdup(part);
+
+        free(*text);
+        *text = longer;
+    }
+    free(part);
+}
+
+char *diff_describe(const struct diff_counts *counts)
+{
+    const uint32_t *n = counts->of;
+    char *text = NULL;
+
+    add_part(&text,
+             mem_printf(ngettext("%u new", "%u new", n[DIFF_NEW]), n[DIFF_NEW]),
+             n[DIFF_NEW]);
+    add_part(&text,
+             mem_printf(ngettext("%u changed", "%u changed", n[DIFF_CHANGED]),
+                        n[DIFF_CHANGED]),
+             n[DIFF_CHANGED]);
+    add_part(&text,
+             mem_printf(ngettext("%u renamed", "%u renamed", n[DIFF_MOVED]),
+                        n[DIFF_MOVED]),
+             n[DIFF_MOVED]);
+    add_part(&text,
+             mem_printf(ngettext("%u removed", "%u removed", n[DIFF_REMOVED]),
+                        n[DIFF_REMOVED]),
+             n[DIFF_REMOVED]);
+    return text != NULL ? text : mem_strdup(_("the same content"));
 }

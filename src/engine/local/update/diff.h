@@ -47,4 +47,7 @@ struct diff_counts {
 };
 struct diff_counts diff_count(const struct diff *d);
 
+/* "10 new, 1 changed, 2 removed"; free(). */
+char *diff_describe(const struct diff_counts *counts);
+
 #endif /* P2P_ENGINE_DIFF_H */

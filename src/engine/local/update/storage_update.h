@@ -8,7 +8,9 @@
 #define P2P_ENGINE_STORAGE_UPDATE_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
+struct diff_counts;
 struct err;
 struct filejob_wish;
 struct item_record;
@@ -26,6 +28,11 @@ bool storage_update_is_done(const struct storage *s);
 
 /* Is one stored for it? Any thread, after storage_finish(). */
 bool storage_update_has_base(const struct storage *s);
+
+/* False unless it has replaced another version. Any thread, after
+ * storage_finish(). */
+bool storage_update_changes(const struct storage *s, struct diff_counts *out,
+                            uint8_t base[32]);
 
 /* What the user is to be told about his own files, once; free(). Or NULL. Any
  * thread. */

@@ -6,6 +6,7 @@
 #include <stdbool.h>
 
 #include "engine/local/store/storage_files.h"
+#include "engine/local/update/diff.h"
 
 struct apply_result;
 
@@ -18,6 +19,7 @@ struct storage_update {
     uint64_t changes; /* of the profile, with its row */
     bool is_sure;     /* as in struct apply_task */
     bool is_done;
+    struct diff_counts changed; /* since the base, once it is done */
 };
 
 extern const struct storage_ops storage_update_ops;

@@ -116,6 +116,12 @@ static int apply_to_base(struct storage *s, struct err *e)
                                               u->base->manifest},
                      (struct signed_manifest){&u->wanted->listing, s->m});
     }
+    if (u->is_done && s->is_update) {
+        struct diff *d = diff_new(u->base->manifest, s->m);
+
+        u->changed = diff_count(d);
+        diff_free(d);
+    }
     filecache_forget(s);
     apply_result_free(&result);
     free(built);
@@ -233,6 +239,17 @@ bool storage_update_is_done(const struct storage *s)
 bool storage_update_has_base(const struct storage *s)
 {
     return s->update != NULL && s->update->base != NULL;
+}
+
+bool storage_update_changes(const struct storage *s, struct diff_counts *out,
+                            uint8_t base[32])
+{
+    if (!s->is_update || !s->update->is_done) {
+        return false;
+    }
+    *out = s->update->changed;
+    memcpy(base, s->update->base->manifest->hash, MANIFEST_HASH);
+    return true;
 }
 
 char *storage_update_take_notice(struct storage *s)

@@ -3,9 +3,11 @@
 
 #include "engine/sync/order/newer.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/core/diary/updatenews.h"
 #include "engine/core/state/core.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/disk/disk.h"
@@ -45,6 +47,9 @@ struct newer {
     struct estimate job; /* a copy; the worker has it and `manifest` */
     struct manifest *manifest;
     struct profiledb *db;
+    struct listing listing; /* of the job, as the next two */
+    char publisher[CARD_NAME_SIZE];
+    struct diff_counts changes;
 };
 
 /* ---- On a worker -------------------------------------------------------- */
@@ -79,6 +84,7 @@ static void compare(void *arg)
         return;
     }
     d = diff_new(old->manifest, m);
+    n->changes = diff_count(d);
     for (size_t i = 0; i < m->file_count; i++) {
         const struct diff_file *f = &d->new_files[i];
 
@@ -119,7 +125,20 @@ static void end_job(struct newer *n, int code)
 
 static void on_compared(void *newer)
 {
-    end_job(newer, 0);
+    struct newer *n = newer;
+    const struct index_row *held = index_get(n->core->index, n->job.held);
+
+    if (held != NULL && n->manifest->is_directory && !n->core->is_stopping) {
+        struct updatenews news = {.stage = UPDATE_LISTED,
+                                  .group = held->group,
+                                  .publisher = n->publisher,
+                                  .listing = &n->listing,
+                                  .changes = n->changes};
+
+        memcpy(news.before, held->hash, sizeof news.before);
+        updatenews_tell(n->core, &news);
+    }
+    end_job(n, 0);
 }
 
 static void on_manifest(void *arg, int code, const char *text,
@@ -166,6 +185,9 @@ static void on_list(void *arg, int code, const char *text,
         inquiry_is_running(n->core, l.hash)) { /* it is ordered, or followed */
         end_job(n, P2P_ENOENT);
     } else {
+        n->listing = l;
+        n->changes = (struct diff_counts){0};
+        (void)snprintf(n->publisher, sizeof n->publisher, "%s", f->publisher);
         inquiry_start(n->core, &l, on_manifest, n);
     }
 }

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/core/diary/updatenews.h"
 #include "engine/core/session/session.h"
 #include "engine/core/state/core.h"
 #include "engine/core/state/inflight.h"
@@ -265,6 +266,7 @@ static bool has_twin(const struct sharecmd *s)
                             !transfer_row_is_unreadable(row));
 }
 
+static struct diff_counts count_changes(const struct sharecmd *s);
 static void tell_published(const struct sharecmd *s);
 
 /* Two versions may be shared within a second, the unit of serials. */
@@ -281,6 +283,8 @@ static void adopt_nearby(struct sharecmd *s)
     if (s->on_end == NULL && sharing_base(s) != NULL) {
         s->is_first = false;
         tell_published(s);
+    } else if (sharing_base(s) != NULL) {
+        (void)count_changes(s);
     }
     if (s->on_end == NULL) {
         core_notice(
@@ -334,20 +338,36 @@ static void share_nearby(struct sharecmd *s)
     }
 }
 
+/* Warns if they are most of it. */
+static struct diff_counts count_changes(const struct sharecmd *s)
+{
+    struct diff *d = diff_new(sharing_base(s), s->manifest);
+    struct updatenews n = {.stage = UPDATE_PUBLISHED,
+                           .group = s->group,
+                           .listing = &s->listing,
+                           .changes = diff_count(d)};
+
+    diff_free(d);
+    memcpy(n.before, sharing_base(s)->hash, sizeof n.before);
+    updatenews_tell(s->core, &n);
+    return n.changes;
+}
+
 static void tell_published(const struct sharecmd *s)
 {
     const char *name = s->manifest->name;
-    char *changes = NULL;
 
     if (s->is_first) {
         core_notice(s->core, NOTICE_DONE, s->group, name,
                     _("%s is shared with %s"), name, s->group);
     } else {
-        changes = sharing_describe_changes(s);
+        const struct diff_counts counts = count_changes(s);
+        char *changes = diff_describe(&counts);
+
         tell(s,
              mem_printf(_("%s is updated in %s: %s"), name, s->group, changes));
+        free(changes);
     }
-    free(changes);
 }
 
 static void on_published(void *arg, int code, const char *text)

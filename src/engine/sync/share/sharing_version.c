@@ -14,14 +14,12 @@
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/item.h"
-#include "engine/local/update/diff.h"
 #include "engine/local/update/versions.h"
 #include "engine/sync/share/sharing.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "util/err.h"
-#include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/standin.h"
@@ -90,46 +88,6 @@ bool sharing_is_unchanged(const struct sharecmd *s)
             base->files[i].is_executable == s->manifest->files[i].is_executable;
     }
     return is_same;
-}
-
-static void add_part(char **text, char *part, uint32_t count)
-{
-    if (count > 0) {
-        char *longer = *text != NULL ? mem_printf("%s, %s", *text, part)
-                                     : mem_strdup(part);
-
-        free(*text);
-        *text = longer;
-    }
-    free(part);
-}
-
-char *sharing_describe_changes(const struct sharecmd *s)
-{
-    struct diff *d = diff_new(sharing_base(s), s->manifest);
-    unsigned n[DIFF_KINDS];
-    char *text = NULL;
-
-    for (size_t i = 0; i < DIFF_KINDS; i++) {
-        n[i] = d->files[i] + d->extras[i];
-    }
-    add_part(&text,
-             mem_printf(ngettext("%u new", "%u new", n[DIFF_NEW]), n[DIFF_NEW]),
-             n[DIFF_NEW]);
-    add_part(&text,
-             mem_printf(ngettext("%u changed", "%u changed", n[DIFF_CHANGED]),
-                        n[DIFF_CHANGED]),
-             n[DIFF_CHANGED]);
-    add_part(&text,
-             mem_printf(ngettext("%u renamed", "%u renamed", n[DIFF_MOVED]),
-                        n[DIFF_MOVED]),
-             n[DIFF_MOVED]);
-    add_part(&text,
-             mem_printf(ngettext("%u removed", "%u removed", n[DIFF_REMOVED]),
-                        n[DIFF_REMOVED]),
-             n[DIFF_REMOVED]);
-    diff_free(d);
-    return text != NULL ? text : mem_strdup(_("the same content"));
 }
 
 /* ---- Notes --------------------------------------------------------------- */

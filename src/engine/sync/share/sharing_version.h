@@ -36,9 +36,6 @@ const struct manifest *sharing_base(const struct sharecmd *s);
 /* Is there no change that is worth a version? Dates are none. */
 bool sharing_is_unchanged(const struct sharecmd *s);
 
-/* "20 new, 1 changed"; free(). */
-char *sharing_describe_changes(const struct sharecmd *s);
-
 /* `then` follows when the note is durable, unless `s` was canceled. */
 void sharing_note(struct sharecmd *s, void (*then)(struct sharecmd *s));
 void sharing_put_note(const struct sharecmd *s); /* without waiting */

@@ -63,6 +63,14 @@ static bool is_watched(const struct group_list *s)
 
 /* ---- News --------------------------------------------------------------- */
 
+/* The version of a folder that is here is told with its changes. */
+static bool is_told_later(struct core *c, const struct catalog_file *f)
+{
+    return f->is_version && f->is_directory &&
+           index_version(c->index, catalog_listing(f).group, f->by, f->name,
+                         NULL) != NULL;
+}
+
 static void tell_news(const struct group_list *s)
 {
     struct core *c = s->files.core;
@@ -76,7 +84,8 @@ static void tell_news(const struct group_list *s)
         const struct catalog_file *f = catalog_get(s->files.catalog, hash);
 
         if (f != NULL && f->publisher != NULL &&
-            strcmp(f->publisher, own) != 0 && !catalog_file_is_older(f)) {
+            strcmp(f->publisher, own) != 0 && !catalog_file_is_older(f) &&
+            !is_told_later(c, f)) {
             is_by_one =
                 is_by_one && (last == NULL || last->publisher == f->publisher);
             last = f;
@@ -84,8 +93,7 @@ static void tell_news(const struct group_list *s)
         }
     }
     if (count == 1 && last->is_version) {
-        char *text =
-            lately_version_text(last->publisher, last->name, last->added);
+        char *text = lately_version_text(last->publisher, last->name, NULL);
 
         core_notice(c, NOTICE_INFO, group, last->name, "%s", text);
         free(text);

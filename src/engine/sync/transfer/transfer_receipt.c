@@ -7,6 +7,7 @@
 
 #include "engine/core/diary/diary.h"
 #include "engine/core/diary/receipt.h"
+#include "engine/core/diary/updatenews.h"
 #include "engine/core/state/core.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
@@ -14,6 +15,7 @@
 #include "engine/local/store/content.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/storage.h"
+#include "engine/local/update/storage_update.h"
 #include "engine/sync/transfer/transfer_stage.h"
 #include "engine/sync/transfer/transfer_wait.h"
 #include "net/loop.h"
@@ -82,11 +84,27 @@ static void note_unchanged(struct transfer *t, uint32_t first)
     }
 }
 
+static void tell_changes(const struct transfer *t)
+{
+    const struct item_record *r = t->record;
+    struct updatenews n = {.stage = UPDATE_APPLIED,
+                           .group = r->group,
+                           .publisher = r->publisher,
+                           .listing = &r->listing};
+
+    if (r->manifest->is_directory &&
+        storage_update_changes(content_storage(t->content), &n.changes,
+                               n.before)) {
+        updatenews_tell(t->core, &n);
+    }
+}
+
 void transfer_receipt_finish(struct transfer *t)
 {
     struct row_transfer row = {0};
 
     note_unchanged(t, 0);
+    tell_changes(t);
     receipt_finish(t->receipt, clock_wall());
     changed(t);
     transfer_receipt_save(t);

@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: MIT */
+/* updatenews: tell what a version of a folder has changed, and warn when that
+ * is most of it. */
+#ifndef P2P_ENGINE_UPDATENEWS_H
+#define P2P_ENGINE_UPDATENEWS_H
+
+#include <stdint.h>
+
+#include "engine/local/update/diff.h"
+
+struct core;
+struct listing;
+
+enum updatenews_stage { UPDATE_PUBLISHED, UPDATE_LISTED, UPDATE_APPLIED };
+
+struct updatenews {
+    enum updatenews_stage stage;
+    const char *group, *publisher;
+    const struct listing *listing;
+    uint8_t before[32]; /* the version that the changes start from */
+    struct diff_counts changes;
+};
+
+void updatenews_tell(struct core *c, const struct updatenews *n);
+
+#endif /* P2P_ENGINE_UPDATENEWS_H */
