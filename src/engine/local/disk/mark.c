@@ -20,6 +20,8 @@
 #define ATTRIBUTE "user.p2ptui.item"
 enum { HEX_LENGTH = 2 * MARK_VERSION };
 
+const struct mark mark_of_checkout = {"checkout", "checkout"};
+
 void mark_item(const char *group_id, const char *by, const char *name,
                uint8_t out[MARK_ITEM])
 {

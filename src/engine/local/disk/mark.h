@@ -15,6 +15,9 @@ struct mark {
     uint8_t item[MARK_ITEM];       /* zeros from the releases up to 0.2 */
 };
 
+/* Of an earlier version that was built to be kept as it is. */
+extern const struct mark mark_of_checkout;
+
 void mark_item(const char *group_id, const char *by, const char *name,
                uint8_t out[MARK_ITEM]);
 

@@ -19,6 +19,7 @@
 #include "engine/local/store/item_base.h"
 #include "engine/local/update/plan.h"
 #include "engine/local/update/planfile.h"
+#include "engine/local/update/versions.h"
 #include "util/bitfield.h"
 #include "util/buf.h"
 #include "util/err.h"
@@ -27,6 +28,8 @@
 #include "util/map.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
+
+enum { PAST_FILES_MAX = 2000000 /* of all earlier versions that are tried */ };
 
 /* ---- Names -------------------------------------------------------------- */
 
@@ -76,6 +79,36 @@ void base_choose_names(struct item_record *r, int dir, const char *asked)
     }
 }
 
+/* ---- Earlier versions --------------------------------------------------- */
+
+/* As a complete download at the wanted place; NULL unless it may be replaced.
+ */
+static struct item_record *load_past(const struct base_search *s,
+                                     const struct version *v,
+                                     const struct manifest *near)
+{
+    const struct item_record *wanted = s->wanted;
+    struct item_record past = *wanted, *result = NULL;
+
+    past.listing = v->listing;
+    past.complete = true;
+    past.staging = NULL;
+    past.stamps = NULL;
+    past.good = past.chosen = NULL;
+    if (!s->is_by_author || v->listing.serial >= wanted->listing.serial ||
+        versions_load(s->db, &v->listing, v->hash, near, &past.manifest, NULL) <
+            0) {
+        return NULL;
+    }
+    if (naming_choose_in(past.manifest, past.directory, past.file_name,
+                         &past.layout, NULL) == 0) {
+        result = item_record_copy(&past);
+        layout_unref(past.layout);
+    }
+    manifest_free(past.manifest);
+    return result;
+}
+
 /* ---- By its content ----------------------------------------------------- */
 
 struct findings {
@@ -84,9 +117,10 @@ struct findings {
     struct buf steps;  /* as if we had put them there */
 };
 
-/* Returns how many of its chosen files are not there. */
+/* Returns how many of its chosen files are not there. Those that are the
+ * same in `tried` (or NULL) are not hashed again. */
 static size_t find_version(struct findings *found, const struct item_record *r,
-                           const char *name)
+                           const char *name, const struct diff *tried)
 {
     const struct manifest *m = r->manifest;
     size_t missing = 0;
@@ -96,7 +130,9 @@ static size_t find_version(struct findings *found, const struct item_record *r,
                               .new = planfile_describe(r, name, i)};
         struct storage_stamp now;
 
-        if (map_get_text(found->paths, s.new.path) == NULL &&
+        if ((tried == NULL || i >= m->file_count ||
+             tried->new_files[i].kind != DIFF_SAME) &&
+            map_get_text(found->paths, s.new.path) == NULL &&
             planfile_examine(&found->top, s.new.path, &s.new, STAMP_PROVEN,
                              &now) == PLANFILE_FITS) {
             s.new.stamp = now;
@@ -142,6 +178,34 @@ static bool has_other(const struct findings *found, const char *path,
     return result;
 }
 
+/* Newest first, until all that lies there is found. */
+static void find_in_history(const struct base_search *s, struct findings *found)
+{
+    const char *name = s->wanted->file_name;
+    const struct versions list = versions_list(s->db, &s->wanted->listing);
+    struct manifest *last = manifest_ref(s->wanted->manifest);
+    size_t files = 0;
+
+    for (size_t i = 0;
+         i < list.count && files < PAST_FILES_MAX && has_other(found, name, 0);
+         i++) {
+        struct item_record *past = load_past(s, &list.all[i], last);
+
+        if (past != NULL) {
+            struct diff *d = diff_new(last, past->manifest);
+
+            (void)find_version(found, past, name, d);
+            diff_free(d);
+            manifest_free(last);
+            last = manifest_ref(past->manifest);
+            files += last->file_count;
+            item_record_free(past);
+        }
+    }
+    manifest_free(last);
+    free(list.all);
+}
+
 static bool find_files(const struct base_search *s, bool is_marked,
                        struct findings *found)
 {
@@ -150,10 +214,13 @@ static bool find_files(const struct base_search *s, bool is_marked,
     bool is_whole;
 
     found->top = (struct plan_top){s->dir, guard_works(r->directory), &cache};
-    is_whole = find_version(found, r, r->file_name) == 0;
+    is_whole = find_version(found, r, r->file_name, NULL) == 0;
     for (size_t i = 0; i < s->known_count && r->entry != ITEM_ENTER_WHOLE;
          i++) {
-        (void)find_version(found, s->known[i], r->file_name);
+        (void)find_version(found, s->known[i], r->file_name, NULL);
+    }
+    if (r->entry != ITEM_ENTER_WHOLE) {
+        find_in_history(s, found);
     }
     beneath_cache_close(&cache);
     found->top.cache = NULL;
@@ -213,6 +280,21 @@ static const struct item_record *find_marked(const struct base_search *s,
     return is_version(mark, s->wanted) ? s->wanted : NULL;
 }
 
+static struct item_record *load_marked(const struct base_search *s,
+                                       const struct mark *mark)
+{
+    struct version v;
+    struct item_record *past =
+        versions_get(s->db, &s->wanted->listing, mark->version, &v) == 0
+            ? load_past(s, &v, s->wanted->manifest)
+            : NULL;
+
+    if (past != NULL && s->wanted->chosen != NULL) { /* choose_present() adds */
+        past->chosen = bitfield_new((uint32_t)past->manifest->file_count);
+    }
+    return past;
+}
+
 struct item_record *base_empty(const struct item_record *wanted)
 {
     struct item_record *base = move_to(wanted, wanted);
@@ -237,14 +319,23 @@ int base_find(const struct base_search *s, struct item_record **out,
               bool *is_ours, struct err *e)
 {
     const struct item_record *r = s->wanted, *marked;
-    struct findings found = {.paths = map_new()};
+    struct item_record *past = NULL;
+    struct findings found = {0};
     struct mark mark, own;
 
     item_mark(r, &own);
     (void)mark_read(s->dir, r->file_name, &mark);
+    if (r->entry == ITEM_ENTER_COPY &&
+        memcmp(&mark, &mark_of_checkout, sizeof mark) == 0) {
+        return refuse(r, e);
+    }
     marked = find_marked(s, &mark);
+    if (marked == NULL) {
+        marked = past = load_marked(s, &mark);
+    }
     *is_ours = marked != NULL ||
                (s->replaces_any && memcmp(mark.item, own.item, MARK_ITEM) == 0);
+    found.paths = map_new();
     buf_init(&found.steps, PACK_MAX);
     *out = NULL;
     /* Files that are restored into a directory leave its newer mark. */
@@ -261,6 +352,7 @@ int base_find(const struct base_search *s, struct item_record **out,
         item_base_save(s->db, *out);
         plan_save_done(s->db, *out, &found.steps);
     }
+    item_record_free(past);
     buf_close(&found.steps);
     map_free(found.paths, NULL);
     return *out != NULL ? 0 : refuse(r, e);

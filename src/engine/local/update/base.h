@@ -19,6 +19,7 @@ struct base_search {
     int dir;                          /* its directory */
     struct item_record *const *known; /* versions that it may replace */
     size_t known_count;
+    bool is_by_author; /* so it may replace those of the history */
     bool replaces_any; /* also one that is not known */
     bool had_base;     /* the profile says that another version lies there */
 };

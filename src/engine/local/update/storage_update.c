@@ -264,6 +264,7 @@ static int search_base(struct opener *o)
                                        .dir = o->dir,
                                        .known = o->known,
                                        .known_count = o->known_count,
+                                       .is_by_author = o->w->is_by_author,
                                        .replaces_any = o->w->is_by_author &&
                                                        !o->knows_newer,
                                        .had_base = o->had_base};
