@@ -32,6 +32,7 @@
 #include "engine/front/copies/copywait.h"
 #include "engine/front/host/hostcmd.h"
 #include "engine/front/recovery/rescue.h"
+#include "engine/front/version/versioncmd.h"
 #include "engine/front/web/weblinkcmd.h"
 #include "engine/sync/follow/follows.h"
 #include "engine/sync/mirror/mirrors.h"
@@ -110,6 +111,7 @@ static void (*const handlers[COMMAND_KIND_COUNT])(struct core *,
     [COMMAND_UPLOAD_FILE] = watches_share,
     [COMMAND_UNWATCH] = watches_unwatch,
     [COMMAND_CHANGES] = changes_command,
+    [COMMAND_VERSIONS] = versioncmd_run,
     [COMMAND_DOWNLOAD_FILE] = downloadcmd_run,
     [COMMAND_CONTENTS] = lookcmd_run,
     [COMMAND_LOOK] = lookcmd_run,
@@ -175,7 +177,11 @@ static void (*const handlers[COMMAND_KIND_COUNT])(struct core *,
 static void run_respelled(struct core *c, const struct command *command)
 {
     follows_note_command(c, command);
-    if (!order_control_run(c, command)) {
+    if (command->version != NULL && (command->kind == COMMAND_CHANGES ||
+                                     command->kind == COMMAND_CONTENTS ||
+                                     command->kind == COMMAND_DOWNLOAD_FILE)) {
+        versioncmd_run(c, command);
+    } else if (!order_control_run(c, command)) {
         handlers[command->kind](c, command);
     }
 }
@@ -220,5 +226,6 @@ void handlers_cancel_all(struct core *c)
     repair_cancel_all(c);
     sessioncmd_cancel_all(c);
     backlog_cancel_all(c);
+    versioncmd_cancel_all(c);
     copywait_cancel_all(c);
 }

@@ -16,19 +16,13 @@
     }
 
 static const struct rowfield fields[] = {
-    PART(TEXT, "user", user),
-    PART(TEXT, "group", group),
-    PART(TEXT, "name", name),
-    PART(TEXT, "path", path),
-    PART(TEXT, "text", text),
-    PART(TEXT, "secret", secret),
-    PART(TEXT, "new_secret", secret2),
-    PART(I64, "number", number),
-    PART(I64, "seconds", seconds),
-    PART(I64, "bytes", bytes),
-    PART(I64, "options", options),
-    PART(TEXT, "as", as),
-    {.type = ROWFIELD_END},
+    PART(TEXT, "user", user),          PART(TEXT, "group", group),
+    PART(TEXT, "name", name),          PART(TEXT, "path", path),
+    PART(TEXT, "text", text),          PART(TEXT, "secret", secret),
+    PART(TEXT, "new_secret", secret2), PART(I64, "number", number),
+    PART(I64, "seconds", seconds),     PART(I64, "bytes", bytes),
+    PART(I64, "options", options),     PART(TEXT, "as", as),
+    PART(TEXT, "version", version),    {.type = ROWFIELD_END},
 };
 
 const struct rowfield *command_fields(void)
@@ -55,6 +49,7 @@ void command_free(struct command *c)
     free(c->name);
     free(c->path);
     free(c->as);
+    free(c->version);
     mem_free_secret(c->text); /* may be an invitation */
     mem_free_secret(c->secret);
     mem_free_secret(c->secret2);
@@ -71,6 +66,7 @@ struct command *command_copy(const struct command *c)
     copy->name = mem_strdup(c->name);
     copy->path = mem_strdup(c->path);
     copy->as = mem_strdup(c->as);
+    copy->version = mem_strdup(c->version);
     copy->text = mem_strdup(c->text);
     copy->secret = mem_strdup(c->secret);
     copy->secret2 = mem_strdup(c->secret2);

@@ -97,6 +97,7 @@
     X(UNSERVE)        /* group or NULL for any, path: no longer */              \
     X(UNWATCH)        /* group, name: its changes wait for UPLOAD_FILE */       \
     X(CHANGES)        /* group, name; ROWS_CHANGES */                           \
+    X(VERSIONS)       /* group, name; ROWS_VERSIONS */                          \
     X(FOLLOW)         /* group, name or NULL, path or NULL, bytes = most room,  \
                          number = copies or 0; ROWS_FOLLOWS with the one */     \
     X(UNFOLLOW)       /* group, name or NULL */                                 \
@@ -212,7 +213,8 @@ struct command {
     enum command_kind kind;
     uint64_t request; /* chosen by the sender, unique, not 0 */
     char *user, *group, *name, *path, *text; /* owned; NULL when not used */
-    char *as;               /* UPLOAD_FILE: the name of the item; likewise */
+    char *as;      /* UPLOAD_FILE: the name of the item; likewise */
+    char *version; /* CHANGES, CONTENTS, DOWNLOAD_FILE: which one; likewise */
     char *secret, *secret2; /* owned; wiped when freed */
     int64_t number;
     int64_t seconds; /* how long something lasts */

@@ -181,9 +181,9 @@ static const struct rowfield history_fields[] = {
 
 static const struct rowfield file_fields[] = {
     FIELD(TEXT, file, group, "group", SHOWN(NAME, NULL, N_("GROUP"))),
-    FIELD(TEXT, file, name, "name", SHOWN(NAME, NULL, N_("NAME"))),
+    FIELD(TEXT, file, name, "name", SHOWN(NAME, N_("Name"), N_("NAME"))),
     FIELD(TEXT, file, hash, "hash"),
-    FIELD(U64, file, size, "size", SHOWN(BYTES, NULL, N_("SIZE"))),
+    FIELD(U64, file, size, "size", SHOWN(BYTES, N_("Size"), N_("SIZE"))),
     FIELD(BOOL, file, is_directory, "directory"),
     FIELD(U32, file, files, "files", SHOWN(COUNT, NULL, N_("FILES"))),
     FIELD(U32, file, files_here, "files_here"),
@@ -192,13 +192,15 @@ static const struct rowfield file_fields[] = {
     FIELD(U32, file, seeders, "seeders", SHOWN(COUNT, NULL, N_("SEEDERS"))),
     FIELD(U32, file, leechers, "leechers"),
     FIELD(BOOL, file, is_new, "new"),
+    FIELD(I64, file, modified, "modified", SHOWN(TIME, N_("Date"), N_("DATE"))),
+    FIELD(BOOL, file, is_updated, "updated", SHOWN(YES, NULL, N_("UPDATED"))),
     FIELD(TEXT, file, holders, NULL),
     FIELD(TEXT, file, holders_off, NULL),
     FIELD(U32, file, files_added, NULL),
     FIELD(U32, file, piece_count, "pieces"),
     FIELD(U32, file, piece_length, "piece_length"),
     ENUM(file, state, state_words, SHOWN(STATE, NULL, N_("STATE"))),
-    FIELD(U64, file, have, "have", SHOWN(FILE_PART, NULL, N_("HAVE"))),
+    FIELD(U64, file, have, "have", SHOWN(FILE_PART, N_("Here"), N_("HAVE"))),
     FIELD(U32, file, copies, "copies", SHOWN(COUNT, NULL, N_("COPIES"))),
     FIELD(U32, file, copies_off, "copies_off"),
     FIELD(BOOL, file, has_update, "update"),
@@ -418,8 +420,9 @@ static const char *const change_words[] = {
     [CHANGE_REMOVED] = "removed",
 };
 
-static const char *const source_words[] = {
-    [CHANGE_ON_DISK] = "disk", [CHANGE_IN_NEWEST] = "newest"};
+static const char *const source_words[] = {[CHANGE_ON_DISK] = "disk",
+                                           [CHANGE_IN_NEWEST] = "newest",
+                                           [CHANGE_IN_VERSION] = "version"};
 
 static const struct rowfield change_fields[] = {
     FIELD(TEXT, change, path, "path", SHOWN(NAME, N_("Name"), N_("NAME"))),
@@ -465,6 +468,25 @@ static const struct rowfield copy_fields[] = {
           SHOWN(YES, N_("Online"), N_("ONLINE"))),
     FIELD(I64, copy, heard, "heard",
           SHOWN(TIME, N_("Last heard"), N_("LAST HEARD"))),
+    END,
+};
+
+static const char *const here_words[] = {
+    [HERE_NO] = "no", [HERE_PART] = "part", [HERE_WHOLE] = "whole"};
+
+static const struct rowfield version_fields[] = {
+    FIELD(TEXT, version, hash, "hash"),
+    FIELD(TEXT, version, id, NULL, SHOWN(TEXT, N_("Version"), N_("VERSION"))),
+    FIELD(I64, version, date, "date", SHOWN(TIME, N_("Date"), N_("DATE"))),
+    FIELD(U32, version, added, "added", SHOWN(COUNT, N_("Added"), N_("ADDED"))),
+    FIELD(U32, version, changed, "changed",
+          SHOWN(COUNT, NC_("count", "Changed"), N_("CHANGED"))),
+    FIELD(U32, version, renamed, "renamed",
+          SHOWN(COUNT, N_("Renamed"), N_("RENAMED"))),
+    FIELD(U32, version, removed, "removed",
+          SHOWN(COUNT, N_("Removed"), N_("REMOVED"))),
+    FIELD(U64, version, size, "size", SHOWN(BYTES, N_("Size"), N_("SIZE"))),
+    ENUM(version, here, here_words, SHOWN(TEXT, N_("Here"), N_("HERE"))),
     END,
 };
 
@@ -538,6 +560,7 @@ static const struct {
     [ROWS_CHANGES] = {"changes", sizeof(struct row_change), change_fields},
     [ROWS_FOLLOWS] = {"follows", sizeof(struct row_follow), follow_fields},
     [ROWS_COPIES] = {"copies", sizeof(struct row_copy), copy_fields},
+    [ROWS_VERSIONS] = {"versions", sizeof(struct row_version), version_fields},
     [ROWS_TRASH] = {"trash", sizeof(struct row_trash), trash_fields},
     [ROWS_LINKS] = {"links", sizeof(struct row_link), link_fields},
     [ROWS_FIELDS] = {"fields", sizeof(struct row_field), field_fields},

@@ -44,6 +44,7 @@ enum rows_kind {
     ROWS_COPIES,
     ROWS_TRASH,
     ROWS_LINKS,
+    ROWS_VERSIONS,
     ROWS_FIELDS,
 };
 
@@ -87,7 +88,9 @@ struct row_file {
     uint32_t files_new, files_changed, files_removed; /* of an original, since
                                                          it was published */
     bool is_watched, is_followed;
-    char *held_back; /* files that are open or keep changing, one a line */
+    bool is_updated;  /* inside a folder: its last update brought it */
+    int64_t modified; /* there: its own date, or the newest below it; or 0 */
+    char *held_back;  /* files that are open or keep changing, one a line */
     char *cause;  /* why its watch or served directory has stopped; or NULL */
     char *reason; /* a sentence on either of these; or NULL */
 };

@@ -10,8 +10,9 @@
 enum change_kind { CHANGE_NEW, CHANGE_CHANGED, CHANGE_RENAMED, CHANGE_REMOVED };
 
 enum change_source {
-    CHANGE_ON_DISK,   /* against the version that is held */
-    CHANGE_IN_NEWEST, /* against that too */
+    CHANGE_ON_DISK,    /* against the version that is held */
+    CHANGE_IN_NEWEST,  /* against that too */
+    CHANGE_IN_VERSION, /* the one asked for, against the one before */
 };
 
 struct row_change {
@@ -21,6 +22,16 @@ struct row_change {
     enum change_source source;
     uint64_t size;
     bool is_held_back; /* it is open or keeps changing */
+};
+
+enum version_here { HERE_NO, HERE_PART, HERE_WHOLE };
+
+struct row_version {
+    char *hash, *id; /* the latter: its first digits */
+    int64_t date;
+    uint64_t size;
+    uint32_t added, changed, renamed, removed;
+    enum version_here here;
 };
 
 struct row_follow {

@@ -72,6 +72,7 @@ alice unwatch lab folder
 bob list_files lab
 bob changes lab folder
 bob download_file lab folder
+bob versions lab folder
 bob trash
 bob restore {}/bob-home/folder/b
 bob trackers

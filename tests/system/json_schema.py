@@ -21,14 +21,15 @@ NUMBERS = set('''members online files requests created bytes time since seen
     cert_until users users_online groups items item_bytes join_requests swarms
     sessions database_bytes uptime refused latency_median_us latency_slow_us
     term log_index behind owners invites uses made until number sent fetched
-    used max pending'''.split())
+    used max pending modified date added removed'''.split())
 FLAGS = set('''new here partial sequential
     directory origin original seed incoming chokes_us banned connected primary
     logged_in hidden adoptable away two_histories compared unchecked own revoked
-    damaged_history update followed watched local decayed'''.split())
+    damaged_history update followed watched local decayed updated'''.split())
 LISTS = {'missing', 'changed', 'renamed', 'skipped_links', 'guests', 'held_back'}
 # The same word is a count in one list and something else in another.
 OTHER = {('upload_file', 'left_out'): list,
+         ('versions', 'changed'): int, ('versions', 'renamed'): int, ('versions', 'here'): str,
          ('limit', 'holds'): bool, ('changes', 'held_back'): bool,
          ('copies', 'online'): bool, ('wait', 'online'): bool,
          ('sessions', 'online'): bool,
@@ -130,6 +131,7 @@ def versions(lab, alice, bob, pages):
     compare('follow', bob.do('follow lab notes'), pages['follow'])
     compare('follows', bob.do('follows'), pages['follows'])
     compare('trash', wait_for(lambda: bob.do('trash'), 'the update'), pages['trash'])
+    compare('versions', bob.do('versions lab notes'), pages['versions'])
 
 
 def main():
@@ -172,7 +174,7 @@ def main():
             'locate': (bob, 'locate lab data.bin 0'),
             'trackers': (bob, 'trackers'),
         }
-        later = {'peers', 'serve', 'changes', 'follow', 'follows', 'trash'}
+        later = {'peers', 'serve', 'changes', 'follow', 'follows', 'trash', 'versions'}
         check(set(asked) | later == set(pages),
               'the page has these lists: %s' % sorted(pages))
         for command, (who, line) in asked.items():

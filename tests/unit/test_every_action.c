@@ -644,6 +644,7 @@ static const struct {
     {"--adopt", "--adopt"},
     {"--fresh", "--fresh"},
     {"--as=NAME", "--as b.txt"},
+    {"--version=VERSION", "--version 3d"},
     {"--into=DIRECTORY", "--into ./x"},
     {"--max=SIZE", "--max 1G"},
     {"--copies=N", "--copies 3"},

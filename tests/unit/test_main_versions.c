@@ -508,6 +508,51 @@ static void a_file_comes_back_from_the_trash(void **state)
     stage_close(&s);
 }
 
+static void post_inside(struct stage *s, const char *name, bool is_directory)
+{
+    struct event *e = reply_to(s, COMMAND_CONTENTS, ROWS_CONTENTS);
+
+    *(struct row_file *)rows_add(&e->rows) =
+        (struct row_file){.name = mem_strdup(name),
+                          .is_directory = is_directory,
+                          .is_updated = true};
+    stage_post(s, e);
+}
+
+static void a_file_comes_back_from_a_version(void **state)
+{
+    struct command *c;
+    struct event *e;
+    struct stage s;
+
+    (void)state;
+    open_items(&s, GLYPH_FULL);
+    press_on(&s, "recipes", 'V');
+    e = reply_to(&s, COMMAND_VERSIONS, ROWS_VERSIONS);
+    for (int i = 0; i < 2; i++) {
+        *(struct row_version *)rows_add(&e->rows) = (struct row_version){
+            .hash = mem_printf("abc%d", i), .here = HERE_WHOLE};
+    }
+    stage_post(&s, e);
+    assert_true(stage_shows(&s, "whole"));
+    stage_type(&s, "j\r");
+    post_inside(&s, "soups", true);
+    stage_type(&s, "\r");
+    post_inside(&s, "pea.txt", false);
+    assert_true(stage_shows_at(&s, 40, 12, "* pea.txt"));
+    stage_type(&s, "\r");
+    c = stage_take(&s, COMMAND_DOWNLOAD_FILE);
+    assert_string_equal(c->version, "abc1");
+    assert_string_equal(c->text, "soups/pea.txt");
+    assert_int_equal(c->number, COMMAND_ONLY);
+    command_free(c);
+    stage_type(&s, "a");
+    c = stage_take(&s, COMMAND_DOWNLOAD_FILE);
+    assert_null(c->text);
+    command_free(c);
+    stage_close(&s);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -528,6 +573,7 @@ int main(void)
         cmocka_unit_test(the_last_copy_asks_despite_the_setting),
         cmocka_unit_test(leaving_a_group_names_what_is_only_here),
         cmocka_unit_test(a_file_comes_back_from_the_trash),
+        cmocka_unit_test(a_file_comes_back_from_a_version),
     };
 
     setlocale(LC_ALL, "C.UTF-8");

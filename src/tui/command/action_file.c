@@ -8,6 +8,7 @@
 #include "tui/command/action.h"
 #include "tui/form/confirm.h"
 #include "tui/form/form.h"
+#include "tui/form/form_past.h"
 #include "tui/pane/transfers_panes.h"
 #include "tui/ui/band.h"
 #include "tui/ui/folder.h"
@@ -323,6 +324,9 @@ static bool show_contents(struct ui *ui, struct command *c)
     static const struct row_file unknown;
     struct main_item item;
 
+    if (c->version != NULL) {
+        return false;
+    }
     if (!show_item(ui, c, &item)) {
         item.file = &unknown;
     }
@@ -585,7 +589,7 @@ static const struct action rows[] = {
      ACTION_ANYWHERE, ACTION_LOCAL, .act = show_hashing},
     {"file.download", ACTION_MENU_FILE, N_("Download"), "d F5", N_("Download"),
      "download_file", "download get",
-     "[GROUP] FILE [TO] [--only=INSIDE] [--sequential] [--adopt]",
+     "[GROUP] FILE [TO] [--only=INSIDE] [--sequential] [--adopt] [--version=VERSION]",
      N_("download a file from the members who have it"),
      ACTION_IN_FILES, COMMAND_DOWNLOAD_FILE, .why_not = why_not_load,
      .form = download, .show = choose_place,
@@ -600,10 +604,10 @@ static const struct action rows[] = {
      N_("show everything that is known of a file"),
      ACTION_IN_FILES, COMMAND_INFO, .show = show_details, .shows_rows = true},
     {"file.contents", ACTION_MENU_NONE, N_("Look inside"), NULL, NULL,
-     "contents", NULL, "GROUP FILE [INSIDE]",
+     "contents", NULL, "GROUP FILE [INSIDE] [--version=VERSION]",
      N_("list what is in a folder, without downloading it"),
      ACTION_IN_FILES, COMMAND_CONTENTS, .group_in_use = true,
-     .show = show_contents},
+     .show = show_contents, .answer = form_past_files},
     {"file.look", ACTION_MENU_FILE, N_("Look inside"), NULL, NULL,
      "look", NULL, "GROUP FILE [INSIDE]",
      N_("show the beginning of a file, without downloading it"),

@@ -4,6 +4,7 @@
 
 #include "tui/command/action.h"
 #include "tui/form/form.h"
+#include "tui/form/form_past.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/ui.h"
 #include "util/intl.h"
@@ -75,6 +76,15 @@ static void watch(struct ui *ui, const struct command *c)
     form_publish(ui, c, COMMAND_OPTION_WATCH);
 }
 
+static void show_changes(struct ui *ui, struct ui_request *r, struct event *e)
+{
+    if (r->again->version != NULL) {
+        form_rows(ui, _("Changes"), r->name, e);
+    } else {
+        form_changes(ui, r, e);
+    }
+}
+
 /* ---- The rows ----------------------------------------------------------- */
 
 /* clang-format off */
@@ -93,10 +103,15 @@ static const struct action rows[] = {
      N_("publish every change from now on, automatically"),
      ACTION_IN_FILES, ACTION_LOCAL, .why_not = why_not_watch, .run = watch},
     {"file.changes", ACTION_MENU_FILE, N_("Changes"), NULL, NULL,
-     "changes", NULL, "GROUP FILE",
+     "changes", NULL, "GROUP FILE [--version=VERSION]",
      N_("list what differs on the disk, and in the newest version"),
      ACTION_IN_FILES, COMMAND_CHANGES, .group_in_use = true,
-     .answer = form_changes},
+     .answer = show_changes},
+    {"file.versions", ACTION_MENU_FILE, N_("Versions"), "V", NULL,
+     "versions", NULL, "GROUP FILE",
+     N_("list the earlier versions, from which files can be restored"),
+     ACTION_IN_FILES, COMMAND_VERSIONS, .group_in_use = true,
+     .answer = form_past_versions},
     {"file.unwatch", ACTION_MENU_FILE, N_("Stop keeping up to date"), NULL, NULL,
      "unwatch", NULL, "GROUP FILE",
      N_("publish changes only when you share the file or folder again"),

@@ -35,7 +35,8 @@ static const char *const tables[ROWS_FIELDS][PLAINOUT_COLUMNS + 1] = {
                       "is_compared"},
     [ROWS_FILES] = {"name", "size", "have", "seeders", "publisher", "time",
                     "state", "copies"},
-    [ROWS_CONTENTS] = {"name", "files", "size", "have", "state"},
+    [ROWS_CONTENTS] = {"name", "files", "size", "have", "state", "modified",
+                       "is_updated"},
     [ROWS_TRANSFERS] = {"group", "name", "size", "have", "rate_down", "rate_up",
                         "peers", "state"},
     [ROWS_PEERS] = {"user", "address", "rate_down", "rate_up", "total_down",
@@ -58,6 +59,8 @@ static const char *const tables[ROWS_FIELDS][PLAINOUT_COLUMNS + 1] = {
     [ROWS_COPIES] = {"name", "user", "computer_name", "is_own", "is_online",
                      "heard"},
     [ROWS_LINKS] = {"id", "group", "name", "is_local", "until", "sent"},
+    [ROWS_VERSIONS] = {"id", "date", "added", "changed", "renamed", "removed",
+                       "size", "here"},
     [ROWS_TRASH] = {"path", "size", "time", "until"},
 };
 

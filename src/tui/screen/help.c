@@ -545,7 +545,7 @@ static void put_heading(struct sheet *k, const char *text)
     if (k->y > 0 && k->has_gaps) {
         next_line(k);
     }
-    if (k->y >= k->canvas->height - 2 && k->column < HELP_COLUMNS - 1) {
+    if (k->y >= k->canvas->height - 1 && k->column < HELP_COLUMNS - 1) {
         k->column++;
         k->y = 0;
     }
@@ -553,7 +553,7 @@ static void put_heading(struct sheet *k, const char *text)
 }
 
 /* What can be done anywhere with a key but is in no menu belongs to none. The
- * tabs are one line of the moves. */
+ * tabs are one line of the moves, and "?" is this page. */
 static void put_menu(struct sheet *k, enum action_menu menu)
 {
     char label[WORDING_MAX];
@@ -563,7 +563,7 @@ static void put_menu(struct sheet *k, enum action_menu menu)
         const struct action *a = action_at(i);
 
         if (a->menu == menu && a->key != NULL &&
-            strchr("12345", a->key[0]) == NULL &&
+            strchr("12345?", a->key[0]) == NULL &&
             (menu != ACTION_MENU_NONE || a->contexts == ACTION_ANYWHERE)) {
             put_line(k, a->key,
                      wording_title(_(a->label), label, sizeof(label)),

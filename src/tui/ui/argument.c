@@ -59,6 +59,7 @@ char **argument_field(struct command *c, const char *name)
         {"FILE", &c->name},
         {"KEY", &c->name},
         {"NAME", c->kind == COMMAND_UPLOAD_FILE ? &c->as : &c->text},
+        {"VERSION", &c->version},
         {"PATH", &c->path},
         {"TO", &c->path},
         {"DIRECTORY", &c->path},

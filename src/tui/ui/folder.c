@@ -33,6 +33,17 @@ static void close_folder(struct ui *ui)
     relist(ui);
 }
 
+/* The pane draws and sorts by the fields that an item has for these. */
+static void use_own_dates(struct rows *rows)
+{
+    for (size_t i = 0; i < rows->count; i++) {
+        struct row_file *file = &rows->files[i];
+
+        file->time = file->modified != 0 ? file->modified : file->time;
+        file->is_new = file->is_updated;
+    }
+}
+
 static void on_listed(struct ui *ui, struct ui_request *r, struct event *e)
 {
     struct main_folder *f = &ui->main->folder;
@@ -56,6 +67,7 @@ static void on_listed(struct ui *ui, struct ui_request *r, struct event *e)
     }
     rows_close(&f->rows);
     f->rows = e->rows;
+    use_own_dates(&f->rows);
     f->is_listed = false;
     rows_init(&e->rows, ROWS_NONE);
     relist(ui);

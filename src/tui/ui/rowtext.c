@@ -265,6 +265,16 @@ static const struct line_column {
                      {"name", 16},
                      {"is_online", 8},
                      {"heard", 16}},
+    [ROWS_VERSIONS] = {{"date", 16},
+                       {"added", 8},
+                       {"changed", 9},
+                       {"removed", 9},
+                       {"renamed", 12},
+                       {"here", 7}},
+    [ROWS_CONTENTS] = {{"name", 34},
+                       {"size", 9},
+                       {"modified", 16},
+                       {"have", 6}},
     [ROWS_TRASH] = {{"path", 42}, {"size", 9}, {"time", 16}},
     [ROWS_LINKS] = {{"name", 24}, {"until", 16}, {"sent", 9}, {"fetched", 16}},
     [ROWS_HISTORY] = {{"time", ROWTEXT_VALUE - 2}, {"text", 0}},
@@ -320,6 +330,12 @@ static char *own_text(enum rows_kind kind, const struct rowfield *f,
     if (kind == ROWS_LINKS && text_equal(f->key, "name") &&
         link->name == NULL) {
         return mem_printf(_("group %s"), link->group);
+    }
+    if (kind == ROWS_CONTENTS && text_equal(f->key, "name")) {
+        const struct row_file *file = row;
+
+        return mem_printf("%c %s%s", file->is_updated ? '*' : ' ', file->name,
+                          file->is_directory ? "/" : "");
     }
     if (kind == ROWS_TRASH && text_equal(f->key, "path")) {
         const char *name = pathname_base(trash->path);

@@ -45,6 +45,9 @@ static const char *const words[] = {
     N_("removed"),
     N_("disk"),
     N_("newest"),
+    N_("version"),
+    N_("part"),
+    N_("whole"),
     N_("yes"),
     N_("no"),
 };

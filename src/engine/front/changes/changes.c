@@ -81,8 +81,9 @@ static void answer(void *question)
     question_free(q);
 }
 
-static void add_difference(struct rows *rows, const struct manifest *old,
-                           const struct manifest *new)
+void changes_add_difference(struct rows *rows, enum change_source source,
+                            const struct manifest *old,
+                            const struct manifest *new)
 {
     static const enum change_kind kinds[] = {[DIFF_NEW] = CHANGE_NEW,
                                              [DIFF_CHANGED] = CHANGE_CHANGED,
@@ -95,7 +96,7 @@ static void add_difference(struct rows *rows, const struct manifest *old,
         enum diff_kind kind = is_file ? d->new_files[i].kind : d->new_extras[x];
 
         if (kind != DIFF_SAME) {
-            survey_add_row(rows, CHANGE_IN_NEWEST, kinds[kind],
+            survey_add_row(rows, source, kinds[kind],
                            is_file ? new->files[i].true_path
                                    : new->extras[x].true_path,
                            kind == DIFF_MOVED
@@ -110,7 +111,7 @@ static void add_difference(struct rows *rows, const struct manifest *old,
 
         if ((is_file ? d->old_files[i].kind : d->old_extras[x]) ==
             DIFF_REMOVED) {
-            survey_add_row(rows, CHANGE_IN_NEWEST, CHANGE_REMOVED,
+            survey_add_row(rows, source, CHANGE_REMOVED,
                            is_file ? old->files[i].true_path
                                    : old->extras[x].true_path,
                            NULL, is_file ? old->files[i].size : 0);
@@ -131,7 +132,8 @@ static void question_work(void *question)
                       _("no complete version of %s is on this computer"),
                       q->command->name);
     } else if (survey_run(&s, item, &q->err) == 0 && q->newest != NULL) {
-        add_difference(&q->rows, item->record->manifest, q->newest);
+        changes_add_difference(&q->rows, CHANGE_IN_NEWEST,
+                               item->record->manifest, q->newest);
     }
     carry_free(item);
 }

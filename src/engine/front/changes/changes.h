@@ -8,8 +8,11 @@
 #ifndef P2P_ENGINE_CHANGES_H
 #define P2P_ENGINE_CHANGES_H
 
+#include "msgq/rows.h"
+
 struct command;
 struct core;
+struct manifest;
 
 /* While c->mirrors exists. */
 void changes_open(struct core *c);
@@ -18,5 +21,10 @@ void changes_close(struct core *c);
 
 void changes_command(struct core *c, const struct command *command);
 void changes_list_files(struct core *c, const struct command *command);
+
+/* To ROWS_CHANGES; any thread. */
+void changes_add_difference(struct rows *rows, enum change_source source,
+                            const struct manifest *old,
+                            const struct manifest *new);
 
 #endif /* P2P_ENGINE_CHANGES_H */

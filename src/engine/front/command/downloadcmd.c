@@ -51,16 +51,30 @@ static bool is_directory(const char *path)
     return stat(path, &st) == 0 && S_ISDIR(st.st_mode);
 }
 
-/* The path is "dir", "dir/" or "dir/new-name", as cp understands its target.
- * Returns `w->directory`, for free(). */
+char *downloadcmd_split(const char *path, const char **name)
+{
+    const char *slash = strrchr(path, '/');
+    size_t length = strlen(path);
+
+    if (name != NULL && slash[1] != '\0' && !is_directory(path)) {
+        *name = slash + 1;
+        length = (size_t)(slash - path) + 1;
+    }
+    while (length > 1 && path[length - 1] == '/') {
+        length--;
+    }
+    return mem_strndup(path, length);
+}
+
+/* Returns `w->directory`, for free(). */
 static char *read_wish(struct core *c, const struct command *command,
                        struct order_wish *w)
 {
     const char *path = command->path != NULL
                            ? command->path
                            : core_download_dir(c, command->request);
-    const char *slash = strrchr(path, '/');
-    size_t length = strlen(path);
+    const bool may_name =
+        command->path != NULL && (command->number & COMMAND_MANY) == 0;
     char *directory;
 
     *w = (struct order_wish){
@@ -73,15 +87,7 @@ static char *read_wish(struct core *c, const struct command *command,
         .adopts = (command->options & COMMAND_OPTION_ADOPT) != 0,
         .is_sequential = (command->number & COMMAND_IN_ORDER) != 0,
     };
-    if (command->path != NULL && slash[1] != '\0' &&
-        (command->number & COMMAND_MANY) == 0 && !is_directory(path)) {
-        w->file_name = slash + 1;
-        length = (size_t)(slash - path) + 1;
-    }
-    while (length > 1 && path[length - 1] == '/') {
-        length--;
-    }
-    directory = mem_strndup(path, length);
+    directory = downloadcmd_split(path, may_name ? &w->file_name : NULL);
     w->directory = directory;
     return directory;
 }

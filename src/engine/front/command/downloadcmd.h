@@ -18,4 +18,8 @@ void downloadcmd_known(struct core *c, const struct command *command,
                        struct manifest *m, const struct listing *l,
                        const char *publisher);
 
+/* The directory of "dir", "dir/" or "dir/new-name", as cp understands its
+ * target; free(). Only the last form sets `*name`; NULL rules it out. */
+char *downloadcmd_split(const char *path, const char **name);
+
 #endif /* P2P_ENGINE_DOWNLOADCMD_H */

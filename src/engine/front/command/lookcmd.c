@@ -11,8 +11,10 @@
 #include "engine/front/command/lookjob.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/disk/disk.h"
+#include "engine/local/profile/profile.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/content.h"
+#include "engine/local/update/versions.h"
 #include "engine/peers/member/endpoint.h"
 #include "engine/sync/lan/lan.h"
 #include "engine/sync/order/inquiry.h"
@@ -34,6 +36,7 @@ struct looking {
     bool is_answered; /* it was canceled, and ends at its next step */
     bool is_loading;
     struct glimpse *glimpse;
+    struct listing held; /* zeros when it is not here */
     struct lookjob job;
 };
 
@@ -78,11 +81,23 @@ static void cancel(void *looking)
 
 /* ---- With the manifest -------------------------------------------------- */
 
+static void load_previous(struct looking *l)
+{
+    struct profiledb *db = profile_db(l->core->profile);
+    struct version v;
+
+    if (versions_get(db, &l->held, l->job.m->hash, &v) == 0) {
+        (void)versions_load(db, &l->held, v.previous, l->job.m,
+                            &l->job.previous, NULL);
+    }
+}
+
 static void answer_work(void *arg)
 {
     struct looking *l = arg;
 
     if (l->command->kind == COMMAND_CONTENTS) {
+        load_previous(l);
         lookjob_list(&l->job);
     } else if (l->command->kind == COMMAND_LOOK) {
         lookjob_read(&l->job);
@@ -149,21 +164,13 @@ static void get_beginning(struct looking *l)
 
 static void go_inside(struct looking *l, const struct manifest *m)
 {
-    const char *path = l->command->text != NULL ? l->command->text : "";
-    size_t length = strlen(path);
     struct lookjob *j = &l->job;
 
     j->m = manifest_ref(m);
-    if (length == 0) {
-        j->path = mem_strdup("");
-    } else if (choice_resolve(m, path, length, &j->path, &j->err) < 0) {
+    if (lookjob_find(j, l->command->text) < 0) {
         answer_done(l);
         return;
     }
-    j->count = choice_find(m, j->path, strlen(j->path), &j->first);
-    j->is_folder =
-        m->is_directory &&
-        (length == 0 || strcmp(m->files[j->first].path, j->path) != 0);
     if (l->command->kind != COMMAND_LOOK) {
         answer(l);
     } else if (j->is_folder) {
@@ -197,6 +204,7 @@ static void take_transfer(struct looking *l, const struct transfer *t)
 
     mem_set_string(&j->item.publisher, transfer_publisher(t));
     j->item.state = transfer_state(t);
+    l->held = *transfer_listing(t);
     j->chosen = choice_copy(transfer_chosen(t));
     if (transfer_content(t) != NULL) {
         j->content = content_ref(transfer_content(t));

@@ -13,11 +13,29 @@
 #include "engine/local/store/choice.h"
 #include "engine/local/store/content.h"
 #include "engine/local/store/storage.h"
+#include "engine/local/update/diff.h"
+#include "engine/local/update/versionfiles.h"
 #include "util/bitfield.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 #include "wire/preview.h"
+
+int lookjob_find(struct lookjob *j, const char *typed)
+{
+    const size_t length = typed != NULL ? strlen(typed) : 0;
+
+    if (length == 0) {
+        j->path = mem_strdup("");
+    } else if (choice_resolve(j->m, typed, length, &j->path, &j->err) < 0) {
+        return j->err.code;
+    }
+    j->count = choice_find(j->m, j->path, strlen(j->path), &j->first);
+    j->is_folder =
+        j->m->is_directory &&
+        (length == 0 || strcmp(j->m->files[j->first].path, j->path) != 0);
+    return 0;
+}
 
 /* ---- A folder ----------------------------------------------------------- */
 
@@ -50,8 +68,26 @@ static void sum_up(const struct lookjob *j, size_t first, size_t count,
     }
 }
 
+static void add_history(const struct lookjob *j, const struct diff *d,
+                        size_t file, struct row_file *row)
+{
+    const struct manifest_file *f = &j->m->files[file];
+
+    if (f->has_mtime && (row->modified == 0 || f->mtime > row->modified)) {
+        row->modified = f->mtime;
+    }
+    row->is_updated |= d != NULL && d->new_files[file].kind != DIFF_SAME;
+    if (j->kept != NULL &&
+        (f->size == 0 || versionfiles_find(j->kept, f) != NULL)) {
+        row->have += f->size;
+        row->files_here += row->is_directory;
+        row->state = TRANSFER_STOPPED;
+    }
+}
+
 void lookjob_list(struct lookjob *j)
 {
+    struct diff *d = j->previous != NULL ? diff_new(j->previous, j->m) : NULL;
     size_t skip = j->is_folder && j->path[0] != '\0' ? strlen(j->path) + 1 : 0;
     size_t first, count;
 
@@ -68,7 +104,11 @@ void lookjob_list(struct lookjob *j)
         row->name = choice_shown(&j->m->files[i], skip, skip + length);
         row->is_directory = path[skip + length] == '/';
         sum_up(j, first, count, row);
+        for (size_t k = first; k < first + count; k++) {
+            add_history(j, d, k, row);
+        }
     }
+    diff_free(d);
 }
 
 /* ---- A file ------------------------------------------------------------- */
@@ -174,6 +214,7 @@ void lookjob_close(struct lookjob *j)
 {
     content_unref(j->content);
     manifest_free(j->m);
+    manifest_free(j->previous);
     bitfield_free(j->chosen);
     rows_close(&j->rows);
     free(j->item.group);

@@ -19,10 +19,15 @@ struct lookjob {
     struct content *content; /* NULL: nothing of it is here */
     struct bitfield *chosen; /* choice.h */
     struct row_file item;    /* its group, publisher, time, holders and state */
+    struct manifest *previous; /* the version before; or NULL */
+    struct versionfiles *kept; /* of an earlier version; borrowed, or NULL */
 
     struct rows rows; /* the answer, unless there is an error */
     struct err err;
 };
+
+/* Set the fields from `path` to `is_folder`; any thread. NULL: the top. */
+int lookjob_find(struct lookjob *j, const char *typed);
 
 void lookjob_list(struct lookjob *j);
 void lookjob_read(struct lookjob *j);

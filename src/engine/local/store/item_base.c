@@ -104,7 +104,11 @@ void item_base_each(struct profiledb *db, const struct item_record *r,
     uint8_t key[KEY] = {SINCE};
     struct base_walk w = {db, key + 1, found, arg};
 
-    item_copy_key(r, key + 1);
+    if (r->directory != NULL) {
+        item_copy_key(r, key + 1);
+    } else {
+        mark_item(r->listing.group, r->listing.by, r->name, key + 1);
+    }
     (void)profiledb_each(db, PROFILEDB_COPIES, key, 1 + MARK_ITEM, visit, &w);
 }
 

@@ -34,7 +34,8 @@ int item_base_load(struct profiledb *db, const uint8_t copy[ITEM_COPY_KEY],
 bool item_base_find(struct profiledb *db, const struct listing *item,
                     const uint8_t hash[32], uint8_t copy[ITEM_COPY_KEY]);
 
-/* Those of the item's other copies. `found` takes each. */
+/* Those of the item's other copies; all if `r` has no place. `found` takes
+ * each. */
 typedef void (*item_base_cb)(void *arg, struct item_record *base);
 void item_base_each(struct profiledb *db, const struct item_record *r,
                     item_base_cb found, void *arg);

@@ -71,7 +71,8 @@ struct storage {
     struct bitfield *placed;  /* files */
     struct bitfield *skipped; /* pieces */
     uint64_t wanted_bytes;
-    bool is_scratch; /* it never gets a final name */
+    bool is_scratch;   /* it never gets a final name */
+    bool omits_extras; /* one rename places only some of its files */
 
     /* These never change once it is open. */
     const struct storage_ops *ops;  /* or NULL */

@@ -41,21 +41,33 @@ static int copy_piece(struct storage *s, uint32_t piece, uint8_t (*leaves)[32],
     return rv;
 }
 
-static int copy_pieces(struct storage *s, const atomic_bool *is_cancelled,
-                       struct err *e)
+int further_copy_file(struct storage *s, size_t file,
+                      const atomic_bool *is_cancelled, struct err *e)
 {
+    const struct manifest_file *f = &s->m->files[file];
     uint8_t(*leaves)[32] =
         mem_calloc(s->m->piece_length / MANIFEST_BLOCK, sizeof *leaves);
     int rv = 1;
 
-    for (uint32_t i = bitfield_next_clear(s->skipped, 0);
-         i != BITFIELD_NONE && rv > 0;
-         i = bitfield_next_clear(s->skipped, i + 1)) {
+    for (uint32_t i = 0; i < f->piece_count && rv > 0; i++) {
         rv = atomic_load(is_cancelled)
                  ? err_set(e, P2P_ECANCELED, "%s", _(err_text(P2P_ECANCELED)))
-                 : copy_piece(s, i, leaves, e);
+                 : copy_piece(s, f->first_piece + i, leaves, e);
     }
     free(leaves);
+    return rv;
+}
+
+static int copy_pieces(struct storage *s, const atomic_bool *is_cancelled,
+                       struct err *e)
+{
+    int rv = 1;
+
+    for (size_t i = 0; i < s->m->file_count && rv > 0; i++) {
+        if (!choice_is_whole(&s->m->files[i], s->skipped)) {
+            rv = further_copy_file(s, i, is_cancelled, e);
+        }
+    }
     return rv != 0
                ? rv
                : err_set(e, P2P_EVERIFY,

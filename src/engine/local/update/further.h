@@ -7,6 +7,7 @@
 #define P2P_ENGINE_FURTHER_H
 
 #include <stdatomic.h>
+#include <stddef.h>
 
 struct err;
 struct filejob_wish;
@@ -20,5 +21,10 @@ struct storage;
 int further_update(struct profiledb *db, struct item_record *r,
                    struct filejob_wish *w, const atomic_bool *is_cancelled,
                    struct storage **out, struct err *e);
+
+/* Fill a file from its source, verified. 1, 0 when that lacks a piece, or a
+ * code. Worker. */
+int further_copy_file(struct storage *s, size_t file,
+                      const atomic_bool *is_cancelled, struct err *e);
 
 #endif /* P2P_ENGINE_FURTHER_H */

@@ -88,6 +88,9 @@ struct versionfiles *versionfiles_open(struct profiledb *db,
     *v = (struct versionfiles){map_new(), map_new(), NULL, -1};
     item_base_each(db, copy, add_base, v);
     trash_each_root(db, copy, add_trashed, v);
+    if (copy->manifest == NULL) {
+        return v;
+    }
     add_copy(v, copy);
     item_copy_key(copy, key);
     if (!copy->complete && item_base_load(db, key, &base) == 0) {

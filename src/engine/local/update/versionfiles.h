@@ -16,7 +16,8 @@ struct versionfiles;
 
 enum { VERSIONFILES_SHORT_ROOT = 8 /* bytes */ };
 
-/* `copy` is the record of its row; bases and trash are found from that. */
+/* `copy` is the record of its row; bases and trash are found from that.
+ * Without a row, it has only group, name and listing. */
 struct versionfiles *versionfiles_open(struct profiledb *db,
                                        const struct item_record *copy);
 void versionfiles_free(struct versionfiles *v); /* NULL is allowed. */

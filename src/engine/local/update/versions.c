@@ -222,18 +222,25 @@ int versions_load(struct profiledb *db, const struct listing *item,
 
 /* ---- Adding ------------------------------------------------------------- */
 
-static struct version entry_of(struct profiledb *db, struct signed_manifest s)
+struct version versions_describe(struct signed_manifest s)
 {
     const struct manifest *m = s.manifest;
+    struct version v = {.listing = *s.listing};
+
+    memcpy(v.hash, m->hash, sizeof v.hash);
+    v.changes.of[DIFF_NEW] = (uint32_t)(m->file_count + m->extra_count);
+    for (size_t i = 0; i < m->file_count; i++) {
+        v.contents += m->files[i].size > 0;
+    }
+    return v;
+}
+
+static struct version entry_of(struct profiledb *db, struct signed_manifest s)
+{
     struct version v;
 
-    if (versions_get(db, s.listing, m->hash, &v) < 0) {
-        v = (struct version){.changes.of[DIFF_NEW] =
-                                 (uint32_t)(m->file_count + m->extra_count)};
-        memcpy(v.hash, m->hash, sizeof v.hash);
-        for (size_t i = 0; i < m->file_count; i++) {
-            v.contents += m->files[i].size > 0;
-        }
+    if (versions_get(db, s.listing, s.manifest->hash, &v) < 0) {
+        return versions_describe(s);
     }
     v.listing = *s.listing;
     return v;
@@ -404,7 +411,7 @@ struct versions versions_list(struct profiledb *db, const struct listing *item)
     (void)hex_decode(item->hash, hash, sizeof hash);
     m = versions_get(db, item, hash, &v) < 0 ? load_held(db, item, hash) : NULL;
     if (m != NULL) {
-        v = entry_of(db, (struct signed_manifest){item, m});
+        v = versions_describe((struct signed_manifest){item, m});
         append(&list, &v);
         manifest_free(m);
     }
@@ -447,12 +454,13 @@ static uint32_t count_by_patch(struct profiledb *db, const struct version *v,
 }
 
 static uint32_t count_by_manifest(struct profiledb *db, const struct version *v,
+                                  const struct manifest *near,
                                   struct versionfiles *files)
 {
     struct manifest *m;
     uint32_t here = 0;
 
-    (void)versions_load(db, &v->listing, v->hash, NULL, &m, NULL);
+    (void)versions_load(db, &v->listing, v->hash, near, &m, NULL);
     for (size_t i = 0; m != NULL && i < m->file_count; i++) {
         here += m->files[i].size > 0 &&
                 versionfiles_has(files, m->files[i].root, m->files[i].size);
@@ -462,6 +470,7 @@ static uint32_t count_by_manifest(struct profiledb *db, const struct version *v,
 }
 
 void versions_count_here(struct profiledb *db, struct versions list,
+                         const struct manifest *near,
                          struct versionfiles *files)
 {
     struct map *counted = map_new();
@@ -473,7 +482,7 @@ void versions_count_here(struct profiledb *db, struct versions list,
 
         v->here = v->form == VERSION_PATCH && next != NULL
                       ? count_by_patch(db, v, next->here, files)
-                      : count_by_manifest(db, v, files);
+                      : count_by_manifest(db, v, near, files);
         (void)map_put(counted, v->hash, MANIFEST_HASH, v);
     }
     map_free(counted, NULL);

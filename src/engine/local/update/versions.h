@@ -32,6 +32,9 @@ struct signed_manifest {
 void versions_add(struct profiledb *db, struct signed_manifest old,
                   struct signed_manifest new);
 
+/* Its entry as a first version. No I/O. */
+struct version versions_describe(struct signed_manifest s);
+
 struct versions {
     struct version *all; /* newest first; free() */
     size_t count;
@@ -40,8 +43,10 @@ struct versions {
 /* Those that versions_load() can give, with `item` itself if that is held. */
 struct versions versions_list(struct profiledb *db, const struct listing *item);
 
-/* Set `here` of each; the cost is that of one manifest and of the changes. */
+/* Set `here` of each; the cost is that of one manifest and of the changes.
+ * `near` as for versions_load(). */
 void versions_count_here(struct profiledb *db, struct versions list,
+                         const struct manifest *near,
                          struct versionfiles *files);
 
 /* P2P_ENOENT when there is no such entry, as for an only version. Any thread.

@@ -234,6 +234,13 @@ static char *describe(const struct row_transfer *row, const char *name,
     return take_text(&out);
 }
 
+char *transfer_names_fill_record(const struct item_record *r,
+                                 struct row_transfer *row)
+{
+    fill_lists(r->manifest, r->layout, r->chosen, row);
+    return describe(row, r->file_name, true);
+}
+
 char *transfer_names_fill_row(const struct transfer *t,
                               const struct storage *copy,
                               struct row_transfer *row)

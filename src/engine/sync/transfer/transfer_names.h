@@ -7,6 +7,7 @@
 
 #include <stdbool.h>
 
+struct item_record;
 struct row_transfer;
 struct rows;
 struct storage;
@@ -20,6 +21,10 @@ bool transfer_names_is_renamed(const struct transfer *t);
 char *transfer_names_fill_row(const struct transfer *t,
                               const struct storage *copy,
                               struct row_transfer *row);
+
+/* The same for files that have no transfer; any thread. */
+char *transfer_names_fill_record(const struct item_record *r,
+                                 struct row_transfer *row);
 
 /* The same as a notice at the end of a download, unless a command gets it in
  * its answer. A screen shows no such answer. */

@@ -1,0 +1,158 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/front/version/versionjob.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/front/changes/changes.h"
+#include "engine/front/command/lookjob.h"
+#include "engine/front/version/versionname.h"
+#include "engine/local/store/item.h"
+#include "engine/local/update/versionfiles.h"
+#include "msgq/command.h"
+#include "util/clock.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+static int load(struct versionjob *j, const uint8_t *hash,
+                struct manifest **out)
+{
+    const struct manifest *near = j->manifest != NULL ? j->manifest
+                                  : j->copy != NULL   ? j->copy->manifest
+                                                      : NULL;
+
+    if (j->newest != NULL &&
+        memcmp(hash, j->newest->hash, MANIFEST_HASH) == 0) {
+        near = j->newest;
+    }
+    return versions_load(j->db, &j->item, hash, near, out, NULL);
+}
+
+/* One that is only listed so far. */
+static void add_newest(struct versionjob *j)
+{
+    struct versions *list = &j->list;
+    struct version v =
+        versions_describe((struct signed_manifest){&j->item, j->newest});
+    struct manifest *old;
+
+    if (list->count > 0 &&
+        (list->all->listing.serial >= j->item.serial ||
+         strcmp(list->all->listing.hash, j->item.hash) == 0)) {
+        return;
+    }
+    if (list->count > 0 && load(j, list->all->hash, &old) == 0) {
+        struct diff *d = diff_new(old, j->newest);
+
+        v.changes = diff_count(d);
+        v.previous_serial = list->all->listing.serial;
+        memcpy(v.previous, old->hash, MANIFEST_HASH);
+        diff_free(d);
+        manifest_free(old);
+    }
+    list->all = mem_resize(list->all, list->count + 1, sizeof v);
+    memmove(list->all + 1, list->all, list->count++ * sizeof v);
+    list->all[0] = v;
+}
+
+static int choose_version(struct versionjob *j)
+{
+    j->version =
+        versionname_find(j->list, j->command->version, clock_wall(), &j->err);
+    if (j->version != NULL && load(j, j->version->hash, &j->manifest) < 0) {
+        return err_set(&j->err, P2P_EIO, _("cannot read %s"), "profile.db");
+    }
+    return j->err.code;
+}
+
+int versionjob_open(struct versionjob *j)
+{
+    const struct item_record nowhere = {
+        .group = j->command->group, .name = j->item.name, .listing = j->item};
+
+    if (item_exists(j->db, j->held) &&
+        item_load(j->db, j->held, &j->copy, &j->err) < 0) {
+        return j->err.code;
+    }
+    j->list =
+        versions_list(j->db, j->copy != NULL ? &j->copy->listing : &j->item);
+    if (j->newest != NULL) {
+        add_newest(j);
+    }
+    j->files = versionfiles_open(j->db, j->copy != NULL ? j->copy : &nowhere);
+    return j->command->version != NULL ? choose_version(j) : 0;
+}
+
+void versionjob_close(struct versionjob *j)
+{
+    command_free(j->command);
+    manifest_free(j->newest);
+    manifest_free(j->manifest);
+    item_record_free(j->copy);
+    versionfiles_free(j->files);
+    rows_close(&j->rows);
+    free(j->list.all);
+    free(j->text);
+    free(j->missing);
+}
+
+void versionjob_list(struct versionjob *j)
+{
+    versions_count_here(j->db, j->list, j->newest, j->files);
+    rows_init(&j->rows, ROWS_VERSIONS);
+    for (size_t i = 0; i < j->list.count; i++) {
+        const struct version *v = &j->list.all[i];
+
+        *(struct row_version *)rows_add(&j->rows) = (struct row_version){
+            .hash = mem_strdup(v->listing.hash),
+            .id = mem_strndup(v->listing.hash, LISTING_HASH_SHORT),
+            .date = (int64_t)v->listing.serial,
+            .size = v->listing.size,
+            .added = v->changes.of[DIFF_NEW],
+            .changed = v->changes.of[DIFF_CHANGED],
+            .renamed = v->changes.of[DIFF_MOVED],
+            .removed = v->changes.of[DIFF_REMOVED],
+            .here = v->here >= v->contents ? HERE_WHOLE
+                    : v->here > 0          ? HERE_PART
+                                           : HERE_NO};
+    }
+}
+
+void versionjob_changes(struct versionjob *j)
+{
+    static const struct manifest nothing;
+    struct manifest *old = NULL;
+
+    if (j->version->previous_serial != 0 &&
+        load(j, j->version->previous, &old) < 0) {
+        (void)err_set(&j->err, P2P_ENOENT,
+                      _("the version before it has expired; 'contents "
+                        "--version' lists its files"));
+        return;
+    }
+    rows_init(&j->rows, ROWS_CHANGES);
+    changes_add_difference(&j->rows, CHANGE_IN_VERSION,
+                           old != NULL ? old : &nothing, j->manifest);
+    manifest_free(old);
+}
+
+void versionjob_contents(struct versionjob *j)
+{
+    struct lookjob look = {
+        .m = manifest_ref(j->manifest),
+        .kept = j->files,
+        .item = {.group = mem_strdup(j->command->group),
+                 .time = (int64_t)j->version->listing.serial}};
+
+    if (lookjob_find(&look, j->command->text) == 0) {
+        (void)load(j, j->version->previous, &look.previous);
+        lookjob_list(&look);
+        j->rows = look.rows;
+        rows_init(&look.rows, ROWS_NONE);
+    }
+    j->err = look.err;
+    lookjob_close(&look);
+}

@@ -1,0 +1,214 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/front/version/versionplace.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <time.h>
+
+#include "engine/front/command/downloadcmd.h"
+#include "engine/front/version/versionjob.h"
+#include "engine/local/disk/naming.h"
+#include "engine/local/store/choice.h"
+#include "engine/local/store/item.h"
+#include "engine/local/update/checkout.h"
+#include "engine/sync/transfer/transfer_names.h"
+#include "msgq/command.h"
+#include "util/bitfield.h"
+#include "util/buf.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/units.h"
+#include "wire/manifest.h"
+
+enum {
+    STEM_MAX = 200, /* bytes, which leave room for the date */
+    EXTENSION_MAX = 16,
+    NAMES_IN_ERROR = 160, /* bytes */
+    NAMES_IN_WARNING = 1 << 20,
+};
+
+/* ---- The place ---------------------------------------------------------- */
+
+static bool is_taken(const struct item_record *r, struct stat *status)
+{
+    char *path = mem_join(r->directory, r->file_name);
+    const bool result = lstat(path, status) == 0;
+
+    free(path);
+    return result;
+}
+
+/* "notes (2026-12-24).txt", then "notes (2026-12-24, 2).txt". */
+static void name_by_date(struct item_record *r, const char *name)
+{
+    const char *dot = r->manifest->is_directory ? NULL : strrchr(name + 1, '.');
+    const char *extension =
+        dot != NULL && strlen(dot) <= EXTENSION_MAX ? dot : "";
+    const time_t when = (time_t)r->listing.serial;
+    int stem = (int)(strlen(name) - strlen(extension));
+    char date[UNITS_TEXT] = "";
+    struct stat status;
+    struct tm tm;
+
+    while (stem > STEM_MAX || (stem > 0 && (name[stem] & 0xc0) == 0x80)) {
+        stem--;
+    }
+    if (localtime_r(&when, &tm) != NULL) {
+        (void)strftime(date, sizeof date, "%Y-%m-%d", &tm);
+    }
+    r->file_name = mem_printf("%.*s (%s)%s", stem, name, date, extension);
+    for (unsigned n = 2; is_taken(r, &status); n++) {
+        free(r->file_name);
+        r->file_name =
+            mem_printf("%.*s (%s, %u)%s", stem, name, date, n, extension);
+    }
+}
+
+static bool lies_in(const char *directory, const struct item_record *copy)
+{
+    char *path = mem_strdup(directory), *slash;
+    struct stat top, status;
+    const bool is_there = is_taken(copy, &top);
+    bool result = false;
+
+    while (is_there && !result && (slash = strrchr(path, '/')) != NULL) {
+        result = stat(path, &status) == 0 && status.st_dev == top.st_dev &&
+                 status.st_ino == top.st_ino;
+        *slash = '\0';
+    }
+    free(path);
+    return result;
+}
+
+/* Beside a served file it would be published. */
+static int choose_place(struct versionjob *j, struct item_record *r)
+{
+    const char *name = naming_usual(r->manifest);
+
+    r->directory = downloadcmd_split(j->command->path, &name);
+    if ((j->command->number & COMMAND_USUAL_PLACE) == 0) {
+        r->file_name = mem_strdup(name);
+    } else if (j->copy != NULL && !j->is_served) {
+        mem_set_string(&r->directory, j->copy->directory);
+        name_by_date(r, j->copy->file_name);
+    } else {
+        name_by_date(r, name);
+    }
+    return j->copy != NULL && lies_in(r->directory, j->copy)
+               ? err_set(
+                     &j->err, P2P_EEXIST,
+                     _("--version needs a new place, outside the present copy"))
+               : 0;
+}
+
+/* ---- The answer --------------------------------------------------------- */
+
+/* The first, and more up to about `room` bytes; free(). */
+static char *name_files(const struct manifest *m, const struct bitfield *files,
+                        size_t room)
+{
+    uint32_t i = bitfield_next_set(files, 0);
+    struct buf names;
+    char *text;
+
+    buf_init(&names, (size_t)2 * NAMES_IN_WARNING);
+    while (i != BITFIELD_NONE && buf_length(&names) < room) {
+        text = choice_shown(&m->files[i], 0, strlen(m->files[i].path));
+        i = bitfield_next_set(files, i + 1);
+        (void)buf_printf(&names, "%s%s", text, i != BITFIELD_NONE ? ", " : "");
+        free(text);
+    }
+    text = mem_printf("%.*s%s", (int)buf_length(&names),
+                      (const char *)buf_head(&names),
+                      i != BITFIELD_NONE ? "..." : "");
+    buf_close(&names);
+    return text;
+}
+
+static void tell_missing(struct versionjob *j, const struct checkout *k,
+                         const char *path)
+{
+    const unsigned count = bitfield_count(k->missing);
+    char *names = name_files(j->manifest, k->missing, NAMES_IN_ERROR);
+
+    if (count == bitfield_count(k->record->chosen)) {
+        (void)err_set(&j->err, P2P_ENOENT,
+                      _("expired, or never kept on this computer (%u): %s"),
+                      count, names);
+    } else {
+        (void)err_set(&j->err, P2P_ENOENT,
+                      _("%s lacks the files that have expired, or were never "
+                        "kept on this computer (%u): %s"),
+                      path, count, names);
+    }
+    if (strlen(names) >= NAMES_IN_ERROR) {
+        j->missing = name_files(j->manifest, k->missing, NAMES_IN_WARNING);
+    }
+    free(names);
+}
+
+static void tell_built(struct versionjob *j, const struct checkout *k,
+                       const char *path)
+{
+    const struct item_record *r = k->record;
+    const struct choice_sum sum =
+        choice_tally(NULL, r->manifest, r->chosen, NULL, true);
+    const uint32_t files = r->manifest->is_directory ? sum.files : 0;
+    struct row_transfer *row;
+    char *built, *differs;
+
+    rows_init(&j->rows, ROWS_TRANSFERS);
+    row = rows_add(&j->rows);
+    *row = (struct row_transfer){.group = mem_strdup(r->group),
+                                 .name = mem_strdup(r->name),
+                                 .hash = mem_strdup(r->listing.hash),
+                                 .path = mem_strdup(path),
+                                 .state = TRANSFER_STOPPED,
+                                 .size = sum.bytes,
+                                 .have = sum.bytes,
+                                 .piece_count = sum.pieces,
+                                 .pieces_have = sum.pieces,
+                                 .piece_length = r->manifest->piece_length,
+                                 .files = files,
+                                 .files_here = files,
+                                 .is_partial = !bitfield_is_full(r->chosen),
+                                 .undated = (uint32_t)k->undated};
+    built = mem_printf(_("Restored as %s"), path);
+    differs = transfer_names_fill_record(r, row);
+    j->text = differs != NULL ? mem_printf("%s; %s", built, differs)
+                              : mem_strdup(built);
+    free(differs);
+    free(built);
+}
+
+void versionplace_build(struct versionjob *j)
+{
+    const struct command *c = j->command;
+    const char *only = (c->number & COMMAND_ONLY) != 0 ? c->text : NULL;
+    struct item_record *r = mem_calloc(1, sizeof *r);
+    struct checkout k = {.db = j->db,
+                         .record = r,
+                         .files = j->files,
+                         .is_canceled = &j->is_canceled};
+
+    r->group = mem_strdup(c->group);
+    r->name = mem_strdup(j->manifest->name);
+    r->listing = j->version->listing;
+    r->manifest = manifest_ref(j->manifest);
+    if (choice_parse(r->manifest, only, &r->chosen, &j->err) == 0 &&
+        choose_place(j, r) == 0) {
+        j->err.code = checkout_run(&k, &j->err);
+    }
+    if (j->err.code == 0) {
+        char *path = mem_join(r->directory, r->file_name);
+
+        (bitfield_count(k.missing) > 0 ? tell_missing : tell_built)(j, &k,
+                                                                    path);
+        free(path);
+    }
+    bitfield_free(k.missing);
+    item_record_free(r);
+}

@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: MIT */
+/* versionplace: `download_file --version`: choose the place, have the version
+ * built there (update/checkout.h), and say what it lacks. For workers. */
+#ifndef P2P_ENGINE_VERSIONPLACE_H
+#define P2P_ENGINE_VERSIONPLACE_H
+
+struct versionjob;
+
+void versionplace_build(struct versionjob *j);
+
+#endif /* P2P_ENGINE_VERSIONPLACE_H */

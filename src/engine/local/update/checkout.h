@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: MIT */
+/* checkout: build a version at a new place, verified, from the files that this
+ * computer has. Nothing is stored: the result is no copy. For workers.
+ */
+#ifndef P2P_ENGINE_CHECKOUT_H
+#define P2P_ENGINE_CHECKOUT_H
+
+#include <stdatomic.h>
+#include <stddef.h>
+
+struct bitfield;
+struct err;
+struct item_record;
+struct profiledb;
+struct versionfiles;
+
+struct checkout {
+    struct profiledb *db;
+    struct item_record
+        *record; /* version, place and `chosen`; gets its names */
+    struct versionfiles *files;
+    const atomic_bool *is_canceled;
+
+    struct bitfield *missing; /* chosen files that are nowhere; the caller's */
+    size_t undated;           /* as storage_undated() */
+};
+
+/* 0 also with missing files; if all are, nothing is made. P2P_EEXIST when the
+ * place is taken. */
+int checkout_run(struct checkout *k, struct err *e);
+
+#endif /* P2P_ENGINE_CHECKOUT_H */

@@ -1,0 +1,163 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "tui/form/form_past.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "tui/form/form.h"
+#include "tui/terminal/key.h"
+#include "tui/ui/rowtext.h"
+#include "tui/ui/ui.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/spelling.h"
+
+enum { PAST_ALL = FORM_BROWSE + 1, PAST_CHANGES, PAST_UP };
+
+struct past_list {
+    struct command *asked;
+    struct rows rows;
+};
+
+static void list_free(void *list)
+{
+    struct past_list *l = list;
+
+    command_free(l->asked);
+    rows_close(&l->rows);
+    free(l);
+}
+
+static struct dialog *list_new(const char *title, const char *about,
+                               const struct ui_request *r,
+                               const struct event *e)
+{
+    struct dialog *d = form_table(title, about, &e->rows);
+    struct past_list *l = mem_calloc(1, sizeof *l);
+
+    l->asked = command_copy(r->again);
+    rows_copy(&l->rows, &e->rows);
+    dialog_set_data(d, l, list_free);
+    return d;
+}
+
+/* Takes `inside`; NULL: the whole item. */
+static void ask(struct ui *ui, enum command_kind kind,
+                const struct command *about, char *inside)
+{
+    struct command *c = command_copy(about);
+
+    c->kind = kind;
+    free(c->text);
+    c->text = inside;
+    c->number =
+        kind == COMMAND_DOWNLOAD_FILE && inside != NULL ? COMMAND_ONLY : 0;
+    ui_send(ui, c, NULL);
+}
+
+/* ---- The versions ------------------------------------------------------- */
+
+static bool on_version(struct ui *ui, struct dialog *d, int button)
+{
+    const struct past_list *l = d->data;
+    const struct row_version *row =
+        rows_at(&l->rows, (size_t)dialog_chosen(d, "row"));
+
+    mem_set_string(&l->asked->version, row->hash);
+    if (button == PAST_ALL) {
+        ask(ui, COMMAND_DOWNLOAD_FILE, l->asked, NULL);
+    } else if (button == FORM_SEND || button == PAST_CHANGES) {
+        ask(ui, button == FORM_SEND ? COMMAND_CONTENTS : COMMAND_CHANGES,
+            l->asked, NULL);
+        return false;
+    }
+    return true;
+}
+
+void form_past_versions(struct ui *ui, struct ui_request *r, struct event *e)
+{
+    char *name = spelling_shown(r->name);
+    char *title = mem_printf(_("Versions of %s"), name);
+
+    if (e->rows.count == 0) {
+        form_rows(ui, title, NULL, e);
+    } else {
+        struct dialog *d = list_new(title, r->group, r, e);
+
+        d->on_button = on_version;
+        d->hint = _("Up Down Choose  Enter Look inside  Esc Close");
+        dialog_add_button(d, FORM_SEND, _("Look inside"), 0);
+        dialog_add_button(d, PAST_CHANGES, _("Changes"), 'c');
+        dialog_add_button(d, PAST_ALL, _("Restore all"), 'a');
+        dialog_add_button(d, FORM_CLOSE, _("Close"), 0);
+        ui_open(ui, d);
+    }
+    free(title);
+    free(name);
+}
+
+/* ---- The files of one --------------------------------------------------- */
+
+static bool on_file(struct ui *ui, struct dialog *d, int button)
+{
+    const struct past_list *l = d->data;
+    const struct row_file *row =
+        rows_at(&l->rows, (size_t)dialog_chosen(d, "row"));
+    const char *inside = l->asked->text;
+
+    if (button == FORM_SEND) {
+        ask(ui, row->is_directory ? COMMAND_CONTENTS : COMMAND_DOWNLOAD_FILE,
+            l->asked,
+            inside != NULL ? mem_join(inside, row->name)
+                           : mem_strdup(row->name));
+    } else if (button == PAST_ALL) {
+        ask(ui, COMMAND_DOWNLOAD_FILE, l->asked, mem_strdup(inside));
+    } else if (button == PAST_UP && inside != NULL) {
+        const char *slash = strrchr(inside, '/');
+
+        ask(ui, COMMAND_CONTENTS, l->asked,
+            slash != NULL ? mem_strndup(inside, (size_t)(slash - inside))
+                          : NULL);
+    }
+    return true;
+}
+
+static void label_button(struct dialog *d)
+{
+    const struct past_list *l = d->data;
+    const struct row_file *row =
+        rows_at(&l->rows, (size_t)dialog_chosen(d, "row"));
+
+    dialog_set_label(dialog_button(d, FORM_SEND),
+                     row->is_directory ? _("Look inside") : _("Restore"));
+    d->hint = row->is_directory
+                  ? _("Up Down Choose  Enter Look inside  Esc Close")
+                  : _("Up Down Choose  Enter Restore  Esc Close");
+}
+
+void form_past_files(struct ui *ui, struct ui_request *r, struct event *e)
+{
+    char *name, *title, *about;
+    struct dialog *d;
+
+    if (e->rows.count == 0) {
+        return;
+    }
+    name = spelling_shown(r->name);
+    title = r->again->text != NULL ? mem_join(name, r->again->text)
+                                   : mem_strdup(name);
+    about = rowtext_full(rows_field(ROWS_CONTENTS, "time"), e->rows.files);
+    d = list_new(title, about, r, e);
+    d->on_button = on_file;
+    d->on_change = label_button;
+    dialog_add_button(d, FORM_SEND, _("Restore"), 0);
+    dialog_add_button(d, PAST_ALL, _("Restore all"), 'a');
+    dialog_add_button(d, PAST_UP, _("Back"), 0)->shortcut = KEY_ERASE;
+    label_button(d);
+    ui_open(ui, d);
+    free(about);
+    free(title);
+    free(name);
+}

@@ -1,0 +1,47 @@
+/* SPDX-License-Identifier: MIT */
+/* The input as a stored entry of a history, and as the name of a version. */
+#include "config.h"
+
+#include <string.h>
+
+#include "engine/front/version/versionname.h"
+#include "engine/local/index/pack.h"
+#include "fuzz.h"
+#include "util/buf.h"
+#include "util/err.h"
+#include "util/mem.h"
+
+static void check_entry(const uint8_t *data, size_t size)
+{
+    struct buf once, twice;
+    struct version v;
+
+    if (!versionrow_unpack(data, size, &v)) {
+        return;
+    }
+    buf_init(&once, PACK_MAX);
+    buf_init(&twice, PACK_MAX);
+    versionrow_pack(&once, &v);
+    REQUIRE(versionrow_unpack(buf_head(&once), buf_length(&once), &v));
+    versionrow_pack(&twice, &v);
+    REQUIRE(buf_length(&once) == buf_length(&twice));
+    REQUIRE(memcmp(buf_head(&once), buf_head(&twice), buf_length(&once)) == 0);
+    buf_close(&once);
+    buf_close(&twice);
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+{
+    struct version all[] = {
+        {.listing = {.hash = "abcd1234", .serial = 1700000000}},
+        {.listing = {.hash = "abcd5678", .serial = 1600000000}}};
+    char *word = mem_strndup(size > 0 ? (const char *)data : "", size);
+    struct err e = {0};
+    const struct version *v =
+        versionname_find((struct versions){all, 2}, word, 1800000000, &e);
+
+    REQUIRE(v == NULL ? e.code < 0 : e.code == 0 && (v == all || v == all + 1));
+    free(word);
+    check_entry(data, size);
+    return 0;
+}
