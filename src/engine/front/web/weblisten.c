@@ -39,8 +39,9 @@ enum {
     PORT_TRIES = 20,
     ROUTER_MS = 15000,        /* that a new link waits for it */
     RENEW_S = 30 * 24 * 3600, /* before a self-signed certificate ends */
-    ARP_MS = 1200, /* that a new home link waits for an unknown router */
-    HOME_MS = 100, /* for which a look at the network holds */
+    ARP_MS = 1200,     /* that a new home link waits for an unknown router */
+    HOME_MS = 100,     /* for which a look at the network holds */
+    RECENT_MS = 10000, /* and may stand in while the router is asked */
     INTERFACES = 16,
 };
 
@@ -53,7 +54,7 @@ struct weblisten {
     struct err troubles[WEBSERVER_KINDS];
     /* Of the one at home. */
     struct webhome home, home_bound;
-    int64_t home_ms;
+    int64_t home_ms, missed_ms; /* the latter: its router, since; or 0 */
     struct timer *arp;
     /* Of the public one. */
     struct contact bound;
@@ -236,13 +237,28 @@ static int open_public(struct weblisten *l, struct webserver_setup *s,
     return rv;
 }
 
+/* The kernel forgets an idle router now and then. That is no other network,
+ * unless another router answers, or none in time. */
+static void look_at_home(struct weblisten *l, int64_t now)
+{
+    const struct webhome h = webhome_find(server_host(l->core->server));
+
+    l->missed_ms = !h.awaits_router    ? 0
+                   : l->missed_ms != 0 ? l->missed_ms
+                                       : now;
+    if (!h.awaits_router || h.address != l->home.address ||
+        now - l->missed_ms >= ARP_MS || now - l->home_ms >= RECENT_MS) {
+        l->home = h;
+    }
+    l->home_ms = now;
+}
+
 const struct webhome *weblisten_home(struct weblisten *l)
 {
     int64_t now = loop_now_ms(l->core->loop);
 
     if (l->home_ms == 0 || now - l->home_ms >= HOME_MS) {
-        l->home = webhome_find(server_host(l->core->server));
-        l->home_ms = now;
+        look_at_home(l, now);
     }
     return &l->home;
 }
