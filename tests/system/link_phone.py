@@ -118,10 +118,12 @@ def send(b: Browser, maria: Client, laptop: netlab.Host, url: str, files: list[s
     wait_text(b, 'No connection')
     look(b, 'waiting')
     maria.start()
+    maria.do('unwatch family Summer')  # the cost of receiving, without that of publishing
     maria.do('limit down none')
     before = measure_from_now(maria)
     wait_text(b, 'Arrived: %d / %d' % (len(files), len(files)))
     check_growth(maria, before)
+    maria.do('upload_file %s family --watch' % top, PATIENCE)
     look(b, 'done')
     asked = [e['request'] for e in b.seen('Network.requestWillBeSent', since)]
     check(sum(r['headers'].get('Upload-Offset') == '0' for r in asked) == PHOTOS // 2,
@@ -160,6 +162,8 @@ def elsewhere(maria: Client, laptop: netlab.Host, phone: netlab.Host, router: ne
           and status(laptop, url, '--interface', '127.0.0.1') == 404, 'the loopback gets nothing')
     check(status(router, url, '--interface', router.address, '-H', 'X-Real-IP: ' + phone.address)
           == 404, 'nor does a caller from outside')
+    laptop.ip('neigh', 'flush', 'all')
+    check(all(status(phone, url) == 200 for _ in range(10)), 'a forgotten router ends nothing')
     for mac, expected in ('02:00:00:00:ca:fe', 0), ('02:00:00:00:00:01', 200):
         router.ip('link', 'set', 'lan0', 'address', mac)
         laptop.ip('neigh', 'flush', 'all')
