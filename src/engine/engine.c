@@ -60,6 +60,7 @@
 #include "engine/sync/place/undo.h"
 #include "engine/sync/share/upkeep.h"
 #include "engine/group/reach/ways.h"
+#include "engine/sync/past/past.h"
 #include "engine/upgrade/firstlogin.h"
 #include "engine/upgrade/upgrade.h"
 #include "msgq/link.h"
@@ -289,6 +290,7 @@ static void start_stop(struct engine *e, uint64_t request)
     timer_stop(e->core.tick);
     timer_stop(e->core.files_timer);
     end_lan(&e->core);
+    past_stop(e->core.past);
     changes_stop(&e->core);
     mirrors_stop(e->core.mirrors);
     if (e->core.session != NULL) {
@@ -423,6 +425,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     c->files_timer = timer_new(c->loop, on_files_timer, e);
     c->patience = timer_new(c->loop, on_patience, e);
     c->looks = lookcmd_new(c);
+    c->past = past_new(c);
     c->lists = grouplist_new(c);
     c->files = filelist_new(c);
     c->upkeep = upkeep_new(c);
@@ -471,6 +474,7 @@ static void close_core(struct engine *e)
 
     /* First what tells others of its end, while they are all there. */
     end_lan(c);
+    past_stop(c->past);
     dialer_free(c->dialer);
     changes_close(c);
     mirrors_free(c->mirrors);
@@ -500,6 +504,7 @@ static void close_core(struct engine *e)
     orders_close(c);
     transfer_pool_close(c);
     lookcmd_free(c->looks);
+    past_free(c->past);
     places_close(e->places);
     sharecmd_drop_all(c);
     map_free(c->shares, NULL);
@@ -591,6 +596,7 @@ int engine_new(const struct engine_setup *setup, struct engine **out,
     }
     e->core.limits = limits_new(&e->core, &setup->limits);
     open_session(e);
+    past_listen(e->core.past);
     e->core.lan = lan_new(&e->core, server_host(e->core.server),
                           server_port(e->core.server), setup->seeks_lan);
     copywait_listen(&e->core);

@@ -43,6 +43,7 @@
 #include "engine/sync/lan/lan.h"
 #include "engine/sync/mirror/mirrors.h"
 #include "engine/sync/order/orders.h"
+#include "engine/sync/past/past.h"
 #include "engine/sync/transfer/announce.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer.h"
@@ -169,7 +170,9 @@ static void on_incoming(void *arg, const uint8_t hash[32], struct conn *parcel,
 {
     struct engine *e = arg;
 
-    transfer_incoming(&e->core, hash, parcel, handshake);
+    if (!past_incoming(e->core.past, hash, parcel, handshake)) {
+        transfer_incoming(&e->core, hash, parcel, handshake);
+    }
 }
 
 static void on_changed(void *arg, const uint8_t hash[32], const char *why)
@@ -276,6 +279,7 @@ static void on_membership(struct core *c, struct membership *m)
     server_set_membership(c->server, m);
     transfer_set_membership(c, m);
     lookcmd_set_membership(c, m);
+    past_set_membership(c->past, m);
     reach_follow_members(c->reach);
     lan_look(c->lan);
     grouplist_show(c->lists);
@@ -327,6 +331,7 @@ static void on_unsigned(struct core *c, const char *group)
 static void on_group_joined(struct core *c, const char *group)
 {
     transfer_enter_group(c, group);
+    past_listen(c->past);
     orders_retry(c);
     if (core_watches(c, group)) {
         itemcmd_refresh_files(c);
@@ -363,6 +368,7 @@ static void on_user_change(struct core *c)
     group_forget_all(c);
     filelist_unload_lost(c->files);
     group_load_all(c);
+    past_listen(c->past);
     weblinks_load(c);
     orders_user_changed(c);
     lan_look(c->lan);
@@ -450,6 +456,7 @@ static void on_hungry(void *arg, const struct index_row *row)
     const struct core *c = arg;
 
     (void)filelist_seek(c->files, row->group, P2P_ENOTRACKER);
+    past_seek(c->past, row->hash);
 }
 
 void engine_on_reach(struct core *c)

@@ -113,6 +113,7 @@ struct core {
     LIST_HEAD(, revocation) revocations;
     struct lan *lan; /* NULL while the engine stops */
     struct looks *looks;
+    struct past *past;
     struct undo *undo;
     struct siblings *siblings;
     struct weblinks *web;

@@ -22,7 +22,7 @@ struct content {
     char *state_dir;
     struct profiledb *db;
     char *group;
-    bool is_resumed;
+    bool is_resumed, is_private;
     atomic_bool is_origin;
 };
 
@@ -39,6 +39,7 @@ struct content *content_new(const struct content_setup *setup)
     c->state_dir = mem_strdup(setup->state_dir);
     c->db = setup->db;
     c->is_resumed = setup->is_resumed;
+    c->is_private = setup->is_private;
     c->group = mem_strdup(setup->group);
     return c;
 }
@@ -94,13 +95,19 @@ void content_doubt(struct content *c, const struct bitfield *pieces)
 
 const struct bitfield *content_offered(const struct content *c)
 {
-    return atomic_load(&c->is_doubted) ? c->doubted : c->verified;
+    return c->is_private || atomic_load(&c->is_doubted) ? c->doubted
+                                                        : c->verified;
 }
 
 bool content_was_offered(const struct content *c, uint32_t piece)
 {
-    return bitfield_test(c->verified, piece) ||
-           bitfield_test(c->was_doubted, piece);
+    return !c->is_private && (bitfield_test(c->verified, piece) ||
+                              bitfield_test(c->was_doubted, piece));
+}
+
+bool content_is_private(const struct content *c)
+{
+    return c->is_private;
 }
 
 const char *content_state_dir(const struct content *c)

@@ -23,6 +23,7 @@ struct content_setup {
     const char *state_dir;     /* copied; for item_file() */
     struct profiledb *db;      /* NULL: a preview, of which nothing is kept */
     bool is_resumed;           /* it was begun earlier */
+    bool is_private;           /* no peer gets a piece of it */
     const char *group;         /* copied */
 };
 struct content *content_new(const struct content_setup *setup);
@@ -35,6 +36,7 @@ struct bitfield *content_verified(const struct content *c);
 const char *content_state_dir(const struct content *c);
 struct profiledb *content_db(const struct content *c);
 bool content_is_resumed(const struct content *c);
+bool content_is_private(const struct content *c);
 
 /* While a complete item is checked, no piece is verified, but `pieces` (copied)
  * are still offered: each block is hashed before it is sent. NULL ends that.

@@ -390,12 +390,27 @@ static int prepare_file(struct storage *s, size_t file, int fd)
     return 0;
 }
 
+static int open_source(const struct storage_source *from, struct stat *status)
+{
+    int dir, fd;
+
+    errno = ENOENT;
+    dir = from->path != NULL
+              ? open(from->directory, O_PATH | O_DIRECTORY | O_CLOEXEC)
+              : -1;
+    fd = dir >= 0 ? beneath_open_file(dir, from->path, O_RDONLY, status) : -1;
+    fd_close(dir);
+    return fd;
+}
+
 int storage_open_beneath(struct storage *s, int dir, size_t file, bool writable,
                          const char *path)
 {
     struct stat status;
-    int fd =
-        beneath_open_file(dir, path, writable ? O_RDWR : O_RDONLY, &status);
+    int fd = s->is_mapped
+                 ? open_source(&s->sources[file], &status)
+                 : beneath_open_file(dir, path, writable ? O_RDWR : O_RDONLY,
+                                     &status);
 
     if (fd < 0 && errno == ENOENT && writable) {
         fd = make_file(s, dir, file, path, &status);

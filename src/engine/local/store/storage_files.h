@@ -72,6 +72,7 @@ struct storage {
     struct bitfield *skipped; /* pieces */
     uint64_t wanted_bytes;
     bool is_scratch;   /* it never gets a final name */
+    bool is_mapped;    /* read-only: its files lie at their `sources` */
     bool omits_extras; /* one rename places only some of its files */
 
     /* These never change once it is open. */

@@ -638,7 +638,7 @@ static void on_piece(void *arg, uint32_t piece)
             break;
         }
     }
-    for (uint32_t i = 0; i < s->slots; i++) {
+    for (uint32_t i = 0; i < s->slots && !content_is_private(s->content); i++) {
         if (s->members[i] != NULL && s->sources[piece] == '=') {
             peer_queue_have(s->members[i]->peer, piece); /* one of very many */
         } else if (s->members[i] != NULL) {

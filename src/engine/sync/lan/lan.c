@@ -435,6 +435,27 @@ size_t lan_locate(const struct lan *l, const uint8_t hash[32],
     return count;
 }
 
+size_t lan_members(const struct lan *l, const struct group *g,
+                   struct endpoint *out, size_t max)
+{
+    const struct lan_line *k = l != NULL ? TAILQ_FIRST(&l->lines) : NULL;
+    size_t count = 0;
+
+    for (; k != NULL && count < max; k = TAILQ_NEXT(k, link)) {
+        const struct membership_user *u =
+            membership_find(group_membership(g), k->key);
+        struct endpoint *p = &out[count];
+
+        if (k->neighbour != NULL && u != NULL) {
+            *p = (struct endpoint){.count = 1};
+            memcpy(p->id, k->other.id, sizeof p->id);
+            memcpy(p->addresses[0], k->other.address, ENDPOINT_ADDRESS);
+            count += endpoint_key(u->id, p->id, p->key);
+        }
+    }
+    return count;
+}
+
 uint64_t lan_next_holder(const struct lan *l, const char *hash, uint64_t after)
 {
     const struct lan_line *k;

@@ -71,6 +71,10 @@ void lan_opened(struct lan *l, int fd, const struct opening *o);
 size_t lan_locate(const struct lan *l, const uint8_t hash[32],
                   struct endpoint *out, size_t max);
 
+/* Up to `max` members of `g` with whom a talk is open. */
+size_t lan_members(const struct lan *l, const struct group *g,
+                   struct endpoint *out, size_t max);
+
 /* The next neighbour after number `after` (at first 0) who holds an item, or
  * talks with a holder; 0 when there is none. */
 uint64_t lan_next_holder(const struct lan *l, const char *hash, uint64_t after);

@@ -12,11 +12,12 @@
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
 #include "engine/local/disk/disk.h"
+#include "engine/local/store/choice.h"
 #include "engine/local/store/content.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/removal.h"
 #include "engine/local/store/storage.h"
-#include "engine/local/store/storage.h"
+#include "engine/local/store/storage_files.h"
 #include "engine/peers/member/endpoint.h"
 #include "engine/peers/member/membership.h"
 #include "engine/peers/swarm/swarm.h"
@@ -29,13 +30,12 @@
 #include "util/mem.h"
 #include "wire/manifest.h"
 
-#define SCRATCH "%s/look"
-
 struct glimpse {
     struct core *core;
     char *group, *directory;
     struct manifest *m;
     uint32_t first, count;
+    struct bitfield *files; /* in place of those; or NULL */
     uint8_t
         peer_id[CORE_PEER_ID]; /* its own, or it is a twin of the download */
     struct content *content;
@@ -58,6 +58,7 @@ static void glimpse_free(void *arg)
     struct glimpse *g = arg;
 
     content_unref(g->content);
+    bitfield_free(g->files);
     manifest_free(g->m);
     free(g->directory);
     free(g->group);
@@ -101,7 +102,7 @@ void glimpse_end(struct glimpse *g)
 
 void glimpse_clean_up(const char *state_dir)
 {
-    char *path = mem_printf(SCRATCH, state_dir);
+    char *path = mem_printf(GLIMPSE_SCRATCH, state_dir);
 
     removal_delete_scratch(path);
     free(path);
@@ -163,7 +164,8 @@ static void load(struct glimpse *g, struct membership *m, json_t *peers)
         .content = g->content,
         .membership = m,
         .load = true,
-        .sequential = true,
+        .sequential = g->files == NULL,
+        .reserve = g->files != NULL ? c->reserve : 0,
         .dialer = c->dialer,
         .peer_id = g->peer_id,
         .ops = &ops,
@@ -216,6 +218,16 @@ static void on_located(void *arg, int code, const char *text, json_t *result)
 
 /* ---- The beginning ------------------------------------------------------ */
 
+static void want_files(struct storage *s, const struct bitfield *files)
+{
+    for (uint32_t i = 0; files != NULL && i < s->m->file_count; i++) {
+        if (bitfield_test(files, i)) {
+            choice_put_pieces(&s->m->files[i], s->skipped, false);
+            s->wanted_bytes += s->m->files[i].size;
+        }
+    }
+}
+
 static void make_work(void *arg)
 {
     struct glimpse *g = arg;
@@ -224,6 +236,8 @@ static void make_work(void *arg)
 
     if (storage_create_scratch(g->m, place, g->first, g->count, &setup.storage,
                                &g->err) == 0) {
+        want_files(setup.storage, g->files);
+        setup.is_private = g->files != NULL;
         setup.manifest = manifest_ref(g->m);
         setup.verified = bitfield_new(g->m->piece_count);
         g->content = content_new(&setup);
@@ -248,9 +262,9 @@ static void make_done(void *arg)
         on_located, g);
 }
 
-struct glimpse *glimpse_start(struct core *c, const char *group,
-                              const struct manifest *m, uint32_t first,
-                              uint32_t count, glimpse_cb cb, void *arg)
+static struct glimpse *glimpse_new(struct core *c, const char *group,
+                                   const struct manifest *m, glimpse_cb cb,
+                                   void *arg)
 {
     struct glimpse *g = mem_alloc(sizeof *g);
     char id[ENDPOINT_ID];
@@ -258,8 +272,6 @@ struct glimpse *glimpse_start(struct core *c, const char *group,
     *g = (struct glimpse){.core = c,
                           .group = mem_strdup(group),
                           .m = manifest_ref(m),
-                          .first = first,
-                          .count = count,
                           .timer = timer_new(c->loop, on_timer, g),
                           .is_waiting = true,
                           .cb = cb,
@@ -267,12 +279,39 @@ struct glimpse *glimpse_start(struct core *c, const char *group,
     memcpy(g->peer_id, c->peer_id, CORE_PEER_ID);
     random_fill(g->peer_id + CORE_PEER_ID / 2, CORE_PEER_ID / 2);
     endpoint_id(g->peer_id, id);
-    g->directory = mem_printf(SCRATCH "/%s", c->state_dir, id);
-    c->asks++;
-    disk_submit(c->port, &(struct disk_job){.work = make_work,
-                                            .done = make_done,
-                                            .drop = glimpse_free,
-                                            .arg = g,
-                                            .class = DISK_NORMAL});
+    g->directory = mem_printf(GLIMPSE_SCRATCH "/%s", c->state_dir, id);
     return g;
+}
+
+static struct glimpse *begin(struct glimpse *g)
+{
+    g->core->asks++;
+    disk_submit(g->core->port, &(struct disk_job){.work = make_work,
+                                                  .done = make_done,
+                                                  .drop = glimpse_free,
+                                                  .arg = g,
+                                                  .class = DISK_NORMAL});
+    return g;
+}
+
+struct glimpse *glimpse_start(struct core *c, const char *group,
+                              const struct manifest *m, uint32_t first,
+                              uint32_t count, glimpse_cb cb, void *arg)
+{
+    struct glimpse *g = glimpse_new(c, group, m, cb, arg);
+
+    g->first = first;
+    g->count = count;
+    return begin(g);
+}
+
+struct glimpse *glimpse_start_files(struct core *c, const char *group,
+                                    const struct manifest *m,
+                                    const struct bitfield *files, glimpse_cb cb,
+                                    void *arg)
+{
+    struct glimpse *g = glimpse_new(c, group, m, cb, arg);
+
+    g->files = choice_copy(files);
+    return begin(g);
 }

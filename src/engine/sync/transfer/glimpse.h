@@ -14,6 +14,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+struct bitfield;
 struct content;
 struct core;
 struct endpoint;
@@ -24,6 +25,8 @@ struct membership;
 enum { GLIMPSE_SILENT_MS = 20000 /* without a byte: it gives up */ };
 enum { GLIMPSE_HOLDERS = 16 };
 
+#define GLIMPSE_SCRATCH "%s/look" /* in the state directory */
+
 /* Once, and never inside another call. With code 0 the pieces can be read from
  * `content` until glimpse_end(). */
 typedef void (*glimpse_cb)(void *arg, int code, const char *why,
@@ -32,6 +35,13 @@ typedef void (*glimpse_cb)(void *arg, int code, const char *why,
 struct glimpse *glimpse_start(struct core *c, const char *group,
                               const struct manifest *m, uint32_t first,
                               uint32_t count, glimpse_cb cb, void *arg);
+
+/* For whole files, from the holders that are set. These get nothing in return:
+ * anybody can claim to be one. */
+struct glimpse *glimpse_start_files(struct core *c, const char *group,
+                                    const struct manifest *m,
+                                    const struct bitfield *files, glimpse_cb cb,
+                                    void *arg);
 
 /* Right after the start: with any of these, GLIMPSE_HOLDERS at most, no tracker
  * is asked. */

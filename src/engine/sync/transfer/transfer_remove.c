@@ -39,6 +39,7 @@ void transfer_drop(struct transfer *t)
     receipt_free(t->receipt);
     bitfield_free(t->more);
     timer_free(t->stall.timer);
+    free(t->stall.advice);
     timer_free(t->recheck.timer);
     choice_tally_free(t->sum);
     free(t->reason);

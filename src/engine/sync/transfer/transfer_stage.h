@@ -60,6 +60,7 @@ struct transfer_stall {
     struct timer *timer; /* or NULL */
     unsigned looks;      /* in a row without a holder */
     bool is_placing;     /* a worker gives complete files their names */
+    char *advice;        /* an earlier version that is whole; or NULL */
 };
 
 /* A damaged item, whose files may be put back. */

@@ -5,6 +5,7 @@
 
 #include <stdarg.h>
 #include <stdio.h>
+#include <stdlib.h>
 
 #include "engine/core/state/core.h"
 #include "engine/group/history/groupdamage.h"
@@ -113,6 +114,12 @@ static void say_alone(const struct transfer *t, const struct swarm_stats *s,
     } else {
         say(row, "unreachable",
             _("no holder can be reached; one of you must open a port"));
+    }
+    if (t->stall.advice != NULL) {
+        char *reason = row->reason;
+
+        row->reason = mem_printf("%s; %s", reason, t->stall.advice);
+        free(reason);
     }
 }
 

@@ -1,0 +1,181 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/past/pastjob.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/local/store/choice.h"
+#include "engine/local/store/content.h"
+#include "engine/local/store/item.h"
+#include "engine/local/store/storage.h"
+#include "engine/local/store/storage_files.h"
+#include "engine/local/update/versionfiles.h"
+#include "engine/local/update/versions.h"
+#include "util/bitfield.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+#include "wire/patch.h"
+
+static void list_versions(struct pastjob *j, const struct item_record *copy)
+{
+    const struct versions list = versions_list(j->db, &copy->listing);
+    json_t *rows = json_array();
+
+    for (size_t i = 0; i < list.count && i < PASTMSG_VERSIONS; i++) {
+        json_array_append_new(rows, pastmsg_write_version(&list.all[i]));
+    }
+    pastmsg_put_json(&j->answer, json_pack("{s:o}", "versions", rows));
+    free(list.all);
+}
+
+static struct manifest *load(const struct pastjob *j,
+                             const struct item_record *copy,
+                             const uint8_t *hash)
+{
+    struct manifest *m = NULL;
+    struct version v;
+
+    if (memcmp(hash, copy->manifest->hash, MANIFEST_HASH) == 0) {
+        return manifest_ref(copy->manifest);
+    }
+    /* versions_load() would also give another item that has a row. */
+    if (versions_get(j->db, &copy->listing, hash, &v) == 0) {
+        (void)versions_load(j->db, &copy->listing, hash, copy->manifest, &m,
+                            NULL);
+    }
+    return m;
+}
+
+static void give_manifest(struct pastjob *j, const struct item_record *copy,
+                          const struct manifest *m)
+{
+    struct manifest *base = load(j, copy, j->query.base);
+    struct patch_bytes body = patch_bytes_of(m), patch = {0};
+
+    if (base != NULL) {
+        const struct patch_bytes known = patch_bytes_of(base);
+
+        patch = patch_make(known, body);
+        free(known.data);
+    }
+    if (patch.size > 0) {
+        free(body.data);
+        body = patch;
+    } else {
+        free(patch.data);
+    }
+    body.data = mem_resize(body.data, body.size + 1, 1);
+    memmove(body.data + 1, body.data, body.size);
+    body.data[0] = patch.size > 0 ? PASTMSG_PATCH : PASTMSG_WHOLE;
+    pastmsg_put_frame(&j->answer, body.data, body.size + 1);
+    free(body.data);
+    manifest_free(base);
+}
+
+/* No piece counts as verified, so each block is hashed before it is sent. */
+static struct content *map_files(const struct pastjob *j,
+                                 const struct item_record *copy,
+                                 const struct manifest *m,
+                                 struct versionfiles *files,
+                                 struct bitfield *here)
+{
+    struct storage *s = storage_new(
+        &(struct storage_site){.m = m, .directory = copy->directory});
+    struct bitfield *pieces = bitfield_new(m->piece_count);
+    struct content *content;
+
+    s->is_mapped = true;
+    atomic_store(&s->is_complete, true);
+    s->sources = mem_calloc(m->file_count + 1, sizeof *s->sources);
+    for (uint32_t i = 0; i < m->file_count; i++) {
+        const struct versionfile *f =
+            m->files[i].size > 0 ? versionfiles_find(files, &m->files[i])
+                                 : NULL;
+
+        if (f != NULL) {
+            s->sources[i] = (struct storage_source){mem_strdup(f->directory),
+                                                    mem_strdup(f->path)};
+            (void)bitfield_set(here, i);
+        }
+    }
+    content = content_new(
+        &(struct content_setup){.manifest = manifest_ref(m),
+                                .storage = s,
+                                .verified = bitfield_new(m->piece_count),
+                                .state_dir = j->scratch,
+                                .group = copy->group});
+    choice_put_chosen(m, here, pieces);
+    content_doubt(content, pieces);
+    bitfield_free(pieces);
+    return content;
+}
+
+static json_t *last_whole(const struct pastjob *j,
+                          const struct item_record *copy,
+                          struct versionfiles *files)
+{
+    const struct versions list = versions_list(j->db, &copy->listing);
+    json_t *row = NULL;
+
+    versions_count_here(j->db, list, copy->manifest, files);
+    for (size_t i = 0; i < list.count && row == NULL; i++) {
+        if (list.all[i].here >= list.all[i].contents) {
+            row = pastmsg_write_version(
+                &(struct version){.listing = list.all[i].listing});
+        }
+    }
+    free(list.all);
+    return row;
+}
+
+static void open_version(struct pastjob *j, const struct item_record *copy,
+                         const struct manifest *m)
+{
+    struct versionfiles *files = versionfiles_open(j->db, copy);
+    struct bitfield *here = bitfield_new((uint32_t)m->file_count);
+    struct content *content = map_files(j, copy, m, files, here);
+
+    if (bitfield_count(here) > 0) {
+        j->content = content_ref(content);
+        (void)item_make_directory(j->scratch, m, NULL);
+    }
+    pastmsg_put_json(&j->answer,
+                     json_pack("{s:o,s:o*}", "files", pastmsg_write_files(here),
+                               "whole", last_whole(j, copy, files)));
+    content_unref(content);
+    bitfield_free(here);
+    versionfiles_free(files);
+}
+
+void pastjob_run(struct pastjob *j)
+{
+    struct item_record *copy;
+    struct manifest *m = NULL;
+
+    if (!item_exists(j->db, j->held) ||
+        item_load(j->db, j->held, &copy, NULL) < 0) {
+        return;
+    }
+    if (j->query.kind == PASTMSG_LIST) {
+        list_versions(j, copy);
+    } else {
+        m = j->newest != NULL ? manifest_ref(j->newest)
+                              : load(j, copy, j->query.version);
+    }
+    if (m != NULL) {
+        (j->query.kind == PASTMSG_OPEN ? open_version : give_manifest)(j, copy,
+                                                                       m);
+    }
+    manifest_free(m);
+    item_record_free(copy);
+}
+
+void pastjob_close(struct pastjob *j)
+{
+    manifest_free(j->newest);
+    content_unref(j->content);
+    buf_close(&j->answer);
+    free(j->scratch);
+}

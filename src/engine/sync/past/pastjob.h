@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: MIT */
+/* pastjob: a worker answers a query that was allowed, from the item's history,
+ * copies and trash. */
+#ifndef P2P_ENGINE_PASTJOB_H
+#define P2P_ENGINE_PASTJOB_H
+
+#include "engine/sync/past/pastmsg.h"
+#include "util/buf.h"
+
+struct content;
+struct manifest;
+struct profiledb;
+
+/* All but `db` is owned. */
+struct pastjob {
+    struct profiledb *db;
+    struct pastmsg_query query;
+    uint8_t held[32];        /* the item's row */
+    struct manifest *newest; /* when that is asked for, and has no row */
+    char *scratch;           /* for the leaves of `content` */
+
+    struct buf answer;       /* a frame; empty: nothing is given */
+    struct content *content; /* PASTMSG_OPEN: what is to be served, or NULL */
+};
+
+void pastjob_run(struct pastjob *j);
+void pastjob_close(struct pastjob *j);
+
+#endif /* P2P_ENGINE_PASTJOB_H */

@@ -1,0 +1,301 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/past/pastpoll.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/session/session.h"
+#include "engine/core/state/core.h"
+#include "engine/group/history/group.h"
+#include "engine/group/history/route.h"
+#include "engine/peers/trunk/dialer.h"
+#include "engine/peers/trunk/trunk.h"
+#include "engine/sync/lan/lan.h"
+#include "engine/sync/transfer/announce.h"
+#include "net/conn.h"
+#include "net/loop.h"
+#include "util/buf.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+#include "wire/peermsg.h"
+
+struct past_call {
+    struct pastpoll *poll;
+    struct endpoint to;
+    char user[CARD_NAME_SIZE];
+    struct dialer_wish *wish;
+    struct conn *conn;
+    struct timer *deadline;
+    bool is_heard;
+    struct buf answer;
+};
+
+struct pastpoll {
+    struct pastpoll_setup setup;
+    char group[ENTRY_HASH_SIZE];
+    uint8_t service[MANIFEST_HASH];
+    struct past_call *calls[PASTPOLL_PEERS];
+    size_t count, running;
+    unsigned lookups; /* at the tracker */
+    struct timer *timer;
+};
+
+static void check_done(struct pastpoll *p)
+{
+    if (p->running + p->lookups == 0) {
+        timer_start(p->timer, 0);
+    }
+}
+
+static void hang_up(struct past_call *k)
+{
+    if (k->wish != NULL) {
+        dialer_cancel(k->wish);
+    }
+    conn_free(k->conn);
+    k->wish = NULL;
+    k->conn = NULL;
+    timer_stop(k->deadline);
+    buf_close(&k->answer);
+    buf_init(&k->answer, 1);
+}
+
+static void end_call(struct past_call *k, enum pastpoll_outcome outcome)
+{
+    struct pastpoll *p = k->poll;
+    struct pastpoll_answer a = {&k->to, k->user, outcome, NULL, 0};
+
+    if (outcome == PASTPOLL_ANSWERED) {
+        a.data = buf_head(&k->answer) + PASTMSG_HEADER;
+        a.size = buf_length(&k->answer) - PASTMSG_HEADER;
+    }
+    p->setup.on_answer(p->setup.arg, &a);
+    hang_up(k);
+    p->running--;
+    check_done(p);
+}
+
+static void on_deadline(void *call)
+{
+    end_call(call, PASTPOLL_UNREACHED);
+}
+
+static void on_readable(void *call)
+{
+    struct past_call *k = call;
+    uint8_t bytes[CONN_RECORD];
+    ssize_t got;
+
+    if (!k->is_heard && conn_read(k->conn, bytes, 1) > 0) {
+        k->is_heard = true;
+        timer_start(k->deadline, PASTPOLL_ANSWER_MS);
+    }
+    while (k->is_heard && (got = conn_read(k->conn, bytes, sizeof bytes)) > 0) {
+        const size_t length = buf_length(&k->answer) + (size_t)got;
+
+        if (buf_append(&k->answer, bytes, (size_t)got) < 0) {
+            end_call(k, PASTPOLL_UNREACHED);
+            return;
+        }
+        if (length >= PASTMSG_HEADER &&
+            length - PASTMSG_HEADER >=
+                pastmsg_frame_size(buf_head(&k->answer), length)) {
+            end_call(k, PASTPOLL_ANSWERED);
+            return;
+        }
+        if (length % PASTMSG_CHUNK == 0) {
+            conn_write(k->conn, "", 1);
+            timer_start(k->deadline, PASTPOLL_ANSWER_MS);
+        }
+    }
+}
+
+static void dial(struct past_call *k);
+
+static void on_close(void *call, int code, const char *why)
+{
+    struct past_call *k = call;
+
+    (void)why;
+    if (code == TRUNK_SWITCHED) {
+        hang_up(k);
+        dial(k);
+    } else {
+        end_call(k, k->is_heard ? PASTPOLL_UNREACHED : PASTPOLL_UNSUPPORTED);
+    }
+}
+
+static void on_conn(void *call, struct conn *conn)
+{
+    static const struct conn_ops ops = {.on_readable = on_readable,
+                                        .on_close = on_close};
+    struct past_call *k = call;
+    struct peermsg_handshake h = {0};
+    uint8_t greeting[PEERMSG_HANDSHAKE];
+    struct buf query;
+
+    k->wish = NULL;
+    k->conn = conn;
+    conn_set_ops(conn, &ops, k);
+    memcpy(h.info_hash, k->poll->service, sizeof h.info_hash);
+    memcpy(h.peer_id, k->poll->setup.core->peer_id, sizeof h.peer_id);
+    peermsg_write_handshake(&h, greeting);
+    conn_write(conn, greeting, sizeof greeting);
+    buf_init(&query, PASTMSG_QUERY_MAX);
+    pastmsg_put_json(&query, pastmsg_write_query(&k->poll->setup.query));
+    conn_write(conn, buf_head(&query), buf_length(&query));
+    buf_close(&query);
+}
+
+static void on_failed(void *call, bool was_answered)
+{
+    struct past_call *k = call;
+
+    k->wish = NULL;
+    end_call(k, was_answered ? PASTPOLL_UNSUPPORTED : PASTPOLL_UNREACHED);
+}
+
+static void on_stranger(void *call)
+{
+    (void)call;
+}
+
+static void dial(struct past_call *k)
+{
+    static const struct dialer_wish_ops ops = {on_conn, on_failed, on_stranger};
+    const struct pastpoll *p = k->poll;
+    const struct group *g = group_find_id(p->setup.core, p->group);
+
+    k->is_heard = false;
+    buf_init(&k->answer,
+             p->setup.query.kind == PASTMSG_MANIFEST
+                 ? PASTMSG_HEADER + 1 + MANIFEST_INFO_MAX + MANIFEST_LAYERS_MAX
+                 : PASTMSG_JSON_MAX);
+    timer_start(k->deadline, PASTPOLL_REACH_MS);
+    if (g != NULL) {
+        k->wish = dialer_want(p->setup.core->dialer, group_membership(g),
+                              p->service, &k->to, &ops, k);
+    }
+}
+
+static void add_call(struct pastpoll *p, const struct endpoint *to)
+{
+    const struct group *g = group_find_id(p->setup.core, p->group);
+    char *id = mem_strndup(to->key, strcspn(to->key, "/"));
+    const struct roster_member *m =
+        g != NULL ? roster_find(group_roster(g), id) : NULL;
+    struct past_call *k;
+
+    free(id);
+    for (size_t i = 0; i < p->count; i++) {
+        if (strcmp(p->calls[i]->to.key, to->key) == 0) {
+            return;
+        }
+    }
+    if (m == NULL || p->count == PASTPOLL_PEERS) {
+        return;
+    }
+    k = p->calls[p->count++] = mem_calloc(1, sizeof *k);
+    k->poll = p;
+    k->to = *to;
+    memcpy(k->user, m->card.name, sizeof k->user);
+    k->deadline = timer_new(p->setup.core->loop, on_deadline, k);
+    p->running++;
+    dial(k);
+}
+
+static void on_peers(void *poll, int code, const char *text, json_t *result)
+{
+    struct pastpoll *p = poll;
+    json_t *peers = code == 0 ? json_object_get(result, "peers") : NULL;
+    struct endpoint to;
+
+    (void)text;
+    for (size_t i = 0; i < json_array_size(peers); i++) {
+        if (announce_read_peer(p->setup.core->announce,
+                               json_array_get(peers, i), &to)) {
+            add_call(p, &to);
+        }
+    }
+    p->lookups--;
+    check_done(p);
+}
+
+static void end_lookups(struct pastpoll *p)
+{
+    if (p->lookups > 0) {
+        session_forget(p->setup.core->session, p);
+    }
+    p->lookups = 0;
+}
+
+static void on_timer(void *poll)
+{
+    struct pastpoll *p = poll;
+
+    end_lookups(p);
+    if (p->running == 0) {
+        p->setup.on_done(p->setup.arg);
+    }
+}
+
+/* The tracker names only 32 members, so holders of the newest are added. */
+static void find_members(struct pastpoll *p, const struct group *g,
+                         const struct listing *newest)
+{
+    const struct core *c = p->setup.core;
+    const struct pastmsg_query listed = pastmsg_query_of(PASTMSG_LIST, newest);
+    struct endpoint *near = mem_calloc(PASTPOLL_PEERS, sizeof *near);
+    size_t count = lan_members(c->lan, g, near, PASTPOLL_PEERS);
+
+    count += lan_locate(c->lan, listed.version, near + count,
+                        PASTPOLL_PEERS - count);
+    for (size_t i = 0; i < count; i++) {
+        add_call(p, &near[i]);
+    }
+    free(near);
+    if (route_is_open(c, group_name(g))) {
+        p->lookups = 2;
+        timer_start(p->timer, PASTPOLL_REACH_MS);
+        route_call(c, group_name(g), "group.peers",
+                   json_pack("{s:s}", "group", group_name(g)), on_peers, p);
+        route_call(c, group_name(g), "swarm.locate",
+                   json_pack("{s:s,s:i}", "hash", newest->hash, "piece", 0),
+                   on_peers, p);
+    }
+}
+
+struct pastpoll *pastpoll_start(const struct pastpoll_setup *setup)
+{
+    const struct group *g = group_find_id(setup->core, setup->newest->group);
+    struct pastpoll *p = mem_calloc(1, sizeof *p);
+
+    p->setup = *setup;
+    p->timer = timer_new(setup->core->loop, on_timer, p);
+    memcpy(p->group, setup->newest->group, sizeof p->group);
+    pastmsg_service(p->group, p->service);
+    if (setup->only != NULL) {
+        add_call(p, setup->only);
+    } else if (g != NULL) {
+        find_members(p, g, setup->newest);
+    }
+    check_done(p);
+    return p;
+}
+
+void pastpoll_free(struct pastpoll *p)
+{
+    if (p == NULL) {
+        return;
+    }
+    end_lookups(p);
+    for (size_t i = 0; i < p->count; i++) {
+        hang_up(p->calls[i]);
+        timer_free(p->calls[i]->deadline);
+        free(p->calls[i]);
+    }
+    timer_free(p->timer);
+    free(p);
+}

@@ -1,0 +1,241 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/past/pastseed.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "crypto/cert.h"
+#include "engine/core/diary/diary.h"
+#include "engine/core/state/core.h"
+#include "engine/group/catalog/catalog.h"
+#include "engine/group/history/group.h"
+#include "engine/local/disk/disk.h"
+#include "engine/local/index/index.h"
+#include "engine/local/store/content.h"
+#include "engine/local/store/removal.h"
+#include "engine/peers/member/membership.h"
+#include "engine/peers/server/server.h"
+#include "engine/peers/swarm/swarm.h"
+#include "engine/sync/past/past_parts.h"
+#include "engine/sync/past/pastaccess.h"
+#include "engine/sync/transfer/transfer_row.h"
+#include "net/conn.h"
+#include "net/loop.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+enum { LOOK_MS = 1000 };
+
+struct pastseed {
+    struct past *past;
+    char group[ENTRY_HASH_SIZE];
+    struct pastmsg_query query;
+    struct content *content;
+    struct swarm *swarm;
+    struct timer *look;
+    unsigned idle_looks;
+    bool has_others; /* somebody but the author was let in */
+};
+
+static void delete_work(void *directory)
+{
+    removal_delete_scratch(directory);
+}
+
+static void delete_scratch(const struct core *c, const struct content *content)
+{
+    disk_submit(c->port, &(struct disk_job){
+                             .work = delete_work,
+                             .done = free,
+                             .drop = free,
+                             .arg = mem_strdup(content_state_dir(content)),
+                             .class = DISK_NORMAL});
+}
+
+static void on_stopped(void *seed)
+{
+    struct pastseed *s = seed;
+    struct core *c = s->past->core;
+
+    swarm_free(s->swarm);
+    delete_scratch(c, s->content);
+    content_unref(s->content);
+    free(s);
+    core_ask_ended(c);
+}
+
+static bool has_own_swarm(const struct core *c, const uint8_t *hash)
+{
+    const struct index_row *row = index_get(c->index, hash);
+
+    return row != NULL && transfer_row_is_announced(row);
+}
+
+static void stop(struct pastseed *s)
+{
+    const struct core *c = s->past->core;
+
+    (void)map_remove(s->past->seeds, s->query.version, MANIFEST_HASH);
+    if (!has_own_swarm(c, s->query.version)) {
+        server_withdraw(c->server, s->query.version);
+    }
+    timer_free(s->look);
+    swarm_stop(s->swarm);
+}
+
+/* What the holder of `key` may do here; with NULL, the author. */
+static enum pastaccess judge(const struct pastseed *s, const char *key)
+{
+    struct core *c = s->past->core;
+    const struct group *g = group_find_id(c, s->group);
+    const struct catalog_file *f = pastaccess_listed(c, g, &s->query);
+    const struct roster_member *author =
+        f != NULL ? roster_find(group_roster(g), f->by) : NULL;
+    struct listing newest;
+    enum pastaccess access;
+
+    if (author == NULL || pastaccess_row(c, g, &s->query) == NULL) {
+        return PASTACCESS_NONE;
+    }
+    newest = catalog_listing(f);
+    access = pastaccess_of(group_roster(g), &newest,
+                           key != NULL ? key : author->card.key);
+    return pastaccess_allows(s->has_others ? PASTACCESS_NEWEST : access,
+                             &newest, &s->query)
+               ? access
+               : PASTACCESS_NONE;
+}
+
+static void on_look(void *seed)
+{
+    struct pastseed *s = seed;
+
+    s->idle_looks = swarm_is_empty(s->swarm) ? s->idle_looks + 1 : 0;
+    if (s->idle_looks > PASTSEED_IDLE_S ||
+        has_own_swarm(s->past->core, s->query.version) ||
+        judge(s, NULL) == PASTACCESS_NONE) {
+        stop(s);
+    } else {
+        timer_start(s->look, LOOK_MS);
+    }
+}
+
+static void on_tally(void *seed, const struct swarm_tally *y)
+{
+    struct core *c = ((struct pastseed *)seed)->past->core;
+
+    diary_count(c->diary, y);
+    core_stir(c);
+}
+
+/* Files may have moved to the trash since, so an idle one is replaced. */
+static bool is_in_use(struct past *p, const uint8_t *hash)
+{
+    struct pastseed *s = map_get(p->seeds, hash, MANIFEST_HASH);
+
+    if (s != NULL && swarm_is_empty(s->swarm)) {
+        stop(s);
+        return false;
+    }
+    return s != NULL;
+}
+
+bool pastseed_start(struct past *p, const struct group *g,
+                    const struct pastmsg_query *q, struct content *content)
+{
+    static const struct swarm_ops ops = {.on_tally = on_tally,
+                                         .on_stopped = on_stopped};
+    struct core *c = p->core;
+    const bool is_served =
+        g != NULL && (has_own_swarm(c, q->version) || is_in_use(p, q->version));
+    struct pastseed *s;
+    size_t cursor = 0;
+
+    while (map_count(p->seeds) == PASTSEED_MAX &&
+           (s = map_next(p->seeds, &cursor, NULL, NULL)) != NULL) {
+        (void)is_in_use(p, s->query.version);
+    }
+    if (g == NULL || is_served || map_count(p->seeds) == PASTSEED_MAX) {
+        delete_scratch(c, content);
+        return is_served;
+    }
+    s = mem_alloc(sizeof *s);
+    *s = (struct pastseed){.past = p,
+                           .query = *q,
+                           .content = content_ref(content),
+                           .look = timer_new(c->loop, on_look, s)};
+    memcpy(s->group, group_roster(g)->group, sizeof s->group);
+    s->swarm =
+        swarm_new(&(struct swarm_setup){.loop = c->loop,
+                                        .port = c->port,
+                                        .throttle = c->throttle,
+                                        .content = content,
+                                        .membership = group_membership(g),
+                                        .dialer = c->dialer,
+                                        .peer_id = c->peer_id,
+                                        .ops = &ops,
+                                        .arg = s});
+    c->asks++;
+    (void)map_put(p->seeds, q->version, MANIFEST_HASH, s);
+    server_expect(c->server, q->version, group_membership(g));
+    timer_start(s->look, LOOK_MS);
+    return true;
+}
+
+const struct manifest *pastseed_manifest(const struct past *p,
+                                         const uint8_t hash[32])
+{
+    const struct pastseed *s = map_get(p->seeds, hash, MANIFEST_HASH);
+
+    return s != NULL ? content_manifest(s->content) : NULL;
+}
+
+bool pastseed_incoming(struct past *p, const uint8_t hash[32],
+                       struct conn *parcel, const uint8_t handshake[68])
+{
+    struct pastseed *s = map_get(p->seeds, hash, MANIFEST_HASH);
+    const struct group *g = s != NULL ? group_find_id(p->core, s->group) : NULL;
+    const struct membership_user *u;
+    enum pastaccess access;
+    struct cert *leaf;
+
+    if (g == NULL || has_own_swarm(p->core, hash)) {
+        return false;
+    }
+    leaf = conn_peer_cert(parcel);
+    u = leaf != NULL ? membership_check(group_membership(g), leaf) : NULL;
+    cert_free(leaf);
+    access = u != NULL ? judge(s, u->key) : PASTACCESS_NONE;
+    if (access == PASTACCESS_NONE) {
+        conn_free(parcel);
+    } else {
+        s->has_others |= access != PASTACCESS_ALL;
+        swarm_add_incoming(s->swarm, parcel, handshake);
+    }
+    return true;
+}
+
+void pastseed_set_membership(struct past *p, struct membership *m)
+{
+    const struct pastseed *s;
+    size_t cursor = 0;
+
+    while ((s = map_next(p->seeds, &cursor, NULL, NULL)) != NULL) {
+        if (strcmp(content_group(s->content), membership_group(m)) == 0) {
+            swarm_set_membership(s->swarm, m);
+        }
+    }
+}
+
+void pastseed_stop_all(struct past *p)
+{
+    struct pastseed *s;
+    size_t cursor = 0;
+
+    while ((s = map_next(p->seeds, &cursor, NULL, NULL)) != NULL) {
+        stop(s);
+    }
+}

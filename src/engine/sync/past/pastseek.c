@@ -1,0 +1,197 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/past/pastseek.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/state/core.h"
+#include "engine/group/history/group.h"
+#include "engine/local/store/choice.h"
+#include "engine/local/store/content.h"
+#include "engine/local/store/itemrecord.h"
+#include "engine/peers/member/membership.h"
+#include "engine/peers/swarm/swarm.h"
+#include "engine/sync/past/pastpoll.h"
+#include "engine/sync/transfer/transfer.h"
+#include "engine/sync/transfer/transfer_internal.h"
+#include "engine/sync/transfer/transfer_stage.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "engine/sync/transfer/transfer_why.h"
+#include "net/loop.h"
+#include "util/bitfield.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+enum {
+    FIRST_MS = 1500, /* the tracker's holders come first */
+    NEXT_MS = 1000,
+};
+
+struct pastseek {
+    struct core *core;
+    struct map *due; /* set of hashes */
+    size_t cursor;
+    struct timer *timer;
+    struct pastpoll *poll;
+    uint8_t hash[MANIFEST_HASH];
+    uint64_t whole; /* the serial of the advice; 0: none yet */
+};
+
+static struct transfer *download_of(const struct pastseek *s)
+{
+    struct transfer *t = transfer_live(s->core, s->hash);
+
+    return t != NULL && t->swarm != NULL && transfer_is_in(t, STAGE_LOADING)
+               ? t
+               : NULL;
+}
+
+static void advise(struct pastseek *s, struct transfer *t, const char *user,
+                   const struct listing *l)
+{
+    const struct group *g = group_find_id(s->core, l->group);
+    const char *quote = strchr(l->name, ' ') != NULL ? "\"" : "";
+    char *item;
+
+    if (g == NULL || l->serial <= s->whole ||
+        !listing_is_by_author(l, group_roster(g)) || !listing_is_signed(l)) {
+        return;
+    }
+    s->whole = l->serial;
+    item = mem_printf("%s %s%s%s", group_name(g), quote, l->name, quote);
+    free(t->stall.advice);
+    t->stall.advice = mem_printf(
+        strcmp(l->by, membership_own_user_id(group_membership(g))) == 0
+            ? _("%s has an earlier version whole: 'download_file %s --version "
+                "%.8s'")
+            : _("%s has an earlier version whole, which its author gets back "
+                "with 'revert %s %.8s'"),
+        user, item, l->hash);
+    free(item);
+}
+
+static bool has_missing(const struct transfer *t, json_t *offered)
+{
+    const struct manifest *m = t->record->manifest;
+    struct bitfield *files = bitfield_new((uint32_t)m->file_count);
+    uint32_t i = pastmsg_read_files(offered, files)
+                     ? bitfield_next_set(files, 0)
+                     : BITFIELD_NONE;
+
+    while (i != BITFIELD_NONE &&
+           choice_is_whole(&m->files[i], content_verified(t->content))) {
+        i = bitfield_next_set(files, i + 1);
+    }
+    bitfield_free(files);
+    return i != BITFIELD_NONE;
+}
+
+static void on_answer(void *seek, const struct pastpoll_answer *a)
+{
+    struct pastseek *s = seek;
+    struct transfer *t = download_of(s);
+    struct version whole;
+    json_t *o;
+
+    if (t == NULL || a->size == 0) {
+        return;
+    }
+    o = json_loadb((const char *)a->data, a->size, 0, NULL);
+    if (pastmsg_read_version(json_object_get(o, "whole"), &t->record->listing,
+                             &whole)) {
+        advise(s, t, a->user, &whole.listing);
+    }
+    if (has_missing(t, json_object_get(o, "files"))) {
+        struct endpoint holder = *a->from;
+
+        holder.has_all = true; /* it makes no calls */
+        transfer_add_peer(t, &holder);
+    }
+    core_stir(s->core);
+    json_decref(o);
+}
+
+static void on_done(void *seek)
+{
+    struct pastseek *s = seek;
+    struct transfer *t = download_of(s);
+
+    if (t != NULL && s->whole == 0) {
+        mem_set_string(&t->stall.advice, NULL);
+    }
+    pastpoll_free(s->poll);
+    s->poll = NULL;
+    timer_start(s->timer, NEXT_MS);
+}
+
+static void poll_if_alone(struct pastseek *s)
+{
+    const struct transfer *t = download_of(s);
+    struct swarm_stats stats = {0};
+
+    if (t != NULL) {
+        swarm_get_stats(t->swarm, &stats);
+    }
+    if (t != NULL && transfer_why_is_alone(&stats)) {
+        s->whole = 0;
+        s->poll = pastpoll_start(&(struct pastpoll_setup){
+            .core = s->core,
+            .newest = &t->record->listing,
+            .query = pastmsg_query_of(PASTMSG_OPEN, &t->record->listing),
+            .on_answer = on_answer,
+            .on_done = on_done,
+            .arg = s});
+    }
+}
+
+static void on_timer(void *seek)
+{
+    struct pastseek *s = seek;
+    const void *key;
+
+    while (s->poll == NULL && map_count(s->due) > 0) {
+        if (map_next(s->due, &s->cursor, &key, NULL) == NULL) {
+            s->cursor = 0;
+        } else {
+            memcpy(s->hash, key, sizeof s->hash);
+            (void)map_remove(s->due, s->hash, sizeof s->hash);
+            poll_if_alone(s);
+        }
+    }
+}
+
+void pastseek_add(struct pastseek *s, const uint8_t hash[32])
+{
+    const struct transfer *t = transfer_live(s->core, hash);
+
+    if (t != NULL && t->swarm != NULL && t->record->manifest->has_base) {
+        (void)map_put(s->due, hash, MANIFEST_HASH, s);
+        if (!timer_is_running(s->timer)) {
+            timer_start(s->timer, FIRST_MS);
+        }
+    }
+}
+
+struct pastseek *pastseek_new(struct core *c)
+{
+    struct pastseek *s = mem_calloc(1, sizeof *s);
+
+    s->core = c;
+    s->due = map_new();
+    s->timer = timer_new(c->loop, on_timer, s);
+    return s;
+}
+
+void pastseek_free(struct pastseek *s)
+{
+    if (s != NULL) {
+        pastpoll_free(s->poll);
+        timer_free(s->timer);
+        map_free(s->due, NULL);
+        free(s);
+    }
+}

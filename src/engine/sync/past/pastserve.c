@@ -1,0 +1,269 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/past/pastserve.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "crypto/cert.h"
+#include "engine/core/state/core.h"
+#include "engine/group/catalog/catalog.h"
+#include "engine/group/history/group.h"
+#include "engine/local/disk/disk.h"
+#include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
+#include "engine/peers/member/membership.h"
+#include "engine/sync/order/inquiry.h"
+#include "engine/sync/past/past_parts.h"
+#include "engine/sync/past/pastaccess.h"
+#include "engine/sync/past/pastjob.h"
+#include "engine/sync/past/pastpoll.h"
+#include "engine/sync/past/pastseed.h"
+#include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/glimpse.h"
+#include "net/conn.h"
+#include "net/loop.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+struct past_request {
+    LIST_ENTRY(past_request) link;
+    struct past *past;
+    char group[ENTRY_HASH_SIZE], key[PUBKEY_SIZE];
+    struct conn *conn; /* NULL: it has ended */
+    struct timer *deadline;
+    uint8_t query[PASTMSG_QUERY_MAX];
+    size_t length;
+    bool is_read;
+    bool is_busy; /* a callback is due, which frees it if it has ended */
+    struct pastjob job;
+};
+
+static void request_free(void *request)
+{
+    struct past_request *r = request;
+
+    LIST_REMOVE(r, link);
+    pastjob_close(&r->job);
+    free(r);
+}
+
+static void end(void *request)
+{
+    struct past_request *r = request;
+
+    conn_free(r->conn);
+    timer_free(r->deadline);
+    r->conn = NULL;
+    r->deadline = NULL;
+    if (!r->is_busy) {
+        request_free(r);
+    }
+}
+
+static void send_chunk(struct past_request *r)
+{
+    const size_t left = buf_length(&r->job.answer);
+    const size_t size = left < PASTMSG_CHUNK ? left : PASTMSG_CHUNK;
+
+    if (size > 0) {
+        conn_write(r->conn, buf_head(&r->job.answer), size);
+        buf_consume(&r->job.answer, size);
+        timer_start(r->deadline, PASTPOLL_ANSWER_MS);
+    }
+}
+
+static void reply(struct past_request *r, bool is_given)
+{
+    r->is_busy = false;
+    if (r->conn == NULL) {
+        request_free(r);
+        return;
+    }
+    if (!is_given || buf_length(&r->job.answer) == 0) {
+        buf_clear(&r->job.answer);
+        pastmsg_put_frame(&r->job.answer, NULL, 0);
+    }
+    send_chunk(r);
+}
+
+/* Its group, if the query is allowed now. Sets the job's row. */
+static const struct group *check_access(struct past_request *r,
+                                        struct listing *newest)
+{
+    struct core *c = r->past->core;
+    const struct pastmsg_query *q = &r->job.query;
+    const struct group *g = r->conn != NULL ? group_find_id(c, r->group) : NULL;
+    const struct catalog_file *f = pastaccess_listed(c, g, q);
+    const struct index_row *row = pastaccess_row(c, g, q);
+
+    if (f == NULL || row == NULL) {
+        return NULL;
+    }
+    *newest = catalog_listing(f);
+    memcpy(r->job.held, row->hash, sizeof r->job.held);
+    return pastaccess_allows(pastaccess_of(group_roster(g), newest, r->key),
+                             newest, q)
+               ? g
+               : NULL;
+}
+
+static void work(void *request)
+{
+    pastjob_run(&((struct past_request *)request)->job);
+}
+
+static void on_worked(void *request)
+{
+    struct past_request *r = request;
+    struct listing newest;
+    const struct group *g = check_access(r, &newest);
+
+    reply(r, r->job.content != NULL
+                 ? pastseed_start(r->past, g, &r->job.query, r->job.content)
+                 : g != NULL);
+}
+
+static void on_manifest(void *request, int code, const char *text,
+                        struct manifest *m)
+{
+    struct past_request *r = request;
+    const struct core *c = r->past->core;
+    struct listing newest;
+
+    (void)text;
+    r->job.newest = m;
+    if (code != 0 || check_access(r, &newest) == NULL) {
+        reply(r, false);
+        return;
+    }
+    r->job.db = profile_db(c->profile);
+    r->job.scratch = mem_printf(GLIMPSE_SCRATCH "/past-%u", c->state_dir,
+                                r->past->scratches++);
+    disk_submit(c->port, &(struct disk_job){.work = work,
+                                            .done = on_worked,
+                                            .drop = request_free,
+                                            .arg = r,
+                                            .class = DISK_BULK});
+}
+
+static void on_listed(void *request, int code, const char *text,
+                      const struct catalog *k)
+{
+    struct past_request *r = request;
+    const struct pastmsg_query *q = &r->job.query;
+    const struct manifest *served = pastseed_manifest(r->past, q->version);
+    struct listing newest;
+
+    (void)text;
+    (void)k;
+    if (code != 0 || check_access(r, &newest) == NULL) {
+        reply(r, false);
+    } else if (!pastaccess_allows(PASTACCESS_NEWEST, &newest, q) ||
+               memcmp(q->version, r->job.held, MANIFEST_HASH) == 0) {
+        on_manifest(r, 0, NULL, NULL);
+    } else if (served != NULL && inquiry_fits(&newest, served)) {
+        on_manifest(r, 0, NULL, manifest_ref(served));
+    } else {
+        inquiry_start(r->past->core, &newest, on_manifest, r);
+    }
+}
+
+static void take_query(struct past_request *r)
+{
+    struct core *c = r->past->core;
+    struct pastmsg_query *q = &r->job.query;
+    const struct group *g = group_find_id(c, r->group);
+    json_t *o = json_loadb((const char *)r->query + PASTMSG_HEADER,
+                           r->length - PASTMSG_HEADER, 0, NULL);
+
+    r->is_read = r->is_busy = true;
+    if (g != NULL && pastmsg_read_query(o, q) &&
+        index_version(c->index, r->group, q->by, q->name, NULL) != NULL) {
+        filelist_ask_known(c->files, group_name(g), q->name, on_listed, r);
+    } else {
+        reply(r, false);
+    }
+    json_decref(o);
+}
+
+static void on_readable(void *request)
+{
+    struct past_request *r = request;
+    uint8_t byte;
+
+    while (conn_read(r->conn, &byte, 1) > 0) {
+        if (r->is_read ? r->is_busy || buf_length(&r->job.answer) == 0
+                       : r->length == sizeof r->query) {
+            end(r);
+            return;
+        }
+        if (r->is_read) {
+            send_chunk(r);
+            continue;
+        }
+        r->query[r->length++] = byte;
+        if (r->length >= PASTMSG_HEADER &&
+            r->length - PASTMSG_HEADER ==
+                pastmsg_frame_size(r->query, r->length)) {
+            take_query(r);
+        }
+    }
+}
+
+static void on_close(void *request, int code, const char *why)
+{
+    (void)code;
+    (void)why;
+    end(request);
+}
+
+static unsigned count_requests(const struct past *p, const char *key)
+{
+    const struct past_request *r;
+    unsigned count = 0;
+
+    LIST_FOREACH(r, &p->requests, link)
+    {
+        count += strcmp(r->key, key) == 0;
+    }
+    return count;
+}
+
+void pastserve_incoming(struct past *p, const struct group *g,
+                        struct conn *parcel)
+{
+    static const struct conn_ops ops = {.on_readable = on_readable,
+                                        .on_close = on_close};
+    struct cert *leaf = conn_peer_cert(parcel);
+    const struct membership_user *u =
+        leaf != NULL ? membership_check(group_membership(g), leaf) : NULL;
+    struct past_request *r;
+
+    cert_free(leaf);
+    if (u == NULL || count_requests(p, u->key) >= PASTSERVE_EACH) {
+        conn_free(parcel);
+        return;
+    }
+    r = mem_calloc(1, sizeof *r);
+    r->past = p;
+    r->conn = parcel;
+    r->deadline = timer_new(p->core->loop, end, r);
+    memcpy(r->group, group_roster(g)->group, sizeof r->group);
+    memcpy(r->key, u->key, sizeof r->key);
+    buf_init(&r->job.answer, SIZE_MAX / 2);
+    LIST_INSERT_HEAD(&p->requests, r, link);
+    timer_start(r->deadline, PASTPOLL_ANSWER_MS);
+    conn_attach(parcel, p->core->loop, &ops, r);
+    conn_write(parcel, "", 1);
+}
+
+void pastserve_stop_all(struct past *p)
+{
+    for (struct past_request *r = LIST_FIRST(&p->requests), *next; r != NULL;
+         r = next) {
+        next = LIST_NEXT(r, link);
+        end(r);
+    }
+}
