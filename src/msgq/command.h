@@ -98,6 +98,7 @@
     X(UNWATCH)        /* group, name: its changes wait for UPLOAD_FILE */       \
     X(CHANGES)        /* group, name; ROWS_CHANGES */                           \
     X(VERSIONS)       /* group, name; ROWS_VERSIONS */                          \
+    X(REVERT)         /* group, name, version; text = --only, or NULL */        \
     X(FOLLOW)         /* group, name or NULL, path or NULL, bytes = most room,  \
                          number = copies or 0; ROWS_FOLLOWS with the one */     \
     X(UNFOLLOW)       /* group, name or NULL */                                 \

@@ -73,6 +73,7 @@ bob list_files lab
 bob changes lab folder
 bob download_file lab folder
 bob versions lab folder
+alice revert lab folder 2099-01-01
 bob trash
 bob restore {}/bob-home/folder/b
 bob trackers

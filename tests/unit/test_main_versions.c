@@ -553,6 +553,28 @@ static void a_file_comes_back_from_a_version(void **state)
     stage_close(&s);
 }
 
+static void revert_asks_first(void **state)
+{
+    struct command *c;
+    struct event *e;
+    struct stage s;
+
+    (void)state;
+    open_items(&s, GLYPH_FULL);
+    press_on(&s, "recipes", 'V');
+    e = reply_to(&s, COMMAND_VERSIONS, ROWS_VERSIONS);
+    ((struct row_version *)rows_add(&e->rows))->hash = mem_strdup("abcd");
+    stage_post(&s, e);
+    stage_type(&s, "r");
+    assert_true(stage_shows(&s, "becomes the newest"));
+    stage_type(&s, "\t\r");
+    c = stage_take(&s, COMMAND_REVERT);
+    assert_string_equal(c->version, "abcd");
+    assert_null(c->text);
+    command_free(c);
+    stage_close(&s);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -574,6 +596,7 @@ int main(void)
         cmocka_unit_test(leaving_a_group_names_what_is_only_here),
         cmocka_unit_test(a_file_comes_back_from_the_trash),
         cmocka_unit_test(a_file_comes_back_from_a_version),
+        cmocka_unit_test(revert_asks_first),
     };
 
     setlocale(LC_ALL, "C.UTF-8");

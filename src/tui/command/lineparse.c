@@ -280,7 +280,8 @@ static int set_field(struct lineparse *p, const char *name, const char *word,
                : strcmp(name, "TIME") == 0 ? set_time(c, word, e)
                                            : set_number(c, name, word, e);
     }
-    if (c->kind == COMMAND_DOWNLOAD_FILE && strcmp(name, "INSIDE") == 0) {
+    if ((c->kind == COMMAND_DOWNLOAD_FILE || c->kind == COMMAND_REVERT) &&
+        strcmp(name, "INSIDE") == 0) {
         add_only(c, word);
         return 0;
     }

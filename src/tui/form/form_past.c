@@ -14,7 +14,7 @@
 #include "util/mem.h"
 #include "util/spelling.h"
 
-enum { PAST_ALL = FORM_BROWSE + 1, PAST_CHANGES, PAST_UP };
+enum { PAST_ALL = FORM_BROWSE + 1, PAST_CHANGES, PAST_REVERT, PAST_UP };
 
 struct past_list {
     struct command *asked;
@@ -59,6 +59,27 @@ static void ask(struct ui *ui, enum command_kind kind,
 
 /* ---- The versions ------------------------------------------------------- */
 
+static void ask_to_revert(struct ui *ui, const struct command *about)
+{
+    static const struct form form = {
+        .title = N_("Revert"),
+        .lines =
+            {{.kind = PART_BLANK},
+             {.kind = PART_TEXT,
+              .text = N_(
+                  "This version becomes the newest, for the whole group. What "
+                  "that replaces goes to your trash.")}},
+        .send = N_("Revert"),
+        .close = N_("Cancel"),
+        .is_question = true,
+        .closes = true,
+    };
+    struct command c = *about;
+
+    c.kind = COMMAND_REVERT;
+    form_open(ui, &form, &c);
+}
+
 static bool on_version(struct ui *ui, struct dialog *d, int button)
 {
     const struct past_list *l = d->data;
@@ -68,6 +89,8 @@ static bool on_version(struct ui *ui, struct dialog *d, int button)
     mem_set_string(&l->asked->version, row->hash);
     if (button == PAST_ALL) {
         ask(ui, COMMAND_DOWNLOAD_FILE, l->asked, NULL);
+    } else if (button == PAST_REVERT) {
+        ask_to_revert(ui, l->asked);
     } else if (button == FORM_SEND || button == PAST_CHANGES) {
         ask(ui, button == FORM_SEND ? COMMAND_CONTENTS : COMMAND_CHANGES,
             l->asked, NULL);
@@ -91,6 +114,7 @@ void form_past_versions(struct ui *ui, struct ui_request *r, struct event *e)
         dialog_add_button(d, FORM_SEND, _("Look inside"), 0);
         dialog_add_button(d, PAST_CHANGES, _("Changes"), 'c');
         dialog_add_button(d, PAST_ALL, _("Restore all"), 'a');
+        dialog_add_button(d, PAST_REVERT, _("Revert"), 'r');
         dialog_add_button(d, FORM_CLOSE, _("Close"), 0);
         ui_open(ui, d);
     }

@@ -8,21 +8,28 @@
 
 #include "engine/core/state/core.h"
 #include "engine/core/state/inflight.h"
+#include "engine/front/version/versionfetch.h"
 #include "engine/front/version/versionjob.h"
+#include "engine/front/version/versionpast.h"
 #include "engine/front/version/versionplace.h"
+#include "engine/front/version/versionrevert.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
+#include "engine/sync/mirror/watches.h"
 #include "engine/sync/order/inquiry.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "wire/manifest.h"
 
 struct version_query {
     struct core *core;
     struct versionjob job;
+    bool is_listed;
+    struct versionfetch *fetch; /* or NULL */
 };
 
 static void query_free(void *query)
@@ -33,18 +40,77 @@ static void query_free(void *query)
     free(q);
 }
 
+static void warn_of_members(struct version_query *q)
+{
+    struct versionjob *j = &q->job;
+    const struct command *c = j->command;
+    const char *obstacles = versionfetch_obstacles(q->fetch);
+    const struct err first = j->err;
+    bool is_marked = false;
+
+    if (obstacles != NULL && first.code != 0) {
+        (void)err_set(&j->err, first.code, "%s; %s", first.text, obstacles);
+    } else if (obstacles != NULL && c->kind == COMMAND_VERSIONS) {
+        core_warn(q->core, c->request, "no_past", c->group, "%s", obstacles);
+    }
+    for (size_t i = 0; i < j->list.count; i++) {
+        is_marked |= (j->version == NULL || j->version == &j->list.all[i]) &&
+                     versionpast_is_marked(j->past, j->list.all[i].hash);
+    }
+    if (is_marked && first.code == 0 && c->kind != COMMAND_REVERT) {
+        core_warn(q->core, c->request, "earlier_key", c->group, "%s",
+                  _("Only your earlier key has signed the versions that are "
+                    "marked with ?, so a thief could have made them"));
+    }
+}
+
+/* A served directory publishes its files itself. */
+static void publish(struct version_query *q)
+{
+    const struct versionjob *j = &q->job;
+    const struct command *c = j->command;
+    const bool is_renamed =
+        strcmp(strrchr(c->path, '/') + 1, j->manifest->true_name) != 0;
+    char *text = mem_printf(_("Restored as %s"), c->path);
+
+    if (j->text != NULL) {
+        core_warn(q->core, c->request, "not_reverted", c->group, "%s", j->text);
+    }
+    if (j->is_served) {
+        core_reply(q->core, c->request, 0, text);
+    } else if (q->core->is_stopping) {
+        core_reply(q->core, c->request, P2P_ECANCELED, _("canceled"));
+    } else {
+        inflight_disown(q->core->inflight, c->request, q);
+        inflight_set_text(q->core->inflight, c->request, text);
+        watches_share(
+            q->core,
+            &(struct command){.kind = COMMAND_UPLOAD_FILE,
+                              .request = c->request,
+                              .group = c->group,
+                              .path = c->path,
+                              .as = is_renamed ? j->manifest->true_name : NULL,
+                              .options = COMMAND_OPTION_REPLACE});
+    }
+    free(text);
+}
+
 static void answer(void *query)
 {
     struct version_query *q = query;
     struct versionjob *j = &q->job;
     const uint64_t request = j->command->request;
 
+    warn_of_members(q);
+    versionfetch_free(q->fetch);
     if (j->missing != NULL && !core_is_of_screen(q->core, request)) {
         core_warn(q->core, request, "not_kept", j->command->group,
                   _("Left out: %s"), j->missing);
     }
     if (j->err.code != 0) {
         core_reply(q->core, request, j->err.code, j->err.text);
+    } else if (j->command->kind == COMMAND_REVERT) {
+        publish(q);
     } else {
         if (j->text != NULL) {
             inflight_set_text(q->core->inflight, request, j->text);
@@ -63,6 +129,8 @@ static void work(void *query)
     }
     if (j->command->kind == COMMAND_DOWNLOAD_FILE) {
         versionplace_build(j);
+    } else if (j->command->kind == COMMAND_REVERT) {
+        versionrevert_run(j);
     } else if (j->command->kind == COMMAND_CHANGES) {
         versionjob_changes(j);
     } else if (j->command->kind == COMMAND_CONTENTS) {
@@ -77,6 +145,49 @@ static void cancel(void *query)
     struct version_query *q = query;
 
     atomic_store(&q->job.is_canceled, true);
+    if (versionfetch_is_running(q->fetch)) {
+        (void)err_set(&q->job.err, P2P_ECANCELED, _("canceled"));
+        answer(q);
+    }
+}
+
+static void on_worked(void *query)
+{
+    struct version_query *q = query;
+
+    if (q->fetch == NULL || !versionfetch_continue(q->fetch)) {
+        answer(q);
+    } else if (atomic_load(&q->job.is_canceled)) {
+        cancel(q);
+    }
+}
+
+static void submit(void *query)
+{
+    struct version_query *q = query;
+
+    disk_submit(q->core->port, &(struct disk_job){.work = work,
+                                                  .done = on_worked,
+                                                  .drop = query_free,
+                                                  .arg = q,
+                                                  .class = DISK_BULK});
+}
+
+static void begin(struct version_query *q)
+{
+    struct versionjob *j = &q->job;
+
+    if (q->is_listed && versionfetch_is_author(q->core, j)) {
+        q->fetch = versionfetch_start(q->core, j, submit, q);
+    } else if (j->command->kind != COMMAND_REVERT) {
+        submit(q);
+    } else {
+        (void)err_set(
+            &j->err, P2P_EACCES,
+            _("only its author can revert it, while it is shared; "
+              "'download_file --version' builds what this computer has"));
+        answer(q);
+    }
 }
 
 /* The newest that is stored; an update may have begun since the command. */
@@ -120,11 +231,7 @@ static void on_newest(void *query, int code, const char *text,
         j->is_served = row->is_origin;
     }
     inflight_own(c->inflight, j->command->request, cancel, q);
-    disk_submit(c->port, &(struct disk_job){.work = work,
-                                            .done = answer,
-                                            .drop = query_free,
-                                            .arg = q,
-                                            .class = DISK_BULK});
+    begin(q);
 }
 
 static void on_listed(void *query, int code, const char *text,
@@ -142,6 +249,7 @@ static void on_listed(void *query, int code, const char *text,
         on_newest(q, code, text, NULL);
     } else if (f != NULL) {
         j->item = catalog_listing(f);
+        q->is_listed = true;
         if (index_listed(q->core->index, &j->item) == NULL) {
             inquiry_start(q->core, &j->item, on_newest, q);
         } else {
@@ -163,6 +271,7 @@ void versioncmd_run(struct core *c, const struct command *command)
     struct version_query *q;
 
     if (command->name == NULL ||
+        (command->kind == COMMAND_REVERT && command->version == NULL) ||
         (command->path != NULL && command->path[0] != '/')) {
         core_reply(c, command->request, P2P_EUSAGE,
                    _("name a group and a file"));
@@ -177,6 +286,10 @@ void versioncmd_run(struct core *c, const struct command *command)
     q->core = c;
     q->job.db = profile_db(c->profile);
     q->job.command = command_copy(command);
+    if (command->kind == COMMAND_REVERT) {
+        mem_set_string(&q->job.command->path,
+                       core_download_dir(c, command->request));
+    }
     if (c->session == NULL || command->group == NULL) {
         on_listed(q, P2P_ENOTRACKER, NULL, NULL);
     } else {

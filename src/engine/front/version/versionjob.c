@@ -9,6 +9,7 @@
 #include "engine/front/changes/changes.h"
 #include "engine/front/command/lookjob.h"
 #include "engine/front/version/versionname.h"
+#include "engine/front/version/versionpast.h"
 #include "engine/local/store/item.h"
 #include "engine/local/update/versionfiles.h"
 #include "msgq/command.h"
@@ -16,20 +17,6 @@
 #include "util/intl.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
-
-static int load(struct versionjob *j, const uint8_t *hash,
-                struct manifest **out)
-{
-    const struct manifest *near = j->manifest != NULL ? j->manifest
-                                  : j->copy != NULL   ? j->copy->manifest
-                                                      : NULL;
-
-    if (j->newest != NULL &&
-        memcmp(hash, j->newest->hash, MANIFEST_HASH) == 0) {
-        near = j->newest;
-    }
-    return versions_load(j->db, &j->item, hash, near, out, NULL);
-}
 
 /* One that is only listed so far. */
 static void add_newest(struct versionjob *j)
@@ -44,7 +31,7 @@ static void add_newest(struct versionjob *j)
          strcmp(list->all->listing.hash, j->item.hash) == 0)) {
         return;
     }
-    if (list->count > 0 && load(j, list->all->hash, &old) == 0) {
+    if (list->count > 0 && versionpast_load(j, list->all->hash, &old) == 0) {
         struct diff *d = diff_new(old, j->newest);
 
         v.changes = diff_count(d);
@@ -62,13 +49,18 @@ static int choose_version(struct versionjob *j)
 {
     j->version =
         versionname_find(j->list, j->command->version, clock_wall(), &j->err);
-    if (j->version != NULL && load(j, j->version->hash, &j->manifest) < 0) {
-        return err_set(&j->err, P2P_EIO, _("cannot read %s"), "profile.db");
+    if (j->version != NULL &&
+        versionpast_load(j, j->version->hash, &j->manifest) < 0) {
+        return j->past != NULL
+                   ? err_set(&j->err, P2P_EAGAIN,
+                             _("nobody online has it; try again later"))
+                   : err_set(&j->err, P2P_EIO, _("cannot read %s"),
+                             "profile.db");
     }
     return j->err.code;
 }
 
-int versionjob_open(struct versionjob *j)
+static int open_local(struct versionjob *j)
 {
     const struct item_record nowhere = {
         .group = j->command->group, .name = j->item.name, .listing = j->item};
@@ -83,7 +75,26 @@ int versionjob_open(struct versionjob *j)
         add_newest(j);
     }
     j->files = versionfiles_open(j->db, j->copy != NULL ? j->copy : &nowhere);
-    return j->command->version != NULL ? choose_version(j) : 0;
+    if (j->command->kind == COMMAND_VERSIONS) {
+        versions_count_here(j->db, j->list, j->newest, j->files);
+    }
+    return 0;
+}
+
+int versionjob_open(struct versionjob *j)
+{
+    j->err = (struct err){0};
+    rows_close(&j->rows);
+    rows_init(&j->rows, ROWS_NONE);
+    if (j->files == NULL && open_local(j) < 0) {
+        return j->err.code;
+    }
+    if (j->past != NULL && !versionpast_merge(j)) {
+        return P2P_EAGAIN;
+    }
+    return j->command->version != NULL && j->manifest == NULL
+               ? choose_version(j)
+               : 0;
 }
 
 void versionjob_close(struct versionjob *j)
@@ -93,6 +104,7 @@ void versionjob_close(struct versionjob *j)
     manifest_free(j->manifest);
     item_record_free(j->copy);
     versionfiles_free(j->files);
+    versionpast_free(j->past);
     rows_close(&j->rows);
     free(j->list.all);
     free(j->text);
@@ -101,14 +113,15 @@ void versionjob_close(struct versionjob *j)
 
 void versionjob_list(struct versionjob *j)
 {
-    versions_count_here(j->db, j->list, j->newest, j->files);
     rows_init(&j->rows, ROWS_VERSIONS);
     for (size_t i = 0; i < j->list.count; i++) {
         const struct version *v = &j->list.all[i];
 
         *(struct row_version *)rows_add(&j->rows) = (struct row_version){
             .hash = mem_strdup(v->listing.hash),
-            .id = mem_strndup(v->listing.hash, LISTING_HASH_SHORT),
+            .id =
+                mem_printf("%.*s%s", LISTING_HASH_SHORT, v->listing.hash,
+                           versionpast_is_marked(j->past, v->hash) ? "?" : ""),
             .date = (int64_t)v->listing.serial,
             .size = v->listing.size,
             .added = v->changes.of[DIFF_NEW],
@@ -127,7 +140,7 @@ void versionjob_changes(struct versionjob *j)
     struct manifest *old = NULL;
 
     if (j->version->previous_serial != 0 &&
-        load(j, j->version->previous, &old) < 0) {
+        versionpast_load(j, j->version->previous, &old) < 0) {
         (void)err_set(&j->err, P2P_ENOENT,
                       _("the version before it has expired; 'contents "
                         "--version' lists its files"));
@@ -148,7 +161,7 @@ void versionjob_contents(struct versionjob *j)
                  .time = (int64_t)j->version->listing.serial}};
 
     if (lookjob_find(&look, j->command->text) == 0) {
-        (void)load(j, j->version->previous, &look.previous);
+        (void)versionpast_load(j, j->version->previous, &look.previous);
         lookjob_list(&look);
         j->rows = look.rows;
         rows_init(&look.rows, ROWS_NONE);

@@ -10,6 +10,7 @@
 
 #include "engine/front/command/downloadcmd.h"
 #include "engine/front/version/versionjob.h"
+#include "engine/front/version/versionpast.h"
 #include "engine/local/disk/naming.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/item.h"
@@ -128,11 +129,22 @@ static char *name_files(const struct manifest *m, const struct bitfield *files,
     return text;
 }
 
+char *versionplace_name_missing(struct versionjob *j,
+                                const struct bitfield *files)
+{
+    char *names = name_files(j->manifest, files, NAMES_IN_ERROR);
+
+    if (strlen(names) >= NAMES_IN_ERROR) {
+        j->missing = name_files(j->manifest, files, NAMES_IN_WARNING);
+    }
+    return names;
+}
+
 static void tell_missing(struct versionjob *j, const struct checkout *k,
                          const char *path)
 {
     const unsigned count = bitfield_count(k->missing);
-    char *names = name_files(j->manifest, k->missing, NAMES_IN_ERROR);
+    char *names = versionplace_name_missing(j, k->missing);
 
     if (count == bitfield_count(k->record->chosen)) {
         (void)err_set(&j->err, P2P_ENOENT,
@@ -143,9 +155,6 @@ static void tell_missing(struct versionjob *j, const struct checkout *k,
                       _("%s lacks the files that have expired, or were never "
                         "kept on this computer (%u): %s"),
                       path, count, names);
-    }
-    if (strlen(names) >= NAMES_IN_ERROR) {
-        j->missing = name_files(j->manifest, k->missing, NAMES_IN_WARNING);
     }
     free(names);
 }
@@ -199,10 +208,10 @@ void versionplace_build(struct versionjob *j)
     r->listing = j->version->listing;
     r->manifest = manifest_ref(j->manifest);
     if (choice_parse(r->manifest, only, &r->chosen, &j->err) == 0 &&
-        choose_place(j, r) == 0) {
+        choose_place(j, r) == 0 && !versionpast_needs(j, r->chosen)) {
         j->err.code = checkout_run(&k, &j->err);
     }
-    if (j->err.code == 0) {
+    if (j->err.code == 0 && k.missing != NULL) {
         char *path = mem_join(r->directory, r->file_name);
 
         (bitfield_count(k.missing) > 0 ? tell_missing : tell_built)(j, &k,

@@ -27,9 +27,8 @@
 #include "util/mem.h"
 #include "wire/manifest.h"
 
-/* 1, 0 when no source has it, or a code. */
-static int copy_file(const struct checkout *k, struct storage *s, size_t file,
-                     struct err *e)
+int checkout_copy_file(const struct checkout *k, struct storage *s, size_t file,
+                       struct err *e)
 {
     const struct manifest_file *f = &s->m->files[file];
     const struct versionfile *from;
@@ -69,7 +68,7 @@ static int fill(struct checkout *k, struct storage *s, int dir, struct err *e)
     int rv = 0;
 
     for (uint32_t i = 0; i < s->m->file_count && rv >= 0; i++) {
-        rv = bitfield_test(s->chosen, i) ? copy_file(k, s, i, e) : 1;
+        rv = bitfield_test(s->chosen, i) ? checkout_copy_file(k, s, i, e) : 1;
         if (rv == 0) {
             (void)bitfield_set(k->missing, i);
             rv = leave_out(s, dir, i, e);

@@ -12,6 +12,7 @@ struct bitfield;
 struct err;
 struct item_record;
 struct profiledb;
+struct storage;
 struct versionfiles;
 
 struct checkout {
@@ -28,5 +29,9 @@ struct checkout {
 /* 0 also with missing files; if all are, nothing is made. P2P_EEXIST when the
  * place is taken. */
 int checkout_run(struct checkout *k, struct err *e);
+
+/* 1, 0 when no source has it, or a code. */
+int checkout_copy_file(const struct checkout *k, struct storage *s, size_t file,
+                       struct err *e);
 
 #endif /* P2P_ENGINE_CHECKOUT_H */

@@ -78,6 +78,12 @@ static void add_trashed(void *files, const uint8_t *root, const char *place,
     add(files, place, &f);
 }
 
+void versionfiles_add(struct versionfiles *v, const uint8_t root[32],
+                      struct versionfile where)
+{
+    add_trashed(v, root, where.directory, where.path);
+}
+
 struct versionfiles *versionfiles_open(struct profiledb *db,
                                        const struct item_record *copy)
 {

@@ -27,6 +27,10 @@ struct versionfile {
     const char *directory, *path;
 };
 
+/* One more, which is tried first; `where` is copied. */
+void versionfiles_add(struct versionfiles *v, const uint8_t root[32],
+                      struct versionfile where);
+
 /* `f` is not empty. The trash is judged by size and a copy by its stamps, so
  * the reader verifies. NULL when there is none. */
 const struct versionfile *versionfiles_find(struct versionfiles *v,

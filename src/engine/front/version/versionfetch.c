@@ -1,0 +1,266 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/front/version/versionfetch.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/state/core.h"
+#include "engine/front/version/versionjob.h"
+#include "engine/front/version/versionpast.h"
+#include "engine/group/history/group.h"
+#include "engine/local/store/choice.h"
+#include "engine/local/store/content.h"
+#include "engine/local/store/storage_files.h"
+#include "engine/local/update/versionfiles.h"
+#include "engine/peers/member/membership.h"
+#include "engine/sync/transfer/glimpse.h"
+#include "msgq/command.h"
+#include "trust/history.h"
+#include "util/bitfield.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+struct versionfetch {
+    struct core *core;
+    struct versionjob *job;
+    struct pastpoll *poll;
+    struct glimpse *glimpse;
+    bool is_running;
+    struct bitfield *offered; /* of the needed files */
+    struct endpoint givers[GLIMPSE_HOLDERS];
+    size_t giver_count;
+    char *obstacles;
+    void (*on_ready)(void *arg);
+    void *arg;
+};
+
+/* Takes `text`. */
+static void add_obstacle(struct versionfetch *f, char *text)
+{
+    char *before = f->obstacles;
+
+    if (before == NULL || strstr(before, text) == NULL) {
+        f->obstacles = before != NULL ? mem_printf("%s; %s", before, text)
+                                      : mem_strdup(text);
+        free(before);
+    }
+    free(text);
+}
+
+static bool is_given(struct versionfetch *f, const struct pastpoll_answer *a)
+{
+    if (a->outcome != PASTPOLL_ANSWERED) {
+        add_obstacle(
+            f, mem_printf(
+                   a->outcome == PASTPOLL_UNSUPPORTED
+                       ? _("%s must upgrade to 0.3 to give earlier versions")
+                       : _("%s did not answer"),
+                   a->user));
+    }
+    return a->size > 0;
+}
+
+static void resume(void *fetch)
+{
+    struct versionfetch *f = fetch;
+
+    f->is_running = false;
+    f->on_ready(f->arg);
+}
+
+static void start_poll(struct versionfetch *f, struct pastpoll_setup setup)
+{
+    setup.core = f->core;
+    setup.newest = &f->job->item;
+    setup.arg = f;
+    pastpoll_free(f->poll);
+    f->poll = pastpoll_start(&setup);
+    f->is_running = true;
+}
+
+static void on_list(void *fetch, const struct pastpoll_answer *a)
+{
+    struct versionfetch *f = fetch;
+    struct versionpast *p = f->job->past;
+
+    if (is_given(f, a)) {
+        p->holders[p->holder_count] = *a->from;
+        p->lists[p->holder_count++] =
+            (struct patch_bytes){mem_dup(a->data, a->size), a->size};
+    }
+}
+
+static void on_manifest(void *fetch, const struct pastpoll_answer *a)
+{
+    struct versionfetch *f = fetch;
+
+    if (is_given(f, a)) {
+        f->job->past->answer =
+            (struct patch_bytes){mem_dup(a->data, a->size), a->size};
+    }
+}
+
+/* ---- Files -------------------------------------------------------------- */
+
+/* Half of the places are kept for those who add a file. */
+static void on_opened(void *fetch, const struct pastpoll_answer *a)
+{
+    struct versionfetch *f = fetch;
+    const struct bitfield *needed = f->job->past->needed;
+    struct bitfield *files = bitfield_new(bitfield_size(needed));
+    json_t *o = is_given(f, a)
+                    ? json_loadb((const char *)a->data, a->size, 0, NULL)
+                    : NULL;
+    bool helps = false;
+
+    if (f->giver_count < GLIMPSE_HOLDERS &&
+        pastmsg_read_files(json_object_get(o, "files"), files)) {
+        for (uint32_t i = 0; i < bitfield_size(files); i++) {
+            if (bitfield_test(files, i) && bitfield_test(needed, i)) {
+                helps |= !bitfield_test(f->offered, i) ||
+                         f->giver_count < GLIMPSE_HOLDERS / 2;
+                (void)bitfield_set(f->offered, i);
+            }
+        }
+    }
+    if (helps) {
+        f->givers[f->giver_count] = *a->from;
+        f->givers[f->giver_count++].has_all = true; /* it makes no calls */
+    }
+    json_decref(o);
+    bitfield_free(files);
+}
+
+static void on_files(void *fetch, int code, const char *why,
+                     struct content *content)
+{
+    struct versionfetch *f = fetch;
+    const struct manifest *m = f->job->manifest;
+
+    if (code != 0) {
+        add_obstacle(f, mem_strdup(why));
+    }
+    for (uint32_t i = 0; content != NULL && i < m->file_count; i++) {
+        if (bitfield_test(f->offered, i) &&
+            choice_is_whole(&m->files[i], content_verified(content))) {
+            const struct storage *s = content_storage(content);
+            char *path = storage_relative_path(s, i);
+
+            versionfiles_add(f->job->files, m->files[i].root,
+                             (struct versionfile){s->directory, path});
+            free(path);
+        }
+    }
+    resume(f);
+}
+
+static void on_all_opened(void *fetch)
+{
+    struct versionfetch *f = fetch;
+    const struct versionjob *j = f->job;
+
+    j->past->has_fetched_files = true;
+    if (f->giver_count == 0) {
+        resume(f);
+        return;
+    }
+    f->glimpse = glimpse_start_files(f->core, j->command->group, j->manifest,
+                                     f->offered, on_files, f);
+    glimpse_set_holders(f->glimpse, f->givers, f->giver_count);
+}
+
+bool versionfetch_continue(struct versionfetch *f)
+{
+    const struct versionpast *p = f->job->past;
+
+    if (p->asked != NULL) {
+        start_poll(f, (struct pastpoll_setup){.query = p->query,
+                                              .only = p->asked,
+                                              .on_answer = on_manifest,
+                                              .on_done = resume});
+    } else if (p->needed != NULL && !p->has_fetched_files) {
+        f->offered = bitfield_new(bitfield_size(p->needed));
+        start_poll(f, (struct pastpoll_setup){
+                          .query = pastmsg_query_of(PASTMSG_OPEN,
+                                                    &f->job->version->listing),
+                          .on_answer = on_opened,
+                          .on_done = on_all_opened});
+    }
+    return f->is_running;
+}
+
+/* ---- Life --------------------------------------------------------------- */
+
+bool versionfetch_is_author(struct core *c, const struct versionjob *j)
+{
+    const struct group *g = group_find_id(c, j->item.group);
+    const struct roster_member *m =
+        g != NULL ? roster_find(group_roster(g), j->item.by) : NULL;
+
+    return m != NULL && m->role >= ROSTER_MEMBER &&
+           strcmp(membership_own_user_id(group_membership(g)), j->item.by) == 0;
+}
+
+/* The roster knows only present keys, so the history is replayed. */
+static void find_keys(struct versionpast *p, const struct history *h,
+                      const char *user_id)
+{
+    const struct card *card = &roster_find(h->roster, user_id)->card;
+    struct roster *r = roster_new();
+
+    memcpy(p->key, card->key, sizeof p->key);
+    p->earlier_keys = map_new();
+    for (uint32_t i = 0; card->number > 1 && i < h->roster->count; i++) {
+        struct entry known = *h->entries[i];
+        const struct roster_member *m;
+
+        known.is_known = true;
+        m = roster_apply(r, &known, NULL) == 0 ? roster_find(r, user_id) : NULL;
+        if (m != NULL) {
+            (void)map_put_text(p->earlier_keys, m->card.key, p);
+        }
+    }
+    roster_free(r);
+}
+
+struct versionfetch *versionfetch_start(struct core *c, struct versionjob *j,
+                                        void (*on_ready)(void *arg), void *arg)
+{
+    struct versionfetch *f = mem_alloc(sizeof *f);
+
+    *f = (struct versionfetch){
+        .core = c, .job = j, .on_ready = on_ready, .arg = arg};
+    j->past = mem_calloc(1, sizeof *j->past);
+    find_keys(j->past, group_history(group_find_id(c, j->item.group)),
+              j->item.by);
+    start_poll(f, (struct pastpoll_setup){
+                      .query = pastmsg_query_of(PASTMSG_LIST, &j->item),
+                      .on_answer = on_list,
+                      .on_done = resume});
+    return f;
+}
+
+bool versionfetch_is_running(const struct versionfetch *f)
+{
+    return f != NULL && f->is_running;
+}
+
+const char *versionfetch_obstacles(const struct versionfetch *f)
+{
+    return f != NULL ? f->obstacles : NULL;
+}
+
+void versionfetch_free(struct versionfetch *f)
+{
+    if (f != NULL) {
+        pastpoll_free(f->poll);
+        glimpse_end(f->glimpse);
+        bitfield_free(f->offered);
+        free(f->obstacles);
+        free(f);
+    }
+}

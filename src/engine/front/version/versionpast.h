@@ -1,0 +1,70 @@
+/* SPDX-License-Identifier: MIT */
+/* versionpast: what members have told an author of her item's past, and which
+ * of it is genuine: a version that her present key has signed, or that the
+ * `p2p base` of a genuine one names. One that only her earlier key has signed
+ * is kept with a mark. For workers; versionfetch.h brings what they need. */
+#ifndef P2P_ENGINE_VERSIONPAST_H
+#define P2P_ENGINE_VERSIONPAST_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "engine/local/update/versionrow.h"
+#include "engine/peers/member/endpoint.h"
+#include "engine/sync/past/pastpoll.h"
+#include "wire/patch.h"
+
+struct versionjob;
+
+enum versionpast_trust {
+    VERSIONPAST_FOREIGN,
+    VERSIONPAST_EARLIER_KEY,
+    VERSIONPAST_GENUINE
+};
+
+struct versionpast_entry {
+    struct version version;
+    enum versionpast_trust trust;
+    uint64_t holders; /* a bit for each that is still to be asked */
+    bool is_local;
+};
+
+struct versionpast {
+    char key[PUBKEY_SIZE];
+    struct map *earlier_keys; /* a set */
+    struct endpoint holders[PASTPOLL_PEERS];
+    struct patch_bytes lists[PASTPOLL_PEERS]; /* their answers */
+    size_t holder_count;
+
+    struct map *by_hash;
+    struct versionpast_entry **entries; /* newest first */
+    size_t count, checked;
+    bool is_merged;
+    struct manifest *fetched; /* the last one */
+
+    /* What the job waits for: a manifest, or files of its version. */
+    const struct endpoint *asked;
+    struct pastmsg_query query;
+    struct patch_bytes answer;
+    struct bitfield *needed;
+    bool has_fetched_files;
+};
+
+void versionpast_free(struct versionpast *p); /* NULL is allowed. */
+
+/* Add the members' versions to the job's list; false while it waits. */
+bool versionpast_merge(struct versionjob *j);
+
+/* For a manifest that is not here: have the job wait for the next holder. */
+void versionpast_ask(struct versionjob *j, const uint8_t hash[32]);
+
+/* One that is here or was fetched; else P2P_ENOENT, after versionpast_ask(). */
+int versionpast_load(struct versionjob *j, const uint8_t *hash,
+                     struct manifest **out);
+
+/* True when the job has to wait for some of these files. */
+bool versionpast_needs(struct versionjob *j, const struct bitfield *chosen);
+
+bool versionpast_is_marked(const struct versionpast *p, const uint8_t hash[32]);
+
+#endif /* P2P_ENGINE_VERSIONPAST_H */

@@ -1,0 +1,148 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/front/version/versionrevert.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "engine/front/version/versionjob.h"
+#include "engine/front/version/versionpast.h"
+#include "engine/front/version/versionplace.h"
+#include "engine/local/disk/layout.h"
+#include "engine/local/disk/naming.h"
+#include "engine/local/disk/staging.h"
+#include "engine/local/store/choice.h"
+#include "engine/local/store/item.h"
+#include "engine/local/update/checkout.h"
+#include "engine/local/update/revert.h"
+#include "msgq/command.h"
+#include "util/bitfield.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+/* Publishing must not drop what this computer merely lacks. */
+static int check(struct versionjob *j, const char *only)
+{
+    const struct item_record *copy = j->copy;
+
+    if (versionpast_is_marked(j->past, j->version->hash) &&
+        strcasecmp(j->command->version, j->version->listing.hash) != 0) {
+        return err_set(&j->err, P2P_EACCES,
+                       _("only your earlier key has signed this version; look "
+                         "at it first, then name it in full: %s"),
+                       j->version->listing.hash);
+    }
+    if (copy != NULL && !copy->complete) {
+        return err_set(&j->err, P2P_EBUSY,
+                       _("its download is unfinished; 'remove' that first, or "
+                         "use 'download_file --version'"));
+    }
+    if (only != NULL &&
+        (copy == NULL || strcmp(copy->listing.hash, j->item.hash) != 0 ||
+         (copy->chosen != NULL && !bitfield_is_full(copy->chosen)))) {
+        return err_set(
+            &j->err, P2P_EINVAL,
+            _("--only needs all of the newest version here; download that "
+              "first, or use 'download_file --version'"));
+    }
+    return 0;
+}
+
+/* The spare bit: a full choice would include links and empty directories. */
+static void choose_nothing(struct item_record *r)
+{
+    bitfield_free(r->chosen);
+    r->chosen = bitfield_new((uint32_t)r->manifest->file_count + 1);
+}
+
+static void choose_path(struct item_record *r, const char *path)
+{
+    size_t first;
+
+    for (size_t n = choice_find(r->manifest, path, strlen(path), &first); n > 0;
+         n--) {
+        (void)bitfield_set(r->chosen, (uint32_t)first++);
+    }
+}
+
+static int choose(struct versionjob *j, struct item_record *old,
+                  struct item_record *r, const char *only)
+{
+    choose_nothing(r);
+    choose_nothing(old);
+    do {
+        const size_t length = strcspn(only, "\n");
+        char *path;
+
+        if (choice_resolve(r->manifest, only, length, &path, &j->err) < 0) {
+            return j->err.code;
+        }
+        choose_path(r, path);
+        choose_path(old, path);
+        free(path);
+        only += length;
+    } while (*only++ != '\0');
+    return 0;
+}
+
+static struct item_record *make_record(const struct versionjob *j)
+{
+    struct item_record *r = mem_calloc(1, sizeof *r);
+
+    r->group = mem_strdup(j->command->group);
+    r->name = mem_strdup(j->manifest->name);
+    r->listing = j->version->listing;
+    r->manifest = manifest_ref(j->manifest);
+    r->layout = layout_original(j->manifest);
+    r->directory =
+        mem_strdup(j->copy != NULL ? j->copy->directory : j->command->path);
+    r->file_name = mem_strdup(j->copy != NULL ? j->copy->file_name
+                                              : naming_usual(j->manifest));
+    r->staging =
+        staging_name(r->file_name, r->listing.group, r->listing.by, r->name);
+    r->is_original = true;
+    r->mode = ITEM_REPAIR;
+    return r;
+}
+
+static void put_back(struct versionjob *j, const struct item_record *old,
+                     struct item_record *r)
+{
+    struct checkout k = {.db = j->db,
+                         .record = r,
+                         .files = j->files,
+                         .is_canceled = &j->is_canceled};
+
+    j->err.code = revert_run(&k, old, &j->text, &j->err);
+    if (j->err.code == 0 && bitfield_count(k.missing) > 0) {
+        char *names = versionplace_name_missing(j, k.missing);
+
+        (void)err_set(
+            &j->err, P2P_ENOENT,
+            _("nothing was changed, since nobody online has these files (%u): "
+              "%s; 'download_file --version' gets the rest"),
+            (unsigned)bitfield_count(k.missing), names);
+        free(names);
+    }
+    free(j->command->path);
+    j->command->path = mem_join(r->directory, r->file_name);
+    bitfield_free(k.missing);
+}
+
+void versionrevert_run(struct versionjob *j)
+{
+    const char *only = j->command->text;
+    struct item_record *r = check(j, only) == 0 ? make_record(j) : NULL;
+    struct item_record *old =
+        j->copy != NULL ? item_record_copy(j->copy) : NULL;
+
+    if (r != NULL && (only == NULL || choose(j, old, r, only) == 0) &&
+        !versionpast_needs(j, r->chosen)) {
+        put_back(j, old, r);
+    }
+    item_record_free(old);
+    item_record_free(r);
+}

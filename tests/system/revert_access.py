@@ -1,0 +1,120 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""Who gets what of an item's past; asked by hand, as p2p-protocol(7) says."""
+import hashlib
+import json
+import os
+import struct
+
+from clientlib import Client, Lab, check, run, sha256, wait_for
+from peerlib import Ended, Peer, Pems, bdecode
+from releaselib import RELEASE_0_2, release_build
+from revertlib import dated, new_computer, publish, version, write
+
+PASSWORD = 'a-new-long-password'
+
+
+def keys(lab: Lab, client: Client) -> Pems:
+    client.do('export_member family ' + lab.path('pems-' + client.name))
+    return Pems(lab.path('pems-' + client.name))
+
+
+class Holder:
+    def __init__(self, lab: Lab, client: Client) -> None:
+        self.port = int(client.do('whoami')['listen_port'])
+        client.do('export family photos ' + lab.path('torrent'))
+        with open(lab.path('torrent'), 'rb') as f:
+            group, self.by = bdecode(f.read())[0][b'p2p listing'][0].split(b'\n')[1:3]
+        self.service = hashlib.sha256(b'p2p past ' + group).digest()[:20]
+
+    def ask(self, pems: Pems, kind: str, wanted: str) -> bytes:
+        query = json.dumps({'ask': kind, 'by': self.by.decode(), 'name': 'photos',
+                            'version': wanted, 'base': '0' * 64}).encode()
+        try:
+            peer = Peer(self.port, pems, self.service.hex())
+            peer.hello(self.service)
+            peer.write(struct.pack('>I', len(query)) + query)
+            return peer.read(struct.unpack('>xI', peer.read(5))[0])
+        except Ended:
+            return b''
+
+    def first_file(self, pems: Pems, wanted: str) -> bytes:
+        try:
+            peer = Peer(self.port, pems, wanted[:40])
+            peer.greet(bytes.fromhex(wanted[:40]))
+            peer.ready()
+            return peer.block(0, 0, 3000)
+        except Ended:
+            return b''
+
+    def gives(self, pems: Pems, wanted: str) -> list:
+        return [self.ask(pems, kind, wanted) for kind in ('list', 'manifest', 'open')] \
+            + [self.first_file(pems, wanted)]
+
+
+def two_versions(lab: Lab, alice: Client, members: list) -> tuple:
+    top = lab.path('photos')
+    write(top, 'a-removed', 1)
+    write(top, 'kept', 1)
+    first, good = publish(alice, top, members), dated(top)
+    os.remove(top + '/a-removed')
+    publish(alice, top, members)
+    return first, good
+
+
+def access(lab: Lab) -> None:
+    alice = lab.member('alice', 'family')
+    bob = lab.member('bob', 'family', alice)
+    first, good = two_versions(lab, alice, [bob])
+    write(lab.path('other'), 'file', 1)
+    other = publish(alice, lab.path('other'), [bob])
+    carl = lab.member('carl', 'family', alice)
+    holder, hers, his = Holder(lab, bob), keys(lab, alice), keys(lab, carl)
+    check(all(holder.gives(hers, first)), 'the author gets list, manifest and file')
+    check(not holder.ask(hers, 'manifest', other), 'but no other item under that name')
+    for who, line in (('a later member', 'whoami'), ('a reader', 'set_role family carl reader'),
+                      ('a removed member', 'remove_member family carl')):
+        alice.do(line)
+        check(not any(holder.gives(his, first)) and holder.first_file(hers, first),
+              who + ' gets no byte, while she does')
+    alice.do('passwd "password of alice" %s --stolen' % PASSWORD)
+    wait_for(lambda: not holder.ask(hers, 'list', first), 'bob to hear of it')
+    check(not any(holder.gives(hers, first)), 'nor does a thief with her old key')
+    wait_for(lambda: version(alice, 'photos') and version(bob, 'photos'), 'a new signature')
+    alice.do('revert family photos ' + first[:8])
+    check(dated(lab.path('photos')) == good, 'revert works after passwd --stolen')
+    second = new_computer(lab, 'second', PASSWORD)
+    hers = keys(lab, second)
+    path = second.do('download_file family photos --version ' + first[:8])[0]['path']
+    check(dated(path) == good, 'a new computer follows the chain of bases')
+    trashed, = [os.path.join(directory, 'a-removed') for place in (bob.state, bob.home)
+                for directory, _, names in os.walk(place) if 'a-removed' in names]
+    alice.stop()
+    write(os.path.dirname(trashed), 'a-removed', 2)
+    check(sha256(trashed) != good['a-removed'][0] and holder.ask(hers, 'open', first)
+          and not holder.first_file(hers, first), 'other bytes in the trash are not given')
+    second.do('unpublish family photos')
+    check(not any(holder.gives(hers, first)), 'a withdrawn item is given to nobody')
+
+
+def old_release(lab: Lab) -> None:
+    alice = lab.member('alice', 'family')
+    bob = lab.member('bob', 'family', alice)
+    olga = lab.member('olga', 'family', alice, build=lab.build)
+    first, good = two_versions(lab, alice, [bob, olga])
+    path = alice.do('download_file family photos --version ' + first)[0]['path']
+    check(dated(path) == good, 'a tracker of 0.2 is enough')
+    bob.stop()
+    check('olga must upgrade' in alice.refused('revert family photos ' + first, 'not_found'),
+          'a member of 0.2 is named')
+    check('no_past' in alice.ask('versions family photos')['warnings'], 'also with the list')
+
+
+def main() -> None:
+    with Lab() as lab:
+        access(lab)
+    with Lab(build=release_build(RELEASE_0_2)) as lab:
+        old_release(lab)
+
+
+run(main)
