@@ -17,6 +17,7 @@
 #include "engine/sync/order/order_control.h"
 #include "engine/sync/order/orders.h"
 #include "engine/sync/place/places.h"
+#include "engine/front/command/unpublish.h"
 #include "lib/itemlab.h"
 #include "util/err.h"
 #include "util/map.h"
@@ -62,14 +63,14 @@ static void itemcmd_unpublish_one_of_two(void **state)
                                     club_listing(the_club.anna, "a", 2)};
 
     (void)state;
-    run(itemcmd_unpublish, 1, "a");
+    run(unpublish_run, 1, "a");
     itemlab_list(files, 2);
     corelab_assert_reply(&lab, 1, P2P_EINVAL);
     run(itemcmd_locate, 2, "anna/a");
     itemlab_list(files, 2);
     assert_string_equal(itemlab_asked("swarm.locate", "hash"), files[1].hash);
     corelab_answer(&lab, "swarm.locate", 0, NULL);
-    run(itemcmd_unpublish, 3, "bob/a");
+    run(unpublish_run, 3, "bob/a");
     itemlab_list(files, 2);
     assert_string_equal(itemlab_asked("item.unpublish", "hash"), files[0].hash);
     corelab_answer(&lab, "item.unpublish", 0, NULL);
