@@ -149,6 +149,8 @@
     X(HOST_STOP)      /* it stays off until HOST_START */                       \
     X(HOST_BACKUP)    /* path: a new directory for its data and its key */      \
     X(HOST_RELAY)     /* text = on, off or bytes a second; answered as HOST */  \
+    X(HOST_ASK)       /* group; ROWS_FIELDS message, next, line, id */          \
+    X(HOST_FOR)       /* text = that message; ROWS_FIELDS, as in p2ptui(1) */   \
     X(WATCH_TRACKERS) /* number = 1: send ROWS_TRACKERS with figures every 2 s  \
                          from now on; 0: no more */                             \
     X(CANCEL)         /* number = request to give up; it fails ECANCELED */     \
@@ -209,6 +211,8 @@ enum {
 };
 
 #define COMMAND_ALL "all" /* litter is shared, too */
+
+#define COMMAND_HOST_REQUEST "host for" /* begins the message of HOST_ASK */
 
 struct command {
     enum command_kind kind;

@@ -27,6 +27,8 @@ alice list_requests lab
 alice accept_request lab bob
 alice invite lab --uses 2
 alice invites lab
+alice host ask lab
+bob host for nothing
 alice upload_file {}/data.bin lab
 alice upload_file {}/folder lab
 alice serve {}/served lab

@@ -623,6 +623,11 @@ static struct event *rows_for(const struct command *c)
         return FIELDS("tracker", "t2.lab", "group", "zine-lab", "by", "grace",
                       "people", "grace\nheidi", "files", "34", "newest",
                       "design-notes.pdf", "newest_size", "5046586573");
+    case COMMAND_HOST_ASK:
+        return FIELDS("message", FIXTURE_LINE, "line", FIXTURE_LINE);
+    case COMMAND_HOST_FOR:
+        return FIELDS("message", FIXTURE_LINE, "line", FIXTURE_LINE,
+                      "invitation", "early");
     case COMMAND_INVITES:
         return two_rows(ROWS_INVITES);
     case COMMAND_LINK:
@@ -651,6 +656,8 @@ struct event *fixture_answer(const struct command *c)
     reply->request = c->request;
     if (c->kind == COMMAND_SETTLE && c->secret == NULL) {
         reply->code = P2P_EPASSWORD;
+    } else if (c->kind == COMMAND_INVITATION && strcmp(c->text, "early") == 0) {
+        reply->code = P2P_ENOENT;
     } else if (c->secret != NULL && strcmp(c->secret, "wrong") == 0) {
         reply->code = P2P_EAUTH;
         reply->text = mem_strdup("Wrong name or password.");

@@ -41,6 +41,9 @@ static const struct scene {
     {"invite", MEMBER, "i", NULL},
     {"invite-line", MEMBER, "il", NULL},
     {"invite-code", MEMBER, "ic", NULL},
+    {"host-ask", MEMBER, ":host ask\n", NULL},
+    {"host-request", NEW, "host for " FIXTURE_LINE "\n", NULL},
+    {"host-reply", NEW, "host for " FIXTURE_LINE "\n\2", NULL},
     {"link", MEMBER, "B", NULL},
     {"link-made", MEMBER, "B\n", NULL},
     {"link-local", MEMBER, "Bw\n", NULL},
@@ -79,6 +82,8 @@ void pages_press(struct stage *s, const char *keys)
         } else if (*keys == '\f') {
             page_set(page_of(ui_dialog(screen_ui(s->screen))), "line",
                      FIXTURE_LINE);
+        } else if (*keys == '\2') {
+            stage_key(s, KEY_F1 + 1);
         } else {
             stage_key(s, *keys == '\n' ? KEY_RETURN : *keys);
         }

@@ -396,6 +396,7 @@ static const struct {
     {"account.concern", "the line below names its key while it has a use"},
     {"account.replace", "\"A computer is gone...\" leads there"},
     {"account.revoke", "\"Your computers\" has the button"},
+    {"host.for", "the message is pasted, like an invitation"},
     {"group.uninvite", "\"Open invitations\" has the button"},
     {"group.numbers", "\"Compare numbers...\" shows one's own"},
     {"file.back", "is named in the line of keys while it has a use"},

@@ -483,6 +483,21 @@ static bool show_invite(struct ui *ui, struct command *c)
     return true;
 }
 
+static bool ask_for_host(struct ui *ui, struct command *c)
+{
+    page_host_ask(ui, c->group);
+    return true;
+}
+
+static bool show_host_request(struct ui *ui, struct command *c)
+{
+    char *message = mem_printf(COMMAND_HOST_REQUEST " %s", c->text);
+
+    page_join(ui, message, NULL);
+    mem_free_secret(message);
+    return true;
+}
+
 static void ask_to_hand_over(struct ui *ui, struct command *c)
 {
     confirm(ui, c, mem_printf(_("Hand %s over to %s?"), c->group, c->user),
@@ -804,6 +819,16 @@ static const struct action rows[] = {
      N_("ask the members for the newest history, before a move"),
      ACTION_ANYWHERE, COMMAND_ASK_MEMBERS, .group_in_use = true, .offline = true,
      .roles = DECIDES, .why_not = why_not_inside, .show = rescue_group},
+    {"host.ask", ACTION_MENU_GROUP, N_("Let a friend host"), NULL, NULL,
+     "host ask", NULL, "GROUP",
+     N_("make a message that asks a friend to host your group"),
+     ACTION_ANYWHERE, COMMAND_HOST_ASK, .group_in_use = true,
+     .roles = DECIDES, .why_not = why_not_invite, .show = ask_for_host},
+    {"host.for", ACTION_MENU_NONE, N_("Start my tracker"), NULL, NULL,
+     "host for", NULL, "LINE",
+     N_("host the group of a friend who has asked, and make the reply"),
+     ACTION_ANYWHERE, COMMAND_HOST_FOR, .offline = true,
+     .show = show_host_request},
     {"group.history", ACTION_MENU_GROUP, N_("History"), "H", NULL,
      "history", NULL, "GROUP",
      N_("show who joined and left, and who decided it"),

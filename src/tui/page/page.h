@@ -224,6 +224,13 @@ void page_turn_to_invite(struct page *p);
 void page_draw_line(struct page *p, struct canvas *body, bool has_code);
 void page_show_alone(struct page *p, bool as_code);
 
+/* A friend is asked to host. Both sides copy the field "message" of an answer,
+ * and have the keys l and c for page_show_alone(). */
+void page_host_ask(struct ui *ui, const char *group);
+bool page_is_host_request(const char *text);
+void page_copy_message(struct page *p, const struct event *e);
+bool page_line_key(struct page *p, int key);
+
 /* Ask before a COMMAND_LINK is sent; and the ui_reply_cb of a typed one. */
 void page_link(struct ui *ui, struct command *c);
 void page_link_made(struct ui *ui, struct ui_request *r, struct event *e);

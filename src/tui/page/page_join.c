@@ -25,7 +25,10 @@
 #include "util/mem.h"
 #include "util/units.h"
 
-enum { JOIN_AGAIN_MS = 5000 /* after a tracker did not answer */ };
+enum {
+    JOIN_AGAIN_MS = 5000,   /* after a tracker did not answer */
+    JOIN_ARRIVAL_MS = 2000, /* while our own tracker lacks the group */
+};
 
 static const struct page_table first_page;
 
@@ -276,23 +279,128 @@ static void look(struct page *p)
     page_send(p, c, on_looked_at, on_refused);
 }
 
+/* ---- A request to host the group, which is an invitation too ------------- */
+
+static const struct page_line hosting_lines[] = {
+    {.kind = PAGE_TEXT, N_("*Send this reply*")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_DONE,
+     N_("Copied, if the terminal allows it; else press l. Paste it into a "
+        "message to the friend who asked."),
+     .when = "!uncopied"},
+    {.kind = PAGE_TEXT,
+     N_("This terminal cannot copy. Press l, select the line, and send it "
+        "where you usually write to each other."),
+     .when = "uncopied"},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT, "^{line}^"},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT,
+     N_("Leave this computer on. When your friend has pasted the reply, the "
+        "group appears here, and you can join it.")},
+    {.kind = PAGE_KEYS, N_("l Line alone  c QR code  Esc Later")},
+    {.kind = PAGE_END},
+};
+
+static void on_arrived(struct page *p, const struct event *e)
+{
+    forget(p);
+    page_set(p, "message", page_get(p, "invitation"));
+    on_looked_at(p, e);
+}
+
+static void on_not_arrived(struct page *p, const struct event *e)
+{
+    if (e->code == P2P_ENOENT) {
+        p->due_ms = p->ui->now_ms + JOIN_ARRIVAL_MS;
+    } else {
+        on_refused(p, e);
+    }
+}
+
+static void look_for_group(struct page *p)
+{
+    struct command *c = command_new(COMMAND_INVITATION, 0);
+
+    c->text = mem_strdup(page_get(p, "invitation"));
+    page_send(p, c, on_arrived, on_not_arrived);
+}
+
+static bool hosting_key(struct page *p, int key)
+{
+    return page_line_key(p, key) || put_off(p, key);
+}
+
+static void on_hosting(struct page *p, const struct event *e)
+{
+    static const struct page_table table = {
+        hosting_lines, .is_copied_from = true, .key = hosting_key,
+        .wake = look_for_group};
+
+    keep(p);
+    page_set(p, "line", rows_value(&e->rows, "line"));
+    page_set(p, "invitation", rows_value(&e->rows, "invitation"));
+    page_copy_message(p, e);
+    page_turn(p, &table);
+    look_for_group(p);
+}
+
+static const struct page_line request_lines[] = {
+    {.kind = PAGE_TEXT, N_("*A friend asks you to host a group*")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT,
+     N_("Its members would find each other at a tracker on this computer, "
+        "while it is on. The group stays your friend's, and you can join it.")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT,
+     N_("~p2ptui asks your router to open a port. Members who cannot connect "
+        "directly use up to 1 MiB/s of your line. The menu Network stops the "
+        "tracker.~")},
+    {.kind = PAGE_SAYS, N_("Agree only if you know who sent this.")},
+    {.kind = PAGE_KEYS, N_("F2 Host it  Esc No")},
+    {.kind = PAGE_END},
+};
+
+/* No letter, and not Enter: the rest of the message may arrive as keys. */
+static bool request_key(struct page *p, int key)
+{
+    if (key == KEY_F1 + 1) {
+        struct command *c = command_new(COMMAND_HOST_FOR, 0);
+
+        c->text = mem_strdup(page_get(p, "message"));
+        page_send(p, c, on_hosting, NULL);
+    } else if (key == KEY_ESCAPE && !p->dialog->busy) {
+        forget(p);
+        turn_to_first(p);
+    }
+    return true;
+}
+
+/* ---- Opening a message -------------------------------------------------- */
+
 /* What stands before the line may be longer than a field. */
 static bool open_message(struct page *p, const char *text)
 {
     static const struct page_table table = {wait_lines, .key = put_off,
                                             .wake = look};
+    static const struct page_table request = {request_lines,
+                                              .key = request_key};
     const char *line = contact_find_line(text);
+    const bool is_request = page_is_host_request(text);
 
     page_give(p, "message",
-              mem_strndup(line != NULL ? line : text, EDIT_MAX / 2));
-    page_turn(p, &table);
+              mem_printf("%s%.*s", is_request ? COMMAND_HOST_REQUEST " " : "",
+                         EDIT_MAX / 2, line != NULL ? line : text));
+    page_turn(p, is_request ? &request : &table);
     page_set(p, "may_quit", "");
     page_set(p, "silence", "");
     if (!page_has(p, "me")) {
         page_propose_account(p,
                              page_has(p, "user") ? page_get(p, "user") : NULL);
     }
-    look(p);
+    if (!is_request) {
+        look(p);
+    }
     return true;
 }
 

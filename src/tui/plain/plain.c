@@ -573,6 +573,9 @@ static void finish(struct plain *p, struct event *e)
     if (c->kind == COMMAND_LINK) {
         say_unless_quiet(p, plainout_link(&e->rows));
     }
+    if (c->kind == COMMAND_HOST_ASK || c->kind == COMMAND_HOST_FOR) {
+        say_unless_quiet(p, plainout_next(&e->rows));
+    }
 }
 
 static void on_reply(struct plain *p, struct event *e)

@@ -265,7 +265,10 @@ static void put_guests(struct buf *out, const struct rows *r)
 
 void plainout_table(struct buf *out, const struct rows *rows)
 {
-    if (lone_value(rows) != NULL) {
+    if (rows_value(rows, "message") != NULL &&
+        rows_value(rows, "next") != NULL) {
+        put_lines(out, rows_value(rows, "message"));
+    } else if (lone_value(rows) != NULL) {
         char *safe = text_safe_string(lone_value(rows));
 
         buf_printf(out, "%s\n", safe);
@@ -634,6 +637,16 @@ char *plainout_link(const struct rows *link)
     return take_text(&b);
 }
 
+char *plainout_next(const struct rows *r)
+{
+    struct buf b;
+
+    buf_init(&b, (size_t)1 << 20);
+    buf_append_text(&b, "\n");
+    put_lines(&b, rows_value(r, "next"));
+    return take_text(&b);
+}
+
 static void put_warning(struct buf *out, char **warnings, const char *word,
                         const char *text)
 {
@@ -687,10 +700,11 @@ const char *plainout_advice(const char *warning)
         {"relay_wanted",
          N_(" 'set net.relay 1024' says yes, for all your groups; 'set "
             "net.relay 0' says no.")},
-        {"better_host", N_(" With your own name instead, it stays here.")},
         {"tracker_gone",
          N_(" If the tracker is gone for good, 'move_group GROUP LINE' moves "
             "the group; 'host start' gives a line, here or at a member's.")},
+        {"better_host",
+         N_(" With your own name instead, it stays where it is.")},
         {"password_changed",
          N_(" Was it not you? Then somebody knows it: 'login' with the five "
             "words on your recovery note, then 'replace_account'. If they "

@@ -66,6 +66,9 @@ void plainout_add_warning(char **warnings, const char *word);
 /* What people read beside the URL of a new link; free(). */
 char *plainout_link(const struct rows *link);
 
+/* What to do with the message of 'host ask' or 'host for'; for free(). */
+char *plainout_next(const struct rows *r);
+
 /* Warnings that a new invitation or link does not work everywhere or always;
  * free(). Their words are added to `warnings`. `runs_on`: the engine stays. */
 char *plainout_reach(const struct rows *r, bool runs_on, char **warnings);

@@ -40,7 +40,7 @@ static const struct menu_row rows[] = {
      "group.leave"}},
     {ACTION_MENU_GROUP, N_("Manage"), .ids = {"group.set_role", "group.invites",
      "group.accept_all", "group.settle", "group.transfer", "group.move",
-     "group.rescue", "group.delete", "file.follow"}},
+     "host.ask", "group.rescue", "group.delete", "file.follow"}},
     {MORE(ACTION_MENU_GROUP), .joins = true},
 
     {ACTION_MENU_FILE, .ids = {"file.share", "file.download",

@@ -43,6 +43,7 @@ struct errand {
     struct card person;
     struct invitation line;
     unsigned round;
+    errand_step answer;  /* the last step, where the caller chooses it */
     struct timer *timer; /* ends with the errand */
     bool has_suspended;
     char outcome[ERR_TEXT_MAX / 2]; /* words for the answer */

@@ -43,8 +43,8 @@ static void public_half(const struct invitation *line, char out[PUBKEY_SIZE])
 
 const char *invitecmd_ways_out(void)
 {
-    return _("You can also let a friend start the group, or move it to a "
-             "tracker elsewhere with 'move_group'.");
+    return _("You can also let a friend start a tracker for the group ('host "
+             "ask'), or move it to one elsewhere with 'move_group'.");
 }
 
 /* We may reach the tracker at a private address, while the group's history has
@@ -137,7 +137,7 @@ static void tell_line(struct errand *e)
     core_add_field(&e->rows, "uses", _("Good for"), d->entry->argument[2]);
     core_add_field(&e->rows, "until", _("Until"), d->entry->argument[3]);
     mem_wipe(text, sizeof text);
-    errand_done(e);
+    e->answer(e);
 }
 
 static void make(struct errand *e)
@@ -172,11 +172,16 @@ static void make(struct errand *e)
 }
 
 void invitecmd_make(struct core *c, const struct command *command,
-                    const struct invitation *own, const struct rows *reach)
+                    const struct invitation *own, const struct rows *reach,
+                    void (*answer)(struct errand *e))
 {
     struct errand *e = errand_about_group(c, command);
 
-    if (e != NULL && own != NULL) {
+    if (e == NULL) {
+        return;
+    }
+    e->answer = answer;
+    if (own != NULL) {
         e->line = *own;
         e->line.is_tracker = false;
         rows_copy(&e->rows, reach);
@@ -408,19 +413,28 @@ static void read_group(struct errand *e)
     errand_read(e, json_pack("{s:s}", "invite", named), check_line);
 }
 
+int invitecmd_read(const char *text, struct invitation *out, struct err *e)
+{
+    if (text == NULL || invitation_find(text, out, NULL) < 0) {
+        return err_set(e, P2P_EINVAL, "%s",
+                       _("This invitation is not complete. Copy the whole "
+                         "message again."));
+    }
+    if (out->is_tracker) {
+        return err_set(e, P2P_EINVAL, "%s",
+                       _("This line names a tracker, not a group. Ask a member "
+                         "for an invitation."));
+    }
+    return 0;
+}
+
 void invitecmd_follow(struct core *c, const struct command *command)
 {
     struct errand *e = errand_new(c, command);
+    struct err err = {0};
 
-    if (command->text == NULL ||
-        invitation_find(command->text, &e->line, NULL) < 0) {
-        errand_fail(e, P2P_EINVAL,
-                    _("This invitation is not complete. Copy the whole message "
-                      "again."));
-    } else if (e->line.is_tracker) {
-        errand_fail(e, P2P_EINVAL,
-                    _("This line names a tracker, not a group. Ask a member "
-                      "for an invitation."));
+    if (invitecmd_read(command->text, &e->line, &err) < 0) {
+        errand_fail(e, err.code, err.text);
     } else {
         e->next = read_group;
         trackercmd_visit(c, &e->line, e->pin, errand_resume, e);

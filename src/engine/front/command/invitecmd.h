@@ -6,15 +6,18 @@
 #define P2P_ENGINE_INVITECMD_H
 
 struct core;
+struct err;
+struct errand;
 struct invitation;
 struct command;
 struct rows;
 
 /* `own` is the line of a tracker at this computer, or NULL: friends reach that
  * one at other addresses than we do. `reach` has the fields that say who can.
- */
+ * `answer` gets the errand with the rows of the invitation, and ends it. */
 void invitecmd_make(struct core *c, const struct command *command,
-                    const struct invitation *own, const struct rows *reach);
+                    const struct invitation *own, const struct rows *reach,
+                    void (*answer)(struct errand *e));
 
 /* The sentence that ends all advice about a tracker that friends cannot reach.
  */
@@ -25,5 +28,8 @@ void invitecmd_end(struct core *c, const struct command *command);
 
 /* Look at where a line leads, or join. */
 void invitecmd_follow(struct core *c, const struct command *command);
+
+/* The invitation in a message, which may be NULL. */
+int invitecmd_read(const char *text, struct invitation *out, struct err *e);
 
 #endif /* P2P_ENGINE_INVITECMD_H */

@@ -10,10 +10,12 @@
 #include "engine/core/session/session.h"
 #include "engine/core/state/core.h"
 #include "engine/core/state/login.h"
+#include "engine/front/command/errand.h"
 #include "engine/front/command/invitecmd.h"
 #include "engine/front/command/movecmd.h"
 #include "engine/front/command/trackercmd.h"
 #include "engine/front/host/hostfiles.h"
+#include "engine/front/host/hostfriend.h"
 #include "engine/front/host/hosting.h"
 #include "engine/front/host/hostnews.h"
 #include "engine/front/host/hostoffer.h"
@@ -50,6 +52,7 @@ struct hostjob {
     void (*next)(struct hostjob *j);
     uint64_t relay; /* of 'host relay': the rate that is waited for, */
     int64_t due_ms; /* and until when */
+    struct invitation request; /* of 'host for' */
 };
 
 struct hostcmd {
@@ -91,6 +94,7 @@ static void job_free(struct hostjob *j)
     }
     timer_free(j->wait);
     command_free(j->command);
+    mem_wipe(&j->request, sizeof j->request);
     free(j);
 }
 
@@ -462,7 +466,8 @@ static void invite(struct hostjob *j)
     if (n != NULL) {
         hostnews_add_reach(n, dir, &reach);
     }
-    invitecmd_make(j->core, j->command, n != NULL ? &n->line : NULL, &reach);
+    invitecmd_make(j->core, j->command, n != NULL ? &n->line : NULL, &reach,
+                   errand_done);
     rows_close(&reach);
     free(dir);
     job_free(j);
@@ -484,6 +489,68 @@ static void move(struct hostjob *j)
 void hostcmd_move(struct core *c, const struct command *command)
 {
     after_news(job_new(c, command), move);
+}
+
+/* ---- Hosting for a friend ------------------------------------------------ */
+
+static void ask(struct hostjob *j)
+{
+    const struct hostnews *n = hosting_news(j->core->host->hosting);
+
+    hostfriend_ask(j->core, j->command, n != NULL ? &n->line : NULL);
+    job_free(j);
+}
+
+void hostcmd_ask(struct core *c, const struct command *command)
+{
+    after_news(job_new(c, command), ask);
+}
+
+static void decline(struct hostjob *j)
+{
+    job_end(j, P2P_ENOTRACKER,
+            _("This computer cannot be called either, so your friend must ask "
+              "somebody else. 'host start' says what would help."));
+}
+
+/* A tracker that was started only for this stays only if it is of use. */
+static void answer_request(struct hostjob *j)
+{
+    const struct hostnews *n = hosting_news(j->core->host->hosting);
+    struct err e = {0};
+    struct rows rows;
+
+    if (n == NULL || n->reach < HOSTNEWS_VPN) {
+        if (hostfiles_is_wanted(j->core)) {
+            decline(j);
+        } else {
+            hostfiles_run(j->core, "stop", NULL, &j->child, &e);
+            after_child(j, &e, decline);
+        }
+    } else if (hostfiles_want(j->core, true, &e) < 0) {
+        job_end(j, e.code, e.text);
+    } else {
+        hostfriend_reply(n, &j->request, &rows);
+        core_reply_rows(j->core, j->command->request, &rows);
+        job_free(j);
+    }
+}
+
+static void await_router(struct hostjob *j)
+{
+    look(j->core->host);
+    after_news(j, answer_request);
+}
+
+void hostcmd_host_for(struct core *c, const struct command *command)
+{
+    struct hostjob *j = job_new(c, command);
+    struct err e = {0};
+
+    if (invitecmd_read(command->text, &j->request, &e) == 0) {
+        hostfiles_start(c, NULL, &j->child, &e);
+    }
+    after_child(j, &e, await_router);
 }
 
 /* ---- Life ---------------------------------------------------------------- */

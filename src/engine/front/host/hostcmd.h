@@ -45,4 +45,8 @@ void hostcmd_backup(struct core *c, const struct command *command);
 void hostcmd_invite(struct core *c, const struct command *command);
 void hostcmd_move(struct core *c, const struct command *command);
 
+/* The two sides of hostfriend.h. */
+void hostcmd_ask(struct core *c, const struct command *command);
+void hostcmd_host_for(struct core *c, const struct command *command);
+
 #endif /* P2P_ENGINE_HOSTCMD_H */

@@ -1,0 +1,119 @@
+/* SPDX-License-Identifier: MIT */
+/* A line to pass on, as text and as a QR code: beside a page, or alone. */
+#include "config.h"
+
+#include "tui/page/page.h"
+
+#include "tui/terminal/cell.h"
+#include "tui/widget/qr.h"
+#include "util/intl.h"
+#include "util/mem.h"
+
+enum {
+    INVITE_TEXT = 38, /* columns beside the code */
+    INVITE_TEXT_MIN = 36,
+    INVITE_WIDE_ROWS = 18, /* of the text without the code, with three VPNs */
+};
+
+static const char *code_text(struct page *p)
+{
+    return page_get(p, page_has(p, "short") ? "short" : "line");
+}
+
+static int line_rows(struct page *p, int width)
+{
+    return ((int)page_edit(p, "line")->length + width - 1) / width;
+}
+
+/* From edge to edge, so that a selection holds nothing else. */
+static void draw_line(struct page *p, struct canvas *all, int y)
+{
+    const struct edit *line = page_edit(p, "line");
+    int x = line_rows(p, all->width) == 1 ? (all->width - (int)line->length) / 2
+                                          : 0;
+
+    for (size_t at = 0; at < line->length; at += (size_t)all->width) {
+        canvas_text(all, x, y++, all->width, ROLE_HAVE, line->text + at);
+    }
+}
+
+static void draw_line_alone(struct page *p, struct canvas *body)
+{
+    struct canvas all = canvas_all(body->cells, body->tier);
+
+    draw_line(p, &all, all.height / 3);
+}
+
+static void draw_code_alone(struct page *p, struct canvas *body)
+{
+    struct canvas all = canvas_all(body->cells, body->tier);
+    struct qr *q = qr_new(code_text(p));
+
+    page_set(p, "why", "");
+    if (q == NULL || all.tier == GLYPH_ASCII) {
+        page_set(p, "why",
+                 _("This terminal lacks the characters for a QR code."));
+    } else if (qr_columns(q) > all.width || qr_rows(q) + 2 > all.height) {
+        page_give(
+            p, "why",
+            mem_printf(_("The code needs a window of %d columns and %d rows."),
+                       qr_columns(q), qr_rows(q) + 2));
+    } else {
+        qr_draw(q, &all, (all.width - qr_columns(q)) / 2,
+                (all.height - qr_rows(q)) / 2);
+    }
+    qr_free(q);
+}
+
+static const struct page_line alone_lines[] = {
+    {.kind = PAGE_TEXT, "{why}"},
+    {.kind = PAGE_KEYS, N_("Enter Back")},
+    {.kind = PAGE_END},
+};
+
+void page_show_alone(struct page *p, bool as_code)
+{
+    static const struct page_table line = {alone_lines, .is_copied_from = true,
+                                           .enter = page_close,
+                                           .draw = draw_line_alone};
+    static const struct page_table code = {alone_lines, .enter = page_close,
+                                           .draw = draw_code_alone};
+
+    page_set(page_open(p->ui, as_code ? &code : &line), "line",
+             as_code ? code_text(p) : page_get(p, "line"));
+}
+
+/* The code comes first, and the line where rows are left. An invitation with a
+ * limit keeps the line, whose addresses are the limit. */
+void page_draw_line(struct page *p, struct canvas *body, bool has_code)
+{
+    struct canvas all = canvas_all(body->cells, body->tier);
+    struct qr *q =
+        all.tier == GLYPH_ASCII || !has_code ? NULL : qr_new(code_text(p));
+    int x = body->x - 1, width = INVITE_TEXT, height = body->height;
+    int rows = PAGE_ROWS - 5,
+        left = q == NULL ? 0 : all.width - x - qr_columns(q) - 1;
+    int kept = page_has(p, "limit") ? line_rows(p, all.width) : 0;
+
+    page_set_flag(p, "code",
+                  left >= INVITE_TEXT_MIN && qr_rows(q) + kept <= height);
+    if (page_has(p, "code")) {
+        width = left < width ? left : width;
+        rows = qr_rows(q);
+        qr_draw(q, &all, x + width + (left > width ? 2 : 1), body->y);
+    } else if (kept > 0 && all.width >= PAGE_COLUMNS) {
+        width = body->width; /* so that the text needs fewer rows */
+        rows = INVITE_WIDE_ROWS;
+    }
+    if (rows + line_rows(p, all.width) <= height) {
+        draw_line(p, &all,
+                  body->y + rows + (rows + line_rows(p, all.width) < height));
+        height = rows;
+    }
+    if (x > 0) {
+        *body = canvas_inside(&all, x, body->y, width, height);
+    } else {
+        body->height = height;
+    }
+    qr_free(q);
+}
