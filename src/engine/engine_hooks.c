@@ -461,6 +461,7 @@ static void on_hungry(void *arg, const struct index_row *row)
 
 void engine_on_reach(struct core *c)
 {
+    hostcmd_offers_changed(c->host, NULL);
     announce_moved(c->announce);
 }
 

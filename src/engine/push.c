@@ -99,7 +99,7 @@ static void on_group_changed(struct core *c, json_t *params)
 static void on_hosts(struct core *c, json_t *params)
 {
     (void)params;
-    hostcmd_offers_changed(c->host, NULL);
+    hostcmd_offers_notified(c->host);
 }
 
 /* Who came and left. */

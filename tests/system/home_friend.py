@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 """A founder and a friend behind routers that refuse: a third, who can be called, hosts."""
 import os
+import subprocess
 
 import clientlib
 import netlab
@@ -16,6 +17,20 @@ def home(net: netlab.Net, lab: HomeLab, name: str, rule: str, **facts: int) -> C
     return lab.client(name, ['--set', 'net.router=on'], host)
 
 
+def always_on(dave: Client, alice: Client, invitation: str) -> None:
+    """The owner is offered the move, although the laptop is not hers."""
+    dave.do('join %s dave' % invitation)
+    wait_for(lambda: "dave's computer is always on" in alice.log(), 'the offer')
+    wait_for(lambda: "With 'host start'" in dave.log(), 'the hint')
+    dave.do('host start')
+    wait_for(lambda: "'move_group lab dave'" in alice.log(), 'the offer to be ready')
+    before = alice.do('history lab')
+    alice.do('move_group lab alice')
+    check(alice.do('history lab') == before, 'her own name declines')
+    alice.do('move_group lab dave')
+    check(dave.do('host')['addresses'].split()[0] in str(alice.do('history lab')), 'his moves')
+
+
 def main() -> None:
     if netlab.MINIUPNPD is None:
         netlab.skip('miniupnpd is not installed')
@@ -27,7 +42,13 @@ def main() -> None:
         source = make_file(os.path.join(alice.home, 'a.bin'), 200000)
         for line in 'create_user alice', 'create_group lab', 'upload_file %s lab' % source:
             alice.do(line)
-        request = alice.do('host ask lab')['message']
+        asked = subprocess.run(alice.prefix + [os.path.join(clientlib.BUILD, 'p2ptui'),
+                                               '--state-dir', alice.state, '-c', 'host ask lab'],
+                               env=dict(os.environ, HOME=alice.home),
+                               capture_output=True, text=True)
+        request = asked.stdout
+        print(request + asked.stderr)
+        check('move_group lab LINE' in asked.stderr, 'the next step is no part of the message')
 
         bob.refused(request[:60], 'invalid')
         check('cannot be called either' in bob.refused(request, 'no_tracker')
@@ -43,12 +64,15 @@ def main() -> None:
         bob.do('download_file lab a.bin')
         check(sha256(os.path.join(bob.home, 'a.bin')) == sha256(source),
               'a file goes from one closed home to the other')
-        check({m['user']: m['role'] for m in bob.do('members lab')}
-              == {'alice': 'owner', 'bob': 'member', 'carol': 'member'}, 'the group is still hers')
+        check([client.do('list_my_groups')[0]['role'] for client in (alice, carol)]
+              == ['owner', 'member'], 'the group is still hers')
         carol.refused('remove_member lab bob', 'not_authorised')
 
+        always_on(home(net, lab, 'dave', 'allow', uptime=24 * 3600), alice, invitation['line'])
+        check('host start' not in bob.log() and "bob's computer" not in alice.log(),
+              'one who is always on but cannot be called is no candidate')
         alice.do('remove_member lab bob')
-        wait_for(lambda: len(carol.do('members lab')) == 2, 'the removal')
+        wait_for(lambda: 'removed' in str(carol.ask('history lab')), 'the removal')
         for client in bob, carol:
             client.kill()  # the exit status would tell of the refusals
 

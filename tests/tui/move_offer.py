@@ -16,6 +16,7 @@ def main():
             founder.do(line)
         lines = [founder.do('invite ' + group)['line'] for group in ('lab', 'own')]
         carol.do('join %s carol' % lines[0])
+        wait_for(lambda: "carol's computer is always on" in founder.log(), 'the early offer')
         founder.stop()
         ann = stage.screen('ann', options=('--state-dir', founder.state), host=laptop)
         ann.wait('lab')

@@ -62,6 +62,7 @@ static const struct scene {
     {"rescue", MEMBER, ":ask_members\n", NULL},
     {"help-back", MEMBER, "\v", NULL},
     {"help-back-line", MEMBER, "\v\f", NULL},
+    {"move-early", MEMBER, "!", "possible_host"},
     {"owner", MEMBER, "!", "one_owner"},
     {"relay", MEMBER, "!", "relay_wanted"},
     {NULL, NEW, NULL, NULL},
@@ -107,7 +108,7 @@ static void warn(struct stage *s, const char *word)
                              "bob", "dave");
     }
     e->user = mem_strdup(
-        word[0] == '\0' || strcmp(word, "better_host") == 0 ? "bob" : NULL);
+        word[0] == '\0' || strstr(word, "_host") != NULL ? "bob" : NULL);
     stage_post(s, e);
 }
 

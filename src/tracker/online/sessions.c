@@ -177,6 +177,7 @@ bool sessions_log_out(struct sessions *t, struct client_session *s)
     s->user_id[0] = '\0';
     s->user[0] = '\0';
     mem_set_string(&s->offer, NULL);
+    s->could_host = false;
     t->anonymous++;
     tell_login(t, s);
     return was_last;

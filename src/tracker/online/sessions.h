@@ -39,6 +39,7 @@ struct client_session {
     char *offer;       /* of group.hosts, owned; or NULL */
     char computer[17]; /* of account.computer, or "" */
     bool has_announced;
+    bool could_host;        /* a candidate of group.hosts */
     bool wants_peers;       /* has called group.peers */
     bool wants_escrows;     /* has called group.escrows */
     bool serves_recovery;   /* has called recovery.serve */

@@ -244,7 +244,7 @@ int rpc_group_members(struct call *c, json_t **result)
 
 /* ---- Other hosts --------------------------------------------------------- */
 
-static void add_offers(const struct call *c, json_t *offers)
+static void add_offers(const struct call *c, json_t *offers, json_t *candidates)
 {
     struct peers_walk all = {.rpc = c->rpc, .group_id = c->group->id};
     const struct client_session *s;
@@ -253,39 +253,66 @@ static void add_offers(const struct call *c, json_t *offers)
            (s = rpc_peers_next(&all)) != NULL) {
         if (s->offer != NULL && s->offer[0] != '\0') {
             json_object_set_new(offers, s->user_id, json_string(s->offer));
+        } else if (s->could_host && json_array_size(candidates) < OFFERS_MAX) {
+            json_array_append_new(candidates, json_string(s->user_id));
+        }
+    }
+}
+
+/* In each group of the caller, since an offer is for all of them. */
+static void tell_hosts_changed(const struct call *c, enum role least)
+{
+    static const char notice[] =
+        "{\"jsonrpc\":\"2.0\",\"method\":\"group.hosts\",\"params\":{}}\n";
+    const struct record_member *m;
+    size_t cursor = 0;
+
+    while ((m = registry_user_next(c->rpc->registry, c->session->user_id,
+                                   RECORD_MEMBER, &cursor)) != NULL) {
+        struct peers_walk all = {.rpc = c->rpc, .group_id = m->group_id};
+        struct client_session *s;
+
+        while ((s = rpc_peers_next(&all)) != NULL) {
+            if (all.member->role >= least && s != c->session) {
+                sessions_send(c->rpc->sessions, s, notice, strlen(notice));
+            }
         }
     }
 }
 
 int rpc_group_hosts(struct call *c, json_t **result)
 {
-    static const char notice[] =
-        "{\"jsonrpc\":\"2.0\",\"method\":\"group.hosts\",\"params\":{}}\n";
     struct rpc *r = c->rpc;
     struct client_session *s = c->session;
     const char *offer = NULL;
-    bool is_laptop = false;
-    json_t *offers;
+    bool is_laptop = false, could_host = s->could_host, is_news;
+    json_t *offers, *candidates;
 
     if (jsonrpc_get_text(c->params, "offer", false, OFFER_MAX, &offer,
                          &c->error) < 0 ||
-        jsonrpc_get_bool(c->params, "laptop", &is_laptop, &c->error) < 0) {
+        jsonrpc_get_bool(c->params, "laptop", &is_laptop, &c->error) < 0 ||
+        jsonrpc_get_bool(c->params, "candidate", &could_host, &c->error) < 0) {
         return c->error.code;
     }
-    r->is_on_laptop |= is_laptop && text_equal(s->user_id, r->owner);
+    is_laptop = is_laptop && text_equal(s->user_id, r->owner);
+    is_news = (is_laptop && !r->is_on_laptop) || could_host != s->could_host;
+    r->is_on_laptop |= is_laptop;
+    s->could_host = could_host;
     if (offer != NULL && !text_equal(offer, s->offer)) {
         mem_set_string(&s->offer, offer);
-        if (r->owner != NULL &&
-            registry_member(r->registry, c->group->id, r->owner) != NULL) {
-            sessions_send_user(r->sessions, r->owner, notice, strlen(notice));
-        }
+        is_news = true;
+    }
+    if (is_news && r->is_on_laptop &&
+        ratelimit_take(&s->meets, RPC_PEERS_COST, clock_now_ms())) {
+        tell_hosts_changed(c, is_laptop ? ROLE_READER : ROLE_ADMIN);
     }
     offers = json_object();
+    candidates = json_array();
     if (c->role >= ROLE_ADMIN) {
-        add_offers(c, offers);
+        add_offers(c, offers, candidates);
     }
-    *result = json_pack("{s:b, s:o}", "laptop", (int)r->is_on_laptop, "offers",
-                        offers);
+    *result = json_pack("{s:b, s:o, s:o}", "laptop", (int)r->is_on_laptop,
+                        "offers", offers, "candidates", candidates);
     return 0;
 }
 

@@ -276,21 +276,26 @@ static const struct page_line move_lines[] = {
     {.kind = PAGE_TEXT, N_("^Move {group} to {user}'s computer?^")},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT,
-     N_("Its tracker runs on this laptop. While the laptop is off, nobody can "
-        "join, and members may not find each other. {user}'s computer is "
-        "always on, and runs a tracker, too.")},
+     N_("Its tracker runs on a laptop. While that is off, nobody can join, and "
+        "members may not find each other. {user}'s computer is always on.")},
+    {.kind = PAGE_BLANK, .when = "early"},
+    {.kind = PAGE_TEXT,
+     N_("First ask {user} to choose \"Start my tracker\" in the menu Network, "
+        "or to type 'host start'. You are told when it runs."),
+     .when = "early"},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT,
      N_("Move it. Members follow, and roles stay."),
      .keys = "^m^",
-     .when = "!locked"},
+     .when = "!locked !early"},
     {.kind = PAGE_TEXT,
-     N_("Keep it here, and do not ask again."),
+     N_("Leave it, and do not ask again."),
      .keys = "^k^",
      .when = "!locked"},
     PAGE_UNLOCK_LINE,
     {.kind = PAGE_KEYS, N_("Enter Move  Esc Later"), .when = "locked"},
-    {.kind = PAGE_KEYS, N_("Enter Later  m Move  k Keep here")},
+    {.kind = PAGE_KEYS, N_("Enter Later  k Leave it"), .when = "early"},
+    {.kind = PAGE_KEYS, N_("Enter Later  m Move  k Leave it")},
     {.kind = PAGE_END},
 };
 
@@ -352,6 +357,7 @@ void page_concern(struct ui *ui)
     page_set(p, "notice", told->text);
     page_set(p, "group", told->group);
     page_set(p, "user", told->user);
+    page_set_flag(p, "early", text_equal(told->warning, "possible_host"));
     if (which == CONCERN_OWNER) {
         ui_send(ui, page_command(p, COMMAND_MEMBERS, NULL), name_friends)
             ->dialog = p->dialog;

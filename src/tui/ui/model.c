@@ -227,7 +227,8 @@ static void keep_concern(struct model *m, struct event *e)
         replace(&m->concerns[CONCERN_RESCUE], e);
     } else if (text_equal(e->warning, "one_owner")) {
         replace(&m->concerns[CONCERN_OWNER], e);
-    } else if (text_equal(e->warning, "better_host")) {
+    } else if (text_equal(e->warning, "better_host") ||
+               text_equal(e->warning, "possible_host")) {
         replace(&m->concerns[CONCERN_MOVE], e);
     } else if (text_equal(e->warning, "two_histories")) {
         replace(&m->concerns[CONCERN_HISTORIES], e);

@@ -217,13 +217,18 @@ static void visit(struct errand *e)
 static void on_offers(void *arg, int code, const char *text, json_t *result)
 {
     struct errand *e = arg;
-    const struct group *g = group_find_id(e->core, e->group_id);
+    struct group *g = group_find_id(e->core, e->group_id);
     char line[INVITATION_MAX];
 
     (void)text;
     if (code == 0 && g != NULL &&
         hostline_find(g, result, e->person.name, line) != NULL) {
         mem_set_string(&e->command->text, line);
+    } else if (g != NULL && json_is_true(json_object_get(result, "laptop")) &&
+               roster_find(group_roster(g), e->person.id) == group_me(g)) {
+        group_set_note(g, "host", "declined", "yes");
+        errand_end(e, 0, _("%s stays where it is."), e->command->group);
+        return;
     }
     errand_go_on(e);
 }

@@ -200,6 +200,11 @@ void hostcmd_tell_group(struct hostcmd *h, struct group *g)
     act_start(g, &order, NULL, NULL); /* unless it says so already */
 }
 
+void hostcmd_offers_notified(struct hostcmd *h)
+{
+    hostoffer_notified(h->offer);
+}
+
 void hostcmd_offers_changed(struct hostcmd *h, const char *group)
 {
     hostoffer_refresh(h->offer, group);

@@ -25,7 +25,8 @@ void hostcmd_session_ready(struct hostcmd *h);
 /* A group that meets here gets the addresses of now into its history. */
 void hostcmd_tell_group(struct hostcmd *h, struct group *g);
 
-/* As hostoffer_refresh(). */
+/* As hostoffer_notified() and hostoffer_refresh(). */
+void hostcmd_offers_notified(struct hostcmd *h);
 void hostcmd_offers_changed(struct hostcmd *h, const char *group);
 
 /* A push recovery.*; it counts only from our own tracker. */

@@ -15,6 +15,7 @@
 #include "engine/front/host/hostnews.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/hostline.h"
+#include "net/loop.h"
 #include "trust/roster.h"
 #include "util/clock.h"
 #include "util/hex.h"
@@ -29,7 +30,10 @@ struct hostoffer {
     struct core *core;
     const struct hosting *hosting;
     bool has_battery;
-    struct map *advice; /* group id -> a sentence for 'host' */
+    bool was_notified;    /* by a tracker, whose owner may be newer than our
+                             connection */
+    struct map *advice;   /* group id -> a sentence for 'host' */
+    struct timer *uptime; /* runs until this computer counts as always on */
 };
 
 struct hosts_call {
@@ -110,6 +114,19 @@ static bool meets_at_member(const struct session *s, const struct group *g)
     return false;
 }
 
+/* A tracker in our own network does not test who can be called. */
+static bool could_host(const struct hostoffer *o, const struct group *g)
+{
+    struct contact at;
+
+    return hosting_news(o->hosting) == NULL && is_always_on(o) &&
+           (o->core->callable == CALLABLE_OPEN ||
+            (o->core->callable < CALLABLE_CLOSED &&
+             contact_parse(session_address_at(o->core->session, group_pin(g)),
+                           &at, NULL) == 0 &&
+             invitation_scope(at.host) != IPSCOPE_FAR));
+}
+
 /* ---- What users are told ------------------------------------------------- */
 
 /* Takes `text`, which may be NULL. Returns whether it is news. */
@@ -125,26 +142,34 @@ static bool set_advice(struct hostoffer *o, const struct group *g, char *text)
     return is_new;
 }
 
+/* Takes `text`. */
+static void warn(struct hostoffer *o, const struct group *g, const char *word,
+                 const char *user, char *text)
+{
+    struct event *e = event_new(EVENT_NOTICE);
+
+    e->level = NOTICE_WARNING;
+    e->time = clock_wall();
+    e->warning = mem_strdup(word);
+    e->group = mem_strdup(group_name(g));
+    e->user = mem_strdup(user);
+    e->text = text;
+    core_post(o->core, e);
+}
+
 static void offer_move(struct hostoffer *o, const struct group *g,
                        const char *user)
 {
-    char *text = mem_printf(_("%s uses the tracker on this laptop, and %s's "
+    char *text = mem_printf(_("%s uses a tracker on a laptop, and %s's "
                               "computer is always on. 'move_group %s %s' "
                               "moves it there."),
                             group_name(g), user, group_name(g), user);
-    struct event *e;
 
-    if (!set_advice(o, g, text) || movecmd_is_declined(g)) {
-        return;
+    /* With an offer of one's own, one's name moves instead of declining. */
+    if (set_advice(o, g, text) && !movecmd_is_declined(g) &&
+        !(is_always_on(o) && hosting_news(o->hosting) != NULL)) {
+        warn(o, g, "better_host", user, mem_strdup(text));
     }
-    e = event_new(EVENT_NOTICE);
-    e->level = NOTICE_WARNING;
-    e->time = clock_wall();
-    e->warning = mem_strdup("better_host");
-    e->group = mem_strdup(group_name(g));
-    e->user = mem_strdup(user);
-    e->text = mem_strdup(text);
-    core_post(o->core, e);
 }
 
 static void suggest_hosting(struct hostoffer *o, struct group *g)
@@ -157,6 +182,27 @@ static void suggest_hosting(struct hostoffer *o, struct group *g)
     if (group_note(g, "host", "suggested") == NULL) {
         group_set_note(g, "host", "suggested", "yes");
         core_warn(o->core, 0, "could_host", group_name(g), "%s", text);
+    }
+}
+
+/* Once for each: nobody may look at the screen of such a computer. */
+static void name_candidates(struct hostoffer *o, struct group *g,
+                            const json_t *ids)
+{
+    for (size_t i = 0; i < json_array_size(ids); i++) {
+        const char *id = json_string_value(json_array_get(ids, i));
+        const struct roster_member *m =
+            id != NULL ? roster_find(group_roster(g), id) : NULL;
+
+        if (m != NULL && group_note(g, "host", id) == NULL &&
+            !movecmd_is_declined(g)) {
+            group_set_note(g, "host", id, "named");
+            warn(o, g, "possible_host", m->card.name,
+                 mem_printf(_("%s's computer is always on, and %s could move "
+                              "there from a laptop. Ask for 'host start' on "
+                              "it; then you can move the group in one step."),
+                            m->card.name, group_name(g)));
+        }
     }
 }
 
@@ -174,15 +220,17 @@ static void on_hosts(void *arg, int code, const char *text, json_t *result)
     if (g == NULL || hosting_is_asking(o->hosting)) { /* its news ask again */
         return;
     }
-    m = meets_here(o, g) ? hostline_find(g, result, NULL, line) : NULL;
-    if (m != NULL && o->has_battery) {
+    m = hostline_find(g, result, NULL, line);
+    if (!json_is_true(json_object_get(result, "laptop")) &&
+        !(meets_here(o, g) && o->has_battery)) {
+        set_advice(o, g, NULL);
+    } else if (m != NULL) {
         offer_move(o, g, m->card.name);
-    } else if (json_is_true(json_object_get(result, "laptop")) &&
-               hosting_news(o->hosting) == NULL && is_always_on(o) &&
-               o->core->callable < CALLABLE_CLOSED) {
+    } else if (could_host(o, g)) {
         suggest_hosting(o, g);
     } else {
         set_advice(o, g, NULL);
+        name_candidates(o, g, json_object_get(result, "candidates"));
     }
 }
 
@@ -213,11 +261,17 @@ static json_t *params_for(const struct hostoffer *o, const struct group *g)
     if (meets_here(o, g)) {
         return o->has_battery ? json_pack("{s:b}", "laptop", 1) : NULL;
     }
-    if (!meets_at_member(o->core->session, g) || !is_always_on(o)) {
+    if (!o->was_notified && !meets_at_member(o->core->session, g)) {
         return NULL;
     }
+    if (!is_always_on(o)) {
+        return group_me(g) != NULL && group_me(g)->role >= ROSTER_ADMIN
+                   ? json_object()
+                   : NULL;
+    }
     offer = n != NULL ? hostline_sign(o->core, &n->line) : mem_strdup("");
-    params = json_pack("{s:s}", "offer", offer);
+    params =
+        json_pack("{s:s,s:b}", "offer", offer, "candidate", could_host(o, g));
     free(offer);
     return params;
 }
@@ -249,23 +303,43 @@ void hostoffer_refresh(struct hostoffer *o, const char *group)
     size_t cursor = 0;
 
     while ((g = map_next(o->core->groups, &cursor, NULL, NULL)) != NULL) {
-        if ((group == NULL || text_equal(group, group_name(g))) &&
-            meets_here(o, g)) {
+        if (group == NULL || (text_equal(group, group_name(g)) &&
+                              map_get_text(o->advice, group_id(g)) != NULL)) {
             hostoffer_look(o, g);
         }
     }
 }
 
+void hostoffer_notified(struct hostoffer *o)
+{
+    o->was_notified = true;
+    hostoffer_refresh(o, NULL);
+}
+
+static void on_uptime(void *offer)
+{
+    hostoffer_refresh(offer, NULL);
+}
+
 struct hostoffer *hostoffer_new(struct core *c, const struct hosting *hosting)
 {
     struct hostoffer *o = mem_calloc(1, sizeof *o);
+    int64_t left = HOSTOFFER_UPTIME - read_number("/proc", "uptime");
 
-    *o = (struct hostoffer){c, hosting, has_battery(), map_new()};
+    *o = (struct hostoffer){.core = c,
+                            .hosting = hosting,
+                            .has_battery = has_battery(),
+                            .advice = map_new(),
+                            .uptime = timer_new(c->loop, on_uptime, o)};
+    if (left > 0 && !o->has_battery) {
+        timer_start(o->uptime, (left + 1) * 1000);
+    }
     return o;
 }
 
 void hostoffer_free(struct hostoffer *o)
 {
+    timer_free(o->uptime);
     map_free(o->advice, free);
     free(o);
 }
