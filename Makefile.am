@@ -148,6 +148,7 @@ full_tests = revert away_silent home_return link_phone \
 	rescue_admin rescue_founder rescue_release \
 	link_browser reach_matrix healing crash_kills crash_cuts migration_kill \
 	upgrade_unfinished away_many link_zip first_kill real_input
+full_tests += home_tunnels
 check-full: all tests/lib/netswitch
 	for name in $(full_tests); do \
 		$(run_python) $(srcdir)/tests/system/$$name.py full || test $$? = 77 || exit 1; \
