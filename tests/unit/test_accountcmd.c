@@ -11,6 +11,7 @@
 #include "engine/core/state/login.h"
 #include "engine/core/state/saves.h"
 #include "engine/front/command/accountcmd.h"
+#include "engine/front/computer/logout.h"
 #include "engine/local/disk/disk.h"
 #include "lib/corelab.h"
 #include "lib/signin.h"
@@ -23,6 +24,14 @@ static struct corelab lab;
 static char bob[] = "bob", own[] = "a password of his own";
 static char words[] = "lusab babad gutih tugad nofin";
 
+/* The lab has no connections that could be told of a login or logout. */
+size_t __wrap_session_count(const struct session *s);
+size_t __wrap_session_count(const struct session *s)
+{
+    (void)s;
+    return 0;
+}
+
 static void on_idle(void *arg)
 {
     loop_stop(arg);
@@ -32,6 +41,7 @@ static int set_up(void **state)
 {
     (void)state;
     corelab_init(&lab);
+    lab.core.logout = logout_new(&lab.core);
     lab.core.disk = disk_new(1);
     lab.core.port = disk_port_new(lab.core.disk, lab.core.loop);
     disk_port_on_idle(lab.core.port, on_idle, lab.core.loop);
@@ -42,6 +52,7 @@ static int tear_down(void **state)
 {
     (void)state;
     login_cancel_all(&lab.core);
+    logout_free(lab.core.logout);
     disk_port_free(lab.core.port);
     disk_free(lab.core.disk);
     corelab_close(&lab);
