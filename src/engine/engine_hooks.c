@@ -26,7 +26,6 @@
 #include "engine/group/history/gossip.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/groupescrow.h"
-#include "engine/group/history/route.h"
 #include "engine/group/reach/reach.h"
 #include "engine/group/reach/reach_consent.h"
 #include "engine/group/reach/reach_give.h"
@@ -292,9 +291,6 @@ static void on_group(struct core *c, struct group *g)
     announce_moved(c->announce);
     lan_synced(c->lan, g);
     restore_retry(((struct engine *)c)->restore);
-    if (route_is_open(c, group_name(g))) { /* else a helper has shown it */
-        profile_trust_tracker(c->profile, group_roster(g)->place.pin);
-    }
     groupescrow_sync(g);
     certify_members(c, g, NULL, NULL);
     filelist_follow(c->files, group_name(g));

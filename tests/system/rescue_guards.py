@@ -42,6 +42,11 @@ def found(lab: Lab) -> tuple[Client, Client, str]:
     return alice, carol, words
 
 
+def stop_tracker(one: Client) -> None:
+    subprocess.run([clientlib.BUILD + '/p2p-tracker', '--config', one.lab.config,
+                    '--data-dir', one.state + '/tracker', 'stop'], check=False)
+
+
 def strangers(port: int) -> None:
     eve = trackerlib.register(port, 'eve')
     check(set(eve.call('recovery.escrow', user='alice', proof='0' * 64)) == {'salts'},
@@ -100,8 +105,37 @@ def helper(lab: Lab) -> None:
                                login=Secret(typed, lost.pin, 'alice').login),
                   'the lost tracker has no box for: ' + typed)
     finally:
-        subprocess.run([clientlib.BUILD + '/p2p-tracker', '--config', lab.config,
-                        '--data-dir', carol.state + '/tracker', 'stop'], check=False)
+        stop_tracker(carol)
+
+
+def lost_tracker_returns(lab: Lab) -> None:
+    alice, carol, words = found(lab)
+    alice.do('set_role lab carol admin')
+    wait_for(lambda: escrows(carol), 'the escrow on disk')
+    alice.stop()
+    lab.tracker.stop()
+    passwd = 'passwd "%s" "a chosen password" --stolen' % words
+    try:
+        host = carol.do('host start')
+        new = lab.client('new')
+        check(come_back(new, host['line'], words)['ok'], 'the note works')
+        lab.tracker.start()
+        for one in new, carol:
+            wait_for(lambda: one.ask('tracker retry') and one.ask('invite lab')['ok'],
+                     'the lost tracker to serve the group')
+        new.refused(passwd, 'invalid')
+        carol.do('move_group lab ' + host['line'])
+        wait_for(lambda: new.do('history lab') == carol.do('history lab'), "the admin's move")
+        new.refused(passwd, 'invalid')
+        new.do('move_group lab ' + host['line'])
+        new.do(passwd)
+        check(trackerlib.log_in(int(host['tracker'].split(':')[1]), 'alice', 'a chosen password'),
+              'the tracker that she chose has the password')
+        thief = lab.client('thief')
+        check(not thief.ask('login alice "a chosen password"')['ok'], 'the lost one has not')
+        thief.do('trackers')
+    finally:
+        stop_tracker(carol)
 
 
 def hostile_tracker(lab: Lab) -> None:
@@ -136,7 +170,7 @@ def hostile_tracker(lab: Lab) -> None:
 
 
 def main() -> None:
-    for story in helper, hostile_tracker:
+    for story in lost_tracker_returns, helper, hostile_tracker:
         with Lab() as lab:
             story(lab)
 

@@ -474,7 +474,6 @@ static void take_found(struct login *l, struct deposit *d)
     } else {
         deposit_settle(d, d);
     }
-    d->is_distrusted &= !l->found.password.is_there;
     if (!l->found.password.is_there && l->salts == NULL) {
         l->came_with_spare = true;
         core_notice(l->core, NOTICE_INFO, NULL, NULL,

@@ -60,6 +60,7 @@ static void wait_for_files(struct errand *e)
 
 static void arrive(struct errand *e)
 {
+    profile_trust_tracker(e->core->profile, e->pin);
     errand_open(e, wait_for_files);
 }
 
