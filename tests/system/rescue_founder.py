@@ -17,6 +17,8 @@ def through_removed(town, mallory) -> None:
     check(facts['members'] == 'alice, carol, bob, dave' and facts['confirmed_by'] == 'carol'
           and facts['last_change'] == 'alice removed mallory'
           and facts['former_member'] == 'mallory', 'another member completes the old history')
+    check('mallory, who helped' in spare.refused('move_group lab ' + line, 'not_authorised'),
+          "the group does not move to a former member's tracker")
     spare.refused('passwd "%s" "a chosen password"' % town.words, 'invalid')
     spare.stop()
 

@@ -174,7 +174,13 @@ static void log_in(struct errand *e)
 {
     const struct group *namesake =
         route_group(e->core, e->pin, group_roster(e->group)->name);
+    char *refusal = rescue_refusal(e->group, e->pin);
 
+    if (refusal != NULL) {
+        errand_fail(e, P2P_EACCES, refusal);
+        free(refusal);
+        return;
+    }
     if (namesake != NULL && namesake != e->group) {
         errand_end(e, P2P_EEXIST,
                    _("you are in another group of this name there: %s"),

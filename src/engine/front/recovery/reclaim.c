@@ -150,7 +150,7 @@ static int adopt(struct reclaim *r, json_t *result)
     if (json_is_true(json_object_get(result, "hidden"))) {
         group_set_note(g, "group", "hidden", "yes");
     }
-    rescue_set_helper(g, shown_by.id);
+    rescue_set_helper(g, shown_by.id, r->pin);
     take_addresses(r, g, result);
     return 0;
 }

@@ -23,23 +23,47 @@
 #include "util/units.h"
 
 #define HELPERS "helpers" /* pin of the lost tracker -> user id */
+#define HELPER_TRACKERS "helper_trackers" /* pin of the helper's -> user id */
 
 enum { DAY = 24 * 3600 };
 
 /* ---- Before a move ------------------------------------------------------- */
 
-void rescue_set_helper(struct group *g, const char *user_id)
+void rescue_set_helper(struct group *g, const char *user_id, const char *pin)
 {
+    group_set_note(g, HELPER_TRACKERS, pin, user_id);
     group_set_note(g, HELPERS, group_pin(g), user_id);
 }
 
-const struct card *rescue_helper(const struct group *g)
+static const struct card *card_of(const struct group *g, const char *id)
 {
-    const char *id = group_note(g, HELPERS, group_pin(g));
     const struct deed *d =
         id != NULL ? chronicle_arrival(group_chronicle(g), id) : NULL;
 
     return d != NULL ? d->about : NULL;
+}
+
+const struct card *rescue_helper(const struct group *g)
+{
+    return card_of(g, group_note(g, HELPERS, group_pin(g)));
+}
+
+static char *former_helper_text(const char *name)
+{
+    return mem_printf(_("%s, who helped you, is no member any more. Move "
+                        "the group to another tracker."),
+                      name);
+}
+
+char *rescue_refusal(const struct group *g, const char *pin)
+{
+    const char *id = group_note(g, HELPER_TRACKERS, pin);
+    const struct card *helper = card_of(g, id);
+
+    if (id == NULL || roster_find(group_roster(g), id) != NULL) {
+        return NULL;
+    }
+    return former_helper_text(helper != NULL ? helper->name : id);
 }
 
 bool rescue_is_unseen(const struct group *g)
@@ -119,9 +143,7 @@ static char *verdict(const struct group *g, const struct rows *facts)
     const char *names = rows_value(facts, "confirmed_by");
 
     if (former != NULL) {
-        return mem_printf(_("%s, who helped you, is no member any more. Move "
-                            "the group to another tracker."),
-                          former);
+        return former_helper_text(former);
     }
     if (group_quarrel(g) != NULL) {
         return mem_strdup(

@@ -15,9 +15,13 @@ struct rows;
 
 enum { RESCUE_DAYS = 3 /* of silence, after which the move is offered */ };
 
-/* This member has shown us the group, and so is no witness for its history. */
-void rescue_set_helper(struct group *g, const char *user_id);
+/* This member has shown us the group, at the tracker `pin`, and so is no
+ * witness for its history. */
+void rescue_set_helper(struct group *g, const char *user_id, const char *pin);
 const struct card *rescue_helper(const struct group *g); /* NULL after a move */
+
+/* Why the group must not move to this tracker, in new memory; or NULL. */
+char *rescue_refusal(const struct group *g, const char *pin);
 
 /* After lan_poll(): a warning with the members, the last change and who
  * confirms it. */
