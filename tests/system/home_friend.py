@@ -13,7 +13,8 @@ def home(net: netlab.Net, lab: HomeLab, name: str, rule: str, **facts: int) -> C
     """Closed routers are strict too, so their files need the host's relay."""
     router = net.router(name + '-home', 'port' if rule == 'allow' else 'symmetric', delay=20)
     host = net.host(name, behind=router).without_ipv6().pretend(lab.path(name + '-facts'), **facts)
-    router.open_ports(lab.dir, rule=rule)
+    # Refusing by NAT-PMP, miniupnpd would try and log each of 65,535 ports.
+    router.open_ports(lab.dir, pmp='yes' if rule == 'allow' else 'no', rule=rule)
     return lab.client(name, ['--set', 'net.router=on'], host)
 
 

@@ -20,7 +20,8 @@ def main() -> None:
         def home(name: str, rule: str) -> Screen:
             router = net.router(name + '-home', delay=20)
             host = net.host(name, behind=router).without_ipv6()
-            router.open_ports(lab.dir, rule=rule)
+            # Refusing by NAT-PMP, miniupnpd would try and log each of 65,535 ports.
+            router.open_ports(lab.dir, pmp='yes' if rule == 'allow' else 'no', rule=rule)
             screen = stage.screen(name, options=('--set', 'net.router=on'), host=host)
             screen.wait('No invitation')
             return screen
