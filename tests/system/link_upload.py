@@ -97,7 +97,7 @@ def with_curl(alice: Client) -> None:
     row = alice.do('links')[-1]
     check((row['quota'], row['added'], row['added_files']) == (10 << 30, 2 * len(DATA), 1),
           'links counts it')
-    wait_for(lambda: 'guest (by a link) added 1 file to curl'
+    wait_for(lambda: 'guest (by a link) updated curl: 1 new'
              in [line['text'] for line in alice.do('lately')], 'the owner to be told')
     wait_for(lambda: alice.do('list_files club')[0]['files_new'] == 1, 'the row to say "1 new"')
 
@@ -109,6 +109,8 @@ def names(alice: Client) -> None:
             (b'Anna/OWN.txt', 'anna (2)/OWN (3).txt'), (b'Gr\xfc\xdfe', 'guest/Grüße')]):
         check(put(url, sent, bytes(n)).status == 201 and (top / stored).read_bytes() == bytes(n),
               '%r becomes %s' % (sent, stored))
+    wait_for(lambda: 'anna (2) (by a link) updated names: 3 new'
+             in [line['text'] for line in alice.do('lately')], "the sum of a guest's files")
     before = sorted(top.rglob('*'))
     check(put(url, 'Ben/again', bytes(2)).body.startswith(b'Skipped'), 'an equal file is skipped')
     for name in ['.p2pignore', '..', '../x', 'a/b/c', 'a\\b', 'x' * 231, 'a\nb', 'a\0b', 'end.',

@@ -92,7 +92,7 @@ static bool is_alike(const struct lately_line *a, const struct lately_line *b)
         return false;
     }
     if (a->kind == LATELY_UPDATED) {
-        return (a->serial == b->serial ||
+        return ((a->serial != 0 && a->serial == b->serial) ||
                 llabs(a->time - b->time) <= LATELY_CLOSE_S) &&
                strcmp(a->name, b->name) == 0;
     }
@@ -112,7 +112,8 @@ static bool is_counted(const struct diff_counts *changes)
     return changes != NULL && memcmp(changes, &none, sizeof none) != 0;
 }
 
-/* The line of an item's updates has the changes of the last. */
+/* The line of an item's updates has the changes of the last. Guests' files
+ * belong to no version, and add up. */
 bool lately_add(struct lately *l, const struct lately_news *n)
 {
     struct lately_line line = line_of(n);
@@ -128,7 +129,9 @@ bool lately_add(struct lately *l, const struct lately_news *n)
             line.bytes += o->bytes;
             line.time = o->time > line.time ? o->time : line.time;
             is_news = o->serial < line.serial || !is_counted(&o->changes);
-            if (o->serial > line.serial || !is_news) {
+            if (o->serial == 0 && line.serial == 0) {
+                line.changes.of[DIFF_NEW] += o->changes.of[DIFF_NEW];
+            } else if (o->serial > line.serial || !is_news) {
                 line.serial = o->serial;
                 line.changes = o->changes;
             }

@@ -297,7 +297,7 @@ static void tell_added(struct core *c, const char *group, const char *item,
                                              .user = who,
                                              .group = group,
                                              .name = item,
-                                             .added = 1});
+                                             .changes.of[DIFF_NEW] = 1});
     free(who);
     free(directory);
 }
