@@ -150,9 +150,10 @@ def spoiled(lab: Lab, alice: Client) -> None:
           'a ZIP that cannot be whole is refused')
     os.remove(lab.path('A.txt'))
     check(get(url + '?zip').status in (200, 503), "so is a group's, or it is whole")
-    wait_for(lambda: b'the ZIP: 2' in get(url).body, 'the page to say what it leaves out')
-    check(sorted(unzip(url).values()) == [name.encode('latin-1') for name in (
-        'Grüße.txt', 'a.txt', 'old/Grüße.txt', 'old/twins/Grüße.txt')], 'the ZIP has the rest')
+    wait_for(lambda: b'the ZIP: 2' in get(url, BROWSER).body, 'the page to say what it leaves out')
+    check(sorted(unzip(url).values()) == ['Grüße.txt'.encode('latin-1'), b'a.txt'],
+          'the plain ZIP has the whole items')
+    check(get(url).body.count(b'class="row"') == 4, "a program's list has all items")
     reason = [row['reason'] for row in alice.do('links') if row['group'] == 'names'][0]
     check(reason.startswith(('old: ', 'A.txt: ')), 'links names one that is left out')
 
@@ -176,13 +177,18 @@ def edited(lab: Lab, alice: Client) -> None:
     os.remove(lab.path('draft/in/d'))
     check(get(url + 'a').status == 503, 'an edited file is refused')
     for when in 'at once', 'after a restart':
-        wait_for(lambda: b'the ZIP: 3' in get(top).body, "the group's page to count the files")
-        page = get(url).body
+        wait_for(lambda: b'the ZIP: 3' in get(top, BROWSER).body, "the group's page to count them")
+        for folder in url, top + 'draft/':
+            check(sorted(re.findall(b'class="row" href="./([^"]*)"', get(folder).body))
+                  == [b'a', b'b', b'c', b'in/'] and get(folder + 'a').status == 503,
+                  'a program gets the whole list, and an error for the file')
+        page = get(url, BROWSER).body
         check(re.findall(b'class="row" href="./([^"]*)"', page) == [b'b']
               and b'the ZIP: 3' in page and b'"./?zip=available"' in page
               and get(url + 'b').body == b'one', 'only changed files leave a page, ' + when)
-        with zipfile.ZipFile(io.BytesIO(get(url + '?zip=available').body)) as z:
-            check(z.namelist() == list(unzip(top)) == ['draft/b'], 'and the ZIPs')
+        for link in url, top:
+            with zipfile.ZipFile(io.BytesIO(get(link + '?zip=available').body)) as z:
+                check(z.namelist() == ['draft/b'], 'and its ZIP')
         alice.stop()
         alice.start()
         wait_for(lambda: alice.fresh('list_files drafts')['ok'], 'the tracker')

@@ -879,7 +879,8 @@ void webbody_answer(struct webbodies *all, struct webroute *r)
 }
 
 /* A folder's plain ?zip is whole or refused: a script sees no page that could
- * tell it what is missing. */
+ * tell it what is missing. Its lists are whole too, or a mirror would delete
+ * its copy of a changed file. */
 static void read_wishes(const struct httpreq *r, struct webroute *route)
 {
     bool wants_whole = strcmp(r->query, "zip") == 0;
@@ -889,7 +890,8 @@ static void read_wishes(const struct httpreq *r, struct webroute *route)
     route->wants_changed =
         route->wants_zip
             ? !wants_whole
-            : route->wants_view || strrchr(r->path, '/')[1] == '\0';
+            : route->wants_view ||
+                  (httpfield_is_browser(r) && strrchr(r->path, '/')[1] == '\0');
 }
 
 void webbody_request(void *arg, struct httpd_exchange *x, struct httpreq *r)

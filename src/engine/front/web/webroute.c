@@ -215,7 +215,7 @@ static bool judge(struct webroute *r)
 static void find_changed(struct webroute *r)
 {
     r->changed = mem_calloc(r->item_count, sizeof(void *));
-    if (!r->wants_changed && r->outcome != WEBROUTE_GROUP) {
+    if (!r->wants_changed) {
         return;
     }
     for (size_t i = 0; i < r->item_count; i++) {
@@ -354,10 +354,12 @@ static bool add_entry(struct webroute *r, const struct catalog *k,
                       const struct catalog_file *f)
 {
     const struct index_row *row = index_get_hex(r->all->core->index, f->hash);
-    const struct websource_changes changes = websource_changes(row);
+    const struct websource_changes changes =
+        websource_changes(r->wants_changed ? row : NULL);
     size_t changed = changes.files != NULL ? bitfield_count(changes.files) : 0;
 
-    if (webroute_is_spoiled(row) && changes.files == NULL) {
+    if ((r->wants_changed || r->wants_zip) && webroute_is_spoiled(row) &&
+        changes.files == NULL) {
         r->left_out++;
         return false;
     }

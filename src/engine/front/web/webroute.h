@@ -49,7 +49,7 @@ struct webroute {
     bool is_upload; /* it needs no catalog, and gets no items */
     bool wants_zip;
     bool wants_view;    /* a single file of a group then gets `entries` too */
-    bool wants_changed; /* a group gets them anyway */
+    bool wants_changed; /* to leave them out */
     bool is_renewal; /* see webrenewal.h; the first route does the counting */
     void *response;  /* p2p-web's own */
 
