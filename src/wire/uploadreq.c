@@ -46,14 +46,15 @@ static bool set_name(char *out, size_t most, const char *bytes)
     return is_fit;
 }
 
-/* "Anna B. " and "Anna/Ben" are fine names for people. */
+/* "Anna B. ", "Mia~", "#Mia#" and "Anna/Ben" are fine names for people. */
 static bool set_guest(struct uploadreq *u, const char *typed)
 {
     char *name = spelling_value(typed);
     size_t length = strlen(name);
     bool is_fit;
 
-    while (length > 1 && strchr(". ", name[length - 1]) != NULL) {
+    while (length > 1 &&
+           strchr(*name == '#' ? ". ~#" : ". ~", name[length - 1]) != NULL) {
         name[--length] = '\0';
     }
     for (char *at = name; (at = strpbrk(at, "/\\")) != NULL;) {

@@ -106,7 +106,8 @@ def names(alice: Client) -> None:
     top, url = share(alice, 'names')
     for n, (sent, stored) in enumerate([
             (b'anna/own.txt', 'anna (2)/own.txt'), (b'Anna. /own.txt', 'anna (2)/own (2).txt'),
-            (b'Anna/OWN.txt', 'anna (2)/OWN (3).txt'), (b'Gr\xfc\xdfe', 'guest/Grüße')]):
+            (b'Anna/OWN.txt', 'anna (2)/OWN (3).txt'), (b'Gr\xfc\xdfe', 'guest/Grüße'),
+            (b'Mia~/a', 'Mia/a'), (b'#Mia#/a', '#Mia/a')]):
         check(put(url, sent, bytes(n)).status == 201 and (top / stored).read_bytes() == bytes(n),
               '%r becomes %s' % (sent, stored))
     wait_for(lambda: 'anna (2) (by a link) updated names: 3 new'
@@ -114,10 +115,11 @@ def names(alice: Client) -> None:
     before = sorted(top.rglob('*'))
     check(put(url, 'Ben/again', bytes(2)).body.startswith(b'Skipped'), 'an equal file is skipped')
     for name in ['.p2pignore', '..', '../x', 'a/b/c', 'a\\b', 'x' * 231, 'a\nb', 'a\0b', 'end.',
-                 'a\u202egpj.exe', 'account', 'Trackers', 'Thumbs.db', 'a.01234567.part', 'a.raw']:
+                 'a\u202egpj.exe', 'account', 'Trackers', 'Thumbs.db', 'a.01234567.part', 'a.raw',
+                 'a.tmp', 'a.part', 'a~', 'x.crdownload', '#a#']:
         check(put(url, name, b'odd').status == post(url, name, 3).status == 400,
               '%.20r is refused' % name)
-    for guest in '..', '../x', '.git', 'private', 'lost+found', '\x1b[2J', 'x' * 65:
+    for guest in '..', '../x', '.git', 'private', 'lost+found', '\x1b[2J', 'x' * 65, 'Mia.tmp', '~':
         check(post(url, 'a', 3, guest).status == 400, 'so is the guest %.20r' % guest)
     check(ask('DELETE', url + 'Anna/own.txt', TUS).status == 405
           and sorted(top.rglob('*')) == before, 'none of that has changed the folder')

@@ -15,6 +15,7 @@
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/disk/exclusion.h"
+#include "engine/sync/mirror/dirscan.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/hex.h"
@@ -96,7 +97,8 @@ int webfolder_check_names(const struct webfolder *f, const char *directory,
     int rv = exclusion_open(&x, f->top, false, NULL) < 0 ? P2P_EIO : 0;
 
     if (rv == 0 &&
-        (exclusion_is_key_name(name) || strlen(path) > MANIFEST_PATH_MAX ||
+        (exclusion_is_key_name(name) || dirscan_is_ignored(directory) ||
+         dirscan_is_ignored(name) || strlen(path) > MANIFEST_PATH_MAX ||
          is_left_out(&x, path))) {
         rv = P2P_EINVAL;
     }

@@ -27,7 +27,7 @@ int webfolder_open(struct webfolder *f, const char *top, const char *inside,
                    const char *link_id);
 void webfolder_close(struct webfolder *f);
 
-/* P2P_EINVAL if a scan would not publish such a file. */
+/* P2P_EINVAL if a scan or a watch would not publish such a file. */
 int webfolder_check_names(const struct webfolder *f, const char *directory,
                           const char *name);
 
