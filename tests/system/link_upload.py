@@ -138,6 +138,19 @@ def names(alice: Client) -> None:
           'a link to a folder inside adds there')
 
 
+def renamed(alice: Client) -> None:
+    top, _ = share(alice, 'renamed')
+    url = alice.do('link club renamed/Anna --upload --local')['url']
+    upload = create(url, 'a', 2)
+    (top / 'Anna').rename(top / 'Anne')
+    check(patch(upload, 0, b'a').status == 503, 'a renamed folder takes nothing')
+    wait_for(lambda: alice.do('links')[-1]['reason'], 'links to say so')
+    alice.do('upload_file %s club' % top)
+    wait_for(lambda: 'any more' in (alice.do('links')[-1]['reason'] or ''), 'and in a new version')
+    alice.do('unlink club ' + url)
+    wait_for(lambda: not list(top.rglob('.p2ptui-upload-*')), 'its parts to end with the link')
+
+
 def refusals(alice: Client) -> None:
     top, plain = share(alice, 'refusals', '--local')
     answer = put(plain, 'a', b'a')
@@ -260,6 +273,9 @@ def full_disk(alice: Client) -> None:
         check(answer.status == 507 and b'disk is full' in answer.body, 'a full disk is named')
         (top / 'filler').unlink()
         check(patch(upload, 0, DATA).status == 204, 'with room it goes on')
+        subprocess.run(['mount', '--bind', top / 'Anna', top / 'Anna'], check=True)
+        check(put(alice.do('link club small/Anna --upload --local')['url'], 'b', b'b').status
+              == 201, 'a folder that is a mount of its own takes files')
     finally:
         subprocess.run(['umount', '-l', disk])
 
@@ -267,7 +283,7 @@ def full_disk(alice: Client) -> None:
 def main() -> None:
     with Lab() as lab:
         alice = lab.member('alice', 'club')
-        for part in with_curl, names, refusals, protocol, foreign_client, kills, full_disk:
+        for part in with_curl, names, renamed, refusals, protocol, foreign_client, kills, full_disk:
             part(alice)
 
 

@@ -6,6 +6,7 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -32,34 +33,50 @@ static int code_of(int result)
     return result < 0 ? err_from_errno(errno) : 0;
 }
 
+/* Renaming "." always fails, but with EXDEV across bind mounts. */
+static bool can_move_files(int from, int to)
+{
+    struct stat a, b;
+
+    return fstat(from, &a) == 0 && fstat(to, &b) == 0 && a.st_dev == b.st_dev &&
+           faccessat(from, ".", W_OK, 0) == 0 &&
+           renameat(from, ".", to, ".") < 0 && errno != EXDEV;
+}
+
 int webfolder_open(struct webfolder *f, const char *top, const char *inside,
                    const char *link_id)
 {
     *f = (struct webfolder){
         .top = top,
+        .base = top,
         .inside = inside,
         .path = inside != NULL ? mem_join(top, inside) : mem_strdup(top),
         .parts = mem_printf(EXCLUSION_UPLOAD "%s", link_id)};
-    f->fd = open(top, DIRECTORY);
+    f->fd = f->base_fd = open(top, DIRECTORY);
     if (f->fd >= 0 && inside != NULL) {
-        int item = f->fd;
-
-        f->fd = beneath_open(item, inside, DIRECTORY, 0);
-        fd_close(item);
+        f->fd = beneath_open(f->base_fd, inside, DIRECTORY, 0);
+        if (f->fd >= 0 && !can_move_files(f->base_fd, f->fd)) {
+            fd_close(f->base_fd);
+            f->base_fd = f->fd;
+            f->base = f->path;
+        }
     }
     return code_of(f->fd);
 }
 
 void webfolder_close(struct webfolder *f)
 {
+    if (f->base_fd != f->fd) {
+        fd_close(f->base_fd);
+    }
     fd_close(f->fd);
     free(f->path);
     free(f->parts);
 }
 
-static DIR *list(const struct webfolder *f, const char *path)
+static DIR *list(int parent, const char *path)
 {
-    int fd = openat(f->fd, path, DIRECTORY | O_NOFOLLOW);
+    int fd = openat(parent, path, DIRECTORY | O_NOFOLLOW);
     DIR *dir = fd >= 0 ? fdopendir(fd) : NULL;
 
     if (dir == NULL) {
@@ -120,7 +137,7 @@ char *webfolder_numbered(const char *name, unsigned number, bool is_file)
 /* A twin in another case would give the owner's entry a stand-in. */
 char *webfolder_free_name(const struct webfolder *f, const char *guest)
 {
-    DIR *dir = list(f, ".");
+    DIR *dir = list(f->fd, ".");
     const struct dirent *entry;
     struct map *taken = map_new();
     char *name = NULL, *key = NULL;
@@ -145,18 +162,6 @@ char *webfolder_free_name(const struct webfolder *f, const char *guest)
     return name;
 }
 
-int webfolder_make_directory(const struct webfolder *f, uint64_t *stamp)
-{
-    char *path = mem_join(f->parts, WEBFOLDER_NEW);
-    int parts = beneath_open(f->fd, f->parts, DIRECTORY, 0);
-    int rv = code_of(parts < 0 ? -1 : mkdirat(parts, WEBFOLDER_NEW, 0777));
-
-    *stamp = webfolder_stamp(f, path);
-    fd_close(parts);
-    free(path);
-    return rv == P2P_EEXIST ? 0 : rv;
-}
-
 /* Numbers of inodes are used again at once. */
 static uint64_t birth_of(int fd)
 {
@@ -172,9 +177,9 @@ static uint64_t birth_of(int fd)
     return 0;
 }
 
-uint64_t webfolder_stamp(const struct webfolder *f, const char *path)
+static uint64_t stamp_at(int parent, const char *path)
 {
-    int fd = beneath_open(f->fd, path, O_PATH, 0);
+    int fd = beneath_open(parent, path, O_PATH, 0);
     struct stat s;
     uint64_t stamp = 0;
 
@@ -189,14 +194,32 @@ uint64_t webfolder_stamp(const struct webfolder *f, const char *path)
     return stamp;
 }
 
+uint64_t webfolder_stamp(const struct webfolder *f, const char *path)
+{
+    return stamp_at(f->fd, path);
+}
+
+int webfolder_make_directory(const struct webfolder *f, uint64_t *stamp)
+{
+    char *path = mem_join(f->parts, WEBFOLDER_NEW);
+    int parts = beneath_open(f->base_fd, f->parts, DIRECTORY, 0);
+    int rv = code_of(parts < 0 ? -1 : mkdirat(parts, WEBFOLDER_NEW, 0777));
+
+    *stamp = stamp_at(f->base_fd, path);
+    fd_close(parts);
+    free(path);
+    return rv == P2P_EEXIST ? 0 : rv;
+}
+
 /* ---- Parts -------------------------------------------------------------- */
 
 int webfolder_create(const struct webfolder *f, const char *id)
 {
     char *path = mem_join(f->parts, id);
-    int fd = mkdirat(f->fd, f->parts, 0700) < 0 && errno != EEXIST
-                 ? -1
-                 : beneath_open(f->fd, path, O_WRONLY | O_CREAT | O_EXCL, 0666);
+    int fd =
+        mkdirat(f->base_fd, f->parts, 0700) < 0 && errno != EEXIST
+            ? -1
+            : beneath_open(f->base_fd, path, O_WRONLY | O_CREAT | O_EXCL, 0666);
     int rv = code_of(fd);
 
     fd_close(fd);
@@ -209,7 +232,7 @@ static int open_part(const struct webfolder *f, const char *id, uint64_t size)
 {
     char *path = mem_join(f->parts, id);
     struct stat status;
-    int fd = beneath_open_file(f->fd, path, O_RDWR, &status);
+    int fd = beneath_open_file(f->base_fd, path, O_RDWR, &status);
 
     if (fd < 0) {
         fd = err_from_errno(errno);
@@ -274,7 +297,7 @@ int webfolder_rename(const struct webfolder *f, const char *id,
                      const char *path)
 {
     const char *name = NULL;
-    int from = beneath_open(f->fd, f->parts, DIRECTORY, 0);
+    int from = beneath_open(f->base_fd, f->parts, DIRECTORY, 0);
     int to = from < 0 ? -1 : beneath_open_parent(f->fd, path, false, &name);
     int rv = code_of(to < 0 ? -1 : beneath_rename(from, id, to, name));
 
@@ -292,19 +315,19 @@ int webfolder_sync_name(const struct webfolder *f, const char *path)
 
 void webfolder_remove(const struct webfolder *f, const char *id)
 {
-    int parts = beneath_open(f->fd, f->parts, DIRECTORY, 0);
+    int parts = beneath_open(f->base_fd, f->parts, DIRECTORY, 0);
 
     if (parts >= 0) {
         (void)unlinkat(parts, id, 0);
         (void)unlinkat(parts, WEBFOLDER_NEW, AT_REMOVEDIR);
         fd_close(parts);
-        (void)unlinkat(f->fd, f->parts, AT_REMOVEDIR);
+        (void)unlinkat(f->base_fd, f->parts, AT_REMOVEDIR);
     }
 }
 
 int webfolder_remove_all(const struct webfolder *f)
 {
-    DIR *dir = list(f, f->parts);
+    DIR *dir = list(f->base_fd, f->parts);
     const struct dirent *entry;
     uint8_t id[UPLOADREQ_ID_BYTES];
 
@@ -318,5 +341,5 @@ int webfolder_remove_all(const struct webfolder *f)
     }
     (void)unlinkat(dirfd(dir), WEBFOLDER_NEW, AT_REMOVEDIR);
     closedir(dir);
-    return code_of(unlinkat(f->fd, f->parts, AT_REMOVEDIR));
+    return code_of(unlinkat(f->base_fd, f->parts, AT_REMOVEDIR));
 }

@@ -4,6 +4,9 @@
  *
  *   .p2ptui-upload-LINK/ID   a part: an unfinished upload, which no scan sees
  *   GUEST/NAME               a finished one
+ *
+ * Parts lie at the item's top, where a renamed folder cannot take them along;
+ * in the folder only if no file can be moved from the top to there.
  */
 #ifndef P2P_ENGINE_WEBFOLDER_H
 #define P2P_ENGINE_WEBFOLDER_H
@@ -19,7 +22,8 @@ struct webfolder {
     const char *inside; /* the folder's path in that, or NULL */
     char *path;         /* both */
     char *parts;        /* the name of their directory */
-    int fd;
+    const char *base;   /* the parent of that: `top` or `path` */
+    int fd, base_fd;
 };
 
 /* The texts are borrowed. Close it also after a failure. */

@@ -469,7 +469,7 @@ static int create(struct webinbox *b, struct webinbox_call *call)
     f->can_resume = u->kind == UPLOADREQ_CREATE;
     f->touched = clock_wall();
     f->sum = sha256_new();
-    put_text(b, PLACE_ROW, "", b->folder.path);
+    put_text(b, PLACE_ROW, "", b->folder.base);
     put_text(b, METADATA_ROW, f->id, call->metadata);
     rv = commit(b, f);
     rv = rv < 0 ? rv : webfolder_create(&b->folder, f->id);
@@ -669,6 +669,9 @@ static void end_work(void *inbox)
         free(prefix);
     }
     /* The item may have moved since the last upload began. */
+    if (b->last_top != NULL && b->inside != NULL) {
+        (void)remove_parts(b, b->last_top, NULL);
+    }
     if ((b->last_top != NULL && remove_parts(b, b->last_top, b->inside)) ||
         is_done) {
         put_text(b, PLACE_ROW, "", NULL);

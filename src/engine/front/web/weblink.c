@@ -311,6 +311,7 @@ static void on_upload(void *arg, uint64_t id, const char *added, int code)
                          code == P2P_ERANGE || code == P2P_EINVAL;
 
     if (g != NULL && added != NULL) {
+        l->told = l->told == P2P_EBUSY ? 0 : l->told;
         tell_added(w->core, group_name(g), l->name, added);
     } else if (g != NULL && code < 0 && !is_guests_own && code != l->told) {
         l->told = code;

@@ -656,6 +656,36 @@ static char *label_of(struct core *c, const struct weblink *l,
     return name != NULL ? name : name_of(l);
 }
 
+static bool is_path_shared(struct core *c, const struct index_row *row,
+                           const char *path)
+{
+    struct manifest *m = transfer_read_manifest(c, row);
+    size_t first;
+    bool is_shared =
+        m == NULL || choice_find(m, path, strlen(path), &first) > 0;
+
+    manifest_free(m);
+    return is_shared;
+}
+
+/* Why guests cannot add files, or NULL; free(). */
+static char *upload_trouble(struct core *c, const struct weblink *l)
+{
+    const struct index_row *row = weblink_original(c, l);
+
+    if (row == NULL) {
+        return mem_strdup(_(needs_folder));
+    }
+    if (l->path != NULL && !is_path_shared(c, row, l->path)) {
+        return mem_strdup(_("it is not in the group's list any more"));
+    }
+    if (l->path != NULL && l->told == P2P_EBUSY) {
+        return mem_printf(_("A guest could not add a file to %s: %s"), l->path,
+                          _(err_file_text(P2P_ENOENT)));
+    }
+    return NULL;
+}
+
 static void fill_row(struct core *c, const struct weblink *l,
                      const struct group *g, struct row_link *row)
 {
@@ -678,8 +708,8 @@ static void fill_row(struct core *c, const struct weblink *l,
         row->quota = t.quota;
         row->added = t.bytes;
         row->added_files = t.files;
-        if (row->reason == NULL && weblink_original(c, l) == NULL) {
-            row->reason = mem_strdup(_(needs_folder));
+        if (row->reason == NULL) {
+            row->reason = upload_trouble(c, l);
         }
     }
     json_array_foreach(l->guests, i, guest)
