@@ -11,6 +11,7 @@
 #include "util/mem.h"
 #include "util/spelling.h"
 #include "util/standin.h"
+#include "util/text.h"
 #include "wire/httpreq.h"
 
 enum { DIGITS_MAX = 18 };
@@ -32,9 +33,33 @@ static bool read_number(const char *text, uint64_t *out)
     return digits > 0 && digits <= DIGITS_MAX && text[digits] == '\0';
 }
 
-static bool set_name(char *out, size_t most, const char *bytes)
+/* In UTF-8, without the joiners and direction marks that keyboards insert and
+ * portable names cannot hold. Controls and overrides stay, to be refused. */
+static char *without_invisible(const char *bytes)
 {
     char *name = spelling_utf8(bytes);
+    size_t length = strlen(name), kept = 0;
+
+    if (!standin_is_harmless(name)) {
+        return name;
+    }
+    for (size_t at = 0; at < length;) {
+        uint32_t c = 0;
+        size_t size = text_decode(name + at, length - at, &c);
+
+        if (!text_is_hostile(c)) {
+            memmove(name + kept, name + at, size);
+            kept += size;
+        }
+        at += size + (size == 0);
+    }
+    name[kept] = '\0';
+    return name;
+}
+
+static bool set_name(char *out, size_t most, const char *bytes)
+{
+    char *name = without_invisible(bytes);
     size_t length = strlen(name);
     bool is_fit =
         length <= most && *name != '.' && standin_is_portable(name, length);
@@ -49,7 +74,7 @@ static bool set_name(char *out, size_t most, const char *bytes)
 /* "Anna B. ", "Mia~", "#Mia#" and "Anna/Ben" are fine names for people. */
 static bool set_guest(struct uploadreq *u, const char *typed)
 {
-    char *name = spelling_value(typed);
+    char *visible = without_invisible(typed), *name = spelling_value(visible);
     size_t length = strlen(name);
     bool is_fit;
 
@@ -62,6 +87,7 @@ static bool set_guest(struct uploadreq *u, const char *typed)
     }
     is_fit =
         set_name(u->guest, UPLOADREQ_GUEST_MAX, length > 0 ? name : "guest");
+    free(visible);
     free(name);
     return is_fit;
 }

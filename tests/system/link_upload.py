@@ -112,11 +112,14 @@ def names(alice: Client) -> None:
               '%r becomes %s' % (sent, stored))
     wait_for(lambda: 'anna (2) (by a link) updated names: 3 new'
              in [line['text'] for line in alice.do('lately')], "the sum of a guest's files")
+    for typed, kept in [('علی\u200cرضا', 'علیرضا'), ('👩\u200d💻', '👩💻'), ('\u200eDan\u200f', 'Dan')]:
+        check(put(url, '%s \u200e/%s.jpg' % (typed, typed), typed.encode()).status == 201
+              and (top / kept / (kept + '.jpg')).exists(), '%a loses what is invisible' % typed)
     before = sorted(top.rglob('*'))
     check(put(url, 'Ben/again', bytes(2)).body.startswith(b'Skipped'), 'an equal file is skipped')
     for name in ['.p2pignore', '..', '../x', 'a/b/c', 'a\\b', 'x' * 231, 'a\nb', 'a\0b', 'end.',
                  'a\u202egpj.exe', 'account', 'Trackers', 'Thumbs.db', 'a.01234567.part', 'a.raw',
-                 'a.tmp', 'a.part', 'a~', 'x.crdownload', '#a#']:
+                 'a.tmp', 'a.part', 'a~', 'x.crdownload', '#a#', '\u200e.a', '.\u200d.', '\u200c']:
         check(put(url, name, b'odd').status == post(url, name, 3).status == 400,
               '%.20r is refused' % name)
     for guest in '..', '../x', '.git', 'private', 'lost+found', '\x1b[2J', 'x' * 65, 'Mia.tmp', '~':
