@@ -170,6 +170,9 @@ def refusals(alice: Client) -> None:
     create(url, 'a', 600)
     answer = put(url, 'b', bytes(401))
     check(answer.status == 413 and b'1000 bytes' in answer.body, 'a spent quota is named')
+    check(b'reserve 600 bytes' in answer.body and b'reserve' not in post(url, 'b', 1001).body,
+          'and so are unfinished uploads, if they are the cause')
+    wait_for(lambda: 'reserve 600 B' in (alice.do('links')[-1]['reason'] or ''), 'links to say so')
     check(put(url, 'b', bytes(400)).status == 201, 'what fits is taken')
     alice.do('stop_share club refusals')
     check(put(url, 'c', b'').status == 503, 'a stopped folder takes nothing')

@@ -58,7 +58,7 @@ struct webinbox {
 
     struct map *files;             /* by id */
     struct map *by_hash, *by_path; /* the added ones; by spelling_key() */
-    uint64_t booked;               /* lengths of all that are not skipped */
+    _Atomic uint64_t booked;       /* lengths of all that are not skipped */
     bool is_recovered;
     struct webfolder folder; /* during a job */
 };
@@ -641,8 +641,10 @@ void webinbox_unref(struct webinbox *b)
 
 struct webinbox_totals webinbox_totals(const struct webinbox *b)
 {
+    uint64_t added = atomic_load(&b->added_bytes); /* first: it only grows */
+
     return (struct webinbox_totals){b->quota, atomic_load(&b->added_files),
-                                    atomic_load(&b->added_bytes)};
+                                    added, atomic_load(&b->booked) - added};
 }
 
 static bool remove_parts(struct webinbox *b, const char *top,

@@ -42,6 +42,7 @@ void webinbox_unref(struct webinbox *b);           /* here too. */
 /* On any thread. Files and bytes are those that were added. */
 struct webinbox_totals {
     uint64_t quota, files, bytes;
+    uint64_t reserved; /* by unfinished uploads */
 };
 struct webinbox_totals webinbox_totals(const struct webinbox *b);
 

@@ -672,6 +672,8 @@ static bool is_path_shared(struct core *c, const struct index_row *row,
 static char *upload_trouble(struct core *c, const struct weblink *l)
 {
     const struct index_row *row = weblink_original(c, l);
+    uint64_t reserved = webinbox_totals(l->inbox).reserved;
+    char size[UNITS_TEXT];
 
     if (row == NULL) {
         return mem_strdup(_(needs_folder));
@@ -682,6 +684,11 @@ static char *upload_trouble(struct core *c, const struct weblink *l)
     if (l->path != NULL && l->told == P2P_EBUSY) {
         return mem_printf(_("A guest could not add a file to %s: %s"), l->path,
                           _(err_file_text(P2P_ENOENT)));
+    }
+    if (l->told == P2P_EFULL && reserved > 0) {
+        return mem_printf(_("unfinished uploads reserve %s of the quota; each "
+                            "gives way after an idle hour"),
+                          units_size(reserved, size));
     }
     return NULL;
 }

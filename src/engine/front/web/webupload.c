@@ -111,6 +111,27 @@ static void say(struct webupload *u, int status, const char *text)
     free(line);
 }
 
+static void say_quota(struct webupload *u)
+{
+    const struct webinbox_totals t = webinbox_totals(u->inbox);
+    char *advice =
+        t.reserved > 0 && u->call.upload.length <= t.quota - t.bytes
+            ? mem_printf("Unfinished uploads reserve %" PRIu64
+                         " bytes; each gives way after an idle hour.",
+                         t.reserved)
+            : mem_strdup("Ask for a new link.");
+    char *text =
+        mem_printf("The file does not fit into this link's quota of %" PRIu64
+                   " bytes and %d files. %s",
+                   t.quota, WEBINBOX_FILES, advice);
+
+    _Static_assert(WEBINBOX_IDLE_S == 3600,
+                   "this text and that of links name it");
+    say(u, 413, text);
+    free(text);
+    free(advice);
+}
+
 /* No text names a path of the owner. */
 static void say_failure(struct webupload *u, int code)
 {
@@ -132,13 +153,7 @@ static void say_failure(struct webupload *u, int code)
     size_t i = 0;
 
     if (code == P2P_EFULL) {
-        char *text = mem_printf(
-            "The file does not fit into this link's quota of %" PRIu64
-            " bytes and %d files. Ask for a new link.",
-            webinbox_totals(u->inbox).quota, WEBINBOX_FILES);
-
-        say(u, 413, text);
-        free(text);
+        say_quota(u);
         return;
     }
     while (failures[i].code != code && failures[i].code != 0) {
