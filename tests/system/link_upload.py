@@ -163,6 +163,11 @@ def refusals(alice: Client) -> None:
     for words, code in [('--upload', 'invalid'), ('refusals/Anna/own.txt --upload', 'invalid'),
                         ('refusals --upload=0', 'usage'), ('refusals --home --local', 'usage')]:
         alice.refused('link club ' + words, code)
+    (top / 'void').mkdir()
+    alice.do('upload_file %s club' % top)
+    for line, code in [('link club refusals/void --upload', 'not_found'),
+                       ('upload_file %s/void club' % top, 'invalid')]:
+        check('put one file in first' in alice.refused(line, code), 'an empty folder gets advice')
     bob = alice.lab.member('bob', 'club', alice)
     bob.refused('link club refusals --upload', 'invalid')
     bob.kill()

@@ -389,6 +389,12 @@ static void on_manifest(void *arg, int code, const char *text,
     if (code == 0) {
         code =
             choice_resolve(manifest, typed, strlen(typed), &m->link->path, &e);
+        if (code == P2P_ENOENT && m->link->quota > 0) {
+            code = err_set(&e, code,
+                           _("no file is shared in %s; put one file in first, "
+                             "and share %s again"),
+                           typed, m->title);
+        }
         text = e.text;
     }
     if (code == 0) {

@@ -439,7 +439,9 @@ static int refuse_empty(struct tree *t, struct err *e)
 
     if (!leftout_next(&at, &entry)) {
         free(list);
-        return err_set(e, P2P_EINVAL, _("there is no file in %s"), t->path);
+        return err_set(e, P2P_EINVAL,
+                       _("there is no file in %s; put one file in first"),
+                       t->path);
     }
     first = leftout_describe(&entry);
     rv = err_set(e,
