@@ -204,6 +204,7 @@ def protocol(alice: Client) -> None:
     (top / '.p2pignore').write_text('!*\n')
     alice.do('upload_file %s club --all' % top)
     check(alice.transfer('tus')['files'] == 2, 'no pattern or option shares a part')
+    check('Left out: .p2ptui-upload' not in alice.log(), 'nor is it reported as litter')
     alice.refused('upload_file %s club' % parts(top)[0], 'invalid')
     ask('POST', upload, {**PATCH, 'X-HTTP-Method-Override': 'PATCH', 'Upload-Offset': '400000'},
         DATA[400000:])

@@ -130,7 +130,7 @@ enum leftout_cause exclusion_cause(const struct exclusion *x, const char *path,
     const char *slash = strrchr(path, '/');
     const char *name = slash != NULL ? slash + 1 : path;
 
-    if (strcmp(name, EXCLUSION_TRASH) == 0 || is_upload(name) ||
+    if (strcmp(name, EXCLUSION_TRASH) == 0 ||
         strncmp(name, EXCLUSION_REPAIR, strlen(EXCLUSION_REPAIR)) == 0) {
         return LEFTOUT_LITTER; /* whatever the patterns say */
     }

@@ -36,6 +36,10 @@ static int examine(const struct treewalk *w, struct treewalk_entry *x,
     struct treewalk_dir d = {.path = x->path, .only = only};
     enum leftout_cause cause;
 
+    /* Guests' unfinished uploads are no files of the user to report. */
+    if (strncmp(x->name, EXCLUSION_UPLOAD, strlen(EXCLUSION_UPLOAD)) == 0) {
+        return 0;
+    }
     if (fstatat(x->parent->fd, x->name, &x->status, AT_SYMLINK_NOFOLLOW) < 0) {
         return w->on_left_out(w->arg, x->path, LEFTOUT_NONE);
     }
