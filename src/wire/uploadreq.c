@@ -175,6 +175,10 @@ static struct uploadreq_refusal read_put(const struct httpreq *r,
     if (r->has_content_range) {
         return refusal(400, "PUT takes whole files. A tus client can resume.");
     }
+    if (*path == '\0') {
+        return refusal(
+            400, "The URL names no file. For curl -T, end it with a slash.");
+    }
     u->kind = UPLOADREQ_PUT;
     u->length = r->content_length;
     guest = mem_strndup(path, slash != NULL ? (size_t)(slash - path) : 0);

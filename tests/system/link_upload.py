@@ -172,6 +172,7 @@ def refusals(alice: Client) -> None:
     bob.refused('link club refusals --upload', 'invalid')
     bob.kill()
     url = alice.do('link club refusals --local --upload=1000')['url']
+    check(b'end it with a slash' in put(url[:-1], '', b'a').body, 'a missing slash is named')
     create(url, 'a', 600)
     answer = put(url, 'b', bytes(401))
     check(answer.status == 413 and b'1000 bytes' in answer.body, 'a spent quota is named')
