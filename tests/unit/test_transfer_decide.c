@@ -15,7 +15,7 @@ typedef void rule_fn(const struct transfer_facts *f, enum transfer_step step);
 
 static void for_all_facts(rule_fn *rule)
 {
-    struct transfer_facts f;
+    struct transfer_facts f = {0};
     bool *const flags[] = {
         &f.is_stopping,  &f.is_open,          &f.is_complete,  &f.is_active,
         &f.has_job,      &f.has_ending_swarm, &f.asks_group,   &f.is_unchecked,
