@@ -240,6 +240,15 @@ def floods(s: Scene) -> None:
         talk.close()
 
 
+def witnesses(s: Scene, old_head: dict) -> None:
+    with contextlib.closing(s.join('bob')) as talk:
+        for head, field in (old_head, 'unconfirmed'), (s.head, 'confirmed_by'):
+            talk.tell('lan.history', **head)
+            talk.ask('item.get')
+            check('bob' in s.client.do('ask_members lab').get(field, ''),
+                  'only the newest head confirms the history: ' + field)
+
+
 def show_entry(s: Scene, claimed: str, signer: str) -> None:
     """Bob's talk has a history that is longer by Eve's removal."""
     with contextlib.closing(s.join('bob')) as talk:
@@ -275,12 +284,14 @@ def main() -> None:
         home = net.router('home')
         with Lab(net.host('t', behind=home).without_ipv6()) as lab:
             s = Scene(net, lab, home)
+            old_head = s.head
             ports = tracker_goes(s, lab)
             hub = take_call(s, ports['eve'])
             wait_for(lambda: called(ports['bob']), 'Alice to call Bob')
             ports['bob'].close()
             listings(s, hub, 'forwarded')
             listings(s, s.join('eve'), 'items')
+            witnesses(s, old_head)
             outsiders(s)
             as_hub(s)
             two_holders(s)

@@ -42,6 +42,8 @@ def main() -> None:
         check(come_back(new, host['line'], town.words)['ok'], 'the note opens the account')
         check('Members of lab: alice, carol, bob, dave. Last change, on 20' in new.log(),
               'she sees members and date before she signs')
+        check('shown by carol' in new.log() and 'not confirmed by bob, dave' in new.log(),
+              'and who has shown them, and who has not answered')
         check('members_asked' in new.ask('move_group lab ' + host['line'])['warnings'], 'the move')
         invites_and_removes(town, new, 'dave', bob)
         new.load(bob, 'bob.bin')

@@ -180,12 +180,32 @@ static void review(const struct core *c, struct group *g, struct rows *rows)
     add(rows, "limits", _("Limits"), rescue_owner_limits(g));
 }
 
+/* Warnings of their own, which a long list of members cannot cut off. */
+static void warn_of_sources(struct core *c, uint64_t request,
+                            const struct group *g, const char *unconfirmed)
+{
+    const struct card *helper = rescue_helper(g);
+
+    if (helper != NULL) {
+        core_warn(
+            c, request, "shown_by_helper", group_name(g),
+            _("The history of %s was shown by %s. Is that whom you asked?"),
+            group_name(g), helper->name);
+    }
+    if (unconfirmed != NULL) {
+        core_warn(c, request, "members_unconfirmed", group_name(g),
+                  _("The history of %s is not confirmed by %s."), group_name(g),
+                  unconfirmed);
+    }
+}
+
 void rescue_warn(struct core *c, uint64_t request, const char *word,
                  struct group *g)
 {
     struct rows rows;
 
     review(c, g, &rows);
+    warn_of_sources(c, request, g, rows_value(&rows, "unconfirmed"));
     core_warn(c, request, word, group_name(g),
               _("Members of %s: %s. Last change, on %s: %s. %s"), group_name(g),
               rows_value(&rows, "members"), rows_value(&rows, "date"),

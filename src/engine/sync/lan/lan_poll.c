@@ -24,20 +24,32 @@ struct lan_poll {
     void *arg;
 };
 
-static bool agrees(const struct lan_line *k, const struct group *g)
+static bool is_synced(const struct lan_line *k, const struct group *g)
 {
     return k->neighbour != NULL && neighbour_is_synced(k->neighbour, g);
+}
+
+static bool is_current(const struct lan_line *k, const struct group *g)
+{
+    return k->neighbour != NULL && neighbour_is_current(k->neighbour, g);
+}
+
+static bool
+has_line(const struct lan *l, const struct group *g, const char *key,
+         bool (*fits)(const struct lan_line *, const struct group *))
+{
+    const struct lan_line *k = l != NULL ? TAILQ_FIRST(&l->lines) : NULL;
+
+    while (k != NULL && (strcmp(k->key, key) != 0 || !fits(k, g))) {
+        k = TAILQ_NEXT(k, link);
+    }
+    return k != NULL;
 }
 
 bool lan_poll_agrees(const struct lan *l, const struct group *g,
                      const char *key)
 {
-    const struct lan_line *k = l != NULL ? TAILQ_FIRST(&l->lines) : NULL;
-
-    while (k != NULL && (strcmp(k->key, key) != 0 || !agrees(k, g))) {
-        k = TAILQ_NEXT(k, link);
-    }
-    return k != NULL;
+    return has_line(l, g, key, is_current);
 }
 
 static void call_members(struct lan *l, const struct group *g)
@@ -68,8 +80,8 @@ static bool has_heard_all(const struct lan *l, const struct group *g)
     TAILQ_FOREACH(k, &l->lines, link)
     {
         if (membership_find(group_membership(g), k->key) != NULL &&
-            !agrees(k, g) &&
-            (k->neighbour != NULL || !lan_poll_agrees(l, g, k->key))) {
+            !is_synced(k, g) &&
+            (k->neighbour != NULL || !has_line(l, g, k->key, is_synced))) {
             return false;
         }
     }

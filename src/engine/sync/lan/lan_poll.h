@@ -16,7 +16,7 @@ struct lan;
 void lan_poll(struct lan *l, const struct group *g, group_ready_cb cb,
               void *arg);
 
-/* Is a talk open in which this key has shown a history that ours includes? */
+/* Is a talk open in which this key has shown the same history as ours? */
 bool lan_poll_agrees(const struct lan *l, const struct group *g,
                      const char *key);
 
