@@ -10,6 +10,7 @@ import subprocess
 from typing import Dict
 
 import clientlib
+from backloglib import command
 from clientlib import Client, Lab, check, make_file, wait_for
 from trustlib import Key
 
@@ -46,6 +47,9 @@ def names(lab: Lab, desk: Client, laptop: Client, bob: Client) -> None:
     laptop.do('download_file lab a.bin')
     check({row['computer_name'] for row in bob.do('wait lab a.bin --copies 2')} == {NAME, 'laptop'},
           'wait names the holders')
+    check(command(lab, bob, 'sessions').stdout.split()[:2] == ['ADDRESS', 'SINCE']
+          and command(lab, bob, 'copies lab').stdout.splitlines()[0].endswith('COMPUTER'),
+          'the columns of release 0.2 come first')
     switch_off(laptop, desk)
     lab.tracker.stop()
     back(lab, desk, bob)
