@@ -118,7 +118,11 @@ def lost_tracker_returns(lab: Lab) -> None:
     try:
         host = carol.do('host start')
         new = lab.client('new')
-        check(come_back(new, host['line'], words)['ok'], 'the note works')
+        new.do('tracker add ' + host['line'])
+        for typo in 'gutch', 'guti', 'gutihh', 'gut1h':
+            said = new.ask('login alice "%s" --note' % WRONG.replace('gutih', typo))['error']
+            check('Word 3 ' in said['message'] and typo not in str(said), 'found: ' + typo)
+        new.do('login alice "%s, %s; %s – %s，%s." --note' % tuple(words.split()))
         lab.tracker.start()
         for one in new, carol:
             wait_for(lambda: one.ask('tracker retry') and one.ask('invite lab')['ok'],

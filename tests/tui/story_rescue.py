@@ -59,7 +59,7 @@ def founder(town, stage, carol, bob):
     steps.paste(new, line)
     new.keys('alice', 'Tab', 'password of alice', 'Enter')
     print(new.wait('not five words'))
-    new.keys('C-u', town.words, 'Enter')
+    new.keys('C-u', town.words.replace(' ', ', '), 'Enter')
     print(new.wait('Members +alice, carol, bob', r'Last change +20', r"\(o\) carol's computer"))
     print(helper.wait('key has fetched lab'))
     new.keys('Enter')

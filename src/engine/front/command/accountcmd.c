@@ -4,6 +4,7 @@
 #include "engine/front/command/accountcmd.h"
 
 #include <stdio.h>
+#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -198,14 +199,65 @@ void accountcmd_create(struct core *c, const struct command *command)
     login_create(c, command, on_done, answer_new(c, command));
 }
 
-static bool are_words(const char *typed)
+/* Bytes of the blank or punctuation mark that `text` begins with. */
+static size_t separator_length(const char *text)
 {
-    char *usual = passform_usual(typed), words[WORDS_SIZE];
-    bool are = words_read(usual, words);
+    /* U+2000 to U+203F, U+3000 to U+303F, and the full-width comma */
+    if (strncmp(text, "\xe2\x80", 2) == 0 ||
+        strncmp(text, "\xe3\x80", 2) == 0 ||
+        strncmp(text, "\xef\xbc\x8c", 3) == 0) {
+        return strnlen(text, 3);
+    }
+    return ispunct((unsigned char)*text) || isspace((unsigned char)*text);
+}
 
+/* The number of the first of five words that no note can have; else 0. */
+static int find_mistyped(char *text)
+{
+    char probe[WORDS_SIZE], words[WORDS_SIZE], *rest = NULL;
+    int count = 0, wrong = 0;
+
+    for (const char *word = strtok_r(text, " ", &rest); word != NULL;
+         word = strtok_r(NULL, " ", &rest)) {
+        count++;
+        snprintf(probe, sizeof probe, "%.5s babad babad babad babad", word);
+        if (wrong == 0 &&
+            (strlen(word) != ACCOUNT_WORD || !words_read(probe, words))) {
+            wrong = count;
+        }
+    }
+    mem_wipe(probe, sizeof probe);
     mem_wipe(words, sizeof words);
-    mem_free_secret(usual);
-    return are;
+    return count == WORDS_COUNT ? wrong : 0;
+}
+
+static void login_with_note(struct core *c, const struct command *command)
+{
+    char *typed = passform_usual(command->secret), words[WORDS_SIZE];
+    size_t size = strlen(typed);
+
+    for (char *at = typed; *at != '\0'; at++) {
+        memset(at, ' ', separator_length(at));
+    }
+    if (words_read(typed, words)) {
+        struct command tidy = *command;
+
+        tidy.secret = words;
+        login_enter(c, &tidy, on_done, answer_new(c, command));
+    } else {
+        int wrong = find_mistyped(typed);
+        struct err e = {0};
+
+        err_set(&e, P2P_EAUTH,
+                _("Word %d of the five is mistyped. Nothing was sent."), wrong);
+        core_reply(c, command->request, e.code,
+                   wrong > 0 ? e.text
+                             : _("These are not five words of a recovery note. "
+                                 "Nothing was sent."));
+    }
+    mem_wipe(words, sizeof words);
+    mem_wipe(typed, size);
+    free(typed);
 }
 
 void accountcmd_login(struct core *c, const struct command *command)
@@ -215,11 +267,8 @@ void accountcmd_login(struct core *c, const struct command *command)
                    _("login needs a user name and a password"));
         return;
     }
-    if ((command->number & COMMAND_WORDS_ONLY) != 0 &&
-        !are_words(command->secret)) {
-        core_reply(c, command->request, P2P_EAUTH,
-                   _("These are not five words of a recovery note. Nothing was "
-                     "sent."));
+    if ((command->number & COMMAND_WORDS_ONLY) != 0) {
+        login_with_note(c, command);
         return;
     }
     login_enter(c, command, on_done, answer_new(c, command));
