@@ -118,8 +118,8 @@ bool history_is_routine(const struct history *h, uint32_t number)
     return false;
 }
 
-/* An expired invitation may have made somebody an admin only in `other`. Her
- * key may be that of a newer card there. */
+/* The role counts as `known` has it, whatever `other` grants. The key may be
+ * that of a newer card in `other`. */
 static bool is_our_admin(const struct history *known,
                          const struct history *other, const char *signer)
 {

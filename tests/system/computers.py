@@ -69,6 +69,7 @@ def revoke_online(desk: Client, laptop: Client, bob: Client) -> None:
     desk.do('set computer.name ' + ids['laptop'])
     said = desk.do('sessions revoke ' + ids['laptop'])
     check(said['state'] == 'done' and 'passwd --stolen' in said['limit'], 'the answer')
+    check(said['news'] == 'laptop (%s) is logged out.' % ids['laptop'], 'it has the ID')
     with open(os.path.join(laptop.state, 'account')) as f:
         check(json.load(f)['keys'] == [], 'by then its keys are off the disk')
     check(os.path.exists(os.path.join(laptop.home, 'a.bin')), 'its files stay')

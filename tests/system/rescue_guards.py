@@ -85,6 +85,7 @@ def helper(lab: Lab) -> None:
         check(come_back(new, host['line'], words.upper(), 'Alice')['ok']
               and names(new) == {'alice', 'carol'}, 'the new words work')
         check('No other member answered' in new.log(), 'the helper is no witness')
+        check('move_group' in new.refused('invite lab', 'no_tracker'), 'the next step is named')
         new.do('move_group lab ' + host['line'])
         new.do('set_role lab carol admin')
         wait_holders(carol, 'alice')
@@ -133,6 +134,8 @@ def lost_tracker_returns(lab: Lab) -> None:
         new.refused(passwd, 'invalid')
         new.do('move_group lab ' + host['line'])
         new.do(passwd)
+        check('does not get the new' in new.log() and 'gets the new' not in new.log(),
+              'a withheld password is not promised')
         check(trackerlib.log_in(int(host['tracker'].split(':')[1]), 'alice', 'a chosen password'),
               'the tracker that she chose has the password')
         thief = lab.client('thief')

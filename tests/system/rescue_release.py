@@ -12,10 +12,14 @@ def main() -> None:
         with HomeLab() as lab:
             alice, carol = (lab.client(name, build=releaselib.release_build(commit))
                             for name in ('alice', 'carol'))
-            alice.do('host start')
+            line = alice.do('host start')['line']
             words = alice.do('create_user alice')['spare']
             alice.do('create_group lab')
             carol.do('join %s carol' % alice.do('invite lab')['line'])
+            early = lab.client('early')
+            check('too old' in come_back(early, line, words, 'zoe')['error']['message'],
+                  'an old tracker is named as the cause')
+            early.do('trackers')
             for one in alice, carol:
                 one.stop()
                 lab.operate(one, 'stop')

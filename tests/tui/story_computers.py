@@ -29,9 +29,9 @@ def main() -> None:
         ann.keys('Enter')
         print(ann.wait('Your computers', r'office +yes.*\n.*kitchen +yes'))
         steps.press_until_gone(ann, 'x', 'Log it out')
-        print(ann.wait('office is logged out', '--stolen'))
+        print(ann.wait(r'office \(\w+\) is logged out', '--stolen'))
         office.refused('whoami', 'not_logged_in')
-        ann.leave_dialog('office is logged out')
+        ann.leave_dialog('is logged out')
 
         office.do('login ann "%s"' % words)
         check('recovery note' in office.refused('sessions revoke kitchen', 'not_authorised'),

@@ -599,8 +599,20 @@ static void check_taken(struct login *l)
             session_address_at(c->session, own->deposits[n].pin);
 
         /* Not of one that was forgotten, which has no address. */
-        if (own->deposits[n].is_due &&
-            strcmp(address, own->deposits[n].pin) != 0) {
+        if (strcmp(address, own->deposits[n].pin) == 0) {
+            continue;
+        }
+        if (own->deposits[n].is_distrusted &&
+            !deposit_has_password(&own->deposits[n])) {
+            core_notice(
+                c, NOTICE_WARNING, NULL, NULL,
+                own->deposits[n].is_due
+                    ? _("%s does not get the new password. The old one may "
+                        "work there until this computer reaches it.")
+                    : _("%s does not get the new password: you have moved no "
+                        "group there since your recovery."),
+                address);
+        } else if (own->deposits[n].is_due) {
             core_notice(c, NOTICE_WARNING, NULL, NULL,
                         _("%s gets the new password as soon as this computer "
                           "reaches it. Until then the old one works there."),
@@ -733,8 +745,12 @@ static void on_escrow(void *arg, int code, const char *text, json_t *result)
     if (!has_tried) {
         l->salts = json_copy(json_object_get(result, "salts"));
     }
-    if (code == P2P_ENOENT || code == P2P_ENOTSUP) {
+    if (code == P2P_ENOENT) {
         refuse_password(l);
+    } else if (code == P2P_ENOTSUP) {
+        proceed(l, P2P_EAUTH,
+                _("This tracker has no account with that name and password. It "
+                  "is too old to help you back in: that needs release 0.3."));
     } else if (code != 0) {
         proceed(l, code, text);
     } else if (has_tried &&

@@ -13,6 +13,7 @@
 #include "engine/core/session/session.h"
 #include "engine/core/state/inflight.h"
 #include "engine/core/state/login.h"
+#include "engine/front/recovery/rescue.h"
 #include "engine/group/history/certify.h"
 #include "engine/group/history/groupdamage.h"
 #include "engine/local/disk/disk.h"
@@ -233,6 +234,22 @@ static void on_group(void *arg, int code, const char *text, struct group *g)
     errand_resume(arg, code, text);
 }
 
+static void on_opened(void *arg, int code, const char *text, struct group *g)
+{
+    struct errand *e = arg;
+    const struct group *known =
+        code == P2P_ENOTRACKER ? group_find(e->core, e->command->group) : NULL;
+
+    if (known != NULL && rescue_helper(known) != NULL) {
+        errand_end(e, code,
+                   _("the tracker of %s does not answer; if it is gone, use "
+                     "'move_group' first"),
+                   group_name(known));
+    } else {
+        on_group(e, code, text, g);
+    }
+}
+
 static void on_viewed(void *arg, int code, const char *text, struct group *g)
 {
     struct errand *e = arg;
@@ -265,7 +282,7 @@ static void find_group(struct errand *e, errand_step next,
 
 void errand_open(struct errand *e, errand_step next)
 {
-    find_group(e, next, on_group);
+    find_group(e, next, on_opened);
 }
 
 void errand_view(struct errand *e, errand_step next)

@@ -331,7 +331,8 @@ static void begin(const struct core_request *r, const json_t *list,
 
     v->core = c;
     v->request = r->request;
-    v->name = mem_strdup(text_of(target, "computer_name"));
+    v->name = mem_printf("%s (%.*s)", text_of(target, "computer_name"),
+                         SHORT_ID, text_of(target, "computer"));
     v->logins = json_object();
     v->deadline = timer_new(c->loop, stop_waiting, v);
     v->error.code = P2P_ECANCELED;
