@@ -21,7 +21,7 @@ struct root_place {
     struct root_place *next; /* with the same short root */
     struct versionfile where;
     struct planfile file; /* in the trash: only path and root */
-    bool is_examined, fits;
+    bool is_examined, fits, is_judged_by_size;
 };
 
 struct versionfiles {
@@ -137,7 +137,8 @@ static bool examine(struct versionfiles *v, struct root_place *p)
     if (v->dir < 0) {
         return false;
     }
-    if (p->file.size > 0) {
+    p->is_judged_by_size = p->file.size == 0;
+    if (!p->is_judged_by_size) {
         return planfile_examine(&(struct plan_top){.fd = v->dir}, p->file.path,
                                 &p->file, STAMP_CHANGED, &now) == PLANFILE_FITS;
     }
@@ -172,6 +173,17 @@ const struct versionfile *versionfiles_find(struct versionfiles *v,
     const struct root_place *p = find(v, f->root, sizeof f->root, f->size);
 
     return p != NULL ? &p->where : NULL;
+}
+
+bool versionfiles_verify(struct versionfiles *v, const struct manifest_file *f)
+{
+    struct root_place *p;
+
+    while ((p = find(v, f->root, sizeof f->root, f->size)) != NULL &&
+           p->is_judged_by_size) {
+        p->fits = examine(v, p); /* with a size and no stamp, it hashes */
+    }
+    return p != NULL;
 }
 
 void versionfiles_reject(struct versionfiles *v, const struct manifest_file *f)

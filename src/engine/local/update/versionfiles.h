@@ -36,6 +36,9 @@ void versionfiles_add(struct versionfiles *v, const uint8_t root[32],
 const struct versionfile *versionfiles_find(struct versionfiles *v,
                                             const struct manifest_file *f);
 
+/* Whether there is one, after hashing those that were judged by size. */
+bool versionfiles_verify(struct versionfiles *v, const struct manifest_file *f);
+
 /* What was found for `f` has other bytes: the next call finds another. */
 void versionfiles_reject(struct versionfiles *v, const struct manifest_file *f);
 
