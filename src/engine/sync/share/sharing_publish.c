@@ -173,7 +173,9 @@ static bool is_ahead_of(const struct sharecmd *s, const struct catalog_file *f)
 static void keep_listing(struct sharecmd *s, const struct listing *l,
                          const char *publisher)
 {
-    if (s->on_end == NULL && is_manifest(s->base, l->hash)) {
+    /* A revert has changed files, and has its own answer. */
+    if (s->on_end == NULL && is_manifest(s->base, l->hash) &&
+        inflight_text(s->core->inflight, s->request) == NULL) {
         tell(s, mem_printf(_("%s is up to date in %s: nothing has changed"),
                            s->manifest->name, s->group));
     }
