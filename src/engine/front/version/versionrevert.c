@@ -85,7 +85,7 @@ static int choose(struct versionjob *j, struct item_record *old,
         free(path);
         only += length;
     } while (*only++ != '\0');
-    return 0;
+    return revert_check_unchosen(old, &j->err);
 }
 
 static struct item_record *make_record(const struct versionjob *j)

@@ -3,10 +3,13 @@
 
 #include "engine/local/update/revert.h"
 
+#include <fcntl.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/stat.h>
 
 #include "engine/local/disk/filecache.h"
+#include "engine/local/disk/guard.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/place.h"
@@ -16,6 +19,7 @@
 #include "engine/local/update/checkout.h"
 #include "engine/local/update/leftovers.h"
 #include "engine/local/update/plan.h"
+#include "engine/local/update/planfile.h"
 #include "engine/local/update/storage_update.h"
 #include "engine/local/update/storage_update_internal.h"
 #include "util/bitfield.h"
@@ -88,6 +92,42 @@ static int prepare(const struct apply_task *t, const char *path, struct err *e)
     if (rv == 0) {
         plan_save_done(t->db, t->old, NULL);
     }
+    return rv;
+}
+
+/* The whole folder is published afterwards, with any damage to its rest. */
+int revert_check_unchosen(const struct item_record *old, struct err *e)
+{
+    const struct plan_top top = {
+        .fd = open(old->directory, O_PATH | O_DIRECTORY | O_CLOEXEC),
+        .has_ctimes = guard_works(old->directory)};
+    const struct manifest *m = old->manifest;
+    struct storage_stamp now;
+    int rv = 0;
+
+    for (size_t i = 0; i < m->file_count && rv == 0; i++) {
+        struct planfile f = planfile_describe(old, old->file_name, i);
+
+        if (old->stamps != NULL &&
+            (old->good == NULL || choice_is_whole(&m->files[i], old->good))) {
+            f.stamp = old->stamps[i];
+        }
+        if (!choice_has(old->chosen, i) &&
+            planfile_examine(&top, f.path, &f, STAMP_ASSUMED, &now) !=
+                PLANFILE_FITS) {
+            char *name =
+                choice_shown(&m->files[i], 0, strlen(m->files[i].path));
+
+            rv = err_set(e, P2P_EINVAL,
+                         _("this would publish that %s is changed or gone; "
+                           "name it with --only too, publish first, or use "
+                           "'download_file --version'"),
+                         name);
+            free(name);
+        }
+        planfile_close(&f);
+    }
+    fd_close(top.fd);
     return rv;
 }
 

@@ -9,6 +9,9 @@ struct checkout;
 struct err;
 struct item_record;
 
+/* Fails when a file outside the choice is not as it was published. */
+int revert_check_unchosen(const struct item_record *old, struct err *e);
+
 /* `old` (NULL: nothing is at the place) is what lies there, and only its chosen
  * files are replaced or removed. With any file in k->missing nothing has
  * changed. `*notice` as storage_update_take_notice(). */
