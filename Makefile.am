@@ -144,7 +144,7 @@ check-quickstart: dist
 	$(SHELL) $(srcdir)/tests/check-quickstart $(distdir).tar.xz || test $$? = 77
 
 # The tests that "make check" runs in a short form.
-full_tests = revert away_silent home_return link_phone \
+full_tests = revert revert_sources away_silent home_return link_phone \
 	rescue_admin rescue_founder rescue_release \
 	link_browser reach_matrix healing crash_kills crash_cuts migration_kill \
 	upgrade_unfinished away_many link_zip first_kill real_input
