@@ -139,7 +139,8 @@ void versionrevert_run(struct versionjob *j)
     struct item_record *old =
         j->copy != NULL ? item_record_copy(j->copy) : NULL;
 
-    if (r != NULL && (only == NULL || choose(j, old, r, only) == 0) &&
+    if (r != NULL &&
+        (only == NULL || (old != NULL && choose(j, old, r, only) == 0)) &&
         !versionpast_needs(j, r->chosen)) {
         put_back(j, old, r);
     }
