@@ -52,7 +52,8 @@ def main() -> None:
         check('only in' not in ann.wait('✓ Copied, if'), 'the next invitation has no limit')
         bob = lab.client('bob', host=net.host('bob', behind=net.router('bob-home')).without_ipv6())
         bob.do('join %s bob' % copied(stage, 'invites you').split()[0])
-        check(bob.do('list_my_groups')[0]['owner'] == 'ann', 'a friend behind a closed router joins')
+        check(bob.do('list_my_groups')[0]['owner'] == 'ann',
+              'a friend behind a closed router joins')
 
 
 clientlib.run(main)
