@@ -81,7 +81,7 @@ def tree(top: str) -> dict:
     paths = [os.path.join(folder, name) for folder, _, names in os.walk(top) for name in names]
     try:
         return {os.path.relpath(path, top): sha256(path) for path in paths}
-    except FileNotFoundError as error:
+    except (FileNotFoundError, NotADirectoryError, IsADirectoryError) as error:
         if os.path.islink(error.filename):
             raise
         return tree(top)  # a running download has renamed the file
