@@ -21,11 +21,11 @@ NUMBERS = set('''members online files requests created bytes time since seen
     cert_until users users_online groups items item_bytes join_requests swarms
     sessions database_bytes uptime refused latency_median_us latency_slow_us
     term log_index behind owners invites uses made until number sent fetched
-    used max pending modified date added removed'''.split())
+    used max pending modified date added removed quota added_files'''.split())
 FLAGS = set('''new here partial sequential
     directory origin original seed incoming chokes_us banned connected primary
     logged_in hidden adoptable away two_histories compared unchecked own revoked
-    damaged_history update followed watched local decayed updated'''.split())
+    damaged_history update followed watched local decayed updated home'''.split())
 LISTS = {'missing', 'changed', 'renamed', 'skipped_links', 'guests', 'held_back'}
 # The same word is a count in one list and something else in another.
 OTHER = {('upload_file', 'left_out'): list,
