@@ -20,6 +20,7 @@
 #include "lib/corelab.h"
 #include "lib/sample.h"
 #include "util/hex.h"
+#include "engine/group/history/groupnote.h"
 #include "wire/manifest.h"
 
 struct club the_club;
@@ -113,6 +114,25 @@ struct group *group_find_id(struct core *c, const char *id)
     }
     assert_string_equal(id, the_club.history->roster->group);
     return group_find(c, "club");
+}
+
+/* The club has no notes, and no test may depend on one. */
+const char *group_note(const struct group *g, const char *subject,
+                       const char *key)
+{
+    (void)g;
+    (void)subject;
+    (void)key;
+    return NULL;
+}
+
+void group_set_note(struct group *g, const char *subject, const char *key,
+                    const char *text)
+{
+    (void)g;
+    (void)subject;
+    (void)key;
+    assert_null(text);
 }
 
 const char *group_name(const struct group *g)

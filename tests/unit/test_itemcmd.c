@@ -21,6 +21,7 @@
 #include "lib/itemlab.h"
 #include "util/err.h"
 #include "util/map.h"
+#include "engine/group/history/groupnote.h"
 #include "util/mem.h"
 
 static void run(void (*handler)(struct core *, const struct command *),
@@ -88,6 +89,13 @@ static void itemcmd_forget_one_of_two(void **state)
     run(itemcmd_info, 3, "a");
     corelab_assert_reply(&lab, 3, 0);
     assert_string_equal(rows_value(&lab.replies[3].rows, "size"), "1");
+}
+
+const struct roster_member *group_me(const struct group *g)
+{
+    (void)g;
+    fail_msg("the tracker answers, so no withdrawal is kept");
+    return NULL;
 }
 
 void places_look(struct core *c, struct index_row *row, places_look_cb cb,
