@@ -38,4 +38,13 @@ def refusal(lab: Lab, anna: Client, bob: Client) -> None:
     print('ok: a refused command forgets nothing')
 
 
-run(lambda: run_parts(named_itself, part_of_a_selection, refusal))
+def name_too_long(lab: Lab, anna: Client, bob: Client) -> None:
+    source = fill(lab.path('served'), {'d' * 200 + '/' + 'f' * 100: 10})
+    anna.do('serve %s club' % source)
+    name = bob.do('list_files club')[0]['name']
+    for place in lab.path('main'), lab.path('stick'):
+        bob.do('download_file club %s %s/' % (name, place))
+        check(list(tree(place).values()) == list(tree(source).values()), 'it gets a stand-in')
+
+
+run(lambda: run_parts(named_itself, part_of_a_selection, refusal, name_too_long))

@@ -306,15 +306,22 @@ static int find_base(struct opener *o)
 
 /* ---- Opening ------------------------------------------------------------ */
 
+static int check_name(const char *name, struct err *e)
+{
+    return layout_is_name(name)
+               ? 0
+               : err_set(e, P2P_EINVAL, _("this cannot be the name of a file"));
+}
+
 static int open_directory(struct opener *o)
 {
     struct item_record *r = o->r;
     const struct item_record *previous = o->w->previous;
     char *asked = mem_strdup(r->file_name);
-    int rv =
-        layout_is_name(asked)
-            ? 0
-            : err_set(o->e, P2P_EINVAL, _("this cannot be the name of a file"));
+    /* The item's own name may get a stand-in. */
+    int rv = strcmp(asked, naming_usual(r->manifest)) == 0
+                 ? 0
+                 : check_name(asked, o->e);
 
     if (rv == 0 && o->is_new) {
         layout_unref(r->layout);
@@ -332,6 +339,7 @@ static int open_directory(struct opener *o)
     if (rv == 0 && previous == NULL) {
         base_choose_names(r, o->dir, asked);
     }
+    rv = rv == 0 ? check_name(r->file_name, o->e) : rv;
     free(r->staging);
     r->staging = previous != NULL && previous->staging != NULL
                      ? mem_strdup(previous->staging)
