@@ -72,6 +72,7 @@ def liar(lab: Lab, alice: Client, bob: Client, carl: Client) -> None:
         sent.write_bytes(b'')
         check('photo' in alice.refused(line, 'not_found') and b'Genuine!' in sent.read_bytes()
               and dated(top) == before, 'with the liar alone nothing changes')
+        check(alice.do('versions family forged')[0]['removed'] == 1, 'and nothing is published')
 
 
 def one_photo(lab: Lab, alice: Client, bob: Client) -> None:
