@@ -16,7 +16,7 @@ EXTRA_DIST = .clang-format .clang-tidy .flake8 autogen.sh quickstart HACKING SEC
 	src/layers tests/check-layers tests/check-circles tests/check-source \
 	tests/check-format tests/check-hardening tests/check-po tests/check-needs \
 	tests/run-python tests/run-test tests/lint \
-	tests/build-release tests/system/releaselib.py
+	tests/build-release
 noinst_LIBRARIES =
 bin_PROGRAMS =
 check_PROGRAMS =
@@ -125,14 +125,13 @@ run_python = srcdir='$(abs_top_srcdir)' builddir='$(abs_top_builddir)' \
 # The portable archive in an empty root, and ARM under qemu-user. A second build
 # in another folder must give the same bytes.
 EXTRA_DIST += build-aux/build-static build-aux/get-sysroot build-aux/portable.c \
-	build-aux/install-portable build-aux/make-portable \
-	tests/system/portable.py tests/system/portable_arm.py
+	build-aux/install-portable build-aux/make-portable
 check-portable: all
 	for arch in amd64 arm64 armhf; do \
 		$(SHELL) $(srcdir)/build-aux/make-portable $$arch . || exit 1; \
 	done
 	for name in portable portable_arm; do \
-		$(run_python) $(srcdir)/tests/system/$$name.py || test $$? = 77 || exit 1; \
+		$(run_python) $(srcdir)/tests/system/*/$$name.py || test $$? = 77 || exit 1; \
 	done
 	rm -rf again
 	CCACHE_DISABLE=1 $(SHELL) $(srcdir)/build-aux/make-portable amd64 again
@@ -151,13 +150,13 @@ full_tests = revert revert_sources away_silent home_return link_phone \
 full_tests += home_tunnels
 check-full: all tests/lib/netswitch
 	for name in $(full_tests); do \
-		$(run_python) $(srcdir)/tests/system/$$name.py full || test $$? = 77 || exit 1; \
+		$(run_python) $(srcdir)/tests/system/*/$$name.py full || test $$? = 77 || exit 1; \
 	done
 
 # Other people's programs at a link.
 check-guests: all tests/lib/netswitch
 	for name in link_clients link_acme; do \
-		$(run_python) $(srcdir)/tests/system/$$name.py || test $$? = 77 || exit 1; \
+		$(run_python) $(srcdir)/tests/system/*/$$name.py || test $$? = 77 || exit 1; \
 	done
 
 SIM_SEEDS = 10000

@@ -15,7 +15,7 @@ import threading
 import time
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path.insert(0, os.path.join(os.path.dirname(HERE), 'system'))
+sys.path.insert(0, os.path.join(os.path.dirname(HERE), 'system/lib'))
 import goals  # noqa: E402
 import trackerlib  # noqa: E402
 from trackerlib import Client, Tracker, publish  # noqa: E402

@@ -14,7 +14,7 @@ import termios
 import time
 
 sys.path[:0] = [os.path.join(os.path.dirname(os.path.abspath(__file__)), '..', name)
-                for name in ('system', 'tui')]
+                for name in ('system/lib', 'tui')]
 import clientlib  # noqa: E402
 import goals  # noqa: E402
 import idle  # noqa: E402

@@ -14,7 +14,7 @@ import sys
 import time
 from collections.abc import Iterator
 
-sys.path.insert(0, os.path.join(os.path.dirname(__file__), '..', 'system'))
+sys.path.insert(0, os.path.join(os.path.dirname(__file__), '..', 'system/lib'))
 import goals  # noqa: E402
 from awaylib import Counter, Homes, Member, crowd, homes, wait_offline  # noqa: E402
 from clientlib import run, wait_for  # noqa: E402

@@ -24,7 +24,7 @@ import sys
 import time
 from typing import Iterator, Optional
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), '..', 'system'))
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), '..', 'system/lib'))
 import clientlib  # noqa: E402
 import goals  # noqa: E402
 from clientlib import Client, Failure, Lab, run, wait_for  # noqa: E402

@@ -6,7 +6,7 @@ share, in KiB a second."""
 import os
 import sys
 
-sys.path.insert(0, os.path.join(os.path.dirname(__file__), '../system'))
+sys.path.insert(0, os.path.join(os.path.dirname(__file__), '../system/lib'))
 import netlab
 from clientlib import Lab, check, run
 from limitlib import K, M, begin, cases, rates, share

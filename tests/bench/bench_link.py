@@ -13,7 +13,7 @@ import sys
 import time
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)),
-                                '..', 'system'))
+                                '..', 'system/lib'))
 import goals  # noqa: E402
 from clientlib import Client, Lab, check, make_file, run, skip_part, wait_for  # noqa: E402
 from linklib import crowd, get  # noqa: E402

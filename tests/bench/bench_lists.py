@@ -14,7 +14,7 @@ import secrets
 import sys
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path.insert(0, os.path.join(os.path.dirname(HERE), 'system'))
+sys.path.insert(0, os.path.join(os.path.dirname(HERE), 'system/lib'))
 import trackerlib  # noqa: E402
 from trackerlib import Tracker, manifest, publish  # noqa: E402
 

@@ -7,7 +7,7 @@ import sys
 import time
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)),
-                                '..', 'system'))
+                                '..', 'system/lib'))
 from clientlib import Lab, run
 
 SIZE = 16 << 30

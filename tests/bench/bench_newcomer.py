@@ -10,7 +10,7 @@ import sys
 import threading
 import time
 
-sys.path.insert(0, os.path.join(os.path.dirname(__file__), '..', 'system'))
+sys.path.insert(0, os.path.join(os.path.dirname(__file__), '..', 'system/lib'))
 import trackerlib
 from clientlib import Lab, check, run
 from trustlib import Person

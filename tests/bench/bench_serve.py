@@ -9,7 +9,7 @@ import sys
 import time
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)),
-                                '..', 'system'))
+                                '..', 'system/lib'))
 from clientlib import Lab, check, make_file, run, wait_for
 
 COUNT = int(sys.argv[1]) if len(sys.argv) > 1 else 10000

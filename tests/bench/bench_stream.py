@@ -6,7 +6,7 @@ import os
 import sys
 import time
 
-sys.path.insert(0, os.path.join(os.path.dirname(__file__), '..', 'system'))
+sys.path.insert(0, os.path.join(os.path.dirname(__file__), '..', 'system/lib'))
 import goals  # noqa: E402
 import netlab  # noqa: E402
 from clientlib import Lab, run, wait_for  # noqa: E402

@@ -18,7 +18,7 @@ import sys
 import time
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path.insert(0, os.path.join(os.path.dirname(HERE), 'system'))
+sys.path.insert(0, os.path.join(os.path.dirname(HERE), 'system/lib'))
 import clientlib  # noqa: E402
 import goals  # noqa: E402
 import netlab  # noqa: E402

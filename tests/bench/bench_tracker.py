@@ -18,7 +18,7 @@ import sys
 import time
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path.insert(0, os.path.join(os.path.dirname(HERE), 'system'))
+sys.path.insert(0, os.path.join(os.path.dirname(HERE), 'system/lib'))
 import trackerlib  # noqa: E402
 from trackerlib import (Tracker, bencode, publish,  # noqa: E402
                         publish_long)

@@ -26,7 +26,7 @@ import sys
 import time
 from typing import Callable, Iterator, Protocol
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), '..', 'system'))
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), '..', 'system/lib'))
 import goals  # noqa: E402
 import rivals  # noqa: E402
 from clientlib import Lab, run, wait_for  # noqa: E402

@@ -11,7 +11,7 @@ import tempfile
 import time
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path[:0] = [HERE + "/../system", HERE + "/../chaos"]
+sys.path[:0] = [HERE + "/../system/lib", HERE + "/../chaos"]
 
 PROGRAM = os.path.join(os.environ.get("builddir", "."), "tests/bench/tracker_load")
 NEW_OP = "@" + "0" * 31

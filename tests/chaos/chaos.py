@@ -19,7 +19,7 @@ import sys
 import time
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path.insert(0, os.path.join(HERE, "../system"))
+sys.path.insert(0, os.path.join(HERE, "../system/lib"))
 import linear  # noqa: E402
 from clusterlib import Cluster, until  # noqa: E402
 from crowd import Crowd  # noqa: E402

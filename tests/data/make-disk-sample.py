@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Let release 0.2 write release-0.2.tar.xz, the sample of tests/system/stored_versions.py.
+"""Let release 0.2 write release-0.2.tar.xz, the sample of tests/system/compat/stored_versions.py.
 
     builddir=build tests/data/make-disk-sample.py
 
@@ -24,7 +24,7 @@ import subprocess
 import sys
 from typing import TYPE_CHECKING
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), '..', 'system'))
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), '..', 'system/lib'))
 clientlib, linklib, placelib, releaselib, sample = map(
     importlib.import_module, ('clientlib', 'linklib', 'placelib', 'releaselib', 'samplelib'))
 if TYPE_CHECKING:

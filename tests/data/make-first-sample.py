@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Let 81ff322, the release before 0.1, write release-81ff322.tar.xz (tests/system/first_*.py).
+"""Let 81ff322, the release before 0.1, write release-81ff322.tar.xz for the tests first_*.py.
 
     builddir=build tests/data/make-first-sample.py
 
@@ -26,7 +26,7 @@ import socket
 import sys
 import time
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), '..', 'system'))
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), '..', 'system/lib'))
 clientlib, releaselib, sample = map(importlib.import_module,
                                     ('clientlib', 'releaselib', 'samplelib'))
 

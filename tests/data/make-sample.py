@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Let release 0.1 write release-0.1.tar.xz, the sample of tests/system/stored_data.py.
+"""Let release 0.1 write release-0.1.tar.xz, the sample of tests/system/compat/stored_data.py.
 
     builddir=build tests/data/make-sample.py
 
@@ -22,7 +22,7 @@ import os
 import socket
 import sys
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), '..', 'system'))
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), '..', 'system/lib'))
 clientlib, releaselib, sample = map(importlib.import_module,
                                     ('clientlib', 'releaselib', 'samplelib'))
 

@@ -21,7 +21,7 @@ import tempfile
 import termios
 
 TOP = os.path.abspath(os.environ.get('srcdir', '.'))
-sys.path.insert(0, os.path.join(TOP, 'tests/system'))
+sys.path.insert(0, os.path.join(TOP, 'tests/system/lib'))
 from clientlib import (BUILD, DEADLINE, Failure, check, end_engines, engine_of,  # noqa: E402
                        make_file, run, wait_for)
 

@@ -12,7 +12,7 @@ import socket
 import sys
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)),
-                                '..', 'system'))
+                                '..', 'system/lib'))
 from clientlib import Failure, Lab, Tracker, check, make_file, run, sha256, wait_for
 from ltlib import LIMIT, Libtorrent, lt
 

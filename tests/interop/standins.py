@@ -5,7 +5,7 @@ through a tracker of 0.1, and libtorrent. They pass it on unharmed."""
 import os
 import sys
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), '..', 'system'))
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), '..', 'system/lib'))
 from clientlib import Lab, check, run, wait_for  # noqa: E402
 from folderlib import UNTIDY, compare, entries, make_untidy  # noqa: E402
 from ltlib import Libtorrent  # noqa: E402

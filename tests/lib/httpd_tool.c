@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
 /* httpd_tool CONNECTIONS STALL_MS [self | CHAIN KEY]: a server on the loopback
- * for tests/system/http_server.py. It prints its port and its key's pin.
+ * for tests/system/links/http_server.py. It prints its port and its key's pin.
  *
  * /N is N bytes that count modulo 251, /N?cut ends halfway, /N?never sends no
  * answer. /open is the number of these that have not ended, /address the

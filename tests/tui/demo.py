@@ -11,7 +11,7 @@ import sys
 
 os.environ.setdefault('LC_ALL', 'C.UTF-8')
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)),
-                                '..', 'system'))
+                                '..', 'system/lib'))
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import clientlib  # noqa: E402
 import screenlib  # noqa: E402

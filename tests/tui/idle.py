@@ -14,7 +14,7 @@ import time
 
 os.environ.setdefault('LC_ALL', 'C.UTF-8')
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)),
-                                '..', 'system'))
+                                '..', 'system/lib'))
 import clientlib  # noqa: E402
 import terminal_modes  # noqa: E402
 from clientlib import check, wait_for  # noqa: E402

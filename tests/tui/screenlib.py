@@ -17,7 +17,7 @@ import sys
 import time
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)),
-                                '..', 'system'))
+                                '..', 'system/lib'))
 import clientlib  # noqa: E402
 from clientlib import BUILD, DEADLINE, Failure  # noqa: E402
 

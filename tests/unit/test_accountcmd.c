@@ -18,7 +18,7 @@
 #include "net/loop.h"
 #include "util/err.h"
 
-/* What a real tracker would not do; the rest is in system/accounts.py. */
+/* What a real tracker would not do; the rest is in accounts.py. */
 
 static struct corelab lab;
 static char bob[] = "bob", own[] = "a password of his own";

@@ -9,7 +9,7 @@ from clientlib import BUILD
 RELEASE_0_1 = 'ad7620d4'
 RELEASE_0_2 = 'e2584490'
 RELEASES = RELEASE_0_1, RELEASE_0_2
-TESTS = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
+TESTS = os.path.abspath(os.path.join(os.path.dirname(__file__), '../..'))
 
 
 def release_build(commit: str = RELEASE_0_1) -> str:

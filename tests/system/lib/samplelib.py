@@ -24,7 +24,7 @@ import placelib
 import trackerlib
 from clientlib import BUILD, Client, HomeLab, check, wait_for
 
-TESTS = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
+TESTS = os.path.abspath(os.path.join(os.path.dirname(__file__), '../..'))
 SAMPLE = os.path.join(TESTS, 'data', 'release-0.1.tar.xz')
 FIRST_SAMPLE = os.path.join(TESTS, 'data', 'release-81ff322.tar.xz')
 DISK_SAMPLE = os.path.join(TESTS, 'data', 'release-0.2.tar.xz')

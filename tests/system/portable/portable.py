@@ -17,7 +17,7 @@ import types
 import clientlib
 from clientlib import BUILD, DEADLINE, check, make_file, sha256, wait_for
 
-sys.path.insert(0, os.path.join(os.path.dirname(__file__), '..', 'tui'))
+sys.path.insert(0, os.path.join(os.path.dirname(__file__), '..', '..', 'tui'))
 import screenlib  # noqa: E402
 
 USERS = {'tracker': 1001, 'alice': 1002, 'bob': 1003}

@@ -8,7 +8,7 @@ import shutil
 from clientlib import Client, Lab, check, run, wait_for
 from revertlib import dated, publish, write
 
-PAGE = os.path.join(os.path.dirname(__file__), '..', '..', 'docs', 'lost-files.md')
+PAGE = os.path.join(os.path.dirname(__file__), '..', '..', '..', 'docs', 'lost-files.md')
 PASSWORD = 'a-new-long-password'
 
 

@@ -18,7 +18,7 @@ YEAR = 365 * 86400
 def admin(lab, owner, name, years):
     library = lab.path(name + '.so')
     subprocess.run(['cc', '-shared', '-fPIC', '-o', library,
-                    os.path.join(HERE, '../lib/clockshift.c'), '-ldl'], check=True)
+                    os.path.join(HERE, '../../lib/clockshift.c'), '-ldl'], check=True)
     os.environ.update(LD_PRELOAD=library, CLOCKSHIFT=str(years * YEAR))
     client = lab.client(name)
     os.environ.pop('LD_PRELOAD', None)

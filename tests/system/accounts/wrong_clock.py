@@ -25,7 +25,7 @@ def main():
     with Lab() as lab:
         library = lab.path('clockshift.so')
         if subprocess.run([os.environ.get('CC', 'cc'), '-shared', '-fPIC', '-o',
-                           library, os.path.join(HERE, '../lib/clockshift.c'),
+                           library, os.path.join(HERE, '../../lib/clockshift.c'),
                            '-ldl']).returncode != 0:
             print('no compiler')
             sys.exit(77)

@@ -105,7 +105,7 @@ class Disk:
 class Story:
     def __init__(self, lab):
         subprocess.run(['cc', '-shared', '-fPIC', '-o', lab.path('lossydisk.so'),
-                        HERE + '/../lib/lossydisk.c', '-ldl'], check=True)
+                        HERE + '/../../lib/lossydisk.c', '-ldl'], check=True)
         self.lab = lab
         self.shared = []
         self.giver = lab.member('giver', 'club')

@@ -137,7 +137,7 @@ def holders(alice, bob):
 def main():
     with Lab() as lab:
         subprocess.run([os.environ.get('CC', 'cc'), '-shared', '-fPIC', '-o',
-                        lab.path('badhost.so'), HERE + '/../lib/badhost.c', '-ldl'],
+                        lab.path('badhost.so'), HERE + '/../../lib/badhost.c', '-ldl'],
                        check=True)
         hers, his = Computer(lab, 'alice'), Computer(lab, 'bob')
         options = ['-l', '127.0.0.1:0', '--set', 'disk.memory=1',

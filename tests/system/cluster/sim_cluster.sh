@@ -1,4 +1,4 @@
 #!/bin/sh
 # SPDX-License-Identifier: MIT
 # Clusters in virtual time. sim_cluster.c says how to run more seeds, or one.
-exec "${builddir:-.}/tests/system/sim_cluster" 200
+exec "${builddir:-.}/tests/system/cluster/sim_cluster" 200

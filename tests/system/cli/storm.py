@@ -10,7 +10,7 @@ from clientlib import BUILD, DEADLINE, Failure, Lab, check, make_file, run
 
 ROUNDS = int(os.environ.get('P2P_TEST_STORMS', 6))
 COMMANDS = int(os.environ.get('P2P_TEST_COMMANDS', 400))
-CLIENT = os.path.join(BUILD, 'tests/system/storm_client')
+CLIENT = os.path.join(BUILD, 'tests/system/cli/storm_client')
 
 
 def main():

@@ -220,7 +220,7 @@ def alone_for_a_week(club, gone):
     club.carl.stop()
     club.bob.kill()
     subprocess.run(['cc', '-shared', '-fPIC', '-o', library,
-                    HERE + '/../lib/clockshift.c', '-ldl'], check=True)
+                    HERE + '/../../lib/clockshift.c', '-ldl'], check=True)
     club.bob.prefix = ['env', 'LD_PRELOAD=' + library, 'CLOCKSHIFT=%d' % WEEK]
     club.start(club.bob)
     check(club.knows(club.bob) == club.history.hash(),

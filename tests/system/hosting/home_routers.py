@@ -36,7 +36,7 @@ class Home:
         path = self.lab.path(self.name + '.odd')
         with open(path, 'w') as out:
             subprocess.Popen(self.router.prefix + [
-                sys.executable, os.path.join(os.path.dirname(__file__), 'oddrouter.py'),
+                sys.executable, os.path.join(os.path.dirname(__file__), '../lib/oddrouter.py'),
                 mode, '192.168.%d.1' % self.router.number, self.router.address],
                 stdout=out)
 

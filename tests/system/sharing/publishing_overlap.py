@@ -100,7 +100,7 @@ def both_held(lab: Lab, anna: Client, bob: Client, others: list) -> None:
 def main() -> None:
     with Lab() as lab:
         subprocess.run([os.environ.get('CC', 'cc'), '-shared', '-fPIC', '-o', lab.path('held.so'),
-                        HERE + '/../lib/heldrename.c'], check=True)
+                        HERE + '/../../lib/heldrename.c'], check=True)
         anna = lab.member('anna', 'club', options=['--set', 'disk.threads=4'])
         bob = lab.member('bob', 'club', anna)
         anna.stop()

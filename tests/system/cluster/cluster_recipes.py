@@ -119,7 +119,7 @@ with Cluster() as cluster:
     library, trouble, copy = (os.path.join(cluster.directory, name)
                               for name in ("badhost.so", "trouble", "copy"))
     subprocess.run(["cc", "-shared", "-fPIC", "-o", library,
-                    os.path.dirname(os.path.abspath(__file__)) + "/../lib/badhost.c",
+                    os.path.dirname(os.path.abspath(__file__)) + "/../../lib/badhost.c",
                     "-ldl"], check=True)
     a = cluster.nodes[0]
     a.prefix = ["env", "LD_PRELOAD=" + library, "BADHOST=" + trouble, "ASAN_OPTIONS="
