@@ -27,7 +27,6 @@
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/mem.h"
-#include "util/clock.h"
 #include "wire/manifest.h"
 
 enum { PIECE = 65536, DATE = 1300000001 };
@@ -283,7 +282,7 @@ static void disk_with_fat_limit(void **state)
     assert_too_big(f, "film.mkv has 4");
 }
 
-static void disk_without_guard_sees_a_later_edit(void **state)
+static void disk_without_guard_sees_an_edit(void **state)
 {
     static uint8_t data[PIECE];
     struct fixture *f = *state;
@@ -291,9 +290,7 @@ static void disk_without_guard_sees_a_later_edit(void **state)
     int fd;
 
     disk.type = FUSE_TYPE;
-    clock_freeze(clock_now_us(), clock_wall() - 60);
     download(f);
-    clock_thaw();
     fd = open(path, O_WRONLY | O_CLOEXEC);
     assert_int_equal(fd_write_all(fd, "mine", 4), 0);
     close(fd);
@@ -314,7 +311,7 @@ int main(void)
         TEST(dates_out_of_range),
         TEST(disk_without_times_or_directory_sync),
         TEST(disk_without_stable_inodes),
-        TEST(disk_without_guard_sees_a_later_edit),
+        TEST(disk_without_guard_sees_an_edit),
         TEST(disk_without_sizes),
         TEST(disk_with_fat_limit),
     };

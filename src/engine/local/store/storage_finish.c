@@ -245,6 +245,15 @@ static int make_empty(struct storage *s, int dir, size_t file, const char *path,
     return 0;
 }
 
+static bool has_bad_piece(const struct storage *s,
+                          const struct manifest_file *f)
+{
+    return f->size > 0 &&
+           bitfield_count_range(s->bad, f->first_piece,
+                                f->first_piece + f->piece_count) > 0;
+}
+
+/* Without the guard only its date vouches for a file. */
 static bool must_hash(struct storage *s, size_t file,
                       const struct storage_stamp *stamp)
 {
@@ -253,7 +262,7 @@ static bool must_hash(struct storage *s, size_t file,
     pthread_mutex_lock(&s->lock); /* it is still read meanwhile */
     result = stamp->size != s->m->files[file].size ||
              bitfield_test(s->touched, (uint32_t)file) ||
-             storage_is_foreign_time(s, file, stamp->mtime_ns);
+             !storage_is_our_time(s, file, stamp->mtime_ns);
     if (result) {
         (void)bitfield_set(s->touched, (uint32_t)file);
     }
@@ -296,9 +305,7 @@ static bool needs_date(const struct storage *s, const struct manifest_file *f,
     return f->has_mtime &&
            (status->st_mtim.tv_sec != f->mtime ||
             status->st_mtim.tv_nsec != 0) &&
-           (f->size == 0 ||
-            bitfield_count_range(s->bad, f->first_piece,
-                                 f->first_piece + f->piece_count) == 0);
+           !has_bad_piece(s, f);
 }
 
 /* Our own chmod or rename has changed the ctime. */
@@ -340,9 +347,11 @@ static int complete_file(struct storage *s, struct beneath_cache *cache,
         if (f->size > 0 && must_hash(s, file, stamp)) {
             filecache_forget(s); /* another file may have the name now */
             storage_note_written(s, file, 0); /* by somebody else */
-            rv = rescue_unguarded(s, file, stamp->size, false, e);
-            rv = rv == 0 ? hash_again(s, file, e) : rv;
+            rv = hash_again(s, file, e);
         }
+    }
+    if (rv == 0 && has_bad_piece(s, f)) {
+        rv = rescue_unguarded(s, file, stamp->size, false, e);
     }
     if (rv == 0 && needs_date(s, f, &status)) {
         date_file(s, dir, file, path, stamp);
