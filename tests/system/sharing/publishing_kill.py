@@ -62,6 +62,17 @@ def at_each_write(lab: Lab, anna: Client, bob: Client) -> None:
     bob.do('download_file club book')
 
 
+def repeated_at_once(lab: Lab, anna: Client, bob: Client) -> None:
+    """The start and the repeated command both finish the same version."""
+    top = fill(lab.path('notes'), {'a': 0})
+    line = 'upload_file %s club' % top
+    anna.do(line)
+    for _ in kills(lab, anna, line, lambda write: fill(top, {'a': write})):
+        anna.start()
+        anna.do(line)
+        wait_for(lambda: holds_only_listed(anna, bob, 'notes'), 'the repeated version')
+
+
 def changed_meanwhile(lab: Lab, anna: Client, bob: Client) -> None:
     top, warnings = fill(lab.path('diary'), {'a': 0}), 0
     line = 'upload_file %s club' % top
@@ -106,7 +117,7 @@ def main() -> None:
             f.write(bytes(8))
         anna.prefix = killat(lab) + ['KILLAT_FILE=' + lab.path('killat')]
         anna.start()
-        for part in from_another_path, at_each_write, changed_meanwhile, served:
+        for part in from_another_path, at_each_write, repeated_at_once, changed_meanwhile, served:
             part(lab, anna, bob)
 
 

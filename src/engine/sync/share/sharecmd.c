@@ -182,7 +182,8 @@ static void follow_model(struct sharecmd *s)
         find_namesake(s);
         return;
     }
-    s->has_standins_on_disk = !s->manifest->has_standins;
+    s->has_standins_on_disk =
+        s->model->has_standins && !s->manifest->has_standins;
     manifest_free(s->manifest);
     s->manifest = manifest_ref(s->model);
     if (inquiry_fits(&s->listing, s->manifest)) {

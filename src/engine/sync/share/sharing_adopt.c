@@ -416,6 +416,10 @@ void sharing_adopt(struct sharecmd *s)
     struct index_row *former = s->has_former ? index_get(x, s->former) : NULL;
     struct index_row *later = row == NULL ? sharing_find_later(s) : NULL;
 
+    if (s->model != NULL && s->is_wanted != NULL && !s->is_wanted(s->arg)) {
+        sharing_end(s, 0, NULL); /* a command has overtaken this recovery */
+        return;
+    }
     sharing_save_alias(s);
     if (later != NULL && transfer_row_listing(s->core, later, &s->listing)) {
         keep_item(s, later);
