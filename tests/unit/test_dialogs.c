@@ -858,8 +858,7 @@ static void dialogs_quit_counts_takers(void **state)
     stage_type(&s, "2");
     post_takers(9);
     stage_key(&s, KEY_F10);
-    assert_true(
-        stage_shows(&s, "Members are downloading 1 file from you now."));
+    assert_true(stage_shows(&s, "Members are downloading from you now."));
     stage_key(&s, KEY_ESCAPE);
     post_takers(10);
     stage_key(&s, KEY_F10);

@@ -224,6 +224,25 @@ static void transfers_view_stopped_is_not_done(void **state)
     stage_close(&s);
 }
 
+static void transfers_view_counts_a_folders_files(void **state)
+{
+    struct event *e = event_new(EVENT_ROWS);
+    struct row_transfer *t;
+    struct stage s;
+
+    (void)state;
+    open_view(&s, GLYPH_FULL);
+    rows_init(&e->rows, ROWS_TRANSFERS);
+    t = rows_add(&e->rows);
+    t->group = mem_strdup("dev_team");
+    t->name = mem_strdup("album");
+    t->state = TRANSFER_SHARING;
+    t->files = t->files_here = 845;
+    stage_post(&s, e);
+    assert_true(stage_shows(&s, "Done 845 files"));
+    stage_close(&s);
+}
+
 /* Who takes can be dropped, after a question; Enter keeps it. */
 static void transfers_view_drops_a_taker(void **state)
 {
@@ -462,6 +481,7 @@ int main(void)
         cmocka_unit_test(transfers_view_pauses_all),
         cmocka_unit_test(transfers_view_order_is_not_complete),
         cmocka_unit_test(transfers_view_stopped_is_not_done),
+        cmocka_unit_test(transfers_view_counts_a_folders_files),
         cmocka_unit_test(transfers_view_drops_a_taker),
         cmocka_unit_test(transfers_view_keeps_the_choice),
         cmocka_unit_test(transfers_view_follows_a_file_into_another_list),

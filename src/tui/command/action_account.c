@@ -113,25 +113,13 @@ static bool takes(const struct row_taker *t)
     return t->rate_up > 0 && t->pieces < t->piece_count;
 }
 
-/* Of how many files does somebody take something at this moment? Rates alone
- * are those of the last seconds: who has all of it is done. */
-static unsigned taken_files(const struct rows *takers)
+/* Rates alone are those of the last seconds: who has all of it is done. */
+static unsigned count_takers(const struct rows *takers)
 {
     unsigned count = 0;
-    size_t i, k;
 
-    for (i = 0; i < takers->count; i++) {
-        const struct row_taker *t = &takers->takers[i];
-
-        for (k = 0; k < i; k++) {
-            const struct row_taker *u = &takers->takers[k];
-
-            if (takes(u) && strcmp(t->group, u->group) == 0 &&
-                strcmp(t->name, u->name) == 0) {
-                break;
-            }
-        }
-        count += k == i && takes(t);
+    for (size_t i = 0; i < takers->count; i++) {
+        count += takes(&takers->takers[i]);
     }
     return count;
 }
@@ -155,7 +143,7 @@ static struct running running_now(const struct ui *ui)
         }
     }
     if (ui->watches_takers) {
-        n.giving = taken_files(model_rows(&ui->model, ROWS_TAKERS));
+        n.giving = count_takers(model_rows(&ui->model, ROWS_TAKERS));
     }
     return n;
 }
@@ -210,24 +198,14 @@ static void list_running(struct dialog *d, const struct running *n)
                             n->loading, left));
     }
     if (n->giving > 0) {
-        add_line(d,
-                 mem_printf(
-                     ngettext("Members are downloading %u file from you now.",
-                              "Members are downloading %u files from you now.",
-                              n->giving),
-                     n->giving));
+        dialog_add_text(d, _("Members are downloading from you now."));
     }
     if (n->loading + n->giving > 0) {
         dialog_add_text(d, _("Everything continues where it stopped at the "
                              "next start."));
     }
     if (n->hashing > 0) {
-        add_line(d, mem_printf(ngettext("%u file is being hashed: share it "
-                                        "again then.",
-                                        "%u files are being hashed: share "
-                                        "them again then.",
-                                        n->hashing),
-                               n->hashing));
+        dialog_add_text(d, _("What is being hashed must be shared again."));
     }
     free(left);
 }

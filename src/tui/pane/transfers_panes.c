@@ -90,6 +90,18 @@ static void describe_moving(const struct table *list, const struct event *total,
     phrase_add(&t->figures, ROLE_TEXT, " %s", units_rate(up, rate));
 }
 
+static unsigned count_files(const struct table *list)
+{
+    unsigned count = 0;
+
+    for (int i = 0; i < list->count; i++) {
+        const struct row_transfer *one = list->rows[i];
+
+        count += one->files > 0 ? one->files_here : 1;
+    }
+    return count;
+}
+
 void transfers_describe(const struct ui *ui, int pane, struct pane_title *t)
 {
     const struct tables *v = tables_of(ui);
@@ -107,6 +119,7 @@ void transfers_describe(const struct ui *ui, int pane, struct pane_title *t)
         snprintf(t->right, sizeof(t->right), "%s",
                  count > 1 ? _("+ - earlier, later") : "");
     } else if (count > 0) {
+        count = count_files(&v->table[pane]);
         phrase_add(&t->after, ROLE_FRAME,
                    ngettext("%s file", "%s files", count),
                    units_count(count, number));
