@@ -15,7 +15,7 @@ EXTRA_DIST = .clang-format .clang-tidy .flake8 autogen.sh quickstart HACKING SEC
 	build-aux/get-libraft \
 	src/layers tests/check-layers tests/check-circles tests/check-source \
 	tests/check-format tests/check-hardening tests/check-po tests/check-needs \
-	tests/run-python tests/run-test tests/lint \
+	tests/run-python tests/run-test tests/run-each tests/lint \
 	tests/build-release
 noinst_LIBRARIES =
 bin_PROGRAMS =
@@ -106,21 +106,36 @@ bench: all $(bench_programs)
 	srcdir='$(abs_top_srcdir)' builddir='$(abs_top_builddir)' \
 		$(SHELL) $(srcdir)/tests/bench/run-bench
 
+# ---- The parts of check-long; each runs alone --------------------------------
+
+jobs = -j3
+run_each = $(AM_TESTS_ENVIRONMENT) $(SHELL) $(srcdir)/tests/run-each
+long_needs = all tests/lib/netswitch $(check_DATA)
+
 # Programs and tests compile with clang, without a warning.
 check-clang:
 	$(MKDIR_P) clang
 	cd clang && '$(abs_top_srcdir)/configure' --quiet --enable-werror CC=clang CFLAGS=-O0
-	$(MAKE) $(AM_MAKEFLAGS) -C clang check-am TESTS=
+	$(MAKE) $(AM_MAKEFLAGS) $(jobs) -C clang check-am TESTS=
+
+# Every SHARDS-th test, from number SHARD on.
+check-shard:
+	$(MAKE) $(AM_MAKEFLAGS) check-am TESTS="$$(printf '%s\n' $(TESTS) | \
+		awk 'NR % $(SHARDS) == $(SHARD) % $(SHARDS)' | xargs)"
 
 # All tests under ThreadSanitizer.
-check-tsan:
-	$(MKDIR_P) tsan
+tsan_parts = check-tsan-1 check-tsan-2 check-tsan-3 check-tsan-4
+$(tsan_parts):
+	$(MKDIR_P) tsan releases
+	test -e tsan/releases || ln -s ../releases tsan/releases
 	ln -sfn ../nginx tsan/nginx
 	cd tsan && '$(abs_top_srcdir)/configure' --quiet --enable-sanitizers=thread CFLAGS='-O1 -g'
-	$(MAKE) $(AM_MAKEFLAGS) -C tsan check
+	$(MAKE) $(AM_MAKEFLAGS) $(jobs) -C tsan all
+	part=$@; set -- $(tsan_parts); \
+		$(MAKE) $(AM_MAKEFLAGS) $(jobs) -C tsan check-shard SHARD=$${part##*-} SHARDS=$$#
 
-run_python = srcdir='$(abs_top_srcdir)' builddir='$(abs_top_builddir)' \
-	$(SHELL) $(srcdir)/tests/run-python
+check-dist:
+	$(MAKE) $(AM_MAKEFLAGS) $(jobs) distcheck DISTCHECK_CONFIGURE_FLAGS=CFLAGS=-O2
 
 # The portable archive in an empty root, and ARM under qemu-user. A second build
 # in another folder must give the same bytes.
@@ -130,9 +145,7 @@ check-portable: all
 	for arch in amd64 arm64 armhf; do \
 		$(SHELL) $(srcdir)/build-aux/make-portable $$arch . || exit 1; \
 	done
-	for name in portable portable_arm; do \
-		$(run_python) $(srcdir)/tests/system/*/$$name.py || test $$? = 77 || exit 1; \
-	done
+	$(run_each) '' portable portable_arm
 	rm -rf again
 	CCACHE_DISABLE=1 $(SHELL) $(srcdir)/build-aux/make-portable amd64 again
 	cmp again/packages/*.tar.gz packages/$(distdir)-linux-x86_64.tar.gz
@@ -140,41 +153,60 @@ check-portable: all
 
 EXTRA_DIST += tests/bareroot.sh tests/check-quickstart
 check-quickstart: dist
-	$(SHELL) $(srcdir)/tests/check-quickstart $(distdir).tar.xz || test $$? = 77
+	$(SHELL) $(srcdir)/tests/check-quickstart $(distdir).tar.xz
+check-quickstart-test:
+	$(SHELL) $(srcdir)/tests/check-quickstart test
 
 # The tests that "make check" runs in a short form.
-full_tests = revert revert_sources away_silent home_return link_phone \
-	rescue_admin rescue_founder rescue_release \
-	link_browser reach_matrix healing crash_kills crash_cuts migration_kill \
-	upgrade_unfinished away_many link_zip first_kill real_input
-full_tests += home_tunnels
-check-full: all tests/lib/netswitch
-	for name in $(full_tests); do \
-		$(run_python) $(srcdir)/tests/system/*/$$name.py full || test $$? = 77 || exit 1; \
-	done
+full_parts = check-full-files check-full-crashes check-full-upgrades \
+	check-full-network check-full-links
+full_tests = revert revert_sources healing real_input
+check-full-files: $(long_needs)
+	$(run_each) full $(full_tests)
+check-full-crashes: $(long_needs)
+	$(run_each) full crash_kills crash_cuts
+check-full-upgrades: $(long_needs)
+	$(run_each) full migration_kill upgrade_unfinished first_kill
+check-full-network: $(long_needs)
+	$(run_each) full away_silent away_many home_return home_tunnels reach_matrix \
+		rescue_admin rescue_founder rescue_release
+check-full-links: $(long_needs)
+	$(run_each) full link_phone link_browser link_zip
 
 # Other people's programs at a link.
-check-guests: all tests/lib/netswitch
-	for name in link_clients link_acme; do \
-		$(run_python) $(srcdir)/tests/system/*/$$name.py || test $$? = 77 || exit 1; \
-	done
+check-guests: $(long_needs)
+	$(run_each) '' link_clients link_acme
 
 SIM_SEEDS = 10000
 check-sim: tests/sim/sim_copy
 	tests/sim/sim_copy $(SIM_SEEDS)
 
-CHAOS_SECONDS = 3600
-check-chaos: all tests/lib/netswitch
-	$(run_python) $(srcdir)/tests/chaos/chaos.py $(CHAOS_SECONDS)
+CHAOS_SECONDS = 1800
+chaos_parts = check-chaos-1 check-chaos-2
+$(chaos_parts): $(long_needs)
+	$(run_each) $(CHAOS_SECONDS) chaos
 
 distclean-local:
-	rm -rf clang tsan sanitize releases portable again
+	rm -rf clang tsan sanitize releases portable again check-*.log
 
-# One after the other: each part needs the whole machine.
-long_checks = check-clang check-tsan distcheck check-debs check-portable \
-	check-quickstart check-full check-guests check-sim check-chaos
+# One after the other, also after a failure: each part needs the whole machine.
+long_parts = check-clang $(tsan_parts) check-dist check-debs check-portable \
+	check-quickstart check-quickstart-test $(full_parts) check-guests \
+	check-sim $(chaos_parts)
+PARTS = $(long_parts)
 check-long:
-	for part in $(long_checks); do $(MAKE) $(AM_MAKEFLAGS) $$part || exit 1; done
+	@status=0; for part in $(PARTS); do \
+		began=$$(date +%s) result=PASS; \
+		$(MAKE) $(AM_MAKEFLAGS) $$part >$$part.log 2>&1 || result=FAIL status=1; \
+		echo "$$result: $$part, $$((($$(date +%s) - began + 59) / 60)) min, $$part.log"; \
+		grep -E '^(SKIP|FAIL|FAILED|ERROR|skipped):' $$part.log | sort -u | sed 's/^/    /'; \
+	done; exit $$status
+check-tsan:
+	@$(MAKE) $(AM_MAKEFLAGS) check-long PARTS='$(tsan_parts)'
+check-full:
+	@$(MAKE) $(AM_MAKEFLAGS) check-long PARTS='$(full_parts)'
+check-chaos:
+	@$(MAKE) $(AM_MAKEFLAGS) check-long PARTS='$(chaos_parts)'
 
-.PHONY: check-clang check-tsan check-portable check-quickstart check-full check-chaos \
-	check-guests check-sim check-long format bench lint fuzz
+.PHONY: $(long_parts) check-long check-tsan check-full check-chaos check-shard \
+	format bench lint fuzz

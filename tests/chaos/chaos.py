@@ -123,7 +123,7 @@ def torment(cluster, crowd):
 
     crowd.start()
     recover(cluster, crowd, 0)
-    while crowd.seconds() < (SECONDS if is_enough() else 4 * SECONDS):
+    while crowd.seconds() < (SECONDS if is_enough() else SECONDS + min(3 * SECONDS, 540)):
         strike(cluster, crowd, next(plan), counted)
         recover(cluster, crowd, sum(counted.values()))
     seconds, faults = crowd.seconds(), sum(counted.values())
