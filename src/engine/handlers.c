@@ -9,6 +9,7 @@
 #include "engine/core/state/inflight.h"
 #include "engine/front/changes/backlog.h"
 #include "engine/front/changes/changes.h"
+#include "engine/front/changes/sharecheck.h"
 #include "engine/front/command/accountcmd.h"
 #include "engine/front/command/downloadcmd.h"
 #include "engine/front/command/errand.h"
@@ -38,12 +39,12 @@
 #include "engine/sync/mirror/mirrors.h"
 #include "engine/sync/mirror/watches.h"
 #include "engine/sync/order/order_control.h"
-#include "engine/sync/share/sharecmd.h"
+#include "engine/sync/place/trashcmd.h"
 #include "engine/sync/place/undo.h"
+#include "engine/sync/share/sharecmd.h"
 #include "engine/typedname.h"
 #include "engine/upgrade/firstlogin.h"
 #include "util/err.h"
-#include "engine/sync/place/trashcmd.h"
 #include "util/mem.h"
 
 static void do_cancel(struct core *c, const struct command *command)
@@ -108,7 +109,7 @@ static void (*const handlers[COMMAND_KIND_COUNT])(struct core *,
     [COMMAND_INVITATION] = invitecmd_follow,
     [COMMAND_JOIN] = invitecmd_follow,
     [COMMAND_LIST_FILES] = changes_list_files,
-    [COMMAND_UPLOAD_FILE] = watches_share,
+    [COMMAND_UPLOAD_FILE] = sharecheck_run,
     [COMMAND_UNWATCH] = watches_unwatch,
     [COMMAND_CHANGES] = changes_command,
     [COMMAND_VERSIONS] = versioncmd_run,

@@ -6,6 +6,7 @@
 
 #include "msgq/event.h"
 #include "tui/form/form.h"
+#include "tui/form/form_offer.h"
 #include "tui/form/form_remedy.h"
 #include "tui/ui/ui.h"
 #include "tui/ui/wording.h"
@@ -161,8 +162,8 @@ static size_t find_remedies(const struct ui *ui, const struct ui_request *r,
                : remedy_find(ui, out->command, e, out->remedies);
 }
 
-void form_error(struct ui *ui, const struct ui_request *r,
-                const struct event *e, const char *title)
+static void show_error(struct ui *ui, const struct ui_request *r,
+                       const struct event *e, const char *title)
 {
     char what[WORDING_SENTENCE];
     char *code = code_line(ui, r, e);
@@ -199,4 +200,12 @@ void form_error(struct ui *ui, const struct ui_request *r,
     ui_withdraw_info(ui);
     ui_open(ui, d);
     free(code);
+}
+
+void form_error(struct ui *ui, const struct ui_request *r,
+                const struct event *e, const char *title)
+{
+    if (r->again == NULL || !form_offer(ui, r->again, e)) {
+        show_error(ui, r, e, title);
+    }
 }

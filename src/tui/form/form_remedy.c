@@ -19,8 +19,7 @@
 
 /* ---- Sharing ------------------------------------------------------------ */
 
-/* With the group and the options of `c`. */
-static void share_path(struct ui *ui, const char *path, const struct command *c)
+void remedy_share(struct ui *ui, const char *path, const struct command *c)
 {
     struct sharing_item *item;
     struct stat st = {0};
@@ -42,9 +41,9 @@ static void share_again(struct ui *ui, const struct command *c)
         model_transfer(&ui->model, c->group, c->name);
 
     if (c->kind == COMMAND_UPLOAD_FILE) {
-        share_path(ui, c->path, c);
+        remedy_share(ui, c->path, c);
     } else if (t != NULL && t->path != NULL) {
-        share_path(ui, t->path, &(struct command){.group = t->group});
+        remedy_share(ui, t->path, &(struct command){.group = t->group});
     }
 }
 
@@ -71,7 +70,7 @@ static bool on_name(struct ui *ui, struct dialog *d, int button)
         return false;
     }
     mem_set_string(&c->as, name);
-    share_path(ui, c->path, c);
+    remedy_share(ui, c->path, c);
     return true;
 }
 

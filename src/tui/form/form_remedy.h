@@ -25,4 +25,7 @@ size_t remedy_find(const struct ui *ui, const struct command *refused,
 /* Does the engine say that --adopt overcomes this refusal? */
 bool remedy_can_adopt(const struct event *e);
 
+/* With the group and the options of `c`. */
+void remedy_share(struct ui *ui, const char *path, const struct command *c);
+
 #endif /* P2P_TUI_FORM_REMEDY_H */

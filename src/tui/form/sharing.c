@@ -19,6 +19,7 @@ static void item_close(struct sharing_item *item)
     free(item->path);
     free(item->group);
     free(item->as);
+    rows_close(&item->fields);
     free(item->problem);
 }
 
@@ -197,7 +198,8 @@ void sharing_explain(struct ui *ui, size_t index)
     struct ui_request r = {.id = item->request,
                            .kind = COMMAND_UPLOAD_FILE,
                            .again = command_of(item)};
-    struct event e = {.code = item->code, .text = item->problem};
+    struct event e = {
+        .code = item->code, .text = item->problem, .rows = item->fields};
     char *title = mem_printf(_("Cannot share %s"), pathname_base(item->path));
 
     ui->refuse(ui, &r, &e, title);
@@ -222,7 +224,9 @@ static void say_shared(struct ui *ui, const struct sharing *s)
 {
     if (s->count == 1 && s->items[0].is_directory) {
         ui_notice(ui, NOTICE_DONE, _("%s is shared with %s"),
-                  pathname_base(s->items[0].path), s->items[0].group);
+                  s->items[0].as != NULL ? s->items[0].as
+                                         : pathname_base(s->items[0].path),
+                  s->items[0].group);
         return;
     }
     ui_notice(ui, NOTICE_DONE,
@@ -293,6 +297,7 @@ static void on_shared(struct ui *ui, struct ui_request *r, struct event *e)
     } else {
         item->state = SHARING_FAILED;
         item->code = e->code;
+        rows_copy(&item->fields, &e->rows);
         item->problem = mem_strdup(ui_reply_text(e));
         if (s->dialog == NULL) {
             ui_notice(ui, NOTICE_ERROR, _("%s: %s"), pathname_base(item->path),

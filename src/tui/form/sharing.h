@@ -13,6 +13,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "msgq/rows.h"
+
 struct dialog;
 struct ui;
 
@@ -32,6 +34,7 @@ enum sharing_state {
 struct sharing_item {
     char *path, *group; /* owned */
     char *as;           /* owned; NULL: the name of its file */
+    struct rows fields; /* of its refusal */
     int64_t piece_length;
     uint64_t size; /* bytes; of a directory known once it is read */
     bool is_directory;

@@ -55,9 +55,9 @@ def vanished(lab: Lab, anna: Client, bob: Client) -> None:
     anna.do('upload_file %s club --watch' % top)
     shutil.rmtree(top + '/d')
     wait_cause(anna, 'top', 'vanished')
-    os.rename(top, top + '-gone')
+    os.rename(top, lab.path('.gone'))
     wait_cause(anna, 'top', 'away')
-    os.rename(top + '-gone', top)
+    os.rename(lab.path('.gone'), top)
     wait_cause(anna, 'top', 'vanished')
     anna.stop()
     check('top: changes are not published: it stopped when most of its files had' in

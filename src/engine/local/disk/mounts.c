@@ -62,6 +62,24 @@ uint64_t mounts_id(int dir, const char *path)
                : 0;
 }
 
+uint64_t mounts_directory_id(int dir, const char *path)
+{
+#ifdef STATX_BTIME
+    struct statx x;
+
+    if (statx(dir, path, AT_EMPTY_PATH | AT_SYMLINK_NOFOLLOW | AT_NO_AUTOMOUNT,
+              STATX_TYPE | STATX_INO | STATX_BTIME, &x) == 0 &&
+        S_ISDIR(x.stx_mode) && (x.stx_mask & STATX_BTIME) != 0 &&
+        x.stx_btime.tv_sec != 0) {
+        return x.stx_ino * UINT64_C(0x9e3779b97f4a7c15) +
+               ((uint64_t)x.stx_btime.tv_sec << 30) + x.stx_btime.tv_nsec;
+    }
+#endif
+    (void)dir;
+    (void)path;
+    return 0;
+}
+
 /* Of the directory that is mounted, which tells bind mounts apart. */
 static uint64_t root_inode(int dir)
 {

@@ -21,6 +21,10 @@ enum mounts_match {
  * until it is unmounted; 0 with errno. Blocks. */
 uint64_t mounts_id(int dir, const char *path);
 
+/* What tells that directory from all others of its disk, under any name. Inodes
+ * are used again, so it is 0 where the disk keeps no time of birth. */
+uint64_t mounts_directory_id(int dir, const char *path);
+
 /* The stored form of the disk or directory that is mounted; never 0. `profile`
  * is the profile's mounts_id(). Blocks. */
 uint64_t mounts_identity(int dir, uint64_t profile);

@@ -121,6 +121,9 @@ static int on_directory(void *arg, struct treewalk_dir *dir)
 {
     struct dir_walk *w = arg;
 
+    if (dir->depth == 1) {
+        w->d->top_id = mounts_directory_id(dir->fd, "");
+    }
     if (dir->is_mount) {
         add_mount(w->d, dir->path,
                   mounts_identity(dir->fd, w->request->profile_mount));

@@ -65,6 +65,7 @@ struct dirscan {
     const struct map *paths; /* of the request */
     bool has_directories;    /* one of them is or was a directory; or all */
     bool is_remounted;       /* mounts may have changed since the last scan */
+    uint64_t top_id;         /* mounts_directory_id() */
     struct dirscan_mount *mounts;
     size_t mount_count;
     struct dirscan_file *files; /* sorted by path (strcmp) */

@@ -17,6 +17,7 @@
 #include "engine/sync/mirror/mirror.h"
 #include "engine/sync/mirror/mirrorplan.h"
 #include "engine/sync/mirror/mirrors_parts.h"
+#include "engine/sync/mirror/relocate.h"
 #include "engine/sync/mirror/treewatch.h"
 #include "engine/sync/share/sharecmd.h"
 #include "engine/sync/share/sharing.h"
@@ -60,14 +61,17 @@ struct item_watch {
     /* Stored. */
     char *key; /* "USER_ID/GROUP/NAME" */
     char *group, *path;
-    uint64_t disk; /* mounts_identity() of `top`; 0: not seen yet */
+    uint64_t disk;   /* mounts_identity() of `top`; 0: not seen yet */
+    uint64_t top_id; /* its mounts_directory_id() */
     bool is_directory, keeps_litter;
     enum watch_block block;
 
     char *top;
     struct treewatch *tree;
-    struct map *recent; /* path -> struct burst */
-    struct map *told;   /* a set: paths that were left out */
+    struct relocate *search; /* under way, or NULL */
+    char *absence;           /* the problem, if that finds nothing */
+    struct map *recent;      /* path -> struct burst */
+    struct map *told;        /* a set: paths that were left out */
     struct timer *timer;
     struct timer *early; /* for on_early() */
     uint64_t order;      /* under way, or 0 */
@@ -132,10 +136,10 @@ static struct item_watch *watch_of(const struct watches *all,
 
 static void save(const struct item_watch *w)
 {
-    char *value = mem_printf("%d%d%d%c%" PRIx64 " %s", w->is_directory,
-                             w->keeps_litter, w->block != BLOCK_NONE,
-                             w->block != BLOCK_NONE ? (int)w->block : ' ',
-                             w->disk, w->path);
+    char *value = mem_printf(
+        "%d%d%d%c%" PRIx64 " %" PRIx64 " %s", w->is_directory, w->keeps_litter,
+        w->block != BLOCK_NONE, w->block != BLOCK_NONE ? (int)w->block : ' ',
+        w->disk, w->top_id, w->path);
 
     profiledb_put(profile_db(w->core->profile), PROFILEDB_WATCHED, w->key,
                   strlen(w->key), value, strlen(value));
@@ -165,6 +169,8 @@ static void watch_free(void *watch)
 
     sharecmd_abandon(w->core, w->order);
     treewatch_free(w->tree);
+    relocate_cancel(w->search);
+    free(w->absence);
     timer_free(w->timer);
     timer_free(w->early);
     map_free(w->recent, free);
@@ -508,8 +514,11 @@ static void on_scan(void *arg, struct dirscan *found)
     uint64_t disk = found->mounts[0].identity;
     bool was_away = w->is_away;
 
+    relocate_cancel(w->search);
+    w->search = NULL;
     w->is_away = w->disk != 0 && mounts_compare(w->disk, disk) == MOUNTS_OTHER;
-    if (!w->is_away && w->disk != disk) {
+    if (!w->is_away && (w->disk != disk || w->top_id != found->top_id)) {
+        w->top_id = found->top_id;
         w->disk = disk;
         save(w);
     }
@@ -526,32 +535,50 @@ static void on_scan(void *arg, struct dirscan *found)
     treewatch_go_on(w->tree);
 }
 
+static void set_path(struct item_watch *w, const char *path);
+
+/* While the folder is missing, on_failure() comes again. */
+static void on_searched(void *arg, int code, const char *path)
+{
+    struct item_watch *w = arg;
+
+    w->search = NULL;
+    if (code == 0) {
+        core_notice(w->core, NOTICE_INFO, w->group, name_of(w),
+                    _("%s is now called %s here; the group keeps the old name"),
+                    name_of(w), strrchr(path, '/') + 1);
+        set_path(w, path);
+        save(w);
+        show_block(w, NULL);
+    } else if (code != P2P_EBUSY) {
+        set_problem(w, "away", w->absence);
+    }
+}
+
 static void on_failure(void *arg, const struct err *e)
 {
     struct item_watch *w = arg;
 
     w->is_away = true;
-    set_problem(w, e->code == P2P_ENOENT ? "away" : "error", e->text);
+    if (e->code != P2P_ENOENT || !w->is_directory) {
+        set_problem(w, e->code == P2P_ENOENT ? "away" : "error", e->text);
+    } else if (w->search == NULL) {
+        mem_set_string(&w->absence, e->text);
+        w->search = relocate_start(&(struct relocate_setup){
+            w->core, w->group, name_of(w), w->path, w->top_id, on_searched, w});
+    }
 }
 
-/* `from` has the stored fields; its key is taken. */
-static struct item_watch *begin(struct watches *all,
-                                const struct item_watch *from)
+static void set_path(struct item_watch *w, const char *path)
 {
-    struct core *c = all->core;
-    struct item_watch *w = mem_dup(from, sizeof *w);
-    size_t parent = (size_t)(strrchr(from->path, '/') - from->path);
+    struct core *c = w->core;
+    size_t parent = (size_t)(strrchr(path, '/') - path);
 
-    w->core = c;
-    w->all = all;
-    w->group = mem_strdup(from->group);
-    w->path = mem_strdup(from->path);
+    treewatch_free(w->tree);
+    free(w->top);
+    mem_set_string(&w->path, path);
     w->top = w->is_directory ? mem_strdup(w->path)
                              : mem_strndup(w->path, parent > 0 ? parent : 1);
-    w->recent = map_new();
-    w->told = map_new();
-    w->timer = timer_new(c->loop, on_timer, w);
-    w->early = timer_new(c->loop, on_early, w);
     w->is_away = true; /* until it is seen */
     w->tree =
         treewatch_new(&(struct treewatch_setup){.hub = c->mirrors->hub,
@@ -566,6 +593,24 @@ static struct item_watch *begin(struct watches *all,
                                                 .arg = w});
     treewatch_keep_litter(w->tree, w->keeps_litter);
     treewatch_scan(w->tree, NULL, 0);
+}
+
+/* `from` has the stored fields; its key is taken. */
+static struct item_watch *begin(struct watches *all,
+                                const struct item_watch *from)
+{
+    struct core *c = all->core;
+    struct item_watch *w = mem_dup(from, sizeof *w);
+
+    w->core = c;
+    w->all = all;
+    w->group = mem_strdup(from->group);
+    w->path = NULL;
+    w->recent = map_new();
+    w->told = map_new();
+    w->timer = timer_new(c->loop, on_timer, w);
+    w->early = timer_new(c->loop, on_early, w);
+    set_path(w, from->path);
     (void)map_put_text(all->by_key, w->key, w);
     show_block(w, NULL);
     return w;
@@ -594,6 +639,7 @@ static void on_stored(void *arg, const struct profiledb_row *row)
     const char *key = (const char *)row->key, *value = (const char *)row->value;
     const char *group = strchr(key, '/'), *name = strrchr(key, '/');
     struct item_watch w = {.path = strchr(value, '/')};
+    char *rest;
 
     if (row->is_damaged || group == name || w.path == NULL || row->size < 4) {
         profiledb_report(db, _("the record of a watch is damaged; repeat "
@@ -606,7 +652,8 @@ static void on_stored(void *arg, const struct profiledb_row *row)
     w.is_directory = value[0] == '1';
     w.keeps_litter = value[1] == '1';
     w.block = value[2] == '1' ? (enum watch_block)value[3] : BLOCK_NONE;
-    w.disk = strtoull(value + 4, NULL, 16);
+    w.disk = strtoull(value + 4, &rest, 16);
+    w.top_id = strtoull(rest, NULL, 16); /* release 0.2 stored none */
     (void)begin(all, &w);
     free(w.group);
 }
@@ -662,6 +709,23 @@ void watches_share(struct core *c, const struct command *command)
         }
     }
     sharecmd_run(c, command, on_shared);
+}
+
+bool watches_find_renamed(struct watches *all, const char *path, uint64_t id)
+{
+    const size_t parent = (size_t)(strrchr(path, '/') - path) + 1;
+    const struct item_watch *w;
+    size_t cursor = 0;
+
+    while ((w = map_next(all->by_key, &cursor, NULL, NULL)) != NULL) {
+        if (id != 0 && w->top_id == id && w->is_directory &&
+            strcmp(w->path, path) != 0 && strncmp(w->path, path, parent) == 0 &&
+            strchr(w->path + parent, '/') == NULL) {
+            treewatch_scan(w->tree, NULL, 0);
+            return true;
+        }
+    }
+    return false;
 }
 
 void watches_unwatch(struct core *c, const struct command *command)

@@ -26,6 +26,10 @@ void watches_load(struct watches *all);
 void watches_share(struct core *c, const struct command *command);
 void watches_unwatch(struct core *c, const struct command *command);
 
+/* Is a watch about to find its folder, with this mounts_directory_id(), at
+ * `path`? */
+bool watches_find_renamed(struct watches *all, const char *path, uint64_t id);
+
 /* False when `row` has no watch. */
 bool watches_get_backlog(const struct watches *all, const struct index_row *row,
                          struct backlog_state *out);

@@ -90,6 +90,9 @@ static void set_place(struct item_record *r, const struct placerow_files *at)
     r->is_original = true;
     mem_set_string(&r->directory, at->directory);
     mem_set_string(&r->file_name, at->name);
+    if (at->stamps == NULL) {
+        return;
+    }
     layout_unref(r->layout);
     r->layout = layout_original(r->manifest);
     free(r->stamps);
@@ -146,6 +149,7 @@ static bool move_idle(struct core *c, struct index_row *row,
 bool placerow_move(struct core *c, struct index_row *row,
                    const struct placerow_files *at)
 {
+    struct index_row moved;
     struct item_record *r;
 
     if (row->transfer == NULL) {
@@ -157,6 +161,10 @@ bool placerow_move(struct core *c, struct index_row *row,
     }
     set_place(r, at);
     save_moved(c, r);
+    moved = *row; /* callers look it up by place before it has opened */
+    moved.directory = r->directory;
+    moved.file_name = r->file_name;
+    (void)index_put(c->index, &moved);
     transfer_come_back(row->transfer);
     return true;
 }

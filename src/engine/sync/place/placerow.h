@@ -32,8 +32,8 @@ void placerow_set_back(struct core *c, struct index_row *row);
 
 struct placerow_files {
     const char *directory, *name;
-    const struct storage_stamp *stamps;
-    const struct bitfield *good; /* as in struct item_record */
+    const struct storage_stamp *stamps; /* NULL: an original, only renamed */
+    const struct bitfield *good;        /* as in struct item_record */
 };
 
 /* The whole item is shared from this place, which may be its old one, with its

@@ -233,16 +233,22 @@ char *sharing_find_alias(const struct sharecmd *s, const char *path)
     return (char *)name;
 }
 
+void sharing_put_alias(struct core *c, const char *group, const char *path,
+                       const char *name)
+{
+    char *key = mem_printf(ALIAS_KEY, group, path);
+
+    profiledb_put(profile_db(c->profile), PROFILEDB_META, key, strlen(key),
+                  name, strlen(name));
+    free(key);
+}
+
 void sharing_save_alias(const struct sharecmd *s)
 {
-    char *key = mem_printf(ALIAS_KEY, s->group, s->path);
-
     /* An order with a model finishes a command. */
     if ((s->on_end == NULL) == (s->model == NULL) && s->item_name != NULL) {
-        profiledb_put(profile_db(s->core->profile), PROFILEDB_META, key,
-                      strlen(key), s->item_name, strlen(s->item_name));
+        sharing_put_alias(s->core, s->group, s->path, s->item_name);
     }
-    free(key);
 }
 
 /* ---- The history --------------------------------------------------------- */

@@ -29,6 +29,8 @@ struct index_row *sharing_find_own(struct core *c, const char *group,
  * the path's own name lies there too. NULL: that name; free(). */
 char *sharing_find_alias(const struct sharecmd *s, const char *path);
 void sharing_save_alias(const struct sharecmd *s);
+void sharing_put_alias(struct core *c, const char *group, const char *path,
+                       const char *name);
 
 /* The version that it follows, or NULL. */
 const struct manifest *sharing_base(const struct sharecmd *s);

@@ -1,0 +1,224 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/front/changes/sharecheck.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "engine/core/state/core.h"
+#include "engine/core/state/inflight.h"
+#include "engine/group/history/group.h"
+#include "engine/local/disk/beneath.h"
+#include "engine/local/disk/disk.h"
+#include "engine/local/disk/mounts.h"
+#include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/store/item.h"
+#include "engine/sync/mirror/mirrors_parts.h"
+#include "engine/sync/mirror/watches.h"
+#include "engine/sync/share/sharing_version.h"
+#include "net/loop.h"
+#include "util/err.h"
+#include "util/fd.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/text.h"
+#include "wire/manifest.h"
+
+enum {
+    SAMPLES = 64, /* files of an item that are looked for */
+    RENAME_MS = 50,
+    RENAME_TRIES = 100, /* while a watch follows its folder */
+};
+
+struct own_folder {
+    uint8_t hash[INDEX_HASH];
+    char *path;
+};
+
+struct sharecheck {
+    struct core *core;
+    struct profiledb *db;
+    struct command *command;
+    struct own_folder *folders;
+    size_t count;
+    uint64_t id; /* mounts_directory_id() */
+    char *moved; /* the item's true name; or NULL */
+    struct timer *timer;
+    unsigned tries;
+};
+
+static void check_free(void *check)
+{
+    struct sharecheck *k = check;
+
+    for (size_t i = 0; i < k->count; i++) {
+        free(k->folders[i].path);
+    }
+    free(k->folders);
+    free(k->moved);
+    timer_free(k->timer);
+    command_free(k->command);
+    free(k);
+}
+
+/* Names and sizes survive a move to another disk. */
+static size_t percent_found(int dir, const struct manifest *m)
+{
+    size_t found = 0, tried = 0;
+    struct stat status;
+
+    for (size_t i = 0; i < m->file_count; i += m->file_count / SAMPLES + 1) {
+        tried++;
+        found += beneath_stat(dir, m->files[i].true_path, &status) == 0 &&
+                 (uint64_t)status.st_size == m->files[i].size;
+    }
+    return tried > 0 ? 100 * found / tried : 0;
+}
+
+static void find_moved(void *check)
+{
+    struct sharecheck *k = check;
+    const int dir = open(k->command->path, O_PATH | O_DIRECTORY | O_CLOEXEC);
+    size_t best = 50;
+
+    for (size_t i = 0; dir >= 0 && i < k->count; i++) {
+        struct item_record *r;
+        struct stat status;
+
+        if (stat(k->folders[i].path, &status) < 0 && errno == ENOENT &&
+            item_load(k->db, k->folders[i].hash, &r, &(struct err){0}) == 0) {
+            const size_t percent = percent_found(dir, r->manifest);
+
+            if (percent >= best) {
+                best = percent;
+                mem_set_string(&k->moved, r->manifest->true_name);
+                k->id = mounts_directory_id(dir, "");
+            }
+            item_record_free(r);
+        }
+    }
+    fd_close(dir);
+}
+
+/* Takes `text`. */
+static void offer(struct core *c, const struct command *command,
+                  const char *word, const char *item, char *text)
+{
+    if (core_is_of_screen(c, command->request)) {
+        struct event *e = event_new(EVENT_REPLY);
+
+        e->request = command->request;
+        e->code = P2P_EEXIST;
+        e->text = text;
+        rows_init(&e->rows, ROWS_FIELDS);
+        core_add_field(&e->rows, word, "", item);
+        core_post(c, e);
+        return;
+    }
+    core_warn(c, command->request, word, command->group, "%s", text);
+    free(text);
+    watches_share(c, command);
+}
+
+static void on_checked(void *check)
+{
+    struct sharecheck *k = check;
+    const struct command *command = k->command;
+    struct core *c = k->core;
+
+    if (c->is_stopping || inflight_is_canceled(c->inflight, command->request)) {
+        core_reply(c, command->request, P2P_ECANCELED, _("canceled"));
+    } else if (k->tries++ < RENAME_TRIES &&
+               watches_find_renamed(c->mirrors->watches, command->path,
+                                    k->id)) {
+        k->timer =
+            k->timer != NULL ? k->timer : timer_new(c->loop, on_checked, k);
+        timer_start(k->timer, RENAME_MS);
+        return;
+    } else if (k->moved == NULL ||
+               (text_equal(k->moved, strrchr(command->path, '/') + 1) &&
+                (!core_is_of_screen(c, command->request) ||
+                 (command->options & COMMAND_OPTION_REPLACE) != 0)) ||
+               sharing_find_own(c, command->group, k->moved, command->path) !=
+                   NULL) {
+        watches_share(c, command);
+    } else {
+        offer(c, command, "moved", k->moved,
+              mem_printf(_("This folder was shared as %s, and becomes a second "
+                           "item. To continue the first, unpublish the second "
+                           "and share with --as \"%s\" --replace"),
+                         k->moved, k->moved));
+    }
+    check_free(k);
+    core_ask_ended(c);
+}
+
+/* False when it is the place of one of them. */
+static bool list_folders(struct sharecheck *k)
+{
+    const struct core *c = k->core;
+    const struct index_row *row;
+    size_t cursor = 0;
+
+    while ((row = index_next(c->index, k->command->group, &cursor)) != NULL) {
+        struct own_folder *f;
+
+        if (!row->is_directory || !row->is_original || row->is_withdrawn ||
+            !text_equal(row->by, profile_user_id(c->profile))) {
+            continue;
+        }
+        k->folders = mem_resize(k->folders, k->count + 1, sizeof *f);
+        f = &k->folders[k->count++];
+        memcpy(f->hash, row->hash, sizeof f->hash);
+        f->path = mem_join(row->directory, row->file_name);
+        if (strcmp(f->path, k->command->path) == 0) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* False when the command is incomplete, or says itself what it wants. */
+static bool normalize(struct core *c, struct command *command)
+{
+    char *path = command->path;
+
+    if (command->group == NULL && map_count(c->groups) == 1) {
+        command->group = mem_strdup(
+            group_name(map_next(c->groups, &(size_t){0}, NULL, NULL)));
+    }
+    if (command->group == NULL || command->as != NULL || path == NULL ||
+        *path != '/') {
+        return false;
+    }
+    for (size_t n = strlen(path); n > 1 && path[n - 1] == '/'; n--) {
+        path[n - 1] = '\0';
+    }
+    return true;
+}
+
+void sharecheck_run(struct core *c, const struct command *command)
+{
+    struct sharecheck *k = mem_calloc(1, sizeof *k);
+
+    k->core = c;
+    k->db = profile_db(c->profile);
+    k->command = command_copy(command);
+    if (!normalize(c, k->command) || !list_folders(k) || k->count == 0) {
+        watches_share(c, command);
+        check_free(k);
+        return;
+    }
+    c->asks++;
+    disk_submit(c->port, &(struct disk_job){.work = find_moved,
+                                            .done = on_checked,
+                                            .drop = check_free,
+                                            .arg = k,
+                                            .class = DISK_NORMAL});
+}

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: MIT */
+/* relocate: find a watched folder under a new name in the same directory,
+ * and move its item there.
+ */
+#ifndef P2P_ENGINE_RELOCATE_H
+#define P2P_ENGINE_RELOCATE_H
+
+#include <stdint.h>
+
+struct core;
+struct relocate;
+
+struct relocate_setup {
+    struct core *core;
+    const char *group, *name; /* borrowed */
+    const char *path;         /* that is missing */
+    uint64_t id;              /* mounts_directory_id() */
+    /* Once, later. 0 with the new path, P2P_ENOENT, or P2P_EBUSY. */
+    void (*on_done)(void *arg, int code, const char *path);
+    void *arg;
+};
+
+struct relocate *relocate_start(const struct relocate_setup *setup);
+void relocate_cancel(
+    struct relocate *r); /* No call follows. NULL is allowed. */
+
+#endif /* P2P_ENGINE_RELOCATE_H */

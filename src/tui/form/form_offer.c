@@ -1,0 +1,79 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "tui/form/form_offer.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "msgq/event.h"
+#include "tui/form/form.h"
+#include "tui/form/form_remedy.h"
+#include "tui/setting/pathname.h"
+#include "tui/ui/ui.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/spelling.h"
+
+enum { OFFER_OTHER = FORM_BROWSE + 1 };
+
+/* Takes `text`. The dialog keeps a copy of `c`, with `item` as its name. */
+static struct dialog *offer_new(const struct command *c, const char *item,
+                                const char *title, char *text)
+{
+    struct dialog *d = dialog_new(title, c->group);
+    struct command *copy = command_copy(c);
+
+    mem_set_string(&copy->name, item);
+    dialog_set_data(d, copy, command_drop);
+    dialog_add_blank(d);
+    dialog_add_text(d, text);
+    free(text);
+    return d;
+}
+
+/* The engine does not question a command that has --as. */
+static bool on_moved(struct ui *ui, struct dialog *d, int button)
+{
+    struct command *c = d->data;
+
+    if (button == FORM_SEND || button == OFFER_OTHER) {
+        mem_set_string(&c->as,
+                       button == FORM_SEND ? c->name : pathname_base(c->path));
+        c->options |= button == FORM_SEND ? COMMAND_OPTION_REPLACE : 0;
+        remedy_share(ui, c->path, c);
+    }
+    return true;
+}
+
+static void offer_to_continue(struct ui *ui, const struct command *c,
+                              const char *item)
+{
+    char *name = spelling_shown(item);
+    struct dialog *d = offer_new(
+        c, item, _("A folder that has moved"),
+        mem_printf(
+            _("The group knows this folder as %s. If you continue it, the name "
+              "stays, and members download only what has changed."),
+            name));
+
+    dialog_add_button(d, FORM_SEND, _("Continue it"), 0);
+    if (strcmp(item, pathname_base(c->path)) != 0) {
+        dialog_add_button(d, OFFER_OTHER, _("Share as new"), 0);
+    }
+    dialog_add_button(d, FORM_CLOSE, _("Cancel"), 0);
+    d->on_button = on_moved;
+    ui_open(ui, d);
+    free(name);
+}
+
+bool form_offer(struct ui *ui, const struct command *refused,
+                const struct event *e)
+{
+    const char *moved = rows_value(&e->rows, "moved");
+
+    if (moved != NULL) {
+        offer_to_continue(ui, refused, moved);
+    }
+    return moved != NULL;
+}

@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: MIT */
+/* form_offer: questions that keep a folder from being shared twice.
+ */
+#ifndef P2P_TUI_FORM_OFFER_H
+#define P2P_TUI_FORM_OFFER_H
+
+#include <stdbool.h>
+
+struct command;
+struct event;
+struct ui;
+
+/* False unless the refusal `e` names an item that the folder belongs to. */
+bool form_offer(struct ui *ui, const struct command *refused,
+                const struct event *e);
+
+#endif /* P2P_TUI_FORM_OFFER_H */
