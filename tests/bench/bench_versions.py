@@ -1,10 +1,12 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""What a change to a shared folder costs, beside rsync and Syncthing.
+"""What a change to a shared folder costs, beside release 0.2, rsync and Syncthing.
 
-    bench_versions.py [tree] [file] [followers]
+    bench_versions.py [tree] [trickle] [file] [reuse] [followers]
 
   tree       10,000, then 100,000 files of 1 KiB: first copy, one new file, 1,000 renames, restart
+  trickle    100 new files among 100,000, each when the last has arrived: what one costs
+  reuse      a tag grows at the front of ten photos; a sparse image
   file       512 MiB: 1 % overwritten, 100 scattered bytes, 1 MiB appended
   followers  what the publisher sends of a change of 50 MB to 20 followers
 
@@ -13,7 +15,8 @@ the tracker's. rsync runs unencrypted, to its daemon.
 
 Environment:
   BENCH_SCALE   divides every count and size, for a quick look (1)
-  BENCH_RIVALS  "rsync syncthing", or fewer
+  BENCH_RIVALS  "0.2 rsync syncthing", or fewer
+  BENCH_ROUNDS  new files of the trickle (100; for rivals at most 10)
 """
 import contextlib
 import filecmp
@@ -24,7 +27,7 @@ import socket
 import subprocess
 import sys
 import time
-from typing import Callable, Iterator, Protocol
+from typing import Callable, Iterator, Optional, Protocol
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), '..', 'system/lib'))
 import goals  # noqa: E402
@@ -33,7 +36,8 @@ from clientlib import Lab, run, wait_for  # noqa: E402
 from rivals import cpu_of  # noqa: E402
 
 SCALE = int(os.environ.get('BENCH_SCALE', 1))
-RIVALS = os.environ.get('BENCH_RIVALS', 'rsync syncthing').split()
+RIVALS = os.environ.get('BENCH_RIVALS', '0.2 rsync syncthing').split()
+ROUNDS = int(os.environ.get('BENCH_ROUNDS', 100))
 PATIENCE = 3600  # seconds
 MB, MIB = 1e6, 1 << 20
 Figures = dict[str, float]
@@ -43,6 +47,7 @@ class Pair(Protocol):
     """A sender with the folder `source`, and a receiver that gets it as `copy`."""
     source: str
     copy: str
+    processes: dict[str, subprocess.Popen]  # that keep running, by role
 
     def begin(self) -> None:
         """Start the first copy."""
@@ -72,9 +77,12 @@ def settle(cpu: Callable[[], float]) -> None:
 
 
 class Ours:
-    def __init__(self, lab: Lab) -> None:
-        self.anna = lab.member('anna', 'club')
-        self.bob = lab.member('bob', 'club', self.anna)
+    def __init__(self, lab: Lab, build: Optional[str]) -> None:
+        self.build = build
+        self.anna = lab.member('anna', 'club', build=build)
+        self.bob = lab.member('bob', 'club', self.anna, build=build)
+        self.processes = {'publisher': self.anna.process, 'follower': self.bob.process,
+                          'tracker': lab.tracker.process}
         self.source, self.copy = lab.path('photos'), lab.path('copy', 'photos')
 
     def begin(self) -> None:
@@ -100,6 +108,7 @@ class Rsync:
         self.source, self.copy = lab.path('photos'), lab.path('copy')
         self.config = lab.path('rsyncd.conf')
         self.used = 0.0
+        self.processes: dict[str, subprocess.Popen] = {}
         with open(self.config, 'w') as f:
             f.write('use chroot = no\nlog file = /dev/null\n[photos]\npath = %s\n' % self.source)
             f.write('uid = 0\ngid = 0\n' if os.geteuid() == 0 else '')
@@ -126,6 +135,8 @@ class Rsync:
 class Syncthing:
     def __init__(self, lab: Lab, devices: rivals.Syncthing) -> None:
         self.devices = devices
+        self.processes = {'publisher': devices.nodes[0].process,
+                          'follower': devices.nodes[1].process}
         self.source, self.copy = lab.path('photos'), lab.path('copy')
 
     def begin(self) -> None:
@@ -152,13 +163,13 @@ class Syncthing:
 
 
 @contextlib.contextmanager
-def pair_of(name: str) -> Iterator[Pair]:
-    with Lab() as lab:
+def pair_of(name: str, build: Optional[str]) -> Iterator[Pair]:
+    with Lab(build=build) as lab:
         if name == 'syncthing':
             with rivals.Syncthing(lab.path('syncthing')) as devices:
                 yield Syncthing(lab, devices)
         else:
-            yield Rsync(lab) if name == 'rsync' else Ours(lab)
+            yield Rsync(lab) if name == 'rsync' else Ours(lab, build)
 
 
 def loopback_bytes() -> int:
@@ -201,19 +212,65 @@ def write(top: str, name: str, size: int, offset: int = 0) -> str:
     return name
 
 
-def tree(pair: Pair, count: int) -> Figures:
+def fill(pair: Pair, count: int) -> list[str]:
     names = [write(pair.source, '%d/IMG_%06d.JPG' % (n // 1000, n), 1024) for n in range(count)]
     os.sync()
+    return names
+
+
+def tree(pair: Pair, count: int) -> Figures:
+    names = fill(pair, count)
     before = pair.cpu()
     carry(pair, pair.begin, list(names))
     figures = {'first copy, CPU s': pair.cpu() - before}
-    figures['one new file, MB'], figures['one new file, s'] = carry(
-        pair, pair.changed, [write(pair.source, '0/new.jpg', 1024)])
     renamed = [name.replace('IMG', 'holiday') for name in names[:1000]]
     for old, new in zip(names, renamed):
         os.rename(os.path.join(pair.source, old), os.path.join(pair.source, new))
     figures['1,000 renamed, MB'] = carry(pair, pair.changed, renamed)[0]
     return figures | pair.restart()
+
+
+def counters(pair: Pair) -> Figures:
+    figures = {'on the wire, kB': loopback_bytes() / 1000, 'CPU s, both ends': pair.cpu()}
+    for role, process in pair.processes.items():
+        with open('/proc/%d/io' % process.pid) as f:
+            figures['MB written, ' + role] = next(
+                int(line.split()[1]) / MB for line in f if line.startswith('write_bytes'))
+        figures['CPU s, ' + role] = cpu_of(process)
+    return figures
+
+
+def trickle(pair: Pair, count: int) -> Figures:
+    names = fill(pair, count)
+    carry(pair, pair.begin, list(names))
+    rounds = ROUNDS if isinstance(pair, Ours) and pair.build is None else min(ROUNDS, 10)
+    before, delays = counters(pair), []
+    for neighbour in random.Random(1).sample(names, rounds):
+        new, began = [write(pair.source, neighbour + '.xmp', 200)], time.monotonic()
+        pair.changed()
+        wait_for(lambda: has_arrived(pair, new), 'the new file', PATIENCE)
+        delays.append(time.monotonic() - began)
+    carry(pair, lambda: None, [])
+    figures = {what: (value - before[what]) / rounds for what, value in counters(pair).items()}
+    for role, process in pair.processes.items():
+        figures['peak MiB, ' + role] = rivals.memory(process, 'VmHWM') * MB / MIB
+    return dict(sorted(figures.items())) | {'first delay, s': delays[0],
+                                            'worst of ten, s': max(delays[:10])}
+
+
+def reuse(pair: Pair, size: int) -> Figures:
+    names = [write(pair.source, '%d.jpg' % n, size) for n in range(10)]
+    carry(pair, pair.begin, list(names))
+    for name in names:
+        with open(os.path.join(pair.source, name), 'r+b') as f:
+            old = f.read()
+            f.seek(20)
+            f.write(os.urandom(2500) + old[20:])
+    figures = {'tagged photos, % sent': carry(pair, pair.changed, names)[0] * MB / size * 10}
+    os.truncate(os.path.join(pair.source, write(pair.source, 'disk.img', 100000)), 64 * MIB)
+    figures['sparse image, MB sent'] = carry(pair, pair.changed, ['disk.img'])[0]
+    figures['sparse image, MB on disk'] = os.stat(pair.copy + '/disk.img').st_blocks * 512 / MB
+    return figures
 
 
 def large_file(pair: Pair, size: int) -> Figures:
@@ -232,11 +289,12 @@ def large_file(pair: Pair, size: int) -> Figures:
 
 def compare(story: Callable[[Pair, int], Figures], size: int) -> dict[str, Figures]:
     table = {}
-    for name in ['p2ptui'] + [one for one in ('rsync', 'syncthing') if one in RIVALS]:
-        if name != 'p2ptui' and shutil.which(name) is None:
+    builds = {'p2ptui': None, **rivals.build_releases([one for one in RIVALS if one == '0.2'])}
+    for name in [*builds] + [one for one in ('rsync', 'syncthing') if one in RIVALS]:
+        if name not in builds and shutil.which(name) is None:
             print('left out: %s is not installed' % name)
             continue
-        with pair_of(name) as pair:
+        with pair_of(name, builds.get(name)) as pair:
             table[name] = story(pair, size)
     print('%-28s' % size + ''.join('%11s' % name for name in table))
     for what in table['p2ptui']:
@@ -252,7 +310,21 @@ def bench_tree() -> None:
     goals.at_most('the first copy against a tenth of it', ours[first] / few[first], 12)
     if 'rsync' in table:
         goals.at_most("the first copy against rsync's", ours[first] / table['rsync'][first], 1)
-    for what, most in zip(list(ours)[1:], (0.05, 4, 0.05, 50, 1.5)):
+    for what, most in zip(list(ours)[1:], (0.05, 50, 1.5)):
+        goals.at_most(what, ours[what], most)
+
+
+def bench_trickle() -> None:
+    limits = {'MB written': 1, 'CPU s, publisher': 0.3, 'CPU s, follower': 0.3, 'first delay': 2.5,
+              'worst of ten': 3, 'on the wire': 8, 'peak MiB': 120}
+    for what, value in compare(trickle, 100000 // SCALE)['p2ptui'].items():
+        for start in filter(what.startswith, limits):
+            goals.at_most(what, value, limits[start])
+
+
+def bench_reuse() -> None:
+    ours = compare(reuse, 3800000)['p2ptui']
+    for what, most in zip(ours, (2, 1, 1)):
         goals.at_most(what, ours[what], most)
 
 
@@ -293,7 +365,8 @@ def main() -> None:
         os.environ['P2P_OWN_NETWORK'] = '1'
         os.execvp('unshare', [*unshare, sys.executable, *sys.argv])
     subprocess.check_call(['ip', 'link', 'set', 'lo', 'up'])
-    parts = {'tree': bench_tree, 'file': bench_file, 'followers': bench_followers}
+    parts = {'tree': bench_tree, 'trickle': bench_trickle, 'file': bench_file,
+             'reuse': bench_reuse, 'followers': bench_followers}
     for name in sys.argv[1:] or parts:
         print('-- ' + name, flush=True)
         parts[name]()
