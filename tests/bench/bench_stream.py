@@ -33,7 +33,7 @@ def main() -> None:
         home = net.host('bob')
         bob = lab.member('bob', 'lab', alice, host=home)
         with open(lab.path('film.mkv'), 'wb') as f:
-            f.truncate(1024 * M)
+            f.writelines(b'x' * M for _ in range(1024))
         alice.do('share %s lab 16M' % lab.path('film.mkv'))
         wait_for(lambda: bob.do('list_files lab'), 'the film to be listed')
         url = bob.do('link lab film.mkv --local')['url']

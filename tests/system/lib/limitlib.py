@@ -12,7 +12,8 @@ M = 1024 * K
 def share(client, name, size, group='lab'):
     path = client.lab.path(name)
     with open(path, 'wb') as f:
-        f.truncate(size)
+        for done in range(0, size, M):  # zeros would not travel
+            f.write(b'x' * min(M, size - done))
     client.do('share %s %s 64K' % (path, group))
 
 

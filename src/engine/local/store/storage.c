@@ -24,6 +24,7 @@
 #include "engine/local/disk/guard.h"
 #include "engine/local/disk/layout.h"
 #include "engine/local/store/storage_files.h"
+#include "engine/local/store/zeros.h"
 #include "util/bitfield.h"
 #include "util/clock.h"
 #include "util/err.h"
@@ -566,7 +567,9 @@ int storage_write_next(struct storage *s, int *dir, uint32_t piece,
     }
     rv = begin_write(s, at.file, f);
     if (rv == 0) {
-        rv = fd_pwrite_all(f->fd, data, size, at.offset);
+        rv = zeros_fill_hole(f->fd, data, size, at.offset)
+                 ? 0
+                 : fd_pwrite_all(f->fd, data, size, at.offset);
         end_write(s, at.file, f);
     }
     if (rv < 0) {

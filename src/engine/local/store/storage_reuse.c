@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* storage_reuse: blocks that a file on this computer has already. */
+/* storage_reuse: blocks that need no peer: zeros, and those of a local file. */
 #include "config.h"
 
 #include "engine/local/store/storage.h"
@@ -8,12 +8,12 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <sys/uio.h>
 
 #include "crypto/merkle.h"
 #include "crypto/sha256.h"
 #include "engine/local/disk/beneath.h"
 #include "engine/local/store/storage_files.h"
+#include "engine/local/store/zeros.h"
 #include "util/bitfield.h"
 #include "util/clock.h"
 #include "util/err.h"
@@ -23,12 +23,16 @@
 
 enum { CLONE_LEAST = 4 * MANIFEST_BLOCK };
 
-/* What the source holds at the place of a piece. */
+/* A guess at the content of a piece. */
 struct old_piece {
     uint32_t piece;
+    const struct manifest_file *file;
     int fd;
     struct stat status; /* before it was read */
+    bool is_in_place;   /* the source has it at the same offset */
     uint8_t *data;
+    merkle_hash *found; /* the leaves of `data` */
+    uint64_t offset;
     uint32_t length; /* of the new piece; `data` is filled up with zeros */
 };
 
@@ -42,18 +46,53 @@ static int open_source(const struct storage_source *source, struct stat *status)
     return fd;
 }
 
-static bool read_old(struct old_piece *o, uint64_t offset)
+/* `start` may lie before the source's first byte. */
+static bool read_old(struct old_piece *o, int64_t start)
 {
-    struct iovec part;
-    uint64_t rest;
+    const int64_t low = start > 0 ? start : 0, end = start + o->length;
+    const int64_t high = end < o->status.st_size ? end : o->status.st_size;
 
-    if (o->fd < 0 || (uint64_t)o->status.st_size <= offset) {
+    if (o->fd < 0 || low >= high) {
         return false;
     }
-    rest = (uint64_t)o->status.st_size - offset;
-    o->data = mem_calloc(o->length, 1);
-    part = (struct iovec){o->data, rest < o->length ? (size_t)rest : o->length};
-    return fd_preadv_all(o->fd, &part, 1, offset) == 0;
+    memset(o->data, 0, o->length);
+    if (fd_pread_all(o->fd, o->data + (low - start), (size_t)(high - low),
+                     (uint64_t)low) < 0) {
+        return false;
+    }
+    o->is_in_place = start == (int64_t)o->offset;
+    sha256_leaves(o->data, o->length, o->found);
+    return true;
+}
+
+static bool guess_zeros(const struct storage *s, struct old_piece *o)
+{
+    if (!zeros_is_near(s->m, o->file, o->piece)) {
+        return false;
+    }
+    memset(o->data, 0, o->length);
+    o->is_in_place = false;
+    for (uint32_t at = 0; at < o->length; at += MERKLE_BLOCK) {
+        zeros_leaf(o->length - at < MERKLE_BLOCK ? o->length - at
+                                                 : MERKLE_BLOCK,
+                   o->found[at / MERKLE_BLOCK]);
+    }
+    return true;
+}
+
+static bool guess_in_place(const struct storage *s, struct old_piece *o)
+{
+    (void)s;
+    return read_old(o, (int64_t)o->offset);
+}
+
+/* Behind an insertion or a cut, all has moved by the change of size. */
+static bool guess_shifted(const struct storage *s, struct old_piece *o)
+{
+    const int64_t shift = o->status.st_size - (int64_t)o->file->size;
+
+    (void)s;
+    return shift != 0 && read_old(o, (int64_t)o->offset + shift);
 }
 
 /* A clone holds what was hashed only if the file has not changed since, which
@@ -63,8 +102,9 @@ static bool clone_span(struct storage *s, const struct old_piece *o,
 {
     struct stat now;
 
-    return size >= CLONE_LEAST && o->status.st_ctime < clock_wall() - 1 &&
-           s->may_clone && storage_clone(s, o->piece, offset, size, o->fd) &&
+    return o->is_in_place && size >= CLONE_LEAST &&
+           o->status.st_ctime < clock_wall() - 1 && s->may_clone &&
+           storage_clone(s, o->piece, offset, size, o->fd) &&
            fstat(o->fd, &now) == 0 && now.st_ctime == o->status.st_ctime;
 }
 
@@ -89,37 +129,57 @@ static int write_spans(struct storage *s, const struct old_piece *o,
     return rv;
 }
 
+static int write_matches(struct storage *s, const struct old_piece *o,
+                         uint8_t (*leaves)[32], bool knows_leaves,
+                         struct bitfield *blocks, struct err *e)
+{
+    const uint32_t count = bitfield_size(blocks);
+    struct bitfield *matches = bitfield_new(count);
+    merkle_hash root;
+    int rv;
+
+    merkle_piece_root((const merkle_hash *)o->found, count, o->file->size,
+                      s->m->piece_length, root);
+    if (memcmp(root, manifest_piece_hash(s->m, o->piece), sizeof root) == 0) {
+        memcpy(leaves, o->found, count * sizeof root);
+        knows_leaves = true;
+    }
+    for (uint32_t i = 0; i < count && knows_leaves; i++) {
+        if (!bitfield_test(blocks, i) &&
+            memcmp(o->found[i], leaves[i], sizeof root) == 0) {
+            (void)bitfield_set(blocks, i);
+            (void)bitfield_set(matches, i);
+        }
+    }
+    rv = write_spans(s, o, matches, e);
+    bitfield_free(matches);
+    return rv < 0 ? rv : 1;
+}
+
 int storage_reuse_piece(struct storage *s, uint32_t piece,
                         uint8_t (*leaves)[32], bool knows_leaves,
                         struct bitfield *blocks, struct err *e)
 {
-    struct old_piece o = {.piece = piece};
-    uint64_t offset;
-    const struct manifest_file *f =
-        manifest_piece(s->m, piece, &offset, &o.length);
-    uint32_t count = bitfield_size(blocks);
-    merkle_hash *found = mem_calloc(count, sizeof *found), root;
+    static bool (*const guesses[])(const struct storage *,
+                                   struct old_piece *) = {
+        guess_zeros, guess_in_place, guess_shifted, NULL};
+    struct old_piece o = {.piece = piece, .fd = -1};
     int rv = 0;
 
-    o.fd = open_source(&s->sources[f - s->m->files], &o.status);
-    if (read_old(&o, offset)) {
-        sha256_leaves(o.data, o.length, found);
-        merkle_piece_root((const merkle_hash *)found, count, f->size,
-                          s->m->piece_length, root);
-        if (memcmp(root, manifest_piece_hash(s->m, piece), sizeof root) == 0) {
-            memcpy(leaves, found, count * sizeof *found);
-            knows_leaves = true;
+    o.file = manifest_piece(s->m, piece, &o.offset, &o.length);
+    o.data = mem_alloc(o.length);
+    o.found = mem_calloc(bitfield_size(blocks), sizeof *o.found);
+    if (storage_has_source(s, (size_t)(o.file - s->m->files))) {
+        o.fd = open_source(&s->sources[o.file - s->m->files], &o.status);
+    }
+    for (size_t i = 0;
+         guesses[i] != NULL && rv >= 0 && !bitfield_is_full(blocks); i++) {
+        if (guesses[i](s, &o)) {
+            rv = write_matches(s, &o, leaves, knows_leaves, blocks, e);
         }
-        for (uint32_t i = 0; i < count && knows_leaves; i++) {
-            if (memcmp(found[i], leaves[i], sizeof root) == 0) {
-                (void)bitfield_set(blocks, i);
-            }
-        }
-        rv = write_spans(s, &o, blocks, e);
-        rv = rv < 0 ? rv : 1;
     }
     fd_close(o.fd);
     free(o.data);
-    free(found);
+    free(o.found);
     return rv;
 }

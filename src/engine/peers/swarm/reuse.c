@@ -5,9 +5,9 @@
 
 #include <stdlib.h>
 
-#include "engine/local/store/choice.h"
 #include "engine/local/store/content.h"
 #include "engine/local/store/storage.h"
+#include "engine/local/store/zeros.h"
 #include "engine/peers/swarm/leafask.h"
 #include "engine/peers/swarm/swarm_parts.h"
 #include "util/bitfield.h"
@@ -34,24 +34,28 @@ struct reuse {
 void reuse_start(struct swarm *s)
 {
     const struct storage *storage = content_storage(s->content);
-    size_t first = 0;
+    struct bitfield *held = bitfield_new(s->m->piece_count);
     struct reuse *r;
 
-    while (first < s->m->file_count && !storage_has_source(storage, first)) {
-        first++;
+    for (size_t i = 0; i < s->m->file_count; i++) {
+        const struct manifest_file *f = &s->m->files[i];
+
+        for (uint32_t k = 0; k < f->piece_count; k++) {
+            if (storage_has_source(storage, i) ||
+                zeros_is_near(s->m, f, f->first_piece + k)) {
+                (void)bitfield_set(held, f->first_piece + k);
+            }
+        }
     }
-    if (first == s->m->file_count) {
+    if (bitfield_count(held) == 0) {
+        bitfield_free(held);
         return;
     }
     r = s->reuse = mem_calloc(1, sizeof *r);
-    r->held = bitfield_new(s->m->piece_count);
+    r->held = held;
     r->due = bitfield_new(s->m->piece_count);
     r->differing = bitfield_new(s->m->piece_count);
     r->scratch = bitfield_new(s->m->piece_count);
-    for (size_t i = first; i < s->m->file_count; i++) {
-        choice_put_pieces(&s->m->files[i], r->held,
-                          storage_has_source(storage, i));
-    }
     bitfield_subtract(r->held, content_verified(s->content));
     if (storage_skipped(storage) != NULL) {
         bitfield_subtract(r->held, storage_skipped(storage));

@@ -8,6 +8,7 @@
  *                             -> differs: its leaves are requested -> due
  * again: the blocks that fit are written, and the picker gets the rest
  *
+ * Pieces of zeros and their neighbours go the same way in any download.
  * A peer that gives no leaves is asked for whole pieces.
  */
 #ifndef P2P_ENGINE_REUSE_H
@@ -22,7 +23,7 @@ struct bitfield;
 struct member;
 struct swarm;
 
-void reuse_start(struct swarm *s); /* sets s->reuse if it is an update */
+void reuse_start(struct swarm *s); /* sets s->reuse if there is any */
 void reuse_free(struct swarm *s);
 
 /* All others need s->reuse. */

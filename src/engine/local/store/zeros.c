@@ -1,0 +1,75 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/local/store/zeros.h"
+
+#include <errno.h>
+#include <pthread.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "crypto/merkle.h"
+#include "crypto/sha256.h"
+#include "wire/manifest.h"
+
+static const uint8_t block[MERKLE_BLOCK];
+static merkle_hash roots[MERKLE_LAYERS_MAX]; /* of 1, 2, 4... such blocks */
+static pthread_once_t once = PTHREAD_ONCE_INIT;
+
+static void make_roots(void)
+{
+    sha256_digest(block, sizeof block, roots[0]);
+    for (size_t i = 1; i < MERKLE_LAYERS_MAX; i++) {
+        merkle_hash pair[2];
+
+        memcpy(pair[0], roots[i - 1], SHA256_SIZE);
+        memcpy(pair[1], roots[i - 1], SHA256_SIZE);
+        sha256_digest(pair, sizeof pair, roots[i]);
+    }
+}
+
+static const uint8_t *root_of(uint32_t size)
+{
+    pthread_once(&once, make_roots);
+    return roots[merkle_log2(size / MERKLE_BLOCK)];
+}
+
+void zeros_leaf(uint32_t size, uint8_t out[32])
+{
+    if (size == MERKLE_BLOCK) {
+        memcpy(out, root_of(size), SHA256_SIZE);
+    } else {
+        sha256_digest(block, size, out);
+    }
+}
+
+static bool is_zeros(const struct manifest *m, const struct manifest_file *f,
+                     uint32_t piece)
+{
+    return piece >= f->first_piece &&
+           piece - f->first_piece < f->size / m->piece_length &&
+           memcmp(manifest_piece_hash(m, piece), root_of(m->piece_length),
+                  SHA256_SIZE) == 0;
+}
+
+bool zeros_is_near(const struct manifest *m, const struct manifest_file *f,
+                   uint32_t piece)
+{
+    return is_zeros(m, f, piece) || is_zeros(m, f, piece + 1) ||
+           (piece > 0 && is_zeros(m, f, piece - 1));
+}
+
+/* A file system without holes reports data everywhere (lseek(2)). */
+bool zeros_fill_hole(int fd, const uint8_t *data, size_t size, uint64_t offset)
+{
+    off_t end;
+
+    if (size == 0 || data[0] != 0 || memcmp(data, data + 1, size - 1) != 0) {
+        return false;
+    }
+    end = lseek(fd, (off_t)offset, SEEK_DATA);
+    if (end < 0 && errno == ENXIO) {
+        end = lseek(fd, 0, SEEK_END);
+    }
+    return end >= 0 && (uint64_t)end >= offset + size;
+}
