@@ -19,6 +19,7 @@
 
 #include "../lib/faultyread.h"
 #include "../lib/sample.h"
+#include "engine/local/disk/crc32c.h"
 #include "engine/local/index/dbfile.h"
 #include "engine/local/index/profiledb.h"
 #include "util/err.h"
@@ -397,6 +398,125 @@ static void failed_read_is_no_damage(void **state)
     assert_int_equal(count_rows(f, PROFILEDB_ITEMS, ""), KEYS);
 }
 
+enum { LARGE = 600000 };
+
+/* Version `n` has n bytes more in its middle. */
+static uint8_t *large_value(size_t n)
+{
+    uint8_t *value = mem_calloc(LARGE + n, 1);
+    unsigned seed = 1;
+
+    for (size_t i = 0; i < LARGE; i++) {
+        value[i < LARGE / 2 ? i : i + n] = (uint8_t)(rand_r(&seed) >> 20);
+    }
+    return value;
+}
+
+static void put_large(struct fixture *f, const char *key, size_t n)
+{
+    uint8_t *value = large_value(n);
+
+    profiledb_put(f->db, PROFILEDB_STAMPS, key, 1, value, LARGE + n);
+    assert_int_equal(profiledb_flush(f->db, NULL), 0);
+    free(value);
+}
+
+static int get_large(struct fixture *f, const char *key, size_t n)
+{
+    uint8_t *expected = large_value(n), *value = NULL;
+    size_t size;
+    int code = profiledb_get(f->db, PROFILEDB_STAMPS, key, 1, &value, &size);
+
+    if (code == 0) {
+        assert_int_equal(size, LARGE + n);
+        assert_memory_equal(value, expected, size);
+    }
+    free(expected);
+    free(value);
+    return code;
+}
+
+static void add_size(void *sum, const struct profiledb_row *row)
+{
+    *(size_t *)sum += row->size;
+}
+
+static size_t chunk_bytes(struct fixture *f)
+{
+    size_t sum = 0;
+
+    assert_int_equal(profiledb_flush(f->db, NULL), 0);
+    assert_int_equal(
+        profiledb_each(f->db, PROFILEDB_COPIES, "", 0, add_size, &sum), 0);
+    return sum;
+}
+
+static void large_values_share_chunks(void **state)
+{
+    struct fixture *f = *state;
+    uint64_t items;
+
+    put_large(f, "a", 0);
+    for (size_t n = 1; n < 10; n++) {
+        put_large(f, "b", 7 * n);
+        assert_in_range(chunk_bytes(f), LARGE, LARGE + LARGE / 10);
+    }
+    shut(f);
+    assert_int_equal(dbfile_salvage(f->path, &items, NULL), 0);
+    reopen(f);
+    assert_int_equal(get_large(f, "a", 0), 0);
+    profiledb_delete(f->db, PROFILEDB_STAMPS, "a", 1);
+    reopen(f);
+    faultyread_one_after(20);
+    assert_int_equal(get_large(f, "b", 63), 0);
+    assert_true(faultyread_stop());
+    profiledb_put(f->db, PROFILEDB_STAMPS, "b", 1, "small", 5);
+    assert_int_equal(chunk_bytes(f), 0);
+}
+
+static void damaged_chunk_is_reported_and_mended(void **state)
+{
+    static const char *const harms[] = {
+        "UPDATE copies SET value = x'00' WHERE key < x'7840'",
+        "DELETE FROM copies WHERE key < x'7840'",
+        "UPDATE copies SET value = substr(value, 21) WHERE key > x'79'",
+        "DELETE FROM copies WHERE key > x'79'",
+        "UPDATE stamps SET checksum = checksum - (1 << 33)",
+    };
+    struct fixture *f = *state;
+
+    put_large(f, "a", 0);
+    for (size_t i = 0; i < sizeof harms / sizeof *harms; i++) {
+        run_sql(f, harms[i]);
+        reopen(f);
+        assert_int_equal(get_large(f, "a", 0), P2P_EVERIFY);
+        put_large(f, "a", 0);
+        assert_int_equal(get_large(f, "a", 0), 0);
+    }
+}
+
+static void large_row_of_0_2_is_read(void **state)
+{
+    struct fixture *f = *state;
+    uint8_t *zeros = mem_calloc(LARGE, 1), *value;
+    char *sql = mem_printf(
+        "INSERT INTO stamps VALUES (x'61', %u, zeroblob(%d))",
+        crc32c(crc32c(PROFILEDB_STAMPS << 24 ^ 1, "a", 1), zeros, LARGE),
+        LARGE);
+    size_t size;
+
+    run_sql(f, sql);
+    reopen(f);
+    assert_int_equal(
+        profiledb_get(f->db, PROFILEDB_STAMPS, "a", 1, &value, &size), 0);
+    assert_int_equal(size, LARGE);
+    put_large(f, "a", 0);
+    assert_int_equal(get_large(f, "a", 0), 0);
+    free(value);
+    free(zeros);
+    free(sql);
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
@@ -407,6 +527,9 @@ int main(void)
         TEST(newer_version_is_untouched),
         TEST(damaged_file_is_recovered),
         TEST(crash_in_salvage_loses_nothing),
+        TEST(large_values_share_chunks),
+        TEST(damaged_chunk_is_reported_and_mended),
+        TEST(large_row_of_0_2_is_read),
         TEST(failed_read_is_no_damage),
         TEST(salvage_without_descriptors_loses_nothing),
     };

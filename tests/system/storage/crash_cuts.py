@@ -119,6 +119,28 @@ def update():
         try_cuts(trace, victim, verify, 'update')
 
 
+def long_manifest():
+    """Its versions share chunks in profile.db."""
+    with Lab() as lab:
+        victim = lab.member('victim', 'lab')
+        share = 'upload_file %s lab' % lab.path('album')
+        os.mkdir(lab.path('album'))
+        for number in range(500):
+            make_file(lab.path('album', '%0200d' % number), 10, number)
+        victim.do(share)
+        victim.stop()
+        make_file(lab.path('album', 'new'), 10)
+        trace = record(lab, victim, lambda: victim.do(share))
+        lab.tracker.stop()  # it could restore the manifest
+
+        def verify(answered):
+            sizes = [row['have'] for row in crashlib.settled_rows(victim).values()]
+            victim.do('verify lab album')
+            if sizes != [5010] and (answered or sizes != [5000]) or 'damaged' in victim.log():
+                raise Failure('the share has %s bytes, or is damaged' % sizes)
+        try_cuts(trace, victim, verify, 'long manifest')
+
+
 def upgrade(name):
     with SampleLab() as lab:
         client = lab.person(name)
@@ -141,6 +163,7 @@ def main():
         sys.exit(77)
     update()
     story()
+    long_manifest()
     for name in ('bob', 'carol', 'alice') if crashlib.IS_FULL else ('bob',):
         upgrade(name)
 

@@ -22,6 +22,9 @@
 #include <unistd.h>
 
 #include "engine/local/disk/crc32c.h"
+#include "engine/local/index/dbchunks.h"
+#include "engine/local/index/pack.h"
+#include "util/buf.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/intl.h"
@@ -34,8 +37,10 @@ enum {
     DBFILE_PAGE = 4096,
 };
 #define COMMITS "commits" /* the key */
+/* Added to the checksum of an empty row whose value is in dbchunks.h. */
+#define IS_CHUNKED (INT64_C(0x5a) << 32)
 
-enum { SQL_GET = DBFILE_DELETE + 1, SQL_FROM, SQL_KINDS };
+enum { SQL_GET = DBFILE_DELETE + 1, SQL_FROM, SQL_CHUNK, SQL_KINDS };
 
 static const char *const sql_formats[SQL_KINDS] = {
     [DBFILE_PUT] = "INSERT OR REPLACE INTO %s VALUES (?1, ?2, ?3)",
@@ -43,6 +48,8 @@ static const char *const sql_formats[SQL_KINDS] = {
     [SQL_GET] = "SELECT key, checksum, value FROM %s WHERE key = ?1",
     [SQL_FROM] =
         "SELECT key, checksum, value FROM %s WHERE key >= ?1 ORDER BY key",
+    /* It runs while one of those two has a row. */
+    [SQL_CHUNK] = "SELECT key, checksum, value FROM %s WHERE key = ?1",
 };
 
 static const struct {
@@ -60,6 +67,7 @@ struct dbfile {
     sqlite3_stmt *statements[PROFILEDB_TABLES][SQL_KINDS];
     int count_fd; /* the writer's "-commits", or -1 */
     uint64_t commits;
+    struct dbchunks chunks;
     struct err failure; /* the first of this transaction */
 };
 
@@ -181,23 +189,53 @@ void dbfile_begin(struct dbfile *f)
     run(f, "BEGIN IMMEDIATE");
 }
 
-void dbfile_change(struct dbfile *f, enum profiledb_table table,
-                   enum dbfile_action action, const struct profiledb_row *row)
+static void end_chunk(struct dbfile *f)
+{
+    sqlite3_reset(f->statements[PROFILEDB_COPIES][SQL_CHUNK]);
+}
+
+static void change_row(struct dbfile *f, enum profiledb_table table,
+                       enum dbfile_action action,
+                       const struct profiledb_row *row, int64_t flags)
 {
     sqlite3_stmt *q =
         f->failure.code == 0 ? statement(f, table, (int)action) : NULL;
 
+    end_chunk(f);
     if (q == NULL) {
         return;
     }
     bind_blob(f, q, 1, row->key, row->key_size);
     if (action == DBFILE_PUT) { /* a damaged row stays one */
-        sqlite3_bind_int64(
-            q, 2, row->is_damaged ? -1 : (int64_t)checksum(table, row));
+        sqlite3_bind_int64(q, 2,
+                           row->is_damaged ? -1 : flags + checksum(table, row));
         bind_blob(f, q, 3, row->value, row->size);
     }
     check(f, sqlite3_step(q));
     sqlite3_reset(q);
+}
+
+static void write_chunk(struct dbfile *f, const struct profiledb_row *row)
+{
+    change_row(f, PROFILEDB_COPIES,
+               row->value != NULL ? DBFILE_PUT : DBFILE_DELETE, row, 0);
+}
+
+void dbfile_change(struct dbfile *f, enum profiledb_table table,
+                   enum dbfile_action action, const struct profiledb_row *row)
+{
+    const struct profiledb_row empty = {.key = row->key,
+                                        .key_size = row->key_size};
+
+    if (tables[table].is_large) {
+        dbchunks_release(&f->chunks, table, row);
+    }
+    if (tables[table].is_large && row->size >= DBCHUNKS_LEAST) {
+        dbchunks_write(&f->chunks, table, row);
+        change_row(f, table, action, &empty, IS_CHUNKED);
+    } else {
+        change_row(f, table, action, row, 0);
+    }
 }
 
 static void put_meta(struct dbfile *f, const char *key, const void *value,
@@ -220,6 +258,7 @@ int dbfile_commit(struct dbfile *f, struct err *e)
 {
     uint64_t count = htole64(f->commits + 1);
 
+    dbchunks_sweep(&f->chunks);
     put_meta(f, COMMITS, &count, sizeof count);
     run(f, "COMMIT");
     if (f->failure.code == 0) {
@@ -234,6 +273,11 @@ int dbfile_commit(struct dbfile *f, struct err *e)
 }
 
 /* ---- Reading ------------------------------------------------------------ */
+
+static int64_t flags_of(sqlite3_stmt *q)
+{
+    return sqlite3_column_int64(q, 1) >= IS_CHUNKED ? IS_CHUNKED : 0;
+}
 
 /* Steps `q`; false at its end, or after an error. */
 static bool next_row(struct dbfile *f, sqlite3_stmt *q,
@@ -255,22 +299,63 @@ static bool next_row(struct dbfile *f, sqlite3_stmt *q,
     }
     row->key = row->key != NULL ? row->key : (const uint8_t *)"";
     row->value = row->value != NULL ? row->value : (const uint8_t *)"";
-    row->is_damaged =
-        !has_blob_key || sqlite3_column_int64(q, 1) != checksum(table, row);
+    row->is_damaged = !has_blob_key || sqlite3_column_int64(q, 1) !=
+                                           flags_of(q) + checksum(table, row);
     return check(f, status);
+}
+
+static bool get_chunk(struct dbfile *f, struct profiledb_row *row)
+{
+    sqlite3_stmt *q = statement(f, PROFILEDB_COPIES, SQL_CHUNK);
+
+    end_chunk(f);
+    return f->failure.code == 0 &&
+           bind_blob(f, q, 1, row->key, row->key_size) &&
+           next_row(f, q, PROFILEDB_COPIES, row);
+}
+
+/* While `q` has a row, its chunks are read from the same commit. */
+static void read_rows(struct dbfile *f, sqlite3_stmt *q,
+                      enum profiledb_table table, dbfile_take_cb take,
+                      void *arg)
+{
+    struct profiledb_row row;
+    bool goes_on = true;
+
+    while (goes_on && next_row(f, q, table, &row)) {
+        struct buf value;
+
+        buf_init(&value, PACK_MAX);
+        if (!row.is_damaged && flags_of(q) == IS_CHUNKED) {
+            row.is_damaged = !dbchunks_read(&f->chunks, table, &row, &value);
+            row.size = buf_length(&value);
+            row.value = row.size > 0 ? buf_head(&value) : row.value;
+            end_chunk(f);
+        }
+        goes_on = f->failure.code == 0 && take(arg, &row);
+        buf_close(&value);
+    }
+    sqlite3_reset(q);
+}
+
+static void scan_chunks(struct dbfile *f, uint8_t first, dbfile_take_cb take,
+                        void *arg)
+{
+    sqlite3_stmt *q = statement(f, PROFILEDB_COPIES, SQL_FROM);
+
+    if (q != NULL && bind_blob(f, q, 1, &first, 1)) {
+        read_rows(f, q, PROFILEDB_COPIES, take, arg);
+    }
 }
 
 int dbfile_read(struct dbfile *f, enum profiledb_table table, const void *from,
                 size_t from_size, bool is_exact, dbfile_take_cb take, void *arg)
 {
     sqlite3_stmt *q = statement(f, table, is_exact ? SQL_GET : SQL_FROM);
-    struct profiledb_row row;
 
     errno = 0;
     if (q != NULL && bind_blob(f, q, 1, from, from_size)) {
-        while (next_row(f, q, table, &row) && take(arg, &row)) {
-        }
-        sqlite3_reset(q);
+        read_rows(f, q, table, take, arg);
     }
     return take_failure(f, NULL);
 }
@@ -329,6 +414,7 @@ static struct dbfile *connect_to(const char *path)
 
     f->path = mem_strdup(path);
     f->count_fd = -1;
+    f->chunks = (struct dbchunks){f, get_chunk, scan_chunks, write_chunk, NULL};
     /* Counting takes a lock for each allocation. Only the first call counts. */
     (void)sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
     if (check(f, sqlite3_open_v2(path, &f->sql,
@@ -542,7 +628,7 @@ static bool copy_rows(struct dbfile *from, struct dbfile *to,
     struct err e = {0};
 
     while (q != NULL && next_row(from, q, table, &row)) {
-        dbfile_change(to, table, DBFILE_PUT, &row);
+        change_row(to, table, DBFILE_PUT, &row, flags_of(q));
     }
     sqlite3_finalize(q);
     free(format);

@@ -1,0 +1,160 @@
+/* SPDX-License-Identifier: MIT */
+/* Chunks have no reference counts: each version would rewrite all of them. */
+#include "config.h"
+
+#include "engine/local/index/dbchunks.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "crypto/sha256.h"
+#include "engine/local/disk/crc32c.h"
+#include "util/buf.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+enum {
+    CHUNK = 'x',
+    LIST = 'y',
+    ID = 20,
+    CHUNK_MIN = 8 * 1024,
+    CHUNK_MAX = 64 * 1024,
+    CUT_BITS = 12, /* a cut follows CHUNK_MIN after 4 KiB on average */
+};
+
+/* A gear hash, whose top bits depend on the last 32 bytes. Reading does not
+ * depend on where the cuts are. */
+static size_t chunk_size(const uint32_t gear[256], const uint8_t *data,
+                         size_t size)
+{
+    const size_t most = size < CHUNK_MAX ? size : CHUNK_MAX;
+    uint32_t hash = 0;
+
+    for (size_t i = CHUNK_MIN - 32; i < most; i++) {
+        hash = (hash << 1) + gear[data[i]];
+        if (hash >> (32 - CUT_BITS) == 0 && i >= CHUNK_MIN) {
+            return i;
+        }
+    }
+    return most;
+}
+
+static bool find(const struct dbchunks *c, const uint8_t *key, size_t size,
+                 struct profiledb_row *out)
+{
+    *out = (struct profiledb_row){.key = key, .key_size = size};
+    return c->get(c->file, out);
+}
+
+/* Two bytes longer than the key of `row`; free(). */
+static uint8_t *list_key(enum profiledb_table table,
+                         const struct profiledb_row *row)
+{
+    uint8_t *key = mem_alloc(row->key_size + 2);
+
+    key[0] = LIST;
+    key[1] = (uint8_t)table;
+    memcpy(key + 2, row->key, row->key_size);
+    return key;
+}
+
+bool dbchunks_read(const struct dbchunks *c, enum profiledb_table table,
+                   const struct profiledb_row *row, struct buf *out)
+{
+    uint8_t *key = list_key(table, row), name[1 + ID] = {CHUNK};
+    struct profiledb_row list, chunk;
+    bool is_whole = find(c, key, row->key_size + 2, &list) && !list.is_damaged;
+    uint8_t *ids = is_whole ? mem_dup(list.value, list.size) : NULL;
+
+    for (size_t at = 0; is_whole && at + ID <= list.size; at += ID) {
+        memcpy(name + 1, ids + at, ID);
+        is_whole = find(c, name, sizeof name, &chunk) && !chunk.is_damaged &&
+                   buf_append(out, chunk.value, chunk.size) >= 0;
+    }
+    free(ids);
+    free(key);
+    return is_whole;
+}
+
+void dbchunks_release(struct dbchunks *c, enum profiledb_table table,
+                      const struct profiledb_row *row)
+{
+    uint8_t *key = list_key(table, row);
+    struct profiledb_row list;
+
+    if (find(c, key, row->key_size + 2, &list)) {
+        c->released = c->released != NULL ? c->released : map_new();
+        for (size_t at = 0; at + ID <= list.size; at += ID) {
+            (void)map_put(c->released, list.value + at, ID, c);
+        }
+        c->write(c->file, &(struct profiledb_row){
+                              .key = key, .key_size = row->key_size + 2});
+    }
+    free(key);
+}
+
+static void write_chunk(const struct dbchunks *c, const uint8_t *data,
+                        size_t size, uint8_t id[ID])
+{
+    uint8_t name[1 + SHA256_SIZE] = {CHUNK};
+    struct profiledb_row old;
+
+    sha256_digest(data, size, name + 1);
+    memcpy(id, name + 1, ID);
+    if (!find(c, name, 1 + ID, &old) || old.is_damaged) {
+        c->write(c->file,
+                 &(struct profiledb_row){name, data, 1 + ID, size, false});
+    }
+}
+
+void dbchunks_write(const struct dbchunks *c, enum profiledb_table table,
+                    const struct profiledb_row *row)
+{
+    uint8_t *key = list_key(table, row);
+    uint8_t *ids = mem_calloc(row->size / CHUNK_MIN + 1, ID);
+    struct profiledb_row list = {key, ids, row->key_size + 2, 0, false};
+    uint32_t gear[256];
+
+    for (unsigned i = 0; i < 256; i++) {
+        gear[i] = crc32c(0, &(uint8_t){(uint8_t)i}, 1);
+    }
+    for (size_t at = 0; at < row->size; list.size += ID) {
+        const size_t size = chunk_size(gear, row->value + at, row->size - at);
+
+        write_chunk(c, row->value + at, size, ids + list.size);
+        at += size;
+    }
+    c->write(c->file, &list);
+    free(ids);
+    free(key);
+}
+
+static bool keep_listed(void *released, const struct profiledb_row *list)
+{
+    if (!list->is_damaged && list->key[0] != LIST) {
+        return false;
+    }
+    for (size_t at = 0; at + ID <= list->size; at += ID) {
+        (void)map_remove(released, list->value + at, ID);
+    }
+    return map_count(released) > 0;
+}
+
+void dbchunks_sweep(struct dbchunks *c)
+{
+    uint8_t name[1 + ID] = {CHUNK};
+    size_t cursor = 0, size;
+    const void *id;
+
+    if (c->released == NULL) {
+        return;
+    }
+    c->scan(c->file, LIST, keep_listed, c->released);
+    while (map_next(c->released, &cursor, &id, &size) != NULL) {
+        memcpy(name + 1, id, ID);
+        c->write(c->file,
+                 &(struct profiledb_row){.key = name, .key_size = sizeof name});
+    }
+    map_free(c->released, NULL);
+    c->released = NULL;
+}
