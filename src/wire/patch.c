@@ -81,6 +81,22 @@ size_t patch_result_size(struct patch_bytes patch)
                : 0;
 }
 
+struct patch_bytes patch_at(struct patch_bytes all, size_t number, size_t most)
+{
+    struct patch_bytes one = {all.data, 0};
+
+    for (size_t i = 0; i <= number; i++) {
+        one.data += one.size;
+        all.size -= one.size;
+        one.size = ZSTD_findFrameCompressedSize(one.data, all.size);
+        if (ZSTD_isError(one.size)) {
+            return (struct patch_bytes){all.data, 0};
+        }
+    }
+    one.size = patch_result_size(one) <= most ? one.size : 0;
+    return one;
+}
+
 int patch_apply(struct patch_bytes *bytes, struct patch_bytes patch,
                 struct err *e)
 {

@@ -33,6 +33,10 @@ struct patch_bytes patch_make(struct patch_bytes base, struct patch_bytes next);
  * is more than a manifest may have. */
 size_t patch_result_size(struct patch_bytes patch);
 
+/* Patch `number` of several in a row; borrowed. Empty when there is none, or
+ * its result is longer than `most`. */
+struct patch_bytes patch_at(struct patch_bytes all, size_t number, size_t most);
+
 /* Replace the base in `bytes` by the result, which the caller checks against
  * its hash. 0, or P2P_EVERIFY with `bytes` unchanged. */
 int patch_apply(struct patch_bytes *bytes, struct patch_bytes patch,

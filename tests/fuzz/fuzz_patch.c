@@ -24,6 +24,12 @@ static void apply_foreign(const uint8_t *data, size_t size)
     struct patch_bytes bytes = copy(known_base, strlen(known_base));
     struct patch_bytes patch = copy(data, size);
 
+    for (size_t i = 0; i < 3; i++) {
+        const struct patch_bytes one = patch_at(patch, i, PATCH_MAX);
+
+        REQUIRE(one.data + one.size <= patch.data + size &&
+                patch_result_size(one) <= PATCH_MAX);
+    }
     if (patch_apply(&bytes, patch, NULL) == 0) {
         REQUIRE(bytes.size > 0 && bytes.size == patch_result_size(patch));
     } else {

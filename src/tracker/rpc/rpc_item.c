@@ -10,6 +10,7 @@
 #include "crypto/sha256.h"
 #include "tracker/online/swarmdb.h"
 #include "tracker/rpc/call.h"
+#include "tracker/rpc/partpatch.h"
 #include "tracker/rpc/rpc_version.h"
 #include "tracker/state/plan_listing.h"
 #include "tracker/state/quota.h"
@@ -345,21 +346,21 @@ struct assembly {
     struct record_item *base;  /* a copy, with a patch */
     struct patch_bytes bytes;
     size_t reserved, stored; /* bytes: in rpc->rebuilding; as parts */
+    bool may_keep_parts;     /* of the base */
     char *root_pem;
     struct err error;
 };
 
 /* All parts behind each other. */
-static int join_parts(struct assembly *a, const struct record_blob *parts)
+static int join_parts(struct assembly *a, const struct record_blob *parts,
+                      const struct record_blob *patches)
 {
     a->bytes.data = mem_alloc(parts->size / SHA256_SIZE * MANIFEST_PART);
     for (size_t i = 0; i < parts->size; i += SHA256_SIZE) {
         struct record_blob part = {.data = NULL};
-        char hash[RECORD_HASH];
-        int rv;
+        int rv = partpatch_read(a->reader, parts, patches, i / SHA256_SIZE,
+                                &part, &a->error);
 
-        hex_encode(parts->data + i, SHA256_SIZE, hash);
-        rv = reader_part(a->reader, hash, &part, &a->error);
         if (rv < 0) {
             return rv;
         }
@@ -378,11 +379,21 @@ static struct patch_bytes patch_of(const struct mutation *mutation)
     return (struct patch_bytes){mutation->patch.data, mutation->patch.size};
 }
 
+static int join_base(struct assembly *a)
+{
+    struct record_blob patches;
+    int rv = partpatch_load(a->reader, a->base, &patches, &a->error);
+
+    rv = rv < 0 ? rv : join_parts(a, &a->base->parts, &patches);
+    record_drop_blob(&patches);
+    return rv;
+}
+
 static int rebuild(struct assembly *a)
 {
     struct record_blob info = {.data = NULL}, layers = {.data = NULL};
     int rv = a->base->parts.size > 0
-                 ? join_parts(a, &a->base->parts)
+                 ? join_base(a)
                  : reader_item(a->reader, a->base, &info, &layers, &a->error);
 
     if (info.size > 0) {
@@ -404,7 +415,8 @@ static size_t part_size(const struct assembly *a, size_t offset)
     return left < MANIFEST_PART ? left : MANIFEST_PART;
 }
 
-/* The mutation becomes what a client without the base would have caused. */
+/* The mutation becomes what a client without the base would have caused,
+ * unless small patches on the parts of the base will do. */
 static void divide(struct assembly *a, const struct manifest *m)
 {
     struct record_blob *parts = &a->mutation->parts;
@@ -413,6 +425,15 @@ static void divide(struct assembly *a, const struct manifest *m)
     if (count == 1) {
         record_set_blob(&a->mutation->blob, m->info, m->info_size);
         record_set_blob(&a->mutation->layers, m->layers, m->layers_size);
+        a->stored = a->bytes.size;
+        return;
+    }
+    if (a->may_keep_parts) {
+        a->mutation->patches =
+            partpatch_make(a->reader, &a->base->parts, a->bytes);
+    }
+    if (a->mutation->patches.size > 0) {
+        record_set_blob(parts, a->base->parts.data, a->base->parts.size);
         a->stored = a->bytes.size;
         return;
     }
@@ -429,7 +450,9 @@ static void check_parts(struct worker_job *job)
 {
     struct assembly *a = (struct assembly *)job;
     struct manifest *m = NULL;
-    int rv = a->base != NULL ? rebuild(a) : join_parts(a, &a->mutation->parts);
+    int rv = a->base != NULL
+                 ? rebuild(a)
+                 : join_parts(a, &a->mutation->parts, &a->mutation->patches);
 
     if (rv == 0) {
         rv = manifest_check_bytes(a->bytes.data, a->bytes.size, &hasher, &m,
@@ -582,6 +605,9 @@ static int read_patch(struct call *c, struct assembly *a)
         return call_refuse_for_now(c, 1);
     }
     a->base = record_copy(RECORD_ITEM, base);
+    /* A holder's parts count for the holder's quota. */
+    a->may_keep_parts = call_all_have(c->rpc, ABILITY_PART_PATCHES) &&
+                        strcmp(base->publisher_id, mutation->actor_id) == 0;
     a->reserved = size;
     c->rpc->rebuilding += size;
     return 0;

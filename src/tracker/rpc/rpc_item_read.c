@@ -15,6 +15,7 @@
 #include "tracker/online/notify.h"
 #include "tracker/online/patches.h"
 #include "tracker/rpc/call.h"
+#include "tracker/rpc/partpatch.h"
 #include "tracker/store/reader.h"
 #include "util/buf.h"
 #include "util/hex.h"
@@ -178,7 +179,7 @@ int rpc_item_list(struct call *c, json_t **result)
 struct item_load {
     struct call_load load;                      /* first */
     struct record_item *item;                   /* a copy */
-    char part[RECORD_HASH];                     /* or "" */
+    size_t part;                                /* if it has parts */
     struct record_item *more[JSONRPC_MANY_MAX]; /* copies */
     size_t more_count, more_bytes;
 };
@@ -210,6 +211,19 @@ static json_t *read_more(const struct item_load *l)
     return more;
 }
 
+static int read_part(struct item_load *l, struct record_blob *out)
+{
+    struct record_blob patches;
+    int rv = partpatch_load(l->load.reader, l->item, &patches, &l->load.error);
+
+    if (rv == 0) {
+        rv = partpatch_read(l->load.reader, &l->item->parts, &patches, l->part,
+                            out, &l->load.error);
+    }
+    record_drop_blob(&patches);
+    return rv;
+}
+
 static void read_manifest(struct worker_job *job)
 {
     struct item_load *l = (struct item_load *)job;
@@ -219,8 +233,8 @@ static void read_manifest(struct worker_job *job)
     if (l->more_count > 0) {
         json_object_set_new(l->load.result, "more", read_more(l));
     }
-    if (l->part[0] != '\0') {
-        if (reader_part(l->load.reader, l->part, &info, &l->load.error) == 0) {
+    if (l->item->parts.size > 0) {
+        if (read_part(l, &info) == 0) {
             const struct jsonrpc_bytes data = {"data", info.data, info.size};
 
             l->load.line = jsonrpc_write_result_bytes(
@@ -293,18 +307,19 @@ static void find_more(const struct call *c, struct item_load *l)
 }
 
 /* Takes `result`, to which the manifest or the part is added. */
-static int load(struct call *c, const struct record_item *item,
-                const char *part, json_t *result)
+static int load(struct call *c, const struct record_item *item, size_t part,
+                json_t *result)
 {
     struct item_load *l = mem_calloc(1, sizeof(*l));
 
     l->load.job.work = read_manifest;
     l->load.job.done = on_manifest;
     l->item = record_copy(RECORD_ITEM, item);
-    memcpy(l->part, part, strlen(part) + 1);
+    l->part = part;
     find_more(c, l);
     c->session->promised =
-        (*part != '\0' ? MANIFEST_PART : item->info.size + item->layers.size) /
+        (item->parts.size > 0 ? MANIFEST_PART
+                              : item->info.size + item->layers.size) /
         3 * 4;
     c->session->promised += l->more_bytes / 3 * 4;
     return call_load(c, &l->load, result);
@@ -333,7 +348,7 @@ int rpc_item_get(struct call *c, json_t **result)
     if (patches != NULL) {
         json_object_set_new(answer, "patches", patches);
     } else if (i->parts.size == 0) {
-        return load(c, i, "", answer);
+        return load(c, i, 0, answer);
     } else {
         json_object_set_new(
             answer, "parts",
@@ -346,7 +361,6 @@ int rpc_item_get(struct call *c, json_t **result)
 int rpc_item_get_part(struct call *c, json_t **result)
 {
     const struct record_blob *parts = &c->item->parts;
-    char hash[RECORD_HASH];
     int64_t part = 0;
     int rv = jsonrpc_get_integer(c->params, "part", true, 0, PARTS_MAX, &part,
                                  &c->error);
@@ -358,6 +372,6 @@ int rpc_item_get_part(struct call *c, json_t **result)
     if ((size_t)part >= parts->size / SHA256_SIZE) {
         return call_refuse(c, P2P_ENOENT, "a part of the manifest is missing");
     }
-    hex_encode(parts->data + (size_t)part * SHA256_SIZE, SHA256_SIZE, hash);
-    return load(c, c->item, hash, json_pack("{s:I}", "part", (json_int_t)part));
+    return load(c, c->item, (size_t)part,
+                json_pack("{s:I}", "part", (json_int_t)part));
 }

@@ -64,6 +64,7 @@ static const struct field fields[] = {
     FIELD(44, BLOB, patch, MUTATION_BLOB_MAX),
     FIELD(45, INT, takes_over, 8),
     FIELD(46, INT, replaces_bare, 8),
+    FIELD(47, BLOB, patches, MUTATION_BLOB_MAX),
 };
 
 enum { FIELDS = sizeof(fields) / sizeof(fields[0]) };
@@ -117,6 +118,7 @@ void mutation_free(struct mutation *c)
     free(c->layers.data);
     free(c->parts.data);
     free(c->patch.data);
+    free(c->patches.data);
     free(c->box.data);
     free(c->box_spare.data);
     roster_free(c->common);

@@ -66,6 +66,7 @@ struct mutation {
     struct record_blob box;        /* a sealed seed, */
     struct record_blob box_spare;  /* and under the spare password */
     struct record_blob parts;      /* hashes of the parts of a manifest */
+    struct record_blob patches;    /* one for each of them, or none */
     struct record_blob patch;      /* from `replaces`; no part of the state */
     int64_t size;                  /* bytes of an item */
     int64_t piece_length;          /* bytes */

@@ -321,7 +321,7 @@ static int plan_publish(struct plan *p)
     i->files = c->files;
     i->piece_length = c->piece_length;
     i->pieces = c->pieces;
-    record_lend_blob(&i->info, &c->blob);
+    record_lend_blob(&i->info, c->parts.size > 0 ? &c->patches : &c->blob);
     record_lend_blob(&i->layers, &c->layers);
     record_set_blob(&i->parts, c->parts.data, c->parts.size);
     effects_put(p->out, RECORD_ITEM, i);

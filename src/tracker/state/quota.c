@@ -54,8 +54,9 @@ static int64_t size_of(const struct record_blob *info,
                        const struct record_blob *layers,
                        const struct record_blob *parts)
 {
-    return (int64_t)(info->size + layers->size +
-                     parts->size / SHA256_SIZE * RECORD_PART_MAX);
+    return (int64_t)(parts->size > 0
+                         ? parts->size / SHA256_SIZE * RECORD_PART_MAX
+                         : info->size + layers->size);
 }
 
 int quota_for_item(const struct registry *r, const struct mutation *c,

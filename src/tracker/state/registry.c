@@ -363,8 +363,10 @@ static void count_item(struct registry *r, const struct record_item *i,
 {
     struct shelf *group = shelf_of(r->groups, i->group_id);
     struct shelf *user = shelf_of(r->users, i->publisher_id);
-    int64_t stored = (int64_t)(i->info.size + i->layers.size +
-                               i->parts.size / SHA256_SIZE * RECORD_PART_MAX);
+    int64_t stored =
+        (int64_t)(i->parts.size > 0
+                      ? i->parts.size / SHA256_SIZE * RECORD_PART_MAX
+                      : i->info.size + i->layers.size);
 
     group->bytes += sign * i->size;
     group->files += sign * (i->files > 0 ? i->files : 1);

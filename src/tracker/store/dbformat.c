@@ -17,14 +17,14 @@
 
 int dbformat_check(const char *path, int64_t version, struct err *e)
 {
-    if (version <= DBFORMAT_VERSION) {
+    if (version <= DBFORMAT_PATCHED) {
         return 0;
     }
     return err_set(e, P2P_ENOTSUP,
                    "%s was written by a newer version (schema %" PRId64
                    ", this program knows %d): upgrade p2p-tracker. Nothing "
                    "was changed",
-                   path, version, DBFORMAT_VERSION);
+                   path, version, DBFORMAT_PATCHED);
 }
 
 /* Even a reader makes or rewrites "-wal" and "-shm", unless the file is

@@ -10,7 +10,8 @@ struct err;
 struct sqlite3;
 
 enum {
-    DBFORMAT_VERSION = 10,            /* PRAGMA user_version */
+    DBFORMAT_VERSION = 10, /* PRAGMA user_version */
+    DBFORMAT_PATCHED = 11, /* since an item had patches on its parts */
     DBFORMAT_APPLICATION = 0x50325054 /* "P2PT" */
 };
 

@@ -141,7 +141,7 @@ void ledger_submit(struct ledger *l, struct mutation *c, ledger_done_cb done,
 
 static size_t size_of(const struct mutation *c)
 {
-    return c == NULL ? 0 : c->blob.size + c->layers.size;
+    return c == NULL ? 0 : c->blob.size + c->layers.size + c->patches.size;
 }
 
 static void take(struct ledger *l, struct entries *from)

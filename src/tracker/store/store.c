@@ -723,6 +723,22 @@ static int write_effect(struct store *s, const struct effect *f, struct err *e)
     return store_step(s, q, e);
 }
 
+int store_mark_patched(struct store *s, struct err *e)
+{
+    char *sql = mem_printf("PRAGMA user_version = %d", DBFORMAT_PATCHED);
+    int rv = store_run(s, sql, e);
+
+    free(sql);
+    return rv;
+}
+
+static bool is_patched(const struct effect *f)
+{
+    const struct record_item *item = f->kind == RECORD_ITEM ? f->next : NULL;
+
+    return item != NULL && item->parts.size > 0 && item->info.size > 0;
+}
+
 int store_write(struct store *s, const struct effects *effects, struct err *e)
 {
     size_t i;
@@ -730,6 +746,9 @@ int store_write(struct store *s, const struct effects *effects, struct err *e)
     for (i = 0; i < effects->count; i++) {
         int rv = write_effect(s, &effects->list[i], e);
 
+        if (rv == 0 && is_patched(&effects->list[i])) {
+            rv = store_mark_patched(s, e);
+        }
         if (rv < 0) {
             return rv;
         }

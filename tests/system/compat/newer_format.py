@@ -14,7 +14,7 @@ from samplelib import SampleLab, expect, tree, unpack
 # It ends without a checkpoint, as after kill -9.
 IN_THE_WAL = '''import os, sqlite3, sys
 db = sqlite3.connect(sys.argv[1])
-db.execute("PRAGMA user_version = 11")
+db.execute("PRAGMA user_version = 12")
 os._exit(0)'''
 
 

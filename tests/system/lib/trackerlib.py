@@ -37,6 +37,7 @@ class Tracker:
     """One process on a free port of 127.0.0.1, in its own directory."""
 
     host = "127.0.0.1"
+    program = [PROGRAM]
 
     def __init__(self, directory=None, config="", options=()):
         self.directory = directory or tempfile.mkdtemp(prefix="p2p-tracker-")
@@ -55,7 +56,7 @@ class Tracker:
         with open(self.log, "ab") as log:
             start = log.tell()
             self.process = subprocess.Popen(
-                [PROGRAM, "--data-dir", self.data, "--listen",
+                [*self.program, "--data-dir", self.data, "--listen",
                  "127.0.0.1:%d" % port, "--http", "127.0.0.1:0",
                  "--config", self.config] + self.options,
                 stdin=subprocess.DEVNULL, stdout=log, stderr=log)
