@@ -126,18 +126,19 @@ const struct action *action_for_kind(enum command_kind kind)
 const struct action *action_for_key(const char *key, unsigned context)
 {
     const struct action *anywhere = NULL;
-    size_t i;
 
-    for (i = 0; i < action_count(); i++) {
-        const struct action *a = action_at(i);
+    /* Each frame asks for many keys, so the cheap test comes first. */
+    for (size_t i = 0; i < sizeof files / sizeof files[0]; i++) {
+        const struct action *end = files[i]->rows + files[i]->count;
 
-        if (!has_word(a->key, key)) {
-            continue;
-        }
-        if (a->contexts == ACTION_ANYWHERE) {
-            anywhere = anywhere == NULL ? a : anywhere;
-        } else if ((a->contexts & context) != 0) {
-            return a;
+        for (const struct action *a = files[i]->rows; a < end; a++) {
+            if (a->contexts == ACTION_ANYWHERE) {
+                if (anywhere == NULL && has_word(a->key, key)) {
+                    anywhere = a;
+                }
+            } else if ((a->contexts & context) != 0 && has_word(a->key, key)) {
+                return a;
+            }
         }
     }
     return anywhere;
