@@ -173,6 +173,11 @@ check-full-network: $(long_needs)
 check-full-links: $(long_needs)
 	$(run_each) full link_phone link_browser link_zip
 
+# The times that the programs promise; the machine must be idle.
+check-timing: $(long_needs)
+	export P2P_TEST_TIMING=1; $(run_each) '' $$(cd $(srcdir)/tests && \
+		grep -lE '^ .*check_time\(' system/*/*.py tui/*.py | sed 's/\.py$$//')
+
 # Other people's programs at a link.
 check-guests: $(long_needs)
 	$(run_each) '' link_clients link_acme
@@ -192,7 +197,7 @@ distclean-local:
 # One after the other, also after a failure: each part needs the whole machine.
 long_parts = check-clang $(tsan_parts) check-dist check-debs check-portable \
 	check-quickstart check-quickstart-test $(full_parts) check-guests \
-	check-sim $(chaos_parts)
+	check-timing check-sim $(chaos_parts)
 PARTS = $(long_parts)
 check-long:
 	@status=0; for part in $(PARTS); do \

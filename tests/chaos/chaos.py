@@ -5,8 +5,8 @@ after another, singly and in pairs, while 200 clients write. What these were tol
 must be linearizable, so that nothing acknowledged is lost or done twice.
 
 A run needs 100 changes for each of the SECONDS and 300 faults for each hour; a
-fault counts only if a write was on its way. A busy computer gets up to four times
-as long for them; after that a run without a violation is skipped. Logs and
+fault counts only if a write was on its way. A busy computer gets up to nine minutes
+more for them; after that a run without a violation is skipped. Logs and
 databases of a failure stay in chaos-failed/.
 """
 import collections

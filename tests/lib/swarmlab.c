@@ -587,20 +587,30 @@ struct waiting {
     struct timer *timer;
     bool (*is_done)(void *arg);
     void *arg;
-    int64_t until_ms;
+    int64_t left_ms;
+    int64_t looked_ms;
     bool was_done;
 };
 
+enum { LOOK_MS = 2, LOOK_MOST_MS = 5 };
+
+/* A stall of the machine hardly counts, and a frozen clock is no endless wait.
+ */
 static void look(void *arg)
 {
     struct waiting *w = arg;
+    int64_t passed = clock_now_ms() - w->looked_ms;
 
+    w->looked_ms += passed;
+    w->left_ms -= passed < 1              ? 1
+                  : passed > LOOK_MOST_MS ? LOOK_MOST_MS
+                                          : passed;
     w->was_done = w->is_done(w->arg);
-    if (w->was_done || clock_now_ms() > w->until_ms) {
+    if (w->was_done || w->left_ms < 0) {
         loop_stop(w->loop);
         return;
     }
-    timer_start(w->timer, 2);
+    timer_start(w->timer, LOOK_MS);
 }
 
 bool lab_run(struct lab *l, bool (*is_done)(void *arg), void *arg,
@@ -609,7 +619,8 @@ bool lab_run(struct lab *l, bool (*is_done)(void *arg), void *arg,
     struct waiting w = {.loop = l->loop,
                         .is_done = is_done,
                         .arg = arg,
-                        .until_ms = clock_now_ms() + limit_ms};
+                        .left_ms = limit_ms,
+                        .looked_ms = clock_now_ms()};
 
     w.timer = timer_new(l->loop, look, &w);
     timer_start(w.timer, 0);

@@ -9,7 +9,7 @@ import time
 
 import steps
 from screenlib import BUILD, Stage, clientlib, require_tmux
-from clientlib import check, sha256, wait_for
+from clientlib import check, check_time, sha256, wait_for
 import netlab
 
 ON = ('--set', 'net.router=on')
@@ -69,8 +69,7 @@ def story(alice, maria):
     wait_for(lambda: os.path.exists(copy), 'the file')
     took = time.monotonic() - began
     check(sha256(copy) == sha256(path), 'a paste and Enter bring the file')
-    check(took < FIRST_PIECE_S or os.environ.get('INSTRUMENTED') == '',
-          '%.1f s after Enter' % took)
+    check_time(took, FIRST_PIECE_S, 'from Enter to the file')
     maria.wait('Write down your recovery note', steps.row('Norway.mkv', steps.HERE))
     alice.wait('maria joined with your invitation')
     alice.keys('Enter')

@@ -12,7 +12,7 @@
 #include <termios.h>
 #include <vterm.h>
 
-enum { PTY_PATIENCE_MS = 20000 /* before a test that hangs fails */ };
+enum { PTY_PATIENCE_MS = 60000 /* before a test that hangs fails */ };
 
 struct pty {
     pid_t pid;

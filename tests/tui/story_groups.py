@@ -54,8 +54,7 @@ def owner_looks(alice, lab):
 
 
 def people_ask(alice, lab):
-    """Requests come by push: the row is there within a second. Where
-    several programs share a processor one of three must be."""
+    """Requests come by push: the row appears without a key."""
     clients, seconds = {}, []
     for name in ('bob', 'carol', 'eve'):
         client = lab.client(name)
@@ -68,7 +67,7 @@ def people_ask(alice, lab):
     alice.wait('3 wait to join', 'eve asks to join ' + GROUP)
     print('requests were on the screen after %s s' %
           ', '.join('%.2f' % s for s in seconds))
-    check(min(seconds) < 1, 'a request is seen within a second')
+    clientlib.check_time(min(seconds), 1, 'a request is seen')
     return clients
 
 

@@ -16,7 +16,7 @@ import time
 
 import steps
 from screenlib import Stage, clientlib, require_tmux
-from clientlib import check, wait_for
+from clientlib import check, check_time, wait_for
 from profilelib import journal_size
 
 SIZE = 384 * 1024 * 1024
@@ -101,7 +101,7 @@ def back(giver, taker, tracker):
     for screen in (taker, giver):
         screen.wait(steps.ONLINE, 'Tracker 127.0.0.1:%d is back' % tracker.port)
     took = time.monotonic() - began
-    check(took < BACK_SECONDS, 'both screens know it after %.1f s' % took)
+    check_time(took, BACK_SECONDS, 'both screens know it')
     taker.wait('No tracker;', gone=True)
     view = r'(?m)(━ Trackers|^Trackers ).* 1 of 1 up'
     taker.type(':trackers')

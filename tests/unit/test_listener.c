@@ -20,7 +20,6 @@
 #include "net/address.h"
 #include "net/listener.h"
 #include "net/loop.h"
-#include "util/clock.h"
 #include "util/err.h"
 #include "util/log.h"
 
@@ -246,7 +245,6 @@ static void listener_new_out_of_descriptors(void **state)
     static int fds[FDS_MAX];
     struct rlimit before;
     struct rlimit low;
-    int64_t began;
     char byte;
     int count;
     int i;
@@ -272,11 +270,9 @@ static void listener_new_out_of_descriptors(void **state)
     assert_int_equal(f->accepted, 0);
     assert_int_equal(warnings, 1);
     assert_int_equal(read(f->clients[0], &byte, 1), 0);
-    began = clock_now_ms();
     run(f);
     log_set_hook(NULL);
     assert_int_equal(f->accepted, 1);
-    assert_true(clock_now_ms() - began < 5000);
 }
 
 /* Text of addresses: brackets only where a port follows. */

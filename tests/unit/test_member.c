@@ -245,6 +245,8 @@ static void crowd_open(struct crowd *c)
 {
     const struct lab_file files[] = {{"data.bin", PIECES * PIECE}, {NULL, 0}};
 
+    /* Or the first turns end while the last takers still connect. */
+    clock_freeze(clock_now_us(), clock_wall());
     memset(c, 0, sizeof *c);
     c->lab = lab_new();
     lab_item(c->lab, files, false, PIECE);
@@ -276,6 +278,7 @@ static void crowd_close(struct crowd *c)
     hashes_unref(c->hashes);
     runpool_free(c->pool);
     lab_free(c->lab);
+    clock_thaw();
 }
 
 static bool last_is_served(void *crowd)
@@ -286,8 +289,17 @@ static bool last_is_served(void *crowd)
            !peer_chokes_us(c->takers[TAKERS - 2].peer);
 }
 
+static bool next_are_served(void *crowd)
+{
+    const struct crowd *c = crowd;
+
+    return !peer_chokes_us(c->takers[TURNS_LEAST].peer) &&
+           !peer_chokes_us(c->takers[TURNS_LEAST + 1].peer);
+}
+
 static bool knows_free_slots(void *taker)
 {
+    clock_freeze(clock_now_us() + 2000, clock_wall());
     return ((struct taker *)taker)->free_slots > 0;
 }
 
@@ -300,13 +312,13 @@ static void member_gets_free_place(void **state)
     crowd_open(&c);
     end_taker(&c.takers[0]);
     peer_set_interested(c.takers[1].peer, false);
-    assert_true(lab_run(c.lab, last_is_served, &c, 10000));
+    assert_true(lab_run(c.lab, next_are_served, &c, 10000));
     for (unsigned i = 2; i < TAKERS - 2; i++) {
         end_taker(&c.takers[i]);
     }
+    assert_true(lab_run(c.lab, last_is_served, &c, 10000));
     c.served = 2;
     assert_true(lab_run(c.lab, is_served, &c, 10000));
-    assert_true(last_is_served(&c));
     assert_true(lab_run(c.lab, knows_free_slots, &c.takers[TAKERS - 1], 10000));
     crowd_close(&c);
 }
@@ -325,7 +337,6 @@ static void member_gets_a_turn(void **state)
     (void)state;
     crowd_open(&c);
     assert_true(lab_run(c.lab, last_had_turn, &c, 60000));
-    clock_thaw();
     crowd_close(&c);
 }
 
@@ -422,7 +433,6 @@ static void member_suggests_again_what_is_late(void **state)
     crowd_open(&c);
     load_all_but_one(&c);
     assert_true(lab_run(c.lab, is_one_suggested_again, &c, 60000));
-    clock_thaw();
     crowd_close(&c);
 }
 

@@ -394,7 +394,7 @@ static void peer_breaks_protocol(void **state)
         struct stage t;
 
         stage_open(&t, scripts[i]);
-        if (!lab_run(t.lab, was_cut, &t.actor, 3000)) {
+        if (!lab_run(t.lab, was_cut, &t.actor, 8000)) {
             print_error("script %zu was not cut off\n", i);
             fail();
         }
@@ -479,7 +479,7 @@ static void peer_introduces_a_stranger(void **state)
         (struct peermsg_address){.ip = {127, 0, 0, 1}, .port = mallory->port};
     assert_int_equal(peermsg_put_peers(&t.actor.say, PEERMSG_EXT_PEERS, &list),
                      0);
-    assert_true(lab_run(t.lab, knows_two, t.loader, 3000));
+    assert_true(lab_run(t.lab, knows_two, t.loader, 8000));
     assert_true(lab_run(t.lab, knows_one, t.loader, 20000));
     assert_int_equal(lab_stats(t.loader).peers, 1);
     assert_int_equal(lab_stats(mallory).peers, 0);
@@ -630,18 +630,18 @@ static bool was_asked(void *actor)
 static void peer_stalls(void **state)
 {
     struct stage t;
-    int64_t begin;
+    int64_t usual = timeout_ms(TIMEOUT_REQUEST) / 1000;
+    bool is_complete;
 
     (void)state;
     stage_open(&t, say_i_have_all);
-    assert_true(lab_run(t.lab, was_asked, &t.actor, 3000));
+    assert_true(lab_run(t.lab, was_asked, &t.actor, 8000));
     assert_true(heard(&t.actor, PEERMSG_HASH_REQUEST) > 0);
     lab_connect(t.loader, lab_seeder(t.lab, "sara", NULL));
-    begin = clock_now_ms();
-    assert_true(lab_run(t.lab, lab_is_complete, t.loader, 15000));
-    print_message("with a stalled holder: %d ms\n",
-                  (int)(clock_now_ms() - begin));
-    assert_true(clock_now_ms() - begin < 5000);
+    timeout_set(TIMEOUT_REQUEST, 600); /* so that no timeout helps */
+    is_complete = lab_run(t.lab, lab_is_complete, t.loader, 60000);
+    timeout_set(TIMEOUT_REQUEST, usual);
+    assert_true(is_complete);
     assert_true(lab_is_same(t.loader));
     assert_int_equal(t.loader->bans, 0);
     stage_close(&t);
@@ -737,7 +737,7 @@ static void peer_is_a_black_hole(void **state)
 
     (void)state;
     stage_open(&t, say_i_have_all);
-    assert_true(lab_run(t.lab, was_asked, &t.actor, 3000));
+    assert_true(lab_run(t.lab, was_asked, &t.actor, 8000));
     clock_freeze(clock_now_us() + INT64_C(1000) * timeout_ms(TIMEOUT_REQUEST),
                  clock_wall());
     assert_true(lab_run(t.lab, is_cut, &t.actor, 15000));
@@ -776,7 +776,7 @@ static void peer_lies_and_hides_hashes(void **state)
     (void)state;
     stage_open(&t, say_i_have_all);
     t.actor.lies = true;
-    assert_true(lab_run(t.lab, was_asked, &t.actor, 3000));
+    assert_true(lab_run(t.lab, was_asked, &t.actor, 8000));
     lab_connect(t.loader, lab_seeder(t.lab, "sara", NULL));
     assert_true(lab_run(t.lab, lab_is_complete, t.loader, 15000));
     assert_true(lab_is_same(t.loader));

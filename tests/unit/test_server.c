@@ -314,7 +314,7 @@ static void server_ends_removed_member(void **state)
     assert_true(lab_run(t.lab, has_some, t.loader, LIMIT_MS));
     lab_remove(t.lab, "lena");
     server_set_membership(t.server, t.host->membership);
-    assert_true(lab_run(t.lab, has_nobody, t.loader, 2000));
+    assert_true(lab_run(t.lab, has_nobody, t.loader, LIMIT_MS / 2));
     (void)lab_run(t.lab, lab_is_complete, t.loader, 300);
     assert_int_equal(t.loader->completed, 0);
     stage_close(&t);

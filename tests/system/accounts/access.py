@@ -12,7 +12,8 @@ import subprocess
 import time
 
 import trackerlib
-from clientlib import Failure, Lab, Staging, check, freeze, make_file, run, wait_for
+from clientlib import (DEADLINE, NO_TIMEOUTS, Failure, Lab, Staging, check, check_time, freeze,
+                       make_file, run, wait_for)
 
 KILLS = int(os.environ.get('P2P_TEST_KILLS', 50))
 SIZE = int(os.environ.get('P2P_TEST_SIZE', 400 * 1000 * 1000))
@@ -77,7 +78,7 @@ def knock(port, sni, certificate=None):
     if certificate is not None:
         context.load_cert_chain(*certificate)
     try:
-        with socket.create_connection(('127.0.0.1', port), 20) as raw:
+        with socket.create_connection(('127.0.0.1', port), DEADLINE) as raw:
             with context.wrap_socket(raw, server_hostname=sni) as s:
                 s.sendall(b'\x13BitTorrent protocol' + b'\0' * 8
                           + bytes.fromhex(sni) + b'-XX0000-000000000000')
@@ -123,13 +124,13 @@ def removal(lab, alice, bob, erin):
         check(os.path.exists(part), 'the transfer is in the middle')
         begin = time.monotonic()
         erin.do('remove_member lab bob')
-        reply = bob.answer(20)
+        reply = bob.answer()
         took = time.monotonic() - begin
     finally:
         os.kill(alice.process.pid, signal.SIGCONT)
     check(not reply['ok'] and reply['error']['code'] == 'not_authorised',
           'the transfer ends: %s' % reply['error']['message'])
-    check(took < 2, 'within 2 s (%.2f s)' % took)
+    check_time(took, 2, 'from the removal to the end')
     check(bob.transfer('big.bin')['state'] == 'stopped', 'it is stopped, not lost')
     wait_for(lambda: alice.do('peers lab big.bin') == [], 'alice to drop bob')
     bob.refused('download_file lab big.bin', 'not_authorised')
@@ -221,7 +222,7 @@ def kills(lab, alice, carol):
 def main():
     with Lab() as lab:
         alice = lab.member('alice', 'lab')
-        bob = lab.member('bob', 'lab', alice)
+        bob = lab.member('bob', 'lab', alice, NO_TIMEOUTS)
         carol = lab.client('carol')
         carol.do('create_user carol')
         carol.do('join_group lab')

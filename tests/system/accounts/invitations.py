@@ -5,7 +5,7 @@ import os
 import re
 import time
 
-from clientlib import Lab, check, make_file, run, sha256, wait_for
+from clientlib import NO_TIMEOUTS, Lab, check, check_time, make_file, run, sha256, wait_for
 
 
 def people(client, group='lab'):
@@ -19,7 +19,7 @@ def alone_with_the_line(lab, alice, bob):
     line = alice.do('invite lab')['line']
     check(re.fullmatch(r'p2p:127\.0\.0\.1:\d+/[a-z2-7]{80}', line), 'one line')
     alice.stop()
-    maria = lab.client('maria')
+    maria = lab.client('maria', NO_TIMEOUTS)
     maria.refused('join %s maria' % line[:-1], 'invalid')
     begin = time.monotonic()
     reply = maria.ask('join %s maria' % line)
@@ -27,8 +27,8 @@ def alone_with_the_line(lab, alice, bob):
           'the first join is stored, and says nothing else: %s' % reply)
     maria.do('download_file lab film.bin')
     took = time.monotonic() - begin
-    check(sha256(os.path.join(maria.home, 'film.bin')) == sha256(path) and
-          took < 30, 'from the line to the file in %.1f s' % took)
+    check(sha256(os.path.join(maria.home, 'film.bin')) == sha256(path), 'the inviter may be off')
+    check_time(took, 30, 'from the line to the file')
     maria.do('join ' + line)  # once more does no harm
     alice.start()
     wait_for(lambda: 'maria joined with your invitation' in alice.log(),

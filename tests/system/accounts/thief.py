@@ -3,12 +3,13 @@
 """A thief has the whole profile of a group's owner. He cannot take the account
 or the group, and a new password, set on a fresh computer, puts him out."""
 import json
+import contextlib
 import os
 import shutil
 import time
 
 import trackerlib
-from clientlib import Lab, check, make_file, run, sha256, wait_for
+from clientlib import Lab, check, check_time, make_file, run, sha256, wait_for, wait_rounds
 from trustlib import Key, Person
 
 GUESS = 'password of thief'
@@ -86,12 +87,14 @@ def main():
               'name and password give the groups')
         fresh.do('passwd "password of alice" a-new-long-password --stolen')
         began = time.monotonic()
-        while own.read_line() is not None:
-            pass
-        wait_for(lambda: bob.do('history club')[-1]['act'] == 'card',
-                 'bob to know the new key')
-        took = time.monotonic() - began
-        check(took < 2, 'tracker and bob have dropped the key: %.2f s' % took)
+        with contextlib.suppress(OSError):
+            own.send('account.whoami', {})
+        check(not any('result' in line and line['id'] == own.last_id
+                      for line in iter(own.read_line, None)),
+              'the tracker answers the old key no more')
+        wait_rounds(bob, lambda: bob.do('history club')[-1]['act'] == 'card',
+                    'bob to know the new key')
+        check_time(time.monotonic() - began, 2, 'tracker and bob have dropped the key')
         check(own.again().user is None, 'it logs in no more')
         wait_for(lambda: 'password was changed' in thief.log(), 'the thief')
         thief.refused('download_file club a.bin', 'not_logged_in')

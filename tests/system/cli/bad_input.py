@@ -9,7 +9,6 @@ import shutil
 import socket
 import subprocess
 import tempfile
-import time
 
 from clientlib import BUILD, DEADLINE, Failure, Lab, check, make_file, run, skip_part
 
@@ -246,10 +245,10 @@ def files(shell):
                 says='power of two')
     with open(shell.path('vast'), 'wb') as f:
         f.truncate((32 << 30) + 1)
-    began = time.monotonic()
+    before = os.times().children_user
     shell.wrong('too many pieces', 1, 'too_big', '-c', 'share vast lab 16K',
                 says='larger piece size')
-    check(time.monotonic() - began < 20, 'and that before it is hashed')
+    check(os.times().children_user - before < 3, 'and that before it is hashed')
     shell.wrong('no such item', 5, 'not_found', '-c', 'download lab nothing.bin',
                 says='list_files')
     shell.wrong('no such item anywhere', 5, 'not_found', '-c', 'download nothing.bin',

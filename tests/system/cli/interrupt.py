@@ -13,8 +13,8 @@ import subprocess
 import threading
 import time
 
-from clientlib import (BUILD, DEADLINE, Failure, Lab, Staging, check, end_engines, freeze,
-                       make_file, run, wait_for)
+from clientlib import (BUILD, DEADLINE, NO_TIMEOUTS, Failure, Lab, Staging, check, check_time,
+                       end_engines, freeze, make_file, run, wait_for)
 
 STOPS = int(os.environ.get('P2P_TEST_STOPS', 40))
 
@@ -24,7 +24,7 @@ def start(lab, name, *words, stdin=subprocess.DEVNULL, tracker=None):
         [os.path.join(BUILD, 'p2ptui'), '--config', lab.config,
          '--state-dir', lab.path(name),
          '--download-dir', lab.path(name + '-home'), '-t',
-         '127.0.0.1:%d' % (tracker or lab.tracker.port)] + list(words),
+         '127.0.0.1:%d' % (tracker or lab.tracker.port)] + NO_TIMEOUTS + list(words),
         stdin=stdin, stdout=subprocess.PIPE, stderr=subprocess.PIPE,
         env=dict(os.environ, P2PTUI_PASSWORD='password of ' + name))
 
@@ -38,6 +38,8 @@ def end(process, number, what):
     except subprocess.TimeoutExpired:
         process.kill()
         raise Failure(what + ' hangs')
+    if b'stopping without waiting' in errors:
+        raise Failure(what + ' sat out the time for stopping')
     answers = [json.loads(line) for line in out.splitlines()]
     return process.returncode, answers, time.monotonic() - begin, errors.decode()
 
@@ -76,7 +78,7 @@ def command_line(lab, alice):
             said = answers[0]['error']['message']
             check(re.search(r'\d%.*continues.*/big\.bin\.\w{8}\.part', said),
                   'what is there, and how to go on: ' + said)
-            check(took < 4, 'at once (%.2f s)' % took)
+            check_time(took, 4, 'the end')
     finally:
         os.kill(alice.process.pid, signal.SIGCONT)
     p = start(lab, 'bob', '--json', '-c', 'download_file lab big.bin')
@@ -91,7 +93,8 @@ def servers(lab):
         answer = json.loads(p.stdout.readline())
         check(answer['ok'], 'a headless member runs its commands')
         got, _, took, _ = end(p, number, 'a headless member')
-        check(got == 0 and took < 4, '%s ends it with 0 (%.2f s)' % (number.name, took))
+        check(got == 0, number.name + ' ends it with 0')
+        check_time(took, 4, 'the end')
     p = start(lab, 'bob', '--headless', '-c', 'frobnicate')
     p.communicate(timeout=DEADLINE)
     check(p.returncode == 2, 'headless: a command that fails ends it')
@@ -120,8 +123,8 @@ def mute_tracker(lab):
                   tracker=s.getsockname()[1])
         wait_for(lambda: kept, 'the connection')
         got, answers, took, _ = end(p, signal.SIGINT, 'waiting for a mute tracker')
-        check(got == 130 and len(answers) == 1 and took < 4,
-              'Ctrl-C while a tracker is mute (%.2f s)' % took)
+        check(got == 130 and len(answers) == 1, 'Ctrl-C while a tracker is mute')
+        check_time(took, 4, 'the end')
         s.shutdown(socket.SHUT_RDWR)
         thread.join()
         for one in kept:

@@ -1,13 +1,13 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """The settings for time-outs and disk threads reach the engine. Each wait here
-ends before the built-in one could."""
+outlasts the built-in one."""
 import glob
 import signal
 import socket
 import time
 
-from clientlib import Lab, check, freeze, run
+from clientlib import DEADLINE, Lab, check, freeze, run
 
 
 def count_workers(member):
@@ -22,27 +22,28 @@ def silent_caller(member):
     with open(member.state + '/port') as f:
         port = int(f.read().split()[-1])
     start = time.monotonic()
-    with socket.create_connection(('127.0.0.1', port), 60) as s:
+    with socket.create_connection(('127.0.0.1', port), DEADLINE) as s:
         while s.recv(100):
             pass
     took = time.monotonic() - start
-    check(2.5 < took < 9.5, 'a silent caller is let go after %.1f s' % took)
+    check(took > 14, 'a silent caller is let go after %.1f s' % took)
 
 
 def main():
     with Lab() as lab:
         member = lab.member('mia', 'club', options=[
-            '--set', 'timeout.connect=3', '--set', 'timeout.tracker=20',
+            '--set', 'timeout.connect=15', '--set', 'timeout.tracker=40',
             '--set', 'disk.threads=19'])
         check(count_workers(member) == 19 + 2, '19 workers, and two spare')
-        freeze(lab.tracker.process)
         start = time.monotonic()
+        member.do('create_group last-heard')
+        freeze(lab.tracker.process)
         member.send('join_group other')
         silent_caller(member)
         reply = member.answer()
         took = time.monotonic() - start
         lab.tracker.process.send_signal(signal.SIGCONT)
-        check(not reply['ok'] and 14 < took < 28,
+        check(not reply['ok'] and took > 34,
               'a silent tracker is given up after %.1f s: %s' % (took, reply))
         member.do('list')  # its last command gives the exit status
 

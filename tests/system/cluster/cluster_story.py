@@ -103,10 +103,15 @@ with Cluster(config="traffic-per-account = 1G\ntraffic-per-address = 1G\n") as c
         cluster.whole()
         return leader.status()["term"] == term
 
-    witness = Witness()
-    is_kept, is_excused = keeps_leader(), witness.saw_stall()
-    if os.environ.get("INSTRUMENTED") != "":  # too slow for time-outs of 300 ms
-        check(is_kept or (is_excused and keeps_leader()), "the same term")
+    def is_conclusive():
+        witness = Witness()
+        is_kept, is_excused = keeps_leader(), witness.saw_stall()
+        if os.environ.get("INSTRUMENTED") == "":  # too slow for time-outs of 300 ms
+            return True
+        check(is_kept or is_excused, "the same term")
+        return is_kept
+
+    check(any(is_conclusive() for _ in range(4)), "an attempt without a stall")
 
     print("the leader is killed")
     leader, x, y = cluster.by_role()

@@ -31,7 +31,7 @@ def expect(client: Client, wanted: list, what: str, name: str = 'a.bin') -> None
 
 
 def confirmed(client: Client, count: int, name: str = 'a.bin') -> list:
-    return sorted(r['user'] for r in client.do('wait lab %s --copies %d' % (name, count), 30))
+    return sorted(r['user'] for r in client.do('wait lab %s --copies %d' % (name, count)))
 
 
 def times_out(lab: Lab, client: Client, count: int, name: str = 'a.bin') -> bool:

@@ -8,7 +8,7 @@ import time
 
 import clientlib
 import netlab
-from clientlib import HomeLab, check, make_file, sha256, wait_for
+from clientlib import HomeLab, check, check_time, make_file, sha256, wait_for
 
 ON = ['--set', 'net.router=on']
 FIRST_PIECE_S = 10
@@ -95,8 +95,7 @@ def main():
         maria = lab.client('maria', ON, laptop)
         check(join_and_load(maria, line, path), 'maria has the file')
         took = time.monotonic() - began
-        check(took < FIRST_PIECE_S or os.environ.get('INSTRUMENTED') == '',
-              '%.1f s after the start of her program' % took)
+        check_time(took, FIRST_PIECE_S, 'from the start of her program')
         bob = lab.client('bob', host=net.host('sofa', behind=home))
         check(join_and_load(bob, line, path), 'the same line is good inside the home')
         bob.stop()

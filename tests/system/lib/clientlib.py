@@ -23,6 +23,10 @@ import time
 BUILD = os.environ.get('builddir', '.')
 # Seconds. ThreadSanitizer hashes some 15 MiB a second, and less on a busy machine.
 DEADLINE = 600 if os.environ.get('INSTRUMENTED') == '' else 120
+# Options that put the timeouts beyond DEADLINE: what still happens did not wait for one.
+NO_TIMEOUTS = ['--set', 'timeout.connect=300', '--set', 'timeout.request=600',
+               '--set', 'timeout.idle=3600', '--set', 'timeout.tracker=600']
+POLL = 0.02  # seconds
 
 # As in run-test, for tests that are started by hand.
 os.environ['P2PTUI_NET_ROUTER'] = 'off'
@@ -52,15 +56,27 @@ class Staging:
 
 
 def wait_for(condition, what, seconds=DEADLINE):
-    """Poll a condition that has no event of its own; fail with its name."""
-    end = time.monotonic() + seconds
-    while True:
+    """Poll a condition that has no event of its own; fail with its name.
+
+    Below DEADLINE, `seconds` counts only the pauses between polls. The time in which the
+    programs answer, or the machine stalls, is free."""
+    end = time.monotonic() + max(seconds, DEADLINE)
+    for _ in range(round(seconds / POLL) + 1):
         value = condition()
         if value:
             return value
         if time.monotonic() > end:
-            raise Failure('timed out waiting for ' + what)
-        time.sleep(0.02)
+            break
+        time.sleep(POLL)
+    raise Failure('timed out waiting for ' + what)
+
+
+def wait_rounds(client, condition, what, rounds=250):
+    """For what `client` does at once, not by a timer: before it has answered so many commands."""
+    def after_a_round():
+        client.do('show_downloads')
+        return condition()
+    return wait_for(after_a_round, what, rounds * POLL)
 
 
 def sha256(path):
@@ -411,6 +427,15 @@ def check(condition, what):
     if not condition:
         raise Failure(what)
     print('ok: ' + what)
+
+
+def check_time(took, limit, what):
+    """A promised time in seconds. Only "make check-timing" enforces it, on an idle machine."""
+    text = '%s: %.2f s, goal %g s' % (what, took, limit)
+    if os.environ.get('P2P_TEST_TIMING'):
+        check(took < limit, text)
+    else:
+        print('time: ' + text)
 
 
 skipped_parts = []

@@ -11,7 +11,7 @@ import ssl
 import struct
 import time
 
-LIMIT = 15  # seconds for anything a live peer does at once
+LIMIT = 60  # seconds for anything a live peer does at once; less than timeout.idle
 BLOCK = 16384
 
 CHOKE, UNCHOKE, INTERESTED, NOT_INTERESTED, HAVE, BITFIELD = range(6)

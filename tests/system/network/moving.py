@@ -7,7 +7,7 @@ import time
 
 import clientlib
 import netlab
-from clientlib import check, make_file, sha256, wait_for
+from clientlib import check, check_time, make_file, sha256, wait_for
 
 SIZE = 2 << 20
 UP = 3000  # kbit/s
@@ -33,7 +33,7 @@ def main():
             server = net.host('carol', up=UP, delay=5)
             alice = lab.member('alice', 'lab', host=giver)
             bob = lab.member('bob', 'lab', alice, host=taker)
-            carol = lab.member('carol', 'lab', alice, host=server)
+            carol = lab.member('carol', 'lab', alice, ['--set', 'timeout.request=600'], server)
 
             source = make_file(lab.path('one'), SIZE)
             carol.do('upload_file %s lab' % source)
@@ -52,8 +52,8 @@ def main():
             giver.carry(homes[1])
             moved = time.monotonic()
             wait_for_more(server, 0.05)
-            check(time.monotonic() - moved < 15, 'who gives is found again soon')
-            check(carol.answer(90)['ok'], 'so does one that gives to others')
+            check_time(time.monotonic() - moved, 15, 'who gives is found again')
+            check(carol.answer()['ok'], 'so does one that gives to others')
             check(sha256(carol.home + '/two') == sha256(source), 'the file is the same')
 
 

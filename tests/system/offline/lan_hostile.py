@@ -170,8 +170,9 @@ def member(client, there, alice, eve, mallory, hidden):
     talk.send(id=talk.until('item.get_part')['id'], result=manifest)
     check('does not match' in client.answer()['error']['message'], 'a false manifest is refused')
     offer('forged', eve, alice)
-    talk.socket.settimeout(15)  # sooner than a ping, or the end by silence
-    check(talk.until('the end') is None, 'a false signature ends the talk')
+    # The end by silence would come only after two pings.
+    check(talk.until('lan.ping') is None or talk.until('lan.ping') is None,
+          'a false signature ends the talk')
 
 
 def main():

@@ -6,7 +6,8 @@ import os
 import signal
 import time
 
-from clientlib import Lab, Staging, check, make_file, run, sha256, wait_for
+from clientlib import (Lab, Staging, check, check_time, make_file, run, sha256, wait_for,
+                       wait_rounds)
 from profilelib import journal_size
 
 SIZE = 384 * 1024 * 1024
@@ -40,12 +41,12 @@ def back_again(lab, giver, taker):
     lab.tracker.start()
     began = time.monotonic()
     wait_for(lambda: giver.fresh('list_my_groups')['ok'] and
-             taker.fresh('list_my_groups')['ok'], 'the clients to be back')
+             taker.fresh('list_my_groups')['ok'], 'the clients to be back', 5)
     took = time.monotonic() - began
-    check(took < 2, 'the clients were back after %.2f s' % took)
-    wait_for(lambda: is_listed(giver, 2), 'the swarm to be known again')
+    check_time(took, 2, 'the clients are back')
+    wait_rounds(taker, lambda: is_listed(giver, 2), 'the swarm to be known again')
     took = time.monotonic() - began
-    check(took < 4, 'and told what they hold: after %.2f s' % took)
+    check_time(took, 4, 'and have told what they hold')
 
 
 def slow_to_greet(lab, taker):

@@ -15,7 +15,8 @@ import subprocess
 import threading
 import time
 
-from clientlib import Lab, check, make_file, run, sha256, wait_for
+from clientlib import (DEADLINE, Lab, check, check_time, make_file, run, sha256, wait_for,
+                       wait_rounds)
 from peerlib import (BITFIELD, BLOCK, HAVE, PIECE, REJECT, Ended, Peer, Pems,
                      Torrent, context, piece_root)
 from trustlib import Key
@@ -55,7 +56,7 @@ def payload_of(knock):
         peer.greet(peer.asked_hash)
         peer.put(2)
         peer.request(0, 0)
-        ended = peer.is_ended(3 if peer.payload else 20)
+        ended = peer.is_ended(3 if peer.payload else 60)
         return peer.payload, ended
     except (Ended, ConnectionError):
         return (peer.payload if peer else 0), True
@@ -281,11 +282,8 @@ def removal(lab, owner, door, item, group):
     wait_for(lambda: peer.payload > 64 * BLOCK, 'a transfer to run')
     begun = time.monotonic()
     owner.do('remove_member %s victim' % group)
-    thread.join(20)
-    check(len(ended) == 1, 'the running transfer to a removed member ends')
-    took = ended[0] - begun
-    print('it ended after %.3f s' % took)
-    check(took < 2, 'within 2 seconds')
+    wait_rounds(owner, lambda: ended, 'the transfer to end')
+    check_time(ended[0] - begun, 2, 'the running transfer to a removed member ends')
     for what in ('at once', 'again'):
         refused(door, 'the old certificate of a removed member, ' + what)
     victim.refused('list_files %s' % group, 'not_authorised')
@@ -382,15 +380,14 @@ def main():
 
         loris = Loris(port)
         loris.start()
-        loris.full.wait(20)
+        loris.full.wait(DEADLINE)
         # The other holder of the file must not help.
         lab.clients[-1].do('stop_share club big.bin')
         two = lab.member('two', 'club', seeder)  # a password takes its time
         started = time.monotonic()
         busy_download(two, expected, 'slowloris', lambda: None)
         took = time.monotonic() - started
-        check(took < 8, 'slowloris: in %.1f s beside %d half-open handshakes'
-              % (took, loris.opened))
+        check_time(took, 8, 'beside %d half-open handshakes' % loris.opened)
         loris.ending.set()
         loris.join()
 

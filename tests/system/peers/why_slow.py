@@ -10,12 +10,12 @@ import threading
 import time
 
 import peerlib
-from clientlib import Failure, Lab, check, run, wait_for
+from clientlib import DEADLINE, Failure, Lab, check, check_time, run, wait_for
 from limitlib import M, begin, share
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 FULL, _, CLOCK, QUOTA, WRITE_MS, WALLED = range(6)  # of tests/lib/badhost.c
-SECONDS = 15 if os.environ.get('INSTRUMENTED') == '' else 5
+SECONDS = 5
 
 
 class Computer:
@@ -73,9 +73,9 @@ def expect(client, cause, words, name='a'):
         why, row = client.do('why lab ' + name), client.transfer(name)
         if (why['cause'] == cause and words in why['reason'] and
                 set(why) == {'cause', 'reason'} and explanation(why) == explanation(row)):
-            print('ok: after %.1f s %s: %s' % (asked - start, cause, why['reason']))
+            check_time(asked - start, SECONDS, '%s: %s' % (cause, why['reason']))
             return
-        if asked - start > SECONDS:
+        if asked - start > DEADLINE:
             raise Failure('%s with "%s" was expected: %s; the row says %s'
                           % (cause, words, why, explanation(row)))
         time.sleep(0.1)

@@ -7,7 +7,7 @@ import signal
 import subprocess
 import time
 
-from clientlib import BUILD, Lab, check, run, wait_for
+from clientlib import BUILD, DEADLINE, Lab, check, check_time, run, wait_for
 from peerlib import BLOCK, Peer, Pems, Torrent, piece_root
 
 GIB = 1 << 30
@@ -36,6 +36,12 @@ def files_below(top):
                   for folder, _, names in os.walk(top) for name in names)
 
 
+def bytes_read():
+    """By this process and the children that it has waited for."""
+    with open('/proc/self/io') as f:
+        return int(f.readline().split()[1])
+
+
 def interrupted(lab, client, source):
     """SIGINT while it hashes: it ends at once and leaves nothing behind."""
     client.do('export_member club %s' % lab.path('unused'))  # the certificate
@@ -51,13 +57,16 @@ def interrupted(lab, client, source):
         wait_for(lambda: any('leaves-' in name and os.path.getsize(name) > 0
                              for name in files_below(client.state)),
                  'the hashing to be under way')
-        began = time.monotonic()
+        began, earlier = time.monotonic(), bytes_read()
         process.send_signal(signal_number)
-        process.communicate(timeout=60)
+        errors = process.communicate(timeout=DEADLINE)[1]
         took = time.monotonic() - began
         check(process.returncode != 0, '%s ends it with %d after %.2f s'
               % (signal_number.name, process.returncode, took))
-        check(took < 2, 'at once')
+        read = bytes_read() - earlier
+        check(read < SIZE and b'stopping without waiting' not in errors,
+              'the hashing stops after %d MiB' % (read >> 20))
+        check_time(took, 2, 'the end')
         if signal_number != signal.SIGKILL:
             left = set(files_below(client.state)) - set(before)
             check(left == set(), 'and nothing is left: %s' % sorted(left))

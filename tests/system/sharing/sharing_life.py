@@ -7,7 +7,7 @@ import shutil
 import socket
 import time
 
-from clientlib import Lab, check, make_file, run, sha256, wait_for
+from clientlib import Lab, check, check_time, make_file, run, sha256, wait_for
 from peerlib import BLOCK, Ended, Peer, Pems
 
 KIB = 1024
@@ -221,8 +221,8 @@ def stopped(lab, giver, taker):
     began = time.monotonic()
     giver.do('stop_share club stop.bin')
     check(is_refused(door), 'after stop_share the port refuses the item')
-    check(open_one.is_ended(2), 'an open connection for it has ended')
-    check(time.monotonic() - began < 1, 'within a second')
+    check(open_one.is_ended(), 'an open connection for it has ended')
+    check_time(time.monotonic() - began, 1, 'from stop_share to the end')
     check(len(neighbour.block(0, 0)) == BLOCK,
           'another item of the same member is served as before')
     neighbour.close()

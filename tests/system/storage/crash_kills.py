@@ -23,7 +23,7 @@ def is_killed(client, line):
         return False
     except (Failure, BrokenPipeError):
         with contextlib.suppress(subprocess.TimeoutExpired):
-            client.process.wait(10)
+            client.process.wait(60)
         if client.process.returncode != -signal.SIGKILL:
             raise
         return True

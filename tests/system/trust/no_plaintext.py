@@ -210,7 +210,7 @@ def full_screen(lab):
             os.read(master, 65536)
         return 'p2p-ui' in threads(pid)
     try:
-        wait_for(named, 'the thread of the screen to be called p2p-ui', 20)
+        wait_for(named, 'the thread of the screen to be called p2p-ui')
         print('ok: the thread of the screen is p2p-ui')
     finally:
         os.kill(pid, signal.SIGTERM)
@@ -222,7 +222,7 @@ def full_screen(lab):
                 except OSError:
                     pass
             return os.waitpid(pid, os.WNOHANG)[0] == pid
-        wait_for(gone, 'the screen to end', 20)
+        wait_for(gone, 'the screen to end')
         os.close(master)
 
 
@@ -245,7 +245,7 @@ def one_shot(lab, client):
     check(b'password of' not in of_process(process.pid, 'cmdline'),
           'no password in the argument list')
     process.send_signal(signal.SIGTERM)
-    check(process.wait(30) == 0, 'and it ends well')
+    check(process.wait(120) == 0, 'and it ends well')
 
 
 def main():

@@ -8,7 +8,7 @@ import subprocess
 import threading
 import time
 
-from clientlib import Lab, Staging, check, make_file, run, wait_for
+from clientlib import Lab, Staging, check, check_time, make_file, run, wait_for, wait_rounds
 from profilelib import met
 from peerlib import BLOCK, EXTENDED, Ended, Peer, bdecode, context
 from trackerlib import log_in
@@ -43,7 +43,7 @@ class Taker(threading.Thread):
         wait_for(lambda: lets_in(client, item, person), person.name + ' to get in')
         self.peer, self.takes = knock(client, item, person), takes
         self.peer.sock.settimeout(120)
-        self.ended = None
+        self.client, self.ended = client, None
         self.start()
         wait_for(lambda: not takes or self.peer.payload > 8 * BLOCK, 'blocks')
 
@@ -57,8 +57,8 @@ class Taker(threading.Thread):
             self.ended = time.monotonic()
 
     def is_cut(self, since, what):
-        took = wait_for(lambda: self.ended, what) - since
-        check(took < 2, '%s: last byte after %.3f s' % (what, max(took, 0)))
+        took = wait_rounds(self.client, lambda: self.ended, what) - since
+        check_time(max(took, 0), 2, what + ', the last byte')
 
 
 class Talker:
