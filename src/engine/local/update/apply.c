@@ -35,7 +35,7 @@
 
 /* What we have put into the item's place, or want there. */
 struct node {
-    struct planfile f; /* its texts are owned */
+    struct planfile f; /* its texts are owned; wanted: none if unchanged */
     struct node *twin; /* held: the next one with this root that may move */
     struct node *old;  /* wanted: what is held at its path */
     struct node *from; /* wanted: what moves there */
@@ -54,6 +54,7 @@ struct planner {
     struct buf done;
     struct node *held, *wanted; /* files first, then extras */
     size_t held_count, wanted_count;
+    size_t next;       /* of the wanted files, for take_unchanged() */
     struct map *paths; /* of `held` */
     struct buf steps;
     struct map *taken; /* spelling_key() of the paths that they make; with the
@@ -105,6 +106,52 @@ static void hold(struct planner *p, const struct planfile *f)
     map_put_text(p->paths, f->path, h);
 }
 
+static void put_in_place(struct planner *p, size_t i,
+                         const struct storage_stamp *stamp)
+{
+    if (i < p->t->new->manifest->file_count) {
+        bitfield_clear(p->out->missing, (uint32_t)i);
+        (void)bitfield_set(p->out->in_place, (uint32_t)i);
+        p->out->stamps[i] = *stamp;
+    }
+}
+
+/* Most files are the same in both versions and on the disk. They are in place
+ * at once, and get no nodes. `listed` is the manifest's path of `old`. */
+static bool take_unchanged(struct planner *p, const struct planfile *old,
+                           const char *listed)
+{
+    const struct item_record *r = p->t->new;
+    const struct manifest *m = r->manifest;
+    struct planfile f;
+    bool is_taken;
+
+    while (p->next < m->file_count &&
+           manifest_compare_paths(m->files[p->next].path, listed) < 0) {
+        p->next++;
+    }
+    if (p->next == m->file_count || buf_length(&p->done) > 0 ||
+        old->path[sidecar_stem(old->path)] != '\0' ||
+        map_get_text(p->paths, old->path) != NULL) {
+        return false;
+    }
+    f = planfile_describe(r, r->file_name, p->next);
+    is_taken = strcmp(f.path, old->path) == 0 && is_same(&f, old) &&
+               f.is_executable == old->is_executable && f.mtime == old->mtime &&
+               is_chosen(r, &f, p->next) &&
+               planfile_has_stamp(&p->home, old, &f.stamp);
+    if (is_taken) {
+        put_in_place(p, p->next, &f.stamp);
+    }
+    planfile_close(&f);
+    return is_taken;
+}
+
+static bool needs_step(const struct node *w)
+{
+    return w->f.path != NULL && !w->is_settled;
+}
+
 static bool is_repair(const struct planner *p)
 {
     return p->t->new->mode == ITEM_REPAIR;
@@ -135,7 +182,8 @@ static void load_held(struct planner *p)
             f.stamp = r->stamps[i];
             memset(f.root, 0, sizeof f.root); /* as an older content */
         }
-        if (is_chosen(r, &f, i)) {
+        if (is_chosen(r, &f, i) &&
+            !(i < m->file_count && take_unchanged(p, &f, m->files[i].path))) {
             hold(p, &f);
         } else {
             planfile_close(&f);
@@ -162,16 +210,6 @@ static int examine(struct planner *p, const struct planfile *f,
     return state >= 0 ? state
                       : err_set_errno(p->e, errno, _("cannot examine %s/%s"),
                                       p->t->old->directory, f->path);
-}
-
-static void put_in_place(struct planner *p, size_t i,
-                         const struct storage_stamp *stamp)
-{
-    if (i < p->t->new->manifest->file_count) {
-        bitfield_clear(p->out->missing, (uint32_t)i);
-        (void)bitfield_set(p->out->in_place, (uint32_t)i);
-        p->out->stamps[i] = *stamp;
-    }
 }
 
 static void add_step(struct planner *p, struct plan_step s,
@@ -286,7 +324,7 @@ static int find_content(struct planner *p, struct map *roots, size_t i)
     struct storage_stamp now;
     int rv;
 
-    if (w->is_settled || is_built(p, i)) {
+    if (!needs_step(w) || is_built(p, i)) {
         return 0;
     }
     rv = find_source(p, roots, w);
@@ -311,14 +349,16 @@ static int find_content(struct planner *p, struct map *roots, size_t i)
 static int survey(struct planner *p)
 {
     const struct item_record *r = p->t->new;
-    struct beneath_cache cache = {0};
     struct map *roots = map_new();
     int rv = 0;
 
-    p->home.cache = &cache;
     p->wanted_count = r->manifest->file_count + r->manifest->extra_count;
     p->wanted = mem_calloc(p->wanted_count + 1, sizeof *p->wanted);
     for (size_t i = 0; i < p->wanted_count && rv == 0; i++) {
+        if (i < r->manifest->file_count &&
+            bitfield_test(p->out->in_place, (uint32_t)i)) {
+            continue;
+        }
         p->wanted[i].f = planfile_describe(r, r->file_name, i);
         p->wanted[i].old = map_get_text(p->paths, p->wanted[i].f.path);
         rv = settle_path(p, i);
@@ -334,8 +374,6 @@ static int survey(struct planner *p)
         rv = find_content(p, roots, i);
     }
     map_free(roots, NULL);
-    beneath_cache_close(&cache);
-    p->home.cache = NULL;
     return rv;
 }
 
@@ -411,11 +449,15 @@ static void add_removals(struct planner *p, struct buf *first, bool is_whole)
 {
     struct map *needed = map_new();
 
-    for (size_t i = 0; i < p->wanted_count; i++) {
-        add_directories(needed, p->wanted[i].f.path, p);
-        if (p->wanted[i].f.is_directory) {
-            map_put_text(needed, p->wanted[i].f.path, p);
+    for (size_t i = 0; i < p->wanted_count && p->held_count > 0; i++) {
+        const struct planfile f =
+            planfile_describe(p->t->new, p->t->new->file_name, i);
+
+        add_directories(needed, f.path, p);
+        if (f.is_directory) {
+            map_put_text(needed, f.path, p);
         }
+        planfile_close(&f);
     }
     for (const struct node *h = p->held; h < p->held + p->held_count; h++) {
         struct plan_step s = {.action = PLAN_REMOVE, .old = h->f};
@@ -474,7 +516,7 @@ static void hold_back_sidecars(struct planner *p)
     for (uint32_t i = 0; i < p->t->new->manifest->file_count; i++) {
         struct node *w = &p->wanted[i];
 
-        if (w->is_settled ||
+        if (!needs_step(w) ||
             !(has_stem(stems, w) || has_stem(stems, w->from))) {
             continue;
         }
@@ -500,10 +542,10 @@ static int run_plan(struct planner *p)
         hold_back_sidecars(p);
     }
     for (size_t i = 0; i < (is_whole ? p->wanted_count : files); i++) {
-        if (!p->wanted[i].is_settled) {
+        if (needs_step(&p->wanted[i])) {
             add_arrival(p, i);
         }
-        if (!p->wanted[i].is_settled && i < files) {
+        if (needs_step(&p->wanted[i]) && i < files) {
             (void)bitfield_set(p->out->missing, (uint32_t)i);
         }
     }
@@ -638,8 +680,8 @@ static int check_top(struct planner *p)
     struct stat status;
     int state = PLANFILE_ABSENT;
 
-    if (p->t->is_sure || beneath_stat(p->home.fd, r->file_name, &status) < 0 ||
-        has_mark(p)) {
+    if (p->t->is_sure || bitfield_count(p->out->in_place) > 0 ||
+        beneath_stat(p->home.fd, r->file_name, &status) < 0 || has_mark(p)) {
         return 0;
     }
     for (size_t i = 0; i < p->held_count && state != PLANFILE_FITS; i++) {
@@ -657,6 +699,7 @@ static int begin(struct planner *p)
 {
     const struct apply_task *t = p->t;
     uint32_t files = (uint32_t)t->new->manifest->file_count;
+    struct beneath_cache cache = {0};
     int rv = plan_resume(t->db, t->old, p->e);
 
     *p->out = (struct apply_result){
@@ -673,9 +716,13 @@ static int begin(struct planner *p)
     buf_init(&p->steps, PACK_MAX);
     rv = rv == 0 ? plan_load_done(t->db, t->old, &p->done, p->e) : rv;
     rv = rv == 0 ? open_home(p) : rv;
+    p->home.cache = &cache;
     load_held(p);
     rv = rv == 0 ? check_top(p) : rv;
-    return rv == 0 ? survey(p) : rv;
+    rv = rv == 0 ? survey(p) : rv;
+    beneath_cache_close(&cache);
+    p->home.cache = NULL;
+    return rv;
 }
 
 static int end(struct planner *p, int rv)

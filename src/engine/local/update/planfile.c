@@ -206,3 +206,17 @@ int planfile_examine(const struct plan_top *top, const char *path,
     }
     return has_content(top->fd, path, f, now) ? PLANFILE_FITS : PLANFILE_OTHER;
 }
+
+bool planfile_has_stamp(const struct plan_top *top, const struct planfile *f,
+                        struct storage_stamp *now)
+{
+    struct stat status;
+
+    if (!top->has_ctimes ||
+        beneath_stat_next(top->cache, top->fd, f->path, &status) < 0 ||
+        !S_ISREG(status.st_mode) || (uint64_t)status.st_size != f->size) {
+        return false;
+    }
+    storage_make_stamp(&status, now);
+    return storage_stamp_compare(&f->stamp, now) == STAMP_PROVEN;
+}

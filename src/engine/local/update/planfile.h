@@ -73,4 +73,8 @@ int planfile_examine(const struct plan_top *top, const char *path,
                      const struct planfile *f, enum storage_likeness enough,
                      struct storage_stamp *now);
 
+/* Does the file `f` fit by its stamp alone? Nothing is hashed. Worker. */
+bool planfile_has_stamp(const struct plan_top *top, const struct planfile *f,
+                        struct storage_stamp *now);
+
 #endif /* P2P_ENGINE_PLANFILE_H */
