@@ -53,23 +53,31 @@ static bool is_gone(const struct storage_stamp *s)
     return s->inode == 0 && s->device != 0;
 }
 
-/* A tree that has not changed is compared in order, without the maps. */
-static const struct carry *mapped(const struct carry *c)
+/* A tree that has changed little is compared in order, without the maps. */
+static const struct map *paths_of(const struct carry *c)
 {
     const struct item_record *r = c->record;
+    const bool is_due = map_count(c->paths) == 0;
 
-    if (map_count(c->paths) > 0) {
-        return c;
+    for (size_t i = 0; is_due && i < r->manifest->file_count; i++) {
+        (void)map_put_text(c->paths, layout_file(r->layout, r->manifest, i),
+                           &r->manifest->files[i]);
     }
-    for (size_t i = 0; i < r->manifest->file_count; i++) {
-        struct manifest_file *f = &r->manifest->files[i];
+    return c->paths;
+}
+
+static const struct map *inodes_of(const struct carry *c)
+{
+    const struct item_record *r = c->record;
+    const bool is_due = map_count(c->inodes) == 0;
+
+    for (size_t i = 0; is_due && i < r->manifest->file_count; i++) {
         const struct storage_stamp *s = &r->stamps[i];
 
-        (void)map_put_text(c->paths, layout_file(r->layout, r->manifest, i), f);
         (void)map_put(c->inodes, is_gone(s) ? &s->device : &s->inode,
-                      sizeof s->inode, f);
+                      sizeof s->inode, &r->manifest->files[i]);
     }
-    return c;
+    return c->inodes;
 }
 
 void carry_free(struct carry *c)
@@ -90,7 +98,7 @@ static uint32_t source_of(const struct carry *c, const struct manifest_file *f)
 
 bool carry_has(const struct carry *c, const char *path)
 {
-    return map_get_text(mapped(c)->paths, path) != NULL ||
+    return map_get_text(paths_of(c), path) != NULL ||
            map_get_text(c->others, path) != NULL;
 }
 
@@ -110,13 +118,40 @@ uint32_t carry_at(const struct carry *c, const struct tree *t, const char *path)
     if (!t->is_directory || !c->record->manifest->is_directory) {
         return t->is_directory == c->record->manifest->is_directory;
     }
-    return source_of(c, map_get_text(mapped(c)->paths, path));
+    return source_of(c, map_get_text(paths_of(c), path));
+}
+
+static int compare_path(const void *path, const void *file)
+{
+    return manifest_compare_paths(path,
+                                  ((const struct manifest_file *)file)->path);
+}
+
+/* A binary search in windows of growing size around file `i`. */
+static const struct manifest_file *find_near(const struct manifest *m,
+                                             const char *path, size_t i)
+{
+    const struct manifest_file *f = NULL;
+    size_t low = 0, high = 0;
+
+    i = i < m->file_count ? i : m->file_count;
+    for (size_t reach = 1; f == NULL && high - low < m->file_count;
+         reach *= 16) {
+        low = i > reach ? i - reach : 0;
+        high = i + reach < m->file_count ? i + reach + 1 : m->file_count;
+        f = bsearch(path, m->files + low, high - low, sizeof *f, compare_path);
+    }
+    return f;
 }
 
 static uint32_t source_at(const struct carry *c, const struct tree *t, size_t i)
 {
     const struct manifest *m = c->record->manifest;
 
+    if (t->is_directory && m->is_directory && !m->has_standins &&
+        c->record->layout == NULL) {
+        return source_of(c, find_near(m, t->files[i].path, i));
+    }
     return t->is_directory && m->is_directory && i < m->file_count &&
                    strcmp(layout_file(c->record->layout, m, i),
                           t->files[i].path) == 0
@@ -126,8 +161,8 @@ static uint32_t source_at(const struct carry *c, const struct tree *t, size_t i)
 
 uint32_t carry_find(const struct carry *c, const struct storage_stamp *stamp)
 {
-    uint32_t n = source_of(
-        c, map_get(mapped(c)->inodes, &stamp->inode, sizeof stamp->inode));
+    uint32_t n =
+        source_of(c, map_get(inodes_of(c), &stamp->inode, sizeof stamp->inode));
     const struct storage_stamp *s = n > 0 ? &c->record->stamps[n - 1] : NULL;
 
     if (s != NULL && is_gone(s)) {
