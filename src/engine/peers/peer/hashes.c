@@ -154,7 +154,7 @@ struct hashes *hashes_new(struct content *c)
     for (size_t i = 0; i < h->m->file_count; i++) {
         struct manifest_file *f = &h->m->files[i];
 
-        if (f->piece_count > 0) {
+        if (f->size > MANIFEST_BLOCK) { /* others have no tree to ask for */
             (void)map_put(h->by_root, f->root, sizeof f->root, f);
         }
     }
@@ -206,7 +206,7 @@ bool hashes_can_answer(const struct hashes *h,
     struct hash_tree t;
 
     f = map_get(h->by_root, r->root, sizeof r->root);
-    if (f == NULL || f->size <= MANIFEST_BLOCK ||
+    if (f == NULL ||
         !merkle_request_is_valid(&shape, f->size, h->m->piece_length)) {
         return false;
     }
