@@ -25,8 +25,9 @@
 #include "wire/manifest.h"
 
 enum {
-    FIRST_MS = 200,   /* an order for it may be on its way */
-    RETRY_MS = 10000, /* after a failure */
+    FIRST_MS = 200,     /* an order for it may be on its way */
+    FILES_PER_MS = 100, /* longer where reading it twice costs more */
+    RETRY_MS = 10000,   /* after a failure */
     BYTES_PER_MS = 10,
 };
 
@@ -267,7 +268,7 @@ void newer_note(struct newer *n, const char *group,
         e->is_queued = true;
     }
     if (e->is_queued && !n->is_busy && !timer_is_running(n->pause)) {
-        timer_start(n->pause, FIRST_MS);
+        timer_start(n->pause, FIRST_MS + held->files / FILES_PER_MS);
     }
     if (row != NULL) {
         row->has_update = true;
