@@ -58,9 +58,13 @@ static void make_room(struct buf *b, size_t needed)
         do {
             capacity = capacity > SIZE_MAX / 2 ? needed : capacity * 2;
         } while (capacity < needed);
-        data = mem_alloc(capacity);
-        memcpy(data, buf_head(b), length);
-        free(b->data);
+        if (b->start == 0) { /* a large one grows without a copy */
+            data = mem_resize(b->data, capacity, 1);
+        } else {
+            data = mem_alloc(capacity);
+            memcpy(data, buf_head(b), length);
+            free(b->data);
+        }
         b->data = data;
         b->capacity = capacity;
     }

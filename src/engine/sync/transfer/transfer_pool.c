@@ -689,7 +689,7 @@ static void on_trim(void *arg)
 static void limit_spare_memory(void)
 {
 #ifdef __GLIBC__
-    (void)mallopt(M_MMAP_THRESHOLD, 16 << 20); /* it no longer adapts */
+    (void)mallopt(M_MMAP_THRESHOLD, 2 << 20); /* it no longer adapts */
     (void)mallopt(M_TRIM_THRESHOLD, 2 << 20);
 #endif
 }
