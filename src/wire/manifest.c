@@ -733,11 +733,18 @@ static void index_pieces(struct manifest *m)
     }
 }
 
-/* A summary only borrows the bytes. */
-static uint8_t *hold(const struct manifest *m, const uint8_t *data, size_t size)
+/* A summary only borrows the bytes. Others keep the layers behind the info. */
+static void hold(struct manifest *m, const uint8_t *info, const uint8_t *layers)
 {
-    return data == NULL || m->is_summary ? (uint8_t *)(uintptr_t)data
-                                         : mem_dup(data, size);
+    if (m->is_summary) {
+        m->info = (uint8_t *)(uintptr_t)info;
+        m->layers = (uint8_t *)(uintptr_t)layers;
+        return;
+    }
+    m->info = memcpy(mem_alloc(manifest_size(m)), info, m->info_size);
+    if (layers != NULL) {
+        m->layers = memcpy(m->info + m->info_size, layers, m->layers_size);
+    }
 }
 
 static int parse(const uint8_t *info, size_t info_size, const uint8_t *layers,
@@ -755,10 +762,9 @@ static int parse(const uint8_t *info, size_t info_size, const uint8_t *layers,
     }
     m = mem_calloc(1, sizeof(*m));
     m->is_summary = is_summary;
-    m->info = hold(m, info, info_size);
     m->info_size = info_size;
-    m->layers = hold(m, layers, layers_size);
     m->layers_size = layers != NULL ? layers_size : 0;
+    hold(m, info, layers);
     rv = read_info(m, e);
     rv = rv == 0 ? read_layers(m, hasher, e) : rv;
     if (rv < 0) {
@@ -819,16 +825,9 @@ size_t manifest_size(const struct manifest *m)
 void manifest_copy(const struct manifest *m, size_t offset, size_t size,
                    uint8_t *out)
 {
-    size_t first = offset < m->info_size ? m->info_size - offset : 0;
-
     assert(offset <= manifest_size(m) && size <= manifest_size(m) - offset);
-    first = first < size ? first : size;
-    if (first > 0) {
-        memcpy(out, m->info + offset, first);
-    }
-    if (first < size) {
-        memcpy(out + first, m->layers + (offset + first - m->info_size),
-               size - first);
+    if (size > 0) {
+        memcpy(out, m->info + offset, size);
     }
 }
 
@@ -939,7 +938,6 @@ void manifest_free(struct manifest *m)
     free(m->files);
     if (!m->is_summary) {
         free(m->info);
-        free(m->layers);
     }
     free_path(m->name, m->true_name);
     free(m->root_pem);

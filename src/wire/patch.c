@@ -16,6 +16,8 @@ enum {
     /* A renamed file's entry is short: zstd's defaults miss most of them. */
     MATCH_MIN = 20, /* bytes; fewer suit runs of renames, more scattered ones */
     MATCH_RATE_LOG = 3, /* at most every 8th position is indexed */
+    QUICK_RATE_LOG = 8, /* enough for a few changes, */
+    QUICK_MAX = 2048,   /* whose patch has at most so many bytes */
     MATCH_TABLE_LOG_MAX = 22,
 };
 
@@ -38,12 +40,13 @@ static int window_log(size_t size)
     return log;
 }
 
-struct patch_bytes patch_make(struct patch_bytes base, struct patch_bytes next)
+static struct patch_bytes make(struct patch_bytes base, struct patch_bytes next,
+                               int rate_log, size_t most)
 {
     size_t bound = ZSTD_compressBound(next.size);
-    size_t room = bound < PATCH_MAX ? bound : PATCH_MAX;
+    size_t room = bound < most ? bound : most;
     int window = window_log(base.size + next.size);
-    int table = window - 1 - MATCH_RATE_LOG;
+    int table = window - 1 - rate_log;
     ZSTD_CCtx *z = ZSTD_createCCtx();
     struct patch_bytes patch = {NULL, 0};
 
@@ -68,6 +71,22 @@ struct patch_bytes patch_make(struct patch_bytes base, struct patch_bytes next)
         return (struct patch_bytes){NULL, 0};
     }
     return patch;
+}
+
+struct patch_bytes patch_make(struct patch_bytes base, struct patch_bytes next)
+{
+    const struct patch_bytes quick =
+        make(base, next, QUICK_RATE_LOG, QUICK_MAX);
+
+    return quick.size > 0 ? quick : make(base, next, MATCH_RATE_LOG, PATCH_MAX);
+}
+
+/* manifest.c keeps the layers behind the info. */
+struct patch_bytes patch_between(const struct manifest *base,
+                                 const struct manifest *next)
+{
+    return patch_make((struct patch_bytes){base->info, manifest_size(base)},
+                      (struct patch_bytes){next->info, manifest_size(next)});
 }
 
 size_t patch_result_size(struct patch_bytes patch)

@@ -29,6 +29,10 @@ struct patch_bytes patch_bytes_of(const struct manifest *m);
 /* Empty when it would be longer than PATCH_MAX. */
 struct patch_bytes patch_make(struct patch_bytes base, struct patch_bytes next);
 
+/* The same, without copies of the two. */
+struct patch_bytes patch_between(const struct manifest *base,
+                                 const struct manifest *next);
+
 /* The size that it claims for its result; 0 when it is no patch, or when that
  * is more than a manifest may have. */
 size_t patch_result_size(struct patch_bytes patch);

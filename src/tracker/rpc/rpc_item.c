@@ -73,15 +73,15 @@ static void describe_item(struct mutation *mutation, const struct manifest *m)
     mutation->files = m->is_directory ? (int64_t)m->file_count : 0;
 }
 
-static struct mutation *publish_mutation(struct manifest *m)
+static struct mutation *publish_mutation(const struct manifest *m)
 {
     struct mutation *mutation = mutation_new(MUTATION_PUBLISH, 0);
 
     mutation->name = mem_strdup(m->name);
     describe_item(mutation, m);
-    move_blob(&mutation->blob, &m->info, m->info_size);
+    record_set_blob(&mutation->blob, m->info, m->info_size);
     if (m->layers != NULL) {
-        move_blob(&mutation->layers, &m->layers, m->layers_size);
+        record_set_blob(&mutation->layers, m->layers, m->layers_size);
     }
     return mutation;
 }

@@ -280,12 +280,9 @@ static void put_body(struct profiledb_batch *batch, struct version *v,
                      const struct manifest *old, const struct manifest *new,
                      const struct diff *d)
 {
-    const struct patch_bytes whole = patch_bytes_of(old);
-    const struct patch_bytes base = patch_bytes_of(new);
-    const struct patch_bytes patch = patch_make(base, whole);
+    const struct patch_bytes patch = patch_between(new, old);
     struct buf value;
 
-    free(base.data);
     buf_init(&value, PACK_MAX);
     if (patch.size > 0) {
         pack_bytes(&value, patch.data, patch.size);
@@ -294,15 +291,14 @@ static void put_body(struct profiledb_batch *batch, struct version *v,
     }
     v->form = VERSION_PATCH;
     memcpy(v->successor, new->hash, MANIFEST_HASH);
-    if (patch.size == 0 || buf_length(&value) >= whole.size) {
+    if (patch.size == 0 || buf_length(&value) >= manifest_size(old)) {
         v->form = VERSION_WHOLE;
         buf_close(&value);
         buf_init(&value, PACK_MAX);
-        pack_bytes(&value, whole.data, whole.size);
+        pack_bytes(&value, old->info, manifest_size(old));
     }
     put_row(batch, key_of(BODY, &v->listing, v->hash), &value);
     free(patch.data);
-    free(whole.data);
 }
 
 /* Not after an update that was given up. */

@@ -55,10 +55,7 @@ static void give_manifest(struct pastjob *j, const struct item_record *copy,
     struct patch_bytes body = patch_bytes_of(m), patch = {0};
 
     if (base != NULL) {
-        const struct patch_bytes known = patch_bytes_of(base);
-
-        patch = patch_make(known, body);
-        free(known.data);
+        patch = patch_between(base, m);
     }
     if (patch.size > 0) {
         free(body.data);

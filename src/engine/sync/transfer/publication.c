@@ -452,12 +452,8 @@ static json_t *add_base(const struct publication *p, json_t *params,
 static void patch_work(void *arg)
 {
     struct patch_job *j = arg;
-    struct patch_bytes base = patch_bytes_of(j->base);
-    struct patch_bytes next = patch_bytes_of(j->next);
 
-    j->patch = patch_make(base, next);
-    free(base.data);
-    free(next.data);
+    j->patch = patch_between(j->base, j->next);
 }
 
 static void patch_free(void *arg)
