@@ -37,7 +37,7 @@ class Computer:
 
 class Holder(peerlib.Peer):
     """Has the whole file, behind a line of 50 blocks a second."""
-    byte = b'\0'
+    byte = b'x'  # as limitlib.share() writes
 
     def __init__(self, member, taker):
         member.do('export_member lab ' + member.lab.path('pems'))
@@ -130,7 +130,7 @@ def holders(alice, bob):
     wait_for(lambda: bob.transfer('a')['total_down'] > before + 2 * M, 'data')
     why = bob.do('why lab a')
     check(why['cause'] == 'none', 'below all limits: %s' % why)
-    holder.byte = b'x'
+    holder.byte = b'y'
     expect(bob, 'banned_source', 'member alice sent bad data')
 
 
