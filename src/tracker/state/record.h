@@ -139,7 +139,7 @@ struct record_item {
     struct record_blob layers; /* the same */
     struct record_blob parts;  /* or, of a long manifest, the hashes of its
                                   parts: 32 bytes each, in order. `info` then
- has a patch for each, or nothing */
+                                  has a patch for each, or nothing */
 };
 
 /* A part of a long manifest. Items that have it in common share it. */

@@ -45,7 +45,7 @@ def main() -> None:
         for what, name, data, blocks in (('an image', 'image', image, 3),
                                          ('its update', 'image', b'y' + image[1:], 1),
                                          ('only zeros', 'blank', bytes(MIB + 5), 0)):
-            check(carry(what, name, data, blocks) < MIB, 'its holes stay holes')
+            check(carry(what, name, data, blocks) < 8 * BLOCK, 'its holes stay holes')
 
 
 run(main)

@@ -135,9 +135,12 @@ static int write_matches(struct storage *s, const struct old_piece *o,
 {
     const uint32_t count = bitfield_size(blocks);
     struct bitfield *matches = bitfield_new(count);
-    merkle_hash root;
+    struct bitfield *holes =
+        bitfield_new(count); /* written apart, to stay so */
+    merkle_hash root, zeros;
     int rv;
 
+    zeros_leaf(MERKLE_BLOCK, zeros);
     merkle_piece_root((const merkle_hash *)o->found, count, o->file->size,
                       s->m->piece_length, root);
     if (memcmp(root, manifest_piece_hash(s->m, o->piece), sizeof root) == 0) {
@@ -148,10 +151,14 @@ static int write_matches(struct storage *s, const struct old_piece *o,
         if (!bitfield_test(blocks, i) &&
             memcmp(o->found[i], leaves[i], sizeof root) == 0) {
             (void)bitfield_set(blocks, i);
-            (void)bitfield_set(matches, i);
+            (void)bitfield_set(
+                memcmp(leaves[i], zeros, sizeof zeros) == 0 ? holes : matches,
+                i);
         }
     }
     rv = write_spans(s, o, matches, e);
+    rv = rv < 0 ? rv : write_spans(s, o, holes, e);
+    bitfield_free(holes);
     bitfield_free(matches);
     return rv < 0 ? rv : 1;
 }
