@@ -168,7 +168,7 @@ check-full-crashes: $(long_needs)
 check-full-upgrades: $(long_needs)
 	$(run_each) full migration_kill upgrade_unfinished first_kill
 check-full-network: $(long_needs)
-	$(run_each) full away_silent away_many home_return home_tunnels reach_matrix \
+	$(run_each) full away_hung away_silent away_many home_return home_tunnels reach_matrix \
 		rescue_admin rescue_founder rescue_release
 check-full-links: $(long_needs)
 	$(run_each) full link_phone link_browser link_zip

@@ -9,6 +9,7 @@ from typing import Dict, List
 
 import clientlib
 import netlab
+from awaylib import within
 from clientlib import Client, HomeLab, check, make_file, sha256, wait_for
 
 PAGE = os.path.join(os.environ.get('srcdir', '.'), 'docs/network.md')
@@ -94,6 +95,10 @@ def main() -> None:
                 friend.do('join %s %s' % (alice.do('invite lab')['line'], friend.name))
             for giver, taker in zip([alice] + friends, friends + [alice]):
                 check(passes_file(giver, taker), 'from %s to %s' % (giver.name, taker.name))
+            homes[0].run('ip', 'route', 'add', 'blackhole', server.address)
+            with within(3.5, 'a silent tracker behind the tunnel'):
+                friends[0].refused('create_group other', 'no_tracker')
+            friends[0].kill()
 
 
 clientlib.run(main)

@@ -3,12 +3,15 @@
 import contextlib
 import os
 import re
+import sys
+import time
 from collections.abc import Iterator
 
 import netlab
-from clientlib import Client, HomeLab, Lab, make_file, sha256, wait_for
+from clientlib import Client, HomeLab, Lab, check, make_file, sha256, wait_for
 
 PORT = 26666  # of every member
+TIMEOUT = 29  # seconds; a call that nothing ends takes 30
 AWAY = r"the tracker on alice's computer has not answered since \d\d:\d\d"
 
 
@@ -143,6 +146,15 @@ def crowd(count: int) -> Iterator[tuple[Lab, list[Member]]]:
         for one in members:
             one.sees('m0.bin')
         yield lab, members
+
+
+@contextlib.contextmanager
+def within(seconds: float, what: str) -> Iterator[None]:
+    """Only "full" holds a step to its time."""
+    began = time.monotonic()
+    yield
+    took = time.monotonic() - began
+    check(took < (seconds if 'full' in sys.argv else TIMEOUT), '%s: %.1f s' % (what, took))
 
 
 def wait_offline(*members: Member) -> None:

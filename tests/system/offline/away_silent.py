@@ -2,28 +2,14 @@
 # SPDX-License-Identifier: MIT
 """The founder's computer goes without a word. Commands wait for it once, members confirm
 copies, and withdrawals and leaves are kept. With "full", the times are held to their limits."""
-import contextlib
-import sys
-import time
-from collections.abc import Iterator
-
 import clientlib
-from awaylib import Homes, Member, homes, restart, wait_offline
+from awaylib import Homes, Member, homes, restart, wait_offline, within
 from clientlib import check, wait_for
 
 OFFICE = '''table inet office { chain forward { type filter hook forward priority -1
   oifname wan0 tcp dport != 443 drop
 }
 }'''
-TIMEOUT = 29  # seconds; a call that nothing ends takes 30
-
-
-@contextlib.contextmanager
-def within(seconds: float, what: str) -> Iterator[None]:
-    began = time.monotonic()
-    yield
-    took = time.monotonic() - began
-    check(took < (seconds if 'full' in sys.argv else TIMEOUT), '%s: %.1f s' % (what, took))
 
 
 def date_of(one: Member, name: str) -> list[int]:
@@ -33,7 +19,7 @@ def date_of(one: Member, name: str) -> list[int]:
 def waits_once(bob: Member, carol: Member, dave: Member) -> None:
     dave.send('download_file lab carol.bin')
     carol.send('members lab')
-    with within(5, 'the first share'):
+    with within(3, 'the first share'):
         bob.share('late.bin')
     with within(2, 'a download of that moment ends after further'):
         dave.answer()

@@ -619,8 +619,8 @@ void session_suggest(struct session *s, const struct contact *c)
         p = add_place(s, c);
         p->is_extra = true;
         p->is_guess = true;
-        if (known != NULL && uplink_is_unheard(known)) {
-            uplink_presume_unheard(p->uplink);
+        if (known != NULL) {
+            uplink_inherit_silence(p->uplink, known);
         }
     }
 }

@@ -422,6 +422,8 @@ static void on_conn_open(void *arg)
     struct uplink *u = arg;
     struct err e = {0};
 
+    u->is_vain = u->silence.is_unheard = u->silence.is_hung = false;
+    uplink_end_probe(u);
     if (check_pin(u, &e) < 0) {
         lose(u, e.code, e.text);
         return;
@@ -580,6 +582,7 @@ static void on_conn_readable(void *arg)
         if (got > 0) {
             buf_commit(&u->in, (size_t)got);
             u->heard_ms = loop_now_ms(u->loop);
+            uplink_end_probe(u);
             take_lines(u);
             if (vigil_wake(&u->vigil) && uplink_is_ready(u)) {
                 keep_watch(u);
@@ -605,6 +608,7 @@ static void cancel_dials(struct uplink *u)
     dial_cancel(u->dial);
     dial_cancel(u->silence.redial);
     u->dial = u->silence.redial = NULL;
+    uplink_end_probe(u);
     timer_stop(u->silence.tick);
 }
 
@@ -620,9 +624,11 @@ static void take_socket(struct uplink *u, int fd)
     };
 
     cancel_dials(u);
-    u->is_vain = u->silence.is_unheard = false;
+    u->is_vain = false;
+    u->silence.is_unheard = u->silence.is_hung;
     state_move(&u->state, UPLINK_HANDSHAKE);
     u->conn = conn_new(&setup);
+    uplink_watch_silence(u);
 }
 
 static void on_dialed(void *arg, int fd, const char *why)
@@ -745,6 +751,9 @@ void uplink_hurry(struct uplink *u)
         timer_start(u->retry, 0);
     } else if (is_in(u, UPLINK_DIALING) && u->is_vain) {
         dial(u);
+    } else if (is_in(u, UPLINK_HANDSHAKE)) {
+        u->is_vain = false;
+        uplink_watch_silence(u);
     }
 }
 
@@ -778,7 +787,7 @@ void uplink_expect(struct uplink *u, const uint8_t half[16])
 
 void uplink_moved(struct uplink *u)
 {
-    u->silence.is_unheard = false;
+    u->silence.is_unheard = u->silence.is_hung = false;
     if (is_in(u, UPLINK_DIALING) ||
         (u->conn != NULL && conn_is_stranded(u->conn))) {
         lose(u, P2P_ECLOSED, _("this computer changed its network"));
@@ -846,7 +855,8 @@ void uplink_ping(struct uplink *u)
 
 void uplink_drop_unheard(struct uplink *u, uint32_t ms)
 {
-    if (u->conn != NULL && conn_is_unheard(u->conn, ms)) {
+    if (u->conn != NULL && !uplink_is_unheard(u) &&
+        (u->silence.is_hung || conn_is_unheard(u->conn, ms))) {
         u->silence.is_unheard = true;
         lose(u, P2P_ETIMEDOUT, _("the tracker stopped answering"));
         uplink_hurry(u); /* a router may only have forgotten the connection */
@@ -861,7 +871,7 @@ static void on_silence_tick(void *arg)
     if (deposit_of(u) == NULL || !uplink_count_silence(u)) {
         return;
     }
-    if (u->conn != NULL) {
+    if (u->conn != NULL && !uplink_is_unheard(u)) {
         uplink_drop_unheard(u, 0);
         return;
     }
@@ -888,6 +898,7 @@ struct uplink *uplink_new(const struct uplink_setup *setup)
     u->tracker = *setup->tracker;
     u->retry_ms = UPLINK_RETRY_MIN_MS;
     u->delay_ms = -1;
+    u->silence.probe_fd = -1;
     u->key = setup->key;
     u->tls = tlsctx_new_tracker_asking(uplink_key_for, u);
     /* What the user says now counts for more than what was seen. */

@@ -118,10 +118,11 @@ void uplink_ping(struct uplink *u);
 /* Hang up if not even its computer has answered for `ms`. */
 void uplink_drop_unheard(struct uplink *u, uint32_t ms);
 
-/* Its computer has acknowledged no packet for some seconds. Until it does, each
- * call waits only for one new dial. The second is for a further address. */
+/* Its computer has acknowledged no packet for some seconds, or it hangs. Each
+ * call then waits only for one new dial. The second is for a further address.
+ */
 bool uplink_is_unheard(const struct uplink *u);
-void uplink_presume_unheard(struct uplink *u);
+void uplink_inherit_silence(struct uplink *u, const struct uplink *of);
 
 /* The profile has another account, password or none: connect anew if this
  * tracker is concerned. That is no loss, and on_state comes when it is over. */

@@ -54,11 +54,16 @@ struct uplink_away {
 };
 
 struct uplink_silence {
-    struct timer *tick; /* runs while its computer owes a packet */
+    struct timer *tick; /* runs while a packet or an answer is due */
     int64_t quiet_ms;
     int64_t rtt_ms;      /* of the last connection */
     bool is_unheard;     /* given up, and not connected since */
     struct dial *redial; /* beside one whose SYNs have become rare */
+    bool is_hung; /* given up although its computer accepts connections */
+    /* The probe: an empty connection, which a running tracker closes. */
+    struct dial *probe;
+    int probe_fd; /* or -1 */
+    int64_t hung_ms, next_probe_ms;
 };
 
 struct uplink {
@@ -122,6 +127,7 @@ int64_t uplink_next_delay(struct uplink *u, bool was_ready);
 /* Something was sent. Then, at each tick: has the silence lasted too long? */
 void uplink_watch_silence(struct uplink *u);
 bool uplink_count_silence(struct uplink *u);
+void uplink_end_probe(struct uplink *u);
 
 /* P2P_ENOTSUP, with the side that must be upgraded. */
 int uplink_explain_mismatch(const struct uplink *u, bool is_tracker_newer,

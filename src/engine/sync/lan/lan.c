@@ -220,6 +220,7 @@ static void on_look(void *arg)
     static const struct discovery_ops ops = {.on_found = on_found,
                                              .on_guest = on_guest};
     struct lan *l = arg;
+    const struct session *s = l->core->session;
     unsigned was_away = l->away, added;
     bool had_discovery = l->discovery != NULL;
 
@@ -235,6 +236,11 @@ static void on_look(void *arg)
         call_anew(l, LAN_FIRST_MS);
     }
     lan_dial_look(l, added > 0 || l->away > was_away);
+    for (size_t i = 0; l->away > was_away && s && i < session_count(s); i++) {
+        if (uplink_is_unheard(session_uplink(s, i))) {
+            lan_dial_hurry(l); /* the tracker has had its time */
+        }
+    }
 }
 
 void lan_look(struct lan *l)
