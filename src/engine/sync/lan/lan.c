@@ -305,6 +305,7 @@ void lan_moved(struct lan *l)
     }
     hang_up(l);
     lan_dial_hold(l);
+    lan_poll_restart(l);
     l->away = 0;
     lan_look(l);
     while ((g = map_next(l->core->groups, &cursor, NULL, NULL)) != NULL) {

@@ -9,7 +9,6 @@
 #include "engine/core/state/core.h"
 #include "engine/core/state/limits.h"
 #include "engine/group/history/group.h"
-#include "engine/group/history/headcheck.h"
 #include "engine/group/history/route.h"
 #include "engine/peers/member/membership.h"
 #include "engine/sync/lan/addressbook.h"
@@ -173,9 +172,9 @@ static bool plan_group(struct lan *l, const struct group *g)
     const struct roster *r = group_roster(g);
     const struct roster_member *order[ROSTER_MEMBERS_MAX];
     uint32_t news = entries_of_news(l, g);
-    unsigned hubs = is_away(l, g) || headcheck_is_due(g) ? LAN_HUBS : 0;
+    unsigned hubs = is_away(l, g) ? LAN_HUBS : 0;
     unsigned tried = 0;
-    unsigned admins = l->synced != NULL || headcheck_is_due(g) ? hubs : 0;
+    unsigned admins = l->synced != NULL ? hubs : 0;
     struct addressbook_entry e;
 
     if (hubs == 0 && news == 0) {
@@ -223,8 +222,6 @@ void lan_dial_hold(struct lan *l)
     map_free(l->synced, NULL);
     l->synced = map_new();
     limits_hold_uploads(l->core->limits, true);
-    l->wakings = loop_wakings(l->core->loop);
-    timer_stop(l->heads);
     timer_stop(l->hold);
     l->has_called = false;
 }
@@ -249,8 +246,7 @@ static bool has_asked_all(const struct lan *l, const struct group *g)
     if (!addressbook_has_any(g) && l->discovery == NULL) {
         return true;
     }
-    return l->has_called && (is_away(l, g) || headcheck_is_due(g)) &&
-           (has_any || l->discovery == NULL);
+    return l->has_called && is_away(l, g) && (has_any || l->discovery == NULL);
 }
 
 static void review_hold(struct lan *l)
@@ -271,48 +267,6 @@ static void review_hold(struct lan *l)
         }
     }
     end_hold(l);
-}
-
-/* ---- A host asks for heads ---------------------------------------------- */
-
-/* Returns whether any group still waits. */
-static bool end_headchecks(struct lan *l, bool is_late)
-{
-    struct group *g;
-    size_t cursor = 0;
-    bool is_due = false;
-
-    if (l->wakings != loop_wakings(l->core->loop)) {
-        return false; /* the talks are stale; lan_moved() follows */
-    }
-    while ((g = map_next(l->core->groups, &cursor, NULL, NULL)) != NULL) {
-        if (headcheck_is_due(g) &&
-            (is_late || group_roster(g)->member_count == 1 ||
-             (timer_is_running(l->heads) && has_asked_all(l, g)))) {
-            headcheck_end(g);
-        }
-        is_due |= headcheck_is_due(g);
-    }
-    return is_due;
-}
-
-static void on_heads_late(void *arg)
-{
-    struct lan *l = arg;
-
-    (void)end_headchecks(l, true);
-    timer_start(l->review, 0);
-}
-
-static void review_headchecks(struct lan *l)
-{
-    if (!end_headchecks(l, false)) {
-        timer_stop(l->heads);
-    } else if (!timer_is_running(l->heads)) {
-        l->has_called = false;
-        timer_start(l->heads, LAN_HOLD_MS);
-        timer_start(l->next_round, 0);
-    }
 }
 
 /* ---- All groups --------------------------------------------------------- */
@@ -408,10 +362,7 @@ static void on_review(void *arg)
         timer_start(l->review, wait);
     }
     review_hold(l);
-    review_headchecks(l);
-    if (!STAILQ_EMPTY(&l->polls)) {
-        timer_start(l->poll_look, 0);
-    }
+    timer_start(l->poll_look, 0);
 }
 
 static void forget_targets(struct lan *l)
@@ -486,7 +437,6 @@ void lan_dial_open(struct lan *l)
     l->round_pause_ms = LAN_FIRST_MS;
     l->next_round = timer_new(l->core->loop, on_round, l);
     l->review = timer_new(l->core->loop, on_review, l);
-    l->heads = timer_new(l->core->loop, on_heads_late, l);
     l->hold = timer_new(l->core->loop, end_hold, l);
     lan_dial_hold(l);
     timer_start(l->look, 0);
@@ -499,5 +449,4 @@ void lan_dial_close(struct lan *l)
     timer_free(l->next_round);
     timer_free(l->review);
     timer_free(l->hold);
-    timer_free(l->heads);
 }

@@ -85,12 +85,11 @@ struct lan {
     struct timer *next_round, *review;
     struct map *synced; /* ids of groups; NULL unless uploads wait for all */
     struct timer *hold;
-    unsigned wakings;    /* loop_wakings() when the talks began anew */
-    struct timer *heads; /* runs while members are asked for headcheck.h */
-    int64_t retried_ms;  /* the trackers, on a member's word */
+    int64_t retried_ms; /* the trackers, on a member's word */
     /* Of lan_poll.c: */
     STAILQ_HEAD(, lan_poll) polls;
     struct timer *poll_look;
+    unsigned wakings; /* loop_wakings() when the talks began anew */
 };
 
 #endif /* P2P_ENGINE_LAN_PARTS_H */

@@ -8,12 +8,14 @@
 
 #include "engine/core/state/core.h"
 #include "engine/group/history/group.h"
+#include "engine/group/history/headcheck.h"
 #include "engine/peers/member/membership.h"
 #include "engine/sync/lan/addressbook.h"
 #include "engine/sync/lan/lan_dial.h"
 #include "net/loop.h"
 #include "trust/roster.h"
 #include "util/err.h"
+#include "util/map.h"
 #include "util/mem.h"
 
 struct lan_poll {
@@ -92,8 +94,31 @@ static void end(struct lan *l, struct lan_poll *p, int code, struct group *g)
 {
     STAILQ_REMOVE(&l->polls, p, lan_poll, link);
     timer_start(l->review, 0); /* talks were kept for it */
-    p->cb(p->arg, code, NULL, g);
+    if (p->cb != NULL) {
+        p->cb(p->arg, code, NULL, g);
+    } else if (g != NULL && l->wakings == loop_wakings(l->core->loop)) {
+        headcheck_end(g); /* else the talks are stale; lan_moved() follows */
+    }
     free(p);
+}
+
+/* They are the polls without a callback. */
+static void start_headchecks(struct lan *l)
+{
+    const struct group *g;
+    size_t cursor = 0;
+
+    while (l->wakings == loop_wakings(l->core->loop) &&
+           (g = map_next(l->core->groups, &cursor, NULL, NULL)) != NULL) {
+        const struct lan_poll *p = STAILQ_FIRST(&l->polls);
+
+        while (p != NULL && strcmp(p->group_id, group_id(g)) != 0) {
+            p = STAILQ_NEXT(p, link);
+        }
+        if (p == NULL && headcheck_is_due(g)) {
+            lan_poll(l, g, NULL, NULL);
+        }
+    }
 }
 
 static void on_look(void *arg)
@@ -102,6 +127,7 @@ static void on_look(void *arg)
     int64_t now = loop_now_ms(l->core->loop);
     struct lan_poll *next;
 
+    start_headchecks(l);
     for (struct lan_poll *p = STAILQ_FIRST(&l->polls); p != NULL; p = next) {
         struct group *g = group_find_id(l->core, p->group_id);
 
@@ -137,9 +163,22 @@ void lan_poll(struct lan *l, const struct group *g, group_ready_cb cb,
     timer_start(l->poll_look, 0);
 }
 
+void lan_poll_restart(struct lan *l)
+{
+    struct lan_poll *p;
+
+    l->wakings = loop_wakings(l->core->loop);
+    l->round++;
+    STAILQ_FOREACH(p, &l->polls, link)
+    {
+        p->due_ms = loop_now_ms(l->core->loop) + LAN_HOLD_MS;
+    }
+}
+
 void lan_poll_open(struct lan *l)
 {
     STAILQ_INIT(&l->polls);
+    l->wakings = loop_wakings(l->core->loop);
     l->poll_look = timer_new(l->core->loop, on_look, l);
 }
 

@@ -20,6 +20,9 @@ void lan_poll(struct lan *l, const struct group *g, group_ready_cb cb,
 bool lan_poll_agrees(const struct lan *l, const struct group *g,
                      const char *key);
 
+/* The talks were ended, so each poll gets its time anew. */
+void lan_poll_restart(struct lan *l);
+
 void lan_poll_open(struct lan *l);
 void lan_poll_close(struct lan *l);
 
