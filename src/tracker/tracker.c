@@ -219,6 +219,9 @@ static void on_applied(void *arg, const struct mutation *c,
     struct tracker *t = arg;
 
     notify_applied(t->rpc.notify, c, effects);
+    if (c->type == MUTATION_USER_DELETE) {
+        computers_prune(t->rpc.computers, t->rpc.registry);
+    }
 }
 
 static void on_spent(void *arg, const struct mutation *c, int64_t us)
@@ -407,6 +410,7 @@ static void on_replaced(void *arg)
 
     clients_dismiss(t->clients);
     copystore_prune(t->copies);
+    computers_prune(r->computers, r->registry);
     flush_swarms(t);
     notify_free(r->notify); /* it knows revisions of the old lists */
     r->notify = notify_new(r->registry, r->sessions, r->swarmdb);
@@ -572,6 +576,7 @@ static int open_state(struct tracker *t, struct err *e)
     t->copies = copystore_open(t->loop, r->data_dir, swarmdb_copydb(r->swarmdb),
                                r->registry);
     r->computers = computers_open(t->loop, r->data_dir);
+    computers_prune(r->computers, r->registry);
     t->guests = guests_new(r->registry, r->swarmdb);
     t->clients = clients_new(t->loop, t->wake, r, t->tls, &t->setup.clients);
     r->rendezvous = rendezvous_new(t->loop, RENDEZVOUS_LINKS, NULL, NULL);

@@ -4,12 +4,14 @@
 #include "tracker/store/computers.h"
 
 #include <dirent.h>
+#include <errno.h>
 #include <jansson.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "tracker/state/record.h"
+#include "tracker/state/registry.h"
 #include "tracker/store/worker.h"
 #include "trust/lines.h"
 #include "util/clock.h"
@@ -140,6 +142,9 @@ static int write_list(const char *dir, const char *path, const char *text)
 {
     int rv = 0;
 
+    if (strcmp(text, "[]") == 0 && (unlink(path) == 0 || errno == ENOENT)) {
+        return 0;
+    }
     if (access(dir, F_OK) != 0) {
         char *parent = mem_printf("%s/..", dir);
 
@@ -207,6 +212,21 @@ void computers_touch(struct computers *t, const char *user_id)
     struct computer_list *l = list_of(t, user_id);
 
     (void)map_put_text(t->changed, l->path, l);
+}
+
+void computers_prune(struct computers *t, const struct registry *r)
+{
+    struct computer_list *l;
+    size_t cursor = 0;
+
+    while ((l = map_next(t->accounts, &cursor, NULL, NULL)) != NULL) {
+        const char *user_id = strrchr(l->path, '/') + 1;
+
+        if (registry_ban(r, user_id) != NULL) {
+            l->count = 0;
+            computers_touch(t, user_id);
+        }
+    }
 }
 
 void computers_tick(struct computers *t)

@@ -17,6 +17,7 @@
 
 struct computers;
 struct loop;
+struct registry;
 
 enum {
     COMPUTERS_MAX = 32, /* of an account */
@@ -46,6 +47,9 @@ struct computer *computers_find(const struct computers *t, const char *user_id,
 /* An empty record. A full account loses the one that was heard first, but one
  * with an order last. */
 struct computer *computers_add(struct computers *t, const char *user_id);
+
+/* Forget the accounts that were deleted; a tick removes their files. */
+void computers_prune(struct computers *t, const struct registry *r);
 
 /* A record has changed; one of the next ticks stores it. */
 void computers_touch(struct computers *t, const char *user_id);
