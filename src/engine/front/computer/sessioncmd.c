@@ -7,6 +7,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "engine/core/session/uplinks.h"
 #include "engine/core/state/core.h"
 #include "engine/core/state/inflight.h"
 #include "engine/front/computer/logout.h"
@@ -26,13 +27,20 @@ enum {
     RECEIPT_MS = 10000,       /* for a computer that is online */
 };
 
+struct session_query {
+    struct core_request *request;
+    session_answer_cb cb;
+    json_t *result; /* "sessions", and the "pin" that is being asked */
+    size_t next;    /* in the list of trackers */
+};
+
 /* A 'sessions revoke' whose orders are under way. */
 struct revocation {
     LIST_ENTRY(revocation) link;
     struct core *core;
     uint64_t request;
     char *name;
-    json_t *logins; /* pin -> the computer's login id there */
+    json_t *logins; /* keys: the computer's login ids */
     size_t calls;
     bool is_online, is_stored;
     struct err error; /* of a tracker that did not store it */
@@ -57,13 +65,75 @@ static const char *computer_of(struct core *c, const json_t *one)
                : NULL;
 }
 
+static void ask_next_member(struct session_query *q);
+
+/* Its connections repeat those of the member that serves us. */
+static void on_member(void *arg, int code, const char *text, json_t *result)
+{
+    struct session_query *q = arg;
+    const json_t *list = json_object_get(result, "sessions");
+
+    (void)code;
+    (void)text;
+    for (size_t i = 0; i < json_array_size(list) && i < SESSIONS_ROWS_MAX;
+         i++) {
+        json_t *one = json_array_get(list, i);
+
+        json_object_del(one, "address");
+        json_object_set(one, "pin", json_object_get(q->result, "pin"));
+        json_array_append(json_object_get(q->result, "sessions"), one);
+    }
+    ask_next_member(q);
+}
+
+/* Each member of a cluster knows only the logins that it has seen. */
+static void ask_next_member(struct session_query *q)
+{
+    struct core *c = q->request->core;
+
+    while (!c->is_stopping && q->next < session_count(c->session)) {
+        const struct uplink *u = session_uplink(c->session, q->next++);
+
+        if (uplink_vigil(u)->is_member && uplinks_answers(u)) {
+            json_object_set_new(q->result, "pin", json_string(uplink_pin(u)));
+            session_call_at(c->session, q->next - 1, "account.sessions",
+                            json_pack("{s:b}", "all", 1), on_member, q);
+            return;
+        }
+    }
+    q->cb(q->request, 0, NULL, q->result);
+    json_decref(q->result);
+    free(q);
+}
+
+static bool wants_all(const struct core_request *r)
+{
+    return r->text != NULL || core_is_of_screen(r->core, r->request);
+}
+
+static void on_surveyed(void *arg, int code, const char *text, json_t *result)
+{
+    struct session_query *q = arg;
+
+    if (code == 0 && wants_all(q->request)) {
+        q->result = json_incref(result);
+        ask_next_member(q);
+    } else {
+        q->cb(q->request, code, text, result);
+        free(q);
+    }
+}
+
 static void ask_trackers(struct core *c, const struct command *command,
                          session_answer_cb cb)
 {
     if (!core_refuse_without_tracker(c, command->request)) {
+        struct session_query q = {.request = core_request_new(c, command),
+                                  .cb = cb};
+
         session_probe(c->session);
         survey_start(c, "account.sessions", json_pack("{s:b}", "all", 1),
-                     "sessions", cb, core_request_new(c, command));
+                     "sessions", on_surveyed, mem_dup(&q, sizeof q));
     }
 }
 
@@ -123,7 +193,7 @@ static void reply_list(const struct core_request *r, const json_t *list)
     e->request = r->request;
     rows_init(&e->rows, ROWS_SESSIONS);
     off = add_online(r->core, &e->rows, list);
-    if (r->text != NULL || core_is_of_screen(r->core, r->request)) {
+    if (wants_all(r)) {
         json_object_foreach(off, id, one)
         {
             add_row(r->core, &e->rows, one);
@@ -213,21 +283,9 @@ static void on_stored(void *arg, int code, const char *text, json_t *result)
     }
     if (--v->calls == 0) {
         timer_start(v->deadline, v->is_online && v->is_stored ? RECEIPT_MS : 0);
+    } else if (code == 0) {
+        timer_start(v->deadline, RECEIPT_MS); /* another one may hang */
     }
-}
-
-static bool has_login(const struct revocation *v, const json_t *login)
-{
-    const char *pin;
-    json_t *one;
-
-    json_object_foreach(v->logins, pin, one)
-    {
-        if (json_equal(one, login)) {
-            return true;
-        }
-    }
-    return false;
 }
 
 void sessioncmd_receipt(struct core *c, json_t *params)
@@ -236,7 +294,7 @@ void sessioncmd_receipt(struct core *c, json_t *params)
 
     for (v = LIST_FIRST(&c->revocations); v != NULL; v = next) {
         next = LIST_NEXT(v, link);
-        if (!has_login(v, json_object_get(params, "login"))) {
+        if (json_object_get(v->logins, text_of(params, "login")) == NULL) {
             continue;
         }
         if (json_is_true(json_object_get(params, "refused"))) {
@@ -306,15 +364,16 @@ static const json_t *find_target(struct core *c, const json_t *list,
     return found;
 }
 
-/* Once for each tracker. */
+/* Once for each login id; a member of a cluster may know an earlier one. */
 static void send_order(struct revocation *v, const json_t *one)
 {
     const char *pin = text_of(one, "pin"), *login = text_of(one, "login");
     char order[PUBKEY_SIGNATURE_MAX];
 
     v->is_online |= text_of(one, "address") != NULL;
-    if (json_object_get(v->logins, pin) == NULL) {
-        json_object_set_new(v->logins, pin, json_string(login));
+    if (json_object_get(v->logins, login) == NULL &&
+        json_object_size(v->logins) < SESSIONS_ROWS_MAX) {
+        json_object_set_new(v->logins, login, json_true());
         logout_sign(v->core, text_of(one, "computer"), login, order);
         v->calls += session_call_all(
             v->core->session, pin, "account.revoke",
