@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 """The founder's laptop comes back under a new address, after an admin has moved the group and
 an invitation has expired. With "full" also after a restart, when it reaches nobody at first,
-and when the group has stayed."""
+when she herself has moved it with her recovery note, and when the group has stayed."""
 import contextlib
 import os
 import signal
@@ -13,6 +13,7 @@ from collections.abc import Iterator
 import clientlib
 from awaylib import PORT, Homes, Member, homes, restart
 from clientlib import check, wait_for
+from rescuelib import come_back, invites_and_removes, wait_holders
 
 SLEEP = 16  # seconds: a timer of 10 s must come 5 s late
 NO_MEMBERS = '''table inet cut { chain forward { type filter hook forward priority -1
@@ -62,13 +63,13 @@ def move(carol: Member) -> None:
     carol.do('move_group lab ' + carol.do('host start')['line'])
 
 
-def all_follow(carol: Member, *others: Member) -> None:
+def all_follow(carol: Member, *others: Member, mover: str = 'carol') -> None:
     for one in others:
         wait_for(lambda: one.do('history lab') == carol.do('history lab') and
                  one.ask('list_files lab --fresh')['ok'], one.name + ' to follow')
     wait_for(lambda: [row['online'] for row in carol.do('members lab')] == [True] * 3,
              'everybody at the new tracker')
-    check([act for act in acts(carol) if act.endswith('meet')][-1] == 'carol meet',
+    check([act for act in acts(carol) if act.endswith('meet')][-1] == mover + ' meet',
           'the group stays where it has moved, and no member is lost')
     check(not any('another history' in one.log() for one in (carol, *others)), 'without an alarm')
 
@@ -116,6 +117,48 @@ def forks(story: Homes) -> None:
           'an owner can settle once, for older programs')
 
 
+def recover(story: Homes, helper: Member) -> Member:
+    new, line = story.home('new', False), helper.do('host start')['line']
+    check(come_back(new, line, story.words)['ok'], 'she is back on a new computer')
+    new.do('move_group lab ' + line)
+    return new
+
+
+def recovered(story: Homes) -> None:
+    """Both computers sign with one key."""
+    carol, bob = story.friend('carol', True), story.friend('bob')
+    wait_holders(story.alice, 'carol')
+    with asleep(story):
+        new = recover(story, carol)
+    finds_address(story.alice)
+    all_follow(new, story.alice, carol, bob, mover='alice')
+    check('nothing to settle' in story.alice.refused('settle lab', 'invalid'), 'it has not forked')
+    story.alice.stop()
+    story.pull_cable()
+    invites_and_removes(story, new, 'bob', carol)
+
+
+def locked_out(story: Homes) -> None:
+    """No member talks to the old key, so the laptop forks. bob has missed everything, cannot be
+    called, and uses its tracker until that is silent."""
+    carol, bob = story.friend('carol', True), story.friend('bob')
+    wait_holders(story.alice, 'carol')
+    bob.stop()
+    bob.router.run('nft', '-f', '-', input=NO_MEMBERS)
+    with asleep(story):
+        new = recover(story, carol)
+        new.do('passwd "%s" "another long password" --stolen' % story.words)
+        wait_for(lambda: acts(carol)[-1] != 'alice meet', 'the new key')
+    finds_address(story.alice)
+    bob.start()
+    bob.do('tracker add ' + story.alice.do('host')['line'])
+    wait_for(lambda: sorted(acts(bob)[-2:]) == ['alice meet', 'alice uninvite'], 'the fork')
+    bob.router.run('nft', 'delete table inet cut')
+    story.pull_cable()
+    all_follow(new, carol, bob, mover='alice')
+    invites_and_removes(story, new, 'bob', carol)
+
+
 def stays(story: Homes) -> None:
     friends = story.friend('carol', True), story.friend('bob')
     with asleep(story):
@@ -129,7 +172,8 @@ def stays(story: Homes) -> None:
 
 
 def main() -> None:
-    for part in (wakes, starts, forks, stays) if 'full' in sys.argv else (wakes,):
+    parts = wakes, starts, forks, recovered, locked_out, stays
+    for part in parts if 'full' in sys.argv else (wakes,):
         with homes() as story:
             part(story)
 
