@@ -11,7 +11,7 @@ import threading
 import time
 
 from clusterlib import Cluster, names, until
-from trackerlib import PART, check, manifest, publish, put_parts
+from trackerlib import PART, Refused, check, manifest, publish, put_parts
 from trustlib import History, Person
 
 
@@ -53,6 +53,12 @@ with Cluster(config="traffic-per-account = 1G\ntraffic-per-address = 1G\n") as c
     def share(node):
         name = "file%d" % len(files)
         files.add(name)
+        began = time.monotonic()
+        try:
+            return publish(at[node], "lab", name, root)
+        except Refused as e:  # a busy machine may elect for longer than a write waits
+            check(e.code == "no_majority" and time.monotonic() - began > 1.5, str(e))
+        until("a majority", node.is_ready)
         return publish(at[node], "lab", name, root)
 
     def comes_back(node):

@@ -135,6 +135,7 @@ def rewrite_after_scan(lab: Lab, bob: Client, top: str) -> bool:
         began = time.monotonic()
         os.link(outside, os.path.join(top, name))
         wait_for(lambda: select.select([events], [], [], 0)[0], 'the scan to read the file')
+        time.sleep(0.3)  # for a scan that wrongly goes on to publish
         with open(outside, 'ab') as f:  # no event tells this
             f.write(bytes(10))
         is_conclusive = time.monotonic() - began < 1.9
