@@ -7,6 +7,7 @@
 
 #include "engine/core/state/core.h"
 #include "engine/core/state/inflight.h"
+#include "engine/front/changes/additionscmd.h"
 #include "engine/front/changes/backlog.h"
 #include "engine/front/changes/changes.h"
 #include "engine/front/changes/sharecheck.h"
@@ -110,6 +111,8 @@ static void (*const handlers[COMMAND_KIND_COUNT])(struct core *,
     [COMMAND_JOIN] = invitecmd_follow,
     [COMMAND_LIST_FILES] = changes_list_files,
     [COMMAND_UPLOAD_FILE] = sharecheck_run,
+    [COMMAND_SHARE_ADDED] = additionscmd_share,
+    [COMMAND_TAKE_ADDED] = additionscmd_take,
     [COMMAND_UNWATCH] = watches_unwatch,
     [COMMAND_CHANGES] = changes_command,
     [COMMAND_VERSIONS] = versioncmd_run,
@@ -230,6 +233,7 @@ void handlers_cancel_all(struct core *c)
     repair_cancel_all(c);
     sessioncmd_cancel_all(c);
     backlog_cancel_all(c);
+    additionscmd_cancel_all(c);
     versioncmd_cancel_all(c);
     copywait_cancel_all(c);
 }

@@ -96,6 +96,8 @@
                          shared; text as for UPLOAD_FILE; ROWS_FIELDS */        \
     X(UNSERVE)        /* group or NULL for any, path: no longer */              \
     X(UNWATCH)        /* group, name: its changes wait for UPLOAD_FILE */       \
+    X(SHARE_ADDED)    /* group, name of a copy; answered as UPLOAD_FILE */      \
+    X(TAKE_ADDED)     /* group, name of additions or of their folder */         \
     X(CHANGES)        /* group, name; ROWS_CHANGES */                           \
     X(VERSIONS)       /* group, name; ROWS_VERSIONS */                          \
     X(REVERT)         /* group, name, version; text = --only, or NULL */        \

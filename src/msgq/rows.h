@@ -70,6 +70,10 @@ struct row_file {
     uint64_t size; /* bytes */
     int64_t time;  /* published, seconds since 1970 */
     bool is_new;   /* somebody else's, and not there at the last visit */
+    bool shares_additions; /* such files are published as they come */
+    bool can_take;         /* additions to an original here, not yet taken in */
+    bool is_watched, is_followed;
+    bool is_updated; /* inside a folder: its last update brought it */
     char *holders; /* of a watched one: others online who have all of it, one a
                       line */
     char *holders_off;    /* the same of computers that are off */
@@ -87,10 +91,10 @@ struct row_file {
     uint64_t update_bytes; /* and at most so much differs; 0: not known yet */
     uint32_t files_new, files_changed, files_removed; /* of an original, since
                                                          it was published */
-    bool is_watched, is_followed;
-    bool is_updated;  /* inside a folder: its last update brought it */
-    int64_t modified; /* there: its own date, or the newest below it; or 0 */
-    char *held_back;  /* files that are open or keep changing, one a line */
+    uint32_t files_own; /* added to this copy by its user, and not shared */
+    char *adds_to;      /* the folder, if these are a member's additions */
+    int64_t modified;   /* there: its own date, or the newest below it; or 0 */
+    char *held_back;    /* files that are open or keep changing, one a line */
     char *cause;  /* why its watch or served directory has stopped; or NULL */
     char *reason; /* a sentence on either of these; or NULL */
 };

@@ -159,6 +159,18 @@ static void at_unwatched(void)
     at_original(false);
 }
 
+static void at_additions(void)
+{
+    struct event *files = fixture_files();
+
+    for (size_t i = 0; i < files->rows.count; i++) {
+        files->rows.files[i].files_own = 1;
+        files->rows.files[i].can_take = true;
+    }
+    stage_post(&s, files);
+    at_shared();
+}
+
 static void at_takers(void)
 {
     at_transfers();
@@ -204,11 +216,11 @@ static void at_news(void)
 }
 
 static void (*const places[])(void) = {
-    at_loading,      at_shared,   at_missing, at_pieces,    at_peers,
-    at_groups,       at_requests, at_member,  at_transfers, at_takers,
-    at_joined_group, at_log,      at_setting, at_paused,    at_trackers,
-    at_worries,      at_look,     at_news,    at_failed,    at_watched,
-    at_unwatched,
+    at_loading,      at_shared,    at_missing, at_pieces,    at_peers,
+    at_groups,       at_requests,  at_member,  at_transfers, at_takers,
+    at_joined_group, at_log,       at_setting, at_paused,    at_trackers,
+    at_worries,      at_look,      at_news,    at_failed,    at_watched,
+    at_unwatched,    at_additions,
 };
 
 static void open_at(void (*place)(void))

@@ -8,6 +8,7 @@
 #include "tui/command/action.h"
 #include "tui/form/confirm.h"
 #include "tui/form/form.h"
+#include "tui/form/form_offer.h"
 #include "tui/form/form_past.h"
 #include "tui/pane/transfers_panes.h"
 #include "tui/ui/band.h"
@@ -210,7 +211,15 @@ static const struct action *verify_or_repair(const struct ui *ui,
 
 static void share(struct ui *ui, struct command *c)
 {
-    form_share(ui, c->group);
+    struct selection at;
+    struct main_item item;
+
+    views_chosen(ui, &at);
+    if (is_item(ui, &at, &item) && version_has_own(&item)) {
+        form_offer_additions(ui, c, at.name);
+    } else {
+        form_share(ui, c->group);
+    }
 }
 
 static void show_hashing(struct ui *ui)

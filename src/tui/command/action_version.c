@@ -2,11 +2,14 @@
 /* Versions, following, copies and the trash. */
 #include "config.h"
 
+#include <string.h>
+
 #include "tui/command/action.h"
 #include "tui/form/form.h"
 #include "tui/form/form_past.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/ui.h"
+#include "tui/ui/version.h"
 #include "util/intl.h"
 
 /* ---- When it is possible ------------------------------------------------ */
@@ -44,7 +47,9 @@ static const char *why_not_unwatch(const struct ui *ui,
 {
     const struct row_file *f = item_at(ui, at).file;
 
-    return f != NULL && f->is_watched ? NULL : _("it is not kept up to date");
+    return f != NULL && (f->is_watched || f->shares_additions)
+               ? NULL
+               : _("it is not kept up to date");
 }
 
 static const char *why_not_follow(const struct ui *ui,
@@ -62,6 +67,42 @@ static const char *why_not_repair(const struct ui *ui,
 {
     return item_at(ui, at).transfer == NULL ? _("it is not on this computer")
                                             : NULL;
+}
+
+static const char *why_not_add(const struct ui *ui, const struct selection *at)
+{
+    const struct main_item item = item_at(ui, at);
+
+    return version_has_own(&item) ? NULL : _("you have added nothing to it");
+}
+
+static const char *why_not_take(const struct ui *ui, const struct selection *at)
+{
+    const struct main_item item = item_at(ui, at);
+
+    return version_can_take(&item)
+               ? NULL
+               : _("only for additions to a folder that you share from here");
+}
+
+static const char *why_not_either(const struct ui *ui,
+                                  const struct selection *at)
+{
+    return why_not_take(ui, at) == NULL ? NULL : why_not_publish(ui, at);
+}
+
+/* Either makes the next version of a folder of mine. */
+static const struct action *publish_or_take(const struct ui *ui,
+                                            const struct selection *at)
+{
+    const char *id =
+        why_not_take(ui, at) == NULL ? "file.take_additions" : "file.publish";
+    const struct action *a = action_version.rows;
+
+    while (strcmp(a->id, id) != 0) {
+        a++;
+    }
+    return a;
 }
 
 /* ---- Doing it ----------------------------------------------------------- */
@@ -85,6 +126,12 @@ static void show_changes(struct ui *ui, struct ui_request *r, struct event *e)
     }
 }
 
+static bool tell_taking(struct ui *ui, struct command *c)
+{
+    ui_notice(ui, NOTICE_INFO, _("Taking in %s"), c->name);
+    return false;
+}
+
 /* ---- The rows ----------------------------------------------------------- */
 
 /* clang-format off */
@@ -97,11 +144,23 @@ static const struct action rows[] = {
     {"file.publish", ACTION_MENU_FILE, N_("Share changes"), "S", N_("Share changes"),
      NULL, NULL, "GROUP FILE",
      N_("publish what has changed as the next version"),
-     ACTION_IN_FILES, ACTION_LOCAL, .why_not = why_not_publish, .run = publish},
+     ACTION_IN_FILES, ACTION_LOCAL, .why_not = why_not_either,
+     .means = publish_or_take, .run = publish},
     {"file.watch", ACTION_MENU_FILE, N_("Keep up to date"), NULL, NULL,
      NULL, NULL, "GROUP FILE",
      N_("publish every change from now on, automatically"),
      ACTION_IN_FILES, ACTION_LOCAL, .why_not = why_not_watch, .run = watch},
+    {"file.share_additions", ACTION_MENU_FILE, N_("Share additions"), NULL, NULL,
+     "share_additions", NULL, "GROUP FILE",
+     N_("share the files that you add to somebody else's folder"),
+     ACTION_IN_FILES, COMMAND_SHARE_ADDED, .group_in_use = true,
+     .why_not = why_not_add, .failed = N_("Cannot share %s")},
+    {"file.take_additions", ACTION_MENU_FILE, N_("Take in"), NULL, N_("Take in"),
+     "take_additions", NULL, "GROUP FILE",
+     N_("put the files that members have added into your folder"),
+     ACTION_IN_FILES, COMMAND_TAKE_ADDED, .group_in_use = true,
+     .why_not = why_not_take, .show = tell_taking,
+     .failed = N_("Cannot download %s")},
     {"file.changes", ACTION_MENU_FILE, N_("Changes"), NULL, NULL,
      "changes", NULL, "GROUP FILE [--version=VERSION]",
      N_("list what differs on the disk, and in the newest version"),

@@ -67,13 +67,54 @@ static void offer_to_continue(struct ui *ui, const struct command *c,
     free(name);
 }
 
+static bool on_additions(struct ui *ui, struct dialog *d, int button)
+{
+    struct command *c = d->data;
+
+    if (button == FORM_SEND) {
+        ui_send(ui,
+                command_copy(&(struct command){.kind = COMMAND_SHARE_ADDED,
+                                               .group = c->group,
+                                               .name = c->name}),
+                NULL);
+    } else if (button == OFFER_OTHER && c->path == NULL) {
+        form_share(ui, c->group);
+    } else {
+        return on_moved(ui, d, button);
+    }
+    return true;
+}
+
+void form_offer_additions(struct ui *ui, const struct command *c,
+                          const char *item)
+{
+    char *name = spelling_shown(item);
+    struct dialog *d = offer_new(
+        c, item, _("Share your additions?"),
+        mem_printf(_("The files that you have added to %s appear beside it, as "
+                     "a folder of yours. So do those that you add later. Its "
+                     "author can take them in."),
+                   name));
+
+    dialog_add_button(d, FORM_SEND, _("Share additions"), 0);
+    dialog_add_button(d, OFFER_OTHER,
+                      c->path != NULL ? _("All of it") : _("Another file"), 0);
+    dialog_add_button(d, FORM_CLOSE, _("Cancel"), 0);
+    d->on_button = on_additions;
+    ui_open(ui, d);
+    free(name);
+}
+
 bool form_offer(struct ui *ui, const struct command *refused,
                 const struct event *e)
 {
     const char *moved = rows_value(&e->rows, "moved");
+    const char *copy = rows_value(&e->rows, "whole_copy");
 
     if (moved != NULL) {
         offer_to_continue(ui, refused, moved);
+    } else if (copy != NULL) {
+        form_offer_additions(ui, refused, copy);
     }
-    return moved != NULL;
+    return moved != NULL || copy != NULL;
 }

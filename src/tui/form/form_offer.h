@@ -14,4 +14,8 @@ struct ui;
 bool form_offer(struct ui *ui, const struct command *refused,
                 const struct event *e);
 
+/* In place of the upload `c`, which need not have a path yet. */
+void form_offer_additions(struct ui *ui, const struct command *c,
+                          const char *item);
+
 #endif /* P2P_TUI_FORM_OFFER_H */

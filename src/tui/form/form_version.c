@@ -296,6 +296,7 @@ void form_publish(struct ui *ui, const struct command *about, int64_t options)
 {
     const struct row_transfer *t =
         model_transfer(&ui->model, about->group, about->name);
+    struct main_item item;
     struct command *c;
 
     if (t != NULL && t->path != NULL) {
@@ -303,6 +304,11 @@ void form_publish(struct ui *ui, const struct command *about, int64_t options)
         c->group = mem_strdup(t->group);
         c->path = mem_strdup(t->path);
         c->options = options;
+        if (main_item_find(ui, about->group, about->name, &item) &&
+            item.file != NULL && item.file->adds_to != NULL) {
+            c->as =
+                mem_strdup(item.file->name); /* the path means the whole copy */
+        }
         ui_send(ui, c, NULL);
     }
 }

@@ -51,6 +51,7 @@ static const struct menu_row rows[] = {
     {ACTION_MENU_FILE, N_("Versions and copies"), .ids = {"file.versions",
      "file.follow",
      "file.follows", "file.changes", "file.publish", "file.watch",
+     "file.share_additions", "file.take_additions",
      "file.unwatch", "file.copies", "file.repair", "file.trash"}},
     {ACTION_MENU_FILE, N_("Lists"), .ids = {"news.list", "news.search",
      "file.list", "file.mine", "link.list", "news.lately", "file.hashing"}, .joins = true},

@@ -22,6 +22,16 @@ bool version_has_changes(const struct main_item *item)
            (f->files_new > 0 || f->files_changed > 0 || f->files_removed > 0);
 }
 
+bool version_has_own(const struct main_item *item)
+{
+    return item != NULL && item->file != NULL && item->file->files_own > 0;
+}
+
+bool version_can_take(const struct main_item *item)
+{
+    return item != NULL && item->file != NULL && item->file->can_take;
+}
+
 bool version_has_update(const struct main_item *item)
 {
     return item != NULL && item->file != NULL && item->file->has_update &&
@@ -80,6 +90,11 @@ const char *version_counts(const struct main_item *item, bool is_brief,
                  is_brief || item->file->update_bytes == 0 ? _("update")
                                                            : _("update: %s"),
                  units_size(item->file->update_bytes, bytes));
+    } else if (version_has_own(item)) {
+        snprintf(out, size, is_brief ? "+%u" : _("%u of yours, not shared"),
+                 item->file->files_own);
+    } else if (version_can_take(item)) {
+        snprintf(out, size, "%s", _("additions"));
     }
     return out;
 }
@@ -127,6 +142,14 @@ bool version_advice(const struct main_item *item, bool is_brief, char *out,
     } else if (version_has_update(item)) {
         snprintf(out, size, "%s",
                  _("There is a newer version.  Enter List the changes"));
+    } else if (version_has_own(item)) {
+        snprintf(
+            out, size, "%s",
+            _("What you have added is only on this computer.  s Share it"));
+    } else if (version_can_take(item)) {
+        snprintf(out, size,
+                 _("%s has added these to your folder.  S Take them in"),
+                 item->file->publisher);
     } else {
         return false;
     }

@@ -12,6 +12,8 @@ struct row_group;
 
 /* Each is false for NULL. */
 bool version_has_changes(const struct main_item *item); /* not published yet */
+bool version_has_own(const struct main_item *item);     /* unshared additions */
+bool version_can_take(const struct main_item *item);    /* those of a member */
 bool version_has_update(const struct main_item *item);  /* not started yet */
 bool version_is_damaged(const struct main_item *item);  /* a downloaded copy */
 

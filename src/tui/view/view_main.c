@@ -124,8 +124,14 @@ static const char *keys_of_files(const struct ui *ui)
     if (version_has_changes(item)) {
         return "S Enter s Space /";
     }
+    if (version_can_take(item)) {
+        return "S Enter d s Space /";
+    }
     if (version_has_update(item)) {
         return "d Enter F s Space / t z";
+    }
+    if (version_has_own(item)) {
+        return "s Enter Space /";
     }
     if (state == TRANSFER_WAITING && item->transfer != NULL &&
         !text_equal(item->transfer->cause, "away") && !ui->main->t.wide) {

@@ -12,7 +12,7 @@ PAGE = os.path.join(os.environ.get('srcdir', '.'), 'man/p2ptui.1')
 SIZE = 3 * 1024 * 1024
 
 NUMBERS = set('''members online files requests created bytes time since seen
-    copies copies_off heard update_bytes files_new files_changed files_removed
+    copies copies_off heard update_bytes files_new files_changed files_removed files_own
     reused takers finished took_ms slots slot_seconds piece files_here
     size seeders leechers pieces piece_length have pieces_have rate_down rate_up
     total_down total_up eta peers bad_blocks load queue rtt_ms delay_ms
@@ -22,7 +22,7 @@ NUMBERS = set('''members online files requests created bytes time since seen
     sessions database_bytes uptime refused latency_median_us latency_slow_us
     term log_index behind owners invites uses made until number sent fetched
     used max pending modified date added removed quota added_files'''.split())
-FLAGS = set('''new here partial sequential
+FLAGS = set('''new here partial sequential shares_additions can_take
     directory origin original seed incoming chokes_us banned connected primary
     logged_in hidden adoptable away two_histories compared unchecked own revoked
     damaged_history update followed watched local decayed updated home'''.split())

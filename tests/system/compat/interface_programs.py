@@ -75,6 +75,8 @@ bob list_files lab
 bob changes lab folder
 bob download_file lab folder
 bob versions lab folder
+bob share_additions lab folder
+alice take_additions lab folder
 alice revert lab folder 2099-01-01
 bob trash
 bob restore {}/bob-home/folder/b

@@ -8,6 +8,7 @@
 
 #include "engine/core/state/core.h"
 #include "engine/core/state/inflight.h"
+#include "engine/front/changes/additionscmd.h"
 #include "engine/front/copies/copywait.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
@@ -87,6 +88,7 @@ void backlog_fill_row(struct core *c, const struct catalog_file *f,
         text_equal(f->by, profile_user_id(c->profile))) {
         (void)watches_get_stop(c->mirrors->watches, out->group, f->name, &b);
     }
+    additionscmd_fill_row(c, f, out);
     out->cause = mem_strdup(b.cause);
     buf_init(&lines, 2 * (size_t)LEFTOUT_BYTES_MAX);
     for (size_t i = 0; i < b.left_out.count; i++) {

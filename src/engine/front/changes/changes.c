@@ -20,10 +20,13 @@
 #include "engine/local/update/diff.h"
 #include "engine/sync/mirror/mirrors_parts.h"
 #include "engine/sync/mirror/survey.h"
+#include "engine/sync/mirror/watches.h"
 #include "engine/sync/order/inquiry.h"
 #include "engine/sync/place/placerow.h"
 #include "engine/sync/place/places.h"
+#include "engine/sync/share/additions.h"
 #include "engine/sync/share/sharing.h"
+#include "engine/sync/share/sharing_version.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "net/loop.h"
@@ -37,6 +40,7 @@
 enum {
     COUNT_MS = 3000,    /* between two counts for a screen, */
     COUNT_FACTOR = 30,  /* and so many times what the last one took */
+    CHEAP_MS = 50,      /* such a count may be repeated at once */
     PATIENCE_MS = 2000, /* of "list_files" with a slow disk */
 };
 
@@ -242,9 +246,10 @@ struct original {
     char *path; /* of a single file, else NULL */
     struct storage_stamp stamp;
     struct survey_job survey;
+    struct additions_scan additions; /* of a copy, which has `db` */
 };
 
-/* One pass over the originals of a group. */
+/* One pass over the originals and downloaded folders of a group. */
 struct count {
     LIST_ENTRY(count) link;
     struct changes *all; /* NULL: the engine ends */
@@ -256,12 +261,14 @@ struct count {
     char *downloads;
     struct original *originals;
     size_t size;
+    bool has_copies;
 };
 
 struct changes {
     struct core *core;
     struct timer *timer;
     int64_t next_ms;
+    int64_t copies_ms; /* until then even "list_files" scans no copy */
     LIST_HEAD(, count) counts;
 };
 
@@ -296,12 +303,16 @@ static void count_work(void *count)
 
     for (size_t i = 0; i < n->size && !atomic_load(&n->is_canceled); i++) {
         struct original *o = &n->originals[i];
-        struct carry *item =
-            o->path == NULL ? carry_load(n->db, o->hash, NULL) : NULL;
+        struct carry *item = o->path == NULL && o->additions.db == NULL
+                                 ? carry_load(n->db, o->hash, NULL)
+                                 : NULL;
         struct storage_stamp now;
         struct stat status;
 
-        if (item != NULL) {
+        if (o->additions.db != NULL) {
+            o->additions.downloads = n->downloads;
+            (void)additions_scan(&o->additions, &(struct err){0});
+        } else if (item != NULL) {
             o->survey.downloads = n->downloads;
             (void)survey_run(&o->survey, item, &(struct err){0});
         } else if (o->path != NULL && stat(o->path, &status) == 0) {
@@ -340,6 +351,21 @@ static void set_counts(struct core *c, struct index_row *row, const uint32_t *n)
     }
 }
 
+static void set_own(struct core *c, struct index_row *row, uint32_t count)
+{
+    const bool shares =
+        row != NULL && watches_has_additions(c->mirrors->watches, row);
+    char hex[2 * INDEX_HASH + 1];
+
+    if (row != NULL &&
+        (row->files_own != count || row->shares_additions != shares)) {
+        row->files_own = count;
+        row->shares_additions = shares;
+        hex_encode(row->hash, INDEX_HASH, hex);
+        core_touch_file(c, row->group, hex);
+    }
+}
+
 static void count_done(void *count)
 {
     struct count *n = count;
@@ -351,8 +377,13 @@ static void count_done(void *count)
         for (size_t i = 0; i < n->size; i++) {
             set_counts(c, index_get(c->index, n->originals[i].hash),
                        n->originals[i].survey.counts);
+            set_own(c, index_get(c->index, n->originals[i].hash),
+                    n->originals[i].additions.unshared);
         }
         n->all->next_ms = now + COUNT_FACTOR * (now - n->started_ms);
+        if (n->has_copies && now - n->started_ms > CHEAP_MS) {
+            n->all->copies_ms = n->all->next_ms;
+        }
         LIST_REMOVE(n, link);
         release(n);
     }
@@ -376,6 +407,25 @@ static void add_original(struct count *n, const struct index_row *row)
     }
 }
 
+static void add_copy(struct count *n, struct core *c,
+                     const struct index_row *row)
+{
+    char *name =
+        mem_printf(ADDITIONS_NAME, row->name, profile_user(c->profile));
+    const struct index_row *own = sharing_find_own(c, row->group, name, NULL);
+    struct additions_scan s = {.db = profile_db(c->profile),
+                               .cancel = &n->is_canceled};
+
+    memcpy(s.copy, row->hash, sizeof s.copy);
+    if (own != NULL) {
+        memcpy(s.shared, own->hash, sizeof s.shared);
+    }
+    add_original(n, row);
+    n->originals[n->size - 1].additions = s;
+    n->has_copies = true;
+    free(name);
+}
+
 /* NULL when there is nothing to count. */
 static struct count *start_count(struct changes *all, const char *group)
 {
@@ -391,6 +441,12 @@ static struct count *start_count(struct changes *all, const char *group)
                    row->state >= INDEX_COMPLETE &&
                    text_equal(row->by, profile_user_id(c->profile))) {
             add_original(n, row);
+        } else if (row->state < INDEX_COMPLETE ||
+                   watches_has_additions(c->mirrors->watches, row)) {
+            set_own(c, row, 0);
+        } else if (additions_are_possible(c, row) &&
+                   loop_now_ms(c->loop) >= all->copies_ms) {
+            add_copy(n, c, row);
         }
     }
     if (n->size == 0 || c->is_stopping) {

@@ -20,6 +20,7 @@
 #include "engine/local/store/item.h"
 #include "engine/sync/mirror/mirrors_parts.h"
 #include "engine/sync/mirror/watches.h"
+#include "engine/sync/share/additions.h"
 #include "engine/sync/share/sharing_version.h"
 #include "net/loop.h"
 #include "util/err.h"
@@ -159,6 +160,25 @@ static void on_checked(void *check)
     core_ask_ended(c);
 }
 
+/* A downloaded folder at the path that has additions, or NULL. */
+static const struct index_row *find_copy(struct core *c,
+                                         const struct command *command)
+{
+    const char *slash = strrchr(command->path, '/');
+    char *directory =
+        mem_strndup(command->path, (size_t)(slash - command->path));
+    const struct index_row *row = NULL;
+
+    do {
+        row = index_at(c->index, directory, slash + 1, row);
+    } while (row != NULL &&
+             (strcmp(row->group, command->group) != 0 ||
+              (row->files_own == 0 &&
+               !watches_has_additions(c->mirrors->watches, row))));
+    free(directory);
+    return row;
+}
+
 /* False when it is the place of one of them. */
 static bool list_folders(struct sharecheck *k)
 {
@@ -169,7 +189,8 @@ static bool list_folders(struct sharecheck *k)
     while ((row = index_next(c->index, k->command->group, &cursor)) != NULL) {
         struct own_folder *f;
 
-        if (!row->is_directory || !row->is_original || row->is_withdrawn ||
+        if (!row->is_directory || !row->is_original || additions_is_row(row) ||
+            row->is_withdrawn ||
             !text_equal(row->by, profile_user_id(c->profile))) {
             continue;
         }
@@ -206,11 +227,23 @@ static bool normalize(struct core *c, struct command *command)
 void sharecheck_run(struct core *c, const struct command *command)
 {
     struct sharecheck *k = mem_calloc(1, sizeof *k);
+    const struct index_row *copy;
+    bool is_new;
 
     k->core = c;
     k->db = profile_db(c->profile);
     k->command = command_copy(command);
-    if (!normalize(c, k->command) || !list_folders(k) || k->count == 0) {
+    is_new = normalize(c, k->command) && list_folders(k);
+    copy = is_new ? find_copy(c, k->command) : NULL;
+    if (copy != NULL) {
+        offer(c, k->command, "whole_copy", copy->name,
+              mem_printf(_("The group gets all of %s a second time; "
+                           "'share_additions' shares only what you have added"),
+                         copy->name));
+        check_free(k);
+        return;
+    }
+    if (!is_new || k->count == 0) {
         watches_share(c, command);
         check_free(k);
         return;

@@ -114,8 +114,8 @@ int webfolder_check_names(const struct webfolder *f, const char *directory,
     int rv = exclusion_open(&x, f->top, false, NULL) < 0 ? P2P_EIO : 0;
 
     if (rv == 0 &&
-        (exclusion_is_key_name(name) || dirscan_is_ignored(directory) ||
-         dirscan_is_ignored(name) || strlen(path) > MANIFEST_PATH_MAX ||
+        (exclusion_is_key_name(name) || exclusion_is_temporary(directory) ||
+         exclusion_is_temporary(name) || strlen(path) > MANIFEST_PATH_MAX ||
          is_left_out(&x, path))) {
         rv = P2P_EINVAL;
     }

@@ -222,3 +222,22 @@ int exclusion_check_place(const char *path, struct err *e)
     free(real);
     return rv;
 }
+
+static const char *const ignored[] = {
+    ".part",     ".tmp",        ".temp",     ".swp",     ".swx",
+    ".download", ".crdownload", ".filepart", ".partial", ".aria2",
+};
+
+/* Not by fnmatch(), which converts each name to wide characters. */
+bool exclusion_is_temporary(const char *name)
+{
+    const char *end = name + strlen(name), *extension = strrchr(name, '.');
+
+    for (size_t i = 0; i < sizeof ignored / sizeof ignored[0]; i++) {
+        if (extension != NULL && strcmp(ignored[i], extension) == 0) {
+            return true;
+        }
+    }
+    return *name == '.' || (end > name && end[-1] == '~') ||
+           (*name == '#' && end > name + 1 && end[-1] == '#');
+}

@@ -49,4 +49,7 @@ bool exclusion_is_key_name(const char *name); /* it may count towards that */
 /* P2P_EINVAL when `path` is such a directory or lies in one. */
 int exclusion_check_place(const char *path, struct err *e);
 
+/* A hidden or temporary name, which is never published unasked. */
+bool exclusion_is_temporary(const char *name);
+
 #endif /* P2P_ENGINE_EXCLUSION_H */

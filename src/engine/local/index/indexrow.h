@@ -66,6 +66,7 @@ struct index_row {
     uint64_t taken;            /* and downloaded */
     uint32_t bad_blocks;
     uint32_t files_new, files_changed, files_removed; /* changes.h */
+    uint32_t files_own;                               /* the same */
     uint16_t tracker;      /* announce.c: which one was told; 0: none */
     bool is_due;           /* announce.c */
     bool is_offered;       /* index_set_offered() */
@@ -73,10 +74,11 @@ struct index_row {
     bool is_away : 1;      /* its place is missing (place/places.h) */
     bool is_unmounted : 1; /* if so: its disk is */
     bool is_away_told : 1;
-    bool is_watched : 1;    /* mirror/watches.h */
-    bool is_up_to_date : 1; /* and nothing hinders that watch */
-    bool was_here : 1;      /* its place was seen since the start */
-    bool is_sibling : 1;    /* update/siblings.c knows it */
+    bool is_watched : 1;       /* mirror/watches.h */
+    bool is_up_to_date : 1;    /* and nothing hinders that watch */
+    bool shares_additions : 1; /* as a screen was told last */
+    bool was_here : 1;         /* its place was seen since the start */
+    bool is_sibling : 1;       /* update/siblings.c knows it */
 };
 
 /* The value for the key `row->hash`; free(). */

@@ -63,8 +63,8 @@ struct share {
     atomic_bool is_cancelled;
     struct disk_port *port;
     char *path, *top, *name, *downloads;
-    char *root_pem;
-    char *leaves_path;
+    char *root_pem, *leaves_path;
+    const struct map *only;
     uint32_t piece_length;
     bool keeps_litter, accepts_decay, is_for_old_tracker;
     struct manifest *model, *parsed;
@@ -191,9 +191,8 @@ static int check_extent(const struct share *s, struct err *e)
 static int number_pieces(struct share *s, struct err *e)
 {
     uint64_t pieces = 0, all = 0; /* to hash; with those that are known */
-    size_t i;
 
-    for (i = 0; i < s->tree.count; i++) {
+    for (size_t i = 0; i < s->tree.count; i++) {
         struct tree_file *f = &s->tree.files[i];
         uint64_t count =
             (f->stamp.size + s->piece_length - 1) / s->piece_length;
@@ -276,6 +275,7 @@ static void scan_work(void *arg)
         .keeps_litter = s->keeps_litter,
         .is_shared = true,
         .downloads = s->downloads,
+        .only = s->only,
         .model = s->model,
         .keeps = is_in_base,
         .cancel = &s->is_cancelled,
@@ -725,7 +725,7 @@ static int keep_entries(struct share *s, struct err *e)
                     s->recent, e);
 
     if (rv == 0 && has_base(s)) {
-        rv = carry_keep(s->known, &s->tree, s->recent, e);
+        rv = carry_keep(s->known, &s->tree, s->only ? NULL : s->recent, e);
     }
     for (size_t i = 0; i < s->tree.count && rv == 0; i++) {
         if (s->tree.files[i].source > 0 && !has_known_pieces(s)) {
@@ -768,10 +768,9 @@ static void hand_over(struct share *s)
     const struct manifest *m = s->manifest;
     struct storage_stamp *stamps = mem_calloc(m->file_count, sizeof *stamps);
     struct manifest *given = s->manifest;
-    size_t i;
 
     assert(m->file_count == s->tree.count);
-    for (i = 0; i < m->file_count; i++) {
+    for (size_t i = 0; i < m->file_count; i++) {
         assert(!m->is_directory ||
                strcmp(m->files[i].true_path, s->tree.files[i].path) == 0);
         stamps[i] = s->tree.files[i].stamp;
@@ -959,6 +958,7 @@ struct share *share_start(const struct share_setup *setup)
     s->top = mem_strdup(setup->top);
     s->name = mem_strdup(setup->name);
     s->downloads = setup->downloads;
+    s->only = setup->only;
     s->root_pem = mem_strdup(setup->root_pem);
     s->leaves_path = mem_strdup(setup->leaves_path);
     s->piece_length = setup->piece_length;

@@ -65,6 +65,7 @@ struct share_setup {
     uint32_t piece_length;   /* 0: chosen from the size */
     const char *leaves_path; /* file to write the leaves to; replaced */
     char *downloads;         /* as in struct tree_setup; taken */
+    const struct map *only;  /* the same; borrowed until on_done */
     bool keeps_litter;
     bool accepts_decay;            /* as a change (index/decay.h) */
     bool is_for_old_tracker;       /* refuse what tree_check_old() does */

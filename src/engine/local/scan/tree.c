@@ -65,6 +65,12 @@ bool tree_is_below(const struct map *set, const char *path)
     return false;
 }
 
+static bool is_outside(const struct tree_scan *s, const char *path)
+{
+    return s->setup->only != NULL && *path != '\0' &&
+           map_get_text(s->setup->only, path) == NULL;
+}
+
 /* With LEFTOUT_NONE a call for the entry at `path` has failed with errno. */
 static int leave_out(void *arg, const char *path, enum leftout_cause cause)
 {
@@ -75,7 +81,9 @@ static int leave_out(void *arg, const char *path, enum leftout_cause cause)
         return err_set_errno(s->err, errno, _("cannot read %s/%s"), s->top,
                              path);
     }
-    tree_leave_out(s->t, path, cause);
+    if (!is_outside(s, path)) {
+        tree_leave_out(s->t, path, cause);
+    }
     return 0;
 }
 
@@ -267,6 +275,9 @@ static enum leftout_cause judge(void *arg, const struct treewalk_entry *x,
     const struct tree_setup *setup = s->setup;
     struct storage_stamp stamp;
 
+    if (is_outside(s, x->path)) {
+        return LEFTOUT_IGNORED;
+    }
     if (rule != LEFTOUT_NONE &&
         !(rule == LEFTOUT_LITTER && setup->keeps != NULL &&
           setup->keeps(setup->arg, x->path)) &&
@@ -624,6 +635,12 @@ static int open_top(struct tree_scan *s, const char *path, const char *beneath,
         close(fd);
     }
     return rv;
+}
+
+void tree_collect_path(struct map *set, const char *path)
+{
+    add_directories(set, path);
+    (void)map_put_text(set, path, &present);
 }
 
 struct map *tree_collect_paths(const struct manifest *m, bool with_files)

@@ -62,6 +62,9 @@ struct tree_setup {
     bool is_shared;        /* so a lack of memory is blamed on it (mem.h) */
     const char *downloads; /* for exclusion_add_downloads() */
     const struct manifest *model; /* no rule leaves its paths out; or NULL */
+    /* A set of paths and their directories: the rest is not even reported. Or
+     * NULL. */
+    const struct map *only;
     /* Is this litter shared all the same? Or NULL. */
     bool (*keeps)(void *arg, const char *path);
     const atomic_bool *cancel; /* stops it early, with P2P_ECANCELED */
@@ -89,6 +92,9 @@ int tree_rearrange(struct tree *t, struct err *e);
 
 /* Is `path`, or a directory above it, in the set (NULL: an empty one)? */
 bool tree_is_below(const struct map *set, const char *path);
+
+/* Add `path` and the directories above it. */
+void tree_collect_path(struct map *set, const char *path);
 
 /* The set of a manifest's true paths and of the directories above them. */
 struct map *tree_collect_paths(const struct manifest *m, bool with_files);

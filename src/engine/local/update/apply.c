@@ -23,6 +23,7 @@
 #include "engine/local/update/leftovers.h"
 #include "engine/local/update/plan.h"
 #include "engine/local/update/planfile.h"
+#include "engine/local/update/takenin.h"
 #include "util/bitfield.h"
 #include "util/buf.h"
 #include "util/err.h"
@@ -164,13 +165,20 @@ static void load_held(struct planner *p)
     const struct item_record *r = p->t->old;
     const struct manifest *m = r->manifest;
     struct unpack u = {buf_head(&p->done), buf_length(&p->done), false};
-    size_t count = m->file_count + m->extra_count;
+    struct planfile *own;
+    const size_t own_count = takenin_find(
+        &(struct takenin_update){p->t->db, r, p->t->new}, &p->home, &own);
+    size_t count = m->file_count + m->extra_count + own_count;
     struct plan_step s;
 
     for (struct unpack all = u; planfile_unpack(&all, &s);) {
         count++;
     }
     p->held = mem_calloc(count + 1, sizeof *p->held);
+    for (size_t i = 0; i < own_count; i++) {
+        hold(p, &own[i]);
+    }
+    free(own);
     for (size_t i = 0; i < m->file_count + m->extra_count; i++) {
         struct planfile f = planfile_describe(r, r->file_name, i);
 

@@ -63,8 +63,8 @@ static int remove_directory(int dir, const char *path)
     return rv;
 }
 
-static char *kept_path(const char *path, bool is_directory, const char *label,
-                       int number)
+char *plan_label_path(const char *path, bool is_directory, const char *label,
+                      int number)
 {
     const char *slash = strrchr(path, '/');
     const char *name = slash != NULL ? slash + 1 : path;
@@ -96,7 +96,7 @@ char *plan_move_aside(int dir, const char *path, bool is_directory,
     int number = EEXIST;
 
     for (int i = 1; i < KEPT_TRIES && to == NULL && number == EEXIST; i++) {
-        to = kept_path(path, is_directory, label, i);
+        to = plan_label_path(path, is_directory, label, i);
         if (move(dir, path, dir, to, false) < 0) {
             number = errno;
             mem_set_string(&to, NULL);
@@ -110,8 +110,8 @@ char *plan_move_aside(int dir, const char *path, bool is_directory,
 /* Give what the user has at `path` another name. */
 static int keep(struct execution *r, const char *path, bool is_directory)
 {
-    char *to =
-        plan_move_aside(r->home.fd, path, is_directory, "my changes", r->date);
+    char *to = plan_move_aside(r->home.fd, path, is_directory, PLAN_KEPT_WORD,
+                               r->date);
 
     if (to == NULL) {
         return -1;

@@ -40,4 +40,10 @@ void plan_save_done(struct profiledb *db, const struct item_record *old,
 char *plan_move_aside(int dir, const char *path, bool is_directory,
                       const char *word, const char *date);
 
+#define PLAN_KEPT_WORD "my changes"
+
+/* "a (LABEL).jpg", or from 2 on "a (LABEL 2).jpg"; free(). */
+char *plan_label_path(const char *path, bool is_directory, const char *label,
+                      int number);
+
 #endif /* P2P_ENGINE_PLAN_H */

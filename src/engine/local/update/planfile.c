@@ -135,15 +135,15 @@ bool planfile_unpack(struct unpack *u, struct plan_step *s)
 /* ---- On disk ------------------------------------------------------------ */
 
 /* A root does not depend on the piece length, so the buffer serves as one. */
-static bool has_root(int fd, const struct planfile *f)
+bool planfile_hash(int fd, uint64_t length, uint8_t root[32])
 {
-    uint64_t count = (f->size + DISK_BUFFER - 1) / DISK_BUFFER, i;
+    uint64_t count = (length + DISK_BUFFER - 1) / DISK_BUFFER, i;
     merkle_hash *pieces = mem_calloc(count, sizeof *pieces);
-    merkle_hash leaves[DISK_BUFFER / MERKLE_BLOCK], root;
+    merkle_hash leaves[DISK_BUFFER / MERKLE_BLOCK];
     uint8_t *data = disk_scratch();
 
     for (i = 0; i < count; i++) {
-        uint64_t left = f->size - i * DISK_BUFFER;
+        uint64_t left = length - i * DISK_BUFFER;
         uint32_t size = left < DISK_BUFFER ? (uint32_t)left : DISK_BUFFER;
 
         if (fd_pread_all(fd, data, size, i * DISK_BUFFER) < 0) {
@@ -151,11 +151,11 @@ static bool has_root(int fd, const struct planfile *f)
         }
         sha256_leaves(data, size, leaves);
         merkle_piece_root(leaves, (size + MERKLE_BLOCK - 1) / MERKLE_BLOCK,
-                          f->size, DISK_BUFFER, pieces[i]);
+                          length, DISK_BUFFER, pieces[i]);
     }
-    merkle_file_root(pieces, count, f->size, DISK_BUFFER, root);
+    merkle_file_root(pieces, count, length, DISK_BUFFER, root);
     free(pieces);
-    return i == count && memcmp(root, f->root, sizeof root) == 0;
+    return i == count;
 }
 
 /* A file that cannot be read, or changes meanwhile, is not ours. */
@@ -163,10 +163,13 @@ static bool has_content(int dir, const char *path, const struct planfile *f,
                         const struct storage_stamp *before)
 {
     struct storage_stamp after = {0};
+    merkle_hash root;
     struct stat status;
     int fd = beneath_open_file(dir, path, O_RDONLY, &status);
 
-    if (fd >= 0 && (f->size == 0 || has_root(fd, f)) &&
+    if (fd >= 0 &&
+        (f->size == 0 || (planfile_hash(fd, f->size, root) &&
+                          memcmp(root, f->root, sizeof root) == 0)) &&
         beneath_stat(dir, path, &status) == 0) {
         storage_make_stamp(&status, &after);
     }

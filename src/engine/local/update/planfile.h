@@ -77,4 +77,7 @@ int planfile_examine(const struct plan_top *top, const char *path,
 bool planfile_has_stamp(const struct plan_top *top, const struct planfile *f,
                         struct storage_stamp *now);
 
+/* Of an open file that is not empty; false when it cannot be read. Worker. */
+bool planfile_hash(int fd, uint64_t length, uint8_t root[32]);
+
 #endif /* P2P_ENGINE_PLANFILE_H */

@@ -28,25 +28,6 @@
 
 /* What editors, browsers, rsync and p2ptui itself call a file that is not
  * finished. Names with a dot in front are hidden anyway. */
-static const char *const ignored[] = {
-    ".part",     ".tmp",        ".temp",     ".swp",     ".swx",
-    ".download", ".crdownload", ".filepart", ".partial", ".aria2",
-};
-
-/* Not by fnmatch(), which converts each name to wide characters. */
-bool dirscan_is_ignored(const char *name)
-{
-    const char *end = name + strlen(name), *extension = strrchr(name, '.');
-
-    for (size_t i = 0; i < sizeof ignored / sizeof ignored[0]; i++) {
-        if (extension != NULL && strcmp(ignored[i], extension) == 0) {
-            return true;
-        }
-    }
-    return *name == '.' || (end > name && end[-1] == '~') ||
-           (*name == '#' && end > name + 1 && end[-1] == '#');
-}
-
 enum { PAGE_MIN = 512 /* bytes, in SQLite */ };
 
 /* One walk. The data of a directory is not NULL if its ctimes can be used. */
@@ -168,7 +149,7 @@ static enum leftout_cause judge(void *arg, const struct treewalk_entry *x,
     const struct dir_walk *w = arg;
     const mode_t mode = x->status.st_mode;
 
-    if (dirscan_is_ignored(x->name) && !w->request->only_directories) {
+    if (exclusion_is_temporary(x->name) && !w->request->only_directories) {
         return LEFTOUT_TEMPORARY;
     }
     if (rule != LEFTOUT_NONE) {

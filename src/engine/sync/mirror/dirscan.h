@@ -13,6 +13,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "engine/local/disk/exclusion.h"
 #include "engine/local/store/storage_stamp.h"
 #include "msgq/leftout.h"
 
@@ -100,8 +101,5 @@ bool dirscan_may_hold(const struct dirscan *d, const char *path);
 
 bool dirscan_same_rights(const struct dirscan_rights *a,
                          const struct dirscan_rights *b);
-
-/* Is this the name of a file or directory that is passed over? */
-bool dirscan_is_ignored(const char *name);
 
 #endif /* P2P_ENGINE_DIRSCAN_H */

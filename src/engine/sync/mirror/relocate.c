@@ -48,7 +48,7 @@ static void search(void *job)
     }
     while (r->found == NULL && (x = readdir(list)) != NULL) {
         if ((x->d_type == DT_DIR || x->d_type == DT_UNKNOWN) &&
-            !dirscan_is_ignored(x->d_name) &&
+            !exclusion_is_temporary(x->d_name) &&
             mounts_directory_id(dirfd(list), x->d_name) == r->setup.id) {
             r->found = mem_printf("%s%s", r->parent, x->d_name);
         }

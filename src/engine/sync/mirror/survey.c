@@ -13,6 +13,7 @@
 #include "engine/local/store/choice.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/storage.h"
+#include "engine/sync/share/additions.h"
 #include "util/bitfield.h"
 #include "util/err.h"
 #include "util/map.h"
@@ -153,16 +154,22 @@ int survey_run(struct survey_job *s, const struct carry *item, struct err *e)
     const struct item_record *r = item->record;
     const struct manifest *m = r->manifest;
     char *path = mem_printf("%s/%s", r->directory, r->file_name);
+    struct map *only =
+        r->is_original && additions_lie_in(r->name, r->publisher, path)
+            ? tree_collect_paths(m, true)
+            : NULL;
     struct bitfield *met;
     struct tree t;
     int rv = tree_scan(&t,
                        &(struct tree_setup){.path = path,
                                             .downloads = s->downloads,
                                             .model = m,
+                                            .only = only,
                                             .cancel = s->cancel},
                        e);
 
     free(path);
+    map_free(only, NULL);
     if (rv < 0) {
         return rv;
     }

@@ -237,8 +237,8 @@ static void on_event(void *arg, const struct dirwatch_event *e)
     } else if (e->change == DIRWATCH_ENDED) { /* perhaps by another watch */
         w->has_directories = true;
         treewatch_scan(w, directory, TREEWATCH_GATHER_MS);
-    } else if (e->name != NULL &&
-               (w->setup.on_change != NULL || !dirscan_is_ignored(e->name))) {
+    } else if (e->name != NULL && (w->setup.on_change != NULL ||
+                                   !exclusion_is_temporary(e->name))) {
         path = mem_printf("%s%s%s", directory, *directory ? "/" : "", e->name);
         on_entry_event(w, path, e);
         free(path);

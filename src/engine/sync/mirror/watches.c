@@ -20,9 +20,13 @@
 #include "engine/sync/mirror/mirrors_parts.h"
 #include "engine/sync/mirror/relocate.h"
 #include "engine/sync/mirror/treewatch.h"
+#include "engine/sync/place/places.h"
+#include "engine/sync/share/additions.h"
 #include "engine/sync/share/sharecmd.h"
 #include "engine/sync/share/sharing.h"
 #include "engine/sync/share/sharing_version.h"
+#include "engine/sync/transfer/publication.h"
+#include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "net/loop.h"
 #include "util/err.h"
@@ -67,11 +71,11 @@ struct item_watch {
     uint64_t top_id; /* its mounts_directory_id() */
     bool is_directory, keeps_litter;
     enum watch_block block;
+    bool is_empty; /* additions that were all taken in: it needs no row */
 
     char *top;
     struct treewatch *tree;
     struct relocate *search; /* under way, or NULL */
-    char *absence;           /* the problem, if that finds nothing */
     struct map *recent;      /* path -> struct burst */
     struct map *told;        /* a set: paths that were left out */
     struct timer *timer;
@@ -82,6 +86,7 @@ struct item_watch {
     bool is_due, is_away, is_ended;
     int64_t resume_ms, retry_ms;
     unsigned streak;
+    uint64_t copy_serial;    /* of the folder that it adds to */
     char *problem;           /* that was told last */
     const char *cause;       /* the same as a word for scripts */
     struct leftout left_out; /* by the last order */
@@ -101,6 +106,12 @@ static const char *name_of(const struct item_watch *w)
     return strrchr(w->key, '/') + 1;
 }
 
+static bool has_additions(const struct item_watch *w)
+{
+    return additions_lie_in(name_of(w), profile_user(w->core->profile),
+                            w->path);
+}
+
 static char *key_of(const struct core *c, const char *group, const char *name)
 {
     const char *user = profile_user_id(c->profile);
@@ -116,6 +127,21 @@ static struct item_watch *find(const struct watches *all, const char *group,
 
     free(key);
     return w;
+}
+
+static struct item_watch *find_additions(const struct watches *all,
+                                         const struct index_row *copy)
+{
+    struct item_watch *w = NULL;
+
+    if (additions_are_possible(all->core, copy)) {
+        char *name = mem_printf(ADDITIONS_NAME, copy->name,
+                                profile_user(all->core->profile));
+
+        w = find(all, copy->group, name);
+        free(name);
+    }
+    return w != NULL && has_additions(w) ? w : NULL;
 }
 
 static struct item_watch *watch_of(const struct watches *all,
@@ -138,10 +164,13 @@ static struct item_watch *watch_of(const struct watches *all,
 
 static void save(const struct item_watch *w)
 {
-    char *value = mem_printf(
-        "%d%d%d%c%" PRIx64 " %" PRIx64 " %s", w->is_directory, w->keeps_litter,
-        w->block != BLOCK_NONE, w->block != BLOCK_NONE ? (int)w->block : ' ',
-        w->disk, w->top_id, w->path);
+    char *value =
+        mem_printf("%d%d%d%c%" PRIx64 " %" PRIx64 " %s", w->is_directory,
+                   w->keeps_litter, w->block != BLOCK_NONE,
+                   w->block != BLOCK_NONE ? (int)w->block
+                   : w->is_empty          ? 'e'
+                                          : ' ',
+                   w->disk, w->top_id, w->path);
 
     profiledb_put(profile_db(w->core->profile), PROFILEDB_WATCHED, w->key,
                   strlen(w->key), value, strlen(value));
@@ -172,7 +201,6 @@ static void watch_free(void *watch)
     sharecmd_abandon(w->core, w->order);
     treewatch_free(w->tree);
     relocate_cancel(w->search);
-    free(w->absence);
     timer_free(w->timer);
     timer_free(w->early);
     map_free(w->recent, free);
@@ -360,6 +388,10 @@ static void on_end(void *arg, int code, const char *text)
         retry(w);
     } else {
         row = mark_row(w);
+        if (row != NULL && w->is_empty) {
+            w->is_empty = false;
+            save(w);
+        }
         if (row != NULL && memcmp(row->hash, w->version, INDEX_HASH) != 0) {
             pause_after(w, row);
         }
@@ -394,22 +426,61 @@ static void on_left_out(void *arg, const struct leftout *l)
     }
 }
 
+static void on_withdrawn(void *arg, int code, const char *text)
+{
+    (void)arg; /* the watch tries again while it has a row */
+    (void)code;
+    (void)text;
+}
+
+/* No item can be empty, so it leaves the list until more is added. */
+static int on_empty(void *arg)
+{
+    static const struct publication_ops ops = {.on_done = on_withdrawn};
+    struct item_watch *w = arg;
+    const struct index_row *row = mark_row(w);
+    struct listing l;
+
+    if (row == NULL) {
+        return 0;
+    }
+    if (!w->is_empty) { /* stored first, or a kill would end the watch */
+        w->is_empty = true;
+        save(w);
+        core_notice(w->core, NOTICE_INFO, w->group, name_of(w),
+                    _("%s has nothing that the folder lacks, and leaves the "
+                      "list until you add more"),
+                    name_of(w));
+    } else if (transfer_row_listing(w->core, row, &l)) {
+        (void)publication_start(w->core, PUBLICATION_WITHDRAW, w->group, &l,
+                                &ops, NULL, &(struct err){0});
+    }
+    return P2P_EAGAIN;
+}
+
+/* Without a row it is a first version. */
 static void publish(struct item_watch *w, const struct index_row *row)
 {
     const struct sharecmd_order order = {.group = w->group,
                                          .path = w->path,
                                          .name = name_of(w),
-                                         .recent = w->recent,
+                                         .recent =
+                                             row != NULL ? w->recent : NULL,
+                                         .on_empty = on_empty,
                                          .is_early = w->is_early,
-                                         .is_private = dirscan_is_ignored,
+                                         .is_private = exclusion_is_temporary,
                                          .keeps_litter = w->keeps_litter,
                                          .on_left_out = on_left_out,
                                          .on_end = on_end,
                                          .arg = w};
 
     w->is_due = false;
-    memcpy(w->version, row->hash, sizeof w->version);
-    w->order = row->run == INDEX_RUN ? sharecmd_order(w->core, &order) : 0;
+    if (row != NULL) {
+        memcpy(w->version, row->hash, sizeof w->version);
+    }
+    w->order = row == NULL || row->run == INDEX_RUN
+                   ? sharecmd_order(w->core, &order)
+                   : 0;
     if (w->order == 0) {
         retry(w);
     } else {
@@ -451,8 +522,8 @@ static void on_early(void *arg)
     const struct index_row *row =
         sharing_find_own(w->core, w->group, name_of(w), w->path);
 
-    if (row == NULL || row->files < EARLY_FILES || row->is_withdrawn ||
-        row->run != INDEX_RUN || !may_publish(w) ||
+    if (row == NULL || row->files < EARLY_FILES || has_additions(w) ||
+        row->is_withdrawn || row->run != INDEX_RUN || !may_publish(w) ||
         (w->is_early && memcmp(row->hash, w->version, INDEX_HASH) != 0)) {
         drop_early(w);
     } else if (treewatch_is_busy(w->tree)) { /* events may be missing */
@@ -474,7 +545,7 @@ static void on_timer(void *arg)
 {
     struct item_watch *w = arg;
     int64_t now = loop_now_ms(w->core->loop), next = settle(w, now);
-    const struct index_row *row;
+    struct index_row *row;
 
     if (w->is_due && now < w->resume_ms) {
         timer_start(w->timer, w->resume_ms - now);
@@ -484,12 +555,19 @@ static void on_timer(void *arg)
         timer_start(w->timer, next - now + GATHER_MS);
     }
     if (!w->is_due || w->order != 0 || !may_publish(w) ||
-        (!w->is_directory && next != INT64_MAX)) {
+        ((!w->is_directory || w->is_empty) && next != INT64_MAX)) {
         return;
     }
     row = mark_row(w);
-    if (row == NULL ||
-        (row->is_withdrawn && !sharing_has_notes(w->core, row))) {
+    if (w->is_empty && row != NULL && row->is_withdrawn) {
+        transfer_pool_forget(w->core, row, 0);
+        retry(w);
+        return;
+    }
+    if (row == NULL
+            ? !w->is_empty || additions_find_copy(w->core, w->group, name_of(w),
+                                                  w->path) == NULL
+            : (row->is_withdrawn && !sharing_has_notes(w->core, row))) {
         core_notice(w->core, NOTICE_INFO, w->group, name_of(w),
                     _("%s is no longer kept up to date: it is not shared from "
                       "here any more"),
@@ -545,6 +623,26 @@ static void on_scan(void *arg, struct dirscan *found)
 
 static void set_path(struct item_watch *w, const char *path);
 
+static void on_looked(void *arg, enum place_state state, const char *why)
+{
+    (void)arg; /* the look has taken the tick from the row */
+    (void)state;
+    (void)why;
+}
+
+static void show_absence(struct item_watch *w)
+{
+    char *text = mem_printf(
+        _("cannot read %s; if you have moved it, share its new path"), w->path);
+    struct index_row *row = mark_row(w);
+
+    if (row != NULL && !row->is_away && !w->core->is_stopping) {
+        places_look(w->core, row, on_looked, NULL);
+    }
+    set_problem(w, "away", text);
+    free(text);
+}
+
 /* While the folder is missing, on_failure() comes again. */
 static void on_searched(void *arg, int code, const char *path)
 {
@@ -559,7 +657,7 @@ static void on_searched(void *arg, int code, const char *path)
         save(w);
         show_block(w, NULL);
     } else if (code != P2P_EBUSY) {
-        set_problem(w, "away", w->absence);
+        show_absence(w);
     }
 }
 
@@ -568,10 +666,9 @@ static void on_failure(void *arg, const struct err *e)
     struct item_watch *w = arg;
 
     w->is_away = true;
-    if (e->code != P2P_ENOENT || !w->is_directory) {
+    if (e->code != P2P_ENOENT || !w->is_directory || has_additions(w)) {
         set_problem(w, e->code == P2P_ENOENT ? "away" : "error", e->text);
     } else if (w->search == NULL) {
-        mem_set_string(&w->absence, e->text);
         w->search = relocate_start(&(struct relocate_setup){
             w->core, w->group, name_of(w), w->path, w->top_id, on_searched, w});
     }
@@ -626,16 +723,31 @@ static struct item_watch *begin(struct watches *all,
 
 /* ---- All of them --------------------------------------------------------- */
 
+/* A version that takes additions in need not change the disk. */
+static void on_copy(void *watches, const struct index_row *row, bool is_removed)
+{
+    struct item_watch *w = is_removed || row->state >= INDEX_COMPLETE
+                               ? find_additions(watches, row)
+                               : NULL;
+
+    if (w != NULL && (is_removed || w->copy_serial != row->serial)) {
+        w->copy_serial = row->serial;
+        look_in(w, GATHER_MS);
+    }
+}
+
 struct watches *watches_new(struct core *c)
 {
     struct watches *all = mem_alloc(sizeof *all);
 
     *all = (struct watches){c, map_new()};
+    index_observe(c->index, on_copy, all);
     return all;
 }
 
 void watches_free(struct watches *all)
 {
+    index_unobserve(all->core->index, all);
     map_free(all->by_key, watch_free);
     free(all);
 }
@@ -660,6 +772,7 @@ static void on_stored(void *arg, const struct profiledb_row *row)
     w.is_directory = value[0] == '1';
     w.keeps_litter = value[1] == '1';
     w.block = value[2] == '1' ? (enum watch_block)value[3] : BLOCK_NONE;
+    w.is_empty = value[3] == 'e';
     w.disk = strtoull(value + 4, &rest, 16);
     w.top_id = strtoull(rest, NULL, 16); /* release 0.2 stored none */
     (void)begin(all, &w);
@@ -748,6 +861,7 @@ void watches_unwatch(struct core *c, const struct command *command)
         if (w == NULL && transfer_row_choose(all->core, command->group,
                                              command->name, &row, &e) == 0) {
             w = watch_of(all, row);
+            w = w != NULL ? w : find_additions(all, row);
             (void)err_set(&e, P2P_ENOENT, _("%s is not kept up to date"),
                           command->name);
         }
@@ -760,6 +874,14 @@ void watches_unwatch(struct core *c, const struct command *command)
                    e.code != 0 ? e.code : P2P_EUSAGE,
                    e.code != 0 ? e.text : _("name a group and a file"));
     }
+}
+
+bool watches_has_additions(const struct watches *all,
+                           const struct index_row *copy)
+{
+    const struct item_watch *w = find_additions(all, copy);
+
+    return w != NULL && w->problem == NULL;
 }
 
 bool watches_get_backlog(const struct watches *all, const struct index_row *row,

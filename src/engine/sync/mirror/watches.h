@@ -30,6 +30,10 @@ void watches_unwatch(struct core *c, const struct command *command);
  * `path`? */
 bool watches_find_renamed(struct watches *all, const char *path, uint64_t id);
 
+/* Are my additions to this copy published as they come? */
+bool watches_has_additions(const struct watches *all,
+                           const struct index_row *copy);
+
 /* False when `row` has no watch. */
 bool watches_get_backlog(const struct watches *all, const struct index_row *row,
                          struct backlog_state *out);

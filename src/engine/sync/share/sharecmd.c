@@ -25,6 +25,7 @@
 #include "engine/sync/share/sharing.h"
 #include "engine/sync/share/sharing_adopt.h"
 #include "engine/sync/share/sharing_publish.h"
+#include "engine/sync/share/sharing_select.h"
 #include "engine/sync/share/sharing_version.h"
 #include "engine/sync/share/torrentdiff.h"
 #include "engine/sync/transfer/filelist.h"
@@ -338,7 +339,7 @@ static const struct share_ops sharing_ops = {
     .on_done = on_hashed,
 };
 
-static void start_hashing(struct sharecmd *s, const char *root_pem)
+static void hash_files(struct sharecmd *s, const char *root_pem)
 {
     const struct index_row *own =
         s->is_served || s->name == NULL
@@ -352,6 +353,7 @@ static void start_hashing(struct sharecmd *s, const char *root_pem)
         .db = profile_db(s->core->profile),
         .path = s->path,
         .top = s->top,
+        .only = s->only,
         .name = s->item_name,
         .downloads =
             s->is_served ? NULL : sharing_list_downloads(s->core, s->group),
@@ -374,6 +376,13 @@ static void start_hashing(struct sharecmd *s, const char *root_pem)
 
     s->started_ms = loop_now_ms(s->core->loop);
     s->share = share_start(&setup);
+}
+
+static void start_hashing(struct sharecmd *s, const char *root_pem)
+{
+    if (!sharing_select(s, root_pem, hash_files)) {
+        hash_files(s, root_pem);
+    }
 }
 
 static void hash_again(struct sharecmd *s)
@@ -461,6 +470,7 @@ uint64_t sharecmd_order(struct core *c, const struct sharecmd_order *order)
     s->is_private = order->is_private;
     s->keeps_litter = order->keeps_litter;
     s->is_wanted = order->is_wanted;
+    s->on_empty = order->on_empty;
     s->on_end = order->on_end;
     s->arg = order->arg;
     s->has_old = order->replaces != NULL;

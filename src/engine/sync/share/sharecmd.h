@@ -49,6 +49,9 @@ struct sharecmd_order {
     /* Asked when the file is hashed: is it still what should be shared? May be
      * NULL. */
     bool (*is_wanted)(void *arg);
+    /* No additions (additions.h) are left, and the profile is committed: the
+     * code for on_end. May be NULL. */
+    int (*on_empty)(void *arg);
     /* Once, unless canceled by sharecmd_drop_all(). */
     void (*on_end)(void *arg, int code, const char *text);
     void *arg;

@@ -89,6 +89,7 @@ void sharing_drop(struct sharecmd *s)
     bitfield_free(s->good);
     free(s->leaves_path);
     free(s->top);
+    map_free(s->only, NULL);
     free(s->item_name);
     free(s->group);
     free(s->directory);

@@ -83,6 +83,7 @@ struct sharecmd {
     void (*after_note)(struct sharecmd *s);
     sharing_cb on_shared; /* or NULL */
     char *item_name;      /* or NULL: `name` */
+    struct map *only;     /* of additions: their paths; else NULL */
     /* Of an order; NULL when a command asked for it. */
     char *top;
     bool is_served;
@@ -92,6 +93,7 @@ struct sharecmd {
     bool (*is_private)(const char *name);
     struct listing in_the_way; /* becomes the parent, if nobody else has it */
     bool (*is_wanted)(void *arg);
+    int (*on_empty)(void *arg);
     void (*on_end)(void *arg, int code, const char *text);
     void *arg;
 };

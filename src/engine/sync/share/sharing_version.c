@@ -14,6 +14,7 @@
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/item.h"
+#include "engine/local/update/takenin.h"
 #include "engine/local/update/versions.h"
 #include "engine/sync/share/sharing.h"
 #include "engine/sync/transfer/transfer.h"
@@ -245,6 +246,10 @@ void sharing_put_alias(struct core *c, const char *group, const char *path,
 
 void sharing_save_alias(const struct sharecmd *s)
 {
+    if (s->only != NULL) { /* the path alone still means the whole folder */
+        takenin_note(profile_db(s->core->profile), s->path, s->manifest->hash);
+        return;
+    }
     /* An order with a model finishes a command. */
     if ((s->on_end == NULL) == (s->model == NULL) && s->item_name != NULL) {
         sharing_put_alias(s->core, s->group, s->path, s->item_name);

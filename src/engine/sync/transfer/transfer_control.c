@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "engine/core/state/core.h"
+#include "engine/local/index/additions_name.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/content.h"
@@ -308,7 +309,9 @@ void transfer_unpublished(struct core *c, const uint8_t hash[32],
         transfer_is_going(row->transfer)) {
         return;
     }
-    if (!is_replaced) {
+    /* The watch of additions says why it withdraws them. */
+    if (!is_replaced && !(additions_is_row(row) && row->is_watched &&
+                          text_equal(by, row->publisher))) {
         core_notice(
             c, NOTICE_INFO, row->group, row->name,
             _("%s was withdrawn from %s by %s, says the tracker; your copy "

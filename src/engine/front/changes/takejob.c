@@ -1,0 +1,220 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/front/changes/takejob.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/local/disk/beneath.h"
+#include "engine/local/disk/exclusion.h"
+#include "engine/local/disk/layout.h"
+#include "engine/local/scan/carry.h"
+#include "engine/local/store/item.h"
+#include "engine/local/store/removal.h"
+#include "engine/local/update/checkout.h"
+#include "engine/local/update/plan.h"
+#include "engine/local/update/planfile.h"
+#include "engine/local/update/versionfiles.h"
+#include "engine/sync/mirror/survey.h"
+#include "util/bitfield.h"
+#include "util/fd.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+/* Scans pass over it, as over the uploads of guests. */
+#define SCRATCH EXCLUSION_UPLOAD "additions"
+
+enum { NAME_TRIES = 100 };
+
+/* A hidden file, such as .p2pignore or a hook of git, could act on her folder.
+ */
+static enum leftout_cause judge(const struct exclusion *x, const char *path)
+{
+    enum leftout_cause cause = LEFTOUT_NONE;
+
+    for (size_t end = 0; cause == LEFTOUT_NONE && path[end] != '\0';) {
+        const size_t start = end + (end > 0);
+        char *part;
+
+        end = start + strcspn(path + start, "/");
+        part = mem_strndup(path, end);
+        cause = exclusion_is_temporary(part + start)
+                    ? LEFTOUT_TEMPORARY
+                    : exclusion_cause(x, part, path[end] != '\0');
+        free(part);
+    }
+    return cause;
+}
+
+static void choose_files(struct takejob *j, const struct manifest *folder,
+                         const struct exclusion *x)
+{
+    const struct manifest *m = j->record->manifest;
+    struct map *roots = map_new();
+
+    for (size_t i = 0; i < folder->file_count; i++) {
+        (void)map_put(roots, folder->files[i].root, MANIFEST_HASH, j);
+    }
+    j->record->chosen = bitfield_new((uint32_t)m->file_count);
+    j->needed = bitfield_new((uint32_t)m->file_count);
+    for (uint32_t i = 0; i < m->file_count; i++) {
+        const struct manifest_file *f = &m->files[i];
+        const enum leftout_cause cause = judge(x, f->true_path);
+
+        if (cause != LEFTOUT_NONE) {
+            leftout_add(&j->left_out, f->true_path, cause);
+        } else if (f->size == 0 ||
+                   map_put(roots, f->root, MANIFEST_HASH, j) == NULL) {
+            (void)bitfield_set(j->record->chosen, i);
+            if (f->size > 0 && !versionfiles_verify(j->files, f)) {
+                (void)bitfield_set(j->needed, i);
+            }
+        }
+    }
+    for (size_t i = 0; i < m->extra_count; i++) {
+        if (m->extras[i].target != NULL) {
+            leftout_add(&j->left_out, m->extras[i].true_path, LEFTOUT_LINK);
+        }
+    }
+    map_free(roots, NULL);
+}
+
+void takejob_choose(struct takejob *j)
+{
+    struct carry *folder = carry_load(j->db, j->folder, NULL);
+    struct carry *held =
+        carry_load(j->db, j->record->manifest->hash, j->record->manifest);
+    struct survey_job s = {.cancel = &j->is_canceled,
+                           .downloads = j->downloads};
+    struct exclusion x = {0};
+
+    j->files = versionfiles_open(
+        j->db, held != NULL
+                   ? held->record
+                   : &(struct item_record){.group = j->record->group,
+                                           .name = j->record->name,
+                                           .listing = j->record->listing});
+    if (folder == NULL) {
+        (void)err_set(&j->err, P2P_EAGAIN, _("%s has changed on disk"),
+                      j->path);
+    } else if (survey_run(&s, folder, &j->err) == 0 &&
+               exclusion_open(&x, j->path, false, &j->err) == 0) {
+        for (int i = 0; j->runs == 0 && i <= CHANGE_REMOVED; i++) {
+            j->has_changes |= s.counts[i] > 0;
+        }
+        mem_set_string(&j->true_name, folder->record->manifest->true_name);
+        exclusion_add_downloads(&x, j->path, j->downloads);
+        choose_files(j, folder->record->manifest, &x);
+    }
+    exclusion_close(&x);
+    carry_free(folder);
+    carry_free(held);
+}
+
+/* 0 also when it lies there already; else an errno. */
+static int move_to(struct takejob *j, int dir, const struct planfile *f,
+                   const char *path)
+{
+    const char *old, *new;
+    const int from = beneath_open_parent(dir, f->path, false, &old);
+    const int to = from < 0 ? -1 : beneath_open_parent(dir, path, true, &new);
+    int number = to < 0 || beneath_rename(from, old, to, new) < 0 ||
+                         beneath_sync_parents(dir, path, "") < 0
+                     ? errno
+                     : 0;
+    struct storage_stamp now;
+
+    j->taken += number == 0;
+    if (number == EEXIST &&
+        planfile_examine(&(struct plan_top){.fd = dir}, path, f, STAMP_PROVEN,
+                         &now) == PLANFILE_FITS) {
+        number = 0;
+    }
+    fd_close(from);
+    fd_close(to);
+    return number;
+}
+
+/* Beside a namesake of hers it is "IMG_0001 (bob).JPG". Where a file or link
+ * has the name of its directory, it goes to the top. */
+static void place_file(struct takejob *j, int dir, size_t file)
+{
+    const struct item_record *r = j->record;
+    const struct planfile f = planfile_describe(r, SCRATCH "/files", file);
+    char *path = mem_strdup(layout_file(r->layout, r->manifest, file));
+    char *kept = strstr(path, " (" PLAN_KEPT_WORD " ");
+    const char *rest = kept != NULL ? kept + strcspn(kept, ")/") : "";
+    const char *name = path;
+    int number;
+
+    if (*rest == ')' && kept > path &&
+        kept[-1] != '/') { /* they are not hers */
+        memmove(kept, rest + 1, strlen(rest));
+    }
+    number = move_to(j, dir, &f, name);
+    if ((number == ENOTDIR || number == ELOOP) && strchr(path, '/') != NULL) {
+        name = strrchr(path, '/') + 1;
+        number = move_to(j, dir, &f, name);
+    }
+    for (int i = 1; number == EEXIST && i <= NAME_TRIES; i++) {
+        char *other = plan_label_path(name, false, r->publisher, i);
+
+        number = move_to(j, dir, &f, other);
+        free(other);
+    }
+    if (number != 0) {
+        (void)err_set_errno(&j->err, number, _("cannot make %s"), name);
+    }
+    free(path);
+    planfile_close(&f);
+}
+
+void takejob_place(struct takejob *j)
+{
+    struct item_record *r = j->record;
+    struct checkout k = {.db = j->db,
+                         .record = r,
+                         .files = j->files,
+                         .is_canceled = &j->is_canceled};
+    const int dir = open(j->path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+
+    if (dir < 0) {
+        (void)err_set_errno(&j->err, errno, _("cannot open %s"), j->path);
+        return;
+    }
+    r->directory = mem_join(j->path, SCRATCH);
+    r->file_name = mem_strdup("files");
+    removal_delete_scratch(r->directory); /* of a run that was killed */
+    if (bitfield_count(r->chosen) > 0 && checkout_run(&k, &j->err) == 0 &&
+        bitfield_count(k.missing) > 0) {
+        (void)err_set(&j->err, P2P_EAGAIN,
+                      _("nobody online has it; try again later"));
+    }
+    for (uint32_t i = 0; j->err.code == 0 && i < r->manifest->file_count; i++) {
+        if (bitfield_test(r->chosen, i)) {
+            place_file(j, dir, i);
+        }
+    }
+    removal_delete_scratch(r->directory);
+    if (j->err.code == 0 && fd_sync_open_dir(dir) < 0) {
+        (void)err_set_errno(&j->err, errno, _("cannot make %s"), j->path);
+    }
+    bitfield_free(k.missing);
+    fd_close(dir);
+}
+
+void takejob_reset(struct takejob *j)
+{
+    item_record_free(j->record);
+    versionfiles_free(j->files);
+    bitfield_free(j->needed);
+    j->record = NULL;
+    j->files = NULL;
+    j->needed = NULL;
+    j->runs++;
+}

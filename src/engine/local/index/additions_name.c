@@ -1,0 +1,44 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/local/index/additions_name.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/local/index/indexrow.h"
+#include "util/mem.h"
+
+char *additions_folder(const char *name, const char *user)
+{
+    const char *mark = name != NULL && user != NULL ? strrchr(name, '(') : NULL;
+    char *folder, *expected;
+
+    if (mark == NULL || mark - name < 2) {
+        return NULL;
+    }
+    folder = mem_strndup(name, (size_t)(mark - name) - 1);
+    expected = mem_printf(ADDITIONS_NAME, folder, user);
+    if (strcmp(expected, name) != 0) {
+        mem_set_string(&folder, NULL);
+    }
+    free(expected);
+    return folder;
+}
+
+bool additions_lie_in(const char *name, const char *user, const char *path)
+{
+    char *folder = additions_folder(name, user);
+    const char *slash = strrchr(path, '/');
+    const bool is_so =
+        folder != NULL && strcmp(slash != NULL ? slash + 1 : path, name) != 0;
+
+    free(folder);
+    return is_so;
+}
+
+bool additions_is_row(const struct index_row *row)
+{
+    return row->is_original &&
+           additions_lie_in(row->name, row->publisher, row->file_name);
+}

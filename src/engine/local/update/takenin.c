@@ -1,0 +1,103 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/local/update/takenin.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/local/index/profiledb.h"
+#include "engine/local/scan/tree.h"
+#include "engine/local/store/choice.h"
+#include "engine/local/store/item.h"
+#include "engine/local/update/planfile.h"
+#include "util/err.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+#define KEY "additions %s" /* in the table meta */
+
+void takenin_note(struct profiledb *db, const char *path,
+                  const uint8_t hash[32])
+{
+    char *key = mem_printf(KEY, path);
+
+    profiledb_put(db, PROFILEDB_META, key, strlen(key), hash, MANIFEST_HASH);
+    free(key);
+}
+
+static struct item_record *load(const struct takenin_update *t)
+{
+    char *key = mem_printf(KEY "/%s", t->new->directory, t->new->file_name);
+    struct item_record *r = NULL;
+    uint8_t *hash = NULL;
+    size_t size;
+
+    if (!t->new->is_original &&
+        profiledb_get(t->db, PROFILEDB_META, key, strlen(key), &hash, &size) ==
+            0 &&
+        size == MANIFEST_HASH &&item_exists(t->db, hash)) {
+        (void)item_load(t->db, hash, &r, &(struct err){0});
+    }
+    free(hash);
+    free(key);
+    return r;
+}
+
+/* Root -> struct manifest_file, of the wanted files that lie nowhere yet. */
+static struct map *find_arrivals(const struct takenin_update *t,
+                                 const struct manifest *own)
+{
+    const struct manifest *m = t->new->manifest;
+    struct map *old = tree_collect_paths(t->old->manifest, true);
+    struct map *roots = map_new();
+
+    for (size_t i = 0; i < m->file_count; i++) {
+        if (m->files[i].size > 0 && choice_has(t->new->chosen, i) &&
+            map_get_text(old, m->files[i].true_path) == NULL) {
+            (void)map_put(roots, m->files[i].root, MANIFEST_HASH, &m->files[i]);
+        }
+    }
+    for (size_t i = 0; i < own->file_count; i++) {
+        const struct manifest_file *f =
+            map_get(roots, own->files[i].root, MANIFEST_HASH);
+
+        if (f != NULL && strcmp(f->true_path, own->files[i].true_path) == 0) {
+            (void)map_remove(roots, f->root, MANIFEST_HASH);
+        }
+    }
+    map_free(old, NULL);
+    return roots;
+}
+
+size_t takenin_find(const struct takenin_update *t, const struct plan_top *home,
+                    struct planfile **out)
+{
+    struct item_record *own = t->new->manifest->is_directory ? load(t) : NULL;
+    struct map *roots;
+    size_t count = 0;
+
+    *out = NULL;
+    if (own == NULL) {
+        return 0;
+    }
+    roots = find_arrivals(t, own->manifest);
+    *out = mem_calloc(own->manifest->file_count, sizeof **out);
+    for (size_t i = 0; i < own->manifest->file_count; i++) {
+        struct planfile f = planfile_describe(own, t->new->file_name, i);
+        struct storage_stamp now;
+
+        if (map_remove(roots, f.root, sizeof f.root) != NULL &&
+            planfile_examine(home, f.path, &f, STAMP_PROVEN, &now) ==
+                PLANFILE_FITS) {
+            f.stamp = now;
+            (*out)[count++] = f;
+        } else {
+            planfile_close(&f);
+        }
+    }
+    map_free(roots, NULL);
+    item_record_free(own);
+    return count;
+}

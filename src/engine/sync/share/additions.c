@@ -1,0 +1,207 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/share/additions.h"
+
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/state/core.h"
+#include "engine/local/disk/beneath.h"
+#include "engine/local/disk/exclusion.h"
+#include "engine/local/index/index.h"
+#include "engine/local/index/pack.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/scan/carry.h"
+#include "engine/local/scan/tree.h"
+#include "engine/local/store/item.h"
+#include "engine/local/update/plan.h"
+#include "engine/local/update/planfile.h"
+#include "util/buf.h"
+#include "util/err.h"
+#include "util/fd.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/text.h"
+#include "wire/manifest.h"
+
+bool additions_are_possible(const struct core *c, const struct index_row *copy)
+{
+    return copy->is_directory && copy->order == NULL &&
+           profile_user(c->profile) != NULL &&
+           !text_equal(copy->by, profile_user_id(c->profile));
+}
+
+struct index_row *additions_find_copy(struct core *c, const char *group,
+                                      const char *name, const char *path)
+{
+    char *folder = additions_folder(name, profile_user(c->profile));
+    struct index_row *row = NULL, *best = NULL;
+
+    while (folder != NULL &&
+           (row = index_named(c->index, folder, row)) != NULL) {
+        char *place = additions_are_possible(c, row)
+                          ? mem_join(row->directory, row->file_name)
+                          : NULL;
+
+        if (text_equal(place, path) && strcmp(row->group, group) == 0 &&
+            (best == NULL || row->serial > best->serial)) {
+            best = row;
+        }
+        free(place);
+    }
+    free(folder);
+    return best;
+}
+
+/* ---- Which files they are ------------------------------------------------ */
+
+struct selector {
+    struct additions_scan *scan;
+    struct carry *copy, *shared; /* the latter may be NULL */
+    struct map *sizes, *roots;   /* sets, of the folder's files */
+    struct map *placed;          /* a set: paths of an abandoned update */
+    struct tree tree;
+};
+
+static enum leftout_cause filter(void *arg, const char *path,
+                                 const struct storage_stamp *stamp)
+{
+    const char *slash = strrchr(path, '/');
+
+    (void)arg;
+    (void)stamp;
+    return exclusion_is_temporary(slash != NULL ? slash + 1 : path)
+               ? LEFTOUT_TEMPORARY
+               : LEFTOUT_NONE;
+}
+
+static int fill_sets(struct selector *x, struct err *e)
+{
+    const struct manifest *m = x->copy->record->manifest;
+    struct plan_step step;
+    struct buf done;
+    int rv;
+
+    for (size_t i = 0; x->scan->paths != NULL && i < m->file_count; i++) {
+        (void)map_put(x->sizes, &m->files[i].size, sizeof(uint64_t), x);
+        (void)map_put(x->roots, m->files[i].root, MANIFEST_HASH, x);
+    }
+    buf_init(&done, PACK_MAX);
+    rv = plan_load_done(x->scan->db, x->copy->record, &done, e);
+    for (struct unpack u = {buf_head(&done), buf_length(&done), false};
+         planfile_unpack(&u, &step);) {
+        if (step.new.path != NULL && strchr(step.new.path, '/') != NULL) {
+            (void)map_put_text(x->placed, strchr(step.new.path, '/') + 1, x);
+        }
+    }
+    buf_close(&done);
+    return rv;
+}
+
+static bool is_duplicate(const struct selector *x, const struct tree_file *f)
+{
+    uint8_t root[MANIFEST_HASH];
+    struct stat status;
+    bool is_read = true;
+
+    if (f->stamp.size == 0 ||
+        map_get(x->sizes, &f->stamp.size, sizeof(uint64_t)) == NULL) {
+        return false;
+    }
+    if (x->shared != NULL && f->source > 0) {
+        memcpy(root, x->shared->record->manifest->files[f->source - 1].root,
+               sizeof root);
+    } else {
+        const int fd =
+            beneath_open_file(x->tree.dir, f->path, O_RDONLY, &status);
+
+        is_read = fd >= 0 && planfile_hash(fd, f->stamp.size, root);
+        fd_close(fd);
+    }
+    return is_read && map_get(x->roots, root, sizeof root) != NULL;
+}
+
+/* An edit of the author's file is no addition, also after an update has moved
+ * it aside. An addition that had to give way to her file still is one. */
+static void select_file(const struct selector *x, const struct tree_file *f)
+{
+    const bool is_shared =
+        x->shared != NULL &&
+        (carry_has(x->shared, f->path) || carry_find(x->shared, &f->stamp) > 0);
+
+    if (carry_has(x->copy, f->path) ||
+        map_get_text(x->placed, f->path) != NULL ||
+        carry_guess_renamed(x->copy, &f->stamp) > 0 ||
+        (!is_shared && strstr(f->path, " (" PLAN_KEPT_WORD " ") != NULL) ||
+        is_duplicate(x, f)) {
+        return;
+    }
+    x->scan->unshared += !is_shared;
+    if (x->scan->paths != NULL) {
+        tree_collect_path(x->scan->paths, f->path);
+    }
+}
+
+static int select_files(struct selector *x, struct err *e)
+{
+    const struct item_record *r = x->copy->record;
+    char *path = mem_join(r->directory, r->file_name);
+    const int rv =
+        tree_scan(&x->tree,
+                  &(struct tree_setup){.path = path,
+                                       .downloads = x->scan->downloads,
+                                       .cancel = x->scan->cancel,
+                                       .filter = filter},
+                  e);
+
+    free(path);
+    if (rv < 0) {
+        return rv;
+    }
+    if (x->shared != NULL && x->scan->paths != NULL) {
+        const struct manifest *m = x->shared->record->manifest;
+
+        (void)carry_match(x->shared, &x->tree);
+        for (size_t i = 0; i < m->file_count;
+             i++) { /* unreadable is not gone */
+            if (tree_is_below(x->tree.held, m->files[i].true_path)) {
+                tree_collect_path(x->scan->paths, m->files[i].true_path);
+            }
+        }
+    }
+    for (size_t i = 0; i < x->tree.count && !atomic_load(x->scan->cancel);
+         i++) {
+        select_file(x, &x->tree.files[i]);
+    }
+    tree_close(&x->tree);
+    return 0;
+}
+
+int additions_scan(struct additions_scan *s, struct err *e)
+{
+    struct selector x = {.scan = s,
+                         .copy = carry_load(s->db, s->copy, NULL),
+                         .shared = item_exists(s->db, s->shared)
+                                       ? carry_load(s->db, s->shared, NULL)
+                                       : NULL,
+                         .sizes = map_new(),
+                         .roots = map_new(),
+                         .placed = map_new()};
+    int rv;
+
+    if (x.copy == NULL) {
+        rv = err_set(e, P2P_EIO, _("cannot read %s"), "profile.db");
+    } else {
+        rv = fill_sets(&x, e);
+        rv = rv < 0 ? rv : select_files(&x, e);
+    }
+    map_free(x.sizes, NULL);
+    map_free(x.roots, NULL);
+    map_free(x.placed, NULL);
+    carry_free(x.copy);
+    carry_free(x.shared);
+    return rv;
+}

@@ -1,0 +1,131 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""What a member adds to his copy is shared alone, and the author takes it in."""
+import os
+import shutil
+
+from backloglib import run_parts
+from clientlib import Client, Lab, check, run, wait_for
+from placelib import fill, listed, tree
+from publishlib import contents, walk
+
+ALBUM = {'a.jpg': 70000, 'sub/b.jpg': 2}
+NAME = 'top (+bob)'
+
+
+def begin(lab: Lab, anna: Client, bob: Client, options: str = '') -> tuple:
+    top = fill(lab.path('top'), ALBUM)
+    anna.do('upload_file %s club %s' % (top, options))
+    row, = bob.do('download_file club top')
+    return top, row['path']
+
+
+def wait_added(anna: Client, sizes: dict) -> None:
+    wait_for(lambda: walk(anna, '"%s"' % NAME, '') == sizes, 'the additions %s' % sizes)
+
+
+def wait_merged(anna: Client, top: str, copy: str) -> None:
+    wait_for(lambda: NAME not in listed(anna), 'the additions to leave the list')
+    check(tree(top) == tree(copy), 'both have the same files')
+
+
+def whole_life(lab: Lab, anna: Client, bob: Client) -> None:
+    top, copy = begin(lab, anna, bob, '--watch')
+    bob.do('follow club top')
+    bob.refused('share_additions club top', 'not_found')
+    added = {'mine.jpg': 300000, 'new/empty': 0}
+    inode = os.stat(fill(copy, added) + '/mine.jpg').st_ino
+    wait_for(lambda: listed(bob)['top']['files_own'] == 2, 'his row to count them')
+    bob.do('share_additions club top')
+    wait_added(anna, added)
+    check(listed(anna)[NAME]['adds_to'] == 'top' and listed(anna)[NAME]['can_take'], 'her row')
+    check(listed(bob)['top']['files_own'] == 0 and not bob.do('changes club "%s"' % NAME), 'his')
+    bob.kill()
+    fill(copy, {'sub/more.jpg': 7})
+    fill(top, {'hers.jpg': 9})
+    bob.start()
+    wait_for(lambda: os.path.exists(copy + '/hers.jpg'), 'the album to go on')
+    wait_added(anna, {**added, 'sub/more.jpg': 7})
+    bob.do('wait club "%s" --copies=1' % NAME)
+    anna.do('take_additions club "%s"' % NAME)
+    wait_merged(anna, top, copy)
+    check(os.stat(copy + '/mine.jpg').st_ino == inode and not bob.do('trash'), 'his file stays')
+    bob.kill()
+    bob.start()
+    fill(copy, {'later.jpg': 11})
+    wait_added(anna, {'later.jpg': 11})
+
+
+def namesakes(lab: Lab, anna: Client, bob: Client) -> None:
+    top, copy = begin(lab, anna, bob)
+    fill(copy, {'x.jpg': 40000, 'y.jpg': 5, 'link/z.jpg': 6})
+    bob.do('share_additions club top')
+    os.symlink('sub', top + '/link')
+    fill(top, {'x.jpg': 100, '.p2ptui-upload-additions/files/of-a-killed-run': 1})
+    for _ in range(2):
+        answer = anna.ask('take_additions club "%s"' % NAME)
+        check(answer['ok'] and answer['warnings'] == ['other_changes'], str(answer))
+    check(contents(bob, 'top') == ALBUM, 'her other changes are not published unasked')
+    check(not listed(anna)[NAME]['can_take'], 'she is not asked again')
+    os.remove(top + '/link')
+    os.rename(top + '/y.jpg', top + '/sub/sorted.jpg')
+    anna.do('upload_file %s club' % top)
+    check(contents(bob, 'top') == {**ALBUM, 'x.jpg': 100, 'x (bob).jpg': 40000, 'z.jpg': 6,
+                                   'sub/sorted.jpg': 5}, 'nothing is replaced, or there twice')
+    bob.do('download_file club top')
+    wait_merged(anna, top, copy)
+
+
+def her_namesake_comes_first(lab: Lab, anna: Client, bob: Client) -> None:
+    top, copy = begin(lab, anna, bob)
+    fill(copy, {'x.jpg': 40000})
+    bob.do('share_additions club top')
+    anna.do('upload_file %s club' % fill(top, {'x.jpg': 100}))
+    bob.do('download_file club top')
+    aside, = (name for name in os.listdir(copy) if 'my changes' in name)
+    wait_added(anna, {aside: 40000})
+    bob.do('wait club "%s" --copies=1' % NAME)
+    anna.do('take_additions club top')
+    check(contents(bob, 'top') == {**ALBUM, 'x.jpg': 100, 'x (bob).jpg': 40000}, 'published')
+    bob.do('download_file club top')
+    wait_merged(anna, top, copy)
+
+
+def only_additions(lab: Lab, anna: Client, bob: Client) -> None:
+    _, copy = begin(lab, anna, bob)
+    many = {'m/%d' % i: 100 + i for i in range(25)}
+    shutil.copy(copy + '/a.jpg', copy + '/again.jpg')
+    fill(copy, {**many, 'sub/b.jpg': 3, '.secret': 4, 'a (my changes 2026-01-01).jpg': 5})
+    bob.do('share_additions club top')
+    wait_added(anna, many)
+    anna.do('download_file club "%s"' % NAME)
+    bob.stop()
+    anna.do('take_additions club top')
+    check(contents(anna, 'top') == {**ALBUM, **many}, 'taken from her download while he is off')
+    bob.start()
+    fill(copy, {'last': 6})
+    bob.do('download_file club top')
+    wait_added(anna, {'last': 6})
+    bob.do('remove club top')
+    wait_for(lambda: listed(bob)[NAME]['cause'] == 'error', 'the watch to stall without the copy')
+    check(os.path.exists(copy + '/last') and listed(anna)[NAME]['files'] == 1, 'no second album')
+    anna.do('upload_file %s club' % fill(lab.path('top'), {'next': 8}))
+    bob.do('download_file club top')
+    wait_for(lambda: listed(bob)[NAME]['cause'] is None, 'the watch to go on')
+    bob.do('unwatch club top')
+    fill(copy, {'private': 7})
+    wait_for(lambda: listed(bob)['top']['files_own'] == 2, 'it and the duplicate to be counted')
+    check('whole_copy' in bob.ask('upload_file %s club' % copy)['warnings'], 'the warning')
+
+
+def hidden_names_stay_out(lab: Lab, anna: Client, bob: Client) -> None:
+    top, _ = begin(lab, anna, bob)
+    bob.refused('take_additions club top', 'invalid')
+    bob.do('upload_file "%s" club' % fill(lab.path(NAME), {'.git/hooks/x': 3, 'ok': 4}))
+    answer = anna.ask('take_additions club top')
+    check([x['path'] for x in answer['left_out']] == ['.git/hooks/x'], 'it is named')
+    check(sorted(os.listdir(top)) == ['a.jpg', 'ok', 'sub'], 'and stays out')
+
+
+run(lambda: run_parts(whole_life, namesakes, her_namesake_comes_first, only_additions,
+                      hidden_names_stay_out))
