@@ -102,7 +102,8 @@ static int on_directory(void *arg, struct treewalk_dir *dir)
 {
     struct dir_walk *w = arg;
 
-    if (dir->depth == 1) {
+    /* A mount point is never renamed, and its source is no new name of it. */
+    if (dir->depth == 1 && dir->mount == mounts_id(dir->fd, "..")) {
         w->d->top_id = mounts_directory_id(dir->fd, "");
     }
     if (dir->is_mount) {
