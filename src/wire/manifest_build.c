@@ -77,12 +77,6 @@ uint32_t manifest_choose_piece_length(uint64_t size)
     return piece_length_for(size);
 }
 
-static uint64_t pieces_of(const struct manifest_source *s,
-                          const struct manifest_source_file *f)
-{
-    return f->size / s->piece_length + (f->size % s->piece_length != 0);
-}
-
 /* True when every part of the path has at least a byte. */
 static bool path_is_whole(const char *path)
 {
@@ -106,7 +100,7 @@ static int check_source(const struct manifest_source *s, struct err *e)
     }
     for (size_t i = 0; i < s->file_count; i++) {
         const struct manifest_source_file *f = &s->files[i];
-        uint64_t count = pieces_of(s, f);
+        uint64_t count = piece_count_for(f->size, s->piece_length);
 
         if (count > 1 && (f->layer == NULL || f->piece_count != count)) {
             return err_set(e, P2P_EINVAL, "a file's piece hashes are missing");
@@ -281,12 +275,12 @@ static int put_layers(struct buf *b, const struct manifest_source *s,
 
     for (size_t i = 0; i < s->file_count; i++) {
         files[layers] = files[i];
-        layers += pieces_of(s, files[i]) > 1;
+        layers += piece_count_for(files[i]->size, s->piece_length) > 1;
     }
     qsort(files, layers, sizeof(*files), compare_by_root);
     bencode_put_begin_dict(b);
     for (size_t i = 0; i < layers; i++) {
-        uint64_t count = pieces_of(s, files[i]);
+        uint64_t count = piece_count_for(files[i]->size, s->piece_length);
 
         if (before != NULL && memcmp(before, files[i]->root, HASH) == 0) {
             continue;

@@ -279,46 +279,24 @@ static int load_leaves(struct cache *c, uint32_t piece, struct err *e)
 static int node_at(struct cache *c, const struct hash_tree *t, unsigned height,
                    uint64_t index, merkle_hash out, struct err *e)
 {
-    unsigned up = height;
-    uint64_t low, count;
-    uint64_t piece = 0;
+    uint64_t low = index << height, piece = low >> t->piece_height;
     int rv;
 
     if (!t->is_small && height >= t->piece_height) {
-        up = height - t->piece_height;
-        low = index << up;
-        if (low >= t->file->piece_count) {
-            merkle_pad(height, out);
-            return 0;
-        }
-        count = t->file->piece_count - low;
-        count = count < (UINT64_C(1) << up) ? count : UINT64_C(1) << up;
-        merkle_root((const void *)(t->file->layer + low * 32), count,
-                    UINT64_C(1) << up, t->piece_height, out);
+        merkle_node((const void *)t->file->layer, t->file->piece_count,
+                    t->piece_height, height - t->piece_height, index, out);
         return 0;
-    }
-    low = index << up;
-    if (!t->is_small) {
-        piece = low >> t->piece_height;
-        low -= piece << t->piece_height;
     }
     if (piece >= t->file->piece_count) {
         merkle_pad(height, out);
         return 0;
     }
     rv = load_leaves(c, t->file->first_piece + (uint32_t)piece, e);
-    if (rv < 0) {
-        return rv;
+    if (rv == 0) {
+        merkle_node((const merkle_hash *)c->leaves, c->count, 0, height,
+                    (low - (piece << t->piece_height)) >> height, out);
     }
-    if (low >= c->count) {
-        merkle_pad(height, out);
-        return 0;
-    }
-    count = c->count - low;
-    count = count < (UINT64_C(1) << up) ? count : UINT64_C(1) << up;
-    merkle_root((const merkle_hash *)c->leaves + low, count, UINT64_C(1) << up,
-                0, out);
-    return 0;
+    return rv;
 }
 
 static int make_answer(struct cache *c, const struct peermsg_hash_request *r,
