@@ -118,12 +118,11 @@ def send(b: Browser, maria: Client, laptop: netlab.Host, url: str, files: list[s
     wait_text(b, 'No connection')
     look(b, 'waiting')
     maria.start()
-    maria.do('unwatch family Summer')  # the cost of receiving, without that of publishing
     maria.do('limit down none')
     before = measure_from_now(maria)
     wait_text(b, 'Arrived: %d / %d' % (len(files), len(files)))
+    maria.do('wait family Summer', PATIENCE)
     check_growth(maria, before)
-    maria.do('upload_file %s family --watch' % top, PATIENCE)
     look(b, 'done')
     asked = [e['request'] for e in b.seen('Network.requestWillBeSent', since)]
     check(sum(r['headers'].get('Upload-Offset') == '0' for r in asked) == PHOTOS // 2,
@@ -202,7 +201,6 @@ def main() -> None:
             with Browser(lab.path('browser')) as b:
                 b.call('Network.enable', maxPostDataSize=1)
                 send(b, maria, laptop, link['url'], files)
-                maria.do('wait family Summer', PATIENCE)
                 copy = Path(ben.transfer('Summer')['path'])
                 check(sorted(os.listdir(copy)) == [GUEST] + own
                       and {p.name: sha256(p) for p in (copy / GUEST).iterdir()}

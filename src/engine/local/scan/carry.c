@@ -8,6 +8,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "crypto/merkle.h"
 #include "engine/local/disk/guard.h"
 #include "engine/local/disk/layout.h"
 #include "engine/local/index/decay.h"
@@ -24,8 +25,9 @@
 #include "wire/ignore.h"
 
 enum {
-    FLAPPING_MAX = 2, /* files that come and go, such as locks */
-    SAMPLES_MAX = 64, /* entries of a directory that may have moved */
+    FLAPPING_MAX = 2,   /* files that come and go, such as locks */
+    SAMPLES_MAX = 64,   /* entries of a directory that may have moved */
+    MANY_PIECES = 8192, /* each version costs memory for each piece */
 };
 
 struct carry *carry_load(struct profiledb *db, const uint8_t hash[32],
@@ -343,6 +345,30 @@ bool carry_is_same(const struct carry *c, const struct tree *t)
     return is_same;
 }
 
+/* Only at a doubling of the size: a user may have chosen more pieces. */
+bool carry_is_outgrown(const struct carry *c, uint64_t size)
+{
+    const struct manifest *m = c->record->manifest;
+
+    return size > (uint64_t)MANY_PIECES * m->piece_length &&
+           size > merkle_width(m->size + 1);
+}
+
+uint8_t *carry_layer(const struct carry *c, const struct manifest_file *f,
+                     uint32_t length)
+{
+    uint32_t was = c->record->manifest->piece_length;
+    uint32_t count = (f->piece_count - 1) / (length / was) + 1;
+    merkle_hash *layer = mem_calloc(count, sizeof *layer);
+
+    for (uint32_t i = 0; i < count; i++) {
+        merkle_node((const void *)f->layer, f->piece_count,
+                    merkle_log2(was / MERKLE_BLOCK), merkle_log2(length / was),
+                    i, layer[i]);
+    }
+    return (uint8_t *)layer;
+}
+
 /* ---- Decay --------------------------------------------------------------- */
 
 static bool keep_old_entry(struct tree *t, size_t file, uint32_t source)
@@ -397,6 +423,7 @@ struct bitfield *carry_find_good(const struct carry *c, const struct tree *t,
 {
     const struct item_record *r = c->record;
     struct bitfield *good = bitfield_new(m->piece_count);
+    uint32_t joined = m->piece_length / r->manifest->piece_length;
 
     bitfield_set_all(good);
     for (size_t i = 0; i < t->count; i++) {
@@ -410,7 +437,7 @@ struct bitfield *carry_find_good(const struct carry *c, const struct tree *t,
 
         for (uint32_t k = 0; old != NULL && k < old->piece_count; k++) {
             if (!has_verdict || !bitfield_test(r->good, old->first_piece + k)) {
-                bitfield_clear(good, m->files[i].first_piece + k);
+                bitfield_clear(good, m->files[i].first_piece + k / joined);
             }
         }
     }

@@ -13,6 +13,7 @@ struct bitfield;
 struct err;
 struct item_record;
 struct manifest;
+struct manifest_file;
 struct map;
 struct profiledb;
 struct storage_stamp;
@@ -67,6 +68,12 @@ bool carry_match(const struct carry *c, struct tree *t);
 
 /* After carry_keep(): would its manifest have the entries of the item's? */
 bool carry_is_same(const struct carry *c, const struct tree *t);
+
+/* Does a version of `size` bytes need longer pieces? */
+bool carry_is_outgrown(const struct carry *c, uint64_t size);
+/* The piece layer of one of its files, for longer pieces; free(). */
+uint8_t *carry_layer(const struct carry *c, const struct manifest_file *f,
+                     uint32_t length);
 
 /* A file of `t` that is recorded as the decay of one of the item's takes that
  * one's hashes, and is named as left out: before hashing by its stamp, or after

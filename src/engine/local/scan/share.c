@@ -44,6 +44,7 @@
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/piece.h"
 #include "util/standin.h"
 #include "wire/manifest.h"
 
@@ -52,8 +53,7 @@ enum {
                                       hand over, short enough to stop soon */
     CHUNK_PIECES = 64,             /* of small files, each opened */
     PROGRESS_MS = 250,
-    MANY_PIECES = 32768, /* a version that grows past it gets longer ones */
-    INFO_FILE = 68,      /* "1:", "d0:d6:lengthi1e11:pieces root32:...ee" */
+    INFO_FILE = 68, /* "1:", "d0:d6:lengthi1e11:pieces root32:...ee" */
     INFO_EMPTY = 19,
     INFO_DATE = 19, /* "5:mtimei1700000000e" */
 };
@@ -194,8 +194,7 @@ static int number_pieces(struct share *s, struct err *e)
 
     for (size_t i = 0; i < s->tree.count; i++) {
         struct tree_file *f = &s->tree.files[i];
-        uint64_t count =
-            (f->stamp.size + s->piece_length - 1) / s->piece_length;
+        uint64_t count = piece_count_for(f->stamp.size, s->piece_length);
 
         if (count > MANIFEST_PIECES_MAX - all) {
             return err_set(e, P2P_ETOOBIG,
@@ -293,31 +292,16 @@ static void scan_work(void *arg)
     (void)tree_scan(&s->tree, &setup, &c->err);
 }
 
-/* With another length all is hashed, and travels, again. */
-static uint32_t choose_piece_length(const struct share *s)
+static bool has_base(const struct share *s)
 {
-    uint32_t usual = manifest_choose_piece_length(s->tree.size);
-    const struct manifest *base =
-        s->is_base && s->known != NULL ? s->known->record->manifest : NULL;
-    uint64_t most;
-
-    if (base == NULL) {
-        return usual;
-    }
-    most = base->size / base->piece_length > MANY_PIECES ||
-                   s->tree.held != NULL || s->known->record->good != NULL
-               ? MANIFEST_PIECES_MAX / 2
-               : MANY_PIECES;
-    return usual > base->piece_length &&
-                   s->tree.size / base->piece_length > most
-               ? usual
-               : base->piece_length;
+    return s->is_base && s->known != NULL;
 }
 
+/* The hashes of longer pieces follow from those of shorter ones. */
 static bool has_known_pieces(const struct share *s)
 {
     return s->known != NULL &&
-           s->known->record->manifest->piece_length == s->piece_length;
+           s->known->record->manifest->piece_length <= s->piece_length;
 }
 
 static const char *item_name(const struct share *s)
@@ -370,7 +354,10 @@ static void plan_work(void *arg)
         return;
     }
     if (s->piece_length == 0) {
-        s->piece_length = choose_piece_length(s);
+        s->piece_length =
+            has_base(s) && !carry_is_outgrown(s->known, s->tree.size)
+                ? s->known->record->manifest->piece_length
+                : manifest_choose_piece_length(s->tree.size);
     }
     if (!is_piece_length(s->piece_length)) {
         (void)err_set(&c->err, P2P_EINVAL,
@@ -378,7 +365,9 @@ static void plan_work(void *arg)
                       "16 MiB");
         return;
     }
-    s->is_all_known = has_known_pieces(s) && carry_match(s->known, &s->tree);
+    s->is_all_known =
+        has_known_pieces(s) && carry_match(s->known, &s->tree) &&
+        s->known->record->manifest->piece_length == s->piece_length;
     plan_decay(s);
     for (size_t i = 0; i < s->tree.count; i++) {
         if (s->tree.files[i].source == 0 && s->has_findings && s->is_next &&
@@ -438,16 +427,11 @@ static int hash_piece(struct share *s, int fd, uint64_t offset, uint32_t length,
     return 0;
 }
 
-static uint64_t leaves_place(const struct share *s, uint32_t piece)
-{
-    return (uint64_t)piece * (s->piece_length / MERKLE_BLOCK) * SHA256_SIZE;
-}
-
 static int keep_leaves(const struct share *s, uint32_t piece, uint32_t count,
                        const uint8_t (*leaves)[32], struct err *e)
 {
     int rv = fd_pwrite_all(s->leaves_fd, leaves, (size_t)count * SHA256_SIZE,
-                           leaves_place(s, piece));
+                           leaves_place(s->piece_length, piece));
 
     return rv < 0 ? err_set(e, rv, _("cannot write %s: %s"), s->leaves_path,
                             _(err_text(rv)))
@@ -569,9 +553,9 @@ static int gather_leaves(struct share *s, struct err *e)
 {
     const struct manifest *m = s->manifest;
     int hashed = s->leaves_fd, rv = make_leaves(s, e);
-    int known = has_known_pieces(s) ? leaves_open(profiledb_dir(s->db),
-                                                  s->known->record->manifest)
-                                    : -1;
+    const struct manifest *was =
+        has_known_pieces(s) ? s->known->record->manifest : NULL;
+    int known = was != NULL ? leaves_open(profiledb_dir(s->db), was) : -1;
 
     for (size_t i = 0; i < m->file_count && rv == 0; i++) {
         const struct tree_file *f = &s->tree.files[i];
@@ -579,11 +563,13 @@ static int gather_leaves(struct share *s, struct err *e)
 
         rv = copy_leaves(
             s, old != NULL ? known : hashed, f->stamp.size,
-            leaves_place(s, old != NULL ? old->first_piece : f->first_piece),
-            leaves_place(s, m->files[i].first_piece));
+            old != NULL ? leaves_place(was->piece_length, old->first_piece)
+                        : leaves_place(m->piece_length, f->first_piece),
+            leaves_place(m->piece_length, m->files[i].first_piece));
     }
     if (rv == 0 && s->known != NULL &&
-        ftruncate(s->leaves_fd, (off_t)leaves_place(s, m->piece_count)) < 0) {
+        ftruncate(s->leaves_fd,
+                  (off_t)leaves_place(m->piece_length, m->piece_count)) < 0) {
         rv = err_from_errno(errno);
     }
     fd_close(known);
@@ -611,7 +597,7 @@ static void tell_apart(struct tree *t, const char *name)
 }
 
 static void fill_source(const struct share *s, const char *name,
-                        struct manifest_source_file *files)
+                        struct manifest_source_file *files, uint8_t **layers)
 {
     size_t i;
 
@@ -619,6 +605,8 @@ static void fill_source(const struct share *s, const char *name,
         const struct tree_file *f = &s->tree.files[i];
         const struct manifest_file *old = known_file(s, f);
         uint8_t(*hashes)[32] = s->hashes + f->first_piece;
+        uint32_t count =
+            (uint32_t)piece_count_for(f->stamp.size, s->piece_length);
 
         files[i].path =
             s->tree.is_directory ? or_else(f->standin, f->path) : name;
@@ -627,16 +615,19 @@ static void fill_source(const struct share *s, const char *name,
         files[i].mtime = f->mtime;
         files[i].is_executable = f->is_executable;
         files[i].size = f->stamp.size;
-        files[i].piece_count = f->piece_count;
+        files[i].piece_count = count;
         if (f->piece_count > 0) {
             merkle_file_root((const merkle_hash *)hashes, f->piece_count,
                              f->stamp.size, s->piece_length, files[i].root);
         }
         files[i].layer = f->piece_count > 1 ? hashes[0] : NULL;
         if (old != NULL) {
-            files[i].piece_count = old->piece_count;
-            files[i].layer = old->layer;
+            files[i].layer = count > 1 ? old->layer : NULL;
             memcpy(files[i].root, old->root, sizeof old->root);
+        }
+        if (old != NULL && count > 1 && count < old->piece_count) {
+            layers[i] = carry_layer(s->known, old, s->piece_length);
+            files[i].layer = layers[i];
         }
     }
     for (i = 0; i < s->tree.extra_count; i++) {
@@ -651,11 +642,6 @@ static void fill_source(const struct share *s, const char *name,
     }
 }
 
-static bool has_base(const struct share *s)
-{
-    return s->is_base && s->known != NULL;
-}
-
 /* Of a served file in a subdirectory, whose name alone is ambiguous. */
 static const char *served_path(const struct share *s)
 {
@@ -668,6 +654,7 @@ static const char *served_path(const struct share *s)
 static void build_manifest(struct share *s, struct err *e)
 {
     char *name = standin_name(item_name(s));
+    uint8_t **layers = mem_calloc(s->tree.count, sizeof *layers);
     struct manifest_source source = {
         .name = name,
         .true_name = item_name(s),
@@ -683,11 +670,15 @@ static void build_manifest(struct share *s, struct err *e)
 
     tell_apart(&s->tree, name);
     source.files = mem_calloc(source.file_count, sizeof *source.files);
-    fill_source(s, name, source.files);
+    fill_source(s, name, source.files, layers);
     if (manifest_build(&source, &engine_hasher, &s->manifest, e) == 0 &&
         s->is_for_old_tracker) {
         (void)tree_check_old(&s->manifest->extent, name, e);
     }
+    for (size_t i = 0; i < s->tree.count; i++) {
+        free(layers[i]);
+    }
+    free(layers);
     free(source.files);
     free(name);
 }

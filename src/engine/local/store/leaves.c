@@ -21,10 +21,9 @@
 #include "util/log.h"
 #include "wire/manifest.h"
 
-/* Every piece has room for a full set. */
-static uint64_t offset_of(const struct manifest *m, uint32_t piece)
+uint64_t leaves_place(uint32_t piece_length, uint32_t piece)
 {
-    return (uint64_t)piece * (m->piece_length / MERKLE_BLOCK) * SHA256_SIZE;
+    return (uint64_t)piece * (piece_length / MERKLE_BLOCK) * SHA256_SIZE;
 }
 
 static uint32_t count_of(const struct manifest *m, uint32_t piece)
@@ -102,7 +101,7 @@ int leaves_read(int fd, const struct manifest *m, uint32_t piece,
         return 0;
     }
     rv = fd_pread_all(fd, leaves, (size_t)count_of(m, piece) * SHA256_SIZE,
-                      offset_of(m, piece));
+                      leaves_place(m->piece_length, piece));
     if (rv == P2P_ERANGE) {
         return lseek(fd, 0, SEEK_END) == 0 ? P2P_EVERIFY : P2P_ENOENT;
     }
@@ -123,7 +122,7 @@ int leaves_read_cached(int fd, const struct manifest *m, uint32_t piece,
     if (copy_root(m, piece, leaves[0])) {
         return 0;
     }
-    rv = fd_preadv_cached(fd, &part, 1, offset_of(m, piece));
+    rv = fd_preadv_cached(fd, &part, 1, leaves_place(m->piece_length, piece));
     if (rv == 0 && !lead_to_piece(m, piece, (const uint8_t(*)[32])leaves)) {
         return P2P_ENOENT;
     }
@@ -142,7 +141,7 @@ int leaves_write(int fd, const struct manifest *m, uint32_t piece,
         return 0;
     }
     return fd_pwrite_all(fd, leaves, (size_t)count * SHA256_SIZE,
-                         offset_of(m, piece));
+                         leaves_place(m->piece_length, piece));
 }
 
 void leaves_keep(const char *state_dir, const struct manifest *m,

@@ -11,6 +11,9 @@
 
 struct manifest;
 
+/* The offset in the file: every piece has room for a full set. */
+uint64_t leaves_place(uint32_t piece_length, uint32_t piece);
+
 /* Not of a file of one block: its leaf is its root. */
 bool leaves_are_kept(uint64_t file_size);
 
