@@ -553,7 +553,7 @@ static int run_plan(struct planner *p)
         if (needs_step(&p->wanted[i])) {
             add_arrival(p, i);
         }
-        if (needs_step(&p->wanted[i]) && i < files) {
+        if (i < files && needs_step(&p->wanted[i])) {
             (void)bitfield_set(p->out->missing, (uint32_t)i);
         }
     }
