@@ -239,15 +239,15 @@ def versions(lab: Lab, alice: Client, film: bytes) -> None:
     alice.do('create_group trips')
     url = share_folder(lab, alice, 'trip', files, 'trips')
 
-    def publish(name: str, body: bytes) -> None:
+    def publish(name: str, body: bytes, piece_size: str = '') -> None:
         Path(lab.path('trip', name)).write_bytes(body)
-        alice.do('upload_file %s trips' % lab.path('trip'))
+        alice.do('upload_file %s trips %s' % (lab.path('trip'), piece_size))
         wait_for(lambda: get(url + name).body == body, 'the version with ' + name)
 
     playing = begin(url + 'film.mp4', {'Range': 'bytes=5-'})
     zips = [begin(one + '?zip') for one in (url, alice.do('link trips')['url'])]
     publish('a.jpg', b'new')
-    publish('b.jpg', b'newer')
+    publish('b.jpg', b'newer', '1M')
     check(rest_of(playing) == film[5:], 'new versions cut no unchanged file')
     for one in zips:
         with zipfile.ZipFile(io.BytesIO(rest_of(one))) as z:
