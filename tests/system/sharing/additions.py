@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """What a member adds to his copy is shared alone, and the author takes it in."""
+import glob
 import os
 import shutil
 
@@ -74,14 +75,16 @@ def namesakes(lab: Lab, anna: Client, bob: Client) -> None:
                                    'sub/sorted.jpg': 5}, 'nothing is replaced, or there twice')
     bob.do('download_file club top')
     wait_merged(anna, top, copy)
+    bob.do('remove club top')
+    check(os.path.exists(copy + '/z.jpg'), 'remove spares what was his')
 
 
 def her_namesake_comes_first(lab: Lab, anna: Client, bob: Client) -> None:
     top, copy = begin(lab, anna, bob)
     fill(copy, {'x.jpg': 40000})
-    bob.do('share_additions club top')
     anna.do('upload_file %s club' % fill(top, {'x.jpg': 100}))
     bob.do('download_file club top')
+    bob.do('share_additions club top')
     aside, = (name for name in os.listdir(copy) if 'my changes' in name)
     wait_added(anna, {aside: 40000})
     bob.do('wait club "%s" --copies=1' % NAME)
@@ -118,6 +121,53 @@ def only_additions(lab: Lab, anna: Client, bob: Client) -> None:
     check('whole_copy' in bob.ask('upload_file %s club' % copy)['warnings'], 'the warning')
 
 
+def private_stays_private(lab: Lab, anna: Client, bob: Client) -> None:
+    top, copy = begin(lab, anna, bob)
+    fill(copy, {'sub/b.jpg': 9, 'mine': 4})
+    os.remove(top + '/sub/b.jpg')
+    anna.do('upload_file %s club' % top)
+    bob.do('download_file club top')
+    bob.do('share_additions club top')
+    check(listed(anna)[NAME]['files'] == 1, 'his edit of a removed file is no addition')
+    os.rename(copy, copy + '-old')
+    fill(copy, {'diary': 5, 'letter': 6})
+    wait_for(lambda: 'none of the files' in str(listed(bob)[NAME]['reason']), 'the watch to stall')
+    check(listed(anna)[NAME]['files'] == 1, 'nor is another folder in the place of the copy')
+
+
+def abandoned_update(lab: Lab, anna: Client, bob: Client) -> None:
+    top, copy = begin(lab, anna, bob)
+    fill(copy, {'mine': 4})
+    bob.do('share_additions club top')
+    anna.do('upload_file %s club' % fill(top, {'hers': 50000}))
+    anna.do('stop_share club top')
+    bob.do('follow club top')
+    wait_for(lambda: glob.glob(copy + '.*.part'), 'the update to begin')
+    bob.do('unfollow club top')
+    bob.do('remove club top')
+    fill(copy, {'more': 5})
+    wait_added(anna, {'mine': 4, 'more': 5})
+
+
+def interrupted_take(lab: Lab, anna: Client, bob: Client) -> None:
+    top, copy = begin(lab, anna, bob)
+    fill(copy, {'film': 3000000})
+    bob.do('share_additions club top')
+    bob.do('limit up 20K')
+    for is_killed in True, False:
+        before = set(glob.glob(anna.state + '/look/*'))
+        anna.send('take_additions club top')
+        wait_for(lambda: set(glob.glob(anna.state + '/look/*')) - before, 'the download')
+        if is_killed:
+            anna.kill()
+            anna.start()
+    fill(top, {'draft': 1})
+    bob.do('limit up 100M')
+    check(anna.answer()['warnings'] == ['other_changes'] and contents(bob, 'top') == ALBUM,
+          'what she adds during the download is not published')
+    check(tree(top)['film'] == tree(copy)['film'], 'his file is whole')
+
+
 def hidden_names_stay_out(lab: Lab, anna: Client, bob: Client) -> None:
     top, _ = begin(lab, anna, bob)
     bob.refused('take_additions club top', 'invalid')
@@ -128,4 +178,5 @@ def hidden_names_stay_out(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 run(lambda: run_parts(whole_life, namesakes, her_namesake_comes_first, only_additions,
+                      private_stays_private, abandoned_update, interrupted_take,
                       hidden_names_stay_out))

@@ -123,7 +123,8 @@ struct take {
     struct core *core;
     struct command *command; /* gets the name of the folder */
     struct item_record **queue;
-    size_t queued;
+    struct listing *placed;
+    size_t queued, placed_count;
     struct glimpse *glimpse;
     bool is_fetching;
     struct takejob job;
@@ -142,6 +143,7 @@ static void take_free(void *take)
     free(t->job.true_name);
     free(t->job.downloads);
     free(t->queue);
+    free(t->placed);
     command_free(t->command);
     free(t);
 }
@@ -187,6 +189,16 @@ static void answer(void *take, int code, const char *why)
 
     if (!go_on(t, code, why)) {
         return;
+    }
+    for (size_t i = 0; i < t->placed_count;
+         i++) { /* last, so that a kill leaves the offer */
+        const struct listing *l = &t->placed[i];
+        char *key = mem_printf(TAKEN_KEY, asked->group, l->name);
+
+        profiledb_put(t->job.db, PROFILEDB_META, key, strlen(key), l->hash,
+                      strlen(l->hash));
+        core_touch_file(t->core, asked->group, l->hash);
+        free(key);
     }
     text = mem_printf(_("Files taken into %s: %u"), asked->name, t->job.taken);
     if (core_is_of_screen(t->core, asked->request)) {
@@ -246,19 +258,14 @@ static void take_next(struct take *t);
 static void on_placed(void *take)
 {
     struct take *t = take;
-    const struct item_record *r = t->job.record;
-    char *key;
 
     if (!go_on(t, t->job.err.code, t->job.err.text)) {
         return;
     }
-    key = mem_printf(TAKEN_KEY, r->group, r->name);
-    profiledb_put(t->job.db, PROFILEDB_META, key, strlen(key), r->listing.hash,
-                  strlen(r->listing.hash));
-    free(key);
-    core_touch_file(t->core, r->group, r->listing.hash);
     glimpse_end(t->glimpse);
     t->glimpse = NULL;
+    t->placed = mem_resize(t->placed, t->placed_count + 1, sizeof *t->placed);
+    t->placed[t->placed_count++] = t->job.record->listing;
     takejob_reset(&t->job);
     take_next(t);
 }

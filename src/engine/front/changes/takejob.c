@@ -89,8 +89,6 @@ void takejob_choose(struct takejob *j)
     struct carry *folder = carry_load(j->db, j->folder, NULL);
     struct carry *held =
         carry_load(j->db, j->record->manifest->hash, j->record->manifest);
-    struct survey_job s = {.cancel = &j->is_canceled,
-                           .downloads = j->downloads};
     struct exclusion x = {0};
 
     j->files = versionfiles_open(
@@ -102,11 +100,7 @@ void takejob_choose(struct takejob *j)
     if (folder == NULL) {
         (void)err_set(&j->err, P2P_EAGAIN, _("%s has changed on disk"),
                       j->path);
-    } else if (survey_run(&s, folder, &j->err) == 0 &&
-               exclusion_open(&x, j->path, false, &j->err) == 0) {
-        for (int i = 0; j->runs == 0 && i <= CHANGE_REMOVED; i++) {
-            j->has_changes |= s.counts[i] > 0;
-        }
+    } else if (exclusion_open(&x, j->path, false, &j->err) == 0) {
         mem_set_string(&j->true_name, folder->record->manifest->true_name);
         exclusion_add_downloads(&x, j->path, j->downloads);
         choose_files(j, folder->record->manifest, &x);
@@ -174,6 +168,23 @@ static void place_file(struct takejob *j, int dir, size_t file)
     planfile_close(&f);
 }
 
+/* The user may have gone on working during the download. */
+static bool has_other_changes(struct takejob *j)
+{
+    struct carry *folder = carry_load(j->db, j->folder, NULL);
+    struct survey_job s = {.cancel = &j->is_canceled,
+                           .downloads = j->downloads};
+    const bool has = folder == NULL ||
+                     survey_run(&s, folder, &(struct err){0}) < 0 ||
+                     s.counts[CHANGE_NEW] > j->taken ||
+                     s.counts[CHANGE_CHANGED] + s.counts[CHANGE_RENAMED] +
+                             s.counts[CHANGE_REMOVED] >
+                         0;
+
+    carry_free(folder);
+    return has;
+}
+
 void takejob_place(struct takejob *j)
 {
     struct item_record *r = j->record;
@@ -204,6 +215,7 @@ void takejob_place(struct takejob *j)
     if (j->err.code == 0 && fd_sync_open_dir(dir) < 0) {
         (void)err_set_errno(&j->err, errno, _("cannot make %s"), j->path);
     }
+    j->has_changes = has_other_changes(j);
     bitfield_free(k.missing);
     fd_close(dir);
 }
@@ -216,5 +228,4 @@ void takejob_reset(struct takejob *j)
     j->record = NULL;
     j->files = NULL;
     j->needed = NULL;
-    j->runs++;
 }

@@ -24,8 +24,8 @@ struct takejob {
     struct versionfiles *files;
     struct bitfield *needed; /* chosen, and not on this computer */
     char *true_name;         /* of the folder's item */
-    unsigned runs, taken;
-    bool has_changes; /* the folder had some before the first run */
+    unsigned taken;
+    bool has_changes; /* of the folder, beside what was taken */
     struct leftout left_out;
     struct err err;
 };

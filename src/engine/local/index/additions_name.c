@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/local/index/indexrow.h"
+#include "engine/local/index/index.h"
 #include "util/mem.h"
 
 char *additions_folder(const char *name, const char *user)
@@ -41,4 +41,15 @@ bool additions_is_row(const struct index_row *row)
 {
     return row->is_original &&
            additions_lie_in(row->name, row->publisher, row->file_name);
+}
+
+struct index_row *additions_find_owner(struct index *x, const char *directory,
+                                       const char *file_name)
+{
+    struct index_row *row = NULL;
+
+    do {
+        row = index_at(x, directory, file_name, row);
+    } while (row != NULL && additions_is_row(row));
+    return row;
 }

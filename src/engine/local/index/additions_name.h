@@ -7,6 +7,7 @@
 
 #include <stdbool.h>
 
+struct index;
 struct index_row;
 
 #define ADDITIONS_NAME "%s (+%s)" /* the folder's listed name, the member */
@@ -19,5 +20,7 @@ bool additions_lie_in(const char *name, const char *user, const char *path);
 
 /* Such a row lies at the place of the copy, and does not own it. */
 bool additions_is_row(const struct index_row *row);
+struct index_row *additions_find_owner(struct index *x, const char *directory,
+                                       const char *file_name); /* any other */
 
 #endif /* P2P_ENGINE_ADDITIONS_NAME_H */

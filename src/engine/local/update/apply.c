@@ -23,6 +23,7 @@
 #include "engine/local/update/leftovers.h"
 #include "engine/local/update/plan.h"
 #include "engine/local/update/planfile.h"
+#include "engine/local/update/provenance.h"
 #include "engine/local/update/takenin.h"
 #include "util/bitfield.h"
 #include "util/buf.h"
@@ -433,6 +434,9 @@ static void add_arrival(struct planner *p, size_t i)
     } else if (w->old != NULL && swaps(w->old)) {
         s.old = w->old->f;
     }
+    if (w->old == NULL) {
+        provenance_note_arrival(p->t->db, p->t->old, p->home.fd, w->f.path);
+    }
     add_step(p, s, w, w->from);
     planfile_close(&staged);
 }
@@ -486,8 +490,11 @@ static void add_removals(struct planner *p, struct buf *first, bool is_whole)
             s.action = swaps(h) ? PLAN_LEAVE : PLAN_REMOVE;
             planfile_pack(first, &s);
         } else if (is_whole || h->to != NULL) {
-            p->stay += planfile_examine(&p->home, h->f.path, &h->f,
-                                        STAMP_ASSUMED, &now) == PLANFILE_OTHER;
+            if (planfile_examine(&p->home, h->f.path, &h->f, STAMP_ASSUMED,
+                                 &now) == PLANFILE_OTHER) {
+                p->stay++;
+                provenance_note_edit(p->t->db, p->t->old, h->f.path);
+            }
             planfile_pack(&p->steps, &s);
         }
     }

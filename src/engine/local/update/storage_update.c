@@ -25,6 +25,7 @@
 #include "engine/local/update/plan.h"
 #include "engine/local/update/sources.h"
 #include "engine/local/update/storage_update_internal.h"
+#include "engine/local/update/takenin.h"
 #include "engine/local/update/versions.h"
 #include "util/bitfield.h"
 #include "util/err.h"
@@ -291,8 +292,9 @@ static int find_base(struct opener *o)
         rv = is_absent ? survey(o) : search_base(o);
     }
     if (rv == 0 && o->base != NULL) {
-        o->r->is_adopted =
-            o->base->is_adopted || (o->w->previous == NULL && !o->is_found);
+        o->r->is_adopted = o->base->is_adopted ||
+                           takenin_is_possible(o->db, o->r) ||
+                           (o->w->previous == NULL && !o->is_found);
     }
     if (o->w->previous == NULL) { /* so far it says that its place was named */
         o->r->is_further &= o->has_main || o->was_further;

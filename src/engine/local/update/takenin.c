@@ -27,22 +27,28 @@ void takenin_note(struct profiledb *db, const char *path,
     free(key);
 }
 
-static struct item_record *load(const struct takenin_update *t)
+/* `out` (or NULL) gets their record. */
+static bool load(struct profiledb *db, const struct item_record *copy,
+                 struct item_record **out)
 {
-    char *key = mem_printf(KEY "/%s", t->new->directory, t->new->file_name);
-    struct item_record *r = NULL;
+    char *key = mem_printf(KEY "/%s", copy->directory, copy->file_name);
     uint8_t *hash = NULL;
     size_t size;
-
-    if (!t->new->is_original &&
-        profiledb_get(t->db, PROFILEDB_META, key, strlen(key), &hash, &size) ==
+    const bool exists =
+        copy->manifest->is_directory && !copy->is_original &&
+        profiledb_get(db, PROFILEDB_META, key, strlen(key), &hash, &size) ==
             0 &&
-        size == MANIFEST_HASH &&item_exists(t->db, hash)) {
-        (void)item_load(t->db, hash, &r, &(struct err){0});
-    }
+        size == MANIFEST_HASH && item_exists(db, hash) &&
+        (out == NULL || item_load(db, hash, out, &(struct err){0}) == 0);
+
     free(hash);
     free(key);
-    return r;
+    return exists;
+}
+
+bool takenin_is_possible(struct profiledb *db, const struct item_record *copy)
+{
+    return load(db, copy, NULL);
 }
 
 /* Root -> struct manifest_file, of the wanted files that lie nowhere yet. */
@@ -74,12 +80,12 @@ static struct map *find_arrivals(const struct takenin_update *t,
 size_t takenin_find(const struct takenin_update *t, const struct plan_top *home,
                     struct planfile **out)
 {
-    struct item_record *own = t->new->manifest->is_directory ? load(t) : NULL;
+    struct item_record *own = NULL;
     struct map *roots;
     size_t count = 0;
 
     *out = NULL;
-    if (own == NULL) {
+    if (!load(t->db, t->new, &own)) {
         return 0;
     }
     roots = find_arrivals(t, own->manifest);

@@ -6,6 +6,7 @@
 #ifndef P2P_ENGINE_TAKENIN_H
 #define P2P_ENGINE_TAKENIN_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -17,6 +18,9 @@ struct profiledb;
 /* `hash` is the newest version of the additions to the copy at `path`. */
 void takenin_note(struct profiledb *db, const char *path,
                   const uint8_t hash[32]);
+
+/* Are additions to it shared? */
+bool takenin_is_possible(struct profiledb *db, const struct item_record *copy);
 
 struct takenin_update {
     struct profiledb *db;

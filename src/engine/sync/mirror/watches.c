@@ -731,7 +731,7 @@ static void on_copy(void *watches, const struct index_row *row, bool is_removed)
                                : NULL;
 
     if (w != NULL && (is_removed || w->copy_serial != row->serial)) {
-        w->copy_serial = row->serial;
+        w->copy_serial = is_removed ? 0 : row->serial;
         look_in(w, GATHER_MS);
     }
 }

@@ -18,27 +18,18 @@
 #include "util/text.h"
 #include "wire/manifest.h"
 
-static const struct index_row *
-find_owner(const struct order *o, const char *directory, const char *file_name)
-{
-    const struct index_row *row = NULL;
-
-    do {
-        row = index_at(o->all->core->index, directory, file_name, row);
-    } while (row != NULL && additions_is_row(row));
-    return row;
-}
-
 /* What belongs to another item, or lies in an original, is not written to. */
 enum item_entry order_place_entry(const struct order *o, const char *directory,
                                   const char *file_name)
 {
-    const struct index_row *row = find_owner(o, directory, file_name);
+    const struct index_row *row =
+        additions_find_owner(o->all->core->index, directory, file_name);
     char *above = mem_strdup(directory), *slash;
 
     while (row == NULL && (slash = strrchr(above, '/')) != NULL) {
         *slash = '\0';
-        row = find_owner(o, slash > above ? above : "/", slash + 1);
+        row = additions_find_owner(o->all->core->index,
+                                   slash > above ? above : "/", slash + 1);
         row = row != NULL && row->is_original ? row : NULL;
     }
     free(above);
@@ -52,7 +43,8 @@ enum item_entry order_place_entry(const struct order *o, const char *directory,
 char *order_place_new_name(const struct order *o, const struct manifest *m)
 {
     const char *name = o->file_name != NULL ? o->file_name : naming_usual(m);
-    const struct index_row *there = find_owner(o, o->target->directory, name);
+    const struct index_row *there =
+        additions_find_owner(o->all->core->index, o->target->directory, name);
     const char *dot = m->is_directory ? NULL : strrchr(name + 1, '.');
     size_t stem = dot != NULL ? (size_t)(dot - name) : strlen(name);
 
@@ -75,7 +67,8 @@ const char *order_place_name(const struct order *o, const struct transfer *t)
     return strcmp(name, usual) == 0 &&
                    strcmp(o->target->directory, transfer_directory(t)) == 0 &&
                    (transfer_names_is_renamed(t) ||
-                    find_owner(o, o->target->directory, name) != NULL)
+                    additions_find_owner(o->all->core->index,
+                                         o->target->directory, name) != NULL)
                ? NULL
                : name;
 }

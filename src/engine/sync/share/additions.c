@@ -10,14 +10,17 @@
 #include "engine/core/state/core.h"
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/exclusion.h"
+#include "engine/local/disk/mark.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/scan/carry.h"
 #include "engine/local/scan/tree.h"
 #include "engine/local/store/item.h"
+#include "engine/local/store/item_base.h"
 #include "engine/local/update/plan.h"
 #include "engine/local/update/planfile.h"
+#include "engine/local/update/provenance.h"
 #include "util/buf.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -135,7 +138,9 @@ static void select_file(const struct selector *x, const struct tree_file *f)
     if (carry_has(x->copy, f->path) ||
         map_get_text(x->placed, f->path) != NULL ||
         carry_guess_renamed(x->copy, &f->stamp) > 0 ||
-        (!is_shared && strstr(f->path, " (" PLAN_KEPT_WORD " ") != NULL) ||
+        (!is_shared && strstr(f->path, " (" PLAN_KEPT_WORD " ") != NULL &&
+         !provenance_is_own(x->scan->db, &f->stamp)) ||
+        provenance_is_edit(x->scan->db, x->copy->record, f->path) ||
         is_duplicate(x, f)) {
         return;
     }
@@ -143,6 +148,27 @@ static void select_file(const struct selector *x, const struct tree_file *f)
     if (x->scan->paths != NULL) {
         tree_collect_path(x->scan->paths, f->path);
     }
+}
+
+/* All of another folder in its place would count as added. */
+static bool is_copy(const struct selector *x)
+{
+    const struct item_record *r = x->copy->record;
+    struct mark found, own;
+    bool is;
+
+    item_mark(r, &own);
+    is = mark_read(x->tree.dir, ".", &found) &&
+         memcmp(found.item, own.item, MARK_ITEM) == 0;
+    for (size_t i = 0; !is && i < x->tree.count; i++) {
+        const struct tree_file *f = &x->tree.files[i];
+        const uint32_t at = carry_at(x->copy, &x->tree, f->path);
+
+        is = at > 0 && f->stamp.size > 0 &&
+             f->stamp.size == r->manifest->files[at - 1].size &&
+             f->stamp.mtime_ns == r->stamps[at - 1].mtime_ns;
+    }
+    return is;
 }
 
 static int select_files(struct selector *x, struct err *e)
@@ -160,6 +186,13 @@ static int select_files(struct selector *x, struct err *e)
     free(path);
     if (rv < 0) {
         return rv;
+    }
+    if (!is_copy(x)) {
+        tree_close(&x->tree);
+        return err_set(e, P2P_EINVAL,
+                       _("%s/%s exists already, and has none of the files that "
+                         "were downloaded there"),
+                       r->directory, r->file_name);
     }
     if (x->shared != NULL && x->scan->paths != NULL) {
         const struct manifest *m = x->shared->record->manifest;

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "engine/core/state/core.h"
+#include "engine/local/index/additions_name.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/item.h"
@@ -19,8 +20,8 @@
 #include "engine/sync/transfer/transfer_stage.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "engine/sync/transfer/transfer_wait.h"
-#include "util/intl.h"
 #include "util/bitfield.h"
+#include "util/intl.h"
 #include "wire/manifest.h"
 
 /* Nobody gives more files of it. */
@@ -133,7 +134,8 @@ static void restore(struct core *c, const uint8_t copy[32],
     if (base->complete && memcmp(hash, ended, sizeof hash) != 0 &&
         index_get(c->index, hash) == NULL &&
         !has_main_copy(c, &base->listing) &&
-        index_at(c->index, base->directory, base->file_name, NULL) == NULL &&
+        additions_find_owner(c->index, base->directory, base->file_name) ==
+            NULL &&
         item_save(db, base, NULL) == 0) {
         struct index_row row;
 

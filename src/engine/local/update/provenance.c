@@ -1,0 +1,81 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/local/update/provenance.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/local/disk/beneath.h"
+#include "engine/local/index/profiledb.h"
+#include "engine/local/store/itemrecord.h"
+#include "engine/local/store/storage_stamp.h"
+#include "util/mem.h"
+
+static char *edit_key(const struct item_record *r, const char *inside)
+{
+    return mem_printf("edited %s/%s/%s/%s", r->listing.group, r->listing.by,
+                      r->name, inside);
+}
+
+static char *own_key(const struct storage_stamp *s)
+{
+    return mem_printf("displaced %" PRIu64 " %" PRId64, s->size, s->mtime_ns);
+}
+
+/* Both take `key`. */
+static void put(struct profiledb *db, char *key)
+{
+    profiledb_put(db, PROFILEDB_META, key, strlen(key), "1", 1);
+    free(key);
+}
+
+static bool has(struct profiledb *db, char *key)
+{
+    uint8_t *value = NULL;
+    const int rv =
+        profiledb_get(db, PROFILEDB_META, key, strlen(key), &value, NULL);
+
+    free(value);
+    free(key);
+    return rv == 0;
+}
+
+void provenance_note_edit(struct profiledb *db, const struct item_record *copy,
+                          const char *path)
+{
+    const char *slash = strchr(path, '/');
+
+    if (slash != NULL && !copy->is_original) {
+        put(db, edit_key(copy, slash + 1));
+    }
+}
+
+/* Without a whole base, the file may be an old one of hers. */
+void provenance_note_arrival(struct profiledb *db,
+                             const struct item_record *copy, int dir,
+                             const char *path)
+{
+    const char *slash = strchr(path, '/');
+    struct storage_stamp stamp;
+    struct stat status;
+
+    if (slash != NULL && copy->complete && copy->chosen == NULL &&
+        !copy->is_original && beneath_stat(dir, path, &status) == 0 &&
+        S_ISREG(status.st_mode) && !provenance_is_edit(db, copy, slash + 1)) {
+        storage_make_stamp(&status, &stamp);
+        put(db, own_key(&stamp));
+    }
+}
+
+bool provenance_is_edit(struct profiledb *db, const struct item_record *copy,
+                        const char *inside)
+{
+    return has(db, edit_key(copy, inside));
+}
+
+bool provenance_is_own(struct profiledb *db, const struct storage_stamp *file)
+{
+    return has(db, own_key(file));
+}
