@@ -185,6 +185,7 @@ check-guests: $(long_needs)
 SIM_SEEDS = 10000
 check-sim: tests/sim/sim_copy
 	tests/sim/sim_copy $(SIM_SEEDS)
+	tests/sim/sim_copy --turns 1000
 
 CHAOS_SECONDS = 1800
 chaos_parts = check-chaos-1 check-chaos-2

@@ -141,7 +141,7 @@ static void on_unpublished(struct core *c, json_t *params)
     if (hex_decode(text_of(params, "hash"), hash, sizeof hash) == 0) {
         orders_unpublished(c, hash);
         if (!sharing_is_replaced(c, hash) &&
-            !mirrors_unpublished(c->mirrors, hash, is_replaced)) {
+            !mirrors_unpublished(c->mirrors, hash)) {
             transfer_unpublished(c, hash, text_of(params, "by"), is_replaced);
         }
     }

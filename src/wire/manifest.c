@@ -942,6 +942,8 @@ void manifest_free(struct manifest *m)
     free_path(m->name, m->true_name);
     free(m->root_pem);
     free(m->served_path);
+    free(m->ancestors);
+    free(m->computer);
     free(m);
 }
 

@@ -10,6 +10,8 @@
  *
  * "p2p base" is the hash of the version before. "p2p path" is where a served
  * file lies below its directory; it must lead to the item's name.
+ * "p2p ancestors" has the first bytes of the hashes before the base, newest
+ * first, and "p2p computer" names the author's computer that made the version.
  *
  * Links (BEP 47) name a place below the item's own directory, so they cannot
  * lead out of it. An empty directory is an empty dictionary in the file tree.
@@ -125,6 +127,9 @@ struct manifest {
     size_t extra_count;
     bool has_base;
     uint8_t base[MANIFEST_HASH];
+    uint8_t *ancestors; /* "p2p ancestors" or NULL */
+    size_t ancestors_size;
+    char *computer;    /* "p2p computer" or NULL */
     char *served_path; /* "p2p path" or NULL: true names joined with '/', none
                           of which begins with '.' */
     char *root_pem;    /* "ssl-cert" or NULL */
@@ -195,6 +200,16 @@ bool manifest_read_listing(const uint8_t *data, size_t size,
  * modes, base and served path? */
 bool manifest_same_content(const struct manifest *a, const struct manifest *b);
 
+enum {
+    MANIFEST_ANCESTOR = 4, /* bytes of a hash */
+    MANIFEST_ANCESTORS_MAX = 1024,
+};
+
+/* How many versions lie between that one and `m`: 0 for itself, 1 for its base.
+ * SIZE_MAX when `m` does not name it. */
+size_t manifest_distance(const struct manifest *m,
+                         const uint8_t hash[MANIFEST_HASH]);
+
 /* The true name of the item for a served file: "--" stands for each '/'. Two
  * paths may lead to one name; the second gets a hash. New memory. */
 char *manifest_served_name(const char *path, bool is_second);
@@ -220,8 +235,10 @@ struct manifest_source {
     bool is_directory;
     uint32_t piece_length;
     const char *root_pem;
-    const uint8_t *base;     /* MANIFEST_HASH bytes, or NULL */
-    const char *served_path; /* or NULL */
+    const uint8_t *base;           /* MANIFEST_HASH bytes, or NULL */
+    const char *served_path;       /* or NULL */
+    const struct manifest *parent; /* of `base`, for its ancestors; or NULL */
+    const char *computer;          /* or NULL; only written with `parent` */
     struct manifest_source_file {
         const char *path; /* relative, '/'-joined; ignored for a single file */
         const char *link; /* target of a symbolic link, in the item; or NULL */

@@ -27,7 +27,7 @@ char *manifest_names_target(const struct map *names, char *target);
 int manifest_names_read_origin(struct manifest *m, const struct bencode *info,
                                struct err *e);
 
-/* Write those of the three keys that the source has. */
+/* Write those of our own keys that the source has. */
 void manifest_names_write(struct buf *b, const struct manifest_source *s);
 
 #endif /* P2P_WIRE_MANIFEST_INTERNAL_H */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
+#include "util/text.h"
 #include "wire/manifest_internal.h"
 
 #include <stdlib.h>
@@ -14,7 +15,9 @@
 #include "wire/bencode.h"
 #include "wire/manifest.h"
 
+#define ANCESTORS_KEY "p2p ancestors"
 #define BASE_KEY "p2p base"
+#define COMPUTER_KEY "p2p computer"
 #define NAMES_KEY "p2p names"
 #define PATH_KEY "p2p path"
 
@@ -145,6 +148,42 @@ static bool is_served_path(const char *path, const char *true_name)
     return leads_to(path, false, true_name) || leads_to(path, true, true_name);
 }
 
+/* Release 0.2 accepts anything under these keys, so a bad value is none. */
+static void read_lineage(struct manifest *m, const struct bencode *info)
+{
+    struct bencode value;
+
+    if (bencode_find(info, ANCESTORS_KEY, &value) &&
+        value.type == BENCODE_STRING && value.length % MANIFEST_ANCESTOR == 0 &&
+        value.length / MANIFEST_ANCESTOR <= MANIFEST_ANCESTORS_MAX) {
+        m->ancestors = mem_dup(value.text, value.length);
+        m->ancestors_size = value.length;
+    }
+    if (bencode_find(info, COMPUTER_KEY, &value)) {
+        m->computer = copy_text(&value);
+    }
+    if (m->computer != NULL && !text_is_name(m->computer)) {
+        mem_set_string(&m->computer, NULL);
+    }
+}
+
+size_t manifest_distance(const struct manifest *m,
+                         const uint8_t hash[MANIFEST_HASH])
+{
+    if (memcmp(m->hash, hash, MANIFEST_HASH) == 0) {
+        return 0;
+    }
+    if (m->has_base && memcmp(m->base, hash, MANIFEST_HASH) == 0) {
+        return 1;
+    }
+    for (size_t at = 0; at < m->ancestors_size; at += MANIFEST_ANCESTOR) {
+        if (memcmp(m->ancestors + at, hash, MANIFEST_ANCESTOR) == 0) {
+            return 2 + at / MANIFEST_ANCESTOR;
+        }
+    }
+    return SIZE_MAX;
+}
+
 int manifest_names_read_origin(struct manifest *m, const struct bencode *info,
                                struct err *e)
 {
@@ -156,6 +195,7 @@ int manifest_names_read_origin(struct manifest *m, const struct bencode *info,
             return err_set(e, P2P_EINVAL, "the base is not a hash");
         }
         memcpy(m->base, value.text, MANIFEST_HASH);
+        read_lineage(m, info);
     }
     if (!bencode_find(info, PATH_KEY, &value)) {
         return 0;
@@ -202,6 +242,19 @@ static void put_table(struct buf *b, const struct map *names)
     free(rows);
 }
 
+static void put_ancestors(struct buf *b, const struct manifest *parent)
+{
+    uint8_t all[MANIFEST_ANCESTORS_MAX * MANIFEST_ANCESTOR];
+    size_t size = MANIFEST_ANCESTOR;
+
+    memcpy(all, parent->base, size);
+    for (size_t i = 0; i < parent->ancestors_size && size < sizeof all; i++) {
+        all[size++] = parent->ancestors[i];
+    }
+    bencode_put_text(b, ANCESTORS_KEY);
+    bencode_put_string(b, all, size);
+}
+
 void manifest_names_write(struct buf *b, const struct manifest_source *s)
 {
     struct map *names = map_new();
@@ -213,9 +266,16 @@ void manifest_names_write(struct buf *b, const struct manifest_source *s)
         standin_collect(names, s->files[i].path, s->files[i].true_path);
         standin_collect(names, s->files[i].link, s->files[i].true_link);
     }
+    if (s->parent != NULL && s->parent->has_base) {
+        put_ancestors(b, s->parent);
+    }
     if (s->base != NULL) {
         bencode_put_text(b, BASE_KEY);
         bencode_put_string(b, s->base, MANIFEST_HASH);
+    }
+    if (s->parent != NULL && s->computer != NULL) {
+        bencode_put_text(b, COMPUTER_KEY);
+        bencode_put_text(b, s->computer);
     }
     if (map_count(names) > 0) {
         put_table(b, names);

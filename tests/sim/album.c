@@ -120,6 +120,24 @@ struct manifest *album_manifest(unsigned version)
     return m;
 }
 
+int album_content_of(const struct manifest_file *f)
+{
+    static struct manifest_source_file known[SIM_CONTENTS];
+    merkle_hash pieces[PIECES_MAX];
+
+    for (int content = world->last_content; content > CONTENT_EMPTY;
+         content--) {
+        if (known[content].size == 0) {
+            hash_file(content, &known[content], pieces);
+            known[content].layer = NULL;
+        }
+        if (memcmp(known[content].root, f->root, MANIFEST_HASH) == 0) {
+            return content;
+        }
+    }
+    sim_fail("nobody has written the content of %s", f->path);
+}
+
 bool album_piece(const struct manifest *m, uint32_t piece, uint8_t *out)
 {
     static uint8_t data[PIECES_MAX * PIECE];
@@ -128,16 +146,12 @@ bool album_piece(const struct manifest *m, uint32_t piece, uint8_t *out)
     uint64_t offset;
     uint32_t length;
     const struct manifest_file *f = manifest_piece(m, piece, &offset, &length);
-    unsigned path = 0;
 
     hex_encode(m->hash, MANIFEST_HASH, hex);
-    if (strcmp(hex, v->listing.hash) != 0) {
+    if (strcmp(hex, v->listing.hash) != 0 || played_group_is_away()) {
         return false;
     }
-    while (world->is_folder && strcmp(album_paths[path], f->path) != 0) {
-        path++;
-    }
-    album_fill(v->contents[path], data);
+    album_fill(album_content_of(f), data);
     memcpy(out, data + offset, length);
     return true;
 }

@@ -15,6 +15,7 @@
 #include "sim/sim.h"
 #include "util/fd.h"
 #include "util/mem.h"
+#include "wire/manifest.h"
 
 enum { SIZE_MAX_KNOWN = 1 << 17, WALK_FDS = 16 };
 
@@ -122,6 +123,19 @@ static void write_below(const char *top)
     free(path);
 }
 
+/* One file is never touched, since an empty folder cannot be published. */
+void user_make_folder(unsigned place)
+{
+    char *top = place_top(place), *path = mem_join(top, "readme");
+
+    (void)write_content(path, album_new_content());
+    for (unsigned i = 0; i < SIM_PATHS; i++) {
+        write_below(top);
+    }
+    free(path);
+    free(top);
+}
+
 void user_write(unsigned place)
 {
     char *top = place_top(place);
@@ -154,6 +168,20 @@ void user_delete(unsigned place)
         world->has_edited = world->has_left_rule = true;
     }
     free(path);
+    free(top);
+}
+
+void user_rename(unsigned place)
+{
+    char *top = place_top(place);
+    char *old = path_in(top, sim_below(SIM_PATHS)),
+         *new = path_in(top, sim_below(SIM_PATHS));
+
+    if (access(new, F_OK) < 0 && rename(old, new) == 0) {
+        sim_trace("the user renames %s to %s", old, new);
+    }
+    free(new);
+    free(old);
     free(top);
 }
 
@@ -208,6 +236,7 @@ void user_lose_profile(void)
 /* ---- Checks ------------------------------------------------------------- */
 
 static bool is_found[SIM_CONTENTS];
+static size_t found_files;
 
 static int note_content(const char *path, const struct stat *status, int kind,
                         struct FTW *where)
@@ -215,14 +244,36 @@ static int note_content(const char *path, const struct stat *status, int kind,
     const int content = kind == FTW_F ? read_content(path) : CONTENT_NONE;
 
     (void)status, (void)where;
+    found_files += kind == FTW_F;
     is_found[content > CONTENT_NONE ? content : CONTENT_NONE] = true;
     return 0;
 }
 
-void check_nothing_lost(void)
+const bool *places_find_contents(const char *top)
 {
     memset(is_found, 0, sizeof is_found);
-    (void)nftw(world->root, note_content, WALK_FDS, FTW_PHYS);
+    found_files = 0;
+    (void)nftw(top, note_content, WALK_FDS, FTW_PHYS);
+    return is_found;
+}
+
+bool place_equals(const char *top, const struct manifest *m)
+{
+    bool is_equal = true;
+
+    for (size_t i = 0; i < m->file_count; i++) {
+        char *path = mem_join(top, m->files[i].path);
+
+        is_equal &= read_content(path) == album_content_of(&m->files[i]);
+        free(path);
+    }
+    (void)places_find_contents(top);
+    return is_equal && found_files == m->file_count;
+}
+
+void check_nothing_lost(void)
+{
+    (void)places_find_contents(world->root);
     for (int content = 0; content <= world->last_content; content++) {
         if (world->is_own[content] && !is_found[content]) {
             sim_fail("the user's content %d is lost", content);
@@ -338,5 +389,5 @@ static int delete_one(const char *path, const struct stat *status, int kind,
 
 void places_delete_all(void)
 {
-    (void)nftw(world->root, delete_one, WALK_FDS, FTW_DEPTH | FTW_PHYS);
+    (void)nftw(world->top, delete_one, WALK_FDS, FTW_DEPTH | FTW_PHYS);
 }

@@ -1,23 +1,28 @@
 /* SPDX-License-Identifier: MIT */
-/* played_group: a group of two whose tracker always answers, a little later.
+/* played_group: a group of two whose tracker answers a little later.
  * Nobody takes anything from this computer. */
 #include "config.h"
 
+#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/core/session/session.h"
 #include "engine/core/state/core.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
+#include "engine/local/disk/disk.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/serials.h"
 #include "engine/peers/server/server.h"
 #include "engine/sync/follow/follows.h"
 #include "engine/sync/order/inquiry.h"
 #include "engine/sync/order/orders.h"
+#include "engine/sync/share/sharing_version.h"
 #include "engine/sync/transfer/announce.h"
 #include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/publication.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "lib/people.h"
@@ -47,8 +52,6 @@ void played_group_init(void)
         people_add(family.history, user->key, family.author, "member") < 0) {
         sim_fail("%s", people_error.text);
     }
-    family.key =
-        mem_printf("%s/%.32s", user->card.id, family.history->roster->group);
     person_free(user);
 }
 
@@ -87,7 +90,10 @@ void played_group_open(struct core *c)
         catalog_new(family.history->roster,
                     serials_open(profile_db(c->profile), SIM_GROUP));
     map_put_text(c->groups, SIM_GROUP, &family);
-    list_version(world->version_count - 1);
+    family.key = mem_printf("%s/%.32s", profile_user_id(c->profile),
+                            family.history->roster->group);
+    family.listed = UINT_MAX;
+    played_group_catch_up(false);
 }
 
 /* As push.c does it. */
@@ -99,7 +105,9 @@ static void on_version(void *arg)
     (void)arg;
     (void)hex_decode(replaced, hash, sizeof hash);
     orders_unpublished(family.core, hash);
-    transfer_unpublished(family.core, hash, "bob", true);
+    if (!sharing_is_replaced(family.core, hash)) {
+        transfer_unpublished(family.core, hash, "bob", true);
+    }
     catalog_drop(family.catalog, replaced);
     list_version(family.listed + 1);
     follows_wake(family.core);
@@ -108,6 +116,27 @@ static void on_version(void *arg)
 void played_group_tell_version(void)
 {
     sim_later(&family, on_version, NULL);
+}
+
+bool played_group_is_away(void)
+{
+    return world->is_cut_off[world->computer];
+}
+
+void played_group_catch_up(bool is_told)
+{
+    while (!played_group_is_away() &&
+           family.listed + 1 != world->version_count) {
+        if (family.listed == UINT_MAX) {
+            list_version(world->version_count - 1);
+        } else if (is_told) {
+            on_version(NULL);
+        } else {
+            catalog_drop(family.catalog,
+                         world->versions[family.listed].listing.hash);
+            list_version(world->version_count - 1);
+        }
+    }
 }
 
 struct question {
@@ -126,12 +155,19 @@ static void answer(void *arg)
 
     LIST_REMOVE((struct question *)arg, link);
     free(arg);
-    if (q.on_list != NULL) {
+    if (q.on_list != NULL && played_group_is_away()) {
+        q.on_list(q.arg, P2P_ENOTRACKER, "away", NULL);
+    } else if (q.on_manifest != NULL && played_group_is_away()) {
+        q.on_manifest(q.arg, P2P_ENOTRACKER, "away", NULL);
+    } else if (q.on_list != NULL) {
         q.on_list(q.arg, 0, NULL, family.catalog);
     } else if (q.on_call != NULL) {
         q.on_call(q.arg, P2P_ENOTSUP, "not played", NULL);
-    } else if (q.on_manifest != NULL && q.serial == family.listed + 1) {
-        q.on_manifest(q.arg, 0, NULL, album_manifest(family.listed));
+    } else if (q.on_manifest != NULL &&
+               q.serial == world->versions[family.listed].listing.serial) {
+        q.on_manifest(q.arg, 0, NULL,
+                      (world->takes_turns ? played_tracker_manifest
+                                          : album_manifest)(family.listed));
     } else if (q.on_manifest != NULL) {
         q.on_manifest(q.arg, P2P_ENOENT, "no such item", NULL);
     }
@@ -257,8 +293,24 @@ ALWAYS(const char *group_name(const struct group *g), SIM_GROUP)
 ALWAYS(const char *group_key(const struct group *g), g->key)
 ALWAYS(const char *group_root_pem(const struct group *g), SIM_ROOT_PEM)
 ALWAYS(struct membership *group_membership(const struct group *g), NULL)
-ALWAYS(bool route_is_open(const struct core *c, const char *label), true)
-ALWAYS(bool filelist_is_current(struct filelist *f, const char *group), true)
+ALWAYS(bool route_is_open(const struct core *c, const char *label),
+       !played_group_is_away())
+ALWAYS(bool filelist_is_current(struct filelist *f, const char *group),
+       !played_group_is_away())
+ALWAYS(bool filelist_seek(struct filelist *f, const char *group, int code),
+       code == P2P_ENOTRACKER)
+ALWAYS(bool filelist_is_withdrawing(struct filelist *f, const char *group,
+                                    const char *hash),
+       false)
+ALWAYS(bool group_is_parted(const struct group *g), false)
+ALWAYS(bool publication_has_old_tracker(const struct core *c,
+                                        const char *group),
+       false)
+ALWAYS(const char *route_absence(const struct core *c, const char *label),
+       "away")
+/* Slow, so that computers which are apart often choose one serial. */
+ALWAYS(int64_t route_time(const struct core *c, const char *label),
+       world->now_ms / 60000)
 ALWAYS(bool filelist_is_old(struct filelist *f, const char *group), false)
 ALWAYS(bool filelist_must_wait(struct filelist *f, const char *group), false)
 ALWAYS(bool filelist_has_neighbours(struct filelist *f, const char *group),
@@ -266,6 +318,8 @@ ALWAYS(bool filelist_has_neighbours(struct filelist *f, const char *group),
 ALWAYS(bool filelist_is_only_here(struct filelist *f,
                                   const struct index_row *row),
        false)
+ALWAYS(struct disk *disk_of(const struct disk_port *p), NULL)
+ALWAYS(unsigned disk_threads(const struct disk *d), 2)
 ALWAYS(uint16_t server_port(const struct server *s), 1)
 ALWAYS(bool announce_is_unanswered(const struct announce *a,
                                    const uint8_t hash[32]),
@@ -281,6 +335,7 @@ NOTHING(filelist_warn_if_old(struct filelist *f, const char *group,
                              uint64_t request))
 NOTHING(filelist_set_followed(struct filelist *f, filelist_followed_cb cb,
                               void *arg))
+NOTHING(session_forget(struct session *s, const void *arg))
 NOTHING(inquiry_flush(struct core *c))
 NOTHING(server_set_budget(struct server *s, struct budget *b))
 NOTHING(server_set_membership(struct server *s, struct membership *m))

@@ -9,11 +9,13 @@
 #include <stdlib.h>
 #include <sys/queue.h>
 #include <sys/syscall.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "engine/local/disk/disk.h"
 #include "net/loop.h"
 #include "sim/sim.h"
+#include "util/clock.h"
 #include "util/mem.h"
 
 enum { SLOW_PERCENT = 1, SLOW_MS = 3000 };
@@ -149,6 +151,16 @@ int64_t loop_now_ms(const struct loop *l)
 {
     (void)l;
     return world->now_ms;
+}
+
+/* Ahead, so that a watch takes no file for one that was written just now. */
+int64_t clock_wall_ms(void)
+{
+    struct timespec now;
+
+    (void)clock_gettime(CLOCK_REALTIME, &now);
+    return (now.tv_sec + (world->takes_turns ? 60 : 0)) * INT64_C(1000) +
+           now.tv_nsec / 1000000;
 }
 
 struct timer *timer_new(struct loop *l, void (*cb)(void *arg), void *arg)

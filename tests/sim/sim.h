@@ -12,8 +12,10 @@
 
 #include "trust/listing.h"
 
+struct command;
 struct core;
 struct manifest;
+struct manifest_file;
 
 #define SIM_GROUP "family"
 #define SIM_ITEM "album"
@@ -22,7 +24,8 @@ struct manifest;
 enum {
     SIM_PATHS = 9,
     SIM_PLACES = 3,
-    SIM_VERSIONS = 48,
+    SIM_COMPUTERS = 3, /* two of the author's, and a follower */
+    SIM_VERSIONS = 256,
     SIM_CONTENTS = 1024,
     SIM_KILLED = 9, /* the exit status of a life that is cut short */
 };
@@ -56,6 +59,12 @@ struct world {
     unsigned open_removals; /* in the end: those that a kill has cut short */
     unsigned disturbances;
 
+    /* Of turns.c, where `root` is that of the computer that runs. */
+    bool takes_turns;
+    unsigned computer;
+    bool is_cut_off[SIM_COMPUTERS];
+    char top[48];
+
     unsigned long kills, successes, steps;
 };
 extern struct world *world;
@@ -75,12 +84,31 @@ void sim_later(const void *lane, void (*cb)(void *arg), void *arg);
  */
 bool sim_step(int64_t until_ms);
 
+/* ---- sim_copy.c ---- */
+
+struct core *sim_start_engine(void);
+bool sim_run_step(int64_t until_ms);            /* sim_step(), and its events */
+int sim_command(const struct command *command); /* its code; takes its path */
+void sim_trace_rows(void);
+
+/* ---- turns.c ---- */
+
+void turns_run_seed(void);
+
+/* ---- played_tracker.c ---- */
+
+struct manifest *played_tracker_manifest(unsigned version);
+
 /* ---- played_group.c ---- */
 
 void played_group_init(void);
 void played_group_open(struct core *c);
 void played_group_sign(struct listing *l);
 void played_group_tell_version(void);
+bool played_group_is_away(void);
+
+/* Learn the versions that others have published, with or without notices. */
+void played_group_catch_up(bool is_told);
 
 /* ---- album.c ---- */
 
@@ -93,6 +121,8 @@ void album_fill(int content, uint8_t *out); /* album_size() bytes */
 void album_publish(void);
 struct manifest *album_manifest(unsigned version);
 
+int album_content_of(const struct manifest_file *f);
+
 /* The bytes of a piece of the newest version; false for any other. */
 bool album_piece(const struct manifest *m, uint32_t piece, uint8_t *out);
 
@@ -103,15 +133,21 @@ char *place_top(unsigned place);
 int place_content(const char *top, unsigned path);
 bool place_is_taken(unsigned place);
 
+void user_make_folder(unsigned place);
 void user_write(unsigned place);
 void user_write_in_staging(void);
 void user_delete(unsigned place);
+void user_rename(unsigned place); /* a file in it */
 void user_move(unsigned from, unsigned to);
 void user_copy(unsigned from, unsigned to);
 void user_lose_profile(void);
 
 /* Otherwise a file of an older version may look like one of the user's. */
 bool places_know_past(void);
+
+/* For each content: is it in a file below `top`? Valid until the next call. */
+const bool *places_find_contents(const char *top);
+bool place_equals(const char *top, const struct manifest *m);
 
 void check_nothing_lost(void);
 void check_files_whole(void);

@@ -1,14 +1,16 @@
 /* SPDX-License-Identifier: MIT */
-/* sim_copy [SEEDS [FIRST]]: an author publishes versions, while a user gives
- * commands, changes her copies and has the engine killed. No byte of hers is
- * lost, success is true, a rule catches up by itself, and in the end each place
- * gives the same result, whatever its past. One seed alone shows its log, and
- * keeps its files.
+/* sim_copy [--turns] [SEEDS [FIRST]]: an author publishes versions, while a
+ * user gives commands, changes her copies and has the engine killed. No byte of
+ * hers is lost, success is true, a rule catches up by itself, and in the end
+ * each place gives the same result, whatever its past. One seed alone shows its
+ * log, and keeps its files. With --turns the author has two computers
+ * (turns.c).
  */
 #include "config.h"
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
@@ -24,6 +26,7 @@
 #include "engine/local/index/profiledb.h"
 #include "engine/local/update/siblings.h"
 #include "engine/sync/follow/follows.h"
+#include "engine/sync/mirror/mirrors.h"
 #include "engine/sync/order/orders.h"
 #include "engine/sync/place/places.h"
 #include "engine/sync/place/placesource.h"
@@ -47,6 +50,7 @@ enum {
     REST_MS = 30000,
     LIFE_S = 600, /* of real time, against an endless loop */
     NO_ANSWER = 1,
+    OFF_VERSIONS = 24, /* none is published between two lives after so many */
 };
 
 struct world *world;
@@ -80,7 +84,9 @@ static void open_profile(struct core *c)
     c->download_dir = place_directory(0);
     if (profile_open(c->state_dir, &c->profile, &e) < 0 ||
         (profile_user(c->profile) == NULL &&
-         signin(c->profile, "anna", pin) < 0)) {
+         signin(c->profile,
+                world->takes_turns && world->computer < 2 ? "bob" : "anna",
+                pin) < 0)) {
         sim_fail("the profile does not open: %s", e.text);
     }
 }
@@ -110,11 +116,13 @@ static void start_engine(struct core *c)
     c->undo = undo_new(c);
     c->diary = diary_new(c, ignore_core);
     c->limits = limits_new(c, &(struct limits_settings){0});
+    c->mirrors = mirrors_new(c);
     played_group_open(c);
     transfer_pool_load(c);
     (void)places_open(c, 0);
     orders_load(c);
     follows_open(c, ignore_core);
+    mirrors_load(c->mirrors);
     upkeep_look(c->upkeep, SIM_GROUP);
 }
 
@@ -154,7 +162,7 @@ static void take_reply(const struct event *e)
     }
 }
 
-static bool step(int64_t until_ms)
+bool sim_run_step(int64_t until_ms)
 {
     const bool has_moved = sim_step(until_ms);
     char *damage = profiledb_take_damage(profile_db(core.profile));
@@ -182,7 +190,7 @@ static void run_for(int64_t ms)
 {
     const int64_t until_ms = world->now_ms + ms;
 
-    while (step(until_ms)) {
+    while (sim_run_step(until_ms)) {
     }
 }
 
@@ -257,7 +265,7 @@ static void publish(void)
     played_group_tell_version();
 }
 
-static void trace_rows(void)
+void sim_trace_rows(void)
 {
     const struct index_row *row;
     size_t cursor = 0;
@@ -280,14 +288,30 @@ static void await_answers(void)
 {
     const int64_t until_ms = world->now_ms + PATIENCE_MS;
 
-    while (unanswered > 0 && step(until_ms)) {
+    while (unanswered > 0 && sim_run_step(until_ms)) {
     }
-    trace_rows();
+    sim_trace_rows();
     for (unsigned i = 1; i <= last_request; i++) {
         if (requests[i].code == NO_ANSWER) {
             sim_fail("command %u is never answered", i);
         }
     }
+}
+
+struct core *sim_start_engine(void)
+{
+    (void)alarm(LIFE_S);
+    start_engine(&core);
+    return &core;
+}
+
+int sim_command(const struct command *command)
+{
+    const struct request *r = send_command(*command);
+
+    world->disturbances++; /* turns.c has its own checks */
+    await_answers();
+    return r->code;
 }
 
 /* ---- A life ------------------------------------------------------------- */
@@ -357,7 +381,7 @@ static void check_rule(void)
             free(top);
         }
     }
-    trace_rows();
+    sim_trace_rows();
     if (!has_newest) {
         sim_fail("the rule does not catch up");
     }
@@ -423,7 +447,7 @@ static void follow(void)
         (struct command){.kind = COMMAND_FOLLOW, .path = place_directory(0)});
 
     while (r->code == NO_ANSWER) {
-        (void)step(INT64_MAX);
+        (void)sim_run_step(INT64_MAX);
     }
     world->is_following = r->code == 0;
 }
@@ -435,7 +459,7 @@ static void live(void)
     (void)alarm(LIFE_S);
     world->kill_in = sim_chance(85) ? 1 + sim_below(800) : 0;
     start_engine(&core);
-    trace_rows();
+    sim_trace_rows();
     if ((world->seed & 4) != 0 && !world->is_following) {
         follow();
     }
@@ -445,7 +469,7 @@ static void live(void)
         world->acts_left--;
         act();
         for (unsigned n = sim_below(pauses[sim_below(4)]);
-             n > 0 && step(until_ms); n--) {
+             n > 0 && sim_run_step(until_ms); n--) {
         }
     }
     finish();
@@ -488,7 +512,7 @@ static void run_seed(void)
         if ((world->seed & 8) != 0 && sim_chance(15)) {
             user_lose_profile();
         }
-        if (sim_chance(20) && world->version_count < SIM_VERSIONS / 2) {
+        if (sim_chance(20) && world->version_count < OFF_VERSIONS) {
             album_publish();
         }
     }
@@ -503,22 +527,27 @@ static void begin_world(uint64_t seed, bool is_verbose)
     *world = (struct world){.seed = seed,
                             .random = seed,
                             .is_verbose = is_verbose,
+                            .takes_turns = world->takes_turns,
                             .acts_left = ACTS,
                             .last_content = CONTENT_EMPTY,
                             .kills = world->kills,
                             .successes = world->successes,
                             .steps = world->steps};
-    (void)snprintf(world->root, sizeof world->root, "%s/p2p-sim-XXXXXX",
+    (void)snprintf(world->top, sizeof world->top, "%s/p2p-sim-XXXXXX",
                    access("/dev/shm", W_OK) == 0 ? "/dev/shm" : "/tmp");
-    if (mkdtemp(world->root) == NULL) {
-        sim_fail("cannot make %s", world->root);
+    if (mkdtemp(world->top) == NULL) {
+        sim_fail("cannot make %s", world->top);
     }
+    memcpy(world->root, world->top, sizeof world->top);
 }
 
 int main(int argc, char **argv)
 {
-    const unsigned long seeds = argc > 1 ? strtoul(argv[1], NULL, 10) : 1;
-    const unsigned long first = argc > 2 ? strtoul(argv[2], NULL, 10) : 0;
+    const bool takes_turns = argc > 1 && strcmp(argv[1], "--turns") == 0;
+    const int at = takes_turns ? 2 : 1;
+    const unsigned long seeds = argc > at ? strtoul(argv[at], NULL, 10) : 1;
+    const unsigned long first =
+        argc > at + 1 ? strtoul(argv[at + 1], NULL, 10) : 0;
     unsigned long failures = 0;
 
     world = mmap(NULL, sizeof *world, PROT_READ | PROT_WRITE,
@@ -526,10 +555,13 @@ int main(int argc, char **argv)
     if (world == MAP_FAILED) {
         return EXIT_FAILURE;
     }
+    world->takes_turns = takes_turns;
+    log_set_level(LOG_LEVEL_WARN);
     played_group_init();
     for (unsigned long seed = first; seed < first + seeds; seed++) {
         begin_world(seed, seeds == 1);
-        failures += in_child(run_seed) != EXIT_SUCCESS;
+        failures +=
+            in_child(takes_turns ? turns_run_seed : run_seed) != EXIT_SUCCESS;
         world->kill_in = 0;
         if (seeds > 1) {
             places_delete_all();

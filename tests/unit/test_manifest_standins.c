@@ -328,6 +328,35 @@ static struct manifest *build_served(const char *true_name, const char *path,
     return m;
 }
 
+static void manifest_distance_up_to_the_limit(void **state)
+{
+    struct manifest *first = build_served("a", NULL, NULL);
+    struct manifest *m = manifest_ref(first);
+
+    (void)state;
+    for (size_t i = 0; i <= MANIFEST_ANCESTORS_MAX + 1; i++) {
+        struct manifest *parent = m;
+        struct manifest_source_file file = {0};
+        struct manifest_source source = {.name = "a",
+                                         .piece_length = MANIFEST_PIECE_MIN,
+                                         .base = parent->hash,
+                                         .parent = parent,
+                                         .computer =
+                                             i % 2 == 0 ? "laptop" : "\033[2J",
+                                         .files = &file,
+                                         .file_count = 1};
+
+        assert_int_equal(manifest_distance(m, first->hash), i);
+        assert_int_equal(manifest_build(&source, &reference_hasher, &m, NULL),
+                         0);
+        assert_int_equal(m->computer != NULL, i % 2 == 0);
+        manifest_free(parent);
+    }
+    assert_true(manifest_distance(m, first->hash) == SIZE_MAX);
+    manifest_free(m);
+    manifest_free(first);
+}
+
 static void manifest_build_base_and_path(void **state)
 {
     char *second = manifest_served_name("a/b\xfc", true);
@@ -378,6 +407,7 @@ int main(void)
         cmocka_unit_test(manifest_parse_forged_names),
         cmocka_unit_test(manifest_build_dates),
         cmocka_unit_test(manifest_build_base_and_path),
+        cmocka_unit_test(manifest_distance_up_to_the_limit),
         cmocka_unit_test(manifest_parse_forged_path),
     };
     return cmocka_run_group_tests_name("wire/manifest stand-ins", tests, NULL,

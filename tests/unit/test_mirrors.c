@@ -162,12 +162,6 @@ UNUSED_PART(watches_load, watches)
 UNUSED_PART(watches_wake, watches)
 UNUSED_PART(recovery_run, mirrors)
 
-void watches_replaced(struct watches *all, const struct index_row *row)
-{
-    (void)all;
-    (void)row;
-}
-
 bool sharecmd_cancel(struct core *c, uint64_t request)
 {
     (void)c;
@@ -389,7 +383,7 @@ static void mirror_leaves_out_unpublished(void **state)
 
     (void)state;
     serve_one();
-    assert_false(mirrors_unpublished(lab.core.mirrors, hash, false));
+    assert_false(mirrors_unpublished(lab.core.mirrors, hash));
     index_remove(lab.core.index, index_get(lab.core.index, hash));
     write_file("b", 20);
     run();

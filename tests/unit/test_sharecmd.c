@@ -19,6 +19,7 @@
 #include "engine/sync/place/placerow.h"
 #include "engine/sync/place/places.h"
 #include "engine/sync/share/sharecmd.h"
+#include "engine/sync/share/upkeep.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
@@ -142,6 +143,24 @@ bool filelist_has_neighbours(struct filelist *f, const char *group)
     (void)f;
     (void)group;
     return false;
+}
+
+struct catalog *filelist_loaded(struct filelist *f, const char *group)
+{
+    return filelist_catalog(f, group);
+}
+
+bool filelist_is_current(struct filelist *f, const char *group)
+{
+    (void)f;
+    (void)group;
+    return true;
+}
+
+void upkeep_look(struct upkeep *u, const char *group)
+{
+    (void)u;
+    (void)group;
 }
 
 bool filelist_seek(struct filelist *f, const char *group, int code)

@@ -10,6 +10,7 @@
 #include "tui/form/form.h"
 #include "tui/form/form_offer.h"
 #include "tui/form/form_past.h"
+#include "tui/form/form_turn.h"
 #include "tui/pane/transfers_panes.h"
 #include "tui/ui/band.h"
 #include "tui/ui/folder.h"
@@ -590,6 +591,7 @@ static const struct action rows[] = {
      "upload_file", "share", "PATH [GROUP] [PIECE_SIZE] [--all] [--watch] [--replace] [--as=NAME]",
      N_("share a file or a folder; it stays where it is"),
      ACTION_ANYWHERE, COMMAND_UPLOAD_FILE, .why_not = why_not_share,
+     .ask = form_turn_upload,
      .form = share, .done = N_("%s is shared"), .failed = N_("Cannot share %s"),
      .is_said = is_said, .after = refresh_files},
     {"file.hashing", ACTION_MENU_FILE, N_("What is hashed..."), NULL, NULL,

@@ -9,6 +9,7 @@
 
 #include "msgq/event.h"
 #include "tui/form/form.h"
+#include "tui/form/form_turn.h"
 #include "tui/form/sharing.h"
 #include "tui/setting/pathname.h"
 #include "tui/ui/ui.h"
@@ -175,6 +176,8 @@ static const struct remedy again = {N_("Try again"), try_again},
                            reshare = {N_("Share again"), share_again},
                            repair = {N_("Repair"), form_repair},
                            adopt = {N_("Adopt"), adopt_place},
+                           take = {N_("Update"), form_turn_take},
+                           undo = {N_("Replace"), form_turn_replace},
                            other_file = {N_("Another file"), share_another},
                            renamed = {N_("Another name"), share_as},
                            unpublish = {N_("Unpublish the other"),
@@ -228,6 +231,9 @@ static struct remedies for_share(const struct ui *ui, const struct command *c,
 {
     const char *name = item_name(c);
 
+    if (e->code == P2P_EEXIST && form_turn_find(ui, c) != NULL) {
+        return (struct remedies){&take, &undo};
+    }
     if (e->code == P2P_EEXIST && strstr(ui_reply_text(e), name) != NULL) {
         return (struct remedies){
             &renamed,

@@ -251,8 +251,10 @@ void form_follow(struct ui *ui, struct command *c)
     struct command *question;
 
     main_item_find(ui, c->group, c->name, &item);
-    if ((g != NULL && g->is_followed) ||
-        (item.file != NULL && item.file->is_followed)) {
+    if (version_is_behind(item.file)) {
+        propose_rule(ui, c->group, c->name);
+    } else if ((g != NULL && g->is_followed) ||
+               (item.file != NULL && item.file->is_followed)) {
         question = command_copy(c);
         question->kind = COMMAND_FOLLOWS;
         ui_send(ui, question, on_rules);

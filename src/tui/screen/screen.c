@@ -9,6 +9,7 @@
 
 #include "msgq/command.h"
 #include "tui/command/action.h"
+#include "tui/form/form_turn.h"
 #include "tui/view/adopt.h"
 #include "tui/widget/dialog.h"
 #include "tui/terminal/draw.h"
@@ -193,6 +194,7 @@ void screen_event(struct screen *s, struct event *e, int64_t now_ms)
     } else if (e->rows.kind == ROWS_GROUPS && ui_dialog(s->ui) != NULL) {
         ui_dialog(s->ui)->is_laid_out = false; /* it may count members */
     }
+    form_turn_note(s->ui, &e->rows);
     ui_event(s->ui, e);
     if (session) {
         views_update(s->ui);
@@ -214,6 +216,9 @@ void screen_tick(struct screen *s, int64_t now_ms)
     }
     if (d != NULL && dialog_tick(d)) {
         s->ui->dirty = true;
+    }
+    if (!s->prompt.open && !s->menu.open && !s->help.open) {
+        form_turn_ask_next(s->ui);
     }
     band_tick(s->ui);
     if (toast_tick(&s->ui->toast, now_ms)) {

@@ -17,6 +17,7 @@
 #include "util/clock.h"
 #include "util/err.h"
 #include "util/intl.h"
+#include "util/map.h"
 #include "util/mem.h"
 #include "util/spelling.h"
 #include "util/text.h"
@@ -34,6 +35,7 @@ struct ui *ui_new(struct link *link, const struct tui_setup *setup,
     struct ui *ui = mem_calloc(1, sizeof(*ui));
 
     model_init(&ui->model);
+    ui->behind = map_new();
     ui->link = link;
     ui->setup = setup;
     ui->tier = tier;
@@ -106,6 +108,7 @@ void ui_free(struct ui *ui)
     free(ui->group);
     free(ui->new_group);
     free(ui->joined);
+    map_free(ui->behind, command_drop);
     free(ui->visited);
     free(ui->first_file);
     free(ui->find_text);

@@ -120,11 +120,12 @@ struct ui {
                                 way, or NULL */
     unsigned long keys;      /* pressed so far */
     char *share_path;        /* where files were chosen last; NULL: nowhere */
-    uint64_t hash_rate;      /* bytes per second, measured; 0: not yet */
-    bool watches_takers;     /* and who takes from us */
-    int64_t now_ms;          /* of this turn, monotonic */
-    int64_t frozen_wall;     /* 0, or the time that is shown instead of now */
-    bool has_parts;          /* of a table have come (msgq/rowfeed.h) */
+    struct map *behind;  /* form_turn.c: item -> command, nameless once asked */
+    uint64_t hash_rate;  /* bytes per second, measured; 0: not yet */
+    bool watches_takers; /* and who takes from us */
+    int64_t now_ms;      /* of this turn, monotonic */
+    int64_t frozen_wall; /* 0, or the time that is shown instead of now */
+    bool has_parts;      /* of a table have come (msgq/rowfeed.h) */
     bool login_offered;
     bool stale;       /* the model has changed: call update() before a look */
     bool dirty;       /* draw when the frame limit allows */

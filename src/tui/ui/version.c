@@ -39,6 +39,11 @@ bool version_has_update(const struct main_item *item)
             !text_equal(item->transfer->hash, item->file->hash));
 }
 
+bool version_is_behind(const struct row_file *f)
+{
+    return f != NULL && text_equal(f->cause, "newer_version");
+}
+
 bool version_is_damaged(const struct main_item *item)
 {
     return item != NULL && item->transfer != NULL &&
@@ -111,7 +116,10 @@ const char *version_summary(const struct main_item *item, bool is_brief,
     if (f == NULL || (f->cause == NULL && f->held_back == NULL)) {
         return version_counts(item, is_brief, out, size);
     }
-    snprintf(out, size, "%s", f->cause != NULL ? _("stalled") : _("held back"));
+    snprintf(out, size, "%s",
+             version_is_behind(f) ? _("behind")
+             : f->cause != NULL   ? _("stalled")
+                                  : _("held back"));
     return out;
 }
 

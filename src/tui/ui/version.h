@@ -8,6 +8,7 @@
 
 struct main_item;
 struct model;
+struct row_file;
 struct row_group;
 
 /* Each is false for NULL. */
@@ -16,6 +17,7 @@ bool version_has_own(const struct main_item *item);     /* unshared additions */
 bool version_can_take(const struct main_item *item);    /* those of a member */
 bool version_has_update(const struct main_item *item);  /* not started yet */
 bool version_is_damaged(const struct main_item *item);  /* a downloaded copy */
+bool version_is_behind(const struct row_file *f);       /* NULL is allowed */
 
 /* "20 new, 1 changed" or "update: 2.1 MiB"; with `is_brief` "+20 ~1" or
  * "update". "" when there is neither. Returns `out`. */

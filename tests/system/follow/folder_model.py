@@ -5,7 +5,9 @@ adds files, versions are skipped, and both programs are killed before random wri
 the user also writes in the middle of an update or a repair, the follower has a standing rule, and
 the publisher a watch.
 
-Usage: folder_model.py [FIRST_SEED [COUNT [JOBS]]]
+With --turns the publisher has two computers, and edits on both.
+
+Usage: folder_model.py [--turns] [FIRST_SEED [COUNT [JOBS]]]
 Many seeds mostly wait, so they are quicker with 8 jobs and TMPDIR=/dev/shm.
 """
 import collections
@@ -277,8 +279,8 @@ class Story:
                 data = read(self.copy, name)
                 self.expect(data in self.published or self.is_bobs(data), name + ' is torn')
 
-    def trash(self):
-        return [read(row['place']) for row in self.bob.do('trash')
+    def trash(self, one=None):
+        return [read(row['place']) for row in (one or self.bob).do('trash')
                 if row['name'] == self.name and os.path.isfile(row['place'])]
 
     def expect_marks(self, places, marks):
@@ -335,12 +337,15 @@ class Story:
         self.wait(self.has_version, 'the last version')
         self.bob.do('unfollow club ' + self.name)
 
-    def play(self):
+    def make_source(self):
         os.mkdir(self.source)
         with open(os.path.join(self.source, 'readme'), 'w') as f:
             f.write(self.name)
         for _ in range(6):
             self.add(self.source, self.data())
+
+    def play(self):
+        self.make_source()
         self.publish('--watch' if self.watches else '')
         self.take()
         (self.by_rule if self.stands else self.by_commands)()
@@ -364,6 +369,95 @@ class Story:
         self.alice.do('unpublish club ' + self.name)
 
 
+class Turns(Story):
+    """Both computers follow the folder; with an odd seed they watch it, too."""
+
+    def __init__(self, lab, alice, laptop, bob, seed):
+        super().__init__(lab, alice, bob, seed)
+        self.lab, self.races, self.watches = lab, False, seed % 2 == 1
+        self.tops = {alice: self.source, laptop: lab.path('lap%d' % seed, self.name)}
+        bob.on_cut = laptop.on_cut = alice.on_cut
+
+    def upload(self, one, option=''):
+        """Refused while it is behind."""
+        return one.do('upload_file %s club %s' % (self.tops[one], option), 'exists')
+
+    def edit(self, one):
+        self.source = self.tops[one]
+        for _ in range(self.random.randint(1, 3)):
+            self.change_source()
+        return set(contents(self.source).values())
+
+    def rests(self):
+        """All three have one version, from which nothing differs."""
+        hashes = set()
+        for one in self.tops:
+            if not self.watches:
+                self.upload(one)
+        for one in *self.tops, self.bob:
+            hashes |= {(row['hash'], row['state']) for row in one.do('show_downloads')}
+        with contextlib.suppress(OSError):
+            return [state for _, state in hashes] == ['sharing'] and all(
+                contents(top) == contents(self.copy) and not one.do('changes club ' + self.name)
+                for one, top in self.tops.items())
+
+    def publish_apart(self):
+        """Without the tracker, and with one computer running at a time."""
+        self.log.append('apart')
+        self.lab.tracker.stop()
+        for one in *self.tops, self.bob:
+            one.client.kill()
+        for one in self.tops:
+            one.client.start()
+            self.upload(one)
+            one.client.kill()
+        self.lab.tracker.start()
+        for one in self.random.sample([*self.tops, self.bob], 3):
+            one.client.start()
+
+    def round(self):
+        before = set(contents(self.copy).values())
+        desk, laptop = self.tops
+        with desk.held(), laptop.held():
+            mine, other = self.edit(desk), self.edit(laptop)
+        if self.random.random() < 0.5:
+            self.publish_apart()
+        for one in self.tops:
+            self.plan_cut(one, True)
+        self.wait(self.rests, 'one version')
+        for one in self.tops:
+            one.spare()
+        self.wait(self.rests, 'them to stay so')
+        now = set(contents(self.copy).values())
+        self.expect((mine | other) - before <= now, 'the version lacks what one has added')
+        for one, held in (desk, mine), (laptop, other), (self.bob, before):
+            self.expect(held <= now | {b'', *self.trash(one)}, one.client.name + ' has lost a file')
+
+    def play(self):
+        self.make_source()
+        for one, top in self.tops.items():
+            if one is not self.alice:
+                one.do(DOWNLOAD % (self.name, os.path.dirname(top)))
+            self.upload(one, '--watch' if self.watches else '')
+            one.do('follow club ' + self.name)
+        self.bob.do('follow club %s --into %s' % (self.name, self.into))
+        self.wait(self.rests, 'the first version')
+        for _ in range(WATCHED_ROUNDS):
+            self.round()
+
+
+def play_turns(seeds):
+    cuts = collections.Counter()
+    for seed in seeds:
+        with Lab() as lab:
+            owner, laptop = lab.member('alice', 'club'), lab.client('laptop')
+            laptop.do('login alice "password of alice"')
+            three = [Victim(lab, one) for one in (owner, laptop, lab.member('bob', 'club', owner))]
+            Turns(lab, *three, seed).play()
+            cuts = sum((one.cuts for one in three), cuts)
+    return cuts
+
+
 def play(seeds):
     with Lab() as lab:
         owner = lab.member('alice', 'club')
@@ -380,13 +474,16 @@ def play(seeds):
 
 
 def main():
-    first, count, jobs = [*map(int, sys.argv[1:]), *[1, SEEDS, 1][len(sys.argv) - 1:]]
-    seeds = sorted({*range(first, first + count), *RARE_SEEDS})
+    turns = sys.argv[1:2] == ['--turns']
+    numbers = [*map(int, sys.argv[1 + turns:])]
+    first, count, jobs = numbers + [1, SEEDS, 1][len(numbers):]
+    seeds = sorted({*range(first, first + count), *(() if turns else RARE_SEEDS)})
     size = min(SEEDS_A_LAB, -(-len(seeds) // jobs))
     with ThreadPoolExecutor(jobs) as pool:
-        cuts = sum(pool.map(play, [seeds[i:i + size] for i in range(0, len(seeds), size)]),
+        cuts = sum(pool.map(play_turns if turns else play,
+                            [seeds[i:i + size] for i in range(0, len(seeds), size)]),
                    collections.Counter())
-    check(count < SEEDS or len(cuts) == 3, '%d seeds: %s' % (count, ', '.join(
+    check(count < SEEDS or len(cuts) == 3 - turns, '%d seeds: %s' % (count, ', '.join(
         '%s %s %d times' % (*key, cuts[key]) for key in sorted(cuts))))
 
 

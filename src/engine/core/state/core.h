@@ -15,6 +15,7 @@
 #include "msgq/event.h"
 
 struct leftout;
+struct index_row;
 struct link;
 struct limits;
 struct throttle;
@@ -136,6 +137,8 @@ struct core {
     struct transfer_pool *pool;
     struct map *repairs; /* hash -> struct repair */
     struct map *shares;  /* request number -> struct sharecmd */
+    /* Does one of them read the place of `row`? NULL before the first. */
+    bool (*is_sharing)(const struct core *c, const struct index_row *row);
     struct inflight *inflight;
     struct core_orders *orders;
     TAILQ_HEAD(, inquiry) inquiries;

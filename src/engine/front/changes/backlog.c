@@ -19,10 +19,12 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/scan/carry.h"
 #include "engine/local/scan/tree.h"
+#include "engine/sync/follow/follows.h"
 #include "engine/sync/mirror/mirror.h"
 #include "engine/sync/mirror/mirrors_parts.h"
 #include "engine/sync/mirror/survey.h"
 #include "engine/sync/mirror/watches.h"
+#include "engine/sync/order/original.h"
 #include "engine/sync/share/sharing.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "net/loop.h"
@@ -281,6 +283,7 @@ static bool is_meant(const struct flush *f, const struct mirror *s,
 static void name_rest(struct flush *f, const struct index_row *row)
 {
     const struct mirrors *v = f->core->mirrors;
+    const struct catalog_file *newer = original_newer(f->core, row);
     const char *stopped = watches_get_stop(v->watches, f->command->group,
                                            listing_name_in(f->command->name),
                                            &(struct backlog_state){0});
@@ -296,8 +299,17 @@ static void name_rest(struct flush *f, const struct index_row *row)
         }
         name_all(f, mirror_directory(v->all[i]), &b.left_out, LEFTOUT_DOWNLOAD);
     }
-    if (row != NULL && row->is_original && !row->is_origin &&
-        row->state >= INDEX_COMPLETE) {
+    if (newer != NULL) {
+        struct row_file shown = {0};
+
+        f->core->orders->note_file(f->core, row->group, newer, &shown);
+        core_warn(f->core, f->command->request, "behind", row->group, "%s: %s",
+                  row->name, shown.reason);
+        name_path(f, row->directory, row->file_name, LEFTOUT_STOPPED);
+        free(shown.cause);
+        free(shown.reason);
+    } else if (row != NULL && row->is_original && !row->is_origin &&
+               row->state >= INDEX_COMPLETE) {
         start_comparing(f, row);
         return;
     }
@@ -310,8 +322,17 @@ static void name_rest(struct flush *f, const struct index_row *row)
 static bool flush_all(const struct flush *f, const struct index_row *row)
 {
     const struct mirrors *v = f->core->mirrors;
-    bool is_done = row == NULL || watches_flush(v->watches, row, f->since_ms);
+    const struct catalog_file *newer = original_newer(f->core, row);
+    bool is_done;
 
+    if (newer != NULL) {
+        return !follows_has_item(f->core,
+                                 (struct listing[]){catalog_listing(newer)});
+    }
+    if (original_is_mine(f->core, row) && row->state == INDEX_INCOMPLETE) {
+        return false;
+    }
+    is_done = row == NULL || watches_flush(v->watches, row, f->since_ms);
     for (size_t i = 0; i < v->count; i++) {
         if (is_meant(f, v->all[i], row)) {
             is_done &= mirror_flush(v->all[i], f->since_ms);

@@ -57,7 +57,7 @@ static bool withdraw_here(struct core *c, const struct group *g,
     c->on_item(c, hash);
     row = index_listed(c->index, l);
     if (row != NULL && row->is_original && is_mine &&
-        !mirrors_unpublished(c->mirrors, hash, false)) {
+        !mirrors_unpublished(c->mirrors, hash)) {
         transfer_pool_forget(c, row, 0);
     }
     return true;

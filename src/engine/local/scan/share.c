@@ -77,7 +77,8 @@ struct share {
     bool is_next;        /* the result has the name of the known item */
     bool has_findings;   /* of decay, anywhere in the profile */
     struct carry *known; /* or NULL */
-    uint8_t *parent;
+    struct manifest *parent;
+    char *computer;
     struct map *recent;
     int64_t quiet_ms; /* on the wall clock: when an early one goes on; or 0 */
     bool (*is_private)(const char *name);
@@ -120,7 +121,8 @@ static void share_unref(struct share *s)
     manifest_free(s->parsed);
     carry_free(s->known);
     map_free(s->recent, NULL);
-    free(s->parent);
+    manifest_free(s->parent);
+    free(s->computer);
     free(s->hashes);
     free(s->leaves_path);
     free(s->root_pem);
@@ -655,6 +657,9 @@ static void build_manifest(struct share *s, struct err *e)
 {
     char *name = standin_name(item_name(s));
     uint8_t **layers = mem_calloc(s->tree.count, sizeof *layers);
+    const struct manifest *parent = s->parent != NULL ? s->parent
+                                    : has_base(s) ? s->known->record->manifest
+                                                  : NULL;
     struct manifest_source source = {
         .name = name,
         .true_name = item_name(s),
@@ -662,9 +667,9 @@ static void build_manifest(struct share *s, struct err *e)
         .piece_length = s->piece_length,
         .root_pem = s->root_pem,
         .served_path = served_path(s),
-        .base = s->parent != NULL ? s->parent
-                : has_base(s)     ? s->known_item
-                                  : NULL,
+        .base = parent != NULL ? parent->hash : NULL,
+        .parent = s->computer != NULL ? parent : NULL,
+        .computer = s->computer,
         .file_count = s->tree.count + s->tree.extra_count,
     };
 
@@ -963,8 +968,8 @@ struct share *share_start(const struct share_setup *setup)
     s->leaves_fd = -1;
     s->tree.dir = -1;
     s->told_ms = INT64_MIN / 2;
-    s->parent =
-        setup->parent != NULL ? mem_dup(setup->parent, MANIFEST_HASH) : NULL;
+    s->parent = setup->parent != NULL ? manifest_ref(setup->parent) : NULL;
+    s->computer = mem_strdup(setup->computer);
     if (setup->recent != NULL) {
         take_watch(s, setup);
     }

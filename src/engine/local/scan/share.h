@@ -71,8 +71,9 @@ struct share_setup {
     bool is_for_old_tracker;       /* refuse what tree_check_old() does */
     const struct manifest *model;  /* no rule leaves its paths out; or NULL */
     const struct manifest *parsed; /* likely that of find_base; or NULL */
-    const uint8_t *parent; /* the base that the manifest names, if that is not
-                              the one of find_base; or NULL */
+    const struct manifest *parent; /* the base that the manifest names, if that
+                                      is not the one of find_base; or NULL */
+    const char *computer; /* NULL: it names neither that nor its ancestors */
     /* Of a watch, else NULL: the set of paths that are not quiet yet, which is
      * copied. They stay as they are in the base; new names that `is_private`
      * are left out. */

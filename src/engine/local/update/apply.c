@@ -20,6 +20,7 @@
 #include "engine/local/store/choice.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
+#include "engine/local/update/ancestor.h"
 #include "engine/local/update/leftovers.h"
 #include "engine/local/update/plan.h"
 #include "engine/local/update/planfile.h"
@@ -159,11 +160,21 @@ static bool is_repair(const struct planner *p)
     return p->t->new->mode == ITEM_REPAIR;
 }
 
+/* Does an original take a version of its author's other computer? What stays
+ * deleted is then published so, and must not be news of that version. */
+static bool is_turn(const struct planner *p)
+{
+    return p->t->new->is_original && p->t->new->mode == ITEM_FOLLOW;
+}
+
 /* Stamps are taken anew after a change, so they prove nothing without `good`.
  */
 static void load_held(struct planner *p)
 {
-    const struct item_record *r = p->t->old;
+    struct item_record *ancestor =
+        is_turn(p) ? ancestor_find(p->t->db, p->t->old, p->t->new->manifest)
+                   : NULL;
+    const struct item_record *r = ancestor != NULL ? ancestor : p->t->old;
     const struct manifest *m = r->manifest;
     struct unpack u = {buf_head(&p->done), buf_length(&p->done), false};
     struct planfile *own;
@@ -207,6 +218,7 @@ static void load_held(struct planner *p)
             hold(p, &s.new);
         }
     }
+    item_record_free(ancestor);
 }
 
 /* ---- What is here ------------------------------------------------------- */
@@ -275,7 +287,8 @@ static int settle_path(struct planner *p, size_t i)
     int state = PLANFILE_OTHER;
 
     w->is_settled = !is_wanted(p, i);
-    if (!w->is_settled && w->old != NULL && (same || !p->brings_back)) {
+    if (!w->is_settled && w->old != NULL &&
+        (same || !(p->brings_back || is_turn(p)))) {
         state = examine(p, &w->old->f, STAMP_ASSUMED, &w->f.stamp);
         w->is_settled = state == PLANFILE_ABSENT ? !p->brings_back
                         : state == PLANFILE_FITS ? same
@@ -310,7 +323,7 @@ static int find_source(struct planner *p, struct map *roots, struct node *w)
             h->fate = FATE_MOVES;
             h->to = w;
             w->from = h;
-        } else if (state == PLANFILE_ABSENT && !p->brings_back &&
+        } else if (state == PLANFILE_ABSENT && !p->brings_back && !is_turn(p) &&
                    w->old == NULL) {
             w->is_settled = true;
         }

@@ -190,7 +190,8 @@ static int survey(struct opener *o)
 }
 
 /* A row vouches for its place, but `follow` enters no directory that has taken
- * the place of a folder. An editor drops the mark of a single file. */
+ * the place of a folder. An editor drops the mark of a single file, and an
+ * original has none. */
 static bool is_sure_of(const struct opener *o, const struct item_record *base)
 {
     const bool is_folder = base->manifest->is_directory;
@@ -198,7 +199,7 @@ static bool is_sure_of(const struct opener *o, const struct item_record *base)
     if (o->w->previous == NULL) {
         return base->is_further && !is_folder && S_ISREG(o->there.st_mode);
     }
-    return !is_folder ||
+    return !is_folder || base->is_original ||
            (base->complete ? o->r->mode != ITEM_FOLLOW : base->is_adopted);
 }
 
@@ -325,7 +326,9 @@ static int open_directory(struct opener *o)
                  ? 0
                  : check_name(asked, o->e);
 
-    if (rv == 0 && o->is_new) {
+    if (rv == 0 && o->is_new && r->is_original) { /* its names are published */
+        r->layout = layout_original(r->manifest);
+    } else if (rv == 0 && o->is_new) {
         layout_unref(r->layout);
         r->layout = NULL;
         rv = naming_choose_in(r->manifest, r->directory, asked, &r->layout,

@@ -8,8 +8,10 @@
 enum follow_state follow_decide(const struct follow_facts *f)
 {
     const struct index_row *held = f->held;
+    const bool is_fixed =
+        held != NULL && held->is_original && !f->updates_original;
 
-    if (held != NULL && held->is_original && (f->is_own || held->is_away)) {
+    if (is_fixed && (f->is_own || held->is_away)) {
         return FOLLOW_DONE;
     }
     if (f->is_checking || f->is_damaged) {
@@ -26,7 +28,7 @@ enum follow_state follow_decide(const struct follow_facts *f)
                           (f->is_newest || held->run == INDEX_PAUSED))) {
         return FOLLOW_COMING;
     }
-    if (held != NULL && held->is_original) {
+    if (is_fixed) {
         return FOLLOW_ORIGINAL;
     }
     if (held == NULL && f->is_declined) {

@@ -28,6 +28,7 @@ struct follow_facts {
     bool is_newest;               /* `held` is the listed version */
     bool is_checking, is_damaged; /* of `held`, if it is the newest */
     bool is_own;                  /* the user shared it */
+    bool updates_original; /* `held` is his, and this rule is to update it */
     bool is_ordered, is_declined;
     uint64_t cost, room;   /* bytes that it needs, and that --max leaves */
     uint32_t goal, copies; /* with the downloads under way; goal 0: none */

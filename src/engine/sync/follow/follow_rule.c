@@ -193,6 +193,7 @@ void follow_rule_store(const struct follow_rule *r)
     pack_number(&value, r->max);
     pack_number(&value, r->goal);
     pack_number(&value, r->takes_hidden);
+    pack_number(&value, r->updates_original);
     set(r->all->core, rule_key(r), buf_head(&value), buf_length(&value));
     buf_close(&value);
 }
@@ -211,6 +212,7 @@ static void on_stored(void *arg, const struct profiledb_row *row)
     const char *directory = unpack_text(&u);
     uint64_t max = unpack_number(&u), goal = unpack_number(&u);
     bool takes_hidden = unpack_number(&u) != 0;
+    bool updates_original = u.left > 0 && unpack_number(&u) != 0; /* not 0.2 */
     struct follow_rule *r;
 
     if (row->is_damaged || u.has_failed || key == NULL || group == NULL ||
@@ -228,6 +230,7 @@ static void on_stored(void *arg, const struct profiledb_row *row)
     r->max = max;
     r->goal = (uint32_t)goal;
     r->takes_hidden = takes_hidden;
+    r->updates_original = updates_original;
 }
 
 void follow_rule_load_all(struct follows *all)

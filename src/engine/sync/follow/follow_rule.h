@@ -41,8 +41,9 @@ struct follow_rule {
     uint64_t max; /* 0: none */
     uint32_t goal;
     bool takes_hidden;
-    bool is_leaving; /* the user has asked to leave or delete its group */
-    uint64_t once;   /* the command that it ends with; 0: it is stored */
+    bool updates_original; /* it is for one item of the user's own */
+    bool is_leaving;       /* the user has asked to leave or delete its group */
+    uint64_t once;         /* the command that it ends with; 0: it is stored */
 
     struct map *items; /* `by` and name, joined -> follow_item */
     TAILQ_HEAD(, follow_item) dirty;

@@ -17,6 +17,7 @@
 #include "engine/local/update/trash.h"
 #include "engine/sync/follow/follow_known.h"
 #include "engine/sync/follow/follow_place.h"
+#include "engine/sync/order/original.h"
 #include "engine/sync/place/places.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer.h"
@@ -166,6 +167,7 @@ static void order(struct follow_item *i, const struct catalog_file *f,
         .file_name = held != NULL ? held->file_name : NULL,
         /* Adopting a copy that can be updated would undo its deletions. */
         .adopts = i->may_adopt && (held == NULL || i->is_occupied),
+        .updates_original = r->updates_original,
         .is_followed = true};
     struct err e = {0};
 
@@ -233,7 +235,8 @@ static void want(struct follow_item *i, const struct catalog_file *f,
     if (r->goal > 0 && held == NULL) {
         volunteer(i, f, roster);
     }
-    if (text_equal(i->by, profile_user_id(core_of(r)->profile))) {
+    if (text_equal(i->by, profile_user_id(core_of(r)->profile)) &&
+        !original_is_mine(core_of(r), held)) {
         i->due_ms += OWN_MS;
     }
     if (!listing_is_by_author(&l, roster) &&
@@ -331,11 +334,16 @@ static void decide(struct follow_item *i, const struct catalog_file *f,
     struct follow_rule *r = i->rule;
     struct core *c = core_of(r);
     struct index_row *same = index_wanted(c->index, i->hash);
-    const bool is_here = same != NULL && same->order == NULL;
+    const struct index_row *behind =
+        r->updates_original ? original_behind(c, l) : NULL;
+    const bool is_here = same != NULL && same->order == NULL &&
+                         (behind == NULL || same->state != INDEX_COMPLETE);
     struct follow_facts facts = {
         .is_newest = is_here,
         .held = is_here ? same : find_held(c->index, l),
-        .is_ordered = same != NULL && !is_here,
+        .is_ordered = same != NULL && same->order != NULL,
+        .updates_original = behind != NULL || (r->updates_original && is_here &&
+                                               same->state == INDEX_INCOMPLETE),
         .is_own = text_equal(i->by, profile_user_id(c->profile)),
         .goal = r->goal,
         .copies = copies_of(f)};
@@ -790,7 +798,8 @@ static void admit(void *follows, const struct order_wish *w,
     struct index_row *held = find_held(c->index, l);
     struct admission *a;
 
-    if (i == NULL || (m->has_hidden && !i->rule->takes_hidden)) {
+    if (i == NULL || (m->has_hidden && !i->rule->takes_hidden &&
+                      !original_is_mine(c, held))) {
         if (i != NULL) {
             fail(i, FOLLOW_HIDDEN,
                  _("it has hidden names; allow them when you follow "

@@ -18,6 +18,7 @@
 #include "engine/sync/follow/follow_refill.h"
 #include "engine/sync/follow/follow_run.h"
 #include "engine/sync/order/order_control.h"
+#include "engine/sync/order/original.h"
 #include "engine/sync/place/places.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
@@ -314,11 +315,17 @@ static bool is_followed(void *follows, const struct listing *l)
     TAILQ_FOREACH(r, &((struct follows *)follows)->rules, link)
     {
         if (r->once == 0 && follow_rule_covers(r, l->group, l->by, l->name) &&
-            follow_rule_group(r) != NULL) {
+            follow_rule_group(r) != NULL &&
+            (r->updates_original || original_behind(r->all->core, l) == NULL)) {
             return true;
         }
     }
     return false;
+}
+
+bool follows_has_item(const struct core *c, const struct listing *l)
+{
+    return follows_of(c) != NULL && is_followed(follows_of(c), l);
 }
 
 /* ---- The end of a rule -------------------------------------------------- */
@@ -565,12 +572,19 @@ static void begin_rule(const struct pending_follow *p, const struct group *g,
     const char *by = f != NULL ? f->by : NULL,
                *name = f != NULL ? f->name : NULL;
     struct follow_rule *before = find(c, g, by, name);
+    const struct index_row *own =
+        f != NULL ? original_of(c, (struct listing[]){catalog_listing(f)})
+                  : NULL;
     char *directory =
-        choose_directory(p, before != NULL ? before : find(c, g, NULL, NULL));
+        own != NULL ? mem_strdup(own->directory)
+                    : choose_directory(
+                          p, before != NULL ? before : find(c, g, NULL, NULL));
     struct follow_rule *r =
         follow_rule_new(follows_of(c), group_key(g), group_name(g), by, name);
 
     r->directory = directory;
+    r->updates_original =
+        f != NULL && text_equal(by, profile_user_id(c->profile));
     r->max = (uint64_t)command->bytes;
     r->goal =
         command->number < UINT16_MAX ? (uint32_t)command->number : UINT16_MAX;

@@ -10,6 +10,7 @@
 struct command;
 struct core;
 struct group;
+struct listing;
 
 /* After orders_load(); before orders_stop(); between the workers' end and
  * orders_close(). `on_rules` runs when one has come or gone. */
@@ -30,5 +31,8 @@ void follows_group_lost(struct core *c, const char *group);
 
 /* Is there a rule for the whole group? */
 bool follows_has_group(const struct core *c, const struct group *g);
+
+/* Will a rule download this version? */
+bool follows_has_item(const struct core *c, const struct listing *l);
 
 #endif /* P2P_ENGINE_FOLLOWS_H */

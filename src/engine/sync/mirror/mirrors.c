@@ -327,15 +327,11 @@ void mirrors_group_lost(struct mirrors *v, const char *group)
     }
 }
 
-bool mirrors_unpublished(struct mirrors *v, const uint8_t hash[32],
-                         bool is_replaced)
+bool mirrors_unpublished(struct mirrors *v, const uint8_t hash[32])
 {
     const struct index_row *row = index_get(v->core->index, hash);
     bool by_us = false;
 
-    if (row != NULL && is_replaced) {
-        watches_replaced(v->watches, row);
-    }
     for (size_t i = 0; row != NULL && i < v->count; i++) {
         if (mirror_unpublished(v->all[i], row, &by_us)) {
             return by_us;

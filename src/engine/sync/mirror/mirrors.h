@@ -38,8 +38,7 @@ void mirrors_group_lost(struct mirrors *v, const char *group);
 
 /* An item was withdrawn. True when that was this computer, because the file
  * changed or is gone: then there is nothing to tell or to do. */
-bool mirrors_unpublished(struct mirrors *v, const uint8_t hash[32],
-                         bool is_replaced);
+bool mirrors_unpublished(struct mirrors *v, const uint8_t hash[32]);
 
 /* The engine ends. */
 void mirrors_stop(struct mirrors *v);

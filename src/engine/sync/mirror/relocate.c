@@ -71,6 +71,10 @@ static int move_item(const struct relocate *r, struct index_row *row)
     if (strcmp(r->found, r->path) == 0) { /* it is back */
         return P2P_EBUSY;
     }
+    if (row == NULL && sharing_find_behind(c, r->setup.group, r->setup.name,
+                                           r->path) != NULL) {
+        return P2P_ENOENT; /* an unfinished update cannot move */
+    }
     sharing_put_alias(c, r->setup.group, r->found, r->setup.name);
     return row == NULL ||
                    placerow_move(c, row,

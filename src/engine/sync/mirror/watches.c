@@ -20,6 +20,7 @@
 #include "engine/sync/mirror/mirrors_parts.h"
 #include "engine/sync/mirror/relocate.h"
 #include "engine/sync/mirror/treewatch.h"
+#include "engine/sync/order/original.h"
 #include "engine/sync/place/places.h"
 #include "engine/sync/share/additions.h"
 #include "engine/sync/share/sharecmd.h"
@@ -53,7 +54,6 @@ enum watch_block {
     BLOCK_NONE = 0,
     BLOCK_UNKNOWN = ' ', /* stored by release 0.2 */
     BLOCK_VANISHED = 'v',
-    BLOCK_NEWER = 'n',
 };
 
 /* The changes of a path since it was last quiet. */
@@ -84,6 +84,7 @@ struct item_watch {
     bool is_early;       /* it waits for the end of the quiet period */
     uint8_t version[INDEX_HASH];
     bool is_due, is_away, is_ended;
+    bool is_behind; /* it waits until its original has a newer version */
     int64_t resume_ms, retry_ms;
     unsigned streak;
     uint64_t copy_serial;    /* of the folder that it adds to */
@@ -245,13 +246,6 @@ static void show_block(struct item_watch *w, const char *text)
                     text != NULL ? text
                                  : _("it stopped when most of its files had "
                                      "vanished; share it again to go on"));
-    } else if (w->block == BLOCK_NEWER) {
-        set_problem(
-            w, "newer_version",
-            text != NULL
-                ? text
-                : _("another computer of yours has published a newer version; "
-                    "'upload_file --replace' publishes this one over it"));
     } else {
         set_problem(w, "error",
                     w->block != BLOCK_NONE
@@ -360,6 +354,11 @@ static void pause_after(struct item_watch *w, const struct index_row *row)
     w->resume_ms = now + PAUSE_MS + read_ms + (w->streak - 1) * write_ms;
 }
 
+static bool is_behind(const struct item_watch *w)
+{
+    return sharing_find_behind(w->core, w->group, name_of(w), w->path) != NULL;
+}
+
 static void on_end(void *arg, int code, const char *text)
 {
     struct item_watch *w = arg;
@@ -370,12 +369,16 @@ static void on_end(void *arg, int code, const char *text)
         drop_early(w);
         return;
     }
+    if (code != 0 && is_behind(w)) {
+        look_in(w, 0);
+        return;
+    }
     if (code != P2P_EAGAIN && !mirrorplan_is_transient(code)) {
         w->checked_ms = w->began_ms;
     }
     w->is_partial |= code != 0;
-    if (code == P2P_ERANGE || code == P2P_EEXIST) {
-        w->block = code == P2P_ERANGE ? BLOCK_VANISHED : BLOCK_NEWER;
+    if (code == P2P_ERANGE) {
+        w->block = BLOCK_VANISHED;
         save(w);
         show_block(w, text);
         return;
@@ -478,7 +481,7 @@ static void publish(struct item_watch *w, const struct index_row *row)
     if (row != NULL) {
         memcpy(w->version, row->hash, sizeof w->version);
     }
-    w->order = row == NULL || row->run == INDEX_RUN
+    w->order = row == NULL || row->run == INDEX_RUN || row->is_retired
                    ? sharecmd_order(w->core, &order)
                    : 0;
     if (w->order == 0) {
@@ -558,6 +561,10 @@ static void on_timer(void *arg)
         ((!w->is_directory || w->is_empty) && next != INT64_MAX)) {
         return;
     }
+    w->is_behind = is_behind(w);
+    if (w->is_behind) {
+        return;
+    }
     row = mark_row(w);
     if (w->is_empty && row != NULL && row->is_withdrawn) {
         transfer_pool_forget(w->core, row, 0);
@@ -567,7 +574,8 @@ static void on_timer(void *arg)
     if (row == NULL
             ? !w->is_empty || additions_find_copy(w->core, w->group, name_of(w),
                                                   w->path) == NULL
-            : (row->is_withdrawn && !sharing_has_notes(w->core, row))) {
+            : (row->is_withdrawn && !original_may_be_replaced(w->core, row) &&
+               !sharing_has_notes(w->core, row))) {
         core_notice(w->core, NOTICE_INFO, w->group, name_of(w),
                     _("%s is no longer kept up to date: it is not shared from "
                       "here any more"),
@@ -736,12 +744,31 @@ static void on_copy(void *watches, const struct index_row *row, bool is_removed)
     }
 }
 
+/* After an update of its original, a watch publishes what still differs. */
+static void on_row(void *watches, const struct index_row *row, bool is_removed)
+{
+    const struct watches *all = watches;
+    struct item_watch *w;
+    size_t cursor = 0;
+
+    on_copy(watches, row, is_removed);
+    while (original_is_mine(all->core, row) &&
+           (w = map_next(all->by_key, &cursor, NULL, NULL)) != NULL) {
+        if ((w->is_behind || row->state == INDEX_INCOMPLETE) &&
+            strcmp(strrchr(w->path, '/') + 1, row->file_name) == 0) {
+            w->is_behind = w->is_due = true;
+            w->resume_ms = w->retry_ms = w->checked_ms = 0;
+            timer_start(w->timer, SHARE_QUIET_MS + GATHER_MS);
+        }
+    }
+}
+
 struct watches *watches_new(struct core *c)
 {
     struct watches *all = mem_alloc(sizeof *all);
 
     *all = (struct watches){c, map_new()};
-    index_observe(c->index, on_copy, all);
+    index_observe(c->index, on_row, all);
     return all;
 }
 
@@ -899,17 +926,6 @@ bool watches_get_backlog(const struct watches *all, const struct index_row *row,
                     w->left_out.entries[i].cause);
     }
     return true;
-}
-
-void watches_replaced(struct watches *all, const struct index_row *row)
-{
-    struct item_watch *w = watch_of(all, row);
-
-    if (w != NULL) {
-        w->block = BLOCK_NEWER;
-        save(w);
-        show_block(w, NULL);
-    }
 }
 
 const char *watches_get_stop(const struct watches *all, const char *group,

@@ -38,10 +38,6 @@ bool watches_has_additions(const struct watches *all,
 bool watches_get_backlog(const struct watches *all, const struct index_row *row,
                          struct backlog_state *out);
 
-/* Another computer has replaced the version in `row`, which goes. Its watch
- * stays, stopped. */
-void watches_replaced(struct watches *all, const struct index_row *row);
-
 /* The path of my watch of the item with this listed name if it has stopped,
  * with or without a row; else NULL. */
 const char *watches_get_stop(const struct watches *all, const char *group,

@@ -16,12 +16,15 @@
 #include "engine/local/store/item.h"
 #include "engine/local/update/diff.h"
 #include "engine/sync/order/inquiry.h"
+#include "engine/sync/order/original.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_update.h"
 #include "net/loop.h"
 #include "util/err.h"
+#include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/text.h"
 #include "wire/manifest.h"
 
 enum {
@@ -36,6 +39,7 @@ struct estimate {
     uint8_t held[INDEX_HASH];
     char newest[CARD_HASH_SIZE];
     uint64_t bytes;
+    char computer[TEXT_NAME_MAX + 1]; /* that made it, or "" */
     bool is_queued;
 };
 
@@ -114,6 +118,10 @@ static void end_job(struct newer *n, int code)
         free(map_remove(n->by_held, e->held, INDEX_HASH));
     } else if (e != NULL && !e->is_queued) {
         e->bytes = n->job.bytes;
+        (void)snprintf(e->computer, sizeof e->computer, "%s",
+                       n->manifest != NULL && n->manifest->computer != NULL
+                           ? n->manifest->computer
+                           : "");
         core_touch_file(n->core, held->group, e->newest);
     }
     manifest_free(n->manifest);
@@ -240,11 +248,29 @@ static struct index_row *find_held(struct index *x, const char *group,
     return held;
 }
 
+static char *describe_behind(const struct estimate *e)
+{
+    char *version = original_name_version(
+        e->newest, e->computer[0] != '\0' ? e->computer : NULL);
+    char *text =
+        mem_printf(_("this computer is behind version %s; 'download_file' "
+                     "takes that, 'upload_file --replace' undoes it"),
+                   version);
+
+    free(version);
+    return text;
+}
+
 void newer_note(struct newer *n, const char *group,
                 const struct catalog_file *f, struct row_file *row)
 {
-    struct index_row *held =
-        f->is_dropped ? NULL : find_held(n->core->index, group, f);
+    struct index_row *original =
+        !f->is_dropped && text_equal(f->by, profile_user_id(n->core->profile))
+            ? original_behind(n->core, (struct listing[]){catalog_listing(f)})
+            : NULL;
+    struct index_row *held = f->is_dropped || original != NULL
+                                 ? original
+                                 : find_held(n->core->index, group, f);
     struct estimate *e =
         held != NULL ? map_get(n->by_held, held->hash, INDEX_HASH) : NULL;
 
@@ -262,6 +288,7 @@ void newer_note(struct newer *n, const char *group,
     if (strcmp(e->newest, f->hash) != 0) {
         memcpy(e->newest, f->hash, sizeof e->newest);
         e->bytes = 0;
+        e->computer[0] = '\0';
         if (!e->is_queued) {
             STAILQ_INSERT_TAIL(&n->queue, e, link);
         }
@@ -273,6 +300,11 @@ void newer_note(struct newer *n, const char *group,
     if (row != NULL) {
         row->has_update = true;
         row->update_bytes = e->bytes;
+    }
+    if (row != NULL && original != NULL && !row->is_followed) {
+        mem_set_string(&row->cause, "newer_version");
+        free(row->reason);
+        row->reason = describe_behind(e);
     }
 }
 

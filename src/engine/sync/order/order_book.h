@@ -97,7 +97,7 @@ struct order {
     bool is_anew;     /* it goes to `anew_directory` */
     bool is_unlisted; /* only members have told of it */
     bool is_sequential;
-    bool adopts;
+    bool adopts, updates_original;
     bool is_followed; /* as in struct order_wish */
     bool is_stored;   /* in profile.db and `by_hash` */
 };

@@ -27,7 +27,8 @@ enum order_verdict order_decide(const struct order_facts *f)
     }
     if (f->held != NULL && f->place != PLACE_MISSING) {
         if (f->is_older) {
-            return f->held->is_original ? ORDER_REFUSE : ORDER_UPDATE;
+            return f->held->is_original && !f->updates_original ? ORDER_REFUSE
+                                                                : ORDER_UPDATE;
         }
         if (!is_wanted_elsewhere(f)) {
             return ORDER_LEAVE;

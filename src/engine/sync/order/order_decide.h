@@ -17,9 +17,10 @@ struct order_facts {
     const char *directory;        /* that the user named; NULL: any */
     const char *file_name;        /* NULL: any */
     bool is_changed;              /* `held` is a download that was changed */
-    bool is_older;    /* `held` is an older version, where this one is wanted */
-    bool adopts;      /* the place of `held`: its content decides anew */
-    bool is_followed; /* what the user has deleted stays so */
+    bool is_older; /* `held` is an older version, where this one is wanted */
+    bool adopts;   /* the place of `held`: its content decides anew */
+    bool updates_original; /* `held` is the user's own, who asks for that */
+    bool is_followed;      /* what the user has deleted stays so */
     bool is_forbidden; /* `held` counts as missing, but may only not be read */
 };
 

@@ -63,6 +63,7 @@ int order_older_check(struct order *o, const struct transfer *older,
                          "lists, and stays"),
                        o->name);
     }
-    o->is_usual &= !old->has_hidden; /* they were asked for */
+    o->is_usual &= !old->has_hidden &&
+                   !order_older(o)->is_original; /* they were asked for */
     return 0;
 }

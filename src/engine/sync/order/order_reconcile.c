@@ -15,6 +15,7 @@
 #include "engine/sync/order/order_older.h"
 #include "engine/sync/order/order_place.h"
 #include "engine/sync/order/order_target.h"
+#include "engine/sync/order/original.h"
 #include "engine/sync/place/places.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_ask.h"
@@ -56,14 +57,19 @@ static void adopt(struct order *o, const struct index_row *older)
 {
     struct order_attempt *a = o->attempt;
     struct core *c = o->all->core;
+    const bool is_original = older != NULL && older->is_original;
     struct item_record *r;
 
+    if (is_original && c->is_sharing != NULL && c->is_sharing(c, older)) {
+        return; /* that may give it another version */
+    }
     if (older != NULL && !transfer_update_prepare(older->transfer)) {
         a->look = (struct order_look){0}; /* the next waits for its files */
         return;
     }
     r = mem_calloc(1, sizeof *r);
-    r->mode = o->is_followed ? ITEM_FOLLOW : ITEM_FETCH;
+    r->is_original = is_original;
+    r->mode = o->is_followed || is_original ? ITEM_FOLLOW : ITEM_FETCH;
     r->chosen = choose_files(o);
     if (older != NULL) {
         mem_set_string(&a->directory, older->directory);
@@ -75,8 +81,8 @@ static void adopt(struct order *o, const struct index_row *older)
     r->directory = mem_strdup(a->directory);
     r->file_name = mem_strdup(a->file_name);
     r->entry = older == NULL ? order_place_entry(o, r->directory, r->file_name)
-               : o->adopts   ? ITEM_ENTER_ANY
-                             : ITEM_ENTER_COPY;
+               : o->adopts && !is_original ? ITEM_ENTER_ANY
+                                           : ITEM_ENTER_COPY;
     r->is_further = older != NULL ? transfer_is_further(older->transfer)
                                   : !o->is_usual && !o->is_followed;
     r->is_sequential = o->is_sequential;
@@ -376,6 +382,8 @@ static void decide(struct order *o, struct index_row *row,
                     row != order_attempt_held(o) && row == order_older(o),
         .is_forbidden = row != NULL && transfer_is_forbidden(row->transfer),
         .is_followed = o->is_followed,
+        .updates_original =
+            o->updates_original && original_is_mine(o->all->core, row),
     };
 
     switch (order_decide(&facts)) {

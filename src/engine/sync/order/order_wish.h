@@ -21,7 +21,8 @@ struct order_wish {
     bool is_of_script; /* with is_usual: an item that was shared anew goes here
                         */
     bool is_sequential;
-    bool adopts; /* whatever lies at the place is the base */
+    bool adopts;           /* whatever lies at the place is the base */
+    bool updates_original; /* the user's own, if that lies at the place */
     /* For orders_enqueue(). A follower's order brings back no file that the
      * user has deleted. It is for one version, is not stored, and its end is
      * told in no notice. */

@@ -14,6 +14,7 @@
 #include "engine/sync/order/order_run.h"
 #include "engine/sync/order/order_target.h"
 #include "engine/sync/order/order_window.h"
+#include "engine/sync/order/original.h"
 #include "engine/sync/place/places.h"
 #include "engine/sync/transfer/transfer.h"
 #include "net/loop.h"
@@ -36,6 +37,7 @@ static struct order *order_of(struct core *c, const struct order_wish *w)
         w->is_usual && w->is_of_script ? mem_strdup(w->directory) : NULL;
     o->is_sequential = w->is_sequential;
     o->adopts = w->adopts;
+    o->updates_original = w->updates_original;
     o->is_followed = w->is_followed;
     o->is_pinned = w->is_followed;
     (void)order_target_is_fresh(o->target, 0);
@@ -203,7 +205,8 @@ static void end_older(struct core *c, const char *group,
 
     while ((row = next) != NULL) {
         next = index_named(c->index, l.name, row);
-        if (row->serial < l.serial && !row->is_original &&
+        if (row->serial < l.serial &&
+            (!row->is_original || row == original_behind(c, &l)) &&
             strcmp(row->by, l.by) == 0 && strcmp(row->group_id, l.group) == 0 &&
             row != index_listed(c->index, &l) &&
             listing_is_by_author(&l, group_roster(group_find(c, group)))) {

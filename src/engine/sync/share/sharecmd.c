@@ -364,9 +364,9 @@ static void hash_files(struct sharecmd *s, const char *root_pem)
         .accepts_decay = s->takes_over || s->accepts_decay,
         .is_for_old_tracker = publication_has_old_tracker(s->core, s->group),
         .model = s->model != NULL ? s->model : s->first.namesake,
-        .parent = s->parent != NULL && s->first.namesake == NULL
-                      ? s->parent->hash
-                      : NULL,
+        .parent = s->first.namesake == NULL ? s->parent : NULL,
+        .computer =
+            s->is_served ? NULL : profile_computer_name(s->core->profile),
         .recent = s->recent,
         .is_early = s->is_early,
         .is_private = s->is_private,
@@ -443,6 +443,7 @@ static struct sharecmd *sharing_new(struct core *c, uint64_t request,
     s->group = mem_strdup(group);
     s->phase = TRANSFER_HASHING;
     s->hash_again = hash_again;
+    c->is_sharing = sharing_is_at;
     s->leaves_path = new_leaves_path(c);
     map_put(c->shares, &s->request, sizeof s->request, s);
     inflight_own(c->inflight, s->request, cancel, s);

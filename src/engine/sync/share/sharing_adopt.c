@@ -14,6 +14,7 @@
 #include "engine/local/scan/tree.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/item.h"
+#include "engine/local/update/plan.h"
 #include "engine/sync/place/placerow.h"
 #include "engine/sync/place/places.h"
 #include "engine/sync/share/sharing.h"
@@ -224,6 +225,9 @@ static void add_item(struct sharecmd *s)
     r->good = choice_copy(s->good);
     s->manifest = NULL;
     s->stamps = NULL;
+    if (r->manifest->has_base && !s->is_served) { /* of an update given up */
+        plan_save_done(profile_db(s->core->profile), r, NULL);
+    }
     transfer_adopt(s->core, r, FILEJOB_SHARE, s->leaves_path,
                    s->on_end == NULL ? s->request : 0);
     mem_set_string(&s->leaves_path, NULL); /* the adoption renames it */

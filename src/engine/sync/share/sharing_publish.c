@@ -17,6 +17,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/sync/order/inquiry.h"
+#include "engine/sync/order/original.h"
 #include "engine/sync/share/sharing.h"
 #include "engine/sync/share/sharing_adopt.h"
 #include "engine/sync/share/sharing_version.h"
@@ -79,6 +80,51 @@ static void on_parent(void *arg, int code, const char *text, struct manifest *m)
     }
 }
 
+static char *name_version(const struct manifest *m)
+{
+    char hex[CARD_HASH_SIZE];
+
+    hex_encode(m->hash, MANIFEST_HASH, hex);
+    return original_name_version(hex, m->computer);
+}
+
+/* What `newer` has changed; free(). */
+static char *describe_newer(const struct sharecmd *s,
+                            const struct manifest *newer)
+{
+    struct diff *d = diff_new(s->base != NULL ? s->base : s->manifest, newer);
+    const struct diff_counts counts = diff_count(d);
+    char *version = name_version(newer), *changes = diff_describe(&counts);
+    char *text = mem_printf("%s: %s", version, changes);
+
+    free(changes);
+    free(version);
+    diff_free(d);
+    return text;
+}
+
+static void refuse_behind(void *arg, int code, const char *text,
+                          struct manifest *m)
+{
+    struct sharecmd *s = arg;
+    char *newer = code == 0 ? describe_newer(s, m)
+                            : original_name_version(s->in_the_way.hash, NULL);
+    char *sentence =
+        mem_printf(_("%s has a newer version of %s (%s); 'download_file' takes "
+                     "it and keeps your changes, 'upload_file --replace' "
+                     "undoes it for everybody"),
+                   s->group, s->manifest->name, newer);
+
+    (void)text;
+    sharing_forget_note(s);
+    if (sharing_go_on(s)) {
+        sharing_end(s, P2P_EEXIST, sentence);
+    }
+    manifest_free(m);
+    free(sentence);
+    free(newer);
+}
+
 /* Does another computer of ours offer the item that is in the way? */
 static void on_holders(void *arg, int code, const char *text, json_t *result)
 {
@@ -125,17 +171,27 @@ static void follow_other(struct sharecmd *s, const struct catalog_file *f)
     const struct index_row *here =
         sharing_find_own(s->core, s->group, sharing_name(s), s->path);
 
+    s->in_the_way = l;
     if (s->is_served &&
         (row == NULL ||
          (s->has_old && row == index_get(s->core->index, s->replaces)))) {
-        s->in_the_way = l;
         route_call(s->core, s->group, "swarm.peers",
                    json_pack("{s:s}", "hash", f->hash), on_holders, s);
+    } else if (!s->is_served && s->model == NULL && here != NULL &&
+               s->parent == NULL &&
+               memcmp(here->hash, s->replaces, INDEX_HASH) != 0) {
+        s->hash_again(s);
     } else if (!s->is_served && s->model == NULL &&
                (s->takes_over || sharing_is_noted(s, f->hash) ||
                 (here != NULL && here->serial >= f->serial))) {
         s->is_looking = true;
         inquiry_start(s->core, &l, on_parent, s);
+    } else if (s->on_end == NULL &&
+               (s->has_old ||
+                sharing_find_behind(s->core, s->group, sharing_name(s),
+                                    s->path) != NULL)) {
+        s->is_looking = true;
+        inquiry_start(s->core, &l, refuse_behind, s);
     } else {
         refuse_twin(s);
     }
@@ -162,12 +218,12 @@ static const struct index_row *own_old(const struct sharecmd *s)
                : NULL;
 }
 
-/* Is the version before newer than `f`, as one shared without the tracker? */
+/* Is the version before as new as `f`, as one shared without the tracker? */
 static bool is_ahead_of(const struct sharecmd *s, const struct catalog_file *f)
 {
     const struct index_row *old = own_old(s);
 
-    return old != NULL && s->parent == NULL && old->serial > f->serial;
+    return old != NULL && s->parent == NULL && old->serial >= f->serial;
 }
 
 static void keep_listing(struct sharecmd *s, const struct listing *l,
@@ -359,6 +415,16 @@ static void tell_published(const struct sharecmd *s)
 {
     const char *name = s->manifest->name;
 
+    if (s->takes_over && s->parent != NULL &&
+        original_behind(s->core, &s->in_the_way) != NULL) {
+        char *newer = describe_newer(s, s->parent);
+
+        core_warn(s->core, s->request, "undone", s->group,
+                  _("This undoes a newer version of %s (%s); 'revert' brings "
+                    "it back"),
+                  name, newer);
+        free(newer);
+    }
     if (s->is_first) {
         core_notice(s->core, NOTICE_DONE, s->group, name,
                     _("%s is shared with %s"), name, s->group);

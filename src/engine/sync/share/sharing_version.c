@@ -16,6 +16,7 @@
 #include "engine/local/store/item.h"
 #include "engine/local/update/takenin.h"
 #include "engine/local/update/versions.h"
+#include "engine/sync/order/original.h"
 #include "engine/sync/share/sharing.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
@@ -27,9 +28,7 @@
 #include "util/text.h"
 
 /* In the table meta. */
-#define NOTE_PREFIX "sent "
-#define NOTE_KEY NOTE_PREFIX "%s/%s/%s" /* group id, name, hash */
-#define ALIAS_KEY "as %s %s"            /* group, path */
+#define ALIAS_KEY "as %s %s" /* group, path */
 
 static bool lies_at(const struct index_row *row, const char *path)
 {
@@ -47,6 +46,35 @@ static bool is_own(const struct core *c, const struct index_row *row,
     return strcmp(row->group, group) == 0 &&
            text_equal(row->by, profile_user_id(c->profile)) &&
            row->state >= INDEX_COMPLETE && !transfer_is_going(row->transfer);
+}
+
+bool sharing_is_at(const struct core *c, const struct index_row *row)
+{
+    const struct sharecmd *s;
+    size_t cursor = 0;
+
+    do {
+        s = map_next(c->shares, &cursor, NULL, NULL);
+    } while (s != NULL && !lies_at(row, s->path));
+    return s != NULL;
+}
+
+struct index_row *sharing_find_behind(struct core *c, const char *group,
+                                      const char *name, const char *path)
+{
+    char *listed = standin_name(name);
+    struct index_row *row = NULL;
+
+    while ((row = index_named(c->index, listed, row)) != NULL) {
+        if (original_is_mine(c, row) && strcmp(row->group, group) == 0 &&
+            lies_at(row, path) &&
+            (row->state == INDEX_INCOMPLETE ||
+             original_newer(c, row) != NULL)) {
+            break;
+        }
+    }
+    free(listed);
+    return row;
 }
 
 bool sharing_is_of_group(struct core *c, const struct index_row *row)
@@ -95,7 +123,7 @@ bool sharing_is_unchanged(const struct sharecmd *s)
 
 static char *note_key(const struct sharecmd *s, const char *hash)
 {
-    return mem_printf(NOTE_KEY, s->listing.group, s->listing.name, hash);
+    return mem_printf(SENT_KEY, s->listing.group, s->listing.name, hash);
 }
 
 /* A profile that cannot be written refuses the item later. */
@@ -156,7 +184,7 @@ static void on_note(void *has_any, const struct profiledb_row *row)
 
 bool sharing_has_notes(struct core *c, const struct index_row *row)
 {
-    char *key = mem_printf(NOTE_KEY, row->group_id, row->name, "");
+    char *key = mem_printf(SENT_KEY, row->group_id, row->name, "");
     bool has_any = false;
 
     (void)profiledb_each(profile_db(c->profile), PROFILEDB_META, key,
@@ -167,7 +195,7 @@ bool sharing_has_notes(struct core *c, const struct index_row *row)
 
 static void forget_note(struct core *c, const struct listing *l)
 {
-    char *key = mem_printf(NOTE_KEY, l->group, l->name, l->hash);
+    char *key = mem_printf(SENT_KEY, l->group, l->name, l->hash);
 
     profiledb_delete(profile_db(c->profile), PROFILEDB_META, key, strlen(key));
     free(key);
@@ -200,7 +228,7 @@ static void visit_note(void *arg, const struct profiledb_row *row)
     }
     if (is_left) {
         (void)snprintf(l.group, sizeof l.group, "%s",
-                       group + strlen(NOTE_PREFIX));
+                       group + strlen(SENT_PREFIX));
         (void)snprintf(l.name, sizeof l.name, "%s", name);
         (void)snprintf(l.hash, sizeof l.hash, "%s", rest);
         w->cb(w->arg, &l, path);
@@ -210,8 +238,8 @@ static void visit_note(void *arg, const struct profiledb_row *row)
 
 void sharing_each_note(struct core *c, sharing_note_cb cb, void *arg)
 {
-    (void)profiledb_each(profile_db(c->profile), PROFILEDB_META, NOTE_PREFIX,
-                         strlen(NOTE_PREFIX), visit_note,
+    (void)profiledb_each(profile_db(c->profile), PROFILEDB_META, SENT_PREFIX,
+                         strlen(SENT_PREFIX), visit_note,
                          &(struct note_walk){c, cb, arg});
 }
 
@@ -224,7 +252,8 @@ char *sharing_find_alias(const struct sharecmd *s, const char *path)
 
     if (profiledb_get(profile_db(s->core->profile), PROFILEDB_META, key,
                       strlen(key), &name, NULL) == 0 &&
-        (sharing_find_own(s->core, s->group, (char *)name, path) == NULL ||
+        ((sharing_find_own(s->core, s->group, (char *)name, path) == NULL &&
+          sharing_find_behind(s->core, s->group, (char *)name, path) == NULL) ||
          sharing_find_own(s->core, s->group, strrchr(path, '/') + 1, path) !=
              NULL)) {
         free(name);
@@ -368,7 +397,10 @@ static void retire(struct core *c, const struct index_row *shared,
 
         if (row != shared && !transfer_is_going(row->transfer) &&
             ((is_old && s->is_served) ||
-             (is_own(c, row, shared->group) && strcmp(row->by, by) == 0 &&
+             ((is_own(c, row, shared->group) ||
+               (original_is_mine(c, row) &&
+                strcmp(row->group, shared->group) == 0)) &&
+              strcmp(row->by, by) == 0 &&
               (is_old || is_earlier(row, shared, path))))) {
             forget_row(c, row, shared);
             row = NULL;

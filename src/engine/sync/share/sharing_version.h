@@ -25,6 +25,14 @@ bool sharing_is_of_group(struct core *c, const struct index_row *row);
 struct index_row *sharing_find_own(struct core *c, const char *group,
                                    const char *name, const char *path);
 
+/* My original there if it lacks a version of another computer, or is taking
+ * one; else NULL. */
+struct index_row *sharing_find_behind(struct core *c, const char *group,
+                                      const char *name, const char *path);
+
+/* Is the place of `row` being shared just now? */
+bool sharing_is_at(const struct core *c, const struct index_row *row);
+
 /* Sharing a path again continues the item that --as has named, unless one with
  * the path's own name lies there too. NULL: that name; free(). */
 char *sharing_find_alias(const struct sharecmd *s, const char *path);

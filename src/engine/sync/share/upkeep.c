@@ -13,6 +13,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/serials.h"
+#include "engine/sync/order/original.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/publication.h"
 #include "engine/sync/transfer/transfer.h"
@@ -200,6 +201,37 @@ static bool is_withdrawn(const struct catalog *list,
     return serials_is_withdrawn(catalog_seen(list), &l);
 }
 
+/* Have two computers of mine used one serial while apart? */
+static bool is_tied(const struct core *c, const struct index_row *row,
+                    const struct catalog *list)
+{
+    const struct catalog_file *f = catalog_named(list, row->name);
+
+    while (f != NULL && (f->is_nearby || strcmp(f->by, row->by) != 0)) {
+        f = catalog_next_named(f);
+    }
+    return f != NULL && f->serial == row->serial && !catalog_file_is_older(f) &&
+           original_is_mine(c, row) &&
+           row != index_get_hex(c->index, f->hash) &&
+           row->state != INDEX_INCOMPLETE;
+}
+
+/* The one that the tracker does not list takes the next serial, so that the
+ * other is behind. */
+static bool plan_tie(struct upkeep_step *s, const struct index_row *row,
+                     const struct catalog *list)
+{
+    struct core *c = s->group->core;
+
+    if (!is_tied(c, row, list) || !transfer_row_listing(c, row, &s->listing)) {
+        return false;
+    }
+    s->kind = PUBLICATION_RESTORE;
+    s->listing.serial++;
+    listing_sign(&s->listing, profile_key(c->profile));
+    return true;
+}
+
 /* Decided at the last moment: another holder may have been quicker. */
 static bool plan(struct upkeep_step *s, const uint8_t hash[INDEX_HASH],
                  const struct catalog *list, bool *is_early)
@@ -222,6 +254,9 @@ static bool plan(struct upkeep_step *s, const uint8_t hash[INDEX_HASH],
         }
         return false;
     }
+    if (plan_tie(s, row, list)) {
+        return !(*is_early = transfer_must_wait(c, row));
+    }
     if (f == NULL && strcmp(row->by, LISTING_NOBODY) == 0 &&
         catalog_named(list, row->name) != NULL) {
         return false; /* most likely a newer version */
@@ -237,7 +272,9 @@ static bool plan(struct upkeep_step *s, const uint8_t hash[INDEX_HASH],
         return false;
     }
     if (catalog_is_older(list, &s->listing)) {
-        if (f == NULL && !row->is_original) { /* we have missed the notice */
+        /* We have missed the notice. */
+        if (f == NULL &&
+            (!row->is_original || original_newer(c, row) != NULL)) {
             transfer_unpublished(c, hash, NULL, true);
         }
         return false;
@@ -293,6 +330,12 @@ static void on_done(void *arg, int code, const char *text)
         }
     } else if (code == P2P_EVERIFY) {
         if (t != NULL && publication_check(k->core, k->name, NULL) == 0) {
+            const struct index_row *row =
+                index_listed(k->core->index, &s->listing);
+
+            k->is_wanted |= row->serial == s->listing.serial &&
+                            is_tied(k->core, row,
+                                    filelist_catalog(k->core->files, k->name));
             transfer_set_withdrawn(t);
         }
     } else if (code != P2P_EEXIST && code != P2P_ENOENT && code != P2P_EINVAL &&

@@ -84,7 +84,8 @@ static struct index_row *find_previous(const struct transfer *t)
     do {
         row =
             index_at(t->core->index, t->row->directory, t->row->file_name, row);
-    } while (row != NULL && (!is_of_item(row, t) || row->is_original));
+    } while (row != NULL && (!is_of_item(row, t) ||
+                             (row->is_original && !t->record->is_original)));
     return row;
 }
 

@@ -318,7 +318,8 @@ void transfer_unpublished(struct core *c, const uint8_t hash[32],
               "stays on disk"),
             row->name, row->group, by);
     }
-    if (row->is_original && text_equal(row->by, profile_user_id(c->profile))) {
+    if (row->is_original && text_equal(row->by, profile_user_id(c->profile)) &&
+        (!is_replaced || row->is_origin)) {
         transfer_pool_forget(c, row, 0);
     } else {
         transfer_update_retire(c, row, is_replaced);

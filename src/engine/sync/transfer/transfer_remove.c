@@ -146,6 +146,9 @@ void transfer_finish_removal(struct transfer *t)
         transfer_forget(t);
         return;
     }
+    if (t->is_update && t->record->is_original && t->record->complete) {
+        t->data = TRANSFER_DATA_KEPT; /* only its staging was meant */
+    }
     t->jobs++;
     filejob_forget(t->core->port, t->content, t->record,
                    t->data == TRANSFER_DATA_GOES, on_forgotten, t);

@@ -82,7 +82,8 @@ bool transfer_is_update(const struct transfer *t)
 
 bool transfer_is_of_rule(const struct transfer *t)
 {
-    return t->is_update && t->record->mode == ITEM_FOLLOW;
+    return t->is_update && t->record->mode == ITEM_FOLLOW &&
+           !t->record->is_original;
 }
 
 bool transfer_is_further(const struct transfer *t)

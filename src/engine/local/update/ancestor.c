@@ -1,0 +1,87 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/local/update/ancestor.h"
+
+#include <stdlib.h>
+
+#include "engine/local/disk/layout.h"
+#include "engine/local/store/choice.h"
+#include "engine/local/store/item.h"
+#include "engine/local/store/storage_stamp.h"
+#include "engine/local/update/diff.h"
+#include "engine/local/update/versions.h"
+#include "util/bitfield.h"
+#include "util/mem.h"
+#include "wire/manifest.h"
+
+static struct manifest *load_common(struct profiledb *db,
+                                    const struct item_record *held,
+                                    const struct manifest *wanted)
+{
+    const struct versions list = versions_list(db, &held->listing);
+    const uint8_t *best = NULL;
+    size_t least = SIZE_MAX;
+    struct manifest *m = NULL;
+
+    for (size_t i = 0; i < list.count; i++) {
+        const uint8_t *hash = list.all[i].hash;
+        const size_t distance = manifest_distance(wanted, hash);
+
+        if (distance < least &&
+            manifest_distance(held->manifest, hash) != SIZE_MAX) {
+            least = distance;
+            best = hash;
+        }
+    }
+    if (best != NULL) {
+        (void)versions_load(db, &held->listing, best, held->manifest, &m, NULL);
+    }
+    free(list.all);
+    return m;
+}
+
+/* Files that `held` has too keep their stamps, and need no hashing. */
+static void take_same(struct item_record *r, const struct item_record *held)
+{
+    struct diff *d = diff_new(held->manifest, r->manifest);
+
+    for (uint32_t i = 0; i < r->manifest->file_count; i++) {
+        const uint32_t k = d->new_files[i].content;
+
+        if (d->new_files[i].kind != DIFF_SAME) {
+            continue;
+        }
+        if (r->chosen != NULL) {
+            (void)bitfield_set(r->chosen, i);
+        }
+        if (held->stamps != NULL &&
+            (held->good == NULL ||
+             choice_is_whole(&held->manifest->files[k], held->good))) {
+            r->stamps[i] = held->stamps[k];
+        }
+    }
+    diff_free(d);
+}
+
+struct item_record *ancestor_find(struct profiledb *db,
+                                  const struct item_record *held,
+                                  const struct manifest *wanted)
+{
+    struct item_record *r;
+
+    if (manifest_distance(wanted, held->manifest->hash) != SIZE_MAX) {
+        return NULL;
+    }
+    r = mem_calloc(1, sizeof *r);
+    r->file_name = mem_strdup(held->file_name);
+    r->manifest = load_common(db, held, wanted);
+    if (r->manifest == NULL) { /* the spare bit leaves out the links */
+        r->manifest = manifest_ref(wanted);
+        r->chosen = bitfield_new((uint32_t)wanted->file_count + 1);
+    }
+    r->layout = layout_original(r->manifest);
+    r->stamps = mem_calloc(r->manifest->file_count + 1, sizeof *r->stamps);
+    take_same(r, held);
+    return r;
+}
