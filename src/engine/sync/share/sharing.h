@@ -79,6 +79,7 @@ struct sharecmd {
     bool skips_versions;      /* it lacks the base, and lists an older one */
     unsigned rounds;
     bool is_in_history;
+    bool is_nearby; /* it is shared without the tracker */
     void (*hash_again)(struct sharecmd *s);
     void (*after_note)(struct sharecmd *s);
     sharing_cb on_shared; /* or NULL */

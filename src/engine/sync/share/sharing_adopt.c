@@ -8,6 +8,7 @@
 
 #include "engine/core/state/core.h"
 #include "engine/core/state/inflight.h"
+#include "engine/group/history/route.h"
 #include "engine/local/disk/layout.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
@@ -19,6 +20,7 @@
 #include "engine/sync/place/places.h"
 #include "engine/sync/share/sharing.h"
 #include "engine/sync/share/sharing_version.h"
+#include "engine/sync/share/upkeep.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_receipt.h"
@@ -194,6 +196,11 @@ static void on_stored(void *arg)
 
     if (!s->core->is_stopping) {
         sharing_retire(s);
+    }
+    /* The tracker has returned before there was a row to bring to it. */
+    if (!s->core->is_stopping && s->is_nearby &&
+        route_is_open(s->core, s->group)) {
+        upkeep_look(s->core->upkeep, s->group);
     }
     if (s->is_adopted) {
         sharing_drop(s);

@@ -338,6 +338,7 @@ static void sign_after(struct sharecmd *s, uint64_t serial)
 
 static void adopt_nearby(struct sharecmd *s)
 {
+    s->is_nearby = true;
     if (s->on_end == NULL && sharing_base(s) != NULL) {
         s->is_first = false;
         tell_published(s);
