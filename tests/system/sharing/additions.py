@@ -168,15 +168,22 @@ def interrupted_take(lab: Lab, anna: Client, bob: Client) -> None:
     check(tree(top)['film'] == tree(copy)['film'], 'his file is whole')
 
 
-def hidden_names_stay_out(lab: Lab, anna: Client, bob: Client) -> None:
+def guards_of_take(lab: Lab, anna: Client, bob: Client) -> None:
     top, _ = begin(lab, anna, bob)
     bob.refused('take_additions club top', 'invalid')
     bob.do('upload_file "%s" club' % fill(lab.path(NAME), {'.git/hooks/x': 3, 'ok': 4}))
     answer = anna.ask('take_additions club top')
     check([x['path'] for x in answer['left_out']] == ['.git/hooks/x'], 'it is named')
     check(sorted(os.listdir(top)) == ['a.jpg', 'ok', 'sub'], 'and stays out')
+    anna.stop()
+    shutil.copytree(anna.state, lab.path('twin'))
+    lab.client('twin').do('upload_file %s club --replace' % fill(lab.path('other/top'), {'b': 1}))
+    anna.start()
+    wait_for(lambda: listed(anna)['top']['cause'] == 'newer_version', 'her folder to be behind')
+    anna.refused('take_additions club top', 'exists')
+    anna.do('list')
 
 
 run(lambda: run_parts(whole_life, namesakes, her_namesake_comes_first, only_additions,
                       private_stays_private, abandoned_update, interrupted_take,
-                      hidden_names_stay_out))
+                      guards_of_take))

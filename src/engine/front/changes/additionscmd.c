@@ -398,6 +398,13 @@ static void on_listed(void *take, int code, const char *text,
     mem_set_string(&t->command->name, row->name);
     t->job.path = mem_join(row->directory, row->file_name);
     t->job.downloads = sharing_list_downloads(t->core, row->group);
+    if (sharing_find_behind(t->core, row->group, row->name, t->job.path) !=
+        NULL) {
+        (void)go_on(t, P2P_EEXIST,
+                    _("another computer of yours has a newer version of the "
+                      "folder; download that first"));
+        return;
+    }
     take_next(t);
 }
 
