@@ -83,7 +83,7 @@ void form_turn_ask_next(struct ui *ui)
         const struct row_file *f =
             c->name != NULL ? model_file(&ui->model, c->group, c->name) : NULL;
 
-        if (version_is_behind(f)) {
+        if (f != NULL && version_is_behind(f)) {
             mem_set_string(&c->name, NULL);
             ask_to_take(ui, f);
         }
