@@ -26,9 +26,11 @@ static struct main_item item_at(const struct ui *ui, const struct selection *at)
 static const char *why_not_publish(const struct ui *ui,
                                    const struct selection *at)
 {
-    const struct row_transfer *t = item_at(ui, at).transfer;
+    const struct main_item item = item_at(ui, at);
+    const struct row_transfer *t = item.transfer;
 
-    return t == NULL || !t->is_original ? _("only for what you have shared")
+    return t == NULL || !(t->is_original || version_has_changes(&item))
+               ? _("only for what you have shared")
            : t->is_origin ? _("a served directory publishes its changes itself")
                           : NULL;
 }
@@ -154,7 +156,8 @@ static const struct action rows[] = {
      "share_additions", NULL, "GROUP FILE",
      N_("share the files that you add to somebody else's folder"),
      ACTION_IN_FILES, COMMAND_SHARE_ADDED, .group_in_use = true,
-     .why_not = why_not_add, .failed = N_("Cannot share %s")},
+     .why_not = why_not_add, .done = N_("What you add to %s is shared"),
+     .failed = N_("Cannot share %s")},
     {"file.take_additions", ACTION_MENU_FILE, N_("Take in"), NULL, N_("Take in"),
      "take_additions", NULL, "GROUP FILE",
      N_("put the files that members have added into your folder"),

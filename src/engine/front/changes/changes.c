@@ -11,6 +11,7 @@
 #include "engine/core/state/inflight.h"
 #include "engine/front/changes/backlog.h"
 #include "engine/front/command/itemcmd.h"
+#include "engine/front/command/newscmd.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/index.h"
@@ -331,11 +332,19 @@ static void on_look(void *arg, enum place_state state, const char *why)
     (void)why;
 }
 
+static void show_row(struct core *c, const struct index_row *row)
+{
+    char hex[2 * INDEX_HASH + 1];
+
+    hex_encode(row->hash, INDEX_HASH, hex);
+    core_touch_file(c, row->group, hex);
+    newscmd_changed(c->news);
+}
+
 /* An original that is shown as changed must not count as a copy. */
 static void set_counts(struct core *c, struct index_row *row, const uint32_t *n)
 {
     uint32_t changed = n[CHANGE_CHANGED] + n[CHANGE_RENAMED];
-    char hex[2 * INDEX_HASH + 1];
 
     if (row != NULL &&
         (row->files_new != n[CHANGE_NEW] || row->files_changed != changed ||
@@ -343,8 +352,7 @@ static void set_counts(struct core *c, struct index_row *row, const uint32_t *n)
         row->files_new = n[CHANGE_NEW];
         row->files_changed = changed;
         row->files_removed = n[CHANGE_REMOVED];
-        hex_encode(row->hash, INDEX_HASH, hex);
-        core_touch_file(c, row->group, hex);
+        show_row(c, row);
         if (changed + n[CHANGE_REMOVED] > 0 && row->state == INDEX_COMPLETE) {
             places_look(c, row, on_look, NULL);
         }
@@ -355,14 +363,12 @@ static void set_own(struct core *c, struct index_row *row, uint32_t count)
 {
     const bool shares =
         row != NULL && watches_has_additions(c->mirrors->watches, row);
-    char hex[2 * INDEX_HASH + 1];
 
     if (row != NULL &&
         (row->files_own != count || row->shares_additions != shares)) {
         row->files_own = count;
         row->shares_additions = shares;
-        hex_encode(row->hash, INDEX_HASH, hex);
-        core_touch_file(c, row->group, hex);
+        show_row(c, row);
     }
 }
 
@@ -426,6 +432,14 @@ static void add_copy(struct count *n, struct core *c,
     free(name);
 }
 
+/* Its author may also go on with a folder that she has downloaded. */
+static bool can_publish(const struct core *c, const struct index_row *row)
+{
+    return (row->is_original || (row->is_directory && !row->is_partial)) &&
+           !row->is_origin && row->state >= INDEX_COMPLETE &&
+           text_equal(row->by, profile_user_id(c->profile));
+}
+
 /* NULL when there is nothing to count. */
 static struct count *start_count(struct changes *all, const char *group)
 {
@@ -437,9 +451,7 @@ static struct count *start_count(struct changes *all, const char *group)
     while ((row = index_next(c->index, group, &cursor)) != NULL) {
         if (row->is_up_to_date || row->is_away) {
             set_counts(c, row, (uint32_t[CHANGE_REMOVED + 1]){0});
-        } else if (row->is_original && !row->is_origin &&
-                   row->state >= INDEX_COMPLETE &&
-                   text_equal(row->by, profile_user_id(c->profile))) {
+        } else if (can_publish(c, row)) {
             add_original(n, row);
         } else if (row->state < INDEX_COMPLETE ||
                    watches_has_additions(c->mirrors->watches, row)) {
