@@ -3,9 +3,40 @@
 """The screen asks before it takes the version of another computer, and before it undoes one."""
 from pathlib import Path
 
-from screenlib import Stage, clientlib, require_tmux
-from clientlib import Lab, check, wait_for
+from screenlib import Screen, Stage, clientlib, require_tmux
+from clientlib import Client, Lab, check, wait_for
 import steps
+
+
+def deleted_photo(ann: Screen, desk: Path, lap: Path) -> None:
+    (desk / 'one.jpg').unlink()
+    wait_for(lambda: not (lap / 'one.jpg').exists(), 'the deletion')
+    ann.wait(steps.row('album/', '8 B.*⇧'))
+    ann.keys('V')
+    ann.wait('Versions of album')
+    ann.keys('Down', 'Enter')
+    print(ann.wait('one.jpg', 'Put back'))
+    ann.keys('p')
+    print(ann.wait('Put back one.jpg'))
+    steps.press_until_gone(ann, 'y', 'Put back one.jpg')
+    wait_for(lambda: (desk / 'one.jpg').exists() and (lap / 'one.jpg').exists(), 'the photo')
+    steps.press_until_gone(ann, 'Escape', 'Versions of album')
+
+
+def downloaded_album(ann: Screen, laptop: Client, lab: Lab) -> None:
+    there, here = Path(lab.path('lap', 'trip')), Path(lab.path('desk', 'trip'))
+    there.mkdir()
+    (there / 'sea.jpg').write_text('sea')
+    laptop.do('upload_file %s family' % there)
+    laptop.do('follow family trip')
+    ann.wait('trip/')
+    ann.type(':download_file family trip %s/\n' % here.parent)
+    wait_for(here.exists, 'the download')
+    (here / 'hill.jpg').write_text('hill')
+    ann.type('/trip\n')
+    print(ann.wait(steps.row('trip/', '1 new'), 'S Share changes'))
+    ann.keys('S')
+    wait_for((there / 'hill.jpg').exists, 'the photo of the second computer')
 
 
 def main() -> None:
@@ -20,8 +51,8 @@ def main() -> None:
         laptop.do('login ann "password of ann"')
         laptop.do('download_file family album %s/' % lap.parent)
         first.stop()
-        ann = stage.screen('screen', options=('--state-dir', first.state, '-l', '127.0.0.1:0',
-                                              *lab.tracker_options()))
+        ann = stage.screen('screen', size=(80, 24), options=(
+            '--state-dir', first.state, '-l', '127.0.0.1:0', *lab.tracker_options()))
         ann.wait('album')
 
         (lap / 'two.jpg').write_text('two')
@@ -44,7 +75,8 @@ def main() -> None:
         steps.press_until_gone(ann, 'y', 'Update album here')
         laptop.do('follow family album')
         wait_for(lambda: (desk / 'two.jpg').exists() and (lap / 'three.jpg').exists(), 'both')
-        print(ann.wait('album'))
+        deleted_photo(ann, desk, lap)
+        downloaded_album(ann, laptop, lab)
 
 
 clientlib.run(main)

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tui/form/confirm.h"
 #include "tui/form/form.h"
 #include "tui/terminal/key.h"
 #include "tui/ui/rowtext.h"
@@ -124,18 +125,38 @@ void form_past_versions(struct ui *ui, struct ui_request *r, struct event *e)
 
 /* ---- The files of one --------------------------------------------------- */
 
+static void ask_to_put_back(struct ui *ui, const struct command *about,
+                            const char *path)
+{
+    struct command *c = command_copy(about);
+    char *name = spelling_shown(path);
+
+    c->kind = COMMAND_REVERT;
+    c->number = COMMAND_ONLY;
+    mem_set_string(&c->text, path);
+    confirm(
+        ui, c, mem_printf(_("Put back %s?"), name),
+        mem_strdup(
+            _("It returns to your folder as it was, for the whole group. What "
+              "it replaces goes to your trash.")),
+        _("Put back"), _("Cancel"));
+    free(name);
+}
+
 static bool on_file(struct ui *ui, struct dialog *d, int button)
 {
     const struct past_list *l = d->data;
     const struct row_file *row =
         rows_at(&l->rows, (size_t)dialog_chosen(d, "row"));
     const char *inside = l->asked->text;
+    char *path =
+        inside != NULL ? mem_join(inside, row->name) : mem_strdup(row->name);
 
     if (button == FORM_SEND) {
         ask(ui, row->is_directory ? COMMAND_CONTENTS : COMMAND_DOWNLOAD_FILE,
-            l->asked,
-            inside != NULL ? mem_join(inside, row->name)
-                           : mem_strdup(row->name));
+            l->asked, mem_strdup(path));
+    } else if (button == PAST_REVERT) {
+        ask_to_put_back(ui, l->asked, path);
     } else if (button == PAST_ALL) {
         ask(ui, COMMAND_DOWNLOAD_FILE, l->asked, mem_strdup(inside));
     } else if (button == PAST_UP && inside != NULL) {
@@ -145,6 +166,7 @@ static bool on_file(struct ui *ui, struct dialog *d, int button)
             slash != NULL ? mem_strndup(inside, (size_t)(slash - inside))
                           : NULL);
     }
+    free(path);
     return true;
 }
 
@@ -163,6 +185,8 @@ static void label_button(struct dialog *d)
 
 void form_past_files(struct ui *ui, struct ui_request *r, struct event *e)
 {
+    const struct row_transfer *t =
+        model_transfer(&ui->model, r->group, r->name);
     char *name, *title, *about;
     struct dialog *d;
 
@@ -178,6 +202,9 @@ void form_past_files(struct ui *ui, struct ui_request *r, struct event *e)
     d->on_change = label_button;
     dialog_add_button(d, FORM_SEND, _("Restore"), 0);
     dialog_add_button(d, PAST_ALL, _("Restore all"), 'a');
+    if (t != NULL && t->is_original && t->files > 0) {
+        dialog_add_button(d, PAST_REVERT, _("Put back"), 'p');
+    }
     dialog_add_button(d, PAST_UP, _("Back"), 0)->shortcut = KEY_ERASE;
     label_button(d);
     ui_open(ui, d);
