@@ -61,6 +61,9 @@ def namesakes(lab: Lab, anna: Client, bob: Client) -> None:
     top, copy = begin(lab, anna, bob)
     fill(copy, {'x.jpg': 40000, 'y.jpg': 5, 'link/z.jpg': 6})
     bob.do('share_additions club top')
+    os.rename(top, top + '2')
+    check('if you have moved it' in str(anna.ask('take_additions club top')), 'a missing folder')
+    os.rename(top + '2', top)
     os.symlink('sub', top + '/link')
     fill(top, {'x.jpg': 100, '.p2ptui-upload-additions/files/of-a-killed-run': 1})
     for _ in range(2):

@@ -7,6 +7,7 @@
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/exclusion.h"
@@ -97,7 +98,12 @@ void takejob_choose(struct takejob *j)
                    : &(struct item_record){.group = j->record->group,
                                            .name = j->record->name,
                                            .listing = j->record->listing});
-    if (folder == NULL) {
+    if (access(j->path, F_OK) < 0) {
+        (void)err_set(
+            &j->err, P2P_EIO,
+            _("cannot read %s; if you have moved it, share its new path"),
+            j->path);
+    } else if (folder == NULL) {
         (void)err_set(&j->err, P2P_EAGAIN, _("%s has changed on disk"),
                       j->path);
     } else if (exclusion_open(&x, j->path, false, &j->err) == 0) {
