@@ -16,6 +16,7 @@
 #include "engine/local/store/item.h"
 #include "engine/local/update/takenin.h"
 #include "engine/local/update/versions.h"
+#include "engine/sync/order/inquiry.h"
 #include "engine/sync/order/original.h"
 #include "engine/sync/share/sharing.h"
 #include "engine/sync/transfer/transfer.h"
@@ -287,7 +288,8 @@ void sharing_save_alias(const struct sharecmd *s)
 
 /* ---- The history --------------------------------------------------------- */
 
-static void keep_version(const struct sharecmd *s, const uint8_t *hash)
+static void keep_version(const struct sharecmd *s, const uint8_t *hash,
+                         struct signed_manifest next)
 {
     struct profiledb *db = profile_db(s->core->profile);
     struct manifest *old;
@@ -296,8 +298,7 @@ static void keep_version(const struct sharecmd *s, const uint8_t *hash)
     if (item_exists(db, hash) && item_load_listing(db, hash, &l) == 0 &&
         versions_load(db, &l, hash, s->base, &old, NULL) == 0) {
         (void)snprintf(l.name, sizeof l.name, "%s", old->name);
-        versions_add(db, (struct signed_manifest){&l, old},
-                     (struct signed_manifest){&s->listing, s->manifest});
+        versions_add(db, (struct signed_manifest){&l, old}, next);
         manifest_free(old);
     }
 }
@@ -305,13 +306,23 @@ static void keep_version(const struct sharecmd *s, const uint8_t *hash)
 static void history_work(void *arg)
 {
     const struct sharecmd *s = arg;
+    const struct signed_manifest new = {&s->listing, s->manifest};
+    const struct signed_manifest undone = {&s->in_the_way, s->parent};
+    const bool undoes = s->takes_over && s->parent != NULL &&
+                        inquiry_fits(&s->in_the_way, s->parent);
 
+    if (undoes) {
+        versions_add(profile_db(s->core->profile), undone, new);
+    }
+    if (s->has_old && undoes) { /* for the counts of the undone version */
+        keep_version(s, s->replaces, undone);
+    }
     if (s->has_old) {
-        keep_version(s, s->replaces);
+        keep_version(s, s->replaces, new);
     }
     if (s->manifest->has_base &&
         memcmp(s->manifest->base, s->replaces, MANIFEST_HASH) != 0) {
-        keep_version(s, s->manifest->base);
+        keep_version(s, s->manifest->base, new);
     }
 }
 
