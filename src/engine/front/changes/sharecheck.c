@@ -11,17 +11,24 @@
 
 #include "engine/core/state/core.h"
 #include "engine/core/state/inflight.h"
+#include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/scan/tree.h"
 #include "engine/local/store/item.h"
+#include "engine/local/store/item_base.h"
+#include "engine/sync/follow/follows.h"
 #include "engine/sync/mirror/mirrors_parts.h"
+#include "engine/sync/mirror/relocate.h"
 #include "engine/sync/mirror/watches.h"
+#include "engine/sync/order/original.h"
 #include "engine/sync/share/additions.h"
 #include "engine/sync/share/sharing_version.h"
+#include "engine/sync/transfer/transfer_pool.h"
 #include "net/loop.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -34,11 +41,12 @@
 enum {
     SAMPLES = 64, /* files of an item that are looked for */
     RENAME_MS = 50,
-    RENAME_TRIES = 100, /* while a watch follows its folder */
+    RENAME_TRIES = 100, /* while a watch or a rule catches up */
 };
 
 struct own_folder {
-    uint8_t hash[INDEX_HASH];
+    uint8_t hash[INDEX_HASH], copy[ITEM_COPY_KEY];
+    bool is_updating;
     char *path;
 };
 
@@ -48,8 +56,9 @@ struct sharecheck {
     struct command *command;
     struct own_folder *folders;
     size_t count;
-    uint64_t id; /* mounts_directory_id() */
-    char *moved; /* the item's true name; or NULL */
+    uint64_t id;      /* mounts_directory_id() */
+    char *moved;      /* the item's true name; or NULL */
+    const char *from; /* its old path */
     struct timer *timer;
     unsigned tries;
 };
@@ -89,20 +98,29 @@ static void find_moved(void *check)
     size_t best = 50;
 
     for (size_t i = 0; dir >= 0 && i < k->count; i++) {
+        const struct own_folder *f = &k->folders[i];
         struct item_record *r;
         struct stat status;
 
-        if (stat(k->folders[i].path, &status) < 0 && errno == ENOENT &&
-            item_load(k->db, k->folders[i].hash, &r, &(struct err){0}) == 0) {
+        if (stat(f->path, &status) < 0 && errno == ENOENT &&
+            (f->is_updating
+                 ? item_base_load(k->db, f->copy, &r)
+                 : item_load(k->db, f->hash, &r, &(struct err){0})) == 0) {
             const size_t percent = percent_found(dir, r->manifest);
 
-            if (percent >= best) {
+            if (percent >= best &&
+                (k->command->as == NULL ||
+                 strcmp(k->command->as, r->manifest->true_name) == 0)) {
                 best = percent;
                 mem_set_string(&k->moved, r->manifest->true_name);
+                k->from = f->path;
                 k->id = mounts_directory_id(dir, "");
             }
             item_record_free(r);
         }
+    }
+    if (k->moved != NULL) {
+        (void)tree_resolve(&k->command->path, &(struct err){0});
     }
     fd_close(dir);
 }
@@ -127,27 +145,87 @@ static void offer(struct core *c, const struct command *command,
     watches_share(c, command);
 }
 
+static bool replaces(const struct command *command)
+{
+    return (command->options & COMMAND_OPTION_REPLACE) != 0;
+}
+
+/* --replace then means the new place only: it must undo no version that this
+ * computer could not take while the folder was missing. */
+static bool continues(const struct sharecheck *k)
+{
+    return k->moved != NULL && replaces(k->command) &&
+           (k->command->as != NULL ||
+            text_equal(k->moved, strrchr(k->command->path, '/') + 1));
+}
+
+static bool is_placed(const struct sharecheck *k)
+{
+    return relocate_find_row(
+               &(struct relocate_setup){.core = k->core,
+                                        .group = k->command->group,
+                                        .name = k->moved,
+                                        .path = k->command->path}) != NULL;
+}
+
+static bool is_catching_up(const struct sharecheck *k)
+{
+    const struct index_row *row = sharing_find_behind(
+        k->core, k->command->group, k->moved, k->command->path);
+    const struct catalog_file *f = original_newer(k->core, row);
+
+    return f != NULL ? follows_has_item(k->core,
+                                        (struct listing[]){catalog_listing(f)})
+                     : row != NULL;
+}
+
 static void on_checked(void *check)
 {
     struct sharecheck *k = check;
     const struct command *command = k->command;
     struct core *c = k->core;
+    const struct relocate_setup from = {
+        .core = c, .group = command->group, .name = k->moved, .path = k->from};
+    const bool is_canceled =
+        c->is_stopping || inflight_is_canceled(c->inflight, command->request);
+    int rv = 0;
 
-    if (c->is_stopping || inflight_is_canceled(c->inflight, command->request)) {
+    if (!is_canceled && continues(k) && relocate_find_row(&from) != NULL) {
+        if (transfer_read_first(c, relocate_find_row(&from), on_checked, k)) {
+            return;
+        }
+        rv = relocate_move(&from, command->path);
+        if (rv == 0) {
+            watches_move(c->mirrors->watches, command->group, k->moved,
+                         command->path);
+        }
+    }
+    if (is_canceled) {
         core_reply(c, command->request, P2P_ECANCELED, _("canceled"));
     } else if (k->tries++ < RENAME_TRIES &&
-               watches_find_renamed(c->mirrors->watches, command->path,
-                                    k->id)) {
+               (continues(k) ? rv == P2P_EBUSY || is_catching_up(k)
+                             : watches_find_renamed(c->mirrors->watches,
+                                                    command->path, k->id))) {
         k->timer =
             k->timer != NULL ? k->timer : timer_new(c->loop, on_checked, k);
         timer_start(k->timer, RENAME_MS);
         return;
-    } else if (k->moved == NULL ||
+    } else if (rv < 0) {
+        char *text = mem_printf(_("it was moved during an update; put it back "
+                                  "at %s until that is complete"),
+                                k->from);
+
+        core_reply(c, command->request, P2P_EBUSY,
+                   rv == P2P_EBUSY ? _(err_text(rv)) : text);
+        free(text);
+    } else if (continues(k)) {
+        if (is_placed(k)) {
+            k->command->options &= ~(unsigned)COMMAND_OPTION_REPLACE;
+        }
+        watches_share(c, command);
+    } else if (k->moved == NULL || is_placed(k) ||
                (text_equal(k->moved, strrchr(command->path, '/') + 1) &&
-                (!core_is_of_screen(c, command->request) ||
-                 (command->options & COMMAND_OPTION_REPLACE) != 0)) ||
-               sharing_find_own(c, command->group, k->moved, command->path) !=
-                   NULL) {
+                !core_is_of_screen(c, command->request))) {
         watches_share(c, command);
     } else {
         offer(c, command, "moved", k->moved,
@@ -182,7 +260,7 @@ static const struct index_row *find_copy(struct core *c,
 /* False when it is the place of one of them. */
 static bool list_folders(struct sharecheck *k)
 {
-    const struct core *c = k->core;
+    struct core *c = k->core;
     const struct index_row *row;
     size_t cursor = 0;
 
@@ -190,15 +268,17 @@ static bool list_folders(struct sharecheck *k)
         struct own_folder *f;
 
         if (!row->is_directory || !row->is_original || additions_is_row(row) ||
-            row->is_withdrawn ||
+            (row->is_withdrawn && !original_may_be_replaced(c, row)) ||
             !text_equal(row->by, profile_user_id(c->profile))) {
             continue;
         }
         k->folders = mem_resize(k->folders, k->count + 1, sizeof *f);
         f = &k->folders[k->count++];
         memcpy(f->hash, row->hash, sizeof f->hash);
+        item_copy_key_of_row(row, f->copy);
+        f->is_updating = row->state == INDEX_INCOMPLETE;
         f->path = mem_join(row->directory, row->file_name);
-        if (strcmp(f->path, k->command->path) == 0) {
+        if (k->command->as == NULL && strcmp(f->path, k->command->path) == 0) {
             return false;
         }
     }
@@ -214,8 +294,8 @@ static bool normalize(struct core *c, struct command *command)
         command->group = mem_strdup(
             group_name(map_next(c->groups, &(size_t){0}, NULL, NULL)));
     }
-    if (command->group == NULL || command->as != NULL || path == NULL ||
-        *path != '/') {
+    if (command->group == NULL || (command->as != NULL && !replaces(command)) ||
+        path == NULL || *path != '/') {
         return false;
     }
     for (size_t n = strlen(path); n > 1 && path[n - 1] == '/'; n--) {
@@ -234,7 +314,7 @@ void sharecheck_run(struct core *c, const struct command *command)
     k->db = profile_db(c->profile);
     k->command = command_copy(command);
     is_new = normalize(c, k->command) && list_folders(k);
-    copy = is_new ? find_copy(c, k->command) : NULL;
+    copy = is_new && command->as == NULL ? find_copy(c, k->command) : NULL;
     if (copy != NULL) {
         offer(c, k->command, "whole_copy", copy->name,
               mem_printf(_("The group gets all of %s a second time; "

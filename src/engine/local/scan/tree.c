@@ -698,24 +698,22 @@ static bool has_dots(const char *path)
     return false;
 }
 
-/* Give "." and a link to a directory their real name. Other paths stay as they
- * were typed: a link above them may be the stable name of a disk. */
-static int resolve(struct tree *t, struct err *e)
+int tree_resolve(char **path, struct err *e)
 {
     struct stat own, target;
-    bool is_link = lstat(t->path, &own) == 0 && S_ISLNK(own.st_mode);
+    bool is_link = lstat(*path, &own) == 0 && S_ISLNK(own.st_mode);
     char *real;
 
-    if (is_link ? stat(t->path, &target) < 0 || !S_ISDIR(target.st_mode)
-                : !has_dots(t->path)) {
+    if (is_link ? stat(*path, &target) < 0 || !S_ISDIR(target.st_mode)
+                : !has_dots(*path)) {
         return 0;
     }
-    real = realpath(t->path, NULL);
+    real = realpath(*path, NULL);
     if (real == NULL) {
-        return err_set_errno(e, errno, _("cannot share %s"), t->path);
+        return err_set_errno(e, errno, _("cannot share %s"), *path);
     }
-    free(t->path);
-    t->path = real;
+    free(*path);
+    *path = real;
     return 0;
 }
 
@@ -743,7 +741,7 @@ int tree_scan(struct tree *t, const struct tree_setup *setup, struct err *e)
     if (t->path[0] != '/') {
         rv = err_set(e, P2P_EINVAL, _("%s is not an absolute path"), t->path);
     } else if (setup->top == NULL) { /* else the scan of `top` has checked */
-        rv = resolve(t, e);
+        rv = tree_resolve(&t->path, e);
     }
     s.top = t->path;
     rv = rv == 0 ? open_top(&s, t->path, setup->top, e) : rv;

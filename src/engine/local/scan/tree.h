@@ -125,4 +125,8 @@ char *tree_old_excess(const struct manifest_extent *x);
 int tree_check_old(const struct manifest_extent *x, const char *name,
                    struct err *e);
 
+/* Give "." and a link to a directory their real name. Other paths stay as they
+ * were typed: a link above them may be the stable name of a disk. */
+int tree_resolve(char **path, struct err *e);
+
 #endif /* P2P_ENGINE_TREE_H */

@@ -167,6 +167,18 @@ void item_base_save(struct profiledb *db, const struct item_record *base)
     profiledb_submit(db, batch);
 }
 
+bool item_base_has_plan(struct profiledb *db, const struct index_row *row)
+{
+    uint8_t key[KEY] = {[ITEM_COPY_KEY] = ITEM_PLAN};
+
+    item_copy_key_of_row(row, key);
+    if (profiledb_get(db, PROFILEDB_PLANS, key, KEY, NULL, NULL) == 0) {
+        return true;
+    }
+    key[ITEM_COPY_KEY] = ITEM_PLAN_DONE;
+    return profiledb_get(db, PROFILEDB_PLANS, key, KEY, NULL, NULL) == 0;
+}
+
 static void drop(struct profiledb *db, const uint8_t copy[ITEM_COPY_KEY])
 {
     const struct stored s = {

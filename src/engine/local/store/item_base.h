@@ -42,6 +42,9 @@ void item_base_each(struct profiledb *db, const struct item_record *r,
 
 void item_base_save(struct profiledb *db, const struct item_record *base);
 
+/* Has an update begun to change the files at the place of `row`? */
+bool item_base_has_plan(struct profiledb *db, const struct index_row *row);
+
 /* Together with the steps that were carried out on it. */
 void item_base_drop(struct profiledb *db, const struct item_record *r);
 

@@ -16,10 +16,12 @@
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/extras.h"
 #include "engine/local/disk/guard.h"
+#include "engine/local/index/indexrow.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/itemrecord.h"
+#include "engine/local/store/itemrow.h"
 #include "engine/local/update/planfile.h"
 #include "engine/local/update/trash.h"
 #include "util/buf.h"
@@ -416,15 +418,10 @@ static void save(struct profiledb *db, const uint8_t *copy, char row,
 
 bool plan_was_begun(struct profiledb *db, const struct item_record *old)
 {
-    uint8_t key[KEY];
+    struct index_row row;
 
-    item_copy_key(old, key);
-    key[ITEM_COPY_KEY] = ITEM_PLAN;
-    if (profiledb_get(db, PROFILEDB_PLANS, key, KEY, NULL, NULL) == 0) {
-        return true;
-    }
-    key[ITEM_COPY_KEY] = ITEM_PLAN_DONE;
-    return profiledb_get(db, PROFILEDB_PLANS, key, KEY, NULL, NULL) == 0;
+    itemrow_of(old, &row);
+    return item_base_has_plan(db, &row);
 }
 
 int plan_load_done(struct profiledb *db, const struct item_record *old,

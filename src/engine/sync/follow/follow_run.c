@@ -508,6 +508,12 @@ void follow_run_on_row(void *follows, const struct index_row *row,
                 r, row->by, row->name,
                 is_gone || row->needs_details || is_checking(row));
 
+            if (r->updates_original && r->once == 0 && !is_gone &&
+                original_is_mine(core_of(r), row) &&
+                strcmp(r->directory, row->directory) != 0) {
+                mem_set_string(&r->directory, row->directory);
+                follow_rule_store(r);
+            }
             r->is_counted &= !is_gone || row->order != NULL;
             if (i != NULL && i->state == FOLLOW_REMOVED && !is_gone) {
                 r->used += row->chosen_size;

@@ -11,6 +11,8 @@
 #include "engine/local/disk/disk.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/indexrow.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/store/item_base.h"
 #include "engine/sync/mirror/dirscan.h"
 #include "engine/sync/place/placerow.h"
 #include "engine/sync/share/sharing.h"
@@ -56,34 +58,47 @@ static void search(void *job)
     closedir(list);
 }
 
-/* A version that is under way gets its row at the old path. */
-static int move_item(const struct relocate *r, struct index_row *row)
+struct index_row *relocate_find_row(const struct relocate_setup *from)
 {
-    struct core *c = r->setup.core;
+    struct index_row *row =
+        sharing_find_own(from->core, from->group, from->name, from->path);
+
+    return row != NULL ? row
+                       : sharing_find_behind(from->core, from->group,
+                                             from->name, from->path);
+}
+
+/* A version that is under way gets its row at the old path. */
+int relocate_move(const struct relocate_setup *from, const char *to)
+{
+    struct core *c = from->core;
+    struct index_row *row = relocate_find_row(from);
+    const char *slash = strrchr(to, '/');
     const struct sharecmd *s;
     size_t cursor = 0;
+    char *directory;
+    bool is_moved;
 
     while ((s = map_next(c->shares, &cursor, NULL, NULL)) != NULL) {
-        if (strcmp(s->path, r->path) == 0) {
+        if (strcmp(s->path, from->path) == 0) {
             return P2P_EBUSY;
         }
     }
-    if (strcmp(r->found, r->path) == 0) { /* it is back */
+    if (strcmp(to, from->path) == 0) { /* it is back */
         return P2P_EBUSY;
     }
-    if (row == NULL && sharing_find_behind(c, r->setup.group, r->setup.name,
-                                           r->path) != NULL) {
-        return P2P_ENOENT; /* an unfinished update cannot move */
+    if (row != NULL && row->state == INDEX_INCOMPLETE &&
+        item_base_has_plan(profile_db(c->profile), row)) {
+        return P2P_ENOENT; /* its steps name the old path */
     }
-    sharing_put_alias(c, r->setup.group, r->found, r->setup.name);
-    return row == NULL ||
-                   placerow_move(c, row,
-                                 &(struct placerow_files){
-                                     .directory = row->directory,
-                                     .name = r->found + strlen(r->parent)})
-               ? 0
-           : row->transfer != NULL ? P2P_EBUSY
-                                   : P2P_ENOENT;
+    sharing_put_alias(c, from->group, to, from->name);
+    directory = mem_strndup(to, slash > to ? (size_t)(slash - to) : 1);
+    is_moved = row == NULL ||
+               placerow_move(c, row,
+                             &(struct placerow_files){.directory = directory,
+                                                      .name = slash + 1});
+    free(directory);
+    return is_moved ? 0 : row->transfer != NULL ? P2P_EBUSY : P2P_ENOENT;
 }
 
 static void on_searched(void *job)
@@ -94,13 +109,11 @@ static void on_searched(void *job)
     if (s->on_done != NULL && (r->found == NULL || s->core->is_stopping)) {
         s->on_done(s->arg, P2P_ENOENT, NULL);
     } else if (s->on_done != NULL) {
-        struct index_row *row =
-            sharing_find_own(s->core, s->group, s->name, r->path);
-
-        if (transfer_read_first(s->core, row, on_searched, r)) {
+        if (transfer_read_first(s->core, relocate_find_row(s), on_searched,
+                                r)) {
             return;
         }
-        s->on_done(s->arg, move_item(r, row), r->found);
+        s->on_done(s->arg, relocate_move(s, r->found), r->found);
     }
     relocate_free(r);
 }
@@ -110,7 +123,7 @@ struct relocate *relocate_start(const struct relocate_setup *setup)
     struct relocate *r = mem_calloc(1, sizeof *r);
 
     r->setup = *setup;
-    r->path = mem_strdup(setup->path);
+    r->setup.path = r->path = mem_strdup(setup->path);
     r->parent =
         mem_strndup(r->path, (size_t)(strrchr(r->path, '/') - r->path) + 1);
     disk_submit(setup->core->port, &(struct disk_job){.work = search,

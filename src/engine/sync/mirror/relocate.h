@@ -8,6 +8,7 @@
 #include <stdint.h>
 
 struct core;
+struct index_row;
 struct relocate;
 
 struct relocate_setup {
@@ -23,5 +24,12 @@ struct relocate_setup {
 struct relocate *relocate_start(const struct relocate_setup *setup);
 void relocate_cancel(
     struct relocate *r); /* No call follows. NULL is allowed. */
+
+/* The item at `from->path`, also during its update; or NULL. */
+struct index_row *relocate_find_row(const struct relocate_setup *from);
+
+/* Without a search; the codes of on_done. transfer_read_first() comes before.
+ */
+int relocate_move(const struct relocate_setup *from, const char *to);
 
 #endif /* P2P_ENGINE_RELOCATE_H */

@@ -629,8 +629,6 @@ static void on_scan(void *arg, struct dirscan *found)
     treewatch_go_on(w->tree);
 }
 
-static void set_path(struct item_watch *w, const char *path);
-
 static void on_looked(void *arg, enum place_state state, const char *why)
 {
     (void)arg; /* the look has taken the tick from the row */
@@ -661,9 +659,7 @@ static void on_searched(void *arg, int code, const char *path)
         core_notice(w->core, NOTICE_INFO, w->group, name_of(w),
                     _("%s is now called %s here; the group keeps the old name"),
                     name_of(w), strrchr(path, '/') + 1);
-        set_path(w, path);
-        save(w);
-        show_block(w, NULL);
+        watches_move(w->all, w->group, name_of(w), path);
     } else if (code != P2P_EBUSY) {
         show_absence(w);
     }
@@ -676,7 +672,7 @@ static void on_failure(void *arg, const struct err *e)
     w->is_away = true;
     if (e->code != P2P_ENOENT || !w->is_directory || has_additions(w)) {
         set_problem(w, e->code == P2P_ENOENT ? "away" : "error", e->text);
-    } else if (w->search == NULL) {
+    } else if (w->search == NULL && find(w->all, w->group, name_of(w)) == w) {
         w->search = relocate_start(&(struct relocate_setup){
             w->core, w->group, name_of(w), w->path, w->top_id, on_searched, w});
     }
@@ -874,6 +870,21 @@ bool watches_find_renamed(struct watches *all, const char *path, uint64_t id)
         }
     }
     return false;
+}
+
+void watches_move(struct watches *all, const char *group, const char *name,
+                  const char *path)
+{
+    struct item_watch *w = find(all, group, name);
+
+    if (w != NULL) {
+        relocate_cancel(w->search);
+        w->search = NULL;
+        w->disk = 0;
+        set_path(w, path);
+        save(w);
+        show_block(w, NULL);
+    }
 }
 
 void watches_unwatch(struct core *c, const struct command *command)

@@ -30,6 +30,10 @@ void watches_unwatch(struct core *c, const struct command *command);
  * `path`? */
 bool watches_find_renamed(struct watches *all, const char *path, uint64_t id);
 
+/* After relocate_move(); the item need not have a watch. */
+void watches_move(struct watches *all, const char *group, const char *name,
+                  const char *path);
+
 /* Are my additions to this copy published as they come? */
 bool watches_has_additions(const struct watches *all,
                            const struct index_row *copy);

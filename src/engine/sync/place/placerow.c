@@ -7,13 +7,16 @@
 #include <string.h>
 
 #include "engine/core/state/core.h"
+#include "engine/local/disk/disk.h"
 #include "engine/local/disk/layout.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/item.h"
+#include "engine/local/store/item_base.h"
 #include "engine/local/store/itemrow.h"
+#include "engine/local/store/removal.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_away.h"
 #include "engine/sync/transfer/transfer_pool.h"
@@ -121,6 +124,44 @@ static void save_moved(struct core *c, const struct item_record *r)
     free(receipt);
 }
 
+static void delete_staging(void *path)
+{
+    removal_delete_scratch(path);
+}
+
+/* An unfinished update has its base at either place, whenever a kill comes. */
+static void move_record(struct core *c, struct item_record *r,
+                        const struct placerow_files *at)
+{
+    struct profiledb *db = profile_db(c->profile);
+    struct item_record *base = NULL;
+    uint8_t key[ITEM_COPY_KEY];
+
+    item_copy_key(r, key);
+    if (!r->complete && at->stamps == NULL &&
+        item_base_load(db, key, &base) == 0) {
+        struct item_record *moved = item_record_copy(base);
+
+        set_place(moved, at);
+        item_base_save(db, moved);
+        item_record_free(moved);
+        if (r->staging != NULL && strcmp(r->directory, at->directory) != 0) {
+            disk_submit(c->port, &(struct disk_job){
+                                     .work = delete_staging,
+                                     .done = free,
+                                     .drop = free,
+                                     .arg = mem_join(r->directory, r->staging),
+                                     .class = DISK_NORMAL});
+        }
+    }
+    set_place(r, at);
+    save_moved(c, r);
+    if (base != NULL) {
+        item_base_drop(db, base);
+        item_record_free(base);
+    }
+}
+
 static bool move_idle(struct core *c, struct index_row *row,
                       const struct placerow_files *at)
 {
@@ -131,9 +172,8 @@ static bool move_idle(struct core *c, struct index_row *row,
     if (r == NULL) {
         return false;
     }
-    set_place(r, at);
     r->wish = row->run == INDEX_RUN ? ITEM_RUN : ITEM_STOPPED;
-    save_moved(c, r);
+    move_record(c, r, at);
     itemrow_of(r, &fresh);
     moved.directory = fresh.directory;
     moved.file_name = fresh.file_name;
@@ -159,8 +199,7 @@ bool placerow_move(struct core *c, struct index_row *row,
     if (r == NULL) {
         return false;
     }
-    set_place(r, at);
-    save_moved(c, r);
+    move_record(c, r, at);
     moved = *row; /* callers look it up by place before it has opened */
     moved.directory = r->directory;
     moved.file_name = r->file_name;
