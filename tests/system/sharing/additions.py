@@ -25,6 +25,10 @@ def wait_added(anna: Client, sizes: dict) -> None:
     wait_for(lambda: walk(anna, '"%s"' % NAME, '') == sizes, 'the additions %s' % sizes)
 
 
+def wait_held(anna: Client) -> None:
+    wait_for(lambda: listed(anna).get(NAME, {}).get('seeders'), 'their holder to announce them')
+
+
 def wait_merged(anna: Client, top: str, copy: str) -> None:
     wait_for(lambda: NAME not in listed(anna), 'the additions to leave the list')
     check(tree(top) == tree(copy), 'both have the same files')
@@ -61,6 +65,7 @@ def namesakes(lab: Lab, anna: Client, bob: Client) -> None:
     top, copy = begin(lab, anna, bob)
     fill(copy, {'x.jpg': 40000, 'y.jpg': 5, 'link/z.jpg': 6})
     bob.do('share_additions club top')
+    wait_held(anna)
     os.rename(top, top + '2')
     check('if you have moved it' in str(anna.ask('take_additions club top')), 'a missing folder')
     os.rename(top + '2', top)
@@ -156,6 +161,7 @@ def interrupted_take(lab: Lab, anna: Client, bob: Client) -> None:
     top, copy = begin(lab, anna, bob)
     fill(copy, {'film': 3000000})
     bob.do('share_additions club top')
+    wait_held(anna)
     bob.do('limit up 20K')
     for is_killed in True, False:
         before = set(glob.glob(anna.state + '/look/*'))
@@ -175,6 +181,7 @@ def guards_of_take(lab: Lab, anna: Client, bob: Client) -> None:
     top, _ = begin(lab, anna, bob)
     bob.refused('take_additions club top', 'invalid')
     bob.do('upload_file "%s" club' % fill(lab.path(NAME), {'.git/hooks/x': 3, 'ok': 4}))
+    wait_held(anna)
     answer = anna.ask('take_additions club top')
     check([x['path'] for x in answer['left_out']] == ['.git/hooks/x'], 'it is named')
     check(sorted(os.listdir(top)) == ['a.jpg', 'ok', 'sub'], 'and stays out')
