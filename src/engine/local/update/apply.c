@@ -26,6 +26,7 @@
 #include "engine/local/update/planfile.h"
 #include "engine/local/update/provenance.h"
 #include "engine/local/update/takenin.h"
+#include "engine/local/disk/exclusion.h"
 #include "util/bitfield.h"
 #include "util/buf.h"
 #include "util/err.h"
@@ -723,6 +724,68 @@ static int check_top(struct planner *p)
                          r->directory, r->file_name);
 }
 
+/* As it is listed, or as what lies at its name. */
+static bool is_ignored(const struct planner *p, const struct exclusion *x,
+                       const struct planfile *f)
+{
+    char *path = mem_strdup(f->path), *slash;
+    char *inside = path + strlen(p->t->new->file_name) + 1;
+    struct stat status;
+    const bool is_directory =
+        beneath_stat(p->home.fd, path, &status) == 0 && S_ISDIR(status.st_mode);
+    bool is = exclusion_cause(x, inside, f->is_directory || is_directory) ==
+              LEFTOUT_IGNORED;
+
+    while (!is && (slash = strrchr(inside, '/')) != NULL) {
+        *slash = '\0';
+        is = exclusion_cause(x, inside, true) == LEFTOUT_IGNORED;
+    }
+    free(path);
+    return is;
+}
+
+static bool differs(struct planner *p, const struct node *n)
+{
+    struct storage_stamp now;
+
+    return n == NULL || examine(p, &n->f, STAMP_PROVEN, &now) != PLANFILE_FITS;
+}
+
+/* The next scan would publish an ignored arrival as removed. And a private file
+ * loses its pattern when it, or the file of patterns, becomes "my changes". */
+static int check_ignored(struct planner *p)
+{
+    const struct item_record *r = p->t->new;
+    char *top = mem_join(r->directory, r->file_name);
+    struct exclusion x = {0};
+    int rv = p->t->old->manifest->is_directory && r->manifest->is_directory
+                 ? exclusion_open(&x, top, true, p->e)
+                 : 0;
+
+    for (size_t i = 0; x.patterns != NULL && rv == 0 && i < p->wanted_count;
+         i++) {
+        const struct node *w = &p->wanted[i];
+        const char *inside;
+
+        if (w->f.path == NULL ||
+            (w->old != NULL && is_same(&w->old->f, &w->f))) {
+            continue;
+        }
+        inside = w->f.path + strlen(r->file_name) + 1;
+        if (is_ignored(p, &x, &w->f) || (strcmp(inside, EXCLUSION_FILE) == 0 &&
+                                         differs(p, w) && differs(p, w->old))) {
+            rv =
+                err_set(p->e, P2P_EINVAL,
+                        _("%s of the new version conflicts with %s/.p2pignore; "
+                          "make that file the same on both computers"),
+                        inside, top);
+        }
+    }
+    exclusion_close(&x);
+    free(top);
+    return rv;
+}
+
 static int begin(struct planner *p)
 {
     const struct apply_task *t = p->t;
@@ -748,6 +811,7 @@ static int begin(struct planner *p)
     load_held(p);
     rv = rv == 0 ? check_top(p) : rv;
     rv = rv == 0 ? survey(p) : rv;
+    rv = rv == 0 && is_turn(p) ? check_ignored(p) : rv;
     beneath_cache_close(&cache);
     p->home.cache = NULL;
     return rv;
