@@ -14,6 +14,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_view.h"
+#include "engine/local/index/additions_name.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/text.h"
@@ -21,6 +22,7 @@
 bool original_is_mine(const struct core *c, const struct index_row *row)
 {
     return row != NULL && row->is_original && !row->is_origin &&
+           !additions_is_row(row) &&
            text_equal(row->by, profile_user_id(c->profile));
 }
 

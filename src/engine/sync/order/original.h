@@ -16,7 +16,7 @@ struct listing;
 #define SENT_PREFIX "sent "
 #define SENT_KEY SENT_PREFIX "%s/%s/%s" /* group id, name, hash */
 
-/* False for NULL, and for a file of a served directory. */
+/* False for NULL, a file of a served directory, and additions. */
 bool original_is_mine(const struct core *c, const struct index_row *row);
 
 /* That of the item of `l`, also while it is being updated; or NULL. */
