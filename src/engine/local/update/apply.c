@@ -701,6 +701,27 @@ static bool has_mark(const struct planner *p)
                 0);
 }
 
+/* `held` is only the ancestor of an original. */
+static int check_original(struct planner *p)
+{
+    const struct item_record *r = p->t->old;
+    struct storage_stamp now;
+    bool fits = false;
+
+    for (size_t i = 0; i < r->manifest->file_count && !fits; i++) {
+        const struct planfile f = planfile_describe(r, r->file_name, i);
+
+        fits = examine(p, &f, STAMP_ASSUMED, &now) == PLANFILE_FITS;
+        planfile_close(&f);
+    }
+    return fits ? 0
+                : err_set(p->e, P2P_EINVAL,
+                          _("%s/%s has none of the files that were shared from "
+                            "there; "
+                            "'download_file' updates it anyway"),
+                          r->directory, r->file_name);
+}
+
 /* What has neither our mark nor one of our files is not the copy. */
 static int check_top(struct planner *p)
 {
@@ -716,8 +737,9 @@ static int check_top(struct planner *p)
     for (size_t i = 0; i < p->held_count && state != PLANFILE_FITS; i++) {
         state = examine(p, &p->held[i].f, STAMP_ASSUMED, &now);
     }
-    return state == PLANFILE_FITS
-               ? 0
+    return state == PLANFILE_FITS ? 0
+           : is_turn(p)
+               ? check_original(p)
                : err_set(p->e, P2P_EOCCUPIED,
                          _("%s/%s exists already, and has none of the files "
                            "that were downloaded there"),

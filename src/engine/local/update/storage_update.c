@@ -190,8 +190,7 @@ static int survey(struct opener *o)
 }
 
 /* A row vouches for its place, but `follow` enters no directory that has taken
- * the place of a folder. An editor drops the mark of a single file, and an
- * original has none. */
+ * the place of a folder. An editor drops the mark of a single file. */
 static bool is_sure_of(const struct opener *o, const struct item_record *base)
 {
     const bool is_folder = base->manifest->is_directory;
@@ -199,7 +198,10 @@ static bool is_sure_of(const struct opener *o, const struct item_record *base)
     if (o->w->previous == NULL) {
         return base->is_further && !is_folder && S_ISREG(o->there.st_mode);
     }
-    return !is_folder || base->is_original ||
+    if (is_folder && base->is_original) {
+        return o->r->mode != ITEM_FOLLOW || o->r->is_adopted;
+    }
+    return !is_folder ||
            (base->complete ? o->r->mode != ITEM_FOLLOW : base->is_adopted);
 }
 
@@ -292,7 +294,8 @@ static int find_base(struct opener *o)
     if (rv == 0 && o->base == NULL) {
         rv = is_absent ? survey(o) : search_base(o);
     }
-    if (rv == 0 && o->base != NULL) {
+    if (rv == 0 && o->base != NULL &&
+        !(o->r->is_original && o->r->mode == ITEM_FOLLOW)) {
         o->r->is_adopted = o->base->is_adopted ||
                            takenin_is_possible(o->db, o->r) ||
                            (o->w->previous == NULL && !o->is_found);

@@ -69,6 +69,7 @@ static void adopt(struct order *o, const struct index_row *older)
     }
     r = mem_calloc(1, sizeof *r);
     r->is_original = is_original;
+    r->is_adopted = is_original && !o->is_followed; /* whatever lies there */
     r->mode = o->is_followed || is_original ? ITEM_FOLLOW : ITEM_FETCH;
     r->chosen = choose_files(o);
     if (older != NULL) {
