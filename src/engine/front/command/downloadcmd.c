@@ -84,7 +84,7 @@ static char *read_wish(struct core *c, const struct command *command,
         .is_usual = command->path == NULL ||
                     (command->number & COMMAND_USUAL_PLACE) != 0,
         .is_of_script = !core_is_of_screen(c, command->request),
-        .updates_original = true,
+        .updates_original = (command->number & COMMAND_ONLY) == 0,
         .adopts = (command->options & COMMAND_OPTION_ADOPT) != 0,
         .is_sequential = (command->number & COMMAND_IN_ORDER) != 0,
     };

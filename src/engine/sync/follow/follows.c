@@ -564,6 +564,17 @@ static char *choose_directory(const struct pending_follow *p,
     return path;
 }
 
+/* `path` may name the original, or its directory. */
+static bool is_place_of(const char *path, const struct index_row *row)
+{
+    char *place = mem_join(row->directory, row->file_name);
+    const bool is =
+        strcmp(path, row->directory) == 0 || strcmp(path, place) == 0;
+
+    free(place);
+    return is;
+}
+
 static void begin_rule(const struct pending_follow *p, const struct group *g,
                        const struct catalog *k, const struct catalog_file *f)
 {
@@ -576,15 +587,22 @@ static void begin_rule(const struct pending_follow *p, const struct group *g,
         f != NULL ? original_of(c, (struct listing[]){catalog_listing(f)})
                   : NULL;
     char *directory =
-        own != NULL ? mem_strdup(own->directory)
-                    : choose_directory(
-                          p, before != NULL ? before : find(c, g, NULL, NULL));
+        choose_directory(p, before != NULL ? before : find(c, g, NULL, NULL));
     struct follow_rule *r =
         follow_rule_new(follows_of(c), group_key(g), group_name(g), by, name);
 
     r->directory = directory;
     r->updates_original =
         f != NULL && text_equal(by, profile_user_id(c->profile));
+    if (own != NULL && (command->path == NULL || is_place_of(directory, own))) {
+        mem_set_string(&r->directory, own->directory);
+    } else if (own != NULL) {
+        r->updates_original = false;
+        core_warn(c, command->request, "own_original", group_name(g),
+                  _("%s/%s is your original: a rule for another directory "
+                    "neither updates nor copies it"),
+                  own->directory, own->file_name);
+    }
     r->max = (uint64_t)command->bytes;
     r->goal =
         command->number < UINT16_MAX ? (uint32_t)command->number : UINT16_MAX;

@@ -9,6 +9,7 @@
 #include "engine/local/index/index.h"
 #include "engine/sync/order/order_book.h"
 #include "engine/sync/transfer/transfer_view.h"
+#include "engine/sync/order/original.h"
 #include "util/intl.h"
 #include "wire/manifest.h"
 
@@ -33,7 +34,8 @@ struct index_row *order_older(const struct order *o)
     while ((row = next_version(o, row)) != NULL) {
         if (memcmp(row->hash, o->hash, INDEX_HASH) != 0 &&
             (order_is_at_target(o, row) ||
-             (o->is_usual && !o->is_pinned && !o->is_anew)) &&
+             (o->is_usual && !o->is_pinned && !o->is_anew &&
+              (o->updates_original || !original_is_mine(o->all->core, row)))) &&
             (best == NULL || (best->is_original != row->is_original
                                   ? best->is_original
                                   : row->serial > best->serial))) {

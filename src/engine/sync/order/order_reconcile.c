@@ -340,6 +340,12 @@ static void explain_refusal(struct order *o, const struct order_facts *f)
         err_set(&o->attempt->err, P2P_ENOENT,
                 _("%s/%s was deleted or moved; 'download_file' brings it back"),
                 f->held->directory, f->held->file_name);
+    } else if (f->is_older && o->only != NULL &&
+               original_is_mine(o->all->core, f->held)) {
+        err_set(&o->attempt->err, P2P_EEXIST,
+                _("%s/%s is your original, and takes only whole versions; "
+                  "download single files to another place"),
+                f->held->directory, f->held->file_name);
     } else if (f->is_older) {
         err_set(&o->attempt->err, P2P_EEXIST,
                 _("%s/%s is an original, not a download, and is never updated; "
