@@ -27,6 +27,17 @@ bool order_is_at_target(const struct order *o, const struct index_row *row)
            (o->file_name == NULL || strcmp(row->file_name, o->file_name) == 0);
 }
 
+bool order_is_turn(const struct order *o, const struct index_row *row)
+{
+    return o->updates_original && original_is_mine(o->all->core, row) &&
+           !row->is_away && row->serial < o->serial;
+}
+
+static int preference(const struct order *o, const struct index_row *row)
+{
+    return order_is_turn(o, row) ? 2 : !row->is_original;
+}
+
 struct index_row *order_older(const struct order *o)
 {
     struct index_row *row = NULL, *best = NULL;
@@ -36,8 +47,8 @@ struct index_row *order_older(const struct order *o)
             (order_is_at_target(o, row) ||
              (o->is_usual && !o->is_pinned && !o->is_anew &&
               (o->updates_original || !original_is_mine(o->all->core, row)))) &&
-            (best == NULL || (best->is_original != row->is_original
-                                  ? best->is_original
+            (best == NULL || (preference(o, row) != preference(o, best)
+                                  ? preference(o, row) > preference(o, best)
                                   : row->serial > best->serial))) {
             best = row;
         }

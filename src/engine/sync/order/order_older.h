@@ -22,4 +22,7 @@ struct index_row *order_older(const struct order *o);
 int order_older_check(struct order *o, const struct transfer *older,
                       const struct group *g);
 
+/* Is `row` an original that `o` updates, rather than any download? */
+bool order_is_turn(const struct order *o, const struct index_row *row);
+
 #endif /* P2P_ENGINE_ORDER_OLDER_H */

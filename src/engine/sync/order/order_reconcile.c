@@ -266,7 +266,8 @@ static struct index_row *find_held(const struct order *o)
 
     if (older != NULL &&
         (row == NULL ||
-         (!o->is_usual && row->state == INDEX_COMPLETE && !row->is_original &&
+         ((!o->is_usual || order_is_turn(o, older)) &&
+          row->state == INDEX_COMPLETE && !row->is_original &&
           !index_is_at(older, row->directory, row->file_name)))) {
         return older;
     }
