@@ -28,6 +28,7 @@
 #include "engine/sync/share/sharing.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "net/loop.h"
+#include "engine/sync/transfer/transfer_view.h"
 #include "util/buf.h"
 #include "util/err.h"
 #include "util/intl.h"
@@ -279,6 +280,31 @@ static bool is_meant(const struct flush *f, const struct mirror *s,
              mounts_is_below(row->directory, mirror_directory(s))));
 }
 
+static bool is_updating(const struct core *c, const struct index_row *row)
+{
+    return original_is_mine(c, row) && row->state == INDEX_INCOMPLETE;
+}
+
+static void warn_behind(const struct flush *f, const struct index_row *row,
+                        const struct catalog_file *newer)
+{
+    struct row_file shown = {0};
+    struct listing own;
+
+    indexrow_listing(row, &own);
+    if (newer != NULL) {
+        f->core->orders->note_file(f->core, row->group, newer, &shown);
+    }
+    if (shown.reason == NULL) {
+        shown.reason = original_describe_behind(
+            newer != NULL ? newer->hash : own.hash, NULL);
+    }
+    core_warn(f->core, f->command->request, "behind", row->group, "%s: %s",
+              row->name, shown.reason);
+    free(shown.cause);
+    free(shown.reason);
+}
+
 /* What a served directory leaves out on purpose is no matter of one file. */
 static void name_rest(struct flush *f, const struct index_row *row)
 {
@@ -299,15 +325,9 @@ static void name_rest(struct flush *f, const struct index_row *row)
         }
         name_all(f, mirror_directory(v->all[i]), &b.left_out, LEFTOUT_DOWNLOAD);
     }
-    if (newer != NULL) {
-        struct row_file shown = {0};
-
-        f->core->orders->note_file(f->core, row->group, newer, &shown);
-        core_warn(f->core, f->command->request, "behind", row->group, "%s: %s",
-                  row->name, shown.reason);
+    if (row != NULL && (newer != NULL || is_updating(f->core, row))) {
+        warn_behind(f, row, newer);
         name_path(f, row->directory, row->file_name, LEFTOUT_STOPPED);
-        free(shown.cause);
-        free(shown.reason);
     } else if (row != NULL && row->is_original && !row->is_origin &&
                row->state >= INDEX_COMPLETE) {
         start_comparing(f, row);
@@ -329,8 +349,10 @@ static bool flush_all(const struct flush *f, const struct index_row *row)
         return !follows_has_item(f->core,
                                  (struct listing[]){catalog_listing(newer)});
     }
-    if (original_is_mine(f->core, row) && row->state == INDEX_INCOMPLETE) {
-        return false;
+    if (is_updating(f->core, row)) {
+        return row->run != INDEX_RUN ||
+               (row->transfer != NULL &&
+                transfer_state(row->transfer) == TRANSFER_FAILED);
     }
     is_done = row == NULL || watches_flush(v->watches, row, f->since_ms);
     for (size_t i = 0; i < v->count; i++) {
@@ -341,13 +363,27 @@ static bool flush_all(const struct flush *f, const struct index_row *row)
     return is_done;
 }
 
+/* The original, even if a download is newer. */
+static const struct index_row *find_row(const struct flush *f)
+{
+    const struct index_row *own,
+        *row = transfer_row_named(f->core, f->command->group, f->command->name);
+    struct listing l;
+
+    if (row == NULL || row->is_original) {
+        return row;
+    }
+    indexrow_listing(row, &l);
+    own = original_of(f->core, &l);
+    return own != NULL ? own : row;
+}
+
 static void on_round(void *flush)
 {
     struct flush *f = flush;
     struct core *c = f->core;
     const char *group = f->command->group;
-    const struct index_row *row =
-        transfer_row_named(c, group, f->command->name);
+    const struct index_row *row = find_row(f);
 
     if (group_find(c, group) == NULL || flush_all(f, row)) {
         timer_free(f->timer);

@@ -308,24 +308,38 @@ static void tell_left(struct follow_rule *r)
     free(why);
 }
 
-static bool is_followed(void *follows, const struct listing *l)
+static struct follow_rule *rule_for(struct follows *all,
+                                    const struct listing *l)
 {
     struct follow_rule *r;
 
-    TAILQ_FOREACH(r, &((struct follows *)follows)->rules, link)
+    TAILQ_FOREACH(r, &all->rules, link)
     {
         if (r->once == 0 && follow_rule_covers(r, l->group, l->by, l->name) &&
             follow_rule_group(r) != NULL &&
             (r->updates_original || original_behind(r->all->core, l) == NULL)) {
-            return true;
+            break;
         }
     }
-    return false;
+    return r;
+}
+
+static bool is_followed(void *follows, const struct listing *l)
+{
+    return rule_for(follows, l) != NULL;
 }
 
 bool follows_has_item(const struct core *c, const struct listing *l)
 {
-    return follows_of(c) != NULL && is_followed(follows_of(c), l);
+    struct follow_rule *r =
+        follows_of(c) != NULL ? rule_for(follows_of(c), l) : NULL;
+    const struct follow_item *i =
+        r != NULL ? follow_rule_item(r, l->by, l->name, false) : NULL;
+    char *why = i != NULL && !i->is_dirty ? why_of(i) : NULL;
+    const bool is_coming = r != NULL && why == NULL;
+
+    free(why);
+    return is_coming;
 }
 
 /* ---- The end of a rule -------------------------------------------------- */

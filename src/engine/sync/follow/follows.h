@@ -32,7 +32,7 @@ void follows_group_lost(struct core *c, const char *group);
 /* Is there a rule for the whole group? */
 bool follows_has_group(const struct core *c, const struct group *g);
 
-/* Will a rule download this version? */
+/* Will a rule download this version, with nothing in its way? */
 bool follows_has_item(const struct core *c, const struct listing *l);
 
 #endif /* P2P_ENGINE_FOLLOWS_H */

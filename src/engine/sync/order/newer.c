@@ -21,7 +21,6 @@
 #include "engine/sync/transfer/transfer_update.h"
 #include "net/loop.h"
 #include "util/err.h"
-#include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/text.h"
@@ -248,19 +247,6 @@ static struct index_row *find_held(struct index *x, const char *group,
     return held;
 }
 
-static char *describe_behind(const struct estimate *e)
-{
-    char *version = original_name_version(
-        e->newest, e->computer[0] != '\0' ? e->computer : NULL);
-    char *text =
-        mem_printf(_("this computer is behind version %s; 'download_file' "
-                     "takes that, 'upload_file --replace' undoes it"),
-                   version);
-
-    free(version);
-    return text;
-}
-
 void newer_note(struct newer *n, const char *group,
                 const struct catalog_file *f, struct row_file *row)
 {
@@ -304,7 +290,8 @@ void newer_note(struct newer *n, const char *group,
     if (row != NULL && original != NULL && !row->is_followed) {
         mem_set_string(&row->cause, "newer_version");
         free(row->reason);
-        row->reason = describe_behind(e);
+        row->reason = original_describe_behind(
+            e->newest, e->computer[0] != '\0' ? e->computer : NULL);
     }
 }
 

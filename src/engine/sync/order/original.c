@@ -100,3 +100,15 @@ char *original_name_version(const char *hash, const char *computer)
                ? mem_printf(_("%.8s, from %s"), hash, computer)
                : mem_printf(_("%.8s, from another computer of yours"), hash);
 }
+
+char *original_describe_behind(const char *hash, const char *computer)
+{
+    char *version = original_name_version(hash, computer);
+    char *text =
+        mem_printf(_("this computer is behind version %s; 'download_file' "
+                     "takes that, 'upload_file --replace' undoes it"),
+                   version);
+
+    free(version);
+    return text;
+}

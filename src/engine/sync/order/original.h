@@ -34,5 +34,6 @@ bool original_may_be_replaced(struct core *c, const struct index_row *row);
 
 /* "3fa9c1d2, from laptop"; `computer` may be NULL. free(). */
 char *original_name_version(const char *hash, const char *computer);
+char *original_describe_behind(const char *hash, const char *computer);
 
 #endif /* P2P_ENGINE_ORIGINAL_H */
