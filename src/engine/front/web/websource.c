@@ -33,6 +33,7 @@
 #include "engine/sync/transfer/transfer_view.h"
 #include "net/loop.h"
 #include "trust/listing.h"
+#include "engine/sync/order/original.h"
 #include "util/bitfield.h"
 #include "util/clock.h"
 #include "util/err.h"
@@ -192,6 +193,10 @@ static int order(struct websource *s)
 
     if (older != NULL && older->run != INDEX_RUN && !older->is_retired) {
         return P2P_EBUSY;
+    }
+    if (!s->has_ordered && older == NULL &&
+        original_behind(c, &s->listing) != NULL) {
+        return P2P_EBUSY; /* or the user has his own folder twice */
     }
     if (!s->has_ordered) {
         s->has_ordered = true;
