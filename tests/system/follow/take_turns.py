@@ -6,7 +6,9 @@ from typing import Dict, Optional, Tuple
 
 from backloglib import run_parts
 from clientlib import Client, Lab, check, run, wait_for
+from linklib import get
 from placelib import listed
+from releaselib import RELEASE_0_2, release_build
 
 FIRST = {'a': 'a0', 'b': 'b0', 'c': 'c0', 'd': 'd0', 'e': 'e0'}
 
@@ -133,4 +135,131 @@ def apart(lab: Lab, anna: Client, bob: Client) -> None:
     wait_for(lambda: all(one.has('a1 a2 d1 e2 m1 n2') for one in everybody), 'both watches')
 
 
-run(lambda: run_parts(by_commands, missed_versions, unrelated, lost_laptop, apart))
+def is_behind(client: Client) -> bool:
+    return 'behind' in client.ask('wait club docs --copies 1').get('warnings', [])
+
+
+def wait_listed(client: Client, version: str, name: str = 'docs') -> None:
+    wait_for(lambda: listed(client).get(name, {}).get('hash') == version, 'the new version')
+
+
+def ignored(lab: Lab, anna: Client, bob: Client) -> None:
+    desk, lap = computers(lab, anna)
+    desk.write(**{'.p2pignore': 'notes\nraw/\n', 'notes': 'private'})
+    before = desk.read()
+    (lap.top / 'raw').mkdir()
+    for path in 'raw/one', 'notes', '.p2pignore':  # each sorts before the previous one
+        wait_listed(anna, lap.publish(**{path: 'public'}))
+        check(path + ' of the new' in anna.refused(desk.download, 'invalid')
+              and desk.read() == before, path + ' is refused by name')
+    anna.do('follow club docs')
+    check(is_behind(anna) and desk.read() == before, 'a rule is refused too, and wait says so')
+    lap.publish(**{'.p2pignore': before['.p2pignore'], 'n': 'n1'})
+    wait_for(lambda: desk.read() == dict(before, n='n1'), 'the turn with equal patterns')
+
+
+def additions(lab: Lab, anna: Client, bob: Client) -> None:
+    Computer(bob, lab.path('bobs', 'docs')).publish(**FIRST)
+    desk = Computer(anna, lab.path('desk', 'docs'))
+    anna.do(desk.download)
+    desk.write(m='m1')
+    anna.do('share_additions club docs')
+    name = 'docs (+anna)'
+    wait_for(lambda: name in listed(bob), 'the additions')
+    anna.do('unwatch club docs')
+    lap = Computer(lab.client('laptop'), lab.path('lap', name))
+    lap.client.do('login anna "password of anna"')
+    lap.write(n='n1')
+    wait_listed(anna, lap.client.do('upload_file "%s" club --replace' % lap.top)[0]['hash'], name)
+    anna.ask('download_file club "%s"' % name)
+    anna.do('download_file club "%s" %s/' % (name, lab.path('apart')))
+    check(desk.read() == dict(FIRST, m='m1'), "no turn is taken in the copy of another's folder")
+
+
+def stranger(lab: Lab, anna: Client, bob: Client) -> None:
+    desk, lap = computers(lab, anna)
+    wait_listed(anna, lap.publish(a='a1', n='n1'))
+    desk.top.rename(lab.path('old'))
+    desk.write(a='other')
+    check('none of the files' in str(anna.ask('follow club docs --once')) and desk.has('other'),
+          'a rule enters no other folder at that path')
+    anna.do(desk.download)
+    check(desk.has('a1 n1 other'), 'the command does')
+
+
+def elsewhere(lab: Lab, anna: Client, bob: Client) -> None:
+    desk, lap = computers(lab, anna)
+    wait_listed(anna, lap.publish(a=None, n='n1'))
+    reply = anna.ask('follow club docs --once --into ' + lab.path('backup'))
+    check(desk.read() == FIRST and 'own_original' in reply['warnings'], '--into elsewhere')
+    anna.do('follow club docs --max 1')
+    check(is_behind(anna), 'wait does not wait for what passes --max')
+    anna.do('unfollow club docs')
+    anna.do('follow club docs --once --into %s' % desk.top.parent)
+    check(desk.read() == lap.read(), '--into its own directory')
+
+
+def one_file(lab: Lab, anna: Client, bob: Client) -> None:
+    desk, lap = computers(lab, anna)
+    wait_listed(anna, lap.publish(a=None, n='n1'))
+    anna.refused(desk.download + ' --only n', 'exists')
+    row, = anna.do('download_file club docs --only n')
+    check(desk.read() == FIRST and Computer(anna, row['path']).has('n1'), '--only takes no turn')
+
+
+def second_album(lab: Lab, anna: Client, bob: Client) -> None:
+    desk, lap = computers(lab, anna)
+    for age in 'newest', 'older':
+        wait_listed(anna, lap.publish(n=age))
+        anna.do('download_file club docs %s/' % lab.path(age))
+        if age == 'older':
+            wait_listed(anna, lap.publish(x='x1'))
+        was_behind = is_behind(anna)
+        anna.do('download_file club docs')
+        check(desk.read() == lap.read(), 'the original comes before the %s download' % age)
+        check(was_behind, 'also for wait')
+
+
+def paused(lab: Lab, anna: Client, bob: Client) -> None:
+    desk, lap = computers(lab, anna)
+    newer = lap.publish(n='n1')
+    lap.client.stop()
+    anna.do('follow club docs')
+    wait_for(lambda: [row['hash'] for row in anna.do('show_downloads')] == [newer], 'the update')
+    anna.do('pause club docs')
+    lap.client.start()
+    check(is_behind(anna), 'wait does not wait for a paused update')
+
+
+def old_rule(lab: Lab, anna: Client, bob: Client) -> None:
+    old = lab.client('old', build=release_build(RELEASE_0_2))
+    old.do('login anna "password of anna"')
+    desk, lap = computers(lab, old)
+    old.do('follow club docs --into %s' % desk.top.parent)
+    old.stop()
+    old.build = None
+    old.start()
+    wait_listed(old, lap.publish(n='n1'))
+    check(is_behind(old) and len(old.do('follows')) == len(old.do('show_downloads')) == 1
+          and desk.read() == FIRST, 'a rule of 0.2 writes into no original')
+    old.do('follow club docs')
+    check(not is_behind(old) and desk.read() == lap.read(), 'wait waits for the repeated rule')
+
+
+def guest(lab: Lab, anna: Client, bob: Client) -> None:
+    desk, lap = computers(lab, anna)
+    url = anna.do('link club docs --local')['url'].rstrip('/') + '/n'
+    wait_listed(anna, lap.publish(n='n1'))
+    check(get(url).status == 503 and desk.read() == FIRST and len(anna.do('show_downloads')) == 1,
+          'a guest causes neither a turn nor a second download')
+    anna.do(desk.download)
+    check(get(url).body == b'n1', 'and is served after the turn')
+
+
+def main() -> None:
+    run_parts(by_commands, missed_versions, unrelated, lost_laptop, apart)
+    run_parts(ignored, additions, stranger, elsewhere, one_file)
+    run_parts(second_album, paused, old_rule, guest)
+
+
+run(main)
