@@ -13,8 +13,8 @@ struct transfer;
 bool order_is_at_target(const struct order *o, const struct index_row *row);
 
 /* The row of another version of its item where the order wants that: the newest
- * there, and a download rather than an original. NULL when there is none, or a
- * pinned order is for an older one. */
+ * there, and a download rather than an original, except in a turn. NULL when
+ * there is none, or a pinned order is for an older one. */
 struct index_row *order_older(const struct order *o);
 
 /* May the version and manifest of its attempt change `older`? 0, or a code with
