@@ -163,7 +163,7 @@ static const struct action rows[] = {
      N_("put the files that members have added into your folder"),
      ACTION_IN_FILES, COMMAND_TAKE_ADDED, .group_in_use = true,
      .why_not = why_not_take, .show = tell_taking,
-     .failed = N_("Cannot download %s")},
+     .failed = N_("Cannot take in %s")},
     {"file.changes", ACTION_MENU_FILE, N_("Changes"), NULL, NULL,
      "changes", NULL, "GROUP FILE [--version=VERSION]",
      N_("list what differs on the disk, and in the newest version"),
