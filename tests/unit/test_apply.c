@@ -257,6 +257,7 @@ static int update(const char *tree, int how)
     struct apply_result result;
     int rv;
 
+    new->is_original = held->is_original;
     new->mode = how == FOLLOWS   ? ITEM_FOLLOW
                 : how == REPAIRS ? ITEM_REPAIR
                                  : ITEM_FETCH;
@@ -567,6 +568,27 @@ static void update_with_missing_files(void **unused)
     assert_tree("a=8 b=9 e=4 h=6");
 }
 
+static void original_moved_during_its_update(void **unused)
+{
+    struct item_record *new;
+    struct apply_result result;
+
+    (void)unused;
+    download("a=1");
+    held->is_original = true;
+    assert_int_equal(update("a=1 b=2 c=none", FOLLOWS), 1);
+    assert_int_equal(rename(at("top"), at("moved")), 0);
+    new = record_of("a=1 b=2 c=3");
+    new->is_original = true;
+    new->mode = ITEM_FOLLOW;
+    assert_int_equal(
+        apply_survey(&(struct apply_task){.db = db, .old = held, .new = new},
+                     &result, NULL),
+        P2P_ENOENT);
+    apply_result_free(&result);
+    item_record_free(new);
+}
+
 static void survey_hashes_a_large_file(void **unused)
 {
     struct apply_result result;
@@ -670,6 +692,7 @@ int main(void)
         TEST(update_sets_dates_and_modes),
         TEST(update_between_file_and_folder),
         TEST(update_with_missing_files),
+        TEST(original_moved_during_its_update),
         TEST(survey_hashes_a_large_file),
         TEST(update_of_random_trees),
     };

@@ -677,7 +677,9 @@ static int open_home(struct planner *p)
         return 0;
     }
     if (beneath_stat(p->home.fd, r->file_name, &status) < 0) {
-        return p->brings_back || buf_length(&p->done) > 0
+        return p->brings_back ||
+                       (buf_length(&p->done) > 0 &&
+                        !(is_turn(p) && p->t->new->manifest->is_directory))
                    ? 0
                    : err_set_errno(p->e, errno, _("cannot examine %s/%s"),
                                    r->directory, r->file_name);
