@@ -13,8 +13,8 @@
 /* A group of entries below one line, or a submenu. */
 struct menu_row {
     enum action_menu menu;
-    const char *title; /* of a submenu, N_(); NULL: a group */
-    const char *ids[MENU_ENTRIES];
+    const char *title;                 /* of a submenu, N_(); NULL: a group */
+    const char *ids[MENU_ENTRIES + 1]; /* until NULL */
     bool is_for_guests; /* after a login its actions are under "More" */
     bool joins;         /* no line above it */
     bool takes_rest;
