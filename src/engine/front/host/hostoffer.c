@@ -24,7 +24,10 @@
 #include "util/mem.h"
 #include "util/text.h"
 
-enum { HOSTOFFER_UPTIME = 24 * 3600 /* seconds that count as always on */ };
+enum {
+    HOSTOFFER_UPTIME = 24 * 3600, /* seconds that count as always on */
+    KEY_SIZE = CARD_ID_SIZE + 2 * CONTACT_PIN_SIZE,
+};
 
 struct hostoffer {
     struct core *core;
@@ -32,13 +35,13 @@ struct hostoffer {
     bool has_battery;
     bool was_notified;    /* by a tracker, whose owner may be newer than our
                              connection */
-    struct map *advice;   /* group id -> a sentence for 'host' */
+    struct map *advice;   /* key_of() -> a sentence for 'host' */
     struct timer *uptime; /* runs until this computer counts as always on */
 };
 
 struct hosts_call {
     struct hostoffer *offer;
-    char group[CARD_ID_SIZE];
+    char group[CARD_ID_SIZE], key[KEY_SIZE];
 };
 
 /* ---- This computer ------------------------------------------------------- */
@@ -129,14 +132,29 @@ static bool could_host(const struct hostoffer *o, const struct group *g)
 
 /* ---- What users are told ------------------------------------------------- */
 
+/* Advice is about a group at one tracker, so a move ends it. */
+static const char *key_of(const struct group *g, char out[KEY_SIZE])
+{
+    snprintf(out, KEY_SIZE, "%s%s", group_id(g), group_pin(g));
+    return out;
+}
+
+static const char *advice_for(const struct hostoffer *o, const struct group *g)
+{
+    char key[KEY_SIZE];
+
+    return map_get_text(o->advice, key_of(g, key));
+}
+
 /* Takes `text`, which may be NULL. Returns whether it is news. */
 static bool set_advice(struct hostoffer *o, const struct group *g, char *text)
 {
-    char *before = map_remove(o->advice, group_id(g), strlen(group_id(g)));
+    char key[KEY_SIZE];
+    char *before = map_remove_text(o->advice, key_of(g, key));
     bool is_new = text != NULL && !text_equal(text, before);
 
     if (text != NULL) {
-        (void)map_put_text(o->advice, group_id(g), text);
+        (void)map_put_text(o->advice, key, text);
     }
     free(before);
     return is_new;
@@ -213,11 +231,12 @@ static void on_hosts(void *arg, int code, const char *text, json_t *result)
     struct hostoffer *o = call->offer;
     struct group *g = code == 0 ? group_find_id(o->core, call->group) : NULL;
     const struct roster_member *m;
-    char line[INVITATION_MAX];
+    char line[INVITATION_MAX], key[KEY_SIZE];
+    bool is_current = g != NULL && text_equal(key_of(g, key), call->key);
 
     (void)text;
     free(call);
-    if (g == NULL || hosting_is_asking(o->hosting)) { /* its news ask again */
+    if (!is_current || hosting_is_asking(o->hosting)) { /* its news ask again */
         return;
     }
     m = hostline_find(g, result, NULL, line);
@@ -240,7 +259,7 @@ void hostoffer_describe(const struct hostoffer *o, struct rows *rows)
     size_t cursor = 0;
 
     while ((g = map_next(o->core->groups, &cursor, NULL, NULL)) != NULL) {
-        const char *text = map_get_text(o->advice, group_id(g));
+        const char *text = advice_for(o, g);
 
         if (text != NULL) {
             core_add_field(rows, "offer", _("Offer"), text);
@@ -293,6 +312,7 @@ void hostoffer_look(struct hostoffer *o, struct group *g)
     call = mem_calloc(1, sizeof *call);
     call->offer = o;
     snprintf(call->group, sizeof call->group, "%s", group_id(g));
+    (void)key_of(g, call->key);
     json_object_set_new(params, "group", json_string(group_roster(g)->name));
     session_call_to(s, group_pin(g), "group.hosts", params, on_hosts, call);
 }
@@ -303,8 +323,8 @@ void hostoffer_refresh(struct hostoffer *o, const char *group)
     size_t cursor = 0;
 
     while ((g = map_next(o->core->groups, &cursor, NULL, NULL)) != NULL) {
-        if (group == NULL || (text_equal(group, group_name(g)) &&
-                              map_get_text(o->advice, group_id(g)) != NULL)) {
+        if (group == NULL ||
+            (text_equal(group, group_name(g)) && advice_for(o, g) != NULL)) {
             hostoffer_look(o, g);
         }
     }
