@@ -154,40 +154,41 @@ static void put_link(struct buf *b, const char *target)
     bencode_put_end(b);
 }
 
+/* Text that is bencoded already; a folder repeats it for each file. */
+static void put_encoded(struct buf *b, const char *text)
+{
+    (void)buf_append(b, text, strlen(text));
+}
+
 /* Write the name and properties of a file or an extra. */
 static void put_file(struct buf *b, const char *name, size_t length,
                      const struct manifest_source_file *f, bool is_dated)
 {
     bencode_put_string(b, name, length);
-    bencode_put_begin_dict(b);
     if (f->is_directory) {
-        bencode_put_end(b);
+        put_encoded(b, "de");
         return;
     }
-    bencode_put_text(b, "");
-    bencode_put_begin_dict(b);
+    put_encoded(b, "d0:d");
     if (f->link != NULL) {
         put_link(b, f->link);
-        bencode_put_end(b);
-        bencode_put_end(b);
+        put_encoded(b, "ee");
         return;
     }
     if (f->is_executable) {
-        bencode_put_text(b, "attr");
-        bencode_put_text(b, "x");
+        put_encoded(b, "4:attr1:x");
     }
-    bencode_put_text(b, "length");
+    put_encoded(b, "6:length");
     bencode_put_integer(b, (int64_t)f->size);
     if (is_dated && f->has_mtime) {
-        bencode_put_text(b, "mtime");
+        put_encoded(b, "5:mtime");
         bencode_put_integer(b, f->mtime);
     }
     if (f->size > 0) {
-        bencode_put_text(b, "pieces root");
-        bencode_put_string(b, f->root, HASH);
+        put_encoded(b, "11:pieces root32:");
+        (void)buf_append(b, f->root, HASH);
     }
-    bencode_put_end(b);
-    bencode_put_end(b);
+    put_encoded(b, "ee");
 }
 
 /* Close the directories of `before` that `path` is not in, and open those it
@@ -197,17 +198,14 @@ static const char *change_directory(struct buf *b, const char *before,
 {
     const char *rest = path;
     const char *slash;
-    size_t i;
 
-    for (i = 0; before[i] != '\0' && before[i] == path[i]; i++) {
-        if (path[i] == '/') {
-            rest = path + i + 1;
-        }
+    while ((slash = strchr(rest, '/')) != NULL &&
+           strncmp(before, rest, (size_t)(slash - rest) + 1) == 0) {
+        before += slash - rest + 1;
+        rest = slash + 1;
     }
-    for (before += rest - path; *before != '\0'; before++) {
-        if (*before == '/') {
-            bencode_put_end(b);
-        }
+    for (; (before = strchr(before, '/')) != NULL; before++) {
+        bencode_put_end(b);
     }
     for (slash = strchr(rest, '/'); slash != NULL; slash = strchr(rest, '/')) {
         bencode_put_string(b, rest, (size_t)(slash - rest));
