@@ -76,12 +76,6 @@ struct share *share_start(const struct share_setup *setup)
     return (struct share *)(void *)&hashing;
 }
 
-void share_resume(struct share *s)
-{
-    (void)s;
-    fail_msg("only a watch begins early");
-}
-
 void share_cancel(struct share *s)
 {
     assert_ptr_equal(s, &hashing);

@@ -3,21 +3,16 @@
 """upload_file --watch publishes every change, and no accident. The parts run side by side, since
 each version waits for two quiet seconds."""
 import contextlib
-import ctypes
 import os
-import select
 import shutil
 import socket
 import threading
-import time
 from concurrent.futures import ThreadPoolExecutor
 from typing import Callable
 
 from clientlib import Client, Lab, check, make_file, run, wait_for
 from placelib import enter_namespace, fill, listed, plugged
 from publishlib import check_download, contents, version, wait_listed
-
-IN_CLOSE_NOWRITE = 0x10
 
 
 def watch(lab: Lab, anna: Client, sizes: dict) -> str:
@@ -126,42 +121,6 @@ def rule_7_mass_deletion_waits(lab: Lab, anna: Client, bob: Client) -> None:
     check(set(wait_listed(bob, 'top', 'c')) == {'a', 'b', 'c'}, 'until it is shared again')
 
 
-def rewrite_after_scan(lab: Lab, bob: Client, top: str) -> bool:
-    """False if the quiet period may have ended first, so that the attempt shows nothing."""
-    name = 'linked-%d' % len(os.listdir(top))
-    outside, libc = make_file(lab.path(name), 10), ctypes.CDLL(None)
-    with open(libc.inotify_init1(os.O_CLOEXEC), 'rb') as events:
-        libc.inotify_add_watch(events.fileno(), os.fsencode(outside), IN_CLOSE_NOWRITE)
-        began = time.monotonic()
-        os.link(outside, os.path.join(top, name))
-        wait_for(lambda: select.select([events], [], [], 0)[0], 'the scan to read the file')
-        time.sleep(0.3)  # for a scan that wrongly goes on to publish
-        with open(outside, 'ab') as f:  # no event tells this
-            f.write(bytes(10))
-        is_conclusive = time.monotonic() - began < 1.9
-    size = wait_listed(bob, 'top', name)[name]
-    if is_conclusive:
-        check(size == 20, 'only when quiet')
-    return is_conclusive
-
-
-def large_folder(lab: Lab, anna: Client, bob: Client) -> None:
-    """It is scanned during the quiet period. The pauses aim at that time; any outcome must hold."""
-    sizes = {'many/%d' % i: 1 for i in range(1000)}
-    top = watch(lab, anna, dict(sizes, a=1))
-    fill(top, {'first': 1})
-    wait_listed(bob, 'top', 'first')
-    wait_for(lambda: rewrite_after_scan(lab, bob, top), 'a scan within the quiet period')
-    os.remove(top + '/a')
-    time.sleep(0.5)
-    fill(top, {'a': 2, 'new/dir/file': 3})
-    wait_for(lambda: {'a': 2, 'new/dir/file': 3}.items() <= contents(bob, 'top').items(),
-             'what came after the scan')
-    fill(top, {'last': 1})
-    time.sleep(0.5)
-    anna.stop()  # with status 0, while a scan waits
-
-
 def unwatch_while_publishing(lab: Lab, anna: Client, bob: Client) -> None:
     """A relay holds the publication, the only long request, back until the watch has ended."""
     is_armed, is_held, may_pass = (threading.Event() for _ in range(3))
@@ -205,7 +164,7 @@ def in_lab(part: Callable[[Lab, Client, Client], None]) -> None:
 def main() -> None:
     with ThreadPoolExecutor(6) as pool:
         list(pool.map(in_lab, [busy_and_hidden, restart_and_unwatch, rule_6_away_is_not_deleted,
-                               rule_7_mass_deletion_waits, large_folder,
+                               rule_7_mass_deletion_waits,
                                unwatch_while_publishing, hidden_in_renamed_folder]))
 
 

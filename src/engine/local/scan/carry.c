@@ -30,6 +30,29 @@ enum {
     MANY_PIECES = 8192, /* each version costs memory for each piece */
 };
 
+static bool is_gone(const struct storage_stamp *s)
+{
+    return s->inode == 0 && s->device != 0;
+}
+
+static uint64_t inode_of(const struct storage_stamp *s)
+{
+    return is_gone(s) ? s->device : s->inode;
+}
+
+/* Not a map, which would allocate for each file of each version. */
+static uint32_t *find_slot(const struct carry *c, uint64_t inode)
+{
+    const size_t slots = 2 * c->record->manifest->file_count + 1;
+    size_t at = (size_t)((inode * UINT64_C(0x9e3779b97f4a7c15)) >> 32) % slots;
+
+    while (c->inodes[at] > 0 &&
+           inode_of(&c->record->stamps[c->inodes[at] - 1]) != inode) {
+        at = (at + 1) % slots;
+    }
+    return &c->inodes[at];
+}
+
 struct carry *carry_load(struct profiledb *db, const uint8_t hash[32],
                          const struct manifest *parsed)
 {
@@ -45,17 +68,17 @@ struct carry *carry_load(struct profiledb *db, const uint8_t hash[32],
         return NULL;
     }
     c = mem_alloc(sizeof *c);
-    *c = (struct carry){db, r, map_new(), map_new(),
-                        tree_collect_paths(r->manifest, false)};
+    *c = (struct carry){
+        db, r, map_new(),
+        mem_calloc(2 * r->manifest->file_count + 1, sizeof *c->inodes),
+        tree_collect_paths(r->manifest, false)};
+    for (uint32_t i = 0; i < r->manifest->file_count; i++) {
+        *find_slot(c, inode_of(&r->stamps[i])) = i + 1;
+    }
     return c;
 }
 
-static bool is_gone(const struct storage_stamp *s)
-{
-    return s->inode == 0 && s->device != 0;
-}
-
-/* A tree that has changed little is compared in order, without the maps. */
+/* A tree that has changed little is compared in order, without the map. */
 static const struct map *paths_of(const struct carry *c)
 {
     const struct item_record *r = c->record;
@@ -68,25 +91,11 @@ static const struct map *paths_of(const struct carry *c)
     return c->paths;
 }
 
-static const struct map *inodes_of(const struct carry *c)
-{
-    const struct item_record *r = c->record;
-    const bool is_due = map_count(c->inodes) == 0;
-
-    for (size_t i = 0; is_due && i < r->manifest->file_count; i++) {
-        const struct storage_stamp *s = &r->stamps[i];
-
-        (void)map_put(c->inodes, is_gone(s) ? &s->device : &s->inode,
-                      sizeof s->inode, &r->manifest->files[i]);
-    }
-    return c->inodes;
-}
-
 void carry_free(struct carry *c)
 {
     if (c != NULL) {
         map_free(c->paths, NULL);
-        map_free(c->inodes, NULL);
+        free(c->inodes);
         map_free(c->others, NULL);
         item_record_free(c->record);
         free(c);
@@ -152,7 +161,12 @@ static uint32_t source_at(const struct carry *c, const struct tree *t, size_t i)
 
     if (t->is_directory && m->is_directory && !m->has_standins &&
         c->record->layout == NULL) {
-        return source_of(c, find_near(m, t->files[i].path, i));
+        const struct tree_file *f = &t->files[i];
+
+        return f->source > 0 &&
+                       strcmp(f->path, m->files[f->source - 1].path) == 0
+                   ? f->source
+                   : source_of(c, find_near(m, f->path, i));
     }
     return t->is_directory && m->is_directory && i < m->file_count &&
                    strcmp(layout_file(c->record->layout, m, i),
@@ -163,8 +177,7 @@ static uint32_t source_at(const struct carry *c, const struct tree *t, size_t i)
 
 uint32_t carry_find(const struct carry *c, const struct storage_stamp *stamp)
 {
-    uint32_t n =
-        source_of(c, map_get(inodes_of(c), &stamp->inode, sizeof stamp->inode));
+    uint32_t n = *find_slot(c, stamp->inode);
     const struct storage_stamp *s = n > 0 ? &c->record->stamps[n - 1] : NULL;
 
     if (s != NULL && is_gone(s)) {
@@ -180,6 +193,11 @@ static bool is_intact(const struct item_record *r, uint32_t file)
 
     return choice_has(r->chosen, file) && f->size == r->stamps[file].size &&
            (r->good == NULL || choice_is_whole(f, r->good));
+}
+
+bool carry_is_intact(const struct carry *c, uint32_t file)
+{
+    return is_intact(c->record, file);
 }
 
 void carry_note_gone(const struct item_record *r, struct storage_stamp *now)
@@ -481,11 +499,12 @@ static bool must_stay(struct absence *a, const char *path)
     return tree_is_below(a->recent, path);
 }
 
-static void keep_file(struct absence *a, uint32_t file)
+struct tree_file *carry_add_file(const struct carry *c, struct tree *t,
+                                 uint32_t file)
 {
-    const struct item_record *r = a->carry->record;
+    const struct item_record *r = c->record;
     const struct manifest_file *old = &r->manifest->files[file];
-    struct tree_file *f = tree_add_file(a->tree, old->true_path);
+    struct tree_file *f = tree_add_file(t, old->true_path);
 
     /* With no stamp it is checked before any of it is served. */
     f->stamp = is_intact(r, file) ? r->stamps[file]
@@ -493,7 +512,8 @@ static void keep_file(struct absence *a, uint32_t file)
     f->mtime = old->mtime;
     f->is_executable = old->is_executable;
     f->source = file + 1;
-    a->tree->size += old->size;
+    t->size += old->size;
+    return f;
 }
 
 static void keep_files(struct absence *a)
@@ -515,7 +535,7 @@ static void keep_files(struct absence *a)
             continue;
         }
         if (must_stay(a, m->files[i].true_path)) {
-            keep_file(a, i);
+            (void)carry_add_file(c, a->tree, i);
         } else {
             a->vanished += !bitfield_test(moved, i + 1);
         }

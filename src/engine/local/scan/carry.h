@@ -18,6 +18,7 @@ struct map;
 struct profiledb;
 struct storage_stamp;
 struct tree;
+struct tree_file;
 
 enum {
     CARRY_VANISHED_MIN = 20 /* fewer files may vanish without a question */
@@ -27,7 +28,7 @@ struct carry {
     struct profiledb *db;
     struct item_record *record;
     struct map *paths;  /* local path -> struct manifest_file; filled at need */
-    struct map *inodes; /* the same by inode */
+    uint32_t *inodes;   /* a hash table of file numbers plus 1, half full */
     struct map *others; /* a set: links and directories */
 };
 
@@ -40,6 +41,11 @@ void carry_free(struct carry *c); /* NULL is allowed */
 /* Has it this path, as an entry or as a directory? */
 bool carry_has(const struct carry *c, const char *path);
 bool carry_has_litter(const struct carry *c);
+
+/* Did the file have its listed content when its stamp was taken? */
+bool carry_is_intact(const struct carry *c, uint32_t file);
+struct tree_file *carry_add_file(const struct carry *c, struct tree *t,
+                                 uint32_t file);
 
 /* Has it the entry at `path` below `top` under the same name, in a directory
  * that was renamed since? One unchanged file at or below it shows that. */

@@ -46,6 +46,7 @@
 #include "util/mem.h"
 #include "util/piece.h"
 #include "util/standin.h"
+#include "engine/local/scan/rescan.h"
 #include "wire/manifest.h"
 
 enum {
@@ -80,7 +81,7 @@ struct share {
     struct manifest *parent;
     char *computer;
     struct map *recent;
-    int64_t quiet_ms; /* on the wall clock: when an early one goes on; or 0 */
+    struct rescan *rescan;
     bool (*is_private)(const char *name);
 
     struct tree tree;
@@ -92,7 +93,6 @@ struct share {
     /* The loop's. */
     uint32_t next_piece;
     unsigned under_way;
-    bool is_early, is_waiting; /* the latter holds a reference */
     uint64_t done;
     int64_t told_ms; /* last on_progress */
     struct err err;  /* the first failure */
@@ -121,6 +121,7 @@ static void share_unref(struct share *s)
     manifest_free(s->parsed);
     carry_free(s->known);
     map_free(s->recent, NULL);
+    rescan_free(s->rescan);
     manifest_free(s->parent);
     free(s->computer);
     free(s->hashes);
@@ -224,9 +225,7 @@ static bool is_piece_length(uint32_t length)
 /* A file that was only renamed is as quiet as its content. */
 static bool is_fresh(const struct share *s, const struct storage_stamp *stamp)
 {
-    int64_t now = clock_wall_ms();
-    int64_t age_ms =
-        (now > s->quiet_ms ? now : s->quiet_ms) - stamp->ctime_ns / 1000000;
+    int64_t age_ms = clock_wall_ms() - stamp->ctime_ns / 1000000;
 
     return age_ms >= 0 && age_ms < SHARE_QUIET_MS &&
            carry_find(s->known, stamp) == 0;
@@ -266,6 +265,21 @@ static bool is_in_base(void *arg, const char *path)
     return s->is_base && s->known != NULL && carry_has(s->known, path);
 }
 
+static size_t skip(void *arg, const char *directory)
+{
+    const struct share *s = arg;
+
+    return rescan_skip(s->rescan, s->known, directory);
+}
+
+static bool fill(void *arg)
+{
+    struct share *s = arg;
+
+    rescan_fill(s->rescan, s->known, &s->tree);
+    return s->known->record->manifest->has_standins;
+}
+
 static void scan_work(void *arg)
 {
     struct chunk *c = arg;
@@ -290,6 +304,10 @@ static void scan_work(void *arg)
         (void)err_set(&c->err, P2P_ENOENT,
                       _("its last version is not here; share it again"));
         return;
+    }
+    if (s->recent != NULL && s->rescan != NULL && s->only == NULL) {
+        setup.skip = skip;
+        setup.fill = fill;
     }
     (void)tree_scan(&s->tree, &setup, &c->err);
 }
@@ -869,10 +887,6 @@ static void go_on(struct share *s)
     }
     if (has_ended(s)) {
         end_if_idle(s);
-    } else if (s->under_way == 0 && s->is_early) {
-        s->is_waiting = true;
-        atomic_fetch_add(&s->refs, 1);
-        s->ops->on_progress(s->arg, s->tree.size, s->tree.size);
     } else if (s->under_way == 0) {
         submit(s, mem_calloc(1, sizeof(struct chunk)), finish_work,
                finish_done);
@@ -934,10 +948,7 @@ static void take_watch(struct share *s, const struct share_setup *setup)
     size_t size, cursor = 0;
 
     s->recent = map_new();
-    s->is_early = setup->is_early;
-    s->quiet_ms = s->is_early ? clock_wall_ms() + SHARE_QUIET_MS : 0;
-    while (!s->is_early &&
-           map_next(setup->recent, &cursor, &path, &size) != NULL) {
+    while (map_next(setup->recent, &cursor, &path, &size) != NULL) {
         (void)map_put(s->recent, path, size, s);
     }
     s->is_private = setup->is_private;
@@ -955,6 +966,7 @@ struct share *share_start(const struct share_setup *setup)
     s->name = mem_strdup(setup->name);
     s->downloads = setup->downloads;
     s->only = setup->only;
+    s->rescan = setup->rescan;
     s->root_pem = mem_strdup(setup->root_pem);
     s->leaves_path = mem_strdup(setup->leaves_path);
     s->piece_length = setup->piece_length;
@@ -977,19 +989,7 @@ struct share *share_start(const struct share_setup *setup)
     return s;
 }
 
-void share_resume(struct share *s)
-{
-    s->is_early = false;
-    if (s->is_waiting) {
-        s->is_waiting = false;
-        submit(s, mem_calloc(1, sizeof(struct chunk)), finish_work,
-               finish_done);
-        atomic_fetch_sub(&s->refs, 1);
-    }
-}
-
 void share_cancel(struct share *s)
 {
     atomic_store(&s->is_cancelled, true);
-    share_resume(s);
 }

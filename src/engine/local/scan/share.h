@@ -15,6 +15,7 @@ struct disk_port;
 struct manifest;
 struct map;
 struct profiledb;
+struct rescan;
 struct storage_stamp;
 struct err;
 struct leftout;
@@ -79,9 +80,7 @@ struct share_setup {
      * are left out. */
     const struct map *recent;
     bool (*is_private)(const char *name);
-    /* The quiet period begins only now: `recent` counts as empty, and the share
-     * waits for share_resume() before it examines the hashed files again. */
-    bool is_early;
+    struct rescan *rescan; /* taken; NULL: every directory is read */
     const struct share_ops *ops;
     void *arg;
 };
@@ -91,8 +90,6 @@ struct share_setup {
  * Never NULL; errors come to on_done.
  * When the port is freed everything is released and on_done is not called. */
 struct share *share_start(const struct share_setup *setup);
-
-void share_resume(struct share *s);
 
 /* Give up: on_done(P2P_ECANCELED) follows from the loop. Not after on_done: the
  * share is gone then. */

@@ -354,6 +354,12 @@ static int on_directory(void *arg, struct treewalk_dir *d)
     if (d->depth > 1 && d->is_mount && s->setup->on_mount != NULL) {
         s->setup->on_mount(s->setup->arg, d->path);
     }
+    if (d->depth > 1 && s->setup->skip != NULL) {
+        s->t->extent.files += s->setup->skip(s->setup->arg, d->path);
+        if (s->t->extent.files > before) {
+            return 0;
+        }
+    }
     d->data = map_new();
     rv = treewalk_read(&s->walk, d);
     map_free(d->data, NULL);
@@ -502,6 +508,29 @@ static int compare_paths(const void *a, const void *b)
     return manifest_compare_paths(listed_path(a), listed_path(b));
 }
 
+/* Those from the last version come last, and are in order already. */
+static void sort_files(struct tree *t)
+{
+    struct tree_file *files = t->files, *head;
+    size_t count = t->count - 1;
+
+    while (count > 0 && compare_paths(&files[count - 1], &files[count]) < 0) {
+        count--;
+    }
+    if (count > t->count / 2) {
+        qsort(files, t->count, sizeof *files, compare_paths);
+        return;
+    }
+    head = mem_dup(files, count * sizeof *files);
+    qsort(head, count, sizeof *head, compare_paths);
+    for (size_t to = 0, i = 0, k = count; i < count; to++) {
+        bool is_next = k == t->count || compare_paths(&head[i], &files[k]) < 0;
+
+        memcpy(&files[to], is_next ? &head[i++] : &files[k++], sizeof *files);
+    }
+    free(head);
+}
+
 static int arrange(struct tree *t, bool needs_standins, struct err *e)
 {
     int rv;
@@ -512,7 +541,7 @@ static int arrange(struct tree *t, bool needs_standins, struct err *e)
     }
     rv = drop_failed_files(t, e);
     if (rv == 0) {
-        qsort(t->files, t->count, sizeof *t->files, compare_paths);
+        sort_files(t);
     }
     return rv;
 }
@@ -678,6 +707,9 @@ static int scan_top(struct tree_scan *s, const struct tree_setup *setup,
         setup->model != NULL ? tree_collect_paths(setup->model, true) : NULL;
     rv = treewalk_run(&s->walk, fd);
     rv = rv == P2P_ECANCELED ? err_set(e, rv, _("canceled")) : rv;
+    if (rv == 0 && setup->fill != NULL) {
+        s->needs_standins |= setup->fill(setup->arg);
+    }
     if (t->extent.files >= NOTE_ENTRIES) {
         note_size(s, rv == 0);
     }

@@ -72,6 +72,10 @@ struct tree_setup {
     enum leftout_cause (*filter)(void *arg, const char *path,
                                  const struct storage_stamp *stamp);
     void (*on_mount)(void *arg, const char *point); /* or NULL */
+    /* As in rescan.h; or both NULL. `fill` tells whether stand-ins are needed.
+     */
+    size_t (*skip)(void *arg, const char *directory);
+    bool (*fill)(void *arg);
     void *arg;
 };
 

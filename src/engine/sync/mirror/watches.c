@@ -35,6 +35,7 @@
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "engine/local/scan/rescan.h"
 #include "util/text.h"
 
 enum {
@@ -46,7 +47,9 @@ enum {
     STREAK_MAX = 16,        /* versions in a row that lengthen it; */
     STREAK_GAP_MS = 10000,  /* such a gap ends the row */
     TOLD_MAX = 100,
-    EARLY_FILES = 1000, /* fewer are scanned in no time */
+    RESCAN_FILES = 1000, /* fewer are scanned whole in no time */
+    WHOLE_SCAN_MS =
+        600000, /* after a partial one, for changes without an event */
 };
 
 /* Why a watch waits until the user shares again. The letters are stored. */
@@ -79,9 +82,9 @@ struct item_watch {
     struct map *recent;      /* path -> struct burst */
     struct map *told;        /* a set: paths that were left out */
     struct timer *timer;
-    struct timer *early; /* for on_early() */
-    uint64_t order;      /* under way, or 0 */
-    bool is_early;       /* it waits for the end of the quiet period */
+    struct timer *whole_scan;
+    struct rescan *rescan; /* the changes since the last order */
+    uint64_t order;        /* under way, or 0 */
     uint8_t version[INDEX_HASH];
     bool is_due, is_away, is_ended;
     bool is_behind; /* it waits until its original has a newer version */
@@ -203,7 +206,8 @@ static void watch_free(void *watch)
     treewatch_free(w->tree);
     relocate_cancel(w->search);
     timer_free(w->timer);
-    timer_free(w->early);
+    timer_free(w->whole_scan);
+    rescan_free(w->rescan);
     map_free(w->recent, free);
     map_free(w->told, NULL);
     leftout_close(&w->left_out);
@@ -272,17 +276,6 @@ static void tell_left_out(struct item_watch *w, const struct leftout_entry *x)
 
 /* ---- Publishing ---------------------------------------------------------- */
 
-static void drop_early(struct item_watch *w)
-{
-    if (w->is_early) {
-        sharecmd_abandon(w->core, w->order);
-        timer_stop(w->early);
-        w->order = 0;
-        w->is_early = false;
-        timer_start(w->timer, 0);
-    }
-}
-
 /* In a folder an order tells whether the path counts, and what goes with it. */
 static void name_busy(struct item_watch *w, const char *path)
 {
@@ -296,16 +289,11 @@ static void name_busy(struct item_watch *w, const char *path)
     }
 }
 
-/* A burst of changes gets one early order, in its first gap. */
 static void note_change(struct item_watch *w, const char *path)
 {
     int64_t now = loop_now_ms(w->core->loop);
     struct burst *b = map_get_text(w->recent, path);
 
-    drop_early(w);
-    if (map_count(w->recent) == 0 || timer_is_running(w->early)) {
-        timer_start(w->early, GATHER_MS);
-    }
     if (b == NULL) {
         b = mem_dup(&(struct burst){.first_ms = now}, sizeof *b);
         (void)map_put_text(w->recent, path, b);
@@ -322,7 +310,7 @@ static void note_change(struct item_watch *w, const char *path)
 
 static void look_in(struct item_watch *w, int64_t delay_ms)
 {
-    drop_early(w);
+    rescan_add_all(w->rescan);
     w->is_due = true;
     w->resume_ms = loop_now_ms(w->core->loop) + delay_ms;
     timer_start(w->timer, delay_ms);
@@ -365,10 +353,6 @@ static void on_end(void *arg, int code, const char *text)
     const struct index_row *row;
 
     w->order = 0;
-    if (w->is_early) { /* the folder may be in the middle of a change */
-        drop_early(w);
-        return;
-    }
     if (code != 0 && is_behind(w)) {
         look_in(w, 0);
         return;
@@ -396,6 +380,7 @@ static void on_end(void *arg, int code, const char *text)
             save(w);
         }
         if (row != NULL && memcmp(row->hash, w->version, INDEX_HASH) != 0) {
+            memcpy(w->version, row->hash, sizeof w->version);
             pause_after(w, row);
         }
         w->retry_ms = 0;
@@ -408,6 +393,7 @@ static void on_left_out(void *arg, const struct leftout *l)
     struct item_watch *w = arg;
 
     leftout_close(&w->left_out);
+    rescan_add_left_out(w->rescan, l);
     for (size_t i = 0; i < l->count; i++) {
         struct leftout_entry x = l->entries[i];
         const struct burst *b = map_get_text(w->recent, x.path);
@@ -461,6 +447,27 @@ static int on_empty(void *arg)
     return P2P_EAGAIN;
 }
 
+/* The events tell only what differs from the version of the last order. */
+static void plan_scan(struct item_watch *w, const struct index_row *row)
+{
+    size_t cursor = 0, size;
+    const void *path;
+
+    while (map_next(w->recent, &cursor, &path, &size) != NULL) {
+        rescan_add(w->rescan, path, size);
+    }
+    if (row->files < RESCAN_FILES ||
+        memcmp(w->version, row->hash, INDEX_HASH) != 0) {
+        rescan_add_all(w->rescan);
+    }
+    memcpy(w->version, row->hash, sizeof w->version);
+    if (rescan_is_all(w->rescan)) {
+        timer_stop(w->whole_scan);
+    } else if (!timer_is_running(w->whole_scan)) {
+        timer_start(w->whole_scan, WHOLE_SCAN_MS);
+    }
+}
+
 /* Without a row it is a first version. */
 static void publish(struct item_watch *w, const struct index_row *row)
 {
@@ -470,7 +477,7 @@ static void publish(struct item_watch *w, const struct index_row *row)
                                          .recent =
                                              row != NULL ? w->recent : NULL,
                                          .on_empty = on_empty,
-                                         .is_early = w->is_early,
+                                         .rescan = w->rescan,
                                          .is_private = exclusion_is_temporary,
                                          .keeps_litter = w->keeps_litter,
                                          .on_left_out = on_left_out,
@@ -479,7 +486,7 @@ static void publish(struct item_watch *w, const struct index_row *row)
 
     w->is_due = false;
     if (row != NULL) {
-        memcpy(w->version, row->hash, sizeof w->version);
+        plan_scan(w, row);
     }
     w->order = row == NULL || row->run == INDEX_RUN || row->is_retired
                    ? sharecmd_order(w->core, &order)
@@ -487,6 +494,7 @@ static void publish(struct item_watch *w, const struct index_row *row)
     if (w->order == 0) {
         retry(w);
     } else {
+        w->rescan = rescan_new();
         w->began_ms = loop_now_ms(w->core->loop);
         w->is_partial = map_count(w->recent) > 0;
     }
@@ -503,6 +511,7 @@ static int64_t settle(struct item_watch *w, int64_t now)
     while ((b = map_next(w->recent, &cursor, &path, &size)) != NULL) {
         if (b->last_ms + SHARE_QUIET_MS <= now) {
             w->is_due = true;
+            rescan_add(w->rescan, path, size);
             free(map_remove(w->recent, path, size));
         } else if (b->last_ms + SHARE_QUIET_MS < next) {
             next = b->last_ms + SHARE_QUIET_MS;
@@ -517,31 +526,9 @@ static bool may_publish(const struct item_watch *w)
            find(w->all, w->group, name_of(w)) == w;
 }
 
-/* A large folder is scanned and hashed during the quiet period. Any further
- * change drops that work, so at its end the order covers all of `recent`. */
-static void on_early(void *arg)
+static void on_whole_scan(void *arg)
 {
-    struct item_watch *w = arg;
-    const struct index_row *row =
-        sharing_find_own(w->core, w->group, name_of(w), w->path);
-
-    if (row == NULL || row->files < EARLY_FILES || has_additions(w) ||
-        row->is_withdrawn || row->run != INDEX_RUN || !may_publish(w) ||
-        (w->is_early && memcmp(row->hash, w->version, INDEX_HASH) != 0)) {
-        drop_early(w);
-    } else if (treewatch_is_busy(w->tree)) { /* events may be missing */
-        drop_early(w);
-        timer_start(w->early, GATHER_MS);
-    } else if (w->is_early) {
-        (void)settle(w, INT64_MAX);
-        w->is_due = w->is_early = false;
-        sharecmd_resume(w->core, w->order);
-    } else if (w->order == 0 && !w->is_due && map_count(w->recent) > 0 &&
-               w->resume_ms <= loop_now_ms(w->core->loop) + SHARE_QUIET_MS) {
-        w->is_early = true;
-        timer_start(w->early, SHARE_QUIET_MS);
-        publish(w, row);
-    }
+    look_in(arg, 0);
 }
 
 static void on_timer(void *arg)
@@ -718,7 +705,8 @@ static struct item_watch *begin(struct watches *all,
     w->recent = map_new();
     w->told = map_new();
     w->timer = timer_new(c->loop, on_timer, w);
-    w->early = timer_new(c->loop, on_early, w);
+    w->whole_scan = timer_new(c->loop, on_whole_scan, w);
+    w->rescan = rescan_new();
     set_path(w, from->path);
     (void)map_put_text(all->by_key, w->key, w);
     show_block(w, NULL);
@@ -970,6 +958,7 @@ bool watches_flush(struct watches *all, const struct index_row *row,
             (w->is_partial || w->order != 0 ? late_ms : since_ms)) {
         return true;
     }
+    rescan_add_all(w->rescan);
     if (w->order != 0) {
         return false;
     }

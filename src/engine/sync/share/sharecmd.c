@@ -368,13 +368,14 @@ static void hash_files(struct sharecmd *s, const char *root_pem)
         .computer =
             s->is_served ? NULL : profile_computer_name(s->core->profile),
         .recent = s->recent,
-        .is_early = s->is_early,
+        .rescan = s->rescan,
         .is_private = s->is_private,
         .ops = &sharing_ops,
         .arg = s,
     };
 
     s->started_ms = loop_now_ms(s->core->loop);
+    s->rescan = NULL;
     s->share = share_start(&setup);
 }
 
@@ -465,7 +466,7 @@ uint64_t sharecmd_order(struct core *c, const struct sharecmd_order *order)
     s->item_name = mem_strdup(order->name);
     s->is_served = order->top != NULL;
     s->recent = order->recent;
-    s->is_early = order->is_early;
+    s->rescan = order->rescan;
     s->accepts_decay = order->accepts_decay;
     s->on_left_out = order->on_left_out;
     s->is_private = order->is_private;
@@ -607,14 +608,6 @@ bool sharecmd_cancel(struct core *c, uint64_t request)
     }
     cancel(s);
     return true;
-}
-
-void sharecmd_resume(struct core *c, uint64_t order)
-{
-    struct sharecmd *s = map_get(c->shares, &order, sizeof order);
-
-    s->is_early = false;
-    share_resume(s->share);
 }
 
 static void ignore_end(void *arg, int code, const char *text)

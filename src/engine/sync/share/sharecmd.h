@@ -44,7 +44,8 @@ struct sharecmd_order {
     /* Of a watch, as in struct share_setup; borrowed until on_end. */
     const struct map *recent;
     bool (*is_private)(const char *name);
-    bool keeps_litter, is_early, accepts_decay;
+    struct rescan *rescan; /* taken, unless the order is refused; or NULL */
+    bool keeps_litter, accepts_decay;
     void (*on_left_out)(void *arg, const struct leftout *l);
     /* Asked when the file is hashed: is it still what should be shared? May be
      * NULL. */
@@ -62,9 +63,6 @@ uint64_t sharecmd_order(struct core *c, const struct sharecmd_order *order);
 
 /* Give up what command `request` started; false when it did not start any. */
 bool sharecmd_cancel(struct core *c, uint64_t request);
-
-/* The quiet period of an order with `is_early` is over. */
-void sharecmd_resume(struct core *c, uint64_t order);
 
 /* sharecmd_cancel() for an order, of which nothing more is heard; 0 is allowed.
  */

@@ -16,6 +16,7 @@
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/map.h"
+#include "engine/local/scan/rescan.h"
 #include "util/mem.h"
 
 const char *sharing_name(const struct sharecmd *s)
@@ -90,6 +91,7 @@ void sharing_drop(struct sharecmd *s)
     free(s->leaves_path);
     free(s->top);
     map_free(s->only, NULL);
+    rescan_free(s->rescan);
     free(s->item_name);
     free(s->group);
     free(s->directory);

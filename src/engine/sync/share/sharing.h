@@ -89,7 +89,8 @@ struct sharecmd {
     char *top;
     bool is_served;
     const struct map *recent; /* of a watch, as in struct share_setup */
-    bool is_early, accepts_decay;
+    struct rescan *rescan;    /* the same, until the scan takes it */
+    bool accepts_decay;
     void (*on_left_out)(void *arg, const struct leftout *l);
     bool (*is_private)(const char *name);
     struct listing in_the_way; /* becomes the parent, if nobody else has it */

@@ -1,0 +1,180 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/local/scan/rescan.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/local/scan/carry.h"
+#include "engine/local/scan/tree.h"
+#include "engine/local/store/item.h"
+#include "util/bitfield.h"
+#include "util/map.h"
+#include "engine/local/disk/layout.h"
+#include "util/mem.h"
+
+enum { CHANGES_MAX = 10000 /* more count as all, which bounds the memory */ };
+
+struct rescan {
+    struct map *changed, *above, *skipped; /* sets of paths */
+    struct bitfield *files;                /* of the base, below `skipped` */
+    struct leftout left_out;               /* by a rule, in the last scan */
+};
+
+struct rescan *rescan_new(void)
+{
+    return mem_dup(&(struct rescan){.changed = map_new(),
+                                    .above = map_new(),
+                                    .skipped = map_new()},
+                   sizeof(struct rescan));
+}
+
+void rescan_free(struct rescan *r)
+{
+    if (r != NULL) {
+        map_free(r->changed, NULL);
+        map_free(r->above, NULL);
+        map_free(r->skipped, NULL);
+        bitfield_free(r->files);
+        leftout_close(&r->left_out);
+        free(r);
+    }
+}
+
+bool rescan_is_all(const struct rescan *r)
+{
+    return map_count(r->changed) > CHANGES_MAX ||
+           map_get_text(r->changed, "") != NULL;
+}
+
+void rescan_add(struct rescan *r, const char *path, size_t size)
+{
+    if (rescan_is_all(r)) {
+        return;
+    }
+    (void)map_put(r->changed, path, size, r);
+    for (size_t end = 0; end < size; end++) {
+        if (path[end] == '/') {
+            (void)map_put(r->above, path, end, r);
+        }
+    }
+}
+
+void rescan_add_all(struct rescan *r)
+{
+    rescan_add(r, "", 0);
+}
+
+void rescan_add_left_out(struct rescan *r, const struct leftout *l)
+{
+    if (l->count < l->total) {
+        rescan_add_all(r);
+    }
+    for (size_t i = 0; i < l->count; i++) {
+        const struct leftout_entry *x = &l->entries[i];
+
+        if (x->cause < LEFTOUT_IGNORED) {
+            rescan_add(r, x->path, strlen(x->path));
+        } else {
+            leftout_add(&r->left_out, x->path, x->cause);
+        }
+    }
+}
+
+static size_t find_first_after(const struct manifest *m, const char *path)
+{
+    size_t low = 0, high = m->file_count;
+
+    while (low < high) {
+        size_t middle = low + (high - low) / 2;
+
+        if (manifest_compare_paths(m->files[middle].path, path) <= 0) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+    return low;
+}
+
+static bool lies_in(const char *path, const char *directory, size_t length)
+{
+    return strncmp(path, directory, length) == 0 && path[length] == '/';
+}
+
+static int64_t mtime_of(const struct storage_stamp *s)
+{
+    return s->mtime_ns / 1000000000;
+}
+
+/* Without a ctime it may lie on NFS, where others' changes give no event. */
+static bool is_current(const struct carry *base, uint32_t file)
+{
+    const struct item_record *r = base->record;
+    const struct manifest_file *f = &r->manifest->files[file];
+    const struct storage_stamp *s = &r->stamps[file];
+
+    return s->inode != 0 && s->ctime_ns != 0 && carry_is_intact(base, file) &&
+           (!f->has_mtime || f->mtime == mtime_of(s)) &&
+           strcmp(layout_file(r->layout, r->manifest, file), f->true_path) == 0;
+}
+
+size_t rescan_skip(struct rescan *r, const struct carry *base,
+                   const char *directory)
+{
+    const struct manifest *m = base->record->manifest;
+    size_t length = strlen(directory), first, end;
+
+    if (rescan_is_all(r) || map_get_text(r->above, directory) != NULL ||
+        tree_is_below(r->changed, directory)) {
+        return 0;
+    }
+    first = find_first_after(m, directory);
+    for (end = first;
+         end < m->file_count && lies_in(m->files[end].path, directory, length);
+         end++) {
+        if (!is_current(base, (uint32_t)end) ||
+            !lies_in(m->files[end].true_path, directory, length)) {
+            return 0;
+        }
+    }
+    if (end == first) {
+        return 0;
+    }
+    if (r->files == NULL) {
+        r->files = bitfield_new((uint32_t)m->file_count);
+    }
+    for (size_t i = first; i < end; i++) {
+        (void)bitfield_set(r->files, (uint32_t)i);
+    }
+    (void)map_put_text(r->skipped, directory, r);
+    return end - first;
+}
+
+void rescan_fill(const struct rescan *r, const struct carry *base,
+                 struct tree *t)
+{
+    const struct manifest *m = base->record->manifest;
+
+    for (uint32_t i = 0; r->files != NULL && i < m->file_count; i++) {
+        if (bitfield_test(r->files, i)) {
+            struct tree_file *f = carry_add_file(base, t, i);
+
+            f->mtime = mtime_of(&f->stamp); /* the base may have no dates */
+        }
+    }
+    for (size_t i = 0; i < m->extra_count; i++) {
+        if (tree_is_below(r->skipped, m->extras[i].true_path)) {
+            tree_add_extra(t, m->extras[i].true_path,
+                           mem_strdup(m->extras[i].true_target));
+        }
+    }
+    for (size_t i = 0; i < r->left_out.count; i++) {
+        const struct leftout_entry *x = &r->left_out.entries[i];
+
+        if (tree_is_below(r->skipped, x->path)) {
+            tree_leave_out(t, x->path, x->cause);
+        }
+    }
+}
