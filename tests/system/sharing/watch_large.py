@@ -12,7 +12,8 @@ from publishlib import check_download, contents, version, wait_listed
 UNTIDY = {'rest/.DS_Store': 1, 'rest/a:b': 2, 'rest/Case': 3, 'rest/case': 4, 'rest.txt': 5,
           'rest-2/a': 6, 'odd?/deep/a': 7, 'linked/a': 8, 'emptied/deep/a': 9, 'gone/deep/a': 10,
           'old/deep/a': 11, 'tools/run': 12, 'pair/name': 13, 'twin/a': 14, 'from/a': 15,
-          'to/b': 16, 'edited/deep/a': 70000, 'kind/a': 17, 'filled/a': 18}
+          'to/b': 16, 'edited/deep/a': 70000, 'kind/a': 17, 'filled/a': 18,
+          'rest/film': 8 << 20}
 
 
 def change_all(top):
@@ -50,6 +51,9 @@ def main():
 
         wait_for(misses_a_silent_change, 'a scan that skips a directory; the first is whole')
         check('rest/.DS_Store' in str(anna.do('info club top')), 'what it left out is still named')
+        leaves = '%s/pieces/%s.leaves' % (anna.state, version(bob, 'top'))
+        wait_for(lambda: os.path.exists(leaves), 'the leaves of that version')
+        check(os.stat(leaves).st_blocks <= 8, 'those of unchanged files are not written again')
         anna.do('wait club top --copies 1')
         wait_for(lambda: contents(bob, 'top')['linked/a'] == os.path.getsize(top + '/linked/a'),
                  'a whole scan to find the change')

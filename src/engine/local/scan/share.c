@@ -30,7 +30,6 @@
 #include "crypto/sha256.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/decay.h"
-#include "engine/local/index/profiledb.h"
 #include "engine/local/scan/carry.h"
 #include "engine/local/scan/family.h"
 #include "engine/local/scan/tree.h"
@@ -560,39 +559,35 @@ static int copy_leaves(const struct share *s, int fd, uint64_t size,
          at += DISK_BUFFER) {
         size_t now = bytes - at < DISK_BUFFER ? bytes - at : DISK_BUFFER;
 
-        if (fd >= 0 && fd_pread_all(fd, disk_scratch(), now, from + at) == 0) {
+        if (fd_pread_all(fd, disk_scratch(), now, from + at) == 0) {
             rv = fd_pwrite_all(s->leaves_fd, disk_scratch(), now, to + at);
         }
     }
     return rv;
 }
 
-/* Known files were not hashed, and those that failed have left gaps: the leaves
- * move to the pieces that they have in the manifest. */
+/* The new leaves move to the pieces that they have in the manifest. Those of
+ * known files stay holes: a copy would write 2 MB for each GB of the folder. */
 static int gather_leaves(struct share *s, struct err *e)
 {
     const struct manifest *m = s->manifest;
     int hashed = s->leaves_fd, rv = make_leaves(s, e);
-    const struct manifest *was =
-        has_known_pieces(s) ? s->known->record->manifest : NULL;
-    int known = was != NULL ? leaves_open(profiledb_dir(s->db), was) : -1;
 
     for (size_t i = 0; i < m->file_count && rv == 0; i++) {
         const struct tree_file *f = &s->tree.files[i];
-        const struct manifest_file *old = known_file(s, f);
 
-        rv = copy_leaves(
-            s, old != NULL ? known : hashed, f->stamp.size,
-            old != NULL ? leaves_place(was->piece_length, old->first_piece)
-                        : leaves_place(m->piece_length, f->first_piece),
-            leaves_place(m->piece_length, m->files[i].first_piece));
+        if (f->source == 0) {
+            rv = copy_leaves(
+                s, hashed, f->stamp.size,
+                leaves_place(m->piece_length, f->first_piece),
+                leaves_place(m->piece_length, m->files[i].first_piece));
+        }
     }
     if (rv == 0 && s->known != NULL &&
         ftruncate(s->leaves_fd,
                   (off_t)leaves_place(m->piece_length, m->piece_count)) < 0) {
         rv = err_from_errno(errno);
     }
-    fd_close(known);
     fd_close(hashed);
     return rv < 0 ? err_set(e, rv, _("cannot write %s: %s"), s->leaves_path,
                             _(err_text(rv)))

@@ -41,11 +41,10 @@
 enum {
     GATHER_MS = 100, /* so that a burst of changes is one version */
     RETRY_MAX_MS = 300000,
-    PAUSE_MS = 250,         /* after a version, */
-    PAUSE_HASHES = 128,     /* and 1 ms for so many of its files and pieces */
-    PAUSE_BYTES = 32 << 20, /* of files, whose leaves weigh as much */
-    STREAK_MAX = 16,        /* versions in a row that lengthen it; */
-    STREAK_GAP_MS = 10000,  /* such a gap ends the row */
+    PAUSE_MS = 250,        /* after a version, */
+    PAUSE_HASHES = 128,    /* and 1 ms for so many of its files and pieces */
+    STREAK_MAX = 16,       /* versions in a row that lengthen it; */
+    STREAK_GAP_MS = 10000, /* such a gap ends the row */
     TOLD_MAX = 100,
     RESCAN_FILES = 1000, /* fewer are scanned whole in no time */
     WHOLE_SCAN_MS =
@@ -323,19 +322,17 @@ static void retry(struct item_watch *w)
     look_in(w, w->retry_ms);
 }
 
-/* Everybody reads the whole manifest of each version. Only what is also written
- * whole makes the pause grow: the leaves, and an older tracker's manifest. */
+/* Everybody reads the whole manifest of each version. An older tracker also
+ * writes it whole, so there the pause grows. */
 static void pause_after(struct item_watch *w, const struct index_row *row)
 {
     int64_t now = loop_now_ms(w->core->loop);
     int64_t read_ms = ((int64_t)row->files + row->piece_count) / PAUSE_HASHES;
-    int64_t write_ms = (int64_t)(row->size / PAUSE_BYTES);
+    int64_t write_ms = route_lacks(w->core, route_of(w->core, w->group).pin,
+                                   ABILITY_PART_PATCHES)
+                           ? 2 * read_ms
+                           : 0;
 
-    if (write_ms > 2 * read_ms ||
-        route_lacks(w->core, route_of(w->core, w->group).pin,
-                    ABILITY_PART_PATCHES)) {
-        write_ms = 2 * read_ms;
-    }
     w->streak = now - w->resume_ms > STREAK_GAP_MS
                     ? 1
                     : w->streak + (w->streak < STREAK_MAX);
