@@ -32,7 +32,7 @@ SHAPES = {
     '3x2': dict(mb=10, takers=2, up=2000),
     '8x2': dict(mb=20, takers=8, up=2000, giver_up=10000),
     '10x5': dict(mb=10, takers=9, up=5000),
-    '20x5': dict(mb=20, takers=19, up=5000),
+    '20x5': dict(mb=20, takers=19, up=5000, goal=1.12),
     '15x20': dict(mb=50, takers=14, up=20000),
     '10to10': dict(mb=20, givers=10, takers=10, up=5000),
     # Beside the takers there are `slow` ones whose downlink is `down`; nobody
@@ -208,7 +208,8 @@ def measure(name, shape):
                    100 * (said / gave - 1)))
         print(line, flush=True)
         if name in WITH_GOALS:
-            goals.at_most(name + ', time against the ideal', max(ends) / ideal(shape), 1.35)
+            goals.at_most(name + ', time against the ideal', max(ends) / ideal(shape),
+                          shape.get('goal', 1.35))
             goals.at_most(name + ', percent received twice', twice, 3)
             goals.at_most(name + ', copies from the first holder', copies, 2)
         if 'routers' in shape:

@@ -245,6 +245,8 @@ def measure(title, path, gib, contenders):
               % (name, wall, gib * 1073.741824 / wall, send / gib,
                  receive / gib, (send + receive) / gib, first[0] / wall,
                  first[1] / (send + receive)), flush=True)
+        if name == 'floor':
+            goals.at_most('wall time of %s against the floor' % title, first[0] / wall, 1.2)
     peaks = {one.name: statistics.median(one.peaks) for one in contenders if isinstance(one, Ours)}
     print('  most memory of both ends, MB: ' + ', '.join('%s %.1f' % x for x in peaks.items()))
     if '0.2' in peaks:
