@@ -37,13 +37,13 @@ def previewed_after_deletion(lab: Lab, bob: Client, screen: Screen) -> None:
     choose(screen, 'tenor')
     os.unlink(os.path.join(bob.home, 'tenor'))
     screen.keys('Enter')
-    text = screen.wait('Preview tenor', steps.row('tenor', 'away'), r'download\s+it\s+again')
+    text = screen.wait('Preview tenor', steps.row('tenor', 'missing'), r'download\s+it\s+again')
     check('not complete' not in text, 'a deleted file is not called incomplete')
     screen.keys('BSpace', '2')
-    text = screen.wait('The queue is empty', r'tenor .*away: ~/tenor')
+    text = screen.wait('The queue is empty', r'tenor .*unavailable: ~/tenor')
     check('✓ tenor' not in text, 'it neither waits nor is here')
     screen.keys('5')
-    screen.wait('tenor is away: ~/tenor')
+    screen.wait('tenor is unavailable: ~/tenor')
     screen.keys('1')
 
 

@@ -34,7 +34,7 @@ def share_and_take(carol: Screen, bob: Screen) -> None:
 
 
 def continue_moved(carol: Screen) -> None:
-    carol.wait(steps.row('photos/', '(away|stalled)'))
+    carol.wait(steps.row('photos/', '(missing|stalled)'))
     carol.keys('s')
     carol.wait('Share files')
     carol.type('~/alb')

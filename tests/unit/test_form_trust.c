@@ -172,7 +172,7 @@ static void group_whose_tracker_is_away(void **state)
         groups->rows.groups[i].tracker = mem_strdup("t2.lab:16666");
     }
     stage_post(&s, groups);
-    assert_true(stage_shows(&s, " away"));
+    assert_true(stage_shows_at(&s, 120, 36, " no tracker"));
     let_notice_go();
     assert_true(stage_shows(&s, "cannot be changed now: t2.lab:16666"));
 }

@@ -294,7 +294,7 @@ static void say_now(const struct ui *ui, const struct main_item *item,
     version_summary(item, ui->main->t.layout < LAYOUT_NARROW, text,
                     sizeof(text));
     if (is_away(item)) {
-        phrase_add(p, ROLE_WARNING, "%s", _("away"));
+        phrase_add(p, ROLE_WARNING, "%s", _("missing"));
     } else if (text[0] != '\0') {
         phrase_add(p, ROLE_WARNING, "%s", text);
     } else if (is_heard(ui)) {

@@ -45,6 +45,8 @@ static void say_mark(const struct row_group *g, bool words, struct phrase *p)
         phrase_add(p, ROLE_ERROR, "!");
     } else if (g->role == GROUP_PENDING && !words) {
         phrase_sign(p, ROLE_FRAME, GLYPH_UNLIT); /* dots would mean a cut */
+    } else if (g->is_away && !words) {
+        phrase_sign(p, ROLE_WARNING, GLYPH_UNLIT);
     } else if (g->is_away || g->role < GROUP_READER) {
         enum theme_role role = rowtext_relation(g, false, text, sizeof(text));
 
@@ -225,7 +227,7 @@ static void draw_person(struct ui *ui, struct canvas *c, int y,
         age_note(ui, c, m->seen);
         phrase_add(&p, ROLE_FRAME, "%s",
                    ui_wall(ui) - m->seen < 60
-                       ? _("away")
+                       ? _("offline")
                        : wording_age(m->seen, ui_wall(ui), text));
     } else if (m->role >= GROUP_ADMIN) {
         phrase_add(&p, ROLE_FRAME, "%s", rowtext_role(m->role));

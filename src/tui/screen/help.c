@@ -69,7 +69,7 @@ static const struct {
         "one, +1 off"),
      {GLYPH_CHOSEN, GLYPH_FOLLOWED, GLYPH_WATCHED}},
     {N_("Others"),
-     N_("%s online, %s partly, %s away; %s compared, ? unchecked. Load: how "
+     N_("%s online, %s partly, %s offline; %s compared, ? unchecked. Load: how "
         "busy a peer says that it is"),
      {GLYPH_LIT, GLYPH_HALF_LIT, GLYPH_UNLIT, GLYPH_DONE}},
     {N_("Notices"),

@@ -226,7 +226,7 @@ static const struct setting table[SETTING_COUNT] = {
         NULL, SECTION_NETWORK, SETTING_NUMBER, 0, 10485760, true},
     [SETTING_LAN] = {
         "lan.discovery", NULL, "on", N_("Find neighbours"), N_("without a tracker"),
-        N_("While a tracker is away, members in your network still see and download your files."),
+        N_("While a tracker is down, members in your network still see and download your files."),
         NULL, SECTION_NETWORK, SETTING_BOOL, 0, 0, false},
     [SETTING_LINK_LISTEN] = {
         "link.listen", NULL, "", N_("Links listen on"), N_("[address:]port"),

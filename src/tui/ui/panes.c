@@ -138,7 +138,7 @@ void panes_lamp(const struct ui *ui, bool words, struct phrase *out)
         phrase_sign(out, ROLE_WARNING, GLYPH_HALF_LIT);
         if (words) {
             phrase_add(out, ROLE_FRAME,
-                       ngettext(" %u tracker away", " %u trackers away", away),
+                       ngettext(" %u tracker down", " %u trackers down", away),
                        away);
         }
     }

@@ -53,7 +53,7 @@ enum theme_role rowtext_relation(const struct row_group *g, bool chosen,
         return ROLE_ERROR;
     }
     if (g->is_away) {
-        snprintf(out, size, "%s", _("away"));
+        snprintf(out, size, "%s", _("no tracker"));
         return ROLE_WARNING;
     }
     if (g->requests > 0 && !chosen) {

@@ -24,8 +24,8 @@ def shares(lab: Lab, alice: Client, bob: Client, kind: str) -> None:
         row = wait_away(alice, film)
         check(row['state'] == 'failed' and point in row['reason'], kind + ': ' + row['reason'])
         wait_away(alice, album)
-        wait_for(lambda: '1 more item are away' in alice.log()[told:], 'the notice')
-        check(alice.log()[told:].count(' away') == 1, 'one notice covers both')
+        wait_for(lambda: '1 more item are unavailable' in alice.log()[told:], 'the notice')
+        check(alice.log()[told:].count(' unavailable') == 1, 'one notice covers both')
         wait_for(lambda: listed(bob)[film]['seeders'] == 0, 'it to be listed, but not held')
         for command in 'verify', 'resume', 'open':
             message = alice.ask('%s club %s' % (command, film))['error']['message']
@@ -58,7 +58,7 @@ def downloads(lab: Lab, alice: Client, bob: Client, name: str, words: str = '',
         bob.send('download_file club %s %s/ %s' % (name, point, words))
         wait_for(lambda: len(tree(point)) > 1, 'the download to begin')
         disk.unplug()
-        wait_for(lambda: name + ' is away' in bob.log(), 'the notice')
+        wait_for(lambda: name + ' is unavailable' in bob.log(), 'the notice')
         if is_killed:
             bob.kill()
         else:

@@ -64,7 +64,7 @@ def away_meanwhile(lab, anna, carl):
     wait_away(anna, 'late')
     answer = anna.ask('passwd "another password of anna" a-third-long-password')
     check(answer['ok'] and 'not_signed' in answer.get('warnings', ()) and
-          '1 item of club is away' in anna.log(), 'passwd says what it could not sign')
+          '1 item of club is unavailable' in anna.log(), 'passwd says what it could not sign')
     wait_for(lambda: sorted(signers(carl) or ()) == ['one', 'three', 'two'],
              'only the files that are here to be signed')
     os.rename(lab.path('elsewhere'), lab.path('late'))

@@ -78,13 +78,15 @@ static void warn_of_away_items(struct core *c, uint64_t request)
         unsigned count = count_away(c, group_name(g));
 
         if (count > 0) {
-            core_warn(c, request, "not_signed", group_name(g),
-                      ngettext("%u item of %s is away; with the new password "
-                               "it may be unlisted until it is back",
-                               "%u items of %s are away; with the new password "
-                               "they may be unlisted until they are back",
-                               count),
-                      count, group_name(g));
+            core_warn(
+                c, request, "not_signed", group_name(g),
+                ngettext(
+                    "%u item of %s is unavailable; with the new password "
+                    "it may be unlisted until it is back",
+                    "%u items of %s are unavailable; with the new password "
+                    "they may be unlisted until they are back",
+                    count),
+                count, group_name(g));
         }
     }
 }

@@ -60,10 +60,11 @@ static void set_away(struct mirror *s, int code, const char *cause,
                      const char *why)
 {
     if (s->away.code == 0) {
-        core_notice(s->core, NOTICE_WARNING, s->group, NULL,
-                    _("%s is away: %s. Its files stay listed, and are served "
-                      "again when it is back"),
-                    s->directory, why);
+        core_notice(
+            s->core, NOTICE_WARNING, s->group, NULL,
+            _("%s is unavailable: %s. Its files stay listed, and are served "
+              "again when it is back"),
+            s->directory, why);
     }
     (void)err_set(&s->away, code, "%s", why);
     s->away_cause = cause;
@@ -108,10 +109,11 @@ static void check_disk(struct mirror *s, struct place_mount *m)
                            m->path, m->identity);
     }
     if (m->is_away && !was_away && m->path[0] != '\0') {
-        core_notice(s->core, NOTICE_WARNING, s->group, NULL,
-                    _("%s/%s is away: its disk is not mounted. Its files stay "
-                      "listed, and are served again when it is back"),
-                    s->directory, m->path);
+        core_notice(
+            s->core, NOTICE_WARNING, s->group, NULL,
+            _("%s/%s is unavailable: its disk is not mounted. Its files stay "
+              "listed, and are served again when it is back"),
+            s->directory, m->path);
     }
 }
 

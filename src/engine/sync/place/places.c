@@ -392,21 +392,23 @@ static void tell(struct places *p, const struct index_row *first,
         core_notice(
             p->core, NOTICE_WARNING, first->group, first->name,
             first->is_unmounted
-                ? _("%s is away: %s. It continues when that is back; or "
+                ? _("%s is unavailable: %s. It continues when that is back; or "
                     "'forget' it")
-            : first->is_original ? _("%s is away: %s. Put it back, share it "
-                                     "from its new place, or 'forget' it")
-                                 : _("%s is away: %s. Put it back, download it "
-                                     "again, or 'forget' it"),
+            : first->is_original
+                ? _("%s is unavailable: %s. Put it back, share it "
+                    "from its new place, or 'forget' it")
+                : _("%s is unavailable: %s. Put it back, download it "
+                    "again, or 'forget' it"),
             first->name, why);
     } else {
-        core_notice(p->core, NOTICE_WARNING, NULL, NULL,
-                    ngettext("%s and %u more item are away: %s. They continue "
-                             "when they are back",
-                             "%s and %u more items are away: %s. They continue "
-                             "when they are back",
-                             count - 1),
-                    first->name, count - 1, why);
+        core_notice(
+            p->core, NOTICE_WARNING, NULL, NULL,
+            ngettext("%s and %u more item are unavailable: %s. They continue "
+                     "when they are back",
+                     "%s and %u more items are unavailable: %s. They continue "
+                     "when they are back",
+                     count - 1),
+            first->name, count - 1, why);
     }
     free(missing);
 }

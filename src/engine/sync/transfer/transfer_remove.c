@@ -138,11 +138,12 @@ void transfer_finish_removal(struct transfer *t)
     transfer_move(t, STAGE_FORGETTING, NULL);
     if (t->content == NULL) { /* its files could not be opened */
         item_forget_row(profile_db(t->core->profile), t->hash);
-        core_reply(t->core, t->remove_request, 0,
-                   t->data == TRANSFER_DATA_STAYS
-                       ? NULL
-                       : _("it is forgotten; its files are away, so nothing is "
-                           "deleted"));
+        core_reply(
+            t->core, t->remove_request, 0,
+            t->data == TRANSFER_DATA_STAYS
+                ? NULL
+                : _("it is forgotten; its files are unavailable, so nothing is "
+                    "deleted"));
         transfer_forget(t);
         return;
     }

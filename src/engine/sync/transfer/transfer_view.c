@@ -354,7 +354,7 @@ char *transfer_stopped_text(const struct transfer *t)
 
     if (!r->complete && t->row->is_away && t->reason != NULL) {
         return mem_printf(
-            _("away: %s; the same command continues when that is back"),
+            _("unavailable: %s; the same command continues when that is back"),
             t->reason);
     }
     if (r->complete || t->content == NULL || sum.bytes == 0) {

@@ -238,7 +238,7 @@ static void say_paused(struct row_transfer *row)
 
 void transfer_why_away(const char *why, struct row_transfer *row)
 {
-    say(row, "away", _("away: %s; it continues when that is back"), why);
+    say(row, "away", _("unavailable: %s; it continues when that is back"), why);
 }
 
 void transfer_why_idle(struct core *c, const char *reason,
