@@ -59,7 +59,7 @@ def main() -> None:
         laptop.do('upload_file %s family' % lap)
         print(ann.wait('Update album here'))
         steps.press_until_gone(ann, 'Enter', 'Update album here')
-        print(ann.wait('behind', 'laptop'))
+        print(ann.wait('behind', 'd gets it'))
         ann.type(':upload_file %s family --replace' % desk)
         ann.keys('Enter')
         print(ann.wait('Replace the newest', 'laptop'))

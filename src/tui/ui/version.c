@@ -125,6 +125,10 @@ const char *version_summary(const struct main_item *item, bool is_brief,
 
 const char *version_reason(const struct main_item *item)
 {
+    if (version_is_behind(item->file)) { /* its reason names commands */
+        return _("Another computer of yours has a newer version. d gets it; F "
+                 "gets later ones too.");
+    }
     if (item->file != NULL && item->file->reason != NULL) {
         return item->file->reason;
     }
