@@ -403,7 +403,7 @@ static void dialogs_hashing_in_turns(void **state)
         assert_non_null(c[i]);
     }
     assert_null(stage_take(&s, COMMAND_UPLOAD_FILE));
-    assert_true(stage_shows(&s, "Sharing 8 files with dev_team"));
+    assert_true(stage_shows(&s, "Sharing 8 items with dev_team"));
     assert_true(stage_shows(&s, "waits"));
     stage_key(&s, KEY_RETURN); /* cancels nothing */
     for (i = 0; i < 4; i++) {
@@ -418,7 +418,7 @@ static void dialogs_hashing_in_turns(void **state)
     assert_int_equal(screen_ui(s.screen)->dialog_count, 0);
     s.now_ms += 5000;
     screen_tick(s.screen, s.now_ms);
-    assert_true(stage_shows(&s, "8 files are shared with dev_team"));
+    assert_true(stage_shows(&s, "8 items are shared with dev_team"));
     for (i = 0; i < 8; i++) {
         command_free(c[i]);
     }
@@ -482,11 +482,11 @@ static void dialogs_hashing_in_background(void **state)
     stage_type(&s, "s/notes");
     stage_key(&s, KEY_RETURN);
     stage_key(&s, KEY_RETURN);
-    assert_true(stage_shows(&s, "Sharing 1 file with dev_team"));
+    assert_true(stage_shows(&s, "Sharing 1 item with dev_team"));
     stage_type(&s, "b");
     stage_type(&s, ":hashing");
     stage_key(&s, KEY_RETURN);
-    assert_true(stage_shows(&s, "Sharing 1 file with dev_team"));
+    assert_true(stage_shows(&s, "Sharing 1 item with dev_team"));
 }
 
 /* What failed stays to be read until it is closed. */

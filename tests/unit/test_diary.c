@@ -117,7 +117,7 @@ static void lately_flood_leaves_the_rest(void **state)
     assert_int_equal(rows.count, LATELY_OF_KIND + 1);
     assert_string_equal(rows.lately[0].text, "n999 came online");
     assert_string_equal(rows.lately[LATELY_OF_KIND].text,
-                        "dora shared 1000 files with choir");
+                        "dora shared 1000 items with choir");
     rows_close(&rows);
     lately_free(l);
     json_decref(kept);

@@ -146,6 +146,7 @@ static void filelist_push_counts_for_no_screen_end(void **state)
 static void filelist_push_burst_is_one_notice(void **state)
 {
     struct listing forged = club_listing(the_club.bob, "forged", 1);
+    json_t *album = club_row(club_listing(the_club.bob, "album", 1));
     char name[16];
 
     (void)state;
@@ -157,7 +158,9 @@ static void filelist_push_burst_is_one_notice(void **state)
         push("item.published", 0,
              club_row(club_listing(the_club.bob, name, 1)));
     }
-    assert_told("bob shared 300 files with club");
+    json_object_set_new(album, "files", json_integer(40));
+    push("item.published", 0, album);
+    assert_told("bob shared 340 files with club");
 }
 
 static void filelist_fill_counts_the_others(void **state)

@@ -301,11 +301,11 @@ void form_hashing(struct ui *ui)
     title = s->count == 1 && s->items[0].is_directory
                 ? mem_printf(_("Sharing a folder with %s"), s->items[0].group)
             : is_one_group(s)
-                ? mem_printf(ngettext("Sharing %zu file with %s",
-                                      "Sharing %zu files with %s",
+                ? mem_printf(ngettext("Sharing %zu item with %s",
+                                      "Sharing %zu items with %s",
                                       (unsigned long)s->count),
                              s->count, s->items[0].group)
-                : mem_printf(ngettext("Sharing %zu file", "Sharing %zu files",
+                : mem_printf(ngettext("Sharing %zu item", "Sharing %zu items",
                                       (unsigned long)s->count),
                              s->count);
     d = dialog_new(title, sharing_is_running(s) ? _("b Continue in background")

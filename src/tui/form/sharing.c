@@ -230,8 +230,8 @@ static void say_shared(struct ui *ui, const struct sharing *s)
         return;
     }
     ui_notice(ui, NOTICE_DONE,
-              ngettext("%zu file is shared with %s",
-                       "%zu files are shared with %s", (unsigned long)s->count),
+              ngettext("%zu item is shared with %s",
+                       "%zu items are shared with %s", (unsigned long)s->count),
               s->count, s->items[0].group);
 }
 

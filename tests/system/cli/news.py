@@ -56,7 +56,7 @@ def visits(lab, alice, bob):
     check(names(bob, 'news') == ['Norway.mkv', 'alto', 'tenor'],
           'what came while he was away is new')
     check(names(alice, 'news') == [], 'not to who shared it')
-    told(bob, 'alice shared 2 files with choir')
+    told(bob, 'alice shared 2 items with choir')
     told(alice, 'bob came online')
     bob.do('seen choir')
     alice.do('share %s choir' % make_file(lab.path('bass'), 100))
@@ -95,7 +95,7 @@ def main():
         bob.start()
         assert_loaded(bob)
         check(names(bob, 'news') == ['Norway.mkv', 'bass'], 'the marks are kept')
-        told(bob, 'alice shared 3 files with choir')
+        told(bob, 'alice shared 3 items with choir')
         bob.do('remove films Norway.mkv')
         bob.kill()
         bob.start()

@@ -153,8 +153,8 @@ static char *done_text(const struct lately_line *o, const char *size)
     char took[UNITS_TEXT];
 
     if (o->files > 1) {
-        return mem_printf(ngettext("%u file of %s is here, %s",
-                                   "%u files of %s are here, %s", o->files),
+        return mem_printf(ngettext("%u item of %s is here, %s",
+                                   "%u items of %s are here, %s", o->files),
                           o->files, o->group, size);
     }
     if (o->detail[0] == '\0') {
@@ -169,8 +169,8 @@ static char *done_text(const struct lately_line *o, const char *size)
 static char *took_text(const struct lately_line *o, const char *size)
 {
     if (o->files > 1) {
-        return mem_printf(ngettext("%s downloaded %u file from you, %s",
-                                   "%s downloaded %u files from you, %s",
+        return mem_printf(ngettext("%s downloaded %u item from you, %s",
+                                   "%s downloaded %u items from you, %s",
                                    o->files),
                           o->user, o->files, size);
     }
@@ -199,8 +199,8 @@ static char *text_of(const struct lately_line *o)
 
     switch (o->kind) {
     case LATELY_SHARED:
-        return o->files > 1 ? mem_printf(ngettext("%s shared %u file with %s",
-                                                  "%s shared %u files with %s",
+        return o->files > 1 ? mem_printf(ngettext("%s shared %u item with %s",
+                                                  "%s shared %u items with %s",
                                                   o->files),
                                          o->user, o->files, o->group)
                             : mem_printf(_("%s shared %s with %s"), o->user,

@@ -77,7 +77,7 @@ static void tell_news(const struct group_list *s)
     const char *own = profile_user(c->profile), *group = s->files.group, *hash;
     const struct catalog_file *last = NULL;
     bool is_by_one = true;
-    unsigned count = 0;
+    unsigned count = 0, files = 0;
     size_t cursor = 0;
 
     while (own != NULL && (hash = map_next(s->news, &cursor, NULL, NULL))) {
@@ -90,6 +90,7 @@ static void tell_news(const struct group_list *s)
                 is_by_one && (last == NULL || last->publisher == f->publisher);
             last = f;
             count++;
+            files += f->files > 0 ? f->files : 1;
         }
     }
     if (count == 1 && last->is_version) {
@@ -104,13 +105,13 @@ static void tell_news(const struct group_list *s)
     } else if (count > 1 && is_by_one) {
         core_notice(c, NOTICE_INFO, group, NULL,
                     ngettext("%s shared %u file with %s",
-                             "%s shared %u files with %s", count),
-                    last->publisher, count, group);
+                             "%s shared %u files with %s", files),
+                    last->publisher, files, group);
     } else if (count > 1) {
         core_notice(c, NOTICE_INFO, group, NULL,
                     ngettext("%u file is shared with %s",
-                             "%u files are shared with %s", count),
-                    count, group);
+                             "%u files are shared with %s", files),
+                    files, group);
     }
 }
 
