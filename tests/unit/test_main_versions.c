@@ -553,6 +553,28 @@ static void a_file_comes_back_from_a_version(void **state)
     stage_close(&s);
 }
 
+static void a_version_shows_untidy_files(void **state)
+{
+    struct event *e;
+    struct stage s;
+
+    (void)state;
+    open_items(&s, GLYPH_FULL);
+    press_on(&s, "recipes", 'V');
+    e = reply_to(&s, COMMAND_VERSIONS, ROWS_VERSIONS);
+    *(struct row_version *)rows_add(&e->rows) =
+        (struct row_version){.hash = mem_strdup("abcd")};
+    stage_post(&s, e);
+    stage_key(&s, KEY_RETURN);
+    e = reply_to(&s, COMMAND_CONTENTS, ROWS_CONTENTS);
+    *(struct row_file *)rows_add(&e->rows) = (struct row_file){
+        .name = mem_strdup("caf%E9"), .state = TRANSFER_STOPPED};
+    stage_post(&s, e);
+    assert_true(stage_shows(&s, "café"));
+    assert_true(stage_shows(&s, "100%"));
+    stage_close(&s);
+}
+
 static void revert_asks_first(void **state)
 {
     struct command *c;
@@ -596,6 +618,7 @@ int main(void)
         cmocka_unit_test(leaving_a_group_names_what_is_only_here),
         cmocka_unit_test(a_file_comes_back_from_the_trash),
         cmocka_unit_test(a_file_comes_back_from_a_version),
+        cmocka_unit_test(a_version_shows_untidy_files),
         cmocka_unit_test(revert_asks_first),
     };
 

@@ -82,6 +82,7 @@ static const char *text_of(const struct rowfield *f, const void *row)
 const char *rowtext_brief(const struct rowfield *f, const void *row,
                           int64_t now, char out[WORDING_MAX])
 {
+    const struct row_file *file = row;
     int64_t n;
 
     if (f->type == ROWFIELD_TEXT) {
@@ -117,8 +118,9 @@ const char *rowtext_brief(const struct rowfield *f, const void *row,
         return wording_percent((uint64_t)n,
                                ((const struct row_transfer *)row)->size, out);
     case UNIT_FILE_PART:
-        return wording_percent((uint64_t)n,
-                               ((const struct row_file *)row)->size, out);
+        return file->size == 0 && file->state != TRANSFER_NONE
+                   ? wording_percent(1, 1, out)
+                   : wording_percent((uint64_t)n, file->size, out);
     case UNIT_LETTER:
         snprintf(out, WORDING_MAX, "%c", (int)n);
         return out;
@@ -333,9 +335,12 @@ static char *own_text(enum rows_kind kind, const struct rowfield *f,
     }
     if (kind == ROWS_CONTENTS && text_equal(f->key, "name")) {
         const struct row_file *file = row;
+        char *name = spelling_shown(file->name);
+        char *text = mem_printf("%c %s%s", file->is_updated ? '*' : ' ', name,
+                                file->is_directory ? "/" : "");
 
-        return mem_printf("%c %s%s", file->is_updated ? '*' : ' ', file->name,
-                          file->is_directory ? "/" : "");
+        free(name);
+        return text;
     }
     if (kind == ROWS_TRASH && text_equal(f->key, "path")) {
         const char *name = pathname_base(trash->path);
