@@ -273,6 +273,18 @@ static void repair_asks_before_it_undoes_an_edit(void **state)
     stage_close(&s);
 }
 
+static void an_edited_copy_is_no_unfinished_download(void **state)
+{
+    struct stage s;
+
+    (void)state;
+    open_items(&s, GLYPH_FULL);
+    edit_songs(&s);
+    stage_key(&s, 'x');
+    assert_true(stage_shows(&s, "( ) Delete from this computer"));
+    stage_close(&s);
+}
+
 static void a_backlog_shows_with_its_reason(void **state)
 {
     struct event *e = event_new(EVENT_ROWS);
@@ -608,6 +620,7 @@ int main(void)
         cmocka_unit_test(a_decayed_original_is_repaired),
         cmocka_unit_test(a_friend_leaves_warnings_in_sight),
         cmocka_unit_test(repair_asks_before_it_undoes_an_edit),
+        cmocka_unit_test(an_edited_copy_is_no_unfinished_download),
         cmocka_unit_test(a_backlog_shows_with_its_reason),
         cmocka_unit_test(enter_lists_changes_and_d_takes_them),
         cmocka_unit_test(a_folder_is_followed_where_it_lies),

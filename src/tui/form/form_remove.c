@@ -179,6 +179,13 @@ static void describe_file(const struct ui *ui, struct dialog *d,
     free(name);
 }
 
+/* An edited copy lacks pieces too, but is no download. */
+static bool is_unfinished(const struct row_transfer *t)
+{
+    return t != NULL && !main_transfer_has_all(t) &&
+           t->state != TRANSFER_SHARING && t->state != TRANSFER_STOPPED;
+}
+
 /* The choice is `remove --delete`, so it names what `remove` would spare. */
 static const char *label_of(const struct ui *ui, const struct choice *choice,
                             struct command *const *c, size_t count)
@@ -195,7 +202,7 @@ static const char *label_of(const struct ui *ui, const struct choice *choice,
         }
         if (t != NULL && t->is_adopted) {
             label = _("Delete from this computer, also what was there before");
-        } else if (t != NULL && count == 1 && !main_transfer_has_all(t)) {
+        } else if (count == 1 && is_unfinished(t)) {
             return _("Cancel the download, and delete the unfinished file");
         }
     }
@@ -249,8 +256,7 @@ static const char *first_choice(const struct ui *ui, struct command *const *c,
         const struct row_transfer *t = transfer_of(ui, c[i]);
 
         is_here = is_here || t != NULL;
-        keeps = keeps && (t == NULL || main_transfer_has_all(t) ||
-                          t->is_original || t->is_adopted);
+        keeps = keeps && (!is_unfinished(t) || t->is_original || t->is_adopted);
     }
     while (choice->kind != (keeps && is_here ? COMMAND_FORGET : kind)) {
         choice++;
