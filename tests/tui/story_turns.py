@@ -8,19 +8,19 @@ from clientlib import Client, Lab, check, wait_for
 import steps
 
 
-def deleted_photo(ann: Screen, desk: Path, lap: Path) -> None:
+def deleted_photo(ann: Screen, desk: Path, lap: Path, to_list: tuple[str, ...], key: str) -> None:
     (desk / 'one.jpg').unlink()
     wait_for(lambda: not (lap / 'one.jpg').exists(), 'the deletion')
     ann.wait(steps.row('album/', '8 B.*⇧'))
     ann.keys('V')
     ann.wait('Versions of album')
-    ann.keys('Down', 'Enter')
+    ann.keys(*to_list)
     print(ann.wait('one.jpg', 'Put back'))
-    ann.keys('p')
+    ann.keys(key)
     print(ann.wait('Put back one.jpg'))
     steps.press_until_gone(ann, 'y', 'Put back one.jpg')
     wait_for(lambda: (desk / 'one.jpg').exists() and (lap / 'one.jpg').exists(), 'the photo')
-    steps.press_until_gone(ann, 'Escape', 'Versions of album')
+    check('Versions of' not in ann.wait(steps.row('album/', '11 B.*⇧')), 'no stale list stays')
 
 
 def downloaded_album(ann: Screen, laptop: Client, lab: Lab) -> None:
@@ -75,7 +75,8 @@ def main() -> None:
         steps.press_until_gone(ann, 'y', 'Update album here')
         laptop.do('follow family album')
         wait_for(lambda: (desk / 'two.jpg').exists() and (lap / 'three.jpg').exists(), 'both')
-        deleted_photo(ann, desk, lap)
+        deleted_photo(ann, desk, lap, ('Right', 'Enter'), 'Enter')
+        deleted_photo(ann, desk, lap, ('Down', 'Enter'), 'p')
         downloaded_album(ann, laptop, lab)
 
 

@@ -122,7 +122,7 @@ static void watch(struct ui *ui, const struct command *c)
 static void show_changes(struct ui *ui, struct ui_request *r, struct event *e)
 {
     if (r->again->version != NULL) {
-        form_rows(ui, _("Changes"), r->name, e);
+        form_past_changes(ui, r, e);
     } else {
         form_changes(ui, r, e);
     }

@@ -14,6 +14,7 @@
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/spelling.h"
+#include "util/text.h"
 
 enum { PAST_ALL = FORM_BROWSE + 1, PAST_CHANGES, PAST_REVERT, PAST_UP };
 
@@ -123,14 +124,34 @@ void form_past_versions(struct ui *ui, struct ui_request *r, struct event *e)
     free(name);
 }
 
+static struct dialog *find_versions(const struct ui *ui)
+{
+    for (int i = 0; i < ui->dialog_count; i++) {
+        if (ui->dialogs[i]->on_button == on_version) {
+            return ui->dialogs[i];
+        }
+    }
+    return NULL;
+}
+
 /* ---- The files of one --------------------------------------------------- */
 
+static bool can_put_back(const struct ui *ui, const struct command *about)
+{
+    const struct row_transfer *t =
+        model_transfer(&ui->model, about->group, about->name);
+
+    return t != NULL && t->is_original && t->files > 0;
+}
+
+/* Closes the list of versions, which a yes outdates. */
 static void ask_to_put_back(struct ui *ui, const struct command *about,
                             const char *path)
 {
     struct command *c = command_copy(about);
     char *name = spelling_shown(path);
 
+    ui_close(ui, find_versions(ui));
     c->kind = COMMAND_REVERT;
     c->number = COMMAND_ONLY;
     mem_set_string(&c->text, path);
@@ -185,8 +206,6 @@ static void label_button(struct dialog *d)
 
 void form_past_files(struct ui *ui, struct ui_request *r, struct event *e)
 {
-    const struct row_transfer *t =
-        model_transfer(&ui->model, r->group, r->name);
     char *name, *title, *about;
     struct dialog *d;
 
@@ -202,7 +221,7 @@ void form_past_files(struct ui *ui, struct ui_request *r, struct event *e)
     d->on_change = label_button;
     dialog_add_button(d, FORM_SEND, _("Restore"), 0);
     dialog_add_button(d, PAST_ALL, _("Restore all"), 'a');
-    if (t != NULL && t->is_original && t->files > 0) {
+    if (can_put_back(ui, r->again)) {
         dialog_add_button(d, PAST_REVERT, _("Put back"), 'p');
     }
     dialog_add_button(d, PAST_UP, _("Back"), 0)->shortcut = KEY_ERASE;
@@ -211,4 +230,66 @@ void form_past_files(struct ui *ui, struct ui_request *r, struct event *e)
     free(about);
     free(title);
     free(name);
+}
+
+/* ---- The changes of one ------------------------------------------------- */
+
+/* By the open list of versions; NULL without one, and for the oldest. */
+static const char *version_before(const struct ui *ui, const char *hash)
+{
+    const struct dialog *d = find_versions(ui);
+    const struct past_list *l = d != NULL ? d->data : NULL;
+
+    for (size_t i = 0; l != NULL && i + 1 < l->rows.count; i++) {
+        const struct row_version *row = rows_at(&l->rows, i);
+
+        if (text_equal(row->hash, hash)) {
+            return row[1].hash;
+        }
+    }
+    return NULL;
+}
+
+static bool on_changed_file(struct ui *ui, struct dialog *d, int button)
+{
+    const struct past_list *l = d->data;
+    const struct row_change *row =
+        rows_at(&l->rows, (size_t)dialog_chosen(d, "row"));
+    const char *path = row->from != NULL ? row->from : row->path;
+
+    if (button != FORM_SEND) {
+        return true;
+    }
+    if (row->kind == CHANGE_NEW) {
+        dialog_set_problem(d, _("This file did not exist before."));
+        return false;
+    }
+    if (can_put_back(ui, l->asked)) {
+        ask_to_put_back(ui, l->asked, path);
+    } else {
+        ask(ui, COMMAND_DOWNLOAD_FILE, l->asked, mem_strdup(path));
+    }
+    return true;
+}
+
+void form_past_changes(struct ui *ui, struct ui_request *r, struct event *e)
+{
+    const char *before = version_before(ui, r->again->version);
+    struct past_list *l;
+    struct dialog *d;
+
+    if (before == NULL || e->rows.count == 0) {
+        form_rows(ui, _("Changes"), r->name, e);
+        return;
+    }
+    d = list_new(_("Changes"), r->name, r, e);
+    l = d->data;
+    mem_set_string(&l->asked->version, before);
+    d->on_button = on_changed_file;
+    d->hint = _("Up Down Choose  Enter Get it as it was before  Esc Close");
+    dialog_add_button(d, FORM_SEND,
+                      can_put_back(ui, l->asked) ? _("Put back") : _("Restore"),
+                      0);
+    dialog_add_button(d, FORM_CLOSE, _("Back"), 0);
+    ui_open(ui, d);
 }

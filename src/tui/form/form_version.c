@@ -465,7 +465,8 @@ void form_trash(struct ui *ui, struct ui_request *r, struct event *e)
     if (e->rows.count == 0) {
         form_message(ui, _("Trash"),
                      _("The trash is empty. It keeps the files that updates "
-                       "replace or remove."));
+                       "replace or remove. For a file that you deleted "
+                       "yourself, see Versions (V), then Changes."));
         return;
     }
     for (size_t i = 0; i < e->rows.count; i++) {

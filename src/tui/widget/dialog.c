@@ -575,6 +575,9 @@ static int move_or_press(struct dialog *d, const struct part *p, int key)
     case KEY_TAB:
     case KEY_ARROW_DOWN:
     case KEY_ARROW_RIGHT:
+        if (key == KEY_ARROW_RIGHT && p != NULL && p->kind == PART_LIST) {
+            d->focus = d->part_count + d->default_button; /* drawn as chosen */
+        }
         move_focus(d, 1);
         return DIALOG_NONE;
     case KEY_BACK_TAB:
