@@ -36,11 +36,11 @@ static const struct menu_row rows[] = {
 
     {ACTION_MENU_GROUP, .ids = {"group.invite", "group.requests",
      "group.accept", "group.reject", "group.members", "group.remove_member"}},
-    {ACTION_MENU_GROUP, .ids = {"group.create", "group.join", "group.list",
+    {ACTION_MENU_GROUP, .ids = {"group.create", "group.join", "file.follow",
      "group.leave"}},
     {ACTION_MENU_GROUP, N_("Manage"), .ids = {"group.set_role", "group.invites",
      "group.accept_all", "group.settle", "group.transfer", "group.move",
-     "host.ask", "group.rescue", "group.delete", "file.follow"}},
+     "host.ask", "group.rescue", "group.delete"}},
     {MORE(ACTION_MENU_GROUP), .joins = true},
 
     {ACTION_MENU_FILE, .ids = {"file.share", "file.download",
