@@ -61,7 +61,7 @@ static const char *advice(enum command_kind kind, int code)
                  "certificate. Until then give it no password.");
     case P2P_EINVAL:
     case P2P_EUSAGE:
-        return kind == COMMAND_UPLOAD_FILE
+        return kind == COMMAND_UPLOAD_FILE || kind == COMMAND_LINK
                    ? NULL
                    : _("See how it is used: ? and then Commands, or :help.");
     default:

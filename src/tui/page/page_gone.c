@@ -121,8 +121,8 @@ static void plan(struct page *p)
 static const struct page_line question_lines[] = {
     {.kind = PAGE_HEAD, N_("*A computer is gone*")},
     {.kind = PAGE_TEXT,
-     N_("Was your recovery note with it, or did it still show the yellow "
-        "line?"),
+     N_("Was your recovery note with it, or did it still ask you to write the "
+        "note down?"),
      .width = 60},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT, N_("No"), .keys = "^n^"},

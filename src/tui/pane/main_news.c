@@ -91,7 +91,8 @@ void main_news_lately(struct ui *ui, int pane, struct canvas *c)
     }
 }
 
-/* Without the item's name, which the pane has no room for. */
+/* Without the item's name, which the pane has no room for. A row from the list
+ * of files has none, and may be any version. */
 static void draw_change(const struct ui *ui, const struct row_lately *l,
                         struct canvas *c, int y)
 {
@@ -106,7 +107,10 @@ static void draw_change(const struct ui *ui, const struct row_lately *l,
     } else if (l->kind == LATELY_TOOK) {
         phrase_add(&p, ROLE_FRAME, _("%s downloaded from you"), user);
     } else if (l->kind == LATELY_SHARED) {
-        phrase_add(&p, ROLE_TEXT, _("%s shared it"), user);
+        phrase_add(&p, ROLE_TEXT,
+                   l->name != NULL ? _("%s shared it")
+                                   : _("%s shared this version"),
+                   user);
     } else if (l->files == 0) {
         phrase_add(&p, ROLE_TEXT, _("%s changed it"), user);
     } else {

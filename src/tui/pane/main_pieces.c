@@ -161,8 +161,7 @@ void main_pieces_summary(const struct ui *ui, bool in_full, struct phrase *out)
         }
     } else if (main_item_state(item) == TRANSFER_NONE) {
         phrase_sign(out, ROLE_FRAME, GLYPH_NONE);
-        phrase_add(out, ROLE_FRAME, _(" none of %s here"),
-                   units_count(main_item_pieces(item), text));
+        phrase_add(out, ROLE_FRAME, "%s", _(" not here"));
     } else {
         say_progress(item, in_full, out);
     }

@@ -276,8 +276,8 @@ static int open_home(struct weblisten *l, struct webserver_setup *s,
     l->home_bound = *weblisten_home(l);
     if (l->home_bound.host[0] == '\0') {
         return err_set(e, P2P_EINVAL,
-                       _("this computer is in no private IPv4 network, which "
-                         "--home needs"));
+                       _("this computer is in no home network (private IPv4); "
+                         "connect it to the same network as the phone"));
     }
     if (l->home_bound.awaits_router) {
         timer_start(l->arp, ARP_MS);
