@@ -2,7 +2,8 @@
 ACLOCAL_AMFLAGS = -I m4
 SUBDIRS = . po
 
-AM_CPPFLAGS = -I$(top_srcdir)/src -DLOCALEDIR='"$(localedir)"' \
+# The same for all: a program with flags of its own compiles each fixture again.
+AM_CPPFLAGS = -I$(top_srcdir)/src -I$(top_srcdir)/tests -DLOCALEDIR='"$(localedir)"' \
 	-DSYSCONFDIR='"$(sysconfdir)"' -DEXAMPLESDIR='"$(examplesdir)"'
 library_cflags = $(OPENSSL_CFLAGS) $(UV_CFLAGS) $(UPNP_CFLAGS) $(JANSSON_CFLAGS) \
 	$(SQLITE_CFLAGS) $(ZSTD_CFLAGS) $(JPEG_CFLAGS) \
