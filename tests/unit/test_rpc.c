@@ -493,15 +493,18 @@ static void rpc_handle_method_by_role(void **state)
 
     (void)state;
     for (i = 0; i < MATRIX; i++) {
+        void *s = NULL;
+
         assert_int_equal(strlen(matrix[i].allowed), WHOS);
         for (who = 0; who < WHOS; who++) {
-            void *s;
             struct fixture *f;
             const char *word;
             bool allowed;
             uint64_t before;
 
-            set_up(&s);
+            if (s == NULL) {
+                set_up(&s);
+            }
             f = s;
             before = store_applied(f->rpc.store);
             word = call(f, who, matrix[i].method, matrix[i].params);
@@ -518,7 +521,11 @@ static void rpc_handle_method_by_role(void **state)
             if (!allowed) {
                 assert_int_equal(store_applied(f->rpc.store), before);
             }
-            tear_down(&s);
+            /* After a refusal the fixture is as good as new. */
+            if (allowed || who == WHOS - 1) {
+                tear_down(&s);
+                s = NULL;
+            }
         }
     }
 }
