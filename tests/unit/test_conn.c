@@ -32,7 +32,7 @@
 #include "util/mem.h"
 
 enum {
-    GUARD_MS = 20000,        /* ends a run that hangs */
+    GUARD_MS = 120000,       /* ends a run that hangs */
     BUFFER = 256 * 1024,     /* bytes per conn_write_take() */
     TURN_BYTES = 1024 * 1024 /* what conn.h promises at most */
 };

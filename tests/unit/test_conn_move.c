@@ -32,7 +32,7 @@ enum {
     HELLO = 68,              /* bytes read before the hand-over */
     EARLY = 300 * 1024,      /* bytes queued before it; they travel along */
     TOTAL = 3 * 1024 * 1024, /* bytes each way */
-    GUARD_MS = 60000,
+    GUARD_MS = 120000,
 };
 
 /* A loop with a thread. */

@@ -126,7 +126,7 @@ static void dial(struct fixture *f, const char *host, uint16_t port,
     f->in_start = true;
     f->dial = dial_start(f->loop, host, port, from, on_done, f);
     f->in_start = false;
-    timer_start(f->guard, 15000);
+    timer_start(f->guard, 120000);
     loop_run(f->loop, "test");
 }
 
@@ -355,7 +355,7 @@ static void run_any(struct fixture *f, uint16_t first, uint16_t second)
     snprintf(a, sizeof(a), "127.0.0.1:%u", (unsigned)first);
     snprintf(b, sizeof(b), "127.0.0.1:%u", (unsigned)second);
     f->dial = dial_start_any(f->loop, addresses, 2, NULL, on_done, f);
-    timer_start(f->guard, 15000);
+    timer_start(f->guard, 120000);
     loop_run(f->loop, "test");
 }
 

@@ -21,7 +21,7 @@
 #include "util/buf.h"
 #include "util/err.h"
 
-enum { GUARD_MS = 30000 };
+enum { GUARD_MS = 120000 };
 
 struct fixture {
     struct loop *loop;

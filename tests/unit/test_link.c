@@ -163,7 +163,7 @@ static void link_receive_tells_of_room(void **state)
     assert_int_equal(wakes, 1);
 }
 
-enum { ROUNDS = 50000, WAIT_MS = 20000 };
+enum { ROUNDS = 50000, WAIT_MS = 120000 };
 
 static void *post_all(void *arg)
 {

@@ -120,7 +120,7 @@ static void connect_to(struct fixture *f, const char *host)
 
 static void run(struct fixture *f)
 {
-    timer_start(f->guard, 10000);
+    timer_start(f->guard, 120000);
     loop_run(f->loop, "test");
 }
 

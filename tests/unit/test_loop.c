@@ -81,12 +81,16 @@ static void count(void *arg)
 static void timer_start_two_in_order(void **state)
 {
     struct fixture *f = *state;
+    int64_t began;
 
     f->timer = timer_new(f->loop, stop, f);
     f->other = timer_new(f->loop, count, f);
     assert_false(timer_is_running(f->timer));
-    timer_start(f->timer, 20);
-    timer_start(f->other, 1);
+    do { /* a stall between the two would swap their times */
+        began = clock_now_ms();
+        timer_start(f->timer, 20);
+        timer_start(f->other, 1);
+    } while (clock_now_ms() - began > 10);
     assert_true(timer_is_running(f->timer));
     loop_run(f->loop, "test");
     assert_string_equal(f->trace, "cs");

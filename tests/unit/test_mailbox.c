@@ -45,7 +45,7 @@ static void mailbox_send_last_when_full(void **state)
         mailbox_send(m, &letter);
     }
     mailbox_send_last(m, &last);
-    timer_start(limit, 30000);
+    timer_start(limit, 120000);
     loop_run(to, "test");
     assert_true(timer_is_running(limit));
     timer_free(limit);

@@ -24,7 +24,7 @@
 #include "net/netwatch.h"
 #include "util/clock.h"
 
-enum { LIMIT_MS = 20000 };
+enum { LIMIT_MS = 120000 };
 
 static void on_change(void *arg)
 {

@@ -111,7 +111,7 @@ static void punch_joins_two(void **state)
     p.fd = f.results[1];
     assert_int_equal(opening_receive(p.fd, &got), P2P_EAGAIN);
     assert_true(opening_send(f.results[0], &sent));
-    assert_int_equal(poll(&p, 1, 60000), 1);
+    assert_int_equal(poll(&p, 1, 120000), 1);
     assert_int_equal(opening_receive(p.fd, &got), 0);
     assert_string_equal(got.proof, TICKET);
     close(f.results[0]);

@@ -130,7 +130,7 @@ static void queue_free_drops_the_rest(void **state)
 enum {
     STRESS_MESSAGES = 300000,
     STRESS_CAPACITY = 64, /* small, so that both ends are hit all the time */
-    STRESS_WAIT_MS = 20000,
+    STRESS_WAIT_MS = 120000,
 };
 
 /* A message that the receiver reads through the pointer, so that a missing

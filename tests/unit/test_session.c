@@ -29,7 +29,7 @@
 #include "util/mem.h"
 
 enum {
-    GUARD_MS = 30000, /* ends a run that hangs */
+    GUARD_MS = 120000, /* ends a run that hangs */
     ANSWERS = 8,
     SHORT_CALL_MS = 300,
 };

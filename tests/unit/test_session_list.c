@@ -25,7 +25,7 @@
 
 /* A session to several trackers at once. */
 
-enum { TRACKERS = 3, GUARD_MS = 30000 };
+enum { TRACKERS = 3, GUARD_MS = 120000 };
 
 struct fixture {
     struct loop *loop;

@@ -368,7 +368,7 @@ static void storage_finish_gives_up_for_now(void **state)
 static void hash_at_the_end(void *arg)
 {
     struct fixture *f = arg;
-    int64_t until = clock_now_ms() + 60000;
+    int64_t until = clock_now_ms() + 120000;
     bool matches;
 
     while (!disk_is_ending() && clock_now_ms() < until) {

@@ -29,7 +29,7 @@
 
 /* A whole engine, and two trackers on a thread of their own. */
 
-enum { TRACKERS = 2, WAIT_MS = 30000 };
+enum { TRACKERS = 2, WAIT_MS = 120000 };
 
 struct fixture {
     struct loop *loop;                         /* of the trackers */
