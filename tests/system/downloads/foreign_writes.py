@@ -21,18 +21,21 @@ def first_data(path):
 
 def stop_in_the_middle(giver, taker, part):
     """The giver holds still with some of the file over there."""
-    wait_for(lambda: first_data(part) >= 0 or taker.has_answer(),
-             'the download to begin')
+    giver.do('limit up 1M')
+    taker.send('download_file club data.bin')
+    wait_for(lambda: os.path.exists(part) and os.stat(part).st_blocks * 512 > 500000, 'pieces')
     freeze(giver.process)
     seen = []
 
     def is_still():
-        if not os.path.exists(part):
-            return True
         seen.append(os.stat(part).st_mtime_ns)
         return len(seen) > 25 and len(set(seen[-25:])) == 1
     wait_for(is_still, 'nothing to arrive any more')
-    return os.path.exists(part)
+
+
+def go_on(giver):
+    giver.process.send_signal(signal.SIGCONT)
+    giver.do('limit up none')
 
 
 def meddle(part, how):
@@ -53,30 +56,23 @@ def main():
         taker = lab.member('taker', 'club', giver)
         giver.do('upload_file %s club 64K' % source)
         path = os.path.join(taker.home, 'data.bin')
-        met = 0
         for how in ('overwritten', 'truncated') * 3:
-            taker.send('download_file club data.bin')
-            in_time = stop_in_the_middle(giver, taker, Staging(path))
-            if in_time:
-                meddle(Staging(path), how)
-                met += 1
-            giver.process.send_signal(signal.SIGCONT)
+            stop_in_the_middle(giver, taker, Staging(path))
+            meddle(Staging(path), how)
+            go_on(giver)
             reply = taker.answer()
-            check(reply['ok'], '%s%s, it ends well: %s' % (
-                how, '' if in_time else ' too late', reply.get('error')))
+            check(reply['ok'], '%s, it ends well: %s' % (how, reply.get('error')))
             check(sha256(path) == expected, 'and is right')
             taker.do('remove club data.bin')
         # The same just before a kill -9, which cuts our own writes short, too.
-        taker.send('download_file club data.bin')
-        if stop_in_the_middle(giver, taker, Staging(path)):
-            meddle(Staging(path), 'overwritten')
-            taker.kill()
-            taker.start()
-        giver.process.send_signal(signal.SIGCONT)
+        stop_in_the_middle(giver, taker, Staging(path))
+        meddle(Staging(path), 'overwritten')
+        taker.kill()
+        taker.start()
+        go_on(giver)
         wait_for(lambda: (taker.transfer('data.bin') or {}).get('state') ==
                  'sharing', 'the end of the download')
         check(sha256(path) == expected, 'right after a kill, too')
-        check(met > 0, 'it was in the middle %d times' % met)
         check('another program wrote' in taker.log(), 'the user is told')
 
 

@@ -54,7 +54,7 @@ def downloads(lab: Lab, alice: Client, bob: Client, name: str, words: str = '',
     source = fill(lab.path(name), {'d%d/f%d' % (i % 5, i): 100000 for i in range(30)})
     alice.do('upload_file %s club' % source)
     with plugged(lab, 'bind', point) as disk:
-        bob.do('limit down 300K')
+        bob.do('limit down 100K')
         bob.send('download_file club %s %s/ %s' % (name, point, words))
         wait_for(lambda: len(tree(point)) > 1, 'the download to begin')
         disk.unplug()

@@ -59,6 +59,7 @@ def copies(taker):
 def unfinished(lab, giver, taker):
     path = make_file(lab.path('long.bin'), 8 * SIZE, 7)
     giver.do('upload_file %s club 64K' % path)
+    giver.do('limit up 256K')
     taker.send('download_file club long.bin')
     part = Staging(taker.home + '/long.bin')
     wait_for(lambda: os.path.exists(part) or taker.has_answer(), 'a beginning')
@@ -67,6 +68,7 @@ def unfinished(lab, giver, taker):
     row = wait_for(lambda: taker.transfer('long.bin'), 'it to be known')
     taker.do('remove club long.bin')
     check(not os.path.exists(part), 'an unfinished one goes as well')
+    giver.do('limit up none')
     taker.do('undo')
     taker.do('download_file club long.bin')
     check(sha256(os.path.join(taker.home, 'long.bin')) == sha256(path),

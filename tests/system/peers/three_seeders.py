@@ -4,7 +4,7 @@
 fine. The download ends right and the culprit is named."""
 import os
 
-from clientlib import Lab, Staging, check, make_file, run, sha256, wait_for
+from clientlib import Lab, check, make_file, run, sha256, wait_for
 from samplelib import preload
 
 SIZE = 96 * 1024 * 1024 + 1
@@ -36,14 +36,17 @@ def main():
         os.symlink(evil.home + '/data.bin', lab.path('damaged'))
 
         victim = lab.member('victim', 'lab', good)
+        for client in (good, doomed, evil):  # or it may end before each has had its turn
+            client.do('limit up 512K')
+        before = doomed.transfer('data.bin')['total_up']
         victim.send('download_file lab data.bin')
-        part = Staging(victim.home + '/data.bin')
-        wait_for(lambda: os.path.exists(part) and
-                 os.stat(part).st_blocks * 512 > SIZE // 50,
-                 'the download to run')
+        wait_for(lambda: 'bad data' in victim.log() and
+                 doomed.transfer('data.bin')['total_up'] > before, 'both to give')
         doomed.kill()
         check(not victim.has_answer(), 'one seeder is killed in the middle')
         lab.clients.remove(doomed)
+        for client in (good, evil):
+            client.do('limit up none')
         reply = victim.answer()
         check(reply['ok'], 'the download ends: %s' % reply.get('error'))
         check(sha256(victim.home + '/data.bin') == expected,

@@ -276,11 +276,13 @@ def restarted(lab, giver, taker):
                          if r['name'] == 'large.bin'), 'the tracker to know')
 
     # A pause holds over a restart, and a resume ends it.
+    giver.do('limit up 2M')
     taker.send('download_file club large.bin')
     journal = os.path.join(taker.state, 'pieces', item['hash'] + '.journal')
     wait_for(lambda: os.path.exists(journal) and os.path.getsize(journal),
              'the first piece')
     giver.do('stop_share club large.bin')  # so that it cannot end too soon
+    giver.do('limit up none')
     taker.kill()
     taker.start()
     wait_for(lambda: taker.transfer('large.bin'), 'the transfer')

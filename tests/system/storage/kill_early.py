@@ -28,9 +28,11 @@ def main():
         giver.do('upload_file %s club' % source)
         part = Staging(taker.home + '/data.bin')
         for count in range(ROUNDS):
+            giver.do('limit up 256K')  # or the staging may come and go unseen
             taker.send('download_file club data.bin')
             wait_at_once(part)
             taker.kill()
+            giver.do('limit up none')
             taker.start()
             wait_for(lambda: (taker.transfer('data.bin') or {}).get('state') ==
                      'sharing', 'kill %d to be got over' % (count + 1))
