@@ -68,6 +68,7 @@ with Cluster() as cluster:
     second.stop()
     use(second, PROGRAM).start()
     reports(first, new, new, new)
+    cluster.whole()
     alice.again(first.port).create("one more")
     cluster.whole()
     second.stop()

@@ -19,6 +19,12 @@ def wait_for_all(client, nodes):
              == {n.address: True for n in nodes}, 'a login at each member')
 
 
+def shown_leader(cluster, client):
+    leader = cluster.leader()
+    row = rows(client)[leader.address]
+    return row['role'] == 'leader' and (leader, row)
+
+
 def share(lab, client, name):
     client.do('upload_file %s lab' % make_file(lab.path(name), 100000, name))
 
@@ -49,10 +55,8 @@ def story(lab, cluster):
         wait_for_all(client, nodes)
     share(lab, alice, 'first')
     wait_for(lambda: all(n.status()['peers'] == 1 for n in nodes), 'all know the swarm')
-    leader = cluster.leader()
-    row = rows(bob)[leader.address]
-    check(row['role'] == 'leader' and row['term'] > 0 and row['log_index'] > 0 and
-          row['behind'] >= 0, 'what the view shows')
+    leader, row = wait_for(lambda: shown_leader(cluster, bob), 'the view to show the leader')
+    check(row['term'] > 0 and row['log_index'] > 0 and row['behind'] >= 0, 'what the view shows')
 
     for client in alice, bob:
         client.do('tracker use ' + leader.address)

@@ -14,6 +14,7 @@ with Cluster() as cluster:
     files = set()
 
     def works(node):
+        until("a majority", node.is_ready)
         session = alice.again(node.port)
         check(names(session, "lab") == files, "all files at " + node.address)
         name = "file%d" % len(files)
@@ -55,6 +56,7 @@ with Cluster() as cluster:
     print("Replace a machine")
     c.kill()
     until("it is missed", lambda: c.address + " down" in a.order("status"))
+    cluster.leader()
     check("no majority" in a.order("remove-member", b.address, status=1), "a typo")
     a.order("remove-member", c.address)
     d = cluster.new_node()

@@ -78,12 +78,14 @@ with Cluster(config="cluster-log-entries = 16\n") as cluster:
              "items is damaged"),
             (spoil_file, "put aside")]:
         print(words)
-        leader, x, _ = cluster.by_role()
+        leader, x, y = cluster.by_role()
         share(x)
         leader.kill()
         name = sql(leader, "SELECT id FROM raft")
         harm(leader)
         leader.start().said(words)
+        cluster.leader([x, y])  # an election may take longer than a write waits
+        until("a majority", x.is_ready)
         share(x)
         is_equal(leader)
         check(sql(leader, "SELECT id FROM raft") != name, "under a new id")

@@ -77,6 +77,7 @@ with Cluster(config="traffic-per-account = 1G\ntraffic-per-address = 1G\n") as c
     once = alice.item("lab", "once", manifest("once", b"x", root))
     forged = dict(once, signature=alice.person.consent(alice.groups["lab"]))
     once["op"] = secrets.token_hex(16)
+    check(names(alice, "lab") == files, "it has applied the last write")
     before = a.metric("p2p_tracker_cluster_commits_total")
     check(alice.refused_write("item.publish", **forged) == "verify", "forged")
     check(a.metric("p2p_tracker_cluster_commits_total") == before, "not in the log")

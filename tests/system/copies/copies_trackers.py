@@ -41,12 +41,14 @@ def cluster_story(lab: Lab, cluster: Cluster) -> None:
     for client in alice, bob:
         wait_for(lambda: sum(r['logged_in'] for r in client.do('trackers')) == 3, 'all logins')
     alice.do('upload_file %s lab' % make_file(lab.path('a.bin'), 100000))
-    index = max(n.status()['log_index'] for n in nodes)
+    before = cluster.leader().status()
     bob.do('download_file lab a.bin')
     check(confirmed(alice, 2) == ['alice', 'bob'], 'clients of different members confirm')
     bob.stop()
     expect(alice, ['alice', 'bob (off)'], 'a cluster remembers')
-    check(max(n.status()['log_index'] for n in nodes) == index, 'without a write to its log')
+    after = cluster.leader().status()
+    check(after['log_index'] - before['log_index'] <= after['term'] - before['term'],
+          'without a write to its log, but the first entry of a new leader')
     nodes[0].kill()
     wait_for(lambda: holders(alice) == ['alice', 'bob (off)'], 'another member to know it too')
 
