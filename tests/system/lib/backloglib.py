@@ -12,20 +12,19 @@ from clientlib import BUILD, DEADLINE, Client, Lab
 
 @contextlib.contextmanager
 def growing(path: str, stays_open: bool = True) -> Iterator[None]:
-    """A file that never rests."""
+    """A file that never rests, and counts as in use from the start."""
     is_over = threading.Event()
 
+    def append() -> None:
+        with contextlib.nullcontext(log) if stays_open else open(path, 'ab') as f:
+            f.write(b'x')
+
     def write() -> None:
-        with open(path, 'ab', buffering=0) as log:
-            while not is_over.wait(0.05):
-                if stays_open:
-                    log.write(b'x')
-                else:
-                    with open(path, 'ab') as again:
-                        again.write(b'x')
-    with open(path, 'ab') as first:
-        first.write(b'x')
-    with ThreadPoolExecutor(1) as pool:
+        while not is_over.wait(0.05):
+            append()
+    with open(path, 'ab', buffering=0) as log, ThreadPoolExecutor(1) as pool:
+        for _ in range(4):  # RESTLESS_WRITES of treewatch.c
+            append()
         writer = pool.submit(write)
         try:
             yield

@@ -1,35 +1,14 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """A database and its journals are published together, or not at all."""
-import contextlib
 import mmap
 import os
-import threading
-from typing import Iterator
 
+from backloglib import growing
 from clientlib import (Client, Lab, check, make_file, restart_without_privileges, run, skip_part,
                        wait_for)
 from placelib import bytes_read, fill
 from publishlib import check_download, contents, wait_listed
-
-
-@contextlib.contextmanager
-def growing(path: str) -> Iterator[None]:
-    done = threading.Event()
-
-    def grow() -> None:
-        with open(path, 'ab', buffering=0) as f:
-            while not done.wait(0.01):
-                f.write(b'x')
-    with open(path, 'ab') as f:
-        f.write(b'x')
-    thread = threading.Thread(target=grow)
-    thread.start()
-    try:
-        yield
-    finally:
-        done.set()
-        thread.join()
 
 
 def sizes(top: str) -> dict:
