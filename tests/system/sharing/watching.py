@@ -80,9 +80,10 @@ def restart_and_unwatch(lab: Lab, anna: Client, bob: Client) -> None:
     for size in 20, 30:
         make_file(song, size)
         wait_for(lambda: listed(bob)['song']['size'] == size, 'the watched file')
-    row = listed(anna)['top']
-    check('unasked' not in contents(bob, 'top') and row['files_new'] == 1 and
-          not row['watched'], 'no longer watched')
+    anna.do('wait club top --copies 1')  # a watch would publish now, however slow it is
+    wait_for(lambda: listed(anna)['top']['files_new'] == 1, 'the row to count the file')
+    check('unasked' not in contents(bob, 'top') and not listed(anna)['top']['watched'],
+          'no longer watched')
 
 
 def rule_6_away_is_not_deleted(lab: Lab, anna: Client, bob: Client) -> None:
@@ -90,14 +91,16 @@ def rule_6_away_is_not_deleted(lab: Lab, anna: Client, bob: Client) -> None:
     with plugged(lab, 'bind', top, 'outer') as outer:
         with plugged(lab, 'bind', top + '/disk', 'inner') as inner:
             watch(lab, anna, {'a': 1, 'disk/b': 2})
+            bob.do('download_file club top')
             inner.unplug()
         fill(top, {'c': 3})
         check(wait_listed(bob, 'top', 'c') == {'a': 1, 'disk/b': 2, 'c': 3}, 'a vanished mount')
         wait_told(anna, 'disk')
-        before = version(bob, 'top')
+        before = bob.do('download_file club top')[0]['hash']
         outer.unplug()
         fill(top, {'beneath': 1})
         wait_told(anna, 'its disk is not mounted')
+        anna.do('wait club top --copies 1')  # publishes what is due; the copy is bob's
         shutil.rmtree(top)
         wait_told(anna, 'cannot read')
         check(version(bob, 'top') == before, 'nothing was published')
@@ -115,7 +118,7 @@ def rule_7_mass_deletion_waits(lab: Lab, anna: Client, bob: Client) -> None:
     fill(top, {'b': 1})
     wait_told(anna, '21 of its 22 files had vanished')
     check(version(bob, 'top') == before, 'nothing is published')
-    check(listed(anna)['top']['files_removed'] == 21, 'the row tells')
+    wait_for(lambda: listed(anna)['top']['files_removed'] == 21, 'the row to tell')
     anna.do('upload_file %s club' % top)
     fill(top, {'c': 1})
     check(set(wait_listed(bob, 'top', 'c')) == {'a', 'b', 'c'}, 'until it is shared again')
