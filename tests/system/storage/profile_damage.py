@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 """Each file of a profile is emptied, and gets a flipped bit; so does each row of an item.
 The client says so, and then works as before or refuses to start."""
+import contextlib
 import os
 import re
 import shutil
@@ -55,10 +56,16 @@ def flip(path, at):
         f.write(bytes([byte ^ 4]))
 
 
+def first_answer(anna):
+    anna.start()
+    with contextlib.suppress(BrokenPipeError):  # a refusal waits for no command
+        anna.send('show_downloads')
+    return anna.answer()
+
+
 def outcome(anna):
     """A refusal names the file, and comes as it is."""
-    anna.start()
-    reply = anna.ask('show_downloads')
+    reply = first_answer(anna)
     if not reply['ok']:
         check(anna.state in reply['error']['message'], reply['error']['message'])
         return reply['error']['message']
@@ -93,8 +100,7 @@ def one_file(lab, anna, bob, path, how):
     if (name, how) == ('profile.db', 'flipped'):  # else the WAL has newer pages
         change(anna, 'PRAGMA user_version')
     spoil(full, how)
-    anna.start()
-    reply = anna.ask('show_downloads')
+    reply = first_answer(anna)
     if not reply['ok']:
         check(full in reply['error']['message'], what + ': refused, by name')
         return
@@ -143,6 +149,7 @@ def half_download(lab, anna, bob):
     bob.do('limit up 500K')
     anna.send('download_file club bobs.bin')
     wait_for(lambda: journal_size(anna) > 64, 'a verified piece')
+    bob.do('limit up 16K')
     anna.kill()
     anna.start()
     anna.do('pause club bobs.bin')

@@ -75,6 +75,7 @@ def small_file(lab, giver, taker):
         check(sha256(here) == sha256(path), 'whole, when killed before ' + moment)
         giver.stop()  # from now on all is here
     giver.start()
+    giver.do('list')  # it has begun, and can be ended
     taker.kill()
     rewind()
     edited = sha256(make_file(here, 16384, seed=3))
