@@ -8,7 +8,7 @@ import struct
 import subprocess
 import time
 
-from clientlib import BUILD, Client, Lab, check, freeze, make_file, run, wait_for
+from clientlib import BUILD, DEADLINE, Client, Lab, check, freeze, make_file, run, wait_for
 
 DAY = 86400
 
@@ -34,13 +34,16 @@ def confirmed(client: Client, count: int, name: str = 'a.bin') -> list:
     return sorted(r['user'] for r in client.do('wait lab %s --copies %d' % (name, count)))
 
 
-def times_out(lab: Lab, client: Client, count: int, name: str = 'a.bin') -> bool:
+def times_out(lab: Lab, client: Client, count: int, name: str = 'a.bin', seconds: int = 2) -> bool:
+    """With all but one confirmation. An attempt that ends before those shows nothing."""
     done = subprocess.run(
         [os.path.join(BUILD, 'p2ptui'), '--config', lab.config, '--state-dir', client.state,
-         '--timeout', '2', '-c', 'wait lab %s --copies %d' % (name, count)],
-        capture_output=True, text=True, timeout=60, env=dict(os.environ, LC_ALL='C'))
+         '--timeout', str(seconds), '-c', 'wait lab %s --copies %d' % (name, count)],
+        capture_output=True, text=True, timeout=DEADLINE, env=dict(os.environ, LC_ALL='C'))
     print(done.stderr.strip())
-    return done.returncode != 0 and '%d of %d' % (count - 1, count) in done.stderr
+    return done.returncode == 7 and ('%d of %d' % (count - 1, count) in done.stderr or
+                                     seconds < 30 and
+                                     times_out(lab, client, count, name, 2 * seconds))
 
 
 def restarts(lab: Lab, alice: Client, bob: Client) -> None:

@@ -24,14 +24,17 @@ def fill(top, names):
         make_file(os.path.join(top, name), SIZES[name], name)
 
 
-def give_up_waiting(lab, member):
+def give_up_waiting(lab, member, seconds=1):
     """A second process asks the member's engine, as a script would."""
     done = subprocess.run(
         [os.path.join(BUILD, 'p2ptui'), '--json', '--config', lab.config, '--state-dir',
-         member.state, '--timeout', '1', '-c', 'download_file club photos'],
+         member.state, '--timeout', str(seconds), '-c', 'download_file club photos'],
         stdin=subprocess.DEVNULL, capture_output=True, timeout=DEADLINE)
     check(done.returncode == 7, 'the status says that it is not complete')
-    return json.loads(done.stdout.splitlines()[-1])['error']
+    error = json.loads(done.stdout.splitlines()[-1])['error']
+    if 'missing' not in error and seconds < 30:  # it ended before it reached the download
+        return give_up_waiting(lab, member, 2 * seconds)
+    return error
 
 
 def missing(member):

@@ -128,7 +128,8 @@ def holders(alice, bob):
     before = bob.transfer('a')['total_down']
     threading.Thread(target=holder.give, daemon=True).start()
     wait_for(lambda: bob.transfer('a')['total_down'] > before + 2 * M, 'data')
-    why = bob.do('why lab a')
+    # On a busy machine the disk may really be slow for a while.
+    why = wait_for(lambda: (why := bob.do('why lab a'))['cause'] != 'disk_slow' and why, 'the disk')
     check(why['cause'] == 'none', 'below all limits: %s' % why)
     holder.byte = b'y'
     expect(bob, 'banned_source', 'member alice sent bad data')

@@ -141,7 +141,7 @@ def files_deleted(lab: Lab, anna: Client, bob: Client) -> None:
     wait_for(lambda: len(tree(Staging(f.copy))) >= 4, 'the first files')
     for path in tree(Staging(f.copy)):
         os.remove(Staging(f.copy, '/' + path))
-    check(bob.answer(120)['ok'] and f.is_current(), 'and so does a download that runs')
+    check(bob.answer()['ok'] and f.is_current(), 'and so does a download that runs')
     bob.do('limit down off')
 
 
