@@ -24,7 +24,7 @@ def random_versions(lab: Lab, alice: Client, members: list) -> None:
         write(top, a, 100 + number)
         os.rename(top + '/' + b, top + '/' + dice.choice([c, 'moved%d' % number]))
         held[publish(alice, top, dice.sample(members, dice.choice([1, 1, 2])))] = dated(top)
-    for one in dice.sample(sorted(held), len(held)):
+    for one in dice.sample(list(held), len(held)):
         newest = alice.do('revert family dice ' + one[:9])[0]['hash']
         check(dated(top) == held[one], 'a version comes back equal, with its dates')
     update(members[0], 'dice', newest)
