@@ -6,7 +6,8 @@ import os
 import subprocess
 import time
 
-from clientlib import BUILD, Lab, check, make_file, run, sha256, wait_for
+from clientlib import BUILD, DEADLINE, Lab, check, make_file, run, sha256, wait_for
+from placelib import wait_tracker
 
 
 def share(lab, member, name, files=None, size=3000):
@@ -49,6 +50,7 @@ def by_itself(lab, anna, bob, into):
     bob.start()
     lab.tracker.start()
     arrives(into + '/missed', missed)
+    wait_tracker(anna, bob)
     wait_for(lambda: rule(bob)['pending'] == 0, 'nothing to be pending')
     check(not os.path.exists(into + '/own') and bob.transfer('own')['path'] == own,
           'an own item is left alone')
@@ -58,7 +60,7 @@ def no_false_alarm(lab, anna, bob, into):
     """Not while the tracker is asked, the holder is greeted, or has only just shared it."""
     def said(name, line):
         reasons = set()
-        end = time.monotonic() + 60
+        end = time.monotonic() + DEADLINE
         while not os.path.exists(into + '/' + name) and time.monotonic() < end:
             reasons |= {row['reason'] or '' for row in bob.do(line)}
         check(os.path.exists(into + '/' + name) and 'nobody online' not in ''.join(reasons),
@@ -111,6 +113,7 @@ def rule_9_only_its_own_places(lab, anna, bob, into):
 
 
 def rule_2_unfollow_removes_nothing(lab, anna, bob, into):
+    wait_for(lambda: rule(bob)['pending'] == 0, 'the last staging to go')
     before = sorted(os.listdir(into))
     anna.do('unpublish club later')
     bob.refused('unfollow club album', 'not_found')

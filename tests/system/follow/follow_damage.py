@@ -78,7 +78,8 @@ def row_of_a_rule(lab: Lab, anna: Client, bob: Client, into: str) -> None:
     top = fill(lab.path('album'), {'a': 9000, 'b': 10})
     anna.do('upload_file %s club' % top)
     bob.do('follow club album --into ' + into)
-    wait_for(lambda: tree(into + '/album') == tree(top), 'the download')
+    wait_for(lambda: tree(into + '/album') == tree(top) and bob.do('follows')[0]['pending'] == 0,
+             'the download')
     os.truncate(into + '/album/a', 0)
     anna.do('upload_file %s club' % fill(top, {'b': 11}))
     wait_for(lambda: sha256(into + '/album/b') == sha256(top + '/b')

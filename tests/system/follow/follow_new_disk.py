@@ -14,7 +14,8 @@ def reason(bob: Client) -> str:
 
 
 def arrives(bob: Client, source: str, copy: str) -> None:
-    wait_for(lambda: tree(copy) == tree(source) and bob.do('follows')[0]['pending'] == 0, copy)
+    wait_for(lambda: tree(copy) == tree(source)
+             and {row['pending'] for row in bob.do('follows')} == {0}, copy)
 
 
 def xfs_devices(lab: Lab, name: str, count: int) -> list:

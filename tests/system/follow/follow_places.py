@@ -20,8 +20,10 @@ def arrives(bob: Client, source: str, into: str) -> None:
 
 
 def is_refused(bob: Client, count: int) -> None:
-    wait_for(lambda: (rule(bob)['reason'] or '').count('--adopt') == count, 'the refusals')
-    check(rule(bob)['adoptable'], 'the row offers adoption')
+    """One look at the row: each retry hides a refusal for a moment."""
+    row, = wait_for(lambda: [row for row in bob.do('follows')
+                             if (row['reason'] or '').count('--adopt') == count], 'the refusals')
+    check(row['adoptable'], 'the row offers adoption')
 
 
 def folder_and_file(lab: Lab, anna: Client, bob: Client) -> None:

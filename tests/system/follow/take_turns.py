@@ -7,7 +7,7 @@ from typing import Dict, Optional, Tuple
 from backloglib import run_parts
 from clientlib import Client, Lab, check, run, wait_for
 from linklib import get
-from placelib import listed
+from placelib import listed, wait_stalled
 from releaselib import RELEASE_0_2, release_build
 
 FIRST = {'a': 'a0', 'b': 'b0', 'c': 'c0', 'd': 'd0', 'e': 'e0'}
@@ -105,7 +105,7 @@ def lost_laptop(lab: Lab, anna: Client, bob: Client) -> None:
     newer = lap.publish(n='n1', a=None)
     lap.client.stop()
     anna.do('follow club docs')
-    wait_for(lambda: [row['hash'] for row in anna.do('show_downloads')] == [newer], 'the update')
+    wait_stalled(anna, newer, str(desk.top))
     desk.write(m='m1')
     check('newer version' in anna.refused(desk.upload, 'exists'), 'it is still behind')
     own = anna.do(desk.upload + ' --replace')[0]['hash']
@@ -225,7 +225,7 @@ def paused(lab: Lab, anna: Client, bob: Client) -> None:
     newer = lap.publish(n='n1')
     lap.client.stop()
     anna.do('follow club docs')
-    wait_for(lambda: [row['hash'] for row in anna.do('show_downloads')] == [newer], 'the update')
+    wait_stalled(anna, newer, str(desk.top))
     anna.do('pause club docs')
     lap.client.start()
     check(is_behind(anna), 'wait does not wait for a paused update')

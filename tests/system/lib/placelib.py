@@ -6,7 +6,7 @@ import subprocess
 import sys
 from typing import Iterator
 
-from clientlib import Client, Lab, make_file, sha256, wait_for
+from clientlib import Client, Lab, Staging, make_file, sha256, wait_for
 from folderlib import works
 
 
@@ -89,6 +89,18 @@ def tree(top: str) -> dict:
 
 def listed(client: Client) -> dict:
     return {row['name']: row for row in client.do('list_files club')}
+
+
+def wait_tracker(*clients: Client) -> None:
+    """After its restart. Until then members stand in for it, and their lists come late."""
+    for one in clients:
+        wait_for(lambda: one.ask('list_files club --fresh')['ok'], 'the tracker')
+
+
+def wait_stalled(client: Client, version: str, top: str) -> None:
+    """Its only row is an update that nobody gives. A mere order has a row too, but no staging."""
+    wait_for(lambda: os.path.exists(Staging(top)) and [(version, 'no_holder')] == [
+        (row['hash'], row['cause']) for row in client.do('show_downloads')], 'the update')
 
 
 def wait_away(client: Client, name: str) -> dict:

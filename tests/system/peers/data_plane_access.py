@@ -310,6 +310,7 @@ def removal_holds_alone(lab, owner, member_door, item):
     lab.tracker.kill()
     owner.kill()
     owner.start()
+    wait_for(lambda: owner.transfer(item['name'])['state'] == 'sharing', 'it to be offered')
     port = int(owner.do('whoami')['listen_port'])
     door.port = member_door.port = port
     refused(door, 'no tracker, a new start, and the ghost knocks')

@@ -6,6 +6,7 @@ import shutil
 import sys
 
 from clientlib import Lab, check, make_file, run, sha256
+from placelib import wait_tracker
 
 try:
     import libtorrent as lt
@@ -113,6 +114,7 @@ def main():
               'data that is here is checked and offered, without a tracker')
         lab.tracker.start()
         anna.start()
+        wait_tracker(anna, bob)
         under_standins(lab, anna, bob)
         foreign(lab, anna, bob)
 

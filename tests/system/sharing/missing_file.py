@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 """One file of a shared directory goes away: the others are served on, at once
 and after a new start; when it is back, all is complete again."""
+import contextlib
 import os
 import shutil
 import time
@@ -14,6 +15,14 @@ NAMES = ('a.bin', 'b.bin', 'c.bin')
 
 def pieces(client):
     return (client.transfer('stuff') or {}).get('pieces_have')
+
+
+def digest(client, name):
+    """A stall moves complete files out of the staging."""
+    for path in Staging(client.home + '/stuff', '/' + name), client.home + '/stuff/' + name:
+        with contextlib.suppress(FileNotFoundError):
+            return sha256(path)
+    return None
 
 
 def main():
@@ -40,8 +49,7 @@ def main():
         print('noticed after %.1f s' % (time.monotonic() - began))
 
         for name in ('a.bin', 'c.bin'):
-            path = Staging(taker.home + '/stuff', '/' + name)
-            wait_for(lambda: os.path.exists(path) and sha256(path) == want[name],
+            wait_for(lambda: digest(taker, name) == want[name],
                      '%s from a giver that lacks b.bin' % name)
             print('ok: %s is loaded' % name)
 
@@ -56,8 +64,7 @@ def main():
               'after a start what is intact is shared: %d of %d'
               % (row['pieces_have'], total))
         later.send('download_file club stuff')
-        path = Staging(later.home + '/stuff', '/c.bin')
-        wait_for(lambda: os.path.exists(path) and sha256(path) == want['c.bin'],
+        wait_for(lambda: digest(later, 'c.bin') == want['c.bin'],
                  'c.bin after the start')
 
         shutil.move(lab.path('kept'), gone)

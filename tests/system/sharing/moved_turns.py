@@ -7,7 +7,7 @@ from typing import Tuple
 
 from backloglib import run_parts
 from clientlib import Client, Lab, check, run, wait_for
-from placelib import fill, listed, tree
+from placelib import fill, listed, tree, wait_stalled
 from publishlib import version, wait_listed
 
 CONTINUE = 'upload_file %s club --as top --replace'
@@ -84,14 +84,14 @@ def begin_update(lab: Lab, anna: Client) -> Tuple[Client, str, str]:
     newer = publish(lab, desk, anna)
     desk.stop()
     anna.do('follow club top')
-    wait_for(lambda: [row['hash'] for row in anna.do('show_downloads')] == [newer], 'the update')
+    wait_stalled(anna, newer, top)
     return desk, fill(top, {'lap': 5}), there
 
 
 def renamed_in_update(lab: Lab, anna: Client, bob: Client) -> None:
     desk, top, _ = begin_update(lab, anna)
     os.rename(top, top + '2')
-    wait_for(lambda: anna.do('show_downloads')[0]['path'] == top + '2', 'the new path')
+    wait_for(lambda: (anna.transfer('top') or {}).get('path') == top + '2', 'the new path')
     desk.start()
     check_merged(bob, top + '2')
     check(os.listdir(lab.path('pictures')) == ['top2'], 'nothing else is left')
@@ -103,7 +103,7 @@ def moved_in_update(lab: Lab, anna: Client, bob: Client) -> None:
     os.rename(top, there)
     desk.start()
     anna.start()
-    wait_for(lambda: anna.do('show_downloads')[0]['cause'] == 'away', 'the update to wait')
+    wait_for(lambda: (anna.transfer('top') or {}).get('cause') == 'away', 'the update to wait')
     anna.ask(CONTINUE % there)
     check_merged(bob, there)
     check(not os.listdir(lab.path('pictures')), 'nothing is left at the old place')

@@ -31,7 +31,7 @@ def main() -> None:
         fill(top, {'new.jpg': 50})
         check(wait_listed(bob, 'anna-all', 'new.jpg') == {'a.jpg': 10, 'new.jpg': 50},
               'a watch leaves out what a rule brings')
-        check('later (a download from the same group)' in anna.log(), 'and names it')
+        wait_for(lambda: 'later (a download from the same group)' in anna.log(), 'its notice')
 
         with open(top + '/in/note', 'w') as f:
             f.write('my own note')

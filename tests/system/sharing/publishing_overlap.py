@@ -34,7 +34,8 @@ def check_newest_stays(anna: Client, bob: Client, top: str) -> None:
     name = os.path.basename(top)
 
     def rows() -> list:
-        return [row for row in anna.do('show_downloads') if row['name'].endswith(name)]
+        return [row for row in anna.do('show_downloads')
+                if row['name'].endswith(name) and row['hash']]  # a watch's scan has none
     wait_for(lambda: len(rows()) < 2, 'the older version to go')
     check([(row['hash'], row['state']) for row in rows()] == [(version(bob, name), 'sharing')],
           'the listed version is shared')

@@ -36,6 +36,7 @@ def watch_follows(lab: Lab, anna: Client, bob: Client) -> None:
     fill(top + '3', {'while-off': 1})
     anna.start()
     wait_listed(bob, 'top', 'while-off')
+    anna.do('wait club top --copies=1')  # a version is listed before it is stored
     os.rename(top + '3', top + '4')
     check(not warnings(anna, 'upload_file %s4/ club' % top), 'shared before the watch has looked')
     fill(top + '4', {'sub/next': 1})

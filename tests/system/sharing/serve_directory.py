@@ -11,6 +11,7 @@ import signal
 
 from clientlib import (Lab, check, make_file, restart_without_privileges, run, sha256,
                        skip_part, wait_for)
+from placelib import wait_tracker
 
 COUNT = int(os.environ.get('P2P_SERVE_FILES', '300'))
 SOON = 30  # seconds; a change that only the periodic scan finds takes up to 60
@@ -178,6 +179,7 @@ def hard_times(lab, server, member, top):
     lab.tracker.start()
     in_group(member, lambda n: 'alone.bin' in n and 'while-away.bin' not in n,
              'what changed while no tracker was there follows')
+    wait_tracker(member)
     for i in range(20):
         make_file(os.path.join(top, 'burst%d.bin' % i), 200000, 100 + i)
     make_file(os.path.join(top, 'alone.bin'), 6000, 22)

@@ -17,7 +17,8 @@ def delete_newer(lab: Lab, anna: Client, bob: Client, restarts: bool = False) ->
     wait_for(lambda: bob.transfer('a'), 'the follower')
     lab.tracker.stop()
     fill(top, {'a': 2, 'c': 2})
-    wait_for(lambda: [(anna.transfer(x) or {}).get('size') for x in 'ac'] == [2, 2],
+    wait_for(lambda: {row['name'] for row in anna.do('show_downloads')
+                      if (row['size'], row['state']) == (2, 'sharing')} == {'a', 'c'},
              'versions without the tracker')
     for name in 'abc':
         os.remove(os.path.join(top, name))

@@ -4,9 +4,10 @@
 that cannot be read, keys, and copies whose dates differ."""
 import os
 import shutil
+import signal
 import subprocess
 
-from clientlib import Lab, check, make_file, run, sha256, wait_for
+from clientlib import Lab, check, freeze, make_file, run, sha256, wait_for
 
 # Root reads everything, unless it gives that up.
 UNPRIVILEGED = (['setpriv', '--bounding-set=-all', '--inh-caps=-all']
@@ -71,8 +72,10 @@ def rules(lab, ann):
     top = make_tree(lab.path('untidy'), 'a.jpg', 'Thumbs.db', 'sub/.DS_Store', '.git/HEAD',
                     'build/x', 'sub/build', 'b.log', 'keep.log', 'd/' * 65 + 'f',
                     'pc/account', 'pc/known-trackers')
+    freeze(lab.tracker.process)  # its temporary files come and go
     shutil.copytree(lab.tracker.data, top + '/backup', ignore=shutil.ignore_patterns(
         'control', 'bulletin'))
+    lab.tracker.process.send_signal(signal.SIGCONT)
     os.mkfifo(top + '/pipe')
     os.symlink('..', top + '/up')
     with open(top + '/.p2pignore', 'w', encoding='utf-8-sig', newline='\r\n') as f:

@@ -6,7 +6,7 @@ import os
 import sys
 
 from backloglib import run_parts
-from clientlib import Client, Lab, check, run, wait_for
+from clientlib import Client, Lab, run, wait_for
 from placelib import fill, listed
 from publishlib import wait_listed
 
@@ -31,7 +31,7 @@ def overlap(lab: Lab, anna: Client, bob: Client) -> None:
     fill(top, {'inner/deep/d': 1})
     wait_listed(bob, 'top', 'inner/deep/d')
     wait_listed(bob, 'inner', 'deep/d')
-    check('d' in listed(bob), 'each gets the event')
+    wait_for(lambda: 'd' in listed(bob), 'each to get the event', 30)
     for line in 'unwatch club top', 'unwatch club a', 'unserve %s/inner/deep club' % top:
         anna.do(line)
     fill(top, {'inner/deep/e': 1, 'b': 2})

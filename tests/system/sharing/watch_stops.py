@@ -23,6 +23,7 @@ def restore(lab: Lab, anna: Client, line: str, name: str) -> None:
     with plugged(lab, 'ext4', point, 'old') as old:
         fill(point, sizes)
         anna.do(line % (point + '/top'))
+        anna.do('wait club %s --copies 1' % name)  # the first scan notes the disk
         old.unplug()
     wait_cause(anna, name, 'away')
     with plugged(lab, 'ext4', lab.path('spare'), 'new') as new:

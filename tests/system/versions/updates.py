@@ -6,11 +6,7 @@ import shutil
 import time
 
 from clientlib import Lab, Staging, check, make_file, run, sha256, wait_for
-
-
-def tree(top):
-    paths = [os.path.join(folder, name) for folder, _, names in os.walk(top) for name in names]
-    return {os.path.relpath(path, top): sha256(path) for path in paths}
+from placelib import tree, wait_tracker
 
 
 class Folder:
@@ -289,7 +285,7 @@ def newer_meanwhile(lab, anna, bob):
     f.write(swapped + '/inside', size=100)
     del came[swapped]
     f.share()
-    check(bob.answer(60)['ok'] and f.is_current(), 'the command ends with the newest version')
+    check(bob.answer()['ok'] and f.is_current(), 'the command ends with the newest version')
     check(all(os.stat(f.copy + '/' + path).st_ino == came[path] for path in came),
           'what was verified is kept')
     bob.do('limit down off')
@@ -338,6 +334,7 @@ def kept_order(lab, anna, bob):
     lab.tracker.start()
     anna.start()
     wait_for(f.is_current, 'a kept order updates')
+    wait_tracker(anna, bob)
     wait_for(lambda: [row['update'] for row in bob.do('list_files club')
                       if row['name'] == 'kept'] == [False], 'no update to be left')
 
