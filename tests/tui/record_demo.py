@@ -210,6 +210,7 @@ def tidy(lab, text):
             r'( name="?%s"? .* time=)(\d+)' % name.split('/')[0],
             lambda m: m[0] if int(m[2]) > now
             else m[1] + str(now - 3600 * hours), text)
+    text = re.sub(r'( time=(\d+) .*modified=)\d+', r'\1\2', text)
     return text.replace('11.78.0.', '192.0.2.')
 
 
