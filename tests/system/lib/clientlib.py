@@ -5,6 +5,7 @@ Everything listens on 127.0.0.1 with free ports and lives in one scratch
 directory. Waiting is always for a condition with a deadline, never for time
 alone. Every process a test started is ended by its pid.
 """
+import collections
 import contextlib
 import glob
 import hashlib
@@ -102,6 +103,18 @@ def make_file(path, size, seed=1):
     return path
 
 
+reserved_ports = collections.deque(maxlen=64)  # select() takes only low descriptors
+
+
+def reserve_port():
+    """A port of the loopback that no other test gets, also while nothing listens on it."""
+    keeper = socket.socket()
+    keeper.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+    keeper.bind(('127.0.0.1', 0))
+    reserved_ports.append(keeper)
+    return keeper.getsockname()[1]
+
+
 def connect(state):
     """To the engine of this profile, however long its path is; or None."""
     line = socket.socket(socket.AF_UNIX)
@@ -176,6 +189,8 @@ class Tracker:
         log = open(self.log_path, 'ab')
         before = os.path.getsize(self.log_path)
         listen = '%d' if self.host else '127.0.0.1:%d'
+        if not self.host and not self.port:
+            self.port = reserve_port()
         self.process = subprocess.Popen(
             self.prefix + [os.path.join(self.build or BUILD, 'p2p-tracker'),
              '--config', self.lab.config, '--data-dir', self.data,

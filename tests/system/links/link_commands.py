@@ -12,7 +12,7 @@ import time
 from urllib.parse import urlsplit
 
 import clientlib
-from clientlib import BUILD, DEADLINE, Lab, check, make_file, sha256, wait_for
+from clientlib import BUILD, DEADLINE, Lab, check, make_file, reserve_port, sha256, wait_for
 
 MANUAL = os.path.join(os.environ.get('srcdir', '.'), 'docs/links.md')
 NGINX = shutil.which('nginx', path=os.environ['PATH'] + ':/usr/sbin')
@@ -32,11 +32,6 @@ def works(link, rest=''):
 def listens(link):
     with socket.socket() as s:
         return s.connect_ex(('127.0.0.1', urlsplit(link['url']).port)) == 0
-
-
-def free_port():
-    with socket.create_server(('127.0.0.1', 0)) as s:
-        return s.getsockname()[1]
 
 
 def share(client, name):
@@ -233,7 +228,7 @@ def own_certificate(lab, alice):
 
 
 def behind_nginx(lab, alice):
-    port, inner = free_port(), free_port()
+    port, inner = reserve_port(), reserve_port()
     with open(MANUAL) as f:
         recipe = re.search(r'```nginx\n(.*?)```', f.read(), re.S)[1]
     recipe = recipe.replace('listen 443', 'listen 127.0.0.1:%d' % port) \

@@ -13,18 +13,13 @@ import sys
 import time
 
 import trackerlib
-from clientlib import DEADLINE, Lab, check, make_file, run, sha256, wait_for
+from clientlib import DEADLINE, Lab, check, make_file, reserve_port, run, sha256, wait_for
 from evillib import Evil, Refusal, client_context, database, server_context
 from peerlib import BLOCK, Ended, Peer
 from trustlib import History, Key, Person, Secret, b64
 from trustlib import sha256 as hash_of
 
 UNSIGNED = 'that no authorised member signed'
-
-
-def free_port():
-    with socket.create_server(('127.0.0.1', 0)) as s:
-        return s.getsockname()[1]
 
 
 def refused(client, line):
@@ -39,7 +34,7 @@ class World:
     admin and made an invitation; there is a backup from that time."""
 
     def __init__(self, lab):
-        self.lab, self.evil, self.door = lab, None, free_port()
+        self.lab, self.evil, self.door = lab, None, reserve_port()
         self.alice = alice = lab.member(
             'alice', 'lab', options=['-l', '127.0.0.1:%d' % self.door])
         self.bob = lab.member('bob', 'lab', alice)
