@@ -8,10 +8,10 @@ import time
 from collections.abc import Iterator
 
 import netlab
-from clientlib import Client, HomeLab, Lab, check, make_file, sha256, wait_for
+from clientlib import Client, HomeLab, Lab, before_timeout, check, make_file, sha256, wait_for
 
 PORT = 26666  # of every member
-TIMEOUT = 29  # seconds; a call that nothing ends takes 30
+TIMEOUT = 30  # seconds of a call that nothing ends
 AWAY = r"the tracker on alice's computer has not answered since \d\d:\d\d"
 
 
@@ -152,9 +152,11 @@ def crowd(count: int) -> Iterator[tuple[Lab, list[Member]]]:
 def within(seconds: float, what: str) -> Iterator[None]:
     """Only "full" holds a step to its time."""
     began = time.monotonic()
-    yield
+    with before_timeout(TIMEOUT, what):
+        yield
     took = time.monotonic() - began
-    check(took < (seconds if 'full' in sys.argv else TIMEOUT), '%s: %.1f s' % (what, took))
+    if 'full' in sys.argv:
+        check(took < seconds, '%s: %.1f s' % (what, took))
 
 
 def wait_offline(*members: Member) -> None:

@@ -19,6 +19,7 @@ import struct
 import subprocess
 import sys
 import tempfile
+import threading
 import time
 
 BUILD = os.environ.get('builddir', '.')
@@ -78,6 +79,25 @@ def wait_rounds(client, condition, what, rounds=250):
         client.do('show_downloads')
         return condition()
     return wait_for(after_a_round, what, rounds * POLL)
+
+
+@contextlib.contextmanager
+def before_timeout(seconds, what):
+    """A step that must not wait for a timeout of the programs which no option can lengthen.
+    As in wait_for, only pauses count, so a stall of the machine is free."""
+    done = threading.Event()
+    pauses = 0
+
+    def count():
+        nonlocal pauses
+        while not done.wait(POLL):
+            pauses += 1
+    threading.Thread(target=count, daemon=True).start()
+    try:
+        yield
+    finally:
+        done.set()
+    check(pauses * POLL < 0.95 * seconds, '%s, without the timeout of %d s' % (what, seconds))
 
 
 def sha256(path):

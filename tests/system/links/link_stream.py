@@ -5,10 +5,9 @@ import concurrent.futures
 import io
 import os
 import random
-import time
 import zipfile
 
-from clientlib import Client, Lab, check, run, wait_for
+from clientlib import Client, Lab, before_timeout, check, run, wait_for
 from streamlib import arrives, request
 
 K = 1024
@@ -130,8 +129,8 @@ def folder(alice: Client, bob: Client) -> None:
 
 
 def is_refused_early(url: str) -> bool:
-    start = time.monotonic()
-    return request(url).status == 503 and time.monotonic() - start < STALL_S
+    with before_timeout(STALL_S, 'an answer'):
+        return request(url).status == 503
 
 
 def in_the_way(alice: Client, bob: Client) -> None:

@@ -16,7 +16,7 @@ def give(giver, taker, group, name, seed):
     """`giver` shares a file that `taker` then has, byte for byte."""
     path = make_file(os.path.join(giver.home, name), SIZE, seed=seed)
     giver.do('upload_file %s %s' % (path, group))
-    taker.do('download_file %s %s' % (group, name), seconds=60)
+    taker.do('download_file %s %s' % (group, name))
     return sha256(os.path.join(taker.home, name)) == sha256(path)
 
 
@@ -54,7 +54,7 @@ def one_home():
             lab.tracker.kill()
             first.move(99)
             lab.tracker.start()
-            bob.do('download_file lab b.bin', seconds=60)
+            bob.do('download_file lab b.bin')
             check(sha256(os.path.join(bob.home, 'b.bin')) == sha256(path),
                   'also when one has a new address since it shared the file')
 
@@ -79,11 +79,11 @@ def giver_at_home():
             carol = lab.member('carol', 'lab', alice,
                                host=net.host('carol', behind=office))
             dave = lab.member('dave', 'lab', alice, host=net.host('dave'))
-            carol.do('download_file lab a.bin', seconds=60)
+            carol.do('download_file lab a.bin')
             for gone in (alice, bob):
                 gone.stop()
                 lab.clients.remove(gone)
-            dave.do('download_file lab a.bin', seconds=60)
+            dave.do('download_file lab a.bin')
             check(sha256(os.path.join(dave.home, 'a.bin')) ==
                   sha256(os.path.join(carol.home, 'a.bin')),
                   'and one that was a loader before')

@@ -13,7 +13,7 @@ import time
 
 import clientlib
 import netlab
-from clientlib import Lab, Staging, check, sha256, wait_for
+from clientlib import NO_TIMEOUTS, Lab, Staging, check, sha256, wait_for
 from clusterlib import Cluster
 from reachlib import Player
 
@@ -135,15 +135,15 @@ def crawling(net, lab):
 
 def forgotten(net, lab):
     """The time-outs are too long to be of help."""
-    alice = lab.member('alice', 'lab', host=net.host('alice', up=3000))
-    bob = at_home(net, lab, 'bob', 'symmetric', alice, ['--set', 'timeout.request=600'])
+    alice = lab.member('alice', 'lab', options=NO_TIMEOUTS, host=net.host('alice', up=3000))
+    bob = at_home(net, lab, 'bob', 'symmetric', alice, NO_TIMEOUTS)
     share(alice, 'big', 2 << 20)
     bob.send('download_file lab big')
     row, = wait_for(lambda: [p for p in alice.do('peers lab big') if p['total_up']], 'data')
     port = row['address'].rsplit(':', 1)[1]
     bob.router.run('nft', 'insert rule inet filter forward meta l4proto tcp '
                    'ct reply proto-dst %s drop' % port)
-    check(bob.answer(60)['ok'], 'a connection that a router has forgotten is replaced')
+    check(bob.answer()['ok'], 'a connection that a router has forgotten is replaced')
 
 
 def with_cluster(net, lab):

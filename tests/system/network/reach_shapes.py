@@ -38,7 +38,7 @@ def give(giver, taker, way=None):
         wait_for(lambda: [p['way'] for p in giver.do('peers lab ' + name)] == [way],
                  'peers to say ' + way)
         giver.do('limit up none')
-    assert taker.answer(60)['ok']
+    assert taker.answer()['ok']
     return sha256(os.path.join(taker.home, name)) == sha256(path)
 
 

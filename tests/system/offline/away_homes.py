@@ -9,11 +9,12 @@ from awaylib import Homes, Member, homes, restart, wait_offline
 from clientlib import check, wait_for
 
 
-def first_list(carol: Member) -> None:
-    """A slow machine may run out of the 5 s that are left to the members."""
+def first_list(story: Homes, carol: Member) -> None:
+    """The tracker has 2.5 s. A slow machine may run out of the second that members get then."""
     began = time.monotonic()
+    story.pull_cable()
     seeders = {row['name']: row['seeders'] for row in carol.do('list_files lab')}
-    check(seeders['bob.bin'] == 1 or time.monotonic() - began > 4.5,
+    check(seeders['bob.bin'] == 1 or time.monotonic() - began > 3,
           'the first list waits for the members: %s' % seeders)
 
 
@@ -80,8 +81,7 @@ def main() -> None:
                 one.sees(other.name + '.bin')
         check([one.calls.read('packets') for one in friends] == [0, 0, 0],
               'nobody calls a member while the tracker answers')
-        story.pull_cable()
-        first_list(friends[1])
+        first_list(story, friends[1])
         wait_offline(*friends)
         lists(friends[1])
         go_on(*friends)

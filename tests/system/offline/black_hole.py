@@ -6,9 +6,9 @@ import re
 
 import clientlib
 import netlab
-from clientlib import HomeLab, Lab, check, make_file, wait_for
+from clientlib import NO_TIMEOUTS, HomeLab, Lab, before_timeout, check, make_file, wait_for
 
-SOON = 15  # seconds; a call to a tracker is given up after 30
+SILENCE = 40  # seconds after which NO_TIMEOUTS gives up a silent tracker
 
 
 def leave(*clients):
@@ -20,21 +20,22 @@ def leave(*clients):
 def other_trackers():
     with netlab.Net() as net, HomeLab() as lab:
         hosts = {name: net.host(name) for name in ('alice', 'bob')}
-        alice, bob = (lab.client(name, host=hosts[name]) for name in hosts)
+        alice, bob = (lab.client(name, NO_TIMEOUTS, hosts[name]) for name in hosts)
         for client in alice, bob:
             client.do('host start')
             client.do('create_user ' + client.name)
             client.do('create_group of-' + client.name)
         bob.do('join %s bob' % alice.do('invite of-alice')['line'])
         hosts['alice'].cable(cable=0)
-        check(len(bob.do('list_groups', SOON)) == 2, 'the list does not wait')
+        with before_timeout(SILENCE, 'the list'):
+            check(len(bob.do('list_groups')) == 2, 'both groups are listed')
         wait_for(lambda: 'of-alice cannot be changed now' in bob.log(), 'the warning')
 
 
 def removal():
     with netlab.Net() as net, Lab(net.host('t')) as lab:
         laptop = net.host('laptop')
-        alice = lab.member('alice', 'club', host=net.host('desk', up=500))
+        alice = lab.member('alice', 'club', options=NO_TIMEOUTS, host=net.host('desk', up=500))
         bob = lab.member('bob', 'club', alice, host=laptop)
         alice.do('upload_file %s club' % make_file(lab.path('a.bin'), 8 << 20))
         bob.send('download_file club a.bin')
@@ -46,7 +47,7 @@ def removal():
         wait_for(is_loading, 'data to flow')
         lab.host.cable(cable=0)
         alice.send('remove_member club bob')
-        wait_for(lambda: not is_loading(), 'bob to be cut off', SOON)
+        wait_for(lambda: not is_loading(), 'bob to be cut off')
         lab.host.cable(cable=1)
         check(alice.answer()['ok'], 'he is cut off first, and taken out later')
 
