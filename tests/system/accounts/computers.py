@@ -27,6 +27,11 @@ def is_in(client: Client) -> bool:
     return client.ask('sessions')['ok'] and client.ask('whoami')['ok']
 
 
+def log_in(laptop: Client) -> None:
+    laptop.do(LOGIN)
+    wait_for(lambda: 'laptop' in computers(laptop), 'the tracker to know the login')
+
+
 def switch_off(laptop: Client, desk: Client) -> None:
     laptop.kill()
     wait_for(lambda: not computers(desk)['laptop']['online'], 'the laptop to be off')
@@ -75,10 +80,10 @@ def revoke_online(desk: Client, laptop: Client, bob: Client) -> None:
     check(os.path.exists(os.path.join(laptop.home, 'a.bin')), 'its files stay')
     desk.do('set computer.name desk')
     check(set(computers(desk)) == {'desk'}, 'it is no longer listed')
-    laptop.do(LOGIN)
+    log_in(laptop)
     laptop.do('logout')
     wait_for(lambda: set(computers(desk)) == {'desk'}, 'a logout to be known')
-    laptop.do(LOGIN)
+    log_in(laptop)
 
 
 def revoke_offline(lab: Lab, desk: Client, laptop: Client) -> None:
@@ -99,7 +104,7 @@ def false_orders(lab: Lab, desk: Client, laptop: Client) -> None:
     path = os.path.join(lab.tracker.data, 'computers', desk.do('whoami')['user_id'])
     with open(path) as f:
         old, = [k for k in json.load(f) if k['order']]
-    laptop.do(LOGIN)
+    log_in(laptop)
     for what in 'replayed', 'forged':
         lab.tracker.stop()
         with open(path) as f:
@@ -112,7 +117,7 @@ def false_orders(lab: Lab, desk: Client, laptop: Client) -> None:
         back(lab, desk, laptop)
         check(computers(desk)['laptop']['revoked'] and is_in(laptop) and is_in(desk),
               'a %s order is delivered, and ignored' % what)
-    laptop.do(LOGIN)
+    log_in(laptop)
     wait_for(lambda: not computers(desk)['laptop']['revoked'], 'a login to cancel the order')
 
 
@@ -139,7 +144,7 @@ def main() -> None:
         desk = lab.member('alice', 'lab')
         bob = lab.member('bob', 'lab', desk)
         laptop = lab.client('laptop', ['--set', 'computer.name=laptop'])
-        laptop.do(LOGIN)
+        log_in(laptop)
         names(lab, desk, laptop, bob)
         revoke_online(desk, laptop, bob)
         revoke_offline(lab, desk, laptop)

@@ -27,6 +27,9 @@ def asleep(story: Homes) -> Iterator[None]:
     """It hears nothing, also not the router's announcement, and keeps its own address."""
     laptop, end = story.alice.host, time.monotonic() + SLEEP
     story.alice.do('invite lab --for 10s')
+    for one in story.lab.clients:
+        if one.process.poll() is None:
+            one.do('history lab')  # a move without that entry would be a fork
     pids = laptop.pids()
     laptop.run('nft', 'add table inet lid; add chain inet lid in '
                '{ type filter hook input priority 0; }; add rule inet lid in iif eth0 drop')

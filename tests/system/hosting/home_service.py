@@ -44,7 +44,7 @@ def life(lab, alice):
 
     alice.stop()
     os.kill(pid, 9)
-    wait_for(lambda: not trackers(alice), 'its end')
+    wait_for(lambda: not clientlib.is_running(pid), 'its end')
     alice.start()
     check(groups(alice) == ['lab'] and alice.do('host') == said,
           'after a power cut it is back before the first command')

@@ -54,6 +54,7 @@ def one_home():
             lab.tracker.kill()
             first.move(99)
             lab.tracker.start()
+            wait_for(lambda: bob.fresh('list_files lab')['ok'], 'the tracker')
             bob.do('download_file lab b.bin')
             check(sha256(os.path.join(bob.home, 'b.bin')) == sha256(path),
                   'also when one has a new address since it shared the file')

@@ -58,9 +58,9 @@ def explained(net, lab):
     bob.start()  # the download goes on, and he can be asked
     text = 'member alice is not reachable: your router gives every connection another port'
     wait_for(lambda: text in str(bob.transfer('big')), 'the obstacle')
-    check(ways(bob, 'big') == [('alice', 'none', None)] and
-          text in str(bob.do('peers lab big')) and text in str(bob.do('why lab big')),
-          'peers and why name the person, the obstacle and a remedy')
+    wait_for(lambda: ways(bob, 'big') == [('alice', 'none', None)] and
+             text in str(bob.do('peers lab big')) and text in str(bob.do('why lab big')),
+             'peers and why to name the person, the obstacle and a remedy')
     carol = lab.member('carol', 'lab', alice, ['--set', 'net.relay=100'], net.host('carol'))
     wait_for(lambda: ways(bob, 'big') == [('alice', 'relay', 'carol')] and
              ways(alice, 'big') == [('bob', 'relay', 'carol')], 'the relay of a member')

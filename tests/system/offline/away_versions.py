@@ -47,8 +47,9 @@ def agree(one, other):
     wait_for(lambda: listed(one) == listed(other), '%s and %s to agree' % (one.name, other.name))
 
 
-def stamps(top):
-    found = {os.path.join(at, name) for at, _, names in os.walk(top) for name in names}
+def stamps(follower):
+    wait_for(lambda: follower.do('follows')[0]['pending'] == 0, 'the follower to rest')
+    found = {os.path.join(at, name) for at, _, names in os.walk(follower.home) for name in names}
     return {path: (os.stat(path).st_ino, os.stat(path).st_mtime_ns) for path in found}
 
 
@@ -66,7 +67,7 @@ def before(lab, alice, bob, carol, dave):
     carol.do('download_file lab album')
     bob.stop()
     dave.do('unpublish lab oops')
-    wait_for(lambda: 'oops' not in dict(listed(carol)), 'the withdrawal')
+    wait_for(lambda: 'oops' not in dict(listed(alice) + listed(carol)), 'the withdrawal')
     lab.tracker.kill()
 
 
@@ -114,8 +115,7 @@ def versions(alice, bob, carol):
 def holder_goes(alice, bob, carol):
     share(alice, 'notes', 2)
     follows(bob, alice, 'notes')
-    wait_for(lambda: bob.do('follows')[0]['pending'] == 0, 'the follower to rest')
-    kept = stamps(bob.home), bob.do('trash')
+    kept = stamps(bob), bob.do('trash')
     alice.stop()
     bob.stop()
     bob.start()
@@ -137,7 +137,7 @@ def back(lab, alice, bob, dave, kept):
              'a served file that was deleted meanwhile to be withdrawn')
     share(alice, 'last', 1)
     follows(bob, alice, 'last')
-    now = stamps(bob.home)
+    now = stamps(bob)
     del now[bob.home + '/lab/last']
     check((now, bob.do('trash')) == kept, 'the follower downloads and trashes nothing again')
     share(alice, 'album/a', 'at the tracker')
@@ -176,6 +176,8 @@ def again(lab, alice, bob, carol, dave):
     follows(bob, alice, 'album/a')
     arrives(carol.home + '/late', alice.home + '/late')
     print('ok: an order outlasts a list that lacks its file')
+    wait_for(lambda: ('notes', alice.transfer('notes')['hash']) in listed(dave, 'fresh'),
+             'the tracker to get the version')
     agree(alice, dave)
     dave.do('download_file lab notes')
     check(sha256(dave.home + '/notes') == sha256(alice.home + '/notes') and

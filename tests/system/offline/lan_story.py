@@ -46,7 +46,8 @@ def before(lab, net, alice, bob, carol):
     carol.stop()
     alice.do('unpublish lab old.bin')
     carol.start()
-    check(set(files(carol)) == {'kept.bin'}, 'a file is withdrawn')
+    check(wait_for(lambda: tracker_list(carol), 'the tracker') == {'kept.bin'},
+          'a file is withdrawn')
     dave = lab.member('dave', 'lab', alice, host=net.host('dave'))
     files(dave)
     for one in alice, carol:

@@ -7,6 +7,7 @@ import os
 import signal
 import sqlite3
 
+import profilelib
 from clientlib import Client, Lab, check, freeze, make_file, run, wait_for
 
 
@@ -25,6 +26,11 @@ def is_fresh(client: Client, files: list) -> bool:
     reply = client.ask('list_files club')
     return (reply['ok'] and 'warnings' not in reply and
             sorted((row['name'], row['seeders']) for row in reply['result']) == files)
+
+
+def committed(client: Client) -> list:
+    """A list that came before the command is committed a moment later."""
+    return list(profilelib.rows(client, 'catalogs').values())
 
 
 def stored_rows(client: Client) -> int:
@@ -71,6 +77,7 @@ def changes_meanwhile(lab: Lab, alice: Client, bob: Client) -> None:
     bob.start()
     check([name for name, _ in listed(bob, 'list_files club', False)] == ['Alto', 'tenor'],
           'the first list after a start has what changed meanwhile')
+    wait_for(lambda: b'tenor' in b''.join(committed(bob)), 'the commit')
     bob.kill()
     alice.stop()
     lab.tracker.stop()
@@ -88,11 +95,13 @@ def nobody_elses(lab: Lab, alice: Client, bob: Client) -> None:
     wait_for(lambda: alice.fresh('list_my_groups')['ok'], 'the tracker')
     carl = lab.member('carl', 'club', alice)
     carl.do('list_files club')
+    wait_for(lambda: len(committed(carl)) == 3, 'the commit')
     check(stored_rows(carl) == 3, 'two files and a head are stored')
     carl.stop()
     alice.do('remove_member club carl')
     carl.start()
     carl.refused('list_files club', 'not_authorised')
+    wait_for(lambda: not committed(carl), 'the commit')
     check(stored_rows(carl) == 0, 'a removed member keeps no list')
     bob.do('logout')
     bob.do('create_user dora')

@@ -71,9 +71,8 @@ def main():
             client.start()
         # They may meet eve too, before they hear of her removal.
         for client, other in (taker, third), (third, taker):
-            wait_for(lambda: address_of(other) in met(client), 'the other one to be met')
-            check(address in met(client),
-                  '%s was introduced to one it never met' % client.name)
+            wait_for(lambda: {address, address_of(other)} <= set(met(client)), 'both to be met')
+            print('ok: %s was introduced to one it never met' % client.name)
         giver.do('limit up none')
         for client in (taker, third):
             wait_for(lambda: (client.transfer('data.bin') or {}).get('state') ==

@@ -25,6 +25,8 @@ def main():
         owner = log_in(lab.tracker.port, 'anna', 'password of anna')
         key, shown = owner.person.key, owner.history('club')
         ghost, newcomer = Person('ghost'), Person('newcomer')
+        bob.do('history club')
+        bob.stop()  # without a tracker the two would talk, and pass the news on
         with contextlib.closing(Evil(lab)) as evil:
             evil.show(shown)
             evil.answers['group.certificate'] = lambda params: {
@@ -34,6 +36,7 @@ def main():
                   "the creator signs members' keys only")
             anna.do('export_member club ' + lab.path('pems'))  # and comes to an end
             del evil.answers['group.certificate']
+            bob.start()
 
             before, began = questions(evil, 'anna'), time.monotonic()
             check(not any(lets_in(anna, item, ghost) for _ in range(100)) and

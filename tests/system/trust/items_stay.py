@@ -13,8 +13,8 @@ from profilelib import WITHDRAWN, has_flag
 
 
 def signers(client):
-    reply = client.fresh('list_files club')
-    return reply['ok'] and {r['name']: r['publisher'] for r in reply['result']}
+    reply = wait_for(lambda: (r := client.fresh('list_files club'))['ok'] and r, 'the tracker')
+    return {r['name']: r['publisher'] for r in reply['result']}
 
 
 def share(lab, client, name, seed=1):
@@ -65,11 +65,11 @@ def away_meanwhile(lab, anna, carl):
     answer = anna.ask('passwd "another password of anna" a-third-long-password')
     check(answer['ok'] and 'not_signed' in answer.get('warnings', ()) and
           '1 item of club is unavailable' in anna.log(), 'passwd says what it could not sign')
-    wait_for(lambda: sorted(signers(carl) or ()) == ['one', 'three', 'two'],
+    wait_for(lambda: sorted(signers(carl)) == ['one', 'three', 'two'],
              'only the files that are here to be signed')
     os.rename(lab.path('elsewhere'), lab.path('late'))
     anna.do('verify club late')
-    wait_for(lambda: (signers(carl) or {}).get('late') == 'anna',
+    wait_for(lambda: signers(carl).get('late') == 'anna',
              'the file to be signed when it is back')
     anna.do('unpublish club late')
 
@@ -89,7 +89,7 @@ def backup_restored(lab, anna, carl):
     os.rename(lab.path('backup'), lab.tracker.data)
     lab.tracker.start()
     digest = anna.transfer('two')['hash']
-    wait_for(lambda: set(signers(carl) or ()) == {'two', 'three', 'four'} and
+    wait_for(lambda: set(signers(carl)) == {'two', 'three', 'four'} and
              digest.encode() in carl.last_line, 'the list as it was')
     carl.do('download_file club two')
     check(sha256(carl.home + '/two') == sha256(lab.path('two')),

@@ -22,9 +22,11 @@ def share(lab, client, name, seed):
     return sha256(path)
 
 
-def start_tracker(lab, client):
+def start_tracker(lab):
     lab.tracker.start()
-    wait_for(lambda: client.fresh('list_files club')['ok'], 'the tracker')
+    for client in lab.clients:
+        if client.process.poll() is None:
+            wait_for(lambda: client.fresh('list_files club')['ok'], 'the tracker')
 
 
 def one_name_twice(lab, anna, bob, carl):
@@ -91,7 +93,7 @@ def other_certificate(lab, carl):
                        % (table, column), (hashlib.sha256(info).hexdigest(), value))
     db.close()
     carl.start()
-    start_tracker(lab, carl)
+    start_tracker(lab)
     wait_for(lambda: carl.fresh('list_files own').get('result'), 'the list')
     text = carl.refused('download_file own stray', 'verify')
     check(own != other and "another group's certificate" in text, 'refused: ' + text)
@@ -105,7 +107,7 @@ def older_one(lab, anna, carl):
     lab.tracker.stop()
     shutil.copytree(lab.tracker.data, lab.path('backup'),
                     ignore=shutil.ignore_patterns('bulletin'))  # a socket
-    start_tracker(lab, anna)
+    start_tracker(lab)
     anna.do('unpublish club prices')
     share(lab, anna, 'prices', 4)
     wait_for(lambda: carl.fresh('list_files club')['ok'], 'the new one')
@@ -114,7 +116,7 @@ def older_one(lab, anna, carl):
     shutil.rmtree(lab.tracker.data)
     os.rename(lab.path('backup'), lab.tracker.data)
     carl.start()
-    start_tracker(lab, carl)
+    start_tracker(lab)
     check(files(carl)['prices']['state'] == 'older', 'known after a restart')
     text = carl.refused('download_file club prices', 'verify')
     check('older than a version you saw' in text, 'not loaded: ' + text)
@@ -134,7 +136,7 @@ def exchanged(lab, carl):
         for table in 'items', 'listings':  # a forger is no flipped bit
             db.execute('UPDATE %s SET checksum = NULL' % table)
     db.close()
-    start_tracker(lab, carl)
+    start_tracker(lab)
     found = files(carl)
     check(set(found) == {'notes', 'plan'}, 'a changed line is not listed')
     check('1 file of club is not shown' in carl.log(), 'but counted')
