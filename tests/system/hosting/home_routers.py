@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 """Asking routers for a port: a real one in each of its protocols, one that says
 no, and those that talk nonsense. Each story has a home of its own."""
+import contextlib
 import os
 import subprocess
 import sys
@@ -52,12 +53,13 @@ class Home:
             client.stop()
         with WIRING:  # wiring another home runs "ip" in this router too
             for pid in self.router.pids():
-                os.kill(pid, 9)
+                with contextlib.suppress(ProcessLookupError):
+                    os.kill(pid, 9)
 
 
 def process_named(host, name):
     for pid in host.pids():
-        with open('/proc/%d/comm' % pid) as f:
+        with contextlib.suppress(OSError), open('/proc/%d/comm' % pid) as f:
             if f.read().strip() == name:
                 return pid
     return None

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """The scaled photos of a link: what they show, what they cost, and bad ones."""
+import glob
 import os
 import re
 import select
@@ -30,7 +31,7 @@ def page(url: str) -> str:
 
 
 def cached(client: Client) -> list[Path]:
-    return list(Path(client.state).glob('thumbnails/*/*'))
+    return [Path(one) for one in glob.glob(client.state + '/thumbnails/*/*')]
 
 
 def orientations(alice: Client) -> None:

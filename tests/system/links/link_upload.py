@@ -68,7 +68,7 @@ def half_sent(method: str, url: str) -> socket.socket:
 
 
 def parts(top: Path) -> list[str]:
-    return glob.glob('%s/.p2ptui-upload-*' % top)
+    return glob.glob('%s/**/.p2ptui-upload-*' % top, recursive=True)
 
 
 def share(alice: Client, name: str, options: str = '--upload --local') -> tuple[Path, str]:
@@ -88,7 +88,7 @@ def with_curl(alice: Client) -> None:
     start = time.monotonic()
     said = subprocess.check_output(
         link['curl_upload'].replace('FILE', '"Grüße 1.bin" -s --noproxy "*"'),
-        shell=True, cwd=alice.home).decode()
+        shell=True, cwd=alice.home, timeout=DEADLINE).decode()
     check(time.monotonic() - start > 1.4, 'the download limit holds')
     alice.do('limit down none')
     added = top / 'guest/Grüße 1.bin'
@@ -151,7 +151,7 @@ def renamed(alice: Client) -> None:
     alice.do('upload_file %s club' % top)
     wait_for(lambda: 'any more' in (alice.do('links')[-1]['reason'] or ''), 'and in a new version')
     alice.do('unlink club ' + url)
-    wait_for(lambda: not list(top.rglob('.p2ptui-upload-*')), 'its parts to end with the link')
+    wait_for(lambda: not parts(top), 'its parts to end with the link')
 
 
 def refusals(alice: Client) -> None:
