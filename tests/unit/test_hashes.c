@@ -22,6 +22,7 @@
 #include "util/buf.h"
 #include "util/err.h"
 #include "wire/manifest.h"
+#include "engine/local/store/storage.h"
 #include "wire/peermsg.h"
 
 enum { KIB = 1024, BLOCK = 16 * KIB, HEAD = 4 + 49 };
@@ -196,7 +197,7 @@ static void hashes_of_single_block(void **state)
 }
 
 /* Leaves that were damaged in the file of leaves are made again from the
- * data. */
+ * data, also when the file has changed elsewhere. */
 static void hashes_answer_with_damaged_leaves(void **state)
 {
     static const uint8_t zeros[4][32];
@@ -209,6 +210,9 @@ static void hashes_answer_with_damaged_leaves(void **state)
 
     (void)state;
     stage_open(&t, 5 * 64 * KIB, 64 * KIB);
+    assert_int_equal(
+        truncate(storage_path(content_storage(t.node->content)), 6 * 64 * KIB),
+        0);
     fd = leaves_open(t.node->state, t.m);
     assert_int_equal(leaves_write(fd, t.m, 2, zeros, 4), 0);
     hashes_request(t.m, 2, 0, &r);

@@ -624,8 +624,8 @@ static bool has_grown(struct storage *s, const struct manifest_file *file)
     return result;
 }
 
-int storage_hash_piece(struct storage *s, uint32_t piece, uint8_t (*leaves)[32],
-                       bool *matches, struct err *e)
+static int hash_piece(struct storage *s, uint32_t piece, enum read_kind kind,
+                      uint8_t (*leaves)[32], bool *matches, struct err *e)
 {
     uint8_t *buffer = disk_scratch();
     const struct manifest_file *file;
@@ -645,8 +645,8 @@ int storage_hash_piece(struct storage *s, uint32_t piece, uint8_t (*leaves)[32],
     }
     expected = manifest_piece_hash(s->m, piece);
     file = manifest_piece(s->m, piece, &start, &length);
-    if (start + length == file->size && atomic_load(&s->is_complete) &&
-        has_grown(s, file)) {
+    if (kind == READ_HASHING && start + length == file->size &&
+        atomic_load(&s->is_complete) && has_grown(s, file)) {
         return 0;
     }
     for (done = 0; done < length; done += DISK_BUFFER) {
@@ -654,7 +654,7 @@ int storage_hash_piece(struct storage *s, uint32_t piece, uint8_t (*leaves)[32],
             length - done < DISK_BUFFER ? length - done : DISK_BUFFER;
         struct iovec part = {.iov_base = buffer, .iov_len = now};
 
-        rv = read_parts(s, piece, done, &part, 1, READ_HASHING, e);
+        rv = read_parts(s, piece, done, &part, 1, kind, e);
         if (rv < 0) {
             /* What was never written, or is gone, does not match. */
             return !atomic_load(&s->is_complete) &&
@@ -669,6 +669,18 @@ int storage_hash_piece(struct storage *s, uint32_t piece, uint8_t (*leaves)[32],
                       s->m->piece_length, root);
     *matches = memcmp(root, expected, sizeof root) == 0;
     return 0;
+}
+
+int storage_hash_piece(struct storage *s, uint32_t piece, uint8_t (*leaves)[32],
+                       bool *matches, struct err *e)
+{
+    return hash_piece(s, piece, READ_HASHING, leaves, matches, e);
+}
+
+int storage_hash_unchecked(struct storage *s, uint32_t piece,
+                           uint8_t (*leaves)[32], bool *matches, struct err *e)
+{
+    return hash_piece(s, piece, READ_UNCHECKED, leaves, matches, e);
 }
 
 /* ---- The whole ---------------------------------------------------------- */

@@ -154,6 +154,10 @@ int storage_rescue_all(struct storage *s, struct err *e);
 int storage_hash_piece(struct storage *s, uint32_t piece, uint8_t (*leaves)[32],
                        bool *matches, struct err *e);
 
+/* The same, even if the file has changed elsewhere. */
+int storage_hash_unchecked(struct storage *s, uint32_t piece,
+                           uint8_t (*leaves)[32], bool *matches, struct err *e);
+
 /* Stamps of all files in manifest order (file_count of them). One that is
  * missing, or no file, is counted and has a stamp that is all zero. Worker. */
 int storage_look(struct storage *s, struct storage_stamp *out, size_t *missing,

@@ -247,8 +247,8 @@ static int read_leaves(struct cache *c, uint32_t piece, struct err *e)
             _("The leaves file of %s was empty or corrupt, and is rebuilt"),
             c->h->m->name);
     }
-    rv = storage_hash_piece(content_storage(c->h->content), piece, c->leaves,
-                            &matches, e);
+    rv = storage_hash_unchecked(content_storage(c->h->content), piece,
+                                c->leaves, &matches, e);
     if (rv == 0 && !matches) {
         rv = err_set(e, P2P_EVERIFY, "piece %u changed on disk", piece);
     } else if (rv == 0) {
