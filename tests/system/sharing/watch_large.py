@@ -6,25 +6,30 @@ import os
 import shutil
 
 from clientlib import Lab, check, run, wait_for
-from placelib import fill
-from publishlib import check_download, contents, version, wait_listed
+from placelib import fill, tree
+from publishlib import contents, version, wait_listed
 
 UNTIDY = {'rest/.DS_Store': 1, 'rest/a:b': 2, 'rest/Case': 3, 'rest/case': 4, 'rest.txt': 5,
           'rest-2/a': 6, 'odd?/deep/a': 7, 'linked/a': 8, 'emptied/deep/a': 9, 'gone/deep/a': 10,
-          'old/deep/a': 11, 'tools/run': 12, 'pair/name': 13, 'twin/a': 14, 'from/a': 15,
-          'to/b': 16, 'edited/deep/a': 70000, 'kind/a': 17, 'filled/a': 18,
-          'rest/film': 8 << 20}
+          'old/deep/a': 11, 'tools/run': 12, 'pair/name': 13, 'twin/a': 14, 'filled/a': 15,
+          'rest/.git/a': 16, 'rest/.git/.b': 17, 'edited/deep/a': 70000, 'rest/film': 8 << 20}
 
 
-def change_all(top):
+def add(top):
+    os.chmod(top + '/tools/run', 0o755)
+    fill(top, {'pair/NAME': 1, 'TWIN/a': 2, 'edited/deep/a': 80000, 'odd?/deep/b': 4,
+               'filled/empty/a': 5, 'fresh/deep/a': 6})
+
+
+def remove(top):
     os.remove(top + '/emptied/deep/a')
     shutil.rmtree(top + '/gone')
-    shutil.rmtree(top + '/kind')
     os.rename(top + '/old', top + '/new')
-    os.rename(top + '/from/a', top + '/to/a')
-    os.chmod(top + '/tools/run', 0o755)
-    fill(top, {'pair/NAME': 1, 'TWIN/a': 2, 'edited/deep/a': 80000, 'kind': 3, 'odd?/deep/b': 4,
-               'filled/empty/a': 5, 'fresh/deep/a': 6})
+
+
+def report(client):
+    info = client.ask('info club top').get('result', {})
+    return info.get('left_out'), info.get('hidden_names')
 
 
 def main():
@@ -37,34 +42,43 @@ def main():
         os.symlink('../rest.txt', top + '/rest/link')
         os.link(top + '/linked/a', lab.path('outside'))
         anna.do('upload_file %s club --watch' % top)
-        numbers = itertools.count()
+        numbers, first = itertools.count(), report(anna)
+        check('rest/.DS_Store' in str(first[0]) and first[1] == '2', 'the report of a whole scan')
 
         def publish():
             name = 'mark-%d' % next(numbers)
             fill(top, {name: 1})
-            return wait_listed(bob, 'top', name)
+            wait_listed(bob, 'top', name)
 
-        def misses_a_silent_change():
+        def has_silent_change():
+            return contents(bob, 'top')['linked/a'] == os.path.getsize(top + '/linked/a')
+
+        def skips_a_directory():
             with open(lab.path('outside'), 'ab') as f:  # no event tells of this
                 f.write(b'x')
-            return publish()['linked/a'] < os.path.getsize(top + '/linked/a')
+            publish()
+            return not has_silent_change()
 
-        wait_for(misses_a_silent_change, 'a scan that skips a directory; the first is whole')
-        check('rest/.DS_Store' in str(anna.do('info club top')), 'what it left out is still named')
+        wait_for(skips_a_directory, 'a partial scan; the first is whole')
         leaves = '%s/pieces/%s.leaves' % (anna.state, version(bob, 'top'))
         wait_for(lambda: os.path.exists(leaves), 'the leaves of that version')
         check(os.stat(leaves).st_blocks <= 8, 'those of unchanged files are not written again')
+        wait_for(lambda: report(anna) == first, 'the same report of left-out and hidden names')
         anna.do('wait club top --copies 1')
-        wait_for(lambda: contents(bob, 'top')['linked/a'] == os.path.getsize(top + '/linked/a'),
-                 'a whole scan to find the change')
+        wait_for(has_silent_change, 'the whole scan of a command')
+        wait_for(skips_a_directory, 'a partial scan')
+        remove(top)
+        wait_for(has_silent_change, 'the whole scan for missing files')
 
-        change_all(top)
-        publish()
+        add(top)
+        for _ in range(2):  # the first may come with only a part of the changes
+            publish()
         before = version(bob, 'top')
         anna.do('upload_file %s club' % top)
         check(version(anna, 'top') == before, 'a whole scan finds nothing more')
         os.remove(top + '/rest/.DS_Store')
-        check_download(bob, top)
+        row, = bob.do('download_file club top %s/' % bob.home)
+        check(tree(row['path']) == tree(top), 'the copy')
 
 
 run(main)

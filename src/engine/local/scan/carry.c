@@ -516,17 +516,41 @@ struct tree_file *carry_add_file(const struct carry *c, struct tree *t,
     return f;
 }
 
+/* By the number of a file plus 1; bit 0 is set. */
+static struct bitfield *find_present(const struct carry *c,
+                                     const struct tree *t)
+{
+    struct bitfield *here =
+        bitfield_new((uint32_t)c->record->manifest->file_count + 1);
+
+    (void)bitfield_set(here, 0);
+    for (size_t i = 0; i < t->count; i++) {
+        (void)bitfield_set(here, source_at(c, t, i));
+    }
+    return here;
+}
+
+bool carry_misses_files(const struct carry *c, const struct tree *t)
+{
+    const struct manifest *m = c->record->manifest;
+    struct bitfield *here = find_present(c, t);
+    bool misses = false;
+
+    for (uint32_t i = 0; !misses && i < m->file_count; i++) {
+        misses = !bitfield_test(here, i + 1) &&
+                 !tree_is_below(t->held, m->files[i].true_path);
+    }
+    bitfield_free(here);
+    return misses;
+}
+
 static void keep_files(struct absence *a)
 {
     const struct carry *c = a->carry;
     const struct manifest *m = c->record->manifest;
-    struct bitfield *here = bitfield_new((uint32_t)m->file_count + 1);
+    struct bitfield *here = find_present(c, a->tree);
     struct bitfield *moved = bitfield_new((uint32_t)m->file_count + 1);
 
-    for (size_t i = 0; i < a->tree->count; i++) {
-        (void)bitfield_set(here, source_at(c, a->tree, i));
-    }
-    (void)bitfield_set(here, 0);
     for (size_t i = 0; i < a->tree->count && !bitfield_is_full(here); i++) {
         (void)bitfield_set(moved, carry_find(c, &a->tree->files[i].stamp));
     }

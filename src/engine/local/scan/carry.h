@@ -92,6 +92,9 @@ bool carry_keep_decayed(const struct carry *c, struct tree *t, size_t file,
 struct bitfield *carry_find_good(const struct carry *c, const struct tree *t,
                                  const struct manifest *m);
 
+/* Is a file of the item neither in `t` nor held there? */
+bool carry_misses_files(const struct carry *c, const struct tree *t);
+
 /* After tree_finish(): put back what lies at t->held, below a mount point
  * without its disk, or at `recent`. With that set (else NULL) nobody asked for
  * the version: P2P_EVERIFY while files are being deleted, P2P_ERANGE when most

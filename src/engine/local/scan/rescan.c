@@ -12,11 +12,13 @@
 #include "util/bitfield.h"
 #include "util/map.h"
 #include "engine/local/disk/layout.h"
+#include "util/err.h"
 #include "util/mem.h"
 
 enum { CHANGES_MAX = 10000 /* more count as all, which bounds the memory */ };
 
 struct rescan {
+    const struct carry *base;
     struct map *changed, *above, *skipped; /* sets of paths */
     struct bitfield *files;                /* of the base, below `skipped` */
     struct leftout left_out;               /* by a rule, in the last scan */
@@ -68,6 +70,7 @@ void rescan_add_all(struct rescan *r)
 
 void rescan_add_left_out(struct rescan *r, const struct leftout *l)
 {
+    leftout_close(&r->left_out);
     if (l->count < l->total) {
         rescan_add_all(r);
     }
@@ -120,13 +123,12 @@ static bool is_current(const struct carry *base, uint32_t file)
            strcmp(layout_file(r->layout, r->manifest, file), f->true_path) == 0;
 }
 
-size_t rescan_skip(struct rescan *r, const struct carry *base,
-                   const char *directory)
+static size_t skip(struct rescan *r, const char *directory)
 {
-    const struct manifest *m = base->record->manifest;
+    const struct manifest *m = r->base->record->manifest;
     size_t length = strlen(directory), first, end;
 
-    if (rescan_is_all(r) || map_get_text(r->above, directory) != NULL ||
+    if (map_get_text(r->above, directory) != NULL ||
         tree_is_below(r->changed, directory)) {
         return 0;
     }
@@ -134,7 +136,7 @@ size_t rescan_skip(struct rescan *r, const struct carry *base,
     for (end = first;
          end < m->file_count && lies_in(m->files[end].path, directory, length);
          end++) {
-        if (!is_current(base, (uint32_t)end) ||
+        if (!is_current(r->base, (uint32_t)end) ||
             !lies_in(m->files[end].true_path, directory, length)) {
             return 0;
         }
@@ -152,24 +154,43 @@ size_t rescan_skip(struct rescan *r, const struct carry *base,
     return end - first;
 }
 
-void rescan_fill(const struct rescan *r, const struct carry *base,
-                 struct tree *t)
+/* The walk has counted the names down to a skipped directory. */
+static void note_hidden(const struct rescan *r, struct map *set,
+                        const char *path)
 {
-    const struct manifest *m = base->record->manifest;
+    for (const char *at = path; (at = strstr(at, "/.")) != NULL; at++) {
+        char *parent = mem_strndup(path, (size_t)(at - path));
+
+        if (tree_is_below(r->skipped, parent)) {
+            (void)map_put(set, path, strlen(parent) + 1 + strcspn(at + 1, "/"),
+                          set);
+        }
+        free(parent);
+    }
+}
+
+static bool fill(const struct rescan *r, struct tree *t)
+{
+    const struct manifest *m = r->base->record->manifest;
+    struct map *hidden = map_new();
 
     for (uint32_t i = 0; r->files != NULL && i < m->file_count; i++) {
         if (bitfield_test(r->files, i)) {
-            struct tree_file *f = carry_add_file(base, t, i);
+            struct tree_file *f = carry_add_file(r->base, t, i);
 
             f->mtime = mtime_of(&f->stamp); /* the base may have no dates */
+            note_hidden(r, hidden, f->path);
         }
     }
     for (size_t i = 0; i < m->extra_count; i++) {
         if (tree_is_below(r->skipped, m->extras[i].true_path)) {
             tree_add_extra(t, m->extras[i].true_path,
                            mem_strdup(m->extras[i].true_target));
+            note_hidden(r, hidden, m->extras[i].true_path);
         }
     }
+    t->hidden += (uint32_t)map_count(hidden);
+    map_free(hidden, NULL);
     for (size_t i = 0; i < r->left_out.count; i++) {
         const struct leftout_entry *x = &r->left_out.entries[i];
 
@@ -177,4 +198,26 @@ void rescan_fill(const struct rescan *r, const struct carry *base,
             tree_leave_out(t, x->path, x->cause);
         }
     }
+    return m->has_standins;
+}
+
+/* A missing file may just have moved into a directory that was skipped. */
+bool rescan_run(struct rescan *r, const struct carry *base, struct tree *t,
+                const struct tree_setup *setup)
+{
+    struct tree_setup partial = *setup;
+
+    r->base = base;
+    partial.rescan = r;
+    partial.skip = skip;
+    partial.fill = fill;
+    if (rescan_is_all(r) || setup->only != NULL ||
+        tree_scan(t, &partial, &(struct err){0}) < 0) {
+        return false;
+    }
+    if (carry_misses_files(base, t)) {
+        tree_close(t);
+        return false;
+    }
+    return true;
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* rescan: which directories of a watched folder must be read for its next
  * version: those above and below a changed path. The entries of the others
- * come from the last version. No I/O.
+ * come from the last version.
  */
 #ifndef P2P_ENGINE_RESCAN_H
 #define P2P_ENGINE_RESCAN_H
@@ -13,6 +13,7 @@ struct carry;
 struct leftout;
 struct rescan;
 struct tree;
+struct tree_setup;
 
 struct rescan *rescan_new(void);
 void rescan_free(struct rescan *r); /* NULL is allowed */
@@ -25,13 +26,9 @@ bool rescan_is_all(const struct rescan *r);
 /* The report of the last scan. What failed there counts as changed. */
 void rescan_add_left_out(struct rescan *r, const struct leftout *l);
 
-/* During the walk: the number of files that `base` has below this directory,
- * or 0 when it must be read. */
-size_t rescan_skip(struct rescan *r, const struct carry *base,
-                   const char *directory);
-
-/* After it: add the entries of the skipped directories, the files in order. */
-void rescan_fill(const struct rescan *r, const struct carry *base,
-                 struct tree *t);
+/* tree_scan() for those directories; once. False, with `t` closed, when it
+ * takes a whole scan. */
+bool rescan_run(struct rescan *r, const struct carry *base, struct tree *t,
+                const struct tree_setup *setup);
 
 #endif /* P2P_ENGINE_RESCAN_H */

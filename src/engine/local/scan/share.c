@@ -264,21 +264,6 @@ static bool is_in_base(void *arg, const char *path)
     return s->is_base && s->known != NULL && carry_has(s->known, path);
 }
 
-static size_t skip(void *arg, const char *directory)
-{
-    const struct share *s = arg;
-
-    return rescan_skip(s->rescan, s->known, directory);
-}
-
-static bool fill(void *arg)
-{
-    struct share *s = arg;
-
-    rescan_fill(s->rescan, s->known, &s->tree);
-    return s->known->record->manifest->has_standins;
-}
-
 static void scan_work(void *arg)
 {
     struct chunk *c = arg;
@@ -304,11 +289,10 @@ static void scan_work(void *arg)
                       _("its last version is not here; share it again"));
         return;
     }
-    if (s->recent != NULL && s->rescan != NULL && s->only == NULL) {
-        setup.skip = skip;
-        setup.fill = fill;
+    if (s->recent == NULL || s->rescan == NULL ||
+        !rescan_run(s->rescan, s->known, &s->tree, &setup)) {
+        (void)tree_scan(&s->tree, &setup, &c->err);
     }
-    (void)tree_scan(&s->tree, &setup, &c->err);
 }
 
 static bool has_base(const struct share *s)

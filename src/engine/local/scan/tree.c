@@ -354,8 +354,8 @@ static int on_directory(void *arg, struct treewalk_dir *d)
     if (d->depth > 1 && d->is_mount && s->setup->on_mount != NULL) {
         s->setup->on_mount(s->setup->arg, d->path);
     }
-    if (d->depth > 1 && s->setup->skip != NULL) {
-        s->t->extent.files += s->setup->skip(s->setup->arg, d->path);
+    if (d->depth > 1 && s->setup->rescan != NULL) {
+        s->t->extent.files += s->setup->skip(s->setup->rescan, d->path);
         if (s->t->extent.files > before) {
             return 0;
         }
@@ -707,8 +707,8 @@ static int scan_top(struct tree_scan *s, const struct tree_setup *setup,
         setup->model != NULL ? tree_collect_paths(setup->model, true) : NULL;
     rv = treewalk_run(&s->walk, fd);
     rv = rv == P2P_ECANCELED ? err_set(e, rv, _("canceled")) : rv;
-    if (rv == 0 && setup->fill != NULL) {
-        s->needs_standins |= setup->fill(setup->arg);
+    if (rv == 0 && setup->rescan != NULL) {
+        s->needs_standins |= setup->fill(setup->rescan, t);
     }
     if (t->extent.files >= NOTE_ENTRIES) {
         note_size(s, rv == 0);

@@ -17,6 +17,7 @@
 
 struct err;
 struct map;
+struct rescan;
 
 struct tree_file {
     char *path;    /* relative to the top; the name itself for a single file */
@@ -72,11 +73,12 @@ struct tree_setup {
     enum leftout_cause (*filter)(void *arg, const char *path,
                                  const struct storage_stamp *stamp);
     void (*on_mount)(void *arg, const char *point); /* or NULL */
-    /* As in rescan.h; or both NULL. `fill` tells whether stand-ins are needed.
-     */
-    size_t (*skip)(void *arg, const char *directory);
-    bool (*fill)(void *arg);
     void *arg;
+    /* Or NULL. `skip` counts the files that `fill` will add for a directory; 0:
+     * it is read. `fill` tells whether they need stand-ins. */
+    struct rescan *rescan;
+    size_t (*skip)(struct rescan *r, const char *directory);
+    bool (*fill)(const struct rescan *r, struct tree *t);
 };
 
 /* Look at the files. Blocks. An entry of a directory that cannot be shared is
