@@ -4,9 +4,9 @@
 after another, singly and in pairs, while 200 clients write. What these were told
 must be linearizable, so that nothing acknowledged is lost or done twice.
 
-A run needs 100 changes for each of the SECONDS and 300 faults for each hour; a
-fault counts only if a write was on its way. A busy computer gets up to nine minutes
-more for them; after that a run without a violation is skipped. Logs and
+A run needs 100 changes for each of the SECONDS, 300 faults for each hour, and one of
+each kind; a fault counts only if a write was on its way. A busy computer gets up to
+nine minutes more for them; after that a run without a violation is skipped. Logs and
 databases of a failure stay in chaos-failed/.
 """
 import collections
@@ -27,7 +27,7 @@ from faults import FAULTS, Machine  # noqa: E402
 from netlab import Net, run, skip  # noqa: E402
 from trackerlib import check  # noqa: E402
 
-SECONDS = int(sys.argv[1]) if sys.argv[1:] else 180
+SECONDS = int(sys.argv[1]) if sys.argv[1:] else 60
 CLIENTS, LEAST_RATE, FAULTS_AN_HOUR = 200, 100, 300
 CONFIG = "cluster-log-entries = 2000\n"  # so that it is shortened often
 
@@ -119,11 +119,12 @@ def torment(cluster, crowd):
 
     def is_enough():
         return (crowd.changes() >= LEAST_RATE * SECONDS and
+                all(counted[fault.__name__] for fault in FAULTS) and
                 sum(counted.values()) >= FAULTS_AN_HOUR * SECONDS / 3600)
 
     crowd.start()
     recover(cluster, crowd, 0)
-    while crowd.seconds() < (SECONDS if is_enough() else SECONDS + min(3 * SECONDS, 540)):
+    while crowd.seconds() < (SECONDS if is_enough() else SECONDS + 540):
         strike(cluster, crowd, next(plan), counted)
         recover(cluster, crowd, sum(counted.values()))
     seconds, faults = crowd.seconds(), sum(counted.values())
