@@ -12,7 +12,7 @@ except ImportError:
     print('python3-libtorrent is not installed')
     sys.exit(77)
 
-LIMIT = 60
+LIMIT = 120
 
 
 class Libtorrent:

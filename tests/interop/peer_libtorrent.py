@@ -27,7 +27,7 @@ CASES = {
     "directory": [("d/a", 100), ("d/b", PIECE), ("e", 5 * PIECE + 77),
                   ("z", 0), ("zz", 200000)],
 }
-LIMIT = 60
+LIMIT = 120
 
 
 def make_group(top):

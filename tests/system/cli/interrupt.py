@@ -151,9 +151,10 @@ def any_moment(lab, alice):
         got, answers, took, errors = end(p, number, ', '.join(chosen))
         if got == -number and not answers:
             continue  # it had not even begun to run
-        if got not in (0, 1, 2, 4, 5, 6, 130) or took > 8:
+        if got not in (0, 1, 2, 4, 5, 6, 130):
             raise Failure('%s: status %d after %.1f s\n%s'
                           % (chosen, got, took, errors))
+        check_time(took, 8, 'the end')
     p = start(lab, 'bob', '--json', '-c', 'login bob', '-c',
               'download_file lab big.bin')
     out, _ = p.communicate(timeout=DEADLINE)

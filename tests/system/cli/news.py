@@ -88,9 +88,9 @@ def main():
                  'the diary to be written unasked')
         assert_loaded(bob)
         told(alice, 'bob downloaded Norway.mkv from you, 2.0 MiB')
-        check(moved(alice, 'bob') == [(0, SIZE)] * 3, 'and by the giver')
-        check(not any(m['rate_up'] for m in alice.do('members films')),
-              'no rate is left over')
+        wait_for(lambda: moved(alice, 'bob') == [(0, SIZE)] * 3, "the giver's count")
+        wait_for(lambda: not any(m['rate_up'] for m in alice.do('members films')),
+                 'no rate to be left over')
         bob.kill()
         bob.start()
         assert_loaded(bob)

@@ -4,7 +4,7 @@
 real file of 300 MB: share, list, download, compare, quit."""
 import os
 
-from clientlib import Lab, Staging, check, make_file, run, sha256, wait_for
+from clientlib import DEADLINE, Lab, Staging, check, make_file, run, sha256, wait_for
 
 SIZE = int(os.environ.get('P2P_TEST_SIZE', 300 * 1000 * 1000))
 
@@ -59,7 +59,7 @@ def main():
 
         # Quit leaves at once.
         dave.send('quit')
-        dave.process.wait(60)
+        dave.process.wait(DEADLINE)
         check(dave.process.returncode == 0, 'quit ends with 0')
         wait_for(lambda: alice.do('list_files friends')[0]['seeders'] == 4,
                  'the tracker to forget dave')

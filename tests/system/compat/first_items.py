@@ -48,6 +48,8 @@ def changed_meanwhile(lab):
         f.write(b'more')
     alice, bob, carol = map(lab.log_in, ('alice', 'bob', 'carol'))
     wait_for(lambda: os.path.exists(bob.home + '/film.bin'), 'the film', PATIENCE)
+    wait_for(lambda: (bob.transfer('film.bin') or {}).get('state') == 'sharing', 'its row',
+             PATIENCE)
     check(sha256(bob.home + '/film.bin') == sha256(lab.path('files/film.bin')) and
           bob.transfer('film.bin')['total_down'] == 33 << 14,
           'of a .part that was written to, the bad piece comes again')

@@ -55,6 +55,8 @@ def from_both(lab, owner, guest, takers):
     for client in owner, guest:
         client.do('limit up 300K')
     for client in takers:
+        wait_for(lambda: any(row['name'] == 'both.bin' and row['seeders'] == 2
+                             for row in client.do('list_files lab')), 'both holders')
         givers = download(lab, client, 'both.bin')['givers']
         check('owner' in givers and 'guest' in givers, 'from both versions: ' + givers)
         client.do('stop_share lab both.bin')

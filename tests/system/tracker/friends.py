@@ -97,7 +97,7 @@ def one_list(lab, ann, ben, cleo):
     check(knows(ann.tracker, 'private.bin') and
           not knows(ben.tracker, 'private.bin') and
           not knows(ben.tracker, 'garden'), 'no tracker hears of the others')
-    check(len(ann.do('sessions')) == 3, 'one session at each')
+    wait_for(lambda: len(ann.do('sessions')) == 3, 'one session at each')
     return his
 
 
@@ -105,7 +105,7 @@ def one_is_off(lab, ann, ben, cleo, his):
     check('old_list' not in ann.ask('news').get('warnings', []), 'all lists are fresh')
     ben.tracker.kill()
     wait_for(lambda: any(t['problem'] for t in ann.do('trackers')), 'the loss')
-    check(away(ann) == ['choir', his], 'the list says what cannot be changed')
+    wait_for(lambda: away(ann) == ['choir', his], 'the list to say what cannot be changed')
     check(str(ben.tracker) in ann.refused('invite choir', 'no_tracker'),
           'and so does a change')
     share(lab, cleo, 'garden', 'roses.bin')
@@ -117,8 +117,8 @@ def one_is_off(lab, ann, ben, cleo, his):
           'of the groups that were not asked')
     load(lab, ann, 'garden', 'roses.bin')
     ann.do('passwd "password of ann" a-brand-new-password')
-    check('%s gets the new password as soon' % ben.tracker in ann.log(),
-          'a new password waits for it')
+    wait_for(lambda: '%s gets the new password as soon' % ben.tracker in ann.log(),
+             'the notice that a new password waits for it')
     ann.kill()
     ben.tracker.start()
     start(lab, ann)

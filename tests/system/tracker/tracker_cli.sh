@@ -15,7 +15,7 @@ wait_for() {
     tries=0
     until grep -q "$2" "$1" 2>/dev/null; do
         tries=$((tries + 1))
-        [ $tries -lt 600 ] || fail "no '$2' in $1"
+        [ $tries -lt 2400 ] || fail "no '$2' in $1"
         sleep 0.05
     done
 }

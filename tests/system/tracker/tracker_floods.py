@@ -15,6 +15,7 @@ import socket
 import threading
 import time
 
+from clientlib import check_time
 from trackerlib import (LIMIT, Member, Refused, Tracker, check, manifest,
                         publish, publish_long, read_long)
 
@@ -22,9 +23,7 @@ GROWTH = 300 << 20  # bytes; 67 unread answers alone are 840 MB
 MANIFEST = 9 << 20
 PART = 1 << 20
 PARTS = 10
-SOON = 60  # seconds, on a busy machine; what is kept waiting is so for minutes
-if os.environ.get("INSTRUMENTED") == "":
-    SOON *= 5
+SOON = 60  # seconds; what is kept waiting is so for minutes, and runs into LIMIT
 
 resource.setrlimit(resource.RLIMIT_NOFILE,
                    (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
@@ -38,8 +37,7 @@ def memory(t):
 def soon(what, do):
     begin = time.monotonic()
     result = do()
-    took = time.monotonic() - begin
-    check(took < SOON, "%s took %.1f s" % (what, took))
+    check_time(time.monotonic() - begin, SOON, what)
     return result
 
 

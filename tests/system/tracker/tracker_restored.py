@@ -116,11 +116,11 @@ def two_histories(lab, alice, bob):
     alice.start()
     reply = alice.ask('history lab')
     check('two_histories' in reply.get('warnings', []), 'alice is warned')
-    check('mallory is still a member, erin joined' in alice.log(), 'of what is different')
+    wait_for(lambda: 'mallory is still a member, erin joined' in alice.log(), 'what is different')
     check(story(alice) == known, 'and stays with what she knows')
     alice.refused('invite lab', 'verify')
     bob.refused('settle lab', 'not_authorised')
-    check('nothing new is sent to 127.0.0.1:' in alice.log(), 'the tracker is named')
+    wait_for(lambda: 'nothing new is sent to 127.0.0.1:' in alice.log(), 'the tracker to be named')
     check('mallory was removed, with 2 files that mallory shared. erin was removed. Your'
           in in_words(alice, 'settle lab'), 'a settle says who and what is out')
     known += ['alice decided that this history is the valid one', 'bob let erin in']

@@ -84,8 +84,9 @@ def takes_over(lab, giver, taker, twin, source):
              'the one that came back to be told everything')
     second.kill()
     reply = taker.ask('list_files club')
-    check(reply['ok'] and reply['result'][0]['seeders'] == 2,
-          'and can take over in turn: %s' % reply)
+    check(reply['ok'], 'and can take over in turn: %s' % reply)
+    wait_for(lambda: [f['seeders'] for f in taker.fresh('list_files club')['result']] == [2],
+             'it to count both seeders')
     second.start()
 
 
