@@ -135,8 +135,16 @@ $(tsan_parts):
 	part=$@; set -- $(tsan_parts); \
 		$(MAKE) $(AM_MAKEFLAGS) $(jobs) -C tsan check-shard SHARD=$${part##*-} SHARDS=$$#
 
+# check-quickstart-test runs all tests. Here it is enough that the tarball lacks
+# no file, and that tests of each kind work with a read-only source.
+tarball_tests = $(unit_tests) $(fuzz_tests) tests/check-docs tests/check-po \
+	tests/docs/commands.py tests/system/compat/first_data.py tests/tui/first_minute.py
 check-dist:
-	$(MAKE) $(AM_MAKEFLAGS) $(jobs) distcheck DISTCHECK_CONFIGURE_FLAGS=CFLAGS=-O2
+	$(MAKE) $(AM_MAKEFLAGS) $(jobs) distcheck DISTCHECK_CONFIGURE_FLAGS=CFLAGS=-O2 \
+		TESTS='$(tarball_tests)'
+	tar --quoting-style=literal -tf $(distdir).tar.xz | cut -d/ -f2- >check-dist-files.log
+	! git -C $(srcdir) -c core.quotePath=off ls-files ':!.ci' ':!*.git*' | \
+		grep -vxFf check-dist-files.log
 
 # The portable archive in an empty root, and ARM under qemu-user. A second build
 # in another folder must give the same bytes.
