@@ -584,6 +584,12 @@ static void a_version_shows_untidy_files(void **state)
     stage_post(&s, e);
     assert_true(stage_shows(&s, "café"));
     assert_true(stage_shows(&s, "100%"));
+    stage_key(&s, KEY_ERASE);
+    stage_type(&s, "c");
+    e = reply_to(&s, COMMAND_CHANGES, ROWS_CHANGES);
+    ((struct row_change *)rows_add(&e->rows))->path = mem_strdup("Köln/th\xe9");
+    stage_post(&s, e);
+    assert_true(stage_shows(&s, "Köln/thé"));
     stage_close(&s);
 }
 

@@ -212,9 +212,9 @@ void form_past_files(struct ui *ui, struct ui_request *r, struct event *e)
     if (e->rows.count == 0) {
         return;
     }
-    name = spelling_shown(r->name);
-    title = r->again->text != NULL ? mem_join(name, r->again->text)
-                                   : mem_strdup(name);
+    name = r->again->text != NULL ? mem_join(r->name, r->again->text)
+                                  : mem_strdup(r->name);
+    title = spelling_shown(name);
     about = rowtext_full(rows_field(ROWS_CONTENTS, "time"), e->rows.files);
     d = list_new(title, about, r, e);
     d->on_button = on_file;

@@ -309,7 +309,8 @@ static char *add_column(char *line, const char *gap, const char *text,
 /* The end of a path says the most: it is cut in front. For free(). */
 static char *path_text(const char *path, int width)
 {
-    char *home = wording_path(path), *safe = text_safe_string(home), *cut;
+    char *home = wording_path(path), *utf8 = spelling_utf8(home);
+    char *safe = text_safe_string(utf8), *cut;
     const char *tail = safe;
 
     while (cell_width(tail) > (tail == safe ? width : width - 2) ||
@@ -318,6 +319,7 @@ static char *path_text(const char *path, int width)
     }
     cut = mem_printf("%s%s", tail == safe ? "" : "..", tail);
     free(safe);
+    free(utf8);
     free(home);
     return cut;
 }
@@ -343,9 +345,12 @@ static char *own_text(enum rows_kind kind, const struct rowfield *f,
         return text;
     }
     if (kind == ROWS_TRASH && text_equal(f->key, "path")) {
-        const char *name = pathname_base(trash->path);
+        char *name = spelling_utf8(pathname_base(trash->path));
+        char *text =
+            mem_printf("%s  (%s)", name, trash->name ? trash->name : "-");
 
-        return mem_printf("%s  (%s)", name, trash->name ? trash->name : "-");
+        free(name);
+        return text;
     }
     if (text_equal(f->key, "path") && text_of(f, row) != NULL) {
         return path_text(text_of(f, row), width);
