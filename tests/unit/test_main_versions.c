@@ -593,6 +593,42 @@ static void a_version_shows_untidy_files(void **state)
     stage_close(&s);
 }
 
+static void a_version_sorts_numbers_by_value(void **state)
+{
+    (void)state;
+    for (int is_changes = 0; is_changes < 2; is_changes++) {
+        struct command *c;
+        struct event *e;
+        struct stage s;
+
+        open_items(&s, GLYPH_FULL);
+        press_on(&s, "recipes", 'V');
+        e = reply_to(&s, COMMAND_VERSIONS, ROWS_VERSIONS);
+        ((struct row_version *)rows_add(&e->rows))->hash = mem_strdup("abc0");
+        ((struct row_version *)rows_add(&e->rows))->hash = mem_strdup("abc1");
+        stage_post(&s, e);
+        stage_type(&s, is_changes ? "c" : "\r");
+        e = is_changes ? reply_to(&s, COMMAND_CHANGES, ROWS_CHANGES)
+                       : reply_to(&s, COMMAND_CONTENTS, ROWS_CONTENTS);
+        for (int i = 0; i < 2; i++) {
+            char *name = mem_strdup(i == 0 ? "IMG_10" : "IMG_2");
+
+            if (is_changes) {
+                *(struct row_change *)rows_add(&e->rows) =
+                    (struct row_change){.path = name, .kind = CHANGE_REMOVED};
+            } else {
+                ((struct row_file *)rows_add(&e->rows))->name = name;
+            }
+        }
+        stage_post(&s, e);
+        stage_key(&s, KEY_RETURN);
+        c = stage_take(&s, COMMAND_DOWNLOAD_FILE);
+        assert_string_equal(c->text, "IMG_2");
+        command_free(c);
+        stage_close(&s);
+    }
+}
+
 static void revert_asks_first(void **state)
 {
     struct command *c;
@@ -638,6 +674,7 @@ int main(void)
         cmocka_unit_test(a_file_comes_back_from_the_trash),
         cmocka_unit_test(a_file_comes_back_from_a_version),
         cmocka_unit_test(a_version_shows_untidy_files),
+        cmocka_unit_test(a_version_sorts_numbers_by_value),
         cmocka_unit_test(revert_asks_first),
     };
 

@@ -11,6 +11,7 @@
 #include "tui/terminal/key.h"
 #include "tui/ui/rowtext.h"
 #include "tui/ui/ui.h"
+#include "tui/widget/list.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/spelling.h"
@@ -204,6 +205,15 @@ static void label_button(struct dialog *d)
                   : _("Up Down Choose  Enter Restore  Esc Close");
 }
 
+static int compare_files(const void *left, const void *right)
+{
+    const struct row_file *a = left, *b = right;
+
+    return a->is_directory != b->is_directory
+               ? b->is_directory - a->is_directory
+               : list_compare_names(a->name, b->name);
+}
+
 void form_past_files(struct ui *ui, struct ui_request *r, struct event *e)
 {
     char *name, *title, *about;
@@ -212,6 +222,7 @@ void form_past_files(struct ui *ui, struct ui_request *r, struct event *e)
     if (e->rows.count == 0) {
         return;
     }
+    qsort(e->rows.files, e->rows.count, sizeof *e->rows.files, compare_files);
     name = r->again->text != NULL ? mem_join(r->name, r->again->text)
                                   : mem_strdup(r->name);
     title = spelling_shown(name);
@@ -272,12 +283,25 @@ static bool on_changed_file(struct ui *ui, struct dialog *d, int button)
     return true;
 }
 
+static int compare_changes(const void *left, const void *right)
+{
+    const struct row_change *a = left, *b = right;
+
+    return a->source != b->source ? (int)a->source - (int)b->source
+           : a->kind != b->kind   ? (int)a->kind - (int)b->kind
+                                  : list_compare_names(a->path, b->path);
+}
+
 void form_past_changes(struct ui *ui, struct ui_request *r, struct event *e)
 {
     const char *before = version_before(ui, r->again->version);
     struct past_list *l;
     struct dialog *d;
 
+    if (e->rows.count > 1) {
+        qsort(e->rows.changes, e->rows.count, sizeof *e->rows.changes,
+              compare_changes);
+    }
     if (before == NULL || e->rows.count == 0) {
         form_rows(ui, _("Changes"), r->name, e);
         return;
