@@ -6,7 +6,7 @@ import os
 
 import steps
 from screenlib import Stage, clientlib, require_tmux
-from clientlib import wait_for
+from clientlib import check, wait_for
 
 
 def add_photos(folder: str, numbers: range) -> None:
@@ -22,6 +22,8 @@ def main() -> None:
         ann = stage.screen('ann', options=(*options, *lab.tracker_options()))
         ben = stage.screen('ben', options=options)
         add_photos(ann.home + '/album', range(30))
+        for litter in '.DS_Store', 'Thumbs.db':
+            clientlib.make_file(ann.home + '/album/' + litter, 9)
         ann.wait('No invitation')
         ann.keys('s')
         ann.wait('Its name', steps.WORDS)
@@ -42,6 +44,9 @@ def main() -> None:
             screen.wait('Last changes', 'ann added 1 file', steps.row('album/', '2 +✓'))
         steps.quit_all(ben)
         ann.wait('Up to date +● you +○ ben', 'Offline +○ ben')
+        ann.keys('5')
+        log = ann.wait('litter such as .DS_Store, 2 in all')
+        check('--all' not in log, 'the log names no option')
         ann.type(':delete_group family\n')
         ann.wait(r'31 files are no longer')
 

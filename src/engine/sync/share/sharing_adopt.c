@@ -42,7 +42,8 @@ static bool is_same_place(const struct sharecmd *s, const char *directory,
 
 /* ---- The report ---------------------------------------------------------- */
 
-/* A screen shows no answer, so its log gets the first entries one by one. */
+/* A screen shows no answer, so its log gets the first entries one by one, and
+ * one line for all litter, which ends the list. */
 static void tell_entries(const struct sharecmd *s, const char *name)
 {
     enum { NAMED = 20 };
@@ -52,8 +53,15 @@ static void tell_entries(const struct sharecmd *s, const char *name)
     for (int i = 0; i < NAMED && leftout_next(&list, &entry); i++) {
         char *words = leftout_describe(&entry);
 
-        core_notice(s->core, NOTICE_INFO, s->group, name, _("Left out: %s"),
-                    words);
+        if (entry.cause == LEFTOUT_LITTER) {
+            core_notice(s->core, NOTICE_INFO, s->group, name,
+                        _("Left out: litter such as %s, %u in all"), entry.path,
+                        (unsigned)s->report.litter);
+            list = NULL;
+        } else if (s->report.left_out_count > 1) {
+            core_notice(s->core, NOTICE_INFO, s->group, name, _("Left out: %s"),
+                        words);
+        }
         free(words);
         free(entry.path);
     }
@@ -77,11 +85,12 @@ static void tell_report(struct sharecmd *s, struct transfer *t)
     const struct receipt_report *r = &s->report;
     char *summary = leftout_summary(r->left_out, r->left_out_count);
     const char *name = transfer_name(t);
+    bool is_screen = core_is_of_screen(s->core, s->request);
 
-    if (r->left_out_count > 1 && core_is_of_screen(s->core, s->request)) {
+    if (is_screen) {
         tell_entries(s, name);
     }
-    if (summary != NULL) {
+    if (summary != NULL && (!is_screen || r->left_out_count > r->litter)) {
         core_notice(s->core,
                     r->left_out_count > r->litter ? NOTICE_WARNING
                                                   : NOTICE_INFO,
