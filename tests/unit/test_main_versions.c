@@ -135,7 +135,7 @@ static void rest_shows_changes_and_people(void **state)
     main_state_choose_file(screen_ui(s.screen), "songs");
     screen_tick(s.screen, s.now_ms += 60000);
     assert_true(stage_shows(&s, "bob added 20 files"));
-    assert_true(stage_shows(&s, "Behind      ● carol  ● erin"));
+    assert_true(stage_shows(&s, "Old or none  ● carol  ● erin"));
     stage_assert_size(&s, "rest", 80, 24);
     stage_close(&s);
 }

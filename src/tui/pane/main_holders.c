@@ -99,7 +99,7 @@ static int draw_standing(const struct ui *ui, const struct rows *members,
                          enum standing standing, struct canvas *c)
 {
     static const char *const titles[] = {NC_("member", "Up to date"),
-                                         NC_("member", "Behind"),
+                                         NC_("member", "Old or none"),
                                          NC_("member", "Offline")};
     int left = 0, x, y = 0;
 
