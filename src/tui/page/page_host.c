@@ -27,6 +27,7 @@ bool page_is_host_request(const char *text)
 void page_copy_message(struct page *p, const struct event *e)
 {
     ui_copy(p->ui, rows_value(&e->rows, "message"));
+    p->ui->copy_name = _("the message for your friend");
     page_set_flag(p, "uncopied", p->ui->cannot_copy);
 }
 

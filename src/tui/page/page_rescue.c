@@ -216,6 +216,7 @@ static bool help_key(struct page *p, int key)
     }
     if (key == 'y') {
         ui_copy(p->ui, page_get(p, "line"));
+        p->ui->copy_name = _("the message for your friend");
         page_say(p, NOTICE_INFO, "%s",
                  _("The line alone is copied, if the terminal allows that."));
     } else if (key == 'l') {
