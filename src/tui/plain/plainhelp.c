@@ -24,7 +24,7 @@ static const struct summary first_commands[] = {
     {"list_files GROUP", N_("see what is shared")},
     {"download_file GROUP FILE", N_("download it once")},
     {"follow GROUP", N_("get all files and their changes")},
-    {"copies GROUP", N_("see which computers have what")},
+    {"copies GROUP, wait GROUP FILE", N_("see who has copies, wait for them")},
     {"trash", N_("see what updates replaced or removed")},
     {"restore PATH", N_("bring such a file back")},
     {NULL, NULL},

@@ -160,6 +160,8 @@ def lines(shell):
     for one, partner in ('copies', 'wait'), ('trash', 'restore'), ('follow', 'unfollow'):
         if names[names.index(one) + 1] != partner:
             raise Failure('help parts %s from %s' % (partner, one))
+    if not any('copies ' in line and ', wait ' in line for line in first):
+        raise Failure('the overview parts wait from copies')
     shell.wrong('help for nothing', 2, 'usage', '-c', 'help frobnicate')
     shell.wrong('only on the screen', 2, 'usage', '-c', 'find x', says='screen')
 
