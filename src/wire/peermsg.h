@@ -15,6 +15,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+struct bitfield;
 struct buf;
 
 enum {
@@ -137,6 +138,7 @@ enum peermsg_extension {
     PEERMSG_EXT_PEERS,    /* p2p_peers */
     PEERMSG_EXT_DONTHAVE, /* lt_donthave, BEP 54 */
     PEERMSG_EXT_HISTORY,  /* p2p_history */
+    PEERMSG_EXT_LACKS,    /* p2p_lacks */
     PEERMSG_EXTENSIONS,
 };
 
@@ -199,6 +201,16 @@ struct peermsg_load {
 int peermsg_put_load(struct buf *b, uint8_t id, const struct peermsg_load *l);
 int peermsg_read_load(const uint8_t *data, size_t size,
                       struct peermsg_load *out); /* or P2P_EPROTO */
+
+/* Which pieces the sender has, in the shortest form that the peer takes: a
+ * bitfield; if `is_fast`, have all or have none; with a `lacks_id`, p2p_lacks,
+ * the ranges that are missing. */
+int peermsg_put_pieces(struct buf *b, const struct bitfield *have, bool is_fast,
+                       uint8_t lacks_id);
+/* Could p2p_lacks save much? */
+bool peermsg_has_long_bitfield(const struct bitfield *have);
+/* Any of these four, into an empty `have`; after P2P_EPROTO it is still so. */
+int peermsg_read_pieces(const struct peermsg *m, struct bitfield *have);
 
 /* p2p_history: where the sender's history of the group ends, and pages of it.
  */

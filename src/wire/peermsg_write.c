@@ -201,9 +201,8 @@ static const struct {
     const char *name;
     enum peermsg_extension extension;
 } extensions[] = {
-    {"lt_donthave", PEERMSG_EXT_DONTHAVE},
-    {"p2p_history", PEERMSG_EXT_HISTORY},
-    {"p2p_load", PEERMSG_EXT_LOAD},
+    {"lt_donthave", PEERMSG_EXT_DONTHAVE}, {"p2p_history", PEERMSG_EXT_HISTORY},
+    {"p2p_lacks", PEERMSG_EXT_LACKS},      {"p2p_load", PEERMSG_EXT_LOAD},
     {"p2p_peers", PEERMSG_EXT_PEERS},
 };
 enum { EXTENSIONS = sizeof extensions / sizeof extensions[0] };

@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "tests/fuzz/fuzz.h"
+#include "util/bitfield.h"
 #include "util/buf.h"
 #include "util/err.h"
 #include "wire/peermsg.h"
@@ -224,6 +225,17 @@ static void check_load(const uint8_t *data, size_t size)
     buf_close(&b);
 }
 
+static void check_lacks(const uint8_t *data, size_t size)
+{
+    struct peermsg m = {.id = PEERMSG_EXTENDED, .data = data, .size = size};
+    struct bitfield *have = bitfield_new(5000);
+    const int rv = peermsg_read_pieces(&m, have);
+
+    REQUIRE(rv == 0 ? bitfield_count(have) + size / 8 <= bitfield_size(have)
+                    : bitfield_count(have) == 0);
+    bitfield_free(have);
+}
+
 static void check_history(const uint8_t *data, size_t size)
 {
     struct peermsg_history x, y;
@@ -256,6 +268,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     check_extensions(data, size);
     check_peers(data, size);
     check_load(data, size);
+    check_lacks(data, size);
     check_history(data, size);
     if (size < HEAD || size > STREAM_MAX) {
         return 0;

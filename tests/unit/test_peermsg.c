@@ -11,6 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "util/bitfield.h"
 #include "util/buf.h"
 #include "util/err.h"
 #include "wire/peermsg.h"
@@ -794,6 +795,45 @@ static void peermsg_load_golden(void **state)
     assert_memory_equal(&theirs, &ours, sizeof ours);
 }
 
+static void pieces_as_missing_ranges(void **state)
+{
+    static const uint8_t golden[] = {0, 0, 0, 0,   0, 0, 0, 2,
+                                     0, 0, 0, 199, 0, 0, 0, 200};
+    static const uint8_t harms[][2] = {{7, 0}, {11, 1}, {15, 201}, {8, 255}};
+    struct bitfield *ours = bitfield_new(200), *theirs = bitfield_new(200);
+    struct fixture *f = *state;
+    uint8_t bad[sizeof golden];
+    struct peermsg m;
+
+    for (uint32_t i = 2; i < 199; i++) {
+        bitfield_set(ours, i);
+    }
+    assert_int_equal(peermsg_put_pieces(&f->b, ours, true, 9), 0);
+    assert_int_equal(read_one(f, buf_head(&f->b), buf_length(&f->b), &m), 1);
+    assert_int_equal(m.size, sizeof golden);
+    assert_memory_equal(m.data, golden, m.size);
+    assert_int_equal(peermsg_read_pieces(&m, theirs), 0);
+    assert_int_equal(bitfield_count(theirs), 197);
+    assert_int_equal(bitfield_next_missing(theirs, ours, 0), BITFIELD_NONE);
+    m.size--;
+    assert_int_equal(peermsg_read_pieces(&m, theirs), P2P_EPROTO);
+    m.size++;
+    for (size_t i = 0; i < sizeof harms / sizeof *harms; i++) {
+        m.data = memcpy(bad, golden, sizeof bad);
+        bad[harms[i][0]] = harms[i][1];
+        assert_int_equal(peermsg_read_pieces(&m, theirs), P2P_EPROTO);
+        assert_int_equal(bitfield_count(theirs), 0);
+    }
+    for (uint8_t id = 0; id < 2; id++) { /* not offered; then too many ranges */
+        buf_clear(&f->b);
+        bitfield_clear(ours, 10U + 10U * id);
+        assert_int_equal(peermsg_put_pieces(&f->b, ours, true, id), 0);
+        assert_int_equal(buf_head(&f->b)[4], PEERMSG_BITFIELD);
+    }
+    bitfield_free(ours);
+    bitfield_free(theirs);
+}
+
 static int read_peers(const char *text, size_t size, struct peermsg_peers *out)
 {
     return peermsg_read_peers((const uint8_t *)text, size, out);
@@ -988,6 +1028,7 @@ int main(void)
         WITH(peermsg_put_too_large),
         WITH(peermsg_extension_handshake_golden),
         WITH(peermsg_load_golden),
+        WITH(pieces_as_missing_ranges),
         WITH(peermsg_peers_golden),
         WITH(peermsg_peers_limit),
         cmocka_unit_test(peermsg_peers_refused),

@@ -62,6 +62,7 @@ struct peer {
     struct bitfield *have;
     bool told_pieces;     /* its bitfield came, or it is too late for one */
     bool has_told_pieces; /* ours went out */
+    bool owes_pieces;     /* ours wait for its extensions */
     bool chokes_us, wants_us, we_want;
     struct asked asked;
     struct picker_block landing;
@@ -273,23 +274,19 @@ int peer_ask_hashes(struct peer *p, const struct peermsg_hash_request *r)
 
 /* ---- Saying ------------------------------------------------------------ */
 
+/* A long bitfield waits for the peer's extensions. All our releases, whose ids
+ * begin alike (BEP 20), take a late one; other clients need not (BEP 3). */
 void peer_send_pieces(struct peer *p, const struct bitfield *verified)
 {
-    size_t size = bitfield_wire_size(verified);
-
-    p->has_told_pieces = true;
-    if (p->fast && bitfield_is_full(verified)) {
-        peermsg_put_simple(&p->out, PEERMSG_HAVE_ALL);
-    } else if (bitfield_count(verified) > 0) {
-        uint8_t *bits = mem_alloc(size);
-
-        bitfield_to_wire(verified, bits);
-        peermsg_put_bitfield(&p->out, bits, size);
-        free(bits);
-    } else if (p->fast) {
-        peermsg_put_simple(&p->out, PEERMSG_HAVE_NONE);
+    p->owes_pieces = !p->owes_pieces && p->extended &&
+                     memcmp(p->id, p->own_id, strlen("-P2")) == 0 &&
+                     peermsg_has_long_bitfield(verified);
+    if (!p->owes_pieces) {
+        p->has_told_pieces = true;
+        peermsg_put_pieces(&p->out, verified, p->fast,
+                           p->ext.ids[PEERMSG_EXT_LACKS]);
+        flush(p);
     }
-    flush(p);
 }
 
 void peer_send_have(struct peer *p, uint32_t piece)
@@ -394,21 +391,13 @@ static int take_have(struct peer *p, const struct peermsg *m)
 /* BEP 3 and 6: one of these, before anything else is said about pieces. */
 static int take_pieces(struct peer *p, const struct peermsg *m)
 {
-    int rv = 0;
-
-    if (p->told_pieces || (m->id != PEERMSG_BITFIELD && !p->fast)) {
+    if (p->told_pieces || (m->id != PEERMSG_BITFIELD && !p->fast) ||
+        peermsg_read_pieces(m, p->have) < 0) {
         return P2P_EPROTO;
     }
     p->told_pieces = true;
-    if (m->id == PEERMSG_HAVE_ALL) {
-        bitfield_set_all(p->have);
-    } else if (m->id == PEERMSG_BITFIELD) {
-        rv = bitfield_from_wire(p->have, m->data, m->size);
-    }
-    if (rv == 0) {
-        p->ops->on_pieces(p->arg, p);
-    }
-    return rv;
+    p->ops->on_pieces(p->arg, p);
+    return 0;
 }
 
 static int take_reject(struct peer *p, const struct peermsg *m)
@@ -537,6 +526,9 @@ static int take_extensions(struct peer *p, const struct peermsg *m)
 {
     int rv = peermsg_read_extension_handshake(m->data, m->size, &p->ext);
 
+    if (rv == 0 && p->owes_pieces) {
+        peer_send_pieces(p, content_offered(p->content));
+    }
     if (rv == 0) {
         p->ops->on_extended(p->arg, p);
     }
@@ -551,6 +543,7 @@ static int (*const extensions[PEERMSG_EXTENSIONS])(struct peer *p,
     [PEERMSG_EXT_PEERS] = take_peers,
     [PEERMSG_EXT_DONTHAVE] = take_donthave,
     [PEERMSG_EXT_HISTORY] = take_history,
+    [PEERMSG_EXT_LACKS] = take_pieces,
 };
 
 static int take_extended(struct peer *p, const struct peermsg *m)
