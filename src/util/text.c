@@ -330,8 +330,13 @@ bool text_is_component(const char *part, size_t length)
     }
     while (at < length) {
         uint32_t character;
-        size_t size = text_decode(part + at, length - at, &character);
+        size_t size;
 
+        if (part[at] >= ' ' && part[at] <= '~' && part[at] != '/') {
+            at++;
+            continue;
+        }
+        size = text_decode(part + at, length - at, &character);
         if (size == 0 || character == '/' || text_is_hostile(character)) {
             return false;
         }

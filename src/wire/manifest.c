@@ -25,7 +25,7 @@ enum {
 
 /* A directory of the file tree that is being read. */
 struct manifest_level {
-    struct map *names;      /* folded -> not NULL */
+    struct manifest_twins names;
     struct map *true_names; /* that were met -> not NULL */
     size_t path_length;     /* bytes of its own path, with '/' behind it */
     size_t true_length;     /* the same of its true path */
@@ -77,20 +77,6 @@ static bool is_allowed(const struct manifest *m, const uint8_t *name,
 {
     return m->is_foreign ? standin_is_file_name((const char *)name, length)
                          : standin_is_portable((const char *)name, length);
-}
-
-/* Remember a name of a directory. False when one that differs at most in case
- * is there already. */
-static bool remember_name(struct map *names, const char *name, size_t length)
-{
-    static char present;
-    char *copy = mem_strndup(name, length);
-    char *folded = text_fold(copy);
-    void *twin = map_put_text(names, folded, &present);
-
-    free(folded);
-    free(copy);
-    return twin == NULL;
 }
 
 /* Append a zeroed file to the manifest. */
@@ -291,6 +277,19 @@ static int read_link(struct manifest_walk *w, const struct bencode *properties,
     return 0;
 }
 
+/* The search for a later key goes on behind it. */
+static bool take_integer(struct bencode *dict, const char *key, int64_t *out)
+{
+    struct bencode value;
+
+    if (!bencode_find(dict, key, &value) || value.type != BENCODE_INTEGER) {
+        return false;
+    }
+    *out = value.integer;
+    bencode_skip_to(dict, &value);
+    return true;
+}
+
 /* Read the properties of the file at w->path. */
 static int read_file(struct manifest_walk *w, const struct bencode *properties,
                      size_t path_length)
@@ -298,8 +297,9 @@ static int read_file(struct manifest_walk *w, const struct bencode *properties,
     struct manifest_file *f;
     const uint8_t *root = NULL;
     size_t root_length = 0;
-    int64_t size;
-    bool is_link;
+    struct bencode rest = *properties;
+    int64_t size, mtime = 0;
+    bool is_link, has_mtime;
     bool is_executable;
     int rv = read_attributes(w, properties, &is_link, &is_executable);
 
@@ -312,21 +312,23 @@ static int read_file(struct manifest_walk *w, const struct bencode *properties,
     if (rv < 0) {
         return rv;
     }
-    if (!bencode_find_integer(properties, "length", &size) || size < 0) {
+    if (!take_integer(&rest, "length", &size) || size < 0) {
         return err_set(w->e, P2P_EINVAL, "a file has no valid length");
     }
     if ((uint64_t)size > MANIFEST_FILE_SIZE_MAX) {
         return err_set(w->e, P2P_ETOOBIG, "a file is larger than 16 TiB");
     }
+    has_mtime = take_integer(&rest, "mtime", &mtime);
     if (size > 0 &&
-        (!bencode_find_string(properties, "pieces root", &root, &root_length) ||
+        (!bencode_find_string(&rest, "pieces root", &root, &root_length) ||
          root_length != HASH)) {
         return err_set(w->e, P2P_EINVAL, "a file has no valid root");
     }
     f = add_file(w);
     f->path = copy_path(w, path_length);
     f->true_path = copy_true_path(w, f->path, path_length);
-    f->has_mtime = bencode_find_integer(properties, "mtime", &f->mtime);
+    f->has_mtime = has_mtime;
+    f->mtime = mtime;
     w->m->has_mtimes |= f->has_mtime;
     f->size = (uint64_t)size;
     f->is_executable = is_executable;
@@ -353,7 +355,6 @@ static int enter_directory(struct manifest_walk *w, size_t path_length)
             MANIFEST_FILES_MAX);
     }
     w->levels[w->depth++] = (struct manifest_level){
-        .names = map_new(),
         .true_names = w->true_names != NULL ? map_new() : NULL,
         .path_length = path_length,
         .true_length = path_length > 0 ? w->true_length + 1 : 0,
@@ -365,7 +366,7 @@ static int enter_directory(struct manifest_walk *w, size_t path_length)
 static void leave_directory(struct manifest_walk *w)
 {
     w->depth--;
-    map_free(w->levels[w->depth].names, NULL);
+    manifest_twins_close(&w->levels[w->depth].names);
     map_free(w->levels[w->depth].true_names, NULL);
 }
 
@@ -406,7 +407,8 @@ static int extend_path(struct manifest_walk *w,
     if (level->path_length + key->length + 1 > MANIFEST_PATH_MAX) {
         return refuse_long_path(w);
     }
-    if (!w->m->is_foreign && !remember_name(level->names, name, key->length)) {
+    if (!w->m->is_foreign && !manifest_twins_add(&w->levels[w->depth - 1].names,
+                                                 name, key->length)) {
         return err_set(w->e, P2P_EINVAL,
                        "two names differ only in case: \"%s\"",
                        quote(name, key->length, quoted));

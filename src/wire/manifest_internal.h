@@ -4,6 +4,7 @@
 #ifndef P2P_WIRE_MANIFEST_INTERNAL_H
 #define P2P_WIRE_MANIFEST_INTERNAL_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
 struct bencode;
@@ -29,5 +30,21 @@ int manifest_names_read_origin(struct manifest *m, const struct bencode *info,
 
 /* Write those of our own keys that the source has. */
 void manifest_names_write(struct buf *b, const struct manifest_source *s);
+
+/* Finds names of a directory that differ only in case. It begins as zeros. */
+struct manifest_twins {
+    /* While the names are ASCII and ascend without case too, there are none. */
+    struct manifest_name {
+        const char *text; /* borrowed */
+        size_t length;
+    } * sorted;
+    size_t count;
+    struct map *folded; /* after that */
+};
+
+/* False when it has a twin. */
+bool manifest_twins_add(struct manifest_twins *t, const char *name,
+                        size_t length);
+void manifest_twins_close(struct manifest_twins *t);
 
 #endif /* P2P_WIRE_MANIFEST_INTERNAL_H */

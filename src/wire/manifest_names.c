@@ -286,3 +286,64 @@ void manifest_names_write(struct buf *b, const struct manifest_source *s)
     }
     map_free(names, free);
 }
+
+/* ---- Names that differ only in case ------------------------------------- */
+
+static int lower(char c)
+{
+    return c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c;
+}
+
+static bool ascends(struct manifest_name a, struct manifest_name b)
+{
+    size_t same = 0;
+
+    for (size_t i = 0; i < b.length; i++) {
+        if ((unsigned char)b.text[i] >= 0x80) {
+            return false;
+        }
+    }
+    while (same < a.length && same < b.length &&
+           lower(a.text[same]) == lower(b.text[same])) {
+        same++;
+    }
+    return same < b.length &&
+           (same == a.length || lower(a.text[same]) < lower(b.text[same]));
+}
+
+static bool add_folded(struct map *names, struct manifest_name name)
+{
+    char *copy = mem_strndup(name.text, name.length);
+    char *folded = text_fold(copy);
+    const bool is_new = map_put_text(names, folded, names) == NULL;
+
+    free(folded);
+    free(copy);
+    return is_new;
+}
+
+bool manifest_twins_add(struct manifest_twins *t, const char *name,
+                        size_t length)
+{
+    const struct manifest_name next = {name, length}, none = {"", 0};
+
+    if (t->folded == NULL &&
+        ascends(t->count > 0 ? t->sorted[t->count - 1] : none, next)) {
+        if ((t->count & (t->count + 1)) == 0) {
+            t->sorted = mem_resize(t->sorted, 2 * t->count + 1, sizeof next);
+        }
+        t->sorted[t->count++] = next;
+        return true;
+    }
+    t->folded = t->folded != NULL ? t->folded : map_new();
+    while (t->count > 0) {
+        (void)add_folded(t->folded, t->sorted[--t->count]);
+    }
+    return add_folded(t->folded, next);
+}
+
+void manifest_twins_close(struct manifest_twins *t)
+{
+    free(t->sorted);
+    map_free(t->folded, NULL);
+}

@@ -119,13 +119,19 @@ struct patch_bytes patch_at(struct patch_bytes all, size_t number, size_t most)
 int patch_apply(struct patch_bytes *bytes, struct patch_bytes patch,
                 struct err *e)
 {
+    return patch_apply_to(*bytes, patch, bytes, e);
+}
+
+int patch_apply_to(struct patch_bytes base, struct patch_bytes patch,
+                   struct patch_bytes *out, struct err *e)
+{
     size_t size = patch_result_size(patch), got = 0;
     ZSTD_DCtx *z = size > 0 ? ZSTD_createDCtx() : NULL;
     uint8_t *data = NULL;
 
     if (z != NULL) {
         data = mem_alloc(size);
-        ZSTD_DCtx_refPrefix(z, bytes->data, bytes->size);
+        ZSTD_DCtx_refPrefix(z, base.data, base.size);
         got = ZSTD_decompressDCtx(z, data, size, patch.data, patch.size);
         ZSTD_freeDCtx(z);
     }
@@ -133,7 +139,7 @@ int patch_apply(struct patch_bytes *bytes, struct patch_bytes patch,
         free(data);
         return err_set(e, P2P_EVERIFY, "the patch does not fit its base");
     }
-    free(bytes->data);
-    *bytes = (struct patch_bytes){data, size};
+    free(out->data);
+    *out = (struct patch_bytes){data, size};
     return 0;
 }

@@ -46,4 +46,8 @@ struct patch_bytes patch_at(struct patch_bytes all, size_t number, size_t most);
 int patch_apply(struct patch_bytes *bytes, struct patch_bytes patch,
                 struct err *e);
 
+/* The same from a base that is only borrowed; `out` is freed and replaced. */
+int patch_apply_to(struct patch_bytes base, struct patch_bytes patch,
+                   struct patch_bytes *out, struct err *e);
+
 #endif /* P2P_WIRE_PATCH_H */

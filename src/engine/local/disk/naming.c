@@ -54,8 +54,25 @@ static bool is_device(const char *name, size_t length)
                                           "nul", "com", "lpt"};
 
     for (size_t i = 0; i < sizeof devices / sizeof devices[0]; i++) {
-        if (length >= 3 && strncasecmp(name, devices[i], 3) == 0) {
+        if (length >= 3 && (name[0] | ' ') == devices[i][0] &&
+            strncasecmp(name, devices[i], 3) == 0) {
             return strcspn(name, "./ ") <= strlen("CONOUT$");
+        }
+    }
+    return false;
+}
+
+static bool has_odd_character(const char *name, size_t length)
+{
+    static const bool is_odd[128] = {
+        ['"'] = true, ['*'] = true, ['/'] = true,  [':'] = true, ['<'] = true,
+        ['>'] = true, ['?'] = true, ['\\'] = true, ['`'] = true, ['|'] = true};
+
+    for (size_t i = 0; i < length; i++) {
+        const unsigned char c = (unsigned char)name[i];
+
+        if (c < ' ' || c >= '~' || is_odd[c]) {
+            return true;
         }
     }
     return false;
@@ -64,8 +81,7 @@ static bool is_device(const char *name, size_t length)
 /* Could some disk refuse it, or take it for another one? */
 static bool is_doubtful(const char *name, size_t length)
 {
-    return length > SAFE_LENGTH ||
-           strspn(name, ALNUM " ._-+,()[]{}'!#$%&@=^;") < length ||
+    return length > SAFE_LENGTH || has_odd_character(name, length) ||
            name[0] == ' ' || strchr(". ", name[length - 1]) != NULL ||
            is_device(name, length);
 }
@@ -251,9 +267,9 @@ static void find_doubtful(struct naming *all, const char *path,
 {
     (void)is_target;
     for (size_t at = 0, end = 0; path[end] != '\0'; at = end + 1) {
-        size_t length = strcspn(true_path, "/");
+        size_t length = (size_t)(strchrnul(true_path, '/') - true_path);
 
-        end = at + strcspn(path + at, "/");
+        end = (size_t)(strchrnul(path + at, '/') - path);
         if (is_doubtful(path + at, end - at) || length != end - at ||
             memcmp(path + at, true_path, length) != 0) {
             map_put(all->doubtful, path, at, all);

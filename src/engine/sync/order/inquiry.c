@@ -273,15 +273,18 @@ bool inquiry_fits(const struct listing *l, const struct manifest *m)
 static void rebuild(struct parsing *p)
 {
     struct item_record *r = NULL;
-    struct patch_bytes bytes;
-    int rv = 0;
+    struct patch_bytes bytes = {0};
+    const struct manifest *base;
+    int rv;
 
     if (p->base == NULL && item_load(p->db, p->base_hash, &r, &p->err) < 0) {
         return;
     }
-    bytes = patch_bytes_of(r != NULL ? r->manifest : p->base);
+    base = r != NULL ? r->manifest : p->base;
+    rv = patch_apply_to((struct patch_bytes){base->info, manifest_size(base)},
+                        p->patches[0], &bytes, &p->err);
     item_record_free(r);
-    for (size_t i = 0; rv == 0 && i < p->patch_count; i++) {
+    for (size_t i = 1; rv == 0 && i < p->patch_count; i++) {
         rv = patch_apply(&bytes, p->patches[i], &p->err);
     }
     if (rv == 0) {
