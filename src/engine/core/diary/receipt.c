@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: MIT */
 /* Stored (pack.h): finished, took_ms, held, holder; the number of givers, and
  * user and bytes of each; `from`; left_out, left_out_count, litter, hidden;
- * reused. */
+ * reused. Where few pieces have a giver, as in an update, `from` is empty, and
+ * pairs of piece and giver follow at the end. */
 #include "config.h"
 
 #include "engine/core/diary/receipt.h"
@@ -13,6 +14,8 @@
 #include "msgq/leftout.h"
 #include "msgq/rows.h"
 #include "util/mem.h"
+
+enum { SPARSE = 8 /* pieces for each that has a giver */ };
 
 struct receipt_giver {
     char *user;
@@ -79,6 +82,13 @@ struct receipt *receipt_new(uint32_t piece_count, const uint8_t *kept,
     r->report.litter = (uint32_t)unpack_number(&u);
     r->report.hidden = (uint32_t)unpack_number(&u);
     r->reused = unpack_number(&u);
+    while (u.left > 0) {
+        const uint64_t piece = unpack_number(&u), giver = unpack_number(&u);
+
+        if (piece < piece_count) {
+            r->from[piece] = (uint8_t)giver;
+        }
+    }
     return r;
 }
 
@@ -99,6 +109,13 @@ void receipt_free(struct receipt *r)
 
 void receipt_pack(const struct receipt *r, struct buf *out)
 {
+    uint32_t given = 0;
+    bool is_sparse;
+
+    for (uint32_t i = 0; i < r->piece_count; i++) {
+        given += r->from[i] != 0;
+    }
+    is_sparse = given <= r->piece_count / SPARSE;
     pack_number(out, (uint64_t)r->finished);
     pack_number(out, (uint64_t)r->took_ms);
     pack_number(out, (uint64_t)r->held);
@@ -108,12 +125,18 @@ void receipt_pack(const struct receipt *r, struct buf *out)
         pack_text(out, r->givers[i].user);
         pack_number(out, r->givers[i].bytes);
     }
-    pack_bytes(out, r->from, r->giver_count > 0 ? r->piece_count : 0);
+    pack_bytes(out, r->from, is_sparse ? 0 : r->piece_count);
     pack_text(out, r->report.left_out);
     pack_number(out, r->report.left_out_count);
     pack_number(out, r->report.litter);
     pack_number(out, r->report.hidden);
     pack_number(out, r->reused);
+    for (uint32_t i = 0; is_sparse && i < r->piece_count; i++) {
+        if (r->from[i] != 0) {
+            pack_number(out, i);
+            pack_number(out, r->from[i]);
+        }
+    }
 }
 
 void receipt_reuse(struct receipt *r, uint64_t bytes)
