@@ -79,6 +79,16 @@ def part_of_a_folder(lab, giver, taker, small):
     shutil.rmtree(small + '/album')
 
 
+def sparse_file(lab, giver, taker, small):
+    image = make_file(lab.path('image'), 100000)
+    os.truncate(image, 32 << 20)
+    giver.do('upload_file %s club' % image)
+    taker.do('download_file club image %s/' % small)
+    check(sha256(small + '/image') == sha256(image), 'holes need no room')
+    taker.do('forget club image')
+    os.unlink(small + '/image')
+
+
 def asked_again(lab, giver, taker, small):
     """Neither resume nor another place starts what cannot fit."""
     os.mkdir(lab.path('films'))
@@ -106,6 +116,7 @@ def with_small_disk(lab, small):
     taker = lab.member('taker', 'club', giver)
     giver.do('upload_file %s club 64K' % source)
     part_of_a_folder(lab, giver, taker, small)
+    sparse_file(lab, giver, taker, small)
     asked_again(lab, giver, taker, small)
 
     # Larger than the disk: nothing is loaded, and the sizes are named.

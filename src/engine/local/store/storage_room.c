@@ -16,6 +16,7 @@
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/layout.h"
 #include "engine/local/store/storage_files.h"
+#include "engine/local/store/zeros.h"
 #include "util/bitfield.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -54,6 +55,9 @@ uint64_t storage_unallocated(struct storage *s)
             (s->skipped != NULL &&
              bitfield_test(s->skipped, s->m->files[i].first_piece))) {
             continue;
+        }
+        if (s->is_guarded) { /* all those file systems have holes */
+            size -= zeros_in_file(s->m, &s->m->files[i]);
         }
         path = storage_relative_path(s, i);
         if (dir >= 0 && beneath_stat(dir, path, &status) == 0) {

@@ -14,7 +14,7 @@ struct storage;
 uint64_t storage_free_space(const char *directory, uint64_t *reserve);
 
 /* Wanted bytes that have no blocks on the disk yet: a file system without holes
- * gives a file all of them at once. */
+ * gives a file all of them at once. What will stay a hole does not count. */
 uint64_t storage_unallocated(struct storage *s);
 
 /* Before the first byte: P2P_ETOOBIG when the disk cannot hold the largest file

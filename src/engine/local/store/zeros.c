@@ -59,6 +59,16 @@ bool zeros_is_near(const struct manifest *m, const struct manifest_file *f,
            (piece > 0 && is_zeros(m, f, piece - 1));
 }
 
+uint64_t zeros_in_file(const struct manifest *m, const struct manifest_file *f)
+{
+    uint64_t count = 0;
+
+    for (uint32_t i = 0; i < f->piece_count; i++) {
+        count += is_zeros(m, f, f->first_piece + i);
+    }
+    return count * m->piece_length;
+}
+
 /* A file system without holes reports data everywhere (lseek(2)). */
 bool zeros_fill_hole(int fd, const uint8_t *data, size_t size, uint64_t offset)
 {

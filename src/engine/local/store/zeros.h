@@ -20,6 +20,9 @@ void zeros_leaf(uint32_t size, uint8_t out[32]);
 bool zeros_is_near(const struct manifest *m, const struct manifest_file *f,
                    uint32_t piece);
 
+/* The bytes of `f` in full pieces of zeros. */
+uint64_t zeros_in_file(const struct manifest *m, const struct manifest_file *f);
+
 /* Would this write only put zeros into a hole? */
 bool zeros_fill_hole(int fd, const uint8_t *data, size_t size, uint64_t offset);
 
