@@ -495,6 +495,57 @@ static void damaged_chunk_is_reported_and_mended(void **state)
     }
 }
 
+static void lent_value_reads_as_one(void **state)
+{
+    struct fixture *f = *state;
+    struct profiledb_batch *b = profiledb_batch_new();
+    uint8_t *value = large_value(0);
+    const uint8_t ends[] = {value[0], value[1], value[LARGE - 1]};
+
+    profiledb_batch_lend(
+        b, PROFILEDB_STAMPS,
+        &(struct profiledb_row){(const uint8_t *)"a", ends, 1, sizeof ends,
+                                false},
+        (struct profiledb_insert){value + 2, LARGE - 3, 2, free, value});
+    profiledb_submit(f->db, b);
+    for (int round = 0; round < 2; round++) { /* queued, then stored */
+        size_t size = 0;
+
+        assert_int_equal(
+            profiledb_each(f->db, PROFILEDB_STAMPS, "", 0, add_size, &size), 0);
+        assert_int_equal(size, LARGE);
+        assert_int_equal(get_large(f, "a", 0), 0);
+        reopen(f);
+    }
+}
+
+static void damage_leaves_no_chunks(void **state)
+{
+    static const char *const losses[] = {
+        "DELETE FROM stamps WHERE key = x'61'",
+        "UPDATE stamps SET checksum = 0 WHERE key = x'61'",
+        "DELETE FROM copies WHERE key = x'790461'",
+    };
+    struct fixture *f = *state;
+    uint64_t items;
+    size_t alone;
+
+    put_large(f, "b", 7);
+    alone = chunk_bytes(f);
+    for (size_t i = 0; i < sizeof losses / sizeof *losses; i++) {
+        put_large(f, "a", 0);
+        run_sql(f, losses[i]);
+        assert_int_equal(dbfile_salvage(f->path, &items, NULL), 0);
+        reopen(f);
+        assert_int_equal(chunk_bytes(f), alone);
+        assert_int_equal(get_large(f, "b", 7), 0);
+    }
+    run_sql(f, "UPDATE copies SET value = substr(value, 21) WHERE key > x'79'");
+    reopen(f);
+    profiledb_delete(f->db, PROFILEDB_STAMPS, "b", 1);
+    assert_int_equal(chunk_bytes(f), 0);
+}
+
 static void large_row_of_0_2_is_read(void **state)
 {
     struct fixture *f = *state;
@@ -529,6 +580,8 @@ int main(void)
         TEST(crash_in_salvage_loses_nothing),
         TEST(large_values_share_chunks),
         TEST(damaged_chunk_is_reported_and_mended),
+        TEST(lent_value_reads_as_one),
+        TEST(damage_leaves_no_chunks),
         TEST(large_row_of_0_2_is_read),
         TEST(failed_read_is_no_damage),
         TEST(salvage_without_descriptors_loses_nothing),

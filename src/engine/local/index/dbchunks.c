@@ -76,6 +76,22 @@ bool dbchunks_read(const struct dbchunks *c, enum profiledb_table table,
     return is_whole;
 }
 
+static bool release_chunk(void *released, const struct profiledb_row *row)
+{
+    const bool is_chunk = row->key_size == 1 + ID && row->key[0] == CHUNK;
+
+    if (is_chunk) {
+        (void)map_put(released, row->key + 1, ID, released);
+    }
+    return is_chunk || row->is_damaged;
+}
+
+void dbchunks_release_all(struct dbchunks *c)
+{
+    c->released = c->released != NULL ? c->released : map_new();
+    c->scan(c->file, CHUNK, release_chunk, c->released);
+}
+
 void dbchunks_release(struct dbchunks *c, enum profiledb_table table,
                       const struct profiledb_row *row)
 {
@@ -89,6 +105,9 @@ void dbchunks_release(struct dbchunks *c, enum profiledb_table table,
         }
         c->write(c->file, &(struct profiledb_row){
                               .key = key, .key_size = row->key_size + 2});
+        if (list.is_damaged) {
+            dbchunks_release_all(c);
+        }
     }
     free(key);
 }
@@ -101,31 +120,47 @@ static void write_chunk(const struct dbchunks *c, const uint8_t *data,
 
     sha256_digest(data, size, name + 1);
     memcpy(id, name + 1, ID);
-    if (!find(c, name, 1 + ID, &old) || old.is_damaged) {
+    if (map_put(c->whole, id, ID, c->whole) == NULL &&
+        (!find(c, name, 1 + ID, &old) || old.is_damaged)) {
         c->write(c->file,
                  &(struct profiledb_row){name, data, 1 + ID, size, false});
     }
 }
 
-void dbchunks_write(const struct dbchunks *c, enum profiledb_table table,
-                    const struct profiledb_row *row)
+static void write_span(const struct dbchunks *c, const uint8_t *data,
+                       size_t size, struct buf *ids)
 {
-    uint8_t *key = list_key(table, row);
-    uint8_t *ids = mem_calloc(row->size / CHUNK_MIN + 1, ID);
-    struct profiledb_row list = {key, ids, row->key_size + 2, 0, false};
     uint32_t gear[256];
 
     for (unsigned i = 0; i < 256; i++) {
         gear[i] = crc32c(0, &(uint8_t){(uint8_t)i}, 1);
     }
-    for (size_t at = 0; at < row->size; list.size += ID) {
-        const size_t size = chunk_size(gear, row->value + at, row->size - at);
-
-        write_chunk(c, row->value + at, size, ids + list.size);
-        at += size;
+    for (size_t at = 0, length; at < size; at += length) {
+        length = chunk_size(gear, data + at, size - at);
+        write_chunk(c, data + at, length, buf_reserve(ids, ID));
+        buf_commit(ids, ID);
     }
-    c->write(c->file, &list);
-    free(ids);
+}
+
+void dbchunks_write(struct dbchunks *c, enum profiledb_table table,
+                    const struct profiledb_row *row,
+                    const struct profiledb_insert *insert)
+{
+    const size_t head = insert != NULL ? insert->at : 0;
+    uint8_t *key = list_key(table, row);
+    struct buf ids;
+
+    c->whole = c->whole != NULL ? c->whole : map_new();
+    buf_init(&ids, SIZE_MAX);
+    if (insert != NULL) {
+        write_span(c, row->value, head, &ids);
+        write_span(c, insert->data, insert->size, &ids);
+    }
+    write_span(c, row->value + head, row->size - head, &ids);
+    c->write(c->file,
+             &(struct profiledb_row){key, buf_head(&ids), row->key_size + 2,
+                                     buf_length(&ids), false});
+    buf_close(&ids);
     free(key);
 }
 
@@ -146,6 +181,8 @@ void dbchunks_sweep(struct dbchunks *c)
     size_t cursor = 0, size;
     const void *id;
 
+    map_free(c->whole, NULL);
+    c->whole = NULL;
     if (c->released == NULL) {
         return;
     }

@@ -29,6 +29,7 @@ struct dbchunks {
     /* Without a value the row is deleted. */
     void (*write)(struct dbfile *f, const struct profiledb_row *row);
     struct map *released; /* a set of IDs, until dbchunks_sweep(); or NULL */
+    struct map *whole;    /* likewise: those that were written or checked */
 };
 
 /* Append the value of `row`. False when some of it is damaged or missing. */
@@ -39,9 +40,13 @@ bool dbchunks_read(const struct dbchunks *c, enum profiledb_table table,
 void dbchunks_release(struct dbchunks *c, enum profiledb_table table,
                       const struct profiledb_row *row);
 
+/* After damage to lists: the next sweep looks at every chunk. */
+void dbchunks_release_all(struct dbchunks *c);
+
 /* Store its value. That also mends damaged chunks which it shares. */
-void dbchunks_write(const struct dbchunks *c, enum profiledb_table table,
-                    const struct profiledb_row *row);
+void dbchunks_write(struct dbchunks *c, enum profiledb_table table,
+                    const struct profiledb_row *row,
+                    const struct profiledb_insert *insert /* or NULL */);
 
 /* Before the commit: delete the released chunks that no list names. */
 void dbchunks_sweep(struct dbchunks *c);

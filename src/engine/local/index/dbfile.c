@@ -222,7 +222,8 @@ static void write_chunk(struct dbfile *f, const struct profiledb_row *row)
 }
 
 void dbfile_change(struct dbfile *f, enum profiledb_table table,
-                   enum dbfile_action action, const struct profiledb_row *row)
+                   enum dbfile_action action, const struct profiledb_row *row,
+                   const struct profiledb_insert *insert)
 {
     const struct profiledb_row empty = {.key = row->key,
                                         .key_size = row->key_size};
@@ -230,8 +231,9 @@ void dbfile_change(struct dbfile *f, enum profiledb_table table,
     if (tables[table].is_large) {
         dbchunks_release(&f->chunks, table, row);
     }
-    if (tables[table].is_large && row->size >= DBCHUNKS_LEAST) {
-        dbchunks_write(&f->chunks, table, row);
+    if (insert != NULL ||
+        (tables[table].is_large && row->size >= DBCHUNKS_LEAST)) {
+        dbchunks_write(&f->chunks, table, row, insert);
         change_row(f, table, action, &empty, IS_CHUNKED);
     } else {
         change_row(f, table, action, row, 0);
@@ -244,7 +246,7 @@ static void put_meta(struct dbfile *f, const char *key, const void *value,
     struct profiledb_row row = {(const uint8_t *)key, value, strlen(key), size,
                                 false};
 
-    dbfile_change(f, PROFILEDB_META, DBFILE_PUT, &row);
+    dbfile_change(f, PROFILEDB_META, DBFILE_PUT, &row, NULL);
 }
 
 static void write_count(const struct dbfile *f)
@@ -414,7 +416,8 @@ static struct dbfile *connect_to(const char *path)
 
     f->path = mem_strdup(path);
     f->count_fd = -1;
-    f->chunks = (struct dbchunks){f, get_chunk, scan_chunks, write_chunk, NULL};
+    f->chunks =
+        (struct dbchunks){f, get_chunk, scan_chunks, write_chunk, NULL, NULL};
     /* Counting takes a lock for each allocation. Only the first call counts. */
     (void)sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
     if (check(f, sqlite3_open_v2(path, &f->sql,
@@ -577,7 +580,7 @@ int dbfile_open(const char *path, struct dbfile **out, struct err *e)
     }
     run(f, "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; "
            "PRAGMA cache_size = -1024; PRAGMA journal_size_limit = 2097152; "
-           "PRAGMA wal_autocheckpoint = 256; "
+           "PRAGMA wal_autocheckpoint = 448; "
            "PRAGMA cell_size_check = ON; PRAGMA secure_delete = OFF; "
            "PRAGMA temp_store = MEMORY");
     if (f->failure.code == 0) {
@@ -664,6 +667,22 @@ static void copy_table(struct dbfile *from, struct dbfile *to,
     }
 }
 
+/* Lists ('y') whose row is lost, and chunks whose list is. */
+static void drop_orphans(struct dbfile *f)
+{
+    for (unsigned table = 0; table < PROFILEDB_TABLES; table++) {
+        char *sql = mem_printf(
+            "DELETE FROM copies WHERE key >= x'79%02x' AND key < x'79%02x' AND "
+            "substr(key, 3) NOT IN (SELECT key FROM %s WHERE checksum >= %lld)",
+            table, table + 1, tables[table].name, (long long)IS_CHUNKED);
+
+        run(f, sql);
+        free(sql);
+    }
+    dbchunks_release_all(&f->chunks);
+    dbchunks_sweep(&f->chunks);
+}
+
 int dbfile_salvage(const char *path, uint64_t *items, struct err *e)
 {
     struct dbfile *to = begin_fresh(path);
@@ -679,6 +698,7 @@ int dbfile_salvage(const char *path, uint64_t *items, struct err *e)
         copy_table(from, to, table);
     }
     dbfile_close(from);
+    drop_orphans(to);
     put_meta(to, DBFILE_REPAIRED, NULL, 0);
     *items = (uint64_t)ask(to, "SELECT count(*) FROM (SELECT key FROM items "
                                "UNION SELECT key FROM details "

@@ -24,7 +24,8 @@ void dbfile_close(struct dbfile *f); /* NULL is allowed. */
  * it back. */
 void dbfile_begin(struct dbfile *f);
 void dbfile_change(struct dbfile *f, enum profiledb_table table,
-                   enum dbfile_action action, const struct profiledb_row *row);
+                   enum dbfile_action action, const struct profiledb_row *row,
+                   const struct profiledb_insert *insert /* or NULL */);
 int dbfile_commit(struct dbfile *f, struct err *e);
 
 /* Rows from the key `from` on, until `take` returns false; without the NULs

@@ -45,4 +45,12 @@ struct profiledb_row {
     bool is_damaged; /* the key or the value is not what was stored */
 };
 
+/* Borrowed bytes that belong into a row's value, before its byte `at`. */
+struct profiledb_insert {
+    const uint8_t *data;
+    size_t size, at;
+    void (*release)(void *owner); /* on any thread */
+    void *owner;
+};
+
 #endif /* P2P_ENGINE_DBROW_H */

@@ -8,16 +8,30 @@
 #include "util/bitfield.h"
 #include "util/buf.h"
 
-void pack_number(struct buf *out, uint64_t number)
+enum { NUMBER_MAX = 10 /* bytes */ };
+
+void pack_numbers(struct buf *out, const uint64_t *numbers, size_t count)
 {
-    uint8_t bytes[10];
+    uint8_t bytes[8 * NUMBER_MAX];
     size_t size = 0;
 
-    for (; number >= 0x80; number >>= 7) {
-        bytes[size++] = (uint8_t)(number | 0x80);
+    for (size_t i = 0; i < count; i++) {
+        uint64_t number = numbers[i];
+
+        for (; number >= 0x80; number >>= 7) {
+            bytes[size++] = (uint8_t)(number | 0x80);
+        }
+        bytes[size++] = (uint8_t)number;
+        if (i + 1 == count || size + NUMBER_MAX > sizeof bytes) {
+            (void)buf_append(out, bytes, size);
+            size = 0;
+        }
     }
-    bytes[size++] = (uint8_t)number;
-    (void)buf_append(out, bytes, size);
+}
+
+void pack_number(struct buf *out, uint64_t number)
+{
+    pack_numbers(out, &number, 1);
 }
 
 void pack_bytes(struct buf *out, const void *data, size_t size)

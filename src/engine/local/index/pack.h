@@ -15,6 +15,7 @@ struct buf;
 enum { PACK_MAX = 1000 * 1000 * 1000 /* bytes: SQLite's limit for a value */ };
 
 void pack_number(struct buf *out, uint64_t number);
+void pack_numbers(struct buf *out, const uint64_t *numbers, size_t count);
 void pack_bytes(struct buf *out, const void *data, size_t size);
 void pack_text(struct buf *out, const char *text);
 void pack_bits(struct buf *out, const struct bitfield *bits); /* or NULL */

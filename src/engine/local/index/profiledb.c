@@ -46,6 +46,7 @@ struct db_change {
     enum profiledb_table table;
     enum dbfile_action action;
     struct profiledb_row row;
+    struct profiledb_insert *insert; /* or NULL */
     uint8_t bytes[];
 };
 TAILQ_HEAD(changes, db_change);
@@ -98,6 +99,7 @@ static struct db_change *change_new(void *room, enum profiledb_table table,
 
     atomic_init(&c->users, 1 + (room != NULL));
     c->number = 0;
+    c->insert = NULL;
     c->table = table;
     c->action = action;
     c->row = *row;
@@ -123,8 +125,32 @@ static struct db_change *change_ref(struct db_change *c)
 static void change_unref(struct db_change *c)
 {
     if (c != NULL && atomic_fetch_sub(&c->users, 1) == 1) {
+        if (c->insert != NULL) {
+            c->insert->release(c->insert->owner);
+            free(c->insert);
+        }
         free(c);
     }
+}
+
+static size_t value_size(const struct db_change *c)
+{
+    return c->row.size + (c->insert != NULL ? c->insert->size : 0);
+}
+
+/* In one piece, with its NUL; free(). */
+static uint8_t *copy_value(const struct db_change *c)
+{
+    const struct profiledb_insert *in = c->insert;
+    uint8_t *value = mem_alloc(value_size(c) + 1);
+
+    memcpy(value, c->row.value, c->row.size + 1);
+    if (in != NULL) {
+        memmove(value + in->at + in->size, value + in->at,
+                c->row.size + 1 - in->at);
+        memcpy(value + in->at, in->data, in->size);
+    }
+    return value;
 }
 
 static void dequeue(struct profiledb *db, struct db_change *c)
@@ -135,7 +161,7 @@ static void dequeue(struct profiledb *db, struct db_change *c)
         map_remove(latest, c->row.key, c->row.key_size);
     }
     TAILQ_REMOVE(&db->queue, c, link);
-    db->queued_bytes -= c->row.size + sizeof *c;
+    db->queued_bytes -= value_size(c) + sizeof *c;
     change_unref(c);
 }
 
@@ -148,7 +174,7 @@ static void enqueue(struct profiledb *db, struct db_change *c)
 
     c->number = ++db->changes;
     TAILQ_INSERT_TAIL(&db->queue, c, link);
-    db->queued_bytes += c->row.size + sizeof *c;
+    db->queued_bytes += value_size(c) + sizeof *c;
     if (old != NULL) {
         dequeue(db, old);
     }
@@ -187,6 +213,25 @@ void profiledb_batch_put(struct profiledb_batch *b, enum profiledb_table table,
 {
     add(b, table, DBFILE_PUT,
         &(struct profiledb_row){key, value, key_size, size, false});
+}
+
+void profiledb_batch_lend(struct profiledb_batch *b, enum profiledb_table table,
+                          const struct profiledb_row *row,
+                          struct profiledb_insert insert)
+{
+    struct db_change *c = change_new(NULL, table, DBFILE_PUT, row);
+
+    c->insert = mem_dup(&insert, sizeof insert);
+    if (insert.size >= PAGE_BYTES) {
+        TAILQ_INSERT_TAIL(&b->changes, c, link);
+    } else {
+        uint8_t *value = copy_value(c);
+
+        profiledb_batch_put(b, table, row->key, row->key_size, value,
+                            value_size(c));
+        free(value);
+        change_unref(c);
+    }
 }
 
 void profiledb_batch_delete(struct profiledb_batch *b,
@@ -437,7 +482,7 @@ static int write_once(struct profiledb *db, const struct db_list *l,
     dbfile_begin(db->writer);
     for (size_t i = 0; i < l->count; i++) {
         dbfile_change(db->writer, l->at[i]->table, l->at[i]->action,
-                      &l->at[i]->row);
+                      &l->at[i]->row, l->at[i]->insert);
     }
     return dbfile_commit(db->writer, e);
 }
@@ -677,9 +722,9 @@ int profiledb_get(struct profiledb *db, enum profiledb_table table,
     } else if (c->row.is_damaged) {
         code = P2P_EVERIFY;
     } else if (value != NULL) {
-        *value = mem_dup(c->row.value, c->row.size + 1);
+        *value = copy_value(c);
         if (size != NULL) {
-            *size = c->row.size;
+            *size = value_size(c);
         }
     }
     list_clear(&p.rows);
@@ -736,7 +781,13 @@ int profiledb_each(struct profiledb *db, enum profiledb_table table,
     } while (code == 0 && p.has_more);
     while ((c = map_next(queued, &cursor, NULL, NULL)) != NULL) {
         if (c->action == DBFILE_PUT) {
-            visit(arg, &c->row);
+            struct profiledb_row row = c->row;
+            uint8_t *value = copy_value(c);
+
+            row.value = value;
+            row.size = value_size(c);
+            visit(arg, &row);
+            free(value);
         }
         change_unref(c);
     }

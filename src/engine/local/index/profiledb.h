@@ -41,6 +41,10 @@ struct profiledb_batch *profiledb_batch_new(void);
 void profiledb_batch_put(struct profiledb_batch *b, enum profiledb_table table,
                          const void *key, size_t key_size, const void *value,
                          size_t size);
+/* The same without a copy of most of the value, in a table of large ones. */
+void profiledb_batch_lend(struct profiledb_batch *b, enum profiledb_table table,
+                          const struct profiledb_row *row,
+                          struct profiledb_insert insert);
 void profiledb_batch_delete(struct profiledb_batch *b,
                             enum profiledb_table table, const void *key,
                             size_t key_size);

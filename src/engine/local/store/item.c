@@ -377,11 +377,11 @@ static void put_stamps(const struct stored *s, size_t count,
     buf_init(&out, PACK_MAX);
     pack_bits(&out, good);
     for (size_t i = 0; i < count; i++) {
-        pack_number(&out, stamps[i].size);
-        pack_number(&out, (uint64_t)stamps[i].mtime_ns);
-        pack_number(&out, (uint64_t)stamps[i].ctime_ns);
-        pack_number(&out, stamps[i].inode);
-        pack_number(&out, stamps[i].device);
+        const struct storage_stamp *x = &stamps[i];
+        const uint64_t numbers[] = {x->size, (uint64_t)x->mtime_ns,
+                                    (uint64_t)x->ctime_ns, x->inode, x->device};
+
+        pack_numbers(&out, numbers, sizeof numbers / sizeof *numbers);
     }
     if (is_new || count <= FEW_STAMPS ||
         !is_stored(s, STAMPS, buf_head(&out), buf_length(&out))) {
@@ -400,6 +400,11 @@ static void put_record(const struct stored *s, const struct item_record *r,
     }
 }
 
+static void release_manifest(void *m)
+{
+    manifest_free(m);
+}
+
 /* The group's certificate is most of a small manifest, so it is cut out and
  * stored once, under its digest. */
 static void put_manifest(const struct stored *s, const struct manifest *m)
@@ -408,11 +413,15 @@ static void put_manifest(const struct stored *s, const struct manifest *m)
     const uint8_t *pem =
         size > 0 ? memmem(m->info, m->info_size, m->root_pem, size) : NULL;
     size_t head = pem != NULL ? (size_t)(pem - m->info) : m->info_size;
+    struct profiledb_insert info = {m->info, head, 0, release_manifest,
+                                    manifest_ref(m)};
+    const struct item_key k = key_of(s, MANIFEST);
     uint8_t digest[SHA256_SIZE];
     struct buf out;
 
     buf_init(&out, PACK_MAX);
-    pack_bytes(&out, m->info, head);
+    pack_number(&out, head);
+    info.at = buf_length(&out);
     pack_bytes(&out, m->layers, m->layers_size);
     if (pem != NULL) {
         sha256_digest(pem, size, digest);
@@ -421,7 +430,12 @@ static void put_manifest(const struct stored *s, const struct manifest *m)
         pack_bytes(&out, digest, PEM_KEY);
         pack_bytes(&out, pem + size, m->info_size - head - size);
     }
-    put_buf(s, MANIFEST, &out);
+    profiledb_batch_lend(s->batch, k.table,
+                         &(struct profiledb_row){k.bytes, buf_head(&out),
+                                                 k.size, buf_length(&out),
+                                                 false},
+                         info);
+    buf_close(&out);
 }
 
 static int put_names(const struct stored *s, const struct item_record *r,

@@ -73,9 +73,7 @@ static void pack_file(struct buf *out, const struct planfile *f)
     if (f->path != NULL) {
         pack_text(out, f->link);
         pack_bytes(out, f->root, sizeof f->root);
-        for (size_t i = 0; i < sizeof numbers / sizeof *numbers; i++) {
-            pack_number(out, numbers[i]);
-        }
+        pack_numbers(out, numbers, sizeof numbers / sizeof *numbers);
     }
 }
 
