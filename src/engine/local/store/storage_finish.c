@@ -568,7 +568,7 @@ static uint64_t choose_whole(struct storage *s, const struct bitfield *verified,
 int storage_finish_some(struct storage *s, const struct bitfield *verified,
                         struct err *e)
 {
-    struct bitfield *all = s->chosen;
+    struct bitfield *all = s->chosen, *edited = choice_copy(s->placed);
     bool has_some;
     int rv = 0;
 
@@ -583,6 +583,9 @@ int storage_finish_some(struct storage *s, const struct bitfield *verified,
     }
     bitfield_free(s->chosen);
     s->chosen = all;
+    bitfield_subtract(edited, s->placed);
+    bitfield_subtract(all, edited); /* the staging does not have them */
+    bitfield_free(edited);
     for (uint32_t i = 0; i < s->m->file_count; i++) {
         if (bitfield_test(s->placed, i)) {
             choice_put_pieces(&s->m->files[i], s->skipped, true);
