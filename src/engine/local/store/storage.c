@@ -149,16 +149,13 @@ static int check_unchanged(struct storage *s, size_t file, bool is_hashing,
 
 void storage_expect(struct storage *s, const struct storage_stamp *stamps)
 {
-    struct storage_stamp *copy =
-        mem_dup(stamps, s->m->file_count * sizeof *stamps);
-    struct storage_stamp *old;
+    const size_t size = s->m->file_count * sizeof *stamps;
 
     pthread_mutex_lock(&s->lock);
-    old = s->stamps;
-    s->stamps = copy;
+    s->stamps =
+        memcpy(s->stamps != NULL ? s->stamps : mem_alloc(size), stamps, size);
     pthread_mutex_unlock(&s->lock);
     filecache_forget(s); /* they may be of files that were replaced */
-    free(old);
 }
 
 struct storage_stamp *storage_expected(struct storage *s)

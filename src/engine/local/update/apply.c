@@ -58,8 +58,9 @@ struct planner {
     struct buf done;
     struct node *held, *wanted; /* files first, then extras */
     size_t held_count, wanted_count;
-    size_t next;       /* of the wanted files, for take_unchanged() */
-    struct map *paths; /* of `held` */
+    struct bitfield *unchanged; /* wanted files whose nodes stay untouched */
+    size_t next;                /* of the wanted files, for take_unchanged() */
+    struct map *paths;          /* of `held` */
     struct buf steps;
     struct map *taken; /* spelling_key() of the paths that they make; with the
                           NUL too, unless it is a directory */
@@ -120,35 +121,96 @@ static void put_in_place(struct planner *p, size_t i,
     }
 }
 
+/* Stamps are taken anew after a change, so they prove nothing without `good`.
+ */
+static bool has_proof(const struct item_record *r, size_t i)
+{
+    return r->stamps != NULL && r->stamps[i].ctime_ns != 0 &&
+           r->stamps[i].inode != 0 && choice_has(r->chosen, i) &&
+           r->stamps[i].size == r->manifest->files[i].size &&
+           (r->good == NULL ||
+            choice_is_whole(&r->manifest->files[i], r->good));
+}
+
+static bool has_stamp(const struct planner *p, const struct item_record *r,
+                      size_t i, struct storage_stamp *now)
+{
+    struct planfile f = planfile_describe(r, r->file_name, i);
+    bool has;
+
+    f.stamp = r->stamps[i];
+    has = map_get_text(p->paths, f.path) == NULL &&
+          planfile_has_stamp(&p->home, &f, now);
+    planfile_close(&f);
+    return has;
+}
+
+/* Each version draws another sample. */
+static bool passes_sample(const struct planner *p)
+{
+    const struct item_record *r = p->t->old;
+    const uint8_t *hash = p->t->new->manifest->hash;
+    const size_t step = r->manifest->file_count / APPLY_SAMPLE;
+    struct storage_stamp now;
+    size_t fitting = 0;
+
+    if (!p->t->may_sample || step < 2 || map_count(p->paths) > 0) {
+        return false;
+    }
+    for (size_t i = (size_t)(hash[0] << 8 | hash[1]) % step;
+         i < r->manifest->file_count; i += step) {
+        if (has_proof(r, i) && !has_stamp(p, r, i, &now)) {
+            return false;
+        }
+        fitting += has_proof(r, i);
+    }
+    return fitting > 0;
+}
+
+static bool is_same_entry(const struct manifest_file *a,
+                          const struct manifest_file *b)
+{
+    return a->size == b->size && a->mtime == b->mtime &&
+           a->is_executable == b->is_executable &&
+           memcmp(a->root, b->root, sizeof a->root) == 0;
+}
+
 /* Most files are the same in both versions and on the disk. They are in place
- * at once, and get no nodes. `listed` is the manifest's path of `old`. */
-static bool take_unchanged(struct planner *p, const struct planfile *old,
-                           const char *listed)
+ * at once, and get no nodes. */
+static bool take_unchanged(struct planner *p, const struct item_record *old,
+                           size_t i, bool is_sampled)
 {
     const struct item_record *r = p->t->new;
     const struct manifest *m = r->manifest;
-    struct planfile f;
-    bool is_taken;
+    const struct manifest_file *f = &old->manifest->files[i];
+    const char *local = layout_file(old->layout, old->manifest, i);
+    struct storage_stamp now;
 
     while (p->next < m->file_count &&
-           manifest_compare_paths(m->files[p->next].path, listed) < 0) {
+           strcmp(m->files[p->next].path, f->path) != 0 &&
+           manifest_compare_paths(m->files[p->next].path, f->path) < 0) {
         p->next++;
     }
     if (p->next == m->file_count || buf_length(&p->done) > 0 ||
-        old->path[sidecar_stem(old->path)] != '\0' ||
-        map_get_text(p->paths, old->path) != NULL) {
+        !m->is_directory || !old->manifest->is_directory ||
+        !is_same_entry(f, &m->files[p->next]) || !has_proof(old, i) ||
+        !choice_has(r->chosen, p->next) || local[sidecar_stem(local)] != '\0' ||
+        strcmp(local, layout_file(r->layout, m, p->next)) != 0) {
         return false;
     }
-    f = planfile_describe(r, r->file_name, p->next);
-    is_taken = strcmp(f.path, old->path) == 0 && is_same(&f, old) &&
-               f.is_executable == old->is_executable && f.mtime == old->mtime &&
-               is_chosen(r, &f, p->next) &&
-               planfile_has_stamp(&p->home, old, &f.stamp);
-    if (is_taken) {
-        put_in_place(p, p->next, &f.stamp);
+    now = old->stamps[i];
+    if (!is_sampled && !has_stamp(p, old, i, &now)) {
+        return false;
     }
-    planfile_close(&f);
-    return is_taken;
+    (void)bitfield_set(p->unchanged, (uint32_t)p->next);
+    put_in_place(p, p->next++, &now);
+    return true;
+}
+
+/* The first wanted entry from `i` on that has a node; or BITFIELD_NONE. */
+static size_t next_node(const struct planner *p, size_t i)
+{
+    return bitfield_next_clear(p->unchanged, (uint32_t)i);
 }
 
 static bool needs_step(const struct node *w)
@@ -168,8 +230,6 @@ static bool is_turn(const struct planner *p)
     return p->t->new->is_original && p->t->new->mode == ITEM_FOLLOW;
 }
 
-/* Stamps are taken anew after a change, so they prove nothing without `good`.
- */
 static void load_held(struct planner *p)
 {
     struct item_record *ancestor =
@@ -183,6 +243,7 @@ static void load_held(struct planner *p)
         &(struct takenin_update){p->t->db, r, p->t->new}, &p->home, &own);
     size_t count = m->file_count + m->extra_count + own_count;
     struct plan_step s;
+    bool is_sampled;
 
     for (struct unpack all = u; planfile_unpack(&all, &s);) {
         count++;
@@ -192,9 +253,14 @@ static void load_held(struct planner *p)
         hold(p, &own[i]);
     }
     free(own);
+    is_sampled = passes_sample(p);
     for (size_t i = 0; i < m->file_count + m->extra_count; i++) {
-        struct planfile f = planfile_describe(r, r->file_name, i);
+        struct planfile f;
 
+        if (i < m->file_count && take_unchanged(p, r, i, is_sampled)) {
+            continue;
+        }
+        f = planfile_describe(r, r->file_name, i);
         if (i < m->file_count && r->stamps != NULL &&
             (r->good == NULL || choice_is_whole(&m->files[i], r->good))) {
             f.stamp = r->stamps[i];
@@ -203,8 +269,7 @@ static void load_held(struct planner *p)
             f.stamp = r->stamps[i];
             memset(f.root, 0, sizeof f.root); /* as an older content */
         }
-        if (is_chosen(r, &f, i) &&
-            !(i < m->file_count && take_unchanged(p, &f, m->files[i].path))) {
+        if (is_chosen(r, &f, i)) {
             hold(p, &f);
         } else {
             planfile_close(&f);
@@ -377,11 +442,8 @@ static int survey(struct planner *p)
 
     p->wanted_count = r->manifest->file_count + r->manifest->extra_count;
     p->wanted = mem_calloc(p->wanted_count + 1, sizeof *p->wanted);
-    for (size_t i = 0; i < p->wanted_count && rv == 0; i++) {
-        if (i < r->manifest->file_count &&
-            bitfield_test(p->out->in_place, (uint32_t)i)) {
-            continue;
-        }
+    for (size_t i = 0; (i = next_node(p, i)) < p->wanted_count && rv == 0;
+         i++) {
         p->wanted[i].f = planfile_describe(r, r->file_name, i);
         p->wanted[i].old = map_get_text(p->paths, p->wanted[i].f.path);
         rv = settle_path(p, i);
@@ -393,7 +455,8 @@ static int survey(struct planner *p)
             h->twin = map_put(roots, h->f.root, sizeof h->f.root, h);
         }
     }
-    for (size_t i = 0; i < r->manifest->file_count && rv == 0; i++) {
+    for (size_t i = 0;
+         (i = next_node(p, i)) < r->manifest->file_count && rv == 0; i++) {
         rv = find_content(p, roots, i);
     }
     map_free(roots, NULL);
@@ -474,8 +537,12 @@ static bool is_in_the_way(const struct planner *p, const char *path)
 static void add_removals(struct planner *p, struct buf *first, bool is_whole)
 {
     struct map *needed = map_new();
+    bool has_any = false;
 
-    for (size_t i = 0; i < p->wanted_count && p->held_count > 0; i++) {
+    for (const struct node *h = p->held; h < p->held + p->held_count; h++) {
+        has_any |= h->fate == FATE_OPEN || h->fate == FATE_MOVES;
+    }
+    for (size_t i = 0; i < p->wanted_count && has_any; i++) {
         const struct planfile f =
             planfile_describe(p->t->new, p->t->new->file_name, i);
 
@@ -570,7 +637,8 @@ static int run_plan(struct planner *p)
     if (!is_whole) {
         hold_back_sidecars(p);
     }
-    for (size_t i = 0; i < (is_whole ? p->wanted_count : files); i++) {
+    for (size_t i = 0;
+         (i = next_node(p, i)) < (is_whole ? p->wanted_count : files); i++) {
         if (needs_step(&p->wanted[i])) {
             add_arrival(p, i);
         }
@@ -825,6 +893,8 @@ static int begin(struct planner *p)
     p->home.fd = -1;
     p->brings_back = t->new->mode != ITEM_MEND &&
                      (t->new->mode != ITEM_FOLLOW || !t->old->complete);
+    p->unchanged =
+        bitfield_new(files + (uint32_t)t->new->manifest->extra_count);
     p->paths = map_new();
     p->taken = map_new();
     buf_init(&p->done, PACK_MAX);
@@ -857,9 +927,10 @@ static int end(struct planner *p, int rv)
     for (size_t i = 0; i < p->held_count; i++) {
         planfile_close(&p->held[i].f);
     }
-    for (size_t i = 0; i < p->wanted_count; i++) {
+    for (size_t i = 0; (i = next_node(p, i)) < p->wanted_count; i++) {
         planfile_close(&p->wanted[i].f);
     }
+    bitfield_free(p->unchanged);
     free(p->held);
     free(p->wanted);
     map_free(p->paths, NULL);

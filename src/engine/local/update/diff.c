@@ -56,6 +56,7 @@ static void match_paths(struct diff *d, const struct manifest *old,
     }
     for (uint32_t k = 0, i = 0; k < old->file_count; k++) {
         while (i + 1 < new->file_count &&
+               strcmp(new->files[i].path, old->files[k].path) != 0 &&
                manifest_compare_paths(new->files[i].path, old->files[k].path) <
                    0) {
             i++;
@@ -64,6 +65,7 @@ static void match_paths(struct diff *d, const struct manifest *old,
             (struct diff_file){DIFF_REMOVED, DIFF_NONE, DIFF_NONE};
         if (strcmp(path_of(old, k), path_of(new, i)) == 0) {
             pair_at_path(d, old, k, new, i);
+            i += i + 1 < new->file_count;
         } else {
             map_put_text(left, path_of(old, k), &old->files[k]);
         }

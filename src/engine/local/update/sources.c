@@ -31,6 +31,7 @@ struct source_search {
     void **twins;      /* for each file: the next with its root */
     char *directory;   /* the last one that was looked into */
     int dir;
+    bool has_first[UINT8_MAX + 1]; /* bytes of `roots`; spares most searches */
 };
 
 static bool needs_source(const struct storage *s, size_t file)
@@ -91,7 +92,7 @@ static void find_in_copy(struct source_search *k, const struct item_record *r)
     const struct manifest *m = r->manifest;
 
     for (size_t i = 0; i < m->file_count && map_count(k->roots) > 0; i++) {
-        if (m->files[i].size > 0 &&
+        if (m->files[i].size > 0 && k->has_first[m->files[i].root[0]] &&
             map_get(k->roots, m->files[i].root, MANIFEST_HASH) != NULL) {
             char *path = path_of(m, r->layout, r->file_name, i);
 
@@ -138,13 +139,14 @@ void sources_find(struct storage *s, int dir, struct profiledb *db,
                   const struct item_record *r, const struct filejob_wish *w,
                   const struct item_record *const *copies, size_t count)
 {
-    struct source_search k = {s, map_new(),
-                              mem_calloc(s->m->file_count + 1, sizeof(void *)),
-                              NULL, -1};
+    struct source_search k = {
+        s,    map_new(), mem_calloc(s->m->file_count + 1, sizeof(void *)),
+        NULL, -1,        {false}};
     char *plain = staging_plain_name(s->name);
 
     for (size_t i = 0; i < s->m->file_count; i++) {
         if (needs_source(s, i)) {
+            k.has_first[s->m->files[i].root[0]] = true;
             k.twins[i] = map_put(k.roots, s->m->files[i].root, MANIFEST_HASH,
                                  (void *)&k.twins[i]);
         }

@@ -95,16 +95,19 @@ static int stage(struct storage *s, int dir,
 static int apply_to_base(struct storage *s, struct err *e)
 {
     struct storage_update *u = s->update;
-    const struct apply_task task = {u->db, u->base, u->wanted, u->is_sure};
-    struct storage_stamp *built = storage_expected(s);
+    const struct apply_task task = {u->db, u->base, u->wanted, u->is_sure,
+                                    u->may_sample};
+    struct storage_stamp *built = mem_calloc(s->m->file_count, sizeof *built);
     struct apply_result result = {0};
     int rv;
 
+    pthread_mutex_lock(&s->lock);
     for (size_t i = 0; i < s->m->file_count; i++) {
-        if (!storage_is_pending(s, i)) {
-            built[i] = (struct storage_stamp){0};
+        if (storage_is_pending(s, i)) {
+            built[i] = s->stamps[i];
         }
     }
+    pthread_mutex_unlock(&s->lock);
     filecache_forget(s); /* open for writing */
     rv = apply_update(&task, built, &result, e);
     if (rv == 0) {

@@ -50,11 +50,13 @@ static bool has_grown(const struct transfer *t,
 
 uint32_t transfer_missing_count_grown(const struct transfer *t)
 {
-    struct storage_stamp *stamps =
-        storage_expected(content_storage(t->content));
+    struct storage_stamp *stamps = NULL;
     uint32_t count = 0;
 
     for (size_t file = 0; file < t->record->manifest->file_count; file++) {
+        if (stamps == NULL && t->record->manifest->files[file].size == 0) {
+            stamps = storage_expected(content_storage(t->content));
+        }
         count += has_grown(t, stamps, file);
     }
     free(stamps);

@@ -218,6 +218,24 @@ void transfer_run(struct transfer *t)
     transfer_touch(t);
 }
 
+/* An opening stores its own copy of the record, so ours comes after that. */
+static void remember(struct transfer *t, bool with_stamps)
+{
+    struct profiledb *db = profile_db(t->core->profile);
+    struct item_record r = *t->record;
+
+    if (r.complete && r.manifest->is_directory && !with_stamps) {
+        r.stamps = NULL; /* the stored ones stay; its row needs none */
+    }
+    t->is_unsaved = transfer_is_in(t, STAGE_OPENING);
+    if (!t->is_unsaved && t->stage.now < STAGE_REMOVING) {
+        if (item_exists(db, t->hash)) {
+            item_update(db, &r);
+        }
+        transfer_update_row(t);
+    }
+}
+
 void transfer_set_wish(struct transfer *t, enum item_wish wish)
 {
     const bool was_parked =
@@ -225,7 +243,7 @@ void transfer_set_wish(struct transfer *t, enum item_wish wish)
 
     t->record->wish = wish;
     t->row->run = (uint8_t)wish;
-    transfer_remember(t);
+    remember(t, false);
     if (was_parked) {
         transfer_move(t, STAGE_QUEUED, NULL);
     }
@@ -322,18 +340,9 @@ void transfer_fill_wish(const struct transfer *t, const struct item_record *r,
     }
 }
 
-/* An opening stores its own copy of the record, so ours comes after that. */
 void transfer_remember(struct transfer *t)
 {
-    struct profiledb *db = profile_db(t->core->profile);
-
-    t->is_unsaved = transfer_is_in(t, STAGE_OPENING);
-    if (!t->is_unsaved && t->stage.now < STAGE_REMOVING) {
-        if (item_exists(db, t->hash)) {
-            item_update(db, t->record);
-        }
-        transfer_update_row(t);
-    }
+    remember(t, true);
 }
 
 /* An update keeps changed files, and succeeds all the same. */
