@@ -9,6 +9,7 @@ import sqlite3
 import tempfile
 
 SEQUENTIAL, WITHDRAWN = 8, 16  # flags of indexrow.c
+CHUNKED_FILES = 6400  # of a folder whose stamps are stored in chunks
 
 
 def database(client):
@@ -33,6 +34,10 @@ def change(client, sql, *values):
     """Of a client that is not running; the number of rows."""
     with contextlib.closing(sqlite3.connect(database(client))) as db, db:
         return db.execute(sql, values).rowcount
+
+
+def chunked_tables(client):
+    return {table for table in ('manifests', 'stamps') if b'' in rows(client, table).values()}
 
 
 def stored_items(client):

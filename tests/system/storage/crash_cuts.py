@@ -9,7 +9,8 @@ import sys
 
 import crashlib
 import tracelib
-from clientlib import DEADLINE, Failure, Lab, Staging, check, make_file, run
+from clientlib import DEADLINE, Failure, Lab, Staging, check, make_file, run, wait_for
+from profilelib import CHUNKED_FILES, chunked_tables
 from samplelib import SampleLab, expect, unpack
 
 SHORT = 25  # images of each trace
@@ -120,23 +121,26 @@ def update():
 
 
 def long_manifest():
-    """Its versions share chunks in profile.db."""
+    """Its versions, and their stamps, share chunks in profile.db."""
     with Lab() as lab:
         victim = lab.member('victim', 'lab')
         share = 'upload_file %s lab' % lab.path('album')
         os.mkdir(lab.path('album'))
-        for number in range(500):
-            make_file(lab.path('album', '%0200d' % number), 10, number)
+        for number in range(CHUNKED_FILES):
+            make_file(lab.path('album', str(number)), 10, number)
         victim.do(share)
         victim.stop()
-        make_file(lab.path('album', 'new'), 10)
-        trace = record(lab, victim, lambda: victim.do(share))
+        check(chunked_tables(victim) == {'manifests', 'stamps'}, 'both are in chunks')
+        trace = record(lab, victim, lambda: [(make_file(lab.path('album', name), 10),
+                                              victim.do(share)) for name in ('1a', '3a', '5a')])
         lab.tracker.stop()  # it could restore the manifest
 
         def verify(answered):
+            victim.do('info lab album')
+            wait_for(lambda: victim.transfer('album')['have'], 'the record to be loaded')
             sizes = [row['have'] for row in crashlib.settled_rows(victim).values()]
-            victim.do('verify lab album')
-            if sizes != [5010] and (answered or sizes != [5000]) or 'damaged' in victim.log():
+            least = 10 * (CHUNKED_FILES + answered)
+            if sizes not in ([least], [least + 10]) or 'damaged' in victim.log():
                 raise Failure('the share has %s bytes, or is damaged' % sizes)
         try_cuts(trace, victim, verify, 'long manifest')
 
