@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Versions of a folder so large that its manifest and stamps are stored in chunks, a rule examines
-only a sample of its files, and its bitfield travels as ranges."""
+"""Versions of a folder so large that its manifest and stamps are stored in chunks, and its bitfield
+travels as ranges."""
 import contextlib
 import os
 import random
@@ -98,7 +98,6 @@ def damage(album: Album) -> None:
 
 
 def edits(album: Album) -> None:
-    """Whether or not a sample meets them."""
     bob = album.bob
     bob.do('verify lab album')
     (album.copy / '70').write_text('me')
@@ -117,11 +116,10 @@ def edits(album: Album) -> None:
           'other edits stay')
     wait_for(lambda: bob.transfer('album')['state'] == 'sharing', 'the end of the update')
     before = bob.transfer('album')['pieces_have']
-    for number in range(2000, 2020):
-        (album.copy / str(number)).unlink()
+    (album.copy / '2000').unlink()
     album.publish('last')
-    wait_for(lambda: album.has('last') and bob.transfer('album')['pieces_have'] <= before + 1 - 20,
-             'all files to be examined, since the sample differs')
+    wait_for(lambda: album.has('last') and bob.transfer('album')['pieces_have'] <= before and
+             bob.transfer('album')['state'] == 'sharing', 'the update to miss one deleted file')
 
 
 def edit_while_stalled(album: Album) -> None:

@@ -36,7 +36,6 @@ struct filejob_wish {
     uint8_t (*others)[32];
     size_t other_count;
     bool is_by_author;   /* its listing; else it replaces no other version */
-    bool may_sample;     /* as in struct apply_task */
     struct buf siblings; /* packed: root, directory and path of each source */
 };
 void filejob_wish_close(const struct filejob_wish *w);

@@ -145,28 +145,6 @@ static bool has_stamp(const struct planner *p, const struct item_record *r,
     return has;
 }
 
-/* Each version draws another sample. */
-static bool passes_sample(const struct planner *p)
-{
-    const struct item_record *r = p->t->old;
-    const uint8_t *hash = p->t->new->manifest->hash;
-    const size_t step = r->manifest->file_count / APPLY_SAMPLE;
-    struct storage_stamp now;
-    size_t fitting = 0;
-
-    if (!p->t->may_sample || step < 2 || map_count(p->paths) > 0) {
-        return false;
-    }
-    for (size_t i = (size_t)(hash[0] << 8 | hash[1]) % step;
-         i < r->manifest->file_count; i += step) {
-        if (has_proof(r, i) && !has_stamp(p, r, i, &now)) {
-            return false;
-        }
-        fitting += has_proof(r, i);
-    }
-    return fitting > 0;
-}
-
 static bool is_same_entry(const struct manifest_file *a,
                           const struct manifest_file *b)
 {
@@ -178,7 +156,7 @@ static bool is_same_entry(const struct manifest_file *a,
 /* Most files are the same in both versions and on the disk. They are in place
  * at once, and get no nodes. */
 static bool take_unchanged(struct planner *p, const struct item_record *old,
-                           size_t i, bool is_sampled)
+                           size_t i)
 {
     const struct item_record *r = p->t->new;
     const struct manifest *m = r->manifest;
@@ -198,8 +176,7 @@ static bool take_unchanged(struct planner *p, const struct item_record *old,
         strcmp(local, layout_file(r->layout, m, p->next)) != 0) {
         return false;
     }
-    now = old->stamps[i];
-    if (!is_sampled && !has_stamp(p, old, i, &now)) {
+    if (!has_stamp(p, old, i, &now)) {
         return false;
     }
     (void)bitfield_set(p->unchanged, (uint32_t)p->next);
@@ -243,7 +220,6 @@ static void load_held(struct planner *p)
         &(struct takenin_update){p->t->db, r, p->t->new}, &p->home, &own);
     size_t count = m->file_count + m->extra_count + own_count;
     struct plan_step s;
-    bool is_sampled;
 
     for (struct unpack all = u; planfile_unpack(&all, &s);) {
         count++;
@@ -253,11 +229,10 @@ static void load_held(struct planner *p)
         hold(p, &own[i]);
     }
     free(own);
-    is_sampled = passes_sample(p);
     for (size_t i = 0; i < m->file_count + m->extra_count; i++) {
         struct planfile f;
 
-        if (i < m->file_count && take_unchanged(p, r, i, is_sampled)) {
+        if (i < m->file_count && take_unchanged(p, r, i)) {
             continue;
         }
         f = planfile_describe(r, r->file_name, i);

@@ -18,16 +18,10 @@ struct item_record;
 struct profiledb;
 struct storage_stamp;
 
-enum { APPLY_SAMPLE = 1024 /* files at least */ };
-
 struct apply_task {
     struct profiledb *db;
     const struct item_record *old, *new; /* only new->chosen are wanted */
     bool is_sure; /* anything at the place is the copy; else P2P_EOCCUPIED */
-    /* The stamps of `old` were compared lately. Of many files that the update
-     * leaves alone, a sample then stands for all. The others keep their stamps,
-     * so the next look or read finds an edit. */
-    bool may_sample;
 };
 
 /* All bits and stamps are those of the files of `new`. */

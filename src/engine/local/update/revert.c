@@ -136,8 +136,7 @@ int revert_run(struct checkout *k, const struct item_record *old, char **notice,
 {
     struct item_record *r = k->record;
     struct item_record *empty = old == NULL ? base_empty(r) : NULL;
-    const struct apply_task task = {k->db, old != NULL ? old : empty, r, true,
-                                    false};
+    const struct apply_task task = {k->db, old != NULL ? old : empty, r, true};
     char *path = mem_join(r->directory, r->file_name);
     struct apply_result survey = {0};
     struct stat status;

@@ -173,8 +173,7 @@ static int survey(struct opener *o)
 {
     const struct item_record *previous = o->w->previous;
     const struct item_record *old = previous != NULL ? previous : o->base;
-    const struct apply_task task = {o->db, o->base, o->r, o->is_sure,
-                                    o->w->may_sample};
+    const struct apply_task task = {o->db, o->base, o->r, o->is_sure};
 
     if (old != NULL && !item_is_one_version(old, o->r) &&
         (old == previous || old->complete)) {
@@ -256,7 +255,6 @@ static int try_stored_base(struct opener *o, bool is_absent)
     o->had_base = !item_is_one_version(o->base, o->r);
     add_known(o, o->base);
     o->base = NULL;
-    o->w->may_sample = false;
     if (previous != NULL) {
         previous->complete = false; /* so that it does not become the base */
     }
@@ -378,7 +376,6 @@ static struct storage *make_storage(struct opener *o)
         .wanted = item_record_copy(r),
         .base = o->base,
         .is_sure = o->is_sure,
-        .may_sample = o->w->may_sample,
         /* Its row replaces one after the staging. */
         .changes = o->w->previous != NULL ? UINT64_MAX : 0};
 

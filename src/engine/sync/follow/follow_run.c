@@ -178,7 +178,7 @@ static void order(struct follow_item *i, const struct catalog_file *f,
     i->state = FOLLOW_COMING;
     i->is_update = held != NULL;
     i->held_size = held != NULL ? held->chosen_size : 0;
-    i->needs_look &= i->is_update; /* that may examine only a sample */
+    i->needs_look = false; /* the download examines each file */
     i->due_ms = 0;
     r->used += i->cost;
     r->moved_ms = now_of(r);
@@ -316,7 +316,7 @@ static void inspect(struct follow_item *i, struct index_row *row,
     if (i->needs_look && row->state != INDEX_INCOMPLETE) {
         places_look(core_of(i->rule), row, on_looked, core_of(i->rule));
     }
-    i->needs_look &= row->state == INDEX_INCOMPLETE;
+    i->needs_look = false;
     facts->is_checking = is_checking(row);
     free(i->why);
     i->why = transfer_row_is_unreadable(row)

@@ -89,25 +89,13 @@ static struct index_row *find_previous(const struct transfer *t)
     return row;
 }
 
-/* Its opening has compared all stamps, and nothing has differed since. */
-static bool is_undisturbed(const struct transfer *t)
-{
-    return t->record->complete && !t->record->is_original &&
-           !transfer_check_is_due(t) &&
-           (transfer_is_in(t, STAGE_SHARING) ||
-            transfer_is_in(t, STAGE_STOPPED));
-}
-
 /* `next` is taken, and so is `asked`. */
 static void open_as(struct transfer *t, struct item_record *next,
-                    const struct transfer *previous, struct bitfield *asked,
+                    const struct item_record *previous, struct bitfield *asked,
                     filejob_opened_cb on_opened)
 {
     struct filejob_wish w = {
-        .previous =
-            previous != NULL ? item_record_copy(previous->record) : NULL,
-        .may_sample = previous != NULL && previous != t &&
-                      next->mode == ITEM_FOLLOW && is_undisturbed(previous),
+        .previous = previous != NULL ? item_record_copy(previous) : NULL,
         .asked = asked};
 
     transfer_fill_wish(t, next, &w);
@@ -121,11 +109,12 @@ void transfer_choice_open(struct transfer *t, filejob_opened_cb on_opened)
 {
     const struct index_row *row =
         t->record->entry != ITEM_ENTER_WHOLE ? find_previous(t) : NULL;
-    const struct transfer *previous = t->origin == FILEJOB_DISK ? t
-                                      : row != NULL             ? row->transfer
-                                                                : NULL;
+    const struct item_record *previous = t->origin == FILEJOB_DISK ? t->record
+                                         : row != NULL && row->transfer != NULL
+                                             ? row->transfer->record
+                                             : NULL;
 
-    t->is_update |= previous != NULL && previous != t;
+    t->is_update |= previous != NULL && previous != t->record;
     open_as(t, item_record_copy(t->record), previous, NULL, on_opened);
 }
 
@@ -152,7 +141,7 @@ void transfer_choice_reopen(struct transfer *t, filejob_opened_cb on_opened)
     next->complete = false;
     next->wish = next->wish == ITEM_RUN ? ITEM_RUN : ITEM_PAUSED;
     next->mode = t->mode;
-    open_as(t, next, t, asked, on_opened);
+    open_as(t, next, t->record, asked, on_opened);
 }
 
 void transfer_choice_opened(struct transfer *t,
