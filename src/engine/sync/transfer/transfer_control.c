@@ -234,7 +234,8 @@ void transfer_set_withdrawn(struct transfer *t)
 
 void transfer_recheck(struct transfer *t)
 {
-    if (t->record->complete && t->jobs == 0 && !transfer_is_checking(t) &&
+    if (t->record->complete && !transfer_is_in(t, STAGE_OPENING) &&
+        !transfer_is_checking(t) && !transfer_is_awaited(t, GOAL_CHECK) &&
         !transfer_is_going(t)) {
         transfer_check_ask(t, SCOPE_CHANGED, 0);
     }
