@@ -16,6 +16,11 @@ def named_itself(lab: Lab, anna: Client, bob: Client) -> None:
     anna.do('upload_file %s club' % fill(source, {'b': 20}))
     bob.do('download_file club album %s/mine' % stick)
     check(tree(stick + '/mine') == tree(source), 'a backup is updated by its own path')
+    for size, place in enumerate((stick + '/mine', bob.home + '/album'), 1):
+        os.rename(place, place + '-renamed')
+        anna.do('upload_file %s club' % fill(source, {'a': size}))
+        bob.do('download_file club album %s-renamed' % place)
+        check(tree(place + '-renamed') == tree(source), 'a renamed copy is known by its mark')
 
 
 def part_of_a_selection(lab: Lab, anna: Client, bob: Client) -> None:

@@ -3,6 +3,7 @@
 
 #include "engine/sync/order/order_place.h"
 
+#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -16,6 +17,8 @@
 #include "engine/sync/transfer/transfer_view.h"
 #include "util/mem.h"
 #include "util/text.h"
+#include "engine/local/disk/mark.h"
+#include "util/fd.h"
 #include "wire/manifest.h"
 
 /* What belongs to another item, or lies in an original, is not written to. */
@@ -108,6 +111,22 @@ static bool is_copy(const struct order *o, const char *directory,
     return item_base_load(profile_db(o->all->core->profile), key, NULL) == 0;
 }
 
+/* On the loop, so only for a command, which has just examined that place. */
+static bool has_mark(const struct order *o, const char *path)
+{
+    const int dir =
+        o->request != 0
+            ? open(path, O_PATH | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC)
+            : -1;
+    uint8_t item[MARK_ITEM];
+    struct mark found;
+    const bool is_marked = dir >= 0 && mark_read(dir, ".", &found);
+
+    fd_close(dir);
+    mark_item(o->group_id, o->by, o->name, item);
+    return is_marked && memcmp(found.item, item, sizeof item) == 0;
+}
+
 void order_place_fix_target(struct order *o, bool is_folder)
 {
     const char *path = o->target->directory, *slash = strrchr(path, '/');
@@ -117,7 +136,7 @@ void order_place_fix_target(struct order *o, bool is_folder)
         return;
     }
     above = mem_strndup(path, slash > path ? (size_t)(slash - path) : 1);
-    if (is_copy(o, above, slash + 1)) {
+    if (is_copy(o, above, slash + 1) || has_mark(o, path)) {
         o->file_name = mem_strdup(slash + 1);
         order_target_unref(o->target);
         o->target = order_target_get(&o->all->targets, above);

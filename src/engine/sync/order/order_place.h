@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* order_place: what the profile says of the place that an order names. */
+/* order_place: what is known of the place that an order names. */
 #ifndef P2P_ENGINE_ORDER_PLACE_H
 #define P2P_ENGINE_ORDER_PLACE_H
 
