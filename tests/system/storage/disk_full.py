@@ -141,20 +141,22 @@ def with_small_disk(lab, small):
     # Another program takes the room meanwhile; parked, killed, started, and
     # then there is room: it goes on as well.
     taker.do('remove club data.bin')
-    before = len(taker.log())
     giver.do('limit up 256K')
     taker.send('download_file club data.bin %s/' % small)
     wait_for(lambda: has_data(Staging(small + '/data.bin')) or taker.has_answer(),
              'the download to begin')
     wait_for(lambda: room(small) > SIZE, 'what was kept for undo to give way')
+    taker.kill()
+    taker.start()  # the download goes on, and he can be asked
+    # Only pieces that outlast a kill are counted.
+    had = wait_for(lambda: taker.transfer('data.bin')['pieces_have'], 'a piece')
     wait_for(lambda: take_room(small), 'another program to take the room')
     giver.do('limit up none')
-    wait_for(lambda: 'data.bin: ' in taker.log()[before:],
-             'the disk to be full')
+    wait_for(lambda: parked(taker, 'data.bin'), 'the disk to be full')
     taker.kill()
     taker.start()
     row = wait_for(lambda: parked(taker, 'data.bin'), 'it to park again')
-    check(row['pieces_have'] > 0, 'parked over a restart with %d pieces: %s'
+    check(row['pieces_have'] >= had, 'parked over a restart with %d pieces: %s'
           % (row['pieces_have'], row['reason']))
     os.unlink(small + '/other')
     wait_for(lambda: taker.transfer('data.bin')['state'] == 'sharing',
