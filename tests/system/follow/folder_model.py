@@ -398,7 +398,8 @@ class Turns(Story):
             hashes |= {(row['hash'], row['state']) for row in one.do('show_downloads')}
         with contextlib.suppress(OSError):
             return [state for _, state in hashes] == ['sharing'] and all(
-                contents(top) == contents(self.copy) and not one.do('changes club ' + self.name)
+                contents(top) == contents(self.copy) and
+                one.do('changes club ' + self.name, 'not_found') == []  # an update may have begun
                 for one, top in self.tops.items())
 
     def publish_apart(self):
