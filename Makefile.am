@@ -196,6 +196,13 @@ check-sim: tests/sim/sim_copy
 	tests/sim/sim_copy $(SIM_SEEDS)
 	tests/sim/sim_copy --turns 1000
 
+# Two computers of one author, with the real programs.
+TURN_SEEDS = 1000
+check-turns: $(long_needs)
+	$(AM_TESTS_ENVIRONMENT) TMPDIR=/dev/shm $(SHELL) $(srcdir)/tests/run-test \
+		$(SHELL) $(srcdir)/tests/run-python \
+		$(srcdir)/tests/system/follow/folder_model.py --turns 1 $(TURN_SEEDS) 20
+
 CHAOS_SECONDS = 1800
 chaos_parts = check-chaos-1 check-chaos-2
 $(chaos_parts): $(long_needs)
@@ -207,7 +214,7 @@ distclean-local:
 # One after the other, also after a failure: each part needs the whole machine.
 long_parts = check-clang $(tsan_parts) check-dist check-debs check-portable \
 	check-quickstart check-quickstart-test $(full_parts) check-guests \
-	check-timing check-sim $(chaos_parts)
+	check-timing check-sim check-turns $(chaos_parts)
 PARTS = $(long_parts)
 check-long:
 	@status=0; for part in $(PARTS); do \
