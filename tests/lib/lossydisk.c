@@ -28,14 +28,14 @@
 struct plan {
     int64_t countdown; /* the call that takes it to 0 fails; -1: each one */
     int64_t error;
-    int64_t effects; /* other calls are not counted */
-    int64_t lasts;   /* all later calls fail too */
+    int64_t lasts; /* all later calls fail too */
     int64_t failures;
+    char kind[24];  /* only calls whose name contains this are counted */
     char call[24];  /* the one that failed first */
     char area[256]; /* only paths that contain this are counted */
 };
 
-enum effect { WRITE = 1, TIMES = 2, SYNC = 4, CLOSE = 8, OTHER = 16 };
+enum effect { WRITE, SYNC, OTHER };
 
 static struct plan *plan;
 static int log_fd;
@@ -78,10 +78,9 @@ static bool is_in_area(int fd, const char *path)
 }
 
 /* Under the lock. */
-static bool fails(const char *call, enum effect effect, int fd,
-                  const char *path)
+static bool fails(const char *call, int fd, const char *path)
 {
-    if (plan->countdown != 0 && (effect & plan->effects) != 0 &&
+    if (plan->countdown != 0 && strstr(call, plan->kind) != NULL &&
         is_in_area(fd, path) &&
         (plan->countdown < 0 || --plan->countdown == 0)) {
         snprintf(plan->call, sizeof plan->call, "%s", call);
@@ -105,7 +104,7 @@ static bool path_call_fails(const char *call, int dir, const char *path)
     bool result;
 
     pthread_mutex_lock(&lock);
-    result = plan != NULL && fails(call, OTHER, dir, path);
+    result = plan != NULL && fails(call, dir, path);
     pthread_mutex_unlock(&lock);
     return result;
 }
@@ -141,7 +140,7 @@ static bool path_call_fails(const char *call, int dir, const char *path)
         if (fstat(fd, &status) == 0 && status.st_size == 0) {      \
             note("new", status.st_ino, 0, 0);                      \
         }                                                          \
-        rv = fails(#name, effect, fd, "") ? -1 : real arguments;   \
+        rv = fails(#name, fd, "") ? -1 : real arguments;           \
         if (rv > 0 && (effect) == WRITE) {                         \
             note("write", status.st_ino, offset, rv);              \
         }                                                          \
@@ -178,7 +177,7 @@ FD_CALL(int, fallocate, (int fd, int mode, off_t at, off_t size),
 FD_CALL(int, ftruncate64, (int fd, off64_t size), (fd, size), OTHER, 0)
 FD_CALL(int, fallocate64, (int fd, int mode, off64_t at, off64_t size),
         (fd, mode, at, size), OTHER, 0)
-FD_CALL(int, futimens, (int fd, const struct timespec t[2]), (fd, t), TIMES, 0)
+FD_CALL(int, futimens, (int fd, const struct timespec t[2]), (fd, t), OTHER, 0)
 FD_CALL(int, fchmod, (int fd, mode_t mode), (fd, mode), OTHER, 0)
 // clang-format on
 
@@ -188,7 +187,7 @@ static int flush(const char *call, enum effect effect, int fd, ino_t inode)
     bool is_lost;
 
     pthread_mutex_lock(&lock);
-    is_lost = fails(call, effect, fd, "");
+    is_lost = fails(call, fd, "");
     if (is_lost || effect == SYNC) {
         note(is_lost ? "lose" : "sync", inode, 0, 0);
     }
@@ -222,7 +221,7 @@ int close(int fd)
     struct stat status;
     bool is_written =
         is_on_disk(fd, &status) && (fcntl(fd, F_GETFL) & O_ACCMODE) != O_RDONLY;
-    int rv = is_written ? flush("close", CLOSE, fd, status.st_ino) : 0;
+    int rv = is_written ? flush("close", OTHER, fd, status.st_ino) : 0;
 
     HIDDEN(close)
     return real(fd) < 0 ? -1 : rv;

@@ -14,8 +14,11 @@ from functools import partial
 from clientlib import Failure, Lab, Staging, check, make_file, run, sha256, wait_for
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-PLAN = struct.Struct('5q24s256s')
-WRITE, TIMES, SYNC, CLOSE, OTHER = (1 << i for i in range(5))
+PLAN = struct.Struct('4q24s24s256s')
+# Parts of the names of calls.
+SYNCS = ('fdatasync', 'fsync', 'syncfs')
+KINDS = SYNCS + ('write', 'copy_file_range', 'close', 'rename', 'mkdir', 'symlink',
+                 'utimens', 'truncate', 'allocate', 'chmod')
 EVERY_TURN = -1
 SHAPES = {
     'piece': 10000,
@@ -58,9 +61,9 @@ class Disk:
             'ASAN_OPTIONS=verify_asan_link_order=0:' + os.environ.get('ASAN_OPTIONS', '')]
         member.start()
 
-    def fail(self, turn, effects=0, area='', error=errno.EIO, lasts=False):
+    def fail(self, turn, kind='', area='', error=errno.EIO, lasts=False):
         with open(self.path, 'r+b') as f:
-            f.write(PLAN.pack(turn, error, effects, lasts, 0, b'', area.encode()))
+            f.write(PLAN.pack(turn, error, lasts, 0, kind.encode(), b'', area.encode()))
 
     def failed_call(self):
         with open(self.path, 'rb') as f:
@@ -134,19 +137,19 @@ class Story:
         if contents(path) != contents(self.lab.path(name)):
             raise Failure('%s: success with wrong bytes after %s' % (name, what))
 
-    def in_turn(self, title, attempt, *must_fail, kinds=(WRITE, TIMES, SYNC, CLOSE, OTHER)):
+    def in_turn(self, title, attempt, *must_fail, kinds=KINDS):
         """`attempt` returns the call that failed; '' when there were too few. The
-        numbers of writes, syncs and closes vary from run to run, which would make
-        a turn skip a call of another kind, so each kind is counted apart."""
-        calls = [call for effects in kinds for call in itertools.takewhile(
-            bool, map(partial(attempt, effects), itertools.count(1)))]
+        number of calls varies from run to run, which would make a turn skip a call
+        of another kind, so each kind is counted apart."""
+        calls = [call for kind in kinds for call in itertools.takewhile(
+            bool, map(partial(attempt, kind), itertools.count(1)))]
         check(calls and set(must_fail) <= set(calls),
               '%s: %s' % (title, dict(collections.Counter(calls))))
 
-    def sharing(self, shape, effects, turn):
+    def sharing(self, shape, kind, turn):
         name = self.make(shape)
         command = 'upload_file %s club' % self.lab.path(name)
-        self.giver_disk.fail(turn, effects)
+        self.giver_disk.fail(turn, kind)
         is_ok = self.giver.ask(command)['ok']
         call = self.giver_disk.repair()
         if not is_ok:
@@ -162,10 +165,10 @@ class Story:
             self.taker.do('download_file club ' + name)
             self.expect_whole(name, 'a failed %s of the sharer' % call)
 
-    def download(self, shape, area, effects, turn, kills=False):
+    def download(self, shape, area, kind, turn, kills=False):
         name = self.share(shape)
         command = 'download_file club ' + name
-        self.disk.fail(turn, effects, area, lasts=kills)
+        self.disk.fail(turn, kind, area, lasts=kills)
         is_ok = self.taker.ask(command)['ok']
         if kills:  # nothing could be written since the failure
             self.taker.kill()
@@ -180,10 +183,10 @@ class Story:
         self.taker.do('remove club ' + name)
         return call
 
-    def copy(self, name, effects, turn):
+    def copy(self, name, kind, turn):
         place = self.lab.path('copy%d' % next(numbers))
         command = 'download_file club %s %s/' % (name, place)
-        self.disk.fail(turn, effects, place)
+        self.disk.fail(turn, kind, place)
         is_ok = self.taker.ask(command)['ok']
         call = self.disk.repair()
         if not is_ok:
@@ -203,7 +206,7 @@ class Story:
         self.taker.kill()  # it goes on without a waiting command
         self.taker.start()
         wait_for(lambda: self.taker.transfer(name)['have'], 'a first piece')
-        self.disk.fail(1, SYNC, str(part), error)
+        self.disk.fail(1, 'sync', str(part), error)
         row = wait_for(lambda: (lambda r: r['cause'] in ('disk_full', 'quota') and r)(
             self.taker.transfer(name)), 'the failed sync')
         check(row['have'] == 0, 'unsynced pieces do not count: ' + row['reason'])
@@ -214,7 +217,7 @@ class Story:
     def syncs_keep_failing(self):
         """The disk shows free space all the while, as a thin volume does."""
         name = self.share('file')
-        self.disk.fail(EVERY_TURN, SYNC, '.part', errno.ENOSPC)
+        self.disk.fail(EVERY_TURN, 'sync', '.part', errno.ENOSPC)
         self.taker.send('download_file club ' + name)
         wait_for(lambda: name + ': next try in 10 s' in self.taker.log(), 'a longer pause')
         self.taker.kill()
@@ -234,8 +237,8 @@ def main():
                       'fdatasync', 'close', 'renameat2')
             s.in_turn('its record', partial(s.download, shape, '/profile.db'), 'fdatasync')
             s.in_turn('a sync, all writes after it, and a kill',
-                      partial(s.download, shape, home, kills=True), 'fdatasync', kinds=[SYNC])
-        check(s.download('many', home, SYNC, 1), 'many files')
+                      partial(s.download, shape, home, kills=True), 'fdatasync', kinds=SYNCS)
+        check(s.download('many', home, 'sync', 1), 'many files')
         name = s.share('folder')
         s.taker.do('download_file club ' + name)
         s.in_turn('copy', partial(s.copy, name), 'fdatasync', 'close')
