@@ -3,7 +3,7 @@
 """The founder's computer is destroyed, and her recovery note brings the group back: through a
 member, and through a removed one who shows an old history."""
 import clientlib
-from awaylib import homes
+from awaylib import homes, wait_offline
 from clientlib import check, wait_for
 from rescuelib import come_back, destroy, invites_and_removes, names, wait_holders
 
@@ -36,6 +36,7 @@ def main() -> None:
         mallory.start()
         through_removed(town, mallory)
 
+        wait_offline(carol)  # a member who has the tracker does not help
         host = carol.do('host start')
         check(host['can_help'] == 'alice', 'the member is told whom she can help')
         new = town.home('new', False)

@@ -11,7 +11,7 @@ import time
 from collections.abc import Iterator
 
 import clientlib
-from awaylib import PORT, Homes, Member, homes, restart
+from awaylib import PORT, Homes, Member, homes, restart, wait_offline
 from clientlib import check, wait_for
 from rescuelib import come_back, invites_and_removes, wait_holders
 
@@ -121,8 +121,10 @@ def forks(story: Homes) -> None:
 
 
 def recover(story: Homes, helper: Member) -> Member:
+    wait_offline(helper)  # a member who has the tracker does not help
     new, line = story.home('new', False), helper.do('host start')['line']
-    check(come_back(new, line, story.words)['ok'], 'she is back on a new computer')
+    error = come_back(new, line, story.words).get('error', '')
+    check(not error, 'she is back on a new computer %s' % error)
     new.do('move_group lab ' + line)
     return new
 
