@@ -398,7 +398,8 @@ static void give_turn(struct clients *t)
         TAILQ_REMOVE(&t->queued, k, queued);
         k->is_queued = false;
         k->has_turn = true;
-        link_make_ready(k); /* wakes the loop once more, for the next one */
+        link_make_ready(k);
+        wake_send(t->wake); /* for the next link in the queue */
     }
 }
 

@@ -96,8 +96,7 @@ def large_group(lab, alice):
 def slow_reader(alice):
     slow = alice.again()
     asked = [slow.send('item.list', {'group': 'lab', 'limit': 2000}) for _ in range(30)]
-    # The sessions take turns until the socket is full. Long answers here could
-    # take the 30 seconds after which the tracker ends a session that does not read.
+    # The sessions take turns until the socket is full.
     for _ in asked:
         alice.call('item.list', group='lab', limit=1)
     alice.write('item.unpublish', group='lab', name='IMG_000000.JPG')
