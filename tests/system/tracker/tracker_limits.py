@@ -16,6 +16,7 @@ from trackerlib import Refused, manifest
 
 ITEMS = int(sys.argv[1]) if len(sys.argv) > 1 else 29001
 MEMORY_PER_ITEM = 3072  # bytes, with its announce: QUOTA_ITEM_MEMORY
+FIXED_MEMORY = 2 << 20  # bytes of growth that do not depend on the number of items
 BATCH = 25
 
 
@@ -83,7 +84,7 @@ def large_group(lab, alice):
     check(len(hashes) == len(set(hashes)) == ITEMS, 'the pages have every item once')
     check(not any('not_taken' in announce(alice, hashes[n:n + 1000])
                   for n in range(0, ITEMS, 1000)), 'one session announces all')
-    each = (resident(lab) - before) // ITEMS
+    each = (resident(lab) - before - FIXED_MEMORY) // ITEMS
     check(each < MEMORY_PER_ITEM or os.environ.get('ASAN_OPTIONS'),
           '%d bytes of memory for an item' % each)
     old.start()
