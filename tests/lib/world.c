@@ -395,7 +395,7 @@ static void fetch(void *arg, const char *address)
     struct world_node *n = arg;
 
     n->source = address == NULL ? NULL : node_at(address);
-    n->image_at = world.now + world_roll(300);
+    n->image_at = world.now + world.image_ms + world_roll(300);
 }
 
 static void end_fetch(struct world_node *n)
@@ -482,6 +482,11 @@ static void run_node(struct world_node *n)
         end_fetch(n);
     }
     if (n->write != NULL && n->write_at <= world.now) {
+        if (n->write->has_image && world.swap_ms > 0 &&
+            n->frozen_until < n->write_at) {
+            n->frozen_until = world.now + world.swap_ms;
+            return;
+        }
         replica_written(world_touch(n), try_commit(n));
     }
     while (n->apply_at <= world.now && replica_next(n->replica, &e)) {
@@ -507,7 +512,10 @@ void world_tick(void)
     for (struct world_node *n = world.nodes; n < world.nodes + WORLD_NODES;
          n++) {
         if (n->frozen_until <= world.now) {
-            deliver(n, world.now);
+            /* A swap ends before the packets of its time are read. */
+            if (world.swap_ms == 0 || n->frozen_until < world.now) {
+                deliver(n, world.now);
+            }
             if (n->replica != NULL) {
                 run_node(n);
             }

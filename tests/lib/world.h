@@ -43,7 +43,9 @@ extern struct world {
     unsigned loss, twice, late; /* percent of the packets */
     unsigned stall; /* percent that TCP has to repeat; then lanes keep order */
     unsigned delay_ms, sync_ms, keep;
-    uint64_t told; /* the highest index that any client has heard of */
+    unsigned image_ms; /* the least that a copy of the state takes */
+    unsigned swap_ms;  /* for which it then occupies the loop */
+    uint64_t told;     /* the highest index that any client has heard of */
 } world;
 
 /* Over all seeds. */

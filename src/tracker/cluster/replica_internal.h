@@ -41,6 +41,7 @@ struct replica_peer {
         uint64_t sent, match, commit;
         int64_t beat_ms, moved_ms, rewound_ms;
         bool needs_beat;
+        struct raftlog_snapshot offer; /* index 0: none yet */
     } feed;
 };
 

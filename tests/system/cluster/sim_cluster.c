@@ -368,6 +368,49 @@ static void run_bad_path(unsigned seed)
     world_end();
 }
 
+/* ---- A large state ------------------------------------------------------ */
+
+static void tick_with_writes(struct world_node *leader)
+{
+    if (world.now % 20 == 0) {
+        world_write(leader, deeds[0]);
+    }
+    world_tick();
+}
+
+/* The leader compacts its log during the copy, and repeats its offer while the
+ * member's loop is busy with the new state. */
+static void run_slow_image(unsigned seed)
+{
+    enum { FILL_MS = 10000, COPY_MS = 5000, SWAP_MS = 1100, END_MS = 60000 };
+    struct world_node *leader, *member;
+    unsigned long before;
+
+    world_begin(seed, first_state);
+    world.delay_ms = world.sync_ms = 4;
+    world.keep = 2000;
+    for (int i = 0; i < 3; i++) {
+        world_wipe(&world.nodes[i]);
+    }
+    calm_down();
+    leader = find_leader();
+    member = &world.nodes[(leader - world.nodes + 1) % 3];
+    while (world.now < FILL_MS) {
+        tick_with_writes(leader);
+    }
+    world.image_ms = COPY_MS;
+    world.swap_ms = SWAP_MS;
+    before = world_totals.images;
+    world_wipe(member);
+    world_start(member);
+    while (count_members() != 3) {
+        tick_with_writes(leader);
+        world_check(world.now < END_MS, "a member joins under load");
+    }
+    world_check(world_totals.images == before + 1, "one image is enough");
+    world_end();
+}
+
 int main(int argc, char **argv)
 {
     const struct world_totals *t = &world_totals;
@@ -393,6 +436,7 @@ int main(int argc, char **argv)
     /* Always the same seeds: a rare run of losses outlasts any time-out. */
     for (unsigned seed = 1; seeds > 1 && seed <= 10; seed++) {
         run_bad_path(seed);
+        run_slow_image(seed);
     }
     return EXIT_SUCCESS;
 }
