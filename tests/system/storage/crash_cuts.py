@@ -137,6 +137,7 @@ def long_manifest():
 
         def verify(answered):
             victim.do('info lab album')
+            wait_for(lambda: len(victim.do('show_downloads')) == 1, 'one version to remain')
             wait_for(lambda: victim.transfer('album')['have'], 'the record to be loaded')
             sizes = [row['have'] for row in crashlib.settled_rows(victim).values()]
             least = 10 * (CHUNKED_FILES + answered)
