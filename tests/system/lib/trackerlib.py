@@ -64,6 +64,8 @@ class Tracker:
         m = re.search(r"listening on 127\.0\.0\.1:(\d+), http "
                       r"127\.0\.0\.1:(\d+), pin sha256:([0-9a-f]{64})", line)
         self.port, self.http, self.pin = int(m[1]), int(m[2]), m[3]
+        if os.environ.get("INSTRUMENTED") == "":
+            self.get("/healthz")  # under TSan a signal is lost if the loop is just starting
         return self
 
     def wait_log(self, text, start=0):
