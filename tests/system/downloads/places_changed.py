@@ -58,6 +58,7 @@ def once_empty(lab: Lab, alice: Client, bob: Client) -> None:
         append(path)
         bob.refused('download_file club ' + name, 'verify')
         bob.refused('verify club ' + name, 'verify')
+    wait_for(lambda: bob.transfer('mixed')['state'] == 'sharing', 'the rest to be offered')
     check('changed on disk: e;' in bob.transfer('mixed')['reason'], 'the file is named')
     bob.kill()
     bob.start()
