@@ -126,6 +126,14 @@ static void pass_to_core(struct replica *r, const struct packet *p)
     buf_close(&room);
 }
 
+/* An offer that crossed our answer to the last one would start another copy.
+ * Pings share their lane, so a later round's pong marks the end of those. */
+static bool is_stale_offer(struct replica *r, const struct packet *p)
+{
+    return p->kind == PACKET_SNAPSHOT &&
+           replica_meet(r, p->address)->pong.round <= r->installed_round;
+}
+
 static void on_raft(struct replica *r, const struct packet *p)
 {
     struct raftlog_head *h = &r->log.head;
@@ -135,7 +143,7 @@ static void on_raft(struct replica *r, const struct packet *p)
         r->log.is_dirty = true;
         r->confirmed_ms = r->now;
     }
-    if (p->cluster != h->cluster ||
+    if (p->cluster != h->cluster || is_stale_offer(r, p) ||
         (p->size > 0 &&
          raftlog_bytes(&r->log, r->applied, r->core.raft.commit_index) >
              REPLICA_BACKLOG)) {
@@ -203,6 +211,7 @@ static void end_install(struct replica *r)
     r->source = NULL;
     r->has_image = false;
     r->taken = r->applied;
+    r->installed_round = r->round;
     consensus_installed(&r->core);
     replica_list_peers(r);
     replica_lose_commands(r); /* they may be in it */

@@ -16,30 +16,11 @@ enum {
     PROBE_MS = 100, /* without news; then we ask whether something was lost */
 };
 
-/* The library repeats an offer with its newest snapshot. One that crossed the
- * member's answer would start the next copy, so the first offer stands while
- * the log continues it. */
-static void fill_offer(const struct replica *r, struct raftlog_snapshot *offer,
-                       struct packet *p)
-{
-    if (raftlog_term(&r->log, offer->index) == 0) {
-        *offer = r->log.head.snapshot;
-    }
-    p->raft.index = offer->index;
-    p->raft.index_term = offer->term;
-    p->raft.servers_index = offer->servers.index;
-    p->data = offer->servers.data;
-    p->size = offer->servers.size;
-}
-
 void replica_relay(void *arg, const char *address, struct packet *p)
 {
     struct replica *r = arg;
     struct replica_peer *peer = replica_peer(r, address);
 
-    if (p->kind == PACKET_SNAPSHOT && peer != NULL) {
-        fill_offer(r, &peer->feed.offer, p);
-    }
     if (p->kind == PACKET_APPEND && peer != NULL) {
         r->append_version = p->raft.version;
         if (raftlog_term(&r->log, consensus_match(&r->core, p->to)) != 0) {

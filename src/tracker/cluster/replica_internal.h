@@ -41,7 +41,6 @@ struct replica_peer {
         uint64_t sent, match, commit;
         int64_t beat_ms, moved_ms, rewound_ms;
         bool needs_beat;
-        struct raftlog_snapshot offer; /* index 0: none yet */
     } feed;
 };
 
@@ -72,6 +71,7 @@ struct replica {
     struct replica_peer *source; /* of the image on its way */
     int64_t fetch_ms;
     bool has_image;
+    uint64_t installed_round; /* the last one before an image was in place */
 
     /* Leading */
     uint64_t seen_term, elections;

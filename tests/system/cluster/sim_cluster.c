@@ -370,20 +370,22 @@ static void run_bad_path(unsigned seed)
 
 /* ---- A large state ------------------------------------------------------ */
 
-static void tick_with_writes(struct world_node *leader)
+static void write_for(struct world_node *leader, int64_t ms)
 {
-    if (world.now % 20 == 0) {
-        world_write(leader, deeds[0]);
+    for (int64_t end = world.now + ms; world.now < end; world_tick()) {
+        if (world.now % 20 == 0) {
+            world_write(leader, deeds[0]);
+        }
     }
-    world_tick();
 }
 
-/* The leader compacts its log during the copy, and repeats its offer while the
- * member's loop is busy with the new state. */
+/* The leader compacts its log during each copy, and repeats its offer while the
+ * member's loop is busy with the new state. One member gets its vote while the
+ * other still copies. */
 static void run_slow_image(unsigned seed)
 {
-    enum { FILL_MS = 10000, COPY_MS = 5000, SWAP_MS = 1100, END_MS = 60000 };
-    struct world_node *leader, *member;
+    enum { COPY_MS = 10000, SWAP_MS = 1100, GAP_MS = 3000, END_MS = 120000 };
+    struct world_node *leader;
     unsigned long before;
 
     world_begin(seed, first_state);
@@ -394,20 +396,20 @@ static void run_slow_image(unsigned seed)
     }
     calm_down();
     leader = find_leader();
-    member = &world.nodes[(leader - world.nodes + 1) % 3];
-    while (world.now < FILL_MS) {
-        tick_with_writes(leader);
-    }
+    write_for(leader, COPY_MS);
     world.image_ms = COPY_MS;
     world.swap_ms = SWAP_MS;
     before = world_totals.images;
-    world_wipe(member);
-    world_start(member);
-    while (count_members() != 3) {
-        tick_with_writes(leader);
-        world_check(world.now < END_MS, "a member joins under load");
+    for (int i = 3; i < 5; i++) {
+        world_wipe(&world.nodes[i]);
+        world_start(&world.nodes[i]);
+        write_for(leader, GAP_MS);
     }
-    world_check(world_totals.images == before + 1, "one image is enough");
+    while (count_members() != 5) {
+        write_for(leader, 1);
+        world_check(world.now < END_MS, "members join under load");
+    }
+    world_check(world_totals.images == before + 2, "one image each is enough");
     world_end();
 }
 
