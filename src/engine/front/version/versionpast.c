@@ -64,6 +64,10 @@ static void take_version(struct versionpast *p, size_t holder,
         listing_is_signed(&v->listing)) {
         e = add(p, v);
     }
+    if (e != NULL && e->is_local && e->version.previous_serial == 0 &&
+        v->previous_serial > p->first_local.previous_serial) {
+        p->first_local = *v;
+    }
     if (e != NULL) {
         e->holders |= UINT64_C(1) << holder;
     }
@@ -232,6 +236,22 @@ static bool follow_bases(struct versionjob *j)
     return true;
 }
 
+/* In the first version that this computer knew, every file counts as new. A
+ * holder's counts replace that if they start from a genuine version. */
+static void link_first_local(struct versionpast *p)
+{
+    const struct version *v = &p->first_local;
+    const struct versionpast_entry *from = find(p, v->previous);
+    struct versionpast_entry *e = find(p, v->hash);
+
+    if (e != NULL && from != NULL && is_accepted(from) &&
+        from->version.listing.serial < e->version.listing.serial) {
+        e->version.changes = v->changes;
+        e->version.previous_serial = v->previous_serial;
+        memcpy(e->version.previous, v->previous, MANIFEST_HASH);
+    }
+}
+
 bool versionpast_merge(struct versionjob *j)
 {
     struct versionpast *p = j->past;
@@ -243,6 +263,7 @@ bool versionpast_merge(struct versionjob *j)
     }
     if (!p->is_merged && follow_bases(j)) {
         p->is_merged = true;
+        link_first_local(p);
         j->list.all =
             mem_resize(j->list.all, p->count + 1, sizeof *j->list.all);
         j->list.count = 0;

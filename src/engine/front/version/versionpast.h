@@ -36,6 +36,7 @@ struct versionpast {
     struct patch_bytes lists[PASTPOLL_PEERS]; /* their answers */
     size_t holder_count;
 
+    struct version first_local; /* as a holder describes it */
     struct map *by_hash;
     struct versionpast_entry **entries; /* newest first */
     size_t count, checked;

@@ -165,7 +165,10 @@ bool pastmsg_read_version(json_t *o, const struct listing *newest,
            hex_decode(l->hash, out->hash, MANIFEST_HASH) == 0 &&
            strcmp(l->group, newest->group) == 0 &&
            strcmp(l->by, newest->by) == 0 &&
-           strcmp(l->name, newest->name) == 0 && l->serial < newest->serial &&
+           strcmp(l->name, newest->name) == 0 &&
+           (l->serial < newest->serial ||
+            (l->serial == newest->serial &&
+             strcmp(l->hash, newest->hash) == 0)) &&
            out->previous_serial < l->serial;
 }
 

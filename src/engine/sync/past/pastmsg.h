@@ -52,7 +52,7 @@ struct pastmsg_query pastmsg_query_of(enum pastmsg_kind kind,
 json_t *pastmsg_write_query(const struct pastmsg_query *q);
 bool pastmsg_read_query(json_t *o, struct pastmsg_query *out);
 
-/* Reading takes only a version before `newest`, and does not check the
+/* Reading takes only `newest` or a version before it, and does not check the
  * signature. */
 json_t *pastmsg_write_version(const struct version *v);
 bool pastmsg_read_version(json_t *o, const struct listing *newest,

@@ -102,7 +102,8 @@ static void on_answer(void *seek, const struct pastpoll_answer *a)
     }
     o = json_loadb((const char *)a->data, a->size, 0, NULL);
     if (pastmsg_read_version(json_object_get(o, "whole"), &t->record->listing,
-                             &whole)) {
+                             &whole) &&
+        whole.listing.serial < t->record->listing.serial) {
         advise(s, t, a->user, &whole.listing);
     }
     if (has_missing(t, json_object_get(o, "files"))) {
