@@ -410,7 +410,14 @@ const char *dialog_note(const struct dialog *d)
 
 const char *dialog_hint(const struct dialog *d)
 {
-    if (d->hint != NULL) {
+    bool has_list = false;
+
+    for (int i = 0; i < d->part_count; i++) {
+        has_list |= d->parts[i].kind == PART_LIST;
+    }
+    /* The hint of a list names the default button as the effect of Enter. */
+    if (d->hint != NULL && (!has_list || d->focus < d->part_count ||
+                            d->focus == d->part_count + d->default_button)) {
         return d->is_cut && d->cut_hint != NULL ? d->cut_hint : d->hint;
     }
     for (int i = 0; i < d->part_count; i++) {
