@@ -140,6 +140,48 @@ static void rest_shows_changes_and_people(void **state)
     stage_close(&s);
 }
 
+static void post_newer(struct stage *s, const char *cause)
+{
+    struct event *e = event_new(EVENT_ROWS);
+    struct rows here;
+
+    e->group = mem_strdup(GROUP);
+    rows_init(&e->rows, ROWS_FILES);
+    rows_init(&here, ROWS_TRANSFERS);
+    add_item(1, &e->rows, &here);
+    rows_close(&here);
+    e->rows.files->holders = mem_strdup("alice");
+    e->rows.files->cause = mem_strdup(cause);
+    stage_post(s, e);
+    main_state_choose_file(screen_ui(s->screen), "recipes");
+    screen_tick(s->screen, s->now_ms += 60000);
+}
+
+static void only_this_computer_is_behind(void **state)
+{
+    struct stage s;
+
+    (void)state;
+    open_items(&s, GLYPH_FULL);
+    post_newer(&s, NULL);
+    assert_true(stage_shows(&s, "Old or none  ● this computer"));
+    stage_close(&s);
+}
+
+static void an_update_is_offered_only_with_a_login(void **state)
+{
+    struct stage s;
+
+    (void)state;
+    open_items(&s, GLYPH_FULL);
+    post_newer(&s, "newer_version");
+    assert_true(stage_shows(&s, "Update recipes here?"));
+    stage_post(&s, fixture_session(false));
+    screen_tick(s.screen, ++s.now_ms);
+    assert_false(stage_shows(&s, "Update recipes here?"));
+    stage_close(&s);
+}
+
 static void one_key_shares_the_changes(void **state)
 {
     struct command *c;
@@ -656,6 +698,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(rows_look_as_agreed),
         cmocka_unit_test(rest_shows_changes_and_people),
+        cmocka_unit_test(only_this_computer_is_behind),
+        cmocka_unit_test(an_update_is_offered_only_with_a_login),
         cmocka_unit_test(one_key_shares_the_changes),
         cmocka_unit_test(small_pieces_are_told_from_bytes),
         cmocka_unit_test(all_here_agrees_with_the_row),

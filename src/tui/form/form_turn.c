@@ -78,6 +78,12 @@ void form_turn_ask_next(struct ui *ui)
     struct command *c;
     size_t cursor = 0;
 
+    if (!model_is_logged_in(&ui->model)) {
+        if (ui_dialog(ui) != NULL && ui_dialog(ui)->on_button == on_answer) {
+            ui_close(ui, ui_dialog(ui));
+        }
+        return;
+    }
     while (ui_dialog(ui) == NULL &&
            (c = map_next(ui->behind, &cursor, NULL, NULL)) != NULL) {
         const struct row_file *f =

@@ -120,8 +120,9 @@ static int draw_standing(const struct ui *ui, const struct rows *members,
         phrase_sign(&p, m->online ? ROLE_HAVE : ROLE_FRAME,
                     m->online ? GLYPH_LIT : GLYPH_UNLIT);
         phrase_add(&p, ROLE_TEXT, " %s",
-                   text_equal(m->user, model_user(&ui->model)) ? _("you")
-                                                               : m->user);
+                   !text_equal(m->user, model_user(&ui->model)) ? m->user
+                   : standing == IS_BEHIND ? _("this computer")
+                                           : _("you"));
         if (standing == IS_OFF && m->seen > 0) {
             age_note(ui, c, m->seen);
         }
