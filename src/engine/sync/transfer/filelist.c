@@ -772,6 +772,9 @@ static void tell_doubts(struct group_list *s, bool always)
                              "left or have new passwords, or they are forged",
                              hidden),
                     hidden, group);
+    } else if (hidden == 0 && s->told_hidden > 0) {
+        core_notice(s->files.core, NOTICE_INFO, group, NULL,
+                    _("No file of %s is hidden any more"), group);
     }
     if (older > (always ? 0 : s->told_older)) {
         core_notice(s->files.core, NOTICE_WARNING, group, NULL,
