@@ -72,7 +72,7 @@ static void (*const handlers[COMMAND_KIND_COUNT])(struct core *,
                                                   const struct command *) = {
     [COMMAND_CREATE_USER] = accountcmd_create,
     [COMMAND_MAKE_PASSWORD] = accountcmd_make_password,
-    [COMMAND_NOTE] = accountcmd_note,
+    [COMMAND_NOTE] = hostcmd_note,
     [COMMAND_SESSIONS] = sessioncmd_list,
     [COMMAND_REVOKE] = sessioncmd_revoke,
     [COMMAND_LOGIN] = firstlogin_run,

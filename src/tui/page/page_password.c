@@ -105,6 +105,7 @@ static const struct page_line note_lines[] = {
      N_("Write it on paper, or into your password manager:")},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT, "*{tracker}*", N_("~tracker~"), .indent = 3},
+    {.kind = PAGE_TEXT, "{others}", N_("~or~"), .when = "others", .indent = 3},
     {.kind = PAGE_TEXT, "*{user}*", N_("~name~"), .indent = 3},
     {.kind = PAGE_TEXT,
      "^{words}^",
@@ -225,9 +226,13 @@ static const struct page_table note_page = {
 
 static void on_note(struct page *p, const struct event *e)
 {
+    const char *others;
+
     page_set(p, "password", "");
     page_take(p, &e->rows);
-    page_give(p, "tracker", newcomer_tracker(page_get(p, "tracker")));
+    page_give(p, "tracker", newcomer_note_tracker(&e->rows));
+    others = strchr(page_get(p, "addresses"), ' ');
+    page_set(p, "others", others != NULL ? others + 1 : NULL);
 }
 
 void page_note(struct ui *ui, bool then_log_out)

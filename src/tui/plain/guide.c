@@ -180,7 +180,7 @@ static bool enter(struct guide_talk *t, enum command_kind kind, char *line)
 
 static void write_down(struct guide_talk *t)
 {
-    char *tracker = newcomer_tracker(field(&t->note, "tracker")), *word = NULL;
+    char *tracker = newcomer_note_tracker(&t->note), *word = NULL;
     const char *spare = rows_value(&t->note, "spare");
     bool is_due = spare != NULL || rows_value(&t->note, "password") != NULL;
 

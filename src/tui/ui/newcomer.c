@@ -116,6 +116,17 @@ char *newcomer_tracker(const char *address)
                : mem_strdup(address);
 }
 
+char *newcomer_note_tracker(const struct rows *note)
+{
+    const char *all = rows_value(note, "addresses");
+    char *first = all != NULL ? mem_strndup(all, strcspn(all, " "))
+                              : mem_strdup(rows_value(note, "tracker"));
+    char *shown = newcomer_tracker(first);
+
+    free(first);
+    return shown;
+}
+
 char *newcomer_day(int64_t seconds)
 {
     time_t when = (time_t)seconds;

@@ -180,6 +180,8 @@ struct core {
     /* backlog_fill_row(); may be NULL. */
     void (*fill_backlog)(struct core *c, const struct catalog_file *f,
                          struct row_file *out);
+    /* Add where others find the primary tracker if it runs here; or NULL. */
+    void (*add_host_addresses)(const struct core *c, struct rows *fields);
     /* There was no session yet: open one to this tracker. */
     void (*on_first_tracker)(struct core *c, const struct contact *tracker);
     uint64_t reserve;            /* bytes of a disk that downloads leave free */

@@ -54,6 +54,9 @@ void login_add_note(const struct core *c, const char *words, bool is_spare,
         core_add_field(fields, is_spare ? "spare" : "password",
                        is_spare ? _("Spare password") : _("Password"), words);
     }
+    if (c->add_host_addresses != NULL) {
+        c->add_host_addresses(c, fields);
+    }
 }
 
 static void tell(struct login *l, int code, const char *text)

@@ -10,6 +10,7 @@
 #include "engine/core/session/session.h"
 #include "engine/core/state/core.h"
 #include "engine/core/state/login.h"
+#include "engine/front/command/accountcmd.h"
 #include "engine/front/command/errand.h"
 #include "engine/front/command/invitecmd.h"
 #include "engine/front/command/movecmd.h"
@@ -496,6 +497,31 @@ void hostcmd_move(struct core *c, const struct command *command)
     after_news(job_new(c, command), move);
 }
 
+static void add_addresses(const struct core *c, struct rows *fields)
+{
+    const struct hostnews *n = hosting_news(c->host->hosting);
+
+    if (n != NULL && n->reach != HOSTNEWS_COMPUTER && c->session != NULL &&
+        text_equal(session_pin(c->session), c->host->pin)) {
+        hostnews_add_addresses(n, _("From elsewhere"), fields);
+    }
+}
+
+static void show_note(struct hostjob *j)
+{
+    accountcmd_note(j->core, j->command);
+    job_free(j);
+}
+
+void hostcmd_note(struct core *c, const struct command *command)
+{
+    if (command->text != NULL) { /* deleting the copy needs no address */
+        accountcmd_note(c, command);
+    } else {
+        after_news(job_new(c, command), show_note);
+    }
+}
+
 /* ---- Hosting for a friend ------------------------------------------------ */
 
 static void ask(struct hostjob *j)
@@ -567,6 +593,7 @@ struct hostcmd *hostcmd_new(struct core *c)
     h->core = c;
     h->hosting = hosting_new(c, on_news, h);
     h->offer = hostoffer_new(c, h->hosting);
+    c->add_host_addresses = add_addresses;
     return h;
 }
 
@@ -605,6 +632,7 @@ void hostcmd_cancel_all(struct hostcmd *h)
 void hostcmd_free(struct hostcmd *h)
 {
     hostcmd_cancel_all(h);
+    h->core->add_host_addresses = NULL;
     hostoffer_free(h->offer);
     hosting_free(h->hosting);
     free(h);

@@ -45,6 +45,7 @@ void hostcmd_backup(struct core *c, const struct command *command);
 /* An invitation waits until it is known where friends find that tracker. */
 void hostcmd_invite(struct core *c, const struct command *command);
 void hostcmd_move(struct core *c, const struct command *command);
+void hostcmd_note(struct core *c, const struct command *command);
 
 /* The two sides of hostfriend.h. */
 void hostcmd_ask(struct core *c, const struct command *command);

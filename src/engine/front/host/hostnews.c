@@ -188,6 +188,12 @@ static void add(struct rows *rows, const char *key, const char *label,
     free(value);
 }
 
+void hostnews_add_addresses(const struct hostnews *n, const char *label,
+                            struct rows *rows)
+{
+    add(rows, "addresses", label, addresses_of(&n->line));
+}
+
 static void add_advice(const struct hostnews *n, const char *dir,
                        struct rows *rows)
 {
@@ -255,7 +261,7 @@ void hostnews_describe(const struct hostnews *n, const char *dir,
         add_advice(n, dir, rows);
         invitation_write(&n->line, text);
         core_add_field(rows, "line", _("Its line"), text);
-        add(rows, "addresses", _("For friends"), addresses_of(&n->line));
+        hostnews_add_addresses(n, _("For friends"), rows);
         contact_format(&n->local, text, sizeof text);
         core_add_field(rows, "tracker", _("For you"), text);
         core_add_field(rows, "reach", _("Reach"), reaches[n->reach]);

@@ -45,6 +45,10 @@ char *hostnews_relay(const struct hostnews *n);
 void hostnews_describe(const struct hostnews *n, const char *dir,
                        struct rows *rows);
 
+/* Add "addresses": those of its line, with blanks between them. */
+void hostnews_add_addresses(const struct hostnews *n, const char *label,
+                            struct rows *rows);
+
 /* Add the fields that say whom an invitation to this tracker can reach. */
 void hostnews_add_reach(const struct hostnews *n, const char *dir,
                         struct rows *rows);
