@@ -37,6 +37,7 @@ static const struct scene {
     {"password", MEMBER, ":passwd\n", NULL},
     {"gone", MEMBER, "\a", NULL},
     {"gone-question", MEMBER, "\aold one\n", NULL},
+    {"gone-result", MEMBER, "\aold one\nn", NULL},
     {"gone-anew", MEMBER, "\aold one\ny", NULL},
     {"invite", MEMBER, "i", NULL},
     {"invite-line", MEMBER, "il", NULL},

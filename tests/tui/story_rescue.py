@@ -70,7 +70,8 @@ def founder(town, stage, carol, bob):
     new.keys('Enter')
     new.wait('the lost computer is locked out')
     new.keys('Enter', 'n')
-    new.wait('new recovery note')
+    new.wait('You have a new password')
+    new.leave_dialog('You have a new password')
     invite_and_remove(town, new, 'erin', bob)
     check('password' in str(bob.do('history lab')), 'the old computer is locked out')
 

@@ -14,8 +14,129 @@
 #include "tui/ui/succession.h"
 #include "tui/ui/ui.h"
 #include "tui/widget/dialog.h"
+#include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/text.h"
+
+static const struct page_table gone_page;
+
+/* ---- The result --------------------------------------------------------- */
+
+static const struct page_line result_lines[] = {
+    {.kind = PAGE_HEAD, N_("*A computer is gone*")},
+    {.kind = PAGE_DONE, N_("You have a new password."), .when = "!named"},
+    {.kind = PAGE_DONE,
+     N_("You are {user} now. Share your files again, and ask the members to "
+        "follow the new ones."),
+     .when = "named"},
+    {.kind = PAGE_TEXT,
+     N_("^In {others} the thief can act as {old} until a friend removes that "
+        "account.^"),
+     .when = "named others"},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT,
+     N_("Members who have not heard of it still serve the lost computer. "
+        "*Leave p2ptui running until each has been online.*")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT, "^{warnings}^", .when = "warnings"},
+    {.kind = PAGE_BLANK, .when = "warnings"},
+    {.kind = PAGE_TEXT,
+     N_("The lost computer keeps its files, and its links may still show them. "
+        "For folders that it published, choose File > Versions and copies > "
+        "Keep up to date here. Log in again on your other computers.")},
+    {.kind = PAGE_KEYS, N_("Enter Show the new note  Esc Later")},
+    {.kind = PAGE_END},
+};
+
+static void show_note(struct page *p)
+{
+    page_note(p->ui, false);
+    page_close(p);
+}
+
+/* The engine names each tracker and group where the old password still works.
+ * Later steps are about the new account. */
+static void keep_warning(struct page *p, const struct event *e)
+{
+    if (text_equal(e->warning, "old_password") && !page_has(p, "begun")) {
+        page_give(p, "warnings",
+                  mem_printf("%s%s ", page_get(p, "warnings"), e->text));
+    }
+}
+
+static void on_done(struct page *p, const struct event *e)
+{
+    static const struct page_table result = {result_lines, .enter = show_note};
+
+    (void)e;
+    page_forget_notices(p);
+    model_end_concern(&p->ui->model, CONCERN_FRIEND);
+    model_end_concern(&p->ui->model, CONCERN_OWNER);
+    ui_refresh(p->ui, COMMAND_LIST_GROUPS, NULL);
+    page_turn(p, &result);
+}
+
+/* ---- Without a tracker -------------------------------------------------- */
+
+static const struct page_line offline_lines[] = {
+    {.kind = PAGE_HEAD, N_("*A computer is gone*")},
+    {.kind = PAGE_TEXT,
+     N_("Locking it out needs a tracker. If yours ran on the lost computer, "
+        "first move your groups to a new one. Then go on with the five words "
+        "of your recovery note.")},
+    {.kind = PAGE_KEYS, N_("Enter Continue  Esc Not now")},
+    {.kind = PAGE_END},
+};
+
+static bool can_move(const struct row_group *g)
+{
+    return g->is_away && g->role >= GROUP_ADMIN;
+}
+
+static bool can_move_any(const struct page *p)
+{
+    const struct rows *all = model_rows(&p->ui->model, ROWS_GROUPS);
+
+    for (size_t i = 0; i < all->count; i++) {
+        if (can_move(&all->groups[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* One page too many would close this one. */
+static void move_groups(struct page *p)
+{
+    const struct rows *all = model_rows(&p->ui->model, ROWS_GROUPS);
+
+    page_set(p, "present", "");
+    page_turn(p, &gone_page);
+    page_say(p, NOTICE_ASK, "%s",
+             _("Type the five words of your recovery note."));
+    for (size_t i = 0; i < all->count && p->ui->dialog_count < UI_DIALOGS;
+         i++) {
+        if (can_move(&all->groups[i])) {
+            page_rescue(p->ui, all->groups[i].name, NULL);
+        }
+    }
+}
+
+static const struct page_table offline_page = {offline_lines,
+                                               .enter = move_groups};
+
+/* Enter goes on with the step that failed. */
+static void on_step_failed(struct page *p, const struct event *e)
+{
+    if (!page_has(p, "begun")) {
+        page_set(p, "warnings", "");
+        page_turn(p, e->code == P2P_ENOTRACKER && can_move_any(p)
+                         ? &offline_page
+                         : &gone_page);
+    }
+    page_account_failed(p, e);
+}
 
 /* ---- A new account ------------------------------------------------------ */
 
@@ -45,29 +166,7 @@ static const struct page_line anew_lines[] = {
     {.kind = PAGE_END},
 };
 
-static void on_done(struct page *p, const struct event *e)
-{
-    (void)e;
-    page_forget_notices(p);
-    model_end_concern(&p->ui->model, CONCERN_FRIEND);
-    model_end_concern(&p->ui->model, CONCERN_OWNER);
-    ui_notice(p->ui, NOTICE_DONE, "%s",
-              _("Done. Write down the new recovery note: w."));
-    ui_refresh(p->ui, COMMAND_LIST_GROUPS, NULL);
-    page_close(p);
-}
-
 static void on_step(struct page *p, const struct event *e);
-static const struct page_table gone_page;
-
-/* Enter goes on with the step that failed. */
-static void on_step_failed(struct page *p, const struct event *e)
-{
-    if (!page_has(p, "begun")) {
-        page_turn(p, &gone_page);
-    }
-    page_account_failed(p, e);
-}
 
 static void take_step(struct page *p)
 {
@@ -135,8 +234,8 @@ static const struct page_line question_lines[] = {
 
 static bool answer(struct page *p, int key)
 {
-    static const struct page_table anew = {anew_lines, .enter = take_step,
-                                           .key = anew_key};
+    static const struct page_table anew = {
+        anew_lines, .enter = take_step, .key = anew_key, .hear = keep_warning};
 
     if (key == 'y') {
         plan(p);
@@ -156,7 +255,7 @@ static const struct page_line gone_lines[] = {
     {.kind = PAGE_HEAD, N_("*A computer is gone*")},
     {.kind = PAGE_TEXT,
      N_("Type your password. You get a new one, and the lost computer is "
-        "locked out within seconds.")},
+        "locked out.")},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_FIELD,
      N_("~Ctrl-T shows it~"),
@@ -170,7 +269,8 @@ static const struct page_line gone_lines[] = {
 
 static void ask(struct page *p)
 {
-    static const struct page_table question = {question_lines, .key = answer};
+    static const struct page_table question = {question_lines, .key = answer,
+                                               .hear = keep_warning};
 
     if (page_needs(p, "present", _("Type the password."))) {
         page_turn(p, &question);
@@ -183,6 +283,39 @@ struct page *page_gone(struct ui *ui)
 {
     struct page *p = page_open(ui, &gone_page);
 
+    if (!model_is_connected(&ui->model) && can_move_any(p)) {
+        page_turn(p, &offline_page);
+    }
     page_fetch(p, command_new(COMMAND_MAKE_PASSWORD, 0));
     return p;
+}
+
+/* ---- After a recovery --------------------------------------------------- */
+
+static const struct page_line back_lines[] = {
+    {.kind = PAGE_TEXT, N_("*You are back, {me}.*")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT,
+     N_("Whoever has your old computer can still act as you. Locking it out "
+        "gives you a new password and a new recovery note.")},
+    {.kind = PAGE_KEYS, N_("Enter Lock it out  Esc Later")},
+    {.kind = PAGE_END},
+};
+
+static void lock_out(struct page *p)
+{
+    page_set(page_gone(p->ui), "present", page_get(p, "present"));
+    page_close(p);
+}
+
+void page_after_recovery(struct page *p)
+{
+    static const struct page_table table = {back_lines, .enter = lock_out};
+
+    page_turn(p, &table);
+    for (int64_t n = page_number(p, "stranded"); n > 0; n--) {
+        page_set_number(p, "stranded", n);
+        page_rescue(p->ui, page_get(p, page_get(p, "stranded")),
+                    page_get(p, "address"));
+    }
 }

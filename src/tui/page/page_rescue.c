@@ -148,36 +148,6 @@ void page_rescue(struct ui *ui, const char *group, const char *helper_line)
     page_send(p, page_command(p, COMMAND_ASK_MEMBERS, NULL), on_asked, NULL);
 }
 
-/* ---- After the login ---------------------------------------------------- */
-
-static const struct page_line back_lines[] = {
-    {.kind = PAGE_TEXT, N_("*You are back, {me}.*")},
-    {.kind = PAGE_BLANK},
-    {.kind = PAGE_TEXT,
-     N_("Whoever has your old computer can still act as you. Locking it out "
-        "gives you a new password and a new recovery note.")},
-    {.kind = PAGE_KEYS, N_("Enter Lock it out  Esc Later")},
-    {.kind = PAGE_END},
-};
-
-static void lock_out(struct page *p)
-{
-    page_set(page_gone(p->ui), "present", page_get(p, "present"));
-    page_close(p);
-}
-
-void page_after_recovery(struct page *p)
-{
-    static const struct page_table table = {back_lines, .enter = lock_out};
-
-    page_turn(p, &table);
-    for (int64_t n = page_number(p, "stranded"); n > 0; n--) {
-        page_set_number(p, "stranded", n);
-        page_rescue(p->ui, page_get(p, page_get(p, "stranded")),
-                    page_get(p, "address"));
-    }
-}
-
 /* ---- The member's side -------------------------------------------------- */
 
 static const struct page_line help_lines[] = {

@@ -607,8 +607,8 @@ static void check_taken(struct login *l)
         }
         if (own->deposits[n].is_distrusted &&
             !deposit_has_password(&own->deposits[n])) {
-            core_notice(
-                c, NOTICE_WARNING, NULL, NULL,
+            core_warn(
+                c, 0, "old_password", NULL,
                 own->deposits[n].is_due
                     ? _("%s does not get the new password. The old one may "
                         "work there until this computer reaches it.")
@@ -616,10 +616,10 @@ static void check_taken(struct login *l)
                         "group there since your recovery."),
                 address);
         } else if (own->deposits[n].is_due) {
-            core_notice(c, NOTICE_WARNING, NULL, NULL,
-                        _("%s gets the new password as soon as this computer "
-                          "reaches it. Until then the old one works there."),
-                        address);
+            core_warn(c, 0, "old_password", NULL,
+                      _("%s gets the new password as soon as this computer "
+                        "reaches it. Until then the old one works there."),
+                      address);
         }
     }
     go_on(l);

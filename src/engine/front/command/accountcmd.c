@@ -131,11 +131,11 @@ static void warn_of_old_keys(struct core *c)
     while (own != NULL &&
            (g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
         if (group_me(g) != NULL && group_me(g)->card.number < own->number) {
-            core_notice(c, NOTICE_WARNING, group_name(g), NULL,
-                        _("Computers with your old password still have access "
-                          "to %s, until its tracker accepts the new one. If it "
-                          "never does, use 'move_group'."),
-                        group_name(g));
+            core_warn(c, 0, "old_password", group_name(g),
+                      _("Computers with your old password still have access "
+                        "to %s, until its tracker accepts the new one. If it "
+                        "never does, use 'move_group'."),
+                      group_name(g));
         }
     }
 }
