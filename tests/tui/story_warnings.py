@@ -101,6 +101,8 @@ def changed_by_thief(lab, stage):
     screen.keys('Enter', 'y')
     screen.wait('lets erin2 in', steps.WORDS)
     screen.keys('Enter')
+    screen.wait('You are erin2 now')
+    screen.leave_dialog('You are erin2 now')
     screen.wait('erin2', steps.owns('attic'))
 
 
