@@ -292,7 +292,7 @@ static int claim_top(struct profiledb *db, const struct follow_place *p,
     free(user);
     if (owns(db, *name, p,
              !place_exists(p->directory, *name) ||
-                 !place_exists(p->directory, second))) {
+                 (!p->has_namesake && !place_exists(p->directory, second)))) {
         free(second);
         return 0;
     }
@@ -304,24 +304,39 @@ static int claim_top(struct profiledb *db, const struct follow_place *p,
                          p->directory, second);
 }
 
+static const char *path_of(const struct manifest *m)
+{
+    return m->served_path != NULL ? m->served_path : naming_usual(m);
+}
+
+static char *first_component(const char *path)
+{
+    char *name = mem_strndup(path, strcspn(path, "/")), *safe;
+
+    if (standin_is_harmless(name)) {
+        return name;
+    }
+    safe = standin_name(name);
+    free(name);
+    return safe;
+}
+
+char *follow_place_top_name(const struct manifest *m)
+{
+    return first_component(path_of(m));
+}
+
 int follow_place_prepare(struct profiledb *db, const struct manifest *m,
                          struct follow_place *p, struct err *e)
 {
-    const char *path =
-        m->served_path != NULL ? m->served_path : naming_usual(m);
+    const char *path = path_of(m);
     int rv = check_disk(db, p, e);
 
     for (const char *at = path; rv == 0; at += strcspn(at, "/") + 1) {
         size_t length = strcspn(at, "/");
-        char *name = mem_strndup(at, length), *served;
+        char *name = first_component(at), *served;
         bool is_last = at[length] == '\0';
 
-        if (!standin_is_harmless(name)) {
-            char *safe = standin_name(name);
-
-            free(name);
-            name = safe;
-        }
         if (at == path) {
             rv = claim_top(db, p, &name, is_last && !m->is_directory, e);
         }

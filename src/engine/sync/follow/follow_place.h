@@ -18,6 +18,7 @@ struct follow_place {
     const char *author;         /* the `by` of its listing */
     struct follow_known *known; /* NULL until it is needed */
     bool adopts;
+    bool has_namesake; /* another author's item lies at its top-level name */
     char *cleared, *aside; /* a path that gave way, and its new name; free() */
 };
 
@@ -42,6 +43,9 @@ int follow_place_check(struct profiledb *db, const struct manifest *m,
  * a served file, and moves withdrawn files out of its way. */
 int follow_place_prepare(struct profiledb *db, const struct manifest *m,
                          struct follow_place *p, struct err *e);
+
+/* The top-level name that a new item asks for; free(). */
+char *follow_place_top_name(const struct manifest *m);
 
 /* A group's or user's name as a visible file name; free(). */
 char *follow_place_component(const char *name);

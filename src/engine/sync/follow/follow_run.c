@@ -794,6 +794,16 @@ static void set_owner(struct follow_place *p, struct follow_rule *r,
     snprintf(p->user, sizeof p->user, "%s", m != NULL ? m->card.name : "");
 }
 
+static bool has_namesake(struct index *x, const struct follow_place *p,
+                         const struct manifest *m)
+{
+    char *name = follow_place_top_name(m);
+    const struct index_row *row = index_at(x, p->directory, name, NULL);
+
+    free(name);
+    return row != NULL && strcmp(row->by, p->author) != 0;
+}
+
 static void admit(void *follows, const struct order_wish *w,
                   const struct listing *l, const struct manifest *m,
                   orders_admitted_cb cb, void *arg)
@@ -829,6 +839,7 @@ static void admit(void *follows, const struct order_wish *w,
                             .arg = arg};
     memcpy(a->author, i->by, sizeof a->author);
     set_owner(&a->place, i->rule, l);
+    a->place.has_namesake = has_namesake(c->index, &a->place, m);
     if (held != NULL && mounts_is_below(held->directory, i->rule->directory) &&
         transfer_of(c, held) != NULL) {
         a->base = manifest_ref(transfer_manifest(held->transfer));
