@@ -102,7 +102,7 @@ static void tell_deed(struct core *c, const char *group, const struct deed *d)
                              moment_of(d->invitation->time, e->time).brief);
         core_post(c, e);
     } else if (!is_me(c, d->by) &&
-               (act == ENTRY_SETTLE ||
+               (act == ENTRY_SETTLE || act == ENTRY_REMOVE ||
                 (act == ENTRY_ROLE && is_me(c, d->about)))) {
         sentence = groupnews_sentence(d);
         core_notice(c, NOTICE_INFO, group, NULL, "%s: %s", group, sentence);
