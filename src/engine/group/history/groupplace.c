@@ -29,8 +29,8 @@ static void bring_account(struct core *c, const struct roster_place *place,
     session_renew(c->session);
     core_notice(c, NOTICE_INFO, label, NULL,
                 _("%s uses the tracker %s now, and your account follows. If "
-                  "your account is new there, your password works there after "
-                  "the next 'passwd'."),
+                  "it is new there, change your password here before you log "
+                  "in on another computer."),
                 label, place->addresses[0]);
 }
 
