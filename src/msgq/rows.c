@@ -197,6 +197,7 @@ static const struct rowfield file_fields[] = {
     FIELD(TEXT, file, holders, NULL),
     FIELD(TEXT, file, holders_off, NULL),
     FIELD(U32, file, files_added, NULL),
+    FIELD(BOOL, file, is_orphan, NULL),
     FIELD(U32, file, piece_count, "pieces"),
     FIELD(U32, file, piece_length, "piece_length"),
     ENUM(file, state, state_words, SHOWN(STATE, NULL, N_("STATE"))),

@@ -72,6 +72,7 @@ struct row_file {
     bool is_new;   /* somebody else's, and not there at the last visit */
     bool shares_additions; /* such files are published as they come */
     bool can_take;         /* additions to an original here, not yet taken in */
+    bool is_orphan;        /* its author is no member any more */
     bool is_watched, is_followed;
     bool is_updated; /* inside a folder: its last update brought it */
     char *holders; /* of a watched one: others online who have all of it, one a

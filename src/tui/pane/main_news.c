@@ -131,7 +131,11 @@ void main_news_of_item(const struct ui *ui, struct canvas *c)
     struct row_lately newest = {0};
     int y = 1;
 
-    if (item->file != NULL) {
+    if (item->file != NULL && item->file->is_orphan) {
+        y += draw_wrapped(
+            c, 1, y, c->width - 2, 0, c->height - y, ROLE_TEXT,
+            _("Its author has left the group, so it gets no new versions."));
+    } else if (item->file != NULL) {
         newest = (struct row_lately){.time = item->file->time,
                                      .kind = item->file->files_added > 0
                                                  ? LATELY_UPDATED

@@ -359,6 +359,11 @@ bool catalog_file_is_older(const struct catalog_file *f)
     return catalog_is_older(person_of(f->by)->catalog, &l);
 }
 
+bool catalog_file_is_orphan(const struct catalog_file *f)
+{
+    return person_of(f->by)->member == NULL;
+}
+
 const struct serials *catalog_seen(const struct catalog *k)
 {
     return k->seen;

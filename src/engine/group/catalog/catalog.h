@@ -157,6 +157,7 @@ void catalog_note(struct catalog *k, const struct listing *l,
                   bool is_withdrawn);
 bool catalog_is_older(const struct catalog *k, const struct listing *l);
 bool catalog_file_is_older(const struct catalog_file *f);
+bool catalog_file_is_orphan(const struct catalog_file *f); /* its author left */
 const struct serials *catalog_seen(const struct catalog *k);
 
 /* A reader starts with no changes, and must keep asking. The file may be
