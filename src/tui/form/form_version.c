@@ -20,7 +20,6 @@
 #include "util/mem.h"
 #include "util/spelling.h"
 #include "util/text.h"
-#include "tui/form/confirm.h"
 #include "util/units.h"
 
 enum {
@@ -223,22 +222,27 @@ static void propose_rule(struct ui *ui, char *group, char *name)
     free(usual);
 }
 
-/* The item's own rule counts before its group's. */
+/* The item's own rule counts before its group's. A rule has the bare name,
+ * where the list may have "bob/NAME". */
 static void on_rules(struct ui *ui, struct ui_request *r, struct event *e)
 {
+    const char *name = r->name != NULL ? pathname_base(r->name) : NULL;
     const struct row_follow *found = NULL;
 
     for (size_t i = 0; e->rows.kind == ROWS_FOLLOWS && i < e->rows.count; i++) {
         const struct row_follow *rule = rows_at(&e->rows, i);
 
         if (text_equal(rule->group, r->group) &&
-            (text_equal(rule->name, r->name) ||
+            (text_equal(rule->name, name) ||
              (rule->name == NULL && found == NULL))) {
             found = rule;
         }
     }
     if (found != NULL) {
-        ask_to_follow(ui, found, true);
+        struct row_follow rule = *found;
+
+        rule.name = rule.name != NULL ? r->name : NULL;
+        ask_to_follow(ui, &rule, true);
     } else {
         propose_rule(ui, r->group, r->name);
     }
