@@ -82,6 +82,8 @@ def share_changes(carol, folder):
     carol.wait('Changes of photos', 'new +beach 1')
     steps.press_until_gone(carol, 'S', 'Changes of photos')
     carol.wait('20 new, 1 changed', gone=True)
+    command(carol, 'upload_file %s trip --watch' % folder)
+    carol.wait('kept up to date from now on')
 
 
 def take_update(bob):

@@ -816,6 +816,9 @@ static void on_shared(const struct sharecmd *s)
     }
     if (old != NULL) {
         end(old);
+    } else if (s->watches) {
+        core_notice(all->core, NOTICE_DONE, s->group, name,
+                    _("%s is kept up to date from now on"), name);
     }
     if (s->watches || goes_on) {
         save(begin(
