@@ -673,24 +673,31 @@ static void a_version_sorts_numbers_by_value(void **state)
 
 static void revert_asks_first(void **state)
 {
-    struct command *c;
-    struct event *e;
-    struct stage s;
-
     (void)state;
-    open_items(&s, GLYPH_FULL);
-    press_on(&s, "recipes", 'V');
-    e = reply_to(&s, COMMAND_VERSIONS, ROWS_VERSIONS);
-    ((struct row_version *)rows_add(&e->rows))->hash = mem_strdup("abcd");
-    stage_post(&s, e);
-    stage_type(&s, "r");
-    assert_true(stage_shows(&s, "becomes the newest"));
-    stage_type(&s, "\t\r");
-    c = stage_take(&s, COMMAND_REVERT);
-    assert_string_equal(c->version, "abcd");
-    assert_null(c->text);
-    command_free(c);
-    stage_close(&s);
+    for (int is_marked = 0; is_marked < 2; is_marked++) {
+        struct command *c;
+        struct event *e;
+        struct stage s;
+
+        open_items(&s, GLYPH_FULL);
+        press_on(&s, "recipes", 'V');
+        e = reply_to(&s, COMMAND_VERSIONS, ROWS_VERSIONS);
+        *(struct row_version *)rows_add(&e->rows) =
+            (struct row_version){.hash = mem_strdup("abcd"),
+                                 .id = mem_strdup(is_marked ? "ab?" : "ab")};
+        stage_post(&s, e);
+        assert_true(stage_shows(&s, "Changes finds deleted files"));
+        stage_type(&s, "r");
+        assert_true(stage_shows(&s, "becomes the newest"));
+        assert_int_equal(stage_shows(&s, "your earlier key"), is_marked);
+        s.now_ms += 1000;
+        stage_type(&s, "y");
+        c = stage_take(&s, COMMAND_REVERT);
+        assert_string_equal(c->version, "abcd");
+        assert_null(c->text);
+        command_free(c);
+        stage_close(&s);
+    }
 }
 
 int main(void)

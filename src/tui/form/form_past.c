@@ -62,25 +62,52 @@ static void ask(struct ui *ui, enum command_kind kind,
 
 /* ---- The versions ------------------------------------------------------- */
 
+static dialog_button_cb on_version;
+
+static struct dialog *find_versions(const struct ui *ui)
+{
+    for (int i = 0; i < ui->dialog_count; i++) {
+        if (ui->dialogs[i]->on_button == on_version) {
+            return ui->dialogs[i];
+        }
+    }
+    return NULL;
+}
+
+/* The question about `c`, which it takes with `title`. The engine reads a full
+ * hash as consent to a version that is marked with "?". */
+static struct dialog *revert_question(const struct ui *ui, char *title,
+                                      struct command *c)
+{
+    const struct dialog *list = find_versions(ui);
+    const struct past_list *l = list != NULL ? list->data : NULL;
+    struct dialog *d;
+
+    c->kind = COMMAND_REVERT;
+    d = confirm_new(title, &c, 1);
+    for (size_t i = 0; l != NULL && i < l->rows.count; i++) {
+        const struct row_version *row = rows_at(&l->rows, i);
+
+        if (text_equal(row->hash, c->version) && strchr(row->id, '?') != NULL) {
+            dialog_add_text(
+                d,
+                _("Only your earlier key has signed this version, so a thief "
+                  "could have made it. Restore it and look at it first."));
+            dialog_add_blank(d);
+        }
+    }
+    return d;
+}
+
 static void ask_to_revert(struct ui *ui, const struct command *about)
 {
-    static const struct form form = {
-        .title = N_("Revert"),
-        .lines =
-            {{.kind = PART_BLANK},
-             {.kind = PART_TEXT,
-              .text = N_(
-                  "This version becomes the newest, for the whole group. What "
-                  "that replaces goes to your trash.")}},
-        .send = N_("Revert"),
-        .close = N_("Cancel"),
-        .is_question = true,
-        .closes = true,
-    };
-    struct command c = *about;
+    struct dialog *d =
+        revert_question(ui, mem_strdup(_("Revert")), command_copy(about));
 
-    c.kind = COMMAND_REVERT;
-    form_open(ui, &form, &c);
+    dialog_add_text(
+        d, _("This version becomes the newest, for the whole group. What "
+             "that replaces goes to your trash."));
+    confirm_open(ui, d, _("Revert"), _("Cancel"));
 }
 
 static bool on_version(struct ui *ui, struct dialog *d, int button)
@@ -112,6 +139,11 @@ void form_past_versions(struct ui *ui, struct ui_request *r, struct event *e)
     } else {
         struct dialog *d = list_new(title, r->group, r, e);
 
+        dialog_add_blank(d);
+        dialog_add_text(
+            d,
+            _("Changes finds deleted files. Restore makes a separate copy for "
+              "you. Revert, for the author, takes the whole group back."));
         d->on_button = on_version;
         d->hint = _("Up Down Choose  Enter Look inside  Esc Close");
         dialog_add_button(d, FORM_SEND, _("Look inside"), 0);
@@ -123,16 +155,6 @@ void form_past_versions(struct ui *ui, struct ui_request *r, struct event *e)
     }
     free(title);
     free(name);
-}
-
-static struct dialog *find_versions(const struct ui *ui)
-{
-    for (int i = 0; i < ui->dialog_count; i++) {
-        if (ui->dialogs[i]->on_button == on_version) {
-            return ui->dialogs[i];
-        }
-    }
-    return NULL;
 }
 
 /* ---- The files of one --------------------------------------------------- */
@@ -151,17 +173,16 @@ static void ask_to_put_back(struct ui *ui, const struct command *about,
 {
     struct command *c = command_copy(about);
     char *name = spelling_shown(path);
+    struct dialog *d;
 
-    ui_close(ui, find_versions(ui));
-    c->kind = COMMAND_REVERT;
     c->number = COMMAND_ONLY;
     mem_set_string(&c->text, path);
-    confirm(
-        ui, c, mem_printf(_("Put back %s?"), name),
-        mem_strdup(
-            _("It returns to your folder as it was, for the whole group. What "
-              "it replaces goes to your trash.")),
-        _("Put back"), _("Cancel"));
+    d = revert_question(ui, mem_printf(_("Put back %s?"), name), c);
+    dialog_add_text(
+        d, _("It returns to your folder as it was, for the whole group. What "
+             "it replaces goes to your trash."));
+    ui_close(ui, find_versions(ui));
+    confirm_open(ui, d, _("Put back"), _("Cancel"));
     free(name);
 }
 
@@ -233,6 +254,9 @@ void form_past_files(struct ui *ui, struct ui_request *r, struct event *e)
     dialog_add_button(d, FORM_SEND, _("Restore"), 0);
     dialog_add_button(d, PAST_ALL, _("Restore all"), 'a');
     if (can_put_back(ui, r->again)) {
+        dialog_add_blank(d);
+        dialog_add_text(d, _("Restore makes a separate copy. Put back changes "
+                             "the folder itself."));
         dialog_add_button(d, PAST_REVERT, _("Put back"), 'p');
     }
     dialog_add_button(d, PAST_UP, _("Back"), 0)->shortcut = KEY_ERASE;
