@@ -70,7 +70,11 @@ static void on_moved(struct page *p, const struct event *e)
 {
     model_end_concern(&p->ui->model, CONCERN_RESCUE);
     page_forget_notices(p);
-    ui_notice(p->ui, NOTICE_DONE, "%s", ui_reply_text(e));
+    model_add_notice(&p->ui->model, NOTICE_DONE, ui_wall(p->ui), NULL, NULL,
+                     ui_reply_text(e));
+    ui_notice(p->ui, NOTICE_DONE,
+              _("%s has moved. Members follow when they hear of it."),
+              page_get(p, "group"));
     ui_refresh(p->ui, COMMAND_LIST_GROUPS, NULL);
     page_close(p);
 }
