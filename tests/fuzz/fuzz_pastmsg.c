@@ -30,10 +30,14 @@ static void try_version(json_t *o)
 
     memset(newest.group, 'a', sizeof newest.group - 1);
     memset(newest.by, 'b', sizeof newest.by - 1);
+    memset(newest.hash, 'c', sizeof newest.hash - 1);
     if (pastmsg_read_version(o, &newest, &a)) {
         json_t *again = pastmsg_write_version(&a);
 
-        REQUIRE(a.listing.serial < 9 && strcmp(a.listing.name, "song") == 0);
+        REQUIRE(strcmp(a.listing.name, "song") == 0);
+        REQUIRE(a.listing.serial < 9 ||
+                (a.listing.serial == 9 &&
+                 strcmp(a.listing.hash, newest.hash) == 0));
         REQUIRE(pastmsg_read_version(again, &newest, &b));
         REQUIRE(listing_equal(&a.listing, &b.listing));
         json_decref(again);
