@@ -603,7 +603,7 @@ static struct event *rows_for(const struct command *c)
     case COMMAND_NOTE:
     case COMMAND_PASSWD:
         return FIELDS("tracker", "t2.lab", "user", "alice", "password",
-                      FIXTURE_WORDS);
+                      FIXTURE_WORDS, "addresses", "t2.lab 192.0.2.7:7070");
     case COMMAND_LOGIN:
         return strcmp(c->secret, "spare") == 0 ? FIELDS("opened_by", "spare")
                                                : NULL;

@@ -255,6 +255,7 @@ static void page_login_reads_the_copied_note(void **state)
     pages_open(&s, "note");
     stage_key(&s, KEY_CTRL_Y);
     note = mem_strdup(screen_ui(s.screen)->wants_copy);
+    assert_non_null(strstr(note, "t2.lab 192.0.2.7:7070\n"));
     stage_close(&s);
     pages_open(&s, "first");
     pages_press(&s, "l");

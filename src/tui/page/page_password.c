@@ -208,9 +208,9 @@ static bool note_key(struct page *p, int key)
     if (key != KEY_CTRL_Y) {
         return false;
     }
-    note =
-        mem_printf("tracker %s\nname %s\npassword %s\n", page_get(p, "tracker"),
-                   page_get(p, "user"), note_words(p));
+    note = mem_printf("tracker %s\nname %s\npassword %s\n",
+                      page_get(p, "addresses"), page_get(p, "user"),
+                      note_words(p));
     ui_copy(p->ui, note);
     p->ui->copy_name = _("the recovery note");
     mem_free_secret(note);
@@ -226,13 +226,14 @@ static const struct page_table note_page = {
 
 static void on_note(struct page *p, const struct event *e)
 {
-    const char *others;
+    char *all = newcomer_note_tracker(&e->rows), *others = all;
 
     page_set(p, "password", "");
     page_take(p, &e->rows);
-    page_give(p, "tracker", newcomer_note_tracker(&e->rows));
-    others = strchr(page_get(p, "addresses"), ' ');
-    page_set(p, "others", others != NULL ? others + 1 : NULL);
+    page_set(p, "addresses", all);
+    page_set(p, "tracker", strsep(&others, " "));
+    page_set(p, "others", others);
+    free(all);
 }
 
 void page_note(struct ui *ui, bool then_log_out)

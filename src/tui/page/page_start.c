@@ -511,6 +511,9 @@ static bool paste_note(struct page *p, const char *text)
             values[count++] = value + strspn(value, " \t");
         }
     }
+    if (count > 0) {
+        values[0][strcspn(values[0], " ")] = '\0'; /* the first address */
+    }
     for (int i = 0; count >= 3 && i < count; i++) {
         page_set(p, names[i], values[i]);
         page_focus(p, names[i]);

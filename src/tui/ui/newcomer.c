@@ -122,9 +122,12 @@ char *newcomer_note_tracker(const struct rows *note)
     char *first = all != NULL ? mem_strndup(all, strcspn(all, " "))
                               : mem_strdup(rows_value(note, "tracker"));
     char *shown = newcomer_tracker(first);
+    char *out =
+        mem_printf("%s%s", shown, all != NULL ? all + strlen(first) : "");
 
+    free(shown);
     free(first);
-    return shown;
+    return out;
 }
 
 char *newcomer_day(int64_t seconds)

@@ -25,7 +25,8 @@ int64_t newcomer_share_options(const char *path);
 char *newcomer_tracker(const char *address); /* without the usual port */
 char *newcomer_day(int64_t seconds);         /* "24 December" */
 
-/* The tracker of a recovery note, as another computer finds it. */
+/* The tracker of a recovery note, as another computer finds it: its
+ * addresses, with blanks between them. */
 struct rows;
 char *newcomer_note_tracker(const struct rows *note);
 
