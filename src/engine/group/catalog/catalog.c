@@ -359,11 +359,6 @@ bool catalog_file_is_older(const struct catalog_file *f)
     return catalog_is_older(person_of(f->by)->catalog, &l);
 }
 
-bool catalog_file_is_orphan(const struct catalog_file *f)
-{
-    return person_of(f->by)->member == NULL;
-}
-
 const struct serials *catalog_seen(const struct catalog *k)
 {
     return k->seen;
@@ -405,6 +400,7 @@ static void judge(struct catalog *k, struct catalog_file *f)
                         m->role >= ROSTER_MEMBER;
 
     f->publisher = counts ? m->card.name : NULL;
+    f->is_orphan = person_of(f->by)->member == NULL;
     /* Not one that is only offered, or a list without it would mean that it is
      * gone. */
     if (counts && !f->is_nearby &&

@@ -57,6 +57,7 @@ struct catalog_file {
     uint8_t check;                        /* enum catalog_check */
     uint8_t queues;                       /* a bit for each that it is in */
     bool is_directory : 1;
+    bool is_orphan : 1;    /* its author is no member any more */
     bool is_version : 1;   /* it replaced one that was listed here */
     bool is_listed : 1;    /* while a whole list is taken */
     bool is_nearby : 1;    /* a member offers it; no tracker said so */
@@ -157,7 +158,6 @@ void catalog_note(struct catalog *k, const struct listing *l,
                   bool is_withdrawn);
 bool catalog_is_older(const struct catalog *k, const struct listing *l);
 bool catalog_file_is_older(const struct catalog_file *f);
-bool catalog_file_is_orphan(const struct catalog_file *f); /* its author left */
 const struct serials *catalog_seen(const struct catalog *k);
 
 /* A reader starts with no changes, and must keep asking. The file may be

@@ -690,7 +690,7 @@ static void fill_row(const struct group_list *list,
     row->holders_off =
         core_json_text(json_object_get(s->holders, row->hash), "off");
     row->files_added = f->added;
-    row->is_orphan = catalog_file_is_orphan(f);
+    row->is_orphan = f->is_orphan;
     row->seeders = s->is_confirmed ? f->seeders : f->near_seeders;
     row->leechers = s->is_confirmed ? f->leechers : f->near_leechers;
     /* Who has just shared it has it, and tells the tracker so only next. */
