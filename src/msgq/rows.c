@@ -448,6 +448,7 @@ static const struct rowfield change_fields[] = {
 static const struct rowfield follow_fields[] = {
     FIELD(TEXT, follow, group, "group", SHOWN(NAME, N_("Group"), N_("GROUP"))),
     FIELD(TEXT, follow, name, "name", SHOWN(NAME, N_("Name"), N_("NAME"))),
+    FIELD(TEXT, follow, label, NULL),
     FIELD(TEXT, follow, path, "into", SHOWN(NAME, N_("Place"), N_("INTO"))),
     FIELD(U64, follow, used, "used", SHOWN(BYTES, N_("Size"), N_("SIZE"))),
     FIELD(U64, follow, max, "max", SHOWN(BYTES, N_("Limit"), N_("LIMIT"))),

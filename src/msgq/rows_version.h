@@ -36,6 +36,7 @@ struct row_version {
 
 struct row_follow {
     char *group, *name; /* NULL: the whole group */
+    char *label;        /* the item as the list of files calls it */
     char *path;         /* the directory that it downloads to */
     char *reason;       /* why it is behind: a sentence, or NULL */
     uint64_t max, used; /* bytes; `max` 0: no limit */

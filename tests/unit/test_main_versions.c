@@ -455,6 +455,7 @@ static void a_rule_is_shown_and_stopped(void **state)
     *(struct row_follow *)rows_add(&e->rows) =
         (struct row_follow){.group = mem_strdup(GROUP),
                             .name = mem_strdup("songs"),
+                            .label = mem_strdup("songs"),
                             .path = mem_strdup("/data"),
                             .max = 1500LL * MIB,
                             .takes_hidden = true};

@@ -156,19 +156,20 @@ static void add_limits(struct dialog *d, const struct row_follow *rule)
 static struct dialog *follow_new(const struct row_follow *rule)
 {
     struct command *c = command_new(COMMAND_FOLLOW, 0);
-    char *name = spelling_shown(rule->name != NULL ? rule->name : rule->group);
+    char *name =
+        spelling_shown(rule->label != NULL ? rule->label : rule->group);
     char *title = mem_printf(_("Follow %s"), name);
-    struct dialog *d = dialog_new(title, rule->name ? rule->group : NULL);
+    struct dialog *d = dialog_new(title, rule->label ? rule->group : NULL);
 
     c->group = mem_strdup(rule->group);
-    c->name = mem_strdup(rule->name);
+    c->name = mem_strdup(rule->label);
     dialog_set_data(d, c, command_drop);
     d->width = FOLLOW_WIDTH;
     d->on_button = on_follow;
     d->on_complete = complete_place;
     d->hint = _("Tab Complete, next field  Enter Follow  Esc Cancel");
     dialog_add_blank(d);
-    dialog_add_text(d, rule->name != NULL
+    dialog_add_text(d, rule->label != NULL
                            ? _("Its new versions are downloaded automatically.")
                            : _("New files and new versions are downloaded "
                                "automatically."));
@@ -194,7 +195,7 @@ static void ask_to_follow(struct ui *ui, const struct row_follow *rule,
     }
     if (exists) {
         dialog_add_button(d, VERSION_OTHER, _("Unfollow"), 0);
-    } else if (rule->name != NULL) {
+    } else if (rule->label != NULL) {
         dialog_add_button(d, FOLLOW_GROUP, _("The group"), 0);
     }
     dialog_add_button(d, FORM_BROWSE, _("Browse"), 0);
@@ -211,7 +212,7 @@ static void propose_rule(struct ui *ui, char *group, char *name)
         name != NULL ? model_transfer(&ui->model, group, name) : NULL;
     char *usual = settings_path(ui->setup->settings, SETTING_DOWNLOAD_DIR);
     const char *base = usual != NULL ? usual : ui->setup->download_dir;
-    struct row_follow rule = {.group = group, .name = name};
+    struct row_follow rule = {.group = group, .label = name};
 
     rule.path =
         t != NULL && t->path != NULL
@@ -222,27 +223,22 @@ static void propose_rule(struct ui *ui, char *group, char *name)
     free(usual);
 }
 
-/* The item's own rule counts before its group's. A rule has the bare name,
- * where the list may have "bob/NAME". */
+/* The item's own rule counts before its group's. */
 static void on_rules(struct ui *ui, struct ui_request *r, struct event *e)
 {
-    const char *name = r->name != NULL ? pathname_base(r->name) : NULL;
     const struct row_follow *found = NULL;
 
     for (size_t i = 0; e->rows.kind == ROWS_FOLLOWS && i < e->rows.count; i++) {
         const struct row_follow *rule = rows_at(&e->rows, i);
 
         if (text_equal(rule->group, r->group) &&
-            (text_equal(rule->name, name) ||
-             (rule->name == NULL && found == NULL))) {
+            (text_equal(rule->label, r->name) ||
+             (rule->label == NULL && found == NULL))) {
             found = rule;
         }
     }
     if (found != NULL) {
-        struct row_follow rule = *found;
-
-        rule.name = rule.name != NULL ? r->name : NULL;
-        ask_to_follow(ui, &rule, true);
+        ask_to_follow(ui, found, true);
     } else {
         propose_rule(ui, r->group, r->name);
     }

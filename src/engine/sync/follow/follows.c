@@ -154,11 +154,24 @@ static bool is_adoptable(const struct follow_rule *r)
     return i != NULL;
 }
 
+static char *label_of(const struct follow_rule *r)
+{
+    const struct catalog *k = filelist_loaded(r->all->core->files, r->group);
+    const struct catalog_file *f =
+        k != NULL && r->name != NULL ? catalog_named(k, r->name) : NULL;
+
+    while (f != NULL && (f->publisher == NULL || strcmp(f->by, r->by) != 0)) {
+        f = catalog_next_named(f);
+    }
+    return f != NULL ? catalog_label(k, f) : mem_strdup(r->name);
+}
+
 static void add_row(struct rows *rows, struct follow_rule *r)
 {
     *(struct row_follow *)rows_add(rows) = (struct row_follow){
         .group = mem_strdup(r->group),
         .name = mem_strdup(r->name),
+        .label = label_of(r),
         .path = mem_strdup(r->directory),
         .reason = follow_rule_group(r) == NULL
                       ? mem_strdup(_("you are not in its group"))
