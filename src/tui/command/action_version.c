@@ -38,8 +38,13 @@ static const char *why_not_publish(const struct ui *ui,
 static const char *why_not_watch(const struct ui *ui,
                                  const struct selection *at)
 {
-    const struct row_file *f = item_at(ui, at).file;
+    const struct main_item item = item_at(ui, at);
+    const struct row_file *f = item.file;
 
+    if (f != NULL && f->is_orphan && item.transfer != NULL &&
+        item.transfer->have == item.transfer->size) {
+        return NULL;
+    }
     return f != NULL && f->is_watched ? _("it is kept up to date already")
                                       : why_not_publish(ui, at);
 }

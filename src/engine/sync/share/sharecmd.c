@@ -51,9 +51,17 @@ static void on_progress(void *arg, uint64_t done, uint64_t total)
     sharing_tell_progress(arg, TRANSFER_HASHING, done, total);
 }
 
-/* Publish what was hashed, as the item `equal` (taken) unless that is NULL. */
+/* Publish what was hashed, as the item `equal` (taken) unless that is NULL.
+ * A watch needs an item of our own: naming an orphan as the base gives the same
+ * files another hash. */
 static void offer(struct sharecmd *s, struct manifest *equal)
 {
+    if (equal != NULL && s->watches && sharing_base(s) == NULL &&
+        sharing_is_orphan(s->core, s->group, equal->hash)) {
+        s->parent = equal;
+        s->hash_again(s);
+        return;
+    }
     s->has_lost_dates = equal == NULL && !s->manifest->has_mtimes;
     if (equal != NULL) {
         manifest_free(s->manifest);
@@ -221,6 +229,11 @@ static void on_hashed(void *arg, int code, const char *why, struct manifest *m,
         sharing_end(s, P2P_EVERIFY, _("the file is being written"));
     } else if (s->model != NULL) {
         follow_model(s);
+    } else if (s->parent != NULL &&
+               sharing_is_orphan(s->core, s->group, s->parent->hash)) {
+        manifest_free(s->parent); /* to the tracker it is a first version */
+        s->parent = NULL;
+        offer(s, NULL);
     } else if (sharing_is_unchanged(s)) {
         offer(s, manifest_ref(sharing_base(s)));
     } else if (sharing_base(s) != NULL && !s->is_served) {

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "engine/core/state/core.h"
+#include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/index.h"
@@ -19,10 +20,12 @@
 #include "engine/sync/order/inquiry.h"
 #include "engine/sync/order/original.h"
 #include "engine/sync/share/sharing.h"
+#include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "util/err.h"
+#include "util/hex.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/standin.h"
@@ -83,6 +86,22 @@ bool sharing_is_of_group(struct core *c, const struct index_row *row)
     const struct group *g = group_find(c, row->group);
 
     return g != NULL && strcmp(row->group_id, group_roster(g)->group) == 0;
+}
+
+bool sharing_is_orphan(struct core *c, const char *group,
+                       const uint8_t hash[32])
+{
+    const struct group *g = group_find(c, group);
+    const struct catalog *k = filelist_loaded(c->files, group);
+    const struct index_row *row = index_get(c->index, hash);
+    const struct catalog_file *f;
+    char hex[CARD_HASH_SIZE];
+
+    hex_encode(hash, MANIFEST_HASH, hex);
+    f = k != NULL ? catalog_get(k, hex) : NULL;
+    return f != NULL ? f->is_orphan
+                     : g != NULL && row != NULL &&
+                           roster_find(group_roster(g), row->by) == NULL;
 }
 
 struct index_row *sharing_find_own(struct core *c, const char *group,

@@ -20,6 +20,10 @@ struct sharecmd;
 /* False for a row of an earlier group of the same name. */
 bool sharing_is_of_group(struct core *c, const struct index_row *row);
 
+/* Is it an item, held or listed, whose author has left the group? */
+bool sharing_is_orphan(struct core *c, const char *group,
+                       const uint8_t hash[32]);
+
 /* The newest complete version of my item with this true name, at `path` or
  * (NULL) anywhere; or NULL. */
 struct index_row *sharing_find_own(struct core *c, const char *group,
