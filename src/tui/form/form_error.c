@@ -54,8 +54,11 @@ static const char *advice(enum command_kind kind, int code)
     case P2P_EAGAIN:
         return _("Wait a moment and try again.");
     case P2P_EVERIFY:
-        return _("The data has changed: share an original again, or repair a "
-                 "downloaded copy.");
+        return kind == COMMAND_DOWNLOAD_FILE
+                   ? NULL
+                   : _("The data has changed: share an original again, or "
+                       "repair a "
+                       "downloaded copy.");
     case P2P_EPIN:
         return _("Ask whoever runs the tracker whether it has a new "
                  "certificate. Until then give it no password.");

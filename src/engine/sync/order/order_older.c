@@ -66,7 +66,8 @@ int order_older_check(struct order *o, const struct transfer *older,
     if (!listing_is_by_author(&a->listing, group_roster(g))) {
         return err_set(&a->err, P2P_EVERIFY,
                        _("the new version of %s is signed by %s, not by who "
-                         "shared it, and so does not change your copy"),
+                         "shared it, and so does not change your copy; "
+                         "download it to another place"),
                        o->name, a->publisher);
     }
     if (listing_is_by_author(transfer_listing(older), group_roster(g)) &&
