@@ -105,7 +105,7 @@ def main() -> None:
         admin.keys('!')
         print(admin.wait(r'\(o\) this computer', r'Only an owner \(alice\)'))
         admin.keys('Enter')
-        print(admin.wait('lab has moved. Members follow when they hear of it'))
+        print(admin.wait('lab uses the tracker'))
         invite_and_remove(town, admin, 'fred', dave)
 
 

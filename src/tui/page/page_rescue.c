@@ -68,13 +68,16 @@ static const struct page_line rescue_lines[] = {
 
 static void on_moved(struct page *p, const struct event *e)
 {
+    const char *text = ui_reply_text(e), *rest = strstr(text, ". ");
+
     model_end_concern(&p->ui->model, CONCERN_RESCUE);
     page_forget_notices(p);
-    model_add_notice(&p->ui->model, NOTICE_DONE, ui_wall(p->ui), NULL, NULL,
-                     ui_reply_text(e));
-    ui_notice(p->ui, NOTICE_DONE,
-              _("%s has moved. Members follow when they hear of it."),
-              page_get(p, "group"));
+    if (rest != NULL) { /* the status line has room for one sentence */
+        model_add_notice(&p->ui->model, NOTICE_INFO, ui_wall(p->ui), NULL, NULL,
+                         text);
+    }
+    ui_notice(p->ui, NOTICE_DONE, "%.*s",
+              rest != NULL ? (int)(rest - text) + 1 : -1, text);
     ui_refresh(p->ui, COMMAND_LIST_GROUPS, NULL);
     page_close(p);
 }
