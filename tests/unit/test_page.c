@@ -261,6 +261,7 @@ static void page_login_reads_the_copied_note(void **state)
     pages_press(&s, "l");
     screen_paste(s.screen, note, s.now_ms);
     free(note);
+    assert_true(stage_shows(&s, "try 192.0.2.7:7070"));
     pages_press(&s, "\n");
     assert_string_equal(sent(COMMAND_TRACKER_ADD)->text, "t2.lab");
     sent(COMMAND_TRACKER_USE);

@@ -496,7 +496,7 @@ static bool paste_note(struct page *p, const char *text)
 {
     static const char *const names[] = {"address", "user", "present",
                                         "present"};
-    char *all = mem_strdup(text), *rest = all, *values[4];
+    char *all = mem_strdup(text), *rest = all, *values[4], *others;
     int count = 0;
 
     while (rest != NULL && count < 4) {
@@ -511,8 +511,11 @@ static bool paste_note(struct page *p, const char *text)
             values[count++] = value + strspn(value, " \t");
         }
     }
-    if (count > 0) {
-        values[0][strcspn(values[0], " ")] = '\0'; /* the first address */
+    others = count >= 3 ? strchr(values[0], ' ') : NULL;
+    if (others != NULL) {
+        *others = '\0';
+        page_say(p, NOTICE_INFO, _("If the tracker does not answer, try %s"),
+                 others + 1);
     }
     for (int i = 0; count >= 3 && i < count; i++) {
         page_set(p, names[i], values[i]);

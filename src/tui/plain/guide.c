@@ -183,7 +183,9 @@ static void write_down(struct guide_talk *t)
     char *tracker = newcomer_note_tracker(&t->note), *word = NULL;
     const char *spare = rows_value(&t->note, "spare");
     bool is_due = spare != NULL || rows_value(&t->note, "password") != NULL;
+    char *others = tracker;
 
+    (void)strsep(&others, " ");
     if (spare != NULL) {
         say(_("Recovery note, to write down: tracker %s, name %s, spare "
               "password %s."),
@@ -192,6 +194,9 @@ static void write_down(struct guide_talk *t)
         say(_("Recovery note, to write down: tracker %s, name %s, password as "
               "above."),
             tracker, t->user);
+    }
+    if (is_due && others != NULL) {
+        say(_("If the tracker does not answer, try %s"), others);
     }
     while (is_due &&
            ask(t, _("Its fourth word, to delete the copy here"), _("later"),
