@@ -27,8 +27,8 @@ static const struct page_line result_lines[] = {
     {.kind = PAGE_HEAD, N_("*A computer is gone*")},
     {.kind = PAGE_DONE, N_("You have a new password."), .when = "!named"},
     {.kind = PAGE_DONE,
-     N_("You are {user} now. Share your files again, and ask the members to "
-        "follow the new ones."),
+     N_("You are {user} now. Folders that you keep up to date from now on "
+        "reach the group's followers beside the old ones."),
      .when = "named"},
     {.kind = PAGE_TEXT,
      N_("^In {others} the thief can act as {old} until a friend removes that "
@@ -43,8 +43,8 @@ static const struct page_line result_lines[] = {
     {.kind = PAGE_BLANK, .when = "warnings"},
     {.kind = PAGE_TEXT,
      N_("The lost computer keeps its files, and its links may still show them. "
-        "For folders that it published, choose File > Versions and copies > "
-        "Keep up to date here. Log in again on your other computers.")},
+        "To continue a folder on this computer, choose File > Versions and "
+        "copies > Keep up to date. Log in again on your other computers.")},
     {.kind = PAGE_KEYS, N_("Enter Show the new note  Esc Later")},
     {.kind = PAGE_END},
 };
@@ -160,8 +160,8 @@ static const struct page_line anew_lines[] = {
      .when = "others"},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT,
-     N_("~Your files stay where they are; share them again as {user}. Only an "
-        "owner can make you an admin again.~")},
+     N_("~First update your folders here; afterwards you share them anew, as "
+        "{user}. An owner stays an owner, and an admin becomes a member.~")},
     {.kind = PAGE_KEYS, N_("Enter Create account  Esc Not now")},
     {.kind = PAGE_END},
 };
