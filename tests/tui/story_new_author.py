@@ -49,6 +49,8 @@ def main() -> None:
         ann.keys('m', 'v')
         ann.wait('Keep up to date')
         ann.keys(*['Down'] * 4, 'Enter')
+        print(ann.wait('Continue it as yours', 'All of ~/album'))
+        steps.press_until_gone(ann, 'y', 'Continue it as yours')
         wait_for(lambda: tree(ben.home + '/album (ann2)') == old, 'the unchanged album')
         fill(album, {'two.jpg': 20})
         wait_for(lambda: tree(ben.home + '/album (ann2)') == tree(album), 'a new photo')

@@ -6,6 +6,7 @@
 
 #include "tui/command/action.h"
 #include "tui/form/form.h"
+#include "tui/form/form_offer.h"
 #include "tui/form/form_past.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/ui.h"
@@ -35,14 +36,22 @@ static const char *why_not_publish(const struct ui *ui,
                           : NULL;
 }
 
+static bool can_continue(const struct main_item *item)
+{
+    const struct row_transfer *t = item->transfer;
+
+    return item->file != NULL && item->file->is_orphan && t != NULL &&
+           t->path != NULL && t->have == t->size && !t->is_partial &&
+           !t->is_origin;
+}
+
 static const char *why_not_watch(const struct ui *ui,
                                  const struct selection *at)
 {
     const struct main_item item = item_at(ui, at);
     const struct row_file *f = item.file;
 
-    if (f != NULL && f->is_orphan && item.transfer != NULL &&
-        item.transfer->have == item.transfer->size) {
+    if (can_continue(&item)) {
         return NULL;
     }
     return f != NULL && f->is_watched ? _("it is kept up to date already")
@@ -121,7 +130,14 @@ static void publish(struct ui *ui, const struct command *c)
 
 static void watch(struct ui *ui, const struct command *c)
 {
-    form_publish(ui, c, COMMAND_OPTION_WATCH);
+    struct main_item item = {0};
+
+    main_item_find(ui, c->group, c->name, &item);
+    if (can_continue(&item)) {
+        form_offer_orphan(ui, item.transfer);
+    } else {
+        form_publish(ui, c, COMMAND_OPTION_WATCH);
+    }
 }
 
 static void show_changes(struct ui *ui, struct ui_request *r, struct event *e)

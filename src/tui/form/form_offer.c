@@ -7,10 +7,12 @@
 #include <string.h>
 
 #include "msgq/event.h"
+#include "tui/form/confirm.h"
 #include "tui/form/form.h"
 #include "tui/form/form_remedy.h"
 #include "tui/setting/pathname.h"
 #include "tui/ui/ui.h"
+#include "tui/ui/wording.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/spelling.h"
@@ -103,6 +105,24 @@ void form_offer_additions(struct ui *ui, const struct command *c,
     d->on_button = on_additions;
     ui_open(ui, d);
     free(name);
+}
+
+void form_offer_orphan(struct ui *ui, const struct row_transfer *t)
+{
+    struct command *c = command_new(COMMAND_UPLOAD_FILE, 0);
+    char *path = wording_path(t->path);
+
+    c->group = mem_strdup(t->group);
+    c->path = mem_strdup(t->path);
+    c->as = mem_strdup(pathname_base(t->path));
+    c->options = COMMAND_OPTION_WATCH;
+    confirm(ui, c, mem_strdup(_("Continue it as yours?")),
+            mem_printf(
+                _("Its author has left. All of %s is shared under your name "
+                  "and kept up to date, also what you have added or changed."),
+                path),
+            _("Continue it"), _("Cancel"));
+    free(path);
 }
 
 bool form_offer(struct ui *ui, const struct command *refused,

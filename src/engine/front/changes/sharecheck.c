@@ -315,7 +315,7 @@ void sharecheck_run(struct core *c, const struct command *command)
     k->command = command_copy(command);
     is_new = normalize(c, k->command) && list_folders(k);
     copy = is_new && command->as == NULL ? find_copy(c, k->command) : NULL;
-    if (copy != NULL && !sharing_is_orphan(c, copy->group, copy->hash)) {
+    if (copy != NULL) {
         offer(c, k->command, "whole_copy", copy->name,
               mem_printf(_("The group gets all of %s a second time; "
                            "'share_additions' shares only what you have added"),
