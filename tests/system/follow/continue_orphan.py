@@ -32,6 +32,8 @@ def continue_from(lab: Lab, source: str) -> None:
     new = tree(fill(album, {'edited': 11, 'added': 40}))
     wait_for(lambda: tree(copy) == new, 'the changes')
     check(not any(f['files_own'] for f in heir.do('list_files family')), 'nothing seems unshared')
+    if source == 'download':
+        heir.do('follow family --once --into ' + heir.home)
     if source != 'disk':
         heir.do('remove family %s/album' % item[:8])
     check(tree(album) == new and tree(ben.home + '/album') == old, source + ': both are whole')

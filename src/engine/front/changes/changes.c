@@ -440,19 +440,6 @@ static bool can_publish(const struct core *c, const struct index_row *row)
            text_equal(row->by, profile_user_id(c->profile));
 }
 
-/* Is all of this copy shared as an item of the user's own? */
-static bool is_continued(struct core *c, const struct index_row *copy)
-{
-    const struct index_row *row = NULL;
-
-    do {
-        row = index_at(c->index, copy->directory, copy->file_name, row);
-    } while (row != NULL &&
-             (!can_publish(c, row) || row->is_withdrawn ||
-              additions_is_row(row) || strcmp(row->group, copy->group) != 0));
-    return row != NULL;
-}
-
 /* NULL when there is nothing to count. */
 static struct count *start_count(struct changes *all, const char *group)
 {
@@ -468,7 +455,8 @@ static struct count *start_count(struct changes *all, const char *group)
             add_original(n, row);
         } else if (row->state < INDEX_COMPLETE ||
                    watches_has_additions(c->mirrors->watches, row) ||
-                   (row->is_directory && is_continued(c, row))) {
+                   additions_is_continued(c->index, row,
+                                          profile_user_id(c->profile))) {
             set_own(c, row, 0);
         } else if (additions_are_possible(c, row) &&
                    loop_now_ms(c->loop) >= all->copies_ms) {

@@ -53,3 +53,19 @@ struct index_row *additions_find_owner(struct index *x, const char *directory,
     } while (row != NULL && additions_is_row(row));
     return row;
 }
+
+bool additions_is_continued(struct index *x, const struct index_row *copy,
+                            const char *by)
+{
+    const struct index_row *row = NULL;
+
+    if (!copy->is_directory || by == NULL || strcmp(copy->by, by) == 0) {
+        return false;
+    }
+    do {
+        row = index_at(x, copy->directory, copy->file_name, row);
+    } while (row != NULL &&
+             (strcmp(row->by, by) != 0 || row->is_withdrawn ||
+              additions_is_row(row) || strcmp(row->group, copy->group) != 0));
+    return row != NULL;
+}

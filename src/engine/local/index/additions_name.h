@@ -23,4 +23,8 @@ bool additions_is_row(const struct index_row *row);
 struct index_row *additions_find_owner(struct index *x, const char *directory,
                                        const char *file_name); /* any other */
 
+/* Is all of this downloaded folder shared in its group as an item of `by`? */
+bool additions_is_continued(struct index *x, const struct index_row *copy,
+                            const char *by);
+
 #endif /* P2P_ENGINE_ADDITIONS_NAME_H */

@@ -8,6 +8,8 @@
 #include "engine/core/state/core.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/disk/layout.h"
+#include "engine/local/index/additions_name.h"
+#include "engine/local/profile/profile.h"
 #include "engine/local/store/content.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/storage.h"
@@ -170,6 +172,11 @@ char *transfer_missing_damage(const struct transfer *t)
     }
     if (t->unreadable != NULL) {
         return mem_strdup(t->unreadable);
+    }
+    /* The changes are those of the user's own item, and need no repair. */
+    if (additions_is_continued(t->core->index, t->row,
+                               profile_user_id(t->core->profile))) {
+        return NULL;
     }
     names = t->is_damaged ? name_some(t, 1, false) : NULL;
     has_changes = names != NULL;
