@@ -52,6 +52,7 @@ def main() -> None:
         print(ann.wait('Continue it as yours', 'All of ~/album'))
         steps.press_until_gone(ann, 'y', 'Continue it as yours')
         wait_for(lambda: tree(ben.home + '/album (ann2)') == old, 'the unchanged album')
+        check('album from ann2 goes to' in ben.log(), 'the follower learns its place')
         fill(album, {'two.jpg': 20})
         wait_for(lambda: tree(ben.home + '/album (ann2)') == tree(album), 'a new photo')
         check(tree(ben.home + '/album') == old, 'the old album stays')

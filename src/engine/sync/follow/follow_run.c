@@ -741,6 +741,21 @@ static struct follow_known *known_of(struct follow_rule *r)
     return follow_known_ref(r->known);
 }
 
+static void tell_other_name(const struct follow_item *i,
+                            const struct admission *a)
+{
+    const struct follow_place *p = &a->place;
+    char *name = follow_place_top_name(a->manifest);
+
+    if (a->manifest->served_path == NULL && !text_equal(name, p->file_name)) {
+        core_notice(
+            a->all->core, NOTICE_INFO, i->rule->group, i->name,
+            _("%s from %s goes to %s/%s, since another author's has that name"),
+            name, p->user, p->directory, p->file_name);
+    }
+    free(name);
+}
+
 static void submit_admission(struct admission *a);
 
 static void admission_done(void *arg)
@@ -759,6 +774,9 @@ static void admission_done(void *arg)
     }
     if (i == NULL || (a->err.code == 0 && !take_room(i, a->cost))) {
         err_set(&a->err, P2P_ECANCELED, "%s", _("canceled"));
+    }
+    if (i != NULL && a->err.code == 0 && !a->is_update) {
+        tell_other_name(i, a);
     }
     a->cb(a->arg, &a->err, a->place.directory, a->place.file_name);
     admission_free(a);
