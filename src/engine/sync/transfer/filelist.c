@@ -766,13 +766,17 @@ static void tell_doubts(struct group_list *s, bool always)
         always || s->files.may_have_older ? count_older(s) : s->told_older;
 
     if (hidden > (always ? 0 : s->told_hidden)) {
+        char *text = mem_printf(
+            ngettext("%u file of %s is not shown: its publisher left "
+                     "or has a new password, or it is forged",
+                     "%u files of %s are not shown: their publishers "
+                     "left or have new passwords, or they are forged",
+                     hidden),
+            hidden, group);
+
         core_notice(s->files.core, NOTICE_WARNING, group, NULL,
-                    ngettext("%u file of %s is not shown: its publisher left "
-                             "or has a new password, or it is forged",
-                             "%u files of %s are not shown: their publishers "
-                             "left or have new passwords, or they are forged",
-                             hidden),
-                    hidden, group);
+                    _("%s. What a member has comes back by itself."), text);
+        free(text);
     } else if (hidden == 0 && s->told_hidden > 0) {
         core_notice(s->files.core, NOTICE_INFO, group, NULL,
                     _("No file of %s is hidden any more"), group);
