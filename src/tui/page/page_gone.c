@@ -27,8 +27,8 @@ static const struct page_line result_lines[] = {
     {.kind = PAGE_HEAD, N_("*A computer is gone*")},
     {.kind = PAGE_DONE, N_("You have a new password."), .when = "!named"},
     {.kind = PAGE_DONE,
-     N_("You are {user} now. Folders that you keep up to date from now on "
-        "reach the group's followers beside the old ones."),
+     N_("You are {user} now. When you continue a folder, the group's followers "
+        "get it as a second folder, and the old one stops changing."),
      .when = "named"},
     {.kind = PAGE_TEXT,
      N_("^In {others} the thief can act as {old} until a friend removes that "
@@ -160,8 +160,8 @@ static const struct page_line anew_lines[] = {
      .when = "others"},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT,
-     N_("~First update your folders here; afterwards you share them anew, as "
-        "{user}. An owner stays an owner, and an admin becomes a member.~")},
+     N_("~If a folder here still needs its update, press Esc and download that "
+        "first. An owner stays an owner, and an admin becomes a member.~")},
     {.kind = PAGE_KEYS, N_("Enter Create account  Esc Not now")},
     {.kind = PAGE_END},
 };

@@ -56,6 +56,10 @@ static const struct page_line rescue_lines[] = {
     PAGE_UNLOCK_LINE,
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT, "~{limits}~", .when = "limits"},
+    {.kind = PAGE_TEXT,
+     N_("~If your computer was lost, go on with Account > A computer is "
+        "gone.~"),
+     .when = "members !limits"},
     {.kind = PAGE_SAYS,
      N_("Move it only if these are the right members."),
      .when = "members"},

@@ -4,6 +4,7 @@
 #include "tui/pane/main.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 
 #include "tui/pane/traffic_draw.h"
 #include "tui/terminal/draw.h"
@@ -11,6 +12,7 @@
 #include "tui/ui/ui.h"
 #include "tui/ui/wording.h"
 #include "util/intl.h"
+#include "util/mem.h"
 #include "util/text.h"
 
 enum { NEWS_DAY = 6 /* columns of "28 Nov" */ };
@@ -132,9 +134,13 @@ void main_news_of_item(const struct ui *ui, struct canvas *c)
     int y = 1;
 
     if (item->file != NULL && item->file->is_orphan) {
-        y += draw_wrapped(
-            c, 1, y, c->width - 2, 0, c->height - y, ROLE_TEXT,
-            _("Its author has left the group, so it gets no new versions."));
+        char *text = mem_printf(
+            _("Its author has left; %s keeps it listed. No new versions come."),
+            item->file->publisher);
+
+        y += draw_wrapped(c, 1, y, c->width - 2, 0, c->height - y, ROLE_TEXT,
+                          text);
+        free(text);
     } else if (item->file != NULL) {
         newest = (struct row_lately){.time = item->file->time,
                                      .kind = item->file->files_added > 0

@@ -27,11 +27,11 @@ static void bring_account(struct core *c, const struct roster_place *place,
         return;
     }
     session_renew(c->session);
-    core_notice(c, NOTICE_INFO, label, NULL,
-                _("%s uses the tracker %s now, and your account follows. If "
-                  "it is new there, change your password here before you log "
-                  "in on another computer."),
-                label, place->addresses[0]);
+    core_notice(
+        c, NOTICE_INFO, label, NULL,
+        _("%s uses the tracker %s now, and your account follows. Should a "
+          "login on another computer fail, change your password on this one."),
+        label, place->addresses[0]);
 }
 
 void groupplace_follow(struct core *c, const struct roster *r,
