@@ -46,7 +46,12 @@ def main() -> None:
         expect(anna, screen, {'notes'}, {'notes'})
         share(lab, bob, 200)
         anna.do('download_file club bob/notes')
-        anna.do('stop_share club bob/notes')
+        # An unfinished download: she would soon list a finished one herself.
+        anna.do('remove club bob/notes')
+        bob.do('stop_share club bob/notes')
+        screen.type(':download_file club bob/notes\n')
+        wait_for(lambda: any(row['size'] == 200 and row['cause'] == 'no_holder'
+                             for row in anna.do('show_downloads')), 'the download to wait')
         bob.do('leave_group club')
         expect(anna, screen, {'notes'}, {'notes', 'bob/notes'})
         anna.do('forget club bob/notes')
