@@ -9,6 +9,7 @@ import os
 import random
 import resource
 import shutil
+import socket
 import sqlite3
 import subprocess
 
@@ -27,6 +28,14 @@ def read(path):
 def flip(path, at, bit=0):
     with open(path, 'r+b') as f:
         os.pwrite(f.fileno(), bytes([os.pread(f.fileno(), 1, at)[0] ^ 1 << bit]), at)
+
+
+def wait_for_loop(port):
+    """Under TSan a signal is lost if the loop is just starting."""
+    with socket.create_connection(('127.0.0.1', port), DEADLINE) as s:
+        s.shutdown(socket.SHUT_WR)
+        with contextlib.suppress(ConnectionResetError):
+            s.recv(1)
 
 
 class Copy:
@@ -48,6 +57,7 @@ class Copy:
             for line in p.stderr:
                 said += line
                 if 'listening on' in line:
+                    wait_for_loop(int(line.split('127.0.0.1:')[1].split(',')[0]))
                     p.terminate()
             return p.wait(DEADLINE), said
 
