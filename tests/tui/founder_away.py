@@ -32,6 +32,8 @@ def main() -> None:
         screen = stage.screen('bob', host=laptop, options=(
             '--state-dir', bob.state, '--download-dir', bob.home))
         screen.wait(steps.row('a.bin', steps.NOT_HERE), steps.ONLINE)
+        screen.type(':list_files lab\n')  # "What is new" has no pane for the file
+        screen.wait('Files lab', steps.row('a.bin', steps.NOT_HERE))
         alice.do('host stop')
         alice.stop()
         screen.wait(wrapped(AWAY))
