@@ -66,6 +66,11 @@ class Victim:
         client.prefix = killat(lab) + ['KILLAT_FILE=' + self.plan.name]
         client.start()
 
+    def close(self):
+        """The garbage collector may come too late for select(), which takes low descriptors."""
+        for stream in self.plan, self.client.process.stdin, self.client.process.stdout:
+            stream.close()
+
     def cut_before(self, write, stops=False):
         os.pwrite(self.plan.fileno(), struct.pack('qq', write, stops), 0)
 
@@ -455,7 +460,9 @@ def play_turns(seeds):
             laptop.do('login alice "password of alice"')
             three = [Victim(lab, one) for one in (owner, laptop, lab.member('bob', 'club', owner))]
             Turns(lab, *three, seed).play()
-            cuts = sum((one.cuts for one in three), cuts)
+        for one in three:
+            cuts += one.cuts
+            one.close()
     return cuts
 
 
