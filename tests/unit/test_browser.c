@@ -236,6 +236,41 @@ static void browser_finds(void **state)
     assert_false(b->finding);
 }
 
+static bool is_in_home(const char *path)
+{
+    return strstr(path, "/home/alice/") == path &&
+           strstr(path + 1, "/home") == NULL && strstr(path, "absent") == NULL;
+}
+
+static void enter(const char *keys)
+{
+    press(keys);
+    browser_key(b, KEY_RETURN);
+}
+
+static void browser_takes_a_typed_path(void **state)
+{
+    static struct browser_source source;
+
+    (void)state;
+    source = files_source;
+    source.is_readable = is_in_home;
+    b->source = &source;
+    enter("/home/alice/todo.txt");
+    assert_true(browser_is_marked(b, "/home/alice/todo.txt"));
+    enter("~/Public/talks");
+    assert_true(browser_is_marked(b, "/home/alice/Public/talks"));
+    enter("~/films/");
+    assert_string_equal(b->path, "/home/alice/films");
+    enter("/home/alice/absent");
+    assert_false(b->found);
+    assert_string_equal(b->path, "/home/alice/films");
+    b->directories_only = true;
+    enter("/home/alice/Public");
+    assert_string_equal(b->path, "/home/alice/Public");
+    assert_int_equal(map_count(b->marks), 2);
+}
+
 /* Names of other people's making cannot draw anything but themselves. */
 static void browser_hostile_names(void **state)
 {
@@ -368,7 +403,7 @@ int main(void)
         TEST(browser_finds),          TEST(browser_hostile_names),
         TEST(browser_takes_a_path),   TEST(browser_clicks),
         TEST(browser_reads_the_disk), TEST(browser_any_size),
-        TEST(browser_sorts_numbers),
+        TEST(browser_sorts_numbers),  TEST(browser_takes_a_typed_path),
     };
 
     setlocale(LC_ALL, "C.UTF-8");

@@ -26,7 +26,7 @@ struct browser *browser_new(const struct browser_source *source,
     b->home = mem_strdup(home);
     b->marks = map_new();
     b->page = 1;
-    edit_init(&b->find, TEXT_COMPONENT_MAX, false);
+    edit_init(&b->find, EDIT_MAX, false);
     return b;
 }
 
@@ -413,13 +413,48 @@ const struct browser_mark **browser_marks(const struct browser *b,
 
 /* ---- Finding ---------------------------------------------------------- */
 
+/* A text with a slash is a path: below this directory, or else absolute, since
+ * the key that starts a search takes the first slash. NULL if none exists. */
+static char *typed_path(const struct browser *b)
+{
+    const char *text = b->find.text;
+    const char *const bases[] = {b->path, "/"};
+
+    for (size_t i = text[0] == '/'; i < 2 && strchr(text, '/') != NULL; i++) {
+        char *path = join(bases[i], text + strspn(text, "/"));
+
+        if (b->source->is_readable(path)) {
+            return path;
+        }
+        free(path);
+    }
+    return NULL;
+}
+
+static bool go_to_file(struct browser *b, const char *path);
+
+static void go_to_typed_path(struct browser *b)
+{
+    char *path = typed_path(b);
+
+    if (path != NULL &&
+        (b->directories_only || path[strlen(path) - 1] == '/')) {
+        (void)browser_paste(b, path);
+    } else if (path != NULL) {
+        (void)go_to_file(b, path);
+    }
+    free(path);
+}
+
 /* The next row whose name contains what was typed; `from` is looked at too. */
 static void find_from(struct browser *b, size_t from)
 {
     char *wanted = spelling_key(b->find.text);
+    char *path = typed_path(b);
     size_t i;
 
-    b->found = b->find.length == 0;
+    b->found = b->find.length == 0 || path != NULL;
+    free(path);
     for (i = 0; i < b->row_count && !b->found; i++) {
         size_t row = (from + i) % b->row_count;
         char *name = spelling_key(b->entries[b->rows[row]].name);
@@ -437,8 +472,11 @@ static bool find_key(struct browser *b, int key)
 {
     switch (key) {
     case KEY_ESCAPE:
+        b->finding = false;
+        return true;
     case KEY_RETURN:
         b->finding = false;
+        go_to_typed_path(b);
         return true;
     case KEY_TAB:
     case KEY_BACK_TAB:
