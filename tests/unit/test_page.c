@@ -200,6 +200,14 @@ static void page_start_checks_before_it_sends(void **state)
     assert_null(ui_dialog(screen_ui(s.screen)));
 }
 
+static void page_start_lists_no_names_for_a_field_it_left(void **state)
+{
+    (void)state;
+    pages_open(&s, "start");
+    pages_press(&s, "\t/\t");
+    assert_false(page_has(page_of(ui_dialog(screen_ui(s.screen))), "said"));
+}
+
 static void page_invite_names_the_download_page(void **state)
 {
     (void)state;
@@ -378,6 +386,7 @@ int main(void)
         TEST(page_join_goes_on_trying),
         TEST(page_values_are_no_markup),
         TEST(page_start_checks_before_it_sends),
+        TEST(page_start_lists_no_names_for_a_field_it_left),
         TEST(page_invite_replaces_its_line),
         TEST(page_invite_names_the_download_page),
         TEST(page_note_comes_before_logout),

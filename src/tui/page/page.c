@@ -381,7 +381,7 @@ static bool complete(struct page *p, struct edit *e)
 
     dialog_set_note(p->dialog, NULL);
     form_complete_path(p->ui, p->dialog, e);
-    if (p->dialog->note != NULL) {
+    if (p->dialog->note != NULL && e->length != before) {
         page_say(p, NOTICE_INFO, "%s", p->dialog->note);
     }
     return e->length != before;
