@@ -72,7 +72,9 @@ static const struct page_line rescue_lines[] = {
 
 static void on_moved(struct page *p, const struct event *e)
 {
-    const char *text = ui_reply_text(e), *rest = strstr(text, ". ");
+    const char *text = ui_reply_text(e);
+    const char *stop = strstr(text, "。") != NULL ? "。" : ". ";
+    const char *rest = strstr(text, stop);
 
     model_end_concern(&p->ui->model, CONCERN_RESCUE);
     page_forget_notices(p);
@@ -81,7 +83,8 @@ static void on_moved(struct page *p, const struct event *e)
                          text);
     }
     ui_notice(p->ui, NOTICE_DONE, "%.*s",
-              rest != NULL ? (int)(rest - text) + 1 : -1, text);
+              rest != NULL ? (int)(rest + strcspn(stop, " ") - text) : -1,
+              text);
     ui_refresh(p->ui, COMMAND_LIST_GROUPS, NULL);
     page_close(p);
 }
