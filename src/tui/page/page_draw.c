@@ -379,7 +379,10 @@ static void draw_head(struct page *p, struct canvas *c, bool has_more)
 
     put_text(p, &row, x, 0, c->width - x, head);
     if (has_more) {
-        draw_right(c, c->width - 3, 0, left, ROLE_FRAME, _("PgDn More"));
+        const char *more = _("PgDn More");
+
+        draw_right(c, c->width - 3, 0, left, ROLE_FRAME,
+                   cell_width(more) <= left ? more : "");
         canvas_sign(c, c->width - 2, 0, GLYPH_DOWN, ROLE_FRAME);
     } else if (host[0] != '\0' && cell_width(host) <= left) {
         draw_right(c, c->width - 4, 0, left, ROLE_TEXT, host);
