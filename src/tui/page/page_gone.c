@@ -45,6 +45,10 @@ static const struct page_line result_lines[] = {
      N_("The lost computer keeps its files, and its links may still show them. "
         "To continue a folder on this computer, choose File > Versions and "
         "copies > Keep up to date. Log in again on your other computers.")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT,
+     N_("If the lost one ran a tracker, choose Network > More > Forget a "
+        "tracker.")},
     {.kind = PAGE_KEYS, N_("Enter Show the new note  Esc Later")},
     {.kind = PAGE_END},
 };
