@@ -196,6 +196,7 @@ static const struct rowfield file_fields[] = {
     FIELD(BOOL, file, is_updated, "updated", SHOWN(YES, NULL, N_("UPDATED"))),
     FIELD(TEXT, file, holders, NULL),
     FIELD(TEXT, file, holders_off, NULL),
+    FIELD(TEXT, file, own_holders, NULL),
     FIELD(U32, file, files_added, NULL),
     FIELD(BOOL, file, is_orphan, NULL),
     FIELD(U32, file, piece_count, "pieces"),

@@ -78,6 +78,7 @@ struct row_file {
     char *holders; /* of a watched one: others online who have all of it, one a
                       line */
     char *holders_off;    /* the same of computers that are off */
+    char *own_holders;    /* names of the user's other computers that have it */
     uint32_t files_added; /* by this version, if that is known */
     uint32_t seeders, leechers;
     uint32_t piece_count, piece_length;

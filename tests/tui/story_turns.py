@@ -56,7 +56,7 @@ def main() -> None:
         first.stop()
         ann = stage.screen('screen', size=(80, 24), options=(
             '--state-dir', first.state, '-l', '127.0.0.1:0', *lab.tracker_options()))
-        ann.wait('album')
+        print(ann.wait('album', r'Your copies elsewhere: laptop(?!,)'))
 
         (lap / 'two.jpg').write_text('two')
         laptop.do('upload_file %s family' % lap)

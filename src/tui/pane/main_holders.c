@@ -166,6 +166,10 @@ static int draw_holders(const struct ui *ui, const struct phrase *summary,
 
         y += draw_standing(ui, members, s, &rows);
     }
+    if (item->file->own_holders != NULL) {
+        draw_format(c, 1, y++, c->width - 1, ROLE_TEXT,
+                    _("Your copies elsewhere: %s"), item->file->own_holders);
+    }
     return y;
 }
 

@@ -9,6 +9,7 @@
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
+#include "engine/local/profile/profile.h"
 #include "engine/sync/transfer/filelist.h"
 #include "trust/roster.h"
 #include "util/err.h"
@@ -69,8 +70,30 @@ static char *names_of(const struct group *g, const json_t *peers)
     return lines;
 }
 
+/* "desk, laptop": the user's other computers in copy.list, or NULL. */
+static char *own_computers(const struct core *c, const json_t *copies)
+{
+    char *names = NULL;
+
+    for (size_t i = 0; i < json_array_size(copies) && i < KEEPERS_MAX; i++) {
+        const char *user, *id, *name;
+        char *before = names;
+
+        if (json_unpack(json_array_get(copies, i), "{s:s,s:s,s:s}", "user_id",
+                        &user, "computer", &id, "computer_name", &name) == 0 &&
+            text_equal(user, profile_user_id(c->profile)) &&
+            !text_equal(id, profile_computer(c->profile)) &&
+            text_is_name(name)) {
+            names = before != NULL ? mem_printf("%s, %s", before, name)
+                                   : mem_strdup(name);
+            free(before);
+        }
+    }
+    return names;
+}
+
 static void take_names(struct core_request *r, int code, const char *key,
-                       const json_t *list)
+                       const json_t *list, const char *own)
 {
     const struct group *g = code == 0 ? group_find(r->core, r->group) : NULL;
     json_t *known =
@@ -82,6 +105,9 @@ static void take_names(struct core_request *r, int code, const char *key,
         char *names = names_of(g, list);
 
         json_object_set_new(known, key, json_string(names));
+        if (own != NULL) {
+            json_object_set_new(known, "own", json_string(own));
+        }
         core_touch_file(r->core, r->group, r->text);
         free(names);
     }
@@ -91,14 +117,18 @@ static void take_names(struct core_request *r, int code, const char *key,
 static void on_peers(void *arg, int code, const char *text, json_t *result)
 {
     (void)text;
-    take_names(arg, code, "online", json_object_get(result, "peers"));
+    take_names(arg, code, "online", json_object_get(result, "peers"), NULL);
 }
 
 static void on_copies(void *arg, int code, const char *text, json_t *result)
 {
+    struct core_request *r = arg;
+    const json_t *list = json_array_get(json_object_get(result, "copies"), 0);
+    char *own = own_computers(r->core, list);
+
     (void)text;
-    take_names(arg, code, "off",
-               json_array_get(json_object_get(result, "copies"), 0));
+    take_names(r, code, "off", list, own);
+    free(own);
 }
 
 static struct core_request *request_for(struct core *c, char *group,
@@ -129,12 +159,10 @@ static void ask_for(struct core *c, const struct core_front *front)
                    json_pack("{s:s,s:i}", "hash", f->hash, "piece", 0),
                    on_peers, request_for(c, front->group, f->hash));
     }
-    if (f->copies.off > 0) {
-        route_call(
-            c, front->group, "copy.list",
-            json_pack("{s:s,s:[s]}", "group", front->group, "hashes", f->hash),
-            on_copies, request_for(c, front->group, f->hash));
-    }
+    route_call(
+        c, front->group, "copy.list",
+        json_pack("{s:s,s:[s]}", "group", front->group, "hashes", f->hash),
+        on_copies, request_for(c, front->group, f->hash));
 }
 
 void keepers_ask(struct core *c)

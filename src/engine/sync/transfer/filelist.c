@@ -689,6 +689,8 @@ static void fill_row(const struct group_list *list,
         core_json_text(json_object_get(s->holders, row->hash), "online");
     row->holders_off =
         core_json_text(json_object_get(s->holders, row->hash), "off");
+    row->own_holders =
+        core_json_text(json_object_get(s->holders, row->hash), "own");
     row->files_added = f->added;
     row->is_orphan = f->is_orphan;
     row->seeders = s->is_confirmed ? f->seeders : f->near_seeders;
