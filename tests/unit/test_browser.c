@@ -263,8 +263,12 @@ static void browser_takes_a_typed_path(void **state)
     enter("~/films/");
     assert_string_equal(b->path, "/home/alice/films");
     enter("/home/alice/absent");
-    assert_false(b->found);
+    assert_true(b->finding);
     assert_string_equal(b->path, "/home/alice/films");
+    browser_key(b, KEY_ESCAPE);
+    enter("~/todo/absent");
+    assert_string_equal(name(), "..");
+    browser_key(b, KEY_ESCAPE);
     b->directories_only = true;
     enter("/home/alice/Public");
     assert_string_equal(b->path, "/home/alice/Public");

@@ -455,6 +455,9 @@ static void find_from(struct browser *b, size_t from)
 
     b->found = b->find.length == 0 || path != NULL;
     free(path);
+    if (strchr(b->find.text, '/') != NULL) {
+        b->row = 0; /* not a name that merely resembles the path's first part */
+    }
     for (i = 0; i < b->row_count && !b->found; i++) {
         size_t row = (from + i) % b->row_count;
         char *name = spelling_key(b->entries[b->rows[row]].name);
@@ -475,7 +478,7 @@ static bool find_key(struct browser *b, int key)
         b->finding = false;
         return true;
     case KEY_RETURN:
-        b->finding = false;
+        b->finding = !b->found; /* a second Enter would take another file */
         go_to_typed_path(b);
         return true;
     case KEY_TAB:
