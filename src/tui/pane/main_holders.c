@@ -153,16 +153,18 @@ static int draw_holders(const struct ui *ui, const struct phrase *summary,
     const struct row_group *g = model_group(&ui->model, item->group);
     const struct rows *members =
         model_rows_of(&ui->model, ROWS_MEMBERS, item->group, NULL);
-    int y = 0;
+    int y = 0, height;
 
     if (g == NULL || g->is_away || members->count == 0 || item->file == NULL ||
-        (item->file->holders == NULL && item->file->holders_off == NULL)) {
+        (item->file->holders == NULL &&
+         (item->file->seeders > 0 || item->file->holders_off == NULL))) {
         phrase_draw(summary, c, 1, 0, c->width - 1);
         return 1;
     }
+    height = c->height - (item->file->own_holders != NULL);
     for (enum standing s = HAS_IT; s < STANDINGS; s++) {
-        struct canvas rows = canvas_inside(
-            c, 0, y, c->width, (c->height - y) / (int)(STANDINGS - s));
+        struct canvas rows = canvas_inside(c, 0, y, c->width,
+                                           (height - y) / (int)(STANDINGS - s));
 
         y += draw_standing(ui, members, s, &rows);
     }
