@@ -748,10 +748,9 @@ static void tell_other_name(const struct follow_item *i,
     char *name = follow_place_top_name(a->manifest);
 
     if (a->manifest->served_path == NULL && !text_equal(name, p->file_name)) {
-        core_notice(
-            a->all->core, NOTICE_INFO, i->rule->group, i->name,
-            _("%s from %s goes to %s/%s, since another author's has that name"),
-            name, p->user, p->directory, p->file_name);
+        core_notice(a->all->core, NOTICE_INFO, i->rule->group, i->name,
+                    _("%s from %s goes to %s/%s, since its name is taken"),
+                    name, p->user, p->directory, p->file_name);
     }
     free(name);
 }
