@@ -42,6 +42,18 @@ def lock_out(screen, words: str) -> str:
     return screen.wait('Recovery note', steps.WORDS)
 
 
+def forget_tracker(screen) -> None:
+    steps.press_until_gone(screen, 'Escape', 'Recovery note')
+    screen.keys('4')
+    screen.wait('1 of 3 up')
+    screen.keys('Home', 'M-n')
+    screen.wait('Try again now')
+    screen.keys('End', 'Enter')
+    screen.wait('▌Forget a tracker')
+    screen.keys('Enter')
+    screen.wait('1 of 2 up')
+
+
 def main() -> None:
     require_tmux()
     with homes() as town, Stage(town.lab) as stage:
@@ -62,6 +74,7 @@ def main() -> None:
         new.do('tracker add ' + re.search(r'tracker +(\S+)', note)[1])
         new.do('login alice "%s"' % re.search(steps.WORDS, note)[0])
         check(names(new) == {'alice', 'bob'}, 'the note alone logs another computer in')
+        forget_tracker(screen)
 
 
 clientlib.run(main)

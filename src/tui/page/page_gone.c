@@ -47,8 +47,8 @@ static const struct page_line result_lines[] = {
         "copies > Keep up to date. Log in again on your other computers.")},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT,
-     N_("If the lost one ran a tracker, choose Network > More > Forget a "
-        "tracker.")},
+     N_("If the lost one ran a tracker, select that under Trackers, and "
+        "choose Network > More > Forget a tracker.")},
     {.kind = PAGE_KEYS, N_("Enter Show the new note  Esc Later")},
     {.kind = PAGE_END},
 };
