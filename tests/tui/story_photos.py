@@ -47,6 +47,8 @@ def main():
             clientlib.make_file(lab.path('photos', 'beach %d.jpg' % n), 20000, n)
         with open(lab.path('photos', 'about.txt'), 'w') as f:
             f.write('Photos of the trip\n')
+        for entry in os.scandir(lab.path('photos')):  # What is new sorts by age
+            os.utime(entry, (1700000000, 1700000000))
         carol = lab.member('carol', 'trip')
         carol.do('share %s trip' % lab.path('photos'))
         for size in (120, 36), (80, 24), (40, 12):
