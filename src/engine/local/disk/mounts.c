@@ -3,6 +3,7 @@
 
 #include "engine/local/disk/mounts.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <linux/magic.h>
 #include <stdio.h>
@@ -45,15 +46,19 @@ struct mounts_watch {
     void *arg;
 };
 
-/* Before Linux 5.8 only the device is known, which a bind mount may share. */
+/* Before Linux 5.8 only the device is known, which a bind mount may share.
+ * The system alone decides which: the two kinds of number do not compare. */
 uint64_t mounts_id(int dir, const char *path)
 {
     struct stat status;
 #ifdef STATX_MNT_ID
     struct statx more;
 
-    if (statx(dir, path, AT_EMPTY_PATH, STATX_MNT_ID, &more) == 0 &&
-        (more.stx_mask & STATX_MNT_ID) != 0) {
+    if (statx(dir, path, AT_EMPTY_PATH, STATX_MNT_ID, &more) < 0) {
+        if (errno != ENOSYS && errno != EPERM) { /* EPERM: a seccomp filter */
+            return 0;
+        }
+    } else if ((more.stx_mask & STATX_MNT_ID) != 0) {
         return more.stx_mnt_id + 1;
     }
 #endif

@@ -166,7 +166,7 @@ void place_note(struct profiledb *db, const char *path)
 
     noted = state;
     above = end > 0 ? above : mounts_id(AT_FDCWD, "/");
-    while (path[end] != '\0') {
+    while (above != 0 && path[end] != '\0') {
         uint64_t id;
 
         end += 1 + strcspn(path + end + 1, "/");

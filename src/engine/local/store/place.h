@@ -47,7 +47,7 @@ char *place_missing_text(const char *directory, const char *name);
  * a mount point, by the profile or by fstab. Nothing may be written there. */
 int place_check_mounted(struct profiledb *db, const char *path, struct err *e);
 
-/* Remember the mount points on the way to `path`, which exists. */
+/* Remember the mount points on the way to `path`, as far as it exists. */
 void place_note(struct profiledb *db, const char *path);
 
 /* For an item whose mounts were never noted: if it is missing, remember the
