@@ -35,6 +35,10 @@ def continue_from(lab: Lab, source: str) -> None:
     if source == 'download':
         heir.do('follow family --once --into ' + heir.home)
     if source != 'disk':
+        advice = heir.ask('verify family %s/album' % item[:8])
+        check(not advice['ok'] and '--repair' not in str(advice), 'no repair is advised')
+        answer = heir.ask('verify family %s/album --repair' % item[:8])
+        check('your original' in str(answer) and tree(album) == new, 'a repair undoes nothing')
         heir.do('remove family %s/album' % item[:8])
     check(tree(album) == new and tree(ben.home + '/album') == old, source + ': both are whole')
 

@@ -182,7 +182,7 @@ static void note_gone(struct transfer *t)
 /* A folder may lack links and empty files, which have no pieces. */
 static bool needs_repair(const struct transfer *t)
 {
-    return t->record->is_original
+    return transfer_is_at_original(t)
                ? t->is_damaged && t->unreadable == NULL
                : t->is_damaged || t->record->manifest->is_directory;
 }

@@ -11,6 +11,7 @@
 #include "engine/local/store/storage.h"
 #include "engine/sync/transfer/transfer_check.h"
 #include "engine/sync/transfer/transfer_decay.h"
+#include "engine/sync/transfer/transfer_missing.h"
 #include "engine/sync/transfer/transfer_stage.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "engine/sync/transfer/transfer_wait.h"
@@ -118,7 +119,7 @@ void transfer_heal(struct transfer *t)
         if (repairs_itself(t) && t->more == NULL && transfer_decay_has_any(t)) {
             repair_decay(t);
         }
-    } else if (!t->record->is_original) {
+    } else if (!transfer_is_at_original(t)) {
         repair_download(t, w);
     } else if (transfer_decay_has_any(t)) {
         t->repair_original(t->core, t->hash, transfer_waiter_take(w));

@@ -146,12 +146,23 @@ char *transfer_missing_text(const struct transfer *t, uint32_t most)
     return name_some(t, most, true);
 }
 
+static bool is_continued(const struct transfer *t)
+{
+    return additions_is_continued(t->core->index, t->row,
+                                  profile_user_id(t->core->profile));
+}
+
+bool transfer_is_at_original(const struct transfer *t)
+{
+    return t->record->is_original || is_continued(t);
+}
+
 char *transfer_missing_changes(const struct transfer *t)
 {
     char *names =
         t->record->complete ? name_some(t, MISSING_IN_SENTENCE, false) : NULL;
     char *text =
-        mem_printf(t->record->is_original || names == NULL
+        mem_printf(transfer_is_at_original(t) || names == NULL
                        ? _("changed on disk: %s; move your version away, "
                            "then repeat 'download_file'")
                        : _("changed on disk: %s; 'verify --repair' downloads "
@@ -174,8 +185,7 @@ char *transfer_missing_damage(const struct transfer *t)
         return mem_strdup(t->unreadable);
     }
     /* The changes are those of the user's own item, and need no repair. */
-    if (additions_is_continued(t->core->index, t->row,
-                               profile_user_id(t->core->profile))) {
+    if (is_continued(t)) {
         return NULL;
     }
     names = t->is_damaged ? name_some(t, 1, false) : NULL;

@@ -7,6 +7,7 @@
 #ifndef P2P_ENGINE_TRANSFER_MISSING_H
 #define P2P_ENGINE_TRANSFER_MISSING_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 struct transfer;
@@ -24,6 +25,9 @@ void transfer_missing_watch(struct transfer *t);
  * none. */
 char *transfer_missing_lines(const struct transfer *t);
 char *transfer_missing_text(const struct transfer *t, uint32_t most);
+
+/* Is its place shared, as this item or as one that continues it? */
+bool transfer_is_at_original(const struct transfer *t);
 
 /* Why a copy is not its version: files that were changed or cannot be read, and
  * the way out; free(). NULL when it is whole but for deleted files. */

@@ -308,7 +308,7 @@ void transfer_refuse_unfit(struct transfer *t, uint64_t request)
     char *names = transfer_missing_text(t, MISSING_IN_SENTENCE);
     char *text = mem_printf(
         "%s%s%s", names != NULL ? names : "", names != NULL ? ": " : "",
-        t->record->is_original
+        transfer_is_at_original(t)
             ? _("some pieces on disk no longer match; put the file "
                 "back, share it again, or move it away and download it")
             : _("some pieces on disk no longer match; 'verify "
