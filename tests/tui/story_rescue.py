@@ -3,6 +3,7 @@
 """By menus: a member helps the founder back in; later an admin is offered the move."""
 import os
 import re
+import subprocess
 
 from screenlib import Stage, clientlib, require_tmux
 import steps
@@ -20,6 +21,14 @@ def screen_of(stage, one):
 def read_line(screen) -> str:
     screen.wait('p2p:')
     return re.sub(r'\s', '', re.search(r'(?s)p2p:\S+(\n\S+)*', screen.text())[0])
+
+
+def wait_for_engine(screen, host) -> None:
+    """Commands run in order, so the screen's earlier ones have run by then."""
+    subprocess.run(
+        host.prefix + [os.path.join(clientlib.BUILD, 'p2ptui'), '--state-dir', screen.state,
+                       '-c', 'whoami'],
+        env=dict(os.environ, HOME=screen.home), check=True, timeout=clientlib.DEADLINE)
 
 
 def invite_and_remove(town, screen, name: str, witness) -> None:
@@ -52,7 +61,8 @@ def founder(town, stage, carol, bob):
     line = read_line(helper)
 
     router = town.net.router('new-r', delay=10)
-    new = stage.screen('new', host=town.net.host('new', behind=router).without_ipv6())
+    host = town.net.host('new', behind=router).without_ipv6()
+    new = stage.screen('new', host=host)
     print(new.wait('I have a recovery note'))
     new.keys('r')
     new.wait('Five words')
@@ -69,7 +79,10 @@ def founder(town, stage, carol, bob):
     print(new.wait('You are back, alice'))
     new.keys('Enter')
     new.wait('the lost computer is locked out')
-    new.keys('Enter', 'n')
+    wait_for_engine(new, host)  # the page has asked for a new password, and does not show it
+    new.keys('Enter')
+    new.wait('Was your recovery note with it')
+    new.keys('n')
     new.wait('You have a new password')
     new.leave_dialog('You have a new password')
     invite_and_remove(town, new, 'erin', bob)
