@@ -161,9 +161,10 @@ class Screen:
             if (not any(found)) if gone else all(found):
                 return text
             if time.monotonic() > end:
-                raise Failure('%s: %s on the screen: %s' % (
+                raise Failure('%s: %s on the screen: %s; it ends with %s' % (
                     self.name, 'still' if gone else 'not',
-                    [p for p, f in zip(patterns, found) if f == gone]))
+                    [p for p, f in zip(patterns, found) if f == gone],
+                    [' '.join(line.split()) for line in text.splitlines()[-2:]]))
             self.stage.watch_frames(DIGEST)
 
     def leave_dialog(self, title):
