@@ -9,14 +9,16 @@ import socket
 import subprocess
 import urllib.error
 import urllib.request
-from typing import Iterator, List, Set
+from typing import Dict, Iterator, List, Optional, Set
+from urllib.parse import urljoin
 
 import clientlib
 import trackerlib
-from clientlib import DEADLINE, Lab, make_file, wait_for
+from clientlib import DEADLINE, Client, Lab, make_file, wait_for
 from clusterlib import Cluster
 
-# Each line: who types it, and the command. {} is the scratch directory.
+# Each line: who types it, and the command. {dir} is the scratch directory, {first} the first
+# version of the folder, and the laptop is a second computer of bob.
 STORY = """\
 alice create_user alice
 alice create_group lab
@@ -28,10 +30,9 @@ alice accept_request lab bob
 alice invite lab --uses 2
 alice invites lab
 alice host ask lab
-bob host for nothing
-alice upload_file {}/data.bin lab
-alice upload_file {}/folder lab
-alice serve {}/served lab
+alice upload_file {dir}/data.bin lab
+alice upload_file {dir}/folder lab
+alice serve {dir}/served lab
 alice info lab data.bin
 alice info lab folder
 bob list_files lab
@@ -59,7 +60,9 @@ bob traffic
 bob history lab
 bob ask_members lab
 bob sessions
-bob sessions revoke nothing
+laptop login bob "password of bob"
+bob sessions --all
+bob sessions revoke laptop
 bob members lab
 bob list_groups
 bob list_my_groups
@@ -68,18 +71,24 @@ alice list
 bob verify lab data.bin
 bob stop_share lab data.bin
 bob resume lab data.bin
-bob export lab data.bin {}/data.torrent
-alice upload_file {}/next/folder lab --replace --watch
+bob export lab data.bin {dir}/data.torrent
+alice upload_file {dir}/next/folder lab --replace --watch
 alice unwatch lab folder
 bob list_files lab
 bob changes lab folder
 bob download_file lab folder
 bob versions lab folder
+bob changes lab folder --version {first}
+bob contents lab folder --version {first}
+bob download_file lab folder {dir}/old --version {first}
+bob download_file lab folder {dir}/backup
+bob trash
+bob restore {dir}/bob-home/folder/b
 bob share_additions lab folder
 alice take_additions lab folder
-alice revert lab folder 2099-01-01
-bob trash
-bob restore {}/bob-home/folder/b
+alice revert lab folder {first}
+alice link lab folder --upload --local
+alice trash --empty
 bob trackers
 bob tracker cert
 bob whoami
@@ -90,6 +99,7 @@ bob list_files nowhere
 alice version
 bob version"""
 ROUTES = '/metrics', '/healthz', '/readyz', '/status', '/announce', '/scrape'
+DIRECT = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 # A text that is not known is null, so the two are one type.
 TYPES = {str: 'text', type(None): 'text', bool: 'boolean', int: 'integer', float: 'real',
          list: 'array', dict: 'object'}
@@ -100,7 +110,8 @@ def fields(head: str, value: object, path: str = '') -> Iterator[str]:
         yield '%s %s %s' % (head, path or '.', TYPES[type(value)])
     if isinstance(value, dict):
         for key, inner in value.items():
-            yield from fields(head, inner, '%s.%s' % (path, key))
+            if not re.fullmatch('[0-9a-f]{32}', key):  # a user's id
+                yield from fields(head, inner, '%s.%s' % (path, key))
     elif isinstance(value, list):
         for inner in value:
             yield from fields(head, inner, path + '[]')
@@ -130,7 +141,7 @@ def arguments(head: str, usage: List[str]) -> Iterator[str]:
     """In such a way that a further optional argument takes no line away."""
     places = [word for word in usage if not word.startswith('[--')]
     for word in set(usage) - set(places):
-        yield '%s option %s' % (head, word.strip('[]'))
+        yield '%s option %s' % (head, word[1:-1])
     for number, word in enumerate(places, 1):
         yield '%s argument %d %s' % (head, number, re.sub(r'^\[(.*)\]$', r'\1', word))
     for count in range(sum(word[0] != '[' for word in places), len(places) + 1):
@@ -169,17 +180,61 @@ def exit_statuses(lab: Lab, client: List[str]) -> Iterator[str]:
             yield 'exit-status p2ptui %s %d' % (case, execute(client + words).returncode)
 
 
+def link_routes(url: str) -> Iterator[str]:
+    """Of a link to a folder that takes uploads."""
+    def ask(method: str, path: str, headers: Dict[str, str],
+            body: Optional[bytes] = None) -> Iterator[str]:
+        nonlocal upload
+        target = upload if path == 'UPLOAD' else url + path
+        with DIRECT.open(urllib.request.Request(target, body, headers, method=method),
+                         timeout=DEADLINE) as answer:
+            head = 'link-route %s /%s' % (method, path)
+            yield '%s status %d' % (head, answer.status)
+            yield from ('%s header %s' % (head, name.lower()) for name in answer.headers)
+            if method == 'POST':
+                upload = urljoin(url, answer.headers['Location'])
+            answer.read()
+
+    upload = ''
+    tus = {'Tus-Resumable': '1.0.0'}
+    for path in '', 'a', 'a?download', '?zip':
+        yield from ask('GET', path, {})
+    yield from ask('PUT', 'Guest/put', {}, b'put')
+    yield from ask('OPTIONS', '', {})
+    yield from ask('POST', '', {**tus, 'Upload-Length': '3', 'Upload-Metadata': 'filename dHVz'})
+    yield from ask('HEAD', 'UPLOAD', tus)
+    yield from ask('PATCH', 'UPLOAD', {**tus, 'Upload-Offset': '0',
+                                       'Content-Type': 'application/offset+octet-stream'}, b'tus')
+
+
+def wait_additions(author: Client) -> None:
+    def can_take() -> bool:
+        rows = author.do('list_files lab')
+        return 'can_take' not in rows[0] or any(row['can_take'] and row['seeders'] for row in rows)
+    wait_for(can_take, 'the additions and their holder')
+
+
 def story(lab: Lab, build: str) -> Iterator[str]:
     members = {name: lab.client(name, build=build) for name in ('alice', 'bob')}
+    members['laptop'] = lab.client('laptop', ['--set', 'computer.name=laptop'], build=build)
     make_file(lab.path('data.bin'), 100000)
     for seed, name in enumerate(('folder/a', 'folder/b', 'served/c', 'next/folder/a'), 2):
         os.makedirs(os.path.dirname(lab.path(name)), exist_ok=True)
         make_file(lab.path(name), 1000, seed)
+    first = ''
     for step in STORY.splitlines():
         who, line = step.split(' ', 1)
-        reply = members[who].ask(line.format(lab.dir))
-        if line.startswith('locate'):
+        if line.startswith('take_additions'):
+            wait_additions(members[who])
+        reply = members[who].ask(line.format(dir=lab.dir, first=first))
+        if not reply['ok']:
+            print('%s: %s' % (step, reply['error']['message']))
+        elif line.startswith('locate'):
             reply['result'] = wait_for(lambda: members[who].do(line), 'a holder')
+        elif line == 'download_file lab folder':
+            first = first or reply['result'][0]['hash']
+        elif '--upload' in line:
+            yield from link_routes(reply['result']['url'])
         if reply['ok'] or 'nowhere' in line:
             reply.pop('warnings', None)
             yield from fields('json ' + reply['command'].replace(' ', '-'), reply)
@@ -195,16 +250,21 @@ def rpc_results(port: int) -> Iterator[str]:
         calls += [('account.whoami', {}), ('account.sessions', {}), ('group.list', {}),
                   ('account.card', {'user_id': session.person.id}), ('group.entries', group),
                   ('group.members', group), ('group.requests', group), ('item.list', group),
-                  ('group.certificate', group), ('item.get', item), ('swarm.peers', item)]
+                  ('group.certificate', group), ('item.get', item), ('swarm.peers', item),
+                  ('account.computer', {'computer': '1' * 16, 'computer_name': 'probe',
+                                        'login': '2' * 32}),
+                  ('account.sessions', {'all': True}), ('group.escrows', group),
+                  ('copy.list', {'hashes': [item['hash']], **group}),
+                  ('recovery.escrow', {'user': 'nobody'})]
     for method, params in calls:
-        yield from fields('rpc-result ' + method, session.call(method, **params))
+        with contextlib.suppress(trackerlib.Refused):
+            yield from fields('rpc-result ' + method, session.call(method, **params))
     session.close()
 
 
 def http(port: int) -> Iterator[str]:
-    direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
     for route in ROUTES:
-        with contextlib.suppress(urllib.error.HTTPError), direct.open(
+        with contextlib.suppress(urllib.error.HTTPError), DIRECT.open(
                 'http://127.0.0.1:%d%s' % (port, route), timeout=DEADLINE) as answer:
             yield 'route GET %s %s' % (route, answer.headers.get_content_type())
             body = answer.read().decode()

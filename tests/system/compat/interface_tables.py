@@ -5,7 +5,7 @@ its lines count as gone."""
 import glob
 import os
 import re
-from typing import Dict, Iterator, Set
+from typing import Dict, Iterator, List, Set
 
 WORD = r'"([a-z][a-z0-9_.-]*)"'
 SCOPE_PARAMETERS = {'GROUP': ['group'], 'GROUP_OPTIONAL': ['group'], 'ITEM': ['hash'],
@@ -20,6 +20,12 @@ def read(source: str, pattern: str) -> str:
         with open(path, encoding='utf-8') as f:
             text += f.read()
     return re.sub(r'/\*.*?\*/', '', text, flags=re.S)
+
+
+def documented(source: str, page: str, start: str) -> List[str]:
+    """The words of the list that follows `start` in a man page."""
+    with open(os.path.join(source, 'man', page), encoding='utf-8') as f:
+        return re.findall(r'^\.It (\w+)$', f.read().split(start)[1].split('\n.El')[0], re.M)
 
 
 def functions(text: str) -> Dict[str, str]:
@@ -64,7 +70,8 @@ def methods(source: str) -> Iterator[str]:
         for handler in re.findall(r'\brpc_\w+', row):
             names.update(parameters(bodies, handler, set()))
         yield from ('%s parameter %s' % (head, name) for name in names)
-    for name in re.findall(r'(?:tell_\w+|_notification\w*)\([^;"]*"([a-z]+\.[a-z_]+)"',
+    sender = r'(?:tell_\w+|_notification\w*|_notice|forward)\([^;"]*'
+    for name in re.findall(r'(?:%s|"method\\":\\)"([a-z]+\.[a-z_]+)\\?"' % sender,
                            read(source, 'tracker/**/*.c')):
         yield 'rpc-notification ' + name
 
@@ -109,6 +116,10 @@ def answers(source: str) -> Iterator[str]:
         yield 'json-key ' + key
     for word in re.findall(r'core_warn\([^,;]+,[^,;]+,\s*' + WORD, engine):
         yield 'json-warning ' + word
+    # Many take a detour to core_warn().
+    literals = set(re.findall(WORD, read(source, '**/*.c')))
+    for word in literals & set(documented(source, 'p2ptui.1', 'an array of these words:')):
+        yield 'json-warning ' + word
 
 
 def peer_messages(source: str) -> Iterator[str]:
@@ -117,8 +128,23 @@ def peer_messages(source: str) -> Iterator[str]:
         yield 'peer-message %s %s' % (name.lower(), number)
     for name in re.findall(r'"(?:\d+:)?((?:p2p|lt)_[a-z]+)"', read(source, 'wire/peermsg*.c')):
         yield 'peer-extension ' + name
+    talks = read(source, 'engine/**/lan/*.c')
+    for name in re.findall(r'talk_notify\([^;"]*' + WORD, talks):
+        yield 'peer-notification ' + name
+    for call in re.findall(r'json_pack\([^;]*', talks):
+        yield from ('peer-notification-key ' + key for key in re.findall(WORD, call))
+    for word in re.findall(WORD, read(source, 'engine/**/pastmsg.c').split('#include')[-1]):
+        yield 'peer-versions-word ' + word
+    for key in re.findall(r'"(p2p [a-z]+)"', read(source, 'wire/manifest*.c')):
+        yield 'manifest-key ' + key
+
+
+def link_queries(source: str) -> Iterator[str]:
+    for query in re.findall(r'(?:cmp\([\w>-]*query|asks_for\(\w+), "([a-z=]+)"',
+                            read(source, 'engine/**/web*.c')):
+        yield 'link-query ' + query
 
 
 def lines(source: str) -> Set[str]:
-    return {line for part in (methods, errors, settings, answers, peer_messages)
+    return {line for part in (methods, errors, settings, answers, peer_messages, link_queries)
             for line in part(source)}
