@@ -1,20 +1,35 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Let release 0.2 write release-0.2.tar.xz, the sample of tests/system/compat/stored_versions.py.
+"""Let release 0.2 or 0.3 write its sample, release-RELEASE.tar.xz.
 
-    builddir=build tests/data/make-disk-sample.py
+    builddir=build tests/data/make-disk-sample.py RELEASE
 
 It needs root and strace. The keys are new with each run. Never replace the image to make a test
 pass.
 
 tracker    a single tracker, ended by kill -9
+facts.json what the release answered about all this
+
+The group "lab", for tests/system/compat/stored_versions.py:
+
 alice      owner of "lab": a watched folder in its third version, a watched file, a served
            directory, links to a folder, a file and the group, and one that she has ended
 bob        follows the group, and has removed one item; a trash of two updates
 carol      an update that has a part of its data, ended by kill -9
 dave       an update with half of its files in place, ended by kill -9
-facts.json what 0.2 answered about all this
+
+From 0.3 on also the group "home", for stored_copies.py. Its originals are in desk/.
+
+erin       its owner, ended by kill -9: "photos" in its third version; "notes", which is behind and
+           has an edit; "party", with a guest's file and a half-sent upload; "index", whose manifest
+           is stored in chunks
+laptop     her second computer, which has published the newest "notes"
+frank      the newest "photos", and three backups: the first version in backup/, the second on the
+           stick, and a selection of the third in part/; additions to "trip" that erin has not taken
+gina       ended by kill -9: half of "film", an order for "tune.bin", one file of "index", a stopped
+           "party", a forgotten "photos"; additions to "trip" that erin has taken and then deleted
 """
+import base64
 import importlib
 import json
 import lzma
@@ -23,6 +38,7 @@ import socket
 import subprocess
 import sys
 from typing import TYPE_CHECKING
+from urllib.parse import urljoin
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), '..', 'system/lib'))
 clientlib, linklib, placelib, releaselib, sample = map(
@@ -37,31 +53,38 @@ FILES = {
     'album/empty': 0, 'diary.bin': 3000, 'unwanted.bin': 100, 'public/a.bin': 3000,
     'public/sub/b.bin': 20000, 'season/first.bin': 1 << 18, 'season/second.bin': 1 << 18, **PAPERS}
 OWN = ['whoami', 'show_downloads', 'limit', 'follows', 'trash', 'links']
+DESK = {
+    'photos/a.jpg': 40000, 'photos/b.jpg': 30000, 'photos/same.jpg': 50000,
+    'photos/raw/c.raw': 20000, 'notes/a': 100, 'notes/b': 200, 'notes/c': 300, 'notes/same': 400,
+    'trip/hers.jpg': 3000, 'party/hers.jpg': 3000, 'film/film.bin': 1 << 20, 'tune.bin': 3000,
+    'index/one': 100,
+    **{'index/%03d%s' % (number, 'x' * 230): 0 for number in range(600)}}
+UPLOAD_SIZE = 200000
+RELEASES = {'0.2': releaselib.RELEASE_0_2, '0.3': releaselib.RELEASE_0_3}
 
 
 def answers(client: 'Client', *lines: str) -> dict:
     return {line: sample.stored(client, line) for line in lines}
 
 
-def write(lab: 'DiskLab', sizes: dict, version: int) -> None:
+def write(lab: 'DiskLab', sizes: dict, version: int, top: str = 'files') -> None:
     for name, size in sizes.items():
-        os.makedirs(os.path.dirname(lab.path('files', name)), exist_ok=True)
-        clientlib.make_file(lab.path('files', name), size, name + str(version))
+        os.makedirs(os.path.dirname(lab.path(top, name)), exist_ok=True)
+        clientlib.make_file(lab.path(top, name), size, name + str(version))
 
 
 def share(lab: 'DiskLab', alice: 'Client', name: str, options: str = '') -> None:
     alice.do('upload_file %s lab 16K %s' % (lab.path('files', name), options))
 
 
-def make_group(lab: 'DiskLab') -> list:
-    people = [lab.person(name, '-t', sample.address('tracker'))
-              for name in ('alice', 'bob', 'carol', 'dave')]
+def make_group(lab: 'DiskLab', group: str, *names: str) -> list:
+    people = [lab.person(name, '-t', sample.address('tracker')) for name in names]
     for client in people:
         client.do('create_user ' + client.name)
-    people[0].do('create_group lab')
+    people[0].do('create_group ' + group)
     for client in people[1:]:
-        client.do('join_group lab')
-        people[0].do('accept_request lab ' + client.name)
+        client.do('join_group ' + group)
+        people[0].do('accept_request %s %s' % (group, client.name))
     return people
 
 
@@ -123,10 +146,9 @@ def half_downloaded(lab: 'DiskLab', alice: 'Client', carol: 'Client') -> None:
     clientlib.check(FILES['season/first.bin'] < row['have'] < row['size'], 'it is half done')
 
 
-def story(lab: 'DiskLab', facts: dict) -> None:
+def lab_group(lab: 'DiskLab', facts: dict) -> None:
     write(lab, FILES, 1)
-    tracker = lab.server('tracker').start()
-    alice, bob, carol, dave = make_group(lab)
+    alice, bob, carol, dave = make_group(lab, 'lab', 'alice', 'bob', 'carol', 'dave')
     follow(lab, alice, bob, facts)
     make_links(alice, facts)
     facts['bob'] = answers(bob, *OWN)
@@ -138,33 +160,162 @@ def story(lab: 'DiskLab', facts: dict) -> None:
     clientlib.wait_for(lambda: carol.transfer('season')['peers'] == 0, 'the end of the transfer')
     facts['carol'] = answers(carol, *OWN)
     carol.kill()
+
+
+def publish(client: 'Client', path: str, *members: 'Client') -> str:
+    """The version's hash, once the members have it in their lists."""
+    version = client.do('upload_file %s home 16K' % path)[0]['hash']
+    for member in members:
+        clientlib.wait_for(lambda: version in [row['hash'] for row in member.do('list_files home')],
+                           'the version')
+    return version
+
+
+def backups(lab: 'DiskLab', erin: 'Client', frank: 'Client', facts: dict) -> None:
+    photos = lab.path('desk', 'photos')
+    lab.plug(lab.stick, lab.path('stick'))
+    facts['photos'] = []
+
+    def next_version(place: str, options: str = '') -> None:
+        facts['photos'].append({'hash': publish(erin, photos, frank),
+                                'files': placelib.tree(photos)})
+        frank.do('download_file home photos')
+        frank.do('download_file home photos %s/ %s' % (lab.path(place), options))
+
+    next_version('backup')
+    write(lab, {'photos/a.jpg': 45000}, 2, 'desk')
+    next_version('stick')
+    os.remove(photos + '/b.jpg')
+    write(lab, {'photos/new.jpg': 10000}, 3, 'desk')
+    next_version('part', '--only raw')
+
+
+def two_computers(lab: 'DiskLab', erin: 'Client') -> 'Client':
+    laptop = lab.person('laptop', '-t', sample.address('tracker'), '--set', 'computer.name=laptop')
+    laptop.do('login erin "password of erin"')
+    notes = laptop.do('download_file home notes')[0]['path']
+    write(lab, {'notes/a': 150}, 2, laptop.home)
+    os.remove(notes + '/b')
+    publish(laptop, notes, erin)
+    write(lab, {'notes/c': 350}, 2, 'desk')
+    return laptop
+
+
+def add(lab: 'DiskLab', member: 'Client', erin: 'Client') -> None:
+    member.do('download_file home trip')
+    write(lab, {'trip/%s.jpg' % member.name: 20000}, 1, member.home)
+    member.do('share_additions home trip')
+    clientlib.wait_for(lambda: any(row['can_take'] and row['seeders']
+                                   for row in erin.do('list_files home')), 'the additions')
+
+
+def additions(lab: 'DiskLab', erin: 'Client', frank: 'Client', gina: 'Client') -> None:
+    add(lab, gina, erin)
+    erin.do('take_additions home trip')
+    os.remove(lab.path('desk', 'trip', 'gina.jpg'))
+    publish(erin, lab.path('desk', 'trip'), frank)
+    add(lab, frank, erin)
+
+
+def half_sent(lab: 'DiskLab', erin: 'Client', facts: dict) -> None:
+    url = erin.do('link home party --upload --for 3650d')['url']
+    uploads = {}
+    for name, part in ('whole.jpg', UPLOAD_SIZE), ('half.jpg', UPLOAD_SIZE // 2):
+        write(lab, {name: UPLOAD_SIZE}, 1, 'phone')
+        metadata = 'filename %s,guest %s' % tuple(
+            base64.b64encode(text.encode()).decode() for text in (name, 'Mia'))
+        uploads[name] = urljoin(url, linklib.get(url, {
+            **sample.TUS, 'Upload-Length': str(UPLOAD_SIZE), 'Upload-Metadata': metadata},
+            'POST').fields['location'])
+        with open(lab.path('phone', name), 'rb') as f:
+            line = sample.send_upload(uploads[name], 0, UPLOAD_SIZE, f.read(part))
+        clientlib.wait_for(lambda: sample.upload_offset(uploads[name]) == part, 'the offset')
+        line.close()
+    facts['upload'] = {'link': url, 'url': uploads['half.jpg'], 'offset': UPLOAD_SIZE // 2}
+
+
+def unusual_copies(lab: 'DiskLab', erin: 'Client', gina: 'Client') -> None:
+    write(lab, {'index/one': 200}, 2, 'desk')
+    publish(erin, lab.path('desk', 'index'), gina)
+    for line in ('download_file home index --only one', 'download_file home party',
+                 'stop_share home party', 'download_file home photos', 'forget home photos',
+                 'limit down 100K'):
+        gina.do(line)
+    gina.send('download_file home film')
+    clientlib.wait_for(lambda: erin.transfer('film')['total_up'] > 300000, 'a part of the film')
+    gina.kill()
+
+
+def home_group(lab: 'DiskLab', facts: dict) -> 'Client':
+    write(lab, DESK, 1, 'desk')
+    erin, frank, gina = make_group(lab, 'home', 'erin', 'frank', 'gina')
+    for name in 'notes', 'trip', 'party', 'film', 'tune.bin', 'index':
+        publish(erin, lab.path('desk', name), frank, gina)
+    backups(lab, erin, frank, facts)
+    laptop = two_computers(lab, erin)
+    additions(lab, erin, frank, gina)
+    unusual_copies(lab, erin, gina)
+    half_sent(lab, erin, facts)
+    facts['laptop'] = answers(laptop, *OWN, 'versions home notes')
+    facts['frank'] = answers(frank, *OWN, 'versions home photos')
+    laptop.stop()
+    frank.stop()
+    facts['erin'] = answers(erin, *OWN, 'versions home photos', 'list_files home')
+    erin.do('limit up none')  # its answer waits for a commit
+    erin.kill()
+    return gina
+
+
+def leave_order(gina: 'Client', facts: dict) -> None:
+    """Neither the tracker nor a member is online."""
+    gina.start()
+    clientlib.check('is kept' in gina.refused('download_file home tune.bin', 'no_tracker'),
+                    'an order')
+    clientlib.wait_for(lambda: 0 < gina.transfer('film')['have'] < DESK['film/film.bin'],
+                       'a half-done download')
+    facts['gina'] = answers(gina, *OWN)
+    gina.kill()
+
+
+def story(lab: 'DiskLab', release: str, facts: dict) -> None:
+    tracker = lab.server('tracker').start()
+    gina = home_group(lab, facts) if release != '0.2' else None
+    lab_group(lab, facts)
     facts['state'] = tracker.order('state-hash')
     tracker.kill()
+    if gina:
+        leave_order(gina, facts)
 
 
-def pack(lab: 'DiskLab', facts: dict) -> None:
+def pack(lab: 'DiskLab', release: str, facts: dict) -> None:
     with open(lab.path('facts.json'), 'w') as f:
         json.dump(facts, f, indent=1)
     for path in [client.log_path for client in lab.clients] + [lab.servers[0].log]:
         os.remove(path)
     os.sync()
-    subprocess.run(['fstrim', lab.dir], check=True)  # free blocks become zeros
-    lab.disk.unplug()
-    subprocess.run(['fallocate', '--dig-holes', lab.disk.source], check=True)
-    archive = subprocess.check_output(
-        ['tar', '-cS', '--numeric-owner', '-C', *os.path.split(lab.disk.source)])
+    disks = [disk for disk in (lab.stick, lab.disk) if disk.point]
+    for disk in disks:
+        subprocess.run(['fstrim', disk.point], check=True)  # free blocks become zeros
+        disk.unplug()
+        subprocess.run(['fallocate', '--dig-holes', disk.source], check=True)
+    archive = subprocess.check_output(['tar', '-cS', '--numeric-owner', '-C', lab.scratch,
+                                       *(os.path.basename(disk.source) for disk in disks)])
     assert os.path.dirname(sample.TESTS).encode() not in archive
     assert socket.gethostname().encode() not in archive.split()
-    with lzma.open(sample.DISK_SAMPLE, 'wb') as f:
+    with lzma.open(sample.DISK_SAMPLES[release], 'wb') as f:
         f.write(archive)
     lab.disk.plug(lab.dir)
 
 
 def main() -> None:
-    with sample.DiskLab(build=releaselib.release_build(releaselib.RELEASE_0_2)) as lab:
+    if len(sys.argv) != 2 or sys.argv[1] not in RELEASES:
+        sys.exit(__doc__)
+    release = sys.argv[1]
+    os.environ['P2PTUI_COMPUTER_NAME'] = 'desk'  # instead of the host name
+    with sample.DiskLab(build=releaselib.release_build(RELEASES[release])) as lab:
         facts: dict = {}
-        story(lab, facts)
-        pack(lab, facts)
+        story(lab, release, facts)
+        pack(lab, release, facts)
 
 
 placelib.enter_namespace()

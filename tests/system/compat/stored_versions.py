@@ -1,34 +1,22 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""What release 0.2 stored opens whole and goes on (tests/data/make-disk-sample.py tells what that
-is). As after an upgrade in place, inodes and change times are those that 0.2 saw."""
+"""What the releases from 0.2 on stored of the group "lab" opens whole and goes on
+(tests/data/make-disk-sample.py tells what that is). As after an upgrade in place, inodes and change
+times are those that the release saw."""
 import json
 import os
 import shlex
 import subprocess
 
 import linklib
-from clientlib import DEADLINE, check, make_file, run, sha256, wait_for
+from clientlib import DEADLINE, Staging, check, make_file, run, sha256, wait_for
 from placelib import enter_namespace, tree, wait_sharing
-from samplelib import DISK_SAMPLE, DiskLab, expect
-
-
-def stamps(*tops):
-    """Inode and access time of each file."""
-    paths = [os.path.join(folder, name)
-             for top in tops for folder, _, names in os.walk(top) for name in names]
-    return {path: (os.stat(path).st_ino, os.stat(path).st_atime_ns) for path in paths}
-
-
-def touched(before):
-    """The files that were read or replaced since stamps()."""
-    now = stamps(*{os.path.dirname(path) for path in before})
-    return sorted(path for path in before if now.get(path) != before[path])
+from samplelib import DISK_SAMPLES, DiskLab, expect, stamps, touched
 
 
 def same_tree(lab, copy, name):
-    check(tree(copy) == tree(lab.path('files', name)) and not os.path.exists(copy + '.part'),
-          copy + ' is whole')
+    check(tree(copy) == tree(lab.path('files', name))
+          and not any(map(os.path.exists, (copy + '.part', Staging(copy)))), copy + ' is whole')
 
 
 def profiles_alone(lab, facts):
@@ -132,8 +120,8 @@ def links(lab, made):
     check(linklib.get(made['ended']['url']).status == 404, 'an ended link stays so')
 
 
-def main():
-    with DiskLab(DISK_SAMPLE) as lab:
+def story(archive):
+    with DiskLab(archive) as lab:
         with open(lab.path('facts.json')) as f:
             facts = json.load(f)
         served = {path: stamp for path, stamp in stamps(lab.dir).items() if path.endswith('/a.bin')}
@@ -147,6 +135,12 @@ def main():
         links(lab, facts['links'])
         for client in lab.clients:
             check('damaged' not in client.log(), client.name + ' found no damage')
+
+
+def main():
+    for release, archive in DISK_SAMPLES.items():
+        print('the sample of ' + release)
+        story(archive)
 
 
 enter_namespace()

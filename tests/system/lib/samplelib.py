@@ -5,36 +5,41 @@ An archive keeps what git does not: modes, times in nanoseconds and extended att
 makes holes again and puts the new directory into the text files that name the old one. Inode
 numbers change, as after a restore from a backup.
 
-The sample of 0.2 is the image of a disk, since that release remembers inodes, change times and
+From 0.2 on a sample is the image of a disk, since those releases remember inodes, change times and
 disks. Its paths are in checksummed rows, so it is always mounted at DISK_TOP.
 
 Addresses are part of signed and checksummed data, so they are fixed: each program has its own
 loopback address, and one test at a time uses them.
 """
 import contextlib
+import http.client
 import json
 import os
 import shutil
 import socket
 import subprocess
 import tarfile
+from urllib.parse import urlsplit
 
 import clusterlib
+import linklib
 import placelib
 import trackerlib
-from clientlib import BUILD, Client, HomeLab, check, wait_for
+from clientlib import BUILD, DEADLINE, Client, HomeLab, check, wait_for
 
 TESTS = os.path.abspath(os.path.join(os.path.dirname(__file__), '../..'))
 SAMPLE = os.path.join(TESTS, 'data', 'release-0.1.tar.xz')
 FIRST_SAMPLE = os.path.join(TESTS, 'data', 'release-81ff322.tar.xz')
-DISK_SAMPLE = os.path.join(TESTS, 'data', 'release-0.2.tar.xz')
+DISK_SAMPLES = {release: os.path.join(TESTS, 'data', 'release-%s.tar.xz' % release)
+                for release in ('0.2', '0.3')}
 DISK_TOP = '/tmp/p2ptui-sample'
 MEMBERS = ('member1', 'member2', 'member3')
 NAMES = ('tracker', *MEMBERS, 'alice', 'bob', 'carol', 'dave', 'erin', 'hana', 'cora', 'guest',
-         'frank', 'gina')
+         'frank', 'gina', 'laptop')
 NAMING_PATHS = ('item', 'served', 'diary')  # the files that hold absolute paths
 XATTR = 'SCHILY.xattr.'
 BLOCK = 4096
+TUS = {'Tus-Resumable': '1.0.0'}
 
 # The fields of answers that come from stored data, not from the moment.
 STORED = {
@@ -51,6 +56,7 @@ STORED = {
     'follows': 'group name into max copies hidden',
     'trash': 'group name path place size time until',
     'links': 'id group name local made until sent fetched guests',
+    'versions': 'hash date added changed renamed removed size here',
 }
 OF_TRACKER = ('list_requests', 'list_files', 'list_my_groups')
 # A served file with a new inode is hashed again, and has a second row meanwhile.
@@ -95,6 +101,33 @@ def tree(top):
                 with open(path, 'rb') as f:
                     found[os.path.relpath(path, top)] = os.stat(path).st_mode, f.read()
     return found
+
+
+def stamps(*tops: str) -> dict:
+    """Inode and access time of each file."""
+    paths = [os.path.join(folder, name)
+             for top in tops for folder, _, names in os.walk(top) for name in names]
+    return {path: (os.stat(path).st_ino, os.stat(path).st_atime_ns) for path in paths}
+
+
+def touched(before: dict) -> list:
+    """The files that were read or replaced since stamps()."""
+    now = stamps(*{os.path.dirname(path) for path in before})
+    return sorted(path for path in before if now.get(path) != before[path])
+
+
+def upload_offset(upload: str) -> int:
+    return int(linklib.get(upload, TUS, 'HEAD').fields['upload-offset'])
+
+
+def send_upload(upload: str, offset: int, size: int, data: bytes) -> http.client.HTTPSConnection:
+    """`data` is the start, or all, of what a tus upload of `size` bytes lacks from `offset`."""
+    parts = urlsplit(upload)
+    line = http.client.HTTPSConnection(parts.netloc, timeout=DEADLINE, context=linklib.trusting())
+    line.request('PATCH', parts.path + '?' + parts.query, data, {
+        **TUS, 'Content-Type': 'application/offset+octet-stream', 'Upload-Offset': str(offset),
+        'Content-Length': str(size - offset)})
+    return line
 
 
 def pack(top, names, archive):
@@ -229,13 +262,14 @@ class SampleLab(HomeLab):
 
 class DiskLab(SampleLab):
     """Profiles, files and the tracker lie on a disk at DISK_TOP: a new one, or that of `archive`.
-    Call placelib.enter_namespace() first."""
+    `stick` is a second disk. Call placelib.enter_namespace() first."""
 
     def __init__(self, archive=None, build=None):
         super().__init__(build=build)
         self.archive = archive
         self.scratch = self.dir
         self.disk = placelib.Disk(self, 'ext4', 'sample')
+        self.stick = placelib.Disk(self, 'ext4', 'stick')
 
     def __enter__(self):
         super().__enter__()
@@ -244,13 +278,17 @@ class DiskLab(SampleLab):
         else:  # 0.2 follows nothing onto a small disk
             subprocess.run(['mkfs.ext4', '-qF', '-N', '2048', '-J', 'size=4', self.disk.source,
                             '2G'], check=True)
-        self.disk.plug(DISK_TOP)
-        # Access times tell which files were read.
-        subprocess.run(['mount', '-o', 'remount,strictatime', DISK_TOP], check=True)
+        self.plug(self.disk, DISK_TOP)
         self.dir = DISK_TOP
         return self
 
+    def plug(self, disk: placelib.Disk, point: str) -> None:
+        """Access times tell which files were read."""
+        disk.plug(point)
+        subprocess.run(['mount', '-o', 'remount,strictatime', point], check=True)
+
     def clean_up(self):
+        self.stick.unplug()
         self.disk.unplug()
         os.rmdir(DISK_TOP)
         shutil.rmtree(self.scratch)
