@@ -2,18 +2,20 @@
 # SPDX-License-Identifier: MIT
 """The main story with clients of a release and of this tree in one group: an old owner at a new
 tracker, and a new owner at an old one. From 0.2 on, each also follows what the other watches and
-serves. At the end the old programs are upgraded."""
+serves. From 0.3 on, each reverts with the other's files, takes the other's additions, and takes
+turns with a computer of the other version. At the end the old programs are upgraded."""
 import contextlib
 import os
+from pathlib import Path
 
 from clientlib import BUILD, Lab, check, make_file, run, sha256, wait_for
-from releaselib import RELEASE_0_1, RELEASES, release_build
+from releaselib import RELEASE_0_1, RELEASE_0_2, RELEASES, release_build
 
 FOLDER = {'a.bin': 200000, 'Grüße.txt': 10, 'sub/b c.bin': 70000, 'sub/empty': 0}
 
 
 def contents(path):
-    return sha256(path) if os.path.isfile(path) else {
+    return Path(path).read_bytes() if os.path.isfile(path) else {
         name: contents(os.path.join(path, name)) for name in os.listdir(path)}
 
 
@@ -76,8 +78,8 @@ def new_password(lab, client, build, name):
 
 def removal(lab, admin, holder, victim):
     name = 'secret-%s.bin' % victim.name
-    holder.do('upload_file %s lab 16K' % make_file(lab.path(name), 8 << 20, name))
-    holder.do('limit up 50K')
+    holder.do('upload_file %s lab 16K' % make_file(lab.path(name), 2 << 20, name))
+    holder.do('limit up 16K')
     victim.send('download_file lab ' + name)
     wait_for(lambda: holder.transfer(name)['total_up'] > 0, 'the transfer to run')
     admin.do('remove_member lab ' + victim.name)
@@ -86,7 +88,7 @@ def removal(lab, admin, holder, victim):
     holder.do('limit up none')
     victim.refused('download_file lab ' + name, 'not_authorised')
     victim.refused('list_files lab', 'not_authorised')
-    check(victim.transfer(name)['have'] < 8 << 20, victim.name + ' is cut off')
+    check(victim.transfer(name)['have'] < 2 << 20, victim.name + ' is cut off')
 
 
 def upgrade(lab, old, new):
@@ -157,7 +159,55 @@ def next_versions(followed):
               'what was replaced or removed is in the trash')
 
 
-def story(own, other, has_versions):
+def newest(client, name):
+    return {row['name']: row['hash'] for row in client.do('list_files lab')}.get(name)
+
+
+def take(client, name, version):
+    wait_for(lambda: newest(client, name) == version, 'the next version of ' + name)
+    return client.do('download_file lab ' + name)[0]['path']
+
+
+def publish(client, top, name, seed):
+    os.makedirs(top, exist_ok=True)
+    make_file(os.path.join(top, name), 20000, top + seed)
+    return client.do('upload_file %s lab' % top)[0]['hash']
+
+
+def revert(author, member, top):
+    name = os.path.basename(top)
+    first = publish(author, top, 'a', 'first')
+    wanted = contents(take(member, name, first))
+    take(member, name, publish(author, top, 'a', 'second'))
+    author.do('revert lab %s %s' % (name, first))
+    check(contents(top) == wanted == contents(take(member, name, newest(author, name))),
+          '%s reverts with the trash of %s' % (author.name, member.name))
+
+
+def additions(author, member, top):
+    name = os.path.basename(top)
+    added = make_file(os.path.join(member.home, name, 'added'), 20000, name)
+    member.do('share_additions lab ' + name)
+    wait_for(lambda: any(row['can_take'] and row['seeders'] for row in author.do('list_files lab')),
+             'the additions')
+    author.do('take_additions lab ' + name)
+    check(sha256(top + '/added') == sha256(added), author.name + ' takes the additions')
+    take(member, name, newest(author, name))
+    wait_for(lambda: newest(member, '%s (+%s)' % (name, member.name)) is None, 'their item to go')
+
+
+def turns(lab, author, build, top):
+    name = os.path.basename(top)
+    laptop = lab.client(author.name + '-laptop', build=build)
+    laptop.do('login %s "password of %s"' % (author.name, author.name))
+    there = take(laptop, name, newest(author, name))
+    take(author, name, publish(laptop, there, 'a', 'third'))
+    take(laptop, name, publish(author, top, 'b', 'fourth'))
+    check(contents(top) == contents(there), 'the computers of %s take turns' % author.name)
+    laptop.stop()
+
+
+def story(own, other, release):
     with Lab(build=other) as lab:
         owner, guest, asker, late = gather(lab, own, other)
         for giver, taker in (owner, guest), (guest, owner):
@@ -170,11 +220,16 @@ def story(own, other, has_versions):
         removal(lab, guest, owner, late)
         wait_for(lambda: len({str([(r['act'], r['by']) for r in c.do('history lab')])
                               for c in (owner, guest)}) == 1, 'one history')
-        pairs = ((owner, guest), (guest, owner)) if has_versions else ()
+        pairs = ((owner, guest), (guest, owner)) if release != RELEASE_0_1 else ()
         followed = [Followed(lab, giver, taker) for giver, taker in pairs]
         for one in followed:
             one.arrives()
         next_versions(followed)
+        for author, member in pairs if release != RELEASE_0_2 else ():
+            top = lab.path(author.name + '-trip')
+            revert(author, member, top)
+            additions(author, member, top)
+            turns(lab, author, member.build, top)
         upgrade(lab, *((guest, owner) if own == BUILD else (owner, guest)))
         next_versions(followed)
 
@@ -184,7 +239,7 @@ def main():
         old = release_build(release)
         for builds in (old, BUILD), (BUILD, old):
             print('the owner runs %s, the tracker %s' % builds)
-            story(*builds, has_versions=release != RELEASE_0_1)
+            story(*builds, release)
 
 
 run(main)

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Downloads that the releases 0.1 and 0.2 left unfinished go on by themselves: no verified piece
-comes again, no edit is lost, and nothing stays behind. So they do after kills in the migration.
+"""Downloads that a release left unfinished go on by themselves: no verified piece comes again, no
+edit is lost, and nothing stays behind. So they do after kills in the migration.
 
 The second half of the giver's big files is wrong meanwhile, so each download stops in the middle.
 """
@@ -12,10 +12,10 @@ import re
 import signal
 import struct
 
-from clientlib import BUILD, Client, Failure, Lab, check, make_file, run, sha256, wait_for
+from clientlib import BUILD, Client, Failure, Lab, Staging, check, make_file, run, sha256, wait_for
 from crashlib import IS_FULL, read
 from placelib import tree
-from releaselib import RELEASE_0_1, RELEASE_0_2, release_build
+from releaselib import RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, release_build
 from samplelib import killat
 
 PIECE = 16384
@@ -29,9 +29,9 @@ CLASHES = 'album/clash', 'paused/clash', 'followed/clash', 'single'  # both have
 ABSENT = 'chosen/clash', 'chosen/deleted', 'chosen/edited', 'followed/deleted'
 
 
-def big(item, ending=''):
+def big(item):
     """It has the item's first pieces."""
-    return item + ending + ('' if item in FILES else '/big')
+    return item + ('' if item in FILES else '/big')
 
 
 class Giver:
@@ -76,13 +76,17 @@ class Giver:
 
 class Taker:
     def __init__(self, lab, giver, name, release, items):
-        self.lab, self.giver, self.items = lab, giver, items
+        self.lab, self.giver, self.release, self.items = lab, giver, release, items
         self.client = lab.member(name, 'lab', giver.client, build=release_build(release))
         self.fronts = []
         self.edits = {}
 
     def path(self, name):
         return os.path.join(self.client.home, name)
+
+    def staging(self, item):
+        return (self.path(item + '.part') if self.release in (RELEASE_0_1, RELEASE_0_2)
+                else Staging(self.path(item)))
 
     def edit(self, *names):
         for name in names:
@@ -100,8 +104,8 @@ class Taker:
             self.fronts[-1].send(command % item)
 
     def has_half(self, item):
-        """In its NAME.part and in its journal (store/journal.c)."""
-        if (read(self.path(big(item, '.part'))) or b'')[:HALF] != read(
+        """In its staging and in its journal (store/journal.c)."""
+        if (read(self.staging(item) + big(item)[len(item):]) or b'')[:HALF] != read(
                 self.giver.path(big(item)))[:HALF]:
             return False
         places = self.client.state, self.giver.hashes[item]
@@ -123,13 +127,17 @@ class Taker:
 def first_versions(anna):
     anna.wait_listed()
     for words in ('album', 'paused', 'single', 'midway', 'skipping', 'repaired',
-                  'blocked --only=same', 'chosen --only=big --only=changes --only=same'):
+                  'chosen --only=big --only=changes --only=same'):
         anna.client.do('download_file lab ' + words)
     for words in 'followed --once', 'followed', 'moving --once', 'moving':
         anna.client.do('follow lab %s --into %s' % (words, anna.client.home))
-    anna.edit(*CLASHES, 'album/edited', 'paused/edited', 'followed/edited', 'blocked/edited')
+    anna.edit(*CLASHES, 'album/edited', 'paused/edited', 'followed/edited')
     os.remove(anna.path('followed/deleted'))
-    check(not anna.client.ask('download_file lab blocked')['ok'], 'a file of hers is in the way')
+    if 'blocked' in anna.items:
+        anna.client.do('download_file lab blocked --only=same')
+        anna.edit('blocked/edited')
+        check(not anna.client.ask('download_file lab blocked')['ok'],
+              'a file of hers is in the way')
 
 
 def second_versions(anna):
@@ -180,7 +188,7 @@ def leave_unfinished(lab, giver, olga, annas):
     lab.tracker.stop()
     for anna in annas:
         anna.client.ask('download_file lab ordered')
-        check(not os.path.exists(anna.path('ordered.part')) and anna.client.transfer('ordered'),
+        check(not os.path.exists(anna.staging('ordered')) and anna.client.transfer('ordered'),
               'an order has not begun')
     for taker in everybody:
         taker.end(Client.kill)
@@ -245,14 +253,17 @@ def main():
         giver = Giver(lab)
         olga = Taker(lab, giver, 'olga', RELEASE_0_1, FIRST)
         anna, berta = [Taker(lab, giver, name, RELEASE_0_2, ITEMS) for name in ('anna', 'berta')]
-        leave_unfinished(lab, giver, olga, (anna, berta))
-        kill_first_starts(lab, berta.client)
+        # No file blocks a download of 0.3.
+        clara = Taker(lab, giver, 'clara', RELEASE_0_3, [i for i in ITEMS if i != 'blocked'])
+        leave_unfinished(lab, giver, olga, (anna, berta, clara))
+        for taker in berta, clara:
+            kill_first_starts(lab, taker.client)
         lab.tracker.start()
         giver.client.start()
         giver.give_all()
         make_file(giver.path('moving/changes'), 2000)  # it overtakes the migrated update
         giver.upload('moving')
-        for taker in olga, anna, berta:
+        for taker in olga, anna, berta, clara:
             goes_on(taker)
 
 

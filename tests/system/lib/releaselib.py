@@ -9,7 +9,7 @@ from clientlib import BUILD
 RELEASE_0_1 = 'ad7620d4'
 RELEASE_0_2 = 'e2584490'
 RELEASE_0_3 = 'ac5f2b87'
-RELEASES = RELEASE_0_1, RELEASE_0_2
+RELEASES = RELEASE_0_1, RELEASE_0_2, RELEASE_0_3
 TESTS = os.path.abspath(os.path.join(os.path.dirname(__file__), '../..'))
 
 
