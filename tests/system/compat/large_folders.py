@@ -1,20 +1,33 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """Folders past the limits of release 0.1 are shared with a warning, and a tracker
-of 0.1 refuses them with the cause. Long names reach the limits with few files."""
+of 0.1 refuses them with the cause. Long names and links reach the limits with few files."""
 import os
 
 from clientlib import Lab, check, make_file, run
 from releaselib import release_build
 
 
-def many(lab, name, count, below=''):
-    """Each file takes about 280 bytes of the manifest, 19 of them for its date."""
+def many(lab, name, count, below='', ending=''):
     os.makedirs(lab.path(name, below))
+    directory = os.open(lab.path(name, below), os.O_PATH)
     for n in range(count):
-        os.mknod(lab.path(name, below, '%05d%s' % (n, 'x' * 230)))
+        os.mknod('%05d%s' % (n, ending), dir_fd=directory)
+    os.close(directory)
     make_file(lab.path(name, 'one'), 10)
     return lab.path(name)
+
+
+def near_10_mib(lab, name, count):
+    """Links of 3,704 bytes leave 406,000 bytes of such a manifest. Each file takes 275 of those,
+    19 of them for its date."""
+    top = many(lab, name, count, ending='x' * 230)
+    below = ('d' * 240 + '/') * 15
+    os.makedirs(lab.path(name, below))
+    make_file(lab.path(name, below, 'end'), 10)
+    for n in range(2720):
+        os.symlink(below + 'end', lab.path(name, 'l%04d' % n))
+    return top
 
 
 def warnings(client, path):
@@ -31,9 +44,9 @@ def listing(top):
 def main():
     with Lab() as lab, Lab(build=release_build()) as old_lab:
         past = {many(lab, 'deep', 1, 'd/' * 63): '32 levels',
-                many(lab, 'wide', 42000): '10 MiB',
-                many(lab, 'long', 11000, ('d' * 200 + '/') * 15): '32 MiB'}
-        fits = many(lab, 'fits', 40000)
+                near_10_mib(lab, 'wide', 1650): '10 MiB',
+                many(lab, 'long', 8800, ('d' * 238 + '/') * 16): '32 MiB'}
+        fits = near_10_mib(lab, 'fits', 1530)
         ann = lab.member('ann', 'club')
         ben = lab.member('ben', 'club', ann)
         amy = old_lab.member('amy', 'club')
