@@ -8,7 +8,7 @@ from clientlib import Lab, Staging, check, make_file, run, sha256, wait_for
 from profilelib import journal_size
 
 KILLS = int(os.environ.get('P2P_TEST_KILLS', 50))
-SIZE = 768 * 1024 * 1024
+SIZE = 48 * 1024 * 1024  # each start hashes what has come
 
 
 def main():
@@ -24,7 +24,8 @@ def main():
             rounds += 1
             known = 0
             victim.send('download_file lab big.bin')
-            wait_for(lambda: journal_size(victim) > 0, 'the first piece')
+            wait_for(lambda: journal_size(victim) > 0 or os.path.exists(victim.home + '/big.bin'),
+                     'the first piece')
             while kills < KILLS:
                 before = journal_size(victim)
                 grown = wait_for(lambda: journal_size(victim) > before or
@@ -32,8 +33,8 @@ def main():
                                  'another piece')
                 assert grown
                 victim.kill()
-                kills += 1
                 complete = os.path.exists(victim.home + '/big.bin')
+                kills += not complete
                 victim.start()
                 row = wait_for(lambda: known_row(victim), 'the item to be open')
                 if row['pieces_have'] < known:
