@@ -182,6 +182,7 @@ static const struct rowfield history_fields[] = {
 static const struct rowfield file_fields[] = {
     FIELD(TEXT, file, group, "group", SHOWN(NAME, NULL, N_("GROUP"))),
     FIELD(TEXT, file, name, "name", SHOWN(NAME, N_("Name"), N_("NAME"))),
+    FIELD(TEXT, file, item_name, "item_name"),
     FIELD(TEXT, file, hash, "hash"),
     FIELD(U64, file, size, "size", SHOWN(BYTES, N_("Size"), N_("SIZE"))),
     FIELD(BOOL, file, is_directory, "directory"),
@@ -240,6 +241,7 @@ static const struct rowfield transfer_fields[] = {
     FIELD(TEXT, transfer, group, "group",
           SHOWN(NAME, N_("Group"), N_("GROUP"))),
     FIELD(TEXT, transfer, name, "name", SHOWN(NAME, N_("Name"), N_("NAME"))),
+    FIELD(TEXT, transfer, item_name, "item_name"),
     FIELD(TEXT, transfer, hash, "hash"),
     FIELD(TEXT, transfer, key, NULL),
     FIELD(TEXT, transfer, path, "path"),

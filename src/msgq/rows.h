@@ -66,10 +66,11 @@ enum transfer_state {
 
 struct row_file {
     char *group, *name, *publisher;
-    char *hash;    /* 64 hex digits */
-    uint64_t size; /* bytes */
-    int64_t time;  /* published, seconds since 1970 */
-    bool is_new;   /* somebody else's, and not there at the last visit */
+    char *item_name; /* without the "bob/" that a namesake adds to `name` */
+    char *hash;      /* 64 hex digits */
+    uint64_t size;   /* bytes */
+    int64_t time;    /* published, seconds since 1970 */
+    bool is_new;     /* somebody else's, and not there at the last visit */
     bool shares_additions; /* such files are published as they come */
     bool can_take;         /* additions to an original here, not yet taken in */
     bool is_orphan;        /* its author is no member any more */
@@ -110,12 +111,13 @@ enum {
 
 struct row_transfer {
     char *group, *name, *hash;
-    char *key;     /* for a screen, while there is no hash yet; else NULL */
-    char *path;    /* where it lies on this computer */
-    char *reason;  /* why it is slow, waits or failed: a sentence, or NULL */
-    char *cause;   /* the same as a stable word, "own_limit"; or NULL */
-    char *missing; /* files that nobody online has, one a line; or NULL */
-    char *changed; /* files that no longer match what was shared; the same */
+    char *item_name; /* as in struct row_file */
+    char *key;       /* for a screen, while there is no hash yet; else NULL */
+    char *path;      /* where it lies on this computer */
+    char *reason;    /* why it is slow, waits or failed: a sentence, or NULL */
+    char *cause;     /* the same as a stable word, "own_limit"; or NULL */
+    char *missing;   /* files that nobody online has, one a line; or NULL */
+    char *changed;   /* files that no longer match what was shared; the same */
     uint64_t limit_down, limit_up; /* the lowest that hold for it now, or 0 */
     uint32_t priority;             /* 1 to ROWS_PRIORITY_MAX */
     uint32_t place; /* among the downloads that wait, from 1; else 0 */

@@ -7,7 +7,7 @@ import re
 
 import steps
 from screenlib import Stage, clientlib, require_tmux
-from clientlib import Client, Lab, wait_for
+from clientlib import Client, Lab, check, wait_for
 
 
 def share(lab: Lab, client: Client, size: int) -> None:
@@ -24,6 +24,8 @@ def expect(anna: Client, screen, listed: set, held: set) -> None:
         return sorted(re.findall(r'([\w/]*notes) +[12]00\b', screen.wait('Files club')))
     wait_for(lambda: names('list_files club') == listed == names('copies club')
              and names('show_downloads') == held, 'the names %s and %s' % (listed, held))
+    check({row['item_name'] for line in ('list_files club', 'show_downloads')
+           for row in anna.do(line)} == {'notes'}, 'item_name stays')
     wait_for(lambda: shown() == sorted(listed | held), 'one line for each')
 
 

@@ -102,6 +102,7 @@ void lookjob_list(struct lookjob *j)
         row->group = mem_strdup(j->item.group);
         row->publisher = mem_strdup(j->item.publisher);
         row->name = choice_shown(&j->m->files[i], skip, skip + length);
+        row->item_name = mem_strdup(j->m->name);
         row->is_directory = path[skip + length] == '/';
         sum_up(j, first, count, row);
         for (size_t k = first; k < first + count; k++) {

@@ -173,6 +173,7 @@ static void tell_built(struct versionjob *j, const struct checkout *k,
     row = rows_add(&j->rows);
     *row = (struct row_transfer){.group = mem_strdup(r->group),
                                  .name = mem_strdup(r->name),
+                                 .item_name = mem_strdup(r->name),
                                  .hash = mem_strdup(r->listing.hash),
                                  .path = mem_strdup(path),
                                  .state = TRANSFER_STOPPED,

@@ -40,6 +40,7 @@
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/standin.h"
 #include "util/text.h"
 #include "wire/manifest.h"
 
@@ -701,6 +702,7 @@ void sharecmd_fill_rows(const struct core *c, struct rows *rows)
         row = rows_add(rows);
         row->group = mem_strdup(s->group);
         row->name = mem_strdup(s->name);
+        row->item_name = standin_name(sharing_name(s));
         row->path = mem_strdup(s->path);
         row->state = s->phase;
         row->size = s->total;

@@ -679,6 +679,7 @@ static void fill_row(const struct group_list *list,
     row->group = mem_strdup(s->group);
     row->name =
         transfer_row_label(s->core, s->catalog, s->group, &l, f->publisher);
+    row->item_name = mem_strdup(l.name);
     row->publisher = mem_strdup(f->publisher);
     row->hash = mem_strdup(f->hash);
     row->size = f->size;

@@ -259,6 +259,7 @@ static void fill_idle(struct core *c, const struct index_row *row,
 
     out->group = mem_strdup(row->group);
     out->name = mem_strdup(row->name);
+    out->item_name = mem_strdup(row->name);
     out->hash = mem_alloc(2 * INDEX_HASH + 1);
     hex_encode(row->hash, INDEX_HASH, out->hash);
     out->path = mem_printf("%s/%s", row->directory, row->file_name);

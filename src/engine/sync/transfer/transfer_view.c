@@ -422,6 +422,7 @@ void transfer_fill_row(const struct transfer *t, struct row_transfer *row)
     }
     row->group = mem_strdup(t->record->group);
     row->name = mem_strdup(t->record->name);
+    row->item_name = mem_strdup(t->record->name);
     row->hash = mem_strdup(t->hex);
     row->path = mem_printf("%s/%s", t->record->directory, t->record->file_name);
     row->state = shown_state(t);
