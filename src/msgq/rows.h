@@ -145,7 +145,7 @@ struct row_transfer {
     bool is_origin;   /* of a directory that is served */
     bool has_decayed; /* some of `changed` have, and are not published */
     bool is_original; /* shared from where it lies, not loaded */
-    bool is_adopted;  /* complete, and files of it lay there before we wrote */
+    bool is_adopted;  /* a complete download that `remove` spares */
     /* Of a folder that was shared here. The list (msgq/leftout.h) is only in
      * the answer to that command; else NULL. */
     char *left_out, *left_out_summary;

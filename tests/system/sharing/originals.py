@@ -1,11 +1,12 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Sharing a place makes it an original, which `remove` spares."""
+"""Sharing a place makes it an original, which `remove` spares. A stopped download is only offered
+again, and is spared too."""
 import os
 import shutil
 
-from clientlib import Client, Lab, Staging, check, run, wait_for
-from placelib import fill, tree
+from clientlib import Client, Lab, Staging, check, make_file, run, wait_for
+from placelib import fill, listed, tree, wait_tracker
 
 
 def fetched_back(lab: Lab, anna: Client, bob: Client, name: str, options: str) -> None:
@@ -68,6 +69,60 @@ def served_again(lab: Lab, anna: Client, bob: Client) -> None:
     check(os.listdir(top) == ['letter'], 'a file that was served is an original too')
 
 
+def stopped_download(lab: Lab, anna: Client, bob: Client, name: str) -> str:
+    anna.do('upload_file %s club' % fill(lab.path(name), {'a': 10}))
+    place = bob.do('download_file club ' + name)[0]['path']
+    bob.do('stop_share club ' + name)
+    return place
+
+
+def offered_again(lab: Lab, anna: Client, bob: Client) -> None:
+    for name in 'idle', 'offline':
+        stopped_download(lab, anna, bob, name)
+    bob.stop()
+    bob.start()
+    stopped_download(lab, anna, bob, 'open')
+    for name in 'idle', 'open', 'offline':
+        if name == 'offline':
+            lab.tracker.stop()
+        row = bob.do('upload_file %s/%s club' % (bob.home, name))[0]
+        check(row['state'] == 'sharing' and not row['original'], name + ' stays a download')
+    lab.tracker.start()
+    bob.stop()
+    bob.start()
+    wait_tracker(anna, bob)
+    for name in 'idle', 'open', 'offline':
+        check(listed(bob)[name]['publisher'] == 'anna', 'of her item')
+        if name != 'idle':
+            bob.do('follow club %s --into %s' % (name, bob.home))
+            make_file(lab.path(name, 'a'), 20)
+            anna.do('upload_file %s club' % lab.path(name))
+            wait_for(lambda: tree(bob.home + '/' + name) == tree(lab.path(name))
+                     and bob.transfer(name)['state'] == 'sharing', 'the next version')
+    bob.stop()
+    bob.start()
+    for name in 'idle', 'open':
+        bob.do('remove club ' + name)
+        check(tree(bob.home + '/' + name) == tree(lab.path(name)), 'remove spares ' + name)
+    bob.do('remove club offline --delete')
+    check(not os.path.exists(bob.home + '/offline'), 'unless it is told otherwise')
+
+
+def shared_otherwise(lab: Lab, anna: Client, bob: Client) -> None:
+    for name, rest in (('watch', 'club --watch'), ('replace', 'club --replace'),
+                       ('as', 'club --as as'), ('elsewhere', 'family'), ('changed', 'club'),
+                       ('withdrawn', 'club'), ('running', 'club')):
+        place = stopped_download(lab, anna, bob, name)
+        if name == 'changed':
+            make_file(place + '/a', 20)
+        elif name == 'withdrawn':
+            anna.do('unpublish club ' + name)
+            wait_for(lambda: name not in listed(bob), 'the withdrawal')
+        elif name == 'running':
+            bob.do('resume club ' + name)
+        check(bob.do('upload_file %s %s' % (place, rest))[0]['original'], name + ': an original')
+
+
 def main() -> None:
     with Lab() as lab:
         anna = lab.member('anna', 'club')
@@ -78,6 +133,8 @@ def main() -> None:
         shared_inside_a_part(lab, anna, bob)
         shared_around(lab, anna, bob)
         served_again(lab, anna, bob)
+        shared_otherwise(lab, anna, bob)
+        offered_again(lab, anna, bob)
 
 
 run(main)

@@ -69,6 +69,7 @@ struct sharecmd {
     struct timer *retry;          /* while the item is busy; or NULL */
     unsigned tries;
     bool is_adopted; /* its transfer answers */
+    bool resumes;    /* it is a stopped download, and still listed */
     /* Of a version. */
     uint8_t replaces[MANIFEST_HASH];
     bool has_old;

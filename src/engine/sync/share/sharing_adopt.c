@@ -176,9 +176,10 @@ static bool has_same_content(const struct sharecmd *s,
 
 static bool move_here(const struct sharecmd *s, struct index_row *row)
 {
-    return placerow_move(
-        s->core, row,
-        &(struct placerow_files){s->directory, s->name, s->stamps, s->good});
+    return placerow_move(s->core, row,
+                         &(struct placerow_files){s->directory, s->name,
+                                                  s->stamps, s->good,
+                                                  s->resumes});
 }
 
 static bool read_first(struct sharecmd *s, const struct index_row *row,

@@ -226,6 +226,22 @@ static bool is_ahead_of(const struct sharecmd *s, const struct catalog_file *f)
     return old != NULL && s->parent == NULL && old->serial >= f->serial;
 }
 
+/* The stopped download that these files are, if a plain upload_file names its
+ * place; else NULL. */
+static const struct index_row *find_stopped(const struct sharecmd *s)
+{
+    const struct index_row *row = index_get(s->core->index, s->manifest->hash);
+    const bool is_plain = s->on_end == NULL && s->model == NULL &&
+                          s->item_name == NULL && !s->watches && !s->takes_over;
+
+    return is_plain && row != NULL && !row->is_original &&
+                   row->run == INDEX_STOPPED && row->state == INDEX_COMPLETE &&
+                   !row->is_partial && strcmp(row->group, s->group) == 0 &&
+                   index_is_at(row, s->directory, s->name)
+               ? row
+               : NULL;
+}
+
 static void keep_listing(struct sharecmd *s, const struct listing *l,
                          const char *publisher)
 {
@@ -235,6 +251,7 @@ static void keep_listing(struct sharecmd *s, const struct listing *l,
         tell(s, mem_printf(_("%s is up to date in %s: nothing has changed"),
                            s->manifest->name, s->group));
     }
+    s->resumes = find_stopped(s) != NULL;
     s->listing = *l;
     snprintf(s->publisher, sizeof s->publisher, "%s", publisher);
     sharing_adopt(s);
@@ -363,7 +380,7 @@ static void share_nearby(struct sharecmd *s)
     const struct catalog *k = filelist_catalog(s->core->files, s->group);
     const struct catalog_file *f = find_newest(s, k);
     const struct index_row *old =
-        s->has_old ? index_get(s->core->index, s->replaces) : NULL;
+        s->has_old ? index_get(s->core->index, s->replaces) : find_stopped(s);
     struct listing before;
     const bool is_shared = old != NULL && !old->is_withdrawn &&
                            transfer_row_listing(s->core, old, &before) &&

@@ -91,9 +91,9 @@ static void tell_removed(struct transfer *t, const char *changed)
                           name);
     } else if (t->data == TRANSFER_DATA_KEPT && !r->is_original &&
                r->is_adopted) {
-        text =
-            mem_printf(_("%s is forgotten; %s/%s stays: it was there before"),
-                       name, r->directory, r->file_name);
+        text = mem_printf(_("%s is forgotten; %s/%s stays: it was there "
+                            "before, or was shared from there"),
+                          name, r->directory, r->file_name);
     } else if (t->data == TRANSFER_DATA_KEPT) {
         text = mem_printf(_("%s is forgotten; %s/%s stays: it was shared from "
                             "there"),
