@@ -5,7 +5,8 @@
 tests/data/interface-RELEASE.txt is the list of a release. To make one:
 
     sh tests/build-release COMMIT DIR
-    sh tests/run-python tests/system/compat/interface.py DIR/source DIR >interface-RELEASE.txt
+    git archive --prefix=SOURCE/ COMMIT src man | tar -x
+    sh tests/run-python tests/system/compat/interface.py SOURCE DIR >interface-RELEASE.txt
 
 interface-RELEASE-lost.txt names the lines that cannot return, with the reason.
 """
