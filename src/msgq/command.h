@@ -224,7 +224,7 @@ struct command {
     char *version; /* CHANGES, CONTENTS, DOWNLOAD_FILE: which one; likewise */
     char *secret, *secret2; /* owned; wiped when freed */
     int64_t number;
-    int64_t seconds; /* how long something lasts */
+    int64_t seconds; /* how long something lasts; or the date in `version` */
     int64_t bytes;   /* 0: no limit */
     int64_t options;
     bool with_code; /* for who prints the answer: as a QR code, too */

@@ -29,6 +29,7 @@ enum rowfield_unit {
     UNIT_NAME, /* a text whose end matters as much as its beginning */
     UNIT_LETTER,
     UNIT_TIME,
+    UNIT_TIMESTAMP, /* a time that is exact enough to name a version */
     UNIT_YES,
     UNIT_ROLE,
     UNIT_STATE,

@@ -486,7 +486,7 @@ static const char *const here_words[] = {
 static const struct rowfield version_fields[] = {
     FIELD(TEXT, version, hash, "hash"),
     FIELD(TEXT, version, id, NULL, SHOWN(TEXT, N_("Version"), N_("VERSION"))),
-    FIELD(I64, version, date, "date", SHOWN(TIME, N_("Date"), N_("DATE"))),
+    FIELD(I64, version, date, "date", SHOWN(TIMESTAMP, N_("Date"), N_("DATE"))),
     FIELD(U32, version, added, "added", SHOWN(COUNT, N_("Added"), N_("ADDED"))),
     FIELD(U32, version, changed, "changed",
           SHOWN(COUNT, NC_("count", "Changed"), N_("CHANGED"))),

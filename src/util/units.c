@@ -167,6 +167,57 @@ const char *units_date(int64_t seconds, char out[UNITS_TEXT])
     return out;
 }
 
+enum { CLOCK_CHANGE = 2 * 3600 /* seconds; the largest for summer time */ };
+
+static long utc_offset(int64_t seconds)
+{
+    struct tm tm;
+
+    return localtime_r(&(time_t){(time_t)seconds}, &tm) != NULL ? tm.tm_gmtoff
+                                                                : 0;
+}
+
+const char *units_timestamp(int64_t seconds, char out[UNITS_TEXT])
+{
+    const time_t when = (time_t)seconds;
+    struct tm tm;
+
+    if (when != seconds || localtime_r(&when, &tm) == NULL ||
+        strftime(out, UNITS_TEXT,
+                 utc_offset(seconds - CLOCK_CHANGE) ==
+                         utc_offset(seconds + CLOCK_CHANGE)
+                     ? "%Y-%m-%d %H:%M:%S"
+                     : "%Y-%m-%d %H:%M:%S%z",
+                 &tm) == 0) {
+        return units_date(seconds, out);
+    }
+    return out;
+}
+
+bool units_parse_timestamp(const char *text, int64_t *seconds)
+{
+    struct tm tm = {.tm_hour = 23, .tm_min = 59, .tm_sec = 59, .tm_isdst = -1};
+    struct tm zone = {0};
+    const char *rest = strptime(text, "%Y-%m-%d", &tm);
+    const int day = tm.tm_mday;
+    const bool has_hour = rest != NULL && (*rest == ' ' || *rest == 'T');
+    bool is_local;
+
+    rest = has_hour ? strptime(rest + 1, "%H:%M", &tm) : rest;
+    if (has_hour && rest != NULL && *rest == ':') {
+        rest = strptime(rest + 1, "%S", &tm);
+    }
+    is_local = rest == NULL || *rest == '\0';
+    if (!is_local && strchr(has_hour ? "Z+-" : "Z", *rest) != NULL) {
+        rest = strptime(rest, "%z", &zone);
+    }
+    if (rest == NULL || *rest != '\0') {
+        return false;
+    }
+    *seconds = is_local ? mktime(&tm) : (int64_t)timegm(&tm) - zone.tm_gmtoff;
+    return tm.tm_mday == day; /* no 30 February */
+}
+
 enum { MOMENT_WEEK = 6 * 86400 /* seconds back in which no weekday repeats */ };
 
 struct moment moment_of(int64_t then, int64_t now)

@@ -35,6 +35,15 @@ const char *units_duration(int64_t seconds, char out[UNITS_TEXT]);
  * the years 1970 to 9999. */
 const char *units_date(int64_t seconds, char out[UNITS_TEXT]);
 
+/* "2026-12-24 18:30:15" in local time. Near a change of the clocks, which may
+ * repeat an hour, the offset follows: "+0200". */
+const char *units_timestamp(int64_t seconds, char out[UNITS_TEXT]);
+
+/* Read "2026-12-24[ 18:30[:15]]", also with T, as the last second of that day
+ * or minute. It is local time unless Z follows, or after the hour an offset:
+ * "+01:00", "-0500", "+01". */
+bool units_parse_timestamp(const char *text, int64_t *seconds);
+
 /* A time in the past, as people say it in a sentence. Each is "?" for a time
  * that is unknown or in no calendar. */
 struct moment {

@@ -2,7 +2,9 @@
 /* The input as a stored entry of a history, and as the name of a version. */
 #include "config.h"
 
+#include <stdlib.h>
 #include <string.h>
+#include <time.h>
 
 #include "engine/front/version/versionname.h"
 #include "engine/local/index/pack.h"
@@ -10,6 +12,7 @@
 #include "util/buf.h"
 #include "util/err.h"
 #include "util/mem.h"
+#include "util/units.h"
 
 static void check_entry(const uint8_t *data, size_t size)
 {
@@ -30,6 +33,22 @@ static void check_entry(const uint8_t *data, size_t size)
     buf_close(&twice);
 }
 
+/* A date that is read is printed in a form that means the same. */
+static int64_t check_date(const char *word)
+{
+    char text[UNITS_TEXT];
+    int64_t date, again;
+
+    setenv("TZ", "CET-1CEST,M3.5.0,M10.5.0/3", 1);
+    tzset();
+    if (!units_parse_timestamp(word, &date) || date <= 0 || date > INT32_MAX) {
+        return 0;
+    }
+    REQUIRE(units_parse_timestamp(units_timestamp(date, text), &again));
+    REQUIRE(again == date);
+    return date;
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct version all[] = {
@@ -37,8 +56,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         {.listing = {.hash = "abcd5678", .serial = 1600000000}}};
     char *word = mem_strndup(size > 0 ? (const char *)data : "", size);
     struct err e = {0};
-    const struct version *v =
-        versionname_find((struct versions){all, 2}, word, 1800000000, &e);
+    const struct version *v = versionname_find(
+        (struct versions){all, 2}, word, check_date(word), 1800000000, &e);
 
     REQUIRE(v == NULL ? e.code < 0 : e.code == 0 && (v == all || v == all + 1));
     free(word);

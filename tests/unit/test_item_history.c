@@ -25,6 +25,7 @@
 #include "util/err.h"
 #include "util/hex.h"
 #include "util/mem.h"
+#include "util/units.h"
 #include "wire/manifest.h"
 
 enum { NOON = 1700049600 /* 2023-11-15 */, DAY = 86400 };
@@ -274,8 +275,11 @@ static void find_by_hash_and_time(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct err e = {0};
-        const struct version *v = versionname_find(
-            (struct versions){all, 2}, cases[i].word, NOON + DAY, &e);
+        int64_t date;
+        const bool is_date = units_parse_timestamp(cases[i].word, &date);
+        const struct version *v =
+            versionname_find((struct versions){all, 2}, cases[i].word,
+                             is_date ? date : 0, NOON + DAY, &e);
 
         assert_int_equal(v != NULL ? (int)(v - all) : e.code, cases[i].result);
     }

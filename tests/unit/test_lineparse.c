@@ -15,6 +15,7 @@
 #include "tui/command/lineparse.h"
 #include "tui/setting/pathname.h"
 #include "util/err.h"
+#include "util/text.h"
 
 static struct lineparse parsed(const char *line, const char *group)
 {
@@ -373,6 +374,41 @@ static void lineparse_line_knows_secrets(void **state)
     refused("members p2p:t1/abc", NULL, "this is an invitation");
 }
 
+static void lineparse_line_joins_date_and_hour(void **state)
+{
+    static const struct {
+        const char *line, *version, *path;
+    } cases[] = {
+        {"get g f --version 2026-12-24 18:30Z", "2026-12-24 18:30Z", NULL},
+        {"get f --version=2026-12-24 18:30Z", "2026-12-24 18:30Z", NULL},
+        {"get --version 2026-12-24 18:30Z g f /to", "2026-12-24 18:30Z", "/to"},
+        {"contents f --version 2026-12-24 18:30Z", "2026-12-24 18:30Z", NULL},
+        {"changes g f --version 2026-12-24 18:30Z", "2026-12-24 18:30Z", NULL},
+        {"revert g f 2026-12-24 18:30Z --only a", "2026-12-24 18:30Z", NULL},
+        {"revert g f 2026-12-24 19:30:59+0100", "2026-12-24 19:30:59+0100",
+         NULL},
+        {"get g f --version 2026-12-24T18:30Z /to", "2026-12-24T18:30Z", "/to"},
+    };
+    struct lineparse p;
+
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        p = parsed(cases[i].line, "g");
+        assert_string_equal(p.command->group, "g");
+        assert_string_equal(p.command->name, "f");
+        assert_string_equal(p.command->version, cases[i].version);
+        assert_int_equal(p.command->seconds, 1798137059);
+        assert_true(text_equal(p.command->path, cases[i].path));
+        lineparse_close(&p);
+    }
+    p = parsed("get g f --version 2026-12-24 ./18:30", NULL);
+    assert_string_equal(pathname_base(p.command->path), "18:30");
+    lineparse_close(&p);
+    p = parsed("get g 2026-12-24 18:30", NULL);
+    assert_string_equal(p.command->name, "2026-12-24");
+    lineparse_close(&p);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -381,6 +417,7 @@ int main(void)
         cmocka_unit_test(lineparse_line_knows_secrets),
         cmocka_unit_test(lineparse_line_knows_every_seed_command),
         cmocka_unit_test(lineparse_line_two_words),
+        cmocka_unit_test(lineparse_line_joins_date_and_hour),
         cmocka_unit_test(lineparse_line_remove_deletes_original_on_demand),
         cmocka_unit_test(lineparse_line_download_two_words),
         cmocka_unit_test(lineparse_line_download_with_all_words),

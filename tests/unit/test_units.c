@@ -214,6 +214,70 @@ static void date_agrees_with_the_c_library(void **state)
     assert_string_equal(units_date(0, text), "");
 }
 
+static void use_zone(const char *zone)
+{
+    setenv("TZ", zone, 1);
+    tzset();
+}
+
+static void timestamp_is_read_back_around_changes_of_the_clocks(void **state)
+{
+    static const char *const zones[] = {"CET-1CEST,M3.5.0,M10.5.0/3",
+                                        "EST5EDT,M3.2.0,M11.1.0",
+                                        "AAA-10:30BBB-11,M10.1.0,M4.1.0"};
+    enum { YEAR_2026 = 1767225600, SUMMER_END = 1792890000 };
+    char text[UNITS_TEXT];
+    int64_t back;
+
+    (void)state;
+    for (size_t i = 0; i < sizeof zones / sizeof *zones; i++) {
+        use_zone(zones[i]);
+        for (int64_t s = YEAR_2026; s < YEAR_2026 + 365 * 86400; s += 1501) {
+            assert_true(units_parse_timestamp(units_timestamp(s, text), &back));
+            assert_int_equal(back, s);
+        }
+    }
+    use_zone(zones[0]);
+    assert_string_equal(units_timestamp(YEAR_2026, text),
+                        "2026-01-01 01:00:00");
+    assert_string_equal(units_timestamp(SUMMER_END - 1800, text),
+                        "2026-10-25 02:30:00+0200");
+    assert_string_equal(units_timestamp(SUMMER_END + 1800, text),
+                        "2026-10-25 02:30:00+0100");
+}
+
+static void parse_timestamp_reads_zones(void **state)
+{
+    static const char *const same[] = {"2026-12-24",
+                                       "2026-12-24 23:59",
+                                       "2026-12-24T23:59:59",
+                                       "2026-12-24T22:59Z",
+                                       "2026-12-24T23:59:59+01:00",
+                                       "2026-12-24 17:59-0500",
+                                       "2026-12-25T04:29+05:30",
+                                       "2026-12-25T00:59+02"};
+    static const char *const wrong[] = {"",
+                                        "2026-02-30",
+                                        "2026-12-24 Z",
+                                        "2026-12-24-05",
+                                        "2026-12-24 24:00",
+                                        "2026-12-24 18:30/",
+                                        "2026-12-24 18:30+1",
+                                        "2026-12-24 18:30ZZ",
+                                        "2026-12-24 18:30+01:60"};
+    int64_t seconds;
+
+    (void)state;
+    use_zone("CET-1");
+    for (size_t i = 0; i < sizeof same / sizeof *same; i++) {
+        assert_true(units_parse_timestamp(same[i], &seconds));
+        assert_int_equal(seconds, 1798153199);
+    }
+    for (size_t i = 0; i < sizeof wrong / sizeof *wrong; i++) {
+        assert_false(units_parse_timestamp(wrong[i], &seconds));
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -222,6 +286,8 @@ int main(void)
         cmocka_unit_test(units_duration_cases),
         cmocka_unit_test(moment_names_only_recent_days),
         cmocka_unit_test(date_agrees_with_the_c_library),
+        cmocka_unit_test(timestamp_is_read_back_around_changes_of_the_clocks),
+        cmocka_unit_test(parse_timestamp_reads_zones),
         cmocka_unit_test(units_count_commas),
         cmocka_unit_test(units_parse_size_accepts),
         cmocka_unit_test(units_parse_size_refuses),

@@ -502,6 +502,46 @@ static int fill_with_options(struct lineparse *p, char **words, size_t count,
     return rv < 0 ? rv : fill(p, others, left, e);
 }
 
+/* The version that words[i] may give, or NULL. */
+static const char *version_in(const struct action *a, char **words, size_t i)
+{
+    static const char option[] = "--version=";
+    const char *before = i > 0 ? words[i - 1] : NULL;
+
+    if (!argument_has(a->arguments, "--version")) {
+        return argument_has(a->arguments, "VERSION") && before != NULL &&
+                       strcmp(before, "--only") != 0
+                   ? words[i]
+                   : NULL;
+    }
+    if (strncmp(words[i], option, strlen(option)) == 0) {
+        return words[i] + strlen(option);
+    }
+    return text_equal(before, "--version") ? words[i] : NULL;
+}
+
+/* A version's date and hour are one word, also without quotes. Returns the new
+ * count. */
+static size_t join_timestamp(const struct action *a, char **words, size_t count)
+{
+    for (size_t i = 0; i + 1 < count; i++) {
+        const char *date = version_in(a, words, i);
+        char *both = date != NULL ? join(words + i, 2) : NULL;
+
+        if (both == NULL ||
+            !units_parse_timestamp(both + (date - words[i]), &(int64_t){0})) {
+            free(both);
+            continue;
+        }
+        free(words[i]);
+        free(words[i + 1]);
+        words[i] = both;
+        count--;
+        memmove(words + i + 1, words + i + 2, (count - i - 1) * sizeof *words);
+    }
+    return count;
+}
+
 /* ---- Lines ------------------------------------------------------------- */
 
 static int unknown(const char *word, struct err *e)
@@ -609,6 +649,7 @@ static int parse_line(const char *line, bool is_wide, const char *group,
         rv = p.action == NULL ? unknown(words[0], e) : 0;
     }
     if (p.action != NULL) {
+        count = used + join_timestamp(p.action, words + used, count - used);
         p.command = command_new(p.action->kind, 0);
         rv = fill_with_group(&p, words + used, count - used, group, e);
     }

@@ -9,6 +9,7 @@
 #include "msgq/command.h"
 #include "tui/setting/pathname.h"
 #include "util/mem.h"
+#include "util/units.h"
 
 enum { ARGUMENT_CODE = 80 /* letters behind the slash of an invitation */ };
 
@@ -83,6 +84,17 @@ char **argument_field(struct command *c, const char *name)
     return &c->text;
 }
 
+/* Here, since the engine may run in another time zone. 0: it is none. */
+static int64_t read_date(const char *word)
+{
+    int64_t seconds;
+
+    if (word == NULL || !units_parse_timestamp(word, &seconds)) {
+        return 0;
+    }
+    return seconds > 0 ? seconds : 1;
+}
+
 void argument_set(struct command *c, const char *name, const char *word)
 {
     char **field = argument_field(c, name);
@@ -95,6 +107,9 @@ void argument_set(struct command *c, const char *name, const char *word)
     *field = word == NULL || !is_path ? mem_strdup(word)
              : is_read                ? pathname_existing(word)
                                       : pathname_absolute(word);
+    if (field == &c->version) {
+        c->seconds = read_date(word);
+    }
 }
 
 bool argument_is_invitation(const char *text)

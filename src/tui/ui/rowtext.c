@@ -92,6 +92,8 @@ const char *rowtext_brief(const struct rowfield *f, const void *row,
     switch (f->unit) {
     case UNIT_TIME:
         return wording_day(n, now, out);
+    case UNIT_TIMESTAMP:
+        return units_timestamp(n, out);
     case UNIT_YES:
         return n != 0 ? _("yes") : _("no");
     case UNIT_ROLE:
@@ -267,12 +269,12 @@ static const struct line_column {
                      {"name", 16},
                      {"is_online", 8},
                      {"heard", 16}},
-    [ROWS_VERSIONS] = {{"date", 16},
-                       {"added", 8},
+    [ROWS_VERSIONS] = {{"date", 19},
+                       {"added", 6},
                        {"changed", 9},
                        {"removed", 9},
                        {"renamed", 12},
-                       {"here", 7}},
+                       {"here", 6}},
     [ROWS_CONTENTS] = {{"name", 34},
                        {"size", 9},
                        {"modified", 16},
@@ -368,13 +370,14 @@ static char *line_of(enum rows_kind kind, const void *row)
     for (const struct line_column *c = lines[kind]; c->key != NULL; c++) {
         const struct rowfield *f = rows_field(kind, c->key);
         char *own = row != NULL ? own_text(kind, f, row, c->width) : NULL;
+        const bool is_whole = row != NULL && f->unit == UNIT_TIMESTAMP;
 
         line = add_column(line, c == lines[kind] ? "" : "  ",
                           own != NULL        ? own
                           : row != NULL      ? rowtext_brief(f, row, 0, text)
                           : f->title != NULL ? intl_in_context(f->title)
                                              : "",
-                          c->width);
+                          is_whole ? 0 : c->width);
         free(own);
     }
     return line;

@@ -1,12 +1,15 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """The earlier versions of an item, from this computer's own disk."""
+import datetime
+import json
 import os
 import random
+import re
 import shutil
 import subprocess
 
-from clientlib import Client, Lab, check, make_file, run, sha256, wait_for
+from clientlib import BUILD, DEADLINE, Client, Lab, check, make_file, run, sha256, wait_for
 from placelib import tree
 from publishlib import version
 
@@ -156,6 +159,36 @@ def served_file(lab: Lab, anna: Client, bob: Client) -> None:
     check(path.endswith(').txt') and sha256(path) == content, 'a served file, without the tracker')
 
 
+def printed_times(lab: Lab, anna: Client) -> None:
+    """The engine runs in another zone, and the versions are seconds apart."""
+    def shell(*words: str, typed: str = '') -> str:
+        return subprocess.run(
+            [os.path.abspath(BUILD + '/p2ptui'), '--config', lab.config, '--state-dir', anna.state,
+             *words], env=dict(os.environ, TZ='AAA-5:30'), cwd=anna.home, input=typed,
+            stdout=subprocess.PIPE, text=True, check=True, timeout=DEADLINE).stdout
+
+    def result(line: str) -> list:
+        return json.loads(shell('--json', '-c', line))['result']
+
+    top = lab.path('diary')
+    for name in 'abc':
+        write(top, name, 1)
+        publish(anna, top)
+    rows = anna.do('versions club diary')
+    times = re.findall(r'(?m)^[0-9a-f]{8} +(\S+ \S+)', shell('-c', 'versions club diary'))
+    check([len(result('contents club diary --version ' + one)) for one in times] == [3, 2, 1],
+          'each printed time names its version: %s' % times)
+    answer = shell('--plain', '--json', typed='changes club diary --version=%s\n' % times[1])
+    check([row['path'] for row in json.loads(answer)['result']] == ['b'], 'also in line mode')
+    built = result('download_file club diary --version ' + times[2])[0]
+    check(built['hash'] == rows[2]['hash'] and 'diary (' in built['path'], 'it is no destination')
+    zone = datetime.timezone(datetime.timedelta(hours=-5))
+    iso = datetime.datetime.fromtimestamp(rows[1]['date'], zone).isoformat()
+    check(len(result('contents club diary --version ' + iso)) == 2, 'an offset counts: ' + iso)
+    result('revert club diary ' + times[1])
+    check(sorted(tree(top)) == ['a', 'b'], 'revert takes it too')
+
+
 def main() -> None:
     with Lab() as lab:
         anna = lab.member('anna', 'club')
@@ -164,6 +197,7 @@ def main() -> None:
         told_and_listed(lab, anna, bob, carl)
         places_and_losses(lab, bob)
         older_copies(lab, anna, bob)
+        printed_times(lab, anna)
         served_file(lab, anna, bob)
 
 

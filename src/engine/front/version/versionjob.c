@@ -47,8 +47,8 @@ static void add_newest(struct versionjob *j)
 
 static int choose_version(struct versionjob *j)
 {
-    j->version =
-        versionname_find(j->list, j->command->version, clock_wall(), &j->err);
+    j->version = versionname_find(j->list, j->command->version,
+                                  j->command->seconds, clock_wall(), &j->err);
     if (j->version != NULL &&
         versionpast_load(j, j->version->hash, &j->manifest) < 0) {
         return j->past != NULL

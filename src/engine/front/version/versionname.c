@@ -6,31 +6,11 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
-#include <time.h>
 
 #include "util/err.h"
 #include "util/intl.h"
 
 enum { HASH_LEAST = 4, AGE_DIGITS = 6, TIME_DIGITS = 10, DAY_S = 86400 };
-
-static bool read_date(const char *word, int64_t *out)
-{
-    struct tm tm = {.tm_hour = 23, .tm_min = 59, .tm_sec = 59, .tm_isdst = -1};
-    const char *rest = strptime(word, "%Y-%m-%d", &tm);
-    const int day = tm.tm_mday;
-
-    if (rest != NULL && (*rest == ' ' || *rest == 'T')) {
-        rest = strptime(rest + 1, "%H:%M", &tm);
-        if (rest != NULL && *rest == ':') {
-            rest = strptime(rest + 1, "%S", &tm);
-        }
-    }
-    if (rest == NULL || (*rest != '\0' && strcmp(rest, "Z") != 0)) {
-        return false;
-    }
-    *out = *rest == 'Z' ? timegm(&tm) : mktime(&tm);
-    return tm.tm_mday == day; /* no 30 February */
-}
 
 static bool read_time(const char *word, int64_t now, int64_t *out)
 {
@@ -48,17 +28,17 @@ static bool read_time(const char *word, int64_t now, int64_t *out)
         *out = strtoll(word, NULL, 10);
         return *out <= now + DAY_S; /* else rather an unknown hash */
     }
-    return read_date(word, out);
+    return false;
 }
 
 const struct version *versionname_find(struct versions list, const char *word,
-                                       int64_t now, struct err *e)
+                                       int64_t date, int64_t now, struct err *e)
 {
     const size_t length = strspn(word, "0123456789abcdefABCDEF");
     const bool is_hash = length >= HASH_LEAST && word[length] == '\0';
     const struct version *found = NULL;
-    int64_t then = 0;
-    const bool is_time = read_time(word, now, &then);
+    int64_t then = date;
+    const bool is_time = read_time(word, now, &then) || (!is_hash && date != 0);
 
     for (size_t i = 0; is_hash && i < list.count; i++) {
         if (strncasecmp(list.all[i].listing.hash, word, length) != 0) {
