@@ -214,6 +214,10 @@ enum {
 
 #define COMMAND_ALL "all" /* litter is shared, too */
 
+/* In `secret`: the first of several lines, this mark, and all of them. The
+ * password is the first line, or five words that are spread over all. */
+#define COMMAND_ALL_LINES "\n\x1e"
+
 #define COMMAND_HOST_REQUEST "host for" /* begins the message of HOST_ASK */
 
 struct command {

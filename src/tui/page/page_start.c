@@ -404,28 +404,11 @@ static void hear_upgrade(struct page *p, const struct event *e)
     }
 }
 
-/* The next page sends the five words as a password, where punctuation counts.
- */
-static void drop_punctuation(struct page *p)
-{
-    char *words = mem_strdup(page_get(p, "present"));
-
-    for (char *at = words; *at != '\0'; at++) {
-        if ((*at < 'a' || *at > 'z') && (*at < 'A' || *at > 'Z')) {
-            *at = ' ';
-        }
-    }
-    page_give(p, "present", words);
-}
-
 static void on_logged_in(struct page *p, const struct event *e)
 {
     static const struct page_table upgraded_page = {upgraded_lines,
                                                     .enter = ask_for_password};
 
-    if (rows_value(&e->rows, "opened_by") != NULL) {
-        drop_punctuation(p);
-    }
     ui_notice(p->ui, NOTICE_DONE, _("%s d downloads a file."),
               ui_reply_text(e));
     page_close_below(p);

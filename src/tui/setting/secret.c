@@ -13,6 +13,7 @@
 #include <termios.h>
 #include <unistd.h>
 
+#include "msgq/command.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/intl.h"
@@ -20,9 +21,33 @@
 #include "util/textfile.h"
 
 enum {
-    SECRET_MIN = 8,   /* bytes; the shortest password an account may have */
-    SECRET_MAX = 1024 /* and the longest */
+    SECRET_MIN = 8,    /* bytes; the shortest password an account may have */
+    SECRET_MAX = 1024, /* and the longest */
+    SECRET_WORD_LETTERS = 25, /* of the five words */
 };
+
+static size_t count_letters(const char *text)
+{
+    size_t count = 0;
+
+    for (; *text != '\0'; text++) {
+        count += (*text | 0x20) >= 'a' && (*text | 0x20) <= 'z';
+    }
+    return count;
+}
+
+/* `secret` is the first line of `text`. The engine gets the others only if they
+ * may complete the five words. */
+static void add_lines(char **secret, const char *text)
+{
+    char *line = *secret;
+
+    if (*line != '\0' && count_letters(text) == SECRET_WORD_LETTERS &&
+        count_letters(text + strcspn(text, "\n")) > 0) {
+        *secret = mem_printf("%s" COMMAND_ALL_LINES "%s", line, text);
+        mem_free_secret(line);
+    }
+}
 
 /* Release 0.1 took the bytes before the first zero, CR or LF for the password,
  * and its accounts need those. The engine drops the mark and recodes Latin-1;
@@ -49,6 +74,9 @@ static int take_first_line(const char *path, char *data, size_t size,
     } else if (rv == 0 || saved >= SECRET_MIN) {
         *out = mem_strdup(data);
         rv = 0;
+    }
+    if (rv == 0 && text != NULL) {
+        add_lines(out, text);
     }
     mem_free_secret(text);
     return rv;
@@ -121,6 +149,22 @@ static int read_line(int fd, char *line)
     }
 }
 
+/* Further lines of a paste have arrived with the first, so nothing waits. */
+static void add_pasted(int fd, struct termios mode, char **secret)
+{
+    char rest[SECRET_MAX + 1] = "";
+
+    mode.c_lflag &= ~(tcflag_t)ICANON;
+    mode.c_cc[VMIN] = mode.c_cc[VTIME] = 0;
+    if (tcsetattr(fd, TCSANOW, &mode) == 0 && read(fd, rest, SECRET_MAX) > 0) {
+        char *text = mem_printf("%s\n%s", *secret, rest);
+
+        add_lines(secret, text);
+        mem_free_secret(text);
+    }
+    mem_wipe(rest, sizeof rest);
+}
+
 int secret_ask(const char *prompt, char **out, struct err *e)
 {
     int fd = open("/dev/tty", O_RDWR | O_CLOEXEC | O_NOCTTY);
@@ -143,13 +187,13 @@ int secret_ask(const char *prompt, char **out, struct err *e)
     fd_write_all(fd, prompt, strlen(prompt));
     if (read_line(fd, line) == 0) {
         rv = err_set(e, P2P_ECANCELED, _("canceled"));
+    } else {
+        *out = mem_strdup(line);
+        add_pasted(fd, silent, out);
     }
     tcsetattr(fd, TCSAFLUSH, &before);
     fd_write_all(fd, "\n", 1);
     close(fd);
-    if (rv == 0) {
-        *out = mem_strdup(line);
-    }
     mem_wipe(line, sizeof line);
     return rv;
 }

@@ -7,14 +7,15 @@
 
 struct err;
 
-/* The first line of a file. A file that others may read is refused. */
+/* The first line of a file, and all of them if they may be five words
+ * (COMMAND_ALL_LINES). A file that others may read is refused. */
 int secret_from_file(const char *path, char **out, struct err *e);
 
 /* Make such a file, for the user alone. One that is there stays as it is. */
 int secret_to_file(const char *path, const char *secret, struct err *e);
 
 /* Ask on the controlling terminal without echo. P2P_EUSAGE when there is none,
- * P2P_ECANCELED after Ctrl-C or Ctrl-D. */
+ * P2P_ECANCELED after Ctrl-C or Ctrl-D. A paste is read like such a file. */
 int secret_ask(const char *prompt, char **out, struct err *e);
 
 #endif /* P2P_TUI_SECRET_H */

@@ -94,15 +94,49 @@ def asked_again(lab):
     check('hunter22' not in text, 'a terminal is asked, and does not show it')
 
 
+def saved(lab, text):
+    with open(os.open(lab.path('saved'), os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), 'w') as f:
+        f.write(text)
+    return '--password-file', lab.path('saved')
+
+
+def punctuation(lab, line):
+    with open(lab.path('password')) as f:
+        words = f.read().split()
+    commas, lines = ', '.join(words).capitalize() + '.', '%s, %s,\r\n%s %s\n%s.' % tuple(words)
+    again = '-c', 'logout', '-c', 'login bob'
+    for text in commas, lines:
+        check(script(lab, 'bob', *again, P2PTUI_PASSWORD=text).returncode == 0, repr(text))
+    for text in commas, lines, '\n'.join(words) + '\n':
+        check(script(lab, 'bob', *saved(lab, text), *again).returncode == 0, 'saved: %r' % text)
+    on_terminal(lab, 'bob', again, [('Password: ', '%s %s\n%s %s %s' % tuple(words))])
+    with Lab() as other:
+        address = '127.0.0.1:%d' % other.tracker.port
+        done = script(lab, 'bob', '-c', 'tracker add ' + address, '-c', 'tracker use ' + address,
+                      '-c', 'register bob', P2PTUI_PASSWORD=commas)
+        check(done.returncode == 0 and script(
+            lab, 'bob-2', '-t', address, '-c', 'login bob',
+            P2PTUI_PASSWORD=' '.join(words)).returncode == 0, 'another tracker gets the words')
+
+    for name, text, own in ('dora', commas, commas), ('emil', lines, '%s, %s,' % tuple(words[:2])):
+        again = '-c', 'logout', '-c', 'login ' + name
+        done = script(lab, name, *saved(lab, text), '-c', 'join %s %s' % (line, name), *again)
+        check(done.returncode == 0
+              and script(lab, name, *again, P2PTUI_PASSWORD=own).returncode == 0
+              and script(lab, name, *again, P2PTUI_PASSWORD=' '.join(words)).returncode == 4,
+              'a chosen password counts exactly: ' + own)
+
+
 def main():
     os.environ['LC_ALL'] = 'C.UTF-8'
     os.environ.pop('P2PTUI_PASSWORD', None)
     with Lab() as lab:
         own_password(lab)
-        line = script(lab, 'alice', '-c', 'invite lab --uses 2').stdout
+        line = script(lab, 'alice', '-c', 'invite lab --uses 4').stdout
         check(re.fullmatch(r'p2p:\S+\n', line), 'the line stands alone')
         new_file(lab, line.strip())
         typed(lab, line.strip())
+        punctuation(lab, line.strip())
         asked_again(lab)
 
 

@@ -3,10 +3,13 @@
 
 #include "engine/core/session/passform.h"
 
+#include <ctype.h>
 #include <stdbool.h>
 #include <string.h>
 
 #include "crypto/password.h"
+#include "msgq/command.h"
+#include "trust/words.h"
 #include "util/mem.h"
 #include "util/spelling.h"
 
@@ -42,22 +45,57 @@ static void tidy(char *text)
     mem_wipe(text + length, size - length);
 }
 
+/* Without what COMMAND_ALL_LINES adds; mem_free_secret(). */
+static char *first_line(const char *given)
+{
+    const char *more = strstr(given, COMMAND_ALL_LINES);
+
+    return mem_strndup(given,
+                       more != NULL ? (size_t)(more - given) : strlen(given));
+}
+
 char *passform_usual(const char *given)
 {
     const char *end;
-    char *usual;
+    char *line, *usual;
 
     if (given == NULL) {
         return NULL;
     }
-    end = end_of_utf16(given);
-    usual = spelling_composed(end != NULL ? end + 1 : given);
+    line = first_line(given);
+    end = end_of_utf16(line);
+    usual = spelling_composed(end != NULL ? end + 1 : line);
     tidy(usual);
     if (strlen(usual) > PASSWORD_MAX) { /* Latin-1 grows */
         mem_free_secret(usual);
-        return mem_strdup(given);
+        return line;
     }
+    mem_free_secret(line);
     return usual;
+}
+
+/* Bytes of the blank or punctuation mark that `text` begins with. */
+static size_t separator_length(const char *text)
+{
+    /* U+2000 to U+203F, U+3000 to U+303F, and the full-width comma */
+    if (strncmp(text, "\xe2\x80", 2) == 0 ||
+        strncmp(text, "\xe3\x80", 2) == 0 ||
+        strncmp(text, "\xef\xbc\x8c", 3) == 0) {
+        return strnlen(text, 3);
+    }
+    return ispunct((unsigned char)*text) || isspace((unsigned char)*text);
+}
+
+char *passform_unpunctuated(const char *given)
+{
+    const char *more = strstr(given, COMMAND_ALL_LINES);
+    char *text =
+        passform_usual(more != NULL ? more + strlen(COMMAND_ALL_LINES) : given);
+
+    for (char *at = text; *at != '\0'; at++) {
+        memset(at, ' ', separator_length(at));
+    }
+    return text;
 }
 
 /* Takes `form`. */
@@ -75,22 +113,40 @@ static void add(struct passforms *p, char *form)
     }
 }
 
+/* The five words, if only punctuation or line breaks hide them. */
+static void add_words(struct passforms *p, const char *given, const char *usual)
+{
+    char *text = passform_unpunctuated(given), words[WORDS_SIZE];
+
+    if (!words_read(usual, words) && words_read(text, words)) {
+        add(p, mem_strdup(words));
+    }
+    mem_wipe(words, sizeof words);
+    mem_free_secret(text);
+}
+
 void passform_list(const char *given, struct passforms *out)
 {
     const char *end;
-    char *usual;
+    char *line, *usual;
 
     out->count = 0;
     if (given == NULL) {
         return;
     }
-    end = end_of_utf16(given);
-    usual = passform_usual(given);
-    add(out, mem_strndup(given,
-                         end != NULL ? (size_t)(end - given) : strlen(given)));
+    line = first_line(given);
+    end = end_of_utf16(line);
+    usual = passform_usual(line);
+    if (strcmp(line, given) != 0) { /* a tracker could guess a few of them */
+        add_words(out, given, usual);
+    }
+    add(out,
+        mem_strndup(line, end != NULL ? (size_t)(end - line) : strlen(line)));
     add(out, mem_strdup(usual));
     add(out, spelling_decomposed(usual));
+    add_words(out, given, usual);
     mem_free_secret(usual);
+    mem_free_secret(line);
 }
 
 void passform_close(struct passforms *p)

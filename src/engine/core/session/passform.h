@@ -10,12 +10,17 @@
  */
 char *passform_usual(const char *given);
 
+/* All its lines in that form, with blanks for punctuation and line breaks;
+ * mem_free_secret(). */
+char *passform_unpunctuated(const char *given);
+
 /* The different forms to try, in order: the given bytes, which release 0.1
- * took; the usual form; NFD. Each costs a key derivation and a guess at the
- * tracker, which delays guesses: so the stored bytes must need only one. Plain
- * ASCII has one form, NULL has none. */
+ * took; the usual form; NFD; the five words without their punctuation. Words on
+ * several lines come before the first line alone. Each costs a key derivation
+ * and a guess at the tracker, which delays guesses: so the stored bytes must
+ * need only one. Other ASCII has one form, NULL has none. */
 struct passforms {
-    char *forms[3];
+    char *forms[4];
     size_t count;
 };
 void passform_list(const char *given, struct passforms *out);

@@ -404,6 +404,10 @@ static void plan_spread(struct login *l)
                   "password itself; 'passwd' sets a new one."));
         return;
     }
+    if (l->form == login_seed_words_form(l)) { /* without their punctuation */
+        mem_free_secret(l->fresh);
+        l->fresh = mem_strdup(l->typed.forms[l->form]);
+    }
     l->next = identity_copy(profile_identity(l->core->profile));
     l->number = l->next->key_count;
     d = place(l, l->target);

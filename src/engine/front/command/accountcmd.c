@@ -4,7 +4,6 @@
 #include "engine/front/command/accountcmd.h"
 
 #include <stdio.h>
-#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -201,18 +200,6 @@ void accountcmd_create(struct core *c, const struct command *command)
     login_create(c, command, on_done, answer_new(c, command));
 }
 
-/* Bytes of the blank or punctuation mark that `text` begins with. */
-static size_t separator_length(const char *text)
-{
-    /* U+2000 to U+203F, U+3000 to U+303F, and the full-width comma */
-    if (strncmp(text, "\xe2\x80", 2) == 0 ||
-        strncmp(text, "\xe3\x80", 2) == 0 ||
-        strncmp(text, "\xef\xbc\x8c", 3) == 0) {
-        return strnlen(text, 3);
-    }
-    return ispunct((unsigned char)*text) || isspace((unsigned char)*text);
-}
-
 /* The number of the first of five words that no note can have; else 0. */
 static int find_mistyped(char *text)
 {
@@ -235,12 +222,9 @@ static int find_mistyped(char *text)
 
 static void login_with_note(struct core *c, const struct command *command)
 {
-    char *typed = passform_usual(command->secret), words[WORDS_SIZE];
+    char *typed = passform_unpunctuated(command->secret), words[WORDS_SIZE];
     size_t size = strlen(typed);
 
-    for (char *at = typed; *at != '\0'; at++) {
-        memset(at, ' ', separator_length(at));
-    }
     if (words_read(typed, words)) {
         struct command tidy = *command;
 
