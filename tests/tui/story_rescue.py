@@ -3,7 +3,7 @@
 """By menus: a member helps the founder back in; later an admin is offered the move."""
 import os
 import re
-import subprocess
+import signal
 
 from screenlib import Stage, clientlib, require_tmux
 import steps
@@ -23,12 +23,17 @@ def read_line(screen) -> str:
     return re.sub(r'\s', '', re.search(r'(?s)p2p:\S+(\n\S+)*', screen.text())[0])
 
 
-def wait_for_engine(screen, host) -> None:
-    """Commands run in order, so the screen's earlier ones have run by then."""
-    subprocess.run(
-        host.prefix + [os.path.join(clientlib.BUILD, 'p2ptui'), '--state-dir', screen.state,
-                       '-c', 'whoami'],
-        env=dict(os.environ, HOME=screen.home), check=True, timeout=clientlib.DEADLINE)
+def answer_before_the_engine(screen) -> None:
+    """The lock-out page has no new password yet."""
+    engine = screen.engine()
+    os.kill(engine, signal.SIGSTOP)
+    try:
+        screen.keys('Enter')
+        screen.wait('the lost computer is locked out')
+        screen.keys('Enter', 'n')
+        print(screen.wait('Was your recovery note with it', 'One moment'))
+    finally:
+        os.kill(engine, signal.SIGCONT)
 
 
 def invite_and_remove(town, screen, name: str, witness) -> None:
@@ -61,8 +66,7 @@ def founder(town, stage, carol, bob):
     line = read_line(helper)
 
     router = town.net.router('new-r', delay=10)
-    host = town.net.host('new', behind=router).without_ipv6()
-    new = stage.screen('new', host=host)
+    new = stage.screen('new', host=town.net.host('new', behind=router).without_ipv6())
     print(new.wait('I have a recovery note'))
     new.keys('r')
     new.wait('Five words')
@@ -77,12 +81,7 @@ def founder(town, stage, carol, bob):
     helper.wait('Copied.*the message for your friend')
     new.keys('Enter')
     print(new.wait('You are back, alice'))
-    new.keys('Enter')
-    new.wait('the lost computer is locked out')
-    wait_for_engine(new, host)  # the page has asked for a new password, and does not show it
-    new.keys('Enter')
-    new.wait('Was your recovery note with it')
-    new.keys('n')
+    answer_before_the_engine(new)
     new.wait('You have a new password')
     new.leave_dialog('You have a new password')
     invite_and_remove(town, new, 'erin', bob)

@@ -289,6 +289,37 @@ static void page_gone_needs_an_answer(void **state)
     assert_int_equal(taken->number, COMMAND_STOLEN | COMMAND_KEEP_COPY);
 }
 
+/* Every key is pressed before the engine has proposed a password. */
+static void page_waits_for_the_password(void **state)
+{
+    static const struct {
+        const char *page, *keys;
+        enum command_kind kind;
+    } cases[] = {
+        {"gone", "\aold one\nn", COMMAND_PASSWD},
+        {"invite", "\033:passwd\nold one\n", COMMAND_PASSWD},
+        {"login", "\2\n", COMMAND_CREATE_USER},
+        {"first", "sclub\n", COMMAND_HOST_START},
+    };
+
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        pages_open(&s, cases[i].page);
+        pages_press(&s, cases[i].keys);
+        assert_true(stage_shows(&s, "One moment"));
+        sent(COMMAND_MAKE_PASSWORD);
+        sent(COMMAND_MAKE_PASSWORD);
+        sent(cases[i].kind);
+        if (taken->kind != COMMAND_HOST_START) {
+            assert_string_equal(taken->kind == COMMAND_PASSWD ? taken->secret2
+                                                              : taken->secret,
+                                FIXTURE_WORDS);
+        }
+        stage_close(&s);
+    }
+    pages_open(&s, "first");
+}
+
 static void page_request_compares(void **state)
 {
     (void)state;
@@ -392,6 +423,7 @@ int main(void)
         TEST(page_note_comes_before_logout),
         TEST(page_login_reads_the_copied_note),
         TEST(page_gone_needs_an_answer),
+        TEST(page_waits_for_the_password),
         TEST(page_request_compares),
         TEST(page_warnings_change_nothing_by_enter),
         TEST(page_names_all_friends_who_came),

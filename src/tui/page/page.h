@@ -96,6 +96,7 @@ struct page {
     enum notice_level level;       /* of the value "said" */
     int64_t due_ms;                /* 0: never */
     page_reply_cb *done, *failed;  /* of the command under way */
+    void (*again)(struct page *p); /* of page_await_password() */
     struct succession *succession; /* owned; under way, or NULL */
     bool is_closed;
 };
@@ -187,7 +188,12 @@ void page_finish(struct page *p, struct command *c);
 /* clang-format on */
 
 void page_propose_account(struct page *p, const char *user);
-bool page_check_account(struct page *p); /* false: it is said why not */
+
+/* True while "password" has not come; `again` is called when it has. */
+bool page_await_password(struct page *p, void (*again)(struct page *p));
+
+/* False: it is said why not, or Enter is repeated when "password" has come. */
+bool page_check_account(struct page *p);
 
 /* CREATE_USER or JOIN: for a new one while "new" is set, else with the value
  * "present" as the password. And what to do when it fails. */

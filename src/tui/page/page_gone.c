@@ -236,6 +236,18 @@ static const struct page_line question_lines[] = {
     {.kind = PAGE_END},
 };
 
+static void change_password(struct page *p)
+{
+    if (!page_await_password(p, change_password)) {
+        struct command *c = command_new(COMMAND_PASSWD, 0);
+
+        c->secret = mem_strdup(page_get(p, "present"));
+        c->secret2 = mem_strdup(page_get(p, "password"));
+        c->number = COMMAND_STOLEN | COMMAND_KEEP_COPY;
+        page_send(p, c, on_done, on_step_failed);
+    }
+}
+
 static bool answer(struct page *p, int key)
 {
     static const struct page_table anew = {
@@ -245,12 +257,7 @@ static bool answer(struct page *p, int key)
         plan(p);
         page_turn(p, &anew);
     } else if (key == 'n') {
-        struct command *c = command_new(COMMAND_PASSWD, 0);
-
-        c->secret = mem_strdup(page_get(p, "present"));
-        c->secret2 = mem_strdup(page_get(p, "password"));
-        c->number = COMMAND_STOLEN | COMMAND_KEEP_COPY;
-        page_send(p, c, on_done, on_step_failed);
+        change_password(p);
     }
     return key == 'y' || key == 'n';
 }

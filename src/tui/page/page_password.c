@@ -27,6 +27,25 @@ void page_propose_account(struct page *p, const char *user)
     page_fetch(p, command_new(COMMAND_MAKE_PASSWORD, 0));
 }
 
+/* The first answer has come before this one, and may be on the screen. */
+static void on_password(struct page *p, const struct event *e)
+{
+    if (!page_has(p, "password")) {
+        page_take(p, &e->rows);
+    }
+    p->again(p);
+}
+
+bool page_await_password(struct page *p, void (*again)(struct page *p))
+{
+    if (page_has(p, "password")) {
+        return false;
+    }
+    p->again = again;
+    page_send(p, command_new(COMMAND_MAKE_PASSWORD, 0), on_password, NULL);
+    return true;
+}
+
 static const char *new_password(struct page *p)
 {
     return page_get(p, page_has(p, "own") ? "own" : "password");
@@ -34,9 +53,13 @@ static const char *new_password(struct page *p)
 
 static bool check_password(struct page *p)
 {
-    char *weakness = newcomer_weakness(new_password(p), page_get(p, "host"));
+    char *weakness;
     bool will_do = false;
 
+    if (!page_has(p, "own") && page_await_password(p, p->table->enter)) {
+        return false;
+    }
+    weakness = newcomer_weakness(new_password(p), page_get(p, "host"));
     if (strlen(new_password(p)) < PASSWORD_MIN) {
         page_say(
             p, NOTICE_ERROR, "%s",
