@@ -108,6 +108,21 @@ def offered_again(lab: Lab, anna: Client, bob: Client) -> None:
     check(not os.path.exists(bob.home + '/offline'), 'unless it is told otherwise')
 
 
+def file_offered_again(lab: Lab, anna: Client, bob: Client) -> None:
+    path, place = make_file(lab.path('single'), 10), bob.home + '/single'
+    anna.do('upload_file %s club' % path)
+    bob.do('follow club single --once --into ' + bob.home)
+    bob.do('stop_share club single')
+    bob.do('upload_file %s club' % place)
+    newest = anna.do('upload_file %s club' % make_file(path, 20))[0]['hash']
+    wait_for(lambda: listed(bob)['single']['hash'] == newest, 'the next version')
+    bob.do('follow club single --once --into ' + bob.home)
+    bob.stop()
+    bob.start()
+    bob.do('remove club single')
+    check(os.path.getsize(place) == 20, 'a single file is updated and spared too')
+
+
 def shared_otherwise(lab: Lab, anna: Client, bob: Client) -> None:
     for name, rest in (('watch', 'club --watch'), ('replace', 'club --replace'),
                        ('as', 'club --as as'), ('elsewhere', 'family'), ('changed', 'club'),
@@ -134,6 +149,7 @@ def main() -> None:
         shared_around(lab, anna, bob)
         served_again(lab, anna, bob)
         shared_otherwise(lab, anna, bob)
+        file_offered_again(lab, anna, bob)
         offered_again(lab, anna, bob)
 
 
