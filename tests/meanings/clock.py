@@ -1,0 +1,129 @@
+# SPDX-License-Identifier: MIT
+"""Virtual time for real programs (virtualclock.c).
+
+The clock moves only while every thread of every program sleeps. So a busy machine fires no
+timer, and a timeout costs no real time."""
+import ctypes
+import mmap
+import os
+import signal
+import subprocess
+import time
+from typing import Callable
+
+from clientlib import DEADLINE, Failure
+
+SLEEPERS = 64
+# A timer that is five seconds late tells an engine that its computer has slept.
+LONGEST_JUMP_MS = 4000
+libc = ctypes.CDLL(None, use_errno=True)
+
+
+def build_library(directory: str) -> str:
+    library = os.path.join(directory, 'virtualclock.so')
+    source = os.path.join(os.path.dirname(__file__), 'virtualclock.c')
+    subprocess.run([*os.environ.get('CC', 'cc').split(), '-shared', '-fPIC', '-o', library, source],
+                   check=True)
+    return library
+
+
+class Threads:
+    """Those of one process."""
+
+    def __init__(self, process: subprocess.Popen) -> None:
+        self.process = process
+        self.files: list[int] = []
+        cpu_clock = ctypes.c_int()
+        libc.clock_getcpuclockid(process.pid, ctypes.byref(cpu_clock))
+        self.cpu_clock = cpu_clock.value
+
+    def close(self) -> None:
+        while self.files:
+            os.close(self.files.pop())
+
+    def reopen(self) -> None:
+        self.close()
+        top = '/proc/%d/task/' % self.process.pid
+        for thread in os.listdir(top):
+            self.files.append(os.open(top + thread + '/stat', os.O_RDONLY))
+
+    def are_asleep(self) -> bool:
+        """False also when threads have come or gone since the last call."""
+        try:
+            fields = b''
+            for file in self.files:
+                fields = os.pread(file, 256, 0).rpartition(b') ')[2]
+                if not fields.startswith(b'S'):
+                    return False
+            if not fields or int(fields.split(None, 18)[17]) != len(self.files):
+                self.reopen()
+                return False
+        except (ProcessLookupError, FileNotFoundError):
+            self.close()
+            return False
+        return True
+
+
+class Clock:
+    def __init__(self, path: str, epoch: int) -> None:
+        with open(path, 'w+b') as f:
+            f.truncate(8 * (2 + 3 * SLEEPERS))
+            self.words = memoryview(mmap.mmap(f.fileno(), 0)).cast('q')
+        self.words[1] = epoch
+        self.programs: list[Threads] = []
+
+    @property
+    def now_ms(self) -> int:
+        return self.words[0]
+
+    def add(self, process: subprocess.Popen) -> None:
+        self.programs.append(Threads(process))
+
+    def kill_all(self) -> None:
+        for one in self.programs:
+            one.process.kill()
+        for one in self.programs:
+            one.process.wait()
+            one.close()
+
+    def cpu_times(self) -> list[int]:
+        return [time.clock_gettime_ns(one.cpu_clock) for one in self.programs]
+
+    def is_at_rest(self) -> bool:
+        for one in [one for one in self.programs if one.process.poll() is not None]:
+            one.close()
+            self.programs.remove(one)
+        # A thread that has run meanwhile may have woken one that was seen asleep.
+        before = self.cpu_times()
+        return (all(one.are_asleep() for one in reversed(self.programs))
+                and before == self.cpu_times())
+
+    def wait_for_rest(self) -> None:
+        end, pause = time.monotonic() + DEADLINE, 0.001
+        while time.monotonic() < end:
+            time.sleep(pause)
+            if self.is_at_rest():
+                return
+            pause = min(pause * 2, 0.02)
+        raise Failure('the programs do not come to rest')
+
+    def wake(self) -> None:
+        for at in range(2, len(self.words), 3):
+            if 0 < self.words[at] <= self.now_ms:
+                if libc.tgkill(self.words[at + 1], self.words[at + 2], signal.SIGRTMAX) != 0:
+                    self.words[at] = 0  # its program was killed
+
+    def run(self, until_ms: int, is_done: Callable[[], bool] = lambda: False) -> bool:
+        """Whether the programs came to rest with `is_done` before that time. The jumps grow,
+        since idle programs have many timers that do nothing."""
+        began_ms = self.now_ms
+        while True:
+            self.wait_for_rest()
+            if is_done():
+                return True
+            if self.now_ms >= until_ms:
+                return False
+            due_ms = min(filter(None, self.words[2::3].tolist()), default=until_ms)
+            jump_ms = min(self.now_ms - began_ms, LONGEST_JUMP_MS)
+            self.words[0] = min(max(due_ms, self.now_ms + jump_ms), until_ms)
+            self.wake()
