@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* fakeargon2: libargon2 for tests that are not about passwords; see run-test.
  * A hash takes about as long as the real one, but leaves the processor free. */
+#include <dlfcn.h>
 #include <stdlib.h>
 #include <time.h>
 
@@ -23,11 +24,16 @@ int argon2id_hash_raw(const uint32_t t_cost, const uint32_t m_cost,
                : ARGON2_MEMORY_ALLOCATION_ERROR;
 }
 
-/* Only stored samples have such hashes, and they need the real library. */
+/* Only the sample of 81ff322 has such hashes. The name without a version leads
+ * to the real library. */
 int argon2id_verify(const char *encoded, const void *pwd, const size_t pwdlen)
 {
-    (void)encoded;
-    (void)pwd;
-    (void)pwdlen;
-    abort();
+    void *real = dlopen("libargon2.so", RTLD_NOW);
+    int (*verify)(const char *, const void *, size_t) =
+        real != NULL ? dlsym(real, "argon2id_verify") : NULL;
+
+    if (verify == NULL) {
+        abort();
+    }
+    return verify(encoded, pwd, pwdlen);
 }

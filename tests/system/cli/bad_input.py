@@ -49,7 +49,7 @@ class Shell:
                        'P2PTUI_NET_ROUTER': 'off', 'P2PTUI_LAN_DISCOVERY': 'off',
                        'LC_ALL': 'C.UTF-8'}
         for name in ('ASAN_OPTIONS', 'LSAN_OPTIONS', 'TSAN_OPTIONS',
-                     'UBSAN_OPTIONS'):
+                     'UBSAN_OPTIONS', 'LD_LIBRARY_PATH'):
             if name in os.environ:
                 environment[name] = os.environ[name]
         if password is not None:
