@@ -16,8 +16,9 @@ EXTRA_DIST = .clang-format .clang-tidy .flake8 autogen.sh quickstart HACKING SEC
 	build-aux/get-libraft \
 	src/layers tests/check-layers tests/check-circles tests/check-source \
 	tests/check-format tests/check-hardening tests/check-po tests/check-needs \
-	tests/run-python tests/run-test tests/run-each tests/lint \
-	tests/build-release
+	tests/run-python tests/run-test tests/run-each tests/lint tests/lint-c \
+	tests/build-release tests/buildlib.sh tests/dearest-steps \
+	tests/select-tests
 noinst_LIBRARIES =
 bin_PROGRAMS =
 check_PROGRAMS =
@@ -39,6 +40,13 @@ TEST_EXTENSIONS = .py
 LOG_COMPILER = $(SHELL) $(srcdir)/tests/run-test
 PY_LOG_COMPILER = $(LOG_COMPILER) $(SHELL) $(srcdir)/tests/run-python
 TESTS = $(script_tests) $(unit_tests) $(fuzz_tests)
+
+# Not check_PROGRAMS: "make check TESTS=..." links only the tests that it runs.
+EXTRA_PROGRAMS += $(unit_tests) $(fuzz_targets) $(tracker_fuzz)
+CLEANFILES += $(EXTRA_PROGRAMS)
+build-tests: all-am $(check_PROGRAMS) $(check_DATA) $(TESTS)
+list-tests:
+	@printf '%s\n' $(TESTS)
 
 # Empty means yes. Not the conditionals' own values: "#" begins a comment here.
 if HARDENED
@@ -117,7 +125,7 @@ long_needs = all tests/lib/netswitch $(check_DATA)
 check-clang:
 	$(MKDIR_P) clang
 	cd clang && '$(abs_top_srcdir)/configure' --quiet --enable-werror CC=clang CFLAGS=-O0
-	$(MAKE) $(AM_MAKEFLAGS) $(jobs) -C clang check-am TESTS=
+	$(MAKE) $(AM_MAKEFLAGS) $(jobs) -C clang build-tests
 
 # Every SHARDS-th test, from number SHARD on.
 check-shard:
@@ -231,4 +239,4 @@ check-chaos:
 	@$(MAKE) $(AM_MAKEFLAGS) check-long PARTS='$(chaos_parts)'
 
 .PHONY: $(long_parts) check-long check-tsan check-full check-chaos check-shard \
-	format bench lint fuzz
+	build-tests list-tests format bench lint fuzz
