@@ -123,6 +123,33 @@ def file_offered_again(lab: Lab, anna: Client, bob: Client) -> None:
     check(os.path.getsize(place) == 20, 'a single file is updated and spared too')
 
 
+def offered_again_nested(lab: Lab, anna: Client, bob: Client) -> None:
+    """It protects what overlaps it as an original does, also after an update and a restart."""
+    def offer_again(name: str, place: str) -> None:
+        bob.do('stop_share club ' + name)
+        bob.do('upload_file %s club' % place)
+
+    top = fill(lab.path('outer'), {'a': 10, 'inner/x': 41})
+    for path in top, top + '/inner':
+        anna.do('upload_file %s club' % path)
+    place = bob.do('download_file club outer')[0]['path']
+    bob.do('download_file club inner %s/' % place)
+    offer_again('inner', place + '/inner')
+    bob.do('remove club outer')
+    check(tree(place) == tree(top), 'a download around it is spared')
+
+    home = fill(bob.home + '/mine', {'own': 8})
+    for size in 17, 18:
+        newest = anna.do('upload_file %s club' % make_file(lab.path('gift'), size))[0]['hash']
+        wait_for(lambda: listed(bob).get('gift', {}).get('hash') == newest, 'the version')
+        bob.do('download_file club gift %s/' % home)
+        if size == 17:
+            offer_again('gift', home + '/gift')
+    bob.stop()
+    bob.start()
+    check(bob.do('upload_file %s club' % home)[0]['files'] == 2, 'a folder around it includes it')
+
+
 def shared_otherwise(lab: Lab, anna: Client, bob: Client) -> None:
     for name, rest in (('watch', 'club --watch'), ('replace', 'club --replace'),
                        ('as', 'club --as as'), ('elsewhere', 'family'), ('changed', 'club'),
@@ -150,6 +177,7 @@ def main() -> None:
         served_again(lab, anna, bob)
         shared_otherwise(lab, anna, bob)
         file_offered_again(lab, anna, bob)
+        offered_again_nested(lab, anna, bob)
         offered_again(lab, anna, bob)
 
 

@@ -52,6 +52,7 @@ enum flag {
     HAS_REUSED = 64,
     IS_RETIRED = 128,
     IS_ADOPTED = 256,
+    IS_SHARED = 512,
 };
 enum { TEXTS = 9 };
 
@@ -60,7 +61,7 @@ static uint64_t flags_of(const struct index_row *r)
     return (r->is_directory ? IS_DIRECTORY : 0U) |
            (r->is_partial ? IS_PARTIAL : 0U) |
            (r->is_original ? IS_ORIGINAL : 0U) |
-           (r->is_adopted ? IS_ADOPTED : 0U) |
+           (r->is_adopted ? IS_ADOPTED : 0U) | (r->is_shared ? IS_SHARED : 0U) |
            (r->is_sequential ? IS_SEQUENTIAL : 0U) |
            (r->is_withdrawn ? IS_WITHDRAWN : 0U) |
            (r->is_retired ? IS_RETIRED : 0U) |
@@ -160,6 +161,7 @@ static struct index_row row_of(const uint64_t n[NUMBERS])
         .is_partial = (n[FLAGS] & IS_PARTIAL) != 0,
         .is_original = (n[FLAGS] & IS_ORIGINAL) != 0,
         .is_adopted = (n[FLAGS] & IS_ADOPTED) != 0,
+        .is_shared = (n[FLAGS] & IS_SHARED) != 0,
         .is_sequential = (n[FLAGS] & IS_SEQUENTIAL) != 0,
         .is_retired = (n[FLAGS] & IS_RETIRED) != 0,
         .is_withdrawn = (n[FLAGS] & IS_WITHDRAWN) != 0,

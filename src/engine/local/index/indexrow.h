@@ -52,7 +52,8 @@ struct index_row {
     bool is_directory : 1;
     bool is_partial : 1;  /* not all files are wanted */
     bool is_original : 1; /* shared from where it lies */
-    bool is_adopted : 1;  /* as in struct item_record */
+    bool is_adopted : 1;  /* files of it lay there before we wrote */
+    bool is_shared : 1;   /* as in struct item_record */
     bool is_sequential : 1;
     bool is_withdrawn : 1;  /* from its group, while we were away */
     bool is_retired : 1;    /* stopped by that, and not by the user */

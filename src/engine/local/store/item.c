@@ -582,6 +582,7 @@ static void take_row(struct item_record *r, const struct index_row *row)
     r->wish = (enum item_wish)row->run;
     r->is_original = row->is_original;
     r->is_adopted = row->is_adopted;
+    r->is_shared = row->is_shared;
     r->is_sequential = row->is_sequential;
     r->rank = row->rank;
 }

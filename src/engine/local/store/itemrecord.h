@@ -41,7 +41,8 @@ struct item_record {
     bool complete;    /* all verified, under its final name */
     bool is_original; /* shared from where it lies, not loaded */
     bool is_sequential;
-    bool is_adopted; /* files of it lay there before, or it was shared again */
+    bool is_adopted; /* files of it lay there before we wrote */
+    bool is_shared;  /* a download that was shared again; adopted too */
     bool is_further; /* not the item's main copy: it has a row only meanwhile */
     enum item_mode mode;
     enum item_entry entry; /* not kept */

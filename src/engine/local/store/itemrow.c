@@ -55,6 +55,7 @@ void itemrow_of(const struct item_record *r, struct index_row *out)
         .is_partial = r->chosen != NULL && !bitfield_is_full(r->chosen),
         .is_original = r->is_original,
         .is_adopted = r->is_adopted,
+        .is_shared = r->is_shared,
         .is_sequential = r->is_sequential,
         .is_withdrawn = r->is_withdrawn,
         .needs_details = true,

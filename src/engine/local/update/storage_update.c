@@ -302,6 +302,8 @@ static int find_base(struct opener *o)
     }
     if (o->w->previous == NULL) { /* so far it says that its place was named */
         o->r->is_further &= o->has_main || o->was_further;
+    } else {
+        o->r->is_shared |= o->w->previous->is_shared;
     }
     o->r->entry = ITEM_ENTER_COPY; /* of the next opening */
     if (!o->is_found || o->r->is_further) {

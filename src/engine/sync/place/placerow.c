@@ -91,6 +91,7 @@ void placerow_set_back(struct core *c, struct index_row *row)
 static void set_place(struct item_record *r, const struct placerow_files *at)
 {
     r->is_original = !at->stays_download;
+    r->is_shared = at->stays_download;
     r->is_adopted |= at->stays_download;
     mem_set_string(&r->directory, at->directory);
     mem_set_string(&r->file_name, at->name);
@@ -181,6 +182,7 @@ static bool move_idle(struct core *c, struct index_row *row,
     moved.stamp = fresh.stamp;
     moved.is_original = fresh.is_original;
     moved.is_adopted = fresh.is_adopted;
+    moved.is_shared = fresh.is_shared;
     row = index_put(c->index, &moved);
     item_save_row(db, row);
     transfer_pool_set_away(c, row, false);

@@ -39,7 +39,7 @@ char *sharing_list_downloads(const struct core *c, const char *group)
     while ((row = index_next(c->index, group, &cursor)) != NULL) {
         size_t size;
 
-        if (!sharing_is_download(row)) {
+        if (!sharing_is_download(row) || row->is_shared) {
             continue;
         }
         size = strlen(row->directory) + strlen(row->file_name) + 2;

@@ -106,7 +106,8 @@ const char *sharing_name(const struct sharecmd *s); /* of the item */
 /* Does a download lie at its place, and not something of the user's? */
 bool sharing_is_download(const struct index_row *row);
 
-/* The places of a group's downloads, for exclusion_add_downloads(); free(). */
+/* The places of a group's downloads that the user has not shared, for
+ * exclusion_add_downloads(); free(). */
 char *sharing_list_downloads(const struct core *c, const char *group);
 
 void sharing_close_first(struct sharing_first *first);

@@ -90,10 +90,10 @@ static void tell_removed(struct transfer *t, const char *changed)
                             "minutes"),
                           name);
     } else if (t->data == TRANSFER_DATA_KEPT && !r->is_original &&
-               r->is_adopted) {
-        text = mem_printf(_("%s is forgotten; %s/%s stays: it was there "
-                            "before, or was shared from there"),
-                          name, r->directory, r->file_name);
+               r->is_adopted && !r->is_shared) {
+        text =
+            mem_printf(_("%s is forgotten; %s/%s stays: it was there before"),
+                       name, r->directory, r->file_name);
     } else if (t->data == TRANSFER_DATA_KEPT) {
         text = mem_printf(_("%s is forgotten; %s/%s stays: it was shared from "
                             "there"),
@@ -222,7 +222,8 @@ static bool is_in_original(const struct transfer *t)
 
     do {
         o = index_next(t->core->index, NULL, &cursor);
-    } while (o != NULL && !(o->is_original && is_nested(o, t->row, place)));
+    } while (o != NULL && !((o->is_original || o->is_shared) &&
+                            is_nested(o, t->row, place)));
     free(place);
     return o != NULL;
 }
