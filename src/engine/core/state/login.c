@@ -247,7 +247,7 @@ static void refuse_password(struct login *l)
 {
     proceed(l, P2P_EAUTH,
             _("Name or password is wrong. The spare password works here, "
-              "too. In the five words, capitals, spaces and hyphens do not "
+              "too. In the five words, capitals, spaces and punctuation do not "
               "matter."));
 }
 
