@@ -208,8 +208,8 @@ bool units_parse_timestamp(const char *text, int64_t *seconds)
         rest = strptime(rest + 1, "%S", &tm);
     }
     is_local = rest == NULL || *rest == '\0';
-    if (!is_local && strchr(has_hour ? "Z+-" : "Z", *rest) != NULL) {
-        rest = strptime(rest, "%z", &zone);
+    if (!is_local && strchr(has_hour ? " Z+-" : "Z", *rest) != NULL) {
+        rest = strcmp(rest, " UTC") == 0 ? "" : strptime(rest, " %z", &zone);
     }
     if (rest == NULL || *rest != '\0') {
         return false;

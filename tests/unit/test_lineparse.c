@@ -387,6 +387,10 @@ static void lineparse_line_joins_date_and_hour(void **state)
         {"revert g f 2026-12-24 18:30Z --only a", "2026-12-24 18:30Z", NULL},
         {"revert g f 2026-12-24 19:30:59+0100", "2026-12-24 19:30:59+0100",
          NULL},
+        {"get g f --version 2026-12-24 15:00 -0330 /to",
+         "2026-12-24 15:00 -0330", "/to"},
+        {"get g f --version 2026-12-24 18:30 UTC", "2026-12-24 18:30 UTC",
+         NULL},
         {"get g f --version 2026-12-24T18:30Z /to", "2026-12-24T18:30Z", "/to"},
     };
     struct lineparse p;

@@ -520,24 +520,36 @@ static const char *version_in(const struct action *a, char **words, size_t i)
     return text_equal(before, "--version") ? words[i] : NULL;
 }
 
-/* A version's date and hour are one word, also without quotes. Returns the new
- * count. */
+/* Appends words[1] to words[0], if that is a time from `offset` on. */
+static bool join_next(char **words, size_t count, size_t offset)
+{
+    char *both = count > 1 ? join(words, 2) : NULL;
+
+    if (both == NULL || !units_parse_timestamp(both + offset, &(int64_t){0})) {
+        free(both);
+        return false;
+    }
+    free(words[0]);
+    free(words[1]);
+    words[0] = both;
+    memmove(words + 1, words + 2, (count - 2) * sizeof *words);
+    return true;
+}
+
+/* A version's date, hour and zone are one word, also without quotes. Returns
+ * the new count. */
 static size_t join_timestamp(const struct action *a, char **words, size_t count)
 {
-    for (size_t i = 0; i + 1 < count; i++) {
+    for (size_t i = 0; i < count; i++) {
         const char *date = version_in(a, words, i);
-        char *both = date != NULL ? join(words + i, 2) : NULL;
 
-        if (both == NULL ||
-            !units_parse_timestamp(both + (date - words[i]), &(int64_t){0})) {
-            free(both);
-            continue;
+        if (date != NULL && strchr(date, ':') == NULL) {
+            const size_t offset = (size_t)(date - words[i]);
+
+            while (join_next(words + i, count - i, offset)) {
+                count--;
+            }
         }
-        free(words[i]);
-        free(words[i + 1]);
-        words[i] = both;
-        count--;
-        memmove(words + i + 1, words + i + 2, (count - i - 1) * sizeof *words);
     }
     return count;
 }
