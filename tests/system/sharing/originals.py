@@ -113,7 +113,8 @@ def file_offered_again(lab: Lab, anna: Client, bob: Client) -> None:
     anna.do('upload_file %s club' % path)
     bob.do('follow club single --once --into ' + bob.home)
     bob.do('stop_share club single')
-    bob.do('upload_file %s club' % place)
+    for _ in range(2):
+        check(not bob.do('upload_file %s club' % place)[0]['original'], 'it can be repeated')
     newest = anna.do('upload_file %s club' % make_file(path, 20))[0]['hash']
     wait_for(lambda: listed(bob)['single']['hash'] == newest, 'the next version')
     bob.do('follow club single --once --into ' + bob.home)

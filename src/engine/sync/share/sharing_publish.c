@@ -226,8 +226,8 @@ static bool is_ahead_of(const struct sharecmd *s, const struct catalog_file *f)
     return old != NULL && s->parent == NULL && old->serial >= f->serial;
 }
 
-/* The stopped download that these files are, if a plain upload_file names its
- * place; else NULL. */
+/* The download that these files are, if a plain upload_file names its place,
+ * and it is stopped or was shared so before; else NULL. */
 static const struct index_row *find_stopped(const struct sharecmd *s)
 {
     const struct index_row *row = index_get(s->core->index, s->manifest->hash);
@@ -235,8 +235,9 @@ static const struct index_row *find_stopped(const struct sharecmd *s)
                           s->item_name == NULL && !s->watches && !s->takes_over;
 
     return is_plain && row != NULL && !row->is_original &&
-                   row->run == INDEX_STOPPED && row->state == INDEX_COMPLETE &&
-                   !row->is_partial && strcmp(row->group, s->group) == 0 &&
+                   (row->run == INDEX_STOPPED || row->is_shared) &&
+                   row->state == INDEX_COMPLETE && !row->is_partial &&
+                   strcmp(row->group, s->group) == 0 &&
                    index_is_at(row, s->directory, s->name)
                ? row
                : NULL;
