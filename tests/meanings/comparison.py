@@ -29,17 +29,26 @@ def in_order(rows: list) -> list:
     return rows
 
 
+def varying_fields(row: dict) -> set[str]:
+    fields = SENTENCES | MEASUREMENTS
+    if 'peers' in row:  # a transfer counts connections, the group's list holders
+        fields.add('seeders')
+    if row.get('state') == 'failed':  # 0.3 zeroes these for a missing place once the row is idle
+        fields |= {'have', 'files_here', 'pieces_have'}
+    return fields
+
+
 def facts(value: Any, site: Site, key: str = '', field: str = '') -> Iterator[tuple[str, Any]]:
     if field == 'warnings':
         yield from ((key + word, 'given') for word in value)
-    elif field in SENTENCES | MEASUREMENTS:
-        yield key, '(%s)' % type(value).__name__
     elif isinstance(value, dict):
         yield key, sorted(value) if isinstance(value, Names) else '(object)'
+        varying = varying_fields(value)
         for name, part in value.items():
-            # In a transfer, unlike in the group's list, seeders are connections.
-            is_peers = name == 'seeders' and 'peers' in value
-            yield from facts(part, site, key + '.' + name, 'peers' if is_peers else name)
+            if name in varying:
+                yield key + '.' + name, '(%s)' % type(part).__name__
+            else:
+                yield from facts(part, site, key + '.' + name, name)
     elif isinstance(value, list):
         yield key, '(array of %d)' % len(value)
         for number, part in enumerate(in_order(value)):
@@ -65,7 +74,7 @@ class Labels:
     def apply(self, value: Any) -> Any:
         if not isinstance(value, str) or len(value) < 8:
             return value
-        return HEX.sub(self.label, value.replace(self.top, '/'))
+        return HEX.sub(self.label, value.replace(self.top, '/').replace('/./', '/'))
 
 
 class Comparison:

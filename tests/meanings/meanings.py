@@ -16,7 +16,7 @@ from releaselib import RELEASE_0_3, release_build
 from scripts import KINDS, kinds_of
 from trial import complaint, first_difference, new_site, play_lines, play_seed, script_text
 
-GATE_SEEDS = 2, 16, 18, 20, 39, 46  # a run of many seeds prints such a set
+GATE_SEEDS = 12, 13, 20, 44, 45, 51  # a run of many seeds prints such a set
 
 
 class Report(NamedTuple):

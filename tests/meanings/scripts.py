@@ -14,7 +14,7 @@ STEPS = 25
 MEMBERS = 'alice', 'laptop', 'bob'
 FILES = 'a.jpg', 'b.jpg', '2025/c.jpg', '2026/d.jpg', '2026/e.jpg'
 NEW_FILES = 'f.jpg', '2026/g.jpg', 'raw/h.cr2', 'my notes.txt', '.hidden', '.Archive/i', 'Thumbs.db'
-PLACES = 'stick/', 'stick/', 'stick/', 'work/', 'second/', 'stick/backup', 'other'
+PLACES = 'stick/', 'stick/', 'stick/', 'work/', 'second/', 'stick/backup', 'other', './'
 OPTIONS = {
     'upload_file': ('--watch', '--replace', '--as'),
     'download_file': ('--only', '--adopt', '--version'),
@@ -186,7 +186,7 @@ class Writer:
         if self.chance(0.3):
             yield step('bob', 'follow', 'club', '--hidden')
         else:
-            yield from self.fetch('bob', 'album', *self.maybe(0.6, './'))
+            yield from self.fetch('bob', 'album', *self.maybe(0.6, '~/'))
 
     def share_more(self) -> Steps:
         computer, path = self.random.choice(
@@ -257,16 +257,19 @@ class Writer:
                            *self.maybe(0.8, '--as', one.name.split('/')[-1], '--replace'))
             elif self.chance(0.8):
                 yield one.command('download_file', new, *self.maybe(0.4, '--adopt'))
+                if self.chance(0.4):
+                    yield one.command('remove')
 
     def adopt(self) -> Steps:
-        if not self.exists('bob', 'mine'):
-            yield step('bob', 'write', 'mine/album/a.jpg', 'mine/album/own.txt')
-            yield step('bob', 'download_file', 'club', 'album', 'mine/',
-                       *self.maybe(0.8, '--adopt'))
+        computer = self.random.choice(['bob', 'laptop', 'laptop'])
+        yield step(computer, 'write', 'mine/album/a.jpg', 'mine/album/own.txt')
+        yield step(computer, 'download_file', 'club', 'album', 'mine/', *self.maybe(0.8, '--adopt'))
+        if self.chance(0.6):
+            yield step(computer, 'remove', 'club', 'album')
 
     def second_computer(self) -> Steps:
         if not any(row['name'] == 'album' for row in self.rows['laptop']):
-            yield from self.fetch('laptop', 'album', './')
+            yield from self.fetch('laptop', 'album', '~/')
         for one in self.pick([one for one in self.copies() if one.computer == 'laptop']):
             if self.chance(0.7):
                 yield from self.edit('laptop', one.path)
@@ -311,6 +314,8 @@ class Writer:
                 yield step(one.computer, 'upload_file', one.path, 'club')
             elif self.chance(0.6):
                 yield from self.fetch(one.computer, one.name, *self.maybe(0.5, one.path))
+                if self.chance(0.3):
+                    yield one.command('remove')
 
     def go_back(self) -> Steps:
         if not self.version('album', True):
