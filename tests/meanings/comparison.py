@@ -45,8 +45,8 @@ def facts(value: Any, site: Site, key: str = '', field: str = '') -> Iterator[tu
         yield key, sorted(value) if isinstance(value, Names) else '(object)'
         varying = varying_fields(value)
         for name, part in value.items():
-            if name in varying:
-                yield key + '.' + name, '(%s)' % type(part).__name__
+            if name in varying:  # givers is null if the disk had every block first
+                yield key + '.' + name, '(%s)' % type('' if name == 'givers' else part).__name__
             else:
                 yield from facts(part, site, key + '.' + name, name)
     elif isinstance(value, list):
