@@ -17,7 +17,7 @@ EXTRA_DIST = .clang-format .clang-tidy .flake8 autogen.sh quickstart HACKING SEC
 	src/layers tests/check-layers tests/check-circles tests/check-source \
 	tests/check-format tests/check-hardening tests/check-po tests/check-needs \
 	tests/run-python tests/run-test tests/run-each tests/lint tests/lint-c \
-	tests/build-release tests/buildlib.sh tests/dearest-steps \
+	tests/build-release tests/buildlib.sh tests/costliest-steps \
 	tests/select-tests
 noinst_LIBRARIES =
 bin_PROGRAMS =
@@ -217,7 +217,7 @@ $(chaos_parts): $(long_needs)
 	$(run_each) $(CHAOS_SECONDS) chaos
 
 distclean-local:
-	rm -rf clang tsan sanitize releases portable again check-*.log
+	rm -rf clang tsan sanitize releases cache portable again check-*.log
 
 # One after the other, also after a failure: each part needs the whole machine.
 long_parts = check-clang $(tsan_parts) check-dist check-debs check-portable \

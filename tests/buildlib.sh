@@ -2,7 +2,7 @@
 # shellcheck shell=sh
 # What quickstart, the gate and their scripts share: timing, quick builds, the cache.
 
-# timed COMMAND...: end its output with what it cost, for dearest-steps.
+# timed COMMAND...: end its output with what it cost, for costliest-steps.
 timed() (
     began=$(date +%s)
     ("$@")
@@ -30,9 +30,9 @@ quick_linker() {
 # cache_directory NAME: make and print a directory for results that outlast a checkout.
 # Its users touch a file at each use; after 30 days without one, the file goes.
 cache_directory() (
-    directory=${XDG_CACHE_HOME:-${HOME-}/.cache}/p2ptui-build/$1
+    directory=${XDG_CACHE_HOME:-${HOME:-/dev/null}/.cache}/p2ptui-build/$1
     if ! mkdir -p "$directory" 2>/dev/null || [ ! -w "$directory" ]; then
-        directory=${builddir:-$PWD}/cache/$1
+        directory=${builddir:-build}/cache/$1
         mkdir -p "$directory" || exit 1
     fi
     find "$directory" -type f -mtime +30 -delete
