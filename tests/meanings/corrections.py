@@ -3,6 +3,7 @@
 
 To add one, give it a row in CORRECTIONS and the same text in NEWS, under "Corrected results".
 corrected.py compares the two lists and plays each example."""
+import re
 from typing import Callable, NamedTuple, Optional
 
 from comparison import Differences
@@ -51,14 +52,27 @@ def is_offered_again(s: Situation) -> bool:
                                for fact, values in s.differences.items())
 
 
+def has_unquoted_hour(s: Situation) -> bool:
+    own = 'answer.', 'files.' + s.step.computer
+    return (re.search(r' --version \d{4}-\d\d-\d\d \d\d:\d\d', s.step.line) is not None
+            and all(fact.startswith(own) for fact in s.differences))
+
+
 CORRECTIONS = [
     Correction(
         'upload_file at the place of a stopped, unchanged download, to its own group and without '
-        '--watch, --as or --replace, offers it again. It goes on being followed, and remove still '
-        'spares it. 0.3.0 made it an original, which got no further versions.',
+        '--watch, --as or --replace, offers it again. It stays the main copy and goes on being '
+        'followed, and remove still spares it. 0.3.0 made it an original, which got no further '
+        'versions.',
         is_offered_again,
         ['alice: write notes.txt', 'alice: upload_file notes.txt club', 'bob: follow club',
          'bob: stop_share club notes.txt', 'bob: upload_file club/notes.txt club']),
+    Correction(
+        'The time of a version is read in the time zone of the command, and needs no quotes. '
+        '0.3.0 read it in the zone of the engine, and took an unquoted hour for the destination.',
+        has_unquoted_hour,
+        ['alice: write notes.txt', 'alice: upload_file notes.txt club',
+         'alice: download_file club notes.txt --version 2100-01-01 18:30']),
 ]
 
 
