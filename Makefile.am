@@ -211,6 +211,13 @@ check-turns: $(long_needs)
 		$(SHELL) $(srcdir)/tests/run-python \
 		$(srcdir)/tests/system/follow/folder_model.py --turns 1 $(TURN_SEEDS) 20
 
+# Random scripts, on the last release and on this tree.
+MEANING_SEEDS = 500
+check-meanings: $(long_needs)
+	$(AM_TESTS_ENVIRONMENT) $(SHELL) $(srcdir)/tests/run-test \
+		$(SHELL) $(srcdir)/tests/run-python \
+		$(srcdir)/tests/meanings/meanings.py --jobs 6 1 $(MEANING_SEEDS)
+
 CHAOS_SECONDS = 1800
 chaos_parts = check-chaos-1 check-chaos-2
 $(chaos_parts): $(long_needs)
@@ -222,7 +229,7 @@ distclean-local:
 # One after the other, also after a failure: each part needs the whole machine.
 long_parts = check-clang $(tsan_parts) check-dist check-debs check-portable \
 	check-quickstart check-quickstart-test $(full_parts) check-guests \
-	check-timing check-sim check-turns $(chaos_parts)
+	check-timing check-sim check-turns check-meanings $(chaos_parts)
 PARTS = $(long_parts)
 check-long:
 	@status=0; for part in $(PARTS); do \
