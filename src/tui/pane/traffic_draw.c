@@ -22,7 +22,8 @@ struct traffic_layers {
 
 static bool is_of(const struct row_traffic *r, enum traffic_span span)
 {
-    return r->span == span && r->slot_s > 0 && r->slots <= ROWS_RATES;
+    return r->span == span && r->slot_s > 0 && r->slots <= ROWS_RATES &&
+           r->until >= 0;
 }
 
 /* The engine is silent while nothing moves, so time has to pass here. */
