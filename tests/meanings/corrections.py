@@ -14,7 +14,7 @@ class Situation(NamedTuple):
     """A script up to its first difference, with the outcomes of World.play() on the release."""
     steps: list[Step]
     outcomes: list[dict]
-    tree: dict  # the last step's outcome on this tree
+    tree_outcomes: list[dict]
     differences: Differences
 
     @property

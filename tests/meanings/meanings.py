@@ -14,7 +14,8 @@ from clientlib import BUILD, Failure, check, run
 from corrections import correction_for
 from releaselib import RELEASE_0_3, release_build
 from scripts import KINDS, kinds_of
-from trial import complaint, first_difference, new_site, play_lines, play_seed, script_text
+from trial import (complaint, first_difference, is_race, new_site, play_lines, play_seed,
+                   script_text)
 
 GATE_SEEDS = 12, 13, 20, 44, 45, 51  # a run of many seeds prints such a set
 
@@ -27,7 +28,7 @@ class Report(NamedTuple):
     tally: collections.Counter = collections.Counter()  # of (kind of step, exit status)
 
 
-def judge(site, tree, play, shows_script):
+def judge(site, release, tree, play, shows_script):
     situation = first_difference(site, tree, play)
     count = len(situation.steps if situation else play.steps)
     tally = collections.Counter(
@@ -35,7 +36,9 @@ def judge(site, tree, play, shows_script):
         for step, outcome in zip(play.steps[:count], play.outcomes)
         for kind in kinds_of(step, outcome) & KINDS)
     verdict, text = 'the same', script_text(play.steps[:count], play.outcomes) * shows_script
-    if complaint(situation):
+    if complaint(situation) and is_race(site, release, situation):
+        verdict = 'ended by a race that 0.3 has too'
+    elif complaint(situation):
         verdict, text = 'different', complaint(situation)
     elif situation:
         verdict = 'corrected: %.50s...' % correction_for(situation).news
@@ -45,7 +48,8 @@ def judge(site, tree, play, shows_script):
 def try_seed(task):
     site, release, options, seed = task
     try:
-        return judge(site, options.tree, play_seed(site, release, seed), options.verbose)
+        play = play_seed(site, release, seed)
+        return judge(site, release, options.tree, play, options.verbose)
     except (Failure, OSError):
         return Report('broken', traceback.format_exc())
 
@@ -84,7 +88,7 @@ def covering_seeds(seeds, reports):
 
 def play_script(site, release, options):
     lines = filter(str.strip, (re.sub('(^| )#.*', '', line) for line in options.script))
-    report = judge(site, options.tree, play_lines(site, release, lines), True)
+    report = judge(site, release, options.tree, play_lines(site, release, lines), True)
     print(report.text, end='')
     check(report.verdict != 'different', report.verdict)
 
@@ -99,7 +103,7 @@ def play_seeds(site, release, options):
     check(not failed, '%d steps mean the same as in 0.3%s'
           % (steps, ', but for the seeds %s' % failed if failed else ''))
     if len(seeds) > 1:
-        check(left < steps, 'corrections have cut off the smaller part, %d steps' % left)
+        check(left < steps, 'corrections and races have cut off the smaller part, %d steps' % left)
     chosen, unused = covering_seeds(seeds, reports)
     if is_gate:
         check(not unused, 'the seeds use every kind of step %s' % (unused or ''))

@@ -14,6 +14,7 @@ from scripts import Writer
 from world import ACTS, Site, Step, World, enter_namespaces
 
 DAY_S = 86400
+REPLAYS = 40  # the known races of the release take their rarer way in a sixth of the runs
 
 
 class Play(NamedTuple):
@@ -52,14 +53,25 @@ def play_lines(site: Site, build: str, lines: Iterable[str]) -> Play:
 
 def first_difference(site: Site, build: str, play: Play) -> Optional[Situation]:
     """After it the two worlds are no longer alike, so nothing more can be compared."""
-    comparison = Comparison(site)
+    comparison, outcomes = Comparison(site), []
     with World(site, build) as world:
         for count, (step, expected) in enumerate(zip(*play), 1):
-            outcome = world.play(step)
-            differences = comparison.differences(expected, outcome)
+            outcomes.append(world.play(step))
+            differences = comparison.differences(expected, outcomes[-1])
             if differences:
-                return Situation(play.steps[:count], play.outcomes[:count], outcome, differences)
+                return Situation(play.steps[:count], play.outcomes[:count], outcomes, differences)
     return None
+
+
+def is_race(site: Site, release: str, s: Situation, replays: int = REPLAYS) -> bool:
+    """Whether the release too can give exactly the tree's outcomes."""
+    for _ in range(replays):
+        comparison = Comparison(site)
+        with World(site, release) as world:
+            if not any(comparison.differences(world.play(step), outcome)
+                       for step, outcome in zip(s.steps, s.tree_outcomes)):
+                return True
+    return False
 
 
 def brief(step: Step, outcome: dict) -> str:
@@ -81,6 +93,6 @@ def complaint(s: Optional[Situation]) -> str:
     if s is None or correction_for(s):
         return ''
     return '%sThe last step differs. In this tree it answers: %s\n%s' % (
-        script_text(s.steps, s.outcomes), brief(s.step, s.tree) or '-',
+        script_text(s.steps, s.outcomes), brief(s.step, s.tree_outcomes[-1]) or '-',
         ''.join('  %s\n    release: %r\n    tree:    %r\n' % (fact, *values)
                 for fact, values in s.differences.items()))
