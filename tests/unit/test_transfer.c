@@ -30,6 +30,7 @@
 #include "engine/sync/transfer/transfer_choice.h"
 #include "engine/sync/transfer/transfer_decay.h"
 #include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_update.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "engine/sync/transfer/transfer_wait.h"
 #include "lib/sample.h"
@@ -70,7 +71,7 @@ static struct fixture {
     unsigned stamping_count;
     filejob_done_cb on_forgotten;
     const struct filejob_verify_ops *verify;
-    bool deletes;
+    enum filejob_removal removal;
     uint32_t known; /* pieces that are not hashed again */
     void *opened_arg, *forgotten_arg, *verify_arg;
     /* The group. */
@@ -199,13 +200,13 @@ void filejob_verify_cancel(struct filejob_verify *v)
 }
 
 void filejob_forget(struct disk_port *port, struct content *content,
-                    const struct item_record *r, bool delete_data,
+                    const struct item_record *r, enum filejob_removal removal,
                     filejob_done_cb cb, void *arg)
 {
     (void)port;
     (void)content;
     (void)r;
-    f.deletes = delete_data;
+    f.removal = removal;
     f.on_forgotten = cb;
     f.forgotten_arg = arg;
 }
@@ -1144,10 +1145,26 @@ static void transfer_remove_while_loading(void **state)
     assert_answer(4, P2P_EBUSY);
     assert_null(f.on_forgotten);
     swarm_ended();
-    assert_true(f.deletes);
+    assert_int_equal(f.removal, FILEJOB_REMOVE_OURS);
     assert_waits(2);
     forgotten(0);
     assert_answer(2, 0);
+    assert_gone();
+}
+
+/* Its storage is still that of the complete copy. */
+static void transfer_remove_while_reverting(void **state)
+{
+    (void)state;
+    start_sharing();
+    assert_true(transfer_update_lock(f.t));
+    transfer_remove_data(f.t, false, 1);
+    assert_null(f.on_forgotten);
+    transfer_update_unlock(f.t);
+    assert_waits(1);
+    assert_int_equal(f.removal, FILEJOB_REMOVE_STAGING);
+    forgotten(0);
+    assert_answer(1, 0);
     assert_gone();
 }
 
@@ -1167,7 +1184,7 @@ static void transfer_remove_while_opening(void **state)
     assert_answer(1, P2P_ECANCELED);
     opened(0, false);
     assert_answer(3, 0);
-    assert_false(f.deletes);
+    assert_int_equal(f.removal, FILEJOB_REMOVE_NOTHING);
     forgotten(0);
     assert_answer(2, 0);
     assert_gone();
@@ -1196,7 +1213,7 @@ static void transfer_remove_keeps_original(void **state)
     opened(PIECES, false);
     admitted(0);
     transfer_remove_data(f.t, false, 1);
-    assert_false(f.deletes);
+    assert_int_equal(f.removal, FILEJOB_REMOVE_NOTHING);
     forgotten(0);
     assert_answer(1, 0);
     assert_gone();
@@ -1450,6 +1467,7 @@ int main(void)
         TEST(transfer_changed_while_opening),
         TEST(transfer_away_and_back),
         TEST(transfer_remove_while_loading),
+        TEST(transfer_remove_while_reverting),
         TEST(transfer_remove_while_opening),
         TEST(transfer_remove_while_checking),
         TEST(transfer_remove_keeps_original),

@@ -796,7 +796,7 @@ void filejob_verify_cancel(struct filejob_verify *v)
 struct forgetting {
     struct content *content;
     const struct item_record *record; /* borrowed */
-    bool delete_data;
+    enum filejob_removal removal;
     char *changed; /* what stays for that reason, or NULL */
     struct err err;
     filejob_done_cb cb;
@@ -823,7 +823,8 @@ static struct bitfield *find_ours(struct forgetting *f, struct storage *s)
         return r.is_original ? choice_copy(r.chosen)
                              : removal_unchanged(&r, r.chosen, &f->changed);
     }
-    if (storage_is_update(s) || r.is_adopted || r.is_original ||
+    if (f->removal == FILEJOB_REMOVE_STAGING || storage_is_update(s) ||
+        r.is_adopted || r.is_original ||
         (!storage_has_base(s) && bitfield_count(storage_placed(s)) == 0)) {
         return bitfield_new((uint32_t)r.manifest->file_count);
     }
@@ -849,13 +850,15 @@ static void forget_work(void *arg)
     struct profiledb *db = content_db(f->content);
     struct storage *s = content_storage(f->content);
 
-    if (!f->delete_data) {
+    if (f->removal == FILEJOB_REMOVE_NOTHING) {
         item_forget_row(db, item_key(f->record));
     } else if (check_disk(f) == 0 &&
                (f->err.code = storage_rescue_all(s, &f->err)) == 0) {
         struct bitfield *ours = find_ours(f, s);
 
-        f->err.code = removal_take(db, f->record, ours, &f->err);
+        if (check_disk(f) == 0) { /* the search may have hashed for long */
+            f->err.code = removal_take(db, f->record, ours, &f->err);
+        }
         bitfield_free(ours);
     }
 }
@@ -870,7 +873,7 @@ static void forget_done(void *arg)
 }
 
 void filejob_forget(struct disk_port *port, struct content *content,
-                    const struct item_record *r, bool delete_data,
+                    const struct item_record *r, enum filejob_removal removal,
                     filejob_done_cb cb, void *arg)
 {
     struct forgetting *f = mem_calloc(1, sizeof *f);
@@ -885,7 +888,7 @@ void filejob_forget(struct disk_port *port, struct content *content,
 
     f->content = content_ref(content);
     f->record = r;
-    f->delete_data = delete_data;
+    f->removal = removal;
     f->cb = cb;
     f->arg = arg;
     disk_submit(port, &job);

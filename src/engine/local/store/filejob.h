@@ -118,10 +118,16 @@ filejob_verify_start(struct disk_port *port, struct content *content,
 /* No callback follows. */
 void filejob_verify_cancel(struct filejob_verify *v);
 
+enum filejob_removal {
+    FILEJOB_REMOVE_NOTHING,
+    FILEJOB_REMOVE_STAGING, /* only of an unfinished record */
+    FILEJOB_REMOVE_OURS, /* also the unchanged files that we have downloaded */
+};
+
 /* Forget the item, and take its data away when asked to (removal.h). `r` must
  * not be touched until `cb` runs. */
 void filejob_forget(struct disk_port *port, struct content *content,
-                    const struct item_record *r, bool delete_data,
+                    const struct item_record *r, enum filejob_removal removal,
                     filejob_done_cb cb, void *arg);
 
 #endif /* P2P_ENGINE_FILEJOB_H */

@@ -150,12 +150,15 @@ void transfer_finish_removal(struct transfer *t)
         transfer_forget(t);
         return;
     }
-    if (t->is_update && t->record->is_original && t->record->complete) {
+    if (t->is_update && t->record->complete) {
         t->data = TRANSFER_DATA_KEPT; /* only its staging was meant */
     }
     t->jobs++;
     filejob_forget(t->core->port, t->content, t->record,
-                   t->data == TRANSFER_DATA_GOES, on_forgotten, t);
+                   t->data != TRANSFER_DATA_GOES ? FILEJOB_REMOVE_NOTHING
+                   : t->is_update                ? FILEJOB_REMOVE_STAGING
+                                                 : FILEJOB_REMOVE_OURS,
+                   on_forgotten, t);
 }
 
 static void remove_as(struct transfer *t, enum transfer_data data,
