@@ -106,6 +106,19 @@ def removed(lab: Lab, anna: Client, bob: Client) -> None:
     check(tree(bob.home + '/album') == good, 'remove ends only the paused update')
 
 
+def removed_in_repair(lab: Lab, anna: Client, bob: Client) -> None:
+    damage(lab, anna, bob)
+    anna.kill()
+    os.unlink(bob.home + '/album/11.jpg')
+    shell(bob, 'p2ptui --timeout 1 verify club album --repair')
+    wait_for(lambda: row(bob)['state'] == 'waiting', 'the repair to stall')
+    mend(bob)
+    restored = tree(bob.home + '/album')
+    restart(bob)
+    bob.do('remove club album')
+    check(tree(bob.home + '/album') == restored, 'also if the revert has interrupted a repair')
+
+
 def stopped(lab: Lab, anna: Client, bob: Client) -> None:
     damage(lab, anna, bob)
     bob.do('stop_share club album')
@@ -130,8 +143,9 @@ def selection(lab: Lab, anna: Client, bob: Client) -> None:
     rename(album, range(10))
     anna.do('upload_file %s club' % album)
     bob.do('follow club --once --into ' + bob.home)
-    mend(bob)
+    said = shell(bob, 'p2ptui ' + wait_problem(bob, 'mass_change')['command']).stderr
     check(tree(bob.home + '/album') == good, 'a selection is as it was')
+    check('as far as' in said, 'which files it had is not known for certain: ' + said)
 
 
 def refusals(lab: Lab, anna: Client, bob: Client) -> None:
@@ -147,4 +161,5 @@ def refusals(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 run(lambda: run_parts(functools.partial(attack, overwrite), functools.partial(attack, rename),
-                      own_work, unfinished, removed, stopped, withdrawn, selection, refusals))
+                      own_work, unfinished, removed, removed_in_repair, stopped, withdrawn,
+                      selection, refusals))

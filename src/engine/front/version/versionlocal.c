@@ -162,8 +162,13 @@ static char *describe_result(struct versionjob *j, const struct checkout *k)
     char *names, *text;
 
     if (bitfield_count(k->missing) == 0) {
-        return mem_printf(_("%s/%s is restored; its update is paused"),
-                          r->directory, r->file_name);
+        /* The earlier selection is not stored: see choose_removed(). */
+        return mem_printf(
+            r->chosen == NULL
+                ? _("%s/%s is restored; its update is paused")
+                : _("%s/%s is restored as far as the trash still had your "
+                    "selected files; its update is paused"),
+            r->directory, r->file_name);
     }
     names = versionplace_name_missing(j, k->missing);
     text = mem_printf(

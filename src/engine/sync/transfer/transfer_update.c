@@ -99,22 +99,19 @@ bool transfer_update_prepare(struct transfer *older)
 bool transfer_update_lock(struct transfer *t)
 {
     struct profiledb *db = profile_db(t->core->profile);
-    struct item_record *r = transfer_close(t), *base;
+    struct item_record *r = transfer_close(t), *previous;
 
     if (r == NULL) {
         return false;
     }
     t->jobs++;
     t->row->is_paused = t->is_update = true;
-    if (r->complete) {
-        base = item_record_copy(r);
-        item_record_unfinish(r, ITEM_FOLLOW);
-        (void)item_begin(db, base, r,
-                         NULL); /* of one version: it cannot fail */
-        item_record_free(base);
-        t->row->state = INDEX_INCOMPLETE;
-        t->row->needs_details = true;
-    }
+    previous = item_record_copy(r);
+    item_record_unfinish(r, ITEM_FOLLOW);
+    (void)item_begin(db, previous, r, NULL); /* one version: it cannot fail */
+    item_record_free(previous);
+    t->row->state = INDEX_INCOMPLETE;
+    t->row->needs_details = true;
     item_save_row(db, t->row);
     index_changed(t->core->index, t->row);
     return true;
