@@ -137,6 +137,7 @@ def off(home):
         check(said['router'] == 'off' and not home.router.passed_on()
               and process_named(one.host, 'p2p-router') is None,
               'no router is asked with ' + options[-1])
+        check('did not open' not in said['advice'], 'and none is blamed')
 
 
 def trial(home):

@@ -117,6 +117,19 @@ static void append(char **text, char *more)
     free(more);
 }
 
+/* Takes `remedy`. */
+static char *closed_port(const struct hostnews *n, char *remedy)
+{
+    char *text =
+        mem_printf(n->router == PORTMAP_OFF
+                       ? _("p2ptui has not asked your router to open port %d.")
+                       : _("Your router did not open port %d."),
+                   n->local.port);
+
+    append(&text, remedy);
+    return text;
+}
+
 static char *router_advice(const struct hostnews *n)
 {
     const char *first = n->line.trackers[0].host;
@@ -126,9 +139,8 @@ static char *router_advice(const struct hostnews *n)
                             "own. Your provider may give you one."));
     }
     if (ipscope_text(first) == IPSCOPE_FAR) {
-        return mem_printf(_("Your router did not open port %d. Open it by hand "
-                            "(TCP, to %s)."),
-                          n->local.port, n->inside);
+        return closed_port(
+            n, mem_printf(_("Open it by hand (TCP, to %s)."), n->inside));
     }
     if (strcmp(first, n->inside) != 0) {
         return mem_printf(_("%s is a private address that you have named; "
@@ -136,11 +148,11 @@ static char *router_advice(const struct hostnews *n)
                           first);
     }
     /* The line lacks the router's address, which may be a private one. */
-    return mem_printf(
-        _("Your router did not open port %d. If its status page shows a public "
-          "address, open the port by hand (TCP, to %s) and name that address "
-          "with 'host start ADDRESS:%d'."),
-        n->local.port, n->inside, n->local.port);
+    return closed_port(
+        n, mem_printf(_("If its status page shows a public address, open the "
+                        "port by hand (TCP, to %s) and name that address with "
+                        "'host start ADDRESS:%d'."),
+                      n->inside, n->local.port));
 }
 
 static char *advice_of(const struct hostnews *n, const char *dir)
