@@ -86,9 +86,14 @@ static bool needs_status(const struct model *m)
 static const char *why_not_concern(const struct ui *ui,
                                    const struct selection *at)
 {
+    const struct event *s = ui->model.session;
+
     (void)at;
-    return needs_status(&ui->model) || model_concern(&ui->model) != CONCERN_NONE
-               ? NULL
+    if (needs_status(&ui->model) || model_concern(&ui->model) != CONCERN_NONE) {
+        return NULL;
+    }
+    return s != NULL && s->session.problem != NULL
+               ? s->session.problem
                : _("nothing needs your attention");
 }
 

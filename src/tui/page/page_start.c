@@ -37,6 +37,7 @@ static void send_address(struct page *p, enum command_kind kind,
 static void on_reached(struct page *p, const struct event *e)
 {
     (void)e;
+    page_forget_notices(p); /* of the tracker before, and of no login here */
     page_set(p, "reached", page_get(p, "address"));
     page_set(p, "added", "");
     p->table->enter(p);
@@ -352,6 +353,11 @@ static const struct page_line login_lines[] = {
      .when = "awaited",
      .keys = "^F4^",
      .key = KEY_F1 + 3},
+    {.kind = PAGE_BLANK, .when = "silent"},
+    {.kind = PAGE_TEXT,
+     N_("^This tracker does not answer. If your newest recovery note names "
+        "another one, type that one.^"),
+     .when = "silent"},
     {.kind = PAGE_SAYS,
      N_("The tracker sees this password; you choose a new one next."),
      .when = "old"},
@@ -508,11 +514,18 @@ static bool paste_note(struct page *p, const char *text)
     return count >= 3;
 }
 
+static void update_login(struct page *p)
+{
+    page_set_flag(p, "silent",
+                  page_has(p, "me") && !model_is_connected(&p->ui->model) &&
+                      text_equal(page_get(p, "address"), page_get(p, "host")));
+}
+
 static void hear_login(struct page *p, const struct event *e);
 
 static const struct page_table login_page = {
-    login_lines, .enter = log_in, .key = login_key, .paste = paste_note,
-    .hear = hear_login};
+    login_lines,         .enter = log_in,    .key = login_key,
+    .paste = paste_note, .hear = hear_login, .update = update_login};
 
 static void turn_to_login(struct page *p)
 {

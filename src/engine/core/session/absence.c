@@ -16,6 +16,7 @@
 #include "util/intl.h"
 #include "util/ipscope.h"
 #include "util/mem.h"
+#include "util/text.h"
 #include "util/units.h"
 
 #define ABSENCE_KEY "absence/%s"
@@ -89,8 +90,10 @@ static void describe(struct uplink_away *a, const struct uplink *u)
     }
 }
 
-/* Not if a tracker elsewhere answers, or the silent one is on this computer. */
-static void blame_network(struct uplink_away *a, const struct uplinks *l)
+/* Not if a tracker elsewhere answers, or the silent one is on this computer.
+ * After the theft of a tracker, no member tells its owner of the lock-out. */
+static void blame_network(struct uplink_away *a, const struct uplinks *l,
+                          const char *user)
 {
     struct err e;
 
@@ -104,8 +107,12 @@ static void blame_network(struct uplink_away *a, const struct uplinks *l)
         }
     }
     err_set(&e, P2P_ENOTRACKER,
-            _("this network probably blocks p2ptui, unless everybody is "
-              "offline: no member answers, and %s"),
+            text_equal(a->owner, user)
+                ? _("no member answers, and %s. If you have locked that "
+                    "computer out, log in here with your new recovery note; if "
+                    "not, this network may block p2ptui")
+                : _("this network probably blocks p2ptui, unless everybody is "
+                    "offline: no member answers, and %s"),
             a->text);
     memcpy(a->text, e.text, sizeof a->text);
 }
@@ -176,7 +183,7 @@ static void update(struct uplink_away *a, const struct uplinks *l,
     } else if (is_ours) {
         describe(a, u);
         if (l->is_isolated) {
-            blame_network(a, l);
+            blame_network(a, l, profile_user(u->profile));
         }
         a->may_have_moved = may_have_moved(a, l);
     }
