@@ -53,6 +53,8 @@ def forget_tracker(screen) -> None:
     screen.wait('Forget a tracker')
     steps.press_until_shown(screen, 'Down', '▌Forget a tracker')
     screen.keys('Enter')
+    print(screen.wait('Forget this tracker'))
+    steps.press_until_gone(screen, 'y', 'Forget this tracker')
     screen.wait('1 of 2 up')
 
 

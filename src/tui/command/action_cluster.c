@@ -7,6 +7,7 @@
 
 #include "msgq/event.h"
 #include "tui/command/action.h"
+#include "tui/form/confirm.h"
 #include "tui/form/form.h"
 #include "tui/pane/cluster_state.h"
 #include "tui/pane/cluster_words.h"
@@ -55,6 +56,14 @@ static bool is_said(const struct ui *ui, const struct ui_request *r)
     (void)r;
     return n != NULL && n->group == NULL && n->name != NULL &&
            n->time + CLUSTER_SECONDS >= ui_wall(ui);
+}
+
+static void ask_to_forget(struct ui *ui, struct command *c)
+{
+    confirm(ui, c, mem_strdup(_("Forget this tracker?")),
+            mem_printf(_("p2ptui no longer connects to %s. Your files stay."),
+                       c->text),
+            _("Forget"), _("Cancel"));
 }
 
 /* ---- Details ---------------------------------------------------------- */
@@ -167,7 +176,8 @@ static const struct action rows[] = {
      NULL, "tracker forget", NULL, "HOST:PORT",
      N_("remove a tracker from the list"),
      ACTION_ANYWHERE, COMMAND_TRACKER_FORGET, .takes_away = true,
-     .offline = true, .done = N_("The tracker is forgotten")},
+     .offline = true, .ask = ask_to_forget,
+     .done = N_("The tracker is forgotten")},
     {"tracker.retry", ACTION_MENU_CLUSTER, N_("Try again now"), "r", N_("Retry"),
      "tracker retry", NULL, "",
      N_("connect at once to all unreachable trackers"),
