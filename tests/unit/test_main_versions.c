@@ -293,7 +293,7 @@ static void a_friend_leaves_warnings_in_sight(void **state)
     screen_tick(s.screen, s.now_ms += TOAST_WARNING_MS);
     assert_true(stage_shows(&s, "ben joined"));
     edit_songs(&s);
-    assert_true(stage_shows(&s, "This copy differs"));
+    assert_true(stage_shows(&s, "do not reach the group"));
     stage_close(&s);
 }
 

@@ -164,7 +164,7 @@ static bool tell_taking(struct ui *ui, struct command *c)
 /* clang-format off */
 static const struct action rows[] = {
     /* The first row: the key of file.verify means it for a damaged copy. */
-    {"file.repair", ACTION_MENU_FILE, N_("Damaged files"), NULL, NULL,
+    {"file.repair", ACTION_MENU_FILE, N_("Edited or damaged"), NULL, NULL,
      NULL, NULL, "GROUP FILE",
      N_("restore what differs from the shared version; yours goes to the trash"),
      ACTION_IN_FILES, ACTION_LOCAL, .why_not = why_not_repair, .run = form_repair},

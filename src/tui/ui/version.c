@@ -142,10 +142,12 @@ bool version_advice(const struct main_item *item, bool is_brief, char *out,
 
     version_counts(item, false, summary, sizeof(summary));
     if (version_is_damaged(item)) {
-        snprintf(out, size, "%s",
-                 is_brief
-                     ? _("This copy differs.  v Restore")
-                     : _("This copy differs from what was shared.  v Restore"));
+        snprintf(
+            out, size, "%s",
+            is_brief ? _("This copy differs.  v Restore")
+            : item->transfer->has_decayed
+                ? _("This copy differs from what was shared.  v Restore")
+                : _("Changes in this copy do not reach the group.  v Restore"));
     } else if (summary[0] != '\0' && is_brief) {
         snprintf(out, size, "%s", summary);
     } else if (version_has_changes(item)) {
