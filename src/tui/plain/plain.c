@@ -561,12 +561,8 @@ static void finish(struct plain *p, struct event *e)
 
         say(p, 1, plainout_code(rows_value(&e->rows, key), isatty(1)));
     }
-    if (c->kind == COMMAND_LINK) {
-        say_unless_quiet(p, plainout_link(&e->rows));
-    }
-    if (c->kind == COMMAND_HOST_ASK || c->kind == COMMAND_HOST_FOR) {
-        say_unless_quiet(p, plainout_next(&e->rows));
-    }
+    say_unless_quiet(
+        p, plainout_remark(c, &e->rows, !p->setup->reads_input && isatty(2)));
 }
 
 static void on_reply(struct plain *p, struct event *e)

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "msgq/command.h"
 #include "msgq/event.h"
 #include "msgq/leftout.h"
 #include "msgq/rowfield.h"
@@ -631,7 +632,7 @@ char *plainout_code(const char *line, bool is_terminal)
     return take_text(&b);
 }
 
-char *plainout_link(const struct rows *link)
+static char *plainout_link(const struct rows *link)
 {
     struct buf b;
 
@@ -656,7 +657,7 @@ char *plainout_link(const struct rows *link)
     return take_text(&b);
 }
 
-char *plainout_next(const struct rows *r)
+static char *plainout_next(const struct rows *r)
 {
     struct buf b;
 
@@ -664,6 +665,33 @@ char *plainout_next(const struct rows *r)
     buf_append_text(&b, "\n");
     put_lines(&b, rows_value(r, "next"));
     return take_text(&b);
+}
+
+static char *plainout_saved(const struct rows *r)
+{
+    char *path, *text;
+
+    if (r->kind != ROWS_TRANSFERS || r->count != 1 ||
+        r->transfers->path == NULL) {
+        return mem_strdup("");
+    }
+    path = text_safe_string(r->transfers->path);
+    text = mem_printf(_("Saved as %s\n"), path);
+    free(path);
+    return text;
+}
+
+char *plainout_remark(const struct command *c, const struct rows *r,
+                      bool names_place)
+{
+    if (c->kind == COMMAND_LINK) {
+        return plainout_link(r);
+    }
+    if (c->kind == COMMAND_HOST_ASK || c->kind == COMMAND_HOST_FOR) {
+        return plainout_next(r);
+    }
+    return c->kind == COMMAND_DOWNLOAD_FILE && names_place ? plainout_saved(r)
+                                                           : mem_strdup("");
 }
 
 static void put_warning(struct buf *out, char **warnings, const char *word,

@@ -12,6 +12,7 @@
 #include "tui/setting/setting.h"
 
 struct buf;
+struct command;
 struct event;
 struct rows;
 
@@ -63,11 +64,10 @@ void plainout_add_settings(struct event *e, const struct settings *s,
 /* To the words of struct plainout_warnings, which are NULL at first. */
 void plainout_add_warning(char **warnings, const char *word);
 
-/* What people read beside the URL of a new link; free(). */
-char *plainout_link(const struct rows *link);
-
-/* What to do with the message of 'host ask' or 'host for'; for free(). */
-char *plainout_next(const struct rows *r);
+/* What people read below the answer to `c`, or ""; free(). `names_place`: also
+ * where a download lies, for a person who gets no notice of that. */
+char *plainout_remark(const struct command *c, const struct rows *r,
+                      bool names_place);
 
 /* Warnings that a new invitation or link does not work everywhere or always;
  * free(). Their words are added to `warnings`. `runs_on`: the engine stays. */

@@ -50,7 +50,7 @@ def with_questions(alice: Shell, bob: Shell) -> None:
     said = on_terminal(bob, *join)
     check('Recovery note' in said and [get] == [
         shlex.split(line) for line in re.findall(r'^    p2ptui (.*)', said, re.M)], 'bob is in')
-    bob.do(*get)
+    check('Saved as %s\n' % Path(bob.home, ALBUM) in on_terminal(bob, *get), 'get says where')
     check(Path(bob.home, ALBUM, 'beach.jpg').read_text() == 'sand', 'and has the album')
     check(']: ' not in on_terminal(alice, 'share', ALBUM), 'the second time nothing is asked')
 
