@@ -112,10 +112,10 @@ def repair(bob, path):
     with open(path, 'r+b') as photo:
         photo.write(b'damage')
     bob.keys('v')
-    bob.wait('v Restore|Cannot verify')
+    bob.wait('✗ .*some pieces|Cannot verify')
     if bob.line('Cannot verify'):
         steps.press_until_gone(bob, 'Enter', 'Cannot verify')
-    else:  # a slow answer opens no dialog; the status line names the key
+    else:  # a slow answer opens no dialog; it stays in the status line
         bob.keys('v')
     bob.wait('Restore the shared version')
     steps.press_until_gone(bob, 'y', 'Restore the shared version')
