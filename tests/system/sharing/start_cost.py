@@ -1,11 +1,15 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """A start with many served files does not rewrite their stored list, however late the tracker."""
+import os
+
 from clientlib import NO_TIMEOUTS, Client, Lab, check, run, wait_for
 from costlib import counter, late_tracker, write_photos
 from placelib import listed
 
 FILES = 5200  # more than GROUPFILES_LARGE
+# ThreadSanitizer writes a file of its own at each start.
+SANITIZER_BYTES = 512 * 1024 if os.environ.get('INSTRUMENTED') == '' else 0
 
 
 def rounds(anna: Client, state: str) -> int:
@@ -25,7 +29,7 @@ def main() -> None:
         wait_for(lambda: rounds(anna, 'checking'), 'the list to be taken')
         anna.do('limit down 1M')  # waits for the profile
         written = counter(anna, 'io', 'wchar')
-        check(written < 300000, 'the start has written %d bytes' % written)
+        check(written < 300000 + SANITIZER_BYTES, 'the start has written %d bytes' % written)
         check(len(listed(anna)) == FILES, 'all files are listed')
 
 
