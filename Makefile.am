@@ -132,13 +132,13 @@ check-shard:
 	$(MAKE) $(AM_MAKEFLAGS) check-am TESTS="$$(printf '%s\n' $(TESTS) | \
 		awk 'NR % $(SHARDS) == $(SHARD) % $(SHARDS)' | xargs)"
 
-# All tests under ThreadSanitizer.
+# All tests under ThreadSanitizer. Below -O2 it checks each variable of SHA-256.
 tsan_parts = check-tsan-1 check-tsan-2 check-tsan-3 check-tsan-4
 $(tsan_parts):
 	$(MKDIR_P) tsan releases
 	test -e tsan/releases || ln -s ../releases tsan/releases
 	ln -sfn ../nginx tsan/nginx
-	cd tsan && '$(abs_top_srcdir)/configure' --quiet --enable-sanitizers=thread CFLAGS='-O1 -g'
+	cd tsan && '$(abs_top_srcdir)/configure' --quiet --enable-sanitizers=thread CFLAGS='-O2 -g'
 	$(MAKE) $(AM_MAKEFLAGS) $(jobs) -C tsan all
 	part=$@; set -- $(tsan_parts); \
 		$(MAKE) $(AM_MAKEFLAGS) $(jobs) -C tsan check-shard SHARD=$${part##*-} SHARDS=$$#

@@ -24,7 +24,7 @@ import threading
 import time
 
 BUILD = os.environ.get('builddir', '.')
-# Seconds. ThreadSanitizer hashes some 15 MiB a second, and less on a busy machine.
+# Seconds. Programs are many times slower under ThreadSanitizer.
 DEADLINE = 600 if os.environ.get('INSTRUMENTED') == '' else 120
 # Options that put the timeouts beyond DEADLINE: what still happens did not wait for one.
 NO_TIMEOUTS = ['--set', 'timeout.connect=300', '--set', 'timeout.request=600',
