@@ -239,8 +239,8 @@ static void enter_has_one_meaning(void **state)
     assert_true(stage_shows(&s, "Enter Open"));
     e->user = mem_strdup("bob");
     stage_post(&s, e);
-    assert_true(stage_shows(&s, "Enter Look"));
-    assert_false(stage_shows(&s, "Enter Open"));
+    assert_true(stage_shows(&s, "! Look"));
+    assert_true(stage_shows(&s, "Enter Open"));
 }
 
 static void own_tracker_has_no_address(void **state)

@@ -422,10 +422,6 @@ static void view_key(struct screen *s, int key)
         prompt_open(&s->prompt, "");
         return;
     }
-    if (key == KEY_RETURN && statusline_takes_enter(s->ui)) {
-        page_concern(s->ui);
-        return;
-    }
     if (key == 'c' && s->ui->view_id == VIEW_MAIN &&
         !model_is_logged_in(&s->ui->model)) {
         page_start(s->ui); /* it creates the account as well */

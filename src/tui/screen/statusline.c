@@ -273,25 +273,10 @@ static bool warns(const struct ui *ui, int columns, char *out, size_t size)
             version_advice(item, columns < STATUS_MICRO, out, size));
 }
 
-bool statusline_takes_enter(const struct ui *ui)
-{
-    const struct event *s = ui->model.session;
-    char warning[WORDING_SENTENCE];
-
-    return model_concern(&ui->model) == CONCERN_FRIEND &&
-           model_problem(&ui->model, NULL, NULL) == NULL &&
-           model_no_tracker(&ui->model, NULL) == NULL &&
-           !warns(ui, 0, warning, sizeof(warning)) && ui->toast.text == NULL &&
-           s != NULL && s->session.problem == NULL &&
-
-           (tables_contexts(ui) & ACTION_IN_FILES) != 0;
-}
-
 static void friend_came(const struct ui *ui, int room, char *out, size_t size)
 {
     const struct event *told = ui->model.concerns[CONCERN_FRIEND];
-    const char *key =
-        statusline_takes_enter(ui) ? _("Enter Look") : _("! Look");
+    const char *key = _("! Look");
 
     snprintf(out, size, "%s  %s", told->text, key);
     if (cell_width(out) > room) {
@@ -658,9 +643,6 @@ static void name_action(struct key_line *l, const struct action *a)
     }
     for (int i = 0; i < l->count; i++) {
         word = l->named[i] == meant ? NULL : word;
-    }
-    if (statusline_takes_enter(l->ui) && strcmp(a->key, "Enter") == 0) {
-        word = NULL; /* the line above says what it does now */
     }
     if (word != NULL && l->count < STATUS_KEYS) {
         l->named[l->count++] = meant;

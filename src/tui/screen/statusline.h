@@ -14,9 +14,6 @@ struct ui;
 /* The notice at the left, the rates at the right. */
 void statusline_draw(const struct ui *ui, struct canvas *c, int y);
 
-/* Does it say "Enter Look" now? */
-bool statusline_takes_enter(const struct ui *ui);
-
 /* The same place for what a dialog says. */
 void statusline_say(struct canvas *c, int y, enum notice_level level,
                     const char *text);
