@@ -539,6 +539,24 @@ static void leaving_a_group_names_what_is_only_here(void **state)
     stage_close(&s);
 }
 
+static void a_mass_change_waits_for_a_key(void **state)
+{
+    struct event *e = fixture_group_notice(NOTICE_WARNING, 0, "8 of 8 files");
+    struct stage s;
+
+    (void)state;
+    open_items(&s, GLYPH_FULL);
+    e->warning = mem_strdup("most_changed");
+    stage_post(&s, e);
+    stage_post(&s, fixture_group_notice(NOTICE_DONE, 0, "Published"));
+    screen_tick(s.screen, s.now_ms += 60000);
+    screen_tick(s.screen, s.now_ms += 60000);
+    assert_true(stage_shows(&s, "8 of 8 files"));
+    stage_key(&s, 'j');
+    assert_false(stage_shows(&s, "8 of 8 files"));
+    stage_close(&s);
+}
+
 static void a_file_comes_back_from_the_trash(void **state)
 {
     struct command *c;
@@ -729,6 +747,7 @@ int main(void)
         cmocka_unit_test(following_is_offered_after_joining),
         cmocka_unit_test(the_last_copy_asks_despite_the_setting),
         cmocka_unit_test(leaving_a_group_names_what_is_only_here),
+        cmocka_unit_test(a_mass_change_waits_for_a_key),
         cmocka_unit_test(a_file_comes_back_from_the_trash),
         cmocka_unit_test(a_file_comes_back_from_a_version),
         cmocka_unit_test(a_version_shows_untidy_files),
