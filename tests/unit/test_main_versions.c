@@ -557,6 +557,26 @@ static void a_mass_change_waits_for_a_key(void **state)
     stage_close(&s);
 }
 
+static void a_note_is_not_called_well(void **state)
+{
+    struct event *e;
+    struct stage s;
+
+    (void)state;
+    open_items(&s, GLYPH_FULL);
+    stage_type(&s, ":status\r");
+    e = reply_to(&s, COMMAND_STATUS, ROWS_STATUS);
+    *(struct row_status *)rows_add(&e->rows) = (struct row_status){
+        .kind = STATUS_NO_TRACKER, .message = mem_strdup("No answer")};
+    stage_post(&s, e);
+    assert_true(stage_shows(&s, "Worth knowing"));
+    stage_key(&s, KEY_ESCAPE);
+    stage_type(&s, ":status\r");
+    stage_post(&s, reply_to(&s, COMMAND_STATUS, ROWS_STATUS));
+    assert_true(stage_shows(&s, "All is well on this computer"));
+    stage_close(&s);
+}
+
 static void a_file_comes_back_from_the_trash(void **state)
 {
     struct command *c;
@@ -748,6 +768,7 @@ int main(void)
         cmocka_unit_test(the_last_copy_asks_despite_the_setting),
         cmocka_unit_test(leaving_a_group_names_what_is_only_here),
         cmocka_unit_test(a_mass_change_waits_for_a_key),
+        cmocka_unit_test(a_note_is_not_called_well),
         cmocka_unit_test(a_file_comes_back_from_the_trash),
         cmocka_unit_test(a_file_comes_back_from_a_version),
         cmocka_unit_test(a_version_shows_untidy_files),

@@ -93,7 +93,8 @@ void page_status(struct ui *ui, struct ui_request *r, struct event *e)
     const char *title = status_count_problems(&e->rows) > 0 ||
                                 model_no_tracker(&ui->model, NULL) != NULL
                             ? _("What needs you")
-                            : _("All is well");
+                        : e->rows.count > 0 ? _("Worth knowing")
+                                            : _("All is well on this computer");
     struct rows *entries;
     struct dialog *d;
     struct part *list;
