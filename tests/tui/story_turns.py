@@ -43,18 +43,18 @@ def downloaded_album(ann: Screen, laptop: Client, lab: Lab) -> None:
     wait_for((there / 'hill.jpg').exists, 'the photo of the second computer')
 
 
-def same_on_both(ann: Screen, laptop: Client, lab: Lab) -> None:
-    there, here = Path(lab.path('lap', 'hike')), Path(lab.path('desk', 'hike'))
+def same_on_both(ann: Screen, laptop: Client, lab: Lab, name: str, *keys: str) -> None:
+    there, here = Path(lab.path('lap', name)), Path(lab.path('desk', name))
     there.mkdir()
     (there / 'sea.jpg').write_text('sea')
     laptop.do('upload_file %s family --watch' % there)
-    laptop.do('follow family hike')
-    ann.type(':filter hike\n')
-    ann.wait('hike/', 'Your copies elsewhere: laptop', 'd Download')
-    ann.keys('d')
+    laptop.do('follow family ' + name)
+    ann.type(':filter %s\n' % name)
+    ann.wait(name + '/', 'Your copies elsewhere: laptop', 'd Download')
+    ann.keys(*keys)
     print(ann.wait('Keep this the same on both'))
     steps.press_until_gone(ann, 'y', 'same on both')
-    ann.wait('go both ways')
+    ann.wait(name + ' now go both ways')
     (here / 'hill.jpg').write_text('hill')
     wait_for((there / 'hill.jpg').exists, 'a photo from here')
     (there / 'sea.jpg').unlink()
@@ -101,7 +101,8 @@ def main() -> None:
         deleted_photo(ann, desk, lap, ('Right', 'Enter'), 'Enter')
         deleted_photo(ann, desk, lap, ('Down', 'Enter'), 'p')
         downloaded_album(ann, laptop, lab)
-        same_on_both(ann, laptop, lab)
+        same_on_both(ann, laptop, lab, 'hike', 'd')
+        same_on_both(ann, laptop, lab, 'walk', 'F', 'Enter')
 
 
 clientlib.run(main)

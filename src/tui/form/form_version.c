@@ -8,6 +8,7 @@
 
 #include "tui/form/confirm.h"
 #include "tui/form/form.h"
+#include "tui/form/form_turn.h"
 #include "tui/setting/pathname.h"
 #include "tui/setting/setting.h"
 #include "tui/ui/main_state.h"
@@ -110,6 +111,9 @@ static bool on_follow(struct ui *ui, struct dialog *d, int button)
         return false;
     }
     c->options |= button == FOLLOW_ADOPT ? COMMAND_OPTION_ADOPT : 0;
+    if (c->name != NULL) {
+        form_turn_expect(ui, c);
+    }
     return form_answer(ui, d, FORM_SEND);
 }
 
