@@ -490,7 +490,7 @@ static void following_is_offered_after_joining(void **state)
     e->rows.groups[0].role = GROUP_MEMBER;
     stage_post(&s, e);
     screen_tick(s.screen, s.now_ms += 60000);
-    assert_true(stage_shows(&s, "F downloads this group"));
+    assert_true(stage_shows(&s, "F downloads a folder or the whole group"));
     stage_key(&s, 'F');
     stage_key(&s, KEY_RETURN);
     c = stage_take(&s, COMMAND_FOLLOW);

@@ -200,7 +200,7 @@ static void ask_to_follow(struct ui *ui, const struct row_follow *rule,
     if (exists) {
         dialog_add_button(d, VERSION_OTHER, _("Turn off"), 0);
     } else if (rule->label != NULL) {
-        dialog_add_button(d, FOLLOW_GROUP, _("The group"), 0);
+        dialog_add_button(d, FOLLOW_GROUP, _("Whole group"), 0);
     }
     dialog_add_button(d, FORM_BROWSE, _("Browse"), 0);
     dialog_add_button(d, FOLLOW_MORE, _("More"), 0);

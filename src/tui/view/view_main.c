@@ -626,8 +626,9 @@ static bool advises(const struct ui *ui, char *out, size_t size)
         return false;
     }
     snprintf(out, size, "%s",
-             is_brief ? _("F gets new files automatically")
-                      : _("F downloads this group's new files automatically"));
+             is_brief
+                 ? _("F sets up auto-download")
+                 : _("F downloads a folder or the whole group automatically"));
     return true;
 }
 
