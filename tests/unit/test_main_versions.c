@@ -594,6 +594,7 @@ static void a_file_comes_back_from_the_trash(void **state)
             .place = mem_printf("/trash/%d/recipes/pea.txt", day)};
     }
     stage_post(&s, e);
+    assert_true(stage_shows(&s, "see Versions"));
     assert_true(stage_shows_at(&s, 40, 12, "pea.txt"));
     stage_type(&s, "j\r\r");
     c = stage_take(&s, COMMAND_RESTORE);

@@ -497,6 +497,9 @@ void form_trash(struct ui *ui, struct ui_request *r, struct event *e)
     title = mem_printf("%s (%s)", _("Trash"), units_size(total, size));
     d = form_list(title, e, on_trash);
     free(title);
+    dialog_add_blank(d);
+    dialog_add_text(d, _("For a file that you deleted yourself, see Versions "
+                         "(V), then Changes."));
     dialog_add_button(d, FORM_SEND, _("Restore"), 'r');
     dialog_add_button(d, TRASH_EMPTY, _("Empty it"), 0);
     dialog_add_button(d, FORM_CLOSE, _("Close"), 0);
