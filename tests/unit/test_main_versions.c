@@ -577,6 +577,36 @@ static void a_note_is_not_called_well(void **state)
     stage_close(&s);
 }
 
+static void post_original(struct stage *s, const char *path,
+                          enum transfer_state state)
+{
+    struct event *e = event_new(EVENT_ROWS);
+    struct rows files;
+
+    rows_init(&files, ROWS_FILES);
+    rows_init(&e->rows, ROWS_TRANSFERS);
+    add_item(0, &files, &e->rows);
+    mem_set_string(&e->rows.transfers->path, path);
+    e->rows.transfers->files = files.files->files;
+    e->rows.transfers->state = state;
+    stage_post(s, e);
+    rows_close(&files);
+}
+
+static void a_renamed_folder_shows_both_names(void **state)
+{
+    struct stage s;
+
+    (void)state;
+    open_items(&s, GLYPH_FULL);
+    post_original(&s, "/data/photos", TRANSFER_SHARING);
+    screen_tick(s.screen, s.now_ms += 60000); /* the band closes */
+    assert_false(stage_shows(&s, "Called"));
+    post_original(&s, "/data/Nice", TRANSFER_SHARING);
+    assert_true(stage_shows(&s, "Called \"Nice\" here"));
+    stage_close(&s);
+}
+
 static void a_file_comes_back_from_the_trash(void **state)
 {
     struct command *c;
@@ -770,6 +800,7 @@ int main(void)
         cmocka_unit_test(leaving_a_group_names_what_is_only_here),
         cmocka_unit_test(a_mass_change_waits_for_a_key),
         cmocka_unit_test(a_note_is_not_called_well),
+        cmocka_unit_test(a_renamed_folder_shows_both_names),
         cmocka_unit_test(a_file_comes_back_from_the_trash),
         cmocka_unit_test(a_file_comes_back_from_a_version),
         cmocka_unit_test(a_version_shows_untidy_files),

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tui/setting/pathname.h"
 #include "tui/terminal/draw.h"
 #include "tui/ui/age.h"
 #include "tui/ui/main_state.h"
@@ -225,12 +226,30 @@ static int draw_places(const struct ui *ui, const char *places,
     return y + 1;
 }
 
+/* Of a folder that its author has renamed; returns the row below it. */
+static int draw_local_name(const struct row_transfer *t, struct canvas *c,
+                           int y)
+{
+    char *text;
+
+    if (t == NULL || !t->is_original || t->files == 0 || t->path == NULL ||
+        text_equal(pathname_base(t->path),
+                   t->item_name != NULL ? t->item_name : t->name)) {
+        return y;
+    }
+    text = mem_printf(_("Called \"%s\" here, but not in the group."),
+                      pathname_base(t->path));
+    y += draw_wrapped(c, 1, y, c->width - 2, 0, c->height - y, ROLE_TEXT, text);
+    free(text);
+    return y;
+}
+
 void main_holders_draw(const struct ui *ui, const struct phrase *summary,
                        struct canvas *c)
 {
     const struct main_item *item = ui->main->band.item;
     const struct row_transfer *t = item->transfer;
-    int y = draw_holders(ui, summary, c) + 1;
+    int y = draw_local_name(t, c, draw_holders(ui, summary, c)) + 1;
 
     if (t != NULL && t->places != NULL && y + 1 < c->height) {
         y = draw_places(ui, t->places, c, y);
