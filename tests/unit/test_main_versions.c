@@ -607,6 +607,18 @@ static void a_renamed_folder_shows_both_names(void **state)
     stage_close(&s);
 }
 
+static void a_whole_folder_waits_for_no_peer(void **state)
+{
+    struct stage s;
+
+    (void)state;
+    open_items(&s, GLYPH_FULL);
+    post_original(&s, "/data/photos", TRANSFER_WAITING);
+    assert_true(stage_shows(&s, "waiting"));
+    assert_false(stage_shows(&s, "It continues"));
+    stage_close(&s);
+}
+
 static void a_file_comes_back_from_the_trash(void **state)
 {
     struct command *c;
@@ -801,6 +813,7 @@ int main(void)
         cmocka_unit_test(a_mass_change_waits_for_a_key),
         cmocka_unit_test(a_note_is_not_called_well),
         cmocka_unit_test(a_renamed_folder_shows_both_names),
+        cmocka_unit_test(a_whole_folder_waits_for_no_peer),
         cmocka_unit_test(a_file_comes_back_from_the_trash),
         cmocka_unit_test(a_file_comes_back_from_a_version),
         cmocka_unit_test(a_version_shows_untidy_files),

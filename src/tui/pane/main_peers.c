@@ -321,7 +321,8 @@ static int draw_nobody(struct ui *ui, struct canvas *c)
     } else if (t->state == TRANSFER_WAITING && t->last_holder != NULL) {
         snprintf(text, sizeof(text), _("%s had it last, %s. a asks again now."),
                  t->last_holder, wording_day(t->last_held, ui_wall(ui), when));
-    } else if (t->state == TRANSFER_WAITING || t->state == TRANSFER_LOADING) {
+    } else if (!main_transfer_has_all(t) &&
+               (t->state == TRANSFER_WAITING || t->state == TRANSFER_LOADING)) {
         snprintf(text, sizeof(text), "%s",
                  _("Nobody is connected. It continues automatically; a asks "
                    "again now."));
