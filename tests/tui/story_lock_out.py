@@ -38,7 +38,8 @@ def lock_out(screen, words: str) -> str:
     screen.wait('Type the five words')
     steps.paste(screen, '%s, %s,\n%s, %s,\n%s.' % tuple(words.split()))
     screen.keys('Enter', 'n')
-    print(screen.wait('You have a new password', r'the\s+old\s+one\s+works\s+there'))
+    print(screen.wait('You have a new password', 'can no longer log in, except',
+                      r'the\s+old\s+one\s+works\s+there'))
     screen.keys('Enter')
     return screen.wait('Recovery note', steps.WORDS)
 

@@ -30,6 +30,9 @@ static const struct page_line result_lines[] = {
      N_("The lost computer can no longer log in."),
      .when = "!named !warnings"},
     {.kind = PAGE_DONE,
+     N_("The lost computer can no longer log in, except as said below."),
+     .when = "!named warnings"},
+    {.kind = PAGE_DONE,
      N_("You are {user} now. To continue a folder that is on this computer, "
         "select it, and choose File > Keep in sync > Auto-share changes."),
      .when = "named"},
@@ -42,7 +45,9 @@ static const struct page_line result_lines[] = {
      N_("Members who have not heard of it still serve the lost computer. "
         "*Leave p2ptui running until each has been online.*")},
     {.kind = PAGE_BLANK},
-    {.kind = PAGE_TEXT, "^{warnings}^", .when = "warnings"},
+    {.kind = PAGE_TEXT,
+     N_("^{warnings}^A tracker can check a password, but cannot read it."),
+     .when = "warnings"},
     {.kind = PAGE_BLANK, .when = "warnings"},
     {.kind = PAGE_TEXT,
      N_("The lost computer keeps its files, and its links may still show them. "
@@ -50,9 +55,9 @@ static const struct page_line result_lines[] = {
         "note names.")},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT,
-     N_("If one of them lists a tracker that ran on the lost computer, select "
-        "it under Trackers there, and choose Network > More > Forget a "
-        "tracker.")},
+     N_("If a tracker ran on the lost computer, forget it here and on your "
+        "other computers: select it under Trackers, and choose Network > "
+        "More > Forget a tracker.")},
     {.kind = PAGE_KEYS, N_("Enter Show the new note  Esc Later")},
     {.kind = PAGE_END},
 };
