@@ -127,6 +127,10 @@ static const struct page_line start_lines[] = {
      N_("~A tracker is where the members of a group find each other. It sees "
         "names and sizes of files, never their contents, and it cannot let "
         "anybody in.~")},
+    {.kind = PAGE_TEXT,
+     N_("~Later, the group can move from a laptop to a computer that stays "
+        "on.~"),
+     .flags = PAGE_EXTRA},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT,
      N_("~Enter asks your router to let friends in. If it refuses, the next "
