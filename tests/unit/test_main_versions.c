@@ -539,21 +539,45 @@ static void leaving_a_group_names_what_is_only_here(void **state)
     stage_close(&s);
 }
 
+static void warn_of_mass_change(struct stage *s, const char *name)
+{
+    struct event *e = fixture_group_notice(NOTICE_WARNING, 0, name);
+
+    e->warning = mem_strdup("most_changed");
+    e->name = mem_strdup(name);
+    stage_post(s, e);
+    screen_tick(s->screen, s->now_ms += 60000);
+    screen_tick(s->screen, s->now_ms += 60000);
+}
+
+static void dismiss_note(struct stage *s, const char *text)
+{
+    assert_true(stage_shows(s, "have changed.  ! Look"));
+    stage_key(s, '!');
+    stage_post(s, reply_to(s, COMMAND_STATUS, ROWS_STATUS));
+    assert_true(stage_shows(s, text));
+    stage_key(s, 'd');
+}
+
+/* The problem of "photos" comes and goes, and takes only its own note along. */
 static void a_mass_change_waits_for_a_key(void **state)
 {
-    struct event *e = fixture_group_notice(NOTICE_WARNING, 0, "8 of 8 files");
+    struct event *mended = event_new(EVENT_ROWS);
     struct stage s;
 
     (void)state;
     open_items(&s, GLYPH_FULL);
-    e->warning = mem_strdup("most_changed");
-    stage_post(&s, e);
-    stage_post(&s, fixture_group_notice(NOTICE_DONE, 0, "Published"));
-    screen_tick(s.screen, s.now_ms += 60000);
-    screen_tick(s.screen, s.now_ms += 60000);
-    assert_true(stage_shows(&s, "8 of 8 files"));
-    stage_key(&s, 'j');
-    assert_false(stage_shows(&s, "8 of 8 files"));
+    warn_of_mass_change(&s, "photos");
+    warn_of_mass_change(&s, "songs");
+    stage_post(&s, fixture_status(EVENT_ROWS));
+    warn_of_mass_change(&s, "photos");
+    warn_of_mass_change(&s, "thesis");
+    warn_of_mass_change(&s, "thesis");
+    rows_init(&mended->rows, ROWS_STATUS);
+    stage_post(&s, mended);
+    dismiss_note(&s, "songs. If nobody meant");
+    dismiss_note(&s, "thesis. If nobody meant");
+    assert_false(stage_shows(&s, "have changed"));
     stage_close(&s);
 }
 

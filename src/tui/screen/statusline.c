@@ -297,6 +297,9 @@ static bool reminds(const struct ui *ui, int room, char *out, size_t size)
 
     if (gone != NULL && !gone->is_problem) {
         snprintf(out, size, _("%s needs a new tracker.  ! Look"), gone->group);
+    } else if (ui->model.mass_notes.count > 0) {
+        snprintf(out, size, "%s  %s", _("Most files of a folder have changed."),
+                 _("! Look"));
     } else if (which == CONCERN_INVITES) {
         snprintf(out, size, "%s  %s", ui->model.concerns[which]->text,
                  _("! Look"));

@@ -298,12 +298,9 @@ static void add_toast(struct ui *ui, const struct event *e)
 {
     const char *text = e->text != NULL ? e->text : "";
     char *all = mem_strdup(text);
-    /* An error stays until a key, and ransomware works while nobody looks. */
-    enum notice_level level =
-        text_equal(e->warning, "most_changed") ? NOTICE_ERROR : e->level;
 
     (void)wording_paths(text, all, strlen(text) + 1);
-    toast_add(&ui->toast, level, e->time, all, ui->now_ms);
+    toast_add(&ui->toast, e->level, e->time, all, ui->now_ms);
     free(all);
 }
 

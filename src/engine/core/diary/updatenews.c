@@ -12,8 +12,10 @@
 #include "engine/local/profile/profile.h"
 #include "msgq/status.h"
 #include "trust/listing.h"
+#include "util/clock.h"
 #include "util/hex.h"
 #include "util/intl.h"
+#include "util/mem.h"
 
 char *updatenews_way_back(const char *group, const char *operand,
                           const uint8_t version[32], bool is_author)
@@ -31,6 +33,7 @@ static void warn_if_most(struct core *c, const struct updatenews *n)
     struct mass_verdict verdict = n->preview;
     struct mass_loss loss = masschange_loss(&n->changes);
     struct massrow row;
+    struct event *e;
     char *name, *back;
 
     massrow_load(profile_db(c->profile), n->listing, &row);
@@ -46,10 +49,17 @@ static void warn_if_most(struct core *c, const struct updatenews *n)
     name = status_operand(n->listing->name, n->listing->hash);
     back = updatenews_way_back(n->group, name, loss.hash,
                                n->stage == UPDATE_PUBLISHED);
-    core_warn(c, 0, "most_changed", n->group,
-              _("The new version of %s changes or removes most of its files "
-                "(%u of %u). The way back: %s"),
-              n->listing->name, (unsigned)loss.lost, (unsigned)loss.all, back);
+    e = event_new(EVENT_NOTICE);
+    e->level = NOTICE_WARNING;
+    e->warning = mem_strdup("most_changed");
+    e->time = clock_wall();
+    e->group = mem_strdup(n->group);
+    e->name = mem_strdup(n->listing->name);
+    e->text = mem_printf(
+        _("The new version of %s changes or removes most of its files "
+          "(%u of %u). The way back: %s"),
+        n->listing->name, (unsigned)loss.lost, (unsigned)loss.all, back);
+    core_post(c, e);
     free(back);
     free(name);
 }
