@@ -225,14 +225,15 @@ static char *advise_on_mass_change(const struct core *c,
                      &good) == 0) {
         (void)units_timestamp((int64_t)good.listing.serial, date);
     }
-    return mem_printf(original_is_mine(c, row)
-                          ? _("If you did not mean that, clean this computer. "
-                              "Your key may be stolen: replace it with 'passwd "
-                              "--stolen' or Account > A computer is gone. Then "
-                              "restore the version of %s for the whole group.")
-                          : _("If nobody meant that, restore your copy to the "
-                              "version of %s."),
-                      date);
+    return mem_printf(
+        original_is_mine(c, row)
+            ? _("If you did not mean that, clean the computer on which it "
+                "happened. Your login may be stolen: replace it with 'passwd "
+                "--stolen' or Account > A computer is gone. Then restore the "
+                "version of %s for the whole group.")
+            : _("If nobody meant that, restore your copy to the version of %s. "
+                "Its author can do that for the whole group."),
+        date);
 }
 
 static char *describe_mass_change(const struct core *c,
