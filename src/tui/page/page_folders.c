@@ -106,8 +106,8 @@ static void on_versions(struct page *p, const struct event *e)
         char *date = rowtext_full(rows_field(ROWS_VERSIONS, "date"), newest);
 
         page_give(p, "folders",
-                  mem_printf("%s%s%s  (%s, %s)", page_get(p, "folders"),
-                             page_has(p, "folders") ? "\n" : "", name,
+                  mem_printf("%s%s%s (%s, %s)", page_get(p, "folders"),
+                             page_has(p, "folders") ? "; " : "", name,
                              units_size(newest->size, size), date));
         page_set(p, key_of("hash", number, key), newest->hash);
         free(date);
