@@ -39,7 +39,7 @@ def lock_out(screen, words: str) -> str:
     steps.paste(screen, '%s, %s,\n%s, %s,\n%s.' % tuple(words.split()))
     screen.keys('Enter', 'n')
     print(screen.wait('You have a new password', 'can no longer log in, except',
-                      r'the\s+old\s+one\s+works\s+there'))
+                      'old password works at'))
     screen.keys('Enter')
     return screen.wait('Recovery note', steps.WORDS)
 

@@ -45,9 +45,7 @@ static const struct page_line result_lines[] = {
      N_("Members who have not heard of it still serve the lost computer. "
         "*Leave p2ptui running until each has been online.*")},
     {.kind = PAGE_BLANK},
-    {.kind = PAGE_TEXT,
-     N_("^{warnings}^A tracker can check a password, but cannot read it."),
-     .when = "warnings"},
+    {.kind = PAGE_TEXT, "^{warnings}^", .when = "warnings"},
     {.kind = PAGE_BLANK, .when = "warnings"},
     {.kind = PAGE_TEXT,
      N_("The lost computer keeps its files, and its links may still show them. "

@@ -134,7 +134,7 @@ def lost_tracker_returns(lab: Lab) -> None:
         new.refused(passwd, 'invalid')
         new.do('move_group lab ' + host['line'])
         new.do(passwd)
-        check('does not get the new' in new.log() and 'gets the new' not in new.log(),
+        check('does not get the new' in new.log() and 'works at the tracker' not in new.log(),
               'a withheld password is not promised')
         check(trackerlib.log_in(int(host['tracker'].split(':')[1]), 'alice', 'a chosen password'),
               'the tracker that she chose has the password')

@@ -117,7 +117,7 @@ def one_is_off(lab, ann, ben, cleo, his):
           'of the groups that were not asked')
     load(lab, ann, 'garden', 'roses.bin')
     ann.do('passwd "password of ann" a-brand-new-password')
-    wait_for(lambda: '%s gets the new password as soon' % ben.tracker in ann.log(),
+    wait_for(lambda: 'old password works at the tracker %s' % ben.tracker in ann.log(),
              'the notice that a new password waits for it')
     ann.kill()
     ben.tracker.start()

@@ -621,8 +621,8 @@ static void check_taken(struct login *l)
                 address);
         } else if (own->deposits[n].is_due) {
             core_warn(c, 0, "old_password", NULL,
-                      _("%s gets the new password as soon as this computer "
-                        "reaches it. Until then the old one works there."),
+                      _("The old password works at the tracker %s until this "
+                        "computer reaches it."),
                       address);
         }
     }
