@@ -104,8 +104,16 @@ AS_IF([test "x$enable_hardening" = xyes && test $instrumented = no], [
 #error needs optimisation
 #endif
 ]], [[]])], [
-    AC_MSG_RESULT([yes])
-    P2P_CFLAGS="$P2P_CFLAGS -D_FORTIFY_SOURCE=2"
+    dnl An older compiler or C library warns of level 3.
+    AC_COMPILE_IFELSE([AC_LANG_PROGRAM([[
+#define _FORTIFY_SOURCE 3
+#include <string.h>
+#if __USE_FORTIFY_LEVEL < 3
+#error not supported
+#endif
+]], [[]])], [fortify=3], [fortify=2])
+    AC_MSG_RESULT([yes, to $fortify])
+    P2P_CFLAGS="$P2P_CFLAGS -D_FORTIFY_SOURCE=$fortify"
   ], [AC_MSG_RESULT([no])])
   AX_APPEND_LINK_FLAGS([-pie -Wl,-z,relro -Wl,-z,now -Wl,-z,noexecstack], [P2P_LDFLAGS], [-Werror])
 ])
