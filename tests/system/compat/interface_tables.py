@@ -95,7 +95,7 @@ def settings(source: str) -> Iterator[str]:
                                 text, re.S):
         for value in re.findall(r'\{"([^"]+)",', choices.get(name, '')):
             yield 'setting p2ptui %s value %s' % (key, value)
-    text = read(source, 'p2p-tracker.c')
+    text = read(source, 'p2p-tracker.c') + read(source, 'tracker/trackerconf.c')
     for key in (re.findall(r'\w+\(key, ' + WORD, text) +
                 re.findall(r'\{' + WORD + r', (?:true|false),\s*offsetof', text)):
         yield 'setting p2p-tracker ' + key
