@@ -344,10 +344,34 @@ static uint32_t find_source(const struct carry *c, const struct tree *t,
     return moved > 0 && is_proven(r, moved - 1, &f->stamp) ? moved : 0;
 }
 
+/* Compares paths, since the disk's inode numbers may mean nothing. */
+static bool is_same_place(const struct item_record *r, const struct tree *t)
+{
+    char *place = mem_join(r->directory, r->file_name);
+    char *hashed = realpath(place, NULL), *scanned = realpath(t->path, NULL);
+    const bool is_same = hashed != NULL && text_equal(hashed, scanned);
+
+    free(scanned);
+    free(hashed);
+    free(place);
+    return is_same;
+}
+
+/* Another disk may be mounted inside the folder. */
+static bool has_stable_inode(const struct tree *t, const struct tree_file *f)
+{
+    char *path = mem_join(t->path, f->path);
+    const bool has = !t->is_directory || guard_is_native(path);
+
+    free(path);
+    return has;
+}
+
 bool carry_match(const struct carry *c, struct tree *t)
 {
     const struct manifest *m = c->record->manifest;
     bool has_inodes = guard_works(t->path);
+    const bool is_elsewhere = !is_same_place(c->record, t);
     bool is_all =
         m->is_directory == t->is_directory && m->file_count == t->count;
 
@@ -355,6 +379,10 @@ bool carry_match(const struct carry *c, struct tree *t)
         struct tree_file *f = &t->files[i];
 
         f->source = find_source(c, t, f, has_inodes);
+        /* Another folder may have the same names, sizes and dates. */
+        if (is_elsewhere && !(has_inodes && has_stable_inode(t, f))) {
+            f->source = 0;
+        }
         is_all =
             is_all && f->source == i + 1 &&
             f->stamp.device == c->record->stamps[i].device &&

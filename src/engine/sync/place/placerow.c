@@ -8,6 +8,7 @@
 
 #include "engine/core/state/core.h"
 #include "engine/local/disk/disk.h"
+#include "engine/local/disk/guard.h"
 #include "engine/local/disk/layout.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/profiledb.h"
@@ -96,6 +97,15 @@ void placerow_set_back(struct core *c, struct index_row *row)
     }
 }
 
+/* At a new place, equal sizes and dates do not show that these are the files
+ * that were hashed. A date that no file has makes the next look hash them. */
+static void invalidate_stamps(struct item_record *r)
+{
+    for (size_t i = 0; r->stamps != NULL && i < r->manifest->file_count; i++) {
+        r->stamps[i].mtime_ns = INT64_MIN;
+    }
+}
+
 static void set_place(struct item_record *r, const struct placerow_files *at)
 {
     r->is_original = !at->stays_download;
@@ -105,6 +115,9 @@ static void set_place(struct item_record *r, const struct placerow_files *at)
     mem_set_string(&r->file_name, at->name);
     item_set_key(r);
     if (at->stamps == NULL) {
+        if (!guard_works_at(r->directory, r->file_name)) {
+            invalidate_stamps(r);
+        }
         return;
     }
     layout_unref(r->layout);

@@ -154,11 +154,26 @@ static bool is_proven(const struct sharecmd *s, const struct index_row *row)
     return s->is_former && memcmp(s->former, row->hash, sizeof s->former) == 0;
 }
 
-/* A rename changes the ctime of a single file, so its hash must tell. */
+/* Hashes must tell if stamps cannot: a rename changes the ctime of a single
+ * file, and some disks have no ctimes. */
 static bool needs_root(const struct sharecmd *s, const struct index_row *row)
 {
-    return !is_proven(s, row) && !row->is_directory &&
-           !s->manifest->is_directory;
+    return !is_proven(s, row) &&
+           row->is_directory == s->manifest->is_directory &&
+           (!row->is_directory || s->stamps->ctime_ns == 0);
+}
+
+static bool has_same_files(const struct manifest *a, const struct manifest *b)
+{
+    bool is_same = a->file_count == b->file_count;
+
+    for (size_t i = 0; is_same && i < a->file_count; i++) {
+        is_same =
+            memcmp(a->files[i].root, b->files[i].root, MANIFEST_HASH) == 0 &&
+            (!a->is_directory ||
+             strcmp(a->files[i].true_path, b->files[i].true_path) == 0);
+    }
+    return is_same;
 }
 
 static bool has_same_content(const struct sharecmd *s,
@@ -166,9 +181,8 @@ static bool has_same_content(const struct sharecmd *s,
 {
     struct manifest *m =
         needs_root(s, row) ? transfer_read_manifest(s->core, row) : NULL;
-    bool is_same = m != NULL ? memcmp(m->files->root, s->manifest->files->root,
-                                      MANIFEST_HASH) == 0
-                             : is_proven(s, row);
+    bool is_same =
+        m != NULL ? has_same_files(m, s->manifest) : is_proven(s, row);
 
     manifest_free(m);
     return is_same;
