@@ -16,6 +16,8 @@
 #include <sys/un.h>
 #include <unistd.h>
 
+#include "confine/confine.h"
+#include "net/listener.h"
 #include "router/router.h"
 #include "tracker/admin/operate.h"
 #include "tracker/admin/status.h"
@@ -96,6 +98,8 @@ static int show_help(void)
           "                               whose routers keep them apart "
           "(default: 0)\n"
           "      --config FILE          configuration file\n"
+          "      --confine              give up all files of the user outside "
+          "DIR\n"
           "      --fingerprint          print the pin of this tracker and "
           "exit\n"
           "      --help                 show this help and exit\n"
@@ -252,6 +256,7 @@ enum {
     OPTION_HTTP,
     OPTION_RELAY,
     OPTION_CONFIG,
+    OPTION_CONFINE,
     OPTION_FINGERPRINT,
     OPTION_QUIET,
     OPTION_YES,
@@ -265,6 +270,7 @@ static const struct option long_options[] = {
     {"http", required_argument, NULL, OPTION_HTTP},
     {"relay", required_argument, NULL, OPTION_RELAY},
     {"config", required_argument, NULL, OPTION_CONFIG},
+    {"confine", no_argument, NULL, OPTION_CONFINE},
     {"fingerprint", no_argument, NULL, OPTION_FINGERPRINT},
     {"quiet", no_argument, NULL, OPTION_QUIET},
     {"yes", no_argument, NULL, OPTION_YES},
@@ -296,6 +302,9 @@ static int parse(struct tracker_options *o, int argc, char **argv)
         case OPTION_CONFIG:
             set_path(&o->config, optarg);
             o->config_is_given = true;
+            break;
+        case OPTION_CONFINE:
+            o->is_confined = true;
             break;
         case OPTION_FINGERPRINT:
             o->wants_fingerprint = true;
@@ -410,14 +419,25 @@ static int run_once(struct tracker_options *o, bool *is_again)
     log_info("tracker", "listening on %s, http %s, pin sha256:%s, data in %s",
              address, http, tracker_pin(r.tracker), o->data_dir);
     tell_manager("READY=1");
+    confine_sockets();
     service_report(NULL);
     if (*is_again) {
         reload(&r); /* the options are those of the first start */
     }
     *is_again = tracker_run(r.tracker);
     tell_manager(*is_again ? "RELOADING=1" : "STOPPING=1");
+    listener_keep_local(o->is_confined && *is_again);
     tracker_free(r.tracker);
     return EXIT_SUCCESS;
+}
+
+static void confine(const struct tracker_options *o)
+{
+    (void)fd_make_dirs(o->data_dir); /* tracker_new() reports a failure */
+    (void)_(err_text(P2P_EIO));      /* loads the translations while it can */
+    dbformat_set_temp_dir(o->data_dir);
+    listener_keep_local(true);
+    confine_files(o->data_dir, o->config);
 }
 
 static int run(struct tracker_options *o)
@@ -425,6 +445,9 @@ static int run(struct tracker_options *o)
     bool is_again = false;
     int status;
 
+    if (o->is_confined) {
+        confine(o);
+    }
     do {
         status = run_once(o, &is_again);
     } while (status == EXIT_SUCCESS && is_again);
@@ -505,12 +528,15 @@ static int start_service(struct tracker_options *o, struct err *e)
     make_real(&o->config);
     program = child_beside(PROGRAM);
     *at++ = program;
+    if (o->is_confined) {
+        *at++ = "--confine";
+    }
     at = add_option(at, "--data-dir", o->data_dir);
     at = add_option(at, "--config", o->config_is_given ? o->config : NULL);
     at = add_option(at, "--listen", o->listen);
     at = add_option(at, "--relay", o->relay);
     add_option(at, "--http", o->http);
-    rv = service_start(o->data_dir, argv, e);
+    rv = service_start(o->data_dir, argv, o->is_confined, e);
     free(program);
     if (rv == 0 && !o->is_quiet) {
         /* It runs, even if its line is not known in time. */

@@ -13,6 +13,7 @@
 #include <sys/un.h>
 #include <unistd.h>
 
+#include "net/listener.h"
 #include "net/loop.h"
 #include "net/readable.h"
 #include "util/err.h"
@@ -38,17 +39,18 @@ static int open_socket(const char *dir, bool listens)
 {
     struct sockaddr_un at = {.sun_family = AF_UNIX};
     int place = open(dir, O_PATH | O_DIRECTORY | O_CLOEXEC);
-    int fd = socket(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
-    bool is_open = place >= 0 && fd >= 0;
+    int fd;
+    bool is_open;
 
     snprintf(at.sun_path, sizeof at.sun_path, "/proc/self/fd/%d/" BULLETIN_NAME,
              place);
-    if (is_open && listens) {
-        unlinkat(place, BULLETIN_NAME, 0);
-        is_open = bind(fd, (struct sockaddr *)&at, sizeof at) == 0 &&
-                  listen(fd, BULLETIN_READERS) == 0;
-    } else if (is_open) {
-        is_open = connect(fd, (struct sockaddr *)&at, sizeof at) == 0;
+    if (listens) {
+        fd = listener_bind_local(&at, SOCK_SEQPACKET);
+        is_open = fd >= 0;
+    } else {
+        fd = socket(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
+        is_open =
+            fd >= 0 && connect(fd, (struct sockaddr *)&at, sizeof at) == 0;
     }
     fd_close(place);
     if (!is_open) {
@@ -126,7 +128,8 @@ void bulletin_free(struct bulletin *b)
     }
     readable_free(b->callers);
     timer_free(b->pause);
-    unlink(b->path); /* a socket is in the way of who copies the directory */
+    /* A socket is in the way of who copies the directory. */
+    listener_unlink_local(b->path);
     free(b->path);
     fd_close(b->fd);
     while (b->count > 0) {

@@ -23,6 +23,7 @@
 #include "net/watch.h"
 #include "net/loop.h"
 #include "util/err.h"
+#include "util/fd.h"
 #include "util/intl.h"
 #include "util/log.h"
 #include "util/mem.h"
@@ -40,6 +41,11 @@ enum {
     LISTENER_BATCH = 64,      /* accepts a turn; others get their turn too */
     LISTENER_PAUSE_MS = 1000, /* descriptors come back when conns end */
 };
+
+static struct {
+    bool are_kept;
+    int stream, packets; /* the kept socket of each type, or -1 */
+} local = {false, -1, -1};
 
 struct listener {
     struct loop *loop;
@@ -294,6 +300,39 @@ int listener_new(struct loop *l, const char *host, uint16_t port,
     return 0;
 }
 
+int listener_bind_local(const struct sockaddr_un *at, int type)
+{
+    int *kept = type == SOCK_STREAM ? &local.stream : &local.packets;
+    int fd;
+
+    if (*kept >= 0) {
+        return fcntl(*kept, F_DUPFD_CLOEXEC, 0);
+    }
+    fd = socket(AF_UNIX, type | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+    unlink(at->sun_path);
+    /* The file gets the mode of the socket. */
+    if (fd < 0 || fchmod(fd, 0600) < 0 ||
+        bind(fd, (const struct sockaddr *)at, sizeof *at) < 0 ||
+        listen(fd, SOMAXCONN) < 0) {
+        fd_close(fd);
+        return -1;
+    }
+    *kept = local.are_kept ? fcntl(fd, F_DUPFD_CLOEXEC, 0) : -1;
+    return fd;
+}
+
+void listener_unlink_local(const char *path)
+{
+    if (!local.are_kept) {
+        unlink(path);
+    }
+}
+
+void listener_keep_local(bool keeps)
+{
+    local.are_kept = keeps;
+}
+
 int listener_new_local(struct loop *l, const char *path, listener_accept_cb cb,
                        void *arg, struct listener **out, struct err *e)
 {
@@ -309,18 +348,9 @@ int listener_new_local(struct loop *l, const char *path, listener_accept_cb cb,
                        path, sizeof(at.sun_path) - 1);
     }
     memcpy(at.sun_path, path, strlen(path));
-    fd = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
-    unlink(path);
-    /* Nobody can connect before listen(). */
-    rv = fd < 0 || bind(fd, (struct sockaddr *)&at, sizeof(at)) < 0 ||
-                 chmod(path, 0600) < 0 || listen(fd, SOMAXCONN) < 0
-             ? errno
-             : 0;
-    if (rv != 0) {
-        if (fd >= 0) {
-            close(fd);
-        }
-        return err_set_errno(e, rv, "%s", path);
+    fd = listener_bind_local(&at, SOCK_STREAM);
+    if (fd < 0) {
+        return err_set_errno(e, errno, "%s", path);
     }
     rv = begin(l, fd, cb, arg, out);
     return rv < 0 ? err_set(e, rv, "%s: %s", path, err_text(rv)) : 0;

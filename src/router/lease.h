@@ -13,7 +13,6 @@
 enum { LEASE_SECONDS = 3600 /* so long a port stays open after a power cut */ };
 
 struct lease {
-    const char *state_dir; /* holds the secret behind PCP nonces */
     struct gateway gateway;
     uint16_t port;         /* of this computer */
     uint16_t wish;         /* for the outside one */

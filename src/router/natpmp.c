@@ -22,6 +22,7 @@ enum {
 };
 
 static bool speaks_pcp;
+static uint8_t secret[SHA256_SIZE];
 
 /* `rv` is returned when nothing comes. */
 static int hear(int fd, const struct pmp_request *r, int ms, int rv,
@@ -46,7 +47,7 @@ static int hear(int fd, const struct pmp_request *r, int ms, int rv,
 }
 
 /* Where it cannot be stored, it lasts as long as this process. */
-static void load_secret(const char *dir, uint8_t out[SHA256_SIZE])
+void natpmp_load_secret(const char *dir)
 {
     char *path = mem_printf("%s/pcp-secret", dir);
     uint8_t *data = NULL;
@@ -54,10 +55,10 @@ static void load_secret(const char *dir, uint8_t out[SHA256_SIZE])
 
     if (fd_read_file(path, SHA256_SIZE, &data, &size) == 0 &&
         size == SHA256_SIZE) {
-        memcpy(out, data, size);
+        memcpy(secret, data, size);
     } else {
-        random_fill(out, SHA256_SIZE);
-        (void)fd_replace_file(path, out, SHA256_SIZE, 0600);
+        random_fill(secret, SHA256_SIZE);
+        (void)fd_replace_file(path, secret, SHA256_SIZE, 0600);
     }
     free(data);
     free(path);
@@ -67,14 +68,8 @@ static void load_secret(const char *dir, uint8_t out[SHA256_SIZE])
  * here; and each router gets a nonce of its own (RFC 6887, 11.2 and 11.3). */
 static void fill_nonce(const struct lease *l, uint8_t out[PMP_NONCE])
 {
-    static uint8_t secret[SHA256_SIZE];
-    static bool is_loaded;
     uint8_t hash[SHA256_SIZE] = {0};
 
-    if (!is_loaded) {
-        load_secret(l->state_dir, secret);
-        is_loaded = true;
-    }
     memcpy(hash, l->gateway.address, sizeof l->gateway.address);
     sha256_pair(secret, hash, hash);
     memcpy(out, hash, PMP_NONCE);

@@ -15,6 +15,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include "confine/confine.h"
 #include "net/portmap.h"
 #include "router/natpmp.h"
 #include "router/upnp.h"
@@ -236,6 +237,8 @@ static void confine(void)
 #ifndef P2P_INSTRUMENTED /* sanitizers reserve terabytes */
     setrlimit(RLIMIT_DATA, &(struct rlimit){ROUTER_MEMORY, ROUTER_MEMORY});
 #endif
+    confine_files(NULL, NULL);
+    confine_sockets();
 }
 
 void router_take_over(int argc, char **argv)
@@ -247,7 +250,7 @@ void router_take_over(int argc, char **argv)
     }
     r.host = argv[1];
     r.lease.port = (uint16_t)strtoul(argv[2], NULL, 10);
-    r.lease.state_dir = argv[3];
+    natpmp_load_secret(argv[3]);
     confine();
     keep_open(&r);
     exit(EXIT_SUCCESS);

@@ -4,28 +4,13 @@
 #include "thumbnail/sandbox.h"
 
 #include <errno.h>
-#include <linux/audit.h>
-#include <linux/filter.h>
-#include <linux/seccomp.h>
-#include <stddef.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
-/* All are little-endian: the filter reads the low half of an argument. */
-#if defined __x86_64__ && defined __LP64__
-#define OWN_ARCH AUDIT_ARCH_X86_64
-#elif defined __i386__
-#define OWN_ARCH AUDIT_ARCH_I386
-#elif defined __AARCH64EL__
-#define OWN_ARCH AUDIT_ARCH_AARCH64
-#elif defined __ARMEL__
-#define OWN_ARCH AUDIT_ARCH_ARM
-#else
-#define OWN_ARCH 0
-#endif
+#include "confine/bpf.h"
 
 #ifdef SYS_mmap2
 #define OWN_MMAP SYS_mmap2
@@ -33,13 +18,8 @@
 #define OWN_MMAP SYS_mmap
 #endif
 
-#define LOAD(field) \
-    BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, field))
-#define SKIP_UNLESS(value, count) \
-    BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, (value), 0, (count))
-#define ALLOW BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW)
 /* No kill: libraries try calls that they can do without, such as fstat(). */
-#define DENY BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | ENOSYS)
+#define DENY FAIL(ENOSYS)
 #define ALLOW_CALL(call) SKIP_UNLESS(call, 1), ALLOW
 #define ALLOW_CALL_IF(call, argument, mask, value)                          \
     SKIP_UNLESS(call, 5), LOAD(args[argument]),                             \

@@ -20,12 +20,14 @@
 #include "util/text.h"
 #include "util/userunit.h"
 
-static const struct userunit unit = {
-    .name = "p2p-tracker",
-    .description = "Tracker of your p2ptui groups",
-    .service = "Type=notify\nRestart=on-failure\nKillMode=mixed\n",
-    .now = true,
-};
+#define UNIT                                                               \
+    .name = "p2p-tracker", .description = "Tracker of your p2ptui groups", \
+    .service = "Type=notify\nRestart=on-failure\nKillMode=mixed\n",        \
+    .now = true
+
+static const struct userunit unit = {UNIT};
+/* A confined tracker must not be able to rewrite its own unit. */
+static const struct userunit confined_unit = {UNIT, .is_outside = true};
 
 enum { SERVICE_WAIT_MS = 30000 };
 
@@ -93,7 +95,8 @@ static int detach(const char *data_dir, struct err *e)
     return e->code;
 }
 
-int service_start(const char *data_dir, const char *const *argv, struct err *e)
+int service_start(const char *data_dir, const char *const *argv,
+                  bool is_confined, struct err *e)
 {
     int turn, running;
     int rv = 0;
@@ -103,8 +106,12 @@ int service_start(const char *data_dir, const char *const *argv, struct err *e)
     syscall(SYS_close_range, STDERR_FILENO + 1, ~0U, 0);
 #endif
     turn = wait_for_turn(data_dir);
+    if (is_confined) {
+        userunit_remove(&unit, data_dir); /* as releases before 0.5 made it */
+    }
     running = bulletin_open(data_dir);
-    if (running < 0 && !userunit_add(&unit, data_dir, argv)) {
+    if (running < 0 &&
+        !userunit_add(is_confined ? &confined_unit : &unit, data_dir, argv)) {
         rv = detach(data_dir, e);
     }
     fd_close(running);
@@ -145,6 +152,7 @@ int service_stop(const char *data_dir, struct err *e)
     int fd, rv;
 
     userunit_remove(&unit, data_dir);
+    userunit_remove(&confined_unit, data_dir);
     fd = bulletin_open(data_dir);
     rv = fd < 0 ? 0 : end_author(fd, e);
     fd_close(fd);

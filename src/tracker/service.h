@@ -7,6 +7,7 @@
 #ifndef P2P_TRACKER_SERVICE_H
 #define P2P_TRACKER_SERVICE_H
 
+#include <stdbool.h>
 #include <stdio.h>
 
 struct err;
@@ -16,7 +17,8 @@ enum { SERVICE_IS_ME = 1 };
 /* 0 when a tracker runs on the data, be it one from before. `argv` would run it
  * in the foreground. Call it before any thread is made: it may return in a new
  * process as well, with SERVICE_IS_ME, and that one must be the tracker. */
-int service_start(const char *data_dir, const char *const *argv, struct err *e);
+int service_start(const char *data_dir, const char *const *argv,
+                  bool is_confined, struct err *e);
 
 /* There, tell the starter how it went: `e` is NULL when the tracker listens.
  * Does nothing in other processes. */

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "confine/confine.h"
 #include "net/bulletin.h"
 #include "net/gateway.h"
 #include "net/interfaces.h"
@@ -152,9 +153,9 @@ static void post(void *arg)
              line, address, s->setup.pin, portmap_word(router), reach,
              own.v4.host);
     snprintf(text + strlen(text), sizeof text - strlen(text),
-             "relay = %llu\nrelay-links = %u\nrelay-for = %s\n",
+             "relay = %llu\nrelay-links = %u\nrelay-for = %s\nconfined = %s\n",
              (unsigned long long)s->relay.rate, s->relay.links,
-             s->relays_for_owner ? "owner" : "all");
+             s->relays_for_owner ? "owner" : "all", confine_result());
     if (s->bulletin != NULL) {
         bulletin_post(s->bulletin, text);
     }

@@ -10,6 +10,7 @@
  *   inside   the address of this computer in the router's network
  *   relay, relay-links   bytes a second that it may relay; connections now
  *   relay-for            whose groups: owner or all
+ *   confined             a word of confine_result()
  */
 #ifndef P2P_TRACKER_SIGNPOST_H
 #define P2P_TRACKER_SIGNPOST_H

@@ -741,7 +741,7 @@ void tracker_free(struct tracker *t)
     r = &t->rpc;
     listener_free(t->listener);
     if (t->control != NULL) {
-        unlink(t->control_path);
+        listener_unlink_local(t->control_path);
         listener_free(t->control);
     }
     free(t->control_path);

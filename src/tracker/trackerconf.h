@@ -22,6 +22,7 @@ struct tracker_options {
     bool wants_fingerprint;
     bool wants_status;
     bool is_sure;       /* --yes */
+    bool is_confined;   /* --confine */
     bool is_quiet;      /* --quiet */
     char *const *order; /* for the tracker that runs; of argv */
     int order_words;

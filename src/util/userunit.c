@@ -4,6 +4,7 @@
 #include "util/userunit.h"
 
 #include <inttypes.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -43,11 +44,14 @@ static bool has_manager(void)
 static char *path_of(const struct userunit *u, const char *data_dir)
 {
     uint32_t id = UINT32_C(2166136261); /* FNV-1a */
+    const char *slash = u->is_outside ? strrchr(data_dir, '/') : NULL;
+    const int length = slash != NULL ? (int)(slash - data_dir) : INT_MAX;
 
     for (const char *at = data_dir; *at != '\0'; at++) {
         id = (id ^ (uint8_t)*at) * UINT32_C(16777619);
     }
-    return mem_printf("%s/%s-%08" PRIx32 ".service", data_dir, u->name, id);
+    return mem_printf("%.*s/%s-%08" PRIx32 ".service", length, data_dir,
+                      u->name, id);
 }
 
 /* As systemd.syntax(7) wants it. */

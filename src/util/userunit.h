@@ -11,6 +11,7 @@ struct userunit {
     const char *name, *description;
     const char *service; /* lines of that section */
     bool now;            /* adding starts it, and removing stops it */
+    bool is_outside; /* its file lies beside the data directory, not in it */
 };
 
 /* Install the unit that runs `argv`. False, with no unit left behind, where

@@ -69,6 +69,11 @@ int64_t dbformat_peek(const char *path)
     return version;
 }
 
+void dbformat_set_temp_dir(const char *dir)
+{
+    sqlite3_temp_directory = sqlite3_mprintf("%s", dir);
+}
+
 int dbformat_check_dir(const char *dir, struct err *e)
 {
     char *path = mem_printf("%s/tracker.db", dir);

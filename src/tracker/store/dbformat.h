@@ -25,6 +25,9 @@ int64_t dbformat_peek(const char *path);
  * that is missing or unreadable passes. */
 int dbformat_check_dir(const char *dir, struct err *e);
 
+/* Have SQLite make its temporary files in `dir`, while no database is open. */
+void dbformat_set_temp_dir(const char *dir);
+
 /* Copy `db` to DIR/tracker.db.before-upgrade, which appears whole or not at
  * all. An earlier copy stays unless `replaces`. P2P_ENOSPC or P2P_EIO. */
 int dbformat_keep_copy(struct sqlite3 *db, const char *dir, bool replaces,

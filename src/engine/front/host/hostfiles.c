@@ -306,7 +306,8 @@ bool hostfiles_has_crashed(const struct core *c)
 
 bool hostfiles_has_unit(const struct core *c)
 {
-    static const struct userunit unit = {.name = HOSTFILES_PROGRAM};
+    static const struct userunit unit = {.name = HOSTFILES_PROGRAM,
+                                         .is_outside = true};
     char *dir = hostfiles_dir(c), *real = realpath(dir, NULL);
     const bool has = real != NULL && userunit_exists(&unit, real);
 
@@ -328,6 +329,7 @@ int hostfiles_run(const struct core *c, const char *verb, const char *argument,
                           dir,
                           "--config",
                           starts ? config : "/dev/null",
+                          "--confine",
                           "--quiet",
                           verb,
                           argument,

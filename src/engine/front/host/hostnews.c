@@ -65,6 +65,8 @@ bool hostnews_read(const char *text, struct hostnews *out)
     out->relay = strtoull(get(c, "relay"), NULL, 10);
     out->relay_links = (unsigned)strtoul(get(c, "relay-links"), NULL, 10);
     out->relays_for_all = strcmp(get(c, "relay-for"), "all") == 0;
+    out->is_confined = strcmp(get(c, "confined"), "yes") == 0;
+    out->cannot_confine = strcmp(get(c, "confined"), "unsupported") == 0;
     is_read = invitation_find(get(c, "line"), &out->line, NULL) == 0 &&
               contact_parse(get(c, "local"), &out->local, NULL) == 0;
     conf_free(c);
@@ -256,6 +258,22 @@ char *hostnews_relay(const struct hostnews *n)
         units_rate(n->relay, rate));
 }
 
+static void add_confinement(const struct hostnews *n, struct rows *rows)
+{
+    core_add_field(rows, "confined", _("Confined"),
+                   n->is_confined ? "yes" : "no");
+    if (!n->is_confined) {
+        core_add_field(
+            rows, "risk", _("Risk"),
+            n->cannot_confine
+                ? _("A break-in at your tracker could reach your files. "
+                    "Confining it needs Landlock (Linux 5.13), seccomp, and a "
+                    "profile outside /usr and /etc.")
+                : _("A break-in at your tracker could reach your files. 'host "
+                    "stop' and 'host start' confine it."));
+    }
+}
+
 void hostnews_describe(const struct hostnews *n, const char *dir,
                        struct rows *rows)
 {
@@ -281,6 +299,7 @@ void hostnews_describe(const struct hostnews *n, const char *dir,
         add(rows, "relay", _("Relay"), hostnews_relay(n));
         core_add_number(rows, "relay_rate", _("Relay limit"), n->relay);
         core_add_number(rows, "relay_links", _("Relayed now"), n->relay_links);
+        add_confinement(n, rows);
     }
     core_add_field(rows, "data", _("Its data"), dir);
 }

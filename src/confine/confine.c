@@ -1,0 +1,103 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "confine/confine.h"
+
+#include <errno.h>
+#include <sys/socket.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include "confine/bpf.h"
+#include "confine/landlock.h"
+
+/* Older headers lack these calls, which have one number on all of OWN_ARCH. */
+enum { CALL_IO_URING_SETUP = 425, CALL_FCHMODAT2 = 452, CALL_SETXATTRAT = 463 };
+enum { FIRST_X32_CALL = 0x40000000, SOCKET_TYPE_MASK = 0xf };
+
+#define DENY_CALL(call) SKIP_UNLESS(call, 1), FAIL(EPERM)
+#define ALLOW_VALUE(value) SKIP_UNLESS(value, 1), ALLOW
+
+static bool was_tried, has_files, has_sockets;
+
+static bool install(struct sock_fprog program)
+{
+    return syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER,
+                   SECCOMP_FILTER_FLAG_TSYNC, &program) == 0;
+}
+
+/* Deny what Landlock lets through: permissions and ACLs, truncation before its
+ * ABI 3, the kernel's keyring, and io_uring, which would bypass the filters. */
+static bool filter_calls(void)
+{
+    struct sock_filter filter[] = {
+        LOAD(arch),
+        BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, OWN_ARCH, 0, 2),
+        LOAD(nr),
+        BPF_JUMP(BPF_JMP | BPF_JGE | BPF_K, FIRST_X32_CALL, 0, 1),
+        FAIL(ENOSYS),
+#ifdef SYS_chmod
+        DENY_CALL(SYS_chmod),
+#endif
+#ifdef SYS_truncate64
+        DENY_CALL(SYS_truncate64),
+#endif
+        DENY_CALL(SYS_truncate),
+        DENY_CALL(SYS_fchmodat),
+        DENY_CALL(CALL_FCHMODAT2),
+        DENY_CALL(SYS_setxattr),
+        DENY_CALL(SYS_lsetxattr),
+        DENY_CALL(CALL_SETXATTRAT),
+        DENY_CALL(SYS_keyctl),
+        DENY_CALL(SYS_add_key),
+        DENY_CALL(SYS_request_key),
+        DENY_CALL(CALL_IO_URING_SETUP),
+        ALLOW,
+    };
+
+    return install((struct sock_fprog){sizeof filter / sizeof *filter, filter});
+}
+
+/* A socket pair is allowed unless it is of datagrams, which go to any path. */
+static bool filter_sockets(void)
+{
+    struct sock_filter filter[] = {
+        LOAD(nr),
+        SKIP_UNLESS(SYS_socket, 8),
+        LOAD(args[0]),
+        ALLOW_VALUE(AF_INET),
+        ALLOW_VALUE(AF_INET6),
+        ALLOW_VALUE(AF_NETLINK),
+        FAIL(EAFNOSUPPORT),
+        SKIP_UNLESS(SYS_socketpair, 7),
+        LOAD(args[1]),
+        BPF_STMT(BPF_ALU | BPF_AND | BPF_K, SOCKET_TYPE_MASK),
+        ALLOW_VALUE(SOCK_STREAM),
+        ALLOW_VALUE(SOCK_SEQPACKET),
+        FAIL(EAFNOSUPPORT),
+        ALLOW,
+    };
+
+    return install((struct sock_fprog){sizeof filter / sizeof *filter, filter});
+}
+
+void confine_files(const char *writable_dir, const char *readable_file)
+{
+    was_tried = true;
+    /* On i386, socketcall() hides its arguments from a filter. */
+    has_files = OWN_ARCH != 0 && OWN_ARCH != AUDIT_ARCH_I386 &&
+                landlock_enter(writable_dir, readable_file) && filter_calls();
+}
+
+void confine_sockets(void)
+{
+    has_sockets = has_sockets || (has_files && filter_sockets());
+}
+
+const char *confine_result(void)
+{
+    if (!was_tried) {
+        return "no";
+    }
+    return has_sockets ? "yes" : "unsupported";
+}
