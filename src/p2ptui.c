@@ -177,6 +177,8 @@ static struct limits_settings limits_of(const struct settings *s)
     struct limits_settings l = {
         .exempts_lan = !settings_on(s, SETTING_LIMIT_LAN),
         .at_once = (unsigned)settings_number(s, SETTING_AT_ONCE),
+        .is_at_once_set =
+            settings_origin(s, SETTING_AT_ONCE) != ORIGIN_BUILT_IN,
         .dscp = (unsigned)settings_number(s, SETTING_DSCP),
     };
 

@@ -243,6 +243,13 @@ bool swarm_is_empty(const struct swarm *s)
     return s->is_finishing || s->is_starved;
 }
 
+const uint8_t *swarm_next_seeder(const struct swarm *s, size_t *cursor)
+{
+    (void)s;
+    ++*cursor;
+    return NULL;
+}
+
 bool swarm_is_read(const struct swarm *s)
 {
     (void)s;

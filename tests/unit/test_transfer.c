@@ -570,6 +570,13 @@ void swarm_read(struct swarm *s, const void *who, uint64_t from, uint64_t end)
     assert_int_equal(from, end);
 }
 
+const uint8_t *swarm_next_seeder(const struct swarm *s, size_t *cursor)
+{
+    (void)s;
+    ++*cursor;
+    return NULL;
+}
+
 bool swarm_is_read(const struct swarm *s)
 {
     (void)s;

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 """Speed limits, priorities and the queue with real programs. bench_limits.py
 measures the same cases more exactly."""
+import os
 import shutil
 import subprocess
 
@@ -73,6 +74,33 @@ def queue(alice, bob):
     print('ok: the queue runs empty, and at home no limit holds if so wished')
 
 
+def idle_holder(lab):
+    alice = lab.member('alice', 'lab')
+    bob, carol = (lab.member(name, 'lab', alice) for name in ('bob', 'carol'))
+    for holder, names in (alice, 'abcde'), (carol, 'f'):
+        for name in names:
+            with open(lab.path(name), 'wb') as f:
+                f.write(os.urandom(3 * M))
+            holder.do('share %s lab' % lab.path(name))
+    alice.do('limit up 16K')
+    carol.do('limit up 8K')
+    begin(bob, *'abcdef')
+    wait_for(lambda: all(row['peers'] for row in bob.do('show_downloads')), 'connections')
+    for name in 'edcba':
+        bob.do('queue lab %s 0' % name)
+
+    def expect(names, what):
+        def fits():
+            rows = bob.do('show_downloads')
+            return {row['name'] for row in rows if row['state'] == 'queued'} == set(names)
+        check(wait_for(fits, what), what)
+    expect('e', "alice's downloads do not hold back carol's file")
+    bob.do('set limit.downloads 4')
+    expect('ef', 'a number that the user has set is kept to')
+    bob.do('unset limit.downloads')
+    expect('e', 'until it is unset')
+
+
 def trickle(alice, bob):
     """A block takes four times as long as bob waits for one."""
     alice.do('limit up 2K')
@@ -99,6 +127,8 @@ def trickle(alice, bob):
 def main():
     with Lab() as lab:
         shares(lab)
+    with Lab() as lab:
+        idle_holder(lab)
     with Lab() as lab:
         alice = lab.member('alice', 'lab')
         bob = lab.member('bob', 'lab', alice)

@@ -283,6 +283,11 @@ unsigned limits_at_once(const struct limits *l)
     return l != NULL ? l->settings.at_once : 0;
 }
 
+bool limits_is_at_once_set(const struct limits *l)
+{
+    return l != NULL && l->settings.is_at_once_set;
+}
+
 void limits_free(struct limits *l)
 {
     if (l == NULL) {
@@ -297,7 +302,8 @@ void limits_free(struct limits *l)
     free(l);
 }
 
-void limits_setting(struct limits *l, const char *key, const char *value)
+void limits_setting(struct limits *l, const char *key, const char *value,
+                    bool is_set)
 {
     struct limits_settings s = l->settings;
     bool is_up = strcmp(key, "limit.up") == 0;
@@ -311,6 +317,7 @@ void limits_setting(struct limits *l, const char *key, const char *value)
         s.exempts_lan = strcmp(value, "off") == 0;
     } else if (strcmp(key, "limit.downloads") == 0) {
         s.at_once = (unsigned)strtoul(value, NULL, 10);
+        s.is_at_once_set = is_set;
     } else {
         return;
     }

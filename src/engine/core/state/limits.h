@@ -24,7 +24,8 @@ struct limits_settings {
     struct speed all[SPEED_DIRECTIONS];
     bool exempts_lan;
     unsigned dscp;
-    unsigned at_once; /* downloads; 0: any number */
+    unsigned at_once;    /* downloads; 0: any number */
+    bool is_at_once_set; /* by the user, and so never exceeded */
 };
 
 /* When the server is there. */
@@ -34,9 +35,12 @@ void limits_free(struct limits *l); /* NULL is allowed. */
 /* What holds now. NULL is allowed: nothing is limited. */
 struct budget *limits_budget(const struct limits *l);
 unsigned limits_at_once(const struct limits *l);
+bool limits_is_at_once_set(const struct limits *l);
 
-/* A setting was changed, which may be one of ours. */
-void limits_setting(struct limits *l, const char *key, const char *value);
+/* A setting was changed, which may be one of ours. `is_set` is false if it
+ * has returned to its default. */
+void limits_setting(struct limits *l, const char *key, const char *value,
+                    bool is_set);
 
 /* Is there a rule about the same? Put one in its place (copied); rate 0 and
  * priority 1 only take that away. `request` is answered with `sentence` once

@@ -129,7 +129,7 @@ void frontcmd_setting(struct core *c, const struct command *command)
             lan_tell_relay(c->lan);
         }
     } else if (key != NULL && value != NULL) {
-        limits_setting(c->limits, key, value);
+        limits_setting(c->limits, key, value, command->number != 0);
     }
     core_reply(c, command->request, 0, NULL);
 }

@@ -160,6 +160,10 @@ void swarm_get_stats(const struct swarm *s, struct swarm_stats *out);
  * `cursor` begins at 0, NULL is the end. */
 const char *swarm_next_unreached(const struct swarm *s, size_t *cursor);
 
+/* The peer ids (20 bytes) of those who have all pieces and would send them now;
+ * `cursor` begins at 0, NULL is the end. */
+const uint8_t *swarm_next_seeder(const struct swarm *s, size_t *cursor);
+
 /* Append ROWS_PEERS rows; fill a picture of the pieces (memory owned by the
  * event). */
 void swarm_get_peers(const struct swarm *s, struct rows *out);

@@ -166,6 +166,19 @@ const char *swarm_next_unreached(const struct swarm *s, size_t *cursor)
     return NULL;
 }
 
+const uint8_t *swarm_next_seeder(const struct swarm *s, size_t *cursor)
+{
+    while (*cursor < s->slots) {
+        const struct member *m = s->members[(*cursor)++];
+
+        if (m != NULL && m->in_picker && !peer_chokes_us(m->peer) &&
+            bitfield_is_full(peer_have(m->peer))) {
+            return peer_id(m->peer);
+        }
+    }
+    return NULL;
+}
+
 void swarm_get_stats(const struct swarm *s, struct swarm_stats *out)
 {
     memset(out, 0, sizeof *out);

@@ -14,6 +14,7 @@
 #include "engine/sync/transfer/transfer_why.h"
 #include "util/err.h"
 #include "util/intl.h"
+#include "util/map.h"
 #include "util/mem.h"
 
 static uint64_t missing(const struct transfer *t)
@@ -111,10 +112,34 @@ static uint64_t sooner(uint64_t soonest, const struct transfer *t)
     return own > 0 && (soonest == 0 || own < soonest) ? own : soonest;
 }
 
+/* `busy` maps the peer id of a holder to a download that runs from it. */
+static void note_holders(struct map *busy, struct transfer *t)
+{
+    const uint8_t *id;
+    size_t cursor = 0;
+
+    while ((id = swarm_next_seeder(t->swarm, &cursor)) != NULL) {
+        map_put(busy, id, CORE_PEER_ID, t);
+    }
+}
+
+static bool has_idle_holder(const struct map *busy, const struct transfer *t)
+{
+    const uint8_t *id;
+    size_t cursor = 0;
+
+    do {
+        id = swarm_next_seeder(t->swarm, &cursor);
+    } while (id != NULL && map_get(busy, id, CORE_PEER_ID) != NULL);
+    return id != NULL;
+}
+
 static void give_turns(const struct core *c, struct transfer **line,
                        size_t count)
 {
     unsigned at_once = limits_at_once(c->limits);
+    bool is_strict = limits_is_at_once_set(c->limits);
+    struct map *busy = map_new();
     uint32_t loading = 0, waiting = 0;
     uint64_t soonest = 0;
 
@@ -124,7 +149,8 @@ static void give_turns(const struct core *c, struct transfer **line,
 
         t->turn.is_large = !is_small(t);
         t->turn.is_queued = t->turn.is_large && at_once > 0 &&
-                            loading >= at_once && !swarm_is_read(t->swarm);
+                            loading >= at_once && !swarm_is_read(t->swarm) &&
+                            (is_strict || !has_idle_holder(busy, t));
         if (is_alone) {
             t->turn.place = ++waiting;
         } else if (t->turn.is_queued) {
@@ -134,10 +160,12 @@ static void give_turns(const struct core *c, struct transfer **line,
         } else if (t->turn.is_large &&
                    t->loaded.reason != SWARM_REASON_CHOKED) {
             loading++;
+            note_holders(busy, t);
             soonest = sooner(soonest, t);
         }
         swarm_set_queued(t->swarm, t->turn.is_queued || t->stall.is_placing);
     }
+    map_free(busy, NULL);
 }
 
 void transfer_queue_look(struct core *c)

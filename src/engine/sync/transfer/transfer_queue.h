@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: MIT */
 /* transfer_queue: which downloads load, and in which order the others wait.
  *
- * The first few that can move do. Who stands still takes nobody's turn, and
- * what is small never waits. Those that wait have their connections, so it is
- * known who has them, and the next begins without a gap.
+ * The first few that can move do, and so does one with a holder whom none of
+ * them uses, unless the user has set their number. Who stands still takes
+ * nobody's turn, and what is small never waits. Those that wait have their
+ * connections, so it is known who has them, and the next begins without a gap.
  */
 #ifndef P2P_ENGINE_TRANSFER_QUEUE_H
 #define P2P_ENGINE_TRANSFER_QUEUE_H
