@@ -12,6 +12,13 @@ library_cflags = $(OPENSSL_CFLAGS) $(UV_CFLAGS) $(UPNP_CFLAGS) $(JANSSON_CFLAGS)
 AM_CFLAGS = $(P2P_CFLAGS) $(library_cflags)
 AM_LDFLAGS = $(P2P_LDFLAGS)
 
+# The lint and distcheck work in other directories, and need the whole path.
+if UNPACKED_RAFT
+abs_raft_cflags = -I$(abs_top_srcdir)/build/libraft
+AM_DISTCHECK_CONFIGURE_FLAGS = RAFT_CFLAGS='$(abs_raft_cflags)' \
+	RAFT_LIBS='$(abs_top_srcdir)/build/libraft/libraft.a'
+endif
+
 EXTRA_DIST = .clang-format .clang-tidy .flake8 autogen.sh quickstart HACKING SECURITY \
 	build-aux/get-libraft \
 	src/layers tests/check-layers tests/check-circles tests/check-source \
@@ -94,7 +101,7 @@ format:
 lint: config.h
 	srcdir='$(abs_top_srcdir)' builddir='$(abs_top_builddir)' CC='$(CC)' \
 		LINT_FLAGS="-std=gnu11 $(DEFS) -I$(abs_top_builddir) -I$(abs_top_srcdir) \
-		-I$(abs_top_srcdir)/src -I$(abs_top_srcdir)/tests \
+		-I$(abs_top_srcdir)/src -I$(abs_top_srcdir)/tests $(abs_raft_cflags) \
 		-DLOCALEDIR=\"x\" -DSYSCONFDIR=\"x\" -DEXAMPLESDIR=\"x\" $(library_cflags)" \
 		$(SHELL) $(srcdir)/tests/lint $(LINT_FILES)
 

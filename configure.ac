@@ -146,11 +146,21 @@ AC_ARG_WITH([raft],
   [AS_HELP_STRING([--without-raft], [no clusters: p2p-tracker can only stand alone])],
   [], [with_raft=check])
 have_raft=no
-AS_IF([test "x$with_raft" != xno],
-  [PKG_CHECK_MODULES([RAFT], [raft >= 0.22.1], [have_raft=yes],
-    [AS_IF([test "x$with_raft" = xyes],
-      [AC_MSG_ERROR([libraft 0.22.1 is missing; on Debian run build-aux/get-libraft])],
-      [AC_MSG_WARN([without libraft 0.22.1 p2p-tracker can only stand alone])])])])
+unpacked_raft=no
+AS_IF([test "x$with_raft" != xno], [
+  PKG_CHECK_MODULES([RAFT], [raft >= 0.22.1], [have_raft=yes], [
+    dnl That of build-aux/get-libraft. With relative paths, clones share a ccache.
+    AS_IF([test -f "$srcdir/build/libraft/libraft.a" && test "x$cross_compiling" = xno], [
+      AC_MSG_NOTICE([linking the libraft of build/libraft])
+      have_raft=yes
+      unpacked_raft=yes
+      RAFT_CFLAGS='-I$(top_srcdir)/build/libraft'
+      RAFT_LIBS='$(top_srcdir)/build/libraft/libraft.a'])])
+  no_raft="libraft 0.22.1 is missing, so p2p-tracker cannot form clusters; install it, or on Debian run $srcdir/build-aux/get-libraft, and configure again"
+  AS_CASE([$have_raft,$with_raft],
+    [no,yes], [AC_MSG_ERROR([$no_raft])],
+    [no,*], [AC_MSG_WARN([$no_raft])])])
+AM_CONDITIONAL([UNPACKED_RAFT], [test $unpacked_raft = yes])
 AM_CONDITIONAL([HAVE_RAFT], [test $have_raft = yes])
 dnl Without them files are opened component by component, and served directories
 dnl are looked at once a minute.
