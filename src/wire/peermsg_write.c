@@ -11,10 +11,11 @@
 #include "wire/bencode.h"
 #include "wire/peermsg_bytes.h"
 
-static const uint8_t protocol[20] = "\x13"
-                                    "BitTorrent protocol";
+static const uint8_t protocol[] = "\x13"
+                                  "BitTorrent protocol";
 
 enum {
+    PROTOCOL_SIZE = sizeof(protocol) - 1, /* without the NUL */
     HASH = 32,
     EXTENSIONS_MAX = 512, /* bytes of our own extension handshake */
 };
@@ -23,7 +24,7 @@ void peermsg_write_handshake(const struct peermsg_handshake *h,
                              uint8_t out[PEERMSG_HANDSHAKE])
 {
     memset(out, 0, PEERMSG_HANDSHAKE);
-    memcpy(out, protocol, sizeof(protocol));
+    memcpy(out, protocol, PROTOCOL_SIZE);
     out[20 + 5] = h->extended ? 0x10 : 0;
     out[20 + 7] = h->fast ? 0x04 : 0;
     memcpy(out + 28, h->info_hash, sizeof(h->info_hash));
@@ -33,7 +34,7 @@ void peermsg_write_handshake(const struct peermsg_handshake *h,
 int peermsg_read_handshake(const uint8_t in[PEERMSG_HANDSHAKE],
                            struct peermsg_handshake *h)
 {
-    if (memcmp(in, protocol, sizeof(protocol)) != 0) {
+    if (memcmp(in, protocol, PROTOCOL_SIZE) != 0) {
         return P2P_EPROTO;
     }
     h->extended = (in[20 + 5] & 0x10) != 0;

@@ -30,8 +30,8 @@
 
 enum { PIECES = 8, HEADER = 64, RECORD = 16 };
 
-static const uint8_t hash[32] = "thirty-two bytes of a hash......";
-static const uint8_t other_hash[32] = "thirty-two other bytes..........";
+static const uint8_t hash[] = "thirty-two bytes of a hash......";
+static const uint8_t other_hash[] = "thirty-two other bytes..........";
 
 struct fixture {
     char *directory;

@@ -280,11 +280,11 @@ static void peermsg_golden_vectors_of_hashes(void **state)
 /* The 68 bytes of the handshake, as libtorrent sends them. */
 static void peermsg_handshake_golden(void **state)
 {
-    static const uint8_t golden[PEERMSG_HANDSHAKE] = "\x13"
-                                                     "BitTorrent protocol"
-                                                     "\0\0\0\0\0\x10\0\4"
-                                                     "aaaaaaaaaaaaaaaaaaaa"
-                                                     "-P21000-bbbbbbbbbbbb";
+    static const uint8_t golden[] = "\x13"
+                                    "BitTorrent protocol"
+                                    "\0\0\0\0\0\x10\0\4"
+                                    "aaaaaaaaaaaaaaaaaaaa"
+                                    "-P21000-bbbbbbbbbbbb";
     struct peermsg_handshake h;
     uint8_t out[PEERMSG_HANDSHAKE];
     uint8_t other[PEERMSG_HANDSHAKE];
@@ -296,7 +296,7 @@ static void peermsg_handshake_golden(void **state)
     assert_memory_equal(h.info_hash, "aaaaaaaaaaaaaaaaaaaa", 20);
     assert_memory_equal(h.peer_id, "-P21000-bbbbbbbbbbbb", 20);
     peermsg_write_handshake(&h, out);
-    assert_memory_equal(out, golden, sizeof(golden));
+    assert_memory_equal(out, golden, sizeof(out));
     memcpy(other, golden, sizeof(other));
     other[27] = 0x05; /* fast and DHT */
     other[25] = 0;
