@@ -12,6 +12,7 @@ import select
 import shutil
 import signal
 import subprocess
+import sys
 import time
 from typing import Any, Dict, List, Optional, Tuple
 
@@ -36,6 +37,7 @@ class Browser:
         self._serial = 0
         self._session = ""
         self._start(directory)
+        self._skip_unless_started(directory)
         target = self.call("Target.createTarget", url="about:blank")
         self.call("Browser.setDownloadBehavior", behavior="allow",
                   downloadPath=self.downloads, eventsEnabled=True)
@@ -66,6 +68,16 @@ class Browser:
                 start_new_session=True)
         for fd in ends + [commands, answers]:
             os.close(fd)
+
+    def _skip_unless_started(self, directory: str) -> None:
+        """One that does not start, such as the stub of a snap, counts as absent."""
+        try:
+            self.call("Browser.getVersion")
+        except (AssertionError, BrokenPipeError):
+            self.__exit__()
+            with open(os.path.join(directory, "chromium.log"), errors="replace") as log:
+                print("chromium does not start:\n" + log.read()[-2000:])
+            sys.exit(77)
 
     def __enter__(self) -> "Browser":
         return self
