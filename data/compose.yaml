@@ -20,5 +20,5 @@ services:
     healthcheck:
       test: [CMD, p2ptui, status, --alive]
       interval: 1m
-    restart: unless-stopped
+    restart: always # after a reboot, Podman starts no other kind
     stop_grace_period: 1m

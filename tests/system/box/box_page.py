@@ -207,7 +207,8 @@ def stop_during_download(story: Story, state: Path, films: Path) -> None:
           and not (box.home / 'disk2/long').exists(), 'a stop during a download is clean')
     check(story.alert() != '', 'cron tells of a stopped container')
     friend.host.cable(up=0)
-    box.run('docker compose start')
+    # What podman-restart.service runs after a reboot.
+    box.run('podman start --all --filter restart-policy=always')
     wait_for(lambda: same(box.home / 'disk2/long', film), 'the rest of the film')
     wait_for(lambda: story.alert() == '', 'all to be well')
 
