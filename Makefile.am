@@ -20,7 +20,7 @@ AM_DISTCHECK_CONFIGURE_FLAGS = RAFT_CFLAGS='$(abs_raft_cflags)' \
 endif
 
 EXTRA_DIST = .clang-format .clang-tidy .flake8 autogen.sh quickstart HACKING SECURITY \
-	build-aux/get-libraft \
+	build-aux/demo build-aux/get-libraft build-aux/install-build \
 	src/layers tests/check-layers tests/check-circles tests/check-source \
 	tests/check-format tests/check-hardening tests/check-po tests/check-needs \
 	tests/run-python tests/run-test tests/run-each tests/lint tests/lint-c \
@@ -206,7 +206,7 @@ check-full-links: $(long_needs)
 # The times that the programs promise; the machine must be idle.
 check-timing: $(long_needs)
 	export P2P_TEST_TIMING=1; $(run_each) '' $$(cd $(srcdir)/tests && \
-		grep -lE '^ .*check_time\(' system/*/*.py tui/*.py | sed 's/\.py$$//')
+		grep -lE '^ .*check_time\(' docs/*.py system/*/*.py tui/*.py | sed 's/\.py$$//')
 
 # Other people's programs at a link.
 check-guests: $(long_needs)

@@ -3,12 +3,15 @@
 
 #include "util/package.h"
 
+#include <libgen.h>
 #include <locale.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "util/intl.h"
+#include "util/mem.h"
 
 enum { VERSION_PARTS = 3, PART_BITS = 16, PART_MAX = (1 << PART_BITS) - 1 };
 
@@ -124,6 +127,19 @@ static const char *locale_named_for(const char *category)
     return "C";
 }
 
+/* The install script puts a build into any prefix, and leaves share/p2ptui
+ * there. The translations are then beside that folder. */
+static void bind_translations(void)
+{
+    char *self = realpath("/proc/self/exe", NULL);
+    char *moved = mem_printf("%s/../share/p2ptui/../locale",
+                             self != NULL ? dirname(self) : "");
+
+    bindtextdomain(PACKAGE, access(moved, F_OK) == 0 ? moved : LOCALEDIR);
+    free(moved);
+    free(self);
+}
+
 /* ssh passes on the names of locales that this computer may lack. C.UTF-8
  * stands in then, with the language that was asked for. */
 void package_use_locale(void)
@@ -133,7 +149,7 @@ void package_use_locale(void)
         setenv("LANGUAGE", locale_named_for("LC_MESSAGES"), 0);
         setlocale(LC_ALL, "C.UTF-8");
     }
-    bindtextdomain(PACKAGE, LOCALEDIR);
+    bind_translations();
     textdomain(PACKAGE);
 }
 

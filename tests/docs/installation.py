@@ -1,0 +1,40 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""What "./quickstart install" does after the build. check-quickstart also removes the checkout."""
+import os
+import shlex
+import subprocess
+from pathlib import Path
+
+from boxlib import TOP
+from clientlib import BUILD, DEADLINE, HomeLab, check, run, skip_part
+
+
+def main():
+    with HomeLab() as lab:
+        def shell(line):
+            return subprocess.check_output(
+                line, shell=True, text=True, timeout=DEADLINE,
+                env={'HOME': lab.dir, 'PATH': os.environ['PATH']})
+        prefix = Path(lab.path('my programs'))
+        install = shlex.join(['sh', str(TOP / 'build-aux/install-build'), BUILD, str(prefix)])
+        said = shell(install)
+        check('is not in your PATH' in said, 'it tells that the shell will not find it')
+        advice = said.splitlines()[-1] + '; '
+        check(shell(advice + 'command -v p2p-tracker') == '%s/bin/p2p-tracker\n' % prefix,
+              'its advice helps')
+        said = shell(advice + install)
+        check('PATH' not in said, 'a second installation needs none')
+        for name in 'man/man1/p2ptui.1', 'systemd/user/p2ptui.service':
+            check(str(prefix) in (prefix / 'share' / name).read_text(), name + ' names the place')
+        check((prefix / 'share/bash-completion/completions/p2ptui').exists(), 'Tab is installed')
+        if 'define ENABLE_NLS' in Path(BUILD, 'config.h').read_text():
+            check('Lizenz' in shell(advice + 'LANG=de_DE.UTF-8 p2ptui --version'),
+                  'the program finds its translations')
+        else:
+            skip_part('built without translations')
+        shell(said.split('To remove it: ')[1])
+        check(not any(one.is_file() for one in prefix.rglob('*')), 'uninstall leaves no file')
+
+
+run(main)
