@@ -2,6 +2,7 @@
 # shellcheck shell=sh
 # A bare Debian in a temporary folder, for scripts that run as root. P2P_ROOTS may
 # name a folder with roots to copy, called as their suites; DEBIAN_MIRROR a mirror.
+# With P2P_KEEP_ROOTS set, the temporary folder stays.
 
 need_tools() {
     for tool; do
@@ -53,4 +54,4 @@ apt_get() {
 need_tools debootstrap unshare ip pivot_root
 [ "$(id -u)" -eq 0 ] || { echo "skipped: only root can make a root" && exit 77; }
 scratch=$(mktemp -d)
-trap 'rm -rf --one-file-system "$scratch"' EXIT
+[ -n "${P2P_KEEP_ROOTS-}" ] || trap 'rm -rf --one-file-system "$scratch"' EXIT
