@@ -22,6 +22,7 @@
 #include "tracker/admin/operate.h"
 #include "tracker/admin/status.h"
 #include "tracker/backup.h"
+#include "tracker/cluster/cluster.h"
 #include "tracker/service.h"
 #include "tracker/store/dbformat.h"
 #include "tracker/store/keys.h"
@@ -67,6 +68,9 @@ static int show_version(void)
         _("License MIT.\n"
           "This is free software: you are free to change and redistribute it.\n"
           "There is NO WARRANTY, to the extent permitted by law."));
+    if (cluster_why_unsupported() != NULL) {
+        printf("Note: %s.\n", cluster_why_unsupported());
+    }
     package_print_abilities(PACKAGE_TRACKER);
     return close_output();
 }
@@ -597,6 +601,10 @@ static int new_cluster(struct tracker_options *o, struct err *e)
         if (charter_add(c, o->order[i], e) < 0) {
             return e->code;
         }
+    }
+    /* No error: the file may be for the trackers of other computers. */
+    if (cluster_why_unsupported() != NULL) {
+        fprintf(stderr, "%s: %s\n", PROGRAM, cluster_why_unsupported());
     }
     if (c->count % 2 == 0) {
         fprintf(stderr,

@@ -285,6 +285,11 @@ static struct replica *new_replica(struct cluster *c, struct raftlog *log)
     return replica_new(&setup, log, loop_now_ms(s->loop));
 }
 
+const char *cluster_why_unsupported(void)
+{
+    return NULL;
+}
+
 int cluster_open(const struct cluster_setup *setup, struct cluster **out,
                  struct err *e)
 {

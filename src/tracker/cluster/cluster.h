@@ -58,6 +58,9 @@ struct cluster_status {
 
 typedef void (*cluster_read_cb)(void *arg, enum replica_reading how);
 
+/* Why this build cannot form clusters, with the way out; NULL if it can. */
+const char *cluster_why_unsupported(void);
+
 /* *out stays NULL for a tracker that stands alone: it was given no other
  * address, and its database knows no other member. */
 int cluster_open(const struct cluster_setup *setup, struct cluster **out,

@@ -14,6 +14,13 @@
  * nothing that needs one is called. */
 #pragma GCC diagnostic ignored "-Wunused-parameter"
 
+const char *cluster_why_unsupported(void)
+{
+    return "this p2p-tracker was built without libraft 0.22.1 and can only "
+           "stand alone; for a cluster run './quickstart build --with-raft' "
+           "in its source";
+}
+
 int cluster_open(const struct cluster_setup *setup, struct cluster **out,
                  struct err *e)
 {
@@ -24,10 +31,7 @@ int cluster_open(const struct cluster_setup *setup, struct cluster **out,
     if (!is_member && setup->charter->count <= 1) {
         return 0;
     }
-    return err_set(
-        e, P2P_ENOTSUP,
-        "this p2p-tracker was built without libraft and can only stand alone; "
-        "for a cluster install libraft-dev and build it again");
+    return err_set(e, P2P_ENOTSUP, "%s", cluster_why_unsupported());
 }
 
 void cluster_stop(struct cluster *c)
