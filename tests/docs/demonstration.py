@@ -74,7 +74,7 @@ class Terminal:
 
 def on_terminal(stage):
     terminal = Terminal(stage)
-    terminal.press('4', 'leader', 'follower', 'lost')
+    terminal.press('4', 'leader', 'follower')
     terminal.press(None, 'leader', 'follower.*follower', 'is back')
     terminal.press('1', 'Files')
     terminal.press('r', 'It is me, erin')
