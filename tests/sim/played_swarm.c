@@ -250,6 +250,13 @@ const uint8_t *swarm_next_seeder(const struct swarm *s, size_t *cursor)
     return NULL;
 }
 
+bool swarm_awaits_blocks(const struct swarm *s, uint32_t *rtt_ms)
+{
+    (void)s;
+    *rtt_ms = 0;
+    return false;
+}
+
 bool swarm_is_read(const struct swarm *s)
 {
     (void)s;

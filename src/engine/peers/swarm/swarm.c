@@ -276,6 +276,24 @@ void swarm_set_paused(struct swarm *s, bool paused)
     swarm_dial_more(s);
 }
 
+bool swarm_awaits_blocks(const struct swarm *s, uint32_t *rtt_ms)
+{
+    bool awaits = false;
+
+    *rtt_ms = 0;
+    for (uint32_t i = 0; i < s->slots; i++) {
+        const struct member *m = s->members[i];
+
+        if (m != NULL && m->in_picker &&
+            (peer_requests(m->peer) > 0 ||
+             (peer_we_want(m->peer) && peer_chokes_us(m->peer)))) {
+            awaits = true;
+            *rtt_ms = m->rtt_ms > *rtt_ms ? m->rtt_ms : *rtt_ms;
+        }
+    }
+    return awaits;
+}
+
 void swarm_set_queued(struct swarm *s, bool is_queued)
 {
     if (s->is_queued != is_queued) {

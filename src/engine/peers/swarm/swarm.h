@@ -110,6 +110,10 @@ uint32_t swarm_leaves(const struct swarm *s, uint32_t piece, uint32_t block,
 /* It waits for its turn: connections stay, but nothing is asked for. */
 void swarm_set_queued(struct swarm *s, bool is_queued);
 
+/* Whether it waits for requested blocks, or for its turn at a holder. `rtt_ms`
+ * gets the longest round trip to such a peer. */
+bool swarm_awaits_blocks(const struct swarm *s, uint32_t *rtt_ms);
+
 /* Loading was parked or failed: try again now. */
 void swarm_retry(struct swarm *s);
 

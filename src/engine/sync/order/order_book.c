@@ -104,11 +104,37 @@ static void end_attempt(struct order *o)
     o->attempt = NULL;
 }
 
-void order_book_move(struct order *o, enum order_list list)
+static struct order_author *author_of(const struct order *o)
+{
+    struct order_author *a = map_get_text(o->all->authors, or_empty(o->by));
+
+    if (a == NULL) {
+        a = mem_calloc(1, sizeof *a);
+        TAILQ_INIT(&a->ready[ORDERS_SMALL]);
+        TAILQ_INIT(&a->ready[ORDERS_LARGE]);
+        a->window = ITEMWINDOW_MIN;
+        map_put_text(o->all->authors, or_empty(o->by), a);
+    }
+    return a;
+}
+
+static void leave_list(struct order *o)
 {
     TAILQ_REMOVE(&o->all->lists[o->list], o, link);
+    if (o->list < ORDERS_STARTING) {
+        TAILQ_REMOVE(&o->author->ready[o->list], o, author_link);
+    }
+}
+
+void order_book_move(struct order *o, enum order_list list)
+{
+    leave_list(o);
     o->list = list;
     TAILQ_INSERT_TAIL(&o->all->lists[list], o, link);
+    if (list < ORDERS_STARTING) {
+        o->author = author_of(o);
+        TAILQ_INSERT_TAIL(&o->author->ready[list], o, author_link);
+    }
     if (list != ORDERS_STARTING && list != ORDERS_RUNNING) {
         end_attempt(o);
     }
@@ -129,7 +155,7 @@ void order_book_make_ready(struct order *o)
 
 void order_book_free(struct order *o)
 {
-    TAILQ_REMOVE(&o->all->lists[o->list], o, link);
+    leave_list(o);
     order_target_unref(o->target);
     end_attempt(o);
     free(o->group);

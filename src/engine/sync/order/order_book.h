@@ -11,6 +11,7 @@
 #include "engine/local/index/indexrow.h"
 #include "engine/local/store/itemrecord.h"
 #include "engine/local/store/place.h"
+#include "engine/peers/policy/itemwindow.h"
 #include "engine/sync/order/order_target.h"
 #include "engine/sync/order/order_wish.h"
 #include "trust/listing.h"
@@ -53,6 +54,7 @@ struct order_look {
 struct order_attempt {
     struct order *order; /* NULL: given up; its callback frees it */
     int64_t begun_ms;
+    int64_t requested_ms; /* when it was first seen to wait for blocks, or 0 */
     enum { ORDER_HAS_WISH, ORDER_HAS_TRANSFER, ORDER_HAS_WITHDRAWAL } has;
     struct order_look look;
     unsigned absences;          /* looks that found no disk */
@@ -66,6 +68,7 @@ struct order_attempt {
     bool is_update;             /* of an older version at its target */
     bool has_joined_rule;       /* transfer_is_of_rule() */
     bool is_stalled;
+    bool is_late;                /* itemwindow_is_late() */
     char *words;                 /* as typed */
     char *directory, *file_name; /* admitted by its follower, or begun */
     struct listing listing;
@@ -76,6 +79,8 @@ struct order_attempt {
 
 struct order {
     TAILQ_ENTRY(order) link;
+    TAILQ_ENTRY(order) author_link; /* while it is ready */
+    struct order_author *author;    /* NULL until it has been ready */
     struct orders *all;
     enum order_list list;
     /* Until the name is resolved: a digest of group and words, after zeros. */
@@ -103,10 +108,20 @@ struct order {
     bool is_sequential;
     bool adopts, updates_original;
     bool is_followed; /* as in struct order_wish */
+    bool is_moved;    /* the user has given it its place in the queue */
     bool is_stored;   /* in profile.db, unless it is followed */
 };
 
 TAILQ_HEAD(order_queue, order);
+
+/* The orders for one member's items. Each author has a window, so that a slow
+ * one holds back no other. */
+struct order_author {
+    struct order_queue ready[ORDERS_WINDOWS]; /* sorted like the lists of all */
+    size_t active[ORDERS_WINDOWS];
+    uint64_t window; /* for small items; see itemwindow.h */
+    struct itemwindow_use use;
+};
 
 struct orders {
     struct core_orders hooks; /* first: core->orders */
@@ -115,6 +130,7 @@ struct orders {
     size_t stored;
     struct order_targets targets;
     struct newer *newer;
+    struct map *authors; /* `by` -> struct order_author */
     struct map *stalled; /* `by` -> its stalled transfers, as size_t */
     uint32_t first_rank, last_rank;
     struct timer *soon, *tick, *retry;

@@ -166,6 +166,11 @@ static uint32_t move_up(struct order *o, uint64_t place)
     }
     for (at = o; at != NULL; at = TAILQ_PREV(at, order_queue, link)) {
         at->rank = --o->all->first_rank;
+        at->is_moved = true;
+        if (at->list < ORDERS_STARTING) {
+            TAILQ_REMOVE(&at->author->ready[at->list], at, author_link);
+            TAILQ_INSERT_HEAD(&at->author->ready[at->list], at, author_link);
+        }
         if (order_book_row(at) != NULL) {
             (void)order_book_keep(at, NULL);
         }

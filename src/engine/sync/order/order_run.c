@@ -15,6 +15,7 @@
 #include "engine/sync/order/order_reconcile.h"
 #include "engine/sync/order/order_search.h"
 #include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_queue.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "net/loop.h"
 #include "util/intl.h"
@@ -254,6 +255,14 @@ static void say_where(const struct order *o)
     free(name);
 }
 
+static void grow_window(const struct order *o)
+{
+    if (o->author != NULL && o->size <= TRANSFER_QUEUE_SMALL &&
+        !o->attempt->is_late) {
+        o->author->window = itemwindow_grow(o->author->window, o->size);
+    }
+}
+
 bool order_run_take_end(struct order *o, const struct index_row *row, int code,
                         const char *why)
 {
@@ -277,6 +286,7 @@ bool order_run_take_end(struct order *o, const struct index_row *row, int code,
     } else if (code == 0 || code == P2P_ECANCELED ||
                (has_command && !err_is_no_room(code))) {
         if (!has_command && code == 0) {
+            grow_window(o);
             order_book_tally(o, 0, NULL);
         }
         order_book_drop(o);

@@ -53,6 +53,20 @@ static void note_no_room(const struct order *o)
     }
 }
 
+static void note_requests(struct order_attempt *a, const struct transfer *t,
+                          int64_t now)
+{
+    uint32_t rtt_ms;
+
+    if (t == NULL || !transfer_queue_awaits_blocks(t, &rtt_ms)) {
+        a->requested_ms = 0;
+    } else if (a->requested_ms == 0) {
+        a->requested_ms = now;
+    } else {
+        a->is_late = itemwindow_is_late(now - a->requested_ms, rtt_ms);
+    }
+}
+
 static void look_at_running(struct orders *all, int64_t now)
 {
     struct order_target *target;
@@ -78,6 +92,7 @@ static void look_at_running(struct orders *all, int64_t now)
             transfer_queue_move(t, o->turn - 1, 0);
             o->turn = 0;
         }
+        note_requests(o->attempt, t, now);
         o->attempt->is_stalled = now - o->attempt->begun_ms >= PATIENCE_MS &&
                                  (t == NULL || transfer_queue_is_stalled(t));
         if (t != NULL && transfer_state(t) == TRANSFER_WAITING) {
@@ -197,36 +212,142 @@ static enum order_list window_of(const struct order *o)
     return o->size > TRANSFER_QUEUE_SMALL ? ORDERS_LARGE : ORDERS_SMALL;
 }
 
+static void count_for_author(const struct order *o)
+{
+    struct itemwindow_use *use = &o->author->use;
+
+    o->author->active[window_of(o)]++;
+    if (window_of(o) != ORDERS_SMALL) {
+        return;
+    }
+    use->active += o->size;
+    if (o->attempt != NULL && o->attempt->requested_ms != 0) {
+        use->requested += o->size;
+        use->late += o->attempt->is_late ? o->size : 0;
+    }
+}
+
 static void count_active(struct orders *all, size_t out[ORDERS_WINDOWS])
 {
+    struct order_author *a;
     const struct order *o;
+    size_t cursor = 0;
 
+    while ((a = map_next(all->authors, &cursor, NULL, NULL)) != NULL) {
+        a->active[ORDERS_SMALL] = a->active[ORDERS_LARGE] = 0;
+        a->use = (struct itemwindow_use){0};
+    }
     out[ORDERS_SMALL] = out[ORDERS_LARGE] = 0;
     for (int list = ORDERS_STARTING; list <= ORDERS_RUNNING; list++) {
         TAILQ_FOREACH(o, &all->lists[list], link)
         {
-            out[window_of(o)] += o->request == 0 && !o->attempt->is_stalled;
+            bool is_active = o->request == 0 && !o->attempt->is_stalled;
+
+            out[window_of(o)] += is_active;
+            if (is_active && o->author != NULL) {
+                count_for_author(o);
+            }
         }
     }
 }
 
-/* Not before a quarter is free, so that manifests are asked for together. */
-static void fill(struct orders *all, enum order_list list, size_t active,
-                 size_t size)
+/* Begin a ready order. False if it is held instead. */
+static bool admit(struct order *o)
+{
+    enum order_cause cause = cause_of(o);
+
+    if (cause != ORDER_NO_CAUSE) {
+        (void)order_book_hold(o, cause, NULL);
+        return false;
+    }
+    count_for_author(o);
+    order_run_begin(o);
+    return true;
+}
+
+/* A window is filled only then, so that manifests are asked for together. */
+static bool has_quarter_free(uint64_t active, uint64_t size)
+{
+    return active <= size - size / 4;
+}
+
+/* Each computer takes followed items in another sequence, so that members have
+ * something to give each other. A sequence that the user chose stays. */
+static struct order *next_small(const struct order_author *a)
+{
+    struct order *choices[ORDER_WINDOW_SMALL];
+    struct order *o = TAILQ_FIRST(&a->ready[ORDERS_SMALL]);
+    uint64_t key[2];
+    size_t count = 0;
+
+    while (o != NULL && o->is_followed && !o->is_moved &&
+           count < ORDER_WINDOW_SMALL) {
+        choices[count++] = o;
+        o = TAILQ_NEXT(o, author_link);
+    }
+    if (count == 0) {
+        return o;
+    }
+    o = choices[count - 1];
+    key[0] = count;
+    key[1] = o->rank;
+    return choices[siphash(key, o->all->core->peer_id, CORE_PEER_ID) % count];
+}
+
+/* Begin at most `room` small orders of one author; returns how many. */
+static size_t fill_author(struct order_author *a, size_t room)
 {
     struct order *o;
+    size_t begun = 0;
 
-    if (active > size - size / 4) {
+    if (a->active[ORDERS_SMALL] == 0 && TAILQ_EMPTY(&a->ready[ORDERS_SMALL])) {
+        a->window = ITEMWINDOW_MIN; /* the next batch may meet a busier line */
+    }
+    if (!has_quarter_free(a->use.active, a->window)) {
+        room = 0;
+    }
+    while ((a->active[ORDERS_SMALL] < ORDER_AUTHOR_MIN ||
+            (begun < room && a->use.active < a->window)) &&
+           (o = next_small(a)) != NULL) {
+        begun += admit(o);
+    }
+    return begun;
+}
+
+static void fill_small(struct orders *all, size_t active)
+{
+    size_t room = has_quarter_free(active, ORDER_WINDOW_SMALL)
+                      ? ORDER_WINDOW_SMALL - active
+                      : 0;
+    struct order_author *a;
+    size_t cursor = 0;
+
+    while ((a = map_next(all->authors, &cursor, NULL, NULL)) != NULL) {
+        size_t begun = fill_author(a, room);
+
+        room -= begun < room ? begun : room;
+    }
+}
+
+static void fill_large(struct orders *all, size_t active, size_t size)
+{
+    const bool is_due = has_quarter_free(active, size);
+    struct order_author *a;
+    struct order *o;
+    size_t cursor = 0;
+
+    while (is_due && active < size &&
+           (o = TAILQ_FIRST(&all->lists[ORDERS_LARGE])) != NULL) {
+        active += admit(o);
+    }
+    if (limits_is_at_once_set(all->core->limits)) {
         return;
     }
-    while (active < size && (o = TAILQ_FIRST(&all->lists[list])) != NULL) {
-        enum order_cause cause = cause_of(o);
-
-        if (cause != ORDER_NO_CAUSE) {
-            (void)order_book_hold(o, cause, NULL);
-        } else {
-            active++;
-            order_run_begin(o);
+    /* Only a transfer can find out that its holder is idle. */
+    while ((a = map_next(all->authors, &cursor, NULL, NULL)) != NULL) {
+        while (a->active[ORDERS_LARGE] < ORDER_AUTHOR_MIN &&
+               (o = TAILQ_FIRST(&a->ready[ORDERS_LARGE])) != NULL) {
+            (void)admit(o);
         }
     }
 }
@@ -275,9 +396,9 @@ void order_window_on_soon(void *orders)
         return;
     }
     count_active(all, active);
-    fill(all, ORDERS_SMALL, active[ORDERS_SMALL], ORDER_WINDOW_SMALL);
-    fill(all, ORDERS_LARGE, active[ORDERS_LARGE],
-         at_once > 0 ? at_once + ORDER_WINDOW_LARGE : ORDER_WINDOW_SMALL);
+    fill_small(all, active[ORDERS_SMALL]);
+    fill_large(all, active[ORDERS_LARGE],
+               at_once > 0 ? at_once + ORDER_WINDOW_LARGE : ORDER_WINDOW_SMALL);
     reconcile_starting(all);
     inquiry_flush(all->core);
     start_timers(all, active[ORDERS_SMALL] + active[ORDERS_LARGE]);
@@ -302,6 +423,16 @@ static bool keep_slow(struct orders *all, int64_t now)
         }
     }
     return false;
+}
+
+static void adjust_windows(struct orders *all)
+{
+    struct order_author *a;
+    size_t cursor = 0;
+
+    while ((a = map_next(all->authors, &cursor, NULL, NULL)) != NULL) {
+        a->window = itemwindow_adjust(a->window, &a->use);
+    }
 }
 
 static void tell_done(struct core *c, const struct order_tally *y, bool is_all)
@@ -364,6 +495,7 @@ void order_window_on_tick(void *orders)
     while (keep_slow(all, now)) {
     }
     count_active(all, active);
+    adjust_windows(all);
     if (now - all->tallied_ms >= QUIET_MS ||
         (active[ORDERS_SMALL] + active[ORDERS_LARGE] == 0 &&
          !has_any(all, ORDERS_SMALL) && !has_any(all, ORDERS_LARGE))) {

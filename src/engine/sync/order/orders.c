@@ -250,6 +250,7 @@ void orders_open(struct core *c)
     for (int list = 0; list < ORDERS_LISTS; list++) {
         TAILQ_INIT(&all->lists[list]);
     }
+    all->authors = map_new();
     all->stalled = map_new();
     all->first_rank = all->last_rank = UINT32_MAX / 2; /* room on both sides */
     all->soon = timer_new(c->loop, order_window_on_soon, all);
@@ -304,6 +305,7 @@ void orders_close(struct core *c)
     }
     newer_free(all->newer);
     map_free(all->targets.by_directory, NULL);
+    map_free(all->authors, free);
     map_free(all->stalled, free);
     timer_free(all->soon);
     timer_free(all->tick);

@@ -60,6 +60,11 @@ bool transfer_queue_is_parked(const struct transfer *t)
            s.reason == SWARM_REASON_QUOTA;
 }
 
+bool transfer_queue_awaits_blocks(const struct transfer *t, uint32_t *rtt_ms)
+{
+    return transfer_queue_has(t) && swarm_awaits_blocks(t->swarm, rtt_ms);
+}
+
 static void set_rank(struct transfer *t, uint32_t rank)
 {
     t->record->rank = rank;

@@ -26,6 +26,9 @@ bool transfer_queue_has(const struct transfer *t);
 bool transfer_queue_is_stalled(const struct transfer *t);
 bool transfer_queue_is_parked(const struct transfer *t); /* by its disk */
 
+/* As swarm_awaits_blocks(). */
+bool transfer_queue_awaits_blocks(const struct transfer *t, uint32_t *rtt_ms);
+
 /* It has begun to load; a piece of it has come. */
 void transfer_queue_enter(struct transfer *t);
 void transfer_queue_note(struct transfer *t);
