@@ -72,6 +72,7 @@ static const struct rowfield fields[] = {
     PART(U64, "rate_down", rate_down),
     PART(U64, "rate_up", rate_up),
     PART(U64, "disk_free", disk_free),
+    PART(TEXT, "senders", pieces.senders),
     HISTORY("rates_down", pieces.rates_down),
     HISTORY("rates_up", pieces.rates_up),
     {.type = ROWFIELD_END},
@@ -110,6 +111,7 @@ void event_free(struct event *e)
     free(e->pieces.have);
     free(e->pieces.copies);
     free(e->pieces.source);
+    free(e->pieces.senders);
     free(e->pieces.arriving);
     for (i = 0; i < e->pieces.bad_count; i++) {
         free(e->pieces.bad[i].user);

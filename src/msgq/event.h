@@ -95,15 +95,23 @@ struct event_piece_bad {
 
 enum { EVENT_HISTORY = 120 /* samples of the rates, one a second */ };
 
+enum {
+    EVENT_REUSED = '=', /* the source of a piece of an older version */
+    EVENT_SENDER = 128,
+    EVENT_SENDERS = 128, /* further ones are not named */
+};
+
 /* A picture of the watched item's pieces, copied. */
 struct event_pieces {
     uint32_t piece_count, piece_length;
     uint8_t *have; /* bits in wire order, (piece_count+7)/8 bytes */
     /* Per piece: how many connected peers have it, 255 = that or more. */
     uint8_t *copies;
-    /* Per piece: letter of the peer that gave most of it ('a'..'z'), '.' from
-     * disk, 0 nobody yet. */
+    /* Per piece, who sent most of it: EVENT_SENDER plus a line of `senders`, a
+     * peer's letter (in old recordings), EVENT_REUSED, or '.' if that is not
+     * known. 0: it is missing. */
     uint8_t *source;
+    char *senders; /* lines of bytes, a blank and a name; or NULL */
     struct event_piece_arriving *arriving;
     uint32_t arriving_count;
     struct event_piece_bad *bad;

@@ -352,6 +352,8 @@ static const struct rowfield peer_fields[] = {
     FIELD(BOOL, peer, we_choke, NULL),
     FIELD(BOOL, peer, interested, NULL),
     FIELD(BOOL, peer, is_slow, NULL),
+    FIELD(TEXT, peer, buckets, NULL),
+    FIELD(TEXT, peer, map, NULL),
     END,
 };
 

@@ -111,6 +111,9 @@ enum {
     ROWS_SPARK = 32, /* samples of a rate history, one a second, newest last */
     ROWS_GIVEN = 64, /* pieces that a peer got lately, */
     ROWS_GIVEN_MS = 5000, /* which is within so long */
+    ROWS_BUCKETS = 32,    /* equal parts of an item, to show what a peer has */
+    ROWS_MAP = 2048,      /* the same at most, for the grid of a sender */
+    ROWS_FULL = 9, /* level of a part that is complete; 0 is an empty one */
     ROWS_NEWS_MAX = 1000, /* of what is new or found a screen gets the newest */
 };
 
@@ -186,6 +189,9 @@ struct row_peer {
     uint32_t queue;  /* our outstanding requests to it */
     int32_t rtt_ms;  /* -1 unknown */
     uint32_t pieces; /* it has */
+    /* A digit for the level of each part: ROWS_BUCKETS of them, and a finer map
+     * if it lacks pieces and this computer needs none. Either may be NULL. */
+    char *buckets, *map;
     bool is_seed, is_incoming, chokes_us, we_choke, interested;
     bool is_origin; /* serves a whole directory: asked last */
     bool is_slow;   /* slower than what was asked of it, or stopped */

@@ -7,10 +7,12 @@
 
 #include "engine/core/diary/receipt.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "engine/local/index/pack.h"
+#include "msgq/event.h"
 #include "msgq/leftout.h"
 #include "msgq/rows.h"
 #include "util/mem.h"
@@ -243,5 +245,30 @@ void receipt_fill_row(const struct receipt *r, struct row_transfer *row)
     if (r->giver_count > 0) {
         row->givers = r->giver_count == 1 ? mem_strdup(r->givers[0].user)
                                           : shares_text(r);
+    }
+}
+
+void receipt_fill_pieces(const struct receipt *r, struct event_pieces *p)
+{
+    const uint32_t named =
+        r->giver_count < EVENT_SENDERS ? r->giver_count : EVENT_SENDERS;
+
+    for (uint32_t i = 0; i < named; i++) {
+        char *before = p->senders;
+
+        p->senders = mem_printf("%s%" PRIu64 " %s\n", i > 0 ? before : "",
+                                r->givers[i].bytes, r->givers[i].user);
+        free(before);
+    }
+    for (uint32_t i = 0; i < p->piece_count && i < r->piece_count; i++) {
+        if (p->source[i] == 0) {
+            continue;
+        }
+        if (r->from[i] > 0 && r->from[i] <= named) {
+            p->source[i] = (uint8_t)(EVENT_SENDER + r->from[i] - 1);
+        } else if (p->source[i] != EVENT_REUSED) {
+            p->source[i] =
+                r->from[i] == 0 && r->reused > 0 ? EVENT_REUSED : '.';
+        }
     }
 }

@@ -9,6 +9,7 @@
 #include <stdint.h>
 
 struct buf;
+struct event_pieces;
 struct receipt;
 struct row_transfer;
 
@@ -52,5 +53,8 @@ const struct receipt_report *receipt_report(const struct receipt *r);
 const char *receipt_giver(const struct receipt *r,
                           uint32_t piece); /* or NULL */
 void receipt_fill_row(const struct receipt *r, struct row_transfer *row);
+
+/* Name the senders in a picture whose `source` tells which pieces are here. */
+void receipt_fill_pieces(const struct receipt *r, struct event_pieces *p);
 
 #endif /* P2P_ENGINE_RECEIPT_H */

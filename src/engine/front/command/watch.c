@@ -23,6 +23,7 @@
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_receipt.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_update.h"
 #include "engine/sync/transfer/transfer_view.h"
@@ -424,6 +425,7 @@ static void post_pieces(struct core_front *f, const struct index_row *row)
         return;
     }
     if (has_changed(&f->seen_pieces, sum_pieces(&e->pieces))) {
+        transfer_receipt_fill_pieces(c, row, &e->pieces);
         core_post(c, e);
     } else {
         event_free(e);

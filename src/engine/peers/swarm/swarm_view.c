@@ -250,6 +250,24 @@ static int32_t load_of(const struct member *m)
     return seconds >= 2 ? 100 : (int32_t)(seconds * 50);
 }
 
+/* A digit for each of `parts` equal parts of `have`; free(). */
+static char *levels_of(const struct bitfield *have, uint32_t parts)
+{
+    const uint64_t pieces = bitfield_size(have);
+    char *digits = mem_calloc(parts + 1, 1);
+
+    for (uint32_t i = 0; i < parts && pieces > 0; i++) {
+        const uint32_t low = (uint32_t)(i * pieces / parts);
+        const uint32_t high = (uint32_t)((i + 1) * pieces / parts);
+        const uint32_t size = high > low ? high - low : 1;
+        const uint32_t count = bitfield_count_range(have, low, low + size);
+
+        digits[i] =
+            (char)(count == 0 ? '0' : '1' + count * (ROWS_FULL - 1) / size);
+    }
+    return digits;
+}
+
 static void fill_row(const struct swarm *s, const struct member *m,
                      struct row_peer *row)
 {
@@ -274,6 +292,12 @@ static void fill_row(const struct swarm *s, const struct member *m,
     row->rtt_ms = rtt == 0 ? -1 : (int32_t)((rtt + 500) / 1000);
     row->pieces = bitfield_count(peer_have(m->peer));
     row->is_seed = bitfield_is_full(peer_have(m->peer));
+    row->buckets = levels_of(peer_have(m->peer), ROWS_BUCKETS);
+    if (s->picker == NULL && !row->is_seed) {
+        row->map = levels_of(peer_have(m->peer), s->m->piece_count < ROWS_MAP
+                                                     ? s->m->piece_count
+                                                     : ROWS_MAP);
+    }
     row->is_origin = peer_extensions(m->peer)->p2p_origin;
     row->way = m->way.kind;
     row->via = m->way.via[0] != '\0' ? mem_strdup(m->way.via) : NULL;

@@ -204,6 +204,24 @@ void transfer_receipt_given(void *transfer, uint32_t piece, const char *user,
     changed(t);
 }
 
+void transfer_receipt_fill_pieces(struct core *c, const struct index_row *row,
+                                  struct event_pieces *p)
+{
+    uint8_t *kept = NULL;
+    size_t size = 0;
+
+    if (row->transfer != NULL) {
+        receipt_fill_pieces(row->transfer->receipt, p);
+    } else if (profiledb_get(profile_db(c->profile), PROFILEDB_RECEIPTS,
+                             row->key.copy, INDEX_HASH, &kept, &size) == 0) {
+        struct receipt *r = receipt_new(row->piece_count, kept, size);
+
+        receipt_fill_pieces(r, p);
+        receipt_free(r);
+    }
+    free(kept);
+}
+
 static void fill(const struct transfer *t, struct rows *rows)
 {
     rows_init(rows, ROWS_PIECES);

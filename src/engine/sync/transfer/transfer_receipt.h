@@ -7,6 +7,9 @@
 
 #include <stdint.h>
 
+struct core;
+struct event_pieces;
+struct index_row;
 struct receipt_report;
 struct swarm_tally;
 struct transfer;
@@ -26,6 +29,10 @@ const struct receipt_report *transfer_receipt_report(const struct transfer *t);
 void transfer_receipt_tally(void *transfer, const struct swarm_tally *y);
 void transfer_receipt_given(void *transfer, uint32_t piece, const char *user,
                             uint32_t reused);
+
+/* Name the senders in the picture of an item, which may be idle. */
+void transfer_receipt_fill_pieces(struct core *c, const struct index_row *row,
+                                  struct event_pieces *p);
 
 /* Answers with ROWS_PIECES. */
 void transfer_receipt_reply(struct transfer *t, uint64_t request);
