@@ -101,6 +101,40 @@ def idle_holder(lab):
     expect('e', 'until it is unset')
 
 
+def followers_differ(lab):
+    alice = lab.member('alice', 'lab')
+    bob, carol = (lab.member(name, 'lab', alice) for name in ('bob', 'carol'))
+    os.mkdir(lab.path('served'))
+    for i in range(300):
+        with open(lab.path('served/%03d' % i), 'wb') as f:
+            f.write(os.urandom(200 * K))
+    alice.do('limit up 8K')
+    alice.do('serve %s lab' % lab.path('served'))
+    wait_for(lambda: len(bob.do('list_files lab')) == 300, 'the whole list')
+
+    def begun(member):
+        return {row['name'] for row in member.do('show_downloads') if row['peers']}
+    for member in bob, carol:
+        member.do('follow lab')
+    first = [wait_for(lambda: begun(member), 'first items') for member in (bob, carol)]
+    print('begun:', [len(names) for names in first])
+    if max(map(len, first)) > 128 or first[0] == first[1]:
+        return False
+    share(carol, 'note', 1000)
+    check(wait_for(lambda: any(row['name'] == 'note' and row['state'] == 'sharing'
+                               for row in bob.do('show_downloads')), "carol's file"),
+          "a fast member's item overtakes 300 of a slow one")
+    return True
+
+
+def small_items():
+    """While a stalled machine leaves the line idle, the window rightly grows."""
+    def attempt():
+        with Lab() as lab:
+            return followers_differ(lab)
+    check(any(attempt() for _ in range(5)), 'followers begin with few items, and different ones')
+
+
 def trickle(alice, bob):
     """A block takes four times as long as bob waits for one."""
     alice.do('limit up 2K')
@@ -127,6 +161,7 @@ def trickle(alice, bob):
 def main():
     with Lab() as lab:
         shares(lab)
+    small_items()
     with Lab() as lab:
         idle_holder(lab)
     with Lab() as lab:
