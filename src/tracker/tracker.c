@@ -23,12 +23,14 @@
 #include "tracker/backup.h"
 #include "tracker/client.h"
 #include "tracker/cluster/cluster.h"
+#include "tracker/cluster/outage.h"
 #include "tracker/copystore.h"
 #include "tracker/online/attempts.h"
 #include "tracker/online/notify.h"
 #include "tracker/online/swarmdb.h"
 #include "tracker/rpc/call.h"
 #include "tracker/rpc/rpc.h"
+#include "tracker/rpc/rpc_cluster.h"
 #include "tracker/rpc/rpc_escrow.h"
 #include "tracker/rpc/rpc_reach.h"
 #include "tracker/rpc/rpc_status.h"
@@ -78,6 +80,7 @@ struct tracker {
     struct timer *tick;
     struct timer *swarm_timer;
     struct clients *clients;
+    struct outage outage;
     unsigned ticks;
     bool was_damaged;  /* its database, at the start */
     bool needs_repair; /* it is now */
@@ -271,6 +274,20 @@ static void expire(struct tracker *t)
     }
 }
 
+static void watch_members(struct tracker *t)
+{
+    struct cluster_status s;
+
+    if (t->rpc.cluster == NULL) {
+        return;
+    }
+    cluster_status(t->rpc.cluster, &s);
+    /* Right after the start, no member has answered yet. */
+    if (t->ticks >= REPLICA_PATIENCE_MS / TICK_MS) {
+        outage_log(&t->outage, &s.replica, t->setup.data_dir);
+    }
+}
+
 static void on_tick(void *arg)
 {
     struct tracker *t = arg;
@@ -280,6 +297,7 @@ static void on_tick(void *arg)
     clients_sweep(t->clients, loop_now_ms(t->loop));
     rpc_reach_sweep(&t->rpc);
     post_relay(t);
+    watch_members(t);
     guests_sweep(t->guests, loop_now_ms(t->loop));
     flush_swarms(t);
     notify_flush(t->rpc.notify);
@@ -369,6 +387,7 @@ static void write_status(void *arg, struct buf *out)
     char *text;
 
     json_object_set_new(status, "problem", json_string(why_not_ready(arg)));
+    rpc_cluster_advise(&t->rpc, status);
     text = json_dumps(status, JSON_COMPACT);
     buf_printf(out, "%s\n", text);
     free(text);

@@ -179,6 +179,7 @@ static void print_status(const json_t *status, FILE *out)
         }
         fputc('\n', out);
     }
+    print_field(status, "advice", "advice: ", "\n", out);
     print_upgrade(status, out);
 }
 

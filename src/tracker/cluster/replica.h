@@ -74,6 +74,8 @@ struct replica_status {
         *role; /* leader, follower, candidate, joining, ailing, removed */
     const char *leader;  /* address, or NULL */
     const char *problem; /* why it takes no changes, or NULL */
+    bool is_founding;    /* the problem: a new cluster waits for members */
+    bool lacks_majority; /* the problem: it is read-only */
     bool is_leader;
     bool is_idle; /* none of its commands is under way */
     uint64_t term, commit, applied, lag;

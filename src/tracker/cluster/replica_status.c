@@ -7,6 +7,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "tracker/cluster/outage.h"
 #include "util/package.h"
 
 static const char *say(struct replica *r, const char *address, const char *text)
@@ -15,18 +16,16 @@ static const char *say(struct replica *r, const char *address, const char *text)
     return r->problem.text;
 }
 
-static const char *why_not_founded(struct replica *r)
+static const char *why_not_founded(struct replica *r, struct replica_status *s)
 {
-    const char *missing = NULL;
+    char *missing;
 
     REPLICA_EACH (p, r) {
-        if (p == r->peers || !p->is_seed) {
+        if (p == r->peers || !p->is_seed || !replica_is_up(r, p)) {
             continue;
         }
-        if (!replica_is_up(r, p)) {
-            missing = p->address;
-        } else if (r->setup.has_data &&
-                   (p->cluster != 0 || (p->pong.flags & PACKET_HAS_DATA))) {
+        if (r->setup.has_data &&
+            (p->cluster != 0 || (p->pong.flags & PACKET_HAS_DATA))) {
             return say(
                 r, p->address,
                 "has accounts and so has this tracker; they cannot be merged: "
@@ -39,15 +38,23 @@ static const char *why_not_founded(struct replica *r)
                 "was started with other addresses; give all the same file");
         }
     }
-    return missing == NULL ? NULL
-                           : say(r, missing,
-                                 "has not answered yet; a new cluster begins "
-                                 "when all its members run");
+    missing = outage_members(s);
+    if (missing == NULL) {
+        return NULL;
+    }
+    s->is_founding = true;
+    err_set(
+        &r->problem, P2P_EBUSY,
+        "%s %s not answered yet; a new cluster begins when all its members run",
+        missing, strchr(missing, ',') != NULL ? "have" : "has");
+    free(missing);
+    return r->problem.text;
 }
 
-static const char *find_problem(struct replica *r)
+/* `s` lists the members already. */
+static const char *find_problem(struct replica *r, struct replica_status *s)
 {
-    const char *why = r->log.head.cluster == 0 ? why_not_founded(r) : NULL;
+    const char *why = r->log.head.cluster == 0 ? why_not_founded(r, s) : NULL;
 
     if (r->log.head.standing == RAFTLOG_OUT) {
         return "the cluster goes on without this tracker; to join again, stop "
@@ -61,6 +68,7 @@ static const char *find_problem(struct replica *r)
                            : "waiting for a copy of the state from the leader";
     }
     if (replica_is_cut_off(r) || r->confirmed_round == 0 || !r->is_open) {
+        s->lacks_majority = true;
         return "read-only: no majority";
     }
     if (replica_age_ms(r) < 0 ||
@@ -132,7 +140,6 @@ void replica_status(struct replica *r, struct replica_status *out)
     *out = (struct replica_status){
         .role = role_of(r, r->peers),
         .leader = leader == NULL ? NULL : leader->address,
-        .problem = find_problem(r),
         .is_leader = leader == r->peers,
         .is_idle = TAILQ_EMPTY(&r->commands) && TAILQ_EMPTY(&r->shipping) &&
                    r->taken == r->applied,
@@ -160,4 +167,5 @@ void replica_status(struct replica *r, struct replica_status *out)
     }
     compare_reports(out);
     qsort(out->members, out->count, sizeof(out->members[0]), compare_members);
+    out->problem = find_problem(r, out);
 }

@@ -499,8 +499,7 @@ static void on_majority(void *arg, enum replica_reading how)
     struct client_session *s = sessions_get(q->rpc->sessions, q->session_id);
 
     if (how == REPLICA_EMPTY) {
-        err_set(&q->error, P2P_ENOMAJORITY,
-                "this tracker is no member of a working cluster now");
+        rpc_cluster_explain_empty(q->rpc, &q->error);
     } else if (how == REPLICA_STALE && s != NULL) {
         const struct method *m = find_method(q->message.method);
 

@@ -3,11 +3,13 @@
 
 #include "tracker/rpc/rpc_cluster.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "crypto/sha256.h"
 #include "tracker/cluster/charter.h"
 #include "tracker/cluster/cluster.h"
+#include "tracker/cluster/outage.h"
 #include "tracker/rpc/call.h"
 #include "tracker/rpc/rpc_version.h"
 #include "util/hex.h"
@@ -77,6 +79,36 @@ void rpc_cluster_describe(const struct rpc *r, json_t *status)
                   "behind", (json_int_t)s->lag, "elections",
                   (json_int_t)s->elections, "members", members));
     json_object_set_new(status, "common_abilities", common_abilities(r));
+}
+
+void rpc_cluster_advise(const struct rpc *r, json_t *status)
+{
+    struct cluster_status s;
+    char *advice;
+
+    if (r->cluster != NULL) {
+        cluster_status(r->cluster, &s);
+        advice = outage_advice(&s.replica, r->data_dir);
+        json_object_set_new(status, "advice", json_string(advice));
+        free(advice);
+    }
+}
+
+void rpc_cluster_explain_empty(const struct rpc *r, struct err *e)
+{
+    struct cluster_status s;
+    char *missing;
+
+    cluster_status(r->cluster, &s);
+    missing = outage_members(&s.replica);
+    if (s.replica.is_founding) {
+        err_set(e, P2P_ENOMAJORITY, "the new cluster waits for %s to start",
+                missing);
+    } else {
+        err_set(e, P2P_ENOMAJORITY,
+                "this tracker is no member of a working cluster now");
+    }
+    free(missing);
 }
 
 void rpc_cluster_introduce(const struct rpc *r, json_t *hello)

@@ -7,6 +7,7 @@
 
 struct call;
 struct client_session;
+struct err;
 struct rpc;
 
 /* Add to the result of server.status, or of server.hello and server.ping. */
@@ -21,5 +22,11 @@ int rpc_cluster_add(struct call *c, json_t **result);
 int rpc_cluster_flush(struct call *c, json_t **result);
 int rpc_cluster_remove(struct call *c, json_t **result);
 int rpc_cluster_promote(struct call *c, json_t **result);
+
+/* Add "advice" to an operator's status, if the majority is lost. */
+void rpc_cluster_advise(const struct rpc *r, json_t *status);
+
+/* The refusal of a member that does not have the cluster's state. */
+void rpc_cluster_explain_empty(const struct rpc *r, struct err *e);
 
 #endif /* P2P_TRACKER_RPC_CLUSTER_H */

@@ -96,6 +96,7 @@ int rpc_server_status(struct call *c, json_t **result)
     if (c->session->is_operator) {
         json_object_set_new(*result, "problem",
                             json_string(rpc_status_problem(c->rpc)));
+        rpc_cluster_advise(c->rpc, *result);
     }
     return 0;
 }

@@ -26,6 +26,7 @@ static const char *const sentences[] = {
     N_("the name is not valid"),
     N_("the name is taken"),
     N_("this tracker is no member of a working cluster now"),
+    N_("the new cluster waits for %s to start"),
     N_("no majority has confirmed the change; it may still be made"),
     N_("there is a group of this name"),
     N_("you are a member already"),
