@@ -16,6 +16,7 @@
 #include "net/netwatch.h"
 #include "net/portmap.h"
 #include "net/relay.h"
+#include "tracker/cluster/replica.h"
 #include "trust/invitation.h"
 #include "util/err.h"
 #include "util/hex.h"
@@ -32,7 +33,8 @@ struct signpost {
     struct timer *first;
     struct relay_stats relay;
     bool relays_for_owner;
-    char line[INVITATION_MAX]; /* that was logged last */
+    struct contact others[REPLICA_MEMBERS]; /* host "": a free place */
+    char line[INVITATION_MAX];              /* that was logged last */
 };
 
 /* The best address of this computer in each family; host "": there is none. */
@@ -94,7 +96,12 @@ static struct contact outside_of(const struct signpost *s)
 
 static void add(struct invitation *i, struct contact c)
 {
-    if (c.host[0] != '\0') {
+    for (int n = 0; n < i->tracker_count; n++) {
+        if (contact_same_place(&i->trackers[n], &c)) {
+            return;
+        }
+    }
+    if (c.host[0] != '\0' && i->tracker_count < INVITATION_HOSTS) {
         i->trackers[i->tracker_count++] = c;
     }
 }
@@ -139,6 +146,9 @@ static void post(void *arg)
 
     find_own(&s->setup.listen, &own);
     reach = gather(s, &own, &i);
+    for (size_t n = 0; n < REPLICA_MEMBERS; n++) {
+        add(&i, s->others[n]);
+    }
     hex_decode(s->setup.pin, local.pin, sizeof local.pin);
     memcpy(i.pin, local.pin, sizeof i.pin);
     invitation_write(&i, line);
@@ -170,6 +180,22 @@ void signpost_set_relay(struct signpost *s, const struct relay_stats *relay,
         s->relay = *relay;
         s->relays_for_owner = is_for_owner;
         timer_start(s->first, 0);
+    }
+}
+
+void signpost_set_members(struct signpost *s,
+                          const struct replica_status *cluster)
+{
+    for (size_t n = 0; n < REPLICA_MEMBERS; n++) {
+        struct contact c = {.port = 0};
+
+        if (n < cluster->count && !cluster->members[n].is_self) {
+            (void)contact_parse(cluster->members[n].address, &c, NULL);
+        }
+        if (!contact_same_place(&c, &s->others[n])) {
+            s->others[n] = c;
+            timer_start(s->first, 0);
+        }
     }
 }
 

@@ -22,6 +22,7 @@
 
 struct loop;
 struct relay_stats;
+struct replica_status;
 struct signpost;
 
 struct signpost_setup {
@@ -37,6 +38,10 @@ struct signpost *signpost_new(struct loop *l,
 /* A change is posted. NULL is allowed for `s`. */
 void signpost_set_relay(struct signpost *s, const struct relay_stats *relay,
                         bool is_for_owner);
+
+/* The line also names other members of the cluster, as many as fit. */
+void signpost_set_members(struct signpost *s,
+                          const struct replica_status *cluster);
 
 /* Readers take it for the end of the tracker: free it after all that another
  * one would need. NULL is allowed. */

@@ -282,6 +282,7 @@ static void watch_members(struct tracker *t)
         return;
     }
     cluster_status(t->rpc.cluster, &s);
+    signpost_set_members(t->signpost, &s.replica);
     /* Right after the start, no member has answered yet. */
     if (t->ticks >= REPLICA_PATIENCE_MS / TICK_MS) {
         outage_log(&t->outage, &s.replica, t->setup.data_dir);
@@ -627,6 +628,7 @@ static void put_up_signpost(struct tracker *t)
              listener_host(t->listener));
     t->signpost = signpost_new(t->loop, &setup);
     post_relay(t);
+    watch_members(t);
 }
 
 static int start(struct tracker *t, struct err *e)
