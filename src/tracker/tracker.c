@@ -199,6 +199,7 @@ static void set_limits(struct tracker *t)
     clients_set_limits(t->clients, &limits);
     attempts_set_accounts(t->rpc.attempts, limits.accounts);
     swarmdb_set_memory(t->rpc.swarmdb, limits.swarm_memory);
+    t->rpc.is_sign_up_closed = t->setup.is_sign_up_closed;
     t->rpc.owner = t->setup.owner;
     t->rpc.relays_for_owner_only = t->setup.relay == 0;
     relay_set_rate(rendezvous_relay(t->rpc.rendezvous),
@@ -216,11 +217,31 @@ static void wake_ledger(void *arg)
     wake_send(t->wake);
 }
 
+static void log_creation(const struct tracker *t, const struct effect *f)
+{
+    if (f->previous != NULL || f->next == NULL) {
+        return;
+    }
+    if (f->kind == RECORD_USER) {
+        const struct record_user *u = f->next;
+
+        log_info("tracker", "new account %s", u->name);
+    } else if (f->kind == RECORD_GROUP) {
+        const struct record_group *g = f->next;
+
+        log_info("tracker", "new group %s, by %s", g->name,
+                 call_user_name(&t->rpc, g->brought_by));
+    }
+}
+
 static void on_applied(void *arg, const struct mutation *c,
                        const struct effects *effects)
 {
     struct tracker *t = arg;
 
+    for (size_t i = 0; i < effects->count; i++) {
+        log_creation(t, &effects->list[i]);
+    }
     notify_applied(t->rpc.notify, c, effects);
     if (c->type == MUTATION_USER_DELETE) {
         computers_prune(t->rpc.computers, t->rpc.registry);
@@ -708,6 +729,7 @@ void tracker_reload(struct tracker *t, const struct tracker_setup *setup)
     t->setup.relay = setup->relay;
     t->setup.owner_relay = setup->owner_relay;
     memcpy(t->setup.owner, setup->owner, sizeof(t->setup.owner));
+    t->setup.is_sign_up_closed = setup->is_sign_up_closed;
     t->setup.clients = setup->clients;
     set_limits(t);
     if (http_changed) {

@@ -34,6 +34,7 @@ struct tracker_setup {
     uint64_t relay;        /* bytes a second that it carries for members */
     uint64_t owner_relay;  /* without `relay`: for the owner's groups only */
     char owner[RECORD_ID]; /* id of the account whose computer this is, or "" */
+    bool is_sign_up_closed; /* new accounts need an invitation */
     struct client_limits clients;
     struct charter charter; /* its secret is borrowed */
     bool has_listen;      /* else a member of a cluster takes its own address */
@@ -50,7 +51,8 @@ int tracker_new(const struct tracker_setup *setup, struct tracker **out,
 /* Called on SIGHUP, on the loop's thread. */
 void tracker_on_reload(struct tracker *t, void (*cb)(void *arg), void *arg);
 
-/* Take what may change while running: HTTP, min_free and the limits. */
+/* Take what may change while running: HTTP, min_free, sign-up and the limits.
+ */
 void tracker_reload(struct tracker *t, const struct tracker_setup *setup);
 
 /* Where it listens ("host:port"; http: "off" without), and its pin. */

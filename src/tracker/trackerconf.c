@@ -168,6 +168,13 @@ static int apply_value(struct tracker_options *o, const char *key,
                    : err_set(e, P2P_EINVAL, "%s",
                              _("this is no id of an account"));
     }
+    if (spelling_is(key, "sign-up")) {
+        s->is_sign_up_closed = spelling_is(value, "closed");
+        return s->is_sign_up_closed || spelling_is(value, "open")
+                   ? 0
+                   : err_set(e, P2P_EINVAL, "'%s' is not open or closed",
+                             value);
+    }
     if (spelling_is(key, "log-level")) {
         return read_level(value, &o->level, e);
     }

@@ -252,6 +252,25 @@ int64_t attempts_account(struct attempts *t, const char *address,
     return wait;
 }
 
+void attempts_invite(struct attempts *t, const char *address, int64_t now_ms)
+{
+    char key[KEY_MAX];
+
+    address_key('i', address, key);
+    entry_of(t, key, 1, 1, now_ms)->last_ms = now_ms;
+}
+
+bool attempts_is_invited(const struct attempts *t, const char *address,
+                         int64_t now_ms)
+{
+    const struct attempts_entry *n;
+    char key[KEY_MAX];
+
+    address_key('i', address, key);
+    n = map_get_text(t->entries, key);
+    return n != NULL && now_ms - n->last_ms <= ATTEMPTS_INVITED * INT64_C(1000);
+}
+
 /* What a user may do `burst` times at once, then once in `every` seconds. */
 static int64_t user_budget(struct attempts *t, char kind, const char *user_id,
                            double every, double burst, int64_t count,

@@ -12,6 +12,7 @@
 #ifndef P2P_TRACKER_ATTEMPTS_H
 #define P2P_TRACKER_ATTEMPTS_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 struct attempts;
@@ -35,6 +36,7 @@ enum {
                                to a tracker that has lost them he may bring
                                all; then one */
     ATTEMPTS_WRITES_EVERY = 5, /* every so many seconds */
+    ATTEMPTS_INVITED = 600,    /* seconds that an address counts as invited */
     ATTEMPTS_ENTRIES = 65536,  /* remembered; the oldest is forgotten */
 };
 
@@ -55,6 +57,12 @@ void attempts_set_accounts(struct attempts *t, unsigned count);
 
 /* May `address` make an account now? As above. */
 int64_t attempts_account(struct attempts *t, const char *address,
+                         int64_t now_ms);
+
+/* Note that `address` has read an open invitation; ask whether it did lately.
+ */
+void attempts_invite(struct attempts *t, const char *address, int64_t now_ms);
+bool attempts_is_invited(const struct attempts *t, const char *address,
                          int64_t now_ms);
 
 /* May the user ask to be let into a group now? As above. */

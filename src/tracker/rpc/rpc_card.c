@@ -102,6 +102,15 @@ static int check_card(struct call *c, const char *text, const char *signature)
     if (registry_user(c->rpc->registry, card.id) != NULL) {
         return 0;
     }
+    if (c->rpc->is_sign_up_closed &&
+        !attempts_is_invited(c->rpc->attempts, c->session->host,
+                             clock_now_ms()) &&
+        !olddb_is_awaited(c->rpc->old, c->rpc->registry, card.name)) {
+        return call_refuse(c, P2P_EACCES,
+                           "this tracker takes new accounts only by "
+                           "invitation. To found, restore or move a group "
+                           "here, ask its operator to set sign-up = open");
+    }
     wait = attempts_account(c->rpc->attempts, c->session->host, clock_now_ms());
     if (wait > 0) {
         c->rpc->throttled++;

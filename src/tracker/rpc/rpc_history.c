@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "tracker/online/attempts.h"
 #include "tracker/rpc/call.h"
 #include "tracker/store/reader.h"
 #include "tracker/store/worker.h"
@@ -129,8 +130,9 @@ static const struct record_group *invited_to(struct call *c)
     g = registry_group(r, n->group_id);
     i = g->roster->is_deleted ? NULL
                               : roster_find_invite(g->roster, n->invitation);
-    if ((i == NULL || i->end <= clock_wall()) &&
-        registry_member(r, g->id, c->session->user_id) == NULL) {
+    if (i != NULL && i->end > clock_wall()) {
+        attempts_invite(c->rpc->attempts, c->session->host, clock_now_ms());
+    } else if (registry_member(r, g->id, c->session->user_id) == NULL) {
         refuse_invitation(c, n);
         return NULL;
     }

@@ -41,6 +41,8 @@ static const char *const sentences[] = {
     N_("the file was withdrawn or replaced"),
     N_("a newer version was published meanwhile"),
     N_("the account is locked"),
+    N_("this tracker takes new accounts only by invitation. To found, restore "
+       "or move a group here, ask its operator to set sign-up = open"),
     asks_upgrade,
     N_("a part of the manifest is missing"),
     N_("no such item"),
