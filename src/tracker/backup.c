@@ -3,6 +3,7 @@
 
 #include "tracker/backup.h"
 
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <libgen.h>
@@ -15,13 +16,18 @@
 #include <unistd.h>
 
 #include "tracker/cluster/logstore.h"
+#include "tracker/copystore.h"
+#include "tracker/online/copydb.h"
 #include "tracker/upgrade/olddb.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/intl.h"
 #include "util/mem.h"
 
-enum { BACKUP_FILE_MAX = 1 << 20, BACKUP_BUSY_MS = 10000 };
+enum {
+    BACKUP_FILE_MAX = (COPYDB_ITEMS + 1) * COPYDB_HASH, /* a list of copies */
+    BACKUP_BUSY_MS = 10000,
+};
 
 static int sync_file(const char *path, struct err *e)
 {
@@ -88,13 +94,53 @@ static int copy_old_accounts(const char *from, const char *to, struct err *e)
     return access(from, F_OK) == 0 ? copy_database(from, to, e) : 0;
 }
 
+/* The running tracker may remove a list meanwhile. */
+static int copy_lists(const char *from, const char *to, struct err *e)
+{
+    DIR *dir = opendir(from);
+    const struct dirent *entry;
+    int rv;
+
+    if (dir == NULL) {
+        return errno == ENOENT ? 0 : err_set_errno(e, errno, "%s", from);
+    }
+    rv = mkdir(to, 0700) == 0 ? 0 : err_set_errno(e, errno, "%s", to);
+    while (rv == 0 && (entry = readdir(dir)) != NULL) {
+        char *source = mem_join(from, entry->d_name);
+        char *target = mem_join(to, entry->d_name);
+
+        rv = entry->d_name[0] == '.' ? 0 : copy_text(source, target, e);
+        rv = rv == P2P_ENOENT ? 0 : rv;
+        free(source);
+        free(target);
+    }
+    (void)closedir(dir);
+    return rv;
+}
+
+static void remove_lists(const char *part)
+{
+    char *path = mem_join(part, COPYSTORE_DIR);
+    DIR *dir = opendir(path);
+    const struct dirent *entry;
+
+    if (dir != NULL) {
+        while ((entry = readdir(dir)) != NULL) {
+            (void)unlinkat(dirfd(dir), entry->d_name, 0);
+        }
+        (void)closedir(dir);
+        (void)rmdir(path);
+    }
+    free(path);
+}
+
 static const struct {
     const char *name;
     int (*copy)(const char *from, const char *to, struct err *e);
 } files[] = {
     {"tracker.db", copy_database},   {"tracker.key", copy_text},
     {"tracker.crt", copy_text},      {"p2p-tracker.conf", copy_if_there},
-    {OLDDB_FILE, copy_old_accounts},
+    {OLDDB_FILE, copy_old_accounts}, {COPYSTORE_DIR, copy_lists},
 };
 
 static int copy_all(const char *data_dir, const char *part, struct err *e)
@@ -120,6 +166,7 @@ static void remove_part(const char *part)
         unlink(path);
         free(path);
     }
+    remove_lists(part);
     rmdir(part);
 }
 
@@ -160,13 +207,15 @@ int backup_make(const char *data_dir, const char *to, struct err *e)
     return rv;
 }
 
-/* If it is there. */
+/* If it is there. A directory that is in the way stays: lists of copies that
+ * have outlived their database are newer than those of a backup. */
 static int move_file(const char *from_dir, const char *to_dir, const char *name,
                      struct err *e)
 {
     char *from = mem_printf("%s/%s", from_dir, name);
     char *to = mem_printf("%s/%s", to_dir, name);
-    int rv = rename(from, to) == 0 || errno == ENOENT
+    int rv = rename(from, to) == 0 || errno == ENOENT || errno == ENOTEMPTY ||
+                     errno == EEXIST
                  ? 0
                  : err_set_errno(e, errno, "%s", to);
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* backup: a copy of a tracker's database and keys, whether it runs or not. The
- * copy is a directory of data like the original, as it was at one moment.
+/* backup: a copy of a tracker's database, keys and counted copies, whether it
+ * runs or not. The copy is a directory of data like the original, as it was at
+ * one moment.
  */
 #ifndef P2P_TRACKER_BACKUP_H
 #define P2P_TRACKER_BACKUP_H

@@ -141,7 +141,7 @@ static struct copy_job *job_for(struct copystore *s, struct copydb_computer *c)
     return mem_dup(&j, sizeof j);
 }
 
-void copystore_tick(struct copystore *s)
+static void submit_changes(struct copystore *s, bool is_urgent)
 {
     struct map *changed = copydb_changed(s->db);
     const int64_t now = clock_now_ms() / 1000;
@@ -149,13 +149,28 @@ void copystore_tick(struct copystore *s)
     size_t cursor = 0, length;
     const void *key;
 
-    copydb_tick(s->db, clock_wall());
     while (s->jobs < QUEUE && (c = map_next(changed, &cursor, &key, &length))) {
-        if (now - c->stored >= c->items.count / ITEMS_PER_S) {
+        if (is_urgent || now - c->stored >= c->items.count / ITEMS_PER_S) {
             c->stored = now;
             map_remove(changed, key, length);
             (void)worker_submit(s->worker, &job_for(s, c)->job); /* it fits */
         }
+    }
+}
+
+void copystore_tick(struct copystore *s)
+{
+    copydb_tick(s->db, clock_wall());
+    submit_changes(s, false);
+}
+
+void copystore_flush(struct copystore *s)
+{
+    worker_wait(s->worker);
+    /* The rounds are counted, since a list that fails stays changed. */
+    for (size_t n = map_count(copydb_changed(s->db)) / QUEUE + 1; n > 0; n--) {
+        submit_changes(s, true);
+        worker_wait(s->worker);
     }
 }
 
@@ -228,7 +243,7 @@ struct copystore *copystore_open(struct loop *l, const char *data_dir,
     const struct dirent *entry;
     DIR *dir;
 
-    *s = (struct copystore){mem_printf("%s/copies", data_dir), db, r,
+    *s = (struct copystore){mem_join(data_dir, COPYSTORE_DIR), db, r,
                             worker_new(l, "p2p-copies", 1, QUEUE), 0};
     dir = opendir(s->dir);
     if (dir != NULL) {

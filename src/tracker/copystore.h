@@ -9,6 +9,8 @@
 #ifndef P2P_TRACKER_COPYSTORE_H
 #define P2P_TRACKER_COPYSTORE_H
 
+#define COPYSTORE_DIR "copies"
+
 struct copydb;
 struct copystore;
 struct loop;
@@ -20,6 +22,9 @@ struct copystore *copystore_open(struct loop *l, const char *data_dir,
 void copystore_close(struct copystore *s); /* Stores all; NULL is allowed. */
 
 void copystore_tick(struct copystore *s); /* once a second */
+
+/* Write every change now, and wait for it: a backup follows. */
+void copystore_flush(struct copystore *s);
 
 /* The registry has been replaced by a snapshot. */
 void copystore_prune(struct copystore *s);

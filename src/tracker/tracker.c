@@ -74,7 +74,6 @@ struct tracker {
     struct signpost *signpost;
     struct http *http;
     struct guests *guests;
-    struct copystore *copies;
     struct rpc rpc;
     struct wake *wake;
     struct timer *tick;
@@ -314,7 +313,7 @@ static void on_tick(void *arg)
 {
     struct tracker *t = arg;
 
-    copystore_tick(t->copies);
+    copystore_tick(t->rpc.copies);
     computers_tick(t->rpc.computers);
     clients_sweep(t->clients, loop_now_ms(t->loop));
     rpc_reach_sweep(&t->rpc);
@@ -450,7 +449,7 @@ static void on_replaced(void *arg)
     struct rpc *r = &t->rpc;
 
     clients_dismiss(t->clients);
-    copystore_prune(t->copies);
+    copystore_prune(r->copies);
     computers_prune(r->computers, r->registry);
     flush_swarms(t);
     notify_free(r->notify); /* it knows revisions of the old lists */
@@ -614,7 +613,8 @@ static int open_state(struct tracker *t, struct err *e)
         return rv;
     }
     r->swarmdb = swarmdb_new();
-    t->copies = copystore_open(t->loop, r->data_dir, swarmdb_copydb(r->swarmdb),
+    r->flush_copies = copystore_flush;
+    r->copies = copystore_open(t->loop, r->data_dir, swarmdb_copydb(r->swarmdb),
                                r->registry);
     r->computers = computers_open(t->loop, r->data_dir);
     computers_prune(r->computers, r->registry);
@@ -805,7 +805,7 @@ void tracker_free(struct tracker *t)
     notify_free(r->notify);
     sessions_free(r->sessions);
     guests_free(t->guests);
-    copystore_close(t->copies);
+    copystore_close(r->copies);
     swarmdb_free(r->swarmdb);
     rendezvous_free(r->rendezvous);
     attempts_free(r->attempts);

@@ -26,6 +26,7 @@ struct attempts;
 struct buf;
 struct cluster;
 struct computers;
+struct copystore;
 struct delivery;
 struct notify;
 struct olddb;
@@ -75,6 +76,8 @@ struct rpc {
     struct swarmdb *swarmdb;
     struct sessions *sessions;
     struct computers *computers;
+    struct copystore *copies; /* of a higher layer, hence the pointer below */
+    void (*flush_copies)(struct copystore *copies);
     struct rendezvous *rendezvous;
     struct attempts *attempts;
     struct worker *parser; /* of long lines */

@@ -232,6 +232,9 @@ int rpc_cluster_flush(struct call *c, json_t **result)
     const char *problem = ledger_problem(c->rpc->ledger);
 
     (void)result;
+    if (c->rpc->copies != NULL) {
+        c->rpc->flush_copies(c->rpc->copies);
+    }
     if (problem != NULL) {
         return call_refuse(c, P2P_EIO, "%s", problem);
     }
