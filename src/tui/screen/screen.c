@@ -422,6 +422,14 @@ static void view_key(struct screen *s, int key)
         prompt_open(&s->prompt, "");
         return;
     }
+    if (s->typed.needs_no_colon && key >= 'a' && key <= 'z') {
+        prompt_open(&s->prompt, (char[]){(char)key, '\0'});
+        return;
+    }
+    if (s->typed.needs_no_colon && key == KEY_ESCAPE) {
+        s->typed.needs_no_colon = false;
+        return;
+    }
     if (key == 'c' && s->ui->view_id == VIEW_MAIN &&
         !model_is_logged_in(&s->ui->model)) {
         page_start(s->ui); /* it creates the account as well */
@@ -452,7 +460,7 @@ static void dispatch(struct screen *s, int key)
             perform_action(s->ui, a);
         }
     } else if (page_of(d) != NULL) {
-        if (!typed_command_key(&s->typed, s->ui, key)) {
+        if (!typed_command_key(&s->typed, s->ui, &s->prompt, key)) {
             page_key(page_of(ui_dialog(s->ui)), key);
         }
     } else if (d != NULL) {
@@ -524,7 +532,10 @@ void screen_paste(struct screen *s, const char *text, int64_t now_ms)
     if (s->help.open) {
         taken = help_paste(&s->help, text);
     } else if (page_of(d) != NULL) {
-        taken = page_paste(page_of(d), text);
+        taken =
+            (page_is_first(page_of(d)) &&
+             typed_command_begin(&s->typed, page_of(d), &s->prompt, text)) ||
+            page_paste(page_of(d), text);
     } else if (d != NULL) {
         taken = dialog_paste(d, text);
     } else if (s->prompt.open) {
@@ -536,6 +547,9 @@ void screen_paste(struct screen *s, const char *text, int64_t now_ms)
         s->menu.open = false;
         page_join(s->ui, text, NULL);
         taken = true;
+    } else if (s->typed.needs_no_colon) {
+        prompt_open(&s->prompt, "");
+        taken = edit_insert(&s->prompt.edit, text);
     }
     if (!taken) {
         ui_notice(s->ui, NOTICE_INFO, "%s",
@@ -775,6 +789,10 @@ static void draw_below(struct screen *s, struct canvas *c)
         statusline_draw(ui, c, y);
         statusline_hint(
             c, y + 1, _("Enter Keep the filter  Esc Show all  Up Down Choose"));
+    } else if (s->typed.needs_no_colon) {
+        statusline_draw(ui, c, y);
+        statusline_hint(c, y + 1,
+                        _("Letters Type a command  Esc Use letters as keys"));
     } else if (is_keyless(s)) {
         statusline_draw(ui, c, y + 1);
     } else {

@@ -8,17 +8,23 @@
 
 #include "tui/command/action.h"
 #include "tui/page/page.h"
+#include "tui/screen/prompt.h"
 #include "tui/terminal/key.h"
 #include "tui/ui/argument.h"
 #include "tui/ui/ui.h"
 #include "util/intl.h"
 
+static void first_word(const char *line, char word[TYPED_COMMAND_MAX])
+{
+    line += strspn(line, " :");
+    snprintf(word, TYPED_COMMAND_MAX, "%.*s", (int)strcspn(line, " "), line);
+}
+
 static bool is_command(const char *line)
 {
     char word[TYPED_COMMAND_MAX];
 
-    line += strspn(line, " :");
-    snprintf(word, sizeof word, "%.*s", (int)strcspn(line, " "), line);
+    first_word(line, word);
     return action_find_command(word) != NULL || strcmp(word, "p2ptui") == 0;
 }
 
@@ -36,14 +42,38 @@ static void return_to_first(const struct typed_command *t, struct ui *ui)
     page_focus(page_of(ui_dialog(ui)), "message");
 }
 
-static bool explain(struct page *p)
+bool typed_command_begin(struct typed_command *t, struct page *p,
+                         struct prompt *prompt, const char *line)
 {
+    char word[TYPED_COMMAND_MAX];
+    const struct action *a;
+
+    first_word(line, word);
+    a = action_find_command(word);
+    if (!page_has(p, "host") || (a != action_find("account.create") &&
+                                 a != action_find("account.login"))) {
+        return false;
+    }
+    t->needs_no_colon = line[0] != ':';
+    prompt_open(prompt, "");
+    (void)edit_insert(&prompt->edit, line + strspn(line, " :"));
+    ui_close(p->ui, p->dialog);
+    return true;
+}
+
+static bool enter(struct typed_command *t, struct ui *ui, struct prompt *prompt)
+{
+    struct page *p = page_of(ui_dialog(ui));
     const char *line = p != NULL ? page_get(p, "message") : "";
 
     if (p == NULL || p->focus == NULL ||
         strcmp(p->focus->name, "message") != 0 || !is_command(line) ||
         argument_is_invitation(line)) {
         return false;
+    }
+    if (typed_command_begin(t, p, prompt, line)) {
+        prompt_key(prompt, ui, KEY_RETURN);
+        return true;
     }
     page_set(p, "message", "");
     page_say(p, NOTICE_ASK, "%s",
@@ -52,7 +82,8 @@ static bool explain(struct page *p)
     return true;
 }
 
-bool typed_command_key(struct typed_command *t, struct ui *ui, int key)
+bool typed_command_key(struct typed_command *t, struct ui *ui,
+                       struct prompt *prompt, int key)
 {
     if (page_is_first(page_of(ui_dialog(ui)))) {
         *t = (struct typed_command){.first = ui_dialog(ui)};
@@ -66,5 +97,5 @@ bool typed_command_key(struct typed_command *t, struct ui *ui, int key)
     } else {
         t->first = NULL;
     }
-    return key == KEY_RETURN && explain(page_of(ui_dialog(ui)));
+    return key == KEY_RETURN && enter(t, ui, prompt);
 }

@@ -9,6 +9,8 @@
 #include <stddef.h>
 
 struct dialog;
+struct page;
+struct prompt;
 struct ui;
 
 enum { TYPED_COMMAND_MAX = 32 };
@@ -17,10 +19,19 @@ struct typed_command {
     const struct dialog *first;   /* the page on which the word began */
     char word[TYPED_COMMAND_MAX]; /* typed since */
     size_t length;
+    bool needs_no_colon; /* until Esc, a letter opens the command line */
 };
 
 /* Sees each key before the page. A command's name goes into the field of the
- * first page, and Enter there explains. True: the key is dealt with. */
-bool typed_command_key(struct typed_command *t, struct ui *ui, int key);
+ * first page, and Enter there runs it or explains. True: the key is dealt with.
+ */
+bool typed_command_key(struct typed_command *t, struct ui *ui,
+                       struct prompt *prompt, int key);
+
+/* If `line` is create_user or login and a tracker is known, close the first
+ * page `p` and put the line into the prompt. A user who leaves out the colon
+ * here will do so for the next commands, whose letters must not act as keys. */
+bool typed_command_begin(struct typed_command *t, struct page *p,
+                         struct prompt *prompt, const char *line);
 
 #endif /* P2P_TUI_TYPED_COMMAND_H */
