@@ -26,6 +26,7 @@
 #include "util/log.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/text.h"
 
 enum {
     HUB_GUESTS = COMMAND_FRONTS_MAX - 1, /* more wait until one goes */
@@ -58,8 +59,9 @@ struct hub {
     uint64_t last_id;
     struct map *requests;   /* of guests: number -> enum command_kind */
     struct backlog *unseen; /* notices for the next screen, as texts */
-    bool is_logged_in;
-    bool hands_over; /* our script has ended; the guests go on */
+    char *user;             /* who is logged in, or NULL */
+    uint64_t login_request; /* the last one that may change that, or 0 */
+    bool hands_over;        /* our script has ended; the guests go on */
     bool must_stop;
     bool is_stopping, has_stopped; /* COMMAND_QUIT is sent; and done */
 };
@@ -188,17 +190,52 @@ static void tell_guest(struct hub *h, struct event *e)
     event_free(e);
 }
 
+/* All front ends share one login: warn those that did not ask for the change.
+ */
+static void tell_new_user(struct hub *h)
+{
+    const uint64_t asker = h->login_request >> COMMAND_FRONT_SHIFT;
+    struct event e = {
+        .kind = EVENT_NOTICE, .level = NOTICE_WARNING, .time = clock_wall()};
+
+    e.text = h->user == NULL
+                 ? mem_strdup(_("You were logged out from elsewhere."))
+                 : mem_printf(_("Another terminal made you %s. A second member "
+                                "needs --profile."),
+                              h->user);
+    for (size_t i = 0; i < h->guest_count; i++) {
+        if (h->guests[i]->is_attached && h->guests[i]->id != asker) {
+            tell(h->guests[i], &e, tape_of_event(&e));
+        }
+    }
+    if (asker != 0 && !stays(h)) {
+        front_warn(h->front, NULL, mem_strdup(e.text));
+    }
+    free(e.text);
+}
+
+static void tell_session(struct hub *h, struct event *e)
+{
+    const bool is_new = !text_equal(h->user, e->session.user);
+
+    mem_set_string(&h->user, e->session.user);
+    tell_all(h, e);
+    if (is_new && h->login_request != 0) {
+        tell_new_user(h);
+    }
+}
+
 static void route(struct hub *h, struct event *e)
 {
-    if (e->kind == EVENT_SESSION) {
-        h->is_logged_in = e->session.logged_in;
-    } else if (e->kind == EVENT_NOTICE && h->setup->role == ATTACH_BACKGROUND) {
+    if (e->kind == EVENT_NOTICE && h->setup->role == ATTACH_BACKGROUND) {
         /* Each notice becomes a line there. */
         background_trim_log(h->setup->state_dir);
     }
     if (e->kind == EVENT_STOPPED) {
         h->has_stopped = true;
         event_free(e);
+    } else if (e->kind == EVENT_SESSION) {
+        tell_session(h, e);
     } else if (e->request >> COMMAND_FRONT_SHIFT != 0) {
         tell_guest(h, e);
     } else if (e->request != 0 || e->kind == EVENT_REPLY) {
@@ -214,6 +251,9 @@ static void submit(struct hub *h, struct command *c)
 {
     if (c->kind == COMMAND_SETTING && c->name != NULL && c->text != NULL) {
         banner_set(&h->banner, c->name, c->text);
+    } else if (c->kind == COMMAND_CREATE_USER || c->kind == COMMAND_LOGIN ||
+               c->kind == COMMAND_LOGOUT || c->kind == COMMAND_JOIN) {
+        h->login_request = c->request;
     }
     h->held = link_send(h->link, c) ? NULL : c;
 }
@@ -340,7 +380,7 @@ static void serve_guests(struct hub *h)
         if (!take_commands(h, g)) {
             h->must_stop |= h->setup->role == ATTACH_BACKGROUND &&
                             (g->is_screen || g->spawns) &&
-                            h->guest_count == 1 && !h->is_logged_in;
+                            h->guest_count == 1 && h->user == NULL;
             submit(h,
                    command_new(COMMAND_DETACH, g->id << COMMAND_FRONT_SHIFT));
             remove_guest(h, i);
@@ -485,6 +525,7 @@ void hub_run(struct hub *h)
     map_free(h->requests, free);
     link_free(h->link);
     free(h->banner);
+    free(h->user);
     free(h);
 }
 

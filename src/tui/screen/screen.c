@@ -37,6 +37,7 @@
 #include "util/fd.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/text.h"
 
 enum { SCREEN_WHEEL = 3 /* lines a turn of the wheel moves */ };
 
@@ -148,7 +149,8 @@ static void handle_session(struct screen *s)
     struct ui *ui = s->ui;
     bool logged_in = model_is_logged_in(&ui->model);
 
-    if (logged_in && !s->was_logged_in) {
+    if (logged_in && (!s->was_logged_in ||
+                      !text_equal(s->last_user, model_user(&ui->model)))) {
         ui->login_offered = false; /* and again when this login ends */
         model_end_concern(&ui->model, CONCERN_PASSWORD);
         mem_set_string(&s->last_user, model_user(&ui->model));
