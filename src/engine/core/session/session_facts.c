@@ -50,7 +50,9 @@ const char *session_tracker(const struct session *s)
 
 const char *session_problem(const struct session *s)
 {
-    return uplink_problem(primary(s));
+    const struct uplink *cause = uplinks_failure(&s->list, s->list.primary);
+
+    return uplink_problem(cause != NULL ? cause : primary(s));
 }
 
 int session_others(const struct session *s, const char *pin,

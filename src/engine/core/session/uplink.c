@@ -10,6 +10,7 @@
 
 #include "crypto/cert.h"
 #include "crypto/tlsctx.h"
+#include "engine/core/session/trackertext.h"
 #include "engine/core/session/uplink_internal.h"
 #include "engine/local/profile/identity.h"
 #include "engine/local/profile/profile.h"
@@ -359,7 +360,9 @@ static void on_greeting(void *arg, int code, const char *text, json_t *result)
     if (u->greeting.step == GREETING_DONE) {
         end_greeting(u);
     } else if (u->greeting.step == GREETING_FAILED) {
-        lose(u, code, text);
+        char translated[ERR_TEXT_MAX];
+
+        lose(u, code, trackertext(text, translated, sizeof translated));
     } else {
         greet(u);
     }

@@ -123,6 +123,10 @@ const struct uplink *uplinks_failure(const struct uplinks *l, size_t n)
         if (!uplink_is_vain(u)) {
             return NULL;
         }
+        if (uplink_problem_code(u) == P2P_ENOMAJORITY &&
+            uplink_problem_code(worst) != P2P_EPIN) {
+            worst = u; /* it runs, and says what it waits for */
+        }
         /* A changed certificate says more than a tracker that is only away. */
         if (uplink_problem_code(u) == P2P_EPIN && !l->places[i].is_guess) {
             worst = u;
@@ -142,6 +146,8 @@ void uplinks_explain(const struct uplinks *l, const struct uplink *cause,
     if (uplink_problem_code(cause) == P2P_EPIN ||
         uplink_problem_code(cause) == P2P_ENOTSUP) {
         err_set(e, uplink_problem_code(cause), "%s", why);
+    } else if (uplink_problem_code(cause) == P2P_ENOMAJORITY) {
+        err_set(e, P2P_ENOTRACKER, "%s", why);
     } else if (absence != NULL && uplink_owner(cause) != NULL) {
         err_set(e, P2P_ENOTRACKER, "%s", absence);
     } else if (absence != NULL) {
