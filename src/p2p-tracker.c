@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
+#include <ctype.h>
 #include <errno.h>
 #include <getopt.h>
 #include <inttypes.h>
@@ -23,6 +24,7 @@
 #include "tracker/admin/status.h"
 #include "tracker/backup.h"
 #include "tracker/cluster/cluster.h"
+#include "tracker/lastoptions.h"
 #include "tracker/service.h"
 #include "tracker/store/dbformat.h"
 #include "tracker/store/keys.h"
@@ -36,6 +38,7 @@
 #include "util/mem.h"
 #include "util/package.h"
 #include "util/spelling.h"
+#include "util/text.h"
 #include "util/textfile.h"
 
 #define PROGRAM "p2p-tracker"
@@ -333,6 +336,118 @@ static int parse(struct tracker_options *o, int argc, char **argv)
     return rv == EXIT_SUCCESS ? -1 : rv;
 }
 
+/* ---- Options for the next start ----------------------------------------- */
+
+enum { ARGV_MAX = 2 * sizeof(long_options) / sizeof(long_options[0]) };
+
+/* A service has another working directory. */
+static void make_real(char **path)
+{
+    char *real = realpath(*path, NULL);
+
+    if (real != NULL) {
+        free(*path);
+        *path = real;
+    }
+}
+
+static const char **add_option(const char **at, const char *name,
+                               const char *value)
+{
+    if (value != NULL) {
+        *at++ = name;
+        *at++ = value;
+    }
+    return at;
+}
+
+/* The command line that runs this tracker in the foreground. */
+static void list_options(const struct tracker_options *o, const char *program,
+                         const char *argv[ARGV_MAX])
+{
+    const char **at = argv;
+
+    *at++ = program;
+    if (o->is_confined) {
+        *at++ = "--confine";
+    }
+    at = add_option(at, "--data-dir", o->data_dir);
+    at = add_option(at, "--config", o->config_is_given ? o->config : NULL);
+    at = add_option(at, "--listen", o->listen);
+    at = add_option(at, "--relay", o->relay);
+    at = add_option(at, "--http", o->http);
+    *at = NULL;
+}
+
+/* A member's address counts as its --listen: once it is the last member, it
+ * would start without the trackers file on the default port. */
+static void save_options(const struct tracker_options *o, char *address)
+{
+    struct tracker_options saved = *o;
+    const char *argv[ARGV_MAX];
+
+    saved.config = mem_strdup(o->config);
+    make_real(&saved.config);
+    if (o->setup.charter.count > 1 && !o->setup.has_listen) {
+        saved.listen = address;
+    }
+    list_options(&saved, PROGRAM, argv);
+    lastoptions_save(o->data_dir, argv);
+    free(saved.config);
+}
+
+/* `value` is NULL for an option that takes none. */
+static void say_kept(const struct tracker_options *o, const char *name,
+                     const char *value)
+{
+    char *safe = text_safe_string(value != NULL ? value : "");
+
+    if (!o->is_quiet) {
+        fprintf(stderr, _("%s: keeping %s %s\n"), PROGRAM, name, safe);
+    }
+    free(safe);
+}
+
+static void keep_option(struct tracker_options *o, const char *name,
+                        char **given, const char *last)
+{
+    if (*given == NULL && last != NULL) {
+        set_text(given, last);
+        say_kept(o, name, last);
+    }
+}
+
+/* Add those options of the last start that are not given anew. */
+static void keep_options(struct tracker_options *o)
+{
+    const char *values[OPTION_VERSION + 1] = {NULL};
+    struct lastoptions last;
+    int option;
+
+    lastoptions_load(o->data_dir, &last);
+    optind = opterr = 0;
+    while (last.argc > 0 && (option = getopt_long(last.argc, last.argv, "",
+                                                  long_options, NULL)) != -1) {
+        values[option] = optarg != NULL ? optarg : "";
+    }
+    keep_option(o, "--listen", &o->listen, values[OPTION_LISTEN]);
+    if (optind + 1 == last.argc && isdigit((unsigned char)*last.argv[optind])) {
+        keep_option(o, "--listen", &o->listen, last.argv[optind]); /* PORT */
+    }
+    keep_option(o, "--http", &o->http, values[OPTION_HTTP]);
+    keep_option(o, "--relay", &o->relay, values[OPTION_RELAY]);
+    if (!o->config_is_given && values[OPTION_CONFIG] != NULL) {
+        set_text(&o->config, values[OPTION_CONFIG]);
+        o->config_is_given = true;
+        say_kept(o, "--config", o->config);
+    }
+    if (values[OPTION_CONFINE] != NULL) {
+        o->is_confined = true;
+        say_kept(o, "--confine", NULL);
+    }
+    free(last.text);
+}
+
 /* ---- The process -------------------------------------------------------- */
 
 /* No files for others, no core with keys in it, no death by a closed socket or
@@ -420,6 +535,7 @@ static int run_once(struct tracker_options *o, bool *is_again)
     tracker_on_reload(r.tracker, reload, &r);
     tracker_address(r.tracker, address, sizeof(address));
     tracker_http_address(r.tracker, http, sizeof(http));
+    save_options(o, address);
     log_info("tracker", "listening on %s, http %s, pin sha256:%s, data in %s",
              address, http, tracker_pin(r.tracker), o->data_dir);
     tell_manager("READY=1");
@@ -496,32 +612,9 @@ static int show_status(const struct tracker_options *o)
 
 /* ---- Commands ----------------------------------------------------------- */
 
-/* A service has another working directory. */
-static void make_real(char **path)
-{
-    char *real = realpath(*path, NULL);
-
-    if (real != NULL) {
-        free(*path);
-        *path = real;
-    }
-}
-
-static const char **add_option(const char **at, const char *name,
-                               const char *value)
-{
-    if (value != NULL) {
-        *at++ = name;
-        *at++ = value;
-    }
-    return at;
-}
-
 static int start_service(struct tracker_options *o, struct err *e)
 {
-    const char *argv[2 * sizeof(long_options) / sizeof(long_options[0])] = {
-        NULL};
-    const char **at = argv;
+    const char *argv[ARGV_MAX];
     char *program;
     int rv = fd_make_dirs(o->data_dir);
 
@@ -531,15 +624,7 @@ static int start_service(struct tracker_options *o, struct err *e)
     make_real(&o->data_dir);
     make_real(&o->config);
     program = child_beside(PROGRAM);
-    *at++ = program;
-    if (o->is_confined) {
-        *at++ = "--confine";
-    }
-    at = add_option(at, "--data-dir", o->data_dir);
-    at = add_option(at, "--config", o->config_is_given ? o->config : NULL);
-    at = add_option(at, "--listen", o->listen);
-    at = add_option(at, "--relay", o->relay);
-    add_option(at, "--http", o->http);
+    list_options(o, program, argv);
     rv = service_start(o->data_dir, argv, o->is_confined, e);
     free(program);
     if (rv == 0 && !o->is_quiet) {
@@ -551,14 +636,32 @@ static int start_service(struct tracker_options *o, struct err *e)
 
 static int stop_service(struct tracker_options *o, struct err *e)
 {
+    int rv;
+
     make_real(&o->data_dir);
-    return service_stop(o->data_dir, e);
+    rv = service_stop(o->data_dir, e);
+    if (rv == 0) {
+        lastoptions_forget(o->data_dir);
+    }
+    return rv;
 }
 
+/* The settings are read first, so that a mistake leaves the tracker running. */
 static int restart_service(struct tracker_options *o, struct err *e)
 {
-    int rv = stop_service(o, e);
+    int rv;
 
+    make_real(&o->data_dir);
+    set_text(&o->command_dir, o->data_dir); /* whatever a kept --config says */
+    if (!o->is_confined) { /* a confined tracker must not choose its options */
+        keep_options(o);
+    }
+    tracker_setup_init(&o->setup);
+    if (trackerconf_resolve(o, e) < 0) {
+        return P2P_EINVAL;
+    }
+    log_set_level(o->level);
+    rv = service_stop(o->data_dir, e);
     return rv < 0 ? rv : start_service(o, e);
 }
 
