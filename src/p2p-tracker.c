@@ -25,6 +25,7 @@
 #include "tracker/backup.h"
 #include "tracker/cluster/cluster.h"
 #include "tracker/lastoptions.h"
+#include "tracker/localcluster.h"
 #include "tracker/service.h"
 #include "tracker/store/dbformat.h"
 #include "tracker/store/keys.h"
@@ -136,6 +137,33 @@ static int show_help(void)
 
 /* ---- Command line ------------------------------------------------------- */
 
+static int ask_for_secret(const struct tracker_options *o, const char *file)
+{
+    const char *dir = o->command_dir;
+    char *list = charter_list(&o->setup.charter);
+    char *file_word = spelling_escaped(file);
+    char *dir_word = dir != NULL ? spelling_escaped(dir) : mem_strdup("");
+
+    fprintf(stderr,
+            _("%s: %s names several trackers, but has no secret by which they "
+              "know each other.\n"),
+            PROGRAM, file);
+    if (o->setup.charter.has_pin) {
+        fputs(_("If it is the users' copy, start with the whole file that "
+                "new-cluster printed.\n"),
+              stderr);
+    }
+    fputs(_("For a new cluster, complete it once, and copy it to the other "
+            "trackers:\n"),
+          stderr);
+    fprintf(stderr, "  %s new-cluster %s%s%s >%s\n", PROGRAM, list,
+            dir != NULL ? " --data-dir " : "", dir_word, file_word);
+    free(dir_word);
+    free(file_word);
+    free(list);
+    return EXIT_USAGE;
+}
+
 /* A trackers file and the line of this tracker. */
 static int use_trackers_file(struct tracker_options *o, const char *file,
                              const char *id)
@@ -157,13 +185,9 @@ static int use_trackers_file(struct tracker_options *o, const char *file,
                 PROGRAM, file, (int)c->count);
         return EXIT_USAGE;
     }
-    if (c->count > 1 && c->secret == NULL) {
-        fprintf(stderr,
-                _("%s: %s names several trackers, but has no secret by which "
-                  "they know each other; make the file with 'p2p-tracker "
-                  "new-cluster HOST:PORT... >FILE'\n"),
-                PROGRAM, file);
-        return EXIT_USAGE;
+    o->is_local_member = c->count > 1 && c->secret == NULL;
+    if (o->is_local_member && (c->has_pin || !localcluster_fits(c))) {
+        return ask_for_secret(o, file);
     }
     c->own = number - 1;
     if (o->listen == NULL && c->count == 1) {
@@ -796,6 +820,20 @@ static int give_order(struct tracker_options *o)
     return close_output();
 }
 
+static int prepare_local_member(struct tracker_options *o, struct err *e)
+{
+    char *state_dir = trackerconf_default_data_dir();
+    const int rv =
+        state_dir != NULL
+            ? localcluster_prepare(&o->setup.charter, state_dir, &o->data_dir,
+                                   e)
+            : err_set(e, P2P_EINVAL, "%s",
+                      _("the key of the cluster needs a place; set HOME"));
+
+    free(state_dir);
+    return rv;
+}
+
 static int start(struct tracker_options *o)
 {
     struct err e = {0, ""};
@@ -807,6 +845,10 @@ static int start(struct tracker_options *o)
     log_set_level(o->level);
     if (o->wants_status) {
         return show_status(o);
+    }
+    if (o->is_local_member && prepare_local_member(o, &e) < 0) {
+        fprintf(stderr, "%s: %s\n", PROGRAM, e.text);
+        return e.code == P2P_EINVAL ? EXIT_USAGE : EXIT_FAILURE;
     }
     if (o->data_dir == NULL) {
         o->data_dir = trackerconf_default_data_dir();

@@ -237,6 +237,9 @@ int trackerconf_resolve(struct tracker_options *o, struct err *e)
     int rv;
 
     o->level = LOG_LEVEL_INFO;
+    if (o->is_local_member) {
+        o->setup.http.port = 0; /* a fixed one might be in the trackers file */
+    }
     rv = apply_config(o, e);
     if (rv == 0 && o->listen != NULL) {
         o->setup.has_listen = true;

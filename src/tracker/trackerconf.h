@@ -21,10 +21,11 @@ struct tracker_options {
     char *command_dir;
     bool wants_fingerprint;
     bool wants_status;
-    bool is_sure;       /* --yes */
-    bool is_confined;   /* --confine */
-    bool is_quiet;      /* --quiet */
-    char *const *order; /* for the tracker that runs; of argv */
+    bool is_local_member; /* see localcluster.h */
+    bool is_sure;         /* --yes */
+    bool is_confined;     /* --confine */
+    bool is_quiet;        /* --quiet */
+    char *const *order;   /* for the tracker that runs; of argv */
     int order_words;
     enum log_level level;
 };

@@ -11,6 +11,7 @@
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/spelling.h"
 #include "util/textfile.h"
 
 enum { CHARTER_FILE_MAX = 1024 * 1024 };
@@ -34,6 +35,7 @@ static int add_contact(struct charter *c, const struct contact *one,
                            address);
         }
     }
+    c->has_pin |= one->has_pin;
     c->count++;
     return 0;
 }
@@ -119,6 +121,20 @@ void charter_close(struct charter *c)
 {
     mem_free_secret(c->secret);
     c->secret = NULL;
+}
+
+char *charter_list(const struct charter *c)
+{
+    char *list = spelling_escaped(c->addresses[0]);
+
+    for (size_t i = 1; i < c->count; i++) {
+        char *before = list, *word = spelling_escaped(c->addresses[i]);
+
+        list = mem_printf("%s %s", before, word);
+        free(before);
+        free(word);
+    }
+    return list;
 }
 
 int charter_print_file(struct charter *c, const char *dir, FILE *out,

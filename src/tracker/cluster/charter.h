@@ -17,6 +17,7 @@ struct charter {
     char addresses[REPLICA_MEMBERS][RAFTLOG_ADDRESS];
     char *secret; /* of keys_export(), or NULL; owned */
     bool may_found;
+    bool has_pin; /* the file names the pin of a key that exists already */
 };
 
 bool charter_is_line(const char *text);
@@ -28,6 +29,9 @@ void charter_close(struct charter *c);
 
 /* One more address, as people type it. */
 int charter_add(struct charter *c, const char *address, struct err *e);
+
+/* The addresses as words of a shell command; free() it. */
+char *charter_list(const struct charter *c);
 
 /* With the keys of the database in `dir`; a file gets new ones without that.
  * The line is for the first address; mem_free_secret() it. */

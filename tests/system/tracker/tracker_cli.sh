@@ -45,8 +45,8 @@ expect 2 '' --listen 'x:y:z'
 expect 2 'no such file' --config "$dir/none"
 printf 'listen = 127.0.0.1:1\nlog-level = loud\n' >"$dir/bad.conf"
 expect 2 "bad.conf:2: log-level: 'loud'" --config "$dir/bad.conf"
-printf '# one\n127.0.0.1:8101\n127.0.0.1:8102\n' >"$dir/two"
-expect 2 'make the file with .p2p-tracker new-cluster' "$dir/two" 1
+printf '# one\n127.0.0.1:8101\nb.invalid:8102\n' >"$dir/two"
+expect 2 'p2p-tracker new-cluster 127.0.0.1:8101 b.invalid:8102 >' "$dir/two" 1
 expect 2 'from 1 to 2' "$dir/two" 3
 expect 2 '' "$dir/two" 0
 expect 2 '' "$dir/missing" 1

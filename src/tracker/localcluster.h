@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: MIT */
+/* localcluster: a cluster whose members one user runs on one computer, from a
+ * trackers file that has only loopback addresses and no secret.
+ *
+ * In the user's default data directory:
+ *   cluster.key      the secret. It outlives a cluster, so that clients know
+ *                    the next one and bring their accounts back.
+ *   cluster/members  the addresses, to notice a changed file; a member with a
+ *                    data directory of its own choice has them there
+ *   cluster/ID/      the data of each member
+ */
+#ifndef P2P_TRACKER_LOCALCLUSTER_H
+#define P2P_TRACKER_LOCALCLUSTER_H
+
+#include <stdbool.h>
+
+#define LOCALCLUSTER_DIR "cluster"
+
+struct charter;
+struct err;
+
+/* Are all its addresses on the loopback? */
+bool localcluster_fits(const struct charter *c);
+
+/* Give `c` its secret, and set *data_dir if that is NULL. P2P_EINVAL if the
+ * addresses are not those of the stored cluster. */
+int localcluster_prepare(struct charter *c, const char *state_dir,
+                         char **data_dir, struct err *e);
+
+#endif /* P2P_TRACKER_LOCALCLUSTER_H */
