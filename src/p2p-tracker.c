@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <getopt.h>
 #include <inttypes.h>
+#include <libgen.h>
 #include <signal.h>
 #include <stdbool.h>
 #include <stdio.h>
@@ -612,6 +613,44 @@ static int show_fingerprint(const struct tracker_options *o)
     return close_output();
 }
 
+/* Takes `dir`. */
+static bool print_status_in(char *dir)
+{
+    const bool runs = status_print_local(dir, stdout, NULL) == 0;
+
+    if (runs) {
+        printf("data directory: %s\n", dir);
+    }
+    free(dir);
+    return runs;
+}
+
+/* Print the status of the first of the user's trackers that runs: the usual
+ * one, a member of a local cluster, or the one that p2ptui hosts. The last must
+ * not answer for a usual one that has died. */
+static bool search_status(void)
+{
+    char *dir = trackerconf_default_data_dir(), *database;
+    bool is_found;
+
+    if (dir == NULL) {
+        return false;
+    }
+    database = mem_join(dir, "tracker.db");
+    is_found = print_status_in(mem_strdup(dir));
+    for (int id = 1; !is_found && id <= REPLICA_MEMBERS; id++) {
+        is_found =
+            print_status_in(mem_printf("%s/" LOCALCLUSTER_DIR "/%d", dir, id));
+    }
+    if (!is_found && access(database, F_OK) != 0) {
+        is_found =
+            print_status_in(mem_join(dirname(dir), "p2ptui/default/tracker"));
+    }
+    free(database);
+    free(dir);
+    return is_found;
+}
+
 /* Through the directory of data when one is named; else through HTTP, which is
  * open to other users too. */
 static int show_status(const struct tracker_options *o)
@@ -623,15 +662,19 @@ static int show_status(const struct tracker_options *o)
     if (is_local && status_print_local(o->data_dir, stdout, &e) == 0) {
         return close_output();
     }
+    if (o->setup.has_http && !(is_local && o->command_dir != NULL) &&
+        status_print(&o->setup.http, stdout, &e) == 0) {
+        return close_output();
+    }
+    if (o->data_dir == NULL && o->http == NULL &&
+        (!o->config_is_given || !o->setup.has_http) && search_status()) {
+        return close_output();
+    }
     if (!is_local && !o->setup.has_http) {
         return usage_error(_("HTTP is off, so the tracker cannot be asked"));
     }
-    if ((is_local && (o->command_dir != NULL || !o->setup.has_http)) ||
-        status_print(&o->setup.http, stdout, &e) < 0) {
-        fprintf(stderr, "%s: %s\n", PROGRAM, e.text);
-        return EXIT_FAILURE;
-    }
-    return close_output();
+    fprintf(stderr, "%s: %s\n", PROGRAM, e.text);
+    return EXIT_FAILURE;
 }
 
 /* ---- Commands ----------------------------------------------------------- */
