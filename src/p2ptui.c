@@ -19,6 +19,7 @@
 #include "attach/background.h"
 #include "attach/channel.h"
 #include "attach/reaper.h"
+#include "attach/remote.h"
 #include "engine/engine.h"
 #include "engine/local/update/trash.h"
 #include "engine/upgrade/firstprofile.h"
@@ -35,6 +36,7 @@
 #include "tui/screen/demo.h"
 #include "tui/setting/launch.h"
 #include "tui/setting/options.h"
+#include "tui/setting/portprofile.h"
 #include "tui/plain/plain.h"
 #include "tui/plain/plainhelp.h"
 #include "tui/plain/plainout.h"
@@ -479,6 +481,12 @@ static int leave_engine(const struct parts *p, int shown, struct err *e)
     }
     if (rv == ATTACH_WAS_ENDED) {
         fprintf(stderr, "%s\n", _("p2ptui was ended from elsewhere."));
+    } else if (shown == TUI_RUNS_ON && !p->options->quiet &&
+               strcmp(p->options->profile, "default") != 0) {
+        fprintf(stderr,
+                _("p2ptui keeps running. The same command reopens it; 'p2ptui "
+                  "-p %s quit' ends it.\n"),
+                p->options->profile);
     } else if (shown == TUI_RUNS_ON && !p->options->quiet) {
         fprintf(stderr, "%s\n",
                 _("p2ptui keeps running. The same command reopens it; 'p2ptui "
@@ -654,6 +662,12 @@ static int run_front_end(struct options *o, struct subcommand *s)
 {
     struct err e = {0};
 
+    if (portprofile_applies(o)) {
+        char *running = remote_listen_setting(o->state_dir);
+
+        portprofile_choose(o, running);
+        free(running);
+    }
     hold_signals();
     e.code = reaper_enter();
     if (e.code < 0) {

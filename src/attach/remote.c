@@ -26,6 +26,7 @@ enum {
     REMOTE_LEAVE_MS = 3000, /* for the answers to what was sent before */
 };
 
+#define REMOTE_LISTEN "net.listen="
 #define REMOTE_ATTACH UINT32_MAX /* the request that comes first */
 
 struct remote {
@@ -66,6 +67,27 @@ static int read_banner(struct channel *c, char **banner, struct err *e)
     return rv < 0 ? P2P_ENOENT : 0; /* it was just ending */
 }
 
+char *remote_listen_setting(const char *state_dir)
+{
+    char *banner = NULL, *value = NULL;
+    struct channel c;
+    const char *at;
+
+    if (channel_connect(&c, state_dir) < 0) {
+        return NULL;
+    }
+    at = read_banner(&c, &banner, NULL) == 0
+             ? strstr(banner, "\n" REMOTE_LISTEN)
+             : NULL;
+    if (at != NULL) {
+        at += strlen("\n" REMOTE_LISTEN);
+        value = mem_strndup(at, strcspn(at, "\n"));
+    }
+    channel_close(&c);
+    free(banner);
+    return value;
+}
+
 static void greet(struct remote *r, const char *banner)
 {
     const struct attach_setup *s = r->setup;
@@ -81,10 +103,15 @@ static void greet(struct remote *r, const char *banner)
     channel_flush(&r->channel);
     command_free(c);
     if (lacks != NULL) {
-        front_warn(r->front, "other_options",
-                   mem_printf(_("p2ptui is already running, without %s; use "
-                                "'quit' and start it again"),
-                              lacks));
+        front_warn(
+            r->front, "other_options",
+            mem_printf(strstr(lacks, REMOTE_LISTEN) != NULL
+                           ? _("p2ptui is already running, without %s; a "
+                               "second member needs --profile NAME, or use "
+                               "'quit' and start it again")
+                           : _("p2ptui is already running, without %s; use "
+                               "'quit' and start it again"),
+                       lacks));
     }
     free(lacks);
     /* One that stays waits behind a script's, and takes over. */

@@ -27,6 +27,10 @@ enum remote_end {
 int remote_new(const struct attach_setup *setup, struct front *front,
                struct remote **out, struct err *e);
 
+/* The setting net.listen of the engine that runs with a profile; NULL if none
+ * does. free() it. */
+char *remote_listen_setting(const char *state_dir);
+
 /* Releases it. */
 enum remote_end remote_run(struct remote *r, struct err *e);
 

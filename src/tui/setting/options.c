@@ -407,8 +407,10 @@ static int apply(struct reading *r, int value, const char *text, struct err *e)
 
     switch (value) {
     case 'p':
+        o->has_profile = true;
         return set_profile(o, text, e);
     case OPT_STATE_DIR:
+        o->has_profile = true;
         replace(&o->state_dir, pathname_absolute(text));
         return 0;
     case OPT_CONFIG:

@@ -45,6 +45,7 @@ struct options {
     char *record;     /* file to make, absolute; or NULL */
     bool json, quiet;
     bool in_background;       /* OPTIONS_HEADLESS, in a process of its own */
+    bool has_profile;         /* --profile or --state-dir was given */
     bool has_config;          /* settings.path was named, or --no-config */
     long timeout_s;           /* a command may take so long; 0: for ever */
     struct settings settings; /* with all of the above that may be kept */
