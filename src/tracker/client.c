@@ -791,6 +791,18 @@ void clients_charge(struct clients *t, const char *user_id, uint64_t us)
     usage_add_change(t->usage, user_id, us, loop_now_ms(t->loop));
 }
 
+void clients_dismiss_unknown(struct clients *t)
+{
+    struct client_session *s = sessions_first(t->rpc->sessions), *next;
+
+    for (; s != NULL; s = next) {
+        next = sessions_next(s);
+        if (!s->is_logged_in && s->key[0] != '\0') {
+            link_free(s->link);
+        }
+    }
+}
+
 void clients_dismiss(struct clients *t)
 {
     struct client_session *s = sessions_first(t->rpc->sessions), *next;

@@ -68,6 +68,9 @@ void clients_charge(struct clients *t, const char *user_id, uint64_t us);
 /* End those that are logged in: they come back, and ask for everything anew. */
 void clients_dismiss(struct clients *t);
 
+/* End those whose key has no account: they come back, and offer it again. */
+void clients_dismiss_unknown(struct clients *t);
+
 /* Ends all sessions; rpc->sessions is left to the caller. NULL is allowed. */
 void clients_free(struct clients *t);
 

@@ -729,6 +729,9 @@ void tracker_reload(struct tracker *t, const struct tracker_setup *setup)
     t->setup.relay = setup->relay;
     t->setup.owner_relay = setup->owner_relay;
     memcpy(t->setup.owner, setup->owner, sizeof(t->setup.owner));
+    if (t->setup.is_sign_up_closed && !setup->is_sign_up_closed) {
+        clients_dismiss_unknown(t->clients);
+    }
     t->setup.is_sign_up_closed = setup->is_sign_up_closed;
     t->setup.clients = setup->clients;
     set_limits(t);
