@@ -469,6 +469,7 @@ static const struct page_line first_lines[] = {
      .when = "host !me",
      .keys = "^a^",
      .key = 'a'},
+    {.kind = PAGE_SAYS, N_("Tracker: {problem}"), .when = "host problem"},
     {.kind = PAGE_SAYS,
      N_("This is the first start. Nothing is set up, and nothing was sent."),
      .when = "!host"},
@@ -533,14 +534,17 @@ static void open_typed(struct page *p)
     }
 }
 
-static void offer_quit(struct page *p)
+static void update_first(struct page *p)
 {
+    const struct event *s = p->ui->model.session;
+
+    page_set(p, "problem", s != NULL ? s->session.problem : NULL);
     page_set_flag(p, "may_quit", !page_has(p, "me") && !page_has(p, "message"));
 }
 
 static const struct page_table first_page = {
     first_lines,      .is_copied_from = true, .enter = open_typed,
-    .key = first_key, .paste = open_message,  .update = offer_quit};
+    .key = first_key, .paste = open_message,  .update = update_first};
 
 void page_first(struct ui *ui)
 {
