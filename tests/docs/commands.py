@@ -106,11 +106,15 @@ def readme(person, friend):
     lines = ''.join(re.findall(r'^```sh\n(.*?)^```', text, re.M | re.S)).splitlines()
     usage = person.shell(shlex.quote(TOP + '/quickstart') + ' help')
     check(len(lines) >= 7, 'README.md has commands')
-    first_screen(*lines[:2], person, friend)
-    for line in lines[2:]:
+    start = next(n for n, line in enumerate(lines) if line.startswith('p2ptui'))
+    check(any(line.startswith('./quickstart install') for line in lines[:start]),
+          'p2ptui is installed before it is used')
+    first_screen(*lines[start:start + 2], person, friend)
+    for line in lines[:start] + lines[start + 2:]:
         words = shlex.split(line, comments=True)
         if words[0] == './quickstart':  # it would run this test again
-            check(re.search(re.escape(' '.join(words)) + '  ', usage), 'quickstart knows ' + line)
+            check(re.search(re.escape(' '.join(words)) + r' [ \[]', usage),
+                  'quickstart knows ' + line)
         elif '--demo' in words:
             person.screen([words[0].replace('build', PROGRAMS, 1)] + words[1:], b'Norway')
         else:
