@@ -17,6 +17,7 @@
 #include <linux/openat2.h>
 #endif
 
+#include "engine/local/disk/disk.h"
 #include "util/fd.h"
 #include "util/mem.h"
 
@@ -24,6 +25,8 @@ enum {
     COMPONENT_MAX = 255,
     DIRECTORY = O_PATH | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC,
     RACES = 16, /* openat2 says EAGAIN when a rename runs at the same time */
+    LEASE_RETRY_MS = 10,
+    LEASE_WAIT_MS = 50000, /* Linux revokes a lease after 45 s by default */
 };
 
 static atomic_bool lacks_openat2;
@@ -131,7 +134,7 @@ static int open_by_kernel(int dir, const char *path, int flags, mode_t mode)
 }
 #endif
 
-int beneath_open(int dir, const char *path, int flags, mode_t mode)
+static int open_once(int dir, const char *path, int flags, mode_t mode)
 {
     int fd;
 
@@ -149,6 +152,20 @@ int beneath_open(int dir, const char *path, int flags, mode_t mode)
         return open_by_component(dir, path, flags, mode);
     }
     return fd;
+}
+
+/* With O_NONBLOCK, an open asks the holder of a lease to give it up, and fails
+ * until he has (fcntl(2)). Without that flag it could hang on a pipe. */
+int beneath_open(int dir, const char *path, int flags, mode_t mode)
+{
+    for (int waited_ms = 0;; waited_ms += LEASE_RETRY_MS) {
+        const int fd = open_once(dir, path, flags, mode);
+
+        if (fd >= 0 || errno != EWOULDBLOCK || waited_ms >= LEASE_WAIT_MS ||
+            !disk_sleep(LEASE_RETRY_MS)) {
+            return fd;
+        }
+    }
 }
 
 int beneath_open_file(int dir, const char *path, int flags, struct stat *status)

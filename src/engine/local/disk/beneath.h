@@ -14,7 +14,8 @@
 #include <sys/types.h>
 
 /* Open `path`, '/'-joined components, relative to the directory `dir`.
- * O_CLOEXEC and O_NOFOLLOW are added. */
+ * O_CLOEXEC and O_NOFOLLOW are added. A worker waits for a file server's lease.
+ */
 int beneath_open(int dir, const char *path, int flags, mode_t mode);
 
 /* The same for a regular file: EINVAL for anything else, and never a wait for

@@ -12,6 +12,7 @@
 #include "engine/local/disk/disk.h"
 
 #include <assert.h>
+#include <poll.h>
 #include <pthread.h>
 #include <stdatomic.h>
 #include <stdint.h>
@@ -361,6 +362,17 @@ void disk_step_back(void)
         own->aside--;
         pthread_mutex_unlock(&own->lock);
     }
+}
+
+bool disk_sleep(int ms)
+{
+    if (own == NULL || disk_is_ending()) {
+        return false;
+    }
+    disk_step_aside();
+    (void)poll(NULL, 0, ms);
+    disk_step_back();
+    return true;
 }
 
 struct disk *disk_new(unsigned threads)

@@ -59,6 +59,10 @@ bool disk_is_ending(void);
 void disk_step_aside(void);
 void disk_step_back(void);
 
+/* Such a wait of `ms`, for something that sends no event. False, at once, on
+ * threads that are no workers and when the pool is ending. */
+bool disk_sleep(int ms);
+
 /* A page-aligned buffer of DISK_BUFFER bytes that belongs to the calling
  * thread: for reading inside one work(), not to be kept or freed. */
 enum { DISK_BUFFER = 256 * 1024 };
