@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "engine/core/session/passform.h"
 #include "engine/core/session/session.h"
 #include "engine/core/state/core.h"
 #include "engine/core/state/inflight.h"
@@ -115,7 +116,7 @@ static void on_reached(void *arg, int code, const char *text, json_t *result)
     snprintf(f->pin, sizeof f->pin, "%s", session_pin(c->session));
     if (inflight_is_canceled(c->inflight, f->command->request)) {
         end(f, P2P_ECANCELED, NULL);
-    } else if (may_claim(f)) {
+    } else if (may_claim(f) && !passform_has_words(f->command->secret)) {
         session_call_to(c->session, f->pin, "upgrade.claim",
                         json_pack("{s:s}", "user", f->command->user), on_probed,
                         f);

@@ -4,7 +4,8 @@
  *
  * That shows the tracker the password. So it is done only in a profile that
  * has shown it to this tracker before and has had no account since, or when the
- * user asks for it.
+ * user asks for it. Generated words are never shown: no account of that time
+ * has any.
  */
 #ifndef P2P_ENGINE_FIRSTLOGIN_H
 #define P2P_ENGINE_FIRSTLOGIN_H

@@ -13,6 +13,8 @@ from firstlib import PATIENCE, FirstLab, comes_to, unpack_first
 from trustlib import History, Person
 
 NOBODY = '0' * 32  # the sharer of an item that only a holder has brought back
+WORDS = ('lusab babad gutih tugad nofin', 'LUSABbabadGUTIHtugadNOFIN',
+         '1. Lusab, 2. Babad, 3. Gutih, 4. Tugad, 5. Nofin', 'lusab-babad-gutix-tugad-nofin')
 
 
 def is_refused(client, line):
@@ -26,6 +28,8 @@ def names(lab):
         is_refused(guest, 'create_user %s "password of guest"' % name)
     check('--upgrade' in guest.ask('login frank "password of frank"')['error']['message'],
           'a login without the old profile names the way')
+    check('were not sent' in guest.ask('login frank "%s"' % WORDS[0])['error']['message'],
+          'but not for five words')
     guest.do('create_user guest')
     erin, bob = lab.person('erin'), lab.person('bob')
     is_refused(erin, 'login gina')
@@ -136,7 +140,13 @@ def another_tracker():
                 client = lab.client(name)
                 check(not hears_password(mock, client, 'login alice', 'password of alice'),
                       'the profile of %s gives another tracker no password' % name)
+                for words in WORDS:
+                    check(not hears_password(mock, client, 'login alice --upgrade', words),
+                          'not even --upgrade sends ' + words)
                 client.do('version')  # the exit status is that of the last command
+            check(hears_password(mock, client, 'login alice --upgrade', 'a robot of my own'),
+                  'but it sends a chosen password')
+            client.do('version')
         finally:
             mock.close()
 

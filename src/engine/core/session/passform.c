@@ -4,7 +4,8 @@
 #include "engine/core/session/passform.h"
 
 #include <ctype.h>
-#include <stdbool.h>
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "crypto/password.h"
@@ -96,6 +97,26 @@ char *passform_unpunctuated(const char *given)
         memset(at, ' ', separator_length(at));
     }
     return text;
+}
+
+bool passform_has_words(const char *given)
+{
+    char *text = passform_unpunctuated(given), *rest = NULL;
+    char probe[WORDS_SIZE + 1], words[WORDS_SIZE];
+    const size_t size = strlen(text);
+    int count = words_read(text, words) ? WORDS_COUNT : 0;
+
+    for (const char *word = strtok_r(text, " ", &rest); word != NULL;
+         word = strtok_r(NULL, " ", &rest)) {
+        (void)snprintf(probe, sizeof probe, "babad babad babad babad %.6s",
+                       word);
+        count += words_read(probe, words);
+    }
+    mem_wipe(probe, sizeof probe);
+    mem_wipe(words, sizeof words);
+    mem_wipe(text, size);
+    free(text);
+    return count >= WORDS_COUNT - 1;
 }
 
 /* Takes `form`. */

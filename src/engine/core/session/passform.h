@@ -3,6 +3,7 @@
 #ifndef P2P_ENGINE_PASSFORM_H
 #define P2P_ENGINE_PASSFORM_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
 /* The form for new passwords, RFC 8265's: NFC with plain blanks; also UTF-8,
@@ -13,6 +14,10 @@ char *passform_usual(const char *given);
 /* All its lines in that form, with blanks for punctuation and line breaks;
  * mem_free_secret(). */
 char *passform_unpunctuated(const char *given);
+
+/* Whether it would reveal five generated words, also if one of them is mistyped
+ * or other text stands around them. */
+bool passform_has_words(const char *given);
 
 /* The different forms to try, in order: the given bytes, which release 0.1
  * took; the usual form; NFD; the five words without their punctuation. Words on

@@ -11,6 +11,7 @@
 #include "crypto/random.h"
 #include "engine/core/session/passform.h"
 #include "engine/core/session/session.h"
+#include "engine/core/session/trackertext.h"
 #include "engine/core/state/core.h"
 #include "engine/core/state/inflight.h"
 #include "engine/core/state/login.h"
@@ -41,6 +42,7 @@ struct account_answer {
     struct core *core;
     struct event *reply; /* NULL: posted */
     enum command_kind kind;
+    bool has_words; /* the password consists of generated words */
 };
 
 static struct account_answer *answer_new(struct core *c,
@@ -50,6 +52,8 @@ static struct account_answer *answer_new(struct core *c,
 
     a->core = c;
     a->kind = command->kind;
+    a->has_words =
+        command->secret != NULL && passform_has_words(command->secret);
     a->reply = event_new(EVENT_REPLY);
     a->reply->request = command->request;
     return a;
@@ -166,6 +170,10 @@ static void on_done(void *arg, int code, const char *text, struct rows *fields)
 {
     struct account_answer *a = arg;
 
+    if (a->has_words && trackertext_asks_upgrade(text)) {
+        text = _("The tracker asks for a password from before version 0.1. "
+                 "Your five words are none, and were not sent.");
+    }
     if (code != 0) {
         core_reply(a->core, a->reply->request, code, text);
         event_free(a->reply);
