@@ -8,7 +8,10 @@ the publisher a watch. The first seeds are played again with EXDEV for each move
 With --turns the publisher has two computers, and edits on both. She keeps a file open, and renames
 the folder for a moment when its program is killed. By its seed, the second computer has exFAT.
 
-Usage: folder_model.py [--turns] [FIRST_SEED [COUNT [JOBS]]]
+With --twins she has folders on exFAT that differ only in their bytes. She shares and renames them,
+and puts one in place of another that is gone.
+
+Usage: folder_model.py [--turns | --twins] [FIRST_SEED [COUNT [JOBS]]]
 Many seeds mostly wait, so they are quicker with 8 jobs and TMPDIR=/dev/shm.
 """
 import collections
@@ -18,6 +21,7 @@ import itertools
 import os
 import random
 import select
+import shutil
 import signal
 import struct
 import sys
@@ -508,6 +512,61 @@ class Turns(Story):
             self.round()
 
 
+class Twins(Story):
+    """All folders have the same names, sizes and dates, as if unpacked from one archive."""
+
+    def __init__(self, lab, alice, bob, seed):
+        super().__init__(lab, alice, bob, seed)
+        self.names = [name for name in NAMES if name not in NOT_ON_FAT]
+        self.make_source()
+        self.pattern = contents(self.source)
+        self.paths = (lab.path('card', 'twin%d-%d' % (seed, i)) for i in itertools.count())
+        self.tops = {}  # by the name of their item
+
+    def make_twin(self):
+        for name, data in self.pattern.items():
+            path = os.path.join(self.source, name)
+            os.makedirs(os.path.dirname(path), exist_ok=True)
+            with open(path, 'wb') as f:
+                differs = name == 'readme' or self.random.random() < 0.3
+                f.write(self.random.randbytes(len(data)) if differs else data)
+            os.utime(path, (1600000000,) * 2)
+
+    def step(self, is_renamed, replaces):
+        self.source = next(self.paths)
+        self.name = os.path.basename(self.source)
+        self.log.append((self.name, is_renamed, replaces))
+        old = self.random.choice(sorted(self.tops)) if is_renamed or replaces else None
+        if is_renamed:
+            os.rename(self.tops.pop(old), self.source)
+        else:
+            self.make_twin()
+            if replaces:
+                shutil.rmtree(self.tops.pop(old), ignore_errors=True)
+        self.name = old if replaces else self.name
+        self.tops[self.name] = self.source
+        self.copy = os.path.join(self.into, self.name)
+        self.publish('--as %s --replace' % old if replaces else '')
+        self.take(ways=[DOWNLOAD])
+        self.expect_source()
+        self.alice.do('verify club ' + self.name)
+
+    def play(self):
+        self.step(False, False)
+        for kind in self.random.sample([*itertools.product((False, True), repeat=2)], 4):
+            self.step(*kind)
+
+
+def play_twins(seeds):
+    for seed in seeds:
+        with Lab() as lab, plugged(lab, 'exfat', lab.path('card')):
+            owner = lab.member('alice', 'club')
+            two = [Victim(lab, one) for one in (owner, lab.member('bob', 'club', owner))]
+            Twins(lab, *two, seed).play()
+        for one in two:
+            one.close()
+
+
 def has_exfat(seed):
     return seed % 3 == 0
 
@@ -544,6 +603,11 @@ def play(seeds, must_copy=False):
 
 
 def main():
+    if sys.argv[1:2] == ['--twins']:
+        enter_namespace()
+        first, count = [*map(int, sys.argv[2:]), 1, 1][:2]
+        play_twins(range(first, first + count))
+        return
     turns = sys.argv[1:2] == ['--turns']
     numbers = [*map(int, sys.argv[1 + turns:])]
     if turns:

@@ -187,13 +187,17 @@ static void save(struct profiledb *db, const char *group, const char *name,
     buf_close(value);
 }
 
-/* No version has had it: `revert --exact` has put it there. */
+/* No version has had it: `revert --exact` has put it there, or the repair of an
+ * original, which notes no root. The published hash may be the wrong one. */
 static bool is_stray(const struct trash_roots *roots, const char *path)
 {
+    static const uint8_t no_root[SHA256_SIZE];
     const struct trash_note *note = map_get_text(roots->notes, path);
 
     return note != NULL &&
-           memcmp(note->file.root, stray_root, sizeof stray_root) == 0;
+           (memcmp(note->file.root, stray_root, sizeof stray_root) == 0 ||
+            (note->file.size > 0 &&
+             memcmp(note->file.root, no_root, sizeof no_root) == 0));
 }
 
 bool trash_roots_mark_work(struct profiledb *db, const struct bin *b,

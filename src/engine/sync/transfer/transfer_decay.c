@@ -231,6 +231,11 @@ char *transfer_decay_text(const struct transfer *t, bool is_repaired)
 {
     const struct item_record *r = t->record;
     uint32_t first = 0, count = count_decayed(t, &first);
+    const char *advice =
+        r->is_original
+            ? _("'verify --repair' fetches the published content from a "
+                "member, and 'share --replace' publishes this one")
+            : _("'verify --repair' fetches the good content from a member");
 
     if (count == 0) {
         return NULL;
@@ -246,7 +251,5 @@ char *transfer_decay_text(const struct transfer *t, bool is_repaired)
                r->manifest->is_directory
                    ? layout_file(r->layout, r->manifest, first)
                    : r->file_name,
-               is_repaired ? _("it is being restored")
-                           : _("'verify --repair' fetches the good content "
-                               "from a member")));
+               is_repaired ? _("it is being restored") : advice));
 }
