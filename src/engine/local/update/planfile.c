@@ -13,9 +13,13 @@
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/disk/extras.h"
+#include "engine/local/disk/guard.h"
 #include "engine/local/disk/layout.h"
+#include "engine/local/disk/probe.h"
 #include "engine/local/index/pack.h"
+#include "engine/local/store/choice.h"
 #include "engine/local/store/itemrecord.h"
+#include "util/bitfield.h"
 #include "util/fd.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
@@ -206,6 +210,53 @@ int planfile_examine(const struct plan_top *top, const char *path,
         return PLANFILE_FITS;
     }
     return has_content(top->fd, path, f, now) ? PLANFILE_FITS : PLANFILE_OTHER;
+}
+
+/* The layout of an old download does not say that its disk refused links. */
+static bool should_have_links(const struct item_record *r)
+{
+    struct probe *p = probe_new(r->directory);
+    const bool should = (r->chosen == NULL || bitfield_is_full(r->chosen)) &&
+                        !layout_omits_links(r->layout) &&
+                        (guard_is_native(r->directory) || probe_links(p) > 0);
+
+    probe_free(p);
+    return should;
+}
+
+/* The user's own link may spell its target in another way than we do. */
+static bool is_present(int dir, const struct planfile *f, bool is_original)
+{
+    struct stat status;
+
+    if (f->link != NULL && !is_original) {
+        return extras_is_link(dir, f->path, f->link);
+    }
+    return beneath_stat(dir, f->path, &status) == 0 &&
+           (f->link != NULL ? S_ISLNK(status.st_mode)
+                            : S_ISREG(status.st_mode));
+}
+
+unsigned planfile_count_absent(const struct item_record *r, char **first)
+{
+    const struct manifest *m = r->manifest;
+    const size_t extras =
+        m->extra_count > 0 && should_have_links(r) ? m->extra_count : 0;
+    const int dir = open(r->directory, O_PATH | O_DIRECTORY | O_CLOEXEC);
+    unsigned count = 0;
+
+    for (size_t i = 0; i < m->file_count + extras; i++) {
+        const struct planfile f = planfile_describe(r, r->file_name, i);
+
+        if (f.size == 0 && !f.is_directory &&
+            (f.link != NULL || choice_has(r->chosen, i)) &&
+            !is_present(dir, &f, r->is_original) && count++ == 0) {
+            *first = mem_strdup(f.path);
+        }
+        planfile_close(&f);
+    }
+    fd_close(dir);
+    return count;
 }
 
 bool planfile_has_stamp(const struct plan_top *top, const struct planfile *f,

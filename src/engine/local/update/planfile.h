@@ -78,6 +78,10 @@ int planfile_examine(const struct plan_top *top, const char *path,
 bool planfile_has_stamp(const struct plan_top *top, const struct planfile *f,
                         struct storage_stamp *now);
 
+/* Count the empty files and symbolic links that the folder `r` lacks, which no
+ * piece shows. `*first` gets the path of one; free(). Worker. */
+unsigned planfile_count_absent(const struct item_record *r, char **first);
+
 /* Of an open file that is not empty; false when it cannot be read. Worker. */
 bool planfile_hash(int fd, uint64_t length, uint8_t root[32]);
 

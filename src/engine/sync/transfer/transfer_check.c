@@ -10,6 +10,7 @@
 #include "engine/core/state/core.h"
 #include "engine/core/state/inflight.h"
 #include "engine/group/history/group.h"
+#include "engine/local/disk/disk.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/indexrow.h"
 #include "engine/local/profile/profile.h"
@@ -18,6 +19,7 @@
 #include "engine/local/store/filejob.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/storage.h"
+#include "engine/local/update/planfile.h"
 #include "engine/peers/server/server.h"
 #include "engine/sync/transfer/transfer_decay.h"
 #include "engine/sync/transfer/transfer_missing.h"
@@ -209,7 +211,7 @@ static void pass_to_repair(struct transfer *t)
 }
 
 /* A success is told when it is offered again. */
-static void answer(struct transfer *t)
+static void answer(struct transfer *t, const char *absent)
 {
     struct waiting *w;
 
@@ -218,6 +220,8 @@ static void answer(struct transfer *t)
             (void)transfer_waiter_take(w);
         } else if (t->is_damaged) {
             transfer_refuse_unfit(t, transfer_waiter_take(w));
+        } else if (absent != NULL) {
+            core_reply(t->core, transfer_waiter_take(w), P2P_EVERIFY, absent);
         } else {
             transfer_waiter_move(w, GOAL_COMPLETE);
         }
@@ -244,8 +248,9 @@ static bool is_verified_next(const struct transfer *t)
            !inflight_is_canceled(t->core->inflight, *request);
 }
 
+/* `absent` is the error for missing files without pieces, or NULL. */
 static void conclude(struct transfer *t, int code, const char *why,
-                     struct bitfield *good)
+                     struct bitfield *good, const char *absent)
 {
     const bool is_news =
         (code != 0 || !is_told(t, good)) && !is_verified_next(t);
@@ -271,12 +276,18 @@ static void conclude(struct transfer *t, int code, const char *why,
     }
     bitfield_free(good);
     if (is_news && !transfer_is_awaited(t, GOAL_REPAIR)) {
-        tell_checked(t, bad);
+        if (absent != NULL && bad > 0) { /* the answer names the others */
+            core_notice(t->core, NOTICE_WARNING, t->record->group,
+                        t->record->name, "%s", absent);
+        }
+        if (absent == NULL || bad > 0) {
+            tell_checked(t, bad);
+        }
         if (code == 0 && transfer_decay_has_any(t)) {
             (void)transfer_waiter_add(t, GOAL_REPAIR, 0);
         }
     }
-    answer(t);
+    answer(t, absent);
     transfer_move(t, STAGE_QUEUED, NULL);
     if (code == 0 && !t->core->is_stopping) {
         transfer_store_stamps(t);
@@ -284,11 +295,80 @@ static void conclude(struct transfer *t, int code, const char *why,
     transfer_touch(t);
 }
 
+/* `verify` ends with a look for the files that have no pieces to hash. */
+struct absence_job {
+    struct transfer *transfer; /* only used on the loop */
+    struct item_record *record;
+    struct bitfield *good;
+    char *error;
+};
+
+static void absence_work(void *job)
+{
+    struct absence_job *j = job;
+    char *first = NULL;
+    const unsigned count = planfile_count_absent(j->record, &first);
+
+    if (count > 0) {
+        j->error = mem_printf(
+            ngettext("%u empty file or link is missing: %s; %s",
+                     "%u empty files or links are missing, the first is %s; %s",
+                     count),
+            count, first,
+            j->record->is_original ? _("share it again to publish the changes")
+                                   : _("'verify --repair' restores the copy"));
+    }
+    free(first);
+}
+
+static void absence_free(void *job)
+{
+    struct absence_job *j = job;
+
+    item_record_free(j->record);
+    bitfield_free(j->good);
+    free(j->error);
+    free(j);
+}
+
+static void absence_done(void *job)
+{
+    struct absence_job *j = job;
+    struct transfer *t = j->transfer;
+
+    t->jobs--;
+    if (transfer_is_in(t, STAGE_HASHING) && !t->core->is_stopping) {
+        j->error = j->error != NULL ? transfer_advise(t, j->error) : NULL;
+        conclude(t, 0, NULL, choice_copy(j->good), j->error);
+    } else {
+        transfer_touch(t);
+    }
+    absence_free(j);
+}
+
+static void finish_check(struct transfer *t, int code, const char *why,
+                         struct bitfield *good)
+{
+    struct absence_job j = {.transfer = t, .good = good};
+
+    if (code != 0 || !is_asked(t) || !t->record->manifest->is_directory) {
+        conclude(t, code, why, good, NULL);
+        return;
+    }
+    j.record = item_record_copy(t->record);
+    t->jobs++;
+    disk_submit(t->core->port, &(struct disk_job){.work = absence_work,
+                                                  .done = absence_done,
+                                                  .drop = absence_free,
+                                                  .arg = mem_dup(&j, sizeof j),
+                                                  .class = DISK_NORMAL});
+}
+
 static void on_decay_recorded(struct transfer *t, int code, const char *why,
                               struct bitfield *good)
 {
     if (transfer_is_in(t, STAGE_HASHING) && !t->core->is_stopping) {
-        conclude(t, code, why, good);
+        finish_check(t, code, why, good);
     } else {
         bitfield_free(good);
         transfer_touch(t);
@@ -304,7 +384,7 @@ static void on_hashed(void *arg, int code, const char *why,
     if (!bitfield_is_full(good)) {
         transfer_decay_record(t, code, why, good, on_decay_recorded);
     } else {
-        conclude(t, code, why, good);
+        finish_check(t, code, why, good);
     }
 }
 
