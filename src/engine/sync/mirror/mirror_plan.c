@@ -14,6 +14,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/sync/mirror/mirror_parts.h"
 #include "engine/sync/mirror/mirror_work.h"
+#include "engine/sync/mirror/mirrorplan.h"
 #include "engine/sync/mirror/treewatch.h"
 #include "engine/sync/place/placerow.h"
 #include "engine/sync/share/sharing.h"
@@ -29,31 +30,53 @@ enum { PLAN_SLICE = 4096 /* rows or files in one turn of the loop */ };
 
 /* ---- Away ---------------------------------------------------------------- */
 
-/* Do shared files lie below `top`, and was none found? A `serve` also accepts a
- * restore that has not kept their times. */
-static bool has_lost_all(const struct mirror *s, const char *top)
+/* The served files below one mount point. */
+struct served_count {
+    size_t all;
+    size_t fetched;   /* by a download, so they say nothing about the disk */
+    size_t present;   /* the others that the scan has found */
+    size_t unchanged; /* of those */
+};
+
+/* Whether a download brings one of the user's files to `path` (PATH_MAX). */
+static bool is_being_fetched(const struct mirror *s,
+                             const struct index_row *row, char *path)
 {
+    return row->state == INDEX_INCOMPLETE && row->order == NULL &&
+           !row->is_directory && strcmp(row->by, s->user_id) == 0 &&
+           mirrorplan_path_in(s->directory, row->directory, row->file_name,
+                              path);
+}
+
+/* A `serve` accepts any file of the right size, however it came there. */
+static struct served_count count_served(const struct mirror *s, const char *top)
+{
+    const bool is_asked = mirroranswer_is_due(&s->answer);
+    struct served_count n = {0};
     const struct index_row *row;
     char path[PATH_MAX];
     size_t cursor = 0;
-    bool has_any = false;
 
     while ((row = index_next(s->core->index, s->group, &cursor)) != NULL) {
+        const bool is_coming = is_being_fetched(s, row, path);
         const struct dirscan_file *file;
 
-        if (!mirror_work_path(s, row, path) ||
+        if (!(is_coming || mirror_work_path(s, row, path)) ||
             (top[0] != '\0' && !mounts_is_below(path, top))) {
             continue;
         }
         file = dirscan_find(s->plan.found, path);
-        if (file != NULL && file->stamp.size == row->size &&
-            (file->stamp.mtime_ns == row->stamp.mtime_ns ||
-             mirroranswer_is_due(&s->answer))) {
-            return false;
+        n.all++;
+        if (is_coming || (file != NULL && !row->is_original && !is_asked)) {
+            n.fetched++;
+        } else if (file != NULL) {
+            n.present++;
+            n.unchanged +=
+                file->stamp.size == row->size &&
+                (file->stamp.mtime_ns == row->stamp.mtime_ns || is_asked);
         }
-        has_any = true;
     }
-    return has_any;
+    return n;
 }
 
 static void set_away(struct mirror *s, int code, const char *cause,
@@ -96,13 +119,34 @@ static bool is_doubtful(const struct place_mount *m, uint64_t now,
             (now != m->identity || found->is_remounted || m->is_away));
 }
 
-/* On another mount, or none, files are away until a known one is found. */
+/* Whether files that are missing on the disk `now` count as deleted. They do
+ * not while the disk is absent, or is being restored file by file. */
+static bool is_served_disk(const struct mirror *s, const struct place_mount *m,
+                           uint64_t now)
+{
+    const struct served_count n = count_served(s, m->path);
+
+    if (n.fetched + n.unchanged == n.all) {
+        return true;
+    }
+    if (!is_doubtful(m, now, s->plan.found)) {
+        return n.present > 0 || n.fetched == 0;
+    }
+    if (mounts_compare(m->identity, now) != MOUNTS_OTHER ||
+        mirroranswer_is_due(&s->answer)) {
+        return n.unchanged > 0;
+    }
+    /* A clone has most of the files from the moment it is mounted. */
+    return n.unchanged > n.all / 2 &&
+           (!m->is_away || s->plan.found->is_remounted);
+}
+
 static void check_disk(struct mirror *s, struct place_mount *m)
 {
     uint64_t now = identity_in(s->plan.found, m->path);
     bool was_away = m->is_away;
 
-    m->is_away = is_doubtful(m, now, s->plan.found) && has_lost_all(s, m->path);
+    m->is_away = !is_served_disk(s, m, now);
     if (m->is_away ? !was_away : now != m->identity) {
         m->identity = m->is_away ? m->identity : now;
         place_served_store(profile_db(s->core->profile), s->disks_prefix,
@@ -275,11 +319,13 @@ static void compare_row(struct mirror *s, struct index_row *row)
         return;
     }
     placerow_set_origin(row, true);
+    file = found != NULL ? dirscan_find(found, path) : NULL;
     if (found == NULL || is_away(s, path)) {
-        (void)placerow_set_away(s->core, row, PLACE_UNMOUNTED, NULL);
+        if (file == NULL || row->is_original) { /* a fetched file is offered */
+            (void)placerow_set_away(s->core, row, PLACE_UNMOUNTED, NULL);
+        }
         return;
     }
-    file = dirscan_find(found, path);
     if (file == NULL) {
         compare_unseen(s, row, path);
         return;
