@@ -15,6 +15,7 @@
 #include "engine/front/copies/copywait.h"
 #include "engine/front/host/hostcmd.h"
 #include "engine/front/status/status.h"
+#include "engine/group/catalog/catalog.h"
 #include "engine/group/history/certify.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/groupescrow.h"
@@ -135,6 +136,18 @@ static void on_published(struct core *c, json_t *params)
     filelist_push(c->files, "item.published", params);
 }
 
+/* Whether the group lists the hash of a copy under another author, whose next
+ * version is then none of that copy. */
+static bool has_other_author(struct core *c, const char *hash)
+{
+    const struct index_row *row = index_get_hex(c->index, hash);
+    const struct catalog *k =
+        row != NULL ? filelist_loaded(c->files, row->group) : NULL;
+    const struct catalog_file *f = k != NULL ? catalog_get(k, hash) : NULL;
+
+    return f != NULL && strcmp(f->by, row->by) != 0;
+}
+
 static void on_unpublished(struct core *c, json_t *params)
 {
     uint8_t hash[MANIFEST_HASH];
@@ -148,7 +161,12 @@ static void on_unpublished(struct core *c, json_t *params)
         orders_unpublished(c, hash);
         if (!sharing_is_replaced(c, hash) &&
             !mirrors_unpublished(c->mirrors, hash)) {
-            transfer_unpublished(c, hash, text_of(params, "by"), is_replaced);
+            const bool is_other = has_other_author(c, text_of(params, "hash"));
+
+            transfer_unpublished(c, hash,
+                                 is_other ? _("its author or an admin")
+                                          : text_of(params, "by"),
+                                 is_replaced && !is_other);
         }
     }
     filelist_push(c->files, "item.unpublished", params);

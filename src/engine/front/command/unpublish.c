@@ -13,6 +13,8 @@
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
 #include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/store/provenance.h"
 #include "engine/sync/mirror/mirrors.h"
 #include "engine/sync/share/publication.h"
 #include "engine/sync/transfer/filelist.h"
@@ -59,6 +61,7 @@ static bool withdraw_here(struct core *c, const struct group *g,
     row = index_listed(c->index, l);
     if (row != NULL && row->is_original && is_mine &&
         !mirrors_unpublished(c->mirrors, hash)) {
+        provenance_note_original(profile_db(c->profile), row);
         transfer_pool_forget(c, row, 0);
     }
     return true;

@@ -6,6 +6,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "engine/local/disk/beneath.h"
 #include "engine/local/index/profiledb.h"
@@ -73,6 +74,49 @@ bool provenance_is_edit(struct profiledb *db, const struct item_record *copy,
                         const char *inside)
 {
     return has(db, edit_key(copy, inside));
+}
+
+/* The same place may be named through a symbolic link. */
+static char *original_key(const char *path)
+{
+    const char *name = strrchr(path, '/');
+    char *directory = mem_strndup(path, (size_t)(name - path));
+    char *real = realpath(directory, NULL);
+    char *key =
+        mem_printf("original %s%s", real != NULL ? real : directory, name);
+
+    free(real);
+    free(directory);
+    return key;
+}
+
+void provenance_note_original(struct profiledb *db, const struct index_row *row)
+{
+    char *path = mem_join(row->directory, row->file_name),
+         *key = original_key(path);
+
+    profiledb_put(db, PROFILEDB_META, key, strlen(key), row->by,
+                  strlen(row->by));
+    free(key);
+    free(path);
+}
+
+bool provenance_is_original(struct profiledb *db, const char *path,
+                            const char *by)
+{
+    char *key = original_key(path);
+    uint8_t *author = NULL;
+    bool is = profiledb_get(db, PROFILEDB_META, key, strlen(key), &author,
+                            NULL) == 0 &&
+              strcmp((char *)author, by) != 0;
+
+    if (is && access(path, F_OK) < 0) {
+        profiledb_delete(db, PROFILEDB_META, key, strlen(key));
+        is = false;
+    }
+    free(author);
+    free(key);
+    return is;
 }
 
 bool provenance_is_own(struct profiledb *db, const struct storage_stamp *file)

@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: MIT */
-/* provenance: what an update knew of the user's files that it left in a copy.
- * Afterwards their names no longer tell an edit from an addition. Workers.
+/* provenance: which files are the user's own, where no row says so: edits and
+ * additions that an update left in a copy, and withdrawn originals. Blocks.
  */
 #ifndef P2P_ENGINE_PROVENANCE_H
 #define P2P_ENGINE_PROVENANCE_H
 
 #include <stdbool.h>
 
+struct index_row;
 struct item_record;
 struct profiledb;
 struct storage_stamp;
@@ -26,5 +27,14 @@ bool provenance_is_edit(struct profiledb *db, const struct item_record *copy,
 
 /* Was it the user's own when it had to give way? */
 bool provenance_is_own(struct profiledb *db, const struct storage_stamp *file);
+
+/* The item of this original is withdrawn, and its row is about to go. */
+void provenance_note_original(struct profiledb *db,
+                              const struct index_row *row);
+
+/* Whether such an original lies at `path`, and is not by the user id `by`. A
+ * note is dropped once nothing lies at its path. */
+bool provenance_is_original(struct profiledb *db, const char *path,
+                            const char *by);
 
 #endif /* P2P_ENGINE_PROVENANCE_H */

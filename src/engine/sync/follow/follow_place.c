@@ -21,6 +21,7 @@
 #include "engine/local/disk/naming.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/store/place.h"
+#include "engine/local/store/provenance.h"
 #include "engine/local/update/plan.h"
 #include "engine/local/update/trash.h"
 #include "engine/sync/follow/follow_known.h"
@@ -278,10 +279,31 @@ static bool owns(struct profiledb *db, const char *name,
                      may_take);
 }
 
+/* Whether the item at `relative` would take the place of a withdrawn original
+ * of the user's, or lie in one. One around the rule's directory may get new
+ * files. */
+static bool overlaps_original(struct profiledb *db,
+                              const struct follow_place *p,
+                              const char *relative)
+{
+    const size_t end =
+        place_exists(p->directory, relative) ? 0 : strlen(p->directory);
+    char *path = mem_join(p->directory, relative);
+    bool overlaps = false;
+
+    while (!overlaps && strlen(path) > end) {
+        overlaps = provenance_is_original(db, path, p->by);
+        *strrchr(path, '/') = '\0';
+    }
+    free(path);
+    return overlaps;
+}
+
 /* Replaces `*name` by "NAME (bob).EXT" if it is another member's. After a lost
  * profile only the disk tells who came second. */
 static int claim_top(struct profiledb *db, const struct follow_place *p,
-                     char **name, bool is_file, struct err *e)
+                     const char *relative, char **name, bool is_file,
+                     struct err *e)
 {
     const char *dot = is_file ? strrchr(*name + 1, '.') : NULL;
     size_t stem = dot != NULL ? (size_t)(dot - *name) : strlen(*name);
@@ -290,7 +312,8 @@ static int claim_top(struct profiledb *db, const struct follow_place *p,
         mem_printf("%.*s (%s)%s", (int)stem, *name, user, *name + stem);
 
     free(user);
-    if (owns(db, *name, p,
+    if ((p->adopts || !overlaps_original(db, p, relative)) &&
+        owns(db, *name, p,
              !place_exists(p->directory, *name) ||
                  (!p->has_namesake && !place_exists(p->directory, second)))) {
         free(second);
@@ -338,7 +361,7 @@ int follow_place_prepare(struct profiledb *db, const struct manifest *m,
         bool is_last = at[length] == '\0';
 
         if (at == path) {
-            rv = claim_top(db, p, &name, is_last && !m->is_directory, e);
+            rv = claim_top(db, p, path, &name, is_last && !m->is_directory, e);
         }
         rv = rv == 0 ? clear_way(p, name, is_last, e) : rv;
         if (is_last) {

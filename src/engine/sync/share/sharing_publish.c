@@ -274,13 +274,15 @@ static const struct index_row *find_stopped(const struct sharecmd *s)
 static void keep_listing(struct sharecmd *s, const struct listing *l,
                          const char *publisher)
 {
+    const struct index_row *stopped = find_stopped(s);
+
     /* A revert has changed files, and has its own answer. */
     if (s->on_end == NULL && is_manifest(s->base, l->hash) &&
         inflight_text(s->core->inflight, s->request) == NULL) {
         tell(s, mem_printf(_("%s is up to date in %s: nothing has changed"),
                            s->manifest->name, s->group));
     }
-    s->resumes = find_stopped(s) != NULL;
+    s->resumes = stopped != NULL && strcmp(stopped->by, l->by) == 0;
     s->listing = *l;
     snprintf(s->publisher, sizeof s->publisher, "%s", publisher);
     sharing_sign_again(s, sharing_adopt);

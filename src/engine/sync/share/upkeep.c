@@ -169,16 +169,19 @@ static bool plan_signing_again(struct upkeep_step *s,
 }
 
 /* Keep the signature that counts at the tracker, but no serial that somebody
- * has raised in the author's name. A copy that awaits its continuation's
- * version stays with that item. False: not yet. */
+ * has raised in the author's name. A download stays with its author's
+ * item. False: not yet. */
 static bool follow(struct core *c, struct index_row *row,
                    const struct catalog_file *f, const struct catalog *list)
 {
     const struct listing l = catalog_listing(f);
+    const bool keeps_author =
+        row->wish == INDEX_NEWEST ||
+        (!row->is_original && strcmp(row->by, LISTING_NOBODY) != 0);
 
     if ((l.serial > row->serial &&
          !listing_is_by_author(&l, group_roster(group_find(c, row->group)))) ||
-        (row->wish == INDEX_NEWEST && strcmp(l.by, row->by) != 0)) {
+        (keeps_author && strcmp(l.by, row->by) != 0)) {
         return true;
     }
     if ((row->is_withdrawn || row->signature != indexrow_signature(&l)) &&

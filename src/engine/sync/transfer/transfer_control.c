@@ -14,6 +14,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/content.h"
 #include "engine/local/store/item.h"
+#include "engine/local/store/provenance.h"
 #include "engine/peers/member/membership.h"
 #include "engine/peers/server/server.h"
 #include "engine/sync/transfer/announce.h"
@@ -246,13 +247,25 @@ static bool takes_listing(const struct transfer *t)
     return !transfer_is_going(t) && (!transfer_is_lost(t) || t->comes_back);
 }
 
+/* A download stays with its author's item, or the next version of anybody who
+ * lists the same hash would change it. No such version changes an original. */
+static bool accepts_author(const struct transfer *t, const char *by)
+{
+    const struct item_record *r = t->record;
+
+    return r->is_original || strcmp(r->listing.by, by) == 0 ||
+           strcmp(r->listing.by, LISTING_NOBODY) == 0 ||
+           text_equal(by, profile_user_id(t->core->profile));
+}
+
 void transfer_set_listing(struct transfer *t, const struct listing *l,
                           const char *publisher)
 {
     struct item_record *r = t->record;
 
     /* Another group may copy the root, and so have an item of the same hash. */
-    if (!takes_listing(t) || strcmp(r->listing.group, l->group) != 0 ||
+    if (!takes_listing(t) || !accepts_author(t, l->by) ||
+        strcmp(r->listing.group, l->group) != 0 ||
         strcmp(r->name, l->name) != 0 || r->listing.size != l->size ||
         (!r->is_withdrawn && listing_equal(&r->listing, l))) {
         return;
@@ -370,6 +383,7 @@ void transfer_unpublished(struct core *c, const uint8_t hash[32],
     }
     if (row->is_original && text_equal(row->by, profile_user_id(c->profile)) &&
         (!is_replaced || row->is_origin)) {
+        provenance_note_original(profile_db(c->profile), row);
         transfer_pool_forget(c, row, 0);
     } else {
         transfer_update_retire(c, row, is_replaced);
