@@ -28,8 +28,8 @@ def names(lab):
         is_refused(guest, 'create_user %s "password of guest"' % name)
     check('--upgrade' in guest.ask('login frank "password of frank"')['error']['message'],
           'a login without the old profile names the way')
-    check('were not sent' in guest.ask('login frank "%s"' % WORDS[0])['error']['message'],
-          'but not for five words')
+    message = guest.ask('login frank "%s"' % WORDS[0])['error']['message']
+    check('were not sent' in message, 'but not for five words: ' + message)
     guest.do('create_user guest')
     erin, bob = lab.person('erin'), lab.person('bob')
     is_refused(erin, 'login gina')

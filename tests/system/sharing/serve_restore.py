@@ -62,9 +62,9 @@ def restore(kind: str, way: str) -> None:
 def main() -> None:
     for kind in 'ext4', 'exfat', '':
         restore(kind, 'download')
+        restore(kind, 'revert')
     for way in 'copy', 'clone', 'serve':
         restore('ext4', way)
-    restore('exfat', 'revert')
 
 
 enter_namespace()

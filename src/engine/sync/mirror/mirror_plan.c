@@ -33,7 +33,8 @@ enum { PLAN_SLICE = 4096 /* rows or files in one turn of the loop */ };
 /* The served files below one mount point. */
 struct served_count {
     size_t all;
-    size_t fetched;   /* by a download, so they say nothing about the disk */
+    size_t fetched;   /* by p2ptui, so they say nothing about the disk */
+    size_t awaited;   /* `revert` is about to fetch them */
     size_t present;   /* the others that the scan has found */
     size_t unchanged; /* of those */
 };
@@ -74,6 +75,8 @@ static struct served_count count_served(const struct mirror *s, const char *top)
             n.unchanged +=
                 file->stamp.size == row->size &&
                 (file->stamp.mtime_ns == row->stamp.mtime_ns || is_asked);
+        } else if (!row->is_original && !is_asked) {
+            n.awaited++;
         }
     }
     return n;
@@ -130,9 +133,10 @@ static bool is_served_disk(const struct mirror *s, const struct place_mount *m,
         return true;
     }
     if (!is_doubtful(m, now, s->plan.found)) {
-        return n.present > 0 || n.fetched == 0;
+        return n.present > 0 || n.fetched + n.awaited == 0;
     }
-    if (mounts_compare(m->identity, now) != MOUNTS_OTHER ||
+    if (m->identity == PLACE_UNSEEN ||
+        mounts_compare(m->identity, now) != MOUNTS_OTHER ||
         mirroranswer_is_due(&s->answer)) {
         return n.unchanged > 0;
     }
