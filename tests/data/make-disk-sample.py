@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Let release 0.2 or 0.3 write its sample, release-RELEASE.tar.xz.
+"""Let a release from 0.2 on write its sample, release-RELEASE.tar.xz.
 
     builddir=build tests/data/make-disk-sample.py RELEASE
 
@@ -28,6 +28,13 @@ frank      the newest "photos", and three backups: the first version in backup/,
            stick, and a selection of the third in part/; additions to "trip" that erin has not taken
 gina       ended by kill -9: half of "film", an order for "tune.bin", one file of "index", a stopped
            "party", a forgotten "photos"; additions to "trip" that erin has taken and then deleted
+
+From 0.4 on also the group "family", for stored_status.py. Ivan has been removed from it.
+
+hana       its owner, ended by kill -9: continues ivan's "recipes" and "songs"; a mass change of
+           "scans", half reverted; one of "slides", which she has dismissed; a dismissed note
+cora       has agreed to the continuation of "recipes", and not yet to that of "songs"; has both
+           mass changes, and has undone that of "slides" with revert --local; has had her alerts
 """
 import base64
 import importlib
@@ -41,8 +48,9 @@ from typing import TYPE_CHECKING
 from urllib.parse import urljoin
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), '..', 'system/lib'))
-clientlib, linklib, placelib, releaselib, sample = map(
-    importlib.import_module, ('clientlib', 'linklib', 'placelib', 'releaselib', 'samplelib'))
+clientlib, linklib, placelib, releaselib, revertlib, sample, statuslib = map(
+    importlib.import_module,
+    ('clientlib', 'linklib', 'placelib', 'releaselib', 'revertlib', 'samplelib', 'statuslib'))
 if TYPE_CHECKING:
     from clientlib import Client
     from samplelib import DiskLab
@@ -60,7 +68,8 @@ DESK = {
     'index/one': 100,
     **{'index/%03d%s' % (number, 'x' * 230): 0 for number in range(600)}}
 UPLOAD_SIZE = 200000
-RELEASES = {'0.2': releaselib.RELEASE_0_2, '0.3': releaselib.RELEASE_0_3}
+RELEASES = {'0.2': releaselib.RELEASE_0_2, '0.3': releaselib.RELEASE_0_3,
+            '0.4': releaselib.RELEASE_0_4}
 
 
 def answers(client: 'Client', *lines: str) -> dict:
@@ -159,6 +168,7 @@ def lab_group(lab: 'DiskLab', facts: dict) -> None:
     alice.stop()
     clientlib.wait_for(lambda: carol.transfer('season')['peers'] == 0, 'the end of the transfer')
     facts['carol'] = answers(carol, *OWN)
+    clientlib.check(carol.transfer('season')['state'] != 'sharing', 'it is still half done')
     carol.kill()
 
 
@@ -277,9 +287,73 @@ def leave_order(gina: 'Client', facts: dict) -> None:
     gina.kill()
 
 
+def continuations(lab: 'DiskLab', hana: 'Client', cora: 'Client', ivan: 'Client',
+                  facts: dict) -> None:
+    for name in 'recipes', 'songs':
+        write(lab, {name + '/first': 3000}, 1, ivan.home)
+        top = os.path.join(ivan.home, name)
+        facts[name] = {'hash': revertlib.publish(ivan, top, [hana, cora]),
+                       'files': placelib.tree(top)}
+        cora.do('follow family %s --into %s' % (name, cora.home))
+    ivan.stop()
+    hana.do('remove_member family ivan')
+    for name in 'recipes', 'songs':
+        write(lab, {name + '/second': 2000}, 1, hana.home)
+        hana.do('upload_file %s/%s family --watch' % (hana.home, name))
+    clientlib.wait_for(lambda: len(statuslib.problems(cora)) == 2, 'both continuations')
+    cora.do('follow family hana/recipes --continue')
+    clientlib.wait_for(lambda: os.path.exists(cora.home + '/recipes/second'), 'her version')
+
+
+def mass_changes(lab: 'DiskLab', hana: 'Client', cora: 'Client', facts: dict) -> None:
+    def change(name: str, count: int, size: int) -> None:
+        top = os.path.join(hana.home, name)
+        for number in range(count):
+            revertlib.write(top, str(number), number, size)
+        facts[name] = {'hash': revertlib.publish(hana, top, [cora]), 'files': placelib.tree(top)}
+        write(lab, {str(number): 100 for number in range(count)}, 2, top)
+        revertlib.publish(hana, top, [cora])
+
+    change('slides', 6, 3000)
+    hana.do('dismiss ' + statuslib.wait_problem(hana, 'mass_change')['id'])
+    cora.do(statuslib.wait_problem(cora, 'mass_change')['command'])
+    change('scans', 40, 60000)
+
+
+def half_reverted(hana: 'Client', cora: 'Client', facts: dict) -> None:
+    def fetched() -> dict:
+        staging = os.fspath(clientlib.Staging(hana.home + '/scans'))
+        return dict(placelib.tree(staging).items() & facts['scans']['files'].items())
+
+    cora.do('limit up 100K')
+    hana.send(statuslib.wait_problem(hana, 'mass_change')['command'])
+    clientlib.wait_for(lambda: len(fetched()) >= 5, 'the first scans')
+    hana.kill()
+    facts['fetched'] = fetched()
+    clientlib.check(len(fetched()) < len(facts['scans']['files']), 'the revert is half done')
+
+
+def family_group(lab: 'DiskLab', facts: dict) -> None:
+    hana, cora, ivan = make_group(lab, 'family', 'hana', 'cora', 'ivan')
+    statuslib.record_alerts(cora)
+    continuations(lab, hana, cora, ivan, facts)
+    mass_changes(lab, hana, cora, facts)
+    statuslib.wait_problem(hana, 'mass_change')
+    facts['dismissed'] = next(row['id'] for row in hana.do('status') if not row['problem'])
+    hana.do('dismiss ' + facts['dismissed'])
+    facts['hana'] = answers(hana, *OWN, 'status')
+    half_reverted(hana, cora, facts)
+    clientlib.wait_for(lambda: all(statuslib.alerts(cora, row) for row in statuslib.problems(cora)),
+                       'the alerts')
+    facts['cora'] = answers(cora, *OWN, 'status')
+    cora.stop()
+
+
 def story(lab: 'DiskLab', release: str, facts: dict) -> None:
     tracker = lab.server('tracker').start()
     gina = home_group(lab, facts) if release != '0.2' else None
+    if release not in ('0.2', '0.3'):
+        family_group(lab, facts)
     lab_group(lab, facts)
     facts['state'] = tracker.order('state-hash')
     tracker.kill()

@@ -16,6 +16,7 @@ import clientlib
 import trackerlib
 from clientlib import DEADLINE, Client, Lab, make_file, wait_for
 from clusterlib import Cluster
+from shelllib import Shell
 
 # Each line: who types it, and the command. {dir} is the scratch directory, {first} the first
 # version of the folder, and the laptop is a second computer of bob.
@@ -82,6 +83,7 @@ bob changes lab folder --version {first}
 bob contents lab folder --version {first}
 bob download_file lab folder {dir}/old --version {first}
 bob download_file lab folder {dir}/backup
+bob show_downloads --all
 bob trash
 bob restore {dir}/bob-home/folder/b
 bob share_additions lab folder
@@ -89,6 +91,7 @@ alice take_additions lab folder
 alice revert lab folder {first}
 alice link lab folder --upload --local
 alice trash --empty
+alice status
 bob trackers
 bob tracker cert
 bob whoami
@@ -98,6 +101,27 @@ bob help
 bob list_files nowhere
 alice version
 bob version"""
+# Typed at a shell after STORY. Most leave out the only group.
+SUBCOMMANDS = """\
+alice share {dir}/one
+alice share {dir}/two {dir}/three lab
+alice invite --uses=2
+bob ls --fresh
+bob ls lab
+bob get one
+bob get lab two {dir}/got/
+bob get one {dir}/got/
+bob downloads --all
+bob verify one --at {dir}/got/one
+bob follow three --once
+alice wait one
+alice copies
+alice versions folder
+alice revert folder {first} --exact
+alice link one --local
+alice status --alive
+bob unshare one
+bob remove -- two"""
 ROUTES = '/metrics', '/healthz', '/readyz', '/status', '/announce', '/scrape'
 DIRECT = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 # A text that is not known is null, so the two are one type.
@@ -148,6 +172,15 @@ def arguments(head: str, usage: List[str]) -> Iterator[str]:
         yield '%s takes %d' % (head, count)
 
 
+def subcommand(client: List[str], name: str) -> Iterator[str]:
+    text = execute(client + name.split() + ['--help']).stdout
+    if text.startswith('p2ptui '):
+        head = 'subcommand ' + name
+        yield head
+        for option, value in re.findall(r'^    (--[a-z-]+)( [A-Z])?', text, re.M):
+            yield '%s option %s%s' % (head, option, ' VALUE' if value else '')
+
+
 def commands(client: List[str]) -> Iterator[str]:
     names = list(json.loads(execute(client + ['--json', '-c', 'help']).stdout)['result'])
     for more in re.findall(r'Only on the full screen: (.*)',
@@ -160,6 +193,8 @@ def commands(client: List[str]) -> Iterator[str]:
         yield head
         yield from arguments(head, usage.split())
         yield from ('%s alias %s' % (head, alias) for alias in aliases.split())
+        for word in name, *aliases.split():
+            yield from subcommand(client, word)
     for key in re.findall(r'^#?([a-z][a-z.-]*) =', execute(client + ['--print-config']).stdout,
                           re.M):
         yield 'setting p2ptui ' + key
@@ -172,6 +207,8 @@ def exit_statuses(lab: Lab, client: List[str]) -> Iterator[str]:
                 'success': ['-c', 'version'],
                 'unknown-option': ['--no-such-option'],
                 'unknown-command': ['-c', 'no_such_command'],
+                'unknown-subcommand': ['no_such_command'],
+                'not-running': ['status', '--alive'],
                 'not-logged-in': lab.tracker_options() + ['-c', 'list_groups'],
                 'wrong-password': lab.tracker_options() + ['-c', 'login alice'],
                 'no-tracker': ['-t', '127.0.0.1:%d' % closed.getsockname()[1],
@@ -214,6 +251,22 @@ def wait_additions(author: Client) -> None:
     wait_for(can_take, 'the additions and their holder')
 
 
+def shell_story(lab: Lab, build: str, first: str) -> Iterator[str]:
+    for name in 'one', 'two', 'three':
+        make_file(lab.path(name), 1000, name)
+    for step in SUBCOMMANDS.splitlines():
+        who, line = step.split(' ', 1)
+        done = Shell(lab, who, build).run(
+            '--json', *(word.format(dir=lab.dir, first=first) for word in line.split()))
+        if done.returncode != 0:
+            print('%s: %s' % (step, done.stdout + done.stderr))
+            continue
+        for reply in map(json.loads, done.stdout.splitlines()):
+            yield 'subcommand-line %s: runs %s' % (line, reply['command'])
+    metrics = Shell(lab, 'alice', build).run('status', '--metrics').stdout
+    yield from ('status-metric ' + name for name in re.findall(r'^(p2ptui_\S+) ', metrics, re.M))
+
+
 def story(lab: Lab, build: str) -> Iterator[str]:
     members = {name: lab.client(name, build=build) for name in ('alice', 'bob')}
     members['laptop'] = lab.client('laptop', ['--set', 'computer.name=laptop'], build=build)
@@ -238,6 +291,7 @@ def story(lab: Lab, build: str) -> Iterator[str]:
         if reply['ok'] or 'nowhere' in line:
             reply.pop('warnings', None)
             yield from fields('json ' + reply['command'].replace(' ', '-'), reply)
+    yield from shell_story(lab, build, first)
 
 
 def rpc_results(port: int) -> Iterator[str]:

@@ -3,13 +3,16 @@
 """The main story with clients of a release and of this tree in one group: an old owner at a new
 tracker, and a new owner at an old one. From 0.2 on, each also follows what the other watches and
 serves. From 0.3 on, each reverts with the other's files, takes the other's additions, and takes
-turns with a computer of the other version. At the end the old programs are upgraded."""
+turns with a computer of the other version. From 0.4 on, each undoes a mass change as `status`
+advises, and follows the other's continuation of a folder. At the end the old programs are upgraded.
+"""
 import contextlib
 import os
 from pathlib import Path
 
 from clientlib import BUILD, Lab, check, make_file, run, sha256, wait_for
-from releaselib import RELEASE_0_1, RELEASE_0_2, RELEASES, release_build
+from releaselib import RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASES, release_build
+from statuslib import problems, wait_problem, write
 
 FOLDER = {'a.bin': 200000, 'Grüße.txt': 10, 'sub/b c.bin': 70000, 'sub/empty': 0}
 
@@ -207,6 +210,33 @@ def turns(lab, author, build, top):
     laptop.stop()
 
 
+def mass_change(author, member, top):
+    name = os.path.basename(top)
+    good = contents(write(top, range(6), 1, dated=True))
+    take(member, name, author.do('upload_file %s lab' % top)[0]['hash'])
+    take(member, name, author.do('upload_file %s lab' % write(top, range(6), 2))[0]['hash'])
+    wait_problem(member, 'mass_change')
+    author.do(wait_problem(author, 'mass_change')['command'])
+    check(contents(top) == good == contents(take(member, name, newest(author, name))),
+          '%s undoes a mass change' % author.name)
+    wait_for(lambda: not problems(author) + problems(member), 'the problem to end for both')
+
+
+def continuation(lab, heir, follower):
+    gone = lab.member('before-' + heir.name, 'lab', heir, build=follower.build)
+    name = gone.name + '-album'
+    version = publish(gone, lab.path(name), 'a', 'first')
+    top, copy = take(heir, name, version), take(follower, name, version)
+    follower.do('follow lab %s --into %s' % (name, follower.home))
+    gone.stop()
+    heir.do('remove_member lab ' + gone.name)
+    make_file(top + '/b', 100)
+    heir.do('upload_file %s lab --watch' % top)
+    follower.do(wait_problem(follower, 'continued')['command'])
+    wait_for(lambda: os.path.exists(copy + '/b'), 'the version of ' + heir.name)
+    check(contents(copy) == contents(top), '%s continues in the same copy' % follower.name)
+
+
 def story(own, other, release):
     with Lab(build=other) as lab:
         owner, guest, asker, late = gather(lab, own, other)
@@ -230,6 +260,9 @@ def story(own, other, release):
             revert(author, member, top)
             additions(author, member, top)
             turns(lab, author, member.build, top)
+            if release != RELEASE_0_3:
+                mass_change(author, member, lab.path(author.name + '-scans'))
+                continuation(lab, author, member)
         upgrade(lab, *((guest, owner) if own == BUILD else (owner, guest)))
         next_versions(followed)
 

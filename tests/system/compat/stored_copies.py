@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""What release 0.3 stored of the group "home" opens whole and goes on: versions, backups, two
-computers, additions, an upload and downloads (tests/data/make-disk-sample.py has the details)."""
+"""What the releases from 0.3 on stored of the group "home" opens whole and goes on: versions,
+backups, two computers, additions, an upload and downloads (see tests/data/make-disk-sample.py)."""
 import json
 import os
 
@@ -187,8 +187,8 @@ def upload(lab, made, erin):
     check(linklib.get(made['link'] + 'Mia/half.jpg').body == data, 'the next version has it')
 
 
-def main():
-    with DiskLab(DISK_SAMPLES['0.3']) as lab:
+def story(archive):
+    with DiskLab(archive) as lab:
         with open(lab.path('facts.json')) as f:
             facts = json.load(f)
         before = opens_whole(lab, facts)
@@ -204,6 +204,13 @@ def main():
         upload(lab, facts['upload'], erin)
         for client in lab.clients:
             check('damaged' not in client.log(), client.name + ' found no damage')
+
+
+def main():
+    for release, archive in DISK_SAMPLES.items():
+        if release != '0.2':
+            print('the sample of ' + release)
+            story(archive)
 
 
 enter_namespace()

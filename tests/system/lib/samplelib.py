@@ -31,11 +31,11 @@ TESTS = os.path.abspath(os.path.join(os.path.dirname(__file__), '../..'))
 SAMPLE = os.path.join(TESTS, 'data', 'release-0.1.tar.xz')
 FIRST_SAMPLE = os.path.join(TESTS, 'data', 'release-81ff322.tar.xz')
 DISK_SAMPLES = {release: os.path.join(TESTS, 'data', 'release-%s.tar.xz' % release)
-                for release in ('0.2', '0.3')}
+                for release in ('0.2', '0.3', '0.4')}
 DISK_TOP = '/tmp/p2ptui-sample'
 MEMBERS = ('member1', 'member2', 'member3')
 NAMES = ('tracker', *MEMBERS, 'alice', 'bob', 'carol', 'dave', 'erin', 'hana', 'cora', 'guest',
-         'frank', 'gina', 'laptop')
+         'frank', 'gina', 'laptop', 'ivan')
 NAMING_PATHS = ('item', 'served', 'diary')  # the files that hold absolute paths
 XATTR = 'SCHILY.xattr.'
 BLOCK = 4096
@@ -57,6 +57,7 @@ STORED = {
     'trash': 'group name path place size time until',
     'links': 'id group name local made until sent fetched guests',
     'versions': 'hash date added changed renamed removed size here',
+    'status': 'id kind problem group name since cause command',
 }
 OF_TRACKER = ('list_requests', 'list_files', 'list_my_groups')
 # A served file with a new inode is hashed again, and has a second row meanwhile.
