@@ -144,7 +144,7 @@ static int delete_unchanged(struct move_path old, const struct stat *before)
         return errno == ENOENT ? 0 : -1;
     }
     if (now.st_ino != before->st_ino || !is_unchanged(before, &now) ||
-        writer_find(old.dir, old.path) == WRITER_EXISTS) {
+        writer_is_active(old.dir, old.path)) {
         errno = EBUSY;
         return -1;
     }

@@ -61,3 +61,22 @@ bool sidecar_is_needed(int dir, const char *name)
             (read_head(dir, name, "-journal", &first, 1) == 1 && first != 0)) &&
            sidecar_has_database(dir, name);
 }
+
+bool sidecar_is_standalone(int dir, const char *path)
+{
+    enum { WRITE_VERSION = 18, ROLLBACK_MODE = 1 }; /* in SQLite's header */
+    char *wal = mem_printf("%s-wal", path), *shm = mem_printf("%s-shm", path);
+    char head[WRITE_VERSION + 1];
+    struct stat status;
+    const bool is =
+        sidecar_has_database(dir, path) &&
+        read_head(dir, path, "", head, sizeof head) == sizeof head &&
+        head[WRITE_VERSION] == ROLLBACK_MODE &&
+        read_head(dir, path, "-journal", head, 1) == 0 &&
+        beneath_stat(dir, wal, &status) < 0 &&
+        beneath_stat(dir, shm, &status) < 0;
+
+    free(shm);
+    free(wal);
+    return is;
+}

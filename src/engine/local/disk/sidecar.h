@@ -19,4 +19,9 @@ bool sidecar_is_mapped(const char *path);
 bool sidecar_has_database(int dir, const char *name);
 bool sidecar_is_needed(int dir, const char *name);
 
+/* Whether `path` is a database that is not in WAL mode, and has no -wal, no
+ * -shm and no data in a journal. SQLite refuses to change one that was
+ * replaced. */
+bool sidecar_is_standalone(int dir, const char *path);
+
 #endif /* P2P_ENGINE_SIDECAR_H */

@@ -9,6 +9,7 @@
 
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/mounts.h"
+#include "engine/local/disk/sidecar.h"
 #include "util/fd.h"
 
 /* A read lease is refused while there is a writer (fcntl(2)); NFS and SMB
@@ -30,4 +31,10 @@ enum writer_state writer_find(int dir, const char *path)
     }
     fd_close(fd);
     return result;
+}
+
+bool writer_is_active(int dir, const char *path)
+{
+    return writer_find(dir, path) == WRITER_EXISTS &&
+           !sidecar_is_standalone(dir, path);
 }

@@ -587,8 +587,7 @@ static void add_removals(struct planner *p, struct buf *first, bool is_whole)
         } else if (is_whole || h->to != NULL) {
             if (planfile_examine(&p->home, h->f.path, &h->f, STAMP_ASSUMED,
                                  &now) == PLANFILE_OTHER ||
-                (h->to == NULL &&
-                 writer_find(p->home.fd, h->f.path) == WRITER_EXISTS)) {
+                (h->to == NULL && writer_is_active(p->home.fd, h->f.path))) {
                 p->stay++;
                 provenance_note_edit(p->t->db, p->t->old, h->f.path);
             }

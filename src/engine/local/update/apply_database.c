@@ -94,7 +94,7 @@ static void count_as_changed(struct planner *p, const struct database_file *all)
 static void settle_members(struct planner *p, struct database_file *all)
 {
     const bool is_repair = p->t->new->mode == ITEM_REPAIR;
-    bool is_touched = false, has_journal = false;
+    bool is_touched = false, has_journal = false, gets_journal = false;
     struct stat status;
 
     for (struct database_file *m = all; m < all + WITH_DATA; m++) {
@@ -115,11 +115,15 @@ static void settle_members(struct planner *p, struct database_file *all)
         m->has_data = beneath_stat(p->home.fd, m->path, &status) == 0 &&
                       status.st_size > 0;
         has_journal |= m->has_data || m->held != NULL || m->wanted != NULL;
+        gets_journal |= m->wanted != NULL && m->wanted->f.size > 0;
     }
     if (is_in_version(p, all, true)) {
         return;
     }
-    if (writer_find(p->home.fd, all->path) == WRITER_EXISTS) {
+    /* A reader would apply the new version's journal to the old database. */
+    if (writer_find(p->home.fd, all->path) == WRITER_EXISTS &&
+        (gets_journal || !sidecar_is_standalone(p->home.fd, all->path) ||
+         !fits(p, all, all->held))) {
         mem_set_string(&p->busy, all->path);
     }
     if (has_journal && !is_in_version(p, all, false)) {

@@ -87,7 +87,7 @@ static bool exists(struct move_path at)
 
 static bool is_in_use(struct move_path at)
 {
-    return writer_find(at.dir, at.path) == WRITER_EXISTS;
+    return writer_is_active(at.dir, at.path);
 }
 
 static int remove_directory(struct move_path at)
@@ -167,7 +167,8 @@ static int keep_as(struct execution *r, const char *path, const char *kept)
 {
     const struct move_path from = at_home(r, path), to = at_home(r, kept);
 
-    if (sidecar_has_database(from.dir, from.path) && is_in_use(from)) {
+    if (sidecar_has_database(from.dir, from.path) &&
+        writer_find(from.dir, from.path) == WRITER_EXISTS) {
         errno = EBUSY;
         return -1;
     }
