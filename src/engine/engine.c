@@ -376,7 +376,7 @@ static void *engine_thread(void *arg)
     transfer_pool_load(&e->core);
     e->places = places_open(&e->core, e->check_days);
     orders_load(&e->core);
-    follows_open(&e->core, engine_show_lists);
+    follows_open(&e->core, engine_show_lists, status_is_dismissed);
     mirrors_load(e->core.mirrors);
     weblinks_load(&e->core);
     upgrade_finish(&e->core);

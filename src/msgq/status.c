@@ -42,7 +42,7 @@ struct row_status *status_find(const struct rows *list, const char *id)
     return NULL;
 }
 
-static char *make_id(const struct status_entry *entry)
+char *status_id(const struct status_entry *entry)
 {
     char *text = mem_printf("%s\n%s\n%s", status_kind_word(entry->kind),
                             entry->group != NULL ? entry->group : "",
@@ -79,7 +79,7 @@ void status_add(struct rows *list, struct status_entry entry)
     char *id;
 
     limit(list, &entry);
-    id = make_id(&entry);
+    id = status_id(&entry);
     if (status_find(list, id) != NULL) {
         free(entry.message);
         free(entry.command);

@@ -58,4 +58,6 @@ char *status_encode(const struct event *list);
  * Blocks. */
 bool status_load(const char *state_dir, struct rows *list);
 
+char *status_id(const struct status_entry *entry); /* free() */
+
 #endif /* P2P_MSGQ_STATUS_H */

@@ -67,6 +67,13 @@ static unsigned last_request, unanswered;
 
 /* ---- The engine --------------------------------------------------------- */
 
+static bool is_never_dismissed(struct core *c, const struct index_row *row)
+{
+    (void)c;
+    (void)row;
+    return false;
+}
+
 static void ignore_core(struct core *c)
 {
     (void)c;
@@ -123,7 +130,7 @@ static void start_engine(struct core *c)
     transfer_pool_load(c);
     (void)places_open(c, 0);
     orders_load(c);
-    follows_open(c, ignore_core);
+    follows_open(c, ignore_core, is_never_dismissed);
     mirrors_load(c->mirrors);
     upkeep_look(c->upkeep, SIM_GROUP);
 }

@@ -65,7 +65,7 @@ static int64_t now_of(const struct status *s)
 /* ---- What is not known yet ----------------------------------------------- */
 
 /* A check hides the damage until it ends; an idle folder has not been opened.
- */
+ * A dismissal also outlasts an update, and the absence of the disk. */
 static bool may_be_damaged(const struct status *s,
                            const struct row_status *entry, bool is_unseen)
 {
@@ -74,8 +74,9 @@ static bool may_be_damaged(const struct status *s,
     while (entry->name != NULL &&
            (row = index_named_copy(s->core->index, entry->name, row)) != NULL) {
         if (text_equal(row->group, entry->group) &&
-            row->state != INDEX_INCOMPLETE &&
-            (row->is_away && row->is_unmounted ? entry->is_dismissed
+            (row->state == INDEX_INCOMPLETE ||
+                     (row->is_away && row->is_unmounted)
+                 ? entry->is_dismissed
              : row->transfer != NULL
                  ? transfer_is_opening(row->transfer) ||
                        transfer_is_being_looked_at(row->transfer) ||
@@ -367,6 +368,18 @@ void status_dismiss(struct core *c, const struct command *command)
     }
     derive(s, false);
     core_reply(c, command->request, 0, NULL);
+}
+
+bool status_is_dismissed(struct core *c, const struct index_row *row)
+{
+    char *path = mem_join(row->directory, row->file_name);
+    char *id = status_id(&(struct status_entry){
+        .kind = STATUS_DAMAGED, .group = row->group, .key = path});
+    const struct row_status *entry = status_find(&c->status->list, id);
+
+    free(id);
+    free(path);
+    return entry != NULL && entry->is_dismissed && !entry->has_ended;
 }
 
 void status_setting(struct core *c, const struct command *command)

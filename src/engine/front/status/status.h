@@ -8,8 +8,11 @@
 #ifndef P2P_ENGINE_STATUS_H
 #define P2P_ENGINE_STATUS_H
 
+#include <stdbool.h>
+
 struct command;
 struct core;
+struct index_row;
 
 /* Call when the rest of the engine is loaded. `program` is the setting
  * status.command. */
@@ -26,5 +29,8 @@ void status_greet(struct core *c);
 void status_run(struct core *c, const struct command *command);
 void status_dismiss(struct core *c, const struct command *command);
 void status_setting(struct core *c, const struct command *command);
+
+/* Whether the user has dismissed the entry `damaged` of this copy. */
+bool status_is_dismissed(struct core *c, const struct index_row *row);
 
 #endif /* P2P_ENGINE_STATUS_H */

@@ -26,7 +26,7 @@ enum follow_state {
 struct follow_facts {
     const struct index_row *held; /* the newest that is here, or NULL */
     bool is_newest;               /* `held` is the listed version */
-    bool is_checking, is_damaged; /* of `held`, if it is the newest */
+    bool is_checking, is_damaged; /* of `held` */
     bool is_own;                  /* the user shared it */
     bool updates_original; /* `held` is his, and this rule is to update it */
     bool is_ordered, is_declined;

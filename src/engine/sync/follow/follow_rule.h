@@ -67,6 +67,7 @@ struct follows {
     struct timer *soon, *tick;
     bool has_seen_places;
     void (*on_rules)(struct core *c);
+    bool (*is_dismissed)(struct core *c, const struct index_row *row);
 };
 
 struct follow_rule *follow_rule_new(struct follows *all, const char *key,

@@ -313,17 +313,13 @@ static void inspect(struct follow_item *i, struct index_row *row,
     }
     i->needs_look = false;
     facts->is_checking = is_checking(row);
-    free(i->why);
-    i->why = replaced_has(row)
-                 ? mem_strdup(_(
-                       "most of its files were overwritten, or replaced by "
-                       "unknown ones; 'verify --repair' downloads them again"))
-             : transfer_row_is_unreadable(row)
-                 ? mem_strdup(_("its record is damaged; share or download it "
-                                "again at its place, or 'forget' it"))
-             : row->transfer != NULL && !facts->is_checking
-                 ? transfer_missing_damage(row->transfer)
-                 : NULL;
+    mem_set_string(&i->why, NULL);
+    if (transfer_row_is_unreadable(row)) {
+        i->why = mem_strdup(_("its record is damaged; share or download it "
+                              "again at its place, or 'forget' it"));
+    } else if (row->transfer != NULL && !facts->is_checking) {
+        i->why = transfer_missing_damage(row->transfer);
+    }
     facts->is_damaged = i->why != NULL;
 }
 
@@ -351,6 +347,14 @@ static void decide(struct follow_item *i, const struct catalog_file *f,
 
     if (is_here) {
         inspect(i, same, &facts);
+    }
+    /* An older version is judged after its update, unless it can get none. */
+    if (facts.held != NULL && (is_here || facts.held->is_away) &&
+        replaced_has(facts.held) && !r->all->is_dismissed(c, facts.held)) {
+        facts.is_damaged = true;
+        mem_set_string(
+            &i->why, _("most of its files were overwritten, or replaced by "
+                       "unknown ones; 'verify --repair' downloads them again"));
     }
     if (facts.held == NULL ||
         !mounts_is_below(facts.held->directory, r->directory)) {

@@ -951,12 +951,15 @@ static void on_places_seen(void *core)
     }
 }
 
-void follows_open(struct core *c, void (*on_rules)(struct core *c))
+void follows_open(struct core *c, void (*on_rules)(struct core *c),
+                  bool (*is_dismissed)(struct core *c,
+                                       const struct index_row *row))
 {
     struct follows *all = mem_calloc(1, sizeof *all);
 
     all->core = c;
     all->on_rules = on_rules;
+    all->is_dismissed = is_dismissed;
     TAILQ_INIT(&all->rules);
     all->ordered = map_new();
     all->soon = timer_new(c->loop, on_soon, all);

@@ -110,8 +110,13 @@ static struct mass_loss count_gone(struct replaced *r,
     for (size_t i = 0; i < item->manifest->file_count; i++) {
         const char *path = layout_file(item->layout, item->manifest, i),
                    *slash = strrchr(path, '/');
+        const char *name = slash != NULL ? slash + 1 : path,
+                   *suffix = strrchr(name, '.');
 
-        (void)map_put_text(r->names, slash != NULL ? slash + 1 : path, r);
+        (void)map_put_text(r->names, name, r);
+        if (suffix != NULL) { /* as gunzip or gpg would name its output */
+            (void)map_put(r->names, name, (size_t)(suffix - name), r);
+        }
         if (choice_has(item->chosen, i)) {
             const bool is_there =
                 beneath_stat_next(&cache, top, path, &status) == 0;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* replaced: finds the downloaded folders of which most files are gone, while
  * about as many with unknown names have appeared. Ransomware leaves that
- * behind; deleting files, or sorting them into other directories, does not. An
+ * behind; deleting, unpacking or sorting files into directories does not. An
  * overwritten file counts as one that is gone and one that has appeared. */
 #ifndef P2P_ENGINE_REPLACED_H
 #define P2P_ENGINE_REPLACED_H
