@@ -126,6 +126,9 @@ static void choose_role(const struct order *o, const struct index_row *older,
 
     if (older != NULL) {
         r->role = (enum index_role)older->role;
+        if (r->role == INDEX_FURTHER) {
+            r->claim = a->claim;
+        }
     } else if (!o->is_usual && !o->is_followed &&
                (a->claim == ITEM_CLAIM_NONE || order_attempt_held(o) != NULL ||
                 index_main(o->all->core->index, &a->listing, INDEX_DOWNLOAD) !=
@@ -590,7 +593,11 @@ static void decide(struct order *o, struct index_row *row,
     enum order_verdict verdict;
 
     if (is_further) {
-        o->attempt->claim = ITEM_CLAIM_NONE;
+        const bool returns =
+            facts.listed != NULL &&
+            transfer_further_may_return(o->all->core, row, facts.listed);
+
+        o->attempt->claim = returns ? ITEM_CLAIM_ALWAYS : ITEM_CLAIM_NONE;
     }
     if (is_further && place == PLACE_UNMOUNTED) {
         miss_disk(o, row);
@@ -610,6 +617,9 @@ static void decide(struct order *o, struct index_row *row,
         update(o, row, ready);
         break;
     case ORDER_LEAVE:
+        if (is_further && o->attempt->claim != ITEM_CLAIM_NONE) {
+            transfer_further_promote(t);
+        }
         wait_for(o, row);
         break;
     case ORDER_COPY:

@@ -12,10 +12,12 @@
 #include "engine/local/disk/disk.h"
 #include "engine/local/disk/filecache.h"
 #include "engine/local/index/index.h"
+#include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/content.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
+#include "engine/local/store/place.h"
 #include "engine/local/store/storage.h"
 #include "engine/local/store/storage_files.h"
 #include "engine/local/update/base.h"
@@ -36,6 +38,35 @@
 
 /* ---- Roles -------------------------------------------------------------- */
 
+/* The key in the table meta of a place that has lost the main role. */
+struct demotion_key {
+    char prefix[sizeof "was main"];
+    uint8_t copy[INDEX_HASH];
+};
+
+static struct demotion_key demotion_key(const struct index_row *row)
+{
+    struct demotion_key key = {.prefix = "was main"};
+
+    memcpy(key.copy, row->copy, INDEX_HASH);
+    return key;
+}
+
+bool transfer_further_may_return(struct core *c, const struct index_row *row,
+                                 const struct listing *l)
+{
+    struct profiledb *db = profile_db(c->profile);
+    const struct demotion_key key = demotion_key(row);
+    const struct index_row *rival = index_main(c->index, l, INDEX_ANY_KIND);
+
+    return profiledb_get(db, PROFILEDB_META, &key, sizeof key, NULL, NULL) ==
+               0 &&
+           (rival == NULL ||
+            (!rival->is_original && rival->state != INDEX_INCOMPLETE &&
+             place_look(db, rival->directory, rival->file_name, NULL, NULL) ==
+                 PLACE_MISSING));
+}
+
 void transfer_further_set_role(struct core *c, struct index_row *row,
                                enum index_role role)
 {
@@ -48,6 +79,12 @@ void transfer_further_set_role(struct core *c, struct index_row *row,
         transfer_refuse_waiters(row->transfer, GOAL_COMPLETE, P2P_ECANCELED,
                                 why);
         free(why);
+    }
+    if (is_demoted) {
+        const struct demotion_key key = demotion_key(row);
+
+        profiledb_put(profile_db(c->profile), PROFILEDB_META, &key, sizeof key,
+                      "", 0);
     }
     index_set_role(c->index, row, role);
     if (is_demoted && row->transfer != NULL) {
@@ -92,6 +129,18 @@ static struct index_row *find_other_main(const struct transfer *t)
     return row;
 }
 
+void transfer_further_promote(struct transfer *t)
+{
+    struct index_row *earlier;
+
+    while ((earlier = find_other_main(t)) != NULL) {
+        take_over(t, earlier);
+    }
+    if (index_get(t->core->index, t->hash) == NULL) {
+        transfer_further_set_role(t->core, t->row, INDEX_MAIN);
+    }
+}
+
 /* Another copy of its version, of this role or a higher one. */
 static bool has_twin(const struct transfer *t, enum index_role lowest)
 {
@@ -108,7 +157,7 @@ static bool has_twin(const struct transfer *t, enum index_role lowest)
 void transfer_further_opened(struct transfer *t)
 {
     struct item_record *r = t->record;
-    struct index_row *rival = index_get(t->core->index, t->hash), *earlier;
+    struct index_row *rival = index_get(t->core->index, t->hash);
     const enum item_claim claim = r->claim;
 
     r->claim = ITEM_CLAIM_NONE;
@@ -125,9 +174,8 @@ void transfer_further_opened(struct transfer *t)
                has_twin(t, INDEX_MAIN)) { /* two commands at once */
         transfer_further_set_role(t->core, t->row, INDEX_FURTHER);
     }
-    while (claim != ITEM_CLAIM_NONE && t->row->role == INDEX_MAIN &&
-           (earlier = find_other_main(t)) != NULL) {
-        take_over(t, earlier);
+    if (claim != ITEM_CLAIM_NONE && t->row->role == INDEX_MAIN) {
+        transfer_further_promote(t);
     }
     t->to_fill = t->row->role == INDEX_FURTHER &&
                          (has_twin(t, INDEX_FURTHER) || r->mode == ITEM_REPAIR)

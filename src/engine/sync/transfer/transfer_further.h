@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
 /* transfer_further: the steps of a transfer that are about its item's other
- * copies; for transfer*.c and order_reconcile.c.
+ * copies, and the changes of their roles.
  */
 #ifndef P2P_ENGINE_TRANSFER_FURTHER_H
 #define P2P_ENGINE_TRANSFER_FURTHER_H
@@ -14,6 +14,14 @@ struct transfer;
 /* Store the role of a row. An unfinished copy that loses it is paused. */
 void transfer_further_set_role(struct core *c, struct index_row *row,
                                enum index_role role);
+
+/* Whether this further copy of the item of `l` was its main copy once, and the
+ * item has no main copy now, or one that was deleted. */
+bool transfer_further_may_return(struct core *c, const struct index_row *row,
+                                 const struct listing *l);
+
+/* Make it the main copy, in place of any other download. */
+void transfer_further_promote(struct transfer *t);
 
 /* Before a complete one is opened: give it the version that lies there. */
 void transfer_further_identify(struct transfer *t,
