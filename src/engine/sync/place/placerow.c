@@ -10,6 +10,7 @@
 #include "engine/local/disk/disk.h"
 #include "engine/local/disk/guard.h"
 #include "engine/local/disk/layout.h"
+#include "engine/local/disk/mark.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
@@ -20,6 +21,7 @@
 #include "engine/local/store/removal.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_away.h"
+#include "engine/sync/transfer/transfer_further.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "util/bitfield.h"
@@ -256,4 +258,42 @@ bool placerow_move(struct core *c, struct index_row *row,
     (void)index_put(c->index, &moved);
     transfer_come_back(row->transfer);
     return true;
+}
+
+/* Links are resolved only on disks that have answered a worker. */
+static bool is_duplicate(const struct index_row *a, const struct index_row *b)
+{
+    return a != b && memcmp(a->copy, b->copy, MARK_ITEM) == 0 &&
+           a->state != INDEX_INCOMPLETE && b->state != INDEX_INCOMPLETE &&
+           !transfer_is_going(a->transfer) && !transfer_is_going(b->transfer) &&
+           strcmp(a->file_name, b->file_name) == 0 &&
+           strcmp(a->directory, b->directory) != 0 &&
+           (a->was_here && b->was_here
+                ? place_is_same
+                : place_is_spelled_alike)(a->directory, b->directory);
+}
+
+void placerow_join(struct core *c, struct index_row *row)
+{
+    struct index_row *stale = NULL, *kept = row;
+
+    do {
+        stale = index_named_copy(c->index, row->name, stale);
+    } while (stale != NULL && !is_duplicate(row, stale));
+    if (stale == NULL) {
+        return;
+    }
+    if (stale->is_original || stale->serial > row->serial ||
+        (stale->serial == row->serial && stale->role == INDEX_MAIN)) {
+        kept = stale;
+        stale = row;
+    }
+    if (stale->is_original) {
+        return;
+    }
+    if (stale->role == INDEX_MAIN && index_get(c->index, kept->hash) == NULL) {
+        transfer_further_set_role(c, kept, INDEX_MAIN);
+        placerow_set_running(c, kept, !stale->is_paused || stale->is_retired);
+    }
+    transfer_pool_forget(c, stale, 0);
 }

@@ -53,4 +53,8 @@ bool placerow_move(struct core *c, struct index_row *row,
 bool placerow_clear(struct core *c, const struct listing *l,
                     const char *directory, const char *name);
 
+/* Release 0.3 took two spellings of a path for two copies. If `row` has such a
+ * duplicate, the later version stays, with the higher role. May free `row`. */
+void placerow_join(struct core *c, struct index_row *row);
+
 #endif /* P2P_ENGINE_PLACEROW_H */

@@ -15,6 +15,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/sync/place/placeprobe.h"
+#include "engine/sync/place/placerow.h"
 #include "engine/sync/place/replaced.h"
 #include "engine/sync/place/scrub.h"
 #include "engine/sync/place/standby.h"
@@ -256,6 +257,7 @@ static void apply(struct places *p, const struct placeprobe *probe)
 {
     struct index_row *row = placeprobe_row(probe, p->core);
     bool was_away = row != NULL && row->is_away;
+    const bool was_seen = row != NULL && row->was_here;
 
     if (row == NULL) {
         return;
@@ -290,6 +292,9 @@ static void apply(struct places *p, const struct placeprobe *probe)
         }
     } else if (probe->looks_inside && !probe->is_quiet && !row->is_away) {
         transfer_when_open(p->core, row, NULL, NULL); /* that looks inside */
+    }
+    if (!was_seen && row->was_here && index_count_further(p->core->index) > 0) {
+        placerow_join(p->core, row);
     }
 }
 
@@ -752,6 +757,8 @@ void places_observe(struct core *c, void (*cb)(void *arg), void *arg)
 struct places *places_open(struct core *c, unsigned check_days)
 {
     struct places *p = mem_calloc(1, sizeof *p);
+    struct index_row *row;
+    size_t cursor = 0;
 
     *transfer_pool_places(c) = p;
     p->core = c;
@@ -765,6 +772,12 @@ struct places *places_open(struct core *c, unsigned check_days)
     p->round = timer_new(c->loop, on_round, p);
     p->tell = timer_new(c->loop, on_tell, p);
     index_observe_copies(c->index, on_row, p);
+    while (index_count_further(c->index) > 0 &&
+           (row = index_next_copy(c->index, NULL, &cursor)) != NULL) {
+        if (row->role == INDEX_FURTHER) {
+            placerow_join(c, row); /* before the first command */
+        }
+    }
     ask_sweep(p, SWEEP_ALL,
               index_count(c->index, NULL) > SWEEP_ROWS ? SWEEP_START_MS : 0);
     return p;
