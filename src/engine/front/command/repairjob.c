@@ -44,7 +44,7 @@ static char *path_of(const struct repairjob *j)
 
     return r->manifest->is_directory
                ? mem_join(r->file_name,
-                          layout_file(r->layout, r->manifest, j->file))
+                          layout_source(r->layout, r->manifest, j->file))
                : mem_strdup(r->file_name);
 }
 

@@ -13,6 +13,7 @@
 #include "engine/local/index/pack.h"
 #include "engine/local/scan/tree.h"
 #include "engine/local/store/itemrecord.h"
+#include "engine/local/store/leaves.h"
 #include "engine/local/update/checkout.h"
 #include "engine/local/update/plan.h"
 #include "engine/local/update/planfile.h"
@@ -84,7 +85,7 @@ static void add_file(struct strays *s, const struct tree_file *f)
             : -1;
 
     if (fd >= 0) {
-        (void)planfile_hash(fd, old.size, old.root);
+        (void)leaves_hash_file(fd, old.size, old.root);
     }
     add_step(s, f->path, old);
     fd_close(fd);

@@ -157,6 +157,20 @@ enum leftout_cause exclusion_cause(const struct exclusion *x, const char *path,
                                                       : LEFTOUT_NONE;
 }
 
+bool exclusion_is_ignored(const struct exclusion *x, const char *path,
+                          bool is_directory)
+{
+    char *above = mem_strdup(path), *slash;
+    bool is = exclusion_cause(x, path, is_directory) == LEFTOUT_IGNORED;
+
+    while (!is && (slash = strrchr(above, '/')) != NULL) {
+        *slash = '\0';
+        is = exclusion_cause(x, above, true) == LEFTOUT_IGNORED;
+    }
+    free(above);
+    return is;
+}
+
 static bool has_file(int directory, const char *name)
 {
     struct stat status;

@@ -43,6 +43,10 @@ void exclusion_add_downloads(struct exclusion *x, const char *top,
 enum leftout_cause exclusion_cause(const struct exclusion *x, const char *path,
                                    bool is_directory);
 
+/* Whether a pattern excludes this path, or a directory above it. */
+bool exclusion_is_ignored(const struct exclusion *x, const char *path,
+                          bool is_directory);
+
 /* A trash, staging or scratch file of ours, which is never published. */
 bool exclusion_is_own_name(const char *name);
 

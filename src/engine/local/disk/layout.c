@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* The stored form is a row of strings, each with its NUL: LINKS or NO_LINKS,
- * then a path and its local name for each entry of the map.
+ * then a path and its local name for each entry of the map. A moved file has
+ * the key "/NUMBER/PATH", which matches no path, so release 0.4 ignores it.
  */
 #include "config.h"
 
@@ -29,6 +30,7 @@ struct item_layout {
     bool omits_links;
     size_t count;
     char **paths; /* files, then path and target of each extra; NULL: as is */
+    char **moved; /* by file; NULL if none has moved */
 };
 
 bool layout_is_name(const char *name)
@@ -72,6 +74,33 @@ static void add_path(struct item_layout *l, const char *path)
     l->paths[l->count++] = local;
 }
 
+void layout_add_move(struct map *names, size_t file, const char *path)
+{
+    char *key = mem_printf("/%zu/%s", file, path);
+
+    free(map_put_text(names, key, mem_strdup("moved")));
+    free(key);
+}
+
+static void read_moves(struct item_layout *l)
+{
+    size_t cursor = 0, size;
+    const void *bytes;
+
+    while (map_next(l->names, &cursor, &bytes, &size) != NULL) {
+        char *key = mem_strndup(bytes, size), *path = key;
+        const size_t file = *key == '/' ? strtoul(key + 1, &path, 10) : 0;
+
+        if (*path == '/' && file < l->count) {
+            if (l->moved == NULL) {
+                l->moved = mem_calloc(l->count, sizeof *l->moved);
+            }
+            mem_set_string(&l->moved[file], path + 1);
+        }
+        free(key);
+    }
+}
+
 struct item_layout *layout_new(const struct manifest *m, struct map *names,
                                bool omits_links)
 {
@@ -94,6 +123,7 @@ struct item_layout *layout_new(const struct manifest *m, struct map *names,
         add_path(l, m->extras[i].path);
         add_path(l, m->extras[i].target);
     }
+    read_moves(l);
     return l;
 }
 
@@ -130,8 +160,10 @@ void layout_unref(struct item_layout *l)
     }
     for (size_t i = 0; i < l->count; i++) {
         free(l->paths[i]);
+        free(l->moved != NULL ? l->moved[i] : NULL);
     }
     free(l->paths);
+    free(l->moved);
     map_free(l->names, free);
     free(l);
 }
@@ -146,6 +178,14 @@ const char *layout_file(const struct item_layout *l, const struct manifest *m,
                         size_t file)
 {
     return local_or(l, file, m->files[file].path);
+}
+
+const char *layout_source(const struct item_layout *l, const struct manifest *m,
+                          size_t file)
+{
+    return l != NULL && l->moved != NULL && l->moved[file] != NULL
+               ? l->moved[file]
+               : layout_file(l, m, file);
 }
 
 const char *layout_extra(const struct item_layout *l, const struct manifest *m,

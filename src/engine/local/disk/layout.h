@@ -36,6 +36,12 @@ const char *layout_extra(const struct item_layout *l, const struct manifest *m,
 const char *layout_target(const struct item_layout *l, const struct manifest *m,
                           size_t extra);
 
+/* Where the content of a file is read: layout_file(), unless it has moved to a
+ * name that is not published. layout_add_move() notes that for layout_new(). */
+const char *layout_source(const struct item_layout *l, const struct manifest *m,
+                          size_t file);
+void layout_add_move(struct map *names, size_t file, const char *path);
+
 /* The local form of any path of the file tree, also a directory's; free(). */
 char *layout_path(const struct item_layout *l, const char *path);
 

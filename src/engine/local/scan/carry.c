@@ -11,12 +11,14 @@
 
 #include "crypto/merkle.h"
 #include "engine/local/disk/beneath.h"
+#include "engine/local/disk/exclusion.h"
 #include "engine/local/disk/guard.h"
 #include "engine/local/disk/layout.h"
 #include "engine/local/index/decay.h"
 #include "engine/local/scan/tree.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/item.h"
+#include "engine/local/store/leaves.h"
 #include "engine/local/store/place.h"
 #include "util/bitfield.h"
 #include "util/err.h"
@@ -73,8 +75,11 @@ struct carry *carry_load(struct profiledb *db, struct index_key key,
     }
     c = mem_alloc(sizeof *c);
     *c = (struct carry){
-        db, r, map_new(),
+        db,
+        r,
+        map_new(),
         mem_calloc(2 * r->manifest->file_count + 1, sizeof *c->inodes),
+        map_new(),
         map_new()};
     for (uint32_t i = 0; i < r->manifest->file_count; i++) {
         *find_slot(c, inode_of(&r->stamps[i])) = i + 1;
@@ -106,6 +111,7 @@ void carry_free(struct carry *c)
         map_free(c->paths, NULL);
         free(c->inodes);
         map_free(c->others, NULL);
+        map_free(c->hidden, free);
         item_record_free(c->record);
         free(c);
     }
@@ -386,6 +392,8 @@ bool carry_match(const struct carry *c, struct tree *t)
         is_all =
             is_all && f->source == i + 1 &&
             f->stamp.device == c->record->stamps[i].device &&
+            layout_source(c->record->layout, m, i) ==
+                layout_file(c->record->layout, m, i) &&
             (!t->is_directory || strcmp(m->files[i].true_path, f->path) == 0);
     }
     return is_all;
@@ -517,8 +525,10 @@ struct absence {
     const struct carry *carry;
     struct tree *tree;
     const struct map *recent;
-    char *directory;         /* the last one whose mounts were looked at */
-    struct bitfield *hidden; /* of is_hidden_now(); NULL: not looked for */
+    char *directory;          /* the last one whose mounts were looked at */
+    struct bitfield *missing; /* files, by their number plus 1 */
+    struct exclusion exclusion;
+    bool has_ctimes;
     uint32_t going, vanished;
 };
 
@@ -540,30 +550,72 @@ static bool lacks_disk(struct absence *a, const char *path)
     return lacks;
 }
 
-/* Sets the number, plus 1, of each of the item's files at or below `name`. */
-static void find_files(const struct carry *c, int parent, const char *name,
-                       unsigned depth, struct bitfield *found)
+/* A rename changes the ctime, as an edit does, so then the hash decides. */
+static bool has_content(const struct absence *a, uint32_t file,
+                        const char *path, const struct storage_stamp *now)
 {
-    const struct manifest *m = c->record->manifest;
+    const struct item_record *r = a->carry->record;
+    const bool has_stayed =
+        strcmp(path, layout_source(r->layout, r->manifest, file)) == 0 &&
+        is_intact(r, file) && storage_stamp_equal(&r->stamps[file], now);
+    struct stat status;
+    merkle_hash root;
+    bool has;
+    int fd;
+
+    if (now->size == 0 ||
+        (a->has_ctimes ? is_proven(r, file, now) : has_stayed)) {
+        return true;
+    }
+    fd = beneath_open_file(a->tree->dir, path, O_RDONLY, &status);
+    has = fd >= 0 && leaves_hash_file(fd, now->size, root) &&
+          memcmp(root, r->manifest->files[file].root, sizeof root) == 0;
+    fd_close(fd);
+    return has;
+}
+
+static void keep_if_moved(struct absence *a, const char *path,
+                          const struct stat *status)
+{
+    const struct item_record *r = a->carry->record;
+    const uint32_t n = *find_slot(a->carry, status->st_ino);
+    const struct manifest_file *old;
+    struct storage_stamp now;
+
+    if (!bitfield_test(a->missing, n)) {
+        return;
+    }
+    old = &r->manifest->files[n - 1];
+    storage_make_stamp(status, &now);
+    now.ctime_ns = a->has_ctimes ? now.ctime_ns : 0;
+    if (old->size == now.size &&
+        (old->size > 0 || old->mtime == status->st_mtim.tv_sec) &&
+        !exclusion_is_ignored(&a->exclusion, old->true_path, false) &&
+        !exclusion_is_ignored(&a->exclusion, path, false) &&
+        has_content(a, n - 1, path, &now)) {
+        struct tree_file *f = carry_add_file(a->carry, a->tree, n - 1);
+
+        f->stamp = now;
+        tree_leave_out(a->tree, f->path, LEFTOUT_MOVED);
+        free(map_put(a->carry->hidden, &n, sizeof n, mem_strdup(path)));
+        bitfield_clear(a->missing, n);
+    }
+}
+
+static void find_moved(struct absence *a, const char *path, unsigned depth)
+{
     const struct dirent *entry;
-    struct storage_stamp stamp;
     struct stat status;
     DIR *list;
     int fd;
 
-    if (beneath_stat(parent, name, &status) == 0 && S_ISREG(status.st_mode)) {
-        uint32_t n;
-
-        storage_make_stamp(&status, &stamp);
-        n = carry_find(c, &stamp);
-        if (n > 0 && (!m->files[n - 1].has_mtime ||
-                      m->files[n - 1].mtime == status.st_mtim.tv_sec)) {
-            (void)bitfield_set(found, n);
-        }
+    if (beneath_stat(a->tree->dir, path, &status) == 0 &&
+        S_ISREG(status.st_mode)) {
+        keep_if_moved(a, path, &status);
         return;
     }
     fd = depth < MANIFEST_DEPTH_MAX
-             ? beneath_open(parent, name, O_RDONLY | O_DIRECTORY, 0)
+             ? beneath_open(a->tree->dir, path, O_RDONLY | O_DIRECTORY, 0)
              : -1;
     list = fd >= 0 ? fdopendir(fd) : NULL;
     if (list == NULL) {
@@ -573,7 +625,10 @@ static void find_files(const struct carry *c, int parent, const char *name,
     while ((entry = readdir(list)) != NULL) {
         if (strcmp(entry->d_name, ".") != 0 &&
             strcmp(entry->d_name, "..") != 0) {
-            find_files(c, fd, entry->d_name, depth + 1, found);
+            char *below = mem_join(path, entry->d_name);
+
+            find_moved(a, below, depth + 1);
+            free(below);
         }
     }
     closedir(list);
@@ -581,24 +636,22 @@ static void find_files(const struct carry *c, int parent, const char *name,
 
 /* A watch publishes no new hidden name, and half of a move would be a deletion.
  */
-static bool is_hidden_now(struct absence *a, uint32_t file)
+static void keep_hidden(struct absence *a)
 {
-    const struct map *names = a->tree->temporary;
     size_t cursor = 0, size;
     const void *key;
 
-    if (a->hidden == NULL) {
-        a->hidden =
-            bitfield_new((uint32_t)a->carry->record->manifest->file_count + 1);
-        while (a->recent != NULL && names != NULL &&
-               map_next(names, &cursor, &key, &size) != NULL) {
-            char *path = mem_strndup(key, size);
+    a->has_ctimes = guard_works(a->tree->path);
+    /* The scan has just read it. */
+    (void)exclusion_open(&a->exclusion, a->tree->path, true, NULL);
+    while (bitfield_count(a->missing) > 0 &&
+           map_next(a->tree->temporary, &cursor, &key, &size) != NULL) {
+        char *path = mem_strndup(key, size);
 
-            find_files(a->carry, a->tree->dir, path, 0, a->hidden);
-            free(path);
-        }
+        find_moved(a, path, 0);
+        free(path);
     }
-    return bitfield_test(a->hidden, file + 1);
+    exclusion_close(&a->exclusion);
 }
 
 static bool must_stay(struct absence *a, const char *path)
@@ -684,15 +737,14 @@ static void keep_files(struct absence *a)
         }
         if (must_stay(a, path)) {
             (void)carry_add_file(c, a->tree, i);
-        } else if (bitfield_test(moved, i + 1)) {
-            continue;
-        } else if (is_hidden_now(a, i)) {
-            (void)carry_add_file(c, a->tree, i);
-            tree_leave_out(a->tree, path, LEFTOUT_MOVED);
-        } else {
-            a->vanished++;
+        } else if (!bitfield_test(moved, i + 1)) {
+            (void)bitfield_set(a->missing, i + 1);
         }
     }
+    if (a->recent != NULL && a->tree->temporary != NULL) {
+        keep_hidden(a);
+    }
+    a->vanished = bitfield_count(a->missing);
     bitfield_free(here);
     bitfield_free(moved);
 }
@@ -707,13 +759,14 @@ int carry_keep(const struct carry *c, struct tree *t, const struct map *recent,
     if (!m->is_directory || !t->is_directory) {
         return 0;
     }
+    a.missing = bitfield_new((uint32_t)m->file_count + 1);
     keep_files(&a);
     for (size_t i = 0; i < m->extra_count; i++) {
         if (must_stay(&a, layout_extra(c->record->layout, m, i))) {
             carry_add_extra(c, t, i);
         }
     }
-    bitfield_free(a.hidden);
+    bitfield_free(a.missing);
     free(a.directory);
     if (a.going > FLAPPING_MAX) {
         return err_set(e, P2P_EVERIFY, _("files are being deleted"));

@@ -33,6 +33,7 @@ struct carry {
     struct map *paths;  /* local path -> struct manifest_file; filled at need */
     uint32_t *inodes;   /* a hash table of file numbers plus 1, half full */
     struct map *others; /* a set: links and directories */
+    struct map *hidden; /* carry_keep(): file number plus 1 -> its new path */
 };
 
 /* NULL when its record is unreadable, or it is not complete. `parsed` (or NULL)
@@ -102,8 +103,9 @@ bool carry_misses_files(const struct carry *c, const struct tree *t);
 
 /* After tree_finish(): put back what lies at t->held, below a mount point
  * without its disk, or at `recent`. With that set (else NULL) nobody asked for
- * the version: files that were moved below t->temporary stay too. P2P_EVERIFY
- * while files are being deleted, P2P_ERANGE when most have vanished. */
+ * the version: unchanged files that moved below t->temporary stay too.
+ * P2P_EVERIFY while files are being deleted, P2P_ERANGE when most have
+ * vanished. */
 int carry_keep(const struct carry *c, struct tree *t, const struct map *recent,
                struct err *e);
 

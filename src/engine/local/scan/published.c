@@ -230,17 +230,24 @@ static void collect_local(struct map *names, const struct map *local,
 }
 
 struct item_layout *published_layout(const struct carry *base,
+                                     const struct tree *t,
                                      const struct manifest *m,
                                      const struct map *local)
 {
     const bool omits_links = layout_omits_links(base->record->layout);
     struct map *names;
 
-    if (map_count(local) == 0 && !omits_links) {
+    if (map_count(local) + map_count(base->hidden) == 0 && !omits_links) {
         return layout_original(m);
     }
     names = map_new();
     for (size_t i = 0; m->is_directory && i < m->file_count; i++) {
+        const char *moved = map_get(base->hidden, &t->files[i].source,
+                                    sizeof t->files[i].source);
+
+        if (moved != NULL) {
+            layout_add_move(names, i, moved);
+        }
         collect_local(names, local, m->files[i].path, m->files[i].true_path);
     }
     for (size_t i = 0; i < m->extra_count; i++) {

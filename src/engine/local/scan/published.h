@@ -20,6 +20,7 @@ int published_restore(const struct carry *base, struct tree *t,
 
 /* Where the entries of `m`, the manifest of that tree, lie. */
 struct item_layout *published_layout(const struct carry *base,
+                                     const struct tree *t,
                                      const struct manifest *m,
                                      const struct map *local);
 

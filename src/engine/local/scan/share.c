@@ -779,7 +779,7 @@ static void hand_over(struct share *s)
     s->manifest = NULL;
     if (has_base(s)) {
         s->ops->on_base(s->arg, s->known->record->manifest,
-                        published_layout(s->known, m, s->local));
+                        published_layout(s->known, &s->tree, m, s->local));
     }
     if (s->tree.left_out.totals[LEFTOUT_DECAYED] > 0 && s->is_next) {
         s->ops->on_decay(s->arg, carry_find_good(s->known, &s->tree, m));

@@ -67,7 +67,7 @@ bool unchanged_find(const struct item_record *r, struct bitfield *exact)
     }
     buckets = mem_calloc(m->file_count + 1, sizeof *buckets);
     for (size_t i = 0; i < m->file_count; i++) {
-        const char *path = layout_file(r->layout, m, i);
+        const char *path = layout_source(r->layout, m, i);
 
         if (choice_has(r->chosen, i)) {
             buckets[i] = (uint16_t)copywatch_bucket(l->buckets, path);
@@ -83,7 +83,7 @@ bool unchanged_find(const struct item_record *r, struct bitfield *exact)
         }
         found = l->is_known[buckets[i]]
                     ? FOUND_EXACT
-                    : examine(l, &cache, layout_file(r->layout, m, i),
+                    : examine(l, &cache, layout_source(r->layout, m, i),
                               &r->stamps[i]);
         is_all &= found != FOUND_OTHER;
         if (found != FOUND_EXACT) {

@@ -14,11 +14,13 @@
 
 #include "crypto/merkle.h"
 #include "crypto/sha256.h"
+#include "engine/local/disk/disk.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/journal.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/log.h"
+#include "util/mem.h"
 #include "wire/manifest.h"
 
 uint64_t leaves_place(uint32_t piece_length, uint32_t piece)
@@ -157,4 +159,28 @@ void leaves_keep(const char *state_dir, const struct manifest *m,
         (void)unlink(path);
     }
     free(to);
+}
+
+/* A root does not depend on the piece length, so the buffer serves as one. */
+bool leaves_hash_file(int fd, uint64_t length, uint8_t root[32])
+{
+    uint64_t count = (length + DISK_BUFFER - 1) / DISK_BUFFER, i;
+    merkle_hash *pieces = mem_calloc(count, sizeof *pieces);
+    merkle_hash leaves[DISK_BUFFER / MERKLE_BLOCK];
+    uint8_t *data = disk_scratch();
+
+    for (i = 0; i < count; i++) {
+        uint64_t left = length - i * DISK_BUFFER;
+        uint32_t size = left < DISK_BUFFER ? (uint32_t)left : DISK_BUFFER;
+
+        if (fd_pread_all(fd, data, size, i * DISK_BUFFER) < 0) {
+            break;
+        }
+        sha256_leaves(data, size, leaves);
+        merkle_piece_root(leaves, (size + MERKLE_BLOCK - 1) / MERKLE_BLOCK,
+                          length, DISK_BUFFER, pieces[i]);
+    }
+    merkle_file_root(pieces, count, length, DISK_BUFFER, root);
+    free(pieces);
+    return i == count;
 }

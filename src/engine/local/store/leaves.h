@@ -37,4 +37,8 @@ int leaves_write(int fd, const struct manifest *m, uint32_t piece,
 int leaves_read_cached(int fd, const struct manifest *m, uint32_t piece,
                        uint8_t (*leaves)[32]);
 
+/* The root of an open file that is not empty; false when it cannot be read.
+ * Worker. */
+bool leaves_hash_file(int fd, uint64_t length, uint8_t root[32]);
+
 #endif /* P2P_ENGINE_LEAVES_H */

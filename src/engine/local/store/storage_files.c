@@ -128,7 +128,7 @@ bool storage_is_pending(const struct storage *s, size_t file)
 static char *path_below(const struct storage *s, const char *top, size_t file)
 {
     return s->m->is_directory
-               ? mem_join(top, layout_file(s->layout, s->m, file))
+               ? mem_join(top, layout_source(s->layout, s->m, file))
                : mem_strdup(top);
 }
 

@@ -109,20 +109,12 @@ int apply_check_top(struct planner *p)
 static bool is_ignored(const struct planner *p, const struct exclusion *x,
                        const struct planfile *f)
 {
-    char *path = mem_strdup(f->path), *slash;
-    char *inside = path + strlen(p->t->new->file_name) + 1;
     struct stat status;
-    const bool is_directory =
-        beneath_stat(p->home.fd, path, &status) == 0 && S_ISDIR(status.st_mode);
-    bool is = exclusion_cause(x, inside, f->is_directory || is_directory) ==
-              LEFTOUT_IGNORED;
+    const bool is_directory = beneath_stat(p->home.fd, f->path, &status) == 0 &&
+                              S_ISDIR(status.st_mode);
 
-    while (!is && (slash = strrchr(inside, '/')) != NULL) {
-        *slash = '\0';
-        is = exclusion_cause(x, inside, true) == LEFTOUT_IGNORED;
-    }
-    free(path);
-    return is;
+    return exclusion_is_ignored(x, f->path + strlen(p->t->new->file_name) + 1,
+                                f->is_directory || is_directory);
 }
 
 static bool differs(struct planner *p, const struct node *n)

@@ -11,7 +11,6 @@
 
 #include "crypto/merkle.h"
 #include "engine/local/disk/beneath.h"
-#include "engine/local/disk/disk.h"
 #include "engine/local/disk/extras.h"
 #include "engine/local/disk/guard.h"
 #include "engine/local/disk/layout.h"
@@ -19,6 +18,7 @@
 #include "engine/local/index/pack.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/itemrecord.h"
+#include "engine/local/store/leaves.h"
 #include "util/bitfield.h"
 #include "util/fd.h"
 #include "util/mem.h"
@@ -136,30 +136,6 @@ bool planfile_unpack(struct unpack *u, struct plan_step *s)
 
 /* ---- On disk ------------------------------------------------------------ */
 
-/* A root does not depend on the piece length, so the buffer serves as one. */
-bool planfile_hash(int fd, uint64_t length, uint8_t root[32])
-{
-    uint64_t count = (length + DISK_BUFFER - 1) / DISK_BUFFER, i;
-    merkle_hash *pieces = mem_calloc(count, sizeof *pieces);
-    merkle_hash leaves[DISK_BUFFER / MERKLE_BLOCK];
-    uint8_t *data = disk_scratch();
-
-    for (i = 0; i < count; i++) {
-        uint64_t left = length - i * DISK_BUFFER;
-        uint32_t size = left < DISK_BUFFER ? (uint32_t)left : DISK_BUFFER;
-
-        if (fd_pread_all(fd, data, size, i * DISK_BUFFER) < 0) {
-            break;
-        }
-        sha256_leaves(data, size, leaves);
-        merkle_piece_root(leaves, (size + MERKLE_BLOCK - 1) / MERKLE_BLOCK,
-                          length, DISK_BUFFER, pieces[i]);
-    }
-    merkle_file_root(pieces, count, length, DISK_BUFFER, root);
-    free(pieces);
-    return i == count;
-}
-
 /* A file that cannot be read, or changes meanwhile, is not ours. */
 static bool has_content(int dir, const char *path, const struct planfile *f,
                         const struct storage_stamp *before)
@@ -170,7 +146,7 @@ static bool has_content(int dir, const char *path, const struct planfile *f,
     int fd = beneath_open_file(dir, path, O_RDONLY, &status);
 
     if (fd >= 0 &&
-        (f->size == 0 || (planfile_hash(fd, f->size, root) &&
+        (f->size == 0 || (leaves_hash_file(fd, f->size, root) &&
                           memcmp(root, f->root, sizeof root) == 0)) &&
         beneath_stat(dir, path, &status) == 0) {
         storage_make_stamp(&status, &after);

@@ -82,7 +82,4 @@ bool planfile_has_stamp(const struct plan_top *top, const struct planfile *f,
  * piece shows. `*first` gets the path of one; free(). Worker. */
 unsigned planfile_count_absent(const struct item_record *r, char **first);
 
-/* Of an open file that is not empty; false when it cannot be read. Worker. */
-bool planfile_hash(int fd, uint64_t length, uint8_t root[32]);
-
 #endif /* P2P_ENGINE_PLANFILE_H */

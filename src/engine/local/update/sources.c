@@ -83,7 +83,7 @@ static void offer_root(void *search, const uint8_t *root, const char *directory,
 static char *path_of(const struct manifest *m, const struct item_layout *layout,
                      const char *name, size_t file)
 {
-    return m->is_directory ? mem_join(name, layout_file(layout, m, file))
+    return m->is_directory ? mem_join(name, layout_source(layout, m, file))
                            : mem_strdup(name);
 }
 

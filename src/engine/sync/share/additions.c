@@ -18,6 +18,7 @@
 #include "engine/local/scan/tree.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
+#include "engine/local/store/leaves.h"
 #include "engine/local/update/plan.h"
 #include "engine/local/update/planfile.h"
 #include "engine/local/store/provenance.h"
@@ -121,7 +122,7 @@ static bool is_duplicate(const struct selector *x, const struct tree_file *f)
         const int fd =
             beneath_open_file(x->tree.dir, f->path, O_RDONLY, &status);
 
-        is_read = fd >= 0 && planfile_hash(fd, f->stamp.size, root);
+        is_read = fd >= 0 && leaves_hash_file(fd, f->stamp.size, root);
         fd_close(fd);
     }
     return is_read && map_get(x->roots, root, sizeof root) != NULL;
