@@ -481,7 +481,7 @@ static void share(void)
 {
     const struct command command = {.request = 1, .group = club, .path = path};
 
-    sharecmd_run(&lab.core, &command, NULL);
+    sharecmd_run(&lab.core, &command, NULL, NULL);
 }
 
 /* ---- Commands ---------------------------------------------------------- */

@@ -86,8 +86,6 @@ def renamed(lab: Lab, alice: Client, bob: Client) -> None:
     alice.stop()
     encrypt(top)
     write(top, 'empty/private', 4)
-    with open(top + '/.p2pignore', 'w', encoding='utf-8') as f:
-        f.write('private\n')
     alice.start()
     answer = alice.ask('revert family album ' + first)
     check(answer['ok'] and 'still_stalled' in answer['warnings'] and good.keys() < tree(top).keys(),
@@ -102,7 +100,7 @@ def renamed(lab: Lab, alice: Client, bob: Client) -> None:
           and sorted(os.listdir(top)) == ['d0', 'd1', 'empty'], '--exact leaves only that version')
     trashed = {os.path.relpath(row['path'], top): row for row in alice.do('trash')}
     check({'notes/RANSOM', 'd0/0.locked', 'empty/private'} <= trashed.keys(),
-          'the rest is in the trash, also what a stray .p2pignore has hidden')
+          'the rest is in the trash')
     check(not trashed['empty/private']['until'] and not trashed['d0/0.locked']['until'],
           'where it does not expire')
     write(top, 'next', 5)

@@ -36,7 +36,6 @@ struct version_query {
     struct core *core;
     struct versionjob job;
     bool is_listed;
-    bool is_stalled;            /* its watch, when the job ran last */
     struct pastpoll *relisting; /* while the holders are asked for that */
     bool has_asked_holders;
     struct versionfetch *fetch; /* or NULL */
@@ -103,7 +102,7 @@ static void warn_of_stall(const struct version_query *q)
 /* A served directory publishes its files itself. */
 static void publish(struct version_query *q)
 {
-    const struct versionjob *j = &q->job;
+    struct versionjob *j = &q->job;
     const struct command *c = j->command;
     const bool is_renamed =
         strcmp(strrchr(c->path, '/') + 1, j->manifest->true_name) != 0;
@@ -112,9 +111,20 @@ static void publish(struct version_query *q)
     if (j->text != NULL) {
         core_warn(q->core, c->request, "not_reverted", c->group, "%s", j->text);
     }
+    if (j->ignore.unreverted > 0) {
+        core_warn(q->core, c->request, "not_reverted", c->group,
+                  _("Files that .p2pignore excludes stay as they are: %u"),
+                  j->ignore.unreverted);
+    }
+    if (j->publishable != NULL) {
+        core_warn(q->core, c->request, "kept_private", c->group, "%s",
+                  _("Unpublished files stay so, since the .p2pignore that may "
+                    "have excluded them is gone. Check that file, then 'share' "
+                    "the folder; a watch waits until then"));
+    }
     if (j->is_served) {
         core_reply(q->core, c->request, 0, text);
-    } else if (q->is_stalled && (c->options & COMMAND_OPTION_EXACT) == 0) {
+    } else if (j->is_stalled && j->strays > 0) {
         warn_of_stall(q);
         core_reply(q->core, c->request, 0, text);
     } else if (q->core->is_stopping) {
@@ -122,7 +132,7 @@ static void publish(struct version_query *q)
     } else {
         inflight_disown(q->core->inflight, c->request, q);
         inflight_set_text(q->core->inflight, c->request, text);
-        watches_share(
+        watches_share_only(
             q->core,
             &(struct command){.kind = COMMAND_UPLOAD_FILE,
                               .request = c->request,
@@ -130,7 +140,9 @@ static void publish(struct version_query *q)
                               .path = c->path,
                               .as = is_renamed ? j->manifest->true_name : NULL,
                               .options = COMMAND_OPTION_REPLACE |
-                                         (c->options & COMMAND_OPTION_WATCH)});
+                                         (c->options & COMMAND_OPTION_WATCH)},
+            j->publishable);
+        j->publishable = NULL;
     }
     free(text);
 }
@@ -226,17 +238,15 @@ static void prepare_revert(struct version_query *q)
     const struct index_row *row =
         index_main(q->core->index, &j->item, INDEX_ANY_KIND);
 
-    q->is_stalled = row != NULL && watches_stall(q->core, row, j->has_vanished);
+    j->is_stalled = row != NULL && watches_stall(q->core, row, j->has_vanished);
     j->has_watch =
-        row != NULL && row->is_watched && !q->is_stalled && !j->has_vanished;
+        row != NULL && row->is_watched && !j->is_stalled && !j->has_vanished;
     j->has_vanished = false;
     if (row != NULL) {
         j->held = row->key;
     }
-    if ((j->command->options & COMMAND_OPTION_EXACT) != 0) {
-        free(j->downloads);
-        j->downloads = sharing_list_downloads(q->core, j->command->group);
-    }
+    free(j->downloads);
+    j->downloads = sharing_list_downloads(q->core, j->command->group);
 }
 
 static void submit(void *query)

@@ -7,16 +7,21 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/front/version/versionignore.h"
+#include "engine/front/version/versionjob_parts.h"
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/extras.h"
 #include "engine/local/disk/guard.h"
 #include "engine/local/index/pack.h"
+#include "engine/local/index/profiledb.h"
 #include "engine/local/scan/tree.h"
+#include "engine/local/store/choice.h"
 #include "engine/local/store/itemrecord.h"
 #include "engine/local/store/leaves.h"
-#include "engine/local/update/checkout.h"
 #include "engine/local/update/plan.h"
 #include "engine/local/update/planfile.h"
+#include "engine/sync/mirror/watches.h"
+#include "msgq/command.h"
 #include "util/buf.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -26,14 +31,17 @@
 #include "util/spelling.h"
 #include "wire/manifest.h"
 
-/* A scan finds more once a .p2pignore has gone. */
+/* Files may appear or change between a scan and its plan. */
 enum { SCANS_MAX = 4 };
 
 struct strays {
+    struct versionjob *job;
     const struct item_record *record;
     struct map *wanted; /* a set of paths, with their directories */
     struct map *keys;   /* spelling_key() -> one of those */
     bool has_ctimes;
+    bool moves; /* else they are only counted */
+    bool has_private;
     struct tree tree;
     struct buf steps;
     size_t count; /* without directories, which litter may keep */
@@ -70,6 +78,9 @@ static void add_step(struct strays *s, const char *path, struct planfile old)
     }
     step.old.path = full;
     planfile_pack(&s->steps, &step);
+    s->has_private |=
+        s->job->ignore.is_unsure ||
+        exclusion_is_ignored(&s->job->ignore.rules, path, old.is_directory);
     s->count += !old.is_directory;
     free(full);
 }
@@ -80,7 +91,7 @@ static void add_file(struct strays *s, const struct tree_file *f)
     struct planfile old = {.size = f->stamp.size, .stamp = f->stamp};
     struct stat status;
     const int fd =
-        (!s->has_ctimes || f->stamp.ctime_ns == 0) && old.size > 0
+        s->moves && (!s->has_ctimes || f->stamp.ctime_ns == 0) && old.size > 0
             ? beneath_open_file(s->tree.dir, f->path, O_RDONLY, &status)
             : -1;
 
@@ -112,53 +123,118 @@ static void add_steps(struct strays *s)
     }
 }
 
-static int trash_once(struct strays *s, const struct checkout *k,
-                      const struct tree_setup *setup, struct err *e)
+static int run_steps(struct strays *s)
 {
-    int rv = tree_scan(&s->tree, setup, e);
+    struct versionjob *j = s->job;
+    const int rv = s->moves && buf_length(&s->steps) > 0
+                       ? plan_run(j->db, s->record, &s->steps, &j->err)
+                       : 0;
 
-    if (rv < 0) {
-        return rv;
-    }
-    s->count = 0;
-    buf_init(&s->steps, PACK_MAX);
-    add_steps(s);
-    tree_close(&s->tree);
-    rv = buf_length(&s->steps) > 0 ? plan_run(k->db, k->record, &s->steps, e)
-                                   : 0;
     if (rv == 0) {
-        plan_save_done(k->db, k->record, NULL);
+        plan_save_done(j->db, s->record, NULL);
     }
-    buf_close(&s->steps);
+    buf_clear(&s->steps);
     return rv;
 }
 
-int versionexact_trash(const struct checkout *k, const char *downloads,
-                       struct err *e)
+/* What has the name of a lost .p2pignore goes to the trash. */
+static int replace_patterns(struct strays *s, const char *top)
 {
-    const struct item_record *r = k->record;
-    char *top = mem_join(r->directory, r->file_name);
-    const struct tree_setup setup = {
-        .path = top, .downloads = downloads, .cancel = k->is_canceled};
-    struct strays s = {.record = r,
-                       .wanted = tree_collect_paths(r->manifest),
-                       .keys = map_new(),
-                       .has_ctimes = guard_works(r->directory),
-                       .count = r->manifest->is_directory};
-    int rv = 0;
+    char name[] = EXCLUSION_FILE;
+    struct tree_file f = {.path = name};
+    struct stat status;
+    int rv;
 
+    s->moves = true;
+    s->tree.dir = open(top, O_PATH | O_DIRECTORY | O_CLOEXEC);
+    if (beneath_stat(s->tree.dir, name, &status) == 0) {
+        storage_make_stamp(&status, &f.stamp);
+        add_file(s, &f);
+    }
+    rv = run_steps(s);
+    if (rv == 0 && beneath_stat(s->tree.dir, name, &status) == 0) {
+        rv = err_set(&s->job->err, P2P_EEXIST, _("%s/%s has changed on disk"),
+                     top, name);
+    }
+    fd_close(s->tree.dir);
+    return rv < 0 ? rv : versionignore_restore(s->job, s->record);
+}
+
+static int scan(struct strays *s, const char *top)
+{
+    struct versionjob *j = s->job;
+    const struct tree_setup setup = {
+        .path = top, .downloads = j->downloads, .cancel = &j->is_canceled};
+
+    for (int scans = 0; scans < SCANS_MAX; scans++) {
+        int rv = tree_scan(&s->tree, &setup, &j->err);
+
+        if (rv < 0) {
+            return rv;
+        }
+        s->count = 0;
+        s->has_private = false;
+        add_steps(s);
+        tree_close(&s->tree);
+        rv = run_steps(s);
+        if (rv < 0 || s->count == 0 || !s->moves) {
+            j->strays = s->count;
+            return rv;
+        }
+    }
+    return err_set(&j->err, P2P_EBUSY, _("%s has changed on disk"), top);
+}
+
+/* A repeated revert would see no sign of the former patterns. */
+static void remember_doubt(struct versionjob *j, const struct item_record *r)
+{
+    char *key = mem_printf(WATCHES_PRIVATE_KEY, r->directory, r->file_name);
+
+    j->ignore.is_unsure |=
+        profiledb_get(j->db, PROFILEDB_META, key, strlen(key), NULL, NULL) == 0;
+    if (j->ignore.is_unsure || j->ignore.is_named) {
+        profiledb_put(j->db, PROFILEDB_META, key, strlen(key), "", 0);
+    }
+    free(key);
+}
+
+int versionexact_run(struct versionjob *j, const struct item_record *r)
+{
+    char *top = mem_join(r->directory, r->file_name);
+    /* With --only, the rest of the newest version stays. */
+    const struct manifest *whole =
+        r->chosen != NULL ? j->copy->manifest : r->manifest;
+    struct strays s = {.job = j,
+                       .record = r,
+                       .wanted = tree_collect_paths(whole),
+                       .keys = map_new(),
+                       .has_ctimes = guard_works(r->directory)};
+    int rv;
+
+    tree_collect_path(s.wanted, EXCLUSION_FILE);
     for (size_t i = 0; i < r->manifest->file_count; i++) {
         char *key = spelling_key(r->manifest->files[i].true_path);
 
+        if (r->chosen != NULL && choice_has(r->chosen, i)) {
+            tree_collect_path(s.wanted, r->manifest->files[i].true_path);
+        }
         (void)map_put_text(s.keys, key, r->manifest->files[i].true_path);
         free(key);
     }
-    for (int scans = 0; rv == 0 && s.count > 0; scans++) {
-        rv = scans < SCANS_MAX
-                 ? trash_once(&s, k, &setup, e)
-                 : err_set(e, P2P_EBUSY, _("%s has changed on disk"), top);
+    remember_doubt(j, r);
+    buf_init(&s.steps, PACK_MAX);
+    rv = j->ignore.is_lost ? replace_patterns(&s, top) : 0;
+    s.moves = (j->command->options & COMMAND_OPTION_EXACT) != 0;
+    if (rv == 0 && (s.moves || j->is_stalled || j->ignore.is_unsure ||
+                    j->ignore.is_named)) {
+        rv = scan(&s, top);
     }
-    map_free(s.wanted, NULL);
+    if (j->strays > 0 && s.has_private) {
+        j->publishable = s.wanted;
+    } else {
+        map_free(s.wanted, NULL);
+    }
+    buf_close(&s.steps);
     map_free(s.keys, NULL);
     free(top);
     return rv;

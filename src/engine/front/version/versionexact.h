@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: MIT */
-/* versionexact: `revert --exact`: what sharing a folder would publish, and its
- * version lacks, goes to the trash. For workers. */
+/* versionexact: the strays of a reverted folder: what sharing it would publish,
+ * and its version lacks. With --exact they go to the trash. For workers. */
 #ifndef P2P_ENGINE_VERSIONEXACT_H
 #define P2P_ENGINE_VERSIONEXACT_H
 
-struct checkout;
-struct err;
+struct item_record;
+struct versionjob;
 
-/* k->record is in place. `downloads` as in struct tree_setup. */
-int versionexact_trash(const struct checkout *k, const char *downloads,
-                       struct err *e);
+/* Once `r` is in place. Replaces a lost .p2pignore first, and sets j->strays
+ * and j->publishable. */
+int versionexact_run(struct versionjob *j, const struct item_record *r);
 
 #endif /* P2P_ENGINE_VERSIONEXACT_H */

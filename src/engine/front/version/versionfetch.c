@@ -359,6 +359,8 @@ bool versionfetch_continue(struct versionfetch *f)
                                               .on_answer = on_manifest,
                                               .on_done = resume});
     } else if (p->needed != NULL && !p->has_fetched_files) {
+        glimpse_end(f->glimpse);
+        f->glimpse = NULL;
         bitfield_free(f->offered);
         f->offered = bitfield_new(bitfield_size(p->needed));
         ask_for_files(f);

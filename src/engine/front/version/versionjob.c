@@ -13,8 +13,10 @@
 #include "engine/local/store/item.h"
 #include "engine/local/update/versionfiles.h"
 #include "msgq/command.h"
+#include "util/bitfield.h"
 #include "util/clock.h"
 #include "util/intl.h"
+#include "util/map.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 
@@ -108,6 +110,18 @@ int versionjob_open(struct versionjob *j)
                : 0;
 }
 
+void versionjob_switch(struct versionjob *j, const struct version *v,
+                       struct manifest *m)
+{
+    revert_close(&j->revert);
+    manifest_free(j->manifest);
+    bitfield_free(j->past->needed);
+    j->version = v;
+    j->manifest = m;
+    j->past->needed = NULL;
+    j->past->has_fetched_files = false;
+}
+
 void versionjob_close(struct versionjob *j)
 {
     command_free(j->command);
@@ -118,6 +132,11 @@ void versionjob_close(struct versionjob *j)
     versionpast_free(j->past);
     revert_close(&j->revert);
     rows_close(&j->rows);
+    exclusion_close(&j->ignore.rules);
+    map_free(j->ignore.spared, NULL);
+    manifest_free(j->ignore.manifest);
+    free(j->ignore.data);
+    map_free(j->publishable, NULL);
     free(j->downloads);
     free(j->list.all);
     free(j->text);

@@ -10,6 +10,10 @@
 int versionjob_open(struct versionjob *j);
 void versionjob_close(struct versionjob *j);
 
+/* Go on with another version, for which nothing is fetched yet. Takes `m`. */
+void versionjob_switch(struct versionjob *j, const struct version *v,
+                       struct manifest *m);
+
 /* A record of the named version, without a place; item_record_free(). */
 struct item_record *versionjob_make_record(const struct versionjob *j);
 

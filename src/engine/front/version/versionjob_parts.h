@@ -5,11 +5,32 @@
 
 #include <stdatomic.h>
 
+#include "engine/local/disk/exclusion.h"
 #include "engine/local/index/indexrow.h"
 #include "engine/local/update/revert.h"
 #include "engine/local/update/versions.h"
 #include "msgq/rows.h"
 #include "util/err.h"
+
+/* The .p2pignore of a revert: versionignore.h. */
+struct revert_ignore {
+    struct exclusion rules;
+    struct map *spared;  /* as in struct apply_task */
+    unsigned unreverted; /* files of the version among those */
+    bool is_named;       /* by --only */
+    bool is_lost;
+    bool is_unsure; /* `rules` may lack patterns of the lost one */
+
+    /* The search for a sound one. */
+    const struct version *target; /* the job's own meanwhile; else NULL */
+    struct manifest *manifest;    /* of that */
+    size_t next;                  /* in the job's list */
+    bool has_missed;
+    uint8_t missed[32]; /* the root of the newest that nobody gave */
+    uint8_t *data;      /* what was found, or NULL */
+    size_t size;
+    int64_t mtime;
+};
 
 /* All but `db` and `version` is owned. */
 struct versionjob {
@@ -31,9 +52,13 @@ struct versionjob {
 
     /* Of a revert. */
     struct revert revert;
-    char *downloads;   /* with --exact, as in struct tree_setup */
-    bool has_watch;    /* that may not have seen the disk yet */
-    bool has_vanished; /* it waits until that watch is stalled */
+    char *downloads; /* as in struct tree_setup */
+    struct revert_ignore ignore;
+    size_t strays; /* versionexact.h; counted only where they matter */
+    struct map *publishable; /* a set of paths, if strays may be private */
+    bool is_stalled;         /* its watch, when the job ran last */
+    bool has_watch;          /* that may not have seen the disk yet */
+    bool has_vanished;       /* it waits until that watch is stalled */
 
     struct rows rows; /* the answer, unless there is an error */
     char *text;

@@ -8,6 +8,7 @@
 #include <strings.h>
 
 #include "engine/front/version/versionexact.h"
+#include "engine/front/version/versionignore.h"
 #include "engine/front/version/versionjob.h"
 #include "engine/front/version/versionmoved.h"
 #include "engine/front/version/versionpast.h"
@@ -106,7 +107,7 @@ static int choose(struct versionjob *j, struct item_record *old,
         free(path);
         only += length;
     } while (*only++ != '\0');
-    return revert_check_unchosen(old, &j->err);
+    return 0;
 }
 
 static struct item_record *make_record(const struct versionjob *j)
@@ -147,7 +148,9 @@ static void finish(struct versionjob *j, struct checkout *k)
     }
     if (j->err.code == 0 && (j->command->options & COMMAND_OPTION_EXACT) != 0) {
         mem_set_string(&j->text, NULL); /* those files do not stay */
-        j->err.code = versionexact_trash(k, j->downloads, &j->err);
+    }
+    if (j->err.code == 0 && j->manifest->is_directory) {
+        j->err.code = versionexact_run(j, k->record);
     }
     if (j->err.code == 0) {
         free(j->command->path);
@@ -163,7 +166,7 @@ static void put_back(struct versionjob *j, const struct item_record *old,
                          .files = j->files,
                          .is_canceled = &j->is_canceled};
 
-    j->err.code = revert_open(&j->revert, &k, old, &j->err);
+    j->err.code = revert_open(&j->revert, &k, old, j->ignore.spared, &j->err);
     if (j->err.code == 0 && versionpast_needs(j, k.missing)) {
         revert_lend(&j->revert, j->past->needed);
     } else if (j->err.code == 0) {
@@ -177,12 +180,15 @@ void versionrevert_run(struct versionjob *j)
     const char *only = j->command->text;
     struct item_record *r, *old;
 
-    if (check(j, only) < 0 || check_moved(j) < 0) {
+    if (!versionignore_resume(j) || check(j, only) < 0 || check_moved(j) < 0) {
         return;
     }
     r = make_record(j);
     old = j->copy != NULL ? item_record_copy(j->copy) : NULL;
-    if (only == NULL || (old != NULL && choose(j, old, r, only) == 0)) {
+    if ((only == NULL || (old != NULL && choose(j, old, r, only) == 0)) &&
+        versionignore_open(j, r) &&
+        (only == NULL ||
+         revert_check_unchosen(old, j->ignore.spared, &j->err) == 0)) {
         j->has_vanished =
             j->has_watch && old != NULL && revert_has_vanished(old);
         if (!j->has_vanished) {
@@ -195,7 +201,7 @@ void versionrevert_run(struct versionjob *j)
 
 bool versionrevert_go_back(struct versionjob *j)
 {
-    struct versionpast *p = j->past;
+    const struct versionpast *p = j->past;
 
     if (j->command->kind != COMMAND_REVERT ||
         (j->command->options & COMMAND_OPTION_OR_EARLIER) == 0 ||
@@ -207,11 +213,6 @@ bool versionrevert_go_back(struct versionjob *j)
     mem_set_string(&j->command->version, j->version[1].listing.hash);
     mem_set_string(&j->missing, NULL);
     mem_set_string(&j->text, NULL);
-    revert_close(&j->revert);
-    manifest_free(j->manifest);
-    bitfield_free(p->needed);
-    j->manifest = NULL;
-    p->needed = NULL;
-    p->has_fetched_files = false;
+    versionjob_switch(j, j->version, NULL);
     return true;
 }

@@ -58,6 +58,11 @@ static bool is_file(const struct planfile *f)
     return f->link == NULL && !f->is_directory;
 }
 
+static bool is_spared(const struct planner *p, const struct planfile *f)
+{
+    return p->t->spared != NULL && map_get_text(p->t->spared, f->path) != NULL;
+}
+
 static void let_go(struct planner *p, const char *path)
 {
     struct node *h = map_remove_text(p->paths, path);
@@ -225,7 +230,7 @@ static void load_held(struct planner *p)
             f.stamp = r->stamps[i];
             memset(f.root, 0, sizeof f.root); /* as an older content */
         }
-        if (is_chosen(r, &f, i)) {
+        if (is_chosen(r, &f, i) && !is_spared(p, &f)) {
             hold(p, &f);
         } else {
             planfile_close(&f);
@@ -429,12 +434,13 @@ static int survey(struct planner *p)
     p->wanted = mem_calloc(p->wanted_count + 1, sizeof *p->wanted);
     for (size_t i = 0; (i = apply_next_node(p, i)) < p->wanted_count; i++) {
         p->wanted[i].f = planfile_describe(r, r->file_name, i);
+        p->wanted[i].is_settled = is_spared(p, &p->wanted[i].f);
         p->wanted[i].old = map_get_text(p->paths, p->wanted[i].f.path);
     }
     apply_settle_databases(p);
     for (size_t i = 0; (i = apply_next_node(p, i)) < p->wanted_count && rv == 0;
          i++) {
-        rv = settle_path(p, i);
+        rv = p->wanted[i].is_settled ? 0 : settle_path(p, i);
     }
     for (size_t i = p->held_count; i-- > 0;) {
         struct node *h = &p->held[i];

@@ -23,7 +23,8 @@ struct apply_task {
     const struct item_record *old, *new; /* only new->chosen are wanted */
     bool is_sure; /* anything at the place is the copy; else P2P_EOCCUPIED */
     const struct bitfield
-        *omitted; /* files, as if `new` lacked them; or NULL */
+        *omitted;             /* files, as if `new` lacked them; or NULL */
+    const struct map *spared; /* paths ("NAME/...") to leave alone; or NULL */
 };
 
 /* All bits and stamps are those of the files of `new`. */

@@ -161,7 +161,8 @@ void apply_settle_databases(struct planner *p)
 
     for (size_t i = 0; (i = apply_next_node(p, i)) < r->manifest->file_count;
          i++) {
-        if (choice_has(r->chosen, i) || p->wanted[i].old != NULL) {
+        if (!p->wanted[i].is_settled &&
+            (choice_has(r->chosen, i) || p->wanted[i].old != NULL)) {
             (void)map_put_text(wanted, p->wanted[i].f.path, &p->wanted[i]);
         }
     }

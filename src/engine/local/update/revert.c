@@ -32,6 +32,7 @@
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/intl.h"
+#include "util/map.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 
@@ -43,7 +44,8 @@ static struct storage *open_storage(const struct apply_task *t,
                                      .wanted = item_record_copy(t->new),
                                      .base = item_record_copy(t->old),
                                      .is_sure = true,
-                                     .omitted = t->omitted};
+                                     .omitted = t->omitted,
+                                     .spared = t->spared};
 
     s->ops = &storage_update_ops;
     s->update = mem_dup(&u, sizeof u);
@@ -159,7 +161,8 @@ static int prepare(const struct apply_task *t, const char *path, struct err *e)
 }
 
 /* The whole folder is published afterwards, with any damage to its rest. */
-int revert_check_unchosen(const struct item_record *old, struct err *e)
+int revert_check_unchosen(const struct item_record *old,
+                          const struct map *spared, struct err *e)
 {
     const struct plan_top top = {
         .fd = open(old->directory, O_PATH | O_DIRECTORY | O_CLOEXEC),
@@ -176,6 +179,7 @@ int revert_check_unchosen(const struct item_record *old, struct err *e)
             f.stamp = old->stamps[i];
         }
         if (!choice_has(old->chosen, i) &&
+            map_get_text(spared, f.path) == NULL &&
             planfile_examine(&top, f.path, &f, STAMP_ASSUMED, &now) !=
                 PLANFILE_FITS) {
             char *name =
@@ -215,12 +219,13 @@ bool revert_has_vanished(const struct item_record *old)
 }
 
 int revert_open(struct revert *r, struct checkout *k,
-                const struct item_record *old, struct err *e)
+                const struct item_record *old, const struct map *spared,
+                struct err *e)
 {
     struct item_record *new = k->record;
     struct item_record *empty = old == NULL ? base_empty(new) : NULL;
-    const struct apply_task task = {k->db, old != NULL ? old : empty, new, true,
-                                    NULL};
+    const struct apply_task task = {
+        k->db, old != NULL ? old : empty, new, true, NULL, spared};
     char *path = mem_join(new->directory, new->file_name);
     struct apply_result survey = {0};
     struct stat status;
@@ -356,7 +361,7 @@ int revert_download(struct checkout *k, const struct item_record *update,
                     const struct item_record *base, char **notice,
                     struct err *e)
 {
-    struct apply_task task = {k->db, base, k->record, true, NULL};
+    struct apply_task task = {k->db, base, k->record, true, NULL, NULL};
     struct apply_result survey;
     struct storage *s;
     int rv;

@@ -18,6 +18,7 @@ struct bitfield;
 struct checkout;
 struct err;
 struct item_record;
+struct map;
 struct storage;
 
 /* All zero at first. */
@@ -26,8 +27,10 @@ struct revert {
     struct bitfield *staged; /* verified pieces in the staging */
 };
 
-/* Fails when a file outside the choice is not as it was published. */
-int revert_check_unchosen(const struct item_record *old, struct err *e);
+/* Fails when a file outside the choice is not as it was published. `spared` is
+ * as in struct apply_task. */
+int revert_check_unchosen(const struct item_record *old,
+                          const struct map *spared, struct err *e);
 
 /* Is the folder there without most of its files, as stops a watch? */
 bool revert_has_vanished(const struct item_record *old);
@@ -36,7 +39,8 @@ bool revert_has_vanished(const struct item_record *old);
  * files are replaced or removed. Sets k->missing to the files that neither the
  * place nor the staging has. */
 int revert_open(struct revert *r, struct checkout *k,
-                const struct item_record *old, struct err *e);
+                const struct item_record *old, const struct map *spared,
+                struct err *e);
 
 /* Let r->storage take the pieces of these files, and give them no names. */
 void revert_lend(struct revert *r, const struct bitfield *files);

@@ -185,7 +185,8 @@ static int survey(struct opener *o)
 {
     const struct item_record *previous = o->w->previous;
     const struct item_record *old = previous != NULL ? previous : o->base;
-    const struct apply_task task = {o->db, o->base, o->r, o->is_sure, NULL};
+    const struct apply_task task = {o->db,      o->base, o->r,
+                                    o->is_sure, NULL,    NULL};
 
     if (old != NULL && !item_is_one_version(old, o->r) &&
         (old == previous || old->complete)) {

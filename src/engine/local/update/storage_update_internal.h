@@ -19,6 +19,7 @@ struct storage_update {
     uint64_t changes;               /* of the profile, with its row */
     bool is_sure;                   /* as in struct apply_task */
     const struct bitfield *omitted; /* likewise; borrowed */
+    const struct map *spared;       /* the same */
     bool is_done;
     struct diff_counts changed; /* since the base, once it is done */
 };

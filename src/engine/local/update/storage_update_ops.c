@@ -95,8 +95,8 @@ static int stage(struct storage *s, int dir,
 static int apply_to_base(struct storage *s, struct err *e)
 {
     struct storage_update *u = s->update;
-    const struct apply_task task = {u->db, u->base, u->wanted, u->is_sure,
-                                    u->omitted};
+    const struct apply_task task = {u->db,      u->base,    u->wanted,
+                                    u->is_sure, u->omitted, u->spared};
     struct storage_stamp *built = mem_calloc(s->m->file_count, sizeof *built);
     struct apply_result result = {0};
     int rv;

@@ -750,6 +750,14 @@ static void on_shared(const struct sharecmd *s)
     bool is_own = row != NULL &&
                   row == sharing_find_own(all->core, s->group, name, s->path);
 
+    if (is_own && row->is_directory && s->only == NULL) {
+        char *key =
+            mem_printf(WATCHES_PRIVATE_KEY, row->directory, row->file_name);
+
+        profiledb_delete(profile_db(s->core->profile), PROFILEDB_META, key,
+                         strlen(key));
+        free(key);
+    }
     if (!is_own) {
         if (s->watches) {
             core_warn(all->core, s->request, "not_watched", s->group,
@@ -786,7 +794,39 @@ void watches_share(struct core *c, const struct command *command)
             return;
         }
     }
-    sharecmd_run(c, command, on_shared);
+    sharecmd_run(c, command, NULL, on_shared);
+}
+
+static void block_until_shared(struct item_watch *w)
+{
+    if (w != NULL) {
+        sharecmd_abandon(w->core, w->order);
+        w->order = 0;
+        w->block = BLOCK_UNKNOWN;
+        save(w);
+        show_block(w, NULL);
+    }
+}
+
+static void on_part_shared(const struct sharecmd *s)
+{
+    on_shared(s);
+    block_until_shared(
+        find(s->core->mirrors->watches, s->group, sharing_name(s)));
+}
+
+void watches_share_only(struct core *c, const struct command *command,
+                        struct map *only)
+{
+    const char *name =
+        command->as != NULL ? command->as : strrchr(command->path, '/') + 1;
+
+    if (only == NULL) {
+        watches_share(c, command);
+        return;
+    }
+    block_until_shared(find(c->mirrors->watches, command->group, name));
+    sharecmd_run(c, command, only, on_part_shared);
 }
 
 bool watches_find_renamed(struct watches *all, const char *path, uint64_t id)

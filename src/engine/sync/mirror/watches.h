@@ -14,6 +14,7 @@ struct backlog_state;
 struct command;
 struct core;
 struct index_row;
+struct map;
 struct watches;
 
 struct watches *watches_new(struct core *c);
@@ -58,5 +59,14 @@ bool watches_flush(struct watches *all, const struct index_row *row,
 
 /* The tracker is there again. */
 void watches_wake(struct watches *all);
+
+/* A key in the table meta, with a directory and name: a revert publishes no
+ * other files from that folder until it has been shared whole. */
+#define WATCHES_PRIVATE_KEY "kept private %s/%s"
+
+/* watches_share() for a set of paths, which is taken; NULL: all. With a set,
+ * the watch waits for the next "upload_file". */
+void watches_share_only(struct core *c, const struct command *command,
+                        struct map *only);
 
 #endif /* P2P_ENGINE_WATCHES_H */

@@ -14,7 +14,7 @@
 /* Why a watch waits until the user shares again. The letters are stored. */
 enum watch_block {
     BLOCK_NONE = 0,
-    BLOCK_UNKNOWN = ' ', /* stored by release 0.2 */
+    BLOCK_UNKNOWN = ' ', /* also stored by release 0.2 */
     BLOCK_VANISHED = 'v',
 };
 

@@ -532,7 +532,7 @@ static bool is_name(const char *name)
 }
 
 void sharecmd_run(struct core *c, const struct command *command,
-                  sharing_cb on_shared)
+                  struct map *only, sharing_cb on_shared)
 {
     const char *group = command->group != NULL ? command->group : only_group(c);
     struct err e = {0};
@@ -541,9 +541,11 @@ void sharecmd_run(struct core *c, const struct command *command,
     if (command->path == NULL || command->path[0] != '/' || group == NULL) {
         core_reply(c, command->request, P2P_EUSAGE,
                    _("upload_file needs a path and a group"));
+        map_free(only, NULL);
         return;
     }
     if (core_refuse_without_tracker(c, command->request)) {
+        map_free(only, NULL);
         return;
     }
     s = sharing_new(c, command->request, group);
@@ -551,6 +553,7 @@ void sharecmd_run(struct core *c, const struct command *command,
     s->keeps_litter = text_equal(command->text, COMMAND_ALL);
     s->item_name = mem_strdup(command->as);
     s->on_shared = on_shared;
+    s->only = only;
     s->takes_over = (command->options & COMMAND_OPTION_REPLACE) != 0;
     s->watches = (command->options & COMMAND_OPTION_WATCH) != 0;
     if (!split_path(s, command->path)) {

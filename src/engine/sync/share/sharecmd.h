@@ -16,8 +16,10 @@ struct map;
 struct rows;
 struct sharecmd;
 
-/* `on_shared` (or NULL) runs when the item has its row, before the answer. */
+/* `on_shared` (or NULL) runs when the item has its row, before the answer.
+ * `only` is taken; it is as in struct tree_setup. */
 void sharecmd_run(struct core *c, const struct command *command,
+                  struct map *only,
                   void (*on_shared)(const struct sharecmd *s));
 
 /* The same for data that a .torrent describes; `model` is taken. With a listing

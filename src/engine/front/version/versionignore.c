@@ -1,0 +1,264 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/front/version/versionignore.h"
+
+#include <dirent.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/diary/receipt.h"
+#include "engine/front/version/versionjob.h"
+#include "engine/front/version/versionpast.h"
+#include "engine/local/disk/beneath.h"
+#include "engine/local/index/profiledb.h"
+#include "engine/local/store/choice.h"
+#include "engine/local/store/itemrecord.h"
+#include "engine/local/update/planfile.h"
+#include "engine/local/update/versionfiles.h"
+#include "util/bitfield.h"
+#include "util/fd.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/text.h"
+#include "util/textfile.h"
+#include "wire/ignore.h"
+#include "wire/manifest.h"
+
+/* A short ciphertext often has no NUL, and Latin-1 is no UTF-8 either. */
+static bool is_text(const char *text)
+{
+    const size_t length = strlen(text);
+    size_t high = 0;
+
+    for (const char *c = text; *c != '\0'; c++) {
+        if ((uint8_t)*c < ' ' && strchr("\t\n\f\x1a", *c) == NULL) {
+            return false;
+        }
+        high += (uint8_t)*c >= 0x80;
+    }
+    return 4 * high <= length || text[length - 1] == '\n' ||
+           text_is_utf8(text, length);
+}
+
+/* P2P_EINVAL if it is no text. */
+static int read_patterns(struct revert_ignore *g, const char *directory,
+                         const char *name, struct err *e)
+{
+    char *path = mem_join(directory, name), *text = NULL;
+    struct stat status;
+    int rv = stat(path, &status) == 0 && !S_ISREG(status.st_mode)
+                 ? P2P_EINVAL
+                 : textfile_read(path, IGNORE_TEXT_MAX, &text, NULL, e);
+
+    if (rv == 0 && !is_text(text)) {
+        rv = P2P_EINVAL;
+    } else if (rv == 0) {
+        exclusion_close(&g->rules);
+        g->rules.patterns = ignore_parse(text);
+        rv = g->is_lost
+                 ? fd_read_file(path, IGNORE_TEXT_MAX, &g->data, &g->size)
+                 : 0;
+    }
+    free(text);
+    free(path);
+    return rv;
+}
+
+static const struct manifest_file *find_file(const struct manifest *m,
+                                             const char *path)
+{
+    size_t i;
+
+    return choice_find(m, path, strlen(path), &i) == 1 ? &m->files[i] : NULL;
+}
+
+/* False while the job waits for the file of the version that it stands at. */
+static bool try_version(struct versionjob *j, const struct manifest_file *f)
+{
+    struct revert_ignore *g = &j->ignore;
+    struct bitfield *wanted = bitfield_new((uint32_t)j->manifest->file_count);
+    const struct versionfile *at;
+    bool waits;
+
+    (void)bitfield_set(wanted, (uint32_t)(f - j->manifest->files));
+    waits = versionpast_is_offered(j->past, j->version->hash) &&
+            versionpast_needs(j, wanted);
+    bitfield_free(wanted);
+    if (waits) {
+        return false;
+    }
+    if (f->size == 0) {
+        g->data = mem_calloc(1, 1);
+    } else if (versionfiles_verify(j->files, f)) {
+        at = versionfiles_find(j->files, f);
+        (void)read_patterns(g, at->directory, at->path, NULL);
+        if (j->past->has_fetched_files) { /* the next fetch deletes it */
+            versionfiles_reject(j->files, f);
+        }
+    } else if (!g->has_missed) {
+        g->has_missed = true;
+        memcpy(g->missed, f->root, sizeof g->missed);
+    }
+    g->mtime = f->has_mtime ? f->mtime : (int64_t)j->version->listing.serial;
+    g->is_unsure |= g->data != NULL && g->has_missed &&
+                    memcmp(g->missed, f->root, sizeof g->missed) != 0;
+    return true;
+}
+
+bool versionignore_resume(struct versionjob *j)
+{
+    struct revert_ignore *g = &j->ignore;
+
+    if (g->target == NULL) {
+        return true;
+    }
+    for (; g->data == NULL && g->next < j->list.count; g->next++) {
+        const struct version *v = &j->list.all[g->next];
+        const struct manifest_file *f;
+        struct manifest *m;
+
+        if (v != j->version && versionpast_load(j, v->hash, &m) == 0) {
+            versionjob_switch(j, v, m);
+        } else if (j->past->asked != NULL) {
+            return false;
+        }
+        f = v == j->version ? find_file(j->manifest, IGNORE_FILE) : NULL;
+        /* A thief could have published a marked one. */
+        if (f != NULL && f->size <= IGNORE_TEXT_MAX &&
+            (v == g->target || !versionpast_is_marked(j->past, v->hash)) &&
+            !try_version(j, f)) {
+            return false;
+        }
+    }
+    versionjob_switch(j, g->target, g->manifest);
+    g->target = NULL;
+    g->manifest = NULL;
+    g->is_unsure |= g->data == NULL;
+    return true;
+}
+
+/* One that lists itself is in no version, but in the last share's report. */
+static bool was_unpublished(const struct versionjob *j)
+{
+    uint8_t *value = NULL;
+    size_t size;
+    bool was = false;
+
+    if (j->copy != NULL && find_file(j->copy->manifest, IGNORE_FILE) == NULL &&
+        profiledb_get(j->db, PROFILEDB_RECEIPTS, j->copy->copy, INDEX_HASH,
+                      &value, &size) == 0) {
+        struct receipt *r =
+            receipt_new(j->copy->manifest->piece_count, value, size);
+        const char *left_out = receipt_report(r)->left_out;
+
+        was = left_out != NULL && strstr(left_out, "ignored\t") != NULL;
+        receipt_free(r);
+    }
+    free(value);
+    return was;
+}
+
+/* Whether a folder without the file had one; ransomware may append a suffix. */
+static bool has_trace(const struct versionjob *j, DIR *top)
+{
+    const struct dirent *entry;
+    bool has =
+        find_file(j->manifest, IGNORE_FILE) != NULL || was_unpublished(j) ||
+        (j->copy != NULL && find_file(j->copy->manifest, IGNORE_FILE) != NULL);
+
+    while (!has && (entry = readdir(top)) != NULL) {
+        has =
+            strncmp(entry->d_name, IGNORE_FILE ".", sizeof IGNORE_FILE) == 0 &&
+            !ignore_is_litter(entry->d_name) &&
+            find_file(j->manifest, entry->d_name) == NULL;
+    }
+    return has;
+}
+
+/* Returns how many chosen files of `r` are excluded and lie on the disk. */
+static unsigned spare(struct revert_ignore *g, const struct item_record *r,
+                      int top)
+{
+    const struct manifest *m = r->manifest;
+    unsigned count = 0;
+    struct stat status;
+
+    for (size_t i = 0; m->is_directory && i < m->file_count + m->extra_count;
+         i++) {
+        const struct planfile f = planfile_describe(r, r->file_name, i);
+        const char *inside = f.path + strlen(r->file_name) + 1;
+        const bool is_patterns = strcmp(inside, IGNORE_FILE) == 0;
+
+        if (is_patterns ? !g->is_named
+                        : g->rules.patterns != NULL &&
+                              beneath_stat(top, inside, &status) == 0 &&
+                              exclusion_is_ignored(&g->rules, inside,
+                                                   S_ISDIR(status.st_mode))) {
+            (void)map_put_text(g->spared, f.path, g);
+            count +=
+                !is_patterns && i < m->file_count && choice_has(r->chosen, i);
+        }
+        planfile_close(&f);
+    }
+    return count;
+}
+
+bool versionignore_open(struct versionjob *j, const struct item_record *r)
+{
+    struct revert_ignore *g = &j->ignore;
+    const struct manifest_file *own = find_file(r->manifest, IGNORE_FILE);
+    char *path = mem_join(r->directory, r->file_name);
+    DIR *top = r->manifest->is_directory ? opendir(path) : NULL;
+    struct err e = {0};
+    const int rv = top != NULL && !g->is_lost
+                       ? read_patterns(g, path, IGNORE_FILE, &e)
+                       : 0;
+    bool is_ready = true;
+
+    free(path);
+    map_free(g->spared, NULL);
+    g->spared = map_new();
+    if (top == NULL) {
+        return true;
+    }
+    g->is_named = own != NULL && r->chosen != NULL &&
+                  choice_has(r->chosen, (size_t)(own - r->manifest->files));
+    if (rv < 0 && rv != P2P_ENOENT && rv != P2P_EINVAL) {
+        j->err = e;
+        is_ready = false;
+    } else if (rv < 0 && !g->is_named &&
+               (rv == P2P_EINVAL || has_trace(j, top))) {
+        g->is_lost = true;
+        g->is_unsure = was_unpublished(j);
+        g->target = j->version;
+        g->manifest = manifest_ref(j->manifest);
+        is_ready = versionignore_resume(j);
+    }
+    g->unreverted = spare(g, r, dirfd(top));
+    if (j->copy != NULL) {
+        (void)spare(g, j->copy, dirfd(top));
+    }
+    closedir(top);
+    return is_ready;
+}
+
+int versionignore_restore(struct versionjob *j, const struct item_record *r)
+{
+    const struct revert_ignore *g = &j->ignore;
+    char *path = mem_printf("%s/%s/" IGNORE_FILE, r->directory, r->file_name);
+    const struct timespec date = {.tv_sec = (time_t)g->mtime};
+    const int rv =
+        g->data != NULL ? fd_replace_file(path, g->data, g->size, 0644) : 0;
+
+    if (rv < 0) {
+        (void)err_set(&j->err, rv, _("cannot write %s: %s"), path,
+                      _(err_text(rv)));
+    } else if (g->data != NULL) {
+        (void)utimensat(AT_FDCWD, path, (struct timespec[]){date, date}, 0);
+    }
+    free(path);
+    return rv;
+}
