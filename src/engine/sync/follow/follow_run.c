@@ -827,7 +827,7 @@ static bool has_namesake(struct index *x, const struct follow_place *p,
                          const struct manifest *m)
 {
     char *name = follow_place_top_name(m);
-    const struct index_row *row = index_at(x, p->directory, name, NULL);
+    const struct index_row *row = index_at_copy(x, p->directory, name, NULL);
 
     free(name);
     return row != NULL && strcmp(row->by, p->author) != 0;
