@@ -48,6 +48,7 @@ def hidden_move(lab: Lab, anna: Client, bob: Client) -> None:
     anna.stop()
     anna.start()
     check_offered('and after a restart')
+    check(anna.do('versions club reports')[0]['here'] == 'whole', 'they count as here')
     anna.do('download_file club reports ' + lab.path('backup'))
     check(tree(lab.path('backup')) == published, "they are in the author's backup")
     before = os.stat(top + '/.old/2')

@@ -52,6 +52,19 @@ struct planfile planfile_describe(const struct item_record *r, const char *top,
     return f;
 }
 
+struct planfile planfile_locate(const struct item_record *r, size_t i)
+{
+    struct planfile f = planfile_describe(r, r->file_name, i);
+
+    if (r->layout != NULL && r->manifest->is_directory &&
+        i < r->manifest->file_count) {
+        free(f.own_path);
+        f.path = f.own_path =
+            mem_join(r->file_name, layout_source(r->layout, r->manifest, i));
+    }
+    return f;
+}
+
 void planfile_close(const struct planfile *f)
 {
     free(f->own_path);
@@ -222,7 +235,7 @@ unsigned planfile_count_absent(const struct item_record *r, char **first)
     unsigned count = 0;
 
     for (size_t i = 0; i < m->file_count + extras; i++) {
-        const struct planfile f = planfile_describe(r, r->file_name, i);
+        const struct planfile f = planfile_locate(r, i);
 
         if (f.size == 0 && !f.is_directory &&
             (f.link != NULL || choice_has(r->chosen, i)) &&

@@ -29,6 +29,8 @@ struct planfile {
  * `top`. */
 struct planfile planfile_describe(const struct item_record *r, const char *top,
                                   size_t i);
+/* The same at the path where its content is read: layout_source(). */
+struct planfile planfile_locate(const struct item_record *r, size_t i);
 void planfile_close(const struct planfile *f);
 
 enum plan_action {

@@ -245,7 +245,7 @@ static void read_work(void *search)
             continue;
         }
         for (uint32_t i = 0; i < r->manifest->file_count; i++) {
-            const struct planfile f = planfile_describe(r, r->file_name, i);
+            const struct planfile f = planfile_locate(r, i);
 
             if (f.size > MANIFEST_BLOCK) {
                 push(&k->read, siphash(k->secret, f.root, sizeof f.root),

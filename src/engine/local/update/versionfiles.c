@@ -54,7 +54,7 @@ static void add_copy(struct versionfiles *v, const struct item_record *r)
 {
     for (size_t i = 0; i < r->manifest->file_count; i++) {
         if (r->manifest->files[i].size > 0) {
-            struct planfile f = planfile_describe(r, r->file_name, i);
+            struct planfile f = planfile_locate(r, i);
 
             /* With bad pieces, a stamp does not vouch for the content. */
             f.stamp = r->complete && r->stamps != NULL && r->good == NULL
