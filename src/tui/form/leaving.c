@@ -4,6 +4,7 @@
 #include "tui/form/leaving.h"
 
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "tui/form/confirm.h"
@@ -106,6 +107,21 @@ char *leaving_copies(const struct ui *ui)
     return text;
 }
 
+/* Without -p, these commands would act on another member. */
+static void add_commands(struct dialog *d, const char *profile)
+{
+    char *open = profile == NULL || strcmp(profile, "default") == 0
+                     ? mem_strdup("p2ptui")
+                     : mem_printf("p2ptui -p %s", profile);
+    char *quit = mem_printf("%s quit", open);
+    const int width = (int)strlen(quit) + 5;
+
+    dialog_add_entry(d, open, _("reopens it"), width);
+    dialog_add_entry(d, quit, _("ends it"), width);
+    free(quit);
+    free(open);
+}
+
 void leaving_begin(struct ui *ui)
 {
     char *mark = ui->setup->options != NULL ? mark_path(ui) : NULL;
@@ -128,8 +144,7 @@ void leaving_begin(struct ui *ui)
     }
     free(only_here);
     dialog_add_blank(d);
-    dialog_add_entry(d, "p2ptui", _("reopens it"), 16);
-    dialog_add_entry(d, "p2ptui quit", _("ends it"), 16);
+    add_commands(d, ui->setup->options->profile);
     d->after = _("Always: it also starts with this computer. This page is "
                  "shown only once.");
     d->on_button = on_button;
