@@ -18,6 +18,10 @@ static const char asks_upgrade[] =
        "then, log in with --upgrade, which shows the tracker your "
        "old password");
 
+static const char is_closed[] =
+    N_("this tracker takes new accounts only by invitation. To found, restore "
+       "or move a group here, ask its operator to set sign-up = open");
+
 /* All that the plan*.c and rpc_*.c of the tracker refuse with, which
  * tests/check-po makes sure of; and the rules of trust/roster.c. A sentence has
  * one number or name at most.
@@ -41,8 +45,7 @@ static const char *const sentences[] = {
     N_("the file was withdrawn or replaced"),
     N_("a newer version was published meanwhile"),
     N_("the account is locked"),
-    N_("this tracker takes new accounts only by invitation. To found, restore "
-       "or move a group here, ask its operator to set sign-up = open"),
+    is_closed,
     asks_upgrade,
     N_("a part of the manifest is missing"),
     N_("no such item"),
