@@ -40,10 +40,11 @@ bool localcluster_fits(const struct charter *c)
 static int load_or_store(const char *dir, const char *name, char **text,
                          struct err *e)
 {
-    char *path = mem_join(dir, name);
+    char *path = mem_join(dir, name),
+         *lock_path = mem_join(dir, "cluster.lock");
     uint8_t *stored = NULL;
     int rv = fd_make_dirs(dir);
-    const int lock = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    const int lock = open(lock_path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
 
     if (rv == 0) {
         (void)flock(lock, LOCK_EX);
@@ -59,6 +60,7 @@ static int load_or_store(const char *dir, const char *name, char **text,
         err_set(e, rv, "%s: %s", path, _(err_file_text(rv)));
     }
     fd_close(lock);
+    free(lock_path);
     free(path);
     return rv;
 }
@@ -98,8 +100,8 @@ int localcluster_prepare(struct charter *c, const char *state_dir,
     if (*data_dir == NULL) {
         *data_dir = mem_printf("%s/%zu", dir, c->own + 1);
     }
-    if (rv == 0 &&
-        access(key, F_OK) != 0) { /* a new key, or the member's own */
+    /* The first key is a new one, unless this member has one already. */
+    if (rv == 0 && access(key, F_OK) != 0) {
         rv = keys_export(*data_dir, &c->secret, pin, e);
     }
     free(key);
