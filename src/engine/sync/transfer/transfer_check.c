@@ -300,6 +300,7 @@ struct absence_job {
     struct transfer *transfer; /* only used on the loop */
     struct item_record *record;
     struct bitfield *good;
+    bool is_at_original; /* so no repair writes there */
     char *error;
 };
 
@@ -315,8 +316,8 @@ static void absence_work(void *job)
                      "%u empty files or links are missing, the first is %s; %s",
                      count),
             count, first,
-            j->record->is_original ? _("share it again to publish the changes")
-                                   : _("'verify --repair' restores the copy"));
+            j->is_at_original ? _("share it again to publish the changes")
+                              : _("'verify --repair' restores the copy"));
     }
     free(first);
 }
@@ -355,6 +356,7 @@ static void finish_check(struct transfer *t, int code, const char *why,
         conclude(t, code, why, good, NULL);
         return;
     }
+    j.is_at_original = transfer_is_at_original(t);
     j.record = item_record_copy(t->record);
     t->jobs++;
     disk_submit(t->core->port, &(struct disk_job){.work = absence_work,
