@@ -18,6 +18,7 @@
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/store/provenance.h"
 #include "engine/local/store/item.h"
 #include "engine/sync/mirror/watches.h"
 #include "engine/sync/order/inquiry.h"
@@ -238,6 +239,9 @@ static void prepare_revert(struct version_query *q)
     const struct index_row *row =
         index_main(q->core->index, &j->item, INDEX_ANY_KIND);
 
+    if (row != NULL && j->is_served && row->is_away) {
+        provenance_note_revert(j->db, row);
+    }
     j->is_stalled = row != NULL && watches_stall(q->core, row, j->has_vanished);
     j->has_watch =
         row != NULL && row->is_watched && !j->is_stalled && !j->has_vanished;

@@ -12,7 +12,10 @@
 #include "engine/local/index/profiledb.h"
 #include "engine/local/store/itemrecord.h"
 #include "engine/local/store/storage_stamp.h"
+#include "util/map.h"
 #include "util/mem.h"
+
+#define REVERT_KEY "reverted %s/%s" /* directory, name */
 
 static char *edit_key(const struct item_record *r, const char *inside)
 {
@@ -117,6 +120,40 @@ bool provenance_is_original(struct profiledb *db, const char *path,
     free(author);
     free(key);
     return is;
+}
+
+void provenance_note_revert(struct profiledb *db, const struct index_row *row)
+{
+    char *key = mem_printf(REVERT_KEY, row->directory, row->file_name);
+
+    profiledb_put(db, PROFILEDB_META, key, strlen(key), row->copy, INDEX_HASH);
+    free(key);
+}
+
+static void add_revert(void *set, const struct profiledb_row *row)
+{
+    if (!row->is_damaged) {
+        (void)map_put(set, row->value, row->size, set);
+    }
+}
+
+struct map *provenance_load_reverts(struct profiledb *db, const char *directory)
+{
+    char *prefix = mem_printf(REVERT_KEY, directory, "");
+    struct map *set = map_new();
+
+    (void)profiledb_each(db, PROFILEDB_META, prefix, strlen(prefix), add_revert,
+                         set);
+    free(prefix);
+    return set;
+}
+
+void provenance_forget_reverts(struct profiledb *db, const char *directory)
+{
+    char *prefix = mem_printf(REVERT_KEY, directory, "");
+
+    profiledb_delete_prefix(db, PROFILEDB_META, prefix, strlen(prefix));
+    free(prefix);
 }
 
 bool provenance_is_own(struct profiledb *db, const struct storage_stamp *file)

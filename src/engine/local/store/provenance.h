@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* provenance: which files are the user's own, where no row says so: edits and
- * additions that an update left in a copy, and withdrawn originals. Blocks.
+/* provenance: where files came from, if no row says so: edits and additions
+ * that an update left in a copy, withdrawn originals, and reverted files.
+ * Blocks.
  */
 #ifndef P2P_ENGINE_PROVENANCE_H
 #define P2P_ENGINE_PROVENANCE_H
@@ -9,6 +10,7 @@
 
 struct index_row;
 struct item_record;
+struct map;
 struct profiledb;
 struct storage_stamp;
 
@@ -36,5 +38,12 @@ void provenance_note_original(struct profiledb *db,
  * note is dropped once nothing lies at its path. */
 bool provenance_is_original(struct profiledb *db, const char *path,
                             const char *by);
+
+/* `revert` brings back this served file while its disk is away. The set has
+ * the row->copy of those below `directory`; map_free(). */
+void provenance_note_revert(struct profiledb *db, const struct index_row *row);
+struct map *provenance_load_reverts(struct profiledb *db,
+                                    const char *directory);
+void provenance_forget_reverts(struct profiledb *db, const char *directory);
 
 #endif /* P2P_ENGINE_PROVENANCE_H */

@@ -12,6 +12,7 @@
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/store/provenance.h"
 #include "engine/sync/mirror/mirror_parts.h"
 #include "engine/sync/mirror/mirror_work.h"
 #include "engine/sync/mirror/mirrorplan.h"
@@ -50,7 +51,8 @@ static bool is_being_fetched(const struct mirror *s,
 }
 
 /* A `serve` accepts any file of the right size, however it came there. */
-static struct served_count count_served(const struct mirror *s, const char *top)
+static struct served_count count_served(const struct mirror *s, const char *top,
+                                        const struct map *reverts)
 {
     const bool is_asked = mirroranswer_is_due(&s->answer);
     struct served_count n = {0};
@@ -60,6 +62,9 @@ static struct served_count count_served(const struct mirror *s, const char *top)
 
     while ((row = index_next(s->core->index, s->group, &cursor)) != NULL) {
         const bool is_coming = is_being_fetched(s, row, path);
+        const bool is_fetched =
+            !is_asked && (!row->is_original ||
+                          map_get(reverts, row->copy, INDEX_HASH) != NULL);
         const struct dirscan_file *file;
 
         if (!(is_coming || mirror_work_path(s, row, path)) ||
@@ -68,14 +73,14 @@ static struct served_count count_served(const struct mirror *s, const char *top)
         }
         file = dirscan_find(s->plan.found, path);
         n.all++;
-        if (is_coming || (file != NULL && !row->is_original && !is_asked)) {
+        if (is_coming || (file != NULL && is_fetched)) {
             n.fetched++;
         } else if (file != NULL) {
             n.present++;
             n.unchanged +=
                 file->stamp.size == row->size &&
                 (file->stamp.mtime_ns == row->stamp.mtime_ns || is_asked);
-        } else if (!row->is_original && !is_asked) {
+        } else if (is_fetched) {
             n.awaited++;
         }
     }
@@ -125,9 +130,9 @@ static bool is_doubtful(const struct place_mount *m, uint64_t now,
 /* Whether files that are missing on the disk `now` count as deleted. They do
  * not while the disk is absent, or is being restored file by file. */
 static bool is_served_disk(const struct mirror *s, const struct place_mount *m,
-                           uint64_t now)
+                           uint64_t now, const struct map *reverts)
 {
-    const struct served_count n = count_served(s, m->path);
+    const struct served_count n = count_served(s, m->path, reverts);
 
     if (n.fetched + n.unchanged == n.all) {
         return true;
@@ -145,12 +150,13 @@ static bool is_served_disk(const struct mirror *s, const struct place_mount *m,
            (!m->is_away || s->plan.found->is_remounted);
 }
 
-static void check_disk(struct mirror *s, struct place_mount *m)
+static void check_disk(struct mirror *s, struct place_mount *m,
+                       const struct map *reverts)
 {
     uint64_t now = identity_in(s->plan.found, m->path);
     bool was_away = m->is_away;
 
-    m->is_away = !is_served_disk(s, m, now);
+    m->is_away = !is_served_disk(s, m, now, reverts);
     if (m->is_away ? !was_away : now != m->identity) {
         m->identity = m->is_away ? m->identity : now;
         place_served_store(profile_db(s->core->profile), s->disks_prefix,
@@ -211,12 +217,20 @@ static bool disks_agree(const struct mirror *s, const struct dirscan *found)
 
 static void check_disks(struct mirror *s)
 {
+    struct profiledb *db = profile_db(s->core->profile);
+    struct map *reverts = provenance_load_reverts(db, s->directory);
+    bool are_all_here = true;
     struct place_mount *m;
     size_t cursor = 0;
 
     while ((m = map_next(s->disks, &cursor, NULL, NULL)) != NULL) {
-        check_disk(s, m);
+        check_disk(s, m, reverts);
+        are_all_here &= !m->is_away;
     }
+    if (are_all_here && map_count(reverts) > 0) {
+        provenance_forget_reverts(db, s->directory);
+    }
+    map_free(reverts, NULL);
     if (is_away(s, "")) {
         set_away(
             s, P2P_ENOENT, "other_disk",
