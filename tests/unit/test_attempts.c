@@ -213,6 +213,17 @@ static void attempts_login_names_push_nothing_out(void **state)
     assert_true(attempts_login(t, "alice", "10.7.7.7", now) > 0);
 }
 
+static void attempts_invite_lasts_ten_minutes(void **state)
+{
+    struct attempts *t = *state;
+
+    assert_false(attempts_is_invited(t, "10.0.0.1", 5000));
+    attempts_invite(t, "10.0.0.1", 5000);
+    assert_false(attempts_is_invited(t, "10.0.0.2", 5000));
+    assert_true(attempts_is_invited(t, "10.0.0.1", 605000));
+    assert_false(attempts_is_invited(t, "10.0.0.1", 605001));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -222,6 +233,7 @@ int main(void)
         TEST(attempts_login_address_budget),
         TEST(attempts_login_right_is_free),
         TEST(attempts_account_budget),
+        TEST(attempts_invite_lasts_ten_minutes),
         TEST(attempts_entries_are_bounded),
         TEST(attempts_login_names_push_nothing_out),
         TEST(attempts_network_has_a_budget),
