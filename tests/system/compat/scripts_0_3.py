@@ -136,6 +136,10 @@ def first_place(lab: Lab, anna: Client, bob: Client) -> None:
             publish(anna, bob, fill(top, {'3': 3}))
         elif change == 'deleted':
             shutil.rmtree(www)
+        elif ending == 'forget':
+            fill(www, {'2': 5})
+            bob.refused('download_file club %s %s' % (name, www), 'exists')
+            os.remove(www + '/2')
         check('backup' not in main_after_get('backup'), 'a backup stays one')
         check(main_after_get('www') == ['www'], 'the first place is the main copy again')
         anna.do('wait club ' + name)

@@ -617,9 +617,6 @@ static void decide(struct order *o, struct index_row *row,
         update(o, row, ready);
         break;
     case ORDER_LEAVE:
-        if (is_further && o->attempt->claim != ITEM_CLAIM_NONE) {
-            transfer_further_promote(t);
-        }
         wait_for(o, row);
         break;
     case ORDER_COPY:

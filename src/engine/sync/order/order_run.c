@@ -15,6 +15,7 @@
 #include "engine/sync/order/order_reconcile.h"
 #include "engine/sync/order/order_search.h"
 #include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_further.h"
 #include "engine/sync/transfer/transfer_queue.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "net/loop.h"
@@ -278,6 +279,11 @@ bool order_run_take_end(struct order *o, const struct index_row *row, int code,
     }
     if (code == 0 && o->attempt->is_update && o->anew_directory != NULL) {
         say_where(o);
+    }
+    /* A former main copy that needed no update gets its role back. */
+    if (code == 0 && !o->attempt->is_new && row->role == INDEX_FURTHER &&
+        o->attempt->claim == ITEM_CLAIM_ALWAYS) {
+        transfer_further_promote(row->transfer);
     }
     /* The update of a rule brings no deleted file back; a command does. */
     if (code == 0 && has_command && o->attempt->has_joined_rule) {
