@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 """A revert neither publishes nor removes what .p2pignore excludes, also if that file is lost."""
 import os
+import shutil
 from pathlib import Path
 
 from backloglib import run_parts
@@ -37,7 +38,7 @@ class Album:
 
     def revert(self, options: str, published: str, warning: str = '') -> None:
         answer = self.anna.ask('revert club %s %s %s' % (self.name, self.first, options))
-        check(answer['ok'] and answer.get('warnings', []) == warning.split(),
+        check(answer['ok'] and set(answer.get('warnings', [])) == set(warning.split()),
               '%s: warnings %s' % (self.name, answer.get('error') or answer.get('warnings')))
         found = set(contents(self.anna, self.name))
         check(found == set(published.split()) and 'private/x' in tree(self.top),
@@ -56,6 +57,17 @@ def present(lab: Lab, anna: Client, bob: Client) -> None:
     album = Album(anna, bob, 'named')
     album.revert('--only .p2pignore', '.p2pignore a', 'kept_private')
     check(album.patterns.read_bytes() == b'*.xmp\n', '--only reverts the file itself')
+
+
+def in_the_way(lab: Lab, anna: Client, bob: Client) -> None:
+    album = Album(anna, bob, 'directory', second=b'private\n/b/secret\n')
+    fill(album.top, {'b/secret': 1})
+    album.revert('', '.p2pignore a b', 'not_reverted kept_private')
+    fill(lab.path('file'), {'notes/old': 1})
+    album = Album(anna, bob, 'file', second=b'private\nnotes\n')
+    shutil.rmtree(album.top + '/notes')
+    fill(album.top, {'notes': 1})
+    album.revert('', '.p2pignore a b', 'not_reverted')
 
 
 def lost(lab: Lab, anna: Client, bob: Client) -> None:
@@ -95,4 +107,4 @@ def lost_for_good(lab: Lab, anna: Client, bob: Client) -> None:
     check('private/x' not in wait_listed(bob, 'watched', 'next'), 'and goes on as advised')
 
 
-run(lambda: run_parts(present, lost, lost_for_good))
+run(lambda: run_parts(present, in_the_way, lost, lost_for_good))

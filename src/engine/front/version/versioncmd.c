@@ -119,9 +119,9 @@ static void publish(struct version_query *q)
     }
     if (j->publishable != NULL) {
         core_warn(q->core, c->request, "kept_private", c->group, "%s",
-                  _("Unpublished files stay so, since the .p2pignore that may "
-                    "have excluded them is gone. Check that file, then 'share' "
-                    "the folder; a watch waits until then"));
+                  _("Unpublished files stay so, since .p2pignore may no longer "
+                    "exclude all that it did. Check it, then 'share' the "
+                    "folder; a watch waits until then"));
     }
     if (j->is_served) {
         core_reply(q->core, c->request, 0, text);

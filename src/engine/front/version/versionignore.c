@@ -4,6 +4,7 @@
 #include "engine/front/version/versionignore.h"
 
 #include <dirent.h>
+#include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
@@ -178,13 +179,29 @@ static bool has_trace(const struct versionjob *j, DIR *top)
     return has;
 }
 
+/* Whether something excluded lies at `path`, or in place of its directory. */
+static bool meets_excluded(struct revert_ignore *g, int top, const char *path,
+                           bool is_directory)
+{
+    struct stat status = {0};
+
+    if (beneath_stat(top, path, &status) < 0 && errno == ENOENT) {
+        return false;
+    }
+    if (exclusion_is_ignored(&g->rules, path, S_ISDIR(status.st_mode))) {
+        return true;
+    }
+    /* A directory in a file's way is renamed, and may escape its patterns. */
+    g->is_unsure |= S_ISDIR(status.st_mode) && !is_directory;
+    return false;
+}
+
 /* Returns how many chosen files of `r` are excluded and lie on the disk. */
 static unsigned spare(struct revert_ignore *g, const struct item_record *r,
                       int top)
 {
     const struct manifest *m = r->manifest;
     unsigned count = 0;
-    struct stat status;
 
     for (size_t i = 0; m->is_directory && i < m->file_count + m->extra_count;
          i++) {
@@ -194,9 +211,7 @@ static unsigned spare(struct revert_ignore *g, const struct item_record *r,
 
         if (is_patterns ? !g->is_named
                         : g->rules.patterns != NULL &&
-                              beneath_stat(top, inside, &status) == 0 &&
-                              exclusion_is_ignored(&g->rules, inside,
-                                                   S_ISDIR(status.st_mode))) {
+                              meets_excluded(g, top, inside, f.is_directory)) {
             (void)map_put_text(g->spared, f.path, g);
             count +=
                 !is_patterns && i < m->file_count && choice_has(r->chosen, i);
@@ -232,7 +247,7 @@ bool versionignore_open(struct versionjob *j, const struct item_record *r)
     } else if (rv < 0 && !g->is_named &&
                (rv == P2P_EINVAL || has_trace(j, top))) {
         g->is_lost = true;
-        g->is_unsure = was_unpublished(j);
+        g->is_unsure |= was_unpublished(j);
         g->target = j->version;
         g->manifest = manifest_ref(j->manifest);
         is_ready = versionignore_resume(j);

@@ -19,7 +19,7 @@ struct revert_ignore {
     unsigned unreverted; /* files of the version among those */
     bool is_named;       /* by --only */
     bool is_lost;
-    bool is_unsure; /* `rules` may lack patterns of the lost one */
+    bool is_unsure; /* `rules` may not cover all private files */
 
     /* The search for a sound one. */
     const struct version *target; /* the job's own meanwhile; else NULL */
