@@ -40,6 +40,22 @@ static bool has_manager(void)
     return is_there;
 }
 
+/* Without polkit, logind refuses enable-linger even to a user who lingers. */
+static bool lingers(void)
+{
+    static const char *const enable[] = {"loginctl", "--no-ask-password",
+                                         "enable-linger", NULL};
+    char user[sizeof "4294967295"];
+    const char *show[] = {"loginctl", "show-user", "--property=Linger", user,
+                          NULL};
+    struct child c;
+
+    snprintf(user, sizeof user, "%u", (unsigned)getuid());
+    return run(enable) || (child_start(&c, show[0], show) == 0 &&
+                           child_end(&c, USERUNIT_WAIT_MS) == 0 &&
+                           strstr(c.said, "Linger=yes") != NULL);
+}
+
 /* It lies with the data; enabling makes the links to it. */
 static char *path_of(const struct userunit *u, const char *data_dir)
 {
@@ -94,12 +110,10 @@ static bool write_unit(const struct userunit *u, const char *path,
 bool userunit_add(const struct userunit *u, const char *data_dir,
                   const char *const *argv)
 {
-    static const char *const linger[] = {"loginctl", "--no-ask-password",
-                                         "enable-linger", NULL};
     char *path;
     bool runs;
 
-    if (!has_manager() || !run(linger)) {
+    if (!has_manager() || !lingers()) {
         return false;
     }
     path = path_of(u, data_dir);
