@@ -84,9 +84,23 @@ static void make_index(void)
 
 /* ---- What all contexts share ------------------------------------------- */
 
+/* OpenSSL has the post-quantum key exchange from 3.5 on, and refuses a list
+ * with it before. A star sends a key share at once: older peers need no second
+ * try. */
+static bool set_groups(SSL_CTX *c, const char *classic)
+{
+    static const char hybrid[] = "*X25519MLKEM768:*";
+    char *list = mem_printf("%s%s", hybrid, classic);
+    const bool is_set = SSL_CTX_set1_groups_list(c, list) == 1 ||
+                        SSL_CTX_set1_groups_list(c, list + strlen(hybrid)) == 1;
+
+    ERR_clear_error();
+    free(list);
+    return is_set;
+}
+
 static SSL_CTX *new_ssl_ctx(void)
 {
-    char groups[] = "X25519:P-256"; /* OpenSSL's macro casts const away */
     SSL_CTX *c = SSL_CTX_new(TLS_method());
 
     must(c != NULL && SSL_CTX_set_min_proto_version(c, TLS1_3_VERSION) == 1 &&
@@ -94,7 +108,7 @@ static SSL_CTX *new_ssl_ctx(void)
     must(SSL_CTX_set_ciphersuites(c, "TLS_AES_128_GCM_SHA256:"
                                      "TLS_AES_256_GCM_SHA384:"
                                      "TLS_CHACHA20_POLY1305_SHA256") == 1);
-    must(SSL_CTX_set1_groups_list(c, groups) == 1);
+    must(set_groups(c, "X25519:P-256"));
 
     /* A resumed session skips the proof that one has the key. In TLS 1.3
      * NO_TICKET alone still hands out tickets that point into the cache. */
@@ -325,10 +339,10 @@ struct tlsctx *tlsctx_new_peer_server(tlsctx_find_cb find, void *arg)
 static struct tlsctx *new_web(void)
 {
     struct tlsctx *t = new_tlsctx(WEB_SERVER);
-    char groups[] = "X25519:P-256:P-384"; /* TLS 1.2 needs the key's own */
 
+    /* TLS 1.2 needs the key's own curve. */
     must(SSL_CTX_set_min_proto_version(t->ssl_ctx, TLS1_2_VERSION) == 1 &&
-         SSL_CTX_set1_groups_list(t->ssl_ctx, groups) == 1 &&
+         set_groups(t->ssl_ctx, "X25519:P-256:P-384") &&
          SSL_CTX_set_cipher_list(t->ssl_ctx, "ECDHE+AES128+AESGCM:ECDHE+AESGCM:"
                                              "ECDHE+CHACHA20") == 1);
     return t;
