@@ -39,6 +39,7 @@ struct guide_talk {
     char *me;           /* who was logged in before, or NULL */
     char *tracker;      /* in use before, or NULL */
     char *user, *password;
+    bool hosts; /* the tracker of this computer was started */
 };
 
 /* ---- Talking ------------------------------------------------------------ */
@@ -340,8 +341,23 @@ static bool meet(struct guide_talk *t)
     if (t->tracker != NULL && strcmp(t->tracker, _("this computer")) != 0) {
         return reach(t);
     }
-    if (!CALL(t, COMMAND_HOST_START)) {
+    t->hosts = CALL(t, COMMAND_HOST_START, .number = 1); /* before the router */
+    return t->hosts;
+}
+
+/* The router has been asked meanwhile. The recovery note needs its address too.
+ */
+static bool await_router(struct guide_talk *t)
+{
+    if (!CALL(t, COMMAND_HOST)) {
         return false;
+    }
+    if (t->note.count > 0 && rows_value(&t->note, "addresses") == NULL &&
+        rows_value(&t->last->rows, "addresses") != NULL &&
+        strcmp(field(&t->last->rows, "reach"), "computer") != 0) {
+        *(struct row_field *)rows_add(&t->note) = (struct row_field){
+            .key = mem_strdup("addresses"),
+            .value = mem_strdup(field(&t->last->rows, "addresses"))};
     }
     say("%s %s", field(&t->last->rows, "news"),
         field(&t->last->rows, "advice"));
@@ -378,7 +394,8 @@ static bool invite(struct guide_talk *t, char *group, const char *name)
 {
     char *text;
 
-    if (!CALL(t, COMMAND_INVITE, .group = group)) {
+    if ((t->hosts && !await_router(t)) ||
+        !CALL(t, COMMAND_INVITE, .group = group)) {
         return false;
     }
     if (rows_value(&t->last->rows, "limit") != NULL) {

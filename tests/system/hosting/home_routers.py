@@ -4,6 +4,8 @@
 no, and those that talk nonsense. Each story has a home of its own."""
 import contextlib
 import os
+import pathlib
+import signal
 import subprocess
 import sys
 import threading
@@ -12,6 +14,9 @@ from concurrent.futures import ThreadPoolExecutor
 import clientlib
 import netlab
 from clientlib import HomeLab, check, wait_for
+
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), '../../tui'))
+import screenlib  # noqa: E402
 
 ON = ['--set', 'net.router=on']
 WIRING = threading.Lock()
@@ -153,6 +158,10 @@ def trial(home):
           'no router is asked while all trackers are on the loopback')
     two.do('move_group lab ' + two.do('host start')['line'])
     wait_for(lambda: len(home.router.passed_on()) == 2, 'both ports of who hosts')
+    if two.do('host')['confined'] == 'yes':
+        states = [pathlib.Path('/proc/%d/status' % pid).read_text() for pid in one.host.pids()]
+        check(['Seccomp:\t2' in text for text in states if 'p2p-router' in text] == [True] * 2,
+              'both router helpers are confined')
 
 
 def silent(home):
@@ -162,6 +171,27 @@ def silent(home):
           'a router that says nothing: the user is asked for its address')
     check(one.do('host start home.example')['line'].startswith('p2p:home.example,192.168.'),
           'which is in the line then')
+
+
+def first(home):
+    """The first share is made while the router is asked, however long that takes."""
+    home.router.open_ports(home.lab.dir, pmp='no')
+    one = home.computer()
+    one.do('host')
+    one.stop()
+    with screenlib.Stage(home.lab) as stage:
+        path = clientlib.make_file(home.lab.path('film'), 1)
+        shell = stage.screen('alice', size=(200, 50), host=one.host,
+                             options=('--state-dir', one.state, *ON, 'share', path))
+        for question in 'Name of the group', 'Your name', 'Your password', 'Meet at':
+            shell.wait(question)
+            shell.type('\r')
+        helper = wait_for(lambda: process_named(one.host, 'p2p-router'), 'the helper')
+        os.kill(helper, signal.SIGSTOP)
+        wait_for(lambda: 'items: 1' in home.lab.operate(one, 'status').stdout, 'the share')
+        os.kill(helper, signal.SIGCONT)
+        print(shell.wait('p2p:' + home.router.address, 'note.*tracker ' + home.router.address))
+    one.start()
 
 
 def brief(home):
@@ -219,10 +249,11 @@ def odd(home):
 def main():
     if netlab.MINIUPNPD is None:
         netlab.skip('miniupnpd is not installed')
+    screenlib.require_tmux()
     stories = dict(brief=brief, **dict.fromkeys(ODD, odd))  # the long ones first
     stories.update(pmp=real, pcp=real, upnp=real, changes=changes, refuses=refuses,
                    gives_up=gives_up, off=off, trial=trial, silent=silent,
-                   e729=conflict, e501=conflict, nonce=nonce)
+                   e729=conflict, e501=conflict, nonce=nonce, first=first)
     with netlab.Net() as net, HomeLab() as lab, ThreadPoolExecutor(4) as pool:
         def play(name):
             home = Home(net, lab, name)

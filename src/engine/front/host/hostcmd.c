@@ -137,6 +137,12 @@ static void after_child(struct hostjob *j, const struct err *e,
     }
 }
 
+/* Its sender has work to do while the router is asked. */
+static bool is_early(const struct hostjob *j)
+{
+    return j->command->kind == COMMAND_HOST_START && j->command->number == 1;
+}
+
 static void after_news(struct hostjob *j, void (*next)(struct hostjob *j))
 {
     j->next = next;
@@ -278,6 +284,13 @@ static void on_news(void *arg)
     size_t cursor = 0;
 
     report_running(h);
+    LIST_FOREACH(j, &h->jobs, link)
+    {
+        if (timer_is_running(j->wait) &&
+            (is_early(j) || !hosting_is_asking(h->hosting))) {
+            timer_start(j->wait, 0);
+        }
+    }
     if (hosting_is_asking(h->hosting)) {
         return;
     }
@@ -285,12 +298,6 @@ static void on_news(void *arg)
     serve_recovery(h);
     while ((g = map_next(h->core->groups, &cursor, NULL, NULL)) != NULL) {
         hostcmd_tell_group(h, g);
-    }
-    LIST_FOREACH(j, &h->jobs, link)
-    {
-        if (timer_is_running(j->wait)) {
-            timer_start(j->wait, 0);
-        }
     }
 }
 
@@ -327,7 +334,7 @@ void hostcmd_show(struct core *c, const struct command *command)
 static void on_probed(void *arg, int code, const char *text, json_t *result)
 {
     (void)result;
-    if (code < 0) {
+    if (code < 0 || is_early(arg)) {
         job_end(arg, code, text);
     } else {
         after_news(arg, describe);
@@ -365,7 +372,7 @@ static void on_reached(void *arg, int code, const char *text)
 
 static void reach(struct hostjob *j)
 {
-    const struct hostnews *n = hosting_news(j->core->host->hosting);
+    const struct hostnews *n = hosting_early_news(j->core->host->hosting);
     struct invitation line;
 
     if (n == NULL) {

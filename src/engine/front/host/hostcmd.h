@@ -41,6 +41,7 @@ void hostcmd_recovery_push(struct hostcmd *h, const char *pin,
 void hostcmd_cancel_all(struct hostcmd *h);
 
 void hostcmd_show(struct core *c, const struct command *command);
+/* With `number` 1 it answers before the router does, and without rows. */
 void hostcmd_start(struct core *c, const struct command *command);
 void hostcmd_stop(struct core *c, const struct command *command);
 void hostcmd_relay(struct core *c, const struct command *command);

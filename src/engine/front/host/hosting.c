@@ -29,7 +29,7 @@ static void hang_up(struct hosting *h)
     h->readable = NULL;
     fd_close(h->fd);
     h->fd = -1;
-    h->news.router = PORTMAP_ASKING;
+    h->news = (struct hostnews){.router = PORTMAP_ASKING};
 }
 
 static void on_readable(void *arg)
@@ -68,6 +68,11 @@ bool hosting_is_asking(const struct hosting *h)
 const struct hostnews *hosting_news(const struct hosting *h)
 {
     return h->news.router != PORTMAP_ASKING ? &h->news : NULL;
+}
+
+const struct hostnews *hosting_early_news(const struct hosting *h)
+{
+    return h->news.local.port != 0 ? &h->news : NULL;
 }
 
 struct hosting *hosting_new(struct core *c, void (*cb)(void *arg), void *arg)
