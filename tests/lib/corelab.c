@@ -173,6 +173,11 @@ void session_retry(struct session *s)
     (void)s;
 }
 
+bool session_is_writable_at(const struct session *s, const char *pin)
+{
+    return session_is_in_at(s, pin);
+}
+
 bool session_is_in_at(const struct session *s, const char *pin)
 {
     return s->lab->is_logged_in &&

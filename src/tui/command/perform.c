@@ -435,7 +435,7 @@ static void say_failed(struct ui *ui, const struct action *a,
         return;
     }
     /* The engine keeps it until a tracker answers: nothing is to be decided. */
-    if (e->code == P2P_ENOTRACKER &&
+    if ((e->code == P2P_ENOTRACKER || e->code == P2P_ENOMAJORITY) &&
         (r->kind == COMMAND_DOWNLOAD_FILE || r->kind == COMMAND_UNPUBLISH ||
          r->kind == COMMAND_LEAVE_GROUP)) {
         ui_notice_about(ui, NOTICE_WARNING, r->group, "%s",

@@ -149,6 +149,8 @@ size_t session_primary(const struct session *s);
 /* ---- The tracker with a pin ---------------------------------------------- */
 
 bool session_is_in_at(const struct session *s, const char *pin);
+/* And it has a majority, if it is a cluster. */
+bool session_is_writable_at(const struct session *s, const char *pin);
 /* "host:port"; the pin itself when no address is known. */
 const char *session_address_at(const struct session *s, const char *pin);
 /* The host alone, when no other tracker is there; and back, or NULL. */

@@ -94,6 +94,13 @@ bool session_is_in_at(const struct session *s, const char *pin)
     return u != NULL && uplinks_is_in(u);
 }
 
+bool session_is_writable_at(const struct session *s, const char *pin)
+{
+    const struct uplink *u = uplinks_serving(&s->list, pin);
+
+    return u != NULL && uplinks_is_in(u) && !uplink_vigil(u)->is_read_only;
+}
+
 const char *session_address_at(const struct session *s, const char *pin)
 {
     const struct uplink *u = uplinks_serving(&s->list, pin);

@@ -149,7 +149,11 @@ void errand_resume(void *errand, int code, const char *text)
     bool is_last = e->next == errand_done;
 
     e->group = group_find_id(e->core, e->group_id);
-    if (code != 0) {
+    if (e->defer != NULL && e->group != NULL &&
+        route_must_defer(e->core, e->command->group, code)) {
+        err_set(&e->trouble, code, "%s", text != NULL ? text : err_text(code));
+        e->defer(e);
+    } else if (code != 0) {
         errand_fail(e, code, text);
     } else if (!is_last && e->core->is_stopping) {
         errand_fail(e, P2P_ECANCELED, _("p2ptui is stopping"));

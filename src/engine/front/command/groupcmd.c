@@ -163,7 +163,7 @@ static void suspend(void *errand)
 
 static void remove_later(struct errand *e)
 {
-    if (e->trouble.code == P2P_ENOTRACKER) {
+    if (route_must_defer(e->core, e->command->group, e->trouble.code)) {
         suspend(e);
     }
     if (e->has_suspended) {
@@ -193,6 +193,7 @@ static void remove_member(struct errand *e)
     }
     whom = errand_may(e, ROSTER_ADMIN) ? errand_member(e) : NULL;
     if (whom != NULL) {
+        e->defer = remove_later;
         decide(e, whom, ROSTER_NOBODY, take_out);
     }
 }
@@ -228,6 +229,7 @@ static void leave(struct errand *e)
     int code = e->trouble.code;
 
     if (code == 0) {
+        e->defer = leave;
         decide(e, group_me(e->group), ROSTER_NOBODY, take_out);
     } else if (code == P2P_EACCES || code == P2P_EEXIST || code == P2P_ENOENT ||
                code == P2P_EVERIFY || code == P2P_ENOTLOGIN) {
@@ -236,7 +238,7 @@ static void leave(struct errand *e)
                    _("You left %s on this computer. The others were not told: "
                      "its tracker does not accept changes."),
                    e->command->group);
-    } else if (code == P2P_ENOTRACKER &&
+    } else if (route_must_defer(e->core, e->command->group, code) &&
                group_me(e->group)->role < ROSTER_OWNER &&
                !group_is_damaged(e->group)) {
         chores_leave_later(e->group); /* an owner's leave needs the password */

@@ -4,6 +4,7 @@
 #include "engine/front/command/unpublish.h"
 
 #include <stdlib.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "engine/core/state/core.h"
@@ -24,6 +25,13 @@
 #include "util/err.h"
 #include "util/hex.h"
 #include "util/intl.h"
+#include "util/mem.h"
+
+/* A withdrawal that no tracker has taken, and why. */
+struct deferred_withdrawal {
+    struct core_request *request;
+    struct err cause;
+};
 
 static void answer(struct core_request *r, int code, const char *text)
 {
@@ -90,7 +98,8 @@ static bool find_newest(const struct core_request *r, const struct catalog *k,
 static void on_stored(void *arg, int code, const char *text,
                       const struct catalog *k)
 {
-    struct core_request *r = arg;
+    struct deferred_withdrawal *d = arg;
+    struct core_request *r = d->request;
     const struct group *g = group_find(r->core, r->group);
     struct listing l;
     struct err e;
@@ -99,24 +108,32 @@ static void on_stored(void *arg, int code, const char *text,
         answer(r, code, text);
     } else if (g != NULL && find_newest(r, k, &l) &&
                withdraw_here(r->core, g, &l)) {
-        err_set(&e, P2P_ENOTRACKER,
+        err_set(&e, d->cause.code,
                 _("%s is withdrawn for the members you can reach. The others "
                   "see it until the tracker is told, which p2ptui keeps "
                   "trying: %s"),
-                l.name, route_absence(r->core, r->group));
+                l.name, d->cause.text);
         answer(r, e.code, e.text);
     } else {
-        answer(r, P2P_ENOTRACKER, route_absence(r->core, r->group));
+        answer(r, d->cause.code, d->cause.text);
     }
+    free(d);
 }
 
 static void on_done(void *arg, int code, const char *text)
 {
     struct core_request *r = arg;
 
-    if (code == P2P_ENOTRACKER &&
+    if (route_must_defer(r->core, r->group, code) &&
         !inflight_is_canceled(r->core->inflight, r->request)) {
-        filelist_ask_stored(r->core->files, r->group, r->name, on_stored, r);
+        struct deferred_withdrawal *d = mem_alloc(sizeof *d);
+
+        if (code == P2P_ENOTRACKER) {
+            text = route_absence(r->core, r->group);
+        }
+        d->request = r;
+        err_set(&d->cause, code, "%s", text != NULL ? text : _(err_text(code)));
+        filelist_ask_stored(r->core->files, r->group, r->name, on_stored, d);
     } else {
         answer(r, code, text);
     }

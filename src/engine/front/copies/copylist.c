@@ -130,6 +130,21 @@ static void ask_members(struct copy_query *q)
     free(q);
 }
 
+/* Only members know of an item that was shared without a majority. */
+static void take_answer(struct copy_query *q, const json_t *copies)
+{
+    struct core *c = q->errand->core;
+    const char *group = q->errand->command->group;
+    json_t *near = NULL;
+
+    if (json_array_size(copies) == 0 && route_is_read_only(c, group)) {
+        near = lan_copy_list(c->lan, group_find(c, group),
+                             q->files.files[q->done].hash);
+    }
+    take_file(q, near != NULL ? near : copies);
+    json_decref(near);
+}
+
 static void ask(struct copy_query *q);
 
 static void on_answer(void *arg, int code, const char *text, json_t *result)
@@ -158,7 +173,7 @@ static void on_answer(void *arg, int code, const char *text, json_t *result)
     }
     for (size_t i = 0; i < json_array_size(page) && q->done < q->files.count;
          i++) {
-        take_file(q, json_array_get(page, i));
+        take_answer(q, json_array_get(page, i));
     }
     ask(q);
 }

@@ -373,7 +373,7 @@ static void ask_holders(struct copywait *w)
     json_t *question = json_pack("{s:s,s:s,s:o}", "hash", w->hash, "ticket",
                                  w->ticket, "known", json_copy(w->known));
 
-    if (!route_is_open(w->core, w->command->group)) {
+    if (!route_is_writable(w->core, w->command->group)) {
         lan_copy_ask(w->core->lan, group_find(w->core, w->command->group),
                      question);
     }

@@ -188,6 +188,17 @@ static void add_group(struct core *c, const struct group *g, struct rows *list)
                !hostcmd_is_down(c->host) &&
                is_tried(c->session, group_pin(g))) {
         add_no_tracker(c, g, list);
+    } else if (route_is_read_only(c, name)) {
+        status_add(list, (struct status_entry){
+                             .kind = STATUS_NO_TRACKER,
+                             .group = name,
+                             .key = err_word(P2P_ENOMAJORITY),
+                             .cause = err_word(P2P_ENOMAJORITY),
+                             .message = mem_printf(
+                                 _("The trackers of %s have no majority. "
+                                   "Sharing and downloads continue; changes to "
+                                   "the group need more of them to run."),
+                                 name)});
     }
 }
 

@@ -12,6 +12,7 @@
 #include "engine/group/history/groupnews.h"
 #include "engine/group/history/groupstate.h"
 #include "engine/group/history/headcheck.h"
+#include "engine/group/history/route.h"
 #include "engine/group/history/suspension.h"
 #include "engine/local/profile/profile.h"
 #include "net/loop.h"
@@ -159,7 +160,8 @@ static void on_left(void *arg, int code, const char *text, struct group *g)
     char why[ERR_TEXT_MAX];
 
     (void)arg;
-    if (code != 0 && code != P2P_ECANCELED && code != P2P_ENOTRACKER) {
+    if (code != 0 && code != P2P_ECANCELED &&
+        !route_must_defer(g->core, g->name, code)) {
         core_notice(g->core, NOTICE_WARNING, g->name, NULL,
                     _("The tracker has not taken your leave from %s: %s"),
                     g->name, core_explain(code, text, why));

@@ -91,6 +91,25 @@ bool route_is_open(const struct core *c, const char *label)
     return c->session != NULL && session_is_in_at(c->session, r.pin);
 }
 
+bool route_is_read_only(const struct core *c, const char *label)
+{
+    return route_is_open(c, label) && !route_is_writable(c, label);
+}
+
+bool route_is_writable(const struct core *c, const char *label)
+{
+    struct route r = route_of(c, label);
+
+    return c->session != NULL && session_is_writable_at(c->session, r.pin);
+}
+
+/* A change times out if the majority is lost while it is under way. */
+bool route_must_defer(const struct core *c, const char *label, int code)
+{
+    return code == P2P_ENOTRACKER || code == P2P_ENOMAJORITY ||
+           (code == P2P_ETIMEDOUT && route_is_read_only(c, label));
+}
+
 const char *route_absence(const struct core *c, const char *label)
 {
     struct route r = route_of(c, label);

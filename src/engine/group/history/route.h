@@ -35,7 +35,17 @@ void route_relabel(const struct core *c, const char *pin, json_t *object);
 bool route_is_open(const struct core *c, const char *label);
 int64_t route_time(const struct core *c, const char *label);
 
-/* Why I am not: never NULL, and borrowed until the loop runs on. */
+/* I am logged in there, but at a member of a cluster that has no majority. */
+bool route_is_read_only(const struct core *c, const char *label);
+
+/* Open, and not read-only. Otherwise members pass changes on themselves. */
+bool route_is_writable(const struct core *c, const char *label);
+
+/* Whether a change that failed with `code` only waits for a writable tracker.
+ */
+bool route_must_defer(const struct core *c, const char *label, int code);
+
+/* Why it is not open: never NULL, and borrowed until the loop runs on. */
 const char *route_absence(const struct core *c, const char *label);
 
 /* uplink_heard_ms() of the address of that tracker that was heard last. */

@@ -348,7 +348,7 @@ void groupfiles_clear(struct groupfiles *s, json_t *by_hash)
 
 const struct group *groupfiles_away(const struct groupfiles *s)
 {
-    return s->lan->ops != NULL && !route_is_open(s->core, s->group)
+    return s->lan->ops != NULL && !route_is_writable(s->core, s->group)
                ? group_find(s->core, s->group)
                : NULL;
 }
@@ -357,14 +357,16 @@ bool groupfiles_has_neighbours(const struct groupfiles *s)
 {
     const struct group *g = groupfiles_away(s);
 
-    return g != NULL && s->lan->ops->has_any(s->lan->arg, g);
+    return g != NULL && !route_is_open(s->core, s->group) &&
+           s->lan->ops->has_any(s->lan->arg, g);
 }
 
 bool groupfiles_seek(const struct groupfiles *s, int code)
 {
-    const struct group *g = code == P2P_ENOTRACKER || code == P2P_ETIMEDOUT
-                                ? groupfiles_away(s)
-                                : NULL;
+    const struct group *g =
+        route_must_defer(s->core, s->group, code) || code == P2P_ETIMEDOUT
+            ? groupfiles_away(s)
+            : NULL;
 
     return g != NULL && s->lan->ops->seek(s->lan->arg, g);
 }
@@ -374,9 +376,12 @@ void groupfiles_take_offers(struct groupfiles *s)
     const struct group *g = groupfiles_away(s);
 
     if (g != NULL && groupfiles_load(s) != NULL) {
-        s->is_nearby = true;
-        groupfiles_set_confirmed(s, false);
-        groupfiles_clear(s, s->holders);
+        /* The list of a read-only tracker stays valid beside the offers. */
+        if (!route_is_open(s->core, s->group)) {
+            s->is_nearby = true;
+            groupfiles_set_confirmed(s, false);
+            groupfiles_clear(s, s->holders);
+        }
         catalog_begin_offers(s->catalog);
         s->lan->ops->list(s->lan->arg, g, s->catalog);
         catalog_end_offers(s->catalog);

@@ -3,6 +3,7 @@
 
 #include "engine/group/list/listround.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -13,6 +14,7 @@
 #include "engine/group/list/groupfiles.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/index.h"
+#include "engine/local/store/serials.h"
 #include "net/loop.h"
 #include "util/clock.h"
 #include "util/err.h"
@@ -256,8 +258,9 @@ static void seek(struct listround *r, int code, const char *text)
     err_set(&r->away, code, "%s", text != NULL ? text : _(err_text(code)));
     state_move(&r->round, ROUND_SEEKING);
     timer_start(r->seeking, groupfiles_has_neighbours(r->files) ? GATHER_MS
-                            : r->has_sought ? LISTROUND_GLANCE_MS
-                                            : LISTROUND_SEEK_MS);
+                            : r->has_sought || code == P2P_ENOMAJORITY
+                                ? LISTROUND_GLANCE_MS
+                                : LISTROUND_SEEK_MS);
     start_ticking(r);
     if (has_waited_enough(r) && !groupfiles_has_neighbours(r->files)) {
         stop_waiting(r);
@@ -269,7 +272,8 @@ static struct group *go_on(struct listround *r, int code, const char *text)
 {
     struct group *g = NULL;
 
-    if (r->is_for_command && groupfiles_seek(r->files, code)) {
+    if (r->is_for_command && !route_is_open(r->core, r->files->group) &&
+        groupfiles_seek(r->files, code)) {
         seek(r, code, text);
     } else if (code != 0) {
         end_round(r, code, text);
@@ -390,12 +394,12 @@ static void end_seeking(void *arg)
     }
 }
 
-/* When the tracker's history is another or a false one, its files are judged by
- * the one that is known here. */
+/* When the tracker's history is another, a false or a stale one, its files are
+ * judged by the one that is known here. */
 static struct group *after_sync(struct listround *r, int code, const char *text)
 {
-    bool goes_on =
-        code == P2P_EVERIFY && group_find(r->core, r->files->group) != NULL;
+    bool goes_on = (code == P2P_EVERIFY || code == P2P_ENOMAJORITY) &&
+                   group_find(r->core, r->files->group) != NULL;
 
     return go_on(r, goes_on ? 0 : code, text);
 }
@@ -412,10 +416,15 @@ static void end_list(struct listround *r, struct group *g)
 {
     struct groupfiles *s = r->files;
 
-    s->has_gap = r->has_sought = false;
+    s->has_gap = false;
+    r->has_sought &= route_is_read_only(r->core, s->group);
     groupfiles_set_confirmed(s, true);
     groupfiles_clear(s, s->holders);
-    if (catalog_totals(s->catalog)->ahead == 0) {
+    groupfiles_take_offers(s);
+    if (r->is_for_command && !r->has_sought &&
+        groupfiles_seek(s, P2P_ENOMAJORITY)) {
+        seek(r, P2P_ENOMAJORITY, NULL); /* members may have shared more */
+    } else if (catalog_totals(s->catalog)->ahead == 0) {
         begin_checking(r);
     } else if (r->is_for_command) {
         state_move(&r->round, ROUND_CATCHING_UP);
@@ -424,6 +433,28 @@ static void end_list(struct listround *r, struct group *g)
         group_doubt(g);
         begin_checking(r);
     }
+}
+
+/* A read-only tracker still lists what was withdrawn among the members. Take
+ * that out of a page; true if there was any. */
+static bool omit_withdrawn(const struct groupfiles *s, json_t *items)
+{
+    const size_t count = json_array_size(items);
+
+    for (size_t i = count; i-- > 0;) {
+        json_t *row = json_array_get(items, i);
+        struct listing l = {.serial =
+                                (uint64_t)core_json_integer(row, "serial")};
+        const char *by = "", *name = "";
+
+        (void)json_unpack(row, "{s:s,s:s}", "by_id", &by, "name", &name);
+        snprintf(l.by, sizeof l.by, "%s", by);
+        snprintf(l.name, sizeof l.name, "%s", name);
+        if (serials_is_withdrawn(s->seen, &l) || serials_is_gone(s->seen, &l)) {
+            json_array_remove(items, i);
+        }
+    }
+    return json_array_size(items) < count;
 }
 
 /* A difference that breaks off leaves the old revision: taking it again from
@@ -436,6 +467,11 @@ static void take_page(struct listround *r, json_t *page, bool is_last)
 
     if (removed == NULL) {
         r->has_base = true;
+        s->head.revision = -1;
+    }
+    if (route_is_read_only(r->core, s->group) &&
+        omit_withdrawn(s, json_object_get(page, "items"))) {
+        r->has_base = false; /* the next list has to be whole again */
         s->head.revision = -1;
     }
     catalog_take(s->catalog, page);
@@ -685,6 +721,12 @@ bool listround_is_checking(const struct listround *r)
 
 bool listround_turn_to_neighbours(struct listround *r)
 {
+    if (route_is_read_only(r->core, r->files->group)) {
+        r->has_sought = true;
+        listround_stop_seeking(r);
+        groupfiles_take_offers(r->files);
+        return true;
+    }
     if (r->round.now == ROUND_IDLE || r->round.now == ROUND_CHECKING ||
         !groupfiles_has_neighbours(r->files)) {
         return false;

@@ -179,7 +179,7 @@ static bool count_away(struct lan *l)
     l->away = 0;
     while ((g = map_next(l->core->groups, &cursor, NULL, NULL)) != NULL) {
         has_use |= !is_trial(l->core, g);
-        l->away += !route_is_open(l->core, group_name(g));
+        l->away += !route_is_writable(l->core, group_name(g));
     }
     return has_use && l->uses_beacons;
 }

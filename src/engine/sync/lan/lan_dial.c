@@ -31,7 +31,7 @@ static int64_t now_of(const struct lan *l)
 
 static bool is_away(const struct lan *l, const struct group *g)
 {
-    return !route_is_open(l->core, group_name(g));
+    return !route_is_writable(l->core, group_name(g));
 }
 
 /* ---- One address -------------------------------------------------------- */

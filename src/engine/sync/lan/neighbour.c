@@ -101,7 +101,7 @@ static const struct group *away_group(const struct neighbour *n,
 {
     const struct group *g = group_of(n, l);
 
-    return g != NULL && !route_is_open(n->core, group_name(g)) ? g : NULL;
+    return g != NULL && !route_is_writable(n->core, group_name(g)) ? g : NULL;
 }
 
 /* Without an address he is met through a hub. */
@@ -365,7 +365,7 @@ void neighbour_tell_history(struct neighbour *n, const struct group *g,
         return;
     }
     s = state_in(n, g);
-    s->are_we_away = !route_is_open(n->core, group_name(g));
+    s->are_we_away = !route_is_writable(n->core, group_name(g));
     memcpy(s->our_head, h->head, sizeof s->our_head);
     params = lanmsg_write_history(group_id(g), h);
     json_object_set_new(params, "away", json_boolean(s->are_we_away));
@@ -389,7 +389,7 @@ static bool is_head_due(const struct neighbour *n, const struct group *g)
 
     return s == NULL || strcmp(s->our_head, head) != 0 ||
            (s->his_length > 0 && strcmp(s->his_head, head) != 0) ||
-           s->are_we_away == route_is_open(n->core, group_name(g));
+           s->are_we_away == route_is_writable(n->core, group_name(g));
 }
 
 void neighbour_look(struct neighbour *n)

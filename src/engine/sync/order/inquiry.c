@@ -180,8 +180,8 @@ static bool ask_next_neighbour(struct inquiry *q)
 {
     uint64_t next = lan_next_holder(q->core->lan, q->listing.hash, q->holder);
 
-    if (next == 0 || session_is_in_at(q->core->session, q->pin) ||
-        q->tries++ == INQUIRY_NEIGHBOURS) {
+    if (next == 0 || session_is_writable_at(q->core->session, q->pin) ||
+        q->tries++ >= INQUIRY_NEIGHBOURS) {
         return false;
     }
     q->holder = next;

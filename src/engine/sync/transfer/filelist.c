@@ -620,11 +620,17 @@ static const struct index_row *whole_row(const struct groupfiles *s,
     return row != NULL && transfer_row_is_whole(row) ? row : NULL;
 }
 
+/* Whether the tracker counts its holders now. */
+static bool is_counted(const struct groupfiles *s, const struct catalog_file *f)
+{
+    return s->is_confirmed && !f->is_nearby;
+}
+
 /* Others are online only as far as the tracker or members say so now. */
 static uint32_t copies_online(const struct groupfiles *s,
                               const struct catalog_file *f)
 {
-    const uint32_t told = s->is_confirmed ? f->copies.online : f->near_seeders;
+    const uint32_t told = is_counted(s, f) ? f->copies.online : f->near_seeders;
     const struct index_row *own = told == 0 ? whole_row(s, f) : NULL;
 
     return own != NULL ? own->is_offered : told;
@@ -695,8 +701,8 @@ static void fill_row(const struct group_list *list,
     row->files_added = f->added;
     row->is_orphan = f->is_orphan;
     row->is_relisted = f->is_relisted;
-    row->seeders = s->is_confirmed ? f->seeders : f->near_seeders;
-    row->leechers = s->is_confirmed ? f->leechers : f->near_leechers;
+    row->seeders = is_counted(s, f) ? f->seeders : f->near_seeders;
+    row->leechers = is_counted(s, f) ? f->leechers : f->near_leechers;
     /* Who has just shared it has it, and tells the tracker so only next. */
     if (row->seeders == 0) {
         row->seeders = json_object_get(list->fresh, row->hash) != NULL;

@@ -225,6 +225,9 @@ static void on_located(void *arg, int code, const char *text, json_t *result)
     g->is_waiting = false;
     if (g->is_ended) {
         delete_scratch(g);
+    } else if (code == P2P_ENOENT && route_is_read_only(g->core, g->group)) {
+        /* The item was shared among the members only. */
+        decide(g, P2P_ENOMAJORITY, err_text(P2P_ENOMAJORITY));
     } else if (code != 0) {
         decide(g, code, text);
     } else if (group == NULL || group_membership(group) == NULL) {
