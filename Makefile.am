@@ -83,6 +83,7 @@ include src/msgq/module.am
 include src/attach/module.am
 include src/net/module.am
 include src/http/module.am
+include src/confine/module.am
 include src/router/module.am
 include src/thumbnail/module.am
 include src/engine/module.am

@@ -147,6 +147,14 @@ def looks_up_names(root):
         'hosts and users are found in /etc')
 
 
+def hosts(root):
+    """Without a route the router helper says "silent"; "off" would mean that it cannot run."""
+    said = root.run('tracker', 'P2PTUI_NET_ROUTER=on "any folder/bin/p2ptui" --json '
+                    '-c "host start" -c "host relay 2M" -c "host backup copy" -c "host stop"')
+    check(re.search(r'"confined": ?"yes"', said) and re.search(r'"router": ?"silent"', said),
+          'it hosts a confined tracker, which starts its router helper')
+
+
 def upgrades(root):
     """To a release that has one file less."""
     root.run('bob', 'sed -i /HACKING/d unpacked/SHA256SUMS; '
@@ -200,6 +208,7 @@ def main():
             start_tracker(root)
             share_a_file(root, stage)
             finds_its_data(root, stage)
+            hosts(root)
             looks_up_names(root)
             upgrades(root)
             installs_anywhere(root)
