@@ -44,7 +44,7 @@ class World:
             client.do('ls lab')
         self.alice.do('invite deleted')
         self.line = self.alice.do('invite wanted')['line']
-        for name in 'new', 'album/a', 'served/b', 'watched/c', 'bob-home/album/added':
+        for name in 'new', 'next/new', 'album/a', 'served/b', 'watched/c', 'bob-home/album/added':
             self.write(name, 'second ' + name)
 
     def write(self, name, text):
@@ -86,6 +86,8 @@ TABLE = [
     ('alice', 'unwatch lab watched', None),
     ('alice', 'import {dir}/torrent lab {dir}/imported', None),
     ('alice', 'unpublish lab old', lambda w: 'old' not in w.names()),
+    ('alice', 'share {dir}/next/new lab --replace',
+     lambda w: w.arrives('new', 'new', 'second next/new') and 'new' in w.names()),
     ('bob', 'unshare lab new', None),
     ('bob', 'remove lab b', None),
     ('carol', 'follow lab film', lambda w: w.feeds('carol')),

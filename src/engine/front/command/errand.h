@@ -43,9 +43,8 @@ struct errand {
     struct card person;
     struct invitation line;
     unsigned round;
-    errand_step answer; /* the last step, where the caller chooses it */
-    errand_step
-        defer; /* or NULL: runs after route_must_defer(), with `trouble` */
+    errand_step answer;  /* the last step, where the caller chooses it */
+    errand_step defer;   /* if set, takes a failure of route_must_defer() */
     struct timer *timer; /* ends with the errand */
     bool has_suspended;
     char outcome[ERR_TEXT_MAX / 2]; /* words for the answer */

@@ -277,8 +277,7 @@ static void find_tracker(struct errand *e)
     if (!errand_may(e, ROSTER_ADMIN)) {
         return;
     }
-    /* The move is then written at the new tracker, as if the old one were off.
-     */
+    /* Write the move at the new tracker, as if the old one were off. */
     if (e->trouble.code == 0 && m == NULL &&
         route_is_read_only(e->core, e->command->group)) {
         e->trouble.code = P2P_ENOMAJORITY;

@@ -4,7 +4,6 @@
 #include "engine/front/command/unpublish.h"
 
 #include <stdlib.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "engine/core/state/core.h"

@@ -24,8 +24,7 @@ bool hosting_is_asking(const struct hosting *h);
 /* NULL unless it runs and has said that. */
 const struct hostnews *hosting_news(const struct hosting *h);
 
-/* The same while it still asks the router: only `local` and the pin are final.
- */
+/* The same while it asks the router: only `local` and the pin are final. */
 const struct hostnews *hosting_early_news(const struct hosting *h);
 
 #endif /* P2P_ENGINE_HOSTING_H */

@@ -791,14 +791,16 @@ static void begin_whole_list(struct catalog *k)
     k->is_in_whole_list = true;
 }
 
-static void end_whole_list(struct catalog *k)
+static void end_whole_list(struct catalog *k, const json_t *page)
 {
     for (size_t i = k->totals.files; i-- > 0;) {
         if (!k->files[i]->is_listed) {
             drop_file(k, k->files[i]);
         }
     }
-    serials_sweep(k->seen, has_name_by, k);
+    if (!json_is_true(json_object_get(page, "read_only"))) {
+        serials_sweep(k->seen, has_name_by, k);
+    }
     k->is_in_whole_list = false;
 }
 
@@ -821,7 +823,7 @@ void catalog_take(struct catalog *k, json_t *page)
     }
     catalog_put_counts(k, page);
     if (k->is_in_whole_list && !json_is_string(json_object_get(page, "next"))) {
-        end_whole_list(k);
+        end_whole_list(k, page);
     }
 }
 

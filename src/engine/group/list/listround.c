@@ -415,13 +415,16 @@ static void on_caught_up(void *arg, int code, const char *text, struct group *g)
 static void end_list(struct listround *r, struct group *g)
 {
     struct groupfiles *s = r->files;
+    const bool is_read_only = route_is_read_only(r->core, s->group);
 
     s->has_gap = false;
-    r->has_sought &= route_is_read_only(r->core, s->group);
+    r->has_sought &= is_read_only;
     groupfiles_set_confirmed(s, true);
     groupfiles_clear(s, s->holders);
-    groupfiles_take_offers(s);
-    if (r->is_for_command && !r->has_sought &&
+    if (is_read_only) {
+        groupfiles_take_offers(s);
+    }
+    if (is_read_only && r->is_for_command && !r->has_sought &&
         groupfiles_seek(s, P2P_ENOMAJORITY)) {
         seek(r, P2P_ENOMAJORITY, NULL); /* members may have shared more */
     } else if (catalog_totals(s->catalog)->ahead == 0) {
@@ -464,13 +467,15 @@ static void take_page(struct listround *r, json_t *page, bool is_last)
     struct groupfiles *s = r->files;
     json_t *removed = json_object_get(page, "removed");
     bool has_rows = json_array_size(json_object_get(page, "items")) > 0;
+    const bool is_read_only = route_is_read_only(r->core, s->group);
 
     if (removed == NULL) {
         r->has_base = true;
         s->head.revision = -1;
     }
-    if (route_is_read_only(r->core, s->group) &&
-        omit_withdrawn(s, json_object_get(page, "items"))) {
+    /* Then a name that it lacks may be new, and must not count as gone. */
+    json_object_set_new(page, "read_only", json_boolean(is_read_only));
+    if (is_read_only && omit_withdrawn(s, json_object_get(page, "items"))) {
         r->has_base = false; /* the next list has to be whole again */
         s->head.revision = -1;
     }
