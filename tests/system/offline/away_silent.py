@@ -66,6 +66,9 @@ def kept(bob: Member, carol: Member, dave: Member) -> None:
 def office(bob: Member) -> None:
     bob.router.run('nft', '-f', '-', input=OFFICE)
     restart(bob)
+    with within(3, 'with tracker and members silent, a download of a file that is here'):
+        bob.do('download_file lab late.bin')
+    restart(bob)
     said = bob.refused('create_group other', 'no_tracker')
     print('the first command in an office: ' + said)
     wait_for(lambda: 'this network' in bob.refused('create_group other', 'no_tracker'),

@@ -81,6 +81,7 @@ struct listround {
     unsigned pages, base; /* so far; catalog_number at the first */
     bool has_base;   /* the pages began with a whole list, or at our revision */
     struct err away; /* how the tracker failed */
+    bool was_away;   /* the tracker, when the wait for it began */
     bool has_sought; /* neighbours, since the tracker last answered */
     struct timer *seeking, *ticking, *yielding;
     size_t unannounced;         /* rows, when `yielding` last ended */
@@ -223,9 +224,9 @@ static void start_ticking(struct listround *r)
     const struct groupfiles_neighbours *ops = r->files->lan->ops;
     const struct group *g = group_find(r->core, r->files->group);
 
+    r->was_away = groupfiles_away(r->files) != NULL;
     r->silent_ms = LISTROUND_SILENT_MS;
-    if (ops != NULL && g != NULL && groupfiles_away(r->files) == NULL &&
-        ops->knows_any(g)) {
+    if (ops != NULL && g != NULL && !r->was_away && ops->knows_any(g)) {
         r->silent_ms += LISTROUND_SEEK_MS;
     }
     r->heard_ms = route_heard_ms(r->core, r->files->group);
@@ -253,14 +254,52 @@ static void end_round(struct listround *r, int code, const char *text)
     begin_round(r);
 }
 
+static bool is_about_copy_here(const struct listround *r, const struct ask *a)
+{
+    const struct index_row *row = NULL;
+
+    while (a->name != NULL &&
+           (row = index_named(r->core->index, a->name, row)) != NULL) {
+        if (row->state == INDEX_COMPLETE &&
+            strcmp(row->group, r->files->group) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Members were called all the while that the tracker was silent. Only a
+ * question that has no answer without them waits for them once more. */
+static bool has_sought_meanwhile(const struct listround *r)
+{
+    const struct ask *a = STAILQ_FIRST(&r->present);
+
+    while (a != NULL &&
+           (a->need < LISTROUND_FRESH || is_about_copy_here(r, a))) {
+        a = STAILQ_NEXT(a, link);
+    }
+    return a == NULL && r->was_away && r->quiet_ms >= LISTROUND_SILENT_MS;
+}
+
+static int64_t seeking_ms(const struct listround *r)
+{
+    if (groupfiles_has_neighbours(r->files)) {
+        return GATHER_MS;
+    }
+    if (has_sought_meanwhile(r)) {
+        return 0;
+    }
+    if (r->has_sought || r->away.code == P2P_ENOMAJORITY) {
+        return LISTROUND_GLANCE_MS;
+    }
+    return LISTROUND_SEEK_MS;
+}
+
 static void seek(struct listround *r, int code, const char *text)
 {
     err_set(&r->away, code, "%s", text != NULL ? text : _(err_text(code)));
     state_move(&r->round, ROUND_SEEKING);
-    timer_start(r->seeking, groupfiles_has_neighbours(r->files) ? GATHER_MS
-                            : r->has_sought || code == P2P_ENOMAJORITY
-                                ? LISTROUND_GLANCE_MS
-                                : LISTROUND_SEEK_MS);
+    timer_start(r->seeking, seeking_ms(r));
     start_ticking(r);
     if (has_waited_enough(r) && !groupfiles_has_neighbours(r->files)) {
         stop_waiting(r);
