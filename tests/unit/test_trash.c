@@ -53,7 +53,8 @@ static void update(int minute, enum content content)
         .group = name, .name = name, .directory = home, .file_name = name};
     struct plan_step s = {
         .action = content == REMOVED ? PLAN_REMOVE : PLAN_PLACE,
-        .old = {.path = name, .size = LARGE - (content == SMALL)},
+        .old = {.path = name, .size = LARGE - (content == SMALL), .root = {1}},
+        .new.root = {1},
         .replaces_any = content == EDITED};
     struct stat status;
     struct buf steps;
