@@ -107,7 +107,7 @@ static int show_help(void)
           "                               whose routers keep them apart "
           "(default: 0)\n"
           "      --config FILE          configuration file\n"
-          "      --confine              give up all files of the user outside "
+          "      --sandbox              give up all files of the user outside "
           "DIR\n"
           "      --fingerprint          print the pin of this tracker and "
           "exit\n"
@@ -288,7 +288,7 @@ enum {
     OPTION_HTTP,
     OPTION_RELAY,
     OPTION_CONFIG,
-    OPTION_CONFINE,
+    OPTION_SANDBOX,
     OPTION_FINGERPRINT,
     OPTION_QUIET,
     OPTION_YES,
@@ -302,7 +302,7 @@ static const struct option long_options[] = {
     {"http", required_argument, NULL, OPTION_HTTP},
     {"relay", required_argument, NULL, OPTION_RELAY},
     {"config", required_argument, NULL, OPTION_CONFIG},
-    {"confine", no_argument, NULL, OPTION_CONFINE},
+    {"sandbox", no_argument, NULL, OPTION_SANDBOX},
     {"fingerprint", no_argument, NULL, OPTION_FINGERPRINT},
     {"quiet", no_argument, NULL, OPTION_QUIET},
     {"yes", no_argument, NULL, OPTION_YES},
@@ -335,7 +335,7 @@ static int parse(struct tracker_options *o, int argc, char **argv)
             set_path(&o->config, optarg);
             o->config_is_given = true;
             break;
-        case OPTION_CONFINE:
+        case OPTION_SANDBOX:
             o->is_confined = true;
             break;
         case OPTION_FINGERPRINT:
@@ -394,7 +394,7 @@ static void list_options(const struct tracker_options *o, const char *program,
 
     *at++ = program;
     if (o->is_confined) {
-        *at++ = "--confine";
+        *at++ = "--sandbox";
     }
     at = add_option(at, "--data-dir", o->data_dir);
     at = add_option(at, "--config", o->config_is_given ? o->config : NULL);
@@ -466,9 +466,9 @@ static void keep_options(struct tracker_options *o)
         o->config_is_given = true;
         say_kept(o, "--config", o->config);
     }
-    if (values[OPTION_CONFINE] != NULL) {
+    if (values[OPTION_SANDBOX] != NULL) {
         o->is_confined = true;
-        say_kept(o, "--confine", NULL);
+        say_kept(o, "--sandbox", NULL);
     }
     free(last.text);
 }

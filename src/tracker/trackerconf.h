@@ -23,7 +23,7 @@ struct tracker_options {
     bool wants_status;
     bool is_local_member; /* see localcluster.h */
     bool is_sure;         /* --yes */
-    bool is_confined;     /* --confine */
+    bool is_confined;     /* --sandbox */
     bool is_quiet;        /* --quiet */
     char *const *order;   /* for the tracker that runs; of argv */
     int order_words;

@@ -87,7 +87,7 @@ def unconfined(lab, alice):
     for call in 'landlock_create_ruleset', 'seccomp':
         tracker = subprocess.Popen(
             ['strace', '-o', os.devnull, '-e', 'inject=%s:error=ENOSYS' % call,
-             BUILD + '/p2p-tracker', '--confine', '--data-dir', alice.state + '/tracker', *config],
+             BUILD + '/p2p-tracker', '--sandbox', '--data-dir', alice.state + '/tracker', *config],
             env=dict(os.environ, LSAN_OPTIONS='detect_leaks=0'))
         risk = wait_for(lambda: alice.do('host').get('risk'), 'the tracker')
         check('Landlock' in risk, 'without %s it runs, and host says so' % call)
@@ -112,9 +112,9 @@ def unit(lab, alice):
 
     [old] = units('start')
     pathlib.Path(old).write_text('planted')
-    [new] = units('start', '--confine')
+    [new] = units('start', '--sandbox')
     text = pathlib.Path(new).read_text()
-    check(os.path.dirname(new) == alice.state and '"--confine"' in text and 'planted' not in text,
+    check(os.path.dirname(new) == alice.state and '"--sandbox"' in text and 'planted' not in text,
           'its unit is written afresh, where it cannot write')
     check(not units('stop') and asked.read_text().split() == [
         'enable', old, 'disable', os.path.basename(old),

@@ -43,6 +43,8 @@ expect 2 'neither a port' 70000
 expect 2 'too many' a b c
 expect 2 '' --listen 'x:y:z'
 expect 2 'no such file' --config "$dir/none"
+# No new option may make a released abbreviation ambiguous.
+expect 2 'no such file' --c "$dir/none" --d "$dir" --l 1 --ht off --r 0 --f --q --y
 printf 'listen = 127.0.0.1:1\nlog-level = loud\n' >"$dir/bad.conf"
 expect 2 "bad.conf:2: log-level: 'loud'" --config "$dir/bad.conf"
 printf '# one\n127.0.0.1:8101\nb.invalid:8102\n' >"$dir/two"
