@@ -114,6 +114,7 @@ static void use_language(const struct options *o)
     if (strcmp(language, "auto") != 0) {
         setenv("LANGUAGE", language, 1);
         package_use_locale();
+        package_apply_language();
         setlocale(LC_NUMERIC, "C");
     }
 }

@@ -140,6 +140,15 @@ static void bind_translations(void)
     free(self);
 }
 
+/* Newer glibc ignores LANGUAGE if the locale's name begins with "C.". With a
+ * slash, the name is the same locale's path below the locale directory. */
+void package_apply_language(void)
+{
+    if (strncmp(setlocale(LC_MESSAGES, NULL), "C.", 2) == 0) {
+        setlocale(LC_MESSAGES, "/C.utf8");
+    }
+}
+
 /* ssh passes on the names of locales that this computer may lack. C.UTF-8
  * stands in then, with the language that was asked for. */
 void package_use_locale(void)
@@ -148,6 +157,7 @@ void package_use_locale(void)
         strcasestr(locale_named_for("LC_CTYPE"), "utf") != NULL) {
         setenv("LANGUAGE", locale_named_for("LC_MESSAGES"), 0);
         setlocale(LC_ALL, "C.UTF-8");
+        package_apply_language();
     }
     bind_translations();
     textdomain(PACKAGE);

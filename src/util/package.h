@@ -60,6 +60,9 @@ const char *package_download_page(void);
 /* Set the locale from the environment, and find the translations. */
 void package_use_locale(void);
 
+/* After the program has set LANGUAGE: make it count in the locale C.UTF-8. */
+void package_apply_language(void);
+
 /* The last lines of --help, on standard output. */
 void package_print_links(void);
 

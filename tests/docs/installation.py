@@ -15,7 +15,8 @@ def main():
         def shell(line):
             return subprocess.check_output(
                 line, shell=True, text=True, timeout=DEADLINE,
-                env={'HOME': lab.dir, 'PATH': os.environ['PATH']})
+                env={'HOME': lab.dir, 'PATH': os.environ['PATH'], 'P2PTUI_NET_ROUTER': 'off',
+                     'P2PTUI_LAN_DISCOVERY': 'off', 'P2PTUI_LISTEN': '127.0.0.1:0'})
         prefix = Path(lab.path('my programs'))
         install = shlex.join(['sh', str(TOP / 'build-aux/install-build'), BUILD, str(prefix)])
         said = shell(install)
@@ -31,6 +32,9 @@ def main():
         if 'define ENABLE_NLS' in Path(BUILD, 'config.h').read_text():
             check('Lizenz' in shell(advice + 'LANG=de_DE.UTF-8 p2ptui --version'),
                   'the program finds its translations')
+            helps = {shell(advice + 'LANG=C.UTF-8 p2ptui --set look.language=%s -c help' % one)
+                     for one in ('de', 'en')}
+            check(len(helps) == 2, 'also by its setting, on a system without locales')
         else:
             skip_part('built without translations')
         shell(said.split('To remove it: ')[1])

@@ -34,6 +34,7 @@
 #include "tui/page/page.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/package.h"
 
 enum {
     WIDTH = 80,
@@ -52,6 +53,7 @@ extern int _nl_msg_cat_cntr;
 static void speak(const char *which)
 {
     setenv("LANGUAGE", which, 1);
+    package_apply_language();
     _nl_msg_cat_cntr++;
 }
 
