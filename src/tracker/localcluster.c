@@ -3,6 +3,7 @@
 
 #include "tracker/localcluster.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,13 +13,12 @@
 #include "tracker/cluster/charter.h"
 #include "tracker/store/keys.h"
 #include "trust/invitation.h"
+#include "util/clock.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/spelling.h"
-
-#define LOCALCLUSTER_KEY "cluster.key"
 
 enum { LOCALCLUSTER_FILE_MAX = 64 * 1024 };
 
@@ -35,19 +35,15 @@ bool localcluster_fits(const struct charter *c)
     return true;
 }
 
-/* Replace *text by that of DIR/NAME; if there is no such file, store *text. The
- * lock lets members that start together agree. */
+/* Replace *text by that of DIR/NAME; if there is no such file, store *text. */
 static int load_or_store(const char *dir, const char *name, char **text,
                          struct err *e)
 {
-    char *path = mem_join(dir, name),
-         *lock_path = mem_join(dir, "cluster.lock");
+    char *path = mem_join(dir, name);
     uint8_t *stored = NULL;
     int rv = fd_make_dirs(dir);
-    const int lock = open(lock_path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
 
     if (rv == 0) {
-        (void)flock(lock, LOCK_EX);
         rv = fd_read_file(path, LOCALCLUSTER_FILE_MAX, &stored, NULL);
     }
     if (rv == 0) {
@@ -59,8 +55,6 @@ static int load_or_store(const char *dir, const char *name, char **text,
     if (rv < 0) {
         err_set(e, rv, "%s: %s", path, _(err_file_text(rv)));
     }
-    fd_close(lock);
-    free(lock_path);
     free(path);
     return rv;
 }
@@ -79,8 +73,8 @@ static int check_members(const struct charter *c, const char *dir,
             e, P2P_EINVAL,
             _("the file no longer matches the stored cluster, which is %s. "
               "Put these lines back, or stop all its trackers and "
-              "begin a new cluster after:\n  mv %s %s.old"),
-            stored, word, word);
+              "begin a new cluster after:\n  mv %s %s.%lld"),
+            stored, word, word, (long long)clock_wall());
         free(word);
         free(real);
     }
@@ -92,11 +86,19 @@ static int check_members(const struct charter *c, const char *dir,
 int localcluster_prepare(struct charter *c, const char *state_dir,
                          char **data_dir, struct err *e)
 {
-    char *dir = mem_join(state_dir, LOCALCLUSTER_DIR);
-    char *key = mem_join(state_dir, LOCALCLUSTER_KEY);
+    char *dir = mem_join(state_dir, "cluster");
+    char *key_dir = mem_join(state_dir, "cluster-key");
+    char *key = mem_join(key_dir, "tracker.key");
+    char *lock_path = mem_join(key_dir, "lock");
     char pin[2 * CERT_PIN_SIZE + 1];
-    int rv = check_members(c, *data_dir != NULL ? *data_dir : dir, e);
+    int lock, rv;
 
+    /* Members that start together must agree on one key. */
+    (void)fd_make_dirs(key_dir);
+    lock = open(lock_path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+    rv = lock >= 0 && flock(lock, LOCK_EX) == 0
+             ? check_members(c, *data_dir != NULL ? *data_dir : dir, e)
+             : err_set_errno(e, errno, "%s", lock_path);
     if (*data_dir == NULL) {
         *data_dir = mem_printf("%s/%zu", dir, c->own + 1);
     }
@@ -104,8 +106,13 @@ int localcluster_prepare(struct charter *c, const char *state_dir,
     if (rv == 0 && access(key, F_OK) != 0) {
         rv = keys_export(*data_dir, &c->secret, pin, e);
     }
+    if (rv == 0) {
+        rv = load_or_store(key_dir, "tracker.key", &c->secret, e);
+    }
+    fd_close(lock);
+    free(lock_path);
     free(key);
+    free(key_dir);
     free(dir);
-    return rv < 0 ? rv
-                  : load_or_store(state_dir, LOCALCLUSTER_KEY, &c->secret, e);
+    return rv;
 }

@@ -3,8 +3,9 @@
  * trackers file that has only loopback addresses and no secret.
  *
  * In the user's default data directory:
- *   cluster.key      the secret. It outlives a cluster, so that clients know
- *                    the next one and bring their accounts back.
+ *   cluster-key/     the secret. It outlives a cluster, so that clients know
+ *                    the next one and bring their accounts back. Clients of
+ *                    every release know the names in it, and never share it.
  *   cluster/members  the addresses, to notice a changed file; a member with a
  *                    data directory of its own choice has them there
  *   cluster/ID/      the data of each member

@@ -28,6 +28,8 @@ def ready(user, *numbers):
 
 def founding(user):
     user.write('trackers', '\ufeff127.0.0.1:5001\r\n\r\n localhost:5002 # b\r\n127.0.0.1:16667')
+    os.makedirs(user.path(STATE))
+    user.write(STATE + 'cluster.key', 'ab' * 32)  # as a tracker from before 0.1 left it
     second, = start(user, 2)
     missing = '127.0.0.1:5001, 127.0.0.1:16667'
     second.says(missing + ' have not answered yet')
@@ -39,9 +41,10 @@ def founding(user):
     ready(user, 1, 2, 3)
     check(len({re.search(r'http \S+:(\d+)', j.text())[1] for j in jobs}) == 3, 'three HTTP ports')
     user.run('p2ptui --trackers trackers -c "create_user ann" -c "create_group lab"')
-    user.write('.local/state/notes', 'no secret')
+    for name in 'cluster.key', 'cluster.lock':
+        user.write('.local/state/' + name, 'of another program')
     shared = user.run('p2ptui -q -c "upload_file .local/state lab" -c "contents lab state"')
-    check('notes' in shared and 'cluster.key' not in shared, 'the key is not shared')
+    check('cluster.lock' in shared and 'tracker.key' not in shared, 'only the keys are not shared')
     for job in jobs:
         job.kill()
 
@@ -93,7 +96,8 @@ def other_files(user):
         job.process.send_signal(signal.SIGHUP)
         job.says('reloaded')
     user.run('p2ptui -p di join %s di' % re.search(r'p2p:\S+', said)[0])
-    check(os.stat(user.path(STATE + 'cluster.key')).st_mode & 0o77 == 0, 'the key is private')
+    check(os.stat(user.path(STATE + 'cluster-key/tracker.key')).st_mode & 0o77 == 0,
+          'the key is private')
     user.write('far away', '127.0.0.1:8001\n[2001:db8::1]:8002\n')
     user.run(user.run('p2p-tracker "far away" 1', 2).splitlines()[-1])
     user.start('p2p-tracker "far away" 1').says('[2001:db8::1]:8002 has not answered')

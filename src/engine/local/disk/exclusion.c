@@ -184,7 +184,6 @@ static const char *const signs[][4] = {
     {"known-trackers", "lock", "last-user", "trackers"},
     {"tracker.key", "tracker.db", "tracker.crt", "lock"},
     {"tracker.db", "tracker.crt", "lock", "p2p-tracker.conf"},
-    {"cluster.key", "cluster.lock", "tracker.key", "tracker.db"},
 };
 
 bool exclusion_is_key_name(const char *name)
