@@ -613,10 +613,19 @@ static int show_fingerprint(const struct tracker_options *o)
     return close_output();
 }
 
-/* Takes `dir`. */
+static bool has_database(const char *dir)
+{
+    char *path = mem_join(dir, "tracker.db");
+    const bool has = access(path, F_OK) == 0;
+
+    free(path);
+    return has;
+}
+
+/* Frees `dir`, which may be NULL. */
 static bool print_status_in(char *dir)
 {
-    const bool runs = status_print_local(dir, stdout, NULL) == 0;
+    const bool runs = dir != NULL && status_print_local(dir, stdout, NULL) == 0;
 
     if (runs) {
         printf("data directory: %s\n", dir);
@@ -630,23 +639,14 @@ static bool print_status_in(char *dir)
  * not answer for a usual one that has died. */
 static bool search_status(void)
 {
-    char *dir = trackerconf_default_data_dir(), *database;
-    bool is_found;
+    char *dir = trackerconf_default_data_dir();
+    const bool is_found =
+        dir != NULL &&
+        (print_status_in(mem_strdup(dir)) ||
+         print_status_in(localcluster_find(dir)) ||
+         (!has_database(dir) &&
+          print_status_in(mem_join(dirname(dir), "p2ptui/default/tracker"))));
 
-    if (dir == NULL) {
-        return false;
-    }
-    database = mem_join(dir, "tracker.db");
-    is_found = print_status_in(mem_strdup(dir));
-    for (int id = 1; !is_found && id <= REPLICA_MEMBERS; id++) {
-        is_found =
-            print_status_in(mem_printf("%s/" LOCALCLUSTER_DIR "/%d", dir, id));
-    }
-    if (!is_found && access(database, F_OK) != 0) {
-        is_found =
-            print_status_in(mem_join(dirname(dir), "p2ptui/default/tracker"));
-    }
-    free(database);
     free(dir);
     return is_found;
 }
@@ -877,6 +877,34 @@ static int prepare_local_member(struct tracker_options *o, struct err *e)
     return rv;
 }
 
+/* If the user's only trackers are a local cluster, any member that runs can
+ * take a command. False for a command that has to name its member. */
+static bool turn_to_local_cluster(struct tracker_options *o)
+{
+    const char *name = o->order != NULL ? o->order[0] : "";
+    char *member =
+        has_database(o->data_dir) ? NULL : localcluster_find(o->data_dir);
+    const bool is_ambiguous = member != NULL && (strcmp(name, "stop") == 0 ||
+                                                 strcmp(name, "restart") == 0 ||
+                                                 strcmp(name, "promote") == 0);
+
+    if (is_ambiguous) {
+        char *word = spelling_escaped(member);
+
+        fprintf(stderr,
+                _("%s: a cluster runs on this computer; name one member, such "
+                  "as:\n  %s %s --data-dir %s\n"),
+                PROGRAM, PROGRAM, name, word);
+        free(word);
+    } else if (member != NULL &&
+               (o->wants_fingerprint || operate_knows(name) ||
+                strcmp(name, "line") == 0 || strcmp(name, "backup") == 0)) {
+        set_text(&o->data_dir, member);
+    }
+    free(member);
+    return !is_ambiguous;
+}
+
 static int start(struct tracker_options *o)
 {
     struct err e = {0, ""};
@@ -895,6 +923,10 @@ static int start(struct tracker_options *o)
     }
     if (o->data_dir == NULL) {
         o->data_dir = trackerconf_default_data_dir();
+        if (o->data_dir != NULL && o->setup.charter.count == 0 &&
+            !turn_to_local_cluster(o)) {
+            return EXIT_USAGE;
+        }
     }
     if (o->data_dir == NULL) {
         return usage_error(_("no data directory is known; use --data-dir"));

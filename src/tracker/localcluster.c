@@ -10,6 +10,7 @@
 #include <sys/file.h>
 #include <unistd.h>
 
+#include "net/bulletin.h"
 #include "tracker/cluster/charter.h"
 #include "tracker/store/keys.h"
 #include "trust/invitation.h"
@@ -115,4 +116,19 @@ int localcluster_prepare(struct charter *c, const char *state_dir,
     free(key_dir);
     free(dir);
     return rv;
+}
+
+char *localcluster_find(const char *state_dir)
+{
+    for (int id = 1; id <= REPLICA_MEMBERS; id++) {
+        char *dir = mem_printf("%s/cluster/%d", state_dir, id);
+        const int running = bulletin_open(dir);
+
+        if (running >= 0) {
+            fd_close(running);
+            return dir;
+        }
+        free(dir);
+    }
+    return NULL;
 }

@@ -15,8 +15,6 @@
 
 #include <stdbool.h>
 
-#define LOCALCLUSTER_DIR "cluster"
-
 struct charter;
 struct err;
 
@@ -27,5 +25,8 @@ bool localcluster_fits(const struct charter *c);
  * addresses are not those of the stored cluster. */
 int localcluster_prepare(struct charter *c, const char *state_dir,
                          char **data_dir, struct err *e);
+
+/* The data directory of the first member that runs, or NULL; free() it. */
+char *localcluster_find(const char *state_dir);
 
 #endif /* P2P_TRACKER_LOCALCLUSTER_H */

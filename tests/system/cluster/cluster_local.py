@@ -45,8 +45,18 @@ def founding(user):
         user.write('.local/state/' + name, 'of another program')
     shared = user.run('p2ptui -q -c "upload_file .local/state lab" -c "contents lab state"')
     check('cluster.lock' in shared and 'tracker.key' not in shared, 'only the keys are not shared')
-    for job in jobs:
-        job.kill()
+    bare_commands(user, jobs)
+
+
+def bare_commands(user, jobs):
+    check(user.run('p2p-tracker --fingerprint').strip() in jobs[0].text(), "the cluster's pin")
+    check('ann' in user.run('p2p-tracker list-accounts'), 'its accounts')
+    user.run('p2p-tracker backup saved && test -s saved/tracker.db')
+    user.run('p2p-tracker restart', 2)
+    for _ in jobs:
+        check(':5001' in user.run('p2p-tracker line'), 'its line, while any member runs')
+        user.run(user.run('p2p-tracker stop', 2).splitlines()[-1])
+    user.run('p2p-tracker status', 1)
 
 
 def changed_file(user):
