@@ -4,6 +4,7 @@
 #include "confine/confine.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
 #include <unistd.h>
@@ -12,11 +13,22 @@
 #include "confine/landlock.h"
 
 /* Older headers lack these calls, which have one number on all of OWN_ARCH. */
-enum { CALL_IO_URING_SETUP = 425, CALL_FCHMODAT2 = 452, CALL_SETXATTRAT = 463 };
+enum {
+    CALL_IO_URING_SETUP = 425,
+    CALL_OPENAT2 = 437,
+    CALL_FCHMODAT2 = 452,
+    CALL_SETXATTRAT = 463
+};
 enum { FIRST_X32_CALL = 0x40000000, SOCKET_TYPE_MASK = 0xf };
 
 #define DENY_CALL(call) SKIP_UNLESS(call, 1), FAIL(EPERM)
 #define ALLOW_VALUE(value) SKIP_UNLESS(value, 1), ALLOW
+/* Landlock does not check an open() for neither reading nor writing (mode 3),
+ * whose descriptor would serve for fchmod() and ioctl() on any file. */
+#define CHECK_OPEN(call, flags)                                 \
+    SKIP_UNLESS(call, 5), LOAD(flags),                          \
+        BPF_STMT(BPF_ALU | BPF_AND | BPF_K, O_WRONLY | O_RDWR), \
+        SKIP_UNLESS(O_WRONLY | O_RDWR, 1), FAIL(EACCES), ALLOW
 
 static bool was_tried, has_files, has_sockets;
 
@@ -36,6 +48,12 @@ static bool filter_calls(void)
         LOAD(nr),
         BPF_JUMP(BPF_JMP | BPF_JGE | BPF_K, FIRST_X32_CALL, 0, 1),
         FAIL(ENOSYS),
+        SKIP_UNLESS(CALL_OPENAT2, 1), /* a filter cannot read its flags */
+        FAIL(ENOSYS),
+        CHECK_OPEN(SYS_openat, args[2]),
+#ifdef SYS_open
+        CHECK_OPEN(SYS_open, args[1]),
+#endif
 #ifdef SYS_chmod
         DENY_CALL(SYS_chmod),
 #endif

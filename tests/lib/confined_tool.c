@@ -89,6 +89,7 @@ static void try_files(void)
     report("list", opened(open(".", O_RDONLY)));
     report("create", opened(creat("new", 0600)));
     report("write", opened(open("victim", O_WRONLY)));
+    report("mode_3", opened(open("victim", O_WRONLY | O_RDWR)));
     report("truncate", truncate("victim", 0) == 0);
     report("chmod", chmod("victim", 0400) == 0);
     report("symlink", symlink("../victim", "tracker/symlink") == 0);
