@@ -13,6 +13,9 @@ QUESTION = r'second member.*--profile port-600\d'
 RESULTS = {
     'create_user': ('You are in no group', 'whoami', 'User ID'),
     'create_group': ('No files here', 'list_groups', 'lab'),
+    'list_groups': ('lab', 'list_groups', 'lab'),
+    'list_requests': ('bob', 'list_requests lab', 'bob'),
+    'list_files': (r'notes\.txt', 'list_files lab', 'notes.txt'),
     'join_group': ('five numbers', 'list_groups', 'lab'),
     'accept_request': ('Type a command', 'members lab', 'bob'),
     'upload_file': (r'notes\.txt', 'show_downloads', 'sharing'),
@@ -58,9 +61,6 @@ def walk_through(user, stage):
         enter(screen, command)
         user.until('p2ptui -p %s %s 2>/dev/null' % (profile, question), answer)
         print(screen.wait(shown))
-        if command.startswith('join_group'):
-            bob.keys('Enter')
-            bob.wait('five numbers', gone=True)
     check(sha256(user.path('copy.txt')) == sha256(user.path('notes.txt')), 'the copy is right')
     user.run('grep -r bread-and-butter .local', 1)
     return alice, bob

@@ -61,6 +61,20 @@ bool typed_command_begin(struct typed_command *t, struct page *p,
     return true;
 }
 
+bool typed_command_resume(const struct typed_command *t, struct page *p,
+                          struct prompt *prompt, const char *text)
+{
+    /* Only that page has "spaced". No command begins with its keys, x and y. */
+    if (!t->needs_no_colon || !page_has(p, "spaced") || text[0] < 'a' ||
+        text[0] >= 'x') {
+        return false;
+    }
+    prompt_open(prompt, "");
+    (void)edit_insert(&prompt->edit, text);
+    ui_close(p->ui, p->dialog);
+    return true;
+}
+
 static bool enter(struct typed_command *t, struct ui *ui, struct prompt *prompt)
 {
     struct page *p = page_of(ui_dialog(ui));
@@ -85,6 +99,11 @@ static bool enter(struct typed_command *t, struct ui *ui, struct prompt *prompt)
 bool typed_command_key(struct typed_command *t, struct ui *ui,
                        struct prompt *prompt, int key)
 {
+    if (key >= 'a' && key <= 'z' &&
+        typed_command_resume(t, page_of(ui_dialog(ui)), prompt,
+                             (char[]){(char)key, '\0'})) {
+        return true;
+    }
     if (page_is_first(page_of(ui_dialog(ui)))) {
         *t = (struct typed_command){.first = ui_dialog(ui)};
     }

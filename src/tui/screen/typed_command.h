@@ -34,4 +34,9 @@ bool typed_command_key(struct typed_command *t, struct ui *ui,
 bool typed_command_begin(struct typed_command *t, struct page *p,
                          struct prompt *prompt, const char *line);
 
+/* If `p` shows the five numbers after join_group, and such a user begins the
+ * next command with `text`, close it and put that into the prompt. */
+bool typed_command_resume(const struct typed_command *t, struct page *p,
+                          struct prompt *prompt, const char *text);
+
 #endif /* P2P_TUI_TYPED_COMMAND_H */
