@@ -16,7 +16,7 @@ RESULTS = {
     'list_groups': ('lab', 'list_groups', 'lab'),
     'list_requests': ('bob', 'list_requests lab', 'bob'),
     'list_files': (r'notes\.txt', 'list_files lab', 'notes.txt'),
-    'join_group': ('five numbers', 'list_groups', 'lab'),
+    'join_group': ('Copy the numbers', 'list_groups', 'lab'),
     'accept_request': ('Type a command', 'members lab', 'bob'),
     'upload_file': (r'notes\.txt', 'show_downloads', 'sharing'),
     'download_file': (r'notes\.txt', 'show_downloads', 'sharing'),
