@@ -2,12 +2,27 @@
 # SPDX-License-Identifier: MIT
 """What "./quickstart install" does after the build. check-quickstart also removes the checkout."""
 import os
+import re
 import shlex
 import subprocess
 from pathlib import Path
 
 from boxlib import TOP
 from clientlib import BUILD, DEADLINE, HomeLab, check, run, skip_part
+
+
+def configuration_files(path):
+    return set(re.findall(rb'/[ -~]*/p2p/p2p-tracker\.conf', path.read_bytes()))
+
+
+def check_configuration(prefix, stage):
+    page = 'man/man8/p2p-tracker.8'
+    [named] = configuration_files(prefix / 'share' / page)
+    check(named in configuration_files(prefix / 'bin/p2p-tracker'),
+          'the man page names the configuration file of this build')
+    subprocess.check_call(['make', '-s', '-j1', '-C', BUILD, 'install-man', 'install-data-hook',
+                           'mandir=/man', 'sysconfdir=/etc', 'DESTDIR=%s' % stage])
+    check(configuration_files(stage / page) == {b'/etc/p2p/p2p-tracker.conf'}, 'and of a package')
 
 
 def main():
@@ -28,6 +43,7 @@ def main():
         check('PATH' not in said, 'a second installation needs none')
         for name in 'man/man1/p2ptui.1', 'systemd/user/p2ptui.service':
             check(str(prefix) in (prefix / 'share' / name).read_text(), name + ' names the place')
+        check_configuration(prefix, Path(lab.path('stage')))
         check((prefix / 'share/bash-completion/completions/p2ptui').exists(), 'Tab is installed')
         if 'define ENABLE_NLS' in Path(BUILD, 'config.h').read_text():
             check('Lizenz' in shell(advice + 'LANG=de_DE.UTF-8 p2ptui --version'),
