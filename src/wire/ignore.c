@@ -9,6 +9,7 @@
 #include <strings.h>
 
 #include "util/mem.h"
+#include "util/text.h"
 
 /* A path or pattern with a NUL in place of each '/'. */
 struct ignore_parts {
@@ -103,6 +104,22 @@ void ignore_free(struct ignore *g)
         free(g->text);
         free(g);
     }
+}
+
+/* A short ciphertext often has no NUL, and Latin-1 is no UTF-8 either. */
+bool ignore_is_text(const char *text)
+{
+    const size_t length = strlen(text);
+    size_t high = 0;
+
+    for (const char *c = text; *c != '\0'; c++) {
+        if ((uint8_t)*c < ' ' && strchr("\t\n\f\x1a", *c) == NULL) {
+            return false;
+        }
+        high += (uint8_t)*c >= 0x80;
+    }
+    return 4 * high <= length || text[length - 1] == '\n' ||
+           text_is_utf8(text, length);
 }
 
 /* Most patterns are a name or "*.ext", and fnmatch() is slow in UTF-8. */

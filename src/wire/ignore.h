@@ -23,6 +23,9 @@ enum ignore_verdict {
 struct ignore *ignore_parse(const char *text);
 void ignore_free(struct ignore *g); /* NULL is allowed. */
 
+/* False if the result of textfile_read() looks like ciphertext. */
+bool ignore_is_text(const char *text);
+
 /* What the last matching pattern says of a relative path itself. The caller
  * does not enter a directory that is excluded. `g` may be NULL. */
 enum ignore_verdict ignore_match(const struct ignore *g, const char *path,

@@ -3,6 +3,7 @@
 
 #include "engine/local/disk/exclusion.h"
 
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>
@@ -54,6 +55,59 @@ int exclusion_open(struct exclusion *x, const char *top, bool keeps_litter,
     *x = (struct exclusion){.keeps_litter = keeps_litter};
     rv = read_patterns(x, path, e);
     free(path);
+    return rv;
+}
+
+static int check_text(const char *top, const char *name, struct err *e)
+{
+    char *path = mem_join(top, name), *text = NULL;
+    struct stat status;
+    bool is_binary = false;
+
+    if (stat(path, &status) == 0 && S_ISREG(status.st_mode)) {
+        const int rv = textfile_read(path, IGNORE_TEXT_MAX, &text, NULL, NULL);
+
+        is_binary = rv == P2P_EINVAL || rv == P2P_ETOOBIG ||
+                    (rv == 0 && !ignore_is_text(text));
+    }
+    free(text);
+    free(path);
+    if (is_binary) {
+        return err_set(e, P2P_EINVAL,
+                       _("%s is not text, so private files could be published; "
+                         "restore .p2pignore, or write it again in UTF-8"),
+                       name);
+    }
+    return 0;
+}
+
+/* Ransomware appends a suffix. So do editors, for their own binary files. */
+static bool is_renamed_ignore_file(const char *name)
+{
+    return strncmp(name, EXCLUSION_FILE ".", sizeof EXCLUSION_FILE) == 0 &&
+           !ignore_is_litter(name) && name[strlen(name) - 1] != '~';
+}
+
+int exclusion_check_damage(const struct exclusion *x, const char *top,
+                           struct err *e)
+{
+    const struct dirent *entry;
+    DIR *directory;
+    int rv = 0;
+
+    if (x->patterns != NULL) {
+        return check_text(top, EXCLUSION_FILE, e);
+    }
+    directory = opendir(top);
+    if (directory == NULL) {
+        return err_set_errno(e, errno, _("cannot read %s"), top);
+    }
+    while (rv == 0 && (entry = readdir(directory)) != NULL) {
+        if (is_renamed_ignore_file(entry->d_name)) {
+            rv = check_text(top, entry->d_name, e);
+        }
+    }
+    closedir(directory);
     return rv;
 }
 

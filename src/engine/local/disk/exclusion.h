@@ -32,6 +32,11 @@ int exclusion_open(struct exclusion *x, const char *top, bool keeps_litter,
                    struct err *e);
 void exclusion_close(struct exclusion *x);
 
+/* After exclusion_open(), before publishing automatically: P2P_EINVAL if the
+ * patterns look encrypted, in place or under a name like .p2pignore.locked. */
+int exclusion_check_damage(const struct exclusion *x, const char *top,
+                           struct err *e);
+
 /* `paths` (or NULL) are absolute; each ends with a NUL, and an empty one ends
  * all. Those below `top` count, by whatever links, and so does their NAME.part.
  */

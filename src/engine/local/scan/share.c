@@ -276,6 +276,7 @@ static void scan_work(void *arg)
         .path = s->path,
         .top = s->top,
         .keeps_litter = s->keeps_litter,
+        .is_automatic = s->recent != NULL,
         .is_shared = true,
         .downloads = s->downloads,
         .db = s->db,

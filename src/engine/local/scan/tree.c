@@ -706,7 +706,11 @@ static int scan_top(struct tree_scan *s, const struct tree_setup *setup,
                                       setup->keeps_litter, e)
                      : err_set_errno(e, errno, _("cannot open %s"), s->top);
 
+    if (rv == 0 && setup->is_automatic) {
+        rv = exclusion_check_damage(&s->walk.exclusion, s->top, e);
+    }
     if (rv < 0) {
+        exclusion_close(&s->walk.exclusion);
         fd_close(fd);
         return rv;
     }

@@ -64,6 +64,7 @@ struct tree_setup {
     const char *top;  /* a directory that holds it; no symbolic link is followed
                          on the way from there. NULL: none */
     bool keeps_litter;
+    bool is_automatic;     /* by a watch: exclusion_check_damage() applies */
     bool is_shared;        /* so a lack of memory is blamed on it (mem.h) */
     const char *downloads; /* these two for downloads_exclude() */
     struct profiledb *db;

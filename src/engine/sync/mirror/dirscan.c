@@ -272,7 +272,12 @@ int dirscan_run(const struct dirscan_request *r, struct dirscan *out,
     rv = exclusion_check_place(top, e);
     rv = rv == 0 ? exclusion_open(&w.walk.exclusion, top, r->keeps_litter, e)
                  : rv;
+    /* A change of .p2pignore causes a whole scan, so others need not check. */
+    if (rv == 0 && !r->only_directories && r->paths == NULL) {
+        rv = exclusion_check_damage(&w.walk.exclusion, top, e);
+    }
     if (rv < 0) {
+        exclusion_close(&w.walk.exclusion);
         close(fd);
         return rv;
     }
