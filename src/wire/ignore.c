@@ -9,6 +9,7 @@
 #include <strings.h>
 
 #include "util/mem.h"
+#include "util/spelling.h"
 #include "util/text.h"
 
 /* A path or pattern with a NUL in place of each '/'. */
@@ -17,13 +18,13 @@ struct ignore_parts {
 };
 
 struct ignore_pattern {
+    char *text; /* holds the parts */
     struct ignore_parts parts;
     bool is_negated, is_for_directories;
     bool is_anchored; /* else it is one part, for a name at any depth */
 };
 
 struct ignore {
-    char *text; /* holds the parts */
     struct ignore_pattern *patterns;
     size_t count;
 };
@@ -80,28 +81,77 @@ static bool parse_line(char *line, struct ignore_pattern *p)
     return true;
 }
 
+static void add_pattern(struct ignore *g, const char *line)
+{
+    struct ignore_pattern p = {.text = mem_strdup(line)};
+
+    if (parse_line(p.text, &p)) {
+        g->patterns[g->count++] = p;
+    } else {
+        free(p.text);
+    }
+}
+
+/* Whether the backslash at `at` is surely an escape, and no path separator. */
+static bool is_escape(const char *line, const char *at)
+{
+    if (at[1] == '*') {
+        return at == line || strchr("*/", at[-1]) != NULL;
+    }
+    return at[1] != '\0' && strchr("\\ ?[]", at[1]) != NULL;
+}
+
+/* What the line means if it was written on Windows: backslashes separate
+ * directories, and the encoding may be Windows-1252. free(). */
+static char *from_windows(const char *line)
+{
+    char *text = spelling_utf8(line);
+
+    for (char *at = text; (at = strchr(at, '\\')) != NULL; at++) {
+        if (is_escape(text, at)) {
+            at++;
+        } else {
+            *at = '/';
+        }
+    }
+    if (line[0] == '.' && line[1] == '\\' && text[1] == '/') {
+        memmove(text, text + 1, strlen(text));
+    }
+    return text;
+}
+
 struct ignore *ignore_parse(const char *text)
 {
     struct ignore *g = mem_calloc(1, sizeof *g);
     size_t lines = 1;
-    char *rest, *line;
+    char *copy = mem_strdup(text), *rest = copy;
+    const char *line;
 
     for (const char *at = text; *at != '\0'; at++) {
         lines += *at == '\n';
     }
-    g->patterns = mem_calloc(lines, sizeof *g->patterns);
-    rest = g->text = mem_strdup(text);
+    g->patterns = mem_calloc(2 * lines, sizeof *g->patterns);
     while ((line = strsep(&rest, "\n")) != NULL) {
-        g->count += parse_line(line, &g->patterns[g->count]);
+        char *windows = from_windows(line);
+
+        add_pattern(g, line);
+        /* A guess may keep a file private, but must never expose one. */
+        if (*line != '!' && strcmp(windows, line) != 0) {
+            add_pattern(g, windows);
+        }
+        free(windows);
     }
+    free(copy);
     return g;
 }
 
 void ignore_free(struct ignore *g)
 {
     if (g != NULL) {
+        for (size_t i = 0; i < g->count; i++) {
+            free(g->patterns[i].text);
+        }
         free(g->patterns);
-        free(g->text);
         free(g);
     }
 }

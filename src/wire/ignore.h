@@ -19,7 +19,8 @@ enum ignore_verdict {
     IGNORE_INCLUDED, /* by a pattern with '!' */
 };
 
-/* One pattern a line. As in git, a malformed one matches nothing. */
+/* One pattern a line. As in git, a malformed one matches nothing. One that
+ * excludes also matches what it would name on Windows. */
 struct ignore *ignore_parse(const char *text);
 void ignore_free(struct ignore *g); /* NULL is allowed. */
 

@@ -64,6 +64,41 @@ static void ignore_match_as_git(void **state)
     }
 }
 
+static void ignore_match_windows_spellings(void **state)
+{
+    static const struct {
+        const char *text, *path;
+        bool is_excluded;
+    } cases[] = {
+        {"sub\\diary.txt", "sub/diary.txt", true},
+        {"sub\\*.raw", "sub/a.raw", true},
+        {"private\\\r\n", "a/private", true},
+        {".\\private", "private", true},
+        {"\\a\\b", "a/b", true},
+        {"**\\cache", "a/b/cache", true},
+        {"B\xfcro", "B\xc3\xbcro", true},
+        {"B\xfcro", "B\xfcro", true},
+        {"a\\.b", "a.b", true},
+        {"*.key\n!a\\b.key", "a/b.key", true},
+        {"\\*", "a", false},
+        {"*\\**", "a/b", false},
+        {"*\\?*", "a/b", false},
+        {"a\\ ", "a", false},
+        {"a\\\\b", "a/b", false},
+    };
+
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        struct ignore *g = ignore_parse(cases[i].text);
+
+        if ((ignore_match(g, cases[i].path, true) == IGNORE_EXCLUDED) !=
+            cases[i].is_excluded) {
+            fail_msg("%s: %s", cases[i].text, cases[i].path);
+        }
+        ignore_free(g);
+    }
+}
+
 static void ignore_is_litter_by_name(void **state)
 {
     static const char *const litter[] = {
@@ -112,6 +147,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(ignore_match_as_git),
+        cmocka_unit_test(ignore_match_windows_spellings),
         cmocka_unit_test(ignore_is_litter_by_name),
         cmocka_unit_test(leftout_add_past_the_limit),
     };
