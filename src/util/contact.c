@@ -225,6 +225,13 @@ size_t contact_scheme_length(const char *text)
            prefix_length(text, "//");
 }
 
+static bool is_port(const char *text)
+{
+    const char *end = text + strspn(text, "0123456789");
+
+    return end > text && strchr(", ", end[*end == '/']) != NULL;
+}
+
 /* What was typed or pasted, in the form of contact_parse(); free(). Without a
  * port it gets `port`. */
 static char *complete(const char *typed, unsigned port)
@@ -241,7 +248,14 @@ static char *complete(const char *typed, unsigned port)
     }
     if (length > 0 &&
         (memchr(host, ':', length) == NULL || host[length - 1] == ']')) {
-        snprintf(suffix, sizeof suffix, ":%u", port);
+        const size_t gap = strspn(host + end, ", ");
+
+        if (is_port(host + end + gap)) { /* HOST PORT */
+            suffix[0] = ':';
+            end += gap;
+        } else {
+            snprintf(suffix, sizeof suffix, ":%u", port);
+        }
     }
     whole = mem_printf("%.*s%s%s", (int)length, host, suffix, host + end);
     for (char *pin = whole + length; *pin != '\0'; pin++) {
@@ -260,18 +274,11 @@ int contact_parse_tracker(const char *text, struct contact *out, struct err *e)
     return rv;
 }
 
-/* Behind a host whose name ends in "p2p". */
-static bool is_port(const char *text)
-{
-    const char *end = text + strspn(text, "0123456789");
-
-    return end > text && strchr(", ", end[*end == '/']) != NULL;
-}
-
 const char *contact_find_line(const char *text)
 {
     const char *at = strcasestr(text, "p2p:");
 
+    /* The name of a host may end in "p2p". */
     while (at != NULL && is_port(at + strlen("p2p:"))) {
         at = strcasestr(at + 1, "p2p:");
     }

@@ -72,6 +72,9 @@ static void contact_parse_tracker_without_port(void **state)
         {"t.lab,sha256:" PIN, "t.lab", CONTACT_TRACKER_PORT, true},
         {"t.lab sha256:" PIN, "t.lab", CONTACT_TRACKER_PORT, true},
         {"t.lab:7000", "t.lab", 7000, false},
+        {"127.0.0.1 5003", "127.0.0.1", 5003, false},
+        {"t.lab\t 7000 sha256:" PIN, "t.lab", 7000, true},
+        {"[::1], 7000", "::1", 7000, false},
         {"[::1]:7000", "::1", 7000, false},
     };
     static const char *const bad[] = {"", " ", "::1", "a b", "a:", ":1", ","};
