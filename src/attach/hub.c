@@ -143,9 +143,10 @@ static void tell_failure(struct hub *h, const struct event *reply)
 
     e->level = is_kept ? NOTICE_WARNING : NOTICE_ERROR;
     e->time = clock_wall();
-    e->text = is_kept
-                  ? mem_strdup(why)
-                  : mem_printf(_("The background p2ptui has failed: %s"), why);
+    e->text =
+        is_kept
+            ? mem_strdup(why)
+            : mem_printf(_("A command in the background has failed: %s"), why);
     tell_all(h, e);
 }
 
