@@ -185,10 +185,10 @@ static int scan(struct strays *s, const char *top)
     return err_set(&j->err, P2P_EBUSY, _("%s has changed on disk"), top);
 }
 
-/* A repeated revert would see no sign of the former patterns. */
-static void remember_doubt(struct versionjob *j, const struct item_record *r)
+/* Neither the watch nor a repeated revert would know the former patterns. */
+static void remember_doubt(struct versionjob *j, const char *top)
 {
-    char *key = mem_printf(WATCHES_PRIVATE_KEY, r->directory, r->file_name);
+    char *key = mem_printf(WATCHES_PRIVATE_KEY, top);
 
     j->ignore.is_unsure |=
         profiledb_get(j->db, PROFILEDB_META, key, strlen(key), NULL, NULL) == 0;
@@ -221,7 +221,7 @@ int versionexact_run(struct versionjob *j, const struct item_record *r)
         (void)map_put_text(s.keys, key, r->manifest->files[i].true_path);
         free(key);
     }
-    remember_doubt(j, r);
+    remember_doubt(j, top);
     buf_init(&s.steps, PACK_MAX);
     rv = j->ignore.is_lost ? replace_patterns(&s, top) : 0;
     s.moves = (j->command->options & COMMAND_OPTION_EXACT) != 0;

@@ -410,6 +410,28 @@ static void plan_scan(struct item_watch *w, const struct index_row *row)
     }
 }
 
+static void block_until_shared(struct item_watch *w)
+{
+    if (w != NULL) {
+        sharecmd_abandon(w->core, w->order);
+        w->order = 0;
+        w->block = BLOCK_UNKNOWN;
+        save(w);
+        show_block(w, NULL);
+    }
+}
+
+/* A revert may have failed, or still run, after it changed .p2pignore. */
+static bool may_expose_files(const struct item_watch *w)
+{
+    char *key = mem_printf(WATCHES_PRIVATE_KEY, w->path);
+    const bool may = profiledb_get(profile_db(w->core->profile), PROFILEDB_META,
+                                   key, strlen(key), NULL, NULL) == 0;
+
+    free(key);
+    return may;
+}
+
 /* Without a row it is a first version. */
 static void publish(struct item_watch *w, const struct index_row *row)
 {
@@ -427,6 +449,10 @@ static void publish(struct item_watch *w, const struct index_row *row)
                                          .arg = w};
 
     w->is_due = false;
+    if (may_expose_files(w)) {
+        block_until_shared(w);
+        return;
+    }
     if (row != NULL) {
         plan_scan(w, row);
     }
@@ -750,9 +776,8 @@ static void on_shared(const struct sharecmd *s)
     bool is_own = row != NULL &&
                   row == sharing_find_own(all->core, s->group, name, s->path);
 
-    if (is_own && row->is_directory && s->only == NULL) {
-        char *key =
-            mem_printf(WATCHES_PRIVATE_KEY, row->directory, row->file_name);
+    if (is_own && s->on_shared == on_shared) { /* not on_part_shared() */
+        char *key = mem_printf(WATCHES_PRIVATE_KEY, s->path);
 
         profiledb_delete(profile_db(s->core->profile), PROFILEDB_META, key,
                          strlen(key));
@@ -795,17 +820,6 @@ void watches_share(struct core *c, const struct command *command)
         }
     }
     sharecmd_run(c, command, NULL, on_shared);
-}
-
-static void block_until_shared(struct item_watch *w)
-{
-    if (w != NULL) {
-        sharecmd_abandon(w->core, w->order);
-        w->order = 0;
-        w->block = BLOCK_UNKNOWN;
-        save(w);
-        show_block(w, NULL);
-    }
 }
 
 static void on_part_shared(const struct sharecmd *s)

@@ -60,9 +60,9 @@ bool watches_flush(struct watches *all, const struct index_row *row,
 /* The tracker is there again. */
 void watches_wake(struct watches *all);
 
-/* A key in the table meta, with a directory and name: a revert publishes no
- * other files from that folder until it has been shared whole. */
-#define WATCHES_PRIVATE_KEY "kept private %s/%s"
+/* A key in the table meta, with a folder's path: until that is shared whole,
+ * a revert publishes no new files from it, and its watch waits. */
+#define WATCHES_PRIVATE_KEY "kept private %s"
 
 /* watches_share() for a set of paths, which is taken; NULL: all. With a set,
  * the watch waits for the next "upload_file". */
