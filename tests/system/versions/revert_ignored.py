@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """A revert neither publishes nor removes what .p2pignore excludes, also if that file is lost."""
+import base64
 import os
 import shutil
 from pathlib import Path
@@ -9,9 +10,12 @@ from backloglib import run_parts
 from clientlib import Client, Lab, check, run, wait_for
 from placelib import fill, listed, tree
 from publishlib import contents, wait_listed
+from turnlib import stopped_when
 
 PATTERNS = b'*.xmp\r\nprivate/\r\nB\xfcro'
-CIPHERTEXTS = {'binary': b'\x9c\0\xf1\x07' * 9, 'short': b'\xe1q\x93\xb7Z\xfe'}
+CIPHERTEXTS = {'binary': b'\x9c\0\xf1\x07' * 9, 'short': b'\xe1q\x93\xb7Z\xfe',
+               'base64': base64.b64encode(PATTERNS), 'padded': b'x' * 70000,
+               'note': b'*** ATTENTION ***\r\nAll of your files are encrypted.\r\n'}
 
 
 class Album:
@@ -88,6 +92,38 @@ def lost(lab: Lab, anna: Client, bob: Client) -> None:
     check(str(album.patterns) in [row['path'] for row in anna.do('trash')], 'the other is kept')
 
 
+def doubtful(lab: Lab, anna: Client, bob: Client) -> None:
+    album = Album(anna, bob, 'emptied')
+    album.patterns.write_bytes(b'')
+    album.revert('', '.p2pignore a b', 'kept_private')
+    album = Album(anna, bob, 'named')
+    album.patterns.unlink()
+    album.revert('--only .p2pignore', '.p2pignore a', 'kept_private')
+    album = Album(anna, bob, 'prose')
+    album.patterns.write_bytes(b'private\nLetter to my lawyer.pdf')
+    fill(album.top, {'Letter to my lawyer.pdf': 1, 'new': 2})
+    album.revert('', '.p2pignore a b new')
+    album = Album(anna, bob, 'spread')
+    shutil.rmtree(album.top + '/private')
+    album.patterns.write_bytes(CIPHERTEXTS['note'])
+    album.publish()
+    fill(album.top, {'private/x': 3})
+    album.revert('', '.p2pignore a b')
+
+
+def interrupted(lab: Lab, anna: Client, bob: Client) -> None:
+    album = Album(anna, bob, 'killed', b'', is_fetched=False)
+    album.publish(False, '--watch')
+    album.patterns.write_bytes(CIPHERTEXTS['binary'])
+    with stopped_when(lab, anna, 'revert club killed ' + album.first,
+                      lambda: not album.patterns.exists()):
+        anna.kill()
+    anna.start()
+    wait_for(lambda: 'until you share' in (listed(anna)['killed']['reason'] or ''),
+             'the watch to wait')
+    check('private/x' not in contents(anna, 'killed'), 'a killed revert exposes nothing')
+
+
 def lost_for_good(lab: Lab, anna: Client, bob: Client) -> None:
     album = Album(anna, bob, 'older', is_fetched=False)
     album.patterns.unlink()
@@ -107,4 +143,4 @@ def lost_for_good(lab: Lab, anna: Client, bob: Client) -> None:
     check('private/x' not in wait_listed(bob, 'watched', 'next'), 'and goes on as advised')
 
 
-run(lambda: run_parts(present, in_the_way, lost, lost_for_good))
+run(lambda: run_parts(present, in_the_way, lost, doubtful, interrupted, lost_for_good))

@@ -3,6 +3,7 @@
 
 #include "engine/front/version/versionignore.h"
 
+#include <ctype.h>
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -14,8 +15,10 @@
 #include "engine/front/version/versionpast.h"
 #include "engine/local/disk/beneath.h"
 #include "engine/local/index/profiledb.h"
+#include "engine/local/scan/tree.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/itemrecord.h"
+#include "engine/local/store/leaves.h"
 #include "engine/local/update/planfile.h"
 #include "engine/local/update/versionfiles.h"
 #include "util/bitfield.h"
@@ -44,6 +47,32 @@ static bool is_text(const char *text)
            text_is_utf8(text, length);
 }
 
+/* Whether most of it is sentences, base64 or hex, as ransomware leaves them. */
+static bool is_suspect(const char *text)
+{
+    enum { SENTENCE_BLANKS = 3, ENCODED_MIN = 20 };
+    size_t all = 0, suspect = 0;
+
+    while (*text != '\0') {
+        const size_t length = strcspn(text, "\n");
+        size_t blanks = 0, run = 0;
+        bool is_encoded = false;
+
+        for (const char *c = text; c < text + length; c++) {
+            blanks += c[0] == ' ' && (uint8_t)c[1] > ' ';
+            run = isalnum((uint8_t)*c) || *c == '+' || *c == '=' ? run + 1 : 0;
+            is_encoded |= run >= ENCODED_MIN;
+        }
+        if (length > 0 && *text != '#' && text[length - 1] != '/' &&
+            (is_encoded || blanks >= SENTENCE_BLANKS)) {
+            suspect += length;
+        }
+        all += length;
+        text += length + (text[length] == '\n');
+    }
+    return 2 * suspect > all;
+}
+
 /* P2P_EINVAL if it is no text. */
 static int read_patterns(struct revert_ignore *g, const char *directory,
                          const char *name, struct err *e)
@@ -59,6 +88,9 @@ static int read_patterns(struct revert_ignore *g, const char *directory,
     } else if (rv == 0) {
         exclusion_close(&g->rules);
         g->rules.patterns = ignore_parse(text);
+        g->is_suspect = is_suspect(text);
+        g->has_syntax =
+            strstr(text, "*.") != NULL || strstr(text, "/\n") != NULL;
         rv = g->is_lost
                  ? fd_read_file(path, IGNORE_TEXT_MAX, &g->data, &g->size)
                  : 0;
@@ -74,6 +106,11 @@ static const struct manifest_file *find_file(const struct manifest *m,
     size_t i;
 
     return choice_find(m, path, strlen(path), &i) == 1 ? &m->files[i] : NULL;
+}
+
+static bool has_root(const struct manifest_file *f, const uint8_t root[32])
+{
+    return f != NULL && memcmp(f->root, root, sizeof f->root) == 0;
 }
 
 /* False while the job waits for the file of the version that it stands at. */
@@ -129,6 +166,7 @@ bool versionignore_resume(struct versionjob *j)
         f = v == j->version ? find_file(j->manifest, IGNORE_FILE) : NULL;
         /* A thief could have published a marked one. */
         if (f != NULL && f->size <= IGNORE_TEXT_MAX &&
+            (f->size == 0 || !has_root(f, g->present)) &&
             (v == g->target || !versionpast_is_marked(j->past, v->hash)) &&
             !try_version(j, f)) {
             return false;
@@ -141,34 +179,44 @@ bool versionignore_resume(struct versionjob *j)
     return true;
 }
 
-/* One that lists itself is in no version, but in the last share's report. */
-static bool was_unpublished(const struct versionjob *j)
+/* Whether patterns excluded anything when the folder was last shared. */
+static bool had_exclusions(const struct versionjob *j)
 {
     uint8_t *value = NULL;
     size_t size;
-    bool was = false;
+    bool had = false;
 
-    if (j->copy != NULL && find_file(j->copy->manifest, IGNORE_FILE) == NULL &&
+    if (j->copy != NULL &&
         profiledb_get(j->db, PROFILEDB_RECEIPTS, j->copy->copy, INDEX_HASH,
                       &value, &size) == 0) {
         struct receipt *r =
             receipt_new(j->copy->manifest->piece_count, value, size);
         const char *left_out = receipt_report(r)->left_out;
 
-        was = left_out != NULL && strstr(left_out, "ignored\t") != NULL;
+        had = left_out != NULL && strstr(left_out, "ignored\t") != NULL;
         receipt_free(r);
     }
     free(value);
-    return was;
+    return had;
 }
 
-/* Whether a folder without the file had one; ransomware may append a suffix. */
+static const struct manifest_file *find_published(const struct versionjob *j)
+{
+    return j->copy != NULL ? find_file(j->copy->manifest, IGNORE_FILE) : NULL;
+}
+
+/* A .p2pignore that lists itself is in no version. */
+static bool was_unpublished(const struct versionjob *j)
+{
+    return find_published(j) == NULL && had_exclusions(j);
+}
+
+/* Whether the folder had a .p2pignore; ransomware may append a suffix. */
 static bool has_trace(const struct versionjob *j, DIR *top)
 {
     const struct dirent *entry;
-    bool has =
-        find_file(j->manifest, IGNORE_FILE) != NULL || was_unpublished(j) ||
-        (j->copy != NULL && find_file(j->copy->manifest, IGNORE_FILE) != NULL);
+    bool has = find_file(j->manifest, IGNORE_FILE) != NULL ||
+               was_unpublished(j) || find_published(j) != NULL;
 
     while (!has && (entry = readdir(top)) != NULL) {
         has =
@@ -177,6 +225,53 @@ static bool has_trace(const struct versionjob *j, DIR *top)
             find_file(j->manifest, entry->d_name) == NULL;
     }
     return has;
+}
+
+static bool excludes_nothing(struct versionjob *j, const char *path)
+{
+    const struct tree_setup setup = {.path = path, .cancel = &j->is_canceled};
+    struct tree tree;
+    bool is_idle = false;
+
+    if (tree_scan(&tree, &setup, &(struct err){0}) == 0) {
+        is_idle = tree.left_out.totals[LEFTOUT_IGNORED] == 0;
+        tree_close(&tree);
+    }
+    return is_idle;
+}
+
+/* Reads the folder's .p2pignore; P2P_EINVAL if it was overwritten. Any text is
+ * valid as patterns, so that is assumed only if it has changed, excludes
+ * nothing and looks suspect. One that was emptied stays, but is not relied on.
+ */
+static int read_present(struct versionjob *j, const char *path, DIR *top,
+                        struct err *e)
+{
+    struct revert_ignore *g = &j->ignore;
+    const int rv = read_patterns(g, path, IGNORE_FILE, e);
+    struct stat status;
+    bool is_published;
+    int fd;
+
+    if (rv < 0 || (g->has_syntax && !g->is_suspect)) {
+        return rv == P2P_ETOOBIG ? P2P_EINVAL : rv;
+    }
+    fd = beneath_open_file(dirfd(top), IGNORE_FILE, O_RDONLY, &status);
+    if (fd >= 0 && status.st_size > 0) {
+        (void)leaves_hash_file(fd, (uint64_t)status.st_size, g->present);
+    }
+    fd_close(fd);
+    is_published = has_root(find_published(j), g->present);
+    if (fd < 0 || has_root(find_file(j->manifest, IGNORE_FILE), g->present) ||
+        (is_published && (!g->is_suspect || had_exclusions(j))) ||
+        !excludes_nothing(j, path)) {
+        return 0;
+    }
+    if (g->is_suspect && has_trace(j, top)) {
+        return P2P_EINVAL;
+    }
+    g->is_unsure |= !is_published && (g->is_suspect || has_trace(j, top));
+    return 0;
 }
 
 /* Whether something excluded lies at `path`, or in place of its directory. */
@@ -228,9 +323,8 @@ bool versionignore_open(struct versionjob *j, const struct item_record *r)
     char *path = mem_join(r->directory, r->file_name);
     DIR *top = r->manifest->is_directory ? opendir(path) : NULL;
     struct err e = {0};
-    const int rv = top != NULL && !g->is_lost
-                       ? read_patterns(g, path, IGNORE_FILE, &e)
-                       : 0;
+    const int rv =
+        top != NULL && !g->is_lost ? read_present(j, path, top, &e) : 0;
     bool is_ready = true;
 
     free(path);
@@ -251,6 +345,8 @@ bool versionignore_open(struct versionjob *j, const struct item_record *r)
         g->target = j->version;
         g->manifest = manifest_ref(j->manifest);
         is_ready = versionignore_resume(j);
+    } else if (rv < 0 && g->is_named) { /* it may be older than the lost one */
+        g->is_unsure |= !has_root(find_published(j), own->root);
     }
     g->unreverted = spare(g, r, dirfd(top));
     if (j->copy != NULL) {

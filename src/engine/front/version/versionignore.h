@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* versionignore: the .p2pignore that a revert obeys. That is the present one.
- * If it is lost or no text, the versions are searched for the newest sound one,
- * and meanwhile the job stands at the version that is being tried. For workers.
+ * If it is gone or overwritten, the versions are searched for the newest sound
+ * one; meanwhile j->version is the version that is being tried. For workers.
  */
 #ifndef P2P_ENGINE_VERSIONIGNORE_H
 #define P2P_ENGINE_VERSIONIGNORE_H

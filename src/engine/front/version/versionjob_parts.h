@@ -18,6 +18,9 @@ struct revert_ignore {
     struct map *spared;  /* as in struct apply_task */
     unsigned unreverted; /* files of the version among those */
     bool is_named;       /* by --only */
+    bool is_suspect;     /* its text looks like a ransom note or ciphertext */
+    bool has_syntax;     /* it has a line like "*.xmp" or "private/" */
+    uint8_t present[32]; /* its root, if it was in doubt */
     bool is_lost;
     bool is_unsure; /* `rules` may not cover all private files */
 
