@@ -65,6 +65,7 @@ def main() -> None:
         restore(kind, 'revert')
     for way in 'copy', 'clone', 'serve':
         restore('ext4', way)
+    restore('exfat', 'copy')
 
 
 enter_namespace()

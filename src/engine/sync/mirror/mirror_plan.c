@@ -150,15 +150,35 @@ static bool is_served_disk(const struct mirror *s, const struct place_mount *m,
            (!m->is_away || s->plan.found->is_remounted);
 }
 
+static bool is_empty_below(const struct dirscan *found, const char *top)
+{
+    for (size_t i = 0; i < found->file_count; i++) {
+        if (*top == '\0' || mounts_is_below(found->files[i].path, top)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Stored for a disk that an empty one of the same identity has replaced, as
+ * with FAT. It matches no disk, so one restored file does not end the wait. */
+enum { IDENTITY_LOST = 2 };
+
 static void check_disk(struct mirror *s, struct place_mount *m,
                        const struct map *reverts)
 {
     uint64_t now = identity_in(s->plan.found, m->path);
+    const uint64_t before = m->identity;
     bool was_away = m->is_away;
 
     m->is_away = !is_served_disk(s, m, now, reverts);
-    if (m->is_away ? !was_away : now != m->identity) {
-        m->identity = m->is_away ? m->identity : now;
+    if (!m->is_away) {
+        m->identity = now;
+    } else if (mounts_compare(before, now) == MOUNTS_ASSUMED &&
+               is_empty_below(s->plan.found, m->path)) {
+        m->identity = IDENTITY_LOST;
+    }
+    if (m->identity != before || (m->is_away && !was_away)) {
         place_served_store(profile_db(s->core->profile), s->disks_prefix,
                            m->path, m->identity);
     }
