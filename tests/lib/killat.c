@@ -12,6 +12,7 @@
 #include <dlfcn.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <pthread.h>
 #include <signal.h>
 #include <stdatomic.h>
 #include <stdbool.h>
@@ -49,11 +50,16 @@ __attribute__((constructor)) static void read_plan(void)
     }
 }
 
+/* The lock keeps other threads from making changes before the signal. */
 static void count_change(void)
 {
+    static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
+
+    pthread_mutex_lock(&lock);
     if (--*countdown == 0) {
         (void)raise(countdown[1] != 0 ? SIGSTOP : SIGKILL);
     }
+    pthread_mutex_unlock(&lock);
 }
 
 /* A log on standard error is no data. */
