@@ -7,6 +7,7 @@ import os
 from clientlib import Client, Lab, check, run, sha256
 from folder_model import play_twins
 from placelib import enter_namespace, fill, plugged, tree
+from publishlib import wait_listed
 from releaselib import RELEASE_0_4, release_build
 
 
@@ -45,6 +46,17 @@ def renamed(lab: Lab, alice: Client, bob: Client) -> None:
     check(tree(bob.home + '/old') == tree(top + 'er'), 'a renamed folder still serves its old name')
 
 
+def hidden_move(lab: Lab, alice: Client, bob: Client) -> None:
+    top = share_twin(lab, alice, 'watched', 60000)
+    alice.do('upload_file %s club --watch' % top)
+    before = tree(top)
+    os.renames(top + '/1.raw', top + '/.old/1.raw')
+    before['new'] = tree(fill(top, {'new': 1}))['new']
+    wait_listed(bob, 'watched', 'new')
+    bob.do('download_file club watched')
+    check(tree(bob.home + '/watched') == before, 'a file is sent from its hidden name')
+
+
 def main() -> None:
     play_twins(range(1, 4))
     with Lab() as lab, plugged(lab, 'exfat', lab.path('card')):
@@ -52,6 +64,7 @@ def main() -> None:
         bob = lab.member('bob', 'club', alice)
         wrong_hashes(lab, alice, bob)
         renamed(lab, alice, bob)
+        hidden_move(lab, alice, bob)
 
 
 enter_namespace()
