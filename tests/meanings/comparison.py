@@ -13,9 +13,10 @@ from world import STEP_S, Names, Site
 SENTENCES = {'message', 'reason'}
 MEASUREMENTS = {'rate_down', 'rate_up', 'total_down', 'total_up', 'downloaded', 'uploaded',
                 'reused', 'took_ms', 'givers', 'peers'}
-DATES = {'time', 'date', 'finished', 'heard', 'until', 'modified'}
+DATES = {'time', 'date', 'finished', 'heard', 'until', 'modified', 'since'}
 ABSENT = '(absent)'
-HEX = re.compile(r'(?<![0-9a-z])(?:[0-9a-f]{64}|[0-9a-f]{16}|[0-9a-f]{8})(?![0-9a-z])')
+HEX = re.compile(
+    r'(?<![0-9a-z])(?:[0-9a-f]{64}|[0-9a-f]{32}|[0-9a-f]{16}|[0-9a-f]{8})(?![0-9a-z])')
 
 Differences = dict[str, tuple[Any, Any]]  # fact -> its values in the release and in the tree
 
@@ -33,7 +34,7 @@ def varying_fields(row: dict) -> set[str]:
     fields = SENTENCES | MEASUREMENTS
     if 'peers' in row:  # a transfer counts connections, the group's list holders
         fields.add('seeders')
-    if row.get('state') == 'failed':  # 0.3 zeroes these for a missing place once the row is idle
+    if row.get('state') == 'failed':  # these are zeroed for a missing place once the row is idle
         fields |= {'have', 'files_here', 'pieces_have'}
     return fields
 

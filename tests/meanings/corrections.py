@@ -1,377 +1,323 @@
 # SPDX-License-Identifier: MIT
-"""The wrong results of 0.3 that this tree corrects: the only differences that may occur.
+"""The wrong results of the last release that this tree corrects: the only differences that may
+occur. Both lists are emptied at a release.
 
-To add one, give it a row in CORRECTIONS and the same text in NEWS, under "Corrected results".
-corrected.py compares the two lists and plays each example."""
+To add one, give it a row here and the same text in NEWS, under "What changes for scripts".
+corrected.py compares the lists, plays each example, and checks that the row is narrow."""
 import re
-from typing import Any, Callable, NamedTuple, Optional
+from typing import Any, Optional
 
-from comparison import ABSENT, Differences
-from world import Step
+from comparison import ABSENT, in_order
+from verdict import Correction, Situation, contents
+from world import ACTS, Step
 
-TIMED_OUT = 7
-# What another version changes. Carol keeps no files.
-VERSION = 'answer.', 'rows.', 'files.alice', 'files.laptop', 'files.bob'
-
-
-class Situation(NamedTuple):
-    """A script up to its first difference, with the outcomes of World.play() on the release."""
-    steps: list[Step]
-    outcomes: list[dict]
-    tree_outcomes: list[dict]
-    differences: Differences
-
-    @property
-    def step(self) -> Step:
-        return self.steps[-1]
-
-    def rows_before(self) -> list[dict]:
-        """The transfers of the last step's computer, when its engine last ran."""
-        for outcome in reversed(self.outcomes[:-1]):
-            if self.step.computer in outcome['rows']:
-                return outcome['rows'][self.step.computer]
-        return []
-
-
-class Correction(NamedTuple):
-    news: str
-    # True only in the narrow situation, and only for the differences that the correction makes.
-    explains: Callable[[Situation], bool]
-    example: list[str]  # a script whose last step is corrected
-
-
-def concerns(s: Situation, *prefixes: str) -> bool:
-    return all(fact.startswith(prefixes) for fact in s.differences)
-
-
-def results(outcome: dict) -> list[dict]:
-    return outcome['answer']['output'][-1].get('result') or []
-
-
-def is_offered_again(s: Situation) -> bool:
-    name, *words = s.step.words
-    if name != 'upload_file' or words[1:] != ['club']:
-        return False
-    was_stopped = any(
-        row['state'] == 'stopped' and not row['original']
-        and (row['path'], row['hash']) == (shared['path'], shared['hash'])
-        for row in s.rows_before() for shared in results(s.outcomes[-1]))
-    return was_stopped and all(fact.endswith('.original') and values == (True, False)
-                               for fact, values in s.differences.items())
-
-
-def has_unquoted_hour(s: Situation) -> bool:
-    own = 'answer.', 'files.' + s.step.computer
-    return (re.search(r' --version \d{4}-\d\d-\d\d \d\d:\d\d', s.step.line) is not None
-            and all(fact.startswith(own) for fact in s.differences))
-
-
-def main_rows(outcome: dict, computer: str) -> list[tuple]:
-    return [(row['path'], row['size'], row['state'] in ('stopped', 'paused'))
-            for row in outcome['rows'].get(computer, [])]
-
-
-def is_second_place(s: Situation, number: int = -1) -> bool:
-    """Whether a step has downloaded to a place, while its computer had the item at another."""
-    step = s.steps[number]
-    name, *words = step.words
-    if name != 'download_file':
-        return False
-    before = s._replace(steps=s.steps[:number] + [step], outcomes=s.outcomes[:number] + [{}])
-    names_place = len(words) > 2 and not words[2].startswith('--')
-    return any(row['name'].split('/')[-1] == words[1].split('/')[-1]
-               and (names_place or any(new['path'] != row['path']
-                                       for new in results(s.outcomes[number])))
-               for row in before.rows_before())
-
-
-def is_offered_from_backup(s: Situation) -> bool:
-    """More computers hold it, and none fewer. A probe may then get what it had waited for."""
-    arrived = tuple(fact.removesuffix('error') for fact, values in s.differences.items()
-                    if s.step.words == ['probe'] and values == ('timed_out', None))
-
-    def is_gain(fact: str, old: Any, new: Any) -> bool:
-        field = fact.split('.')[-1]
-        if match := re.fullmatch(r'answer\.output\.(\d+)\.result', fact):
-            reply = s.outcomes[-1]['answer']['output'][int(match[1])]
-            return (reply['command'] == 'copies' and reply['ok']
-                    and new == '(array of %d)' % (len(reply['result']) + 1))
-        return field == 'leechers' or (field in ('seeders', 'copies') and old in (0, 1, 2)
-                                       and new == old + 1)
-    return (any(is_second_place(s, number) for number in range(len(s.steps)))
-            and all(is_gain(fact, *values) or fact.startswith(arrived)
-                    for fact, values in s.differences.items()))
-
-
-def leaves_main_copy(s: Situation) -> bool:
-    """The main copy was changed, partial, stopped or unfinished, and here it stays as it was."""
-    computer = s.step.computer
-    before = [one for one in s.tree_outcomes[:-1] if computer in one['rows']][-1:]
-    after = s.tree_outcomes[-1]
-    if not is_second_place(s) or main_rows(before[0], computer) != main_rows(after, computer):
-        return False
-    was_disturbed = (main_rows(s.outcomes[-1], computer) != main_rows(after, computer)
-                     or any(row['state'] == 'waiting' for row in s.rows_before())
-                     or any(row['cause'] == 'damaged' for row in results(s.outcomes[-1])))
-    has_waited = s.outcomes[-1]['answer']['status'] == TIMED_OUT
-    own = 'answer.' if has_waited else 'answer.output.0.result.'
-    own = own, 'rows.' + computer, 'files.' + computer
-    return was_disturbed and all(
-        fact.startswith(own) or re.fullmatch(r'rows\.carol\.\d+\.(seeders|leechers|copies)', fact)
-        for fact in s.differences)
-
-
-def begins_at_second_place(s: Situation) -> bool:
-    fact, words = 'files.' + s.step.computer, s.step.words
-    if list(s.differences) != [fact] or not is_second_place(s) or len(words) < 4:
-        return False
-    old, new = map(set, s.differences[fact])
-    return (s.outcomes[-1]['answer']['status'] == TIMED_OUT
-            and old < new and all(name.startswith(words[3]) for name in new - old))
-
-
-def is_at_earlier_place(s: Situation) -> bool:
-    """A download to a place that another had replaced, after that one was removed."""
-    computer = s.step.computer
-    return (s.step.words[0] == 'download_file' and not s.rows_before()
-            and [row['main'] for row in results(s.tree_outcomes[-1])] == [False]
-            and any(is_second_place(s, number) for number in range(len(s.steps) - 1))
-            and concerns(s, 'answer.output.0.result.', 'rows.' + computer, 'rows.carol'))
-
-
-def is_counted_after_once(s: Situation) -> bool:
-    return (s.step.words[0] == 'follow' and '--once' in s.step.words
-            and all(re.fullmatch(r'rows\.\w+\.\d+\.copies_off', fact) and tree == release + 1
-                    for fact, (release, tree) in s.differences.items()))
-
-
-def stays_stopped(s: Situation) -> bool:
-    state = 'rows.%s.' % s.step.computer
-    return (s.step.words == ['undo']
-            and all(values == ('sharing', 'stopped') if fact.startswith(state)
-                    else re.fullmatch(r'rows\.carol\.\d+\.(seeders|copies)', fact)
-                    for fact, values in s.differences.items()))
-
-
-def is_place_respelled(s: Situation) -> bool:
-    """The item lies in the current directory, which the release took for another place."""
-    computer, words = s.step.computer, s.step.words
-    rows = [row for row in s.rows_before() if [row['name']] == words[2:3]]
-    return (words[0] == 'download_file'
-            and any(row['path'].replace('/./', '/').endswith('/%s/%s' % (computer, row['name']))
-                    and ('./' in words or '/./' in row['path']) for row in rows)
-            and concerns(s, 'answer.', 'rows.', 'files.' + computer))
+FAILED, NOT_FOUND, DAMAGED, TIMED_OUT, PROBLEM = 1, 5, 6, 7, 8  # exit statuses
+HOLDERS = 'seeders', 'leechers', 'copies', 'copies_off'
 
 
 def earlier(s: Situation, pattern: str) -> list[Step]:
-    """The steps that match, with the last one."""
-    return [step for step in s.steps if re.search(pattern, str(step))]
+    """The steps so far that match, as they are written for -c."""
+    return [step for step in s.steps
+            if re.search(pattern, '%s: %s' % (step.computer, ' '.join(step.words)))]
 
 
-def names_in(s: Situation, side: int) -> str:
-    """Of the files that differ, in the release (0) or in the tree (1)."""
-    return ' '.join(str(values[side]) for fact, values in s.differences.items()
-                    if fact.startswith('files.'))
+def reply(outcome: dict) -> dict:
+    return outcome['answer']['output'][-1]
+
+
+def ends_with(s: Situation, release: int, tree: int) -> bool:
+    return s.step.words[0] not in ACTS and (release, tree) == (
+        s.outcomes[-1]['answer']['status'], s.tree_outcomes[-1]['answer']['status'])
+
+
+def row_of(s: Situation, fact: str) -> Optional[dict]:
+    """The release's row that a fact like "rows.bob.0.state" belongs to."""
+    match = re.match(r'rows\.(\w+)\.(\d+)\.', fact)
+    return in_order(s.outcomes[-1]['rows'][match[1]])[int(match[2])] if match else None
+
+
+def is_row_of(s: Situation, fact: str, item: str, computer: str = '') -> bool:
+    row = row_of(s, fact)
+    return (row is not None and row['item_name'] == item.split('/')[-1]
+            and fact.startswith('rows.' + computer))
+
+
+def counts_holders(s: Situation, fact: str, item: str) -> bool:
+    return is_row_of(s, fact, item) and fact.endswith(HOLDERS)
+
+
+def is_answer(s: Situation, fact: str, old: Any, new: Any) -> bool:
+    """With the exit status, so `applies` must say what that is."""
+    return fact.startswith('answer.')
+
+
+def concerns_files(fact: str, old: Any, new: Any, computer: str, pattern: str) -> bool:
+    """Whether it is about paths on that computer that match, and no others."""
+    if fact == 'files.' + computer:
+        return all(re.search(pattern, path) for path in set(old) ^ set(new))
+    path = re.sub(r'\.(content|mode|modified)$', '', fact)
+    return fact.startswith('files.%s.' % computer) and re.search(pattern, path) is not None
+
+
+# A move to a hidden name
+
+def hidden_moves(s: Situation) -> list[Step]:
+    return [move for move in earlier(s, r': mv .* \S*/\.')
+            if earlier(s, '^%s: upload_file .* --watch' % move.computer)]
 
 
 def is_moved_to_hidden(s: Situation) -> bool:
-    """Under a watch. The version that only 0.3 makes reaches every follower."""
-    return (any(watch.computer == move.computer for watch in earlier(s, ' --watch')
-                for move in earlier(s, r' mv \S+ \S*/\.'))
-            and any(re.fullmatch(r'rows\.carol\.\d+\.hash', fact) for fact in s.differences)
-            and concerns(s, *VERSION))
+    return s.step in hidden_moves(s)
 
 
-def keeps_open_file(s: Situation) -> bool:
-    return (any(step.computer == s.step.computer for step in earlier(s, ' hold '))
-            and (s.step.words[0] == 'revert' or '--repair' in s.step.words)
-            and 'my changes' in names_in(s, 1) and concerns(s, *VERSION))
+def is_whole_again(s: Situation, fact: str, old: Any, new: Any) -> bool:
+    return any(
+        counts_holders(s, fact, row['name']) or (row_of(s, fact) is row and re.search(
+            r'\.(reason|cause|have|pieces_have|files_here|changed(\.\d+)?|eta)$', fact))
+        for row in s.outcomes[-1]['rows'].get(s.step.computer, [])
+        if row['original'] and row['cause'] == 'damaged')
 
 
-def keeps_fetched_files(s: Situation) -> bool:
-    fact = 'files.' + s.step.computer
-    if s.step.words[0] != 'revert' or list(s.differences) != [fact]:
+# A revert after a deletion
+
+def leaves_no_strays(s: Situation) -> bool:
+    return (s.step.words[0] == 'revert' and ends_with(s, 0, 0)
+            and 'still_stalled' in reply(s.outcomes[-1]).get('warnings', [])
+            and not any(path.endswith('.locked') for path in s.outcomes[-1]['files']['alice']))
+
+
+def is_published_by_watch(s: Situation, fact: str, old: Any, new: Any) -> bool:
+    """There is a newer version. It has the author's present files, and may lack holders."""
+    stalled, newer = (next((row for row in outcomes[-1]['rows']['carol'] if row['name'] == 'scans'),
+                           None) for outcomes in (s.outcomes, s.tree_outcomes))
+    if not stalled or not newer or newer['time'] <= stalled['time']:
         return False
-    old, new = map(set, s.differences[fact])
-    return (not s.tree_outcomes[-1]['answer']['output'][-1]['ok']
-            and old < new and all(name.endswith('.part') for name in new - old))
+    if fact == 'answer.status':
+        return (new == TIMED_OUT and 'scans' in s.step.words
+                and newer['seeders'] < stalled['seeders'])
+    if newer['seeders'] == 0:
+        return fact.startswith('answer.scans.')
+    match = re.fullmatch(r'answer\.scans\.files\.(.*)\.content', fact)
+    return bool(match) and new == contents(s.outcomes[-1]['files']['alice']).get(match[1], ABSENT)
 
 
-def is_kept_outside(s: Situation) -> bool:
-    return (re.search(r'/\.[^/]* \(my changes [^/]*/', names_in(s, 1)) is not None
-            and concerns(s, *VERSION))
+# A database that is only read
+
+def is_only_read(s: Situation) -> bool:
+    files = s.outcomes[-1]['files']['bob']
+    return (bool(earlier(s, '^bob: query ')) and not earlier(s, '^bob: (sql|release)')
+            and not any(path.endswith('-wal') for path in files)
+            and any(path.endswith('site.part') for path in files))
 
 
-def stays_culled(s: Situation) -> bool:
-    """Both of the author's computers have deleted or moved a file."""
-    return ({'alice', 'laptop'} <= {step.computer for step in earlier(s, ' (rm|mv) ')}
-            and any(row['original'] for row in s.rows_before())
-            and any(fact.startswith('files.') and new == ABSENT
-                    for fact, (_, new) in s.differences.items())
-            and concerns(s, 'answer.', 'rows.', 'files.alice', 'files.laptop'))
+def is_site_updated(s: Situation, fact: str, old: Any, new: Any) -> bool:
+    if fact.startswith('answer.'):
+        return s.step.computer == 'bob' and ends_with(s, FAILED, 0)
+    if fact.startswith('files.bob.') and fact.endswith('.db.content'):
+        return new == contents(s.outcomes[-1]['files']['alice']).get('site/prices.db')
+    return (is_row_of(s, fact, 'site', 'bob') or counts_holders(s, fact, 'site')
+            or concerns_files(fact, old, new, 'bob', r'site(\.part|/prices\.db)$'))
 
 
-def has_littered_folder(s: Situation) -> bool:
-    return (bool(earlier(s, r'album/\S+/Thumbs.db$')) and s.step.words[0] == 'upload_file'
-            and concerns(s, *VERSION))
+# The return to a first place
+
+def is_back_at_main_place(s: Situation) -> bool:
+    if s.step.words[0] != 'download_file' or not ends_with(s, 0, 0):
+        return False
+    copy = reply(s.outcomes[-1])['result'][0]
+    *before, now = (one['rows'].get(s.step.computer, []) for one in s.outcomes)
+    return (copy.get('main') is False and all(row['name'] != copy['name'] for row in now)
+            and any(row['path'] == copy['path'] for rows in before for row in rows))
 
 
-def has_edited_download(s: Situation) -> bool:
-    """It lies in the folder that is shared."""
-    return (s.step.words[0] == 'upload_file'
-            and any(not row['original'] and earlier(s, ' (append|write) %s/%s$' % (
-                s.step.words[1], row['name'])) for row in s.rows_before())
-            and concerns(s, *VERSION))
+def is_main_again(s: Situation, fact: str, old: Any, new: Any) -> bool:
+    """The further row shifts the others."""
+    return (fact == 'answer.output.0.result.0.main' or fact.startswith('rows.' + s.step.computer)
+            or counts_holders(s, fact, s.step.words[2]))
 
 
-def is_taken_again(s: Situation) -> bool:
-    return (s.step.words[0] == 'take_additions' and len(earlier(s, ' take_additions ')) > 1
-            and bool(earlier(s, '^alice: (rm|mv) ')) and concerns(s, *VERSION))
+def means_another_copy(s: Situation, fact: str, old: Any, new: Any) -> bool:
+    """The command names an item whose main copy is not the same in the two worlds."""
+    def main_paths(outcome: dict) -> list[str]:
+        return [row['path'] for row in outcome['rows'].get(s.step.computer, [])
+                if row['name'] in s.step.words]
+    return (fact == 'answer.status' and new in (NOT_FOUND, DAMAGED)
+            and main_paths(s.outcomes[-2]) != main_paths(s.tree_outcomes[-2]))
 
 
-def is_trash_of_moved(s: Situation) -> bool:
-    """Of a copy that its user has moved."""
-    return (s.step.words[0] in ('trash', 'restore')
-            and any(step.computer == s.step.computer for step in earlier(s, r' mv \S*album \S+$'))
-            and concerns(s, 'answer.', 'files.' + s.step.computer))
+# follow --once
 
+def is_once(s: Situation) -> bool:
+    return s.step.words[0] == 'follow' and '--once' in s.step.words
+
+
+def is_unpacked(s: Situation) -> bool:
+    return bool(earlier(s, '^%s: unpack ' % s.step.computer)) and (
+        (is_once(s) and ends_with(s, DAMAGED, 0))
+        or (s.step.words == ['status'] and ends_with(s, PROBLEM, 0)))
+
+
+def has_nothing_to_dismiss(s: Situation, fact: str, old: Any, new: Any) -> bool:
+    return s.step.words[0] == 'dismiss' and (fact, new) == ('answer.status', NOT_FOUND)
+
+
+def is_dismissed(s: Situation) -> bool:
+    return (is_once(s) and ends_with(s, DAMAGED, 0)
+            and bool(earlier(s, '^%s: dismiss ' % s.step.computer)))
+
+
+def is_still_encrypted(s: Situation) -> bool:
+    paths = s.tree_outcomes[-1]['files'][s.step.computer]
+    return (is_once(s) and ends_with(s, 0, DAMAGED)
+            and not earlier(s, '^%s: dismiss ' % s.step.computer)
+            and any(path.endswith('.locked') and path.removesuffix('.locked') not in paths
+                    for path in paths))
+
+
+def is_not_updated(s: Situation, fact: str, old: Any, new: Any) -> bool:
+    return (fact.startswith('answer.') or counts_holders(s, fact, 'scans')
+            or is_row_of(s, fact, 'scans', 'bob')
+            or concerns_files(fact, old, new, 'bob', r'scans/new\.tif$'))
+
+
+# verify
+
+def lacks_empty_file(s: Situation) -> bool:
+    return (s.step.words[0] == 'verify' and ends_with(s, 0, DAMAGED)
+            and any(step.words[1] not in s.outcomes[-1]['files'][step.computer]
+                    for step in earlier(s, r'^%s: (rm|mv) \S*/empty\b' % s.step.computer)))
+
+
+# revert and .p2pignore
+
+def reverts_ignore_file(s: Situation) -> bool:
+    def ignore_files(outcome: dict) -> set:
+        return {one for one in contents(outcome['files'][s.step.computer]).items()
+                if one[0].endswith('/.p2pignore')}
+    return (s.step.words[0] == 'revert' and ends_with(s, 0, 0)
+            and ignore_files(s.outcomes[-2]) != ignore_files(s.outcomes[-1]))
+
+
+def stays_private(s: Situation, fact: str, old: Any, new: Any) -> bool:
+    """No new copy gets the file."""
+    had = {'files.alice.%s.content' % path for path in s.tree_outcomes[-2]['files']['alice']}
+    return fact.endswith('/private.content') and new == ABSENT and fact not in had
+
+
+def keeps_ignore_file(s: Situation, fact: str, old: Any, new: Any) -> bool:
+    """The version is another, also at the followers. The reverting computer only keeps more."""
+    if fact.startswith('files.'):
+        computer = fact.split('.')[1]
+        keeps_more = fact == 'files.' + computer and set(old) < set(new)
+        return (concerns_files(fact, old, new, computer, r'/(\.p2pignore|private)$')
+                and (keeps_more or computer != s.step.computer))
+    return fact.startswith('answer.output.0.result.') or is_row_of(s, fact, s.step.words[2])
+
+
+ALBUM = ['alice: write album/a.jpg album/b.jpg', 'alice: upload_file album club',
+         'bob: download_file club album']
+ONCE = 'bob: follow club scans --once'
+SCANS = ['alice: fill scans', 'alice: upload_file scans club --watch', ONCE]
 
 CORRECTIONS = [
     Correction(
-        'upload_file of an unchanged download that you had stopped sharing only offers it again, '
-        'if you name its own group and give none of --watch, --as and --replace. It stays the '
-        'main copy and is still followed, and remove still needs --delete for it. 0.3.0 made it '
-        'an original, which got no further versions.',
-        is_offered_again,
-        ['alice: write notes.txt', 'alice: upload_file notes.txt club', 'bob: follow club',
-         'bob: stop_share club notes.txt', 'bob: upload_file club/notes.txt club']),
-    Correction(
-        '--version, and revert, read a time in the time zone of the command, and need no quotes '
-        'around it. 0.3.0 read it in the zone of the background engine, and took an unquoted hour '
-        'for the destination.',
-        has_unquoted_hour,
-        ['alice: write notes.txt', 'alice: upload_file notes.txt club',
-         'alice: download_file club notes.txt --version 2100-01-01 18:30']),
-    Correction(
-        'download_file to a second place makes a copy that is offered and counted, if it has the '
-        'newest version and you share the main copy. 0.3.0 offered only the main copy.',
-        is_offered_from_backup,
-        ['alice: write notes.txt', 'alice: upload_file notes.txt club',
-         'bob: download_file club notes.txt', 'alice: append notes.txt',
-         'alice: upload_file notes.txt club', 'bob: download_file club notes.txt stick/']),
-    Correction(
-        'download_file to a second place leaves the main copy as it is. 0.3.0 resumed the main '
-        'copy, widened its selection and waited for it. If the main copy had been changed, 0.3.0 '
-        'made a backup on another disk the main copy.',
-        leaves_main_copy,
-        ['alice: write album/a.jpg album/b.jpg', 'alice: upload_file album club',
-         'bob: download_file club album', 'bob: append album/a.jpg',
-         'bob: download_file club album stick/']),
-    Correction(
-        'download_file recognises a place however its path is written. 0.3.0 took ./ for a second '
-        'place, and went on listing the copy there with its old version.',
-        is_place_respelled,
-        ['alice: write notes.txt', 'alice: upload_file notes.txt club',
-         'bob: download_file club notes.txt', 'alice: append notes.txt',
-         'alice: upload_file notes.txt club', 'bob: download_file club notes.txt ./']),
-    Correction(
-        'download_file keeps the old main copy as a further copy when a new place becomes the '
-        'main one, even after you remove the new one. 0.3.0 forgot the old place.',
-        is_at_earlier_place,
-        ['alice: write album/a.jpg album/b.jpg', 'alice: upload_file album club',
-         'bob: download_file club album', 'bob: rm album/a.jpg',
-         'bob: download_file club album work/', 'bob: remove club album',
-         'bob: download_file club album album']),
-    Correction(
-        'undo brings a stopped copy back as stopped. 0.3.0 offered it again, unless it had been '
-        'in use when it was stopped.',
-        stays_stopped,
-        ['alice: write box/x box/y', 'alice: serve box club', 'alice: unserve box club',
-         'alice: remove club x --delete', 'alice: undo']),
-    Correction(
-        'upload_file --watch keeps files that you move to a new hidden name published under their '
-        'old names, until you run upload_file again. 0.3.0 published them as removed.',
-        is_moved_to_hidden,
+        'A file that moves to a hidden name in a watched folder can still be downloaded. Once it '
+        'changes or goes, it is published as removed. 0.4.0 listed the file but could not send it.',
+        is_moved_to_hidden, is_whole_again,
         ['alice: write album/a.jpg album/b.jpg', 'alice: upload_file album club --watch',
-         'alice: mv album/a.jpg album/.Archive/a']),
+         'alice: mv album/a.jpg album/.old/a.jpg']),
     Correction(
-        'download_file, follow, revert and verify --repair treat a file that a program has open '
-        'for writing as changed, and keep it in the folder. 0.3.0 moved it to the trash, where '
-        'the program went on writing.',
-        keeps_open_file,
-        ['alice: write album/a.jpg album/b.jpg', 'alice: upload_file album club',
-         'bob: download_file club album', 'bob: hold album/a.jpg',
-         'bob: verify club album --repair']),
+        'After a revert that leaves no other files in the folder, a stalled watch goes on. 0.4.0 '
+        'kept it stalled, with the warning still_stalled.',
+        leaves_no_strays, is_answer,
+        [*SCANS, 'alice: cull scans', 'alice: revert club scans {scans@2}'],
+        is_published_by_watch),
     Correction(
-        'download_file and follow keep your changed file from a hidden directory in a second '
-        'directory beside it, such as ".git (my changes DATE)". 0.3.0 kept it inside, which broke '
-        'git.',
-        is_kept_outside,
-        ['alice: write album/a.jpg album/.git/HEAD', 'alice: upload_file album club',
-         'bob: download_file club album album', 'bob: append album/.git/HEAD',
-         'alice: write album/.git/HEAD', 'alice: upload_file album club',
-         'bob: download_file club album album']),
+        'download_file and follow replace an SQLite database that a program only reads, unless it '
+        'is in WAL mode. 0.4.0 failed with busy.',
+        is_only_read, is_site_updated,
+        ['alice: write site/index.html', 'alice: sql site/prices.db',
+         'alice: upload_file site club --watch', 'bob: download_file club site',
+         'bob: query site/prices.db', 'alice: sql site/prices.db', 'bob: download_file club site']),
     Correction(
-        'download_file of your own item does not bring back a file that you deleted here and your '
-        'other computer has only moved. 0.3.0 brought it back.',
-        stays_culled,
-        ['alice: write album/a.jpg album/b.jpg', 'alice: upload_file album club',
-         'laptop: download_file club album', 'alice: rm album/a.jpg',
-         'laptop: mv album/a.jpg album/c.jpg', 'laptop: upload_file album club',
-         'alice: download_file club album']),
+        'If an item has no main copy, download_file to a place that once was the main copy makes '
+        'it so again. 0.4.0 left it a further copy, which was not offered.',
+        is_back_at_main_place, is_main_again,
+        [*ALBUM, 'bob: rm album/a.jpg', 'bob: download_file club album work/',
+         'bob: remove club album', 'bob: download_file club album album'],
+        means_another_copy),
     Correction(
-        'upload_file does not publish a new directory that holds only litter, such as Thumbs.db. '
-        '0.3.0 did, and so revived a directory that your other computer had deleted.',
-        has_littered_folder,
-        ['alice: write album/a.jpg album/b.jpg', 'alice: upload_file album club',
-         'alice: write album/old/Thumbs.db', 'alice: upload_file album club']),
+        'follow --once and status accept unpacked files, such as a.csv in place of a.csv.gz. 0.4.0 '
+        'took them for the work of ransomware.',
+        is_unpacked, is_answer, [*SCANS, 'bob: unpack club/scans', ONCE], has_nothing_to_dismiss),
     Correction(
-        'upload_file publishes a download that lies inside the shared folder, if you have edited '
-        'it or it was published before. 0.3.0 left it out.',
-        has_edited_download,
-        ['alice: write notes.txt', 'alice: upload_file notes.txt club', 'bob: write mine/a.jpg',
-         'bob: download_file club notes.txt mine/', 'bob: append mine/notes.txt',
-         'bob: upload_file mine club']),
+        'follow --once keeps failing while most files of a copy are replaced by unknown ones. '
+        '0.4.0 could end with 0 once a newer version was listed.',
+        is_still_encrypted, is_not_updated,
+        [*SCANS, 'bob: stop', 'bob: encrypt club/scans .locked', 'alice: write scans/new.tif',
+         ONCE]),
     Correction(
-        'take_additions leaves out a file that you took in before and deleted. 0.3.0 brought it '
-        "back with the member's next file.",
-        is_taken_again,
-        ['alice: write album/a.jpg', 'alice: upload_file album club',
-         'bob: download_file club album', 'bob: write album/one.jpg',
-         'bob: share_additions club album', 'alice: take_additions club album',
-         'alice: rm album/one.jpg', 'alice: upload_file album club', 'bob: write album/two.jpg',
-         'alice: take_additions club album']),
+        'follow --once ends with 0 after you dismiss the problem of such a copy. 0.4.0 went on '
+        'failing.',
+        is_dismissed, is_answer,
+        [*SCANS, 'bob: encrypt club/scans .locked', ONCE, 'bob: status', 'bob: dismiss {problem@6}',
+         ONCE]),
     Correction(
-        'trash and restore use the present path of a copy that has moved. 0.3.0 used the old '
-        'one, and made a second folder there.',
-        is_trash_of_moved,
-        ['alice: write album/a.jpg album/b.jpg', 'alice: upload_file album club',
-         'bob: download_file club album', 'alice: rm album/a.jpg', 'alice: upload_file album club',
-         'bob: download_file club album', 'bob: mv album work/album',
-         'bob: download_file club album work/album', 'bob: trash']),
+        'verify fails if an empty file or a symbolic link is missing. 0.4.0 ended with 0.',
+        lacks_empty_file, is_answer,
+        [ALBUM[0], 'alice: touch album/empty', *ALBUM[1:], 'bob: rm album/empty',
+         'bob: verify club album']),
     Correction(
-        'follow --once tells the tracker of its new copy before it ends. 0.3.0 mostly did not, '
-        'so nobody counted that copy.',
-        is_counted_after_once,
-        ['alice: write album/a.jpg', 'alice: upload_file album club', 'bob: stop',
-         'bob: follow club album --once']),
-    Correction(
-        'revert that cannot get all files keeps those that it has fetched, in a .part directory '
-        'beside the folder. 0.3.0 fetched them again at each try.',
-        keeps_fetched_files,
-        ['alice: write album/a.jpg album/b.jpg', 'alice: upload_file album club',
-         'bob: download_file club album --only a.jpg', 'alice: write album/a.jpg album/b.jpg',
-         'alice: revert club album {album@2}']),
-    Correction(
-        'download_file to a second place that times out leaves there what it has got so far. '
-        '0.3.0 first waited for the main copy.',
-        begins_at_second_place,
-        ['alice: write album/a.jpg album/b.jpg', 'alice: upload_file album club',
-         'bob: download_file club album ~/ --only a.jpg', 'alice: append album/b.jpg',
-         'alice: upload_file album club', 'alice: pause club album',
-         'bob: download_file club album stick/']),
+        'revert does not publish, replace or remove what the present .p2pignore excludes, and '
+        'leaves that file alone unless --only names it. 0.4.0 reverted .p2pignore too, and then '
+        'published private files.',
+        reverts_ignore_file, keeps_ignore_file,
+        [*ALBUM[:2], 'alice: touch album/.p2pignore private', 'alice: write album/private',
+         'alice: upload_file album club', 'alice: revert club album {album@2}'],
+        stays_private),
 ]
 
-
-def correction_for(situation: Situation) -> Optional[Correction]:
-    return next((one for one in CORRECTIONS if one.explains(situation)), None)
+# Corrected results that no random script reaches, so they excuse nothing. Each names its test.
+TESTED_ELSEWHERE = {
+    'upload_file hashes a moved folder again on FAT, exFAT, FUSE and NFS. 0.4.0 could publish it '
+    'with the hashes of another folder that had the same names, sizes and dates.':
+        'system/follow/twin_folders.py',
+    'What verify --repair replaces in an original stays in the trash until you delete it. In '
+    '0.4.0 it expired.':
+        'system/follow/twin_folders.py',
+    'If .p2pignore is lost, revert brings back the newest sound one. Failing that, it publishes '
+    'no unpublished file, and gives the warning kept_private.':
+        'system/versions/revert_ignored.py',
+    'If a member shares the same version as a withdrawn item, his item is downloaded to a folder '
+    "of its own. In 0.4.0 his next versions changed the old item's copies, and its original.":
+        'system/trust/same_hash.py',
+    'After the loss of a served disk, download_file gets one file back and the others stay '
+    'listed. 0.4.0 withdrew them.':
+        'system/sharing/serve_restore.py',
+    "p2ptui waits for a file server's lease on a file. 0.4.0 took the file for unreadable, and "
+    'stopped offering it.':
+        'system/sharing/leases.py',
+    'login --upgrade does not send five generated words to the tracker, as 0.4.0 did.':
+        'system/compat/first_guards.py',
+    'show_downloads --all has one row for a place that 0.3.0 stored under two spellings, such as '
+    'DIR and ./DIR. 0.4.0 had two, and verify failed.':
+        'system/compat/duplicate_rows.py',
+    'While a cluster has no majority, upload_file, serve, import, revert and move_group succeed, '
+    'as they do without a tracker. remove_member, leave_group and unpublish still fail with '
+    'no_majority, but take effect here at once and at the tracker later. status has a note about '
+    'it.':
+        'system/cluster/cluster_minority.py',
+    'autostart on works where lingering is already on. 0.4.0 failed there without polkit.':
+        'system/hosting/home_confined.py',
+    'p2p-tracker restart keeps each option that is not given anew, and prints those on standard '
+    'error; stop forgets them. 0.4.0 moved the tracker to the default addresses.':
+        'system/tracker/tracker_restart.py',
+    'p2p-tracker status finds a running tracker whose HTTP port is moved or off. 0.4.0 ended with '
+    '1.':
+        'system/tracker/tracker_restart.py',
+    'p2p-tracker starts a cluster from a trackers file that has only loopback addresses, without '
+    'pins or a secret. 0.4.0 ended with 2.':
+        'system/cluster/cluster_local.py',
+    "p2p-tracker line names up to four of a cluster's members. 0.4.0 named one.":
+        'system/cluster/cluster_local.py',
+}

@@ -1,37 +1,65 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""The test of meanings finds a planted change, and lets additions pass."""
+"""The test of meanings finds planted changes, also behind a correction, and lets additions pass."""
 import copy
 import os
+import tempfile
 
 from clientlib import check, run
 from comparison import Comparison
-from releaselib import RELEASE_0_3, release_build
-from trial import complaint, first_difference, is_race, new_site, play_lines
+from trial import complaint, is_race, new_site, play_lines, try_tree
+from verdict import Correction
 
 SCRIPT = ['alice: write album/a.jpg', 'alice: upload_file album club',
-          'bob: download_file club album stick/', 'carol: probe', 'bob: forget club album']
-FORGET_REMOVES = '''#!/bin/sh
+          'bob: download_file club album stick/', 'carol: probe', 'bob: forget club album',
+          'alice: append album/a.jpg', 'alice: upload_file album club', 'carol: probe']
+# The release, with some commands rewritten.
+PLANTED = '''#!/bin/sh
+mark=$HOME/../corrected
 for word; do
     shift
-    case $word in "forget "*) word="remove ${word#* }" ;; esac
+    case $word in %s esac
     set -- "$@" "$word"
 done
 exec '%s/p2ptui' "$@"
 '''
+FORGET_REMOVES = '"forget "*) word="remove ${word#* }"; : >"$mark" ;;'
+AFTERWARDS = FORGET_REMOVES + ' "upload_file "*) [ ! -e "$mark" ] || word="%s" ;;'
+AS_CORRECTION = [Correction('forget deletes', lambda s: s.step.words[0] == 'forget',
+                            lambda s, fact, old, new: True, [])]
 
 
-def find_planted_program(site, release, play):
-    tree = os.path.dirname(site.top)
-    os.symlink(release + '/p2p-tracker', tree + '/p2p-tracker')
+def try_planted(site, play, cases, corrections):
+    tree = tempfile.mkdtemp(dir=os.path.dirname(site.top))
+    os.symlink(site.release + '/p2p-tracker', tree + '/p2p-tracker')
     with open(tree + '/p2ptui', 'w') as f:
-        f.write(FORGET_REMOVES % release)
+        f.write(PLANTED % (cases, site.release))
         os.chmod(f.name, 0o755)
-    found = first_difference(site, tree, play)
+    found = try_tree(site, tree, play, corrections)
     print(complaint(found), end='')
-    check(complaint(found) and len(found.steps) == len(SCRIPT) and 'files.bob' in found.differences,
-          'a forget that deletes is found, at its step')
-    check(not is_race(site, release, found, replays=2), 'and is not taken for a race')
+    return found
+
+
+def find_planted_programs(site, play):
+    found = try_planted(site, play, FORGET_REMOVES, AS_CORRECTION)
+    check(found.corrected and not found.fault and found.steps == len(SCRIPT),
+          'a script is played to its end after a correction')
+    for what, cases, corrections, step, fact in [
+            ('a forget that deletes', FORGET_REMOVES, [], 5, 'files.bob'),
+            ('a share that fails after a correction', AFTERWARDS % '$word --as ..', AS_CORRECTION,
+             7, 'answer.status'),
+            ('a share that ends with 0 and publishes nothing after a correction',
+             AFTERWARDS % 'list', AS_CORRECTION, 8, 'answer.album.files.album/a.jpg.content')]:
+        found = try_planted(site, play, cases, corrections)
+        check(found.fault and found.steps == step and fact in found.fault.differences,
+              what + ' is found, at its step')
+        check(not is_race(site, found, corrections, replays=1), 'and is not taken for a race')
+
+
+def find_planted_upgrade(site):
+    play = play_lines(site, [*SCRIPT[:3], SCRIPT[4], SCRIPT[2], 'bob: upgrade', SCRIPT[4]])
+    found = try_planted(site, play, FORGET_REMOVES, [])
+    check(found.fault and found.steps == 7, 'a computer runs the tree only after its upgrade')
 
 
 def find_doctored_outcomes(site, play):
@@ -72,10 +100,10 @@ def find_doctored_outcomes(site, play):
 
 
 def main():
-    release = release_build(RELEASE_0_3)
     with new_site() as site:
-        play = play_lines(site, release, SCRIPT)
-        find_planted_program(site, release, play)
+        play = play_lines(site, SCRIPT)
+        find_planted_programs(site, play)
+        find_planted_upgrade(site)
         find_doctored_outcomes(site, play)
 
 

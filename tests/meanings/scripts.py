@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""Seeded random scripts of the commands of 0.3.
+"""Seeded random scripts of the commands of the last release.
 
 A script is written while it is played on the release. Each move looks at the last outcome, so that
 it names items and files which are there, and yields no step if it has nothing to work on."""
@@ -8,7 +8,7 @@ import random
 import shlex
 from typing import Callable, Iterator, Optional
 
-from world import ACTS, Step
+from world import ACTS, GROUP_FIRST, SHORT_NAMES, USERS, Step
 
 STEPS = 25
 MEMBERS = 'alice', 'laptop', 'bob'
@@ -19,14 +19,17 @@ OPTIONS = {
     'upload_file': ('--watch', '--replace', '--as'),
     'download_file': ('--only', '--adopt', '--version'),
     'follow': ('--once', '--into', '--hidden', '--max'),
-    'verify': ('--repair',), 'remove': ('--delete',), 'revert': ('--only',), 'trash': ('--empty',)}
+    'verify': ('--repair', '--at'), 'remove': ('--delete',),
+    'revert': ('--only', '--exact', '--local'), 'trash': ('--empty',)}
 COMMANDS = (
     *OPTIONS, 'stop_share', 'forget', 'undo', 'clear', 'pause', 'resume', 'wait', 'unfollow',
     'unwatch', 'unpublish', 'restore', 'serve', 'unserve', 'share_additions', 'take_additions',
-    'list', 'list_files', 'follows', 'info', 'changes', 'versions', 'contents', 'copies')
+    'list', 'list_files', 'follows', 'info', 'changes', 'versions', 'contents', 'copies', 'status',
+    'dismiss', 'logout', 'login')
 KINDS = {*ACTS, *COMMANDS, *('%s %s' % (name, one) for name in OPTIONS for one in OPTIONS[name]),
          'download_file without a place', 'download_file to the stick', 'a hidden name',
-         'a timeout', 'a command with its own engine'}
+         'a timeout', 'a command with its own engine', 'a subcommand',
+         'a subcommand without its group'}
 
 Steps = Iterator[Step]
 
@@ -46,6 +49,9 @@ def kinds_of(step: Step, outcome: dict) -> set[str]:
         kinds.add('a timeout')
     if name not in ACTS and step.computer not in outcome['rows']:
         kinds.add('a command with its own engine')
+    if step.is_subcommand:
+        lacks_group = 'club' in words and 'club' not in step.line.split()
+        kinds.add('a subcommand without its group' if lacks_group else 'a subcommand')
     return kinds
 
 
@@ -70,6 +76,7 @@ class Writer:
         self.random = random.Random(seed)
         self.top = top
         self.hand = RARE_MOVES[seed % HANDS::HANDS]
+        self.outdated = self.random.sample(MEMBERS, 2) if seed % 4 == 0 else []
         self.outcomes: list[dict] = []  # the player adds each
         self.rows: dict[str, list] = {}  # also of engines that are stopped now
         self.places: list[tuple[str, str, str]] = []  # computer, item and path of any download
@@ -81,14 +88,24 @@ class Writer:
         moves, weights = zip(*MOVES.items())
         hand = self.random.sample(self.hand, len(self.hand))
         while len(self.outcomes) < STEPS:
+            if len(self.outcomes) >= STEPS // 3:
+                yield from self.upgrade()
             is_due = hand and self.chance(len(self.outcomes) / STEPS + 0.1)
             for one in (hand.pop() if is_due else self.random.choices(moves, weights)[0])(self):
                 # A rule would race with the end of the command's own engine.
                 if (one.words[0] not in ACTS and one.computer in self.followers
                         and not self.is_on(one.computer)):
                     yield step(one.computer, 'start')
-                yield one
+                yield self.as_subcommand(one) if self.chance(0.4) else one
         yield from self.probe()
+
+    def as_subcommand(self, one: Step) -> Step:
+        name, *words = one.words
+        if name in ACTS or '&&' in words:
+            return one
+        if name in (*GROUP_FIRST, 'upload_file') and self.chance(0.6):
+            words.remove('club')
+        return step(one.computer, 'p2ptui', SHORT_NAMES.get(name, name), *words)
 
     def note(self, played: Step, outcome: dict) -> None:
         self.outcomes.append(outcome)
@@ -244,6 +261,8 @@ class Writer:
             if self.chance(0.3):
                 yield from self.edit(computer, path)
             yield from self.fetch(computer, name, path)
+            if self.chance(0.3):
+                yield step(computer, 'verify', 'club', name, '--at', path)
 
     def edit_copy(self) -> Steps:
         for one in self.pick(self.downloads()):
@@ -333,7 +352,8 @@ class Writer:
                 (one, version) for one in (self.originals() if is_revert else self.copies())
                 for version in [self.version(one.name, True)] if version]):
             if is_revert:
-                yield one.command('revert', version, *self.only(0.4, one.name))
+                yield one.command('revert', version,
+                                  *(self.only(0.4, one.name) or self.maybe(0.3, '--exact')))
             else:
                 yield one.command('download_file', *self.maybe(0.5, 'past'), '--version', version)
 
@@ -438,6 +458,94 @@ class Writer:
             if not self.is_on(one.computer):
                 yield step(one.computer, 'start')
 
+    def upgrade(self) -> Steps:
+        while self.outdated and self.is_on(self.outdated[-1]):
+            yield step(self.outdated.pop(), 'upgrade')
+
+    def log_out(self) -> Steps:
+        for one in self.pick(self.copies()):
+            yield step(one.computer, 'logout')
+            yield self.random.choice([one.command('download_file'), one.command('verify'),
+                                      step(one.computer, 'status'), step('carol', 'probe')])
+            yield step(one.computer, 'login', USERS[one.computer])
+
+    def bobs_copy(self, name: str) -> list[Copy]:
+        return [one for one in self.downloads() if (one.computer, one.name) == ('bob', name)
+                and self.is_folder('bob', one.path)]
+
+    def share_scans(self, *options: str) -> Steps:
+        yield step('alice', 'fill', 'scans')
+        yield step('alice', 'upload_file', 'scans', 'club', *options)
+        yield step('bob', 'follow', 'club', 'scans', '--once')
+
+    def check_status(self, computer: str) -> Steps:
+        yield step(computer, 'status')
+        if self.outcomes[-1]['answer']['status'] == 8 and self.chance(0.5):
+            yield step(computer, 'dismiss', '{problem@%d}' % len(self.outcomes))
+
+    def lose_original(self) -> Steps:
+        yield from self.share_scans('--watch')
+        revert = 'revert', 'club', 'scans', '{scans@%d}' % len(self.outcomes)
+        act, *suffix = self.random.choice([['cull'], ['encrypt'], ['encrypt', '.locked']])
+        yield step('alice', act, 'scans', *suffix)
+        if act == 'encrypt' and not suffix:
+            yield step('bob', 'download_file', 'club', 'scans')
+            yield step('bob', *revert, '--local')
+        yield from self.check_status('alice')
+        yield step('alice', *revert, *self.maybe(0.4, '--exact'))
+        yield step('alice', 'write', 'scans/new.tif')
+
+    def lose_copy(self) -> Steps:
+        yield from self.share_scans()
+        for one in self.bobs_copy('scans'):
+            act, *suffix = self.random.choice([['unpack'], ['cull'], ['encrypt', '.locked']])
+            if self.is_on('bob') and self.chance(0.3):
+                yield step('bob', 'stop')
+            yield step('bob', act, one.path, *suffix)
+            yield one.command('follow', '--once')
+            yield from self.check_status('bob')
+            if self.chance(0.6):
+                yield step('alice', 'write', 'scans/new.tif')
+                yield step('alice', 'upload_file', 'scans', 'club')
+            yield one.command('follow', '--once')
+
+    def use_database(self) -> Steps:
+        journal = self.maybe(0.3, 'wal')
+        yield step('alice', 'write', 'site/index.html')
+        for is_update in False, True:
+            for one in self.bobs_copy('site') if is_update else []:
+                if self.chance(0.3):
+                    yield step('bob', 'sql', one.path + '/prices.db', *journal)
+                yield step('bob', 'query', one.path + '/prices.db')
+            yield step('alice', 'sql', 'site/prices.db', *journal)
+            yield step('alice', 'upload_file', 'site', 'club')
+            yield step('bob', 'download_file', 'club', 'site')
+        yield step('bob', 'release')
+
+    def ignore(self) -> Steps:
+        for one in self.pick([one for one in self.originals() if one.name == 'album']):
+            yield step(one.computer, 'touch', one.path + '/.p2pignore', 'private')
+            yield step(one.computer, 'write', one.path + '/private')
+            yield step(one.computer, 'upload_file', one.path, 'club')
+            yield from self.go_back()
+
+    def lose_empty_file(self) -> Steps:
+        for one in self.pick([one for one in self.originals() if one.name == 'album']):
+            yield step(one.computer, 'touch', one.path + '/empty')
+            yield step(one.computer, 'upload_file', one.path, 'club')
+            yield from self.fetch('bob', 'album')
+        for one in self.bobs_copy('album'):
+            if self.exists('bob', one.path + '/empty'):
+                yield step('bob', 'rm', one.path + '/empty')
+                yield one.command('verify', *self.maybe(0.4, '--repair'))
+
+    def compare_with_clean_copy(self) -> Steps:
+        for one in self.pick(self.bobs_copy('album')):
+            yield from self.edit('bob', one.path)
+            yield one.command('download_file', 'clean/')
+            yield one.command('remove')
+            yield one.command('download_file', one.path)
+
     def wait(self) -> Steps:
         """Never for fewer copies than there are, since it would name the quickest."""
         for one in self.pick(self.originals()):
@@ -449,7 +557,10 @@ class Writer:
         for one in self.pick([one for one in self.copies() if self.is_on(one.computer)]):
             lines = [one.command(name).line
                      for name in ('info', 'versions', 'contents', 'copies', 'changes')]
-            yield Step(one.computer, ' && '.join(['list', 'list_files club', 'follows', *lines]))
+            yield Step(one.computer, ' && '.join(
+                ['list', 'list_files club', 'show_downloads --all', 'follows', *lines]))
+            if self.chance(0.5):
+                yield step(one.computer, 'status')
 
     def probe(self) -> Steps:
         """At the end only the other members can give the files."""
@@ -465,7 +576,8 @@ MOVES = {
     Writer.author_is_off: 3, Writer.switch: 4, Writer.move_stick: 3, Writer.wait: 3,
     Writer.look: 6, Writer.probe: 2}
 # These are dealt to the seeds in turn, so that few seeds have them all.
-HANDS = 5
+HANDS = 8
 RARE_MOVES = [Writer.serve, Writer.add_to_album, Writer.use_trash, Writer.work_in_file, Writer.cron,
               Writer.adopt, Writer.watch_a_while, Writer.withdraw, Writer.share_more,
-              Writer.go_back]
+              Writer.ignore, Writer.lose_original, Writer.lose_copy, Writer.use_database,
+              Writer.log_out, Writer.lose_empty_file, Writer.compare_with_clean_copy]

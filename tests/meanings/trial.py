@@ -1,30 +1,27 @@
 # SPDX-License-Identifier: MIT
-"""One script, played on the release and then on this tree up to the first difference."""
+"""One script, played on the release and then on this tree."""
 import contextlib
 import os
 import sys
 import tempfile
 import time
-from typing import Iterable, Iterator, NamedTuple, Optional
+from typing import Iterable, Iterator
 
 from clock import build_library
-from comparison import Comparison
-from corrections import Situation, correction_for
+from corrections import CORRECTIONS
+from releaselib import RELEASES, release_build
 from scripts import Writer
+from verdict import Correction, Play, Verdict, judge
 from world import ACTS, Site, Step, World, enter_namespaces
 
 DAY_S = 86400
 REPLAYS = 40  # the known races of the release take their rarer way in a sixth of the runs
 
 
-class Play(NamedTuple):
-    steps: list[Step]
-    outcomes: list[dict]
-
-
 @contextlib.contextmanager
 def new_site() -> Iterator[Site]:
     """Its dates are ahead of the real ones, so that no file's ctime is ever recent."""
+    release = release_build(RELEASES[-1])
     try:
         enter_namespaces()
     except OSError as error:
@@ -33,44 +30,46 @@ def new_site() -> Iterator[Site]:
     with tempfile.TemporaryDirectory(prefix='p2p-test.') as directory:
         top = os.path.join(os.path.realpath(directory), 'world')
         os.mkdir(top)
-        yield Site(top, build_library(directory), (int(time.time()) // DAY_S + 2) * DAY_S)
+        yield Site(top, build_library(directory), (int(time.time()) // DAY_S + 2) * DAY_S, release)
 
 
-def play_seed(site: Site, build: str, seed: int) -> Play:
+def play_seed(site: Site, seed: int) -> Play:
     writer, steps = Writer(seed, site.top), []
-    with World(site, build) as world:
+    with World(site, site.release) as world:
         for step in writer.script():
             steps.append(step)
             writer.note(step, world.play(step))
     return Play(steps, writer.outcomes)
 
 
-def play_lines(site: Site, build: str, lines: Iterable[str]) -> Play:
+@contextlib.contextmanager
+def playing(site: Site, build: str, steps: list[Step]) -> Iterator[Iterator[dict]]:
+    """Each step is played when its outcome is asked for."""
+    with World(site, build, [step.computer for step in steps if step.line == 'upgrade']) as world:
+        yield map(world.play, steps)
+
+
+def play_lines(site: Site, lines: Iterable[str]) -> Play:
     steps = [Step.parse(line) for line in lines]
-    with World(site, build) as world:
-        return Play(steps, [world.play(step) for step in steps])
+    with playing(site, site.release, steps) as outcomes:
+        return Play(steps, list(outcomes))
 
 
-def first_difference(site: Site, build: str, play: Play) -> Optional[Situation]:
-    """After it the two worlds are no longer alike, so nothing more can be compared."""
-    comparison, outcomes = Comparison(site), []
-    with World(site, build) as world:
-        for count, (step, expected) in enumerate(zip(*play), 1):
-            outcomes.append(world.play(step))
-            differences = comparison.differences(expected, outcomes[-1])
-            if differences:
-                return Situation(play.steps[:count], play.outcomes[:count], outcomes, differences)
-    return None
+def try_tree(site: Site, build: str, play: Play,
+             corrections: list[Correction] = CORRECTIONS) -> Verdict:
+    with playing(site, build, play.steps) as outcomes:
+        return judge(site, play.steps, iter(play.outcomes), outcomes, corrections)
 
 
-def is_race(site: Site, release: str, s: Situation, replays: int = REPLAYS) -> bool:
-    """Whether the release too can give exactly the tree's outcomes."""
+def is_race(site: Site, verdict: Verdict, corrections: list[Correction] = CORRECTIONS,
+            replays: int = REPLAYS) -> bool:
+    """Whether the tree's outcomes pass beside another run of the release."""
+    steps, tree_outcomes = verdict.fault.steps, verdict.fault.tree_outcomes
     for _ in range(replays):
-        comparison = Comparison(site)
-        with World(site, release) as world:
-            if not any(comparison.differences(world.play(step), outcome)
-                       for step, outcome in zip(s.steps, s.tree_outcomes)):
-                return True
+        with playing(site, site.release, steps) as outcomes:
+            again = judge(site, steps, outcomes, iter(tree_outcomes), corrections)
+        if not again.fault and again.steps == len(steps):
+            return True
     return False
 
 
@@ -88,9 +87,9 @@ def script_text(steps: list[Step], outcomes: list[dict]) -> str:
                    for number, (step, outcome) in enumerate(zip(steps, outcomes), 1))
 
 
-def complaint(s: Optional[Situation]) -> str:
-    """Empty if there is no difference, or a corrected one."""
-    if s is None or correction_for(s):
+def complaint(verdict: Verdict) -> str:
+    s = verdict.fault
+    if s is None:
         return ''
     return '%sThe last step differs. In this tree it answers: %s\n%s' % (
         script_text(s.steps, s.outcomes), brief(s.step, s.tree_outcomes[-1]) or '-',

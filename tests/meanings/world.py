@@ -5,7 +5,8 @@ A step is a line like "bob: download_file club album stick/". It is a command of
 ACTS, which is what the user does otherwise. Paths start at the computer's home, where `stick` is
 a second file system. Alice has two computers; carol only tries what the group can download.
 {album@5} is the hash that the group's list had for album after step 5, and {@5} is that time.
-Commands that are joined by && are several -c of one program.
+Commands that are joined by && are several -c of one program. A line like "p2ptui get album" is run
+as a subcommand. {problem@5} is the id of the first problem that `status` listed in step 5.
 
 A world has its own mounts, network and clock, so both releases see the same paths, ports and dates.
 """
@@ -20,12 +21,13 @@ import shlex
 import shutil
 import signal
 import socket
+import sqlite3
 import stat
 import struct
 import subprocess
 import time
 from ctypes import get_errno
-from typing import Any, BinaryIO, Callable, NamedTuple, Optional
+from typing import Any, BinaryIO, Callable, Collection, NamedTuple, Optional, Union
 
 from clientlib import BUILD, Failure
 from clock import Clock, libc
@@ -36,6 +38,10 @@ TRACKER = '127.0.0.1:16666'
 # Virtual seconds. What a step sets going has the rest of its time to end.
 STEP_S, TIMEOUT_S, PROBE_TIMEOUT_S = 23, 14, 2
 SIZES = 9, 300, 20000, 40000
+LONG_AGO = 1500000000
+SHORT_NAMES = {'upload_file': 'share', 'download_file': 'get', 'stop_share': 'unshare'}
+# As subcommands, these are also played without their group.
+GROUP_FIRST = 'download_file', 'follow', 'revert', 'stop_share', 'unpublish', 'verify', 'wait'
 
 CLONE_NEWNS, CLONE_NEWUSER, CLONE_NEWNET = 0x20000, 0x10000000, 0x40000000
 MS_BIND, MS_REC, MS_PRIVATE, MNT_DETACH = 0x1000, 0x4000, 0x40000, 2
@@ -47,6 +53,7 @@ class Site(NamedTuple):
     top: str  # an empty directory; each world mounts its own disk there
     library: str  # virtualclock.so
     epoch: int  # the date at which a world begins
+    release: str  # the directory of the last release's programs
 
 
 class Step(NamedTuple):
@@ -58,8 +65,19 @@ class Step(NamedTuple):
         return cls(*text.strip().split(': ', 1))
 
     @property
+    def is_subcommand(self) -> bool:
+        return self.line.startswith('p2ptui ')
+
+    @property
     def words(self) -> list[str]:
-        return shlex.split(self.line)
+        """As -c takes them: with the command's long name and its group."""
+        if not self.is_subcommand:
+            return shlex.split(self.line)
+        _, name, *rest = shlex.split(self.line)
+        name = {short: long for long, short in SHORT_NAMES.items()}.get(name, name)
+        if name in (*GROUP_FIRST, 'upload_file') and 'club' not in rest:
+            rest.insert(1 if name == 'upload_file' else 0, 'club')
+        return [name, *rest]
 
     def __str__(self) -> str:
         return '%s: %s' % self
@@ -115,6 +133,8 @@ def files_below(top: str, prefix: str = '') -> Names:
             continue
         if entry.name.endswith('.part'):
             found[prefix + entry.name.rsplit('.', 2)[0] + '.part'] = 'unfinished'
+        elif entry.name.endswith(('-wal', '-shm')):  # SQLite salts them
+            found[prefix + entry.name] = 'journal'
         elif entry.is_dir(follow_symlinks=False):
             found[prefix + entry.name + '/'] = 'folder'
             found.update(files_below(entry.path, prefix + entry.name + '/'))
@@ -123,15 +143,28 @@ def files_below(top: str, prefix: str = '') -> Names:
     return found
 
 
+def read_reply(line: bytes) -> dict:
+    """The entries of `status` get keys, so that a new note is free and a new problem is not."""
+    reply = json.loads(line)
+    if reply['command'] == 'status' and 'result' in reply:
+        rows = sorted(reply['result'], key=lambda row: (row['kind'], str(row['name'])))
+        reply['result'] = {'problems': Names(), 'notes': {}}
+        for row in rows:
+            entries = reply['result']['problems' if row['problem'] else 'notes']
+            entries['%(kind)s %(name)s %(cause)s' % row] = row
+    return reply
+
+
 class Computer:
     """Its engine reads the test's own questions line by line; the script's commands attach."""
 
     def __init__(self, world: 'World', name: str) -> None:
         self.world, self.name = world, name
         self.home = self.directory = world.path(name)
+        self.address = '127.0.0.1:%d' % (20001 + list(USERS).index(name))
         self.engine: Optional[subprocess.Popen] = None
         self.answers: Optional[BinaryIO] = None
-        self.held: list[BinaryIO] = []
+        self.held: list[Union[BinaryIO, sqlite3.Connection]] = []
         os.makedirs(self.path('stick'))
         os.mkdir(self.path('work'))
         mount_disk(world.path('sticks', name))
@@ -141,8 +174,8 @@ class Computer:
         return os.path.join(self.home, name)
 
     def addresses(self) -> list[str]:
-        """Each computer names them in another of the ways that 0.3 knows."""
-        own = '127.0.0.1:%d' % (20001 + list(USERS).index(self.name))
+        """Each computer names them in another of the possible ways."""
+        own = self.address
         return {'alice': [*TRACKER.split(':'), own],
                 'laptop': ['-l', own, *TRACKER.split(':')],
                 'bob': [own, self.world.path('tracker_info.txt')],
@@ -156,19 +189,25 @@ class Computer:
                 ['p2ptui', '--json', '--no-config',
                  '--state-dir', world.path('profiles', self.name),
                  '--set', 'computer.name=' + self.name, '--set', 'disk.threads=2',
-                 *options, *self.addresses()],
+                 '--set', 'share.run-on=off',  # the clock would not know a background engine
+                 *options],
                 {'HOME': self.home, 'P2PTUI_PASSWORD': 'the password of ' + USERS[self.name]},
                 stdout=f, **streams)
 
     def command(self, line: str) -> dict:
         """As a script runs it. While the computer's engine is stopped, the command has its own."""
         output = self.world.path('logs', 'output')
-        options = [word for one in line.split(' && ') for word in ('-c', one)]
+        if line.startswith('p2ptui '):
+            options = ['-l', self.address, *(re.sub('^~', self.home, word)
+                                             for word in shlex.split(line)[1:])]
+        else:
+            options = [word for one in line.split(' && ') for word in ('-c', one)]
+            options += self.addresses()
         process = self.p2ptui(['--timeout=%d' % TIMEOUT_S, *options], output,
                               stdin=subprocess.DEVNULL, cwd=self.directory)
         self.world.wait(lambda: process.returncode is not None, line)
         with open(output, 'rb') as f:
-            return {'status': process.returncode, 'output': [json.loads(one) for one in f]}
+            return {'status': process.returncode, 'output': [read_reply(one) for one in f]}
 
     def send(self, line: str) -> None:
         self.engine.stdin.write(line.encode() + b'\n')
@@ -189,8 +228,8 @@ class Computer:
 
     def start(self) -> None:
         output = self.world.path('logs', self.name + '.json')
-        self.engine = self.p2ptui(['--plain', '--timeout=%d' % PROBE_TIMEOUT_S], output,
-                                  stdin=subprocess.PIPE, bufsize=0, cwd=self.home)
+        self.engine = self.p2ptui(['--plain', '--timeout=%d' % PROBE_TIMEOUT_S, *self.addresses()],
+                                  output, stdin=subprocess.PIPE, bufsize=0, cwd=self.home)
         self.answers = open(output, 'rb')
 
     def stop(self, how: int = signal.SIGTERM) -> None:
@@ -211,6 +250,11 @@ class Computer:
     def crash(self) -> None:
         self.stop(signal.SIGKILL)
         self.start()
+
+    def upgrade(self) -> None:
+        """Up to this step the computer runs the release, in both worlds."""
+        self.world.outdated.discard(self.name)
+        self.restart()
 
     def plug(self) -> None:
         call('mount', self.world.path('sticks', self.name), self.path('stick'), None, MS_BIND, None)
@@ -240,6 +284,48 @@ class Computer:
     def hold(self, name: str) -> None:
         """A program appends to the file, and keeps it open."""
         self.held.append(self.opened(name, 'ab'))
+
+    def touch(self, name: str, *lines: str) -> None:
+        with open(self.path(name), 'a') as f:
+            f.writelines(line + '\n' for line in lines)
+        os.utime(self.path(name), (self.world.date, self.world.date))
+
+    def sql(self, name: str, journal: str = 'delete') -> None:
+        """Adds a row to a database."""
+        with contextlib.closing(sqlite3.connect(self.path(name))) as db:
+            db.executescript('PRAGMA journal_mode = %s; CREATE TABLE IF NOT EXISTS steps(number);'
+                             'INSERT INTO steps VALUES (%d)' % (journal, self.world.steps))
+        self.touch(name)
+
+    def query(self, name: str) -> None:
+        """A program reads the database, and keeps it open."""
+        self.held.append(sqlite3.connect(self.path(name)))
+        self.held[-1].execute('SELECT * FROM sqlite_master').fetchall()
+
+    def fill(self, folder: str) -> None:
+        """Thirty old files, which is enough for the rules about most files of a folder."""
+        for number in range(30):
+            name = '%s/%02d.tif.gz' % (folder, number)
+            self.write(name)
+            os.utime(self.path(name), (LONG_AGO, LONG_AGO))
+
+    def archives(self, folder: str) -> list[str]:
+        names = sorted(name for name in os.listdir(self.path(folder)) if name.endswith('.gz'))
+        return [os.path.join(folder, name) for name in names]
+
+    def cull(self, folder: str) -> None:
+        for name in self.archives(folder)[:25]:
+            self.rm(name)
+
+    def encrypt(self, folder: str, suffix: str = '') -> None:
+        for name in self.archives(folder):
+            self.rm(name)
+            self.write(name + suffix)
+
+    def unpack(self, folder: str) -> None:
+        for name in self.archives(folder):
+            self.rm(name)
+            self.write(name.removesuffix('.gz'))
 
     def release(self) -> None:
         while self.held:
@@ -272,12 +358,14 @@ class Computer:
 
 
 ACTS = ('start', 'stop', 'restart', 'crash', 'plug', 'unplug', 'cd', 'write', 'append', 'hold',
-        'release', 'rm', 'mv', 'cp', 'chmod', 'probe')
+        'release', 'rm', 'mv', 'cp', 'chmod', 'probe', 'upgrade', 'touch', 'sql', 'query', 'fill',
+        'cull', 'encrypt', 'unpack')
 
 
 class World:
-    def __init__(self, site: Site, build: str) -> None:
+    def __init__(self, site: Site, build: str, outdated: Collection[str] = ()) -> None:
         self.site, self.build = site, os.path.abspath(build)
+        self.outdated = set(outdated)  # computers that still run the release
         self.computers: dict[str, Computer] = {}
         self.steps = 0
         self.lists: list[dict[str, str]] = [{}]  # after each step: name -> hash
@@ -323,8 +411,9 @@ class World:
             os.environ, **variables, LC_ALL='C.UTF-8', TZ='UTC', VIRTUALCLOCK=self.path('clock'),
             LD_PRELOAD=self.site.library,
             LD_LIBRARY_PATH=os.path.abspath(os.path.join(BUILD, 'tests/lib/fake')))
+        build = self.site.release if name in self.outdated else self.build
         with open(self.path('logs', name), 'ab') as log:
-            process = subprocess.Popen([os.path.join(self.build, words[0]), *words[1:]],
+            process = subprocess.Popen([os.path.join(build, words[0]), *words[1:]],
                                        env=environment, stderr=log, **more)
         self.clock.add(process)
         return process
@@ -361,7 +450,7 @@ class World:
     def expand(self, reference: re.Match) -> str:
         name, step = reference[1], int(reference[2])
         if name:
-            return self.lists[step][name][:8]
+            return self.lists[step].get(name, 'unlisted')[:8]
         date = self.site.epoch + (step + 1) * STEP_S - 1
         return time.strftime('%Y-%m-%dT%H:%M:%S', time.gmtime(date))
 
@@ -376,6 +465,9 @@ class World:
         rows = self.rows()
         files = {name: files_below(one.home) for name, one in self.computers.items()}
         self.lists.append({row['name']: row['hash'] for row in rows['carol']})
+        if step.words == ['status']:
+            for row in list(answer['output'][0]['result']['problems'].values())[:1]:
+                self.lists[-1]['problem'] = row['id']
         return {'answer': answer, 'rows': rows, 'files': files}
 
     def rows(self) -> dict:

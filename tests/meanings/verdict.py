@@ -1,0 +1,106 @@
+# SPDX-License-Identifier: MIT
+"""Whether a script has meant the same on the release and in this tree.
+
+Every fact is compared until a correction explains a difference. From then on the two worlds are
+not alike, and only losses count: a command that no longer ends with 0, a file that carol no longer
+gets, and a file that is gone from the author's computer."""
+from typing import Any, Callable, Iterator, NamedTuple, Optional
+
+from comparison import ABSENT, Comparison, Differences
+from world import ACTS, Site, Step
+
+
+class Play(NamedTuple):
+    steps: list[Step]
+    outcomes: list[dict]
+
+
+class Situation(NamedTuple):
+    """A script up to a step that differs, with the outcomes of World.play() in both worlds."""
+    steps: list[Step]
+    outcomes: list[dict]
+    tree_outcomes: list[dict]
+    differences: Differences
+
+    @property
+    def step(self) -> Step:
+        return self.steps[-1]
+
+
+# Whether a fact may have these values in the release and in the tree.
+Excuse = Callable[[Situation, str, Any, Any], bool]
+
+
+class Correction(NamedTuple):
+    news: str
+    applies: Callable[[Situation], bool]  # only where the release's result is wrong
+    changes: Excuse  # in that step
+    example: list[str]  # a script whose last step is corrected
+    entails: Optional[Excuse] = None  # losses in later steps
+
+
+class Verdict(NamedTuple):
+    steps: int  # that were judged
+    corrected: list[tuple[Correction, Situation]]
+    fault: Optional[Situation] = None
+
+
+def contents(files: dict) -> dict[str, str]:
+    return {path: what['content'] for path, what in files.items() if 'content' in what}
+
+
+def losses(step: Step, release: dict, tree: dict) -> Differences:
+    found = {}
+
+    def compare_files(prefix: str, old: dict, new: dict) -> None:
+        kept = contents(new)
+        for path, content in contents(old).items():
+            found['%s.%s.content' % (prefix, path)] = content, kept.get(path, ABSENT)
+
+    compare_files('files.alice', release['files']['alice'], tree['files']['alice'])
+    if step.words == ['probe']:
+        for name, old in release['answer'].items():
+            new = tree['answer'].get(name, {'error': ABSENT, 'files': {}})
+            if old['error'] is None:
+                found['answer.%s.error' % name] = None, new['error']
+            compare_files('answer.%s.files' % name, old['files'], new['files'])
+    elif step.words[0] not in ACTS:
+        old, new = release['answer']['status'], tree['answer']['status']
+        if old == 0 or new < 0:  # a signal
+            found['answer.status'] = old, new
+    return {fact: (old, new) for fact, (old, new) in found.items() if old != new}
+
+
+def can_play(step: Step, release: dict, tree: dict) -> bool:
+    """The script was written for the release. It may go on to edit or share a file that only the
+    wrong result has made."""
+    lacking = release['files'][step.computer].keys() - tree['files'][step.computer].keys()
+    return (step.words[0] not in (*ACTS, 'upload_file')
+            or not any({word, word + '/'} & lacking for word in step.words[1:]))
+
+
+def without(s: Situation, excuse: Excuse) -> Situation:
+    return s._replace(differences={fact: values for fact, values in s.differences.items()
+                                   if not excuse(s, fact, *values)})
+
+
+def judge(site: Site, steps: list[Step], release: Iterator[dict], tree: Iterator[dict],
+          corrections: list[Correction]) -> Verdict:
+    comparison, old, new, corrected = Comparison(site), [], [], []
+    for count, step in enumerate(steps, 1):
+        if corrected and not can_play(step, old[-1], new[-1]):
+            return Verdict(count - 1, corrected)
+        old.append(next(release))
+        new.append(next(tree))
+        s = Situation(steps[:count], old[:], new[:], losses(step, old[-1], new[-1]) if corrected
+                      else comparison.differences(old[-1], new[-1]))
+        applying = [(one, s) for one in corrections
+                    if (s.differences or corrected) and one.applies(s)]
+        for one, _ in applying:
+            s = without(s, one.changes)
+        for one, _ in corrected:
+            s = without(s, one.entails) if one.entails else s
+        if s.differences:
+            return Verdict(count, corrected, s)
+        corrected += applying
+    return Verdict(len(steps), corrected)
