@@ -134,7 +134,7 @@ class Day:
         return answer['result']
 
     def recover(self, client: Client, line: str, **words: str) -> object:
-        assert '`%s`' % line in page('recovery.md'), line
+        assert '`%s`' % line in page('lost-files.md'), line
         return self.must(client, line, GROUP='family', **words)
 
     def move_group(self, admin: Client) -> None:

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""The recipes of docs/proxies.md and docs/encrypted-copy.md, with Caddy, HAProxy and restic."""
+"""The recipes of docs/links.md and docs/backups.md, with Caddy, HAProxy and restic."""
 import contextlib
 import shutil
 import subprocess
@@ -24,7 +24,7 @@ def make_server(net: netlab.Net, lab: HomeLab) -> Computer:
     server.run('openssl req -x509 -newkey rsa:2048 -nodes -subj /CN={0} -keyout key -out cert '
                '-addext subjectAltName=DNS:{0} && cat cert key >site.pem'.format(NAME))
     (server.home / '.config/p2ptui').mkdir(parents=True)
-    (server.home / '.config/p2ptui/p2ptui.conf').write_text(blocks('proxies.md', 'conf')[0])
+    (server.home / '.config/p2ptui/p2ptui.conf').write_text(blocks('links.md', 'conf')[0])
     (server.home / 'album').mkdir()
     make_file(server.home / 'album/a $film', 3000000)
     server.begin('host start', 'create_user anna', 'create_group lab', 'share album lab')
@@ -65,7 +65,7 @@ def try_link(server: Computer, guest: Computer) -> None:
 
 def caddy(net: netlab.Net, lab: HomeLab) -> None:
     server = make_server(net, lab)
-    (server.home / 'Caddyfile').write_text(blocks('proxies.md', 'caddyfile')[0].replace(
+    (server.home / 'Caddyfile').write_text(blocks('links.md', 'caddyfile')[0].replace(
         NAME + ' {', NAME + ' {\ntls cert key'))  # in place of Let's Encrypt
     with proxy(server, 'caddy run'):
         try_link(server, Computer(lab, net.host('guest')))
@@ -80,10 +80,10 @@ def haproxy(net: netlab.Net, lab: HomeLab) -> None:
                     'type filter hook input priority 0\n'
                     'iifname "eth0" tcp dport != 443 ct state new reject with tcp reset\n}\n}\n')
     (server.home / 'haproxy.cfg').write_text(
-        blocks('proxies.md', 'haproxy')[0].replace('/etc/ssl/files', str(server.home)))
+        blocks('links.md', 'haproxy')[0].replace('/etc/ssl/files', str(server.home)))
     with proxy(server, 'haproxy -f haproxy.cfg'):
         try_link(server, Computer(lab, net.host('guest')))
-        server.run(blocks('proxies.md')[0])
+        server.run(blocks('links.md')[0])
         for member in bob, carol:
             member.begin('join %s %s' % (server.result('p2ptui invite lab')['line'],
                                          member.host.name))
@@ -95,7 +95,7 @@ def haproxy(net: netlab.Net, lab: HomeLab) -> None:
 
 
 def restic(net: netlab.Net, lab: HomeLab) -> None:
-    once, backup, restore = map(prompts, blocks('encrypted-copy.md'))
+    once, backup, restore = map(prompts, [b for b in blocks('backups.md') if 'restic' in b])
     you, friend, new = (Computer(lab, net.host(name)) for name in ('you', 'friend', 'new'))
     friend.begin('host start', 'create_user friend', 'create_group vault')
     you.begin('join %s you' % friend.result('p2ptui invite vault')['line'])

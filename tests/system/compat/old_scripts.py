@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""The commands that docs/upgrading.md gives for scripts of 0.2 do the same in 0.2 and here. So does
+"""The commands that docs/install.md gives for scripts of 0.2 do the same in 0.2 and here. So does
 sharing a stopped download again."""
 import glob
 import os
@@ -12,8 +12,8 @@ from releaselib import RELEASE_0_2, TESTS, release_build
 
 
 def advised() -> list:
-    text = Path(TESTS, '../docs/upgrading.md').read_text()
-    section = text.split('## Scripts written for 0.2')[1].split('\n## ')[0]
+    text = Path(TESTS, '../docs/install.md').read_text()
+    section = text.split('## Scripts written for 0.2')[1].split('\n##')[0]
     return [block.splitlines() for block in re.findall(r'(?s)```\n(.*?)```', section)]
 
 

@@ -9,7 +9,7 @@ from copies import expect
 from placelib import fill
 from samplelib import preload
 
-ROUND = 601  # seconds; docs/folders.md
+ROUND = 601  # seconds; docs/reference.md
 
 
 def pass_round(lab: Lab, bob: Client) -> None:

@@ -11,7 +11,7 @@ from folderlib import works
 from placelib import drop_other_tests_mounts, enter_namespace
 from statuslib import restart, use_jumping_clock
 
-ROUND, POLLED, DAY = 62, 610, 86400  # seconds; docs/folders.md
+ROUND, POLLED, DAY = 62, 610, 86400  # seconds; docs/reference.md
 FOLDERS = 'album', 'edited', 'linked', 'linked-later', 'moved'
 FILES = 'IMG_edited', 'IMG_deleted', 'IMG_linked'
 

@@ -3,7 +3,7 @@
 """What lies at a place decides what a command does there, not how it came there.
 
 A cell is a kind of item, a disk, a past and a command. Its outcome is compared with
-expected(), which states docs/folders.md. Arguments are patterns like
+expected(), which states docs/reference.md. Arguments are patterns like
 'folder/older/*/download' that choose cells."""
 import fnmatch
 import glob
