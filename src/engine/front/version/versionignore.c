@@ -26,26 +26,9 @@
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "util/text.h"
 #include "util/textfile.h"
 #include "wire/ignore.h"
 #include "wire/manifest.h"
-
-/* A short ciphertext often has no NUL, and Latin-1 is no UTF-8 either. */
-static bool is_text(const char *text)
-{
-    const size_t length = strlen(text);
-    size_t high = 0;
-
-    for (const char *c = text; *c != '\0'; c++) {
-        if ((uint8_t)*c < ' ' && strchr("\t\n\f\x1a", *c) == NULL) {
-            return false;
-        }
-        high += (uint8_t)*c >= 0x80;
-    }
-    return 4 * high <= length || text[length - 1] == '\n' ||
-           text_is_utf8(text, length);
-}
 
 /* Whether most of it is sentences, base64 or hex, as ransomware leaves them. */
 static bool is_suspect(const char *text)
@@ -83,7 +66,7 @@ static int read_patterns(struct revert_ignore *g, const char *directory,
                  ? P2P_EINVAL
                  : textfile_read(path, IGNORE_TEXT_MAX, &text, NULL, e);
 
-    if (rv == 0 && !is_text(text)) {
+    if (rv == 0 && !ignore_is_text(text)) {
         rv = P2P_EINVAL;
     } else if (rv == 0) {
         exclusion_close(&g->rules);
