@@ -21,10 +21,19 @@ FRAME_MS, COLOURS = 400, 64
 FEW = ((0, 0, 0), (205, 49, 49), (13, 188, 121), (229, 229, 16),
        (36, 114, 200), (188, 63, 188), (17, 168, 205), (229, 229, 229))
 # What terminals draw themselves, so that cells join: left, top, right, bottom.
-BOXES = {'─': (0, 9, 10, 10), '━': (0, 9, 10, 11), '│': (4, 0, 5, 19),
-         '┃': (3, 0, 6, 19), '▌': (0, 0, 5, 19)}
-BOXES.update((sign, (0, HEIGHT - round(HEIGHT * (n + 1) / 8), WIDTH, HEIGHT))
+ACROSS, HEAVY, UPRIGHT = (0, 9, 10, 10), (0, 8, 10, 11), (4, 0, 5, 19)
+BOXES = {'─': [ACROSS], '━': [HEAVY], '│': [UPRIGHT], '┃': [(3, 0, 6, 19)],
+         '▌': [(0, 0, 5, 19)], '▀': [(0, 0, 10, 9)],
+         '┍': [(4, 8, 10, 11), (4, 9, 5, 19)], '┑': [(0, 8, 5, 11), (4, 9, 5, 19)],
+         '╭': [(7, 9, 10, 10), (5, 10, 7, 11), (5, 11, 6, 12), (4, 12, 5, 19)],
+         '╮': [(0, 9, 2, 10), (2, 10, 4, 11), (3, 11, 4, 12), (4, 12, 5, 19)],
+         '╰': [(7, 9, 10, 10), (5, 8, 7, 9), (5, 7, 6, 8), (4, 0, 5, 7)],
+         '╯': [(0, 9, 2, 10), (2, 8, 4, 9), (3, 7, 4, 8), (4, 0, 5, 7)]}
+BOXES.update((sign, [(0, HEIGHT - round(HEIGHT * (n + 1) / 8), WIDTH, HEIGHT)])
              for n, sign in enumerate('▁▂▃▄▅▆▇█'))
+BRAILLE = (1, 1), (1, 6), (1, 11), (6, 1), (6, 6), (6, 11), (1, 15), (6, 15)
+BOXES.update((chr(0x2800 + bits), [(x, y, x + 2, y + 2) for n, (x, y) in enumerate(BRAILLE)
+                                   if bits >> n & 1]) for bits in range(256))
 BOLD, DIM, REVERSE, INK, GROUND = 1, 2, 7, 38, 48
 
 
@@ -83,8 +92,8 @@ def picture(text):
             ink, back = back, ink
         image.paste(back, (x, y, x + WIDTH, y + HEIGHT))
         if sign in BOXES:
-            left, top, right, bottom = BOXES[sign]
-            image.paste(ink, (x + left, y + top, x + right, y + bottom))
+            for left, top, right, bottom in BOXES[sign]:
+                image.paste(ink, (x + left, y + top, x + right, y + bottom))
         elif sign != ' ':
             pen.text((x, y), sign, ink, fonts[BOLD in style])
     return image

@@ -288,7 +288,7 @@ static void draw_either(const struct spot *s)
 
 /* The second look has a bit more air, for the usual 80 columns. */
 static const struct column columns[] = {
-    {"user", .look = {{3, 10}, {3, 10}}, main_peers_draw_who, N_("Peer")},
+    {"user", .look = {{1, 11}, {1, 11}}, main_peers_draw_who, N_("Peer")},
     {"load", .look = {{0, COLUMNS_REST}, {0, COLUMNS_REST}},
      main_peers_draw_load},
     {"rate_down", .look = {{0, 7, true}, {0, 8, true}}, draw_in,
@@ -297,18 +297,18 @@ static const struct column columns[] = {
      .arrow = GLYPH_UP, .quiet = true, .goes = 3},
     {"pieces", .look = {{0, 5, true}, {0, 5, true}}, draw_here, .goes = 4},
     {"total_down", .look = {{0, 6, true}, {0, 6, true}}, main_peers_draw_gave,
-     .goes = 5},
+     .arrow = GLYPH_DOWN, .goes = 5},
     {"total_up", .look = {{0, 6, true}, {0, 6, true}}, main_peers_draw_took,
-     N_("Got"), .goes = 3},
+     .arrow = GLYPH_UP, .goes = 3},
     {"bad_blocks", .look = {{0, 4, true}, {0, 4, true}}, draw_bad, .goes = 1},
     {"rtt_ms", .look = {{0, 6, true}, {0, 6, true}}, .goes = 2},
     {"reason", .look = {{1, 7}, {2, 8}}, draw_state},
     {NULL},
 };
 
-/* "a bob     #####::::  54%   3.1M sending" */
+/* "bob     #####::::  54%   3.1M sending" */
 static const struct column tight_columns[] = {
-    {"user", .look = {{2, 8}}, main_peers_draw_who},
+    {"user", .look = {{0, 10}}, main_peers_draw_who},
     {"load", .look = {{0, COLUMNS_REST}}, main_peers_draw_load},
     {"rate_down", .look = {{0, 7, true}}, draw_either},
     {"reason", .look = {{1, 8}}, draw_state},
@@ -381,36 +381,24 @@ void detail_peers_describe(const struct ui *ui, int pane, struct pane_title *t)
 
 /* ---- Arriving now ------------------------------------------------------- */
 
-static const char *user_of(const struct ui *ui, char letter)
-{
-    const struct rows *r = main_state_peers(ui);
-    size_t i;
-
-    for (i = 0; i < r->count; i++) {
-        if (r->peers[i].letter == letter && letter != ' ') {
-            return r->peers[i].user;
-        }
-    }
-    return NULL;
-}
-
 static void draw_arriving(const struct ui *ui,
                           const struct event_piece_arriving *a,
                           struct canvas *c, int y)
 {
+    const struct person *who =
+        people_of_source(&ui->main->people, (uint8_t)a->letter);
+    const enum theme_role role =
+        theme_tone(who != NULL ? who->hue : THEME_HUE_GREY, TONE_FULL);
     int bar = c->width - ARRIVING_FIXED;
     char text[UNITS_TEXT];
 
     snprintf(text, sizeof(text), "%u", a->piece);
     draw_right(c, 7, y, 7, ROLE_TEXT, text);
-    draw_bar(c, 9, y, bar, a->done, a->total);
+    draw_bar_in(c, 9, y, bar, draw_percent(a->done, a->total), role);
     snprintf(text, sizeof(text), _("%u of %u"), a->done, a->total);
     draw_right(c, 9 + bar + 10, y, 10, ROLE_TEXT, text);
-    canvas_put(c, 9 + bar + 13, y,
-               a->letter >= 'a' && a->letter <= 'z' ? (uint32_t)a->letter : ' ',
-               ROLE_ACCENT);
-    draw_name(c, 9 + bar + 15, y, c->width - bar - 25, ROLE_TEXT,
-              user_of(ui, a->letter));
+    draw_name(c, 9 + bar + 13, y, c->width - bar - 23, role,
+              who != NULL ? who->name : NULL);
 }
 
 void detail_arriving_draw(struct ui *ui, int pane, struct canvas *c)

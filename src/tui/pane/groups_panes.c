@@ -12,6 +12,7 @@
 #include "tui/terminal/draw.h"
 #include "tui/ui/age.h"
 #include "tui/ui/columns.h"
+#include "tui/ui/main_state.h"
 #include "tui/ui/notice.h"
 #include "tui/ui/rowtext.h"
 #include "tui/ui/ui.h"
@@ -565,7 +566,7 @@ static void draw_seen(const struct spot *s)
     char ago[WORDING_MAX];
 
     canvas_sign(s->c, s->x, s->y, m->online ? GLYPH_LIT : GLYPH_UNLIT,
-                m->online ? ROLE_HAVE : ROLE_RULE);
+                people_role(&s->ui->main->people, m->user));
     if (s->width < GROUPS_ONLINE) {
         return;
     }

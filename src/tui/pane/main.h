@@ -34,6 +34,7 @@ bool main_pieces_press(struct ui *ui, int key);
 void main_pieces_click(struct ui *ui, int row, int column);
 void main_peers_draw(struct ui *ui, int pane, struct canvas *c);
 void main_peers_describe(const struct ui *ui, int pane, struct pane_title *t);
+int main_peers_compare(const void *left, const void *right, int column);
 
 /* In place of the peers while nothing moves; `summary` where no names are
  * known. */
@@ -50,8 +51,8 @@ void main_news_day(struct ui *ui, int pane, struct canvas *c);
 void main_news_describe_day(const struct ui *ui, int pane,
                             struct pane_title *t);
 
-/* Columns of peers: letter and name, how busy it is in a word,
- * and the bytes that it gave and took. */
+/* Columns of peers: the name, a meter of its load, and the bytes that it gave
+ * and took. */
 void main_peers_draw_who(const struct spot *s);
 void main_peers_draw_load(const struct spot *s);
 void main_peers_draw_gave(const struct spot *s);
@@ -68,7 +69,7 @@ void main_pieces_strip(struct ui *ui, struct canvas *c);
 void main_pieces_summary(const struct ui *ui, bool in_full, struct phrase *out);
 void main_peers_summary(const struct ui *ui, bool in_full, struct phrase *out);
 
-/* "a alice  b bob busy", as many as have room. */
+/* "alice  bob busy", as many as have room. */
 void main_peers_brief(const struct ui *ui, int room, struct phrase *out);
 
 #endif /* P2P_TUI_MAIN_H */

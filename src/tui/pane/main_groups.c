@@ -216,11 +216,13 @@ static void draw_person(struct ui *ui, struct canvas *c, int y,
 {
     const char *name =
         text_equal(m->user, model_user(&ui->model)) ? _("you") : m->user;
+    const struct person *peer = people_find(&ui->main->people, m->user);
     bool up = m->rate_up > m->rate_down;
     struct phrase p = {0};
     char text[WORDING_MAX];
 
-    if (up || m->rate_down > 0) {
+    /* The rates of the shown transfer stand among its peers. */
+    if ((up || m->rate_down > 0) && (peer == NULL || !peer->is_connected)) {
         phrase_sign(&p, up ? ROLE_OUT : ROLE_HAVE, up ? GLYPH_UP : GLYPH_DOWN);
         phrase_add(&p, up ? ROLE_OUT : ROLE_HAVE, "%5s",
                    units_short(up ? m->rate_up : m->rate_down, text));
@@ -237,7 +239,7 @@ static void draw_person(struct ui *ui, struct canvas *c, int y,
         p = (struct phrase){0};
     }
     canvas_sign(c, 1, y, is_online(m) ? GLYPH_LIT : GLYPH_UNLIT,
-                is_online(m) ? ROLE_HAVE : ROLE_RULE);
+                people_role(&ui->main->people, m->user));
     draw_line(c, 3, y, is_online(m) ? ROLE_TEXT : ROLE_FRAME, name, &p);
 }
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
 /* The pane Peers while nothing moves: who has the file, who is behind, who is
- * off, and who gave it. */
+ * off, and what changed last. */
 #include "config.h"
 
 #include "tui/pane/main.h"
@@ -22,46 +22,11 @@
 #include "util/units.h"
 
 enum {
-    HOLDERS_NAME = 14, /* columns */
-    HOLDERS_BAR = 24,  /* at most */
-    HOLDERS_PATH = 36, /* at most */
+    HOLDERS_PATH = 36, /* columns at most */
     HOLDERS_FIGURES = 5,
+    HOLDERS_NEWS = 4,   /* rows of last changes that go before a blank one */
     HOLDERS_NAMED = 50, /* of more peers a tracker may name only some */
 };
-
-/* The first of "alice 64%, bob 36%", or a name alone. Returns the rest. */
-static const char *next_giver(const char *text, char **name, int *percent)
-{
-    const char *end = strstr(text, "%, "), *blank;
-
-    end = end != NULL ? end + 1 : text + strlen(text);
-    blank = memrchr(text, ' ', (size_t)(end - text));
-    if (blank == NULL || end[-1] != '%') {
-        blank = end;
-    }
-    *name = mem_strndup(text, (size_t)(blank - text));
-    *percent = blank == end ? 100 : (int)strtoul(blank, NULL, 10);
-    return end + (*end != '\0' ? 2 : 0);
-}
-
-static int draw_givers(const char *givers, struct canvas *c, int y)
-{
-    int x = 3 + HOLDERS_NAME, bar = c->width - x - HOLDERS_FIGURES;
-
-    bar = bar < HOLDERS_BAR ? bar : HOLDERS_BAR;
-    draw_cut(c, 1, y++, c->width - 1, ROLE_FRAME, _("It came from"));
-    for (char letter = 'a'; *givers != '\0' && letter <= 'z'; letter++, y++) {
-        char *name;
-        int percent;
-
-        givers = next_giver(givers, &name, &percent);
-        draw_name(c, 3, y, HOLDERS_NAME - 1, ROLE_TEXT, name);
-        draw_bar_in(c, x, y, bar, percent, theme_peer(letter));
-        draw_format(c, x + bar + 1, y, 4, ROLE_TEXT, "%3d%%", percent);
-        free(name);
-    }
-    return y + 1;
-}
 
 enum standing { HAS_IT, IS_BEHIND, IS_OFF, STANDINGS };
 
@@ -120,7 +85,7 @@ static int draw_standing(const struct ui *ui, const struct rows *members,
         if (m->user == NULL || !stands(ui, m, standing)) {
             continue;
         }
-        phrase_sign(&p, m->online ? ROLE_HAVE : ROLE_FRAME,
+        phrase_sign(&p, people_role(&ui->main->people, m->user),
                     m->online ? GLYPH_LIT : GLYPH_UNLIT);
         phrase_add(&p, ROLE_TEXT, " %s",
                    !text_equal(m->user, model_user(&ui->model)) ? m->user
@@ -223,7 +188,7 @@ static int draw_places(const struct ui *ui, const char *places,
         canvas_sign(c, c->width - 1, c->height - 1, GLYPH_CUT, ROLE_FRAME);
     }
     free(lines);
-    return y + 1;
+    return y;
 }
 
 /* Of a folder that its author has renamed; returns the row below it. */
@@ -249,13 +214,11 @@ void main_holders_draw(const struct ui *ui, const struct phrase *summary,
 {
     const struct main_item *item = ui->main->band.item;
     const struct row_transfer *t = item->transfer;
-    int y = draw_local_name(t, c, draw_holders(ui, summary, c)) + 1;
+    int y = draw_local_name(t, c, draw_holders(ui, summary, c));
+    struct canvas below;
 
     if (t != NULL && t->places != NULL && y + 1 < c->height) {
         y = draw_places(ui, t->places, c, y);
-    }
-    if (t != NULL && t->givers != NULL && y + 1 < c->height) {
-        y = draw_givers(t->givers, c, y);
     }
     if (t != NULL && t->total_up > 0) {
         char size[UNITS_TEXT];
@@ -265,7 +228,10 @@ void main_holders_draw(const struct ui *ui, const struct phrase *summary,
                     units_size(t->total_up, size));
     }
     if (item->file != NULL && item->file->leechers > 0) {
-        draw_format(c, 1, y, c->width - 1, ROLE_FRAME,
+        draw_format(c, 1, y++, c->width - 1, ROLE_FRAME,
                     _("Online with a part of it: %u"), item->file->leechers);
     }
+    y += c->height - y > HOLDERS_NEWS;
+    below = canvas_inside(c, 0, y, c->width, c->height - y);
+    main_news_of_item(ui, &below);
 }

@@ -198,26 +198,18 @@ void main_news_of_item(const struct ui *ui, struct canvas *c)
     }
 }
 
-/* Large below what is new, else small at the side. */
 void main_news_day(struct ui *ui, int pane, struct canvas *c)
 {
     struct canvas graph = canvas_inside(c, 1, 0, c->width - 1, c->height);
 
     (void)pane;
-    if (ui->main->news.is_chosen) {
-        traffic_draw(ui, SPAN_DAY, false, &graph);
-    } else {
-        traffic_draw_spark(ui, false, c, 0);
-        traffic_draw_spark(ui, true, c, 3);
-    }
+    traffic_draw(ui, SPAN_DAY, false, &graph);
     canvas_hit(c, 0, 0, c->width, c->height, HIT_KEY, '2', HIT_NO_ROW);
 }
 
 void main_news_describe_day(const struct ui *ui, int pane, struct pane_title *t)
 {
     (void)pane;
-    if (ui->main->news.is_chosen) {
-        traffic_draw_totals(ui, SPAN_DAY, &t->after);
-        snprintf(t->right, sizeof(t->right), "2 %s", _("Transfers"));
-    }
+    traffic_draw_totals(ui, SPAN_DAY, &t->after);
+    snprintf(t->right, sizeof(t->right), "2 %s", _("Transfers"));
 }

@@ -15,17 +15,20 @@
 #include "tui/ui/wording.h"
 #include "tui/widget/graph.h"
 #include "util/intl.h"
+#include "util/text.h"
 #include "util/units.h"
 
 enum {
-    PEERS_WIDE = 56,    /* columns from which the last seconds are drawn, */
+    PEERS_WIDE = 56,    /* columns from which the list has more air, */
     PEERS_BESIDE = 100, /* and from which the graph may stand at the right */
     PEERS_LIST = 60,    /* of the list then */
-    PEERS_SPARK = 10,   /* seconds in a row of it */
+    PEERS_SECONDS = 60, /* that the graph shows at most */
     PEERS_SINKS = 10,   /* seconds after which the scale does */
     PEERS_GRAPH = 4,    /* rows that the list leaves to the graph */
     PEERS_NAMED = 4,    /* more holders are only counted */
-    PEERS_MEDIUM = 40,  /* percent of load from which it is not light */
+    PEERS_NAME = 14,    /* columns of a name at most, */
+    PEERS_NUMBER = 6,   /* of what follows a meter, */
+    PEERS_WAY = 14,     /* and of a relay */
     PEERS_COLUMNS = 8,
 };
 
@@ -34,11 +37,14 @@ static const uint32_t *rates_of(const struct ui *ui, const struct row_peer *p)
     return band_is_giving(ui) ? p->rates_up : p->rates_down;
 }
 
-static const char *load_word(const struct row_peer *p)
+int main_peers_compare(const void *left, const void *right, int column)
 {
-    return intl_in_context(p->load >= WORDING_BUSY   ? NC_("load", "busy")
-                           : p->load >= PEERS_MEDIUM ? NC_("load", "medium")
-                                                     : NC_("load", "light"));
+    const struct row_peer *a = left, *b = right;
+    int order = (a->letter == ' ') - (b->letter == ' ');
+
+    (void)column;
+    order = order != 0 ? order : text_compare(a->user, b->user);
+    return order != 0 ? order : text_compare(a->address, b->address);
 }
 
 /* ---- In words ----------------------------------------------------------- */
@@ -47,11 +53,17 @@ void main_peers_describe(const struct ui *ui, int pane, struct pane_title *t)
 {
     const struct rows *r = main_state_peers(ui);
     bool giving = band_is_giving(ui);
-    unsigned busy = 0;
+    unsigned busy = 0, overloaded = 0;
 
     (void)pane;
     for (size_t i = 0; i < r->count; i++) {
         busy += (giving ? r->peers[i].rate_up : r->peers[i].rate_down) > 0;
+        overloaded += r->peers[i].load >= WORDING_BUSY;
+    }
+    if (overloaded > 0) {
+        phrase_add(&t->figures, ROLE_BUSY,
+                   ngettext("%u busy", "%u busy", overloaded), overloaded);
+        phrase_add(&t->figures, ROLE_FRAME, "  ");
     }
     if (giving && busy > 0) {
         snprintf(t->right, sizeof(t->right),
@@ -128,15 +140,15 @@ void main_peers_brief(const struct ui *ui, int room, struct phrase *out)
         struct phrase more = *out;
         char way[WORDING_MAX];
 
-        phrase_add(&more, theme_peer(p->letter), "%s%c ", i > 0 ? " " : "",
-                   p->letter);
-        phrase_add(&more, ROLE_FRAME, "%s", p->user != NULL ? p->user : "");
+        phrase_add(&more, people_role(&ui->main->people, p->user), "%s%s",
+                   i > 0 ? "  " : "", p->user != NULL ? p->user : "");
         if (p->way >= WAY_RELAY) {
             phrase_add(&more, ROLE_WARNING, " %s", wording_way(p, way));
         } else if (giving) {
             phrase_add(&more, ROLE_FRAME, " %d%%", percent_of(ui, p));
         } else if (p->load >= WORDING_BUSY) {
-            phrase_add(&more, ROLE_WARNING, " %s", load_word(p));
+            phrase_add(&more, ROLE_BUSY, " %s",
+                       intl_in_context(NC_("load", "busy")));
         }
         if (more.width > room) {
             break;
@@ -147,25 +159,39 @@ void main_peers_brief(const struct ui *ui, int room, struct phrase *out)
 
 /* ---- The list ----------------------------------------------------------- */
 
-/* The letter stands in the gap. */
+/* Where the grid has initials, they stand before the names. */
 void main_peers_draw_who(const struct spot *s)
 {
     const struct row_peer *p = s->row;
+    const struct people *people = &s->ui->main->people;
+    const struct person *who = people_find(people, p->user);
+    const enum theme_role role = people_role(people, p->user);
+    const int x = people_need_initials(people, s->c) ? 2 : 0;
 
-    canvas_put(s->c, s->x - 2, s->y,
-               p->letter >= 'a' && p->letter <= 'z' ? (uint32_t)p->letter : ' ',
-               theme_peer(p->letter));
-    draw_name(s->c, s->x, s->y, s->width - 1, ROLE_TEXT,
+    if (x > 0 && who != NULL) {
+        canvas_put(s->c, s->x, s->y, (uint8_t)who->initial, role);
+    }
+    draw_name(s->c, s->x + x, s->y, s->width - x - 1, role,
               p->user != NULL ? p->user : p->address);
 }
 
-/* In words: a bar or a percentage beside a download reads as its progress. */
+/* Grey, so that it does not read as the progress of the download. */
 void main_peers_draw_load(const struct spot *s)
 {
     const struct row_peer *p = s->row;
+    const bool is_busy = p->load >= WORDING_BUSY;
+    const int load = p->load < 100 ? p->load : 100,
+              meter = s->width - PEERS_NUMBER;
 
-    columns_put(s, p->load >= WORDING_BUSY ? ROLE_WARNING : ROLE_FRAME,
-                p->load < 0 ? "-" : load_word(p));
+    if (load < 0) {
+        columns_put(s, ROLE_FRAME, "-");
+        return;
+    }
+    draw_bar_in(s->c, s->x, s->y, meter, load,
+                is_busy ? ROLE_BUSY : ROLE_FRAME);
+    draw_format(s->c, s->x + meter, s->y, PEERS_NUMBER,
+                is_busy ? ROLE_BUSY : ROLE_TEXT, "%4d%%%s", load,
+                is_busy ? "!" : "");
 }
 
 static void draw_load(const struct spot *s)
@@ -179,35 +205,45 @@ static void draw_load(const struct spot *s)
     }
 }
 
-static void draw_has(const struct spot *s)
+static void draw_percent_had(const struct spot *s)
 {
-    int percent = percent_of(s->ui, s->row);
-
-    draw_bar_in(s->c, s->x, s->y, s->width - 5, percent, ROLE_OUT_TONE + 1);
-    draw_format(s->c, s->x + s->width - 4, s->y, 4, ROLE_TEXT, "%3d%%",
-                percent);
+    draw_format(s->c, s->x, s->y, s->width, ROLE_TEXT, "%3d%%",
+                percent_of(s->ui, s->row));
 }
 
-/* In the colour of its layer, and all rows to one scale. */
-static void draw_lately(const struct spot *s)
+static bool is_indirect(const struct row_peer *p)
 {
-    const struct table *t = &s->ui->main->t.table[MAIN_PEERS];
-    uint64_t most = 0;
+    return p->way >= WAY_RELAY && !p->banned;
+}
 
-    for (int i = 0; i < t->count; i++) {
-        const uint32_t *rates = rates_of(s->ui, t->rows[i]);
+/* Which parts of the item a peer has. A relay explains more than that. */
+static void draw_strip(const struct spot *s)
+{
+    const struct row_peer *p = s->row;
+    const struct grid_style style = {.people = &s->ui->main->people};
+    const struct person *who = people_find(style.people, p->user);
+    char way[WORDING_MAX];
 
-        for (int n = ROWS_RATES - PEERS_SPARK; n < ROWS_RATES; n++) {
-            most = rates[n] > most ? rates[n] : most;
-        }
+    if (is_indirect(p)) {
+        columns_put(s, ROLE_WARNING, wording_way(p, way));
+        return;
     }
-    graph_spark(
-        s->c, s->x, s->y, rates_of(s->ui, s->row) + ROWS_RATES - PEERS_SPARK,
-        PEERS_SPARK, most + most / 4,
-        t->count > 1
-            ? theme_peer(((const struct row_peer *)s->row)->letter)
-            : graph_tone(band_is_giving(s->ui) ? ROLE_OUT_TONE : ROLE_IN_TONE,
-                         1));
+    if (p->buckets == NULL) { /* an old recording */
+        draw_bar_in(s->c, s->x, s->y, s->width, percent_of(s->ui, p),
+                    people_role(style.people, p->user));
+        return;
+    }
+    for (uint32_t i = 0; i < (uint32_t)s->width; i++) {
+        const int percent = grid_percent_of(p->buckets, strlen(p->buckets), i,
+                                            i + 1, (uint32_t)s->width);
+        enum glyph sign = GLYPH_HEAVY;
+
+        if (!canvas_has_tones(s->c) && percent < 100) {
+            sign = percent > 0 ? GLYPH_HORIZONTAL : GLYPH_NONE;
+        }
+        canvas_put(s->c, s->x + (int)i, s->y, glyph_character(s->c->tier, sign),
+                   grid_square(&style, who, percent).role);
+    }
 }
 
 static void put_amount(const struct spot *s, enum theme_role role, uint64_t n)
@@ -222,17 +258,17 @@ static void draw_rate(const struct spot *s)
     const struct row_peer *p = s->row;
     bool up = band_is_giving(s->ui);
 
-    put_amount(s, up ? ROLE_OUT : ROLE_HAVE, up ? p->rate_up : p->rate_down);
+    put_amount(s, ROLE_TEXT, up ? p->rate_up : p->rate_down);
 }
 
 void main_peers_draw_gave(const struct spot *s)
 {
-    put_amount(s, ROLE_TEXT, ((const struct row_peer *)s->row)->total_down);
+    put_amount(s, ROLE_FRAME, ((const struct row_peer *)s->row)->total_down);
 }
 
 void main_peers_draw_took(const struct spot *s)
 {
-    put_amount(s, ROLE_TEXT, ((const struct row_peer *)s->row)->total_up);
+    put_amount(s, ROLE_FRAME, ((const struct row_peer *)s->row)->total_up);
 }
 
 static void draw_soft(const struct spot *s)
@@ -240,50 +276,53 @@ static void draw_soft(const struct spot *s)
     columns_put(s, ROLE_FRAME, s->text);
 }
 
+/* The second look is for a wide pane. */
 static const struct column givers[PEERS_COLUMNS] = {
-    {"user", .look = {{3, COLUMNS_REST}}, main_peers_draw_who, N_("Peer")},
-    {"load", .look = {{0, 8}}, draw_load},
-    {"rate_down", .look = {{1, PEERS_SPARK}}, draw_lately, N_("last 10 s"),
-     .goes = 2, .extra = true},
-    {"rate_down", .look = {{0, 6, true}}, draw_rate, .arrow = GLYPH_DOWN},
-    {"total_down", .look = {{0, 6, true}}, main_peers_draw_gave, N_("Sent"),
-     .goes = 4},
-    {"total_up", .look = {{0, 6, true}}, main_peers_draw_took, N_("Got"),
-     .goes = 3},
-    {"rtt_ms", .look = {{0, 7, true}}, draw_soft, .goes = 1},
+    {"user", .look = {{1, 5}, {1, 6}}, main_peers_draw_who, N_("Peer")},
+    {"load", .look = {{0, 13}, {1, 16}}, draw_load},
+    {"pieces", .look = {{1, COLUMNS_REST}, {1, COLUMNS_REST}}, draw_strip},
+    {"rate_down", .look = {{0, 6, true}, {0, 7, true}}, draw_rate,
+     .arrow = GLYPH_DOWN, .goes = 4},
+    {"total_down", .look = {{0, 5, true}, {0, 6, true}}, main_peers_draw_gave,
+     .arrow = GLYPH_DOWN, .goes = 3},
+    {"total_up", .look = {{0, 5, true}, {0, 6, true}}, main_peers_draw_took,
+     .arrow = GLYPH_UP, .goes = 2},
+    {"rtt_ms", .look = {{0, 7, true}, {0, 7, true}}, draw_soft, .goes = 1},
     {NULL},
 };
 
 static const struct column takers[PEERS_COLUMNS] = {
-    {"user", .look = {{3, COLUMNS_REST}}, main_peers_draw_who, N_("Peer")},
-    {"pieces", .look = {{0, 13}}, draw_has, N_("Has")},
-    {"rate_up", .look = {{2, PEERS_SPARK}}, draw_lately, N_("last 10 s"),
-     .goes = 2, .extra = true},
-    {"rate_up", .look = {{0, 6, true}}, draw_rate, .arrow = GLYPH_UP},
-    {"total_up", .look = {{0, 6, true}}, main_peers_draw_took, N_("Got"),
-     .goes = 3},
-    {"rtt_ms", .look = {{0, 7, true}}, draw_soft, .goes = 1},
+    {"user", .look = {{1, 5}, {1, 6}}, main_peers_draw_who, N_("Peer")},
+    {"pieces", .look = {{0, 4, true}, {1, 4, true}}, draw_percent_had},
+    {"buckets", .look = {{1, COLUMNS_REST}, {2, COLUMNS_REST}}, draw_strip},
+    {"rate_up", .look = {{0, 6, true}, {0, 7, true}}, draw_rate,
+     .arrow = GLYPH_UP},
+    {"total_up", .look = {{0, 6, true}, {0, 6, true}}, main_peers_draw_took,
+     .arrow = GLYPH_UP, .goes = 2},
+    {"rtt_ms", .look = {{0, 7, true}, {0, 7, true}}, draw_soft, .goes = 1},
     {NULL},
 };
 
-static void draw_way(const struct spot *s)
+/* Make room for the longest name, and for a relay. */
+static void fit_columns(const struct ui *ui, const struct canvas *c,
+                        struct columns *k, struct column *all)
 {
-    const struct row_peer *p = s->row;
+    const struct table *t = &ui->main->t.table[MAIN_PEERS];
+    const int most = c->width / 4 < PEERS_NAME ? c->width / 4 : PEERS_NAME;
+    int name = cell_width(_("Peer"));
 
-    columns_put(s, p->way >= WAY_RELAY ? ROLE_WARNING : ROLE_FRAME, s->text);
-}
-
-/* While not all are connected directly, that explains more than the third
- * column, or where that has no room, than the second. */
-static void show_ways(const struct table *t, bool is_wide, struct column *all)
-{
     for (int i = 0; i < t->count; i++) {
         const struct row_peer *p = t->rows[i];
+        const int width = p->user != NULL ? cell_width(p->user) : most;
 
-        if (p->way >= WAY_RELAY && !p->banned) {
-            all[is_wide ? 2 : 1] =
-                (struct column){"way", .look = {{is_wide, 15}}, draw_way};
-        }
+        name = width > name ? width : name;
+        k->least = is_indirect(p) ? PEERS_WAY : k->least;
+    }
+    name += people_need_initials(&ui->main->people, c) ? 2 : 0;
+    all[0].look[k->look].width = (short)((name < most ? name : most) + 1);
+    if (k->look == 0 && all[1].draw == draw_load &&
+        (k->least == PEERS_WAY || c->width < PEERS_WIDE * 2 / 3)) {
+        all[1].look[0].width = PEERS_NUMBER + 3;
     }
 }
 
@@ -292,13 +331,13 @@ static int draw_list(struct ui *ui, struct canvas *c)
 {
     struct canvas rows = canvas_inside(c, 0, 1, c->width, c->height - 1);
     struct column all[PEERS_COLUMNS];
-    struct columns k = {ROWS_PEERS, all, .extras = c->width >= PEERS_WIDE,
-                        .least = 8, .most = 16};
+    struct columns k = {ROWS_PEERS, all, .look = c->width >= PEERS_WIDE,
+                        .least = c->width / 5, .most = ROWS_BUCKETS};
     int count = ui->main->t.table[MAIN_PEERS].count;
 
     memcpy(all, band_is_giving(ui) ? takers : givers, sizeof(all));
-    show_ways(&ui->main->t.table[MAIN_PEERS], k.extras, all);
-    columns_place(&k, c->width);
+    fit_columns(ui, c, &k, all);
+    columns_place(&k, c->width - 1);
     columns_draw_titles(&k, c, ROLE_FRAME);
     columns_draw(&k, ui, MAIN_PEERS, &rows);
     return count < rows.height ? count + 1 : c->height;
@@ -316,8 +355,6 @@ static int draw_nobody(struct ui *ui, struct canvas *c)
     if (t->state == TRANSFER_PAUSED) {
         snprintf(text, sizeof(text), "%s",
                  _("Nobody is asked while it is paused."));
-    } else if (main_item_is_complete(item) && t->givers != NULL) {
-        snprintf(text, sizeof(text), _("It came from %s."), t->givers);
     } else if (t->state == TRANSFER_WAITING && t->last_holder != NULL) {
         snprintf(text, sizeof(text), _("%s had it last, %s. a asks again now."),
                  t->last_holder, wording_day(t->last_held, ui_wall(ui), when));
@@ -333,97 +370,105 @@ static int draw_nobody(struct ui *ui, struct canvas *c)
 
 /* ---- The graph ---------------------------------------------------------- */
 
-/* A layer for each peer; the last one is all the rest. */
-static void add_layers(const struct ui *ui, struct graph *g, uint32_t *rest)
+static struct graph_layer layer_of(const struct ui *ui, const struct canvas *c,
+                                   const struct person *who,
+                                   const uint32_t *rates)
 {
-    const struct table *t = &ui->main->t.table[MAIN_PEERS];
-    int first = ROWS_RATES - g->count;
+    const struct person *only = band_peer(ui);
+    struct graph_layer layer = {rates, _("others"), THEME_HUE_GREY, 0};
 
-    for (int i = 0; i < t->count; i++) {
-        const struct row_peer *p = t->rows[i];
-        const uint32_t *rates = rates_of(ui, p) + first;
-        int layer = i < GRAPH_LAYERS ? i : GRAPH_LAYERS - 1;
-
-        g->layers[layer] = layer < GRAPH_LAYERS - 1 ? rates : rest;
-        g->letters[layer] = layer == i ? p->letter : '+';
-        g->layer_count = layer + 1;
-        for (int n = 0; g->layers[layer] == rest && n < g->count; n++) {
-            rest[n] += rates[n];
-        }
+    if (who != NULL) {
+        layer.name = who->name;
     }
+    if (who != NULL && (only == NULL || only == who)) {
+        layer.hue = who->hue;
+        layer.initial = c->cells->is_mono ? who->initial : '\0';
+    }
+    return layer;
 }
 
 /* What the `total` has more than the layers came from peers that are gone. The
  * two are sampled by different timers: what that explains does not count. */
-static void add_gone(struct graph *g, const uint32_t *total, uint32_t *rest)
+static void add_gone(const struct graph *g, const uint32_t *total,
+                     uint32_t *rest)
 {
     enum { SKEW = 2 /* seconds */ };
-    bool any = false;
 
     for (int n = 0; n + SKEW < g->count; n++) {
         uint32_t least = total[n];
-        uint64_t sum = 0;
+        uint64_t sum = rest[n];
 
         for (int i = 0; i < g->layer_count; i++) {
-            sum += g->layers[i][n];
+            sum += g->layers[i].rates[n];
         }
         for (int i = n > SKEW ? n - SKEW : 0; i <= n + SKEW; i++) {
             least = total[i] < least ? total[i] : least;
         }
-        if (least > sum + sum / 8) {
+        if (sum == 0 || least > sum + sum / 8) {
             rest[n] += total[n] - (uint32_t)sum;
-            any = true;
         }
-    }
-    if (any && g->layer_count < GRAPH_LAYERS) {
-        g->layers[g->layer_count++] = rest;
     }
 }
 
-/* Did nothing move before the last so many seconds? */
-static bool is_young(const struct event_pieces *all, bool up, int seconds)
+/* A layer for each peer, and `rest` for further ones and for senders who have
+ * left. If that is one person, it bears that name. */
+static void add_layers(const struct ui *ui, const struct canvas *c,
+                       struct graph *g, uint32_t *rest)
 {
-    for (int i = 0; all != NULL && i < EVENT_HISTORY - seconds; i++) {
-        if ((up ? all->rates_up : all->rates_down)[i] > 0) {
-            return false;
+    const struct table *t = &ui->main->t.table[MAIN_PEERS];
+    const struct people *people = &ui->main->people;
+    const struct event_pieces *all = main_state_pieces(ui);
+    const struct person *gone = NULL;
+    int others = 0;
+
+    for (int i = 0; i < t->count; i++) {
+        const struct row_peer *p = t->rows[i];
+        const uint32_t *rates = rates_of(ui, p) + ROWS_RATES - g->count;
+
+        if (i < GRAPH_LAYERS - 1) {
+            g->layers[g->layer_count++] =
+                layer_of(ui, c, people_find(people, p->user), rates);
+            continue;
+        }
+        others++;
+        for (int n = 0; n < g->count; n++) {
+            rest[n] += rates[n];
         }
     }
-    return all != NULL;
+    for (int i = 0; i < people->count && !band_is_giving(ui); i++) {
+        if (!people->all[i].is_connected) {
+            gone = &people->all[i];
+            others++;
+        }
+    }
+    if (all != NULL && (gone != NULL || t->count == 0)) {
+        add_gone(g,
+                 (band_is_giving(ui) ? all->rates_up : all->rates_down) +
+                     EVENT_HISTORY - g->count,
+                 rest);
+    }
+    g->layers[g->layer_count++] =
+        layer_of(ui, c, others == 1 ? gone : NULL, rest);
 }
 
-/* A second is a column, or two at first, so that the picture moves on without
+/* A second is a whole number of dots, so that the picture moves on without
  * changing. */
 void main_peers_graph(const struct ui *ui, const struct row_transfer *t,
                       struct canvas *c)
 {
-    const struct event_pieces *all = main_state_pieces(ui);
-    int seconds = c->width - GRAPH_MARGIN;
-    bool up = band_is_giving(ui);
+    const int dots = 2 * (c->width - GRAPH_MARGIN);
     uint32_t rest[ROWS_RATES] = {0};
     char since[WORDING_MAX];
     struct graph g = {.past = PEERS_SINKS,
-                      .chosen = band_peer(ui),
-                      .tones = up ? ROLE_OUT_TONE : ROLE_IN_TONE,
-                      .limit = up ? t->limit_up : t->limit_down,
+                      .limit = band_is_giving(ui) ? t->limit_up : t->limit_down,
                       .since = since};
 
-    if (seconds < 2) {
+    if (dots < 2 || c->height < PEERS_GRAPH - 1) {
         return;
     }
-    seconds /= is_young(all, up, seconds / 2) ? 2 : 1;
-    g.count = seconds + g.past < ROWS_RATES ? seconds + g.past : ROWS_RATES;
+    g.count = g.past + dots / ((dots + PEERS_SECONDS - 1) / PEERS_SECONDS);
     snprintf(since, sizeof(since), _("%d s ago"), g.count - g.past);
-    add_layers(ui, &g, rest);
-    if (all != NULL) {
-        const uint32_t *total =
-            (up ? all->rates_up : all->rates_down) + EVENT_HISTORY - g.count;
-
-        if (g.layer_count == 0) {
-            g.layers[g.layer_count++] = total;
-        } else {
-            add_gone(&g, total, rest);
-        }
-    }
+    add_layers(ui, c, &g, rest);
     graph_draw(&g, c);
 }
 
@@ -431,16 +476,16 @@ void main_peers_graph(const struct ui *ui, const struct row_transfer *t,
 static bool is_at_rest(const struct ui *ui, const struct main_item *item)
 {
     return item->transfer == NULL ||
-           (main_item_is_complete(item) && !ui->main->band.is_open &&
-            main_item_rate(item) == 0 &&
-            (!band_is_in_use(ui) || ui->main->t.table[MAIN_PEERS].count == 0));
+           (main_item_is_complete(item) &&
+            (ui->main->t.table[MAIN_PEERS].count == 0 ||
+             (!band_is_open(ui) && main_item_rate(item) == 0)));
 }
 
 void main_peers_draw(struct ui *ui, int pane, struct canvas *c)
 {
     const struct main_item *item = ui->main->band.item;
     bool beside = c->width >= PEERS_BESIDE && c->height < 2 * PEERS_GRAPH;
-    bool below = !beside && c->height >= 3 * PEERS_GRAPH;
+    bool below = !beside && c->height >= 5 * PEERS_GRAPH;
     struct canvas part = canvas_inside(c, 0, 0, beside ? PEERS_LIST : c->width,
                                        c->height - (below ? PEERS_GRAPH : 0));
     int x = beside ? PEERS_LIST + 2 : 1, y;

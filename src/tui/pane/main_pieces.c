@@ -11,6 +11,7 @@
 #include "tui/terminal/draw.h"
 #include "tui/ui/band.h"
 #include "tui/ui/main_state.h"
+#include "tui/ui/rowtext.h"
 #include "tui/ui/ui.h"
 #include "tui/ui/version.h"
 #include "tui/ui/wording.h"
@@ -18,9 +19,6 @@
 #include "util/units.h"
 
 enum {
-    PIECES_NOTE = 4,    /* rows of a sentence under the map at most */
-    PIECES_LEGEND = 76, /* columns in which the legend is one row */
-    PIECES_SKEW = 10,   /* percent between pieces and bytes that is told */
     PIECES_TODAY_S = 18 * 3600, /* for so long a time of day says when */
 };
 
@@ -87,10 +85,56 @@ static const char *reason_of(const struct main_item *item)
                : version_reason(item);
 }
 
+static void say_since(const struct ui *ui, const struct row_transfer *t,
+                      struct phrase *p)
+{
+    char text[WORDING_MAX];
+
+    if (t->finished > 0) {
+        phrase_add(p, ROLE_FRAME, _(" since %s"),
+                   ui_wall(ui) - t->finished < PIECES_TODAY_S
+                       ? wording_clock(t->finished, false, text)
+                       : wording_day(t->finished, ui_wall(ui), text));
+    }
+    if (t->is_original) {
+        phrase_add(p, ROLE_FRAME, "%s", _(", your original"));
+    }
+}
+
+static void say_origin(const struct row_transfer *t, bool in_full,
+                       struct phrase *p)
+{
+    char text[UNITS_TEXT];
+
+    if (t->reused > 0) {
+        phrase_add(p, ROLE_FRAME, _(", %s reused"),
+                   units_size(t->reused, text));
+    } else if (in_full && t->givers != NULL) {
+        phrase_add(p, ROLE_FRAME,
+                   strchr(t->givers, '%') != NULL ? ": %s" : _(", from %s"),
+                   t->givers);
+    }
+}
+
+/* The row of the file has the percentage, and on a wide screen the time. */
+static void say_count(const struct row_transfer *t, bool with_time,
+                      struct phrase *p)
+{
+    char have[UNITS_TEXT], all[UNITS_TEXT], left[WORDING_MAX];
+
+    phrase_add(p, ROLE_TEXT, _("%s of %s"), units_count(t->pieces_have, have),
+               units_count(t->piece_count, all));
+    if (with_time && t->eta >= 0) {
+        phrase_add(p, ROLE_FRAME, "  %s", wording_time_left(t->eta, left));
+    }
+}
+
 void main_pieces_describe(const struct ui *ui, int pane, struct pane_title *t)
 {
     const struct main_view *v = ui->main;
     const struct main_item *item = v->band.item;
+    const bool is_listed =
+        !v->t.alone && item == main_state_item(ui) && !main_state_is_inside(ui);
     char took[WORDING_MAX], rate[UNITS_TEXT];
 
     (void)pane;
@@ -101,51 +145,29 @@ void main_pieces_describe(const struct ui *ui, int pane, struct pane_title *t)
         snprintf(t->more, sizeof(t->more), "%s", piecemap_title(&v->map));
         return;
     }
-    if (v->t.wide || v->t.alone || item != main_state_item(ui)) {
+    if (v->t.alone || item != main_state_item(ui)) {
         snprintf(t->more, sizeof(t->more), "%s", item->name);
     }
-    if (item->transfer == NULL && !band_is_open(ui)) {
+    if (item->transfer == NULL || v->map.style.takers != NULL) {
         return;
     }
-    if (!main_item_is_complete(item)) {
+    if (is_listed && item->transfer->state == TRANSFER_LOADING) {
+        say_count(item->transfer, !v->t.wide, &t->figures);
+    } else if (!main_item_is_complete(item)) {
         say_progress(item, v->t.alone, &t->figures);
-        return;
-    }
-    say_done(ui, item, &t->figures);
-    if (item->transfer != NULL && item->transfer->took_ms >= 1000 &&
-        !band_is_giving(ui)) {
-        int64_t ms = item->transfer->took_ms;
+    } else {
+        const int64_t ms = item->transfer->took_ms;
 
-        phrase_add(&t->figures, ROLE_FRAME, ": %s",
-                   wording_time_left(ms / 1000, took));
+        say_done(ui, item, &t->figures);
         if (v->t.wide) {
+            say_since(ui, item->transfer, &t->figures);
+        }
+        if (v->t.wide && ms >= 1000 && item->transfer->reused == 0) {
             phrase_add(
-                &t->figures, ROLE_FRAME, ", %s",
+                &t->figures, ROLE_FRAME, ": %s, %s",
+                wording_time_left(ms / 1000, took),
                 units_rate(item->transfer->size * 1000 / (uint64_t)ms, rate));
         }
-    }
-}
-
-static void say_since(const struct ui *ui, const struct row_transfer *t,
-                      bool in_full, struct phrase *p)
-{
-    char text[WORDING_MAX];
-
-    if (t->finished > 0 && (in_full || t->reused == 0)) {
-        phrase_add(p, ROLE_FRAME, _(" since %s"),
-                   ui_wall(ui) - t->finished < PIECES_TODAY_S
-                       ? wording_clock(t->finished, false, text)
-                       : wording_day(t->finished, ui_wall(ui), text));
-    }
-    if (t->reused > 0) {
-        phrase_add(p, ROLE_FRAME, _(", %s reused"),
-                   units_size(t->reused, text));
-    } else if (in_full && t->givers != NULL) {
-        phrase_add(p, ROLE_FRAME,
-                   strchr(t->givers, '%') != NULL ? ": %s" : _(", from %s"),
-                   t->givers);
-    } else if (t->is_original) {
-        phrase_add(p, ROLE_FRAME, "%s", _(", your original"));
     }
 }
 
@@ -164,7 +186,8 @@ void main_pieces_summary(const struct ui *ui, bool in_full, struct phrase *out)
     } else if (main_item_is_complete(item)) {
         say_done(ui, item, out);
         if (item->transfer != NULL) {
-            say_since(ui, item->transfer, in_full, out);
+            say_since(ui, item->transfer, out);
+            say_origin(item->transfer, in_full, out);
         }
     } else if (main_item_state(item) == TRANSFER_NONE) {
         phrase_sign(out, ROLE_FRAME, GLYPH_NONE);
@@ -200,119 +223,83 @@ void main_pieces_strip(struct ui *ui, struct canvas *c)
     }
 }
 
-/* A small file is a whole piece, so cells can fill faster than bytes come.
- * Returns the rows that it took to say so. */
-static int draw_skew(const struct main_item *item, struct canvas *c)
-{
-    const struct row_transfer *t = item->transfer;
-    int pieces = draw_percent(t->pieces_have, t->piece_count);
-
-    if (t->files == 0 || abs(pieces - main_item_percent(item)) < PIECES_SKEW) {
-        return 0;
-    }
-    draw_format(c, 1, 0, c->width - 2, ROLE_TEXT,
-                _("%d%% of the pieces, %d%% of the bytes"), pieces,
-                main_item_percent(item));
-    return 1;
-}
-
-/* Under the map: the legend, and the cell at the cursor or why it is slow. */
-static void draw_with_note(struct ui *ui, const char *reason, bool focused,
-                           struct canvas *c)
-{
-    char text[WORDING_SENTENCE];
-    const char *note =
-        reason != NULL ? wording_sentence(reason, text, sizeof(text)) : NULL;
-    int room = c->width - 2, legend = room < PIECES_LEGEND ? 2 : 1;
-    int rows = focused ? 1 : note != NULL ? draw_wrapped_lines(room, note) : 0;
-    struct canvas map, below;
-
-    rows = rows > PIECES_NOTE ? PIECES_NOTE : rows;
-    while (legend > 0 && c->height - rows - legend < 2) {
-        legend--;
-    }
-    map = canvas_inside(c, 1, 0, room, c->height - rows - legend);
-    below = canvas_inside(c, 0, map.height, room + 1, legend);
-    draw_map(ui, &map);
-    piecemap_legend(&ui->main->map, &below, 1, 0);
-    if (focused) {
-        piecemap_describe(&ui->main->map, main_state_pieces(ui),
-                          main_state_peers(ui), text, sizeof(text));
-        draw_cut(c, 1, c->height - 1, room, ROLE_TEXT, text);
-    } else if (note != NULL) {
-        draw_wrapped(c, 1, c->height - rows, room, 0, rows, ROLE_TEXT, note);
-    }
-}
-
-/* Of an update, in the last row; returns the rows that it took. */
-static int draw_reuse(const struct row_transfer *t, struct canvas *c)
-{
-    char size[UNITS_TEXT];
-    struct phrase p = {0};
-
-    if (t == NULL || t->reused == 0 || c->height < PIECES_NOTE) {
-        return 0;
-    }
-    phrase_add(&p, ROLE_TEXT, _("%s reused"), units_size(t->reused, size));
-    if (t->total_down > 0) {
-        phrase_add(&p, ROLE_TEXT, _(", %s downloaded"),
-                   units_size(t->total_down, size));
-    }
-    phrase_draw(&p, c, 1, c->height - 1, c->width - 2);
-    return 1;
-}
-
-/* From row `y` on; returns the next free one. */
-static int draw_facts(const struct ui *ui, struct canvas *c, int y)
+/* One more fact about the item, if there is any. */
+static void say_note(const struct ui *ui, int room, char *out, size_t size)
 {
     const struct main_item *item = ui->main->band.item;
-    char text[WORDING_SENTENCE];
-    struct phrase state = {0};
-    int room = c->width - 2;
+    const struct row_transfer *t = item->transfer;
+    char amount[UNITS_TEXT];
 
     if (reason_of(item) != NULL) {
-        y +=
-            draw_wrapped(c, 1, y, room, 0, c->height - y, ROLE_WARNING,
-                         wording_sentence(reason_of(item), text, sizeof(text)));
-    } else {
-        main_pieces_summary(ui, false, &state);
-        if (item->transfer == NULL) {
-            phrase_add(&state, ROLE_KEY, "  d");
-            phrase_add(&state, ROLE_FRAME, " %s", _("Download"));
+        wording_sentence(reason_of(item), out, size);
+    } else if (t->reused > 0 &&
+               (band_is_open(ui) || !main_item_is_complete(item))) {
+        snprintf(out, size, _("%s reused"), units_size(t->reused, amount));
+        if (t->total_down > 0) {
+            snprintf(out + strlen(out), size - strlen(out),
+                     _(", %s downloaded"), units_size(t->total_down, amount));
         }
-        phrase_draw(&state, c, 1, y++, room);
-    }
-    if (item->transfer != NULL && item->transfer->path != NULL) {
-        char *path = wording_path(item->transfer->path);
+    } else if (main_item_is_complete(item) && main_item_rate(item) == 0 &&
+               t->path != NULL) {
+        char *path = rowtext_path(t->path, room);
 
-        draw_name(c, 1, y++, room, ROLE_FRAME, path);
+        snprintf(out, size, "%s", path);
         free(path);
     }
-    return y;
 }
 
-/* One row says how much is here; Tab brings the whole map. */
-static void draw_at_rest(const struct ui *ui, struct canvas *c)
+/* Under the map: the legend, and the cell at the cursor or a note. */
+static void draw_with_note(struct ui *ui, bool focused, struct canvas *c)
 {
-    int y = draw_facts(ui, c, 1);
-    struct canvas below;
+    const struct main_item *item = ui->main->band.item;
+    const bool has_stopped =
+        reason_of(item) != NULL && main_item_rate(item) == 0;
+    const int most = has_stopped ? c->height : c->height / 3;
+    const int legend = ui->main->people.count > 0 ||
+                       ui->main->map.kind != GRID_STATE ||
+                       !main_item_is_complete(item);
+    char text[WORDING_SENTENCE] = "";
+    struct canvas map;
+    int rows;
 
-    draw_bar_in(c, 1, 0, c->width - 2, main_item_percent(ui->main->band.item),
-                ROLE_IN_TONE + 1);
-    y += c->height - y > PIECES_NOTE;
-    below = canvas_inside(c, 0, y, c->width, c->height - y);
-    main_news_of_item(ui, &below);
+    say_note(ui, c->width, text, sizeof(text));
+    rows = focused ? 1 : draw_wrapped_lines(c->width, text);
+    rows = rows < most ? rows : most;
+    map = canvas_inside(c, 0, 0, c->width, c->height - rows - legend);
+    main_pieces_strip(ui, &map);
+    if (legend > 0 && map.height > 0 && main_state_pieces(ui) != NULL) {
+        piecemap_legend(&ui->main->map, c, 0, map.height);
+    }
+    if (focused) {
+        piecemap_describe(&ui->main->map, main_state_pieces(ui), text,
+                          sizeof(text));
+        draw_cut(c, 0, c->height - rows, c->width, ROLE_TEXT, text);
+    } else {
+        draw_wrapped(c, 0, c->height - rows, c->width, 0, rows,
+                     has_stopped ? ROLE_WARNING : ROLE_FRAME, text);
+    }
 }
 
-static bool is_at_rest(const struct ui *ui, const struct main_item *item)
+/* The empty grid of a file that is not here, and the key that fills it. */
+static void draw_absent(const struct ui *ui, struct canvas *c)
 {
-    return !band_is_open(ui) && ui->main->map.kind == GRID_STATE &&
-           (item->transfer == NULL || main_item_is_complete(item));
+    const struct event_pieces none = {
+        .piece_count = main_item_pieces(ui->main->band.item)};
+    struct canvas above = canvas_inside(c, 0, 0, c->width, c->height - 1);
+    struct piecemap map = {.kind = GRID_STATE};
+    struct phrase state = {0};
+
+    piecemap_draw(&map, &none, &above, 0, false, MAIN_PIECES);
+    main_pieces_summary(ui, false, &state);
+    phrase_add(&state, ROLE_KEY, "  d");
+    phrase_add(&state, ROLE_FRAME, " %s", _("Download"));
+    phrase_draw(&state, c, 0, above.height, c->width);
 }
 
 void main_pieces_draw(struct ui *ui, int pane, struct canvas *c)
 {
     const struct main_item *item = ui->main->band.item;
+    struct canvas inner = canvas_inside(c, 1, 0, c->width - 2, c->height);
 
     if (tables_has_focus(ui, pane)) {
         canvas_cursor(c, 1, 0, false);
@@ -320,17 +307,14 @@ void main_pieces_draw(struct ui *ui, int pane, struct canvas *c)
     if (item == NULL) {
         draw_wrapped(c, 1, 1, c->width - 2, 0, 3, ROLE_TEXT,
                      _("The pieces of the chosen file appear here."));
-    } else if (is_at_rest(ui, item)) {
-        draw_at_rest(ui, c);
-    } else if (main_state_pieces(ui) == NULL) {
-        item_draw_about(ui, item, c, 1);
+    } else if (item->transfer != NULL) {
+        draw_with_note(
+            ui, tables_has_focus(ui, pane) && main_state_pieces(ui) != NULL,
+            &inner);
+    } else if (reason_of(item) == NULL && main_item_have(item) == 0) {
+        draw_absent(ui, &inner);
     } else {
-        int top = draw_skew(item, c);
-        struct canvas above =
-            canvas_inside(c, 0, top, c->width,
-                          c->height - top - draw_reuse(item->transfer, c));
-
-        draw_with_note(ui, reason_of(item), tables_has_focus(ui, pane), &above);
+        item_draw_about(ui, item, c, 0);
     }
 }
 

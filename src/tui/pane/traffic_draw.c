@@ -5,6 +5,7 @@
 
 #include "tui/terminal/draw.h"
 #include "tui/terminal/phrase.h"
+#include "tui/ui/main_state.h"
 #include "tui/ui/ui.h"
 #include "tui/ui/wording.h"
 #include "tui/widget/graph.h"
@@ -128,7 +129,8 @@ static void draw_way(const struct ui *ui, enum traffic_span span, bool up,
 {
     struct canvas plot =
         canvas_inside(c, 0, people, c->width, c->height - people);
-    struct graph g = {.tones = up ? ROLE_OUT_TONE : ROLE_IN_TONE};
+    struct graph g = {0};
+    struct people known = ui->main->people;
     const struct event *rates = ui->model.rates;
     struct traffic_layers l;
     struct phrase legend = {0};
@@ -136,16 +138,17 @@ static void draw_way(const struct ui *ui, enum traffic_span span, bool up,
     read_layers(ui, span, up, people, &l);
     add_total(ui, span, up, &legend);
     for (int i = 0; i < l.count; i++) {
-        g.layers[g.layer_count++] = l.rates[i];
-        if (l.users[i] != NULL) {
-            phrase_add(&legend, ROLE_TEXT, "  ");
-            if (c->cells->has_tones && c->tier == GLYPH_FULL) {
-                phrase_sign(&legend,
-                            l.count > 1 ? graph_tone(ROLE_PEER, i)
-                                        : graph_tone(g.tones, 1),
-                            GLYPH_BLOCK);
-            }
-            phrase_add(&legend, ROLE_FRAME, " %s", l.users[i]);
+        const struct person *who =
+            i + 1 < l.count ? people_add(&known, l.users[i]) : NULL;
+        struct graph_layer *layer = &g.layers[g.layer_count++];
+
+        *layer =
+            (struct graph_layer){l.rates[i], l.users[i], THEME_HUE_GREY, 0};
+        if (who != NULL) {
+            layer->hue = who->hue;
+            layer->initial = c->cells->is_mono ? who->initial : '\0';
+        } else if (l.count == 1) {
+            layer->hue = up ? THEME_HUE_OUT : THEME_HUE_IN;
         }
     }
     g.count = l.slots;
@@ -178,24 +181,4 @@ void traffic_draw(const struct ui *ui, enum traffic_span span, bool people,
     canvas_text(c, 0, rows, c->width, ROLE_FRAME, _(since[span]));
     draw_right(c, c->width - GRAPH_MARGIN, rows, c->width / 3, ROLE_FRAME,
                _("now"));
-}
-
-void traffic_draw_spark(const struct ui *ui, bool up, struct canvas *c, int y)
-{
-    int width = c->width - 2 < ROWS_RATES ? c->width - 2 : ROWS_RATES;
-    uint32_t samples[ROWS_RATES] = {0}, most = 1;
-    struct phrase total = {0};
-    struct traffic_layers l;
-
-    read_layers(ui, SPAN_DAY, up, false, &l);
-    for (int i = 0; i < l.slots && width > 0; i++) {
-        uint32_t *s = &samples[i * width / l.slots];
-
-        *s = l.rates[0][i] > *s ? l.rates[0][i] : *s;
-        most = *s > most ? *s : most;
-    }
-    add_total(ui, SPAN_DAY, up, &total);
-    phrase_draw(&total, c, 1, y, width);
-    graph_spark(c, 1, y + 1, samples, width, most,
-                graph_tone(up ? ROLE_OUT_TONE : ROLE_IN_TONE, 1));
 }

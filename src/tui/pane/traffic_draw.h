@@ -18,11 +18,8 @@ void traffic_draw_totals(const struct ui *ui, enum traffic_span span,
                          struct phrase *out);
 
 /* In all of `c`: what came above what went, and a time axis. With `people`,
- * each has a layer, and a line above says whose it is. */
+ * each has a layer, and a line above has the total. */
 void traffic_draw(const struct ui *ui, enum traffic_span span, bool people,
                   struct canvas *c);
-
-/* One direction of the day in two rows: its total, and a sparkline. */
-void traffic_draw_spark(const struct ui *ui, bool up, struct canvas *c, int y);
 
 #endif /* P2P_TUI_TRAFFIC_DRAW_H */

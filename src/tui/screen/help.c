@@ -57,9 +57,9 @@ static const struct {
     enum glyph signs[HELP_SIGNS_MOST];
 } signs[] = {
     {N_("Grid"),
-     N_("%s here, %s%s partly, %s missing, %s reused, - nobody has it, a-z "
-        "from that peer, ? being checked, ! was bad"),
-     {GLYPH_BLOCK, GLYPH_MEDIUM, GLYPH_LIGHT, GLYPH_NONE, GLYPH_REUSED}},
+     N_("colour or initial: who sent it; %s here, faint or %s partly, grey or "
+        "%s missing, %s nobody has it, ! was bad"),
+     {GLYPH_BLOCK, GLYPH_MEDIUM, GLYPH_NONE, GLYPH_UNAVAILABLE}},
     {N_("File"),
      N_("%s new, %s here, %s not here, %s downloading, %s uploading, ! needs "
         "you"),

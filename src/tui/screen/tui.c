@@ -173,6 +173,7 @@ static void take_settings(struct tui *t)
                       !text_equal(settings_value(s, SETTING_COLOR), "256");
     term_set_style(t->term, &style);
     t->cells.has_tones = style.colors == THEME_256;
+    t->cells.is_mono = style.colors == THEME_MONO;
     t->frame_ms = 1000 / settings_number(s, SETTING_REFRESH);
     if (mouse != t->mouse_setting) {
         t->mouse_setting = mouse;

@@ -183,6 +183,11 @@ void canvas_clear(struct canvas *c)
     }
 }
 
+bool canvas_has_tones(const struct canvas *c)
+{
+    return c->cells->has_tones && c->tier == GLYPH_FULL;
+}
+
 void canvas_put(struct canvas *c, int x, int y, uint32_t character,
                 enum theme_role role)
 {

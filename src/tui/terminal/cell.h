@@ -44,6 +44,7 @@ struct cells {
     int cursor_x, cursor_y; /* where the focus is */
     bool cursor_shown;      /* a text is being typed there */
     bool has_tones;         /* the terminal tells them apart */
+    bool is_mono;           /* it has no colours at all */
     int valid_s;            /* until an age in it changes; 0: none does */
     struct hits hits;       /* what answers to the mouse */
 };
@@ -73,6 +74,9 @@ struct canvas canvas_all(struct cells *c, enum glyph_tier tier);
 struct canvas canvas_inside(const struct canvas *c, int x, int y, int width,
                             int height);
 void canvas_clear(struct canvas *c);
+
+/* Whether fullness can be shown by brightness, and needs no shapes. */
+bool canvas_has_tones(const struct canvas *c);
 
 /* Put one character or sign of one column. */
 void canvas_put(struct canvas *c, int x, int y, uint32_t character,

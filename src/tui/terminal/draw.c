@@ -207,8 +207,9 @@ void draw_bar_in(struct canvas *c, int x, int y, int width, int percent,
     for (int i = 0; i < width; i++) {
         bool is_full = i < filled || (i == 0 && percent > 0);
 
-        canvas_sign(c, x + i, y, is_full ? GLYPH_BLOCK : GLYPH_NONE,
-                    is_full ? role : ROLE_RULE);
+        canvas_sign(c, x + i, y,
+                    is_full || canvas_has_tones(c) ? GLYPH_BLOCK : GLYPH_NONE,
+                    is_full ? role : ROLE_EMPTY);
     }
 }
 

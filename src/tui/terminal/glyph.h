@@ -28,13 +28,20 @@ enum glyph {
     GLYPH_TEE_UP,
     GLYPH_TEE_RIGHT,
     GLYPH_TEE_LEFT,
+    GLYPH_ROUND_TOP_LEFT, /* the corners of a pane */
+    GLYPH_ROUND_TOP_RIGHT,
+    GLYPH_ROUND_BOTTOM_LEFT,
+    GLYPH_ROUND_BOTTOM_RIGHT,
+    GLYPH_HEAVY_LEFT,
+    GLYPH_HEAVY_RIGHT,
     GLYPH_HEAVY, /* the line of the pane in use */
     GLYPH_THUMB, /* of a scroll bar */
     GLYPH_NONE,  /* shades of a grid cell, from empty to full */
     GLYPH_LIGHT,
     GLYPH_MEDIUM,
     GLYPH_BLOCK,
-    GLYPH_SPARK_1, /* eight heights of a sparkline */
+    GLYPH_UNAVAILABLE, /* a piece that no connected peer has */
+    GLYPH_SPARK_1,     /* eight heights of a sparkline */
     GLYPH_SPARK_2,
     GLYPH_SPARK_3,
     GLYPH_SPARK_4,

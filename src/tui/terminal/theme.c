@@ -39,27 +39,35 @@ static const unsigned short entries[ROLE_COUNT][PALETTES] = {
     [ROLE_WARNING] =      {OWN|B, OWN|B, 0|B,   OWN|B, 228|B, 90|B,  226|B},
     [ROLE_ERROR] =        {OWN|R, 1|B,   1|B,   161|B, 203|B, 88|B,  217|R},
     [ROLE_KEY] =          {OWN|B, OWN|B, 0|B,   OWN|B, 252|B, 235|B, 231|B},
+    [ROLE_BUSY] =         {OWN|B, 1|B,   1|B,   166|B, 214|B, 160|B, 214|B},
     [ROLE_RULE] =         {OWN|D, OWN|D, 0|D,   241,   239,   250,   246},
-    [ROLE_ASH] =          {OWN|D, OWN|D, 0|D,   241,   238,   252,   244},
-    [ROLE_IN_TONE] =      {OWN,   6,     4,     25,    24,    110,   33},
-    [ROLE_IN_TONE + 1] =  {OWN,   6,     4,     32,    31,    67,    39},
-    [ROLE_IN_TONE + 2] =  {OWN,   6,     4,     38,    38,    31,    51},
-    [ROLE_IN_TONE + 3] =  {OWN|B, OWN|B, 0|B,   44,    80,    25,    159},
-    [ROLE_IN_TONE + 4] =  {OWN|B, OWN|B, 0|B,   OWN,   159,   17,    231},
-    [ROLE_OUT_TONE] =     {OWN,   5,     5,     130,   130,   215,   166},
-    [ROLE_OUT_TONE + 1] = {OWN,   5,     5,     166,   172,   172,   208},
-    [ROLE_OUT_TONE + 2] = {OWN,   5,     5,     208,   208,   130,   214},
-    [ROLE_OUT_TONE + 3] = {OWN|B, OWN|B, 0|B,   214,   215,   94,    222},
-    [ROLE_OUT_TONE + 4] = {OWN|B, OWN|B, 0|B,   OWN,   230,   52,    231},
-    [ROLE_PEER] =         {OWN|B, 6|B,   4|B,   32|B,  74|B,  26|B,  51|B},
-    [ROLE_PEER + 1] =     {OWN|B, 3|B,   2|B,   202|B, 142|B, 100|B, 220|B},
-    [ROLE_PEER + 2] =     {OWN|B, 5|B,   5|B,   30|B,  167|B, 89|B,  141|B},
-    [ROLE_PEER + 3] =     {OWN|B, 2|B,   1|B,   137|B, 50|B,  167|B, 120|B},
-    [ROLE_PEER + 4] =     {OWN|B, 1|B,   6|B,   63|B,  105|B, 31|B,  174|B},
+    [ROLE_EMPTY] =        {OWN|D, OWN|D, 0|D,   240|D, 236,   254,   238},
+    [ROLE_FLASH] =        {OWN|R, OWN|B, 0|B,   OWN,   231,   16,    231},
     [ROLE_ROW] =          {OWN,   OWN,   OWN,   OWN,   237,   253,   237},
     [ROLE_ROW_IDLE] =     {OWN,   OWN,   OWN,   OWN,   235,   255,   234},
     [ROLE_TAB] =          {OWN,   OWN,   OWN,   OWN,   24,    153,   19},
     [ROLE_CODE] =         {OWN|R, 0,     0,     16,    16,    16,    16},
+};
+
+static const struct hue {
+    unsigned short few, few_light;
+    unsigned char either[TONES], dark[TONES], light[TONES];
+} hues[THEME_HUES] = {
+    {6,   4, { 24,  25,  32}, { 24,  32,  75}, {153, 111,  26}}, /* blue */
+    {4,   6, { 54,  61,  63}, { 54,  98, 135}, {189, 141,  93}}, /* violet */
+    {2,   2, { 23,  30,  37}, { 23,  36,  86}, {152,  73,  30}}, /* mint */
+    {5,   5, { 53, 126, 162}, { 53, 132, 168}, {225, 175,  89}}, /* rose */
+    {3,   3, { 58,  64, 106}, { 58, 106, 149}, {187, 143, 100}}, /* lime */
+    {1,   1, { 95, 131, 137}, { 94, 137, 173}, {181, 137,  52}}, /* copper */
+    {6,   4, { 96, 133, 170}, { 96, 176, 219}, {219, 213, 164}}, /* pink */
+    {4,   6, { 22,  28,  34}, { 22,  28,  40}, {157,  77,  28}}, /* green */
+    {2,   2, { 94, 136, 178}, {101, 144, 223}, {223, 215, 166}}, /* sand */
+    {5,   5, { 60, 103, 104}, { 60, 103, 147}, {146, 103,  18}}, /* lavender */
+    {3,   3, { 59,  66,  73}, { 23,  30,  37}, {159,  81,  38}}, /* teal */
+    {1,   1, { 90,  92, 129}, { 90, 127, 201}, {224, 217, 168}}, /* magenta */
+    {6,   4, { 24,  25,  32}, { 24,  31,  38}, {153, 110,  31}}, /* in */
+    {5,   5, { 94, 130, 166}, {130, 172, 208}, {223, 215, 172}}, /* out */
+    {OWN, 0, {241, 243, 245}, {239, 241, 244}, {251, 249, 246}}, /* grey */
 };
 /* clang-format on */
 
@@ -80,11 +88,36 @@ static enum theme_palette palette_of(const struct theme_style *style)
     return style->name == THEME_LIGHT ? FEW_LIGHT : FEW;
 }
 
+static unsigned entry_of(enum theme_role role, enum theme_palette palette)
+{
+    const struct hue *hue;
+    unsigned tone;
+
+    if (role < ROLE_TONE || role >= ROLE_ROW) {
+        return entries[role][palette];
+    }
+    hue = &hues[(role - ROLE_TONE) / TONES];
+    tone = (role - ROLE_TONE) % TONES;
+    if (palette == MONO) {
+        return OWN;
+    }
+    if (palette == FEW) { /* only bold blue is readable on dark */
+        return hue->few == 4 ? hue->few | B : hue->few;
+    }
+    if (palette == FEW_LIGHT) {
+        return hue->few_light;
+    }
+    if (palette == EITHER) {
+        return hue->either[tone];
+    }
+    return palette == LIGHT ? hue->light[tone] : hue->dark[tone];
+}
+
 static short color_of(enum theme_role role, enum theme_palette palette)
 {
-    return (entries[role][palette] & OWN) != 0
-               ? -1
-               : (short)(entries[role][palette] % OWN);
+    const unsigned entry = entry_of(role, palette);
+
+    return (entry & OWN) != 0 ? -1 : (short)(entry % OWN);
 }
 
 static void put_on(struct theme_look *look, enum theme_palette palette,
@@ -101,6 +134,8 @@ static void put_on(struct theme_look *look, enum theme_palette palette,
         look->color = palette == LIGHT ? 238 : 250;
     } else if (ground == ROLE_ROW && role == ROLE_RULE) {
         look->color = 244;
+    } else if (role == ROLE_EMPTY) {
+        look->color = palette == LIGHT ? 250 : 240;
     }
 }
 
@@ -109,7 +144,7 @@ struct theme_look theme_look(const struct theme_style *style,
 {
     enum theme_palette palette = palette_of(style);
     struct theme_look look = {color_of(role, palette), backgrounds[palette],
-                              entries[role][palette] >> SHIFT};
+                              entry_of(role, palette) >> SHIFT};
 
     if (role == ROLE_CODE && palette != MONO) {
         look.back = backgrounds[style->colors == THEME_256 ? LIGHT : FEW_LIGHT];
@@ -124,7 +159,8 @@ struct theme_look theme_look(const struct theme_style *style,
         look.attributes =
             style->name == THEME_CONTRAST ? THEME_BOLD : look.attributes;
     }
-    if (style->vivid && (role == ROLE_HAVE || role == ROLE_IN_TONE + 1)) {
+    if (style->vivid &&
+        (role == ROLE_HAVE || role == theme_tone(THEME_HUE_IN, TONE_FULL))) {
         look.color = vivid_green[palette];
     }
     if (ground != ROLE_TEXT) {
@@ -133,11 +169,9 @@ struct theme_look theme_look(const struct theme_style *style,
     return look;
 }
 
-enum theme_role theme_peer(char letter)
+enum theme_role theme_tone(int hue, enum tone tone)
 {
-    return letter >= 'a' && letter <= 'z'
-               ? (enum theme_role)(ROLE_PEER + (letter - 'a') % THEME_PEERS)
-               : ROLE_FRAME;
+    return (enum theme_role)(ROLE_TONE + hue * TONES + (int)tone);
 }
 
 enum theme_name theme_of_answer(const char *answer)

@@ -11,9 +11,16 @@
 #include <stdbool.h>
 
 enum {
-    THEME_TONES = 5, /* from deep to glowing */
-    THEME_PEERS = 5, /* hues; further peers repeat them */
+    THEME_MAIN_HUES = 6,    /* for people; colour-blind eyes tell them apart */
+    THEME_PERSON_HUES = 12, /* with those for larger transfers */
+    THEME_HUE_IN = THEME_PERSON_HUES,
+    THEME_HUE_OUT,
+    THEME_HUE_GREY,
+    THEME_HUES
 };
+
+/* How far a hue stands out from the background. */
+enum tone { TONE_FAINT, TONE_HALF, TONE_FULL, TONES };
 
 enum theme_role {
     ROLE_TEXT,
@@ -25,15 +32,15 @@ enum theme_role {
     ROLE_WARNING, /* wants you: new, marked, asks */
     ROLE_ERROR,   /* failed, bad, held by nobody */
     ROLE_KEY,     /* a key in the line of keys */
+    ROLE_BUSY,    /* a load at which requests must wait */
     /* Not for words: */
-    ROLE_RULE, /* lines, and what is not there */
-    ROLE_ASH,  /* is here, and nothing happens to it */
-    ROLE_IN_TONE,
-    ROLE_OUT_TONE = ROLE_IN_TONE + THEME_TONES,
-    ROLE_PEER = ROLE_OUT_TONE + THEME_TONES,
-    /* Grounds, as tones can be too: */
-    ROLE_ROW = ROLE_PEER + THEME_PEERS, /* the row in use */
-    ROLE_ROW_IDLE,                      /* of a pane without the focus */
+    ROLE_RULE,  /* lines, and what is not there */
+    ROLE_EMPTY, /* a square or a bar without content */
+    ROLE_FLASH, /* a piece that has just arrived */
+    ROLE_TONE,  /* the first of theme_tone() */
+    /* Grounds: */
+    ROLE_ROW = ROLE_TONE + THEME_HUES * TONES, /* the row in use */
+    ROLE_ROW_IDLE,                             /* of a pane without the focus */
     ROLE_TAB,
     ROLE_CODE, /* for cameras: black on white in every theme */
     ROLE_COUNT
@@ -74,8 +81,7 @@ struct theme_look {
 struct theme_look theme_look(const struct theme_style *style,
                              enum theme_role role, enum theme_role ground);
 
-/* The colour of the peer with this letter; grey for anything but a to z. */
-enum theme_role theme_peer(char letter);
+enum theme_role theme_tone(int hue, enum tone tone);
 
 /* Dark or light, by a terminal's answer "11;rgb:1c1c/1c1c/1c1c"; of any other
  * text THEME_TERMINAL. */

@@ -40,29 +40,43 @@ bool band_is_giving(const struct ui *ui)
     return true;
 }
 
-char band_peer(const struct ui *ui)
+const struct person *band_peer(const struct ui *ui)
 {
     const struct row_peer *p = tables_chosen(&ui->main->t, MAIN_PEERS);
 
     return p != NULL && ui->view_id == VIEW_MAIN &&
                    ui->main->t.focus == MAIN_PEERS
-               ? p->letter
-               : '\0';
+               ? people_find(&ui->main->people, p->user)
+               : NULL;
+}
+
+static bool has_takers(const struct ui *ui)
+{
+    const struct rows *peers = main_state_peers(ui);
+
+    for (size_t i = 0; i < peers->count; i++) {
+        if (peers->peers[i].map != NULL) {
+            return band_is_open(ui) && band_is_giving(ui);
+        }
+    }
+    return false;
 }
 
 struct piecemap *band_map(struct ui *ui)
 {
-    const struct main_item *item = ui->main->band.item;
+    struct main_view *v = ui->main;
 
-    ui->main->map.light = (struct grid_light){
-        .glows = &ui->glows,
-        .peers = band_is_giving(ui) ? main_state_peers(ui) : NULL,
-        .peers_ms = ui->peers_ms,
-        .now_ms = ui->now_ms,
-        .is_still = item == NULL || main_item_state(item) != TRANSFER_LOADING,
-        .only = band_peer(ui)};
-    ui->main->map.is_big = ui->view_id == VIEW_MAIN && ui->main->t.alone;
-    return &ui->main->map;
+    v->map.style = (struct grid_style){.people = &v->people,
+                                       .only = band_peer(ui),
+                                       .takers_ms = ui->peers_ms,
+                                       .now_ms = ui->now_ms};
+    if (v->band.moves || v->band.due_ms != 0) { /* a frame will end the flash */
+        v->map.style.glows = &ui->glows;
+    }
+    if (v->map.kind == GRID_STATE && has_takers(ui)) {
+        v->map.style.takers = main_state_peers(ui);
+    }
+    return &v->map;
 }
 
 /* ---- Which file --------------------------------------------------------- */
@@ -162,6 +176,7 @@ void band_follow(struct ui *ui)
     }
     if (ui->view_id == VIEW_MAIN || ui->view_id == VIEW_DETAIL) {
         ui_watch(ui, b->group != NULL ? b->group : v->group, b->name);
+        people_gather(&v->people, main_state_pieces(ui), main_state_peers(ui));
     }
 }
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
 /* band: which file the pieces and peers of the main view tell about, and
- * whether they are open. They are one line at rest, open when something has
+ * whether they are open. They are low at rest, open when something has
  * moved for two seconds or was asked for, and close a while after the last
  * byte.
  */
@@ -10,6 +10,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+struct person;
 struct piecemap;
 struct ui;
 
@@ -26,8 +27,8 @@ bool band_is_open(const struct ui *ui);
 bool band_is_in_use(const struct ui *ui); /* it has the focus */
 bool band_is_giving(const struct ui *ui); /* it shows what goes out */
 
-/* The letter of the peer under the cursor, or 0. */
-char band_peer(const struct ui *ui);
+/* The peer under the cursor, or NULL. */
+const struct person *band_peer(const struct ui *ui);
 
 /* The map of its pieces, ready to be drawn now. */
 struct piecemap *band_map(struct ui *ui);

@@ -78,7 +78,9 @@ static void draw_heading(const struct columns *k, int n, struct canvas *c,
     int end = k->x[n] + k->width[n], arrow = end - 5;
 
     role = sorted ? ROLE_TITLE : role;
-    if (a->arrow != 0) {
+    if (a->arrow != 0 && rows_field(k->kind, a->key)->unit == UNIT_BYTES) {
+        canvas_sign(c, end - 1, 0, a->arrow, role);
+    } else if (a->arrow != 0) {
         canvas_sign(c, end - 3, 0, a->arrow, role);
         draw_right(c, end, 0, 2, role, "/s");
     } else if (a->look[k->look].right) {

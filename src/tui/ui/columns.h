@@ -40,7 +40,7 @@ struct column {
     } look[2];
     void (*draw)(const struct spot *s); /* NULL: the text as it is */
     const char *title; /* N_() or NC_(); NULL: that of the field */
-    enum glyph arrow;  /* with "/s" the title of a rate; 0: none */
+    enum glyph arrow;  /* as the title; a rate's gets "/s". 0: none */
     int goes;          /* 1: first when there is no room; 0: never */
     bool extra;        /* only there when the list has `extras` */
     bool quiet;        /* blank while its number is 0 */

@@ -9,6 +9,7 @@
 
 #include "msgq/rows.h"
 #include "tui/ui/tables.h"
+#include "tui/widget/people.h"
 #include "tui/widget/photo.h"
 #include "tui/widget/piecemap.h"
 
@@ -122,8 +123,9 @@ struct main_items {
 struct main_view {
     struct tables t;
     struct main_news news;
-    char *group;         /* whose files are listed; NULL: none */
-    struct piecemap map; /* of the band's file */
+    char *group;          /* whose files are listed; NULL: none */
+    struct piecemap map;  /* of the band's file */
+    struct people people; /* likewise */
     struct main_band band;
     struct main_folder folder;
     struct main_look look;

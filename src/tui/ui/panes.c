@@ -84,33 +84,62 @@ static void draw_scroll_bar(const struct table *t, struct canvas *c, int x)
     first = t->list.top == 0
                 ? 0
                 : 1 + (int)((int64_t)(rows - size - 1) * t->list.top / hidden);
-    draw_vertical(c, x, t->y - c->y, rows);
     for (int i = first; i < first + size; i++) {
-        canvas_sign(c, x, t->y - c->y + i, GLYPH_THUMB, ROLE_FRAME);
+        canvas_sign(c, x, t->y - c->y + i, GLYPH_THUMB, ROLE_TEXT);
     }
+}
+
+/* All but the upper line, which the title is. */
+static void draw_border(struct canvas *c, bool focused)
+{
+    const enum theme_role role = focused ? ROLE_ACCENT : ROLE_RULE;
+    const int right = c->width - 1, bottom = c->height - 1;
+
+    for (int y = 1; y < bottom; y++) {
+        canvas_sign(c, 0, y, GLYPH_VERTICAL, role);
+        canvas_sign(c, right, y, GLYPH_VERTICAL, role);
+    }
+    for (int x = 1; x < right; x++) {
+        canvas_sign(c, x, bottom, GLYPH_HORIZONTAL, role);
+    }
+    canvas_sign(c, 0, 0, focused ? GLYPH_HEAVY_LEFT : GLYPH_ROUND_TOP_LEFT,
+                role);
+    canvas_sign(c, right, 0,
+                focused ? GLYPH_HEAVY_RIGHT : GLYPH_ROUND_TOP_RIGHT, role);
+    canvas_sign(c, 0, bottom, GLYPH_ROUND_BOTTOM_LEFT, role);
+    canvas_sign(c, right, bottom, GLYPH_ROUND_BOTTOM_RIGHT, role);
+}
+
+struct canvas panes_place_above(struct ui *ui, int pane, struct canvas *c,
+                                int rest)
+{
+    struct tables *v = tables_of(ui);
+    const int border = c->frameless ? 0 : 1, width = c->width - 1 - border;
+    struct canvas inner =
+        canvas_inside(c, border, 1, width, c->height - 1 - border - rest);
+
+    if (v->view->panes[pane].contexts != 0) {
+        canvas_hit(c, 0, 0, c->width, c->height, HIT_LIST, pane, HIT_NO_ROW);
+    }
+    draw_border(c, tables_has_focus(ui, pane));
+    v->table[pane].y = 0;
+    v->view->panes[pane].draw(ui, pane, &inner);
+    panes_heading(ui, pane, c, border, 0, c->width - 2 * border);
+    draw_scroll_bar(&v->table[pane], c, c->width - 1);
+    return canvas_inside(c, border, 1 + inner.height, width, rest);
 }
 
 void panes_place(struct ui *ui, int pane, struct canvas *c, int x, int y,
                  int width, int height)
 {
-    struct tables *v = tables_of(ui);
-    struct canvas inner = canvas_inside(c, x, y, width, height);
+    struct canvas box = canvas_inside(c, x, y, width, height);
 
-    if (v->view->panes[pane].contexts != 0) {
-        canvas_hit(c, x, y - 1, width, height + 1, HIT_LIST, pane, HIT_NO_ROW);
-    }
-    v->table[pane].y = 0;
-    v->view->panes[pane].draw(ui, pane, &inner);
-    panes_heading(ui, pane, c, x, y - 1, width + 1);
-    if (x + width + 1 < c->width) {
-        draw_vertical(c, x + width, y, height);
-    }
-    draw_scroll_bar(&v->table[pane], c, x + width);
+    (void)panes_place_above(ui, pane, &box, 0);
 }
 
 void panes_alone(struct ui *ui, struct canvas *c)
 {
-    panes_place(ui, tables_of(ui)->focus, c, 0, 2, c->width - 1, c->height - 2);
+    panes_place(ui, tables_of(ui)->focus, c, 0, 1, c->width, c->height - 1);
 }
 
 void panes_bare(struct ui *ui, struct canvas *c)

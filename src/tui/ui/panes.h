@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* panes: the panes of the view that is shown, and the lines between them. */
+/* panes: the panes of the view that is shown, and their frames. */
 #ifndef P2P_TUI_PANES_H
 #define P2P_TUI_PANES_H
 
@@ -10,11 +10,16 @@ struct pane_title;
 struct phrase;
 struct ui;
 
-/* A pane with its inside at (x, y), width x height, and its title above. The
- * column at its right is its own too: for the line to the next pane, and the
- * scroll bar. */
+enum { PANES_FRAME = 2 /* rows, and columns, that a frame takes */ };
+
+/* A pane with its frame in this rectangle. */
 void panes_place(struct ui *ui, int pane, struct canvas *c, int x, int y,
                  int width, int height);
+
+/* The same in all of `c`, but the pane leaves the last `rest` rows in its frame
+ * to the caller. Returns those. */
+struct canvas panes_place_above(struct ui *ui, int pane, struct canvas *c,
+                                int rest);
 
 /* A title as the first row of `c`; returns where its right part begins. */
 int panes_title(struct canvas *c, const struct pane_title *t, bool focused);

@@ -357,7 +357,7 @@ static void note_pieces(struct ui *ui, const struct event *e)
 
     if (before != NULL && e->pieces.have != NULL &&
         before->piece_count == e->pieces.piece_count &&
-        ui->now_ms - ui->pieces_ms < GRID_GLOW_MS) {
+        ui->now_ms - ui->pieces_ms < GRID_STALE_MS) {
         grid_note(&ui->glows, before, &e->pieces, ui->now_ms);
     } else {
         ui->glows.count = 0;

@@ -139,24 +139,23 @@ static void draw_full(struct ui *ui, struct canvas *c)
     int bottom = c->height, trackers, middle, first, second;
     int left = c->width >= LAYOUT_WIDE_FROM ? (c->width - 3) * 69 / 117
                                             : (c->width - 3) * 39 / 77;
-    int x = left + 1;
+    int x = left + 2;
 
-    share_rows(ui, c, bottom - 4, &trackers, &middle);
-    first = 2 + trackers;
-    second = first + 1 + middle;
-    panes_place(ui, CLUSTER_TRACKERS, c, 0, 2, c->width - 1, trackers);
-    panes_place(ui, CLUSTER_EVENTS, c, 0, second + 1, c->width - 1,
-                bottom - second - 1);
+    share_rows(ui, c, bottom - 1 - 3 * PANES_FRAME, &trackers, &middle);
+    middle += PANES_FRAME;
+    first = 1 + trackers + PANES_FRAME;
+    second = first + middle;
+    panes_place(ui, CLUSTER_TRACKERS, c, 0, 1, c->width, first - 1);
+    panes_place(ui, CLUSTER_EVENTS, c, 0, second, c->width, bottom - second);
     if (tables_of(ui)->layout == LAYOUT_NARROW) {
         panes_place(ui,
                     tables_has_focus(ui, CLUSTER_HOLD) ? CLUSTER_HOLD
                                                        : CLUSTER_REQUESTS,
-                    c, 0, first + 1, c->width - 1, middle);
+                    c, 0, first, c->width, middle);
         return;
     }
-    panes_place(ui, CLUSTER_REQUESTS, c, 0, first + 1, x, middle);
-    panes_place(ui, CLUSTER_HOLD, c, x + 1, first + 1, c->width - x - 2,
-                middle);
+    panes_place(ui, CLUSTER_REQUESTS, c, 0, first, x, middle);
+    panes_place(ui, CLUSTER_HOLD, c, x, first, c->width - x, middle);
 }
 
 /* ---- Small terminals -------------------------------------------------- */

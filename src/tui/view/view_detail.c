@@ -28,7 +28,7 @@ enum detail_pane {
     DETAIL_PANES
 };
 
-enum detail_sort { BY_LETTER, BY_LOAD };
+enum detail_sort { BY_NAME, BY_LOAD };
 
 /* The file it is about is the main view's chosen one. */
 struct detail_view {
@@ -38,7 +38,7 @@ struct detail_view {
 
 enum {
     RATES_COLUMNS = 40, /* of 118 */
-    PEERS_ROWS = 8,     /* on a large screen: with the header */
+    PEERS_ROWS = 7,     /* on a large screen: with the header */
     ARRIVING_ROWS = 4,
     GUTTER = 5, /* columns of the pieces' numbers */
     GUTTER_WIDE = 6,
@@ -88,25 +88,13 @@ bool view_detail_choose(struct ui *ui, const char *group, const char *name)
 
 /* ---- Peers ------------------------------------------------------------ */
 
-/* Who has no letter comes last; the order is total. */
-static int compare_letters(const struct row_peer *a, const struct row_peer *b)
-{
-    int first = a->letter == ' ' ? 127 : a->letter;
-    int second = b->letter == ' ' ? 127 : b->letter;
-
-    if (first != second) {
-        return first - second;
-    }
-    return text_compare(a->user, b->user);
-}
-
 static int compare_peers(const void *left, const void *right, int column)
 {
     const struct row_peer *a = left, *b = right;
     int order =
         column == BY_LOAD ? (b->load > a->load) - (b->load < a->load) : 0;
 
-    return order != 0 ? order : compare_letters(a, b);
+    return order != 0 ? order : main_peers_compare(a, b, column);
 }
 
 /* ---- Pieces ----------------------------------------------------------- */
@@ -135,11 +123,11 @@ static void draw_pieces(struct ui *ui, int pane, struct canvas *c)
         return;
     }
     piecemap_draw(m, p, &map, wide ? GUTTER_WIDE : GUTTER, focused, pane);
-    if (wide && !m->has_moved) {
-        piecemap_legend(m, c, GUTTER_WIDE, c->height - 1);
+    if ((wide || !focused) && !m->has_moved) {
+        piecemap_legend(m, c, m->gutter, c->height - 1);
         return;
     }
-    piecemap_describe(m, p, main_state_peers(ui), text, sizeof(text));
+    piecemap_describe(m, p, text, sizeof(text));
     draw_cut(c, wide ? GUTTER_WIDE : 1, c->height - 1,
              c->width - 1 - (wide ? GUTTER_WIDE : 1), ROLE_TEXT, text);
 }
@@ -188,7 +176,7 @@ static const struct pane panes[DETAIL_PANES] = {
 };
 
 static const char *const columns[] = {
-    [BY_LETTER] = N_("Peer"), [BY_LOAD] = N_("Load"), NULL};
+    [BY_NAME] = N_("Peer"), [BY_LOAD] = N_("Load"), NULL};
 
 static void drop(void *state)
 {
@@ -222,11 +210,10 @@ static void draw_standard(struct ui *ui, struct canvas *c)
     int top = draw_top(ui, c, false);
     int room = c->height - 2 - top; /* between the lines */
     int peers = (room - 2) * 3 / 7 + 1;
-    int middle = c->height - 1 - peers;
+    int middle = c->height - PANES_FRAME - peers;
 
-    panes_place(ui, DETAIL_PIECES, c, 0, top + 1, c->width - 1,
-                middle - top - 1);
-    panes_place(ui, DETAIL_PEERS, c, 0, middle + 1, c->width - 1, peers);
+    panes_place(ui, DETAIL_PIECES, c, 0, top, c->width, middle - top);
+    panes_place(ui, DETAIL_PEERS, c, 0, middle, c->width, c->height - middle);
 }
 
 static void draw_large(struct ui *ui, struct canvas *c)
@@ -234,18 +221,16 @@ static void draw_large(struct ui *ui, struct canvas *c)
     int top = draw_top(ui, c, true);
     int bottom = c->height;
     int more = c->height - 34 > 0 ? c->height - 34 : 0;
-    int arriving = ARRIVING_ROWS + more / 4;
-    int peers = PEERS_ROWS + more / 4;
-    int middle = bottom - arriving - peers - 2;
+    int arriving = PANES_FRAME + ARRIVING_ROWS + more / 4;
+    int peers = PANES_FRAME + PEERS_ROWS + more / 4;
+    int middle = bottom - arriving - peers;
     int left = c->width - 1 - (c->width - 2) * RATES_COLUMNS / 118;
 
-    panes_place(ui, DETAIL_PIECES, c, 0, top + 1, c->width - 1,
-                middle - top - 1);
-    panes_place(ui, DETAIL_PEERS, c, 0, middle + 1, left - 1, peers);
-    panes_place(ui, DETAIL_ARRIVING, c, 0, bottom - arriving, left - 1,
-                arriving);
-    panes_place(ui, DETAIL_RATES, c, left, middle + 1, c->width - left - 1,
-                bottom - middle - 1);
+    panes_place(ui, DETAIL_PIECES, c, 0, top, c->width, middle - top);
+    panes_place(ui, DETAIL_PEERS, c, 0, middle, left, peers);
+    panes_place(ui, DETAIL_ARRIVING, c, 0, bottom - arriving, left, arriving);
+    panes_place(ui, DETAIL_RATES, c, left, middle, c->width - left,
+                bottom - middle);
 }
 
 /* No frames: the name, the map, and the peers below it. */

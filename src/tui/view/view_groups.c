@@ -225,30 +225,28 @@ static int members_from(const struct ui *ui, int end)
     return tables_of(ui)->table[GROUPS_REQUESTS].count > 0 ||
                    groups_state_role(ui) < GROUP_READER
                ? 1 + (end - 1) * 48 / 100
-               : 6;
+               : 7;
 }
 
 /* Groups at the left, requests and members at the right; on a large screen what
  * the group is and what happened there below. */
 static void draw_full(struct ui *ui, struct canvas *c)
 {
-    int right = c->width - 1, bottom = c->height;
+    int right = c->width, bottom = c->height;
     bool large = tables_of(ui)->layout == LAYOUT_LARGE;
     int left = c->width >= LAYOUT_WIDE_FROM ? (c->width - 3) * 45 / 117
                                             : (c->width - 3) * 25 / 77;
-    int split = large ? bottom - ABOUT_ROWS - 1 : bottom;
+    int split = large ? bottom - ABOUT_ROWS - PANES_FRAME : bottom;
     int middle = members_from(ui, split);
-    int x = left + 1;
+    int x = left + 3;
 
     if (large) {
-        panes_place(ui, GROUPS_ABOUT, c, 0, split + 1, x, bottom - split - 1);
-        panes_place(ui, GROUPS_HISTORY, c, x + 1, split + 1, right - x - 1,
-                    bottom - split - 1);
+        panes_place(ui, GROUPS_ABOUT, c, 0, split, x, bottom - split);
+        panes_place(ui, GROUPS_HISTORY, c, x, split, right - x, bottom - split);
     }
-    panes_place(ui, GROUPS_ALL, c, 0, 2, x, split - 2);
-    panes_place(ui, GROUPS_REQUESTS, c, x + 1, 2, right - x - 1, middle - 2);
-    panes_place(ui, GROUPS_MEMBERS, c, x + 1, middle + 1, right - x - 1,
-                split - middle - 1);
+    panes_place(ui, GROUPS_ALL, c, 0, 1, x, split - 1);
+    panes_place(ui, GROUPS_REQUESTS, c, x, 1, right - x, middle - 1);
+    panes_place(ui, GROUPS_MEMBERS, c, x, middle, right - x, split - middle);
 }
 
 /* The groups alone, or requests above members. */
@@ -260,9 +258,8 @@ static void draw_narrow(struct ui *ui, struct canvas *c)
         panes_alone(ui, c);
         return;
     }
-    panes_place(ui, GROUPS_REQUESTS, c, 0, 2, c->width - 1, middle - 2);
-    panes_place(ui, GROUPS_MEMBERS, c, 0, middle + 1, c->width - 1,
-                bottom - middle - 1);
+    panes_place(ui, GROUPS_REQUESTS, c, 0, 1, c->width, middle - 1);
+    panes_place(ui, GROUPS_MEMBERS, c, 0, middle, c->width, bottom - middle);
 }
 
 /* "2 wait to join. You are the owner." */

@@ -24,19 +24,22 @@
 #include "util/text.h"
 
 enum {
-    MAIN_SIDE = 16,         /* columns of groups and people, */
-    MAIN_SIDE_WIDE = 23,    /* and on a wide screen */
-    MAIN_PEOPLE_FROM = 15,  /* rows at the side that have room for people */
-    MAIN_BAND_PERCENT = 45, /* of the rows are for pieces and peers, */
-    MAIN_BAND_SPARE = 70,   /* or up to so many that the lists leave empty */
-    MAIN_BAND_LEAST = 7,
+    MAIN_SIDE = 18,         /* columns of groups and people, */
+    MAIN_SIDE_WIDE = 25,    /* and on a wide screen */
+    MAIN_PEOPLE_FROM = 3,   /* rows that the people need, with their title */
+    MAIN_BAND_PERCENT = 50, /* of the rows are for pieces and peers, */
+    MAIN_BAND_SPARE = 66,   /* or up to so many that the lists leave empty */
+    MAIN_REST_PERCENT = 30, /* the first of these at rest, */
+    MAIN_REST_MOST = 14,    /* and the rows that they can use then */
+    MAIN_BAND_LEAST = 6,
+    MAIN_PEERS_BELOW = 8, /* rows below a zoomed map */
     MAIN_LOOK_FROM = 160, /* columns that have room for a look at the right */
     MAIN_ABOUT = 7,       /* rows below that */
     MAIN_PHOTO_LIST = 36, /* percent of the columns, beside a photo, */
     MAIN_PHOTO_LIST_MOST = 48, /* but no more columns than these */
-    MAIN_DAY_SMALL = 7,        /* rows, with their titles */
-    MAIN_DAY_LARGE = 9,
+    MAIN_DAY_ROWS = 9,         /* with their frames */
     MAIN_LATELY_LEAST = 5,
+    MAIN_FILES_LEAST = 6,
 };
 
 /* ---- Order of files --------------------------------------------------- */
@@ -92,16 +95,6 @@ static int compare_items(const void *left, const void *right, int column)
 }
 
 /* ---- Panes ------------------------------------------------------------ */
-
-static int compare_peers(const void *left, const void *right, int column)
-{
-    const struct row_peer *a = left, *b = right;
-    int order = (a->letter == ' ') - (b->letter == ' ');
-
-    (void)column;
-    order = order != 0 ? order : a->letter - b->letter;
-    return order != 0 ? order : text_compare(a->address, b->address);
-}
 
 static bool press_group(struct ui *ui, int key)
 {
@@ -214,7 +207,7 @@ static const struct pane panes[MAIN_PANES] = {
                     .row = main_state_peer,
                     .name = offsetof(struct row_peer, user),
                     .key = main_state_peer_key,
-                    .compare = compare_peers},
+                    .compare = main_peers_compare},
     [MAIN_PEOPLE] = {.title = N_("People"),
                      .opens = '3',
                      .draw = main_people_draw,
@@ -247,52 +240,28 @@ static bool has_no_group(const struct ui *ui)
     return ui->main->t.table[MAIN_GROUPS].count == 0;
 }
 
-/* Groups, and people below them, down to row `end`. */
+/* Groups, and people below them in the same frame, down to row `end`. */
 static void draw_side(struct ui *ui, struct canvas *c, int width, int end)
 {
     const struct table *t = ui->main->t.table;
-    int rows = end - 2, groups = t[MAIN_GROUPS].count + 1;
+    struct canvas box = canvas_inside(c, 0, 1, width, end - 1);
+    const int rows = box.height - PANES_FRAME,
+              wanted = t[MAIN_PEOPLE].count + 1;
+    int rest = rows - t[MAIN_GROUPS].count;
 
-    if (ui->main->t.wide && !ui->main->news.is_chosen && !band_is_open(ui) &&
-        (end >= c->height - 1 || ui->main->look.is_open) &&
-        ui->model.tables[ROWS_TRAFFIC] != NULL &&
-        groups + t[MAIN_PEOPLE].count + 2 + MAIN_DAY_SMALL <= rows) {
-        rows -= MAIN_DAY_SMALL;
-        panes_place(ui, MAIN_DAY, c, 0, rows + 3, width, MAIN_DAY_SMALL - 1);
-        draw_vertical(c, width, rows + 2, 1);
+    if (rest > wanted) {
+        rest--; /* a blank row between them */
+    } else if (rest < rows / 3) {
+        rest = wanted < rows / 3 ? wanted : rows / 3;
     }
-    if (rows < MAIN_PEOPLE_FROM && groups + t[MAIN_PEOPLE].count >= rows) {
-        groups = rows;
-    } else if (groups + t[MAIN_PEOPLE].count >= rows && groups > rows / 2) {
-        groups = rows / 2;
+    if (wanted == 1 || (rest < wanted && rest < MAIN_PEOPLE_FROM)) {
+        rest = 0;
     }
-    groups = t[MAIN_PEOPLE].count > 0 ? groups : rows;
-    panes_place(ui, MAIN_GROUPS, c, 0, 2, width, groups);
-    if (groups < rows) {
-        panes_place(ui, MAIN_PEOPLE, c, 0, groups + 3, width,
-                    rows - groups - 1);
-        draw_vertical(c, width, groups + 2, 1);
-    }
-}
-
-/* Pieces and peers at rest. A long sentence of the first has all of the row. */
-static void draw_band_line(struct ui *ui, struct canvas *c, int y)
-{
-    bool wide = ui->main->t.wide;
-    struct phrase pieces = {0}, peers = {0};
-    int x = c->width / 2 + (wide ? 4 : 0);
-
-    phrase_add(&pieces, ROLE_TITLE, "%s ", _("Pieces"));
-    main_pieces_summary(ui, wide, &pieces);
-    phrase_add(&peers, ROLE_TITLE, "%s ", _("Peers"));
-    main_peers_summary(ui, wide, &peers);
-    phrase_draw(&pieces, c, 1, y, c->width - 1);
-    canvas_hit(c, 0, y, c->width, 1, HIT_LIST, MAIN_PIECES, HIT_NO_ROW);
-    x = x + peers.width < c->width ? x : c->width - peers.width - 1;
-    x = x > pieces.width + 3 ? x : pieces.width + 3;
-    if (x + peers.width <= c->width) {
-        phrase_draw(&peers, c, x, y, peers.width);
-        canvas_hit(c, x, y, peers.width, 1, HIT_LIST, MAIN_PEERS, HIT_NO_ROW);
+    box = panes_place_above(ui, MAIN_GROUPS, &box, rest);
+    if (rest > 0) {
+        panes_heading(ui, MAIN_PEOPLE, &box, 0, 0, box.width);
+        box = canvas_inside(&box, 0, 1, box.width, rest - 1);
+        main_people_draw(ui, MAIN_PEOPLE, &box);
     }
 }
 
@@ -301,17 +270,12 @@ static void draw_band_line(struct ui *ui, struct canvas *c, int y)
 static int spare_rows(const struct ui *ui, const struct canvas *c)
 {
     const struct table *t = ui->main->t.table;
-    int most = (c->height - 2) * MAIN_BAND_SPARE / 100;
-    int side = t[MAIN_GROUPS].count + t[MAIN_PEOPLE].count + 2;
+    int side = t[MAIN_GROUPS].count + t[MAIN_PEOPLE].count + 1;
     int files = main_state_count(ui) < (size_t)c->height
-                    ? (int)main_state_count(ui) + 2
+                    ? (int)main_state_count(ui) + 1
                     : c->height;
-    int spare = c->height - 2 - (files > side ? files : side);
 
-    if (main_state_count(ui) == 0) {
-        return 0; /* the empty list has its own advice */
-    }
-    return spare < most ? spare : most;
+    return c->height - 1 - PANES_FRAME - (files > side ? files : side);
 }
 
 /* The cause of a failure needs more than a line. */
@@ -320,47 +284,34 @@ static bool has_failed(const struct main_item *item)
     return item != NULL && main_item_state(item) == TRANSFER_FAILED;
 }
 
-/* Peers from row `y` on; at rest the last day has the rows that they spare. */
-static void draw_band_right(struct ui *ui, struct canvas *c, int x, int y,
-                            bool is_at_rest)
+/* What stands below the list, which can do without `spare` rows; returns its
+ * first row. */
+static int draw_band(struct ui *ui, struct canvas *c, int spare)
 {
-    const struct main_item *item = ui->main->band.item;
-    int width = c->width - x - 1, end = c->height;
-
-    if (is_at_rest && end - y >= 2 * MAIN_DAY_LARGE &&
-        ui->model.tables[ROWS_TRAFFIC] != NULL &&
-        (item == NULL || item->transfer == NULL ||
-         main_item_is_complete(item))) {
-        end = y + (end - y) / 2;
-        panes_place(ui, MAIN_DAY, c, x, end + 1, width, c->height - end - 1);
-    }
-    panes_place(ui, MAIN_PEERS, c, x, y + 1, width, end - y - 1);
-}
-
-/* What stands below the list; returns its first row. */
-static int draw_band(struct ui *ui, struct canvas *c)
-{
-    int rows = (c->height - 2) * MAIN_BAND_PERCENT / 100, y;
-    int spare = spare_rows(ui, c);
     bool is_open = band_is_open(ui) || has_failed(ui->main->band.item);
-    int left = c->width / 2 - (ui->main->t.wide ? 0 : 2);
+    int rows =
+        c->height * (is_open ? MAIN_BAND_PERCENT : MAIN_REST_PERCENT) / 100;
+    int most = c->height * MAIN_BAND_SPARE / 100, y;
+    int left = (c->width / 2 - 1) | 1; /* odd, so that the grid is centred */
 
     if (ui->main->look.is_open && c->width < MAIN_LOOK_FROM &&
         !band_is_in_use(ui)) {
-        y = c->height - c->height / 3;
-        panes_place(ui, MAIN_LOOK, c, 0, y + 1, c->width - 1,
-                    c->height - y - 1);
+        y = c->height - c->height / 3 - 1;
+        panes_place(ui, MAIN_LOOK, c, 0, y, c->width, c->height - y);
         return y;
     }
-    if (!is_open && spare < MAIN_BAND_LEAST) {
-        draw_band_line(ui, c, c->height - 1);
-        return c->height - 1;
+    if (!is_open && main_state_count(ui) == 0) {
+        return c->height; /* the empty list has its own advice */
     }
-    rows = is_open && rows > spare ? rows : spare;
+    if (!is_open) {
+        most = c->height / 2 < MAIN_REST_MOST ? c->height / 2 : MAIN_REST_MOST;
+    }
+    rows = rows > spare ? rows : spare;
+    rows = rows < most ? rows : most;
     rows = rows > MAIN_BAND_LEAST ? rows : MAIN_BAND_LEAST;
     y = c->height - rows;
-    panes_place(ui, MAIN_PIECES, c, 0, y + 1, left, rows - 1);
-    draw_band_right(ui, c, left + 1, y, !is_open);
+    panes_place(ui, MAIN_PIECES, c, 0, y, left, rows);
+    panes_place(ui, MAIN_PEERS, c, left, y, c->width - left, rows);
     return y;
 }
 
@@ -369,29 +320,32 @@ static int draw_look(struct ui *ui, struct canvas *c, int end)
 {
     int x = c->width - c->width * 3 / 10;
     int below = end >= 2 * MAIN_ABOUT ? MAIN_ABOUT : 0;
-    struct canvas about = canvas_inside(c, x, end - below, c->width - x, below);
+    struct canvas box = canvas_inside(c, x, 1, c->width - x, end - 1);
 
     if (c->width < MAIN_LOOK_FROM) {
         return c->width;
     }
-    panes_place(ui, MAIN_LOOK, c, x, 2, c->width - x - 1, end - 2 - below);
-    main_look_about(ui, &about);
+    box = panes_place_above(ui, MAIN_LOOK, &box, below);
+    main_look_about(ui, &box);
     return x;
 }
 
-/* What stands below the new files, from column `x` on; returns its first row.
- */
-static int draw_below_news(struct ui *ui, struct canvas *c, int x)
+/* What stands between the new files and row `end`, from column `x` on; returns
+ * its first row. */
+static int draw_below_news(struct ui *ui, struct canvas *c, int x, int end)
 {
-    int end = c->height, width = c->width - x - 1;
-    int y = 4 + ui->main->t.table[MAIN_FILES].count;
+    int y = 2 + PANES_FRAME + ui->main->t.table[MAIN_FILES].count;
 
-    if (c->cells->height >= LAYOUT_TALL_FROM) {
-        end -= MAIN_DAY_LARGE;
-        panes_place(ui, MAIN_DAY, c, x, end + 1, width, MAIN_DAY_LARGE - 1);
+    if (end <= MAIN_FILES_LEAST + MAIN_LATELY_LEAST) {
+        return end;
+    }
+    if (c->cells->height >= LAYOUT_TALL_FROM &&
+        end - y >= MAIN_LATELY_LEAST + MAIN_DAY_ROWS) {
+        end -= MAIN_DAY_ROWS;
+        panes_place(ui, MAIN_DAY, c, x, end, c->width - x, MAIN_DAY_ROWS);
     }
     y = y < end - MAIN_LATELY_LEAST ? y : end - MAIN_LATELY_LEAST;
-    panes_place(ui, MAIN_LATELY, c, x, y + 1, width, end - y - 1);
+    panes_place(ui, MAIN_LATELY, c, x, y, c->width - x, end - y);
     return y;
 }
 
@@ -400,16 +354,17 @@ static void draw_panes(struct ui *ui, struct canvas *c)
 {
     const struct tables *v = &ui->main->t;
     bool has_side = v->layout > LAYOUT_NARROW || v->focus == MAIN_GROUPS;
-    int x = !has_side ? 0 : (v->wide ? MAIN_SIDE_WIDE : MAIN_SIDE) + 1;
+    int x = !has_side ? 0 : v->wide ? MAIN_SIDE_WIDE : MAIN_SIDE;
     bool tells = ui->main->news.is_chosen && v->filter == NULL &&
                  !band_is_open(ui) && !main_state_is_inside(ui) &&
                  !ui->main->look.is_open;
-    int end = tells ? draw_below_news(ui, c, x) : draw_band(ui, c);
+    int band = draw_band(ui, c, tells ? 0 : spare_rows(ui, c));
+    int end = tells ? draw_below_news(ui, c, x, band) : band;
 
-    panes_place(ui, MAIN_FILES, c, x, 2,
-                (tells ? c->width : draw_look(ui, c, end)) - x - 1, end - 2);
+    panes_place(ui, MAIN_FILES, c, x, 1,
+                (tells ? c->width : draw_look(ui, c, end)) - x, end - 1);
     if (has_side) {
-        draw_side(ui, c, x - 1, tells ? c->height : end);
+        draw_side(ui, c, x, band);
     } else {
         canvas_hit(c, 0, 1, c->width / 2, 1, HIT_LIST, MAIN_GROUPS, HIT_NO_ROW);
     }
@@ -420,8 +375,8 @@ static void draw_beside_photo(struct ui *ui, struct canvas *c)
     int x = c->width * MAIN_PHOTO_LIST / 100;
 
     x = x < MAIN_PHOTO_LIST_MOST ? x : MAIN_PHOTO_LIST_MOST;
-    panes_place(ui, MAIN_FILES, c, 0, 2, x - 1, c->height - 2);
-    panes_place(ui, MAIN_LOOK, c, x, 2, c->width - x - 1, c->height - 2);
+    panes_place(ui, MAIN_FILES, c, 0, 1, x, c->height - 1);
+    panes_place(ui, MAIN_LOOK, c, x, 1, c->width - x, c->height - 1);
 }
 
 /* Who hears the screen gets one pane at a time. */
@@ -438,18 +393,17 @@ static void draw_full(struct ui *ui, struct canvas *c)
     }
 }
 
-/* The letters of a large map need their peers. */
+/* The colours of a large map need their peers. */
 static void draw_alone(struct ui *ui, struct canvas *c)
 {
-    int y = c->height - MAIN_BAND_LEAST;
+    int y = c->height - MAIN_PEERS_BELOW;
 
     if (has_no_group(ui)) {
         main_groups_welcome(ui, c);
     } else if (ui->main->t.layout == LAYOUT_LARGE &&
                tables_has_focus(ui, MAIN_PIECES)) {
-        panes_place(ui, MAIN_PIECES, c, 0, 2, c->width - 1, y - 2);
-        panes_place(ui, MAIN_PEERS, c, 0, y + 1, c->width - 1,
-                    MAIN_BAND_LEAST - 1);
+        panes_place(ui, MAIN_PIECES, c, 0, 1, c->width, y - 1);
+        panes_place(ui, MAIN_PEERS, c, 0, y, c->width, MAIN_PEERS_BELOW);
     } else {
         panes_alone(ui, c);
     }

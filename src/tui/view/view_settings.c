@@ -387,15 +387,13 @@ static void draw_two_lists(struct ui *ui, struct canvas *c)
     int title = cell_width(_("Settings")) + 4;
     int least =
         c->width >= LAYOUT_WIDE_FROM ? VIEW_SECTIONS_WIDE : VIEW_SECTIONS;
-    int split = (title > least ? title : least) + 1;
+    int split = (title > least ? title : least) + PANES_FRAME;
     int lines = c->height >= VIEW_TALL || c->width < 80 ? 5 : 4;
     int below = c->height - lines - 1; /* row of the line above the text */
     struct canvas text = canvas_inside(c, 0, below + 1, c->width - 1, lines);
 
-    draw_horizontal(c, 0, below, c->width);
-    panes_place(ui, SETTINGS_SECTIONS, c, 0, 2, split, below - 2);
-    panes_place(ui, SETTINGS_LIST, c, split + 1, 2, c->width - split - 2,
-                below - 2);
+    panes_place(ui, SETTINGS_SECTIONS, c, 0, 1, split, below);
+    panes_place(ui, SETTINGS_LIST, c, split, 1, c->width - split, below);
     draw_explanation(ui, &text);
 }
 

@@ -217,9 +217,9 @@ static int deal_rows(const struct tables *v, int room, int *rows)
 
 static void draw_three(struct ui *ui, struct canvas *c)
 {
-    int rows[TRANSFERS_PANES] = {0}, room = c->height - 1 - TRANSFERS_PANES;
-    int graph = room * 2 / 5 > GRAPH_MOST ? GRAPH_MOST : room * 2 / 5, y = 2;
-    struct canvas history;
+    int rows[TRANSFERS_PANES] = {0},
+        room = c->height - 1 - TRANSFERS_PANES * PANES_FRAME;
+    int graph = room * 2 / 5 > GRAPH_MOST ? GRAPH_MOST : room * 2 / 5, y = 1;
 
     if (graph < GRAPH_LEAST ||
         settings_on(ui->setup->settings, SETTING_PLAIN)) {
@@ -228,14 +228,16 @@ static void draw_three(struct ui *ui, struct canvas *c)
     room = deal_rows(tables_of(ui), room - graph, rows);
     rows[TRANSFERS_DONE] += room;
     for (int p = 0; p < TRANSFERS_PANES; p++) {
-        panes_place(ui, p, c, 0, y, c->width - 1, rows[p]);
-        y += rows[p] + 1;
-        if (p == TRANSFERS_MOVING && graph > 0) {
-            history =
-                canvas_inside(c, 2, y - 1, c->width - 4, graph - (graph > 10));
+        int rest = p == TRANSFERS_MOVING ? graph : 0;
+        struct canvas box =
+            canvas_inside(c, 0, y, c->width, rows[p] + rest + PANES_FRAME);
+        struct canvas history = panes_place_above(ui, p, &box, rest);
+
+        if (rest > 0) {
+            history = canvas_inside(&history, 2, 0, history.width - 2, rest);
             draw_history(ui, &history);
-            y += graph;
         }
+        y += box.height;
     }
 }
 

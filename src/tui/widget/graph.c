@@ -6,13 +6,12 @@
 #include <string.h>
 
 #include "tui/terminal/draw.h"
-#include "tui/terminal/phrase.h"
 #include "util/intl.h"
 #include "util/units.h"
 
 enum {
-    GRAPH_STEPS = 8, /* in a cell */
-    GRAPH_FAR = 4,   /* a limit that many times the peak is out of sight */
+    GRAPH_DOTS = 4, /* rows of dots in a cell, which has two columns of them */
+    GRAPH_FAR = 4,  /* a limit that many times the peak is out of sight */
 };
 
 struct plot {
@@ -20,49 +19,40 @@ struct plot {
     struct canvas *c;
     int width, height;
     uint64_t scale;
-    bool has_layers; /* else only their sum is drawn */
+    int area[GRAPH_LAYERS];   /* dots of each layer */
+    int middle[GRAPH_LAYERS]; /* its row, from below, where it was seen last */
 };
 
-enum theme_role graph_tone(enum theme_role tones, int layer)
+/* The mean rate of a layer in a column of dots. */
+static uint64_t rate_at(const struct plot *p, int layer, int x)
 {
-    return (enum theme_role)((int)tones +
-                             (layer < GRAPH_LAYERS ? layer : GRAPH_LAYERS - 1));
-}
-
-/* The mean of the lowest `layers` together, over samples [first, end). */
-static uint64_t mean_of(const struct graph *g, int layers, int first, int end)
-{
+    const int shown = p->g->count - p->g->past;
+    const int first = x * shown / (2 * p->width);
+    const int end = (x + 1) * shown / (2 * p->width);
     uint64_t sum = 0;
+    int i;
 
-    for (int layer = 0; layer < layers; layer++) {
-        for (int i = first; i < end; i++) {
-            sum += g->layers[layer][i];
-        }
+    for (i = first; i == first || i < end; i++) {
+        sum += p->g->layers[layer].rates[p->g->past + i];
     }
-    return sum / (uint64_t)(end - first);
+    return sum / (uint64_t)(i - first);
 }
 
-static uint64_t column_of(const struct plot *p, int layers, int x)
-{
-    int shown = p->g->count - p->g->past;
-    int first = p->g->past + x * shown / p->width;
-    int end = p->g->past + (x + 1) * shown / p->width;
-
-    return mean_of(p->g, layers, first, end > first ? end : first + 1);
-}
-
-/* 1, 2, 4, 8, 10, 20 ... 800 of a unit, above all that is shown. */
+/* A round number above all that is shown. */
 static uint64_t scale_of(const struct plot *p)
 {
-    static const uint64_t steps[] = {1,  2,  4,   8,   10,  20,
-                                     40, 80, 100, 200, 400, 800};
+    static const uint64_t steps[] = {1,   2,   3,   4,   6,   8,  10,
+                                     15,  20,  30,  40,  60,  80, 100,
+                                     150, 200, 300, 400, 600, 800};
     const struct graph *g = p->g;
     uint64_t most = 0;
 
-    for (int x = -g->past; x < p->width; x++) {
-        uint64_t value = x < 0 ? mean_of(g, g->layer_count, -x - 1, -x)
-                               : column_of(p, g->layer_count, x);
+    for (int n = 0; n < g->count; n++) {
+        uint64_t value = 0;
 
+        for (int i = 0; i < g->layer_count; i++) {
+            value += g->layers[i].rates[n];
+        }
         most = value > most ? value : most;
     }
     if (g->limit >= most && g->limit / GRAPH_FAR <= most) {
@@ -77,102 +67,116 @@ static uint64_t scale_of(const struct plot *p)
     }
 }
 
-/* In eighths of a cell; what is not nothing is seen. */
-static int level_of(uint64_t value, uint64_t scale, int height)
+/* Of `steps` in all; what is not nothing is seen. */
+static int level_of(uint64_t value, uint64_t scale, int steps)
 {
-    int level =
-        (int)((double)value * height * GRAPH_STEPS / (double)scale + 0.5);
+    int level = (int)((double)value * steps / (double)scale + 0.5);
 
     return level == 0 && value > 0 ? 1 : level;
 }
 
-static int edge_of(const struct plot *p, int layers, int x)
+/* The upper edge of each layer in a column of dots; returns the highest. */
+static int find_edges(struct plot *p, int x, int *edges)
 {
-    return level_of(column_of(p, layers, x), p->scale, p->height);
-}
-
-static enum theme_role tone_of(const struct plot *p, int layer)
-{
-    if (p->has_layers && p->g->chosen != 0 &&
-        p->g->letters[layer] != p->g->chosen) {
-        return ROLE_ASH;
-    }
-    if (p->has_layers && p->g->letters[0] != 0) {
-        return theme_peer(p->g->letters[layer]);
-    }
-    return graph_tone(p->has_layers ? ROLE_PEER : p->g->tones,
-                      p->has_layers ? layer : 1);
-}
-
-static void put_steps(struct canvas *c, int x, int y, int steps,
-                      enum theme_role role)
-{
-    steps = steps > GRAPH_STEPS ? GRAPH_STEPS : steps;
-    canvas_sign(c, x, y,
-                (enum glyph)(GLYPH_SPARK_1 + (steps > 0 ? steps - 1 : 0)),
-                steps > 0 ? role : ROLE_RULE);
-}
-
-static int layer_at(const int *edges, int level)
-{
-    int layer = 0;
-
-    while (edges[layer] <= level) {
-        layer++;
-    }
-    return layer;
-}
-
-/* A border of two layers inside a cell is drawn with both colours. */
-static void draw_column(const struct plot *p, int x)
-{
-    int edges[GRAPH_LAYERS] = {0}, top = 0, y = p->height - 1;
+    uint64_t sum = 0;
+    int below = 0;
 
     for (int i = 0; i < p->g->layer_count; i++) {
-        top = edges[i] = edge_of(p, i + 1, x);
+        sum += rate_at(p, i, x);
+        edges[i] = level_of(sum, p->scale, p->height * GRAPH_DOTS);
+        if (edges[i] > below) {
+            p->area[i] += edges[i] - below;
+            p->middle[i] = (below + edges[i]) / 2 / GRAPH_DOTS;
+        }
+        below = edges[i];
     }
-    put_steps(p->c, x, y, 0, ROLE_RULE);
-    for (int low = 0; low < top; low += GRAPH_STEPS, y--) {
-        int high = low + GRAPH_STEPS < top ? low + GRAPH_STEPS : top;
-        int lower = layer_at(edges, low), upper = layer_at(edges, high - 1);
+    return below;
+}
 
-        if (p->has_layers && lower != upper && high - low == GRAPH_STEPS) {
-            put_steps(p->c, x, y, edges[lower] - low, tone_of(p, lower));
-            canvas_ground(p->c, x, y, 1, tone_of(p, upper));
-        } else {
-            put_steps(p->c, x, y, high - low,
-                      tone_of(p, layer_at(edges, (low + high) / 2)));
+static int dots_in_cell(int dots)
+{
+    if (dots < 0) {
+        return 0;
+    }
+    return dots < GRAPH_DOTS ? dots : GRAPH_DOTS;
+}
+
+/* Two columns of so many dots, as a braille pattern if the terminal has any. */
+static uint32_t dots_character(const struct canvas *c, int left, int right)
+{
+    static const uint8_t bits[2][GRAPH_DOTS + 1] = {
+        {0, 0x40, 0x44, 0x46, 0x47}, {0, 0x80, 0xa0, 0xb0, 0xb8}};
+
+    if (c->tier != GLYPH_FULL) {
+        return left + right > GRAPH_DOTS ? ':' : '.';
+    }
+    return 0x2800U | bits[0][left] | bits[1][right];
+}
+
+/* A cell has one colour: that of the layer in the middle of its dots. */
+static void draw_column(struct plot *p, int x)
+{
+    int edges[2][GRAPH_LAYERS] = {{0}}, layer = 0, y = p->height - 1;
+    const int left = find_edges(p, 2 * x, edges[0]);
+    const int right = find_edges(p, 2 * x + 1, edges[1]);
+    const int top = left > right ? left : right;
+
+    canvas_put(p->c, x, y, dots_character(p->c, 1, 1), ROLE_RULE);
+    for (int low = 0; low < top; low += GRAPH_DOTS, y--) {
+        const struct graph_layer *l;
+
+        while (edges[right >= left][layer] <=
+               low + dots_in_cell(top - low) / 2) {
+            layer++;
+        }
+        l = &p->g->layers[layer];
+        canvas_put(p->c, x, y,
+                   l->initial != 0
+                       ? (uint8_t)l->initial
+                       : dots_character(p->c, dots_in_cell(left - low),
+                                        dots_in_cell(right - low)),
+                   theme_tone(l->hue, TONE_FULL));
+    }
+}
+
+/* With fewer rows than layers, the largest ones are named. */
+static bool is_named(const struct plot *p, int layer)
+{
+    int larger = 0;
+
+    for (int i = 0; i < p->g->layer_count; i++) {
+        larger += p->area[i] > p->area[layer] ||
+                  (p->area[i] == p->area[layer] && i < layer);
+    }
+    return p->area[layer] > 0 && larger < p->height;
+}
+
+/* Each name stands as near to its layer as the others let it. */
+static void draw_names(const struct plot *p)
+{
+    int left = 0, row = -1;
+
+    for (int i = 0; i < p->g->layer_count; i++) {
+        left += is_named(p, i);
+    }
+    for (int i = 0; i < p->g->layer_count; i++) {
+        if (is_named(p, i)) {
+            row = p->middle[i] > row ? p->middle[i] : row + 1;
+            row = row < p->height - left ? row : p->height - left;
+            left--;
+            draw_cut(p->c, p->width + 1, p->height - 1 - row, GRAPH_MARGIN - 1,
+                     theme_tone(p->g->layers[i].hue, TONE_FULL),
+                     p->g->layers[i].name);
         }
     }
 }
 
-static void draw_letters(const struct plot *p)
+static void draw_value(const struct plot *p, int y, uint64_t value)
 {
-    for (int i = 0; i < p->g->layer_count; i++) {
-        int low = edge_of(p, i, p->width - 1);
-        int high = edge_of(p, i + 1, p->width - 1);
-
-        if (high > low && p->g->letters[i] != 0) {
-            canvas_put(p->c, p->width + 1,
-                       p->height - 1 - (low + high) / 2 / GRAPH_STEPS,
-                       (uint32_t)p->g->letters[i], tone_of(p, i));
-        }
-    }
-}
-
-static void draw_value(const struct plot *p, int y, uint64_t value,
-                       bool is_limit)
-{
-    struct phrase label = {0};
     char text[UNITS_TEXT];
 
     units_short(value, text);
-    if (is_limit) {
-        phrase_sign(&label, ROLE_FRAME, GLYPH_DASH);
-    }
-    phrase_add(&label, ROLE_FRAME, is_limit ? " %s" : "%s/s",
-               units_round(text));
-    phrase_draw(&label, p->c, p->c->width - label.width, y, label.width);
+    draw_format(p->c, 0, y, p->width, ROLE_FRAME, "%s/s ", units_round(text));
 }
 
 /* Returns its row, or -1. Columns that reach it are drawn over it. */
@@ -183,9 +187,7 @@ static int draw_limit(const struct plot *p)
     if (p->g->limit == 0 || p->g->limit > p->scale) {
         return -1;
     }
-    y = p->height - 1 -
-        (level_of(p->g->limit, p->scale, p->height) + GRAPH_STEPS / 2) /
-            GRAPH_STEPS;
+    y = p->height - 1 - level_of(p->g->limit, p->scale, p->height);
     y = y < 0 ? 0 : y;
     for (int x = 0; x < p->width; x++) {
         canvas_sign(p->c, x, y, GLYPH_DASH, ROLE_FRAME);
@@ -193,12 +195,10 @@ static int draw_limit(const struct plot *p)
     return y;
 }
 
-static void draw_plot(const struct graph *g, struct canvas *c)
+void graph_draw(const struct graph *g, struct canvas *c)
 {
     struct plot p = {g, c, c->width - GRAPH_MARGIN,
-                     c->height - (g->since != NULL ? 1 : 0),
-                     .has_layers = c->cells->has_tones &&
-                                   c->tier == GLYPH_FULL && g->layer_count > 1};
+                     .height = c->height - (g->since != NULL ? 1 : 0)};
     int limit;
 
     if (p.width < 1 || p.height < 1 || g->count <= g->past) {
@@ -209,41 +209,16 @@ static void draw_plot(const struct graph *g, struct canvas *c)
     for (int x = 0; x < p.width; x++) {
         draw_column(&p, x);
     }
-    if (p.has_layers && p.height > 3) {
-        draw_letters(&p);
-    }
+    draw_names(&p);
     if (limit != 0) {
-        draw_value(&p, 0, p.scale, false);
+        draw_value(&p, 0, p.scale);
     }
     if (limit >= 0) {
-        draw_value(&p, limit, g->limit, true);
+        draw_value(&p, limit, g->limit);
     }
     if (g->since != NULL) {
         canvas_text(c, 0, p.height, p.width, ROLE_FRAME, g->since);
         draw_right(c, p.width, p.height, p.width - cell_width(g->since) - 1,
                    ROLE_FRAME, _("now"));
-    }
-}
-
-void graph_draw(const struct graph *g, struct canvas *c)
-{
-    /* With an even number of rows a limit of half the scale lies between two,
-     * and its line right on the columns that reach it. */
-    int odd =
-        g->limit > 0 && c->height > 4 && c->height % 2 == (g->since == NULL);
-    struct canvas even = canvas_inside(c, 0, odd, c->width, c->height - odd);
-
-    draw_plot(g, &even);
-}
-
-void graph_spark(struct canvas *c, int x, int y, const uint32_t *samples,
-                 int count, uint64_t most, enum theme_role role)
-{
-    for (int i = 0; i < count; i++) {
-        put_steps(c, x + i, y,
-                  samples[i] == 0      ? 0
-                  : samples[i] >= most ? GRAPH_STEPS
-                                       : level_of(samples[i], most, 1),
-                  role);
     }
 }

@@ -7,31 +7,26 @@
 #include "tui/terminal/cell.h"
 
 enum {
-    GRAPH_LAYERS = 5,
-    GRAPH_MARGIN = 7, /* columns at the right, for the scale */
+    GRAPH_LAYERS = THEME_PERSON_HUES + 1,
+    GRAPH_MARGIN = 8, /* columns at the right, for the names */
+};
+
+struct graph_layer {
+    const uint32_t *rates; /* bytes a second, newest last */
+    const char *name;      /* or NULL */
+    int hue;
+    char initial; /* fills it where colours do not tell; 0: dots do */
 };
 
 struct graph {
-    const uint32_t
-        *layers[GRAPH_LAYERS];  /* lowest first; bytes a second, newest last */
-    char letters[GRAPH_LAYERS]; /* beside them; 0: none */
+    struct graph_layer layers[GRAPH_LAYERS]; /* lowest first */
     int layer_count;
-    int count;   /* samples of each; they are spread over all columns */
-    int past;    /* the first of them, which only keep the scale from sinking */
-    char chosen; /* the letter that keeps its colour; 0: all do */
-    enum theme_role
-        tones;         /* of a single layer: ROLE_IN_TONE or ROLE_OUT_TONE */
+    int count; /* samples of each; they are spread over all columns */
+    int past;  /* the first of them, which only keep the scale from sinking */
     uint64_t limit;    /* 0: none */
     const char *since; /* at the left end of the time axis; NULL: no axis */
 };
 
 void graph_draw(const struct graph *g, struct canvas *c); /* in all of it */
-
-/* The colour of a layer. */
-enum theme_role graph_tone(enum theme_role tones, int layer);
-
-/* One row of `count` samples, in which `most` fills a cell. */
-void graph_spark(struct canvas *c, int x, int y, const uint32_t *samples,
-                 int count, uint64_t most, enum theme_role role);
 
 #endif /* P2P_TUI_GRAPH_H */

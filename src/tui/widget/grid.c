@@ -8,10 +8,17 @@
 #include <string.h>
 
 #include "msgq/event.h"
+#include "tui/terminal/draw.h"
+#include "tui/widget/people.h"
 
-enum {
-    GRID_LETTERS = 26,
-    GRID_GOING = 3, /* pieces that bear the letter of one who takes them */
+/* The arguments of grid_build(). */
+struct grid {
+    const struct event_pieces *pieces;
+    uint32_t first, count;
+    enum grid_kind kind;
+    const struct grid_style *style;
+    struct grid_cell *out;
+    uint32_t cells;
 };
 
 uint32_t grid_cell_count(uint32_t count, uint32_t room)
@@ -72,34 +79,37 @@ static int rarest_missing(const struct event_pieces *p, uint32_t low,
 static uint8_t main_giver(const struct event_pieces *p, uint32_t low,
                           uint32_t high)
 {
-    uint32_t given[GRID_LETTERS + 1] = {0};
-    uint32_t i, best = 0;
+    uint32_t given[UINT8_MAX + 1] = {0};
+    uint8_t best = 0;
 
-    if (p->source == NULL) {
-        return 0;
-    }
-    for (i = low; i < high; i++) {
-        uint8_t letter = p->source[i];
+    for (uint32_t i = low; p->source != NULL && i < high; i++) {
+        const uint8_t source = p->source[i];
 
-        if (letter >= 'a' && letter <= 'z') {
-            given[letter - 'a']++;
-        } else if (letter == '.') {
-            given[GRID_LETTERS]++;
+        if (source != 0 && source != EVENT_REUSED &&
+            ++given[source] > given[best]) {
+            best = source;
         }
     }
-    for (i = 1; i <= GRID_LETTERS; i++) {
-        best = given[i] > given[best] ? i : best;
+    return best;
+}
+
+/* A sample keeps the senders' proportions in a large item, where the fastest
+ * one has the majority of every cell. */
+static uint8_t first_giver(const struct event_pieces *p, uint32_t low,
+                           uint32_t high)
+{
+    for (uint32_t i = low; p->source != NULL && i < high; i++) {
+        if (p->source[i] != 0 && p->source[i] != EVENT_REUSED) {
+            return p->source[i];
+        }
     }
-    if (given[best] == 0) {
-        return 0;
-    }
-    return best == GRID_LETTERS ? '.' : (uint8_t)('a' + best);
+    return 0;
 }
 
 /* Did an older version give all of these pieces? */
 static bool is_reused(const struct event_pieces *p, uint32_t low, uint32_t high)
 {
-    while (p->source != NULL && low < high && p->source[low] == GRID_REUSED) {
+    while (p->source != NULL && low < high && p->source[low] == EVENT_REUSED) {
         low++;
     }
     return low == high;
@@ -116,26 +126,44 @@ void grid_describe(const struct event_pieces *p, uint32_t first, uint32_t count,
     out->have = count_have(p, low, high);
     out->copies = out->have == high - low ? -1 : rarest_missing(p, low, high);
     out->giver =
-        is_reused(p, low, high) ? GRID_REUSED : main_giver(p, low, high);
+        is_reused(p, low, high) ? EVENT_REUSED : main_giver(p, low, high);
 }
 
-static enum glyph shade(uint32_t have, uint32_t of)
+struct grid_cell grid_square(const struct grid_style *style,
+                             const struct person *sender, int percent)
 {
-    if (have == 0) {
-        return GLYPH_NONE;
+    static const enum glyph shapes[TONES] = {GLYPH_LIGHT, GLYPH_MEDIUM,
+                                             GLYPH_BLOCK};
+    const enum tone tone = (enum tone)((percent > 50) + (percent == 100));
+    struct grid_cell cell = {0, GLYPH_BLOCK, ROLE_EMPTY, percent};
+    int hue = THEME_HUE_GREY;
+
+    if (!style->has_tones) {
+        cell.sign = percent > 0 ? shapes[tone] : GLYPH_NONE;
     }
-    if (have == of) {
-        return GLYPH_BLOCK;
+    if (percent == 0) {
+        return cell;
     }
-    return (uint64_t)have * 2 <= of ? GLYPH_LIGHT : GLYPH_MEDIUM;
+    if (style->people == NULL || style->people->count == 0) {
+        hue = THEME_HUE_IN;
+    } else if (sender != NULL &&
+               (style->only == NULL || style->only == sender)) {
+        hue = sender->hue;
+        if (style->has_initials) {
+            cell.character = (uint8_t)sender->initial;
+        }
+    }
+    if (cell.character >= 'a' && tone == TONE_FULL) {
+        cell.character -= 'a' - 'A';
+    }
+    cell.role = theme_tone(hue, cell.character != 0 ? TONE_FULL : tone);
+    return cell;
 }
 
-static void show_shade(struct grid_cell *cell, uint32_t have, uint32_t of)
+struct grid_cell grid_reused_square(const struct grid_style *style)
 {
-    cell->sign = shade(have, of);
-    cell->role = have == 0                   ? ROLE_RULE
-                 : cell->sign == GLYPH_LIGHT ? ROLE_IN_TONE
-                                             : ROLE_IN_TONE + 1;
+    return (struct grid_cell){0, style->has_tones ? GLYPH_BLOCK : GLYPH_REUSED,
+                              theme_tone(THEME_HUE_GREY, TONE_HALF), 100};
 }
 
 static void show_copies(struct grid_cell *cell, int copies)
@@ -153,6 +181,7 @@ static void show_percent(struct grid_cell *cell, uint32_t have, uint32_t of)
 {
     uint32_t tens = (uint32_t)((uint64_t)have * 10 / of);
 
+    cell->role = have > 0 ? ROLE_HAVE : ROLE_RULE;
     if (have == of) {
         cell->character = '#';
     } else if (have == 0) {
@@ -162,38 +191,90 @@ static void show_percent(struct grid_cell *cell, uint32_t have, uint32_t of)
     }
 }
 
-static void build_cell(const struct event_pieces *p, uint32_t low,
-                       uint32_t high, enum grid_kind kind,
-                       struct grid_cell *cell)
+static struct grid_cell own_cell(const struct grid *g, uint32_t low,
+                                 uint32_t high)
 {
-    uint32_t have = count_have(p, low, high);
-    int copies;
-    uint8_t giver;
+    const struct event_pieces *p = g->pieces;
+    const uint32_t have = count_have(p, low, high);
+    uint8_t giver = 0;
+    struct grid_cell cell;
 
-    cell->character = 0;
-    show_shade(cell, have, high - low);
-    if (have == high - low && is_reused(p, low, high)) {
-        cell->sign = GLYPH_REUSED;
-        cell->role = ROLE_ASH;
+    if (have > 0) {
+        giver =
+            (g->kind == GRID_SOURCES ? main_giver : first_giver)(p, low, high);
     }
-    switch (kind) {
-    case GRID_PERCENT:
-        show_percent(cell, have, high - low);
-        break;
-    case GRID_SOURCES:
-        giver = main_giver(p, low, high);
-        if (giver != 0) {
-            cell->character = giver;
+    cell = grid_square(g->style, people_of_source(g->style->people, giver),
+                       draw_percent(have, high - low));
+    if (g->kind == GRID_PERCENT) {
+        show_percent(&cell, have, high - low);
+    } else if (have == high - low) {
+        return is_reused(p, low, high) ? grid_reused_square(g->style) : cell;
+    } else if (g->kind == GRID_COPIES) {
+        show_copies(&cell, rarest_missing(p, low, high));
+    } else if (g->kind == GRID_STATE && rarest_missing(p, low, high) == 0) {
+        cell = (struct grid_cell){0, GLYPH_UNAVAILABLE, ROLE_ERROR, 100};
+    }
+    return cell;
+}
+
+int grid_percent_of(const char *levels, size_t length, uint32_t low,
+                    uint32_t high, uint32_t whole)
+{
+    const size_t first = (size_t)((uint64_t)low * length / whole);
+    const size_t end = (size_t)((uint64_t)high * length / whole);
+    uint64_t sum = 0;
+    size_t i;
+
+    for (i = first; i < length && (i == first || i < end); i++) {
+        sum += (uint8_t)(levels[i] - '0');
+    }
+    return draw_percent(sum, (i - first) * ROWS_FULL);
+}
+
+static uint32_t first_piece(const struct grid *g, uint64_t cell)
+{
+    return g->first + (uint32_t)(cell * g->count / g->cells);
+}
+
+/* A cell is as full as the takers are on average. Its colour is drawn by lot
+ * among them, weighted by how much of it each has. */
+static void build_takers(const struct grid *g)
+{
+    const struct grid_style *style = g->style;
+    struct {
+        const struct person *who;
+        const char *map;
+        size_t length;
+        uint32_t sum; /* of its percent and that of those before it */
+    } takers[PEOPLE_MAX];
+    size_t count = 0;
+
+    for (size_t i = 0; i < style->takers->count && count < PEOPLE_MAX; i++) {
+        const struct row_peer *peer = &style->takers->peers[i];
+        const struct person *who = people_find(style->people, peer->user);
+
+        if (peer->map != NULL && (style->only == NULL || style->only == who)) {
+            takers[count].who = who;
+            takers[count].map = peer->map;
+            takers[count++].length = strlen(peer->map);
         }
-        break;
-    case GRID_COPIES:
-    case GRID_STATE:
-    case GRID_KINDS:
-        copies = have == high - low ? -1 : rarest_missing(p, low, high);
-        if (kind == GRID_COPIES || copies == 0) {
-            show_copies(cell, copies);
+    }
+    for (uint32_t i = 0; i < g->cells; i++) {
+        const uint32_t lot = i * i * UINT32_C(2654435761);
+        const struct person *who = NULL;
+        uint32_t sum = 0;
+
+        for (size_t k = 0; k < count; k++) {
+            sum += (uint32_t)grid_percent_of(
+                takers[k].map, takers[k].length, first_piece(g, i),
+                first_piece(g, i + 1), g->pieces->piece_count);
+            takers[k].sum = sum;
         }
-        break;
+        for (size_t k = 0; k < count && who == NULL; k++) {
+            who = takers[k].sum > (uint64_t)lot * sum >> 32 ? takers[k].who
+                                                            : NULL;
+        }
+        g->out[i] = grid_square(style, who, draw_percent(sum, 100 * count));
     }
 }
 
@@ -208,24 +289,6 @@ uint32_t grid_cell_of(uint32_t piece, uint32_t first, uint32_t count,
     }
     offset = piece - first;
     return (uint32_t)(((offset + 1) * cells - 1) / count);
-}
-
-void grid_piece(const struct event_pieces *p, uint32_t piece,
-                struct grid_piece *out)
-{
-    uint32_t i;
-
-    memset(out, 0, sizeof(*out));
-    out->is_here = has_piece(p, piece);
-    for (i = 0; i < p->arriving_count && !out->is_here; i++) {
-        if (p->arriving[i].piece == piece) {
-            out->done = p->arriving[i].done;
-            out->total = p->arriving[i].total;
-        }
-    }
-    for (i = 0; i < p->bad_count && !out->is_here; i++) {
-        out->is_bad = out->is_bad || p->bad[i].piece == piece;
-    }
 }
 
 bool grid_is_checked(const struct event_piece_arriving *a)
@@ -244,54 +307,80 @@ uint32_t grid_arriving(const struct event_pieces *p)
     return count;
 }
 
-static void show_arriving(const struct event_piece_arriving *a,
-                          struct grid_cell *cell)
+/* NULL if the piece is not shown. */
+static struct grid_cell *cell_with(const struct grid *g, uint32_t piece)
 {
-    if (grid_is_checked(a)) {
-        /* A letter of another piece in the cell says more. */
-        if (cell->role != ROLE_TITLE) {
-            cell->character = '?';
-        }
-        cell->role = ROLE_TITLE;
-        return;
+    const uint32_t at = grid_cell_of(piece, g->first, g->count, g->cells);
+
+    return at < g->cells ? &g->out[at] : NULL;
+}
+
+/* Blocks count only in a cell that is otherwise empty. */
+static void show_arriving(const struct grid *g,
+                          const struct event_piece_arriving *a)
+{
+    struct grid_cell *cell = cell_with(g, a->piece);
+    const int percent =
+        draw_percent(a->done, (uint64_t)a->total * g->count / g->cells);
+
+    if (cell != NULL && cell->percent == 0 && cell->character == 0) {
+        *cell = grid_square(
+            g->style, people_of_source(g->style->people, (uint8_t)a->letter),
+            percent < 100 ? percent : 99);
     }
-    if (a->letter >= 'a' && a->letter <= 'z') {
-        cell->character = (uint32_t)a->letter;
-        cell->role = ROLE_TITLE;
-    } else if (cell->character == 0 && cell->sign == GLYPH_NONE) {
-        /* Begun, and nobody with a letter sends it now: partly here. */
-        cell->sign = GLYPH_LIGHT;
-        cell->role = ROLE_IN_TONE;
+}
+
+static void flash(const struct grid *g, uint32_t piece, int64_t since_ms)
+{
+    struct grid_cell *cell = cell_with(g, piece);
+
+    if (cell != NULL && cell->role != ROLE_ERROR &&
+        g->style->now_ms - since_ms < GRID_FLASH_MS) {
+        cell->role = ROLE_FLASH;
+    }
+}
+
+static void show_flashes(const struct grid *g)
+{
+    const struct grid_style *style = g->style;
+
+    for (size_t i = 0; i < style->glows->count && i < GRID_GLOWS; i++) {
+        flash(g, style->glows->pieces[i], style->glows->came_ms[i]);
+    }
+    for (size_t i = 0; style->takers != NULL && i < style->takers->count; i++) {
+        const struct row_peer *peer = &style->takers->peers[i];
+
+        if (peer->given[0] != 0) {
+            flash(g, peer->given[0] - 1, style->takers_ms - peer->given_ago[0]);
+        }
     }
 }
 
 void grid_build(const struct event_pieces *p, uint32_t first, uint32_t count,
-                enum grid_kind kind, struct grid_cell *out, uint32_t cells)
+                enum grid_kind kind, const struct grid_style *style,
+                struct grid_cell *out, uint32_t cells)
 {
-    uint32_t letters[UINT8_MAX + 1] = {0};
-    uint32_t i, cell;
+    const struct grid g = {p, first, count, kind, style, out, cells};
 
-    for (i = 0; i < cells; i++) {
-        uint32_t low = (uint32_t)((uint64_t)i * count / cells);
-        uint32_t high = (uint32_t)(((uint64_t)i + 1) * count / cells);
-
-        build_cell(p, first + low, first + high, kind, &out[i]);
-    }
-    for (i = 0; i < p->arriving_count; i++) {
-        cell = grid_cell_of(p->arriving[i].piece, first, count, cells);
-        /* A fast peer is asked for dozens ahead, which would only flicker. */
-        if (cell < cells &&
-            (letters[(uint8_t)p->arriving[i].letter]++ < GRID_AHEAD ||
-             p->arriving[i].done > 0)) {
-            show_arriving(&p->arriving[i], &out[cell]);
+    if (style->takers != NULL) {
+        build_takers(&g);
+    } else {
+        for (uint32_t i = 0; i < cells; i++) {
+            out[i] = own_cell(&g, first_piece(&g, i), first_piece(&g, i + 1));
         }
     }
-    for (i = 0; i < p->bad_count; i++) {
-        cell = grid_cell_of(p->bad[i].piece, first, count, cells);
-        if (cell < cells) {
-            out[cell].character = '!';
-            out[cell].role = ROLE_ERROR;
+    for (uint32_t i = 0; i < p->arriving_count; i++) {
+        show_arriving(&g, &p->arriving[i]);
+    }
+    for (uint32_t i = 0; i < p->bad_count; i++) {
+        struct grid_cell *cell = cell_with(&g, p->bad[i].piece);
+
+        if (cell != NULL) {
+            *cell = (struct grid_cell){'!', GLYPH_BLOCK, ROLE_ERROR, 100};
         }
+    }
+    if (kind == GRID_STATE && style->glows != NULL && style->only == NULL) {
+        show_flashes(&g);
     }
 }
 
@@ -322,88 +411,6 @@ void grid_note(struct grid_glows *g, const struct event_pieces *before,
         if (n++ * GRID_SPARKS % count < GRID_SPARKS) {
             g->pieces[g->count % GRID_GLOWS] = i;
             g->came_ms[g->count++ % GRID_GLOWS] = now_ms;
-        }
-    }
-}
-
-static bool is_shade(const struct grid_cell *cell)
-{
-    return cell->character == 0 && cell->sign != GLYPH_NONE &&
-           cell->sign != GLYPH_REUSED;
-}
-
-/* Of two tones in a cell the brighter one counts. */
-static void brighten(struct grid_cell *cell, enum theme_role tone)
-{
-    if (is_shade(cell) && cell->role < tone) {
-        cell->role = tone;
-    }
-}
-
-static void light_given(const struct row_peer *peer, int64_t late_ms,
-                        uint32_t first, uint32_t count, struct grid_cell *out,
-                        uint32_t cells)
-{
-    for (int i = 0; i < ROWS_GIVEN && peer->given[i] != 0; i++) {
-        uint32_t at = grid_cell_of(peer->given[i] - 1, first, count, cells);
-        int64_t age = peer->given_ago[i] + late_ms;
-
-        if (at == cells || age >= GRID_GLOW_MS) {
-            continue;
-        }
-        brighten(&out[at], ROLE_OUT_TONE + (age < GRID_BRIGHT_MS       ? 3
-                                            : age < 2 * GRID_BRIGHT_MS ? 2
-                                                                       : 1));
-        if (i < GRID_GOING && age < GRID_BRIGHT_MS && peer->letter >= 'a' &&
-            peer->letter <= 'z') {
-            out[at].character = (uint32_t)peer->letter;
-            out[at].role = ROLE_TITLE;
-        }
-    }
-}
-
-static void light_came(const struct event_pieces *p, uint32_t first,
-                       uint32_t count, const struct grid_light *light,
-                       struct grid_cell *out, uint32_t cells)
-{
-    const struct grid_glows *g = light->glows;
-
-    for (size_t i = 0; g != NULL && i < g->count && i < GRID_GLOWS; i++) {
-        uint32_t at = grid_cell_of(g->pieces[i], first, count, cells);
-        int64_t age = light->now_ms - g->came_ms[i];
-
-        if (at < cells && age < GRID_GLOW_MS &&
-            (light->only == 0 ||
-             (p->source != NULL &&
-              (char)p->source[g->pieces[i]] == light->only))) {
-            brighten(&out[at], ROLE_IN_TONE + (age < GRID_BRIGHT_MS ? 4 : 3));
-        }
-    }
-}
-
-void grid_light_up(const struct event_pieces *p, uint32_t first, uint32_t count,
-                   const struct grid_light *light, struct grid_cell *out,
-                   uint32_t cells)
-{
-    for (uint64_t i = 0; i < cells; i++) {
-        uint64_t low = i * count / cells, high = (i + 1) * count / cells;
-        bool is_grey =
-            light->only == 0
-                ? light->is_still
-                : p->source == NULL || memchr(p->source + first + low,
-                                              light->only, high - low) == NULL;
-
-        if (is_grey && is_shade(&out[i])) {
-            out[i].role = ROLE_ASH;
-        }
-    }
-    light_came(p, first, count, light, out, cells);
-    for (size_t i = 0; light->peers != NULL && i < light->peers->count; i++) {
-        const struct row_peer *peer = &light->peers->peers[i];
-
-        if (light->only == 0 || light->only == peer->letter) {
-            light_given(peer, light->now_ms - light->peers_ms, first, count,
-                        out, cells);
         }
     }
 }

@@ -8,6 +8,7 @@
 #define P2P_TUI_GRID_H
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
 #include "tui/terminal/glyph.h"
@@ -15,6 +16,8 @@
 
 struct event_pieces; /* msgq/event.h */
 struct event_piece_arriving;
+struct people;
+struct person;
 struct rows;
 
 enum grid_kind {
@@ -25,12 +28,11 @@ enum grid_kind {
     GRID_KINDS
 };
 
-enum { GRID_REUSED = '=' /* the source of a piece of an older version */ };
-
 struct grid_cell {
     uint32_t character; /* 0: `sign` is shown */
     enum glyph sign;
     enum theme_role role;
+    int percent; /* of it is here */
 };
 
 /* What one cell stands for. */
@@ -39,7 +41,7 @@ struct grid_span {
     uint32_t have;
     int copies;    /* of the rarest missing piece; -1: none is missing, or
                       copies are not known */
-    uint8_t giver; /* letter of who gave most, '.', GRID_REUSED or 0 */
+    uint8_t giver; /* the source of most of them (event_pieces), or 0 */
 };
 
 /* How many cells are used for `count` pieces when there is room for `room`. */
@@ -49,13 +51,9 @@ uint32_t grid_cell_count(uint32_t count, uint32_t room);
 uint32_t grid_cell_of(uint32_t piece, uint32_t first, uint32_t count,
                       uint32_t cells);
 
-/* One piece, to be drawn larger than a cell. */
-struct grid_piece {
-    bool is_here, is_bad;
-    uint32_t done, total; /* blocks, while it is being loaded; else 0 */
-};
-void grid_piece(const struct event_pieces *p, uint32_t piece,
-                struct grid_piece *out);
+/* How much a peer has of [low, high) out of `whole`, by its buckets or map. */
+int grid_percent_of(const char *levels, size_t length, uint32_t low,
+                    uint32_t high, uint32_t whole);
 
 /* All blocks are here and are being checked. */
 bool grid_is_checked(const struct event_piece_arriving *a);
@@ -63,17 +61,11 @@ bool grid_is_checked(const struct event_piece_arriving *a);
 /* Pieces of which blocks are missing and asked for. */
 uint32_t grid_arriving(const struct event_pieces *p);
 
-/* Fill `cells` cells for pieces [first, first + count) of `p`; cells must not
- * be 0 nor more than count. */
-void grid_build(const struct event_pieces *p, uint32_t first, uint32_t count,
-                enum grid_kind kind, struct grid_cell *out, uint32_t cells);
-
 enum {
-    GRID_AHEAD = 2,        /* letters of a peer on pieces that have not begun */
-    GRID_SPARKS = 2,       /* pieces that begin to glow with one picture */
-    GRID_GLOWS = 128,      /* pieces that glow at once */
-    GRID_BRIGHT_MS = 1500, /* for so long the most, */
-    GRID_GLOW_MS = 5000,   /* and at all */
+    GRID_SPARKS = 2, /* pieces that begin to flash with one picture */
+    GRID_GLOWS = 32, /* pieces that flash at once */
+    GRID_FLASH_MS = 750,
+    GRID_STALE_MS = 5000, /* an older picture does not tell what just came */
 };
 
 /* The pieces that came last, in a ring. */
@@ -84,24 +76,33 @@ struct grid_glows {
 };
 
 /* Note what `now` has and `before`, of the same item, had not: of many only
- * some, evenly spread, since each costs the terminal three changes. */
+ * some, evenly spread, since each costs the terminal two changes. */
 void grid_note(struct grid_glows *g, const struct event_pieces *before,
                const struct event_pieces *now, int64_t now_ms);
 
-/* What has just happened to the pieces; zeroed: nothing is known of that. */
-struct grid_light {
+/* What a grid shows besides the pieces, and by which means. The pointers may be
+ * NULL. */
+struct grid_style {
+    const struct people *people;
+    const struct person *only; /* keeps the colour; the others turn grey */
     const struct grid_glows *glows;
-    const struct rows *peers; /* with what each was given, */
-    int64_t peers_ms;         /* as of this time */
+    const struct rows *takers; /* their pieces are shown instead of ours, */
+    int64_t takers_ms;         /* as of this time */
     int64_t now_ms;
-    bool is_still; /* nothing comes */
-    char only;     /* the peer whose pieces keep their colour; 0: all do */
+    bool has_tones;    /* else shapes tell how full a cell is */
+    bool has_initials; /* they tell the sender; a capital is a full cell */
 };
 
-/* Colour the cells that grid_build() has filled. */
-void grid_light_up(const struct event_pieces *p, uint32_t first, uint32_t count,
-                   const struct grid_light *light, struct grid_cell *out,
-                   uint32_t cells);
+/* A cell of which `percent` came from `sender`, who may be NULL. */
+struct grid_cell grid_square(const struct grid_style *style,
+                             const struct person *sender, int percent);
+struct grid_cell grid_reused_square(const struct grid_style *style);
+
+/* Fill `cells` cells for pieces [first, first + count) of `p`; cells must not
+ * be 0 nor more than count. */
+void grid_build(const struct event_pieces *p, uint32_t first, uint32_t count,
+                enum grid_kind kind, const struct grid_style *style,
+                struct grid_cell *out, uint32_t cells);
 
 /* Cell `index` of the same picture in numbers. */
 void grid_describe(const struct event_pieces *p, uint32_t first, uint32_t count,

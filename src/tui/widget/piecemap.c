@@ -11,21 +11,17 @@
 #include "msgq/event.h"
 #include "tui/terminal/draw.h"
 #include "tui/terminal/key.h"
-#include "tui/terminal/phrase.h"
+#include "tui/widget/people.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/units.h"
 
 enum {
-    MAP_BAR_LEAST = 4, /* columns of a piece drawn as a bar, with letter */
-    MAP_BAR_MOST = 16, /* broader says nothing more */
-    MAP_BAR_GAP = 2,   /* columns between two bars */
-    MAP_BAR_ROWS = 2,  /* the bar and its number */
-    MAP_BIG_ROWS = 6,  /* the same at most, in a big map */
-    MAP_ROOMY = 43,    /* columns from which the legend has room */
-    MAP_BROADEST = 3,  /* columns of a cell, when there are few */
-    MAP_PER_PIECE = 4, /* cells there must be for each piece to draw bars */
-    MAP_NAMED = 3,     /* pieces of a cell that are told one by one */
+    MAP_PITCH = 2, /* of squares that are one character */
+    MAP_PITCH_MOST = 20,
+    MAP_ROOMY = 86, /* columns from which the legend of copies has room */
+    MAP_MORE = 4,   /* columns of the legend that count the names left out */
+    MAP_NAMED = 3,  /* pieces of a cell that are told one by one */
 };
 
 static const struct {
@@ -50,8 +46,6 @@ void piecemap_reset(struct piecemap *m)
 static void choose_range(struct piecemap *m, const struct event_pieces *p)
 {
     m->pieces = p->piece_count;
-    m->has_reused = p->source != NULL &&
-                    memchr(p->source, GRID_REUSED, p->piece_count) != NULL;
     while (m->depth > 0 && m->zooms[m->depth - 1].first +
                                    (uint64_t)m->zooms[m->depth - 1].count >
                                p->piece_count) {
@@ -64,49 +58,18 @@ static void choose_range(struct piecemap *m, const struct event_pieces *p)
     }
 }
 
-/* The broadest bars with which all pieces have room; false: none. */
-static bool shape_bars(struct piecemap *m, int width, int height)
+/* The largest squares with which every piece has its own. Only blocks can begin
+ * in the middle of a row. */
+static void shape(struct piecemap *m, int width, int height, bool has_blocks)
 {
-    int bar, most = m->is_big ? MAP_BIG_ROWS : MAP_BAR_ROWS;
-
-    if ((uint64_t)m->count * MAP_PER_PIECE >
-        (uint64_t)width * (uint64_t)height) {
-        return false;
-    }
-    for (bar = MAP_BAR_MOST; bar >= MAP_BAR_LEAST; bar--) {
-        uint32_t columns = (uint32_t)(width / (bar + MAP_BAR_GAP));
-        uint32_t rows =
-            columns == 0 ? UINT32_MAX : (m->count + columns - 1) / columns;
-
-        if (rows <= (uint32_t)(height / MAP_BAR_ROWS)) {
-            m->cells = m->count;
-            m->columns = columns;
-            m->cell_columns = bar + MAP_BAR_GAP;
-            m->cell_rows =
-                height / (int)rows < most ? height / (int)rows : most;
-            return true;
+    for (m->pitch = MAP_PITCH_MOST;; m->pitch -= has_blocks ? 1 : 2) {
+        m->columns = (uint32_t)((width + 1) / m->pitch);
+        m->cells = grid_cell_count(
+            m->count, m->columns * (uint32_t)(2 * height / m->pitch));
+        if (m->cells == m->count || m->pitch == MAP_PITCH) {
+            return;
         }
     }
-    return false;
-}
-
-static void shape(struct piecemap *m, int width, int height, int gutter)
-{
-    m->gutter = MAP_BAR_GAP; /* bars have their numbers below */
-    if ((gutter > 0 || m->is_big) &&
-        shape_bars(m, width - MAP_BAR_GAP, height)) {
-        return;
-    }
-    m->gutter = gutter;
-    width -= gutter;
-    m->cells = grid_cell_count(m->count, (uint32_t)width * (uint32_t)height);
-    m->cell_columns = m->is_big ? MAP_BAR_MOST : MAP_BROADEST;
-    while (m->cell_columns > 1 &&
-           (uint32_t)(width / m->cell_columns * height) < m->cells) {
-        m->cell_columns--;
-    }
-    m->columns = (uint32_t)(width / m->cell_columns);
-    m->cell_rows = 1;
 }
 
 static uint32_t cursor_cell(const struct piecemap *m)
@@ -127,9 +90,7 @@ static void go_to_cell(struct piecemap *m, uint32_t cell)
 static void put_cell(struct canvas *c, int x, int y,
                      const struct grid_cell *cell)
 {
-    if (cell->character >= 'a' && cell->character <= 'z') {
-        canvas_put(c, x, y, cell->character, theme_peer((char)cell->character));
-    } else if (cell->character != 0) {
+    if (cell->character != 0) {
         canvas_put(c, x, y, cell->character, cell->role);
     } else {
         canvas_sign(c, x, y, cell->sign, cell->role);
@@ -152,70 +113,66 @@ static void draw_gutter(struct canvas *c, int gutter, int y, uint32_t piece)
     draw_right(c, gutter - 1, y, gutter - 1, ROLE_FRAME, text);
 }
 
-static void draw_fill(struct canvas *c, int x, int y, int width,
-                      const struct grid_cell *cell)
+/* A square of several characters fills from the left. `top` is in half rows. */
+static void draw_large(const struct piecemap *m, const struct grid_cell *cell,
+                       struct canvas *c, int left, int top)
 {
-    int i;
+    enum { UPPER_HALF = 0x2580, LOWER_HALF = 0x2584, BOTH_HALVES = 0x2588 };
+    const struct grid_cell empty = grid_square(&m->style, NULL, 0);
+    const int side = m->pitch - 1, end = top + side;
 
-    for (i = 0; i < width; i++) {
-        put_cell(c, x + i, y, cell);
+    for (int y = top / 2; 2 * y < end; y++) {
+        uint32_t block = 2 * y < top ? LOWER_HALF : BOTH_HALVES;
+
+        block = 2 * y + 1 == end ? UPPER_HALF : block;
+        for (int x = 0; x < side; x++) {
+            const struct grid_cell *part =
+                cell->percent == 0 || 100 * x < cell->percent * side ? cell
+                                                                     : &empty;
+
+            if (m->style.has_tones && part->character == 0 &&
+                part->sign == GLYPH_BLOCK) {
+                canvas_put(c, left + x, y, block, part->role);
+            } else if (block != UPPER_HALF) {
+                put_cell(c, left + x, y, part);
+            }
+        }
     }
 }
 
-/* One piece as a bar of its blocks, and who sends it. */
-static void draw_piece(const struct piecemap *m, const struct event_pieces *p,
-                       uint32_t piece, const struct grid_cell *cell,
-                       struct canvas *c, int x, int y)
+static bool is_alike(const struct grid_cell *a, const struct grid_cell *b)
 {
-    int width = m->cell_columns - MAP_BAR_GAP;
-    struct grid_piece state;
-
-    grid_piece(p, piece, &state);
-    for (int row = y; row < y + m->cell_rows - 1; row++) {
-        if (m->kind != GRID_STATE || state.total == 0 || state.is_bad) {
-            draw_fill(c, x, row, width, cell);
-        } else {
-            draw_bar(c, x, row, width - 1, state.done, state.total);
-            put_cell(c, x + width - 1, row, cell);
-        }
-    }
-    if (m->kind == GRID_STATE && state.is_bad) {
-        canvas_text(c, x + 1, y, width - 2, ROLE_ERROR, _("bad"));
-    }
-    draw_format(c, x, y + m->cell_rows - 1, width, ROLE_FRAME, "%u", piece);
+    return a->role == b->role && a->sign == b->sign &&
+           a->character == b->character;
 }
 
 static void draw_cells(struct piecemap *m, const struct event_pieces *p,
                        struct canvas *c)
 {
     struct grid_cell *cells = mem_calloc(m->cells, sizeof(*cells));
-    uint32_t i;
+    const struct grid_cell unknown = grid_square(&m->style, NULL, 100);
 
-    grid_build(p, m->first, m->count, m->kind, cells, m->cells);
-    if (m->kind == GRID_STATE) {
-        grid_light_up(p, m->first, m->count, &m->light, cells, m->cells);
-    }
-    m->has_bad = m->has_unheld = false;
-    for (i = 0; i < m->cells; i++) {
-        int x = m->gutter + (int)(i % m->columns) * m->cell_columns;
-        int y = (int)(i / m->columns) * m->cell_rows;
+    grid_build(p, m->first, m->count, m->kind, &m->style, cells, m->cells);
+    m->has_reused = p->source != NULL &&
+                    memchr(p->source, EVENT_REUSED, p->piece_count) != NULL;
+    m->has_bad = m->has_unheld = m->has_unknown = false;
+    for (uint32_t i = 0; i < m->cells; i++) {
+        int x = m->gutter + (int)(i % m->columns) * m->pitch;
+        int top = (int)(i / m->columns) * m->pitch;
 
         m->has_bad |= cells[i].character == '!';
-        m->has_unheld |= cells[i].character == '-';
-        if (m->cell_rows > 1) {
-            draw_piece(m, p, m->first + i, &cells[i], c, x, y);
-            continue;
-        }
-        if (i % m->columns == 0 && m->gutter > 0) {
-            draw_gutter(c, m->gutter, y,
+        m->has_unheld |= cells[i].sign == GLYPH_UNAVAILABLE;
+        m->has_unknown |= is_alike(&cells[i], &unknown);
+        if (x == m->gutter && m->gutter > 0) {
+            draw_gutter(c, m->gutter, (top + 1) / 2,
                         m->first +
                             (uint32_t)((uint64_t)i * m->count / m->cells));
         }
-        draw_fill(c, x, y,
-                  cells[i].character == 0 && cells[i].sign != GLYPH_NONE
-                      ? m->cell_columns
-                      : 1,
-                  &cells[i]);
+        if (m->pitch > MAP_PITCH) {
+            draw_large(m, &cells[i], c, x, top);
+        } else {
+            put_cell(c, x, top / 2, &cells[i]);
+        }
     }
     free(cells);
 }
@@ -231,16 +188,25 @@ void piecemap_draw(struct piecemap *m, const struct event_pieces *p,
         return;
     }
     choose_range(m, p);
-    shape(m, c->width, c->height, gutter);
+    m->gutter = gutter;
+    m->style.has_tones = canvas_has_tones(c);
+    m->style.has_initials =
+        m->kind == GRID_SOURCES ||
+        (m->kind == GRID_STATE && people_need_initials(m->style.people, c));
+    shape(m, c->width - gutter, c->height,
+          m->style.has_tones && m->kind == GRID_STATE);
     draw_cells(m, p, c);
-    canvas_hit_rows(c, m->gutter, 0, (int)m->columns * m->cell_columns,
-                    c->height, list, 0);
+    canvas_hit_rows(c, m->gutter, 0, (int)m->columns * m->pitch, c->height,
+                    list, 0);
     if (focused) {
         at = cursor_cell(m);
-        x = m->gutter + (int)(at % m->columns) * m->cell_columns;
-        y = (int)(at / m->columns) * m->cell_rows;
-        canvas_highlight(c, x, y, m->cell_rows > 1 ? m->cell_columns - 2 : 1,
-                         THEME_REVERSE);
+        x = m->gutter + (int)(at % m->columns) * m->pitch;
+        y = ((int)(at / m->columns) * m->pitch + 1) / 2;
+        if (m->pitch > MAP_PITCH) {
+            canvas_sign(c, x, y, GLYPH_BLOCK, ROLE_TITLE);
+        }
+        canvas_paint(c, x, y, 1, ROLE_TITLE);
+        canvas_highlight(c, x, y, 1, THEME_REVERSE);
         canvas_cursor(c, x, y, false);
     }
 }
@@ -293,8 +259,7 @@ void piecemap_click(struct piecemap *m, int row, int column)
     if (m->cells == 0 || row < 0 || column < 0) {
         return;
     }
-    cell =
-        (int64_t)(row / m->cell_rows) * m->columns + column / m->cell_columns;
+    cell = (int64_t)((2 * row + 1) / m->pitch) * m->columns + column / m->pitch;
     if (cell < (int64_t)m->cells) {
         go_to_cell(m, (uint32_t)cell);
     }
@@ -413,27 +378,11 @@ static void say(struct sentence *s, const char *format, ...)
     s->used += added > 0 ? (size_t)added : 0;
 }
 
-/* Who has this letter: the name, or the letter itself. */
-static const char *who_is(char letter, const struct rows *peers, char text[2])
-{
-    size_t i;
-
-    for (i = 0; peers != NULL && i < peers->count; i++) {
-        if (peers->peers[i].letter == letter && peers->peers[i].user != NULL) {
-            return peers->peers[i].user;
-        }
-    }
-    text[0] = letter;
-    text[1] = '\0';
-    return text;
-}
-
 /* What is told of single pieces of the cell: ", 1061 failed from grace, asked
  * from bob". Returns how many there were. */
 static int say_pieces(struct sentence *s, const struct event_pieces *p,
-                      const struct grid_span *span, const struct rows *peers)
+                      const struct grid_span *span, const struct people *people)
 {
-    char letter[2];
     uint32_t i;
     int told = 0;
 
@@ -452,6 +401,7 @@ static int say_pieces(struct sentence *s, const struct event_pieces *p,
     }
     for (i = 0; i < p->arriving_count && told < MAP_NAMED; i++) {
         const struct event_piece_arriving *a = &p->arriving[i];
+        const struct person *who = people_of_source(people, (uint8_t)a->letter);
 
         if (a->piece < span->first || a->piece > span->last) {
             continue;
@@ -460,9 +410,8 @@ static int say_pieces(struct sentence *s, const struct event_pieces *p,
             say(s, _(", %u is being checked"), a->piece);
         } else if (a->letter == EVENT_LETTER_WAITS) {
             say(s, _(", %u waits to be written"), a->piece);
-        } else if (a->letter >= 'a' && a->letter <= 'z') {
-            say(s, _(", %u asked from %s"), a->piece,
-                who_is(a->letter, peers, letter));
+        } else if (who != NULL) {
+            say(s, _(", %u asked from %s"), a->piece, who->name);
         }
         told++;
     }
@@ -470,10 +419,11 @@ static int say_pieces(struct sentence *s, const struct event_pieces *p,
 }
 
 void piecemap_describe(const struct piecemap *m, const struct event_pieces *p,
-                       const struct rows *peers, char *out, size_t size)
+                       char *out, size_t size)
 {
     struct sentence s = {.out = out, .size = size};
-    char first[UNITS_TEXT], last[UNITS_TEXT], letter[2];
+    char first[UNITS_TEXT], last[UNITS_TEXT];
+    const struct person *giver;
     struct grid_span span;
     int told;
 
@@ -490,83 +440,109 @@ void piecemap_describe(const struct piecemap *m, const struct event_pieces *p,
     } else {
         say(&s, _("Pieces %s-%s: %u verified"), first, last, span.have);
     }
-    told = say_pieces(&s, p, &span, peers);
+    told = say_pieces(&s, p, &span, m->style.people);
+    giver = people_of_source(m->style.people, span.giver);
     if (told == 0 && span.copies == 0) {
         say(&s, "%s", _(", nobody here holds what is missing"));
     } else if (told == 0 && span.copies > 0) {
         say(&s, _(", rarest held by %d"), span.copies);
-    } else if (told == 0 && span.giver == GRID_REUSED) {
+    } else if (told == 0 && span.giver == EVENT_REUSED) {
         say(&s, "%s", _(", reused from the version before"));
-    } else if (told == 0 && span.giver >= 'a') {
-        say(&s, _(", mostly from %s"), who_is((char)span.giver, peers, letter));
+    } else if (told == 0 && giver != NULL) {
+        say(&s, _(", mostly from %s"), giver->name);
     }
 }
 
 struct legend {
     struct canvas *c;
-    int left, x, y;
+    int x, y;
 };
 
-/* A sign, or `letters`, and what that means; whole or not at all. */
-static void explain(struct legend *l, enum theme_role role, enum glyph sign,
-                    const char *letters, const char *meaning)
+/* A cell and its meaning, if `spare` columns remain after them. */
+static bool explain(struct legend *l, struct grid_cell cell,
+                    const char *meaning, int spare)
 {
-    struct phrase p = {0};
+    if (l->x + 2 + cell_width(meaning) + spare > l->c->width) {
+        return false;
+    }
+    put_cell(l->c, l->x, l->y, &cell);
+    l->x +=
+        4 + canvas_text(l->c, l->x + 2, l->y, l->c->width, ROLE_TEXT, meaning);
+    return true;
+}
 
-    phrase_add(&p, role, "%s", letters);
-    if (sign == GLYPH_MEDIUM) {
-        phrase_sign(&p, role, GLYPH_LIGHT);
+static int most_first(const void *left, const void *right)
+{
+    const struct person *a = *(const struct person *const *)left;
+    const struct person *b = *(const struct person *const *)right;
+
+    if (a->sent == b->sent) {
+        return strcmp(a->name, b->name);
     }
-    if (sign != GLYPH_COUNT) {
-        phrase_sign(&p, role, sign);
+    return a->sent > b->sent ? -1 : 1;
+}
+
+/* The senders with their shares, or the takers. */
+static void explain_people(struct legend *l, const struct grid_style *style)
+{
+    const struct person *order[PEOPLE_MAX];
+    double sum = 0, so_far = 0;
+    int count = 0, told = 0;
+
+    for (int i = 0; style->people != NULL && i < style->people->count; i++) {
+        const struct person *one = &style->people->all[i];
+
+        if (style->takers != NULL ? one->is_connected : one->sent > 0) {
+            order[count++] = one;
+            sum += (double)one->sent;
+        }
     }
-    phrase_add(&p, ROLE_FRAME, p.width > 0 ? " %s" : "%s", meaning);
-    if (l->x + p.width > l->c->width && l->y + 1 < l->c->height) {
-        l->x = l->left;
-        l->y++;
-    }
-    if (l->x + p.width <= l->c->width) {
-        l->x += phrase_draw(&p, l->c, l->x, l->y, p.width) + 2;
+    qsort(order, (size_t)count, sizeof order[0], most_first);
+    for (int i = 0; i < count; i++) {
+        char text[2 * PEOPLE_NAME];
+        int share;
+
+        /* The running total is rounded, so that they add up to 100. */
+        so_far += (double)order[i]->sent;
+        share = sum > 0 ? (int)(so_far * 100 / sum + 0.5) - told : 0;
+        told += share;
+        snprintf(text, sizeof text, "%s %d%%", order[i]->name, share);
+        if (!explain(l, grid_square(style, order[i], 100),
+                     style->takers != NULL ? order[i]->name : text,
+                     i + 1 < count ? MAP_MORE : 0)) {
+            l->x += draw_format(l->c, l->x - (i > 0), l->y, MAP_MORE,
+                                ROLE_FRAME, "+%d", count - i) +
+                    1;
+            return;
+        }
     }
 }
 
-/* The signs that nobody would guess come before colours and the scale. */
+/* Trouble comes first, since the end of the line may be left out. */
 static void draw_state_legend(const struct piecemap *m, struct canvas *c, int x,
                               int y)
 {
-    enum theme_role here = m->light.is_still ? ROLE_ASH : ROLE_IN_TONE + 1;
-    struct legend l = {c, x, x, y};
-    char scale[MAP_ROOMY * 4];
+    struct grid_style style = m->style;
+    struct legend l = {c, x, y};
 
-    if (m->has_reused) {
-        explain(&l, ROLE_ASH, GLYPH_REUSED, "", _("reused"));
-    }
-    explain(&l, here, GLYPH_BLOCK, "", m->has_reused ? _("new") : _("here"));
-    if (m->light.peers != NULL) {
-        explain(&l, ROLE_OUT_TONE + 3, GLYPH_BLOCK, "", _("just sent"));
-        explain(&l, ROLE_TITLE, GLYPH_COUNT, "a-z", _("to that peer"));
-    } else {
-        explain(&l, here, GLYPH_MEDIUM, "", _("part"));
-    }
-    if (!m->light.is_still) {
-        explain(&l, ROLE_TITLE, GLYPH_COUNT, "a-z", _("from that peer"));
-        explain(&l, ROLE_TITLE, GLYPH_COUNT, "?", _("checking"));
+    style.only = NULL;
+    if (style.takers != NULL) {
+        l.x +=
+            canvas_text(c, x, y, c->width - x, ROLE_FRAME, _("Already at")) + 2;
     }
     if (m->has_bad) {
-        explain(&l, ROLE_ERROR, GLYPH_COUNT, "!", _("bad"));
+        explain(&l, (struct grid_cell){'!', .role = ROLE_ERROR}, _("bad"), 0);
     }
     if (m->has_unheld) {
-        explain(&l, ROLE_ERROR, GLYPH_COUNT, "-", _("nobody online"));
+        explain(&l, (struct grid_cell){0, GLYPH_UNAVAILABLE, ROLE_ERROR, 0},
+                _("nobody online"), 0);
     }
-    if (m->light.peers == NULL) {
-        explain(&l, ROLE_RULE, GLYPH_NONE, "", _("missing"));
+    if (m->has_reused && style.takers == NULL) {
+        explain(&l, grid_reused_square(&style), _("reused"), 0);
     }
-    if (!m->light.is_still && c->cells->has_tones) {
-        explain(&l, ROLE_IN_TONE + 4, GLYPH_BLOCK, "", _("just in"));
-    }
-    if (m->gutter == 0) {
-        piecemap_scale(m, scale, sizeof(scale));
-        explain(&l, ROLE_FRAME, GLYPH_COUNT, "", scale);
+    explain_people(&l, &style);
+    if (m->has_unknown && m->style.only == NULL && l.x > x) {
+        explain(&l, grid_square(&style, NULL, 100), _("sender unknown"), 0);
     }
 }
 
@@ -576,21 +552,19 @@ void piecemap_legend(const struct piecemap *m, struct canvas *c, int x, int y)
 
     switch (m->kind) {
     case GRID_COPIES:
-        if (c->width >= 2 * MAP_ROOMY) {
+        if (c->width >= MAP_ROOMY) {
             canvas_sign(c, x, y, GLYPH_BLOCK, ROLE_HAVE);
             x += 2;
             text = _("have   1-9 copies others hold   + ten or more   "
-                     "- nobody holds it   a-z arriving from   ! bad");
+                     "- nobody holds it   ! bad");
         } else {
             text = _("0-9 + copies of the rarest   - nobody has it");
         }
         break;
-    case GRID_SOURCES:
-        text = _("a-z who sent most of it   . from the disk");
-        break;
     case GRID_PERCENT:
         text = _(". nothing   1-9 tens of percent   # all");
         break;
+    case GRID_SOURCES:
     case GRID_STATE:
     case GRID_KINDS:
         draw_state_legend(m, c, x, y);

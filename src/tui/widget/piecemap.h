@@ -13,7 +13,6 @@
 
 struct canvas;
 struct event_pieces;
-struct rows;
 
 enum { PIECEMAP_ZOOMS = 12 /* one into the other; a million needs six */ };
 
@@ -25,13 +24,13 @@ struct piecemap {
         uint32_t first, count; /* pieces */
     } zooms[PIECEMAP_ZOOMS];
     int depth;               /* of zooms in use; 0: the whole item is shown */
-    struct grid_light light; /* for the next drawing */
-    bool is_big;             /* likewise: few pieces grow to fill the room */
+    struct grid_style style; /* for the next drawing */
     /* As drawn last. */
-    bool has_reused, has_bad, has_unheld;
-    uint32_t pieces, first, count;       /* of the item; shown */
-    uint32_t cells, columns;             /* cells in a row */
-    int cell_columns, cell_rows, gutter; /* of the screen */
+    bool has_reused, has_unknown, has_bad, has_unheld;
+    uint32_t pieces, first, count; /* of the item; shown */
+    uint32_t cells, columns;       /* cells in a row */
+    int pitch; /* from one square to the next: columns, and half rows */
+    int gutter;
 };
 
 /* Another item: the whole of it, cursor at the start; the kind stays. */
@@ -62,12 +61,11 @@ const char *piecemap_title(const struct piecemap *m);
 /* "1 cell = 4 or 5 pieces"; "pieces 1,059-1,100" in front when zoomed. */
 void piecemap_scale(const struct piecemap *m, char *out, size_t size);
 
-/* The chosen cell in a sentence; a screen reader hears it. `peers` (rows of
- * peers) tells names of letters. */
+/* The chosen cell in a sentence; a screen reader hears it. */
 void piecemap_describe(const struct piecemap *m, const struct event_pieces *p,
-                       const struct rows *peers, char *out, size_t size);
+                       char *out, size_t size);
 
-/* Signs of this kind and their meaning from row `y` on, as many as fit. */
+/* One line on the map that was drawn last, with as many entries as fit. */
 void piecemap_legend(const struct piecemap *m, struct canvas *c, int x, int y);
 
 #endif /* P2P_TUI_PIECEMAP_H */

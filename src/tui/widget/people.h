@@ -1,0 +1,58 @@
+/* SPDX-License-Identifier: MIT */
+/* people: the colour and the initial of each person in a transfer. Pure.
+ *
+ * The colour follows from the name alone, so it is the same in every view and
+ * after a restart. If two people in one transfer would get the same one, the
+ * later name in the alphabet takes a free colour.
+ */
+#ifndef P2P_TUI_PEOPLE_H
+#define P2P_TUI_PEOPLE_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "tui/terminal/theme.h"
+
+struct canvas;
+struct event_pieces;
+struct rows;
+
+enum {
+    PEOPLE_MAX = 200, /* further ones count as unknown senders */
+    PEOPLE_NAME = 65, /* bytes of a name, with its NUL */
+};
+
+struct person {
+    char name[PEOPLE_NAME];
+    int hue;       /* for theme_tone() */
+    char initial;  /* stands for the colour where there is none: a-z or '+' */
+    uint64_t sent; /* bytes of the item */
+    bool is_connected;
+};
+
+/* A zeroed one is empty. */
+struct people {
+    int count;
+    struct person all[PEOPLE_MAX];
+    uint8_t of_source[UINT8_MAX + 1]; /* index + 1, or 0 */
+};
+
+/* The senders in `pieces` (NULL allowed) and the `peers`, sorted by name. */
+void people_gather(struct people *p, const struct event_pieces *pieces,
+                   const struct rows *peers);
+
+/* Add somebody without changing the others' colours. NULL when it is full. */
+const struct person *people_add(struct people *p, const char *name);
+
+/* NULL for an unknown one. `source` is of event_pieces, or a peer's letter. */
+const struct person *people_find(const struct people *p, const char *name);
+const struct person *people_of_source(const struct people *p, uint8_t source);
+
+/* The colour of any name, also of one that is not in the transfer. */
+int people_hue(const struct people *p, const char *name);
+enum theme_role people_role(const struct people *p, const char *name);
+
+/* Whether this terminal needs initials to tell them apart. */
+bool people_need_initials(const struct people *p, const struct canvas *c);
+
+#endif /* P2P_TUI_PEOPLE_H */
