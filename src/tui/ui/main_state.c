@@ -558,10 +558,14 @@ static void begin_with_news(struct ui *ui)
 {
     const struct rows *r = model_rows(&ui->model, ROWS_NEWS);
     struct main_news *n = &ui->main->news;
+    size_t count = r->count;
 
+    while (count > 0 && !r->files[count - 1].is_new) {
+        count--;
+    }
     n->began = n->began != 0 ? n->began : ui_wall(ui);
-    if (ui->keys == 0 && !ui->setup->is_demo && has_news_row(ui) &&
-        r->count > 0 && r->files[r->count - 1].time <= n->began) {
+    if (ui->keys == 0 && !ui->setup->is_demo && has_news_row(ui) && count > 0 &&
+        r->files[count - 1].time <= n->began) {
         n->began = -1;
         mem_set_string(&ui->visited, NULL);
         main_state_choose_group(ui, MAIN_NEWS);

@@ -9,8 +9,10 @@
 #include "engine/core/state/core.h"
 #include "engine/core/state/inflight.h"
 #include "engine/front/command/lookjob.h"
+#include "engine/front/command/newscmd.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/disk/disk.h"
+#include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/content.h"
@@ -21,6 +23,7 @@
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/glimpse.h"
 #include "engine/sync/transfer/transfer.h"
+#include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "util/bitfield.h"
 #include "util/intl.h"
@@ -37,7 +40,8 @@ struct looking {
     bool is_loading;
     bool is_working; /* a worker has the job */
     struct glimpse *glimpse;
-    struct listing held; /* zeros when it is not here */
+    struct listing held;   /* zeros when it is not here */
+    struct listing listed; /* zeros when the list was not asked */
     struct lookjob job;
 };
 
@@ -167,14 +171,16 @@ static void get_beginning(struct looking *l)
     }
 }
 
-static void go_inside(struct looking *l, const struct manifest *m)
+static void find_inside(struct looking *l)
 {
     struct lookjob *j = &l->job;
 
-    j->m = manifest_ref(m);
     if (lookjob_find(j, l->command->text) < 0) {
         answer_done(l);
         return;
+    }
+    if (l->command->kind != COMMAND_CONTENTS) {
+        lookjob_use_older(j);
     }
     if (l->command->kind != COMMAND_LOOK) {
         answer(l);
@@ -182,6 +188,46 @@ static void go_inside(struct looking *l, const struct manifest *m)
         end(l, P2P_EINVAL, _("it is a folder; 'contents' shows what is in it"));
     } else {
         get_beginning(l);
+    }
+}
+
+/* The copy that the listed version would update, or NULL. */
+static struct index_row *find_older(const struct looking *l)
+{
+    struct index_row *row =
+        index_main(l->core->index, &l->listed, INDEX_ANY_KIND);
+
+    return row != NULL && row->serial < l->listed.serial && !row->is_away
+               ? row
+               : NULL;
+}
+
+static void on_older_open(void *looking)
+{
+    struct looking *l = looking;
+    const struct index_row *row;
+
+    if (l->is_answered || l->core->is_stopping) {
+        end(l, P2P_ECANCELED, NULL);
+        return;
+    }
+    row = find_older(l);
+    if (row != NULL && row->transfer != NULL &&
+        transfer_content(row->transfer) != NULL) {
+        l->job.older = content_ref(transfer_content(row->transfer));
+    }
+    find_inside(l);
+}
+
+static void go_inside(struct looking *l, const struct manifest *m)
+{
+    struct index_row *older = l->job.content == NULL ? find_older(l) : NULL;
+
+    l->job.m = manifest_ref(m);
+    if (older != NULL) {
+        transfer_when_open(l->core, older, on_older_open, l);
+    } else {
+        find_inside(l);
     }
 }
 
@@ -224,6 +270,11 @@ static void take_listed(struct looking *l, const struct catalog_file *f)
     const bool is_old = filelist_is_old(l->core->files, l->command->group);
     const struct manifest *last = l->core->looks->last;
 
+    if (l->command->number != COMMAND_IF_HERE &&
+        core_is_of_screen(l->core, l->command->request)) {
+        newscmd_mark_seen(l->core->news, l->command->group, f->hash);
+    }
+    l->listed = listing;
     l->job.item.publisher = mem_strdup(f->publisher);
     l->job.item.time = f->time;
     l->job.item.seeders = is_old ? f->near_seeders : f->seeders;
@@ -232,7 +283,7 @@ static void take_listed(struct looking *l, const struct catalog_file *f)
         take_transfer(l, t);
     } else if (last != NULL && inquiry_fits(&listing, last)) {
         go_inside(l, last);
-    } else if (l->command->number == COMMAND_IF_HERE) {
+    } else if (l->command->number == COMMAND_IF_HERE && find_older(l) == NULL) {
         end(l, P2P_ENOENT, _("it is not on this computer"));
     } else {
         inquiry_start(l->core, &listing, on_manifest, l);

@@ -39,6 +39,35 @@ int lookjob_find(struct lookjob *j, const char *typed)
     return 0;
 }
 
+/* Whether the older version has all of this file, unchanged. */
+static bool is_in_older(const struct lookjob *j, const struct manifest_file *f)
+{
+    const struct manifest *m =
+        j->older != NULL ? content_manifest(j->older) : NULL;
+    const struct manifest_file *old;
+    size_t at;
+
+    if (m == NULL || choice_find(m, f->path, strlen(f->path), &at) != 1) {
+        return false;
+    }
+    old = &m->files[at];
+    return strcmp(old->path, f->path) == 0 && old->size == f->size &&
+           memcmp(old->root, f->root, sizeof f->root) == 0 &&
+           choice_is_whole(old, content_verified(j->older));
+}
+
+void lookjob_use_older(struct lookjob *j)
+{
+    if (j->older == NULL ||
+        (!j->is_folder && !is_in_older(j, &j->m->files[j->first]))) {
+        return;
+    }
+    manifest_free(j->m);
+    j->m = manifest_ref(content_manifest(j->older));
+    j->content = content_ref(j->older);
+    j->count = choice_find(j->m, j->path, strlen(j->path), &j->first);
+}
+
 /* ---- A folder ----------------------------------------------------------- */
 
 static void sum_up(const struct lookjob *j, size_t first, size_t count,
@@ -84,6 +113,10 @@ static void add_history(const struct lookjob *j, const struct diff *d,
         row->have += f->size;
         row->files_here += row->is_directory;
         row->state = TRANSFER_STOPPED;
+    } else if (is_in_older(j, f)) {
+        row->have += f->size;
+        row->files_here += row->is_directory;
+        row->state = TRANSFER_SHARING;
     }
 }
 
@@ -254,6 +287,7 @@ void lookjob_open(struct lookjob *j)
 void lookjob_close(struct lookjob *j)
 {
     content_unref(j->content);
+    content_unref(j->older);
     manifest_free(j->m);
     manifest_free(j->previous);
     bitfield_free(j->chosen);

@@ -18,6 +18,7 @@ struct lookjob {
     size_t first, count; /* the files at or below that */
     bool is_folder;
     struct content *content; /* NULL: nothing of it is here */
+    struct content *older;   /* then an older version that is; or NULL */
     struct bitfield *chosen; /* choice.h */
     struct row_file item;    /* its group, publisher, time, holders and state */
     struct manifest *previous; /* the version before; or NULL */
@@ -31,6 +32,9 @@ struct lookjob {
 
 /* Set the fields from `path` to `is_folder`; any thread. NULL: the top. */
 int lookjob_find(struct lookjob *j, const char *typed);
+
+/* If the older version has the same file, or the folder, read that instead. */
+void lookjob_use_older(struct lookjob *j);
 
 void lookjob_list(struct lookjob *j);
 void lookjob_read(struct lookjob *j);

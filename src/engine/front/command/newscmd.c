@@ -216,6 +216,20 @@ static void look(struct newscmd *n, const char *only, bool is_seen)
     }
 }
 
+void newscmd_mark_seen(struct newscmd *n, const char *group, const char *hash)
+{
+    const struct catalog *k =
+        n != NULL ? filelist_loaded(n->core->files, group) : NULL;
+    const struct catalog_file *f = k != NULL ? catalog_get(k, hash) : NULL;
+
+    if (f != NULL && f->is_new) {
+        visit_set_mark(filelist_visit(n->core->files, group), hash, VISIT_SEEN);
+        catalog_set_new(filelist_catalog(n->core->files, group), f, false);
+        core_touch_file(n->core, group, hash);
+        newscmd_changed(n);
+    }
+}
+
 void newscmd_fill_group(const struct newscmd *n, struct row_group *row)
 {
     const struct news_count *count =
@@ -312,7 +326,8 @@ static void keep_newest(struct news_hits *h, size_t most)
 }
 
 /* The catalog is walked only when one of the newest has gone, and others wait
- * for its place. */
+ * for its place. A file that was seen by itself stays in the table, or it would
+ * vanish under the cursor. */
 static void find_newest(const struct catalog *k, const char *group,
                         struct news_count *count, struct news_hits *all)
 {
@@ -324,7 +339,7 @@ static void find_newest(const struct catalog *k, const char *group,
            (hash = map_next(count->newest, &cursor, NULL, NULL)) != NULL) {
         const struct catalog_file *f = catalog_get(k, hash);
 
-        if (f != NULL && f->is_new && f->publisher != NULL) {
+        if (f != NULL && f->publisher != NULL) {
             add_hit(&h, group, f);
         }
     }
@@ -437,6 +452,20 @@ static void on_poll(void *arg)
     }
 }
 
+/* What the user has downloaded is not new to a screen; what a rule has, is. */
+static void see_downloads(struct newscmd *n, struct rows *news)
+{
+    for (size_t i = 0; i < news->count; i++) {
+        struct row_file *row = &news->files[i];
+
+        if (row->is_new && row->state != TRANSFER_NONE && !row->has_update &&
+            !row->is_followed) {
+            newscmd_mark_seen(n, row->group, row->hash);
+            row->is_new = false;
+        }
+    }
+}
+
 static void on_soon(void *arg)
 {
     struct newscmd *n = arg;
@@ -463,6 +492,7 @@ static void on_soon(void *arg)
         }
         keepers_ask(n->core);
         fill(n->core, NULL, true, &rows);
+        see_downloads(n, &rows);
         if (rows.count > 0 || !n->was_empty) {
             n->was_empty = rows.count == 0;
             core_post_rows(n->core, NULL, NULL, &rows);

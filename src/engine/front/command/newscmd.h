@@ -24,6 +24,7 @@ void newscmd_free(struct newscmd *n);
 void newscmd_changed(struct newscmd *n); /* files, or which one is watched */
 void newscmd_greet(struct newscmd *n);   /* a screen has come, or its user */
 void newscmd_presence(struct newscmd *n, json_t *notice);
+void newscmd_mark_seen(struct newscmd *n, const char *group, const char *hash);
 void newscmd_fill_group(const struct newscmd *n, struct row_group *row);
 
 /* COMMAND_NEWS, _SEEN, _SEARCH and _LATELY. */
