@@ -17,10 +17,11 @@
 #include <unistd.h>
 
 #include "tests/tui/files.h"
-#include "tui/widget/browser.h"
 #include "tui/terminal/cell.h"
-#include "tui/widget/dirlist.h"
 #include "tui/terminal/key.h"
+#include "tui/widget/browser.h"
+#include "tui/widget/dirlist.h"
+#include "tui/widget/dropped.h"
 #include "util/map.h"
 #include "util/mem.h"
 
@@ -307,6 +308,36 @@ static void browser_takes_a_path(void **state)
     assert_false(browser_paste(b, "hello"));
 }
 
+static bool is_boys_room(const char *path)
+{
+    return strcmp(path, "/boy's room/100%") == 0;
+}
+
+static void dropped_next_reads_every_form(void **state)
+{
+    static const char *const forms[] = {
+        "/boy's room/100%\r\n/x\r\n",
+        "'/boy'\\''s room/100%' '/x' ",
+        "\"/boy's room/100%\" /x",
+        "/boy\\'s\\ room/100\\% /x",
+        "file:///boy's%20room/100%25 file:/x",
+        "file://localhost/boy%27s%20room/100%\nfile:///x",
+    };
+
+    (void)state;
+    for (size_t i = 0; i < sizeof forms / sizeof forms[0]; i++) {
+        const char *text = forms[i];
+        char *first = dropped_next(&text, is_boys_room);
+        char *second = dropped_next(&text, is_boys_room);
+
+        assert_string_equal(first, "/boy's room/100%");
+        assert_string_equal(second, "/x");
+        assert_null(dropped_next(&text, is_boys_room));
+        free(first);
+        free(second);
+    }
+}
+
 static void browser_clicks(void **state)
 {
     (void)state;
@@ -401,13 +432,21 @@ int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
     const struct CMUnitTest tests[] = {
-        TEST(browser_sorts),          TEST(browser_merges_slices),
-        TEST(browser_huge_directory), TEST(browser_unreadable),
-        TEST(browser_walks),          TEST(browser_marks_in_order),
-        TEST(browser_finds),          TEST(browser_hostile_names),
-        TEST(browser_takes_a_path),   TEST(browser_clicks),
-        TEST(browser_reads_the_disk), TEST(browser_any_size),
-        TEST(browser_sorts_numbers),  TEST(browser_takes_a_typed_path),
+        cmocka_unit_test(dropped_next_reads_every_form),
+        TEST(browser_sorts),
+        TEST(browser_merges_slices),
+        TEST(browser_huge_directory),
+        TEST(browser_unreadable),
+        TEST(browser_walks),
+        TEST(browser_marks_in_order),
+        TEST(browser_finds),
+        TEST(browser_hostile_names),
+        TEST(browser_takes_a_path),
+        TEST(browser_clicks),
+        TEST(browser_reads_the_disk),
+        TEST(browser_any_size),
+        TEST(browser_sorts_numbers),
+        TEST(browser_takes_a_typed_path),
     };
 
     setlocale(LC_ALL, "C.UTF-8");

@@ -8,8 +8,10 @@
 #include <wctype.h>
 
 #include "tui/terminal/key.h"
+#include "tui/widget/dropped.h"
 #include "tui/widget/list.h"
 #include "util/err.h"
+#include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/spelling.h"
@@ -421,9 +423,13 @@ static char *typed_path(const struct browser *b)
     const char *const bases[] = {b->path, "/"};
 
     for (size_t i = text[0] == '/'; i < 2 && strchr(text, '/') != NULL; i++) {
-        char *path = join(bases[i], text + strspn(text, "/"));
+        char *typed = join(bases[i], text + strspn(text, "/"));
+        const char *rest = typed;
+        char *path = dropped_next(&rest, b->source->is_readable);
+        const bool is_whole = *rest == '\0';
 
-        if (b->source->is_readable(path)) {
+        free(typed);
+        if (is_whole && b->source->is_readable(path)) {
             return path;
         }
         free(path);
@@ -646,27 +652,6 @@ bool browser_key(struct browser *b, int key)
 
 /* ---- Paste and mouse -------------------------------------------------- */
 
-/* Terminals paste the path of a file that is dropped on them, quoted. */
-static char *dropped_path(const char *text)
-{
-    size_t length;
-    char *path;
-
-    text += strspn(text, " \t\n'\"");
-    if (strncmp(text, "file://", 7) == 0) {
-        text += 7;
-    }
-    length = strlen(text);
-    while (length > 0 && strchr(" \t\r\n'\"", text[length - 1]) != NULL) {
-        length--;
-    }
-    while (length > 1 && text[length - 1] == '/') {
-        length--;
-    }
-    path = mem_strndup(text, length);
-    return path;
-}
-
 static bool go_to_file(struct browser *b, const char *path)
 {
     char *parent = parent_of(path);
@@ -694,25 +679,47 @@ static bool go_to_file(struct browser *b, const char *path)
     return true;
 }
 
+/* A directory that is dropped alone is entered; one of several is marked. */
+static bool go_to_dropped(struct browser *b, char *path, bool is_alone)
+{
+    size_t length = strlen(path);
+
+    while (length > 1 && path[length - 1] == '/') {
+        path[--length] = '\0';
+    }
+    if (path[0] != '/') {
+        return false;
+    }
+    if (b->source->is_directory(path) && (is_alone || b->directories_only)) {
+        return browser_go(b, path, NULL);
+    }
+    return !b->directories_only && go_to_file(b, path);
+}
+
 bool browser_paste(struct browser *b, const char *text)
 {
-    char *path;
-    bool taken;
+    char *path, *missing = NULL;
+    bool taken = false;
 
     if (b->finding) {
         taken = edit_insert(&b->find, text);
         find_from(b, b->row);
         return taken;
     }
-    path = dropped_path(text);
-    if (path[0] != '/') {
-        taken = false;
-    } else if (b->source->is_directory(path)) {
-        taken = browser_go(b, path, NULL);
-    } else {
-        taken = !b->directories_only && go_to_file(b, path);
+    for (bool is_first = true;
+         (path = dropped_next(&text, b->source->is_readable)) != NULL;
+         is_first = false) {
+        if (go_to_dropped(b, path, is_first && *text == '\0')) {
+            taken = true;
+        } else if (missing == NULL) {
+            missing = mem_printf(_("%s was not found."), path);
+        }
+        free(path);
     }
-    free(path);
+    if (missing != NULL && b->problem == NULL) {
+        mem_set_string(&b->problem, missing);
+    }
+    free(missing);
     return taken;
 }
 

@@ -97,8 +97,8 @@ bool browser_is_reading(const struct browser *b);
 /* False for keys that are not the browser's, such as Enter on a file. */
 bool browser_key(struct browser *b, int key);
 
-/* A path that was pasted: go there; a file is marked. False when there is no
- * such path. */
+/* Paths that were pasted or dropped: go there; a file is marked. False when
+ * there is no such path. */
 bool browser_paste(struct browser *b, const char *text);
 
 /* The entry the cursor is on, or NULL; and its path, to be freed. */
