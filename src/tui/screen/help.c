@@ -460,7 +460,7 @@ static int draw_lines(struct help *h, struct canvas *c)
 
 static void draw_search(struct help *h, struct canvas *c)
 {
-    int used = canvas_text(c, 0, 0, c->width, ROLE_TEXT, _("Search: "));
+    int used = canvas_text(c, 0, 0, c->width, ROLE_TEXT, _("Find: "));
     int width = c->width - used < 20 ? c->width - used : 20;
 
     if (width > 2) {

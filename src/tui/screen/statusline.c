@@ -524,7 +524,9 @@ bool statusline_entry(struct canvas *c, int y, const struct action *a,
         return two;
     }
     if (a->command != NULL) {
-        text = mem_printf(":%s", a->command);
+        char name[ACTION_NAME];
+
+        text = mem_printf(":%s", action_short_name(a, name));
         end -= cell_width(text) + 1;
         if (end > STATUS_MICRO) {
             draw_right(c, c->width, y, c->width - end, ROLE_KEY, text);
@@ -635,7 +637,8 @@ struct key_line {
 static void name_action(struct key_line *l, const struct action *a)
 {
     const struct action *meant = perform_meaning(l->ui, a);
-    const char *word = meant->bar;
+    /* "/" has one name, whether it narrows a list or moves in it. */
+    const char *word = a->key[0] == '/' ? a->bar : meant->bar;
     const struct tables *v = tables_of(l->ui);
     char key[KEY_NAME_MAX];
 

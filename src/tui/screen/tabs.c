@@ -12,13 +12,15 @@
 
 enum {
     TABS = VIEW_SETTINGS + 1,
-    TABS_ALL_FROM = 90,   /* columns from which the settings have one */
-    TABS_HOST_FROM = 100, /* and the tracker is named */
+    TABS_HOST_FROM = 100, /* columns from which the tracker is named */
 };
 
 static const char *const names[TABS] = {N_("Home"),   N_("Transfers"),
                                         N_("Groups"), N_("Trackers"),
                                         N_("Log"),    N_("Settings")};
+
+/* The tab with the highest rank loses its name first. */
+static const int rank[TABS] = {0, 1, 2, 5, 4, 3};
 
 static bool is_in_use(const struct ui *ui, int tab)
 {
@@ -48,19 +50,17 @@ static void add_mark(const struct ui *ui, int tab, struct phrase *p)
     }
 }
 
-/* Of the tabs from `named` on only the key is shown. Returns its columns. */
+/* Only so many tabs are `named`; the others show their key. Returns its
+ * columns. */
 static int draw_tab(const struct ui *ui, struct canvas *c, int x, int tab,
                     int named)
 {
     bool here = is_in_use(ui, tab), brackets = here && c->frameless;
     struct phrase p = {0};
 
-    if (tab == VIEW_SETTINGS && !here && c->width < TABS_ALL_FROM) {
-        return 0;
-    }
     phrase_add(&p, here ? ROLE_TITLE : ROLE_FRAME, "%c%d", brackets ? '[' : ' ',
                tab + 1);
-    if (here || tab < named) {
+    if (here || rank[tab] < named) {
         phrase_add(&p, here ? ROLE_TITLE : ROLE_TEXT, " %s", _(names[tab]));
     }
     add_mark(ui, tab, &p);
@@ -127,6 +127,11 @@ void tabs_draw(const struct ui *ui, struct canvas *c)
         draw_tabs(ui, &unseen, TABS) + who.width >= c->width) {
         who = (struct phrase){0};
         say_who(ui, false, &who);
+    }
+    if (draw_tabs(ui, &unseen, TABS) + who.width >= c->width &&
+        model_is_logged_in(&ui->model)) {
+        who = (struct phrase){0}; /* users know their own name */
+        panes_lamp(ui, false, &who);
     }
     while (named > 0 && draw_tabs(ui, &unseen, named) + who.width >= c->width) {
         named--;
