@@ -319,7 +319,8 @@ static void million_pieces(void)
         for (n = 0; n < BUILDS; n++) {
             int64_t begin = clock_now_us();
 
-            grid_build(p, 0, PIECES, kind, cells, count);
+            grid_build(p, 0, PIECES, kind, &(struct grid_style){0}, cells,
+                       count);
             us[n] = clock_now_us() - begin;
         }
         report(names[kind], us, BUILDS, 5);

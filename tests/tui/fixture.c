@@ -303,6 +303,10 @@ struct event *fixture_peers(unsigned step)
         p->rate_down = peers[i].rate * MIB / 10;
         p->total_down = peers[i].gave * MIB / 10;
         p->pieces = PIECES * peers[i].here / 100;
+        p->buckets = mem_calloc(ROWS_BUCKETS + 1, 1);
+        for (unsigned n = 0; n < ROWS_BUCKETS; n++) {
+            p->buckets[n] = n * 100 < peers[i].here * ROWS_BUCKETS ? '9' : '0';
+        }
         p->rate_up = peers[i].up * MIB / 10;
         p->bad_blocks = i == 5 ? 1 : 0;
         p->is_slow = i == 5;

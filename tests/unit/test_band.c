@@ -73,7 +73,7 @@ static int count_in(int side, enum theme_role role)
 {
     int count = 0;
 
-    for (int y = files_in_sight(120, 36) + (side == 0 ? 4 : 11); y < 33; y++) {
+    for (int y = files_in_sight(120, 36) + (side == 0 ? 5 : 12); y < 32; y++) {
         for (int x = 0; x < 60; x++) {
             count += cells_at(&s.cells, side * 60 + x, y)->role == role;
         }
@@ -141,14 +141,12 @@ static void band_new_pieces_glow_and_cool(void **state)
 
     (void)state;
     stage_post(&s, fixture_pieces(0));
-    assert_int_equal(count_in(0, ROLE_IN_TONE + 4), 0);
+    assert_int_equal(count_in(0, ROLE_FLASH), 0);
     e->pieces.have[60 / 8] = 0xff;
     stage_post(&s, e);
-    assert_int_equal(count_in(0, ROLE_IN_TONE + 4), 1);
-    pass(1500);
-    assert_int_equal(count_in(0, ROLE_IN_TONE + 3), 1);
-    pass(3500);
-    assert_int_equal(count_in(0, ROLE_IN_TONE + 3), 0);
+    assert_int_equal(count_in(0, ROLE_FLASH), 1);
+    pass(GRID_FLASH_MS);
+    assert_int_equal(count_in(0, ROLE_FLASH), 0);
 }
 
 static void band_few_of_many_glow(void **state)
@@ -159,18 +157,19 @@ static void band_few_of_many_glow(void **state)
     memset(none->pieces.have, 0, none->pieces.piece_count / 8);
     stage_post(&s, none);
     stage_post(&s, fixture_pieces(0));
-    assert_in_range(count_in(0, ROLE_IN_TONE + 4), 1, GRID_SPARKS);
+    assert_in_range(count_in(0, ROLE_FLASH), 1, GRID_SPARKS);
 }
 
 static void band_peer_keeps_its_colour(void **state)
 {
+    const enum theme_role bob = people_role(&ui->main->people, "bob");
+    const enum theme_role carol = people_role(&ui->main->people, "carol");
+
     (void)state;
-    assert_true(count_in(1, theme_peer('a')) > 0);
-    assert_int_equal(count_in(0, ROLE_ASH) + count_in(1, ROLE_ASH), 0);
+    assert_true(count_in(0, bob) > 0 && count_in(1, bob) > 0);
     stage_type(&s, "\t\tj");
-    assert_int_equal(count_in(1, theme_peer('a')), 0);
-    assert_true(count_in(1, theme_peer('b')) > 0);
-    assert_in_range(count_in(0, ROLE_IN_TONE + 1), 1, count_in(0, ROLE_ASH));
+    assert_int_equal(count_in(0, bob) + count_in(1, bob), 0);
+    assert_true(count_in(0, carol) > 0 && count_in(1, carol) > 0);
 }
 
 /* The giver sees what goes out, to whom, and under which limit. */
@@ -182,15 +181,18 @@ static void band_shows_what_is_given(void **state)
     (void)state;
     e->rows.transfers[0].state = TRANSFER_SHARING;
     e->rows.transfers[0].limit_up = 1 << 20;
+    bob->map = mem_strdup("9000");
     for (uint32_t i = 0; i < 10; i++) {
         bob->given[i] = 1 + 10 * i;
         bob->rates_up[ROWS_RATES - 1 - i] = 1 << 20;
     }
     stage_post(&s, e);
     stage_post(&s, peers);
-    assert_int_equal(count_in(0, ROLE_OUT_TONE + 3), 7);
+    assert_int_equal(count_in(0, ROLE_FLASH), 1);
+    assert_in_range(count_in(0, people_role(&ui->main->people, "bob")),
+                    ui->main->map.cells / 4 - 2, ui->main->map.cells / 4 + 1);
     assert_true(stage_shows_at(&s, 120, 36, "410K"));
-    assert_true(stage_shows_at(&s, 120, 36, "┄┄┄┄   ┄ 1M"));
+    assert_true(stage_shows_at(&s, 120, 36, "1M/s ┄┄┄┄"));
     assert_true(stage_shows_at(&s, 120, 36, " 2M/s"));
 }
 
@@ -283,15 +285,18 @@ static void files_begin_with_the_newest(void **state)
 
 static void band_keeps_what_the_gone_gave(void **state)
 {
-    struct event *e = fixture_peers(0);
+    struct event *e = fixture_peers(0), *pieces = fixture_pieces(0);
 
     (void)state;
     for (size_t i = 0; i < e->rows.count; i++) {
         memset(e->rows.peers[i].rates_down, 0,
                sizeof(e->rows.peers[i].rates_down));
     }
+    pieces->pieces.senders = mem_strdup("9000 zoe\n");
+    stage_post(&s, pieces);
     stage_post(&s, e);
-    assert_true(stage_shows_at(&s, 120, 36, "████████████████████"));
+    assert_true(stage_shows_at(&s, 120, 36, "⣿⣿⣿⣿⣿⣿⣿⣿⣿⣿"));
+    assert_true(count_in(1, people_role(&ui->main->people, "zoe")) > 50);
 }
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)

@@ -129,7 +129,7 @@ static void assert_looks(struct event *e, const char *name)
     event_free(e);
 }
 
-/* A few pieces are bars of blocks with numbers; very many share cells. */
+/* A few pieces are large squares; very many share cells. */
 static void piecemap_looks_as_agreed(void **state)
 {
     (void)state;
@@ -209,7 +209,7 @@ static void piecemap_zooms_to_every_piece(void **state)
         assert_true(depth <= PIECEMAP_ZOOMS);
     }
     assert_int_equal(m.cells, m.count);
-    piecemap_describe(&m, &e->pieces, NULL, text, sizeof(text));
+    piecemap_describe(&m, &e->pieces, text, sizeof(text));
     assert_string_equal(text, "Piece 777,777: missing, rarest held by 3");
     while (depth-- > 0) {
         assert_true(piecemap_zoom_out(&m));
@@ -229,17 +229,18 @@ static void piecemap_describes_the_cursor(void **state)
 
     (void)state;
     free(draw(&m, e, 43, 9, GLYPH_FULL));
-    piecemap_describe(&m, &e->pieces, NULL, text, sizeof(text));
+    piecemap_describe(&m, &e->pieces, text, sizeof(text));
     assert_string_equal(text, "Piece 0: verified");
     piecemap_key(&m, KEY_GO_END);
-    piecemap_describe(&m, &e->pieces, NULL, text, sizeof(text));
+    piecemap_describe(&m, &e->pieces, text, sizeof(text));
     assert_string_equal(text,
                         "Piece 19: missing, nobody here holds what is missing");
     piecemap_key(&m, 'h');
-    piecemap_describe(&m, &e->pieces, NULL, text, sizeof(text));
+    piecemap_describe(&m, &e->pieces, text, sizeof(text));
     assert_string_equal(text, "Piece 18: missing, 18 is being checked");
-    piecemap_click(&m, 3 * m.cell_rows, 0);
-    piecemap_describe(&m, &e->pieces, NULL, text, sizeof(text));
+    piecemap_click(&m, 15 / (int)m.columns * m.pitch / 2,
+                   15 % (int)m.columns * m.pitch);
+    piecemap_describe(&m, &e->pieces, text, sizeof(text));
     assert_string_equal(text, "Piece 15: missing, 15 failed from grace");
     piecemap_click(&m, 100, 100);
     assert_int_equal(m.cursor, 15);

@@ -244,10 +244,14 @@ static void theme_look_peers_differ(void **state)
     (void)state;
     for (; style.colors < THEME_COLORS; style.colors++) {
         for (style.name = 0; style.name < THEME_NAMES; style.name++) {
-            for (char a = 'a'; a < 'a' + THEME_PEERS; a++) {
-                for (char b = 'a'; b < a; b++) {
-                    int x = theme_look(&style, theme_peer(a), ROLE_TEXT).color;
-                    int y = theme_look(&style, theme_peer(b), ROLE_TEXT).color;
+            for (int a = 0; a < THEME_MAIN_HUES; a++) {
+                for (int b = 0; b < a; b++) {
+                    int x =
+                        theme_look(&style, theme_tone(a, TONE_FULL), ROLE_TEXT)
+                            .color;
+                    int y =
+                        theme_look(&style, theme_tone(b, TONE_FULL), ROLE_TEXT)
+                            .color;
 
                     assert_int_not_equal(x, y);
                     if (style.colors == THEME_256) {

@@ -19,6 +19,7 @@
 #include "util/units.h"
 
 enum {
+    PIECES_TALL = 12,           /* rows from which one is kept for a note */
     PIECES_TODAY_S = 18 * 3600, /* for so long a time of day says when */
 };
 
@@ -248,6 +249,20 @@ static void say_note(const struct ui *ui, int room, char *out, size_t size)
     }
 }
 
+/* Drop the advice, and then the details, so that the map keeps its rows. */
+static void shorten_reason(char *text, int room)
+{
+    static const char *const ends[] = {"; ", ", "};
+
+    for (size_t i = 0; i < 2 && cell_width(text) > room; i++) {
+        char *end = strstr(text, ends[i]);
+
+        if (end != NULL) {
+            *end = '\0';
+        }
+    }
+}
+
 /* Under the map: the legend, and the cell at the cursor or a note. */
 static void draw_with_note(struct ui *ui, bool focused, struct canvas *c)
 {
@@ -263,12 +278,19 @@ static void draw_with_note(struct ui *ui, bool focused, struct canvas *c)
     int rows;
 
     say_note(ui, c->width, text, sizeof(text));
+    if (reason_of(item) != NULL && !has_stopped) {
+        shorten_reason(text, c->width);
+    }
     rows = focused ? 1 : draw_wrapped_lines(c->width, text);
+    if (rows == 0 && c->height >= PIECES_TALL) {
+        rows = 1; /* so that a note does not reshape the grid */
+    }
     rows = rows < most ? rows : most;
     map = canvas_inside(c, 0, 0, c->width, c->height - rows - legend);
     main_pieces_strip(ui, &map);
     if (legend > 0 && map.height > 0 && main_state_pieces(ui) != NULL) {
-        piecemap_legend(&ui->main->map, c, 0, map.height);
+        piecemap_legend(&ui->main->map, c, 0,
+                        map.height + (text[0] == '\0' && !focused ? rows : 0));
     }
     if (focused) {
         piecemap_describe(&ui->main->map, main_state_pieces(ui), text,

@@ -27,7 +27,7 @@ static const uint32_t characters[GLYPH_COUNT][GLYPH_TIERS] = {
     [GLYPH_HEAVY] = {0x2501, 0x2550, '='},
     [GLYPH_THUMB] = {0x2503, 0x2588, '#'},
     [GLYPH_NONE] = {0x00b7, 0x00b7, '.'},
-    [GLYPH_LIGHT] = {0x25ab, 0x2592, ':'},
+    [GLYPH_LIGHT] = {0x25aa, 0x2592, ':'},
     [GLYPH_MEDIUM] = {0x25aa, 0x2593, '='},
     [GLYPH_BLOCK] = {0x25a0, 0x2588, '#'},
     [GLYPH_UNAVAILABLE] = {0x2717, '-', '-'},

@@ -49,25 +49,28 @@ static const unsigned short entries[ROLE_COUNT][PALETTES] = {
     [ROLE_CODE] =         {OWN|R, 0,     0,     16,    16,    16,    16},
 };
 
+/* The palette has no dark shades of most hues, so on a dark background the
+ * faint tone is the half one, dimmed. */
 static const struct hue {
     unsigned short few, few_light;
-    unsigned char either[TONES], dark[TONES], light[TONES];
+    unsigned char either[2], dark[2]; /* half and full */
+    unsigned char light[TONES];
 } hues[THEME_HUES] = {
-    {6,   4, { 24,  25,  32}, { 24,  32,  75}, {153, 111,  26}}, /* blue */
-    {4,   6, { 54,  61,  63}, { 54,  98, 135}, {189, 141,  93}}, /* violet */
-    {2,   2, { 23,  30,  37}, { 23,  36,  86}, {152,  73,  30}}, /* mint */
-    {5,   5, { 53, 126, 162}, { 53, 132, 168}, {225, 175,  89}}, /* rose */
-    {3,   3, { 58,  64, 106}, { 58, 106, 149}, {187, 143, 100}}, /* lime */
-    {1,   1, { 95, 131, 137}, { 94, 137, 173}, {181, 137,  52}}, /* copper */
-    {6,   4, { 96, 133, 170}, { 96, 176, 219}, {219, 213, 164}}, /* pink */
-    {4,   6, { 22,  28,  34}, { 22,  28,  40}, {157,  77,  28}}, /* green */
-    {2,   2, { 94, 136, 178}, {101, 144, 223}, {223, 215, 166}}, /* sand */
-    {5,   5, { 60, 103, 104}, { 60, 103, 147}, {146, 103,  18}}, /* lavender */
-    {3,   3, { 59,  66,  73}, { 23,  30,  37}, {159,  81,  38}}, /* teal */
-    {1,   1, { 90,  92, 129}, { 90, 127, 201}, {224, 217, 168}}, /* magenta */
-    {6,   4, { 24,  25,  32}, { 24,  31,  38}, {153, 110,  31}}, /* in */
-    {5,   5, { 94, 130, 166}, {130, 172, 208}, {223, 215, 172}}, /* out */
-    {OWN, 0, {241, 243, 245}, {239, 241, 244}, {251, 249, 246}}, /* grey */
+    {6,   4, { 32,  39}, { 68,  75}, {153, 111,  32}}, /* blue */
+    {1,   1, {137, 173}, {137, 173}, {181, 138,  52}}, /* copper */
+    {4,   6, {132, 162}, {132, 168}, {225, 175,  89}}, /* rose */
+    {2,   2, { 30,  37}, { 72,  86}, {158, 115,  36}}, /* mint */
+    {3,   3, { 64, 106}, {107, 149}, {187, 143, 100}}, /* lime */
+    {5,   5, { 61,  99}, { 97, 135}, {189, 141,  93}}, /* violet */
+    {6,   4, {133, 170}, {176, 219}, {219, 213, 164}}, /* pink */
+    {1,   1, { 28,  34}, { 28,  40}, {157,  77,  28}}, /* green */
+    {4,   6, {136, 178}, {144, 223}, {223, 215, 166}}, /* sand */
+    {2,   2, { 60, 103}, {103, 147}, {146, 103,  18}}, /* lavender */
+    {3,   3, { 66,  73}, { 30,  37}, {152,  66,  23}}, /* teal */
+    {5,   5, { 91, 129}, {127, 201}, {224, 217, 168}}, /* magenta */
+    {6,   4, { 25,  32}, { 31,  38}, {153, 110,  31}}, /* in */
+    {5,   5, {130, 166}, {172, 208}, {223, 215, 172}}, /* out */
+    {OWN, 0, {243, 246}, {242, 246}, {251, 249, 245}}, /* grey */
 };
 /* clang-format on */
 
@@ -107,10 +110,11 @@ static unsigned entry_of(enum theme_role role, enum theme_palette palette)
     if (palette == FEW_LIGHT) {
         return hue->few_light;
     }
-    if (palette == EITHER) {
-        return hue->either[tone];
+    if (palette == LIGHT) {
+        return hue->light[tone];
     }
-    return palette == LIGHT ? hue->light[tone] : hue->dark[tone];
+    return (palette == EITHER ? hue->either : hue->dark)[tone == TONE_FULL] |
+           (tone == TONE_FAINT ? D : 0U);
 }
 
 static short color_of(enum theme_role role, enum theme_palette palette)

@@ -85,7 +85,7 @@ static void draw_scroll_bar(const struct table *t, struct canvas *c, int x)
                 ? 0
                 : 1 + (int)((int64_t)(rows - size - 1) * t->list.top / hidden);
     for (int i = first; i < first + size; i++) {
-        canvas_sign(c, x, t->y - c->y + i, GLYPH_THUMB, ROLE_TEXT);
+        canvas_sign(c, x, t->y - c->y + i, GLYPH_THUMB, ROLE_FRAME);
     }
 }
 

@@ -27,6 +27,7 @@ enum {
     MAIN_SIDE = 18,         /* columns of groups and people, */
     MAIN_SIDE_WIDE = 25,    /* and on a wide screen */
     MAIN_PEOPLE_FROM = 3,   /* rows that the people need, with their title */
+    MAIN_PEOPLE_FEW = 5,    /* more of them take no rows from the pieces */
     MAIN_BAND_PERCENT = 50, /* of the rows are for pieces and peers, */
     MAIN_BAND_SPARE = 66,   /* or up to so many that the lists leave empty */
     MAIN_REST_PERCENT = 30, /* the first of these at rest, */
@@ -270,7 +271,9 @@ static void draw_side(struct ui *ui, struct canvas *c, int width, int end)
 static int spare_rows(const struct ui *ui, const struct canvas *c)
 {
     const struct table *t = ui->main->t.table;
-    int side = t[MAIN_GROUPS].count + t[MAIN_PEOPLE].count + 1;
+    int people = t[MAIN_PEOPLE].count;
+    int side = t[MAIN_GROUPS].count + 1 +
+               (people < MAIN_PEOPLE_FEW ? people : MAIN_PEOPLE_FEW);
     int files = main_state_count(ui) < (size_t)c->height
                     ? (int)main_state_count(ui) + 1
                     : c->height;

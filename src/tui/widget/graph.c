@@ -19,7 +19,7 @@ struct plot {
     struct canvas *c;
     int width, height;
     uint64_t scale;
-    int area[GRAPH_LAYERS];   /* dots of each layer */
+    int area[GRAPH_LAYERS];   /* cells of each layer */
     int middle[GRAPH_LAYERS]; /* its row, from below, where it was seen last */
 };
 
@@ -76,7 +76,7 @@ static int level_of(uint64_t value, uint64_t scale, int steps)
 }
 
 /* The upper edge of each layer in a column of dots; returns the highest. */
-static int find_edges(struct plot *p, int x, int *edges)
+static int find_edges(const struct plot *p, int x, int *edges)
 {
     uint64_t sum = 0;
     int below = 0;
@@ -84,10 +84,6 @@ static int find_edges(struct plot *p, int x, int *edges)
     for (int i = 0; i < p->g->layer_count; i++) {
         sum += rate_at(p, i, x);
         edges[i] = level_of(sum, p->scale, p->height * GRAPH_DOTS);
-        if (edges[i] > below) {
-            p->area[i] += edges[i] - below;
-            p->middle[i] = (below + edges[i]) / 2 / GRAPH_DOTS;
-        }
         below = edges[i];
     }
     return below;
@@ -113,23 +109,39 @@ static uint32_t dots_character(const struct canvas *c, int left, int right)
     return 0x2800U | bits[0][left] | bits[1][right];
 }
 
-/* A cell has one colour: that of the layer in the middle of its dots. */
+/* A cell has one colour: that of the layer with most of its dots. */
+static int main_layer(const struct plot *p, const int *edges, int low)
+{
+    int best = 0, most = 0, below = 0;
+
+    for (int i = 0; i < p->g->layer_count; i++) {
+        const int dots = dots_in_cell(edges[i] - low) - below;
+
+        if (dots >= most) {
+            best = i;
+            most = dots;
+        }
+        below += dots;
+    }
+    return best;
+}
+
 static void draw_column(struct plot *p, int x)
 {
-    int edges[2][GRAPH_LAYERS] = {{0}}, layer = 0, y = p->height - 1;
+    int edges[2][GRAPH_LAYERS] = {{0}}, y = p->height - 1;
     const int left = find_edges(p, 2 * x, edges[0]);
     const int right = find_edges(p, 2 * x + 1, edges[1]);
-    const int top = left > right ? left : right;
+    const int top = left > right ? left : right, *higher = edges[right >= left];
 
     canvas_put(p->c, x, y, dots_character(p->c, 1, 1), ROLE_RULE);
     for (int low = 0; low < top; low += GRAPH_DOTS, y--) {
-        const struct graph_layer *l;
+        const int layer = main_layer(p, higher, low);
+        const struct graph_layer *l = &p->g->layers[layer];
 
-        while (edges[right >= left][layer] <=
-               low + dots_in_cell(top - low) / 2) {
-            layer++;
-        }
-        l = &p->g->layers[layer];
+        p->area[layer]++;
+        p->middle[layer] =
+            ((layer > 0 ? higher[layer - 1] : 0) + higher[layer]) / 2 /
+            GRAPH_DOTS;
         canvas_put(p->c, x, y,
                    l->initial != 0
                        ? (uint8_t)l->initial
