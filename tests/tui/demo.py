@@ -89,7 +89,7 @@ def main():
               'nobody is asked about a download that is played')
         screen = stage.screen('viewer', (80, 24),
                               ('--config', lab.config, '--demo', hurried(lab)))
-        screen.wait('holiday films', 'Norway.mkv .*% +↓', 'a-z from that peer')
+        screen.wait('holiday films', 'Norway.mkv .*% +↓', r'■ alice \d+%')
         for key, sight in (('2', 'Active'), ('3', 'All groups'),
                            ('4', '━ Trackers'), ('5', '━ Log'), ('1', 'Pieces')):
             screen.keys(key)
@@ -98,7 +98,7 @@ def main():
         screen.wait('Norway.mkv .*✓')
         print('ok: the download goes to its end')
         screen.wait('Winter.* update: ')
-        screen.wait('≡≡≡', 'MiB reused')
+        screen.wait('■ reused', 'MiB reused')
         print('ok: an update is offered, and reuses the old version')
         screen.keys('c')
         screen.wait('Cancel')

@@ -68,8 +68,8 @@ def download(alice, bob):
 def holders(screen, count):
     """How many have the file; there is no room for that at 40 columns."""
     if screen.size[0] >= 80:
-        screen.wait(r'1 has it too|Up to date +● \w+ +● \w+' if count == 2
-                    else r'nobody else online|Up to date +● you *\n')
+        screen.wait(r'1 has it too|Has it +● \w+ +● \w+' if count == 2
+                    else r'nobody else online|Has it +● you *│')
 
 
 def pause_stop_leave(alice, bob):

@@ -39,7 +39,7 @@ def main() -> None:
         screen.wait(wrapped(AWAY))
         screen.keys('d')
         screen.wait(r'a\.bin .* waiting', wrapped(AWAY + '; ' + NEXT))
-        screen.wait(r'(?m)^ [^│\n]*reached +│')  # the pane has all of it, too
+        screen.wait(r'(?m)^│ [^│\n]*reached +│')  # the pane has all of it, too
         print(screen.text())
         check('network' not in screen.text(), "bob's network is not blamed")
         alice.start()

@@ -11,7 +11,7 @@ from clientlib import check
 
 NUMBERS = r'\d{5}(?: +\d{5}){4}'
 WORDS = r'(?:(?:[b-z][aiou]){2}[b-z] ){4}(?:[b-z][aiou]){2}[b-z]'
-HERE = r'✓ *(↑|[│┃]?$)'  # and offered
+HERE = r'✓ *(↑|[│┃█]?$)'  # and offered
 NOT_HERE = r'(·|  [\d.]+[KMG]?$)'  # a small screen has its size instead
 HOME = r'━ Files|\A.* ▼ '
 ONLINE = r'\A.* ●\n'
@@ -21,7 +21,7 @@ KEY_IGNORED_S = 10
 
 def owns(group):
     """It is chosen, all is well with it, and it is mine."""
-    return '(?s)▌%s +│.* you +owner' % group
+    return '(?s)▌%s +[│┃].* you +owner' % group
 
 
 def paste(screen, text, as_typed=False):

@@ -33,7 +33,7 @@ def main() -> None:
         steps.paste(ben, wait_for(lambda: stage.tmux('show-buffer', check=False), 'the message'))
         ben.wait('They share 30 files', steps.WORDS)
         ben.keys('F2')
-        ben.wait('↓ auto-download.* 30 files', 'Up to date +● ann +● you')
+        ben.wait('↓ auto-download.* 30 files', 'Has it +● ann +● you')
         ann.wait('ben joined')
         ann.keys('Enter')
         ann.wait(steps.row('album/', '↑ auto'))
@@ -43,7 +43,7 @@ def main() -> None:
         for screen in ann, ben:
             screen.wait('Last changes', 'ann added 1 file', steps.row('album/', '2 +✓'))
         steps.quit_all(ben)
-        ann.wait('Up to date +● you +○ ben', 'Offline +○ ben')
+        ann.wait('Has it +● you +○ ben', 'Offline +○ ben')
         ann.keys('5')
         log = ann.wait('litter such as .DS_Store, 2 in all')
         check('--all' not in log, 'the log names no option')

@@ -19,7 +19,7 @@ def limit_and_look(alice, bob, width):
     wait_for(lambda: 0.9 < rates([bob], 1)[0]['bob:film'] / M < 1.1, '1 MiB/s')
     if width < 60:  # the graph has room only alone
         alice.keys('Tab', 'Tab')
-    alice.wait('┄┄┄.* 1M', '[▁-█]')
+    alice.wait('1M/s ┄┄┄', '⣿')
     if width < 60:
         alice.keys('BTab', 'BTab')
 

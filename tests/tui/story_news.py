@@ -26,7 +26,7 @@ def story(lab, alice, screen):
     screen.keys('1', 'C')
     screen.wait('Nothing is new')
     screen.type(':list_files choir\n')
-    screen.wait('Files choir', 'Up to date +● alice')
+    screen.wait('Files choir', 'Has it +● alice')
     alice.do('share %s choir' % clientlib.make_file(lab.path('bass.flac'), 99))
     clientlib.check('nobody online' not in screen.wait('● bass.flac'),
                     'who has just shared a file has it')

@@ -38,15 +38,15 @@ def loads(giver, taker):
     taker.wait(r'↓ %s +club .* [1-9][0-9]*%% ' % FILE)
     giver.wait('Active 0 in, 1 out', FILE + ' .* to guest')
     giver.keys('1')
-    giver.wait('a guest .* [1-9][0-9.]*K +[1-9][0-9.]*[KM]')
+    giver.wait('guest +[0-9]+% ━+ [1-9][0-9.]*K +[1-9][0-9.]*[KM]')
     giver.keys('2')
     print('ok: the giver sees who takes')
 
 
 def look_and_pause(giver, taker):
     taker.keys('Enter')
-    text = taker.wait('━ Pieces', 'a owner .* 100%', 'now .* average',
-                      '[0-9]+ of [0-9]+ +a owner')
+    text = taker.wait('━ Pieces', '│ owner .* 100%', 'now .* average',
+                      '[0-9]+ of [0-9]+ +owner')
     check('Load' in text and 'o Other view' in text,
           'the taker sees pieces, peers and what arrives')
     taker.keys('o')
@@ -56,7 +56,7 @@ def look_and_pause(giver, taker):
     giver.wait('No transfers')
     print('ok: the taker paused')
     taker.keys('p')
-    taker.wait('of 16 MiB +[0-9]+ [a-z]+ left', 'a owner')
+    taker.wait('of 16 MiB +[0-9]+ [a-z]+ left', '│ owner')
     print('ok: and goes on')
 
 

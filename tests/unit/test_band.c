@@ -84,15 +84,15 @@ static int count_in(int side, enum theme_role role)
 static void band_closes_after_the_last_byte(void **state)
 {
     (void)state;
-    assert_int_equal(files_in_sight(120, 36), 10); /* the list is short */
-    assert_int_equal(files_in_sight(80, 20), 8);
+    assert_int_equal(files_in_sight(120, 36), 9); /* the list is short */
+    assert_int_equal(files_in_sight(80, 20), 5);
     assert_int_equal(files_in_sight(40, 12), 6);
     stage_post(&s, at_rest());
     pass(5500);
     assert_true(band_is_open(ui));
     pass(500);
-    assert_int_equal(files_in_sight(120, 36), 10);
-    assert_int_equal(files_in_sight(80, 20), 14);
+    assert_int_equal(files_in_sight(120, 36), 16);
+    assert_int_equal(files_in_sight(80, 20), 8);
     assert_int_equal(files_in_sight(40, 12), 9);
     assert_int_equal(band_due_ms(ui), -1);
 }
@@ -261,9 +261,9 @@ static void files_scroll_back_when_there_is_room(void **state)
 {
     (void)state;
     stage_key(&s, 'G');
-    assert_true(stage_shows_at(&s, 80, 16, "nobody online┃"));
-    assert_int_equal(ui->main->t.table[MAIN_FILES].list.top, 2);
-    assert_false(stage_shows(&s, "┃"));
+    assert_true(stage_shows_at(&s, 80, 16, "nobody online█"));
+    assert_int_equal(ui->main->t.table[MAIN_FILES].list.top, 3);
+    assert_false(stage_shows(&s, "█"));
     assert_int_equal(ui->main->t.table[MAIN_FILES].list.top, 0);
 }
 

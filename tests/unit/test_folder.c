@@ -193,7 +193,7 @@ static void look_scrolls_and_leads_to_details(void **state)
     stage_key(&s, KEY_RETURN);
     stage_post(&s, look_of("notes.txt"));
     assert_false(stage_shows(&s, "The end"));
-    assert_true(stage_shows(&s, "\n↓ "));
+    assert_true(stage_shows(&s, "\n│↓ "));
     stage_key(&s, KEY_TAB);
     stage_key(&s, KEY_GO_END);
     assert_true(stage_shows(&s, "The end"));
@@ -268,7 +268,7 @@ static void look_draws_photos_and_steps_to_the_next(void **state)
     answer_binary("raw/Day 1.jpg", 0, NULL);
     stage_assert_size(&s, "photo", 80, 24);
     assert_int_equal(cells_at(&s.cells, 54, 2)->upper.red, 255);
-    assert_int_equal(cells_at(&s.cells, 54, 21)->lower.blue, 255);
+    assert_int_equal(cells_at(&s.cells, 54, 20)->lower.blue, 255);
     stage_key(&s, 'z');
     assert_false(stage_shows(&s, "Day 2"));
     stage_key(&s, KEY_ARROW_RIGHT);

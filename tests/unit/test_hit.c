@@ -177,7 +177,7 @@ static void click_chooses_row_and_pane(void **state)
 {
     (void)state;
     ui()->main->t.focus = MAIN_GROUPS;
-    click("b carol"); /* in the pane of peers */
+    click("2.2M"); /* in the pane of peers */
     assert_int_equal(ui()->main->t.focus, MAIN_PEERS);
     assert_int_equal(chosen_peer(), 'b');
     click("design-notes.pdf");
@@ -199,8 +199,8 @@ static void click_on_title_and_map(void **state)
     draw(80, 24);
     assert_true(find("Pieces", &x, &y));
     screen_click(stage.screen, &stage.cells, x + 2, y + 1, stage.now_ms);
-    /* The fourth cell begins with this piece. */
-    assert_int_equal(ui()->main->map.cursor, 3 * 1340 / (36 * 5));
+    /* The second square begins with this piece. */
+    assert_int_equal(ui()->main->map.cursor, 1340 / (18 * 8));
 }
 
 /* The second click on a row is Enter; a key between them makes two first. */
@@ -323,10 +323,10 @@ static void wheel_moves_list_under_pointer(void **state)
 {
     (void)state;
     ui()->main->t.focus = MAIN_FILES;
-    wheel("b carol", KEY_ARROW_DOWN);
+    wheel("2.2M", KEY_ARROW_DOWN);
     assert_int_equal(ui()->main->t.focus, MAIN_PEERS);
     assert_int_equal(chosen_peer(), 'd');
-    wheel("b carol", KEY_ARROW_UP);
+    wheel("2.2M", KEY_ARROW_UP);
     assert_int_equal(chosen_peer(), 'a');
 }
 

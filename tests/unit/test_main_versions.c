@@ -136,7 +136,7 @@ static void rest_shows_changes_and_people(void **state)
     main_state_choose_file(screen_ui(s.screen), "songs");
     screen_tick(s.screen, s.now_ms += 60000);
     assert_true(stage_shows(&s, "bob added 20 files"));
-    assert_true(stage_shows(&s, "Old or none  ● carol  ● erin"));
+    assert_true(stage_shows(&s, "Not yet  ● carol  ● erin"));
     stage_assert_size(&s, "rest", 80, 24);
     stage_close(&s);
 }
@@ -165,7 +165,7 @@ static void only_this_computer_is_behind(void **state)
     (void)state;
     open_items(&s, GLYPH_FULL);
     post_newer(&s, NULL);
-    assert_true(stage_shows(&s, "Old or none  ● this computer"));
+    assert_true(stage_shows(&s, "Not yet  ● you"));
     stage_close(&s);
 }
 
@@ -208,14 +208,14 @@ static void small_pieces_are_told_from_bytes(void **state)
 
     (void)state;
     stage_open(&s, GLYPH_FULL);
-    assert_false(stage_shows(&s, "of the pieces"));
     for (size_t i = 0; i < e->rows.count; i++) {
         e->rows.transfers[i].files = 2845;
         e->rows.transfers[i].piece_count = 3000;
         e->rows.transfers[i].pieces_have = 2700;
     }
     stage_post(&s, e);
-    assert_true(stage_shows(&s, "90% of the pieces, 62% of the bytes"));
+    assert_true(stage_shows(&s, "2,700 of 3,000"));
+    assert_true(stage_shows(&s, " 62% "));
     stage_close(&s);
 }
 

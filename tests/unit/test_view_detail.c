@@ -170,7 +170,9 @@ static void detail_view_turns_and_zooms(void **state)
     stage_key(&s, KEY_RETURN);
     assert_true(stage_shows(&s, "Pieces are shown by state, copies"));
     stage_key(&s, '+');
-    assert_true(stage_shows(&s, "pieces 0-166   cell: 1 piece"));
+    assert_true(stage_shows(&s, "pieces 0-222   cell: 1-2 pieces"));
+    stage_key(&s, '+');
+    assert_true(stage_shows(&s, "cell: 1 piece"));
     stage_key(&s, '+');
     assert_true(stage_shows(&s, "Every piece has a cell"));
     stage_key(&s, '-');
@@ -195,11 +197,11 @@ static void detail_view_sorts_and_drops_peers(void **state)
     open_view(&s, GLYPH_FULL);
     stage_key(&s, KEY_TAB);
     text = stage_draw(&s, 80, 24);
-    assert_true(strstr(text, "a bob") < strstr(text, "c dave"));
+    assert_true(strstr(text, "3.1M") < strstr(text, "614K"));
     free(text);
     stage_key(&s, '>');
     text = stage_draw(&s, 80, 24);
-    assert_true(strstr(text, "c dave") < strstr(text, "a bob"));
+    assert_true(strstr(text, "614K") < strstr(text, "3.1M"));
     free(text);
     assert_int_equal(
         cells_at(&s.cells, s.cells.cursor_x + 1, s.cells.cursor_y)->character,

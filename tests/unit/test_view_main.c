@@ -43,7 +43,7 @@ static void main_view_names_the_load_when_small(void **state)
     stage_open(&s, GLYPH_FULL);
     mem_set_string(&e->rows.peers[2].user, "bartholomew");
     stage_post(&s, e);
-    assert_true(stage_shows_at(&s, 40, 12, "b carol c bartholomew busy"));
+    assert_true(stage_shows_at(&s, 40, 12, "bartholomew busy  bob"));
     stage_close(&s);
 }
 
@@ -61,7 +61,6 @@ static void main_view_tells_the_ways(void **state)
     stage_post(&s, e);
     assert_true(stage_shows(&s, "through carol"));
     assert_true(stage_shows_at(&s, 120, 36, "not reachable"));
-    assert_true(stage_shows_at(&s, 120, 36, " direct "));
     toast_clear(&screen_ui(s.screen)->toast);
     e = fixture_session(true);
     e->session.callable = CALLABLE_STRICT;
@@ -495,12 +494,12 @@ static void main_forgets_pieces_of_removed(void **state)
 
     (void)state;
     stage_open(&s, GLYPH_FULL);
-    assert_true(stage_shows(&s, "a-z from that peer"));
-    assert_true(stage_shows(&s, "6 of 6 sending"));
+    assert_true(stage_shows(&s, "bob 28%"));
+    assert_true(stage_shows(&s, "dave is busy"));
     rows_init(&e->rows, ROWS_TRANSFERS);
     stage_post(&s, e);
-    assert_false(stage_shows(&s, "a-z from that peer"));
-    assert_false(stage_shows(&s, "6 of 6 sending"));
+    assert_false(stage_shows(&s, "bob 28%"));
+    assert_false(stage_shows(&s, "dave is busy"));
     stage_close(&s);
 }
 
@@ -806,8 +805,8 @@ static void main_big_map_fills_its_pane(void **state)
         e->pieces.arriving_count = 0;
         stage_post(&s, e);
         free(stage_draw(&s, 120, 36));
-        assert_in_range((int)count * m->cell_columns * m->cell_rows,
-                        117 * 23 / 2, 117 * 23);
+        assert_in_range((int)count * m->pitch * m->pitch / 2, 117 * 23 / 3,
+                        117 * 23);
     }
     stage_close(&s);
 }

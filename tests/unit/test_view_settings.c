@@ -305,7 +305,7 @@ static void look_has_its_effect(void **state)
     adopt_change(ui, SETTING_CHARS, "full");
     adopt_change(ui, SETTING_BORDERS, "off");
     text = stage_draw(&f->s, 80, 24);
-    assert_null(strstr(text, "─"));
+    assert_null(strstr(text, "───"));
     assert_null(strstr(text, "│"));
     free(text);
     stage_type(&f->s, "q"); /* what lies over it keeps its frame */

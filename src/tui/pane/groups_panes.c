@@ -566,7 +566,7 @@ static void draw_seen(const struct spot *s)
     char ago[WORDING_MAX];
 
     canvas_sign(s->c, s->x, s->y, m->online ? GLYPH_LIT : GLYPH_UNLIT,
-                people_role(&s->ui->main->people, m->user));
+                main_state_person_role(s->ui, m->user));
     if (s->width < GROUPS_ONLINE) {
         return;
     }
@@ -610,8 +610,8 @@ static const struct column member_columns[] = {
     {"user", .look = {{2, COLUMNS_REST}, {2, COLUMNS_REST}}, draw_member},
     {"role", .look = {{1, 8}, {1, 10}}},
     {"online", .look = {{1, 12}, {1, 14}}, draw_seen},
-    {"since", .look = {{1, 11}, {1, 14}}},
-    {"key", .look = {{1, 7}, {1, 13}}, draw_key},
+    {"since", .look = {{1, 10}, {1, 13}}},
+    {"key", .look = {{1, 6}, {1, 12}}, draw_key},
     {NULL},
 };
 

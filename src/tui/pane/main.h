@@ -62,6 +62,9 @@ void main_peers_draw_took(const struct spot *s);
 void main_peers_graph(const struct ui *ui, const struct row_transfer *t,
                       struct canvas *c);
 
+/* Why the transfer is slow, if the status line is free to say it; or NULL. */
+const char *main_pieces_status(const struct ui *ui);
+
 /* The map alone, from edge to edge. */
 void main_pieces_strip(struct ui *ui, struct canvas *c);
 

@@ -207,7 +207,7 @@ static void draw_here(const struct spot *s)
     const struct main_item *item = item_at(s);
     enum transfer_state state = main_item_state(item);
     int percent = main_item_percent(item), rest = s->c->width - s->x;
-    int bar = s->width > FILES_BAR && !is_heard(s->ui) ? FILES_BAR : 0;
+    int bar = is_heard(s->ui) ? 0 : s->width - 5;
     bool loads = state == TRANSFER_LOADING;
 
     if (is_nobodys(s->ui, item)) {
@@ -443,6 +443,31 @@ static void fit_column(const struct ui *ui, struct column *a, int look,
     }
 }
 
+/* A narrow list has short bars during a download, if its names leave room. */
+static void fit_bar(const struct ui *ui, struct columns *k, struct column *all,
+                    int room, int lines)
+{
+    const struct table *t = &ui->main->t.table[MAIN_FILES];
+    int spare = FILES_BAR + 1;
+    bool loads = false;
+
+    for (int y = 0; y < lines; y++) {
+        const struct main_item *item = t->rows[t->list.top + y];
+        const int name = cell_width(item->name) + 1;
+        const int left = k->width[0] - (name > k->least ? name : k->least);
+
+        loads |= main_item_state(item) == TRANSFER_LOADING;
+        spare = left < spare ? left : spare;
+    }
+    for (; all->key != NULL && loads && spare > FILES_BAR / 2; all++) {
+        if (all->draw == draw_here && all->look[k->look].width < FILES_BAR) {
+            all->look[k->look].width =
+                (short)(all->look[k->look].width + spare);
+            columns_place(k, room);
+        }
+    }
+}
+
 static void draw_way_back(const struct ui *ui, struct canvas *c, int y)
 {
     const struct main_folder *f = &ui->main->folder;
@@ -568,6 +593,7 @@ void main_files_draw(struct ui *ui, int pane, struct canvas *c)
     }
     columns_place(&k, c->width - 1);
     if (top > 0) {
+        fit_bar(ui, &k, fitted, c->width - 1, lines);
         columns_draw_titles(&k, c, ROLE_FRAME);
     }
     draw_rows(ui, &k, &rows, lines);

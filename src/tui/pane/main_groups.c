@@ -239,7 +239,7 @@ static void draw_person(struct ui *ui, struct canvas *c, int y,
         p = (struct phrase){0};
     }
     canvas_sign(c, 1, y, is_online(m) ? GLYPH_LIT : GLYPH_UNLIT,
-                people_role(&ui->main->people, m->user));
+                main_state_person_role(ui, m->user));
     draw_line(c, 3, y, is_online(m) ? ROLE_TEXT : ROLE_FRAME, name, &p);
 }
 

@@ -66,8 +66,8 @@ static bool stands(const struct ui *ui, const struct row_member *m,
 static int draw_standing(const struct ui *ui, const struct rows *members,
                          enum standing standing, struct canvas *c)
 {
-    static const char *const titles[] = {NC_("member", "Up to date"),
-                                         NC_("member", "Old or none"),
+    static const char *const titles[] = {NC_("member", "Has it"),
+                                         NC_("member", "Not yet"),
                                          NC_("member", "Offline")};
     int left = 0, x, y = 0;
 
@@ -85,12 +85,14 @@ static int draw_standing(const struct ui *ui, const struct rows *members,
         if (m->user == NULL || !stands(ui, m, standing)) {
             continue;
         }
-        phrase_sign(&p, people_role(&ui->main->people, m->user),
+        phrase_sign(&p, main_state_person_role(ui, m->user),
                     m->online ? GLYPH_LIT : GLYPH_UNLIT);
         phrase_add(&p, ROLE_TEXT, " %s",
                    !text_equal(m->user, model_user(&ui->model)) ? m->user
-                   : standing == IS_BEHIND ? _("this computer")
-                                           : _("you"));
+                   : standing == IS_BEHIND &&
+                           ui->main->band.item->file->own_holders != NULL
+                       ? _("this computer")
+                       : _("you"));
         if (standing == IS_OFF && m->seen > 0) {
             age_note(ui, c, m->seen);
         }
@@ -132,7 +134,8 @@ static int draw_holders(const struct ui *ui, const struct phrase *summary,
     height = c->height - (item->file->own_holders != NULL);
     for (enum standing s = HAS_IT; s < STANDINGS; s++) {
         struct canvas rows = canvas_inside(c, 0, y, c->width,
-                                           (height - y) / (int)(STANDINGS - s));
+                                           (height - y + (int)(IS_OFF - s)) /
+                                               (int)(STANDINGS - s));
 
         y += draw_standing(ui, members, s, &rows);
     }

@@ -4,6 +4,7 @@
 #include "tui/pane/item_draw.h"
 #include "tui/pane/main.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -54,18 +55,22 @@ void main_peers_describe(const struct ui *ui, int pane, struct pane_title *t)
     const struct rows *r = main_state_peers(ui);
     bool giving = band_is_giving(ui);
     unsigned busy = 0, overloaded = 0;
+    const char *name = NULL;
 
     (void)pane;
     for (size_t i = 0; i < r->count; i++) {
         busy += (giving ? r->peers[i].rate_up : r->peers[i].rate_down) > 0;
-        overloaded += r->peers[i].load >= WORDING_BUSY;
+        if (r->peers[i].load >= WORDING_BUSY) {
+            overloaded++;
+            name = r->peers[i].user;
+        }
     }
-    if (overloaded > 0) {
+    if (overloaded == 1 && name != NULL && cell_width(name) <= PEERS_NAME) {
+        phrase_add(&t->figures, ROLE_BUSY, _("%s is busy"), name);
+    } else if (overloaded > 0) {
         phrase_add(&t->figures, ROLE_BUSY,
                    ngettext("%u busy", "%u busy", overloaded), overloaded);
-        phrase_add(&t->figures, ROLE_FRAME, "  ");
-    }
-    if (giving && busy > 0) {
+    } else if (giving && busy > 0) {
         snprintf(t->right, sizeof(t->right),
                  ngettext("%u downloading", "%u downloading", busy), busy);
     } else if (!giving && r->count > 0 && band_is_open(ui)) {
@@ -169,13 +174,13 @@ void main_peers_draw_who(const struct spot *s)
     const int x = people_need_initials(people, s->c) ? 2 : 0;
 
     if (x > 0 && who != NULL) {
-        canvas_put(s->c, s->x, s->y, (uint8_t)who->initial, role);
+        canvas_put(s->c, s->x, s->y, (uint32_t)toupper(who->initial), role);
     }
     draw_name(s->c, s->x + x, s->y, s->width - x - 1, role,
               p->user != NULL ? p->user : p->address);
 }
 
-/* Grey, so that it does not read as the progress of the download. */
+/* Uncoloured, so that it does not read as the progress of the download. */
 void main_peers_draw_load(const struct spot *s)
 {
     const struct row_peer *p = s->row;
@@ -187,11 +192,10 @@ void main_peers_draw_load(const struct spot *s)
         columns_put(s, ROLE_FRAME, "-");
         return;
     }
-    draw_bar_in(s->c, s->x, s->y, meter, load,
-                is_busy ? ROLE_BUSY : ROLE_FRAME);
+    draw_bar_in(s->c, s->x, s->y, meter, load, is_busy ? ROLE_BUSY : ROLE_TEXT);
     draw_format(s->c, s->x + meter, s->y, PEERS_NUMBER,
                 is_busy ? ROLE_BUSY : ROLE_TEXT, "%4d%%%s", load,
-                is_busy ? "!" : "");
+                is_busy && !s->c->cells->has_tones ? "!" : "");
 }
 
 static void draw_load(const struct spot *s)
@@ -279,13 +283,13 @@ static void draw_soft(const struct spot *s)
 /* The second look is for a wide pane. */
 static const struct column givers[PEERS_COLUMNS] = {
     {"user", .look = {{1, 5}, {1, 6}}, main_peers_draw_who, N_("Peer")},
-    {"load", .look = {{0, 13}, {1, 16}}, draw_load},
+    {"load", .look = {{1, 12}, {1, 16}}, draw_load},
     {"pieces", .look = {{1, COLUMNS_REST}, {1, COLUMNS_REST}}, draw_strip},
     {"rate_down", .look = {{0, 6, true}, {0, 7, true}}, draw_rate,
      .arrow = GLYPH_DOWN, .goes = 4},
-    {"total_down", .look = {{0, 5, true}, {0, 6, true}}, main_peers_draw_gave,
+    {"total_down", .look = {{0, 6, true}, {0, 6, true}}, main_peers_draw_gave,
      .arrow = GLYPH_DOWN, .goes = 3},
-    {"total_up", .look = {{0, 5, true}, {0, 6, true}}, main_peers_draw_took,
+    {"total_up", .look = {{0, 6, true}, {0, 6, true}}, main_peers_draw_took,
      .arrow = GLYPH_UP, .goes = 2},
     {"rtt_ms", .look = {{0, 7, true}, {0, 7, true}}, draw_soft, .goes = 1},
     {NULL},
@@ -451,12 +455,30 @@ static void add_layers(const struct ui *ui, const struct canvas *c,
         layer_of(ui, c, others == 1 ? gone : NULL, rest);
 }
 
+/* The span doubles as the transfer gets older. */
+static int seconds_wanted(const struct ui *ui)
+{
+    const struct event_pieces *all = main_state_pieces(ui);
+    int age = all != NULL ? EVENT_HISTORY : 0, seconds = PEERS_SECONDS / 4;
+
+    while (age > 0 &&
+           (band_is_giving(ui) ? all->rates_up
+                               : all->rates_down)[EVENT_HISTORY - age] == 0) {
+        age--;
+    }
+    while (seconds < PEERS_SECONDS && age > seconds * 3 / 2) {
+        seconds *= 2;
+    }
+    return seconds;
+}
+
 /* A second is a whole number of dots, so that the picture moves on without
  * changing. */
 void main_peers_graph(const struct ui *ui, const struct row_transfer *t,
                       struct canvas *c)
 {
-    const int dots = 2 * (c->width - GRAPH_MARGIN);
+    const int dots = 2 * (c->width - GRAPH_MARGIN),
+              seconds = seconds_wanted(ui);
     uint32_t rest[ROWS_RATES] = {0};
     char since[WORDING_MAX];
     struct graph g = {.past = PEERS_SINKS,
@@ -466,7 +488,7 @@ void main_peers_graph(const struct ui *ui, const struct row_transfer *t,
     if (dots < 2 || c->height < PEERS_GRAPH - 1) {
         return;
     }
-    g.count = g.past + dots / ((dots + PEERS_SECONDS - 1) / PEERS_SECONDS);
+    g.count = g.past + dots / ((dots + seconds - 1) / seconds);
     snprintf(since, sizeof(since), _("%d s ago"), g.count - g.past);
     add_layers(ui, c, &g, rest);
     graph_draw(&g, c);
@@ -507,7 +529,8 @@ void main_peers_draw(struct ui *ui, int pane, struct canvas *c)
                                           : draw_nobody(ui, &part);
     y = beside ? 0 : c->height - y > PEERS_GRAPH + 1 ? y + 1 : y;
     part = canvas_inside(c, x, y, c->width - x, c->height - y);
-    if (item->transfer->state != TRANSFER_PAUSED || band_is_open(ui)) {
+    if (ui->main->t.table[pane].count > 0 ||
+        (band_is_open(ui) && item->transfer->total_down > 0)) {
         main_peers_graph(ui, item->transfer, &part);
     }
 }

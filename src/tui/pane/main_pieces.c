@@ -16,10 +16,10 @@
 #include "tui/ui/version.h"
 #include "tui/ui/wording.h"
 #include "util/intl.h"
+#include "util/mem.h"
 #include "util/units.h"
 
 enum {
-    PIECES_TALL = 12,           /* rows from which one is kept for a note */
     PIECES_TODAY_S = 18 * 3600, /* for so long a time of day says when */
 };
 
@@ -136,7 +136,7 @@ void main_pieces_describe(const struct ui *ui, int pane, struct pane_title *t)
     const struct main_item *item = v->band.item;
     const bool is_listed =
         !v->t.alone && item == main_state_item(ui) && !main_state_is_inside(ui);
-    char took[WORDING_MAX], rate[UNITS_TEXT];
+    char text[WORDING_MAX], rate[UNITS_TEXT];
 
     (void)pane;
     if (item == NULL) {
@@ -149,24 +149,30 @@ void main_pieces_describe(const struct ui *ui, int pane, struct pane_title *t)
     if (v->t.alone || item != main_state_item(ui)) {
         snprintf(t->more, sizeof(t->more), "%s", item->name);
     }
-    if (item->transfer == NULL || v->map.style.takers != NULL) {
+    if (item->transfer == NULL && main_item_have(item) == 0) {
+        snprintf(t->right, sizeof(t->right), _("%s of %s"), "0",
+                 units_count(main_item_pieces(item), text));
+    }
+    if (item->transfer == NULL ||
+        (band_is_giving(ui) && main_item_rate(item) > 0)) {
         return;
     }
     if (is_listed && item->transfer->state == TRANSFER_LOADING) {
-        say_count(item->transfer, !v->t.wide, &t->figures);
+        say_count(item->transfer, !v->t.wide && v->t.layout > LAYOUT_NARROW,
+                  &t->figures);
     } else if (!main_item_is_complete(item)) {
         say_progress(item, v->t.alone, &t->figures);
     } else {
         const int64_t ms = item->transfer->took_ms;
 
         say_done(ui, item, &t->figures);
-        if (v->t.wide) {
+        if (v->t.wide || item->transfer->is_original) {
             say_since(ui, item->transfer, &t->figures);
         }
         if (v->t.wide && ms >= 1000 && item->transfer->reused == 0) {
             phrase_add(
                 &t->figures, ROLE_FRAME, ": %s, %s",
-                wording_time_left(ms / 1000, took),
+                wording_time_left(ms / 1000, text),
                 units_rate(item->transfer->size * 1000 / (uint64_t)ms, rate));
         }
     }
@@ -214,14 +220,43 @@ static void draw_map(struct ui *ui, struct canvas *c)
                   MAIN_PIECES);
 }
 
+/* An item with all of its pieces, or none, needs no picture from the engine. */
+static void draw_uniform(uint32_t count, bool is_here, struct canvas *c)
+{
+    const struct event_pieces p = {count, .have = mem_alloc(count / 8 + 1)};
+    struct piecemap map = {.kind = GRID_STATE};
+
+    memset(p.have, is_here ? UINT8_MAX : 0, count / 8 + 1);
+    piecemap_draw(&map, &p, c, 0, false, MAIN_PIECES);
+    free(p.have);
+}
+
 void main_pieces_strip(struct ui *ui, struct canvas *c)
 {
+    const struct main_item *item = ui->main->band.item;
+    const int percent = main_item_percent(item);
+    const uint32_t room = (uint32_t)(c->width * c->height);
+
     if (main_state_pieces(ui) != NULL) {
         draw_map(ui, c);
+    } else if (percent == 0 || percent == 100) {
+        draw_uniform(grid_cell_count(main_item_pieces(item), room),
+                     percent == 100, c);
     } else {
-        draw_bar_in(c, 0, 0, c->width, main_item_percent(ui->main->band.item),
-                    ROLE_HAVE);
+        draw_bar_in(c, 0, 0, c->width, percent, ROLE_HAVE);
     }
+}
+
+const char *main_pieces_status(const struct ui *ui)
+{
+    const struct main_item *item = ui->main->band.item;
+
+    if (item == NULL || main_item_rate(item) == 0 ||
+        model_has_note(&ui->model) ||
+        model_concern(&ui->model) != CONCERN_NONE) {
+        return NULL;
+    }
+    return reason_of(item);
 }
 
 /* One more fact about the item, if there is any. */
@@ -231,7 +266,7 @@ static void say_note(const struct ui *ui, int room, char *out, size_t size)
     const struct row_transfer *t = item->transfer;
     char amount[UNITS_TEXT];
 
-    if (reason_of(item) != NULL) {
+    if (reason_of(item) != NULL && main_pieces_status(ui) == NULL) {
         wording_sentence(reason_of(item), out, size);
     } else if (t->reused > 0 &&
                (band_is_open(ui) || !main_item_is_complete(item))) {
@@ -246,20 +281,6 @@ static void say_note(const struct ui *ui, int room, char *out, size_t size)
 
         snprintf(out, size, "%s", path);
         free(path);
-    }
-}
-
-/* Drop the advice, and then the details, so that the map keeps its rows. */
-static void shorten_reason(char *text, int room)
-{
-    static const char *const ends[] = {"; ", ", "};
-
-    for (size_t i = 0; i < 2 && cell_width(text) > room; i++) {
-        char *end = strstr(text, ends[i]);
-
-        if (end != NULL) {
-            *end = '\0';
-        }
     }
 }
 
@@ -278,19 +299,12 @@ static void draw_with_note(struct ui *ui, bool focused, struct canvas *c)
     int rows;
 
     say_note(ui, c->width, text, sizeof(text));
-    if (reason_of(item) != NULL && !has_stopped) {
-        shorten_reason(text, c->width);
-    }
     rows = focused ? 1 : draw_wrapped_lines(c->width, text);
-    if (rows == 0 && c->height >= PIECES_TALL) {
-        rows = 1; /* so that a note does not reshape the grid */
-    }
     rows = rows < most ? rows : most;
     map = canvas_inside(c, 0, 0, c->width, c->height - rows - legend);
     main_pieces_strip(ui, &map);
     if (legend > 0 && map.height > 0 && main_state_pieces(ui) != NULL) {
-        piecemap_legend(&ui->main->map, c, 0,
-                        map.height + (text[0] == '\0' && !focused ? rows : 0));
+        piecemap_legend(&ui->main->map, c, 0, map.height);
     }
     if (focused) {
         piecemap_describe(&ui->main->map, main_state_pieces(ui), text,
@@ -303,15 +317,12 @@ static void draw_with_note(struct ui *ui, bool focused, struct canvas *c)
 }
 
 /* The empty grid of a file that is not here, and the key that fills it. */
-static void draw_absent(const struct ui *ui, struct canvas *c)
+static void draw_absent(struct ui *ui, struct canvas *c)
 {
-    const struct event_pieces none = {
-        .piece_count = main_item_pieces(ui->main->band.item)};
     struct canvas above = canvas_inside(c, 0, 0, c->width, c->height - 1);
-    struct piecemap map = {.kind = GRID_STATE};
     struct phrase state = {0};
 
-    piecemap_draw(&map, &none, &above, 0, false, MAIN_PIECES);
+    main_pieces_strip(ui, &above);
     main_pieces_summary(ui, false, &state);
     phrase_add(&state, ROLE_KEY, "  d");
     phrase_add(&state, ROLE_FRAME, " %s", _("Download"));

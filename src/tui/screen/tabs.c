@@ -12,7 +12,8 @@
 
 enum {
     TABS = VIEW_SETTINGS + 1,
-    TABS_HOST_FROM = 100, /* columns from which the tracker is named */
+    TABS_SPACED = TABS + 1, /* all are named, and two blanks apart */
+    TABS_HOST_FROM = 100,   /* columns from which the tracker is named */
 };
 
 static const char *const names[TABS] = {N_("Home"),   N_("Transfers"),
@@ -64,7 +65,9 @@ static int draw_tab(const struct ui *ui, struct canvas *c, int x, int tab,
         phrase_add(&p, here ? ROLE_TITLE : ROLE_TEXT, " %s", _(names[tab]));
     }
     add_mark(ui, tab, &p);
-    phrase_add(&p, here ? ROLE_TITLE : ROLE_TEXT, brackets ? "]" : " ");
+    if (here || named == TABS_SPACED || tab == TABS - 1) {
+        phrase_add(&p, here ? ROLE_TITLE : ROLE_TEXT, brackets ? "]" : " ");
+    }
     phrase_draw(&p, c, x, 0, p.width);
     canvas_ground(c, x, 0, here ? p.width : 0, ROLE_TAB);
     canvas_hit_key(c, x, 0, p.width, '1' + tab);
@@ -120,18 +123,13 @@ void tabs_draw(const struct ui *ui, struct canvas *c)
 {
     struct canvas unseen = canvas_inside(c, 0, 0, c->width, 0);
     struct phrase who = {0};
-    int named = TABS, end;
+    int named = TABS_SPACED, end;
 
     say_who(ui, true, &who);
     if (c->width < TABS_HOST_FROM ||
-        draw_tabs(ui, &unseen, TABS) + who.width >= c->width) {
+        draw_tabs(ui, &unseen, named) + who.width >= c->width) {
         who = (struct phrase){0};
         say_who(ui, false, &who);
-    }
-    if (draw_tabs(ui, &unseen, TABS) + who.width >= c->width &&
-        model_is_logged_in(&ui->model)) {
-        who = (struct phrase){0}; /* users know their own name */
-        panes_lamp(ui, false, &who);
     }
     while (named > 0 && draw_tabs(ui, &unseen, named) + who.width >= c->width) {
         named--;

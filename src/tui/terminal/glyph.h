@@ -32,8 +32,11 @@ enum glyph {
     GLYPH_ROUND_TOP_RIGHT,
     GLYPH_ROUND_BOTTOM_LEFT,
     GLYPH_ROUND_BOTTOM_RIGHT,
-    GLYPH_HEAVY_LEFT,
-    GLYPH_HEAVY_RIGHT,
+    GLYPH_HEAVY_TOP_LEFT, /* in the same order */
+    GLYPH_HEAVY_TOP_RIGHT,
+    GLYPH_HEAVY_BOTTOM_LEFT,
+    GLYPH_HEAVY_BOTTOM_RIGHT,
+    GLYPH_HEAVY_VERTICAL,
     GLYPH_HEAVY, /* the line of the pane in use */
     GLYPH_THUMB, /* of a scroll bar */
     GLYPH_NONE,  /* shades of a grid cell, from empty to full */

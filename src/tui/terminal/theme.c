@@ -42,7 +42,7 @@ static const unsigned short entries[ROLE_COUNT][PALETTES] = {
     [ROLE_BUSY] =         {OWN|B, 1|B,   1|B,   166|B, 214|B, 160|B, 214|B},
     [ROLE_RULE] =         {OWN|D, OWN|D, 0|D,   241,   239,   250,   246},
     [ROLE_EMPTY] =        {OWN|D, OWN|D, 0|D,   240|D, 236,   254,   238},
-    [ROLE_FLASH] =        {OWN|R, OWN|B, 0|B,   OWN,   231,   16,    231},
+    [ROLE_FLASH] =        {OWN|R, OWN|B, 0|B,   OWN,   231,   220,   231},
     [ROLE_ROW] =          {OWN,   OWN,   OWN,   OWN,   237,   253,   237},
     [ROLE_ROW_IDLE] =     {OWN,   OWN,   OWN,   OWN,   235,   255,   234},
     [ROLE_TAB] =          {OWN,   OWN,   OWN,   OWN,   24,    153,   19},
@@ -56,18 +56,18 @@ static const struct hue {
     unsigned char either[2], dark[2]; /* half and full */
     unsigned char light[TONES];
 } hues[THEME_HUES] = {
-    {6,   4, { 32,  39}, { 68,  75}, {153, 111,  32}}, /* blue */
+    {6,   4, { 25,  32}, { 67,  74}, {153, 111,  32}}, /* blue */
     {1,   1, {137, 173}, {137, 173}, {181, 138,  52}}, /* copper */
-    {4,   6, {132, 162}, {132, 168}, {225, 175,  89}}, /* rose */
-    {2,   2, { 30,  37}, { 72,  86}, {158, 115,  36}}, /* mint */
+    {4,   6, {132, 125}, {132, 168}, {225, 175,  89}}, /* rose */
+    {2,   2, { 30,  37}, { 72, 122}, {158, 115,  36}}, /* mint */
     {3,   3, { 64, 106}, {107, 149}, {187, 143, 100}}, /* lime */
-    {5,   5, { 61,  99}, { 97, 135}, {189, 141,  93}}, /* violet */
-    {6,   4, {133, 170}, {176, 219}, {219, 213, 164}}, /* pink */
-    {1,   1, { 28,  34}, { 28,  40}, {157,  77,  28}}, /* green */
+    {5,   5, { 61,  63}, { 97, 141}, {189, 141,  56}}, /* violet */
+    {6,   4, {133, 170}, {175, 218}, {219, 213, 164}}, /* pink */
+    {1,   1, { 28,  34}, { 65,  71}, {157,  77,  28}}, /* green */
     {4,   6, {136, 178}, {144, 223}, {223, 215, 166}}, /* sand */
-    {2,   2, { 60, 103}, {103, 147}, {146, 103,  18}}, /* lavender */
+    {2,   2, { 60, 103}, {103, 189}, {146, 103,  18}}, /* lavender */
     {3,   3, { 66,  73}, { 30,  37}, {152,  66,  23}}, /* teal */
-    {5,   5, { 91, 129}, {127, 201}, {224, 217, 168}}, /* magenta */
+    {5,   5, { 91, 129}, {133, 170}, {224, 217, 168}}, /* magenta */
     {6,   4, { 25,  32}, { 31,  38}, {153, 110,  31}}, /* in */
     {5,   5, {130, 166}, {172, 208}, {223, 215, 172}}, /* out */
     {OWN, 0, {243, 246}, {242, 246}, {251, 249, 245}}, /* grey */
@@ -105,7 +105,8 @@ static unsigned entry_of(enum theme_role role, enum theme_palette palette)
         return OWN;
     }
     if (palette == FEW) { /* only bold blue is readable on dark */
-        return hue->few == 4 ? hue->few | B : hue->few;
+        return hue->few == 4 ? hue->few | B
+                             : hue->few | (tone == TONE_FAINT ? D : 0U);
     }
     if (palette == FEW_LIGHT) {
         return hue->few_light;

@@ -697,6 +697,17 @@ const void *main_state_peer(const struct ui *ui, size_t n)
     return n < r->count ? &r->peers[n] : NULL;
 }
 
+enum theme_role main_state_person_role(const struct ui *ui, const char *name)
+{
+    const struct people *people = &ui->main->people;
+
+    if (text_equal(name, model_user(&ui->model)) &&
+        people_find(people, name) == NULL) {
+        return ROLE_TEXT;
+    }
+    return people_role(people, name);
+}
+
 char *main_state_peer_key(const void *row)
 {
     const struct row_peer *p = row;

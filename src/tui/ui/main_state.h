@@ -168,6 +168,9 @@ const void *main_state_peer(const struct ui *ui, size_t n);
 char *main_state_peer_key(const void *row);
 const struct rows *main_state_peers(const struct ui *ui);
 
+/* The colour of a member; the user's own is that of text. */
+enum theme_role main_state_person_role(const struct ui *ui, const char *name);
+
 /* How many files are listed without a filter; the one of them that has this
  * name, or this transfer (NULL: none). */
 size_t main_state_count(const struct ui *ui);

@@ -73,7 +73,8 @@ void panes_heading(struct ui *ui, int pane, struct canvas *c, int x, int y,
 }
 
 /* The thumb touches an end only when the list is at that end. */
-static void draw_scroll_bar(const struct table *t, struct canvas *c, int x)
+static void draw_scroll_bar(const struct table *t, struct canvas *c, int x,
+                            bool focused)
 {
     int rows = t->list.page, hidden = t->count - rows, size, first;
 
@@ -85,7 +86,9 @@ static void draw_scroll_bar(const struct table *t, struct canvas *c, int x)
                 ? 0
                 : 1 + (int)((int64_t)(rows - size - 1) * t->list.top / hidden);
     for (int i = first; i < first + size; i++) {
-        canvas_sign(c, x, t->y - c->y + i, GLYPH_THUMB, ROLE_FRAME);
+        canvas_sign(c, x, t->y - c->y + i,
+                    focused && !c->frameless ? GLYPH_SPARK_8 : GLYPH_THUMB,
+                    focused ? ROLE_ACCENT : ROLE_FRAME);
     }
 }
 
@@ -93,21 +96,22 @@ static void draw_scroll_bar(const struct table *t, struct canvas *c, int x)
 static void draw_border(struct canvas *c, bool focused)
 {
     const enum theme_role role = focused ? ROLE_ACCENT : ROLE_RULE;
+    const enum glyph side = focused ? GLYPH_HEAVY_VERTICAL : GLYPH_VERTICAL;
+    const int corner = focused ? GLYPH_HEAVY_TOP_LEFT : GLYPH_ROUND_TOP_LEFT;
     const int right = c->width - 1, bottom = c->height - 1;
 
     for (int y = 1; y < bottom; y++) {
-        canvas_sign(c, 0, y, GLYPH_VERTICAL, role);
-        canvas_sign(c, right, y, GLYPH_VERTICAL, role);
+        canvas_sign(c, 0, y, side, role);
+        canvas_sign(c, right, y, side, role);
     }
     for (int x = 1; x < right; x++) {
-        canvas_sign(c, x, bottom, GLYPH_HORIZONTAL, role);
+        canvas_sign(c, x, bottom, focused ? GLYPH_HEAVY : GLYPH_HORIZONTAL,
+                    role);
     }
-    canvas_sign(c, 0, 0, focused ? GLYPH_HEAVY_LEFT : GLYPH_ROUND_TOP_LEFT,
-                role);
-    canvas_sign(c, right, 0,
-                focused ? GLYPH_HEAVY_RIGHT : GLYPH_ROUND_TOP_RIGHT, role);
-    canvas_sign(c, 0, bottom, GLYPH_ROUND_BOTTOM_LEFT, role);
-    canvas_sign(c, right, bottom, GLYPH_ROUND_BOTTOM_RIGHT, role);
+    for (int i = 0; i < 4; i++) {
+        canvas_sign(c, i % 2 * right, i / 2 * bottom, (enum glyph)(corner + i),
+                    role);
+    }
 }
 
 struct canvas panes_place_above(struct ui *ui, int pane, struct canvas *c,
@@ -125,7 +129,8 @@ struct canvas panes_place_above(struct ui *ui, int pane, struct canvas *c,
     v->table[pane].y = 0;
     v->view->panes[pane].draw(ui, pane, &inner);
     panes_heading(ui, pane, c, border, 0, c->width - 2 * border);
-    draw_scroll_bar(&v->table[pane], c, c->width - 1);
+    draw_scroll_bar(&v->table[pane], c, c->width - 1,
+                    tables_has_focus(ui, pane));
     return canvas_inside(c, border, 1 + inner.height, width, rest);
 }
 

@@ -20,6 +20,7 @@
 
 enum {
     CLUSTER_LEAST = 3,      /* rows of a pane */
+    CLUSTER_EVENT_ROWS = 2, /* at least */
     CLUSTER_HELD = 6,       /* rows of what they hold */
     CLUSTER_HELD_WIDE = 11, /* with a blank line around */
     CLUSTER_SIGN = 56,      /* columns from which events leave room for it */
@@ -123,13 +124,13 @@ static void share_rows(const struct ui *ui, const struct canvas *c, int room,
 
     count = count < 1 ? 1 : count;
     *trackers = 1 + count + (c->width >= LAYOUT_WIDE_FROM ? 3 : 2);
-    *trackers = at_most(*trackers, room - 2 * CLUSTER_LEAST);
+    *trackers = at_most(*trackers, room - CLUSTER_LEAST - CLUSTER_EVENT_ROWS);
     if (tables_of(ui)->layout == LAYOUT_LARGE) {
         *middle = graphs > CLUSTER_HELD_WIDE ? graphs : CLUSTER_HELD_WIDE;
     } else {
         *middle = count + 3 > CLUSTER_HELD ? count + 3 : CLUSTER_HELD;
     }
-    *middle = at_most(*middle, room - *trackers - CLUSTER_LEAST);
+    *middle = at_most(*middle, room - *trackers - CLUSTER_EVENT_ROWS);
 }
 
 /* Trackers above; requests and what they hold side by side; events below. A

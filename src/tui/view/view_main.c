@@ -596,10 +596,13 @@ static bool says(const struct ui *ui, enum notice_level *level, char *out,
     const struct row_peer *p = tables_chosen(&ui->main->t, MAIN_PEERS);
 
     *level = NOTICE_INFO;
-    if (p == NULL || !tables_has_focus(ui, MAIN_PEERS)) {
+    if (p != NULL && tables_has_focus(ui, MAIN_PEERS)) {
+        wording_peer_line(p, out, size);
+    } else if (main_pieces_status(ui) != NULL) {
+        wording_sentence(main_pieces_status(ui), out, size);
+    } else {
         return advises(ui, out, size);
     }
-    wording_peer_line(p, out, size);
     return true;
 }
 

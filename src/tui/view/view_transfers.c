@@ -219,7 +219,7 @@ static void draw_three(struct ui *ui, struct canvas *c)
 {
     int rows[TRANSFERS_PANES] = {0},
         room = c->height - 1 - TRANSFERS_PANES * PANES_FRAME;
-    int graph = room * 2 / 5 > GRAPH_MOST ? GRAPH_MOST : room * 2 / 5, y = 1;
+    int graph = room / 2 > GRAPH_MOST ? GRAPH_MOST : room / 2, y = 1;
 
     if (graph < GRAPH_LEAST ||
         settings_on(ui->setup->settings, SETTING_PLAIN)) {

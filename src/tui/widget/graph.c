@@ -133,7 +133,6 @@ static void draw_column(struct plot *p, int x)
     const int right = find_edges(p, 2 * x + 1, edges[1]);
     const int top = left > right ? left : right, *higher = edges[right >= left];
 
-    canvas_put(p->c, x, y, dots_character(p->c, 1, 1), ROLE_RULE);
     for (int low = 0; low < top; low += GRAPH_DOTS, y--) {
         const int layer = main_layer(p, higher, low);
         const struct graph_layer *l = &p->g->layers[layer];

@@ -20,7 +20,6 @@ enum {
     MAP_PITCH = 2, /* of squares that are one character */
     MAP_PITCH_MOST = 20,
     MAP_ROOMY = 86, /* columns from which the legend of copies has room */
-    MAP_MORE = 4,   /* columns of the legend that count the names left out */
     MAP_NAMED = 3,  /* pieces of a cell that are told one by one */
 };
 
@@ -133,7 +132,7 @@ static void draw_large(const struct piecemap *m, const struct grid_cell *cell,
             if (m->style.has_tones && part->character == 0 &&
                 part->sign == GLYPH_BLOCK) {
                 canvas_put(c, left + x, y, block, part->role);
-            } else if (block != UPPER_HALF) {
+            } else if (block == BOTH_HALVES || m->pitch == MAP_PITCH + 1) {
                 put_cell(c, left + x, y, part);
             }
         }
@@ -164,12 +163,12 @@ static void draw_cells(struct piecemap *m, const struct event_pieces *p,
         m->has_unheld |= cells[i].sign == GLYPH_UNAVAILABLE;
         m->has_unknown |= is_alike(&cells[i], &unknown);
         if (x == m->gutter && m->gutter > 0) {
-            draw_gutter(c, m->gutter, (top + 1) / 2,
+            draw_gutter(c, m->gutter, top / 2 + (m->pitch > MAP_PITCH),
                         m->first +
                             (uint32_t)((uint64_t)i * m->count / m->cells));
         }
         if (m->pitch > MAP_PITCH) {
-            draw_large(m, &cells[i], c, x, top);
+            draw_large(m, &cells[i], c, x, top + 1);
         } else {
             put_cell(c, x, top / 2, &cells[i]);
         }
@@ -201,7 +200,7 @@ void piecemap_draw(struct piecemap *m, const struct event_pieces *p,
     if (focused) {
         at = cursor_cell(m);
         x = m->gutter + (int)(at % m->columns) * m->pitch;
-        y = ((int)(at / m->columns) * m->pitch + 1) / 2;
+        y = ((int)(at / m->columns) * m->pitch) / 2 + (m->pitch > MAP_PITCH);
         if (m->pitch > MAP_PITCH) {
             canvas_sign(c, x, y, GLYPH_BLOCK, ROLE_TITLE);
         }
@@ -259,7 +258,7 @@ void piecemap_click(struct piecemap *m, int row, int column)
     if (m->cells == 0 || row < 0 || column < 0) {
         return;
     }
-    cell = (int64_t)((2 * row + 1) / m->pitch) * m->columns + column / m->pitch;
+    cell = (int64_t)(2 * row / m->pitch) * m->columns + column / m->pitch;
     if (cell < (int64_t)m->cells) {
         go_to_cell(m, (uint32_t)cell);
     }
@@ -509,10 +508,10 @@ static void explain_people(struct legend *l, const struct grid_style *style)
         snprintf(text, sizeof text, "%s %d%%", order[i]->name, share);
         if (!explain(l, grid_square(style, order[i], 100),
                      style->takers != NULL ? order[i]->name : text,
-                     i + 1 < count ? MAP_MORE : 0)) {
-            l->x += draw_format(l->c, l->x - (i > 0), l->y, MAP_MORE,
-                                ROLE_FRAME, "+%d", count - i) +
-                    1;
+                     i + 1 < count ? cell_width(_("%d more")) + 2 : 0)) {
+            l->x += draw_format(l->c, l->x, l->y, l->c->width, ROLE_FRAME,
+                                _("%d more"), count - i) +
+                    2;
             return;
         }
     }
@@ -528,7 +527,8 @@ static void draw_state_legend(const struct piecemap *m, struct canvas *c, int x,
     style.only = NULL;
     if (style.takers != NULL) {
         l.x +=
-            canvas_text(c, x, y, c->width - x, ROLE_FRAME, _("Already at")) + 2;
+            canvas_text(c, x, y, c->width - x, ROLE_FRAME, _("Has reached")) +
+            2;
     }
     if (m->has_bad) {
         explain(&l, (struct grid_cell){'!', .role = ROLE_ERROR}, _("bad"), 0);
