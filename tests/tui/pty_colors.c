@@ -28,7 +28,7 @@ static void start(const char *term, const char *locale, const char *environment,
     pty_open(&pty, &run);
     pty_wait_text(&pty, "old-roadmap.odp", true);
     pty_type(&pty, "jj"); /* the file that is loaded from many */
-    pty_wait_text(&pty, "f grace", true);
+    pty_wait_text(&pty, "bob 28%", true);
     pty_wait_idle(&pty);
 }
 
@@ -93,7 +93,7 @@ static void colors_256(void **state)
     start("xterm-256color", NULL, NULL, "look.color=auto");
     assert_int_equal(color_of("─ Groups"), 241);
     assert_int_equal(color_of("owner"), 243);
-    assert_int_equal(color_of("■"), 32);
+    assert_int_equal(color_of("■ bob"), 63);
     assert_int_equal(color_of("↑"), 166);
     assert_int_equal(color_of("━ Files"), 32);
     assert_int_equal(color_of("film-club"), -1); /* text */
@@ -105,7 +105,7 @@ static void colors_8(void **state)
 {
     (void)state;
     start("xterm-256color", NULL, NULL, "look.color=8");
-    assert_int_equal(color_of("■"), 6);
+    assert_int_equal(color_of("■ bob"), 5);
     assert_int_equal(color_of("↑"), 5);
     assert_int_equal(color_of("owner"), -1);
     assert_true(cell_of("?2").attrs.bold);
@@ -220,7 +220,7 @@ static void vivid_palette(void **state)
 {
     (void)state;
     start("xterm-256color", NULL, NULL, "look.palette=vivid");
-    assert_int_equal(color_of("■"), 28);
+    assert_int_equal(color_of("✓"), 28);
 }
 
 /* ---- Cursor ----------------------------------------------------------- */

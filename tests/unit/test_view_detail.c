@@ -176,7 +176,7 @@ static void detail_view_turns_and_zooms(void **state)
     stage_key(&s, '+');
     assert_true(stage_shows(&s, "Every piece has a cell"));
     stage_key(&s, '-');
-    assert_true(stage_shows(&s, "cell: 2-3 pieces"));
+    assert_true(stage_shows(&s, "cell: 1-2 pieces"));
     stage_type(&s, ":info design-notes.pdf");
     stage_key(&s, KEY_RETURN);
     free(stage_draw(&s, 80, 24));
@@ -185,7 +185,7 @@ static void detail_view_turns_and_zooms(void **state)
     stage_close(&s);
 }
 
-/* Peers by letter or by load; the chosen one stays chosen, says why it is
+/* Peers by name or by load; the chosen one stays chosen, says why it is
  * slow, and can be dropped. */
 static void detail_view_sorts_and_drops_peers(void **state)
 {
@@ -205,7 +205,7 @@ static void detail_view_sorts_and_drops_peers(void **state)
     free(text);
     assert_int_equal(
         cells_at(&s.cells, s.cells.cursor_x + 1, s.cells.cursor_y)->character,
-        'a');
+        'b');
     assert_true(stage_shows(&s, "10.0.0.7:6000"));
     stage_key(&s, 'b');
     assert_true(stage_shows(&s, "Drop bob?"));

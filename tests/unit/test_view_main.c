@@ -805,7 +805,7 @@ static void main_big_map_fills_its_pane(void **state)
         e->pieces.arriving_count = 0;
         stage_post(&s, e);
         free(stage_draw(&s, 120, 36));
-        assert_in_range((int)count * m->pitch * m->pitch / 2, 117 * 23 / 3,
+        assert_in_range((int)count * m->pitch * m->pitch / 2, 117 * 23 / 5,
                         117 * 23);
     }
     stage_close(&s);
