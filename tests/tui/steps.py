@@ -11,7 +11,7 @@ from clientlib import check
 
 NUMBERS = r'\d{5}(?: +\d{5}){4}'
 WORDS = r'(?:(?:[b-z][aiou]){2}[b-z] ){4}(?:[b-z][aiou]){2}[b-z]'
-HERE = r'✓ *(↑|[│┃█]?$)'  # and offered
+HERE = r'✓ *(↑|[│┃▐]?$)'  # and offered
 NOT_HERE = r'(·|  [\d.]+[KMG]?$)'  # a small screen has its size instead
 HOME = r'━ Files|\A.* ▼ '
 ONLINE = r'\A.* ●\n'

@@ -62,7 +62,7 @@ def take_new_account(laptop):
     laptop.keys('Enter')
     laptop.wait('name +bob2')
     steps.write_note(laptop)
-    laptop.wait(r'(?m)^.den ')
+    laptop.wait(r'(?m)^..den ')
     laptop.keys(':list_files den', 'Enter')
     laptop.wait(steps.owns('den'))
 

@@ -75,7 +75,9 @@ static int count_in(int side, enum theme_role role)
 
     for (int y = files_in_sight(120, 36) + (side == 0 ? 5 : 12); y < 32; y++) {
         for (int x = 0; x < 60; x++) {
-            count += cells_at(&s.cells, side * 60 + x, y)->role == role;
+            const struct cell *cell = cells_at(&s.cells, side * 60 + x, y);
+
+            count += cell->role == role && cell->character != ' ';
         }
     }
     return count;
@@ -261,9 +263,9 @@ static void files_scroll_back_when_there_is_room(void **state)
 {
     (void)state;
     stage_key(&s, 'G');
-    assert_true(stage_shows_at(&s, 80, 16, "nobody online█"));
+    assert_true(stage_shows_at(&s, 80, 16, "nobody online▐"));
     assert_int_equal(ui->main->t.table[MAIN_FILES].list.top, 3);
-    assert_false(stage_shows(&s, "█"));
+    assert_false(stage_shows(&s, "▐"));
     assert_int_equal(ui->main->t.table[MAIN_FILES].list.top, 0);
 }
 

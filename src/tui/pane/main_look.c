@@ -228,9 +228,6 @@ void main_look_about(const struct ui *ui, struct canvas *c)
         item->transfer->path != NULL) {
         put_fact(c, &y, _("Here"), wording_path(item->transfer->path));
     }
-    if (f != NULL && f->holders != NULL) {
-        put_fact(c, &y, _("Have it"), mem_strdup(f->holders));
-    }
     if (f != NULL && f->hash != NULL) {
         put_fact(c, &y, _("Pieces"),
                  mem_printf("%u x %s", f->piece_count,

@@ -24,6 +24,7 @@ enum {
     PEERS_BESIDE = 100, /* and from which the graph may stand at the right */
     PEERS_LIST = 60,    /* of the list then */
     PEERS_SECONDS = 60, /* that the graph shows at most */
+    PEERS_STEP = 6,     /* dots for a second; a faster graph costs many bytes */
     PEERS_SINKS = 10,   /* seconds after which the scale does */
     PEERS_GRAPH = 4,    /* rows that the list leaves to the graph */
     PEERS_NAMED = 4,    /* more holders are only counted */
@@ -456,7 +457,7 @@ static void add_layers(const struct ui *ui, const struct canvas *c,
 }
 
 /* The span doubles as the transfer gets older. */
-static int seconds_wanted(const struct ui *ui)
+static int seconds_wanted(const struct ui *ui, int dots)
 {
     const struct event_pieces *all = main_state_pieces(ui);
     int age = all != NULL ? EVENT_HISTORY : 0, seconds = PEERS_SECONDS / 4;
@@ -466,7 +467,8 @@ static int seconds_wanted(const struct ui *ui)
                                : all->rates_down)[EVENT_HISTORY - age] == 0) {
         age--;
     }
-    while (seconds < PEERS_SECONDS && age > seconds * 3 / 2) {
+    while (seconds < PEERS_SECONDS &&
+           (age > seconds * 3 / 2 || dots > seconds * PEERS_STEP)) {
         seconds *= 2;
     }
     return seconds;
@@ -478,7 +480,7 @@ void main_peers_graph(const struct ui *ui, const struct row_transfer *t,
                       struct canvas *c)
 {
     const int dots = 2 * (c->width - GRAPH_MARGIN),
-              seconds = seconds_wanted(ui);
+              seconds = seconds_wanted(ui, dots);
     uint32_t rest[ROWS_RATES] = {0};
     char since[WORDING_MAX];
     struct graph g = {.past = PEERS_SINKS,

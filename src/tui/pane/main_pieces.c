@@ -20,6 +20,7 @@
 #include "util/units.h"
 
 enum {
+    PIECES_PATH = 8,            /* columns of a path at least */
     PIECES_TODAY_S = 18 * 3600, /* for so long a time of day says when */
 };
 
@@ -97,9 +98,6 @@ static void say_since(const struct ui *ui, const struct row_transfer *t,
                        ? wording_clock(t->finished, false, text)
                        : wording_day(t->finished, ui_wall(ui), text));
     }
-    if (t->is_original) {
-        phrase_add(p, ROLE_FRAME, "%s", _(", your original"));
-    }
 }
 
 static void say_origin(const struct row_transfer *t, bool in_full,
@@ -114,6 +112,8 @@ static void say_origin(const struct row_transfer *t, bool in_full,
         phrase_add(p, ROLE_FRAME,
                    strchr(t->givers, '%') != NULL ? ": %s" : _(", from %s"),
                    t->givers);
+    } else if (t->is_original) {
+        phrase_add(p, ROLE_FRAME, "%s", _(", your original"));
     }
 }
 
@@ -166,7 +166,7 @@ void main_pieces_describe(const struct ui *ui, int pane, struct pane_title *t)
         const int64_t ms = item->transfer->took_ms;
 
         say_done(ui, item, &t->figures);
-        if (v->t.wide || item->transfer->is_original) {
+        if (v->t.wide) {
             say_since(ui, item->transfer, &t->figures);
         }
         if (v->t.wide && ms >= 1000 && item->transfer->reused == 0) {
@@ -277,9 +277,12 @@ static void say_note(const struct ui *ui, int room, char *out, size_t size)
         }
     } else if (main_item_is_complete(item) && main_item_rate(item) == 0 &&
                t->path != NULL) {
-        char *path = rowtext_path(t->path, room);
+        const char *whose = t->is_original ? _(", your original") : "";
+        const int left = room - cell_width(whose);
+        char *path =
+            rowtext_path(t->path, left > PIECES_PATH ? left : PIECES_PATH);
 
-        snprintf(out, size, "%s", path);
+        snprintf(out, size, "%s%s", path, whose);
         free(path);
     }
 }

@@ -28,6 +28,7 @@ static const uint32_t characters[GLYPH_COUNT][GLYPH_TIERS] = {
     [GLYPH_HEAVY_BOTTOM_RIGHT] = {0x251b, 0x255d, '+'},
     [GLYPH_HEAVY_VERTICAL] = {0x2503, 0x2551, '|'},
     [GLYPH_HEAVY] = {0x2501, 0x2550, '='},
+    [GLYPH_HEAVY_THUMB] = {0x2590, 0x2588, '#'},
     [GLYPH_THUMB] = {0x2503, 0x2588, '#'},
     [GLYPH_NONE] = {0x00b7, 0x00b7, '.'},
     [GLYPH_LIGHT] = {0x25aa, 0x2592, ':'},

@@ -38,6 +38,7 @@ enum glyph {
     GLYPH_HEAVY_BOTTOM_RIGHT,
     GLYPH_HEAVY_VERTICAL,
     GLYPH_HEAVY, /* the line of the pane in use */
+    GLYPH_HEAVY_THUMB,
     GLYPH_THUMB, /* of a scroll bar */
     GLYPH_NONE,  /* shades of a grid cell, from empty to full */
     GLYPH_LIGHT,

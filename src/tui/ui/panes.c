@@ -87,7 +87,7 @@ static void draw_scroll_bar(const struct table *t, struct canvas *c, int x,
                 : 1 + (int)((int64_t)(rows - size - 1) * t->list.top / hidden);
     for (int i = first; i < first + size; i++) {
         canvas_sign(c, x, t->y - c->y + i,
-                    focused && !c->frameless ? GLYPH_SPARK_8 : GLYPH_THUMB,
+                    focused ? GLYPH_HEAVY_THUMB : GLYPH_THUMB,
                     focused ? ROLE_ACCENT : ROLE_FRAME);
     }
 }

@@ -35,7 +35,7 @@ enum {
     MAIN_BAND_LEAST = 6,
     MAIN_PEERS_BELOW = 8, /* rows below a zoomed map */
     MAIN_LOOK_FROM = 160, /* columns that have room for a look at the right */
-    MAIN_ABOUT = 7,       /* rows below that */
+    MAIN_ABOUT = 5,       /* rows below that */
     MAIN_PHOTO_LIST = 36, /* percent of the columns, beside a photo, */
     MAIN_PHOTO_LIST_MOST = 48, /* but no more columns than these */
     MAIN_DAY_ROWS = 9,         /* with their frames */

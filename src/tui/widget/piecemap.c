@@ -171,6 +171,10 @@ static void draw_cells(struct piecemap *m, const struct event_pieces *p,
             draw_large(m, &cells[i], c, x, top + 1);
         } else {
             put_cell(c, x, top / 2, &cells[i]);
+            if (m->style.has_tones && cells[i].role != ROLE_ERROR) {
+                /* A gap of the same colour saves the terminal two changes. */
+                canvas_paint(c, x + 1, top / 2, 1, cells[i].role);
+            }
         }
     }
     free(cells);
