@@ -264,7 +264,11 @@ static void peers_good_member(void **state)
     assert_int_equal(SSL_version(l.server), TLS1_3_VERSION);
     assert_string_equal(SSL_get_cipher_name(l.server),
                         "TLS_AES_128_GCM_SHA256");
+#if OPENSSL_VERSION_PREREQ(3, 5)
+    assert_string_equal(SSL_get0_group_name(l.server), "X25519MLKEM768");
+#else
     assert_int_equal(SSL_get_negotiated_group(l.server), NID_X25519);
+#endif
     assert_carries(l.client, l.server);
     assert_carries(l.server, l.client);
     link_close(&l);
