@@ -214,6 +214,22 @@ def keeps_ignore_file(s: Situation, fact: str, old: Any, new: Any) -> bool:
     return fact.startswith('answer.output.0.result.') or is_row_of(s, fact, s.step.words[2])
 
 
+# contents
+
+def lists_newer_version(s: Situation) -> bool:
+    rows = s.outcomes[-1]['rows']
+    return 'contents' in s.step.words and any(
+        held['name'] == listed['name'] and held['name'] in s.step.words
+        and held['hash'] != listed['hash']
+        for held in rows.get(s.step.computer, []) for listed in rows['carol'])
+
+
+def is_here(s: Situation, fact: str, old: Any, new: Any) -> bool:
+    match = re.fullmatch(r'answer\.output\.(\d+)\.result\.\d+\.(state|have|files_here)', fact)
+    return (match is not None and old in ('none', 0) and new != ABSENT
+            and s.outcomes[-1]['answer']['output'][int(match[1])]['command'] == 'contents')
+
+
 ALBUM = ['alice: write album/a.jpg album/b.jpg', 'alice: upload_file album club',
          'bob: download_file club album']
 ONCE = 'bob: follow club scans --once'
@@ -275,6 +291,12 @@ CORRECTIONS = [
         [*ALBUM[:2], 'alice: touch album/.p2pignore private', 'alice: write album/private',
          'alice: upload_file album club', 'alice: revert club album {album@2}'],
         stays_private),
+    Correction(
+        'After a new version of a folder, contents lists the unchanged files of your older copy as '
+        'here, and look and open use them. 0.4.0 said that none was here.',
+        lists_newer_version, is_here,
+        [*ALBUM, 'alice: write album/c.jpg', ALBUM[1], 'bob: contents club album'],
+        diverges=False),
 ]
 
 # Corrected results that no random script reaches, so they excuse nothing. Each names its test.
@@ -285,14 +307,21 @@ TESTED_ELSEWHERE = {
     'What verify --repair replaces in an original stays in the trash until you delete it. In '
     '0.4.0 it expired.':
         'system/follow/twin_folders.py',
-    'If .p2pignore is lost, revert brings back the newest sound one. Failing that, it publishes '
-    'no unpublished file, and gives the warning kept_private.':
+    'If .p2pignore is lost or encrypted, revert brings back the newest sound one. Failing that, '
+    'or if it was emptied, revert publishes no unpublished file, and gives the warning '
+    'kept_private.':
         'system/versions/revert_ignored.py',
+    'While .p2pignore is encrypted, a watch or serve waits until you restore it. 0.4.0 published '
+    'the private files.':
+        'system/sharing/damaged_ignore.py',
+    'A line of .p2pignore may have backslashes between folders, or be saved in Windows-1252. In '
+    '0.4.0 it excluded nothing.':
+        'unit/test_ignore.c',
     'If a member shares the same version as a withdrawn item, his item is downloaded to a folder '
     "of its own. In 0.4.0 his next versions changed the old item's copies, and its original.":
         'system/trust/same_hash.py',
-    'After the loss of a served disk, download_file gets one file back and the others stay '
-    'listed. 0.4.0 withdrew them.':
+    'After the loss of a served disk, you can get one file back and the others stay listed. 0.4.0 '
+    'withdrew them.':
         'system/sharing/serve_restore.py',
     "p2ptui waits for a file server's lease on a file. 0.4.0 took the file for unreadable, and "
     'stopped offering it.':

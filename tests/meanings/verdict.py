@@ -37,6 +37,7 @@ class Correction(NamedTuple):
     changes: Excuse  # in that step
     example: list[str]  # a script whose last step is corrected
     entails: Optional[Excuse] = None  # losses in later steps
+    diverges: bool = True  # false if only an answer differs, so that all facts are still compared
 
 
 class Verdict(NamedTuple):
@@ -88,14 +89,15 @@ def judge(site: Site, steps: list[Step], release: Iterator[dict], tree: Iterator
           corrections: list[Correction]) -> Verdict:
     comparison, old, new, corrected = Comparison(site), [], [], []
     for count, step in enumerate(steps, 1):
-        if corrected and not can_play(step, old[-1], new[-1]):
+        has_diverged = any(one.diverges for one, _ in corrected)
+        if has_diverged and not can_play(step, old[-1], new[-1]):
             return Verdict(count - 1, corrected)
         old.append(next(release))
         new.append(next(tree))
-        s = Situation(steps[:count], old[:], new[:], losses(step, old[-1], new[-1]) if corrected
+        s = Situation(steps[:count], old[:], new[:], losses(step, old[-1], new[-1]) if has_diverged
                       else comparison.differences(old[-1], new[-1]))
         applying = [(one, s) for one in corrections
-                    if (s.differences or corrected) and one.applies(s)]
+                    if (s.differences or has_diverged) and one.applies(s)]
         for one, _ in applying:
             s = without(s, one.changes)
         for one, _ in corrected:
