@@ -113,7 +113,7 @@ def readme(person, friend):
     for line in lines[:start] + lines[start + 2:]:
         words = shlex.split(line, comments=True)
         if words[0] == './quickstart':  # it would run this test again
-            check(re.search(re.escape(' '.join(words)) + r' [ \[]', usage),
+            check(re.search(re.escape(' '.join(words)) + r'( [ \[]|\n)', usage),
                   'quickstart knows ' + line)
         elif '--demo' in words:
             person.screen([words[0].replace('build', PROGRAMS, 1)] + words[1:], b'Norway')
