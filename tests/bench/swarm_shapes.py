@@ -1,0 +1,117 @@
+# SPDX-License-Identifier: MIT
+"""The groups that bench_swarm.py measures, and what their lines allow."""
+import dataclasses
+import math
+import random
+from typing import Optional
+
+IDEAL_S = 15        # of a random group
+TOTAL_MBIT = 200    # of all its uplinks: two cores carry no more
+ONE_COPY = 1.07     # what a single connection needs against the ideal, for its headers
+
+
+@dataclasses.dataclass
+class Shape:
+    """Rates are Mbit/s. `holders` and `takers` are uplinks; the first holder publishes."""
+    mb: float
+    holders: list[float]
+    takers: list[float]
+    files: int = 1
+    serve: bool = False
+    congestion: Optional[str] = None    # else the machine's
+    cable: dict[str, float] = dataclasses.field(default_factory=dict)  # see netlab.py
+    down: float = 0     # the downlink of the laggards, or without any, of the takers
+    laggards: int = 0   # further takers, who begin first and are not waited for
+    vanish: int = 0     # further takers, who are killed after a third of the ideal time
+    routers: dict[str, str] = dataclasses.field(default_factory=dict)
+    goals: dict[str, float] = dataclasses.field(default_factory=dict)
+
+    def ideal(self) -> float:
+        """Seconds for one copy to leave the holders, to arrive, and for all copies."""
+        rates = [sum(self.holders), sum(self.holders + self.takers) / len(self.takers)]
+        if self.down and not self.laggards:
+            rates.append(self.down)
+        return self.mb * 8 / min(rates)
+
+    def whole_copies(self) -> float:
+        """Seconds if each taker copies all from one holder, and they choose best."""
+        ends = sorted(count * self.mb * 8 / up for up in self.holders
+                      for count in range(1, len(self.takers) + 1))
+        return ONE_COPY * max(ends[len(self.takers) - 1], self.ideal())
+
+    def __str__(self) -> str:
+        words = ['%s %g MB in %d' % ('serve' if self.serve else 'share', self.mb, self.files),
+                 'holders ' + ' '.join('%g' % up for up in self.holders),
+                 'takers ' + ' '.join('%g' % up for up in self.takers)]
+        if self.cable:
+            words.append('%d ms' % (4 * self.cable['delay']))
+        return '; '.join(words + [self.congestion or 'default TCP'])
+
+
+EVEN = {'ideal': 1.35, 'twice': 3, 'copies': 2}
+SHAPES = {
+    '3x2': Shape(10, [2], [2] * 2, goals=EVEN),
+    '8x2': Shape(20, [10], [2] * 8, goals={'ideal': 1.35, 'twice': 3}),
+    '10x5': Shape(10, [5], [5] * 9),
+    '20x5': Shape(20, [5], [5] * 19, goals={**EVEN, 'ideal': 1.25}),
+    '15x20': Shape(50, [20], [20] * 14, goals=EVEN),
+    '10to10': Shape(20, [5] * 10, [5] * 10),
+    'laggards': Shape(10, [5], [5] * 5, laggards=4, down=0.064, cable={'delay': 5}),
+    'narrow': Shape(1, [5] * 10, [5], down=0.128, cable={'delay': 5}),
+    'rough': Shape(20, [20], [20] * 4,
+                   cable={'delay': 50, 'jitter': 25, 'loss': 2.5, 'disorder': 5}),
+    # Half are behind routers, the holder behind one that none of those can meet.
+    'routers': Shape(10, [5], [5] * 19, goals={'relayed': 10}, routers={
+        'g0': 'symmetric', **{'m%d' % i: 'port' for i in range(0, 18, 2)}}),
+    'holders': Shape(50, [20, 5, 2, 0.5], [20], goals={'ideal': 1.1}),
+    'vanish': Shape(20, [10], [10] * 6, vanish=3, goals={'ideal': 1.2}),
+    'fast-sharer': Shape(56, [100], [10] * 5, goals={'ideal': 1.25}),
+    'two-strong': Shape(20, [10], [30, 30, 1, 1, 1], goals={'ideal': 1.25}),
+    'one-strong': Shape(20, [10], [50] + [0.5] * 4, goals={'ideal': 1.35}),
+    'all-weak': Shape(20, [50], [1] * 5, goals={'rsync': 1.1}),
+    'dead-holder': Shape(2, [20, 0.032], [20], goals={'ideal': 1.3}),
+    'idle-server': Shape(30, [100, 8], [20], serve=True, goals={'alone': 2}),
+    'idle-photos': Shape(60, [100, 8], [20], files=30, serve=True, goals={'alone': 2}),
+    'busy-server': Shape(10, [5], [5] * 20, serve=True, goals={'copies': 2}),
+    'small-items': Shape(4, [5], [5] * 9, files=40, serve=True, goals={'copies': 2}),
+}
+# Only when they are named. Two cores carry about 25 MB/s between 200 members.
+CROWDS = {
+    '20x05': Shape(2, [0.5], [0.5] * 19),
+    '60x05': Shape(2, [0.5], [0.5] * 59),
+    '80x2': Shape(4, [2], [2] * 79),
+    '200x05': Shape(2, [0.5], [0.5] * 199),
+    '200x20': Shape(10, [20], [20] * 199),
+}
+# Against plain TCP. Two cables make a path: a round trip of 200 ms, and twice the loss of one.
+PATHS = {
+    'lossy': Shape(50, [100], [100], cable={'delay': 50, 'loss': 0.5}, goals={'tcp': 1.2}),
+    'unruly': Shape(3, [20], [20], cable=SHAPES['rough'].cable),
+}
+
+
+def draw_uplink(dice: random.Random) -> float:
+    return float('%.2g' % math.exp(dice.uniform(math.log(0.5), math.log(100))))
+
+
+def draw(seed: int, one_more_holder: bool = False) -> Shape:
+    dice = random.Random(seed)
+    members = dice.randint(2, 12)
+    holders = dice.randint(1, min(3, members - 1))
+    ups = [math.inf]
+    while sum(ups) > TOTAL_MBIT:
+        ups = [draw_uplink(dice) for _ in range(members)]
+    shape = Shape(1, ups[:holders], ups[holders:], serve=dice.random() < 0.5,
+                  files=dice.choice([1, 12]), congestion=dice.choice(['cubic', 'bbr']),
+                  cable={'delay': 10} if dice.random() < 1 / 3 else {})
+    shape.mb = round(IDEAL_S / shape.ideal(), 1)
+    if one_more_holder:
+        shape.holders.append(draw_uplink(dice))
+    return shape
+
+
+def find(name: str) -> Shape:
+    """A name of the tables, a seed, or a seed with "+" for one more holder."""
+    if name.rstrip('+').isdigit():
+        return draw(int(name.rstrip('+')), name.endswith('+'))
+    return {**SHAPES, **CROWDS, **PATHS}[name]
