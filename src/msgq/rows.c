@@ -332,7 +332,7 @@ static const struct rowfield peer_fields[] = {
     FIELD(U64, peer, total_down, "total_down",
           SHOWN(BYTES, N_("Sent"), N_("GAVE"))),
     FIELD(U64, peer, total_up, "total_up", SHOWN(BYTES, NULL, N_("TOOK"))),
-    FIELD(I32, peer, load, "load", SHOWN(PERCENT, N_("Load"), NULL)),
+    FIELD(I32, peer, load, "load", SHOWN(PERCENT, N_("Load"), N_("LOAD"))),
     ARRAY(U32S, peer, rates_down, ROWS_RATES, NULL),
     ARRAY(U32S, peer, rates_up, ROWS_RATES, NULL),
     ARRAY(U32S, peer, given, ROWS_GIVEN, NULL),

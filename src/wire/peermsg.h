@@ -192,11 +192,15 @@ enum {
 };
 #define PEERMSG_LOAD_MAX (UINT64_C(1) << 50)
 struct peermsg_load {
-    uint64_t queue; /* bytes asked of it by all and not sent yet */
-    uint64_t rate;  /* bytes per second to all, at its best lately */
-    uint64_t slots; /* how many more it would serve at once */
-    uint64_t limit; /* bytes per second, if that kept our requests waiting */
-    uint64_t held;  /* for so many percent of the last second */
+    uint64_t queue;    /* bytes asked of it by all and not sent yet */
+    uint64_t rate;     /* bytes per second to all, at its best lately */
+    uint64_t slots;    /* how many more it would serve at once */
+    uint64_t limit;    /* bytes per second, if that kept our requests waiting */
+    uint64_t held;     /* for so many percent of the last second */
+    uint64_t own;      /* the receiver's part of `queue` */
+    bool has_own;      /* since 0.5 */
+    bool is_queued;    /* it would not request a suggested piece now */
+    bool is_spreading; /* request only the pieces that it suggests */
 };
 int peermsg_put_load(struct buf *b, uint8_t id, const struct peermsg_load *l);
 int peermsg_read_load(const uint8_t *data, size_t size,

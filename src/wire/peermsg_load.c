@@ -8,7 +8,7 @@
 #include "util/err.h"
 #include "wire/bencode.h"
 
-enum { LOAD_BYTES = 128 };
+enum { LOAD_BYTES = 256 };
 
 static void put(struct buf *b, const char *name, uint64_t value)
 {
@@ -28,9 +28,18 @@ int peermsg_put_load(struct buf *b, uint8_t id, const struct peermsg_load *l)
         put(&text, "held", l->held);
         put(&text, "limit", l->limit);
     }
+    if (l->has_own) {
+        put(&text, "own", l->own);
+    }
     put(&text, "queue", l->queue);
+    if (l->is_queued) {
+        put(&text, "queued", 1);
+    }
     put(&text, "rate", l->rate);
     put(&text, "slots", l->slots);
+    if (l->is_spreading) {
+        put(&text, "spreading", 1);
+    }
     bencode_put_end(&text);
     rv = peermsg_put_extended(b, id, buf_head(&text), buf_length(&text));
     buf_close(&text);
@@ -54,6 +63,7 @@ int peermsg_read_load(const uint8_t *data, size_t size,
 {
     struct peermsg_load l = {0};
     struct bencode dict;
+    uint64_t flag = 0;
 
     if (size > PEERMSG_EXTENDED_MAX || bencode_parse(data, size, &dict) < 0 ||
         dict.type != BENCODE_DICT || get(&dict, "queue", &l.queue) < 0 ||
@@ -64,6 +74,9 @@ int peermsg_read_load(const uint8_t *data, size_t size,
         (get(&dict, "held", &l.held) < 0 || l.held > 100)) {
         return P2P_EPROTO;
     }
+    l.has_own = get(&dict, "own", &l.own) == 0;
+    l.is_spreading = get(&dict, "spreading", &flag) == 0 && flag > 0;
+    l.is_queued = get(&dict, "queued", &flag) == 0 && flag > 0;
     *out = l;
     return 0;
 }

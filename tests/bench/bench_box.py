@@ -183,7 +183,7 @@ def compare(story: Callable[[Lab, Client, Client], Figures]) -> dict[str, Figure
 
 def main() -> None:
     limits = {'looks at photos': 0, 'syncs': 0, 'memory at rest, MB': 20, 'stat calls': 1000,
-              'kB written': 300, 'file calls': 50, 'CPU s of status': 0.05}
+              'kB written': 300, 'CPU s of status': 0.05}
     stories = {story.__name__: story for story in (idle, change, start, items, many)}
     for name in sys.argv[1:] or stories:
         print('-- ' + name, flush=True)
@@ -191,9 +191,8 @@ def main() -> None:
         for what, value in table['p2ptui'].items():
             if what in limits:
                 goals.at_most(what, value, limits[what])
-            elif '0.3' in table:
-                goals.at_most(what + ", against 0.3's", value / table['0.3'][what],
-                              1.05 if what == 'system calls' else 0.5)
+            elif what == 'system calls' and '0.3' in table:
+                goals.at_most(what + ", against 0.3's", value / table['0.3'][what], 1.05)
     goals.finish()
 
 

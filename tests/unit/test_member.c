@@ -36,7 +36,7 @@
 
 enum {
     PIECE = 64 * 1024,
-    PIECES = 4,
+    PIECES = TURNS_LEAST, /* each who is served is suggested one at first */
     OF_ONE_USER = 8,
     TAKERS = TURNS_LEAST + 5
 };

@@ -21,19 +21,21 @@ enum { KIB = 1024, MIB = 1024 * KIB, PIECE = 64 * KIB, LIMIT_MS = 20000 };
 
 /* ---- The decision ------------------------------------------------------ */
 
+static const struct origin_server busy = {.is_free = false};
+
 /* Others that are being connected are waited for, but not for long. */
 static void origin_decide_waits_for_others(void **state)
 {
     struct origin_others o = {.are_connecting = true};
 
     (void)state;
-    assert_int_equal(origin_decide(&o), ORIGIN_NOTHING);
+    assert_int_equal(origin_decide(&o, &busy), ORIGIN_NOTHING);
     o.waited_ms = ORIGIN_WAIT_MS - 1;
-    assert_int_equal(origin_decide(&o), ORIGIN_NOTHING);
+    assert_int_equal(origin_decide(&o, &busy), ORIGIN_NOTHING);
     o.waited_ms = ORIGIN_WAIT_MS;
-    assert_int_equal(origin_decide(&o), ORIGIN_ALL);
+    assert_int_equal(origin_decide(&o, &busy), ORIGIN_ALL);
     o.able = 1;
-    assert_int_equal(origin_decide(&o), ORIGIN_GAPS);
+    assert_int_equal(origin_decide(&o, &busy), ORIGIN_GAPS);
 }
 
 /* Nobody else can be asked: the origin gives everything, at once. */
@@ -42,7 +44,7 @@ static void origin_decide_alone(void **state)
     struct origin_others o = {0};
 
     (void)state;
-    assert_int_equal(origin_decide(&o), ORIGIN_ALL);
+    assert_int_equal(origin_decide(&o, &busy), ORIGIN_ALL);
 }
 
 /* Others go first as long as they are fast enough. */
@@ -52,13 +54,59 @@ static void origin_decide_by_rate(void **state)
 
     (void)state;
     o.able_ms = ORIGIN_JUDGE_MS - 1; /* too early to say */
-    assert_int_equal(origin_decide(&o), ORIGIN_GAPS);
+    assert_int_equal(origin_decide(&o, &busy), ORIGIN_GAPS);
     o.able_ms = ORIGIN_JUDGE_MS;
-    assert_int_equal(origin_decide(&o), ORIGIN_ALL);
+    assert_int_equal(origin_decide(&o, &busy), ORIGIN_ALL);
     o.rate = ORIGIN_ENOUGH - 1;
-    assert_int_equal(origin_decide(&o), ORIGIN_ALL);
+    assert_int_equal(origin_decide(&o, &busy), ORIGIN_ALL);
     o.rate = ORIGIN_ENOUGH;
-    assert_int_equal(origin_decide(&o), ORIGIN_GAPS);
+    assert_int_equal(origin_decide(&o, &busy), ORIGIN_GAPS);
+}
+
+static void origin_decide_uses_idle_server(void **state)
+{
+    static const struct {
+        int able_ms, peak_mb, server_mb;
+        bool is_free, were_slow, is_our_limit;
+        enum origin_use use;
+    } rows[] = {
+        {999, 1, 12, true, false, false, ORIGIN_GAPS}, /* members first */
+        {1000, 1, 12, true, false, false, ORIGIN_ALL},
+        {1000, 1, 0, true, false, false, ORIGIN_ALL},
+        {0, 1, 12, true, true, false, ORIGIN_ALL}, /* the next photo */
+        {9000, 1, 12, false, true, false, ORIGIN_GAPS},
+        {9000, 1, 12, true, true, true, ORIGIN_GAPS},
+        {9000, 100, 110, true, true, false, ORIGIN_GAPS}, /* both in a LAN */
+        {9000, 30, 110, true, false, false, ORIGIN_ALL},
+    };
+
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        struct origin_others o = {.able = 1,
+                                  .able_ms = rows[i].able_ms,
+                                  .rate = rows[i].peak_mb * 1e6,
+                                  .peak = rows[i].peak_mb * 1e6,
+                                  .were_slow = rows[i].were_slow,
+                                  .is_our_limit = rows[i].is_our_limit};
+        struct origin_server server = {rows[i].server_mb * 1e6,
+                                       rows[i].is_free};
+
+        assert_int_equal(origin_decide(&o, &server), rows[i].use);
+    }
+}
+
+static void origin_member_peak_outlasts_a_stall(void **state)
+{
+    struct origin_member m = {0};
+
+    (void)state;
+    origin_member_gave(&m, 10 * MIB, 100);
+    origin_member_gave(&m, KIB, 5000);
+    assert_true(m.peak > ORIGIN_FAST);
+    for (int64_t now = 5100; now < 7000; now += 100) {
+        origin_member_gave(&m, 100 * KIB, now);
+    }
+    assert_in_range(m.peak, 1000 * KIB, 2 * MIB);
 }
 
 static void origin_leave_gaps_takes_all_others_out(void **state)
@@ -254,6 +302,8 @@ int main(void)
         cmocka_unit_test(origin_decide_waits_for_others),
         cmocka_unit_test(origin_decide_alone),
         cmocka_unit_test(origin_decide_by_rate),
+        cmocka_unit_test(origin_decide_uses_idle_server),
+        cmocka_unit_test(origin_member_peak_outlasts_a_stall),
         cmocka_unit_test(origin_leave_gaps_takes_all_others_out),
         cmocka_unit_test(origin_is_minor_below_a_third),
         cmocka_unit_test(origin_gives_all_when_alone),

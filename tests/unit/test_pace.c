@@ -376,6 +376,77 @@ static void pace_heeds_what_peers_tell(void **state)
     assert_true(pace_due_ms(p, PACE_BLOCK, l->now) >= measured / PACE_TRUST);
 }
 
+static void pace_goes_before_by_load(void **state)
+{
+    static const struct {
+        struct pace other, p;
+        bool goes_before;
+    } rows[] = {
+        {{.others_ms = 0}, {.others_ms = 1000}, true},
+        {{.others_ms = 0}, {.others_ms = 100}, false},
+        {{.others_ms = 800}, {.others_ms = 1000}, false},
+        {{.others_ms = 800}, {.is_spreading = true}, true},
+        {{.is_spreading = true}, {.others_ms = 1000}, false},
+        /* An idle peer that is slower than the busy one gets only its share. */
+        {{.asked = PACE_START, .last = 1e5, .is_taker = true},
+         {.others_ms = 1000, .last = 1e6},
+         false},
+        {{.asked = PACE_START, .last = 2e6},
+         {.others_ms = 1000, .last = 1e6},
+         false},
+        {{.asked = PACE_START, .last = 2e6, .is_taker = true},
+         {.others_ms = 1000, .last = 1e6},
+         true},
+        {{.asked = PACE_START},
+         {.others_ms = 1000, .told_rate = 1000000},
+         false},
+        /* A weak uplink is spared only while its owner downloads. */
+        {{.told_rate = 900}, {.told_rate = 100, .is_taker = true}, true},
+        {{.told_rate = 900}, {.told_rate = 100}, false},
+    };
+
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        assert_int_equal(pace_goes_before(&rows[i].other, &rows[i].p, 500),
+                         rows[i].goes_before);
+        assert_false(pace_goes_before(&rows[i].p, &rows[i].p, 500));
+    }
+}
+
+static void pace_outruns_by_round_trip(void **state)
+{
+    static const struct {
+        double idle_rate, asked_rate;
+        uint32_t rtt_ms, silent_ms;
+        bool outruns;
+    } rows[] = {
+        {2e6, 0, 0, 100, false},   {2e6, 0, 0, 300, true},
+        {2e6, 0, 200, 300, false}, {2e6, 0, 200, 700, true},
+        {2e6, 4e3, 0, 0, true},    {4e3, 4e3, 0, 4000, false},
+    };
+
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        struct pace idle = {.last = rows[i].idle_rate,
+                            .rtt_ms = rows[i].rtt_ms};
+        struct pace asked = {.asked = PACE_START, .last = rows[i].asked_rate};
+
+        assert_int_equal(pace_outruns(&idle, &asked, rows[i].silent_ms),
+                         rows[i].outruns);
+    }
+}
+
+static void pace_share_shrinks_at_the_end(void **state)
+{
+    struct pace p = {.last = 1e6};
+
+    (void)state;
+    assert_int_equal(pace_share(&p, 1e9, 2e6), PACE_MOST);
+    assert_in_range(pace_share(&p, 6e5, 2e6), 100000, 150000);
+    assert_int_equal(pace_share(&p, 0, 2e6), 2 * PACE_BLOCK);
+    assert_int_equal(pace_share(&p, 6e5, 1e6), PACE_MOST); /* it is alone */
+}
+
 static void pace_held_does_not_grow(void **state)
 {
     struct pace p;
@@ -413,6 +484,9 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(pace_held_does_not_grow),
+        cmocka_unit_test(pace_goes_before_by_load),
+        cmocka_unit_test(pace_outruns_by_round_trip),
+        cmocka_unit_test(pace_share_shrinks_at_the_end),
         cmocka_unit_test(pace_fits_the_line),
         cmocka_unit_test(pace_starts_fast),
         cmocka_unit_test(pace_keeps_up_with_tcp),

@@ -777,7 +777,9 @@ static void peermsg_load_golden(void **state)
         "d5:queue1:14:ratei1e5:slotsi1ee",
         "d5:queuei1e4:ratei9007199254740992e5:slotsi1ee",
     };
-    struct peermsg_load ours = {131072, 625000, 3, 1024, 99}, theirs = {0};
+    struct peermsg_load ours = {
+        .queue = 131072, .rate = 625000, .slots = 3, .limit = 1024, .held = 99};
+    struct peermsg_load theirs = {0};
     struct peermsg m;
 
     assert_int_equal(peermsg_put_load(&f->b, 5, &ours), 0);
@@ -786,13 +788,31 @@ static void peermsg_load_golden(void **state)
     assert_int_equal(m.size, sizeof(golden) - 1);
     assert_memory_equal(m.data, golden, m.size);
     assert_int_equal(peermsg_read_load(m.data, m.size, &theirs), 0);
-    assert_memory_equal(&theirs, &ours, sizeof ours);
+    assert_memory_equal(&theirs, &ours, offsetof(struct peermsg_load, has_own));
     for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
         assert_int_equal(
             peermsg_read_load((const uint8_t *)bad[i], strlen(bad[i]), &theirs),
             P2P_EPROTO);
     }
-    assert_memory_equal(&theirs, &ours, sizeof ours);
+    assert_memory_equal(&theirs, &ours, offsetof(struct peermsg_load, has_own));
+    assert_false(theirs.has_own || theirs.is_queued || theirs.is_spreading);
+}
+
+static void peermsg_load_optional_keys(void **state)
+{
+    struct fixture *f = *state;
+    static const char golden[] =
+        "d3:owni7e5:queuei9e6:queuedi1e4:ratei1e5:slotsi0e9:spreadingi1ee";
+    struct peermsg_load l;
+    struct peermsg m;
+
+    assert_int_equal(
+        peermsg_read_load((const uint8_t *)golden, sizeof golden - 1, &l), 0);
+    assert_true(l.has_own && l.own == 7 && l.is_queued && l.is_spreading);
+    assert_int_equal(peermsg_put_load(&f->b, 5, &l), 0);
+    assert_int_equal(read_one(f, buf_head(&f->b), buf_length(&f->b), &m), 1);
+    assert_int_equal(m.size, sizeof golden - 1);
+    assert_memory_equal(m.data, golden, m.size);
 }
 
 static void pieces_as_missing_ranges(void **state)
@@ -1028,6 +1048,7 @@ int main(void)
         WITH(peermsg_put_too_large),
         WITH(peermsg_extension_handshake_golden),
         WITH(peermsg_load_golden),
+        WITH(peermsg_load_optional_keys),
         WITH(pieces_as_missing_ranges),
         WITH(peermsg_peers_golden),
         WITH(peermsg_peers_limit),

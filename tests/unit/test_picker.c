@@ -460,6 +460,8 @@ static void picker_suggest_comes_first(void **state)
     picker_suggest(f.p, 0, 3);
     picker_suggest(f.p, 0, 5);
     picker_suggest(f.p, 0, 2);
+    picker_reserve(f.p, 0, true);
+    assert_true(picker_has_unheld(f.p));
     assert_true(picker_is_first_holder(f.p, 0));
     expect(&f, 0, 0, 6, "5.0 5.1 5.2 5.3 2.0 2.1");
     expect(&f, 0, 0, 6, "2.2 2.3");
@@ -471,7 +473,8 @@ static void picker_suggest_comes_first(void **state)
             picker_peer_has(f.p, 1, i);
         }
     }
-    assert_false(picker_is_first_holder(f.p, 0)); /* others have it all */
+    assert_false(picker_has_unheld(f.p));
+    picker_reserve(f.p, 0, false);
     assert_int_equal(picker_pick(f.p, 0, f.have[0], 0, out, 10), 10);
     for (uint32_t i = 0; i < 1000; i++) {
         picker_suggest(f.p, 1, i % f.pieces);
@@ -480,8 +483,8 @@ static void picker_suggest_comes_first(void **state)
     finish(&f);
 }
 
-/* Who suggests nothing more and is asked for nothing is asked for a piece. */
-static void picker_first_holder_never_rests(void **state)
+/* A seeder that suggests nothing more is asked once it is not reserved. */
+static void picker_reserve_ends(void **state)
 {
     struct fixture f;
 
@@ -490,12 +493,17 @@ static void picker_first_holder_never_rests(void **state)
     know_leaves(&f);
     add(&f, 0, "xx");
     add(&f, 1, "..");
+    picker_reserve(f.p, 0, true);
     picker_suggest(f.p, 0, 1);
     expect(&f, 0, 0, 8, "1.0 1.1 1.2 1.3");
     for (uint32_t i = 0; i < 4; i++) {
         assert_int_equal(receive(&f, 0, 1, i, 0), 0);
     }
+    expect(&f, 0, 0, 8, "");
+    assert_false(picker_is_endgame(f.p));
+    picker_reserve(f.p, 0, false);
     expect(&f, 0, 0, 8, "0.0 0.1 0.2 0.3");
+    assert_true(picker_is_endgame(f.p));
     finish(&f);
 }
 
@@ -1038,7 +1046,7 @@ int main(void)
         cmocka_unit_test(picker_received_not_asked),
         cmocka_unit_test(picker_received_late_is_taken),
         cmocka_unit_test(picker_suggest_comes_first),
-        cmocka_unit_test(picker_first_holder_never_rests),
+        cmocka_unit_test(picker_reserve_ends),
         cmocka_unit_test(picker_release_slow_frees_blocks),
         cmocka_unit_test(picker_failed_block_bans_giver),
         cmocka_unit_test(picker_failed_piece_starts_anew),

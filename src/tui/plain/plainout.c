@@ -25,7 +25,7 @@
 #include "util/text.h"
 #include "util/units.h"
 
-enum { PLAINOUT_COLUMNS = 8 /* most columns of a table */ };
+enum { PLAINOUT_COLUMNS = 9 /* most columns of a table */ };
 
 /* ---- Tables ------------------------------------------------------------ */
 
@@ -42,7 +42,7 @@ static const char *const tables[ROWS_FIELDS][PLAINOUT_COLUMNS + 1] = {
     [ROWS_TRANSFERS] = {"group", "name", "size", "have", "rate_down", "rate_up",
                         "peers", "state"},
     [ROWS_PEERS] = {"user", "address", "rate_down", "rate_up", "total_down",
-                    "total_up", "client", "way"},
+                    "total_up", "client", "way", "load"},
     [ROWS_TRACKERS] = {"address", "connected", "delay_ms", "version", "pin"},
     [ROWS_NEWS] = {"group", "name", "size", "have", "publisher", "time"},
     [ROWS_FOUND] = {"group", "name", "size", "have", "publisher", "time"},

@@ -135,7 +135,7 @@ const char *rowtext_brief(const struct rowfield *f, const void *row,
         return n < 0 ? "" : out;
     case UNIT_PERCENT:
         snprintf(out, WORDING_MAX, "%d%%", (int)n);
-        return n < 0 ? "?" : out;
+        return n < 0 ? "-" : out;
     default:
         snprintf(out, WORDING_MAX, "%lld", (long long)n);
         return f->words != NULL ? wording_word(f->words[n]) : out;

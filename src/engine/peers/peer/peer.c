@@ -63,7 +63,7 @@ struct peer {
     bool told_pieces;     /* its bitfield came, or it is too late for one */
     bool has_told_pieces; /* ours went out */
     bool owes_pieces;     /* ours wait for its extensions */
-    bool chokes_us, wants_us, we_want;
+    bool has_suggested, chokes_us, wants_us, we_want;
     struct asked asked;
     struct picker_block landing;
     struct peermsg_hash_request hashes_asked[PEER_HASHES_ASKED];
@@ -246,6 +246,11 @@ size_t peer_expected(const struct peer *p)
     return asked_count(&p->asked) - p->asked.canceled;
 }
 
+uint32_t peer_first_requested(const struct peer *p)
+{
+    return p->asked.items[p->asked.first].block.piece;
+}
+
 /* Memory for a block that begins: only for what was asked. */
 static uint8_t *on_place(void *arg, uint32_t index, uint32_t begin,
                          uint32_t length)
@@ -294,10 +299,10 @@ void peer_send_have(struct peer *p, uint32_t piece)
     if (p->state.now == PEER_ACTIVE && p->has_told_pieces) {
         peermsg_put_have(&p->out, piece);
         /* Who has it too hears of it with the next message, or tick; but a
-         * seed that we ask for little waits for this to suggest more. */
+         * seed that makes suggestions waits for this to suggest more. */
         if (!bitfield_test(p->have, piece) ||
             (bitfield_is_full(p->have) && !peer_chokes_us(p) &&
-             peer_requests(p) < RUN_BLOCKS)) {
+             (p->has_suggested || peer_requests(p) < RUN_BLOCKS))) {
             flush(p);
         }
     }
@@ -596,6 +601,7 @@ static int take_message(struct peer *p, const struct peermsg *m)
     case PEERMSG_EXTENDED:
         return take_extended(p, m);
     case PEERMSG_SUGGEST:
+        p->has_suggested = true;
         if (m->index < p->m->piece_count) {
             p->ops->on_suggest(p->arg, p, m->index);
         }

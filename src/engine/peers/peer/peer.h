@@ -151,6 +151,7 @@ size_t peer_withdraw(struct peer *p, size_t count, peer_may_cb may,
                      const void *arg);
 size_t peer_requests(const struct peer *p); /* under way */
 size_t peer_expected(const struct peer *p); /* of these, not canceled */
+uint32_t peer_first_requested(const struct peer *p); /* piece; there is one */
 /* 0, or P2P_EFULL when too many are under way. */
 int peer_ask_hashes(struct peer *p, const struct peermsg_hash_request *r);
 

@@ -80,15 +80,14 @@ struct upload {
     unsigned run_blocks; /* most blocks of the next run */
     int64_t since_ms;    /* and what was sent since then, to judge by */
     size_t sent;
-    int64_t rest_ms;  /* when the last run ended */
-    int64_t moved_ms; /* or began */
+    int64_t moved_ms; /* when the last run ended, or began */
     unsigned waiting_count;
     struct hash_job *hash_job; /* one at a time keeps answers in order */
     struct ratelimit hash_limit, bad_limit;
     unsigned hash_rejects;
     struct bitfield *refused; /* pieces that were taken back; or NULL */
     int64_t now_ms;
-    uint64_t total, asked;
+    uint64_t total;
     struct upload_given {
         uint32_t piece;
         int64_t ms;
@@ -119,7 +118,6 @@ struct upload *upload_new(const struct upload_setup *setup)
     conn_set_unsent(u->conn, UPLOAD_UNSENT);
     u->now_ms = setup->now_ms;
     u->since_ms = loop_now_ms(u->loop);
-    u->rest_ms = u->since_ms;
     ratelimit_init(&u->hash_limit, UPLOAD_HASH_RATE, UPLOAD_HASH_BURST,
                    setup->now_ms);
     ratelimit_init(&u->bad_limit, UPLOAD_BAD_PER_MINUTE / 60.0,
@@ -189,8 +187,7 @@ static void send_free(struct send *s)
 
 static void forget_run(struct upload *u, const struct send *s)
 {
-    u->rest_ms = loop_now_ms(u->loop);
-    u->moved_ms = u->rest_ms;
+    u->moved_ms = loop_now_ms(u->loop);
     for (unsigned i = 0; i < UPLOAD_RUNS; i++) {
         if (u->runs[i] == s) {
             u->runs[i] = NULL;
@@ -297,16 +294,16 @@ static void run_drop(void *arg)
     send_free(s);
 }
 
-/* Long runs cost least; those of a slow line are short, to leave soon. A line
- * that takes a long run in less than the time is known to be fast at once. */
+/* Long runs cost least; those of a slow line are short, and little waits in the
+ * kernel, where it would hold up our messages and could not be canceled. */
 static void fit_runs(struct upload *u, size_t sent)
 {
     int64_t span = loop_now_ms(u->loop) - u->since_ms;
-    bool was_slow = u->run_blocks < RUN_BLOCKS;
+    unsigned before = u->run_blocks;
     size_t blocks;
 
     u->sent += sent;
-    if (span < UPLOAD_RUN_MS && u->sent < RUN_BYTES) {
+    if (span < UPLOAD_SAMPLE_MS && u->sent < 2 * (size_t)RUN_BYTES * before) {
         return;
     }
     span = span < 1 ? 1 : span;
@@ -314,8 +311,10 @@ static void fit_runs(struct upload *u, size_t sent)
     u->run_blocks = blocks < 1            ? 1
                     : blocks < RUN_BLOCKS ? (unsigned)blocks
                                           : RUN_BLOCKS;
-    if (was_slow != (u->run_blocks < RUN_BLOCKS)) {
-        conn_set_unsent(u->conn, was_slow ? 0 : UPLOAD_UNSENT);
+    if (u->run_blocks != before) {
+        conn_set_unsent(u->conn, u->run_blocks < RUN_BLOCKS
+                                     ? u->run_blocks * UPLOAD_UNSENT
+                                     : 0);
     }
     u->since_ms = loop_now_ms(u->loop);
     u->sent = 0;
@@ -468,8 +467,6 @@ static void start_run(struct upload *u, unsigned slot, unsigned most)
                            .class = DISK_URGENT};
 
     if (u->runs[0] == NULL && u->runs[1] == NULL) {
-        /* It was idle; that says nothing of the line. */
-        u->since_ms += loop_now_ms(u->loop) - u->rest_ms;
         u->moved_ms = loop_now_ms(u->loop);
     }
     s->upload = u;
@@ -563,7 +560,6 @@ int upload_request(struct upload *u, uint32_t piece, uint32_t begin,
     }
     *queued(u, u->count) = a;
     u->count++;
-    u->asked++;
     return 0;
 }
 
@@ -779,9 +775,19 @@ size_t upload_waiting(const struct upload *u)
     return u->count;
 }
 
-uint64_t upload_asked(const struct upload *u)
+uint32_t upload_waiting_piece(const struct upload *u, size_t i)
 {
-    return u->asked;
+    return u->queue[(u->head + i) % UPLOAD_QUEUE].piece;
+}
+
+uint64_t upload_begun(const struct upload *u)
+{
+    uint64_t bytes = u->total;
+
+    for (unsigned i = 0; i < UPLOAD_RUNS; i++) {
+        bytes += u->runs[i] != NULL ? u->runs[i]->bytes : 0;
+    }
+    return bytes;
 }
 
 uint64_t upload_total(const struct upload *u)

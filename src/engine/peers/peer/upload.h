@@ -28,8 +28,9 @@ struct upload;
 enum {
     UPLOAD_QUEUE = 512,           /* requests that wait; more are rejected */
     UPLOAD_RUNS = 2,              /* runs being read or sent at once */
-    UPLOAD_RUN_MS = 200,          /* a run is so short that it leaves by then:
-                                     what is in one cannot be canceled */
+    UPLOAD_SAMPLE_MS = 200,       /* for measuring the rate */
+    UPLOAD_RUN_MS = 20,           /* a run is so short that it leaves by then:
+                                      what is in one cannot be canceled */
     UPLOAD_LAG_MS = 2000,         /* for one block: the taker lags */
     UPLOAD_UNSENT = 16384,        /* bytes in the kernel for a slow line */
     UPLOAD_HASH_QUEUE = 128,      /* hash requests that wait; more end it */
@@ -104,8 +105,9 @@ bool upload_is_between(const struct upload *u);
 uint32_t
 upload_piece(const struct upload *u); /* begun last; UINT32_MAX: none */
 size_t upload_waiting(const struct upload *u);
-uint64_t upload_asked(const struct upload *u); /* requests taken since ever */
+uint32_t upload_waiting_piece(const struct upload *u, size_t i);
 uint64_t upload_total(const struct upload *u); /* bytes of payload */
+uint64_t upload_begun(const struct upload *u); /* with those being sent */
 
 /* The pieces of which something left lately. */
 void upload_fill_given(const struct upload *u, struct row_peer *row);

@@ -2,8 +2,9 @@
 /* origin: when may an origin be asked? An origin is a member that serves a
  * whole directory: the source of last resort.
  *
- * It gives what nobody else can give now. When nobody else can give anything,
- * or all others together are slower than ORIGIN_ENOUGH, it gives everything.
+ * It gives what nobody else can give now. It joins the others once their lines
+ * have kept us waiting for a second, unless other takers keep it busy. A busy
+ * origin, or a relay, joins only when the others give less than ORIGIN_ENOUGH.
  * Pure: no sockets, no clock.
  */
 #ifndef P2P_ENGINE_ORIGIN_H
@@ -22,8 +23,23 @@ enum {
     ORIGIN_ENOUGH = 512 * 1024, /* bytes per second of all others together:
                                    films play, and who serves for everybody is
                                    left alone */
-    ORIGIN_MINOR = 3,           /* less than one byte in so many */
+    ORIGIN_FAST =
+        16 * 1024 *
+        1024, /* bytes per second: more than a line of 100 Mbit/s carries */
+    ORIGIN_SAMPLE_MS = 100,
+    ORIGIN_KEEP_MS = 60000, /* a slow computer is remembered */
+    ORIGIN_MINOR = 3,       /* less than one byte in so many */
 };
+
+/* What a computer has given us, over all items. */
+struct origin_member {
+    double peak;    /* bytes per second, lately */
+    uint64_t bytes; /* since begin_ms */
+    int64_t begin_ms;
+    int64_t slow_until_ms;
+};
+void origin_member_gave(struct origin_member *m, uint64_t bytes,
+                        int64_t now_ms);
 
 /* What is known of all who are not origins. */
 struct origin_others {
@@ -32,6 +48,15 @@ struct origin_others {
     uint32_t able;       /* how many can be asked now */
     int64_t able_ms;     /* since when without a break some can */
     double rate;         /* bytes per second of those */
+    double peak;         /* the sum of their peaks */
+    bool were_slow;      /* each of them, for an earlier item */
+    bool is_our_limit;   /* our own speed limit or disk holds them back */
+};
+
+/* What is known of the origin. */
+struct origin_server {
+    double rate;  /* that it has told; 0: unknown */
+    bool is_free; /* no relay, and no other taker keeps it busy */
 };
 
 enum origin_use {
@@ -39,7 +64,12 @@ enum origin_use {
     ORIGIN_GAPS,    /* only what others cannot give */
     ORIGIN_ALL,
 };
-enum origin_use origin_decide(const struct origin_others *others);
+enum origin_use origin_decide(const struct origin_others *others,
+                              const struct origin_server *server);
+
+/* Whether the download would gain by the origin's line. */
+bool origin_would_help(const struct origin_others *others,
+                       const struct origin_server *server);
 
 /* The publisher of a later version counts as an origin while this holds: it has
  * given so little of `all` bytes that the download hardly depends on it. */

@@ -3,6 +3,8 @@
 
 #include "engine/peers/policy/pace.h"
 
+#include <sys/param.h>
+
 void pace_init(struct pace *p)
 {
     *p = (struct pace){.grown = PACE_START};
@@ -32,6 +34,11 @@ static void measure(struct pace *p, int64_t now_ms)
 {
     int64_t span = now_ms - p->mark_ms;
 
+    /* All came too soon to be measured, so it is at least this fast. */
+    if (p->answered == p->asked && span < PACE_SAMPLE_MS) {
+        p->last = MAX(p->last, (double)(p->came - p->mark_came) * 1000.0 /
+                                   PACE_SAMPLE_MS);
+    }
     if (p->answered < p->mark_asked || span < PACE_SAMPLE_MS) {
         return;
     }
@@ -98,6 +105,21 @@ uint32_t pace_want(const struct pace *p)
     return want < PACE_MOST ? (uint32_t)want : PACE_MOST;
 }
 
+uint32_t pace_share(const struct pace *p, double left, double rate)
+{
+    double seconds, share;
+
+    if (p->last <= 0 || rate <= p->last) {
+        return PACE_MOST;
+    }
+    seconds = left / rate / 3;
+    if (p->is_taker) {
+        seconds = MIN(seconds, PACE_TAKER_MS / 1000.0);
+    }
+    share = p->last * (seconds + p->rtt_ms / 1000.0);
+    return (uint32_t)MIN(share + 2 * PACE_BLOCK, PACE_MOST);
+}
+
 uint64_t pace_under_way(const struct pace *p)
 {
     return p->asked - p->answered;
@@ -133,9 +155,50 @@ double pace_due_ms(const struct pace *p, uint64_t more, int64_t now_ms)
         told = p->told_queue > under_way ? (double)p->told_queue
                                          : (double)under_way;
         told = (told + (double)more) * 1000.0 / (double)p->told_rate;
+        /* One that has had little to do does not know its rate. */
+        told = MIN(told,
+                   due + (double)p->told_queue * 1000.0 / (double)p->told_rate);
         due = told > due / PACE_TRUST ? told : due / PACE_TRUST;
     }
     return silent + p->rtt_ms + due;
+}
+
+bool pace_goes_before(const struct pace *other, const struct pace *p,
+                      int64_t now_ms)
+{
+    double forgone = p->last > 0 ? p->last : (double)p->told_rate / 2;
+    double block_ms = other->last > 0 ? pace_block_ms(other)
+                                      : (double)(now_ms - other->moved_ms);
+    bool is_stronger = p->told_rate > 0 &&
+                       other->told_rate > 8 * p->told_rate &&
+                       other->others_ms < PACE_BUSY_MS && p->is_taker;
+
+    if (other->is_spreading) {
+        return false;
+    }
+    if (p->is_spreading) {
+        forgone /= 4;
+    } else if (!is_stronger &&
+               p->others_ms < 2 * other->others_ms + PACE_BUSY_MS) {
+        return false;
+    } else if (!p->is_taker && !other->is_taker) {
+        /* A busy seeder still adds to one whose line is full. */
+        return 2 * pace_under_way(other) < pace_want(other);
+    }
+    return pace_under_way(other) < 2 * PACE_BLOCK ||
+           forgone * block_ms <= PACE_BLOCK * 1000.0;
+}
+
+bool pace_outruns(const struct pace *idle, const struct pace *asked,
+                  int64_t now_ms)
+{
+    double blocks = (double)pace_under_way(asked) / PACE_BLOCK;
+    double silent = (double)(now_ms - asked->moved_ms);
+    double each = asked->last > 0 ? pace_block_ms(asked) : 0;
+
+    return MAX(silent, blocks * each - silent) >
+           4 * PACE_SAMPLE_MS +
+               2 * (idle->rtt_ms + blocks * pace_block_ms(idle));
 }
 
 bool pace_is_late(const struct pace *p, int64_t heard_ms, int64_t now_ms)

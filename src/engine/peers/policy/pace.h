@@ -24,10 +24,12 @@ enum {
     PACE_UNTRIED = 64 * PACE_BLOCK,
     PACE_MOST = 1024 * PACE_BLOCK,
     PACE_AHEAD_MS = 1000, /* to send without hearing from us */
+    PACE_TAKER_MS = 400,  /* the same of a taker: others soon have its pieces */
     PACE_SAMPLE_MS = 50,  /* shorter measurements are noise */
     PACE_KEEP_MS = 2000,  /* the best rate counts so long, at least */
     PACE_FIRST_MS = 1000, /* guessed of a peer that has brought nothing */
     PACE_TRUST = 16,      /* times sooner than measured, when it says so */
+    PACE_BUSY_MS = 300,   /* a queue of this length keeps a line full */
     PACE_LATE_MS = 2000,  /* silence beyond what was expected */
 };
 
@@ -43,6 +45,9 @@ struct pace {
     uint32_t grown;   /* while it still grows; else 0 */
     uint32_t rtt_ms;
     uint64_t told_queue, told_rate; /* of all its takers; rate 0: not told */
+    double others_ms;  /* it needs for what other computers have requested */
+    bool is_taker;     /* it needs its uplink for its own download */
+    bool is_spreading; /* all takers wait for its new pieces */
 };
 
 void pace_init(struct pace *p);
@@ -64,12 +69,27 @@ void pace_told(struct pace *p, uint64_t queue, uint64_t rate);
 uint32_t pace_want(const struct pace *p);
 uint64_t pace_under_way(const struct pace *p);
 
+/* The most to have under way when `left` bytes are missing and all peers bring
+ * `rate`: less towards the end, so that they finish together. */
+uint32_t pace_share(const struct pace *p, double left, double rate);
+
 double pace_rate(const struct pace *p);     /* bytes per second; 0 unknown */
 double pace_block_ms(const struct pace *p); /* for one more block */
 
 /* When will it have brought what was asked and `more` bytes? Milliseconds from
  * now. */
 double pace_due_ms(const struct pace *p, uint64_t more, int64_t now_ms);
+
+/* Whether pieces that both have are left to `other`: it keeps up with our
+ * requests, and `p` is spreading, has a far longer queue, or is a weak taker.
+ */
+bool pace_goes_before(const struct pace *other, const struct pace *p,
+                      int64_t now_ms);
+
+/* Whether `idle` would bring what is under way at `asked` so much sooner that
+ * it is worth receiving twice. */
+bool pace_outruns(const struct pace *idle, const struct pace *asked,
+                  int64_t now_ms);
 
 /* It is silent since `heard_ms`, its last byte, though two blocks should have
  * come by now. */

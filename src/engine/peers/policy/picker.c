@@ -42,7 +42,8 @@ _Static_assert(PICKER_COPIES + 1 == LOAD_SLOTS, "one number of copies");
 
 struct picker_peer {
     bool is_used;
-    bool is_seed;     /* counted in picker.seeds */
+    bool is_seed; /* counted in picker.seeds */
+    bool is_reserved;
     uint32_t current; /* piece it works on, or NO_PIECE */
     uint32_t requests;
     uint32_t neighbour;  /* of the small file begun last, plus 1; 0: none */
@@ -59,7 +60,6 @@ struct picker {
     const void *blocks;
     bool is_sequential;
     uint32_t seeds;
-    uint32_t used;  /* peers */
     uint32_t first; /* all pieces before it are complete */
     struct rarity *rarity;
     struct bitfield *verified;
@@ -279,7 +279,6 @@ void picker_add_peer(struct picker *p, uint32_t peer,
     assert(bitfield_size(have) == p->pieces);
     who = &p->peers[peer];
     who->is_used = true;
-    p->used++;
     who->rate = 0;
     who->is_seed = bitfield_is_full(have);
     if (who->is_seed) {
@@ -337,7 +336,6 @@ void picker_remove_peer(struct picker *p, uint32_t peer,
     }
     assert(who->requests == 0 && who->current == NO_PIECE);
     free(who->suggested);
-    p->used--;
     *who = (struct picker_peer){.current = NO_PIECE};
 }
 
@@ -435,25 +433,31 @@ static uint32_t next_suggested(const struct picker *p,
     return NO_PIECE;
 }
 
-/* The line of the only one who has everything is what all wait for, while there
- * are pieces that nobody else has. It suggests to each taker others of those;
- * the taker brings them to the rest. */
+void picker_reserve(struct picker *p, uint32_t peer, bool is_reserved)
+{
+    p->peers[peer].is_reserved = is_reserved;
+}
+
 bool picker_is_first_holder(const struct picker *p, uint32_t peer)
 {
     const struct picker_peer *who = &p->peers[peer];
 
-    return who->suggested != NULL && who->is_seed && p->seeds == 1 &&
-           p->used > 1 && rarity_unheld(p->rarity) > 0;
+    return who->is_reserved && who->is_seed;
 }
 
-static bool is_idle(const struct picker *p)
+bool picker_has_unheld(const struct picker *p)
 {
-    uint32_t i = 0;
+    return rarity_unheld(p->rarity) > 0;
+}
 
-    while (i < p->load_count && p->loads[i]->asked == 0) {
-        i++;
-    }
-    return i == p->load_count;
+bool picker_is_held(const struct picker *p, uint32_t piece)
+{
+    return rarity_count(p->rarity, piece) > 0;
+}
+
+bool picker_is_endgame(const struct picker *p)
+{
+    return rarity_candidates(p->rarity) == 0;
 }
 
 /* Among equally rare pieces a small file's neighbour goes first: files in
@@ -479,11 +483,8 @@ static uint32_t find_beside_suggested(struct picker *p, uint32_t peer,
     struct picker_peer *who = &p->peers[peer];
     uint32_t piece = next_suggested(p, who, have);
 
-    if (piece != NO_PIECE) {
+    if (piece != NO_PIECE || picker_is_first_holder(p, peer)) {
         return piece;
-    }
-    if (picker_is_first_holder(p, peer)) {
-        return is_idle(p) ? rarity_find(p->rarity, have, 0) : NO_PIECE;
     }
     piece = find_rare(p, who, have, 1); /* others bring the rarest */
     return piece != NO_PIECE || !who->is_seed ? piece
@@ -501,7 +502,7 @@ static uint32_t find_new(struct picker *p, uint32_t peer,
         }
         return rarity_next(p->rarity, have, p->first);
     }
-    if (who->suggested != NULL) {
+    if (who->suggested != NULL || who->is_reserved) {
         return find_beside_suggested(p, peer, have);
     }
     return find_rare(p, who, have, who->is_seed ? 0 : 1);

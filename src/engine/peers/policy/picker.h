@@ -68,9 +68,19 @@ void picker_suggest(struct picker *p, uint32_t peer, uint32_t piece);
 /* It no longer does: it serves others first. */
 void picker_forget_suggested(struct picker *p, uint32_t peer);
 
-/* Alone it has everything, and there is what nobody else has: it is asked for
- * what it suggests, and for nothing that others could bring. */
+/* A reserved seeder is a first holder: all wait for its line, so it is asked
+ * only for what it suggests. Each taker brings those pieces to the rest. */
+void picker_reserve(struct picker *p, uint32_t peer, bool is_reserved);
 bool picker_is_first_holder(const struct picker *p, uint32_t peer);
+
+/* Only seeders have some piece that has not been begun. */
+bool picker_has_unheld(const struct picker *p);
+
+/* Another taker has the piece. */
+bool picker_is_held(const struct picker *p, uint32_t piece);
+
+/* Every missing piece has been begun. */
+bool picker_is_endgame(const struct picker *p);
 
 /* Choose up to `max` blocks for a peer that holds the pieces in `have`, and
  * note them as asked of it. `rate` is the peer's measured speed in bytes per

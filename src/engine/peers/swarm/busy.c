@@ -3,101 +3,194 @@
 
 #include "engine/peers/swarm/busy.h"
 
+#include <float.h>
+#include <sys/param.h>
+
 #include "engine/peers/swarm/choke.h"
+#include "engine/peers/swarm/loadmeter.h"
 #include "engine/peers/swarm/swarm_parts.h"
 #include "engine/peers/swarm/throttle.h"
-#include "wire/peermsg.h"
+#include "net/loop.h"
+#include "util/bitfield.h"
 
 enum {
-    BUSY_FORGET = 32, /* of the best rate, a part each tick */
-    BUSY_FORGET_FULL = 2,
     BUSY_CHANGE = 4, /* less than such a part of it is not worth a message */
-    BUSY_GAP_MS = 30000, /* between two blocks for one who still takes */
+    BUSY_BURST = 16, /* urgent reports beyond one a second */
 };
 
-static bool is_other(uint64_t a, uint64_t b)
+static bool is_other(uint64_t a, uint64_t b, unsigned part)
 {
-    uint64_t more = a > b ? a : b;
-
-    return (a > b ? a - b : b - a) > more / BUSY_CHANGE;
+    return MAX(a, b) - MIN(a, b) > MAX(a, b) / part;
 }
 
-static bool is_news(const struct peermsg_load *now,
-                    const struct peermsg_load *told)
+static double others_ms(uint64_t queue, uint64_t own, uint64_t rate)
+{
+    return capacity_queue_ms(queue - MIN(own, queue), (double)rate);
+}
+
+static void keep(struct loadmeter_report *r, const struct peermsg_load *l,
+                 int64_t now_ms)
+{
+    r->queue = l->queue;
+    r->own = l->own;
+    r->rate = l->rate;
+    r->ms = now_ms;
+}
+
+/* This is told through one item only, or reports would fill a weak uplink. */
+static bool is_computer_news(const struct peermsg_load *l,
+                             const struct loadmeter_report *told,
+                             int64_t now_ms)
+{
+    double now = others_ms(l->queue, l->own, l->rate);
+    double then = others_ms(told->queue, told->own, told->rate);
+
+    if (told->ms == 0 || is_other(l->rate, told->rate, 2) ||
+        (now < SWARM_POLL_MS && then >= PACE_BUSY_MS)) {
+        return now_ms - told->ms >= SWARM_POLL_MS;
+    }
+    return now_ms - told->ms >= SWARM_TICK_MS &&
+           (is_other(l->queue, told->queue, BUSY_CHANGE) ||
+            is_other((uint64_t)now, (uint64_t)then, BUSY_CHANGE) ||
+            is_other(l->rate, told->rate, BUSY_CHANGE));
+}
+
+static bool is_item_news(const struct peermsg_load *l,
+                         const struct busy_reports *b, int64_t now_ms)
 {
     /* Who waits for our limit hears each second that we are still there. */
-    return now->limit > 0 || told->limit > 0 ||
-           is_other(now->queue, told->queue) ||
-           is_other(now->rate, told->rate) ||
-           (now->slots == 0) != (told->slots == 0);
+    return l->is_spreading != b->told.is_spreading ||
+           l->is_queued != b->told.is_queued ||
+           (now_ms - b->told_ms >= SWARM_TICK_MS &&
+            (l->limit > 0 || b->told.limit > 0 ||
+             (l->slots == 0) != (b->told.slots == 0)));
 }
 
-/* On a very slow line the rate reads 0 from one block to the next. */
-static bool gets_blocks(const struct swarm *s, const struct member *m)
+static struct peermsg_load measure(const struct member *m, int64_t now_ms)
 {
-    return m->up.per_second > 0 ||
-           (m->up.total > 0 && peer_wants_us(m->peer) &&
-            s->sampled_ms - m->up.speed.last_ms < BUSY_GAP_MS);
+    const struct budget_rule *r = throttle_holds_taker(m);
+    struct capacity line;
+    struct peermsg_load l = {.queue = loadmeter_read(&line, now_ms),
+                             .slots = choke_free(m->swarm),
+                             .own = m->meter.computer->queue,
+                             .has_own = true,
+                             .is_queued =
+                                 m->swarm->is_queued && m->load.is_spreading,
+                             .is_spreading = m->swarm->is_spreading};
+
+    l.rate = (uint64_t)line.best;
+    if (r != NULL) {
+        l.limit = r->speed.rate;
+        l.held = m->throttle.held.percent;
+        l.rate = MIN(l.rate, l.limit);
+    }
+    return l;
 }
 
-/* On a full line most of it waits in the kernel, or in the router. What waits
- * there for one who gets no blocks belongs to other items. */
-static uint64_t due_to(const struct swarm *s, const struct member *m)
+/* Only takers that are served, and seeders, have anything to decide by it. */
+static bool is_of_use(const struct member *m)
 {
-    return upload_waiting(peer_upload(m->peer)) * PICKER_BLOCK +
-           peer_queued(m->peer) +
-           (gets_blocks(s, m) ? peer_unacked(m->peer) : 0);
+    if (peer_extensions(m->peer)->ids[PEERMSG_EXT_LOAD] == 0) {
+        return false;
+    }
+    if (bitfield_is_full(peer_have(m->peer))) {
+        return m->swarm->picker != NULL &&
+               (m->load.is_spreading || m->busy.told.is_queued);
+    }
+    return peer_wants_us(m->peer) &&
+           (!upload_is_choked(peer_upload(m->peer)) ||
+            (m->swarm->picker == NULL && !m->busy.told.has_own) ||
+            m->swarm->is_spreading != m->busy.told.is_spreading);
 }
 
-static struct peermsg_load measure(struct swarm *s)
+void busy_tell(struct member *m)
 {
-    struct peermsg_load l = {.slots = choke_free(s)};
-    bool is_full;
+    struct busy_reports *b = &m->busy;
+    int64_t now = loop_now_ms(m->swarm->loop);
+    struct peermsg_load l;
+
+    if (!is_of_use(m)) {
+        return;
+    }
+    if (!b->told.has_own) {
+        ratelimit_init(&b->limit, PEERMSG_LOADS_PER_SECOND, BUSY_BURST, now);
+        b->told = (struct peermsg_load){.has_own = true,
+                                        .slots = choke_free(m->swarm)};
+    }
+    l = measure(m, now);
+    if ((is_item_news(&l, b, now) ||
+         is_computer_news(&l, &m->meter.computer->told, now)) &&
+        ratelimit_take(&b->limit, 1, now)) {
+        keep(&m->meter.computer->told, &l, now);
+        b->told = l;
+        b->told_ms = now;
+        peer_send_load(m->peer, &l);
+    }
+}
+
+void busy_recall(struct member *m)
+{
+    const struct loadmeter_report *r = &m->meter.computer->heard;
+
+    m->busy.has_heard = r->ms != 0;
+    m->load.queue = r->queue;
+    m->load.rate = r->rate;
+    m->pace.others_ms = others_ms(r->queue, r->own, r->rate);
+    m->pace.is_taker = !bitfield_is_full(peer_have(m->peer));
+    pace_told(&m->pace, r->queue, r->rate);
+}
+
+/* What comes says too little of what could: a full uplink slows it down. So we
+ * expect an equal share of what those whom we ask can send. */
+static void describe_download(struct swarm *s)
+{
+    struct capacity_download d = {.least_rtt = DBL_MAX};
+    double supply = 0, takers = 1, in_flight = 1;
 
     for (uint32_t i = 0; i < s->slots; i++) {
         const struct member *m = s->members[i];
 
-        if (m != NULL && m->was_active) {
-            l.queue += due_to(s, m);
+        if (m == NULL || !m->was_active) {
+            continue;
+        }
+        takers += !bitfield_is_full(peer_have(m->peer));
+        if (m->load.is_spreading ||
+            (peer_requests(m->peer) > 0 && !m->is_slow)) {
+            supply += MAX((double)m->load.rate, m->down.per_second);
+        }
+        if (peer_requests(m->peer) > 0 || m->meter.counts.in_flight > 0) {
+            double rtt = peer_rtt_us(m->peer);
+
+            d.least_rtt = MIN(d.least_rtt, rtt);
+            d.upload_rtt += rtt * (double)m->meter.counts.in_flight;
+            in_flight += (double)m->meter.counts.in_flight;
         }
     }
-    /* While half a second's worth waits, it gives all that it can now, however
-     * fast an earlier taker was. */
-    is_full = s->up.per_second > 0 && (double)l.queue > s->up.per_second / 2;
-    s->best_up -= s->best_up / (is_full ? BUSY_FORGET_FULL : BUSY_FORGET);
-    if (s->up.per_second > s->best_up) {
-        s->best_up = s->up.per_second;
-    }
-    l.rate = (uint64_t)s->best_up;
-    return l;
+    d.upload_rtt /= in_flight;
+    d.rate = PACE_BLOCK + supply / takers;
+    loadmeter_expect(&d, loop_now_ms(s->loop));
 }
 
-static void tell(struct member *m, struct peermsg_load now)
+void busy_poll(struct swarm *s)
 {
-    const struct budget_rule *r = throttle_holds_taker(m);
-
-    if (r != NULL) {
-        now.limit = r->speed.rate;
-        now.held = m->throttle.held.percent;
-        now.rate = now.rate < now.limit ? now.rate : now.limit;
-    }
-    if (is_news(&now, &m->told_load)) {
-        m->told_load = now;
-        peer_send_load(m->peer, &now);
-    }
-}
-
-void busy_tick(struct swarm *s)
-{
-    struct peermsg_load now = measure(s);
-
     for (uint32_t i = 0; i < s->slots; i++) {
-        struct member *m = s->members[i];
-
-        /* Who is not served has nothing to decide by it. */
-        if (m != NULL && m->was_active && peer_wants_us(m->peer) &&
-            !upload_is_choked(peer_upload(m->peer))) {
-            tell(m, now);
+        if (s->members[i] != NULL && s->members[i]->was_active) {
+            busy_recall(s->members[i]);
+            busy_tell(s->members[i]);
         }
     }
+    if (s->picker != NULL && !s->is_queued) {
+        describe_download(s);
+    }
+}
+
+void busy_heard(struct member *m, const struct peermsg_load *l)
+{
+    m->load = *l;
+    if (!l->has_own) {
+        m->load.own = pace_under_way(&m->pace);
+    }
+    keep(&m->meter.computer->heard, &m->load, loop_now_ms(m->swarm->loop));
+    m->pace.is_spreading = l->is_spreading;
+    busy_recall(m);
 }

@@ -3,78 +3,39 @@
 
 #include "engine/peers/swarm/choke.h"
 
+#include <sys/param.h>
+
 #include "engine/local/store/content.h"
 #include "engine/peers/policy/turns.h"
+#include "engine/peers/swarm/loadmeter.h"
 #include "engine/peers/swarm/spread.h"
 #include "engine/peers/swarm/swarm_parts.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
 #include "wire/manifest.h"
 
-enum {
-    CHOKE_BUFFERED = 65536,      /* bytes that the kernel may still hold */
-    CHOKE_LEFT_MS = 10000,       /* what was sent before must be gone by then */
-    CHOKE_MEASURED_MS = 1000,    /* a measurement, */
-    CHOKE_MEASURED = 1024 * 1024 /* or so many bytes on a fast line */
-};
+enum { CHOKE_LEFT_MS = 10000 /* what was sent before must be gone by then */ };
 
-/* ---- The line ---------------------------------------------------------- */
-
-/* Bytes that certainly left since the last measurement. */
-static uint64_t count_sent(const struct swarm *s)
+/* While we spread, our suggestions say who may ask, so turns are not needed. */
+static uint32_t count_places(const struct swarm *s)
 {
-    uint64_t sent = 0;
+    struct capacity line;
+    uint32_t obedient = 0;
 
-    for (uint32_t i = 0; i < s->slots; i++) {
-        const struct member *m = s->members[i];
-        const struct upload *u = m != NULL ? peer_upload(m->peer) : NULL;
-
-        if (u != NULL && upload_total(u) > m->counted) {
-            sent += upload_total(u) - m->counted;
-        }
+    (void)loadmeter_read(&line, loop_now_ms(s->loop));
+    for (uint32_t i = 0; s->is_spreading && i < s->slots; i++) {
+        obedient += s->members[i] != NULL && s->members[i]->busy.has_heard;
     }
-    return sent;
+    return MIN(turns_places(line.best) + MIN(obedient, TURNS_MOST / 4),
+               TURNS_MOST);
 }
-
-static void begin_count(struct swarm *s, int64_t now_ms)
-{
-    s->counted_ms = now_ms;
-    for (uint32_t i = 0; i < s->slots; i++) {
-        struct member *m = s->members[i];
-        const struct upload *u = m != NULL ? peer_upload(m->peer) : NULL;
-
-        if (u != NULL && upload_total(u) > m->counted) {
-            m->counted = upload_total(u);
-        }
-    }
-}
-
-/* While nobody waits the line may carry more than it is asked to. */
-static void measure(struct swarm *s, int64_t now_ms)
-{
-    int64_t span = now_ms - s->counted_ms;
-    uint64_t sent = count_sent(s);
-    double rate = (double)sent * 1000.0 / (double)(span < 1 ? 1 : span);
-
-    if (span < CHOKE_MEASURED_MS && sent < CHOKE_MEASURED) {
-        return;
-    }
-    if (rate > s->line) {
-        s->line = rate;
-    } else if (s->is_crowded) {
-        s->line += (rate - s->line) / 8;
-    }
-    begin_count(s, now_ms);
-}
-
-/* ---- Turns ------------------------------------------------------------- */
 
 static void begin_turn(struct swarm *s, struct member *m)
 {
     s->served++;
     m->turn_ms = loop_now_ms(s->loop);
-    spread_suggest(s, m); /* before it may ask */
     peer_set_choked(m->peer, false);
+    spread_suggest(s);
 }
 
 static void end_turn(struct swarm *s, struct member *m)
@@ -131,10 +92,10 @@ void choke_look(struct swarm *s)
     struct member *members[MEMBERS_MAX];
     int64_t now = loop_now_ms(s->loop);
     size_t count, i;
+    uint32_t places = count_places(s);
 
-    measure(s, now);
     count = list_takers(s, takers, members, now);
-    i = turns_next(takers, count, turns_places(s->line), now);
+    i = turns_next(takers, count, places, now);
     while (i != TURNS_NOBODY) {
         if (takers[i].is_served) {
             end_turn(s, members[i]);
@@ -144,7 +105,7 @@ void choke_look(struct swarm *s)
         takers[i].is_served = !takers[i].is_served;
         takers[i].is_leaving = is_leaving(members[i], now);
         takers[i].since_ms = now;
-        i = turns_next(takers, count, turns_places(s->line), now);
+        i = turns_next(takers, count, places, now);
     }
     s->is_crowded = false;
     for (i = 0; i < count; i++) {
@@ -152,18 +113,24 @@ void choke_look(struct swarm *s)
     }
 }
 
+/* A seeder with other takers waits for its interest: by then it can tell its
+ * load. */
 void choke_joined(struct swarm *s, struct member *m)
 {
-    m->counted = CHOKE_BUFFERED;
+    struct capacity line;
+    bool has_others =
+        s->member_count > 1 ||
+        loadmeter_read(&line, loop_now_ms(s->loop)) > m->meter.computer->queue;
+
     m->turn_ms = loop_now_ms(s->loop);
-    if (choke_free(s) > 0) {
+    if (choke_free(s) > 0 && (s->picker != NULL || !has_others)) {
         begin_turn(s, m);
     }
 }
 
 uint32_t choke_free(const struct swarm *s)
 {
-    uint32_t places = turns_places(s->line);
+    uint32_t places = count_places(s);
 
     return s->served < places ? places - s->served : 0;
 }

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* choke: whom we give something, by the rules of turns.h, on a line whose speed
- * is measured here.
+/* choke: whom we give something, by the rules of turns.h.
  */
 #ifndef P2P_ENGINE_CHOKE_H
 #define P2P_ENGINE_CHOKE_H

@@ -4,15 +4,17 @@
 #include "engine/peers/swarm/fetch.h"
 
 #include <stdlib.h>
+#include <sys/param.h>
 
 #include "crypto/random.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/store/content.h"
 #include "engine/local/store/storage.h"
-#include "engine/peers/policy/book.h"
 #include "engine/peers/policy/picker.h"
 #include "engine/peers/swarm/late.h"
 #include "engine/peers/swarm/leafask.h"
+#include "engine/peers/swarm/loadmeter.h"
+#include "engine/peers/swarm/offer.h"
 #include "engine/peers/swarm/readers.h"
 #include "engine/peers/swarm/reuse.h"
 #include "engine/peers/swarm/room.h"
@@ -129,6 +131,15 @@ static uint32_t wanted_requests(const struct member *m)
     uint32_t want =
         (m->is_snubbed ? PACE_LEAST : pace_want(&m->pace)) / PICKER_BLOCK;
 
+    if (m->swarm->member_count > 1) {
+        const struct swarm *s = m->swarm;
+        double left =
+            (double)(s->m->piece_count - picker_verified_count(s->picker)) *
+            s->m->piece_length;
+
+        want = MIN(want, pace_share(&m->pace, left, s->down.per_second) /
+                             PICKER_BLOCK);
+    }
     return throttle_window(m, want < most ? want : most);
 }
 
@@ -149,6 +160,10 @@ static void note_block(struct swarm *s, struct member *m, uint32_t bytes)
     swarm_count(m, SPEED_DOWN, bytes);
     throttle_came(m, bytes);
     pace_came(&m->pace, bytes, round_trip_ms(m, now), now);
+    origin_member_gave(&m->meter.computer->giving, bytes, now);
+    if (!bitfield_is_full(peer_have(m->peer))) {
+        s->passed_ms = now;
+    }
     s->others_changed += m->is_slow || m->is_snubbed;
     m->is_slow = false;
     m->is_snubbed = false;
@@ -156,91 +171,11 @@ static void note_block(struct swarm *s, struct member *m, uint32_t bytes)
 
 /* ---- Origins ----------------------------------------------------------- */
 
-static bool is_spared(const struct swarm *s, const struct member *m)
-{
-    return m->is_origin || (m->has_suggested && s->m->has_base &&
-                            origin_is_minor(m->down.total, s->down.total));
-}
-
-/* Can this one be asked now, or in a moment, and is it no origin? */
-static bool is_able(const struct swarm *s, const struct member *m)
-{
-    int64_t now = loop_now_ms(s->loop);
-
-    return m->in_picker && !is_spared(s, m) && !m->is_snubbed && !m->is_slow &&
-           now >= m->rest_until_ms &&
-           (!peer_chokes_us(m->peer) || now - m->joined_ms < ORIGIN_WAIT_MS);
-}
-
-static void look_at_others(struct swarm *s, const struct member *origin,
-                           struct origin_others *out)
-{
-    int64_t now = loop_now_ms(s->loop);
-
-    *out = (struct origin_others){.waited_ms = now - origin->joined_ms};
-    out->are_connecting = book_count_state(s->book, BOOK_DIALING) > 0;
-    for (uint32_t i = 0; i < s->slots; i++) {
-        const struct member *m = s->members[i];
-
-        if (m == NULL) {
-            continue;
-        }
-        out->are_connecting |= !m->in_picker;
-        if (is_able(s, m)) {
-            out->able++;
-            out->rate += m->down.per_second;
-        }
-    }
-    if (out->able == 0) {
-        s->able_since_ms = 0;
-    } else if (s->able_since_ms == 0) {
-        s->able_since_ms = now;
-    }
-    out->able_ms = now - s->able_since_ms;
-}
-
-static void make_offer(struct swarm *s, struct member *m)
-{
-    const struct bitfield *others[MEMBERS_MAX];
-    size_t count = 0;
-
-    bitfield_copy(m->offer, peer_have(m->peer));
-    if (s->origin_use == ORIGIN_ALL) {
-        return;
-    }
-    for (uint32_t i = 0; i < s->slots; i++) {
-        if (s->members[i] != NULL && is_able(s, s->members[i])) {
-            others[count++] = peer_have(s->members[i]->peer);
-        }
-    }
-    origin_leave_gaps(m->offer, others, count);
-}
-
-/* What `m` may be asked for: NULL for nothing just now. */
-static const struct bitfield *offer_of(struct swarm *s, struct member *m)
-{
-    struct origin_others others;
-
-    if (!is_spared(s, m)) {
-        return peer_have(m->peer);
-    }
-    if (m->offer == NULL || m->offer_at != s->others_changed) {
-        look_at_others(s, m, &others);
-        s->origin_use = origin_decide(&others);
-        m->offer_at = s->others_changed;
-        if (m->offer == NULL) {
-            m->offer = bitfield_new(s->m->piece_count);
-        }
-        make_offer(s, m);
-    }
-    return s->origin_use == ORIGIN_NOTHING ? NULL : m->offer;
-}
-
 void fetch_fill_origins(struct swarm *s)
 {
     s->others_changed++;
     for (uint32_t i = 0; i < s->slots; i++) {
-        if (s->members[i] != NULL && is_spared(s, s->members[i])) {
+        if (s->members[i] != NULL && offer_is_spared(s, s->members[i])) {
             fetch_fill(s, s->members[i]);
         }
     }
@@ -294,48 +229,35 @@ static bool may_take(const void *arg, const struct picker_block *b)
            picker_are_leaves_known(t->picker, b->piece);
 }
 
-/* The peer that will be the last to have brought what it was asked for. */
-static struct member *find_last(const struct swarm *s, const struct member *but)
-{
-    int64_t now = loop_now_ms(s->loop);
-    struct member *last = NULL;
-    double most = 0;
-
-    for (uint32_t i = 0; i < s->slots; i++) {
-        struct member *m = s->members[i];
-
-        if (m != NULL && m != but && m->in_picker &&
-            peer_expected(m->peer) > 0 &&
-            pace_due_ms(&m->pace, 0, now) > most) {
-            last = m;
-            most = pace_due_ms(&m->pace, 0, now);
-        }
-    }
-    return last;
-}
-
-/* Nothing is left to ask `m` for. Ask the one who needs longest not to send as
- * much as `m` brings sooner; when it agrees, `m` is asked: nothing is sent
- * twice. */
+/* Nothing is left to ask `m` for. Ask those who need longer not to send as much
+ * as `m` brings sooner; when they agree, `m` is asked: nothing is sent twice.
+ */
 static void take_over(struct swarm *s, struct member *m,
                       const struct bitfield *offer)
 {
     struct takeover t = {s->picker, offer};
     int64_t now = loop_now_ms(s->loop);
-    struct member *last = find_last(s, m);
     double own = pace_due_ms(&m->pace, PICKER_BLOCK, now);
-    double theirs, each;
 
-    if (last == NULL) {
-        return;
+    for (uint32_t i = 0; i < s->slots; i++) {
+        struct member *o = s->members[i];
+        double theirs, each;
+
+        if (o == NULL || o == m || !o->in_picker ||
+            peer_expected(o->peer) == 0) {
+            continue;
+        }
+        theirs = pace_due_ms(&o->pace, 0, now) - o->pace.rtt_ms -
+                 (double)(peer_requests(o->peer) - peer_expected(o->peer)) *
+                     pace_block_ms(&o->pace);
+        each = pace_block_ms(&m->pace) + pace_block_ms(&o->pace);
+        if (theirs >= 2 * own + PACE_SAMPLE_MS) {
+            own += pace_block_ms(&m->pace) *
+                   (double)peer_withdraw(o->peer,
+                                         (size_t)((theirs - own) / each) + 1,
+                                         may_take, &t);
+        }
     }
-    theirs = pace_due_ms(&last->pace, 0, now) - last->pace.rtt_ms;
-    if (theirs < 2 * own) {
-        return;
-    }
-    each = pace_block_ms(&m->pace) + pace_block_ms(&last->pace);
-    (void)peer_withdraw(last->peer, (size_t)((theirs - own) / each) + 1,
-                        may_take, &t);
 }
 
 void fetch_fill(struct swarm *s, struct member *m)
@@ -445,7 +367,6 @@ void fetch_add(struct swarm *s, struct member *m)
     if (s->picker == NULL || m->in_picker) {
         return;
     }
-    pace_init(&m->pace);
     picker_add_peer(s->picker, m->slot, peer_have(m->peer));
     m->in_picker = true;
     m->joined_ms = loop_now_ms(s->loop);
@@ -500,7 +421,7 @@ void fetch_lacks(struct swarm *s, struct member *m, uint32_t piece)
 
 void fetch_suggested(struct swarm *s, struct member *m, uint32_t piece)
 {
-    if (s->picker != NULL && m->in_picker) {
+    if (s->picker != NULL && m->in_picker && !s->is_queued) {
         m->has_suggested = true;
         picker_suggest(s->picker, m->slot, piece);
     }
@@ -539,6 +460,9 @@ void fetch_block(struct swarm *s, struct member *m,
 
     if (s->down.total == 0) {
         log_trace("swarm", "%s: first block", s->m->name);
+        /* Uploads begin with slow start from now on. */
+        loadmeter_expect(&(struct capacity_download){.rate = PACE_BLOCK},
+                         loop_now_ms(s->loop));
     }
     note_block(s, m, b->length);
     m->rejects = 0;
@@ -574,7 +498,7 @@ static struct member *find_soonest(const struct swarm *s, uint32_t piece,
         struct member *m = s->members[i];
         double due;
 
-        if (m == NULL || m == but || !is_able(s, m) ||
+        if (m == NULL || m == but || !offer_is_able(s, m) ||
             peer_chokes_us(m->peer) ||
             !bitfield_test(peer_have(m->peer), piece)) {
             continue;
@@ -619,6 +543,27 @@ void fetch_reject(struct swarm *s, struct member *m,
 
 /* ---- Results ----------------------------------------------------------- */
 
+/* Reused pieces are very many, and a weak uplink is spared as long as others
+ * have the piece too: those are told together, by the next tick. */
+static void tell_of_piece(const struct swarm *s, uint32_t piece)
+{
+    struct capacity line;
+    bool can_wait = s->sources[piece] == '=';
+
+    if (!can_wait && picker_is_held(s->picker, piece)) {
+        (void)loadmeter_read(&line, loop_now_ms(s->loop));
+        can_wait =
+            capacity_batches_haves(&line, s->m->piece_length, s->member_count);
+    }
+    for (uint32_t i = 0; i < s->slots && !content_is_private(s->content); i++) {
+        if (s->members[i] != NULL && can_wait) {
+            peer_queue_have(s->members[i]->peer, piece);
+        } else if (s->members[i] != NULL) {
+            peer_send_have(s->members[i]->peer, piece);
+        }
+    }
+}
+
 static void on_piece(void *arg, uint32_t piece)
 {
     struct swarm *s = arg;
@@ -638,13 +583,7 @@ static void on_piece(void *arg, uint32_t piece)
             break;
         }
     }
-    for (uint32_t i = 0; i < s->slots && !content_is_private(s->content); i++) {
-        if (s->members[i] != NULL && s->sources[piece] == '=') {
-            peer_queue_have(s->members[i]->peer, piece); /* one of very many */
-        } else if (s->members[i] != NULL) {
-            peer_send_have(s->members[i]->peer, piece);
-        }
-    }
+    tell_of_piece(s, piece);
     if (reused > 0 && is_loading(s)) {
         swarm_wake_tick(s);
     }
@@ -910,6 +849,37 @@ static void trim(struct member *m)
     }
 }
 
+static void release_slow(struct swarm *s, struct member *m)
+{
+    m->is_slow = true;
+    s->others_changed++;
+    (void)peer_withdraw(m->peer, PEER_REQUESTS, is_any, NULL);
+    picker_release_slow(s->picker, m->slot);
+}
+
+void fetch_poll(struct swarm *s, int64_t now_ms)
+{
+    if (!is_loading(s)) {
+        return;
+    }
+    for (uint32_t i = 0; i < s->slots; i++) {
+        struct member *m = s->members[i];
+
+        if (m == NULL || !m->in_picker || m->is_slow ||
+            peer_requests(m->peer) == 0) {
+            continue;
+        }
+        if (!bitfield_is_full(peer_have(m->peer))) {
+            s->passed_ms = now_ms;
+        }
+        if (late_delays_end(s, m, now_ms)) {
+            release_slow(s, m);
+        }
+    }
+    s->others_changed++;
+    fetch_fill_all(s);
+}
+
 /* What a silent peer holds others may bring, though it may still come. */
 static void judge(struct swarm *s, struct member *m, int64_t now_ms)
 {
@@ -926,10 +896,7 @@ static void judge(struct swarm *s, struct member *m, int64_t now_ms)
         picker_give_back_all(s->picker, m->slot);
         fetch_fill_all(s);
     } else if (late_is_slow(s, m, now_ms)) {
-        m->is_slow = true;
-        s->others_changed++;
-        (void)peer_withdraw(m->peer, PEER_REQUESTS, is_any, NULL);
-        picker_release_slow(s->picker, m->slot);
+        release_slow(s, m);
         fetch_fill_all(s);
     } else {
         trim(m);

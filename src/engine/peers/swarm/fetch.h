@@ -27,6 +27,7 @@ void fetch_origin(struct swarm *s, struct member *m); /* it says it is one */
 void fetch_fill_origins(struct swarm *s);             /* others came or went */
 void fetch_fill(struct swarm *s, struct member *m);
 void fetch_fill_all(struct swarm *s);
+void fetch_poll(struct swarm *s, int64_t now_ms);
 void fetch_tick(struct swarm *s, int64_t now_ms);
 void fetch_park(struct swarm *s, int code, const char *why);
 uint8_t *fetch_place(struct swarm *s, struct member *m,

@@ -3,18 +3,12 @@
 
 #include "engine/peers/swarm/late.h"
 
+#include "engine/peers/swarm/offer.h"
 #include "engine/peers/swarm/swarm_parts.h"
 #include "net/timeout.h"
+#include "util/bitfield.h"
 
 enum { OUTRUN_TIMES = 16 /* as long as another would need for a block */ };
-
-/* For one block. Who answered all before it could be measured is fast. */
-static double needs_ms(const struct pace *p, int64_t now_ms)
-{
-    return p->came >= PACE_START && pace_rate(p) <= 0
-               ? PACE_SAMPLE_MS
-               : pace_due_ms(p, PACE_BLOCK, now_ms);
-}
 
 static bool is_free(const struct member *m)
 {
@@ -34,7 +28,8 @@ static bool is_outrun(const struct swarm *s, const struct member *m,
     for (uint32_t i = 0; i < s->slots && waited >= PACE_LATE_MS; i++) {
         const struct member *o = s->members[i];
 
-        if (is_free(o) && OUTRUN_TIMES * needs_ms(&o->pace, now_ms) < waited) {
+        if (is_free(o) &&
+            OUTRUN_TIMES * pace_due_ms(&o->pace, PACE_BLOCK, now_ms) < waited) {
             return true;
         }
     }
@@ -89,6 +84,25 @@ bool late_is_slow(const struct swarm *s, const struct member *m, int64_t now_ms)
             !is_jammed(s, now_ms));
 }
 
+bool late_delays_end(const struct swarm *s, const struct member *m,
+                     int64_t now_ms)
+{
+    if (!picker_is_endgame(s->picker)) {
+        return false;
+    }
+    for (uint32_t i = 0; i < s->slots; i++) {
+        const struct member *o = s->members[i];
+
+        if (is_free(o) && !picker_is_first_holder(s->picker, o->slot) &&
+            pace_outruns(&o->pace, &m->pace, now_ms) &&
+            bitfield_test(peer_have(o->peer), peer_first_requested(m->peer)) &&
+            (!offer_is_spared(s, o) || o->origin_use == ORIGIN_ALL)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* It says that our requests wait for its speed limit. That is no excuse
  * once it is outrun, or a few liars could keep a block from all others. */
 static bool is_limited(const struct member *m, int64_t now_ms)
@@ -101,8 +115,8 @@ bool late_is_stalled(const struct swarm *s, const struct member *m,
                      int64_t now_ms)
 {
     return now_ms - m->pace.moved_ms >= timeout_ms(TIMEOUT_REQUEST) &&
-           (!is_limited(m, now_ms) || is_outrun(s, m, now_ms)) &&
-           !is_jammed(s, now_ms);
+           (is_outrun(s, m, now_ms) ||
+            (!is_limited(m, now_ms) && !is_jammed(s, now_ms)));
 }
 
 /* Sooner when nothing else came either, as from a computer that is off. */

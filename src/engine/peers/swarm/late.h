@@ -19,6 +19,10 @@ bool late_is_overdue(const struct swarm *s, const struct member *m,
 bool late_is_slow(const struct swarm *s, const struct member *m,
                   int64_t now_ms);
 
+/* The same in the endgame: an idle peer would bring them much sooner. */
+bool late_delays_end(const struct swarm *s, const struct member *m,
+                     int64_t now_ms);
+
 /* Its blocks are not counted on any more. */
 bool late_is_stalled(const struct swarm *s, const struct member *m,
                      int64_t now_ms);

@@ -10,9 +10,11 @@
 #include "engine/local/store/content.h"
 #include "engine/peers/member/membership.h"
 #include "engine/peers/policy/book.h"
+#include "engine/peers/swarm/busy.h"
 #include "engine/peers/swarm/choke.h"
 #include "engine/peers/swarm/fetch.h"
 #include "engine/peers/swarm/heads.h"
+#include "engine/peers/swarm/loadmeter.h"
 #include "engine/peers/swarm/meet.h"
 #include "engine/peers/swarm/spread.h"
 #include "engine/peers/swarm/swarm_dial.h"
@@ -65,6 +67,7 @@ static struct member *new_member(struct swarm *s, const struct conn *c)
     m->party = INTAKE_NOBODY;
     m->letter = ' ';
     m->way = *conn_way(c);
+    pace_init(&m->pace);
     heads_start(s, m);
     s->members[slot] = m;
     s->slots += slot == s->slots;
@@ -81,6 +84,7 @@ void member_end(struct swarm *s, struct member *m, bool failed)
 
     if (u != NULL) {
         tally_member(s, m, true);
+        loadmeter_leave(m);
         s->served -= !upload_is_choked(u);
     }
     s->members[m->slot] = NULL;
@@ -360,6 +364,8 @@ static void on_active(void *arg, struct peer *p)
     m->letter = free_letter(s);
     s->parties[m->party].letter = m->letter;
     peer_send_pieces(p, content_offered(s->content));
+    loadmeter_join(m);
+    busy_recall(m);
     throttle_joined(s, m);
     choke_joined(s, m);
     swarm_wake_tick(s);
@@ -418,8 +424,11 @@ static void on_load(void *arg, struct peer *p, const struct peermsg_load *l)
     struct member *m = arg;
 
     (void)p;
-    m->load = *l;
-    pace_told(&m->pace, l->queue, l->rate);
+    busy_heard(m, l);
+    m->swarm->others_changed++;
+    if (l->is_queued) {
+        spread_take_back(m->swarm, m);
+    }
 }
 
 static void on_pieces(void *arg, struct peer *p)
@@ -469,6 +478,8 @@ static void on_interest(void *arg, struct peer *p)
     struct member *m = arg;
 
     (void)p;
+    spread_poll(m->swarm, loop_now_ms(m->swarm->loop));
+    busy_tell(m);
     choke_look(m->swarm);
 }
 
@@ -549,13 +560,14 @@ static void on_turn(void *arg, struct peer *p)
     if (s->tick_is_slow && !upload_is_idle(peer_upload(p))) {
         swarm_wake_tick(s);
     }
+    if (!timer_is_running(s->poll)) {
+        timer_start(s->poll, SWARM_POLL_MS);
+    }
     if (!member_end_seed(s, m)) {
         if (s->is_crowded) {
             choke_look(s); /* it may be done with a piece */
         }
-        if (!upload_is_choked(peer_upload(p))) {
-            spread_suggest(s, m);
-        }
+        spread_requested(s, m);
         fetch_fill(s, m);
     }
 }

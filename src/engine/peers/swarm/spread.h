@@ -13,11 +13,13 @@ struct swarm;
 /* Who has everything suggests to each taker other pieces, so that each leaves
  * once before any leaves twice. */
 void spread_note(struct swarm *s, const struct member *m); /* pieces known */
-void spread_has(struct swarm *s, const struct member *m, uint32_t piece);
-void spread_suggest(struct swarm *s, struct member *m);
+void spread_has(struct swarm *s, struct member *m, uint32_t piece);
+void spread_requested(struct swarm *s, struct member *m);
+void spread_suggest(struct swarm *s);
 /* Its turn is over: what it was not given yet may be suggested to others. */
 void spread_take_back(struct swarm *s, struct member *m);
-void spread_tick(struct swarm *s, int64_t now_ms);
+/* Decides whether new pieces still keep our line busy. */
+void spread_poll(struct swarm *s, int64_t now_ms);
 void spread_left(struct swarm *s, const struct member *m); /* for others now */
 
 #endif /* P2P_ENGINE_SPREAD_H */

@@ -19,6 +19,7 @@
 #include "engine/peers/swarm/choke.h"
 #include "engine/peers/swarm/fetch.h"
 #include "engine/peers/swarm/heads.h"
+#include "engine/peers/swarm/loadmeter.h"
 #include "engine/peers/swarm/meet.h"
 #include "engine/peers/swarm/member.h"
 #include "engine/peers/swarm/readers.h"
@@ -57,6 +58,7 @@ static const struct state_rule swarm_rules[] = {
 /* ---- Life -------------------------------------------------------------- */
 
 static void on_tick(void *arg);
+static void on_poll(void *arg);
 static void on_stop_timer(void *arg);
 static void on_park_timer(void *arg);
 static void become_serving(struct swarm *s);
@@ -103,6 +105,7 @@ struct swarm *swarm_new(const struct swarm_setup *setup)
     s->party_by_id = map_new();
     s->refused = map_new();
     s->tick = timer_new(s->loop, on_tick, s);
+    s->poll = timer_new(s->loop, on_poll, s);
     s->dial_timer = timer_new(s->loop, swarm_on_dial_timer, s);
     s->stop_timer = timer_new(s->loop, on_stop_timer, s);
     s->park_timer = timer_new(s->loop, on_park_timer, s);
@@ -138,6 +141,7 @@ void swarm_free(struct swarm *s)
     fetch_free(s);
     meet_free(s);
     timer_free(s->tick);
+    timer_free(s->poll);
     timer_free(s->dial_timer);
     timer_free(s->stop_timer);
     timer_free(s->park_timer);
@@ -165,6 +169,7 @@ void swarm_stop(struct swarm *s)
     state_move(&s->state, SWARM_STOPPING);
     member_end_all(s);
     timer_stop(s->tick);
+    timer_stop(s->poll);
     timer_stop(s->park_timer);
     if (s->intake != NULL && !s->is_flushed) {
         intake_flush(s->intake);
@@ -382,6 +387,32 @@ static int64_t next_tick(struct swarm *s, bool moves)
     return moves ? SWARM_TICK_MS : SWARM_IDLE_TICK_MS;
 }
 
+/* The decisions for which a second is too long: a line would stand idle. */
+static void on_poll(void *arg)
+{
+    struct swarm *s = arg;
+    int64_t now = loop_now_ms(s->loop);
+
+    for (uint32_t i = 0; i < s->slots; i++) {
+        struct member *m = s->members[i];
+
+        if (m != NULL && m->was_active) {
+            loadmeter_count(m);
+            if ((s->is_spreading && peer_wants_us(m->peer) &&
+                 !m->load.is_queued) ||
+                m->meter.counts.queue > 0 || peer_requests(m->peer) > 0) {
+                timer_start(s->poll, SWARM_POLL_MS);
+            }
+        }
+    }
+    spread_poll(s, now);
+    if (s->is_crowded) {
+        choke_look(s);
+    }
+    busy_poll(s);
+    fetch_poll(s, now);
+}
+
 static void on_tick(void *arg)
 {
     struct swarm *s = arg;
@@ -397,8 +428,7 @@ static void on_tick(void *arg)
         }
     }
     choke_look(s);
-    busy_tick(s);
-    spread_tick(s, now);
+    on_poll(s);
     meet_tick(s, now);
     fetch_tick(s, now);
     if (!moves) {

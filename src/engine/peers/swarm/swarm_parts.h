@@ -3,8 +3,9 @@
  * Calls go down: swarm (life), swarm_peers (whom the tracker names) and
  * swarm_view (numbers) > member (connections) > meet (who introduces whom) >
  * swarm_dial (whom to call) > fetch (what to ask whom) > reuse > leafask, room,
- * readers, busy, heads > choke (whom we give something) > spread, throttle >
- * this. The other way go the calls of struct swarm_above.
+ * late > offer, readers, busy, heads > choke (whom we give something) > spread,
+ * throttle > loadmeter > this. The other way go the calls of struct
+ * swarm_above.
  */
 #ifndef P2P_ENGINE_SWARM_PARTS_H
 #define P2P_ENGINE_SWARM_PARTS_H
@@ -23,6 +24,7 @@
 #include "engine/peers/policy/speedometer.h"
 #include "engine/peers/policy/valve.h"
 #include "engine/peers/swarm/intake.h"
+#include "engine/peers/swarm/rate_parts.h"
 #include "engine/peers/swarm/swarm_ops.h"
 #include "msgq/rows.h"
 #include "util/ratelimit.h"
@@ -53,6 +55,7 @@ enum {
     MEMBERS_OF_USER = 8,        /* connections of one user: its computers;
                                    nobody takes all places */
     SWARM_TICK_MS = 1000,       /* while something moves */
+    SWARM_POLL_MS = 100,        /* while blocks are under way */
     SWARM_IDLE_TICK_MS = 20000, /* while connections are only kept */
     SWARM_PARKED_MS = 5000,     /* between looks at a full disk */
     SWARM_HELD_MS = 10000,      /* nobody has what is missing: call more */
@@ -107,23 +110,6 @@ struct heads {
     struct ratelimit said, passed; /* heads to it, and from it to the owner */
 };
 
-struct throttle_swarm {
-    LIST_ENTRY(throttle_swarm) link;
-    struct throttle *owner; /* NULL: nothing is limited */
-    struct swarm *swarm;
-    struct valve valves[SPEED_DIRECTIONS];
-    struct timer *timer;
-    unsigned priority;
-    struct stopwatch yielding; /* to a download of higher priority */
-};
-
-struct throttle_member {
-    uint64_t spent[SPEED_DIRECTIONS]; /* lately; who had least comes first */
-    struct stopwatch held;            /* its requests wait for our limit */
-    bool is_exempt, is_following;
-    uint64_t followed; /* the lead's progress that is used up */
-};
-
 struct member {
     struct swarm *swarm;
     struct peer *peer;
@@ -140,6 +126,8 @@ struct member {
     int64_t tally_ms;
     struct heads heads;
     struct throttle_member throttle;
+    struct loadmeter_share meter;
+    struct busy_reports busy;
     /* fetch */
     struct intake_landing landing;
     bool refuses_hashes, is_slow, is_snubbed;
@@ -150,18 +138,20 @@ struct member {
     int64_t rest_until_ms; /* ask nothing before */
     int64_t joined_ms;     /* it got active; then: its pieces were known */
     bool is_origin;
+    enum origin_use origin_use;
     bool has_suggested;     /* so it was the first holder */
-    struct bitfield *offer; /* origins: what may be asked; or NULL */
+    struct bitfield *offer; /* what may be asked; or NULL */
     uint32_t offer_at;      /* value of others_changed it was made at */
     /* serving */
+    double loaded; /* suggested pieces, lately; as of loaded_ms */
+    int64_t loaded_ms;
     uint32_t suggested; /* pieces, since ever; the last ones: */
     uint32_t suggestions[SPREAD_KEPT];
-    int64_t suggested_ms[SPREAD_KEPT];   /* when */
-    struct peermsg_load told_load, load; /* ours, and what it told of itself */
-    int64_t turn_ms;       /* it is served, or waits, since then */
-    uint64_t counted;      /* bytes to it that were measured */
-    struct introduce told; /* of other members */
-    uint32_t told_at;      /* value of live_changed it is up to date with */
+    int64_t suggested_ms[SPREAD_KEPT]; /* when */
+    struct peermsg_load load;          /* what it told of itself */
+    int64_t turn_ms;                   /* it is served, or waits, since then */
+    struct introduce told;             /* of other members */
+    uint32_t told_at; /* value of live_changed it is up to date with */
 };
 
 /* A hash request for the leaves of a piece that is under way. */
@@ -223,7 +213,7 @@ struct swarm {
     bool paused, unreadable;
     struct hashes *hashes;
     struct runpool *pool;
-    struct timer *tick, *stop_timer;
+    struct timer *tick, *poll, *stop_timer;
     bool tick_is_slow;
     int64_t sampled_ms;
 
@@ -247,15 +237,15 @@ struct swarm {
     int64_t hungry_ms;
     int64_t held_ms; /* somebody had what was missing, or it began */
 
-    /* spread.c, choke.c and busy.c */
+    /* spread.c and choke.c */
     struct bitfield *spread; /* pieces that left, or will; or NULL */
     struct bitfield *seen;   /* pieces that takers have; or NULL */
     double spread_ms;        /* from a suggestion until its taker has it */
+    uint32_t spread_next;    /* the piece to suggest next */
+    bool is_spreading;       /* new pieces keep our line busy */
+    int64_t seen_ms;         /* a piece last reached its first taker */
     uint32_t served;         /* takers, now */
     bool is_crowded;         /* others wait */
-    double line;             /* bytes per second that it carries, about */
-    int64_t counted_ms;      /* and when that was measured */
-    double best_up;          /* bytes per second, of lately */
 
     /* fetch.c; picker and intake are NULL when it is complete. */
     struct picker *picker;
@@ -265,7 +255,7 @@ struct swarm {
     struct leaf_ask *leaf_asks;
     struct swarm_reader *readers;
     size_t leaf_count, leaf_room, reader_count;
-    enum origin_use origin_use;
+    int64_t passed_ms;       /* another taker was last sending to us */
     uint32_t others_changed; /* counts up */
     int64_t able_since_ms;   /* others can be asked since then; 0: nobody can */
     int park_code, failed_syncs;  /* since the last retry by hand */

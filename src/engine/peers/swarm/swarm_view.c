@@ -232,22 +232,19 @@ static const char *peer_reason(const struct swarm *s, const struct member *m)
     if (m->is_slow) {
         return _("slow");
     }
-    return peer_extensions(m->peer)->p2p_origin && s->origin_use != ORIGIN_ALL
+    return peer_extensions(m->peer)->p2p_origin && m->origin_use != ORIGIN_ALL
                ? _("origin: sends what others lack")
                : NULL;
 }
 
-/* How busy it is: the time it needs for what all have asked of it, as it tells
- * itself. Full scale at two seconds. Who wants nothing is not told. */
+/* How busy it is: the time it needs for what other computers have asked of it.
+ * Full scale at two seconds. Who wants nothing is not told. */
 static int32_t load_of(const struct member *m)
 {
-    double seconds;
-
-    if (m->load.rate == 0 || !peer_we_want(m->peer)) {
+    if (!m->busy.has_heard || !peer_we_want(m->peer)) {
         return -1;
     }
-    seconds = (double)m->load.queue / (double)m->load.rate;
-    return seconds >= 2 ? 100 : (int32_t)(seconds * 50);
+    return m->pace.others_ms >= 2000 ? 100 : (int32_t)(m->pace.others_ms / 20);
 }
 
 /* A digit for each of `parts` equal parts of `have`; free(). */

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "engine/peers/member/membership.h"
+#include "engine/peers/swarm/loadmeter.h"
 #include "engine/peers/swarm/swarm_parts.h"
 #include "net/interfaces.h"
 #include "net/loop.h"
@@ -64,6 +65,9 @@ static void await_portion(struct swarm *s)
     int64_t up = valve_due_ms(&s->throttle.valves[SPEED_UP]);
     int64_t due = down < up ? down : up, now = loop_now_ms(s->loop);
 
+    if (s->throttle.paced_ms != 0 && s->throttle.paced_ms < due) {
+        due = s->throttle.paced_ms;
+    }
     if (due != VALVE_NEVER) {
         timer_start(s->throttle.timer, due > now ? due - now : 0);
     }
@@ -106,6 +110,10 @@ static void go_on(struct swarm *s, enum speed_direction d)
         if (m != NULL && d == SPEED_DOWN) {
             s->above->fill(s, m);
         } else if (m != NULL && peer_is_active(m->peer)) {
+            if (m->meter.counts.in_flight > 0 &&
+                m->up.total < CAPACITY_SLOW_START) {
+                loadmeter_count(m); /* slow start waits for acknowledgements */
+            }
             upload_pump(peer_upload(m->peer));
         }
     }
@@ -115,6 +123,7 @@ static void on_timer(void *arg)
 {
     struct swarm *s = arg;
 
+    s->throttle.paced_ms = 0;
     stopwatch_set(&s->throttle.yielding, false, loop_now_ms(s->loop));
     for (enum speed_direction d = 0; d < SPEED_DIRECTIONS; d++) {
         valve_collect(&s->throttle.valves[d], loop_now_ms(s->loop));
@@ -139,9 +148,9 @@ static void spend(struct member *m, enum speed_direction d, uint64_t bytes)
 {
     struct valve *v = valve_of(m, d);
 
+    m->throttle.spent[d] += bytes;
+    m->swarm->parties[m->party].spent[d] += bytes;
     if (v != NULL) {
-        m->throttle.spent[d] += bytes;
-        m->swarm->parties[m->party].spent[d] += bytes;
         valve_spend(v, user_of(m), bytes, loop_now_ms(m->swarm->loop));
         await_portion(m->swarm);
     }
@@ -159,12 +168,20 @@ static unsigned may_send(void *arg, unsigned blocks)
     }
     blocks = (unsigned)allow(m, SPEED_UP, blocks);
     stopwatch_set(&m->throttle.held, blocks == 0, loop_now_ms(m->swarm->loop));
+    if (blocks > 0) {
+        blocks = loadmeter_allow(m, blocks, loop_now_ms(m->swarm->loop),
+                                 &m->swarm->throttle.paced_ms);
+        await_portion(m->swarm);
+    }
     return blocks;
 }
 
 static void on_send(void *arg, size_t bytes)
 {
-    spend(arg, SPEED_UP, bytes);
+    struct member *m = arg;
+
+    loadmeter_spend(m, bytes, loop_now_ms(m->swarm->loop));
+    spend(m, SPEED_UP, bytes);
 }
 
 const struct budget_rule *throttle_holds_taker(const struct member *m)
@@ -328,8 +345,7 @@ void throttle_joined(struct swarm *s, struct member *m)
         .is_exempt = b->exempts_lan && b->count > 0 &&
                      m->way.kind != WAY_RELAY &&
                      interfaces_are_near(peer_address(m->peer))};
-    upload_set_gate(
-        u, b->holds_uploads || valve_of(m, SPEED_UP) != NULL ? &gate : NULL, m);
+    upload_set_gate(u, &gate, m);
 }
 
 static void apply_budget(struct swarm *s)

@@ -51,10 +51,11 @@ struct trunk_channel {
     STAILQ_HEAD(, trunk_chunk) chunks; /* with any it is in `turns` */
     size_t waiting;                    /* bytes in them */
     size_t backlog;                    /* memory of the copies among them */
-    size_t given;    /* to the carrier, since that had nothing of ours */
-    uint64_t end_at; /* the trunk's `given` after our last frame */
-    bool is_known;   /* to the other side */
-    bool is_written; /* it is in the trunk's `written` */
+    size_t given;     /* to the carrier, since that had nothing of ours */
+    uint64_t end_at;  /* the trunk's `given` after our last frame */
+    uint64_t lent_at; /* and after our last lent one; 0: none */
+    bool is_known;    /* to the other side */
+    bool is_written;  /* it is in the trunk's `written` */
     bool is_paused, is_fast;
 };
 
@@ -216,26 +217,29 @@ static void put_head(struct trunk *t, enum frame_type type, uint32_t number,
 
 /* How many of the last `bytes` that the carrier got are the channel's, or stand
  * before some that are. */
-static size_t part_of(const struct trunk_channel *c, size_t bytes)
+static size_t part_of(const struct trunk_channel *c, uint64_t end_at,
+                      size_t bytes)
 {
-    uint64_t behind = c->trunk->given - c->end_at;
+    uint64_t behind = c->trunk->given - end_at;
 
     return bytes > behind ? bytes - (size_t)behind : 0;
 }
 
 static size_t at_carrier(const struct trunk_channel *c)
 {
-    size_t part = part_of(c, conn_queued(c->trunk->carrier));
+    size_t part = part_of(c, c->end_at, conn_queued(c->trunk->carrier));
 
     return part < c->given ? part : c->given;
 }
 
+/* A later message does not make blocks that have arrived count again. */
 static size_t in_kernel(const struct trunk_channel *c)
 {
+    uint64_t end_at = c->lent_at > 0 ? c->lent_at : c->end_at;
     size_t queued = conn_queued(c->trunk->carrier);
 
-    return part_of(c, queued + conn_unacked(c->trunk->carrier)) -
-           part_of(c, queued);
+    return part_of(c, end_at, queued + conn_unacked(c->trunk->carrier)) -
+           part_of(c, end_at, queued);
 }
 
 static void begin_frame(struct trunk_channel *c, size_t length)
@@ -326,6 +330,7 @@ static void give_turns(struct trunk *t)
             free(k);
         } else {
             c->ahead = k->size;
+            c->lent_at = c->end_at;
             t->leaving++;
             conn_write_take(t->carrier, k->data, k->size, on_left, k);
         }

@@ -1,0 +1,152 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/peers/swarm/loadmeter.h"
+
+#include <pthread.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "engine/peers/swarm/swarm_parts.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+enum {
+    LOADMETER_NAME = PEER_ID + PUBKEY_SIZE,
+    LOADMETER_PEERS = 1024 /* above this, a peer that leaves is forgotten */
+};
+
+static struct {
+    pthread_mutex_t lock;
+    struct capacity_counts counts;
+    struct capacity capacity;
+    struct map *peers; /* by name_of() */
+} meter = {.lock = PTHREAD_MUTEX_INITIALIZER};
+
+static void set_counts(struct loadmeter_share *share,
+                       struct capacity_counts now)
+{
+    pthread_mutex_lock(&meter.lock);
+    share->computer->queue += now.queue - share->counts.queue;
+    meter.counts.queue += now.queue - share->counts.queue;
+    meter.counts.in_flight += now.in_flight - share->counts.in_flight;
+    meter.counts.prompt += now.prompt - share->counts.prompt;
+    meter.counts.acked += now.acked - share->counts.acked;
+    pthread_mutex_unlock(&meter.lock);
+    share->counts = now;
+}
+
+/* Anybody can claim a peer id, so the member's key is part of the name. */
+static const char *name_of(const struct member *m, char out[LOADMETER_NAME])
+{
+    memcpy(out, peer_id(m->peer), PEER_ID);
+    memcpy(out + PEER_ID, m->key, PUBKEY_SIZE);
+    return out;
+}
+
+void loadmeter_join(struct member *m)
+{
+    char name[LOADMETER_NAME];
+    struct loadmeter_peer *p;
+
+    pthread_mutex_lock(&meter.lock);
+    if (meter.peers == NULL) {
+        meter.peers = map_new();
+    }
+    p = map_get(meter.peers, name_of(m, name), sizeof name);
+    if (p == NULL) {
+        p = mem_calloc(1, sizeof *p);
+        (void)map_put(meter.peers, name, sizeof name, p);
+    }
+    p->connections++;
+    pthread_mutex_unlock(&meter.lock);
+    m->meter.computer = p;
+}
+
+void loadmeter_leave(struct member *m)
+{
+    char name[LOADMETER_NAME];
+
+    set_counts(&m->meter,
+               (struct capacity_counts){
+                   .prompt = m->meter.counts.prompt,
+                   .acked = MAX(m->up.total, m->meter.counts.acked)});
+    pthread_mutex_lock(&meter.lock);
+    if (--m->meter.computer->connections == 0 &&
+        map_count(meter.peers) > LOADMETER_PEERS) {
+        free(map_remove(meter.peers, name_of(m, name), sizeof name));
+    }
+    pthread_mutex_unlock(&meter.lock);
+}
+
+/* On a full line most of the queue waits in the kernel, or in the router. */
+void loadmeter_count(struct member *m)
+{
+    const struct upload *u = peer_upload(m->peer);
+    uint64_t begun = upload_begun(u);
+    uint64_t in_flight = begun - MIN(begun, m->meter.counts.acked);
+
+    if (in_flight > 0) {
+        uint64_t unacked = peer_queued(m->peer) + peer_unacked(m->peer);
+
+        in_flight = MIN(in_flight, MAX(unacked, begun - upload_total(u)));
+    }
+    set_counts(&m->meter,
+               (struct capacity_counts){
+                   .queue = upload_waiting(u) * PICKER_BLOCK + in_flight,
+                   .in_flight = in_flight,
+                   .acked = begun - in_flight,
+                   .prompt = m->meter.counts.prompt +
+                             MAX(begun - in_flight, m->meter.begun) -
+                             m->meter.begun});
+    m->meter.begun = begun;
+}
+
+uint64_t loadmeter_read(struct capacity *out, int64_t now_ms)
+{
+    uint64_t queue;
+
+    pthread_mutex_lock(&meter.lock);
+    capacity_sample(&meter.capacity, &meter.counts, now_ms);
+    *out = meter.capacity;
+    queue = meter.counts.queue;
+    pthread_mutex_unlock(&meter.lock);
+    return queue;
+}
+
+void loadmeter_expect(const struct capacity_download *d, int64_t now_ms)
+{
+    pthread_mutex_lock(&meter.lock);
+    capacity_expect(&meter.capacity, d, now_ms);
+    pthread_mutex_unlock(&meter.lock);
+}
+
+void loadmeter_spread(int64_t now_ms)
+{
+    pthread_mutex_lock(&meter.lock);
+    meter.capacity.spread_ms = now_ms;
+    pthread_mutex_unlock(&meter.lock);
+}
+
+unsigned loadmeter_allow(const struct member *m, unsigned blocks,
+                         int64_t now_ms, int64_t *due_ms)
+{
+    pthread_mutex_lock(&meter.lock);
+    blocks = capacity_allow(&meter.capacity, &meter.counts,
+                            m->meter.counts.in_flight > 0, blocks, now_ms);
+    if (blocks == 0) {
+        *due_ms = (int64_t)meter.capacity.paced_ms + 1;
+    }
+    pthread_mutex_unlock(&meter.lock);
+    return blocks;
+}
+
+void loadmeter_spend(struct member *m, uint64_t bytes, int64_t now_ms)
+{
+    m->meter.counts.in_flight += bytes;
+    pthread_mutex_lock(&meter.lock);
+    meter.counts.in_flight += bytes;
+    capacity_spend(&meter.capacity, bytes, now_ms);
+    pthread_mutex_unlock(&meter.lock);
+}

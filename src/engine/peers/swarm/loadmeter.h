@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: MIT */
+/* loadmeter: the load of this computer, summed over all items on both threads,
+ * and what it knows of other computers beyond one item.
+ *
+ * A process has one line, so it has one meter, behind a mutex. Each connection
+ * adds its own counts from its own thread.
+ */
+#ifndef P2P_ENGINE_LOADMETER_H
+#define P2P_ENGINE_LOADMETER_H
+
+#include "engine/peers/policy/capacity.h"
+
+struct member;
+
+void loadmeter_join(struct member *m); /* its peer id is known */
+void loadmeter_leave(struct member *m);
+
+/* Brings the counts of `m` up to date; may ask the kernel. */
+void loadmeter_count(struct member *m);
+
+/* Returns the bytes that are due to all. */
+uint64_t loadmeter_read(struct capacity *out, int64_t now_ms);
+
+/* As capacity_expect(). */
+void loadmeter_expect(const struct capacity_download *d, int64_t now_ms);
+
+/* New pieces of some item are keeping the line busy. */
+void loadmeter_spread(int64_t now_ms);
+
+/* As capacity_allow() and capacity_spend(). */
+unsigned loadmeter_allow(const struct member *m, unsigned blocks,
+                         int64_t now_ms, int64_t *due_ms);
+void loadmeter_spend(struct member *m, uint64_t bytes, int64_t now_ms);
+
+#endif /* P2P_ENGINE_LOADMETER_H */

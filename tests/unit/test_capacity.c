@@ -1,0 +1,157 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include <sys/param.h>
+
+#include "engine/peers/policy/capacity.h"
+
+enum { BLOCK = 16384, BUFFERS = 16 * BLOCK };
+
+/* An uplink whose takers always want more. Rates are kB a second. */
+struct model {
+    struct capacity c;
+    struct capacity_counts n;
+    uint64_t counted; /* bytes begun at the last count */
+    int64_t now;
+};
+
+/* Returns the mean rate of the uploads. */
+static uint64_t run(struct model *m, uint64_t up, uint64_t down, int ms)
+{
+    const struct capacity_download d = {.rate = (double)down * 1000};
+    uint64_t before = m->n.acked;
+
+    for (int i = 0; i < ms; i++) {
+        uint64_t acked = MIN(up, m->n.in_flight);
+
+        m->n.in_flight -= acked;
+        m->n.acked += acked;
+        m->n.queue = m->n.in_flight + up * 1000;
+        if (m->now++ % 100 == 0) {
+            m->n.prompt += MAX(m->n.acked, m->counted) - m->counted;
+            m->counted = m->n.acked + m->n.in_flight;
+            capacity_expect(&m->c, &d, m->now);
+            capacity_sample(&m->c, &m->n, m->now);
+        }
+        while (m->n.in_flight < BUFFERS &&
+               capacity_allow(&m->c, &m->n, true, 1, m->now) > 0) {
+            capacity_spend(&m->c, BLOCK, m->now);
+            m->n.in_flight += BLOCK;
+        }
+    }
+    return (m->n.acked - before) / (uint64_t)ms;
+}
+
+static void capacity_leaves_room_for_a_download(void **state)
+{
+    static const struct {
+        uint64_t up, down, least, most;
+    } rows[] = {
+        {125, 0, 124, 125},   /* a seeder */
+        {625, 625, 620, 625}, /* among equals */
+        {1250, 3750, 1000, 1230}, {125, 1250, 40, 100}, {62, 5000, 10, 35},
+    };
+
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        struct model m = {0};
+
+        (void)run(&m, rows[i].up, rows[i].down, 3000);
+        assert_in_range(run(&m, rows[i].up, rows[i].down, 10000), rows[i].least,
+                        rows[i].most);
+        (void)run(&m, rows[i].up, 0, 1500);
+        assert_int_equal(run(&m, rows[i].up, 0, 1000), rows[i].up);
+    }
+}
+
+static void capacity_follows_the_line(void **state)
+{
+    struct model m = {0};
+
+    (void)state;
+    (void)run(&m, 100000, 0, 2000);
+    assert_in_range(m.c.best, 95e6, 105e6);
+    (void)run(&m, 125, 0, 2000);
+    assert_in_range(m.c.best, 120e3, 500e3);
+    (void)run(&m, 125, 5000, 5000);
+    (void)run(&m, 10000, 5000, 15000);
+    assert_int_equal(run(&m, 10000, 5000, 1000), 10000);
+}
+
+static void capacity_starts_slowly_while_downloading(void **state)
+{
+    struct model taker = {0}, seeder = {0};
+
+    (void)state;
+    (void)run(&taker, 62, 1000, 100);
+    (void)run(&seeder, 62, 0, 100);
+    assert_in_range(taker.n.in_flight, BLOCK, 4 * BLOCK);
+    assert_true(seeder.n.in_flight >= BUFFERS);
+}
+
+static void capacity_ignores_a_queue_at_the_peers(void **state)
+{
+    const struct capacity_counts stuck = {.queue = BUFFERS,
+                                          .in_flight = BUFFERS};
+    static const struct {
+        struct capacity_download d;
+        bool is_paced;
+    } rows[] = {{{1e6, 5, 300}, false}, {{1e6, 200, 300}, true}};
+
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        struct capacity c = {.sampled = stuck};
+
+        capacity_expect(&c, &rows[i].d, 200);
+        capacity_sample(&c, &stuck, 200);
+        assert_int_equal(capacity_pacing(&c) > 0, rows[i].is_paced);
+        assert_int_equal(capacity_batches_haves(&c, 65536, 8),
+                         rows[i].is_paced);
+        assert_false(capacity_batches_haves(&c, 1 << 24, 8));
+    }
+}
+
+static void capacity_weight_prefers_spare_uplinks(void **state)
+{
+    static const struct {
+        uint64_t queue, rate;
+        double surplus;
+        unsigned least,
+            most; /* percent of an idle taker as fast as the seeder */
+    } rows[] = {
+        {0, 0, 0, 100, 100}, /* unknown */
+        {0, 50000, 0, 0, 1},
+        {1000000, 1000000, 0, 2, 20},
+        {0, 5000000, -1e6, 500, 5000},
+        {0, 50000, 9e6, 70, 100}, /* the seeder has to serve each anyway */
+    };
+
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        double part =
+            capacity_weight(rows[i].queue, rows[i].rate, 1e6, rows[i].surplus) /
+            capacity_weight(0, 1000000, 1e6, rows[i].surplus);
+
+        assert_in_range(100 * part, rows[i].least, rows[i].most);
+    }
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(capacity_leaves_room_for_a_download),
+        cmocka_unit_test(capacity_follows_the_line),
+        cmocka_unit_test(capacity_starts_slowly_while_downloading),
+        cmocka_unit_test(capacity_ignores_a_queue_at_the_peers),
+        cmocka_unit_test(capacity_weight_prefers_spare_uplinks),
+    };
+
+    return cmocka_run_group_tests_name("engine/capacity", tests, NULL, NULL);
+}
