@@ -25,6 +25,8 @@ FILM = 'Summer 2026 in Norway.mkv'
 OLD_FILM = 'Winter 2025, long cut.mkv'
 LINES = {'alice': dict(up=20000, delay=4), 'carol': dict(up=24000, delay=2),
          'dave': dict(up=8000, delay=18)}
+# What the others download meanwhile, so that bob's senders have a load.
+OTHERS = {'dora': 'Spring 2026.mkv', 'alice': 'IMG_9.JPG', 'carol': 'IMG_10.JPG'}
 EVERY = 700  # milliseconds between two tables of a kind that are kept
 DAY = 24
 
@@ -160,7 +162,11 @@ def tell_story(bob, people, hosts):
     bob.type('d')
     vary_lines(hosts, 18)
     people['dora'].do('join_group robotics "Hi, it is me from the workshop"')
+    for name, item in OTHERS.items():
+        people[name].send('download_file "%s" "%s"' % (GROUP, item))
     vary_lines(hosts, 20)
+    for name in OTHERS:
+        people[name].answer()
     bob.wait(steps.row(FILM, '✓'), 'Has it')
     people['dora'].send('download_file "%s" "%s"' % (GROUP, FILM))
     bob.wait('1 downloading')

@@ -64,7 +64,7 @@ def not_here(bob: Screen, home: str) -> None:
     bob.wait('JPEG picture', 'shown once it is downloaded')
     check(not os.path.exists(home + '/album'), 'a look downloads nothing')
     bob.keys('d')
-    shows(bob, SIDEWAYS, (30, 40), 10)
+    shows(bob, SIDEWAYS, (29, 38), 10)
     check(';2;' not in bob.stage.tmux('capture-pane', '-ep', '-t', bob.pane),
           'a downloaded photo appears, in the 256 colours that were asked for')
     bob.keys('Right')
@@ -72,22 +72,22 @@ def not_here(bob: Screen, home: str) -> None:
 
 
 def here(ann: Screen) -> None:
-    shows(ann, SIDEWAYS, (30, 40), 3)
+    shows(ann, SIDEWAYS, (29, 38), 3)
     ann.keys('Down')
     ann.wait('HEIC picture, 500 B')
     ann.keys('b')
     ann.wait('ftypheic')
     ann.keys('b', 'Right')
-    shows(ann, WIDE, (51, 28), 3)
+    shows(ann, WIDE, (50, 28), 3)
     ann.keys('z')
-    shows(ann, WIDE, (71, 40), 3)
+    shows(ann, WIDE, (68, 38), 3)
     for name in 'Day 10', 'Day 11':
         ann.keys('Right')
         ann.wait('Preview ' + name, 'damaged, or too large')
     ann.keys('Left', 'Left', 'C-l')
-    shows(ann, WIDE, (71, 40), 3)
+    shows(ann, WIDE, (68, 38), 3)
     ann.keys('BSpace')
-    check('▀' not in ann.wait('Groups ─', 'Day 11'), 'the list is back')
+    check('Preview' not in ann.wait('Groups ─', 'Day 11'), 'the list is back')
 
 
 def main() -> None:

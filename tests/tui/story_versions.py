@@ -93,7 +93,7 @@ def take_update(bob):
     bob.keys('Enter')
     bob.wait('Changes of photos', 'new +beach 1')
     steps.press_until_gone(bob, 'd', 'Changes of photos')
-    bob.wait('≡≡≡', 'MiB reused')
+    bob.wait('■ reused', 'MiB reused')
     command(bob, 'limit down none')
     bob.wait(steps.row('photos/', '2 +✓'), 'MiB reused')
 

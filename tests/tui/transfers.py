@@ -38,7 +38,7 @@ def loads(giver, taker):
     taker.wait(r'↓ %s +club .* [1-9][0-9]*%% ' % FILE)
     giver.wait('Active 0 in, 1 out', FILE + ' .* to guest')
     giver.keys('1')
-    giver.wait('guest +[0-9]+% ━+ [1-9][0-9.]*K +[1-9][0-9.]*[KM]')
+    giver.wait('guest +[0-9]+% ━+ +[1-9][0-9.]*K +[1-9][0-9.]*[KM]')
     giver.keys('2')
     print('ok: the giver sees who takes')
 

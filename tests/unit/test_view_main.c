@@ -42,6 +42,7 @@ static void main_view_names_the_load_when_small(void **state)
     (void)state;
     stage_open(&s, GLYPH_FULL);
     mem_set_string(&e->rows.peers[2].user, "bartholomew");
+    e->rows.peers[2].total_down *= 9;
     stage_post(&s, e);
     assert_true(stage_shows_at(&s, 40, 12, "bartholomew busy  bob"));
     stage_close(&s);

@@ -39,12 +39,26 @@ static const uint32_t *rates_of(const struct ui *ui, const struct row_peer *p)
     return band_is_giving(ui) ? p->rates_up : p->rates_down;
 }
 
+/* Only the three highest bits, so that equal senders seldom change places. */
+static uint64_t roughly(uint64_t bytes)
+{
+    int shift = 0;
+
+    while (bytes >> shift >= 8) {
+        shift++;
+    }
+    return bytes >> shift << shift;
+}
+
+/* Without a column to sort by, the one who has sent most comes first. */
 int main_peers_compare(const void *left, const void *right, int column)
 {
     const struct row_peer *a = left, *b = right;
     int order = (a->letter == ' ') - (b->letter == ' ');
 
-    (void)column;
+    if (column < 0 && roughly(a->total_down) != roughly(b->total_down)) {
+        return a->total_down > b->total_down ? -1 : 1;
+    }
     order = order != 0 ? order : text_compare(a->user, b->user);
     return order != 0 ? order : text_compare(a->address, b->address);
 }
@@ -285,9 +299,9 @@ static void draw_soft(const struct spot *s)
 static const struct column givers[PEERS_COLUMNS] = {
     {"user", .look = {{1, 5}, {1, 6}}, main_peers_draw_who, N_("Peer")},
     {"load", .look = {{1, 12}, {1, 16}}, draw_load},
-    {"pieces", .look = {{1, COLUMNS_REST}, {1, COLUMNS_REST}}, draw_strip},
-    {"rate_down", .look = {{0, 6, true}, {0, 7, true}}, draw_rate,
+    {"rate_down", .look = {{0, 5, true}, {0, 6, true}}, draw_rate,
      .arrow = GLYPH_DOWN, .goes = 4},
+    {"pieces", .look = {{2, COLUMNS_REST}, {2, COLUMNS_REST}}, draw_strip},
     {"total_down", .look = {{0, 6, true}, {0, 6, true}}, main_peers_draw_gave,
      .arrow = GLYPH_DOWN, .goes = 3},
     {"total_up", .look = {{0, 6, true}, {0, 6, true}}, main_peers_draw_took,
@@ -375,19 +389,17 @@ static int draw_nobody(struct ui *ui, struct canvas *c)
 
 /* ---- The graph ---------------------------------------------------------- */
 
-static struct graph_layer layer_of(const struct ui *ui, const struct canvas *c,
-                                   const struct person *who,
-                                   const uint32_t *rates)
+static struct graph_layer
+layer_of(const struct ui *ui, const struct person *who, const uint32_t *rates)
 {
     const struct person *only = band_peer(ui);
-    struct graph_layer layer = {rates, _("others"), THEME_HUE_GREY, 0};
+    struct graph_layer layer = {rates, _("others"), THEME_HUE_GREY};
 
     if (who != NULL) {
         layer.name = who->name;
     }
     if (who != NULL && (only == NULL || only == who)) {
         layer.hue = who->hue;
-        layer.initial = c->cells->is_mono ? who->initial : '\0';
     }
     return layer;
 }
@@ -417,22 +429,21 @@ static void add_gone(const struct graph *g, const uint32_t *total,
 
 /* A layer for each peer, and `rest` for further ones and for senders who have
  * left. If that is one person, it bears that name. */
-static void add_layers(const struct ui *ui, const struct canvas *c,
-                       struct graph *g, uint32_t *rest)
+static void add_layers(const struct ui *ui, struct graph *g, uint32_t *rest)
 {
-    const struct table *t = &ui->main->t.table[MAIN_PEERS];
+    const struct rows *peers = main_state_peers(ui);
     const struct people *people = &ui->main->people;
     const struct event_pieces *all = main_state_pieces(ui);
     const struct person *gone = NULL;
     int others = 0;
 
-    for (int i = 0; i < t->count; i++) {
-        const struct row_peer *p = t->rows[i];
+    for (size_t i = 0; i < peers->count; i++) {
+        const struct row_peer *p = &peers->peers[i];
         const uint32_t *rates = rates_of(ui, p) + ROWS_RATES - g->count;
 
         if (i < GRAPH_LAYERS - 1) {
             g->layers[g->layer_count++] =
-                layer_of(ui, c, people_find(people, p->user), rates);
+                layer_of(ui, people_find(people, p->user), rates);
             continue;
         }
         others++;
@@ -446,14 +457,13 @@ static void add_layers(const struct ui *ui, const struct canvas *c,
             others++;
         }
     }
-    if (all != NULL && (gone != NULL || t->count == 0)) {
+    if (all != NULL && (gone != NULL || peers->count == 0)) {
         add_gone(g,
                  (band_is_giving(ui) ? all->rates_up : all->rates_down) +
                      EVENT_HISTORY - g->count,
                  rest);
     }
-    g->layers[g->layer_count++] =
-        layer_of(ui, c, others == 1 ? gone : NULL, rest);
+    g->layers[g->layer_count++] = layer_of(ui, others == 1 ? gone : NULL, rest);
 }
 
 /* The span doubles as the transfer gets older. */
@@ -492,7 +502,7 @@ void main_peers_graph(const struct ui *ui, const struct row_transfer *t,
     }
     g.count = g.past + dots / ((dots + seconds - 1) / seconds);
     snprintf(since, sizeof(since), _("%d s ago"), g.count - g.past);
-    add_layers(ui, c, &g, rest);
+    add_layers(ui, &g, rest);
     graph_draw(&g, c);
 }
 

@@ -319,7 +319,7 @@ static void draw_with_note(struct ui *ui, bool focused, struct canvas *c)
     }
 }
 
-/* The empty grid of a file that is not here, and the key that fills it. */
+/* The empty grid of a file that is not here. */
 static void draw_absent(struct ui *ui, struct canvas *c)
 {
     struct canvas above = canvas_inside(c, 0, 0, c->width, c->height - 1);
@@ -327,8 +327,6 @@ static void draw_absent(struct ui *ui, struct canvas *c)
 
     main_pieces_strip(ui, &above);
     main_pieces_summary(ui, false, &state);
-    phrase_add(&state, ROLE_KEY, "  d");
-    phrase_add(&state, ROLE_FRAME, " %s", _("Download"));
     phrase_draw(&state, c, 0, above.height, c->width);
 }
 

@@ -142,11 +142,9 @@ static void draw_way(const struct ui *ui, enum traffic_span span, bool up,
             i + 1 < l.count ? people_add(&known, l.users[i]) : NULL;
         struct graph_layer *layer = &g.layers[g.layer_count++];
 
-        *layer =
-            (struct graph_layer){l.rates[i], l.users[i], THEME_HUE_GREY, 0};
+        *layer = (struct graph_layer){l.rates[i], l.users[i], THEME_HUE_GREY};
         if (who != NULL) {
             layer->hue = who->hue;
-            layer->initial = c->cells->is_mono ? who->initial : '\0';
         } else if (l.count == 1) {
             layer->hue = up ? THEME_HUE_OUT : THEME_HUE_IN;
         }

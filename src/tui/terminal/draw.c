@@ -202,8 +202,9 @@ int draw_percent(uint64_t part, uint64_t whole)
 void draw_bar_in(struct canvas *c, int x, int y, int width, int percent,
                  enum theme_role role)
 {
-    int filled = width * percent / 100;
+    int filled = (width * percent + 50) / 100;
 
+    filled -= filled == width && percent < 100;
     for (int i = 0; i < width; i++) {
         bool is_full = i < filled || (i == 0 && percent > 0);
 

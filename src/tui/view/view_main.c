@@ -8,6 +8,7 @@
 
 #include "tui/pane/item_draw.h"
 #include "tui/pane/main.h"
+#include "tui/pane/traffic_draw.h"
 #include "tui/setting/setting.h"
 #include "tui/terminal/draw.h"
 #include "tui/terminal/key.h"
@@ -342,7 +343,10 @@ static int draw_below_news(struct ui *ui, struct canvas *c, int x, int end)
     if (end <= MAIN_FILES_LEAST + MAIN_LATELY_LEAST) {
         return end;
     }
-    if (c->cells->height >= LAYOUT_TALL_FROM &&
+    if (traffic_draw_total(ui, SPAN_DAY, false) +
+                traffic_draw_total(ui, SPAN_DAY, true) >
+            0 &&
+        c->cells->height >= LAYOUT_TALL_FROM &&
         end - y >= MAIN_LATELY_LEAST + MAIN_DAY_ROWS) {
         end -= MAIN_DAY_ROWS;
         panes_place(ui, MAIN_DAY, c, x, end, c->width - x, MAIN_DAY_ROWS);

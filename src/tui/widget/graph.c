@@ -32,6 +32,15 @@ static uint64_t rate_at(const struct plot *p, int layer, int x)
     uint64_t sum = 0;
     int i;
 
+    if (shown < 2 * p->width && p->g->past + first > 0) {
+        /* A sample has several dots: they slope from the one before it. */
+        const uint32_t *at = &p->g->layers[layer].rates[p->g->past + first];
+        const uint64_t whole = 2 * (uint64_t)p->width;
+        const uint64_t part =
+            end > first ? whole : (uint64_t)((x + 1) * shown) % whole;
+
+        return (at[0] * part + at[-1] * (whole - part)) / whole;
+    }
     for (i = first; i == first || i < end; i++) {
         sum += p->g->layers[layer].rates[p->g->past + i];
     }
@@ -136,16 +145,16 @@ static void draw_column(struct plot *p, int x)
     for (int low = 0; low < top; low += GRAPH_DOTS, y--) {
         const int layer = main_layer(p, higher, low);
         const struct graph_layer *l = &p->g->layers[layer];
+        /* Without colours, every other layer has half the dots. */
+        const bool is_thin = p->c->cells->is_mono && layer % 2 == 1;
 
         p->area[layer]++;
         p->middle[layer] =
             ((layer > 0 ? higher[layer - 1] : 0) + higher[layer]) / 2 /
             GRAPH_DOTS;
         canvas_put(p->c, x, y,
-                   l->initial != 0
-                       ? (uint8_t)l->initial
-                       : dots_character(p->c, dots_in_cell(left - low),
-                                        dots_in_cell(right - low)),
+                   dots_character(p->c, is_thin ? 0 : dots_in_cell(left - low),
+                                  dots_in_cell(right - low)),
                    theme_tone(l->hue, TONE_FULL));
     }
 }

@@ -15,7 +15,6 @@ struct graph_layer {
     const uint32_t *rates; /* bytes a second, newest last */
     const char *name;      /* or NULL */
     int hue;
-    char initial; /* fills it where colours do not tell; 0: dots do */
 };
 
 struct graph {

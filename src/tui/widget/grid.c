@@ -134,7 +134,7 @@ struct grid_cell grid_square(const struct grid_style *style,
 {
     static const enum glyph shapes[TONES] = {GLYPH_LIGHT, GLYPH_MEDIUM,
                                              GLYPH_BLOCK};
-    const enum tone tone = (enum tone)((percent > 50) + (percent == 100));
+    const enum tone tone = (enum tone)((percent > 60) + (percent == 100));
     struct grid_cell cell = {0, GLYPH_BLOCK, ROLE_EMPTY, percent};
     int hue = THEME_HUE_GREY;
 
