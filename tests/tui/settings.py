@@ -99,7 +99,7 @@ def main():
         change(alice, path)
         edit(alice, path)
         alice.keys('q')
-        alice.wait('Settings', gone=True)
+        alice.wait('[─━] Settings', gone=True)
         alice.keys('q')
         check(alice.wait_end() == 0, 'alice quit')
         stage.screens.remove(alice)

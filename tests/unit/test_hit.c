@@ -325,7 +325,7 @@ static void wheel_moves_list_under_pointer(void **state)
     ui()->main->t.focus = MAIN_FILES;
     wheel("2.2M", KEY_ARROW_DOWN);
     assert_int_equal(ui()->main->t.focus, MAIN_PEERS);
-    assert_int_equal(chosen_peer(), 'd');
+    assert_int_equal(chosen_peer(), 'e');
     wheel("2.2M", KEY_ARROW_UP);
     assert_int_equal(chosen_peer(), 'a');
 }

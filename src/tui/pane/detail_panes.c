@@ -385,7 +385,7 @@ static void draw_arriving(const struct ui *ui,
                           const struct event_piece_arriving *a,
                           struct canvas *c, int y)
 {
-    const struct person *who =
+    const struct participant *who =
         people_of_source(&ui->main->people, (uint8_t)a->letter);
     const enum theme_role role =
         theme_tone(who != NULL ? who->hue : THEME_HUE_GREY, TONE_FULL);

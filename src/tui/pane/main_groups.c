@@ -216,7 +216,7 @@ static void draw_person(struct ui *ui, struct canvas *c, int y,
 {
     const char *name =
         text_equal(m->user, model_user(&ui->model)) ? _("you") : m->user;
-    const struct person *peer = people_find(&ui->main->people, m->user);
+    const struct participant *peer = people_find(&ui->main->people, m->user);
     bool up = m->rate_up > m->rate_down;
     struct phrase p = {0};
     char text[WORDING_MAX];

@@ -184,7 +184,7 @@ void main_peers_draw_who(const struct spot *s)
 {
     const struct row_peer *p = s->row;
     const struct people *people = &s->ui->main->people;
-    const struct person *who = people_find(people, p->user);
+    const struct participant *who = people_find(people, p->user);
     const enum theme_role role = people_role(people, p->user);
     const int x = people_need_initials(people, s->c) ? 2 : 0;
 
@@ -240,7 +240,7 @@ static void draw_strip(const struct spot *s)
 {
     const struct row_peer *p = s->row;
     const struct grid_style style = {.people = &s->ui->main->people};
-    const struct person *who = people_find(style.people, p->user);
+    const struct participant *who = people_find(style.people, p->user);
     char way[WORDING_MAX];
 
     if (is_indirect(p)) {
@@ -377,7 +377,7 @@ static int draw_nobody(struct ui *ui, struct canvas *c)
     } else if (t->state == TRANSFER_WAITING && t->last_holder != NULL) {
         snprintf(text, sizeof(text), _("%s had it last, %s. a asks again now."),
                  t->last_holder, wording_day(t->last_held, ui_wall(ui), when));
-    } else if (!main_transfer_has_all(t) &&
+    } else if (!main_transfer_has_all(t) && t->peers == 0 &&
                (t->state == TRANSFER_WAITING || t->state == TRANSFER_LOADING)) {
         snprintf(text, sizeof(text), "%s",
                  _("Nobody is connected. It continues automatically; a asks "
@@ -389,10 +389,11 @@ static int draw_nobody(struct ui *ui, struct canvas *c)
 
 /* ---- The graph ---------------------------------------------------------- */
 
-static struct graph_layer
-layer_of(const struct ui *ui, const struct person *who, const uint32_t *rates)
+static struct graph_layer layer_of(const struct ui *ui,
+                                   const struct participant *who,
+                                   const uint32_t *rates)
 {
-    const struct person *only = band_peer(ui);
+    const struct participant *only = band_peer(ui);
     struct graph_layer layer = {rates, _("others"), THEME_HUE_GREY};
 
     if (who != NULL) {
@@ -434,7 +435,7 @@ static void add_layers(const struct ui *ui, struct graph *g, uint32_t *rest)
     const struct rows *peers = main_state_peers(ui);
     const struct people *people = &ui->main->people;
     const struct event_pieces *all = main_state_pieces(ui);
-    const struct person *gone = NULL;
+    const struct participant *gone = NULL;
     int others = 0;
 
     for (size_t i = 0; i < peers->count; i++) {

@@ -138,7 +138,7 @@ static void draw_way(const struct ui *ui, enum traffic_span span, bool up,
     read_layers(ui, span, up, people, &l);
     add_total(ui, span, up, &legend);
     for (int i = 0; i < l.count; i++) {
-        const struct person *who =
+        const struct participant *who =
             i + 1 < l.count ? people_add(&known, l.users[i]) : NULL;
         struct graph_layer *layer = &g.layers[g.layer_count++];
 

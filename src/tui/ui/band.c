@@ -40,7 +40,7 @@ bool band_is_giving(const struct ui *ui)
     return true;
 }
 
-const struct person *band_peer(const struct ui *ui)
+const struct participant *band_peer(const struct ui *ui)
 {
     const struct row_peer *p = tables_chosen(&ui->main->t, MAIN_PEERS);
 

@@ -10,7 +10,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-struct person;
+struct participant;
 struct piecemap;
 struct ui;
 
@@ -28,7 +28,7 @@ bool band_is_in_use(const struct ui *ui); /* it has the focus */
 bool band_is_giving(const struct ui *ui); /* it shows what goes out */
 
 /* The peer under the cursor, or NULL. */
-const struct person *band_peer(const struct ui *ui);
+const struct participant *band_peer(const struct ui *ui);
 
 /* The map of its pieces, ready to be drawn now. */
 struct piecemap *band_map(struct ui *ui);

@@ -130,7 +130,7 @@ void grid_describe(const struct event_pieces *p, uint32_t first, uint32_t count,
 }
 
 struct grid_cell grid_square(const struct grid_style *style,
-                             const struct person *sender, int percent)
+                             const struct participant *sender, int percent)
 {
     static const enum glyph shapes[TONES] = {GLYPH_LIGHT, GLYPH_MEDIUM,
                                              GLYPH_BLOCK};
@@ -242,7 +242,7 @@ static void build_takers(const struct grid *g)
 {
     const struct grid_style *style = g->style;
     struct {
-        const struct person *who;
+        const struct participant *who;
         const char *map;
         size_t length;
         uint32_t sum; /* of its percent and that of those before it */
@@ -251,7 +251,7 @@ static void build_takers(const struct grid *g)
 
     for (size_t i = 0; i < style->takers->count && count < PEOPLE_MAX; i++) {
         const struct row_peer *peer = &style->takers->peers[i];
-        const struct person *who = people_find(style->people, peer->user);
+        const struct participant *who = people_find(style->people, peer->user);
 
         if (peer->map != NULL && (style->only == NULL || style->only == who)) {
             takers[count].who = who;
@@ -261,7 +261,7 @@ static void build_takers(const struct grid *g)
     }
     for (uint32_t i = 0; i < g->cells; i++) {
         const uint32_t lot = i * i * UINT32_C(2654435761);
-        const struct person *who = NULL;
+        const struct participant *who = NULL;
         uint32_t sum = 0;
 
         for (size_t k = 0; k < count; k++) {

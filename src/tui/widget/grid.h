@@ -17,7 +17,7 @@
 struct event_pieces; /* msgq/event.h */
 struct event_piece_arriving;
 struct people;
-struct person;
+struct participant;
 struct rows;
 
 enum grid_kind {
@@ -84,7 +84,7 @@ void grid_note(struct grid_glows *g, const struct event_pieces *before,
  * NULL. */
 struct grid_style {
     const struct people *people;
-    const struct person *only; /* keeps the colour; the others turn grey */
+    const struct participant *only; /* keeps the colour; the others turn grey */
     const struct grid_glows *glows;
     const struct rows *takers; /* their pieces are shown instead of ours, */
     int64_t takers_ms;         /* as of this time */
@@ -95,7 +95,7 @@ struct grid_style {
 
 /* A cell of which `percent` came from `sender`, who may be NULL. */
 struct grid_cell grid_square(const struct grid_style *style,
-                             const struct person *sender, int percent);
+                             const struct participant *sender, int percent);
 struct grid_cell grid_reused_square(const struct grid_style *style);
 
 /* Fill `cells` cells for pieces [first, first + count) of `p`; cells must not

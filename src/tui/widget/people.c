@@ -70,7 +70,7 @@ static char free_initial(const struct people *p, const char *name)
     return '+';
 }
 
-const struct person *people_find(const struct people *p, const char *name)
+const struct participant *people_find(const struct people *p, const char *name)
 {
     for (int i = 0; name != NULL && i < p->count; i++) {
         if (strncmp(p->all[i].name, name, PEOPLE_NAME - 1) == 0) {
@@ -80,9 +80,9 @@ const struct person *people_find(const struct people *p, const char *name)
     return NULL;
 }
 
-static struct person *find_or_append(struct people *p, const char *name)
+static struct participant *find_or_append(struct people *p, const char *name)
 {
-    const struct person *known = people_find(p, name);
+    const struct participant *known = people_find(p, name);
 
     if (known != NULL) {
         return &p->all[known - p->all];
@@ -90,14 +90,14 @@ static struct person *find_or_append(struct people *p, const char *name)
     if (name == NULL || p->count == PEOPLE_MAX) {
         return NULL;
     }
-    p->all[p->count] = (struct person){.hue = NO_HUE};
+    p->all[p->count] = (struct participant){.hue = NO_HUE};
     snprintf(p->all[p->count].name, PEOPLE_NAME, "%s", name);
     return &p->all[p->count++];
 }
 
-const struct person *people_add(struct people *p, const char *name)
+const struct participant *people_add(struct people *p, const char *name)
 {
-    struct person *one = find_or_append(p, name);
+    struct participant *one = find_or_append(p, name);
 
     if (one != NULL && one->hue == NO_HUE) {
         one->hue = free_hue(p, one->name);
@@ -114,7 +114,7 @@ static void read_people(struct people *p, const char *senders,
 {
     for (size_t i = 0; i < peers->count; i++) {
         const struct row_peer *peer = &peers->peers[i];
-        struct person *one = find_or_append(p, peer->user);
+        struct participant *one = find_or_append(p, peer->user);
 
         if (one == NULL) {
             continue;
@@ -128,7 +128,7 @@ static void read_people(struct people *p, const char *senders,
     for (int i = 0; senders != NULL && i < EVENT_SENDERS; i++) {
         char name[PEOPLE_NAME], *blank;
         const uint64_t sent = strtoull(senders, &blank, 10);
-        struct person *one;
+        struct participant *one;
 
         if (*blank != ' ') {
             break;
@@ -146,7 +146,7 @@ static void read_people(struct people *p, const char *senders,
 
 static int compare_names(const void *left, const void *right)
 {
-    const struct person *a = left, *b = right;
+    const struct participant *a = left, *b = right;
 
     return strcmp(a->name, b->name);
 }
@@ -173,7 +173,8 @@ void people_gather(struct people *p, const struct event_pieces *pieces,
     }
 }
 
-const struct person *people_of_source(const struct people *p, uint8_t source)
+const struct participant *people_of_source(const struct people *p,
+                                           uint8_t source)
 {
     return p != NULL && p->of_source[source] != 0
                ? &p->all[p->of_source[source] - 1]
@@ -182,7 +183,7 @@ const struct person *people_of_source(const struct people *p, uint8_t source)
 
 int people_hue(const struct people *p, const char *name)
 {
-    const struct person *one = people_find(p, name);
+    const struct participant *one = people_find(p, name);
 
     if (one != NULL) {
         return one->hue;

@@ -22,7 +22,7 @@ enum {
     PEOPLE_NAME = 65, /* bytes of a name, with its NUL */
 };
 
-struct person {
+struct participant {
     char name[PEOPLE_NAME];
     int hue;       /* for theme_tone() */
     char initial;  /* stands for the colour where there is none: a-z or '+' */
@@ -33,7 +33,7 @@ struct person {
 /* A zeroed one is empty. */
 struct people {
     int count;
-    struct person all[PEOPLE_MAX];
+    struct participant all[PEOPLE_MAX];
     uint8_t of_source[UINT8_MAX + 1]; /* index + 1, or 0 */
 };
 
@@ -42,11 +42,12 @@ void people_gather(struct people *p, const struct event_pieces *pieces,
                    const struct rows *peers);
 
 /* Add somebody without changing the others' colours. NULL when it is full. */
-const struct person *people_add(struct people *p, const char *name);
+const struct participant *people_add(struct people *p, const char *name);
 
 /* NULL for an unknown one. `source` is of event_pieces, or a peer's letter. */
-const struct person *people_find(const struct people *p, const char *name);
-const struct person *people_of_source(const struct people *p, uint8_t source);
+const struct participant *people_find(const struct people *p, const char *name);
+const struct participant *people_of_source(const struct people *p,
+                                           uint8_t source);
 
 /* The colour of any name, also of one that is not in the transfer. */
 int people_hue(const struct people *p, const char *name);

@@ -404,7 +404,8 @@ static int say_pieces(struct sentence *s, const struct event_pieces *p,
     }
     for (i = 0; i < p->arriving_count && told < MAP_NAMED; i++) {
         const struct event_piece_arriving *a = &p->arriving[i];
-        const struct person *who = people_of_source(people, (uint8_t)a->letter);
+        const struct participant *who =
+            people_of_source(people, (uint8_t)a->letter);
 
         if (a->piece < span->first || a->piece > span->last) {
             continue;
@@ -426,7 +427,7 @@ void piecemap_describe(const struct piecemap *m, const struct event_pieces *p,
 {
     struct sentence s = {.out = out, .size = size};
     char first[UNITS_TEXT], last[UNITS_TEXT];
-    const struct person *giver;
+    const struct participant *giver;
     struct grid_span span;
     int told;
 
@@ -476,8 +477,8 @@ static bool explain(struct legend *l, struct grid_cell cell,
 
 static int most_first(const void *left, const void *right)
 {
-    const struct person *a = *(const struct person *const *)left;
-    const struct person *b = *(const struct person *const *)right;
+    const struct participant *a = *(const struct participant *const *)left;
+    const struct participant *b = *(const struct participant *const *)right;
 
     if (a->sent == b->sent) {
         return strcmp(a->name, b->name);
@@ -488,12 +489,12 @@ static int most_first(const void *left, const void *right)
 /* The senders with their shares, or the takers. */
 static void explain_people(struct legend *l, const struct grid_style *style)
 {
-    const struct person *order[PEOPLE_MAX];
+    const struct participant *order[PEOPLE_MAX];
     double sum = 0, so_far = 0;
     int count = 0, told = 0;
 
     for (int i = 0; style->people != NULL && i < style->people->count; i++) {
-        const struct person *one = &style->people->all[i];
+        const struct participant *one = &style->people->all[i];
 
         if (style->takers != NULL ? one->is_connected : one->sent > 0) {
             order[count++] = one;
