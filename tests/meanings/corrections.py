@@ -349,4 +349,7 @@ TESTED_ELSEWHERE = {
         'system/cluster/cluster_local.py',
     "p2p-tracker line names up to four of a cluster's members. 0.4.0 named one.":
         'system/cluster/cluster_local.py',
+    "The field load of peers counts what other computers have requested of all that peer's files, "
+    'and is 0 for an idle peer. 0.4.0 counted one file, and your own requests.':
+        'system/peers/holder_choice.py',
 }
