@@ -233,7 +233,7 @@ def continuation(lab, heir, follower):
     make_file(top + '/b', 100)
     heir.do('upload_file %s lab --watch' % top)
     follower.do(wait_problem(follower, 'continued')['command'])
-    wait_for(lambda: os.path.exists(copy + '/b'), 'the version of ' + heir.name)
+    wait_for(lambda: sorted(os.listdir(copy)) == ['a', 'b'], 'the version of ' + heir.name)
     check(contents(copy) == contents(top), '%s continues in the same copy' % follower.name)
 
 
@@ -260,11 +260,17 @@ def story(own, other, release):
             revert(author, member, top)
             additions(author, member, top)
             turns(lab, author, member.build, top)
-            if release != RELEASE_0_3:
-                mass_change(author, member, lab.path(author.name + '-scans'))
-                continuation(lab, author, member)
         upgrade(lab, *((guest, owner) if own == BUILD else (owner, guest)))
         next_versions(followed)
+
+
+def status_story(own, other):
+    """In a lab of its own: members go on signing a former member's item, which renames rows."""
+    with Lab(build=other) as lab:
+        owner = lab.member('owner', 'lab', build=own)
+        guest = lab.member('guest', 'lab', owner, build=other)
+        mass_change(owner, guest, lab.path('scans'))
+        continuation(lab, owner, guest)
 
 
 def main():
@@ -273,6 +279,8 @@ def main():
         for builds in (old, BUILD), (BUILD, old):
             print('the owner runs %s, the tracker %s' % builds)
             story(*builds, release)
+            if release not in (RELEASE_0_1, RELEASE_0_2, RELEASE_0_3):
+                status_story(*builds)
 
 
 run(main)
