@@ -116,7 +116,7 @@ def tracker_returns(lab: HomeLab) -> None:
     name = 2166136261
     for byte in os.path.realpath(host.state + '/tracker').encode():
         name = (name ^ byte) * 16777619 % 2 ** 32
-    unit = Path(host.state, 'tracker/p2p-tracker-%08x.service' % name)
+    unit = Path(host.state, 'p2p-tracker-%08x.service' % name)
     unit.touch()
     crash(host)
     stays_down(host, 'and one with a unit is left to systemd')
