@@ -144,7 +144,8 @@ struct grid_cell grid_square(const struct grid_style *style,
     if (percent == 0) {
         return cell;
     }
-    if (style->people == NULL || style->people->count == 0) {
+    if (style->people == NULL ||
+        (sender == NULL && !style->people->has_senders)) {
         hue = THEME_HUE_IN;
     } else if (sender != NULL &&
                (style->only == NULL || style->only == sender)) {

@@ -157,6 +157,7 @@ void people_gather(struct people *p, const struct event_pieces *pieces,
     const char *senders = pieces != NULL ? pieces->senders : NULL;
 
     p->count = 0;
+    p->has_senders = false;
     memset(p->of_source, 0, sizeof p->of_source);
     read_people(p, senders, peers);
     qsort(p->all, (size_t)p->count, sizeof p->all[0], compare_names);
@@ -170,6 +171,7 @@ void people_gather(struct people *p, const struct event_pieces *pieces,
     }
     for (int i = 0; i < p->count; i++) {
         (void)people_add(p, p->all[i].name);
+        p->has_senders |= p->all[i].sent > 0;
     }
 }
 

@@ -33,6 +33,7 @@ struct participant {
 /* A zeroed one is empty. */
 struct people {
     int count;
+    bool has_senders;
     struct participant all[PEOPLE_MAX];
     uint8_t of_source[UINT8_MAX + 1]; /* index + 1, or 0 */
 };

@@ -513,9 +513,15 @@ static void explain_people(struct legend *l, const struct grid_style *style)
         snprintf(text, sizeof text, "%s %d%%", order[i]->name, share);
         if (!explain(l, grid_square(style, order[i], 100),
                      style->takers != NULL ? order[i]->name : text,
-                     i + 1 < count ? cell_width(_("%d more")) + 2 : 0)) {
-            l->x += draw_format(l->c, l->x, l->y, l->c->width, ROLE_FRAME,
-                                _("%d more"), count - i) +
+                     i + 1 < count
+                         ? cell_width(ngettext("%d more", "%d more",
+                                               (unsigned)(count - i))) +
+                               2
+                         : 0)) {
+            l->x += draw_format(
+                        l->c, l->x, l->y, l->c->width, ROLE_FRAME,
+                        ngettext("%d more", "%d more", (unsigned)(count - i)),
+                        count - i) +
                     2;
             return;
         }
