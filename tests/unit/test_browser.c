@@ -338,6 +338,17 @@ static void dropped_next_reads_every_form(void **state)
     }
 }
 
+static void dropped_next_keeps_a_missing_path_whole(void **state)
+{
+    const char *text = "/Photos 2/a b.jpg  /x";
+    char *path = dropped_next(&text, is_boys_room);
+
+    (void)state;
+    assert_string_equal(path, "/Photos 2/a b.jpg");
+    assert_string_equal(text, "/x");
+    free(path);
+}
+
 static void browser_clicks(void **state)
 {
     (void)state;
@@ -433,6 +444,7 @@ int main(void)
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(dropped_next_reads_every_form),
+        cmocka_unit_test(dropped_next_keeps_a_missing_path_whole),
         TEST(browser_sorts),
         TEST(browser_merges_slices),
         TEST(browser_huge_directory),

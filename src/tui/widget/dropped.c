@@ -33,14 +33,25 @@ static void decode_address(char *path)
     *path = '\0';
 }
 
-/* Copy one word of a shell to `out`; returns the bytes that were read. */
+/* A blank ends a path only before another one. Else a missing "/Photos 2/a"
+ * would be taken for "/Photos". */
+static bool is_separator(const char *at)
+{
+    if (*at != ' ') {
+        return false;
+    }
+    at += strspn(at, " '\"");
+    return *at == '/' || strncmp(at, SCHEME, strlen(SCHEME)) == 0;
+}
+
+/* Unquote one path into `out`; returns the bytes that were read. */
 static size_t read_word(const char *text, size_t length, char *out)
 {
     const bool is_address = strncmp(text, SCHEME, strlen(SCHEME)) == 0;
     char quote = '\0';
     size_t i;
 
-    for (i = 0; i < length && (quote != '\0' || text[i] != ' '); i++) {
+    for (i = 0; i < length && (quote != '\0' || !is_separator(text + i)); i++) {
         if (text[i] == quote) {
             quote = '\0';
         } else if (quote == '\0' && !is_address &&
