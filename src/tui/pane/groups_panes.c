@@ -611,7 +611,7 @@ static const struct column member_columns[] = {
     {"role", .look = {{1, 8}, {1, 10}}},
     {"online", .look = {{1, 12}, {1, 14}}, draw_seen},
     {"since", .look = {{1, 10}, {1, 13}}},
-    {"key", .look = {{1, 6}, {1, 12}}, draw_key},
+    {"key", .look = {{1, 7}, {1, 12}}, draw_key},
     {NULL},
 };
 
