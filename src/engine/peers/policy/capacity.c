@@ -36,10 +36,16 @@ static bool is_standing(uint64_t before, uint64_t now, uint64_t acked)
 static void follow_line(struct capacity *c, bool is_full, bool has_begun,
                         int64_t now_ms)
 {
-    if (is_full) {
+    /* A line that carries all that pacing lets through is not full, however
+     * late its takers answer. A weak one sends too few blocks to show that. */
+    bool is_measured = c->was_paced && c->best > 10 * PACE_BLOCK;
+
+    if (is_full && (!is_measured || c->up < 0.8 * capacity_pacing(c))) {
         c->full = MAX(c->up, 0.7 * c->best);
         c->full = MAX(c->full, PACE_BLOCK);
-        c->paced_ms = MAX(c->paced_ms, (double)(now_ms + PACING_DRAIN_MS));
+        if (!is_measured) {
+            c->paced_ms = MAX(c->paced_ms, (double)(now_ms + PACING_DRAIN_MS));
+        }
         c->clear_samples = 0;
     } else if (c->full > 0) {
         if (c->was_paced && has_begun && ++c->clear_samples > PACING_HOLD) {
