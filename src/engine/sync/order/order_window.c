@@ -271,8 +271,8 @@ static bool has_quarter_free(uint64_t active, uint64_t size)
     return active <= size - size / 4;
 }
 
-/* Each computer takes followed items in another sequence, so that members have
- * something to give each other. A sequence that the user chose stays. */
+/* Each computer takes tiny followed items in another sequence, so that members
+ * have something to give each other. A sequence that the user chose stays. */
 static struct order *next_small(const struct order_author *a)
 {
     struct order *choices[ORDER_WINDOW_SMALL];
@@ -280,8 +280,8 @@ static struct order *next_small(const struct order_author *a)
     uint64_t key[2];
     size_t count = 0;
 
-    while (o != NULL && o->is_followed && !o->is_moved &&
-           count < ORDER_WINDOW_SMALL) {
+    while (o != NULL && o->size <= ORDER_SHUFFLED && o->is_followed &&
+           !o->is_moved && count < ORDER_WINDOW_SMALL) {
         choices[count++] = o;
         o = TAILQ_NEXT(o, author_link);
     }
@@ -306,7 +306,7 @@ static size_t fill_author(struct order_author *a, size_t room)
     if (!has_quarter_free(a->use.active, a->window)) {
         room = 0;
     }
-    while ((a->active[ORDERS_SMALL] < ORDER_AUTHOR_MIN ||
+    while ((a->active[ORDERS_SMALL] < ORDER_AUTHOR_SMALL ||
             (begun < room && a->use.active < a->window)) &&
            (o = next_small(a)) != NULL) {
         begun += admit(o);

@@ -14,6 +14,8 @@ enum {
     ORDER_WINDOW_SMALL = 256,
     ORDER_WINDOW_LARGE = 32, /* besides the setting for downloads at once */
     ORDER_AUTHOR_MIN = 2,    /* of each author begin, however full the window */
+    ORDER_AUTHOR_SMALL = 6,  /* the same of small ones */
+    ORDER_SHUFFLED = 131072, /* bytes; larger items are passed on in pieces */
     ORDER_STALLED_FEW = 64,  /* of one member: only files with a holder begin */
     ORDER_STALLED_MAX = 512, /* none does */
 };
