@@ -16,7 +16,7 @@ from PIL import Image, ImageDraw, ImageFont
 
 WIDTH, HEIGHT, MARGIN = 10, 19, 10  # pixels of a cell, and around them all
 TEXT, BACK = 252, 233
-FIRST_S, LAST_S, STEP_S = 3, 56, 2  # of the tape: a download from three members
+FIRST_S, LAST_S, STEP_S = 3, 62, 2  # of the tape: a download from three members
 FRAME_MS, COLOURS = 400, 64
 FEW = ((0, 0, 0), (205, 49, 49), (13, 188, 121), (229, 229, 16),
        (36, 114, 200), (188, 63, 188), (17, 168, 205), (229, 229, 229))
@@ -124,8 +124,11 @@ def main(program: str, tape: str, path: str) -> None:
     # With one palette for all, a frame holds only what has changed.
     palette = frames[len(frames) // 2].quantize(COLOURS, Image.Quantize.MAXCOVERAGE)
     frames = [frame.quantize(palette=palette, dither=Image.Dither.NONE) for frame in frames]
+    middle = len(frames) * 3 // 5  # the first frame is what a still picture shows
+    durations = [FRAME_MS] * (len(frames) - 1) + [6 * FRAME_MS]
+    frames = frames[middle:] + frames[:middle]
     frames[0].save(path, save_all=True, append_images=frames[1:], loop=0,
-                   duration=[FRAME_MS] * (len(frames) - 1) + [6 * FRAME_MS])
+                   duration=durations[middle:] + durations[:middle])
 
 
 if __name__ == '__main__':

@@ -377,7 +377,8 @@ static int draw_nobody(struct ui *ui, struct canvas *c)
     } else if (t->state == TRANSFER_WAITING && t->last_holder != NULL) {
         snprintf(text, sizeof(text), _("%s had it last, %s. a asks again now."),
                  t->last_holder, wording_day(t->last_held, ui_wall(ui), when));
-    } else if (!main_transfer_has_all(t) && t->peers == 0 &&
+    } else if (!main_transfer_has_all(t) &&
+               (t->peers == 0 || main_state_peers(ui)->kind != ROWS_NONE) &&
                (t->state == TRANSFER_WAITING || t->state == TRANSFER_LOADING)) {
         snprintf(text, sizeof(text), "%s",
                  _("Nobody is connected. It continues automatically; a asks "
