@@ -18,6 +18,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/sync/follow/follow_continue.h"
 #include "engine/sync/follow/follow_place.h"
+#include "engine/sync/follow/follow_reason.h"
 #include "engine/sync/follow/follow_refill.h"
 #include "engine/sync/follow/follow_run.h"
 #include "engine/sync/order/order_control.h"
@@ -33,7 +34,6 @@
 #include "util/mem.h"
 #include "util/spelling.h"
 #include "util/text.h"
-#include "util/units.h"
 
 enum {
     TICK_MS = 500,
@@ -41,7 +41,6 @@ enum {
     ASK_MAX_MS = 60000, /* the pause doubles while the list is not current */
     POLL_MS = 15000,
     PATIENCE_MS = 10000, /* of --once, while all that is missing stands still */
-    NAMED_MAX = 10,      /* items in a reason */
 };
 
 static struct follows *follows_of(const struct core *c)
@@ -50,91 +49,6 @@ static struct follows *follows_of(const struct core *c)
 }
 
 /* ---- As people see it --------------------------------------------------- */
-
-/* Who has just shared it tells the tracker only next that he holds it. */
-static char *why_stalled(const struct follow_item *i,
-                         const struct index_row *row)
-{
-    struct core *c = i->rule->all->core;
-    struct rows rows;
-    struct row_transfer *t;
-    char *why = NULL;
-
-    rows_init(&rows, ROWS_TRANSFERS);
-    t = rows_add(&rows);
-    transfer_row_fill(c, row, t);
-    if (t->reason == NULL && t->have < t->size) {
-        why = mem_strdup(_("its download is not moving"));
-    } else if (!text_equal(t->cause, "no_holder") ||
-               loop_now_ms(c->loop) - i->since_ms >= FILELIST_FRESH_MS) {
-        why = mem_strdup(t->reason);
-    }
-    rows_close(&rows);
-    return why;
-}
-
-static char *why_of(const struct follow_item *i)
-{
-    struct core *c = i->rule->all->core;
-    const struct index_row *row = index_wanted(c->index, i->hash);
-    char size[UNITS_TEXT], max[UNITS_TEXT], *why = NULL;
-
-    switch (i->state) {
-    case FOLLOW_REMOVED:
-        return mem_strdup(_("you removed it; 'get' brings it back"));
-    case FOLLOW_AWAY:
-        return mem_strdup(_("its disk is not mounted"));
-    case FOLLOW_NO_ROOM:
-        return mem_printf(_("its %s would pass --max %s"),
-                          units_size(i->cost, size),
-                          units_size(i->rule->max, max));
-    case FOLLOW_ORIGINAL:
-        return mem_strdup(_("your copy is an original, and is never updated; "
-                            "download the new version to another place"));
-    case FOLLOW_DAMAGED:
-    case FOLLOW_BLOCKED:
-    case FOLLOW_HIDDEN:
-    case FOLLOW_FAILED:
-        return mem_strdup(i->why);
-    default:
-        break;
-    }
-    if (i->state == FOLLOW_COMING && row == NULL) {
-        why = mem_strdup(_("you paused it"));
-    } else if (i->state == FOLLOW_COMING && !follow_run_is_moving(i)) {
-        why = why_stalled(i, row);
-    }
-    return why;
-}
-
-/* "a: why; b: why; and 7 more" for what is not simply on its way; or NULL. */
-static char *reason_of(const struct follow_rule *r, bool with_removed)
-{
-    const struct follow_item *i;
-    size_t cursor = 0;
-    unsigned count = 0;
-    char *text = NULL, *why, *longer;
-
-    while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
-        why = with_removed || i->state != FOLLOW_REMOVED ? why_of(i) : NULL;
-        if (why != NULL && count++ < NAMED_MAX) {
-            char *name = spelling_shown(i->name);
-
-            longer = mem_printf("%s%s%s: %s", text != NULL ? text : "",
-                                text != NULL ? "; " : "", name, why);
-            free(name);
-            free(text);
-            text = longer;
-        }
-        free(why);
-    }
-    if (count > NAMED_MAX) {
-        longer = mem_printf(_("%s; and %u more"), text, count - NAMED_MAX);
-        free(text);
-        text = longer;
-    }
-    return text;
-}
 
 static uint32_t count_pending(const struct follow_rule *r)
 {
@@ -178,7 +92,7 @@ static char *reason_or_advice(const struct follow_rule *r)
                                                          r->by, r->name)
                                    : NULL;
 
-    return advice != NULL ? advice : reason_of(r, true);
+    return advice != NULL ? advice : follow_reason_of_rule(r, true);
 }
 
 static void add_row(struct rows *rows, struct follow_rule *r)
@@ -321,7 +235,7 @@ static void tell_left(struct follow_rule *r)
         return;
     }
     name = spelling_shown(first->name);
-    why = why_of(first);
+    why = follow_reason_of_item(first);
     if (count == 1) {
         core_notice(r->all->core, NOTICE_WARNING, r->group, first->name,
                     _("%s is not downloaded: %s"), name, why);
@@ -363,7 +277,7 @@ bool follows_has_item(const struct core *c, const struct listing *l)
         follows_of(c) != NULL ? rule_for(follows_of(c), l) : NULL;
     const struct follow_item *i =
         r != NULL ? follow_rule_item(r, l->by, l->name, false) : NULL;
-    char *why = i != NULL && !i->is_dirty ? why_of(i) : NULL;
+    char *why = i != NULL && !i->is_dirty ? follow_reason_of_item(i) : NULL;
     const bool is_coming = r != NULL && why == NULL;
 
     free(why);
@@ -448,7 +362,7 @@ static void end_once(struct follow_rule *r)
         end_rule(r, 0, NULL);
         return;
     }
-    reason = reason_of(r, false);
+    reason = follow_reason_of_rule(r, false);
     e = event_new(EVENT_REPLY);
     e->request = r->once;
     e->code = P2P_EIO;

@@ -20,6 +20,7 @@
 #include "engine/sync/mirror/mirrors_parts.h"
 #include "engine/sync/mirror/relocate.h"
 #include "engine/sync/mirror/treewatch.h"
+#include "engine/sync/mirror/watches_record.h"
 #include "engine/sync/order/original.h"
 #include "engine/sync/place/places.h"
 #include "engine/sync/share/additions.h"
@@ -106,21 +107,6 @@ static struct item_watch *watch_of(const struct watches *all,
         }
     }
     return w;
-}
-
-static void save(const struct item_watch *w)
-{
-    char *value =
-        mem_printf("%d%d%d%c%" PRIx64 " %" PRIx64 " %s", w->is_directory,
-                   w->keeps_litter, w->block != BLOCK_NONE,
-                   w->block != BLOCK_NONE ? (int)w->block
-                   : w->is_empty          ? 'e'
-                                          : ' ',
-                   w->disk, w->top_id, w->path);
-
-    profiledb_put(profile_db(w->core->profile), PROFILEDB_WATCHED, w->key,
-                  strlen(w->key), value, strlen(value));
-    free(value);
 }
 
 /* Its row, which shows the watch from now on; or NULL. */
@@ -304,7 +290,7 @@ static void on_end(void *arg, int code, const char *text)
     w->is_partial |= code != 0;
     if (code == P2P_ERANGE) {
         w->block = BLOCK_VANISHED;
-        save(w);
+        watches_record_save(w);
         show_block(w, text);
         return;
     }
@@ -319,7 +305,7 @@ static void on_end(void *arg, int code, const char *text)
         row = mark_row(w);
         if (row != NULL && w->is_empty) {
             w->is_empty = false;
-            save(w);
+            watches_record_save(w);
         }
         if (row != NULL && memcmp(row->hash, w->version, INDEX_HASH) != 0) {
             memcpy(w->version, row->hash, sizeof w->version);
@@ -377,7 +363,7 @@ static int on_empty(void *arg)
     }
     if (!w->is_empty) { /* stored first, or a kill would end the watch */
         w->is_empty = true;
-        save(w);
+        watches_record_save(w);
         core_notice(w->core, NOTICE_INFO, w->group, name_of(w),
                     _("%s has nothing that the folder lacks, and leaves the "
                       "list until you add more"),
@@ -416,7 +402,7 @@ static void block_until_shared(struct item_watch *w)
         sharecmd_abandon(w->core, w->order);
         w->order = 0;
         w->block = BLOCK_UNKNOWN;
-        save(w);
+        watches_record_save(w);
         show_block(w, NULL);
     }
 }
@@ -569,7 +555,7 @@ static void on_scan(void *arg, struct dirscan *found)
     if (!w->is_away && (w->disk != disk || w->top_id != found->top_id)) {
         w->top_id = found->top_id;
         w->disk = disk;
-        save(w);
+        watches_record_save(w);
     }
     if (w->is_away) {
         set_problem(w, "other_disk",
@@ -735,25 +721,14 @@ static void on_stored(void *arg, const struct profiledb_row *row)
 {
     struct watches *all = arg;
     struct profiledb *db = profile_db(all->core->profile);
-    const char *key = (const char *)row->key, *value = (const char *)row->value;
-    const char *group = strchr(key, '/'), *name = strrchr(key, '/');
-    struct item_watch w = {.path = strchr(value, '/')};
-    char *rest;
+    struct item_watch w;
 
-    if (row->is_damaged || group == name || w.path == NULL || row->size < 4) {
+    if (!watches_record_read(row, &w)) {
         profiledb_report(db, _("the record of a watch is damaged; repeat "
                                "'share --watch'"));
         profiledb_delete(db, PROFILEDB_WATCHED, row->key, row->key_size);
         return;
     }
-    w.key = mem_strdup(key);
-    w.group = mem_strndup(group + 1, (size_t)(name - group) - 1);
-    w.is_directory = value[0] == '1';
-    w.keeps_litter = value[1] == '1';
-    w.block = value[2] == '1' ? (enum watch_block)value[3] : BLOCK_NONE;
-    w.is_empty = value[3] == 'e';
-    w.disk = strtoull(value + 4, &rest, 16);
-    w.top_id = strtoull(rest, NULL, 16); /* release 0.2 stored none */
     (void)begin(all, &w);
     free(w.group);
 }
@@ -800,7 +775,7 @@ static void on_shared(const struct sharecmd *s)
                     name);
     }
     if (s->watches || goes_on) {
-        save(begin(
+        watches_record_save(begin(
             all, &(struct item_watch){.key = key_of(all->core, s->group, name),
                                       .group = s->group,
                                       .path = s->path,
@@ -870,7 +845,7 @@ void watches_move(struct watches *all, const char *group, const char *name,
         w->search = NULL;
         w->disk = 0;
         set_path(w, path);
-        save(w);
+        watches_record_save(w);
         show_block(w, NULL);
     }
 }

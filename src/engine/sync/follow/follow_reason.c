@@ -1,0 +1,107 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/follow/follow_reason.h"
+
+#include <stdlib.h>
+
+#include "engine/core/state/core.h"
+#include "engine/local/index/index.h"
+#include "engine/sync/follow/follow_run.h"
+#include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_row.h"
+#include "net/loop.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/spelling.h"
+#include "util/text.h"
+#include "util/units.h"
+
+enum { NAMED_MAX = 10 /* items in a reason */ };
+
+/* Who has just shared it tells the tracker only next that he holds it. */
+static char *why_stalled(const struct follow_item *i,
+                         const struct index_row *row)
+{
+    struct core *c = i->rule->all->core;
+    struct rows rows;
+    struct row_transfer *t;
+    char *why = NULL;
+
+    rows_init(&rows, ROWS_TRANSFERS);
+    t = rows_add(&rows);
+    transfer_row_fill(c, row, t);
+    if (t->reason == NULL && t->have < t->size) {
+        why = mem_strdup(_("its download is not moving"));
+    } else if (!text_equal(t->cause, "no_holder") ||
+               loop_now_ms(c->loop) - i->since_ms >= FILELIST_FRESH_MS) {
+        why = mem_strdup(t->reason);
+    }
+    rows_close(&rows);
+    return why;
+}
+
+char *follow_reason_of_item(const struct follow_item *i)
+{
+    struct core *c = i->rule->all->core;
+    const struct index_row *row = index_wanted(c->index, i->hash);
+    char size[UNITS_TEXT], max[UNITS_TEXT], *why = NULL;
+
+    switch (i->state) {
+    case FOLLOW_REMOVED:
+        return mem_strdup(_("you removed it; 'get' brings it back"));
+    case FOLLOW_AWAY:
+        return mem_strdup(_("its disk is not mounted"));
+    case FOLLOW_NO_ROOM:
+        return mem_printf(_("its %s would pass --max %s"),
+                          units_size(i->cost, size),
+                          units_size(i->rule->max, max));
+    case FOLLOW_ORIGINAL:
+        return mem_strdup(_("your copy is an original, and is never updated; "
+                            "download the new version to another place"));
+    case FOLLOW_DAMAGED:
+    case FOLLOW_BLOCKED:
+    case FOLLOW_HIDDEN:
+    case FOLLOW_FAILED:
+        return mem_strdup(i->why);
+    default:
+        break;
+    }
+    if (i->state == FOLLOW_COMING && row == NULL) {
+        why = mem_strdup(_("you paused it"));
+    } else if (i->state == FOLLOW_COMING && !follow_run_is_moving(i)) {
+        why = why_stalled(i, row);
+    }
+    return why;
+}
+
+char *follow_reason_of_rule(const struct follow_rule *r, bool with_removed)
+{
+    const struct follow_item *i;
+    size_t cursor = 0;
+    unsigned count = 0;
+    char *text = NULL, *why, *longer;
+
+    while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
+        why = with_removed || i->state != FOLLOW_REMOVED
+                  ? follow_reason_of_item(i)
+                  : NULL;
+        if (why != NULL && count++ < NAMED_MAX) {
+            char *name = spelling_shown(i->name);
+
+            longer = mem_printf("%s%s%s: %s", text != NULL ? text : "",
+                                text != NULL ? "; " : "", name, why);
+            free(name);
+            free(text);
+            text = longer;
+        }
+        free(why);
+    }
+    if (count > NAMED_MAX) {
+        longer = mem_printf(_("%s; and %u more"), text, count - NAMED_MAX);
+        free(text);
+        text = longer;
+    }
+    return text;
+}
