@@ -11,14 +11,13 @@
 #include "crypto/random.h"
 #include "engine/core/diary/diary.h"
 #include "engine/core/session/session.h"
-#include "engine/core/state/inflight.h"
 #include "engine/core/state/login.h"
 #include "engine/core/state/saves.h"
+#include "engine/core/state/task.h"
 #include "engine/core/state/trackernews.h"
 #include "engine/engine_internal.h"
 #include "engine/front/changes/changes.h"
 #include "engine/front/command/grouplist.h"
-#include "engine/front/command/lookcmd.h"
 #include "engine/front/command/newscmd.h"
 #include "engine/front/command/restore.h"
 #include "engine/front/command/trackercmd.h"
@@ -53,6 +52,7 @@
 #include "engine/sync/share/sharecmd.h"
 #include "engine/sync/transfer/announce.h"
 #include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/glimpse.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_queue.h"
@@ -92,14 +92,14 @@ static void on_commands(void *arg)
     struct command *command = link_take(e->core.link);
 
     while (command != NULL) {
-        log_trace("engine", "command %s", command_kind_name(command->kind));
+        log_trace("engine", "command %s %llx", command_kind_name(command->kind),
+                  (unsigned long long)command->request);
         if (command->kind == COMMAND_QUIT) {
             start_stop(e, command->request);
         } else if (e->core.is_stopping) {
             core_reply(&e->core, command->request, P2P_ECANCELED,
                        _("p2ptui is stopping"));
         } else {
-            inflight_begin(e->core.inflight, command->request);
             saves_watch(&e->core, command->request);
             if (command->kind == COMMAND_FORGET ||
                 command->kind == COMMAND_UNDO ||
@@ -302,8 +302,9 @@ static void start_stop(struct engine *e, uint64_t request)
     login_cancel_all(&e->core);
     trackercmd_stop(e->core.trackers);
     hostcmd_cancel_all(e->core.host);
-    handlers_cancel_all(&e->core);
+    sharecmd_stop(&e->core);
     transfer_shut_down_all(&e->core);
+    tasks_end(&e->core, (struct task_scope){.need = TASK_ENGINE});
     timer_start(e->stopping, ENGINE_STOP_MS);
     timer_start(e->drain, 0);
 }
@@ -404,15 +405,16 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     c->siblings = siblings_new(c->index, placesource_is_allowed, c);
     transfer_pool_open(c);
     c->shares = map_new();
-    c->repairs = map_new();
+    c->ended_reverts = map_new();
     engine_set_hooks(c);
     c->on_first_tracker = on_first_tracker;
     c->on_ended = on_ended;
     STAILQ_INIT(&c->outbox);
-    c->inflight = inflight_new();
+    tasks_open(c);
     saves_open(c);
     make_peer_id(c->peer_id);
     c->reserve = setup->reserve > 0 ? setup->reserve : 1;
+    e->user_id = mem_strdup(profile_user_id(c->profile));
     e->check_days = setup->check_days;
     e->status_program = mem_strdup(setup->status_program);
     c->asks_router = setup->asks_router;
@@ -429,7 +431,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     c->tick = timer_new(c->loop, on_tick, e);
     c->files_timer = timer_new(c->loop, on_files_timer, e);
     c->patience = timer_new(c->loop, on_patience, e);
-    c->looks = lookcmd_new(c);
+    glimpse_clean_up(c->state_dir);
     c->past = past_new(c, relist_start);
     c->lists = grouplist_new(c);
     c->files = filelist_new(c);
@@ -509,12 +511,12 @@ static void close_core(struct engine *e)
     follows_close(c);
     orders_close(c);
     transfer_pool_close(c);
-    lookcmd_free(c->looks);
+    manifest_free(c->last_look);
     past_free(c->past);
     places_close(e->places);
     sharecmd_drop_all(c);
     map_free(c->shares, NULL);
-    map_free(c->repairs, NULL);
+    map_free(c->ended_reverts, free);
     limits_free(c->limits);
     map_free(c->groups, NULL);
     timer_free(c->tick);
@@ -529,9 +531,10 @@ static void close_core(struct engine *e)
     wake_free(e->commands);
     netwatch_free(e->netwatch);
     free(e->served_by);
+    free(e->user_id);
     free(e->status_program);
     saves_close(c);
-    inflight_free(c->inflight);
+    tasks_close(c);
     drop_outbox(c);
     siblings_free(c->siblings);
     index_free(c->index);

@@ -11,9 +11,9 @@
 #include "engine/core/state/trackernews.h"
 #include "engine/engine_internal.h"
 #include "engine/front/changes/backlog.h"
+#include "engine/front/command/fetches.h"
 #include "engine/front/command/grouplist.h"
 #include "engine/front/command/itemcmd.h"
-#include "engine/front/command/lookcmd.h"
 #include "engine/front/command/newscmd.h"
 #include "engine/front/command/restore.h"
 #include "engine/front/command/trackercmd.h"
@@ -61,6 +61,7 @@
 #include "util/log.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/text.h"
 #include "wire/manifest.h"
 
 static void on_session_state(void *arg)
@@ -278,7 +279,7 @@ static void on_membership(struct core *c, struct membership *m)
 {
     server_set_membership(c->server, m);
     transfer_set_membership(c, m);
-    lookcmd_set_membership(c, m);
+    fetches_set_membership(c, m);
     past_set_membership(c->past, m);
     reach_follow_members(c->reach);
     status_note_change(c);
@@ -304,6 +305,7 @@ static void on_group(struct core *c, struct group *g)
 
 static void on_files(struct core *c)
 {
+    fetches_check_versions(c);
     if (lan_stands_in(c->lan)) {
         grouplist_show(c->lists);
     }
@@ -351,8 +353,8 @@ static void on_group_lost(struct core *c, const char *group)
     mirrors_group_lost(c->mirrors, group);
     filelist_delete_lost(c->files);
     newscmd_changed(c->news);
-    lookcmd_cancel_group(c, group);
     lan_look(c->lan);
+    tasks_end(c, (struct task_scope){.need = TASK_GROUP, .group = group});
     transfer_leave_group(c, group, _("you are not in its group"));
     grouplist_refresh(c->lists);
     itemcmd_refresh_files(c);
@@ -360,8 +362,10 @@ static void on_group_lost(struct core *c, const char *group)
 
 static void on_user_change(struct core *c)
 {
+    struct engine *e = (struct engine *)c;
+    const char *user_id = profile_user_id(c->profile);
+
     mirrors_user_changed(c->mirrors);
-    lookcmd_cancel_group(c, NULL);
     transfer_leave_group(c, NULL, _("nobody who may download it is logged in"));
     reach_renew(c->reach);
     group_forget_all(c);
@@ -370,6 +374,11 @@ static void on_user_change(struct core *c)
     past_listen(c->past);
     weblinks_load(c);
     orders_user_changed(c);
+    /* A new password comes here too, but ends no login. */
+    if (e->user_id != NULL && !text_equal(e->user_id, user_id)) {
+        tasks_end(c, (struct task_scope){.need = TASK_LOGIN});
+    }
+    mem_set_string(&e->user_id, user_id);
     status_note_change(c);
     lan_look(c->lan);
 }

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 
 #include "engine/core/state/core.h"
-#include "engine/core/state/inflight.h"
+#include "engine/core/state/task.h"
 #include "engine/front/changes/additionscmd.h"
 #include "engine/front/changes/backlog.h"
 #include "engine/front/changes/changes.h"
@@ -15,6 +15,7 @@
 #include "engine/front/command/downloadcmd.h"
 #include "engine/front/command/errand.h"
 #include "engine/front/command/exportcmd.h"
+#include "engine/front/command/fetches.h"
 #include "engine/front/command/frontcmd.h"
 #include "engine/front/command/groupcmd.h"
 #include "engine/front/command/grouplist.h"
@@ -23,7 +24,6 @@
 #include "engine/front/command/limitcmd.h"
 #include "engine/front/command/lookcmd.h"
 #include "engine/front/command/newscmd.h"
-#include "engine/front/command/repair.h"
 #include "engine/front/command/requestcmd.h"
 #include "engine/front/command/torrentcmd.h"
 #include "engine/front/command/trackercmd.h"
@@ -31,11 +31,11 @@
 #include "engine/front/command/watch.h"
 #include "engine/front/computer/sessioncmd.h"
 #include "engine/front/copies/copylist.h"
-#include "engine/front/copies/copywait.h"
 #include "engine/front/host/hostcmd.h"
 #include "engine/front/recovery/rescue.h"
 #include "engine/front/status/status.h"
 #include "engine/front/version/versioncmd.h"
+#include "engine/front/version/versionlocal.h"
 #include "engine/front/version/versionlost.h"
 #include "engine/front/web/weblinkcmd.h"
 #include "engine/sync/follow/follows.h"
@@ -44,7 +44,6 @@
 #include "engine/sync/order/order_control.h"
 #include "engine/sync/place/trashcmd.h"
 #include "engine/sync/place/undo.h"
-#include "engine/sync/share/sharecmd.h"
 #include "engine/typedname.h"
 #include "engine/upgrade/firstlogin.h"
 #include "util/err.h"
@@ -52,16 +51,11 @@
 
 static void do_cancel(struct core *c, const struct command *command)
 {
-    uint64_t request = (uint64_t)command->number;
-    enum inflight_outcome outcome = request != command->request
-                                        ? inflight_cancel(c->inflight, request)
-                                        : INFLIGHT_UNKNOWN;
+    const uint64_t request = (uint64_t)command->number;
+    const bool is_known =
+        request != command->request && tasks_cancel(c, request);
 
-    if (outcome == INFLIGHT_UNOWNED) {
-        core_abandon(c, request, NULL);
-    }
-    core_reply(c, command->request,
-               outcome == INFLIGHT_UNKNOWN ? P2P_ENOENT : 0, NULL);
+    core_reply(c, command->request, is_known ? 0 : P2P_ENOENT, NULL);
 }
 
 static void do_setting(struct core *c, const struct command *command)
@@ -82,121 +76,146 @@ static void do_watch(struct core *c, const struct command *command)
     }
 }
 
-static void (*const handlers[COMMAND_KIND_COUNT])(struct core *,
-                                                  const struct command *) = {
-    [COMMAND_CREATE_USER] = accountcmd_create,
-    [COMMAND_MAKE_PASSWORD] = accountcmd_make_password,
-    [COMMAND_NOTE] = hostcmd_note,
-    [COMMAND_SESSIONS] = sessioncmd_list,
-    [COMMAND_REVOKE] = sessioncmd_revoke,
-    [COMMAND_LOGIN] = firstlogin_run,
-    [COMMAND_LOGOUT] = accountcmd_logout,
-    [COMMAND_WHOAMI] = accountcmd_whoami,
-    [COMMAND_PASSWD] = accountcmd_passwd,
-    [COMMAND_CREATE_GROUP] = groupcmd_create,
-    [COMMAND_JOIN_GROUP] = requestcmd_join,
-    [COMMAND_LEAVE_GROUP] = groupcmd_leave,
-    [COMMAND_DELETE_GROUP] = groupcmd_delete,
-    [COMMAND_TRANSFER_GROUP] = groupcmd_transfer,
-    [COMMAND_SET_ROLE] = groupcmd_set_role,
-    [COMMAND_REMOVE_MEMBER] = groupcmd_remove_member,
-    [COMMAND_LIST_GROUPS] = grouplist_groups,
-    [COMMAND_LIST_MY_GROUPS] = grouplist_groups,
-    [COMMAND_LIST_REQUESTS] = grouplist_requests,
-    [COMMAND_ACCEPT_REQUEST] = requestcmd_accept,
-    [COMMAND_REJECT_REQUEST] = requestcmd_reject,
-    [COMMAND_NEWS] = newscmd_run,
-    [COMMAND_SEEN] = newscmd_run,
-    [COMMAND_SEARCH] = newscmd_run,
-    [COMMAND_LATELY] = newscmd_run,
-    [COMMAND_TRAFFIC] = newscmd_traffic,
-    [COMMAND_PIECES] = itemcmd_pieces,
-    [COMMAND_MEMBERS] = grouplist_members,
-    [COMMAND_NUMBERS] = requestcmd_numbers,
-    [COMMAND_COMPARE] = requestcmd_compare,
-    [COMMAND_HISTORY] = groupcmd_history,
-    [COMMAND_ASK_MEMBERS] = rescue_ask_members,
-    [COMMAND_MOVE_GROUP] = hostcmd_move,
-    [COMMAND_SETTLE] = groupcmd_settle,
-    [COMMAND_INVITE] = hostcmd_invite,
-    [COMMAND_INVITES] = invitecmd_list,
-    [COMMAND_UNINVITE] = invitecmd_end,
-    [COMMAND_INVITATION] = invitecmd_follow,
-    [COMMAND_JOIN] = invitecmd_follow,
-    [COMMAND_LIST_FILES] = changes_list_files,
-    [COMMAND_UPLOAD_FILE] = sharecheck_run,
-    [COMMAND_SHARE_ADDED] = additionscmd_share,
-    [COMMAND_TAKE_ADDED] = additionscmd_take,
-    [COMMAND_UNWATCH] = watches_unwatch,
-    [COMMAND_CHANGES] = changes_command,
-    [COMMAND_VERSIONS] = versioncmd_run,
-    [COMMAND_REVERT] = versioncmd_run,
-    [COMMAND_LOST_FOLDERS] = versionlost_run,
-    [COMMAND_DOWNLOAD_FILE] = downloadcmd_run,
-    [COMMAND_CONTENTS] = lookcmd_run,
-    [COMMAND_LOOK] = lookcmd_run,
-    [COMMAND_OPEN] = lookcmd_run,
-    [COMMAND_SEQUENTIAL] = itemcmd_sequential,
-    [COMMAND_SHOW_DOWNLOADS] = itemcmd_show_downloads,
-    [COMMAND_LIST] = itemcmd_list,
-    [COMMAND_INFO] = itemcmd_info,
-    [COMMAND_PEERS] = itemcmd_peers,
-    [COMMAND_LOCATE] = itemcmd_locate,
-    [COMMAND_COPIES] = copylist_run,
-    [COMMAND_WAIT] = backlog_wait,
-    [COMMAND_PAUSE] = itemcmd_pause,
-    [COMMAND_RESUME] = itemcmd_resume,
-    [COMMAND_VERIFY] = itemcmd_verify,
-    [COMMAND_SERVE] = mirrors_command,
-    [COMMAND_UNSERVE] = mirrors_end_command,
-    [COMMAND_FOLLOW] = follows_follow,
-    [COMMAND_UNFOLLOW] = follows_unfollow,
-    [COMMAND_FOLLOWS] = follows_list,
-    [COMMAND_LINK] = weblinkcmd_make,
-    [COMMAND_LINKS] = weblinkcmd_list,
-    [COMMAND_UNLINK] = weblinkcmd_end,
-    [COMMAND_STOP_SHARE] = itemcmd_stop_share,
-    [COMMAND_UNPUBLISH] = unpublish_run,
-    [COMMAND_REMOVE] = itemcmd_remove,
-    [COMMAND_UNDO] = undo_command,
-    [COMMAND_TRASH] = trashcmd_run,
-    [COMMAND_RESTORE] = trashcmd_run,
-    [COMMAND_FORGET] = itemcmd_forget,
-    [COMMAND_CLEAR] = itemcmd_clear,
-    [COMMAND_ANNOUNCE] = itemcmd_announce,
-    [COMMAND_DROP_PEER] = itemcmd_drop_peer,
-    [COMMAND_LIMITS] = limitcmd_list,
-    [COMMAND_LIMIT_DOWN] = limitcmd_set,
-    [COMMAND_LIMIT_UP] = limitcmd_set,
-    [COMMAND_PRIORITY] = limitcmd_set,
-    [COMMAND_QUEUE] = limitcmd_queue,
-    [COMMAND_WHY] = limitcmd_why,
-    [COMMAND_EXPORT_MEMBER] = exportcmd_member,
-    [COMMAND_EXPORT] = torrentcmd_export,
-    [COMMAND_IMPORT] = torrentcmd_import,
-    [COMMAND_TRACKERS] = trackercmd_list,
-    [COMMAND_TRACKER_ADD] = trackercmd_add,
-    [COMMAND_TRACKER_FORGET] = trackercmd_forget,
-    [COMMAND_TRACKER_USE] = trackercmd_use,
-    [COMMAND_TRACKER_RETRY] = trackercmd_retry,
-    [COMMAND_TRACKER_CERT] = trackercmd_cert,
-    [COMMAND_WATCH_TRACKERS] = trackercmd_watch,
-    [COMMAND_HOST] = hostcmd_show,
-    [COMMAND_HOST_START] = hostcmd_start,
-    [COMMAND_HOST_ASK] = hostcmd_ask,
-    [COMMAND_HOST_FOR] = hostcmd_host_for,
-    [COMMAND_HOST_STOP] = hostcmd_stop,
-    [COMMAND_HOST_RELAY] = hostcmd_relay,
-    [COMMAND_HOST_BACKUP] = hostcmd_backup,
-    [COMMAND_CANCEL] = do_cancel,
-    [COMMAND_STATUS] = status_run,
-    [COMMAND_DISMISS] = status_dismiss,
-    [COMMAND_WATCH] = do_watch,
-    [COMMAND_ACK] = watch_ack,
-    [COMMAND_ATTACH] = frontcmd_attach,
-    [COMMAND_DETACH] = frontcmd_detach,
-    [COMMAND_SETTING] = do_setting,
+/* What a command needs while it waits: bits of enum task_need (task.h). */
+enum {
+    NEEDS_ENGINE = TASK_ENGINE, /* it works without a login, or changes that */
+    NEEDS_LOGIN = TASK_LOGIN, /* it changes something, also if its shell goes */
+    NEEDS_ASKER = TASK_LOGIN | TASK_FRONT, /* only its answer is of use */
+    NEEDS_ITEM = NEEDS_ASKER | TASK_GROUP | TASK_ITEM | TASK_FILES,
 };
+
+static const struct command_row {
+    void (*run)(struct core *c, const struct command *command);
+    unsigned needs;
+} handlers[COMMAND_KIND_COUNT] = {
+    [COMMAND_CREATE_USER] = {accountcmd_create, NEEDS_ENGINE},
+    [COMMAND_MAKE_PASSWORD] = {accountcmd_make_password, NEEDS_ENGINE},
+    [COMMAND_NOTE] = {hostcmd_note, NEEDS_ENGINE},
+    [COMMAND_SESSIONS] = {sessioncmd_list, NEEDS_ASKER},
+    [COMMAND_REVOKE] = {sessioncmd_revoke, NEEDS_LOGIN},
+    [COMMAND_LOGIN] = {firstlogin_run, NEEDS_ENGINE},
+    [COMMAND_LOGOUT] = {accountcmd_logout, NEEDS_ENGINE},
+    [COMMAND_WHOAMI] = {accountcmd_whoami, NEEDS_ENGINE},
+    [COMMAND_PASSWD] = {accountcmd_passwd, NEEDS_ENGINE},
+    [COMMAND_CREATE_GROUP] = {groupcmd_create, NEEDS_LOGIN},
+    [COMMAND_JOIN_GROUP] = {requestcmd_join, NEEDS_LOGIN},
+    [COMMAND_LEAVE_GROUP] = {groupcmd_leave, NEEDS_LOGIN},
+    [COMMAND_DELETE_GROUP] = {groupcmd_delete, NEEDS_LOGIN},
+    [COMMAND_TRANSFER_GROUP] = {groupcmd_transfer, NEEDS_LOGIN},
+    [COMMAND_SET_ROLE] = {groupcmd_set_role, NEEDS_LOGIN},
+    [COMMAND_REMOVE_MEMBER] = {groupcmd_remove_member, NEEDS_LOGIN},
+    [COMMAND_LIST_GROUPS] = {grouplist_groups, NEEDS_ASKER},
+    [COMMAND_LIST_MY_GROUPS] = {grouplist_groups, NEEDS_ASKER},
+    [COMMAND_LIST_REQUESTS] = {grouplist_requests, NEEDS_ASKER},
+    [COMMAND_ACCEPT_REQUEST] = {requestcmd_accept, NEEDS_LOGIN},
+    [COMMAND_REJECT_REQUEST] = {requestcmd_reject, NEEDS_LOGIN},
+    [COMMAND_NEWS] = {newscmd_run, NEEDS_ASKER},
+    [COMMAND_SEEN] = {newscmd_run, NEEDS_LOGIN},
+    [COMMAND_SEARCH] = {newscmd_run, NEEDS_ASKER},
+    [COMMAND_LATELY] = {newscmd_run, NEEDS_ASKER},
+    [COMMAND_TRAFFIC] = {newscmd_traffic, NEEDS_ENGINE},
+    [COMMAND_PIECES] = {itemcmd_pieces, NEEDS_ENGINE},
+    [COMMAND_MEMBERS] = {grouplist_members, NEEDS_ASKER},
+    [COMMAND_NUMBERS] = {requestcmd_numbers, NEEDS_ASKER},
+    [COMMAND_COMPARE] = {requestcmd_compare, NEEDS_LOGIN},
+    [COMMAND_HISTORY] = {groupcmd_history, NEEDS_ASKER},
+    [COMMAND_ASK_MEMBERS] = {rescue_ask_members, NEEDS_ASKER},
+    [COMMAND_MOVE_GROUP] = {hostcmd_move, NEEDS_LOGIN},
+    [COMMAND_SETTLE] = {groupcmd_settle, NEEDS_LOGIN},
+    [COMMAND_INVITE] = {hostcmd_invite, NEEDS_ASKER},
+    [COMMAND_INVITES] = {invitecmd_list, NEEDS_ASKER},
+    [COMMAND_UNINVITE] = {invitecmd_end, NEEDS_LOGIN},
+    [COMMAND_INVITATION] = {invitecmd_follow, NEEDS_ENGINE},
+    [COMMAND_JOIN] = {invitecmd_follow, NEEDS_ENGINE},
+    [COMMAND_LIST_FILES] = {changes_list_files, NEEDS_ASKER},
+    [COMMAND_UPLOAD_FILE] = {sharecheck_run, NEEDS_LOGIN},
+    [COMMAND_SHARE_ADDED] = {additionscmd_share, NEEDS_LOGIN},
+    [COMMAND_TAKE_ADDED] = {additionscmd_take, NEEDS_ITEM},
+    [COMMAND_UNWATCH] = {watches_unwatch, NEEDS_ENGINE},
+    [COMMAND_CHANGES] = {changes_command, TASK_FRONT},
+    [COMMAND_VERSIONS] = {versioncmd_run, NEEDS_ITEM},
+    [COMMAND_REVERT] = {versioncmd_run, NEEDS_ITEM | TASK_VERSION},
+    [COMMAND_LOST_FOLDERS] = {versionlost_run, NEEDS_ASKER},
+    [COMMAND_DOWNLOAD_FILE] = {downloadcmd_run, NEEDS_LOGIN},
+    [COMMAND_CONTENTS] = {lookcmd_run, NEEDS_ITEM},
+    [COMMAND_LOOK] = {lookcmd_run, NEEDS_ITEM},
+    [COMMAND_OPEN] = {lookcmd_run, NEEDS_ITEM},
+    [COMMAND_SEQUENTIAL] = {itemcmd_sequential, NEEDS_ENGINE},
+    [COMMAND_SHOW_DOWNLOADS] = {itemcmd_show_downloads, NEEDS_ENGINE},
+    [COMMAND_LIST] = {itemcmd_list, NEEDS_ENGINE},
+    [COMMAND_INFO] = {itemcmd_info, NEEDS_ENGINE},
+    [COMMAND_PEERS] = {itemcmd_peers, NEEDS_ENGINE},
+    [COMMAND_LOCATE] = {itemcmd_locate, NEEDS_ASKER},
+    [COMMAND_COPIES] = {copylist_run, NEEDS_ASKER},
+    [COMMAND_WAIT] = {backlog_wait, NEEDS_ASKER},
+    [COMMAND_PAUSE] = {itemcmd_pause, NEEDS_ENGINE},
+    [COMMAND_RESUME] = {itemcmd_resume, NEEDS_ENGINE},
+    [COMMAND_VERIFY] = {itemcmd_verify, NEEDS_ITEM},
+    [COMMAND_SERVE] = {mirrors_command, NEEDS_LOGIN},
+    [COMMAND_UNSERVE] = {mirrors_end_command, NEEDS_ENGINE},
+    [COMMAND_FOLLOW] = {follows_follow, NEEDS_LOGIN},
+    [COMMAND_UNFOLLOW] = {follows_unfollow, NEEDS_ENGINE},
+    [COMMAND_FOLLOWS] = {follows_list, NEEDS_ENGINE},
+    [COMMAND_LINK] = {weblinkcmd_make, NEEDS_ASKER},
+    [COMMAND_LINKS] = {weblinkcmd_list, NEEDS_ENGINE},
+    [COMMAND_UNLINK] = {weblinkcmd_end, NEEDS_ENGINE},
+    [COMMAND_STOP_SHARE] = {itemcmd_stop_share, NEEDS_ENGINE},
+    [COMMAND_UNPUBLISH] = {unpublish_run, NEEDS_LOGIN},
+    [COMMAND_REMOVE] = {itemcmd_remove, NEEDS_ENGINE},
+    [COMMAND_UNDO] = {undo_command, NEEDS_ENGINE},
+    [COMMAND_TRASH] = {trashcmd_run, NEEDS_ENGINE},
+    [COMMAND_RESTORE] = {trashcmd_run, NEEDS_ENGINE},
+    [COMMAND_FORGET] = {itemcmd_forget, NEEDS_ENGINE},
+    [COMMAND_CLEAR] = {itemcmd_clear, NEEDS_ENGINE},
+    [COMMAND_ANNOUNCE] = {itemcmd_announce, NEEDS_ENGINE},
+    [COMMAND_DROP_PEER] = {itemcmd_drop_peer, NEEDS_ENGINE},
+    [COMMAND_LIMITS] = {limitcmd_list, NEEDS_ENGINE},
+    [COMMAND_LIMIT_DOWN] = {limitcmd_set, NEEDS_ENGINE},
+    [COMMAND_LIMIT_UP] = {limitcmd_set, NEEDS_ENGINE},
+    [COMMAND_PRIORITY] = {limitcmd_set, NEEDS_ENGINE},
+    [COMMAND_QUEUE] = {limitcmd_queue, NEEDS_ENGINE},
+    [COMMAND_WHY] = {limitcmd_why, NEEDS_ENGINE},
+    [COMMAND_EXPORT_MEMBER] = {exportcmd_member, NEEDS_LOGIN},
+    [COMMAND_EXPORT] = {torrentcmd_export, NEEDS_LOGIN},
+    [COMMAND_IMPORT] = {torrentcmd_import, NEEDS_LOGIN},
+    [COMMAND_TRACKERS] = {trackercmd_list, NEEDS_ENGINE},
+    [COMMAND_TRACKER_ADD] = {trackercmd_add, NEEDS_ENGINE},
+    [COMMAND_TRACKER_FORGET] = {trackercmd_forget, NEEDS_ENGINE},
+    [COMMAND_TRACKER_USE] = {trackercmd_use, NEEDS_ENGINE},
+    [COMMAND_TRACKER_RETRY] = {trackercmd_retry, NEEDS_ENGINE},
+    [COMMAND_TRACKER_CERT] = {trackercmd_cert, NEEDS_ENGINE},
+    [COMMAND_WATCH_TRACKERS] = {trackercmd_watch, NEEDS_ENGINE},
+    [COMMAND_HOST] = {hostcmd_show, NEEDS_ENGINE},
+    [COMMAND_HOST_START] = {hostcmd_start, NEEDS_ENGINE},
+    [COMMAND_HOST_ASK] = {hostcmd_ask, NEEDS_ASKER},
+    [COMMAND_HOST_FOR] = {hostcmd_host_for, NEEDS_ENGINE},
+    [COMMAND_HOST_STOP] = {hostcmd_stop, NEEDS_ENGINE},
+    [COMMAND_HOST_RELAY] = {hostcmd_relay, NEEDS_ENGINE},
+    [COMMAND_HOST_BACKUP] = {hostcmd_backup, NEEDS_ENGINE},
+    [COMMAND_CANCEL] = {do_cancel, NEEDS_ENGINE},
+    [COMMAND_STATUS] = {status_run, NEEDS_ENGINE},
+    [COMMAND_DISMISS] = {status_dismiss, NEEDS_ENGINE},
+    [COMMAND_WATCH] = {do_watch, NEEDS_ENGINE},
+    [COMMAND_ACK] = {watch_ack, NEEDS_ENGINE},
+    [COMMAND_ATTACH] = {frontcmd_attach, NEEDS_ENGINE},
+    [COMMAND_DETACH] = {frontcmd_detach, NEEDS_ENGINE},
+    [COMMAND_SETTING] = {do_setting, NEEDS_ENGINE},
+};
+
+/* With --version or --local a command works on an item's history, as `versions`
+ * does, and publishes nothing. */
+static const struct command_row *row_of(const struct command *command)
+{
+    const enum command_kind kind = command->kind;
+
+    if (versionlocal_is_asked(command) ||
+        (command->version != NULL &&
+         (kind == COMMAND_CHANGES || kind == COMMAND_CONTENTS ||
+          kind == COMMAND_DOWNLOAD_FILE))) {
+        return &handlers[COMMAND_VERSIONS];
+    }
+    return &handlers[kind];
+}
 
 static void run_respelled(struct core *c, const struct command *command)
 {
@@ -204,12 +223,11 @@ static void run_respelled(struct core *c, const struct command *command)
     if (command->kind == COMMAND_STOP_SHARE) {
         itemcmd_note_stop(c, command);
     }
-    if (command->version != NULL && (command->kind == COMMAND_CHANGES ||
-                                     command->kind == COMMAND_CONTENTS ||
-                                     command->kind == COMMAND_DOWNLOAD_FILE)) {
-        versioncmd_run(c, command);
+    if ((command->kind == COMMAND_REMOVE || command->kind == COMMAND_FORGET) &&
+        command->name != NULL && fetches_remove(c, command)) {
+        core_reply(c, command->request, 0, NULL);
     } else if (!order_control_run(c, command)) {
-        handlers[command->kind](c, command);
+        row_of(command)->run(c, command);
     }
 }
 
@@ -237,24 +255,12 @@ static void download_here(struct core *c, struct command placed)
 
 void handlers_run(struct core *c, const struct command *command)
 {
+    tasks_admit(c, command->request, row_of(command)->needs);
     if (command->kind == COMMAND_DOWNLOAD_FILE && command->path == NULL) {
         download_here(c, *command);
-    } else if (handlers[command->kind] != NULL) {
+    } else if (row_of(command)->run != NULL) {
         dispatch(c, *command);
     } else {
         core_reply(c, command->request, P2P_ENOTSUP, NULL);
     }
-}
-
-void handlers_cancel_all(struct core *c)
-{
-    sharecmd_cancel_all(c);
-    lookcmd_cancel_group(c, NULL);
-    repair_cancel_all(c);
-    sessioncmd_cancel_all(c);
-    backlog_cancel_all(c);
-    additionscmd_cancel_all(c);
-    versioncmd_cancel_all(c);
-    versionlost_cancel_all(c);
-    copywait_cancel_all(c);
 }

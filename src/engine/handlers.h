@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* handlers: the function that does each kind of command. */
+/* handlers: for each kind of command, its function and what it needs. */
 #ifndef P2P_ENGINE_HANDLERS_H
 #define P2P_ENGINE_HANDLERS_H
 
@@ -7,8 +7,5 @@ struct command;
 struct core;
 
 void handlers_run(struct core *c, const struct command *command);
-
-/* The engine stops: end the commands that have no object of their module. */
-void handlers_cancel_all(struct core *c);
 
 #endif /* P2P_ENGINE_HANDLERS_H */

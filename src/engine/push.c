@@ -7,6 +7,7 @@
 
 #include "engine/core/diary/diary.h"
 #include "engine/core/state/core.h"
+#include "engine/front/command/fetches.h"
 #include "engine/front/command/grouplist.h"
 #include "engine/front/command/itemcmd.h"
 #include "engine/front/command/newscmd.h"
@@ -155,6 +156,8 @@ static void on_unpublished(struct core *c, json_t *params)
 
     if (hex_decode(text_of(params, "hash"), hash, sizeof hash) == 0) {
         if (!is_replaced) {
+            fetches_note_withdrawal(c, text_of(params, "group"),
+                                    text_of(params, "hash"));
             pastaccess_note_withdrawal(c, text_of(params, "group"),
                                        text_of(params, "hash"));
         }

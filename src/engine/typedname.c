@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/core/state/inflight.h"
+#include "engine/core/state/task.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/index/index.h"
 #include "engine/sync/place/places.h"
@@ -55,8 +55,7 @@ static void respell_user(struct core *c, struct command *command)
 /* ---- Files -------------------------------------------------------------- */
 
 struct typedname {
-    struct core *core;
-    struct command *command;
+    struct task task;
     errand_handler handler;
     struct spelling_search search;
     char *group;              /* of the best file here */
@@ -65,7 +64,7 @@ struct typedname {
 
 static void offer(struct typedname *n, const struct index_row *row)
 {
-    const struct command *command = n->command;
+    const struct command *command = n->task.command;
     struct listing l;
 
     indexrow_listing(row, &l);
@@ -80,7 +79,7 @@ static void offer(struct typedname *n, const struct index_row *row)
 static void search_here(struct typedname *n)
 {
     const struct spelling_search *s = &n->search;
-    struct index *x = n->core->index;
+    struct index *x = n->task.core->index;
     const struct index_row *row = NULL;
 
     for (size_t i = 0; i < sizeof s->keys / sizeof *s->keys; i++) {
@@ -96,25 +95,25 @@ static void search_here(struct typedname *n)
     }
 }
 
-static void end(struct typedname *n)
+static void clear(void *task)
 {
+    struct typedname *n = task;
+
     spelling_search_close(&n->search);
-    command_free(n->command);
     free(n->group);
-    free(n);
 }
+
+static const struct task_type name_task = {.size = sizeof(struct typedname),
+                                           .clear = clear};
 
 static void on_open(void *arg)
 {
     struct typedname *n = arg;
 
-    if (n->core->is_stopping) {
-        core_reply(n->core, n->command->request, P2P_ECANCELED,
-                   _("p2ptui is stopping"));
-    } else if (!inflight_is_canceled(n->core->inflight, n->command->request)) {
-        n->handler(n->core, n->command);
+    if (task_resume(&n->task, 0, NULL)) {
+        n->handler(n->task.core, n->task.command);
+        task_free(&n->task);
     }
-    end(n);
 }
 
 static void open_item(struct typedname *n, bool opens)
@@ -122,10 +121,10 @@ static void open_item(struct typedname *n, bool opens)
     struct index_row *row = NULL;
 
     if (opens) {
-        (void)transfer_row_of_command(n->core, n->command, &row,
+        (void)transfer_row_of_command(n->task.core, n->task.command, &row,
                                       &(struct err){0});
     }
-    transfer_when_open(n->core, row, on_open, n);
+    transfer_when_open(n->task.core, row, on_open, n);
 }
 
 static bool needs_files(const struct command *command)
@@ -151,18 +150,20 @@ static int away_code(struct core *c, const struct command *command)
 static void on_looked(void *arg, enum place_state state, const char *why)
 {
     struct typedname *n = arg;
-    const struct command *command = n->command;
+    const struct command *command = n->task.command;
 
-    if (command->kind == COMMAND_VERIFY && !n->core->is_stopping) {
-        transfer_pool_expect(n->core, n->copy, 0);
+    if (command->kind == COMMAND_VERIFY && !n->task.core->is_stopping) {
+        transfer_pool_expect(n->task.core, n->copy, 0);
+    }
+    if (!task_resume(&n->task, 0, NULL)) {
+        return;
     }
     if (why != NULL && needs_files(command) &&
         (state == PLACE_UNMOUNTED ||
          (command->options & COMMAND_OPTION_REPAIR) == 0)) {
-        core_reply(n->core, command->request, away_code(n->core, command), why);
-        end(n);
+        task_end(&n->task, away_code(n->task.core, command), why);
     } else {
-        open_item(n, !n->core->is_stopping);
+        open_item(n, true);
     }
 }
 
@@ -170,7 +171,7 @@ static void on_looked(void *arg, enum place_state state, const char *why)
  */
 static void run(struct typedname *n)
 {
-    const struct command *command = n->command;
+    const struct command *command = n->task.command;
     enum command_kind kind = command->kind;
     bool looks = needs_files(command) || kind == COMMAND_INFO ||
                  kind == COMMAND_WHY || kind == COMMAND_LOOK ||
@@ -179,12 +180,12 @@ static void run(struct typedname *n)
     struct err e = {0};
 
     if (looks && command->name != NULL &&
-        transfer_row_of_command(n->core, command, &row, &e) == 0) {
+        transfer_row_of_command(n->task.core, command, &row, &e) == 0) {
         if (kind == COMMAND_VERIFY) {
             memcpy(n->copy, row->copy, INDEX_HASH);
-            transfer_pool_expect(n->core, n->copy, command->request);
+            transfer_pool_expect(n->task.core, n->copy, command->request);
         }
-        places_look(n->core, row, on_looked, n);
+        places_look(n->task.core, row, on_looked, n);
     } else {
         open_item(n, command->name != NULL && kind != COMMAND_WATCH &&
                          kind != COMMAND_SETTING && kind != COMMAND_FORGET);
@@ -210,28 +211,27 @@ static void on_listed(void *arg, int code, const char *text,
                       const struct catalog *k)
 {
     struct typedname *n = arg;
-    struct command *command = n->command;
+    struct command *command = n->task.command;
     struct err e = {0};
 
+    if (!task_resume(&n->task, code == P2P_ECANCELED ? code : 0, text)) {
+        return;
+    }
     if (k != NULL) {
         catalog_search(k, command->name, &n->search);
     }
-    if (code == P2P_ECANCELED) {
-        core_reply(n->core, command->request, code, text);
-    } else if (spelling_search_result(&n->search, &e) == NULL) {
-        core_reply(n->core, command->request, e.code, e.text);
-    } else if ((k == NULL || filelist_is_old(n->core->files, n->group)) &&
+    if (spelling_search_result(&n->search, &e) == NULL) {
+        task_end(&n->task, e.code, e.text);
+    } else if ((k == NULL || filelist_is_old(n->task.core->files, n->group)) &&
                is_destructive(command) && n->search.fit < SPELLING_SAME_NFC) {
         err_set(&e, P2P_ENOENT,
                 _("%s is not on this computer; did you mean %s?"),
                 command->name, n->search.best);
-        core_reply(n->core, command->request, e.code, e.text);
+        task_end(&n->task, e.code, e.text);
     } else {
         respell_file(command, n->search.best);
         run(n);
-        return;
     }
-    end(n);
 }
 
 /* A download without a group searches all catalogs itself. */
@@ -255,11 +255,10 @@ static bool needs_search(struct core *c, const struct command *command)
 void typedname_run(struct core *c, const struct command *command,
                    errand_handler handler)
 {
-    struct typedname *n = mem_alloc(sizeof *n);
+    struct typedname *n = task_new(c, command, &name_task);
 
-    *n = (struct typedname){
-        .core = c, .command = command_copy(command), .handler = handler};
-    respell_user(c, n->command);
+    n->handler = handler;
+    respell_user(c, n->task.command);
     if (command->name != NULL && needs_search(c, command)) {
         spelling_search_init(&n->search, listing_name_in(command->name));
         search_here(n);

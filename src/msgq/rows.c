@@ -531,6 +531,8 @@ static const char *const status_words[] = {
     [STATUS_UNLISTED] = "unlisted",
     [STATUS_RECOVERY_NOTE] = "recovery_note",
     [STATUS_ONLY_COPY] = "only_copy",
+    [STATUS_REVERT_ENDED] = "revert_ended",
+    [STATUS_FETCHING] = "fetching",
 };
 
 /* status_json() writes these. */

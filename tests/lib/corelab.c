@@ -7,6 +7,7 @@
 #include <stdint.h>
 #include <cmocka.h>
 
+#include "engine/core/state/task.h"
 #include "engine/local/index/index.h"
 #include "engine/sync/lan/lan_poll.h"
 #include "lib/corelab.h"
@@ -15,7 +16,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/core/state/inflight.h"
 #include "engine/core/state/saves.h"
 #include "engine/local/profile/profile.h"
 #include "engine/sync/lan/lan.h"
@@ -346,7 +346,7 @@ void corelab_init(struct corelab *l)
     l->is_logged_in = true;
     c->loop = loop_new();
     c->link = link_new();
-    c->inflight = inflight_new();
+    tasks_open(c);
     c->session = mem_calloc(1, sizeof *c->session);
     c->session->lab = l;
     assert_int_equal(profile_open(l->directory, &c->profile, NULL), 0);
@@ -388,7 +388,7 @@ void corelab_close(struct corelab *l)
     saves_close(c);
     profile_close(c->profile);
     free(c->session);
-    inflight_free(c->inflight);
+    tasks_close(c);
     link_free(c->link);
     loop_free(c->loop);
     sample_remove(l->directory);

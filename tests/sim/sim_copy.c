@@ -19,9 +19,9 @@
 
 #include "engine/core/diary/diary.h"
 #include "engine/core/state/core.h"
-#include "engine/core/state/inflight.h"
 #include "engine/core/state/limits.h"
 #include "engine/core/state/saves.h"
+#include "engine/core/state/task.h"
 #include "engine/handlers.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/profiledb.h"
@@ -112,10 +112,10 @@ static void start_engine(struct core *c)
     c->siblings = siblings_new(c->index, placesource_is_allowed, c);
     transfer_pool_open(c);
     c->shares = map_new();
-    c->repairs = map_new();
+    c->ended_reverts = map_new();
     c->on_ended = ignore_core;
     STAILQ_INIT(&c->outbox);
-    c->inflight = inflight_new();
+    tasks_open(c);
     saves_open(c);
     c->tick = timer_new(c->loop, ignore_timer, NULL);
     c->files_timer = timer_new(c->loop, ignore_timer, NULL);
@@ -233,7 +233,6 @@ static const struct request *send_command(struct command command)
               : command.at != NULL ? command.at
                                    : "",
               command.text != NULL ? command.text : "", (int)command.options);
-    inflight_begin(core.inflight, command.request);
     saves_watch(&core, command.request);
     handlers_run(&core, &command);
     free(command.path);

@@ -13,7 +13,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "engine/core/state/inflight.h"
+#include "engine/core/state/task.h"
 #include "engine/group/history/group.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/index.h"
@@ -480,10 +480,10 @@ static void mirrors_refused_by_group(void **state)
     admission = 0;
     mirrors_session_ready(lab.core.mirrors); /* it was forgotten */
     assert_int_equal(order_count, 0);
-    inflight_begin(lab.core.inflight, 2);
+    tasks_admit(&lab.core, 2, TASK_ENGINE);
     serve(2);
     corelab_assert_waits(&lab, 2);
-    core_abandon(&lab.core, 2, NULL);
+    assert_true(tasks_cancel(&lab.core, 2));
     corelab_assert_reply(&lab, 2, P2P_ECANCELED);
 }
 

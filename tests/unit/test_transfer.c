@@ -11,7 +11,7 @@
 #include <string.h>
 
 #include "engine/core/state/core.h"
-#include "engine/core/state/inflight.h"
+#include "engine/core/state/task.h"
 #include "engine/group/history/gossip.h"
 #include "engine/group/history/group.h"
 #include "engine/group/reach/reach_text.h"
@@ -775,7 +775,7 @@ static int set_up(void **state)
     assert_int_equal(profile_open(f.directory, &c->profile, NULL), 0);
     c->index = index_new();
     transfer_pool_open(c);
-    c->inflight = inflight_new();
+    tasks_open(c);
     c->groups = map_new();
     c->state_dir = f.directory;
     c->patience = timer_new(c->loop, on_timer, NULL);
@@ -793,7 +793,7 @@ static int tear_down(void **state)
     transfer_pool_close(c);
     index_free(c->index);
     assert_null(f.swarm);
-    inflight_free(c->inflight);
+    tasks_close(c);
     map_free(c->groups, NULL);
     timer_free(c->patience);
     timer_free(c->tick);
@@ -962,11 +962,11 @@ static void transfer_without_group(void **state)
 static void transfer_wait_canceled(void **state)
 {
     (void)state;
-    inflight_begin(f.core.inflight, 1);
+    tasks_admit(&f.core, 1, TASK_ENGINE);
     start_loading(1);
     transfer_wait(f.t, 2);
-    assert_int_equal(inflight_cancel(f.core.inflight, 1), INFLIGHT_STOPPING);
-    assert_int_equal(inflight_cancel(f.core.inflight, 1), INFLIGHT_UNKNOWN);
+    assert_true(tasks_cancel(&f.core, 1));
+    assert_false(tasks_cancel(&f.core, 1));
     assert_answer(1, P2P_ECANCELED);
     assert_waits(2); /* and it goes on loading for the other */
     assert_state(TRANSFER_LOADING);
@@ -1320,9 +1320,9 @@ static void ask_something(void)
         transfer_wait(f.t, request);
         return;
     case 4:
-        inflight_begin(f.core.inflight, request);
+        tasks_admit(&f.core, request, TASK_ENGINE);
         transfer_wait(f.t, request);
-        (void)inflight_cancel(f.core.inflight, request);
+        (void)tasks_cancel(&f.core, request);
         return;
     case 5:
         if (draw(8) == 0) {

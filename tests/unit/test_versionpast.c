@@ -93,6 +93,7 @@ static int set_up(void **state)
 static int tear_down(void **state)
 {
     (void)state;
+    command_free(job.command);
     versionjob_close(&job);
     for (size_t i = 0; i < COUNT; i++) {
         manifest_free(manifests[i]);

@@ -9,8 +9,8 @@
 #include "engine/core/session/passform.h"
 #include "engine/core/session/session.h"
 #include "engine/core/state/core.h"
-#include "engine/core/state/inflight.h"
 #include "engine/core/state/login.h"
+#include "engine/core/state/task.h"
 #include "engine/front/command/accountcmd.h"
 #include "engine/upgrade/firstgroups.h"
 #include "engine/upgrade/firstprofile.h"
@@ -81,7 +81,7 @@ static void on_probed(void *arg, int code, const char *text, json_t *result)
         login_enter(f->core, f->command, on_entered, f);
     } else if (code != 0) {
         end(f, code, text);
-    } else if (inflight_is_canceled(f->core->inflight, f->command->request)) {
+    } else if (task_is_canceled(f->core, f->command->request)) {
         end(f, P2P_ECANCELED, NULL);
     } else if ((f->noted = firstgroups_note_claim(f->core, f->pin, &e)) < 0) {
         end(f, e.code, e.text);
@@ -114,7 +114,7 @@ static void on_reached(void *arg, int code, const char *text, json_t *result)
         return;
     }
     snprintf(f->pin, sizeof f->pin, "%s", session_pin(c->session));
-    if (inflight_is_canceled(c->inflight, f->command->request)) {
+    if (task_is_canceled(c, f->command->request)) {
         end(f, P2P_ECANCELED, NULL);
     } else if (may_claim(f) && !passform_has_words(f->command->secret)) {
         session_call_to(c->session, f->pin, "upgrade.claim",

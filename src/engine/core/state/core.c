@@ -12,7 +12,6 @@
 #include "engine/core/session/session.h"
 #include "engine/core/session/trackertext.h"
 #include "engine/core/session/uplink.h"
-#include "engine/core/state/inflight.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/peers/server/server.h"
@@ -43,7 +42,7 @@ static void keep_for_later(struct core *c, struct event *e)
     STAILQ_INSERT_TAIL(&c->outbox, o, link); /* the link tells of room */
 }
 
-static void post(struct core *c, struct event *e)
+void core_deliver(struct core *c, struct event *e)
 {
     /* Facts keep their order: none may overtake those that wait. */
     if (STAILQ_EMPTY(&c->outbox) && link_post(c->link, e)) {
@@ -53,27 +52,6 @@ static void post(struct core *c, struct event *e)
         keep_for_later(c, e);
     } else {
         event_free(e);
-    }
-}
-
-static void post_reply(struct core *c, struct event *e)
-{
-    bool is_late = inflight_is_abandoned(c->inflight, e->request);
-
-    if (e->code == 0 && e->text == NULL) {
-        e->text = mem_strdup(inflight_text(c->inflight, e->request));
-    }
-    if (!is_late) {
-        inflight_end(c->inflight, e->request);
-    }
-    if (c->hold_reply != NULL && c->hold_reply(c, e)) {
-        return; /* it comes here again */
-    }
-    if (is_late) {
-        inflight_end(c->inflight, e->request);
-        event_free(e);
-    } else {
-        post(c, e);
     }
 }
 
@@ -91,26 +69,10 @@ void core_post(struct core *c, struct event *e)
         core_touch_status(c);
     }
     if (e->kind == EVENT_REPLY) {
-        post_reply(c, e);
+        c->post_reply(c, e);
     } else {
-        post(c, e);
+        core_deliver(c, e);
     }
-}
-
-void core_abandon(struct core *c, uint64_t request, const char *reason)
-{
-    struct event *e = event_new(EVENT_REPLY);
-
-    e->request = request;
-    e->code = P2P_ECANCELED;
-    e->text = reason != NULL ? mem_printf("%s; %s", _("canceled"), reason)
-                             : mem_strdup(_("canceled"));
-    if (reason != NULL) {
-        rows_init(&e->rows, ROWS_FIELDS);
-        core_add_field(&e->rows, "reason", _("Why"), reason);
-    }
-    inflight_abandon(c->inflight, request);
-    post(c, e);
 }
 
 struct core_front *core_front(struct core *c, uint64_t request)

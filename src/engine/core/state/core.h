@@ -41,7 +41,6 @@ struct group;
 struct trackers;
 struct hostcmd;
 struct lan;
-struct looks;
 struct order;
 struct undo;
 struct upkeep;
@@ -114,8 +113,8 @@ struct core {
     struct hostcmd *host;
     struct logout *logout;
     LIST_HEAD(, revocation) revocations;
-    struct lan *lan; /* NULL while the engine stops */
-    struct looks *looks;
+    struct lan *lan;            /* NULL while the engine stops */
+    struct manifest *last_look; /* kept for a walk through its folders */
     struct past *past;
     struct undo *undo;
     struct siblings *siblings;
@@ -139,11 +138,11 @@ struct core {
     struct groups *known; /* all of them; NULL while nobody is logged in */
     struct index *index;
     struct transfer_pool *pool;
-    struct map *repairs; /* hash -> struct repair */
-    struct map *shares;  /* request number -> struct sharecmd */
+    struct map *ended_reverts; /* for the status list: struct listing */
+    struct map *shares;        /* request number -> struct sharecmd */
     /* Does one of them read the place of `row`? NULL before the first. */
     bool (*is_sharing)(const struct core *c, const struct index_row *row);
-    struct inflight *inflight;
+    struct tasks *tasks;
     struct core_orders *orders;
     TAILQ_HEAD(, inquiry) inquiries;
     struct timer *patience; /* somebody waits for a transfer */
@@ -158,6 +157,8 @@ struct core {
     bool asks_router; /* to pass on our ports */
     bool is_stopping;
     unsigned asks; /* commands that wait for numbers of the server */
+    /* Takes each answer (task.h). */
+    void (*post_reply)(struct core *c, struct event *e);
     /* True: it took the answer, and posts it later (saves.h). May be NULL. */
     bool (*hold_reply)(struct core *c, struct event *e);
     /* Something that was under way has ended: perhaps the engine can stop. */
@@ -198,6 +199,7 @@ struct core {
 /* Post an event. Facts are kept until there is room; pictures are dropped.
  * Taken in any case. */
 void core_post(struct core *c, struct event *e);
+void core_deliver(struct core *c, struct event *e); /* for post_reply() */
 
 /* The front end that made a request; NULL when nothing is known of it. */
 struct core_front *core_front(struct core *c, uint64_t request);
@@ -227,10 +229,6 @@ void core_reply_rows(struct core *c, uint64_t request, struct rows *rows);
  * the way out. `remedy` may be NULL. */
 void core_refuse(struct core *c, uint64_t request, int code, const char *text,
                  const char *remedy);
-
-/* Answer "canceled" now, and drop the answer that its work gives later.
- * `reason` (or NULL) says what was awaited, and what may still happen. */
-void core_abandon(struct core *c, uint64_t request, const char *reason);
 
 /* Tell the user that something happened (a translated sentence). `group` and
  * `name` say what it is about, or NULL. */

@@ -12,8 +12,8 @@
 #include "engine/core/session/passform.h"
 #include "engine/core/session/session.h"
 #include "engine/core/state/core.h"
-#include "engine/core/state/inflight.h"
 #include "engine/core/state/login_seed.h"
+#include "engine/core/state/task.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/profile/identity.h"
 #include "engine/local/profile/profile.h"
@@ -64,7 +64,7 @@ static void tell(struct login *l, int code, const char *text)
     struct key *master;
     struct rows fields;
 
-    inflight_disown(l->core->inflight, l->request, l);
+    task_disown(l->core, l->request, l);
     if (l->unlock_cb != NULL) {
         master = code == 0 ? account_master_key(l->seed) : NULL;
         l->unlock_cb(l->arg, code, text, master);
@@ -862,7 +862,7 @@ static void enqueue(struct core *c, struct login *l, const login_step *steps)
         drop(l);
         return;
     }
-    inflight_own(c->inflight, l->request, cancel, l);
+    task_own(c, l->request, cancel, l);
     while (*end != NULL) {
         end = &(*end)->later;
     }

@@ -8,10 +8,9 @@
 #include <string.h>
 
 #include "engine/core/state/core.h"
-#include "engine/core/state/inflight.h"
+#include "engine/core/state/task.h"
 #include "engine/front/changes/takejob.h"
 #include "engine/group/catalog/catalog.h"
-#include "engine/local/disk/disk.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
@@ -120,17 +119,14 @@ void additionscmd_fill_row(struct core *c, const struct catalog_file *f,
 /* ---- Taking them in ------------------------------------------------------ */
 
 struct take {
-    struct core *core;
-    struct command *command; /* gets the name of the folder */
+    struct task task; /* its command gets the name of the folder */
     struct item_record **queue;
     struct listing *placed;
     size_t queued, placed_count;
-    struct glimpse *glimpse;
-    bool is_fetching;
     struct takejob job;
 };
 
-static void take_free(void *take)
+static void take_clear(void *take)
 {
     struct take *t = take;
 
@@ -144,50 +140,19 @@ static void take_free(void *take)
     free(t->job.downloads);
     free(t->queue);
     free(t->placed);
-    command_free(t->command);
-    free(t);
+    glimpse_end(t->task.glimpse);
 }
 
-static void take_end(struct take *t)
-{
-    if (!t->core->is_stopping) {
-        t->core->mirrors->is_taking = false;
-    }
-    glimpse_end(t->glimpse);
-    take_free(t);
-}
-
-/* False when it has failed, and is gone. */
-static bool go_on(struct take *t, int code, const char *text)
-{
-    if (atomic_load(&t->job.is_canceled)) {
-        code = P2P_ECANCELED;
-        text = _("canceled");
-    }
-    if (code != 0) {
-        core_reply(t->core, t->command->request, code, text);
-        take_end(t);
-    }
-    return code == 0;
-}
-
-static void cancel(void *take)
-{
-    struct take *t = take;
-
-    atomic_store(&t->job.is_canceled, true);
-    if (t->is_fetching) {
-        (void)go_on(t, 0, NULL);
-    }
-}
+static const struct task_type take_task = {.size = sizeof(struct take),
+                                           .clear = take_clear};
 
 static void answer(void *take, int code, const char *why)
 {
     struct take *t = take;
-    const struct command *asked = t->command;
+    const struct command *asked = t->task.command;
     char *text;
 
-    if (!go_on(t, code, why)) {
+    if (!task_resume(&t->task, code, why)) {
         return;
     }
     for (size_t i = 0; i < t->placed_count;
@@ -197,23 +162,22 @@ static void answer(void *take, int code, const char *why)
 
         profiledb_put(t->job.db, PROFILEDB_META, key, strlen(key), l->hash,
                       strlen(l->hash));
-        core_touch_file(t->core, asked->group, l->hash);
+        core_touch_file(t->task.core, asked->group, l->hash);
         free(key);
     }
     text = mem_printf(_("Files taken into %s: %u"), asked->name, t->job.taken);
-    if (core_is_of_screen(t->core, asked->request)) {
-        core_notice(t->core, NOTICE_DONE, asked->group, asked->name, "%s",
+    if (core_is_of_screen(t->task.core, asked->request)) {
+        core_notice(t->task.core, NOTICE_DONE, asked->group, asked->name, "%s",
                     text);
     }
-    core_reply(t->core, asked->request, 0, text);
+    task_end(&t->task, 0, text);
     free(text);
-    take_end(t);
 }
 
 static void finish(struct take *t)
 {
-    struct core *c = t->core;
-    const struct command *asked = t->command;
+    struct core *c = t->task.core;
+    const struct command *asked = t->task.command;
     struct takejob *j = &t->job;
     const struct index_row *row =
         sharing_find_own(c, asked->group, asked->name, j->path);
@@ -224,6 +188,8 @@ static void finish(struct take *t)
                                          .on_end = answer,
                                          .arg = t};
 
+    task_commit(&t->task,
+                _("the files are taken in, and may still be published"));
     core_warn_left_out(c, asked->request, asked->group, &j->left_out);
     if (is_ours_to_publish && j->has_changes) {
         core_warn(c, asked->request, "other_changes", asked->group,
@@ -244,26 +210,17 @@ static void work(void *take)
     (j->needed == NULL ? takejob_choose : takejob_place)(j);
 }
 
-static void submit(struct take *t, void (*done)(void *take))
-{
-    disk_submit(t->core->port, &(struct disk_job){.work = work,
-                                                  .done = done,
-                                                  .drop = take_free,
-                                                  .arg = t,
-                                                  .class = DISK_BULK});
-}
-
 static void take_next(struct take *t);
 
 static void on_placed(void *take)
 {
     struct take *t = take;
 
-    if (!go_on(t, t->job.err.code, t->job.err.text)) {
+    if (!task_resume(&t->task, t->job.err.code, t->job.err.text)) {
         return;
     }
-    glimpse_end(t->glimpse);
-    t->glimpse = NULL;
+    glimpse_end(t->task.glimpse);
+    t->task.glimpse = NULL;
     t->placed = mem_resize(t->placed, t->placed_count + 1, sizeof *t->placed);
     t->placed[t->placed_count++] = t->job.record->listing;
     takejob_reset(&t->job);
@@ -276,8 +233,8 @@ static void on_fetched(void *take, int code, const char *why,
     struct take *t = take;
     const struct manifest *m = t->job.record->manifest;
 
-    t->is_fetching = false;
-    if (!go_on(t, code, why)) {
+    t->task.source = NULL;
+    if (!task_resume(&t->task, code, why)) {
         return;
     }
     for (uint32_t i = 0; i < m->file_count; i++) {
@@ -290,7 +247,7 @@ static void on_fetched(void *take, int code, const char *why,
             free(path);
         }
     }
-    submit(t, on_placed);
+    task_write(&t->task, DISK_BULK, work, on_placed);
 }
 
 static void on_chosen(void *take)
@@ -298,16 +255,17 @@ static void on_chosen(void *take)
     struct take *t = take;
     const struct takejob *j = &t->job;
 
-    if (!go_on(t, j->err.code, j->err.text)) {
+    if (!task_resume(&t->task, j->err.code, j->err.text)) {
         return;
     }
-    t->is_fetching = bitfield_count(j->needed) > 0;
-    if (t->is_fetching) {
-        t->glimpse =
-            glimpse_start_files(t->core, t->command->group, j->record->manifest,
-                                j->needed, on_fetched, t);
+    if (bitfield_count(j->needed) > 0) {
+        t->task.source = &j->record->listing;
+        t->task.glimpse =
+            glimpse_start_files(t->task.core, t->task.command->group,
+                                j->record->manifest, j->needed, on_fetched, t);
+        task_await(&t->task);
     } else {
-        submit(t, on_placed);
+        task_write(&t->task, DISK_BULK, work, on_placed);
     }
 }
 
@@ -316,10 +274,11 @@ static void on_manifest(void *take, int code, const char *text,
                         struct manifest *m)
 {
     struct take *t = take;
-    const struct index_row *row = sharing_find_own(
-        t->core, t->command->group, t->command->name, t->job.path);
+    const struct index_row *row =
+        sharing_find_own(t->task.core, t->task.command->group,
+                         t->task.command->name, t->job.path);
     const struct index_row *held =
-        index_listed(t->core->index, &t->job.record->listing);
+        index_listed(t->task.core->index, &t->job.record->listing);
 
     t->job.record->manifest = m;
     if (held != NULL) {
@@ -328,8 +287,9 @@ static void on_manifest(void *take, int code, const char *text,
     if (row != NULL) {
         t->job.folder = row->key;
     }
-    if (go_on(t, code == 0 && !m->is_directory ? P2P_EINVAL : code, text)) {
-        submit(t, on_chosen);
+    if (task_resume(&t->task, code == 0 && !m->is_directory ? P2P_EINVAL : code,
+                    text)) {
+        task_read(&t->task, DISK_BULK, work, on_chosen);
     }
 }
 
@@ -340,12 +300,12 @@ static void take_next(struct take *t)
         return;
     }
     t->job.record = t->queue[--t->queued];
-    inquiry_start(t->core, &t->job.record->listing, on_manifest, t);
+    inquiry_start(t->task.core, &t->job.record->listing, on_manifest, t);
 }
 
 static void enqueue(struct take *t, const struct catalog_file *f)
 {
-    struct item_record r = {.group = mem_strdup(t->command->group),
+    struct item_record r = {.group = mem_strdup(t->task.command->group),
                             .name = mem_strdup(f->name),
                             .listing = catalog_listing(f)};
 
@@ -360,15 +320,15 @@ static const struct index_row *fill_queue(struct take *t,
                                           const struct catalog *k,
                                           const struct catalog_file *f)
 {
-    const char *group = t->command->group;
-    const struct index_row *row = find_folder(t->core, group, f);
+    const char *group = t->task.command->group;
+    const struct index_row *row = find_folder(t->task.core, group, f);
     size_t cursor = 0;
 
     if (row != NULL) {
         enqueue(t, f);
         return row;
     }
-    row = sharing_find_own(t->core, group, f->name, NULL);
+    row = sharing_find_own(t->task.core, group, f->name, NULL);
     if (row == NULL || !row->is_original || !row->is_directory) {
         (void)err_set(
             &t->job.err, P2P_EINVAL,
@@ -376,8 +336,8 @@ static const struct index_row *fill_queue(struct take *t,
         return NULL;
     }
     while ((f = catalog_next(k, &cursor)) != NULL) {
-        if (find_folder(t->core, group, f) == row &&
-            !is_taken(t->core, group, f)) {
+        if (find_folder(t->task.core, group, f) == row &&
+            !is_taken(t->task.core, group, f)) {
             enqueue(t, f);
         }
     }
@@ -391,26 +351,34 @@ static void on_listed(void *take, int code, const char *text,
     const struct catalog_file *f;
     const struct index_row *row;
 
-    if (!go_on(t, code, text)) {
+    if (!task_resume(&t->task, code, text)) {
         return;
     }
-    f = catalog_choose(k, t->command->name, &t->job.err);
+    f = catalog_choose(k, t->task.command->name, &t->job.err);
     row = f != NULL ? fill_queue(t, k, f) : NULL;
     if (row == NULL) {
-        (void)go_on(t, t->job.err.code, t->job.err.text);
+        task_end(&t->task, t->job.err.code, t->job.err.text);
         return;
     }
-    mem_set_string(&t->command->name, row->name);
+    mem_set_string(&t->task.command->name, row->name);
+    indexrow_listing(row, &t->task.item);
     t->job.path = mem_join(row->directory, row->file_name);
-    t->job.downloads = sharing_list_downloads(t->core, row->group);
-    if (sharing_find_behind(t->core, row->group, row->name, t->job.path) !=
+    t->job.downloads = sharing_list_downloads(t->task.core, row->group);
+    if (sharing_find_behind(t->task.core, row->group, row->name, t->job.path) !=
         NULL) {
-        (void)go_on(t, P2P_EEXIST,
-                    _("another computer of yours has a newer version of the "
-                      "folder; download that first"));
+        task_end(&t->task, P2P_EEXIST,
+                 _("another computer of yours has a newer version of the "
+                   "folder; download that first"));
         return;
     }
     take_next(t);
+}
+
+static bool is_taking(const struct core *c)
+{
+    const struct task *t = tasks_next(c, &take_task, NULL); /* the newest */
+
+    return t != NULL && (!t->is_answered || t->is_committed);
 }
 
 void additionscmd_take(struct core *c, const struct command *command)
@@ -418,22 +386,14 @@ void additionscmd_take(struct core *c, const struct command *command)
     if (command->group == NULL || command->name == NULL) {
         core_reply(c, command->request, P2P_EUSAGE,
                    _("name a group and a file"));
-    } else if (c->mirrors->is_taking) {
+    } else if (is_taking(c)) {
         core_reply(c, command->request, P2P_EBUSY,
                    _("additions are being taken in; try again afterwards"));
     } else if (!core_refuse_without_tracker(c, command->request)) {
-        struct take *t = mem_calloc(1, sizeof *t);
+        struct take *t = task_new(c, command, &take_task);
 
-        t->core = c;
-        t->command = command_copy(command);
         t->job.db = profile_db(c->profile);
-        c->mirrors->is_taking = true;
-        inflight_own(c->inflight, command->request, cancel, t);
+        t->job.is_canceled = &t->task.is_stopped;
         filelist_ask(c->files, command->group, NULL, on_listed, t);
     }
-}
-
-void additionscmd_cancel_all(struct core *c)
-{
-    inflight_cancel_each(c->inflight, cancel);
 }

@@ -14,7 +14,6 @@ struct row_file;
 
 void additionscmd_share(struct core *c, const struct command *command);
 void additionscmd_take(struct core *c, const struct command *command);
-void additionscmd_cancel_all(struct core *c);
 
 void additionscmd_fill_row(struct core *c, const struct catalog_file *f,
                            struct row_file *out);

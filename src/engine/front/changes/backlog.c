@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "engine/core/state/core.h"
-#include "engine/core/state/inflight.h"
+#include "engine/core/state/task.h"
 #include "engine/front/changes/additionscmd.h"
 #include "engine/front/copies/copywait.h"
 #include "engine/group/catalog/catalog.h"
@@ -442,11 +442,6 @@ void backlog_wait(struct core *c, const struct command *command)
     f->timer = timer_new(c->loop, on_round, f);
     f->named = map_new();
     f->db = profile_db(c->profile);
-    inflight_own(c->inflight, command->request, cancel, f);
+    task_own(c, command->request, cancel, f);
     on_round(f);
-}
-
-void backlog_cancel_all(struct core *c)
-{
-    inflight_cancel_each(c->inflight, cancel);
 }

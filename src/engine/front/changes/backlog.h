@@ -27,6 +27,5 @@ void backlog_mark_changes(struct core *c, const struct index_row *row,
                           uint64_t request, struct rows *changes);
 
 void backlog_wait(struct core *c, const struct command *command);
-void backlog_cancel_all(struct core *c);
 
 #endif /* P2P_ENGINE_BACKLOG_H */

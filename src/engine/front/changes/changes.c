@@ -8,7 +8,7 @@
 #include <sys/stat.h>
 
 #include "engine/core/state/core.h"
-#include "engine/core/state/inflight.h"
+#include "engine/core/state/task.h"
 #include "engine/front/changes/backlog.h"
 #include "engine/front/command/itemcmd.h"
 #include "engine/front/command/newscmd.h"
@@ -161,7 +161,7 @@ static void on_newest(void *arg, int code, const char *text, struct manifest *m)
         answer(q);
         return;
     }
-    inflight_own(q->core->inflight, q->command->request, cancel, q);
+    task_own(q->core, q->command->request, cancel, q);
     disk_submit(q->core->port, &(struct disk_job){.work = question_work,
                                                   .done = answer,
                                                   .drop = question_free,
@@ -523,7 +523,6 @@ void changes_stop(struct core *c)
     struct count *n;
 
     timer_stop(all->timer);
-    inflight_cancel_each(all->core->inflight, cancel);
     while ((n = LIST_FIRST(&all->counts)) != NULL) {
         LIST_REMOVE(n, link);
         release(n);

@@ -10,7 +10,7 @@
 #include <sys/stat.h>
 
 #include "engine/core/state/core.h"
-#include "engine/core/state/inflight.h"
+#include "engine/core/state/task.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/local/disk/beneath.h"
@@ -187,7 +187,7 @@ static void on_checked(void *check)
     const struct relocate_setup from = {
         .core = c, .group = command->group, .name = k->moved, .path = k->from};
     const bool is_canceled =
-        c->is_stopping || inflight_is_canceled(c->inflight, command->request);
+        c->is_stopping || task_is_canceled(c, command->request);
     int rv = 0;
 
     if (!is_canceled && continues(k) && relocate_find_row(&from) != NULL) {

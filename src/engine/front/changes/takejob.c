@@ -218,8 +218,7 @@ static void place_file(struct takejob *j, int dir, size_t file)
 static bool has_other_changes(struct takejob *j)
 {
     struct carry *folder = carry_load(j->db, j->folder, NULL);
-    struct survey_job s = {.cancel = &j->is_canceled,
-                           .downloads = j->downloads};
+    struct survey_job s = {.cancel = j->is_canceled, .downloads = j->downloads};
     const bool has = folder == NULL ||
                      survey_run(&s, folder, &(struct err){0}) < 0 ||
                      s.counts[CHANGE_NEW] > j->taken ||
@@ -237,7 +236,7 @@ void takejob_place(struct takejob *j)
     struct checkout k = {.db = j->db,
                          .record = r,
                          .files = j->files,
-                         .is_canceled = &j->is_canceled};
+                         .is_canceled = j->is_canceled};
     const int dir = open(j->path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 
     if (dir < 0) {

@@ -16,7 +16,7 @@
 
 struct takejob {
     struct profiledb *db;
-    atomic_bool is_canceled;
+    const atomic_bool *is_canceled;
     char *path, *downloads;     /* of the folder */
     struct index_key folder;    /* its row */
     struct item_record *record; /* of the additions; gets `chosen` */

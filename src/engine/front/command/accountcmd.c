@@ -13,8 +13,8 @@
 #include "engine/core/session/session.h"
 #include "engine/core/session/trackertext.h"
 #include "engine/core/state/core.h"
-#include "engine/core/state/inflight.h"
 #include "engine/core/state/login.h"
+#include "engine/core/state/task.h"
 #include "engine/front/computer/logout.h"
 #include "engine/front/recovery/reclaim.h"
 #include "engine/front/recovery/rescue.h"
@@ -190,8 +190,8 @@ static void on_done(void *arg, int code, const char *text, struct rows *fields)
         return;
     }
     /* The account is changed: a cancellation ends only the wait for groups. */
-    inflight_own(a->core->inflight, a->reply->request, post_answer, a);
-    if (inflight_is_canceled(a->core->inflight, a->reply->request)) {
+    task_own(a->core, a->reply->request, post_answer, a);
+    if (task_is_canceled(a->core, a->reply->request)) {
         post_answer(a);
     }
     group_sync_all(a->core, on_groups_found, a);

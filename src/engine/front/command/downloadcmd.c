@@ -8,7 +8,7 @@
 #include <sys/stat.h>
 
 #include "engine/core/state/core.h"
-#include "engine/core/state/inflight.h"
+#include "engine/core/state/task.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/local/index/indexrow.h"
@@ -148,7 +148,7 @@ static bool looks_like_file(struct core *c, const struct command *command)
 static void place_pending(struct pending_download *k)
 {
     if (k->core->is_stopping ||
-        inflight_is_canceled(k->core->inflight, k->command->request)) {
+        task_is_canceled(k->core, k->command->request)) {
         core_reply(k->core, k->command->request, P2P_ECANCELED, _("canceled"));
     } else {
         place(k->core, k->command);

@@ -11,8 +11,8 @@
 #include "crypto/cert.h"
 #include "engine/core/session/entries.h"
 #include "engine/core/session/session.h"
-#include "engine/core/state/inflight.h"
 #include "engine/core/state/login.h"
+#include "engine/core/state/task.h"
 #include "engine/front/recovery/rescue.h"
 #include "engine/group/history/certify.h"
 #include "engine/group/history/groupdamage.h"
@@ -63,7 +63,7 @@ struct errand *errand_about_group(struct core *c, const struct command *command)
 
 static void release(struct errand *e)
 {
-    inflight_disown(e->core->inflight, e->command->request, e);
+    task_disown(e->core, e->command->request, e);
     timer_free(e->timer);
     command_free(e->command);
     json_decref(e->result);
@@ -131,7 +131,7 @@ static void cancel_write(void *errand)
 {
     const struct errand *e = errand;
 
-    core_abandon(e->core, e->command->request,
+    task_abandon(e->core, e->command->request,
                  _("the tracker has not answered; the change may still be "
                    "made"));
 }
@@ -140,7 +140,7 @@ static void begin_write(struct errand *e, errand_step next)
 {
     e->next = next;
     e->has_written = true;
-    inflight_own(e->core->inflight, e->command->request, cancel_write, e);
+    task_own(e->core, e->command->request, cancel_write, e);
 }
 
 void errand_resume(void *errand, int code, const char *text)
@@ -158,7 +158,7 @@ void errand_resume(void *errand, int code, const char *text)
     } else if (!is_last && e->core->is_stopping) {
         errand_fail(e, P2P_ECANCELED, _("p2ptui is stopping"));
     } else if (!is_last && !e->has_written &&
-               inflight_is_canceled(e->core->inflight, e->command->request)) {
+               task_is_canceled(e->core, e->command->request)) {
         errand_fail(e, P2P_ECANCELED, NULL);
     } else if (!is_last && e->group_id[0] != '\0' && e->group == NULL) {
         errand_end(e, P2P_EACCES,

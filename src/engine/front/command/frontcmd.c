@@ -9,6 +9,7 @@
 #include "engine/core/session/session.h"
 #include "engine/core/state/core.h"
 #include "engine/core/state/limits.h"
+#include "engine/core/state/task.h"
 #include "engine/front/command/trackercmd.h"
 #include "engine/front/command/watch.h"
 #include "engine/front/computer/logout.h"
@@ -97,10 +98,12 @@ void frontcmd_attach(struct core *c, const struct command *command)
 
 void frontcmd_detach(struct core *c, const struct command *command)
 {
-    /* This answers, too. */
-    trackercmd_watch(c, &(struct command){.request = command->request});
-    core_forget_front(core_front(c, command->request));
+    struct core_front *f = core_meet_front(c, command->request);
+
+    trackercmd_set_watching(f, false);
+    core_forget_front(f);
     watch_count(c);
+    tasks_leave(c, command->request);
 }
 
 void frontcmd_setting(struct core *c, const struct command *command)

@@ -9,7 +9,7 @@
 #include "crypto/random.h"
 #include "engine/core/session/entries.h"
 #include "engine/core/session/session.h"
-#include "engine/core/state/inflight.h"
+#include "engine/core/state/task.h"
 #include "engine/front/command/errand.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/chores.h"
@@ -205,7 +205,7 @@ static void cancel_removal(void *errand)
     struct errand *e = errand;
 
     suspend(e);
-    core_abandon(e->core, e->command->request,
+    task_abandon(e->core, e->command->request,
                  e->has_suspended
                      ? _("the member gets nothing more from this computer, "
                          "and is removed as soon as the tracker answers")
@@ -219,7 +219,7 @@ void groupcmd_remove_member(struct core *c, const struct command *command)
     if (e != NULL) {
         e->timer = timer_new(c->loop, suspend, e);
         timer_start(e->timer, REMOVAL_WAIT_MS);
-        inflight_own(c->inflight, command->request, cancel_removal, e);
+        task_own(c, command->request, cancel_removal, e);
         errand_view(e, remove_member);
     }
 }

@@ -11,7 +11,7 @@
 #include "engine/core/session/session.h"
 #include "engine/core/state/core.h"
 #include "engine/core/state/core_request.h"
-#include "engine/core/state/inflight.h"
+#include "engine/core/state/task.h"
 #include "engine/front/command/downloadcmd.h"
 #include "engine/front/command/repair.h"
 #include "engine/group/catalog/catalog.h"

@@ -180,7 +180,7 @@ static void add_picture(struct lookjob *j, const struct preview_file *file,
 {
     int rv =
         choice_is_whole(&j->m->files[j->first], content_verified(j->content))
-            ? lookphoto_decode(file, &j->is_canceled, row)
+            ? lookphoto_decode(file, j->is_canceled, row)
             : P2P_ENOENT;
 
     if (rv == P2P_ECANCELED) {

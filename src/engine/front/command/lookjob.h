@@ -24,7 +24,7 @@ struct lookjob {
     struct manifest *previous; /* the version before; or NULL */
     struct versionfiles *kept; /* of an earlier version; borrowed, or NULL */
     bool wants_picture;
-    atomic_bool is_canceled; /* set while a worker has the job */
+    const atomic_bool *is_canceled; /* for the picture */
 
     struct rows rows; /* the answer, unless there is an error */
     struct err err;

@@ -12,7 +12,4 @@ struct core;
 
 void repair_start(struct core *c, const uint8_t hash[32], uint64_t request);
 
-/* The engine ends. */
-void repair_cancel_all(struct core *c);
-
 #endif /* P2P_ENGINE_REPAIR_H */

@@ -806,12 +806,12 @@ static void on_again(void *arg)
     look(arg);
 }
 
-void trackercmd_watch(struct core *c, const struct command *command)
+void trackercmd_set_watching(struct core_front *f, bool is_watching)
 {
+    const struct core *c = f->core;
     struct trackers *t = c->trackers;
 
-    core_meet_front(c, command->request)->watches_trackers =
-        command->number != 0;
+    f->watches_trackers = is_watching;
     t->is_watched = false;
     for (size_t i = 0; i < COMMAND_FRONTS_MAX; i++) {
         t->is_watched |= c->fronts[i].watches_trackers;
@@ -822,6 +822,12 @@ void trackercmd_watch(struct core *c, const struct command *command)
     } else {
         timer_stop(t->again);
     }
+}
+
+void trackercmd_watch(struct core *c, const struct command *command)
+{
+    trackercmd_set_watching(core_meet_front(c, command->request),
+                            command->number != 0);
     core_reply(c, command->request, 0, NULL);
 }
 

@@ -5,9 +5,11 @@
 #ifndef P2P_ENGINE_TRACKERCMD_H
 #define P2P_ENGINE_TRACKERCMD_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
 struct core;
+struct core_front;
 struct command;
 struct contact;
 struct err;
@@ -55,5 +57,6 @@ void trackercmd_use(struct core *c, const struct command *command);
 void trackercmd_retry(struct core *c, const struct command *command);
 void trackercmd_cert(struct core *c, const struct command *command);
 void trackercmd_watch(struct core *c, const struct command *command);
+void trackercmd_set_watching(struct core_front *f, bool is_watching);
 
 #endif /* P2P_ENGINE_TRACKERCMD_H */

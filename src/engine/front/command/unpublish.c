@@ -8,7 +8,7 @@
 
 #include "engine/core/state/core.h"
 #include "engine/core/state/core_request.h"
-#include "engine/core/state/inflight.h"
+#include "engine/core/state/task.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
@@ -64,6 +64,7 @@ static bool withdraw_here(struct core *c, const struct group *g,
         !filelist_withdraw_later(c->files, group_name(g), l)) {
         return false;
     }
+    tasks_end(c, (struct task_scope){.need = TASK_ITEM, .item = l});
     c->on_item(c, hash);
     row = index_listed(c->index, l);
     if (row != NULL && row->is_original && is_mine &&
@@ -124,7 +125,7 @@ static void on_done(void *arg, int code, const char *text)
     struct core_request *r = arg;
 
     if (route_must_defer(r->core, r->group, code) &&
-        !inflight_is_canceled(r->core->inflight, r->request)) {
+        !task_is_canceled(r->core, r->request)) {
         struct deferred_withdrawal *d = mem_alloc(sizeof *d);
 
         if (code == P2P_ENOTRACKER) {
@@ -146,7 +147,7 @@ static void on_listed(void *arg, int code, const char *text,
     const struct catalog_file *f;
     struct err e = {0};
 
-    if (code != 0 || inflight_is_canceled(r->core->inflight, r->request)) {
+    if (code != 0 || task_is_canceled(r->core, r->request)) {
         on_done(r, code != 0 ? code : P2P_ECANCELED, text);
         return;
     }

@@ -10,7 +10,7 @@
 #include "engine/core/session/uplinks.h"
 #include "engine/core/state/core.h"
 #include "engine/core/state/core_request.h"
-#include "engine/core/state/inflight.h"
+#include "engine/core/state/task.h"
 #include "engine/front/computer/logout.h"
 #include "engine/group/history/survey.h"
 #include "engine/local/profile/profile.h"
@@ -311,11 +311,6 @@ void sessioncmd_receipt(struct core *c, json_t *params)
     }
 }
 
-void sessioncmd_cancel_all(struct core *c)
-{
-    inflight_cancel_each(c->inflight, stop_waiting);
-}
-
 /* ---- Ordering it -------------------------------------------------------- */
 
 static bool is_id(const char *word, const char *id)
@@ -397,7 +392,7 @@ static void begin(const struct core_request *r, const json_t *list,
     v->deadline = timer_new(c->loop, stop_waiting, v);
     v->error.code = P2P_ECANCELED;
     LIST_INSERT_HEAD(&c->revocations, v, link);
-    inflight_own(c->inflight, v->request, stop_waiting, v);
+    task_own(c, v->request, stop_waiting, v);
     for (size_t i = 0; i < json_array_size(list); i++) {
         const json_t *one = json_array_get(list, i);
 
@@ -422,7 +417,7 @@ static void on_targets(void *arg, int code, const char *text, json_t *result)
     if (code != 0) {
         core_reply(c, r->request, code, text);
     } else if (c->is_stopping || profile_user(c->profile) == NULL ||
-               inflight_is_canceled(c->inflight, r->request)) {
+               task_is_canceled(c, r->request)) {
         core_reply(c, r->request, P2P_ECANCELED, NULL);
     } else if (target == NULL) {
         core_reply(c, r->request, e.code, e.text);

@@ -14,6 +14,4 @@ void sessioncmd_revoke(struct core *c, const struct command *command);
 /* A computer of the account has logged out, or has refused to. */
 void sessioncmd_receipt(struct core *c, json_t *params);
 
-void sessioncmd_cancel_all(struct core *c);
-
 #endif /* P2P_ENGINE_SESSIONCMD_H */

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/core/state/inflight.h"
+#include "engine/core/state/task.h"
 #include "engine/front/command/errand.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/index/index.h"
@@ -153,7 +153,7 @@ static void on_answer(void *arg, int code, const char *text, json_t *result)
     const json_t *page = json_object_get(result, "copies");
     const struct errand *e = q->errand;
 
-    if (inflight_is_canceled(e->core->inflight, e->command->request)) {
+    if (task_is_canceled(e->core, e->command->request)) {
         code = P2P_ECANCELED;
     } else if (code == P2P_ENOTRACKER) {
         ask_members(q);

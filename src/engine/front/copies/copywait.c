@@ -10,7 +10,7 @@
 
 #include "crypto/random.h"
 #include "engine/core/state/core.h"
-#include "engine/core/state/inflight.h"
+#include "engine/core/state/task.h"
 #include "engine/front/copies/copylist.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
@@ -96,8 +96,7 @@ static void cancel(void *owner)
 static struct copywait *wait_of(const struct core *c, json_t *answer)
 {
     const char *ticket = text_of(answer, "ticket");
-    struct copywait *w =
-        inflight_owner(c->inflight, strtoull(ticket, NULL, 10), cancel);
+    struct copywait *w = task_owner(c, strtoull(ticket, NULL, 10), cancel);
 
     return w != NULL && strcmp(w->ticket, ticket) == 0 &&
                    strcmp(w->hash, text_of(answer, "hash")) == 0
@@ -447,11 +446,6 @@ void copywait_run(struct core *c, const struct command *command,
                            .timer = timer_new(c->loop, on_round, w),
                            .pause_ms = COPYWAIT_FIRST_MS};
     rows_init(&w->rows, ROWS_COPIES);
-    inflight_own(c->inflight, command->request, cancel, w);
+    task_own(c, command->request, cancel, w);
     on_round(w);
-}
-
-void copywait_cancel_all(struct core *c)
-{
-    inflight_cancel_each(c->inflight, cancel);
 }

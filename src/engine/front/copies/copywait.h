@@ -28,7 +28,6 @@ enum {
 typedef bool (*copywait_ahead_fn)(struct core *c, const struct index_row *row);
 void copywait_run(struct core *c, const struct command *command,
                   copywait_ahead_fn is_ahead);
-void copywait_cancel_all(struct core *c);
 
 /* Have c->lan bring the two notices from members, too; see lan_copy.h. */
 void copywait_listen(struct core *c);

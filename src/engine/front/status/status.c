@@ -412,7 +412,6 @@ void status_stop(struct core *c)
 {
     struct status *s = c->status;
 
-    statussummary_cancel_all(c);
     s->census_ms = INT32_MIN; /* its pause is over */
     derive(s, s->census.groups != NULL);
     if (s->stored_ms != now_of(s) && (s->needs_engine || has_temporary(s))) {

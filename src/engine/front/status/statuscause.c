@@ -329,6 +329,30 @@ void statuscause_dismiss(struct core *c, const char *id)
     rows_close(&list);
 }
 
+static void add_ended_reverts(struct core *c, struct rows *list)
+{
+    const struct listing *l;
+    size_t cursor = 0;
+
+    while ((l = map_next(c->ended_reverts, &cursor, NULL, NULL)) != NULL) {
+        const struct group *g = group_find_id(c, l->group);
+        char *name = spelling_shown(l->name);
+
+        if (g != NULL) {
+            status_add(list, (struct status_entry){
+                                 .kind = STATUS_REVERT_ENDED,
+                                 .key = l->name,
+                                 .group = group_name(g),
+                                 .name = l->name,
+                                 .message = mem_printf(
+                                     _("%s was not reverted, since it was "
+                                       "shared again meanwhile."),
+                                     name)});
+        }
+        free(name);
+    }
+}
+
 void statuscause_add(struct core *c, struct rows *list)
 {
     const struct groupdamage *damage;
@@ -337,6 +361,7 @@ void statuscause_add(struct core *c, struct rows *list)
 
     add_profile(c, list);
     add_trackers(c, list);
+    add_ended_reverts(c, list);
     while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
         add_group(c, g, list);
     }

@@ -7,7 +7,7 @@
 
 #include "engine/core/session/session.h"
 #include "engine/core/state/core.h"
-#include "engine/core/state/inflight.h"
+#include "engine/core/state/task.h"
 #include "engine/front/copies/copylist.h"
 #include "engine/front/status/statuscensus.h"
 #include "engine/group/history/route.h"
@@ -169,11 +169,6 @@ void statussummary_reply(struct core *c, const struct command *command,
             }
         }
     }
-    inflight_own(c->inflight, command->request, finish, s);
+    task_own(c, command->request, finish, s);
     timer_start(s->timer, s->count > 0 ? PATIENCE_MS : 0);
-}
-
-void statussummary_cancel_all(struct core *c)
-{
-    inflight_cancel_each(c->inflight, finish);
 }

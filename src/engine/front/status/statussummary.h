@@ -14,6 +14,5 @@ struct statuscensus;
 void statussummary_reply(struct core *c, const struct command *command,
                          const struct statuscensus *census,
                          struct rows *entries);
-void statussummary_cancel_all(struct core *c);
 
 #endif /* P2P_ENGINE_STATUSSUMMARY_H */

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "engine/core/state/core.h"
-#include "engine/core/state/inflight.h"
+#include "engine/core/state/task.h"
 #include "engine/front/version/versionfetch.h"
 #include "engine/front/version/versionjob.h"
 #include "engine/front/version/versionlocal.h"
@@ -15,7 +15,6 @@
 #include "engine/front/version/versionplace.h"
 #include "engine/front/version/versionrevert.h"
 #include "engine/group/catalog/catalog.h"
-#include "engine/local/disk/disk.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/provenance.h"
@@ -27,15 +26,16 @@
 #include "engine/sync/share/sharing.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
+#include "engine/sync/transfer/transfer_update.h"
 #include "msgq/status.h"
 #include "util/intl.h"
+#include "util/map.h"
 #include "util/mem.h"
 #include "util/text.h"
 #include "wire/manifest.h"
 
 struct version_query {
-    struct core *core;
-    struct versionjob job;
+    struct versionjob job; /* begins with the task */
     bool is_listed;
     struct pastpoll *relisting; /* while the holders are asked for that */
     bool has_asked_holders;
@@ -47,13 +47,35 @@ static bool publishes(const struct command *c)
     return c->kind == COMMAND_REVERT && !versionlocal_is_asked(c);
 }
 
-static void query_free(void *query)
+/* Keep or drop the note of `status` that a newer version has ended a revert. */
+static void set_ended(const struct versionjob *j, bool is_ended)
+{
+    struct map *all = j->task.core->ended_reverts;
+    char *key = mem_join(j->item.group, j->item.name);
+
+    free(is_ended ? map_put_text(all, key, mem_dup(&j->item, sizeof j->item))
+                  : map_remove_text(all, key));
+    free(key);
+}
+
+static void query_clear(void *query)
 {
     struct version_query *q = query;
+    struct versionjob *j = &q->job;
 
-    versionjob_close(&q->job);
-    free(q);
+    if (j->task.lost == TASK_VERSION && !j->task.is_committed) {
+        set_ended(j, true);
+    }
+    if (j->locked != NULL) {
+        transfer_update_unlock(j->locked);
+    }
+    versionfetch_free(q->fetch);
+    pastpoll_free(q->relisting);
+    versionjob_close(j);
 }
+
+static const struct task_type version_task = {
+    .size = sizeof(struct version_query), .clear = query_clear};
 
 static void warn_of_members(struct version_query *q)
 {
@@ -66,14 +88,15 @@ static void warn_of_members(struct version_query *q)
     if (obstacles != NULL && first.code != 0) {
         (void)err_set(&j->err, first.code, "%s; %s", first.text, obstacles);
     } else if (obstacles != NULL && c->kind == COMMAND_VERSIONS) {
-        core_warn(q->core, c->request, "no_past", c->group, "%s", obstacles);
+        core_warn(q->job.task.core, c->request, "no_past", c->group, "%s",
+                  obstacles);
     }
     for (size_t i = 0; i < j->list.count; i++) {
         is_marked |= (j->version == NULL || j->version == &j->list.all[i]) &&
                      versionpast_is_marked(j->past, j->list.all[i].hash);
     }
     if (is_marked && first.code == 0 && c->kind != COMMAND_REVERT) {
-        core_warn(q->core, c->request, "earlier_key", c->group, "%s",
+        core_warn(q->job.task.core, c->request, "earlier_key", c->group, "%s",
                   _("Your present key has not signed the versions that are "
                     "marked with ?, so a thief could have made them"));
     }
@@ -90,7 +113,8 @@ static void warn_of_stall(const struct version_query *q)
     char *command = status_inline(status_command("revert", j->command->group,
                                                  name, hash, "--exact", NULL));
 
-    core_warn(q->core, j->command->request, "still_stalled", j->command->group,
+    core_warn(q->job.task.core, j->command->request, "still_stalled",
+              j->command->group,
               _("Nothing is published, since its watch stopped when most files "
                 "vanished. %s moves all other files "
                 "to the trash and publishes; 'share' publishes them too"),
@@ -110,31 +134,29 @@ static void publish(struct version_query *q)
     char *text = mem_printf(_("Restored as %s"), c->path);
 
     if (j->text != NULL) {
-        core_warn(q->core, c->request, "not_reverted", c->group, "%s", j->text);
+        core_warn(q->job.task.core, c->request, "not_reverted", c->group, "%s",
+                  j->text);
     }
     if (j->ignore.unreverted > 0) {
-        core_warn(q->core, c->request, "not_reverted", c->group,
+        core_warn(q->job.task.core, c->request, "not_reverted", c->group,
                   _("Files that .p2pignore excludes stay as they are: %u"),
                   j->ignore.unreverted);
     }
     if (j->publishable != NULL) {
-        core_warn(q->core, c->request, "kept_private", c->group, "%s",
+        core_warn(q->job.task.core, c->request, "kept_private", c->group, "%s",
                   _("Unpublished files stay so, since .p2pignore may no longer "
                     "exclude all that it did. Check it, then 'share' the "
                     "folder; a watch waits until then"));
     }
     if (j->is_served) {
-        core_reply(q->core, c->request, 0, text);
+        task_end(&j->task, 0, text);
     } else if (j->is_stalled && j->strays > 0) {
         warn_of_stall(q);
-        core_reply(q->core, c->request, 0, text);
-    } else if (q->core->is_stopping) {
-        core_reply(q->core, c->request, P2P_ECANCELED, _("canceled"));
-    } else {
-        inflight_disown(q->core->inflight, c->request, q);
-        inflight_set_text(q->core->inflight, c->request, text);
+        task_end(&j->task, 0, text);
+    } else if (task_resume(&j->task, 0, NULL)) {
+        task_set_text(q->job.task.core, c->request, text);
         watches_share_only(
-            q->core,
+            q->job.task.core,
             &(struct command){.kind = COMMAND_UPLOAD_FILE,
                               .request = c->request,
                               .group = c->group,
@@ -144,6 +166,7 @@ static void publish(struct version_query *q)
                                          (c->options & COMMAND_OPTION_WATCH)},
             j->publishable);
         j->publishable = NULL;
+        task_free(&j->task);
     }
     free(text);
 }
@@ -155,26 +178,20 @@ static void answer(void *query)
     const uint64_t request = j->command->request;
 
     warn_of_members(q);
-    versionfetch_free(q->fetch);
-    pastpoll_free(q->relisting);
     if (j->missing != NULL &&
-        (j->err.code == 0 || !core_is_of_screen(q->core, request))) {
-        core_warn(q->core, request, "not_kept", j->command->group,
+        (j->err.code == 0 || !core_is_of_screen(q->job.task.core, request))) {
+        core_warn(q->job.task.core, request, "not_kept", j->command->group,
                   _("Left out: %s"), j->missing);
     }
     if (j->err.code != 0) {
-        core_reply(q->core, request, j->err.code, j->err.text);
+        task_end(&j->task, j->err.code, j->err.text);
     } else if (versionlocal_is_asked(j->command)) {
-        core_reply(q->core, request, 0, j->text);
+        task_end(&j->task, 0, j->text);
     } else if (j->command->kind == COMMAND_REVERT) {
         publish(q);
     } else {
-        if (j->text != NULL) {
-            inflight_set_text(q->core->inflight, request, j->text);
-        }
-        core_reply_rows(q->core, request, &j->rows);
+        task_end_with(&j->task, 0, j->text, &j->rows);
     }
-    query_free(q);
 }
 
 static void work(void *query)
@@ -199,17 +216,6 @@ static void work(void *query)
     }
 }
 
-static void cancel(void *query)
-{
-    struct version_query *q = query;
-
-    atomic_store(&q->job.is_canceled, true);
-    if (q->relisting != NULL || versionfetch_is_running(q->fetch)) {
-        (void)err_set(&q->job.err, P2P_ECANCELED, _("canceled"));
-        answer(q);
-    }
-}
-
 static void submit(void *query);
 
 static void on_worked(void *query)
@@ -218,14 +224,12 @@ static void on_worked(void *query)
     struct versionjob *j = &q->job;
 
     if (q->fetch != NULL && versionfetch_continue(q->fetch)) {
-        if (atomic_load(&j->is_canceled)) {
-            cancel(q);
-        }
+        task_await(&j->task);
     } else if (j->has_vanished || (versionfetch_obstacles(q->fetch) == NULL &&
                                    versionrevert_go_back(j))) {
         submit(q);
     } else if (versionlocal_is_asked(j->command) && j->err.code == 0) {
-        versionlocal_start(q->core, j, answer, q);
+        versionlocal_start(j, answer);
     } else {
         answer(q);
     }
@@ -237,12 +241,13 @@ static void prepare_revert(struct version_query *q)
 {
     struct versionjob *j = &q->job;
     const struct index_row *row =
-        index_main(q->core->index, &j->item, INDEX_ANY_KIND);
+        index_main(q->job.task.core->index, &j->item, INDEX_ANY_KIND);
 
     if (row != NULL && j->is_served && row->is_away) {
         provenance_note_revert(j->db, row);
     }
-    j->is_stalled = row != NULL && watches_stall(q->core, row, j->has_vanished);
+    j->is_stalled =
+        row != NULL && watches_stall(q->job.task.core, row, j->has_vanished);
     j->has_watch =
         row != NULL && row->is_watched && !j->is_stalled && !j->has_vanished;
     j->has_vanished = false;
@@ -250,7 +255,7 @@ static void prepare_revert(struct version_query *q)
         j->held = row->key;
     }
     free(j->downloads);
-    j->downloads = sharing_list_downloads(q->core, j->command->group);
+    j->downloads = sharing_list_downloads(q->job.task.core, j->command->group);
 }
 
 static void submit(void *query)
@@ -258,9 +263,7 @@ static void submit(void *query)
     struct version_query *q = query;
     struct versionjob *j = &q->job;
 
-    if (atomic_load(&j->is_canceled)) {
-        (void)err_set(&j->err, P2P_ECANCELED, _("canceled"));
-        answer(q);
+    if (!task_resume(&j->task, 0, NULL)) {
         return;
     }
     if (versionfetch_failure(q->fetch) != NULL) {
@@ -271,11 +274,12 @@ static void submit(void *query)
     if (publishes(j->command)) {
         prepare_revert(q);
     }
-    disk_submit(q->core->port, &(struct disk_job){.work = work,
-                                                  .done = on_worked,
-                                                  .drop = query_free,
-                                                  .arg = q,
-                                                  .class = DISK_BULK});
+    if (j->command->kind == COMMAND_REVERT ||
+        j->command->kind == COMMAND_DOWNLOAD_FILE) {
+        task_write(&j->task, DISK_BULK, work, on_worked);
+    } else {
+        task_read(&j->task, DISK_BULK, work, on_worked);
+    }
 }
 
 static void begin(struct version_query *q)
@@ -283,12 +287,13 @@ static void begin(struct version_query *q)
     struct versionjob *j = &q->job;
 
     if (q->is_listed && !versionlocal_is_asked(j->command) &&
-        versionfetch_is_author(q->core, j)) {
-        q->fetch = versionfetch_start(q->core, j, submit, q);
+        versionfetch_is_author(q->job.task.core, j)) {
+        q->fetch = versionfetch_start(q->job.task.core, j, submit, q);
+        task_await(&j->task);
     } else if (!publishes(j->command)) {
         submit(q);
     } else {
-        char *advice = continuation_advice(q->core, j->command->group,
+        char *advice = continuation_advice(q->job.task.core, j->command->group,
                                            j->item.by, j->item.name);
 
         (void)err_set(
@@ -308,28 +313,27 @@ static void on_newest(void *query, int code, const char *text,
 {
     struct version_query *q = query;
     struct versionjob *j = &q->job;
-    struct core *c = q->core;
+    struct core *c = q->job.task.core;
     const struct index_row *row;
 
     j->newest = m;
-    if (c->is_stopping ||
-        inflight_is_canceled(c->inflight, j->command->request)) {
-        (void)err_set(&j->err, P2P_ECANCELED, _("canceled"));
-        answer(q);
+    if (!task_resume(&j->task, 0, NULL)) {
         return;
     }
     row = index_main(c->index, &j->item,
                      INDEX_ANY_KIND); /* an update may have begun */
     if (row == NULL && code != 0) {
-        core_reply(c, j->command->request, code, text);
-        query_free(q);
+        task_end(&j->task, code, text);
         return;
     }
     if (row != NULL) {
         j->held = row->key;
         j->is_served = row->is_origin;
     }
-    inflight_own(c->inflight, j->command->request, cancel, q);
+    j->task.item = j->item;
+    if (publishes(j->command)) {
+        set_ended(j, false);
+    }
     begin(q);
 }
 
@@ -345,7 +349,7 @@ static const struct catalog_file *choose_file(const struct version_query *q,
                                               struct err *e)
 {
     const struct command *asked = q->job.command;
-    const struct profile *p = q->core->profile;
+    const struct profile *p = q->job.task.core->profile;
     const struct catalog_file *f = catalog_choose(k, asked->name, e);
     const struct catalog_file *own =
         pastaccess_listed(k, profile_user_id(p), listing_name_in(asked->name));
@@ -368,28 +372,26 @@ static void on_relisted(void *query)
 
     pastpoll_free(q->relisting);
     q->relisting = NULL;
-    inflight_disown(q->core->inflight, asked->request, q);
-    filelist_ask_known(q->core->files, asked->group, asked->name, on_listed, q);
+    if (task_resume(&q->job.task, 0, NULL)) {
+        filelist_ask_known(q->job.task.core->files, asked->group, asked->name,
+                           on_listed, q);
+    }
 }
 
 /* The tracker may have lost an item of mine. */
 static bool ask_holders(struct version_query *q)
 {
-    struct core *c = q->core;
+    struct core *c = q->job.task.core;
     const struct command *asked = q->job.command;
     const struct index_row *row =
         transfer_row_named(c, asked->group, asked->name);
 
-    if (q->has_asked_holders || (row != NULL && !is_mine(c, row->by)) ||
-        inflight_is_canceled(c->inflight, asked->request)) {
+    if (q->has_asked_holders || (row != NULL && !is_mine(c, row->by))) {
         return false;
     }
     q->has_asked_holders = true;
     q->relisting = pastpoll_relist(
         c, asked->group, listing_name_in(asked->name), on_relisted, q);
-    if (q->relisting != NULL) {
-        inflight_own(c->inflight, asked->request, cancel, q);
-    }
     return q->relisting != NULL;
 }
 
@@ -401,31 +403,34 @@ static void on_listed(void *query, int code, const char *text,
     const struct command *asked = j->command;
     struct err e = {0};
     const struct catalog_file *f = k != NULL ? choose_file(q, k, &e) : NULL;
-    struct index_row *row = versionlocal_is_asked(asked)
-                                ? versionlocal_find_withdrawn(q->core, asked)
-                                : NULL;
+    struct index_row *row =
+        versionlocal_is_asked(asked)
+            ? versionlocal_find_withdrawn(q->job.task.core, asked)
+            : NULL;
 
-    if (q->core->is_stopping) {
-        on_newest(q, code, text, NULL);
-    } else if (f != NULL) {
+    (void)code; /* without a list, the copy here is used */
+    if (!task_resume(&j->task, 0, text)) {
+        return;
+    }
+    if (f != NULL) {
         j->item = catalog_listing(f);
         q->is_listed = true;
-        if (index_listed(q->core->index, &j->item) == NULL) {
-            inquiry_start(q->core, &j->item, on_newest, q);
+        if (index_listed(q->job.task.core->index, &j->item) == NULL) {
+            inquiry_start(q->job.task.core, &j->item, on_newest, q);
         } else {
             on_newest(q, 0, NULL, NULL);
         }
     } else if (row == NULL && k != NULL && e.code != P2P_EINVAL &&
                ask_holders(q)) {
-        return;
+        task_await(&j->task);
     } else if (row == NULL &&
-               transfer_row_choose(q->core, asked->group, asked->name, &row,
-                                   &j->err) < 0) {
+               transfer_row_choose(q->job.task.core, asked->group, asked->name,
+                                   &row, &j->err) < 0) {
         j->err = e.code != 0 ? e : j->err;
         answer(q);
     } else {
         mem_set_string(&j->command->group, row->group);
-        (void)transfer_row_listing(q->core, row, &j->item);
+        (void)transfer_row_listing(q->job.task.core, row, &j->item);
         on_newest(q, 0, NULL, NULL);
     }
 }
@@ -458,10 +463,9 @@ void versioncmd_run(struct core *c, const struct command *command)
                    _("--local takes no other option"));
         return;
     }
-    q = mem_calloc(1, sizeof *q);
-    q->core = c;
+    q = task_new(c, command, &version_task);
     q->job.db = profile_db(c->profile);
-    q->job.command = command_copy(command);
+    q->job.command = q->job.task.command;
     if (command->kind == COMMAND_REVERT) {
         mem_set_string(&q->job.command->path,
                        core_download_dir(c, command->request));
@@ -472,9 +476,4 @@ void versioncmd_run(struct core *c, const struct command *command)
         filelist_ask_known(c->files, command->group, command->name, on_listed,
                            q);
     }
-}
-
-void versioncmd_cancel_all(struct core *c)
-{
-    inflight_cancel_each(c->inflight, cancel);
 }

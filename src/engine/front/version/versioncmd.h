@@ -8,6 +8,5 @@ struct command;
 struct core;
 
 void versioncmd_run(struct core *c, const struct command *command);
-void versioncmd_cancel_all(struct core *c);
 
 #endif /* P2P_ENGINE_VERSIONCMD_H */

@@ -164,7 +164,7 @@ static int scan(struct strays *s, const char *top)
 {
     struct versionjob *j = s->job;
     const struct tree_setup setup = {
-        .path = top, .downloads = j->downloads, .cancel = &j->is_canceled};
+        .path = top, .downloads = j->downloads, .cancel = &j->task.is_stopped};
 
     for (int scans = 0; scans < SCANS_MAX; scans++) {
         int rv = tree_scan(&s->tree, &setup, &j->err);

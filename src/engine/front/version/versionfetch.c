@@ -37,7 +37,6 @@ struct versionfetch {
     struct core *core;
     struct versionjob *job;
     struct pastpoll *poll;
-    struct glimpse *glimpse;
     bool is_running;
     struct bitfield *offered; /* of the needed files */
     struct endpoint givers[GLIMPSE_HOLDERS];
@@ -231,7 +230,8 @@ static void tell_progress(const struct versionfetch *f, uint64_t rate)
 static void take_progress(struct versionfetch *f)
 {
     struct swarm_stats stats = {0};
-    const struct bitfield *verified = glimpse_progress(f->glimpse, &stats);
+    const struct bitfield *verified =
+        glimpse_progress(f->job->task.glimpse, &stats);
     const int64_t now = loop_now_ms(f->core->loop);
 
     if (verified != NULL) {
@@ -256,9 +256,9 @@ static void on_staged(void *fetch, int code, const char *why,
     take_progress(f);
     timer_stop(f->tick);
     pastpoll_free(f->poll);
-    glimpse_end(f->glimpse);
+    glimpse_end(f->job->task.glimpse);
     f->poll = NULL;
-    f->glimpse = NULL;
+    f->job->task.glimpse = NULL;
     f->job->past->was_cut_short = lacks_offered(f);
     if (code != 0) {
         (void)err_set(&f->failure, code, _("cannot write %s: %s"),
@@ -289,9 +289,9 @@ static void go_on_staging(struct versionfetch *f)
                     f->job->item.name);
     }
     f->poll_ms = now + (pause < POLL_MAX_MS ? pause : POLL_MAX_MS);
-    glimpse_set_membership(f->glimpse, group_membership(g));
+    glimpse_set_membership(f->job->task.glimpse, group_membership(g));
     if (f->giver_count > 0) {
-        glimpse_set_holders(f->glimpse, f->givers, f->giver_count);
+        glimpse_set_holders(f->job->task.glimpse, f->givers, f->giver_count);
     }
 }
 
@@ -306,7 +306,7 @@ static void on_all_opened(void *fetch)
     } else if (f->giver_count == 0) {
         resume(f);
     } else if (j->revert.storage != NULL) {
-        f->glimpse =
+        f->job->task.glimpse =
             glimpse_start_into(f->core, j->command->group, j->revert.storage,
                                j->revert.staged, on_staged, f);
         f->received = 0;
@@ -314,9 +314,9 @@ static void on_all_opened(void *fetch)
         timer_start(f->tick, 0);
         go_on_staging(f);
     } else {
-        f->glimpse = glimpse_start_files(f->core, j->command->group,
-                                         j->manifest, f->offered, on_files, f);
-        glimpse_set_holders(f->glimpse, f->givers, f->giver_count);
+        f->job->task.glimpse = glimpse_start_files(
+            f->core, j->command->group, j->manifest, f->offered, on_files, f);
+        glimpse_set_holders(f->job->task.glimpse, f->givers, f->giver_count);
     }
 }
 
@@ -359,8 +359,8 @@ bool versionfetch_continue(struct versionfetch *f)
                                               .on_answer = on_manifest,
                                               .on_done = resume});
     } else if (p->needed != NULL && !p->has_fetched_files) {
-        glimpse_end(f->glimpse);
-        f->glimpse = NULL;
+        glimpse_end(f->job->task.glimpse);
+        f->job->task.glimpse = NULL;
         bitfield_free(f->offered);
         f->offered = bitfield_new(bitfield_size(p->needed));
         ask_for_files(f);
@@ -424,11 +424,6 @@ struct versionfetch *versionfetch_start(struct core *c, struct versionjob *j,
     return f;
 }
 
-bool versionfetch_is_running(const struct versionfetch *f)
-{
-    return f != NULL && f->is_running;
-}
-
 const struct err *versionfetch_failure(const struct versionfetch *f)
 {
     return f != NULL && f->failure.code != 0 ? &f->failure : NULL;
@@ -443,7 +438,7 @@ void versionfetch_free(struct versionfetch *f)
 {
     if (f != NULL) {
         pastpoll_free(f->poll);
-        glimpse_end(f->glimpse);
+        glimpse_end(f->job->task.glimpse);
         timer_free(f->tick);
         map_free(f->absent, NULL);
         map_free(f->heard, NULL);

@@ -21,7 +21,6 @@ struct versionfetch *versionfetch_start(struct core *c, struct versionjob *j,
 
 /* After a run of the job: false when it waits for nothing. */
 bool versionfetch_continue(struct versionfetch *f);
-bool versionfetch_is_running(const struct versionfetch *f);
 
 /* Why a revert could not store what it fetched; else NULL. */
 const struct err *versionfetch_failure(const struct versionfetch *f);

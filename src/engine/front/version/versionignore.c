@@ -212,7 +212,8 @@ static bool has_trace(const struct versionjob *j, DIR *top)
 
 static bool excludes_nothing(struct versionjob *j, const char *path)
 {
-    const struct tree_setup setup = {.path = path, .cancel = &j->is_canceled};
+    const struct tree_setup setup = {.path = path,
+                                     .cancel = &j->task.is_stopped};
     struct tree tree;
     bool is_idle = false;
 

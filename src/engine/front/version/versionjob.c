@@ -124,7 +124,6 @@ void versionjob_switch(struct versionjob *j, const struct version *v,
 
 void versionjob_close(struct versionjob *j)
 {
-    command_free(j->command);
     manifest_free(j->newest);
     manifest_free(j->manifest);
     item_record_free(j->copy);

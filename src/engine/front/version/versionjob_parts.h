@@ -3,8 +3,7 @@
 #ifndef P2P_ENGINE_VERSIONJOB_PARTS_H
 #define P2P_ENGINE_VERSIONJOB_PARTS_H
 
-#include <stdatomic.h>
-
+#include "engine/core/state/task.h"
 #include "engine/local/disk/exclusion.h"
 #include "engine/local/index/indexrow.h"
 #include "engine/local/update/revert.h"
@@ -35,15 +34,15 @@ struct revert_ignore {
     int64_t mtime;
 };
 
-/* All but `db` and `version` is owned. */
+/* All but `db`, `command` and `version` is owned. */
 struct versionjob {
+    struct task task;
     struct profiledb *db;
-    struct command *command;
+    struct command *command; /* the task's */
     struct listing item;     /* as it is listed, or else held */
     struct manifest *newest; /* of that, when it has no row; or NULL */
     struct index_key held;   /* its row; zeros: none */
     bool is_served;
-    atomic_bool is_canceled;
     struct versionpast *past; /* only for its author; else NULL */
 
     /* Set by versionjob_open(). */
@@ -62,6 +61,10 @@ struct versionjob {
     bool is_stalled;         /* its watch, when the job ran last */
     bool has_watch;          /* that may not have seen the disk yet */
     bool has_vanished;       /* it waits until that watch is stalled */
+
+    /* Of `revert --local`. */
+    struct transfer *locked; /* or NULL */
+    task_fn *on_reverted;
 
     struct rows rows; /* the answer, unless there is an error */
     char *text;

@@ -10,7 +10,6 @@
 #include "engine/core/state/core.h"
 #include "engine/front/version/versionjob.h"
 #include "engine/front/version/versionplace.h"
-#include "engine/local/disk/disk.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/disk/naming.h"
 #include "engine/local/index/index.h"
@@ -28,7 +27,6 @@
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_update.h"
 #include "msgq/command.h"
-#include "net/loop.h"
 #include "util/bitfield.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -36,15 +34,6 @@
 #include "wire/manifest.h"
 
 enum { BUSY_MS = 20 /* while a worker or a swarm has the copy */ };
-
-struct local_revert {
-    struct core *core;
-    struct versionjob *job;
-    struct timer *timer;
-    struct transfer *transfer; /* once it is locked */
-    void (*done)(void *arg);
-    void *arg;
-};
 
 bool versionlocal_is_asked(const struct command *c)
 {
@@ -209,7 +198,7 @@ static void put_back(struct versionjob *j, const struct item_record *base)
     struct checkout k = {.db = j->db,
                          .record = r,
                          .files = j->files,
-                         .is_canceled = &j->is_canceled};
+                         .is_canceled = &j->task.is_stopped};
     char *disk = r->manifest->is_directory
                      ? mounts_disk_of(r->directory, r->file_name)
                      : mem_strdup(r->directory);
@@ -221,6 +210,7 @@ static void put_back(struct versionjob *j, const struct item_record *base)
         j->err.code = revert_download(&k, j->copy, base, &notice, &j->err);
     }
     if (j->err.code == 0) {
+        task_commit(&j->task, NULL);
         massrow_note_restored(j->db, &j->copy->listing, j->version->hash);
         tell(j, &k, notice);
     }
@@ -231,9 +221,9 @@ static void put_back(struct versionjob *j, const struct item_record *base)
 }
 
 /* An update may have moved files since the check. */
-static void work(void *revert)
+static void work(void *job)
 {
-    struct versionjob *j = ((struct local_revert *)revert)->job;
+    struct versionjob *j = job;
     struct item_record *base;
 
     if (versionjob_open(j) < 0) {
@@ -252,76 +242,47 @@ static void work(void *revert)
 
 /* ---- On the loop --------------------------------------------------------- */
 
-static void end(void *revert)
+static void try_to_lock(struct versionjob *j)
 {
-    struct local_revert *l = revert;
-
-    if (l->transfer != NULL) {
-        transfer_update_unlock(l->transfer);
-    }
-    l->done(l->arg);
-    timer_free(l->timer);
-    core_ask_ended(l->core);
-    free(l);
-}
-
-static void try_to_lock(struct local_revert *l)
-{
-    struct versionjob *j = l->job;
-    struct index_row *row =
-        index_main(l->core->index, &j->item, INDEX_DOWNLOAD);
+    struct core *c = j->task.core;
+    struct index_row *row = index_main(c->index, &j->item, INDEX_DOWNLOAD);
     struct transfer *t;
 
-    if (transfer_must_wait(l->core, row)) {
+    if (transfer_must_wait(c, row)) {
         return;
     }
-    t = transfer_of(l->core, row);
+    t = transfer_of(c, row);
     if (t == NULL || transfer_is_at_original(t)) {
         refuse(j);
         return;
     }
     if (row->is_paused && row->state != INDEX_INCOMPLETE && !row->is_retired) {
-        pastaccess_withhold(l->core, &j->copy->listing); /* it stays stopped */
+        pastaccess_withhold(c, &j->copy->listing); /* it stays stopped */
     }
     if (transfer_update_lock(t)) {
-        l->transfer = t;
+        j->locked = t;
         j->held = row->key;
     }
 }
 
-static void on_timer(void *revert)
+static void await_lock(void *job)
 {
-    struct local_revert *l = revert;
-    struct versionjob *j = l->job;
+    struct versionjob *j = job;
 
-    if (l->core->is_stopping || atomic_load(&j->is_canceled)) {
-        (void)err_set(&j->err, P2P_ECANCELED, _("canceled"));
-    } else if (l->transfer == NULL) {
-        try_to_lock(l);
+    if (j->locked == NULL) {
+        try_to_lock(j);
     }
     if (j->err.code != 0) {
-        end(l);
-    } else if (l->transfer == NULL || transfer_update_has_swarm(l->transfer)) {
-        timer_start(l->timer, BUSY_MS);
+        j->on_reverted(j);
+    } else if (j->locked == NULL || transfer_update_has_swarm(j->locked)) {
+        task_sleep(&j->task, BUSY_MS, await_lock);
     } else {
-        disk_submit(l->core->port, &(struct disk_job){.work = work,
-                                                      .done = end,
-                                                      .drop = free,
-                                                      .arg = l,
-                                                      .class = DISK_BULK});
+        task_write(&j->task, DISK_BULK, work, j->on_reverted);
     }
 }
 
-void versionlocal_start(struct core *c, struct versionjob *j,
-                        void (*done)(void *arg), void *arg)
+void versionlocal_start(struct versionjob *j, void (*done)(void *job))
 {
-    struct local_revert *l = mem_alloc(sizeof *l);
-
-    *l = (struct local_revert){.core = c,
-                               .job = j,
-                               .timer = timer_new(c->loop, on_timer, l),
-                               .done = done,
-                               .arg = arg};
-    c->asks++; /* the engine waits for the end */
-    on_timer(l);
+    j->on_reverted = done;
+    await_lock(j);
 }

@@ -22,8 +22,8 @@ struct index_row *versionlocal_find_withdrawn(struct core *c,
 /* Sets j->err if it cannot be done; changes nothing. For workers. */
 void versionlocal_check(struct versionjob *j);
 
-/* After that check. `done` runs once, with the answer in `j`. */
-void versionlocal_start(struct core *c, struct versionjob *j,
-                        void (*done)(void *arg), void *arg);
+/* After that check. `done` is the next step of the job, and finds the answer
+ * there. The job's end must unlock `j->locked`. */
+void versionlocal_start(struct versionjob *j, void (*done)(void *job));
 
 #endif /* P2P_ENGINE_VERSIONLOCAL_H */

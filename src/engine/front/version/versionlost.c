@@ -6,7 +6,7 @@
 #include <stdlib.h>
 
 #include "engine/core/state/core.h"
-#include "engine/core/state/inflight.h"
+#include "engine/core/state/task.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
@@ -20,18 +20,17 @@
 #include "util/text.h"
 
 struct lost_query {
-    struct core *core;
-    uint64_t request;
-    char *group;
+    struct task task;
     struct pastpoll *poll;
 };
 
-static void query_free(struct lost_query *q)
+static void query_clear(void *query)
 {
-    pastpoll_free(q->poll);
-    free(q->group);
-    free(q);
+    pastpoll_free(((struct lost_query *)query)->poll);
 }
+
+static const struct task_type lost_task = {.size = sizeof(struct lost_query),
+                                           .clear = query_clear};
 
 static bool is_lost(struct core *c, const struct catalog *k,
                     const struct catalog_file *f)
@@ -50,25 +49,22 @@ static void on_listed(void *query, int code, const char *text,
     struct rows rows;
     size_t cursor = 0;
 
+    if (!task_resume(&q->task, code, text)) {
+        return;
+    }
     rows_init(&rows, ROWS_FILES);
-    while (code == 0 && (f = catalog_next(k, &cursor)) != NULL) {
-        if (is_lost(q->core, k, f)) {
+    while ((f = catalog_next(k, &cursor)) != NULL) {
+        if (is_lost(q->task.core, k, f)) {
             *(struct row_file *)rows_add(&rows) = (struct row_file){
-                .group = mem_strdup(q->group),
-                .name = mem_join(profile_user(q->core->profile), f->name),
+                .group = mem_strdup(q->task.command->group),
+                .name = mem_join(profile_user(q->task.core->profile), f->name),
                 .item_name = mem_strdup(f->name),
                 .hash = mem_strdup(f->hash),
                 .size = f->size,
                 .is_directory = true};
         }
     }
-    if (code == 0) {
-        core_reply_rows(q->core, q->request, &rows);
-    } else {
-        core_reply(q->core, q->request, code, text);
-    }
-    rows_close(&rows);
-    query_free(q);
+    task_end_rows(&q->task, &rows);
 }
 
 static void on_relisted(void *query)
@@ -77,13 +73,10 @@ static void on_relisted(void *query)
 
     pastpoll_free(q->poll);
     q->poll = NULL;
-    inflight_disown(q->core->inflight, q->request, q);
-    filelist_ask_known(q->core->files, q->group, NULL, on_listed, q);
-}
-
-static void cancel(void *query)
-{
-    on_listed(query, P2P_ECANCELED, _("canceled"), NULL);
+    if (task_resume(&q->task, 0, NULL)) {
+        filelist_ask_known(q->task.core->files, q->task.command->group, NULL,
+                           on_listed, q);
+    }
 }
 
 void versionlost_run(struct core *c, const struct command *command)
@@ -93,19 +86,13 @@ void versionlost_run(struct core *c, const struct command *command)
     if (command->group == NULL) {
         core_reply(c, command->request, P2P_EUSAGE, NULL);
     } else if (!core_refuse_without_tracker(c, command->request)) {
-        q = mem_alloc(sizeof *q);
-        *q = (struct lost_query){c, command->request,
-                                 mem_strdup(command->group), NULL};
-        q->poll = pastpoll_relist(c, q->group, PASTMSG_FOLDERS, on_relisted, q);
+        q = task_new(c, command, &lost_task);
+        q->poll = pastpoll_relist(c, q->task.command->group, PASTMSG_FOLDERS,
+                                  on_relisted, q);
         if (q->poll != NULL) {
-            inflight_own(c->inflight, q->request, cancel, q);
+            task_await(&q->task);
         } else {
             on_relisted(q);
         }
     }
-}
-
-void versionlost_cancel_all(struct core *c)
-{
-    inflight_cancel_each(c->inflight, cancel);
 }

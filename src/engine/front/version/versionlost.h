@@ -8,6 +8,5 @@ struct command;
 struct core;
 
 void versionlost_run(struct core *c, const struct command *command);
-void versionlost_cancel_all(struct core *c);
 
 #endif /* P2P_ENGINE_VERSIONLOST_H */

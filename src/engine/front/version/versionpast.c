@@ -326,7 +326,7 @@ bool versionpast_needs(struct versionjob *j, const struct bitfield *chosen)
     }
     for (uint32_t i = 0; i < m->file_count; i++) {
         if (choice_has(chosen, i) && m->files[i].size > 0 &&
-            !atomic_load(&j->is_canceled) &&
+            !atomic_load(&j->task.is_stopped) &&
             !versionfiles_verify(j->files, &m->files[i])) {
             if (p->needed == NULL) {
                 p->needed = bitfield_new((uint32_t)m->file_count);

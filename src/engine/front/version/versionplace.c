@@ -202,7 +202,7 @@ void versionplace_build(struct versionjob *j)
     struct checkout k = {.db = j->db,
                          .record = r,
                          .files = j->files,
-                         .is_canceled = &j->is_canceled};
+                         .is_canceled = &j->task.is_stopped};
 
     if (choice_parse(r->manifest, only, &r->chosen, &j->err) == 0 &&
         choose_place(j, r) == 0 && !versionpast_needs(j, r->chosen)) {
@@ -211,6 +211,7 @@ void versionplace_build(struct versionjob *j)
     if (j->err.code == 0 && k.missing != NULL) {
         char *path = mem_join(r->directory, r->file_name);
 
+        task_commit(&j->task, NULL);
         (bitfield_count(k.missing) > 0 ? tell_missing : tell_built)(j, &k,
                                                                     path);
         free(path);

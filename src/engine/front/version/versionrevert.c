@@ -153,6 +153,7 @@ static void finish(struct versionjob *j, struct checkout *k)
         j->err.code = versionexact_run(j, k->record);
     }
     if (j->err.code == 0) {
+        task_commit(&j->task, NULL);
         free(j->command->path);
         j->command->path = mem_join(k->record->directory, k->record->file_name);
     }
@@ -164,7 +165,7 @@ static void put_back(struct versionjob *j, const struct item_record *old,
     struct checkout k = {.db = j->db,
                          .record = r,
                          .files = j->files,
-                         .is_canceled = &j->is_canceled};
+                         .is_canceled = &j->task.is_stopped};
 
     j->err.code = revert_open(&j->revert, &k, old, j->ignore.spared, &j->err);
     if (j->err.code == 0 && versionpast_needs(j, k.missing)) {

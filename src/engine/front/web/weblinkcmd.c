@@ -9,8 +9,8 @@
 #include <time.h>
 
 #include "engine/core/state/core.h"
-#include "engine/core/state/inflight.h"
 #include "engine/core/state/saves.h"
+#include "engine/core/state/task.h"
 #include "engine/front/web/thumbchild.h"
 #include "engine/front/web/webhome.h"
 #include "engine/front/web/webinbox.h"
@@ -556,7 +556,7 @@ void weblinkcmd_make(struct core *c, const struct command *command)
     if (!m->link->is_for_player) {
         saves_require(c, command->request);
     }
-    inflight_own(c->inflight, command->request, cancel, m);
+    task_own(c, command->request, cancel, m);
     filelist_ask_known(c->files, command->group,
                        name != NULL && strchr(name, '/') == NULL ? name : NULL,
                        on_listed, m);

@@ -305,7 +305,9 @@ int revert_finish(struct revert *r, struct checkout *k, char **notice,
     int rv = copy_missing(k, s, e);
 
     if (rv == 0 && bitfield_count(k->missing) == 0) {
-        rv = apply_staged(s, e);
+        rv = atomic_load(k->is_canceled)
+                 ? err_set(e, P2P_ECANCELED, _("canceled"))
+                 : apply_staged(s, e);
     }
     filecache_forget(s);
     if (plan_resume(k->db, k->record, NULL) == 0) { /* else it is needed */

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/core/state/inflight.h"
+#include "engine/core/state/task.h"
 #include "engine/group/history/group.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/index.h"
@@ -201,8 +201,7 @@ static void on_manifest(void *handover, int code, const char *text,
 
     if (code != 0) {
         (void)err_set(&h->err, code, "%s", text);
-    } else if (g == NULL || c->is_stopping ||
-               inflight_is_canceled(c->inflight, h->request)) {
+    } else if (g == NULL || c->is_stopping || task_is_canceled(c, h->request)) {
         (void)err_set(&h->err, P2P_ECANCELED, _("canceled"));
     } else if (!listing_is_by_author(&h->successor, group_roster(g)) ||
                h->successor.serial == 0 ||

@@ -7,8 +7,8 @@
 #include <string.h>
 
 #include "engine/core/state/core_request.h"
-#include "engine/core/state/inflight.h"
 #include "engine/core/state/saves.h"
+#include "engine/core/state/task.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
@@ -354,7 +354,7 @@ static void end_once(struct follow_rule *r)
     char *reason;
 
     if (count == 0) {
-        inflight_disown(r->all->core->inflight, r->once, r);
+        task_disown(r->all->core, r->once, r);
         look(r->all->core, r,
              (struct rule_look){.request = r->once,
                                 .needs_disk = map_count(r->items) > 0});
@@ -583,7 +583,7 @@ static void begin_rule(const struct pending_follow *p, const struct group *g,
     if ((command->options & COMMAND_OPTION_ONCE) != 0) {
         copywatch_distrust();
         r->once = command->request;
-        inflight_own(c->inflight, r->once, cancel, r);
+        task_own(c, r->once, cancel, r);
         look(c, r, (struct rule_look){.begins = true});
         return;
     }
@@ -660,7 +660,7 @@ static void on_first_list(void *arg, int code, const char *text,
     const struct catalog_file *f = NULL;
     struct err e = {0};
 
-    if (c->is_stopping || inflight_is_canceled(c->inflight, command->request)) {
+    if (c->is_stopping || task_is_canceled(c, command->request)) {
         core_reply(c, command->request, P2P_ECANCELED, _("canceled"));
     } else if (code != 0 &&
                (code != P2P_ENOTRACKER || g == NULL || command->name != NULL ||

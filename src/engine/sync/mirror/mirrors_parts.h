@@ -24,7 +24,6 @@ struct mirrors {
     size_t count;
     struct treewatch_hub *hub;
     struct watches *watches;
-    bool is_taking; /* "take_additions" runs */
     struct changes *changes;
     struct map *recovered; /* a set: the hashes that recovery.c has taken up */
 };

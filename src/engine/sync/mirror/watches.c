@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "engine/core/state/core.h"
+#include "engine/core/state/task.h"
 #include "engine/group/history/route.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
@@ -480,6 +481,19 @@ static bool may_publish(const struct item_watch *w)
            find(w->all, w->group, name_of(w)) == w;
 }
 
+/* Whether a revert is fetching files that will replace those of `row`. */
+static bool is_being_reverted(const struct core *c, const struct index_row *row)
+{
+    const struct task *t = NULL;
+
+    do {
+        t = tasks_next(c, NULL, t);
+    } while (t != NULL &&
+             ((t->needs & TASK_VERSION) == 0 || t->glimpse == NULL ||
+              index_main(c->index, &t->item, INDEX_ANY_KIND) != row));
+    return t != NULL;
+}
+
 static void on_whole_scan(void *arg)
 {
     look_in(arg, 0);
@@ -522,6 +536,8 @@ static void on_timer(void *arg)
             _("Auto-share is off for %s: it is not shared from here any more"),
             name_of(w));
         end(w);
+    } else if (row != NULL && is_being_reverted(w->core, row)) {
+        timer_start(w->timer, SHARE_QUIET_MS);
     } else {
         publish(w, row);
     }

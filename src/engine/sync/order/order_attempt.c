@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/core/state/inflight.h"
+#include "engine/core/state/task.h"
 #include "engine/group/history/group.h"
 #include "engine/local/index/index.h"
 #include "engine/sync/order/order_older.h"
@@ -199,19 +199,14 @@ static void cancel(void *order)
     core_post(c, e);
 }
 
-void order_attempt_cancel_all(struct core *c)
-{
-    inflight_cancel_each(c->inflight, cancel);
-}
-
 void order_attempt_own(struct order *o)
 {
-    inflight_own(o->all->core->inflight, o->request, cancel, o);
+    task_own(o->all->core, o->request, cancel, o);
 }
 
 void order_attempt_hand_over(struct order *o)
 {
-    inflight_disown(o->all->core->inflight, o->request, o);
+    task_disown(o->all->core, o->request, o);
     order_book_hide(o);
     order_book_move(o, ORDERS_RUNNING);
     o->cause = ORDER_NO_CAUSE;

@@ -24,7 +24,6 @@ struct index_row *order_attempt_held(const struct order *o);
 
 /* Its command can be canceled from now on; the order is kept then. */
 void order_attempt_own(struct order *o);
-void order_attempt_cancel_all(struct core *c);
 
 /* Answer its command, if one waits; the order goes on without. */
 void order_attempt_release(struct order *o, int code, const char *text);

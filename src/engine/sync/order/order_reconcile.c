@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/core/state/inflight.h"
+#include "engine/core/state/task.h"
 #include "engine/group/history/group.h"
 #include "engine/local/index/index.h"
 #include "engine/local/store/choice.h"
@@ -79,7 +79,7 @@ static void forget(struct order *o, struct index_row *row)
             _("%s/%s is missing, so the new place is the main copy now"),
             row->directory, row->file_name);
 
-        inflight_set_text(o->all->core->inflight, o->request, text);
+        task_set_text(o->all->core, o->request, text);
         free(text);
     }
     a->forgotten = row->key;

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/core/state/inflight.h"
+#include "engine/core/state/task.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/route.h"
 #include "engine/sync/order/order_attempt.h"
@@ -251,7 +251,7 @@ static void say_where(const struct order *o)
     char *where = mem_printf(_("%s is up to date: %s/%s"), name,
                              o->attempt->directory, o->attempt->file_name);
 
-    inflight_set_text(o->all->core->inflight, o->request, where);
+    task_set_text(o->all->core, o->request, where);
     free(where);
     free(name);
 }

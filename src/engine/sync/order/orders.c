@@ -281,7 +281,6 @@ void orders_stop(struct core *c)
     while ((o = TAILQ_FIRST(&all->lists[ORDERS_STARTING])) != NULL) {
         order_book_make_ready(o);
     }
-    order_attempt_cancel_all(c);
 }
 
 static void close_tally(struct order_tally *y)

@@ -14,7 +14,7 @@
 #include "crypto/random.h"
 #include "engine/core/session/session.h"
 #include "engine/core/state/core.h"
-#include "engine/core/state/inflight.h"
+#include "engine/core/state/task.h"
 #include "engine/group/history/group.h"
 #include "engine/local/disk/layout.h"
 #include "engine/local/index/index.h"
@@ -306,6 +306,13 @@ static const struct index_key *find_base(void *arg, const char *path)
         if (row == NULL && s->takes_over) {
             row = sharing_find_own(s->core, s->group, name, NULL);
         }
+        if (row != NULL && s->recent == NULL) { /* it is no watch's scan */
+            struct listing l;
+
+            indexrow_listing(row, &l);
+            tasks_end(s->core,
+                      (struct task_scope){.need = TASK_VERSION, .item = &l});
+        }
         s->has_old = row != NULL;
         s->was_shared |= s->has_old || sharing_find_behind(s->core, s->group,
                                                            name, path) != NULL;
@@ -471,7 +478,7 @@ static struct sharecmd *sharing_new(struct core *c, uint64_t request,
     c->is_sharing = sharing_is_at;
     s->leaves_path = new_leaves_path(c);
     map_put(c->shares, &s->request, sizeof s->request, s);
-    inflight_own(c->inflight, s->request, cancel, s);
+    task_own(c, s->request, cancel, s);
     return s;
 }
 
@@ -659,7 +666,7 @@ void sharecmd_abandon(struct core *c, uint64_t order)
     }
 }
 
-void sharecmd_cancel_all(struct core *c)
+void sharecmd_stop(struct core *c)
 {
     struct sharecmd *s;
     size_t cursor = 0;

@@ -74,7 +74,7 @@ void sharecmd_abandon(struct core *c, uint64_t order);
 void sharecmd_fill_rows(const struct core *c, struct rows *rows);
 
 /* The engine ends: cancel all; and release what is left once nothing runs. */
-void sharecmd_cancel_all(struct core *c);
+void sharecmd_stop(struct core *c);
 void sharecmd_drop_all(struct core *c);
 
 /* Remove what a sharing that was killed left in the state directory. */

@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include "engine/core/state/core.h"
-#include "engine/core/state/inflight.h"
+#include "engine/core/state/task.h"
 #include "engine/local/disk/layout.h"
 #include "engine/local/index/index.h"
 #include "engine/local/scan/downloads.h"
@@ -79,7 +79,7 @@ void sharing_drop(struct sharecmd *s)
     if (s->leaves_path != NULL) {
         unlink(s->leaves_path); /* gone already when it was adopted */
     }
-    inflight_disown(s->core->inflight, s->request, s);
+    task_disown(s->core, s->request, s);
     map_remove(s->core->shares, &s->request, sizeof s->request);
     if (map_count(s->core->shares) == 0) {
         mem_set_blame(NULL);

@@ -9,7 +9,7 @@
 
 #include "engine/core/session/session.h"
 #include "engine/core/state/core.h"
-#include "engine/core/state/inflight.h"
+#include "engine/core/state/task.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
@@ -229,7 +229,7 @@ static void tell(const struct sharecmd *s, char *text)
         text = both;
     }
     core_notice(s->core, NOTICE_DONE, s->group, s->manifest->name, "%s", text);
-    inflight_set_text(s->core->inflight, s->request, text);
+    task_set_text(s->core, s->request, text);
     free(text);
 }
 
@@ -278,7 +278,7 @@ static void keep_listing(struct sharecmd *s, const struct listing *l,
 
     /* A revert has changed files, and has its own answer. */
     if (s->on_end == NULL && is_manifest(s->base, l->hash) &&
-        inflight_text(s->core->inflight, s->request) == NULL) {
+        task_text(s->core, s->request) == NULL) {
         tell(s, mem_printf(_("%s is up to date in %s: nothing has changed"),
                            s->manifest->name, s->group));
     }

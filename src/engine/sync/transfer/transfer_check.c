@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "engine/core/state/core.h"
-#include "engine/core/state/inflight.h"
+#include "engine/core/state/task.h"
 #include "engine/group/history/group.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/index.h"
@@ -245,7 +245,7 @@ static bool is_verified_next(const struct transfer *t)
         map_get(t->core->pool->verifying, t->row->copy, INDEX_HASH);
 
     return !is_asked(t) && request != NULL &&
-           !inflight_is_canceled(t->core->inflight, *request);
+           !task_is_canceled(t->core, *request);
 }
 
 /* `absent` is the error for missing files without pieces, or NULL. */

@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "engine/core/state/core.h"
-#include "engine/core/state/inflight.h"
+#include "engine/core/state/task.h"
 #include "engine/local/index/additions_name.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
@@ -102,7 +102,7 @@ static void resume_outdated(struct transfer *t, uint64_t request)
     }
     text = mem_printf(_("its newest version is shared from %s/%s"),
                       backup->directory, backup->file_name);
-    inflight_set_text(t->core->inflight, request, text);
+    task_set_text(t->core, request, text);
     transfer_reply_row(t, request);
     free(text);
 }

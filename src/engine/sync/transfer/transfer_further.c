@@ -8,7 +8,7 @@
 
 #include "engine/core/diary/receipt.h"
 #include "engine/core/state/core.h"
-#include "engine/core/state/inflight.h"
+#include "engine/core/state/task.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/disk/filecache.h"
 #include "engine/local/index/index.h"
@@ -110,7 +110,7 @@ static void take_over(struct transfer *t, struct index_row *earlier)
                 text);
     STAILQ_FOREACH(w, &t->waiters[GOAL_COMPLETE], link)
     {
-        inflight_set_text(t->core->inflight, w->request, text);
+        task_set_text(t->core, w->request, text);
     }
     free(text);
 }

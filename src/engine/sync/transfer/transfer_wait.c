@@ -10,7 +10,7 @@
 #include "engine/core/diary/receipt.h"
 #include "engine/core/session/session.h"
 #include "engine/core/state/core.h"
-#include "engine/core/state/inflight.h"
+#include "engine/core/state/task.h"
 #include "engine/group/history/route.h"
 #include "engine/local/disk/filecache.h"
 #include "engine/local/index/index.h"
@@ -72,7 +72,7 @@ static void fill_further(const struct transfer *t, uint64_t request,
             : _("%s was on this computer already: copied to %s, and still "
                 "shared from %s"),
         name, path, out->path);
-    inflight_set_text(t->core->inflight, request, text);
+    task_set_text(t->core, request, text);
     mem_set_string(&out->name, r->name);
     mem_set_string(&out->path, path);
     out->is_main = false;
@@ -108,7 +108,7 @@ static void reply_row(struct transfer *t, uint64_t request,
         row->left_out = mem_strdup(receipt_report(t->receipt)->left_out);
     }
     if (kind != ANSWER_AT_ONCE) {
-        const char *first = inflight_text(t->core->inflight, request);
+        const char *first = task_text(t->core, request);
         char *differs = transfer_names_fill_row(t, row);
 
         e->text = first != NULL && differs != NULL
@@ -139,7 +139,7 @@ uint64_t transfer_waiter_take(struct waiting *w)
     const uint64_t request = w->request;
 
     STAILQ_REMOVE(&w->transfer->waiters[w->goal], w, waiting, link);
-    inflight_disown(w->transfer->core->inflight, request, w);
+    task_disown(w->transfer->core, request, w);
     bitfield_free(w->ask.files);
     free(w);
     return request;
@@ -373,7 +373,7 @@ struct waiting *transfer_waiter_add(struct transfer *t, enum transfer_goal goal,
                           .goal = goal,
                           .was_complete = t->record->complete};
     if (goal != GOAL_SETTLED) { /* a wish cannot be taken back */
-        inflight_own(t->core->inflight, request, cancel_wait, w);
+        task_own(t->core, request, cancel_wait, w);
     }
     STAILQ_INSERT_TAIL(&t->waiters[goal], w, link);
     arm_patience(w);

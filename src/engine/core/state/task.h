@@ -1,0 +1,184 @@
+/* SPDX-License-Identifier: MIT */
+/* task: the life of a command, from its arrival to its one answer.
+ *
+ * A handler that must wait keeps its state in a struct that begins with a
+ * struct task. It creates the struct with task_new(), and ends it with
+ * task_end(), or with task_free() when it has passed the command on. In
+ * between, the task waits for one thing at a time:
+ *
+ *   a worker     task_read() or task_write()
+ *   some time    task_sleep()
+ *   a callback   of any other module; the callback begins with task_resume()
+ *
+ * The command's row in handlers.c says what the command needs. When one of
+ * those things goes, tasks_end() stops the task, and so does a cancel. A
+ * stopped task runs no further step, so no handler tests for a stop itself.
+ * HACKING has a complete example.
+ *
+ * These rules hold:
+ *
+ * - The front end gets exactly one answer. A stopped task is answered at once,
+ *   unless a worker is changing files for it: then the answer follows the last
+ *   change.
+ * - A task is not freed while a callback or a worker has its address. It may
+ *   therefore outlive its answer.
+ * - Logins, shares, orders and transfers are no tasks, because they also run
+ *   without a command. They take a command over with task_own(), and then
+ *   decide themselves what ends it.
+ */
+#ifndef P2P_ENGINE_TASK_H
+#define P2P_ENGINE_TASK_H
+
+#include <stdatomic.h>
+
+#include "engine/core/state/core.h"
+#include "engine/local/disk/disk.h"
+#include "trust/listing.h"
+#include "util/err.h"
+
+enum task_need {
+    TASK_ENGINE = 1, /* every command needs it; lost at `quit` */
+    TASK_LOGIN = 2,  /* the user stays logged in */
+    TASK_FRONT = 4,  /* the shell that asked is there; a screen may leave */
+    /* The others count from the moment that the task sets its `item`. Until
+     * then the search for the item reports their loss, in its own words. */
+    TASK_GROUP = 8,    /* the user stays in the item's group */
+    TASK_ITEM = 16,    /* the item is not withdrawn */
+    TASK_FILES = 32,   /* its copy here is not removed or forgotten */
+    TASK_VERSION = 64, /* nobody shares it again */
+};
+
+typedef void task_fn(void *task);
+
+struct task_type {
+    size_t size;    /* of the struct that begins with the task */
+    task_fn *clear; /* frees that struct's other members; may be NULL */
+    /* For a task that words the answer to a stop itself; may be NULL. It either
+     * answers and returns true, or adjusts `verdict` or `note`. */
+    bool (*on_stop)(void *task);
+};
+
+/* For a command that has no state but its own words. */
+extern const struct task_type task_stateless;
+
+struct task {
+    struct core *core;
+    struct command *command; /* a copy, which the handler may change */
+
+    /* The handler sets these. */
+    struct listing item;          /* that it works on; zeros: none yet */
+    const struct listing *source; /* a second item under TASK_ITEM, or NULL */
+    struct glimpse *glimpse;      /* its running fetch, or NULL */
+    const char *note;             /* a constant: what goes on after a stop */
+
+    /* The handler may read these, and a worker `is_stopped`. */
+    unsigned needs;
+    atomic_bool is_stopped;
+    enum task_need lost; /* a cancel counts as TASK_FRONT */
+    struct err verdict;  /* the answer to the stop */
+    struct timer *timer; /* NULL until it is first set */
+    bool is_committed, is_answered;
+
+    /* Private. */
+    const struct task_type *type;
+    LIST_ENTRY(task) link;
+    task_fn *on_worked, *on_timer;
+    bool is_writing, is_recallable;
+};
+
+/* ---- For handlers -------------------------------------------------------- */
+
+/* Returns the new struct, whose other members are zero. */
+void *task_new(struct core *c, const struct command *command,
+               const struct task_type *type);
+
+/* Answer, and free the task. The content of `rows` is taken. Both `text` and
+ * `rows` may be parts of the task. */
+void task_end(struct task *t, int code, const char *text);
+void task_end_rows(struct task *t, struct rows *rows);
+void task_end_with(struct task *t, int code, const char *text,
+                   struct rows *rows);
+
+/* Free the task, because somebody else answers its command. */
+void task_free(struct task *t);
+
+/* Go on after a callback. If the task was stopped, or `code` is an error, this
+ * ends the task and returns false. */
+bool task_resume(struct task *t, int code, const char *text);
+
+/* The next four calls may free the task, so each is the last of its step. */
+
+/* Run `work` on a worker, and then `done` unless the task was stopped. Work
+ * that changes the user's files needs task_write(). */
+void task_read(struct task *t, enum disk_class class, task_fn *work,
+               task_fn *done);
+void task_write(struct task *t, enum disk_class class, task_fn *work,
+                task_fn *done);
+
+/* Run `next` after `ms` milliseconds. A second call replaces the first. */
+void task_sleep(struct task *t, int64_t ms, task_fn *next);
+
+/* The task waits for a callback that its `clear` takes back, so a stop need not
+ * wait for it. Without this call a stopped task would go on fetching. */
+void task_await(struct task *t);
+
+/* Run `alarm` after `ms` milliseconds, while the task waits for a callback. */
+void task_set_alarm(struct task *t, int64_t ms, task_fn *alarm);
+
+/* From here on the task runs to its end, unless the engine ends first. A cancel
+ * is answered at once with `note`, or without one by the task's result. The
+ * worker of task_write() calls this when it has made its change. */
+void task_commit(struct task *t, const char *note);
+
+/* The task of this type (NULL: any) after `t`, or with NULL the first. */
+void *tasks_next(const struct core *c, const struct task_type *type,
+                 const struct task *t);
+
+/* ---- For those who take a command over ------------------------------------
+ * These ignore a request that has been answered. */
+
+/* From now on a cancel calls `cancel`, which sees to a prompt answer. An owner
+ * that passes the command on calls task_disown(). */
+void task_own(struct core *c, uint64_t request, void (*cancel)(void *owner),
+              void *owner);
+void task_disown(struct core *c, uint64_t request, const void *owner);
+bool task_is_canceled(const struct core *c, uint64_t request);
+
+/* The owner, if it owns the command with this function; else NULL. */
+void *task_owner(const struct core *c, uint64_t request,
+                 void (*cancel)(void *owner));
+
+/* Answer "canceled" now, and drop the answer that the work gives later. */
+void task_abandon(struct core *c, uint64_t request, const char *note);
+
+/* Words for the answer, if that is a success and has none. */
+void task_set_text(struct core *c, uint64_t request, const char *text);
+const char *task_text(const struct core *c, uint64_t request);
+
+/* ---- For the engine ------------------------------------------------------ */
+
+void tasks_open(struct core *c);
+void tasks_close(struct core *c); /* after everything that calls back */
+
+/* A command has arrived. `needs` has bits of enum task_need. */
+void tasks_admit(struct core *c, uint64_t request, unsigned needs);
+
+/* Returns false if the command has been answered already. */
+bool tasks_cancel(struct core *c, uint64_t request);
+
+/* Something that is gone. */
+struct task_scope {
+    enum task_need need;
+    uint64_t request;           /* TASK_FRONT: any of that front end */
+    const char *group;          /* TASK_GROUP */
+    const struct listing *item; /* the later needs: any version of the item */
+};
+
+/* Stop every task that needs it. Returns false if there was none. */
+bool tasks_end(struct core *c, struct task_scope gone);
+
+/* A front end leaves with the command `request`. Stop what needs it, and answer
+ * `request` after those commands, so that the front end learns their fate. */
+void tasks_leave(struct core *c, uint64_t request);
+
+#endif /* P2P_ENGINE_TASK_H */

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: MIT */
+/* fetches: the tasks that get files from other members, seen from outside.
+ *
+ * `revert`, `get --version`, `take_additions`, the repair of an original and
+ * `look` fetch without a transfer, so nothing that happens to transfers reaches
+ * them. The engine calls these functions instead. They find the tasks by their
+ * members `item` and `glimpse` (task.h), and keep no state.
+ */
+#ifndef P2P_ENGINE_FETCHES_H
+#define P2P_ENGINE_FETCHES_H
+
+#include "engine/core/state/task.h"
+
+void fetches_set_membership(struct core *c, struct membership *m);
+
+/* The version `hash` is withdrawn. Call this before the catalog drops it. */
+void fetches_note_withdrawal(struct core *c, const char *group,
+                             const char *hash);
+
+/* A list of files has changed: stop what a newer version makes obsolete. */
+void fetches_check_versions(struct core *c);
+
+/* Stop the tasks of the item that a `remove` or `forget` names. Returns true if
+ * the item has no copy here, so that nothing else is left to do. */
+bool fetches_remove(struct core *c, const struct command *command);
+
+#endif /* P2P_ENGINE_FETCHES_H */
