@@ -10,6 +10,7 @@
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/text.h"
 
 struct timelimit timelimit_start(long seconds, int64_t now_ms)
 {
@@ -38,46 +39,55 @@ bool timelimit_advance(struct timelimit *t, int64_t now_ms)
     return true;
 }
 
-static char *sentence(const struct timelimit *t, enum command_kind kind,
-                      bool runs_on, bool is_paused)
+const char *timelimit_sequel(const struct event *reply, bool runs_on)
 {
-    unsigned long count = (unsigned long)t->seconds;
+    const char *work = rows_value(&reply->rows, "continues");
 
-    if (t->phase == TIMELIMIT_UNANSWERED) {
-        return mem_strdup(_("timed out; p2ptui does not answer, and may still "
-                            "carry the command out"));
+    if (work == NULL || (!runs_on && text_equal(work, "check"))) {
+        return NULL;
     }
-    if (kind == COMMAND_WAIT || is_paused ||
-        (!command_can_repeat(kind) && kind != COMMAND_IMPORT)) {
-        return mem_printf(ngettext("given up after %ld second",
-                                   "given up after %ld seconds", count),
-                          t->seconds);
+    if (!runs_on) {
+        return _("unfinished work continues at the next start");
     }
-    if (runs_on) {
-        return mem_strdup(
-            kind == COMMAND_VERIFY || kind == COMMAND_SERVE
-                ? _("timed out; the work continues in the running p2ptui")
-                : _("timed out; a download continues in the running p2ptui"));
+    return text_equal(work, "download")
+               ? _("a download continues in the running p2ptui")
+               : _("the work continues in the running p2ptui");
+}
+
+/* `more` may be NULL. */
+static void append(char **text, const char *more)
+{
+    char *before = *text;
+
+    if (more != NULL) {
+        *text = mem_printf("%s; %s", before, more);
+        free(before);
     }
-    return mem_printf(ngettext("given up after %ld second; unfinished work "
-                               "continues at the next start",
-                               "given up after %ld seconds; unfinished work "
-                               "continues at the next start",
-                               count),
-                      t->seconds);
 }
 
 void timelimit_explain(const struct timelimit *t, enum command_kind kind,
                        bool runs_on, struct event *reply)
 {
-    const char *reason = rows_value(&reply->rows, "reason");
-    const bool is_paused = rows_value(&reply->rows, "paused") != NULL;
-    char *text = sentence(t, kind, runs_on, is_paused), *said = reply->text;
+    const char *sequel = timelimit_sequel(reply, runs_on);
+    char *text;
 
-    reason = kind == COMMAND_WAIT || is_paused ? said : reason;
+    if (t->phase == TIMELIMIT_UNANSWERED) {
+        text = mem_strdup(_("timed out; p2ptui does not answer, and may still "
+                            "carry the command out"));
+    } else if (sequel != NULL && runs_on) {
+        text = mem_strdup(_("timed out"));
+    } else {
+        text = mem_printf(ngettext("given up after %ld second",
+                                   "given up after %ld seconds",
+                                   (unsigned long)t->seconds),
+                          t->seconds);
+    }
+    append(&text, sequel);
+    append(&text,
+           kind == COMMAND_WAIT || rows_value(&reply->rows, "paused") != NULL
+               ? reply->text
+               : rows_value(&reply->rows, "reason"));
+    free(reply->text);
+    reply->text = text;
     reply->code = P2P_ETIMEDOUT;
-    reply->text =
-        reason != NULL ? mem_printf("%s; %s", text, reason) : mem_strdup(text);
-    free(said);
-    free(text);
 }

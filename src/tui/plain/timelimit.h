@@ -40,4 +40,8 @@ bool timelimit_advance(struct timelimit *t, int64_t now_ms);
 void timelimit_explain(const struct timelimit *t, enum command_kind kind,
                        bool runs_on, struct event *reply);
 
+/* The words for what the engine, in its answer to a cancellation, says will go
+ * on; NULL if nothing does. */
+const char *timelimit_sequel(const struct event *reply, bool runs_on);
+
 #endif /* P2P_TUI_TIMELIMIT_H */

@@ -24,6 +24,7 @@ struct task_entry {
     void (*cancel)(void *owner); /* NULL: it has no owner */
     void *owner;
     char *text;
+    const char *sequel;
     uint64_t detach; /* a command to answer after this one, or 0 */
     bool is_canceled;
     bool is_done;      /* its answer waits for the profile's disk */
@@ -59,8 +60,16 @@ static bool is_same_front(uint64_t a, uint64_t b)
 
 /* ---- Answers ------------------------------------------------------------- */
 
-static void send_reply(struct core *c, struct event *e)
+static void send_reply(struct core *c, const struct task_entry *k,
+                       struct event *e)
 {
+    if (k != NULL && k->is_canceled && k->sequel != NULL &&
+        e->code == P2P_ECANCELED && rows_value(&e->rows, "paused") == NULL) {
+        if (e->rows.kind == ROWS_NONE) {
+            rows_init(&e->rows, ROWS_FIELDS);
+        }
+        core_add_field(&e->rows, "continues", "", k->sequel);
+    }
     log_trace("engine", "answer %llx", (unsigned long long)e->request);
     core_deliver(c, e);
 }
@@ -100,7 +109,7 @@ static void post_reply(struct core *c, struct event *e)
     if (k != NULL && k->is_abandoned) {
         event_free(e);
     } else {
-        send_reply(c, e);
+        send_reply(c, k, e);
     }
     if (k != NULL && k->detach != 0) {
         answer_detach(c, k->detach);
@@ -128,7 +137,7 @@ static void abandon(struct core *c, struct task_entry *k, int code,
         e->text = mem_strdup(text);
     }
     k->is_abandoned = true;
-    send_reply(c, e);
+    send_reply(c, k, e);
 }
 
 /* ---- Stopping ------------------------------------------------------------ */
@@ -207,9 +216,14 @@ bool tasks_cancel(struct core *c, uint64_t request)
         return false;
     }
     if (k->task == NULL && k->cancel == NULL) {
-        abandon(c, k, P2P_ECANCELED, _("canceled"), NULL);
+        /* Nothing can stop its work. */
+        k->is_canceled = true;
+        abandon(c, k, P2P_ECANCELED, _("canceled"),
+                k->sequel == NULL ? _("the command may still be carried out")
+                                  : NULL);
+    } else {
+        interrupt(k, TASK_FRONT);
     }
-    interrupt(k, TASK_FRONT);
     return true;
 }
 
@@ -489,6 +503,15 @@ bool task_is_canceled(const struct core *c, uint64_t request)
     const struct task_entry *k = find(c, request);
 
     return k != NULL && k->is_canceled;
+}
+
+void task_set_sequel(struct core *c, uint64_t request, const char *work)
+{
+    struct task_entry *k = find(c, request);
+
+    if (k != NULL) {
+        k->sequel = work;
+    }
 }
 
 void task_set_text(struct core *c, uint64_t request, const char *text)

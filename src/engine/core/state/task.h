@@ -151,6 +151,11 @@ void *task_owner(const struct core *c, uint64_t request,
 /* Answer "canceled" now, and drop the answer that the work gives later. */
 void task_abandon(struct core *c, uint64_t request, const char *note);
 
+/* Name the work that goes on if the command is canceled: the constant
+ * "download", "serve" or "check". The answer has it as the field "continues".
+ */
+void task_set_sequel(struct core *c, uint64_t request, const char *work);
+
 /* Words for the answer, if that is a success and has none. */
 void task_set_text(struct core *c, uint64_t request, const char *text);
 const char *task_text(const struct core *c, uint64_t request);

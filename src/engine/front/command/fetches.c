@@ -3,6 +3,7 @@
 
 #include "engine/front/command/fetches.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "engine/group/catalog/catalog.h"
@@ -12,6 +13,10 @@
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/glimpse.h"
 #include "engine/sync/transfer/transfer_row.h"
+#include "msgq/status.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/spelling.h"
 #include "util/text.h"
 
 /* The next task that fetches. A screen's previews do not count. */
@@ -45,6 +50,96 @@ static struct task *find_fetch(struct core *c, const struct command *command)
     }
     return t;
 }
+
+/* ---- Showing them -------------------------------------------------------- */
+
+/* A sentence without figures, since `status` stores each change; free(). */
+static char *describe(const struct task *t)
+{
+    static const char *const words[COMMAND_KIND_COUNT] = {
+        [COMMAND_REVERT] = "revert",
+        [COMMAND_DOWNLOAD_FILE] = "get --version",
+        [COMMAND_TAKE_ADDED] = "take_additions",
+        [COMMAND_VERIFY] = "verify --repair",
+        [COMMAND_LOOK] = "look",
+    };
+    const char *word = words[t->command->kind];
+    char *name = spelling_shown(t->item.name);
+    char *text = mem_printf(
+        glimpse_measure(t->glimpse).peers > 0
+            ? _("'%s' is fetching files of %s")
+            : _("'%s' waits for a holder of %s"),
+        word != NULL ? word : command_kind_name(t->command->kind), name);
+
+    free(name);
+    return text;
+}
+
+void fetches_add_transfers(struct core *c, struct rows *rows)
+{
+    struct task *t = NULL;
+
+    while ((t = next_fetch(c, t)) != NULL) {
+        const struct event_progress p = glimpse_measure(t->glimpse);
+
+        *(struct row_transfer *)rows_add(rows) = (struct row_transfer){
+            .group = mem_strdup(t->command->group),
+            .name = mem_strdup(t->item.name),
+            .item_name = mem_strdup(t->item.name),
+            .path = mem_strdup(""),
+            .state = p.peers > 0 ? TRANSFER_LOADING : TRANSFER_WAITING,
+            .cause = mem_strdup("fetching"),
+            .reason = describe(t),
+            .size = p.total,
+            .have = p.done,
+            .rate_down = p.rate,
+            .eta = p.eta,
+            .peers = p.peers,
+            .is_main = true};
+        core_stir(c); /* no transfer keeps the tick going */
+    }
+}
+
+void fetches_add_status(struct core *c, struct rows *list)
+{
+    struct task *t = NULL;
+
+    while ((t = next_fetch(c, t)) != NULL) {
+        char *key = mem_join(command_kind_name(t->command->kind), t->item.name);
+        char *text = describe(t);
+
+        status_add(list,
+                   (struct status_entry){.kind = STATUS_FETCHING,
+                                         .key = key,
+                                         .group = t->command->group,
+                                         .name = t->item.name,
+                                         .message = mem_printf("%s.", text)});
+        free(text);
+        free(key);
+    }
+}
+
+bool fetches_answer_why(struct core *c, const struct command *command)
+{
+    const struct task *t = find_fetch(c, command);
+    const struct index_row *row =
+        t != NULL ? index_main(c->index, &t->item, INDEX_ANY_KIND) : NULL;
+    struct rows rows;
+    char *text;
+
+    if (t == NULL || (row != NULL && row->state == INDEX_INCOMPLETE)) {
+        return false; /* the question is about the download */
+    }
+    text = describe(t);
+    rows_init(&rows, ROWS_FIELDS);
+    core_add_field(&rows, "cause", _("Cause"), "fetching");
+    core_add_field(&rows, "reason", _("Why"), text);
+    core_reply_rows(c, command->request, &rows);
+    free(text);
+    return true;
+}
+
+/* ---- Events -------------------------------------------------------------- */
 
 void fetches_set_membership(struct core *c, struct membership *m)
 {

@@ -24,4 +24,11 @@ void fetches_check_versions(struct core *c);
  * the item has no copy here, so that nothing else is left to do. */
 bool fetches_remove(struct core *c, const struct command *command);
 
+/* Add a row for the Transfers view, or a note of `status`, for each fetch. */
+void fetches_add_transfers(struct core *c, struct rows *rows);
+void fetches_add_status(struct core *c, struct rows *list);
+
+/* Answer `why` if a task fetches for that item; else return false. */
+bool fetches_answer_why(struct core *c, const struct command *command);
+
 #endif /* P2P_ENGINE_FETCHES_H */

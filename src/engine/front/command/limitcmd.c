@@ -7,6 +7,7 @@
 
 #include "engine/core/state/core.h"
 #include "engine/core/state/limits.h"
+#include "engine/front/command/fetches.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/local/index/indexrow.h"
@@ -213,7 +214,8 @@ void limitcmd_queue(struct core *c, const struct command *command)
 
 void limitcmd_why(struct core *c, const struct command *command)
 {
-    struct transfer *t = find(c, command);
+    struct transfer *t =
+        fetches_answer_why(c, command) ? NULL : find(c, command);
 
     if (t != NULL) {
         transfer_answer_why(t, command->request);

@@ -10,6 +10,7 @@
 
 #include "engine/core/state/core.h"
 #include "engine/core/state/limits.h"
+#include "engine/front/command/fetches.h"
 #include "engine/front/command/grouplist.h"
 #include "engine/front/command/itemcmd.h"
 #include "engine/front/command/newscmd.h"
@@ -34,7 +35,7 @@
 #include "util/mem.h"
 #include "util/text.h"
 
-/* The key of the n-th share that is being hashed; no hash begins so. */
+/* The key of the n-th share or fetch under way; no hash begins so. */
 #define SHARE_KEY "share-"
 
 static struct index_row *watched(const struct core_front *f)
@@ -333,6 +334,7 @@ static void touch_moving(struct core_front *f)
     rows_close(&f->shares);
     rows_init(&f->shares, ROWS_TRANSFERS);
     sharecmd_fill_rows(f->core, &f->shares);
+    fetches_add_transfers(f->core, &f->shares);
     touch_shares(f);
 }
 

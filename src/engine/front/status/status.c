@@ -167,7 +167,9 @@ static void store(struct status *s)
                                                .message = mem_strdup("-")});
     e->rows.status->since = clock_wall();
     for (size_t i = 0; i < s->list.count; i++) {
-        rows_copy_row(ROWS_STATUS, rows_add(&e->rows), &s->list.status[i]);
+        if (s->list.status[i].kind != STATUS_FETCHING) { /* ends with the run */
+            rows_copy_row(ROWS_STATUS, rows_add(&e->rows), &s->list.status[i]);
+        }
     }
     f.text = status_encode(e);
     event_free(e);

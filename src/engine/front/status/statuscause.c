@@ -11,6 +11,7 @@
 #include "engine/core/session/trackertext.h"
 #include "engine/core/session/uplink.h"
 #include "engine/core/state/core.h"
+#include "engine/front/command/fetches.h"
 #include "engine/front/host/hostcmd.h"
 #include "engine/front/recovery/rescue.h"
 #include "engine/group/history/group.h"
@@ -362,6 +363,7 @@ void statuscause_add(struct core *c, struct rows *list)
     add_profile(c, list);
     add_trackers(c, list);
     add_ended_reverts(c, list);
+    fetches_add_status(c, list);
     while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
         add_group(c, g, list);
     }

@@ -201,30 +201,13 @@ static bool lacks_offered(const struct versionfetch *f)
     return i != BITFIELD_NONE;
 }
 
-static void tell_progress(const struct versionfetch *f, uint64_t rate)
+static void tell_progress(const struct task *t)
 {
-    const struct versionjob *j = f->job;
     struct event *e = event_new(EVENT_PROGRESS);
-    struct event_progress *p = &e->progress;
 
-    for (uint32_t i = 0; i < j->manifest->file_count; i++) {
-        const struct manifest_file *file = &j->manifest->files[i];
-
-        if (bitfield_test(j->past->needed, i)) {
-            p->total += file->size;
-            p->done += is_staged(f, i)
-                           ? file->size
-                           : (uint64_t)j->manifest->piece_length *
-                                 bitfield_count_range(
-                                     j->revert.staged, file->first_piece,
-                                     file->first_piece + file->piece_count - 1);
-        }
-    }
-    p->phase = TRANSFER_LOADING;
-    p->rate = rate;
-    p->eta = rate > 0 ? (int64_t)((p->total - p->done) / rate) : -1;
-    e->request = j->command->request;
-    core_post(f->core, e);
+    e->request = t->command->request;
+    e->progress = glimpse_measure(t->glimpse);
+    core_post(t->core, e);
 }
 
 static void take_progress(struct versionfetch *f)
@@ -236,6 +219,7 @@ static void take_progress(struct versionfetch *f)
 
     if (verified != NULL) {
         choice_add(f->job->revert.staged, verified);
+        tell_progress(&f->job->task);
     }
     if (stats.total_down != f->received ||
         stats.reason == SWARM_REASON_CHOKED) {
@@ -244,7 +228,6 @@ static void take_progress(struct versionfetch *f)
         f->poll_ms = f->poll_ms != INT64_MAX ? now + POLL_MS : INT64_MAX;
         f->has_told_absence = false;
     }
-    tell_progress(f, stats.rate_down);
 }
 
 static void on_staged(void *fetch, int code, const char *why,

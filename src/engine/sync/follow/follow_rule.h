@@ -52,7 +52,8 @@ struct follow_rule {
     uint64_t trash; /* of that, when it was counted */
     bool is_counted, is_walked, is_asking;
     bool has_dropped; /* some file has left the catalog; it has no `by` then */
-    bool is_listed;   /* the tracker has answered */
+    bool has_lost_item; /* its one item was withdrawn before it arrived */
+    bool is_listed;     /* the tracker has answered */
     bool has_wanted, is_fresh; /* a volunteer orders only right after a list */
     uint32_t entries;          /* of the roster, when the list was asked for */
     int64_t listed_ms, ask_pause_ms, moved_ms;

@@ -388,6 +388,9 @@ static void examine(struct follow_item *i, bool has_turn)
 
     if (f != NULL) {
         l = catalog_listing(f);
+        i->rule->has_lost_item = false;
+    } else if (i->rule->name != NULL && i->state != FOLLOW_DONE) {
+        i->rule->has_lost_item = true;
     }
     if (f == NULL || yields(i->rule, &l)) {
         follow_rule_drop_item(i);

@@ -317,9 +317,22 @@ static void end_rule(struct follow_rule *r, int code, const char *text)
     timer_start(all->soon, 0);
 }
 
+/* The downloads that have begun go on without the rule. */
 static void cancel(void *rule)
 {
-    end_rule(rule, P2P_ECANCELED, _("canceled"));
+    struct follow_rule *r = rule;
+    const struct follow_item *i;
+    size_t cursor = 0;
+
+    while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
+        const struct index_row *row = index_get(r->all->core->index, i->hash);
+
+        if (i->state == FOLLOW_COMING && row != NULL && row->order == NULL &&
+            !row->is_paused) {
+            task_set_sequel(r->all->core, r->once, "download");
+        }
+    }
+    end_rule(r, P2P_ECANCELED, _("canceled"));
 }
 
 /* A `wait` elsewhere learns of a new copy from the tracker. */
@@ -353,6 +366,10 @@ static void end_once(struct follow_rule *r)
     struct event *e;
     char *reason;
 
+    if (r->has_lost_item) {
+        end_rule(r, P2P_ECANCELED, _("it was withdrawn from its group"));
+        return;
+    }
     if (count == 0) {
         task_disown(r->all->core, r->once, r);
         look(r->all->core, r,

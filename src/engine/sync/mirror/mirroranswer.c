@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "engine/core/state/core.h"
+#include "engine/core/state/task.h"
 #include "engine/sync/mirror/dirscan.h"
 #include "msgq/rows.h"
 #include "util/err.h"
@@ -133,5 +134,6 @@ void mirroranswer_wait(struct mirroranswer *a, uint64_t request)
     struct mirroranswer_wait *w = mem_calloc(1, sizeof *w);
 
     w->request = request;
+    task_set_sequel(a->core, request, "serve");
     STAILQ_INSERT_TAIL(&a->waits, w, link);
 }

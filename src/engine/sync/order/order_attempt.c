@@ -189,6 +189,7 @@ static void cancel(void *order)
     e->text = mem_strdup(_("canceled"));
     o->request = 0;
     if (is_kept) {
+        task_set_sequel(c, e->request, "download");
         free(e->text);
         e->text = mem_printf("%s; %s", _("canceled"), why);
         rows_init(&e->rows, ROWS_FIELDS);

@@ -198,6 +198,29 @@ const struct bitfield *glimpse_progress(const struct glimpse *g,
     return content_verified(g->content);
 }
 
+struct event_progress glimpse_measure(const struct glimpse *g)
+{
+    struct event_progress p = {.phase = TRANSFER_LOADING, .eta = -1};
+    struct swarm_stats stats;
+    const struct bitfield *verified = glimpse_progress(g, &stats);
+    const struct storage *s;
+    uint32_t wanted;
+
+    if (verified == NULL) {
+        return p;
+    }
+    s = content_storage(g->content);
+    wanted = g->m->piece_count - bitfield_count(s->skipped);
+    p.total = p.done = s->wanted_bytes;
+    if (bitfield_count(verified) < wanted) {
+        p.done = p.total / wanted * bitfield_count(verified);
+    }
+    p.peers = stats.peers;
+    p.rate = stats.rate_down;
+    p.eta = p.rate > 0 ? (int64_t)((p.total - p.done) / p.rate) : -1;
+    return p;
+}
+
 void glimpse_set_holders(struct glimpse *g, const struct endpoint *holders,
                          size_t count)
 {
@@ -319,6 +342,8 @@ static struct glimpse *glimpse_new(struct core *c, const char *group,
 static struct glimpse *begin(struct glimpse *g)
 {
     g->core->asks++;
+    core_stir(g->core);
+    core_touch_status(g->core);
     disk_submit(g->core->port, &(struct disk_job){.work = make_work,
                                                   .done = make_done,
                                                   .drop = glimpse_free,

@@ -18,6 +18,7 @@ struct bitfield;
 struct content;
 struct core;
 struct endpoint;
+struct event_progress;
 struct glimpse;
 struct manifest;
 struct membership;
@@ -55,6 +56,9 @@ struct glimpse *glimpse_start_into(struct core *c, const char *group,
 /* Its verified pieces; NULL until it loads. */
 const struct bitfield *glimpse_progress(const struct glimpse *g,
                                         struct swarm_stats *stats);
+
+/* How far it is; zeros until it loads. */
+struct event_progress glimpse_measure(const struct glimpse *g);
 
 /* Right after the start: with any of these, GLIMPSE_HOLDERS at most, no tracker
  * is asked. Later they are called at once. */

@@ -358,6 +358,11 @@ static void cancel_wait(void *waiting)
     struct transfer *t = w->transfer;
     char *text = transfer_stopped_text(t);
 
+    if (!t->row->is_paused && (!t->record->complete || w->ask.order != NULL)) {
+        task_set_sequel(t->core, w->request, "download");
+    } else if (transfer_is_checking(t)) {
+        task_set_sequel(t->core, w->request, "check");
+    }
     transfer_waiter_refuse(w, P2P_ECANCELED, text);
     free(text);
     transfer_touch(t);
