@@ -285,7 +285,6 @@ static void start_stop(struct engine *e, uint64_t request)
     status_stop(&e->core);
     e->core.is_stopping = true;
     e->quit_request = request;
-    weblinkcmd_resume(&e->core);
     weblinks_stop(&e->core);
     follows_stop(&e->core);
     orders_stop(&e->core);
@@ -301,7 +300,6 @@ static void start_stop(struct engine *e, uint64_t request)
     }
     login_cancel_all(&e->core);
     trackercmd_stop(e->core.trackers);
-    hostcmd_cancel_all(e->core.host);
     sharecmd_stop(&e->core);
     transfer_shut_down_all(&e->core);
     tasks_end(&e->core, (struct task_scope){.need = TASK_ENGINE});

@@ -11,6 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/core/state/task.h"
 #include "engine/front/command/repair.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/store/item.h"
@@ -103,6 +104,13 @@ static void run_a_little(unsigned look)
 void itemlab_settle(void)
 {
     for (unsigned i = 0; disk_pending(lab.core.port) + lab.core.asks > 0; i++) {
+        run_a_little(i);
+    }
+}
+
+void itemlab_await_tasks(void)
+{
+    for (unsigned i = 0; tasks_next(&lab.core, NULL, NULL) != NULL; i++) {
         run_a_little(i);
     }
 }

@@ -15,6 +15,7 @@ int itemlab_tear_down(void **state);
 /* Run the loop until the workers are done; until the tracker is called. */
 void itemlab_settle(void);
 void itemlab_await_call(void);
+void itemlab_await_tasks(void); /* until no command waits */
 
 /* The next event of this kind, for event_free(); others are dropped. When there
  * is none: NULL, or with `waits` the loop runs until there is. */

@@ -150,7 +150,9 @@ static void itemcmd_list_and_clear_stopped(void **state)
     (void)state;
     itemlab_hold(club_listing(the_club.bob, "a", 1));
     run(itemcmd_show_downloads, 1, NULL);
-    run(itemcmd_list, 2, NULL);
+    itemcmd_list(&lab.core,
+                 &(struct command){.kind = COMMAND_LIST, .request = 2});
+    itemlab_await_tasks();
     corelab_assert_reply(&lab, 2, 0);
     assert_int_equal(lab.replies[1].rows.count, 1);
     assert_int_equal(lab.replies[2].rows.count, 0);

@@ -8,7 +8,6 @@
 
 #include "engine/core/session/passform.h"
 #include "engine/core/session/session.h"
-#include "engine/core/state/core.h"
 #include "engine/core/state/login.h"
 #include "engine/core/state/task.h"
 #include "engine/front/command/accountcmd.h"
@@ -20,19 +19,20 @@
 #include "util/twin.h"
 
 struct firstlogin {
-    struct core *core;
-    struct command *command;
+    struct task task;
     char pin[SESSION_PIN_SIZE];
     struct rows fields;
     int noted; /* by firstgroups_note_claim() */
 };
 
+static const struct task_type firstlogin_task = {.size =
+                                                     sizeof(struct firstlogin)};
+
 static void end(struct firstlogin *f, int code, const char *text)
 {
-    accountcmd_answer(f->core, f->command, code, text, &f->fields);
+    accountcmd_answer(f->task.core, f->task.command, code, text, &f->fields);
     rows_close(&f->fields);
-    command_free(f->command);
-    free(f);
+    task_free(&f->task);
 }
 
 static void on_groups(void *arg)
@@ -50,7 +50,8 @@ static void on_entered(void *arg, int code, const char *text,
     if (code != 0) {
         end(f, code, text);
     } else {
-        firstgroups_run(f->core, f->pin, on_groups, f);
+        task_commit(&f->task, _("the command may still be carried out"));
+        firstgroups_run(f->task.core, f->pin, on_groups, f);
     }
 }
 
@@ -60,13 +61,13 @@ static void on_claimed(void *arg, int code, const char *text,
     struct firstlogin *f = arg;
 
     if (code == 0) {
-        core_warn(f->core, f->command->request, "weak_password", NULL,
+        core_warn(f->task.core, f->task.command->request, "weak_password", NULL,
                   _("Your account is upgraded. The tracker has seen this "
                     "password; choose a new one with 'passwd'."));
     } else if (f->noted > 0 && (code == P2P_EAUTH || code == P2P_EBUSY) &&
-               !firstgroups_has_had_account(f->core)) {
+               !firstgroups_has_had_account(f->task.core)) {
         /* After other failures the tracker may have made the account. */
-        firstgroups_drop_claim(f->core);
+        firstgroups_drop_claim(f->task.core);
     }
     on_entered(f, code, text, fields);
 }
@@ -77,36 +78,38 @@ static void on_probed(void *arg, int code, const char *text, json_t *result)
     struct err e = {0};
 
     (void)result;
+    if (!task_resume(&f->task, 0, NULL)) {
+        return;
+    }
     if (code == P2P_ENOENT || code == P2P_ENOTSUP) {
-        login_enter(f->core, f->command, on_entered, f);
+        login_enter(f->task.core, f->task.command, on_entered, f);
     } else if (code != 0) {
         end(f, code, text);
-    } else if (task_is_canceled(f->core, f->command->request)) {
-        end(f, P2P_ECANCELED, NULL);
-    } else if ((f->noted = firstgroups_note_claim(f->core, f->pin, &e)) < 0) {
+    } else if ((f->noted = firstgroups_note_claim(f->task.core, f->pin, &e)) <
+               0) {
         end(f, e.code, e.text);
     } else {
-        login_claim(f->core, f->pin, f->command, on_claimed, f);
+        login_claim(f->task.core, f->pin, f->task.command, on_claimed, f);
     }
 }
 
 static bool may_claim(const struct firstlogin *f)
 {
-    char *dir = mem_printf("%s/" FIRSTPROFILE_DIR, f->core->state_dir);
+    char *dir = mem_printf("%s/" FIRSTPROFILE_DIR, f->task.core->state_dir);
     char *user = firstprofile_user(dir);
-    bool may = !firstgroups_has_had_account(f->core) &&
-               (user == NULL || twin_equal(user, f->command->user)) &&
+    bool may = !firstgroups_has_had_account(f->task.core) &&
+               (user == NULL || twin_equal(user, f->task.command->user)) &&
                firstprofile_has_tracker(dir, f->pin);
 
     free(user);
     free(dir);
-    return may || (f->command->number & COMMAND_UPGRADE) != 0;
+    return may || (f->task.command->number & COMMAND_UPGRADE) != 0;
 }
 
 static void on_reached(void *arg, int code, const char *text, json_t *result)
 {
     struct firstlogin *f = arg;
-    struct core *c = f->core;
+    struct core *c = f->task.core;
 
     (void)result;
     if (code != 0 || session_pin(c->session) == NULL) {
@@ -114,14 +117,15 @@ static void on_reached(void *arg, int code, const char *text, json_t *result)
         return;
     }
     snprintf(f->pin, sizeof f->pin, "%s", session_pin(c->session));
-    if (task_is_canceled(c, f->command->request)) {
-        end(f, P2P_ECANCELED, NULL);
-    } else if (may_claim(f) && !passform_has_words(f->command->secret)) {
+    if (!task_resume(&f->task, 0, NULL)) {
+        return;
+    }
+    if (may_claim(f) && !passform_has_words(f->task.command->secret)) {
         session_call_to(c->session, f->pin, "upgrade.claim",
-                        json_pack("{s:s}", "user", f->command->user), on_probed,
-                        f);
+                        json_pack("{s:s}", "user", f->task.command->user),
+                        on_probed, f);
     } else {
-        login_enter(c, f->command, on_entered, f);
+        login_enter(c, f->task.command, on_entered, f);
     }
 }
 
@@ -137,9 +141,7 @@ void firstlogin_run(struct core *c, const struct command *command)
         accountcmd_login(c, command);
         return;
     }
-    f = mem_calloc(1, sizeof *f);
-    f->core = c;
-    f->command = command_copy(command);
+    f = task_new(c, command, &firstlogin_task);
     session_call(c->session, "server.ping", NULL, on_reached, f);
 }
 

@@ -112,7 +112,6 @@ struct core {
     struct mirrors *mirrors;
     struct hostcmd *host;
     struct logout *logout;
-    LIST_HEAD(, revocation) revocations;
     struct lan *lan;            /* NULL while the engine stops */
     struct manifest *last_look; /* kept for a walk through its folders */
     struct past *past;
@@ -156,7 +155,7 @@ struct core {
     } seen;
     bool asks_router; /* to pass on our ports */
     bool is_stopping;
-    unsigned asks; /* commands that wait for numbers of the server */
+    unsigned asks; /* unfinished work that a stop waits for */
     /* Takes each answer (task.h). */
     void (*post_reply)(struct core *c, struct event *e);
     /* True: it took the answer, and posts it later (saves.h). May be NULL. */
@@ -275,7 +274,7 @@ void core_post_session(struct core *c);
 /* Set a flag of `c` that struct event_session has; a change is posted. */
 void core_set_session_flag(struct core *c, bool *flag, bool value);
 
-/* The server has answered one of `asks`. */
+/* One of `asks` has ended. */
 void core_ask_ended(struct core *c);
 
 /* Derive the status list soon. Notices, answers and sessions do that too. */

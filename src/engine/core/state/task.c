@@ -485,19 +485,6 @@ void task_disown(struct core *c, uint64_t request, const void *owner)
     }
 }
 
-void *task_owner(const struct core *c, uint64_t request,
-                 void (*cancel)(void *owner))
-{
-    const struct task_entry *k = find(c, request);
-
-    return k != NULL && !k->is_done && k->cancel == cancel ? k->owner : NULL;
-}
-
-void task_abandon(struct core *c, uint64_t request, const char *note)
-{
-    abandon(c, find(c, request), P2P_ECANCELED, _("canceled"), note);
-}
-
 bool task_is_canceled(const struct core *c, uint64_t request)
 {
     const struct task_entry *k = find(c, request);

@@ -144,13 +144,6 @@ void task_own(struct core *c, uint64_t request, void (*cancel)(void *owner),
 void task_disown(struct core *c, uint64_t request, const void *owner);
 bool task_is_canceled(const struct core *c, uint64_t request);
 
-/* The owner, if it owns the command with this function; else NULL. */
-void *task_owner(const struct core *c, uint64_t request,
-                 void (*cancel)(void *owner));
-
-/* Answer "canceled" now, and drop the answer that the work gives later. */
-void task_abandon(struct core *c, uint64_t request, const char *note);
-
 /* Name the work that goes on if the command is canceled: the constant
  * "download", "serve" or "check". The answer has it as the field "continues".
  */

@@ -6,14 +6,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/core/state/core.h"
 #include "engine/core/state/task.h"
 #include "engine/front/changes/additionscmd.h"
 #include "engine/front/copies/copywait.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
-#include "engine/local/disk/disk.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
@@ -163,12 +161,9 @@ void backlog_mark_changes(struct core *c, const struct index_row *row,
 /* ---- wait ---------------------------------------------------------------- */
 
 struct flush {
-    struct core *core;
-    struct command *command;
+    struct task task;
     int64_t since_ms;
-    struct timer *timer; /* NULL while a worker compares */
     bool has_told_absence;
-    atomic_bool is_canceled;
     struct leftout left_out; /* absolute paths */
     struct map *named;       /* a set of the same */
 
@@ -180,18 +175,30 @@ struct flush {
     enum leftout_cause cause; /* of a difference that is not named yet */
 };
 
-static void flush_free(void *flush)
+static void flush_clear(void *flush)
 {
     struct flush *f = flush;
 
     leftout_close(&f->left_out);
     map_free(f->named, NULL);
-    command_free(f->command);
     free(f->place);
     free(f->top);
     free(f->downloads);
-    free(f);
 }
+
+static bool on_stop(void *task)
+{
+    struct err *e = &((struct task *)task)->verdict;
+
+    if (e->code == P2P_ECANCELED) {
+        (void)err_set(e, e->code,
+                      _("the latest changes may not be published yet"));
+    }
+    return false;
+}
+
+static const struct task_type flush_task = {
+    .size = sizeof(struct flush), .clear = flush_clear, .on_stop = on_stop};
 
 /* Unless it, or a directory above it, is named already. */
 static void name_path(struct flush *f, const char *top, const char *path,
@@ -226,7 +233,7 @@ static void compare_work(void *flush)
     struct carry *item = carry_load(f->db, f->row, NULL);
     struct leftout skipped = {0};
     struct rows rows;
-    struct survey_job s = {.cancel = &f->is_canceled,
+    struct survey_job s = {.cancel = &f->task.is_stopped,
                            .downloads = f->downloads,
                            .rows = &rows,
                            .left_out = &skipped};
@@ -251,39 +258,33 @@ static void compare_done(void *flush)
 {
     struct flush *f = flush;
 
-    if (!atomic_load(&f->is_canceled)) {
-        core_warn_left_out(f->core, f->command->request, f->command->group,
-                           &f->left_out);
-        copywait_run(f->core, f->command, is_ahead);
-    }
-    flush_free(f);
+    core_warn_left_out(f->task.core, f->task.command->request,
+                       f->task.command->group, &f->left_out);
+    copywait_run(f->task.core, f->task.command, is_ahead);
+    task_free(&f->task);
 }
 
 static void start_comparing(struct flush *f, const struct index_row *row)
 {
     struct backlog_state b;
-    bool is_watched = get_backlog(f->core, row, &b);
+    bool is_watched = get_backlog(f->task.core, row, &b);
 
     f->row = row->key;
     f->place = mem_join(row->directory, row->file_name);
     f->top = mem_strdup(row->is_directory ? f->place : row->directory);
-    f->downloads = sharing_list_downloads(f->core, row->group);
+    f->downloads = sharing_list_downloads(f->task.core, row->group);
     f->cause = !is_watched                         ? LEFTOUT_UNWATCHED
                : b.cause != NULL || row->is_paused ? LEFTOUT_STOPPED
                                                    : LEFTOUT_BUSY;
     name_all(f, f->top, &b.left_out, LEFTOUT_CAUSES);
-    disk_submit(f->core->port, &(struct disk_job){.work = compare_work,
-                                                  .done = compare_done,
-                                                  .drop = flush_free,
-                                                  .arg = f,
-                                                  .class = DISK_BULK});
+    task_read(&f->task, DISK_BULK, compare_work, compare_done);
 }
 
 /* A name that is not here may be that of a new file in any served directory. */
 static bool is_meant(const struct flush *f, const struct mirror *s,
                      const struct index_row *row)
 {
-    return strcmp(mirror_group(s), f->command->group) == 0 &&
+    return strcmp(mirror_group(s), f->task.command->group) == 0 &&
            (row == NULL ||
             (row->is_origin &&
              mounts_is_below(row->directory, mirror_directory(s))));
@@ -302,14 +303,15 @@ static void warn_behind(const struct flush *f, const struct index_row *row,
 
     indexrow_listing(row, &own);
     if (newer != NULL) {
-        f->core->orders->note_file(f->core, row->group, newer, &shown);
+        f->task.core->orders->note_file(f->task.core, row->group, newer,
+                                        &shown);
     }
     if (shown.reason == NULL) {
         shown.reason = original_describe_behind(
             newer != NULL ? newer->hash : own.hash, NULL);
     }
-    core_warn(f->core, f->command->request, "behind", row->group, "%s: %s",
-              row->name, shown.reason);
+    core_warn(f->task.core, f->task.command->request, "behind", row->group,
+              "%s: %s", row->name, shown.reason);
     free(shown.cause);
     free(shown.reason);
 }
@@ -317,11 +319,11 @@ static void warn_behind(const struct flush *f, const struct index_row *row,
 /* What a served directory leaves out on purpose is no matter of one file. */
 static void name_rest(struct flush *f, const struct index_row *row)
 {
-    const struct mirrors *v = f->core->mirrors;
-    const struct catalog_file *newer = original_newer(f->core, row);
-    const char *stopped = watches_get_stop(v->watches, f->command->group,
-                                           listing_name_in(f->command->name),
-                                           &(struct backlog_state){0});
+    const struct mirrors *v = f->task.core->mirrors;
+    const struct catalog_file *newer = original_newer(f->task.core, row);
+    const char *stopped = watches_get_stop(
+        v->watches, f->task.command->group,
+        listing_name_in(f->task.command->name), &(struct backlog_state){0});
 
     for (size_t i = 0; i < v->count; i++) {
         struct backlog_state b = {0};
@@ -334,7 +336,7 @@ static void name_rest(struct flush *f, const struct index_row *row)
         }
         name_all(f, mirror_directory(v->all[i]), &b.left_out, LEFTOUT_DOWNLOAD);
     }
-    if (row != NULL && (newer != NULL || is_updating(f->core, row))) {
+    if (row != NULL && (newer != NULL || is_updating(f->task.core, row))) {
         warn_behind(f, row, newer);
         name_path(f, row->directory, row->file_name, LEFTOUT_STOPPED);
     } else if (row != NULL && row->is_original && !row->is_origin &&
@@ -350,15 +352,15 @@ static void name_rest(struct flush *f, const struct index_row *row)
 
 static bool flush_all(const struct flush *f, const struct index_row *row)
 {
-    const struct mirrors *v = f->core->mirrors;
-    const struct catalog_file *newer = original_newer(f->core, row);
+    const struct mirrors *v = f->task.core->mirrors;
+    const struct catalog_file *newer = original_newer(f->task.core, row);
     bool is_done;
 
     if (newer != NULL) {
-        return !follows_has_item(f->core,
+        return !follows_has_item(f->task.core,
                                  (struct listing[]){catalog_listing(newer)});
     }
-    if (is_updating(f->core, row)) {
+    if (is_updating(f->task.core, row)) {
         return row->is_paused ||
                (row->transfer != NULL &&
                 transfer_state(row->transfer) == TRANSFER_FAILED);
@@ -376,27 +378,26 @@ static bool flush_all(const struct flush *f, const struct index_row *row)
 static const struct index_row *find_row(const struct flush *f)
 {
     const struct index_row *own,
-        *row = transfer_row_named(f->core, f->command->group, f->command->name);
+        *row = transfer_row_named(f->task.core, f->task.command->group,
+                                  f->task.command->name);
     struct listing l;
 
     if (row == NULL || row->is_original) {
         return row;
     }
     indexrow_listing(row, &l);
-    own = original_of(f->core, &l);
+    own = original_of(f->task.core, &l);
     return own != NULL ? own : row;
 }
 
 static void on_round(void *flush)
 {
     struct flush *f = flush;
-    struct core *c = f->core;
-    const char *group = f->command->group;
+    struct core *c = f->task.core;
+    const char *group = f->task.command->group;
     const struct index_row *row = find_row(f);
 
     if (group_find(c, group) == NULL || flush_all(f, row)) {
-        timer_free(f->timer);
-        f->timer = NULL;
         name_rest(f, row);
         return;
     }
@@ -407,20 +408,7 @@ static void on_round(void *flush)
                     _("Waiting for the tracker to publish the changes: %s"),
                     route_absence(c, group));
     }
-    timer_start(f->timer, ROUND_MS);
-}
-
-static void cancel(void *flush)
-{
-    struct flush *f = flush;
-
-    core_reply(f->core, f->command->request, P2P_ECANCELED,
-               _("the latest changes may not be published yet"));
-    atomic_store(&f->is_canceled, true);
-    if (f->timer != NULL) {
-        timer_free(f->timer);
-        flush_free(f);
-    }
+    task_sleep(&f->task, ROUND_MS, on_round);
 }
 
 void backlog_wait(struct core *c, const struct command *command)
@@ -435,13 +423,9 @@ void backlog_wait(struct core *c, const struct command *command)
     if (core_refuse_without_tracker(c, command->request)) {
         return;
     }
-    f = mem_calloc(1, sizeof *f);
-    f->core = c;
-    f->command = command_copy(command);
+    f = task_new(c, command, &flush_task);
     f->since_ms = loop_now_ms(c->loop);
-    f->timer = timer_new(c->loop, on_round, f);
     f->named = map_new();
     f->db = profile_db(c->profile);
-    task_own(c, command->request, cancel, f);
     on_round(f);
 }

@@ -7,7 +7,6 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "engine/core/state/core.h"
 #include "engine/core/state/task.h"
 #include "engine/front/changes/backlog.h"
 #include "engine/front/command/itemcmd.h"
@@ -48,42 +47,37 @@ enum {
 /* ---- The command --------------------------------------------------------- */
 
 struct changes_query {
-    struct core *core;
+    struct task task;
     struct profiledb *db;
-    struct command *command;
     struct index_key row;
     char *downloads;
     struct manifest *newest; /* NULL: that is the one here */
-    atomic_bool is_canceled;
     struct rows rows;
     struct err err;
 };
 
-static void question_free(void *question)
+static void question_clear(void *question)
 {
     struct changes_query *q = question;
 
     manifest_free(q->newest);
     free(q->downloads);
-    command_free(q->command);
     rows_close(&q->rows);
-    free(q);
 }
+
+static const struct task_type changes_task = {
+    .size = sizeof(struct changes_query), .clear = question_clear};
 
 static void answer(void *question)
 {
     struct changes_query *q = question;
 
-    if (atomic_load(&q->is_canceled)) {
-        core_reply(q->core, q->command->request, P2P_ECANCELED, _("canceled"));
-    } else if (q->err.code != 0) {
-        core_reply(q->core, q->command->request, q->err.code, q->err.text);
-    } else {
-        backlog_mark_changes(q->core, index_get(q->core->index, q->row.hash),
-                             q->command->request, &q->rows);
-        core_reply_rows(q->core, q->command->request, &q->rows);
+    if (task_resume(&q->task, q->err.code, q->err.text)) {
+        backlog_mark_changes(q->task.core,
+                             index_get(q->task.core->index, q->row.hash),
+                             q->task.command->request, &q->rows);
+        task_end_rows(&q->task, &q->rows);
     }
-    question_free(q);
 }
 
 void changes_add_difference(struct rows *rows, enum change_source source,
@@ -129,13 +123,14 @@ static void question_work(void *question)
 {
     struct changes_query *q = question;
     struct carry *item = carry_load(q->db, q->row, NULL);
-    struct survey_job s = {
-        .cancel = &q->is_canceled, .downloads = q->downloads, .rows = &q->rows};
+    struct survey_job s = {.cancel = &q->task.is_stopped,
+                           .downloads = q->downloads,
+                           .rows = &q->rows};
 
     if (item == NULL) {
         (void)err_set(&q->err, P2P_ENOENT,
                       _("no complete version of %s is on this computer"),
-                      q->command->name);
+                      q->task.command->name);
     } else if (survey_run(&s, item, &q->err) == 0 && q->newest != NULL) {
         changes_add_difference(&q->rows, CHANGE_IN_NEWEST,
                                item->record->manifest, q->newest);
@@ -143,30 +138,14 @@ static void question_work(void *question)
     carry_free(item);
 }
 
-static void cancel(void *question)
-{
-    struct changes_query *q = question;
-
-    atomic_store(&q->is_canceled, true);
-}
-
 static void on_newest(void *arg, int code, const char *text, struct manifest *m)
 {
     struct changes_query *q = arg;
 
     q->newest = m;
-    if (code != 0 || q->core->is_stopping) {
-        (void)err_set(&q->err, code != 0 ? code : P2P_ECANCELED, "%s",
-                      text != NULL ? text : _("canceled"));
-        answer(q);
-        return;
+    if (task_resume(&q->task, code, text)) {
+        task_read(&q->task, DISK_BULK, question_work, answer);
     }
-    task_own(q->core, q->command->request, cancel, q);
-    disk_submit(q->core->port, &(struct disk_job){.work = question_work,
-                                                  .done = answer,
-                                                  .drop = question_free,
-                                                  .arg = q,
-                                                  .class = DISK_BULK});
 }
 
 static void on_listed(void *arg, int code, const char *text,
@@ -174,37 +153,37 @@ static void on_listed(void *arg, int code, const char *text,
 {
     struct changes_query *q = arg;
     const struct catalog_file *f =
-        k != NULL ? catalog_choose(k, q->command->name, &(struct err){0})
+        k != NULL ? catalog_choose(k, q->task.command->name, &(struct err){0})
                   : NULL;
     struct index_row *row =
         f != NULL
-            ? index_main(q->core->index, (struct listing[]){catalog_listing(f)},
-                         INDEX_ANY_KIND)
+            ? index_main(q->task.core->index,
+                         (struct listing[]){catalog_listing(f)}, INDEX_ANY_KIND)
             : NULL;
 
-    if (code == P2P_ECANCELED) {
-        on_newest(q, code, text, NULL);
+    if (!task_resume(&q->task, code == P2P_ECANCELED ? code : 0, text)) {
         return;
     }
     if (row != NULL && row->state == INDEX_INCOMPLETE) {
-        row = index_main(q->core->index, (struct listing[]){catalog_listing(f)},
-                         INDEX_ORIGINAL);
+        row =
+            index_main(q->task.core->index,
+                       (struct listing[]){catalog_listing(f)}, INDEX_ORIGINAL);
         row = row != NULL && row->state != INDEX_INCOMPLETE ? row : NULL;
     }
     if (row == NULL) {
         f = NULL;
-        if (transfer_row_choose(q->core, q->command->group, q->command->name,
-                                &row, &q->err) < 0) {
+        if (transfer_row_choose(q->task.core, q->task.command->group,
+                                q->task.command->name, &row, &q->err) < 0) {
             answer(q);
             return;
         }
     }
     q->row = row->key;
     if (row->is_original) {
-        q->downloads = sharing_list_downloads(q->core, row->group);
+        q->downloads = sharing_list_downloads(q->task.core, row->group);
     }
     if (f != NULL && f->serial > row->serial) {
-        inquiry_start(q->core, (struct listing[]){catalog_listing(f)},
+        inquiry_start(q->task.core, (struct listing[]){catalog_listing(f)},
                       on_newest, q);
     } else {
         on_newest(q, 0, NULL, NULL);
@@ -220,10 +199,8 @@ void changes_command(struct core *c, const struct command *command)
                    _("name a group and a file"));
         return;
     }
-    q = mem_calloc(1, sizeof *q);
-    q->core = c;
+    q = task_new(c, command, &changes_task);
     q->db = profile_db(c->profile);
-    q->command = command_copy(command);
     rows_init(&q->rows, ROWS_CHANGES);
     if (c->session == NULL) {
         on_listed(q, P2P_ENOTRACKER, NULL, NULL);
@@ -248,8 +225,6 @@ struct count {
     LIST_ENTRY(count) link;
     struct changes *all; /* NULL: the engine ends */
     struct profiledb *db;
-    struct command *command; /* that waits for it, or NULL */
-    struct timer *patience;
     int64_t started_ms;
     atomic_bool is_canceled;
     char *downloads;
@@ -266,17 +241,15 @@ struct changes {
     LIST_HEAD(, count) counts;
 };
 
-static void release(void *count)
-{
-    struct count *n = count;
+/* A "list_files" that waits for the one count under way. */
+static const struct task_type list_task = {.size = sizeof(struct task)};
 
-    if (n->command != NULL) {
-        itemcmd_list_files(n->all->core, n->command);
-    }
-    command_free(n->command);
-    timer_free(n->patience);
-    n->command = NULL;
-    n->patience = NULL;
+static void list_files(void *task)
+{
+    struct task *t = task;
+
+    itemcmd_list_files(t->core, t->command);
+    task_free(t);
 }
 
 static void count_free(void *count)
@@ -371,6 +344,7 @@ static void count_done(void *count)
 
     if (n->all != NULL) {
         struct core *c = n->all->core;
+        struct task *waiting = tasks_next(c, &list_task, NULL);
         int64_t now = loop_now_ms(c->loop);
 
         for (size_t i = 0; i < n->size; i++) {
@@ -384,7 +358,9 @@ static void count_done(void *count)
             n->all->copies_ms = n->all->next_ms;
         }
         LIST_REMOVE(n, link);
-        release(n);
+        if (waiting != NULL) {
+            list_files(waiting);
+        }
     }
     count_free(n);
 }
@@ -502,9 +478,7 @@ void changes_list_files(struct core *c, const struct command *command)
         itemcmd_list_files(all->core, command);
         return;
     }
-    n->command = command_copy(command);
-    n->patience = timer_new(all->core->loop, release, n);
-    timer_start(n->patience, PATIENCE_MS);
+    task_sleep(task_new(c, command, &list_task), PATIENCE_MS, list_files);
 }
 
 void changes_open(struct core *c)
@@ -525,7 +499,6 @@ void changes_stop(struct core *c)
     timer_stop(all->timer);
     while ((n = LIST_FIRST(&all->counts)) != NULL) {
         LIST_REMOVE(n, link);
-        release(n);
         n->all = NULL;
         atomic_store(&n->is_canceled, true);
     }

@@ -9,12 +9,10 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "engine/core/state/core.h"
 #include "engine/core/state/task.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/local/disk/beneath.h"
-#include "engine/local/disk/disk.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
@@ -29,7 +27,6 @@
 #include "engine/sync/share/additions.h"
 #include "engine/sync/share/sharing_version.h"
 #include "engine/sync/transfer/transfer_pool.h"
-#include "net/loop.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/intl.h"
@@ -51,19 +48,17 @@ struct own_folder {
 };
 
 struct sharecheck {
-    struct core *core;
+    struct task task;
     struct profiledb *db;
-    struct command *command;
     struct own_folder *folders;
     size_t count;
     uint64_t id;      /* mounts_directory_id() */
     char *moved;      /* the item's true name; or NULL */
     const char *from; /* its old path */
-    struct timer *timer;
     unsigned tries;
 };
 
-static void check_free(void *check)
+static void check_clear(void *check)
 {
     struct sharecheck *k = check;
 
@@ -72,10 +67,10 @@ static void check_free(void *check)
     }
     free(k->folders);
     free(k->moved);
-    timer_free(k->timer);
-    command_free(k->command);
-    free(k);
 }
+
+static const struct task_type check_task = {.size = sizeof(struct sharecheck),
+                                            .clear = check_clear};
 
 /* Names and sizes survive a move to another disk. */
 static size_t percent_found(int dir, const struct manifest *m)
@@ -94,7 +89,8 @@ static size_t percent_found(int dir, const struct manifest *m)
 static void find_moved(void *check)
 {
     struct sharecheck *k = check;
-    const int dir = open(k->command->path, O_PATH | O_DIRECTORY | O_CLOEXEC);
+    const int dir =
+        open(k->task.command->path, O_PATH | O_DIRECTORY | O_CLOEXEC);
     size_t best = 50;
 
     for (size_t i = 0; dir >= 0 && i < k->count; i++) {
@@ -109,8 +105,8 @@ static void find_moved(void *check)
             const size_t percent = percent_found(dir, r->manifest);
 
             if (percent >= best &&
-                (k->command->as == NULL ||
-                 strcmp(k->command->as, r->manifest->true_name) == 0)) {
+                (k->task.command->as == NULL ||
+                 strcmp(k->task.command->as, r->manifest->true_name) == 0)) {
                 best = percent;
                 mem_set_string(&k->moved, r->manifest->true_name);
                 k->from = f->path;
@@ -120,7 +116,7 @@ static void find_moved(void *check)
         }
     }
     if (k->moved != NULL) {
-        (void)tree_resolve(&k->command->path, &(struct err){0});
+        (void)tree_resolve(&k->task.command->path, &(struct err){0});
     }
     fd_close(dir);
 }
@@ -154,27 +150,27 @@ static bool replaces(const struct command *command)
  * computer could not take while the folder was missing. */
 static bool continues(const struct sharecheck *k)
 {
-    return k->moved != NULL && replaces(k->command) &&
-           (k->command->as != NULL ||
-            text_equal(k->moved, strrchr(k->command->path, '/') + 1));
+    return k->moved != NULL && replaces(k->task.command) &&
+           (k->task.command->as != NULL ||
+            text_equal(k->moved, strrchr(k->task.command->path, '/') + 1));
 }
 
 static bool is_placed(const struct sharecheck *k)
 {
     return relocate_find_row(
-               &(struct relocate_setup){.core = k->core,
-                                        .group = k->command->group,
+               &(struct relocate_setup){.core = k->task.core,
+                                        .group = k->task.command->group,
                                         .name = k->moved,
-                                        .path = k->command->path}) != NULL;
+                                        .path = k->task.command->path}) != NULL;
 }
 
 static bool is_catching_up(const struct sharecheck *k)
 {
     const struct index_row *row = sharing_find_behind(
-        k->core, k->command->group, k->moved, k->command->path);
-    const struct catalog_file *f = original_newer(k->core, row);
+        k->task.core, k->task.command->group, k->moved, k->task.command->path);
+    const struct catalog_file *f = original_newer(k->task.core, row);
 
-    return f != NULL ? follows_has_item(k->core,
+    return f != NULL ? follows_has_item(k->task.core,
                                         (struct listing[]){catalog_listing(f)})
                      : row != NULL;
 }
@@ -182,15 +178,16 @@ static bool is_catching_up(const struct sharecheck *k)
 static void on_checked(void *check)
 {
     struct sharecheck *k = check;
-    const struct command *command = k->command;
-    struct core *c = k->core;
+    const struct command *command = k->task.command;
+    struct core *c = k->task.core;
     const struct relocate_setup from = {
         .core = c, .group = command->group, .name = k->moved, .path = k->from};
-    const bool is_canceled =
-        c->is_stopping || task_is_canceled(c, command->request);
     int rv = 0;
 
-    if (!is_canceled && continues(k) && relocate_find_row(&from) != NULL) {
+    if (!task_resume(&k->task, 0, NULL)) {
+        return;
+    }
+    if (continues(k) && relocate_find_row(&from) != NULL) {
         if (transfer_read_first(c, relocate_find_row(&from), on_checked, k)) {
             return;
         }
@@ -200,15 +197,11 @@ static void on_checked(void *check)
                          command->path);
         }
     }
-    if (is_canceled) {
-        core_reply(c, command->request, P2P_ECANCELED, _("canceled"));
-    } else if (k->tries++ < RENAME_TRIES &&
-               (continues(k) ? rv == P2P_EBUSY || is_catching_up(k)
-                             : watches_find_renamed(c->mirrors->watches,
-                                                    command->path, k->id))) {
-        k->timer =
-            k->timer != NULL ? k->timer : timer_new(c->loop, on_checked, k);
-        timer_start(k->timer, RENAME_MS);
+    if (k->tries++ < RENAME_TRIES &&
+        (continues(k) ? rv == P2P_EBUSY || is_catching_up(k)
+                      : watches_find_renamed(c->mirrors->watches, command->path,
+                                             k->id))) {
+        task_sleep(&k->task, RENAME_MS, on_checked);
         return;
     } else if (rv < 0) {
         char *text = mem_printf(_("it was moved during an update; put it back "
@@ -220,7 +213,7 @@ static void on_checked(void *check)
         free(text);
     } else if (continues(k)) {
         if (is_placed(k)) {
-            k->command->options &= ~(unsigned)COMMAND_OPTION_REPLACE;
+            k->task.command->options &= ~(unsigned)COMMAND_OPTION_REPLACE;
         }
         watches_share(c, command);
     } else if (k->moved == NULL || is_placed(k) ||
@@ -234,8 +227,7 @@ static void on_checked(void *check)
                            "and share with --as \"%s\" --replace"),
                          k->moved, k->moved));
     }
-    check_free(k);
-    core_ask_ended(c);
+    task_free(&k->task);
 }
 
 /* A downloaded folder at the path that has additions, or NULL. */
@@ -260,11 +252,12 @@ static const struct index_row *find_copy(struct core *c,
 /* False when it is the place of one of them. */
 static bool list_folders(struct sharecheck *k)
 {
-    struct core *c = k->core;
+    struct core *c = k->task.core;
     const struct index_row *row;
     size_t cursor = 0;
 
-    while ((row = index_next(c->index, k->command->group, &cursor)) != NULL) {
+    while ((row = index_next(c->index, k->task.command->group, &cursor)) !=
+           NULL) {
         struct own_folder *f;
 
         if (!row->is_directory || !row->is_original || additions_is_row(row) ||
@@ -277,7 +270,8 @@ static bool list_folders(struct sharecheck *k)
         f->row = row->key;
         f->is_updating = row->state == INDEX_INCOMPLETE;
         f->path = mem_join(row->directory, row->file_name);
-        if (k->command->as == NULL && strcmp(f->path, k->command->path) == 0) {
+        if (k->task.command->as == NULL &&
+            strcmp(f->path, k->task.command->path) == 0) {
             return false;
         }
     }
@@ -305,32 +299,25 @@ static bool normalize(struct core *c, struct command *command)
 
 void sharecheck_run(struct core *c, const struct command *command)
 {
-    struct sharecheck *k = mem_calloc(1, sizeof *k);
+    struct sharecheck *k = task_new(c, command, &check_task);
     const struct index_row *copy;
     bool is_new;
 
-    k->core = c;
     k->db = profile_db(c->profile);
-    k->command = command_copy(command);
-    is_new = normalize(c, k->command) && list_folders(k);
-    copy = is_new && command->as == NULL ? find_copy(c, k->command) : NULL;
+    is_new = normalize(c, k->task.command) && list_folders(k);
+    copy = is_new && command->as == NULL ? find_copy(c, k->task.command) : NULL;
     if (copy != NULL) {
-        offer(c, k->command, "whole_copy", copy->name,
+        offer(c, k->task.command, "whole_copy", copy->name,
               mem_printf(_("The group gets all of %s a second time; "
                            "'share_additions' shares only what you have added"),
                          copy->name));
-        check_free(k);
+        task_free(&k->task);
         return;
     }
     if (!is_new || k->count == 0) {
         watches_share(c, command);
-        check_free(k);
+        task_free(&k->task);
         return;
     }
-    c->asks++;
-    disk_submit(c->port, &(struct disk_job){.work = find_moved,
-                                            .done = on_checked,
-                                            .drop = check_free,
-                                            .arg = k,
-                                            .class = DISK_NORMAL});
+    task_read(&k->task, DISK_NORMAL, find_moved, on_checked);
 }

@@ -12,7 +12,6 @@
 #include "engine/core/session/passform.h"
 #include "engine/core/session/session.h"
 #include "engine/core/session/trackertext.h"
-#include "engine/core/state/core.h"
 #include "engine/core/state/login.h"
 #include "engine/core/state/task.h"
 #include "engine/front/computer/logout.h"
@@ -39,25 +38,9 @@ enum {
 
 /* An answer that waits for the groups. */
 struct account_answer {
-    struct core *core;
-    struct event *reply; /* NULL: posted */
-    enum command_kind kind;
-    bool has_words; /* the password consists of generated words */
+    struct task task;
+    struct event *reply; /* from the change of the account until it is posted */
 };
-
-static struct account_answer *answer_new(struct core *c,
-                                         const struct command *command)
-{
-    struct account_answer *a = mem_calloc(1, sizeof *a);
-
-    a->core = c;
-    a->kind = command->kind;
-    a->has_words =
-        command->secret != NULL && passform_has_words(command->secret);
-    a->reply = event_new(EVENT_REPLY);
-    a->reply->request = command->request;
-    return a;
-}
 
 static unsigned count_away(const struct core *c, const char *group)
 {
@@ -94,25 +77,39 @@ static void warn_of_away_items(struct core *c, uint64_t request)
     }
 }
 
-static void post_answer(void *arg)
+static void post_answer(struct account_answer *a)
 {
-    struct account_answer *a = arg;
-    const char *user = profile_user(a->core->profile);
-    size_t count = map_count(a->core->groups);
+    const char *user = profile_user(a->task.core->profile);
+    size_t count = map_count(a->task.core->groups);
 
-    if (a->kind == COMMAND_PASSWD) {
-        warn_of_away_items(a->core, a->reply->request);
+    if (a->task.command->kind == COMMAND_PASSWD) {
+        warn_of_away_items(a->task.core, a->reply->request);
         a->reply->text =
             mem_strdup(_("Done. All other computers must log in again."));
-    } else if (a->kind == COMMAND_LOGIN && user != NULL) {
+    } else if (a->task.command->kind == COMMAND_LOGIN && user != NULL) {
         a->reply->text =
             mem_printf(ngettext("Welcome back, %s. %zu group.",
                                 "Welcome back, %s. %zu groups.", count),
                        user, count);
     }
-    core_post(a->core, a->reply);
+    core_post(a->task.core, a->reply);
     a->reply = NULL;
 }
+
+/* Once the account is changed, a stop ends only the wait for its groups. */
+static bool on_stop(void *arg)
+{
+    struct account_answer *a = arg;
+    const bool is_changed = a->reply != NULL;
+
+    if (is_changed) {
+        post_answer(a);
+    }
+    return is_changed;
+}
+
+static const struct task_type account_task = {
+    .size = sizeof(struct account_answer), .on_stop = on_stop};
 
 static void send_answer(void *arg)
 {
@@ -121,7 +118,7 @@ static void send_answer(void *arg)
     if (a->reply != NULL) {
         post_answer(a);
     }
-    free(a);
+    task_free(&a->task);
 }
 
 /* A thief may have led a group to a tracker that takes no new card. */
@@ -148,17 +145,17 @@ static void on_synced(void *arg)
 {
     struct account_answer *a = arg;
 
-    warn_of_old_keys(a->core);
-    upkeep_wait(a->core->upkeep, send_answer, a);
+    warn_of_old_keys(a->task.core);
+    upkeep_wait(a->task.core->upkeep, send_answer, a);
 }
 
 static void on_groups_found(void *arg)
 {
     struct account_answer *a = arg;
 
-    if (a->kind == COMMAND_LOGIN && a->reply != NULL) {
+    if (a->task.command->kind == COMMAND_LOGIN && a->reply != NULL) {
         reclaim_groups(
-            a->core, a->reply->request,
+            a->task.core, a->reply->request,
             text_equal(rows_value(&a->reply->rows, "opened_by"), "escrow"),
             on_synced, a);
     } else {
@@ -170,42 +167,41 @@ static void on_done(void *arg, int code, const char *text, struct rows *fields)
 {
     struct account_answer *a = arg;
 
-    if (a->has_words && trackertext_asks_upgrade(text)) {
+    if (a->task.command->secret != NULL &&
+        passform_has_words(a->task.command->secret) &&
+        trackertext_asks_upgrade(text)) {
         text = _("The tracker asks for a password from before version 0.1. "
                  "Your five words are none, and were not sent.");
     }
     if (code != 0) {
-        core_reply(a->core, a->reply->request, code, text);
-        event_free(a->reply);
-        free(a);
+        task_end(&a->task, code, text);
         return;
     }
-    logout_report(a->core);
-    if (a->kind != COMMAND_LOGIN || rows_value(fields, "opened_by") != NULL) {
+    logout_report(a->task.core);
+    a->reply = event_new(EVENT_REPLY);
+    a->reply->request = a->task.command->request;
+    if (a->task.command->kind != COMMAND_LOGIN ||
+        rows_value(fields, "opened_by") != NULL) {
         a->reply->rows = *fields;
         rows_init(fields, ROWS_NONE);
     }
-    if (a->kind == COMMAND_CREATE_USER) {
+    if (a->task.command->kind == COMMAND_CREATE_USER) {
         send_answer(a);
         return;
     }
-    /* The account is changed: a cancellation ends only the wait for groups. */
-    task_own(a->core, a->reply->request, post_answer, a);
-    if (task_is_canceled(a->core, a->reply->request)) {
-        post_answer(a);
-    }
-    group_sync_all(a->core, on_groups_found, a);
+    task_await(&a->task); /* on_stop() keeps the task for the callback */
+    group_sync_all(a->task.core, on_groups_found, a);
 }
 
 void accountcmd_answer(struct core *c, const struct command *command, int code,
                        const char *text, struct rows *fields)
 {
-    on_done(answer_new(c, command), code, text, fields);
+    on_done(task_new(c, command, &account_task), code, text, fields);
 }
 
 void accountcmd_create(struct core *c, const struct command *command)
 {
-    login_create(c, command, on_done, answer_new(c, command));
+    login_create(c, command, on_done, task_new(c, command, &account_task));
 }
 
 /* The number of the first of five words that no note can have; else 0. */
@@ -237,7 +233,7 @@ static void login_with_note(struct core *c, const struct command *command)
         struct command tidy = *command;
 
         tidy.secret = words;
-        login_enter(c, &tidy, on_done, answer_new(c, command));
+        login_enter(c, &tidy, on_done, task_new(c, command, &account_task));
     } else {
         int wrong = find_mistyped(typed);
         struct err e = {0};
@@ -265,12 +261,12 @@ void accountcmd_login(struct core *c, const struct command *command)
         login_with_note(c, command);
         return;
     }
-    login_enter(c, command, on_done, answer_new(c, command));
+    login_enter(c, command, on_done, task_new(c, command, &account_task));
 }
 
 void accountcmd_passwd(struct core *c, const struct command *command)
 {
-    login_passwd(c, command, on_done, answer_new(c, command));
+    login_passwd(c, command, on_done, task_new(c, command, &account_task));
 }
 
 void accountcmd_make_password(struct core *c, const struct command *command)
@@ -365,51 +361,38 @@ static void reply_whoami(struct core *c, uint64_t request)
     core_reply_rows(c, request, &rows);
 }
 
-/* Right after the start nothing is known of the tracker yet, so these wait
- * until it answers or cannot be reached. */
-struct account_question {
-    struct core *core;
-    uint64_t request;
-    void (*reply)(struct core *c, uint64_t request);
-};
-
 static void on_pinged(void *arg, int code, const char *text, json_t *result)
 {
-    struct account_question *q = arg;
+    struct task *t = arg;
 
     (void)code;
     (void)text;
     (void)result;
-    q->reply(q->core, q->request);
-    free(q);
+    if (t->is_committed) { /* a logout */
+        core_post_session(t->core);
+        task_end(t, 0, NULL);
+    } else {
+        reply_whoami(t->core, t->command->request);
+        task_free(t);
+    }
 }
 
-static void reply_when_known(struct core *c, uint64_t request,
-                             void (*reply)(struct core *c, uint64_t request))
+/* Right after the start nothing is known of the tracker yet, so these wait
+ * until it answers or cannot be reached. */
+static void reply_when_known(struct task *t)
 {
-    struct account_question *q;
+    struct session *s = t->core->session;
 
-    if (c->session == NULL || session_is_connected(c->session) ||
-        session_problem(c->session) != NULL) {
-        reply(c, request);
-        return;
+    if (s == NULL || session_is_connected(s) || session_problem(s) != NULL) {
+        on_pinged(t, 0, NULL, NULL);
+    } else {
+        session_call(s, "server.ping", NULL, on_pinged, t);
     }
-    q = mem_calloc(1, sizeof *q);
-    q->core = c;
-    q->request = request;
-    q->reply = reply;
-    session_call(c->session, "server.ping", NULL, on_pinged, q);
 }
 
 void accountcmd_whoami(struct core *c, const struct command *command)
 {
-    reply_when_known(c, command->request, reply_whoami);
-}
-
-static void reply_logout(struct core *c, uint64_t request)
-{
-    core_post_session(c);
-    core_reply(c, request, 0, NULL);
+    reply_when_known(task_new(c, command, &task_stateless));
 }
 
 void accountcmd_logout(struct core *c, const struct command *command)
@@ -423,6 +406,9 @@ void accountcmd_logout(struct core *c, const struct command *command)
     } else if (logout_now(c, &e) < 0) {
         core_reply(c, command->request, e.code, e.text);
     } else {
-        reply_when_known(c, command->request, reply_logout);
+        struct task *t = task_new(c, command, &task_stateless);
+
+        task_commit(t, _("you are logged out all the same"));
+        reply_when_known(t);
     }
 }

@@ -16,7 +16,6 @@
 #include "engine/front/recovery/rescue.h"
 #include "engine/group/history/certify.h"
 #include "engine/group/history/groupdamage.h"
-#include "engine/local/disk/disk.h"
 #include "engine/local/profile/identity.h"
 #include "engine/local/profile/profile.h"
 #include "net/loop.h"
@@ -31,18 +30,46 @@ enum { GLANCE_MS = 1000 /* for a tracker that has just come back */ };
 
 static void find_route(struct errand *e)
 {
-    struct route to = route_of(e->core, e->command->group);
+    struct route to = route_of(e->task.core, e->task.command->group);
 
     memcpy(e->pin, to.pin, sizeof e->pin);
     memcpy(e->name, to.name, sizeof e->name);
 }
 
+static void clear(void *errand)
+{
+    struct errand *e = errand;
+
+    /* A failure carries no note, and secrets do not belong in notices. */
+    if (rows_value(&e->rows, "spare") != NULL &&
+        (e->task.command->number & COMMAND_KEEP_COPY) == 0) {
+        core_notice(e->task.core, NOTICE_WARNING, NULL, NULL, "%s",
+                    _("Your account was created anyway. 'passwd --stolen' "
+                      "gives you the five words for its recovery note."));
+    }
+    json_decref(e->result);
+    history_free(e->history);
+    key_free(e->master);
+    rows_close(&e->rows);
+}
+
+static bool on_stop(void *errand)
+{
+    struct errand *e = errand;
+
+    if (e->on_stop != NULL) {
+        e->on_stop(e);
+    }
+    return false;
+}
+
+static const struct task_type errand_task = {
+    .size = sizeof(struct errand), .clear = clear, .on_stop = on_stop};
+
 struct errand *errand_new(struct core *c, const struct command *command)
 {
-    struct errand *e = mem_calloc(1, sizeof *e);
+    struct errand *e = task_new(c, command, &errand_task);
 
-    e->core = c;
-    e->command = command_copy(command);
     find_route(e);
     return e;
 }
@@ -61,54 +88,9 @@ struct errand *errand_about_group(struct core *c, const struct command *command)
                : errand_new(c, command);
 }
 
-static void release(struct errand *e)
-{
-    task_disown(e->core, e->command->request, e);
-    timer_free(e->timer);
-    command_free(e->command);
-    json_decref(e->result);
-    history_free(e->history);
-    key_free(e->master);
-    rows_close(&e->rows);
-    mem_wipe(e, sizeof *e);
-    free(e);
-}
-
-static void reply_with_rows(struct errand *e, int code, const char *text)
-{
-    struct event *reply = event_new(EVENT_REPLY);
-
-    core_warn_if_old(e->core, e->command->request, e->rows.kind);
-    reply->request = e->command->request;
-    reply->code = code;
-    reply->text = mem_strdup(text);
-    reply->rows = e->rows;
-    rows_init(&e->rows, ROWS_NONE);
-    core_post(e->core, reply);
-    release(e);
-}
-
 void errand_done(struct errand *e)
 {
-    reply_with_rows(e, 0, NULL);
-}
-
-void errand_partial(struct errand *e, int code, const char *text)
-{
-    reply_with_rows(e, code, text);
-}
-
-void errand_fail(struct errand *e, int code, const char *text)
-{
-    /* A failure carries no note, and secrets do not belong in notices. */
-    if (rows_value(&e->rows, "spare") != NULL &&
-        (e->command->number & COMMAND_KEEP_COPY) == 0) {
-        core_notice(e->core, NOTICE_WARNING, NULL, NULL, "%s",
-                    _("Your account was created anyway. 'passwd --stolen' "
-                      "gives you the five words for its recovery note."));
-    }
-    core_reply(e->core, e->command->request, code, text);
-    release(e);
+    task_end_rows(&e->task, &e->rows);
 }
 
 void errand_end(struct errand *e, int code, const char *format, ...)
@@ -120,51 +102,39 @@ void errand_end(struct errand *e, int code, const char *format, ...)
     vsnprintf(text, sizeof text, format, args);
     va_end(args);
     if (code == 0) {
-        reply_with_rows(e, 0, text);
+        task_end_with(&e->task, 0, text, &e->rows);
     } else {
-        errand_fail(e, code, text);
+        task_end(&e->task, code, text);
     }
 }
 
 /* What was sent to the tracker cannot be recalled. */
-static void cancel_write(void *errand)
-{
-    const struct errand *e = errand;
-
-    task_abandon(e->core, e->command->request,
-                 _("the tracker has not answered; the change may still be "
-                   "made"));
-}
-
 static void begin_write(struct errand *e, errand_step next)
 {
     e->next = next;
-    e->has_written = true;
-    task_own(e->core, e->command->request, cancel_write, e);
+    task_commit(
+        &e->task,
+        _("the tracker has not answered; the change may still be made"));
 }
 
 void errand_resume(void *errand, int code, const char *text)
 {
     struct errand *e = errand;
-    bool is_last = e->next == errand_done;
 
-    e->group = group_find_id(e->core, e->group_id);
+    e->group = group_find_id(e->task.core, e->group_id);
     if (e->defer != NULL && e->group != NULL &&
-        route_must_defer(e->core, e->command->group, code)) {
+        route_must_defer(e->task.core, e->task.command->group, code)) {
         err_set(&e->trouble, code, "%s", text != NULL ? text : err_text(code));
         e->defer(e);
-    } else if (code != 0) {
-        errand_fail(e, code, text);
-    } else if (!is_last && e->core->is_stopping) {
-        errand_fail(e, P2P_ECANCELED, _("p2ptui is stopping"));
-    } else if (!is_last && !e->has_written &&
-               task_is_canceled(e->core, e->command->request)) {
-        errand_fail(e, P2P_ECANCELED, NULL);
-    } else if (!is_last && e->group_id[0] != '\0' && e->group == NULL) {
+    } else if (code == 0 && e->next == errand_done) {
+        errand_done(e);
+    } else if (!task_resume(&e->task, code, text)) {
+        return;
+    } else if (e->group_id[0] != '\0' && e->group == NULL) {
         errand_end(e, P2P_EACCES,
                    _("you are not a member of %s; ask with 'join_group', or "
                      "for an invitation"),
-                   e->command->group);
+                   e->task.command->group);
     } else {
         e->next(e);
     }
@@ -177,12 +147,12 @@ static void dispatch(struct errand *e)
     const struct group *g;
 
     find_route(e);
-    g = route_group(e->core, e->pin, e->name);
+    g = route_group(e->task.core, e->pin, e->name);
     if (g != NULL) {
-        mem_set_string(&e->command->group, group_name(g));
+        mem_set_string(&e->task.command->group, group_name(g));
     }
-    e->handler(e->core, e->command);
-    release(e);
+    e->handler(e->task.core, e->task.command);
+    task_free(&e->task);
 }
 
 void errand_dispatch(struct core *c, const struct command *command,
@@ -214,18 +184,18 @@ static void set_group(struct errand *e, struct group *g)
 {
     e->group = g;
     memcpy(e->group_id, group_id(g), sizeof e->group_id);
-    mem_set_string(&e->command->group, group_name(g));
+    mem_set_string(&e->task.command->group, group_name(g));
     memcpy(e->pin, group_pin(g), sizeof e->pin);
     memcpy(e->name, group_roster(g)->name, sizeof e->name);
 }
 
 bool errand_adopt(struct errand *e)
 {
-    if (e->core->known == NULL) {
-        errand_fail(e, P2P_ENOTLOGIN, NULL);
+    if (e->task.core->known == NULL) {
+        task_end(&e->task, P2P_ENOTLOGIN, NULL);
         return false;
     }
-    set_group(e, group_adopt(e->core, e->pin, e->history));
+    set_group(e, group_adopt(e->task.core, e->pin, e->history));
     e->history = NULL;
     return true;
 }
@@ -242,7 +212,9 @@ static void on_opened(void *arg, int code, const char *text, struct group *g)
 {
     struct errand *e = arg;
     const struct group *known =
-        code == P2P_ENOTRACKER ? group_find(e->core, e->command->group) : NULL;
+        code == P2P_ENOTRACKER
+            ? group_find(e->task.core, e->task.command->group)
+            : NULL;
 
     if (known != NULL && rescue_helper(known) != NULL) {
         errand_end(e, code,
@@ -257,11 +229,11 @@ static void on_opened(void *arg, int code, const char *text, struct group *g)
 static void on_viewed(void *arg, int code, const char *text, struct group *g)
 {
     struct errand *e = arg;
-    const char *damage = groupdamage_text(e->core, e->command->group);
+    const char *damage = groupdamage_text(e->task.core, e->task.command->group);
 
     if (damage != NULL) { /* the answer may list a removed member */
-        core_warn(e->core, e->command->request, "damaged_history",
-                  e->command->group, "%s", damage);
+        core_warn(e->task.core, e->task.command->request, "damaged_history",
+                  e->task.command->group, "%s", damage);
     }
     err_set(&e->trouble, code, "%s", text != NULL ? text : err_text(code));
     on_group(e, code == P2P_ECANCELED ? code : 0, text, g);
@@ -276,11 +248,11 @@ static void find_group(struct errand *e, errand_step next,
         return;
     }
     e->next = next;
-    g = group_find(e->core, e->command->group);
+    g = group_find(e->task.core, e->task.command->group);
     if (g != NULL) {
         group_sync(g, on_synced, e);
     } else {
-        group_need(e->core, e->command->group, on_group, e);
+        group_need(e->task.core, e->task.command->group, on_group, e);
     }
 }
 
@@ -298,30 +270,29 @@ static void on_glanced(void *arg, int code, const char *text, struct group *g)
 {
     struct errand *e = arg;
 
-    timer_stop(e->timer);
+    timer_stop(e->task.timer);
     on_viewed(e, code, text, g);
 }
 
 static void on_glance_tick(void *arg)
 {
     struct errand *e = arg;
-    const struct session *s = e->core->session;
-    struct group *g = group_find(e->core, e->command->group);
+    const struct session *s = e->task.core->session;
+    struct group *g = group_find(e->task.core, e->task.command->group);
 
     if (g == NULL || s == NULL || session_is_in_at(s, e->pin) ||
         session_absence(s, e->pin) == NULL) {
-        timer_start(e->timer, GLANCE_MS);
+        timer_start(e->task.timer, GLANCE_MS);
     } else {
-        group_forget_waiter(e->core, e);
+        group_forget_waiter(e->task.core, e);
         on_viewed(e, P2P_ENOTRACKER, NULL, g);
     }
 }
 
 void errand_glance(struct errand *e, errand_step next)
 {
-    if (e != NULL && group_find(e->core, e->command->group) != NULL) {
-        e->timer = timer_new(e->core->loop, on_glance_tick, e);
-        timer_start(e->timer, GLANCE_MS);
+    if (e != NULL && group_find(e->task.core, e->task.command->group) != NULL) {
+        task_set_alarm(&e->task, GLANCE_MS, on_glance_tick);
     }
     find_group(e, next, on_glanced);
 }
@@ -329,7 +300,7 @@ void errand_glance(struct errand *e, errand_step next)
 bool errand_may(struct errand *e, enum roster_role least)
 {
     if (group_me(e->group)->role < least) {
-        errand_fail(e, P2P_EACCES, NULL);
+        task_end(&e->task, P2P_EACCES, NULL);
         return false;
     }
     return true;
@@ -339,13 +310,13 @@ const struct roster_member *errand_member(struct errand *e)
 {
     const struct roster_member *m;
 
-    if (e->command->user == NULL) {
-        errand_fail(e, P2P_EUSAGE, _("name a user"));
+    if (e->task.command->user == NULL) {
+        task_end(&e->task, P2P_EUSAGE, _("name a user"));
         return NULL;
     }
-    m = roster_find_name(group_roster(e->group), e->command->user);
+    m = roster_find_name(group_roster(e->group), e->task.command->user);
     if (m == NULL) {
-        errand_fail(e, P2P_ENOENT, "no such member");
+        task_end(&e->task, P2P_ENOENT, "no such member");
     }
     return m;
 }
@@ -365,7 +336,7 @@ void errand_go_on(void *errand)
 void errand_certify(struct errand *e, errand_step next)
 {
     e->next = next;
-    certify_members(e->core, e->group, errand_go_on, e);
+    certify_members(e->task.core, e->group, errand_go_on, e);
 }
 
 /* ---- The tracker ------------------------------------------------------- */
@@ -384,7 +355,8 @@ static void on_answer(void *arg, int code, const char *text, json_t *result)
     struct errand *e = arg;
 
     if (code == 0 && e->pin[0] == '\0') { /* it stays with who has answered */
-        snprintf(e->pin, sizeof e->pin, "%s", session_pin(e->core->session));
+        snprintf(e->pin, sizeof e->pin, "%s",
+                 session_pin(e->task.core->session));
     }
     errand_answered(e, code, text, result);
 }
@@ -393,14 +365,15 @@ void errand_call(struct errand *e, const char *method, json_t *params,
                  errand_step next)
 {
     e->next = next;
-    session_call_to(e->core->session, e->pin, method, params, on_answer, e);
+    session_call_to(e->task.core->session, e->pin, method, params, on_answer,
+                    e);
 }
 
 void errand_write(struct errand *e, const char *method, json_t *params,
                   errand_step next)
 {
     begin_write(e, next);
-    session_write(e->core->session, e->pin, method, params, on_answer, e);
+    session_write(e->task.core->session, e->pin, method, params, on_answer, e);
 }
 
 static int take_page(void *arg, uint32_t from, struct entry **entries,
@@ -419,9 +392,9 @@ void errand_read(struct errand *e, json_t *which, errand_step next)
     e->next = next;
     history_free(e->history);
     e->history = history_new();
-    entries_read(&(struct entries_setup){.session = e->core->session,
+    entries_read(&(struct entries_setup){.session = e->task.core->session,
                                          .pin = e->pin,
-                                         .port = e->core->port,
+                                         .port = e->task.core->port,
                                          .which = which,
                                          .take = take_page,
                                          .on_end = on_answer,
@@ -444,65 +417,42 @@ static void on_unlocked(void *arg, int code, const char *text,
 void errand_unlock(struct errand *e, errand_step next)
 {
     e->next = next;
-    if (e->command->secret == NULL) {
-        errand_fail(e, P2P_EPASSWORD, NULL);
+    if (e->task.command->secret == NULL) {
+        task_end(&e->task, P2P_EPASSWORD, NULL);
     } else {
-        login_unlock(e->core, e->command->secret, on_unlocked, e);
+        login_unlock(e->task.core, e->task.command->secret, on_unlocked, e);
     }
 }
 
-struct errand_job {
-    struct errand *errand;
-    char group[ENTRY_HASH_SIZE];
-    int code;
-};
-
 static void make_numbers(void *arg)
 {
-    struct errand_job *j = arg;
+    struct errand *e = arg;
 
-    j->code = numbers_make(j->group, j->errand->person.id, j->errand->numbers);
+    e->numbers_code = numbers_make(e->numbers_group, e->person.id, e->numbers);
 }
 
 static void on_numbers(void *arg)
 {
-    struct errand_job *j = arg;
-    struct errand *e = j->errand;
-    struct group *g = group_find_id(e->core, j->group);
+    struct errand *e = arg;
+    struct group *g = group_find_id(e->task.core, e->numbers_group);
 
-    if (j->code == 0 && g != NULL) {
+    if (e->numbers_code == 0 && g != NULL) {
         group_set_note(g, "numbers", e->person.id, e->numbers);
     }
-    errand_resume(e, j->code, NULL);
-    free(j);
-}
-
-static void drop_numbers(void *arg)
-{
-    struct errand_job *j = arg;
-
-    release(j->errand);
-    free(j);
+    errand_resume(e, e->numbers_code, NULL);
 }
 
 void errand_numbers(struct errand *e, const char *group, errand_step next)
 {
     const char *known =
         e->group != NULL ? group_note(e->group, "numbers", e->person.id) : NULL;
-    struct errand_job *j;
 
     if (known != NULL) {
         snprintf(e->numbers, sizeof e->numbers, "%s", known);
         next(e);
         return;
     }
-    j = mem_calloc(1, sizeof *j);
-    j->errand = e;
-    memcpy(j->group, group, sizeof j->group);
+    memcpy(e->numbers_group, group, sizeof e->numbers_group);
     e->next = next;
-    disk_submit(e->core->port, &(struct disk_job){.work = make_numbers,
-                                                  .done = on_numbers,
-                                                  .drop = drop_numbers,
-                                                  .arg = j,
-                                                  .class = DISK_NORMAL});
+    task_read(&e->task, DISK_NORMAL, make_numbers, on_numbers);
 }

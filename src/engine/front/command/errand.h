@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* errand: a command about a group while it waits for the tracker, the password
- * or a worker. Each step names the next; an error on the way answers the
- * command and ends it.
+/* errand: a task (task.h) about a group, and the steps that such tasks share:
+ * calls to the tracker, signing, and the password. Each step names the next; an
+ * error on the way answers the command and ends it.
  */
 #ifndef P2P_ENGINE_ERRAND_H
 #define P2P_ENGINE_ERRAND_H
@@ -10,6 +10,7 @@
 #include <stdbool.h>
 
 #include "engine/core/state/core.h"
+#include "engine/core/state/task.h"
 #include "engine/group/history/act.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
@@ -24,12 +25,10 @@ typedef void (*errand_step)(struct errand *e);
 typedef void (*errand_handler)(struct core *c, const struct command *command);
 
 struct errand {
-    struct core *core;
-    struct command *command; /* a copy */
+    struct task task;
     errand_step next;
-    bool has_written;           /* then it runs to its end, even if canceled */
-    errand_handler handler;     /* of errand_dispatch() */
-    char pin[SESSION_PIN_SIZE]; /* of the tracker that it calls */
+    errand_handler handler;       /* of errand_dispatch() */
+    char pin[SESSION_PIN_SIZE];   /* of the tracker that it calls */
     char name[TEXT_NAME_MAX + 1]; /* of its group there */
     /* What the steps bring. */
     struct group *group; /* found anew for each step */
@@ -39,13 +38,15 @@ struct errand {
     struct history *history; /* of errand_read() */
     struct key *master;      /* of errand_unlock() */
     char numbers[NUMBERS_SIZE];
+    char numbers_group[ENTRY_HASH_SIZE];
+    int numbers_code;
     /* For the steps themselves. */
     struct card person;
     struct invitation line;
     unsigned round;
     errand_step answer;  /* the last step, where the caller chooses it */
     errand_step defer;   /* if set, takes a failure of route_must_defer() */
-    struct timer *timer; /* ends with the errand */
+    errand_step on_stop; /* if set, runs before a stop is answered */
     bool has_suspended;
     char outcome[ERR_TEXT_MAX / 2]; /* words for the answer */
     struct rows rows;               /* of the answer */
@@ -64,12 +65,8 @@ struct errand *errand_about_group(struct core *c,
 
 /* Answer, with `rows` when all went well, and end. errand_done() is a step. */
 void errand_done(struct errand *e);
-void errand_fail(struct errand *e, int code, const char *text);
 void errand_end(struct errand *e, int code, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
-
-/* Fail, but with the `rows` that are known. */
-void errand_partial(struct errand *e, int code, const char *text);
 
 /* Find the command's group, as new as the tracker has it; or, only to look at
  * it, as new as it can be had. `e` may be NULL. */

@@ -6,8 +6,7 @@
 #include <stdlib.h>
 
 #include "crypto/cert.h"
-#include "engine/core/state/core.h"
-#include "engine/core/state/core_request.h"
+#include "engine/core/state/task.h"
 #include "engine/group/history/certify.h"
 #include "engine/group/history/group.h"
 #include "engine/local/profile/profile.h"
@@ -20,7 +19,7 @@
 
 enum { DAY = 86400 /* seconds */ };
 
-static int write_files(const struct core_request *r, const struct group *g,
+static int write_files(const struct task *r, const struct group *g,
                        const struct cert *own, struct err *e)
 {
     static const char *const names[] = {"key.pem", "cert.pem", "root.pem",
@@ -29,13 +28,13 @@ static int write_files(const struct core_request *r, const struct group *g,
     char *cert = cert_to_pem(own);
     char *pass = passkey_make(profile_key(r->core->profile), group_id(g));
     const char *texts[] = {key, cert, group_root_pem(g), pass};
-    int rv = fd_make_dirs(r->path);
+    int rv = fd_make_dirs(r->command->path);
 
     if (rv < 0) {
-        (void)err_set(e, rv, "%s: %s", r->path, _(err_text(rv)));
+        (void)err_set(e, rv, "%s: %s", r->command->path, _(err_text(rv)));
     }
     for (size_t i = 0; i < sizeof names / sizeof names[0] && rv == 0; i++) {
-        char *path = mem_printf("%s/%s", r->path, names[i]);
+        char *path = mem_printf("%s/%s", r->command->path, names[i]);
 
         rv = profile_write_private(path, texts[i], e);
         free(path);
@@ -71,7 +70,7 @@ static char *describe(const struct group *g, int64_t left)
           "cert.pem: only the group's founder could sign it, and has left."));
 }
 
-static void answer(const struct core_request *r, const struct group *g)
+static void answer(struct task *r, const struct group *g)
 {
     struct cert *own = certify_own(r->core, g);
     char *text =
@@ -83,33 +82,27 @@ static void answer(const struct core_request *r, const struct group *g)
         own = cert_make_member(profile_key(r->core->profile), clock_wall());
     }
     rv = write_files(r, g, own, &e);
-    core_reply(r->core, r->request, rv, rv < 0 ? e.text : text);
+    task_end(r, rv, rv < 0 ? e.text : text);
     cert_free(own);
     free(text);
 }
 
 static void on_certified(void *arg)
 {
-    struct core_request *r = arg;
-    const struct group *g = group_find(r->core, r->group);
+    struct task *r = arg;
+    const struct group *g = group_find(r->core, r->command->group);
 
-    if (g != NULL) {
+    if (task_resume(r, g != NULL ? 0 : P2P_ECANCELED, NULL)) {
         answer(r, g);
-    } else {
-        core_reply(r->core, r->request, P2P_ECANCELED, NULL);
     }
-    core_request_free(r);
 }
 
 static void on_group(void *arg, int code, const char *text, struct group *g)
 {
-    struct core_request *r = arg;
+    struct task *r = arg;
 
-    if (code == 0) {
+    if (task_resume(r, code, text)) {
         certify_members(r->core, g, on_certified, r);
-    } else {
-        core_reply(r->core, r->request, code, text);
-        core_request_free(r);
     }
 }
 
@@ -120,5 +113,6 @@ void exportcmd_member(struct core *c, const struct command *command)
                    _("export_member needs a group and a directory"));
         return;
     }
-    group_need(c, command->group, on_group, core_request_new(c, command));
+    group_need(c, command->group, on_group,
+               task_new(c, command, &task_stateless));
 }

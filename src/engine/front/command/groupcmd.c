@@ -53,8 +53,8 @@ static int sign_first_entry(struct errand *e, struct err *err)
 
     random_hex(sizeof random / 2, random);
     e->history = history_new();
-    return groupcmd_sign_first(e->core, e->pin, e->name, random, e->history,
-                               err);
+    return groupcmd_sign_first(e->task.core, e->pin, e->name, random,
+                               e->history, err);
 }
 
 static void keep_new_group(struct errand *e)
@@ -62,7 +62,7 @@ static void keep_new_group(struct errand *e)
     if (!errand_adopt(e)) {
         return;
     }
-    if (e->command->number & COMMAND_HIDDEN) {
+    if (e->task.command->number & COMMAND_HIDDEN) {
         group_set_note(e->group, "group", "hidden", "yes");
     }
     errand_certify(e, errand_done);
@@ -74,16 +74,17 @@ static void create(struct errand *e)
     uint32_t one = 1;
     json_t *params;
 
-    if (profile_card(e->core->profile) == NULL) {
-        errand_fail(e, P2P_ENOTLOGIN, NULL);
-    } else if (route_group(e->core, e->pin, e->name) != NULL) {
-        errand_fail(e, P2P_EEXIST, "there is a group of this name");
+    if (profile_card(e->task.core->profile) == NULL) {
+        task_end(&e->task, P2P_ENOTLOGIN, NULL);
+    } else if (route_group(e->task.core, e->pin, e->name) != NULL) {
+        task_end(&e->task, P2P_EEXIST, "there is a group of this name");
     } else if (sign_first_entry(e, &err) < 0) {
-        errand_fail(e, err.code, err.text);
+        task_end(&e->task, err.code, err.text);
     } else {
         params = entries_pack(NULL, 0, e->history->entries, &one);
-        json_object_set_new(params, "hidden",
-                            json_boolean(e->command->number & COMMAND_HIDDEN));
+        json_object_set_new(
+            params, "hidden",
+            json_boolean(e->task.command->number & COMMAND_HIDDEN));
         errand_write(e, "group.write", params, keep_new_group);
     }
 }
@@ -119,7 +120,7 @@ static void decide(struct errand *e, const struct roster_member *whom,
         errand_end(e, P2P_EACCES,
                    _("you are the only owner of %s: hand it over with "
                      "'transfer_group', or end it with 'delete_group'"),
-                   e->command->group);
+                   e->task.command->group);
     } else {
         errand_unlock(e, next);
     }
@@ -129,7 +130,7 @@ static void decide(struct errand *e, const struct roster_member *whom,
 static void tell_taken_out(struct errand *e)
 {
     if (e->round > 0) {
-        core_warn(e->core, e->command->request, "invitations_ended",
+        core_warn(e->task.core, e->task.command->request, "invitations_ended",
                   group_name(e->group),
                   ngettext("Removing %s ends %u open invitation.",
                            "Removing %s ends %u open invitations.", e->round),
@@ -140,7 +141,8 @@ static void tell_taken_out(struct errand *e)
 
 static void take_out(struct errand *e)
 {
-    bool is_me = strcmp(e->person.id, profile_user_id(e->core->profile)) == 0;
+    bool is_me =
+        strcmp(e->person.id, profile_user_id(e->task.core->profile)) == 0;
 
     e->round = (unsigned)group_roster(e->group)->invite_count;
     errand_act(e,
@@ -154,16 +156,17 @@ static void take_out(struct errand *e)
 static void suspend(void *errand)
 {
     struct errand *e = errand;
-    struct group *g = group_find(e->core, e->command->group);
+    struct group *g = group_find(e->task.core, e->task.command->group);
 
-    if (!e->has_suspended && g != NULL && e->command->user != NULL) {
-        e->has_suspended = group_suspend(g, e->command->user);
+    if (!e->has_suspended && g != NULL && e->task.command->user != NULL) {
+        e->has_suspended = group_suspend(g, e->task.command->user);
     }
 }
 
 static void remove_later(struct errand *e)
 {
-    if (route_must_defer(e->core, e->command->group, e->trouble.code)) {
+    if (route_must_defer(e->task.core, e->task.command->group,
+                         e->trouble.code)) {
         suspend(e);
     }
     if (e->has_suspended) {
@@ -171,9 +174,9 @@ static void remove_later(struct errand *e)
                    _("%s gets nothing more from this computer. Other members "
                      "keep uploading until the tracker is told, which p2ptui "
                      "keeps trying: %s"),
-                   e->command->user, e->trouble.text);
+                   e->task.command->user, e->trouble.text);
     } else {
-        errand_fail(e, e->trouble.code, e->trouble.text);
+        task_end(&e->task, e->trouble.code, e->trouble.text);
     }
 }
 
@@ -181,13 +184,13 @@ static void remove_member(struct errand *e)
 {
     const struct roster_member *whom;
 
-    timer_stop(e->timer);
+    timer_stop(e->task.timer);
     if (e->trouble.code != 0 && !group_is_parted(e->group)) {
         remove_later(e);
         return;
     }
-    if (e->has_suspended &&
-        roster_find_name(group_roster(e->group), e->command->user) == NULL) {
+    if (e->has_suspended && roster_find_name(group_roster(e->group),
+                                             e->task.command->user) == NULL) {
         errand_done(e); /* the chores were faster */
         return;
     }
@@ -200,16 +203,13 @@ static void remove_member(struct errand *e)
 
 /* A removal is not lost to a slow tracker, also when its sender stops waiting.
  */
-static void cancel_removal(void *errand)
+static void cancel_removal(struct errand *e)
 {
-    struct errand *e = errand;
-
     suspend(e);
-    task_abandon(e->core, e->command->request,
-                 e->has_suspended
-                     ? _("the member gets nothing more from this computer, "
-                         "and is removed as soon as the tracker answers")
-                     : NULL);
+    if (e->has_suspended) {
+        e->task.note = _("the member gets nothing more from this computer, "
+                         "and is removed as soon as the tracker answers");
+    }
 }
 
 void groupcmd_remove_member(struct core *c, const struct command *command)
@@ -217,9 +217,8 @@ void groupcmd_remove_member(struct core *c, const struct command *command)
     struct errand *e = errand_about_group(c, command);
 
     if (e != NULL) {
-        e->timer = timer_new(c->loop, suspend, e);
-        timer_start(e->timer, REMOVAL_WAIT_MS);
-        task_own(c, command->request, cancel_removal, e);
+        task_set_alarm(&e->task, REMOVAL_WAIT_MS, suspend);
+        e->on_stop = cancel_removal;
         errand_view(e, remove_member);
     }
 }
@@ -237,8 +236,8 @@ static void leave(struct errand *e)
         errand_end(e, 0,
                    _("You left %s on this computer. The others were not told: "
                      "its tracker does not accept changes."),
-                   e->command->group);
-    } else if (route_must_defer(e->core, e->command->group, code) &&
+                   e->task.command->group);
+    } else if (route_must_defer(e->task.core, e->task.command->group, code) &&
                group_me(e->group)->role < ROSTER_OWNER &&
                !group_is_damaged(e->group)) {
         chores_leave_later(e->group); /* an owner's leave needs the password */
@@ -246,9 +245,9 @@ static void leave(struct errand *e)
                    _("You left %s on this computer. The others count you as a "
                      "member until the tracker is told, which p2ptui keeps "
                      "trying: %s"),
-                   e->command->group, e->trouble.text);
+                   e->task.command->group, e->trouble.text);
     } else {
-        errand_fail(e, code, e->trouble.text);
+        task_end(&e->task, code, e->trouble.text);
     }
 }
 
@@ -257,13 +256,16 @@ static void on_group_to_leave(void *arg, int code, const char *text,
 {
     struct errand *e = arg;
 
+    if (!task_resume(&e->task, 0, NULL)) {
+        return;
+    }
     if (code == 0 || (code == P2P_EIO && g != NULL)) { /* or damaged */
         errand_view(e, leave);
     } else if (code == P2P_EACCES) { /* a request is taken back */
         errand_write(e, "group.leave", json_pack("{s:s}", "group", e->name),
                      errand_done);
     } else {
-        errand_fail(e, code, text);
+        task_end(&e->task, code, text);
     }
 }
 
@@ -295,19 +297,20 @@ static void give_role(struct errand *e, const char *id, enum roster_role role,
 
 static void give_named_role(struct errand *e)
 {
-    give_role(e, e->person.id, roster_role_from(e->command->text), errand_done);
+    give_role(e, e->person.id, roster_role_from(e->task.command->text),
+              errand_done);
 }
 
 static void set_role(struct errand *e)
 {
-    enum roster_role role =
-        roster_role_from(e->command->text != NULL ? e->command->text : "");
+    enum roster_role role = roster_role_from(
+        e->task.command->text != NULL ? e->task.command->text : "");
     const struct roster_member *whom =
         errand_may(e, ROSTER_ADMIN) ? errand_member(e) : NULL;
 
     if (whom != NULL && role == ROSTER_NOBODY) {
-        errand_fail(e, P2P_EINVAL,
-                    _("a role is reader, member, admin or owner"));
+        task_end(&e->task, P2P_EINVAL,
+                 _("a role is reader, member, admin or owner"));
     } else if (whom != NULL) {
         decide(e, whom, role, give_named_role);
     }
@@ -320,7 +323,8 @@ void groupcmd_set_role(struct core *c, const struct command *command)
 
 static void step_down(struct errand *e)
 {
-    give_role(e, profile_user_id(e->core->profile), ROSTER_ADMIN, errand_done);
+    give_role(e, profile_user_id(e->task.core->profile), ROSTER_ADMIN,
+              errand_done);
 }
 
 static void make_owner(struct errand *e)
@@ -334,8 +338,8 @@ static void transfer(struct errand *e)
         errand_may(e, ROSTER_OWNER) ? errand_member(e) : NULL;
 
     if (whom != NULL && whom == group_me(e->group)) {
-        errand_fail(e, P2P_EINVAL,
-                    _("you own the group already; name somebody else"));
+        task_end(&e->task, P2P_EINVAL,
+                 _("you own the group already; name somebody else"));
     } else if (whom != NULL) {
         decide(e, whom, ROSTER_OWNER, make_owner);
     }
@@ -379,7 +383,7 @@ static void settle_next(struct errand *e)
 
     if (other == NULL) {
         errand_end(e, 0, _("%sYour history of %s is now the valid one."),
-                   e->outcome, e->command->group);
+                   e->outcome, e->task.command->group);
         return;
     }
     errand_act(e,
@@ -429,9 +433,9 @@ static void on_other_files(void *errand, int code, const char *text,
 
 static void ask_other_files(struct errand *e, const char *cursor)
 {
-    route_call(e->core, e->command->group, "item.list",
-               json_pack("{s:s,s:i,s:s*}", "group", e->command->group, "limit",
-                         JSONRPC_PAGE_MAX, "cursor", cursor),
+    route_call(e->task.core, e->task.command->group, "item.list",
+               json_pack("{s:s,s:i,s:s*}", "group", e->task.command->group,
+                         "limit", JSONRPC_PAGE_MAX, "cursor", cursor),
                on_other_files, e);
 }
 
@@ -459,14 +463,14 @@ static void settle(struct errand *e)
         errand_end(e, P2P_EACCES,
                    _("only somebody who is an owner in both histories of %s "
                      "can settle this"),
-                   e->command->group);
+                   e->task.command->group);
     } else if (e->trouble.code != 0) {
-        errand_fail(e, e->trouble.code, e->trouble.text);
+        task_end(&e->task, e->trouble.code, e->trouble.text);
     } else {
         errand_end(
             e, P2P_EINVAL,
             _("nobody shows another history of %s; there is nothing to settle"),
-            e->command->group);
+            e->task.command->group);
     }
 }
 

@@ -9,7 +9,6 @@
 #include "engine/core/diary/diary.h"
 #include "engine/core/session/session.h"
 #include "engine/core/session/uplinks.h"
-#include "engine/core/state/core_request.h"
 #include "engine/front/command/errand.h"
 #include "engine/front/command/newscmd.h"
 #include "engine/group/catalog/catalog.h"
@@ -276,7 +275,7 @@ static void on_stored(void *errand, int code, const char *text,
  * loads one; the step is repeated then. */
 static bool load_lists(struct errand *e)
 {
-    struct core *c = e->core;
+    struct core *c = e->task.core;
     const struct group *g;
     size_t cursor = 0;
 
@@ -296,32 +295,35 @@ static bool load_lists(struct errand *e)
 
 static void tell_groups(struct errand *e)
 {
-    bool only_mine = e->command->kind == COMMAND_LIST_MY_GROUPS;
+    bool only_mine = e->task.command->kind == COMMAND_LIST_MY_GROUPS;
 
     if (!load_lists(e)) {
         return;
     }
     if (!only_mine) {
-        keep_groups(e->core->lists, e->result);
+        keep_groups(e->task.core->lists, e->result);
     }
-    fill_groups(e->core, e->result, only_mine, &e->rows);
+    fill_groups(e->task.core, e->result, only_mine, &e->rows);
     for (size_t i = 0;
-         i < e->rows.count && !core_is_of_screen(e->core, e->command->request);
+         i < e->rows.count &&
+         !core_is_of_screen(e->task.core, e->task.command->request);
          i++) {
         const struct row_group *row = &e->rows.groups[i];
 
         if (row->is_damaged) {
-            core_warn(e->core, e->command->request, "damaged_history",
-                      row->name, "%s", groupdamage_text(e->core, row->name));
+            core_warn(e->task.core, e->task.command->request, "damaged_history",
+                      row->name, "%s",
+                      groupdamage_text(e->task.core, row->name));
         } else if (row->is_away &&
-                   text_equal(row->tracker, route_of(e->core, row->name).pin)) {
-            core_notice(e->core, NOTICE_WARNING, row->name, NULL,
+                   text_equal(row->tracker,
+                              route_of(e->task.core, row->name).pin)) {
+            core_notice(e->task.core, NOTICE_WARNING, row->name, NULL,
                         _("%s has lost its tracker. An admin can give it a new "
                           "one with 'move_group', and invite the members who "
                           "do not follow."),
                         row->name);
         } else if (row->is_away && e->result != NULL) {
-            core_notice(e->core, NOTICE_WARNING, row->name, NULL,
+            core_notice(e->task.core, NOTICE_WARNING, row->name, NULL,
                         _("%s cannot be changed now: %s"), row->name,
                         row->absence);
         }
@@ -332,8 +334,8 @@ static void tell_groups(struct errand *e)
 static void ask_groups(struct errand *e)
 {
     e->next = tell_groups;
-    survey_start(e->core, "group.list",
-                 e->command->kind == COMMAND_LIST_MY_GROUPS
+    survey_start(e->task.core, "group.list",
+                 e->task.command->kind == COMMAND_LIST_MY_GROUPS
                      ? json_pack("{s:b}", "mine", 1)
                      : json_pack("{s:i}", "from", 0),
                  "groups", errand_answered, e);
@@ -342,7 +344,7 @@ static void ask_groups(struct errand *e)
 static void sync_groups(struct errand *e)
 {
     e->next = ask_groups;
-    group_sync_all(e->core, errand_go_on, e);
+    group_sync_all(e->task.core, errand_go_on, e);
 }
 
 /* My groups are known here, though not who is online or waits. */
@@ -350,10 +352,11 @@ static void on_pinged(void *arg, int code, const char *text, json_t *result)
 {
     struct errand *e = arg;
 
-    if (code == P2P_ENOTRACKER && e->command->kind == COMMAND_LIST_MY_GROUPS &&
-        e->core->known != NULL && map_count(e->core->groups) > 0) {
-        core_warn(e->core, e->command->request, "old_list", NULL, "%s",
-                  text != NULL ? text : _(err_text(code)));
+    if (code == P2P_ENOTRACKER &&
+        e->task.command->kind == COMMAND_LIST_MY_GROUPS &&
+        e->task.core->known != NULL && map_count(e->task.core->groups) > 0) {
+        core_warn(e->task.core, e->task.command->request, "old_list", NULL,
+                  "%s", text != NULL ? text : _(err_text(code)));
         e->next = tell_groups;
         code = 0;
     }
@@ -362,9 +365,9 @@ static void on_pinged(void *arg, int code, const char *text, json_t *result)
 
 static bool is_cut_off(const struct errand *e)
 {
-    const struct core *c = e->core;
+    const struct core *c = e->task.core;
 
-    return e->command->kind == COMMAND_LIST_MY_GROUPS &&
+    return e->task.command->kind == COMMAND_LIST_MY_GROUPS &&
            session_absence(c->session, e->pin) != NULL &&
            session_logins(c->session) == 0 && lan_stands_in(c->lan);
 }
@@ -373,7 +376,7 @@ static bool is_cut_off(const struct errand *e)
 static void ping_trackers(void *arg)
 {
     struct errand *e = arg;
-    struct session *s = e->core->session;
+    struct session *s = e->task.core->session;
 
     session_forget(s, e);
     if (is_cut_off(e)) {
@@ -381,7 +384,8 @@ static void ping_trackers(void *arg)
         session_retry(s);
     } else {
         session_probe(s);
-        survey_start(e->core, "server.ping", json_object(), "", on_pinged, e);
+        survey_start(e->task.core, "server.ping", json_object(), "", on_pinged,
+                     e);
     }
 }
 
@@ -403,9 +407,10 @@ static void on_first_contact(void *arg, int code, const char *text,
 
     (void)result;
     if (code == P2P_ECANCELED) {
-        errand_fail(e, code, text);
-    } else if (!is_cut_off(e) || !has_first_attempt(e->core->session)) {
-        timer_stop(e->timer);
+        session_forget(e->task.core->session, e); /* the other pings */
+        task_end(&e->task, code, text);
+    } else if (!is_cut_off(e) || !has_first_attempt(e->task.core->session)) {
+        timer_stop(e->task.timer);
         ping_trackers(e);
     }
 }
@@ -424,8 +429,7 @@ void grouplist_groups(struct core *c, const struct command *command)
         ping_trackers(e);
         return;
     }
-    e->timer = timer_new(c->loop, ping_trackers, e);
-    timer_start(e->timer, SESSION_GATHER_MS);
+    task_set_alarm(&e->task, SESSION_GATHER_MS, ping_trackers);
     for (size_t i = 0; i < session_count(s); i++) {
         const struct uplink *u = session_uplink(s, i);
         const char *pin = uplink_known_pin(u); /* NULL: never met */
@@ -439,7 +443,7 @@ void grouplist_groups(struct core *c, const struct command *command)
 
 static void tell_requests(struct errand *e)
 {
-    fill_requests(e->core, e->result, &e->rows);
+    fill_requests(e->task.core, e->result, &e->rows);
     errand_done(e);
 }
 
@@ -450,7 +454,7 @@ static void tell_requests_of_group(struct errand *e)
 
     json_array_foreach(json_object_get(e->result, "requests"), i, one)
     {
-        route_relabel(e->core, e->pin, one);
+        route_relabel(e->task.core, e->pin, one);
     }
     tell_requests(e);
 }
@@ -502,8 +506,9 @@ static void tell_members(struct errand *e)
 {
     const struct roster *r = group_roster(e->group);
 
-    for (uint32_t i = 0; i < r->member_count &&
-                         !core_is_of_screen(e->core, e->command->request);
+    for (uint32_t i = 0;
+         i < r->member_count &&
+         !core_is_of_screen(e->task.core, e->task.command->request);
          i++) {
         if (group_note(e->group, "numbers", r->members[i].card.id) == NULL &&
             e->round++ < GROUPLIST_NUMBERS) {
@@ -512,8 +517,8 @@ static void tell_members(struct errand *e)
             return;
         }
     }
-    keep_members(e->core->lists, e->command->group, e->result);
-    fill_members(e->core, e->group, e->result, &e->rows);
+    keep_members(e->task.core->lists, e->task.command->group, e->result);
+    fill_members(e->task.core, e->group, e->result, &e->rows);
     errand_done(e);
 }
 
@@ -534,9 +539,9 @@ static void ask_members(struct errand *e)
     if (e->trouble.code != 0) {
         tell_members(e);
     } else {
-        route_call(e->core, e->command->group, "group.members",
-                   json_pack("{s:s}", "group", e->command->group), on_presence,
-                   e);
+        route_call(e->task.core, e->task.command->group, "group.members",
+                   json_pack("{s:s}", "group", e->task.command->group),
+                   on_presence, e);
     }
 }
 
@@ -568,25 +573,31 @@ static void on_requests(void *arg, int code, const char *text, json_t *result)
     }
 }
 
+/* A call to the tracker about a group. */
+struct presence_call {
+    struct core *core;
+    char *group;
+};
+
 static void on_members(void *arg, int code, const char *text, json_t *result)
 {
-    struct core_request *r = arg;
+    struct presence_call *r = arg;
 
     (void)text;
     if (code == 0) {
         keep_members(r->core->lists, r->group, result);
         grouplist_show(r->core->lists);
     }
-    core_request_free(r);
+    free(r->group);
+    free(r);
 }
 
 static void ask_presence(struct core *c, const char *group)
 {
-    struct core_request *r = core_request_new(c, &(struct command){0});
+    const struct presence_call call = {c, mem_strdup(group)};
 
-    r->group = mem_strdup(group);
     route_call(c, group, "group.members", json_pack("{s:s}", "group", group),
-               on_members, r);
+               on_members, mem_dup(&call, sizeof call));
 }
 
 void grouplist_watch(struct grouplist *l, const char *group)

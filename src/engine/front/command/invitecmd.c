@@ -92,7 +92,7 @@ static void add_reach(struct errand *e)
 
 static void name_tracker(struct errand *e)
 {
-    const struct session *s = e->core->session;
+    const struct session *s = e->task.core->session;
     uint8_t pin[CONTACT_PIN_SIZE] = {0};
 
     (void)hex_decode(e->pin, pin, sizeof pin);
@@ -123,7 +123,7 @@ static void tell_line(struct errand *e)
     public_half(&e->line, key);
     d = chronicle_invitation(group_chronicle(e->group), key);
     if (d == NULL) {
-        errand_fail(e, P2P_EAGAIN, _("the group has changed"));
+        task_end(&e->task, P2P_EAGAIN, _("the group has changed"));
         return;
     }
     (void)hex_decode(d->entry->hash, hash, sizeof hash);
@@ -132,7 +132,7 @@ static void tell_line(struct errand *e)
     invitation_write(&e->line, text);
     core_add_field(&e->rows, "line", _("Invitation"), text);
     core_add_field(&e->rows, "id", _("Id"), id);
-    core_add_field(&e->rows, "group", _("Group"), e->command->group);
+    core_add_field(&e->rows, "group", _("Group"), e->task.command->group);
     core_add_field(&e->rows, "role", _("Role"), d->entry->argument[1]);
     core_add_field(&e->rows, "uses", _("Good for"), d->entry->argument[2]);
     core_add_field(&e->rows, "until", _("Until"), d->entry->argument[3]);
@@ -142,7 +142,7 @@ static void tell_line(struct errand *e)
 
 static void make(struct errand *e)
 {
-    const struct command *c = e->command;
+    const struct command *c = e->task.command;
     const char *role = c->text != NULL ? c->text : "member";
     char key[PUBKEY_SIZE], uses[INVITE_NUMBER], end[INVITE_NUMBER];
 
@@ -163,7 +163,7 @@ static void make(struct errand *e)
     public_half(&e->line, key);
     snprintf(uses, sizeof uses, "%" PRId64, c->number > 0 ? c->number : 1);
     snprintf(end, sizeof end, "%" PRId64,
-             session_time(e->core->session, e->pin) +
+             session_time(e->task.core->session, e->pin) +
                  (c->seconds > 0 ? c->seconds : INVITE_USUAL));
     errand_act(e,
                &(struct act_order){.act = ENTRY_INVITE,
@@ -225,7 +225,7 @@ void invitecmd_list(struct core *c, const struct command *command)
 static void end_next(struct errand *e)
 {
     const struct roster *r = group_roster(e->group);
-    const char *id = e->command->text;
+    const char *id = e->task.command->text;
 
     if (!errand_may(e, ROSTER_ADMIN)) {
         return;
@@ -242,8 +242,8 @@ static void end_next(struct errand *e)
         }
     }
     if (e->round == 0) {
-        errand_fail(
-            e, P2P_ENOENT,
+        task_end(
+            &e->task, P2P_ENOENT,
             _("there is no such open invitation; 'invites GROUP' shows all"));
     } else {
         errand_done(e);
@@ -265,15 +265,15 @@ static const char *over(void)
 
 static void tell_joined(struct errand *e)
 {
-    mem_set_string(&e->command->group, group_name(e->group));
-    core_add_field(&e->rows, "group", _("Group"), e->command->group);
-    errand_end(e, 0, _("You are in \"%s\" as %s."), e->command->group,
-               profile_user(e->core->profile));
+    mem_set_string(&e->task.command->group, group_name(e->group));
+    core_add_field(&e->rows, "group", _("Group"), e->task.command->group);
+    errand_end(e, 0, _("You are in \"%s\" as %s."), e->task.command->group,
+               profile_user(e->task.core->profile));
 }
 
 static void sign_myself_in(struct errand *e, enum roster_role role)
 {
-    const struct profile *p = e->core->profile;
+    const struct profile *p = e->task.core->profile;
     char consent[PUBKEY_SIGNATURE_MAX], named[CARD_ID_SIZE];
     struct key *k = invitation_key(e->line.secret);
     char *card = card_pack(profile_card(p));
@@ -304,11 +304,11 @@ static void come_in(struct errand *e)
     if (!errand_adopt(e)) {
         return;
     }
-    namesake = route_group(e->core, e->pin, e->name);
+    namesake = route_group(e->task.core, e->pin, e->name);
     if (namesake != NULL && namesake != e->group) {
         errand_end(e, P2P_EEXIST,
                    _("you are in another group called %s; leave that first"),
-                   e->command->group);
+                   e->task.command->group);
         return;
     }
     group_set_abandoned(e->group, false);
@@ -317,10 +317,10 @@ static void come_in(struct errand *e)
     if (group_me(e->group) != NULL) {
         tell_joined(e);
     } else if (open == NULL) {
-        errand_fail(e, P2P_EACCES, over());
+        task_end(&e->task, P2P_EACCES, over());
     } else {
         /* The group may have moved since the line was made. */
-        groupplace_follow(e->core, group_roster(e->group), e->name);
+        groupplace_follow(e->task.core, group_roster(e->group), e->name);
         sign_myself_in(e, open->role);
     }
 }
@@ -361,7 +361,7 @@ static void describe(struct errand *e, const struct deed *d)
 
     rows_init(&e->rows, ROWS_FIELDS);
     core_add_field(&e->rows, "tracker", _("Tracker"),
-                   session_address_at(e->core->session, e->pin));
+                   session_address_at(e->task.core->session, e->pin));
     core_add_field(&e->rows, "group", _("Group"), e->history->roster->name);
     core_add_field(&e->rows, "by", _("By"), d->by->name);
     core_add_field(&e->rows, "role", _("Role"), d->entry->argument[1]);
@@ -380,7 +380,7 @@ static void describe(struct errand *e, const struct deed *d)
 static void check_line(struct errand *e)
 {
     const struct roster *r = e->history->roster;
-    const char *me = profile_user_id(e->core->profile);
+    const char *me = profile_user_id(e->task.core->profile);
     struct chronicle *chronicle = chronicle_new(e->history);
     char key[PUBKEY_SIZE], named[CARD_ID_SIZE];
     const struct deed *d;
@@ -392,15 +392,15 @@ static void check_line(struct errand *e)
         errand_end(e, P2P_EVERIFY,
                    _("The tracker at %s is not the one that your invitation "
                      "names. Nothing was sent. Tell the friend who sent it."),
-                   session_address_at(e->core->session, e->pin));
+                   session_address_at(e->task.core->session, e->pin));
     } else if (r->is_deleted || (roster_find_invite(r, key) == NULL &&
                                  (me == NULL || roster_find(r, me) == NULL))) {
-        errand_fail(e, P2P_EACCES, over());
-    } else if (e->command->kind == COMMAND_INVITATION) {
+        task_end(&e->task, P2P_EACCES, over());
+    } else if (e->task.command->kind == COMMAND_INVITATION) {
         describe(e, d);
     } else {
         e->next = come_in;
-        login_ensure(e->core, e->pin, e->command, on_account, e);
+        login_ensure(e->task.core, e->pin, e->task.command, on_account, e);
     }
     chronicle_free(chronicle);
 }
@@ -434,7 +434,7 @@ void invitecmd_follow(struct core *c, const struct command *command)
     struct err err = {0};
 
     if (invitecmd_read(command->text, &e->line, &err) < 0) {
-        errand_fail(e, err.code, err.text);
+        task_end(&e->task, err.code, err.text);
     } else {
         e->next = read_group;
         trackercmd_visit(c, &e->line, e->pin, errand_resume, e);

@@ -9,8 +9,6 @@
 
 #include "engine/core/diary/receipt.h"
 #include "engine/core/session/session.h"
-#include "engine/core/state/core.h"
-#include "engine/core/state/core_request.h"
 #include "engine/core/state/task.h"
 #include "engine/front/command/downloadcmd.h"
 #include "engine/front/command/repair.h"
@@ -44,44 +42,35 @@
 
 /* ---- Files of a group -------------------------------------------------- */
 
-static void answer(void *arg, int code, const char *text)
-{
-    struct core_request *r = arg;
-
-    core_reply(r->core, r->request, code, text);
-    core_request_free(r);
-}
-
 static void on_files(void *arg, int code, const char *text,
                      const struct catalog *k)
 {
-    struct core_request *r = arg;
+    struct task *r = arg;
     struct rows rows;
 
-    if (k == NULL) {
-        answer(r, code, text);
+    if (!task_resume(r, code, text)) {
         return;
     }
-    filelist_warn_if_old(r->core->files, r->group, r->request);
-    if (core_is_of_screen(r->core, r->request) &&
+    filelist_warn_if_old(r->core->files, r->command->group,
+                         r->command->request);
+    if (core_is_of_screen(r->core, r->command->request) &&
         catalog_totals(k)->files > ROWFEED_PART) {
-        answer(r, 0, NULL); /* its feed brings them */
+        task_end(r, 0, NULL); /* its feed brings them */
         return;
     }
-    filelist_fill(r->core->files, r->group,
-                  !core_is_of_screen(r->core, r->request), &rows);
-    core_reply_rows(r->core, r->request, &rows);
-    core_request_free(r);
+    filelist_fill(r->core->files, r->command->group,
+                  !core_is_of_screen(r->core, r->command->request), &rows);
+    task_end_rows(r, &rows);
 }
 
 /* Members may have stood in for the tracker. */
 static void on_fresh_files(void *arg, int code, const char *text,
                            const struct catalog *k)
 {
-    const struct core_request *r = arg;
+    const struct task *r = arg;
 
-    if (k != NULL && filelist_is_old(r->core->files, r->group)) {
-        answer(arg, P2P_ENOTRACKER, NULL);
+    if (k != NULL && filelist_is_old(r->core->files, r->command->group)) {
+        task_end(arg, P2P_ENOTRACKER, NULL);
     } else {
         on_files(arg, code, text, k);
     }
@@ -99,10 +88,10 @@ void itemcmd_list_files(struct core *c, const struct command *command)
     }
     if ((command->options & COMMAND_OPTION_FRESH) != 0) {
         filelist_ask(c->files, command->group, NULL, on_fresh_files,
-                     core_request_new(c, command));
+                     task_new(c, command, &task_stateless));
     } else {
         filelist_ask_known(c->files, command->group, NULL, on_files,
-                           core_request_new(c, command));
+                           task_new(c, command, &task_stateless));
     }
 }
 
@@ -112,14 +101,6 @@ void itemcmd_refresh_files(struct core *c)
 }
 
 /* ---- What is here ------------------------------------------------------ */
-
-/* What a "list" or "show_downloads" waits for: the server's newest numbers. */
-struct item_listing {
-    struct core *core;
-    uint64_t request;
-    bool shared; /* only what is offered, or would be if its files were fit */
-    bool has_further;
-};
 
 static bool is_shared(struct core *c, const struct index_row *row)
 {
@@ -136,17 +117,24 @@ static bool is_shared(struct core *c, const struct index_row *row)
 static void on_numbers(void *arg, const struct server_item_stats *items,
                        size_t count, struct rows *peers)
 {
-    struct item_listing *l = arg;
+    struct task *l = arg;
+    /* `list` has only what is offered, or would be if its files were fit. */
+    const bool is_list = l->command->kind == COMMAND_LIST;
+    const bool has_further =
+        !is_list && text_equal(l->command->text, COMMAND_ALL);
     const struct index_row *row;
     struct rows rows;
     size_t cursor = 0;
 
     (void)peers;
+    if (!task_resume(l, 0, NULL)) {
+        return;
+    }
     transfer_tick_all(l->core, items, count);
     rows_init(&rows, ROWS_TRANSFERS);
-    while ((row = (l->has_further ? index_next_copy : index_next)(
+    while ((row = (has_further ? index_next_copy : index_next)(
                 l->core->index, NULL, &cursor)) != NULL) {
-        if ((!l->shared || is_shared(l->core, row)) &&
+        if ((!is_list || is_shared(l->core, row)) &&
             !transfer_row_is_hidden(l->core, row)) {
             transfer_row_fill_listed(
                 l->core, filelist_loaded(l->core->files, row->group), row,
@@ -154,28 +142,17 @@ static void on_numbers(void *arg, const struct server_item_stats *items,
         }
     }
     sharecmd_fill_rows(l->core, &rows);
-    core_reply_rows(l->core, l->request, &rows);
-    core_ask_ended(l->core);
-    free(l);
+    task_end_rows(l, &rows);
 }
 
 /* Not before it is known what became of the files since the last run. */
 static void on_seen(void *arg)
 {
-    struct item_listing *l = arg;
+    struct task *l = arg;
 
-    if (l->core->is_stopping) {
-        core_reply(l->core, l->request, P2P_ECANCELED, _("p2ptui is stopping"));
-        free(l);
-    } else if (!transfer_wait_opened(l->core, on_seen, l)) {
-        l->core->asks++;
+    if (task_resume(l, 0, NULL) && !transfer_wait_opened(l->core, on_seen, l)) {
         server_ask_stats(l->core->server, NULL, on_numbers, l);
     }
-}
-
-static void reply_when_seen(struct item_listing l)
-{
-    places_when_seen(l.core, on_seen, mem_dup(&l, sizeof l));
 }
 
 void itemcmd_show_downloads(struct core *c, const struct command *command)
@@ -185,12 +162,14 @@ void itemcmd_show_downloads(struct core *c, const struct command *command)
     if (is_all) { /* nothing else looks for an absent further copy */
         places_refresh(c);
     }
-    reply_when_seen((struct item_listing){c, command->request, false, is_all});
+    places_when_seen(c, on_seen, task_new(c, command, &task_stateless));
 }
 
 void itemcmd_list(struct core *c, const struct command *command)
 {
-    reply_when_seen((struct item_listing){c, command->request, true, false});
+    struct task *t = task_new(c, command, &task_stateless);
+
+    places_when_seen(c, on_seen, t);
 }
 
 /* The transfer a command names, or NULL after refusing. */
@@ -287,17 +266,16 @@ void itemcmd_pieces(struct core *c, const struct command *command)
 static void on_served_peers(void *arg, const struct server_item_stats *items,
                             size_t count, struct rows *peers)
 {
-    struct core_request *r = arg;
-    struct transfer *t = transfer_find(r->core, r->group, r->name);
+    struct task *r = arg;
+    struct transfer *t =
+        transfer_find(r->core, r->command->group, r->command->name);
 
     (void)items;
     (void)count;
     if (t != NULL) {
         transfer_get_peers(t, peers);
     }
-    core_reply_rows(r->core, r->request, peers);
-    core_ask_ended(r->core);
-    core_request_free(r);
+    task_end_rows(r, peers);
 }
 
 void itemcmd_peers(struct core *c, const struct command *command)
@@ -305,9 +283,8 @@ void itemcmd_peers(struct core *c, const struct command *command)
     struct transfer *t = find(c, command);
 
     if (t != NULL) {
-        c->asks++;
         server_ask_stats(c->server, transfer_hash(t), on_served_peers,
-                         core_request_new(c, command));
+                         task_new(c, command, &task_stateless));
     }
 }
 
@@ -326,14 +303,12 @@ static void fill_holder(json_t *one, struct row_peer *p)
 
 static void on_located(void *arg, int code, const char *text, json_t *result)
 {
-    struct core_request *r = arg;
+    struct task *r = arg;
     struct rows rows;
     json_t *one;
     size_t i;
 
-    if (code != 0) {
-        core_reply(r->core, r->request, code, text);
-        core_request_free(r);
+    if (!task_resume(r, code, text)) {
         return;
     }
     rows_init(&rows, ROWS_PEERS);
@@ -341,32 +316,31 @@ static void on_located(void *arg, int code, const char *text, json_t *result)
     {
         fill_holder(one, rows_add(&rows));
     }
-    core_reply_rows(r->core, r->request, &rows);
-    core_request_free(r);
+    task_end_rows(r, &rows);
 }
 
 static void on_item_to_locate(void *arg, int code, const char *text,
                               const struct catalog *k)
 {
-    struct core_request *r = arg;
+    struct task *r = arg;
     const struct catalog_file *f;
     struct err e = {0};
 
-    if (code != 0) {
-        answer(r, code, text);
-    } else if ((f = catalog_find(k, r->name, &e)) == NULL) {
-        answer(r, e.code, e.text);
+    if (!task_resume(r, code, text)) {
+        return;
+    }
+    if ((f = catalog_find(k, r->command->name, &e)) == NULL) {
+        task_end(r, e.code, e.text);
     } else {
-        route_call(r->core, r->group, "swarm.locate",
+        route_call(r->core, r->command->group, "swarm.locate",
                    json_pack("{s:s,s:I}", "hash", f->hash, "piece",
-                             (json_int_t)strtoll(r->text, NULL, 10)),
+                             (json_int_t)r->command->number),
                    on_located, r);
     }
 }
 
 void itemcmd_locate(struct core *c, const struct command *command)
 {
-    struct core_request *r;
 
     if (command->group == NULL || command->name == NULL ||
         command->number < 0) {
@@ -377,41 +351,36 @@ void itemcmd_locate(struct core *c, const struct command *command)
     if (core_refuse_without_tracker(c, command->request)) {
         return;
     }
-    r = core_request_new(c, command);
-    free(r->text);
-    r->text = mem_printf("%lld", (long long)command->number);
-    filelist_ask(c->files, command->group, command->name, on_item_to_locate, r);
+    filelist_ask(c->files, command->group, command->name, on_item_to_locate,
+                 task_new(c, command, &task_stateless));
 }
 
 /* ---- Pause, stop, remove ----------------------------------------------- */
 
 /* A command for all downloads; it stops at each that a worker must read. */
 struct for_all {
-    struct core *core;
+    struct task task;
     void (*act)(struct transfer *t, uint64_t request);
-    uint64_t request;
     size_t cursor;
 };
+
+static const struct task_type for_all_task = {.size = sizeof(struct for_all)};
 
 /* The wish of an item that is being opened is stored only afterwards. */
 static void reply_opened(void *arg)
 {
-    struct for_all *a = arg;
+    struct task *t = arg;
 
-    if (a->core->is_stopping) {
-        core_reply(a->core, a->request, P2P_ECANCELED, _("p2ptui is stopping"));
-    } else if (transfer_wait_opened(a->core, reply_opened, a)) {
-        return;
-    } else {
-        core_reply(a->core, a->request, 0, NULL);
+    if (task_resume(t, 0, NULL) &&
+        !transfer_wait_opened(t->core, reply_opened, t)) {
+        task_end(t, 0, NULL);
     }
-    free(a);
 }
 
 static void each_transfer(void *arg)
 {
     struct for_all *a = arg;
-    struct core *c = a->core;
+    struct core *c = a->task.core;
     struct index_row *row;
 
     while ((row = index_next(c->index, NULL, &a->cursor)) != NULL) {
@@ -439,9 +408,11 @@ static void one_or_all(struct core *c, const struct command *command,
     struct transfer *t;
 
     if (command->name == NULL) {
-        const struct for_all all = {c, act, command->request, 0};
+        struct for_all *all = task_new(c, command, &for_all_task);
 
-        each_transfer(mem_dup(&all, sizeof all));
+        all->act = act;
+        task_commit(&all->task, _("the command may still be carried out"));
+        each_transfer(all);
         return;
     }
     t = find(c, command);
@@ -570,16 +541,11 @@ static void no_work(void *arg)
     (void)arg;
 }
 
-static void drop_request(void *arg)
-{
-    core_request_free(arg);
-}
-
 static void on_cleared(void *arg)
 {
-    const struct core_request *r = arg;
+    const struct task *r = arg;
 
-    answer(arg, 0, r->text);
+    task_end(arg, 0, r->command->text);
 }
 
 void itemcmd_clear(struct core *c, const struct command *command)
@@ -587,7 +553,7 @@ void itemcmd_clear(struct core *c, const struct command *command)
     struct index_row *row;
     size_t cursor = 0;
     unsigned count = order_control_clear(c);
-    struct core_request *r = core_request_new(c, command);
+    struct task *r = task_new(c, command, &task_stateless);
 
     while ((row = index_next(c->index, NULL, &cursor)) != NULL) {
         if (is_finished(c, row)) {
@@ -595,15 +561,15 @@ void itemcmd_clear(struct core *c, const struct command *command)
             count++;
         }
     }
-    free(r->text);
-    r->text =
+    free(r->command->text);
+    r->command->text =
         mem_printf(ngettext("%u file is forgotten; its data stays",
                             "%u files are forgotten; their data stays", count),
                    count);
+    task_commit(r, NULL);
     /* In their lane, so that the answer follows the removals. */
     disk_submit(c->port, &(struct disk_job){.work = no_work,
                                             .done = on_cleared,
-                                            .drop = drop_request,
                                             .arg = r,
                                             .lane = removal_lane(),
                                             .class = DISK_NORMAL});

@@ -6,7 +6,6 @@
 #include <stdlib.h>
 
 #include "engine/core/state/core.h"
-#include "engine/core/state/core_request.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
@@ -93,13 +92,19 @@ static char *own_computers(const struct core *c, const json_t *copies)
     return names;
 }
 
-static void take_names(struct core_request *r, int code, const char *key,
+/* A call to the tracker about a group. */
+struct keepers_call {
+    struct core *core;
+    char *group, *hash;
+};
+
+static void take_names(struct keepers_call *r, int code, const char *key,
                        const json_t *list, const char *own)
 {
     const struct group *g = code == 0 ? group_find(r->core, r->group) : NULL;
     json_t *known =
         g != NULL ? json_object_get(filelist_holders(r->core->files, r->group),
-                                    r->text)
+                                    r->hash)
                   : NULL;
 
     if (known != NULL) {
@@ -109,10 +114,12 @@ static void take_names(struct core_request *r, int code, const char *key,
         if (own != NULL) {
             json_object_set_new(known, "own", json_string(own));
         }
-        core_touch_file(r->core, r->group, r->text);
+        core_touch_file(r->core, r->group, r->hash);
         free(names);
     }
-    core_request_free(r);
+    free(r->group);
+    free(r->hash);
+    free(r);
 }
 
 static void on_peers(void *arg, int code, const char *text, json_t *result)
@@ -123,7 +130,7 @@ static void on_peers(void *arg, int code, const char *text, json_t *result)
 
 static void on_copies(void *arg, int code, const char *text, json_t *result)
 {
-    struct core_request *r = arg;
+    struct keepers_call *r = arg;
     const json_t *list = json_array_get(json_object_get(result, "copies"), 0);
     char *own = own_computers(r->core, list);
 
@@ -132,14 +139,12 @@ static void on_copies(void *arg, int code, const char *text, json_t *result)
     free(own);
 }
 
-static struct core_request *request_for(struct core *c, char *group,
+static struct keepers_call *request_for(struct core *c, const char *group,
                                         const char *hash)
 {
-    struct core_request *r =
-        core_request_new(c, &(struct command){.group = group});
+    const struct keepers_call call = {c, mem_strdup(group), mem_strdup(hash)};
 
-    r->text = mem_strdup(hash);
-    return r;
+    return mem_dup(&call, sizeof call);
 }
 
 static void ask_for(struct core *c, const struct core_front *front)

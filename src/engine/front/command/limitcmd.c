@@ -5,8 +5,8 @@
 
 #include <stdlib.h>
 
-#include "engine/core/state/core.h"
 #include "engine/core/state/limits.h"
+#include "engine/core/state/task.h"
 #include "engine/front/command/fetches.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
@@ -37,10 +37,17 @@ void limitcmd_list(struct core *c, const struct command *command)
 /* A rule whose names are being looked up: a mistyped one would limit nothing.
  */
 struct limitcmd {
-    struct core *core;
-    uint64_t request;
+    struct task task;
     struct budget_rule rule;
 };
+
+static void clear(void *task)
+{
+    budget_rule_close(&((struct limitcmd *)task)->rule);
+}
+
+static const struct task_type limit_task = {.size = sizeof(struct limitcmd),
+                                            .clear = clear};
 
 static char *describe(const struct budget_rule *r)
 {
@@ -63,16 +70,14 @@ static char *describe(const struct budget_rule *r)
 
 static void finish(struct limitcmd *k, int code, const char *why)
 {
-    char *sentence = describe(&k->rule);
+    if (task_resume(&k->task, code, why)) {
+        char *sentence = describe(&k->rule);
 
-    if (code < 0) {
-        core_reply(k->core, k->request, code, why);
-    } else {
-        limits_put(k->core->limits, &k->rule, k->request, sentence);
+        limits_put(k->task.core->limits, &k->rule, k->task.command->request,
+                   sentence);
+        free(sentence);
+        task_free(&k->task);
     }
-    free(sentence);
-    budget_rule_close(&k->rule);
-    free(k);
 }
 
 static void on_catalog(void *arg, int code, const char *text,
@@ -114,7 +119,7 @@ static int find_user(struct core *c, struct budget_rule *r, struct err *e)
 static void look_up(struct limitcmd *k)
 {
     struct budget_rule *r = &k->rule;
-    struct core *c = k->core;
+    struct core *c = k->task.core;
     const struct index_row *ordered = order_control_named(
         c, &(struct command){.group = r->group, .name = r->name});
     struct err e = {0};
@@ -168,11 +173,9 @@ static int read_numbers(const struct command *command, struct budget_rule *r,
 
 void limitcmd_set(struct core *c, const struct command *command)
 {
-    struct limitcmd *k = mem_calloc(1, sizeof *k);
+    struct limitcmd *k = task_new(c, command, &limit_task);
     struct err e = {0};
 
-    k->core = c;
-    k->request = command->request;
     k->rule.group = mem_strdup(command->group);
     k->rule.name = mem_strdup(command->name);
     if (command->kind != COMMAND_PRIORITY) {

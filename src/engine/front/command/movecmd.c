@@ -28,17 +28,18 @@ bool movecmd_is_declined(const struct group *g)
 
 static void tell_moved(struct errand *e)
 {
-    const struct deposit *there = profile_deposit(e->core->profile, e->pin);
+    const struct deposit *there =
+        profile_deposit(e->task.core->profile, e->pin);
     char *limits = e->trouble.code != 0 ? rescue_owner_limits(e->group) : NULL;
 
     if (limits != NULL) {
-        core_warn(e->core, e->command->request, "needs_owner",
-                  e->command->group, "%s", limits);
+        core_warn(e->task.core, e->task.command->request, "needs_owner",
+                  e->task.command->group, "%s", limits);
     }
     free(limits);
     if (there != NULL && !deposit_has_password(there)) {
-        core_warn(e->core, e->command->request, "password_not_there", NULL,
-                  "%s",
+        core_warn(e->task.core, e->task.command->request, "password_not_there",
+                  NULL, "%s",
                   _("That tracker has your account, but not your password. "
                     "'passwd' sets it; the five words on your recovery note "
                     "count as the old one."));
@@ -49,18 +50,19 @@ static void tell_moved(struct errand *e)
             ? _("%s uses the tracker %s now. Its members follow automatically.")
             : _("%s uses the tracker %s now. Its members follow when they "
                 "connect to a member who knows this, or with an invitation."),
-        e->command->group, session_address_at(e->core->session, e->pin));
+        e->task.command->group,
+        session_address_at(e->task.core->session, e->pin));
 }
 
 static void wait_for_files(struct errand *e)
 {
     e->next = tell_moved;
-    upkeep_wait(e->core->upkeep, errand_go_on, e);
+    upkeep_wait(e->task.core->upkeep, errand_go_on, e);
 }
 
 static void arrive(struct errand *e)
 {
-    profile_trust_tracker(e->core->profile, e->pin);
+    profile_trust_tracker(e->task.core->profile, e->pin);
     errand_open(e, wait_for_files);
 }
 
@@ -68,8 +70,9 @@ static void arrive(struct errand *e)
 static int read_target(const struct errand *e, struct invitation *out,
                        struct err *err)
 {
-    const struct session *s = e->core->session;
-    const char *text = e->command->text != NULL ? e->command->text : "";
+    const struct session *s = e->task.core->session;
+    const char *text =
+        e->task.command->text != NULL ? e->task.command->text : "";
     const char *pin = session_pin_of(s, text);
 
     if (contact_is_line(text)) {
@@ -157,27 +160,27 @@ bool movecmd_can_bring_password(const struct core *c, const char *pin)
 /* 'host start' has brought only the card to our own tracker. */
 static void bring_account(struct errand *e)
 {
-    struct core *c = e->core;
+    struct core *c = e->task.core;
     struct err err = {0};
 
     if (is_own(e, e->pin) && e->trouble.code == 0 &&
         movecmd_can_bring_password(c, e->pin)) {
-        login_spread(c, e->pin, e->command, on_account, e);
+        login_spread(c, e->pin, e->task.command, on_account, e);
     } else if (!can_check_password(c) && login_with_card(c, e->pin, &err) < 0) {
-        errand_fail(e, err.code, err.text);
+        task_end(&e->task, err.code, err.text);
     } else {
-        login_ensure(c, e->pin, e->command, on_account, e);
+        login_ensure(c, e->pin, e->task.command, on_account, e);
     }
 }
 
 static void log_in(struct errand *e)
 {
     const struct group *namesake =
-        route_group(e->core, e->pin, group_roster(e->group)->name);
+        route_group(e->task.core, e->pin, group_roster(e->group)->name);
     char *refusal = rescue_refusal(e->group, e->pin);
 
     if (refusal != NULL) {
-        errand_fail(e, P2P_EACCES, refusal);
+        task_end(&e->task, P2P_EACCES, refusal);
         free(refusal);
         return;
     }
@@ -212,11 +215,12 @@ static void visit(struct errand *e)
 
     e->next = log_in;
     if (read_target(e, &to, &err) < 0) {
-        errand_fail(e, err.code, err.text);
-    } else if (contact_is_line(e->command->text)) {
-        trackercmd_visit(e->core, &to, e->pin, errand_resume, e);
+        task_end(&e->task, err.code, err.text);
+    } else if (contact_is_line(e->task.command->text)) {
+        trackercmd_visit(e->task.core, &to, e->pin, errand_resume, e);
     } else {
-        trackercmd_visit_address(e->core, to.trackers, e->pin, on_visited, e);
+        trackercmd_visit_address(e->task.core, to.trackers, e->pin, on_visited,
+                                 e);
     }
 }
 
@@ -224,17 +228,17 @@ static void visit(struct errand *e)
 static void on_offers(void *arg, int code, const char *text, json_t *result)
 {
     struct errand *e = arg;
-    struct group *g = group_find_id(e->core, e->group_id);
+    struct group *g = group_find_id(e->task.core, e->group_id);
     char line[INVITATION_MAX];
 
     (void)text;
     if (code == 0 && g != NULL &&
         hostline_find(g, result, e->person.name, line) != NULL) {
-        mem_set_string(&e->command->text, line);
+        mem_set_string(&e->task.command->text, line);
     } else if (g != NULL && json_is_true(json_object_get(result, "laptop")) &&
                roster_find(group_roster(g), e->person.id) == group_me(g)) {
         group_set_note(g, "host", "declined", "yes");
-        errand_end(e, 0, _("%s stays where it is."), e->command->group);
+        errand_end(e, 0, _("%s stays where it is."), e->task.command->group);
         return;
     }
     errand_go_on(e);
@@ -244,17 +248,19 @@ static void on_offers(void *arg, int code, const char *text, json_t *result)
 static void review(struct errand *e)
 {
     if (strcmp(e->pin, group_pin(e->group)) != 0) {
-        errand_end(e, P2P_EAGAIN, _("%s has moved to %s already"),
-                   e->command->group,
-                   session_address_at(e->core->session, group_pin(e->group)));
+        errand_end(
+            e, P2P_EAGAIN, _("%s has moved to %s already"),
+            e->task.command->group,
+            session_address_at(e->task.core->session, group_pin(e->group)));
     } else if (errand_may(e, ROSTER_ADMIN)) {
         bool is_unseen = rescue_is_unseen(e->group);
 
-        rescue_warn(e->core, e->command->request, "members_asked", e->group);
+        rescue_warn(e->task.core, e->task.command->request, "members_asked",
+                    e->group);
         if (is_unseen) {
-            errand_fail(e, P2P_EAGAIN,
-                        _("Members know more than you were shown. Check the "
-                          "list, and move again."));
+            task_end(&e->task, P2P_EAGAIN,
+                     _("Members know more than you were shown. Check the "
+                       "list, and move again."));
         } else {
             visit(e);
         }
@@ -270,7 +276,7 @@ static void on_polled(void *arg, int code, const char *text, struct group *g)
 static void find_tracker(struct errand *e)
 {
     const struct roster *r = group_roster(e->group);
-    const char *name = e->command->text;
+    const char *name = e->task.command->text;
     const struct roster_member *m =
         name != NULL ? roster_find_name(r, name) : NULL;
 
@@ -279,21 +285,23 @@ static void find_tracker(struct errand *e)
     }
     /* Write the move at the new tracker, as if the old one were off. */
     if (e->trouble.code == 0 && m == NULL &&
-        route_is_read_only(e->core, e->command->group)) {
+        route_is_read_only(e->task.core, e->task.command->group)) {
         e->trouble.code = P2P_ENOMAJORITY;
     }
     if (e->trouble.code != 0) {
         e->next = review;
-        lan_poll(e->core->lan, e->group, on_polled, e);
-    } else if (m == NULL || session_pin_of(e->core->session, name) != NULL) {
+        lan_poll(e->task.core->lan, e->group, on_polled, e);
+    } else if (m == NULL ||
+               session_pin_of(e->task.core->session, name) != NULL) {
         visit(e);
     } else if (m == group_me(e->group) && is_own(e, group_pin(e->group))) {
         group_set_note(e->group, "host", "declined", "yes");
-        errand_end(e, 0, _("%s stays on this computer."), e->command->group);
+        errand_end(e, 0, _("%s stays on this computer."),
+                   e->task.command->group);
     } else {
         e->person = m->card;
         e->next = visit;
-        session_call_to(e->core->session, e->pin, "group.hosts",
+        session_call_to(e->task.core->session, e->pin, "group.hosts",
                         json_pack("{s:s}", "group", r->name), on_offers, e);
     }
 }

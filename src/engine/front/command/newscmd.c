@@ -8,7 +8,7 @@
 
 #include "engine/core/diary/diary.h"
 #include "engine/core/session/session.h"
-#include "engine/core/state/core.h"
+#include "engine/core/state/task.h"
 #include "engine/front/command/keepers.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/catalog/visit.h"
@@ -56,12 +56,13 @@ struct newscmd {
 
 /* A command that waits for the lists of groups. */
 struct news_ask {
-    struct core *core;
-    struct command *command;
+    struct task task;
     unsigned waits;
     bool has_list;
     struct err err;
 };
+
+static const struct task_type news_task = {.size = sizeof(struct news_ask)};
 
 /* Its wait for the histories, which may outlive it. */
 struct news_tour {
@@ -589,36 +590,35 @@ static void on_listed(void *arg, int code, const char *text,
     struct news_ask *a = arg;
 
     a->has_list |= k != NULL;
-    if (code != 0 && a->command->kind != COMMAND_LATELY &&
+    if (code != 0 && a->task.command->kind != COMMAND_LATELY &&
         (a->err.code == 0 || code != P2P_ENOTRACKER)) {
         err_set(&a->err, code, "%s", text != NULL ? text : err_text(code));
     }
     if (--a->waits > 0) {
         return;
     }
-    if (a->core->is_stopping) {
-        core_reply(a->core, a->command->request, P2P_ECANCELED, NULL);
-    } else if (a->err.code == 0 ||
-               (a->err.code == P2P_ENOTRACKER && a->has_list)) {
-        warn_of_old_lists(a->core, a->command);
-        answer(a->core, a->command);
-    } else {
-        core_reply(a->core, a->command->request, a->err.code, a->err.text);
+    if (a->err.code == P2P_ENOTRACKER && a->has_list) {
+        a->err.code = 0;
     }
-    command_free(a->command);
-    free(a);
+    if (task_resume(&a->task, a->err.code, a->err.text)) {
+        warn_of_old_lists(a->task.core, a->task.command);
+        answer(a->task.core, a->task.command);
+        task_free(&a->task);
+    }
 }
 
 /* A tracker that is away while others answer is not waited for, nor one that
  * has been silent since `silent_ms`. */
 static void ask_all(struct news_ask *a, int64_t silent_ms)
 {
-    struct core *c = a->core;
+    struct core *c = a->task.core;
     const struct group *g;
     size_t cursor = 0;
 
-    while (!c->is_stopping &&
-           (g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
+    if (!task_resume(&a->task, 0, NULL)) {
+        return;
+    }
+    while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
         const char *name = group_name(g);
 
         if (route_heard_ms(c, name) >= silent_ms &&
@@ -648,7 +648,7 @@ static void on_tour_is_slow(void *arg)
 {
     struct news_tour *t = arg;
     struct news_ask *a = t->ask;
-    struct core *c = a->core;
+    struct core *c = a->task.core;
     const struct group *g;
     size_t cursor = 0;
 
@@ -666,11 +666,9 @@ static void on_tour_is_slow(void *arg)
 
 static void ask_lists(struct core *c, const struct command *command)
 {
-    struct news_ask *a = mem_calloc(1, sizeof *a);
+    struct news_ask *a = task_new(c, command, &news_task);
     struct news_tour *t;
 
-    a->core = c;
-    a->command = command_copy(command);
     a->waits = 1;
     if (command->group != NULL) {
         filelist_ask_known(c->files, command->group, NULL, on_listed, a);

@@ -41,16 +41,16 @@ static void tell_numbers(struct errand *e)
  * one that the tracker shows later. */
 static json_t *load_asked(const struct errand *e)
 {
-    return group_load_notes(e->core->profile, e->person.id, NULL);
+    return group_load_notes(e->task.core->profile, e->person.id, NULL);
 }
 
 static void remember_asked(struct errand *e)
 {
     json_t *asked = load_asked(e);
 
-    json_object_set_new(asked, e->command->group, json_string(e->numbers));
-    jsonrow_put(profile_db(e->core->profile), PROFILEDB_NOTES, e->person.id,
-                asked);
+    json_object_set_new(asked, e->task.command->group, json_string(e->numbers));
+    jsonrow_put(profile_db(e->task.core->profile), PROFILEDB_NOTES,
+                e->person.id, asked);
     tell_numbers(e);
 }
 
@@ -67,30 +67,30 @@ static void on_asked(struct errand *e)
 
 static void ask(struct errand *e)
 {
-    const struct profile *p = e->core->profile;
+    const struct profile *p = e->task.core->profile;
     const struct roster *r = e->history->roster;
-    const struct group *mine = route_group(e->core, e->pin, e->name);
+    const struct group *mine = route_group(e->task.core, e->pin, e->name);
     char consent[PUBKEY_SIGNATURE_MAX];
 
     if (profile_card(p) == NULL) {
-        errand_fail(e, P2P_ENOTLOGIN, NULL);
+        task_end(&e->task, P2P_ENOTLOGIN, NULL);
     } else if (!twin_equal(r->name, e->name)) {
-        errand_fail(e, P2P_EVERIFY,
-                    _("the tracker shows another group than you asked for"));
+        task_end(&e->task, P2P_EVERIFY,
+                 _("the tracker shows another group than you asked for"));
     } else if (mine != NULL) {
         errand_end(e, P2P_EEXIST, _("you are in %s already"), group_name(mine));
     } else if (roster_find(r, profile_user_id(p)) != NULL) {
         if (errand_adopt(e)) { /* it was left on this computer alone */
             group_set_abandoned(e->group, false);
             errand_end(e, P2P_EEXIST, _("you are in %s already"),
-                       e->command->group);
+                       e->task.command->group);
         }
     } else {
         e->person = *profile_card(p);
         entry_sign_consent(profile_key(p), r->group, e->person.id, consent);
         errand_write(e, "group.join",
                      json_pack("{s:s,s:s,s:s*}", "group", r->name, "consent",
-                               consent, "message", e->command->text),
+                               consent, "message", e->task.command->text),
                      on_asked);
     }
 }
@@ -120,7 +120,7 @@ static void on_probed(void *arg, int code, const char *text, json_t *result)
     (void)result;
     if (code == P2P_ENOENT && strlen(name) < sizeof e->name) {
         snprintf(e->name, sizeof e->name, "%s", name);
-        mem_set_string(&e->command->group, name);
+        mem_set_string(&e->task.command->group, name);
     }
     free(name);
     errand_resume(e, code == P2P_ENOENT ? 0 : code, text);
@@ -139,7 +139,7 @@ static void read_group(struct errand *e)
         return;
     }
     e->next = read_history;
-    session_call_to(e->core->session, e->pin, "group.entries",
+    session_call_to(e->task.core->session, e->pin, "group.entries",
                     json_pack("{s:s,s:i}", "group", e->name, "from", 0),
                     on_probed, e);
 }
@@ -196,10 +196,11 @@ static const struct deed *find_theft(const struct group *g, const char *name)
  * his last key. False: it has ended. */
 static bool find_victim(struct errand *e)
 {
-    const struct deed *theft = find_theft(e->group, e->command->user), *came;
+    const struct deed *theft = find_theft(e->group, e->task.command->user),
+                      *came;
 
     if (theft == NULL) {
-        errand_fail(e, P2P_ENOENT, "there is no such request");
+        task_end(&e->task, P2P_ENOENT, "there is no such request");
         return false;
     }
     came = chronicle_arrival(group_chronicle(e->group), theft->about->id);
@@ -226,15 +227,15 @@ static bool find_request(struct errand *e)
     {
         if (json_unpack(one, "{s:s,s:s,s:s,s:s}", "user", &user, "card", &card,
                         "signature", &signature, "consent", &consent) < 0 ||
-            !(twin_equal(user, e->command->user) ||
-              spelling_is_equivalent(user, e->command->user))) {
+            !(twin_equal(user, e->task.command->user) ||
+              spelling_is_equivalent(user, e->task.command->user))) {
             continue;
         }
         if (card_read(card, signature, &e->person, NULL) < 0 ||
             !twin_equal(e->person.name, user)) {
             errand_end(e, P2P_EVERIFY,
                        _("this request is not from %s. Nobody was let in."),
-                       e->command->user);
+                       e->task.command->user);
             return false;
         }
         keep_proof(e, signature, consent);
@@ -249,14 +250,15 @@ static bool check_numbers(struct errand *e, const char *wrong)
 {
     int typed = 0;
     int right = numbers_compare(
-        e->numbers, e->command->text != NULL ? e->command->text : "", &typed);
+        e->numbers, e->task.command->text != NULL ? e->task.command->text : "",
+        &typed);
 
     if (right < 0 || typed < NUMBERS_COUNT) {
-        errand_fail(e, right < 0 ? P2P_EUSAGE : P2P_EVERIFY,
-                    _("These are not five numbers of five digits. Words are "
-                      "passwords: never tell them, and never ask for them."));
+        task_end(&e->task, right < 0 ? P2P_EUSAGE : P2P_EVERIFY,
+                 _("These are not five numbers of five digits. Words are "
+                   "passwords: never tell them, and never ask for them."));
     } else if (right != ALL_RIGHT) {
-        errand_fail(e, P2P_EVERIFY, wrong);
+        task_end(&e->task, P2P_EVERIFY, wrong);
     }
     return right == ALL_RIGHT;
 }
@@ -264,17 +266,17 @@ static bool check_numbers(struct errand *e, const char *wrong)
 static void tell_added(struct errand *e)
 {
     errand_end(e, 0,
-               e->command->text != NULL ? _("%s is in \"%s\", compared.")
-                                        : _("%s is in \"%s\", unchecked."),
-               e->person.name, e->command->group);
+               e->task.command->text != NULL ? _("%s is in \"%s\", compared.")
+                                             : _("%s is in \"%s\", unchecked."),
+               e->person.name, e->task.command->group);
 }
 
 static void on_added(struct errand *e)
 {
     group_set_note(e->group,
-                   e->command->text != NULL ? "compared" : "unchecked",
+                   e->task.command->text != NULL ? "compared" : "unchecked",
                    e->person.id, e->person.name);
-    grouplist_show(e->core->lists);
+    grouplist_show(e->task.core->lists);
     errand_certify(e, tell_added);
 }
 
@@ -285,8 +287,8 @@ static void add(struct errand *e)
         .act = ENTRY_ADD,
         .argument = {card, json_string_value(json_array_get(e->result, 0)),
                      json_string_value(json_array_get(e->result, 1)),
-                     (e->command->number & COMMAND_AS_READER) ? "reader"
-                                                              : "member"},
+                     (e->task.command->number & COMMAND_AS_READER) ? "reader"
+                                                                   : "member"},
         .about = e->person.id,
     };
 
@@ -307,7 +309,7 @@ static void add_unless_namesake(struct errand *e)
     const struct group *g;
     size_t cursor = 0;
 
-    while ((g = map_next(e->core->groups, &cursor, NULL, NULL)) != NULL) {
+    while ((g = map_next(e->task.core->groups, &cursor, NULL, NULL)) != NULL) {
         const struct roster_member *m =
             roster_find_name(group_roster(g), e->person.name);
 
@@ -328,7 +330,7 @@ static void accept_found(struct errand *e)
     if (!find_request(e)) {
         return;
     }
-    if (e->command->text != NULL) {
+    if (e->task.command->text != NULL) {
         errand_numbers(e, group_roster(e->group)->group, add_if_right);
     } else {
         add_unless_namesake(e);
@@ -337,8 +339,8 @@ static void accept_found(struct errand *e)
 
 static bool may_decide(struct errand *e)
 {
-    if (e->command->user == NULL || e->command->user[0] == '\0') {
-        errand_fail(e, P2P_EUSAGE, _("name a user"));
+    if (e->task.command->user == NULL || e->task.command->user[0] == '\0') {
+        task_end(&e->task, P2P_EUSAGE, _("name a user"));
         return false;
     }
     return errand_may(e, ROSTER_ADMIN);
@@ -361,7 +363,8 @@ static void reject_request(struct errand *e)
     if (may_decide(e)) {
         errand_write(e, "group.reject",
                      json_pack("{s:s,s:s,s:s*}", "group", e->name, "user",
-                               e->command->user, "reason", e->command->text),
+                               e->task.command->user, "reason",
+                               e->task.command->text),
                      errand_done);
     }
 }
@@ -385,7 +388,9 @@ static void numbers_in_group(struct errand *e)
     const struct roster *r = group_roster(e->group);
     const struct roster_member *me = group_me(e->group);
     const struct roster_member *m =
-        e->command->user != NULL ? roster_find_name(r, e->command->user) : me;
+        e->task.command->user != NULL
+            ? roster_find_name(r, e->task.command->user)
+            : me;
 
     if (m != NULL) {
         e->person = m->card;
@@ -393,7 +398,7 @@ static void numbers_in_group(struct errand *e)
     } else if (me != NULL && me->role >= ROSTER_ADMIN) {
         errand_call(e, "group.requests", name_group(e), numbers_of_request);
     } else {
-        errand_fail(e, P2P_ENOENT, "no such member");
+        task_end(&e->task, P2P_ENOENT, "no such member");
     }
 }
 
@@ -401,7 +406,7 @@ static bool recall_asked(struct errand *e)
 {
     json_t *asked = load_asked(e);
     const char *numbers =
-        json_string_value(json_object_get(asked, e->command->group));
+        json_string_value(json_object_get(asked, e->task.command->group));
 
     snprintf(e->numbers, sizeof e->numbers, "%s",
              numbers != NULL ? numbers : "");
@@ -430,7 +435,7 @@ static void mark_if_right(struct errand *e)
     if (check_numbers(e, _("The numbers are wrong. Ask for them again; if they "
                            "stay wrong, this is somebody else."))) {
         group_set_note(e->group, "compared", e->person.id, e->person.name);
-        grouplist_show(e->core->lists);
+        grouplist_show(e->task.core->lists);
         errand_end(e, 0, _("The numbers are right: this is the %s you know."),
                    e->person.name);
     }

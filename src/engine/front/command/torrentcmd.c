@@ -9,12 +9,10 @@
 #include <sys/stat.h>
 
 #include "engine/core/session/session.h"
-#include "engine/core/state/core.h"
-#include "engine/core/state/core_request.h"
+#include "engine/core/state/task.h"
 #include "engine/front/command/downloadcmd.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
-#include "engine/local/disk/disk.h"
 #include "engine/local/store/hasher.h"
 #include "engine/sync/order/inquiry.h"
 #include "engine/sync/share/sharecmd.h"
@@ -37,7 +35,7 @@ enum {
 };
 
 struct torrentcmd {
-    struct core_request *r;
+    struct task task;
     struct listing listing;
     /* Of an import, from the worker. */
     bool is_signed;
@@ -46,30 +44,16 @@ struct torrentcmd {
     struct err err;
 };
 
-static struct torrentcmd *torrent_new(struct core *c,
-                                      const struct command *command)
-{
-    struct torrentcmd *t = mem_calloc(1, sizeof *t);
-
-    t->r = core_request_new(c, command);
-    return t;
-}
-
-static void torrent_free(void *arg)
+static void torrent_clear(void *arg)
 {
     struct torrentcmd *t = arg;
 
-    core_request_free(t->r);
     manifest_free(t->manifest);
     free(t->data);
-    free(t);
 }
 
-static void answer(struct torrentcmd *t, int code, const char *text)
-{
-    core_reply(t->r->core, t->r->request, code, text);
-    torrent_free(t);
-}
+static const struct task_type torrent_task = {.size = sizeof(struct torrentcmd),
+                                              .clear = torrent_clear};
 
 /* ---- Export ------------------------------------------------------------- */
 
@@ -78,8 +62,8 @@ static void answer(struct torrentcmd *t, int code, const char *text)
 static size_t list_trackers(const struct torrentcmd *t,
                             char *out[CONTACT_LIST_MAX])
 {
-    const struct session *s = t->r->core->session;
-    const struct group *g = group_find_id(t->r->core, t->listing.group);
+    const struct session *s = t->task.core->session;
+    const struct group *g = group_find_id(t->task.core, t->listing.group);
     size_t count = 0;
 
     for (size_t i = 0; s != NULL && g != NULL && i < session_count(s); i++) {
@@ -111,7 +95,7 @@ static void write_torrent(struct torrentcmd *t, const struct manifest *m)
     buf_init(&torrent, TORRENT_MAX);
     rv = manifest_write_torrent(m, &places, &torrent);
     if (rv == 0) {
-        rv = fd_replace_file(t->r->path, buf_head(&torrent),
+        rv = fd_replace_file(t->task.command->path, buf_head(&torrent),
                              buf_length(&torrent), 0644);
     }
     for (size_t i = 0; i < places.tracker_count; i++) {
@@ -119,18 +103,16 @@ static void write_torrent(struct torrentcmd *t, const struct manifest *m)
     }
     free(signed_text);
     buf_close(&torrent);
-    snprintf(text, sizeof text, _("cannot write %s: %s"), t->r->path,
+    snprintf(text, sizeof text, _("cannot write %s: %s"), t->task.command->path,
              _(err_text(rv)));
-    answer(t, rv, rv == 0 ? NULL : text);
+    task_end(&t->task, rv, rv == 0 ? NULL : text);
 }
 
 static void on_manifest(void *arg, int code, const char *text,
                         struct manifest *m)
 {
-    if (code == 0) {
+    if (task_resume(arg, code, text)) {
         write_torrent(arg, m);
-    } else {
-        answer(arg, code, text);
     }
     manifest_free(m);
 }
@@ -141,13 +123,14 @@ static void on_listed(void *arg, int code, const char *text,
     struct torrentcmd *t = arg;
     const struct catalog_file *f;
 
-    if (code != 0) {
-        answer(t, code, text);
-    } else if ((f = catalog_choose(k, t->r->name, &t->err)) == NULL) {
-        answer(t, t->err.code, t->err.text);
+    if (!task_resume(&t->task, code, text)) {
+        return;
+    }
+    if ((f = catalog_choose(k, t->task.command->name, &t->err)) == NULL) {
+        task_end(&t->task, t->err.code, t->err.text);
     } else {
         t->listing = catalog_listing(f);
-        inquiry_start(t->r->core, &t->listing, on_manifest, t);
+        inquiry_start(t->task.core, &t->listing, on_manifest, t);
     }
 }
 
@@ -163,7 +146,7 @@ void torrentcmd_export(struct core *c, const struct command *command)
         core_reply(c, command->request, P2P_EUSAGE, err_text(P2P_EUSAGE));
     } else if (transfer_find_named(c, command->group, command->name, &here,
                                    &e) == 0) {
-        struct torrentcmd *t = torrent_new(c, command);
+        struct torrentcmd *t = task_new(c, command, &torrent_task);
 
         t->listing = *transfer_listing(here);
         write_torrent(t, transfer_manifest(here));
@@ -171,7 +154,7 @@ void torrentcmd_export(struct core *c, const struct command *command)
         core_reply(c, command->request, e.code, e.text);
     } else if (!core_refuse_without_tracker(c, command->request)) {
         filelist_ask(c->files, command->group, command->name, on_listed,
-                     torrent_new(c, command));
+                     task_new(c, command, &torrent_task));
     }
 }
 
@@ -233,15 +216,15 @@ static void read_work(void *arg)
     struct err why = {0};
     uint8_t *data = NULL;
     size_t size = 0;
-    int rv = fd_read_file(t->r->path, TORRENT_MAX, &data, &size);
+    int rv = fd_read_file(t->task.command->path, TORRENT_MAX, &data, &size);
 
     if (rv == P2P_ETOOBIG) {
         err_set(&t->err, rv,
                 _("%s is larger than a .torrent may be, %d MiB; share its data "
                   "with 'share'"),
-                t->r->path, TORRENT_MAX >> 20);
+                t->task.command->path, TORRENT_MAX >> 20);
     } else if (rv < 0) {
-        err_set(&t->err, rv, _("cannot read %s: %s"), t->r->path,
+        err_set(&t->err, rv, _("cannot read %s: %s"), t->task.command->path,
                 _(err_text(rv)));
     } else if (manifest_parse_torrent(data, size, &engine_hasher, &t->manifest,
                                       &why) < 0 &&
@@ -252,8 +235,9 @@ static void read_work(void *arg)
                 why.text);
     } else {
         read_listing(t, data, size);
-        t->data =
-            t->r->text != NULL ? find_data(t->r->text, t->manifest) : NULL;
+        t->data = t->task.command->text != NULL
+                      ? find_data(t->task.command->text, t->manifest)
+                      : NULL;
     }
     free(data);
 }
@@ -262,32 +246,33 @@ static void read_work(void *arg)
 static void hand_over(struct torrentcmd *t, const char *publisher)
 {
     const struct command command = {
-        .request = t->r->request,
-        .group = t->r->group,
+        .request = t->task.command->request,
+        .group = t->task.command->group,
         .name = t->listing.name,
-        .path = t->data != NULL ? t->data : t->r->text,
+        .path = t->data != NULL ? t->data : t->task.command->text,
     };
 
     if (t->data != NULL) {
-        sharecmd_import(t->r->core, &command, t->manifest,
+        sharecmd_import(t->task.core, &command, t->manifest,
                         publisher != NULL ? &t->listing : NULL, publisher);
     } else if (publisher != NULL) {
-        downloadcmd_known(t->r->core, &command, t->manifest, &t->listing,
+        downloadcmd_known(t->task.core, &command, t->manifest, &t->listing,
                           publisher);
-    } else if (t->r->text != NULL) {
+    } else if (t->task.command->text != NULL) {
         err_set(&t->err, P2P_EVERIFY,
                 _("%s holds no file of this .torrent, which describes %s"),
-                t->r->text, t->manifest->name);
-        answer(t, t->err.code, t->err.text);
+                t->task.command->text, t->manifest->name);
+        task_end(&t->task, t->err.code, t->err.text);
         return;
     } else {
-        answer(t, P2P_EVERIFY,
-               _("no current member has signed this .torrent; if you have its "
-                 "data, share it: import PATH GROUP DATA"));
+        task_end(
+            &t->task, P2P_EVERIFY,
+            _("no current member has signed this .torrent; if you have its "
+              "data, share it: import PATH GROUP DATA"));
         return;
     }
     t->manifest = NULL; /* handed over */
-    torrent_free(t);
+    task_free(&t->task);
 }
 
 /* The list may have a newer signature; the file's own needs no tracker. */
@@ -296,10 +281,15 @@ static void on_compared(void *arg, int code, const char *text,
 {
     struct torrentcmd *t = arg;
     const struct group *g =
-        code == P2P_ECANCELED ? NULL : group_find(t->r->core, t->r->group);
+        code == P2P_ECANCELED
+            ? NULL
+            : group_find(t->task.core, t->task.command->group);
     const struct catalog_file *f;
     char hash[2 * MANIFEST_HASH + 1];
 
+    if (!task_resume(&t->task, 0, NULL)) {
+        return;
+    }
     hex_encode(t->manifest->hash, MANIFEST_HASH, hash);
     f = k != NULL ? catalog_get(k, hash) : NULL;
     if (f != NULL && f->publisher != NULL &&
@@ -311,7 +301,7 @@ static void on_compared(void *arg, int code, const char *text,
         hand_over(
             t, roster_find_key(group_roster(g), t->listing.signer)->card.name);
     } else if (code != 0) {
-        answer(t, code, text);
+        task_end(&t->task, code, text);
     } else {
         hand_over(t, NULL);
     }
@@ -320,20 +310,26 @@ static void on_compared(void *arg, int code, const char *text,
 static void on_groups(void *arg)
 {
     struct torrentcmd *t = arg;
-    struct core_request *r = t->r;
+    struct task *r = &t->task;
 
-    if (r->group == NULL && t->is_signed) {
-        const struct group *g = group_find_id(r->core, t->listing.group);
-
-        r->group = g != NULL ? mem_strdup(group_name(g)) : NULL;
-    }
-    if (r->group == NULL) {
-        answer(t, P2P_ENOENT,
-               _("this .torrent does not belong to any of your groups; if you "
-                 "have its data, share it: import PATH GROUP DATA"));
+    if (!task_resume(r, 0, NULL)) {
         return;
     }
-    filelist_ask(r->core->files, r->group, t->manifest->name, on_compared, t);
+
+    if (r->command->group == NULL && t->is_signed) {
+        const struct group *g = group_find_id(r->core, t->listing.group);
+
+        r->command->group = g != NULL ? mem_strdup(group_name(g)) : NULL;
+    }
+    if (r->command->group == NULL) {
+        task_end(
+            &t->task, P2P_ENOENT,
+            _("this .torrent does not belong to any of your groups; if you "
+              "have its data, share it: import PATH GROUP DATA"));
+        return;
+    }
+    filelist_ask(r->core->files, r->command->group, t->manifest->name,
+                 on_compared, t);
 }
 
 static void read_done(void *arg)
@@ -341,10 +337,9 @@ static void read_done(void *arg)
     struct torrentcmd *t = arg;
 
     if (t->err.code != 0) {
-        answer(t, t->err.code, t->err.text);
-    } else if (t->r->group == NULL && t->is_signed &&
-               !t->r->core->is_stopping) {
-        group_sync_all(t->r->core, on_groups, t); /* it may be a new one */
+        task_end(&t->task, t->err.code, t->err.text);
+    } else if (t->task.command->group == NULL && t->is_signed) {
+        group_sync_all(t->task.core, on_groups, t); /* it may be a new one */
     } else {
         on_groups(t);
     }
@@ -357,9 +352,6 @@ void torrentcmd_import(struct core *c, const struct command *command)
         core_reply(c, command->request, P2P_EUSAGE, err_text(P2P_EUSAGE));
         return;
     }
-    disk_submit(c->port, &(struct disk_job){.work = read_work,
-                                            .done = read_done,
-                                            .drop = torrent_free,
-                                            .arg = torrent_new(c, command),
-                                            .class = DISK_NORMAL});
+    task_read(task_new(c, command, &torrent_task), DISK_NORMAL, read_work,
+              read_done);
 }

@@ -8,8 +8,7 @@
 #include <sys/queue.h>
 
 #include "engine/core/session/session.h"
-#include "engine/core/state/core.h"
-#include "engine/core/state/core_request.h"
+#include "engine/core/state/task.h"
 #include "engine/local/profile/profile.h"
 #include "net/interfaces.h"
 #include "net/loop.h"
@@ -31,16 +30,15 @@ struct known {
 
 /* A command that waits until it is clear who answers. */
 struct question {
-    TAILQ_ENTRY(question) link;
-    struct trackers *trackers;
-    uint64_t request;
+    struct task task;
     bool has_contact; /* it is about this tracker, else about all */
     struct contact contact;
     bool is_settled;
-    unsigned pending;    /* figures that are asked for */
-    struct timer *limit; /* the answer comes by then in any case */
+    unsigned pending; /* figures that are asked for */
     void (*finish)(struct question *q);
 };
+
+static const struct task_type question_task = {.size = sizeof(struct question)};
 
 /* Somebody waits for the tracker of a line. */
 struct approach {
@@ -62,7 +60,6 @@ struct trackers {
     struct contact named[CONTACT_LIST_MAX];
     size_t named_count;
     struct map *known; /* "host:port" -> struct known */
-    TAILQ_HEAD(, question) questions;
     LIST_HEAD(, approach) approaches;
     bool is_watched;
     unsigned pending;    /* figures that are asked for, by the watching */
@@ -205,35 +202,22 @@ static unsigned ask_figures(struct trackers *t, uint64_t request)
 
 /* ---- Questions ----------------------------------------------------------- */
 
-static void question_free(struct question *q)
+static void finish(void *question)
 {
-    TAILQ_REMOVE(&q->trackers->questions, q, link);
-    timer_free(q->limit);
-    free(q);
-}
+    struct question *q = question;
 
-static void finish(struct question *q)
-{
     q->finish(q);
-    question_free(q);
-}
-
-static void on_limit(void *arg)
-{
-    finish(arg);
+    task_free(&q->task);
 }
 
 static struct question *find_question(struct trackers *t, uint64_t request)
 {
-    struct question *q;
+    struct question *q = tasks_next(t->core, &question_task, NULL);
 
-    TAILQ_FOREACH(q, &t->questions, link)
-    {
-        if (q->request == request) {
-            return q;
-        }
+    while (q != NULL && q->task.command->request != request) {
+        q = tasks_next(t->core, &question_task, &q->task);
     }
-    return NULL;
+    return q;
 }
 
 static void on_figures(void *arg, int code, const char *text, json_t *result)
@@ -268,7 +252,7 @@ static bool is_clear(const struct uplink *u)
 
 static bool is_settled(const struct question *q)
 {
-    const struct session *s = q->trackers->core->session;
+    const struct session *s = q->task.core->session;
     size_t i;
 
     for (i = 0; s != NULL && i < session_count(s); i++) {
@@ -282,16 +266,16 @@ static bool is_settled(const struct question *q)
 
 static void finish_list(struct question *q)
 {
-    struct core *c = q->trackers->core;
+    struct core *c = q->task.core;
     struct rows rows;
     struct err e;
 
     if (c->session != NULL && session_trouble(c->session, &e) == P2P_EUSAGE) {
-        core_reply(c, q->request, e.code, e.text);
+        core_reply(c, q->task.command->request, e.code, e.text);
         return;
     }
-    fill_rows(q->trackers, &rows);
-    core_reply_rows(q->trackers->core, q->request, &rows);
+    fill_rows(q->task.core->trackers, &rows);
+    core_reply_rows(q->task.core, q->task.command->request, &rows);
 }
 
 /* Go on with it when it is clear who answers; true when that ended it. */
@@ -302,7 +286,8 @@ static bool advance(struct question *q)
     }
     q->is_settled = true;
     if (q->finish == finish_list) {
-        q->pending = ask_figures(q->trackers, q->request);
+        q->pending =
+            ask_figures(q->task.core->trackers, q->task.command->request);
     }
     if (q->pending > 0) {
         return false;
@@ -315,19 +300,16 @@ static bool advance(struct question *q)
 static void ask(struct core *c, const struct command *command,
                 const struct contact *contact, void (*end)(struct question *q))
 {
-    struct question *q = mem_calloc(1, sizeof *q);
+    struct question *q = task_new(c, command, &question_task);
 
-    q->trackers = c->trackers;
-    q->request = command->request;
     q->finish = end;
-    q->limit = timer_new(c->loop, on_limit, q);
     if (contact != NULL) {
         q->has_contact = true;
         q->contact = *contact;
     }
-    TAILQ_INSERT_TAIL(&c->trackers->questions, q, link);
-    timer_start(q->limit, TRACKERCMD_SETTLE_MS);
-    advance(q);
+    if (!advance(q)) { /* the answer comes by then in any case */
+        task_sleep(&q->task, TRACKERCMD_SETTLE_MS, finish);
+    }
 }
 
 /* ---- Commands ------------------------------------------------------------ */
@@ -414,15 +396,14 @@ int trackercmd_keep_primary(struct core *c, struct err *e)
 
 static void on_line_reached(void *arg, int code, const char *text)
 {
-    struct core_request *r = arg;
+    struct task *r = arg;
     struct err e = {0};
 
     if (code == 0) {
         code = trackercmd_keep_primary(r->core, &e);
         text = code < 0 ? e.text : NULL;
     }
-    core_reply(r->core, r->request, code, text);
-    core_request_free(r);
+    task_end(r, code, text);
 }
 
 static void add_line(struct core *c, const struct command *command)
@@ -433,8 +414,10 @@ static void add_line(struct core *c, const struct command *command)
         core_reply(c, command->request, P2P_EINVAL,
                    _("This line is not complete. Copy it again."));
     } else {
-        trackercmd_reach(c, &line, on_line_reached,
-                         core_request_new(c, command));
+        struct task *t = task_new(c, command, &task_stateless);
+
+        task_commit(t, _("the command may still be carried out"));
+        trackercmd_reach(c, &line, on_line_reached, t);
     }
 }
 
@@ -500,14 +483,14 @@ void trackercmd_forget(struct core *c, const struct command *command)
 
 static void finish_use(struct question *q)
 {
-    struct core *c = q->trackers->core;
+    struct core *c = q->task.core;
     size_t n = session_find(c->session, &q->contact);
     const struct uplink *u;
     struct err e = {0};
     int rv = 0;
 
     if (n == session_count(c->session)) {
-        core_reply(c, q->request, P2P_ENOENT,
+        core_reply(c, q->task.command->request, P2P_ENOENT,
                    _("the tracker was removed from the list meanwhile"));
         return;
     }
@@ -528,7 +511,7 @@ static void finish_use(struct question *q)
                         uplink_address(u));
         }
     }
-    core_reply(c, q->request, rv, rv < 0 ? e.text : NULL);
+    core_reply(c, q->task.command->request, rv, rv < 0 ? e.text : NULL);
 }
 
 void trackercmd_use(struct core *c, const struct command *command)
@@ -551,7 +534,7 @@ void trackercmd_retry(struct core *c, const struct command *command)
 
 static void finish_cert(struct question *q)
 {
-    struct core *c = q->trackers->core;
+    struct core *c = q->task.core;
     size_t n = q->has_contact ? session_find(c->session, &q->contact)
                               : session_primary(c->session);
     char date[UNITS_TEXT], pin[8 + 2 * CONTACT_PIN_SIZE];
@@ -559,13 +542,13 @@ static void finish_cert(struct question *q)
     struct rows rows;
 
     if (n == session_count(c->session)) {
-        core_reply(c, q->request, P2P_ENOENT,
+        core_reply(c, q->task.command->request, P2P_ENOENT,
                    _("the tracker was removed from the list meanwhile"));
         return;
     }
     u = session_uplink(c->session, n);
     if (uplink_pin(u) == NULL) {
-        core_reply(c, q->request, P2P_ENOTRACKER,
+        core_reply(c, q->task.command->request, P2P_ENOTRACKER,
                    uplink_problem(u) != NULL ? uplink_problem(u)
                                              : _("no answer"));
         return;
@@ -579,7 +562,7 @@ static void finish_cert(struct question *q)
     if (uplink_problem(u) != NULL) {
         core_add_field(&rows, "problem", _("Problem"), uplink_problem(u));
     }
-    core_reply_rows(c, q->request, &rows);
+    core_reply_rows(c, q->task.command->request, &rows);
 }
 
 void trackercmd_cert(struct core *c, const struct command *command)
@@ -844,7 +827,6 @@ struct trackers *trackercmd_new(struct core *c, const struct contact *named,
     }
     t->named_count = count;
     t->known = map_new();
-    TAILQ_INIT(&t->questions);
     t->again = timer_new(c->loop, on_again, t);
     return t;
 }
@@ -860,10 +842,11 @@ void trackercmd_update(struct trackers *t)
             timer_start(r->end, 0); /* the list is not changed from here */
         }
     }
-    for (q = TAILQ_FIRST(&t->questions); q != NULL; q = next) {
-        next = TAILQ_NEXT(q, link);
+    for (q = tasks_next(t->core, &question_task, NULL); q != NULL; q = next) {
+        next = tasks_next(t->core, &question_task, &q->task);
         if (advance(q)) {
-            next = TAILQ_FIRST(&t->questions); /* others may have ended too */
+            next = tasks_next(t->core, &question_task,
+                              NULL); /* others may have ended too */
         }
     }
     post(t);
@@ -871,18 +854,12 @@ void trackercmd_update(struct trackers *t)
 
 void trackercmd_stop(struct trackers *t)
 {
-    struct question *q = TAILQ_FIRST(&t->questions);
 
     timer_stop(t->again);
     t->is_watched = false;
     while (!LIST_EMPTY(&t->approaches)) {
         approach_end(LIST_FIRST(&t->approaches), P2P_ECANCELED,
                      _(err_text(P2P_ECANCELED)));
-    }
-    while (q != NULL) {
-        core_reply(t->core, q->request, P2P_ECANCELED, NULL);
-        question_free(q);
-        q = TAILQ_FIRST(&t->questions);
     }
 }
 

@@ -6,8 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/core/state/core.h"
-#include "engine/core/state/core_request.h"
 #include "engine/core/state/task.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
@@ -26,17 +24,13 @@
 #include "util/intl.h"
 #include "util/mem.h"
 
-/* A withdrawal that no tracker has taken, and why. */
-struct deferred_withdrawal {
-    struct core_request *request;
-    struct err cause;
+struct withdrawal {
+    struct task task;
+    struct err cause; /* why no tracker has taken it */
 };
 
-static void answer(struct core_request *r, int code, const char *text)
-{
-    core_reply(r->core, r->request, code, text);
-    core_request_free(r);
-}
+static const struct task_type withdrawal_task = {.size =
+                                                     sizeof(struct withdrawal)};
 
 static const struct catalog_file *find(const struct catalog *k,
                                        const char *name, struct err *e)
@@ -76,13 +70,14 @@ static bool withdraw_here(struct core *c, const struct group *g,
 }
 
 /* An original that was shared without the tracker may be in no list yet. */
-static bool find_newest(const struct core_request *r, const struct catalog *k,
+static bool find_newest(const struct task *r, const struct catalog *k,
                         struct listing *out)
 {
     struct err e = {0};
-    const struct catalog_file *f = k != NULL ? find(k, r->name, &e) : NULL;
+    const struct catalog_file *f =
+        k != NULL ? find(k, r->command->name, &e) : NULL;
     const struct index_row *own =
-        transfer_row_named(r->core, r->group, r->name);
+        transfer_row_named(r->core, r->command->group, r->command->name);
 
     if (own != NULL && own->is_original &&
         (f != NULL ? strcmp(f->by, own->by) == 0 && f->serial < own->serial
@@ -98,44 +93,42 @@ static bool find_newest(const struct core_request *r, const struct catalog *k,
 static void on_stored(void *arg, int code, const char *text,
                       const struct catalog *k)
 {
-    struct deferred_withdrawal *d = arg;
-    struct core_request *r = d->request;
-    const struct group *g = group_find(r->core, r->group);
+    struct withdrawal *d = arg;
+    struct task *r = &d->task;
+    const struct group *g = group_find(r->core, r->command->group);
     struct listing l;
     struct err e;
 
-    if (code == P2P_ECANCELED) {
-        answer(r, code, text);
-    } else if (g != NULL && find_newest(r, k, &l) &&
-               withdraw_here(r->core, g, &l)) {
+    if (!task_resume(r, code == P2P_ECANCELED ? code : 0, text)) {
+        return;
+    }
+    if (g != NULL && find_newest(r, k, &l) && withdraw_here(r->core, g, &l)) {
         err_set(&e, d->cause.code,
                 _("%s is withdrawn for the members you can reach. The others "
                   "see it until the tracker is told, which p2ptui keeps "
                   "trying: %s"),
                 l.name, d->cause.text);
-        answer(r, e.code, e.text);
+        task_end(r, e.code, e.text);
     } else {
-        answer(r, d->cause.code, d->cause.text);
+        task_end(r, d->cause.code, d->cause.text);
     }
-    free(d);
 }
 
 static void on_done(void *arg, int code, const char *text)
 {
-    struct core_request *r = arg;
+    struct task *r = arg;
 
-    if (route_must_defer(r->core, r->group, code) &&
-        !task_is_canceled(r->core, r->request)) {
-        struct deferred_withdrawal *d = mem_alloc(sizeof *d);
+    if (route_must_defer(r->core, r->command->group, code)) {
+        struct withdrawal *d = arg;
 
         if (code == P2P_ENOTRACKER) {
-            text = route_absence(r->core, r->group);
+            text = route_absence(r->core, r->command->group);
         }
-        d->request = r;
         err_set(&d->cause, code, "%s", text != NULL ? text : _(err_text(code)));
-        filelist_ask_stored(r->core->files, r->group, r->name, on_stored, d);
+        filelist_ask_stored(r->core->files, r->command->group, r->command->name,
+                            on_stored, d);
     } else {
-        answer(r, code, text);
+        task_end(r, code, text);
     }
 }
 
@@ -143,19 +136,25 @@ static void on_listed(void *arg, int code, const char *text,
                       const struct catalog *k)
 {
     static const struct publication_ops ops = {.on_done = on_done};
-    struct core_request *r = arg;
+    struct task *r = arg;
     const struct catalog_file *f;
     struct err e = {0};
 
-    if (code != 0 || task_is_canceled(r->core, r->request)) {
-        on_done(r, code != 0 ? code : P2P_ECANCELED, text);
+    if (!task_resume(r, 0, NULL)) {
         return;
     }
-    f = find(k, r->name, &e);
-    if (f == NULL || publication_start(r->core, PUBLICATION_WITHDRAW, r->group,
-                                       (struct listing[]){catalog_listing(f)},
-                                       &ops, r, &e) == NULL) {
-        answer(r, e.code, e.text);
+    if (code != 0) {
+        on_done(r, code, text);
+        return;
+    }
+    f = find(k, r->command->name, &e);
+    task_commit(
+        r, _("the tracker has not answered; the change may still be made"));
+    if (f == NULL ||
+        publication_start(r->core, PUBLICATION_WITHDRAW, r->command->group,
+                          (struct listing[]){catalog_listing(f)}, &ops, r,
+                          &e) == NULL) {
+        task_end(r, e.code, e.text);
     }
 }
 
@@ -166,6 +165,6 @@ void unpublish_run(struct core *c, const struct command *command)
                    _("unpublish needs a group and a file"));
     } else if (!core_refuse_without_tracker(c, command->request)) {
         filelist_ask(c->files, command->group, command->name, on_listed,
-                     core_request_new(c, command));
+                     task_new(c, command, &withdrawal_task));
     }
 }

@@ -8,13 +8,10 @@
 #include <strings.h>
 
 #include "engine/core/session/uplinks.h"
-#include "engine/core/state/core.h"
-#include "engine/core/state/core_request.h"
 #include "engine/core/state/task.h"
 #include "engine/front/computer/logout.h"
 #include "engine/group/history/survey.h"
 #include "engine/local/profile/profile.h"
-#include "net/loop.h"
 #include "trust/lines.h"
 #include "util/err.h"
 #include "util/intl.h"
@@ -29,24 +26,29 @@ enum {
 };
 
 struct session_query {
-    struct core_request *request;
-    session_answer_cb cb;
+    struct task task;
+    void (*answer)(struct task *t, const json_t *sessions);
     json_t *result; /* "sessions", and the "pin" that is being asked */
     size_t next;    /* in the list of trackers */
 };
 
 /* A 'sessions revoke' whose orders are under way. */
 struct revocation {
-    LIST_ENTRY(revocation) link;
-    struct core *core;
-    uint64_t request;
+    struct task task;
     char *name;
     json_t *logins; /* keys: the computer's login ids */
     size_t calls;
     bool is_online, is_stored;
     struct err error; /* of a tracker that did not store it */
-    struct timer *deadline;
 };
+
+static void query_clear(void *query)
+{
+    json_decref(((struct session_query *)query)->result);
+}
+
+static const struct task_type query_task = {
+    .size = sizeof(struct session_query), .clear = query_clear};
 
 static const char *text_of(const json_t *object, const char *key)
 {
@@ -87,12 +89,21 @@ static void on_member(void *arg, int code, const char *text, json_t *result)
     ask_next_member(q);
 }
 
+static bool wants_all(const struct task *r)
+{
+    return r->command->text != NULL ||
+           core_is_of_screen(r->core, r->command->request);
+}
+
 /* Each member of a cluster knows only the logins that it has seen. */
 static void ask_next_member(struct session_query *q)
 {
-    struct core *c = q->request->core;
+    struct core *c = q->task.core;
 
-    while (!c->is_stopping && q->next < session_count(c->session)) {
+    if (!task_resume(&q->task, 0, NULL)) {
+        return;
+    }
+    while (wants_all(&q->task) && q->next < session_count(c->session)) {
         const struct uplink *u = session_uplink(c->session, q->next++);
 
         if (uplink_vigil(u)->is_member && uplinks_answers(u)) {
@@ -102,39 +113,29 @@ static void ask_next_member(struct session_query *q)
             return;
         }
     }
-    q->cb(q->request, 0, NULL, q->result);
-    json_decref(q->result);
-    free(q);
-}
-
-static bool wants_all(const struct core_request *r)
-{
-    return r->text != NULL || core_is_of_screen(r->core, r->request);
+    q->answer(&q->task, json_object_get(q->result, "sessions"));
 }
 
 static void on_surveyed(void *arg, int code, const char *text, json_t *result)
 {
     struct session_query *q = arg;
 
-    if (code == 0 && wants_all(q->request)) {
+    if (task_resume(&q->task, code, text)) {
         q->result = json_incref(result);
         ask_next_member(q);
-    } else {
-        q->cb(q->request, code, text, result);
-        free(q);
     }
 }
 
 static void ask_trackers(struct core *c, const struct command *command,
-                         session_answer_cb cb)
+                         void (*answer)(struct task *t, const json_t *sessions))
 {
     if (!core_refuse_without_tracker(c, command->request)) {
-        struct session_query q = {.request = core_request_new(c, command),
-                                  .cb = cb};
+        struct session_query *q = task_new(c, command, &query_task);
 
+        q->answer = answer;
         session_probe(c->session);
         survey_start(c, "account.sessions", json_pack("{s:b}", "all", 1),
-                     "sessions", on_surveyed, mem_dup(&q, sizeof q));
+                     "sessions", on_surveyed, q);
     }
 }
 
@@ -185,13 +186,13 @@ static json_t *add_online(struct core *c, struct rows *rows, const json_t *list)
     return off;
 }
 
-static void reply_list(const struct core_request *r, const json_t *list)
+static void reply_list(struct task *r, const json_t *list)
 {
     struct event *e = event_new(EVENT_REPLY);
     const char *id;
     json_t *off, *one;
 
-    e->request = r->request;
+    e->request = r->command->request;
     rows_init(&e->rows, ROWS_SESSIONS);
     off = add_online(r->core, &e->rows, list);
     if (wants_all(r)) {
@@ -205,35 +206,23 @@ static void reply_list(const struct core_request *r, const json_t *list)
     }
     json_decref(off);
     core_post(r->core, e);
-}
-
-static void on_list(void *arg, int code, const char *text, json_t *result)
-{
-    struct core_request *r = arg;
-
-    if (code == 0) {
-        reply_list(r, json_object_get(result, "sessions"));
-    } else {
-        core_reply(r->core, r->request, code, text);
-    }
-    core_request_free(r);
+    task_free(r);
 }
 
 void sessioncmd_list(struct core *c, const struct command *command)
 {
-    ask_trackers(c, command, on_list);
+    ask_trackers(c, command, reply_list);
 }
 
 /* ---- The answer to a revocation ----------------------------------------- */
 
-static void revocation_free(struct revocation *v)
+static void revocation_clear(void *revocation)
 {
-    LIST_REMOVE(v, link);
-    session_forget(v->core->session, v);
-    timer_free(v->deadline);
+    struct revocation *v = revocation;
+
+    session_forget(v->task.core->session, v);
     json_decref(v->logins);
     free(v->name);
-    free(v);
 }
 
 static void succeed(struct revocation *v, bool is_out)
@@ -250,16 +239,14 @@ static void succeed(struct revocation *v, bool is_out)
     core_add_field(
         &rows, "limit", _("Limit"),
         _("A thief can ignore this: against one, use 'passwd --stolen'."));
-    core_reply_rows(v->core, v->request, &rows);
+    task_end_rows(&v->task, &rows);
     free(news);
-    revocation_free(v);
 }
 
 static void fail(struct revocation *v)
 {
-    core_reply(v->core, v->request, v->error.code,
-               v->error.text[0] != '\0' ? v->error.text : NULL);
-    revocation_free(v);
+    task_end(&v->task, v->error.code,
+             v->error.text[0] != '\0' ? v->error.text : NULL);
 }
 
 static void stop_waiting(void *revocation)
@@ -273,6 +260,17 @@ static void stop_waiting(void *revocation)
     }
 }
 
+static bool on_stop(void *revocation)
+{
+    stop_waiting(revocation);
+    return true;
+}
+
+static const struct task_type revocation_task = {.size =
+                                                     sizeof(struct revocation),
+                                                 .clear = revocation_clear,
+                                                 .on_stop = on_stop};
+
 static void on_stored(void *arg, int code, const char *text, json_t *result)
 {
     struct revocation *v = arg;
@@ -283,9 +281,11 @@ static void on_stored(void *arg, int code, const char *text, json_t *result)
         (void)err_set(&v->error, code, "%s", text != NULL ? text : "");
     }
     if (--v->calls == 0) {
-        timer_start(v->deadline, v->is_online && v->is_stored ? RECEIPT_MS : 0);
+        task_set_alarm(&v->task, v->is_online && v->is_stored ? RECEIPT_MS : 0,
+                       stop_waiting);
     } else if (code == 0) {
-        timer_start(v->deadline, RECEIPT_MS); /* another one may hang */
+        task_set_alarm(&v->task, RECEIPT_MS,
+                       stop_waiting); /* another one may hang */
     }
 }
 
@@ -293,8 +293,8 @@ void sessioncmd_receipt(struct core *c, json_t *params)
 {
     struct revocation *v, *next;
 
-    for (v = LIST_FIRST(&c->revocations); v != NULL; v = next) {
-        next = LIST_NEXT(v, link);
+    for (v = tasks_next(c, &revocation_task, NULL); v != NULL; v = next) {
+        next = tasks_next(c, &revocation_task, &v->task);
         if (json_object_get(v->logins, text_of(params, "login")) == NULL) {
             continue;
         }
@@ -370,29 +370,24 @@ static void send_order(struct revocation *v, const json_t *one)
     if (json_object_get(v->logins, login) == NULL &&
         json_object_size(v->logins) < SESSIONS_ROWS_MAX) {
         json_object_set_new(v->logins, login, json_true());
-        logout_sign(v->core, text_of(one, "computer"), login, order);
+        logout_sign(v->task.core, text_of(one, "computer"), login, order);
         v->calls += session_call_all(
-            v->core->session, pin, "account.revoke",
+            v->task.core->session, pin, "account.revoke",
             json_pack("{s:s,s:s}", "login", login, "order", order), on_stored,
             v);
     }
 }
 
-static void begin(const struct core_request *r, const json_t *list,
+static void begin(const struct task *r, const json_t *list,
                   const json_t *target)
 {
-    struct revocation *v = mem_calloc(1, sizeof *v);
+    struct revocation *v = task_new(r->core, r->command, &revocation_task);
     struct core *c = r->core;
 
-    v->core = c;
-    v->request = r->request;
     v->name = mem_printf("%s (%.*s)", text_of(target, "computer_name"),
                          SHORT_ID, text_of(target, "computer"));
     v->logins = json_object();
-    v->deadline = timer_new(c->loop, stop_waiting, v);
     v->error.code = P2P_ECANCELED;
-    LIST_INSERT_HEAD(&c->revocations, v, link);
-    task_own(c, v->request, stop_waiting, v);
     for (size_t i = 0; i < json_array_size(list); i++) {
         const json_t *one = json_array_get(list, i);
 
@@ -406,25 +401,18 @@ static void begin(const struct core_request *r, const json_t *list,
     }
 }
 
-static void on_targets(void *arg, int code, const char *text, json_t *result)
+static void on_targets(struct task *r, const json_t *list)
 {
-    struct core_request *r = arg;
-    struct core *c = r->core;
-    const json_t *list = json_object_get(result, "sessions");
     struct err e = {0};
-    const json_t *target = find_target(c, list, r->text ? r->text : "", &e);
+    const json_t *target = find_target(
+        r->core, list, r->command->text ? r->command->text : "", &e);
 
-    if (code != 0) {
-        core_reply(c, r->request, code, text);
-    } else if (c->is_stopping || profile_user(c->profile) == NULL ||
-               task_is_canceled(c, r->request)) {
-        core_reply(c, r->request, P2P_ECANCELED, NULL);
-    } else if (target == NULL) {
-        core_reply(c, r->request, e.code, e.text);
+    if (target == NULL) {
+        task_end(r, e.code, e.text);
     } else {
         begin(r, list, target);
+        task_free(r);
     }
-    core_request_free(r);
 }
 
 void sessioncmd_revoke(struct core *c, const struct command *command)

@@ -21,7 +21,8 @@
 #include "util/mem.h"
 
 struct copy_query {
-    struct errand *errand;
+    struct task task;
+    struct rows rows;  /* the answer */
     struct rows files; /* ROWS_FILES with name, hash and seeders */
     size_t done;
     bool is_old; /* the tracker knows only who is online */
@@ -71,27 +72,27 @@ bool copylist_add(struct core *c, struct rows *rows, const char *group,
     return true;
 }
 
-static void end(struct copy_query *q, int code, const char *text)
+static void query_clear(void *query)
 {
-    if (code == 0) {
-        errand_done(q->errand);
-    } else {
-        errand_fail(q->errand, code, text);
-    }
+    struct copy_query *q = query;
+
+    rows_close(&q->rows);
     rows_close(&q->files);
-    free(q);
 }
+
+static const struct task_type copies_task = {.size = sizeof(struct copy_query),
+                                             .clear = query_clear};
 
 /* The next file is done. Seeders at a tracker of 0.1 count once for each user.
  */
 static void take_file(struct copy_query *q, const json_t *copies)
 {
     const struct row_file *f = &q->files.files[q->done++];
-    struct errand *e = q->errand;
     json_t *users = json_object();
 
-    if (copylist_own(e->core, f->hash) != NULL) {
-        (void)copylist_add(e->core, &e->rows, e->command->group, f->name, NULL);
+    if (copylist_own(q->task.core, f->hash) != NULL) {
+        (void)copylist_add(q->task.core, &q->rows, q->task.command->group,
+                           f->name, NULL);
     }
     for (size_t i = 0; i < json_array_size(copies); i++) {
         json_t *one = json_array_get(copies, i);
@@ -100,8 +101,8 @@ static void take_file(struct copy_query *q, const json_t *copies)
         if (!q->is_old || (json_is_true(json_object_get(one, "seed")) &&
                            user != NULL && !json_object_get(users, user))) {
             json_object_set_new(users, user, json_true());
-            (void)copylist_add(e->core, &e->rows, e->command->group, f->name,
-                               one);
+            (void)copylist_add(q->task.core, &q->rows, q->task.command->group,
+                               f->name, one);
         }
     }
     json_decref(users);
@@ -110,31 +111,28 @@ static void take_file(struct copy_query *q, const json_t *copies)
 /* The rows come with an error: they lack whoever cannot be reached. */
 static void ask_members(struct copy_query *q)
 {
-    struct errand *e = q->errand;
-    const struct group *g = group_find(e->core, e->command->group);
+    const struct group *g = group_find(q->task.core, q->task.command->group);
     struct err why;
 
     q->is_old = false;
     while (q->done < q->files.count) {
         json_t *copies =
-            lan_copy_list(e->core->lan, g, q->files.files[q->done].hash);
+            lan_copy_list(q->task.core->lan, g, q->files.files[q->done].hash);
 
         take_file(q, copies);
         json_decref(copies);
     }
     err_set(&why, P2P_ENOTRACKER,
             _("only the computers that can be reached now are listed: %s"),
-            route_absence(e->core, e->command->group));
-    errand_partial(e, why.code, why.text);
-    rows_close(&q->files);
-    free(q);
+            route_absence(q->task.core, q->task.command->group));
+    task_end_with(&q->task, why.code, why.text, &q->rows);
 }
 
 /* Only members know of an item that was shared without a majority. */
 static void take_answer(struct copy_query *q, const json_t *copies)
 {
-    struct core *c = q->errand->core;
-    const char *group = q->errand->command->group;
+    struct core *c = q->task.core;
+    const char *group = q->task.command->group;
     json_t *near = NULL;
 
     if (json_array_size(copies) == 0 && route_is_read_only(c, group)) {
@@ -151,11 +149,11 @@ static void on_answer(void *arg, int code, const char *text, json_t *result)
 {
     struct copy_query *q = arg;
     const json_t *page = json_object_get(result, "copies");
-    const struct errand *e = q->errand;
 
-    if (task_is_canceled(e->core, e->command->request)) {
-        code = P2P_ECANCELED;
-    } else if (code == P2P_ENOTRACKER) {
+    if (!task_resume(&q->task, 0, NULL)) {
+        return;
+    }
+    if (code == P2P_ENOTRACKER) {
         ask_members(q);
         return;
     } else if (code == P2P_ENOTSUP && !q->is_old) {
@@ -168,7 +166,7 @@ static void on_answer(void *arg, int code, const char *text, json_t *result)
         code = P2P_EPROTO;
     }
     if (code != 0) {
-        end(q, code, text);
+        task_end(&q->task, code, text);
         return;
     }
     for (size_t i = 0; i < json_array_size(page) && q->done < q->files.count;
@@ -181,16 +179,16 @@ static void on_answer(void *arg, int code, const char *text, json_t *result)
 static void ask(struct copy_query *q)
 {
     const struct row_file *files = q->files.files;
-    const struct core *c = q->errand->core;
-    const char *group = q->errand->command->group;
+    const struct core *c = q->task.core;
+    const char *group = q->task.command->group;
     json_t *hashes;
 
     while (q->is_old && q->done < q->files.count &&
            files[q->done].seeders == 0) {
         take_file(q, NULL);
     }
-    if (q->done == q->files.count || c->is_stopping) {
-        end(q, c->is_stopping ? P2P_ECANCELED : 0, NULL);
+    if (q->done == q->files.count) {
+        task_end_rows(&q->task, &q->rows);
     } else if (q->is_old) {
         route_call(
             c, group, "swarm.locate",
@@ -214,8 +212,8 @@ static void add_file(struct copy_query *q, const struct catalog *k,
     const struct listing l = catalog_listing(f);
 
     *(struct row_file *)rows_add(&q->files) = (struct row_file){
-        .name = transfer_row_label(q->errand->core, k,
-                                   q->errand->command->group, &l, f->publisher),
+        .name = transfer_row_label(q->task.core, k, q->task.command->group, &l,
+                                   f->publisher),
         .hash = mem_strdup(f->hash),
         .seeders = f->piece_count > 0 ? f->seeders : 0};
 }
@@ -224,14 +222,16 @@ static void on_listed(void *arg, int code, const char *text,
                       const struct catalog *k)
 {
     struct copy_query *q = arg;
-    const char *name = q->errand->command->name;
+    const char *name = q->task.command->name;
     const struct catalog_file *f = NULL;
     struct err e = {0};
     size_t cursor = 0;
 
-    if (code != 0 ||
-        (name != NULL && (f = catalog_find(k, name, &e)) == NULL)) {
-        end(q, code != 0 ? code : e.code, code != 0 ? text : e.text);
+    if (!task_resume(&q->task, code, text)) {
+        return;
+    }
+    if (name != NULL && (f = catalog_find(k, name, &e)) == NULL) {
+        task_end(&q->task, e.code, e.text);
         return;
     }
     if (f != NULL) {
@@ -248,13 +248,14 @@ static void on_listed(void *arg, int code, const char *text,
 
 static void begin(struct errand *e)
 {
-    struct copy_query *q = mem_calloc(1, sizeof *q);
+    struct copy_query *q =
+        task_new(e->task.core, e->task.command, &copies_task);
 
-    q->errand = e;
+    task_free(&e->task);
     rows_init(&q->files, ROWS_FILES);
-    rows_init(&e->rows, ROWS_COPIES);
-    filelist_ask(e->core->files, e->command->group, e->command->name, on_listed,
-                 q);
+    rows_init(&q->rows, ROWS_COPIES);
+    filelist_ask(q->task.core->files, q->task.command->group,
+                 q->task.command->name, on_listed, q);
 }
 
 void copylist_run(struct core *c, const struct command *command)

@@ -9,7 +9,6 @@
 #include <string.h>
 
 #include "crypto/random.h"
-#include "engine/core/state/core.h"
 #include "engine/core/state/task.h"
 #include "engine/front/copies/copylist.h"
 #include "engine/group/catalog/catalog.h"
@@ -28,8 +27,7 @@
 enum { TICKET_RANDOM = 8, TICKET_SIZE = 48 };
 
 struct copywait {
-    struct core *core;
-    struct command *command;
+    struct task task;
     copywait_ahead_fn is_ahead;
     char hash[CARD_HASH_SIZE]; /* of the newest version */
     char ticket[TICKET_SIZE];  /* the request and a secret; new with the hash */
@@ -37,7 +35,6 @@ struct copywait {
     struct rows rows;          /* of these */
     json_t
         *earlier; /* keys likewise: who had it at first; NULL: not known yet */
-    struct timer *timer;
     int64_t pause_ms;
     int64_t moved_ms; /* when `uploaded` changed last */
     uint64_t uploaded;
@@ -60,48 +57,49 @@ static const char *text_of(json_t *object, const char *key)
 
 static size_t goal_of(const struct copywait *w)
 {
-    return w->command->number > 0 ? (size_t)w->command->number : COPYWAIT_GOAL;
+    return w->task.command->number > 0 ? (size_t)w->task.command->number
+                                       : COPYWAIT_GOAL;
 }
 
-static void end(struct copywait *w, int code, const char *text)
+static void wait_clear(void *wait)
 {
-    struct core *c = w->core;
+    struct copywait *w = wait;
 
-    filelist_forget(c->files, w);
-    session_forget(c->session, w);
-    if (code == 0) {
-        core_reply_rows(c, w->command->request, &w->rows);
-    } else {
-        core_reply(c, w->command->request, code, text);
-        rows_close(&w->rows);
-    }
-    timer_free(w->timer);
+    filelist_forget(w->task.core->files, w);
+    session_forget(w->task.core->session, w);
+    rows_close(&w->rows);
     json_decref(w->known);
     json_decref(w->earlier);
-    command_free(w->command);
-    free(w);
 }
 
-static void cancel(void *owner)
+/* Several calls may be under way; wait_clear() takes them all back. */
+static bool on_stop(void *wait)
 {
-    struct copywait *w = owner;
-    char *text = mem_printf(_("computers that confirmed %s: %zu of %zu"),
-                            w->command->name, w->rows.count, goal_of(w));
+    struct copywait *w = wait;
+    struct err *e = &w->task.verdict;
 
-    end(w, P2P_ECANCELED, text);
-    free(text);
+    if (e->code == P2P_ECANCELED) {
+        (void)err_set(e, e->code, _("computers that confirmed %s: %zu of %zu"),
+                      w->task.command->name, w->rows.count, goal_of(w));
+    }
+    task_end(&w->task, e->code, e->text);
+    return true;
 }
+
+static const struct task_type wait_task = {
+    .size = sizeof(struct copywait), .clear = wait_clear, .on_stop = on_stop};
 
 /* The wait that this answer is meant for, or NULL. */
 static struct copywait *wait_of(const struct core *c, json_t *answer)
 {
     const char *ticket = text_of(answer, "ticket");
-    struct copywait *w = task_owner(c, strtoull(ticket, NULL, 10), cancel);
+    struct copywait *w = tasks_next(c, &wait_task, NULL);
 
-    return w != NULL && strcmp(w->ticket, ticket) == 0 &&
-                   strcmp(w->hash, text_of(answer, "hash")) == 0
-               ? w
-               : NULL;
+    while (w != NULL && (ticket[0] == '\0' || strcmp(w->ticket, ticket) != 0 ||
+                         strcmp(w->hash, text_of(answer, "hash")) != 0)) {
+        w = tasks_next(c, &wait_task, &w->task);
+    }
+    return w;
 }
 
 static size_t count_of_user(const struct copywait *w, const char *user_id)
@@ -130,8 +128,8 @@ static void add_copy(struct copywait *w, json_t *copy)
 
     if (json_object_get(w->known, key) == NULL &&
         count_of_user(w, text_of(copy, "user_id")) < COPYWAIT_OF_USER &&
-        copylist_add(w->core, &w->rows, w->command->group, w->command->name,
-                     copy)) {
+        copylist_add(w->task.core, &w->rows, w->task.command->group,
+                     w->task.command->name, copy)) {
         json_object_set_new(w->known, key, json_true());
     }
     free(key);
@@ -140,7 +138,7 @@ static void add_copy(struct copywait *w, json_t *copy)
 static void end_if_enough(struct copywait *w)
 {
     if (w->rows.count >= goal_of(w)) {
-        end(w, 0, NULL);
+        task_end_rows(&w->task, &w->rows);
     }
 }
 
@@ -181,8 +179,7 @@ static void on_look(void *arg, enum place_state state, const char *why)
     const bool is_of_talk = json_object_get(l->question, "talk") != NULL;
     const bool is_ours =
         !is_of_talk && json_object_get(l->question, "user_id") == NULL;
-    struct copywait *w =
-        is_ours && !c->is_stopping ? wait_of(c, l->question) : NULL;
+    struct copywait *w = is_ours ? wait_of(c, l->question) : NULL;
 
     (void)why;
     if (w != NULL) {
@@ -253,10 +250,10 @@ static void on_asked(void *arg, int code, const char *text, json_t *result)
     (void)result;
     w->is_asking = false;
     if (code == P2P_ENOTSUP &&
-        (goal_of(w) > 1 || !copylist_own(w->core, w->hash))) {
-        end(w, code,
-            _("the tracker is too old to have copies confirmed; 'copies' "
-              "shows who is online with the file"));
+        (goal_of(w) > 1 || !copylist_own(w->task.core, w->hash))) {
+        task_end(&w->task, code,
+                 _("the tracker is too old to have copies confirmed; 'copies' "
+                   "shows who is online with the file"));
     }
 }
 
@@ -298,7 +295,7 @@ static void start_over(struct copywait *w, const char *hash)
 
     random_hex(TICKET_RANDOM, secret);
     (void)snprintf(w->ticket, sizeof w->ticket, "%" PRIu64 "-%s",
-                   w->command->request, secret);
+                   w->task.command->request, secret);
     memcpy(w->hash, hash, sizeof w->hash);
     json_object_clear(w->known);
     json_decref(w->earlier);
@@ -308,23 +305,23 @@ static void start_over(struct copywait *w, const char *hash)
     rows_init(&w->rows, ROWS_COPIES);
     w->is_looking = false;
     w->pause_ms = COPYWAIT_FIRST_MS;
-    w->moved_ms = loop_now_ms(w->core->loop);
+    w->moved_ms = loop_now_ms(w->task.core->loop);
 }
 
 /* Once for each absence; this computer's own copy needs no tracker. */
 static void tell_absence(struct copywait *w)
 {
-    struct core *c = w->core;
-    const char *group = w->command->group;
+    struct core *c = w->task.core;
+    const char *group = w->task.command->group;
     const bool is_absent =
         !route_is_open(c, group) || filelist_is_old(c->files, group);
 
     if (is_absent && !w->has_told_absence &&
         (goal_of(w) > 1 || !copylist_own(c, w->hash))) {
-        core_notice(c, NOTICE_WARNING, group, w->command->name,
+        core_notice(c, NOTICE_WARNING, group, w->task.command->name,
                     _("Waiting for the tracker, or for members who can be "
                       "reached, to confirm the copies of %s: %s"),
-                    w->command->name, route_absence(c, group));
+                    w->task.command->name, route_absence(c, group));
     }
     w->has_told_absence = is_absent;
 }
@@ -347,7 +344,7 @@ static bool has_later_original(const struct core *c,
  * content before anybody had it. The original is one of the leechers then. */
 static bool has_stalled(struct copywait *w, const struct catalog_file *f)
 {
-    struct core *c = w->core;
+    struct core *c = w->task.core;
     const struct index_row *row = index_get_hex(c->index, f->hash);
     struct rows rows;
 
@@ -368,34 +365,38 @@ static bool has_stalled(struct copywait *w, const struct catalog_file *f)
 
 static void ask_holders(struct copywait *w)
 {
-    const struct index_row *row = index_get_hex(w->core->index, w->hash);
+    const struct index_row *row = index_get_hex(w->task.core->index, w->hash);
     json_t *question = json_pack("{s:s,s:s,s:o}", "hash", w->hash, "ticket",
                                  w->ticket, "known", json_copy(w->known));
 
-    if (!route_is_writable(w->core, w->command->group)) {
-        lan_copy_ask(w->core->lan, group_find(w->core, w->command->group),
+    if (!route_is_writable(w->task.core, w->task.command->group)) {
+        lan_copy_ask(w->task.core->lan,
+                     group_find(w->task.core, w->task.command->group),
                      question);
     }
     if (!w->is_listing) {
         w->is_listing = true;
-        route_call(w->core, w->command->group, "copy.list",
-                   json_pack("{s:s,s:[s]}", "group", w->command->group,
+        route_call(w->task.core, w->task.command->group, "copy.list",
+                   json_pack("{s:s,s:[s]}", "group", w->task.command->group,
                              "hashes", w->hash),
                    on_copies, w);
     }
     if (!w->is_asking) {
         w->is_asking = true;
-        route_call(w->core, w->command->group, "copy.ask",
+        route_call(w->task.core, w->task.command->group, "copy.ask",
                    json_incref(question), on_asked, w);
     }
     json_decref(question);
-    if (row != NULL && w->is_ahead(w->core, row)) {
+    if (row != NULL && w->is_ahead(w->task.core, row)) {
         confirm(w, NULL);
     } else if (!w->is_looking && json_object_get(w->known, "") == NULL) {
-        w->is_looking = look(w->core, json_pack("{s:s,s:s}", "hash", w->hash,
-                                                "ticket", w->ticket));
+        w->is_looking =
+            look(w->task.core,
+                 json_pack("{s:s,s:s}", "hash", w->hash, "ticket", w->ticket));
     }
 }
+
+static void on_round(void *arg);
 
 static void on_listed(void *arg, int code, const char *text,
                       const struct catalog *k)
@@ -403,25 +404,27 @@ static void on_listed(void *arg, int code, const char *text,
     struct copywait *w = arg;
     struct err e = {0};
     const struct catalog_file *f =
-        code == 0 ? catalog_find(k, w->command->name, &e) : NULL;
+        code == 0 ? catalog_find(k, w->task.command->name, &e) : NULL;
 
     if (f == NULL) {
-        end(w, code != 0 ? code : e.code, code != 0 ? text : e.text);
+        task_end(&w->task, code != 0 ? code : e.code,
+                 code != 0 ? text : e.text);
         return;
     }
     if (strcmp(w->hash, f->hash) != 0) {
         start_over(w, f->hash);
     }
     if (has_stalled(w, f)) {
-        end(w, P2P_EBUSY,
+        task_end(
+            &w->task, P2P_EBUSY,
             _("nobody can get a whole copy while a file keeps changing; close "
               "it, or list it in .p2pignore"));
         return;
     }
     tell_absence(w);
-    timer_start(w->timer, w->pause_ms);
+    task_set_alarm(&w->task, w->pause_ms, on_round);
     w->pause_ms *= w->pause_ms < COPYWAIT_PAUSE_MS ? 2 : 1;
-    if (!has_later_original(w->core, f)) {
+    if (!has_later_original(w->task.core, f)) {
         ask_holders(w);
     }
 }
@@ -430,22 +433,18 @@ static void on_round(void *arg)
 {
     struct copywait *w = arg;
 
-    filelist_ask_known(w->core->files, w->command->group, w->command->name,
-                       on_listed, w);
+    filelist_ask_known(w->task.core->files, w->task.command->group,
+                       w->task.command->name, on_listed, w);
 }
 
 void copywait_run(struct core *c, const struct command *command,
                   copywait_ahead_fn is_ahead)
 {
-    struct copywait *w = mem_alloc(sizeof *w);
+    struct copywait *w = task_new(c, command, &wait_task);
 
-    *w = (struct copywait){.core = c,
-                           .command = command_copy(command),
-                           .is_ahead = is_ahead,
-                           .known = json_object(),
-                           .timer = timer_new(c->loop, on_round, w),
-                           .pause_ms = COPYWAIT_FIRST_MS};
+    w->is_ahead = is_ahead;
+    w->known = json_object();
+    w->pause_ms = COPYWAIT_FIRST_MS;
     rows_init(&w->rows, ROWS_COPIES);
-    task_own(c, command->request, cancel, w);
     on_round(w);
 }

@@ -8,8 +8,8 @@
 #include <sys/queue.h>
 
 #include "engine/core/session/session.h"
-#include "engine/core/state/core.h"
 #include "engine/core/state/login.h"
+#include "engine/core/state/task.h"
 #include "engine/front/command/accountcmd.h"
 #include "engine/front/command/errand.h"
 #include "engine/front/command/invitecmd.h"
@@ -45,12 +45,9 @@ enum {
 
 /* A command under way. It waits for p2p-tracker to end, or for the news. */
 struct hostjob {
-    LIST_ENTRY(hostjob) link;
-    struct core *core;
-    struct command *command;
+    struct task task;
     struct child child;
     struct readable *output; /* while the child runs */
-    struct timer *wait;      /* runs while the news are waited for */
     void (*next)(struct hostjob *j);
     uint64_t relay; /* of 'host relay': the rate that is waited for, */
     int64_t due_ms; /* and until when */
@@ -65,7 +62,6 @@ struct hostcmd {
     char warned[INVITATION_MAX]; /* the line of the last warning */
     char pin[SESSION_PIN_SIZE];  /* of our tracker; "" until it has run */
     bool has_told_relay;
-    LIST_HEAD(, hostjob) jobs;
 };
 
 /* ---- Jobs ---------------------------------------------------------------- */
@@ -77,35 +73,18 @@ static void on_waited(void *arg)
     j->next(j);
 }
 
-static struct hostjob *job_new(struct core *c, const struct command *command)
+static void job_clear(void *job)
 {
-    struct hostjob *j = mem_calloc(1, sizeof *j);
+    struct hostjob *j = job;
 
-    j->core = c;
-    j->command = command_copy(command);
-    j->wait = timer_new(c->loop, on_waited, j);
-    LIST_INSERT_HEAD(&c->host->jobs, j, link);
-    return j;
-}
-
-static void job_free(struct hostjob *j)
-{
-    LIST_REMOVE(j, link);
     readable_free(j->output);
     if (j->child.pid != 0) {
         hostfiles_finish(&j->child, NULL);
     }
-    timer_free(j->wait);
-    command_free(j->command);
-    mem_wipe(&j->request, sizeof j->request);
-    free(j);
 }
 
-static void job_end(struct hostjob *j, int code, const char *text)
-{
-    core_reply(j->core, j->command->request, code, text);
-    job_free(j);
-}
+static const struct task_type host_task = {.size = sizeof(struct hostjob),
+                                           .clear = job_clear};
 
 static void on_output(void *arg)
 {
@@ -117,9 +96,7 @@ static void on_output(void *arg)
     }
     readable_free(j->output);
     j->output = NULL;
-    if (hostfiles_finish(&j->child, &e) < 0) {
-        job_end(j, e.code, e.text);
-    } else {
+    if (task_resume(&j->task, hostfiles_finish(&j->child, &e), e.text)) {
         j->next(j);
     }
 }
@@ -130,24 +107,28 @@ static void after_child(struct hostjob *j, const struct err *e,
 {
     j->next = next;
     if (e->code < 0) {
-        job_end(j, e->code, e->text);
-    } else if (readable_new(j->core->loop, j->child.fd, on_output, j,
+        task_end(&j->task, e->code, e->text);
+    } else if (readable_new(j->task.core->loop, j->child.fd, on_output, j,
                             &j->output) < 0) {
-        job_end(j, P2P_EINTERNAL, NULL);
+        task_end(&j->task, P2P_EINTERNAL, NULL);
+    } else {
+        task_commit(&j->task, _("the command may still be carried out"));
+        task_await(&j->task);
     }
 }
 
 /* Its sender has work to do while the router is asked. */
 static bool is_early(const struct hostjob *j)
 {
-    return j->command->kind == COMMAND_HOST_START && j->command->number == 1;
+    return j->task.command->kind == COMMAND_HOST_START &&
+           j->task.command->number == 1;
 }
 
 static void after_news(struct hostjob *j, void (*next)(struct hostjob *j))
 {
     j->next = next;
-    if (hosting_is_asking(j->core->host->hosting)) {
-        timer_start(j->wait, HOSTCMD_NEWS_MS);
+    if (hosting_is_asking(j->task.core->host->hosting)) {
+        task_sleep(&j->task, HOSTCMD_NEWS_MS, on_waited);
     } else {
         next(j);
     }
@@ -284,11 +265,11 @@ static void on_news(void *arg)
     size_t cursor = 0;
 
     report_running(h);
-    LIST_FOREACH(j, &h->jobs, link)
-    {
-        if (timer_is_running(j->wait) &&
+    for (j = tasks_next(h->core, &host_task, NULL); j != NULL;
+         j = tasks_next(h->core, &host_task, &j->task)) {
+        if (j->task.timer != NULL && timer_is_running(j->task.timer) &&
             (is_early(j) || !hosting_is_asking(h->hosting))) {
-            timer_start(j->wait, 0);
+            timer_start(j->task.timer, 0);
         }
     }
     if (hosting_is_asking(h->hosting)) {
@@ -305,37 +286,37 @@ static void on_news(void *arg)
 
 static void describe(struct hostjob *j)
 {
-    const struct hosting *hosting = j->core->host->hosting;
+    const struct hosting *hosting = j->task.core->host->hosting;
     struct rows rows;
     char *dir;
 
     if (hosting_is_asking(hosting)) {
-        job_end(j, P2P_ETIMEDOUT, _("your tracker does not answer"));
+        task_end(&j->task, P2P_ETIMEDOUT, _("your tracker does not answer"));
         return;
     }
-    dir = hostfiles_dir(j->core);
+    dir = hostfiles_dir(j->task.core);
     hostnews_describe(hosting_news(hosting), dir, &rows);
-    if (movecmd_can_bring_password(j->core, j->core->host->pin)) {
+    if (movecmd_can_bring_password(j->task.core, j->task.core->host->pin)) {
         core_add_field(&rows, "password_here", _("Your password"), "no");
     }
-    helper_describe(j->core, &rows);
-    hostoffer_describe(j->core->host->offer, &rows);
-    core_reply_rows(j->core, j->command->request, &rows);
+    helper_describe(j->task.core, &rows);
+    hostoffer_describe(j->task.core->host->offer, &rows);
+    core_reply_rows(j->task.core, j->task.command->request, &rows);
     free(dir);
-    job_free(j);
+    task_free(&j->task);
 }
 
 void hostcmd_show(struct core *c, const struct command *command)
 {
     look(c->host);
-    after_news(job_new(c, command), describe);
+    after_news(task_new(c, command, &host_task), describe);
 }
 
 static void on_probed(void *arg, int code, const char *text, json_t *result)
 {
     (void)result;
     if (code < 0 || is_early(arg)) {
-        job_end(arg, code, text);
+        task_end(arg, code, text);
     } else {
         after_news(arg, describe);
     }
@@ -349,8 +330,8 @@ static void on_greeted(void *arg, int code, const char *text, json_t *result)
     if (code < 0) {
         on_probed(j, code, text, result);
     } else {
-        session_probe(j->core->session);
-        session_gather(j->core->session, on_probed, j);
+        session_probe(j->task.core->session);
+        session_gather(j->task.core->session, on_probed, j);
     }
 }
 
@@ -360,46 +341,46 @@ static void on_reached(void *arg, int code, const char *text)
     struct err e = {0};
 
     if (code < 0) {
-        job_end(j, code, text);
-    } else if (trackercmd_keep_primary(j->core, &e) < 0 ||
-               login_with_card(j->core, session_pin(j->core->session), &e) <
-                   0) {
-        job_end(j, e.code, e.text);
+        task_end(&j->task, code, text);
+    } else if (trackercmd_keep_primary(j->task.core, &e) < 0 ||
+               login_with_card(j->task.core, session_pin(j->task.core->session),
+                               &e) < 0) {
+        task_end(&j->task, e.code, e.text);
     } else {
-        session_call(j->core->session, "server.ping", NULL, on_greeted, j);
+        session_call(j->task.core->session, "server.ping", NULL, on_greeted, j);
     }
 }
 
 static void reach(struct hostjob *j)
 {
-    const struct hostnews *n = hosting_early_news(j->core->host->hosting);
+    const struct hostnews *n = hosting_early_news(j->task.core->host->hosting);
     struct invitation line;
 
     if (n == NULL) {
-        job_end(j, P2P_ENOTRACKER, _("your tracker does not answer"));
+        task_end(&j->task, P2P_ENOTRACKER, _("your tracker does not answer"));
         return;
     }
     line = n->line;
     line.trackers[0] = n->local;
     line.tracker_count = 1;
-    trackercmd_reach(j->core, &line, on_reached, j);
+    trackercmd_reach(j->task.core, &line, on_reached, j);
 }
 
 static void started(struct hostjob *j)
 {
     struct err e = {0};
 
-    if (hostfiles_want(j->core, true, &e) < 0) {
-        job_end(j, e.code, e.text);
+    if (hostfiles_want(j->task.core, true, &e) < 0) {
+        task_end(&j->task, e.code, e.text);
         return;
     }
-    look(j->core->host);
+    look(j->task.core->host);
     after_news(j, reach);
 }
 
 void hostcmd_start(struct core *c, const struct command *command)
 {
-    struct hostjob *j = job_new(c, command);
+    struct hostjob *j = task_new(c, command, &host_task);
     struct err e = {0};
 
     hostfiles_start(c, command->text, &j->child, &e);
@@ -408,14 +389,14 @@ void hostcmd_start(struct core *c, const struct command *command)
 
 static void stopped(struct hostjob *j)
 {
-    job_end(j, 0,
-            _("Your tracker is off. Its groups cannot be joined or changed "
-              "until 'host start'."));
+    task_end(&j->task, 0,
+             _("Your tracker is off. Its groups cannot be joined or changed "
+               "until 'host start'."));
 }
 
 void hostcmd_stop(struct core *c, const struct command *command)
 {
-    struct hostjob *j = job_new(c, command);
+    struct hostjob *j = task_new(c, command, &host_task);
     struct err e = {0};
 
     if (hostfiles_want(c, false, &e) == 0) {
@@ -427,38 +408,39 @@ void hostcmd_stop(struct core *c, const struct command *command)
 
 static void await_relay(struct hostjob *j)
 {
-    const struct hostnews *n = hosting_news(j->core->host->hosting);
-    int64_t left = j->due_ms - loop_now_ms(j->core->loop);
+    const struct hostnews *n = hosting_news(j->task.core->host->hosting);
+    int64_t left = j->due_ms - loop_now_ms(j->task.core->loop);
 
     if (n == NULL || (n->relay == j->relay && !n->relays_for_all)) {
         describe(j);
     } else if (left > 0) {
-        timer_start(j->wait, left);
+        task_sleep(&j->task, left, on_waited);
     } else {
-        job_end(j, P2P_ETIMEDOUT,
-                _("your tracker has not taken the change; 'host stop' and "
-                  "'host start' make it do so, or tell why not"));
+        task_end(&j->task, P2P_ETIMEDOUT,
+                 _("your tracker has not taken the change; 'host stop' and "
+                   "'host start' make it do so, or tell why not"));
     }
 }
 
 static void confirm_relay(struct hostjob *j)
 {
-    j->due_ms = loop_now_ms(j->core->loop) + HOSTCMD_RELOAD_MS;
+    j->due_ms = loop_now_ms(j->task.core->loop) + HOSTCMD_RELOAD_MS;
     j->next = await_relay;
     await_relay(j);
 }
 
 void hostcmd_relay(struct core *c, const struct command *command)
 {
-    struct hostjob *j = job_new(c, command);
+    struct hostjob *j = task_new(c, command, &host_task);
     struct err e = {0};
 
     if (hostfiles_set_relay(c, command->text != NULL ? command->text : "",
                             &j->relay, &e) < 0) {
-        job_end(j, e.code, e.text);
+        task_end(&j->task, e.code, e.text);
         return;
     }
     look(c->host);
+    task_commit(&j->task, _("the command may still be carried out"));
     after_news(j, confirm_relay);
 }
 
@@ -466,15 +448,15 @@ static void saved(struct hostjob *j)
 {
     char *text = mem_printf(
         _("The copy is in %s. Keep it private: it holds the tracker's key."),
-        j->command->path);
+        j->task.command->path);
 
-    job_end(j, 0, text);
+    task_end(&j->task, 0, text);
     free(text);
 }
 
 void hostcmd_backup(struct core *c, const struct command *command)
 {
-    struct hostjob *j = job_new(c, command);
+    struct hostjob *j = task_new(c, command, &host_task);
     struct err e = {0};
 
     hostfiles_run(c, "backup", command->path, &j->child, &e);
@@ -483,37 +465,37 @@ void hostcmd_backup(struct core *c, const struct command *command)
 
 static void invite(struct hostjob *j)
 {
-    const struct hostnews *n = hosting_news(j->core->host->hosting);
-    char *dir = hostfiles_dir(j->core);
+    const struct hostnews *n = hosting_news(j->task.core->host->hosting);
+    char *dir = hostfiles_dir(j->task.core);
     struct rows reach;
 
     rows_init(&reach, ROWS_FIELDS);
     if (n != NULL) {
         hostnews_add_reach(n, dir, &reach);
     }
-    invitecmd_make(j->core, j->command, n != NULL ? &n->line : NULL, &reach,
-                   errand_done);
+    invitecmd_make(j->task.core, j->task.command, n != NULL ? &n->line : NULL,
+                   &reach, errand_done);
     rows_close(&reach);
     free(dir);
-    job_free(j);
+    task_free(&j->task);
 }
 
 void hostcmd_invite(struct core *c, const struct command *command)
 {
-    after_news(job_new(c, command), invite);
+    after_news(task_new(c, command, &host_task), invite);
 }
 
 static void move(struct hostjob *j)
 {
-    const struct hostnews *n = hosting_news(j->core->host->hosting);
+    const struct hostnews *n = hosting_news(j->task.core->host->hosting);
 
-    movecmd_run(j->core, j->command, n != NULL ? &n->line : NULL);
-    job_free(j);
+    movecmd_run(j->task.core, j->task.command, n != NULL ? &n->line : NULL);
+    task_free(&j->task);
 }
 
 void hostcmd_move(struct core *c, const struct command *command)
 {
-    after_news(job_new(c, command), move);
+    after_news(task_new(c, command, &host_task), move);
 }
 
 static void add_addresses(const struct core *c, struct rows *fields)
@@ -528,8 +510,8 @@ static void add_addresses(const struct core *c, struct rows *fields)
 
 static void show_note(struct hostjob *j)
 {
-    accountcmd_note(j->core, j->command);
-    job_free(j);
+    accountcmd_note(j->task.core, j->task.command);
+    task_free(&j->task);
 }
 
 void hostcmd_note(struct core *c, const struct command *command)
@@ -537,7 +519,7 @@ void hostcmd_note(struct core *c, const struct command *command)
     if (command->text != NULL) { /* deleting the copy needs no address */
         accountcmd_note(c, command);
     } else {
-        after_news(job_new(c, command), show_note);
+        after_news(task_new(c, command, &host_task), show_note);
     }
 }
 
@@ -545,56 +527,56 @@ void hostcmd_note(struct core *c, const struct command *command)
 
 static void ask(struct hostjob *j)
 {
-    const struct hostnews *n = hosting_news(j->core->host->hosting);
+    const struct hostnews *n = hosting_news(j->task.core->host->hosting);
 
-    hostfriend_ask(j->core, j->command, n != NULL ? &n->line : NULL);
-    job_free(j);
+    hostfriend_ask(j->task.core, j->task.command, n != NULL ? &n->line : NULL);
+    task_free(&j->task);
 }
 
 void hostcmd_ask(struct core *c, const struct command *command)
 {
-    after_news(job_new(c, command), ask);
+    after_news(task_new(c, command, &host_task), ask);
 }
 
 static void decline(struct hostjob *j)
 {
-    job_end(j, P2P_ENOTRACKER,
-            _("This computer cannot be called either, so your friend must ask "
-              "somebody else. 'host start' says what would help."));
+    task_end(&j->task, P2P_ENOTRACKER,
+             _("This computer cannot be called either, so your friend must ask "
+               "somebody else. 'host start' says what would help."));
 }
 
 /* A tracker that was started only for this stays only if it is of use. */
 static void answer_request(struct hostjob *j)
 {
-    const struct hostnews *n = hosting_news(j->core->host->hosting);
+    const struct hostnews *n = hosting_news(j->task.core->host->hosting);
     struct err e = {0};
     struct rows rows;
 
     if (n == NULL || n->reach < HOSTNEWS_VPN) {
-        if (hostfiles_is_wanted(j->core)) {
+        if (hostfiles_is_wanted(j->task.core)) {
             decline(j);
         } else {
-            hostfiles_run(j->core, "stop", NULL, &j->child, &e);
+            hostfiles_run(j->task.core, "stop", NULL, &j->child, &e);
             after_child(j, &e, decline);
         }
-    } else if (hostfiles_want(j->core, true, &e) < 0) {
-        job_end(j, e.code, e.text);
+    } else if (hostfiles_want(j->task.core, true, &e) < 0) {
+        task_end(&j->task, e.code, e.text);
     } else {
         hostfriend_reply(n, &j->request, &rows);
-        core_reply_rows(j->core, j->command->request, &rows);
-        job_free(j);
+        core_reply_rows(j->task.core, j->task.command->request, &rows);
+        task_free(&j->task);
     }
 }
 
 static void await_router(struct hostjob *j)
 {
-    look(j->core->host);
+    look(j->task.core->host);
     after_news(j, answer_request);
 }
 
 void hostcmd_host_for(struct core *c, const struct command *command)
 {
-    struct hostjob *j = job_new(c, command);
+    struct hostjob *j = task_new(c, command, &host_task);
     struct err e = {0};
 
     if (invitecmd_read(command->text, &j->request, &e) == 0) {
@@ -619,7 +601,7 @@ struct hostcmd *hostcmd_new(struct core *c)
 
 bool hostcmd_is_down(const struct hostcmd *h)
 {
-    return !is_running(h) && LIST_EMPTY(&h->jobs) &&
+    return !is_running(h) && tasks_next(h->core, &host_task, NULL) == NULL &&
            hostfiles_is_wanted(h->core);
 }
 
@@ -638,19 +620,8 @@ void hostcmd_session_ready(struct hostcmd *h)
     }
 }
 
-void hostcmd_cancel_all(struct hostcmd *h)
-{
-    struct hostjob *j, *next;
-
-    for (j = LIST_FIRST(&h->jobs); j != NULL; j = next) {
-        next = LIST_NEXT(j, link);
-        job_end(j, P2P_ECANCELED, NULL);
-    }
-}
-
 void hostcmd_free(struct hostcmd *h)
 {
-    hostcmd_cancel_all(h);
     h->core->add_host_addresses = NULL;
     hostrestart_free(h->restart);
     hostoffer_free(h->offer);

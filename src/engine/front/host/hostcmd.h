@@ -37,9 +37,6 @@ void hostcmd_offers_changed(struct hostcmd *h, const char *group);
 void hostcmd_recovery_push(struct hostcmd *h, const char *pin,
                            const char *method, json_t *params);
 
-/* Answer who still waits; after trackercmd_stop(). */
-void hostcmd_cancel_all(struct hostcmd *h);
-
 void hostcmd_show(struct core *c, const struct command *command);
 /* With `number` 1 it answers before the router does, and without rows. */
 void hostcmd_start(struct core *c, const struct command *command);

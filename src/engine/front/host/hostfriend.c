@@ -26,12 +26,12 @@ static void add(struct rows *rows, const char *key, const char *label,
 /* Pasted into line mode, the message is a command and a comment. */
 static void tell_request(struct errand *e)
 {
-    const char *page = package_download_page(), *group = e->command->group;
+    const char *page = package_download_page(), *group = e->task.command->group;
     struct rows made = e->rows;
     char *words =
         mem_printf(_("%s asks you to host \"%s\". Install p2ptui (it needs "
                      "Linux), start it and paste this message."),
-                   profile_user(e->core->profile), group);
+                   profile_user(e->task.core->profile), group);
     char *command;
 
     rows_init(&e->rows, ROWS_FIELDS);

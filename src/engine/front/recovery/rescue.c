@@ -8,8 +8,7 @@
 
 #include "engine/core/session/absence.h"
 #include "engine/core/session/session.h"
-#include "engine/core/state/core.h"
-#include "engine/core/state/core_request.h"
+#include "engine/core/state/task.h"
 #include "engine/front/recovery/namelist.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/groupescrow.h"
@@ -216,33 +215,28 @@ void rescue_warn(struct core *c, uint64_t request, const char *word,
 
 static void on_polled(void *arg, int code, const char *text, struct group *g)
 {
-    struct core_request *r = arg;
+    struct task *r = arg;
     struct rows rows;
 
-    if (code == 0) {
+    if (task_resume(r, code, text)) {
         review(r->core, g, &rows);
-        core_reply_rows(r->core, r->request, &rows);
-    } else {
-        core_reply(r->core, r->request, code, text);
+        task_end_rows(r, &rows);
     }
-    core_request_free(r);
 }
 
 static void on_found(void *arg, int code, const char *text, struct group *g)
 {
-    struct core_request *r = arg;
+    struct task *r = arg;
 
-    if (code == 0) {
+    if (task_resume(r, code, text)) {
         lan_poll(r->core->lan, g, on_polled, r);
-    } else {
-        on_polled(r, code, text, g);
     }
 }
 
 void rescue_ask_members(struct core *c, const struct command *command)
 {
     group_need(c, command->group != NULL ? command->group : "", on_found,
-               core_request_new(c, command));
+               task_new(c, command, &task_stateless));
 }
 
 /* ---- The offer ----------------------------------------------------------- */

@@ -6,13 +6,11 @@
 #include <stdlib.h>
 
 #include "engine/core/session/session.h"
-#include "engine/core/state/core.h"
 #include "engine/core/state/task.h"
 #include "engine/front/copies/copylist.h"
 #include "engine/front/status/statuscensus.h"
 #include "engine/group/history/route.h"
 #include "engine/sync/follow/follow_status.h"
-#include "net/loop.h"
 #include "trust/listing.h"
 #include "util/hex.h"
 #include "util/intl.h"
@@ -28,14 +26,13 @@ struct summary_call {
 };
 
 struct status_summary {
-    struct core *core;
+    struct task task;
     struct event *reply;
     char *followed; /* or NULL */
     uint32_t originals, watched;
     struct rows copies; /* one for each other computer */
     struct summary_call *calls;
     size_t count, answers;
-    struct timer *timer;
 };
 
 /* "anna (nas), bob"; free(). */
@@ -74,19 +71,28 @@ static void finish(void *summary)
         _("Shared from here: %s\nAuto-download: %s\nWho else has what you "
           "share: %s"),
         shared, s->followed != NULL ? s->followed : _("nothing"), holders);
-    core_post(s->core, s->reply);
+    core_post(s->task.core, s->reply);
     for (size_t i = 0; i < s->count; i++) {
-        session_forget(s->core->session, &s->calls[i]);
+        session_forget(s->task.core->session, &s->calls[i]);
         free(s->calls[i].group);
     }
-    timer_free(s->timer);
     rows_close(&s->copies);
     free(s->calls);
     free(s->followed);
-    free(s);
+    task_free(&s->task);
     free(shared);
     free(holders);
 }
+
+/* The summary is given with what is known so far. */
+static bool on_stop(void *summary)
+{
+    finish(summary);
+    return true;
+}
+
+static const struct task_type summary_task = {
+    .size = sizeof(struct status_summary), .on_stop = on_stop};
 
 static bool has_computer(const struct rows *copies, json_t *copy)
 {
@@ -114,7 +120,7 @@ static void on_copies(void *arg, int code, const char *text, json_t *result)
         {
             if (s->copies.count < HOLDERS_MAX &&
                 !has_computer(&s->copies, copy)) {
-                (void)copylist_add(s->core, &s->copies, call->group, NULL,
+                (void)copylist_add(s->task.core, &s->copies, call->group, NULL,
                                    copy);
             }
         }
@@ -137,7 +143,7 @@ static void ask(struct status_summary *s, const struct statuscensus_group *g)
         hex_encode(g->sample[i], sizeof g->sample[i], hash);
         json_array_append_new(hashes, json_string(hash));
     }
-    route_call(s->core, g->name, "copy.list",
+    route_call(s->task.core, g->name, "copy.list",
                json_pack("{s:s,s:o}", "group", g->name, "hashes", hashes),
                on_copies, call);
 }
@@ -146,16 +152,13 @@ void statussummary_reply(struct core *c, const struct command *command,
                          const struct statuscensus *census,
                          struct rows *entries)
 {
-    struct status_summary *s = mem_alloc(sizeof *s);
+    struct status_summary *s = task_new(c, command, &summary_task);
     const struct statuscensus_group *g;
     size_t cursor = 0;
 
-    *s = (struct status_summary){
-        .core = c,
-        .reply = event_new(EVENT_REPLY),
-        .followed = follow_status_names(c, command->group),
-        .calls = mem_calloc(map_count(census->groups) + 1, sizeof *s->calls),
-        .timer = timer_new(c->loop, finish, s)};
+    s->reply = event_new(EVENT_REPLY);
+    s->followed = follow_status_names(c, command->group);
+    s->calls = mem_calloc(map_count(census->groups) + 1, sizeof *s->calls);
     s->reply->request = command->request;
     s->reply->rows = *entries;
     rows_init(&s->copies, ROWS_COPIES);
@@ -169,6 +172,5 @@ void statussummary_reply(struct core *c, const struct command *command,
             }
         }
     }
-    task_own(c, command->request, finish, s);
-    timer_start(s->timer, s->count > 0 ? PATIENCE_MS : 0);
+    task_sleep(&s->task, s->count > 0 ? PATIENCE_MS : 0, finish);
 }

@@ -8,7 +8,6 @@
 #include <string.h>
 #include <time.h>
 
-#include "engine/core/state/core.h"
 #include "engine/core/state/saves.h"
 #include "engine/core/state/task.h"
 #include "engine/front/web/thumbchild.h"
@@ -44,14 +43,13 @@ enum {
 };
 
 struct weblinkcmd {
+    struct task task;
     LIST_ENTRY(weblinkcmd) entry; /* while it waits for the router */
-    struct core *core;
-    struct command *command;
     struct weblink *link;
     char *title;               /* of its file or folder, for people */
     char hash[CARD_HASH_SIZE]; /* of its item */
     bool is_file;
-    bool is_answered; /* it was canceled, and ends at its next step */
+    bool is_queued; /* by `entry` */
 };
 
 static const char needs_folder[] =
@@ -79,7 +77,7 @@ static char *name_of(const struct weblink *l)
 
 static const char *title_of(const struct weblinkcmd *m)
 {
-    return m->title != NULL ? m->title : m->command->group;
+    return m->title != NULL ? m->title : m->task.command->group;
 }
 
 /* ---- The answer --------------------------------------------------------- */
@@ -186,7 +184,7 @@ static char *curl_of(const struct weblinkcmd *m, const char *url,
 static void add_upload(const struct weblinkcmd *m, const char *url,
                        const char *pin, struct rows *rows)
 {
-    const struct index_row *row = weblink_original(m->core, m->link);
+    const struct index_row *row = weblink_original(m->task.core, m->link);
     char size[UNITS_TEXT];
 
     units_size((uint64_t)m->link->quota, size);
@@ -213,21 +211,21 @@ static void answer(const struct weblinkcmd *m, const char *token)
     struct weblisten_place p;
     struct rows rows;
 
-    weblisten_place(m->core->web->listen, l->kind, &p);
+    weblisten_place(m->task.core->web->listen, l->kind, &p);
     url = url_of(m, p.base, token);
     rows_init(&rows, ROWS_FIELDS);
     core_add_field(&rows, "url", _("Link"), url);
     core_add_field(&rows, "id", _("Id"), weblink_id(l, id));
     core_add_number(&rows, "until", _("Until"), (uint64_t)l->until);
     add(&rows, "curl", "curl", curl_of(m, url, p.pin));
-    core_add_field(&rows, "group", _("Group"), m->command->group);
+    core_add_field(&rows, "group", _("Group"), m->task.command->group);
     add(&rows, "name", _("Name"), name_of(l));
     add(&rows, "message", _("Message"), message_of(m, url, &p));
     core_add_field(&rows, "reach", _("Reach"), p.reach);
     core_add_field(&rows, "certificate", _("Certificate"), p.certificate);
     add(&rows, "note", _("Limit"), note_of(m, &p));
     add(&rows, "trouble", _("Reason"),
-        why_not(m->core, l, group_find_id(m->core, l->group_id)));
+        why_not(m->task.core, l, group_find_id(m->task.core, l->group_id)));
     if (!m->is_file && !thumbchild_works()) {
         core_add_field(&rows, "no_thumbnails", _("Limit"),
                        _("Photos get no thumbnails: this system has no sandbox "
@@ -239,50 +237,39 @@ static void answer(const struct weblinkcmd *m, const char *token)
     if (p.base_at_home != NULL) {
         add(&rows, "home_url", _("At home"), url_of(m, p.base_at_home, token));
     }
-    core_reply_rows(m->core, m->command->request, &rows);
+    core_reply_rows(m->task.core, m->task.command->request, &rows);
     weblisten_place_close(&p);
     mem_free_secret(url);
 }
 
 /* ---- Making one --------------------------------------------------------- */
 
-static void finish(struct weblinkcmd *m, int code, const char *text)
+static void clear(void *task)
 {
-    if (!m->is_answered) {
-        core_reply(m->core, m->command->request, code, text);
+    struct weblinkcmd *m = task;
+
+    if (m->is_queued) {
+        LIST_REMOVE(m, entry);
     }
-    weblinks_settle(m->core);
+    weblinks_settle(m->task.core);
     weblink_free(m->link);
-    command_free(m->command);
     free(m->title);
-    free(m);
 }
 
-static void cancel(void *arg)
-{
-    struct weblinkcmd *m = arg;
-
-    m->is_answered = true;
-    core_reply(m->core, m->command->request, P2P_ECANCELED, _("canceled"));
-}
+static const struct task_type link_task = {.size = sizeof(struct weblinkcmd),
+                                           .clear = clear};
 
 /* Asked after each wait. False: it has ended. */
 static bool goes_on(struct weblinkcmd *m, int code, const char *text)
 {
-    struct core *c = m->core;
     const char *refusal;
 
-    if (code != 0) {
-        finish(m, code, text);
-    } else if (m->is_answered || c->is_stopping) {
-        finish(m, P2P_ECANCELED, _("p2ptui is stopping"));
-    } else if ((refusal = weblink_refusal(group_find(c, m->command->group),
-                                          m->link->kind)) != NULL) {
-        finish(m, P2P_EACCES, refusal);
-    } else {
-        return true;
+    if (!task_resume(&m->task, code, text)) {
+        return false;
     }
-    return false;
+    refusal = weblink_refusal(group_find(m->task.core, m->task.command->group),
+                              m->link->kind);
+    return task_resume(&m->task, refusal != NULL ? P2P_EACCES : 0, refusal);
 }
 
 static bool is_first(const struct weblinks *w, enum webserver_kind kind)
@@ -297,7 +284,7 @@ static bool is_first(const struct weblinks *w, enum webserver_kind kind)
 
 static void make(struct weblinkcmd *m)
 {
-    struct weblinks *w = m->core->web;
+    struct weblinks *w = m->task.core->web;
     struct weblink *l = m->link;
     char token[WEBLINK_TOKEN_SIZE];
     struct err e = {0};
@@ -310,14 +297,17 @@ static void make(struct weblinkcmd *m)
 
     if (rv == 0 && weblisten_is_asking(w->listen, l->kind)) {
         LIST_INSERT_HEAD(&w->commands, m, entry);
+        m->is_queued = true;
+        task_await(&m->task);
         return;
     }
     if (rv == 0) {
         l->made = clock_wall();
-        l->until = l->made + (m->command->seconds > 0     ? m->command->seconds
-                              : l->is_for_player          ? WEBLINK_PLAYER_S
-                              : l->kind == WEBSERVER_HOME ? WEBLINK_HOME_S
-                                                          : WEBLINK_USUAL_S);
+        l->until =
+            l->made + (m->task.command->seconds > 0 ? m->task.command->seconds
+                       : l->is_for_player           ? WEBLINK_PLAYER_S
+                       : l->kind == WEBSERVER_HOME  ? WEBLINK_HOME_S
+                                                    : WEBLINK_USUAL_S);
         if (l->kind == WEBSERVER_HOME) {
             l->network = mem_strdup(weblisten_home(w->listen)->identity);
         }
@@ -328,9 +318,10 @@ static void make(struct weblinkcmd *m)
         }
         mem_wipe(token, sizeof token);
         m->link = NULL;
-        m->is_answered = true;
+        task_free(&m->task);
+    } else {
+        task_end(&m->task, rv, e.text);
     }
-    finish(m, rv, e.text);
 }
 
 void weblinkcmd_resume(struct core *c)
@@ -338,9 +329,9 @@ void weblinkcmd_resume(struct core *c)
     for (struct weblinkcmd *m = LIST_FIRST(&c->web->commands), *next; m != NULL;
          m = next) {
         next = LIST_NEXT(m, entry);
-        if (c->is_stopping ||
-            !weblisten_is_asking(c->web->listen, m->link->kind)) {
+        if (!weblisten_is_asking(c->web->listen, m->link->kind)) {
             LIST_REMOVE(m, entry);
+            m->is_queued = false;
             if (goes_on(m, 0, NULL)) {
                 make(m);
             }
@@ -360,13 +351,13 @@ static void on_looked(void *arg, enum place_state state, const char *why)
 /* So that the answer can warn of a copy that is changed or away. */
 static void look_and_make(struct weblinkcmd *m)
 {
-    struct index_row *row = index_get_hex(m->core->index, m->hash);
+    struct index_row *row = index_get_hex(m->task.core->index, m->hash);
 
     if (m->link->quota > 0 &&
-        (m->is_file || weblink_original(m->core, m->link) == NULL)) {
-        finish(m, P2P_EINVAL, _(needs_folder));
+        (m->is_file || weblink_original(m->task.core, m->link) == NULL)) {
+        task_end(&m->task, P2P_EINVAL, _(needs_folder));
     } else if (row != NULL && row->state >= INDEX_COMPLETE) {
-        places_look(m->core, row, on_looked, m);
+        places_look(m->task.core, row, on_looked, m);
     } else {
         make(m);
     }
@@ -376,7 +367,7 @@ static void on_manifest(void *arg, int code, const char *text,
                         struct manifest *manifest)
 {
     struct weblinkcmd *m = arg;
-    const char *typed = m->command->text;
+    const char *typed = m->task.command->text;
     struct err e = {0};
     size_t first;
 
@@ -437,10 +428,10 @@ static const struct catalog_file *choose(const struct catalog *k,
 
 static void cover_item(struct weblinkcmd *m, const struct catalog_file *f)
 {
-    struct core *c = m->core;
+    struct core *c = m->task.core;
     const struct listing listing = catalog_listing(f);
     const struct index_row *row = index_listed(c->index, &listing);
-    const char *inside = m->command->text, *why;
+    const char *inside = m->task.command->text, *why;
     struct manifest *manifest;
 
     m->link->name = mem_strdup(f->name);
@@ -448,12 +439,13 @@ static void cover_item(struct weblinkcmd *m, const struct catalog_file *f)
     memcpy(m->hash, f->hash, sizeof m->hash);
     weblink_cover(m->link, f->by, f->name);
     if ((why = weblink_withholds(c, m->link, f)) != NULL) {
-        finish(m, P2P_EINVAL, why);
+        task_end(&m->task, P2P_EINVAL, why);
     } else if (inside == NULL || inside[0] == '\0') {
         m->is_file = !f->is_directory;
         look_and_make(m);
     } else if (!f->is_directory) {
-        finish(m, P2P_ENOENT, _("it is a file, and has nothing inside"));
+        task_end(&m->task, P2P_ENOENT,
+                 _("it is a file, and has nothing inside"));
     } else if (row != NULL &&
                (manifest = transfer_read_manifest(c, row)) != NULL) {
         on_manifest(m, 0, NULL, manifest);
@@ -467,7 +459,8 @@ static void cover_group(struct weblinkcmd *m)
     const struct index_row *row;
     size_t cursor = 0;
 
-    while ((row = index_next(m->core->index, m->command->group, &cursor))) {
+    while ((row = index_next(m->task.core->index, m->task.command->group,
+                             &cursor))) {
         if (row->state == INDEX_COMPLETE && !row->is_partial &&
             !row->is_withdrawn && !indexrow_is_stopped(row)) {
             weblink_cover(m->link, row->by, row->name);
@@ -476,9 +469,10 @@ static void cover_group(struct weblinkcmd *m)
     if (json_object_size(m->link->items) > 0) {
         make(m);
     } else {
-        finish(m, P2P_ENOENT,
-               _("a group's link covers what this computer holds and shares, "
-                 "which is nothing; download something first, or name a file"));
+        task_end(
+            &m->task, P2P_ENOENT,
+            _("a group's link covers what this computer holds and shares, "
+              "which is nothing; download something first, or name a file"));
     }
 }
 
@@ -493,13 +487,13 @@ static void on_listed(void *arg, int code, const char *text,
         return;
     }
     m->link->group_id =
-        mem_strdup(group_id(group_find(m->core, m->command->group)));
-    if (m->command->name == NULL) {
+        mem_strdup(group_id(group_find(m->task.core, m->task.command->group)));
+    if (m->task.command->name == NULL) {
         cover_group(m);
-    } else if ((f = choose(k, m->command, &e)) != NULL) {
+    } else if ((f = choose(k, m->task.command, &e)) != NULL) {
         cover_item(m, f);
     } else {
-        finish(m, e.code, e.text);
+        task_end(&m->task, e.code, e.text);
     }
 }
 
@@ -539,9 +533,7 @@ void weblinkcmd_make(struct core *c, const struct command *command)
         core_refuse_without_tracker(c, command->request)) {
         return;
     }
-    m = mem_calloc(1, sizeof *m);
-    m->core = c;
-    m->command = command_copy(command);
+    m = task_new(c, command, &link_task);
     m->link = weblink_new();
     m->link->is_for_player = (command->number & COMMAND_PLAY) != 0;
     m->link->kind = (command->number & (COMMAND_LOCAL | COMMAND_PLAY)) != 0
@@ -556,7 +548,6 @@ void weblinkcmd_make(struct core *c, const struct command *command)
     if (!m->link->is_for_player) {
         saves_require(c, command->request);
     }
-    task_own(c, command->request, cancel, m);
     filelist_ask_known(c->files, command->group,
                        name != NULL && strchr(name, '/') == NULL ? name : NULL,
                        on_listed, m);

@@ -6,7 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/core/state/core_request.h"
 #include "engine/core/state/saves.h"
 #include "engine/core/state/task.h"
 #include "engine/group/catalog/catalog.h"
@@ -523,8 +522,7 @@ bool follows_has_group(const struct core *c, const struct group *g)
 }
 
 struct pending_follow {
-    struct core *core;
-    struct command *command;
+    struct task task;
     char *usual; /* the download directory of who asked */
 };
 
@@ -534,12 +532,12 @@ static char *choose_directory(const struct pending_follow *p,
     char *component, *path;
     size_t length;
 
-    if (p->command->path == NULL && before != NULL) {
+    if (p->task.command->path == NULL && before != NULL) {
         return mem_strdup(before->directory);
     }
-    component = follow_place_component(p->command->group);
-    path = p->command->path != NULL ? mem_strdup(p->command->path)
-           : core_is_of_screen(p->core, p->command->request)
+    component = follow_place_component(p->task.command->group);
+    path = p->task.command->path != NULL ? mem_strdup(p->task.command->path)
+           : core_is_of_screen(p->task.core, p->task.command->request)
                ? mem_strdup(p->usual)
                : mem_printf("%s/%s", p->usual, component);
     for (length = strlen(path); length > 1 && path[length - 1] == '/';) {
@@ -563,8 +561,8 @@ static bool is_place_of(const char *path, const struct index_row *row)
 static void begin_rule(const struct pending_follow *p, const struct group *g,
                        const struct catalog *k, const struct catalog_file *f)
 {
-    const struct command *command = p->command;
-    struct core *c = p->core;
+    const struct command *command = p->task.command;
+    struct core *c = p->task.core;
     const char *by = f != NULL ? f->by : NULL,
                *name = f != NULL ? f->name : NULL;
     struct follow_rule *before = find(c, g, by, name);
@@ -625,12 +623,13 @@ static bool needs_fresh_list(const struct command *command)
            0;
 }
 
-static void pending_free(struct pending_follow *p)
+static void pending_clear(void *pending)
 {
-    command_free(p->command);
-    free(p->usual);
-    free(p);
+    free(((struct pending_follow *)pending)->usual);
 }
+
+static const struct task_type follow_task = {
+    .size = sizeof(struct pending_follow), .clear = pending_clear};
 
 static void ask_first_list(void *arg);
 
@@ -639,17 +638,16 @@ static void on_continued(void *arg, const struct err *e,
                          const struct listing *orphan)
 {
     struct pending_follow *p = arg;
-    struct command *command = p->command;
-    const struct group *g = group_find(p->core, command->group);
+    struct command *command = p->task.command;
+    const struct group *g = group_find(p->task.core, command->group);
     struct follow_rule *own, *old;
 
     if (e->code != 0) {
-        core_reply(p->core, command->request, e->code, e->text);
-        pending_free(p);
+        task_end(&p->task, e->code, e->text);
         return;
     }
-    own = find(p->core, g, orphan->by, orphan->name);
-    old = own != NULL ? own : find(p->core, g, NULL, NULL);
+    own = find(p->task.core, g, orphan->by, orphan->name);
+    old = own != NULL ? own : find(p->task.core, g, NULL, NULL);
     if (old != NULL) {
         if (command->path == NULL) {
             command->path = mem_strdup(old->directory);
@@ -671,17 +669,17 @@ static void on_first_list(void *arg, int code, const char *text,
                           const struct catalog *k)
 {
     struct pending_follow *p = arg;
-    const struct command *command = p->command;
-    struct core *c = p->core;
+    const struct command *command = p->task.command;
+    struct core *c = p->task.core;
     const struct group *g = group_find(c, command->group);
     const struct catalog_file *f = NULL;
     struct err e = {0};
 
-    if (c->is_stopping || task_is_canceled(c, command->request)) {
-        core_reply(c, command->request, P2P_ECANCELED, _("canceled"));
-    } else if (code != 0 &&
-               (code != P2P_ENOTRACKER || g == NULL || command->name != NULL ||
-                needs_fresh_list(command))) {
+    if (!task_resume(&p->task, 0, NULL)) {
+        return;
+    }
+    if (code != 0 && (code != P2P_ENOTRACKER || g == NULL ||
+                      command->name != NULL || needs_fresh_list(command))) {
         core_reply(c, command->request, code, text);
     } else if (command->name != NULL &&
                (f = catalog_choose(k, command->name, &e)) == NULL) {
@@ -695,19 +693,18 @@ static void on_first_list(void *arg, int code, const char *text,
         filelist_warn_if_old(c->files, command->group, command->request);
         begin_rule(p, g, k, f);
     }
-    pending_free(p);
+    task_free(&p->task);
 }
 
 static void ask_first_list(void *arg)
 {
     struct pending_follow *p = arg;
-    const struct command *command = p->command;
+    const struct command *command = p->task.command;
 
-    if (p->core->is_stopping) {
-        on_first_list(p, P2P_ECANCELED, NULL, NULL);
-    } else {
+    if (task_resume(&p->task, 0, NULL)) {
         (needs_fresh_list(command) ? filelist_ask : filelist_ask_known)(
-            p->core->files, command->group, command->name, on_first_list, p);
+            p->task.core->files, command->group, command->name, on_first_list,
+            p);
     }
 }
 
@@ -723,13 +720,11 @@ void follows_follow(struct core *c, const struct command *command)
         core_reply(c, command->request, P2P_EUSAGE,
                    _("name a group and a file"));
     } else if (!core_refuse_without_tracker(c, command->request)) {
-        p = mem_alloc(sizeof *p);
-        *p = (struct pending_follow){
-            c, command_copy(command),
-            mem_strdup(core_download_dir(c, command->request))};
+        p = task_new(c, command, &follow_task);
+        p->usual = mem_strdup(core_download_dir(c, command->request));
         if (command->path != NULL) {
-            follow_refill_find_moved(follows_of(c), p->command->group,
-                                     p->command->path, ask_first_list, p);
+            follow_refill_find_moved(follows_of(c), p->task.command->group,
+                                     p->task.command->path, ask_first_list, p);
         } else {
             ask_first_list(p);
         }
@@ -783,17 +778,15 @@ void follows_unfollow(struct core *c, const struct command *command)
 static void list_rules(void *arg, int code, const char *text,
                        const struct catalog *k)
 {
-    struct core_request *r = arg;
+    struct task *r = arg;
 
     (void)code;
     (void)text;
     (void)k;
-    if (r->core->is_stopping) {
-        core_reply(r->core, r->request, P2P_ECANCELED, _("p2ptui is stopping"));
-    } else {
-        look(r->core, NULL, (struct rule_look){.request = r->request});
+    if (task_resume(r, 0, NULL)) {
+        look(r->core, NULL, (struct rule_look){.request = r->command->request});
+        task_free(r);
     }
-    core_request_free(r);
 }
 
 /* Right after a start, a tracker that has not answered yet stops no rule. */
@@ -805,7 +798,7 @@ void follows_list(struct core *c, const struct command *command)
     {
         if (follow_rule_group(r) != NULL && !route_is_open(c, r->group)) {
             filelist_ask_known(c->files, r->group, r->name, list_rules,
-                               core_request_new(c, command));
+                               task_new(c, command, &task_stateless));
             return;
         }
     }

@@ -9,7 +9,6 @@
 #include <unistd.h>
 
 #include "engine/core/state/core.h"
-#include "engine/core/state/core_request.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/headcheck.h"
@@ -126,21 +125,28 @@ void lan_hear_peers(struct core *c, const char *pin, json_t *params)
     }
 }
 
+/* A call to the tracker about a group. */
+struct peers_call {
+    struct core *core;
+    char *group;
+};
+
 static void on_peers(void *arg, int code, const char *text, json_t *result)
 {
-    struct core_request *r = arg;
+    struct peers_call *r = arg;
     struct group *g = code == 0 ? group_find(r->core, r->group) : NULL;
 
     (void)text;
     if (g != NULL) {
         addressbook_put_peers(r->core, g, result);
     }
-    core_request_free(r);
+    free(r->group);
+    free(r);
 }
 
 void lan_synced(struct lan *l, const struct group *g)
 {
-    struct core_request *r;
+    struct peers_call *r;
 
     if (l == NULL) {
         return;

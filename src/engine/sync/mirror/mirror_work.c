@@ -7,8 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/core/state/core.h"
-#include "engine/core/state/core_request.h"
+#include "engine/core/state/task.h"
 #include "engine/local/index/index.h"
 #include "engine/sync/mirror/mirror_parts.h"
 #include "engine/sync/mirror/mirrorplan.h"
@@ -537,17 +536,18 @@ static struct index_row *row_at(const struct core *c, const char *group,
 
 static void on_accepted(void *arg, int code, const char *text)
 {
-    struct core_request *r = arg;
+    struct task *r = arg;
     struct transfer *t =
-        code == 0 ? transfer_of(r->core, row_at(r->core, r->group, r->path))
+        code == 0 ? transfer_of(r->core, row_at(r->core, r->command->group,
+                                                r->command->path))
                   : NULL;
 
     if (t != NULL) {
-        transfer_reply_row(t, r->request);
+        transfer_reply_row(t, r->command->request);
     } else {
-        core_reply(r->core, r->request, code, code != 0 ? text : NULL);
+        core_reply(r->core, r->command->request, code, code != 0 ? text : NULL);
     }
-    core_request_free(r);
+    task_free(r);
 }
 
 bool mirror_work_accept(struct mirror *s, const char *path,
@@ -555,15 +555,16 @@ bool mirror_work_accept(struct mirror *s, const char *path,
 {
     const struct mirror_refusal *refusal = map_get_text(s->refused, path);
     const struct index_row *old = row_at(s->core, s->group, command->path);
-    struct core_request *r;
+    struct task *r;
     char *name;
 
     if (old != NULL ? old->state != INDEX_DAMAGED
                     : refusal == NULL || refusal->cause != LEFTOUT_DECAYED) {
         return false;
     }
-    r = core_request_new(s->core, command);
-    mem_set_string(&r->group, s->group);
+    r = task_new(s->core, command, &task_stateless);
+    task_commit(r, _("the command may still be carried out"));
+    mem_set_string(&r->command->group, s->group);
     name = manifest_served_name(
         path, old != NULL && !mirrorplan_is_named(path, false, old->name));
     if (sharecmd_order(s->core, &(struct sharecmd_order){

@@ -5,8 +5,7 @@
 
 #include <stdlib.h>
 
-#include "engine/core/state/core.h"
-#include "engine/local/disk/disk.h"
+#include "engine/core/state/task.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/update/trash.h"
 #include "msgq/command.h"
@@ -17,9 +16,8 @@
 #include "util/units.h"
 
 struct trash_job {
-    struct core *core;
+    struct task task;
     struct profiledb *db;
-    struct command *command;
     struct event *reply;
     unsigned older; /* contents that a restore has passed over */
     struct err err;
@@ -41,8 +39,8 @@ static void empty_work(void *arg)
 {
     struct trash_job *j = arg;
     struct trash_emptying e = {
-        .path = j->command->path != NULL ? j->command->path : "",
-        .takes_own = j->command->text != NULL,
+        .path = j->task.command->path != NULL ? j->task.command->path : "",
+        .takes_own = j->task.command->text != NULL,
         .spared = &j->reply->rows,
         .err = &j->err};
     char size[UNITS_TEXT];
@@ -60,42 +58,40 @@ static void restore_work(void *arg)
     struct trash_job *j = arg;
     char *where;
 
-    j->err.code = trash_restore(j->db, j->command->path, j->command->text,
-                                &where, &j->older, &j->err);
+    j->err.code =
+        trash_restore(j->db, j->task.command->path, j->task.command->text,
+                      &where, &j->older, &j->err);
     rows_init(&j->reply->rows, ROWS_FIELDS);
     core_add_field(&j->reply->rows, "path", _("Path"),
                    where != NULL ? where : "");
     free(where);
 }
 
-static void job_free(void *arg)
+static void job_clear(void *arg)
 {
-    struct trash_job *j = arg;
-
-    event_free(j->reply);
-    command_free(j->command);
-    free(j);
+    event_free(((struct trash_job *)arg)->reply);
 }
+
+static const struct task_type trash_task = {.size = sizeof(struct trash_job),
+                                            .clear = job_clear};
 
 static void job_done(void *arg)
 {
     struct trash_job *j = arg;
 
     if (j->older > 0) {
-        core_warn(j->core, j->command->request, "older_in_trash", NULL,
+        core_warn(j->task.core, j->task.command->request, "older_in_trash",
+                  NULL,
                   _("Only the newest content of each file is restored; older "
                     "ones in the trash: %u. Repeat 'restore' to another place "
                     "for the next older, or see 'versions'"),
                   j->older);
     }
     if (j->err.code < 0) {
-        core_reply(j->core, j->command->request, j->err.code, j->err.text);
+        task_end(&j->task, j->err.code, j->err.text);
     } else {
-        j->reply->request = j->command->request;
-        core_post(j->core, j->reply);
-        j->reply = NULL;
+        task_end_with(&j->task, 0, j->reply->text, &j->reply->rows);
     }
-    job_free(j);
 }
 
 static bool is_relative(const char *path)
@@ -107,7 +103,7 @@ void trashcmd_run(struct core *c, const struct command *command)
 {
     const bool restores = command->kind == COMMAND_RESTORE;
     const bool empties = (command->options & COMMAND_OPTION_EMPTY) != 0;
-    struct trash_job j = {.core = c, .db = profile_db(c->profile)};
+    struct trash_job *j;
 
     if (is_relative(command->path) ||
         (restores && (command->path == NULL || is_relative(command->text)))) {
@@ -120,13 +116,14 @@ void trashcmd_run(struct core *c, const struct command *command)
                    _("a path and --all go only with --empty"));
         return;
     }
-    j.command = command_copy(command);
-    j.reply = event_new(EVENT_REPLY);
-    disk_submit(c->port, &(struct disk_job){.work = restores  ? restore_work
-                                                    : empties ? empty_work
-                                                              : list_work,
-                                            .done = job_done,
-                                            .drop = job_free,
-                                            .arg = mem_dup(&j, sizeof j),
-                                            .class = DISK_NORMAL});
+    j = task_new(c, command, &trash_task);
+    j->db = profile_db(c->profile);
+    j->reply = event_new(EVENT_REPLY);
+    if (restores || empties) {
+        task_commit(&j->task, NULL);
+        task_write(&j->task, DISK_NORMAL, restores ? restore_work : empty_work,
+                   job_done);
+    } else {
+        task_read(&j->task, DISK_NORMAL, list_work, job_done);
+    }
 }
