@@ -366,7 +366,7 @@ static void end_once(struct follow_rule *r)
     char *reason;
 
     if (r->has_lost_item) {
-        end_rule(r, P2P_ECANCELED, _("it was withdrawn from its group"));
+        end_rule(r, P2P_ENOENT, _("it was withdrawn from its group"));
         return;
     }
     if (count == 0) {
