@@ -43,6 +43,7 @@
 #include "tui/plain/plainstatus.h"
 #include "tui/plain/setuplog.h"
 #include "tui/plain/shelltab.h"
+#include "tui/terminal/stopsignal.h"
 #include "tui/ui/recorder.h"
 #include "tui/ui/setup.h"
 #include "tui/screen/tui.h"
@@ -808,6 +809,9 @@ int main(int argc, char **argv)
         status = complain(&options, &e);
     } else {
         status = run_front_end(&options, sub.count > 0 ? &sub : NULL);
+        if (options.mode == OPTIONS_COMMANDS) {
+            stopsignal_reraise();
+        }
     }
     options_close(&options);
     subcommand_close(&sub);

@@ -272,6 +272,7 @@ def check_refused(term):
 
 
 def main():
+    signal.signal(signal.SIGHUP, signal.SIG_DFL)  # p2ptui would inherit a nohup
     if not os.access(DEMO, os.X_OK):
         print(f"{DEMO} is not built")
         return 77

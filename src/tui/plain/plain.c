@@ -9,7 +9,6 @@
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/signalfd.h>
 #include <unistd.h>
 
 #include "msgq/command.h"
@@ -26,6 +25,7 @@
 #include "tui/plain/plainwrite.h"
 #include "tui/plain/setuplog.h"
 #include "tui/plain/timelimit.h"
+#include "tui/terminal/stopsignal.h"
 #include "tui/ui/wording.h"
 #include "tui/plain/guide.h"
 #include "tui/plain/plainhelp.h"
@@ -145,6 +145,13 @@ static void print_event(struct plain *p, const char *name, struct event *e)
     free(safe);
 }
 
+/* Takes an answer that this process has made. */
+static void print_local(struct plain *p, const char *name, struct event *e)
+{
+    print_event(p, name, e);
+    event_free(e);
+}
+
 /* A failure of --metrics would keep a cron line from renaming its file. */
 static void print_status(struct plain *p, const struct command *c,
                          struct event *e)
@@ -173,19 +180,15 @@ static void fail(struct plain *p, const char *name, int code, const char *text)
 
     e->code = code;
     e->text = mem_strdup(text);
-    print_event(p, name, e);
-    event_free(e);
+    print_local(p, name, e);
 }
 
 /* A local command is done: only JSON says so, with one object per command. */
 static void succeed(struct plain *p, const char *name)
 {
-    struct event *e = event_new(EVENT_REPLY);
-
     if (p->setup->json) {
-        print_event(p, name, e);
+        print_local(p, name, event_new(EVENT_REPLY));
     }
-    event_free(e);
 }
 
 /* ---- Local commands ---------------------------------------------------- */
@@ -195,15 +198,12 @@ static bool needs_screen(const struct action *a);
 static void explain(struct plain *p, const char *word, bool is_subcommand)
 {
     struct plainhelp h = {needs_screen, is_subcommand, p->setup->json};
-    struct event *e;
     struct buf b;
 
     buf_init(&b, PLAIN_OUTPUT_MAX);
-    e = plainhelp_run(&h, word, &b);
-    print_event(p, "help", e);
+    print_local(p, "help", plainhelp_run(&h, word, &b));
     plainwrite_buf(&p->out, 1, &b);
     buf_close(&b);
-    event_free(e);
 }
 
 static void do_help(struct plain *p, const struct lineparse *line)
@@ -275,32 +275,24 @@ static void accept_all(struct plain *p, const struct lineparse *line)
 
 static void do_version(struct plain *p, const struct lineparse *line)
 {
-    struct event *e = plainset_version();
-
-    print_event(p, line->action->command, e);
-    event_free(e);
+    print_local(p, line->action->command, plainset_version());
 }
 
 static void do_set(struct plain *p, const struct lineparse *line)
 {
-    struct event *e;
     struct buf b;
 
     buf_init(&b, PLAIN_OUTPUT_MAX);
-    e = plainset_run(p->setup->options, p->link, line, &b);
-    print_event(p, line->action->command, e);
+    print_local(p, line->action->command,
+                plainset_run(p->setup->options, p->link, line, &b));
     plainwrite_buf(&p->out, 1, &b);
     buf_close(&b);
-    event_free(e);
 }
 
 static void do_autostart(struct plain *p, const struct lineparse *line)
 {
-    struct event *e =
-        plainset_autostart(p->setup->options, line->command->text);
-
-    print_event(p, line->action->command, e);
-    event_free(e);
+    print_local(p, line->action->command,
+                plainset_autostart(p->setup->options, line->command->text));
 }
 
 static void do_quit(struct plain *p, const struct lineparse *line)
@@ -322,6 +314,7 @@ static void do_use(struct plain *p, const struct lineparse *line)
 }
 
 static struct event *call_for_guide(void *arg, struct command *c);
+static void end_questions(struct plain *p);
 
 static void replace_account(struct plain *p, const struct lineparse *line)
 {
@@ -330,9 +323,8 @@ static void replace_account(struct plain *p, const struct lineparse *line)
 
     p->is_guided = true;
     e = guide_replace_account(&g, &p->askpass, line->command->user);
-    p->is_guided = false;
-    print_event(p, line->action->command, e);
-    event_free(e);
+    end_questions(p);
+    print_local(p, line->action->command, e);
 }
 
 typedef void local_fn(struct plain *p, const struct lineparse *line);
@@ -399,6 +391,7 @@ static void send_with_password(struct plain *p, const char *made_up)
     plainwrite_clear(&p->out);
     rv = askpass_fill(&p->askpass, p->typed, made_up, &e);
     if (rv < 0) {
+        end_questions(p);
         fail(p, p->command,
              rv == P2P_EUSAGE && p->was_refused ? P2P_EPASSWORD : rv, e.text);
     } else {
@@ -675,27 +668,32 @@ static void give_up_command(struct plain *p)
     }
 }
 
-static void on_signal(struct plain *p)
+static void on_signal(struct plain *p, bool is_in_command)
 {
-    struct signalfd_siginfo info;
+    const int number = stopsignal_read(p->signals);
 
-    if (read(p->signals, &info, sizeof info) != (ssize_t)sizeof info) {
-        return;
-    }
-    if (p->leaving && info.ssi_signo == SIGINT) {
+    if (number == SIGINT && p->leaving) { /* the second one ends it at once */
         plainwrite_clear(&p->out);
-        _exit(PLAIN_INTERRUPTED); /* the second time at once */
-    }
-    if (info.ssi_signo == SIGINT && p->waiting != 0) {
-        give_up_command(p);
-        if (p->setup->reads_input && p->input_is_tty) {
-            return; /* back to the prompt */
+        if (!p->setup->reads_input && !p->setup->serves) {
+            stopsignal_reraise();
         }
-        p->interrupted = true;
-    } else if (info.ssi_signo == SIGINT && !p->setup->serves) {
-        p->interrupted = true;
+        _exit(PLAIN_INTERRUPTED);
     }
+    if (number == SIGINT && p->waiting != 0) {
+        give_up_command(p);
+    }
+    if (number == 0 || (number == SIGINT && is_in_command && p->input_is_tty)) {
+        return; /* back to the prompt */
+    }
+    p->interrupted |= number == SIGINT && (is_in_command || !p->setup->serves);
     leave(p);
+}
+
+/* A signal that has ended the question for a password is still pending. */
+static void end_questions(struct plain *p)
+{
+    p->is_guided = false;
+    on_signal(p, true);
 }
 
 static void on_time_limit(struct plain *p)
@@ -731,7 +729,7 @@ static void wait_once(struct plain *p)
         return;
     }
     if (fds[0].revents != 0) {
-        on_signal(p);
+        on_signal(p, p->waiting != 0);
     }
     if (fds[1].revents != 0) {
         take_events(p);
@@ -797,11 +795,10 @@ static void run_guide(struct plain *p, const char *line)
     p->status = 0;
     p->is_guided = true;
     failure = guide_run(&g, line);
-    p->is_guided = false;
+    end_questions(p);
     if (failure != NULL) {
-        print_event(p, NULL, failure);
+        print_local(p, NULL, failure);
     }
-    event_free(failure);
 }
 
 static void run_input(struct plain *p, char *line)
@@ -835,7 +832,7 @@ static bool settle_group(struct plain *p, struct subcommand *s)
 
     p->is_guided = true;
     e = call_for_guide(p, command_new(COMMAND_LIST_MY_GROUPS, 0));
-    p->is_guided = false;
+    end_questions(p);
     if (e->code == P2P_ECANCELED || p->limit.phase != TIMELIMIT_RUNNING ||
         (e->code != 0 && s->line.action == NULL)) {
         fail(p, s->action->command, e->code != 0 ? e->code : P2P_ETIMEDOUT,
@@ -854,12 +851,11 @@ static void begin_profile(struct plain *p, const struct subcommand *s)
 
     p->is_guided = true;
     e = guide_begin(&g, &s->line);
-    p->is_guided = false;
+    end_questions(p);
     if (e->code == 0 && s->needs_engine) {
         warn_unserved(p);
     }
-    print_event(p, s->action->command, e);
-    event_free(e);
+    print_local(p, s->action->command, e);
 }
 
 /* As cp does, it goes on after a path that fails, and fails in the end. */
@@ -955,7 +951,7 @@ int plain_run(const struct plain_setup *setup)
     p.out.shows_steps = setup->reads_input;
     p.out.error_is_tty = isatty(2) && !setup->quiet;
     buf_init(&p.input.in, 2 * LINEPARSE_LINE_MAX);
-    p.signals = plaininput_open_signals();
+    p.signals = stopsignal_open();
     p.is_new = setup->is_new;
     p.subcommand = setup->subcommand;
     if (setup->invitation != NULL) {

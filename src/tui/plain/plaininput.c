@@ -4,10 +4,8 @@
 #include "tui/plain/plaininput.h"
 
 #include <errno.h>
-#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/signalfd.h>
 #include <unistd.h>
 
 #include "tui/command/lineparse.h"
@@ -65,18 +63,6 @@ char *plaininput_command_name(const char *line)
 
     free(word);
     return name;
-}
-
-int plaininput_open_signals(void)
-{
-    sigset_t set;
-
-    sigemptyset(&set);
-    sigaddset(&set, SIGINT);
-    sigaddset(&set, SIGTERM);
-    sigaddset(&set, SIGHUP);
-    sigprocmask(SIG_BLOCK, &set, NULL);
-    return signalfd(-1, &set, SFD_CLOEXEC | SFD_NONBLOCK);
 }
 
 char *plaininput_prompt(bool is_new, const char *group)

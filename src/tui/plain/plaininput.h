@@ -26,9 +26,6 @@ char *plaininput_take_line(struct plaininput *p);
  * secret; free(). */
 char *plaininput_command_name(const char *line);
 
-/* Block the signals that end the program; they are read from the result. */
-int plaininput_open_signals(void);
-
 /* Before anything is set up, or with the group in use (or NULL); free(). */
 char *plaininput_prompt(bool is_new, const char *group);
 

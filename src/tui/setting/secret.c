@@ -5,7 +5,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <signal.h>
+#include <poll.h>
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "msgq/command.h"
+#include "tui/terminal/stopsignal.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/intl.h"
@@ -125,13 +126,17 @@ int secret_to_file(const char *path, const char *secret, struct err *e)
 
 /* Read a line byte by byte, so that nothing behind it is lost. 1 on a line, 0
  * at the end of input. */
-static int read_line(int fd, char *line)
+static int read_line(int fd, int signals, char *line)
 {
+    struct pollfd fds[] = {{fd, POLLIN, 0}, {signals, POLLIN, 0}};
     size_t n = 0;
     ssize_t got;
     char c;
 
     for (;;) {
+        if (poll(fds, 2, -1) > 0 && fds[1].revents != 0) {
+            return 0;
+        }
         got = read(fd, &c, 1);
         if (got < 0 && errno == EINTR) {
             continue;
@@ -170,7 +175,7 @@ int secret_ask(const char *prompt, char **out, struct err *e)
     int fd = open("/dev/tty", O_RDWR | O_CLOEXEC | O_NOCTTY);
     struct termios before, silent;
     char line[SECRET_MAX + 1];
-    int rv = 0;
+    int signals, rv = 0;
 
     if (fd < 0 || tcgetattr(fd, &before) != 0) {
         if (fd >= 0) {
@@ -181,11 +186,14 @@ int secret_ask(const char *prompt, char **out, struct err *e)
                          "ask on; use --password-file FILE or the "
                          "environment's P2PTUI_PASSWORD"));
     }
+    signals = stopsignal_open();
     silent = before;
-    silent.c_lflag &= ~(tcflag_t)(ECHO | ISIG);
+    silent.c_lflag &= ~(tcflag_t)ECHO;
+    /* These two keys would leave the terminal without its echo. */
+    silent.c_cc[VSUSP] = silent.c_cc[VQUIT] = _POSIX_VDISABLE;
     tcsetattr(fd, TCSAFLUSH, &silent);
     fd_write_all(fd, prompt, strlen(prompt));
-    if (read_line(fd, line) == 0) {
+    if (read_line(fd, signals, line) == 0) {
         rv = err_set(e, P2P_ECANCELED, _("canceled"));
     } else {
         *out = mem_strdup(line);
@@ -193,6 +201,7 @@ int secret_ask(const char *prompt, char **out, struct err *e)
     }
     tcsetattr(fd, TCSAFLUSH, &before);
     fd_write_all(fd, "\n", 1);
+    fd_close(signals);
     close(fd);
     mem_wipe(line, sizeof line);
     return rv;

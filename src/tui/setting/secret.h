@@ -15,7 +15,8 @@ int secret_from_file(const char *path, char **out, struct err *e);
 int secret_to_file(const char *path, const char *secret, struct err *e);
 
 /* Ask on the controlling terminal without echo. P2P_EUSAGE when there is none,
- * P2P_ECANCELED after Ctrl-C or Ctrl-D. A paste is read like such a file. */
+ * P2P_ECANCELED after Ctrl-D, or at a signal of stopsignal.h, which stays
+ * pending. A paste is read like such a file. */
 int secret_ask(const char *prompt, char **out, struct err *e);
 
 #endif /* P2P_TUI_SECRET_H */

@@ -23,6 +23,7 @@
 #include "tui/terminal/key.h"
 #include "tui/terminal/osc.h"
 #include "tui/terminal/pixel.h"
+#include "tui/terminal/stopsignal.h"
 #include "util/buf.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -161,7 +162,9 @@ static void take_signals(void)
 
     sigaltstack(&alternate, NULL);
     for (i = 0; i < sizeof(loop_signals) / sizeof(loop_signals[0]); i++) {
-        handle(loop_signals[i], on_signal, SA_RESTART);
+        if (loop_signals[i] != SIGHUP || !stopsignal_ignores_hangup()) {
+            handle(loop_signals[i], on_signal, SA_RESTART);
+        }
     }
     for (i = 0; i < sizeof(crash_signals) / sizeof(crash_signals[0]); i++) {
         handle(crash_signals[i], on_crash, SA_ONSTACK | SA_RESETHAND);

@@ -510,6 +510,7 @@ def run(main):
     if not os.path.exists(os.path.join(BUILD, 'p2ptui')):
         print('p2ptui is not built')
         sys.exit(77)
+    signal.signal(signal.SIGHUP, signal.SIG_DFL)  # p2ptui would inherit a nohup
     try:
         main()
     except Failure as failure:
