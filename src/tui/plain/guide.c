@@ -637,3 +637,19 @@ struct event *guide_replace_account(const struct guide *g, struct askpass *a,
     command_free(both);
     return end_talk(&t);
 }
+
+struct command *guide_accept_next(const char *group, const struct event *e)
+{
+    const bool has_next = e->rows.kind == ROWS_REQUESTS && e->rows.count > 0;
+    struct command *c;
+
+    /* An answer without rows: one was accepted, so look for more. */
+    if (e->code != 0 || (!has_next && e->rows.kind != ROWS_NONE)) {
+        return NULL;
+    }
+    c = command_new(has_next ? COMMAND_ACCEPT_REQUEST : COMMAND_LIST_REQUESTS,
+                    0);
+    c->group = mem_strdup(group);
+    c->user = has_next ? mem_strdup(e->rows.requests[0].user) : NULL;
+    return c;
+}

@@ -37,4 +37,7 @@ struct event *guide_begin(const struct guide *g, const struct lineparse *line);
 struct event *guide_replace_account(const struct guide *g, struct askpass *a,
                                     const char *user);
 
+/* The command of `accept_all` that follows the answer `e`; NULL at the end. */
+struct command *guide_accept_next(const char *group, const struct event *e);
+
 #endif /* P2P_TUI_GUIDE_H */

@@ -456,25 +456,6 @@ static void run_line(struct plain *p, const char *text)
 
 /* ---- Events ------------------------------------------------------------ */
 
-/* Accept the next of the list; the rest comes with the next reply. */
-static bool go_on_accepting(struct plain *p, struct event *e)
-{
-    const bool has_next = e->rows.kind == ROWS_REQUESTS && e->rows.count > 0;
-    struct command *c;
-
-    /* An answer without rows: one was accepted, so look for more. */
-    if (p->to_accept == NULL || e->code != 0 ||
-        (!has_next && e->rows.kind != ROWS_NONE)) {
-        return false;
-    }
-    c = command_new(has_next ? COMMAND_ACCEPT_REQUEST : COMMAND_LIST_REQUESTS,
-                    0);
-    c->group = mem_strdup(p->to_accept);
-    c->user = has_next ? mem_strdup(e->rows.requests[0].user) : NULL;
-    send(p, c, "accept_all");
-    return true;
-}
-
 /* False when the answer is the last word on the typed command. */
 static bool go_on_with_password(struct plain *p, const struct event *e)
 {
@@ -564,12 +545,14 @@ static void on_reply(struct plain *p, struct event *e)
         return;
     }
     p->waiting = 0;
-    if (go_on_accepting(p, e)) {
-        return;
-    }
     if (p->to_accept != NULL) {
-        free(p->to_accept);
-        p->to_accept = NULL;
+        struct command *next = guide_accept_next(p->to_accept, e);
+
+        if (next != NULL) {
+            send(p, next, "accept_all");
+            return;
+        }
+        mem_set_string(&p->to_accept, NULL);
         rows_close(&e->rows);
         rows_init(&e->rows, ROWS_NONE);
     }
@@ -612,6 +595,12 @@ static void on_event(struct plain *p, struct event *e)
     if (e->kind == EVENT_REPLY && e->request == p->waiting &&
         e->code == P2P_ECANCELED && p->limit.phase != TIMELIMIT_RUNNING) {
         timelimit_explain(&p->limit, p->sent, p->runs_on, e);
+    } else if (e->kind == EVENT_REPLY && e->code == P2P_ECANCELED &&
+               e->text != NULL && timelimit_sequel(e, p->runs_on) != NULL) {
+        char *said = e->text;
+
+        e->text = mem_printf("%s; %s", said, timelimit_sequel(e, p->runs_on));
+        free(said);
     }
     if (e->kind == EVENT_REPLY && e->request == p->begun) {
         p->begun = 0;
@@ -964,8 +953,11 @@ int plain_run(const struct plain_setup *setup)
             wait_once(&p);
         }
     }
-    if (p.waiting != 0) { /* the engine ended without an answer */
-        fail(&p, p.command, P2P_ECANCELED, _("p2ptui was stopped"));
+    if (p.waiting != 0) { /* the engine answers all that ends with us */
+        fail(&p, p.command, P2P_ECANCELED,
+             p.leaving && p.runs_on
+                 ? _("the work continues in the running p2ptui")
+                 : _("p2ptui was stopped"));
     } else if (!p.leaving && p.status == 0 && has_commands(&p)) {
         fail(&p, NULL, P2P_ECANCELED, _("p2ptui was stopped"));
     }
