@@ -204,6 +204,22 @@ void fetches_check_versions(struct core *c)
     }
 }
 
+bool fetches_pause(struct core *c, const struct command *command)
+{
+    const struct task *t = find_fetch(c, command);
+    bool has_copy;
+
+    if (t == NULL || !core_is_of_screen(c, command->request)) {
+        return false;
+    }
+    has_copy = index_main(c->index, &t->item, INDEX_ANY_KIND) != NULL;
+    (void)tasks_cancel(c, t->command->request);
+    if (!has_copy) {
+        core_reply(c, command->request, 0, NULL);
+    }
+    return !has_copy;
+}
+
 bool fetches_remove(struct core *c, const struct command *command)
 {
     const struct task *t = find_fetch(c, command);

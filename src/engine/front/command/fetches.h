@@ -24,6 +24,10 @@ void fetches_check_versions(struct core *c);
  * the item has no copy here, so that nothing else is left to do. */
 bool fetches_remove(struct core *c, const struct command *command);
 
+/* On the screen, "Pause" and "Stop" of a fetch's row end that fetch. Returns
+ * true if that has answered the command, because the item has no copy here. */
+bool fetches_pause(struct core *c, const struct command *command);
+
 /* Add a row for the Transfers view, or a note of `status`, for each fetch. */
 void fetches_add_transfers(struct core *c, struct rows *rows);
 void fetches_add_status(struct core *c, struct rows *list);

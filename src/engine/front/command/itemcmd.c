@@ -11,6 +11,7 @@
 #include "engine/core/session/session.h"
 #include "engine/core/state/task.h"
 #include "engine/front/command/downloadcmd.h"
+#include "engine/front/command/fetches.h"
 #include "engine/front/command/repair.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/route.h"
@@ -423,7 +424,9 @@ static void one_or_all(struct core *c, const struct command *command,
 
 void itemcmd_pause(struct core *c, const struct command *command)
 {
-    one_or_all(c, command, transfer_pause);
+    if (!fetches_pause(c, command)) {
+        one_or_all(c, command, transfer_pause);
+    }
 }
 
 void itemcmd_resume(struct core *c, const struct command *command)
@@ -492,7 +495,7 @@ void itemcmd_note_stop(struct core *c, const struct command *command)
 
 void itemcmd_stop_share(struct core *c, const struct command *command)
 {
-    struct transfer *t = find(c, command);
+    struct transfer *t = fetches_pause(c, command) ? NULL : find(c, command);
 
     if (t != NULL) {
         transfer_pause(t, command->request);
