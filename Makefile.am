@@ -151,6 +151,14 @@ $(tsan_parts):
 	part=$@; set -- $(tsan_parts); \
 		$(MAKE) $(AM_MAKEFLAGS) $(jobs) -C tsan check-shard SHARD=$${part##*-} SHARDS=$$#
 
+# Every waiting command with every interruption, under ASan and the leak checker.
+check-tasks:
+	$(MKDIR_P) asan
+	cd asan && '$(abs_top_srcdir)/configure' --quiet --enable-sanitizers=address CFLAGS='-O0 -g'
+	$(MAKE) $(AM_MAKEFLAGS) $(jobs) -C asan check-interruptions
+check-interruptions: p2ptui p2p-tracker $(check_DATA)
+	$(run_each) full interruptions
+
 # check-quickstart-test runs all tests. Here it is enough that the tarball lacks
 # no file, and that tests of each kind work with a read-only source.
 tarball_tests = $(unit_tests) $(fuzz_tests) tests/check-docs tests/check-po \
@@ -238,12 +246,12 @@ $(chaos_parts): $(long_needs)
 	$(run_each) $(CHAOS_SECONDS) chaos
 
 distclean-local:
-	rm -rf clang tsan sanitize releases cache portable again check-*.log
+	rm -rf clang asan tsan sanitize releases cache portable again check-*.log
 
 # One after the other, also after a failure: each part needs the whole machine.
 long_parts = check-clang $(tsan_parts) check-dist check-debs check-portable \
 	check-box check-quickstart check-quickstart-test $(full_parts) check-guests \
-	check-timing check-sim check-turns check-meanings $(chaos_parts)
+	check-timing check-sim check-turns check-meanings check-tasks $(chaos_parts)
 PARTS = $(long_parts)
 check-long:
 	@status=0; for part in $(PARTS); do \
@@ -260,4 +268,4 @@ check-chaos:
 	@$(MAKE) $(AM_MAKEFLAGS) check-long PARTS='$(chaos_parts)'
 
 .PHONY: $(long_parts) check-long check-tsan check-full check-chaos check-shard \
-	build-tests list-tests format bench lint fuzz
+	check-interruptions build-tests list-tests format bench lint fuzz
