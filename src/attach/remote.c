@@ -96,7 +96,7 @@ static void greet(struct remote *r, const char *banner)
 
     c->path = mem_strdup(s->download_dir);
     c->text = mem_strdup(s->trackers);
-    c->number = (s->is_usual_dir ? COMMAND_USUAL_PLACE : 0) |
+    c->number = (s->is_usual_dir ? COMMAND_USUAL_DIR : 0) |
                 (s->role == ATTACH_SCREEN ? COMMAND_AS_SCREEN : 0) |
                 (s->spawn != NULL ? ATTACH_SPAWNS : 0);
     channel_send(&r->channel, tape_of_command(c));

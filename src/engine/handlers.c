@@ -248,7 +248,7 @@ static void dispatch(struct core *c, struct command respelled)
 static void download_here(struct core *c, struct command placed)
 {
     placed.path = mem_printf("%s/", core_download_dir(c, placed.request));
-    placed.number |= COMMAND_USUAL_PLACE;
+    placed.options |= COMMAND_OPTION_USUAL_PLACE;
     dispatch(c, placed);
     free(placed.path);
 }

@@ -30,6 +30,8 @@ static const struct rowfield fields[] = {
     PART(TEXT, "as", as),
     PART(TEXT, "version", version),
     PART(TEXT, "at", at),
+    PART(TEXT, "only", only),
+    PART(TEXT, "names", names),
     {.type = ROWFIELD_END},
 };
 
@@ -47,21 +49,22 @@ struct command *command_new(enum command_kind kind, uint64_t request)
     return c;
 }
 
+static char **text_of(struct command *c, const struct rowfield *f)
+{
+    return (char **)(void *)((char *)c + f->offset);
+}
+
+/* Every text is wiped, since several may hold a password or an invitation. */
 void command_free(struct command *c)
 {
     if (c == NULL) {
         return;
     }
-    free(c->user);
-    free(c->group);
-    free(c->name);
-    free(c->path);
-    free(c->as);
-    free(c->version);
-    free(c->at);
-    mem_free_secret(c->text); /* may be an invitation */
-    mem_free_secret(c->secret);
-    mem_free_secret(c->secret2);
+    for (const struct rowfield *f = fields; f->type != ROWFIELD_END; f++) {
+        if (f->type == ROWFIELD_TEXT) {
+            mem_free_secret(*text_of(c, f));
+        }
+    }
     free(c);
 }
 
@@ -70,16 +73,11 @@ struct command *command_copy(const struct command *c)
     struct command *copy = mem_alloc(sizeof(*copy));
 
     *copy = *c;
-    copy->user = mem_strdup(c->user);
-    copy->group = mem_strdup(c->group);
-    copy->name = mem_strdup(c->name);
-    copy->path = mem_strdup(c->path);
-    copy->as = mem_strdup(c->as);
-    copy->version = mem_strdup(c->version);
-    copy->at = mem_strdup(c->at);
-    copy->text = mem_strdup(c->text);
-    copy->secret = mem_strdup(c->secret);
-    copy->secret2 = mem_strdup(c->secret2);
+    for (const struct rowfield *f = fields; f->type != ROWFIELD_END; f++) {
+        if (f->type == ROWFIELD_TEXT) {
+            *text_of(copy, f) = mem_strdup(*text_of(copy, f));
+        }
+    }
     return copy;
 }
 

@@ -232,7 +232,7 @@ static const struct request *send_command(struct command command)
               command.path != NULL ? command.path
               : command.at != NULL ? command.at
                                    : "",
-              command.text != NULL ? command.text : "", (int)command.options);
+              command.only != NULL ? command.only : "", (int)command.options);
     saves_watch(&core, command.request);
     handlers_run(&core, &command);
     free(command.path);
@@ -256,8 +256,8 @@ static void download_some(void)
 
     apart_release(0);
     world->has_selected = true;
-    (void)send_command((struct command){
-        .kind = COMMAND_DOWNLOAD_FILE, .number = COMMAND_ONLY, .text = only});
+    (void)send_command(
+        (struct command){.kind = COMMAND_DOWNLOAD_FILE, .only = only});
 }
 
 static void control(void)
@@ -389,8 +389,7 @@ static const struct request *name_place(unsigned place)
         return send_command(
             (struct command){.kind = COMMAND_DOWNLOAD_FILE,
                              .path = place_directory(place),
-                             .number = world->is_folder ? COMMAND_ONLY : 0,
-                             .text = world->is_folder ? only : NULL});
+                             .only = world->is_folder ? only : NULL});
     }
     world->has_left_rule |=
         kinds[n] != COMMAND_VERIFY &&

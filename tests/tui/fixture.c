@@ -622,12 +622,12 @@ static struct event *two_rows(enum rows_kind kind)
 
 static struct event *made_link(const struct command *c)
 {
-    if ((c->number & COMMAND_HOME) != 0) {
+    if (command_has(c, COMMAND_OPTION_HOME)) {
         return FIELDS("url", "http://192.168.1.5:7382" FIXTURE_PATH, "id",
                       "5e1f0c22", "until", "1795874531", "reach", "home",
                       "certificate", "none", "upload", "10 GiB");
     }
-    return (c->number & COMMAND_LOCAL) != 0
+    return command_has(c, COMMAND_OPTION_LOCAL)
                ? FIELDS("url", "http://127.0.0.1:7381" FIXTURE_PATH, "id",
                         "5e1f0c22", "until", "1795874531", "reach", "computer",
                         "certificate", "none")

@@ -77,7 +77,7 @@ static json_t *create(char *password, int code)
                                         .request = 1,
                                         .user = bob,
                                         .secret = password,
-                                        .number = COMMAND_KEEP_COPY});
+                                        .options = COMMAND_OPTION_KEEP_COPY});
     answer("server.ping", 0, NULL);
     put = json_incref(corelab_call(&lab, "account.put")->params);
     answer("account.put", code, NULL);
@@ -154,7 +154,7 @@ static void accountcmd_passwd_is_on_disk_first(void **state)
                       &(struct command){.request = 2,
                                         .secret = words,
                                         .secret2 = own,
-                                        .number = COMMAND_KEEP_COPY});
+                                        .options = COMMAND_OPTION_KEEP_COPY});
     loop_run(lab.core.loop, NULL);
     corelab_assert_waits(&lab, 2);
     saves_close(&lab.core);

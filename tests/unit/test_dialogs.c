@@ -244,8 +244,7 @@ static void dialogs_share_litter(void **state)
     stage_key(&s, KEY_F1 + 6);
     c = stage_take(&s, COMMAND_UPLOAD_FILE);
     assert_non_null(c);
-    assert_string_equal(c->text, COMMAND_ALL);
-    assert_int_equal(c->options, COMMAND_OPTION_WATCH);
+    assert_int_equal(c->options, COMMAND_OPTION_ALL | COMMAND_OPTION_WATCH);
     command_free(c);
 }
 

@@ -42,15 +42,16 @@ static struct row_file *add(struct event *e, const char *name, uint32_t files)
 
 /* The empty answer to a command that must have been sent. */
 static struct event *expect(enum command_kind kind, const char *text,
-                            int64_t number, enum rows_kind rows)
+                            int64_t options, enum rows_kind rows)
 {
     struct command *c = stage_take(&s, kind);
     struct event *e = event_new(EVENT_REPLY);
 
     assert_non_null(c);
     assert_string_equal(c->name, "photos-2026");
-    assert_string_equal(c->text, text);
-    assert_int_equal(c->number, number);
+    assert_string_equal(kind == COMMAND_DOWNLOAD_FILE ? c->only : c->text,
+                        text);
+    assert_int_equal(c->options & ~COMMAND_OPTION_PICTURE, options);
     e->request = c->request;
     rows_init(&e->rows, rows);
     command_free(c);
@@ -133,7 +134,7 @@ static void folder_marking_all_takes_its_folders(void **state)
     event_free(
         expect(COMMAND_DOWNLOAD_FILE,
                "edited\nraw\nabout.txt\nbeach 2.jpg\nbeach 10.jpg\nnotes.txt",
-               COMMAND_ONLY, ROWS_NONE));
+               0, ROWS_NONE));
 }
 
 static void folder_leads_back_to_where_one_was(void **state)
@@ -143,8 +144,7 @@ static void folder_leads_back_to_where_one_was(void **state)
     stage_key(&s, KEY_RETURN);
     answer_list("raw/");
     stage_type(&s, "Gd");
-    event_free(expect(COMMAND_DOWNLOAD_FILE, "raw/notes.txt", COMMAND_ONLY,
-                      ROWS_NONE));
+    event_free(expect(COMMAND_DOWNLOAD_FILE, "raw/notes.txt", 0, ROWS_NONE));
     stage_key(&s, KEY_ERASE);
     answer_list("");
     assert_string_equal(screen_ui(s.screen)->main->folder.chosen, "raw");
@@ -183,7 +183,8 @@ static void look_follows_the_cursor_without_loading(void **state)
     assert_false(stage_shows(&s, "Photos of the trip"));
     stage_type(&s, "kk");
     assert_true(stage_shows(&s, "Preview about.txt"));
-    event_free(expect(COMMAND_LOOK, "about.txt", COMMAND_IF_HERE, ROWS_NONE));
+    event_free(
+        expect(COMMAND_LOOK, "about.txt", COMMAND_OPTION_IF_HERE, ROWS_NONE));
 }
 
 static void look_scrolls_and_leads_to_details(void **state)
@@ -235,7 +236,7 @@ static void folder_is_in_the_order_of_names(void **state)
     event_free(
         expect(COMMAND_DOWNLOAD_FILE,
                "raw/Day 1.jpg\nraw/Day 2.heic\nraw/Day 3.JPEG\nraw/Day 10.jpg",
-               COMMAND_ONLY, ROWS_NONE));
+               0, ROWS_NONE));
     stage_key(&s, 'I');
     stage_key(&s, KEY_ERASE);
     stage_key(&s, KEY_ERASE);
@@ -273,7 +274,7 @@ static void look_draws_photos_and_steps_to_the_next(void **state)
     assert_false(stage_shows(&s, "Day 2"));
     stage_key(&s, KEY_ARROW_RIGHT);
     assert_true(stage_shows(&s, "Reading the photo"));
-    answer_binary("raw/Day 3.JPEG", COMMAND_IF_HERE, NULL);
+    answer_binary("raw/Day 3.JPEG", COMMAND_OPTION_IF_HERE, NULL);
     stage_key(&s, KEY_ARROW_LEFT);
     stage_key(&s, KEY_ARROW_LEFT);
     assert_true(stage_shows(&s, "No photo comes before"));
@@ -292,7 +293,8 @@ static void look_cancels_a_photo_that_the_cursor_has_left(void **state)
     answer_binary("raw/Day 1.jpg", 0, NULL);
     stage_key(&s, KEY_ARROW_RIGHT);
     free(stage_draw(&s, 80, 24));
-    slow = expect(COMMAND_LOOK, "raw/Day 3.JPEG", COMMAND_IF_HERE, ROWS_NONE);
+    slow = expect(COMMAND_LOOK, "raw/Day 3.JPEG", COMMAND_OPTION_IF_HERE,
+                  ROWS_NONE);
     stage_key(&s, KEY_ARROW_RIGHT);
     free(stage_draw(&s, 80, 24));
     c = stage_take(&s, COMMAND_CANCEL);
@@ -305,7 +307,7 @@ static void look_cancels_a_photo_that_the_cursor_has_left(void **state)
     slow->code = P2P_ECANCELED;
     stage_post(&s, slow);
     free(stage_draw(&s, 80, 24));
-    answer_binary("raw/Day 3.JPEG", COMMAND_IF_HERE, NULL);
+    answer_binary("raw/Day 3.JPEG", COMMAND_OPTION_IF_HERE, NULL);
     assert_true(stage_shows(&s, "▀"));
 }
 

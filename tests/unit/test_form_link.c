@@ -69,7 +69,7 @@ static void page_link_makes_nothing_before_enter(void **state)
     press("B\n");
     assert_string_equal(sent(COMMAND_LINK)->name, "design-notes.pdf");
     assert_int_equal(taken->seconds, 7 * 86400);
-    assert_int_equal(taken->number, 0);
+    assert_int_equal(taken->options, 0);
 }
 
 static void page_link_of_a_group_for_a_day_here(void **state)
@@ -83,7 +83,7 @@ static void page_link_of_a_group_for_a_day_here(void **state)
     press("\n");
     assert_null(sent(COMMAND_LINK)->name);
     assert_int_equal(taken->seconds, 86400);
-    assert_int_equal(taken->number, COMMAND_LOCAL);
+    assert_int_equal(taken->options, COMMAND_OPTION_LOCAL);
 }
 
 static void page_link_copies_and_ends(void **state)
@@ -140,7 +140,8 @@ static void form_play_without_a_desktop_shows_the_address(void **state)
     assert_null(stage_take(&s, COMMAND_LINK)); /* a document */
     main_state_choose_file(screen_ui(s.screen), "team-offsite.mkv");
     press("E");
-    assert_int_equal(sent(COMMAND_LINK)->number, COMMAND_LOCAL | COMMAND_PLAY);
+    assert_int_equal(sent(COMMAND_LINK)->options,
+                     COMMAND_OPTION_LOCAL | COMMAND_OPTION_PLAY);
     assert_true(stage_shows(&s, "http://127.0.0.1:7381/"));
 }
 

@@ -116,7 +116,7 @@ static void form_invitation_makes_an_account(void **state)
     press("\n");
     assert_string_equal(sent(COMMAND_JOIN)->user, "maria");
     assert_string_equal(taken->secret, FIXTURE_WORDS);
-    assert_int_equal(taken->number, COMMAND_KEEP_COPY);
+    assert_int_equal(taken->options, COMMAND_OPTION_KEEP_COPY);
 }
 
 static void form_password_offers_five_words(void **state)
@@ -127,7 +127,8 @@ static void form_password_offers_five_words(void **state)
     press("old one\n");
     assert_string_equal(sent(COMMAND_PASSWD)->secret, "old one");
     assert_string_equal(taken->secret2, FIXTURE_WORDS);
-    assert_int_equal(taken->number, COMMAND_STOLEN | COMMAND_KEEP_COPY);
+    assert_int_equal(taken->options,
+                     COMMAND_OPTION_STOLEN | COMMAND_OPTION_KEEP_COPY);
     assert_true(stage_shows(&s, "Recovery note"));
 }
 
@@ -143,7 +144,7 @@ static void form_password_warns_of_a_weak_one(void **state)
     assert_null(stage_take(&s, COMMAND_PASSWD));
     press("\n");
     assert_string_equal(sent(COMMAND_PASSWD)->secret2, "hunter22");
-    assert_int_equal(taken->number, COMMAND_KEEP_COPY);
+    assert_int_equal(taken->options, COMMAND_OPTION_KEEP_COPY);
 }
 
 static void form_note_is_covered_while_typing(void **state)
@@ -264,7 +265,8 @@ static void group_is_hidden_on_request(void **state)
     press("cattic\n");
     assert_int_equal(sent(COMMAND_CREATE_GROUP)->number, 0);
     press("ccellar\t\t\n");
-    assert_int_equal(sent(COMMAND_CREATE_GROUP)->number, COMMAND_HIDDEN);
+    assert_int_equal(sent(COMMAND_CREATE_GROUP)->options,
+                     COMMAND_OPTION_HIDDEN);
 }
 
 static void history_has_whole_sentences(void **state)

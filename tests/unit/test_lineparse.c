@@ -111,11 +111,11 @@ static void lineparse_line_remove_deletes_original_on_demand(void **state)
     size_t i;
 
     (void)state;
-    assert_int_equal(p.command->number, 0);
+    assert_int_equal(p.command->options, 0);
     lineparse_close(&p);
     for (i = 0; i < sizeof lines / sizeof lines[0]; i++) {
         p = parsed(lines[i], "club");
-        assert_int_equal(p.command->number, COMMAND_DELETE_ORIGINAL);
+        assert_int_equal(p.command->options, COMMAND_OPTION_DELETE_ORIGINAL);
         assert_string_equal(p.command->group, "club");
         assert_string_equal(p.command->name, "a.bin");
         lineparse_close(&p);
@@ -399,12 +399,12 @@ static void lineparse_line_tells_role_from_numbers(void **state)
 
     (void)state;
     assert_string_equal(p.command->text, "1 2 3 4 5");
-    assert_int_equal(p.command->number, 0);
+    assert_int_equal(p.command->options, 0);
     assert_false(p.had_secret);
     lineparse_close(&p);
     p = parsed("accept g erin reader", NULL);
     assert_null(p.command->text);
-    assert_int_equal(p.command->number, COMMAND_AS_READER);
+    assert_int_equal(p.command->options, COMMAND_OPTION_AS_READER);
     lineparse_close(&p);
     refused("accept g erin owner", NULL, "member or reader");
 }

@@ -705,12 +705,11 @@ static void a_file_comes_back_from_a_version(void **state)
     stage_type(&s, "\r");
     c = stage_take(&s, COMMAND_DOWNLOAD_FILE);
     assert_string_equal(c->version, "abc1");
-    assert_string_equal(c->text, "soups/pea.txt");
-    assert_int_equal(c->number, COMMAND_ONLY);
+    assert_string_equal(c->only, "soups/pea.txt");
     command_free(c);
     stage_type(&s, "a");
     c = stage_take(&s, COMMAND_DOWNLOAD_FILE);
-    assert_null(c->text);
+    assert_null(c->only);
     command_free(c);
     stage_close(&s);
 }
@@ -773,7 +772,7 @@ static void a_version_sorts_numbers_by_value(void **state)
         stage_post(&s, e);
         stage_key(&s, KEY_RETURN);
         c = stage_take(&s, COMMAND_DOWNLOAD_FILE);
-        assert_string_equal(c->text, "IMG_2");
+        assert_string_equal(c->only, "IMG_2");
         command_free(c);
         stage_close(&s);
     }
@@ -806,7 +805,7 @@ static void revert_asks_first(void **state)
         assert_int_equal(c->options, is_marked ? COMMAND_OPTION_EXACT
                                                : COMMAND_OPTION_WATCH);
         assert_string_equal(c->version, "abcd");
-        assert_null(c->text);
+        assert_null(c->only);
         command_free(c);
         stage_close(&s);
     }

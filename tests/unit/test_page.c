@@ -124,7 +124,7 @@ static void page_join_takes_a_paste_and_enter(void **state)
     pages_press(&s, "\n");
     assert_string_equal(sent(COMMAND_JOIN)->user, "carol");
     assert_string_equal(taken->secret, FIXTURE_WORDS);
-    assert_int_equal(taken->number, COMMAND_KEEP_COPY);
+    assert_int_equal(taken->options, COMMAND_OPTION_KEEP_COPY);
     assert_string_equal(sent(COMMAND_DOWNLOAD_FILE)->name, "design-notes.pdf");
     assert_string_equal(taken->path, "/home/carol/Downloads/");
     assert_null(ui_dialog(screen_ui(s.screen)));
@@ -309,7 +309,8 @@ static void page_gone_needs_an_answer(void **state)
     assert_null(stage_take(&s, COMMAND_PASSWD));
     pages_press(&s, "n");
     assert_string_equal(sent(COMMAND_PASSWD)->secret2, FIXTURE_WORDS);
-    assert_int_equal(taken->number, COMMAND_STOLEN | COMMAND_KEEP_COPY);
+    assert_int_equal(taken->options,
+                     COMMAND_OPTION_STOLEN | COMMAND_OPTION_KEEP_COPY);
 }
 
 /* Every key is pressed before the engine has proposed a password. */
@@ -356,10 +357,10 @@ static void page_request_compares(void **state)
     assert_null(stage_take(&s, COMMAND_ACCEPT_REQUEST));
     pages_press(&s, "\025r" FIXTURE_NUMBERS "\n");
     assert_string_equal(sent(COMMAND_ACCEPT_REQUEST)->text, FIXTURE_NUMBERS);
-    assert_int_equal(taken->number, COMMAND_AS_READER);
+    assert_int_equal(taken->options, COMMAND_OPTION_AS_READER);
     pages_press(&s, "au");
     assert_null(sent(COMMAND_ACCEPT_REQUEST)->text);
-    assert_int_equal(taken->number, 0);
+    assert_int_equal(taken->options, 0);
 }
 
 static void page_warnings_change_nothing_by_enter(void **state)

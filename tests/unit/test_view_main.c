@@ -552,8 +552,8 @@ static void main_downloads_all_marked(void **state)
     stage_type(&s, "*d");
     for (round = 0; round < 6; round++) {
         while ((c = stage_take(&s, COMMAND_DOWNLOAD_FILE)) != NULL) {
-            assert_true((c->number & COMMAND_MANY) != 0);
-            for (const char *at = c->text; (at = strstr(at, "file-")) != NULL;
+            assert_non_null(c->names);
+            for (const char *at = c->names; (at = strstr(at, "file-")) != NULL;
                  at++) {
                 count++;
             }

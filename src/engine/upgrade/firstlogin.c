@@ -103,7 +103,7 @@ static bool may_claim(const struct firstlogin *f)
 
     free(user);
     free(dir);
-    return may || (f->task.command->number & COMMAND_UPGRADE) != 0;
+    return may || command_has(f->task.command, COMMAND_OPTION_UPGRADE);
 }
 
 static void on_reached(void *arg, int code, const char *text, json_t *result)
@@ -135,9 +135,9 @@ void firstlogin_run(struct core *c, const struct command *command)
 
     if (c->session == NULL || command->user == NULL ||
         command->secret == NULL ||
-        (command->number & COMMAND_WORDS_ONLY) != 0 ||
+        command_has(command, COMMAND_OPTION_WORDS_ONLY) ||
         !(firstprofile_exists(c->state_dir) ||
-          (command->number & COMMAND_UPGRADE) != 0)) {
+          command_has(command, COMMAND_OPTION_UPGRADE))) {
         accountcmd_login(c, command);
         return;
     }

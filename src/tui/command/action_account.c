@@ -31,7 +31,7 @@ static void create_account(struct ui *ui, struct command *c)
 
 static void change_password(struct ui *ui, struct command *c)
 {
-    page_password(ui, c->number);
+    page_password(ui, c->options);
 }
 
 static void lock_out(struct ui *ui, struct command *c)

@@ -249,14 +249,13 @@ static void turn_order(struct ui *ui, struct command *chosen)
 
     if (t == NULL) {
         c->kind = COMMAND_DOWNLOAD_FILE;
-        c->number = COMMAND_IN_ORDER;
+        c->options = COMMAND_OPTION_IN_ORDER;
         if (ui->view_id == VIEW_MAIN && main_state_is_inside(ui)) {
-            c->text = folder_marked(ui, &files, &bytes);
-            c->number |= c->text != NULL ? COMMAND_ONLY : 0;
+            c->only = folder_marked(ui, &files, &bytes);
         }
         ui_notice(ui, NOTICE_INFO, _("%s downloads in order"), c->name);
     } else if (t->is_sequential) {
-        c->number = COMMAND_OFF;
+        c->options = COMMAND_OPTION_OFF;
     }
     ui_send(ui, c, NULL);
 }
@@ -289,7 +288,7 @@ static bool choose_place(struct ui *ui, struct command *c)
 {
     if (c->path == NULL) {
         c->path = settings_path(ui->setup->settings, SETTING_DOWNLOAD_DIR);
-        c->number |= COMMAND_USUAL_PLACE;
+        c->options |= COMMAND_OPTION_USUAL_PLACE;
     }
     return false;
 }
@@ -407,7 +406,8 @@ static void turn_bytes(struct ui *ui)
 
 static bool show_transfers(struct ui *ui, struct command *c)
 {
-    if (text_equal(c->text, COMMAND_ALL)) { /* that view has only main copies */
+    /* That view has only main copies. */
+    if (command_has(c, COMMAND_OPTION_ALL)) {
         return false;
     }
     views_show(ui, VIEW_TRANSFERS);

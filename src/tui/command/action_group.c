@@ -166,7 +166,7 @@ static const struct form create_form = {
               {PART_RADIO, N_("listed: others may ask to join"), "listed",
                .value = "yes"},
               {PART_RADIO, N_("hidden: only by invitation"), "listed",
-               .value = "no", .bit = COMMAND_HIDDEN}},
+               .value = "no", .bit = COMMAND_OPTION_HIDDEN}},
     .send = N_("Create"),
     .close = N_("Cancel"),
 };

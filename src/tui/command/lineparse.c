@@ -236,7 +236,7 @@ static int set_role_bit(struct command *c, const char *word, struct err *e)
     if (role != GROUP_READER && role != GROUP_MEMBER) {
         return err_set(e, P2P_EUSAGE, _("ROLE must be member or reader"));
     }
-    c->number = role == GROUP_READER ? COMMAND_AS_READER : 0;
+    c->options = role == GROUP_READER ? COMMAND_OPTION_AS_READER : 0;
     return 0;
 }
 
@@ -259,15 +259,14 @@ static int misplaced(struct err *e)
 /* "--only" may be given many times. Its paths travel as lines. */
 static void add_only(struct command *c, const char *word, bool is_literal)
 {
-    char *before = c->text, *standin = NULL;
+    char *before = c->only, *standin = NULL;
 
     if (strchr(word, '\n') != NULL && is_literal) {
         standin_paths(&word, 1, 1, &standin);
         word = standin != NULL ? standin : word;
     }
-    c->text =
+    c->only =
         before != NULL ? mem_printf("%s\n%s", before, word) : mem_strdup(word);
-    c->number |= COMMAND_ONLY;
     free(standin);
     free(before);
 }
@@ -300,8 +299,7 @@ static int set_field(struct lineparse *p, const char *name, const char *word,
                : strcmp(name, "TIME") == 0 ? set_time(c, word, e)
                                            : set_number(c, name, word, e);
     }
-    if ((c->kind == COMMAND_DOWNLOAD_FILE || c->kind == COMMAND_REVERT) &&
-        strcmp(name, "INSIDE") == 0) {
+    if (field == &c->only) {
         add_only(c, word, p->is_literal);
         return 0;
     }
@@ -366,7 +364,7 @@ static bool skips_group(const struct lineparse *p,
 static void note_other_meaning(struct lineparse *p, char **words, size_t count)
 {
     if (argument_has(p->action->arguments, "TO") && count == 2 &&
-        p->command->text == NULL && !is_surely_place(p, words[1])) {
+        !is_surely_place(p, words[1])) {
         p->command->text = p->is_literal ? pathname_literal(words[1])
                                          : pathname_absolute(words[1]);
     }
@@ -439,34 +437,34 @@ static void set_flag(struct command *c, const char *name)
 {
     static const struct {
         const char *name;
-        int bit, option;
+        int64_t option;
     } flags[] = {
-        {"--delete", COMMAND_DELETE_ORIGINAL, 0},
-        {"--hidden", COMMAND_HIDDEN, COMMAND_OPTION_HIDDEN},
-        {"--stolen", COMMAND_STOLEN, 0},
-        {"--note", COMMAND_WORDS_ONLY, 0},
-        {"--upgrade", COMMAND_UPGRADE, 0},
-        {"--sequential", COMMAND_IN_ORDER, 0},
-        {"--local", COMMAND_LOCAL, 0},
-        {"--home", COMMAND_HOME, 0},
-        {"--upload", COMMAND_UPLOAD, 0},
-        {"--off", COMMAND_OFF, 0},
-        {"--watch", 0, COMMAND_OPTION_WATCH},
-        {"--replace", 0, COMMAND_OPTION_REPLACE},
-        {"--repair", 0, COMMAND_OPTION_REPAIR},
-        {"--adopt", 0, COMMAND_OPTION_ADOPT},
-        {"--empty", 0, COMMAND_OPTION_EMPTY},
-        {"--once", 0, COMMAND_OPTION_ONCE},
-        {"--fresh", 0, COMMAND_OPTION_FRESH},
-        {"--exact", 0, COMMAND_OPTION_EXACT},
-        {"--continue", 0, COMMAND_OPTION_CONTINUE},
-        {"--alive", 0, COMMAND_OPTION_ALIVE},
-        {"--metrics", 0, COMMAND_OPTION_METRICS},
+        {"--all", COMMAND_OPTION_ALL},
+        {"--delete", COMMAND_OPTION_DELETE_ORIGINAL},
+        {"--hidden", COMMAND_OPTION_HIDDEN},
+        {"--stolen", COMMAND_OPTION_STOLEN},
+        {"--note", COMMAND_OPTION_WORDS_ONLY},
+        {"--upgrade", COMMAND_OPTION_UPGRADE},
+        {"--sequential", COMMAND_OPTION_IN_ORDER},
+        {"--local", COMMAND_OPTION_LOCAL},
+        {"--home", COMMAND_OPTION_HOME},
+        {"--upload", COMMAND_OPTION_UPLOAD},
+        {"--off", COMMAND_OPTION_OFF},
+        {"--watch", COMMAND_OPTION_WATCH},
+        {"--replace", COMMAND_OPTION_REPLACE},
+        {"--repair", COMMAND_OPTION_REPAIR},
+        {"--adopt", COMMAND_OPTION_ADOPT},
+        {"--empty", COMMAND_OPTION_EMPTY},
+        {"--once", COMMAND_OPTION_ONCE},
+        {"--fresh", COMMAND_OPTION_FRESH},
+        {"--exact", COMMAND_OPTION_EXACT},
+        {"--continue", COMMAND_OPTION_CONTINUE},
+        {"--alive", COMMAND_OPTION_ALIVE},
+        {"--metrics", COMMAND_OPTION_METRICS},
     };
 
     for (size_t i = 0; i < sizeof flags / sizeof flags[0]; i++) {
         if (strcmp(flags[i].name, name) == 0) {
-            c->number |= c->kind != COMMAND_FOLLOW ? flags[i].bit : 0;
             c->options |= flags[i].option;
         }
     }
@@ -488,10 +486,6 @@ static int take_option(struct lineparse *p, const struct argument *option,
 {
     const char *equals = strchr(words[*at], '=');
 
-    if (strcmp(option->name, "--all") == 0) {
-        mem_set_string(&p->command->text, COMMAND_ALL);
-        return 0;
-    }
     if (option->value[0] == '\0' || option->value_is_optional) {
         set_flag(p->command, option->name);
         p->command->with_code |= strcmp(option->name, "--qr") == 0;

@@ -307,7 +307,8 @@ static void run_typed(struct ui *ui, struct lineparse *p)
         return;
     }
     if (a->kind == COMMAND_CREATE_USER || a->kind == COMMAND_PASSWD) {
-        p->command->number |= COMMAND_KEEP_COPY; /* it is written down later */
+        /* It is written down later. */
+        p->command->options |= COMMAND_OPTION_KEEP_COPY;
     }
     run(ui, a, is_asked(ui, a), p->command);
     p->command = NULL;

@@ -59,7 +59,7 @@ static void fill(const struct dialog *d, struct command *c)
 
             argument_set(c, p->name, text[0] == '\0' ? NULL : text);
         }
-        c->number |= p->on ? p->bit : 0;
+        c->options |= p->on ? p->bit : 0;
     }
 }
 

@@ -114,7 +114,7 @@ struct form_line {
     const char *value; /* of a radio button */
     size_t max;        /* bytes of a field; 0: as many as there are */
     const char *must;
-    int bit; /* that a radio button sets in the command's number */
+    int bit; /* that a radio button sets in the command's options */
 };
 
 struct form {

@@ -63,8 +63,7 @@ static void want(struct ui *ui, struct wanted *w, const struct selection *at)
     c = command_new(COMMAND_DOWNLOAD_FILE, 0);
     c->group = mem_strdup(at->group);
     c->name = mem_strdup(at->name);
-    c->text = only;
-    c->number = only != NULL ? COMMAND_ONLY : 0;
+    c->only = only;
     w->commands = mem_resize(w->commands, w->count + 1, sizeof(c));
     w->commands[w->count++] = c;
 }
@@ -145,7 +144,7 @@ void form_download_now(struct ui *ui)
     }
     load(ui, w, NULL);
     units_size(w->bytes, size);
-    if (w->count == 1 && w->commands[0]->text == NULL) {
+    if (w->count == 1 && w->commands[0]->only == NULL) {
         const struct command *c = w->commands[0];
         const struct row_transfer *t =
             model_transfer(&ui->model, c->group, c->name);
@@ -225,7 +224,7 @@ void form_download_elsewhere(struct ui *ui, const struct command *c)
 
     w->commands = mem_calloc(1, sizeof(*w->commands));
     w->commands[w->count++] = command_copy(c);
-    w->commands[0]->number &= ~(int64_t)COMMAND_USUAL_PLACE;
+    w->commands[0]->options &= ~COMMAND_OPTION_USUAL_PLACE;
     mem_set_string(&w->commands[0]->path, NULL);
     if (main_item_find(ui, c->group, c->name, &item)) {
         w->bytes = main_item_size(&item);
@@ -250,8 +249,8 @@ static void on_answer(struct ui *ui, struct ui_request *r, struct event *e)
         ui->answered(ui, r, e);
         return;
     }
-    w->commands[0]->text = mem_strdup(r->again->text);
-    w->commands[0]->number = r->again->number;
+    w->commands[0]->only = mem_strdup(r->again->only);
+    w->commands[0]->options = r->again->options;
     ask_where(ui, w,
               _("It holds hidden files, whose names begin with a dot. Programs "
                 "may read them as settings: is this the right place?"));

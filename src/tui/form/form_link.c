@@ -143,7 +143,8 @@ static void add_folder(struct dialog *d, const struct row_transfer *t)
 
     c->group = mem_strdup(t->group);
     c->name = mem_strdup(t->name);
-    c->number = COMMAND_HOME | COMMAND_UPLOAD | COMMAND_OWN_PHONE;
+    c->options =
+        COMMAND_OPTION_HOME | COMMAND_OPTION_UPLOAD | COMMAND_OPTION_OWN_PHONE;
     f->links[f->count++] = c;
     dialog_list_add(d, dialog_part(d, "row"), row, NULL);
     free(row);
@@ -212,6 +213,6 @@ void form_play(struct ui *ui, const struct command *about)
     struct command *c = command_copy(about);
 
     c->kind = COMMAND_LINK;
-    c->number = COMMAND_LOCAL | COMMAND_PLAY;
+    c->options = COMMAND_OPTION_LOCAL | COMMAND_OPTION_PLAY;
     ui_send(ui, c, on_playable);
 }

@@ -9,6 +9,7 @@
 #include "tui/form/confirm.h"
 #include "tui/form/form.h"
 #include "tui/terminal/key.h"
+#include "tui/ui/argument.h"
 #include "tui/ui/rowtext.h"
 #include "tui/ui/ui.h"
 #include "tui/widget/list.h"
@@ -53,10 +54,9 @@ static void ask(struct ui *ui, enum command_kind kind,
     struct command *c = command_copy(about);
 
     c->kind = kind;
-    free(c->text);
-    c->text = inside;
-    c->number =
-        kind == COMMAND_DOWNLOAD_FILE && inside != NULL ? COMMAND_ONLY : 0;
+    mem_set_string(&c->text, NULL);
+    argument_set(c, "INSIDE", inside);
+    free(inside);
     ui_send(ui, c, NULL);
 }
 
@@ -213,8 +213,7 @@ static void ask_to_put_back(struct ui *ui, const struct command *about,
     char *name = spelling_shown(path);
     struct dialog *d;
 
-    c->number = COMMAND_ONLY;
-    mem_set_string(&c->text, path);
+    mem_set_string(&c->only, path);
     d = revert_question(ui, mem_printf(_("Restore %s for the group?"), name),
                         c);
     dialog_add_text(

@@ -29,7 +29,6 @@ void remedy_share(struct ui *ui, const char *path, const struct command *c)
     item = sharing_add(ui, path, c->group, c->number,
                        S_ISREG(st.st_mode) ? (uint64_t)st.st_size : 0,
                        S_ISDIR(st.st_mode));
-    item->keeps_litter = text_equal(c->text, COMMAND_ALL);
     item->options = c->options;
     item->as = mem_strdup(c->as);
     sharing_start(ui);

@@ -131,7 +131,7 @@ static struct command *command_as(const struct ui *ui, enum command_kind kind,
         c->path = mem_strdup(transfer_of(ui, about)->path);
     }
     c->name = mem_strdup(about->name);
-    c->number = kind == COMMAND_REMOVE ? COMMAND_DELETE_ORIGINAL : 0;
+    c->options = kind == COMMAND_REMOVE ? COMMAND_OPTION_DELETE_ORIGINAL : 0;
     return c;
 }
 
@@ -248,8 +248,8 @@ static const char *first_choice(const struct ui *ui, struct command *const *c,
 {
     const struct choice *choice = choices;
     enum command_kind kind = c[0]->kind;
-    bool keeps =
-        kind == COMMAND_REMOVE && c[0]->number != COMMAND_DELETE_ORIGINAL;
+    bool keeps = kind == COMMAND_REMOVE &&
+                 !command_has(c[0], COMMAND_OPTION_DELETE_ORIGINAL);
     bool is_here = false;
 
     for (size_t i = 0; i < count; i++) {

@@ -188,8 +188,7 @@ static struct command *command_of(const struct sharing_item *item)
     c->group = mem_strdup(item->group);
     c->as = mem_strdup(item->as);
     c->number = item->piece_length;
-    c->options = item->options;
-    c->text = item->keeps_litter ? mem_strdup(COMMAND_ALL) : NULL;
+    c->options = item->options | (item->keeps_litter ? COMMAND_OPTION_ALL : 0);
     return c;
 }
 

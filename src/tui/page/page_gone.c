@@ -253,7 +253,7 @@ static void change_password(struct page *p)
 
         c->secret = mem_strdup(page_get(p, "present"));
         c->secret2 = mem_strdup(page_get(p, "password"));
-        c->number = COMMAND_STOLEN | COMMAND_KEEP_COPY;
+        c->options = COMMAND_OPTION_STOLEN | COMMAND_OPTION_KEEP_COPY;
         page_send(p, c, on_done, on_step_failed);
     }
 }

@@ -244,7 +244,7 @@ void page_link_made(struct ui *ui, struct ui_request *r, struct event *e)
     struct page *p = page_open(ui, &made_page);
 
     set_subject(p, r->again);
-    page_set_flag(p, "local", (r->again->number & COMMAND_LOCAL) != 0);
+    page_set_flag(p, "local", command_has(r->again, COMMAND_OPTION_LOCAL));
     on_made(p, e);
 }
 
@@ -298,10 +298,10 @@ static void make(struct page *p)
     c->name = value_or_null(p, "item");
     c->text = value_or_null(p, "inside");
     c->seconds = spans[page_number(p, "span")];
-    c->number = page_has(p, "local")   ? COMMAND_LOCAL
-                : page_has(p, "plain") ? COMMAND_HOME
-                                       : 0;
-    c->number |= page_has(p, "adds") ? COMMAND_UPLOAD : 0;
+    c->options = page_has(p, "local")   ? COMMAND_OPTION_LOCAL
+                 : page_has(p, "plain") ? COMMAND_OPTION_HOME
+                                        : 0;
+    c->options |= page_has(p, "adds") ? COMMAND_OPTION_UPLOAD : 0;
     page_send(p, c, on_made, NULL);
 }
 

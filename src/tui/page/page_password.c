@@ -97,7 +97,7 @@ struct command *page_account_command(struct page *p, enum command_kind kind)
         c->user = mem_strdup(page_get(p, "me"));
         c->secret = mem_strdup(page_get(p, "present"));
     }
-    c->number = COMMAND_KEEP_COPY;
+    c->options = COMMAND_OPTION_KEEP_COPY;
     return c;
 }
 
@@ -305,7 +305,7 @@ static void change(struct page *p)
 
         c->secret = mem_strdup(page_get(p, "present"));
         c->secret2 = mem_strdup(new_password(p));
-        c->number = page_number(p, "bits") | COMMAND_KEEP_COPY;
+        c->options = page_number(p, "bits") | COMMAND_OPTION_KEEP_COPY;
         page_send(p, c, on_changed, NULL);
     }
 }

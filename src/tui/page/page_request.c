@@ -300,7 +300,7 @@ static void decide(struct page *p, const char *numbers)
         "user");
 
     c->text = mem_strdup(numbers);
-    c->number = page_has(p, "reader") ? COMMAND_AS_READER : 0;
+    c->options = page_has(p, "reader") ? COMMAND_OPTION_AS_READER : 0;
     page_send(p, c, on_decided, NULL);
 }
 

@@ -458,7 +458,7 @@ static void send_login(struct page *p, int64_t bits)
         struct command *c = page_command(p, COMMAND_LOGIN, "user");
 
         c->secret = mem_strdup(page_get(p, "present"));
-        c->number = bits;
+        c->options = bits;
         page_send(p, c, on_logged_in, on_not_logged_in);
     }
 }
@@ -472,7 +472,7 @@ static bool login_key(struct page *p, int key)
 {
     if (key == KEY_F1 + 3 && page_has(p, "awaited")) {
         page_set_flag(p, "old", true);
-        send_login(p, COMMAND_UPGRADE);
+        send_login(p, COMMAND_OPTION_UPGRADE);
         return true;
     }
     if (key != KEY_F1 + 1 && key != KEY_F1 + 2) {
@@ -637,7 +637,7 @@ static const struct page_line recover_lines[] = {
 
 static void log_in_with_words(struct page *p)
 {
-    send_login(p, COMMAND_WORDS_ONLY);
+    send_login(p, COMMAND_OPTION_WORDS_ONLY);
 }
 
 /* The member's line counts, whether the note comes before or after it. */

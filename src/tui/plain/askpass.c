@@ -71,7 +71,7 @@ static int fill_first(struct askpass *a, struct command *c, const char *made_up,
     int rv;
 
     if (a->new_file == NULL) {
-        c->number |= COMMAND_KEEP_COPY;
+        c->options |= COMMAND_OPTION_KEEP_COPY;
         return choose(_("Password: "), made_up, &c->secret, e);
     }
     /* The file comes first: no account is made whose password nobody has. */
@@ -87,7 +87,7 @@ static int fill_next(struct command *c, const char *made_up, struct err *e)
         c->secret2 = mem_strdup(getenv(new_variable));
         return 0;
     }
-    c->number |= COMMAND_KEEP_COPY;
+    c->options |= COMMAND_OPTION_KEEP_COPY;
     rv = choose(_("New password: "), made_up, &c->secret2, e);
     if (rv == P2P_EUSAGE && c->secret2 == NULL) {
         return err_set(e, rv,
@@ -122,7 +122,7 @@ void askpass_done(struct askpass *a, const struct command *c,
         mem_free_secret(a->given);
         a->given = mem_strdup(c->secret2);
     }
-    if (c->secret != NULL && (c->number & COMMAND_KEEP_COPY) == 0) {
+    if (c->secret != NULL && !command_has(c, COMMAND_OPTION_KEEP_COPY)) {
         rows_drop_value(answer, "password");
     }
 }

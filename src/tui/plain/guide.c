@@ -189,7 +189,7 @@ static bool mend_account(struct guide_talk *t)
 static bool enter(struct guide_talk *t, enum command_kind kind, char *line)
 {
     while (!CALL(t, kind, .text = line, .user = t->me != NULL ? t->me : t->user,
-                 .secret = t->password, .number = COMMAND_KEEP_COPY)) {
+                 .secret = t->password, .options = COMMAND_OPTION_KEEP_COPY)) {
         if (!mend_account(t)) {
             return false;
         }
@@ -582,7 +582,8 @@ static bool hand_over(struct guide_talk *t, struct succession *s,
 
     while (t->last->code == 0 &&
            (c = succession_command(s, old, heir)) != NULL) {
-        c->number &= both->number | ~COMMAND_KEEP_COPY; /* not for scripts */
+        c->options &=
+            both->options | ~COMMAND_OPTION_KEEP_COPY; /* not for scripts */
         if (call(t, c)) {
             succession_advance(s, &t->last->rows);
         }

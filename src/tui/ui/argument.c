@@ -68,7 +68,8 @@ bool argument_has(const char *text, const char *name)
 
 char **argument_field(struct command *c, const char *name)
 {
-
+    const bool takes_only =
+        c->kind == COMMAND_DOWNLOAD_FILE || c->kind == COMMAND_REVERT;
     const struct {
         const char *name;
         char **field;
@@ -79,6 +80,7 @@ char **argument_field(struct command *c, const char *name)
         {"KEY", &c->name},
         {"NAME", c->kind == COMMAND_UPLOAD_FILE ? &c->as : &c->text},
         {"VERSION", &c->version},
+        {"INSIDE", takes_only ? &c->only : &c->text},
         {"PATH", command_takes_place(c->kind) ? &c->at : &c->path},
         {"TO", &c->path},
         {"DIRECTORY", &c->path},

@@ -9,13 +9,14 @@
  *   PASSWORD NEW_PASSWORD  secret, secret2
  *   MESSAGE REASON ROLE TEXT COMMAND VALUE THEME PICTURE   text
  *   LINE WORD NUMBERS ID   text
+ *   INSIDE              only, of download_file and revert; else text
  *   DATA NEW_PATH       text (made absolute)
  *   PIECE PIECE_SIZE N  number
  *   PLACE RATE          number ("2M", "none")
  *   SIZE                bytes ("20G")
  *   TIME                seconds ("7d")
  *
- * Options stand last: "[--hidden]" sets a bit of number, "[--for=TIME]" has a
+ * Options stand last: "[--hidden]" sets a bit of options, "[--for=TIME]" has a
  * value, and "[--upload[=SIZE]]" may have one.
  *
  * Typed lines, completion and the fields of forms use the same names.

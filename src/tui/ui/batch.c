@@ -112,14 +112,14 @@ static size_t add_downloads(struct ui_batch *b, struct command *const *c,
 
     many->group = mem_strdup(c[0]->group);
     many->path = mem_strdup(c[0]->path);
-    many->number = c[0]->number | COMMAND_MANY;
+    many->options = c[0]->options;
     buf_init(&names, SIZE_MAX / 2);
     while (n < count && n < BATCH_NAMES &&
            text_equal(c[n]->group, many->group)) {
         (void)buf_printf(&names, "%s\n", c[n]->name); /* it has no limit */
         command_free(c[n++]);
     }
-    many->text =
+    many->names =
         mem_strndup((const char *)buf_head(&names), buf_length(&names) - 1);
     buf_close(&names);
     b->commands[b->count++] = many;

@@ -10,7 +10,7 @@
 enum {
     BATCH_FROM = 10,    /* files; fewer are answered one by one */
     BATCH_WINDOW = 256, /* commands under way */
-    BATCH_NAMES = 2000, /* in one COMMAND_MANY */
+    BATCH_NAMES = 2000, /* in one command */
 };
 
 /* Takes the commands, which are of one kind, not the array. */

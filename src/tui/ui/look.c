@@ -85,8 +85,8 @@ static void ask(struct ui *ui, const char *group, const char *name,
     c->group = mem_strdup(group);
     c->name = mem_strdup(name);
     c->text = mem_strdup(path);
-    c->number = ui->main->look.is_asked ? 0 : COMMAND_IF_HERE;
-    c->options = is_heard(ui) ? 0 : COMMAND_OPTION_PICTURE;
+    c->options = ui->main->look.is_asked ? 0 : COMMAND_OPTION_IF_HERE;
+    c->options |= is_heard(ui) ? 0 : COMMAND_OPTION_PICTURE;
     ui->main->look.request = ui_send(ui, c, on_answer)->id;
 }
 

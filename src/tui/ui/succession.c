@@ -19,9 +19,9 @@ static const struct step {
     enum command_kind kind;
     unsigned roles; /* once for each group with such a role; 0: just once */
     enum whose user, secret;
-    int bits;
+    int64_t bits;
 } steps[] = {
-    {COMMAND_PASSWD, 0, NOBODY, OLD, COMMAND_STOLEN},
+    {COMMAND_PASSWD, 0, NOBODY, OLD, COMMAND_OPTION_STOLEN},
     {COMMAND_INVITE, OWNED | MANAGED, NOBODY, NOBODY, 0},
     {COMMAND_CREATE_USER, 0, HEIR, HEIR, 0},
     {COMMAND_JOIN, OWNED | MANAGED, NOBODY, HEIR, 0},
@@ -31,7 +31,7 @@ static const struct step {
     {COMMAND_LEAVE_GROUP, MANAGED, NOBODY, NOBODY, 0},
     {COMMAND_LOGIN, OWNED | MANAGED, HEIR, HEIR, 0},
     {COMMAND_LOGIN, 0, HEIR, HEIR, 0},
-    {COMMAND_PASSWD, 0, NOBODY, HEIR, COMMAND_KEEP_COPY},
+    {COMMAND_PASSWD, 0, NOBODY, HEIR, COMMAND_OPTION_KEEP_COPY},
     {COMMAND_REMOVE_MEMBER, OWNED, OLD, HEIR, 0},
 };
 
@@ -108,7 +108,7 @@ static struct command *step_command(const struct succession *s,
     c->user = mem_strdup(accounts[step->user].user);
     c->secret = mem_strdup(accounts[step->secret].password);
     c->secret2 = c->kind == COMMAND_PASSWD ? mem_strdup(c->secret) : NULL;
-    c->number = step->bits;
+    c->options = step->bits;
     if (c->kind == COMMAND_JOIN) {
         c->text = mem_strdup(s->lines[s->turn]);
     } else if (step->roles != 0) {

@@ -79,7 +79,7 @@ struct part {
     char *text;        /* or label */
     char *lead;        /* in front of a text that is indented, or NULL */
     struct edit *edit;
-    int bit; /* that a radio button sets in the number of a command */
+    int bit; /* that a radio button sets in the options of a command */
     bool on;
     bool hidden;
     bool beside; /* a radio button in the row of the one before */

@@ -432,11 +432,11 @@ static void plan_passwd(struct login *l)
         d->spare = l->found.spare;
     }
     for (size_t n = 0; n < l->next->count; n++) {
-        l->keeps_spare |= (l->bits & COMMAND_STOLEN) == 0 &&
+        l->keeps_spare |= (l->bits & COMMAND_OPTION_STOLEN) == 0 &&
                           deposit_has_spare(&l->next->deposits[n]);
         distrusted += l->next->deposits[n].is_distrusted;
     }
-    if (distrusted > 0 && (l->bits & COMMAND_STOLEN) != 0 &&
+    if (distrusted > 0 && (l->bits & COMMAND_OPTION_STOLEN) != 0 &&
         l->number + LOGIN_KEYS_SKIPPED <= IDENTITY_KEYS_MAX) {
         l->number += LOGIN_KEYS_SKIPPED;
     }
@@ -882,7 +882,7 @@ static struct login *login_new(const struct command *command, const char *fresh,
     passform_list(command->user, &l->names);
     l->fresh = passform_usual(fresh);
     l->request = command->request;
-    l->bits = command->number;
+    l->bits = command->options;
     l->cb = cb;
     l->arg = arg;
     return l;

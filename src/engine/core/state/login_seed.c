@@ -89,7 +89,7 @@ void login_seed_make_words(struct login *l)
         mem_wipe(random, sizeof random);
     }
     mem_wipe(l->next->note, WORDS_SIZE);
-    if ((l->bits & COMMAND_KEEP_COPY) != 0) {
+    if ((l->bits & COMMAND_OPTION_KEEP_COPY) != 0) {
         memcpy(l->next->note, l->words, WORDS_SIZE);
         l->next->note_is_spare = l->words_are_spare;
     }

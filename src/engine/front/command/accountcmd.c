@@ -257,7 +257,7 @@ void accountcmd_login(struct core *c, const struct command *command)
                    _("login needs a user name and a password"));
         return;
     }
-    if ((command->number & COMMAND_WORDS_ONLY) != 0) {
+    if (command_has(command, COMMAND_OPTION_WORDS_ONLY)) {
         login_with_note(c, command);
         return;
     }

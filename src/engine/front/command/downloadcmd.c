@@ -73,20 +73,19 @@ static char *read_wish(struct core *c, const struct command *command,
     const char *path = command->path != NULL
                            ? command->path
                            : core_download_dir(c, command->request);
-    const bool may_name =
-        command->path != NULL && (command->number & COMMAND_MANY) == 0;
+    const bool may_name = command->path != NULL && command->names == NULL;
     char *directory;
 
     *w = (struct order_wish){
         .group = command->group,
         .words = command->name,
-        .only = (command->number & COMMAND_ONLY) != 0 ? command->text : NULL,
+        .only = command->only,
         .is_usual = command->path == NULL ||
-                    (command->number & COMMAND_USUAL_PLACE) != 0,
+                    command_has(command, COMMAND_OPTION_USUAL_PLACE),
         .is_of_script = !core_is_of_screen(c, command->request),
-        .updates_original = (command->number & COMMAND_ONLY) == 0,
+        .updates_original = command->only == NULL,
         .adopts = (command->options & COMMAND_OPTION_ADOPT) != 0,
-        .is_sequential = (command->number & COMMAND_IN_ORDER) != 0,
+        .is_sequential = command_has(command, COMMAND_OPTION_IN_ORDER),
     };
     directory = downloadcmd_split(path, may_name ? &w->file_name : NULL);
     w->directory = directory;
@@ -171,7 +170,7 @@ static void on_first_word(void *arg, int code, const char *text,
         free(command->name);
         command->name = command->group;
         command->group = NULL;
-        command->number &= ~COMMAND_USUAL_PLACE;
+        command->options &= ~COMMAND_OPTION_USUAL_PLACE;
         free(command->path);
         command->path = command->text;
         command->text = NULL;
@@ -189,8 +188,7 @@ static unsigned enqueue_all(struct core *c, struct command *command,
     char *directory = read_wish(c, command, &w), *rest = NULL;
     unsigned refused = 0;
 
-    w.only = NULL;
-    for (w.words = strtok_r(command->text, "\n", &rest); w.words != NULL;
+    for (w.words = strtok_r(command->names, "\n", &rest); w.words != NULL;
          w.words = strtok_r(NULL, "\n", &rest)) {
         struct err e = {0};
         const struct catalog_file *f = catalog_choose(k, w.words, &e);
@@ -263,11 +261,10 @@ static void on_namesakes(void *arg, int code, const char *text,
 
 void downloadcmd_run(struct core *c, const struct command *command)
 {
-    bool is_many = (command->number & COMMAND_MANY) != 0;
+    bool is_many = command->names != NULL;
     struct index_row *row;
 
-    if ((is_many ? command->group == NULL || command->text == NULL
-                 : command->name == NULL) ||
+    if ((is_many ? command->group == NULL : command->name == NULL) ||
         (command->path != NULL && command->path[0] != '/')) {
         core_reply(c, command->request, P2P_EUSAGE,
                    _("download_file needs a group and a file"));
@@ -280,7 +277,7 @@ void downloadcmd_run(struct core *c, const struct command *command)
         filelist_ask(c->files, command->group, command->name, on_namesakes,
                      pending_new(c, command));
     } else if (command->text == NULL || command->text[0] != '/' ||
-               (command->number & COMMAND_ONLY) != 0 ||
+
                command->group == NULL || c->session == NULL ||
                transfer_row_choose(c, command->group, command->name, &row,
                                    &(struct err){0}) != P2P_ENOENT) {

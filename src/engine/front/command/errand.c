@@ -42,7 +42,7 @@ static void clear(void *errand)
 
     /* A failure carries no note, and secrets do not belong in notices. */
     if (rows_value(&e->rows, "spare") != NULL &&
-        (e->task.command->number & COMMAND_KEEP_COPY) == 0) {
+        !command_has(e->task.command, COMMAND_OPTION_KEEP_COPY)) {
         core_notice(e->task.core, NOTICE_WARNING, NULL, NULL, "%s",
                     _("Your account was created anyway. 'passwd --stolen' "
                       "gives you the five words for its recovery note."));

@@ -88,7 +88,7 @@ void frontcmd_attach(struct core *c, const struct command *command)
     int rv = command->text != NULL ? check_trackers(c, command->text, &e) : 0;
 
     if (command->path != NULL && command->path[0] == '/' &&
-        (!c->is_dir_named || (command->number & COMMAND_USUAL_PLACE) == 0)) {
+        (!c->is_dir_named || (command->number & COMMAND_USUAL_DIR) == 0)) {
         mem_set_string(&f->download_dir, command->path);
     }
     core_post_session(c);

@@ -62,7 +62,7 @@ static void keep_new_group(struct errand *e)
     if (!errand_adopt(e)) {
         return;
     }
-    if (e->task.command->number & COMMAND_HIDDEN) {
+    if (e->task.command->options & COMMAND_OPTION_HIDDEN) {
         group_set_note(e->group, "group", "hidden", "yes");
     }
     errand_certify(e, errand_done);
@@ -84,7 +84,7 @@ static void create(struct errand *e)
         params = entries_pack(NULL, 0, e->history->entries, &one);
         json_object_set_new(
             params, "hidden",
-            json_boolean(e->task.command->number & COMMAND_HIDDEN));
+            json_boolean(e->task.command->options & COMMAND_OPTION_HIDDEN));
         errand_write(e, "group.write", params, keep_new_group);
     }
 }

@@ -122,7 +122,7 @@ static void on_numbers(void *arg, const struct server_item_stats *items,
     /* `list` has only what is offered, or would be if its files were fit. */
     const bool is_list = l->command->kind == COMMAND_LIST;
     const bool has_further =
-        !is_list && text_equal(l->command->text, COMMAND_ALL);
+        !is_list && command_has(l->command, COMMAND_OPTION_ALL);
     const struct index_row *row;
     struct rows rows;
     size_t cursor = 0;
@@ -158,7 +158,7 @@ static void on_seen(void *arg)
 
 void itemcmd_show_downloads(struct core *c, const struct command *command)
 {
-    const bool is_all = text_equal(command->text, COMMAND_ALL);
+    const bool is_all = command_has(command, COMMAND_OPTION_ALL);
 
     if (is_all) { /* nothing else looks for an absent further copy */
         places_refresh(c);
@@ -437,8 +437,9 @@ void itemcmd_resume(struct core *c, const struct command *command)
 void itemcmd_sequential(struct core *c, const struct command *command)
 {
     one_or_all(c, command,
-               command->number == COMMAND_OFF ? transfer_choice_any_order
-                                              : transfer_choice_in_order);
+               command_has(command, COMMAND_OPTION_OFF)
+                   ? transfer_choice_any_order
+                   : transfer_choice_in_order);
 }
 
 /* Of a copy that is gone there is nothing to repair from. */
@@ -507,8 +508,9 @@ void itemcmd_remove(struct core *c, const struct command *command)
     struct transfer *t = find(c, command);
 
     if (t != NULL) {
-        transfer_remove_data(t, command->number == COMMAND_DELETE_ORIGINAL,
-                             command->request);
+        transfer_remove_data(
+            t, command_has(command, COMMAND_OPTION_DELETE_ORIGINAL),
+            command->request);
         undo_soon(c->undo);
     }
 }

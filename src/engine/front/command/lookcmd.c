@@ -125,7 +125,7 @@ static void get_beginning(struct looking *l)
     if (choice_is_whole(&head, j->content != NULL ? content_verified(j->content)
                                                   : NULL)) {
         answer(l);
-    } else if (l->task.command->number == COMMAND_IF_HERE ||
+    } else if (command_has(l->task.command, COMMAND_OPTION_IF_HERE) ||
                l->task.core->session == NULL) {
         task_end(&l->task, P2P_ENOENT, _("it is not on this computer"));
     } else {
@@ -240,7 +240,7 @@ static void take_listed(struct looking *l, const struct catalog_file *f)
         filelist_is_old(l->task.core->files, l->task.command->group);
     const struct manifest *last = l->task.core->last_look;
 
-    if (l->task.command->number != COMMAND_IF_HERE &&
+    if (!command_has(l->task.command, COMMAND_OPTION_IF_HERE) &&
         core_is_of_screen(l->task.core, l->task.command->request)) {
         newscmd_mark_seen(l->task.core->news, l->task.command->group, f->hash);
     }
@@ -253,7 +253,7 @@ static void take_listed(struct looking *l, const struct catalog_file *f)
         take_transfer(l, t);
     } else if (last != NULL && inquiry_fits(&listing, last)) {
         go_inside(l, last);
-    } else if (l->task.command->number == COMMAND_IF_HERE &&
+    } else if (command_has(l->task.command, COMMAND_OPTION_IF_HERE) &&
                find_older(l) == NULL) {
         task_end(&l->task, P2P_ENOENT, _("it is not on this computer"));
     } else {

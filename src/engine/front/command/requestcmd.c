@@ -287,8 +287,9 @@ static void add(struct errand *e)
         .act = ENTRY_ADD,
         .argument = {card, json_string_value(json_array_get(e->result, 0)),
                      json_string_value(json_array_get(e->result, 1)),
-                     (e->task.command->number & COMMAND_AS_READER) ? "reader"
-                                                                   : "member"},
+                     (e->task.command->options & COMMAND_OPTION_AS_READER)
+                         ? "reader"
+                         : "member"},
         .about = e->person.id,
     };
 

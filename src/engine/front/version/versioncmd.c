@@ -452,13 +452,13 @@ void versioncmd_run(struct core *c, const struct command *command)
         return;
     }
     if ((command->options & COMMAND_OPTION_EXACT) != 0 &&
-        command->text != NULL) {
+        command->only != NULL) {
         core_reply(c, command->request, P2P_EUSAGE,
                    _("--exact is for a whole version, and not for --only"));
         return;
     }
     if (versionlocal_is_asked(command) &&
-        (command->options != 0 || command->text != NULL)) {
+        (command->options != COMMAND_OPTION_LOCAL || command->only != NULL)) {
         core_reply(c, command->request, P2P_EUSAGE,
                    _("--local takes no other option"));
         return;

@@ -37,7 +37,7 @@ enum { BUSY_MS = 20 /* while a worker or a swarm has the copy */ };
 
 bool versionlocal_is_asked(const struct command *c)
 {
-    return c->kind == COMMAND_REVERT && (c->number & COMMAND_LOCAL) != 0;
+    return c->kind == COMMAND_REVERT && command_has(c, COMMAND_OPTION_LOCAL);
 }
 
 struct index_row *versionlocal_find_withdrawn(struct core *c,

@@ -90,7 +90,7 @@ static int choose_place(struct versionjob *j, struct item_record *r)
     const char *name = naming_usual(r->manifest);
 
     r->directory = downloadcmd_split(j->command->path, &name);
-    if ((j->command->number & COMMAND_USUAL_PLACE) == 0) {
+    if (!command_has(j->command, COMMAND_OPTION_USUAL_PLACE)) {
         r->file_name = mem_strdup(name);
     } else if (j->copy != NULL && !j->is_served) {
         mem_set_string(&r->directory, j->copy->directory);
@@ -197,7 +197,7 @@ static void tell_built(struct versionjob *j, const struct checkout *k,
 void versionplace_build(struct versionjob *j)
 {
     const struct command *c = j->command;
-    const char *only = (c->number & COMMAND_ONLY) != 0 ? c->text : NULL;
+    const char *only = c->only;
     struct item_record *r = versionjob_make_record(j);
     struct checkout k = {.db = j->db,
                          .record = r,

@@ -178,7 +178,7 @@ static void put_back(struct versionjob *j, const struct item_record *old,
 
 void versionrevert_run(struct versionjob *j)
 {
-    const char *only = j->command->text;
+    const char *only = j->command->only;
     struct item_record *r, *old;
 
     if (!versionignore_resume(j) || check(j, only) < 0 || check_moved(j) < 0) {

@@ -507,11 +507,11 @@ static bool refuse(struct core *c, const struct command *command)
     } else if (command->seconds < 0 || command->seconds > WEBLINK_LONGEST_S) {
         core_reply(c, command->request, P2P_EINVAL,
                    _("a link lasts ten years at most"));
-    } else if ((command->number & COMMAND_HOME) != 0 &&
-               (command->number & COMMAND_LOCAL) != 0) {
+    } else if (command_has(command, COMMAND_OPTION_HOME) &&
+               command_has(command, COMMAND_OPTION_LOCAL)) {
         core_reply(c, command->request, P2P_EUSAGE,
                    _("choose either --home or --local"));
-    } else if ((command->number & COMMAND_UPLOAD) != 0 &&
+    } else if (command_has(command, COMMAND_OPTION_UPLOAD) &&
                command->name == NULL) {
         core_reply(c, command->request, P2P_EINVAL, _(needs_folder));
     } else if (command->kind != COMMAND_LINK && command->group != NULL &&
@@ -535,15 +535,17 @@ void weblinkcmd_make(struct core *c, const struct command *command)
     }
     m = task_new(c, command, &link_task);
     m->link = weblink_new();
-    m->link->is_for_player = (command->number & COMMAND_PLAY) != 0;
-    m->link->kind = (command->number & (COMMAND_LOCAL | COMMAND_PLAY)) != 0
-                        ? WEBSERVER_LOCAL
-                    : (command->number & COMMAND_HOME) != 0 ? WEBSERVER_HOME
-                                                            : WEBSERVER_PUBLIC;
-    if ((command->number & COMMAND_UPLOAD) != 0) {
+    m->link->is_for_player = command_has(command, COMMAND_OPTION_PLAY);
+    m->link->kind =
+        (command->options & (COMMAND_OPTION_LOCAL | COMMAND_OPTION_PLAY)) != 0
+            ? WEBSERVER_LOCAL
+        : command_has(command, COMMAND_OPTION_HOME) ? WEBSERVER_HOME
+                                                    : WEBSERVER_PUBLIC;
+    if (command_has(command, COMMAND_OPTION_UPLOAD)) {
         m->link->quota =
             command->bytes > 0 ? command->bytes : WEBINBOX_USUAL_QUOTA;
-        m->link->is_for_own_phone = (command->number & COMMAND_OWN_PHONE) != 0;
+        m->link->is_for_own_phone =
+            command_has(command, COMMAND_OPTION_OWN_PHONE);
     }
     if (!m->link->is_for_player) {
         saves_require(c, command->request);

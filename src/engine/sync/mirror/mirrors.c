@@ -197,7 +197,7 @@ static void start_serving(struct core *c, const struct command *command,
     struct mirrors *v = c->mirrors;
     const char *user_id = profile_user_id(c->profile);
     struct mirror *s = find(v, user_id, command->group, directory);
-    bool keeps_litter = text_equal(command->text, COMMAND_ALL);
+    bool keeps_litter = command_has(command, COMMAND_OPTION_ALL);
     bool is_new = s == NULL;
 
     s = is_new ? add(v, user_id, command->group, directory) : s;

@@ -127,7 +127,7 @@ static void resume_order(struct order *o, const struct command *command)
 
 static void set_sequential(struct order *o, const struct command *command)
 {
-    o->is_sequential = command->number != COMMAND_OFF;
+    o->is_sequential = !command_has(command, COMMAND_OPTION_OFF);
     (void)order_book_keep(o, NULL);
 }
 

@@ -40,7 +40,7 @@ static void empty_work(void *arg)
     struct trash_job *j = arg;
     struct trash_emptying e = {
         .path = j->task.command->path != NULL ? j->task.command->path : "",
-        .takes_own = j->task.command->text != NULL,
+        .takes_own = command_has(j->task.command, COMMAND_OPTION_ALL),
         .spared = &j->reply->rows,
         .err = &j->err};
     char size[UNITS_TEXT];
@@ -111,7 +111,7 @@ void trashcmd_run(struct core *c, const struct command *command)
         return;
     }
     if (!restores && !empties &&
-        (command->path != NULL || command->text != NULL)) {
+        (command->path != NULL || command_has(command, COMMAND_OPTION_ALL))) {
         core_reply(c, command->request, P2P_EUSAGE,
                    _("a path and --all go only with --empty"));
         return;

@@ -557,7 +557,7 @@ void sharecmd_run(struct core *c, const struct command *command,
     }
     s = sharing_new(c, command->request, group);
     s->piece_length = (uint32_t)command->number;
-    s->keeps_litter = text_equal(command->text, COMMAND_ALL);
+    s->keeps_litter = command_has(command, COMMAND_OPTION_ALL);
     s->item_name = mem_strdup(command->as);
     s->on_shared = on_shared;
     s->only = only;
