@@ -30,6 +30,7 @@
 #include "engine/upgrade/olddecay.h"
 #include "engine/upgrade/olditem.h"
 #include "engine/upgrade/oldkeys.h"
+#include "engine/upgrade/oldpaths.h"
 #include "engine/upgrade/oldrecords.h"
 #include "engine/upgrade/oldupdates.h"
 #include "util/clock.h"
@@ -368,6 +369,7 @@ int upgrade_open_profile(const char *state_dir, struct profile **out,
     if (u.err.code < 0 || oldkeys_convert(u.profile, &u.err) < 0) {
         return give_up(&u, e);
     }
+    oldpaths_convert(u.db);
     *out = u.profile;
     return 0;
 }

@@ -345,6 +345,52 @@ bool place_is_same(const char *a, const char *b)
             one.st_dev == other.st_dev && one.st_ino == other.st_ino);
 }
 
+/* Cut the last name off. A directory that is gone was most likely the current
+ * one of a command, and so no link. False for a link that leads nowhere. */
+static bool go_up(char **directory)
+{
+    char *slash;
+
+    drop_empty_names(*directory);
+    if (readlink(*directory, &(char){0}, 1) > 0) {
+        char *real = resolve(*directory);
+
+        free(*directory);
+        *directory = real;
+    }
+    slash = *directory != NULL ? strrchr(*directory, '/') : NULL;
+    if (slash != NULL) {
+        *slash = '\0';
+    }
+    return *directory != NULL;
+}
+
+bool place_resolve_parents(char **path)
+{
+    const char *at = *path != NULL && **path == '/' ? *path : "";
+    bool has_changed = false;
+
+    while ((at = strstr(at, "/..")) != NULL) {
+        char *old = *path, *head;
+        const size_t length = (size_t)(at - old);
+
+        at += strlen("/..");
+        if (*at != '/' && *at != '\0') {
+            continue;
+        }
+        head = mem_strndup(old, length);
+        if (!go_up(&head)) {
+            break;
+        }
+        at = *path =
+            mem_printf("%s%s", head, *head == '\0' && *at == '\0' ? "/" : at);
+        has_changed = true;
+        free(head);
+        free(old);
+    }
+    return has_changed;
+}
+
 bool place_is_on_disk_of(const char *path, const char *other)
 {
     char *part = mem_strdup(path), *slash;

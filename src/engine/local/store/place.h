@@ -42,6 +42,11 @@ bool place_exists(const char *directory, const char *name);
 bool place_is_same(const char *a, const char *b);
 bool place_is_spelled_alike(const char *a, const char *b); /* does not block */
 
+/* Replace an absolute path (or NULL) by one without "..", so that it does not
+ * depend on the directories that it leaves. Only a link that ".." leaves is
+ * resolved. Returns true if the path has changed. */
+bool place_resolve_parents(char **path);
+
 /* Is `path`, as far as it exists, on the file system of `other`? */
 bool place_is_on_disk_of(const char *path, const char *other);
 

@@ -22,6 +22,7 @@
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/store/itemrecord.h"
+#include "engine/local/store/place.h"
 #include "engine/local/store/removal.h"
 #include "msgq/rows.h"
 #include "util/buf.h"
@@ -105,6 +106,7 @@ static void add_row(void *arg, const struct profiledb_row *row)
     b = &list->all[list->count++];
     b->place = mem_strdup((const char *)row->key);
     b->home = mem_strdup(unpack_text(&u));
+    (void)place_resolve_parents(&b->home); /* as oldpaths.h does */
     b->group = mem_strdup(unpack_text(&u));
     b->name = mem_strdup(unpack_text(&u));
     b->time_ms = (int64_t)unpack_number(&u);

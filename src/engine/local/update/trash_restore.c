@@ -13,6 +13,7 @@
 #include "engine/local/disk/attributes.h"
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/move.h"
+#include "engine/local/store/place.h"
 #include "engine/local/update/trash.h"
 #include "engine/local/update/trash_internal.h"
 #include "msgq/rows.h"
@@ -191,9 +192,12 @@ int trash_restore(struct profiledb *db, const char *path, const char *to,
     for (size_t i = 0; i < rows.count && *typed != '\0'; i++) {
         struct row_trash *row = rows_at(&rows, i);
         const char *rest = trash_below(row->path, typed);
+        char *place = mem_strdup(row->place);
         int one;
 
-        rest = strcmp(row->place, typed) == 0 ? "" : rest;
+        (void)place_resolve_parents(&place);
+        rest = strcmp(place, typed) == 0 ? "" : rest;
+        free(place);
         if (rest == NULL || map_put_text(seen, row->path, row) != NULL) {
             *older += rest != NULL;
             continue;

@@ -14,6 +14,7 @@
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/store/place.h"
 #include "engine/sync/follow/follow_known.h"
 #include "engine/sync/order/orders.h"
 #include "net/loop.h"
@@ -231,6 +232,7 @@ static void on_stored(void *arg, const struct profiledb_row *row)
     r->goal = (uint32_t)goal;
     r->takes_hidden = takes_hidden;
     r->updates_original = updates_original;
+    (void)place_resolve_parents(&r->directory); /* as oldpaths.h does */
 }
 
 void follow_rule_load_all(struct follows *all)

@@ -15,6 +15,7 @@
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/store/place.h"
 #include "engine/sync/follow/follow_continue.h"
 #include "engine/sync/follow/follow_place.h"
 #include "engine/sync/follow/follow_reason.h"
@@ -540,6 +541,7 @@ static char *choose_directory(const struct pending_follow *p,
            : core_is_of_screen(p->task.core, p->task.command->request)
                ? mem_strdup(p->usual)
                : mem_printf("%s/%s", p->usual, component);
+    (void)place_resolve_parents(&path);
     for (length = strlen(path); length > 1 && path[length - 1] == '/';) {
         path[--length] = '\0';
     }

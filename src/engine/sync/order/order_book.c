@@ -18,6 +18,7 @@
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/store/place.h"
 #include "engine/sync/order/order_target.h"
 #include "engine/sync/transfer/transfer_queue.h"
 #include "net/loop.h"
@@ -510,9 +511,12 @@ struct stored_order {
 static void restore(struct orders *all, struct stored_order *s)
 {
     struct index_row *row = &s->row;
-    struct order *o =
-        allocate(all, s->words != NULL ? s->words : row->name, row->directory);
+    char *directory = mem_strdup(row->directory);
+    struct order *o;
 
+    (void)place_resolve_parents(&directory); /* as oldpaths.h does */
+    o = allocate(all, s->words != NULL ? s->words : row->name, directory);
+    free(directory);
     memcpy(o->hash, row->hash, INDEX_HASH);
     o->group = copy_unless_empty(row->group);
     o->group_id = copy_unless_empty(row->group_id);
