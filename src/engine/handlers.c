@@ -38,6 +38,7 @@
 #include "engine/front/version/versionlocal.h"
 #include "engine/front/version/versionlost.h"
 #include "engine/front/web/weblinkcmd.h"
+#include "engine/operands.h"
 #include "engine/sync/follow/follows.h"
 #include "engine/sync/mirror/mirrors.h"
 #include "engine/sync/mirror/watches.h"
@@ -233,7 +234,7 @@ static void run_respelled(struct core *c, const struct command *command)
 
 static void run_handler(struct core *c, const struct command *command)
 {
-    typedname_run(c, command, run_respelled);
+    operands_resolve(c, command, run_respelled);
 }
 
 static void dispatch(struct core *c, struct command respelled)

@@ -5,6 +5,7 @@
 
 #include <assert.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "msgq/rowfield.h"
 #include "util/mem.h"
@@ -32,6 +33,9 @@ static const struct rowfield fields[] = {
     PART(TEXT, "at", at),
     PART(TEXT, "only", only),
     PART(TEXT, "names", names),
+    PART(TEXT, "name_as_path", name_as_path),
+    PART(TEXT, "group_as_path", group_as_path),
+    PART(TEXT, "path_as_name", path_as_name),
     {.type = ROWFIELD_END},
 };
 
@@ -86,6 +90,13 @@ bool command_can_repeat(enum command_kind kind)
     return kind == COMMAND_DOWNLOAD_FILE || kind == COMMAND_VERIFY ||
            kind == COMMAND_SERVE || kind == COMMAND_FOLLOW ||
            kind == COMMAND_WAIT;
+}
+
+void command_trim_name(struct command *c)
+{
+    for (size_t n = strlen(c->name); n > 1 && c->name[n - 1] == '/'; n--) {
+        c->name[n - 1] = '\0';
+    }
 }
 
 bool command_takes_place(enum command_kind kind)

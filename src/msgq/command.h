@@ -233,6 +233,10 @@ struct command {
     char *at;      /* the copy at this place (absolute); likewise */
     char *only;    /* the wanted paths of a folder, one a line; likewise */
     char *names;   /* DOWNLOAD_FILE: several items, one a line; likewise */
+    /* Other readings of typed words; engine/operands.h chooses. Likewise. */
+    char *name_as_path;     /* absolute */
+    char *group_as_path;    /* absolute; only in "get A B" */
+    char *path_as_name;     /* only in "get A B/" */
     char *secret, *secret2; /* owned; wiped when freed */
     int64_t number;
     int64_t seconds; /* how long something lasts; or the date in `version` */
@@ -262,6 +266,9 @@ const struct rowfield *command_fields(void);
 
 /* Does it only wait for something that a new engine goes on with? */
 bool command_can_repeat(enum command_kind kind);
+
+/* Drop the slashes with which the screen and Tab end a folder's name. */
+void command_trim_name(struct command *c);
 
 /* Does it read `at`? */
 bool command_takes_place(enum command_kind kind);

@@ -132,15 +132,15 @@ static void lineparse_line_download_two_words(void **state)
     (void)state;
     assert_string_equal(p.command->group, "a.bin");
     assert_string_equal(p.command->name, "out.bin");
-    assert_int_equal(p.command->text[0], '/');
-    assert_non_null(strstr(p.command->text, "/out.bin"));
+    assert_int_equal(p.command->name_as_path[0], '/');
+    assert_non_null(strstr(p.command->name_as_path, "/out.bin"));
     lineparse_close(&p);
     p = parsed("download club a.bin out.bin", NULL);
-    assert_null(p.command->text);
+    assert_null(p.command->group_as_path);
     lineparse_close(&p);
     p = parsed("download a.bin ./out.bin", NULL);
     assert_null(p.command->group);
-    assert_null(p.command->text);
+    assert_null(p.command->group_as_path);
     lineparse_close(&p);
 }
 

@@ -359,14 +359,21 @@ static bool skips_group(const struct lineparse *p,
             (strcmp(fields[2].name, "DATA") == 0 && is_place(p, words[1])));
 }
 
-/* "download FILE OUT" may mean a group and its file as well: which, only the
- * engine knows. */
+static char *as_path(const struct lineparse *p, const char *word)
+{
+    return p->is_literal ? pathname_literal(word) : pathname_absolute(word);
+}
+
+/* Only the engine knows if two words of `get` are GROUP FILE or FILE TO. */
 static void note_other_meaning(struct lineparse *p, char **words, size_t count)
 {
-    if (argument_has(p->action->arguments, "TO") && count == 2 &&
-        !is_surely_place(p, words[1])) {
-        p->command->text = p->is_literal ? pathname_literal(words[1])
-                                         : pathname_absolute(words[1]);
+    if (!argument_has(p->action->arguments, "TO") || count != 2) {
+        return;
+    }
+    if (is_surely_place(p, words[1])) {
+        p->command->path_as_name = mem_strdup(words[1]);
+    } else {
+        p->command->group_as_path = as_path(p, words[0]);
     }
 }
 
@@ -762,6 +769,11 @@ static int parse_words(struct lineparse p, char **words, size_t count,
         p.command = command_new(p.action->kind, 0);
         rv = fill_with_group(&p, words + used, count - used, group, e);
         settle_group(p.command, p.action->arguments, group);
+        if (p.command->name != NULL &&
+            argument_has(p.action->arguments, "FILE")) {
+            p.command->name_as_path = as_path(&p, p.command->name);
+            command_trim_name(p.command);
+        }
         if (asks_for_help(&p, words + used, count - used, rv)) {
             turn_to_help(&p);
             rv = 0;

@@ -310,10 +310,17 @@ static char *title_of(const struct ui *ui, struct command *const *c,
                : mem_strdup(_("Stop or remove this file?"));
 }
 
+/* No item's name begins like this, so the dialog can say what it is about. */
+static bool is_typed_path(const struct command *c)
+{
+    return command_takes_place(c->kind) && c->name_as_path != NULL &&
+           c->name[strspn(c->name, ".~")] == '/';
+}
+
 /* The choices of the usual dialog are about the main copy. */
 static void ask_about_place(struct ui *ui, struct command *c)
 {
-    char *path = wording_path(c->at);
+    char *path = wording_path(c->at != NULL ? c->at : c->name_as_path);
 
     if (c->kind == COMMAND_FORGET) {
         confirm(ui, c, mem_strdup(_("Forget this copy?")),
@@ -331,7 +338,7 @@ void form_remove(struct ui *ui, struct command *const *c, size_t count)
 {
     struct dialog *d;
 
-    if (c[0]->at != NULL) {
+    if (c[0]->at != NULL || is_typed_path(c[0])) {
         ask_about_place(ui, c[0]);
         return;
     }

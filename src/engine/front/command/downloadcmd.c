@@ -10,37 +10,12 @@
 #include "engine/core/state/core.h"
 #include "engine/core/state/task.h"
 #include "engine/group/catalog/catalog.h"
-#include "engine/group/history/group.h"
-#include "engine/local/index/indexrow.h"
 #include "engine/sync/order/orders.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "util/err.h"
 #include "util/intl.h"
-#include "util/map.h"
 #include "util/mem.h"
-
-/* A command that waits for an answer of the tracker. */
-struct pending_download {
-    struct core *core;
-    struct command *command;
-};
-
-static struct pending_download *pending_new(struct core *c,
-                                            const struct command *command)
-{
-    struct pending_download *k = mem_calloc(1, sizeof *k);
-
-    k->core = c;
-    k->command = command_copy(command);
-    return k;
-}
-
-static void pending_free(struct pending_download *k)
-{
-    command_free(k->command);
-    free(k);
-}
 
 /* ---- The words ---------------------------------------------------------- */
 
@@ -121,61 +96,8 @@ static void place(struct core *c, const struct command *command)
         return;
     }
     directory = read_wish(c, command, &w);
-    if (row != NULL) {
-        w.group = row->group;
-    }
     orders_place(c, &w, command->request);
     free(directory);
-}
-
-/* Without a tracker nobody can say that there is no such group. */
-static bool looks_like_file(struct core *c, const struct command *command)
-{
-    size_t length = strlen(command->name), cursor = 0;
-    const struct group *g;
-
-    while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
-        const struct catalog *k = filelist_catalog(c->files, group_name(g));
-
-        if (k != NULL && catalog_fit(k, command->group) != SPELLING_OTHER) {
-            return true;
-        }
-    }
-    return length > 0 && command->name[length - 1] == '/';
-}
-
-static void place_pending(struct pending_download *k)
-{
-    if (k->core->is_stopping ||
-        task_is_canceled(k->core, k->command->request)) {
-        core_reply(k->core, k->command->request, P2P_ECANCELED, _("canceled"));
-    } else {
-        place(k->core, k->command);
-    }
-    pending_free(k);
-}
-
-/* "download A B": the file B of the group A, or, when there is no such group,
- * the file A to the place B. */
-static void on_first_word(void *arg, int code, const char *text,
-                          struct group *g)
-{
-    struct pending_download *k = arg;
-    struct command *command = k->command;
-
-    (void)text;
-    (void)g;
-    if (code == P2P_ENOENT ||
-        (code == P2P_ENOTRACKER && looks_like_file(k->core, command))) {
-        free(command->name);
-        command->name = command->group;
-        command->group = NULL;
-        command->options &= ~COMMAND_OPTION_USUAL_PLACE;
-        free(command->path);
-        command->path = command->text;
-        command->text = NULL;
-    }
-    place_pending(k);
 }
 
 /* ---- Many --------------------------------------------------------------- */
@@ -204,11 +126,14 @@ static unsigned enqueue_all(struct core *c, struct command *command,
 static void on_list(void *arg, int code, const char *text,
                     const struct catalog *list)
 {
-    struct pending_download *k = arg;
+    struct task *k = arg;
     struct err e = {0};
-    unsigned refused =
-        list != NULL ? enqueue_all(k->core, k->command, list, &e) : 0;
+    unsigned refused;
 
+    if (!task_resume(k, code, text)) {
+        return;
+    }
+    refused = enqueue_all(k->core, k->command, list, &e);
     if (refused > 0) {
         code = err_set(&e, e.code,
                        ngettext("%u file is not downloaded: %s",
@@ -217,8 +142,7 @@ static void on_list(void *arg, int code, const char *text,
                        refused, e.text);
         text = e.text;
     }
-    core_reply(k->core, k->command->request, code, text);
-    pending_free(k);
+    task_end(k, code, text);
 }
 
 /* The names are from a list that the screen shows. */
@@ -226,10 +150,10 @@ static void place_many(struct core *c, const struct command *command)
 {
     if (filelist_is_current(c->files, command->group)) {
         filelist_ask_stored(c->files, command->group, NULL, on_list,
-                            pending_new(c, command));
+                            task_new(c, command, &task_stateless));
     } else {
         filelist_ask_known(c->files, command->group, NULL, on_list,
-                           pending_new(c, command));
+                           task_new(c, command, &task_stateless));
     }
 }
 
@@ -238,12 +162,14 @@ static void place_many(struct core *c, const struct command *command)
 static void on_namesakes(void *arg, int code, const char *text,
                          const struct catalog *list)
 {
-    struct pending_download *k = arg;
+    struct task *k = arg;
     const struct catalog_file *best = NULL;
     const struct catalog_file *f =
         code == 0 ? catalog_named(list, k->command->name) : NULL;
 
-    (void)text;
+    if (!task_resume(k, 0, text)) {
+        return;
+    }
     for (; f != NULL; f = catalog_next_named(f)) {
         if (f->publisher != NULL &&
             (best == NULL ||
@@ -256,13 +182,13 @@ static void on_namesakes(void *arg, int code, const char *text,
         free(k->command->name);
         k->command->name = catalog_label(list, best);
     }
-    place_pending(k);
+    place(k->core, k->command);
+    task_free(k);
 }
 
 void downloadcmd_run(struct core *c, const struct command *command)
 {
     bool is_many = command->names != NULL;
-    struct index_row *row;
 
     if ((is_many ? command->group == NULL : command->name == NULL) ||
         (command->path != NULL && command->path[0] != '/')) {
@@ -275,14 +201,8 @@ void downloadcmd_run(struct core *c, const struct command *command)
     } else if ((command->options & COMMAND_OPTION_LATEST) != 0 &&
                command->group != NULL && c->session != NULL) {
         filelist_ask(c->files, command->group, command->name, on_namesakes,
-                     pending_new(c, command));
-    } else if (command->text == NULL || command->text[0] != '/' ||
-
-               command->group == NULL || c->session == NULL ||
-               transfer_row_choose(c, command->group, command->name, &row,
-                                   &(struct err){0}) != P2P_ENOENT) {
-        place(c, command);
+                     task_new(c, command, &task_stateless));
     } else {
-        group_need(c, command->group, on_first_word, pending_new(c, command));
+        place(c, command);
     }
 }

@@ -1,0 +1,314 @@
+/* SPDX-License-Identifier: MIT */
+/* The steps of operands.h, from the last to the first. */
+#include "config.h"
+
+#include "engine/operands.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/state/task.h"
+#include "engine/group/catalog/catalog.h"
+#include "engine/local/disk/mark.h"
+#include "engine/local/index/index.h"
+#include "engine/local/store/place.h"
+#include "engine/sync/order/order_search.h"
+#include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_row.h"
+#include "engine/typedname.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/text.h"
+
+struct operands {
+    struct task task;
+    errand_handler handler;
+    char *usual_place; /* of the front end, which may leave meanwhile */
+    char *first_group; /* the first word of "get A B/", spelled as a group */
+};
+
+static void clear(void *task)
+{
+    struct operands *o = task;
+
+    free(o->usual_place);
+    free(o->first_group);
+}
+
+static const struct task_type operands_task = {.size = sizeof(struct operands),
+                                               .clear = clear};
+
+static void finish(struct operands *o)
+{
+    struct command *command = o->task.command;
+
+    /* These two resolve their path themselves, links included. */
+    if (command->kind != COMMAND_UPLOAD_FILE &&
+        command->kind != COMMAND_SERVE) {
+        (void)place_resolve_parents(&command->path);
+    }
+    if (command->kind == COMMAND_IMPORT || command->kind == COMMAND_RESTORE) {
+        (void)place_resolve_parents(&command->text);
+    }
+    (void)place_resolve_parents(&command->at);
+    typedname_run(o->task.core, command, o->handler);
+    task_free(&o->task);
+}
+
+/* ---- The path of a copy -------------------------------------------------- */
+
+/* The copy at the path that the item's word spells, or NULL. `rival` gets a
+ * different item at the same place. An unset "$path" names no directory. */
+static const struct index_row *find_copy(const struct operands *o,
+                                         const struct index_row **rival)
+{
+    struct core *c = o->task.core;
+    const struct command *command = o->task.command;
+    const char *path = command->name_as_path;
+    const struct index_row *row, *found = NULL;
+    size_t cursor = 0;
+    char *real;
+
+    if (path == NULL || command->name[0] == '\0' ||
+        transfer_row_named(c, command->group, command->name) != NULL) {
+        return NULL;
+    }
+    real = realpath(path, NULL);
+    while ((real != NULL || strchr(command->name, '/') != NULL) &&
+           (row = index_next_copy(c->index, command->group, &cursor)) != NULL) {
+        if ((!text_equal(row->file_name, listing_name_in(command->name)) &&
+             (real == NULL ||
+              !text_equal(row->file_name, listing_name_in(real)))) ||
+            transfer_row_is_hidden(c, row) || !transfer_row_is_at(row, path)) {
+            continue;
+        }
+        if (found == NULL) {
+            found = row;
+        } else if (rival != NULL &&
+                   memcmp(found->copy, row->copy, MARK_ITEM) != 0) {
+            *rival = row;
+        }
+    }
+    free(real);
+    return found;
+}
+
+/* These commands have no --at, and would act on other files than were named. */
+static bool is_for_main_copy(enum command_kind kind)
+{
+    return kind == COMMAND_PAUSE || kind == COMMAND_RESUME ||
+           kind == COMMAND_STOP_SHARE || kind == COMMAND_SEQUENTIAL ||
+           kind == COMMAND_QUEUE || kind == COMMAND_WHY ||
+           kind == COMMAND_PIECES || kind == COMMAND_OPEN ||
+           kind == COMMAND_REVERT || kind == COMMAND_SHARE_ADDED ||
+           kind == COMMAND_TAKE_ADDED || kind == COMMAND_FOLLOW ||
+           kind == COMMAND_CHANGES;
+}
+
+static void name_copy(struct operands *o, const struct catalog *k,
+                      const struct index_row *row)
+{
+    struct command *command = o->task.command;
+    struct listing l;
+
+    indexrow_listing(row, &l);
+    mem_set_string(&command->group, row->group);
+    free(command->name);
+    command->name =
+        transfer_row_label(o->task.core, k, row->group, &l, row->publisher);
+    if (command_takes_place(command->kind) && command->at == NULL) {
+        command->at = mem_join(row->directory, row->file_name);
+    } else if (command_has(command, COMMAND_OPTION_USUAL_PLACE) &&
+               command->version == NULL) {
+        const bool is_renamed = strcmp(row->file_name, row->name) != 0;
+
+        command->options &= ~COMMAND_OPTION_USUAL_PLACE;
+        free(command->path);
+        command->path = mem_printf("%s/%s", row->directory,
+                                   is_renamed ? row->file_name : "");
+    }
+}
+
+/* `link` also takes FOLDER/FILE. */
+static bool names_item(const struct catalog *k, const struct command *command)
+{
+    char *folder = mem_strndup(command->name, strcspn(command->name, "/"));
+    const bool is_inside =
+        command->kind == COMMAND_LINK && catalog_named(k, folder) != NULL;
+    struct err e = {0};
+
+    free(folder);
+    return is_inside || catalog_find(k, command->name, &e) != NULL ||
+           e.code == P2P_EINVAL;
+}
+
+static void on_listed(void *task, int code, const char *text,
+                      const struct catalog *k)
+{
+    struct operands *o = task;
+    const struct command *command = o->task.command;
+    const struct index_row *row, *rival = NULL;
+    struct err e = {0};
+
+    if (!task_resume(&o->task, code == P2P_ECANCELED ? code : 0, text)) {
+        return;
+    }
+    row = k != NULL && names_item(k, command) ? NULL : find_copy(o, &rival);
+    if (row != NULL && rival != NULL) {
+        err_set(
+            &e, P2P_EINVAL,
+            _("%s holds %s of %s and %s of %s; name the group and the item"),
+            command->name, row->name, row->group, rival->name, rival->group);
+    } else if (row != NULL && row->role != INDEX_MAIN &&
+               is_for_main_copy(command->kind)) {
+        err_set(&e, P2P_ENOENT,
+                _("%s is a further copy of %s; this command acts only on the "
+                  "main copy"),
+                command->name, row->name);
+    } else if (row != NULL) {
+        name_copy(o, k, row);
+    }
+    if (task_resume(&o->task, e.code, e.text)) {
+        finish(o);
+    }
+}
+
+static void resolve_item(struct operands *o)
+{
+    const struct index_row *row = find_copy(o, NULL);
+
+    if (row != NULL) {
+        filelist_ask_known(o->task.core->files, row->group,
+                           o->task.command->name, on_listed, o);
+    } else {
+        finish(o);
+    }
+}
+
+/* ---- The words of `get` -------------------------------------------------- */
+
+static void on_searched(void *task, int code, const char *text,
+                        const char *group)
+{
+    struct operands *o = task;
+    struct command *command = o->task.command;
+    const bool is_final =
+        code == P2P_ECANCELED || (code == P2P_EINVAL && command->group == NULL);
+
+    if (!task_resume(&o->task, is_final ? code : 0, text)) {
+        return;
+    }
+    if (code != 0 && code != P2P_EINVAL && o->first_group != NULL) {
+        mem_set_string(&command->group, o->first_group);
+        mem_set_string(&command->name, command->path_as_name);
+        mem_set_string(&command->name_as_path, command->path);
+        mem_set_string(&command->path, o->usual_place);
+        command->options |= COMMAND_OPTION_USUAL_PLACE;
+        command_trim_name(command);
+    } else if (command->group == NULL) {
+        command->group = mem_strdup(group);
+    }
+    resolve_item(o);
+}
+
+static void resolve_group(struct operands *o)
+{
+    struct core *c = o->task.core;
+    struct command *command = o->task.command;
+    struct index_row *row;
+    const int rv = transfer_row_choose(c, command->group, command->name, &row,
+                                       &(struct err){0});
+
+    if (rv == 0) {
+        mem_set_string(&command->group, row->group);
+    }
+    if (rv == P2P_ENOENT && c->session != NULL &&
+        (o->first_group != NULL ||
+         (command->group == NULL &&
+          (command->version != NULL || find_copy(o, NULL) != NULL)))) {
+        order_search_start(c, command->name, on_searched, o);
+    } else {
+        resolve_item(o);
+    }
+}
+
+static bool is_in_stored_list(struct core *c, const char *word)
+{
+    const struct group *g;
+    size_t cursor = 0;
+
+    while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
+        const struct catalog *k = filelist_catalog(c->files, group_name(g));
+
+        if (k != NULL && catalog_fit(k, word) != SPELLING_OTHER) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Without a tracker nobody can say that there is no such group. */
+static void on_first_word(void *task, int code, const char *text,
+                          struct group *g)
+{
+    struct operands *o = task;
+    struct command *command = o->task.command;
+
+    (void)g;
+    if (!task_resume(&o->task, 0, text)) {
+        return;
+    }
+    if (code == P2P_ENOENT ||
+        (code == P2P_ENOTRACKER &&
+         is_in_stored_list(o->task.core, command->group))) {
+        mem_set_string(&command->path, command->name_as_path);
+        mem_set_string(&command->name, command->group);
+        mem_set_string(&command->name_as_path, command->group_as_path);
+        mem_set_string(&command->group, NULL);
+        command->options &= ~COMMAND_OPTION_USUAL_PLACE;
+        command_trim_name(command);
+    }
+    resolve_group(o);
+}
+
+static void resolve_download(struct operands *o)
+{
+    struct core *c = o->task.core;
+    const struct command *command = o->task.command;
+
+    if (command->path_as_name != NULL) {
+        o->usual_place =
+            mem_printf("%s/", core_download_dir(c, command->request));
+        o->first_group = typedname_group(c, command->name);
+        if (group_find(c, o->first_group) == NULL) {
+            mem_set_string(&o->first_group, NULL);
+        }
+    }
+    if (command->group_as_path == NULL || command->name_as_path == NULL ||
+        command->group == NULL || c->session == NULL ||
+        transfer_row_named(c, command->group, command->name) != NULL) {
+        resolve_group(o);
+    } else if (strchr(command->group, '/') != NULL) {
+        on_first_word(o, P2P_ENOENT, NULL,
+                      NULL); /* no path goes to a tracker */
+    } else {
+        group_need(c, command->group, on_first_word, o);
+    }
+}
+
+void operands_resolve(struct core *c, const struct command *command,
+                      errand_handler handler)
+{
+    struct operands *o = task_new(c, command, &operands_task);
+
+    o->handler = handler;
+    (void)place_resolve_parents(&o->task.command->name_as_path);
+    if (command->name == NULL) {
+        finish(o);
+    } else if (command->kind == COMMAND_DOWNLOAD_FILE) {
+        resolve_download(o);
+    } else {
+        resolve_item(o);
+    }
+}

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: MIT */
+/* operands: decides which group, item and place the words of a command mean.
+ *
+ * A front end cannot tell a group from an item, or an item from a path, so it
+ * sends the other readings of a word along (command.h). Every command passes
+ * through here once, and its handler sees only the reading that was chosen:
+ *
+ * 1. The two words of `get` are GROUP FILE or FILE TO. In "get A B", A is a
+ *    group if there is such a group. In "get A B/", A is an item if there is
+ *    such an item.
+ * 2. A word that names no item may be the path of a copy, and then sets `at`.
+ * 3. A download of an item that is on this computer, or of an earlier version,
+ *    gets its group. Any other download finds its group when it is ordered.
+ * 4. Paths lose their "..", and typedname.h respells the names.
+ *
+ * No option changes how a word is read.
+ */
+#ifndef P2P_ENGINE_OPERANDS_H
+#define P2P_ENGINE_OPERANDS_H
+
+#include "engine/front/command/errand.h"
+
+/* Give the resolved command to `handler`, now or later; or refuse it. */
+void operands_resolve(struct core *c, const struct command *command,
+                      errand_handler handler);
+
+#endif /* P2P_ENGINE_OPERANDS_H */
