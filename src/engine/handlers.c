@@ -53,9 +53,12 @@
 static void do_cancel(struct core *c, const struct command *command)
 {
     const uint64_t request = (uint64_t)command->number;
-    const bool is_known =
-        request != command->request && tasks_cancel(c, request);
+    bool is_known;
 
+    if (command_has(command, COMMAND_OPTION_PAUSE)) {
+        order_control_interrupt(c, request);
+    }
+    is_known = request != command->request && tasks_cancel(c, request);
     core_reply(c, command->request, is_known ? 0 : P2P_ENOENT, NULL);
 }
 

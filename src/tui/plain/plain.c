@@ -57,6 +57,7 @@ struct plain {
     struct command *typed;  /* itself, to be sent again; NULL for a local one */
     enum command_kind sent; /* for it, last */
     bool was_refused;       /* for want of the password */
+    bool is_typed_in_shell; /* it is the subcommand */
     struct askpass askpass;
     bool is_guided;       /* the guide takes lines and answers */
     bool is_new;          /* nothing is set up yet */
@@ -403,6 +404,7 @@ static void run_remote(struct plain *p, const struct lineparse *line)
 {
     p->typed = command_copy(line->command);
     p->command = line->action->command;
+    p->is_typed_in_shell = line->is_literal;
     p->was_refused = false;
     if (p->setup->has_no_engine) {
         struct event *e = plainstatus_recall(p->setup->options, p->typed);
@@ -652,6 +654,10 @@ static void give_up_command(struct plain *p)
     struct command *c = command_new(COMMAND_CANCEL, link_next_request(p->link));
 
     c->number = (int64_t)p->waiting;
+    if (p->sent == COMMAND_DOWNLOAD_FILE && p->is_typed_in_shell &&
+        stopsignal_was_typed()) {
+        c->options = COMMAND_OPTION_PAUSE;
+    }
     if (!link_send(p->link, c)) {
         command_free(c);
     }

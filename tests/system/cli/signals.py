@@ -9,7 +9,7 @@ import select
 import signal
 import subprocess
 import termios
-from typing import Iterator, List
+from typing import Callable, Iterator, List
 
 from clientlib import DEADLINE, Client, Lab, check, make_file, run, sha256, wait_for
 from shelllib import Shell
@@ -74,20 +74,38 @@ def password(lab: Lab) -> None:
         check(job.ctrl_c() == 130, '--plain goes back to its prompt, and ends there')
 
 
-def state(client: Client) -> str:
-    return (client.transfer('film') or {}).get('state', '')
+def state(bob: Shell) -> str:
+    return str(bob.do('info', 'film')['state'])
 
 
-def interrupted(bob: Client, shell: Shell) -> None:
+def interrupted(bob: Shell) -> None:
     loop = 'bash', '-c', 'for i in 1 2; do "$@"; touch went-on; done', 'bash'
-    with started(shell, 'get', 'film', before=loop) as job:
+    with started(bob, 'get', 'film', before=loop) as job:
         job.expect('%')
-        check(job.ctrl_c() == -signal.SIGINT and not os.path.exists(shell.home + '/went-on'),
+        check(job.ctrl_c() == -signal.SIGINT and not os.path.exists(bob.home + '/went-on'),
               'Ctrl-C ends the loop around a command')
+        check(not job.shows('running p2ptui'), 'the answer promises no more')
+    wait_for(lambda: state(bob) == 'paused', 'the pause of the download that it began')
+
+    def end(how: Callable[[Job], int], status: int, goes_on: bool, *words: str) -> None:
+        with started(bob, *words) as job:
+            job.expect('%')
+            wait_for(lambda: state(bob) != 'paused', 'the same command to continue')
+            check(how(job) == status, '%r ends with %d' % (words, status))
+            job.expect('in the running p2ptui' if goes_on else 'the same command continues')
+        wait_for(lambda: (state(bob) != 'paused') == goes_on, 'what the answer says')
+
+    end(Job.ctrl_c, -signal.SIGINT, False, 'get', 'film')
+    end(lambda job: job.kill(signal.SIGINT), 130, True, 'get', 'film')
+    end(Job.ctrl_c, -signal.SIGINT, True, 'get', 'film')  # it was under way before
+    bob.do('pause', 'film')
+    end(Job.ctrl_c, -signal.SIGINT, True, '-c', 'get film')
+    bob.do('pause', 'film')
+    end(lambda job: job.kill(signal.SIGTERM), 1, True, 'get', 'film')
 
 
-def nohup(alice: Client, bob: Client, shell: Shell) -> None:
-    with started(shell, 'get', 'film', before=('env', '--ignore-signal=HUP')) as job:
+def nohup(alice: Client, bob: Shell) -> None:
+    with started(bob, 'get', 'film', before=('env', '--ignore-signal=HUP')) as job:
         job.expect('%')
         job.process.send_signal(signal.SIGHUP)
         alice.do('limit up none')
@@ -104,8 +122,11 @@ def main() -> None:
         alice.do('upload_file ~/film club')
         alice.do('limit up 50K')
         password(lab)
-        interrupted(bob, Shell(lab, 'bob'))
-        nohup(alice, bob, Shell(lab, 'bob'))
+        bob.stop()
+        shell = Shell(lab, 'bob')
+        shell.expect(0, '--background')
+        interrupted(shell)
+        nohup(alice, shell)
 
 
 run(main)

@@ -65,6 +65,7 @@ struct order_attempt {
     bool asks_tracker;          /* for that */
     bool is_listed;             /* `listing` is set */
     bool is_new;                /* its transfer was made for it */
+    bool has_resumed;           /* or was paused, or had all chosen files */
     bool is_update;             /* of an older version at its target */
     bool has_joined_rule;       /* transfer_is_of_rule() */
     bool is_stalled;

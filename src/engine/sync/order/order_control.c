@@ -11,6 +11,7 @@
 #include "engine/sync/order/order_run.h"
 #include "engine/sync/order/order_window.h"
 #include "engine/sync/transfer/transfer_row.h"
+#include "engine/sync/transfer/transfer_wait.h"
 #include "net/loop.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -129,6 +130,38 @@ static void set_sequential(struct order *o, const struct command *command)
 {
     o->is_sequential = !command_has(command, COMMAND_OPTION_OFF);
     (void)order_book_keep(o, NULL);
+}
+
+/* A stored order may stand for an earlier command too, so it is kept. */
+static void interrupt(struct order *o)
+{
+    if (o->list == ORDERS_RUNNING) {
+        const struct order_attempt *a = o->attempt;
+        const struct index_row *row = index_find(o->all->core->index, &a->row);
+
+        if (row != NULL && row->transfer != NULL &&
+            (a->is_new || a->has_resumed)) {
+            transfer_pause_at_cancel(row->transfer, o->request);
+        }
+    } else if (!o->is_stored) {
+        order_attempt_release(o, P2P_ECANCELED, _("canceled"));
+        order_book_drop(o);
+    }
+}
+
+void order_control_interrupt(struct core *c, uint64_t request)
+{
+    struct order *o;
+
+    for (int list = 0; list < ORDERS_LISTS && request != 0; list++) {
+        TAILQ_FOREACH(o, &order_book_of(c)->lists[list], link)
+        {
+            if (o->request == request) {
+                interrupt(o);
+                return;
+            }
+        }
+    }
 }
 
 unsigned order_control_clear(struct core *c)

@@ -4,6 +4,7 @@
 #define P2P_ENGINE_ORDER_CONTROL_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
 struct command;
 struct core;
@@ -15,6 +16,9 @@ struct index_row *order_control_named(struct core *c,
 
 /* For core->orders: no order that it fulfils or outdates hides a copy. */
 void order_control_note_copy(struct core *c, const struct index_row *copy);
+
+/* Before a cancel: the download is to rest if `request` has set it going. */
+void order_control_interrupt(struct core *c, uint64_t request);
 
 /* Forgets the orders that have failed; returns their number. */
 unsigned order_control_clear(struct core *c);

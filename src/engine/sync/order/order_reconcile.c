@@ -452,6 +452,7 @@ static void wait_for(struct order *o, const struct index_row *row)
     }
     order_attempt_hand_over(o);
     a->row = row->key;
+    a->has_resumed = row->is_paused || row->state == INDEX_COMPLETE;
     a->has_joined_rule = transfer_is_of_rule(t);
     transfer_wait_for(t, &ask, o->request);
     bitfield_free(ask.files);

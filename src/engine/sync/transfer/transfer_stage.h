@@ -35,7 +35,8 @@ struct waiting {
     uint64_t request; /* 0: an order, or the engine itself, wants it */
     enum transfer_goal goal;
     enum transfer_scope scope;
-    bool was_complete;       /* when it came */
+    bool was_complete; /* when it came */
+    bool pauses;       /* its end pauses a download that nobody else awaits */
     struct transfer_ask ask; /* its members are owned */
     transfer_reply_fn reply; /* GOAL_SETTLED */
 };

@@ -151,15 +151,16 @@ uint64_t transfer_waiter_end(struct waiting *w, int code, const char *why)
     struct transfer *t = w->transfer;
     struct core *c = t->core;
     struct order *o = w->ask.order;
+    const bool pauses = w->pauses;
     const uint64_t request = transfer_waiter_take(w);
 
     if (o != NULL && c->orders != NULL &&
         c->orders->take_end(o, t->row, code, why)) {
         return 0;
     }
-    if (request != 0 && t->row->role == INDEX_FURTHER && !t->record->complete &&
-        !transfer_is_awaited(t, GOAL_COMPLETE) && !transfer_is_going(t) &&
-        !c->is_stopping) {
+    if (request != 0 && (pauses || t->row->role == INDEX_FURTHER) &&
+        !t->record->complete && !transfer_is_awaited(t, GOAL_COMPLETE) &&
+        !transfer_is_going(t) && !c->is_stopping) {
         transfer_set_paused(t, true);
     }
     return request;
@@ -366,6 +367,16 @@ static void cancel_wait(void *waiting)
     transfer_waiter_refuse(w, P2P_ECANCELED, text);
     free(text);
     transfer_touch(t);
+}
+
+void transfer_pause_at_cancel(struct transfer *t, uint64_t request)
+{
+    struct waiting *w;
+
+    STAILQ_FOREACH(w, &t->waiters[GOAL_COMPLETE], link)
+    {
+        w->pauses |= w->request == request;
+    }
 }
 
 struct waiting *transfer_waiter_add(struct transfer *t, enum transfer_goal goal,

@@ -67,4 +67,7 @@ void transfer_lose_patience(struct core *c);
 /* Answer with the cause that its row has; or that there is none. */
 void transfer_answer_why(struct transfer *t, uint64_t request);
 
+/* The cancel of `request` will pause its download, unless others await it. */
+void transfer_pause_at_cancel(struct transfer *t, uint64_t request);
+
 #endif /* P2P_ENGINE_TRANSFER_WAIT_H */
