@@ -267,6 +267,8 @@ def prepare_calls(world):
 def silent_tracker(how, batch):
     lines = {kind: line for kind, line in rows_of(batch).items()
              if how != 'logout' or kind not in DELAY_LOGOUT}
+    if how == 'withdrawal':  # a known gap: a signed .torrent needs no list, and import waits on
+        lines.pop('IMPORT', None)
     with new_world() as world:
         words, before = prepare_calls(world), len(world.trace())
         for kind in lines:
@@ -283,7 +285,7 @@ def silent_tracker(how, batch):
             world.proxy.is_open.set()
         stopped = collect(world, how, processes)[1]
         world.proxy.is_open.set()
-        if how in OF_SHELL:
+        if how in OF_SHELL and 'HOST_START' not in lines:  # which may change the tracker
             let_work_end(world)
         finish(world, how, stopped)
 

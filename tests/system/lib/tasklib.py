@@ -53,7 +53,7 @@ class World:
         self.bob = lab.member('bob', 'family')
         self.proxy = Proxy(lab.tracker.port)
         self.state = lab.path('alice')
-        self.program = [os.path.join(BUILD, 'p2ptui'), '--config', lab.config,
+        self.program = [os.path.abspath(BUILD + '/p2ptui'), '--config', lab.config,
                         '--state-dir', self.state]
         tracker = ['-t', '127.0.0.1:%d' % self.proxy.listener.getsockname()[1]]
         with open(lab.path('engine.log'), 'w') as log:
@@ -72,6 +72,7 @@ class World:
         self.processes.append(subprocess.Popen(
             ['env', '--default-signal', *self.program, '--json', *options, '-c', line], text=True,
             stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL,
+            cwd=self.lab.dir,
             env=dict(os.environ, LC_ALL='C', P2PTUI_PASSWORD='password of alice',
                      P2PTUI_NEW_PASSWORD='another password of alice')))
         return self.processes[-1]
