@@ -352,4 +352,18 @@ TESTED_ELSEWHERE = {
     "The field load of peers counts what other computers have requested of all that peer's files, "
     'and is 0 for an idle peer. 0.4.0 counted one file, and your own requests.':
         'system/peers/holder_choice.py',
+    'A waiting revert, get --version, take_additions or repair ends with its shell, a logout, '
+    'or the loss of its group or item. In 0.4.0 it went on unseen.':
+        'system/cli/interruptions.py',
+    'A share ends a waiting revert of that item. In 0.4.0 the revert later undid it.':
+        'system/versions/revert_superseded.py',
+    'follow GROUP FILE --once fails if the item is withdrawn before it has arrived. 0.4.0 ended '
+    'with 0.':
+        'system/cli/interruptions.py',
+    'Ctrl-C from the keyboard also ends the script around p2ptui, and nohup protects p2ptui. '
+    'The shell still shows status 130.':
+        'system/cli/signals.py',
+    'A place that is typed with ".." is stored and printed without it. 0.4.0 lost the place '
+    'when the directory in which it was typed was renamed.':
+        'system/compat/parent_paths.py',
 }
