@@ -17,7 +17,7 @@ from PIL import Image, ImageDraw, ImageFont
 WIDTH, HEIGHT, MARGIN = 10, 19, 10  # pixels of a cell, and around them all
 TEXT, BACK = 252, 233
 FIRST_S, LAST_S, STEP_S = 3, 62, 2  # of the tape: a download from three members
-FRAME_MS, COLOURS = 400, 64
+FRAME_MS, COLOURS = 400, 40
 FEW = ((0, 0, 0), (205, 49, 49), (13, 188, 121), (229, 229, 16),
        (36, 114, 200), (188, 63, 188), (17, 168, 205), (229, 229, 229))
 # What terminals draw themselves, so that cells join: left, top, right, bottom.
@@ -107,7 +107,7 @@ def screens(program: str, tape: str) -> list[str]:
             return subprocess.check_output(
                 ['tmux', '-S', scratch + '/socket', '-f', '/dev/null', '-u', *words],
                 env=dict(os.environ, LC_ALL='C.UTF-8', LANGUAGE='')).decode()
-        tmux('new-session', '-d', '-x', '80', '-y', '24', program, '--no-config', '--state-dir',
+        tmux('new-session', '-d', '-x', '100', '-y', '30', program, '--no-config', '--state-dir',
              scratch, '--demo', tape, '--color', '256', '--set', 'look.theme=dark')
         try:
             found, start = [], time.monotonic()
@@ -120,9 +120,14 @@ def screens(program: str, tape: str) -> list[str]:
 
 
 def main(program: str, tape: str, path: str) -> None:
-    frames = [picture(text) for text in screens(program, tape)]
+    texts = screens(program, tape)
+    frames = [picture(text) for text in texts]
+    inks = {rgb(style.get(INK, TEXT)) for text in texts for *_, style in cells(text)}
     # With one palette for all, a frame holds only what has changed.
-    palette = frames[len(frames) // 2].quantize(COLOURS, Image.Quantize.MAXCOVERAGE)
+    common = sorted(frames[len(frames) // 2].getcolors(1 << 24), reverse=True)[:COLOURS]
+    palette = Image.new('P', (1, 1))
+    palette.putpalette([part for colour in sorted(inks | {one for _, one in common})
+                        for part in colour])
     frames = [frame.quantize(palette=palette, dither=Image.Dither.NONE) for frame in frames]
     middle = len(frames) * 3 // 5  # the first frame is what a still picture shows
     durations = [FRAME_MS] * (len(frames) - 1) + [6 * FRAME_MS]
