@@ -16,8 +16,8 @@ from PIL import Image, ImageDraw, ImageFont
 
 WIDTH, HEIGHT, MARGIN = 10, 19, 10  # pixels of a cell, and around them all
 TEXT, BACK = 252, 233
-FIRST_S, LAST_S, STEP_S = 3, 62, 2  # of the tape: a download from three members
-FRAME_MS, COLOURS = 400, 40
+FIRST_S, LAST_S, STEP_S = 3, 64, 3  # of the tape: a download from three members
+FRAME_MS, COLOURS = 500, 40
 FEW = ((0, 0, 0), (205, 49, 49), (13, 188, 121), (229, 229, 16),
        (36, 114, 200), (188, 63, 188), (17, 168, 205), (229, 229, 229))
 # What terminals draw themselves, so that cells join: left, top, right, bottom.
