@@ -7,6 +7,22 @@ from revertlib import new_computer, publish, version, write
 from tasklib import SLOW, answer, new_world
 
 
+def before_the_list(world):
+    """The revert has not yet heard from the tracker which item it means."""
+    first = world.two_versions('early')
+    world.bob.do(SLOW)
+    before = world.trace().count('command REVERT')
+    world.proxy.is_open.clear()
+    revert = world.start('revert family early ' + first)
+    wait_for(lambda: world.trace().count('command REVERT') > before, 'the revert')
+    forget = world.start('forget family early')
+    wait_for(lambda: 'command FORGET' in world.trace(), 'the forget')
+    world.proxy.is_open.set()
+    world.bob.do('limit up none')
+    check(answer(forget)['ok'] and answer(revert).get('error', {}).get('code') == 'canceled',
+          'forget ends a revert that waits for the list')
+
+
 def main():
     with new_world() as world:
         lab, alice, bob = world.lab, world.alice, world.bob
@@ -37,6 +53,7 @@ def main():
         check(tree(lab.path('here')) == work, 'the new work stays')
         alice.do('revert family here ' + firsts['here'])
         check(world.notes('revert_ended') == {'there'}, 'the next revert ends the note')
+        before_the_list(world)
         world.stop()
 
 

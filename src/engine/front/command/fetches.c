@@ -194,7 +194,7 @@ void fetches_check_versions(struct core *c)
     while (t != NULL && !c->is_stopping) {
         const struct task *next = tasks_next(c, NULL, t);
 
-        if ((t->needs & TASK_VERSION) != 0 && t->item.name[0] != '\0' &&
+        if ((t->needs & TASK_VERSION) != 0 && t->item.hash[0] != '\0' &&
             is_superseded(t) &&
             tasks_end(c, (struct task_scope){.need = TASK_VERSION,
                                              .item = &t->item})) {

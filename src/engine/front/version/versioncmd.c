@@ -51,9 +51,10 @@ static bool publishes(const struct command *c)
 static void set_ended(const struct versionjob *j, bool is_ended)
 {
     struct map *all = j->task.core->ended_reverts;
-    char *key = mem_join(j->item.group, j->item.name);
+    const struct listing *item = &j->task.item;
+    char *key = mem_join(item->group, item->name);
 
-    free(is_ended ? map_put_text(all, key, mem_dup(&j->item, sizeof j->item))
+    free(is_ended ? map_put_text(all, key, mem_dup(item, sizeof *item))
                   : map_remove_text(all, key));
     free(key);
 }
@@ -415,6 +416,9 @@ static void on_listed(void *query, int code, const char *text,
     if (f != NULL) {
         j->item = catalog_listing(f);
         q->is_listed = true;
+        if (asked->kind == COMMAND_REVERT) {
+            j->task.item = j->item;
+        }
         if (index_listed(q->job.task.core->index, &j->item) == NULL) {
             inquiry_start(q->job.task.core, &j->item, on_newest, q);
         } else {
@@ -432,6 +436,20 @@ static void on_listed(void *query, int code, const char *text,
         mem_set_string(&j->command->group, row->group);
         (void)transfer_row_listing(q->job.task.core, row, &j->item);
         on_newest(q, 0, NULL, NULL);
+    }
+}
+
+/* The list may take seconds, and a share or removal of the copy in that time
+ * must end the revert too. The copy may be behind, so the hash stays empty. */
+static void set_item_from_copy(struct task *t)
+{
+    struct index_row *row;
+
+    if (transfer_row_choose(t->core, t->command->group, t->command->name, &row,
+                            &(struct err){0}) == 0 &&
+        (is_mine(t->core, row->by) || !publishes(t->command))) {
+        indexrow_listing(row, &t->item);
+        t->item.hash[0] = '\0';
     }
 }
 
@@ -469,6 +487,7 @@ void versioncmd_run(struct core *c, const struct command *command)
     if (command->kind == COMMAND_REVERT) {
         mem_set_string(&q->job.command->path,
                        core_download_dir(c, command->request));
+        set_item_from_copy(&q->job.task);
     }
     if (c->session == NULL || command->group == NULL) {
         on_listed(q, P2P_ENOTRACKER, NULL, NULL);
