@@ -55,6 +55,12 @@ static void do_cancel(struct core *c, const struct command *command)
     const uint64_t request = (uint64_t)command->number;
     bool is_known;
 
+    if (command->name != NULL) { /* the screen knows a fetch by its item */
+        if (!fetches_pause(c, command)) {
+            core_reply(c, command->request, 0, NULL);
+        }
+        return;
+    }
     if (command_has(command, COMMAND_OPTION_PAUSE)) {
         order_control_interrupt(c, request);
     }

@@ -123,6 +123,25 @@ static void transfers_view_acts_on_any_group(void **state)
     stage_close(&s);
 }
 
+static void transfers_view_cancels_only_the_fetch(void **state)
+{
+    struct event *e = fixture_all_transfers(0);
+    struct stage s;
+
+    (void)state;
+    open_view(&s, GLYPH_FULL);
+    mem_set_string(&e->rows.transfers[0].cause, "fetching");
+    stage_post(&s, e);
+    stage_type(&s, ":find netinst");
+    stage_key(&s, KEY_RETURN);
+    for (const char *key = "px"; *key != '\0'; key++) {
+        stage_key(&s, *key);
+        assert_sends(&s, COMMAND_CANCEL, "dev_team",
+                     "debian-12.11-netinst.iso");
+    }
+    stage_close(&s);
+}
+
 /* Marks lie across groups; the next action means all of them. */
 static void transfers_view_marks_across_groups(void **state)
 {
@@ -482,6 +501,7 @@ int main(void)
         cmocka_unit_test(transfers_view_order_is_not_complete),
         cmocka_unit_test(transfers_view_stopped_is_not_done),
         cmocka_unit_test(transfers_view_counts_a_folders_files),
+        cmocka_unit_test(transfers_view_cancels_only_the_fetch),
         cmocka_unit_test(transfers_view_drops_a_taker),
         cmocka_unit_test(transfers_view_keeps_the_choice),
         cmocka_unit_test(transfers_view_follows_a_file_into_another_list),

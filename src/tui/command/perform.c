@@ -25,6 +25,7 @@
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/spelling.h"
+#include "util/text.h"
 
 /* ---- May I? ------------------------------------------------------------- */
 
@@ -221,6 +222,30 @@ static bool lacks_person(struct ui *ui, const struct action *a,
     return true;
 }
 
+/* The row of a command's fetch has the name of its item. Pause and Stop on that
+ * row end the command, and leave the item alone. */
+static bool cancel_chosen_fetch(struct ui *ui, const struct action *a)
+{
+    const struct tables *v = tables_of(ui);
+    const struct row_transfer *t;
+    struct command *c;
+
+    if ((a->kind != COMMAND_PAUSE && a->kind != COMMAND_STOP_SHARE) ||
+        v != ui->view_state[VIEW_TRANSFERS] ||
+        views_marked(ui, &(size_t){0}, &(struct selection){0})) {
+        return false;
+    }
+    t = tables_chosen(v, v->focus);
+    if (t == NULL || !text_equal(t->cause, "fetching")) {
+        return false;
+    }
+    c = command_new(COMMAND_CANCEL, 0);
+    c->group = mem_strdup(t->group);
+    c->name = mem_strdup(t->name);
+    ui_send(ui, c, ui_ignore_reply);
+    return true;
+}
+
 static void perform(struct ui *ui, const struct action *a, bool asks)
 {
     /* A complete file may have been deleted; only the engine sees the disk. */
@@ -229,6 +254,9 @@ static void perform(struct ui *ui, const struct action *a, bool asks)
     struct selection at;
     struct command *c;
 
+    if (cancel_chosen_fetch(ui, a)) {
+        return;
+    }
     if (why != NULL) {
         char title[WORDING_MAX];
 
