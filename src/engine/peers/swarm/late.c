@@ -87,7 +87,7 @@ bool late_is_slow(const struct swarm *s, const struct member *m, int64_t now_ms)
 bool late_delays_end(const struct swarm *s, const struct member *m,
                      int64_t now_ms)
 {
-    if (!picker_is_endgame(s->picker)) {
+    if (!picker_is_endgame(s->picker) || is_jammed(s, now_ms)) {
         return false;
     }
     for (uint32_t i = 0; i < s->slots; i++) {
@@ -115,8 +115,8 @@ bool late_is_stalled(const struct swarm *s, const struct member *m,
                      int64_t now_ms)
 {
     return now_ms - m->pace.moved_ms >= timeout_ms(TIMEOUT_REQUEST) &&
-           (is_outrun(s, m, now_ms) ||
-            (!is_limited(m, now_ms) && !is_jammed(s, now_ms)));
+           (is_limited(m, now_ms) ? is_outrun(s, m, now_ms)
+                                  : !is_jammed(s, now_ms));
 }
 
 /* Sooner when nothing else came either, as from a computer that is off. */
