@@ -132,6 +132,11 @@ void busy_recall(struct member *m)
 {
     const struct loadmeter_report *r = &m->meter.computer->heard;
 
+    if (!m->meter.computer->is_near &&
+        peer_rtt_us(m->peer) < SWARM_FAR_MS * 1000) {
+        m->meter.computer->is_near = true;
+    }
+    m->is_far = !m->meter.computer->is_near;
     m->busy.has_heard = r->ms != 0;
     m->load.queue = r->queue;
     m->load.rate = r->rate;
@@ -150,7 +155,7 @@ static void describe_download(struct swarm *s)
     for (uint32_t i = 0; i < s->slots; i++) {
         const struct member *m = s->members[i];
 
-        if (m == NULL || !m->was_active) {
+        if (m == NULL || !m->was_active || m->is_far) {
             continue;
         }
         takers += !bitfield_is_full(peer_have(m->peer));

@@ -131,7 +131,7 @@ static uint32_t wanted_requests(const struct member *m)
     uint32_t want =
         (m->is_snubbed ? PACE_LEAST : pace_want(&m->pace)) / PICKER_BLOCK;
 
-    if (m->swarm->member_count > 1) {
+    if (!m->is_far && m->swarm->member_count > 1) {
         const struct swarm *s = m->swarm;
         double left =
             (double)(s->m->piece_count - picker_verified_count(s->picker)) *

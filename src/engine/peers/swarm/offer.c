@@ -154,7 +154,7 @@ static bool takes_any_piece(const struct swarm *s)
 const struct bitfield *offer_of(struct swarm *s, struct member *m)
 {
     picker_reserve(s->picker, m->slot, is_reserved(s, m) && takes_any_piece(s));
-    if (!offer_is_spared(s, m) && s->member_count == 1) {
+    if (!offer_is_spared(s, m) && (s->member_count == 1 || m->is_far)) {
         return peer_have(m->peer);
     }
     if (m->offer == NULL || m->offer_at != s->others_changed) {

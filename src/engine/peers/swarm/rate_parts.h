@@ -40,6 +40,7 @@ struct loadmeter_report {
 struct loadmeter_peer {
     unsigned connections;
     _Atomic uint64_t queue; /* its part of ours */
+    _Atomic bool is_near;   /* a round trip was short */
     struct loadmeter_report told, heard;
     struct origin_member giving; /* only for the thread that downloads */
 };

@@ -38,8 +38,9 @@ static uint32_t kept(const struct member *m)
 /* About the pieces that it loads in SPREAD_PROMPT_MS and two round trips. */
 static double fade(struct member *m, int64_t now_ms)
 {
-    m->loaded /= 1 + (double)(now_ms - m->loaded_ms) /
-                         (SPREAD_PROMPT_MS + 2.0 * m->rtt_ms);
+    m->loaded /=
+        1 + (double)(now_ms - m->loaded_ms) /
+                (SPREAD_PROMPT_MS + (m->is_far ? 8.0 : 2.0) * m->rtt_ms);
     m->loaded_ms = now_ms;
     return m->loaded;
 }
@@ -203,7 +204,7 @@ static double count_room(const struct swarm *s, struct spread_taker *t,
                 m->meter.counts.queue > 0 || age < SPREAD_QUEUE_MS + usual;
         }
     }
-    return lately - timely;
+    return m->is_far ? MAX(t->room, 0) : lately - timely;
 }
 
 static struct spread_taker *draw_taker(struct spread_taker *takers,

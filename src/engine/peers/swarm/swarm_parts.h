@@ -56,6 +56,7 @@ enum {
                                    nobody takes all places */
     SWARM_TICK_MS = 1000,       /* while something moves */
     SWARM_POLL_MS = 100,        /* while blocks are under way */
+    SWARM_FAR_MS = 120,         /* round trip */
     SWARM_IDLE_TICK_MS = 20000, /* while connections are only kept */
     SWARM_PARKED_MS = 5000,     /* between looks at a full disk */
     SWARM_HELD_MS = 10000,      /* nobody has what is missing: call more */
@@ -133,6 +134,7 @@ struct member {
     bool refuses_hashes, is_slow, is_snubbed;
     struct pace pace;
     uint32_t rtt_ms;       /* as it was at rtt_at_ms */
+    bool is_far;           /* the path limits its rate, rather than an uplink */
     int64_t rtt_at_ms;     /* 0: never looked at */
     uint32_t rejects;      /* since the last block */
     int64_t rest_until_ms; /* ask nothing before */
