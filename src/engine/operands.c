@@ -10,6 +10,7 @@
 #include "engine/core/state/task.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/disk/mark.h"
+#include "engine/local/index/additions_name.h"
 #include "engine/local/index/index.h"
 #include "engine/local/store/place.h"
 #include "engine/sync/order/order_search.h"
@@ -80,7 +81,8 @@ static const struct index_row *find_copy(const struct operands *o,
         if ((!text_equal(row->file_name, listing_name_in(command->name)) &&
              (real == NULL ||
               !text_equal(row->file_name, listing_name_in(real)))) ||
-            transfer_row_is_hidden(c, row) || !transfer_row_is_at(row, path)) {
+            transfer_row_is_hidden(c, row) || additions_is_row(row) ||
+            !transfer_row_is_at(row, path)) {
             continue;
         }
         if (found == NULL) {
