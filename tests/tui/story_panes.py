@@ -36,6 +36,12 @@ def check_older_files(ann, bob, album):
     ann.stop()
     check(bob.do('look lab album same.txt')[0]['lines'] == ['same'],
           'the unchanged one is shown without its author')
+    for name in 'added.txt', 'changed.txt':
+        bob.refused('open lab album ' + name, 'not_found')
+    bob.do('open lab album same.txt')
+    opened = bob.lab.path('opened')
+    wait_for(lambda: os.path.islink(opened), 'the viewer')
+    check(os.readlink(opened) == bob.home + '/album/same.txt', 'and opens from the old copy')
 
 
 def main():
@@ -71,6 +77,9 @@ def main():
             colours.add(wait_for(lambda: colour_of_ann(screen), 'one colour for ann'))
             steps.quit_all(screen)
         check(len(colours) == 1, 'the grid has the same colour after each restart')
+        write(lab.path('xdg-open'), '#!/bin/sh\nln -s "$1" "%s"\n' % lab.path('opened'))
+        os.chmod(lab.path('xdg-open'), 0o755)
+        os.environ.update(DISPLAY=':77', PATH=lab.dir + ':' + os.environ['PATH'])
         bob.start()
         check_older_files(ann, bob, album)
 
