@@ -282,9 +282,9 @@ struct event *fixture_peers(unsigned step)
         uint64_t rate, gave, up; /* in tenths of a MiB */
         uint32_t here;           /* percent */
     } peers[] = {
-        {"bob", 54, 12, 31, 280, 4, 100}, {"carol", 18, 8, 22, 210, 2, 100},
+        {"bob", 44, 12, 31, 280, 4, 100}, {"carol", 18, 8, 22, 210, 2, 100},
         {"dave", 91, 41, 6, 90, 0, 84},   {"erin", 33, 19, 16, 220, 3, 100},
-        {"frank", 47, 96, 7, 125, 0, 62}, {"grace", 72, 33, 2, 75, 0, 71},
+        {"frank", 47, 96, 7, 125, 0, 62}, {"grace", 49, 33, 2, 75, 0, 71},
     };
     struct event *e = event_new(EVENT_ROWS);
     unsigned i;

@@ -34,6 +34,20 @@ static void main_view_looks_as_agreed(void **state)
     stage_assert_looks("main", stage_open);
 }
 
+/* Dave is busy in any case, and grace is at 49. */
+static void main_view_warns_from_half_load(void **state)
+{
+    struct event *e = fixture_peers(0);
+    struct stage s;
+
+    (void)state;
+    stage_open(&s, GLYPH_FULL);
+    e->rows.peers[0].load = 50;
+    stage_post(&s, e);
+    assert_true(stage_shows(&s, "2 busy"));
+    stage_close(&s);
+}
+
 static void main_view_names_the_load_when_small(void **state)
 {
     struct event *e = fixture_peers(0);
@@ -830,6 +844,7 @@ static void main_few_bytes_have_their_unit(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(main_view_warns_from_half_load),
         cmocka_unit_test(main_view_names_the_load_when_small),
         cmocka_unit_test(main_view_tells_the_ways),
         cmocka_unit_test(main_view_looks_as_agreed),
