@@ -16,6 +16,7 @@
 #include "tests/tui/stage.h"
 #include "tui/terminal/cell.h"
 #include "tui/terminal/key.h"
+#include "tui/widget/people.h"
 #include "tui/widget/piecemap.h"
 #include "util/mem.h"
 
@@ -135,6 +136,57 @@ static void piecemap_looks_as_agreed(void **state)
     (void)state;
     assert_looks(few_pieces(), "20");
     assert_looks(many_pieces(), "200000");
+}
+
+/* Every square has some pieces, and yet the grid shows how much is missing. */
+static void piecemap_looks_as_full_as_the_item(void **state)
+{
+    (void)state;
+    for (uint32_t percent = 8; percent < 100; percent += 15) {
+        struct event *e = pieces_new(30000);
+        struct piecemap m = {.kind = GRID_STATE};
+        uint32_t empty = 0;
+        char *text;
+
+        for (uint32_t i = 0; i < 30000; i++) {
+            if (i * 37 % 100 < percent) {
+                set_have(&e->pieces, i);
+            }
+        }
+        text = draw(&m, e, 40, 9, GLYPH_ASCII);
+        for (const char *at = text; *at != '\0'; at++) {
+            empty += *at == '.';
+        }
+        assert_in_range(100 - empty * 100 / m.cells, percent - 5, percent + 5);
+        free(text);
+        event_free(e);
+    }
+}
+
+/* The legend has 35 columns on a screen of 80. */
+static void piecemap_names_three_senders(void **state)
+{
+    static const char *const cases[][2] = {
+        {"5 carol\n3 alice\n2 dave\n", "C carol 50% A alice 30% D dave 20%"},
+        {"5 christopher\n3 barbara\n2 tom\n", "barbara 30% tom 20%"},
+        {"5 michael\n3 barbara\n2 stephen\n",
+         "michael 50% barbara 30% stephen 20%"},
+    };
+
+    (void)state;
+    for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+        struct event *e = pieces_new(10);
+        struct people people = {0};
+        struct piecemap m = {.style.people = &people};
+        char *text;
+
+        e->pieces.senders = mem_strdup(cases[i][0]);
+        people_gather(&people, &e->pieces, &(struct rows){0});
+        text = draw(&m, e, 1 + 35, 9, GLYPH_ASCII);
+        assert_non_null(strstr(text, cases[i][1]));
+        free(text);
+        event_free(e);
+    }
 }
 
 /* From one piece to a million, in small and large rectangles: the pieces of
@@ -268,6 +320,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(piecemap_looks_as_agreed),
+        cmocka_unit_test(piecemap_looks_as_full_as_the_item),
+        cmocka_unit_test(piecemap_names_three_senders),
         cmocka_unit_test(piecemap_covers_every_count),
         cmocka_unit_test(piecemap_zooms_to_every_piece),
         cmocka_unit_test(piecemap_describes_the_cursor),

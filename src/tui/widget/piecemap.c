@@ -3,6 +3,7 @@
 
 #include "tui/widget/piecemap.h"
 
+#include <ctype.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -145,6 +146,22 @@ static bool is_alike(const struct grid_cell *a, const struct grid_cell *b)
            a->character == b->character;
 }
 
+/* Pieces come in any order, so soon every square of a large item has some, and
+ * the grid would look full. Ordered dithering lights as large a share of the
+ * squares as is here. The thresholds (the R2 sequence) are fixed, so that a lit
+ * square stays lit. */
+static void dither(const struct piecemap *m, struct grid_cell *cells)
+{
+    for (uint32_t i = 0; i < m->cells; i++) {
+        const uint32_t x = i % m->columns, y = i / m->columns;
+        const int threshold = (int)((x * 755 + y * 570) % 1000 / 10);
+
+        if (cells[i].percent <= threshold && cells[i].role != ROLE_FLASH) {
+            cells[i] = grid_square(&m->style, NULL, 0);
+        }
+    }
+}
+
 static void draw_cells(struct piecemap *m, const struct event_pieces *p,
                        struct canvas *c)
 {
@@ -152,6 +169,9 @@ static void draw_cells(struct piecemap *m, const struct event_pieces *p,
     const struct grid_cell unknown = grid_square(&m->style, NULL, 100);
 
     grid_build(p, m->first, m->count, m->kind, &m->style, cells, m->cells);
+    if (m->kind == GRID_STATE && m->count > m->cells) {
+        dither(m, cells);
+    }
     m->has_reused = p->source != NULL &&
                     memchr(p->source, EVENT_REUSED, p->piece_count) != NULL;
     m->has_bad = m->has_unheld = m->has_unknown = false;
@@ -460,18 +480,28 @@ void piecemap_describe(const struct piecemap *m, const struct event_pieces *p,
 struct legend {
     struct canvas *c;
     int x, y;
+    bool is_tight; /* one blank between entries, not two */
+    bool is_bare;  /* coloured words stand for the squares */
 };
 
 /* A cell and its meaning, if `spare` columns remain after them. */
 static bool explain(struct legend *l, struct grid_cell cell,
                     const char *meaning, int spare)
 {
-    if (l->x + 2 + cell_width(meaning) + spare > l->c->width) {
+    const bool is_bare =
+        l->is_bare && (cell.character == 0 ||
+                       (int)cell.character == toupper((uint8_t)meaning[0]));
+    const int x = l->x + (is_bare ? 0 : 2);
+
+    if (x + cell_width(meaning) + spare > l->c->width) {
         return false;
     }
-    put_cell(l->c, l->x, l->y, &cell);
-    l->x +=
-        4 + canvas_text(l->c, l->x + 2, l->y, l->c->width, ROLE_TEXT, meaning);
+    if (!is_bare) {
+        put_cell(l->c, l->x, l->y, &cell);
+    }
+    canvas_text(l->c, x, l->y, l->c->width, is_bare ? cell.role : ROLE_TEXT,
+                meaning);
+    l->x = x + cell_width(meaning) + (l->is_tight ? 1 : 2);
     return true;
 }
 
@@ -489,9 +519,9 @@ static int most_first(const void *left, const void *right)
 /* The senders with their shares, or the takers. */
 static void explain_people(struct legend *l, const struct grid_style *style)
 {
-    const struct participant *order[PEOPLE_MAX];
+    const struct participant *order[PEOPLE_MAX] = {0};
     double sum = 0, so_far = 0;
-    int count = 0, told = 0;
+    int count = 0, told = 0, end = l->x - 1;
 
     for (int i = 0; style->people != NULL && i < style->people->count; i++) {
         const struct participant *one = &style->people->all[i];
@@ -499,8 +529,13 @@ static void explain_people(struct legend *l, const struct grid_style *style)
         if (style->takers != NULL ? one->is_connected : one->sent > 0) {
             order[count++] = one;
             sum += (double)one->sent;
+            end += cell_width(one->name) +
+                   cell_width(style->takers != NULL ? " " : " 99% ");
         }
     }
+    /* Blanks go, and then squares, if that makes room for everybody. */
+    l->is_tight = end <= l->c->width && end + 3 * count - 1 > l->c->width;
+    l->is_bare = l->is_tight && end + 2 * count > l->c->width;
     qsort(order, (size_t)count, sizeof order[0], most_first);
     for (int i = 0; i < count; i++) {
         char text[2 * PEOPLE_NAME];
@@ -513,7 +548,7 @@ static void explain_people(struct legend *l, const struct grid_style *style)
         snprintf(text, sizeof text, "%s %d%%", order[i]->name, share);
         if (!explain(l, grid_square(style, order[i], 100),
                      style->takers != NULL ? order[i]->name : text,
-                     i + 1 < count
+                     i + 1 < count && end > l->c->width
                          ? cell_width(ngettext("%d more", "%d more",
                                                (unsigned)(count - i))) +
                                2
@@ -533,7 +568,7 @@ static void draw_state_legend(const struct piecemap *m, struct canvas *c, int x,
                               int y)
 {
     struct grid_style style = m->style;
-    struct legend l = {c, x, y};
+    struct legend l = {.c = c, .x = x, .y = y};
 
     style.only = NULL;
     if (style.takers != NULL) {
