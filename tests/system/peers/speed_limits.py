@@ -107,7 +107,7 @@ def followers_differ(lab):
     os.mkdir(lab.path('served'))
     for i in range(300):
         with open(lab.path('served/%03d' % i), 'wb') as f:
-            f.write(os.urandom(200 * K))
+            f.write(os.urandom(120 * K))
     alice.do('limit up 8K')
     alice.do('serve %s lab' % lab.path('served'))
     wait_for(lambda: len(bob.do('list_files lab')) == 300, 'the whole list')
