@@ -92,6 +92,7 @@ static void on_member(void *arg, int code, const char *text, json_t *result)
 static bool wants_all(const struct task *r)
 {
     return command_has(r->command, COMMAND_OPTION_ALL) ||
+           r->command->kind == COMMAND_REVOKE ||
            core_is_of_screen(r->core, r->command->request);
 }
 
