@@ -11,7 +11,6 @@
 #include "tui/ui/band.h"
 #include "tui/ui/columns.h"
 #include "tui/ui/main_state.h"
-#include "tui/ui/peerload.h"
 #include "tui/ui/ui.h"
 #include "tui/ui/version.h"
 #include "tui/ui/wording.h"
@@ -256,7 +255,7 @@ static void draw_bad(const struct spot *s)
 static void draw_state(const struct spot *s)
 {
     const struct row_peer *p = s->row;
-    bool hinders = p->is_slow || p->chokes_us || p->load >= PEERLOAD_BUSY;
+    bool hinders = p->is_slow || p->chokes_us || p->load >= WORDING_BUSY;
 
     columns_put(s,
                 p->banned ? ROLE_ERROR

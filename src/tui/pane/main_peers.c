@@ -12,7 +12,6 @@
 #include "tui/ui/band.h"
 #include "tui/ui/columns.h"
 #include "tui/ui/main_state.h"
-#include "tui/ui/peerload.h"
 #include "tui/ui/ui.h"
 #include "tui/ui/wording.h"
 #include "tui/widget/graph.h"
@@ -76,7 +75,7 @@ void main_peers_describe(const struct ui *ui, int pane, struct pane_title *t)
     (void)pane;
     for (size_t i = 0; i < r->count; i++) {
         busy += (giving ? r->peers[i].rate_up : r->peers[i].rate_down) > 0;
-        if (r->peers[i].load >= PEERLOAD_BUSY) {
+        if (r->peers[i].load >= WORDING_BUSY) {
             overloaded++;
             name = r->peers[i].user;
         }
@@ -167,7 +166,7 @@ void main_peers_brief(const struct ui *ui, int room, struct phrase *out)
             phrase_add(&more, ROLE_WARNING, " %s", wording_way(p, way));
         } else if (giving) {
             phrase_add(&more, ROLE_FRAME, " %d%%", percent_of(ui, p));
-        } else if (p->load >= PEERLOAD_BUSY) {
+        } else if (p->load >= WORDING_BUSY) {
             phrase_add(&more, ROLE_BUSY, " %s",
                        intl_in_context(NC_("load", "busy")));
         }
@@ -200,7 +199,7 @@ void main_peers_draw_who(const struct spot *s)
 void main_peers_draw_load(const struct spot *s)
 {
     const struct row_peer *p = s->row;
-    const bool is_busy = p->load >= PEERLOAD_BUSY;
+    const bool is_busy = p->load >= WORDING_BUSY;
     const int load = p->load < 100 ? p->load : 100,
               meter = s->width - PEERS_NUMBER;
 

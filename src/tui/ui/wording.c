@@ -11,7 +11,6 @@
 
 #include "msgq/rows.h"
 #include "tui/terminal/draw.h"
-#include "tui/ui/peerload.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/text.h"
@@ -144,7 +143,7 @@ const char *wording_peer(const struct row_peer *p)
         return p->rate_down > 0 ? _("slow") : _("stalled");
     }
     if (p->rate_down > 0) {
-        return p->load >= PEERLOAD_BUSY ? _("busy") : _("sending");
+        return p->load >= WORDING_BUSY ? _("busy") : _("sending");
     }
     if (p->rate_up > 0) {
         return _("getting");

@@ -14,7 +14,7 @@
 enum {
     WORDING_MAX = 64,       /* bytes that hold any result, with the NUL */
     WORDING_SENTENCE = 512, /* and any sentence */
-    WORDING_BUSY = 85,      /* percent of load that is called busy */
+    WORDING_BUSY = 50,      /* percent of load: requests wait for a second */
 };
 
 /* A word of rows.h, like "sharing" or "owner", for people; `word` itself when
