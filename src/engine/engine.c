@@ -514,7 +514,6 @@ static void close_core(struct engine *e)
     places_close(e->places);
     sharecmd_drop_all(c);
     map_free(c->shares, NULL);
-    map_free(c->ended_reverts, free);
     limits_free(c->limits);
     map_free(c->groups, NULL);
     timer_free(c->tick);
@@ -532,7 +531,9 @@ static void close_core(struct engine *e)
     free(e->user_id);
     free(e->status_program);
     saves_close(c);
+    c->pool = NULL; /* for the `clear` of tasks that are left */
     tasks_close(c);
+    map_free(c->ended_reverts, free);
     drop_outbox(c);
     siblings_free(c->siblings);
     index_free(c->index);

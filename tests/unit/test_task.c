@@ -101,6 +101,31 @@ static void tasks_leave_spares_those_of_a_screen(void **state)
     corelab_assert_reply(&lab, 2, P2P_ENOTLOGIN);
 }
 
+static unsigned clears;
+
+static void count_clear(void *task)
+{
+    (void)task;
+    clears++;
+}
+
+static void tasks_close_clears_a_task_that_a_worker_had(void **state)
+{
+    static const struct task_type type = {.size = sizeof(struct task),
+                                          .clear = count_clear};
+
+    (void)state;
+    task_read(task_new(&lab.core, &(struct command){.request = 1}, &type),
+              DISK_NORMAL, change_nothing, succeed);
+    disk_port_free(lab.core.port);
+    disk_free(lab.core.disk);
+    lab.core.port = NULL;
+    lab.core.disk = NULL;
+    tasks_close(&lab.core);
+    assert_int_equal(clears, 1);
+    tasks_open(&lab.core);
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
@@ -108,6 +133,7 @@ int main(void)
         TEST(task_read_is_answered_before_its_worker),
         TEST(task_write_delays_its_answer_and_a_leave),
         TEST(tasks_leave_spares_those_of_a_screen),
+        TEST(tasks_close_clears_a_task_that_a_worker_had),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

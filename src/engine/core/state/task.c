@@ -414,10 +414,12 @@ static void on_worked(void *task)
 {
     struct task *t = task;
     const bool has_changed = t->is_writing && t->is_committed;
+    task_fn *done = t->on_worked;
 
+    t->on_worked = NULL;
     t->is_writing = false;
     if (has_changed || task_resume(t, 0, NULL)) {
-        t->on_worked(t);
+        done(t);
     }
 }
 
@@ -537,14 +539,22 @@ void tasks_open(struct core *c)
     c->post_reply = post_reply;
 }
 
-/* A task is left if the stop gave up on a slow disk. Its `clear` cannot run,
- * because the parts of the engine that it would call are gone. */
+/* A task is left if the stop gave up on a slow disk. If it waited for a worker,
+ * its `clear` runs, though most of the engine is gone: a fetch can no longer be
+ * ended, and the next start deletes its files. Any other task's `clear` would
+ * take a callback back from a module that is freed. */
 void tasks_close(struct core *c)
 {
     for (struct task *t = LIST_FIRST(&c->tasks->list), *next; t != NULL;
          t = next) {
         next = LIST_NEXT(t, link);
-        release(t);
+        if (t->on_worked != NULL) {
+            t->glimpse = NULL;
+            task_free(t);
+        } else {
+            LIST_REMOVE(t, link);
+            release(t);
+        }
     }
     map_free(c->tasks->entries, drop_entry);
     free(c->tasks);

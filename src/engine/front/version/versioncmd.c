@@ -67,7 +67,7 @@ static void query_clear(void *query)
     if (j->task.lost == TASK_VERSION && !j->task.is_committed) {
         set_ended(j, true);
     }
-    if (j->locked != NULL) {
+    if (j->locked != NULL && j->task.core->pool != NULL) {
         transfer_update_unlock(j->locked);
     }
     versionfetch_free(q->fetch);
