@@ -176,6 +176,17 @@ static void publish(struct version_query *q)
     free(text);
 }
 
+/* A stop came after the files were put back, in the search for other files. */
+static void end_unpublished(struct versionjob *j)
+{
+    char *restored = mem_printf(_("Restored as %s"), j->command->path);
+    char *text = mem_printf("%s; %s", restored, j->task.verdict.text);
+
+    task_end(&j->task, j->task.verdict.code, text);
+    free(text);
+    free(restored);
+}
+
 static void answer(void *query)
 {
     struct version_query *q = query;
@@ -188,7 +199,10 @@ static void answer(void *query)
         core_warn(q->job.task.core, request, "not_kept", j->command->group,
                   _("Left out: %s"), j->missing);
     }
-    if (j->err.code != 0) {
+    if (j->err.code != 0 && j->task.verdict.code != 0 && j->task.is_committed &&
+        publishes(j->command)) {
+        end_unpublished(j);
+    } else if (j->err.code != 0) {
         task_end(&j->task, j->err.code, j->err.text);
     } else if (versionlocal_is_asked(j->command)) {
         task_end(&j->task, 0, j->text);

@@ -146,13 +146,17 @@ static void finish(struct versionjob *j, struct checkout *k)
     if (j->err.code == 0 && bitfield_count(k->missing) > 0) {
         tell_missing(j, k->missing);
     }
-    if (j->err.code == 0 && (j->command->options & COMMAND_OPTION_EXACT) != 0) {
+    if (j->err.code != 0) {
+        return;
+    }
+    if ((j->command->options & COMMAND_OPTION_EXACT) != 0) {
         mem_set_string(&j->text, NULL); /* those files do not stay */
     }
-    if (j->err.code == 0 && j->manifest->is_directory) {
+    if (j->manifest->is_directory) {
         j->err.code = versionexact_run(j, k->record);
     }
-    if (j->err.code == 0) {
+    /* The files are back, also if a stop has cut that last step short. */
+    if (j->err.code == 0 || j->err.code == P2P_ECANCELED) {
         task_commit(&j->task, NULL);
         free(j->command->path);
         j->command->path = mem_join(k->record->directory, k->record->file_name);
