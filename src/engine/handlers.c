@@ -187,7 +187,7 @@ static const struct command_row {
     [COMMAND_WHY] = {limitcmd_why, NEEDS_ENGINE},
     [COMMAND_EXPORT_MEMBER] = {exportcmd_member, NEEDS_LOGIN},
     [COMMAND_EXPORT] = {torrentcmd_export, NEEDS_LOGIN},
-    [COMMAND_IMPORT] = {torrentcmd_import, NEEDS_LOGIN},
+    [COMMAND_IMPORT] = {torrentcmd_import, NEEDS_LOGIN | TASK_ITEM},
     [COMMAND_TRACKERS] = {trackercmd_list, TASK_FRONT},
     [COMMAND_TRACKER_ADD] = {trackercmd_add, NEEDS_ENGINE},
     [COMMAND_TRACKER_FORGET] = {trackercmd_forget, NEEDS_ENGINE},

@@ -336,6 +336,9 @@ static void read_done(void *arg)
 {
     struct torrentcmd *t = arg;
 
+    if (t->is_signed && t->data == NULL) { /* it is going to be downloaded */
+        t->task.item = t->listing;
+    }
     if (t->err.code != 0) {
         task_end(&t->task, t->err.code, t->err.text);
     } else if (t->task.command->group == NULL && t->is_signed) {
