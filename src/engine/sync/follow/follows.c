@@ -687,6 +687,8 @@ static void on_first_list(void *arg, int code, const char *text,
                (f = catalog_choose(k, command->name, &e)) == NULL) {
         core_reply(c, command->request, e.code, e.text);
     } else if (f != NULL && (command->options & COMMAND_OPTION_CONTINUE) != 0) {
+        /* Once the old rule is deleted, the new one must be made. */
+        task_commit(&p->task, _("the command may still be carried out"));
         follow_continue(follows_of(c), command->request,
                         (struct listing[]){catalog_listing(f)}, on_continued,
                         p);
