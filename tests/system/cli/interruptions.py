@@ -135,6 +135,12 @@ FETCHES = {'reverted': 'revert family reverted {reverted}',
 DOWNLOADS = {'got': 'download_file family got {dir}/got/',
              'followed': 'follow family followed --once --into {dir}/followed'}
 
+# Where a command writes if nothing stops it. The other rows must leave FOLDERS alone.
+PLACES = {'REVERT': 'own', 'earlier': 'then', **{key: key for key in (
+    'EXPORT', 'EXPORT_MEMBER', 'FOLLOW', 'DOWNLOAD_FILE', 'IMPORT',
+    'reverted', 'taken', 'repaired', *DOWNLOADS)}}
+FOLDERS = 'own', 'new', 'served'
+
 
 def rows_of(batch):
     return dict(line.split(' ', 1) for line in batch.splitlines())
@@ -183,8 +189,8 @@ def collect(world, how, processes):
     for key, process in processes.items():
         errors[key] = error = answer(process).get('error')
         print('%s, %s: %s' % (how, key, error))
-        if error and not GOES_ON.search(error['message']):
-            top = world.lab.path({'earlier': 'then', 'REVERT': 'own'}.get(key, key))
+        if key in PLACES and error and not GOES_ON.search(error['message']):
+            top = world.lab.path(PLACES[key])
             stopped[top] = files(top)
     return errors, stopped
 
@@ -192,7 +198,7 @@ def collect(world, how, processes):
 def finish(world, how, stopped):
     world.stop()
     changed = [top for top, before in stopped.items() if files(top) != before]
-    check(not changed, '%s: %d stopped commands change no file %s' % (how, len(stopped), changed))
+    check(not changed, '%s: no file changes in %d directories %s' % (how, len(stopped), changed))
 
 
 def share_of_bob(world, name, size=3000):
@@ -267,8 +273,6 @@ def prepare_calls(world):
 def silent_tracker(how, batch):
     lines = {kind: line for kind, line in rows_of(batch).items()
              if how != 'logout' or kind not in DELAY_LOGOUT}
-    if how == 'withdrawal':  # a known gap: a signed .torrent needs no list, and import waits on
-        lines.pop('IMPORT', None)
     with new_world() as world:
         words, before = prepare_calls(world), len(world.trace())
         for kind in lines:
@@ -283,11 +287,30 @@ def silent_tracker(how, batch):
         interrupt(world, how, processes, ['own', 'far', 'copy'])
         if how not in OF_SHELL + ['quit']:  # what it does not concern needs the tracker
             world.proxy.is_open.set()
-        stopped = collect(world, how, processes)[1]
+        errors, stopped = collect(world, how, processes)
+        if how == 'withdrawal' and 'IMPORT' in lines:
+            check(errors['IMPORT']['code'] == 'not_found', 'import fails as get does')
+        for top in map(world.lab.path, FOLDERS):
+            check(stopped.setdefault(top, files(top)), top + ' has files to compare')
         world.proxy.is_open.set()
         if how in OF_SHELL and 'HOST_START' not in lines:  # which may change the tracker
             let_work_end(world)
         finish(world, how, stopped)
+
+
+def uninterrupted():
+    """Without this control, a row that writes elsewhere would pass every comparison."""
+    lines = rows_of(BATCHES[0])
+    with new_world() as world:
+        words = prepare_calls(world)
+        for kind in filter(lines.get, PLACES):
+            os.mkdir(world.lab.path(kind))
+            top = world.lab.path(PLACES[kind])
+            before = files(top)
+            reply = answer(start_all(world, {kind: lines[kind]}, None, **words)[kind])
+            check(reply['ok'] and files(top) != before,
+                  '%s changes its directory %s' % (kind, reply.get('error', '')))
+        world.stop()
 
 
 def main():
@@ -296,6 +319,8 @@ def main():
         slow_holder('hangup')
         slow_holder('withdrawal')
         silent_tracker('logout', BATCHES[0])
+    if sys.argv[1:] == ['full']:
+        uninterrupted()
     for how in INTERRUPTIONS if sys.argv[1:] == ['full'] else sys.argv[1:]:
         slow_holder(how)
         for batch in BATCHES:
