@@ -44,7 +44,7 @@ PIECES pieces family copy
 PEERS peers family copy
 LOCATE locate family far 0
 COPIES copies family
-WAIT wait family own --copies 1
+WAIT wait family copy --copies 1
 PAUSE pause family spare
 RESUME resume family spare
 VERIFY verify family copy
