@@ -360,6 +360,8 @@ TESTED_ELSEWHERE = {
     'follow GROUP FILE --once fails if the item is withdrawn before it has arrived. 0.4.0 ended '
     'with 0.':
         'system/cli/interruptions.py',
+    'import fails with not_found if its item is withdrawn meanwhile. In 0.4.0 it never ended.':
+        'system/cli/interruptions.py',
     'Ctrl-C from the keyboard also ends the script around p2ptui, and nohup protects p2ptui. '
     'The shell still shows status 130.':
         'system/cli/signals.py',
