@@ -125,16 +125,33 @@ static int end_wait(struct sleeper *s, int result)
                                                                     : result;
 }
 
+static int real_epoll_pwait(int fd, struct epoll_event *events, int count,
+                            int ms, const sigset_t *mask)
+{
+    return (int)syscall(SYS_epoll_pwait, fd, events, count, ms, mask,
+                        _NSIG / 8);
+}
+
 int epoll_wait(int fd, struct epoll_event *events, int count, int ms)
 {
     struct sleeper *s;
     sigset_t mask;
 
     if (ms <= 0) {
-        return epoll_pwait(fd, events, count, ms, NULL);
+        return real_epoll_pwait(fd, events, count, ms, NULL);
     }
     s = begin_wait(ms, &mask);
-    return end_wait(s, epoll_pwait(fd, events, count, -1, &mask));
+    return end_wait(s, real_epoll_pwait(fd, events, count, -1, &mask));
+}
+
+/* Newer releases of libuv call this one, without a mask. */
+int epoll_pwait(int fd, struct epoll_event *events, int count, int ms,
+                const sigset_t *mask)
+{
+    if (mask != NULL) {
+        abort();
+    }
+    return epoll_wait(fd, events, count, ms);
 }
 
 int poll(struct pollfd *fds, nfds_t count, int ms)
