@@ -230,6 +230,22 @@ def is_here(s: Situation, fact: str, old: Any, new: Any) -> bool:
             and s.outcomes[-1]['answer']['output'][int(match[1])]['command'] == 'contents')
 
 
+# get ITEM PLACE with an option
+
+def has_option_without_group(s: Situation) -> bool:
+    words = s.step.line.split()
+    return (words[:2] == ['p2ptui', 'get'] and 'club' not in words and ends_with(s, NOT_FOUND, 0)
+            and any(word.startswith('--') for word in words[4:]))
+
+
+def arrives_at_place(s: Situation, fact: str, old: Any, new: Any) -> bool:
+    item, place = s.step.line.split()[2:4]
+    if fact.startswith('files.'):
+        return concerns_files(fact, old, new, s.step.computer,
+                              r'(^|\.)%s(/|$)' % re.escape(place.rstrip('/')))
+    return fact.startswith(('answer.', 'rows.' + s.step.computer)) or counts_holders(s, fact, item)
+
+
 ALBUM = ['alice: write album/a.jpg album/b.jpg', 'alice: upload_file album club',
          'bob: download_file club album']
 ONCE = 'bob: follow club scans --once'
@@ -297,6 +313,11 @@ CORRECTIONS = [
         lists_newer_version, is_here,
         [*ALBUM, 'alice: write album/c.jpg', ALBUM[1], 'bob: contents club album'],
         diverges=False),
+    Correction(
+        'get ITEM PLACE works with options such as --only and --version. 0.4.0 then took ITEM for '
+        'a group, and failed.',
+        has_option_without_group, arrives_at_place,
+        [*ALBUM, 'bob: p2ptui get album past --version {album@2}']),
 ]
 
 # Corrected results that no random script reaches, so they excuse nothing. Each names its test.
