@@ -35,6 +35,8 @@ def server_for_anybody() -> ssl.SSLContext:
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     context.verify_mode = ssl.CERT_REQUIRED
     context.verify_flags = ssl.VERIFY_X509_PARTIAL_CHAIN
+    if ssl.OPENSSL_VERSION_INFO >= (3, 2):
+        context.options |= 1 << 33  # SSL_OP_NO_RX_CERTIFICATE_COMPRESSION: trust() reads it
 
     def trust(_socket, direction, _version, content, kind, data):
         if (direction, content, kind) == ('read', 22, CERTIFICATE):
