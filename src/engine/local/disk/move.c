@@ -8,6 +8,7 @@
 #include <limits.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/vfs.h>
 #include <unistd.h>
 
 #include "engine/local/disk/attributes.h"
@@ -17,7 +18,7 @@
 #include "engine/local/disk/writer.h"
 #include "util/fd.h"
 
-enum { COPY_STEP = 64 << 10 };
+enum { COPY_STEP = 64 << 10, FUSE_TYPE = 0x65735546 };
 
 /* Its directory, which the caller closes, and its name there. */
 static struct move_path open_parent(struct move_path p, bool makes)
@@ -231,13 +232,24 @@ void move_finish(struct move_path from, struct move_path to)
     fd_close(new.dir);
 }
 
+/* A FUSE driver may ignore RENAME_EXCHANGE, overwrite the second file and
+ * report success, as exfat-fuse 1.4 does. */
+static bool can_exchange(int dir)
+{
+    struct statfs status;
+
+    errno = ENOTSUP;
+    return fstatfs(dir, &status) == 0 && status.f_type != FUSE_TYPE;
+}
+
 int move_exchange(struct move_path a, struct move_path b)
 {
     const struct move_path one = open_parent(a, false);
     const struct move_path other = one.dir < 0 ? one : open_parent(b, false);
-    const int rv = other.dir < 0 ? -1
-                                 : renameat2(one.dir, one.path, other.dir,
-                                             other.path, RENAME_EXCHANGE);
+    const int rv = other.dir < 0 || !can_exchange(other.dir)
+                       ? -1
+                       : renameat2(one.dir, one.path, other.dir, other.path,
+                                   RENAME_EXCHANGE);
 
     fd_close(other.dir);
     fd_close(one.dir);
