@@ -383,6 +383,9 @@ TESTED_ELSEWHERE = {
         'system/cli/interruptions.py',
     'import fails with not_found if its item is withdrawn meanwhile. In 0.4.0 it never ended.':
         'system/cli/interruptions.py',
+    'An update or repair on exfat-fuse 1.4 puts the replaced file into the trash. 0.4.0 overwrote '
+    'it, and failed.':
+        'system/downloads/backups.py',
     'Ctrl-C from the keyboard also ends the script around p2ptui, and nohup protects p2ptui. '
     'The shell still shows status 130.':
         'system/cli/signals.py',
