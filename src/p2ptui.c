@@ -41,6 +41,7 @@
 #include "tui/plain/plainhelp.h"
 #include "tui/plain/plainout.h"
 #include "tui/plain/plainstatus.h"
+#include "tui/plain/prose.h"
 #include "tui/plain/setuplog.h"
 #include "tui/plain/shelltab.h"
 #include "tui/terminal/stopsignal.h"
@@ -739,11 +740,12 @@ static int read_subcommand(const struct options *o, struct subcommand *s,
                            struct err *e)
 {
     if (s->host != NULL && !o->quiet) {
-        fprintf(stderr,
-                _("warning: '%s' and the number after it name a tracker and "
-                  "its port; for the command, name the group too, or use "
-                  "-c\n"),
-                s->host);
+        prose_print(
+            2,
+            _("warning: '%s' and the number after it name a tracker and "
+              "its port; for the command, name the group too, or use "
+              "-c\n"),
+            s->host);
     }
     if (s->count == 0 || o->mode >= OPTIONS_HELP) {
         return 0;
@@ -769,6 +771,7 @@ int main(int argc, char **argv)
     subcommand_take(&sub, argc, argv);
     rv = options_read(sub.argc, sub.argv, sub.count > 0, &options, &e);
     use_language(&options);
+    prose_setup(&options);
     rv = rv < 0 ? rv : add_lines(&options, &e);
     rv = rv < 0 ? rv : read_subcommand(&options, &sub, &e);
     if (rv < 0) {
