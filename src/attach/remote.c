@@ -17,6 +17,7 @@
 #include "msgq/tape.h"
 #include "util/clock.h"
 #include "util/err.h"
+#include "util/fd.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/package.h"
@@ -33,7 +34,8 @@ struct remote {
     const struct attach_setup *setup;
     struct front *front;
     struct channel channel;
-    bool is_ours; /* of this version */
+    int successor_lock; /* or below 0 */
+    bool is_ours;       /* of this version */
     bool stays;
     bool is_attached;   /* or refused: commands are taken */
     struct err refusal; /* is the answer to all of them but "quit" */
@@ -141,6 +143,16 @@ static void refuse_version(struct remote *r, uint64_t theirs)
             package_format_version(theirs, version), (long)r->channel.pid);
 }
 
+/* One background process is enough to take over from a script. */
+static bool has_successor(struct remote *r)
+{
+    char *path = mem_join(r->setup->state_dir, "successor");
+
+    r->successor_lock = fd_lock_file(path);
+    free(path);
+    return r->successor_lock == P2P_EBUSY;
+}
+
 static int judge(struct remote *r, const char *banner, struct err *e)
 {
     r->is_ours = banner_is_ours(banner);
@@ -150,7 +162,8 @@ static int judge(struct remote *r, const char *banner, struct err *e)
         *e = r->refusal;
         return r->setup->role == ATTACH_SCRIPT ? 0 : e->code;
     }
-    if (r->setup->role >= ATTACH_HEADLESS && banner_stays(banner)) {
+    if ((r->setup->role >= ATTACH_HEADLESS && banner_stays(banner)) ||
+        (r->setup->role == ATTACH_BACKGROUND && has_successor(r))) {
         return err_set(
             e, P2P_EEXIST,
             _("p2ptui is already running with the profile in %s, as process "
@@ -164,7 +177,7 @@ static int judge(struct remote *r, const char *banner, struct err *e)
 int remote_new(const struct attach_setup *setup, struct front *front,
                struct remote **out, struct err *e)
 {
-    struct remote r = {.setup = setup, .front = front};
+    struct remote r = {.setup = setup, .front = front, .successor_lock = -1};
     char *banner = NULL;
     int rv;
 
@@ -305,6 +318,7 @@ enum remote_end remote_run(struct remote *r, struct err *e)
     }
     *e = r->refusal;
     channel_close(&r->channel);
+    fd_close(r->successor_lock);
     free(r);
     return end;
 }

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """Scripts and the one engine of their profile: they come, go, and outlive it."""
+import contextlib
 import glob
 import json
 import os
@@ -238,6 +239,31 @@ def outliving(lab, alice, bob):
     check(end(heir)[0] == 0, '--headless outlives the script that came first')
 
 
+def background_engines(profile):
+    pids = []
+    for path in glob.glob('/proc/[0-9]*/cmdline'):
+        with contextlib.suppress(OSError), open(path) as f:
+            words = f.read().split('\0')
+            if '--background' in words and any(word.endswith(profile.state) for word in words):
+                pids.append(int(path.split('/')[2]))
+    return pids
+
+
+def one_successor(lab, bob):
+    host = bob.ready('--plain')
+    scripts = [bob.start(*words) for words in (
+        ['follow', 'g0'], ['follow', 'g1'], ['--background'],
+        ['share', make_file(lab.path('f'), 10), 'g2'])]
+    check(all(end(script)[0] == 0 for script in scripts) and bob.run('follow', 'g3')[0] == 0,
+          'commands that want a background engine work beside --plain')
+    pids = background_engines(bob)
+    check(len(pids) == 1, 'and leave one process waiting: %s' % pids)
+    end(host)
+    wait_for(lambda: bob.engine() == pids[0], 'that one to take over')
+    bob.run('quit')
+    wait_for(lambda: not is_running(pids[0]), 'it to end')
+
+
 def leaving_early(lab, bob):
     host = bob.ready('--plain', '--download-dir', lab.path('there'))
     with connect(bob.state) as line:
@@ -319,6 +345,7 @@ def story(lab):
     all_at_once(bob)
     outliving(lab, alice, bob)
     leaving_early(lab, bob)
+    one_successor(lab, bob)
     long_log(alice, bob)
     other_version(lab)
     pid = alice.engine()
