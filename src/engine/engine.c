@@ -11,7 +11,6 @@
 #include "crypto/random.h"
 #include "engine/core/diary/diary.h"
 #include "engine/core/session/session.h"
-#include "engine/core/state/login.h"
 #include "engine/core/state/saves.h"
 #include "engine/core/state/task.h"
 #include "engine/core/state/trackernews.h"
@@ -298,7 +297,6 @@ static void start_stop(struct engine *e, uint64_t request)
     if (e->core.session != NULL) {
         session_stop(e->core.session); /* who waits for an answer is told */
     }
-    login_cancel_all(&e->core);
     trackercmd_stop(e->core.trackers);
     sharecmd_stop(&e->core);
     transfer_shut_down_all(&e->core);

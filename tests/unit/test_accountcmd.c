@@ -9,10 +9,12 @@
 #include <cmocka.h>
 
 #include "engine/core/state/login.h"
+#include "engine/core/state/task.h"
 #include "engine/core/state/saves.h"
 #include "engine/front/command/accountcmd.h"
 #include "engine/front/computer/logout.h"
 #include "engine/local/disk/disk.h"
+#include "engine/sync/share/upkeep.h"
 #include "lib/corelab.h"
 #include "lib/signin.h"
 #include "net/loop.h"
@@ -48,10 +50,16 @@ static int set_up(void **state)
     return 0;
 }
 
+static void stop_engine(void)
+{
+    lab.core.is_stopping = true;
+    (void)tasks_end(&lab.core, (struct task_scope){.need = TASK_ENGINE});
+}
+
 static int tear_down(void **state)
 {
     (void)state;
-    login_cancel_all(&lab.core);
+    stop_engine();
     logout_free(lab.core.logout);
     disk_port_free(lab.core.port);
     disk_free(lab.core.disk);
@@ -167,17 +175,36 @@ static void accountcmd_passwd_is_on_disk_first(void **state)
     assert_string_not_equal(profile_note(lab.core.profile), words);
 }
 
+/* The tracker's greeting ends as session_stop() ends it. */
+static void accountcmd_passwd_on_disk_succeeds_at_a_stop(void **state)
+{
+    (void)state;
+    json_decref(create(words, 0));
+    accountcmd_passwd(&lab.core,
+                      &(struct command){.request = 2,
+                                        .secret = words,
+                                        .secret2 = own,
+                                        .options = COMMAND_OPTION_KEEP_COPY});
+    loop_run(lab.core.loop, NULL);
+    lab.core.upkeep = upkeep_new(&lab.core);
+    lab.core.is_stopping = true;
+    corelab_answer(&lab, "server.ping", P2P_ECANCELED, NULL);
+    corelab_assert_reply(&lab, 2, 0);
+    upkeep_free(lab.core.upkeep);
+}
+
 /* One is with a worker, one waits. */
-static void login_cancel_all_answers_once(void **state)
+static void accountcmd_login_at_a_stop_answers_once(void **state)
 {
     (void)state;
     for (uint64_t n = 1; n <= 2; n++) {
+        tasks_admit(&lab.core, n, TASK_ENGINE);
         accountcmd_login(
             &lab.core,
             &(struct command){.request = n, .user = bob, .secret = own});
     }
     corelab_answer(&lab, "server.ping", 0, NULL);
-    login_cancel_all(&lab.core);
+    stop_engine();
     loop_run(lab.core.loop, NULL);
     corelab_assert_reply(&lab, 1, P2P_ECANCELED);
     corelab_assert_reply(&lab, 2, P2P_ECANCELED);
@@ -191,7 +218,8 @@ int main(void)
         T(accountcmd_note_until_the_fourth_word),
         T(accountcmd_login_false_card),
         T(accountcmd_passwd_is_on_disk_first),
-        T(login_cancel_all_answers_once),
+        T(accountcmd_passwd_on_disk_succeeds_at_a_stop),
+        T(accountcmd_login_at_a_stop_answers_once),
     };
 #undef T
 

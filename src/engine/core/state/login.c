@@ -84,19 +84,23 @@ static void tell(struct login *l, int code, const char *text)
 }
 
 /* Take the next step; after the last one, or a failure, the first one of who
- * waits. */
+ * waits. While the engine stops, only a login that has changed the profile goes
+ * on, since its answer may hold the only copy of new words. */
 static void proceed(struct login *l, int code, const char *text)
 {
     struct core *c = l->core;
 
-    if (code != 0 || *l->step == NULL) {
+    for (; l != NULL; l = c->logins, code = 0, text = NULL) {
+        if (code == 0 && c->is_stopping && !l->is_committed) {
+            code = P2P_ECANCELED;
+        }
+        if (code == 0 && *l->step != NULL) {
+            (*l->step++)(l);
+            return;
+        }
         tell(l, code, code != 0 && text == NULL ? _(err_text(code)) : text);
         c->logins = l->later;
         login_free(l);
-        l = c->logins;
-    }
-    if (l != NULL && !c->is_stopping) {
-        (*l->step++)(l);
     }
 }
 
@@ -858,10 +862,6 @@ static void enqueue(struct core *c, struct login *l, const login_step *steps)
 
     l->core = c;
     l->step = steps;
-    if (c->is_stopping) {
-        drop(l);
-        return;
-    }
     task_own(c, l->request, cancel, l);
     while (*end != NULL) {
         end = &(*end)->later;
@@ -987,14 +987,4 @@ void login_unlock(struct core *c, const char *password, login_unlock_cb cb,
     l->unlock_cb = cb;
     l->arg = arg;
     enqueue(c, l, steps);
-}
-
-void login_cancel_all(struct core *c)
-{
-    while (c->logins != NULL) {
-        struct login *l = c->logins;
-
-        c->logins = l->later;
-        drop(l);
-    }
 }

@@ -68,7 +68,4 @@ void login_unlock(struct core *c, const char *password, login_unlock_cb cb,
 void login_add_note(const struct core *c, const char *words, bool is_spare,
                     struct rows *fields);
 
-/* The engine stops; after session_stop(). */
-void login_cancel_all(struct core *c);
-
 #endif /* P2P_ENGINE_LOGIN_H */
