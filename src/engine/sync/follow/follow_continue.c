@@ -23,7 +23,6 @@
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_update.h"
 #include "engine/sync/transfer/transfer_view.h"
-#include "net/loop.h"
 #include "util/buf.h"
 #include "util/err.h"
 #include "util/intl.h"
@@ -36,24 +35,14 @@ struct handover {
     struct follows *all;
     struct core *core;
     struct profiledb *db;
-    uint64_t request;
     struct listing successor, orphan;
     char publisher[CARD_NAME_SIZE];
-    uint8_t copy[INDEX_HASH]; /* the orphan's */
-    struct timer *timer;
+    uint8_t copy[INDEX_HASH];   /* the orphan's */
     struct item_record *record; /* that copy, as the successor has it */
     struct err err;
     follow_continue_cb cb;
-    void *arg;
+    bool holds_successor; /* no rule may fetch it during the handover */
 };
-
-static void end(struct handover *h)
-{
-    h->cb(h->arg, &h->err, &h->orphan);
-    timer_free(h->timer);
-    item_record_free(h->record);
-    free(h);
-}
 
 static void decline(const struct handover *h, const struct listing *l, bool is)
 {
@@ -61,9 +50,9 @@ static void decline(const struct handover *h, const struct listing *l, bool is)
 }
 
 /* A first download has no base, and so leaves nothing to go on with. */
-static void convert(void *handover)
+static void convert(void *task)
 {
-    struct handover *h = handover;
+    struct handover *h = ((struct pending_follow *)task)->handover;
     struct item_record *old, *r;
     struct buf steps;
 
@@ -96,20 +85,29 @@ static void convert(void *handover)
     item_record_free(old);
 }
 
-static void on_converted(void *handover)
+static void release_successor(struct handover *h)
 {
-    struct handover *h = handover;
-    struct core *c = h->core;
+    if (h->holds_successor) {
+        decline(h, &h->successor, false);
+        h->holds_successor = false;
+    }
+}
+
+static void on_converted(void *task)
+{
+    struct pending_follow *p = task;
+    struct handover *h = p->handover;
     struct index_row row;
 
-    if (h->record != NULL && !h->core->is_stopping) {
+    if (h->record != NULL) {
         itemrow_of(h->record, &row);
         row.is_retired = true;
         transfer_update_retire(h->core, index_put(h->core->index, &row), true);
     }
-    decline(h, &h->successor, false);
-    end(h);
-    core_ask_ended(c);
+    release_successor(h);
+    if (task_resume(&p->task, h->err.code, h->err.text)) {
+        h->cb(p, &h->orphan);
+    }
 }
 
 /* False when the item has no download left. A rule drops its order with it. */
@@ -133,22 +131,14 @@ static bool forget_download(struct handover *h, const struct listing *l)
 }
 
 /* Forgetting an unfinished update gives its base a row, which goes next. */
-static void on_timer(void *handover)
+static void forget_downloads(void *task)
 {
-    struct handover *h = handover;
+    struct handover *h = ((struct pending_follow *)task)->handover;
 
-    if (h->core->is_stopping) {
-        (void)err_set(&h->err, P2P_ECANCELED, _("p2ptui is stopping"));
-        on_converted(h);
-    } else if (forget_download(h, &h->successor) ||
-               forget_download(h, &h->orphan)) {
-        timer_start(h->timer, BUSY_MS);
+    if (forget_download(h, &h->successor) || forget_download(h, &h->orphan)) {
+        task_sleep(task, BUSY_MS, forget_downloads);
     } else {
-        disk_submit(h->core->port, &(struct disk_job){.work = convert,
-                                                      .done = on_converted,
-                                                      .drop = free,
-                                                      .arg = h,
-                                                      .class = DISK_NORMAL});
+        task_read(task, DISK_NORMAL, convert, on_converted);
     }
 }
 
@@ -173,13 +163,15 @@ static bool choose_orphan(struct handover *h, const char *group,
     return has_any;
 }
 
-static void hand_over(struct handover *h, const struct index_row *row)
+static void hand_over(struct pending_follow *p, const struct index_row *row)
 {
+    struct handover *h = p->handover;
     const struct index_row *second =
         index_main(h->core->index, &h->successor, INDEX_DOWNLOAD);
 
     if (second != NULL && second->state != INDEX_INCOMPLETE) {
-        core_warn(h->core, h->request, "second_folder", second->group,
+        core_warn(h->core, p->task.command->request, "second_folder",
+                  second->group,
                   _("%s/%s is no longer updated; you may delete it"),
                   second->directory, second->file_name);
     }
@@ -187,21 +179,22 @@ static void hand_over(struct handover *h, const struct index_row *row)
     follow_rule_note_group(h->core, h->orphan.group);
     decline(h, &h->orphan, true);
     decline(h, &h->successor, true);
-    h->core->asks++; /* the engine waits for the end */
-    on_timer(h);
+    h->holds_successor = true;
+    forget_downloads(p);
 }
 
-static void on_manifest(void *handover, int code, const char *text,
+static void on_manifest(void *task, int code, const char *text,
                         struct manifest *m)
 {
-    struct handover *h = handover;
+    struct pending_follow *p = task;
+    struct handover *h = p->handover;
     struct core *c = h->core;
     const struct group *g = group_find_id(c, h->successor.group);
-    const struct index_row *row = NULL;
+    const struct index_row *row;
 
     if (code != 0) {
         (void)err_set(&h->err, code, "%s", text);
-    } else if (g == NULL || c->is_stopping || task_is_canceled(c, h->request)) {
+    } else if (g == NULL) {
         (void)err_set(&h->err, P2P_ECANCELED, _("canceled"));
     } else if (!listing_is_by_author(&h->successor, group_roster(g)) ||
                h->successor.serial == 0 ||
@@ -209,34 +202,44 @@ static void on_manifest(void *handover, int code, const char *text,
         (void)err_set(&h->err, P2P_EINVAL,
                       _("this %s continues no item whose author has left"),
                       h->successor.name);
-    } else if (index_main(c->index, &h->successor, INDEX_ORIGINAL) == NULL) {
-        row = index_main(c->index, &h->orphan, INDEX_DOWNLOAD);
     }
     manifest_free(m);
-    if (row == NULL) {
-        end(h);
+    if (!task_resume(&p->task, h->err.code, h->err.text)) {
+        return;
+    }
+    /* Once the old rule is deleted, the new one must be made. */
+    task_commit(&p->task, _("the command may still be carried out"));
+    row = index_main(c->index, &h->orphan, INDEX_DOWNLOAD);
+    if (row == NULL ||
+        index_main(c->index, &h->successor, INDEX_ORIGINAL) != NULL) {
+        h->cb(p, &h->orphan);
         return;
     }
     memcpy(h->publisher,
            roster_find(group_roster(g), h->successor.by)->card.name,
            sizeof h->publisher);
-    hand_over(h, row);
+    hand_over(p, row);
 }
 
-void follow_continue(struct follows *all, uint64_t request,
-                     const struct listing *successor, follow_continue_cb cb,
-                     void *arg)
+void follow_continue(struct pending_follow *p, struct follows *all,
+                     const struct listing *successor, follow_continue_cb cb)
 {
     struct core *c = all->core;
-    struct handover *h = mem_alloc(sizeof *h);
 
-    *h = (struct handover){.all = all,
-                           .core = c,
-                           .db = profile_db(c->profile),
-                           .request = request,
-                           .successor = *successor,
-                           .timer = timer_new(c->loop, on_timer, h),
-                           .cb = cb,
-                           .arg = arg};
-    inquiry_start(c, successor, on_manifest, h);
+    p->handover = mem_alloc(sizeof *p->handover);
+    *p->handover = (struct handover){.all = all,
+                                     .core = c,
+                                     .db = profile_db(c->profile),
+                                     .successor = *successor,
+                                     .cb = cb};
+    inquiry_start(c, successor, on_manifest, p);
+}
+
+void follow_continue_clear(struct pending_follow *p)
+{
+    if (p->handover != NULL) {
+        release_successor(p->handover);
+        item_record_free(p->handover->record);
+        free(p->handover);
+    }
 }

@@ -9,18 +9,28 @@
 #ifndef P2P_ENGINE_FOLLOW_CONTINUE_H
 #define P2P_ENGINE_FOLLOW_CONTINUE_H
 
-#include <stdint.h>
+#include "engine/core/state/task.h"
 
-struct err;
 struct follows;
-struct listing;
+struct handover;
 
-/* Once, later. With code 0 in `e`, `orphan` has group, `by` and name. */
-typedef void (*follow_continue_cb)(void *arg, const struct err *e,
+/* A `follow` command until its rule is made. */
+struct pending_follow {
+    struct task task;
+    char *usual;               /* the download directory of who asked */
+    struct handover *handover; /* or NULL */
+};
+
+/* `orphan` has group, `by` and name. */
+typedef void (*follow_continue_cb)(struct pending_follow *p,
                                    const struct listing *orphan);
 
-void follow_continue(struct follows *all, uint64_t request,
-                     const struct listing *successor, follow_continue_cb cb,
-                     void *arg);
+/* The last call of a step of the task. A failure ends the task; else it is
+ * committed when `cb` comes. */
+void follow_continue(struct pending_follow *p, struct follows *all,
+                     const struct listing *successor, follow_continue_cb cb);
+
+/* For the task's `clear`. */
+void follow_continue_clear(struct pending_follow *p);
 
 #endif /* P2P_ENGINE_FOLLOW_CONTINUE_H */

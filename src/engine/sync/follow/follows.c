@@ -522,11 +522,6 @@ bool follows_has_group(const struct core *c, const struct group *g)
     return follows_of(c) != NULL && find(c, g, NULL, NULL) != NULL;
 }
 
-struct pending_follow {
-    struct task task;
-    char *usual; /* the download directory of who asked */
-};
-
 static char *choose_directory(const struct pending_follow *p,
                               const struct follow_rule *before)
 {
@@ -627,7 +622,10 @@ static bool needs_fresh_list(const struct command *command)
 
 static void pending_clear(void *pending)
 {
-    free(((struct pending_follow *)pending)->usual);
+    struct pending_follow *p = pending;
+
+    follow_continue_clear(p);
+    free(p->usual);
 }
 
 static const struct task_type follow_task = {
@@ -636,18 +634,12 @@ static const struct task_type follow_task = {
 static void ask_first_list(void *arg);
 
 /* The new rule takes the place and the limits of the orphan's. */
-static void on_continued(void *arg, const struct err *e,
-                         const struct listing *orphan)
+static void on_continued(struct pending_follow *p, const struct listing *orphan)
 {
-    struct pending_follow *p = arg;
     struct command *command = p->task.command;
     const struct group *g = group_find(p->task.core, command->group);
     struct follow_rule *own, *old;
 
-    if (e->code != 0) {
-        task_end(&p->task, e->code, e->text);
-        return;
-    }
     own = find(p->task.core, g, orphan->by, orphan->name);
     old = own != NULL ? own : find(p->task.core, g, NULL, NULL);
     if (old != NULL) {
@@ -687,11 +679,8 @@ static void on_first_list(void *arg, int code, const char *text,
                (f = catalog_choose(k, command->name, &e)) == NULL) {
         core_reply(c, command->request, e.code, e.text);
     } else if (f != NULL && (command->options & COMMAND_OPTION_CONTINUE) != 0) {
-        /* Once the old rule is deleted, the new one must be made. */
-        task_commit(&p->task, _("the command may still be carried out"));
-        follow_continue(follows_of(c), command->request,
-                        (struct listing[]){catalog_listing(f)}, on_continued,
-                        p);
+        follow_continue(p, follows_of(c),
+                        (struct listing[]){catalog_listing(f)}, on_continued);
         return;
     } else {
         filelist_warn_if_old(c->files, command->group, command->request);
