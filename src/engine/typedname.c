@@ -103,8 +103,20 @@ static void clear(void *task)
     free(n->group);
 }
 
+/* Once `verify` no longer waits, a check must tell its findings itself. */
+static bool end_expectation(void *task)
+{
+    struct typedname *n = task;
+
+    if (n->task.command->kind == COMMAND_VERIFY) {
+        transfer_pool_expect(n->task.core, n->copy, false);
+    }
+    return false;
+}
+
 static const struct task_type name_task = {.size = sizeof(struct typedname),
-                                           .clear = clear};
+                                           .clear = clear,
+                                           .on_stop = end_expectation};
 
 static void on_open(void *arg)
 {
@@ -152,9 +164,7 @@ static void on_looked(void *arg, enum place_state state, const char *why)
     struct typedname *n = arg;
     const struct command *command = n->task.command;
 
-    if (command->kind == COMMAND_VERIFY && !n->task.core->is_stopping) {
-        transfer_pool_expect(n->task.core, n->copy, 0);
-    }
+    (void)end_expectation(n);
     if (!task_resume(&n->task, 0, NULL)) {
         return;
     }
@@ -183,7 +193,7 @@ static void run(struct typedname *n)
         transfer_row_of_command(n->task.core, command, &row, &e) == 0) {
         if (kind == COMMAND_VERIFY) {
             memcpy(n->copy, row->copy, INDEX_HASH);
-            transfer_pool_expect(n->task.core, n->copy, command->request);
+            transfer_pool_expect(n->task.core, n->copy, true);
         }
         places_look(n->task.core, row, on_looked, n);
     } else {

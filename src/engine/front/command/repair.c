@@ -59,8 +59,7 @@ static void repair_clear(void *arg)
     struct repair *r = arg;
 
     glimpse_end(r->task.glimpse);
-    if (r->job.repaired > 0 &&
-        !r->task.core->is_stopping) { /* it ends half done */
+    if (r->job.repaired > 0 && r->task.core->pool != NULL) { /* half done */
         confirm(r, 0);
     }
     repairjob_close(&r->job);

@@ -8,7 +8,6 @@
 #include <string.h>
 
 #include "engine/core/state/core.h"
-#include "engine/core/state/task.h"
 #include "engine/group/history/group.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/index.h"
@@ -241,11 +240,8 @@ static bool is_told(const struct transfer *t, const struct bitfield *good)
 
 static bool is_verified_next(const struct transfer *t)
 {
-    const uint64_t *request =
-        map_get(t->core->pool->verifying, t->row->copy, INDEX_HASH);
-
-    return !is_asked(t) && request != NULL &&
-           !task_is_canceled(t->core, *request);
+    return !is_asked(t) &&
+           map_get(t->core->pool->verifying, t->row->copy, INDEX_HASH) != NULL;
 }
 
 /* `absent` is the error for missing files without pieces, or NULL. */

@@ -34,7 +34,11 @@ void transfer_repair(struct transfer *t, uint64_t request,
 
 void transfer_confirm(struct transfer *t, uint64_t request)
 {
-    transfer_check_ask(t, SCOPE_CHANGED, request);
+    if (t->core->is_stopping) {
+        core_reply(t->core, request, P2P_ECANCELED, _("p2ptui is stopping"));
+    } else {
+        transfer_check_ask(t, SCOPE_CHANGED, request);
+    }
 }
 
 void transfer_heal_unchecked(struct transfer *t)

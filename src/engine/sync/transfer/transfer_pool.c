@@ -787,7 +787,7 @@ void transfer_pool_close(struct core *c)
     }
     map_free(c->pool->groups, group_drop);
     map_free(c->pool->reading, NULL);
-    map_free(c->pool->verifying, free);
+    map_free(c->pool->verifying, NULL);
     index_unobserve(c->index, c->pool);
     timer_free(c->pool->sweep);
     timer_free(c->pool->trim);
@@ -795,10 +795,11 @@ void transfer_pool_close(struct core *c)
     c->pool = NULL;
 }
 
-void transfer_pool_expect(struct core *c, const uint8_t copy[32],
-                          uint64_t request)
+void transfer_pool_expect(struct core *c, const uint8_t copy[32], bool is)
 {
-    free(request != 0 ? map_put(c->pool->verifying, copy, INDEX_HASH,
-                                mem_dup(&request, sizeof request))
-                      : map_remove(c->pool->verifying, copy, INDEX_HASH));
+    if (is) {
+        (void)map_put(c->pool->verifying, copy, INDEX_HASH, c);
+    } else if (c->pool != NULL) {
+        (void)map_remove(c->pool->verifying, copy, INDEX_HASH);
+    }
 }

@@ -95,9 +95,8 @@ void transfer_pool_rested(struct core *c, const uint8_t hash[32], bool is_busy,
                           uint64_t total_up);
 
 /* A `verify` of this item waits for a look at its place, and will tell what a
- * check finds meanwhile. `request` 0: no longer. */
-void transfer_pool_expect(struct core *c, const uint8_t copy[32],
-                          uint64_t request);
+ * check finds meanwhile; or no longer. */
+void transfer_pool_expect(struct core *c, const uint8_t copy[32], bool is);
 
 /* Give the memory that records have left back to the system. */
 void transfer_pool_trim_soon(struct core *c);

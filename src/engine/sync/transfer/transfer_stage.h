@@ -117,7 +117,7 @@ struct transfer_pool {
     LIST_HEAD(, transfer_watcher) watchers;
     uint64_t large_drops;
     struct map *reading;     /* key -> struct record_job */
-    struct map *verifying;   /* copy -> request, see transfer_pool_expect() */
+    struct map *verifying;   /* a set of copies, see transfer_pool_expect() */
     bool has_failed;         /* the last of those */
     struct record_job *lent; /* during a callback of transfer_read_first() */
 };
