@@ -138,7 +138,7 @@ static const struct command_row {
     [COMMAND_INVITATION] = {invitecmd_follow, TASK_FRONT},
     [COMMAND_JOIN] = {invitecmd_follow, NEEDS_ENGINE},
     [COMMAND_LIST_FILES] = {changes_list_files, NEEDS_ASKER},
-    [COMMAND_UPLOAD_FILE] = {sharecheck_run, NEEDS_LOGIN},
+    [COMMAND_UPLOAD_FILE] = {sharecheck_run, NEEDS_LOGIN | TASK_GROUP},
     [COMMAND_SHARE_ADDED] = {additionscmd_share, NEEDS_LOGIN},
     [COMMAND_TAKE_ADDED] = {additionscmd_take, NEEDS_ITEM},
     [COMMAND_UNWATCH] = {watches_unwatch, NEEDS_ENGINE},

@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/core/state/task.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/index.h"
@@ -553,6 +554,31 @@ static void share_canceled(void **state)
     assert_false(sharecmd_cancel(&lab.core, 1));
 }
 
+static void share_ends_with_what_it_needs(void **state)
+{
+    const struct {
+        struct task_scope gone;
+        int code;
+    } losses[] = {{{.need = TASK_LOGIN}, P2P_ENOTLOGIN},
+                  {{.need = TASK_GROUP, .group = club}, P2P_EACCES},
+                  {{.need = TASK_ENGINE}, P2P_ECANCELED}};
+
+    (void)state;
+    for (size_t i = 0; i < sizeof losses / sizeof *losses; i++) {
+        tasks_admit(&lab.core, 1, TASK_LOGIN | TASK_GROUP | TASK_FRONT);
+        share();
+        assert_false(tasks_end(
+            &lab.core, (struct task_scope){.need = TASK_FRONT, .request = 2}));
+        assert_true(tasks_end(&lab.core, losses[i].gone));
+        assert_true(hashing.is_canceled);
+        hashed(0, P2P_ECANCELED);
+        corelab_assert_reply(&lab, 1, losses[i].code);
+        assert_int_equal(lab.call_count, 0);
+        hashing.is_canceled = false;
+        lab.replies[1].count = 0;
+    }
+}
+
 static void share_canceled_while_publishing(void **state)
 {
     (void)state;
@@ -672,6 +698,7 @@ int main(void)
         TEST(share_what_is_published),
         TEST(share_what_is_here),
         TEST(share_canceled),
+        TEST(share_ends_with_what_it_needs),
         TEST(share_canceled_while_publishing),
         TEST(order_replaces_item),
         TEST(order_of_touched_file),

@@ -242,7 +242,7 @@ static bool has_lost(const struct task_entry *k, const struct task_scope *gone)
     }
     /* While the task writes, `is_committed` belongs to its worker. */
     if (t == NULL || k->cancel != NULL || k->is_canceled ||
-        (k->needs & gone->need) == 0 || (!t->is_writing && t->is_committed)) {
+        (t->needs & gone->need) == 0 || (!t->is_writing && t->is_committed)) {
         return false;
     }
     switch (gone->need) {
@@ -485,13 +485,6 @@ void task_disown(struct core *c, uint64_t request, const void *owner)
     if (k != NULL && k->owner == owner) {
         task_own(c, request, NULL, NULL);
     }
-}
-
-bool task_is_canceled(const struct core *c, uint64_t request)
-{
-    const struct task_entry *k = find(c, request);
-
-    return k != NULL && k->is_canceled;
 }
 
 void task_set_sequel(struct core *c, uint64_t request, const char *work)

@@ -22,9 +22,9 @@
  *   change.
  * - A task is not freed while a callback or a worker has its address. It may
  *   therefore outlive its answer.
- * - Logins, shares, orders and transfers are no tasks, because they also run
- *   without a command. They take a command over with task_own(), and then
- *   decide themselves what ends it.
+ * - Downloads and checks outlive their commands, so they are no tasks. They
+ * take a command over with task_own(), and then decide themselves what ends it.
+ * A task lends its command to a login in the same way.
  */
 #ifndef P2P_ENGINE_TASK_H
 #define P2P_ENGINE_TASK_H
@@ -70,9 +70,9 @@ struct task {
     const struct listing *source; /* a second item under TASK_ITEM, or NULL */
     struct glimpse *glimpse;      /* its running fetch, or NULL */
     const char *note;             /* a constant: what goes on after a stop */
+    unsigned needs;               /* of its row; a later step may drop some */
 
     /* The handler may read these, and a worker `is_stopped`. */
-    unsigned needs;
     atomic_bool is_stopped;
     enum task_need lost; /* a cancel counts as TASK_FRONT */
     struct err verdict;  /* the answer to the stop */
@@ -142,7 +142,6 @@ void *tasks_next(const struct core *c, const struct task_type *type,
 void task_own(struct core *c, uint64_t request, void (*cancel)(void *owner),
               void *owner);
 void task_disown(struct core *c, uint64_t request, const void *owner);
-bool task_is_canceled(const struct core *c, uint64_t request);
 
 /* Name the work that goes on if the command is canceled: the constant
  * "download", "serve" or "check". The answer has it as the field "continues".

@@ -154,10 +154,6 @@ static void publish(struct version_query *q)
     } else if (j->is_stalled && j->strays > 0) {
         warn_of_stall(q);
         task_end(&j->task, 0, text);
-    } else if (j->task.core->is_stopping) { /* too late to publish */
-        (void)err_set(&j->err, P2P_ECANCELED, "%s; %s", text,
-                      _("p2ptui is stopping"));
-        task_end(&j->task, j->err.code, j->err.text);
     } else {
         task_set_text(q->job.task.core, c->request, text);
         watches_share_only(

@@ -439,9 +439,12 @@ static void on_group(void *arg, int code, const char *text, struct group *g)
 
     if (code != 0) {
         sharing_end(s, code, text);
-        return;
+    } else if (sharing_go_on(s)) {
+        mem_set_string(&s->task->command->group, group_name(g));
+        snprintf(s->task->item.name, sizeof s->task->item.name, "%s",
+                 sharing_name(s));
+        start_hashing(s, group_root_pem(g));
     }
-    start_hashing(s, group_root_pem(g));
 }
 
 /* Split an absolute path; trailing slashes are dropped. */
@@ -478,8 +481,34 @@ static struct sharecmd *sharing_new(struct core *c, uint64_t request,
     c->is_sharing = sharing_is_at;
     s->leaves_path = new_leaves_path(c);
     map_put(c->shares, &s->request, sizeof s->request, s);
-    task_own(c, s->request, cancel, s);
     return s;
+}
+
+struct share_task {
+    struct task task;
+    struct sharecmd *share;
+};
+
+static bool on_stop(void *task)
+{
+    cancel(((struct share_task *)task)->share);
+    return true;
+}
+
+/* A share may be the last step of another command, such as `revert`, which
+ * then no longer needs its shell or the item's present version. */
+static struct sharecmd *sharing_of_command(struct core *c,
+                                           const struct command *command,
+                                           const char *group)
+{
+    static const struct task_type type = {.size = sizeof(struct share_task),
+                                          .on_stop = on_stop};
+    struct share_task *t = task_new(c, command, &type);
+
+    t->task.needs &= TASK_LOGIN | TASK_GROUP;
+    t->share = sharing_new(c, command->request, group);
+    t->share->task = &t->task;
+    return t->share;
 }
 
 uint64_t sharecmd_order(struct core *c, const struct sharecmd_order *order)
@@ -555,7 +584,7 @@ void sharecmd_run(struct core *c, const struct command *command,
         map_free(only, NULL);
         return;
     }
-    s = sharing_new(c, command->request, group);
+    s = sharing_of_command(c, command, group);
     s->piece_length = (uint32_t)command->number;
     s->keeps_litter = command_has(command, COMMAND_OPTION_ALL);
     s->item_name = mem_strdup(command->as);
@@ -595,7 +624,7 @@ void sharecmd_import(struct core *c, const struct command *command,
                      struct manifest *model, const struct listing *l,
                      const char *publisher)
 {
-    struct sharecmd *s = sharing_new(c, command->request, command->group);
+    struct sharecmd *s = sharing_of_command(c, command, command->group);
 
     s->model = model;
     s->piece_length = model->is_foreign ? 0 : model->piece_length;
@@ -673,7 +702,9 @@ void sharecmd_stop(struct core *c)
 
     for (s = map_next(c->shares, &cursor, NULL, NULL); s != NULL;
          s = map_next(c->shares, &cursor, NULL, NULL)) {
-        cancel(s);
+        if (s->task == NULL) {
+            cancel(s);
+        }
     }
 }
 

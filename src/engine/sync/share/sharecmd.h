@@ -73,7 +73,8 @@ void sharecmd_abandon(struct core *c, uint64_t order);
 /* Append a row for each file that is being hashed. */
 void sharecmd_fill_rows(const struct core *c, struct rows *rows);
 
-/* The engine ends: cancel all; and release what is left once nothing runs. */
+/* The engine ends: cancel the orders; and release what is left once nothing
+ * runs. */
 void sharecmd_stop(struct core *c);
 void sharecmd_drop_all(struct core *c);
 

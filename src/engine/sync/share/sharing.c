@@ -71,6 +71,28 @@ void sharing_close_first(struct sharing_first *first)
     memset(first, 0, sizeof *first);
 }
 
+void sharing_leave_command(struct sharecmd *s)
+{
+    if (s->task != NULL) {
+        task_free(s->task);
+        s->task = NULL;
+    }
+}
+
+/* The answer names the cause, after what earlier steps of the command did. */
+static void answer_stop(const struct sharecmd *s, const char *text)
+{
+    const struct err *verdict = &s->task->verdict;
+    const char *done = task_text(s->core, s->request);
+    const char *why = verdict->code != 0 ? verdict->text : text;
+    char *both = done != NULL ? mem_printf("%s; %s", done, why) : NULL;
+
+    core_reply(s->core, s->request,
+               verdict->code != 0 ? verdict->code : P2P_ECANCELED,
+               both != NULL ? both : why);
+    free(both);
+}
+
 void sharing_drop(struct sharecmd *s)
 {
     timer_free(s->retry);
@@ -79,7 +101,7 @@ void sharing_drop(struct sharecmd *s)
     if (s->leaves_path != NULL) {
         unlink(s->leaves_path); /* gone already when it was adopted */
     }
-    task_disown(s->core, s->request, s);
+    sharing_leave_command(s);
     map_remove(s->core->shares, &s->request, sizeof s->request);
     if (map_count(s->core->shares) == 0) {
         mem_set_blame(NULL);
@@ -110,7 +132,9 @@ void sharing_end(struct sharecmd *s, int code, const char *text)
     char why[ERR_TEXT_MAX];
 
     if (on_end == NULL) {
-        if (s->remedy != NULL) {
+        if (code == P2P_ECANCELED && s->task != NULL) {
+            answer_stop(s, text != NULL ? text : _("canceled"));
+        } else if (s->remedy != NULL) {
             core_refuse(s->core, s->request, code, text, s->remedy);
         } else {
             core_reply(s->core, s->request, code, text);

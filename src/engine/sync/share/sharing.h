@@ -32,6 +32,7 @@ struct index_row;
 struct item_layout;
 struct leftout;
 struct sharecmd;
+struct task;
 
 /* A command's files are published, and have their row. */
 typedef void (*sharing_cb)(const struct sharecmd *s);
@@ -39,6 +40,7 @@ typedef void (*sharing_cb)(const struct sharecmd *s);
 struct sharecmd {
     struct core *core;
     uint64_t request;
+    struct task *task; /* while it answers for a command, else NULL */
     char *group;
     char *directory; /* where the file lies */
     char *name;      /* of the file or directory in it */
@@ -121,6 +123,9 @@ char *sharing_list_downloads(const struct core *c, const char *group);
 
 void sharing_close_first(struct sharing_first *first);
 void sharing_drop(struct sharecmd *s);
+
+/* Somebody else answers its command from now on. */
+void sharing_leave_command(struct sharecmd *s);
 
 /* Answer, and free it. */
 void sharing_end(struct sharecmd *s, int code, const char *text);

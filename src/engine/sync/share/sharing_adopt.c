@@ -7,7 +7,6 @@
 #include <string.h>
 
 #include "engine/core/state/core.h"
-#include "engine/core/state/task.h"
 #include "engine/group/history/route.h"
 #include "engine/local/disk/layout.h"
 #include "engine/local/index/index.h"
@@ -287,7 +286,7 @@ static void add_item(struct sharecmd *s)
     s->is_looking = true;
     s->is_adopted = s->on_end == NULL;
     if (s->is_adopted) {
-        task_disown(s->core, s->request, s);
+        sharing_leave_command(s);
     }
     transfer_when_stored(t, on_stored, s);
 }
