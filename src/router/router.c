@@ -154,13 +154,16 @@ static bool is_carriers(const uint8_t ip[4])
     return ip[0] == 100 && ipscope_v4(ip) == IPSCOPE_HOME;
 }
 
-/* NAT-PMP takes milliseconds where it is, UPnP a second. */
+/* The waits for a silent router, one for each protocol, run side by side. */
 static struct portmap_state ask(struct router *r)
 {
     struct portmap_state s = {.result = (uint16_t)look_around(r)};
     bool upnp_first = r->held == &upnp_way;
 
     if (s.result == PORTMAP_ASKING) {
+        if (r->held == NULL) {
+            upnp_search(&r->lease);
+        }
         try_way(r, upnp_first ? &upnp_way : &natpmp_way, &s);
         if (s.result < PORTMAP_HIDDEN) {
             try_way(r, upnp_first ? &natpmp_way : &upnp_way, &s);

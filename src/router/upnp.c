@@ -6,14 +6,22 @@
 #include <arpa/inet.h>
 #include <miniupnpc/miniupnpc.h>
 #include <miniupnpc/upnpcommands.h>
+#include <poll.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
+#include <sys/socket.h>
 
+#include "util/clock.h"
 #include "util/err.h"
+#include "util/fd.h"
+
+#define UPNP_GROUP "239.255.255.250"
 
 enum {
-    UPNP_SEARCH_MS = 1000, /* for each kind of device */
-    UPNP_HOPS = 1,
+    UPNP_SEARCH_MS = 1100, /* a router may delay its answer by "MX" seconds */
+    UPNP_SEARCH_PORT = 1900,
+    UPNP_DATAGRAM = 1536,
     UPNP_PORTS = 8, /* outside ones that are tried when others have ours */
     UPNP_TEXT = 64,
     UPNP_ERROR_FAILED = 501, /* some routers' answer to a conflict */
@@ -26,6 +34,9 @@ enum {
 static struct UPNPUrls urls;
 static struct IGDdatas device;
 static uint8_t last_outside[4]; /* or zeros */
+
+static int search = -1; /* the socket at which answers arrive */
+static int64_t search_end_ms;
 
 /* Nobody in the network can make us talk to another machine than the router. */
 static bool is_at_router(const struct lease *l, const char *url)
@@ -93,27 +104,74 @@ static int read_device(struct lease *l, const char *url)
     return second != P2P_EPROTO ? second : first;
 }
 
+/* Not upnpDiscover(), which waits out its time even when it has the answer. */
+void upnp_search(const struct lease *l)
+{
+    struct sockaddr_in own = {.sin_family = AF_INET};
+    const struct sockaddr_in to = {.sin_family = AF_INET,
+                                   .sin_port = htons(UPNP_SEARCH_PORT),
+                                   .sin_addr.s_addr = inet_addr(UPNP_GROUP)};
+    char text[UPNP_DATAGRAM];
+
+    fd_close(search);
+    search = socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
+    search_end_ms = clock_now_ms() + UPNP_SEARCH_MS;
+    memcpy(&own.sin_addr, l->gateway.inside, sizeof own.sin_addr);
+    /* The source address also chooses the interface. */
+    if (bind(search, (struct sockaddr *)&own, sizeof own) != 0) {
+        return;
+    }
+    for (int version = 1; version <= 2; version++) {
+        int length = snprintf(
+            text, sizeof text,
+            "M-SEARCH * HTTP/1.1\r\nHOST: " UPNP_GROUP ":%d\r\n"
+            "ST: urn:schemas-upnp-org:device:InternetGatewayDevice:%d\r\n"
+            "MAN: \"ssdp:discover\"\r\nMX: 1\r\n\r\n",
+            UPNP_SEARCH_PORT, version);
+
+        sendto(search, text, (size_t)length, 0, (const struct sockaddr *)&to,
+               sizeof to);
+    }
+}
+
+/* The address of a device's description in the next answer, or NULL. */
+static const char *receive_location(char text[UPNP_DATAGRAM])
+{
+    static const char header[] = "\nlocation:";
+    ssize_t size = recv(search, text, UPNP_DATAGRAM - 1, MSG_DONTWAIT);
+    char *url;
+
+    text[MAX(size, 0)] = '\0';
+    url = strcasestr(text, header);
+    if (url != NULL) {
+        url += strlen(header);
+        url += strspn(url, " \t");
+        url[strcspn(url, "\r\n")] = '\0';
+    }
+    return url;
+}
+
 static int find(struct lease *l)
 {
-    static const char *const kinds[] = {
-        "urn:schemas-upnp-org:device:InternetGatewayDevice:1",
-        "urn:schemas-upnp-org:device:InternetGatewayDevice:2", NULL};
-    char own[INET_ADDRSTRLEN];
-    struct UPNPDev *all;
+    struct pollfd p = {.events = POLLIN};
+    char text[UPNP_DATAGRAM];
     int rv = P2P_ETIMEDOUT;
 
     if (read_outside(l) == 0) {
         return 0;
     }
-    inet_ntop(AF_INET, l->gateway.inside, own, sizeof own);
-    all = upnpDiscoverDevices(kinds, UPNP_SEARCH_MS, own, "",
-                              UPNP_LOCAL_PORT_ANY, 0, UPNP_HOPS, NULL, 0);
-    for (const struct UPNPDev *d = all; d != NULL && rv < 0; d = d->pNext) {
-        if (is_at_router(l, d->descURL)) {
-            rv = read_device(l, d->descURL);
+    if (clock_now_ms() >= search_end_ms) {
+        upnp_search(l);
+    }
+    p.fd = search;
+    while (rv < 0 &&
+           poll(&p, 1, (int)MAX(search_end_ms - clock_now_ms(), 0)) > 0) {
+        const char *url = receive_location(text);
+
+        if (is_at_router(l, url)) {
+            rv = read_device(l, url);
         }
     }
-    freeUPNPDevlist(all);
     return rv;
 }
 

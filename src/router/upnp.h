@@ -9,6 +9,9 @@
 
 extern const struct lease_way upnp_way;
 
+/* Search for routers now, so that the next find() waits less. */
+void upnp_search(const struct lease *l);
+
 /* Does the router that was found last name another address than before? It
  * blocks for one request, and sends none where no router was found. */
 bool upnp_has_new_address(const struct lease *l);

@@ -173,6 +173,15 @@ def silent(home):
           'which is in the line then')
 
 
+def mute(home):
+    said = home.odd('mute')
+    check(home.computer().do('host start')['router'] == 'silent', 'a router only listens')
+    wait_for(lambda: len(said()) >= 5, 'it to have heard all')
+    heard = sorted((word.split('@') for word in said()[1:5]), key=lambda pair: float(pair[1]))
+    check([way for way, _ in heard] == ['upnp', 'upnp', 'pmp', 'pmp'],
+          'no question by UPnP waits for another one to stay unanswered')
+
+
 def first(home):
     """The first share is made while the router is asked, however long that takes."""
     home.router.open_ports(home.lab.dir, pmp='no')
@@ -231,7 +240,7 @@ def nonce(home):
 ODD = {'drip': 'nonsense', 'flood': 'nonsense', 'noise': 'nonsense',
        'loopback': 'nonsense', 'escape': 'nonsense', 'detour': 'nonsense',
        'elsewhere': 'silent', 'hidden': 'hidden', 'no': 'refused',
-       'permanent': 'open'}
+       'permanent': 'open', 'late': 'open'}
 
 
 def odd(home):
@@ -252,7 +261,7 @@ def main():
     screenlib.require_tmux()
     stories = dict(brief=brief, **dict.fromkeys(ODD, odd))  # the long ones first
     stories.update(pmp=real, pcp=real, upnp=real, changes=changes, refuses=refuses,
-                   gives_up=gives_up, off=off, trial=trial, silent=silent,
+                   gives_up=gives_up, off=off, trial=trial, silent=silent, mute=mute,
                    e729=conflict, e501=conflict, nonce=nonce, first=first)
     with netlab.Net() as net, HomeLab() as lab, ThreadPoolExecutor(4) as pool:
         def play(name):

@@ -4,6 +4,7 @@
 It prints "ready", and then a word for each mapping that it is asked for."""
 import itertools
 import os
+import select
 import socket
 import struct
 import sys
@@ -13,6 +14,7 @@ import time
 MODE, ME, STRANGER = sys.argv[1:]
 OUTSIDE = {'loopback': '127.0.0.1', 'hidden': '100.64.0.9',
            'escape': '\x1b]0;owned\x07'}.get(MODE, '11.78.0.99')
+SO_TIMESTAMP = 29
 NONCES = {}
 COUNT = itertools.count(1)
 DEVICE = '''<root>%s<device><serviceList><service>
@@ -90,21 +92,42 @@ def serve(server):
                 pass
 
 
-def upnp():
-    threading.Thread(target=serve, args=[socket.create_server(('', 5000))]).start()
+def ssdp():
     s = udp(1900)
     s.setsockopt(socket.IPPROTO_IP, socket.IP_ADD_MEMBERSHIP,
                  socket.inet_aton('239.255.255.250') + socket.inet_aton(ME))
+    return s
+
+
+def upnp():
+    threading.Thread(target=serve, args=[socket.create_server(('', 5000))]).start()
+    s = ssdp()
     print('ready', flush=True)
     while True:
+        who = s.recvfrom(2000)[1]
+        if MODE == 'late':  # as UPnP allows
+            time.sleep(0.5)
         s.sendto(('HTTP/1.1 200 OK\r\nUSN: uuid:1\r\n'
                   'ST: urn:schemas-upnp-org:device:InternetGatewayDevice:1\r\n'
                   'LOCATION: http://%s:5000/d\r\n\r\n'
-                  % (STRANGER if MODE == 'elsewhere' else ME)).encode(),
-                 s.recvfrom(2000)[1])
+                  % (STRANGER if MODE == 'elsewhere' else ME)).encode(), who)
 
 
-if MODE in ('noise', 'pcp', 'nonce', 'loopback', 'hidden', 'brief', 'no'):
+def mute():
+    """It prints when it hears what. The kernel stamps the time, whatever the load."""
+    sockets = {udp(5351): 'pmp', ssdp(): 'upnp'}
+    for s in sockets:
+        s.setsockopt(socket.SOL_SOCKET, SO_TIMESTAMP, 1)
+    print('ready', flush=True)
+    while True:
+        for s in select.select(list(sockets), [], [])[0]:
+            stamp = s.recvmsg(2000, 64)[1][0][2]
+            print(sockets[s] + '@%d.%06d' % struct.unpack('ll', stamp), flush=True)
+
+
+if MODE == 'mute':
+    mute()
+elif MODE in ('noise', 'pcp', 'nonce', 'loopback', 'hidden', 'brief', 'no'):
     pmp()
 else:
     upnp()
