@@ -381,7 +381,8 @@ TESTED_ELSEWHERE = {
     'follow GROUP FILE --once fails if the item is withdrawn before it has arrived. 0.4.0 ended '
     'with 0.':
         'system/cli/interruptions.py',
-    'import fails with not_found if its item is withdrawn meanwhile. In 0.4.0 it never ended.':
+    'import fails with not_found if its item is withdrawn or replaced before it has arrived. In '
+    '0.4.0 it never ended.':
         'system/cli/interruptions.py',
     'An update or repair on exfat-fuse 1.4 puts the replaced file into the trash. 0.4.0 overwrote '
     'it, and failed.':

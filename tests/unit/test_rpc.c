@@ -103,6 +103,7 @@ static const struct {
     {"item.sign", "nnnnnyyyn", ""},
     {"item.put_part", "nnnnnyyyn", "\"data\":\"eA==\""},
     {"item.get_part", "nnnnyyyyn", "\"part\":0"},
+    {"item.withdrawn", "nnnnyyyyn", "\"by_id\":\"x\",\"name\":\"x\""},
     {"item.batch", "nnnnyyyyn", "\"writes\":[7]"},
     {"item.list", "nnnnyyyyn", ""},
     {"item.get", "nnnnyyyyn", ""},

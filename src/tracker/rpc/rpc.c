@@ -101,6 +101,7 @@ static const struct method methods[] = {
     READ("item.list", GROUP, READER, rpc_item_list),
     READ("item.get", ITEM_OR_NAME, READER, rpc_item_get),
     READ("item.get_part", ITEM, READER, rpc_item_get_part),
+    READ("item.withdrawn", GROUP, READER, rpc_item_withdrawn),
     WRITE("item.unpublish", GROUP, READER, UNPUBLISH, rpc_item_unpublish),
     OPERATE("operator.accounts", NONE, rpc_operator_accounts),
     OPERATE("operator.groups", NONE, rpc_operator_groups),

@@ -17,6 +17,7 @@ void rpc_item_draft(json_t *params, struct call_draft *draft);
 int rpc_item_put_part(struct call *c, json_t **result);
 void rpc_item_draft_part(json_t *params, struct call_draft *draft);
 int rpc_item_get_part(struct call *c, json_t **result);
+int rpc_item_withdrawn(struct call *c, json_t **result);
 int rpc_item_batch(struct call *c, json_t **result);
 int rpc_item_list(struct call *c, json_t **result);
 int rpc_item_get(struct call *c, json_t **result);

@@ -17,6 +17,7 @@
 #include "tracker/rpc/call.h"
 #include "tracker/rpc/partpatch.h"
 #include "tracker/store/reader.h"
+#include "trust/listing.h"
 #include "util/buf.h"
 #include "util/hex.h"
 #include "util/mem.h"
@@ -374,4 +375,22 @@ int rpc_item_get_part(struct call *c, json_t **result)
     }
     return load(c, c->item, (size_t)part,
                 json_pack("{s:I}", "part", (json_int_t)part));
+}
+
+int rpc_item_withdrawn(struct call *c, json_t **result)
+{
+    const struct record_listing *l;
+    const char *by = NULL, *name = NULL;
+
+    if (jsonrpc_get_text(c->params, "by_id", true, CARD_ID_SIZE, &by,
+                         &c->error) < 0 ||
+        jsonrpc_get_text(c->params, "name", true, LISTING_NAME_SIZE, &name,
+                         &c->error) < 0) {
+        return c->error.code;
+    }
+    l = registry_listing(c->rpc->registry, c->group->id, by, name);
+    *result =
+        json_pack("{s:I}", "serial",
+                  (json_int_t)(l != NULL && l->withdrawn != 0 ? l->serial : 0));
+    return 0;
 }

@@ -76,6 +76,28 @@ def foreign(lab, anna, bob):
     check(anna.transfer('other') is None, 'nothing of it is shared')
 
 
+def gone_items(lab, anna, bob):
+    """Nobody gives a withdrawn or replaced version, so import does not wait for a holder."""
+    for name in 'gone', 'held', 'copied', 'old':
+        anna.do('upload_file %s club' % make_file(lab.path(name), 1000, name))
+        anna.do('export club %s %s.torrent' % (name, lab.path(name)))
+    bob.do('download_file club held')
+    for name in 'gone', 'held', 'copied':
+        anna.do('unpublish club ' + name)
+    anna.do('upload_file %s club' % make_file(lab.path('old'), 2000, 'new'))
+
+    late = lab.member('late', 'club', anna)
+    for member, name in (bob, 'gone'), (late, 'gone'), (bob, 'old'), (late, 'old'):
+        why = member.refused('import %s.torrent' % lab.path(name), 'not_found')
+        check(member.transfer(name) is None, 'nothing is left waiting after: ' + why)
+
+    shutil.copy(lab.path('copied'), bob.home)
+    for name in 'held', 'copied':
+        bob.do('import %s.torrent' % lab.path(name))
+        check(os.path.getsize(os.path.join(bob.home, name)) == 1000,
+              'content that is here needs no holder: ' + name)
+
+
 def main():
     with Lab() as lab:
         anna = lab.member('anna', 'club')
@@ -117,6 +139,7 @@ def main():
         wait_tracker(anna, bob)
         under_standins(lab, anna, bob)
         foreign(lab, anna, bob)
+        gone_items(lab, anna, bob)
 
 
 run(main)

@@ -13,6 +13,8 @@
 #include "engine/front/command/downloadcmd.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
+#include "engine/group/history/route.h"
+#include "engine/local/index/index.h"
 #include "engine/local/store/hasher.h"
 #include "engine/sync/order/inquiry.h"
 #include "engine/sync/share/sharecmd.h"
@@ -41,6 +43,8 @@ struct torrentcmd {
     bool is_signed;
     struct manifest *manifest;
     char *data; /* where that lies already, or NULL */
+    char *download_dir;
+    bool is_in_download_dir; /* something of its name */
     struct err err;
 };
 
@@ -50,6 +54,7 @@ static void torrent_clear(void *arg)
 
     manifest_free(t->manifest);
     free(t->data);
+    free(t->download_dir);
 }
 
 static const struct task_type torrent_task = {.size = sizeof(struct torrentcmd),
@@ -238,6 +243,10 @@ static void read_work(void *arg)
         t->data = t->task.command->text != NULL
                       ? find_data(t->task.command->text, t->manifest)
                       : NULL;
+        t->is_in_download_dir =
+            t->task.command->text == NULL &&
+            is_there(t->download_dir, t->manifest->true_name,
+                     t->manifest->is_directory ? S_IFDIR : S_IFREG);
     }
     free(data);
 }
@@ -275,15 +284,59 @@ static void hand_over(struct torrentcmd *t, const char *publisher)
     task_free(&t->task);
 }
 
+/* NULL unless the signature in the .torrent counts. */
+static const char *find_signer(const struct torrentcmd *t)
+{
+    const struct group *g = group_find(t->task.core, t->task.command->group);
+
+    return g != NULL && t->is_signed &&
+                   listing_state(&t->listing, group_roster(g)) == LISTING_COUNTS
+               ? roster_find_key(group_roster(g), t->listing.signer)->card.name
+               : NULL;
+}
+
+/* A tracker that has lost the item, or never had it, learns of it from the next
+ * holder who comes online. A tracker of 0.4 does not tell. */
+static void on_withdrawn(void *arg, int code, const char *text, json_t *result)
+{
+    struct torrentcmd *t = arg;
+    json_int_t serial = json_integer_value(json_object_get(result, "serial"));
+
+    if (!task_resume(&t->task, code == P2P_ECANCELED ? code : 0, text)) {
+        return;
+    }
+    if (serial > 0 && (uint64_t)serial >= t->listing.serial) {
+        task_end(&t->task, P2P_ENOENT, _("it was withdrawn from its group"));
+    } else {
+        hand_over(t, find_signer(t));
+    }
+}
+
+/* Nobody gives a version that is gone, but its content may be here. */
+static void take_unlisted(struct torrentcmd *t, const struct catalog *k)
+{
+    struct core *c = t->task.core;
+    const char *group = t->task.command->group;
+
+    if (t->is_in_download_dir || !filelist_is_current(c->files, group) ||
+        index_with_hash(c->index, t->manifest->hash, NULL) != NULL) {
+        hand_over(t, find_signer(t));
+    } else if (catalog_is_older(k, &t->listing)) {
+        task_end(&t->task, P2P_ENOENT, _("a newer version has replaced it"));
+    } else {
+        route_call(c, group, "item.withdrawn",
+                   json_pack("{s:s,s:s,s:s}", "group", group, "by_id",
+                             t->listing.by, "name", t->listing.name),
+                   on_withdrawn, t);
+    }
+}
+
 /* The list may have a newer signature; the file's own needs no tracker. */
 static void on_compared(void *arg, int code, const char *text,
                         const struct catalog *k)
 {
     struct torrentcmd *t = arg;
-    const struct group *g =
-        code == P2P_ECANCELED
-            ? NULL
-            : group_find(t->task.core, t->task.command->group);
+    const char *signer = code != P2P_ECANCELED ? find_signer(t) : NULL;
     const struct catalog_file *f;
     char hash[2 * MANIFEST_HASH + 1];
 
@@ -296,10 +349,10 @@ static void on_compared(void *arg, int code, const char *text,
         inquiry_fits((struct listing[]){catalog_listing(f)}, t->manifest)) {
         t->listing = catalog_listing(f);
         hand_over(t, f->publisher);
-    } else if (g != NULL && (k == NULL || t->data == NULL) && t->is_signed &&
-               listing_state(&t->listing, group_roster(g)) == LISTING_COUNTS) {
-        hand_over(
-            t, roster_find_key(group_roster(g), t->listing.signer)->card.name);
+    } else if (signer != NULL && k != NULL && f == NULL && t->data == NULL) {
+        take_unlisted(t, k);
+    } else if (signer != NULL && (k == NULL || t->data == NULL)) {
+        hand_over(t, signer);
     } else if (code != 0) {
         task_end(&t->task, code, text);
     } else {
@@ -350,11 +403,14 @@ static void read_done(void *arg)
 
 void torrentcmd_import(struct core *c, const struct command *command)
 {
+    struct torrentcmd *t;
+
     if (command->path == NULL ||
         (command->text != NULL && command->text[0] != '/')) {
         core_reply(c, command->request, P2P_EUSAGE, err_text(P2P_EUSAGE));
         return;
     }
-    task_read(task_new(c, command, &torrent_task), DISK_NORMAL, read_work,
-              read_done);
+    t = task_new(c, command, &torrent_task);
+    t->download_dir = mem_strdup(core_download_dir(c, command->request));
+    task_read(&t->task, DISK_NORMAL, read_work, read_done);
 }
