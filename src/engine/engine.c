@@ -82,7 +82,7 @@ enum {
 
 /* ---- Commands ---------------------------------------------------------- */
 
-static void start_stop(struct engine *e, uint64_t request);
+static void quit(struct engine *e, uint64_t request);
 static void send_outbox(struct engine *e);
 
 static void on_commands(void *arg)
@@ -94,8 +94,8 @@ static void on_commands(void *arg)
         log_trace("engine", "command %s %llx", command_kind_name(command->kind),
                   (unsigned long long)command->request);
         if (command->kind == COMMAND_QUIT) {
-            start_stop(e, command->request);
-        } else if (e->core.is_stopping) {
+            quit(e, command->request);
+        } else if (e->is_quitting) {
             core_reply(&e->core, command->request, P2P_ECANCELED,
                        _("p2ptui is stopping"));
         } else {
@@ -275,19 +275,16 @@ static void end_lan(struct core *c)
     lan_free(l);
 }
 
-static void start_stop(struct engine *e, uint64_t request)
+static void start_stop(void *arg)
 {
-    if (e->core.is_stopping) {
-        core_reply(&e->core, request, 0, NULL);
-        return;
-    }
+    struct engine *e = arg;
+
     status_stop(&e->core);
     e->core.is_stopping = true;
-    e->quit_request = request;
     weblinks_stop(&e->core);
     follows_stop(&e->core);
     orders_stop(&e->core);
-    saves_stop(&e->core, request);
+    saves_stop(&e->core, e->quit_request);
     timer_stop(e->core.tick);
     timer_stop(e->core.files_timer);
     end_lan(&e->core);
@@ -303,6 +300,18 @@ static void start_stop(struct engine *e, uint64_t request)
     tasks_end(&e->core, (struct task_scope){.need = TASK_ENGINE});
     timer_start(e->stopping, ENGINE_STOP_MS);
     timer_start(e->drain, 0);
+}
+
+/* A "wait" elsewhere learns of a new copy only from the tracker. */
+static void quit(struct engine *e, uint64_t request)
+{
+    if (e->is_quitting) {
+        core_reply(&e->core, request, 0, NULL);
+        return;
+    }
+    e->is_quitting = true;
+    e->quit_request = request;
+    announce_finish(e->core.announce, start_stop);
 }
 
 /* ---- Life -------------------------------------------------------------- */

@@ -18,6 +18,7 @@ struct engine {
     struct timer *drain;    /* looks whether all is shut, in the next turn */
     struct timer *certify;
     uint64_t quit_request;
+    bool is_quitting; /* a little before core.is_stopping */
     struct contact trackers[CONTACT_LIST_MAX];
     size_t tracker_count;
     struct trackernews *news;

@@ -82,7 +82,9 @@ struct announce {
     size_t local_count;
     struct portmap *portmap; /* NULL until there is something to announce */
     bool has_items;
-    uint16_t outside; /* the port that the router passes on, or 0 */
+    bool has_new_copy;       /* that a tracker has not confirmed yet */
+    struct timer *finishing; /* NULL before announce_finish() */
+    uint16_t outside;        /* the port that the router passes on, or 0 */
     struct timer *soon;
     struct timer *hungry;
     struct timer *again;
@@ -257,6 +259,11 @@ static void on_announced(void *arg, int code, const char *text, json_t *result)
     a->calls--;
     if (a->passes != NULL) {
         soon(a);
+    }
+    a->has_new_copy &= announce_is_busy(a);
+    if (a->calls == 0 && a->finishing != NULL &&
+        timer_is_running(a->finishing)) {
+        timer_start(a->finishing, 0);
     }
     if (code != 0) {
         log_info("announce", "not accepted: %s", text);
@@ -716,6 +723,21 @@ bool announce_is_busy(const struct announce *a)
     return a->calls > 0 || timer_is_running(a->soon);
 }
 
+void announce_finish(struct announce *a, void (*done)(void *arg))
+{
+    const bool is_due = a->has_new_copy && is_in(a);
+
+    if (is_due) {
+        tell_changed(a);
+    }
+    if (is_due && a->calls > 0) {
+        a->finishing = timer_new(a->core->loop, done, a->arg);
+        timer_start(a->finishing, ANNOUNCE_LAST_MS);
+    } else {
+        done(a->arg);
+    }
+}
+
 static void ask_peers(struct announce *a, struct told *t)
 {
     const struct index_row *row = index_active(a->core->index, t->hash);
@@ -834,6 +856,7 @@ void announce_free(struct announce *a)
     timer_free(a->hungry);
     timer_free(a->again);
     timer_free(a->settling);
+    timer_free(a->finishing);
     map_free(a->items, free);
     free(a);
 }
@@ -845,6 +868,7 @@ void announce_item(struct announce *a, const uint8_t hash[32],
 
     t->is_dirty = true;
     if (event != NULL) {
+        a->has_new_copy |= strcmp(event, "completed") == 0;
         t->event = event;
         t->is_answered = false;
     }

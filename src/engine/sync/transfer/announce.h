@@ -28,6 +28,7 @@ enum {
     ANNOUNCE_SETTLE_MS =
         1000, /* between looks for items that are still being opened, */
     ANNOUNCE_SETTLE_TRIES = 30, /* and how many */
+    ANNOUNCE_LAST_MS = 500,     /* for a tracker to confirm a copy at the end */
     ANNOUNCE_AGAIN_MS = 600000, /* own addresses are told again */
 };
 
@@ -78,6 +79,11 @@ bool announce_is_unanswered(const struct announce *a, const uint8_t hash[32]);
 
 /* Is anything still on its way to a tracker? */
 bool announce_is_busy(const struct announce *a);
+
+/* The engine is about to stop: tell of new copies now. `done` is called when
+ * the trackers have answered, or after ANNOUNCE_LAST_MS; at once if there is
+ * nothing to wait for. */
+void announce_finish(struct announce *a, void (*done)(void *arg));
 
 /* Address `n` of this tracker knows nothing of us: tell it everything. */
 void announce_all_to(struct announce *a, const char *pin, size_t n);
