@@ -37,6 +37,7 @@
 #include "tui/setting/launch.h"
 #include "tui/setting/options.h"
 #include "tui/setting/portprofile.h"
+#include "tui/plain/firstuse.h"
 #include "tui/plain/plain.h"
 #include "tui/plain/plainhelp.h"
 #include "tui/plain/plainout.h"
@@ -421,8 +422,17 @@ static int run_plain(const struct parts *p)
         .password_file = o->password_file,
         .options = o,
     };
+    int status;
 
-    return plain_run(&setup);
+    if (p->subcommand == NULL || !p->subcommand->begins_profile) {
+        return plain_run(&setup);
+    }
+    firstuse_begin(o->state_dir, p->subcommand->line.command);
+    status = plain_run(&setup);
+    if (status == 0 || is_first_run(o)) {
+        firstuse_end(o->state_dir);
+    }
+    return status;
 }
 
 /* ---- The full screen -------------------------------------------------- */
@@ -494,6 +504,9 @@ static int leave_engine(const struct parts *p, int shown, struct err *e)
         fprintf(stderr, "%s\n",
                 _("p2ptui keeps running. The same command reopens it; 'p2ptui "
                   "quit' ends it."));
+    }
+    if (rv != ATTACH_WAS_ENDED && shown == TUI_RUNS_ON) {
+        (void)firstuse_mention_reboot(p->options);
     }
     return shown;
 }
@@ -622,6 +635,7 @@ static int run_attached(struct parts *p, int ready)
     e.code = attach_new(&p->attach_setup, &p->attach, &e);
     if (e.code == 0) {
         if (ready >= 0) {
+            (void)firstuse_mention_reboot(p->options);
             background_ready(ready, p->options->state_dir);
         }
         unblock_signals_but_ends();
@@ -715,14 +729,21 @@ static int check_account(const struct options *o, struct subcommand *s,
                          struct err *e)
 {
     const struct command *c = s->line.command;
+    const bool is_person =
+        o->mode == OPTIONS_COMMANDS && !o->json && isatty(0) && isatty(1);
+    const bool may_ask = is_person && o->tracker_count == 0;
 
-    if (c == NULL || o->command_count > 0 || !is_first_run(o) ||
-        (c->kind != COMMAND_UPLOAD_FILE &&
-         (c->kind != COMMAND_JOIN || c->user != NULL))) {
+    if (c == NULL || o->command_count > 0 ||
+        (c->kind != COMMAND_UPLOAD_FILE && c->kind != COMMAND_JOIN) ||
+        !(is_first_run(o) ||
+          (may_ask && firstuse_is_repeated(o->state_dir, c)))) {
         return 0;
     }
-    s->begins_profile = o->mode == OPTIONS_COMMANDS && o->tracker_count == 0 &&
-                        !o->json && isatty(0) && isatty(1);
+    s->needs_engine |= is_person; /* a new member passes files on */
+    if (c->kind == COMMAND_JOIN && c->user != NULL) {
+        return 0;
+    }
+    s->begins_profile = may_ask;
     if (s->begins_profile) {
         return subcommand_check_new_group(s, e);
     }

@@ -35,15 +35,13 @@ def main():
              'Name of the group:', 'holiday films',
              r'First file or folder \[later\]:', '~/Norway.mkv',
              r'Your name \[alice\]:', '', r'Your password \[generated: .*:', '',
-             r'Meet at \[this computer\]:', address, 'fourth of its five words.*:', '')
+             r'Meet at \[this computer\]:', address)
 
         maria = plain(stage, 'maria', last_line(alice))
         talk(maria, r'They share 1 file.\nYour name \[maria\]:', '',
              'Your password .*:', '',
              r'Download Norway.mkv, 1.0 MiB, into ~/Downloads\? \[Y/n\]', '')
-        words = re.search(steps.WORDS, maria.wait('It is downloading', 'fourth'))[0]
-        maria.type('wrong\r%s\r' % words.split()[3])
-        maria.wait('not the fourth word', 'The copy is deleted')
+        words = re.search(steps.WORDS, maria.wait('It is downloading', 'Write down'))[0]
         copy = os.path.join(maria.home, 'Downloads', 'Norway.mkv')
         clientlib.wait_for(lambda: os.path.exists(copy), 'the file')
         check(clientlib.sha256(copy) == clientlib.sha256(path), 'maria has it')
@@ -56,7 +54,7 @@ def main():
         talk(other, r'Your name \[other\]:', 'maria', 'Your password .*:',
              'a long one of my own', r'\[Y/n\]', 'n',
              r'How about maria2\?\nYour name \[maria2\]:', '')
-        other.wait(r'You are in\.\n', 'name maria2, five words ' + steps.WORDS)
+        other.wait(r'You are in\.\n', 'maria2, five words ' + steps.WORDS)
 
         laptop = plain(stage, 'laptop')
         talk(laptop, 'or help:', 'login', 'Tracker:', address,

@@ -3,10 +3,8 @@
 
 #include "tui/plain/guide.h"
 
-#include <ctype.h>
 #include <errno.h>
-#include <stdarg.h>
-#include <stdio.h>
+#include <libgen.h>
 #include <stdlib.h>
 #include <string.h>
 #include <termios.h>
@@ -15,7 +13,11 @@
 #include "msgq/command.h"
 #include "msgq/event.h"
 #include "tui/command/lineparse.h"
+#include "tui/command/subcommand.h"
 #include "tui/plain/askpass.h"
+#include "tui/plain/guidesay.h"
+#include "tui/plain/plainout.h"
+#include "tui/plain/prose.h"
 #include "tui/setting/pathname.h"
 #include "tui/setting/secret.h"
 #include "tui/ui/argument.h"
@@ -30,7 +32,7 @@
 #include "util/text.h"
 #include "util/units.h"
 
-enum { GUIDE_TEXT = 4096 /* bytes of a sentence */ };
+enum { GUIDE_PASSWORD_MIN = 8 /* bytes; the engine takes no shorter one */ };
 
 struct guide_talk {
     const struct guide *guide;
@@ -39,33 +41,18 @@ struct guide_talk {
     char *me;           /* who was logged in before, or NULL */
     char *tracker;      /* in use before, or NULL */
     char *user, *password;
-    bool hosts; /* the tracker of this computer was started */
+    bool takes_defaults; /* only what has none is asked */
+    struct guidesay_items shared;
 };
 
 /* ---- Talking ------------------------------------------------------------ */
 
-static void put(const char *text, const char *end)
+static void say(const char *text)
 {
-    char *safe = text_safe_string(text);
-
-    fd_write_all(1, safe, strlen(safe));
-    fd_write_all(1, end, strlen(end));
-    mem_free_secret(safe);
+    prose_print(1, "%s\n", text);
 }
 
-__attribute__((format(printf, 1, 2))) static void say(const char *format, ...)
-{
-    char text[GUIDE_TEXT];
-    va_list arguments;
-
-    va_start(arguments, format);
-    vsnprintf(text, sizeof text, format, arguments);
-    va_end(arguments);
-    put(text, "\n");
-    mem_wipe(text, sizeof text);
-}
-
-/* Without an answer the talk is over. */
+/* An empty line leaves `answer` as it is. Without a line the talk is over. */
 static bool take(struct guide_talk *t, char *line, char **answer)
 {
     if (line == NULL) {
@@ -82,15 +69,36 @@ static bool take(struct guide_talk *t, char *line, char **answer)
     return true;
 }
 
-static char *read_line(struct guide_talk *t, const char *prompt, bool is_secret)
+static void trim(char *line)
 {
-    char *line = NULL;
+    const char *start = line + strspn(line, " \t\r");
+    size_t length = strlen(start);
+
+    while (length > 0 && strchr(" \t\r", start[length - 1]) != NULL) {
+        length--;
+    }
+    memmove(line, start, length);
+    line[length] = '\0';
+}
+
+/* Takes `prompt`, which is from prose_format(). */
+static char *read_line(struct guide_talk *t, char *prompt, bool is_secret)
+{
+    char *shown = prose_render(1, prompt), *line = NULL;
 
     if (is_secret && t->guide->is_terminal) {
-        return secret_ask(prompt, &line, NULL) == 0 ? line : NULL;
+        (void)secret_ask(shown, &line, NULL);
+    } else {
+        fd_write_all(1, shown, strlen(shown));
+        fd_write_all(1, "\n", t->guide->is_terminal ? 0 : 1);
+        line = t->guide->read(t->guide->arg);
     }
-    put(prompt, t->guide->is_terminal ? "" : "\n");
-    return t->guide->read(t->guide->arg);
+    if (line != NULL && !is_secret) {
+        trim(line);
+    }
+    mem_free_secret(shown);
+    mem_free_secret(prompt);
+    return line;
 }
 
 /* Enter leaves `answer` as it is. `nothing` says what it means if that is
@@ -99,20 +107,71 @@ static bool ask(struct guide_talk *t, const char *question, const char *nothing,
                 char **answer)
 {
     const char *offer = *answer != NULL ? *answer : nothing;
-    char *prompt = offer != NULL ? mem_printf("%s [%s]: ", question, offer)
-                                 : mem_printf("%s: ", question);
     bool goes_on;
 
     do {
+        char *prompt = offer != NULL
+                           ? prose_format("%s [%s]: ", question, offer)
+                           : prose_format("%s: ", question);
+
         goes_on = take(t, read_line(t, prompt, false), answer);
     } while (goes_on && *answer == NULL && nothing == NULL);
-    free(prompt);
     return goes_on;
+}
+
+/* Of a user or a group. With the defaults, a valid one is not asked for. */
+static bool ask_name(struct guide_talk *t, const char *question, char **name)
+{
+    char *offer =
+        *name != NULL && text_is_name(*name) ? mem_strdup(*name) : NULL;
+    bool is_valid = offer != NULL && t->takes_defaults;
+
+    mem_set_string(name, offer);
+    while (!is_valid && ask(t, question, NULL, name)) {
+        is_valid = text_is_name(*name);
+        if (!is_valid) {
+            say(_("A name is 1 to 64 bytes of text, without invisible "
+                  "characters."));
+            mem_set_string(name, offer);
+        }
+    }
+    free(offer);
+    return is_valid;
 }
 
 static bool ask_password(struct guide_talk *t)
 {
-    return take(t, read_line(t, _("Password: "), true), &t->password);
+    return take(t, read_line(t, prose_format("%s", _("Password: ")), true),
+                &t->password);
+}
+
+static bool is_yes(const char *answer)
+{
+    return answer == NULL || spelling_is(answer, "y") ||
+           spelling_is(answer, "yes") || spelling_is(answer, _("yes")) ||
+           (strlen(answer) == 1 && rpmatch(answer) == 1);
+}
+
+/* The one question; takes `plan`, which is from prose_format(). If no name can
+ * be proposed, a name is the answer. */
+static bool confirm(struct guide_talk *t, char *plan)
+{
+    char *prompt =
+        mem_printf(t->user != NULL ? _("%s [Enter: yes, c: change]: ")
+                                   : _("%s Your name [c: change]: "),
+                   plan);
+    char *answer = NULL;
+    const bool goes_on = take(t, read_line(t, prompt, false), &answer);
+
+    t->takes_defaults = is_yes(answer);
+    if (!t->takes_defaults && t->user == NULL && strlen(answer) > 1 &&
+        !spelling_is(answer, "no")) {
+        t->user = mem_strdup(answer);
+        t->takes_defaults = true;
+    }
+    free(answer);
+    free(plan);
+    return goes_on;
 }
 
 static bool call(struct guide_talk *t, const struct command *c)
@@ -129,61 +188,73 @@ static const char *field(const struct rows *r, const char *key)
     return rows_value(r, key) != NULL ? rows_value(r, key) : "";
 }
 
-/* Alone, a number would be a port, and a name with a dash an option. */
-static void say_get(const char *group, const char *name)
+static void say_failure(const struct guide_talk *t)
 {
-    char *first = spelling_escaped(group), *second = spelling_escaped(name);
-
-    if (isdigit((unsigned char)name[0]) || name[0] == '-') {
-        say("    p2ptui get -- %s %s", first, second);
-    } else {
-        say("    p2ptui get %s", second);
-    }
-    free(first);
-    free(second);
+    say(t->last->text != NULL ? t->last->text : _(err_text(t->last->code)));
 }
 
 /* ---- Accounts ----------------------------------------------------------- */
 
+/* Enter takes `made_up`, or after a warning the weak password. */
+static bool choose_password(struct guide_talk *t, const char *made_up)
+{
+    for (bool is_weak = false;;) {
+        char *line = read_line(
+            t,
+            is_weak
+                ? prose_format("%s", _("Password: "))
+                : prose_format(_("Your password [generated: %s]: "), made_up),
+            true);
+        const bool is_typed = line != NULL && line[0] != '\0';
+        const bool goes_on = take(t, line, &t->password);
+        char *weakness = is_typed ? newcomer_weakness(t->password, "") : NULL;
+
+        if (weakness == NULL) {
+            return goes_on;
+        }
+        is_weak = strlen(t->password) >= GUIDE_PASSWORD_MIN;
+        say(is_weak ? weakness : _("A password has at least 8 characters."));
+        if (!is_weak) {
+            mem_free_secret(t->password);
+            t->password = mem_strdup(made_up);
+        }
+        free(weakness);
+    }
+}
+
 static bool ask_account(struct guide_talk *t)
 {
-    char *prompt;
-    bool goes_on;
-
     if (t->me != NULL) {
         return true;
     }
-    if (!ask(t, _("Your name"), NULL, &t->user) ||
+    if (!ask_name(t, _("Your name"), &t->user) ||
         !CALL(t, COMMAND_MAKE_PASSWORD)) {
         return false;
     }
     t->password = mem_strdup(field(&t->last->rows, "password"));
-    prompt = mem_printf(_("Your password [generated: %s]: "), t->password);
-    goes_on = take(t, read_line(t, prompt, true), &t->password);
-    mem_free_secret(prompt);
-    prompt = goes_on ? newcomer_weakness(t->password, "") : NULL;
-    if (prompt != NULL) {
-        say("%s", prompt);
-        goes_on = ask_password(t);
-    }
-    free(prompt);
-    return goes_on;
+    return t->takes_defaults ||
+           choose_password(t, field(&t->last->rows, "password"));
+}
+
+static bool ask_other_name(struct guide_talk *t, const char *question,
+                           char **name)
+{
+    char *taken = *name;
+
+    *name = newcomer_next_name(taken);
+    prose_print(1, _("There is a %s already. How about %s?\n"), taken, *name);
+    free(taken);
+    t->takes_defaults = false;
+    return ask_name(t, question, name);
 }
 
 static bool mend_account(struct guide_talk *t)
 {
-    char *taken = t->user;
-
     if (t->last->code == P2P_EPASSWORD) {
         return ask_password(t);
     }
-    if (t->last->code != P2P_EEXIST || t->me != NULL) {
-        return false;
-    }
-    t->user = newcomer_next_name(taken);
-    say(_("There is a %s already. How about %s?"), taken, t->user);
-    free(taken);
-    return ask(t, _("Your name"), NULL, &t->user);
+    return t->last->code == P2P_EEXIST && t->me == NULL &&
+           ask_other_name(t, _("Your name"), &t->user);
 }
 
 static bool enter(struct guide_talk *t, enum command_kind kind, char *line)
@@ -200,40 +271,9 @@ static bool enter(struct guide_talk *t, enum command_kind kind, char *line)
 
 static void write_down(struct guide_talk *t)
 {
-    char *tracker = newcomer_note_tracker(&t->note), *word = NULL;
-    const char *spare = rows_value(&t->note, "spare");
-    bool is_due = spare != NULL || rows_value(&t->note, "password") != NULL;
-    char *others = tracker;
-
-    (void)strsep(&others, " ");
-    if (spare != NULL) {
-        say(_("Recovery note, to write down: tracker %s, name %s, five words "
-              "%s."),
-            tracker, t->user, spare);
-    } else if (is_due) {
-        say(_("Recovery note, to write down: tracker %s, name %s, password as "
-              "above."),
-            tracker, t->user);
+    if (CALL(t, COMMAND_NOTE)) {
+        guidesay_note(&t->last->rows);
     }
-    if (is_due && others != NULL) {
-        say(_("If the tracker does not answer, try %s"), others);
-    }
-    while (is_due &&
-           ask(t, _("Written down? Then type the fourth of its five words"),
-               _("later"), &word) &&
-           word != NULL) {
-        is_due = !CALL(t, COMMAND_NOTE, .text = word);
-        say("%s",
-            is_due && t->last->text != NULL ? t->last->text
-            : is_due                        ? ""
-                     : _("The copy is deleted. Keep your recovery note safe."));
-        mem_free_secret(word);
-        word = NULL;
-    }
-    if (is_due) {
-        say("%s", _("'note' shows it again."));
-    }
-    free(tracker);
 }
 
 static bool reach(struct guide_talk *t)
@@ -247,11 +287,11 @@ static bool reach(struct guide_talk *t)
 static bool log_in(struct guide_talk *t)
 {
     if (!ask(t, _("Tracker"), NULL, &t->tracker) || !reach(t) ||
-        !ask(t, _("Your name"), NULL, &t->user) || !ask_password(t) ||
+        !ask_name(t, _("Your name"), &t->user) || !ask_password(t) ||
         !CALL(t, COMMAND_LOGIN, .user = t->user, .secret = t->password)) {
         return false;
     }
-    put(t->last->text, "\n");
+    say(t->last->text != NULL ? t->last->text : "");
     return true;
 }
 
@@ -267,15 +307,31 @@ static bool ask_to_load(struct guide_talk *t, const struct rows *about,
     bool goes_on;
 
     *loads = newcomer_has_room(t->guide->download_dir, size);
-    prompt =
-        mem_printf(_("Download %s, %s, into %s? %s "), field(about, "newest"),
-                   units_size(size, text), folder, *loads ? "[Y/n]" : "[y/N]");
+    prompt = prose_format(_("Download %s, %s, into %s? %s "),
+                          field(about, "newest"), units_size(size, text),
+                          folder, *loads ? "[Y/n]" : "[y/N]");
     goes_on = take(t, read_line(t, prompt, false), &answer);
     *loads = answer == NULL ? *loads : rpmatch(answer) == 1;
     free(answer);
-    free(prompt);
     free(folder);
     return goes_on;
+}
+
+/* The subcommand offers no download: "get" follows it. */
+static bool come_in_briefly(struct guide_talk *t, const struct rows *about,
+                            char *line)
+{
+    const char *by = field(about, "by"), *group = field(about, "group");
+    char *plan =
+        t->user != NULL
+            ? prose_format(_("Join %s in \"%s\" as %s?"), by, group, t->user)
+            : prose_format(_("Join %s in \"%s\"?"), by, group);
+
+    if (!confirm(t, plan) || !ask_account(t) || !enter(t, COMMAND_JOIN, line)) {
+        return false;
+    }
+    prose_print(1, _("{Joined}; see `'p2ptui ls'`.\n"));
+    return true;
 }
 
 static bool come_in(struct guide_talk *t, const struct rows *about, char *line)
@@ -283,9 +339,9 @@ static bool come_in(struct guide_talk *t, const struct rows *about, char *line)
     char *people = newcomer_people(about);
     bool loads = false, has_file = rows_value(about, "newest") != NULL;
 
-    say(_("%s invites you to \"%s\"."), field(about, "by"),
-        field(about, "group"));
-    say("%s", people);
+    prose_print(1, _("%s invites you to \"%s\".\n"), field(about, "by"),
+                field(about, "group"));
+    say(people);
     free(people);
     if (!ask_account(t) ||
         (has_file && t->guide->download_dir != NULL &&
@@ -302,12 +358,8 @@ static bool come_in(struct guide_talk *t, const struct rows *about, char *line)
         c->path = mem_printf("%s/", t->guide->download_dir);
         t->guide->begin(t->guide->arg, c);
     }
-    say("%s", loads ? _("You are in. It is downloading.") : _("You are in."));
-    if (has_file && t->guide->download_dir == NULL) {
-        say_get(field(&t->note, "group"), field(about, "newest"));
-    }
-    say("%s", _("The command follow downloads the group's new files "
-                "automatically."));
+    say(loads ? _("You are in. It is downloading.") : _("You are in."));
+    say(_("The command follow downloads the group's new files automatically."));
     return true;
 }
 
@@ -322,7 +374,8 @@ static bool join(struct guide_talk *t, const char *message)
     }
     if (is_in) {
         rows_copy(&about, &t->last->rows);
-        is_in = come_in(t, &about, line);
+        is_in = t->guide->begin != NULL ? come_in(t, &about, line)
+                                        : come_in_briefly(t, &about, line);
         rows_close(&about);
     }
     mem_free_secret(line);
@@ -331,107 +384,154 @@ static bool join(struct guide_talk *t, const char *message)
 
 /* ---- Without one -------------------------------------------------------- */
 
-static bool meet(struct guide_talk *t)
+static bool ask_tracker(struct guide_talk *t)
 {
-    say("%s", _("Friends find each other at a tracker, which can run on this "
-                "computer."));
-    if (!ask(t, _("Meet at"), _("this computer"), &t->tracker)) {
-        return false;
-    }
-    if (t->tracker != NULL && strcmp(t->tracker, _("this computer")) != 0) {
-        return reach(t);
-    }
-    t->hosts = CALL(t, COMMAND_HOST_START, .number = 1); /* before the router */
-    return t->hosts;
+    say(_("Friends find each other at a tracker, which can run on this "
+          "computer."));
+    return ask(t, _("Meet at"), _("this computer"), &t->tracker);
 }
 
-/* The router has been asked meanwhile. The recovery note needs its address too.
- */
-static bool await_router(struct guide_talk *t)
+/* A mistyped address is forgotten at the end: the only tracker cannot be. */
+static bool meet(struct guide_talk *t)
 {
-    if (!CALL(t, COMMAND_HOST)) {
-        return false;
+    char **wrong = NULL;
+    size_t count = 0;
+    bool is_met = false;
+
+    while ((t->takes_defaults && count == 0) || ask_tracker(t)) {
+        const bool hosts =
+            t->tracker == NULL || strcmp(t->tracker, _("this computer")) == 0;
+
+        /* With 1, the router is asked meanwhile. */
+        is_met = hosts ? CALL(t, COMMAND_HOST_START, .number = 1) : reach(t);
+        if (is_met || hosts || t->last->code == P2P_ECANCELED) {
+            break;
+        }
+        say_failure(t);
+        wrong = mem_resize(wrong, count + 1, sizeof *wrong);
+        wrong[count++] = t->tracker;
+        t->tracker = NULL;
     }
-    if (t->note.count > 0 && rows_value(&t->note, "addresses") == NULL &&
-        rows_value(&t->last->rows, "addresses") != NULL &&
-        strcmp(field(&t->last->rows, "reach"), "computer") != 0) {
-        *(struct row_field *)rows_add(&t->note) = (struct row_field){
-            .key = mem_strdup("addresses"),
-            .value = mem_strdup(field(&t->last->rows, "addresses"))};
+    for (size_t i = 0; i < count; i++) {
+        if (is_met && t->me == NULL && !text_equal(wrong[i], t->tracker)) {
+            CALL(t, COMMAND_TRACKER_FORGET, .text = wrong[i]);
+        }
+        free(wrong[i]);
     }
-    say("%s %s", field(&t->last->rows, "news"),
-        field(&t->last->rows, "advice"));
-    return true;
+    free(wrong);
+    return is_met;
 }
 
 /* An account that is there may be at other trackers only. */
-static bool create(struct guide_talk *t, char *group)
+static bool create(struct guide_talk *t, char **group)
 {
-    if (t->me != NULL && CALL(t, COMMAND_CREATE_GROUP, .group = group)) {
+    if (t->me != NULL && CALL(t, COMMAND_CREATE_GROUP, .group = *group)) {
         return true;
     }
-    return (t->me == NULL ||
-            (t->last->code == P2P_ENOTLOGIN && ask_password(t))) &&
-           enter(t, COMMAND_CREATE_USER, NULL) &&
-           CALL(t, COMMAND_CREATE_GROUP, .group = group);
+    if (t->me == NULL || t->last->code == P2P_ENOTLOGIN) {
+        if ((t->me != NULL && !ask_password(t)) ||
+            !enter(t, COMMAND_CREATE_USER, NULL)) {
+            return false;
+        }
+        CALL(t, COMMAND_CREATE_GROUP, .group = *group);
+    }
+    while (t->last->code == P2P_EEXIST) {
+        if (ask_other_name(t, _("Name of the group"), group)) {
+            CALL(t, COMMAND_CREATE_GROUP, .group = *group);
+        }
+    }
+    return t->last->code == 0;
 }
 
-/* A folder is kept up to date. Returns the item's name, or NULL; free(). */
-static char *share(struct guide_talk *t, struct command c)
+/* A folder is kept up to date. */
+static void share(struct guide_talk *t, struct command c)
 {
+    struct guidesay_items *s = &t->shared;
+
     c.options |= newcomer_share_options(c.path);
     if (!call(t, &c)) {
-        put(t->last->text, "\n");
-        return NULL;
+        say_failure(t);
+    } else if (t->last->rows.kind == ROWS_TRANSFERS &&
+               t->last->rows.count > 0) {
+        if (s->count++ == 0) {
+            s->first = mem_strdup(t->last->rows.transfers->name);
+        }
+        s->size += t->last->rows.transfers->size;
+        s->watched += command_has(&c, COMMAND_OPTION_WATCH);
     }
-    return t->last->rows.kind == ROWS_TRANSFERS && t->last->rows.count > 0
-               ? mem_strdup(t->last->rows.transfers[0].name)
-               : NULL;
 }
 
-/* With a `name`, as the commands that download that item. */
-static bool invite(struct guide_talk *t, char *group, const char *name)
+static bool invite(struct guide_talk *t, const struct command *c)
 {
-    char *text;
+    struct rows made;
+    const char *advice;
 
-    if ((t->hosts && !await_router(t)) ||
-        !CALL(t, COMMAND_INVITE, .group = group)) {
+    if (t->shared.count > 0) {
+        guidesay_shared(&t->shared);
+    }
+    if (!call(t, c)) {
         return false;
     }
-    if (rows_value(&t->last->rows, "limit") != NULL) {
-        say("%s", field(&t->last->rows, "limit"));
+    rows_copy(&made, &t->last->rows);
+    advice = rows_value(&made, "advice");
+    guidesay_invitation(
+        &made, &t->shared,
+        advice != NULL && CALL(t, COMMAND_HOST) &&
+            text_equal(advice, rows_value(&t->last->rows, "advice")));
+    if (c->with_code) {
+        char *code = plainout_code(field(&made, "line"), true);
+
+        fd_write_all(1, code, strlen(code));
+        free(code);
     }
-    text = newcomer_day(strtoll(field(&t->last->rows, "until"), NULL, 10));
-    say(_("Send this invitation to one friend; it is valid until %s:"), text);
-    free(text);
-    if (name == NULL) {
-        say("%s", field(&t->last->rows, "line"));
+    rows_close(&made);
+    return true;
+}
+
+/* A mistyped path must not cost an account. */
+static bool can_read(struct guide_talk *t, const char *path)
+{
+    if (access(path, R_OK) == 0) {
         return true;
     }
-    text = spelling_escaped(field(&t->last->rows, "line"));
-    say("    p2ptui join %s", text);
-    say_get(group, name);
-    mem_free_secret(text);
-    return true;
+    t->last->code = err_from_errno(errno);
+    free(t->last->text);
+    t->last->text =
+        mem_printf(_("cannot read %s: %s"), path, _(err_text(t->last->code)));
+    return false;
+}
+
+/* `path` stays NULL for "later". */
+static bool ask_path(struct guide_talk *t, char **path)
+{
+    while (ask(t, _("First file or folder"), _("later"), path)) {
+        char *typed = *path;
+
+        *path = typed != NULL ? pathname_absolute(typed) : NULL;
+        free(typed);
+        if (*path == NULL || can_read(t, *path)) {
+            return true;
+        }
+        say_failure(t);
+        mem_set_string(path, NULL);
+    }
+    return false;
 }
 
 static bool start(struct guide_talk *t)
 {
-    char *group = NULL, *file = NULL;
-    bool is_done = ask(t, _("Name of the group"), NULL, &group) &&
-                   ask(t, _("First file or folder"), _("later"), &file) &&
-                   ask_account(t) && meet(t) && create(t, group);
+    struct command c = {.kind = COMMAND_UPLOAD_FILE};
+    bool is_done = ask_name(t, _("Name of the group"), &c.group) &&
+                   ask_path(t, &c.path) && ask_account(t) && meet(t) &&
+                   create(t, &c.group);
 
-    if (is_done && file != NULL) {
-        char *path = pathname_absolute(file);
-
-        free(share(t, (struct command){COMMAND_UPLOAD_FILE, .group = group,
-                                       .path = path}));
-        free(path);
+    if (is_done && c.path != NULL) {
+        share(t, c);
     }
-    is_done = is_done && invite(t, group, NULL);
-    free(group);
-    free(file);
+    is_done = is_done &&
+              invite(t, &(struct command){COMMAND_INVITE, .group = c.group});
+    free(c.group);
+    free(c.path);
     return is_done;
 }
 
@@ -440,20 +540,44 @@ static char *path_at(const struct lineparse *line, size_t n)
     return n == 0 ? line->command->path : line->paths[n - 1];
 }
 
-/* A mistyped path must not cost an account. */
-static bool can_read(struct guide_talk *t, const struct lineparse *line)
+static bool confirm_share(struct guide_talk *t, const struct lineparse *line,
+                          const char *group)
 {
-    for (size_t i = 0; i <= line->path_count; i++) {
-        if (access(path_at(line, i), R_OK) != 0) {
-            t->last->code = err_from_errno(errno);
-            free(t->last->text);
-            t->last->text =
-                mem_printf(_("cannot read %s: %s"), path_at(line, i),
-                           _(err_text(t->last->code)));
-            return false;
-        }
+    char *path = mem_strdup(line->command->path), *plan;
+    char *what = line->path_count == 0
+                     ? mem_strdup(basename(path))
+                     : mem_printf(_("%s and %zu more"), basename(path),
+                                  line->path_count);
+
+    plan =
+        t->user != NULL
+            ? prose_format(_("Share %s as %s, in a new group \"%s\"?"), what,
+                           t->user, group)
+            : prose_format(_("Share %s in a new group \"%s\"?"), what, group);
+    free(what);
+    free(path);
+    return confirm(t, plan);
+}
+
+/* An earlier attempt may have made the group. */
+static bool found_group(struct guide_talk *t, const struct lineparse *line,
+                        char **group)
+{
+    const char *made = t->me != NULL && CALL(t, COMMAND_LIST_MY_GROUPS)
+                           ? subcommand_only_group(&t->last->rows, NULL)
+                           : NULL;
+
+    if (made != NULL && (*group == NULL || strcmp(*group, made) == 0)) {
+        mem_set_string(group, made);
+        return true;
     }
-    return true;
+    if (*group == NULL) {
+        /* TRANSLATORS: the name that is proposed for a first group. */
+        *group = mem_strdup(_("friends"));
+    }
+    return confirm_share(t, line, *group) &&
+           ask_name(t, _("Name of the group"), group) && ask_account(t) &&
+           meet(t) && create(t, group);
 }
 
 /* `code` becomes that of a path that could not be shared. */
@@ -461,27 +585,22 @@ static bool start_with(struct guide_talk *t, const struct lineparse *line,
                        int *code)
 {
     struct command c = *line->command;
-    char *name = NULL;
-    bool is_done;
+    bool is_done = true;
 
-    /* TRANSLATORS: the name that is proposed for a first group. */
-    c.group = mem_strdup(c.group != NULL ? c.group : _("friends"));
-    is_done = can_read(t, line) &&
-              ask(t, _("Name of the group"), NULL, &c.group) &&
-              ask_account(t) && meet(t) && create(t, c.group);
+    c.group = mem_strdup(c.group);
     for (size_t i = 0; is_done && i <= line->path_count; i++) {
-        char *shared;
-
+        is_done = can_read(t, path_at(line, i));
+    }
+    is_done = is_done && found_group(t, line, &c.group);
+    for (size_t i = 0; is_done && i <= line->path_count; i++) {
         c.path = path_at(line, i);
-        shared = share(t, c);
-        name = name != NULL ? name : mem_strdup(shared);
-        free(shared);
+        share(t, c);
         *code = *code != 0 ? *code : t->last->code;
         is_done = t->last->code != P2P_ECANCELED;
     }
-    is_done = is_done && invite(t, c.group, name);
+    is_done = is_done &&
+              invite(t, &(struct command){COMMAND_INVITE, .group = c.group});
     free(c.group);
-    free(name);
     return is_done;
 }
 
@@ -506,6 +625,7 @@ static void propose(struct guide_talk *t)
 static struct event *end_talk(struct guide_talk *t)
 {
     rows_close(&t->note);
+    free(t->shared.first);
     free(t->me);
     free(t->tracker);
     free(t->user);
@@ -525,15 +645,17 @@ struct event *guide_run(const struct guide *g, const char *line)
     struct guide_talk t = {.guide = g};
 
     if (strcmp(line, "demo") == 0) {
-        say("%s", _("The demo needs the full screen: start p2ptui without "
-                    "--plain, and press d."));
+        say(_("The demo needs the full screen: start p2ptui without "
+              "--plain, and press d."));
         return NULL;
     }
     propose(&t);
     if (strcmp(line, "start") == 0   ? start(&t)
         : strcmp(line, "login") == 0 ? log_in(&t)
                                      : join(&t, line)) {
-        write_down(&t);
+        if (t.me == NULL) {
+            write_down(&t);
+        }
         event_free(t.last);
         t.last = NULL;
     }
@@ -546,12 +668,26 @@ struct event *guide_begin(const struct guide *g, const struct lineparse *line)
     int code = 0;
 
     propose(&t);
+    if (t.me != NULL) {
+        mem_set_string(&t.user, t.me);
+    }
     if (line->command->kind == COMMAND_JOIN ? join(&t, line->command->text)
                                             : start_with(&t, line, &code)) {
         write_down(&t);
         event_free(t.last);
         t.last = event_new(EVENT_REPLY);
         t.last->code = code;
+    }
+    return end_talk(&t);
+}
+
+struct event *guide_invite(const struct guide *g, const struct command *c)
+{
+    struct guide_talk t = {.guide = g};
+
+    if (invite(&t, c)) {
+        event_free(t.last);
+        t.last = event_new(EVENT_REPLY);
     }
     return end_talk(&t);
 }

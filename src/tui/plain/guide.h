@@ -14,7 +14,7 @@ struct lineparse;
 struct guide {
     /* Takes `c`, and returns its answer; P2P_ECANCELED when p2ptui ends. */
     struct event *(*call)(void *arg, struct command *c);
-    void (*begin)(void *arg, struct command *c); /* and does not wait */
+    void (*begin)(void *arg, struct command *c); /* does not wait; or NULL */
     char *(*read)(void *arg); /* a line; NULL: no more come */
     void *arg;
     const char *download_dir; /* NULL: no download is offered */
@@ -28,9 +28,13 @@ bool guide_knows(const char *line);
  * NULL. */
 struct event *guide_run(const struct guide *g, const char *line);
 
-/* The same for the subcommands "share" and "join LINE" of a new profile.
+/* The same for the subcommands "share" and "join LINE" of a new profile,
+ * with one question for all. It also finishes a set-up that has failed.
  * Returns the answer. */
 struct event *guide_begin(const struct guide *g, const struct lineparse *line);
+
+/* Run "invite", and print the message for the friend. Returns the answer. */
+struct event *guide_invite(const struct guide *g, const struct command *c);
 
 /* Put the new account `user` in the place of the present one. It asks for
  * passwords as passwd does, and for nothing else. Returns the answer. */

@@ -19,10 +19,12 @@
 #include "tui/command/lineparse.h"
 #include "tui/command/subcommand.h"
 #include "tui/plain/askpass.h"
+#include "tui/plain/firstuse.h"
 #include "tui/plain/plaininput.h"
 #include "tui/plain/plainout.h"
 #include "tui/plain/plainset.h"
 #include "tui/plain/plainwrite.h"
+#include "tui/plain/prose.h"
 #include "tui/plain/setuplog.h"
 #include "tui/plain/timelimit.h"
 #include "tui/terminal/stopsignal.h"
@@ -714,6 +716,9 @@ static void wait_once(struct plain *p)
     };
     int left = p->waiting != 0 ? timelimit_left(&p->limit, clock_now_ms()) : -1;
 
+    if (p->is_guided && p->waiting == 0) {
+        fds[1].fd = -1; /* notices wait while a question is open */
+    }
     /* Input waits while a command runs: lines are done in order. */
     fds[2].fd = (p->setup->reads_input || p->is_guided) && p->waiting == 0 &&
                         !p->input.has_ended && !p->leaving
@@ -749,7 +754,11 @@ static struct event *call_for_guide(void *arg, struct command *c)
     struct plain *p = arg;
 
     p->answer = NULL;
-    send(p, c, NULL);
+    if (p->leaving) {
+        command_free(c);
+    } else {
+        send(p, c, NULL);
+    }
     wait_for_answer(p);
     plainwrite_clear(&p->out);
     if (p->answer == NULL) {
@@ -839,15 +848,16 @@ static bool settle_group(struct plain *p, struct subcommand *s)
     return p->status == 0;
 }
 
-static void begin_profile(struct plain *p, const struct subcommand *s)
+static void guide_subcommand(struct plain *p, const struct subcommand *s)
 {
     struct guide g = {call_for_guide, NULL, read_for_guide, p, NULL, true};
     struct event *e;
 
     p->is_guided = true;
-    e = guide_begin(&g, &s->line);
+    e = s->begins_profile ? guide_begin(&g, &s->line)
+                          : guide_invite(&g, s->line.command);
     end_questions(p);
-    if (e->code == 0 && s->needs_engine) {
+    if (e->code == 0 && s->line.command->kind == COMMAND_UPLOAD_FILE) {
         warn_unserved(p);
     }
     print_local(p, s->action->command, e);
@@ -858,10 +868,11 @@ static void run_subcommand(struct plain *p, struct subcommand *s)
 {
     int status = 0;
 
-    if (s->begins_profile) {
-        begin_profile(p, s);
-    }
-    if (s->begins_profile || (s->may_lack_group && !settle_group(p, s))) {
+    if (!s->begins_profile && s->may_lack_group && !settle_group(p, s)) {
+        p->subcommand = NULL;
+    } else if (s->begins_profile ||
+               (s->action->kind == COMMAND_INVITE && prose_columns(1) > 0)) {
+        guide_subcommand(p, s);
         p->subcommand = NULL;
     }
     for (size_t i = 0; p->subcommand != NULL && !p->leaving && !p->stopped;
@@ -967,7 +978,8 @@ int plain_run(const struct plain_setup *setup)
     } else if (!p.leaving && p.status == 0 && has_commands(&p)) {
         fail(&p, NULL, P2P_ECANCELED, _("p2ptui was stopped"));
     }
-    if (setup->has_spawned && p.runs_on) {
+    if (setup->has_spawned && p.runs_on &&
+        !firstuse_mention_reboot(setup->options)) {
         say_unless_quiet(
             &p, mem_printf("%s\n", _("p2ptui keeps running in the background; "
                                      "'p2ptui quit' ends it.")));

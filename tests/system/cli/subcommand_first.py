@@ -5,21 +5,27 @@ import os
 import re
 import shlex
 import shutil
+import signal
 import subprocess
 from pathlib import Path
+from typing import Any
 
-from clientlib import DEADLINE, HomeLab, check, engine_of, run, skip_part, wait_for
+from clientlib import DEADLINE, HomeLab, check, engine_of, reserve_port, run, skip_part, wait_for
 from shelllib import Shell, converse
 
 ALBUM = "2026 Anna's"
 GROUP = "our \\'; echo ran #"
 
 
-def on_terminal(shell: Shell, *words: str, status: int = 0, **answers: str) -> str:
+def on_terminal(shell: Shell, *words: str, status: int = 0, **answers: Any) -> str:
     ended, said = converse(shell.program + list(words), shell.home, shell.environment, answers)
     print(said)
     check(ended == status, '%s ends with %d' % (words[0], status))
     return said
+
+
+def commands_in(said: str) -> list[list[str]]:
+    return [shlex.split(part)[1:] for part in re.findall(r'^    (p2p.*)', said, re.M)[0].split('&&')]
 
 
 def make_album(shell: Shell) -> None:
@@ -35,24 +41,69 @@ def with_questions(alice: Shell, bob: Shell) -> None:
     for last in ALBUM + '/beach.jpg', ALBUM + '/':
         check('is a path' in on_terminal(alice, 'share', ALBUM, last, status=2),
               'a path is not proposed as the group')
-    said = on_terminal(alice, 'share', ALBUM, group=GROUP)
-    check('Recovery note' in said and said.count("'p2ptui quit' ends it") == 1, 'note and engine')
+    said = on_terminal(alice, 'share', ALBUM, Share='c', group=' %s ' % GROUP)
+    check('Write down' in said and said.count('reboot') == 1, 'note and engine')
     check(alice.do('ls')[0]['watched'], 'the folder is kept up to date')
-    join, get = (shlex.split(line) for line in re.findall(r'^    p2ptui (.*)', said, re.M))
+    join, get = commands_in(said)
     if shutil.which('fish'):
-        printed = re.findall('p2ptui (get.*)', said)[0]
+        printed = re.findall('p2ptui +(get.*)', said)[0]
         words = subprocess.run(
             ['fish', '--no-config', '-c', "printf '%s\\n' " + printed],
             env=alice.environment, capture_output=True, text=True, timeout=DEADLINE).stdout
         check(words.splitlines() == get and GROUP in get, 'fish reads the same words')
     else:
         skip_part('fish is not installed')
-    said = on_terminal(bob, *join)
-    check('Recovery note' in said and [get] == [
-        shlex.split(line) for line in re.findall(r'^    p2ptui (.*)', said, re.M)], 'bob is in')
+    check('Write down' in on_terminal(bob, *join, Join=' Y ') and engine_of(bob.state), 'bob is in')
     check('Saved as %s\n' % Path(bob.home, ALBUM) in on_terminal(bob, *get), 'get says where')
     check(Path(bob.home, ALBUM, 'beach.jpg').read_text() == 'sand', 'and has the album')
     check(']: ' not in on_terminal(alice, 'share', ALBUM), 'the second time nothing is asked')
+
+
+def with_wrong_answers(erik: Shell, tracker: str) -> None:
+    """At a tracker that has a group "lab"."""
+    make_album(erik)
+    nowhere = '127.0.0.1:%d' % reserve_port()
+    said = on_terminal(erik, 'share', ALBUM, status=-signal.SIGINT, **{
+        'Share': 'no', 'group [friends': 'x' * 65, 'of the group [friends': 'lab',
+        'password': 'short', 'Meet': nowhere, 'this computer': tracker, 'lab2': '\x03'})
+    for complaint in 'A name is', 'A password has', 'cannot be reached', 'There is a lab':
+        check(complaint in said, 'an answer is refused when it is given: ' + complaint)
+    check([row['address'] for row in erik.do('trackers')] == [tracker], 'no wrong address is kept')
+    said = on_terminal(erik, 'share', ALBUM)
+    check(said.count(']: ') == 1 and 'p2p:' in said and 'erik, password' in said,
+          'the same command finishes the set-up')
+    check('p2p:' not in on_terminal(erik, 'share', ALBUM), 'once')
+
+
+def with_several_files(fay: Shell, gus: Shell) -> None:
+    """Neither has a name to propose."""
+    fay.environment['LOGNAME'] = gus.environment['LOGNAME'] = 'root'
+    for name in 'a.jpg', 'b.jpg':
+        Path(fay.home, name).write_text(name)
+    said = on_terminal(fay, 'share', 'a.jpg', 'b.jpg', 'trip', Share='fay')
+    check(said.count(']: ') == 1 and 'fay, password' in said and '2 items' in said,
+          'the name is the one question')
+    join, get = commands_in(said)
+    on_terminal(gus, *join, 'gus')
+    check(engine_of(gus.state), 'a join that names the user leaves p2ptui running too')
+    on_terminal(gus, *get)
+    check(len(list(Path(gus.home).rglob('?.jpg'))) == 2, 'the printed command brings both')
+
+
+def with_a_notice(hal: Shell, tracker: str) -> None:
+    def answer() -> str:
+        hal.do('tracker', 'add', tracker)
+        hal.do('register', 'other')
+        return 'y'
+    make_album(hal)
+    said = converse(hal.program + ['share', ALBUM], hal.home, hal.environment, {'Share': answer})[1]
+    check(']: y\n' in said and 'Another terminal' in said, 'a notice waits for the answer: ' + said)
+
+
+def one_shot(carol: Shell, dora: Shell) -> None:
+    """dora's engine ends with each command."""
+    wait_for(lambda: not engine_of(dora.state), 'the engine to end')
+    check('dora' in [row['user'] for row in carol.do('copies', ALBUM)], 'the tracker counts her')
 
 
 def follow_advice(shell: Shell, said: str, **values: str) -> str:
@@ -76,12 +127,17 @@ def without_questions(carol: Shell, dora: Shell) -> None:
 
 def main() -> None:
     with HomeLab() as lab:
-        alice, bob, carol, dora = (Shell(lab, name) for name in ('alice', 'bob', 'carol', 'dora'))
+        alice, bob, carol, dora, erik, fay, gus, hal = (
+            Shell(lab, name) for name in 'alice bob carol dora erik fay gus hal'.split())
         try:
             with_questions(alice, bob)
             without_questions(carol, dora)
+            one_shot(carol, dora)
+            with_wrong_answers(erik, carol.do('host')['tracker'])
+            with_several_files(fay, gus)
+            with_a_notice(hal, carol.do('host')['tracker'])
         finally:
-            for host in alice, carol:
+            for host in alice, carol, fay, hal:
                 lab.operate(host, 'stop')
 
 

@@ -6,6 +6,7 @@ import os
 import pty
 import re
 import select
+import struct
 import subprocess
 import termios
 from typing import Any, Dict, List, Tuple
@@ -13,10 +14,19 @@ from typing import Any, Dict, List, Tuple
 from clientlib import BUILD, DEADLINE, Failure, Lab
 
 
+def visible(output: bytes) -> str:
+    """Without styles, and without the lines of progress that were erased."""
+    text = re.sub(r'\033\[[\d;]*m', '', output.decode().replace('\r\n', '\n'))
+    return re.sub(r'[^\n]*\r(\033\[K)?', '', text)
+
+
 def converse(words: List[str], cwd: str, environment: Dict[str, str],
-             answers: Dict[str, str]) -> Tuple[int, str]:
-    """Run a program on a terminal. A question gets the answer for its start, or else Enter."""
+             answers: Dict[str, Any], columns: int = 200) -> Tuple[int, str]:
+    """Run a program on a terminal. A question gets the first answer whose key it contains,
+    and each answer is given once; else it gets Enter. An answer may be a function."""
     master, terminal = pty.openpty()
+    fcntl.ioctl(master, termios.TIOCSWINSZ, struct.pack('4H', 24, columns, 0, 0))
+    answers = dict(answers)
     process = subprocess.Popen(words, cwd=cwd, env=environment, stdin=terminal, stdout=terminal,
                                stderr=terminal, start_new_session=True,
                                preexec_fn=lambda: fcntl.ioctl(0, termios.TIOCSCTTY, 0))
@@ -27,12 +37,13 @@ def converse(words: List[str], cwd: str, environment: Dict[str, str],
             try:
                 seen += os.read(master, 65536)
             except OSError:  # the program has closed the terminal
-                return process.wait(DEADLINE), seen.decode().replace('\r', '')
+                return process.wait(DEADLINE), visible(seen)
             question = re.search(rb'([^\n]*\]: )', seen[answered:])
             if question:
                 answered += question.end()
-                os.write(master, ''.join(answer for start, answer in answers.items()
-                                         if start.encode() in question[1]).encode() + b'\n')
+                key = next((key for key in answers if key.encode() in question[1]), '')
+                answer = answers.pop(key, '')
+                os.write(master, (answer() if callable(answer) else answer).encode() + b'\n')
         raise Failure('%s waits after %r' % (words, seen))
     finally:
         process.kill()

@@ -1,0 +1,150 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "tui/plain/guidesay.h"
+
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "msgq/rows.h"
+#include "tui/plain/prose.h"
+#include "tui/ui/newcomer.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/spelling.h"
+#include "util/text.h"
+#include "util/units.h"
+
+void guidesay_shared(const struct guidesay_items *items)
+{
+    char *what = items->count == 1
+                     ? mem_strdup(items->first)
+                     : mem_printf(ngettext("%u item", "%u items", items->count),
+                                  items->count);
+    char size[UNITS_TEXT];
+
+    units_size(items->size, size);
+    if (items->watched == 0) {
+        prose_print(1, _("{Sharing} *%s* (%s), without later changes.\n"), what,
+                    size);
+    } else if (items->watched == items->count) {
+        prose_print(1, _("{Sharing} *%s* (%s) and later changes.\n"), what,
+                    size);
+    } else {
+        prose_print(1,
+                    _("{Sharing} *%s* (%s), and later changes of folders.\n"),
+                    what, size);
+    }
+    free(what);
+}
+
+/* A command line must stay one line, which the terminal folds. Blanks move a
+ * word that would be cut to the next row. */
+static void add_word(char **line, const char *word)
+{
+    const int columns = prose_columns(1) + 1;
+    const int room = columns - (text_width(*line) + 4) % columns;
+    const int width = text_width(word);
+    char *before = *line;
+
+    *line = mem_printf("%s%*s%s", before,
+                       width >= room && width < columns ? room : 1, "", word);
+    mem_free_secret(before);
+}
+
+static void add_argument(char **line, const char *text)
+{
+    char *word = spelling_escaped(text);
+
+    add_word(line, word);
+    mem_free_secret(word);
+}
+
+static void add_next_command(char **line, const char *group,
+                             const struct guidesay_items *items)
+{
+    if (items->count == 0) {
+        add_word(line, "ls");
+        return;
+    }
+    if (items->count > 1) {
+        add_word(line, "follow");
+        add_word(line, "--once");
+        return;
+    }
+    add_word(line, "get");
+    /* Alone, a number would be a port, and a name with a dash an option. */
+    if (isdigit((unsigned char)items->first[0]) || items->first[0] == '-') {
+        add_word(line, "--");
+        add_argument(line, group);
+    }
+    add_argument(line, items->first);
+}
+
+static void say_reach(const struct rows *invitation, bool host_explains)
+{
+    const char *limit = rows_value(invitation, "limit");
+    const char *advice = rows_value(invitation, "advice");
+
+    if (limit == NULL) {
+        return;
+    }
+    if (host_explains) {
+        prose_print(1, _("%s See `'p2ptui host'`.\n"), limit);
+    } else {
+        prose_print(1, "%s %s\n", limit, advice != NULL ? advice : "");
+    }
+}
+
+static long long number(const struct rows *fields, const char *key)
+{
+    const char *value = rows_value(fields, key);
+
+    return value != NULL ? strtoll(value, NULL, 10) : 0;
+}
+
+void guidesay_invitation(const struct rows *invitation,
+                         const struct guidesay_items *items, bool host_explains)
+{
+    const unsigned uses = (unsigned)number(invitation, "uses");
+    char *day = newcomer_day(number(invitation, "until"));
+    char *line = mem_strdup("p2ptui join");
+
+    add_argument(&line, rows_value(invitation, "line"));
+    add_word(&line, "&&");
+    add_word(&line, "p2ptui");
+    add_next_command(&line, rows_value(invitation, "group"), items);
+    if (uses == 1) {
+        prose_print(1, _("Send this to one friend, by %s:\n"), day);
+    } else {
+        prose_print(1,
+                    ngettext("Send this to up to %u friend, by %s:\n",
+                             "Send this to up to %u friends, by %s:\n", uses),
+                    uses, day);
+    }
+    prose_print(1, "\n    `%s`\n\n", line);
+    say_reach(invitation, host_explains);
+    mem_free_secret(line);
+    free(day);
+}
+
+void guidesay_note(const struct rows *note)
+{
+    const char *spare = rows_value(note, "spare");
+    char *tracker = newcomer_note_tracker(note);
+
+    if (spare != NULL) {
+        prose_print(1,
+                    _("<Write down>, in case you forget your password: %s, %s, "
+                      "five words *%s*\n"),
+                    tracker, rows_value(note, "user"), spare);
+    } else {
+        prose_print(1,
+                    _("<Write down>, since nobody can reset it: %s, %s, "
+                      "password *%s*\n"),
+                    tracker, rows_value(note, "user"),
+                    rows_value(note, "password"));
+    }
+    free(tracker);
+}

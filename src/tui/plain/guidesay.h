@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: MIT */
+/* guidesay: the results of the guide, as sentences on standard output. */
+#ifndef P2P_TUI_GUIDESAY_H
+#define P2P_TUI_GUIDESAY_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct rows;
+
+/* What a first share has published. */
+struct guidesay_items {
+    char *first; /* its name; NULL: nothing */
+    unsigned count, watched;
+    uint64_t size;
+};
+
+void guidesay_shared(const struct guidesay_items *items);
+
+/* The answer to COMMAND_INVITE, as a command line that joins and downloads
+ * `items`. `host_explains`: the command "host" has the invitation's advice. */
+void guidesay_invitation(const struct rows *invitation,
+                         const struct guidesay_items *items,
+                         bool host_explains);
+
+/* The answer to COMMAND_NOTE. */
+void guidesay_note(const struct rows *note);
+
+#endif /* P2P_TUI_GUIDESAY_H */

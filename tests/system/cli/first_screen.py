@@ -1,0 +1,90 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""README's first screen on two computers, in a wide and in a narrow terminal.
+A third member then gets the album from the friend alone."""
+import filecmp
+import os
+import re
+from pathlib import Path
+
+import netlab
+from clientlib import BUILD, HomeLab, Lab, check, engine_of, make_file, run, wait_for
+from shelllib import converse
+
+README = Path(os.environ.get('srcdir', '.'), 'README.md').read_text(encoding='utf-8')
+SHARE, JOIN = re.findall(r'^p2ptui .*?(?= +#)', README, re.M)[:2]
+PHOTOS = ['%d.jpg' % n for n in range(15)]
+
+
+class Person:
+    def __init__(self, lab: Lab, host: netlab.Host, columns: int) -> None:
+        self.host, self.columns = host, columns
+        self.home = lab.path(host.name)
+        self.state = self.home + '/.local/state/p2ptui/default'
+        os.mkdir(self.home)
+        self.environment = dict(
+            HOME=self.home, XDG_CONFIG_DIRS=self.home, LOGNAME=host.name, LC_ALL='C.UTF-8',
+            TERM='xterm', PATH=os.path.abspath(BUILD) + os.pathsep + os.environ['PATH'],
+            P2PTUI_NET_ROUTER='off', P2PTUI_LAN_DISCOVERY='off')
+
+    def type(self, line: str) -> str:
+        status, said = converse(self.host.prefix + ['sh', '-c', line], self.home,
+                                self.environment, {}, self.columns)
+        print('$ %s\n%s' % (line, said))
+        check(status == 0, 'it ends well')
+        cut = [word[0] for row in said.splitlines() for word in re.finditer(r'\S+', row)
+               if word.start() // self.columns != (word.end() - 1) // self.columns
+               and 'p2p:' not in word[0]]
+        check(not cut, 'no word is cut in two: %s' % cut)
+        return said
+
+    def begin(self, line: str, words: int) -> str:
+        said = self.type(line)
+        check(said.count(']: ') == 1, 'there is one question')
+        check(len(said.split()) <= words, '%d words are at most %d' % (len(said.split()), words))
+        check(said.count('reboot') == 1, 'a reboot is mentioned once')
+        check(engine_of(self.state), 'p2ptui runs on')
+        return said
+
+
+def command_in(said: str) -> str:
+    line, = re.findall(r'^    (p2ptui join .*)', said, re.M)
+    return ' '.join(line.split())
+
+
+def has_album(person: Person, author: Person) -> bool:
+    return filecmp.cmpfiles(author.home + '/photos', person.home + '/photos', PHOTOS,
+                            shallow=False)[0] == PHOTOS
+
+
+def play(net: netlab.Net, columns: int) -> None:
+    home = net.router('home%d' % columns)
+    with HomeLab() as lab:
+        ann, bob, eve = (Person(lab, net.host(name + str(columns), behind=home), columns)
+                         for name in ('ann', 'bob', 'eve'))
+        os.mkdir(ann.home + '/photos')
+        for seed, name in enumerate(PHOTOS):
+            make_file(ann.home + '/photos/' + name, 100000, seed)
+        sent = command_in(ann.begin(SHARE, 80))
+        check(sent == JOIN.replace('LINE', sent.split()[2]), "the message is README's command")
+        bob.begin(sent, 50)
+        check(has_album(bob, ann), 'the friend has the album')
+        check(bob.host.name in ann.type('p2ptui wait photos'), 'the sender learns of it')
+
+        sent = command_in(ann.type('p2ptui invite'))
+        ann.type('p2ptui quit')
+        wait_for(lambda: not engine_of(ann.state), "the sender's engine to end")
+        check('photos' in eve.type(sent), "invite's command joins and lists")
+        eve.type('p2ptui get photos')
+        check(has_album(eve, ann), 'a third member has it from the friend')
+        check('reboot' not in ann.type(SHARE), 'the reboot is not mentioned again')
+        ann.type('p2ptui host stop')
+
+
+def main() -> None:
+    with netlab.Net() as net:
+        for columns in 80, 40:
+            play(net, columns)
+
+
+run(main)
