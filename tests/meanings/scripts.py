@@ -13,7 +13,7 @@ from world import ACTS, GROUP_FIRST, SHORT_NAMES, USERS, Step
 STEPS = 25
 MEMBERS = 'alice', 'laptop', 'bob'
 FILES = 'a.jpg', 'b.jpg', '2025/c.jpg', '2026/d.jpg', '2026/e.jpg'
-NEW_FILES = 'f.jpg', '2026/g.jpg', 'raw/h.cr2', 'my notes.txt', '.hidden', '.Archive/i', 'Thumbs.db'
+NEW_FILES = 'f.jpg', '2026/g.jpg', 'raw/h.cr2', 'my notes.txt', '.envrc', '.Archive/i', 'Thumbs.db'
 PLACES = 'stick/', 'stick/', 'stick/', 'work/', 'second/', 'stick/backup', 'other', './'
 OPTIONS = {
     'upload_file': ('--watch', '--replace', '--as'),
@@ -205,7 +205,7 @@ class Writer:
 
     def opening(self) -> Steps:
         top = 'stick/album' if self.chance(0.1) else 'album'
-        names = FILES + self.maybe(0.1, '.hidden')
+        names = FILES + self.maybe(0.1, '.envrc')
         yield step('alice', 'write', *(top + '/' + name for name in names))
         yield step('alice', 'upload_file', top, 'club', *self.maybe(0.35, '--watch'))
         if self.chance(0.3):

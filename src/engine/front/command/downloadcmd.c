@@ -59,6 +59,7 @@ static char *read_wish(struct core *c, const struct command *command,
                     command_has(command, COMMAND_OPTION_USUAL_PLACE),
         .is_of_script = !core_is_of_screen(c, command->request),
         .updates_original = command->only == NULL,
+        .takes_hidden = command_has(command, COMMAND_OPTION_HIDDEN),
         .adopts = (command->options & COMMAND_OPTION_ADOPT) != 0,
         .is_sequential = command_has(command, COMMAND_OPTION_IN_ORDER),
     };

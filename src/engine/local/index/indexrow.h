@@ -76,6 +76,7 @@ struct index_row {
     bool is_withdrawn : 1;  /* this version has left the group's list */
     bool is_retired : 1;    /* paused for that reason, not by the user */
     bool needs_details : 1; /* so it always has a transfer */
+    bool lacks_consent : 1; /* has only hidden names that needed none */
 
     struct order *order; /* set until the download has begun */
 

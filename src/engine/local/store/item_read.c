@@ -58,6 +58,7 @@ static void take_row(struct item_record *r, const struct index_row *row)
     r->is_adopted = row->is_adopted;
     r->is_shared = row->is_shared;
     r->is_sequential = row->is_sequential;
+    r->lacks_consent = row->lacks_consent;
     r->rank = row->rank;
 }
 

@@ -50,8 +50,9 @@ struct item_record {
     bool complete;              /* all verified, under its final name */
     bool is_original;           /* shared from where it lies, not loaded */
     bool is_sequential;
-    bool is_adopted; /* files of it lay there before we wrote */
-    bool is_shared;  /* a download that was shared again; adopted too */
+    bool is_adopted;    /* files of it lay there before we wrote */
+    bool is_shared;     /* a download that was shared again; adopted too */
+    bool lacks_consent; /* as in struct index_row */
     enum item_mode mode;
     enum item_entry entry; /* these two are not kept */
     enum item_claim claim;

@@ -60,6 +60,7 @@ void itemrow_of(const struct item_record *r, struct index_row *out)
         .is_shared = r->is_shared,
         .is_sequential = r->is_sequential,
         .is_withdrawn = r->is_withdrawn,
+        .lacks_consent = r->lacks_consent,
         .needs_details = true,
     };
     add_content(r, out);

@@ -17,6 +17,7 @@
 #include "engine/local/update/trash.h"
 #include "engine/sync/follow/follow_known.h"
 #include "engine/sync/follow/follow_place.h"
+#include "engine/sync/order/order_hidden.h"
 #include "engine/sync/order/original.h"
 #include "engine/sync/past/continuation.h"
 #include "engine/sync/place/places.h"
@@ -163,6 +164,7 @@ static void order(struct follow_item *i, const struct catalog_file *f,
         /* Adopting a copy that can be updated would undo its deletions. */
         .adopts = i->may_adopt && (held == NULL || i->failure == P2P_EOCCUPIED),
         .updates_original = r->updates_original,
+        .takes_hidden = r->takes_hidden,
         .is_followed = true};
     struct err e = {0};
 
@@ -846,7 +848,7 @@ static void admit(void *follows, const struct order_wish *w,
     struct index_row *held = main_copy(c->index, l);
     struct admission *a;
 
-    if (i == NULL || (m->has_hidden && !i->rule->takes_hidden &&
+    if (i == NULL || (!i->rule->takes_hidden && order_hidden_needs_consent(m) &&
                       !original_is_mine(c, held))) {
         if (i != NULL) {
             fail(i, FOLLOW_HIDDEN,

@@ -108,9 +108,10 @@ struct order {
     bool is_unlisted; /* only members have told of it */
     bool is_sequential;
     bool adopts, updates_original;
-    bool is_followed; /* as in struct order_wish */
-    bool is_moved;    /* the user has given it its place in the queue */
-    bool is_stored;   /* in profile.db, unless it is followed */
+    bool takes_hidden; /* the consent of order_hidden.h */
+    bool is_followed;  /* as in struct order_wish */
+    bool is_moved;     /* the user has given it its place in the queue */
+    bool is_stored;    /* in profile.db, unless it is followed */
 };
 
 TAILQ_HEAD(order_queue, order);

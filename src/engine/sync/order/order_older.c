@@ -62,6 +62,7 @@ int order_older_check(struct order *o, const struct transfer *older,
 {
     struct order_attempt *a = o->attempt;
     const struct manifest *old = transfer_manifest(older);
+    const struct index_row *row;
 
     if (!listing_is_by_author(&a->listing, group_roster(g))) {
         return err_set(&a->err, P2P_EVERIFY,
@@ -77,7 +78,10 @@ int order_older_check(struct order *o, const struct transfer *older,
                          "lists, and stays"),
                        o->name);
     }
-    o->is_usual &= !old->has_hidden &&
-                   !order_older(o)->is_original; /* they were asked for */
+    row = order_older(o);
+    if ((old->has_hidden && !row->lacks_consent) || row->is_original) {
+        o->is_usual = false; /* hidden names were asked for */
+        o->takes_hidden = true;
+    }
     return 0;
 }

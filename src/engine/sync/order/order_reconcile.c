@@ -15,6 +15,7 @@
 #include "engine/sync/order/inquiry.h"
 #include "engine/sync/order/order_attempt.h"
 #include "engine/sync/order/order_decide.h"
+#include "engine/sync/order/order_hidden.h"
 #include "engine/sync/order/order_older.h"
 #include "engine/sync/order/order_place.h"
 #include "engine/sync/order/order_target.h"
@@ -186,6 +187,8 @@ static void adopt(struct order *o, const struct index_row *older)
                : o->adopts && !is_original ? ITEM_ENTER_ANY
                                            : ITEM_ENTER_COPY;
     r->is_sequential = o->is_sequential;
+    r->lacks_consent = a->manifest->has_hidden && !o->takes_hidden &&
+                       !order_hidden_needs_consent(a->manifest);
     r->group = mem_strdup(o->group);
     r->name = mem_strdup(a->manifest->name);
     r->listing = a->listing;
@@ -206,14 +209,6 @@ static int check_manifest(const struct order *o, const struct group *g)
     struct index *x = o->all->core->index;
     struct err *e = &o->attempt->err;
 
-    /* Such files are not seen, and programs obey some of them: none appears
-     * where nobody asked for it. */
-    if (m->has_hidden && o->is_usual) {
-        return err_set(e, P2P_EINVAL,
-                       _("%s has names that begin with a dot; say where to put "
-                         "it: get GROUP FILE DIRECTORY/"),
-                       o->name);
-    }
     if (m->root_pem == NULL || strcmp(m->root_pem, group_root_pem(g)) != 0) {
         return err_set(e, P2P_EVERIFY,
                        _("the item was not made for this group: it has "
@@ -326,9 +321,12 @@ static bool is_checked(struct order *o, const struct index_row *older,
     } else if (ready == NULL && source == NULL) {
         group_need(o->all->core, o->group, on_group,
                    order_attempt_await(o, true));
-    } else if ((older != NULL && older->role == INDEX_MAIN &&
-                order_older_check(o, older->transfer, ready) < 0) ||
-               (source != NULL ? index_check_room(o->all->core->index,
+    } else if (older != NULL && older->role == INDEX_MAIN &&
+               order_older_check(o, older->transfer, ready) < 0) {
+        order_attempt_refuse(o);
+    } else if (source == NULL && order_hidden_refuse(o)) {
+        return false;
+    } else if ((source != NULL ? index_check_room(o->all->core->index,
                                                   older == NULL, &a->err)
                                : check_manifest(o, ready)) < 0 ||
                choice_parse(a->manifest, o->only, &files, &a->err) < 0) {

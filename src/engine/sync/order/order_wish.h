@@ -21,6 +21,7 @@ struct order_wish {
     bool is_of_script; /* with is_usual: an item that was shared anew goes here
                         */
     bool is_sequential;
+    bool takes_hidden;     /* also where nobody has named the place */
     bool adopts;           /* whatever lies at the place is the base */
     bool updates_original; /* the user's own, if that lies at the place */
     /* For orders_enqueue(). A follower's order brings back no file that the

@@ -38,6 +38,7 @@ static struct order *order_of(struct core *c, const struct order_wish *w)
         w->is_usual && w->is_of_script ? mem_strdup(w->directory) : NULL;
     o->is_sequential = w->is_sequential;
     o->adopts = w->adopts;
+    o->takes_hidden = w->takes_hidden || (!w->is_usual && !w->is_followed);
     o->updates_original = w->updates_original;
     o->is_followed = w->is_followed;
     o->is_pinned = w->is_followed;
