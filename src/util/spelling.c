@@ -9,6 +9,7 @@
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <sys/stat.h>
 #include <unistd.h>
 #include <utf8proc.h>
@@ -156,6 +157,47 @@ bool spelling_is(const char *text, const char *word)
         word++;
     }
     return *text == '\0' && *word == '\0';
+}
+
+static bool is_same_letter(char a, char b)
+{
+    return spelling_lower(a) == spelling_lower(b);
+}
+
+size_t spelling_distance(const char *a, const char *b)
+{
+    enum { LONGEST = 32 };
+    size_t d[LONGEST + 1][LONGEST + 1], la, lb;
+
+    while (*a != '\0' && is_same_letter(*a, *b)) {
+        a++;
+        b++;
+    }
+    la = strlen(a);
+    lb = strlen(b);
+    while (la > 0 && lb > 0 && is_same_letter(a[la - 1], b[lb - 1])) {
+        la--;
+        lb--;
+    }
+    if (la > LONGEST || lb > LONGEST) {
+        return LONGEST;
+    }
+    for (size_t i = 0; i <= la; i++) {
+        for (size_t j = 0; j <= lb; j++) {
+            size_t best = i + j;
+
+            if (i > 0 && j > 0) {
+                best = d[i - 1][j - 1] + !is_same_letter(a[i - 1], b[j - 1]);
+                best = MIN(best, MIN(d[i - 1][j], d[i][j - 1]) + 1);
+            }
+            if (i > 1 && j > 1 && is_same_letter(a[i - 1], b[j - 2]) &&
+                is_same_letter(a[i - 2], b[j - 1])) {
+                best = MIN(best, d[i - 2][j - 2] + 1);
+            }
+            d[i][j] = best;
+        }
+    }
+    return d[la][lb];
 }
 
 int spelling_switch(const char *text)

@@ -35,6 +35,10 @@ char *spelling_value(const char *text);
 char spelling_lower(char c);
 bool spelling_is(const char *text, const char *word);
 
+/* The edits between two words, whatever their ASCII case. Swapped neighbours
+ * are one edit. Words that differ over more than 32 bytes are 32 apart. */
+size_t spelling_distance(const char *a, const char *b);
+
 /* 1 for on, yes, true and 1; 0 for off, no, false and 0; else -1. */
 int spelling_switch(const char *text);
 

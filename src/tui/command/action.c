@@ -10,6 +10,7 @@
 
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/spelling.h"
 
 enum { ACTION_NEAR = 3 /* most edits a mistyped command may need */ };
 
@@ -160,41 +161,31 @@ const char *action_short_name(const struct action *a, char out[ACTION_NAME])
     return out;
 }
 
-/* Edit distance of short words, in which swapped neighbours are one edit; long
- * words count as far away. */
-static size_t distance(const char *a, const char *b)
+/* The command that other programs call `word`, or NULL. */
+static const struct action *find_synonym(const char *word)
 {
-    enum { LONGEST = 32 };
-    size_t d[LONGEST + 1][LONGEST + 1];
-    size_t la = strlen(a), lb = strlen(b);
+    static const char *const synonyms[][2] = {
+        {"send", "share"},  {"upload", "share"}, {"put", "share"},
+        {"add", "share"},   {"push", "share"},   {"publish", "share"},
+        {"receive", "get"}, {"recv", "get"},     {"fetch", "get"},
+        {"pull", "get"},    {"list", "ls"},      {"dir", "ls"},
+        {"sync", "follow"},
+    };
 
-    if (la > LONGEST || lb > LONGEST) {
-        return LONGEST;
-    }
-    for (size_t i = 0; i <= la; i++) {
-        for (size_t j = 0; j <= lb; j++) {
-            size_t best = i + j;
-
-            if (i > 0 && j > 0) {
-                best = d[i - 1][j - 1] + (a[i - 1] != b[j - 1]);
-                best = MIN(best, MIN(d[i - 1][j], d[i][j - 1]) + 1);
-            }
-            if (i > 1 && j > 1 && a[i - 1] == b[j - 2] &&
-                a[i - 2] == b[j - 1]) {
-                best = MIN(best, d[i - 2][j - 2] + 1);
-            }
-            d[i][j] = best;
+    for (size_t i = 0; i < sizeof synonyms / sizeof synonyms[0]; i++) {
+        if (spelling_is(word, synonyms[i][0])) {
+            return action_find_command(synonyms[i][1]);
         }
     }
-    return d[la][lb];
+    return NULL;
 }
 
 const struct action *action_nearest(const char *word)
 {
-    const struct action *nearest = NULL;
+    const struct action *nearest = find_synonym(word);
     size_t limit =
         strlen(word) / 2 < ACTION_NEAR ? strlen(word) / 2 : ACTION_NEAR;
-    size_t best = limit + 1, d, i;
+    size_t best = nearest != NULL ? 0 : limit + 1, d, i;
     char name[ACTION_NAME];
 
     for (i = 0; i < action_count(); i++) {
@@ -203,10 +194,8 @@ const struct action *action_nearest(const char *word)
         if (a->command == NULL) {
             continue;
         }
-        d = distance(word, a->command);
-        if (distance(word, action_short_name(a, name)) < d) {
-            d = distance(word, name);
-        }
+        d = MIN(spelling_distance(word, a->command),
+                spelling_distance(word, action_short_name(a, name)));
         if (strstr(a->command, word) != NULL && d > limit) {
             d = limit;
         }

@@ -476,6 +476,7 @@ bool core_refuse_without_tracker(struct core *c, uint64_t request)
         return false;
     }
     core_reply(c, request, P2P_ENOTRACKER,
-               _("no tracker is known; name one with --tracker HOST:PORT"));
+               _("no tracker is known; accept an invitation with 'join', or "
+                 "name one with --tracker HOST:PORT"));
     return true;
 }

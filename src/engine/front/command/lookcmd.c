@@ -261,6 +261,21 @@ static void take_listed(struct looking *l, const struct catalog_file *f)
     }
 }
 
+/* Words that name no item may be FOLDER/INSIDE. */
+static bool take_inside(struct command *command, const struct catalog *k)
+{
+    const size_t length =
+        command->text == NULL ? catalog_folder_length(k, command->name) : 0;
+
+    if (length > 0) {
+        command->text = mem_strdup(command->name + length + 1);
+        command->name[length] = '\0';
+    }
+    return length > 0;
+}
+
+static void begin(void *looking);
+
 static void on_listed(void *arg, int code, const char *text,
                       const struct catalog *k)
 {
@@ -271,10 +286,12 @@ static void on_listed(void *arg, int code, const char *text,
     if (!task_resume(&l->task, code, text)) {
         return;
     }
-    if ((f = catalog_choose(k, l->task.command->name, &e)) == NULL) {
-        task_end(&l->task, e.code, e.text);
-    } else {
+    if ((f = catalog_choose(k, l->task.command->name, &e)) != NULL) {
         take_listed(l, f);
+    } else if (e.code == P2P_ENOENT && take_inside(l->task.command, k)) {
+        begin(l);
+    } else {
+        task_end(&l->task, e.code, e.text);
     }
 }
 

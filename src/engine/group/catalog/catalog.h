@@ -209,6 +209,12 @@ const struct catalog_file *catalog_find(const struct catalog *k,
 const struct catalog_file *catalog_choose(const struct catalog *k,
                                           const char *words, struct err *e);
 
+/* For words that name no file. If they are FOLDER/INSIDE, the bytes of FOLDER;
+ * else 0. And the name that they most likely mean, or NULL; it may be
+ * unchecked. */
+size_t catalog_folder_length(const struct catalog *k, const char *words);
+const char *catalog_nearest(const struct catalog *k, const char *words);
+
 /* The shortest words for a file that counts; free(). */
 char *catalog_label(const struct catalog *k, const struct catalog_file *f);
 

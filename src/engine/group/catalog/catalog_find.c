@@ -5,10 +5,16 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
+
+enum {
+    NEAREST_EDITS = 3,
+    NEAREST_FILES = 20000, /* that are compared, so that a miss stays cheap */
+};
 
 char *catalog_label(const struct catalog *k, const struct catalog_file *f)
 {
@@ -66,6 +72,7 @@ static const struct catalog_file *find_exact(const struct catalog *k,
 {
     const struct catalog_file *f = catalog_named(k, listing_name_in(words));
     const struct catalog_file *found = NULL;
+    const char *near;
     bool has_other = false;
 
     for (; f != NULL; f = catalog_next_named(f)) {
@@ -84,6 +91,9 @@ static const struct catalog_file *find_exact(const struct catalog *k,
                 _("no current member has signed %s; ask somebody who has it to "
                   "share it again"),
                 words);
+    } else if (found == NULL && (near = catalog_nearest(k, words)) != NULL) {
+        err_set(e, P2P_ENOENT, _("there is no such file; did you mean %s?"),
+                near);
     } else if (found == NULL) {
         err_set(e, P2P_ENOENT, "%s",
                 _("there is no such file; 'ls GROUP' shows all"));
@@ -125,6 +135,54 @@ enum spelling_fit catalog_fit(const struct catalog *k, const char *words)
     fit = s.fit;
     spelling_search_close(&s);
     return fit;
+}
+
+size_t catalog_folder_length(const struct catalog *k, const char *words)
+{
+    const char *slash = strchr(words, '/');
+
+    /* FOLDER itself may be "bob/photos". */
+    for (int n = 0; n < 2 && slash != NULL && slash != words; n++) {
+        char *folder = mem_strndup(words, (size_t)(slash - words));
+        const bool is_listed = catalog_fit(k, folder) != SPELLING_OTHER;
+
+        free(folder);
+        if (is_listed) {
+            return (size_t)(slash - words);
+        }
+        slash = strchr(slash + 1, '/');
+    }
+    return 0;
+}
+
+/* The beginning of a name, such as "film" for "film.mkv", is as near as can be
+ * allowed. */
+const char *catalog_nearest(const struct catalog *k, const char *words)
+{
+    const char *typed = listing_name_in(words), *nearest = NULL;
+    const size_t length = strlen(typed);
+    const size_t limit = MIN((length + 1) / 3, NEAREST_EDITS);
+    const struct catalog_file *f;
+    size_t best = limit + 1, cursor = 0;
+
+    for (int n = 0; n < NEAREST_FILES && (f = catalog_next(k, &cursor)) != NULL;
+         n++) {
+        const size_t other = strlen(f->name);
+        size_t edits = SIZE_MAX;
+
+        if (other + limit >= length && other <= length + limit) {
+            edits = spelling_distance(typed, f->name);
+        }
+        if (length >= 3 && strncasecmp(typed, f->name, length) == 0) {
+            edits = MIN(edits, limit);
+        }
+        if (edits < best &&
+            (f->publisher != NULL || f->check < CATALOG_SIGNED)) {
+            best = edits;
+            nearest = f->name;
+        }
+    }
+    return nearest;
 }
 
 const struct catalog_file *catalog_find(const struct catalog *k,

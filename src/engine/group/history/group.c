@@ -440,7 +440,9 @@ void group_need(struct core *c, const char *name, group_ready_cb cb, void *arg)
         cb(arg, 0, NULL, g);
     } else if (c->session == NULL) {
         cb(arg, P2P_ENOTRACKER,
-           _("no tracker is known; name one with --tracker HOST:PORT"), NULL);
+           _("no tracker is known; accept an invitation with 'join', or "
+             "name one with --tracker HOST:PORT"),
+           NULL);
     } else if (c->known == NULL) {
         cb(arg, P2P_ENOTLOGIN, core_explain(P2P_ENOTLOGIN, NULL, why), NULL);
     } else if (to.name[0] == '\0') {

@@ -64,10 +64,33 @@ static void set_version(struct order *o, const struct listing *l,
     order_place_fix_target(o, is_folder);
 }
 
+/* Words that name no item may be FOLDER/INSIDE, which means --only. */
+static bool take_inside(struct order *o, const struct catalog *k)
+{
+    const size_t length = o->by == NULL && o->only == NULL
+                              ? catalog_folder_length(k, o->name)
+                              : 0;
+
+    if (length > 0) {
+        o->only = mem_strdup(o->name + length + 1);
+        o->name[length] = '\0';
+        o->updates_original = false;
+        mem_set_string(&o->attempt->words, o->name);
+        o->attempt->err = (struct err){0};
+    }
+    return length > 0;
+}
+
+static void ask_list(struct order *o);
+
 static void take_list(struct order *o, const struct catalog *k, struct err *e)
 {
     const struct catalog_file *f = k != NULL ? choose(o, k, e) : NULL;
 
+    if (f == NULL && k != NULL && e->code == P2P_ENOENT && take_inside(o, k)) {
+        ask_list(o);
+        return;
+    }
     if (f != NULL) {
         struct listing l = catalog_listing(f);
 

@@ -20,9 +20,10 @@ struct order_search {
     struct core *core;
     char *words;
     char *group, *other_group; /* the best, and a second one as good */
-    enum spelling_fit fit;
-    unsigned lists;     /* answers still to come */
-    struct err problem; /* why a list could not be read */
+    unsigned fit;              /* 1: as FOLDER/INSIDE; else 1 + spelling_fit */
+    char *nearest;             /* the name that may be meant, or NULL */
+    unsigned lists;            /* answers still to come */
+    struct err problem;        /* why a list could not be read */
     order_search_cb cb;
     void *arg;
 };
@@ -46,6 +47,10 @@ static void end_one(struct order_search *s)
                 s->words, s->group, s->other_group);
     } else if (s->group == NULL && s->problem.code != 0) {
         e = s->problem;
+    } else if (s->group == NULL && s->nearest != NULL) {
+        err_set(&e, P2P_ENOENT,
+                _("none of your groups has a file %s; did you mean %s?"),
+                s->words, s->nearest);
     } else if (s->group == NULL) {
         err_set(&e, P2P_ENOENT,
                 _("none of your groups has a file %s; 'ls GROUP' "
@@ -56,6 +61,7 @@ static void end_one(struct order_search *s)
     free(s->words);
     free(s->group);
     free(s->other_group);
+    free(s->nearest);
     free(s);
 }
 
@@ -67,8 +73,7 @@ static void note_problem(struct order_search *s, int code, const char *text)
     }
 }
 
-static void note_match(struct order_search *s, const char *group,
-                       enum spelling_fit fit)
+static void note_match(struct order_search *s, const char *group, unsigned fit)
 {
     if (fit > s->fit) {
         s->fit = fit;
@@ -90,7 +95,11 @@ static void on_known_list(void *arg, int code, const char *text,
     (void)text;
     if (k != NULL &&
         (catalog_find(k, s->words, &e) != NULL || e.code == P2P_EINVAL)) {
-        note_match(s, g->group, catalog_fit(k, s->words));
+        note_match(s, g->group, 1 + catalog_fit(k, s->words));
+    } else if (k != NULL && catalog_folder_length(k, s->words) > 0) {
+        note_match(s, g->group, 1);
+    } else if (k != NULL && s->nearest == NULL) {
+        s->nearest = mem_strdup(catalog_nearest(k, s->words));
     }
     free(g->group);
     free(g);
