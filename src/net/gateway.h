@@ -14,6 +14,10 @@ struct gateway {
 /* False when there is none. Nothing is sent. */
 bool gateway_find(struct gateway *out);
 
+/* The router of the local network. It differs while a VPN has the default
+ * route. */
+bool gateway_find_local(struct gateway *out);
+
 /* Let a UDP socket send to this port of the router, and hear nobody else. */
 bool gateway_connect(const struct gateway *g, int fd, uint16_t port);
 

@@ -114,6 +114,21 @@ static bool is_vpn(const struct ifaddrs *a)
            strncmp(a->ifa_name, "ww", 2) != 0; /* a mobile modem */
 }
 
+bool interfaces_is_vpn(const char *name)
+{
+    struct ifaddrs *all;
+    bool is_found = false;
+
+    if (getifaddrs(&all) != 0) {
+        return false;
+    }
+    for (const struct ifaddrs *a = all; a != NULL; a = a->ifa_next) {
+        is_found |= strcmp(a->ifa_name, name) == 0 && is_vpn(a);
+    }
+    freeifaddrs(all);
+    return is_found;
+}
+
 size_t interfaces_of_vpns(uint16_t port, char (*out)[ADDRESS_TEXT_MAX],
                           size_t max)
 {

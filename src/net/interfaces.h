@@ -19,6 +19,9 @@ size_t interfaces_list(const char *host, uint16_t port,
 size_t interfaces_of_vpns(uint16_t port, char (*out)[ADDRESS_TEXT_MAX],
                           size_t max);
 
+/* Whether the interface of this name, such as "tun0", belongs to a VPN. */
+bool interfaces_is_vpn(const char *name);
+
 /* Has this computer a network that leads to "ip:port"? Nothing is sent. */
 bool interfaces_lead_to(const char *address);
 

@@ -40,14 +40,15 @@ struct signpost {
 /* The best address of this computer in each family; host "": there is none. */
 struct signpost_own {
     struct contact v4, v6;
+    struct contact routed; /* of the default route; a VPN's differs from v4 */
 };
 
 /* Bridges of containers and the like have private addresses, too: of those only
- * the one counts that the router sees. */
+ * the one counts that the local router sees. */
 static void find_own(const struct contact *listen, struct signpost_own *own)
 {
     char all[SIGNPOST_INTERFACES][ADDRESS_TEXT_MAX],
-        inside[INET_ADDRSTRLEN] = "";
+        inside[INET_ADDRSTRLEN] = "", routed[INET_ADDRSTRLEN] = "";
     size_t count =
         interfaces_list(listen->host, listen->port, all, SIGNPOST_INTERFACES);
     struct gateway g;
@@ -55,13 +56,19 @@ static void find_own(const struct contact *listen, struct signpost_own *own)
     int best = -1;
 
     memset(own, 0, sizeof *own);
-    if (gateway_find(&g)) {
+    if (gateway_find_local(&g)) {
         inet_ntop(AF_INET, g.inside, inside, sizeof inside);
+    }
+    if (gateway_find(&g)) {
+        inet_ntop(AF_INET, g.inside, routed, sizeof routed);
     }
     for (size_t i = 0; i < count && contact_parse(all[i], &c, NULL) == 0; i++) {
         bool is_far = ipscope_text(c.host) == IPSCOPE_FAR;
         int rank = 2 * (strcmp(c.host, inside) == 0) + is_far;
 
+        if (strcmp(c.host, routed) == 0) {
+            own->routed = c;
+        }
         if (all[i][0] == '[' && is_far) {
             own->v6 = c; /* temporary ones come first */
         } else if (all[i][0] != '[' && rank > best) {
@@ -120,6 +127,10 @@ static const char *gather(const struct signpost *s,
     if (is_public ? !is_named_far
                   : !contact_same_place(&own->v4, &s->setup.address)) {
         add(i, own->v4);
+    }
+    if (!is_named) {
+        add(i, own->routed); /* for friends in the same VPN */
+        is_public |= ipscope_text(own->routed.host) == IPSCOPE_FAR;
     }
     if (is_named_far || is_public ||
         (!is_named && portmap_state(s->portmap)->port != 0)) {

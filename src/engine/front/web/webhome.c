@@ -78,7 +78,7 @@ struct webhome webhome_find(const char *preferred)
         return h;
     }
     (void)inet_pton(AF_INET, preferred, &wanted);
-    if (gateway_find(&g)) {
+    if (gateway_find_local(&g)) {
         memcpy(&router, g.address, sizeof router);
         memcpy(&inside, g.inside, sizeof inside);
     }

@@ -389,7 +389,7 @@ static struct contact own_address(const struct weblisten *l)
     if (ipscope_text(best.host) == IPSCOPE_NONE) {
         snprintf(best.host, sizeof best.host, "127.0.0.1");
     }
-    if (gateway_find(&g)) {
+    if (gateway_find_local(&g)) {
         inet_ntop(AF_INET, g.inside, inside, sizeof inside);
     }
     for (size_t i = 0; i < count && contact_parse(all[i], &c, NULL) == 0; i++) {
