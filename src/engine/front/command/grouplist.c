@@ -655,6 +655,13 @@ static void on_soon(void *arg)
         ask_tracker(l);
     }
     fill_groups(c, l->groups, false, &rows);
+    for (size_t i = 0; i < rows.count; i++) {
+        struct row_group *row = &rows.groups[i];
+
+        if (row->is_away) { /* a screen has not waited for the tracker */
+            mem_set_string(&row->absence, route_state_text(c, row->name));
+        }
+    }
     core_post_rows(c, NULL, NULL, &rows);
     while ((group = core_next_watched(c, &cursor)) != NULL) {
         post_members(l, group);

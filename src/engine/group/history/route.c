@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/core/session/uplinks.h"
 #include "engine/core/state/core.h"
 #include "engine/group/history/group_parts.h"
 #include "util/err.h"
@@ -91,6 +92,22 @@ bool route_is_open(const struct core *c, const char *label)
     return c->session != NULL && session_is_in_at(c->session, r.pin);
 }
 
+bool route_is_connecting(const struct core *c, const char *label)
+{
+    const struct session *s = c->session;
+    struct route r = route_of(c, label);
+
+    for (size_t i = 0; s != NULL && i < session_count(s); i++) {
+        const struct uplink *u = session_uplink(s, i);
+
+        if (uplinks_has_pin(u, r.pin) && !uplinks_is_clear(u) &&
+            !uplink_is_unheard(u) && !session_is_guess(s, i)) {
+            return !route_is_open(c, label);
+        }
+    }
+    return false;
+}
+
 bool route_is_read_only(const struct core *c, const char *label)
 {
     return route_is_open(c, label) && !route_is_writable(c, label);
@@ -117,6 +134,12 @@ const char *route_absence(const struct core *c, const char *label)
         c->session != NULL ? session_absence(c->session, r.pin) : NULL;
 
     return text != NULL ? text : _(err_text(P2P_ENOTRACKER));
+}
+
+const char *route_state_text(const struct core *c, const char *label)
+{
+    return route_is_connecting(c, label) ? _("connecting to the tracker")
+                                         : route_absence(c, label);
 }
 
 int64_t route_time(const struct core *c, const char *label)

@@ -35,6 +35,9 @@ void route_relabel(const struct core *c, const char *pin, json_t *object);
 bool route_is_open(const struct core *c, const char *label);
 int64_t route_time(const struct core *c, const char *label);
 
+/* It has neither answered nor failed since the start, so it is not away. */
+bool route_is_connecting(const struct core *c, const char *label);
+
 /* I am logged in there, but at a member of a cluster that has no majority. */
 bool route_is_read_only(const struct core *c, const char *label);
 
@@ -47,6 +50,9 @@ bool route_must_defer(const struct core *c, const char *label, int code);
 
 /* Why it is not open: never NULL, and borrowed until the loop runs on. */
 const char *route_absence(const struct core *c, const char *label);
+
+/* The same for a caller that has not waited for it: it may be connecting. */
+const char *route_state_text(const struct core *c, const char *label);
 
 /* uplink_heard_ms() of the address of that tracker that was heard last. */
 int64_t route_heard_ms(const struct core *c, const char *label);

@@ -708,7 +708,11 @@ enum transfer_state order_book_fill(const struct order *o,
         }
         return TRANSFER_PAUSED;
     }
-    if (row != NULL) {
+    if (row != NULL && o->cause == ORDER_NO_TRACKER &&
+        route_is_connecting(o->all->core, o->group)) {
+        row->cause = mem_strdup(shown[o->cause].word);
+        row->reason = mem_strdup(_("connecting to the tracker"));
+    } else if (row != NULL) {
         row->cause = mem_strdup(shown[o->cause].word);
         row->reason =
             o->cause == ORDER_NO_TRACKER
