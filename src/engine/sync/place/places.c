@@ -243,11 +243,19 @@ static void sweep_drop(void *arg)
     free(j);
 }
 
+/* A finished download that was gone already at the start. Its row shows that; a
+ * notice would come again at every start. */
+static bool is_filed_away(const struct index_row *row)
+{
+    return row->state != INDEX_INCOMPLETE && !row->is_original &&
+           !row->was_here && !row->is_unmounted;
+}
+
 /* A served directory has a notice of its own, and a backup at rest needs none.
  */
 static bool is_worth_telling(const struct index_row *row)
 {
-    return !row->is_origin &&
+    return !row->is_origin && !is_filed_away(row) &&
            (row->role == INDEX_MAIN ||
             (row->state == INDEX_INCOMPLETE && !row->is_paused));
 }
