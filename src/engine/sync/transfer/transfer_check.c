@@ -24,6 +24,7 @@
 #include "engine/sync/transfer/transfer_missing.h"
 #include "engine/sync/transfer/transfer_stage.h"
 #include "engine/sync/transfer/transfer_wait.h"
+#include "engine/sync/transfer/transfer_why.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
 #include "util/err.h"
@@ -77,19 +78,18 @@ void transfer_refuse_damaged(struct transfer *t, struct waiting *w)
     int code = t->unreadable != NULL        ? t->unreadable_code
                : t->row->role == INDEX_MAIN ? P2P_EVERIFY
                                             : P2P_EEXIST;
-    char *decay = transfer_decay_text(t, false);
-    const char *why = t->unreadable != NULL ? t->unreadable
-                      : decay != NULL
-                          ? decay
-                          : _("its files on this computer have changed; move "
-                              "them away to download it again");
+    char *why = t->unreadable != NULL ? mem_strdup(t->unreadable)
+                                      : transfer_decay_text(t, false);
 
+    if (why == NULL) {
+        why = transfer_why_mismatch(t);
+    }
     if (w != NULL) {
         transfer_waiter_refuse(w, code, why);
     } else if (t->more == NULL) { /* or what is missing comes again */
         transfer_refuse_waiters(t, GOAL_COMPLETE, code, why);
     }
-    free(decay);
+    free(why);
 }
 
 /* Has a user asked for the running check? */
@@ -230,11 +230,14 @@ static void answer(struct transfer *t, const char *absent)
     }
 }
 
-/* Has the last check found all of this, and does nobody ask? */
+/* Has the last check found all of this, also in an earlier run, and does nobody
+ * ask? */
 static bool is_told(const struct transfer *t, const struct bitfield *good)
 {
-    return !is_asked(t) && t->is_damaged && t->unreadable == NULL &&
-           t->record->good != NULL && !bitfield_is_full(good) &&
+    return !is_asked(t) &&
+           (t->is_damaged || transfer_missing_count_grown(t) == 0) &&
+           t->unreadable == NULL && t->record->good != NULL &&
+           !bitfield_is_full(good) &&
            bitfield_next_missing(good, t->record->good, 0) == BITFIELD_NONE;
 }
 
@@ -335,7 +338,10 @@ static void absence_done(void *job)
 
     t->jobs--;
     if (transfer_is_in(t, STAGE_HASHING) && !t->core->is_stopping) {
-        j->error = j->error != NULL ? transfer_advise(t, j->error) : NULL;
+        if (j->error != NULL) {
+            j->error =
+                transfer_missing_advise_revert(t, transfer_advise(t, j->error));
+        }
         conclude(t, 0, NULL, choice_copy(j->good), j->error);
     } else {
         transfer_touch(t);

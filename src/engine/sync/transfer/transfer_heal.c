@@ -17,6 +17,7 @@
 #include "engine/sync/transfer/transfer_wait.h"
 #include "engine/sync/transfer/transfer_choice.h"
 #include "util/intl.h"
+#include "util/mem.h"
 
 /* Nobody gives another version, and its place may be an update's already. A
  * further copy may find what it needs on this computer. */
@@ -129,9 +130,13 @@ void transfer_heal(struct transfer *t)
     } else if (transfer_decay_has_any(t)) {
         t->repair_original(t->core, t->hash, transfer_waiter_take(w));
     } else {
-        core_reply(t->core, transfer_waiter_take(w), P2P_EINVAL,
+        char *text = transfer_missing_advise_revert(
+            t, mem_strdup(
                    _("this is your original, and what differs is no decay, so "
                      "it is not overwritten; share it again, or download a "
-                     "copy to another place"));
+                     "copy to another place")));
+
+        core_reply(t->core, transfer_waiter_take(w), P2P_EINVAL, text);
+        free(text);
     }
 }

@@ -16,9 +16,11 @@
 #include "engine/local/store/storage_sync.h"
 #include "engine/sync/transfer/transfer_stage.h"
 #include "engine/sync/transfer/transfer_why.h"
+#include "msgq/status.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
 #include "util/buf.h"
+#include "util/hex.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/text.h"
@@ -157,12 +159,36 @@ bool transfer_is_at_original(const struct transfer *t)
     return t->record->is_original || is_continued(t);
 }
 
+char *transfer_missing_advise_revert(const struct transfer *t, char *text)
+{
+    const struct index_row *row = t->row;
+    char version[2 * INDEX_HASH + 1], *operand, *command, *longer;
+
+    if (!row->is_original || row->is_withdrawn ||
+        !text_equal(row->by, profile_user_id(t->core->profile))) {
+        return text;
+    }
+    hex_encode(row->hash, INDEX_HASH, version);
+    operand = status_operand(row->name, version);
+    version[LISTING_HASH_SHORT] = '\0';
+    command = status_inline(
+        status_command("revert", row->group, operand, version, NULL));
+    longer = mem_printf(
+        _("%s; if a member has a copy, %s brings back what you published"),
+        text, command);
+    free(command);
+    free(operand);
+    free(text);
+    return longer;
+}
+
 char *transfer_missing_changes(const struct transfer *t)
 {
     char *names =
         t->record->complete ? name_some(t, MISSING_IN_SENTENCE, false) : NULL;
+    const bool advises_repair = names != NULL || transfer_why_can_repair(t);
     char *text = mem_printf(
-        transfer_is_at_original(t) || names == NULL
+        transfer_is_at_original(t) || !advises_repair
             ? _("changed on disk: %s; move your version away, "
                 "then repeat 'get'")
         : text_equal(t->row->by, profile_user_id(t->core->profile)) &&
@@ -172,7 +198,6 @@ char *transfer_missing_changes(const struct transfer *t)
             : _("changed on disk: %s; 'verify --repair' downloads "
                 "it again, and moves yours to the trash"),
         names != NULL ? names : t->record->file_name);
-    const bool advises_repair = names != NULL;
 
     free(names);
     return advises_repair ? transfer_advise(t, text) : text;

@@ -36,6 +36,10 @@ char *transfer_missing_damage(const struct transfer *t);
 /* The same sentence when files are known to be changed; never NULL. */
 char *transfer_missing_changes(const struct transfer *t);
 
+/* Takes `text`, and adds the command `revert` if this is the user's original;
+ * free(). */
+char *transfer_missing_advise_revert(const struct transfer *t, char *text);
+
 /* How many chosen files should be empty, and were not at the last look. They
  * have no piece that could show it. */
 uint32_t transfer_missing_count_grown(const struct transfer *t);

@@ -289,7 +289,7 @@ void transfer_refuse_unfit(struct transfer *t, uint64_t request)
     if (t->unreadable != NULL) {
         core_reply(t->core, request, t->unreadable_code, t->unreadable);
     } else {
-        text = transfer_advise(t, text);
+        text = transfer_missing_advise_revert(t, transfer_advise(t, text));
         core_reply(t->core, request, P2P_EVERIFY, decay != NULL ? decay : text);
     }
     free(text);

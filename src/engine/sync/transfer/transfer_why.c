@@ -11,7 +11,9 @@
 #include "engine/group/history/groupdamage.h"
 #include "engine/group/history/route.h"
 #include "engine/group/reach/reach_text.h"
+#include "engine/local/index/additions_name.h"
 #include "engine/local/index/indexrow.h"
+#include "engine/local/profile/profile.h"
 #include "engine/local/store/item.h"
 #include "engine/sync/transfer/announce.h"
 #include "engine/sync/transfer/transfer_stage.h"
@@ -89,6 +91,8 @@ static void say_alone(const struct transfer *t, const struct swarm_stats *s,
             s->cause.user, missing(row, size));
     } else if (next_obstacle(t, &cursor, text) != NULL) {
         say(row, "unreachable", "%s", text);
+    } else if (route_is_connecting(t->core, t->record->group)) {
+        say(row, "no_tracker", "%s", _("connecting to the tracker"));
     } else if (!route_is_open(t->core, t->record->group)) {
         /* Perhaps it is our own line: nothing is known of the others then. */
         say(row, "no_tracker",
@@ -96,8 +100,7 @@ static void say_alone(const struct transfer *t, const struct swarm_stats *s,
               "%s arrive when one answers"),
             route_absence(t->core, t->record->group), missing(row, size));
     } else if (announce_is_unanswered(t->core->announce, t->hash)) {
-        say(row, "no_tracker",
-            _("the tracker has not answered yet; it begins when it does"));
+        say(row, "no_tracker", "%s", _("asking the tracker who has it"));
     } else if (s->reason == SWARM_REASON_NO_HOLDER) {
         say(row, "no_holder",
             _("nobody online has what is missing (%s); it continues when a "
@@ -244,6 +247,27 @@ static void say_paused(const struct index_row *copy, struct row_transfer *row)
         missing(row, size));
 }
 
+bool transfer_why_can_repair(const struct transfer *t)
+{
+    return t->record->complete && !t->record->is_original &&
+           !additions_is_continued(t->core->index, t->row,
+                                   profile_user_id(t->core->profile)) &&
+           (t->row->wish == INDEX_THIS_VERSION ||
+            t->row->role == INDEX_FURTHER);
+}
+
+char *transfer_why_mismatch(const struct transfer *t)
+{
+    if (transfer_why_can_repair(t)) {
+        return transfer_advise(
+            t, mem_strdup(_("its files on this computer have changed; 'verify "
+                            "--repair' downloads them again, and moves yours "
+                            "to the trash")));
+    }
+    return mem_strdup(_("its files on this computer have changed; move them "
+                        "away to download it again"));
+}
+
 void transfer_why_away(const char *why, struct row_transfer *row)
 {
     say(row, "away", _("unavailable: %s; it continues when that is back"), why);
@@ -287,13 +311,15 @@ void transfer_why(const struct transfer *t, const struct swarm_stats *loaded,
         say(row, stage_cause(t, loaded), "%s", t->reason);
     } else if (t->is_damaged && (transfer_is_in(t, STAGE_PAUSED) ||
                                  transfer_is_in(t, STAGE_QUEUED))) {
+        char *mismatch = transfer_why_mismatch(t);
+
         say(row, "damaged", "%s",
             t->unreadable != NULL ? t->unreadable
             : t->row->wish == INDEX_NEWEST && !t->row->is_original
                 ? _("you have changed this older version; an update keeps your "
                     "changes")
-                : _("its files on this computer have changed; move "
-                    "them away to download it again"));
+                : mismatch);
+        free(mismatch);
     } else if (transfer_stage_shown(t) == TRANSFER_PAUSED) {
         say_paused(t->row, row);
     } else if (transfer_is_in(t, STAGE_SHARING)) {

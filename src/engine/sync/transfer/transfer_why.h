@@ -30,4 +30,10 @@ void transfer_why_unreached(const struct transfer *t, struct rows *out);
 
 void transfer_why_away(const char *why, struct row_transfer *row);
 
+/* Whether 'verify --repair' undoes a change to its files. */
+bool transfer_why_can_repair(const struct transfer *t);
+
+/* The sentence for files that have changed, with the way out; free(). */
+char *transfer_why_mismatch(const struct transfer *t);
+
 #endif /* P2P_ENGINE_TRANSFER_WHY_H */
