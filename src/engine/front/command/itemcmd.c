@@ -19,6 +19,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/store/removal.h"
 #include "engine/peers/server/server.h"
+#include "engine/sync/follow/follows.h"
 #include "engine/sync/order/order_control.h"
 #include "engine/sync/past/pastaccess.h"
 #include "engine/sync/place/places.h"
@@ -424,6 +425,12 @@ static void one_or_all(struct core *c, const struct command *command,
 
 void itemcmd_pause(struct core *c, const struct command *command)
 {
+    if (command->name == NULL && follows_has_any(c)) {
+        core_warn(
+            c, command->request, "auto_download", NULL, "%s",
+            _("Auto-download goes on, so new items and versions still "
+              "arrive. 'follows' lists its rules, and 'unfollow' ends one."));
+    }
     if (!fetches_pause(c, command)) {
         one_or_all(c, command, transfer_pause);
     }

@@ -107,7 +107,7 @@ static void add_row(struct rows *rows, struct follow_rule *r)
                   : route_is_open(r->all->core, r->group) ||
                           filelist_has_neighbours(r->all->core->files, r->group)
                       ? reason_or_advice(r)
-                      : mem_strdup(route_absence(r->all->core, r->group)),
+                      : mem_strdup(route_state_text(r->all->core, r->group)),
         .max = r->max,
         .used = follow_run_count(r),
         .copies = r->goal,
@@ -796,6 +796,19 @@ void follows_list(struct core *c, const struct command *command)
         }
     }
     look(c, NULL, (struct rule_look){.request = command->request});
+}
+
+bool follows_has_any(const struct core *c)
+{
+    struct follow_rule *r;
+
+    TAILQ_FOREACH(r, &follows_of(c)->rules, link)
+    {
+        if (r->once == 0 && follow_rule_group(r) != NULL) {
+            return true;
+        }
+    }
+    return false;
 }
 
 static void decline(struct core *c, const struct index_row *row)

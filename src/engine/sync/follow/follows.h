@@ -33,6 +33,9 @@ void follows_note_command(struct core *c, const struct command *command);
 void follows_wake(struct core *c);
 void follows_group_lost(struct core *c, const char *group);
 
+/* Is there a lasting rule in any of my groups? */
+bool follows_has_any(const struct core *c);
+
 /* Is there a rule for the whole group? */
 bool follows_has_group(const struct core *c, const struct group *g);
 
