@@ -9,6 +9,7 @@
 #include "msgq/link.h"
 #include "tui/command/action.h"
 #include "tui/command/lineparse.h"
+#include "tui/command/subcommand.h"
 #include "tui/plain/plainout.h"
 #include "tui/setting/launch.h"
 #include "tui/setting/options.h"
@@ -17,6 +18,35 @@
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
+
+static bool needs_no_settings(const struct action *a, bool has_value)
+{
+    return a == action_find("help.commands") ||
+           a == action_find("screen.quit_all") ||
+           a == action_find("setting.unset") ||
+           (a == action_find("setting.set") && has_value);
+}
+
+bool plainset_needs_no_settings(const struct options *o,
+                                const struct subcommand *s)
+{
+    bool needs_none =
+        o->mode == OPTIONS_COMMANDS &&
+        (s->count == 0 || needs_no_settings(s->action, s->count > 2));
+
+    for (size_t i = 0; i < o->command_count && needs_none; i++) {
+        struct lineparse line;
+
+        if (lineparse_line(o->commands[i], NULL, &line, &(struct err){0}) !=
+            0) {
+            return false;
+        }
+        needs_none = line.action != NULL &&
+                     needs_no_settings(line.action, line.command->text != NULL);
+        lineparse_close(&line);
+    }
+    return needs_none || o->mode == OPTIONS_HELP || o->mode == OPTIONS_VERSION;
+}
 
 static void change(struct options *o, struct link *link, enum setting_id id,
                    const char *value, struct event *answer)

@@ -182,6 +182,7 @@ struct reading {
     /* Trackers named in one place (a file, the environment, the command line)
      * come together and replace those of the places before. */
     bool has_trackers_here;
+    struct err wrong_line; /* the first one in a file */
 };
 
 static void next_place(struct reading *r, enum setting_origin origin)
@@ -469,8 +470,8 @@ static int apply(struct reading *r, int value, const char *text, struct err *e)
 
 /* ---- Files and environment ---------------------------------------------- */
 
-static int apply_line(struct reading *r, const struct conf *c,
-                      const struct conf_line *line, struct err *e)
+static void apply_line(struct reading *r, const struct conf *c,
+                       const struct conf_line *line)
 {
     enum setting_id id = setting_find(line->key);
     struct err why = {0};
@@ -480,16 +481,18 @@ static int apply_line(struct reading *r, const struct conf *c,
     if (id == SETTING_COUNT) {
         log_warn("config", "%s:%d: unknown key %s", conf_path(c), line->line,
                  line->key);
-        return 0;
+        return;
     }
     value = spelling_saved_path(line->value);
     rv = give(r, id, value, &why);
     free(value);
-    if (rv < 0) {
-        return err_set(e, P2P_EUSAGE, "%s:%d: %s", conf_path(c), line->line,
-                       why.text);
+    if (rv < 0 && r->wrong_line.code == 0) {
+        err_set(&r->wrong_line, P2P_EUSAGE,
+                r->origin == ORIGIN_FILE
+                    ? _("%s:%d: %s; correct it, or run 'unset %s'")
+                    : "%s:%d: %s",
+                conf_path(c), line->line, why.text, setting_at(id)->key);
     }
-    return 0;
 }
 
 static int read_file(struct reading *r, const char *path,
@@ -504,17 +507,22 @@ static int read_file(struct reading *r, const char *path,
     if (rv == P2P_ENOENT && !must_exist) {
         return 0;
     }
+    if (rv == P2P_EINVAL && e->text[0] != '\0') {
+        r->wrong_line = *e;
+        *e = (struct err){0};
+        return 0;
+    }
     if (rv < 0) {
         if (e->text[0] == '\0') {
             err_set(e, rv, _("cannot read %s: %s"), path, file_problem(rv));
         }
         return P2P_EUSAGE;
     }
-    for (n = 0; rv == 0 && conf_line_at(c, n, &line); n++) {
-        rv = apply_line(r, c, &line, e);
+    for (n = 0; conf_line_at(c, n, &line); n++) {
+        apply_line(r, c, &line);
     }
     conf_free(c);
-    return rv;
+    return 0;
 }
 
 /* A service may have no HOME. Earlier releases then put its profile below "/",
@@ -941,6 +949,10 @@ int options_read(int argc, char **argv, bool has_subcommand,
     }
     if (rv == 0) {
         settle(&r);
+    }
+    if (r.wrong_line.code != 0) {
+        out->has_wrong_line = rv == 0;
+        rv = err_set(e, P2P_EUSAGE, "%s", r.wrong_line.text);
     }
     free(r.config);
     return rv;

@@ -55,6 +55,8 @@ struct options {
     size_t command_count;
     bool is_setup; /* each of them needs to succeed only once */
     bool has_subcommand;
+    bool has_wrong_line; /* options_read() failed only for a line of a file, and
+                            has read everything else */
 };
 
 /* Read everything. P2P_EUSAGE or another code with a sentence in `e`. Release
