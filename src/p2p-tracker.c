@@ -791,6 +791,7 @@ static int new_cluster(struct tracker_options *o, struct err *e)
 static int promote(struct tracker_options *o, struct err *e)
 {
     char answer[16];
+    int rv;
 
     fputs(_("This tracker will continue alone, and give the other members up "
             "for good.\nChanges that only they had are lost. If they still run "
@@ -807,7 +808,13 @@ static int promote(struct tracker_options *o, struct err *e)
         return err_set(e, P2P_ECANCELED,
                        _("nothing was done; 'promote --yes' does it"));
     }
-    return operate(o->data_dir, o->order, 1, stdout, e);
+    rv = operate(o->data_dir, o->order, 1, stdout, e);
+    if (rv == 0) {
+        fputs(_("Promoted. This tracker now continues alone, and accepts "
+                "changes again.\n"),
+              stderr);
+    }
+    return rv;
 }
 
 static const struct tracker_chore {

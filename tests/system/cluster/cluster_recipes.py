@@ -8,7 +8,7 @@ import struct
 import subprocess
 
 from clusterlib import Cluster, names, until
-from trackerlib import check, log_in, publish
+from trackerlib import LIMIT, check, log_in, publish
 
 with Cluster() as cluster:
     files = set()
@@ -82,7 +82,8 @@ with Cluster() as cluster:
     until("read-only", lambda: not a.is_ready())
     check("are lost" in a.order("promote", status=1), "what it means comes first")
     check(not a.is_ready(), "nothing was done")
-    a.order("promote", "--yes")
+    check("Promoted" in subprocess.run(a.command("promote", "--yes"), check=True, text=True,
+                                       capture_output=True, timeout=LIMIT).stderr, "it says so")
     works(a)
     b.start().said("goes on without this tracker")
     b.stop()
