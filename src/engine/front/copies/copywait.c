@@ -15,10 +15,12 @@
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
 #include "engine/local/index/index.h"
+#include "engine/peers/server/server.h"
 #include "engine/sync/lan/lan_copy.h"
 #include "engine/sync/place/places.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
+#include "engine/sync/transfer/transfer_view.h"
 #include "net/loop.h"
 #include "util/err.h"
 #include "util/intl.h"
@@ -35,8 +37,8 @@ struct copywait {
     struct rows rows;          /* of these */
     json_t
         *earlier; /* keys likewise: who had it at first; NULL: not known yet */
-    int64_t pause_ms;
-    int64_t moved_ms; /* when `uploaded` changed last */
+    int64_t pause_ms, round_ms; /* the latter: when the next round is due */
+    int64_t moved_ms;           /* when `uploaded` changed last */
     uint64_t uploaded;
     bool is_looking, is_asking, is_listing, has_told_absence;
     bool is_list_old; /* it was asked for another version */
@@ -239,6 +241,42 @@ void copywait_listen(struct core *c)
     lan_copy_set_ops(c->lan, &ops);
 }
 
+/* ---- Progress ----------------------------------------------------------- */
+
+static void post_takers(const struct copywait *w, const struct rows *served)
+{
+    const struct index_row *row = index_get_hex(w->task.core->index, w->hash);
+    struct event *e = event_new(EVENT_PROGRESS);
+
+    e->request = w->task.command->request;
+    rows_init(&e->rows, ROWS_TAKERS);
+    for (size_t i = 0; row != NULL && i < served->count; i++) {
+        if (text_equal(served->takers[i].group, row->group) &&
+            text_equal(served->takers[i].name, row->name)) {
+            rows_copy_row(ROWS_TAKERS, rows_add(&e->rows), &served->takers[i]);
+        }
+    }
+    if (row != NULL && row->transfer != NULL) {
+        transfer_get_takers(row->transfer, &e->rows);
+    }
+    core_post(w->task.core, e);
+}
+
+static void on_takers(void *core, struct rows *served)
+{
+    struct core *c = core;
+    struct copywait *w = NULL;
+
+    while (!c->is_stopping &&
+           (w = tasks_next(c, &wait_task, w != NULL ? &w->task : NULL)) !=
+               NULL) {
+        if (w->hash[0] != '\0' &&
+            !core_is_of_screen(c, w->task.command->request)) {
+            post_takers(w, served);
+        }
+    }
+}
+
 /* ---- Rounds ------------------------------------------------------------- */
 
 /* A tracker that is away may come back. */
@@ -398,6 +436,20 @@ static void ask_holders(struct copywait *w)
 
 static void on_round(void *arg);
 
+/* Progress is shown more often than the holders are asked. */
+static void on_tick(void *arg)
+{
+    struct copywait *w = arg;
+    struct core *c = w->task.core;
+
+    server_ask_takers(c->server, on_takers, c);
+    if (loop_now_ms(c->loop) < w->round_ms) {
+        task_set_alarm(&w->task, COPYWAIT_FIRST_MS, on_tick);
+    } else {
+        on_round(w);
+    }
+}
+
 static void on_listed(void *arg, int code, const char *text,
                       const struct catalog *k)
 {
@@ -422,7 +474,8 @@ static void on_listed(void *arg, int code, const char *text,
         return;
     }
     tell_absence(w);
-    task_set_alarm(&w->task, w->pause_ms, on_round);
+    w->round_ms = loop_now_ms(w->task.core->loop) + w->pause_ms;
+    task_set_alarm(&w->task, COPYWAIT_FIRST_MS, on_tick);
     w->pause_ms *= w->pause_ms < COPYWAIT_PAUSE_MS ? 2 : 1;
     if (!has_later_original(w->task.core, f)) {
         ask_holders(w);

@@ -4,6 +4,8 @@
  *
  *   waiter --copy.ask--> tracker --copy.asked--> holder, who looks at its disk
  *   waiter <--copy.confirmed-- tracker <--copy.confirm-- holder
+ *
+ * Meanwhile its EVENT_PROGRESS has ROWS_TAKERS: who gets the item from here.
  */
 #ifndef P2P_ENGINE_COPYWAIT_H
 #define P2P_ENGINE_COPYWAIT_H

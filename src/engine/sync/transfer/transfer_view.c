@@ -26,6 +26,7 @@
 #include "util/bitfield.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/spelling.h"
 #include "wire/manifest.h"
 
 /* ---- Numbers ----------------------------------------------------------- */
@@ -97,6 +98,11 @@ static void post_progress(struct transfer *t, uint64_t request)
     p->rate = t->loaded.rate_down;
     p->eta = eta_of(t);
     p->peers = t->loaded.peers;
+    e->name = spelling_shown(t->record->name);
+    if (t->receipt != NULL && p->phase == TRANSFER_LOADING) { /* its senders */
+        rows_init(&e->rows, ROWS_TRANSFERS);
+        receipt_fill_row(t->receipt, rows_add(&e->rows));
+    }
     core_post(t->core, e);
 }
 
