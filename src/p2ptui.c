@@ -42,6 +42,7 @@
 #include "tui/plain/plainhelp.h"
 #include "tui/plain/plainout.h"
 #include "tui/plain/plainstatus.h"
+#include "tui/plain/plainwrite.h"
 #include "tui/plain/prose.h"
 #include "tui/plain/setuplog.h"
 #include "tui/plain/shelltab.h"
@@ -67,6 +68,10 @@ static int complain_as(const struct options *o, const char *command,
     struct event *reply;
     struct buf b;
 
+    if (prose_columns(2) > 0) {
+        plainwrite_error(&(struct plainwrite){0}, 0, e->text);
+        return plainout_status(e->code);
+    }
     if (!o->json) {
         fprintf(stderr, "p2ptui: %s\n", e->text);
         return plainout_status(e->code);
@@ -634,6 +639,9 @@ static int run_attached(struct parts *p, int ready)
 
     e.code = attach_new(&p->attach_setup, &p->attach, &e);
     if (e.code == 0) {
+        if (ready >= 0 && prose_columns(1) > 0) {
+            prose_print(1, _("{Started.}\n"));
+        }
         if (ready >= 0) {
             (void)firstuse_mention_reboot(p->options);
             background_ready(ready, p->options->state_dir);
@@ -648,6 +656,9 @@ static int run_attached(struct parts *p, int ready)
     if (e.code == ATTACH_IS_THERE && is_unit_for_engine(p->options)) {
         fprintf(stderr, "p2ptui: %s\n", e.text);
         return 0;
+    }
+    if (e.code == ATTACH_IS_THERE && ready >= 0 && prose_columns(1) > 0) {
+        prose_print(1, _("p2ptui is running already.\n"));
     }
     if (e.code == ATTACH_IS_THERE) {
         e.code = p->options->in_background ? 0 : P2P_EBUSY;
@@ -716,10 +727,16 @@ static struct link *connect_for_tab(const char *state_dir)
 static void print_help(void)
 {
     struct buf overview;
+    char *text;
 
     buf_init(&overview, UINT16_MAX);
     plainhelp_overview(&overview);
+    buf_append(&overview, "", 1);
+    text = prose_render(1, (const char *)buf_head(&overview));
+    buf_clear(&overview);
+    buf_append_text(&overview, text);
     options_print_help(&overview);
+    free(text);
     buf_close(&overview);
 }
 

@@ -24,8 +24,8 @@ static void prose_wrap_at_words(void **state)
     expect_wrapped("one two three\n\nfour", 7, "one two\nthree\n\nfour");
     expect_wrapped("a question: ", 11, "a question: ");
     expect_wrapped("it has 150 MiB", 11, "it has\n150 MiB");
-    expect_wrapped("  ls " PROSE_HANG "see it all", 11,
-                   "  ls see it\n     all");
+    expect_wrapped("  ls  see it all", 12, "  ls  see it\n      all");
+    expect_wrapped("  versions  see it all", 14, "  versions\n    see it all");
     expect_wrapped("one  two three ", 0, "one  two three ");
 }
 

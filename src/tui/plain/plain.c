@@ -20,6 +20,7 @@
 #include "tui/command/subcommand.h"
 #include "tui/plain/askpass.h"
 #include "tui/plain/firstuse.h"
+#include "tui/plain/plainanswer.h"
 #include "tui/plain/plaininput.h"
 #include "tui/plain/plainout.h"
 #include "tui/plain/plainset.h"
@@ -28,7 +29,6 @@
 #include "tui/plain/setuplog.h"
 #include "tui/plain/timelimit.h"
 #include "tui/terminal/stopsignal.h"
-#include "tui/ui/wording.h"
 #include "tui/plain/guide.h"
 #include "tui/plain/plainhelp.h"
 #include "tui/plain/plainstatus.h"
@@ -66,8 +66,7 @@ struct plain {
     struct event *answer; /* for the guide */
     uint64_t begun; /* by the guide, which did not wait for it; 0: nothing */
     struct plainout_warnings warnings;
-    char *held, *held_at; /* a warning of another tracker, and its address */
-    char *pin_error;      /* the last such error that was said; or NULL */
+    struct plainanswer sentences;
     bool input_is_tty;
     int status;
     bool has_problem; /* by the last `status`, which stops no later command */
@@ -97,55 +96,49 @@ static void prompt(struct plain *p)
     }
 }
 
-/* With -c the warning of another tracker waits for the answer, which may be an
- * error that says the same. */
-static void say_held(struct plain *p)
+/* Returns whether it was said in sentences. */
+static bool print_event(struct plain *p, const char *name, struct event *e)
 {
-    if (p->held != NULL &&
-        (p->pin_error == NULL || strstr(p->pin_error, p->held_at) == NULL)) {
-        say(p, 2, mem_strdup(p->held));
-    }
-    mem_set_string(&p->held, NULL);
-    mem_set_string(&p->held_at, NULL);
-}
-
-static void print_event(struct plain *p, const char *name, struct event *e)
-{
-    char *safe;
+    bool is_worded = false;
     struct buf b;
 
     if (text_equal(name, "open")) {
         opener_run(e);
     }
-    p->status = plainout_status(e->code);
     plainout_add_hint(e);
-    safe = text_safe_string(e->text != NULL ? e->text : _(err_text(e->code)));
+    if (e->code != 0 && plainwrite_is_prose(&p->out, 2)) {
+        plainanswer_failure(
+            &p->sentences, name,
+            p->subcommand != NULL ? p->subcommand->line.command : NULL, e);
+    }
     buf_init(&b, PLAIN_OUTPUT_MAX);
     plainwrite_clear(&p->out);
-    if (e->code == P2P_EPIN && !p->setup->json) {
-        mem_set_string(&p->pin_error, safe);
+    if (e->code == 0 || p->setup->json) {
+        plainwrite_release(&p->out);
     }
-    say_held(p);
     if (p->setup->json) {
         plainout_json(&b, name, e, &p->warnings);
         plainout_clear_warnings(&p->warnings);
     } else if (e->code != 0) {
-        say(p, 2, mem_printf("p2ptui: %s\n", safe));
+        plainwrite_error(&p->out, e->code, e->text);
         if (e->rows.kind == ROWS_COPIES) { /* those that are known */
             plainout_table(&b, &e->rows);
         }
+    } else if (p->typed != NULL && plainwrite_is_prose(&p->out, 1) &&
+               plainanswer_success(&p->sentences, p->typed, e, &b)) {
+        is_worded = true;
     } else if (e->rows.kind == ROWS_STATUS) {
         plainstatus_print(&b, e);
     } else {
-        plainout_table(&b,
-                       &e->rows); /* What became of it is not for scripts. */
+        plainout_table(&b, &e->rows);
+        /* What became of it is not for scripts. */
         if (e->text != NULL && e->text[0] != '\0' && !p->setup->quiet) {
-            say(p, 2, mem_printf("%s\n", safe));
+            say(p, 2, prose_format("%s\n", e->text));
         }
     }
+    p->status = plainout_status(e->code);
     plainwrite_buf(&p->out, 1, &b);
-    buf_close(&b);
-    free(safe);
+    return is_worded;
 }
 
 /* Takes an answer that this process has made. */
@@ -174,7 +167,6 @@ static void print_status(struct plain *p, const struct command *c,
     buf_init(&b, PLAIN_OUTPUT_MAX);
     plainstatus_print_metrics(&b, e);
     plainwrite_buf(&p->out, 1, &b);
-    buf_close(&b);
 }
 
 static void fail(struct plain *p, const char *name, int code, const char *text)
@@ -206,7 +198,6 @@ static void explain(struct plain *p, const char *word, bool is_subcommand)
     buf_init(&b, PLAIN_OUTPUT_MAX);
     print_local(p, "help", plainhelp_run(&h, word, &b));
     plainwrite_buf(&p->out, 1, &b);
-    buf_close(&b);
 }
 
 static void do_help(struct plain *p, const struct lineparse *line)
@@ -254,6 +245,7 @@ static void send(struct plain *p, struct command *c, const char *name)
 
     c->request = request;
     p->sent = c->kind;
+    plainlive_begin(&p->out.live, c);
     if (!link_send(p->link, c)) {
         command_free(c);
         fail(p, name, P2P_EBUSY, _("too many commands at once"));
@@ -289,7 +281,6 @@ static void do_set(struct plain *p, const struct lineparse *line)
     print_local(p, line->action->command,
                 plainset_run(p->setup->options, p->link, line, &b));
     plainwrite_buf(&p->out, 1, &b);
-    buf_close(&b);
 }
 
 static void do_autostart(struct plain *p, const struct lineparse *line)
@@ -491,18 +482,13 @@ static void say_unless_quiet(struct plain *p, char *text)
     }
 }
 
-/* Said once. --plain and --headless are still running when it is read. */
+/* --plain and --headless are still running when it is read. */
 static void warn_unserved(struct plain *p)
 {
     if (!p->runs_on && !p->setup->reads_input && !p->setup->serves) {
         plainout_add_warning(&p->warnings.words, "not_running");
         if (!p->has_warned) {
-            say_unless_quiet(
-                p,
-                mem_printf(_("warning: %s%s\n"),
-                           _("Members get this from you only while p2ptui "
-                             "runs. 'p2ptui --background' keeps it running."),
-                           ""));
+            say_unless_quiet(p, plainout_unserved());
         }
         p->has_warned = true;
     }
@@ -511,6 +497,7 @@ static void warn_unserved(struct plain *p)
 static void finish(struct plain *p, struct event *e)
 {
     const struct command *c = p->typed;
+    bool is_worded;
 
     if (c != NULL && e->rows.kind == ROWS_STATUS) {
         print_status(p, c, e);
@@ -530,7 +517,7 @@ static void finish(struct plain *p, struct event *e)
             warn_unserved(p);
         }
     }
-    print_event(p, p->command, e);
+    is_worded = print_event(p, p->command, e);
     if (e->code != 0 || c == NULL || p->setup->json) {
         return;
     }
@@ -539,8 +526,11 @@ static void finish(struct plain *p, struct event *e)
 
         say(p, 1, plainout_code(rows_value(&e->rows, key), isatty(1)));
     }
-    say_unless_quiet(
-        p, plainout_remark(c, &e->rows, !p->setup->reads_input && isatty(2)));
+    if (!is_worded) {
+        say_unless_quiet(
+            p,
+            plainout_remark(c, &e->rows, !p->setup->reads_input && isatty(2)));
+    }
 }
 
 static void on_reply(struct plain *p, struct event *e)
@@ -569,42 +559,26 @@ static void on_reply(struct plain *p, struct event *e)
 
 static void on_notice(struct plain *p, const struct event *e)
 {
-    char when[WORDING_MAX];
-    char *safe, *line;
+    const bool is_brief = !p->setup->reads_input && !p->setup->serves;
 
     plainout_take_warning(&p->warnings, e);
-    if (p->setup->quiet || (p->is_guided && e->level < NOTICE_WARNING) ||
-        (!p->setup->reads_input && !p->setup->serves &&
-         e->level < NOTICE_WARNING)) {
+    if (p->setup->quiet ||
+        ((p->is_guided || is_brief) && e->level < NOTICE_WARNING)) {
         return; /* -c prints answers; only trouble is said besides */
     }
-    wording_clock(e->time, false, when);
-    safe = text_safe_string(e->text);
-    line = e->warning != NULL ? plainout_warning(e)
-                              : mem_printf("* %s %s\n", when, safe);
-    if (text_equal(e->warning, "other_tracker") && !p->setup->reads_input &&
-        !p->setup->serves) {
-        say_held(p);
-        p->held = line;
-        p->held_at = mem_strdup(e->name);
-    } else {
-        say(p, 2, line);
+    if (p->is_guided && text_equal(e->warning, "old_list") &&
+        plainwrite_is_prose(&p->out, 2)) {
+        return; /* the user has not asked for that list */
     }
-    free(safe);
+    plainwrite_notice(&p->out, e, is_brief);
 }
 
 static void on_event(struct plain *p, struct event *e)
 {
     p->is_new = p->is_new && !e->session.logged_in;
-    if (e->kind == EVENT_REPLY && e->request == p->waiting &&
-        e->code == P2P_ECANCELED && p->limit.phase != TIMELIMIT_RUNNING) {
-        timelimit_explain(&p->limit, p->sent, p->runs_on, e);
-    } else if (e->kind == EVENT_REPLY && e->code == P2P_ECANCELED &&
-               e->text != NULL && timelimit_sequel(e, p->runs_on) != NULL) {
-        char *said = e->text;
-
-        e->text = mem_printf("%s; %s", said, timelimit_sequel(e, p->runs_on));
-        free(said);
+    if (e->kind == EVENT_REPLY && e->code == P2P_ECANCELED) {
+        timelimit_explain(e->request == p->waiting ? &p->limit : NULL, p->sent,
+                          p->runs_on, e);
     }
     if (e->kind == EVENT_REPLY && e->request == p->begun) {
         p->begun = 0;
@@ -629,6 +603,8 @@ static void on_event(struct plain *p, struct event *e)
         break;
     case EVENT_SESSION:
         p->runs_on = e->session.runs_on;
+        p->sentences.was_running |= e->session.runs_on;
+        p->sentences.hosts |= e->session.hosts;
         break;
     case EVENT_STOPPED:
         p->stopped = true;
@@ -768,6 +744,21 @@ static struct event *call_for_guide(void *arg, struct command *c)
     return p->answer;
 }
 
+/* Inside the answer to the typed command, whose state is kept. */
+static struct event *call_for_sentence(void *arg, struct command *c)
+{
+    struct plain *p = arg;
+    const struct plain before = *p;
+    struct event *e;
+
+    p->is_guided = true;
+    e = call_for_guide(p, c);
+    p->is_guided = before.is_guided;
+    p->command = before.command;
+    p->limit = before.limit;
+    return e;
+}
+
 static void begin_for_guide(void *arg, struct command *c)
 {
     struct plain *p = arg;
@@ -886,6 +877,7 @@ static void run_subcommand(struct plain *p, struct subcommand *s)
             p->subcommand = NULL;
         }
     }
+    say(p, 1, plainanswer_end(&p->sentences));
 }
 
 static void run_command(struct plain *p, const char *text)
@@ -960,6 +952,10 @@ int plain_run(const struct plain_setup *setup)
     p.signals = stopsignal_open();
     p.is_new = setup->is_new;
     p.subcommand = setup->subcommand;
+    p.sentences = (struct plainanswer){.call = call_for_sentence,
+                                       .arg = &p,
+                                       .began = clock_wall(),
+                                       .is_new = setup->is_new};
     if (setup->invitation != NULL) {
         run_guide(&p, setup->invitation);
     }
@@ -984,9 +980,10 @@ int plain_run(const struct plain_setup *setup)
             &p, mem_printf("%s\n", _("p2ptui keeps running in the background; "
                                      "'p2ptui quit' ends it.")));
     }
-    say_held(&p);
-    free(p.pin_error);
-    plainwrite_clear(&p.out);
+    if (p.ends_engine && p.status == 0 && plainwrite_is_prose(&p.out, 1)) {
+        say(&p, 1, plainanswer_quit(&p.sentences));
+    }
+    plainwrite_close(&p.out);
     close(p.signals);
     buf_close(&p.input.in);
     free(p.group);

@@ -10,6 +10,7 @@
 #include "tui/command/action.h"
 #include "tui/command/lineparse.h"
 #include "tui/command/usage.h"
+#include "tui/plain/prose.h"
 #include "tui/ui/argument.h"
 #include "util/buf.h"
 #include "util/err.h"
@@ -26,7 +27,7 @@ static const struct summary first_commands[] = {
     {"invite GROUP", N_("make an invitation")},
     {"join LINE", N_("accept an invitation")},
     {"ls GROUP", N_("see what is shared")},
-    {"get GROUP FILE [TO]", N_("download it once")},
+    {"get GROUP FILE... [TO]", N_("download it once")},
     {"follow GROUP", N_("get all files and their changes")},
     {"link GROUP FILE", N_("make a link for a browser")},
     {"status", N_("see whether all is well")},
@@ -59,7 +60,9 @@ static void add_summaries(struct buf *b, const char *title,
     }
     buf_printf(b, "%s\n", title);
     for (const struct summary *s = rows; s->usage != NULL; s++) {
-        buf_printf(b, "    %-*s  %s\n", (int)width, s->usage, _(s->effect));
+        buf_printf(b, "    %s%s%s%*s  %s\n", prose_style(1, PROSE_COMMAND),
+                   s->usage, prose_style(1, PROSE_END),
+                   (int)(width - strlen(s->usage)), "", _(s->effect));
     }
     buf_append_text(b, "\n");
 }
@@ -113,7 +116,8 @@ static void help_one(const struct plainhelp *h, struct buf *b,
     } else {
         buf_printf(b, "%s %s\n", a->command, a->arguments);
     }
-    buf_printf(b, "    %s\n", _(a->help));
+    /* Four blanks would keep the line from being wrapped. */
+    buf_printf(b, "%s%s\n", prose_columns(1) > 0 ? "  " : "    ", _(a->help));
     if (a->aliases != NULL) {
         buf_printf(b, _("    also: %s\n"),
                    h->is_subcommand && strcmp(name, a->command) != 0
@@ -137,7 +141,8 @@ static void help_menu(const struct plainhelp *h, struct buf *b,
     char *left, name[ACTION_NAME];
     size_t i;
 
-    buf_printf(b, "%s\n", action_menu_title(menu));
+    buf_printf(b, "%s%s%s\n", prose_style(1, PROSE_BOLD),
+               action_menu_title(menu), prose_style(1, PROSE_END));
     for (i = 0; i < action_count(); i++) {
         a = action_at(i);
         last = a->menu != ACTION_MENU_NONE ? a->menu : last;

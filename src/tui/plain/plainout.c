@@ -11,6 +11,7 @@
 #include "msgq/leftout.h"
 #include "msgq/rowfield.h"
 #include "msgq/status.h"
+#include "tui/plain/prose.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/rowtext.h"
 #include "tui/ui/version.h"
@@ -125,10 +126,12 @@ static void rows_table(struct buf *out, const struct rows *r)
         bool last = i % count + 1 == count;
 
         width = widths[i % count] - text_width(cells[i]);
+        buf_append_text(out, i == 0 ? prose_style(1, PROSE_FAINT) : "");
         pad(out, right ? width : 0);
         buf_append_text(out, cells[i]);
         pad(out, last ? 0 : right ? 2 : width + 2);
         if (last) {
+            buf_append_text(out, i < count ? prose_style(1, PROSE_END) : "");
             buf_append(out, "\n", 1);
         }
         free(cells[i]);
@@ -299,9 +302,14 @@ void plainout_table(struct buf *out, const struct rows *rows)
         put_lines(out, _("Nothing is new."));
     } else if (tables[rows->kind][0] != NULL) {
         rows_table(out, rows);
-        put_guests(out, rows);
-        put_versions(out, rows);
     }
+    plainout_notes(out, rows);
+}
+
+void plainout_notes(struct buf *out, const struct rows *rows)
+{
+    put_guests(out, rows);
+    put_versions(out, rows);
     if (rows->kind == ROWS_TRANSFERS && rows->count == 1) {
         put_report(out, &rows->transfers[0]);
     }
@@ -732,6 +740,14 @@ char *plainout_reach(const struct rows *r, bool runs_on, char **warnings)
                       "--background' keeps it running."));
     }
     return take_text(&b);
+}
+
+char *plainout_unserved(void)
+{
+    return mem_printf(_("warning: %s%s\n"),
+                      _("Members get this from you only while p2ptui "
+                        "runs. 'p2ptui --background' keeps it running."),
+                      "");
 }
 
 const char *plainout_advice(const char *warning)

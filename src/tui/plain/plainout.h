@@ -19,6 +19,9 @@ struct rows;
 /* Append a table with a header line and no frames (nothing for ROWS_NONE). */
 void plainout_table(struct buf *out, const struct rows *rows);
 
+/* Only the lines below that table, such as what was left out. */
+void plainout_notes(struct buf *out, const struct rows *rows);
+
 /* Since the last answer. */
 struct plainout_warnings {
     char *words;    /* fixed ones, one a line; or NULL */
@@ -72,5 +75,8 @@ char *plainout_remark(const struct command *c, const struct rows *r,
 /* Warnings that a new invitation or link does not work everywhere or always;
  * free(). Their words are added to `warnings`. `runs_on`: the engine stays. */
 char *plainout_reach(const struct rows *r, bool runs_on, char **warnings);
+
+/* The warning that a share ends with this process; free(). */
+char *plainout_unserved(void);
 
 #endif /* P2P_TUI_PLAINOUT_H */

@@ -10,6 +10,7 @@
 #include "msgq/status.h"
 #include "tui/command/action.h"
 #include "tui/command/subcommand.h"
+#include "tui/plain/prose.h"
 #include "tui/setting/launch.h"
 #include "tui/setting/options.h"
 #include "util/buf.h"
@@ -124,8 +125,12 @@ static void put_entry(struct buf *out, const struct row_status *entry)
                                   moment_of(entry->since, clock_wall()).brief,
                                   entry->message)
                      : mem_strdup(entry->message);
+    char *safe = text_safe_string(line);
 
-    put_line(out, "", line, strlen(line));
+    free(line);
+    line = prose_lead(1, entry->is_problem ? PROSE_ERROR : PROSE_BOLD, safe);
+    buf_printf(out, "%s\n", line);
+    free(safe);
     if (entry->command != NULL) {
         put_line(out, "    p2ptui ", entry->command, strlen(entry->command));
     }

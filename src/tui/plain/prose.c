@@ -16,6 +16,7 @@
 #include "tui/terminal/theme.h"
 #include "util/buf.h"
 #include "util/fd.h"
+#include "util/intl.h"
 #include "util/mem.h"
 #include "util/text.h"
 
@@ -53,18 +54,54 @@ int prose_columns(int fd)
     return (size.ws_col > 1 ? size.ws_col : PROSE_COLUMNS) - 1;
 }
 
+bool prose_is_dumb(void)
+{
+    return terminal.is_dumb;
+}
+
+enum glyph_tier prose_tier(void)
+{
+    return terminal.tier;
+}
+
+const char *prose_style(int fd, const char *style)
+{
+    return terminal.has_styles && prose_columns(fd) > 0 ? style : "";
+}
+
+char *prose_lead(int fd, const char *style, const char *safe)
+{
+    const char *colon = strstr(safe, ": ");
+    const int length = colon != NULL ? (int)(colon + 1 - safe) : 0;
+
+    return mem_printf("%s%.*s%s%s", prose_style(fd, style), length, safe,
+                      prose_style(fd, PROSE_END), safe + length);
+}
+
+void prose_add_to_list(char **list, const char *item, bool is_last)
+{
+    char *before = *list;
+
+    *list = before == NULL ? mem_strdup(item)
+                           : mem_printf(is_last ? _("%s and %s") : _("%s, %s"),
+                                        before, item);
+    free(before);
+}
+
 /* ---- Wrapping ----------------------------------------------------------- */
 
 static bool is_style(char c)
 {
-    return c > 0 && c <= PROSE_HANG[0];
+    return c > 0 && c <= PROSE_END[0];
 }
 
-int prose_width(const char *safe)
+static int width_of(const char *safe, const char *end)
 {
-    int width = text_width(safe);
+    char *part = mem_strndup(safe, (size_t)(end - safe));
+    int width = text_width(part);
 
-    for (; *safe != '\0'; safe++) {
+    mem_free_secret(part);
+    for (; safe < end; safe++) {
         width -= is_style(*safe);
     }
     return width;
@@ -82,7 +119,7 @@ static bool is_command(const char *word)
     bool is;
 
     if (strncmp(word, "p2ptui ", strlen("p2ptui ")) != 0) {
-        return false;
+        return strncmp(word, "curl -", strlen("curl -")) == 0;
     }
     word += strlen("p2ptui ");
     next = mem_strndup(word, strcspn(word, " ;\n"));
@@ -128,7 +165,9 @@ static const char *unit_end(const char *text)
         return path_end(at);
     }
     if (is_command(at)) {
-        return word_end(at + strcspn(at, ";\n"));
+        end = at + strcspn(at, ";\n"); /* a description may follow */
+        at = memmem(at, (size_t)(end - at), "  ", 2);
+        return at != NULL ? at : word_end(end);
     }
     if (*end == ' ' && isdigit((unsigned char)*at) &&
         isdigit((unsigned char)end[-1]) && isalpha((unsigned char)end[1])) {
@@ -137,45 +176,62 @@ static const char *unit_end(const char *text)
     return end;
 }
 
-static void put_styled(struct buf *out, const char *text, bool has_styles)
+static void put_styled(struct buf *out, const char *text, const char *end,
+                       bool has_styles)
 {
     static const char *const codes[] = {"1",    "36", "1;32", "1;33",
                                         "1;31", "2",  "0"};
+    /* Texts of the engine have no marks, so their commands are found here. */
+    const bool is_code =
+        has_styles &&
+        (is_command(text) || strncmp(text, "http", 4) == 0 ||
+         (*text == '\'' &&
+          memchr(text + 1, '\'', (size_t)(end - text - 1)) != NULL));
 
-    for (; *text != '\0'; text++) {
+    buf_append_text(out, is_code ? "\033[36m" : "");
+    for (; text < end; text++) {
         if (!is_style(*text)) {
             buf_append(out, text, 1);
-        } else if (has_styles && *text != PROSE_HANG[0]) {
+        } else if (has_styles) {
             buf_printf(out, "\033[%sm", codes[*text - PROSE_BOLD[0]]);
         }
     }
+    buf_append_text(out, is_code ? "\033[0m" : "");
 }
 
 /* Returns the end of the line. */
 static const char *wrap_line(struct buf *out, const char *at, int columns,
                              bool has_styles)
 {
+    const char *line_end = at + strcspn(at, "\n");
     int indent = (int)strspn(at, " "), column = 0;
-    const bool is_whole = columns == 0 || indent == 4;
+    const char *second =
+        memmem(at + indent, (size_t)(line_end - at - indent), "  ", 2);
+    const bool is_whole = columns == 0 || (indent == 4 && second == NULL);
+    const bool fits = is_whole || width_of(at, line_end) <= columns;
 
-    while (*at != '\0' && *at != '\n') {
+    while (at < line_end) {
         int gap = (int)strspn(at, " ");
-        const char *end =
-            is_whole ? at + strcspn(at, "\n") : unit_end(at + gap);
-        char *unit = mem_strndup(at + gap, (size_t)(end - at - gap));
-        const int width = prose_width(unit);
+        const char *unit = at + gap,
+                   *end = is_whole ? line_end : unit_end(unit);
+        const int width = width_of(unit, end);
+        bool breaks = column > indent && column + gap + width > columns;
 
-        if (column > indent && width > 0 && column + gap + width > columns) {
+        if (at == second && column + gap > columns / 2 && !fits) {
+            indent += 2; /* too little room beside the first column */
+            breaks = true;
+        } else if (at == second) {
+            indent = column + gap;
+        }
+        if (breaks && width > 0) {
             buf_append_text(out, "\n");
             column = 0;
             gap = indent + width <= columns ? indent : 0;
         }
-        indent = *unit == PROSE_HANG[0] ? column + gap : indent;
         buf_printf(out, "%*s", gap, "");
-        put_styled(out, unit, has_styles);
+        put_styled(out, unit, end, has_styles);
         column += gap + width;
         at = end;
-        mem_free_secret(unit);
     }
     return at;
 }

@@ -4,6 +4,7 @@
  *
  * No line is broken inside a word, a path, a 'quoted' or styled name, or a
  * command. A line that begins with four blanks is to be copied: it stays whole.
+ * Two blanks inside a line begin a column, below which the line continues.
  */
 #ifndef P2P_TUI_PROSE_H
 #define P2P_TUI_PROSE_H
@@ -22,7 +23,6 @@ struct options;
 #define PROSE_ERROR "\005"
 #define PROSE_FAINT "\006"
 #define PROSE_END "\007"
-#define PROSE_HANG "\010" /* further lines are indented to this column */
 
 /* Once, before the first sentence. With -c and --json no file is a terminal. */
 void prose_setup(const struct options *o);
@@ -30,8 +30,17 @@ void prose_setup(const struct options *o);
 /* The usable width of the terminal at `fd`; 0 if it is none. */
 int prose_columns(int fd);
 
-/* Columns of a text with styles. */
-int prose_width(const char *safe);
+/* `style` if `fd` shows styles, else "". */
+const char *prose_style(int fd, const char *style);
+
+/* `safe` with that style up to its first ": "; free(). */
+char *prose_lead(int fd, const char *style, const char *safe);
+
+/* Make "a, b and c" in `list`, which is NULL at first; free(). */
+void prose_add_to_list(char **list, const char *item, bool is_last);
+
+bool prose_is_dumb(void); /* the terminal knows no control sequences */
+enum glyph_tier prose_tier(void);
 
 /* As dprintf(). The format may have newlines and the marks *bold*, `command`,
  * {good} and <warning>. The arguments are made safe, and are never marks. */

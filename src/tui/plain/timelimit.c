@@ -39,7 +39,7 @@ bool timelimit_advance(struct timelimit *t, int64_t now_ms)
     return true;
 }
 
-const char *timelimit_sequel(const struct event *reply, bool runs_on)
+static const char *sequel_of(const struct event *reply, bool runs_on)
 {
     const char *work = rows_value(&reply->rows, "continues");
 
@@ -68,9 +68,13 @@ static void append(char **text, const char *more)
 void timelimit_explain(const struct timelimit *t, enum command_kind kind,
                        bool runs_on, struct event *reply)
 {
-    const char *sequel = timelimit_sequel(reply, runs_on);
+    const char *sequel = sequel_of(reply, runs_on);
     char *text;
 
+    if (t == NULL || t->phase == TIMELIMIT_RUNNING) {
+        append(&reply->text, reply->text != NULL ? sequel : NULL);
+        return;
+    }
     if (t->phase == TIMELIMIT_UNANSWERED) {
         text = mem_strdup(_("timed out; p2ptui does not answer, and may still "
                             "carry the command out"));

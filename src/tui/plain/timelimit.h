@@ -35,13 +35,10 @@ int timelimit_left(const struct timelimit *t, int64_t now_ms);
 /* True when the next phase has begun. */
 bool timelimit_advance(struct timelimit *t, int64_t now_ms);
 
-/* Turn the answer to the cancellation into a time-out. `runs_on`: the engine
- * outlasts this process. */
+/* Add to the answer to a cancellation what work goes on. If `t` (or NULL) has
+ * run out, it becomes a time-out. `runs_on`: the engine outlasts this process.
+ */
 void timelimit_explain(const struct timelimit *t, enum command_kind kind,
                        bool runs_on, struct event *reply);
-
-/* The words for what the engine, in its answer to a cancellation, says will go
- * on; NULL if nothing does. */
-const char *timelimit_sequel(const struct event *reply, bool runs_on);
 
 #endif /* P2P_TUI_TIMELIMIT_H */

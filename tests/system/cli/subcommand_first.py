@@ -54,7 +54,7 @@ def with_questions(alice: Shell, bob: Shell) -> None:
     else:
         skip_part('fish is not installed')
     check('Write down' in on_terminal(bob, *join, Join=' Y ') and engine_of(bob.state), 'bob is in')
-    check('Saved as %s\n' % Path(bob.home, ALBUM) in on_terminal(bob, *get), 'get says where')
+    check('Saved ~/%s (' % ALBUM in on_terminal(bob, *get), 'get says where')
     check(Path(bob.home, ALBUM, 'beach.jpg').read_text() == 'sand', 'and has the album')
     check(']: ' not in on_terminal(alice, 'share', ALBUM), 'the second time nothing is asked')
 

@@ -325,6 +325,38 @@ bool filelist_must_wait(struct filelist *f, const char *group)
     return groupfiles_must_wait(files_of(f, group));
 }
 
+/* The field "brief" says the same to a person at a shell. */
+static void warn_of_stored(struct core *c, uint64_t request, const char *group,
+                           int64_t time)
+{
+    const struct moment when = moment_of(time, clock_wall());
+    const struct group *g = group_find(c, group);
+    const char *owner = g != NULL ? route_owner(c, group_pin(g)) : NULL;
+    struct event *e = event_new(EVENT_NOTICE);
+
+    e->level = NOTICE_WARNING;
+    e->time = clock_wall();
+    e->request = request;
+    e->warning = mem_strdup("old_list");
+    e->group = mem_strdup(group);
+    e->text =
+        mem_printf(_("The tracker of %s does not answer; its list of files is "
+                     "the one stored on %s at %s (%s)"),
+                   group, when.day, when.hour, route_absence(c, group));
+    rows_init(&e->rows, ROWS_FIELDS);
+    *(struct row_field *)rows_add(&e->rows) = (struct row_field){
+        .key = mem_strdup("brief"),
+        .value =
+            owner != NULL && !text_equal(owner, profile_user(c->profile))
+                ? mem_printf(
+                      _("%s's computer does not answer. This list is from %s."),
+                      owner, when.brief)
+                : mem_printf(
+                      _("The tracker does not answer. This list is from %s."),
+                      when.brief)};
+    core_post(c, e);
+}
+
 void filelist_warn_if_old(struct filelist *f, const char *group,
                           uint64_t request)
 {
@@ -337,12 +369,7 @@ void filelist_warn_if_old(struct filelist *f, const char *group,
         return;
     }
     if (s->head.time != 0 && !(s->is_nearby && groupfiles_has_neighbours(s))) {
-        core_warn(f->core, request, "old_list", group,
-                  _("The tracker of %s does not answer; its list of files is "
-                    "the one stored on %s at %s (%s)"),
-                  group, moment_of(s->head.time, clock_wall()).day,
-                  moment_of(s->head.time, clock_wall()).hour,
-                  route_absence(f->core, group));
+        warn_of_stored(f->core, request, group, s->head.time);
     } else {
         core_warn(f->core, request, "old_list", group,
                   _("The tracker of %s is unreachable; files that no reachable "

@@ -1,0 +1,620 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "tui/plain/plainanswer.h"
+
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "msgq/command.h"
+#include "msgq/event.h"
+#include "msgq/status.h"
+#include "tui/command/action.h"
+#include "tui/plain/plainlive.h"
+#include "tui/plain/plainout.h"
+#include "tui/plain/plainstatus.h"
+#include "tui/plain/prose.h"
+#include "tui/ui/rowtext.h"
+#include "tui/ui/wording.h"
+#include "util/buf.h"
+#include "util/clock.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/spelling.h"
+#include "util/text.h"
+#include "util/units.h"
+
+enum { ANSWER_TRANSFERS = 10 /* that `status` shows */ };
+
+/* One answer while it is worded. */
+struct answer {
+    struct plainanswer *run;
+    const struct command *command;
+    struct event
+        *reply; /* its text follows the sentences, unless it is taken */
+    const struct rows *rows;
+    struct buf *out;
+};
+
+#define SAY(a, ...) put((a)->out, prose_format(__VA_ARGS__))
+
+/* Takes `safe`. */
+static void put(struct buf *out, char *safe)
+{
+    buf_append_text(out, safe);
+    mem_free_secret(safe);
+}
+
+static struct event *ask(const struct plainanswer *run, enum command_kind kind,
+                         const char *group)
+{
+    struct command *c = command_new(kind, 0);
+
+    c->group = mem_strdup(group);
+    return run->call(run->arg, c);
+}
+
+/* Takes `more`. */
+static void add_detail(char **details, char *more)
+{
+    char *before = *details;
+
+    *details = mem_printf(_("%s, %s"), before, more);
+    free(before);
+    free(more);
+}
+
+static void put_engine_text(struct answer *a)
+{
+    char text[ERR_TEXT_MAX];
+
+    if (a->reply->text != NULL && a->reply->text[0] != '\0') {
+        const size_t length =
+            strlen(wording_paths(a->reply->text, text, sizeof text));
+
+        SAY(a, "%s%s\n", text,
+            isalnum((unsigned char)text[length - 1]) ? "." : "");
+    }
+    mem_set_string(&a->reply->text, NULL);
+}
+
+/* ---- Lists -------------------------------------------------------------- */
+
+/* Collects an entry for put_list(). Takes both texts. */
+static void add_entry(struct rows *list, char *name, char *details)
+{
+    *(struct row_field *)rows_add(list) =
+        (struct row_field){.label = name, .value = details};
+}
+
+/* Names in bold, and their details in a column. Closes `list`. */
+static void put_list(struct answer *a, struct rows *list)
+{
+    int widest = 0;
+
+    for (size_t i = 0; i < list->count; i++) {
+        const int width = text_width(list->fields[i].label);
+
+        widest =
+            width > widest && width < prose_columns(1) / 2 - 4 ? width : widest;
+    }
+    for (size_t i = 0; i < list->count; i++) {
+        const struct row_field *f = &list->fields[i];
+        const int gap = widest - text_width(f->label);
+
+        SAY(a, "  *%s*%*s  %s\n", f->label, gap > 0 ? gap : 0, "", f->value);
+    }
+    rows_close(list);
+}
+
+static void word_files(struct answer *a)
+{
+    char size[UNITS_TEXT], when[WORDING_MAX];
+    struct rows list;
+    uint64_t sum = 0;
+
+    rows_init(&list, ROWS_FIELDS);
+    for (size_t i = 0; i < a->rows->count; i++) {
+        const struct row_file *f = &a->rows->files[i];
+        char *details = mem_printf(_("%s from %s"), units_size(f->size, size),
+                                   f->publisher != NULL ? f->publisher : "?");
+
+        add_detail(&details,
+                   mem_strdup(wording_day(f->time, clock_wall(), when)));
+        add_detail(&details, mem_strdup(wording_state(f->state, f->seeders)));
+        if (f->have > 0 && f->have < f->size) {
+            add_detail(&details,
+                       mem_strdup(wording_percent(f->have, f->size, when)));
+        }
+        add_detail(&details,
+                   mem_printf(ngettext("%u copy", "%u copies", f->copies),
+                              (unsigned)f->copies));
+        add_entry(&list, spelling_shown(f->name), details);
+        sum += f->size;
+    }
+    if (list.count == 0) {
+        SAY(a, _("Nothing is shared in *%s* yet.\n"), a->command->group);
+    } else {
+        SAY(a,
+            ngettext("*%s* has %zu item (%s):\n", "*%s* has %zu items (%s):\n",
+                     list.count),
+            a->command->group, list.count, units_size(sum, size));
+    }
+    put_list(a, &list);
+}
+
+static void word_versions(struct answer *a)
+{
+    char size[UNITS_TEXT], when[UNITS_TEXT];
+    struct rows list;
+
+    rows_init(&list, ROWS_FIELDS);
+    for (size_t i = 0; i < a->rows->count; i++) {
+        const struct row_version *v = rows_at(a->rows, i);
+        const uint32_t counts[] = {v->added, v->changed, v->renamed,
+                                   v->removed};
+        const char *words[] = {_("added"), _("changed"), _("renamed"),
+                               _("removed")};
+        char *details = mem_strdup(units_timestamp(v->date, when));
+
+        add_detail(&details, mem_strdup(units_size(v->size, size)));
+        for (size_t k = 0; k < sizeof counts / sizeof counts[0]; k++) {
+            if (counts[k] > 0) {
+                add_detail(&details,
+                           mem_printf("%u %s", (unsigned)counts[k], words[k]));
+            }
+        }
+        add_detail(&details,
+                   rowtext_full(rows_field(ROWS_VERSIONS, "here"), v));
+        add_entry(&list, mem_strdup(v->id), details);
+    }
+    SAY(a,
+        ngettext("*%s* has %zu version:\n",
+                 "*%s* has %zu versions, newest first:\n", list.count),
+        a->command->name, list.count);
+    put_list(a, &list);
+}
+
+static void word_trash(struct answer *a)
+{
+    char size[UNITS_TEXT], since[WORDING_MAX], until[UNITS_TEXT];
+    struct rows list;
+
+    if (a->rows->count == 0 && !command_has(a->command, COMMAND_OPTION_EMPTY)) {
+        mem_set_string(&a->reply->text, _("The trash is empty."));
+    }
+    put_engine_text(a);
+    rows_init(&list, ROWS_FIELDS);
+    for (size_t i = 0; i < a->rows->count; i++) {
+        const struct row_trash *t = &a->rows->trash[i];
+        char *details = mem_strdup(units_size(t->size, size));
+
+        add_detail(&details,
+                   mem_strdup(wording_day(t->time, clock_wall(), since)));
+        if (t->until != 0) {
+            add_detail(&details, mem_printf(_("kept until %s"),
+                                            units_date(t->until, until)));
+        }
+        add_entry(&list, wording_path(t->path), details);
+    }
+    put_list(a, &list);
+}
+
+/* "this computer, bob and eve (off since Tue)"; free(). */
+static char *name_holders(const struct row_copy *copies, size_t count,
+                          bool skips_own)
+{
+    char *names = NULL, when[WORDING_MAX];
+    size_t left = count;
+
+    for (size_t i = 0; i < count; i++) {
+        left -= skips_own && copies[i].is_own;
+    }
+    for (const struct row_copy *c = copies; c < copies + count; c++) {
+        char *name = mem_strdup(c->is_own ? _("this computer") : c->user),
+             *before;
+        size_t namesakes = 0;
+
+        for (size_t i = 0; i < count; i++) {
+            namesakes += text_equal(copies[i].user, c->user);
+        }
+        if (!c->is_own && namesakes > 1 && c->computer_name != NULL) {
+            before = name;
+            name = mem_printf(_("%s on %s"), before, c->computer_name);
+            free(before);
+        }
+        if (!c->is_online && !skips_own) {
+            before = name;
+            name = mem_printf(_("%s (last online %s)"), before,
+                              wording_day(c->heard, clock_wall(), when));
+            free(before);
+        }
+        if (!skips_own || !c->is_own) {
+            prose_add_to_list(&names, name, --left == 0);
+        }
+        free(name);
+    }
+    return names;
+}
+
+static void word_copies(struct answer *a)
+{
+    const struct row_copy *copies = a->rows->copies;
+    struct rows list;
+
+    rows_init(&list, ROWS_FIELDS);
+    for (size_t i = 0, end = 0; i < a->rows->count; i = end) {
+        while (end < a->rows->count &&
+               text_equal(copies[end].name, copies[i].name)) {
+            end++;
+        }
+        add_entry(&list, spelling_shown(copies[i].name),
+                  name_holders(copies + i, end - i, false));
+    }
+    SAY(a, "%s\n",
+        list.count > 0 ? _("These have a whole copy:")
+                       : _("Nobody has a whole copy."));
+    put_list(a, &list);
+}
+
+/* ---- Sentences ---------------------------------------------------------- */
+
+static void word_wait(struct answer *a)
+{
+    char *names = name_holders(a->rows->copies, a->rows->count, true);
+    size_t others = 0;
+
+    for (size_t i = 0; i < a->rows->count; i++) {
+        others += !a->rows->copies[i].is_own;
+    }
+    SAY(a,
+        ngettext("{Done:} %s has *%s*.\n", "{Done:} %s have *%s*.\n",
+                 others > 1 ? others : 1),
+        names != NULL ? names : _("this computer"), a->command->name);
+    free(names);
+}
+
+static void word_download(struct answer *a)
+{
+    const struct row_transfer *t = a->rows->transfers;
+    const bool is_old =
+        t->is_original || (t->finished != 0 && t->finished < a->run->began);
+    char text[UNITS_TEXT], *details = mem_strdup(units_size(t->size, text));
+    char *path = wording_path(t->path != NULL ? t->path : t->name);
+
+    if (!is_old && t->took_ms >= 1000) {
+        add_detail(&details,
+                   mem_strdup(units_duration(t->took_ms / 1000, text)));
+    }
+    if (!is_old && t->givers != NULL) {
+        add_detail(&details, plainlive_senders(t->givers));
+    }
+    SAY(a, is_old ? _("{You have} *%s* (%s).\n") : _("{Saved} *%s* (%s).\n"),
+        path, details);
+    free(path);
+    free(details);
+}
+
+static void word_share(struct answer *a)
+{
+    const struct row_transfer *t = a->rows->transfers;
+    char size[UNITS_TEXT], *name = spelling_shown(t->name);
+
+    if (t->files > 0) {
+        SAY(a,
+            ngettext("{Shared} *%s* (%u file, %s).\n",
+                     "{Shared} *%s* (%u files, %s).\n", t->files),
+            name, (unsigned)t->files, units_size(t->size, size));
+    } else {
+        SAY(a, _("{Shared} *%s* (%s).\n"), name, units_size(t->size, size));
+    }
+    if (a->run->shared.count == 0) {
+        rows_init(&a->run->shared, ROWS_FILES);
+    }
+    *(struct row_file *)rows_add(&a->run->shared) = (struct row_file){
+        .group = mem_strdup(t->group),
+        .name = name,
+        .hash = mem_strdup(t->hash),
+        .is_watched =
+            t->is_origin || command_has(a->command, COMMAND_OPTION_WATCH)};
+}
+
+/* A watch may be from an earlier command. Returns -1 if that is not known. */
+static long count_watched(const struct plainanswer *run)
+{
+    const struct rows *shared = &run->shared;
+    struct map *unknown = map_new();
+    struct event *e = NULL;
+    long count;
+
+    for (size_t i = 0; i < shared->count; i++) {
+        if (!shared->files[i].is_watched && shared->files[i].hash != NULL) {
+            (void)map_put_text(unknown, shared->files[i].hash, unknown);
+        }
+    }
+    count = (long)(shared->count - map_count(unknown));
+    if (map_count(unknown) > 0) {
+        e = ask(run, COMMAND_LIST_FILES, shared->files->group);
+        count = e->rows.kind == ROWS_FILES ? count : -1;
+    }
+    for (size_t i = 0; count >= 0 && e != NULL && i < e->rows.count; i++) {
+        const struct row_file *f = &e->rows.files[i];
+
+        count += f->is_watched && map_get_text(unknown, f->hash) != NULL;
+    }
+    event_free(e);
+    map_free(unknown, NULL);
+    return count;
+}
+
+static char *advise_friends(const struct rows *shared)
+{
+    const struct row_file *f = shared->files;
+    char *group = spelling_escaped(f->group), *name = spelling_escaped(f->name),
+         *command;
+
+    if (shared->count > 1) {
+        command = mem_printf("ls %s", group);
+    } else if (isdigit((unsigned char)f->name[0]) || f->name[0] == '-') {
+        /* Alone, a number would be a port, and a dash an option. */
+        command = mem_printf("get -- %s %s", group, name);
+    } else {
+        command = mem_printf("get %s", name);
+    }
+    free(group);
+    free(name);
+    return command;
+}
+
+char *plainanswer_end(struct plainanswer *run)
+{
+    const char *later = "";
+    char *command, *text;
+    long watched;
+
+    if (run->shared.count == 0) {
+        return mem_strdup("");
+    }
+    watched = count_watched(run);
+    if (watched == (long)run->shared.count) {
+        later = _("Later changes are shared too.");
+    } else if (watched > 0) {
+        later = _("Later changes are shared only for some; add --watch.");
+    } else if (watched == 0) {
+        later = _("Later changes are not shared; add --watch.");
+    }
+    command = advise_friends(&run->shared);
+    text = prose_format(_("Friends run: `p2ptui %s`\n%s\n"), command, later);
+    free(command);
+    rows_close(&run->shared);
+    return text;
+}
+
+char *plainanswer_quit(const struct plainanswer *run)
+{
+    return prose_format(run->was_running ? _("{Stopped.}%s\n")
+                                         : _("p2ptui is not running.%s\n"),
+                        run->hosts ? _(" Your tracker stays on.") : "");
+}
+
+static void word_follow(struct answer *a)
+{
+    const struct row_follow *f = a->rows->follows;
+    char size[UNITS_TEXT], *path = wording_path(f->path);
+
+    if (command_has(a->command, COMMAND_OPTION_ONCE)) {
+        SAY(a, _("{Updated} *%s* (%s).\n"), path, units_size(f->used, size));
+    } else if (f->name != NULL) {
+        SAY(a, _("{Keeping} %s up to date in *%s*.\n"),
+            f->label != NULL ? f->label : f->name, path);
+    } else if (f->copies > 0) {
+        SAY(a, _("{Downloading} what has fewer than %u copies to *%s*.\n"),
+            (unsigned)f->copies, path);
+    } else if (f->pending > 0) {
+        SAY(a,
+            ngettext("{Downloading} %u item, and all new ones, to *%s*.\n",
+                     "{Downloading} %u items, and all new ones, to *%s*.\n",
+                     f->pending),
+            (unsigned)f->pending, path);
+    } else {
+        SAY(a, _("{Downloading} all new items to *%s*.\n"), path);
+    }
+    if (f->max > 0) {
+        SAY(a, _("It may take up to %s.\n"), units_size(f->max, size));
+    }
+    if (f->reason != NULL) {
+        SAY(a, _("<Note:> %s\n"), f->reason);
+    }
+    free(path);
+}
+
+static void word_revert(struct answer *a)
+{
+    SAY(a, _("{Reverted} *%s*.\n"), a->command->name);
+}
+
+static void word_restore(struct answer *a)
+{
+    char *path = wording_path(rows_value(a->rows, "path"));
+
+    SAY(a, _("{Restored} *%s*.\n"), path);
+    free(path);
+}
+
+/* A link for friends is in the message that follows. */
+static void word_link(struct answer *a)
+{
+    char *message = plainout_remark(a->command, a->rows, false);
+
+    SAY(a, _("{Made} a link.\n"));
+    if (message[0] == '\0') {
+        SAY(a, "    `%s`\n", rows_value(a->rows, "url"));
+    }
+    put(a->out, message);
+}
+
+static void word_join(struct answer *a)
+{
+    char *group = spelling_escaped(rows_value(a->rows, "group"));
+
+    put_engine_text(a);
+    if (rows_value(a->rows, "user") != NULL) {
+        SAY(a, _("<Write down>, since nobody can reset it:\n"));
+        plainout_table(a->out, a->rows);
+    }
+    SAY(a, _("See what is shared: `p2ptui ls %s`\n"), group);
+    free(group);
+}
+
+static void word_request(struct answer *a)
+{
+    SAY(a, _("{Asked.} An admin must accept.\n"));
+    if (rows_value(a->rows, "numbers") != NULL) {
+        SAY(a, _("To show that it is you, tell %s: *%s*\n"),
+            rows_value(a->rows, "owner"), rows_value(a->rows, "numbers"));
+    }
+}
+
+static void put_transfers(struct answer *a)
+{
+    struct event *e = ask(a->run, COMMAND_SHOW_DOWNLOADS, NULL);
+    size_t shown = 0;
+
+    for (size_t i = 0; e->rows.kind == ROWS_TRANSFERS && i < e->rows.count;
+         i++) {
+        const struct row_transfer *t = &e->rows.transfers[i];
+        char rate[UNITS_TEXT];
+
+        if ((t->state != TRANSFER_LOADING && t->takers == 0) ||
+            (a->command->group != NULL &&
+             !text_equal(a->command->group, t->group)) ||
+            shown++ >= ANSWER_TRANSFERS) {
+            continue;
+        }
+        if (t->state == TRANSFER_LOADING) {
+            plainlive_transfer(t->name,
+                               &(struct event_progress){t->state, t->have,
+                                                        t->size, t->rate_down,
+                                                        t->eta, t->peers},
+                               t->givers, prose_columns(1), a->out);
+        } else {
+            SAY(a,
+                ngettext("Sending *%s* to %u member at %s.\n",
+                         "Sending *%s* to %u members at %s.\n", t->takers),
+                t->name, (unsigned)t->takers, units_rate(t->rate_up, rate));
+        }
+    }
+    if (shown > ANSWER_TRANSFERS) {
+        SAY(a, _("See the others: `p2ptui downloads`\n"));
+    }
+    event_free(e);
+}
+
+/* Of the engine's summary, lines that say nothing are left out. */
+static void word_status(struct answer *a)
+{
+    const size_t problems = status_count_problems(a->rows);
+    const bool runs =
+        a->rows->count == 0 || a->rows->status->kind != STATUS_NOT_RUNNING;
+
+    if (runs && problems == 0) {
+        SAY(a, _("{All is well.}\n"));
+    } else if (runs) {
+        SAY(a,
+            ngettext("<%zu problem needs you.>\n", "<%zu problems need you.>\n",
+                     problems),
+            problems);
+    }
+    for (char *rest = a->reply->text; rest != NULL;) {
+        const char *line = strsep(&rest, "\n"), *last = strrchr(line, ' ');
+
+        if (last != NULL && !text_equal(last, " -") &&
+            !text_equal(last + 1, _("nothing"))) {
+            SAY(a, "%s\n", line);
+        }
+    }
+    if (a->reply->text != NULL) {
+        put_transfers(a);
+    }
+    mem_set_string(&a->reply->text, NULL);
+    buf_append_text(a->out, runs && a->rows->count > 0 ? "\n" : "");
+    plainstatus_print(a->out, a->reply);
+}
+
+/* ---- Which of them ------------------------------------------------------ */
+
+static const struct wording_row {
+    void (*word)(struct answer *a);
+    enum rows_kind rows; /* that it reads; ROWS_NONE: none */
+    bool needs_row;
+    bool needs_group;
+} answers[COMMAND_KIND_COUNT] = {
+    [COMMAND_UPLOAD_FILE] = {word_share, ROWS_TRANSFERS, true},
+    [COMMAND_INVITE] = {.needs_group = true}, /* guide.h has its message */
+    [COMMAND_JOIN] = {word_join, ROWS_FIELDS, true},
+    [COMMAND_JOIN_GROUP] = {word_request},
+    [COMMAND_LIST_FILES] = {word_files, ROWS_FILES, false, true},
+    [COMMAND_DOWNLOAD_FILE] = {word_download, ROWS_TRANSFERS, true, true},
+    [COMMAND_FOLLOW] = {word_follow, ROWS_FOLLOWS, true, true},
+    [COMMAND_LINK] = {word_link, ROWS_FIELDS, true, true},
+    [COMMAND_STATUS] = {word_status, ROWS_STATUS},
+    [COMMAND_COPIES] = {word_copies, ROWS_COPIES, false, true},
+    [COMMAND_WAIT] = {word_wait, ROWS_COPIES, true, true},
+    [COMMAND_VERSIONS] = {word_versions, ROWS_VERSIONS, false, true},
+    [COMMAND_REVERT] = {word_revert, ROWS_NONE, false, true},
+    [COMMAND_TRASH] = {word_trash, ROWS_TRASH},
+    [COMMAND_RESTORE] = {word_restore, ROWS_FIELDS, true},
+};
+
+bool plainanswer_success(struct plainanswer *run, const struct command *c,
+                         struct event *e, struct buf *out)
+{
+    const struct wording_row *row = &answers[c->kind];
+    struct answer a = {run, c, e, &e->rows, out};
+
+    if (row->word == NULL || (row->needs_row && e->rows.count == 0) ||
+        (row->rows != ROWS_NONE && row->rows != e->rows.kind)) {
+        return false;
+    }
+    row->word(&a);
+    put_engine_text(&a);
+    plainout_notes(out, &e->rows);
+    return true;
+}
+
+void plainanswer_failure(struct plainanswer *run, const char *name,
+                         const struct command *c, struct event *e)
+{
+    const struct action *a = name != NULL ? action_find_command(name) : NULL;
+    const bool is_refused =
+        e->code == P2P_EACCES && c != NULL && c->kind == COMMAND_INVITE;
+    struct event *groups = NULL;
+
+    if (a == NULL || a->kind == ACTION_LOCAL || !answers[a->kind].needs_group) {
+        return;
+    }
+    if (is_refused || e->code == P2P_EUSAGE || e->code == P2P_ENOENT) {
+        groups = ask(run, COMMAND_LIST_MY_GROUPS, NULL);
+    }
+    if ((run->is_new && e->code == P2P_ENOTRACKER) ||
+        (groups != NULL && groups->code == 0 && groups->rows.count == 0)) {
+        mem_set_string(&e->text,
+                       _("You are in no group: p2ptui join INVITATION"));
+    }
+    for (size_t i = 0; is_refused && groups->rows.kind == ROWS_GROUPS &&
+                       i < groups->rows.count;
+         i++) {
+        const struct row_group *g = &groups->rows.groups[i];
+
+        if (text_equal(g->name, c->group) && g->owner != NULL &&
+            (g->role == GROUP_READER || g->role == GROUP_MEMBER)) {
+            free(e->text);
+            e->text = mem_printf(_("Only owners and admins invite. Ask %s."),
+                                 g->owner);
+        }
+    }
+    event_free(groups);
+}
