@@ -41,6 +41,7 @@
 #include "tui/plain/plain.h"
 #include "tui/plain/plainhelp.h"
 #include "tui/plain/plainout.h"
+#include "tui/plain/plainset.h"
 #include "tui/plain/plainstatus.h"
 #include "tui/plain/plainwrite.h"
 #include "tui/plain/prose.h"
@@ -367,7 +368,8 @@ static void parts_init(struct parts *p, struct options *o, struct subcommand *s)
         .trackers = p->trackers,
         .settings = p->settings,
         .wishes = p->wishes,
-        .start = plainstatus_is_alone(o, s) ? await_engine : start_engine,
+        .start = o->has_wrong_line || plainstatus_is_alone(o, s) ? await_engine
+                                                                 : start_engine,
         .join = join_engine,
         .is_upgrading = is_upgrading,
         .spawn = runs_on ? spawn_engine : NULL,
@@ -810,7 +812,14 @@ int main(int argc, char **argv)
     rv = options_read(sub.argc, sub.argv, sub.count > 0, &options, &e);
     use_language(&options);
     prose_setup(&options);
-    rv = rv < 0 ? rv : add_lines(&options, &e);
+    if (rv == 0 && (rv = add_lines(&options, &e)) < 0) {
+        options.has_wrong_line =
+            settings_origin(&options.settings, SETTING_TRACKER) <= ORIGIN_FILE;
+    }
+    if (options.has_wrong_line && plainset_needs_no_settings(&options, &sub)) {
+        e = (struct err){0};
+        rv = 0;
+    }
     rv = rv < 0 ? rv : read_subcommand(&options, &sub, &e);
     if (rv < 0) {
         e.code = rv;
