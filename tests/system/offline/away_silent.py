@@ -4,7 +4,7 @@
 copies, and withdrawals and leaves are kept. With "full", the times are held to their limits."""
 import clientlib
 from awaylib import Homes, Member, homes, restart, wait_offline, within
-from clientlib import check, wait_for
+from clientlib import before_timeout, check, wait_for
 
 OFFICE = '''table inet office { chain forward { type filter hook forward priority -1
   oifname wan0 tcp dport != 443 drop
@@ -94,6 +94,20 @@ def back(story: Homes, bob: Member, carol: Member, dave: Member) -> None:
     print('ok: a leave that is done does not undo a later admission')
 
 
+def side_by_side(story: Homes, bob: Member, carol: Member) -> None:
+    carol.share('last.bin')
+    bob.options += ['--set', 'timeout.tracker=600']  # a silent one is given up after 50 s
+    restart(bob)
+    bob.do('list_files lab --fresh')
+    wait_for(lambda: not bob.outgoing(), 'the calls of the start to end')
+    story.pull_cable()
+    bob.send('download_file lab last.bin')
+    with before_timeout(20, 'a member is called while the tracker is still waited for'):
+        wait_for(bob.outgoing, 'the call')
+    story.plug_cable()
+    check(bob.answer()['ok'] and bob.has_copy(carol, 'last.bin'), 'a late tracker still serves')
+
+
 def main() -> None:
     with homes() as story:
         carol = story.friend('carol', True)
@@ -107,6 +121,7 @@ def main() -> None:
         kept(*friends)
         office(friends[0])
         back(story, *friends)
+        side_by_side(story, friends[0], carol)
 
 
 clientlib.run(main)

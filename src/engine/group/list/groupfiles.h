@@ -23,6 +23,9 @@ enum {
 struct groupfiles_neighbours {
     /* Look for some; false when there cannot be any. */
     bool (*seek)(void *arg, const struct group *g);
+    /* Call them while the tracker is silent, but not yet given up. This is
+     * repeated as long as that lasts; false when none are called. */
+    bool (*seek_early)(void *arg, const struct group *g);
     bool (*knows_any)(const struct group *g); /* who can be called */
     bool (*has_any)(void *arg, const struct group *g);
     /* catalog_put_offer() of all that they and this computer hold. */

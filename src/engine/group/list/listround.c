@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "engine/core/state/core.h"
 #include "engine/group/catalog/catalog.h"
@@ -26,6 +27,7 @@
 enum {
     TICK_MS = 250,   /* counted, so that our own delays are nobody's silence */
     GATHER_MS = 300, /* for the lists of neighbours that are there already */
+    ALONE_MS = 1000, /* of the tracker's silence, before members are called */
     PAGES_MAX = 1000 /* of a round: twice the largest list */
 };
 
@@ -88,6 +90,7 @@ struct listround {
     unsigned stalls;            /* its ends in a row without fewer of them */
     int64_t silent_ms;          /* that a stored list waits in this round */
     int64_t heard_ms, quiet_ms; /* the tracker's last sign, and time since */
+    int64_t sought_ms;          /* of that time, with members being called */
 };
 
 struct check_job {
@@ -203,6 +206,17 @@ static void stop_waiting(struct listround *r)
     }
 }
 
+/* So the waits for the tracker and for members run side by side. */
+static bool seek_early(const struct listround *r)
+{
+    const struct groupfiles_lan *lan = r->files->lan;
+    const struct group *g = group_find(r->core, r->files->group);
+
+    return r->is_for_command && r->round.now != ROUND_SEEKING &&
+           r->quiet_ms >= ALONE_MS && lan->ops != NULL && g != NULL &&
+           lan->ops->seek_early(lan->arg, g);
+}
+
 static void on_tick(void *arg)
 {
     struct listround *r = arg;
@@ -212,13 +226,14 @@ static void on_tick(void *arg)
     r->heard_ms = heard_ms;
     if (r->round.now != ROUND_IDLE && r->round.now != ROUND_CHECKING) {
         timer_start(r->ticking, TICK_MS);
+        r->sought_ms = seek_early(r) ? r->quiet_ms - ALONE_MS : 0;
     }
     if (has_waited_enough(r)) {
         stop_waiting(r);
     }
 }
 
-/* Members are called only once the tracker is given up, and know who holds. */
+/* Members stand in only once the tracker is given up, and know who holds. */
 static void start_ticking(struct listround *r)
 {
     const struct groupfiles_neighbours *ops = r->files->lan->ops;
@@ -230,7 +245,7 @@ static void start_ticking(struct listround *r)
         r->silent_ms += LISTROUND_SEEK_MS;
     }
     r->heard_ms = route_heard_ms(r->core, r->files->group);
-    r->quiet_ms = 0;
+    r->quiet_ms = r->sought_ms = 0;
     timer_start(r->ticking, TICK_MS);
 }
 
@@ -292,7 +307,7 @@ static int64_t seeking_ms(const struct listround *r)
     if (r->has_sought || r->away.code == P2P_ENOMAJORITY) {
         return LISTROUND_GLANCE_MS;
     }
-    return LISTROUND_SEEK_MS;
+    return MAX(LISTROUND_SEEK_MS - r->sought_ms, LISTROUND_GLANCE_MS);
 }
 
 static void seek(struct listround *r, int code, const char *text)

@@ -3,6 +3,7 @@
 
 #include "engine/sync/lan/lan.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
@@ -38,7 +39,8 @@ static void on_call(void *arg)
 {
     struct lan *l = arg;
 
-    if (l->away > 0 && l->discovery != NULL) {
+    if ((l->away > 0 || loop_now_ms(l->core->loop) < l->silent_until_ms) &&
+        l->discovery != NULL) {
         discovery_call(l->discovery);
         l->allowed_ms = loop_now_ms(l->core->loop) + LAN_FIRST_MS;
         l->pause_ms =
@@ -361,6 +363,23 @@ static bool seek(void *arg, const struct group *g)
     return has_beacons || addressbook_has_any(g) || has_talk(l, g);
 }
 
+static bool seek_early(void *arg, const struct group *g)
+{
+    struct lan *l = arg;
+    const int64_t now = loop_now_ms(l->core->loop);
+
+    if (is_trial(l->core, g)) {
+        return false;
+    }
+    if (now >= l->silent_until_ms) {
+        call_anew(l, 0);
+        timer_start(l->next_round, 0);
+    }
+    snprintf(l->silent_pin, sizeof l->silent_pin, "%s", group_pin(g));
+    l->silent_until_ms = now + LAN_FIRST_MS;
+    return true;
+}
+
 /* A tracker that is only slow at the start knows more than neighbours. */
 static bool has_failed(const struct session *s, const char *pin)
 {
@@ -501,11 +520,13 @@ void lan_call(struct lan *l, uint64_t holder, const char *method,
 struct lan *lan_new(struct core *c, const char *host, uint16_t port,
                     bool uses_beacons)
 {
-    static const struct groupfiles_neighbours ops = {.seek = seek,
-                                                     .knows_any =
-                                                         addressbook_has_any,
-                                                     .has_any = has_any,
-                                                     .list = list};
+    static const struct groupfiles_neighbours ops = {
+        .seek = seek,
+        .seek_early = seek_early,
+        .knows_any = addressbook_has_any,
+        .has_any = has_any,
+        .list = list,
+    };
     struct lan *l = mem_calloc(1, sizeof *l);
 
     l->core = c;

@@ -34,6 +34,12 @@ static bool is_away(const struct lan *l, const struct group *g)
     return !route_is_writable(l->core, group_name(g));
 }
 
+static bool is_silent(const struct lan *l, const struct group *g)
+{
+    return now_of(l) < l->silent_until_ms &&
+           strcmp(l->silent_pin, group_pin(g)) == 0;
+}
+
 /* ---- One address -------------------------------------------------------- */
 
 static struct lan_target *target_of(struct lan *l, const char *key,
@@ -172,7 +178,7 @@ static bool plan_group(struct lan *l, const struct group *g)
     const struct roster *r = group_roster(g);
     const struct roster_member *order[ROSTER_MEMBERS_MAX];
     uint32_t news = entries_of_news(l, g);
-    unsigned hubs = is_away(l, g) ? LAN_HUBS : 0;
+    unsigned hubs = is_away(l, g) || is_silent(l, g) ? LAN_HUBS : 0;
     unsigned tried = 0;
     unsigned admins = l->synced != NULL ? hubs : 0;
     struct addressbook_entry e;

@@ -8,6 +8,7 @@
 #include <stdint.h>
 #include <sys/queue.h>
 
+#include "engine/core/session/session.h"
 #include "engine/sync/lan/keyring.h"
 #include "engine/sync/lan/neighbour.h"
 #include "net/address.h"
@@ -66,7 +67,9 @@ struct lan {
     TAILQ_HEAD(, lan_line) lines; /* the oldest first */
     uint64_t tickets;
     size_t files;
-    unsigned away; /* groups whose tracker is */
+    unsigned away;                     /* groups whose tracker is */
+    char silent_pin[SESSION_PIN_SIZE]; /* of one that a command waits for, */
+    int64_t silent_until_ms;           /* and until when that counts */
     struct timer *look;
     const struct lan_copy_ops *copy_ops;
     /* Beacons: */
