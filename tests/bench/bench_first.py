@@ -13,17 +13,20 @@ Environment:
 import filecmp
 import os
 import re
+import secrets
 import shutil
 import statistics
 import subprocess
 import sys
 import tempfile
+import threading
 import time
+from typing import Optional
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path.insert(0, os.path.join(os.path.dirname(HERE), 'system/lib'))
 import goals  # noqa: E402
-from clientlib import Failure, HomeLab, engine_of, make_file, run, wait_for  # noqa: E402
+from clientlib import DEADLINE, Failure, HomeLab, engine_of, make_file, run, wait_for  # noqa: E402
 from shelllib import Shell, converse  # noqa: E402
 
 SIZES = [int(word) for word in os.environ.get('BENCH_BYTES', '100000 536870912').split()]
@@ -63,35 +66,46 @@ def ours(path: str) -> list[float]:
             wait_for(lambda: not engine_of(ann.state) and not engine_of(bob.state), 'the end')
 
 
-def croc(path: str) -> float:
-    with tempfile.TemporaryDirectory(prefix='p2p-test.') as home:
-        environment = {'HOME': home, 'PATH': os.environ['PATH']}
-        start = time.monotonic()
-        with subprocess.Popen(['croc', *RELAY, 'send', '--no-local', path], env=environment,
-                              stderr=subprocess.PIPE, text=True) as sender:
+class Croc:
+    def __init__(self, top: str) -> None:
+        self.environment = {'HOME': top, 'PATH': os.environ['PATH']}
+        self.has_sender = threading.Event()
+        self.relay = subprocess.Popen(['croc', '--debug', 'relay'], env=self.environment,
+                                      stderr=subprocess.PIPE)
+        threading.Thread(target=self.read_log, daemon=True).start()
+
+    def read_log(self) -> None:
+        for line in self.relay.stderr or ():
+            if line.rstrip().endswith(b' has 1'):
+                self.has_sender.set()
+
+    def send(self, path: str) -> float:
+        environment = dict(self.environment, CROC_SECRET=secrets.token_hex(8))
+        self.has_sender.clear()
+        with tempfile.TemporaryDirectory(prefix='p2p-test.') as home:
+            start = time.monotonic()
+            sender = subprocess.Popen(['croc', *RELAY, 'send', '--no-local', path],
+                                      env=environment, stderr=subprocess.DEVNULL)
             try:
-                code = next(line.split()[-1] for line in sender.stderr if 'Code is:' in line)
-                with subprocess.Popen(['cat'], stdin=sender.stderr, stdout=subprocess.DEVNULL):
-                    status = subprocess.call(['croc', *RELAY, '--yes'], cwd=home,
-                                             env=dict(environment, CROC_SECRET=code),
-                                             stderr=subprocess.DEVNULL)
-                    took = time.monotonic() - start
-                    sender.kill()
+                if not self.has_sender.wait(DEADLINE):  # a receiver who comes first may fail
+                    raise Failure('croc does not reach its relay')
+                subprocess.run(['croc', *RELAY, '--yes'], cwd=home, env=environment, check=True,
+                               stderr=subprocess.DEVNULL)
+                took = time.monotonic() - start
             finally:
                 sender.kill()
-        if status != 0:
-            raise Failure('croc ends with %d' % status)
-        compare(path, home)
+                sender.wait()
+            compare(path, home)
         return took
 
 
-def measure(path: str, has_croc: bool) -> None:
-    rounds = [(ours(path), croc(path) if has_croc else 0) for _ in range(ROUNDS)]
+def measure(path: str, croc: Optional[Croc]) -> None:
+    rounds = [(ours(path), croc.send(path) if croc else 0) for _ in range(ROUNDS)]
     share, join, get = (statistics.median(ends[n] for ends, _ in rounds) for n in range(3))
     size = os.path.getsize(path)
     print('%d bytes: %.2f s (share %.2f, join %.2f, get %.2f)'
           % (size, get, share, join - share, get - join))
-    if has_croc:
+    if croc:
         rival = statistics.median(took for _, took in rounds)
         print('%d bytes: %.2f s with croc' % (size, rival))
         goals.at_most("the time over croc's for %d bytes" % size, get / rival, 1)
@@ -100,20 +114,16 @@ def measure(path: str, has_croc: bool) -> None:
 def main() -> None:
     subprocess.run(['ip', 'link', 'set', 'lo', 'up'], check=True)
     with tempfile.TemporaryDirectory(prefix='p2p-test.') as top:
-        relay = None
-        if shutil.which('croc'):
-            relay = subprocess.Popen(['croc', 'relay', '--host', '127.0.0.1'],
-                                     env={'HOME': top, 'PATH': os.environ['PATH']},
-                                     stdout=subprocess.DEVNULL)
-        else:
+        croc = Croc(top) if shutil.which('croc') else None
+        if not croc:
             print('croc is not installed')
         try:
             for size in SIZES:
-                measure(make_file(os.path.join(top, 'film.mkv'), size), relay is not None)
+                measure(make_file(os.path.join(top, 'film.mkv'), size), croc)
         finally:
-            if relay is not None:
-                relay.kill()
-                relay.wait()
+            if croc:
+                croc.relay.kill()
+                croc.relay.wait()
     goals.finish()
 
 
