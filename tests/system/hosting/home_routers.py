@@ -192,14 +192,13 @@ def first(home):
         path = clientlib.make_file(home.lab.path('film'), 1)
         shell = stage.screen('alice', size=(200, 50), host=one.host,
                              options=('--state-dir', one.state, *ON, 'share', path))
-        for question in 'Name of the group', 'Your name', 'Your password', 'Meet at':
-            shell.wait(question)
-            shell.type('\r')
+        shell.wait('Enter: yes')
+        shell.type('\r')
         helper = wait_for(lambda: process_named(one.host, 'p2p-router'), 'the helper')
         os.kill(helper, signal.SIGSTOP)
         wait_for(lambda: 'items: 1' in home.lab.operate(one, 'status').stdout, 'the share')
         os.kill(helper, signal.SIGCONT)
-        print(shell.wait('p2p:' + home.router.address, 'note.*tracker ' + home.router.address))
+        print(shell.wait('p2p:' + home.router.address, 'reset it: ' + home.router.address))
     one.start()
 
 
