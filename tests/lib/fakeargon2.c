@@ -24,6 +24,12 @@ int argon2id_hash_raw(const uint32_t t_cost, const uint32_t m_cost,
                : ARGON2_MEMORY_ALLOCATION_ERROR;
 }
 
+int argon2id_ctx(argon2_context *c)
+{
+    return argon2id_hash_raw(c->t_cost, c->m_cost, c->lanes, c->pwd, c->pwdlen,
+                             c->salt, c->saltlen, c->out, c->outlen);
+}
+
 /* Only the sample of 81ff322 has such hashes. The name without a version leads
  * to the real library. */
 int argon2id_verify(const char *encoded, const void *pwd, const size_t pwdlen)
