@@ -57,7 +57,8 @@ bool firstuse_is_repeated(const char *state_dir, const struct command *c)
 bool firstuse_mention_reboot(const struct options *o)
 {
     char *path = mem_join(o->state_dir, "reboot-told");
-    const bool is_due = !o->quiet && prose_columns(2) > 0 &&
+    const bool is_due = (!o->quiet || o->in_background) &&
+                        prose_columns(2) > 0 &&
                         launch_at_boot(o, NULL, &(struct err){0}) == 0 &&
                         access(path, F_OK) != 0;
 
