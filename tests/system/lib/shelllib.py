@@ -17,6 +17,8 @@ from clientlib import BUILD, DEADLINE, Failure, Lab
 def visible(output: bytes) -> str:
     """Without styles, and without the lines of progress that were erased."""
     text = re.sub(r'\033\[[\d;]*m', '', output.decode().replace('\r\n', '\n'))
+    while '\033[A' in text:
+        text = re.sub(r'\n[^\n]*?\033\[A|\033\[A', '', text, count=1)
     return re.sub(r'[^\n]*\r(\033\[K)?', '', text)
 
 
