@@ -8,6 +8,7 @@
 #include <miniupnpc/upnpcommands.h>
 #include <poll.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
 #include <sys/socket.h>
@@ -15,14 +16,15 @@
 #include "util/clock.h"
 #include "util/err.h"
 #include "util/fd.h"
+#include "wire/ssdp.h"
 
 #define UPNP_GROUP "239.255.255.250"
 
 enum {
     UPNP_SEARCH_MS = 1100, /* a router may delay its answer by "MX" seconds */
     UPNP_SEARCH_PORT = 1900,
-    UPNP_DATAGRAM = 1536,
-    UPNP_PORTS = 8, /* outside ones that are tried when others have ours */
+    UPNP_ANSWERS = 256, /* that are read, however many devices send one */
+    UPNP_PORTS = 8,     /* outside ones that are tried when others have ours */
     UPNP_TEXT = 64,
     UPNP_ERROR_FAILED = 501, /* some routers' answer to a conflict */
     UPNP_ERROR_TAKEN = 718,
@@ -111,7 +113,7 @@ void upnp_search(const struct lease *l)
     const struct sockaddr_in to = {.sin_family = AF_INET,
                                    .sin_port = htons(UPNP_SEARCH_PORT),
                                    .sin_addr.s_addr = inet_addr(UPNP_GROUP)};
-    char text[UPNP_DATAGRAM];
+    char text[SSDP_DATAGRAM];
 
     fd_close(search);
     search = socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
@@ -134,27 +136,10 @@ void upnp_search(const struct lease *l)
     }
 }
 
-/* The address of a device's description in the next answer, or NULL. */
-static const char *receive_location(char text[UPNP_DATAGRAM])
-{
-    static const char header[] = "\nlocation:";
-    ssize_t size = recv(search, text, UPNP_DATAGRAM - 1, MSG_DONTWAIT);
-    char *url;
-
-    text[MAX(size, 0)] = '\0';
-    url = strcasestr(text, header);
-    if (url != NULL) {
-        url += strlen(header);
-        url += strspn(url, " \t");
-        url[strcspn(url, "\r\n")] = '\0';
-    }
-    return url;
-}
-
 static int find(struct lease *l)
 {
     struct pollfd p = {.events = POLLIN};
-    char text[UPNP_DATAGRAM];
+    char text[SSDP_DATAGRAM];
     int rv = P2P_ETIMEDOUT;
 
     if (read_outside(l) == 0) {
@@ -164,13 +149,17 @@ static int find(struct lease *l)
         upnp_search(l);
     }
     p.fd = search;
-    while (rv < 0 &&
-           poll(&p, 1, (int)MAX(search_end_ms - clock_now_ms(), 0)) > 0) {
-        const char *url = receive_location(text);
+    for (int i = 0;
+         i < UPNP_ANSWERS && rv < 0 &&
+         poll(&p, 1, (int)MAX(search_end_ms - clock_now_ms(), 0)) > 0;
+         i++) {
+        const ssize_t size = recv(search, text, sizeof text, MSG_DONTWAIT);
+        char *url = ssdp_location(text, (size_t)MAX(size, 0));
 
         if (is_at_router(l, url)) {
             rv = read_device(l, url);
         }
+        free(url);
     }
     return rv;
 }
