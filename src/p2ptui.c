@@ -21,6 +21,7 @@
 #include "attach/reaper.h"
 #include "attach/remote.h"
 #include "engine/engine.h"
+#include "engine/group/list/storedlist.h"
 #include "engine/local/update/trash.h"
 #include "engine/upgrade/firstprofile.h"
 #include "engine/upgrade/upgrade.h"
@@ -806,7 +807,7 @@ int main(int argc, char **argv)
     prepare_process();
     log_set_level(LOG_LEVEL_WARN);
     if (argc == 3 && strcmp(argv[1], "--complete") == 0) {
-        shelltab_run(argv[2], connect_for_tab);
+        shelltab_run(argv[2], connect_for_tab, storedlist_read);
     }
     subcommand_take(&sub, argc, argv);
     rv = options_read(sub.argc, sub.argv, sub.count > 0, &options, &e);

@@ -30,7 +30,9 @@ struct shelltab {
     int kept;           /* its bytes up to the value, in "--option=value" */
     bool takes_options; /* no "--" stands before it */
     shelltab_connect *connect;
-    struct link *link;
+    shelltab_read *read_stored;
+    const char *state_dir; /* NULL until it is needed */
+    struct link *link;     /* NULL when no engine runs */
 };
 
 static void offer(const struct shelltab *t, const char *word, const char *end)
@@ -49,16 +51,22 @@ static void offer_operand(const struct shelltab *t, const char *name)
     }
 }
 
-/* The rows of the engine's answer. Without one, no more can be offered. */
+/* The rows of the engine's answer, or the stored ones. */
 static const struct rows *ask(struct shelltab *t, struct command c)
 {
     struct event *e = NULL;
     struct options o;
 
     fflush(stdout);
-    if (t->link == NULL && options_read(t->sub.argc, t->sub.argv, true, &o,
-                                        &(struct err){0}) == 0) {
+    if (t->state_dir == NULL && options_read(t->sub.argc, t->sub.argv, true, &o,
+                                             &(struct err){0}) == 0) {
+        t->state_dir = o.state_dir;
         t->link = t->connect(o.state_dir);
+    }
+    if (t->state_dir != NULL && t->link == NULL && c.kind != COMMAND_VERSIONS) {
+        e = event_new(EVENT_REPLY);
+        t->read_stored(t->state_dir, c.group, &e->rows);
+        return &e->rows;
     }
     c.request = t->link != NULL ? link_next_request(t->link) : 0;
     if (t->link == NULL || !link_send(t->link, command_copy(&c))) {
@@ -73,27 +81,59 @@ static const struct rows *ask(struct shelltab *t, struct command c)
 }
 
 /* Its first word or, after `first`, its second. */
-static void offer_name(const struct shelltab *t, const char *name,
-                       const char *first)
+static char *word_of(const char *name, const char *first)
 {
     char *rest = mem_strdup(name), *word = strsep(&rest, " ");
 
-    if (first == NULL || text_equal(first, word)) {
-        offer(t, first == NULL ? word : rest, "");
+    if (first == NULL) {
+        return word;
     }
+    return text_equal(first, word) ? rest : NULL;
+}
+
+/* The commands of the short help come first, in its order. */
+static size_t rank_of(const char *word)
+{
+    static const char *const first[] = {
+        "share", "invite",  "join",   "ls",   "get",      "follow",
+        "link",  "status",  "copies", "wait", "versions", "revert",
+        "trash", "restore", "quit",   NULL};
+    size_t rank = 0;
+
+    while (first[rank] != NULL && !text_equal(first[rank], word)) {
+        rank++;
+    }
+    return rank;
+}
+
+static int compare_commands(const void *one, const void *other)
+{
+    const char *a = *(char *const *)one, *b = *(char *const *)other;
+    const int order = (int)rank_of(a) - (int)rank_of(b);
+
+    return order != 0 ? order : text_compare(a, b);
 }
 
 static void offer_commands(const struct shelltab *t, const char *first)
 {
+    char **words = mem_calloc(2 * action_count(), sizeof *words);
+    size_t count = 0;
+
     for (size_t i = 0; i < action_count(); i++) {
         const struct action *a = action_at(i);
         char name[ACTION_NAME];
 
         if (a->command != NULL) {
-            offer_name(t, action_short_name(a, name), first);
+            words[count++] = word_of(action_short_name(a, name), first);
         }
         if (a->command != NULL && t->typed[0] != '\0') {
-            offer_name(t, a->command, first);
+            words[count++] = word_of(a->command, first);
+        }
+    }
+    qsort(words, count, sizeof *words, compare_commands);
+    for (size_t i = 0; i < count; i++) {
+        if (i == 0 || !text_equal(words[i - 1], words[i])) {
+            offer(t, words[i], "");
         }
     }
 }
@@ -246,12 +286,15 @@ static void give_up(int number)
     _exit(0);
 }
 
-void shelltab_run(const char *line, shelltab_connect *connect)
+void shelltab_run(const char *line, shelltab_connect *connect,
+                  shelltab_read *read_stored)
 {
     size_t count;
     char **words = split_line(line, &count), *typed = words[count - 1];
-    struct shelltab t = {
-        .typed = typed, .takes_options = true, .connect = connect};
+    struct shelltab t = {.typed = typed,
+                         .takes_options = true,
+                         .connect = connect,
+                         .read_stored = read_stored};
     const char *value = NULL;
 
     signal(SIGALRM, give_up);

@@ -89,6 +89,8 @@ def in_shell(name: str, user: Shell, version: str) -> None:
             t.expect('get ' + quote + 'od\t', 'get', ODD)
         t.expect('revert pho\t %s\t' % version[0], 'revert', 'photos', version)
         t.expect('get photos --version %s\t' % version[0], 'get', 'photos', '--version', version)
+        t.expect('share ~/my\t', 'share', user.home + '/my file')
+        t.expect('share My\\ Films/2\t', 'share', 'My Films/2026.mkv')
         t.expect('share my\t our\t', 'share', 'my file', 'our lab')
         t.expect('share my\t %sx\t' % re.sub(r'(\W)', r'\\\1', ODD_GROUP), 'share', 'my file',
                  ODD_GROUP + 'xyz')
@@ -107,6 +109,24 @@ def offered(user: Shell, line: str) -> list:
     return done.stdout.splitlines()[1:]
 
 
+def short_help_first(user: Shell) -> None:
+    usages = re.findall(r'^    ([a-z].*?)  ', user.expect(0, 'help').stdout, re.M)
+    first = [usage.split()[0] for line in usages for usage in line.split(', ')
+             if not usage.startswith('p2ptui')]
+    words = offered(user, '')
+    check(len(first) > 10 and words[:len(first)] == first, "the short help's commands come first")
+    check(words[len(first):] == sorted(set(words) - set(first)), 'and then each other one')
+
+
+def without_engine(user: Shell) -> None:
+    def profile() -> dict:
+        return {path: path.stat().st_mtime_ns for path in Path(user.state).rglob('*')}
+    before = profile()
+    check(offered(user, 'ls ') == ['our lab'], 'groups are offered without an engine')
+    check(offered(user, 'get pho') == offered(user, 'get "our lab" pho') == ['photos'], 'items')
+    check(profile() == before, 'the profile is only read')
+
+
 def main() -> None:
     with Lab() as lab:
         client, alice = lab.member('alice', '"our lab"'), Shell(lab, 'alice')
@@ -114,6 +134,8 @@ def main() -> None:
         Path(alice.home, 'bin/p2ptui').write_text(WRAPPER % (alice.program[0], alice.state))
         os.chmod(alice.home + '/bin/p2ptui', 0o755)
         Path(alice.home, 'my file').touch()
+        os.mkdir(alice.home + '/My Films')
+        Path(alice.home, 'My Films/2026.mkv').touch()
         for name in ODD, 'photos', '--quiet':
             Path(lab.path(name)).write_text(name)
             client.do('upload_file ' + shlex.quote(lab.path(name)))
@@ -123,6 +145,7 @@ def main() -> None:
         check(client.do('versions "our lab" photos')[0]['hash'].startswith(version), 'a version')
         check('--quiet' in offered(alice, 'copies -- ') and '--quiet' not in
               offered(alice, 'copies '), 'a name is not offered where it would be an option')
+        short_help_first(alice)
         for name in SHELLS:
             if shutil.which(name):
                 in_shell(name, alice, version)
@@ -132,6 +155,8 @@ def main() -> None:
         with before_timeout(15, 'an engine that hangs is given up'):
             check(offered(alice, 'ls ') == [], 'and nothing is offered')
         client.process.send_signal(signal.SIGCONT)
+        client.stop()
+        without_engine(alice)
         nobody = Shell(lab, 'nobody')
         check(offered(nobody, 'ls ') == [] and not os.path.exists(nobody.state), 'none is started')
 

@@ -18,7 +18,7 @@
  * SHA-256 of that key, and its number, big-endian: so a page of the list
  * changes few pages of the database. Numbers in values are little-endian. */
 enum {
-    PREFIX = 16,
+    PREFIX = CATALOG_STORE_PREFIX,
     FILE_KEY = PREFIX + sizeof(uint64_t),
     TIME_STEP_S = 60, /* by which the stored time may lag */
 };
@@ -46,13 +46,21 @@ struct catalog_store {
     struct catalog *loading;
 };
 
-static void make_prefix(const char *head_key, uint8_t key[FILE_KEY])
+static void make_prefix(const char *head_key, uint8_t key[PREFIX])
 {
     uint8_t digest[SHA256_SIZE];
 
     sha256_digest(head_key, strlen(head_key), digest);
     key[0] = 'f';
     memcpy(key + 1, digest, PREFIX - 1);
+}
+
+void catalog_store_prefix(const char *group_key, uint8_t out[PREFIX])
+{
+    char *head_key = mem_printf("h%s", group_key);
+
+    make_prefix(head_key, out);
+    free(head_key);
 }
 
 static void erase(struct profiledb *db, const char *head_key)

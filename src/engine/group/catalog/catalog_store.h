@@ -45,6 +45,11 @@ void catalog_store_prune(struct profiledb *db, const char *user,
                          bool (*is_kept)(void *arg, const char *group),
                          void *arg);
 
+/* What the keys of a group's files begin with. */
+enum { CATALOG_STORE_PREFIX = 16 };
+void catalog_store_prefix(const char *group_key,
+                          uint8_t out[CATALOG_STORE_PREFIX]);
+
 /* The value of a file's row, without its number and group. */
 bool catalog_store_decode(const uint8_t *value, size_t size,
                           struct catalog_row *out);

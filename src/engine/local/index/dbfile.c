@@ -410,7 +410,7 @@ int dbfile_start_count(struct dbfile *f, struct err *e)
 
 /* ---- Opening ------------------------------------------------------------ */
 
-static struct dbfile *connect_to(const char *path)
+static struct dbfile *connect_as(const char *path, int flags)
 {
     struct dbfile *f = mem_calloc(1, sizeof *f);
 
@@ -420,13 +420,17 @@ static struct dbfile *connect_to(const char *path)
         (struct dbchunks){f, get_chunk, scan_chunks, write_chunk, NULL, NULL};
     /* Counting takes a lock for each allocation. Only the first call counts. */
     (void)sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
-    if (check(f, sqlite3_open_v2(path, &f->sql,
-                                 SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOMUTEX,
+    if (check(f, sqlite3_open_v2(path, &f->sql, flags | SQLITE_OPEN_NOMUTEX,
                                  "unix-excl"))) {
         sqlite3_busy_timeout(f->sql, DBFILE_BUSY_MS);
         sqlite3_db_config(f->sql, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, NULL);
     }
     return f;
+}
+
+static struct dbfile *connect_to(const char *path)
+{
+    return connect_as(path, SQLITE_OPEN_READWRITE);
 }
 
 void dbfile_close(struct dbfile *f)
@@ -599,6 +603,23 @@ int dbfile_open_reader(const char *path, struct dbfile **out, struct err *e)
         (void)statement(f, table, SQL_GET); /* tests the schema */
     }
     return hand_over(f, out, e);
+}
+
+int dbfile_open_snapshot(const char *path, struct dbfile **out)
+{
+    struct dbfile *f;
+    struct buf uri;
+
+    buf_init(&uri, PACK_MAX);
+    (void)buf_append_text(&uri, "file:");
+    for (const char *at = path; *at != '\0'; at++) {
+        (void)buf_printf(&uri, "%%%02x", (unsigned char)*at);
+    }
+    (void)buf_append(&uri, "?immutable=1", sizeof "?immutable=1");
+    f = connect_as((char *)buf_head(&uri),
+                   SQLITE_OPEN_READONLY | SQLITE_OPEN_URI);
+    buf_close(&uri);
+    return hand_over(f, out, NULL);
 }
 
 /* ---- Repair ------------------------------------------------------------- */

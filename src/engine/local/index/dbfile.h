@@ -18,6 +18,9 @@ enum dbfile_action { DBFILE_PUT, DBFILE_DELETE };
 int dbfile_open(const char *path, struct dbfile **out, struct err *e);
 /* Open a reading connection, while the writing one is open. */
 int dbfile_open_reader(const char *path, struct dbfile **out, struct err *e);
+/* The same without it, and without any lock or change to the files. It does not
+ * see the last commits of an engine that was killed. */
+int dbfile_open_snapshot(const char *path, struct dbfile **out);
 void dbfile_close(struct dbfile *f); /* NULL is allowed. */
 
 /* A transaction. Its first error is kept for dbfile_commit(), which then rolls
