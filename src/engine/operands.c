@@ -27,6 +27,7 @@ struct operands {
     errand_handler handler;
     char *usual_place; /* of the front end, which may leave meanwhile */
     char *first_group; /* the first word of "get A B/", spelled as a group */
+    char *second_word; /* of "get A B", once that is FILE TO */
 };
 
 static void clear(void *task)
@@ -35,6 +36,7 @@ static void clear(void *task)
 
     free(o->usual_place);
     free(o->first_group);
+    free(o->second_word);
 }
 
 static const struct task_type operands_task = {.size = sizeof(struct operands),
@@ -195,8 +197,9 @@ static void on_searched(void *task, int code, const char *text,
 {
     struct operands *o = task;
     struct command *command = o->task.command;
-    const bool is_final =
-        code == P2P_ECANCELED || (code == P2P_EINVAL && command->group == NULL);
+    const bool is_final = code == P2P_ECANCELED ||
+                          command->kind == COMMAND_CONTENTS ||
+                          (code == P2P_EINVAL && command->group == NULL);
 
     if (!task_resume(&o->task, is_final ? code : 0, text)) {
         return;
@@ -235,6 +238,11 @@ static void resolve_group(struct operands *o)
     }
 }
 
+static bool has_third_word(const struct command *command)
+{
+    return !command_has(command, COMMAND_OPTION_USUAL_PLACE);
+}
+
 static bool is_in_stored_list(struct core *c, const char *word)
 {
     const struct group *g;
@@ -243,11 +251,74 @@ static bool is_in_stored_list(struct core *c, const char *word)
     while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
         const struct catalog *k = filelist_catalog(c->files, group_name(g));
 
-        if (k != NULL && catalog_fit(k, word) != SPELLING_OTHER) {
+        if (k != NULL && (catalog_fit(k, word) != SPELLING_OTHER ||
+                          catalog_folder_length(k, word) > 0)) {
             return true;
         }
     }
     return false;
+}
+
+/* "get a.jpg b.jpg" may have been meant to download both. */
+static void on_second_word(void *task, int code, const char *text,
+                           const char *group)
+{
+    struct operands *o = task;
+    const struct command *command = o->task.command;
+
+    (void)group;
+    if (!task_resume(&o->task, 0, text)) {
+        return;
+    }
+    if (code == 0 || code == P2P_EINVAL) {
+        char *first = spelling_escaped(command->name);
+        char *second = spelling_escaped(o->second_word);
+
+        core_warn(o->task.core, command->request, "item_as_place", NULL,
+                  _("%s is an item too, but here it says where to save %s. To "
+                    "download both: p2ptui get %s %s ./"),
+                  second, first, first, second);
+        free(first);
+        free(second);
+    }
+    resolve_group(o);
+}
+
+static void read_as_file_and_place(struct operands *o, bool asks_tracker)
+{
+    struct core *c = o->task.core;
+    struct command *command = o->task.command;
+
+    o->second_word = mem_strdup(command->name);
+    mem_set_string(&command->path, command->name_as_path);
+    mem_set_string(&command->name, command->group);
+    mem_set_string(&command->name_as_path, command->group_as_path);
+    mem_set_string(&command->group, NULL);
+    command->options &= ~COMMAND_OPTION_USUAL_PLACE;
+    command_trim_name(command);
+    if (text_equal(o->second_word, listing_name_in(command->name)) ||
+        strchr(o->second_word, '/') != NULL) {
+        resolve_group(o);
+    } else if (asks_tracker) {
+        order_search_start(c, o->second_word, on_second_word, o);
+    } else {
+        on_second_word(o, is_in_stored_list(c, o->second_word) ? 0 : P2P_ENOENT,
+                       NULL, NULL);
+    }
+}
+
+static void refuse_as_group(struct operands *o)
+{
+    struct err e = {0};
+    struct rows rows;
+
+    err_set(&e, P2P_ENOENT,
+            _("there is no group %s; to download several items, end with a "
+              "directory, such as ./"),
+            o->task.command->group);
+    rows_init(&rows, ROWS_FIELDS);
+    core_add_field(&rows, "items", "", "yes");
+    task_end_with(&o->task, e.code, e.text, &rows);
 }
 
 /* Without a tracker nobody can say that there is no such group. */
@@ -261,17 +332,16 @@ static void on_first_word(void *task, int code, const char *text,
     if (!task_resume(&o->task, 0, text)) {
         return;
     }
-    if (code == P2P_ENOENT ||
-        (code == P2P_ENOTRACKER &&
-         is_in_stored_list(o->task.core, command->group))) {
-        mem_set_string(&command->path, command->name_as_path);
-        mem_set_string(&command->name, command->group);
-        mem_set_string(&command->name_as_path, command->group_as_path);
-        mem_set_string(&command->group, NULL);
-        command->options &= ~COMMAND_OPTION_USUAL_PLACE;
-        command_trim_name(command);
+    if (code != P2P_ENOENT &&
+        (code != P2P_ENOTRACKER ||
+         !is_in_stored_list(o->task.core, command->group))) {
+        resolve_group(o);
+    } else if (has_third_word(command)) {
+        refuse_as_group(o);
+    } else {
+        read_as_file_and_place(o, code == P2P_ENOENT &&
+                                      strchr(command->group, '/') == NULL);
     }
-    resolve_group(o);
 }
 
 static void resolve_download(struct operands *o)
@@ -289,9 +359,11 @@ static void resolve_download(struct operands *o)
     }
     if (command->group_as_path == NULL || command->name_as_path == NULL ||
         command->group == NULL || c->session == NULL ||
-        transfer_row_named(c, command->group, command->name) != NULL) {
+        transfer_row_named(c, command->group, command->name) != NULL ||
+        (has_third_word(command) && group_find(c, command->group) != NULL)) {
         resolve_group(o);
-    } else if (strchr(command->group, '/') != NULL) {
+    } else if (strchr(command->group, '/') != NULL &&
+               !has_third_word(command)) {
         on_first_word(o, P2P_ENOENT, NULL,
                       NULL); /* no path goes to a tracker */
     } else {
@@ -310,6 +382,9 @@ void operands_resolve(struct core *c, const struct command *command,
         finish(o);
     } else if (command->kind == COMMAND_DOWNLOAD_FILE) {
         resolve_download(o);
+    } else if (command->kind == COMMAND_CONTENTS && command->group == NULL &&
+               c->session != NULL) {
+        order_search_start(c, command->name, on_searched, o);
     } else {
         resolve_item(o);
     }

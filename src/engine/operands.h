@@ -7,11 +7,16 @@
  *
  * 1. The two words of `get` are GROUP FILE or FILE TO. In "get A B", A is a
  *    group if there is such a group. In "get A B/", A is an item if there is
- *    such an item.
+ *    such an item. In the shell's "get A B DIR/", an A that is no group is
+ *    refused with the field "items", and the shell sends A and B one by one.
  * 2. A word that names no item may be the path of a copy, and then sets `at`.
  * 3. A download of an item that is on this computer, or of an earlier version,
- *    gets its group. Any other download finds its group when it is ordered.
+ *    gets its group, and so does the `contents` that stands for "ls FOLDER".
+ *    Any other download finds its group when it is ordered.
  * 4. Paths lose their "..", and typedname.h respells the names.
+ *
+ * Words that still name no item may be FOLDER/INSIDE, which the handlers of
+ * `get` and `contents` see in the group's list.
  *
  * No option changes how a word is read.
  */

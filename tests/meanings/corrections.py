@@ -347,6 +347,9 @@ TESTED_ELSEWHERE = {
     "p2ptui waits for a file server's lease on a file. 0.4.0 took the file for unreadable, and "
     'stopped offering it.':
         'system/sharing/leases.py',
+    'download_file without a destination, and follow without --hidden, take a folder whose only '
+    'hidden names run nothing, such as .nomedia. 0.4.0 refused it.':
+        'system/downloads/hidden_names.py',
     'login --upgrade does not send five generated words to the tracker, as 0.4.0 did.':
         'system/compat/first_guards.py',
     'show_downloads --all has one row for a place that 0.3.0 stored under two spellings, such as '

@@ -6,6 +6,7 @@
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "msgq/command.h"
@@ -530,29 +531,105 @@ static bool is_piece_size(const char *word)
            (size & (size - 1)) == 0;
 }
 
-/* "share PATH... GROUP", as for cp. */
+int lineparse_add_path(struct lineparse *p, const char *word, struct err *e)
+{
+    char *first = p->command->path;
+    int rv;
+
+    if (p->command->as != NULL) {
+        return err_set(e, P2P_EUSAGE, _("--as takes only one PATH"));
+    }
+    p->command->path = NULL;
+    rv = set_field(p, "PATH", word, e);
+    p->paths = mem_resize(p->paths, p->path_count + 1, sizeof *p->paths);
+    p->paths[p->path_count++] = p->command->path;
+    p->command->path = first;
+    return rv;
+}
+
+static void read_name_as_path(struct lineparse *p)
+{
+    free(p->command->name_as_path);
+    p->command->name_as_path = as_path(p, p->command->name);
+    command_trim_name(p->command);
+}
+
+bool lineparse_next_path(struct lineparse *p)
+{
+    if (p->next_path >= p->path_count) {
+        return false;
+    }
+    if (p->command->kind == COMMAND_UPLOAD_FILE) {
+        mem_set_string(&p->command->path, p->paths[p->next_path++]);
+    } else {
+        mem_set_string(&p->command->group_as_path, NULL);
+        mem_set_string(&p->command->name, p->paths[p->next_path++]);
+        read_name_as_path(p);
+    }
+    return true;
+}
+
+static bool may_be_group(const char *word)
+{
+    return text_is_utf8(word, strlen(word));
+}
+
+/* "share PATH... [GROUP]", as for cp. */
 static int fill_paths(struct lineparse *p, char **words, size_t count,
                       struct err *e)
 {
     char *ends[] = {words[0], words[count - 1]};
-    int rv = p->command->as != NULL
-                 ? err_set(e, P2P_EUSAGE, _("--as takes only one PATH"))
-                 : 0;
+    const bool has_group = may_be_group(ends[1]);
+    int rv = fill(p, ends, 1 + has_group, e);
 
-    p->paths = mem_calloc(count, sizeof *p->paths);
-    for (size_t i = 1; i < count - 1 && rv == 0; i++) {
-        rv = set_field(p, "PATH", words[i], e);
-        p->paths[p->path_count++] = mem_strdup(p->command->path);
+    for (size_t i = 1; i < count - has_group && rv == 0; i++) {
+        rv = lineparse_add_path(p, words[i], e);
     }
-    return rv < 0 ? rv : fill(p, ends, 2, e);
+    return rv;
+}
+
+/* "get [GROUP] FILE FILE... DIRECTORY/". The first word counts as the group
+ * until the engine knows better. */
+static int fill_items(struct lineparse *p, char **words, size_t count,
+                      struct err *e)
+{
+    const char *to = words[count - 1];
+    struct stat status;
+    int rv = 0;
+
+    if (may_be_group(words[0])) {
+        rv = set_field(p, "GROUP", words[p->next_path++], e);
+        p->command->group_as_path = as_path(p, words[0]);
+    }
+    p->command->name = mem_strdup(words[p->next_path++]);
+    if (rv == 0) {
+        rv = set_field(p, "TO", to, e);
+    }
+    if (rv == 0 && (to[strlen(to) - 1] == '/' ||
+                    (stat(to, &status) == 0 && S_ISDIR(status.st_mode)))) {
+        p->paths = mem_calloc(count, sizeof *p->paths);
+        for (; p->path_count < count - 1; p->path_count++) {
+            p->paths[p->path_count] = mem_strdup(words[p->path_count]);
+        }
+    } else if (rv == 0 && p->next_path < count - 1) {
+        rv = err_set(e, P2P_EUSAGE,
+                     _("to download several items, end with a directory, such "
+                       "as ./"));
+    }
+    return rv;
 }
 
 static int fill_places(struct lineparse *p, char **words, size_t count,
                        struct err *e)
 {
     if (p->is_literal && p->command->kind == COMMAND_UPLOAD_FILE &&
-        (count > 3 || (count == 3 && !is_piece_size(words[2])))) {
+        (count > 3 || (count == 3 && !is_piece_size(words[2])) ||
+         (count == 2 && !may_be_group(words[1])))) {
         return fill_paths(p, words, count, e);
+    }
+    if (p->is_literal && p->command->kind == COMMAND_DOWNLOAD_FILE &&
+        count > 2) {
+        return fill_items(p, words, count, e);
     }
     note_other_meaning(p, words, count);
     return fill(p, words, count, e);
@@ -771,8 +848,7 @@ static int parse_words(struct lineparse p, char **words, size_t count,
         settle_group(p.command, p.action->arguments, group);
         if (p.command->name != NULL &&
             argument_has(p.action->arguments, "FILE")) {
-            p.command->name_as_path = as_path(&p, p.command->name);
-            command_trim_name(p.command);
+            read_name_as_path(&p);
         }
         if (asks_for_help(&p, words + used, count - used, rv)) {
             turn_to_help(&p);

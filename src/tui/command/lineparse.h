@@ -29,8 +29,10 @@ struct lineparse {
     bool had_secret; /* the line held a password or an invitation: keep it out
                         of histories */
     bool is_literal; /* the words are the shell's */
-    char **paths;    /* "share A B C GROUP": B and C */
+    char *
+        *paths; /* "share A B C GROUP": B and C; "get A B C DIR/": all three */
     size_t path_count;
+    size_t next_path; /* the first that `command` has not had */
 };
 
 /* Parse `line`. `group` is the group in use (NULL: none): it fills GROUP when
@@ -45,6 +47,12 @@ int lineparse_line(const char *line, const char *group, struct lineparse *out,
 int lineparse_words(char *const *words, size_t count, const char *group,
                     struct lineparse *out, struct err *e);
 void lineparse_close(struct lineparse *p);
+
+/* One more PATH for `share`. */
+int lineparse_add_path(struct lineparse *p, const char *word, struct err *e);
+
+/* Put the next of `paths` into the command. Returns false after the last. */
+bool lineparse_next_path(struct lineparse *p);
 
 /* P2P_EUSAGE for a word that is no command, with the nearest one in `e`. */
 int lineparse_unknown(const char *word, bool is_literal, struct err *e);

@@ -16,6 +16,7 @@
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/spelling.h"
+#include "util/units.h"
 
 /* Addresses, ports and invitations get the messages of the options. */
 static bool is_meant_as_command(char *const *operands)
@@ -108,31 +109,70 @@ static bool has_group_second(const struct command *c)
     return c->kind == COMMAND_UPLOAD_FILE || c->kind == COMMAND_SERVE;
 }
 
-/* "share *.jpg": the word in the place of the group is on the disk. */
-static bool ends_with_path(const struct command *c, struct stat *out)
+/* What the word in the place of share's GROUP looks like. */
+enum last_word {
+    LAST_GROUP,
+    LAST_PATH,   /* as in "share *.jpg" */
+    LAST_FOLDER, /* which a group may well be named after */
+    LAST_SIZE,
+};
+
+static enum last_word last_word_of(const struct command *c)
 {
-    return c != NULL && c->kind == COMMAND_UPLOAD_FILE && c->group != NULL &&
-           stat(c->group, out) == 0;
+    struct stat status;
+
+    if (c == NULL || c->kind != COMMAND_UPLOAD_FILE || c->group == NULL) {
+        return LAST_GROUP;
+    }
+    if (strchr(c->group, '/') != NULL) {
+        return LAST_PATH;
+    }
+    if (stat(c->group, &status) == 0) {
+        return S_ISREG(status.st_mode) ? LAST_PATH : LAST_FOLDER;
+    }
+    return units_read_size(c->group, &(uint64_t){0}, NULL) == 0 ? LAST_SIZE
+                                                                : LAST_GROUP;
 }
 
-static int refuse_path(const char *word, struct err *e)
+/* The last word of `share` is no group. It becomes a path, and `group` takes
+ * its place, if that can be meant. */
+static int move_last_word(struct lineparse *line, const char *group,
+                          struct err *e)
 {
-    return err_set(e, P2P_EUSAGE,
-                   _("the last word must be the group, but '%s' is a path; "
-                     "add the name of a group"),
-                   word);
+    struct command *c = line->command;
+
+    if (last_word_of(c) != LAST_PATH || c->number != 0) {
+        return err_set(e, P2P_EUSAGE,
+                       _("the last word must be the group, but '%s' is a "
+                         "path; add the name of a group"),
+                       c->group);
+    }
+    if (lineparse_add_path(line, c->group, e) == 0) {
+        mem_set_string(&c->group, group);
+    }
+    return e->code;
 }
 
-/* A new group may well be named after a folder. */
-int subcommand_check_new_group(const struct subcommand *s, struct err *e)
+int subcommand_check_new_group(struct subcommand *s, struct err *e)
 {
-    const struct command *c = s->line.command;
-    struct stat last;
-
-    return ends_with_path(c, &last) &&
-                   (!S_ISDIR(last.st_mode) || strchr(c->group, '/') != NULL)
-               ? refuse_path(c->group, e)
+    return last_word_of(s->line.command) == LAST_PATH
+               ? move_last_word(&s->line, NULL, e)
                : 0;
+}
+
+/* "ls GROUP FOLDER" is `contents`. */
+static void read_as_contents(struct subcommand *s)
+{
+    char *typed = s->words[0];
+
+    s->words[0] = mem_strdup("contents");
+    if (lineparse_words(s->words, s->count, NULL, &s->line, NULL) == 0) {
+        s->action = s->line.action;
+        lineparse_close(&s->line);
+    } else {
+        mem_set_string(&s->words[0], typed);
+    }
+    free(typed);
 }
 
 static bool needs_engine(const struct command *c)
@@ -145,9 +185,13 @@ static bool needs_engine(const struct command *c)
 
 int subcommand_parse(struct subcommand *s, struct err *e)
 {
-    int rv = lineparse_words(s->words, s->count, NULL, &s->line, e);
     struct lineparse other;
+    int rv;
 
+    if (s->action != NULL && s->action->kind == COMMAND_LIST_FILES) {
+        read_as_contents(s);
+    }
+    rv = lineparse_words(s->words, s->count, NULL, &s->line, e);
     if (takes_only_group(s->action) &&
         lineparse_words(s->words, s->count, "GROUP", &other, NULL) == 0) {
         s->may_lack_group = true;
@@ -159,7 +203,7 @@ int subcommand_parse(struct subcommand *s, struct err *e)
         const struct command *c = s->line.command;
 
         s->may_lack_group = (has_group_second(c) && c->group == NULL) ||
-                            ends_with_path(c, &(struct stat){0});
+                            last_word_of(c) != LAST_GROUP;
         s->needs_engine = needs_engine(c);
     }
     return rv;
@@ -233,6 +277,24 @@ static int ask_for_group(const struct rows *groups, struct err *e)
     return e->code;
 }
 
+/* The last word of `share` is none of `groups`. */
+static int settle_last_word(struct lineparse *line, const struct rows *groups,
+                            struct err *e)
+{
+    const char *word = line->command->group;
+
+    if (last_word_of(line->command) == LAST_SIZE) {
+        return err_set(e, P2P_EUSAGE,
+                       _("'%s' is none of your groups; a piece size follows "
+                         "PATH GROUP, and is a power of two from 16K to 16M"),
+                       word);
+    }
+    if (move_last_word(line, subcommand_only_group(groups, NULL), e) < 0) {
+        return e->code;
+    }
+    return line->command->group == NULL ? ask_for_group(groups, e) : 0;
+}
+
 int subcommand_settle(struct subcommand *s, const struct rows *groups,
                       struct err *e)
 {
@@ -247,7 +309,7 @@ int subcommand_settle(struct subcommand *s, const struct rows *groups,
     if (c != NULL && has_group_second(c)) {
         return groups->kind != ROWS_GROUPS || is_listed(groups, c->group)
                    ? 0
-                   : refuse_path(c->group, e);
+                   : settle_last_word(&s->line, groups, e);
     }
     lineparse_close(&s->line);
     return lineparse_words(s->words, s->count, only, &s->line, e) < 0

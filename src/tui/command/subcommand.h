@@ -9,6 +9,7 @@
 #include <stddef.h>
 
 #include "tui/command/lineparse.h"
+#include "util/err.h"
 
 struct rows;
 
@@ -22,7 +23,8 @@ struct subcommand {
     bool begins_profile;   /* the guide asks for the account */
     struct lineparse line; /* empty while only a GROUP can complete it */
     bool may_lack_group;
-    bool needs_engine; /* what it begins is of no use once that has ended */
+    struct err no_group; /* why "ls WORD" failed, while reread.h tries again */
+    bool needs_engine;   /* what it begins is of no use once that has ended */
 };
 
 /* The arguments are wiped from `argv`, since others can list processes. Release
@@ -33,8 +35,8 @@ void subcommand_close(struct subcommand *s);
 /* Fill `line` and the fields after it. P2P_EUSAGE with a sentence. */
 int subcommand_parse(struct subcommand *s, struct err *e);
 
-/* P2P_EUSAGE if a first "share" would name the group after its last path. */
-int subcommand_check_new_group(const struct subcommand *s, struct err *e);
+/* A first "share *.jpg" names no group. P2P_EUSAGE if it cannot be read so. */
+int subcommand_check_new_group(struct subcommand *s, struct err *e);
 
 /* Of ROWS_GROUPS: the user's only group, unless `word` (or NULL) names one. */
 const char *subcommand_only_group(const struct rows *groups, const char *word);

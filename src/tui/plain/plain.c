@@ -26,6 +26,7 @@
 #include "tui/plain/plainset.h"
 #include "tui/plain/plainwrite.h"
 #include "tui/plain/prose.h"
+#include "tui/plain/reread.h"
 #include "tui/plain/setuplog.h"
 #include "tui/plain/timelimit.h"
 #include "tui/terminal/stopsignal.h"
@@ -533,6 +534,18 @@ static void finish(struct plain *p, struct event *e)
     }
 }
 
+/* Returns true if the refused subcommand runs again, in another reading. */
+static bool reread(struct plain *p, struct event *e)
+{
+    if (e->code == 0 || !p->is_typed_in_shell || p->subcommand == NULL ||
+        p->leaving || !reread_refused(p->subcommand, e, &p->out, p->signals)) {
+        return false;
+    }
+    forget_typed(p);
+    run_remote(p, &p->subcommand->line);
+    return true;
+}
+
 static void on_reply(struct plain *p, struct event *e)
 {
     if (e->request != p->waiting || p->waiting == 0) {
@@ -550,7 +563,7 @@ static void on_reply(struct plain *p, struct event *e)
         rows_close(&e->rows);
         rows_init(&e->rows, ROWS_NONE);
     }
-    if (!go_on_with_password(p, e)) {
+    if (!go_on_with_password(p, e) && !reread(p, e)) {
         finish(p, e);
     }
     forget_typed(p);
@@ -798,18 +811,10 @@ static void run_guide(struct plain *p, const char *line)
 
 static void run_input(struct plain *p, char *line)
 {
-    if (p->input.skips_line) {
-        struct err e = {0};
+    struct err e = {0};
 
-        p->input.skips_line = false;
-        err_set(
-            &e, P2P_EUSAGE,
-            _("the line is too long: a command has at most %d bytes; split it"),
-            LINEPARSE_LINE_MAX);
+    if (plaininput_check_line(&p->input, &e) < 0) {
         fail(p, NULL, e.code, e.text);
-    } else if (p->input.holds_zero) { /* half of it may mean something else */
-        fail(p, NULL, P2P_EUSAGE,
-             _("the line is not text: it has a zero byte"));
     } else if (p->input_is_tty && !p->setup->json && guide_knows(line)) {
         run_guide(p, line);
     } else {
@@ -866,14 +871,11 @@ static void run_subcommand(struct plain *p, struct subcommand *s)
         guide_subcommand(p, s);
         p->subcommand = NULL;
     }
-    for (size_t i = 0; p->subcommand != NULL && !p->leaving && !p->stopped;
-         i++) {
+    while (p->subcommand != NULL && !p->leaving && !p->stopped) {
         run_parsed(p, &s->line);
         wait_for_answer(p);
         p->status = status = status != 0 ? status : p->status;
-        if (i < s->line.path_count) {
-            mem_set_string(&s->line.command->path, s->line.paths[i]);
-        } else {
+        if (!lineparse_next_path(&s->line)) {
             p->subcommand = NULL;
         }
     }

@@ -10,6 +10,7 @@
 
 #include "tui/command/lineparse.h"
 #include "tui/ui/argument.h"
+#include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/text.h"
@@ -53,6 +54,22 @@ char *plaininput_take_line(struct plaininput *p)
     mem_wipe(head, length); /* it may hold a password */
     buf_consume(&p->in, length + (end != NULL ? 1 : 0));
     return line;
+}
+
+int plaininput_check_line(struct plaininput *p, struct err *e)
+{
+    if (p->skips_line) {
+        p->skips_line = false;
+        return err_set(
+            e, P2P_EUSAGE,
+            _("the line is too long: a command has at most %d bytes; split it"),
+            LINEPARSE_LINE_MAX);
+    }
+    if (p->holds_zero) { /* half of it may mean something else */
+        return err_set(e, P2P_EUSAGE, "%s",
+                       _("the line is not text: it has a zero byte"));
+    }
+    return 0;
 }
 
 char *plaininput_command_name(const char *line)

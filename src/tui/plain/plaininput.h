@@ -8,6 +8,8 @@
 #include "util/buf.h"
 #include "util/textfile.h"
 
+struct err;
+
 struct plaininput {
     struct buf in; /* not yet cut into lines */
     struct textfile_decoder decoder;
@@ -21,6 +23,9 @@ void plaininput_read(struct plaininput *p);
 
 /* The next whole line of the input, or the rest of it at its end; free(). */
 char *plaininput_take_line(struct plaininput *p);
+
+/* P2P_EUSAGE if the line that was taken last must not be run. */
+int plaininput_check_line(struct plaininput *p, struct err *e);
 
 /* Of a line that was not understood: its first word, or NULL if that is a
  * secret; free(). */

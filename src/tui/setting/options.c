@@ -45,7 +45,6 @@ enum {
     OPT_DEMO,
     OPT_RECORD,
     OPT_VERSION,
-    OPT_HELP,
 };
 
 /* One option: its letter or number, name, argument and explanation. */
@@ -96,7 +95,7 @@ static const struct option_entry {
     {'q', "quiet", NULL, N_("no progress and no notices")},
     {'v', "verbose", NULL, N_("log more")},
     {OPT_VERSION, "version", NULL, N_("print the version and exit")},
-    {OPT_HELP, "help", NULL, N_("print this help and exit")},
+    {'h', "help", NULL, N_("print this help and exit")},
 };
 
 enum {
@@ -460,7 +459,7 @@ static int apply(struct reading *r, int value, const char *text, struct err *e)
     case OPT_VERSION:
         o->mode = OPTIONS_VERSION;
         return 0;
-    case OPT_HELP:
+    case 'h':
         o->mode = OPTIONS_HELP;
         return 0;
     default: /* the others are settings of the same name */

@@ -138,6 +138,16 @@ def further_copy(t: Table, bob: Shell) -> None:
     inside.expect(5, 'remove', '', '--delete')
 
 
+def inside_folder(t: Table, bob: Shell) -> None:
+    ways = [group + [name + '/b.txt'] for group in (['club'], [])
+            for name in ('photos', 'Photos', 'alice/photos', t.hash[:8] + '/photos')]
+    for way in ways:
+        bob.do('get', *way, 'part/')
+        check(os.listdir(bob.home + '/part/photos') == ['b.txt'], '%s is --only' % way)
+        bob.do('remove', 'part/photos', '--delete')
+    os.rmdir(bob.home + '/part')
+
+
 def not_here(t: Table, bob: Shell) -> None:
     Path(t.alice.home, 'club').write_text('named like its group')
     version = t.alice.do('share ~/club club')[0]['hash']
@@ -159,6 +169,7 @@ def main() -> None:
         commands = syntaxes(bob)
         check(len(commands) > 30, '%d commands name an item' % len(commands))
         further_copy(t, bob)
+        inside_folder(t, bob)
         # These two change what Bob's copy is, so they come last.
         for command in sorted(commands,
                               key=lambda name: (name == 'unpublish', name == 'share_additions')):

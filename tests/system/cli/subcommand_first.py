@@ -38,9 +38,6 @@ def with_questions(alice: Shell, bob: Shell) -> None:
     check(']: ' not in on_terminal(alice, 'share', 'typo', status=5)
           and not os.path.exists(alice.state + '/account'), 'a wrong path makes no account')
     wait_for(lambda: not engine_of(alice.state), 'the engine to end')
-    for last in ALBUM + '/beach.jpg', ALBUM + '/':
-        check('is a path' in on_terminal(alice, 'share', ALBUM, last, status=2),
-              'a path is not proposed as the group')
     said = on_terminal(alice, 'share', ALBUM, Share='c', group=' %s ' % GROUP)
     check('Write down' in said and said.count('reboot') == 1, 'note and engine')
     check(alice.do('ls')[0]['watched'], 'the folder is kept up to date')
@@ -80,9 +77,9 @@ def with_several_files(fay: Shell, gus: Shell) -> None:
     fay.environment['LOGNAME'] = gus.environment['LOGNAME'] = 'root'
     for name in 'a.jpg', 'b.jpg':
         Path(fay.home, name).write_text(name)
-    said = on_terminal(fay, 'share', 'a.jpg', 'b.jpg', 'trip', Share='fay')
+    said = on_terminal(fay, 'share', 'a.jpg', 'b.jpg', Share='fay')
     check(said.count(']: ') == 1 and 'fay, password' in said and '2 items' in said,
-          'the name is the one question')
+          'the name is the one question, and the last file is not taken for the group')
     join, get = commands_in(said)
     on_terminal(gus, *join, 'gus')
     check(engine_of(gus.state), 'a join that names the user leaves p2ptui running too')

@@ -34,7 +34,8 @@ enum {
     STORED_FILE_NAME = 2,
     STORED_NO_DISK = 4,
     STORED_ADOPTS = 8,
-    STORED_ORIGINAL = 16
+    STORED_ORIGINAL = 16,
+    STORED_HIDDEN = 32
 };
 
 struct orders *order_book_of(const struct core *c)
@@ -282,6 +283,7 @@ static void store(const struct order *o, const struct index_row *row)
     unsigned flags = (o->is_usual ? STORED_USUAL : 0) |
                      (o->adopts ? STORED_ADOPTS : 0) |
                      (o->updates_original ? STORED_ORIGINAL : 0) |
+                     (o->takes_hidden ? STORED_HIDDEN : 0) |
                      (o->file_name != NULL ? STORED_FILE_NAME : 0) |
                      (o->cause == ORDER_NO_DISK ? STORED_NO_DISK : 0);
     size_t size;
@@ -527,6 +529,7 @@ static void restore(struct orders *all, struct stored_order *s)
     o->is_usual = (s->flags & STORED_USUAL) != 0;
     o->updates_original = (s->flags & STORED_ORIGINAL) != 0;
     o->adopts = (s->flags & STORED_ADOPTS) != 0;
+    o->takes_hidden = (s->flags & STORED_HIDDEN) != 0 || !o->is_usual;
     o->is_pinned = row->wish == INDEX_THIS_VERSION;
     o->is_sequential = row->is_sequential;
     if ((s->flags & STORED_FILE_NAME) != 0) {

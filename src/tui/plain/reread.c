@@ -1,0 +1,113 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "tui/plain/reread.h"
+
+#include <poll.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "msgq/command.h"
+#include "msgq/event.h"
+#include "tui/command/subcommand.h"
+#include "tui/plain/plainwrite.h"
+#include "tui/plain/prose.h"
+#include "util/intl.h"
+#include "util/mem.h"
+
+enum { ANSWER_MAX = 4096 /* a terminal's longest line */ };
+
+/* prose_columns() is 0 with -c and --json. */
+static bool has_person(void)
+{
+    return prose_columns(1) > 0 && prose_columns(2) > 0 &&
+           tcgetpgrp(0) == getpgrp();
+}
+
+static bool ask_about_hidden(const char *item, const char *names, int signals)
+{
+    struct pollfd fds[] = {{0, POLLIN, 0}, {signals, POLLIN, 0}};
+    char answer[ANSWER_MAX + 1] = "";
+    const char *word;
+
+    prose_print(2,
+                _("*%s* has hidden files, which programs may obey: %s\n"
+                  "Download it all the same? [y/N]: "),
+                item, names);
+    if (poll(fds, 2, -1) < 0 || fds[1].revents != 0 ||
+        read(0, answer, ANSWER_MAX) <= 0) {
+        prose_print(2, "\n");
+    }
+    word = answer + strspn(answer, " \t");
+    return *word == 'y' || *word == 'Y' || rpmatch(word) == 1;
+}
+
+static bool reread_get(struct lineparse *line, const struct event *reply,
+                       int signals)
+{
+    struct command *c = line->command;
+    const char *hidden = rows_value(&reply->rows, "hidden");
+
+    if (hidden != NULL && has_person() &&
+        ask_about_hidden(c->name, hidden, signals)) {
+        c->options |= COMMAND_OPTION_HIDDEN;
+        return true;
+    }
+    if (rows_value(&reply->rows, "items") != NULL && line->path_count > 0) {
+        mem_set_string(&c->group, NULL);
+        line->next_path = 0;
+        return lineparse_next_path(line);
+    }
+    /* In "get A B DIR/", an A that is no item may be a mistyped group. */
+    if (reply->code == P2P_ENOENT && line->path_count == 2) {
+        line->next_path = line->path_count;
+    }
+    return false;
+}
+
+static bool reread_ls(struct subcommand *s, const struct event *reply)
+{
+    struct command *c = s->line.command;
+
+    if ((reply->code != P2P_ENOENT && reply->code != P2P_ENOTRACKER) ||
+        command_has(c, COMMAND_OPTION_FRESH) || s->may_lack_group) {
+        return false;
+    }
+    err_set(&s->no_group, reply->code, "%s",
+            reply->text != NULL ? reply->text : _(err_text(reply->code)));
+    c->kind = COMMAND_CONTENTS;
+    c->name = c->group;
+    c->group = NULL;
+    command_trim_name(c);
+    return true;
+}
+
+/* The word of `ls` is no folder either. */
+static void refuse_ls(struct subcommand *s, struct event *reply)
+{
+    char *text = reply->text;
+
+    if (reply->code == P2P_ENOENT && s->no_group.code == P2P_ENOENT) {
+        reply->text = mem_printf(_("there is no group %s, and %s"),
+                                 s->line.command->name, text);
+        free(text);
+    } else if (s->no_group.code != P2P_ENOENT) {
+        reply->code = s->no_group.code;
+        mem_set_string(&reply->text, s->no_group.text);
+    }
+}
+
+bool reread_refused(struct subcommand *s, struct event *reply,
+                    struct plainwrite *out, int signals)
+{
+    const enum command_kind kind = s->line.command->kind;
+
+    plainwrite_clear(out);
+    if (s->no_group.code != 0 && reply->code != P2P_ECANCELED) {
+        refuse_ls(s, reply);
+    }
+    return (kind == COMMAND_DOWNLOAD_FILE &&
+            reread_get(&s->line, reply, signals)) ||
+           (kind == COMMAND_LIST_FILES && reread_ls(s, reply));
+}

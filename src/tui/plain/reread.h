@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: MIT */
+/* reread: the second reading of a subcommand that the engine has refused.
+ *
+ *   ls WORD            WORD is no group, so it may be a folder
+ *   get A B... DIR/    A is no group, so it is the first item
+ *   get ITEM           it has hidden names, and a person is there to ask
+ *
+ * So a command that works as it stands keeps its meaning and its speed.
+ */
+#ifndef P2P_TUI_REREAD_H
+#define P2P_TUI_REREAD_H
+
+#include <stdbool.h>
+
+struct event;
+struct plainwrite;
+struct subcommand;
+
+/* Returns true if the command in `s` has changed, and is to be sent again.
+ * Otherwise `reply` stands, perhaps in other words. Input on `signals` ends a
+ * question, and is left there. */
+bool reread_refused(struct subcommand *s, struct event *reply,
+                    struct plainwrite *out, int signals);
+
+#endif /* P2P_TUI_REREAD_H */

@@ -1,0 +1,116 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""A newcomer's first guesses work, or the answer names what he needs."""
+import os
+import re
+import shlex
+from pathlib import Path
+
+from clientlib import Lab, check, run
+from placelib import fill, tree
+from shelllib import Shell
+
+LONG = 'A film with a name that is longer than that of any group can be, by a good deal.mkv'
+LATIN = os.fsdecode(b'caf\xe9.jpg')
+
+
+def names(rows: list) -> list:
+    return sorted(row['name'] for row in rows)
+
+
+def shared(alice: Shell, *words: str) -> list:
+    return [answer['result'][0]['name'] for answer in alice.answers('share', *words)]
+
+
+def share(alice: Shell) -> None:
+    fill(alice.home, dict.fromkeys(['a.jpg', 'b.jpg', 'c.jpg', LONG, 'photos/a.jpg',
+                                    'photos/z.jpg', 'photos/2026/d.jpg', 'other/x'], 10))
+    Path(alice.home, LATIN).write_text('Latin-1')
+    check(shared(alice, 'a.jpg', 'b.jpg') == ['a.jpg', 'b.jpg'], 'two files, and no group')
+    check(shared(alice, 'c.jpg', LONG, 'photos/') == ['c.jpg', LONG, 'photos'], 'a final slash')
+    check(len(shared(alice, 'a.jpg', LATIN)) == 2, 'a name that is not UTF-8')
+    for words, text in ((['a.jpg', 'other'], 'add the name of a group'),
+                        (['a.jpg', 'b.jpg', '64K'], 'add the name of a group'),
+                        (['a.jpg', 'b.jpg', '--as', 'x'], 'only one PATH'),
+                        (['a.jpg', 'club', '512'], 'piece size'), (['a.jpg', '64K'], 'piece size'),
+                        (['a.jpg', 'club', '3M'], 'piece size')):
+        check(text in alice.expect(2, 'share', *words).stderr, '%s: %s' % (words, text))
+
+
+def got(bob: Shell, *words: str, status: int = 0) -> list:
+    answers = bob.answers('get', *words, status=status)
+    files = tree(os.path.join(bob.home, words[-1]))
+    return [[answer['ok'] for answer in answers], sorted(files)]
+
+
+def get_several(bob: Shell) -> None:
+    both = [[True, True], ['a.jpg', 'b.jpg']]
+    check(got(bob, 'a.jpg', 'b.jpg', 'one/') == both, 'two items')
+    check(got(bob, 'club', 'a.jpg', 'b.jpg', 'two/') == both, 'with their group')
+    check(got(bob, 'club', 'a.jpg', 'three/') == [[True], ['a.jpg']], 'a group stays the group')
+    check(got(bob, 'clbu', 'a.jpg', 'none/', status=5) == [[False], []], 'also a mistyped one')
+    check(got(bob, LONG, 'missing', 'c.jpg', 'four/', status=5)
+          == [[True, False, True], [LONG, 'c.jpg']], 'a failure stops nothing')
+    check(got(bob, LATIN, 'a.jpg', 'five/')[0] == [True, True], 'a name that is not UTF-8')
+    for status, group in (5, []), (2, ['club']):
+        said = bob.expect(status, 'get', *group, 'a.jpg', 'b.jpg', 'c.jpg').stderr
+        check('end with a directory' in said, 'a forgotten directory is named')
+
+
+def get_two(alice: Shell, bob: Shell) -> None:
+    said = bob.expect(0, 'get', 'a.jpg', 'b.jpg').stderr
+    check(Path(bob.home, 'b.jpg').read_bytes() == Path(alice.home, 'a.jpg').read_bytes()
+          and 'warning: b.jpg is an item too' in said, 'a is saved as b, with a warning')
+    bob.do('remove', './b.jpg')
+    bob.expect(0, *shlex.split(re.search('p2ptui (get .*)', said)[1]))
+    check(Path(bob.home, 'b.jpg').read_bytes() == Path(alice.home, 'b.jpg').read_bytes(),
+          'its advice works')
+    check('warning' not in bob.expect(0, 'get', 'c.jpg', 'copy.jpg').stderr, 'a new name is fine')
+
+
+def inside(bob: Shell) -> None:
+    listed = bob.do('contents', 'club', 'photos')
+    for words in ['photos'], ['photos/'], ['alice/photos'], ['club', 'photos']:
+        check(bob.do('ls', *words) == listed, 'ls %s is contents' % words)
+    check(bob.do('ls', 'photos/2026') == bob.do('contents', 'club', 'photos', '2026'), 'inside it')
+    bob.do('get', 'photos/a.jpg')
+    check(list(tree(bob.home + '/photos')) == ['a.jpg'], 'FOLDER/FILE is --only')
+    check(got(bob, 'photos/z.jpg', 'photos/2026/', 'six/')
+          == [[True, True], ['photos/2026/d.jpg', 'photos/z.jpg']], 'several of them')
+    check('none.jpg' in bob.expect(5, 'get', 'photos/none.jpg').stderr, 'a missing file is named')
+
+
+def misspelt(bob: Shell) -> None:
+    for words in ('get phtos', 'get club Potos', 'get pho', 'ls phtos', 'versions phtos',
+                  'copies club photso', 'wait phtos'):
+        check('did you mean photos?' in bob.expect(5, *words.split()).stderr, words)
+    check('did you mean' not in bob.expect(5, 'get', 'nothing').stderr, 'no far guess')
+    answer, = bob.answers('ls', 'nothing', status=5)
+    check(answer['command'] == 'list_files', 'ls fails as ls')
+    for typed, meant in ('send', 'share'), ('receive', 'get'), ('GET', 'get'), ('Ls', 'ls'):
+        check("did you mean '%s'" % meant in bob.expect(2, typed, 'a.jpg').stderr, typed)
+    for words in [], ['get']:
+        check(bob.expect(0, *words, '-h').stdout == bob.expect(0, *words, '--help').stdout, '-h')
+
+
+def two_groups(bob: Shell) -> None:
+    bob.do('create_group', 'second')
+    check('(club, second)' in bob.expect(2, 'share', 'a.jpg', 'b.jpg').stderr, 'none is chosen')
+    check('z.jpg' in names(bob.do('ls', 'photos')), 'ls finds the group of a folder')
+
+
+def main() -> None:
+    with Lab() as lab:
+        lab.member('bob', 'club', lab.member('alice', 'club'))
+        alice, bob = Shell(lab, 'alice'), Shell(lab, 'bob')
+        for shell in alice, bob:
+            shell.program += ['--set', 'share.run-on=off']  # the clients are the engines
+        share(alice)
+        get_several(bob)
+        get_two(alice, bob)
+        inside(bob)
+        misspelt(bob)
+        two_groups(bob)
+
+
+run(main)

@@ -1,0 +1,90 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""Dot files that run nothing arrive unasked, and are no consent to others. For those, `get` asks a
+person at a terminal, and refuses a script."""
+import os
+from pathlib import Path
+
+from clientlib import Client, Lab, check, run, wait_for
+from placelib import fill, tree
+from shelllib import Shell, converse
+
+HARMLESS = ['.directory', '.picasa.ini', '.nomedia', '.thumbnails/1.png', 'sub/.hidden',
+            '.localized', '.gitignore', 'sub/.gitkeep', '.DS_Store', '._1.jpg']
+
+
+def share(alice: Client, name: str, *files: str) -> str:
+    top = fill(alice.home + '/' + name, dict.fromkeys(['1.jpg', *files], 10))
+    alice.do('share %s club --all' % top)
+    return top
+
+
+def refused(bob: Shell, name: str) -> bool:
+    return 'begin with a dot' in bob.expect(1, 'get', name).stderr
+
+
+def unasked(alice: Client, bob: Shell) -> None:
+    top = share(alice, 'album', *HARMLESS)
+    bob.do('get', 'album')
+    check(tree(bob.home + '/album') == tree(top), 'an ordinary folder arrives')
+    share(alice, 'album', '2.jpg')
+    bob.do('get', 'album')
+    share(alice, 'album', '.git/config')
+    check(refused(bob, 'album') and not os.path.exists(bob.home + '/album/.git'),
+          'its dot files are no consent, also after an update and a restart')
+    share(alice, 'beneath', '.thumbnails/.git/config')
+    os.mkdir(alice.home + '/linked')
+    os.symlink('1.jpg', alice.home + '/linked/.directory')
+    share(alice, 'linked')
+    share(alice, '.thumbnails')
+    for name in 'beneath', 'linked', '.thumbnails':
+        check(refused(bob, name), name + ' is refused')
+
+
+def with_destination(alice: Client, bob: Shell) -> None:
+    share(alice, 'named', '.nomedia')
+    bob.do('get', 'named', './')
+    share(alice, 'named', '2.jpg')
+    bob.do('get', 'named')
+    top = share(alice, 'named', '.git/config')
+    bob.do('get', 'named')
+    check(tree(bob.home + '/named') == tree(top), 'a destination stays a consent')
+
+
+def on_terminal(alice: Client, bob: Shell) -> None:
+    def get(answer: str, *options: str) -> tuple:
+        return converse(bob.program + ['get', 'code', *options], bob.home,
+                        dict(bob.environment, NO_COLOR='1'), {'all the same': answer})
+    top = share(alice, 'code', '.git/config', '.git/HEAD', 'sub/.envrc', '.nomedia')
+    status, said = get('')
+    check(status == 1 and '.git, sub/.envrc\n' in said and '.nomedia' not in said
+          and not os.path.exists(bob.home + '/code'), 'the names are shown, and Enter says no')
+    check(get('y', '--json')[0] == 1, '--json is not asked')
+    check(get('y')[0] == 0 and tree(bob.home + '/code') == tree(top), 'y downloads it')
+    status, said = get('')
+    check(status == 0 and '[y/N]' not in said, 'it is asked once')
+
+
+def followed(alice: Client, client: Client, bob: Shell) -> None:
+    client.start()
+    share(alice, 'trip')
+    client.do('follow club trip --into ' + bob.home)
+    share(alice, 'trip', '.picasa.ini')
+    wait_for(lambda: os.path.exists(bob.home + '/trip/.picasa.ini'), 'the followed album')
+    client.do('unfollow club trip')
+    share(alice, 'trip', '.bashrc')
+    check(refused(bob, 'trip'), 'a rule without --hidden gives no consent')
+
+
+def main() -> None:
+    with Lab() as lab:
+        alice = lab.member('alice', 'club')
+        client, bob = lab.member('bob', 'club', alice), Shell(lab, 'bob')
+        client.stop()  # each command reads the profile anew
+        unasked(alice, bob)
+        with_destination(alice, bob)
+        on_terminal(alice, bob)
+        followed(alice, client, bob)
+
+
+run(main)
