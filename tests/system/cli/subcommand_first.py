@@ -25,7 +25,8 @@ def on_terminal(shell: Shell, *words: str, status: int = 0, **answers: Any) -> s
 
 
 def commands_in(said: str) -> list[list[str]]:
-    return [shlex.split(part)[1:] for part in re.findall(r'^    (p2p.*)', said, re.M)[0].split('&&')]
+    line, = re.findall(r'^    (p2ptui .*)', said, re.M)
+    return [shlex.split(part)[1:] for part in line.split('&&')]
 
 
 def make_album(shell: Shell) -> None:
@@ -101,6 +102,10 @@ def one_shot(carol: Shell, dora: Shell) -> None:
     """dora's engine ends with each command."""
     wait_for(lambda: not engine_of(dora.state), 'the engine to end')
     check('dora' in [row['user'] for row in carol.do('copies', ALBUM)], 'the tracker counts her')
+    said = on_terminal(dora, '--background') + on_terminal(dora, 'quit')
+    wait_for(lambda: not engine_of(dora.state), 'the engine to end')
+    check('reboot' in said and 'reboot' not in on_terminal(dora, '--background'),
+          'she hears once that a reboot ends it')
 
 
 def follow_advice(shell: Shell, said: str, **values: str) -> str:
