@@ -533,6 +533,14 @@ static const char *const status_words[] = {
     [STATUS_ONLY_COPY] = "only_copy",
     [STATUS_REVERT_ENDED] = "revert_ended",
     [STATUS_FETCHING] = "fetching",
+    [STATUS_FILES_LOST] = "files_lost",
+    [STATUS_UNPUBLISHED] = "unpublished",
+    [STATUS_BEHIND] = "behind",
+    [STATUS_CHANGED] = "changed",
+    [STATUS_PENDING] = "pending",
+    [STATUS_TRACKER_DOWN] = "tracker_down",
+    [STATUS_ALERT_FAILED] = "alert_failed",
+    [STATUS_FILES_REMOVED] = "files_removed",
 };
 
 /* status_json() writes these. */
