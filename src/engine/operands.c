@@ -276,7 +276,7 @@ static void on_second_word(void *task, int code, const char *text,
 
         core_warn(o->task.core, command->request, "item_as_place", NULL,
                   _("%s is an item too, but here it says where to save %s. To "
-                    "download both: p2ptui get %s %s ./"),
+                    "download both: p2ptui get %s %s DIR/"),
                   second, first, first, second);
         free(first);
         free(second);

@@ -43,16 +43,17 @@ static bool ask_about_hidden(const char *item, const char *names, int signals)
     return *word == 'y' || *word == 'Y' || rpmatch(word) == 1;
 }
 
-static bool reread_get(struct lineparse *line, const struct event *reply,
-                       int signals)
+static bool reread_get(struct lineparse *line, struct event *reply, int signals)
 {
     struct command *c = line->command;
     const char *hidden = rows_value(&reply->rows, "hidden");
 
-    if (hidden != NULL && has_person() &&
-        ask_about_hidden(c->name, hidden, signals)) {
-        c->options |= COMMAND_OPTION_HIDDEN;
-        return true;
+    if (hidden != NULL && has_person()) {
+        mem_set_string(&reply->text, _("nothing was downloaded"));
+        if (ask_about_hidden(c->name, hidden, signals)) {
+            c->options |= COMMAND_OPTION_HIDDEN;
+            return true;
+        }
     }
     if (rows_value(&reply->rows, "items") != NULL && line->path_count > 0) {
         mem_set_string(&c->group, NULL);

@@ -61,9 +61,8 @@ def get_two(alice: Shell, bob: Shell) -> None:
     said = bob.expect(0, 'get', 'a.jpg', 'b.jpg').stderr
     check(Path(bob.home, 'b.jpg').read_bytes() == Path(alice.home, 'a.jpg').read_bytes()
           and 'warning: b.jpg is an item too' in said, 'a is saved as b, with a warning')
-    bob.do('remove', './b.jpg')
     bob.expect(0, *shlex.split(re.search('p2ptui (get .*)', said)[1]))
-    check(Path(bob.home, 'b.jpg').read_bytes() == Path(alice.home, 'b.jpg').read_bytes(),
+    check(Path(bob.home, 'DIR/b.jpg').read_bytes() == Path(alice.home, 'b.jpg').read_bytes(),
           'its advice works')
     check('warning' not in bob.expect(0, 'get', 'c.jpg', 'copy.jpg').stderr, 'a new name is fine')
 

@@ -3,7 +3,6 @@
 """Dot files that run nothing arrive unasked, and are no consent to others. For those, `get` asks a
 person at a terminal, and refuses a script."""
 import os
-from pathlib import Path
 
 from clientlib import Client, Lab, check, run, wait_for
 from placelib import fill, tree
@@ -58,7 +57,8 @@ def on_terminal(alice: Client, bob: Shell) -> None:
     top = share(alice, 'code', '.git/config', '.git/HEAD', 'sub/.envrc', '.nomedia')
     status, said = get('')
     check(status == 1 and '.git, sub/.envrc\n' in said and '.nomedia' not in said
-          and not os.path.exists(bob.home + '/code'), 'the names are shown, and Enter says no')
+          and 'nothing was downloaded' in said and not os.path.exists(bob.home + '/code'),
+          'the names are shown, and Enter says no')
     check(get('y', '--json')[0] == 1, '--json is not asked')
     check(get('y')[0] == 0 and tree(bob.home + '/code') == tree(top), 'y downloads it')
     status, said = get('')
