@@ -33,6 +33,7 @@ static void prose_wrap_keeps_what_is_copied(void **state)
 {
     (void)state;
     expect_wrapped("    p2ptui join a b\n", 8, "    p2ptui join a b\n");
+    expect_wrapped("    p2ptui get 'a;  b'", 8, "    p2ptui get 'a;  b'");
     expect_wrapped("try 'host start' now", 12, "try\n'host start'\nnow");
     expect_wrapped("run: p2ptui get a b; or", 12, "run:\np2ptui get a b;\nor");
     expect_wrapped("so p2ptui runs on", 12, "so p2ptui\nruns on");

@@ -27,7 +27,10 @@
 #include "util/text.h"
 #include "util/units.h"
 
-enum { ANSWER_TRANSFERS = 10 /* that `status` shows */ };
+enum {
+    ANSWER_TRANSFERS = 10, /* that `status` shows */
+    ANSWER_WIDE = 70,      /* columns */
+};
 
 /* One answer while it is worded. */
 struct answer {
@@ -69,16 +72,17 @@ static void add_detail(char **details, char *more)
 
 static void put_engine_text(struct answer *a)
 {
-    char text[ERR_TEXT_MAX];
+    char *text = mem_strdup(a->reply->text);
 
-    if (a->reply->text != NULL && a->reply->text[0] != '\0') {
+    if (text != NULL && text[0] != '\0') {
         const size_t length =
-            strlen(wording_paths(a->reply->text, text, sizeof text));
+            strlen(wording_paths(a->reply->text, text, strlen(text) + 1));
 
         SAY(a, "%s%s\n", text,
             isalnum((unsigned char)text[length - 1]) ? "." : "");
     }
     mem_set_string(&a->reply->text, NULL);
+    free(text);
 }
 
 /* ---- Lists -------------------------------------------------------------- */
@@ -115,12 +119,22 @@ static void word_files(struct answer *a)
     char size[UNITS_TEXT], when[WORDING_MAX];
     struct rows list;
     uint64_t sum = 0;
+    int width = 0; /* of sizes; they are aligned where lines are not wrapped */
 
+    rows_sort(&a->reply->rows, "name");
+    for (size_t i = 0; prose_columns(1) >= ANSWER_WIDE && i < a->rows->count;
+         i++) {
+        const int length =
+            (int)strlen(units_size(a->rows->files[i].size, size));
+
+        width = length > width ? length : width;
+    }
     rows_init(&list, ROWS_FIELDS);
     for (size_t i = 0; i < a->rows->count; i++) {
         const struct row_file *f = &a->rows->files[i];
-        char *details = mem_printf(_("%s from %s"), units_size(f->size, size),
-                                   f->publisher != NULL ? f->publisher : "?");
+        char *details =
+            mem_printf(_("%*s from %s"), width, units_size(f->size, size),
+                       f->publisher != NULL ? f->publisher : "?");
 
         add_detail(&details,
                    mem_strdup(wording_day(f->time, clock_wall(), when)));
@@ -604,8 +618,9 @@ void plainanswer_failure(struct plainanswer *run, const char *name,
         mem_set_string(&e->text,
                        _("You are in no group: p2ptui join INVITATION"));
     }
-    for (size_t i = 0; is_refused && groups->rows.kind == ROWS_GROUPS &&
-                       i < groups->rows.count;
+    for (size_t i = 0;
+         is_refused && groups != NULL && groups->rows.kind == ROWS_GROUPS &&
+         i < groups->rows.count;
          i++) {
         const struct row_group *g = &groups->rows.groups[i];
 

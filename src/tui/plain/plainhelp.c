@@ -116,8 +116,7 @@ static void help_one(const struct plainhelp *h, struct buf *b,
     } else {
         buf_printf(b, "%s %s\n", a->command, a->arguments);
     }
-    /* Four blanks would keep the line from being wrapped. */
-    buf_printf(b, "%s%s\n", prose_columns(1) > 0 ? "  " : "    ", _(a->help));
+    buf_printf(b, "    %s\n", _(a->help));
     if (a->aliases != NULL) {
         buf_printf(b, _("    also: %s\n"),
                    h->is_subcommand && strcmp(name, a->command) != 0

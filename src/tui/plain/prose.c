@@ -176,27 +176,36 @@ static const char *unit_end(const char *text)
     return end;
 }
 
+/* Texts of the engine have no marks, so their commands are found here. Returns
+ * `text` if it is none. */
+static const char *code_end(const char *text, const char *end)
+{
+    const char *close = memrchr(text, '\'', (size_t)(end - text));
+
+    if (is_command(text) ||
+        strncmp(text, "https://", strlen("https://")) == 0 ||
+        strncmp(text, "http://", strlen("http://")) == 0) {
+        return end;
+    }
+    return *text == '\'' && close > text ? close + 1 : text;
+}
+
 static void put_styled(struct buf *out, const char *text, const char *end,
                        bool has_styles)
 {
     static const char *const codes[] = {"1",    "36", "1;32", "1;33",
                                         "1;31", "2",  "0"};
-    /* Texts of the engine have no marks, so their commands are found here. */
-    const bool is_code =
-        has_styles &&
-        (is_command(text) || strncmp(text, "http", 4) == 0 ||
-         (*text == '\'' &&
-          memchr(text + 1, '\'', (size_t)(end - text - 1)) != NULL));
+    const char *plain = has_styles ? code_end(text, end) : text;
 
-    buf_append_text(out, is_code ? "\033[36m" : "");
+    buf_append_text(out, plain > text ? "\033[36m" : "");
     for (; text < end; text++) {
         if (!is_style(*text)) {
             buf_append(out, text, 1);
         } else if (has_styles) {
             buf_printf(out, "\033[%sm", codes[*text - PROSE_BOLD[0]]);
         }
+        buf_append_text(out, text + 1 == plain ? "\033[0m" : "");
     }
-    buf_append_text(out, is_code ? "\033[0m" : "");
 }
 
 /* Returns the end of the line. */
@@ -207,7 +216,11 @@ static const char *wrap_line(struct buf *out, const char *at, int columns,
     int indent = (int)strspn(at, " "), column = 0;
     const char *second =
         memmem(at + indent, (size_t)(line_end - at - indent), "  ", 2);
-    const bool is_whole = columns == 0 || (indent == 4 && second == NULL);
+    /* In quotes, two blanks or a semicolon are part of a name. */
+    const bool is_whole =
+        columns == 0 ||
+        (indent == 4 && is_command(at + indent) &&
+         (second == NULL || memchr(at, '\'', (size_t)(second - at)) != NULL));
     const bool fits = is_whole || width_of(at, line_end) <= columns;
 
     while (at < line_end) {

@@ -3,7 +3,7 @@
  * On any other file they are written unwrapped and without styles.
  *
  * No line is broken inside a word, a path, a 'quoted' or styled name, or a
- * command. A line that begins with four blanks is to be copied: it stays whole.
+ * command. A command after four blanks is to be copied: its line stays whole.
  * Two blanks inside a line begin a column, below which the line continues.
  */
 #ifndef P2P_TUI_PROSE_H

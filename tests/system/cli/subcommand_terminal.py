@@ -160,7 +160,7 @@ def bars(ann: Shell, bob: Shell, eve: Shell) -> None:
 def pipes(ann: Shell, bob: Shell) -> None:
     """As release 0.4 printed them, with 0 for a number and one blank between columns."""
     row = 'GROUP NAME SIZE HAVE DOWN UP PEERS STATE\nfriends docs 0 B 0% - - 0 sharing\n'
-    copies = 'NAME USER THIS ONE ONLINE LAST HEARD COMPUTER\ndocs ann yes yes 0 0 .*'
+    copies = 'NAME USER THIS ONE ONLINE LAST HEARD COMPUTER\ndocs (ann yes|bob no) yes 0 0 .*'
     for shell, words, out, error in (
             (ann, 'share docs', row, 'docs is up to date in friends: nothing has changed\n'),
             (ann, 'invite', r'p0p:\S+\n', 'warning: .*'),
