@@ -7,6 +7,7 @@ import os
 import pty
 import select
 import signal
+import struct
 import subprocess
 import termios
 from typing import Callable, Iterator, List
@@ -20,6 +21,7 @@ class Job:
 
     def __init__(self, shell: Shell, argv: List[str]) -> None:
         self.master, self.terminal = pty.openpty()
+        fcntl.ioctl(self.terminal, termios.TIOCSWINSZ, struct.pack('4H', 24, 300, 0, 0))
         self.text = b''
         self.process = subprocess.Popen(
             ['env', '--default-signal=INT', '-u', 'P2PTUI_PASSWORD'] + argv, cwd=shell.home,
