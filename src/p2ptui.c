@@ -729,18 +729,20 @@ static struct link *connect_for_tab(const char *state_dir)
 
 static void print_help(void)
 {
-    struct buf overview;
+    struct buf overview, all;
     char *text;
 
     buf_init(&overview, UINT16_MAX);
+    buf_init(&all, UINT16_MAX);
     plainhelp_overview(&overview);
-    buf_append(&overview, "", 1);
-    text = prose_render(1, (const char *)buf_head(&overview));
-    buf_clear(&overview);
-    buf_append_text(&overview, text);
-    options_print_help(&overview);
-    free(text);
+    options_help(&all, &overview);
     buf_close(&overview);
+    buf_append(&all, "", 1);
+    text = prose_render(1, (const char *)buf_head(&all));
+    fputs(text, stdout);
+    package_print_links();
+    buf_close(&all);
+    free(text);
 }
 
 /* A new profile is set up by the guide, whose questions only a person answers.

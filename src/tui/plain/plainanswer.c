@@ -160,6 +160,29 @@ static void word_files(struct answer *a)
     put_list(a, &list);
 }
 
+static void word_contents(struct answer *a)
+{
+    char size[UNITS_TEXT];
+    struct rows list;
+
+    rows_init(&list, ROWS_FIELDS);
+    for (size_t i = 0; i < a->rows->count; i++) {
+        const struct row_file *f = &a->rows->files[i];
+        char *details = mem_strdup(units_size(f->size, size));
+
+        if (f->is_directory) {
+            add_detail(&details,
+                       mem_printf(ngettext("%u file", "%u files", f->files),
+                                  (unsigned)f->files));
+        }
+        add_detail(&details, mem_strdup(wording_state(f->state, 1)));
+        add_entry(&list, spelling_shown(f->name), details);
+    }
+    SAY(a, list.count > 0 ? _("*%s* has:\n") : _("*%s* is empty.\n"),
+        a->command->text != NULL ? a->command->text : a->command->name);
+    put_list(a, &list);
+}
+
 static void word_versions(struct answer *a)
 {
     char size[UNITS_TEXT], when[UNITS_TEXT];
@@ -571,6 +594,7 @@ static const struct wording_row {
     [COMMAND_JOIN] = {word_join, ROWS_FIELDS, true},
     [COMMAND_JOIN_GROUP] = {word_request},
     [COMMAND_LIST_FILES] = {word_files, ROWS_FILES, false, true},
+    [COMMAND_CONTENTS] = {word_contents, ROWS_CONTENTS},
     [COMMAND_DOWNLOAD_FILE] = {word_download, ROWS_TRANSFERS, true, true},
     [COMMAND_FOLLOW] = {word_follow, ROWS_FOLLOWS, true, true},
     [COMMAND_LINK] = {word_link, ROWS_FIELDS, true, true},

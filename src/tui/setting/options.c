@@ -114,7 +114,7 @@ void options_print_version(void)
     package_print_abilities(PACKAGE_CLIENT);
 }
 
-static void print_entry(const struct option_entry *o)
+static void put_help_entry(struct buf *out, const struct option_entry *o)
 {
     char *left;
 
@@ -128,35 +128,36 @@ static void print_entry(const struct option_entry *o)
                           o->argument != NULL ? o->argument : "");
     }
     if (strlen(left) > 30) {
-        printf("%s\n%30s %s\n", left, "", _(o->help));
+        buf_printf(out, "%s\n%30s %s\n", left, "", _(o->help));
     } else {
-        printf("%-30s %s\n", left, _(o->help));
+        buf_printf(out, "%-30s %s\n", left, _(o->help));
     }
     free(left);
 }
 
-void options_print_help(const struct buf *overview)
+void options_help(struct buf *out, const struct buf *overview)
 {
     size_t i;
 
-    printf("%s", _("Usage: p2ptui [OPTION]... [INVITATION]\n"
-                   "   or: p2ptui [OPTION]... COMMAND [ARG]...\n"
-                   "   or: p2ptui [OPTION]... IP:PORT TRACKERS_FILE\n"
-                   "   or: p2ptui [OPTION]... TRACKER_HOST TRACKER_PORT "
-                   "[LISTEN_PORT]\n"
-                   "Private group file sharing from a terminal.\n\n"));
-    fwrite(buf_head(overview), 1, buf_length(overview), stdout);
+    buf_append_text(out,
+                    _("Usage: p2ptui [OPTION]... [INVITATION]\n"
+                      "   or: p2ptui [OPTION]... COMMAND [ARG]...\n"
+                      "   or: p2ptui [OPTION]... IP:PORT TRACKERS_FILE\n"
+                      "   or: p2ptui [OPTION]... TRACKER_HOST TRACKER_PORT "
+                      "[LISTEN_PORT]\n"
+                      "Private group file sharing from a terminal.\n\n"));
+    buf_append(out, buf_head(overview), buf_length(overview));
     for (i = 0; i < ENTRIES; i++) {
-        print_entry(&entries[i]);
+        put_help_entry(out, &entries[i]);
     }
-    printf("%s", _("\nThe first page says how to begin. All commands: "
-                   "p2ptui help all; more: man p2ptui.\n"
-                   "Exit status: 0 done, 1 the command failed, 2 usage, 3 no "
-                   "tracker reachable,\n"
-                   "4 not authorised, 5 no such user, group or file, 6 "
-                   "verification or disk\n"
-                   "failure, 7 timed out.\n"));
-    package_print_links();
+    buf_append_text(
+        out, _("\nThe first page says how to begin. All commands: "
+               "p2ptui help all; more: man p2ptui.\n"
+               "Exit status: 0 done, 1 the command failed, 2 usage, 3 no "
+               "tracker reachable,\n"
+               "4 not authorised, 5 no such user, group or file, 6 "
+               "verification or disk\n"
+               "failure, 7 timed out.\n"));
 }
 
 void options_print_config(const struct options *o)

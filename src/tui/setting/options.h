@@ -76,7 +76,8 @@ bool options_name_tracker(int argc, char **argv);
 bool options_know(const char *word, const char **value);
 const char *options_name(size_t n); /* "json"; NULL after the last */
 
-void options_print_help(const struct buf *overview); /* of the commands */
+/* Append the text of --help, with that overview of the commands. */
+void options_help(struct buf *out, const struct buf *overview);
 void options_print_version(void);
 void options_print_config(const struct options *o);
 

@@ -115,6 +115,7 @@ def sharing(ann: Shell, bob: Shell) -> None:
          ann.do('invite')['line'], 'bob')
     says(bob, r'Only owners and admins invite\. Ask ann\.', 'invite', status=4)
     says(bob, r'friends has 2 items.* docs 3 B from ann', 'ls', repeats=True)
+    says(bob, '^docs has: a 3 B, not here$', 'ls', 'docs')
     says(bob, r'^Saved ~/docs \(3 B, (\d+ s, )?from ann\)\.', 'get', 'docs')
     says(ann, 'Done: bob has docs', 'wait', 'docs', repeats=True)
     says(ann, 'docs this computer and bob', 'copies', repeats=True)
@@ -218,6 +219,7 @@ def main() -> None:
             lab.operate(ann, 'stop')
             raise
         says(ann, 'see what is shared', 'help', repeats=True)
+        Terminal(ann, '--help').ends('--print-config print all settings')
         usages = re.findall(r'^    (?!p2ptui)(\S.*?)  ', ann.run('help').stdout, re.M)
         listed = {usage.split()[0] for line in usages for usage in line.split(', ')}
         check(len(listed) > 10 and listed <= answered, 'all were run: %s' % (listed - answered))
