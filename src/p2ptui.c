@@ -350,6 +350,7 @@ static void parts_init(struct parts *p, struct options *o, struct subcommand *s)
          (o->mode == OPTIONS_COMMANDS && s != NULL && s->needs_engine)) &&
         settings_on(&o->settings, SETTING_RUN_ON);
 
+    launch_upgrade_unit(o);
     *p = (struct parts){
         .options = o,
         .subcommand = s,

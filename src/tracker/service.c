@@ -23,7 +23,7 @@
 #define UNIT                                                               \
     .name = "p2p-tracker", .description = "Tracker of your p2ptui groups", \
     .service = "Type=notify\nRestart=on-failure\nKillMode=mixed\n",        \
-    .now = true
+    .now = true, .forbids_setuid = true
 
 static const struct userunit unit = {UNIT};
 /* A confined tracker must not be able to rewrite its own unit. */

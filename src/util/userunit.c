@@ -8,12 +8,17 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/prctl.h>
 #include <unistd.h>
 
 #include "util/child.h"
+#include "util/fd.h"
 #include "util/mem.h"
 
-enum { USERUNIT_WAIT_MS = 30000 };
+enum { USERUNIT_WAIT_MS = 30000, USERUNIT_SIZE_MAX = 1 << 20 };
+
+#define NO_SETUID "\nNoNewPrivileges=yes"
+#define INSTALL_SECTION "\n\n[Install]\nWantedBy=default.target\n"
 
 static bool run(const char *const *argv)
 {
@@ -100,10 +105,7 @@ static bool write_unit(const struct userunit *u, const char *path,
     for (; *argv != NULL; argv++) {
         put_word(out, *argv);
     }
-    fputs("\nNoNewPrivileges=yes\n"
-          "\n[Install]\n"
-          "WantedBy=default.target\n",
-          out);
+    fputs(u->forbids_setuid ? NO_SETUID INSTALL_SECTION : INSTALL_SECTION, out);
     return fclose(out) == 0;
 }
 
@@ -132,6 +134,31 @@ bool userunit_exists(const struct userunit *u, const char *data_dir)
 
     free(path);
     return is_there;
+}
+
+void userunit_allow_setuid(const struct userunit *u, const char *data_dir,
+                           bool is_service)
+{
+    char *path = path_of(u, data_dir), *line = NULL;
+    uint8_t *text = NULL;
+
+    if (fd_read_file(path, USERUNIT_SIZE_MAX, &text, NULL) == 0) {
+        line = strstr((char *)text, NO_SETUID INSTALL_SECTION);
+    }
+    if (line != NULL) {
+        const char *rest = line + strlen(NO_SETUID);
+
+        memmove(line, rest, strlen(rest) + 1);
+        if (fd_replace_file(path, text, strlen((char *)text), 0644) == 0 &&
+            has_manager() && systemctl(u, "daemon-reload", NULL) &&
+            is_service && prctl(PR_GET_NO_NEW_PRIVS, 0L, 0L, 0L, 0L) == 1) {
+            (void)run((const char *[]){"systemctl", "--user", "try-restart",
+                                       "--no-block", strrchr(path, '/') + 1,
+                                       NULL});
+        }
+    }
+    free(text);
+    free(path);
 }
 
 void userunit_remove(const struct userunit *u, const char *data_dir)

@@ -12,6 +12,7 @@ struct userunit {
     const char *service; /* lines of that section */
     bool now;            /* adding starts it, and removing stops it */
     bool is_outside; /* its file lies beside the data directory, not in it */
+    bool forbids_setuid; /* NoNewPrivileges, which its children inherit */
 };
 
 /* Install the unit that runs `argv`. False, with no unit left behind, where
@@ -21,5 +22,11 @@ bool userunit_add(const struct userunit *u, const char *data_dir,
                   const char *const *argv);
 bool userunit_exists(const struct userunit *u, const char *data_dir);
 void userunit_remove(const struct userunit *u, const char *data_dir);
+
+/* Remove NoNewPrivileges from a unit that an earlier release wrote. If this
+ * process `is_service` and has that flag, which cannot be cleared, systemd is
+ * asked to restart the unit. */
+void userunit_allow_setuid(const struct userunit *u, const char *data_dir,
+                           bool is_service);
 
 #endif /* P2P_UTIL_USERUNIT_H */

@@ -214,6 +214,17 @@ static int add_unit(const struct options *o, const char *directory,
     return rv;
 }
 
+void launch_upgrade_unit(const struct options *o)
+{
+    char *directory = realpath(o->state_dir, NULL);
+
+    if (directory != NULL) {
+        userunit_allow_setuid(&unit, directory,
+                              o->mode == OPTIONS_HEADLESS && !o->in_background);
+    }
+    free(directory);
+}
+
 int launch_at_boot(const struct options *o, const char *word, struct err *said)
 {
     char *directory = realpath(o->state_dir, NULL);

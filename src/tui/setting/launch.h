@@ -33,4 +33,7 @@ struct command *launch_change(const struct settings *s, enum setting_id id);
  */
 int launch_at_boot(const struct options *o, const char *word, struct err *said);
 
+/* Let the unit of an earlier release run mail programs, which are setuid. */
+void launch_upgrade_unit(const struct options *o);
+
 #endif /* P2P_TUI_LAUNCH_H */

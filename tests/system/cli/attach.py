@@ -316,9 +316,19 @@ def autostart(lab, alice):
     check(answer['result'] == {'autostart': 'on'} and
           '"--headless" "--state-dir=%s"' % alice.state in text and
           '"--set=net.listen=127.0.0.1:0"' in text, 'the unit has the options')
+    check('NoNewPrivileges' not in text, 'its alerts can run a setuid mail program')
+    with open(unit, 'w') as f:  # as release 0.4 wrote it
+        f.write(text.replace('\n\n[Install]', '\nNoNewPrivileges=yes\n\n[Install]'))
+    started.append(subprocess.Popen(
+        [shutil.which('setpriv'), '--no-new-privs', os.path.join(BUILD, 'p2ptui'), '--no-config',
+         '--state-dir', alice.state, '-l', '127.0.0.1:0', '--headless'], env=env))
+    started[-1].wait(DEADLINE)  # another engine runs already
+    with open(unit) as f:
+        check(f.read() == text, 'an older unit is corrected')
     alice.run('-c', 'autostart off', env=env)
     with open(lab.path('asked')) as f:
-        check([line.split()[1] for line in f] == ['enable-linger', 'enable', 'disable']
+        check([line.split()[1] for line in f] ==
+              ['enable-linger', 'enable', 'daemon-reload', 'try-restart', 'disable']
               and not os.path.exists(unit), 'it is enabled, and taken away again')
 
 
