@@ -119,6 +119,8 @@ static int on_directory(void *arg, struct treewalk_dir *dir)
         char *absolute = mem_join(w->request->top, dir->path);
 
         dir->data = guard_works(absolute) ? w : NULL;
+        w->d->misses_events |= dir->is_mount && !guard_is_native(absolute) &&
+                               mounts_find_modes(dir->fd) != MODES_FIXED;
         free(absolute);
     }
     if (dir->only == NULL && (dir->depth > 1 || w->d->paths == NULL)) {
@@ -261,6 +263,7 @@ int dirscan_run(const struct dirscan_request *r, struct dirscan *out,
         .request = r,
         .top_length = strlen(top)};
     int fd = open(top, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    struct stat status = {0};
     int rv;
 
     *out = (struct dirscan){.paths = r->paths,
@@ -269,6 +272,9 @@ int dirscan_run(const struct dirscan_request *r, struct dirscan *out,
     if (fd < 0) {
         return err_set_errno(e, errno, _("cannot read %s"), top);
     }
+    (void)fstat(fd, &status);
+    out->device = status.st_dev;
+    out->inode = status.st_ino;
     rv = exclusion_check_place(top, e);
     rv = rv == 0 ? exclusion_open(&w.walk.exclusion, top, r->keeps_litter, e)
                  : rv;

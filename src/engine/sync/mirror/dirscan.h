@@ -68,6 +68,7 @@ struct dirscan {
     bool has_directories;    /* one of them is or was a directory; or all */
     bool is_remounted;       /* mounts may have changed since the last scan */
     uint64_t top_id;         /* mounts_directory_id() */
+    uint64_t device, inode;  /* of the top */
     struct dirscan_mount *mounts;
     size_t mount_count;
     struct dirscan_file *files; /* sorted by path (strcmp) */
@@ -78,6 +79,7 @@ struct dirscan {
     struct map *unread; /* paths that could not be looked at; or NULL */
     bool is_partial;    /* the same for all: too many files, or a read error */
     bool is_unwatched;  /* the system allows no more watches */
+    bool misses_events; /* a file system such as NFS, which others change */
 };
 
 /* Blocks. An error only when the top or its .p2pignore cannot be used; release

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/queue.h>
+#include <sys/stat.h>
 
 #include "engine/local/disk/copywatch.h"
 #include "engine/local/disk/dirwatch.h"
@@ -30,6 +31,9 @@
 enum {
     RESTLESS_WRITES = 4, /* in a row, each within SHARE_QUIET_MS */
     QUEUE_MAX = 16384,   /* events; as many as the kernel keeps by default */
+    POLL_MS = 600000,    /* between scans for changes that give no event, */
+    POLL_ENTRY_MS = 10,  /* and so much more for each entry that was found */
+    DATE_SET_S = 2,      /* a write leaves mtime and ctime closer than this */
 };
 
 /* Of a file and its sidecars, until they are quiet. */
@@ -48,7 +52,15 @@ struct treewatch_job {
     int64_t began_ms;
     struct dirscan found;
     struct map *closed; /* a set: files that were written, and have no writer */
+    bool has_unknown_writer;
     struct err err;
+};
+
+/* A stat() of the top, which needs no disk while inotify holds its inode. */
+struct top_probe {
+    struct treewatch *watch; /* NULL: nobody wants it any more */
+    struct stat status;
+    char top[];
 };
 
 /* An event that came during a scan. */
@@ -76,7 +88,9 @@ struct treewatch {
     struct map *watched; /* watch number -> path of a directory */
     struct map *open;    /* path -> created or written */
     struct map *active;  /* stem -> struct activity */
-    struct timer *soon, *look, *sweep;
+    struct timer *soon, *look, *sweep, *next_probe;
+    struct top_probe *probe; /* under way, or NULL */
+    uint64_t device, inode;  /* of the top at the last scan of all */
     int64_t scanned_ms;
     int64_t soon_ms; /* when that one ends */
     int64_t away_ms; /* the last pause for a missing top */
@@ -127,6 +141,48 @@ static void on_mount(void *arg, const char *point)
         w->is_remounted = true;
         treewatch_scan(w, NULL, 0);
     }
+}
+
+static void probe_work(void *arg)
+{
+    struct top_probe *p = arg;
+
+    (void)stat(p->top, &p->status);
+}
+
+static void probe_done(void *arg)
+{
+    struct top_probe *p = arg;
+    struct treewatch *w = p->watch;
+
+    if (w != NULL) {
+        w->probe = NULL;
+        if (p->status.st_dev != w->device || p->status.st_ino != w->inode) {
+            on_mount(w, w->setup.top);
+        } else {
+            timer_start(w->next_probe, TREEWATCH_LOOK_MS);
+        }
+    }
+    free(p);
+}
+
+/* After a mismatch, the next scan of all that succeeds starts the timer. */
+static void on_next_probe(void *arg)
+{
+    struct treewatch *w = arg;
+    const size_t size = strlen(w->setup.top) + 1;
+
+    if (w->probe != NULL) {
+        return;
+    }
+    w->probe = mem_calloc(1, sizeof *w->probe + size);
+    w->probe->watch = w;
+    memcpy(w->probe->top, w->setup.top, size);
+    disk_submit(w->setup.port, &(struct disk_job){.work = probe_work,
+                                                  .done = probe_done,
+                                                  .drop = free,
+                                                  .arg = w->probe,
+                                                  .class = DISK_NORMAL});
 }
 
 /* ---- Events -------------------------------------------------------------- */
@@ -345,6 +401,18 @@ static void scan_free(void *arg)
     free(n);
 }
 
+/* For a file whose writer cannot be found: its date was set last, or it has
+ * rested for long. */
+static bool seems_closed(int top, const char *path)
+{
+    struct stat s;
+
+    return fstatat(top, path, &s, AT_SYMLINK_NOFOLLOW) == 0 &&
+           (s.st_mtime < s.st_ctime - DATE_SET_S ||
+            s.st_mtime > s.st_ctime + DATE_SET_S ||
+            s.st_ctime <= clock_wall() - POLL_MS / 1000);
+}
+
 /* Setting a date looks like a write, and no close follows. */
 static void keep_closed(struct treewatch_job *n)
 {
@@ -354,8 +422,11 @@ static void keep_closed(struct treewatch_job *n)
 
     while (map_next(n->closed, &cursor, &key, &size) != NULL) {
         char *path = mem_strndup(key, size);
+        const enum writer_state writer = writer_find(top, path);
 
-        if (writer_find(top, path) != WRITER_NONE) {
+        if (writer == WRITER_EXISTS ||
+            (writer == WRITER_UNKNOWN && !seems_closed(top, path))) {
+            n->has_unknown_writer |= writer == WRITER_UNKNOWN;
             (void)map_remove_text(n->closed, path);
         }
         free(path);
@@ -443,6 +514,24 @@ static void on_failure(struct treewatch *w, struct treewatch_job *n)
     w->setup.on_failure(w->setup.arg, &e);
 }
 
+static void plan_polling(struct treewatch *w, const struct treewatch_job *n)
+{
+    const struct dirscan *d = &n->found;
+
+    if (n->request.notify < 0 || d->is_unwatched) {
+        timer_start(w->look, TREEWATCH_LOOK_MS);
+    } else if ((d->misses_events || n->has_unknown_writer) &&
+               !timer_is_running(w->look)) {
+        timer_start(w->look, POLL_MS + POLL_ENTRY_MS * (int64_t)(d->file_count +
+                                                                 d->dir_count));
+    }
+    if (d->paths == NULL) {
+        w->device = d->device;
+        w->inode = d->inode;
+        timer_start(w->next_probe, TREEWATCH_LOOK_MS);
+    }
+}
+
 static void scan_done(void *arg)
 {
     struct treewatch_job *n = arg;
@@ -472,9 +561,7 @@ static void scan_done(void *arg)
         return;
     }
     w->away_ms = 0;
-    if (n->request.notify < 0 || n->found.is_unwatched) {
-        timer_start(w->look, TREEWATCH_LOOK_MS);
-    }
+    plan_polling(w, n);
     w->setup.on_scan(w->setup.arg, &n->found);
 }
 
@@ -590,6 +677,7 @@ struct treewatch *treewatch_new(const struct treewatch_setup *setup)
     w->sweep = timer_new(setup->loop, on_sweep, w);
     w->soon = timer_new(setup->loop, on_soon, w);
     w->look = timer_new(setup->loop, on_look, w);
+    w->next_probe = timer_new(setup->loop, on_next_probe, w);
     w->mounts = mounts_watch_new(setup->loop, on_mount, w);
     w->needs_all = w->is_remounted = true;
     STAILQ_INIT(&w->queue);
@@ -615,6 +703,10 @@ void treewatch_free(struct treewatch *w)
         atomic_store(&w->scan->is_cancelled, true);
         w->scan->watch = NULL;
     }
+    if (w->probe != NULL) {
+        w->probe->watch = NULL;
+    }
+    timer_free(w->next_probe);
     mounts_watch_free(w->mounts);
     LIST_REMOVE(w, link);
     while (map_next(w->watched, &cursor, &key, NULL) != NULL) {

@@ -3,6 +3,9 @@
  * a worker scans only the paths that they name (dirscan.h). The whole tree is
  * scanned at first, after a mount, and when changes were lost. While the top
  * cannot be read, it is tried again at growing pauses.
+ *
+ * inotify misses two things, which are polled: that a directory above the top
+ * has moved, and changes that others make on a file system such as NFS.
  */
 #ifndef P2P_ENGINE_TREEWATCH_H
 #define P2P_ENGINE_TREEWATCH_H
