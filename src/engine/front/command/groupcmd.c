@@ -11,8 +11,10 @@
 #include "engine/core/session/session.h"
 #include "engine/core/state/task.h"
 #include "engine/front/command/errand.h"
+#include "engine/front/command/trackercmd.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/chores.h"
+#include "engine/group/history/formertracker.h"
 #include "engine/group/history/groupnews.h"
 #include "engine/local/profile/profile.h"
 #include "net/loop.h"
@@ -95,6 +97,13 @@ void groupcmd_create(struct core *c, const struct command *command)
 
     if (e == NULL) {
         return;
+    }
+    if (e->pin[0] == '\0' && !trackercmd_is_primary_named(c)) {
+        const char *pin = formertracker_find_substitute(c);
+
+        if (pin != NULL) {
+            memcpy(e->pin, pin, sizeof e->pin);
+        }
     }
     if (group_find(c, command->group) != NULL) { /* it may be gone by now */
         e->next = create;

@@ -9,6 +9,7 @@
 
 #include "engine/core/session/session.h"
 #include "engine/core/state/task.h"
+#include "engine/group/history/formertracker.h"
 #include "engine/local/profile/profile.h"
 #include "net/interfaces.h"
 #include "net/loop.h"
@@ -457,6 +458,14 @@ static bool is_named(const struct trackers *t, const struct contact *c)
     return false;
 }
 
+bool trackercmd_is_primary_named(const struct core *c)
+{
+    const struct uplink *u =
+        session_uplink(c->session, session_primary(c->session));
+
+    return is_named(c->trackers, uplink_contact(u));
+}
+
 void trackercmd_forget(struct core *c, const struct command *command)
 {
     struct contact contact = {.port = 0};
@@ -504,6 +513,7 @@ static void finish_use(struct question *q)
                                                : _("no answer"));
     } else {
         session_use(c->session, n);
+        formertracker_accept(c, uplink_pin(u));
         rv = explain_unstored(session_save_trackers(c->session, &e), &e);
         if (profile_user(c->profile) != NULL && !uplink_is_logged_in(u)) {
             core_notice(c, NOTICE_WARNING, NULL, uplink_address(u),

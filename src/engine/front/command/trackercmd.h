@@ -59,4 +59,7 @@ void trackercmd_cert(struct core *c, const struct command *command);
 void trackercmd_watch(struct core *c, const struct command *command);
 void trackercmd_set_watching(struct core_front *f, bool is_watching);
 
+/* Whether an option or the configuration names the tracker in use. */
+bool trackercmd_is_primary_named(const struct core *c);
+
 #endif /* P2P_ENGINE_TRACKERCMD_H */

@@ -11,6 +11,8 @@
 #include "engine/group/history/group_parts.h"
 #include "engine/group/history/groupnote.h"
 #include "util/err.h"
+#include "util/map.h"
+#include "util/text.h"
 
 enum {
     FORMER_ENTRIES = 8 /* the move, and cards or removals just before it */
@@ -57,5 +59,56 @@ void formertracker_tell(struct group *g)
             s, pin, "group.settle",
             entries_pack(g->id, from, g->history->entries + from, &count),
             on_told, g);
+    }
+}
+
+/* A history names only trackers that were moved to or hosted at home, so the
+ * note "left" has the others. */
+static bool has_left(const struct group *g, const char *pin)
+{
+    const char *note = group_note(g, "left", pin);
+    struct entry *const *entries = g->history->entries;
+    bool was_there = text_equal(group_note(g, "group", "former"), pin);
+
+    for (uint32_t i = 0; i < g->history->roster->count; i++) {
+        was_there |= entries[i]->act == ENTRY_MEET &&
+                     strcmp(entries[i]->argument[0], pin) == 0;
+    }
+    return strcmp(g->pin, pin) != 0 &&
+           (note != NULL ? strcmp(note, "yes") == 0 : was_there);
+}
+
+static struct group *find_leaver(const struct core *c, const char *pin)
+{
+    struct group *g;
+    size_t cursor = 0;
+
+    do {
+        g = map_next(c->groups, &cursor, NULL, NULL);
+    } while (g != NULL && !has_left(g, pin));
+    return g;
+}
+
+const char *formertracker_find_substitute(const struct core *c)
+{
+    const char *primary = session_pin(c->session);
+    const struct group *g = primary != NULL ? find_leaver(c, primary) : NULL;
+    size_t cursor = 0;
+
+    while (g != NULL && find_leaver(c, g->pin) != NULL) {
+        g = map_next(c->groups, &cursor, NULL, NULL);
+    }
+    return g != NULL ? g->pin : NULL;
+}
+
+void formertracker_accept(struct core *c, const char *pin)
+{
+    struct group *g;
+    size_t cursor = 0;
+
+    while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
+        if (has_left(g, pin)) {
+            group_set_note(g, "left", pin, "accepted");
+        }
     }
 }

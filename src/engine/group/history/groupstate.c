@@ -151,6 +151,7 @@ static void take_place(struct group *g)
 
     if (r->place.pin[0] != '\0' && strcmp(r->place.pin, g->pin) != 0) {
         group_set_note(g, "group", "former", g->pin);
+        group_set_note(g, "left", g->pin, "yes");
         memcpy(g->pin, r->place.pin, sizeof g->pin);
         g->has_moved = true;
     }
