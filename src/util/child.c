@@ -13,6 +13,7 @@
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -117,6 +118,35 @@ int child_end(struct child *c, int ms)
     close(c->fd);
     c->pid = 0;
     return WIFEXITED(status) ? WEXITSTATUS(status) : P2P_ETIMEDOUT;
+}
+
+static bool is_executable_file(const char *path)
+{
+    struct stat status;
+
+    return stat(path, &status) == 0 && S_ISREG(status.st_mode) &&
+           access(path, X_OK) == 0;
+}
+
+bool child_is_executable(const char *program)
+{
+    const char *set = getenv("PATH");
+    char *all, *rest;
+    bool is_found = false;
+
+    if (strchr(program, '/') != NULL) {
+        return is_executable_file(program);
+    }
+    rest = all = mem_strdup(set != NULL ? set : "/bin:/usr/bin");
+    while (rest != NULL && !is_found) {
+        const char *directory = strsep(&rest, ":");
+        char *path = mem_join(*directory != '\0' ? directory : ".", program);
+
+        is_found = is_executable_file(path);
+        free(path);
+    }
+    free(all);
+    return is_found;
 }
 
 char *child_beside(const char *name)

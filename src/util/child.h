@@ -6,6 +6,7 @@
 #define P2P_UTIL_CHILD_H
 
 #include <pthread.h>
+#include <stdbool.h>
 #include <stddef.h>
 #include <sys/types.h>
 
@@ -32,6 +33,9 @@ int child_read(struct child *c);
 /* Wait for its end, and kill it after `ms`. Returns its exit status, or
  * P2P_ETIMEDOUT when it did not end by itself. */
 int child_end(struct child *c, int ms);
+
+/* Whether child_start() would find an executable file for `program`. */
+bool child_is_executable(const char *program);
 
 /* The path of `name` in the directory of this program, or `name` itself when it
  * is not there; free() it. */

@@ -317,6 +317,19 @@ void settings_close(struct settings *s)
     settings_init(s);
 }
 
+/* The engine has another working directory. A name without a slash is looked
+ * for in PATH. */
+static void make_program_absolute(char **program)
+{
+    char *path = spelling_path(*program);
+
+    if (path[0] != '/' && strchr(path, '/') != NULL) {
+        free(*program);
+        *program = pathname_literal(path + (strncmp(path, "./", 2) ? 0 : 2));
+    }
+    free(path);
+}
+
 int settings_put(struct settings *s, enum setting_id id,
                  enum setting_origin origin, const char *text, struct err *e)
 {
@@ -328,6 +341,9 @@ int settings_put(struct settings *s, enum setting_id id,
     if (rv < 0) {
         free(value);
         return rv;
+    }
+    if (id == SETTING_STATUS_COMMAND && origin != ORIGIN_FILE) {
+        make_program_absolute(&value);
     }
     if (a->type == SETTING_LIST && *place != NULL && **place != '\0') {
         char *more = mem_printf("%s %s", *place, value);

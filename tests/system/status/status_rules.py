@@ -92,6 +92,28 @@ def alert_programs(lab: Lab, anna: Client, bob: Client) -> None:
     wait_for(lambda: 'status.command has failed' in anna.log(), 'a failed alert to be told')
 
 
+def failed_alerts(lab: Lab, anna: Client, bob: Client) -> None:
+    def note() -> str:
+        return ''.join(row['message'] for row in anna.do('status')
+                       if row['kind'] == 'alert_failed' and not row['problem'])
+    program, heard = anna.home + '/tell', lab.path('heard')
+    check(shell(anna, 'p2ptui set status.command ./tell').returncode == 0
+          and program + ' ' in note(), 'set makes the path absolute, and status misses the program')
+    anna.do('logout')
+    wait_for(lambda: 'status.command has failed' in anna.log(), 'the first attempt')
+    os.rename(script(lab.path('new'), 'echo "$1" >>%s; test -e "$0.works"' % heard), program)
+    wait_for(lambda: 'status 1' in note(), 'the alert to be sent once its program is there')
+    check('logged out' in open(heard).read(), 'it is about the problem')
+    restart(anna)
+    check('status 1' in note(), 'the note outlasts a restart')
+    open(program + '.works', 'w').close()
+    anna.do('login anna')
+    wait_for(lambda: not note(), 'an alert that works to end the note')
+    for name, is_missing in ('no-such-program', True), ('true', False):
+        anna.do('set status.command ' + name)
+        check(bool(note()) == is_missing, 'a bare name is looked for in PATH')
+
+
 def nightly_backup(lab: Lab, anna: Client, bob: Client) -> None:
     album = write(lab.path('album'), range(8), 1)
     anna.do('upload_file %s club' % album)
@@ -156,5 +178,5 @@ def hit_on_its_first_day(lab: Lab, anna: Client, bob: Client) -> None:
     check(problems(anna), 'an earlier version that lacks the photos makes their loss no repair')
 
 
-run(lambda: run_parts(quiet_week, forms, alert_programs, nightly_backup, passing_mirror, dismissed,
-                      hit_on_its_first_day))
+run(lambda: run_parts(quiet_week, forms, alert_programs, failed_alerts, nightly_backup,
+                      passing_mirror, dismissed, hit_on_its_first_day))

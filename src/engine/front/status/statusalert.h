@@ -15,7 +15,11 @@ void statusalert_free(struct statusalert *a);
 void statusalert_set_program(struct statusalert *a,
                              const char *program); /* or NULL */
 
-/* Start the alerts that are due, and note that in their entries. */
+/* Start the alerts that are due, and note that in their entries. One whose
+ * program cannot start stays due. */
 void statusalert_run(struct statusalert *a, struct rows *list);
+
+/* Add a note if the program cannot start, or its last run has failed. */
+void statusalert_add(struct statusalert *a, struct rows *list);
 
 #endif /* P2P_ENGINE_STATUSALERT_H */
