@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """A watch or served directory that has stopped shows its cause until it goes on. After a restore to
-a new disk one command is enough."""
+a new disk, its advice loses no file."""
 import os
 import shutil
 from typing import Optional
@@ -17,12 +17,13 @@ def wait_cause(client: Client, name: str, cause: Optional[str]) -> str:
     return listed(client)[name]['reason']
 
 
-def restore(lab: Lab, anna: Client, line: str, name: str) -> None:
-    """The new disk has the same files, with other times."""
+def restore(lab: Lab, anna: Client, bob: Client, line: str, name: str) -> None:
+    """The new disk has the same files with other times, but not the newest."""
     point, sizes = lab.path('disk'), {'top/a': 1, 'top/sub/b': 70000}
     with plugged(lab, 'ext4', point, 'old') as old:
-        fill(point, sizes)
+        fill(point, dict(sizes, **{'top/newest': 5}))
         anna.do(line % (point + '/top'))
+        bob.do('follow club --once')
         anna.do('wait club %s --copies 1' % name)  # the first scan notes the disk
         old.unplug()
     wait_cause(anna, name, 'away')
@@ -33,8 +34,13 @@ def restore(lab: Lab, anna: Client, line: str, name: str) -> None:
         new.plug(point)
         fill(point, sizes)
         reason = wait_cause(anna, name, 'other_disk')
-        check("'%s'" % line.split()[0] in reason, 'the row names the command: ' + reason)
-        anna.do(line.replace(' --watch', '') % (point + '/top'))
+        if line.startswith('serve'):
+            check(reason.split("'")[1:4:2] == ['get', 'serve'], 'the commands: ' + reason)
+            anna.do('get club newest %s/top/' % point)
+            anna.do(line % (point + '/top'))
+        else:
+            check(reason.split("'")[1::2] == ['revert', 'versions'], 'the commands: ' + reason)
+            anna.do('revert club top ' + anna.do('versions club top')[0]['hash'])
         wait_cause(anna, name, None)
         fill(point, {'top/c': 3})
         anna.do('wait club %s --copies 1' % name)
@@ -42,13 +48,13 @@ def restore(lab: Lab, anna: Client, line: str, name: str) -> None:
 
 
 def watch_restored(lab: Lab, anna: Client, bob: Client) -> None:
-    restore(lab, anna, 'share %s club --watch', 'top')
-    check(listed(bob)['top']['files'] == 3, 'the watch goes on')
+    restore(lab, anna, bob, 'share %s club --watch', 'top')
+    check(listed(bob)['top']['files'] == 4, 'the watch goes on')
 
 
 def served_restored(lab: Lab, anna: Client, bob: Client) -> None:
-    restore(lab, anna, 'serve %s club', 'a')
-    check(set(listed(bob)) == {'a', 'sub--b', 'c'}, 'serving goes on')
+    restore(lab, anna, bob, 'serve %s club', 'a')
+    check(set(listed(bob)) == {'a', 'sub--b', 'newest', 'c'}, 'serving goes on')
 
 
 def vanished(lab: Lab, anna: Client, bob: Client) -> None:

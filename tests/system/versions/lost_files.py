@@ -58,6 +58,12 @@ def main() -> None:
         follow('Ransomware', alice, first, top)
         check(dated(top) == good, 'all is as it was')
 
+        newest = publish(alice, top, [bob])
+        os.remove(top + '/b.jpg')
+        write(top, 'a.jpg', 4)
+        follow('An old backup', alice, newest, top)
+        check(dated(top) == good, 'what the backup lacked is back')
+
         whole = publish(alice, top, [bob])
         write(top, 'new.jpg', 3)
         publish(alice, top)

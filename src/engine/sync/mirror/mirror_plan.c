@@ -255,7 +255,8 @@ static void check_disks(struct mirror *s)
         set_away(
             s, P2P_ENOENT, "other_disk",
             _("its disk is not mounted, or is another one (after a restore, "
-              "'serve' it again; to serve other files, 'unserve' it first)"));
+              "'get' the files that the backup lacks into it, then 'serve' it "
+              "again; to serve other files, 'unserve' it first)"));
     } else {
         s->away.code = 0;
     }

@@ -575,8 +575,9 @@ static void on_scan(void *arg, struct dirscan *found)
     }
     if (w->is_away) {
         set_problem(w, "other_disk",
-                    _("its disk is not mounted, or it is another one; if "
-                      "that is intended, repeat 'share'"));
+                    _("its disk is not mounted, or it is another one; after a "
+                      "restore, 'revert' to the newest of its 'versions', "
+                      "which brings back what the backup lacks"));
     } else if (found->paths == NULL) {
         look_in(w, SHARE_QUIET_MS);
     }
