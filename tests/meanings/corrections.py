@@ -379,6 +379,14 @@ TESTED_ELSEWHERE = {
     'A waiting revert, get --version, take_additions or repair ends with its shell, a logout, '
     'or the loss of its group or item. In 0.4.0 it went on unseen.':
         'system/cli/interruptions.py',
+    'set makes a relative path of status.command absolute. In 0.4.0 that alert was never sent.':
+        'system/status/status_rules.py',
+    '--watch and serve publish changes on NFS, SMB and FUSE, and below a replaced parent, and '
+    "serve publishes another user's file whose date was set. 0.4.0 missed them.":
+        'system/sharing/watch_polling.py',
+    'create_group avoids a tracker that one of your groups has left, unless you name it. 0.4.0 '
+    'made the group there.':
+        'system/tracker/former_tracker.py',
     'A share ends a waiting revert of that item. In 0.4.0 the revert later undid it.':
         'system/versions/revert_superseded.py',
     'follow GROUP FILE --once fails if the item is withdrawn before it has arrived. 0.4.0 ended '

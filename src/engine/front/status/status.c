@@ -23,6 +23,7 @@
 #include "engine/sync/follow/follow_status.h"
 #include "engine/sync/mirror/mirrorstatus.h"
 #include "engine/sync/place/places.h"
+#include "engine/sync/share/removedfiles.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "msgq/status.h"
@@ -246,9 +247,11 @@ static bool find_causes(struct status *s, struct rows *found)
                       &s->census.entries.status[i]);
     }
     statuscause_add(c, found);
+    statusalert_add(s->alert, found);
     s->has_mirrors_or_rules =
         mirrorstatus_add(c->mirrors, found) > 0 || followed != NULL;
     s->needs_engine = s->has_mirrors_or_rules || c->web->count > 0;
+    removedfiles_add_status(c, &s->list, found);
     free(followed);
     return follow_status_add(c, found);
 }

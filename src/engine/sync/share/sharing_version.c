@@ -23,6 +23,7 @@
 #include "engine/sync/order/original.h"
 #include "engine/sync/past/continuation.h"
 #include "engine/sync/share/publication.h"
+#include "engine/sync/share/removedfiles.h"
 #include "engine/sync/share/sharing.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer.h"
@@ -402,6 +403,8 @@ static void history_work(void *arg)
 
     if (is_next_version(s)) {
         masschange_judge(profile_db(s->core->profile), sharing_base(s), new);
+        removedfiles_record(profile_db(s->core->profile), s->path,
+                            sharing_base(s), new);
     }
     if (undoes) {
         versions_add(profile_db(s->core->profile), undone, new);
@@ -432,6 +435,7 @@ static void history_done(void *arg)
 
         memcpy(n.before, sharing_base(s)->hash, sizeof n.before);
         updatenews_tell(s->core, &n);
+        core_touch_status(s->core);
     }
     if (!s->core->is_stopping || sharing_go_on(s)) {
         s->after_note(s);

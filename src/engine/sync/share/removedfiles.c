@@ -1,0 +1,392 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/share/removedfiles.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/state/core.h"
+#include "engine/local/index/additions_name.h"
+#include "engine/local/index/index.h"
+#include "engine/local/index/pack.h"
+#include "engine/local/index/profiledb.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/store/choice.h"
+#include "engine/local/store/place.h"
+#include "engine/local/update/masschange.h"
+#include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_row.h"
+#include "msgq/status.h"
+#include "util/buf.h"
+#include "util/clock.h"
+#include "util/hex.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/spelling.h"
+#include "util/text.h"
+#include "util/units.h"
+#include "wire/manifest.h"
+
+/* Keys in the table meta, before GROUP/AUTHOR/NAME. The paths are a row of
+ * their own, which `status` need not read. */
+#define NOTE_KEY "removal note "
+#define PATHS_KEY "removal paths "
+
+enum {
+    REMOVED_MIN = 20,
+    TRASH_S = 30 * 86400, /* the members' settings are not known here */
+    ONLY_MAX = 50,        /* options in the command, */
+    ONLY_SIZE_MAX = 4000, /* and their bytes */
+};
+
+struct removal_note {
+    struct listing item; /* of the last version that was published here */
+    char way_back[CARD_HASH_SIZE]; /* the version that has the files */
+    uint64_t serial;               /* of the last version that removed many */
+    uint64_t until, missing, files_before;
+    bool has_later_work;      /* which a whole revert would undo */
+    char only[ONLY_SIZE_MAX]; /* options for just those files; "": too many */
+};
+
+/* ---- The record ---------------------------------------------------------- */
+
+static char *key_of(const char *prefix, const struct listing *item)
+{
+    return mem_printf("%s%s/%s/%s", prefix, item->group, item->by, item->name);
+}
+
+static void unpack_into(struct unpack *u, char *out, size_t size)
+{
+    const char *text = unpack_text(u);
+
+    (void)snprintf(out, size, "%s", text != NULL ? text : "");
+}
+
+static void unpack_note(struct unpack u, struct removal_note *n)
+{
+    unpack_into(&u, n->item.group, sizeof n->item.group);
+    unpack_into(&u, n->item.by, sizeof n->item.by);
+    unpack_into(&u, n->item.name, sizeof n->item.name);
+    unpack_into(&u, n->way_back, sizeof n->way_back);
+    unpack_into(&u, n->only, sizeof n->only);
+    n->item.serial = unpack_number(&u);
+    n->serial = unpack_number(&u);
+    n->until = unpack_number(&u);
+    n->missing = unpack_number(&u);
+    n->files_before = unpack_number(&u);
+    n->has_later_work = unpack_number(&u) != 0;
+}
+
+/* With no file missing, the record is deleted. */
+static void save(struct profiledb *db, const struct removal_note *n,
+                 const struct buf *paths)
+{
+    struct profiledb_batch *batch = profiledb_batch_new();
+    struct buf note;
+
+    buf_init(&note, PACK_MAX);
+    pack_text(&note, n->item.group);
+    pack_text(&note, n->item.by);
+    pack_text(&note, n->item.name);
+    pack_text(&note, n->way_back);
+    pack_text(&note, n->only);
+    pack_number(&note, n->item.serial);
+    pack_number(&note, n->serial);
+    pack_number(&note, n->until);
+    pack_number(&note, n->missing);
+    pack_number(&note, n->files_before);
+    pack_number(&note, n->has_later_work);
+    for (int i = 0; i < 2; i++) {
+        char *key = key_of(i == 0 ? NOTE_KEY : PATHS_KEY, &n->item);
+        const struct buf *value = i == 0 ? &note : paths;
+
+        if (n->missing > 0) {
+            profiledb_batch_put(batch, PROFILEDB_META, key, strlen(key),
+                                buf_head(value), buf_length(value));
+        } else {
+            profiledb_batch_delete(batch, PROFILEDB_META, key, strlen(key));
+        }
+        free(key);
+    }
+    profiledb_submit(db, batch);
+    buf_close(&note);
+}
+
+/* Returns what to free(). A missing row is empty. */
+static uint8_t *read_row(struct profiledb *db, const char *prefix,
+                         const struct listing *item, struct unpack *out)
+{
+    char *key = key_of(prefix, item);
+    uint8_t *value = NULL;
+    size_t size = 0;
+    const int rv =
+        profiledb_get(db, PROFILEDB_META, key, strlen(key), &value, &size);
+
+    *out = (struct unpack){value, rv == 0 ? size : 0, rv < 0};
+    free(key);
+    return value;
+}
+
+/* ---- A new version ------------------------------------------------------- */
+
+static bool has_path(const struct manifest *m, const char *path, size_t length)
+{
+    return choice_find(m, path, length, &(size_t){0}) > 0;
+}
+
+/* The paths of the files that the step removes, as a set. Those that are still
+ * on the disk were only excluded. */
+static struct map *list_removed(const struct diff *d,
+                                const struct manifest *old, const char *top)
+{
+    struct map *paths = map_new();
+
+    for (size_t i = 0; i < old->file_count; i++) {
+        if (d->old_files[i].kind == DIFF_REMOVED &&
+            !place_exists(top, old->files[i].true_path)) {
+            (void)map_put_text(paths, old->files[i].path, paths);
+        }
+    }
+    return paths;
+}
+
+/* A mass change has an entry of its own, and its repair removes the encrypted
+ * files. */
+static bool is_mass_change(struct profiledb *db, const struct diff *d,
+                           const struct listing *item)
+{
+    const struct diff_counts n = diff_count(d);
+    struct massrow row;
+
+    massrow_load(db, item, &row);
+    return row.item.serial == item->serial &&
+           (row.verdict.is_mass ||
+            (row.verdict.is_repair && masschange_is_most(masschange_loss(&n)) &&
+             2 * (n.of[DIFF_NEW] + n.of[DIFF_CHANGED]) > n.of[DIFF_REMOVED]));
+}
+
+/* A slow restore takes several versions; one way back then serves them all. */
+static bool way_back_has(struct profiledb *db, const struct removal_note *n,
+                         const struct manifest *near, const struct map *paths)
+{
+    uint8_t hash[MANIFEST_HASH];
+    struct manifest *m = NULL;
+    size_t cursor = 0, length;
+    const void *path;
+    bool has = n->missing > 0 &&
+               hex_decode(n->way_back, hash, sizeof hash) == 0 &&
+               versions_load(db, &n->item, hash, near, &m, NULL) == 0;
+
+    while (has && map_next(paths, &cursor, &path, &length) != NULL) {
+        has = has_path(m, path, length);
+    }
+    manifest_free(m);
+    return has;
+}
+
+/* Name the highest directory above `path` of which `m` has no file, so that the
+ * revert touches nothing else. False when the options grow too long. */
+static bool add_only(struct removal_note *n, struct map *named,
+                     const struct manifest *m, const char *path)
+{
+    size_t length = strcspn(path, "/"), used = strlen(n->only);
+    char *option, *word;
+
+    while (path[length] != '\0' && has_path(m, path, length)) {
+        length += 1 + strcspn(path + length + 1, "/");
+    }
+    if (map_put(named, path, length, named) != NULL) {
+        return true;
+    }
+    option = mem_printf("--only=%.*s", (int)length, path);
+    word = spelling_escaped(option);
+    used += (size_t)snprintf(n->only + used, ONLY_SIZE_MAX - used, " %s", word);
+    free(word);
+    free(option);
+    return used < ONLY_SIZE_MAX && map_count(named) <= ONLY_MAX;
+}
+
+static int compare_paths(const void *a, const void *b)
+{
+    return strcmp(*(char *const *)a, *(char *const *)b);
+}
+
+/* Store those of `paths` that the newest version `m` lacks. */
+static void save_missing(struct profiledb *db, struct removal_note *n,
+                         const struct manifest *m, const struct map *paths)
+{
+    char **missing = mem_calloc(map_count(paths), sizeof *missing);
+    struct map *named = map_new();
+    size_t cursor = 0, length;
+    bool fits = true;
+    struct buf packed;
+    const void *key;
+
+    buf_init(&packed, PACK_MAX);
+    n->missing = 0;
+    n->only[0] = '\0';
+    while (map_next(paths, &cursor, &key, &length) != NULL) {
+        if (!has_path(m, key, length)) {
+            missing[n->missing++] = mem_strndup(key, length);
+        }
+    }
+    qsort(missing, (size_t)n->missing, sizeof *missing, compare_paths);
+    for (size_t i = 0; i < n->missing; i++) {
+        pack_text(&packed, missing[i]);
+        fits = fits && add_only(n, named, m, missing[i]);
+        free(missing[i]);
+    }
+    free(missing);
+    if (!fits) {
+        n->only[0] = '\0';
+    }
+    save(db, n, &packed);
+    buf_close(&packed);
+    map_free(named, NULL);
+}
+
+void removedfiles_record(struct profiledb *db, const char *top,
+                         const struct manifest *old, struct signed_manifest new)
+{
+    struct diff *d = diff_new(old, new.manifest);
+    struct map *paths = list_removed(d, old, top);
+    const bool is_many =
+        map_count(paths) >= REMOVED_MIN && !is_mass_change(db, d, new.listing);
+    struct removal_note n = {0};
+    struct unpack u;
+    uint8_t *value = read_row(db, NOTE_KEY, new.listing, &u);
+    const char *path;
+
+    unpack_note(u, &n);
+    free(value);
+    value = read_row(db, PATHS_KEY, new.listing, &u);
+    n.has_later_work |=
+        !is_many && d->files[DIFF_CHANGED] + d->files[DIFF_REMOVED] > 0;
+    if (!is_many) {
+        map_free(paths, NULL);
+        paths = map_new();
+    } else if (!way_back_has(db, &n, old, paths)) {
+        n = (struct removal_note){.until = (uint64_t)clock_wall() + TRASH_S,
+                                  .files_before = old->file_count};
+        hex_encode(old->hash, MANIFEST_HASH, n.way_back);
+        u.left = 0; /* the earlier paths */
+    } else {
+        n.has_later_work |= d->files[DIFF_CHANGED] > 0;
+    }
+    while ((path = unpack_text(&u)) != NULL) {
+        (void)map_put_text(paths, path, paths);
+    }
+    if (map_count(paths) > 0) {
+        n.item = *new.listing;
+        n.serial = is_many ? n.item.serial : n.serial;
+        n.has_later_work |= d->files[DIFF_NEW] + d->files[DIFF_MOVED] > 0;
+        save_missing(db, &n, new.manifest, paths);
+    }
+    map_free(paths, NULL);
+    diff_free(d);
+    free(value);
+}
+
+/* ---- The note ------------------------------------------------------------ */
+
+struct removal_walk {
+    struct core *core;
+    const struct rows *previous;
+    struct rows *list;
+};
+
+static bool has_mass_entry(const struct removal_walk *w,
+                           const struct index_row *row)
+{
+    for (size_t i = 0; i < w->list->count; i++) {
+        const struct row_status *e = &w->list->status[i];
+
+        if ((e->kind == STATUS_MASS_CHANGE || e->kind == STATUS_FILES_LOST) &&
+            text_equal(e->group, row->group) &&
+            text_equal(e->name, row->name)) {
+            const struct row_status *before = status_find(w->previous, e->id);
+
+            return before == NULL || !before->is_dismissed;
+        }
+    }
+    return false;
+}
+
+/* No command undoes later work, so the last resort is a copy of the version. */
+static void add_note(const struct removal_walk *w, const struct removal_note *n,
+                     const struct index_row *row)
+{
+    const bool can_revert = row->serial == n->item.serial &&
+                            (!n->has_later_work || n->only[0] != '\0');
+    char *operand = transfer_row_operand(
+        w->core, filelist_loaded(w->core->files, row->group), row);
+    char *hash = mem_strndup(n->way_back, LISTING_HASH_SHORT);
+    char *line =
+        status_command(can_revert ? "revert" : "get", row->group, operand,
+                       can_revert ? "" : "--version", hash, NULL);
+    char *key = mem_printf("%s/%s/%llu", row->by, row->name,
+                           (unsigned long long)n->serial);
+    char *name = spelling_shown(row->name), date[UNITS_TEXT];
+
+    status_add(
+        w->list,
+        (struct status_entry){
+            .kind = STATUS_FILES_REMOVED,
+            .key = key,
+            .group = row->group,
+            .name = row->name,
+            .message = mem_printf(
+                can_revert
+                    ? _("Files were removed from %s (%u). Members who had them "
+                        "usually keep them until %s. If you did not mean that, "
+                        "bring them back.")
+                    : _("Files were removed from %s (%u). Members who had them "
+                        "usually keep them until %s. If you did not mean that, "
+                        "get the earlier version, and copy them back."),
+                name, (unsigned)n->missing,
+                units_date((int64_t)n->until, date)),
+            .command = mem_printf(
+                "%s%s", line, can_revert && n->has_later_work ? n->only : "")});
+    free(name);
+    free(key);
+    free(line);
+    free(hash);
+    free(operand);
+}
+
+static void visit(void *walk, const struct profiledb_row *stored)
+{
+    const struct removal_walk *w = walk;
+    struct removal_note n = {0};
+    const struct index_row *row;
+    char *additions;
+
+    unpack_note(
+        (struct unpack){stored->value, stored->size, stored->is_damaged}, &n);
+    row = index_main(w->core->index, &n.item, INDEX_ORIGINAL);
+    /* A member's additions are emptied whenever they are taken in. */
+    additions =
+        row != NULL ? additions_folder(row->name, row->publisher) : NULL;
+    if (n.item.name[0] != '\0' &&
+        (n.until <= (uint64_t)clock_wall() || additions != NULL ||
+         /* Another computer of the author has published the files again. */
+         (row != NULL && row->serial > n.item.serial &&
+          row->files >= n.files_before))) {
+        n.missing = 0;
+        save(profile_db(w->core->profile), &n, NULL);
+    } else if (row != NULL && !row->is_withdrawn && !has_mass_entry(w, row)) {
+        add_note(w, &n, row);
+    }
+    free(additions);
+}
+
+void removedfiles_add_status(struct core *c, const struct rows *previous,
+                             struct rows *list)
+{
+    (void)profiledb_each(profile_db(c->profile), PROFILEDB_META, NOTE_KEY,
+                         strlen(NOTE_KEY), visit,
+                         &(struct removal_walk){c, previous, list});
+}
