@@ -451,7 +451,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     changes_open(c);
     weblinks_open(c, &setup->links, weblinkcmd_resume);
     e->restore = restore_new(c);
-    e->news = trackernews_new(c);
+    e->news = trackernews_new(c, hostcmd_has_stopped);
     c->trackers = trackercmd_new(c, setup->trackers, setup->tracker_count);
     c->host = hostcmd_new(c);
     c->logout = logout_new(c);

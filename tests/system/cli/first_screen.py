@@ -78,7 +78,7 @@ def play(net: netlab.Net, columns: int) -> None:
         eve.type('p2ptui get photos')
         check(has_album(eve, ann), 'a third member has it from the friend')
         check('reboot' not in ann.type(SHARE), 'the reboot is not mentioned again')
-        ann.type('p2ptui host stop')
+        check('warning' not in ann.type('p2ptui host stop'), 'her own stop is no loss')
 
 
 def main() -> None:

@@ -33,6 +33,7 @@ struct seen {
 
 struct trackernews {
     struct core *core;
+    trackernews_is_off is_off;
     struct seen list[CONTACT_LIST_MAX];
     size_t count;
 };
@@ -87,6 +88,9 @@ static void tell_loss(const struct trackernews *n, const struct uplink *u)
 {
     const char *why = uplink_problem(u);
 
+    if (n->is_off(n->core, uplink_known_pin(u))) {
+        return;
+    }
     if (uplink_owner(u) != NULL && uplink_absence(u) != NULL) {
         core_notice(n->core, NOTICE_WARNING, NULL, uplink_address(u),
                     _("Transfers continue, but %s"), uplink_absence(u));
@@ -218,11 +222,12 @@ void trackernews_account(struct trackernews *n, const struct uplink *u,
     }
 }
 
-struct trackernews *trackernews_new(struct core *c)
+struct trackernews *trackernews_new(struct core *c, trackernews_is_off is_off)
 {
     struct trackernews *n = mem_calloc(1, sizeof *n);
 
     n->core = c;
+    n->is_off = is_off;
     return n;
 }
 

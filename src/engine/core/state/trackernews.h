@@ -11,7 +11,11 @@
 struct core;
 struct trackernews;
 
-struct trackernews *trackernews_new(struct core *c); /* keeps `c` */
+/* Has the user stopped the tracker with this pin? Then its loss is no news. */
+typedef bool (*trackernews_is_off)(const struct core *c, const char *pin);
+
+/* Keeps `c`. */
+struct trackernews *trackernews_new(struct core *c, trackernews_is_off is_off);
 void trackernews_free(struct trackernews *n);
 
 /* The session's state has changed: compare it with the last look. */

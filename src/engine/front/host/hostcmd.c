@@ -387,6 +387,11 @@ void hostcmd_start(struct core *c, const struct command *command)
     after_child(j, &e, started);
 }
 
+bool hostcmd_has_stopped(const struct core *c, const char *pin)
+{
+    return text_equal(pin, c->host->pin) && !hostfiles_is_wanted(c);
+}
+
 static void stopped(struct hostjob *j)
 {
     task_end(&j->task, 0,
