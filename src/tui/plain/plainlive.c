@@ -116,11 +116,14 @@ void plainlive_transfer(const char *name, const struct event_progress *p,
     char rate[UNITS_TEXT], left[WORDING_MAX];
     char *senders = givers != NULL ? plainlive_senders(givers) : mem_strdup("");
     const bool has_time = time_left(p->eta, left)[0] != '\0';
-    char *details = mem_printf("%s  %s%s%s",
-                               p->phase == TRANSFER_LOADING && p->rate > 0
-                                   ? units_rate(p->rate, rate)
-                                   : wording_state(p->phase, 1),
-                               left, has_time ? "  " : "", senders);
+    const enum transfer_state phase =
+        p->phase == TRANSFER_LOADING && p->rate == 0 ? TRANSFER_WAITING
+                                                     : p->phase;
+    char *details =
+        mem_printf("%s  %s%s%s",
+                   phase == TRANSFER_LOADING ? units_rate(p->rate, rate)
+                                             : wording_state(phase, 1),
+                   left, has_time ? "  " : "", senders);
 
     if (room >= BAR_MIN + TRANSFER_DETAILS) {
         columns = TRANSFER_DETAILS +
