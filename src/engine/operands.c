@@ -314,7 +314,7 @@ static void refuse_as_group(struct operands *o)
 
     err_set(&e, P2P_ENOENT,
             _("there is no group %s; to download several items, end with a "
-              "directory, such as ./"),
+              "directory and a slash, such as ./"),
             o->task.command->group);
     rows_init(&rows, ROWS_FIELDS);
     core_add_field(&rows, "items", "", "yes");

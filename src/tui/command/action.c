@@ -165,11 +165,13 @@ const char *action_short_name(const struct action *a, char out[ACTION_NAME])
 static const struct action *find_synonym(const char *word)
 {
     static const char *const synonyms[][2] = {
-        {"send", "share"},  {"upload", "share"}, {"put", "share"},
-        {"add", "share"},   {"push", "share"},   {"publish", "share"},
-        {"receive", "get"}, {"recv", "get"},     {"fetch", "get"},
-        {"pull", "get"},    {"list", "ls"},      {"dir", "ls"},
-        {"sync", "follow"},
+        {"send", "share"},  {"upload", "share"},
+        {"put", "share"},   {"add", "share"},
+        {"push", "share"},  {"publish", "share"},
+        {"receive", "get"}, {"recv", "get"},
+        {"fetch", "get"},   {"pull", "get"},
+        {"list", "ls"},     {"dir", "ls"},
+        {"sync", "follow"}, {"transfers", "downloads"},
     };
 
     for (size_t i = 0; i < sizeof synonyms / sizeof synonyms[0]; i++) {

@@ -613,8 +613,8 @@ static int fill_items(struct lineparse *p, char **words, size_t count,
         }
     } else if (rv == 0 && p->next_path < count - 1) {
         rv = err_set(e, P2P_EUSAGE,
-                     _("to download several items, end with a directory, such "
-                       "as ./"));
+                     _("to download several items, end with a directory and "
+                       "a slash, such as ./"));
     }
     return rv;
 }

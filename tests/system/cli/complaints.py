@@ -66,6 +66,20 @@ def pause_for_all(lab: Lab, anna: Client, bob: Client, shell: Shell) -> None:
     check('Auto-download' not in said(shell, 0, 'pause'), 'the advice ends it')
 
 
+def misspelt(lab: Lab, anna: Client, bob: Client, shell: Shell) -> None:
+    for name in 'song1', 'song2':
+        anna.do('upload_file %s club' % make_file(lab.path(name), 10, name))
+    shell.expect(0, 'get', 'song1')
+    for command in 'info', 'pause', 'resume', 'unshare', 'why', 'verify', 'forget':
+        for group in [], ['club']:
+            check('did you mean song1?' in said(shell, 5, command, *group, 'snog1'), command)
+    for name in 'song2', 'nothing':
+        check('did you mean' not in said(shell, 5, 'info', name), name + ' is no typing error')
+    check("did you mean 'downloads'" in said(shell, 2, 'transfers'), "the screen's word leads on")
+    check('and a slash' in said(shell, 5, 'get', 'song1', 'song2', 'new'), 'a new directory')
+    shell.expect(0, 'get', 'song1', 'song2', 'new/')
+
+
 def damaged(lab: Lab, anna: Client, bob: Client, shell: Shell) -> None:
     song, album = make_file(lab.path('my song'), 100000), fill(lab.path('album'), {'a': 9, 'b': 0})
     good, good_album = sha256(song), tree(album)
@@ -117,7 +131,8 @@ def wrong_setting(lab: Lab, anna: Client, bob: Client, shell: Shell) -> None:
 
 
 def main() -> None:
-    for part in tracker_not_asked_yet, filed_away, pause_for_all, damaged, wrong_setting:
+    for part in (tracker_not_asked_yet, filed_away, pause_for_all, misspelt, damaged,
+                 wrong_setting):
         with Lab() as lab:
             anna = lab.member('anna', 'club')
             part(lab, anna, lab.member('bob', 'club', anna), Shell(lab, 'bob'))

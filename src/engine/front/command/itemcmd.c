@@ -175,6 +175,34 @@ void itemcmd_list(struct core *c, const struct command *command)
 }
 
 /* The transfer a command names, or NULL after refusing. */
+void itemcmd_refuse(struct core *c, const struct command *command,
+                    const struct err *e)
+{
+    const bool is_unknown =
+        e->code == P2P_ENOENT && command->name != NULL && command->at == NULL &&
+        transfer_row_named(c, command->group, command->name) == NULL;
+    const char *group, *near = NULL;
+    size_t cursor = 0;
+    struct err advice = *e;
+
+    while (is_unknown && near == NULL &&
+           (group = index_next_group(c->index, &cursor)) != NULL) {
+        const struct catalog *k =
+            command->group == NULL || text_equal(command->group, group)
+                ? filelist_catalog(c->files, group)
+                : NULL;
+
+        near = k != NULL ? catalog_nearest(k, command->name) : NULL;
+    }
+    if (near != NULL && !text_equal(near, listing_name_in(command->name)) &&
+        transfer_row_named(c, group, near) != NULL) {
+        err_set(&advice, e->code,
+                _("%s is not on this computer; did you mean %s?"),
+                command->name, near);
+    }
+    core_reply(c, command->request, advice.code, advice.text);
+}
+
 static struct transfer *find(struct core *c, const struct command *command)
 {
     struct transfer *t = NULL;
@@ -187,7 +215,7 @@ static struct transfer *find(struct core *c, const struct command *command)
     }
     if (transfer_row_of_command(c, command, &row, &e) < 0 ||
         transfer_find_row(c, row, command->name, &t, &e) < 0) {
-        core_reply(c, command->request, e.code, e.text);
+        itemcmd_refuse(c, command, &e);
         return NULL;
     }
     return t;
@@ -530,7 +558,7 @@ void itemcmd_forget(struct core *c, const struct command *command)
     if (command->name == NULL) {
         core_reply(c, command->request, P2P_EUSAGE, err_text(P2P_EUSAGE));
     } else if (transfer_row_of_command(c, command, &row, &e) < 0) {
-        core_reply(c, command->request, e.code, e.text);
+        itemcmd_refuse(c, command, &e);
     } else {
         transfer_pool_forget(c, row, command->request);
     }

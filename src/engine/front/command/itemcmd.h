@@ -7,6 +7,12 @@
 
 struct core;
 struct command;
+struct err;
+
+/* Reply with `e`, the failure to find the command's item on this computer. For
+ * a misspelt name, the reply suggests the item that is here. */
+void itemcmd_refuse(struct core *c, const struct command *command,
+                    const struct err *e);
 
 void itemcmd_list_files(struct core *c, const struct command *command);
 void itemcmd_show_downloads(struct core *c, const struct command *command);

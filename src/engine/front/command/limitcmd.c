@@ -8,6 +8,7 @@
 #include "engine/core/state/limits.h"
 #include "engine/core/state/task.h"
 #include "engine/front/command/fetches.h"
+#include "engine/front/command/itemcmd.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/local/index/indexrow.h"
@@ -200,7 +201,7 @@ static struct transfer *find(struct core *c, const struct command *command)
     if (transfer_find_named(c, command->group,
                             command->name != NULL ? command->name : "", &t,
                             &e) < 0) {
-        core_reply(c, command->request, e.code, e.text);
+        itemcmd_refuse(c, command, &e);
         return NULL;
     }
     return t;
