@@ -3,8 +3,9 @@
 """Dot files that run nothing arrive unasked, and are no consent to others. For those, `get` asks a
 person at a terminal, and refuses a script."""
 import os
+import subprocess
 
-from clientlib import Client, Lab, check, run, wait_for
+from clientlib import DEADLINE, Client, Lab, check, run, wait_for
 from placelib import fill, tree
 from shelllib import Shell, converse
 
@@ -50,6 +51,27 @@ def with_destination(alice: Client, bob: Shell) -> None:
     check(tree(bob.home + '/named') == tree(top), 'a destination stays a consent')
 
 
+def from_elsewhere(alice: Client, bob: Shell) -> None:
+    """`get` updates a copy where it lies, in whatever directory it is typed."""
+    def get(name: str) -> int:
+        return subprocess.run(bob.program + ['get', name], cwd=bob.home + '/album',
+                              env=bob.environment, stdin=subprocess.DEVNULL,
+                              timeout=DEADLINE).returncode
+    share(alice, 'far', '.nomedia')
+    bob.do('get', 'far')
+    share(alice, 'far', '2.jpg')
+    check(get('far') == 0 and os.path.exists(bob.home + '/far/2.jpg'), 'an update from elsewhere')
+    share(alice, 'far', '.git/config')
+    check(get('far') == 1 and not os.path.exists(bob.home + '/far/.git'), 'it gives no consent')
+    share(alice, 'placed')
+    bob.do('get', 'placed', './')
+    share(alice, 'placed', '.nomedia')
+    check(get('placed') == 0, 'a copy with a destination takes hidden names from elsewhere')
+    top = share(alice, 'placed', '.git/config')
+    bob.do('get', 'placed')
+    check(tree(bob.home + '/placed') == tree(top), 'and then more of them, as in release 0.4')
+
+
 def on_terminal(alice: Client, bob: Shell) -> None:
     def get(answer: str, *options: str) -> tuple:
         return converse(bob.program + ['get', 'code', *options], bob.home,
@@ -83,6 +105,7 @@ def main() -> None:
         client.stop()  # each command reads the profile anew
         unasked(alice, bob)
         with_destination(alice, bob)
+        from_elsewhere(alice, bob)
         on_terminal(alice, bob)
         followed(alice, client, bob)
 

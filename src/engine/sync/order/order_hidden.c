@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "engine/core/state/core.h"
+#include "engine/local/index/indexrow.h"
 #include "engine/sync/order/order_attempt.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -94,10 +95,27 @@ bool order_hidden_needs_consent(const struct manifest *m)
     return has_any;
 }
 
-bool order_hidden_refuse(struct order *o)
+/* An update of a copy in another directory counts as one with a destination,
+ * unless that copy's hidden names came without consent. */
+static bool has_consent(const struct order *o, const struct index_row *older)
+{
+    return o->takes_hidden || (!o->is_usual && !o->is_followed &&
+                               (older == NULL || !older->lacks_consent));
+}
+
+bool order_hidden_are_unasked(const struct order *o,
+                              const struct index_row *older)
+{
+    const struct manifest *m = o->attempt->manifest;
+
+    return m->has_hidden && !has_consent(o, older) &&
+           !order_hidden_needs_consent(m);
+}
+
+bool order_hidden_refuse(struct order *o, const struct index_row *older)
 {
     struct err *e = &o->attempt->err;
-    char *names = o->is_usual && !o->takes_hidden
+    char *names = !o->is_followed && !has_consent(o, older)
                       ? list_names(o->attempt->manifest)
                       : NULL;
 

@@ -187,8 +187,7 @@ static void adopt(struct order *o, const struct index_row *older)
                : o->adopts && !is_original ? ITEM_ENTER_ANY
                                            : ITEM_ENTER_COPY;
     r->is_sequential = o->is_sequential;
-    r->lacks_consent = a->manifest->has_hidden && !o->takes_hidden &&
-                       !order_hidden_needs_consent(a->manifest);
+    r->lacks_consent = order_hidden_are_unasked(o, older);
     r->group = mem_strdup(o->group);
     r->name = mem_strdup(a->manifest->name);
     r->listing = a->listing;
@@ -324,7 +323,7 @@ static bool is_checked(struct order *o, const struct index_row *older,
     } else if (older != NULL && older->role == INDEX_MAIN &&
                order_older_check(o, older->transfer, ready) < 0) {
         order_attempt_refuse(o);
-    } else if (source == NULL && order_hidden_refuse(o)) {
+    } else if (source == NULL && order_hidden_refuse(o, older)) {
         return false;
     } else if ((source != NULL ? index_check_room(o->all->core->index,
                                                   older == NULL, &a->err)
