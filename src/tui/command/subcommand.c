@@ -284,7 +284,7 @@ static int settle_last_word(struct lineparse *line, const struct rows *groups,
     const char *word = line->command->group;
 
     if (last_word_of(line->command) == LAST_SIZE) {
-        return err_set(e, P2P_EUSAGE,
+        return err_set(e, P2P_ENOENT,
                        _("'%s' is none of your groups; a piece size follows "
                          "PATH GROUP, and is a power of two from 16K to 16M"),
                        word);

@@ -41,8 +41,8 @@ int subcommand_check_new_group(struct subcommand *s, struct err *e);
 /* Of ROWS_GROUPS: the user's only group, unless `word` (or NULL) names one. */
 const char *subcommand_only_group(const struct rows *groups, const char *word);
 
-/* Put that group in. P2P_EUSAGE if one is needed and there is no such one. `e`
- * must be empty. */
+/* Put that group in. P2P_EUSAGE if one is needed and there is no such one, and
+ * P2P_ENOENT for a misplaced piece size. `e` must be empty. */
 int subcommand_settle(struct subcommand *s, const struct rows *groups,
                       struct err *e);
 

@@ -838,7 +838,8 @@ static bool settle_group(struct plain *p, struct subcommand *s)
         fail(p, s->action->command, e->code != 0 ? e->code : P2P_ETIMEDOUT,
              e->text);
     } else if (subcommand_settle(s, &e->rows, &why) < 0) {
-        fail(p, s->action->command, P2P_EUSAGE, why.text);
+        fail(p, s->action->command,
+             why.code == P2P_ENOENT ? why.code : P2P_EUSAGE, why.text);
     }
     event_free(e);
     return p->status == 0;

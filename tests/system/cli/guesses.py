@@ -31,10 +31,11 @@ def share(alice: Shell) -> None:
     check(len(shared(alice, 'a.jpg', LATIN)) == 2, 'a name that is not UTF-8')
     for words, text in ((['a.jpg', 'other'], 'add the name of a group'),
                         (['a.jpg', 'b.jpg', '64K'], 'add the name of a group'),
-                        (['a.jpg', 'b.jpg', '--as', 'x'], 'only one PATH'),
-                        (['a.jpg', 'club', '512'], 'piece size'), (['a.jpg', '64K'], 'piece size'),
-                        (['a.jpg', 'club', '3M'], 'piece size')):
+                        (['a.jpg', 'b.jpg', '--as', 'x'], 'only one PATH')):
         check(text in alice.expect(2, 'share', *words).stderr, '%s: %s' % (words, text))
+    for words in ['club', '512'], ['64K'], ['club', '3M']:
+        check('piece size' in alice.expect(5, 'share', 'a.jpg', *words).stderr,
+              '%s has the status of an unknown group, as in release 0.4' % words)
 
 
 def got(bob: Shell, *words: str, status: int = 0) -> list:
