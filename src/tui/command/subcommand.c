@@ -9,6 +9,7 @@
 #include <sys/stat.h>
 
 #include "msgq/rows.h"
+#include "msgq/status.h"
 #include "tui/command/action.h"
 #include "tui/setting/options.h"
 #include "tui/ui/argument.h"
@@ -315,4 +316,24 @@ int subcommand_settle(struct subcommand *s, const struct rows *groups,
     return lineparse_words(s->words, s->count, only, &s->line, e) < 0
                ? ask_for_group(groups, e)
                : 0;
+}
+
+static bool is_number(const char *word)
+{
+    return word[strspn(word, "0123456789")] == '\0';
+}
+
+char *subcommand_advise(const char *group, const char *item)
+{
+    const char *command = item != NULL ? "get" : "ls";
+    const char *last = item != NULL ? item : group;
+
+    if (last[0] != '-' && !isdigit((unsigned char)last[0])) {
+        return status_command(command, last, NULL);
+    }
+    if (is_number(group) && is_number(last)) {
+        return mem_printf("-c '%s %s%s%s'", command, group,
+                          item != NULL ? " " : "", item != NULL ? item : "");
+    }
+    return status_command(command, "--", group, item, NULL);
 }

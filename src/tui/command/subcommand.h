@@ -46,4 +46,9 @@ const char *subcommand_only_group(const struct rows *groups, const char *word);
 int subcommand_settle(struct subcommand *s, const struct rows *groups,
                       struct err *e);
 
+/* The words after "p2ptui" that download `item`, or with NULL list `group`.
+ * They are quoted for a shell, and neither name can pass for an option or a
+ * port. free() */
+char *subcommand_advise(const char *group, const char *item);
+
 #endif /* P2P_TUI_SUBCOMMAND_H */

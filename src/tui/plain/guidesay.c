@@ -3,11 +3,11 @@
 
 #include "tui/plain/guidesay.h"
 
-#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "msgq/rows.h"
+#include "tui/command/subcommand.h"
 #include "tui/plain/prose.h"
 #include "tui/ui/newcomer.h"
 #include "util/intl.h"
@@ -53,33 +53,12 @@ static void add_word(char **line, const char *word)
     mem_free_secret(before);
 }
 
-static void add_argument(char **line, const char *text)
+static char *next_command(const char *group, const struct guidesay_items *items)
 {
-    char *word = spelling_escaped(text);
-
-    add_word(line, word);
-    mem_free_secret(word);
-}
-
-static void add_next_command(char **line, const char *group,
-                             const struct guidesay_items *items)
-{
-    if (items->count == 0) {
-        add_word(line, "ls");
-        return;
+    if (items->count == 1) {
+        return subcommand_advise(group, items->first);
     }
-    if (items->count > 1) {
-        add_word(line, "follow");
-        add_word(line, "--once");
-        return;
-    }
-    add_word(line, "get");
-    /* Alone, a number would be a port, and a name with a dash an option. */
-    if (isdigit((unsigned char)items->first[0]) || items->first[0] == '-') {
-        add_word(line, "--");
-        add_argument(line, group);
-    }
-    add_argument(line, items->first);
+    return mem_strdup(items->count == 0 ? "ls" : "follow --once");
 }
 
 static void say_reach(const struct rows *invitation, bool host_explains)
@@ -109,12 +88,14 @@ void guidesay_invitation(const struct rows *invitation,
 {
     const unsigned uses = (unsigned)number(invitation, "uses");
     char *day = newcomer_day(number(invitation, "until"));
+    char *code = spelling_escaped(rows_value(invitation, "line"));
+    char *next = next_command(rows_value(invitation, "group"), items);
     char *line = mem_strdup("p2ptui join");
 
-    add_argument(&line, rows_value(invitation, "line"));
+    add_word(&line, code);
     add_word(&line, "&&");
     add_word(&line, "p2ptui");
-    add_next_command(&line, rows_value(invitation, "group"), items);
+    add_word(&line, next);
     if (uses == 1) {
         prose_print(1, _("Send this to one friend, by %s:\n"), day);
     } else {
@@ -126,6 +107,8 @@ void guidesay_invitation(const struct rows *invitation,
     prose_print(1, "\n    `%s`\n\n", line);
     say_reach(invitation, host_explains);
     mem_free_secret(line);
+    mem_free_secret(code);
+    free(next);
     free(day);
 }
 

@@ -11,6 +11,7 @@
 #include "msgq/event.h"
 #include "msgq/status.h"
 #include "tui/command/action.h"
+#include "tui/command/subcommand.h"
 #include "tui/plain/plainlive.h"
 #include "tui/plain/plainout.h"
 #include "tui/plain/plainstatus.h"
@@ -36,8 +37,7 @@ enum {
 struct answer {
     struct plainanswer *run;
     const struct command *command;
-    struct event
-        *reply; /* its text follows the sentences, unless it is taken */
+    struct event *reply; /* its text, unless taken, follows the sentences */
     const struct rows *rows;
     struct buf *out;
 };
@@ -353,10 +353,11 @@ static void word_share(struct answer *a)
     }
     *(struct row_file *)rows_add(&a->run->shared) = (struct row_file){
         .group = mem_strdup(t->group),
-        .name = name,
+        .name = mem_strdup(t->name),
         .hash = mem_strdup(t->hash),
         .is_watched =
             t->is_origin || command_has(a->command, COMMAND_OPTION_WATCH)};
+    free(name);
 }
 
 /* A watch may be from an earlier command. Returns -1 if that is not known. */
@@ -387,27 +388,9 @@ static long count_watched(const struct plainanswer *run)
     return count;
 }
 
-static char *advise_friends(const struct rows *shared)
-{
-    const struct row_file *f = shared->files;
-    char *group = spelling_escaped(f->group), *name = spelling_escaped(f->name),
-         *command;
-
-    if (shared->count > 1) {
-        command = mem_printf("ls %s", group);
-    } else if (isdigit((unsigned char)f->name[0]) || f->name[0] == '-') {
-        /* Alone, a number would be a port, and a dash an option. */
-        command = mem_printf("get -- %s %s", group, name);
-    } else {
-        command = mem_printf("get %s", name);
-    }
-    free(group);
-    free(name);
-    return command;
-}
-
 char *plainanswer_end(struct plainanswer *run)
 {
+    const struct row_file *first = run->shared.files;
     const char *later = "";
     char *command, *text;
     long watched;
@@ -423,7 +406,8 @@ char *plainanswer_end(struct plainanswer *run)
     } else if (watched == 0) {
         later = _("Later changes are not shared; add --watch.");
     }
-    command = advise_friends(&run->shared);
+    command = subcommand_advise(first->group,
+                                run->shared.count == 1 ? first->name : NULL);
     text = prose_format(_("Friends run: `p2ptui %s`\n%s\n"), command, later);
     free(command);
     rows_close(&run->shared);
@@ -495,15 +479,15 @@ static void word_link(struct answer *a)
 
 static void word_join(struct answer *a)
 {
-    char *group = spelling_escaped(rows_value(a->rows, "group"));
+    char *command = subcommand_advise(rows_value(a->rows, "group"), NULL);
 
     put_engine_text(a);
     if (rows_value(a->rows, "user") != NULL) {
         SAY(a, _("<Write down>, since nobody can reset it:\n"));
         plainout_table(a->out, a->rows);
     }
-    SAY(a, _("See what is shared: `p2ptui ls %s`\n"), group);
-    free(group);
+    SAY(a, _("See what is shared: `p2ptui %s`\n"), command);
+    free(command);
 }
 
 static void word_request(struct answer *a)

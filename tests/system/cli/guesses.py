@@ -6,9 +6,9 @@ import re
 import shlex
 from pathlib import Path
 
-from clientlib import Lab, check, run
+from clientlib import Lab, check, run, wait_for
 from placelib import fill, tree
-from shelllib import Shell
+from shelllib import Shell, converse
 
 LONG = 'A film with a name that is longer than that of any group can be, by a good deal.mkv'
 LATIN = os.fsdecode(b'caf\xe9.jpg')
@@ -99,6 +99,20 @@ def two_groups(bob: Shell) -> None:
     check('z.jpg' in names(bob.do('ls', 'photos')), 'ls finds the group of a folder')
 
 
+def advice(alice: Shell, bob: Shell) -> None:
+    """No name in an advised command passes for an option or a port."""
+    def advised(shell: Shell, *words: str) -> list:
+        said = converse(shell.program + list(words), shell.home, shell.environment, {})[1]
+        return shlex.split(re.search('(?:run|shared): p2ptui (.*)', said)[1])
+    for group, item in ('2026', '2027'), ('-cquit', 'two\nlines'):
+        alice.do('-c', 'create_group ' + group)
+        listing = advised(bob, 'join', alice.do('-c', 'invite ' + group)['line'])
+        Path(alice.home, item).write_text(item)
+        get = advised(alice, 'share', '--', './' + item, group)
+        wait_for(lambda: len(bob.do(*listing)) == 1, '%s to list the item' % listing)
+        check(Path(bob.do(*get)[0]['path']).read_text() == item, '%s downloads it' % get)
+
+
 def main() -> None:
     with Lab() as lab:
         lab.member('bob', 'club', lab.member('alice', 'club'))
@@ -111,6 +125,7 @@ def main() -> None:
         inside(bob)
         misspelt(bob)
         two_groups(bob)
+        advice(alice, bob)
 
 
 run(main)
