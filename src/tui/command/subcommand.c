@@ -222,7 +222,7 @@ static bool is_same_group(const char *a, const char *b)
     return is_same;
 }
 
-static bool is_listed(const struct rows *groups, const char *word)
+bool subcommand_is_listed(const struct rows *groups, const char *word)
 {
     for (size_t i = 0; groups->kind == ROWS_GROUPS && i < groups->count; i++) {
         if (word != NULL && is_same_group(groups->groups[i].name, word)) {
@@ -249,7 +249,7 @@ const char *subcommand_only_group(const struct rows *groups, const char *word)
         }
         only = is_mine(g) ? g->name : only;
     }
-    return is_listed(groups, word) ? NULL : only;
+    return subcommand_is_listed(groups, word) ? NULL : only;
 }
 
 /* P2P_EUSAGE if there are several. What `e` has said so far comes last. */
@@ -308,7 +308,8 @@ int subcommand_settle(struct subcommand *s, const struct rows *groups,
         return ask_for_group(groups, e);
     }
     if (c != NULL && has_group_second(c)) {
-        return groups->kind != ROWS_GROUPS || is_listed(groups, c->group)
+        return groups->kind != ROWS_GROUPS ||
+                       subcommand_is_listed(groups, c->group)
                    ? 0
                    : settle_last_word(&s->line, groups, e);
     }

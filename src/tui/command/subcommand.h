@@ -38,6 +38,9 @@ int subcommand_parse(struct subcommand *s, struct err *e);
 /* A first "share *.jpg" names no group. P2P_EUSAGE if it cannot be read so. */
 int subcommand_check_new_group(struct subcommand *s, struct err *e);
 
+/* Does `word` (or NULL) name one of these ROWS_GROUPS? */
+bool subcommand_is_listed(const struct rows *groups, const char *word);
+
 /* Of ROWS_GROUPS: the user's only group, unless `word` (or NULL) names one. */
 const char *subcommand_only_group(const struct rows *groups, const char *word);
 

@@ -559,21 +559,21 @@ static bool confirm_share(struct guide_talk *t, const struct lineparse *line,
     return confirm(t, plan);
 }
 
-/* An earlier attempt may have made the group. */
+/* An earlier attempt, or the user since then, may have made the group. */
 static bool found_group(struct guide_talk *t, const struct lineparse *line,
                         char **group)
 {
-    const char *made = t->me != NULL && CALL(t, COMMAND_LIST_MY_GROUPS)
-                           ? subcommand_only_group(&t->last->rows, NULL)
-                           : NULL;
+    const bool has_list = t->me != NULL && CALL(t, COMMAND_LIST_MY_GROUPS);
 
-    if (made != NULL && (*group == NULL || strcmp(*group, made) == 0)) {
-        mem_set_string(group, made);
-        return true;
+    if (*group == NULL && has_list) {
+        *group = mem_strdup(subcommand_only_group(&t->last->rows, NULL));
     }
     if (*group == NULL) {
         /* TRANSLATORS: the name that is proposed for a first group. */
         *group = mem_strdup(_("friends"));
+    }
+    if (has_list && subcommand_is_listed(&t->last->rows, *group)) {
+        return true;
     }
     return confirm_share(t, line, *group) &&
            ask_name(t, _("Name of the group"), group) && ask_account(t) &&

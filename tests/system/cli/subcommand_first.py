@@ -71,6 +71,11 @@ def with_wrong_answers(erik: Shell, tracker: str) -> None:
     check(said.count(']: ') == 1 and 'p2p:' in said and 'erik, password' in said,
           'the same command finishes the set-up')
     check('p2p:' not in on_terminal(erik, 'share', ALBUM), 'once')
+    Path(erik.state, 'first-command').write_text(os.path.realpath(Path(erik.home, ALBUM)))
+    erik.do('create_group', 'work')
+    check(']: ' not in on_terminal(erik, 'share', ALBUM, 'work') and erik.do('ls', 'work')
+          and not Path(erik.state, 'first-command').exists(),
+          'an unfinished set-up takes a group that was made since')
 
 
 def with_several_files(fay: Shell, gus: Shell) -> None:
