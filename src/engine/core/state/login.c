@@ -332,11 +332,12 @@ static void check_own(struct login *l)
 
 static void check_fresh(struct login *l)
 {
-    char *longest = spelling_decomposed(l->fresh != NULL ? l->fresh : "");
+    const char *fresh = l->fresh != NULL ? l->fresh : "";
+    char *longest = spelling_decomposed(fresh);
     bool is_short = strlen(longest) < LOGIN_PASSWORD_MIN;
 
     mem_free_secret(longest);
-    if (is_short || strlen(l->fresh) > LOGIN_PASSWORD_MAX) {
+    if (is_short || strlen(fresh) > LOGIN_PASSWORD_MAX) {
         proceed(l, P2P_EINVAL, _("a password has 8 to 1024 bytes"));
     } else {
         go_on(l);
