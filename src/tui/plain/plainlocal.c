@@ -1,0 +1,147 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "tui/plain/plainlocal.h"
+
+#include <string.h>
+
+#include "msgq/command.h"
+#include "msgq/event.h"
+#include "tui/command/action.h"
+#include "tui/command/lineparse.h"
+#include "tui/plain/guide.h"
+#include "tui/plain/plainhelp.h"
+#include "tui/plain/plainloop.h"
+#include "tui/plain/plainset.h"
+#include "util/buf.h"
+#include "util/err.h"
+#include "util/intl.h"
+#include "util/mem.h"
+
+static bool needs_screen(const struct action *a);
+
+void plainlocal_explain(struct plain *p, const char *word, bool is_subcommand)
+{
+    struct plainhelp h = {needs_screen, is_subcommand, p->setup->json};
+    struct buf b;
+
+    buf_init(&b, PLAIN_OUTPUT_MAX);
+    plainloop_print(p, "help", plainhelp_run(&h, word, &b));
+    plainwrite_buf(&p->out, 1, &b);
+}
+
+static void do_help(struct plain *p, const struct lineparse *line)
+{
+    plainlocal_explain(p, line->command->text, line->is_literal);
+}
+
+/* accept_all asks for the list first and then accepts one by one. */
+static void accept_all(struct plain *p, const struct lineparse *line)
+{
+    const char *group = line->command->group;
+    struct command *c = command_new(COMMAND_LIST_REQUESTS, 0);
+
+    c->group = mem_strdup(group);
+    mem_set_string(&p->to_accept, group);
+    plainloop_send(p, c, "accept_all");
+}
+
+static void do_version(struct plain *p, const struct lineparse *line)
+{
+    plainloop_print(p, line->action->command, plainset_version());
+}
+
+static void do_set(struct plain *p, const struct lineparse *line)
+{
+    struct buf b;
+
+    buf_init(&b, PLAIN_OUTPUT_MAX);
+    plainloop_print(p, line->action->command,
+                    plainset_run(p->setup->options, p->link, line, &b));
+    plainwrite_buf(&p->out, 1, &b);
+}
+
+static void do_autostart(struct plain *p, const struct lineparse *line)
+{
+    plainloop_print(p, line->action->command,
+                    plainset_autostart(p->setup->options, line->command->text));
+}
+
+static void do_quit(struct plain *p, const struct lineparse *line)
+{
+    plainloop_succeed(p, line->action->command);
+    p->ends_engine = line->action == action_find("screen.quit_all");
+    plainloop_leave(p);
+}
+
+static void do_use(struct plain *p, const struct lineparse *line)
+{
+    mem_set_string(&p->group, line->command->group);
+    if (line->is_literal && !p->setup->reads_input && !p->setup->quiet) {
+        plainwrite_text(
+            &p->out, 2,
+            mem_printf("%s\n", _("The choice ends with this run. In a shell, "
+                                 "name the group in each command.")));
+    }
+    plainloop_succeed(p, line->action->command);
+}
+
+static void replace_account(struct plain *p, const struct lineparse *line)
+{
+    struct guide g = {.call = plainloop_call, .arg = p};
+    struct event *e;
+
+    p->is_guided = true;
+    e = guide_replace_account(&g, &p->askpass, line->command->user);
+    plainloop_end_questions(p);
+    plainloop_print(p, line->action->command, e);
+}
+
+typedef void local_fn(struct plain *p, const struct lineparse *line);
+
+/* What the screen does itself can be done here too, where it makes sense. */
+static local_fn *find_local(const struct action *a)
+{
+    static const struct {
+        const char *id;
+        local_fn *run;
+    } locals[] = {
+        {"screen.quit", do_quit},
+        {"screen.quit_all", do_quit},
+        {"account.autostart", do_autostart},
+        {"help.commands", do_help},
+        {"group.use", do_use},
+        {"help.version", do_version},
+        {"setting.set", do_set},
+        {"setting.unset", do_set},
+        {"setting.theme", do_set},
+        {"group.accept_all", accept_all},
+        {"account.replace", replace_account},
+    };
+    size_t i;
+
+    for (i = 0; i < sizeof locals / sizeof locals[0]; i++) {
+        if (strcmp(locals[i].id, a->id) == 0) {
+            return locals[i].run;
+        }
+    }
+    return NULL;
+}
+
+static bool needs_screen(const struct action *a)
+{
+    return a->kind == ACTION_LOCAL && find_local(a) == NULL;
+}
+
+void plainlocal_run(struct plain *p, const struct lineparse *line)
+{
+    local_fn *run = find_local(line->action);
+
+    p->status = 0;
+    if (run != NULL) {
+        run(p, line);
+        return;
+    }
+    plainloop_fail(p, line->action->command, P2P_EUSAGE,
+                   _("this command needs the full screen"));
+}
