@@ -29,8 +29,9 @@ struct lineparse {
     bool had_secret; /* the line held a password or an invitation: keep it out
                         of histories */
     bool is_literal; /* the words are the shell's */
-    char *
-        *paths; /* "share A B C GROUP": B and C; "get A B C DIR/": all three */
+
+    /* Of "share A B C GROUP": B and C. Of "get A B C DIR/": A, B and C. */
+    char **paths;
     size_t path_count;
     size_t next_path; /* the first that `command` has not had */
 };

@@ -303,9 +303,9 @@ static char *expand(const char *format, bool hides_marks, va_list arguments)
         *at = hides_marks ? ' ' : *at;
     }
     va_copy(again, arguments);
+    /* The compiler has checked the format at the caller of prose_format(). */
 #pragma GCC diagnostic push
-#pragma GCC diagnostic ignored "-Wformat-nonliteral" /* checked at the caller \
-                                                      */
+#pragma GCC diagnostic ignored "-Wformat-nonliteral"
     if (vasprintf(&text, copy, again) < 0) {
         text = mem_strdup("");
     }
@@ -315,8 +315,8 @@ static char *expand(const char *format, bool hides_marks, va_list arguments)
     return text;
 }
 
-/* The two expansions differ exactly at the marks, whatever the arguments hold.
- */
+/* Formats twice, with styles and with blanks. The results differ exactly at the
+ * format's own marks, so all between those is escaped, whatever it holds. */
 static char *format_safe(const char *format, va_list arguments)
 {
     char *marked = expand(format, false, arguments);
