@@ -12,6 +12,7 @@
 #include "engine/front/status/statuscause.h"
 #include "engine/front/status/statuscensus.h"
 #include "engine/front/status/statuslist.h"
+#include "engine/front/status/statusremoval.h"
 #include "engine/front/status/statussummary.h"
 #include "engine/front/web/weblink.h"
 #include "engine/group/history/group.h"
@@ -23,7 +24,6 @@
 #include "engine/sync/follow/follow_status.h"
 #include "engine/sync/mirror/mirrorstatus.h"
 #include "engine/sync/place/places.h"
-#include "engine/sync/share/removedfiles.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "msgq/status.h"
@@ -251,7 +251,7 @@ static bool find_causes(struct status *s, struct rows *found)
     s->has_mirrors_or_rules =
         mirrorstatus_add(c->mirrors, found) > 0 || followed != NULL;
     s->needs_engine = s->has_mirrors_or_rules || c->web->count > 0;
-    removedfiles_add_status(c, &s->list, found);
+    statusremoval_add(c, &s->list, found);
     free(followed);
     return follow_status_add(c, found);
 }

@@ -7,27 +7,17 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/core/state/core.h"
-#include "engine/local/index/additions_name.h"
-#include "engine/local/index/index.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
-#include "engine/local/profile/profile.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/place.h"
 #include "engine/local/update/masschange.h"
-#include "engine/sync/transfer/filelist.h"
-#include "engine/sync/transfer/transfer_row.h"
-#include "msgq/status.h"
 #include "util/buf.h"
 #include "util/clock.h"
 #include "util/hex.h"
-#include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/spelling.h"
-#include "util/text.h"
-#include "util/units.h"
 #include "wire/manifest.h"
 
 /* Keys in the table meta, before GROUP/AUTHOR/NAME. The paths are a row of
@@ -38,17 +28,7 @@
 enum {
     REMOVED_MIN = 20,
     TRASH_S = 30 * 86400, /* the members' settings are not known here */
-    ONLY_MAX = 50,        /* options in the command, */
-    ONLY_SIZE_MAX = 4000, /* and their bytes */
-};
-
-struct removal_note {
-    struct listing item; /* of the last version that was published here */
-    char way_back[CARD_HASH_SIZE]; /* the version that has the files */
-    uint64_t serial;               /* of the last version that removed many */
-    uint64_t until, missing, files_before;
-    bool has_later_work;      /* which a whole revert would undo */
-    char only[ONLY_SIZE_MAX]; /* options for just those files; "": too many */
+    ONLY_MAX = 50,        /* options in the command */
 };
 
 /* ---- The record ---------------------------------------------------------- */
@@ -130,6 +110,33 @@ static uint8_t *read_row(struct profiledb *db, const char *prefix,
     return value;
 }
 
+struct note_visitor {
+    removedfiles_cb found;
+    void *arg;
+};
+
+static void visit(void *visitor, const struct profiledb_row *stored)
+{
+    const struct note_visitor *v = visitor;
+    struct removal_note n = {0};
+
+    if (!stored->is_damaged) {
+        unpack_note((struct unpack){stored->value, stored->size, false}, &n);
+        v->found(v->arg, &n);
+    }
+}
+
+void removedfiles_each(struct profiledb *db, removedfiles_cb found, void *arg)
+{
+    (void)profiledb_each(db, PROFILEDB_META, NOTE_KEY, strlen(NOTE_KEY), visit,
+                         &(struct note_visitor){found, arg});
+}
+
+void removedfiles_forget(struct profiledb *db, const struct listing *item)
+{
+    save(db, &(struct removal_note){.item = *item}, NULL);
+}
+
 /* ---- A new version ------------------------------------------------------- */
 
 static bool has_path(const struct manifest *m, const char *path, size_t length)
@@ -203,10 +210,11 @@ static bool add_only(struct removal_note *n, struct map *named,
     }
     option = mem_printf("--only=%.*s", (int)length, path);
     word = spelling_escaped(option);
-    used += (size_t)snprintf(n->only + used, ONLY_SIZE_MAX - used, " %s", word);
+    used += (size_t)snprintf(n->only + used, REMOVEDFILES_ONLY_SIZE - used,
+                             " %s", word);
     free(word);
     free(option);
-    return used < ONLY_SIZE_MAX && map_count(named) <= ONLY_MAX;
+    return used < REMOVEDFILES_ONLY_SIZE && map_count(named) <= ONLY_MAX;
 }
 
 static int compare_paths(const void *a, const void *b)
@@ -288,105 +296,4 @@ void removedfiles_record(struct profiledb *db, const char *top,
     map_free(paths, NULL);
     diff_free(d);
     free(value);
-}
-
-/* ---- The note ------------------------------------------------------------ */
-
-struct removal_walk {
-    struct core *core;
-    const struct rows *previous;
-    struct rows *list;
-};
-
-static bool has_mass_entry(const struct removal_walk *w,
-                           const struct index_row *row)
-{
-    for (size_t i = 0; i < w->list->count; i++) {
-        const struct row_status *e = &w->list->status[i];
-
-        if ((e->kind == STATUS_MASS_CHANGE || e->kind == STATUS_FILES_LOST) &&
-            text_equal(e->group, row->group) &&
-            text_equal(e->name, row->name)) {
-            const struct row_status *before = status_find(w->previous, e->id);
-
-            return before == NULL || !before->is_dismissed;
-        }
-    }
-    return false;
-}
-
-/* No command undoes later work, so the last resort is a copy of the version. */
-static void add_note(const struct removal_walk *w, const struct removal_note *n,
-                     const struct index_row *row)
-{
-    const bool can_revert = row->serial == n->item.serial &&
-                            (!n->has_later_work || n->only[0] != '\0');
-    char *operand = transfer_row_operand(
-        w->core, filelist_loaded(w->core->files, row->group), row);
-    char *hash = mem_strndup(n->way_back, LISTING_HASH_SHORT);
-    char *line =
-        status_command(can_revert ? "revert" : "get", row->group, operand,
-                       can_revert ? "" : "--version", hash, NULL);
-    char *key = mem_printf("%s/%s/%llu", row->by, row->name,
-                           (unsigned long long)n->serial);
-    char *name = spelling_shown(row->name), date[UNITS_TEXT];
-
-    status_add(
-        w->list,
-        (struct status_entry){
-            .kind = STATUS_FILES_REMOVED,
-            .key = key,
-            .group = row->group,
-            .name = row->name,
-            .message = mem_printf(
-                can_revert
-                    ? _("Files were removed from %s (%u). Members who had them "
-                        "usually keep them until %s. If you did not mean that, "
-                        "bring them back.")
-                    : _("Files were removed from %s (%u). Members who had them "
-                        "usually keep them until %s. If you did not mean that, "
-                        "get the earlier version, and copy them back."),
-                name, (unsigned)n->missing,
-                units_date((int64_t)n->until, date)),
-            .command = mem_printf(
-                "%s%s", line, can_revert && n->has_later_work ? n->only : "")});
-    free(name);
-    free(key);
-    free(line);
-    free(hash);
-    free(operand);
-}
-
-static void visit(void *walk, const struct profiledb_row *stored)
-{
-    const struct removal_walk *w = walk;
-    struct removal_note n = {0};
-    const struct index_row *row;
-    char *additions;
-
-    unpack_note(
-        (struct unpack){stored->value, stored->size, stored->is_damaged}, &n);
-    row = index_main(w->core->index, &n.item, INDEX_ORIGINAL);
-    /* A member's additions are emptied whenever they are taken in. */
-    additions =
-        row != NULL ? additions_folder(row->name, row->publisher) : NULL;
-    if (n.item.name[0] != '\0' &&
-        (n.until <= (uint64_t)clock_wall() || additions != NULL ||
-         /* Another computer of the author has published the files again. */
-         (row != NULL && row->serial > n.item.serial &&
-          row->files >= n.files_before))) {
-        n.missing = 0;
-        save(profile_db(w->core->profile), &n, NULL);
-    } else if (row != NULL && !row->is_withdrawn && !has_mass_entry(w, row)) {
-        add_note(w, &n, row);
-    }
-    free(additions);
-}
-
-void removedfiles_add_status(struct core *c, const struct rows *previous,
-                             struct rows *list)
-{
-    (void)profiledb_each(profile_db(c->profile), PROFILEDB_META, NOTE_KEY,
-                         strlen(NOTE_KEY), visit,
-                         &(struct removal_walk){c, previous, list});
 }

@@ -1,14 +1,23 @@
 /* SPDX-License-Identifier: MIT */
-/* removedfiles: the note in `status` for an author whose version has removed
- * many files, as after a restore from an old backup. There is one for each
- * item. It ends when the files are back, or have left the members' trash. */
+/* removedfiles: records that an own version has removed many files, as after a
+ * restore from an old backup. There is one record for each item, until the
+ * files are back. statusremoval.h makes a note of it. */
 #ifndef P2P_ENGINE_REMOVEDFILES_H
 #define P2P_ENGINE_REMOVEDFILES_H
 
 #include "engine/local/update/versions.h"
 
-struct core;
-struct rows;
+enum { REMOVEDFILES_ONLY_SIZE = 4000 };
+
+struct removal_note {
+    struct listing item; /* of the last version that was published here */
+    char way_back[CARD_HASH_SIZE]; /* the version that has the files */
+    uint64_t serial;               /* of the last version that removed many */
+    uint64_t until, missing, files_before;
+    bool has_later_work; /* which a whole revert would undo */
+    /* Options of `revert` that name just those files; "": too many. */
+    char only[REMOVEDFILES_ONLY_SIZE];
+};
 
 /* The folder at `top` was published as `new`. After masschange_judge() of the
  * same pair; for workers. */
@@ -16,9 +25,9 @@ void removedfiles_record(struct profiledb *db, const char *top,
                          const struct manifest *old,
                          struct signed_manifest new);
 
-/* After the entries of mass changes. Such an entry takes the place of the note,
- * unless it is dismissed in the `previous` list. */
-void removedfiles_add_status(struct core *c, const struct rows *previous,
-                             struct rows *list);
+/* Any thread. `found` may forget its record. */
+typedef void (*removedfiles_cb)(void *arg, const struct removal_note *n);
+void removedfiles_each(struct profiledb *db, removedfiles_cb found, void *arg);
+void removedfiles_forget(struct profiledb *db, const struct listing *item);
 
 #endif /* P2P_ENGINE_REMOVEDFILES_H */

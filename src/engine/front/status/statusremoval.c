@@ -1,0 +1,114 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/front/status/statusremoval.h"
+
+#include <stdlib.h>
+
+#include "engine/core/state/core.h"
+#include "engine/local/index/additions_name.h"
+#include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
+#include "engine/sync/share/removedfiles.h"
+#include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_row.h"
+#include "msgq/status.h"
+#include "util/clock.h"
+#include "util/intl.h"
+#include "util/mem.h"
+#include "util/spelling.h"
+#include "util/text.h"
+#include "util/units.h"
+
+struct removal_walk {
+    struct core *core;
+    const struct rows *previous;
+    struct rows *list;
+};
+
+static bool has_mass_entry(const struct removal_walk *w,
+                           const struct index_row *row)
+{
+    for (size_t i = 0; i < w->list->count; i++) {
+        const struct row_status *e = &w->list->status[i];
+
+        if ((e->kind == STATUS_MASS_CHANGE || e->kind == STATUS_FILES_LOST) &&
+            text_equal(e->group, row->group) &&
+            text_equal(e->name, row->name)) {
+            const struct row_status *before = status_find(w->previous, e->id);
+
+            return before == NULL || !before->is_dismissed;
+        }
+    }
+    return false;
+}
+
+/* No command undoes later work, so the last resort is a copy of the version. */
+static void add_note(const struct removal_walk *w, const struct removal_note *n,
+                     const struct index_row *row)
+{
+    const bool can_revert = row->serial == n->item.serial &&
+                            (!n->has_later_work || n->only[0] != '\0');
+    char *operand = transfer_row_operand(
+        w->core, filelist_loaded(w->core->files, row->group), row);
+    char *hash = mem_strndup(n->way_back, LISTING_HASH_SHORT);
+    char *line =
+        status_command(can_revert ? "revert" : "get", row->group, operand,
+                       can_revert ? "" : "--version", hash, NULL);
+    char *key = mem_printf("%s/%s/%llu", row->by, row->name,
+                           (unsigned long long)n->serial);
+    char *name = spelling_shown(row->name), date[UNITS_TEXT];
+
+    status_add(
+        w->list,
+        (struct status_entry){
+            .kind = STATUS_FILES_REMOVED,
+            .key = key,
+            .group = row->group,
+            .name = row->name,
+            .message = mem_printf(
+                can_revert
+                    ? _("Files were removed from %s (%u). Members who had them "
+                        "usually keep them until %s. If you did not mean that, "
+                        "bring them back.")
+                    : _("Files were removed from %s (%u). Members who had them "
+                        "usually keep them until %s. If you did not mean that, "
+                        "get the earlier version, and copy them back."),
+                name, (unsigned)n->missing,
+                units_date((int64_t)n->until, date)),
+            .command = mem_printf(
+                "%s%s", line, can_revert && n->has_later_work ? n->only : "")});
+    free(name);
+    free(key);
+    free(line);
+    free(hash);
+    free(operand);
+}
+
+static void visit(void *walk, const struct removal_note *n)
+{
+    const struct removal_walk *w = walk;
+    const struct index_row *row =
+        index_main(w->core->index, &n->item, INDEX_ORIGINAL);
+    /* A member's additions are emptied whenever they are taken in. */
+    char *additions =
+        row != NULL ? additions_folder(row->name, row->publisher) : NULL;
+    const bool is_repaired_elsewhere = row != NULL &&
+                                       row->serial > n->item.serial &&
+                                       row->files >= n->files_before;
+
+    if (n->until <= (uint64_t)clock_wall() || additions != NULL ||
+        is_repaired_elsewhere) {
+        removedfiles_forget(profile_db(w->core->profile), &n->item);
+    } else if (row != NULL && !row->is_withdrawn && !has_mass_entry(w, row)) {
+        add_note(w, n, row);
+    }
+    free(additions);
+}
+
+void statusremoval_add(struct core *c, const struct rows *previous,
+                       struct rows *list)
+{
+    removedfiles_each(profile_db(c->profile), visit,
+                      &(struct removal_walk){c, previous, list});
+}
