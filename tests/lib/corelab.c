@@ -8,6 +8,7 @@
 #include <cmocka.h>
 
 #include "engine/core/state/task.h"
+#include "engine/front/command/trackercmd.h"
 #include "engine/local/index/index.h"
 #include "engine/sync/lan/lan_poll.h"
 #include "lib/corelab.h"
@@ -264,6 +265,20 @@ size_t session_primary(const struct session *s)
 {
     (void)s;
     return 0;
+}
+
+/* The real one would link the real session. */
+bool trackercmd_is_primary_named(const struct core *c)
+{
+    (void)c;
+    return false;
+}
+
+bool session_is_guess(const struct session *s, size_t n)
+{
+    (void)s;
+    (void)n;
+    return false;
 }
 
 size_t session_count(const struct session *s)
