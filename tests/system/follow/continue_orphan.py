@@ -82,13 +82,34 @@ def agree(lab: Lab) -> None:
           "the new author gets none of the old one's past")
 
 
+def no_rule(lab: Lab) -> None:
+    """Ben has only downloaded the album, and two others continue it."""
+    ann = lab.member('ann', 'family')
+    ben, cat, dan = (lab.member(name, 'family', ann) for name in ('ben', 'cat', 'dan'))
+    album = fill(lab.path('album'), {'kept': 10})
+    publish(ann, album, [ben, cat, dan])
+    ann.do('replace_account ann2')
+    for heir in cat, dan:
+        wait_for(lambda: 'ann2 removed ann' in heir.log(), 'the news')
+        heir.do('upload_file %s family' % fill(heir.home + '/album', {heir.name: 20}))
+        wait_for(lambda: heir.name in [f['publisher'] for f in ben.do('list_files family')], 'it')
+        note, = wait_for(lambda: [e for e in ben.do('status') if e['kind'] == 'continued'], 'advice')
+        check(not note['problem'], 'a holder without a rule gets a note')
+    ben.do(note['command'])
+    wait_for(lambda: tree(ben.home + '/album') in (tree(cat.home + '/album'),
+                                                   tree(dan.home + '/album')), 'the continuation')
+    check(not any(e['kind'] == 'continued' for one in (cat, dan) for e in one.do('status')),
+          'who continues it himself gets no such advice')
+
+
 def main() -> None:
     os.environ['P2PTUI_NEW_PASSWORD'] = 'a new password of ann'
     for source in 'original', 'download', 'disk':
         with Lab() as lab:
             continue_from(lab, source)
-    with Lab() as lab:
-        agree(lab)
+    for story in agree, no_rule:
+        with Lab() as lab:
+            story(lab)
 
 
 run(main)

@@ -126,23 +126,39 @@ static bool claims(struct core *c, const char *group,
     return result;
 }
 
-const struct catalog_file *continuation_find(struct core *c, const char *group,
-                                             const char *by, const char *name)
+static bool is_mine(const struct core *c, const struct catalog_file *f)
+{
+    return text_equal(f->by, profile_user_id(c->profile));
+}
+
+/* Of `*count` continuations the user's own, or else the latest. */
+static const struct catalog_file *find_best(struct core *c, const char *group,
+                                            const char *by, const char *name,
+                                            unsigned *count)
 {
     const struct catalog *k = continuation_is_gone(c, group, by)
                                   ? filelist_loaded(c->files, group)
                                   : NULL;
     const struct catalog_file *f = k != NULL ? catalog_named(k, name) : NULL;
-    const struct catalog_file *found = NULL;
-    unsigned count = 0;
+    const struct catalog_file *best = NULL;
 
-    for (; f != NULL; f = catalog_next_named(f)) {
-        if (claims(c, group, f, by)) {
-            found = f;
-            count++;
+    for (*count = 0; f != NULL; f = catalog_next_named(f)) {
+        if (claims(c, group, f, by) &&
+            ((*count)++ == 0 || is_mine(c, f) ||
+             (!is_mine(c, best) && f->serial > best->serial))) {
+            best = f;
         }
     }
-    return count == 1 ? found : NULL;
+    return best;
+}
+
+const struct catalog_file *continuation_find(struct core *c, const char *group,
+                                             const char *by, const char *name)
+{
+    unsigned count;
+    const struct catalog_file *f = find_best(c, group, by, name, &count);
+
+    return count == 1 ? f : NULL;
 }
 
 const struct index_row *continuation_held(struct core *c, const char *group,
@@ -150,7 +166,7 @@ const struct index_row *continuation_held(struct core *c, const char *group,
 {
     const struct index_row *row = NULL;
 
-    while (!f->is_orphan && !text_equal(f->by, profile_user_id(c->profile)) &&
+    while (!f->is_orphan && !is_mine(c, f) &&
            (row = index_named(c->index, f->name, row)) != NULL) {
         if (row->order == NULL && !row->is_original &&
             strcmp(row->by, f->by) != 0 && strcmp(row->group, group) == 0 &&
@@ -210,12 +226,12 @@ static char *share_command(const struct index_row *row)
 char *continuation_advice(struct core *c, const char *group, const char *by,
                           const char *name)
 {
-    const struct catalog_file *f = continuation_find(c, group, by, name);
+    const struct catalog_file *f =
+        find_best(c, group, by, name, &(unsigned){0});
     const struct index_row *row;
     char *command, *text;
 
-    if (!continuation_is_gone(c, group, by) ||
-        (f != NULL && text_equal(f->by, profile_user_id(c->profile)))) {
+    if (!continuation_is_gone(c, group, by) || (f != NULL && is_mine(c, f))) {
         return NULL;
     }
     row = index_version(c->index, group_roster(group_find(c, group))->group, by,
@@ -259,14 +275,14 @@ void continuation_add_status(struct core *c, const struct index_row *row,
                              bool is_followed, struct rows *list)
 {
     const struct catalog_file *f =
-        continuation_find(c, row->group, row->by, row->name);
+        find_best(c, row->group, row->by, row->name, &(unsigned){0});
     char *name = spelling_shown(row->name), *key = mem_join(row->by, row->name);
     struct status_entry e = {
         .key = key, .group = row->group, .name = row->name, .is_problem = true};
 
-    if (f != NULL && is_followed &&
-        !text_equal(f->by, profile_user_id(c->profile))) {
+    if (f != NULL && !is_mine(c, f)) {
         e.kind = STATUS_CONTINUED;
+        e.is_problem = is_followed;
         e.message =
             mem_printf(_("The author of %s has left, and %s continues it. Your "
                          "copy gets no updates until you agree."),
