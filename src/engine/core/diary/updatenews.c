@@ -87,3 +87,25 @@ void updatenews_tell(struct core *c, const struct updatenews *n)
         warn_if_most(c, n);
     }
 }
+
+void updatenews_check_backup(struct core *c, uint64_t request,
+                             const char *group, const struct listing *l)
+{
+    struct profiledb *db = profile_db(c->profile);
+    const struct mass_loss *loss;
+    struct version good;
+    struct massrow row;
+
+    massrow_load(db, l, &row);
+    loss = row.is_open ? &row.held : &row.verdict.way_back;
+    if ((row.is_open || (row.verdict.is_mass && row.item.serial == l->serial &&
+                         row.floor < l->serial)) &&
+        versions_get(db, l, loss->hash, &good) == 0 &&
+        good.listing.serial < l->serial) {
+        core_warn(c, request, "most_changed", group,
+                  _("This backup has a version of %s in which %u of %u files "
+                    "were changed or removed within a day; see 'status'. What "
+                    "it has replaced is in the trash."),
+                  l->name, (unsigned)loss->lost, (unsigned)loss->all);
+    }
+}

@@ -24,6 +24,10 @@ struct updatenews {
 
 void updatenews_tell(struct core *c, const struct updatenews *n);
 
+/* Warn if `status` suspects the version `l`, which the backup has got. */
+void updatenews_check_backup(struct core *c, uint64_t request,
+                             const char *group, const struct listing *l);
+
 /* The command that brings this version back; free(). */
 char *updatenews_way_back(const char *group, const char *operand,
                           const uint8_t version[32], bool is_author);

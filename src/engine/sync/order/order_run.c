@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/core/diary/updatenews.h"
 #include "engine/core/state/task.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/route.h"
@@ -307,6 +308,12 @@ bool order_run_take_end(struct order *o, const struct index_row *row, int code,
     if (code == 0 && !o->attempt->is_new && row->role == INDEX_FURTHER &&
         o->attempt->claim == ITEM_CLAIM_ALWAYS) {
         transfer_further_promote(row->transfer);
+    }
+    if (code == 0 && row->role == INDEX_FURTHER) {
+        struct listing l;
+
+        indexrow_listing(row, &l);
+        updatenews_check_backup(o->all->core, o->request, row->group, &l);
     }
     /* The update of a rule brings no deleted file back; a command does. */
     if (code == 0 && has_command && o->attempt->has_joined_rule) {
