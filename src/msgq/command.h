@@ -217,6 +217,7 @@ enum {
 #define COMMAND_OPTION_OWN_PHONE   (1LL << 29) /* LINK: uploads go under my name */
 #define COMMAND_OPTION_AS_READER   (1LL << 30) /* ACCEPT_REQUEST: may not share */
 #define COMMAND_OPTION_PAUSE       (1LL << 31) /* CANCEL: pause a download that it began */
+#define COMMAND_OPTION_PARTIAL     (1LL << 32) /* REVERT: all but the files that nobody has */
 /* clang-format on */
 
 /* In `secret`: the first of several lines, this mark, and all of them. The

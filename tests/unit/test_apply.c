@@ -252,7 +252,8 @@ enum { FOLLOWS = 1, REPAIRS = 2 };
 static int update(const char *tree, int how)
 {
     struct item_record *new = record_of(tree);
-    const struct apply_task t = {db, held, new, how != FOLLOWS, NULL, NULL};
+    const struct apply_task t = {db,   held, new, how != FOLLOWS,
+                                 NULL, NULL, NULL};
     struct storage_stamp *built;
     struct apply_result result;
     int rv;

@@ -696,6 +696,7 @@ static const struct {
     {"--local", "--local"},
     {"--home", "--home"},
     {"--exact", "--exact"},
+    {"--partial", "--partial"},
     {"--continue", "--continue"},
     {"--alive", "--alive"},
     {"--metrics", "--metrics"},

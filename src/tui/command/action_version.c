@@ -200,7 +200,7 @@ static const struct action rows[] = {
      ACTION_IN_FILES, COMMAND_VERSIONS, .group_in_use = true,
      .answer = form_past_versions},
     {"file.revert", ACTION_MENU_FILE, N_("Restore for group"), NULL, NULL,
-     "revert", NULL, "GROUP FILE VERSION [--only=INSIDE] [--exact] [--watch] [--local]",
+     "revert", NULL, "GROUP FILE VERSION [--only=INSIDE] [--exact] [--partial] [--watch] [--local]",
      N_("restore a version of your own file or folder, and publish it"),
      ACTION_IN_FILES, COMMAND_REVERT, .has_no_entry = true,
      .failed = N_("Cannot restore %s")},

@@ -466,6 +466,7 @@ static void set_flag(struct command *c, const char *name)
         {"--once", COMMAND_OPTION_ONCE},
         {"--fresh", COMMAND_OPTION_FRESH},
         {"--exact", COMMAND_OPTION_EXACT},
+        {"--partial", COMMAND_OPTION_PARTIAL},
         {"--continue", COMMAND_OPTION_CONTINUE},
         {"--alive", COMMAND_OPTION_ALIVE},
         {"--metrics", COMMAND_OPTION_METRICS},

@@ -22,6 +22,7 @@ static const struct usage_row options[] = {
     {"serve", "--all", N_("also litter, such as .DS_Store")},
     {NULL, "--watch", N_("publish every later change too")},
     {NULL, "--exact", N_("move files that this version lacks to the trash")},
+    {NULL, "--partial", N_("leave out the files that nobody online has")},
     {"revert", "--local", N_("only in your download of it; publish nothing")},
     {"upload_file", "--replace", N_("make it the next version of your item of that name")},
     {"upload_file", "--as", N_("share it under this name")},

@@ -5,7 +5,7 @@ import shutil
 import subprocess
 from typing import Iterable
 
-from clientlib import BUILD, Client, Lab, make_file, wait_for
+from clientlib import BUILD, Client, Failure, Lab, make_file, wait_for
 from placelib import tree
 
 
@@ -41,6 +41,22 @@ def new_computer(lab: Lab, name: str, password: str = 'password of alice') -> Cl
     client = lab.client(name)
     client.do('login alice "%s"' % password)
     return client
+
+
+def is_killed(alice: Client, line: str, call: str, count: int) -> bool:
+    alice.stop()
+    alice.prefix = ['strace', '-Dfqq', '-o', os.devnull, '-e', 'trace=' + call,
+                    '-e', 'inject=%s:signal=KILL:when=%d' % (call, count)]
+    alice.start()
+    alice.prefix = []
+    try:
+        answer = alice.ask(line)
+    except (Failure, BrokenPipeError):
+        answer = None
+    assert answer is None or answer['ok'], answer
+    alice.kill()
+    alice.start()
+    return answer is None
 
 
 def operate(lab: Lab, order: str) -> None:

@@ -7,9 +7,9 @@ import random
 import shutil
 import sys
 
-from clientlib import Client, Failure, Lab, check, run, sha256, wait_for
+from clientlib import Client, Lab, check, run, sha256, wait_for
 from placelib import tree
-from revertlib import dated, new_computer, publish, update, version, write
+from revertlib import dated, is_killed, new_computer, publish, update, version, write
 
 IS_FULL = sys.argv[1:] == ['full']
 
@@ -38,22 +38,6 @@ def random_versions(lab: Lab, alice: Client, members: list) -> None:
     before = dated(top)
     check('unfetched' in alice.refused('revert family dice ' + lost, 'not_found')
           and dated(top) == before, 'a file that nobody has is named, and nothing changes')
-
-
-def is_killed(alice: Client, line: str, call: str, count: int) -> bool:
-    alice.stop()
-    alice.prefix = ['strace', '-Dfqq', '-o', os.devnull, '-e', 'trace=' + call,
-                    '-e', 'inject=%s:signal=KILL:when=%d' % (call, count)]
-    alice.start()
-    alice.prefix = []
-    try:
-        answer = alice.ask(line)
-    except (Failure, BrokenPipeError):
-        answer = None
-    assert answer is None or answer['ok'], answer
-    alice.kill()
-    alice.start()
-    return answer is None
 
 
 def kills(lab: Lab, alice: Client, bob: Client, call: str) -> None:

@@ -106,23 +106,16 @@ static void warn_of_members(struct version_query *q)
 static void warn_of_stall(const struct version_query *q)
 {
     const struct versionjob *j = &q->job;
-    char *hash = mem_strndup(j->version->listing.hash,
-                             versionpast_is_marked(j->past, j->version->hash)
-                                 ? CARD_HASH_SIZE - 1
-                                 : LISTING_HASH_SHORT);
-    char *name = status_operand(j->command->name, j->item.hash);
-    char *command = status_inline(status_command("revert", j->command->group,
-                                                 name, hash, "--exact", NULL));
+    char *command = status_inline(versionrevert_command(
+        j, command_has(j->command, COMMAND_OPTION_EXACT) ? "" : "--exact"));
 
     core_warn(q->job.task.core, j->command->request, "still_stalled",
               j->command->group,
-              _("Nothing is published, since its watch stopped when most files "
-                "vanished. %s moves all other files "
+              _("Nothing is published, since its watch stopped after a mass "
+                "change. %s moves all other files "
                 "to the trash and publishes; 'share' publishes them too"),
               command);
     free(command);
-    free(name);
-    free(hash);
 }
 
 /* A served directory publishes its files itself. */

@@ -42,6 +42,8 @@ struct versionfetch {
     struct endpoint givers[GLIMPSE_HOLDERS];
     size_t giver_count; /* of the last poll */
     char *obstacles;
+    struct glimpse **finished; /* their scratch directories have files */
+    size_t finished_count;
 
     /* Of a revert. */
     struct timer *tick;
@@ -126,17 +128,17 @@ static void on_manifest(void *fetch, const struct pastpoll_answer *a)
 
 static bool is_staged(const struct versionfetch *f, uint32_t file)
 {
-    const struct bitfield *staged = f->job->revert.staged;
+    const struct bitfield *arrived = f->job->revert.loan.arrived;
 
-    return staged != NULL &&
-           choice_is_whole(&f->job->manifest->files[file], staged);
+    return arrived != NULL &&
+           choice_is_whole(&f->job->past->search.source->files[file], arrived);
 }
 
 /* Half of the places are kept for those who add a file. */
 static void on_opened(void *fetch, const struct pastpoll_answer *a)
 {
     struct versionfetch *f = fetch;
-    const struct bitfield *needed = f->job->past->needed;
+    const struct bitfield *needed = f->job->past->search.needed;
     struct bitfield *files = bitfield_new(bitfield_size(needed));
     json_t *o = is_given(f, a)
                     ? json_loadb((const char *)a->data, a->size, 0, NULL)
@@ -170,7 +172,7 @@ static void on_files(void *fetch, int code, const char *why,
                      struct content *content)
 {
     struct versionfetch *f = fetch;
-    const struct manifest *m = f->job->manifest;
+    const struct manifest *m = f->job->past->search.source;
 
     if (code != 0) {
         add_obstacle(f, mem_strdup(why));
@@ -218,7 +220,7 @@ static void take_progress(struct versionfetch *f)
     const int64_t now = loop_now_ms(f->core->loop);
 
     if (verified != NULL) {
-        choice_add(f->job->revert.staged, verified);
+        choice_add(f->job->revert.loan.arrived, verified);
         tell_progress(&f->job->task);
     }
     if (stats.total_down != f->received ||
@@ -242,7 +244,7 @@ static void on_staged(void *fetch, int code, const char *why,
     glimpse_end(f->job->task.glimpse);
     f->poll = NULL;
     f->job->task.glimpse = NULL;
-    f->job->past->was_cut_short = lacks_offered(f);
+    f->job->past->was_cut_short |= lacks_offered(f);
     if (code != 0) {
         (void)err_set(&f->failure, code, _("cannot write %s: %s"),
                       f->job->revert.storage->path, why);
@@ -283,22 +285,22 @@ static void on_all_opened(void *fetch)
     struct versionfetch *f = fetch;
     const struct versionjob *j = f->job;
 
-    j->past->has_fetched_files = true;
     if (timer_is_running(f->tick)) {
         go_on_staging(f);
     } else if (f->giver_count == 0) {
         resume(f);
-    } else if (j->revert.storage != NULL) {
-        f->job->task.glimpse =
-            glimpse_start_into(f->core, j->command->group, j->revert.storage,
-                               j->revert.staged, on_staged, f);
+    } else if (j->revert.loan.storage != NULL) {
+        f->job->task.glimpse = glimpse_start_into(
+            f->core, j->command->group, j->revert.loan.storage,
+            j->revert.loan.arrived, on_staged, f);
         f->received = 0;
         f->moved_ms = f->awaited_ms = loop_now_ms(f->core->loop);
         timer_start(f->tick, 0);
         go_on_staging(f);
     } else {
-        f->job->task.glimpse = glimpse_start_files(
-            f->core, j->command->group, j->manifest, f->offered, on_files, f);
+        f->job->task.glimpse = glimpse_start_files(f->core, j->command->group,
+                                                   j->past->search.source,
+                                                   f->offered, on_files, f);
         glimpse_set_holders(f->job->task.glimpse, f->givers, f->giver_count);
     }
 }
@@ -313,11 +315,11 @@ static void ask_for_files(struct versionfetch *f)
     }
     f->giver_count = 0;
     f->poll_ms = INT64_MAX;
-    start_poll(
-        f, (struct pastpoll_setup){.query = pastmsg_query_of(
-                                       PASTMSG_OPEN, &f->job->version->listing),
-                                   .on_answer = on_opened,
-                                   .on_done = on_all_opened});
+    start_poll(f, (struct pastpoll_setup){
+                      .query = pastmsg_query_of(PASTMSG_OPEN,
+                                                f->job->past->search.listing),
+                      .on_answer = on_opened,
+                      .on_done = on_all_opened});
 }
 
 static void on_tick(void *fetch)
@@ -334,18 +336,21 @@ static void on_tick(void *fetch)
 
 bool versionfetch_continue(struct versionfetch *f)
 {
-    const struct versionpast *p = f->job->past;
+    struct versionpast *p = f->job->past;
 
     if (p->asked != NULL) {
         start_poll(f, (struct pastpoll_setup){.query = p->query,
                                               .only = p->asked,
                                               .on_answer = on_manifest,
                                               .on_done = resume});
-    } else if (p->needed != NULL && !p->has_fetched_files) {
-        glimpse_end(f->job->task.glimpse);
+    } else if (p->search.is_due) {
+        p->search.is_due = false;
+        f->finished = mem_resize(f->finished, f->finished_count + 1,
+                                 sizeof(struct glimpse *));
+        f->finished[f->finished_count++] = f->job->task.glimpse;
         f->job->task.glimpse = NULL;
         bitfield_free(f->offered);
-        f->offered = bitfield_new(bitfield_size(p->needed));
+        f->offered = bitfield_new(bitfield_size(p->search.needed));
         ask_for_files(f);
     }
     return f->is_running;
@@ -422,6 +427,12 @@ void versionfetch_free(struct versionfetch *f)
     if (f != NULL) {
         pastpoll_free(f->poll);
         glimpse_end(f->job->task.glimpse);
+        /* Without a pool, the engine is gone: see tasks_close(). */
+        for (size_t i = 0; i < f->finished_count && f->core->pool != NULL;
+             i++) {
+            glimpse_end(f->finished[i]);
+        }
+        free(f->finished);
         timer_free(f->tick);
         map_free(f->absent, NULL);
         map_free(f->heard, NULL);

@@ -116,9 +116,6 @@ static bool try_version(struct versionjob *j, const struct manifest_file *f)
     } else if (versionfiles_verify(j->files, f)) {
         at = versionfiles_find(j->files, f);
         (void)read_patterns(g, at->directory, at->path, NULL);
-        if (j->past->has_fetched_files) { /* the next fetch deletes it */
-            versionfiles_reject(j->files, f);
-        }
     } else if (!g->has_missed) {
         g->has_missed = true;
         memcpy(g->missed, f->root, sizeof g->missed);

@@ -13,7 +13,6 @@
 #include "engine/local/store/item.h"
 #include "engine/local/update/versionfiles.h"
 #include "msgq/command.h"
-#include "util/bitfield.h"
 #include "util/clock.h"
 #include "util/intl.h"
 #include "util/map.h"
@@ -115,11 +114,9 @@ void versionjob_switch(struct versionjob *j, const struct version *v,
 {
     revert_close(&j->revert);
     manifest_free(j->manifest);
-    bitfield_free(j->past->needed);
+    versionpast_end_search(j->past);
     j->version = v;
     j->manifest = m;
-    j->past->needed = NULL;
-    j->past->has_fetched_files = false;
 }
 
 void versionjob_close(struct versionjob *j)

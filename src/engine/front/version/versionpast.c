@@ -316,25 +316,109 @@ bool versionpast_is_foreign(const struct versionpast *p, const uint8_t hash[32])
     return e != NULL && e->trust == VERSIONPAST_FOREIGN;
 }
 
+/* ---- Files -------------------------------------------------------------- */
+
+/* Root -> the first chosen file with it that this computer lacks. */
+static struct map *find_missing(struct versionjob *j,
+                                const struct bitfield *chosen)
+{
+    struct map *missing = map_new();
+
+    for (size_t i = j->manifest->file_count; i-- > 0;) {
+        struct manifest_file *f = &j->manifest->files[i];
+
+        if (choice_has(chosen, i) && f->size > 0 &&
+            !atomic_load(&j->task.is_stopped) &&
+            !versionfiles_verify(j->files, f)) {
+            (void)map_put(missing, f->root, sizeof f->root, f);
+        }
+    }
+    return missing;
+}
+
+static bool has_unasked(const struct versionjob *j, const struct map *missing,
+                        uint64_t holders)
+{
+    const struct manifest_file *f;
+    size_t cursor = 0;
+
+    do {
+        f = map_next(missing, &cursor, NULL, NULL);
+    } while (f != NULL &&
+             (holders & ~j->past->search.asked[f - j->manifest->files]) == 0);
+    return f != NULL;
+}
+
+/* Takes `m`, the manifest of `e`. */
+static void choose_needed(struct versionjob *j, const struct map *missing,
+                          const struct versionpast_entry *e, struct manifest *m)
+{
+    struct versionpast_search *s = &j->past->search;
+
+    manifest_free(s->source);
+    bitfield_free(s->needed);
+    s->listing = &e->version.listing;
+    s->source = m;
+    s->needed = bitfield_new((uint32_t)m->file_count);
+    s->targets = mem_resize(s->targets, m->file_count + 1, sizeof *s->targets);
+    for (uint32_t k = 0; k < m->file_count; k++) {
+        const struct manifest_file *f =
+            map_get(missing, m->files[k].root, sizeof f->root);
+        const uint32_t i = f != NULL ? (uint32_t)(f - j->manifest->files) : 0;
+
+        if (f != NULL && f->size == m->files[k].size &&
+            (s->tried == 0 ? i == k : (e->holders & ~s->asked[i]) != 0)) {
+            s->asked[i] |= e->holders;
+            s->targets[k] = i;
+            s->is_due = true;
+            (void)bitfield_set(s->needed, k);
+        }
+    }
+}
+
+/* First through the job's own version, then through older and newer ones. */
 bool versionpast_needs(struct versionjob *j, const struct bitfield *chosen)
 {
     struct versionpast *p = j->past;
-    const struct manifest *m = j->manifest;
+    struct versionpast_search *s;
+    struct map *missing;
+    size_t own = 0;
 
-    if (p == NULL || p->has_fetched_files || p->holder_count == 0) {
+    if (p == NULL || p->holder_count == 0) {
         return false;
     }
-    for (uint32_t i = 0; i < m->file_count; i++) {
-        if (choice_has(chosen, i) && m->files[i].size > 0 &&
-            !atomic_load(&j->task.is_stopped) &&
-            !versionfiles_verify(j->files, &m->files[i])) {
-            if (p->needed == NULL) {
-                p->needed = bitfield_new((uint32_t)m->file_count);
-            }
-            (void)bitfield_set(p->needed, i);
-        }
+    s = &p->search;
+    if (s->asked == NULL) {
+        s->asked = mem_calloc(j->manifest->file_count + 1, sizeof *s->asked);
     }
-    return p->needed != NULL;
+    while (own < p->count && p->entries[own] != find(p, j->version->hash)) {
+        own++;
+    }
+    missing = find_missing(j, chosen);
+    while (s->tried < p->count && !s->is_due && p->asked == NULL) {
+        const struct versionpast_entry *e =
+            p->entries[(own + s->tried) % p->count];
+        struct manifest *m;
+
+        if (s->tried == 0) {
+            choose_needed(j, missing, e, manifest_ref(j->manifest));
+        } else if (has_unasked(j, missing, e->holders) &&
+                   versionpast_load(j, e->version.hash, &m) == 0) {
+            choose_needed(j, missing, e, m);
+        }
+        s->tried += p->asked == NULL;
+    }
+    map_free(missing, NULL);
+    return s->is_due || p->asked != NULL;
+}
+
+void versionpast_end_search(struct versionpast *p)
+{
+    manifest_free(p->search.source);
+    bitfield_free(p->search.needed);
+    free(p->search.asked);
+    free(p->search.targets);
+    p->search = (struct versionpast_search){0};
 }
 
 void versionpast_free(struct versionpast *p)
@@ -348,7 +432,7 @@ void versionpast_free(struct versionpast *p)
     map_free(p->earlier_keys, NULL);
     map_free(p->by_hash, free);
     manifest_free(p->fetched);
-    bitfield_free(p->needed);
+    versionpast_end_search(p);
     free(p->answer.data);
     free(p->entries);
     free(p);

@@ -32,6 +32,20 @@ struct versionpast_entry {
     bool is_of_original;
 };
 
+/* The search for files of the job's version. A holder gives them only through a
+ * version that he has had, so the others are tried too. */
+struct versionpast_search {
+    size_t tried;    /* versions */
+    uint64_t *asked; /* for each file, a bit for each holder */
+
+    /* The version that is tried now. */
+    const struct listing *listing;
+    struct manifest *source;
+    struct bitfield *needed; /* files of `source` */
+    uint32_t *targets;       /* for each of those, the job's file */
+    bool is_due;             /* its holders are still to be asked */
+};
+
 struct versionpast {
     char key[PUBKEY_SIZE];
     struct map *earlier_keys; /* a set */
@@ -50,8 +64,7 @@ struct versionpast {
     const struct endpoint *asked;
     struct pastmsg_query query;
     struct patch_bytes answer;
-    struct bitfield *needed;
-    bool has_fetched_files;
+    struct versionpast_search search;
     bool was_cut_short; /* some that were offered have not come */
 };
 
@@ -69,6 +82,7 @@ int versionpast_load(struct versionjob *j, const uint8_t *hash,
 
 /* True when the job has to wait for some of these files. */
 bool versionpast_needs(struct versionjob *j, const struct bitfield *chosen);
+void versionpast_end_search(struct versionpast *p);
 
 bool versionpast_is_marked(const struct versionpast *p, const uint8_t hash[32]);
 bool versionpast_is_offered(const struct versionpast *p,

@@ -19,10 +19,13 @@
 #include "engine/local/store/item.h"
 #include "engine/local/store/place.h"
 #include "engine/local/update/checkout.h"
+#include "engine/local/update/planfile.h"
 #include "engine/local/update/revert.h"
 #include "msgq/command.h"
+#include "msgq/status.h"
 #include "util/bitfield.h"
 #include "util/intl.h"
+#include "util/map.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
 
@@ -124,27 +127,113 @@ static struct item_record *make_record(const struct versionjob *j)
     return r;
 }
 
-static void tell_missing(struct versionjob *j, const struct bitfield *missing)
+char *versionrevert_command(const struct versionjob *j, const char *option)
 {
-    char *names = versionplace_name_missing(j, missing);
+    const struct command *c = j->command;
+    char *hash = mem_strndup(j->version->listing.hash,
+                             versionpast_is_marked(j->past, j->version->hash)
+                                 ? CARD_HASH_SIZE - 1
+                                 : LISTING_HASH_SHORT);
+    char *name = status_operand(c->name, j->item.hash);
+    char *line = status_command(
+        "revert", c->group, name, hash,
+        command_has(c, COMMAND_OPTION_EXACT) ? "--exact" : "",
+        command_has(c, COMMAND_OPTION_PARTIAL) ? "--partial" : "",
+        command_has(c, COMMAND_OPTION_WATCH) ? "--watch" : "", option, NULL);
 
-    (void)err_set(
-        &j->err, P2P_ENOENT,
-        j->past->was_cut_short
-            ? _("nothing was changed, since these files have not arrived (%u): "
-                "%s; repeat this to go on")
-            : _("nothing was changed, since no member who is online has "
-                "offered these files "
-                "(%u): %s; 'get --version' gets the rest"),
-        (unsigned)bitfield_count(missing), names);
+    free(name);
+    free(hash);
+    return line;
+}
+
+static char *advise_partial(const struct versionjob *j)
+{
+    char *line = versionrevert_command(j, "--partial"), *rest = NULL;
+    char *only = mem_strdup(j->command->only != NULL ? j->command->only : "");
+
+    for (const char *path = strtok_r(only, "\n", &rest); path != NULL;
+         path = strtok_r(NULL, "\n", &rest)) {
+        char *words = status_command("--only", path, NULL), *before = line;
+
+        line = mem_printf("%s %s", before, words);
+        free(before);
+        free(words);
+    }
+    free(only);
+    return status_inline(line);
+}
+
+/* Has the version chosen files beside those that nobody has? */
+static bool has_rest(const struct versionjob *j, const struct checkout *k)
+{
+    const struct item_record *r = k->record;
+
+    return !j->past->was_cut_short &&
+           bitfield_count(k->missing) < (r->chosen != NULL
+                                             ? bitfield_count(r->chosen)
+                                             : r->manifest->file_count);
+}
+
+static void tell_missing(struct versionjob *j, const struct checkout *k)
+{
+    const unsigned count = bitfield_count(k->missing);
+    char *names = versionplace_name_missing(j, k->missing);
+    char *command = advise_partial(j);
+
+    if (has_rest(j, k) && !command_has(j->command, COMMAND_OPTION_PARTIAL)) {
+        (void)err_set(&j->err, P2P_ENOENT,
+                      _("nothing was changed, since no member who is online "
+                        "has all files. %s restores all but these (%u): %s"),
+                      command, count, names);
+    } else {
+        (void)err_set(&j->err, P2P_ENOENT,
+                      j->past->was_cut_short
+                          ? _("nothing was changed, since these files have not "
+                              "arrived (%u): %s; repeat this to go on")
+                          : _("nothing was changed, since no member who is "
+                              "online has offered these files (%u): %s"),
+                      count, names);
+    }
+    free(command);
     free(names);
 }
 
-static void finish(struct versionjob *j, struct checkout *k)
+/* What lies at the paths of the missing files stays as it is. */
+static int finish_rest(struct versionjob *j, struct checkout *k,
+                       const struct item_record *old)
+{
+    const struct item_record *r = k->record;
+    char *names = versionplace_name_missing(j, k->missing);
+    int rv;
+
+    if (j->missing == NULL) {
+        j->missing = mem_strdup(names);
+    }
+    for (uint32_t i = bitfield_next_set(k->missing, 0); i != BITFIELD_NONE;
+         i = bitfield_next_set(k->missing, i + 1)) {
+        const struct planfile f = planfile_describe(r, r->file_name, i);
+
+        (void)map_put_text(j->ignore.spared, f.path, j);
+        planfile_close(&f);
+    }
+    free(names);
+    bitfield_free(k->missing);
+    mem_set_string(&j->text, NULL);
+    rv = revert_open(&j->revert, k, old, j->ignore.spared, &j->err);
+    return rv < 0 ? rv : revert_finish(&j->revert, k, &j->text, &j->err);
+}
+
+static void finish(struct versionjob *j, struct checkout *k,
+                   const struct item_record *old)
 {
     j->err.code = revert_finish(&j->revert, k, &j->text, &j->err);
+    if (j->err.code == 0 && bitfield_count(k->missing) > 0 &&
+        command_has(j->command, COMMAND_OPTION_PARTIAL) && has_rest(j, k)) {
+        j->err.code = finish_rest(j, k, old);
+    }
     if (j->err.code == 0 && bitfield_count(k->missing) > 0) {
-        tell_missing(j, k->missing);
+        mem_set_string(&j->missing, NULL);
+        tell_missing(j, k);
     }
     if (j->err.code != 0) {
         return;
@@ -166,16 +255,17 @@ static void finish(struct versionjob *j, struct checkout *k)
 static void put_back(struct versionjob *j, const struct item_record *old,
                      struct item_record *r)
 {
+    const struct versionpast_search *s = &j->past->search;
     struct checkout k = {.db = j->db,
                          .record = r,
                          .files = j->files,
                          .is_canceled = &j->task.is_stopped};
 
     j->err.code = revert_open(&j->revert, &k, old, j->ignore.spared, &j->err);
-    if (j->err.code == 0 && versionpast_needs(j, k.missing)) {
-        revert_lend(&j->revert, j->past->needed);
-    } else if (j->err.code == 0) {
-        finish(j, &k);
+    if (j->err.code == 0 && !versionpast_needs(j, k.missing)) {
+        finish(j, &k, old);
+    } else if (j->err.code == 0 && s->is_due) {
+        revert_lend(&j->revert, s->source, s->needed, s->targets);
     }
     bitfield_free(k.missing);
 }

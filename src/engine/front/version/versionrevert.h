@@ -11,6 +11,9 @@ struct versionjob;
 
 void versionrevert_run(struct versionjob *j);
 
+/* The job's own command with one more option, for a sentence; free(). */
+char *versionrevert_command(const struct versionjob *j, const char *option);
+
 /* With COMMAND_OPTION_OR_EARLIER, turn a job whose version nobody has to the
  * one before. On the loop. */
 bool versionrevert_go_back(struct versionjob *j);

@@ -14,8 +14,10 @@
 #include "engine/local/store/storage_stamp.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "wire/manifest.h"
 
-#define REVERT_KEY "reverted %s/%s" /* directory, name */
+#define REVERT_KEY "reverted %s/%s"       /* directory, name */
+#define DAMAGE_KEY "mass change %s/%s/%s" /* group id, by, name */
 
 static char *edit_key(const struct item_record *r, const char *inside)
 {
@@ -159,4 +161,42 @@ void provenance_forget_reverts(struct profiledb *db, const char *directory)
 bool provenance_is_own(struct profiledb *db, const struct storage_stamp *file)
 {
     return has(db, own_key(file));
+}
+
+void provenance_set_damage(struct profiledb *db, const struct listing *item,
+                           enum provenance_damage state,
+                           const uint8_t *way_back)
+{
+    char *key = mem_printf(DAMAGE_KEY, item->group, item->by, item->name);
+
+    if (state == PROVENANCE_NO_DAMAGE) {
+        profiledb_delete(db, PROFILEDB_META, key, strlen(key));
+    } else if (state == PROVENANCE_DAMAGED) {
+        profiledb_put(db, PROFILEDB_META, key, strlen(key), way_back,
+                      MANIFEST_HASH);
+    } else {
+        put(db, mem_strdup(key));
+    }
+    free(key);
+}
+
+enum provenance_damage provenance_get_damage(struct profiledb *db,
+                                             const struct listing *item,
+                                             uint8_t *way_back)
+{
+    char *key = mem_printf(DAMAGE_KEY, item->group, item->by, item->name);
+    enum provenance_damage state = PROVENANCE_NO_DAMAGE;
+    uint8_t *value = NULL;
+    size_t size;
+
+    if (profiledb_get(db, PROFILEDB_META, key, strlen(key), &value, &size) ==
+        0) {
+        state = size == MANIFEST_HASH ? PROVENANCE_DAMAGED : PROVENANCE_UNDONE;
+    }
+    if (state == PROVENANCE_DAMAGED && way_back != NULL) {
+        memcpy(way_back, value, MANIFEST_HASH);
+    }
+    free(value);
+    free(key);
+    return state;
 }

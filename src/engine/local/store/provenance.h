@@ -1,15 +1,17 @@
 /* SPDX-License-Identifier: MIT */
 /* provenance: where files came from, if no row says so: edits and additions
- * that an update left in a copy, withdrawn originals, and reverted files.
- * Blocks.
+ * that an update left in a copy, withdrawn originals, reverted files, and mass
+ * changes. Blocks.
  */
 #ifndef P2P_ENGINE_PROVENANCE_H
 #define P2P_ENGINE_PROVENANCE_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
 struct index_row;
 struct item_record;
+struct listing;
 struct map;
 struct profiledb;
 struct storage_stamp;
@@ -45,5 +47,18 @@ void provenance_note_revert(struct profiledb *db, const struct index_row *row);
 struct map *provenance_load_reverts(struct profiledb *db,
                                     const char *directory);
 void provenance_forget_reverts(struct profiledb *db, const char *directory);
+
+/* Of a mass change that this computer has published. */
+enum provenance_damage {
+    PROVENANCE_NO_DAMAGE,
+    PROVENANCE_DAMAGED, /* only this has a way back, the hash of a version */
+    PROVENANCE_UNDONE,  /* by another computer */
+};
+void provenance_set_damage(struct profiledb *db, const struct listing *item,
+                           enum provenance_damage state,
+                           const uint8_t *way_back);
+enum provenance_damage provenance_get_damage(struct profiledb *db,
+                                             const struct listing *item,
+                                             uint8_t *way_back /* or NULL */);
 
 #endif /* P2P_ENGINE_PROVENANCE_H */

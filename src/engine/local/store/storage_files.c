@@ -98,6 +98,10 @@ void storage_free(struct storage *s)
         free(s->sources[i].path);
     }
     free(s->sources);
+    for (size_t i = 0; s->aliases != NULL && i < s->m->file_count; i++) {
+        free(s->aliases[i]);
+    }
+    free(s->aliases);
     if (s->ops != NULL) {
         s->ops->free(s);
     }
@@ -139,6 +143,9 @@ char *storage_final_path(const struct storage *s, size_t file)
 
 char *storage_relative_path(const struct storage *s, size_t file)
 {
+    if (s->aliases != NULL && s->aliases[file] != NULL) {
+        return mem_strdup(s->aliases[file]);
+    }
     return path_below(s, storage_is_placed(s, file) ? s->name : s->part, file);
 }
 
@@ -274,7 +281,7 @@ static int make_file(struct storage *s, int dir, size_t file, const char *path,
     int parent;
     int fd;
 
-    if (!s->m->is_directory || is_seen(s, file)) {
+    if (strchr(path, '/') == NULL || is_seen(s, file)) {
         errno = ENOENT;
         return -1;
     }

@@ -80,7 +80,8 @@ struct storage {
     const struct storage_ops *ops;  /* or NULL */
     struct storage_update *update;  /* theirs */
     struct storage_source *sources; /* for each file; or NULL */
-    bool has_base, is_update;       /* the latter: of another version */
+    char **aliases; /* for each file, NULL or its relative path; or NULL */
+    bool has_base, is_update; /* the latter: of another version */
     bool may_clone;
 
     pthread_mutex_t lock;

@@ -395,6 +395,12 @@ static bool is_built(const struct planner *p, size_t i)
     return p->built != NULL && p->built[i].inode != 0;
 }
 
+static bool is_trashed(const struct planner *p, size_t i)
+{
+    return p->t->trashed_at != NULL && i < p->t->new->manifest->file_count &&
+           p->t->trashed_at[i] != NULL;
+}
+
 /* The user may have the same file there already. */
 static int find_content(struct planner *p, size_t i)
 {
@@ -402,7 +408,7 @@ static int find_content(struct planner *p, size_t i)
     struct storage_stamp now;
     int rv;
 
-    if (!needs_step(w) || is_built(p, i)) {
+    if (!needs_step(w) || is_built(p, i) || is_trashed(p, i)) {
         return 0;
     }
     rv = find_source(p, w);
@@ -504,6 +510,11 @@ static void add_arrival(struct planner *p, size_t i)
         s.action = PLAN_MOVE;
         s.from = w->from->f.path;
         w->moves_early = moves_early(p, w);
+    } else if (is_trashed(p, i)) {
+        s.action = PLAN_PLACE;
+        s.from = p->t->trashed_at[i];
+        s.sets_date = w->f.has_mtime;
+        w->f.stamp = (struct storage_stamp){0}; /* only its hash tells */
     } else if (is_file(&w->f)) {
         staged = planfile_describe(p->t->new, p->t->new->staging, i);
         s.action = PLAN_PLACE;

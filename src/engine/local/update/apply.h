@@ -25,6 +25,9 @@ struct apply_task {
     const struct bitfield
         *omitted;             /* files, as if `new` lacked them; or NULL */
     const struct map *spared; /* paths ("NAME/...") to leave alone; or NULL */
+    /* For each file of `new`, NULL or the real path in the trash from which it
+     * moves back; or NULL. */
+    char *const *trashed_at;
 };
 
 /* All bits and stamps are those of the files of `new`. */

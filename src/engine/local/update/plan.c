@@ -40,7 +40,7 @@
 enum { KEY = ITEM_COPY_KEY + 1, EXTENSION_MAX = 32, KEPT_TRIES = 10000 };
 
 struct execution {
-    int home, trash;
+    int home, trash, root;
     /* The item's folder, so that a rename cannot split it; unless the plan
      * replaces it. */
     int top;
@@ -55,6 +55,9 @@ struct execution {
 
 static struct move_path at_home(const struct execution *r, const char *path)
 {
+    if (path[0] == '/') {
+        return (struct move_path){r->root, path + 1};
+    }
     return r->name != NULL && strncmp(path, r->name, strlen(r->name)) == 0
                ? (struct move_path){r->top, path + strlen(r->name)}
                : (struct move_path){r->home, path};
@@ -695,8 +698,10 @@ static int carry_out(struct profiledb *db, const uint8_t *copy,
     rv = r->trash < 0 ? err_set_errno(e, errno, _("cannot open %s"), trash)
                       : load(db, copy, ITEM_PLAN_DONE, &r->done, e);
     if (rv == 0) {
+        r->root = open("/", O_PATH | O_DIRECTORY | O_CLOEXEC);
         pass_attributes(r, u);
         rv = run_steps(r, home, u, e);
+        fd_close(r->root);
         rv = rv == 0 ? sync_steps(r, in_trash, trash, u, e) : rv;
         rv = rv == 0 ? sync_steps(r, at_home, home, u, e) : rv;
         rv = rv == 0 ? buf_append(&r->done, buf_head(&r->steps),

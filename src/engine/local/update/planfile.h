@@ -47,9 +47,9 @@ enum plan_action {
 struct plan_step {
     enum plan_action action;
     struct planfile old, new;
-    const char *from;
-    uint32_t file;  /* of the new manifest */
-    uint32_t stays; /* bytes of old.path: directories that are still needed */
+    const char *from; /* absolute if PLAN_PLACE takes it from an older trash */
+    uint32_t file;    /* of the new manifest */
+    uint32_t stays;   /* bytes of old.path: directories that are still needed */
     bool sets_date, sets_mode;
     bool replaces_any; /* also a file that is not `old` any more */
 };

@@ -19,6 +19,7 @@
 #include "engine/local/store/item.h"
 #include "engine/local/store/place.h"
 #include "engine/local/store/storage.h"
+#include "engine/local/store/storage_room.h"
 #include "engine/local/update/apply.h"
 #include "engine/local/update/base.h"
 #include "engine/local/update/checkout.h"
@@ -27,6 +28,7 @@
 #include "engine/local/update/planfile.h"
 #include "engine/local/update/storage_update.h"
 #include "engine/local/update/storage_update_internal.h"
+#include "engine/local/update/trash.h"
 #include "engine/local/update/versionfiles.h"
 #include "util/bitfield.h"
 #include "util/err.h"
@@ -35,6 +37,11 @@
 #include "util/map.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
+
+enum {
+    RESERVE = 256 << 20, /* bytes that copies from the trash leave free */
+    FILE_SLACK = 4096,   /* a file takes whole blocks */
+};
 
 static struct storage *open_storage(const struct apply_task *t,
                                     const struct apply_result *survey)
@@ -66,6 +73,54 @@ static void release(struct storage *s)
     staging_unlock(s->staging_lock);
     s->staging_lock = NULL;
     storage_unref(s);
+}
+
+/* A part of a file counts only if both versions cut it into the same pieces. */
+static void copy_pieces(const struct manifest_file *from,
+                        const struct bitfield *have,
+                        const struct manifest_file *to, struct bitfield *out,
+                        bool is_cut_alike)
+{
+    choice_put_pieces(to, out, choice_is_whole(from, have));
+    for (uint32_t n = 0; is_cut_alike && n < from->piece_count; n++) {
+        if (bitfield_test(have, from->first_piece + n)) {
+            (void)bitfield_set(out, to->first_piece + n);
+        }
+    }
+}
+
+static void end_loan(struct revert_loan *l)
+{
+    if (l->storage != NULL) {
+        filecache_forget(l->storage); /* open for writing */
+    }
+    storage_unref(l->storage);
+    manifest_free(l->source);
+    bitfield_free(l->arrived);
+    free(l->targets);
+    *l = (struct revert_loan){0};
+}
+
+/* A content is fetched once, and copied to the other files that have it. */
+static void take_arrivals(struct revert *r, struct versionfiles *files)
+{
+    const struct revert_loan *l = &r->loan;
+
+    for (size_t k = 0; l->source != NULL && k < l->source->file_count; k++) {
+        const struct manifest *m = r->storage->m;
+        const struct manifest_file *f = &l->source->files[k];
+        const char *path = l->storage->aliases[k];
+
+        if (path != NULL) {
+            copy_pieces(f, l->arrived, &m->files[l->targets[k]], r->staged,
+                        m->piece_length == l->source->piece_length);
+        }
+        if (path != NULL && choice_is_whole(f, l->arrived)) {
+            versionfiles_add(files, f->root,
+                             (struct versionfile){r->storage->directory, path});
+        }
+    }
+    end_loan(&r->loan);
 }
 
 static void find_staged(struct revert *r, const struct checkout *k)
@@ -225,12 +280,13 @@ int revert_open(struct revert *r, struct checkout *k,
     struct item_record *new = k->record;
     struct item_record *empty = old == NULL ? base_empty(new) : NULL;
     const struct apply_task task = {
-        k->db, old != NULL ? old : empty, new, true, NULL, spared};
+        k->db, old != NULL ? old : empty, new, true, NULL, spared, NULL};
     char *path = mem_join(new->directory, new->file_name);
     struct apply_result survey = {0};
     struct stat status;
     int rv = prepare(&task, path, e);
 
+    take_arrivals(r, k->files);
     if (new->staging == NULL) {
         new->staging = choose_staging(new);
     }
@@ -247,18 +303,61 @@ int revert_open(struct revert *r, struct checkout *k,
     return rv;
 }
 
-void revert_lend(struct revert *r, const struct bitfield *files)
+void revert_lend(struct revert *r, const struct manifest *source,
+                 const struct bitfield *files, const uint32_t *targets)
 {
-    struct storage *s = r->storage;
+    const struct storage *own = r->storage;
+    struct storage *s = storage_new(&(struct storage_site){
+        source, NULL, own->directory, own->name, own->part});
+    const struct storage_update u = {
+        .db = own->update->db, .wanted = item_record_copy(own->update->wanted)};
 
-    s->is_scratch = true;
-    s->skipped = bitfield_new(s->m->piece_count);
+    r->loan = (struct revert_loan){
+        manifest_ref(source), s, bitfield_new(source->piece_count),
+        mem_dup(targets, source->file_count * sizeof *targets)};
+    s->ops = &storage_update_ops; /* to rescue what the user writes there */
+    s->update = mem_dup(&u, sizeof u);
+    s->is_scratch = s->has_base = true;
+    s->aliases = mem_calloc(source->file_count, sizeof *s->aliases);
+    s->skipped = bitfield_new(source->piece_count);
     s->wanted_bytes = 0;
-    for (uint32_t i = 0; i < s->m->file_count; i++) {
-        const bool is_wanted = bitfield_test(files, i);
+    for (uint32_t k = 0; k < source->file_count; k++) {
+        const struct manifest_file *f = &source->files[k];
 
-        choice_put_pieces(&s->m->files[i], s->skipped, !is_wanted);
-        s->wanted_bytes += is_wanted ? s->m->files[i].size : 0;
+        choice_put_pieces(f, s->skipped, !bitfield_test(files, k));
+        if (bitfield_test(files, k)) {
+            s->aliases[k] = storage_relative_path(own, targets[k]);
+            s->wanted_bytes += f->size;
+            copy_pieces(&own->m->files[targets[k]], r->staged, f,
+                        r->loan.arrived,
+                        own->m->piece_length == source->piece_length);
+        }
+    }
+}
+
+/* If copies of `files` would fill the disk, those in its trash are not staged:
+ * the plan moves them back. */
+static void spare_room(const struct checkout *k, struct storage *s,
+                       const struct bitfield *files)
+{
+    uint64_t reserve = RESERVE;
+    const uint64_t room = storage_free_space(s->disk, &reserve);
+    const uint64_t bytes = choice_tally(NULL, s->m, files, NULL, false).bytes +
+                           (uint64_t)bitfield_count(files) * FILE_SLACK;
+    struct stat disk;
+
+    if (room >= bytes + reserve || stat(s->disk, &disk) < 0) {
+        return;
+    }
+    s->update->trashed_at = mem_calloc(s->m->file_count, sizeof(char *));
+    for (uint32_t i = bitfield_next_set(files, 0);
+         i != BITFIELD_NONE && !atomic_load(k->is_canceled);
+         i = bitfield_next_set(files, i + 1)) {
+        s->update->trashed_at[i] =
+            versionfiles_take_trashed(k->files, &s->m->files[i], disk.st_dev);
+        if (s->update->trashed_at[i] != NULL) {
+            bitfield_clear(s->chosen, i);
+        }
     }
 }
 
@@ -274,10 +373,15 @@ static int copy_missing(struct checkout *k, struct storage *s, struct err *e)
             bitfield_clear(k->missing, i);
         }
     }
+    if (bitfield_count(k->missing) == 0) {
+        spare_room(k, s, files);
+    }
     for (uint32_t i = 0;
          i < s->m->file_count && rv >= 0 && bitfield_count(k->missing) == 0;
          i++) {
-        rv = bitfield_test(files, i) ? checkout_copy_file(k, s, i, e) : 1;
+        rv = bitfield_test(files, i) && storage_is_pending(s, i)
+                 ? checkout_copy_file(k, s, i, e)
+                 : 1;
         if (rv == 0) {
             (void)bitfield_set(k->missing, i);
         }
@@ -295,6 +399,9 @@ static int apply_staged(struct storage *s, struct err *e)
 {
     const int rv = storage_finish(s, e);
 
+    if (s->update->trashed_at != NULL) {
+        trash_recount(s->update->db);
+    }
     return rv == 0 && !storage_update_is_done(s) ? refuse_changed(s, e) : rv;
 }
 
@@ -325,6 +432,7 @@ int revert_finish(struct revert *r, struct checkout *k, char **notice,
 
 void revert_close(struct revert *r)
 {
+    end_loan(&r->loan);
     if (r->storage != NULL) {
         release(r->storage);
     }
@@ -363,7 +471,7 @@ int revert_download(struct checkout *k, const struct item_record *update,
                     const struct item_record *base, char **notice,
                     struct err *e)
 {
-    struct apply_task task = {k->db, base, k->record, true, NULL, NULL};
+    struct apply_task task = {k->db, base, k->record, true, NULL, NULL, NULL};
     struct apply_result survey;
     struct storage *s;
     int rv;
@@ -377,6 +485,7 @@ int revert_download(struct checkout *k, const struct item_record *update,
     omit_unkept(k, survey.missing);
     task.omitted = k->missing;
     s = open_storage(&task, &survey);
+    spare_room(k, s, survey.missing);
     apply_result_free(&survey);
     rv = storage_begin(s, update->staging != NULL ? update : NULL, e);
     rv = rv < 0 ? rv : copy_pending(k, s, e);

@@ -2,6 +2,7 @@
 /* revert: bring the author's own files to an earlier version, in place, through
  * apply.h. Nothing is stored but the plan; sharing them follows. What members
  * give goes into the copy's staging, where a repeated revert finds it.
+ * Without room for copies, the plan moves files back from the trash.
  *
  *   revert_open -> revert_finish
  *        ^    `--> revert_lend -> the caller's swarm
@@ -13,18 +14,29 @@
 #define P2P_ENGINE_REVERT_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
 struct bitfield;
 struct checkout;
 struct err;
 struct item_record;
+struct manifest;
 struct map;
 struct storage;
+
+/* Files of any version, which a swarm writes to their places in the staging. */
+struct revert_loan {
+    struct manifest *source;
+    struct storage *storage;  /* of that */
+    struct bitfield *arrived; /* its verified pieces */
+    uint32_t *targets;        /* for each aliased file, that of the revert */
+};
 
 /* All zero at first. */
 struct revert {
     struct storage *storage;
     struct bitfield *staged; /* verified pieces in the staging */
+    struct revert_loan loan; /* until the next revert_open() */
 };
 
 /* Fails when a file outside the choice is not as it was published. `spared` is
@@ -42,8 +54,9 @@ int revert_open(struct revert *r, struct checkout *k,
                 const struct item_record *old, const struct map *spared,
                 struct err *e);
 
-/* Let r->storage take the pieces of these files, and give them no names. */
-void revert_lend(struct revert *r, const struct bitfield *files);
+/* Make r->loan for these files of `source`; they get no names. */
+void revert_lend(struct revert *r, const struct manifest *source,
+                 const struct bitfield *files, const uint32_t *targets);
 
 /* Leaves in k->missing the files that this computer lacks; with any, nothing
  * has changed. `*notice` as storage_update_take_notice(). */

@@ -19,6 +19,7 @@
 #include "engine/local/store/filejob.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
+#include "engine/local/store/provenance.h"
 #include "engine/local/store/storage.h"
 #include "engine/local/store/storage_files.h"
 #include "engine/local/update/apply.h"
@@ -185,8 +186,8 @@ static int survey(struct opener *o)
 {
     const struct item_record *previous = o->w->previous;
     const struct item_record *old = previous != NULL ? previous : o->base;
-    const struct apply_task task = {o->db,      o->base, o->r,
-                                    o->is_sure, NULL,    NULL};
+    const struct apply_task task = {o->db, o->base, o->r, o->is_sure,
+                                    NULL,  NULL,    NULL};
 
     if (old != NULL && !item_is_one_version(old, o->r) &&
         (old == previous || old->complete)) {
@@ -527,9 +528,47 @@ static void keep_version(const struct opener *o, const struct item_record *old)
     }
 }
 
+static struct mass_loss measure_loss(const struct manifest *good,
+                                     const struct manifest *m)
+{
+    struct diff *d = diff_new(good, m);
+    const struct diff_counts counts = diff_count(d);
+
+    diff_free(d);
+    return masschange_loss(&counts);
+}
+
+/* Does the update of the original `old` undo a mass change from here? */
+static void note_undoing(const struct opener *o, const struct item_record *old)
+{
+    const struct listing *item = &old->listing;
+    struct manifest *good = NULL;
+    struct mass_loss here = {0};
+    uint8_t hash[MANIFEST_HASH];
+
+    if (provenance_get_damage(o->db, item, hash) != PROVENANCE_DAMAGED) {
+        return;
+    }
+    if (versions_load(o->db, item, hash, old->manifest, &good, NULL) == 0) {
+        here = measure_loss(good, old->manifest);
+    }
+    if (!masschange_is_most(here)) {
+        provenance_set_damage(o->db, item, PROVENANCE_NO_DAMAGE, NULL);
+    } else if (2 * measure_loss(good, o->r->manifest).lost < here.lost) {
+        provenance_set_damage(o->db, item, PROVENANCE_UNDONE, NULL);
+    }
+    manifest_free(good);
+}
+
 /* Before their rows and bases go. */
 static void keep_versions(const struct opener *o)
 {
+    const struct item_record *old =
+        o->w->previous != NULL ? o->w->previous : o->base;
+
+    if (o->r->is_original && old != NULL) {
+        note_undoing(o, old);
+    }
     keep_version(o, o->w->previous);
     keep_version(o, o->base);
     for (size_t i = 0; i < o->known_count; i++) {

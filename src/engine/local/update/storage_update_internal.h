@@ -20,6 +20,7 @@ struct storage_update {
     bool is_sure;                   /* as in struct apply_task */
     const struct bitfield *omitted; /* likewise; borrowed */
     const struct map *spared;       /* the same */
+    char **trashed_at;              /* the same, but owned */
     bool is_done;
     struct diff_counts changed; /* since the base, once it is done */
 };

@@ -95,8 +95,9 @@ static int stage(struct storage *s, int dir,
 static int apply_to_base(struct storage *s, struct err *e)
 {
     struct storage_update *u = s->update;
-    const struct apply_task task = {u->db,      u->base,    u->wanted,
-                                    u->is_sure, u->omitted, u->spared};
+    const struct apply_task task = {u->db,        u->base,    u->wanted,
+                                    u->is_sure,   u->omitted, u->spared,
+                                    u->trashed_at};
     struct storage_stamp *built = mem_calloc(s->m->file_count, sizeof *built);
     struct apply_result result = {0};
     int rv;
@@ -221,6 +222,11 @@ static int rescue(struct storage *s, size_t file, uint64_t size)
 
 static void free_update(struct storage *s)
 {
+    for (size_t i = 0; s->update->trashed_at != NULL && i < s->m->file_count;
+         i++) {
+        free(s->update->trashed_at[i]);
+    }
+    free(s->update->trashed_at);
     item_record_free(s->update->wanted);
     item_record_free(s->update->base);
     free(s->update->notice);

@@ -497,6 +497,19 @@ void trash_expire(struct profiledb *db)
     trash_roots_free_cache(held);
 }
 
+void trash_recount(struct profiledb *db)
+{
+    struct bins list;
+
+    trash_lock();
+    list = trash_load(db, "");
+    for (size_t i = 0; i < list.count; i++) {
+        trash_count(db, &list.all[i]);
+    }
+    trash_unlock();
+    trash_free_bins(list);
+}
+
 /* ---- Commands ----------------------------------------------------------- */
 
 static int by_path(const void *a, const void *b)

@@ -42,6 +42,7 @@ uint64_t trash_make_room(struct profiledb *db, const char *directory,
 void trash_start(struct profiledb *db, bool has_history);
 bool trash_is_expired(int64_t since_ms);
 void trash_expire(struct profiledb *db);
+void trash_recount(struct profiledb *db); /* after files were moved out */
 
 /* ROWS_TRASH, newest first. */
 void trash_list(struct profiledb *db, struct rows *out);

@@ -25,6 +25,7 @@ struct root_place {
     struct versionfile where;
     struct planfile file; /* in the trash: only path and root */
     bool is_examined, fits, is_judged_by_size;
+    bool may_move;
 };
 
 struct versionfiles {
@@ -35,8 +36,8 @@ struct versionfiles {
 };
 
 /* Takes `file`. The last one is tried first. */
-static void add(struct versionfiles *v, const char *directory,
-                const struct planfile *file)
+static struct root_place *add(struct versionfiles *v, const char *directory,
+                              const struct planfile *file)
 {
     struct root_place *p = mem_calloc(1, sizeof *p);
     char *shared = map_get_text(v->directories, directory);
@@ -48,6 +49,7 @@ static void add(struct versionfiles *v, const char *directory,
     p->file = *file;
     p->where = (struct versionfile){shared, file->path};
     p->next = map_put(v->places, file->root, VERSIONFILES_SHORT_ROOT, p);
+    return p;
 }
 
 static void add_copy(struct versionfiles *v, const struct item_record *r)
@@ -92,20 +94,26 @@ static void add_placed(struct versionfiles *v, struct profiledb *db,
     buf_close(&steps);
 }
 
-static void add_trashed(void *files, const uint8_t *root, const char *place,
-                        const char *path)
+static struct root_place *add_root(struct versionfiles *v, const uint8_t *root,
+                                   struct versionfile where)
 {
-    struct planfile f = {.own_path = mem_strdup(path)};
+    struct planfile f = {.own_path = mem_strdup(where.path)};
 
     f.path = f.own_path;
     memcpy(f.root, root, sizeof f.root);
-    add(files, place, &f);
+    return add(v, where.directory, &f);
+}
+
+static void add_trashed(void *files, const uint8_t *root, const char *place,
+                        const char *path)
+{
+    add_root(files, root, (struct versionfile){place, path})->may_move = true;
 }
 
 void versionfiles_add(struct versionfiles *v, const uint8_t root[32],
                       struct versionfile where)
 {
-    add_trashed(v, root, where.directory, where.path);
+    (void)add_root(v, root, where);
 }
 
 struct versionfiles *versionfiles_open(struct profiledb *db,
@@ -222,6 +230,35 @@ bool versionfiles_verify(struct versionfiles *v, const struct manifest_file *f)
         p->fits = examine(v, p); /* with a size and no stamp, it hashes */
     }
     return p != NULL;
+}
+
+static bool is_verified(struct versionfiles *v, struct root_place *p)
+{
+    while (!p->is_examined || (p->fits && p->is_judged_by_size)) {
+        p->is_examined = true;
+        p->fits = examine(v, p) && p->file.size > 0;
+    }
+    return p->fits;
+}
+
+char *versionfiles_take_trashed(struct versionfiles *v,
+                                const struct manifest_file *f, dev_t disk)
+{
+    struct root_place *p = map_get(v->places, f->root, VERSIONFILES_SHORT_ROOT);
+    char *bin = NULL, *path = NULL;
+    struct stat status;
+
+    for (; p != NULL && bin == NULL; p = p->next) {
+        if (p->may_move && memcmp(p->file.root, f->root, sizeof f->root) == 0 &&
+            stat(p->where.directory, &status) == 0 && status.st_dev == disk &&
+            is_verified(v, p)) {
+            p->may_move = false;
+            bin = realpath(p->where.directory, NULL);
+            path = bin != NULL ? mem_join(bin, p->where.path) : NULL;
+        }
+    }
+    free(bin);
+    return path;
 }
 
 void versionfiles_reject(struct versionfiles *v, const struct manifest_file *f)

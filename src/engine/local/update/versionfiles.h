@@ -8,6 +8,7 @@
 
 #include <stdbool.h>
 #include <stdint.h>
+#include <sys/types.h>
 
 struct item_record;
 struct manifest_file;
@@ -42,6 +43,11 @@ const struct versionfile *versionfiles_find(struct versionfiles *v,
 
 /* Whether there is one, after hashing those that were judged by size. */
 bool versionfiles_verify(struct versionfiles *v, const struct manifest_file *f);
+
+/* The real path of a verified one in the trash on that disk; each is given
+ * once. NULL when there is none; free(). */
+char *versionfiles_take_trashed(struct versionfiles *v,
+                                const struct manifest_file *f, dev_t disk);
 
 /* What was found for `f` has other bytes: the next call finds another. */
 void versionfiles_reject(struct versionfiles *v, const struct manifest_file *f);
