@@ -20,7 +20,7 @@
 #include "engine/local/store/leaves.h"
 #include "engine/local/update/plan.h"
 #include "engine/local/update/planfile.h"
-#include "engine/sync/mirror/watches.h"
+#include "engine/sync/mirror/watches_record.h"
 #include "msgq/command.h"
 #include "util/buf.h"
 #include "util/err.h"

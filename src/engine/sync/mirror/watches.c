@@ -180,6 +180,11 @@ static void show_block(struct item_watch *w, const char *text)
                         ? text
                         : _("it stopped when most of its files had "
                             "vanished; if you meant that, share it again"));
+    } else if (w->block == BLOCK_UNDONE) {
+        set_problem(w, "undone",
+                    _("another computer has undone a mass change from this "
+                      "one, and more has changed here; if that is no damage, "
+                      "share it again"));
     } else {
         set_problem(w, "error",
                     w->block != BLOCK_NONE
@@ -290,7 +295,7 @@ static void on_end(void *arg, int code, const char *text)
     }
     w->is_partial |= code != 0;
     if (code == P2P_ERANGE) {
-        w->block = BLOCK_VANISHED;
+        w->block = w->only_checks ? BLOCK_UNDONE : BLOCK_VANISHED;
         watches_record_save(w);
         show_block(w, text);
         return;
@@ -303,6 +308,9 @@ static void on_end(void *arg, int code, const char *text)
     if (code != 0) {
         retry(w);
     } else {
+        if (w->only_checks && !w->is_partial) {
+            watches_record_forget_undone(w);
+        }
         row = mark_row(w);
         if (row != NULL && w->is_empty) {
             w->is_empty = false;
@@ -408,20 +416,10 @@ static void block_until_shared(struct item_watch *w)
     }
 }
 
-/* A revert may have failed, or still run, after it changed .p2pignore. */
-static bool may_expose_files(const struct item_watch *w)
-{
-    char *key = mem_printf(WATCHES_PRIVATE_KEY, w->path);
-    const bool may = profiledb_get(profile_db(w->core->profile), PROFILEDB_META,
-                                   key, strlen(key), NULL, NULL) == 0;
-
-    free(key);
-    return may;
-}
-
 /* Without a row it is a first version. */
 static void publish(struct item_watch *w, const struct index_row *row)
 {
+    const bool is_undone = watches_record_is_undone(w);
     const struct sharecmd_order order = {.group = w->group,
                                          .path = w->path,
                                          .name = name_of(w),
@@ -431,12 +429,14 @@ static void publish(struct item_watch *w, const struct index_row *row)
                                          .rescan = w->rescan,
                                          .is_private = exclusion_is_temporary,
                                          .keeps_litter = w->keeps_litter,
+                                         .refuses_changes = is_undone,
                                          .on_left_out = on_left_out,
                                          .on_end = on_end,
                                          .arg = w};
 
     w->is_due = false;
-    if (may_expose_files(w)) {
+    w->only_checks = is_undone;
+    if (watches_record_may_expose(w)) {
         block_until_shared(w);
         return;
     }
@@ -769,11 +769,8 @@ static void on_shared(const struct sharecmd *s)
                   row == sharing_find_own(all->core, s->group, name, s->path);
 
     if (is_own && s->on_shared == on_shared) { /* not on_part_shared() */
-        char *key = mem_printf(WATCHES_PRIVATE_KEY, s->path);
-
-        profiledb_delete(profile_db(s->core->profile), PROFILEDB_META, key,
-                         strlen(key));
-        free(key);
+        watches_record_trust(profile_db(s->core->profile), &s->listing,
+                             s->path);
     }
     if (!is_own) {
         if (s->watches) {
@@ -910,7 +907,8 @@ bool watches_stall(struct core *c, const struct index_row *row, bool now)
         sharecmd_abandon(c, w->order);
         on_end(w, P2P_ERANGE, NULL);
     }
-    return w != NULL && w->block == BLOCK_VANISHED;
+    return w != NULL &&
+           (w->block == BLOCK_VANISHED || w->block == BLOCK_UNDONE);
 }
 
 bool watches_get_backlog(const struct watches *all, const struct index_row *row,

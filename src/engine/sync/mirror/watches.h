@@ -39,8 +39,8 @@ void watches_move(struct watches *all, const char *group, const char *name,
 bool watches_has_additions(const struct watches *all,
                            const struct index_row *copy);
 
-/* Does the watch of `row` wait because most files have vanished? With `now` it
- * begins to. */
+/* Does the watch of `row` wait because most files have vanished, or a mass
+ * change was undone? With `now` it begins to. */
 bool watches_stall(struct core *c, const struct index_row *row, bool now);
 
 /* False when `row` has no watch. */
@@ -59,10 +59,6 @@ bool watches_flush(struct watches *all, const struct index_row *row,
 
 /* The tracker is there again. */
 void watches_wake(struct watches *all);
-
-/* A key in the table meta, with a folder's path: until that is shared whole,
- * a revert publishes no new files from it, and its watch waits. */
-#define WATCHES_PRIVATE_KEY "kept private %s"
 
 /* watches_share() for a set of paths, which is taken; NULL: all. With a set,
  * the watch waits for the next "upload_file". */

@@ -16,6 +16,7 @@ enum watch_block {
     BLOCK_NONE = 0,
     BLOCK_UNKNOWN = ' ', /* also stored by release 0.2 */
     BLOCK_VANISHED = 'v',
+    BLOCK_UNDONE = 'u', /* PROVENANCE_UNDONE, and changes remain */
 };
 
 struct item_watch {
@@ -50,6 +51,7 @@ struct item_watch {
     struct leftout left_out; /* by the last order */
     int64_t began_ms;        /* the last order */
     int64_t checked_ms;      /* the same, of the last one that had a result */
+    bool only_checks;        /* that order publishes no change */
     bool is_partial;         /* that order has passed over a change */
     struct watches *all;
 };

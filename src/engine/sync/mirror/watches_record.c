@@ -10,7 +10,10 @@
 #include "engine/core/state/core.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/store/provenance.h"
 #include "engine/sync/mirror/watches_parts.h"
+#include "engine/sync/share/sharing_version.h"
+#include "trust/listing.h"
 #include "util/mem.h"
 
 void watches_record_save(const struct item_watch *w)
@@ -49,4 +52,58 @@ bool watches_record_read(const struct profiledb_row *row,
     w.top_id = strtoull(rest, NULL, 16); /* release 0.2 stored none */
     *out = w;
     return true;
+}
+
+bool watches_record_may_expose(const struct item_watch *w)
+{
+    char *key = mem_printf(WATCHES_PRIVATE_KEY, w->path);
+    const bool may = profiledb_get(profile_db(w->core->profile), PROFILEDB_META,
+                                   key, strlen(key), NULL, NULL) == 0;
+
+    free(key);
+    return may;
+}
+
+static struct listing item_of(const struct item_watch *w)
+{
+    const struct index_row *row =
+        sharing_find_own(w->core, w->group, name_of(w), w->path);
+    struct listing l = {0};
+
+    if (row != NULL) {
+        indexrow_listing(row, &l);
+    }
+    return l;
+}
+
+bool watches_record_is_undone(const struct item_watch *w)
+{
+    const struct listing item = item_of(w);
+
+    return provenance_get_damage(profile_db(w->core->profile), &item, NULL) ==
+           PROVENANCE_UNDONE;
+}
+
+static void forget_undone(struct profiledb *db, const struct listing *item)
+{
+    if (provenance_get_damage(db, item, NULL) == PROVENANCE_UNDONE) {
+        provenance_set_damage(db, item, PROVENANCE_NO_DAMAGE, NULL);
+    }
+}
+
+void watches_record_forget_undone(const struct item_watch *w)
+{
+    const struct listing item = item_of(w);
+
+    forget_undone(profile_db(w->core->profile), &item);
+}
+
+void watches_record_trust(struct profiledb *db, const struct listing *item,
+                          const char *path)
+{
+    char *key = mem_printf(WATCHES_PRIVATE_KEY, path);
+
+    profiledb_delete(db, PROFILEDB_META, key, strlen(key));
+    forget_undone(db, item);
+    free(key);
 }

@@ -229,6 +229,8 @@ static void on_hashed(void *arg, int code, const char *why, struct manifest *m,
         refuse_decayed(s);
     } else if (s->is_wanted != NULL && !s->is_wanted(s->arg)) {
         sharing_end(s, P2P_EVERIFY, _("the file is being written"));
+    } else if (s->refuses_changes && !sharing_is_unchanged(s)) {
+        sharing_end(s, P2P_ERANGE, NULL);
     } else if (s->model != NULL) {
         follow_model(s);
     } else if (s->parent != NULL &&
@@ -528,6 +530,7 @@ uint64_t sharecmd_order(struct core *c, const struct sharecmd_order *order)
     s->recent = order->recent;
     s->rescan = order->rescan;
     s->accepts_decay = order->accepts_decay;
+    s->refuses_changes = order->refuses_changes;
     s->on_left_out = order->on_left_out;
     s->is_private = order->is_private;
     s->keeps_litter = order->keeps_litter;

@@ -17,6 +17,7 @@
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/item.h"
+#include "engine/local/store/provenance.h"
 #include "engine/local/update/takenin.h"
 #include "engine/local/update/versions.h"
 #include "engine/sync/order/inquiry.h"
@@ -393,6 +394,17 @@ static bool is_next_version(const struct sharecmd *s)
            (!s->is_first || s->is_nearby);
 }
 
+static void note_damage(struct profiledb *db, const struct listing *l)
+{
+    struct massrow row;
+
+    massrow_load(db, l, &row);
+    if (row.item.serial == l->serial && row.verdict.is_mass) {
+        provenance_set_damage(db, l, PROVENANCE_DAMAGED,
+                              row.verdict.way_back.hash);
+    }
+}
+
 static void history_work(void *arg)
 {
     const struct sharecmd *s = arg;
@@ -405,6 +417,7 @@ static void history_work(void *arg)
         masschange_judge(profile_db(s->core->profile), sharing_base(s), new);
         removedfiles_record(profile_db(s->core->profile), s->path,
                             sharing_base(s), new);
+        note_damage(profile_db(s->core->profile), &s->listing);
     }
     if (undoes) {
         versions_add(profile_db(s->core->profile), undone, new);
