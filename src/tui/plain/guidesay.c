@@ -120,12 +120,12 @@ void guidesay_note(const struct rows *note)
     if (spare != NULL) {
         prose_print(1,
                     _("<Write down>, in case you forget your password: %s, %s, "
-                      "five words *%s*\n"),
+                      "five words: *%s*\n"),
                     tracker, rows_value(note, "user"), spare);
     } else {
         prose_print(1,
                     _("<Write down>, since nobody can reset it: %s, %s, "
-                      "password *%s*\n"),
+                      "password: *%s*\n"),
                     tracker, rows_value(note, "user"),
                     rows_value(note, "password"));
     }
