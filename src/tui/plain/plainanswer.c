@@ -322,6 +322,12 @@ static void word_download(struct answer *a)
     char text[UNITS_TEXT], *details = mem_strdup(units_size(t->size, text));
     char *path = wording_path(t->path != NULL ? t->path : t->name);
 
+    if (t->is_partial) {
+        add_detail(
+            &details,
+            mem_printf(ngettext("%u of %u file", "%u of %u files", t->files),
+                       (unsigned)t->files_here, (unsigned)t->files));
+    }
     if (!is_old && t->took_ms >= 1000) {
         add_detail(&details,
                    mem_strdup(units_duration(t->took_ms / 1000, text)));
@@ -421,6 +427,28 @@ char *plainanswer_quit(const struct plainanswer *run)
                         run->hosts ? _(" Your tracker stays on.") : "");
 }
 
+/* An item that is here already is updated where it lies. */
+static void word_follow_item(struct answer *a, const struct row_follow *f)
+{
+    struct command *c = command_new(COMMAND_INFO, 0);
+    const char *name = f->label != NULL ? f->label : f->name, *own;
+    struct event *e;
+    char *path;
+
+    c->group = mem_strdup(f->group);
+    c->name = mem_strdup(name);
+    e = a->run->call(a->run->arg, c);
+    own = e->code == 0 ? rows_value(&e->rows, "path") : NULL;
+    path = wording_path(own != NULL ? own : f->path);
+    if (own != NULL) {
+        SAY(a, _("{Keeping} *%s* up to date.\n"), path);
+    } else {
+        SAY(a, _("{Keeping} %s up to date in *%s*.\n"), name, path);
+    }
+    free(path);
+    event_free(e);
+}
+
 static void word_follow(struct answer *a)
 {
     const struct row_follow *f = a->rows->follows;
@@ -429,8 +457,7 @@ static void word_follow(struct answer *a)
     if (command_has(a->command, COMMAND_OPTION_ONCE)) {
         SAY(a, _("{Updated} *%s* (%s).\n"), path, units_size(f->used, size));
     } else if (f->name != NULL) {
-        SAY(a, _("{Keeping} %s up to date in *%s*.\n"),
-            f->label != NULL ? f->label : f->name, path);
+        word_follow_item(a, f);
     } else if (f->copies > 0) {
         SAY(a, _("{Downloading} what has fewer than %u copies to *%s*.\n"),
             (unsigned)f->copies, path);
@@ -450,6 +477,39 @@ static void word_follow(struct answer *a)
         SAY(a, _("<Note:> %s\n"), f->reason);
     }
     free(path);
+}
+
+static void word_unfollow(struct answer *a)
+{
+    SAY(a, _("{Stopped} auto-download of *%s*. Your files stay.\n"),
+        a->command->name != NULL ? a->command->name : a->command->group);
+}
+
+/* For `pause` and `unshare`, which do the same. */
+static void word_pause(struct answer *a)
+{
+    const char *name = a->command->name;
+
+    if (name == NULL) {
+        SAY(a, _("{Paused} the unfinished downloads, until `'resume'`.\n"));
+    } else if (a->rows->kind == ROWS_TRANSFERS && a->rows->count > 0 &&
+               a->rows->transfers->state == TRANSFER_STOPPED) {
+        SAY(a,
+            _("{Stopped} sharing *%s* from here, until `'resume'`. It stays "
+              "on your disk and in the group's list.\n"),
+            name);
+    } else {
+        SAY(a, _("{Paused} *%s*, until `'resume'`.\n"), name);
+    }
+}
+
+static void word_resume(struct answer *a)
+{
+    if (a->command->name == NULL) {
+        SAY(a, _("{Resumed} the unfinished downloads.\n"));
+    } else {
+        SAY(a, _("{Resumed} *%s*.\n"), a->command->name);
+    }
 }
 
 static void word_revert(struct answer *a)
@@ -581,6 +641,10 @@ static const struct wording_row {
     [COMMAND_CONTENTS] = {word_contents, ROWS_CONTENTS},
     [COMMAND_DOWNLOAD_FILE] = {word_download, ROWS_TRANSFERS, true, true},
     [COMMAND_FOLLOW] = {word_follow, ROWS_FOLLOWS, true, true},
+    [COMMAND_UNFOLLOW] = {word_unfollow},
+    [COMMAND_PAUSE] = {word_pause},
+    [COMMAND_STOP_SHARE] = {word_pause},
+    [COMMAND_RESUME] = {word_resume},
     [COMMAND_LINK] = {word_link, ROWS_FIELDS, true, true},
     [COMMAND_STATUS] = {word_status, ROWS_STATUS},
     [COMMAND_COPIES] = {word_copies, ROWS_COPIES, false, true},

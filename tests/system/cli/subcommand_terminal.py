@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Callable, Dict, List, Optional, Set
 
 from clientlib import DEADLINE, Failure, HomeLab, check, engine_of, run, wait_for
+from placelib import fill
 from shelllib import Shell
 
 STYLE = re.compile(r'\x1b\[[0-9;]*m')
@@ -131,6 +132,10 @@ def changing(ann: Shell, bob: Shell) -> None:
     says(ann, 'Reverted docs', 'revert', 'docs', first)
     says(ann, 'The trash holds 5 B.*~/docs/a', 'trash', repeats=True)
     says(ann, 'Restored ~/kept', 'restore', 'docs/a', 'kept')
+    says(bob, r'^Keeping ~/docs up to date\.', 'follow', 'docs')
+    says(bob, '^Stopped auto-download of docs', 'unfollow', 'docs')
+    says(ann, "^Stopped sharing docs from here, until 'resume'", 'unshare', 'docs')
+    says(ann, r'^Resumed docs\.', 'resume', 'docs')
     says(bob, r'Downloading .*all new .*to ~/friends\.', 'follow')
     says(bob, r'^All is well\. Auto-download: friends', 'status', repeats=True)
     bob.do('unfollow', 'friends')
@@ -152,10 +157,19 @@ def bars(ann: Shell, bob: Shell, eve: Shell) -> None:
     gets[1].shows(r'film  #*\.+ +\d+%\s+[\d.]+ .iB/s  \d+ (s|min) left  from ')
     says(ann, 'Sending film to', 'status')
     says(bob, r'film ■*·+ \d+%', 'status')
+    says(ann, '^Paused the unfinished downloads', 'pause')
+    says(ann, '^Resumed the unfinished downloads', 'resume')
     ann.do('limit', 'up', 'off')
     for get in gets:
         get.ends(r'^Saved ~/film \(24 MiB, \d+ s, from (ann|ann and \w+|\w+ and ann)\)\.')
     wait.ends(r'^Done: (bob and eve|eve and bob) have film\.$')
+
+
+def one_file(ann: Shell, bob: Shell) -> None:
+    fill(os.path.join(ann.home, 'album'), {'a': 5, 'b': 7})
+    ann.do('share', 'album')
+    bob.do('ls', '--fresh')
+    says(bob, r'^Saved ~/album \(5 B, 1 of 2 files', 'get', 'album/a')
 
 
 def pipes(ann: Shell, bob: Shell) -> None:
@@ -214,6 +228,7 @@ def main() -> None:
             changing(ann, bob)
             pipes(ann, bob)
             bars(ann, bob, eve)
+            one_file(ann, bob)
             stopping(lab, ann, bob, eve)
         except BaseException:
             lab.operate(ann, 'stop')
