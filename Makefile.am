@@ -233,6 +233,13 @@ check-turns: $(long_needs)
 		$(SHELL) $(srcdir)/tests/run-python \
 		$(srcdir)/tests/system/follow/folder_model.py --turns 1 $(TURN_SEEDS) 20
 
+# Wherever a disk differs from what is published, status has an entry.
+STATUS_SEEDS = 1000
+check-status: $(long_needs)
+	$(AM_TESTS_ENVIRONMENT) TMPDIR=/dev/shm $(SHELL) $(srcdir)/tests/run-test \
+		$(SHELL) $(srcdir)/tests/run-python \
+		$(srcdir)/tests/system/follow/folder_model.py --status 1 $(STATUS_SEEDS) 8
+
 # Random scripts, on the last release and on this tree.
 MEANING_SEEDS = 500
 check-meanings: $(long_needs)
@@ -251,7 +258,7 @@ distclean-local:
 # One after the other, also after a failure: each part needs the whole machine.
 long_parts = check-clang $(tsan_parts) check-dist check-debs check-portable \
 	check-box check-quickstart check-quickstart-test $(full_parts) check-guests \
-	check-timing check-sim check-turns check-meanings check-tasks $(chaos_parts)
+	check-timing check-sim check-turns check-status check-meanings check-tasks $(chaos_parts)
 PARTS = $(long_parts)
 check-long:
 	@status=0; for part in $(PARTS); do \

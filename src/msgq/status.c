@@ -98,6 +98,12 @@ void status_add(struct rows *list, struct status_entry entry)
                             .is_temporary = entry.is_temporary};
 }
 
+char *status_first_of(const char *first, unsigned count)
+{
+    return count > 1 ? mem_printf(_("%s and %u more"), first, count - 1)
+                     : mem_strdup(first);
+}
+
 char *status_command(const char *first, ...)
 {
     char *line = mem_strdup(first);
@@ -153,6 +159,7 @@ bool status_can_dismiss(const struct row_status *entry)
     return entry->kind != STATUS_NOT_RUNNING &&
            (!entry->is_problem || entry->kind == STATUS_DAMAGED ||
             entry->kind == STATUS_MASS_CHANGE ||
+            entry->kind == STATUS_UNPUBLISHED || entry->kind == STATUS_BEHIND ||
             entry->kind == STATUS_CONTINUED || entry->kind == STATUS_UNLISTED);
 }
 

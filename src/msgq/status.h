@@ -19,6 +19,10 @@ struct jsonout;
 /* The cause of a no_tracker entry whose group the user should move. */
 #define STATUS_TRACKER_GONE "gone"
 
+/* The causes of two notes that outlast what the engine knows of them. */
+#define STATUS_SERVED "served"       /* files_lost */
+#define STATUS_WITHDRAWN "withdrawn" /* unpublished */
+
 /* As struct row_status. */
 struct status_entry {
     enum status_kind kind;
@@ -31,6 +35,9 @@ struct status_entry {
 /* Nothing is added for a key that the list has. */
 void status_add(struct rows *list, struct status_entry entry);
 struct row_status *status_find(const struct rows *list, const char *id);
+
+/* "photos", or "photos and 2 more" for a count of 3; free(). */
+char *status_first_of(const char *first, unsigned count);
 
 /* The words until NULL as a line, each quoted; "" is left out. free(). */
 char *status_command(const char *first, ...) __attribute__((sentinel));

@@ -246,12 +246,25 @@ def arrives_at_place(s: Situation, fact: str, old: Any, new: Any) -> bool:
     return fact.startswith(('answer.', 'rows.' + s.step.computer)) or counts_holders(s, fact, item)
 
 
+# What status says of a folder that has lost its files
+
+def is_emptied(s: Situation) -> bool:
+    return (s.step.words == ['status'] and 'put one file in first' in str(reply(s.outcomes[-1]))
+            and (ends_with(s, PROBLEM, 0) or ends_with(s, PROBLEM, PROBLEM)))
+
+
 ALBUM = ['alice: write album/a.jpg album/b.jpg', 'alice: upload_file album club',
          'bob: download_file club album']
 ONCE = 'bob: follow club scans --once'
 SCANS = ['alice: fill scans', 'alice: upload_file scans club --watch', ONCE]
 
 CORRECTIONS = [
+    Correction(
+        'status has only a note about a watched folder that had at most 20 files and is now '
+        'empty. 0.4.0 ended with 8.',
+        is_emptied, is_answer,
+        ['alice: write album/a.jpg', 'alice: upload_file album club --watch',
+         'alice: rm album/a.jpg', 'alice: status'], has_nothing_to_dismiss),
     Correction(
         'A file that moves to a hidden name in a watched folder can still be downloaded. Once it '
         'changes or goes, it is published as removed. 0.4.0 listed the file but could not send it.',
@@ -322,6 +335,9 @@ CORRECTIONS = [
 
 # Corrected results that no random script reaches, so they excuse nothing. Each names its test.
 TESTED_ELSEWHERE = {
+    'If no other computer can have the lost files of your folder, the command in status is '
+    'share or null. 0.4.0 advised a revert that could not work.':
+        'system/status/status_notes.py',
     'upload_file hashes a moved folder again on FAT, exFAT, FUSE and NFS. 0.4.0 could publish it '
     'with the hashes of another folder that had the same names, sizes and dates.':
         'system/follow/twin_folders.py',

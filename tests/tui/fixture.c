@@ -511,7 +511,7 @@ struct event *fixture_status(enum event_kind kind)
             .kind = STATUS_MASS_CHANGE,
             .group = GROUP,
             .name = "photos",
-            .message = mem_printf(_("Ransomware? %u of the %u files of %s were "
+            .message = mem_printf(_("%u of the %u files of %s were "
                                     "changed or removed within a day."),
                                   214, 267, "photos"),
             .command = mem_strdup("revert " GROUP " photos 3fa9c1d2 --exact")});

@@ -539,44 +539,22 @@ static void leaving_a_group_names_what_is_only_here(void **state)
     stage_close(&s);
 }
 
-static void warn_of_mass_change(struct stage *s, const char *name)
+static void a_mass_change_is_shown_while_the_engine_lists_it(void **state)
 {
-    struct event *e = fixture_group_notice(NOTICE_WARNING, 0, name);
-
-    e->warning = mem_strdup("most_changed");
-    e->name = mem_strdup(name);
-    stage_post(s, e);
-    screen_tick(s->screen, s->now_ms += 60000);
-    screen_tick(s->screen, s->now_ms += 60000);
-}
-
-static void dismiss_note(struct stage *s, const char *text)
-{
-    assert_true(stage_shows(s, "have changed.  ! Look"));
-    stage_key(s, '!');
-    stage_post(s, reply_to(s, COMMAND_STATUS, ROWS_STATUS));
-    assert_true(stage_shows(s, text));
-    stage_key(s, 'd');
-}
-
-/* The problem of "photos" comes and goes, and takes only its own note along. */
-static void a_mass_change_waits_for_a_key(void **state)
-{
-    struct event *mended = event_new(EVENT_ROWS);
+    struct event *e = event_new(EVENT_ROWS);
     struct stage s;
 
     (void)state;
     open_items(&s, GLYPH_FULL);
-    warn_of_mass_change(&s, "photos");
-    warn_of_mass_change(&s, "songs");
-    stage_post(&s, fixture_status(EVENT_ROWS));
-    warn_of_mass_change(&s, "photos");
-    warn_of_mass_change(&s, "thesis");
-    warn_of_mass_change(&s, "thesis");
-    rows_init(&mended->rows, ROWS_STATUS);
-    stage_post(&s, mended);
-    dismiss_note(&s, "songs. If nobody meant");
-    dismiss_note(&s, "thesis. If nobody meant");
+    rows_init(&e->rows, ROWS_STATUS);
+    *(struct row_status *)rows_add(&e->rows) = (struct row_status){
+        .kind = STATUS_FILES_LOST, .message = mem_strdup("7 of the 7 files")};
+    stage_post(&s, e);
+    screen_tick(s.screen, s.now_ms += 60000);
+    assert_true(stage_shows(&s, "have changed.  ! Look"));
+    e = event_new(EVENT_ROWS);
+    rows_init(&e->rows, ROWS_STATUS);
+    stage_post(&s, e);
     assert_false(stage_shows(&s, "have changed"));
     stage_close(&s);
 }
@@ -833,7 +811,7 @@ int main(void)
         cmocka_unit_test(following_is_offered_after_joining),
         cmocka_unit_test(the_last_copy_asks_despite_the_setting),
         cmocka_unit_test(leaving_a_group_names_what_is_only_here),
-        cmocka_unit_test(a_mass_change_waits_for_a_key),
+        cmocka_unit_test(a_mass_change_is_shown_while_the_engine_lists_it),
         cmocka_unit_test(a_note_is_not_called_well),
         cmocka_unit_test(a_renamed_folder_shows_both_names),
         cmocka_unit_test(a_whole_folder_waits_for_no_peer),

@@ -80,7 +80,7 @@ static bool show_note(struct ui *ui, struct command *c)
 static bool needs_status(const struct model *m)
 {
     return model_problem(m, NULL, NULL) != NULL ||
-           model_no_tracker(m, NULL) != NULL || m->mass_notes.count > 0;
+           model_no_tracker(m, NULL) != NULL || model_has_lost_files(m);
 }
 
 static const char *why_not_concern(const struct ui *ui,

@@ -7,7 +7,6 @@
 #include "msgq/status.h"
 #include "tui/form/form.h"
 #include "tui/page/page.h"
-#include "tui/ui/massnotes.h"
 #include "tui/ui/ui.h"
 #include "tui/ui/wording.h"
 #include "tui/widget/dialog.h"
@@ -62,9 +61,6 @@ static bool on_button(struct ui *ui, struct dialog *d, int button)
 {
     if (button == FORM_SEND) {
         mend(ui, chosen(d));
-    } else if (button == STATUS_DISMISS && chosen(d)->id == NULL) {
-        massnotes_remove(&ui->model.mass_notes, chosen(d)->group,
-                         chosen(d)->name);
     } else if (button == STATUS_DISMISS && status_can_dismiss(chosen(d))) {
         struct command *c = command_new(COMMAND_DISMISS, 0);
 
@@ -92,18 +88,6 @@ static void explain(struct dialog *d)
     free(command);
 }
 
-static void add_entries(struct rows *to, const struct rows *from,
-                        const char *group, bool is_problem)
-{
-    for (size_t i = 0; from->kind == ROWS_STATUS && i < from->count; i++) {
-        const struct row_status *entry = &from->status[i];
-
-        if (entry->is_problem == is_problem && status_is_shown(entry, group)) {
-            rows_copy_row(ROWS_STATUS, rows_add(to), entry);
-        }
-    }
-}
-
 void page_status(struct ui *ui, struct ui_request *r, struct event *e)
 {
     const char *title = status_count_problems(&e->rows) > 0 ||
@@ -115,9 +99,9 @@ void page_status(struct ui *ui, struct ui_request *r, struct event *e)
     struct part *list;
 
     rows_init(entries, ROWS_STATUS);
-    add_entries(entries, &e->rows, NULL, true);
-    add_entries(entries, &ui->model.mass_notes, r->group, false);
-    add_entries(entries, &e->rows, NULL, false);
+    for (size_t i = 0; e->rows.kind == ROWS_STATUS && i < e->rows.count; i++) {
+        rows_copy_row(ROWS_STATUS, rows_add(entries), &e->rows.status[i]);
+    }
     if (entries->count == 0) {
         title = r->group != NULL ? _("All is well in this group")
                                  : _("All is well on this computer");

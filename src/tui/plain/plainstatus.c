@@ -134,7 +134,9 @@ static void put_entry(struct buf *out, const struct row_status *entry)
     if (entry->command != NULL) {
         put_line(out, "    p2ptui ", entry->command, strlen(entry->command));
     }
-    if (entry->is_problem && status_can_dismiss(entry)) {
+    /* The notes from STATUS_FILES_LOST on may last until they are dismissed. */
+    if ((entry->is_problem || entry->kind >= STATUS_FILES_LOST) &&
+        status_can_dismiss(entry)) {
         buf_printf(out, "  %s\n", _("If it needs nothing done:"));
         put_line(out, "    p2ptui dismiss ", entry->id, strlen(entry->id));
     }

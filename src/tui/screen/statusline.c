@@ -297,7 +297,7 @@ static bool reminds(const struct ui *ui, int room, char *out, size_t size)
 
     if (gone != NULL && !gone->is_problem) {
         snprintf(out, size, _("%s needs a new tracker.  ! Look"), gone->group);
-    } else if (ui->model.mass_notes.count > 0) {
+    } else if (model_has_lost_files(&ui->model)) {
         snprintf(out, size, "%s  %s", _("Most files of a folder have changed."),
                  _("! Look"));
     } else if (which == CONCERN_INVITES) {

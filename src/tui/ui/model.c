@@ -7,7 +7,6 @@
 #include <string.h>
 
 #include "msgq/status.h"
-#include "tui/ui/massnotes.h"
 #include "tui/ui/rowset.h"
 #include "util/text.h"
 #include "util/mem.h"
@@ -20,7 +19,6 @@ void model_init(struct model *m)
     m->transfers = rowset_new();
     m->news = rowset_new();
     m->found = rowset_new();
-    rows_init(&m->mass_notes, ROWS_STATUS);
 }
 
 static void notice_close(struct model_notice *n)
@@ -47,7 +45,6 @@ void model_close(struct model *m)
         notice_close(&m->notices[i]);
     }
     free(m->notices);
-    rows_close(&m->mass_notes);
     rowset_free(m->files);
     rowset_free(m->transfers);
     rowset_free(m->news);
@@ -286,6 +283,18 @@ bool model_has_status(const struct model *m, enum status_kind kind)
     return false;
 }
 
+bool model_has_lost_files(const struct model *m)
+{
+    const struct rows *r = model_rows(m, ROWS_STATUS);
+
+    for (size_t i = 0; i < r->count; i++) {
+        if (r->status[i].kind == STATUS_FILES_LOST) {
+            return true;
+        }
+    }
+    return false;
+}
+
 const struct row_status *model_no_tracker(const struct model *m,
                                           const char *group)
 {
@@ -331,15 +340,10 @@ bool model_apply(struct model *m, struct event *e)
         return true;
     case EVENT_NOTICE:
         model_add_notice(m, e->level, e->time, e->group, e->name, e->text);
-        if (text_equal(e->warning, "most_changed") && e->name != NULL) {
-            massnotes_add(&m->mass_notes, e);
-            massnotes_remove_listed(&m->mass_notes, model_rows(m, ROWS_STATUS));
-        }
         keep_concern(m, e);
         return true;
     case EVENT_REPLY:
     case EVENT_ROWS:
-        massnotes_remove_listed(&m->mass_notes, &e->rows);
         /* An answer to `status` may be about one group only. */
         if (e->rows.kind > ROWS_NONE && e->rows.kind <= ROWS_FIELDS &&
             (e->rows.kind != ROWS_STATUS || e->kind == EVENT_ROWS)) {

@@ -43,7 +43,6 @@ struct model {
     struct event *pieces;
     struct event *rates;
     struct event *concerns[CONCERN_NONE];
-    struct rows mass_notes;                          /* see massnotes.h */
     struct event *tables[ROWS_FIELDS + 1];           /* by kind of rows */
     struct rowset *files, *transfers, *news, *found; /* over those tables */
     uint64_t moves;   /* how often all files or transfers got new addresses */
@@ -79,6 +78,9 @@ const struct row_group *model_parted_group(const struct model *m,
 const struct row_status *model_problem(const struct model *m, const char *group,
                                        const char *name);
 bool model_has_status(const struct model *m, enum status_kind kind);
+
+/* Does the status list have a note that most of a folder has changed? */
+bool model_has_lost_files(const struct model *m);
 
 /* The no_tracker entry of `group`; with NULL, of one that the user should move.
  * Or NULL. */

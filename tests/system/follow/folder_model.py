@@ -11,7 +11,10 @@ the folder for a moment when its program is killed. By its seed, the second comp
 With --twins she has folders on exFAT that differ only in their bytes. She shares and renames them,
 and puts one in place of another that is gone.
 
-Usage: folder_model.py [--turns | --twins] [FIRST_SEED [COUNT [JOBS]]]
+With --status a watched and followed folder meets ordinary trouble. Wherever a disk then differs
+from what is published, `status` on that computer must name the folder.
+
+Usage: folder_model.py [--turns | --twins | --status] [FIRST_SEED [COUNT [JOBS]]]
 Many seeds mostly wait, so they are quicker with 8 jobs and TMPDIR=/dev/shm.
 """
 import collections
@@ -28,10 +31,11 @@ import sys
 import tempfile
 from concurrent.futures import ThreadPoolExecutor
 
-from clientlib import Failure, Lab, Staging, check, run, wait_for
+from clientlib import AS_OTHERS, Failure, Lab, Staging, check, run, wait_for
 from placelib import enter_namespace, plugged
 from profilelib import rows
 from samplelib import killat
+from statuslib import jump, restart, use_jumping_clock
 
 SEEDS = 12
 SEEDS_A_LAB = 50  # the trash grows with each
@@ -43,6 +47,9 @@ RACING, STANDING, WATCHED = {1, 2, 3, 6, 7, 8}, {2, 3, 7}, {3}  # last digits of
 NAMES = ['a', 'b', 'c', 'A', 'photo 1.jpg', 'café', 'x:y']
 NOT_ON_FAT = 'A', 'x:y'
 DOWNLOAD, FOLLOW = 'download_file club %s %s/', 'follow club %s --once --into %s'
+TROUBLES = ['add', 'add', 'edit', 'delete', 'empty', 'move', 'move to hidden', 'hidden',
+            'share hidden', 'unreadable', 'pause original', 'resume', 'withdraw', 'edit copy',
+            'delete in copy', 'move copy', 'pause copy', 'remove copy']
 SIZES = [0, 1, 300, 16384, 40000, 200000]
 
 
@@ -557,6 +564,117 @@ class Twins(Story):
             self.step(*kind)
 
 
+class Troubles:
+    """Each change of a file changes its size, so a list of sizes tells the versions apart."""
+
+    def __init__(self, lab, seed):
+        self.lab, self.seed, self.random, self.log = lab, seed, random.Random(seed), []
+        self.carol = lab.member('carol', 'club')
+        self.alice, self.bob = (lab.member(name, 'club', self.carol) for name in ('alice', 'bob'))
+        self.alice.prefix = AS_OTHERS
+        restart(self.alice)
+        use_jumping_clock(lab, self.bob)
+        self.source, self.copy = lab.path('a', 'album'), lab.path('b', 'album')
+        self.numbers, self.edited = itertools.count(1), set()
+
+    def write(self, top, name=None):
+        size = next(self.numbers)
+        path = os.path.join(top, name or '%d.jpg' % size)
+        os.makedirs(os.path.dirname(path), exist_ok=True)
+        with open(path, 'ab') as f:
+            f.write(self.random.randbytes(size))
+        return path
+
+    def some_file(self, top):
+        return os.path.join(top, self.random.choice(files(top)))
+
+    def act(self, kind):
+        source, copy, n = self.source, self.copy, next(self.numbers)
+        commands = {'pause original': (self.alice, 'pause'), 'resume': (self.alice, 'resume'),
+                    'pause copy': (self.bob, 'pause'), 'remove copy': (self.bob, 'remove'),
+                    'withdraw': (self.carol, 'unpublish')}
+        self.log.append(kind)
+        if kind in commands:
+            commands[kind][0].ask(commands[kind][1] + ' club album')
+        elif not files(copy if 'copy' in kind else source):
+            self.log.append('but it has no files')
+        elif kind == 'add':
+            self.write(source)
+        elif kind in ('edit', 'edit copy'):
+            top = copy if 'copy' in kind else source
+            with contextlib.suppress(PermissionError):
+                self.edited.add(self.write(top, self.some_file(top)))
+        elif kind in ('delete', 'delete in copy'):
+            os.remove(self.some_file(copy if 'copy' in kind else source))
+        elif kind == 'empty':
+            for name in files(source):
+                os.remove(os.path.join(source, name))
+        elif kind in ('move', 'move copy'):
+            os.rename(copy if 'copy' in kind else source, self.lab.path('moved%d' % n))
+        elif kind == 'move to hidden':
+            os.rename(self.some_file(source), '%s/.moved%d' % (source, n))
+        elif kind == 'unreadable':
+            os.chmod(self.write(source), 0)
+        else:
+            self.write(source, '.hidden%d' % n)
+            if kind == 'share hidden':
+                self.alice.ask('upload_file %s club' % source)
+
+    def settle(self):
+        """Two versions of another watched folder take longer than one of the album."""
+        for _ in range(2):
+            name = os.path.basename(self.write(self.lab.path('a', 'beacon')))
+            wait_for(lambda: name in files(self.lab.path('b', 'beacon')), 'the beacon')
+
+    def is_bobs(self, name):
+        """An update keeps his edits beside the version, as files of his own."""
+        return '(my changes' in name or os.path.join(self.copy, name) in self.edited
+
+    def untold(self):
+        reply = self.carol.ask('contents club album')
+        published = {row['name']: row['size'] for row in reply.get('result') or ()}
+        for one, top in (self.alice, self.source), (self.bob, self.copy):
+            sizes = {name: os.path.getsize(os.path.join(top, name)) for name in files(top)
+                     if name in published or one is self.alice or not self.is_bobs(name)}
+            # That others lack the newest version says nothing about this disk.
+            entries = [row for row in one.do('status') if row['kind'] != 'only_copy']
+            if (sizes != published and (published or one is self.alice)
+                    and not any(row['name'] == 'album' for row in entries)):
+                return '%s has %s, not %s; status: %s' % (one.name, sizes, published, entries)
+        return None
+
+    def is_told(self):
+        with contextlib.suppress(FileNotFoundError):
+            return self.untold() is None
+
+    def play(self):
+        for top in [self.source] * 4 + [self.lab.path('a', 'beacon')]:
+            self.write(top)
+        for name in 'album', 'beacon':
+            self.alice.do('upload_file %s club --watch' % self.lab.path('a', name))
+        for name in ('album', 'beacon') if self.seed % 2 else ('',):
+            self.bob.do('follow club %s --into %s' % (name, self.lab.path('b')))
+        wait_for(lambda: files(self.copy) == files(self.source), 'the album')
+        for _ in range(WATCHED_ROUNDS):
+            kinds = self.random.sample(TROUBLES, 2)
+            for kind in kinds:
+                with contextlib.suppress(FileNotFoundError):  # an update was faster
+                    self.act(kind)
+            self.settle()
+            if any('copy' in kind for kind in kinds):
+                jump(self.bob, 1)  # a copy is looked at only after some minutes
+            try:
+                wait_for(self.is_told, 'an entry')
+            except Failure:
+                raise Failure('seed %d, after %s: %s' % (self.seed, self.log, self.untold()))
+        self.carol.do('list')  # her exit status is that of her last command
+
+
+def play_troubles(seed):
+    with Lab() as lab:
+        Troubles(lab, seed).play()
+
+
 def play_twins(seeds):
     for seed in seeds:
         with Lab() as lab, plugged(lab, 'exfat', lab.path('card')):
@@ -607,6 +725,13 @@ def main():
         enter_namespace()
         first, count = [*map(int, sys.argv[2:]), 1, 1][:2]
         play_twins(range(first, first + count))
+        return
+    if sys.argv[1:2] == ['--status']:
+        numbers = [*map(int, sys.argv[2:])]
+        first, count, jobs = numbers + [1, 4, 4][len(numbers):]
+        with ThreadPoolExecutor(jobs) as pool:
+            list(pool.map(play_troubles, range(first, first + count)))
+        print('%d seeds' % count)
         return
     turns = sys.argv[1:2] == ['--turns']
     numbers = [*map(int, sys.argv[1 + turns:])]

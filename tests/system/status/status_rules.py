@@ -35,6 +35,7 @@ def quiet_week(lab: Lab, anna: Client, bob: Client) -> None:
         wait_for(lambda: 'no_tracker' in str(bob.do('status')), 'a note')
         jump(bob, 10)
         check(not problems(bob), 'and its night, in which the founder sleeps')
+        wait_for(lambda: max(len(one.do('status')) for one in (anna, bob)) <= 3, 'at most 3 notes')
         lab.tracker.start()
         for member in anna, bob:
             member.ask('tracker retry')

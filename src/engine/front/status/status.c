@@ -21,10 +21,12 @@
 #include "engine/local/index/index.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/update/masschange.h"
 #include "engine/sync/follow/follow_status.h"
 #include "engine/sync/mirror/mirrorstatus.h"
 #include "engine/sync/place/places.h"
 #include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "msgq/status.h"
 #include "net/loop.h"
@@ -35,6 +37,7 @@
 #include "util/log.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/spelling.h"
 #include "util/text.h"
 
 enum {
@@ -48,7 +51,8 @@ enum {
 struct status {
     struct core *core;
     struct rows list;
-    struct map *unseen; /* a set: ids from the last run, until found again */
+    struct rows withdrawn; /* new notes; may_last() keeps them in the list */
+    struct map *unseen;    /* a set: ids from the last run, until found again */
     struct statusalert *alert;
     struct statuscensus census;
     struct timer *poll;
@@ -90,6 +94,42 @@ static bool may_be_damaged(const struct status *s,
     return false;
 }
 
+static bool is_shared(const struct status *s, const struct row_status *entry)
+{
+    const struct index_row *row =
+        entry->name != NULL
+            ? transfer_row_named(s->core, entry->group, entry->name)
+            : NULL;
+
+    return row != NULL && !row->is_paused;
+}
+
+/* Each new version is ordered before a rule finds the old obstacle again. */
+static bool is_ordered(const struct status *s, const struct row_status *entry)
+{
+    const struct index_row *row = NULL;
+
+    do {
+        row = index_named(s->core->index, entry->name, row);
+    } while (row != NULL &&
+             (row->order == NULL || !text_equal(row->group, entry->group)));
+    return row != NULL;
+}
+
+/* Only a dismissal, or the time towards a problem, is worth a stale entry. */
+static bool may_lag(const struct status *s, const struct row_status *entry,
+                    bool is_unseen)
+{
+    if (text_equal(entry->cause, STATUS_WITHDRAWN)) {
+        return !entry->is_dismissed &&
+               transfer_row_named(s->core, entry->group, entry->name) == NULL;
+    }
+    return (entry->is_dismissed || entry->is_temporary) &&
+           (is_unseen || (entry->name != NULL && is_ordered(s, entry)) ||
+            (map_get_text(s->unseen, entry->id) != NULL &&
+             !filelist_is_current(s->core->files, entry->group)));
+}
+
 /* Without this, each start would end the entries and begin them anew. */
 static bool may_last(void *status, const struct row_status *entry)
 {
@@ -102,14 +142,26 @@ static bool may_last(void *status, const struct row_status *entry)
 
     switch (entry->kind) {
     case STATUS_DAMAGED:
+    case STATUS_CHANGED:
         return has_group && may_be_damaged(s, entry, is_unseen);
+    case STATUS_UNPUBLISHED:
+    case STATUS_BEHIND:
+        return has_group && may_lag(s, entry, is_unseen);
+    case STATUS_FILES_LOST: /* a served directory forgets its loss at a stop */
+        return has_group && text_equal(entry->cause, STATUS_SERVED) &&
+               map_get_text(s->unseen, entry->id) != NULL &&
+               clock_wall() < entry->since + MASSCHANGE_NOTE_S;
+    case STATUS_TRACKER_DOWN:
+        return is_unseen && entry->is_dismissed;
     case STATUS_NO_TRACKER:
         return has_group && !route_is_open(c, entry->group);
     case STATUS_ONLY_COPY:
     case STATUS_CONTINUED:
     case STATUS_UNLISTED:
-        return has_group && (s->census.groups == NULL ||
-                             !filelist_is_current(c->files, entry->group));
+        return has_group &&
+               (entry->kind != STATUS_ONLY_COPY || is_shared(s, entry)) &&
+               (s->census.groups == NULL ||
+                !filelist_is_current(c->files, entry->group));
     case STATUS_STALLED:
         return s->has_mirrors_or_rules &&
                (is_unseen ||
@@ -241,7 +293,8 @@ static bool find_causes(struct status *s, struct rows *found)
     struct core *c = s->core;
     char *followed = follow_status_names(c, NULL);
 
-    rows_init(found, ROWS_STATUS);
+    *found = s->withdrawn;
+    rows_init(&s->withdrawn, ROWS_STATUS);
     for (size_t i = 0; i < s->census.entries.count; i++) {
         rows_copy_row(ROWS_STATUS, rows_add(found),
                       &s->census.entries.status[i]);
@@ -316,11 +369,38 @@ void status_note_change(struct core *c)
     }
 }
 
+/* The original has no row any more, so only the list remembers it. */
+static void note_withdrawal(struct status *s, const struct index_row *row)
+{
+    char *name = spelling_shown(row->name);
+    char *path = mem_join(row->directory, row->file_name);
+
+    status_add(
+        &s->withdrawn,
+        (struct status_entry){
+            .kind = STATUS_UNPUBLISHED,
+            .key = path,
+            .group = row->group,
+            .name = row->name,
+            .cause = STATUS_WITHDRAWN,
+            .message =
+                mem_printf(_("%s was withdrawn from %s, so neither it nor its "
+                             "changes reach the group. Your files stay."),
+                           name, row->group),
+            .command = status_command("share", path, row->group,
+                                      row->is_watched ? "--watch" : "", NULL)});
+    free(path);
+    free(name);
+}
+
 static void on_row(void *status, const struct index_row *row, bool is_removed)
 {
-    (void)row;
-    (void)is_removed;
-    status_note_change(((struct status *)status)->core);
+    struct status *s = status;
+
+    if (is_removed && row->is_taken_down) {
+        note_withdrawal(s, row);
+    }
+    status_note_change(s->core);
 }
 
 void status_greet(struct core *c)
@@ -406,6 +486,7 @@ void status_open(struct core *c, const char *program)
                          .poll = timer_new(c->loop, on_timer, s)};
     s->began_ms = s->derived_ms = s->stored_ms = now_of(s);
     statusalert_set_program(s->alert, program);
+    rows_init(&s->withdrawn, ROWS_STATUS);
     load(s);
     c->status = s;
     c->status_timer = timer_new(c->loop, on_timer, s);
@@ -439,6 +520,7 @@ void status_close(struct core *c)
     statusalert_free(s->alert);
     statuscensus_close(&s->census);
     map_free(s->unseen, NULL);
+    rows_close(&s->withdrawn);
     rows_close(&s->list);
     free(s);
 }

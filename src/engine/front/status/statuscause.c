@@ -17,7 +17,9 @@
 #include "engine/group/history/group.h"
 #include "engine/group/history/groupdamage.h"
 #include "engine/group/history/groupnote.h"
+#include "engine/group/history/groupstate.h"
 #include "engine/group/history/route.h"
+#include "engine/group/history/suspension.h"
 #include "engine/local/index/additions_name.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/profiledb.h"
@@ -29,6 +31,7 @@
 #include "engine/sync/transfer/transfer_row.h"
 #include "msgq/status.h"
 #include "trust/roster.h"
+#include "util/clock.h"
 #include "util/err.h"
 #include "util/hex.h"
 #include "util/intl.h"
@@ -74,6 +77,30 @@ static void add_profile(struct core *c, struct rows *list)
     }
 }
 
+/* A cluster that still takes changes, although member `n` is silent. */
+static void add_cluster_member(const struct session *s, size_t n,
+                               struct rows *list)
+{
+    const struct uplink *u = session_uplink(s, n);
+    const char *pin = uplink_known_pin(u);
+    struct contact other;
+
+    if (pin != NULL &&
+        (uplink_problem(u) != NULL ||
+         vigil_health(uplink_vigil(u)) == VIGIL_SILENT) &&
+        session_is_writable_at(s, pin) &&
+        session_others(s, pin, &other, 1) > 0) {
+        status_add(list, (struct status_entry){
+                             .kind = STATUS_TRACKER_DOWN,
+                             .key = uplink_address(u),
+                             .name = uplink_address(u),
+                             .message = mem_printf(
+                                 _("The tracker at %s does not answer. The "
+                                   "others of its cluster do its work."),
+                                 uplink_address(u))});
+    }
+}
+
 static void add_trackers(struct core *c, struct rows *list)
 {
     if (hostcmd_is_down(c->host)) {
@@ -91,6 +118,9 @@ static void add_trackers(struct core *c, struct rows *list)
          n++) {
         const struct uplink *u = session_uplink(c->session, n);
 
+        if (!session_is_guess(c->session, n)) {
+            add_cluster_member(c->session, n, list);
+        }
         if (session_is_guess(c->session, n) ||
             uplink_problem_code(u) != P2P_EPIN || uplink_known_pin(u) == NULL) {
             continue;
@@ -147,6 +177,44 @@ static void add_no_tracker(struct core *c, const struct group *g,
                                   : mem_printf(_("%s has lost its tracker; ask "
                                                  "for a new invitation"),
                                                name)});
+}
+
+/* What has taken effect here, and waits for the tracker. */
+static void add_pending(const struct group *g, struct rows *list)
+{
+    const struct suspension s = groupstate_suspension(g);
+    const struct roster *r = group_roster(g);
+    const struct roster_member *me =
+        group_count_notes(g, "suspended") > 0 ? group_me(g) : NULL;
+
+    for (uint32_t i = 0; me != NULL && i < r->member_count; i++) {
+        const struct card *card = &r->members[i].card;
+
+        if (suspension_is_by(&s, me, card)) {
+            status_add(
+                list,
+                (struct status_entry){
+                    .kind = STATUS_PENDING,
+                    .key = card->id,
+                    .group = group_name(g),
+                    .name = card->name,
+                    .cause = "removal",
+                    .message = mem_printf(
+                        _("The removal of %s from %s waits for the tracker. "
+                          "Until then other members keep uploading."),
+                        card->name, group_name(g))});
+        }
+    }
+    if (group_count_notes(g, "withdrawing") > 0) {
+        status_add(list, (struct status_entry){
+                             .kind = STATUS_PENDING,
+                             .group = group_name(g),
+                             .cause = "withdrawal",
+                             .message = mem_printf(
+                                 _("What you have withdrawn from %s stays "
+                                   "listed until the tracker is told."),
+                                 group_name(g))});
+    }
 }
 
 static void add_group(struct core *c, const struct group *g, struct rows *list)
@@ -226,35 +294,45 @@ static bool is_restored(const struct index_row *row, const struct massrow *mass)
     return row->state == INDEX_INCOMPLETE && row->serial == mass->restored;
 }
 
-static char *advise_on_mass_change(const struct core *c,
-                                   const struct index_row *row,
+static bool has_no_way_back(struct core *c, const struct index_row *row)
+{
+    return original_is_mine(c, row) && original_has_no_copy(c, row);
+}
+
+static char *advise_on_mass_change(struct core *c, const struct index_row *row,
                                    const struct massrow *mass)
 {
     char date[UNITS_TEXT] = "?";
     struct version good;
 
+    if (has_no_way_back(c, row)) {
+        return mem_strdup(_("If you did not mean that, it may be ransomware. "
+                            "No other computer has the old files: restore them "
+                            "from a backup, then share the folder."));
+    }
     if (versions_get(profile_db(c->profile), &mass->item, mass->held.hash,
                      &good) == 0) {
         (void)units_timestamp((int64_t)good.listing.serial, date);
     }
     return mem_printf(
         original_is_mine(c, row)
-            ? _("If you did not mean that, clean the computer on which it "
+            ? _("If you did not mean that, it may be ransomware: clean the "
+                "computer on which it "
                 "happened. Your login may be stolen: replace it with 'passwd "
                 "--stolen' or Account > A computer is gone. Then restore the "
                 "version of %s for the whole group.")
-            : _("If nobody meant that, restore your copy to the version of %s. "
+            : _("If nobody meant that, it may be ransomware: restore your copy "
+                "to the version of %s. "
                 "Its author can do that for the whole group."),
         date);
 }
 
-static char *describe_mass_change(const struct core *c,
-                                  const struct index_row *row,
+static char *describe_mass_change(struct core *c, const struct index_row *row,
                                   const struct massrow *mass)
 {
     char *name = spelling_shown(row->name);
     char *what =
-        mem_printf(_("Ransomware? %u of the %u files of %s were changed or "
+        mem_printf(_("%u of the %u files of %s were changed or "
                      "removed within a day."),
                    (unsigned)mass->held.lost, (unsigned)mass->held.all, name);
     char *advice = advise_on_mass_change(c, row, mass);
@@ -273,21 +351,61 @@ static char *describe_mass_change(const struct core *c,
     return text;
 }
 
+/* NULL if it cannot work. */
 static char *way_back(struct core *c, const struct index_row *row,
-                      const struct massrow *mass)
+                      const uint8_t hash[INDEX_HASH])
 {
-    char *operand =
-        transfer_row_operand(c, filelist_loaded(c->files, row->group), row);
-    char version[LISTING_HASH_SHORT + 1], *command;
+    char version[LISTING_HASH_SHORT + 1], *operand, *command;
 
-    hex_encode(mass->held.hash, LISTING_HASH_SHORT / 2, version);
-    command = row->is_original
-                  ? updatenews_way_back(row->group, operand, mass->held.hash,
-                                        original_is_mine(c, row))
-                  : status_command("revert", row->group, operand, version,
-                                   "--local", NULL);
+    if (has_no_way_back(c, row)) {
+        return NULL;
+    }
+    operand =
+        transfer_row_operand(c, filelist_loaded(c->files, row->group), row);
+    hex_encode(hash, LISTING_HASH_SHORT / 2, version);
+    command = row->is_original ? updatenews_way_back(row->group, operand, hash,
+                                                     original_is_mine(c, row))
+                               : status_command("revert", row->group, operand,
+                                                version, "--local", NULL);
     free(operand);
     return command;
+}
+
+/* The mass change of recent files. It may be everyday work, so it is a note. */
+static void add_lost_files(void *walk, const struct massrow *mass)
+{
+    const struct mass_search *w = walk;
+    const struct index_row *row =
+        index_main(w->core->index, &mass->item, INDEX_ANY_KIND);
+    char date[UNITS_TEXT], *key, *name, *command, *advice;
+
+    if (row == NULL || is_additions(row) || mass->noted_until <= clock_wall()) {
+        return;
+    }
+    key = mem_join(row->by, row->name);
+    name = spelling_shown(row->name);
+    command = way_back(w->core, row, mass->noted.hash);
+    advice =
+        command != NULL
+            ? mem_printf(
+                  _("If nobody meant that, restore the earlier version; the "
+                    "trash of a computer that had it keeps it until about %s."),
+                  units_date(mass->noted_until, date))
+            : mem_strdup(_("No other computer has the earlier version."));
+    status_add(w->list, (struct status_entry){
+                            .kind = STATUS_FILES_LOST,
+                            .key = key,
+                            .group = row->group,
+                            .name = row->name,
+                            .message = mem_printf(
+                                _("%u of the %u files of %s were changed or "
+                                  "removed within a day. %s"),
+                                (unsigned)mass->noted.lost,
+                                (unsigned)mass->noted.all, name, advice),
+                            .command = command});
+    free(advice);
+    free(name);
+    free(key);
 }
 
 static void add_mass_change(void *walk, const struct massrow *mass)
@@ -302,16 +420,17 @@ static void add_mass_change(void *walk, const struct massrow *mass)
         return;
     }
     key = mem_printf("%s/%s/%lld", row->by, row->name, (long long)mass->since);
-    status_add(
-        w->list,
-        (struct status_entry){
-            .kind = STATUS_MASS_CHANGE,
-            .key = key,
-            .group = row->group,
-            .name = row->name,
-            .is_problem = !is_restored(row, mass),
-            .message = describe_mass_change(c, row, mass),
-            .command = is_restored(row, mass) ? NULL : way_back(c, row, mass)});
+    status_add(w->list,
+               (struct status_entry){
+                   .kind = STATUS_MASS_CHANGE,
+                   .key = key,
+                   .group = row->group,
+                   .name = row->name,
+                   .is_problem = !is_restored(row, mass),
+                   .message = describe_mass_change(c, row, mass),
+                   .command = is_restored(row, mass)
+                                  ? NULL
+                                  : way_back(c, row, mass->held.hash)});
     if (w->dismissed != NULL && status_find(w->list, w->dismissed) != NULL) {
         massrow_answer(profile_db(c->profile), &mass->item);
         rows_close(w->list);
@@ -366,6 +485,7 @@ void statuscause_add(struct core *c, struct rows *list)
     fetches_add_status(c, list);
     while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
         add_group(c, g, list);
+        add_pending(g, list);
     }
     for (cursor = 0; (damage = groupdamage_next(c, &cursor)) != NULL;) {
         if (damage->label[0] != '\0') {
@@ -379,4 +499,6 @@ void statuscause_add(struct core *c, struct rows *list)
     }
     massrow_each_open(profile_db(c->profile), add_mass_change,
                       &(struct mass_search){c, list, NULL});
+    massrow_each_noted(profile_db(c->profile), add_lost_files,
+                       &(struct mass_search){c, list, NULL});
 }

@@ -9,12 +9,19 @@
 #include "engine/core/state/core.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
+#include "engine/group/history/route.h"
+#include "engine/local/index/additions_name.h"
 #include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/store/massrow.h"
 #include "engine/sync/follow/follow_status.h"
+#include "engine/sync/order/original.h"
 #include "engine/sync/past/continuation.h"
 #include "engine/sync/place/replaced.h"
+#include "engine/sync/share/sharing_version.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
+#include "engine/sync/transfer/transfer_view.h"
 #include "msgq/status.h"
 #include "trust/listing.h"
 #include "util/hex.h"
@@ -28,6 +35,24 @@ enum {
     ASKED_MAX = 1000 /* downloads of a group that are asked why they wait */
 };
 
+/* Why a copy is not up to date. All but the last two are of originals. */
+enum lag {
+    LAG_WATCH_BEHIND,
+    LAG_BEHIND,
+    LAG_UNLISTED,
+    LAG_AWAY,
+    LAG_PAUSED,
+    LAG_UNWATCHED,
+    LAG_OTHER, /* whatever is not declared fine */
+    LAG_CHANGED,
+    LAG_DOWNLOAD_PAUSED,
+    LAGS /* fine, or another entry tells of it */
+};
+
+static const char *const lag_words[LAGS] = {
+    "watch_behind", "newer_version", "unlisted", "away",  "paused",
+    "not_watched",  "waiting",       "changed",  "paused"};
+
 struct census_pass {
     struct core *core;
     struct rows *list;
@@ -35,6 +60,10 @@ struct census_pass {
     const struct catalog *catalog; /* NULL unless it is current */
     const struct index_row *first_alone;
     uint32_t alone, asked;
+    struct {
+        const struct index_row *first;
+        unsigned count;
+    } lags[LAGS + 1];
 };
 
 /* Takes `message`. */
@@ -62,15 +91,18 @@ static void add_damage(struct census_pass *p, const struct index_row *row,
     free(path);
 }
 
-static void ask_transfer(struct census_pass *p, const struct index_row *row)
+/* True if it has decayed. */
+static bool ask_transfer(struct census_pass *p, const struct index_row *row)
 {
     struct row_transfer *t;
     struct rows rows;
+    bool has_decayed;
 
     rows_init(&rows, ROWS_TRANSFERS);
     t = rows_add(&rows);
     transfer_row_fill(p->core, row, t);
-    if (t->has_decayed) {
+    has_decayed = t->has_decayed;
+    if (has_decayed) {
         add_damage(p, row, "decayed",
                    mem_printf(_("%s has decayed on the disk: it has other "
                                 "content, but the same dates."),
@@ -90,6 +122,7 @@ static void ask_transfer(struct census_pass *p, const struct index_row *row)
                                     row->directory)});
     }
     rows_close(&rows);
+    return has_decayed;
 }
 
 static void count_original(struct census_pass *p, const struct index_row *row)
@@ -114,17 +147,174 @@ static void count_original(struct census_pass *p, const struct index_row *row)
     }
 }
 
+/* A watch or a served directory tells of its own disk (mirrorstatus.h). */
+static enum lag judge_original(struct core *c, const struct index_row *row)
+{
+    const bool is_watched = row->is_watched || row->is_origin;
+    const struct catalog_file *newer =
+        row->is_watched || !row->is_offered ? original_newer(c, row) : NULL;
+
+    if (newer != NULL) {
+        if (follow_status_updates(c, row)) { /* the rule tells of trouble */
+            return LAGS;
+        }
+        return row->is_watched ? LAG_WATCH_BEHIND : LAG_BEHIND;
+    }
+    if (row->is_withdrawn) {
+        return row->wish == INDEX_NEWEST || additions_is_row(row)
+                   ? LAGS
+                   : LAG_UNLISTED;
+    }
+    if (row->is_away) {
+        return is_watched ? LAGS : LAG_AWAY;
+    }
+    if (row->state == INDEX_DAMAGED || row->files_new > 0) {
+        if (!is_watched) {
+            return LAG_UNWATCHED;
+        }
+        return row->is_paused ? LAG_PAUSED : LAGS;
+    }
+    switch (transfer_row_state(c, row)) {
+    case TRANSFER_SHARING:
+    case TRANSFER_HASHING:
+    case TRANSFER_PUBLISHING:
+    case TRANSFER_CHECKING:
+    case TRANSFER_LOADING:
+    case TRANSFER_QUEUED:
+        return LAGS;
+    default:
+        if (row->is_paused) {
+            return LAG_PAUSED;
+        }
+        return route_is_open(c, row->group) && !row->is_standby ? LAG_OTHER
+                                                                : LAGS;
+    }
+}
+
+/* `revert --local` pauses the update, and that entry says so. */
+static bool has_mass_change(struct core *c, const struct index_row *row)
+{
+    struct massrow mass;
+    struct listing l;
+
+    indexrow_listing(row, &l);
+    if (!row->is_directory) {
+        return false;
+    }
+    massrow_load(profile_db(c->profile), &l, &mass);
+    return mass.is_open;
+}
+
+static enum lag judge(struct core *c, const struct index_row *row)
+{
+    const char *user = profile_user_id(c->profile);
+    enum lag lag = LAGS;
+
+    if (row->is_original && text_equal(row->by, user)) {
+        lag = judge_original(c, row);
+    } else if (row->state == INDEX_DAMAGED && !row->is_away && user != NULL &&
+               !additions_is_continued(c->index, row, user)) {
+        lag = LAG_CHANGED;
+    } else if (row->state == INDEX_INCOMPLETE && row->is_paused &&
+               row->role == INDEX_MAIN && row->wish == INDEX_THIS_VERSION &&
+               !follow_status_covers(c, row) && !has_mass_change(c, row)) {
+        lag = LAG_DOWNLOAD_PAUSED;
+    }
+    if (lag != LAGS &&
+        (transfer_is_going(row->transfer) || sharing_is_at(c, row) ||
+         transfer_row_is_hidden(c, row))) {
+        return LAGS;
+    }
+    return lag;
+}
+
+/* The reason that its row gives, or else ours; free(). */
+static char *explain_lag(struct core *c, const struct index_row *row,
+                         enum lag lag)
+{
+    struct rows rows;
+    char *why;
+
+    switch (lag) {
+    case LAG_WATCH_BEHIND:
+    case LAG_BEHIND:
+        return original_describe_behind(original_newer(c, row)->hash, NULL);
+    case LAG_UNLISTED:
+        return mem_strdup(_("it is no longer in the group's list"));
+    case LAG_PAUSED:
+    case LAG_DOWNLOAD_PAUSED:
+        return mem_strdup(_("you paused it"));
+    case LAG_UNWATCHED:
+        return mem_strdup(_("it has changed on disk, and is not auto-shared"));
+    default:
+        break;
+    }
+    rows_init(&rows, ROWS_TRANSFERS);
+    transfer_row_fill(c, row, rows_add(&rows));
+    why =
+        mem_strdup(rows.transfers->reason != NULL ? rows.transfers->reason
+                   : lag == LAG_CHANGED
+                       ? _("files were changed or removed; 'verify' names them")
+                       : _("see 'why'"));
+    rows_close(&rows);
+    return why;
+}
+
+static void add_lag(const struct census_pass *p, enum lag lag)
+{
+    const struct index_row *row = p->lags[lag].first;
+    char *name = spelling_shown(row->name),
+         *why = explain_lag(p->core, row, lag);
+    char *some = status_first_of(name, p->lags[lag].count);
+    char *path = mem_join(row->directory, row->file_name);
+    struct status_entry e = {
+        .key = lag_words[lag],
+        .group = row->group,
+        .name = row->name,
+        .cause = lag_words[lag == LAG_WATCH_BEHIND ? LAG_BEHIND : lag],
+        .is_temporary = lag == LAG_WATCH_BEHIND};
+
+    if (lag == LAG_CHANGED) {
+        e.kind = STATUS_CHANGED;
+        e.message = mem_printf(_("Your copy of %s is not as it was shared: %s"),
+                               some, why);
+    } else if (lag == LAG_DOWNLOAD_PAUSED) {
+        e.kind = STATUS_BEHIND;
+        e.message = mem_printf(_("%s is not downloaded: %s"), some, why);
+    } else {
+        e.kind = STATUS_UNPUBLISHED;
+        e.message = mem_printf(
+            _("The group does not get %s from this computer: %s"), some, why);
+    }
+    if (lag == LAG_UNWATCHED && !additions_is_row(row)) {
+        e.command = status_command("share", path, row->group, NULL);
+    }
+    status_add(p->list, e);
+    free(path);
+    free(some);
+    free(why);
+    free(name);
+}
+
 static void look_at(struct census_pass *p, const struct index_row *row)
 {
+    enum lag lag = judge(p->core, row);
+
     if (replaced_has(row)) {
         add_damage(p, row, "replaced",
-                   mem_printf(_("Ransomware? Most files of %s/%s were "
-                                "overwritten, or replaced by unknown ones."),
+                   mem_printf(_("Most files of %s/%s were overwritten, or "
+                                "replaced by unknown ones. If you did not do "
+                                "that, it may be ransomware."),
                               row->directory, row->file_name));
-    } else if (row->state == INDEX_DAMAGED ||
-               (row->state == INDEX_INCOMPLETE && !row->is_paused &&
-                p->asked++ < ASKED_MAX)) {
-        ask_transfer(p, row);
+        lag = LAGS;
+    } else if ((row->state == INDEX_DAMAGED ||
+                (row->state == INDEX_INCOMPLETE && !row->is_paused &&
+                 p->asked++ < ASKED_MAX)) &&
+               ask_transfer(p, row)) {
+        lag = LAGS;
+    }
+    if (p->lags[lag].count++ == 0) {
+        p->lags[lag].first = row;
     }
     if (row->is_original) {
         if (!row->is_withdrawn && !row->is_paused) {
@@ -177,6 +367,11 @@ static struct statuscensus_group *take_group(struct core *c, const char *name,
     memcpy(p.group->name, name, strlen(name));
     while ((row = index_next_copy(c->index, name, &cursor)) != NULL) {
         look_at(&p, row);
+    }
+    for (enum lag lag = 0; lag < LAGS; lag++) {
+        if (p.lags[lag].count > 0) {
+            add_lag(&p, lag);
+        }
     }
     if (p.alone > 0) {
         add_alone(&p);

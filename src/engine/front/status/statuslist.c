@@ -23,12 +23,18 @@ static void inherit(struct row_status *entry, const struct row_status *old,
         goes_on && old->is_dismissed && status_can_dismiss(entry);
 }
 
+/* A mass change comes first, also as a note. */
+static int rank(const struct row_status *entry)
+{
+    return entry->kind == STATUS_FILES_LOST ? -1 : (int)entry->kind;
+}
+
 static int by_urgency(const void *left, const void *right)
 {
     const struct row_status *a = left, *b = right;
 
     return a->is_problem != b->is_problem ? b->is_problem - a->is_problem
-           : a->kind != b->kind           ? (int)a->kind - (int)b->kind
+           : a->kind != b->kind           ? rank(a) - rank(b)
            : a->since != b->since         ? (a->since < b->since ? -1 : 1)
                                           : text_compare(a->id, b->id);
 }

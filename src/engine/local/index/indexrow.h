@@ -104,6 +104,7 @@ struct index_row {
     bool yields : 1;           /* stalled; lets another copy be active */
     bool is_replaced : 1;      /* place/replaced.h */
     bool is_sibling : 1;       /* update/siblings.c knows it */
+    bool is_taken_down : 1;    /* withdrawn, and not from this computer */
 };
 
 /* The path of the copy, for --at in an advised command; free(). */

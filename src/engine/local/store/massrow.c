@@ -18,7 +18,7 @@
 #include "wire/manifest.h"
 
 /* Each is the first byte of keys in the table `copies`. */
-enum { ROW = 'm', OPEN = 'n', ROOTS = 'o' };
+enum { NOTED = 'l', ROW = 'm', OPEN = 'n', ROOTS = 'o' };
 enum { KEY = 1 + MARK_ITEM, ANSWERED_S = 7 * 86400 };
 
 static pthread_mutex_t writing = PTHREAD_MUTEX_INITIALIZER;
@@ -84,6 +84,9 @@ static struct massrow parse(struct unpack u)
     row.until = (int64_t)unpack_number(&u);
     row.is_open = unpack_number(&u) != 0;
     row.restored = unpack_number(&u);
+    unpack_loss(&u, &row.noted);
+    row.noted_until = (int64_t)unpack_number(&u);
+    row.noted_slack = (uint32_t)unpack_number(&u);
     return row;
 }
 
@@ -103,10 +106,23 @@ void massrow_load(struct profiledb *db, const struct listing *item,
     free(value);
 }
 
-/* An open row is stored twice, so that a list of them reads no others. */
+/* NULL deletes it. */
+static void put(struct profiledb_batch *batch, uint8_t kind,
+                const struct massrow *row, const struct buf *value)
+{
+    const struct mass_key key = key_of(kind, &row->item);
+
+    if (value != NULL) {
+        profiledb_batch_put(batch, PROFILEDB_COPIES, key.bytes, KEY,
+                            buf_head(value), buf_length(value));
+    } else {
+        profiledb_batch_delete(batch, PROFILEDB_COPIES, key.bytes, KEY);
+    }
+}
+
+/* An open or noted row is stored twice, so that their lists read no others. */
 static void save(struct profiledb *db, const struct massrow *row)
 {
-    const struct mass_key open = key_of(OPEN, &row->item);
     struct profiledb_batch *batch = profiledb_batch_new();
     struct buf b;
 
@@ -125,14 +141,12 @@ static void save(struct profiledb *db, const struct massrow *row)
     pack_number(&b, (uint64_t)row->until);
     pack_number(&b, row->is_open);
     pack_number(&b, row->restored);
-    profiledb_batch_put(batch, PROFILEDB_COPIES, key_of(ROW, &row->item).bytes,
-                        KEY, buf_head(&b), buf_length(&b));
-    if (row->is_open) {
-        profiledb_batch_put(batch, PROFILEDB_COPIES, open.bytes, KEY,
-                            buf_head(&b), buf_length(&b));
-    } else {
-        profiledb_batch_delete(batch, PROFILEDB_COPIES, open.bytes, KEY);
-    }
+    pack_loss(&b, &row->noted);
+    pack_number(&b, (uint64_t)row->noted_until);
+    pack_number(&b, row->noted_slack);
+    put(batch, ROW, row, &b);
+    put(batch, OPEN, row, row->is_open ? &b : NULL);
+    put(batch, NOTED, row, row->noted_until != 0 ? &b : NULL);
     profiledb_submit(db, batch);
     buf_close(&b);
 }
@@ -176,6 +190,11 @@ static void each(struct profiledb *db, uint8_t kind, struct mass_walk w)
 void massrow_each_open(struct profiledb *db, massrow_cb found, void *arg)
 {
     each(db, OPEN, (struct mass_walk){found, arg});
+}
+
+void massrow_each_noted(struct profiledb *db, massrow_cb found, void *arg)
+{
+    each(db, NOTED, (struct mass_walk){found, arg});
 }
 
 void massrow_answer(struct profiledb *db, const struct listing *item)
@@ -250,7 +269,8 @@ static void expire(void *expiry, const struct massrow *row)
     const struct mass_expiry *x = expiry;
 
     if (!row->is_open && row->until < x->before &&
-        (int64_t)row->item.serial < x->before) {
+        row->noted_until < x->before && (int64_t)row->item.serial < x->before) {
+        drop(x->db, NOTED, &row->item);
         drop(x->db, ROOTS, &row->item);
         drop(x->db, ROW, &row->item);
     }

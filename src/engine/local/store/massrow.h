@@ -36,6 +36,11 @@ struct massrow {
     int64_t since, until; /* seconds since 1970; 0: there is none */
     bool is_open;         /* nobody has answered */
     uint64_t restored;    /* serial of the download that was put back to it */
+
+    /* A mass change of recent files. It is only a note, and holds nothing. */
+    struct mass_loss noted;
+    int64_t noted_until;  /* 0: there is none */
+    uint32_t noted_slack; /* files that must come before it can be repaired */
 };
 
 /* Without a row, `out` is an empty one for `item`. */
@@ -49,6 +54,7 @@ bool massrow_save(struct profiledb *db, const struct massrow *row,
 
 typedef void (*massrow_cb)(void *arg, const struct massrow *row);
 void massrow_each_open(struct profiledb *db, massrow_cb found, void *arg);
+void massrow_each_noted(struct profiledb *db, massrow_cb found, void *arg);
 
 /* The user has seen the open mass change. Its version stays for a week more. */
 void massrow_answer(struct profiledb *db, const struct listing *item);

@@ -199,6 +199,52 @@ static bool judge_open(struct mass_judge *j)
     return true;
 }
 
+/* Whether the noted version has most of its lost files back, after a step that
+ * has brought `come` files. */
+static bool is_note_repaired(struct mass_judge *j, uint32_t come)
+{
+    struct massrow *row = &j->row;
+    struct diff_counts counts;
+    struct manifest *m;
+    struct diff *d;
+    uint32_t lost;
+
+    if (come <= row->noted_slack) {
+        row->noted_slack -= come;
+        return false;
+    }
+    if (versions_load(j->db, j->new.listing, row->noted.hash, j->old, &m,
+                      NULL) < 0) {
+        return false;
+    }
+    d = diff_new(m, j->new.manifest);
+    counts = diff_count(d);
+    lost = masschange_loss(&counts).lost;
+    diff_free(d);
+    manifest_free(m);
+    row->noted.lost = lost > row->noted.lost ? lost : row->noted.lost;
+    row->noted_slack =
+        lost > row->noted.lost / 2 ? lost - row->noted.lost / 2 - 1 : 0;
+    return 2 * lost < row->noted.lost;
+}
+
+/* An earlier note stays unless more is lost now, since the later way back may
+ * be damaged already. */
+static void judge_note(struct mass_judge *j, uint32_t come)
+{
+    struct massrow *row = &j->row;
+    const bool is_noted = row->noted_until > clock_wall();
+
+    if (row->is_open || (is_noted && is_note_repaired(j, come))) {
+        row->noted_until = 0;
+    } else if (row->verdict.is_mass &&
+               (!is_noted || row->verdict.way_back.lost > row->noted.lost)) {
+        row->noted = row->verdict.way_back;
+        row->noted_until = clock_wall() + MASSCHANGE_NOTE_S;
+        row->noted_slack = 0;
+    }
+}
+
 /* False when the row need not be stored. */
 static bool judge(struct mass_judge *j)
 {
@@ -208,7 +254,7 @@ static bool judge(struct mass_judge *j)
     struct version known;
     struct diff *d;
     uint32_t spent;
-    bool is_known;
+    bool is_known, was_noted;
 
     if (!j->old->is_directory || !j->new.manifest->is_directory) {
         return false;
@@ -237,7 +283,9 @@ static bool judge(struct mass_judge *j)
     } else if (!row->is_open || !judge_open(j)) {
         judge_day(j, &told);
     }
-    return spent > 0;
+    was_noted = row->noted_until > clock_wall();
+    judge_note(j, counts.of[DIFF_NEW] + counts.of[DIFF_CHANGED]);
+    return spent > 0 || was_noted;
 }
 
 struct mass_verdict masschange_preview(struct profiledb *db,

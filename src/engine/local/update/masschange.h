@@ -4,14 +4,17 @@
  *
  * The way back is the version of that day, or the one before them, that has
  * lost most files since. If most of those were old, the change stays open until
- * they are back or the user answers, and that version stays in the trash. For
- * workers.
+ * they are back or the user answers, and that version stays in the trash.
+ * Otherwise it is noted until they are back or the trash expires. For workers.
  */
 #ifndef P2P_ENGINE_MASSCHANGE_H
 #define P2P_ENGINE_MASSCHANGE_H
 
 #include "engine/local/store/massrow.h"
 #include "engine/local/update/versions.h"
+
+/* As long as a trash keeps files by default. */
+enum { MASSCHANGE_NOTE_S = 30 * 86400 };
 
 /* Of one step from a version to another; its hash is left out. No I/O. */
 struct mass_loss masschange_loss(const struct diff_counts *changes);

@@ -9,6 +9,7 @@
 
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/index/index.h"
+#include "engine/sync/follow/follow_reason.h"
 #include "engine/sync/follow/follow_run.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
@@ -26,17 +27,25 @@ enum {
     ASKED_MAX = 1000 /* downloads of a rule that are asked why they stand */
 };
 
+/* Up to STALL_ERROR a rule is `stalled`, and from there on `behind`. */
 enum stall {
     STALL_AWAY,
     STALL_NO_HOLDER,
     STALL_MAX,
     STALL_OCCUPIED,
     STALL_ERROR,
-    STALLS
+    STALL_PAUSED, /* the user may have meant these four */
+    STALL_MOVED,
+    STALL_REMOVED,
+    STALL_ORIGINAL,
+    STALL_HIDDEN,
+    STALL_OTHER, /* whatever is not declared fine */
+    STALLS       /* fine, or another entry tells of it */
 };
 
-static const char *const causes[STALLS] = {"away", "no_holder", "max",
-                                           "occupied", "error"};
+static const char *const causes[STALLS] = {
+    "away",  "no_holder", "max",      "occupied", "error",  "paused",
+    "moved", "removed",   "original", "hidden",   "waiting"};
 
 struct stalled_items {
     const struct follow_item *first;
@@ -57,47 +66,76 @@ static struct follow_rule *first_rule(const struct core *c)
     return all != NULL ? TAILQ_FIRST(&all->rules) : NULL;
 }
 
-/* A full disk and a silent tracker have entries of their own. */
-static enum stall ask_download(const struct follow_item *i, char **why)
+static enum stall classify_download(const struct row_transfer *t)
+{
+    static const struct {
+        const char *cause;
+        enum stall stall;
+    } known[] = {
+        {"away", STALL_AWAY},
+        {"no_holder", STALL_NO_HOLDER},
+        {"unreachable", STALL_NO_HOLDER},
+        {"banned_source", STALL_NO_HOLDER},
+        {"paused", STALL_PAUSED},
+        /* These have entries of their own. */
+        {"disk_full", STALLS},
+        {"quota", STALLS},
+        {"no_tracker", STALLS},
+        {"damaged_history", STALLS},
+    };
+
+    for (size_t n = 0; n < sizeof known / sizeof *known; n++) {
+        if (text_equal(t->cause, known[n].cause) &&
+            (t->state != TRANSFER_FAILED || known[n].stall < STALL_ERROR)) {
+            return known[n].stall;
+        }
+    }
+    if (t->state == TRANSFER_FAILED) {
+        return STALL_ERROR;
+    }
+    return t->state == TRANSFER_CHECKING || t->state == TRANSFER_SHARING
+               ? STALLS
+               : STALL_OTHER;
+}
+
+static enum stall ask_download(const struct follow_item *i, unsigned *asked,
+                               char **why)
 {
     struct core *c = i->rule->all->core;
     const struct index_row *row = index_wanted(c->index, i->hash);
-    enum stall stall = STALLS;
-    struct row_transfer *t;
+    enum stall stall;
     struct rows rows;
 
-    if (row != NULL) {
-        rows_init(&rows, ROWS_TRANSFERS);
-        t = rows_add(&rows);
-        transfer_row_fill(c, row, t);
-        stall = text_equal(t->cause, "away") ? STALL_AWAY
-                : text_equal(t->cause, "no_holder") ||
-                        text_equal(t->cause, "unreachable") ||
-                        text_equal(t->cause, "banned_source")
-                    ? STALL_NO_HOLDER
-                : t->state == TRANSFER_FAILED ? STALL_ERROR
-                                              : STALLS;
-        *why = mem_strdup(t->reason);
-        rows_close(&rows);
+    if (row == NULL) {
+        return STALL_PAUSED;
     }
+    if (*asked == ASKED_MAX || (!row->is_paused && follow_run_is_moving(i))) {
+        return STALLS;
+    }
+    ++*asked;
+    rows_init(&rows, ROWS_TRANSFERS);
+    transfer_row_fill(c, row, rows_add(&rows));
+    stall = classify_download(rows.transfers);
+    *why = mem_strdup(rows.transfers->reason);
+    rows_close(&rows);
     return stall;
 }
 
-/* STALLS when it is none. A volunteer leaves out what it cannot get. */
+/* The copy of any version, or NULL. */
+static const struct index_row *copy_of(const struct follow_item *i)
+{
+    const struct index_row *row = NULL;
+
+    do {
+        row = index_named(i->rule->all->core->index, i->name, row);
+    } while (row != NULL && (strcmp(row->by, i->by) != 0 ||
+                             strcmp(row->group, i->rule->group) != 0));
+    return row;
+}
+
 static enum stall classify(const struct follow_item *i, unsigned *asked,
                            char **why)
 {
-    const bool is_volunteer = i->rule->goal > 0;
-
-    if (i->state == FOLLOW_AWAY) {
-        return STALL_AWAY;
-    }
-    if (i->state == FOLLOW_NO_ROOM || i->state == FOLLOW_BLOCKED) {
-        return is_volunteer                 ? STALLS
-               : i->state == FOLLOW_BLOCKED ? STALL_NO_HOLDER
-                                            : STALL_MAX;
-    }
-
     if (i->is_stuck &&
         (i->state == FOLLOW_FAILED || i->state == FOLLOW_WANTED ||
          i->state == FOLLOW_COMING)) {
@@ -105,12 +143,50 @@ static enum stall classify(const struct follow_item *i, unsigned *asked,
                : i->failure == P2P_ENOENT  ? STALL_AWAY
                                            : STALL_ERROR;
     }
-    if (i->state != FOLLOW_COMING || *asked == ASKED_MAX ||
-        follow_run_is_moving(i)) {
+    switch (i->state) {
+    case FOLLOW_DONE:
+    case FOLLOW_WANTED:
         return STALLS;
+    case FOLLOW_COMING:
+        return ask_download(i, asked, why);
+    case FOLLOW_AWAY:
+        return STALL_AWAY;
+    case FOLLOW_NO_ROOM:
+    case FOLLOW_BLOCKED:
+        if (i->rule->goal > 0) { /* a volunteer leaves out what it cannot get */
+            return copy_of(i) != NULL ? STALL_OTHER : STALLS;
+        }
+        return i->state == FOLLOW_BLOCKED ? STALL_NO_HOLDER : STALL_MAX;
+    case FOLLOW_REMOVED:
+        return copy_of(i) != NULL && copy_of(i)->is_away ? STALL_MOVED
+                                                         : STALL_REMOVED;
+    case FOLLOW_DAMAGED: /* the census lists the copies that have changed */
+        return copy_of(i) != NULL && copy_of(i)->state == INDEX_DAMAGED
+                   ? STALLS
+                   : STALL_OTHER;
+    case FOLLOW_ORIGINAL:
+        return STALL_ORIGINAL;
+    case FOLLOW_HIDDEN:
+        return STALL_HIDDEN;
+    default:
+        return STALL_OTHER;
     }
-    ++*asked;
-    return ask_download(i, why);
+}
+
+/* Does an entry about damage or a lost author explain this item already? */
+static bool is_told(const struct rows *list, const char *group,
+                    const char *name)
+{
+    for (size_t n = 0; n < list->count; n++) {
+        const struct row_status *e = &list->status[n];
+
+        if ((e->kind == STATUS_MASS_CHANGE || e->kind == STATUS_DAMAGED ||
+             e->kind == STATUS_CONTINUED || e->kind == STATUS_UNLISTED) &&
+            text_equal(e->name, name) && text_equal(e->group, group)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* The rule as it is, but for these two; free(). */
@@ -143,46 +219,119 @@ static char *repeat_rule(const struct follow_item *i, uint64_t max,
     return command;
 }
 
+/* free() */
+static char *explain(enum stall stall, const struct stalled_items *s)
+{
+    const struct follow_item *i = s->first;
+    char *why;
+
+    if (stall == STALL_MAX) {
+        return mem_strdup(_("the rule's --max leaves no room"));
+    }
+    if (stall == STALL_MOVED) {
+        return mem_printf(
+            _("its copy is no longer in %s; move it back, or 'get' it again"),
+            copy_of(i)->directory);
+    }
+    why = s->why != NULL ? mem_strdup(s->why) : follow_reason_of_item(i);
+    return why != NULL ? why
+                       : mem_strdup(i->why != NULL ? i->why : causes[stall]);
+}
+
+static char *describe(enum stall stall, const struct stalled_items *s)
+{
+    char *name = spelling_shown(s->first->name), *why = explain(stall, s);
+    char *some = status_first_of(name, s->count), *text;
+
+    if (stall > STALL_ERROR) {
+        text = mem_printf(_("Auto-download does not update %s: %s"), some, why);
+    } else if (s->count == 1) {
+        text = mem_printf(_("%s is not downloaded: %s"), name, why);
+    } else {
+        text = mem_printf(
+            ngettext("%u file is not downloaded; the first is %s: %s",
+                     "%u files are not downloaded; the first is %s: %s",
+                     s->count),
+            s->count, name, why);
+    }
+    free(some);
+    free(why);
+    free(name);
+    return text;
+}
+
+static char *advise(enum stall stall, const struct stalled_items *s)
+{
+    const struct follow_rule *r = s->first->rule;
+
+    switch (stall) {
+    case STALL_MAX:
+        return repeat_rule(s->first, r->used + s->bytes, "");
+    case STALL_OCCUPIED:
+        return repeat_rule(s->first, r->max, "--adopt");
+    case STALL_HIDDEN:
+        return repeat_rule(s->first, r->max, "--hidden");
+    default:
+        return NULL;
+    }
+}
+
+/* `e` has all but the key and the group. */
+static void add_entry(const struct follow_rule *r, struct status_entry e,
+                      struct rows *list)
+{
+    char *key = mem_printf("rule %s %s/%s", e.cause, r->by != NULL ? r->by : "",
+                           r->name != NULL ? r->name : "");
+
+    e.key = key;
+    e.group = r->group;
+    status_add(list, e);
+    free(key);
+}
+
 static void add_stall(struct rows *list, enum stall stall,
                       const struct stalled_items *s)
 {
-    const struct follow_item *i = s->first;
-    const struct follow_rule *r = i->rule;
-    const char *why = stall == STALL_MAX ? _("the rule's --max leaves no room")
-                      : i->state == FOLLOW_AWAY ? _("its disk is not mounted")
-                      : s->why != NULL          ? s->why
-                      : i->why != NULL          ? i->why
-                                                : causes[stall];
-    char *name = spelling_shown(i->name);
-    char *key =
-        mem_printf("rule %s %s/%s", causes[stall], r->by != NULL ? r->by : "",
-                   r->name != NULL ? r->name : "");
+    const struct follow_rule *r = s->first->rule;
 
-    status_add(
-        list,
-        (struct status_entry){
-            .key = key,
-            .kind = STATUS_STALLED,
-            .group = r->group,
-            .name = i->name,
-            .is_problem = true,
-            .is_temporary = stall <= STALL_NO_HOLDER,
-            .cause = causes[stall],
-            .message =
-                s->count == 1
-                    ? mem_printf(_("%s is not downloaded: %s"), name, why)
-                    : mem_printf(
-                          ngettext(
-                              "%u file is not downloaded; the first is %s: %s",
-                              "%u files are not downloaded; the first is %s: "
-                              "%s",
-                              s->count),
-                          s->count, name, why),
-            .command =
-                stall == STALL_MAX ? repeat_rule(i, r->used + s->bytes, "")
-                : stall == STALL_OCCUPIED ? repeat_rule(i, r->max, "--adopt")
-                                          : NULL});
-    free(key);
+    add_entry(r,
+              (struct status_entry){
+                  .kind = stall <= STALL_ERROR ? STATUS_STALLED : STATUS_BEHIND,
+                  .name = s->first->name,
+                  .is_problem = stall <= STALL_ERROR,
+                  .is_temporary = stall <= STALL_NO_HOLDER ||
+                                  (stall >= STALL_HIDDEN && r->goal == 0),
+                  .cause = causes[stall],
+                  .message = describe(stall, s),
+                  .command = advise(stall, s)},
+              list);
+}
+
+/* The one item of a rule may have been withdrawn. */
+static void add_unlisted(const struct follow_rule *r, struct rows *list)
+{
+    struct core *c = r->all->core;
+    const struct catalog *k = filelist_loaded(c->files, r->group);
+    const struct catalog_file *f = k != NULL ? catalog_named(k, r->name) : NULL;
+    char *name;
+
+    while (f != NULL && r->by != NULL && strcmp(f->by, r->by) != 0) {
+        f = catalog_next_named(f);
+    }
+    if (f != NULL || !filelist_is_current(c->files, r->group) ||
+        is_told(list, r->group, r->name)) {
+        return;
+    }
+    name = spelling_shown(r->name);
+    add_entry(r,
+              (struct status_entry){
+                  .kind = STATUS_BEHIND,
+                  .name = r->name,
+                  .cause = "unlisted",
+                  .message = mem_printf(
+                      _("Auto-download does not update %s: %s"), name,
+                      _("it is no longer in the group's list"))},
+              list);
     free(name);
 }
 
@@ -195,8 +344,14 @@ static void add_rule(const struct follow_rule *r, struct rows *list)
 
     while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
         char *why = NULL;
-        struct stalled_items *s = &stalls[classify(i, &asked, &why)];
+        enum stall stall = classify(i, &asked, &why);
+        struct stalled_items *s;
 
+        if (stall > STALL_ERROR && stall < STALLS &&
+            is_told(list, r->group, i->name)) {
+            stall = STALLS;
+        }
+        s = &stalls[stall];
         s->bytes += i->cost;
         if (s->count++ == 0) {
             s->first = i;
@@ -210,6 +365,9 @@ static void add_rule(const struct follow_rule *r, struct rows *list)
             add_stall(list, stall, &stalls[stall]);
         }
         free(stalls[stall].why);
+    }
+    if (r->name != NULL) {
+        add_unlisted(r, list);
     }
 }
 
@@ -274,14 +432,26 @@ char *follow_status_names(struct core *c, const char *group)
     return names;
 }
 
-bool follow_status_covers(struct core *c, const struct index_row *row)
+/* The first stored rule that covers `row`, or NULL. */
+static const struct follow_rule *
+find_rule(struct core *c, const struct index_row *row, bool for_original)
 {
     const struct follow_rule *r = first_rule(c);
 
     while (r != NULL &&
-           !(is_stored(r) &&
+           !(is_stored(r) && (r->updates_original || !for_original) &&
              follow_rule_covers(r, row->group_id, row->by, row->name))) {
         r = TAILQ_NEXT(r, link);
     }
-    return r != NULL;
+    return r;
+}
+
+bool follow_status_covers(struct core *c, const struct index_row *row)
+{
+    return find_rule(c, row, false) != NULL;
+}
+
+bool follow_status_updates(struct core *c, const struct index_row *original)
+{
+    return find_rule(c, original, true) != NULL;
 }

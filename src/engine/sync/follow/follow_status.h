@@ -18,4 +18,7 @@ char *follow_status_names(struct core *c, const char *group);
 
 bool follow_status_covers(struct core *c, const struct index_row *row);
 
+/* Does a rule bring the versions of the user's other computers to it? */
+bool follow_status_updates(struct core *c, const struct index_row *original);
+
 #endif /* P2P_ENGINE_FOLLOW_STATUS_H */

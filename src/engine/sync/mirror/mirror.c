@@ -314,6 +314,8 @@ struct mirror *mirror_new(const struct mirror_setup *setup)
                                       .directory = s->directory,
                                       .held = s->held};
     STAILQ_INIT(&s->answer.waits);
+    s->loss = (struct mirrorloss){
+        .index = s->core->index, .group = s->group, .directory = s->directory};
     s->retry = timer_new(s->core->loop, on_retry, s);
     s->release = timer_new(s->core->loop, mirror_work_on_release, s);
     s->trim = timer_new(s->core->loop, on_trim, s);
@@ -340,7 +342,8 @@ void mirror_free(struct mirror *s)
     map_free(s->held, free);
     map_free(s->steps, NULL);
     map_free(s->names, NULL);
-    map_free(s->told, NULL);
+    map_free(s->told, free);
+    mirrorloss_close(&s->loss);
     leftout_close(&s->answer.left_out);
     free(s->user_id);
     free(s->group);

@@ -13,6 +13,7 @@
 
 #include "engine/sync/mirror/dirscan.h"
 #include "engine/sync/mirror/mirroranswer.h"
+#include "engine/sync/mirror/mirrorloss.h"
 #include "engine/sync/mirror/mirrornews.h"
 #include "util/err.h"
 #include "util/state.h"
@@ -76,10 +77,11 @@ struct mirror {
     struct mirroranswer answer;
     bool is_count_stale; /* the answer's figures */
     bool is_settled;     /* once everything found was shared */
-    struct map *told;    /* paths whose failure had a notice */
+    struct map *told;    /* path -> enum leftout_cause; each had a notice */
     bool told_unwatched, told_full;
     unsigned notices;
     struct mirrornews shared, withdrawn;
+    struct mirrorloss loss;
 };
 
 #endif /* P2P_ENGINE_MIRROR_PARTS_H */

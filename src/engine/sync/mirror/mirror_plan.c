@@ -517,8 +517,7 @@ void mirror_plan_on_scan(void *mirror, struct dirscan *found)
     s->plan.known = bitfield_new((uint32_t)found->file_count);
     dirscan_forget_gone(found, s->refused, free);
     tell_unwatched(s, found);
-    s->told = mirrornews_tell_failed(s->core, s->group, &found->left_out,
-                                     s->told, is_whole);
+    s->told = mirrornews_tell_failed(s->core, s->group, found, s->told);
     if (is_whole) {
         begin_whole(s, found);
     } else if (!found->has_directories) {

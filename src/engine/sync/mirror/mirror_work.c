@@ -233,6 +233,7 @@ void mirror_work_add(struct mirror *s, const char *path,
     if (map_get_text(s->steps, path) != NULL) {
         return;
     }
+    mirrorloss_note(&s->loss, path, file, row);
     w = mem_calloc(1, sizeof *w);
     w->mirror = s;
     w->planned_ms = planned_ms;
@@ -649,6 +650,7 @@ static void settle(struct mirror *s)
     unsigned served = mirroranswer_count_served(&s->answer);
 
     mirrornews_tell(s->core, s->group, &s->shared, &s->withdrawn);
+    mirrorloss_judge(&s->loss);
     if (s->away.code != 0 || s->problem.code != 0) {
         const struct err *e = s->away.code != 0 ? &s->away : &s->problem;
 

@@ -8,15 +8,38 @@
 #include <string.h>
 
 #include "engine/core/state/core.h"
+#include "engine/sync/mirror/dirscan.h"
 #include "msgq/leftout.h"
 #include "util/intl.h"
 #include "util/map.h"
+#include "util/mem.h"
+
+/* Those of `told` about which the scan says nothing. */
+static struct map *keep_unscanned(const struct map *told,
+                                  const struct dirscan *found)
+{
+    struct map *kept = map_new();
+    const enum leftout_cause *cause;
+    size_t cursor = 0, size;
+    const void *key;
+
+    while ((cause = map_next(told, &cursor, &key, &size)) != NULL) {
+        char *path = mem_strndup(key, size);
+
+        if (!dirscan_covers(found, path)) {
+            (void)map_put_text(kept, path, mem_dup(cause, sizeof *cause));
+        }
+        free(path);
+    }
+    return kept;
+}
 
 struct map *mirrornews_tell_failed(struct core *c, const char *group,
-                                   const struct leftout *left_out,
-                                   struct map *told, bool is_whole)
+                                   const struct dirscan *found,
+                                   struct map *told)
 {
-    struct map *now = is_whole ? map_new() : told;
+    const struct leftout *left_out = &found->left_out;
+    struct map *now = keep_unscanned(told, found);
     unsigned fresh = 0;
 
     for (size_t i = 0; i < left_out->count; i++) {
@@ -33,16 +56,15 @@ struct map *mirrornews_tell_failed(struct core *c, const char *group,
                         words);
             free(words);
         }
-        (void)map_put_text(now, entry->path, now);
+        free(map_put_text(now, entry->path,
+                          mem_dup(&entry->cause, sizeof entry->cause)));
     }
     if (fresh > MIRRORNEWS_NAMED) {
         core_notice(c, NOTICE_WARNING, group, NULL,
                     _("Left out: %u more; 'serve' names them"),
                     fresh - MIRRORNEWS_NAMED);
     }
-    if (is_whole) {
-        map_free(told, NULL);
-    }
+    map_free(told, free);
     return now;
 }
 

@@ -8,7 +8,7 @@
 #include "util/text.h"
 
 struct core;
-struct leftout;
+struct dirscan;
 struct map;
 
 enum { MIRRORNEWS_NAMED = 5 /* notices for one scan */ };
@@ -18,12 +18,12 @@ struct mirrornews {
     char last[TEXT_COMPONENT_MAX + 1]; /* the end of a longer path */
 };
 
-/* Tell of the entries that failed and are not in `told`,
- * a few by name. Returns the new set for `told`, which is taken; it keeps the
- * old paths unless the scan `is_whole`. */
+/* Tell of the entries that failed and are not in `told`, a few by name. Takes
+ * `told`, and returns the map of all that fail now: path -> enum leftout_cause.
+ */
 struct map *mirrornews_tell_failed(struct core *c, const char *group,
-                                   const struct leftout *left_out,
-                                   struct map *told, bool is_whole);
+                                   const struct dirscan *found,
+                                   struct map *told);
 
 void mirrornews_add(struct mirrornews *n, const char *path);
 

@@ -6,48 +6,151 @@
 #include <stdlib.h>
 
 #include "engine/core/diary/updatenews.h"
+#include "engine/group/history/route.h"
+#include "engine/local/scan/carry.h"
+#include "engine/local/store/place.h"
+#include "engine/local/update/masschange.h"
 #include "engine/sync/mirror/mirror.h"
 #include "engine/sync/mirror/mirror_parts.h"
 #include "engine/sync/mirror/mirrorplan.h"
 #include "engine/sync/mirror/mirrors_parts.h"
 #include "engine/sync/mirror/watches_parts.h"
+#include "engine/sync/order/original.h"
 #include "engine/sync/share/sharing_version.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "msgq/status.h"
+#include "util/clock.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/spelling.h"
+#include "util/standin.h"
 #include "util/text.h"
 
-/* Restoring loses nothing, where sharing would publish the loss. */
-static void add_stall(const struct item_watch *w, struct rows *list)
+/* ---- Files that are left out --------------------------------------------- */
+
+struct left_out_count {
+    unsigned count;
+    struct leftout_entry first; /* of the gravest cause; free() its path */
+};
+
+/* What the user has excluded is fine, and so is what no longer exists. */
+static void count_left_out(struct left_out_count *n, const void *path,
+                           size_t length, enum leftout_cause cause)
 {
-    struct core *c = w->core;
-    const struct index_row *row =
-        sharing_find_own(c, w->group, name_of(w), w->path);
-    struct status_entry e = {.kind = STATUS_STALLED,
-                             .key = w->key,
-                             .group = w->group,
-                             .name = row != NULL ? row->name : name_of(w),
-                             .cause = w->cause,
-                             .is_problem = true,
-                             .is_temporary = w->is_away};
+    if (cause == LEFTOUT_IGNORED || cause == LEFTOUT_TAKEN ||
+        cause == LEFTOUT_LITTER || cause == LEFTOUT_DOWNLOAD ||
+        cause == LEFTOUT_VANISHED) {
+        return;
+    }
+    if (n->count++ == 0 || cause < n->first.cause) {
+        free(n->first.path);
+        n->first =
+            (struct leftout_entry){cause, standin_printable(path, length)};
+    }
+}
+
+/* `e` has the key, the group and the name. The cause is part of the key, so
+ * that a dismissed symbolic link does not hide unreadable files. */
+static void add_left_out(struct rows *list, struct status_entry e,
+                         const char *place, struct left_out_count *n)
+{
+    char *first, *some, *key;
+
+    if (n->count == 0) {
+        return;
+    }
+    first = leftout_describe(&n->first);
+    some = status_first_of(first, n->count);
+    e.kind = STATUS_UNPUBLISHED;
+    e.cause = leftout_word(n->first.cause);
+    e.key = key = mem_join(e.cause, e.key);
+    e.message =
+        mem_printf(n->first.cause == LEFTOUT_TEMPORARY
+                       ? _("Not published from %s: %s. Share the folder again "
+                           "to publish such names, or list them in .p2pignore.")
+                       : _("Not published from %s: %s."),
+                   place, some);
+    status_add(list, e);
+    free(key);
+    free(some);
+    free(first);
+    free(n->first.path);
+}
+
+/* Takes the message. Without a tracker, the entry about that says it all. */
+static void add_delay(struct core *c, struct rows *list, struct status_entry e)
+{
+    if (route_is_writable(c, e.group)) {
+        e.kind = STATUS_UNPUBLISHED;
+        e.is_temporary = true;
+        status_add(list, e);
+    } else {
+        free(e.message);
+    }
+}
+
+/* ---- Watches ------------------------------------------------------------- */
+
+static char *revert_command(const struct item_watch *w,
+                            const struct index_row *row)
+{
+    char *operand = transfer_row_operand(
+        w->core, filelist_loaded(w->core->files, w->group), row);
+    char *command = updatenews_way_back(w->group, operand, row->hash, true);
+
+    free(operand);
+    return command;
+}
+
+/* Restoring loses nothing, where sharing would publish the loss. */
+static void advise_on_vanished(const struct item_watch *w,
+                               const struct index_row *row, const char *name,
+                               struct status_entry *e)
+{
+    if (original_has_no_copy(w->core, row)) {
+        e->message = mem_printf(
+            _("Most files of %s have vanished, so its changes are not "
+              "published. No other computer has them. Put them back if you "
+              "can, then share it again."),
+            name);
+        e->command = status_command("share", w->path, w->group, NULL);
+    } else {
+        e->message = mem_printf(
+            _("Most files of %s have vanished, so its changes are not "
+              "published. If you meant that, share it again. If not, it may be "
+              "ransomware: restore its last version, which moves all other "
+              "files to the trash."),
+            name);
+        e->command = revert_command(w, row);
+    }
+}
+
+/* No item can be empty. That is the everyday state of an outbox. */
+static bool is_emptied(const struct item_watch *w, const struct index_row *row)
+{
+    return w->failure == P2P_EINVAL && w->is_directory && !w->is_away &&
+           w->block == BLOCK_NONE && row != NULL &&
+           row->files <= CARRY_VANISHED_MIN;
+}
+
+static void add_stall(const struct item_watch *w, const struct index_row *row,
+                      struct status_entry e, struct rows *list)
+{
     char *name = spelling_shown(name_of(w));
 
+    e.kind = STATUS_STALLED;
+    e.cause = w->cause;
+    e.is_problem = !is_emptied(w, row);
+    e.is_temporary = w->is_away;
     if (text_equal(w->cause, "vanished") && row != NULL && !has_additions(w)) {
-        char *operand =
-            transfer_row_operand(c, filelist_loaded(c->files, w->group), row);
-
-        e.message =
-            mem_printf(_("Ransomware? Most files of %s have vanished, so its "
-                         "changes are not published. If you meant that, share "
-                         "it again. If not, restore its last version, which "
-                         "moves all other files to the trash."),
-                       name);
-        e.command = updatenews_way_back(w->group, operand, row->hash, true);
-        free(operand);
+        advise_on_vanished(w, row, name, &e);
+    } else if (w->block == BLOCK_UNDONE && row != NULL && !w->is_away) {
+        e.message = mem_printf(_("Changes to %s are not published: %s"), name,
+                               w->problem);
+        e.command =
+            revert_command(w, row); /* sharing would repeat the damage */
     } else {
         e.message = mem_printf(_("Changes to %s are not published: %s"), name,
                                w->problem);
@@ -55,8 +158,39 @@ static void add_stall(const struct item_watch *w, struct rows *list)
                         ? status_command("share", w->path, w->group, NULL)
                         : NULL;
     }
-    status_add(list, e);
+    if (w->is_away || w->block != BLOCK_NONE || !w->waits_for_tracker) {
+        status_add(list, e);
+    } else {
+        add_delay(w->core, list, e);
+    }
     free(name);
+}
+
+/* The census has the states of its row, such as paused or behind. */
+static void add_watch(const struct item_watch *w, struct rows *list)
+{
+    const struct index_row *row =
+        sharing_find_own(w->core, w->group, name_of(w), w->path);
+    const struct status_entry e = {.key = w->key,
+                                   .group = w->group,
+                                   .name =
+                                       row != NULL ? row->name : name_of(w)};
+    struct left_out_count n = {0};
+
+    if (w->problem != NULL) {
+        add_stall(w, row, e, list);
+        return;
+    }
+    for (size_t i = 0; i < w->left_out.count; i++) {
+        const struct leftout_entry *x = &w->left_out.entries[i];
+
+        /* A file that was busy only for a moment has had no notice. */
+        if (x->cause != LEFTOUT_BUSY ||
+            map_get_text(w->told, x->path) != NULL) {
+            count_left_out(&n, x->path, strlen(x->path), x->cause);
+        }
+    }
+    add_left_out(list, e, w->path, &n);
 }
 
 static size_t add_watches(const struct watches *all, struct rows *list)
@@ -70,12 +204,68 @@ static size_t add_watches(const struct watches *all, struct rows *list)
             continue;
         }
         count++;
-        if (w->problem != NULL &&
-            (w->is_away || w->block != BLOCK_NONE || !w->waits_for_tracker)) {
-            add_stall(w, list);
-        }
+        add_watch(w, list);
     }
     return count;
+}
+
+/* ---- Served directories -------------------------------------------------- */
+
+static void add_unserved_files(const struct mirror *s, struct rows *list)
+{
+    struct left_out_count n = {0};
+    const struct mirror_refusal *refusal;
+    const enum leftout_cause *cause;
+    const struct mirror_hold *hold;
+    const struct place_mount *disk;
+    size_t cursor = 0, size;
+    const void *path;
+
+    while ((cause = map_next(s->told, &cursor, &path, &size)) != NULL) {
+        count_left_out(&n, path, size, *cause);
+    }
+    for (cursor = 0;
+         (refusal = map_next(s->refused, &cursor, &path, &size)) != NULL;) {
+        count_left_out(&n, path, size, refusal->cause);
+    }
+    for (cursor = 0;
+         (hold = map_next(s->held, &cursor, &path, &size)) != NULL;) {
+        if (hold->is_told) {
+            count_left_out(&n, path, size, LEFTOUT_BUSY);
+        }
+    }
+    for (cursor = 0;
+         (disk = map_next(s->disks, &cursor, NULL, NULL)) != NULL;) {
+        if (disk->is_away) {
+            count_left_out(&n, disk->path, strlen(disk->path),
+                           LEFTOUT_UNREADABLE);
+        }
+    }
+    if (s->told_full) {
+        count_left_out(&n, "*", 1, LEFTOUT_TOO_MANY);
+    }
+    add_left_out(list,
+                 (struct status_entry){.key = s->directory, .group = s->group},
+                 s->directory, &n);
+}
+
+static void add_lost_files(const struct mirror *s, struct rows *list)
+{
+    if (s->loss.most > 0 && clock_wall() < s->loss.since + MASSCHANGE_NOTE_S) {
+        status_add(
+            list,
+            (struct status_entry){
+                .kind = STATUS_FILES_LOST,
+                .key = s->directory,
+                .group = s->group,
+                .cause = STATUS_SERVED,
+                .message = mem_printf(
+                    _("%u of the %u files of %s were changed or removed within "
+                      "a day. If you did not mean that, members who had them "
+                      "keep the old contents for some weeks."),
+                    (unsigned)s->loss.most, (unsigned)s->loss.all,
+                    s->directory)});
+    }
 }
 
 static void add_served(const struct mirror *s, struct rows *list)
@@ -96,7 +286,19 @@ static void add_served(const struct mirror *s, struct rows *list)
                 .message = mem_printf(
                     _("Changes to %s are not published: %s"), s->directory,
                     is_away ? s->away.text : s->problem.text)});
+    } else if (s->problem.code != 0) {
+        add_delay(
+            s->core, list,
+            (struct status_entry){
+                .key = s->directory,
+                .group = s->group,
+                .cause = "error",
+                .message = mem_printf(_("Changes to %s are not published: %s"),
+                                      s->directory, s->problem.text)});
+    } else {
+        add_unserved_files(s, list);
     }
+    add_lost_files(s, list);
 }
 
 size_t mirrorstatus_add(const struct mirrors *v, struct rows *list)

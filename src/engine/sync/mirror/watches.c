@@ -302,6 +302,7 @@ static void on_end(void *arg, int code, const char *text)
     }
     if (code != P2P_EVERIFY && code != P2P_EAGAIN && code != P2P_ECANCELED &&
         !w->is_away) {
+        w->failure = code;
         w->waits_for_tracker = mirrorplan_is_transient(code);
         set_problem(w, "error", code != 0 ? text : NULL);
     }

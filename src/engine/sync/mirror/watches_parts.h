@@ -42,6 +42,7 @@ struct item_watch {
     uint8_t version[INDEX_HASH];
     bool is_due, is_away, is_ended;
     bool waits_for_tracker; /* that is its problem */
+    int failure;            /* the code of its last order */
     bool is_behind; /* it waits until its original has a newer version */
     int64_t resume_ms, retry_ms;
     unsigned streak;

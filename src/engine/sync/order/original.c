@@ -12,9 +12,14 @@
 #include "engine/local/index/index.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/update/trash.h"
+#include "engine/local/update/versions.h"
 #include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "engine/local/index/additions_name.h"
+#include "msgq/rows.h"
+#include "trust/roster.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/text.h"
@@ -92,6 +97,37 @@ bool original_may_be_replaced(struct core *c, const struct index_row *row)
     }
     return f != NULL || row->wish == INDEX_NEWEST ||
            !filelist_is_current(c->files, row->group);
+}
+
+static bool was_uploaded(struct core *c, const struct index_row *row)
+{
+    struct rows rows;
+    bool was;
+
+    rows_init(&rows, ROWS_TRANSFERS);
+    transfer_row_fill(c, row, rows_add(&rows));
+    was = rows.transfers->total_up > 0;
+    rows_close(&rows);
+    return was;
+}
+
+/* The tracker counts only the copies of the newest version. */
+bool original_has_no_copy(struct core *c, const struct index_row *row)
+{
+    struct profiledb *db = profile_db(c->profile);
+    const struct group *g = group_find(c, row->group);
+    const struct catalog *k = filelist_loaded(c->files, row->group);
+    const struct catalog_file *f;
+    struct listing l;
+
+    indexrow_listing(row, &l);
+    f = k != NULL ? catalog_get(k, l.hash) : NULL;
+    return g != NULL && f != NULL &&
+           filelist_is_current(c->files, row->group) &&
+           f->copies.online + f->copies.off + f->leechers <= row->is_offered &&
+           (group_roster(g)->member_count == 1 ||
+            versions_get(db, &l, row->hash, &(struct version){0}) != 0) &&
+           !was_uploaded(c, row) && trash_size(db, row->directory) == 0;
 }
 
 char *original_name_version(const char *hash, const char *computer)

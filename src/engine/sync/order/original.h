@@ -32,6 +32,10 @@ const struct catalog_file *original_newer(struct core *c,
 /* Of a row that is no longer listed; false when its item is withdrawn. */
 bool original_may_be_replaced(struct core *c, const struct index_row *row);
 
+/* True if it is certain that neither another computer nor the trash has any
+ * version of it, so that a revert cannot work. */
+bool original_has_no_copy(struct core *c, const struct index_row *row);
+
 /* "3fa9c1d2, from laptop"; `computer` may be NULL. free(). */
 char *original_name_version(const char *hash, const char *computer);
 char *original_describe_behind(const char *hash, const char *computer);

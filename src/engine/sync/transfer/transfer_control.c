@@ -357,6 +357,18 @@ void transfer_incoming(struct core *c, const uint8_t hash[32],
     core_stir(c);
 }
 
+/* The tracker's notice may come before its answer to our own command. */
+static bool is_withdrawing(const struct core *c)
+{
+    const struct task *t = NULL;
+
+    do {
+        t = tasks_next(c, NULL, t);
+    } while (t != NULL &&
+             (t->command == NULL || t->command->kind != COMMAND_UNPUBLISH));
+    return t != NULL;
+}
+
 void transfer_unpublished(struct core *c, const uint8_t hash[32],
                           const char *by, bool is_replaced)
 {
@@ -384,6 +396,9 @@ void transfer_unpublished(struct core *c, const uint8_t hash[32],
     if (row->is_original && text_equal(row->by, profile_user_id(c->profile)) &&
         (!is_replaced || row->is_origin)) {
         provenance_note_original(profile_db(c->profile), row);
+        /* The status list keeps a note of a row that is removed with this. */
+        row->is_taken_down =
+            !row->is_origin && !additions_is_row(row) && !is_withdrawing(c);
         transfer_pool_forget(c, row, 0);
     } else {
         transfer_update_retire(c, row, is_replaced);

@@ -1,0 +1,209 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""Whatever is not up to date is at least a note, which ends with its cause or by its advice."""
+import os
+import shutil
+import subprocess
+import sys
+from typing import Optional
+
+from backloglib import run_parts
+from clientlib import AS_OTHERS, Client, Lab, check, make_file, run, wait_for
+from clusterlib import Cluster
+from placelib import tree, wait_tracker
+from statuslib import jump, problems, restart, use_jumping_clock, wait_problem, write
+
+MODEL = os.path.join(os.path.dirname(__file__), '../follow/folder_model.py')
+
+
+def entries(member: Client, kind: str, cause: Optional[str] = None) -> list:
+    return [row for row in member.do('status')
+            if row['kind'] == kind and cause in (None, row['cause'])]
+
+
+def note(member: Client, kind: str, cause: Optional[str] = None) -> dict:
+    entry = wait_for(lambda: entries(member, kind, cause), 'a note %s %s' % (kind, cause))[0]
+    check(not entry['problem'], 'a note: ' + entry['message'])
+    return entry
+
+
+def wait_end(member: Client, kind: str) -> None:
+    wait_for(lambda: not entries(member, kind), kind + ' to end')
+
+
+def followed(lab: Lab, anna: Client, bob: Client, *names: str, options: str = '') -> str:
+    bob.do('follow club --into ' + bob.home)
+    for name in names:
+        top = write(lab.path(name), range(8), 1)
+        anna.do('upload_file %s club %s' % (top, options))
+        wait_for(lambda: tree(bob.home + '/' + name) == tree(top), name)
+    wait_for(lambda: not bob.do('follows')[0]['pending'], 'the rule to rest')
+    return top
+
+
+def hidden_names(lab: Lab, anna: Client, bob: Client) -> None:
+    use_jumping_clock(lab, bob)
+    album = followed(lab, anna, bob, 'album', options='--watch')
+    make_file(album + '/.envrc', 10)
+    note(anna, 'unpublished', 'hidden_or_temporary')
+    anna.do('upload_file %s club' % album)
+    wait_end(anna, 'unpublished')
+    note(bob, 'behind', 'hidden')
+    jump(bob, 73)
+    bob.do(wait_problem(bob, 'behind')['command'])
+    wait_for(lambda: tree(bob.home + '/album') == tree(album), 'the advice to work')
+    wait_end(bob, 'behind')
+
+
+def meant_by_the_follower(lab: Lab, anna: Client, bob: Client) -> None:
+    use_jumping_clock(lab, bob)
+    followed(lab, anna, bob, 'one', 'two', 'three', 'four')
+    for name in 'one', 'two':
+        bob.do('remove club ' + name)
+    wait_for(lambda: 'and 1 more' in note(bob, 'behind', 'removed')['message'], 'one entry for two')
+    bob.do('dismiss ' + note(bob, 'behind', 'removed')['id'])
+    os.rename(bob.home + '/three', lab.path('moved'))
+    make_file(bob.home + '/four/1.jpg', 5)
+    restart(bob)
+    bob.refused('verify club four', 'verify')
+    note(bob, 'changed')
+    note(bob, 'behind', 'moved')
+    jump(bob, 80)
+    check(not problems(bob) and not entries(bob, 'behind', 'removed'),
+          'these never become problems, and a dismissed one stays away')
+    bob.do('verify club four --repair')
+    wait_end(bob, 'changed')
+
+
+def originals(lab: Lab, anna: Client, bob: Client) -> None:
+    album = write(lab.path('album'), range(3), 1)
+    bob.do('upload_file %s club' % album)
+    bob.do('pause club album')
+    note(bob, 'unpublished', 'paused')
+    bob.do('resume club album')
+    wait_end(bob, 'unpublished')
+    make_file(album + '/1.jpg', 5)
+    bob.ask('verify club album')
+    bob.do(note(bob, 'unpublished', 'not_watched')['command'] + ' --watch')
+    wait_end(bob, 'unpublished')
+    anna.do('unpublish club album')
+    note(bob, 'unpublished', 'withdrawn')
+    restart(bob)
+    bob.do(note(bob, 'unpublished', 'withdrawn')['command'])
+    wait_end(bob, 'unpublished')
+    bob.do('unpublish club album')
+    check(not entries(bob, 'unpublished'), 'his own command needs no note')
+
+
+def behind(lab: Lab, anna: Client, bob: Client) -> None:
+    anna.do('upload_file %s club --watch' % write(lab.path('album'), range(3), 1))
+    laptop = lab.client('laptop')
+    laptop.do('login anna "password of anna"')
+    laptop.do('download_file club album %s/' % laptop.home)
+    laptop.do('upload_file %s club' % write(laptop.home + '/album', range(3, 4), 1))
+    note(anna, 'unpublished', 'newer_version')
+    anna.do('download_file club album')
+    wait_end(anna, 'unpublished')
+
+
+def unreadable(lab: Lab, anna: Client, bob: Client) -> None:
+    anna.prefix = AS_OTHERS
+    restart(anna)
+    for command, name in ('upload_file %s club --watch', 'album'), ('serve %s club', 'served'):
+        top = write(lab.path(name), range(3), 1)
+        anna.do(command % top)
+        os.mkdir(top + '/new', 0)
+        note(anna, 'unpublished', 'no_permission')
+        os.chmod(top + '/new', 0o755)
+        wait_end(anna, 'unpublished')
+
+
+def recent_files(lab: Lab, anna: Client, bob: Client) -> None:
+    album = followed(lab, anna, bob, 'album')
+    good = tree(album)
+    anna.do('upload_file %s club' % write(album, range(8), 2))
+    restart(anna)
+    for member in bob, anna:
+        entry = note(member, 'files_lost')
+        check(entry['message'].startswith('8 of the 8 files'), 'it begins with the fact')
+    wait_for(lambda: tree(bob.home + '/album') == tree(album), 'the damage')
+    check({round((row['until'] - row['time']) / 86400) for row in bob.do('trash')} == {30},
+          'it prolongs no trash')
+    anna.do(entry['command'])
+    check(tree(album) == good, 'the advice works')
+    for member in anna, bob:
+        wait_end(member, 'files_lost')
+
+
+def served(lab: Lab, anna: Client, bob: Client) -> None:
+    top = write(lab.path('served', 'old'), range(8), 1)
+    serve = 'serve %s club' % lab.path('served')
+    anna.do(serve)
+    os.rename(top, top + 'er')
+    anna.do(serve)
+    check(not entries(anna, 'files_lost'), 'files that have moved are not lost')
+    write(top + 'er', range(8), 2)
+    note(anna, 'files_lost')
+    restart(anna)
+    anna.do(serve)
+    anna.do('dismiss ' + note(anna, 'files_lost')['id'])
+
+
+def no_wolf(lab: Lab, anna: Client, bob: Client) -> None:
+    outbox, album = write(lab.path('outbox'), range(2), 1), write(lab.path('album'), range(30), 1)
+    for top in outbox, album:
+        anna.do('upload_file %s club --watch' % top)
+    for name in os.listdir(outbox):
+        shutil.move(outbox + '/' + name, lab.path(name))
+    wait_for(lambda: entries(anna, 'stalled'), 'the empty outbox')
+    anna.do('dismiss ' + note(anna, 'stalled')['id'])
+    for n in range(25):
+        os.unlink('%s/%d.jpg' % (album, n))
+    entry = wait_problem(anna, 'stalled')
+    check(entry['argv'][0] == 'share', 'nobody has the files, so revert is not advised')
+    anna.do(entry['command'])
+    wait_end(anna, 'stalled')
+
+
+def paused_download(lab: Lab, anna: Client, bob: Client) -> None:
+    anna.do('upload_file %s club' % make_file(lab.path('film'), 4 << 20))
+    bob.do('limit down 16K')
+    bob.do('follow club --into ' + bob.home)
+    wait_for(lambda: bob.do('show_downloads'), 'the download')
+    bob.do('pause club film')
+    by_rule = note(bob, 'behind', 'paused')
+    bob.do('unfollow club')
+    wait_for(lambda: note(bob, 'behind', 'paused')['id'] != by_rule['id'], 'one without a rule')
+    bob.do('resume club film')
+    wait_end(bob, 'behind')
+
+
+def pending_removal(lab: Lab, anna: Client, bob: Client) -> None:
+    lab.tracker.stop()
+    anna.ask('remove_member club bob')
+    check(note(anna, 'pending')['name'] == 'bob', 'it names the member')
+    lab.tracker.start()
+    anna.ask('tracker retry')
+    wait_tracker(anna)
+    wait_end(anna, 'pending')
+
+
+def dead_tracker() -> None:
+    with Cluster() as cluster, Lab() as lab:
+        nodes = cluster.found()
+        lab.tracker_options = lambda: ['--trackers', cluster.file]
+        anna = lab.member('anna', 'club')
+        nodes[0].kill()
+        note(anna, 'tracker_down')
+        nodes[0].start()
+        wait_end(anna, 'tracker_down')
+
+
+def main() -> None:
+    run_parts(hidden_names, meant_by_the_follower, originals, behind, unreadable)
+    run_parts(recent_files, served, no_wolf, paused_download, pending_removal)
+    dead_tracker()
+    subprocess.run([sys.executable, MODEL, '--status'], check=True)
+
+
+run(main)
