@@ -84,7 +84,11 @@ def misspelt(bob: Shell) -> None:
     for words in ('get phtos', 'get club Potos', 'get pho', 'ls phtos', 'versions phtos',
                   'copies club photso', 'wait phtos'):
         check('did you mean photos?' in bob.expect(5, *words.split()).stderr, words)
-    check('did you mean' not in bob.expect(5, 'get', 'nothing').stderr, 'no far guess')
+    for words, meant in (('get photos/z.jgp', 'z.jpg'), ('get photos/2026/d.jp', 'd.jpg'),
+                         ('ls photos/2062', '2026')):
+        check('did you mean %s?' % meant in bob.expect(5, *words.split()).stderr, words)
+    for name in 'nothing', 'photos/nothing':
+        check('did you mean' not in bob.expect(5, 'get', name).stderr, 'no far guess')
     answer, = bob.answers('ls', 'nothing', status=5)
     check(answer['command'] == 'list_files', 'ls fails as ls')
     for typed, meant in ('send', 'share'), ('receive', 'get'), ('GET', 'get'), ('Ls', 'ls'):

@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "util/bitfield.h"
 #include "util/err.h"
@@ -14,6 +15,11 @@
 #include "util/standin.h"
 #include "util/text.h"
 #include "wire/manifest.h"
+
+enum {
+    NEAREST_EDITS = 2,       /* at most, for "did you mean" */
+    NEAREST_ENTRIES = 10000, /* of a directory that are compared for it */
+};
 
 /* Bencode sorts component by component: the end of one is before all bytes. */
 static int rank(char c)
@@ -87,21 +93,30 @@ char *choice_shown(const struct manifest_file *f, size_t from, size_t to)
     return shown;
 }
 
-/* `parent` ("" or ending with a slash) and its entry that `typed` names. */
+/* `parent` ("" or ending with a slash) and its entry that `typed` names.
+ * `near` gets the name that is most like `typed`, or NULL; free(). */
 static char *find_entry(const struct manifest *m, const char *parent,
-                        const char *typed, struct err *e)
+                        const char *typed, char **near, struct err *e)
 {
+    size_t best = MIN((strlen(typed) + 1) / 3, NEAREST_EDITS) + 1, seen = 0;
     size_t skip = strlen(parent), i, first;
     size_t end = choice_find(m, parent, skip, &i);
     struct spelling_search s;
     char *path = NULL;
 
+    mem_set_string(near, NULL);
     spelling_search_init(&s, typed);
     for (end += i; i < end && strlen(m->files[i].path) > skip;) {
         const struct manifest_file *f = &m->files[i];
         char *name = mem_strndup(f->path + skip, strcspn(f->path + skip, "/"));
         char *true_name = true_component(f, skip);
+        const size_t edits =
+            seen++ < NEAREST_ENTRIES ? spelling_distance(typed, name) : best;
 
+        if (edits < best) {
+            best = edits;
+            mem_set_string(near, name);
+        }
         spelling_search_offer(&s, name, true_name);
         i += choice_find(m, f->path, skip + strlen(name), &first);
         free(name);
@@ -118,6 +133,7 @@ int choice_resolve(const struct manifest *m, const char *typed, size_t length,
                    char **out, struct err *e)
 {
     char *parts = mem_strndup(typed, length), *rest = parts, *path;
+    char *near = NULL;
     struct err why = {0};
     size_t first;
 
@@ -130,9 +146,14 @@ int choice_resolve(const struct manifest *m, const char *typed, size_t length,
     while (path != NULL && rest != NULL && *rest != '\0') {
         char *parent = path;
 
-        path = find_entry(m, parent, strsep(&rest, "/"), &why);
+        path = find_entry(m, parent, strsep(&rest, "/"), &near, &why);
         free(parent);
     }
+    if (path == NULL && why.code == 0 && near != NULL) {
+        err_set(&why, P2P_ENOENT, _("%s has no file '%.*s'; did you mean %s?"),
+                m->true_name, (int)length, typed, near);
+    }
+    free(near);
     free(parts);
     if (path != NULL) {
         path[strlen(path) - 1] = '\0';
