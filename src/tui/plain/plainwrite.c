@@ -127,9 +127,12 @@ void plainwrite_notice(struct plainwrite *w, const struct event *e,
 {
     const bool is_prose = may_hold && plainwrite_is_prose(w, 2);
     const char *brief = is_prose ? rows_value(&e->rows, "brief") : NULL;
-    char when[WORDING_MAX], *line;
-    char *safe = text_safe_string(brief != NULL ? brief : e->text);
+    char when[WORDING_MAX], *line, *safe;
 
+    if (text_equal(brief, "-")) { /* it is not for a person at a shell */
+        return;
+    }
+    safe = text_safe_string(brief != NULL ? brief : e->text);
     if (e->warning != NULL && brief == NULL) {
         line = plainout_warning(e);
     } else if (is_prose) {

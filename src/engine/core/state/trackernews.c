@@ -84,6 +84,21 @@ static struct seen *find_or_add(struct trackernews *n, const char *address)
     return s;
 }
 
+/* A dash as "brief" keeps it from a person at a shell, whose command says so
+ * itself if it misses the tracker. */
+static void tell_absence(struct core *c, const struct uplink *u)
+{
+    struct event *e = event_new(EVENT_NOTICE);
+
+    e->level = NOTICE_WARNING;
+    e->time = clock_wall();
+    e->name = mem_strdup(uplink_address(u));
+    e->text = mem_printf(_("Transfers continue, but %s"), uplink_absence(u));
+    rows_init(&e->rows, ROWS_FIELDS);
+    core_add_field(&e->rows, "brief", "", "-");
+    core_post(c, e);
+}
+
 static void tell_loss(const struct trackernews *n, const struct uplink *u)
 {
     const char *why = uplink_problem(u);
@@ -92,8 +107,7 @@ static void tell_loss(const struct trackernews *n, const struct uplink *u)
         return;
     }
     if (uplink_owner(u) != NULL && uplink_absence(u) != NULL) {
-        core_notice(n->core, NOTICE_WARNING, NULL, uplink_address(u),
-                    _("Transfers continue, but %s"), uplink_absence(u));
+        tell_absence(n->core, u);
         return;
     }
     core_notice(n->core, NOTICE_WARNING, NULL, uplink_address(u),

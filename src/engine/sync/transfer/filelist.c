@@ -325,36 +325,53 @@ bool filelist_must_wait(struct filelist *f, const char *group)
     return groupfiles_must_wait(files_of(f, group));
 }
 
-/* The field "brief" says the same to a person at a shell. */
-static void warn_of_stored(struct core *c, uint64_t request, const char *group,
-                           int64_t time)
+/* What a person at a shell reads instead of the warning; free(). */
+static char *brief_of_old(struct core *c, const char *group, int64_t time)
 {
     const struct moment when = moment_of(time, clock_wall());
     const struct group *g = group_find(c, group);
     const char *owner = g != NULL ? route_owner(c, group_pin(g)) : NULL;
+
+    if (time == 0) {
+        return mem_strdup(
+            _("The tracker does not answer. This list may lack files."));
+    }
+    return owner != NULL && !text_equal(owner, profile_user(c->profile))
+               ? mem_printf(
+                     _("%s's computer does not answer. This list is from %s."),
+                     owner, when.brief)
+               : mem_printf(
+                     _("The tracker does not answer. This list is from %s."),
+                     when.brief);
+}
+
+static void warn_of_old(const struct groupfiles *s, uint64_t request)
+{
+    const struct moment when = moment_of(s->head.time, clock_wall());
+    const char *absence = route_absence(s->core, s->group);
     struct event *e = event_new(EVENT_NOTICE);
 
     e->level = NOTICE_WARNING;
     e->time = clock_wall();
     e->request = request;
     e->warning = mem_strdup("old_list");
-    e->group = mem_strdup(group);
-    e->text =
-        mem_printf(_("The tracker of %s does not answer; its list of files is "
-                     "the one stored on %s at %s (%s)"),
-                   group, when.day, when.hour, route_absence(c, group));
+    e->group = mem_strdup(s->group);
+    if (s->head.time != 0 && !(s->is_nearby && groupfiles_has_neighbours(s))) {
+        e->text = mem_printf(
+            _("The tracker of %s does not answer; its list of files is "
+              "the one stored on %s at %s (%s)"),
+            s->group, when.day, when.hour, absence);
+    } else {
+        e->text = mem_printf(
+            _("The tracker of %s is unreachable; files that no reachable "
+              "member has may be missing (%s)"),
+            s->group, absence);
+    }
     rows_init(&e->rows, ROWS_FIELDS);
     *(struct row_field *)rows_add(&e->rows) = (struct row_field){
         .key = mem_strdup("brief"),
-        .value =
-            owner != NULL && !text_equal(owner, profile_user(c->profile))
-                ? mem_printf(
-                      _("%s's computer does not answer. This list is from %s."),
-                      owner, when.brief)
-                : mem_printf(
-                      _("The tracker does not answer. This list is from %s."),
-                      when.brief)};
-    core_post(c, e);
+        .value = brief_of_old(s->core, s->group, s->head.time)};
+    core_post(s->core, e);
 }
 
 void filelist_warn_if_old(struct filelist *f, const char *group,
@@ -365,16 +382,8 @@ void filelist_warn_if_old(struct filelist *f, const char *group,
     if (request != 0) {
         groupfiles_warn_if_cut(s, request);
     }
-    if (s->is_confirmed) {
-        return;
-    }
-    if (s->head.time != 0 && !(s->is_nearby && groupfiles_has_neighbours(s))) {
-        warn_of_stored(f->core, request, group, s->head.time);
-    } else {
-        core_warn(f->core, request, "old_list", group,
-                  _("The tracker of %s is unreachable; files that no reachable "
-                    "member has may be missing (%s)"),
-                  group, route_absence(f->core, group));
+    if (!s->is_confirmed) {
+        warn_of_old(s, request);
     }
 }
 

@@ -14,6 +14,7 @@
 #include "engine/group/history/route.h"
 #include "engine/local/disk/filecache.h"
 #include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
 #include "engine/local/store/content.h"
 #include "engine/local/store/storage.h"
 #include "engine/local/update/storage_update.h"
@@ -32,6 +33,7 @@
 #include "util/mem.h"
 #include "util/spelling.h"
 #include "engine/sync/transfer/transfer_decay.h"
+#include "util/text.h"
 #include "util/units.h"
 
 enum { PATIENCE_MS = 5000 /* members are called meanwhile */ };
@@ -539,12 +541,54 @@ static void on_members(void *arg, int code, const char *text, json_t *result)
     free(a);
 }
 
+/* Tells that it waits for the tracker on a member's computer, with a "brief"
+ * text for a person at a shell. Returns false if it waits for something else.
+ */
+static bool tell_host_away(struct transfer *t)
+{
+    struct core *c = t->core;
+    const struct item_record *r = t->record;
+    const struct route route = route_of(c, r->group);
+    const char *owner = route_owner(c, route.pin);
+    struct rows rows;
+    bool is_away;
+
+    rows_init(&rows, ROWS_TRANSFERS);
+    transfer_fill_row(t, rows_add(&rows));
+    is_away = owner != NULL && !text_equal(owner, profile_user(c->profile)) &&
+              text_equal(rows.transfers->cause, "no_tracker") &&
+              !route_is_open(c, r->group) && !route_is_connecting(c, r->group);
+    if (is_away) {
+        struct event *e = event_new(EVENT_NOTICE);
+        char *name = spelling_shown(r->name);
+        char *brief = mem_printf(_("%s's computer does not answer. %s waits "
+                                   "for somebody who has it."),
+                                 owner, name);
+
+        e->level = NOTICE_WARNING;
+        e->time = clock_wall();
+        e->group = mem_strdup(r->group);
+        e->name = mem_strdup(r->name);
+        e->text = mem_printf(_("%s waits: %s"), name, rows.transfers->reason);
+        rows_init(&e->rows, ROWS_FIELDS);
+        core_add_field(&e->rows, "brief", "", brief);
+        core_post(c, e);
+        free(brief);
+        free(name);
+    }
+    rows_close(&rows);
+    return is_away;
+}
+
 static void explain(struct transfer *t, const char *why)
 {
     struct core *c = t->core;
     struct asking *a;
 
     t->is_explained = true;
+    if (tell_host_away(t)) {
+        return;
+    }
     if (t->record->publisher[0] == '\0' ||
         !route_is_open(c, t->record->group)) {
         tell(t, why, 0);
