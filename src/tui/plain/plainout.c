@@ -26,7 +26,10 @@
 #include "util/text.h"
 #include "util/units.h"
 
-enum { PLAINOUT_COLUMNS = 9 /* most columns of a table */ };
+enum {
+    PLAINOUT_COLUMNS = 9, /* most columns of a table */
+    PLAINOUT_WIDE = 70,   /* a narrower terminal gets blocks, not wide tables */
+};
 
 /* ---- Tables ------------------------------------------------------------ */
 
@@ -71,7 +74,17 @@ static const char *const *columns_of(const struct rows *r)
 {
     static const char *const copies[] = {"group", "name",    "size", "have",
                                          "state", "is_main", "path", NULL};
+    static const char *const links[] = {"id",    "group", "name",
+                                        "until", "sent",  NULL};
+    bool has_local = false;
 
+    /* A person takes "LOCAL no" to mean that a link works everywhere. */
+    for (size_t i = 0; r->kind == ROWS_LINKS && i < r->count; i++) {
+        has_local |= r->links[i].is_local;
+    }
+    if (r->kind == ROWS_LINKS && !has_local && prose_columns(1) > 0) {
+        return links;
+    }
     for (size_t i = 0; r->kind == ROWS_TRANSFERS && i < r->count; i++) {
         if (!r->transfers[i].is_main) {
             return copies;
@@ -87,8 +100,38 @@ static void pad(struct buf *out, int columns)
     }
 }
 
-/* Cells are made first, so that columns get the width of their widest. The
- * first row is the header. */
+static bool is_narrow(void)
+{
+    return prose_columns(1) > 0 && prose_columns(1) < PLAINOUT_WIDE;
+}
+
+/* Without a column of labels, which would take half of a narrow terminal. */
+static void put_labelled(struct buf *out, const char *label, const char *safe)
+{
+    buf_printf(out, "%s%s:%s  %s\n", prose_style(1, PROSE_FAINT), label,
+               prose_style(1, PROSE_END), safe);
+}
+
+/* A block of lines for each row. Takes the cells, of which the first `count`
+ * are the header. */
+static void put_blocks(struct buf *out, const struct rowfield **columns,
+                       size_t count, char **cells, size_t rows)
+{
+    for (size_t i = 0; i < (rows + 1) * count; i++) {
+        const struct rowfield *f = columns[i % count];
+
+        buf_append_text(out, i > count && i % count == 0 ? "\n" : "");
+        if (i >= count && !text_equal(cells[i], "-")) {
+            put_labelled(out,
+                         f->title != NULL ? intl_in_context(f->title)
+                                          : _(f->heading),
+                         cells[i]);
+        }
+        free(cells[i]);
+    }
+    free(cells);
+}
+
 /* In a follow rule 0 is no limit. */
 static bool is_unlimited(const struct rows *r, const struct rowfield *f,
                          size_t i)
@@ -98,11 +141,13 @@ static bool is_unlimited(const struct rows *r, const struct rowfield *f,
            rows_number(f, rows_at(r, i)) == 0;
 }
 
+/* Cells are made first, so that columns get the width of their widest. The
+ * first row is the header. */
 static void rows_table(struct buf *out, const struct rows *r)
 {
     const char *const *names = columns_of(r);
     const struct rowfield *columns[PLAINOUT_COLUMNS];
-    int widths[PLAINOUT_COLUMNS] = {0}, width;
+    int widths[PLAINOUT_COLUMNS] = {0}, width, total = -2;
     size_t i, k, count;
     char **cells;
 
@@ -120,6 +165,14 @@ static void rows_table(struct buf *out, const struct rows *r)
             width = text_width(cells[i * count + k]);
             widths[k] = width > widths[k] ? width : widths[k];
         }
+    }
+    for (k = 0; k < count; k++) {
+        total += widths[k] + 2;
+    }
+    /* The second of two columns wraps well. */
+    if (is_narrow() && total > prose_columns(1) && count > 2 && r->count > 0) {
+        put_blocks(out, columns, count, cells, r->count);
+        return;
     }
     for (i = 0; i < (r->count + 1) * count; i++) {
         bool right = columns[i % count]->unit >= UNIT_COUNT;
@@ -187,10 +240,13 @@ static void fields_table(struct buf *out, const struct rows *r)
             continue;
         }
         safe = rowtext_value(&r->fields[i]);
-        buf_append_text(out, r->fields[i].label);
-        pad(out, widest - text_width(r->fields[i].label) + 2);
-        buf_append_text(out, safe);
-        buf_append(out, "\n", 1);
+        if (is_narrow() && widest > prose_columns(1) / 3) {
+            put_labelled(out, r->fields[i].label, safe);
+        } else {
+            buf_append_text(out, r->fields[i].label);
+            pad(out, widest - text_width(r->fields[i].label) + 2);
+            buf_printf(out, "%s\n", safe);
+        }
         free(safe);
     }
 }
@@ -712,6 +768,18 @@ static void put_warning(struct buf *out, char **warnings, const char *word,
     free(safe);
 }
 
+/* On a terminal only the cause and the way out: the message for the friend,
+ * which follows, says that the link works at home only. */
+static const char *link_note(const struct rows *r)
+{
+    const char *note = rows_value(r, "note"), *cause = strstr(note, ": ");
+
+    return cause != NULL && prose_columns(2) > 0 &&
+                   text_equal(rows_value(r, "reach"), "home")
+               ? cause + strlen(": ")
+               : note;
+}
+
 char *plainout_reach(const struct rows *r, bool runs_on, char **warnings)
 {
     struct buf b;
@@ -725,7 +793,7 @@ char *plainout_reach(const struct rows *r, bool runs_on, char **warnings)
         free(text);
     }
     if (rows_value(r, "note") != NULL) {
-        put_warning(&b, warnings, "home_link", rows_value(r, "note"));
+        put_warning(&b, warnings, "home_link", link_note(r));
     }
     if (rows_value(r, "url") != NULL && rows_value(r, "trouble") != NULL) {
         put_warning(&b, warnings, "link_trouble", rows_value(r, "trouble"));
