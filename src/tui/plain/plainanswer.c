@@ -85,6 +85,19 @@ static void put_engine_text(struct answer *a)
     free(text);
 }
 
+/* Drops the engine's text if it is `known`, which the sentences say too. Takes
+ * `known`. */
+static bool drop_engine_text(struct answer *a, char *known)
+{
+    const bool is_same = text_equal(a->reply->text, known);
+
+    if (is_same) {
+        mem_set_string(&a->reply->text, NULL);
+    }
+    free(known);
+    return is_same;
+}
+
 /* ---- Lists -------------------------------------------------------------- */
 
 /* Collects an entry for put_list(). Takes both texts. */
@@ -143,9 +156,11 @@ static void word_files(struct answer *a)
             add_detail(&details,
                        mem_strdup(wording_percent(f->have, f->size, when)));
         }
-        add_detail(&details,
-                   mem_printf(ngettext("%u copy", "%u copies", f->copies),
-                              (unsigned)f->copies));
+        if (f->copies > 0) { /* 0 may mean that no tracker counts them */
+            add_detail(&details,
+                       mem_printf(ngettext("%u copy", "%u copies", f->copies),
+                                  (unsigned)f->copies));
+        }
         add_entry(&list, spelling_shown(f->name), details);
         sum += f->size;
     }
@@ -314,6 +329,20 @@ static void word_wait(struct answer *a)
     free(names);
 }
 
+static void drop_place(struct answer *a, const struct row_transfer *t)
+{
+    char *directory = mem_strdup(t->path), *name = spelling_shown(t->name);
+    char *slash = directory != NULL ? strrchr(directory, '/') : NULL;
+
+    if (slash != NULL) {
+        *slash = '\0';
+        drop_engine_text(a, mem_printf(_("%s is up to date: %s/%s"), name,
+                                       directory, slash + 1));
+    }
+    free(directory);
+    free(name);
+}
+
 static void word_download(struct answer *a)
 {
     const struct row_transfer *t = a->rows->transfers;
@@ -337,6 +366,7 @@ static void word_download(struct answer *a)
     }
     SAY(a, is_old ? _("{You have} *%s* (%s).\n") : _("{Saved} *%s* (%s).\n"),
         path, details);
+    drop_place(a, t);
     free(path);
     free(details);
 }
@@ -346,7 +376,11 @@ static void word_share(struct answer *a)
     const struct row_transfer *t = a->rows->transfers;
     char size[UNITS_TEXT], *name = spelling_shown(t->name);
 
-    if (t->files > 0) {
+    if (drop_engine_text(
+            a, mem_printf(_("%s is up to date in %s: nothing has changed"),
+                          t->name, t->group))) {
+        SAY(a, _("*%s* is shared already, and has not changed.\n"), name);
+    } else if (t->files > 0) {
         SAY(a,
             ngettext("{Shared} *%s* (%u file, %s).\n",
                      "{Shared} *%s* (%u files, %s).\n", t->files),
@@ -512,6 +546,13 @@ static void word_resume(struct answer *a)
     }
 }
 
+static void word_remove(struct answer *a)
+{
+    put_engine_text(a);
+    SAY(a, _("Friends still see what is in the group's list, until its author "
+             "runs `'unpublish'`.\n"));
+}
+
 static void word_revert(struct answer *a)
 {
     SAY(a, _("{Reverted} *%s*.\n"), a->command->name);
@@ -645,6 +686,7 @@ static const struct wording_row {
     [COMMAND_PAUSE] = {word_pause},
     [COMMAND_STOP_SHARE] = {word_pause},
     [COMMAND_RESUME] = {word_resume},
+    [COMMAND_REMOVE] = {word_remove},
     [COMMAND_LINK] = {word_link, ROWS_FIELDS, true, true},
     [COMMAND_STATUS] = {word_status, ROWS_STATUS},
     [COMMAND_COPIES] = {word_copies, ROWS_COPIES, false, true},
@@ -671,6 +713,25 @@ bool plainanswer_success(struct plainanswer *run, const struct command *c,
     return true;
 }
 
+/* "follow ITEM DIR/", by analogy with `get`, has ITEM in the group's place. */
+static void advise_into(const struct command *c, const struct rows *groups,
+                        struct event *e)
+{
+    char *command;
+
+    if (c == NULL || c->kind != COMMAND_FOLLOW || e->code != P2P_ENOENT ||
+        c->group == NULL || c->name == NULL || c->path != NULL ||
+        groups->kind != ROWS_GROUPS || subcommand_is_listed(groups, c->group)) {
+        return;
+    }
+    command = status_command("follow", c->group, "--into", c->name, NULL);
+    free(e->text);
+    e->text = mem_printf(
+        _("there is no group %s; a directory needs --into, as in: p2ptui %s"),
+        c->group, command);
+    free(command);
+}
+
 void plainanswer_failure(struct plainanswer *run, const char *name,
                          const struct command *c, struct event *e)
 {
@@ -689,6 +750,8 @@ void plainanswer_failure(struct plainanswer *run, const char *name,
         (groups != NULL && groups->code == 0 && groups->rows.count == 0)) {
         mem_set_string(&e->text,
                        _("You are in no group: p2ptui join INVITATION"));
+    } else if (groups != NULL) {
+        advise_into(c, &groups->rows, e);
     }
     for (size_t i = 0;
          is_refused && groups != NULL && groups->rows.kind == ROWS_GROUPS &&

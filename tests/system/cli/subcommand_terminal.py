@@ -108,7 +108,9 @@ def sharing(ann: Shell, bob: Shell) -> None:
     Path(ann.home, 'docs', 'a').write_text('one')
     Path(ann.home, MARKED).write_text('marks')
     says(ann, r'Shared docs \(1 file, 3 B\).* Friends run: p2ptui get docs '
-         'Later changes are not shared; add --watch', 'share', 'docs', repeats=True)
+         'Later changes are not shared; add --watch', 'share', 'docs')
+    says(ann, r'^docs is shared already, and has not changed\. Friends run', 'share', 'docs',
+         repeats=True)
     says(ann, 'changes are shared too', 'share', MARKED, '--watch')
     says(ann, re.escape(MARKED) + '.*changes are shared too', 'share', MARKED)
     says(ann, 'p2ptui join p2p:', 'invite')
@@ -121,6 +123,10 @@ def sharing(ann: Shell, bob: Shell) -> None:
     says(ann, 'Done: bob has docs', 'wait', 'docs', repeats=True)
     says(ann, 'docs this computer and bob', 'copies', repeats=True)
     says(ann, r'Made a link.* http', 'link', 'docs')
+    says(ann, r'^ID: \S+ Group: friends Name: docs Until: ', 'links')
+    check('LOCAL' in ann.run('links').stdout, 'a pipe keeps every column')
+    says(bob, '^Group: friends Name: docs Size: 3 B Have: 100% Peers', 'list')
+    says(bob, 'Name: docs .*Size: ', 'info', 'docs')
     says(bob, r'no \S+ file|no file|none', 'get', 'x\x1b[2Jy', status=5)
 
 
@@ -170,6 +176,19 @@ def one_file(ann: Shell, bob: Shell) -> None:
     ann.do('share', 'album')
     bob.do('ls', '--fresh')
     says(bob, r'^Saved ~/album \(5 B, 1 of 2 files', 'get', 'album/a')
+    says(bob, r'^Saved ~/album \([^)]*\)\.$', 'get', 'album/b')
+
+
+def leading_on(ann: Shell, bob: Shell) -> None:
+    Path(ann.home, 'note').write_text('note')
+    ann.do('share', 'note')
+    says(bob, 'needs --into, as in: p2ptui follow note --into notes/?$', 'follow', 'note', 'notes/',
+         status=5)
+    says(bob, r'^Keeping .*~/notes', 'follow', 'note', '--into', 'notes')
+    says(ann, "Friends still see .*'unpublish'", 'remove', 'note')
+    check('note' in bob.run('ls', '--fresh').stdout, 'they do')
+    ann.do('unpublish', 'note')
+    check('note' not in bob.run('ls', '--fresh').stdout, 'and then they do not')
 
 
 def pipes(ann: Shell, bob: Shell) -> None:
@@ -220,6 +239,25 @@ def stopping(lab: HomeLab, ann: Shell, bob: Shell, eve: Shell) -> None:
     says(bob, r"^(?!.*answer.*answer).*ann's computer does not answer\. This list is from \d", 'ls')
 
 
+def host_away(lab: HomeLab, ann: Shell, bob: Shell) -> None:
+    ann.do('host', 'start')
+    for shell in ann, bob:
+        shell.expect(0, '--background')
+    Path(ann.home, 'late').write_bytes(os.urandom(24 << 20))
+    ann.do('limit', 'up', '100K')
+    ann.do('share', 'late')
+    wait_for(lambda: 'late' in bob.run('ls').stdout, 'bob to see it')
+    get = Terminal(bob, 'get', 'late', columns=40)
+    get.shows(r'from\s+ann')
+    lab.operate(ann, 'stop')
+    ann.expect(0, 'quit')
+    get.shows(r'waits')
+    says(bob, r"^(?!.* 0 copies)warning: ann's computer does not answer\. This list is from "
+         r'[^.]*\. friends has', 'ls')
+    bob.expect(0, 'quit')
+    get.ends("^warning: ann's computer does not answer\\. late waits for(?!.*answer)", 1)
+
+
 def main() -> None:
     with HomeLab() as lab:
         ann, bob, eve = (Shell(lab, name) for name in ('ann', 'bob', 'eve'))
@@ -229,7 +267,9 @@ def main() -> None:
             pipes(ann, bob)
             bars(ann, bob, eve)
             one_file(ann, bob)
+            leading_on(ann, bob)
             stopping(lab, ann, bob, eve)
+            host_away(lab, ann, bob)
         except BaseException:
             lab.operate(ann, 'stop')
             raise
