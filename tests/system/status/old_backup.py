@@ -113,4 +113,14 @@ def no_loss(lab: Lab, anna: Client, bob: Client) -> None:
     check(not notes(anna), 'and its repair is no loss')
 
 
-run(lambda: run_parts(watched, later_work, scattered, no_loss))
+def no_other_copy(lab: Lab, anna: Client, bob: Client) -> None:
+    anna.do('create_group solo')
+    top = write(lab.path('album'), range(50), 1)
+    anna.do('upload_file %s solo' % top)
+    remove(top, range(20))
+    anna.do('upload_file %s solo' % top)
+    anna.do('list_files solo')
+    wait_for(lambda: [note['command'] for note in notes(anna)] == [None], 'a note without advice')
+
+
+run(lambda: run_parts(watched, later_work, scattered, no_loss, no_other_copy))

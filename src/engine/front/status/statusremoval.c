@@ -9,6 +9,7 @@
 #include "engine/local/index/additions_name.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
+#include "engine/sync/order/original.h"
 #include "engine/sync/share/removedfiles.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
@@ -58,26 +59,29 @@ static void add_note(const struct removal_walk *w, const struct removal_note *n,
     char *key = mem_printf("%s/%s/%llu", row->by, row->name,
                            (unsigned long long)n->serial);
     char *name = spelling_shown(row->name), date[UNITS_TEXT];
+    struct status_entry e = {.kind = STATUS_FILES_REMOVED,
+                             .key = key,
+                             .group = row->group,
+                             .name = row->name};
 
-    status_add(
-        w->list,
-        (struct status_entry){
-            .kind = STATUS_FILES_REMOVED,
-            .key = key,
-            .group = row->group,
-            .name = row->name,
-            .message = mem_printf(
-                can_revert
-                    ? _("Files were removed from %s (%u). Members who had them "
-                        "usually keep them until %s. If you did not mean that, "
-                        "bring them back.")
-                    : _("Files were removed from %s (%u). Members who had them "
-                        "usually keep them until %s. If you did not mean that, "
-                        "get the earlier version, and copy them back."),
-                name, (unsigned)n->missing,
-                units_date((int64_t)n->until, date)),
-            .command = mem_printf(
-                "%s%s", line, can_revert && n->has_later_work ? n->only : "")});
+    if (original_has_no_copy(w->core, row)) {
+        e.message = mem_printf(
+            _("Files were removed from %s (%u). No other computer has them."),
+            name, (unsigned)n->missing);
+    } else {
+        e.message = mem_printf(
+            can_revert
+                ? _("Files were removed from %s (%u). Members who had them "
+                    "usually keep them until %s. If you did not mean that, "
+                    "bring them back.")
+                : _("Files were removed from %s (%u). Members who had them "
+                    "usually keep them until %s. If you did not mean that, "
+                    "get the earlier version, and copy them back."),
+            name, (unsigned)n->missing, units_date((int64_t)n->until, date));
+        e.command = mem_printf("%s%s", line,
+                               can_revert && n->has_later_work ? n->only : "");
+    }
+    status_add(w->list, e);
     free(name);
     free(key);
     free(line);
