@@ -98,8 +98,8 @@ def damage_remains(is_meant: bool, lab: Lab, anna: Client, bob: Client) -> None:
     if is_meant:
         check(publish(anna, album) != repair, 'share publishes its changes')
     else:
-        anna.do('revert club album %s --exact' % repair)
-        check(tree(album) == good, 'revert restores the rest')
+        anna.do(stall['command'])
+        check(tree(album) == good, 'the advised command restores the rest')
     watch_goes_on(anna, album)
 
 
@@ -110,12 +110,12 @@ def nothing_remains(lab: Lab, anna: Client, bob: Client) -> None:
     watch_goes_on(anna, album)
 
 
-def backup(lab: Lab, anna: Client, bob: Client) -> None:
+def backup(are_old: bool, lab: Lab, anna: Client, bob: Client) -> None:
     def warns(stick: str) -> bool:
         answer = bob.ask('download_file club album %s/' % lab.path(stick))
         return answer['ok'] and 'most_changed' in answer.get('warnings', [])
 
-    album = write(lab.path('album'), range(10), 1, dated=True)
+    album = write(lab.path('album'), range(10), 1, dated=are_old)
     wanted = publish(anna, album, bob)
     check(not warns('stick'), 'a good version brings no warning')
     publish(anna, write(album, range(10), 2), bob)
@@ -129,7 +129,8 @@ def backup(lab: Lab, anna: Client, bob: Client) -> None:
 
 def main() -> None:
     run_parts(skipped, functools.partial(nowhere, '--exact'),
-              functools.partial(nowhere, '--only 1.jpg --only 8.jpg'), backup)
+              functools.partial(nowhere, '--only 1.jpg --only 8.jpg'),
+              functools.partial(backup, True), functools.partial(backup, False))
     run_parts(functools.partial(damage_remains, False), functools.partial(damage_remains, True),
               nothing_remains)
 

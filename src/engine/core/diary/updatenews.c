@@ -97,9 +97,8 @@ void updatenews_check_backup(struct core *c, uint64_t request,
     struct massrow row;
 
     massrow_load(db, l, &row);
-    loss = row.is_open ? &row.held : &row.verdict.way_back;
-    if ((row.is_open || (row.verdict.is_mass && row.item.serial == l->serial &&
-                         row.floor < l->serial)) &&
+    loss = row.is_open ? &row.held : &row.noted;
+    if ((row.is_open || row.noted_until > clock_wall()) &&
         versions_get(db, l, loss->hash, &good) == 0 &&
         good.listing.serial < l->serial) {
         core_warn(c, request, "most_changed", group,
