@@ -22,6 +22,7 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path.insert(0, os.path.join(os.path.dirname(HERE), 'system/lib'))
 import clientlib  # noqa: E402
 import goals  # noqa: E402
+import swarm_chart  # noqa: E402
 import swarm_shapes  # noqa: E402
 from swarm_runs import LIMIT, make_group, run_libtorrent, run_p2ptui, run_rsync  # noqa: E402
 
@@ -85,11 +86,24 @@ def measure_path(shape, build):
             'tcp': statistics.median(ours) / statistics.median(plain)}
 
 
+def time_libtorrent(name, shape, path):
+    """`path` keeps the times from one run to the next, a line for each shape."""
+    key = '%s: %s:' % (name, shape)
+    with open(path, 'a+') as f:
+        f.seek(0)
+        for line in f:
+            if line.startswith(key):
+                return float(line[len(key):])
+        seconds = run_libtorrent(shape).seconds
+        print(key, '%.2f' % seconds, file=f)
+    return seconds
+
+
 def time_rivals(name, shape, options):
     seconds = {'ideal': shape.ideal(), 'whole': shape.whole_copies()}
     if ('libtorrent' in options.rivals and importlib.util.find_spec('libtorrent')
             and not shape.routers and not name.endswith('+')):
-        seconds['libtorrent'] = run_libtorrent(shape).seconds
+        seconds['libtorrent'] = time_libtorrent(name, shape, options.libtorrent_times)
     if 'rsync' in options.rivals and shutil.which('rsync') and 'rsync' in shape.goals:
         seconds['rsync'] = run_rsync(shape).seconds
     return seconds
@@ -124,6 +138,23 @@ def measure(name, options):
     return sorted(runs, key=lambda one: one[0]['seconds'])[len(runs) // 2]
 
 
+def chart_rows(table):
+    def row(title, figures):
+        ideal = figures['ideal']
+        return swarm_chart.Row(
+            title, ideal, ideal / figures['libtorrent'] if 'libtorrent' in figures else None)
+
+    rows = [row(title, table[name]) for name, title in swarm_shapes.TITLES.items()
+            if name in table]
+    drawn = [row(name, figures) for name, figures in table.items() if name.isdigit()]
+    rivals = [one.libtorrent for one in drawn if one.libtorrent]
+    for word, choose in (('median', statistics.median), ('worst', max)) if drawn else ():
+        rows.append(swarm_chart.Row('%d random groups, %s' % (len(drawn), word),
+                                    choose(one.p2ptui for one in drawn),
+                                    choose(rivals) if rivals else None))
+    return rows
+
+
 def judge(table):
     for name, figures in table.items():
         for what, limit in goals_of(name).items():
@@ -147,6 +178,9 @@ def read_options():
         *('%d+' % seed for seed in range(1, 11))])
     parser.add_argument('--build', help='the directory of other programs to measure')
     parser.add_argument('--rivals', default='libtorrent,rsync', help='default: %(default)s')
+    parser.add_argument('--libtorrent-times', metavar='FILE', default=os.devnull,
+                        help='keep them there, and measure only those that it lacks')
+    parser.add_argument('--chart', metavar='FILE', help='draw the times, as SVG')
     parser.add_argument('--congestion', choices=['cubic', 'bbr'], help='for all shapes')
     parser.add_argument('--jobs', type=int, default=2, help='shapes at once (%(default)s)')
     parser.add_argument('--once', action='store_true',
@@ -163,6 +197,8 @@ def stop(*_):
 def main():
     signal.signal(signal.SIGTERM, stop)
     options = read_options()
+    # As in run-test: the members' passwords would take half of a run's processor time.
+    os.environ['LD_LIBRARY_PATH'] = os.path.abspath(clientlib.BUILD + '/tests/lib/fake')
     table = {}
     with concurrent.futures.ProcessPoolExecutor(options.jobs) as pool:
         results = pool.map(measure, options.shapes, [options] * len(options.shapes))
@@ -170,6 +206,9 @@ def main():
             table[name] = figures
             print('%-12s' % name + '  '.join('%s %.2f' % pair for pair in figures.items()),
                   *(uplinks if options.uplinks else []), sep='\n    ', flush=True)
+    if options.chart:
+        with open(options.chart, 'w', encoding='utf-8') as f:
+            f.write(swarm_chart.draw(chart_rows(table)))
     judge(table)
 
 

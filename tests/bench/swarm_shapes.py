@@ -51,6 +51,7 @@ class Shape:
 EVEN = {'ideal': 1.35, 'twice': 3, 'copies': 2}
 SHAPES = {
     '3x2': Shape(10, [2], [2] * 2, goals=EVEN),
+    # No goal for copies: with two, the sharer's line would idle and all would need 1.31.
     '8x2': Shape(20, [10], [2] * 8, goals={'ideal': 1.35, 'twice': 3}),
     '10x5': Shape(10, [5], [5] * 9),
     '20x5': Shape(20, [5], [5] * 19, goals={**EVEN, 'ideal': 1.25}),
@@ -74,6 +75,24 @@ SHAPES = {
     'idle-photos': Shape(60, [100, 8], [20], files=30, serve=True, goals={'alone': 2}),
     'busy-server': Shape(10, [5], [5] * 20, serve=True, goals={'copies': 2}),
     'small-items': Shape(4, [5], [5] * 9, files=40, serve=True, goals={'copies': 2}),
+}
+# The shapes of the chart.
+TITLES = {
+    '3x2': '3 members at 2',
+    '15x20': '15 members at 20',
+    '20x5': '20 members at 5',
+    'vanish': '10 members at 10, of whom three vanish',
+    'holders': 'holders at 20, 5, 2 and 0.5; one taker',
+    'dead-holder': 'holders at 20 and 0.032; one photo',
+    'fast-sharer': 'sharer at 100; five takers at 10',
+    '8x2': 'sharer at 10; eight takers at 2',
+    'all-weak': 'sharer at 50; five takers at 1',
+    'two-strong': 'sharer at 10; takers at 30, 30, 1, 1, 1',
+    'one-strong': 'sharer at 10; takers at 50 and four at 0.5',
+    'idle-server': 'server at 100, holder at 8; a film',
+    'idle-photos': 'server at 100, holder at 8; 30 photos',
+    'busy-server': 'server and 20 takers at 5',
+    'small-items': 'server and nine followers at 5; 40 small files',
 }
 # Only when they are named. Two cores carry about 25 MB/s between 200 members.
 CROWDS = {
