@@ -20,12 +20,14 @@ struct model {
     struct capacity_counts n;
     uint64_t counted; /* bytes begun at the last count */
     int64_t now;
+    double delay_us;
 };
 
 /* Returns the mean rate of the uploads. */
 static uint64_t run(struct model *m, uint64_t up, uint64_t down, int ms)
 {
-    const struct capacity_download d = {.rate = (double)down * 1000};
+    const struct capacity_download d = {.rate = (double)down * 1000,
+                                        .least_delay = m->delay_us};
     uint64_t before = m->n.acked;
 
     for (int i = 0; i < ms; i++) {
@@ -56,7 +58,7 @@ static void capacity_leaves_room_for_a_download(void **state)
     } rows[] = {
         {125, 0, 124, 125},   /* a seeder */
         {625, 625, 620, 625}, /* among equals */
-        {1250, 3750, 1000, 1230}, {125, 1250, 40, 100}, {62, 5000, 10, 35},
+        {1250, 3750, 1000, 1230}, {125, 1250, 40, 100}, {62, 5000, 8, 20},
     };
 
     (void)state;
@@ -118,28 +120,51 @@ static void capacity_ignores_a_queue_at_the_peers(void **state)
     }
 }
 
-static void capacity_weight_prefers_spare_uplinks(void **state)
+static void capacity_sinks_while_packets_queue(void **state)
 {
+    struct model clear = {0}, queued = {.delay_us = 100000};
+
+    (void)state;
+    (void)run(&clear, 1250, 3750, 5000);
+    (void)run(&queued, 1250, 3750, 5000);
+    assert_in_range(run(&clear, 1250, 3750, 5000), 1000, 1230);
+    assert_in_range(run(&queued, 1250, 3750, 5000), 550, 800);
+}
+
+static void capacity_survives_one_stuck_connection(void **state)
+{
+    struct model m = {0};
+
+    (void)state;
+    (void)run(&m, 625, 0, 3000);
+    m.n.queue = m.n.in_flight = 2 * (uint64_t)BLOCK;
+    for (int64_t i = 1; i <= 3; i++) {
+        capacity_sample(&m.c, &m.n, m.now + 200 * i);
+    }
+    assert_in_range(m.c.best, 550e3, 700e3);
+}
+
+static void capacity_is_news_by_change_and_age(void **state)
+{
+    static const struct capacity_report told = {1000000, 0, 1000000};
     static const struct {
-        uint64_t queue, rate;
-        double surplus;
-        unsigned least,
-            most; /* percent of an idle taker as fast as the seeder */
+        struct capacity_report now;
+        int64_t age_ms;
+        bool is_news;
     } rows[] = {
-        {0, 0, 0, 100, 100}, /* unknown */
-        {0, 50000, 0, 0, 1},
-        {1000000, 1000000, 0, 2, 20},
-        {0, 5000000, -1e6, 500, 5000},
-        {0, 50000, 9e6, 70, 100}, /* the seeder has to serve each anyway */
+        {{900000, 0, 1100000}, 60000, false},
+        {{500000, 0, 1000000}, 500, false},
+        {{500000, 0, 1000000}, 1000, true},
+        {{1000000, 500000, 1000000}, 1000, true},
+        {{0, 0, 1000000}, 100, true}, /* it has become idle */
+        {{1000000, 0, 3000000}, 100, true},
+        {{1000000, 0, 3000000}, 50, false},
     };
 
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        double part =
-            capacity_weight(rows[i].queue, rows[i].rate, 1e6, rows[i].surplus) /
-            capacity_weight(0, 1000000, 1e6, rows[i].surplus);
-
-        assert_in_range(100 * part, rows[i].least, rows[i].most);
+        assert_int_equal(capacity_is_news(&rows[i].now, &told, rows[i].age_ms),
+                         rows[i].is_news);
     }
 }
 
@@ -150,7 +175,9 @@ int main(void)
         cmocka_unit_test(capacity_follows_the_line),
         cmocka_unit_test(capacity_starts_slowly_while_downloading),
         cmocka_unit_test(capacity_ignores_a_queue_at_the_peers),
-        cmocka_unit_test(capacity_weight_prefers_spare_uplinks),
+        cmocka_unit_test(capacity_sinks_while_packets_queue),
+        cmocka_unit_test(capacity_survives_one_stuck_connection),
+        cmocka_unit_test(capacity_is_news_by_change_and_age),
     };
 
     return cmocka_run_group_tests_name("engine/capacity", tests, NULL, NULL);

@@ -369,6 +369,23 @@ static void member_suggests_each_piece_once(void **state)
     crowd_close(&c);
 }
 
+/* Else an album would be given away at once, to whoever came first. */
+static void member_suggests_in_one_window_for_all_items(void **state)
+{
+    struct crowd first, second;
+
+    (void)state;
+    crowd_open(&first);
+    assert_true(lab_run(first.lab, is_each_suggested_once, &first, 10000));
+    crowd_open(&second);
+    for (unsigned i = 0; i < PIECES; i++) {
+        assert_int_equal(second.suggested[i], 0);
+    }
+    crowd_close(&first);
+    assert_true(lab_run(second.lab, is_each_suggested_once, &second, 10000));
+    crowd_close(&second);
+}
+
 static bool are_suggested_again(void *crowd)
 {
     const struct crowd *c = crowd;
@@ -470,6 +487,7 @@ static void member_hears_of_a_piece_at_once(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(member_suggests_in_one_window_for_all_items),
         cmocka_unit_test(member_gets_free_place),
         cmocka_unit_test(member_gets_a_turn),
         cmocka_unit_test(member_hears_of_a_piece_at_once),

@@ -385,7 +385,10 @@ static void pace_goes_before_by_load(void **state)
         {{.others_ms = 0}, {.others_ms = 1000}, true},
         {{.others_ms = 0}, {.others_ms = 100}, false},
         {{.others_ms = 800}, {.others_ms = 1000}, false},
-        {{.others_ms = 800}, {.is_spreading = true}, true},
+        {{.others_ms = 800, .told_rate = 2},
+         {.is_spreading = true, .told_rate = 1},
+         true},
+        {{.told_rate = 1}, {.is_spreading = true, .told_rate = 2}, false},
         {{.is_spreading = true}, {.others_ms = 1000}, false},
         /* An idle peer that is slower than the busy one gets only its share. */
         {{.asked = PACE_START, .last = 1e5, .is_taker = true},
@@ -447,6 +450,43 @@ static void pace_share_shrinks_at_the_end(void **state)
     assert_int_equal(pace_share(&p, 6e5, 1e6), PACE_MOST); /* it is alone */
 }
 
+static void pace_beside_other_items_keeps_no_reserve(void **state)
+{
+    static const struct {
+        int64_t requested;
+        double computer_rate, item_rate;
+        uint32_t most;
+    } rows[] = {
+        {0, 0, 0, PACE_MOST},
+        {PACE_START, 0, 0, PACE_BLOCK},
+        {PACE_START, 1e5, 1e4, PACE_BLOCK},
+        {PACE_START, 1e6, 0, PACE_MOST},
+        {1000000, 1e6, 2e5, 200000},
+    };
+
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        struct pace p = {.asked = PACE_START, .last = rows[i].item_rate};
+
+        assert_int_equal(pace_beside(&p, rows[i].requested + PACE_START,
+                                     rows[i].computer_rate),
+                         rows[i].most);
+    }
+}
+
+static void pace_rate_ignores_a_burst(void **state)
+{
+    struct pace p;
+
+    (void)state;
+    pace_init(&p);
+    pace_ask(&p, PACE_BLOCK, 8000);
+    pace_ask(&p, PACE_BLOCK, 8001);
+    pace_came(&p, PACE_BLOCK, 0, 16000);
+    pace_came(&p, PACE_BLOCK, 0, 16001);
+    assert_in_range(pace_rate(&p), 1000, 5000);
+}
+
 static void pace_held_does_not_grow(void **state)
 {
     struct pace p;
@@ -483,6 +523,8 @@ static void pace_time_left_is_steady_in_bursts(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(pace_beside_other_items_keeps_no_reserve),
+        cmocka_unit_test(pace_rate_ignores_a_burst),
         cmocka_unit_test(pace_held_does_not_grow),
         cmocka_unit_test(pace_goes_before_by_load),
         cmocka_unit_test(pace_outruns_by_round_trip),

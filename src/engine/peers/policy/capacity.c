@@ -15,6 +15,9 @@ enum {
     PACING_HOLD = 6,      /* samples before the rate rises again */
     REPLY_PART = 20,      /* of a download's rate is needed on the uplink */
     HAVE_BYTES = 200,     /* on the wire, with its acknowledgement */
+    EMPTY_MS = 25,        /* of delay, besides that of one block */
+    NEWS_PART = 4,        /* a smaller change is not worth a report */
+    NEWS_URGENT_PART = 2,
 };
 
 double capacity_queue_ms(uint64_t queue, double rate)
@@ -31,8 +34,8 @@ static bool is_standing(uint64_t before, uint64_t now, uint64_t acked)
     return MIN(before, now) > acked + PACE_BLOCK;
 }
 
-/* The pacing rate falls back when the line is full, and else rises ever faster.
- */
+/* The pacing rate falls back when the line is full. It sinks a little while
+ * packets queue up, and else rises ever faster. */
 static void follow_line(struct capacity *c, bool is_full, bool has_begun,
                         int64_t now_ms)
 {
@@ -48,7 +51,12 @@ static void follow_line(struct capacity *c, bool is_full, bool has_begun,
         }
         c->clear_samples = 0;
     } else if (c->full > 0) {
-        if (c->was_paced && has_begun && ++c->clear_samples > PACING_HOLD) {
+        bool was_tried = c->was_paced && has_begun;
+
+        if (was_tried && !c->was_empty && c->full > 0.7 * c->best) {
+            c->full *= 0.96;
+            c->clear_samples = 0;
+        } else if (was_tried && ++c->clear_samples > PACING_HOLD) {
             c->full *= 1 + 0.005 * (c->clear_samples - PACING_HOLD);
         }
         c->full = MAX(c->full, c->up);
@@ -70,11 +78,16 @@ static void estimate(struct capacity *c, const struct capacity_counts *now,
     c->up += (rate - c->up) / (c->up > 0 ? 3 : 1);
     c->best -= c->best * span_ms / FORGET_MS;
     /* While requests wait it gives all that it can, however fast it once was.
-     */
+     * A few blocks may only be waiting for one lost packet. */
     if (!c->was_paced && is_standing(then->queue, now->queue, acked)) {
+        c->stood += MIN(then->queue, now->queue) - acked;
+        is_full |= is_standing(then->in_flight, now->in_flight, acked / 2);
+    } else {
+        c->stood = 0;
+    }
+    if (c->stood > 2 * PACE_START) {
         c->up = MIN(c->up, 4 * rate + PACE_START);
         c->best = MIN(c->best + (c->up - c->best) / 16, 3 * c->up);
-        is_full |= is_standing(then->in_flight, now->in_flight, acked / 2);
     }
     c->best = MAX(c->best, c->up);
     follow_line(c, is_full && !c->was_clear, has_begun, now_ms);
@@ -83,7 +96,9 @@ static void estimate(struct capacity *c, const struct capacity_counts *now,
 void capacity_expect(struct capacity *c, const struct capacity_download *d,
                      int64_t now_ms)
 {
-    c->was_clear |= 4 * d->least_rtt < d->upload_rtt;
+    c->was_empty |= d->least_delay / 1000 <
+                    EMPTY_MS + capacity_queue_ms(PACE_BLOCK, c->best) / 2;
+    c->was_clear |= 4 * d->least_delay < d->upload_delay;
     if (d->rate >= c->down || now_ms - c->down_ms > EXPECT_MS) {
         c->down = d->rate;
         c->down_ms = now_ms;
@@ -111,16 +126,16 @@ void capacity_sample(struct capacity *c, const struct capacity_counts *now,
     }
     c->sampled = *now;
     c->sampled_ms = now_ms;
-    c->was_paced = c->was_clear = false;
+    c->was_paced = c->was_clear = c->was_empty = false;
 }
 
 /* Among equals every uplink is needed whole. */
 double capacity_pacing(const struct capacity *c)
 {
-    if (c->full <= 0 || c->down < 1.7 * c->full) {
+    if (c->full <= 0 || c->down < 1.3 * c->full) {
         return 0;
     }
-    return MAX(c->full - c->down / REPLY_PART, c->full / 3);
+    return MAX(c->full - c->down / REPLY_PART, c->full / 6);
 }
 
 unsigned capacity_allow(struct capacity *c, const struct capacity_counts *now,
@@ -163,12 +178,27 @@ bool capacity_batches_haves(const struct capacity *c, uint32_t piece_length,
            c->down / piece_length * peers * HAVE_BYTES > c->full / 8;
 }
 
-double capacity_weight(uint64_t queue, uint64_t rate, double seeder_rate,
-                       double surplus)
+static bool differ(double a, double b, unsigned part)
 {
-    double known = rate > 0 ? (double)rate : MAX(seeder_rate, PACE_START);
-    double weight = (known + MAX(surplus, 0)) /
-                    (capacity_queue_ms(queue, (double)rate) + PACE_BUSY_MS);
+    return MAX(a, b) - MIN(a, b) > MAX(a, b) / part;
+}
 
-    return weight * weight;
+double capacity_others_ms(const struct capacity_report *r)
+{
+    return capacity_queue_ms(r->queue - MIN(r->own, r->queue), (double)r->rate);
+}
+
+bool capacity_is_news(const struct capacity_report *now,
+                      const struct capacity_report *told, int64_t age_ms)
+{
+    double others = capacity_others_ms(now), then = capacity_others_ms(told);
+
+    if (differ((double)now->rate, (double)told->rate, NEWS_URGENT_PART) ||
+        (others < CAPACITY_URGENT_MS && then >= PACE_BUSY_MS)) {
+        return age_ms >= CAPACITY_URGENT_MS;
+    }
+    return age_ms >= CAPACITY_NEWS_MS &&
+           (differ((double)now->queue, (double)told->queue, NEWS_PART) ||
+            differ((double)now->rate, (double)told->rate, NEWS_PART) ||
+            (differ(others, then, NEWS_PART) && MAX(others, then) >= 1));
 }

@@ -18,6 +18,8 @@ enum {
     CAPACITY_SAMPLE_MS = 190,
     CAPACITY_REST_MS = 3000,          /* without a sample: nothing has moved */
     CAPACITY_SLOW_START = 256 * 1024, /* bytes after a rest */
+    CAPACITY_NEWS_MS = 1000,          /* between reports */
+    CAPACITY_URGENT_MS = 100,
 };
 
 /* Bytes, of one connection or of all. */
@@ -39,9 +41,11 @@ struct capacity {
     double full; /* upload rate when the line was full; 0: it never was */
     unsigned clear_samples; /* paced ones, since it was full */
     uint64_t rested;        /* bytes acknowledged before the last rest */
+    uint64_t stood;         /* queued bytes, summed while the queue stands */
     double paced_ms;        /* the next block may go then */
     int64_t spread_ms;      /* new pieces of some item last kept it busy */
     bool was_clear; /* round trips have shown the queue to be elsewhere */
+    bool was_empty; /* or that ours is empty */
     bool was_paced; /* a block had to wait since the last sample */
 };
 
@@ -49,9 +53,10 @@ void capacity_sample(struct capacity *c, const struct capacity_counts *now,
                      int64_t now_ms);
 
 struct capacity_download {
-    double rate;       /* at which it could come, if our uplink lets it */
-    double least_rtt;  /* of its busy connections */
-    double upload_rtt; /* the mean of those that carry our blocks */
+    double rate; /* at which it could come, if our uplink lets it */
+    /* Round trips, less the shortest that each path has shown: */
+    double least_delay;  /* of its busy connections */
+    double upload_delay; /* the mean of those that carry our blocks */
 };
 void capacity_expect(struct capacity *c, const struct capacity_download *d,
                      int64_t now_ms);
@@ -70,11 +75,18 @@ void capacity_spend(struct capacity *c, uint64_t bytes, int64_t now_ms);
 bool capacity_batches_haves(const struct capacity *c, uint32_t piece_length,
                             uint32_t peers);
 
-/* A taker's share of a seeder's new pieces, relative to others: more for a
- * strong uplink with a short queue. An unknown `rate` counts as the seeder's.
- * `surplus` is what the seeder can send each taker beyond what they pass on. */
-double capacity_weight(uint64_t queue, uint64_t rate, double seeder_rate,
-                       double surplus);
+/* What a load report says of the computer. */
+struct capacity_report {
+    uint64_t queue, own, rate; /* `own`: its receiver's part of the queue */
+};
+
+/* The time to send what others than the receiver have requested. */
+double capacity_others_ms(const struct capacity_report *r);
+
+/* Whether a report is worth sending `age_ms` after the last one. It is urgent
+ * if the rate has doubled or halved, or a busy line has become idle. */
+bool capacity_is_news(const struct capacity_report *now,
+                      const struct capacity_report *told, int64_t age_ms);
 
 /* The time to send `queue` bytes. An unknown rate counts as a full line. */
 double capacity_queue_ms(uint64_t queue, double rate);

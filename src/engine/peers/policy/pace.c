@@ -22,8 +22,9 @@ static double justified(const struct pace *p)
 }
 
 /* Time what is asked for from now on. */
-static void mark(struct pace *p, int64_t now_ms)
+static void mark(struct pace *p, bool was_idle, int64_t now_ms)
 {
+    p->was_idle = was_idle;
     p->mark_ms = now_ms;
     p->mark_asked = p->asked;
     p->mark_came = p->came;
@@ -34,8 +35,9 @@ static void measure(struct pace *p, int64_t now_ms)
 {
     int64_t span = now_ms - p->mark_ms;
 
-    /* All came too soon to be measured, so it is at least this fast. */
-    if (p->answered == p->asked && span < PACE_SAMPLE_MS) {
+    /* All came too soon to be measured, so it is at least this fast. That
+     * holds only for a request: blocks of a slow line also come in bursts. */
+    if (p->was_idle && p->answered == p->asked && span < PACE_SAMPLE_MS) {
         p->last = MAX(p->last, (double)(p->came - p->mark_came) * 1000.0 /
                                    PACE_SAMPLE_MS);
     }
@@ -55,7 +57,7 @@ static void measure(struct pace *p, int64_t now_ms)
     if (justified(p) < p->grown && span > p->rtt_ms + PACE_AHEAD_MS) {
         p->grown = 0;
     }
-    mark(p, now_ms);
+    mark(p, false, now_ms);
 }
 
 void pace_ask(struct pace *p, uint64_t bytes, int64_t now_ms)
@@ -65,7 +67,7 @@ void pace_ask(struct pace *p, uint64_t bytes, int64_t now_ms)
     p->asked += bytes;
     if (was_idle) {
         p->moved_ms = now_ms;
-        mark(p, now_ms);
+        mark(p, true, now_ms);
     }
 }
 
@@ -118,6 +120,17 @@ uint32_t pace_share(const struct pace *p, double left, double rate)
     }
     share = p->last * (seconds + p->rtt_ms / 1000.0);
     return (uint32_t)MIN(share + 2 * PACE_BLOCK, PACE_MOST);
+}
+
+uint32_t pace_beside(const struct pace *p, int64_t requested, double rate)
+{
+    double others = (double)(requested - (int64_t)pace_under_way(p));
+    double want = p->last * (p->rtt_ms + PACE_AHEAD_MS) / 1000;
+
+    if (others < MAX(PACE_LEAST, rate * (p->rtt_ms + PACE_BUSY_MS) / 1000)) {
+        return PACE_MOST;
+    }
+    return (uint32_t)MIN(MAX(want, PACE_BLOCK), PACE_MOST);
 }
 
 uint64_t pace_under_way(const struct pace *p)
@@ -176,7 +189,7 @@ bool pace_goes_before(const struct pace *other, const struct pace *p,
     if (other->is_spreading) {
         return false;
     }
-    if (p->is_spreading) {
+    if (p->is_spreading && other->told_rate > p->told_rate) {
         forgone /= 4;
     } else if (!is_stronger &&
                p->others_ms < 2 * other->others_ms + PACE_BUSY_MS) {

@@ -38,6 +38,7 @@ struct pace {
     /* The request that is timed: asked at, and what had come by then. */
     int64_t mark_ms;
     uint64_t mark_asked, mark_came;
+    bool was_idle;       /* nothing else was under way then */
     double last;         /* bytes per second of the last measurement */
     double best, former; /* of this period and the one before */
     int64_t period_ms;
@@ -47,7 +48,7 @@ struct pace {
     uint64_t told_queue, told_rate; /* of all its takers; rate 0: not told */
     double others_ms;  /* it needs for what other computers have requested */
     bool is_taker;     /* it needs its uplink for its own download */
-    bool is_spreading; /* all takers wait for its new pieces */
+    bool is_spreading; /* all takers wait for its new pieces, or just did */
 };
 
 void pace_init(struct pace *p);
@@ -73,6 +74,11 @@ uint64_t pace_under_way(const struct pace *p);
  * `rate`: less towards the end, so that they finish together. */
 uint32_t pace_share(const struct pace *p, double left, double rate);
 
+/* The same when `requested` bytes of all items are under way from a computer
+ * that gives us `rate`. Once other items keep it busy, this one needs no
+ * reserve: a few blocks for each would add up to seconds on a weak uplink. */
+uint32_t pace_beside(const struct pace *p, int64_t requested, double rate);
+
 double pace_rate(const struct pace *p);     /* bytes per second; 0 unknown */
 double pace_block_ms(const struct pace *p); /* for one more block */
 
@@ -81,8 +87,8 @@ double pace_block_ms(const struct pace *p); /* for one more block */
 double pace_due_ms(const struct pace *p, uint64_t more, int64_t now_ms);
 
 /* Whether pieces that both have are left to `other`: it keeps up with our
- * requests, and `p` is spreading, has a far longer queue, or is a weak taker.
- */
+ * requests, and `p` is weaker and spreading, has a far longer queue, or is a
+ * weak taker. */
 bool pace_goes_before(const struct pace *other, const struct pace *p,
                       int64_t now_ms);
 

@@ -13,19 +13,11 @@
 #include "net/loop.h"
 #include "util/bitfield.h"
 
-enum {
-    BUSY_CHANGE = 4, /* less than such a part of it is not worth a message */
-    BUSY_BURST = 16, /* urgent reports beyond one a second */
-};
+enum { BUSY_BURST = 16 /* urgent reports beyond one a second */ };
 
-static bool is_other(uint64_t a, uint64_t b, unsigned part)
+static struct capacity_report recall(const struct loadmeter_report *r)
 {
-    return MAX(a, b) - MIN(a, b) > MAX(a, b) / part;
-}
-
-static double others_ms(uint64_t queue, uint64_t own, uint64_t rate)
-{
-    return capacity_queue_ms(queue - MIN(own, queue), (double)rate);
+    return (struct capacity_report){r->queue, r->own, r->rate};
 }
 
 static void keep(struct loadmeter_report *r, const struct peermsg_load *l,
@@ -42,17 +34,10 @@ static bool is_computer_news(const struct peermsg_load *l,
                              const struct loadmeter_report *told,
                              int64_t now_ms)
 {
-    double now = others_ms(l->queue, l->own, l->rate);
-    double then = others_ms(told->queue, told->own, told->rate);
+    struct capacity_report now = {l->queue, l->own, l->rate};
+    struct capacity_report then = recall(told);
 
-    if (told->ms == 0 || is_other(l->rate, told->rate, 2) ||
-        (now < SWARM_POLL_MS && then >= PACE_BUSY_MS)) {
-        return now_ms - told->ms >= SWARM_POLL_MS;
-    }
-    return now_ms - told->ms >= SWARM_TICK_MS &&
-           (is_other(l->queue, told->queue, BUSY_CHANGE) ||
-            is_other((uint64_t)now, (uint64_t)then, BUSY_CHANGE) ||
-            is_other(l->rate, told->rate, BUSY_CHANGE));
+    return told->ms == 0 || capacity_is_news(&now, &then, now_ms - told->ms);
 }
 
 static bool is_item_news(const struct peermsg_load *l,
@@ -128,28 +113,47 @@ void busy_tell(struct member *m)
     }
 }
 
+/* The part of the round trip that packets spend in queues. */
+static uint32_t measure_delay(const struct member *m)
+{
+    uint32_t rtt = MAX(peer_rtt_us(m->peer), 1);
+    uint32_t least = m->meter.computer->least_rtt_us;
+
+    if (least == 0 || rtt < least) {
+        m->meter.computer->least_rtt_us = least = rtt;
+    }
+    return rtt - least;
+}
+
 void busy_recall(struct member *m)
 {
-    const struct loadmeter_report *r = &m->meter.computer->heard;
+    struct loadmeter_peer *c = m->meter.computer;
+    struct capacity_report r = recall(&c->heard);
+    int64_t now = loop_now_ms(m->swarm->loop);
 
-    if (!m->meter.computer->is_near &&
-        peer_rtt_us(m->peer) < SWARM_FAR_MS * 1000) {
-        m->meter.computer->is_near = true;
+    if (c->least_rtt_us == 0 || c->least_rtt_us >= SWARM_FAR_MS * 1000) {
+        (void)measure_delay(m);
     }
-    m->is_far = !m->meter.computer->is_near;
-    m->busy.has_heard = r->ms != 0;
-    m->load.queue = r->queue;
-    m->load.rate = r->rate;
-    m->pace.others_ms = others_ms(r->queue, r->own, r->rate);
+    m->is_far = c->least_rtt_us >= SWARM_FAR_MS * 1000;
+    m->busy.has_heard = c->heard.ms != 0;
+    m->load.queue = r.queue;
+    m->load.rate = r.rate;
+    m->pace.others_ms = capacity_others_ms(&r);
+    /* When it stops, all its takers would rush at it for their last pieces. */
+    if (m->load.is_spreading && m->in_picker && !m->swarm->is_queued) {
+        c->spreading_ms = now;
+    }
+    m->pace.is_spreading =
+        m->load.is_spreading || now - c->spreading_ms < PACE_LATE_MS;
     m->pace.is_taker = !bitfield_is_full(peer_have(m->peer));
-    pace_told(&m->pace, r->queue, r->rate);
+    pace_told(&m->pace, r.queue, r.rate);
 }
 
 /* What comes says too little of what could: a full uplink slows it down. So we
  * expect an equal share of what those whom we ask can send. */
 static void describe_download(struct swarm *s)
 {
-    struct capacity_download d = {.least_rtt = DBL_MAX};
+    struct capacity_download d = {.least_delay = DBL_MAX};
     double supply = 0, takers = 1, in_flight = 1;
 
     for (uint32_t i = 0; i < s->slots; i++) {
@@ -164,14 +168,14 @@ static void describe_download(struct swarm *s)
             supply += MAX((double)m->load.rate, m->down.per_second);
         }
         if (peer_requests(m->peer) > 0 || m->meter.counts.in_flight > 0) {
-            double rtt = peer_rtt_us(m->peer);
+            double delay = measure_delay(m);
 
-            d.least_rtt = MIN(d.least_rtt, rtt);
-            d.upload_rtt += rtt * (double)m->meter.counts.in_flight;
+            d.least_delay = MIN(d.least_delay, delay);
+            d.upload_delay += delay * (double)m->meter.counts.in_flight;
             in_flight += (double)m->meter.counts.in_flight;
         }
     }
-    d.upload_rtt /= in_flight;
+    d.upload_delay /= in_flight;
     d.rate = PACE_BLOCK + supply / takers;
     loadmeter_expect(&d, loop_now_ms(s->loop));
 }
@@ -196,6 +200,5 @@ void busy_heard(struct member *m, const struct peermsg_load *l)
         m->load.own = pace_under_way(&m->pace);
     }
     keep(&m->meter.computer->heard, &m->load, loop_now_ms(m->swarm->loop));
-    m->pace.is_spreading = l->is_spreading;
     busy_recall(m);
 }

@@ -3,6 +3,7 @@
 
 #include "engine/peers/swarm/fetch.h"
 
+#include <float.h>
 #include <stdlib.h>
 #include <sys/param.h>
 
@@ -140,6 +141,12 @@ static uint32_t wanted_requests(const struct member *m)
         want = MIN(want, pace_share(&m->pace, left, s->down.per_second) /
                              PICKER_BLOCK);
     }
+    if (!m->load.is_spreading) {
+        const struct loadmeter_peer *c = m->meter.computer;
+
+        want = MIN(want, pace_beside(&m->pace, c->requested, c->giving.peak) /
+                             PICKER_BLOCK);
+    }
     return throttle_window(m, want < most ? want : most);
 }
 
@@ -160,6 +167,7 @@ static void note_block(struct swarm *s, struct member *m, uint32_t bytes)
     swarm_count(m, SPEED_DOWN, bytes);
     throttle_came(m, bytes);
     pace_came(&m->pace, bytes, round_trip_ms(m, now), now);
+    m->meter.computer->requested -= bytes;
     origin_member_gave(&m->meter.computer->giving, bytes, now);
     if (!bitfield_is_full(peer_have(m->peer))) {
         s->passed_ms = now;
@@ -308,6 +316,7 @@ void fetch_fill(struct swarm *s, struct member *m)
     }
     throttle_asked(m, bytes);
     pace_ask(&m->pace, bytes, loop_now_ms(s->loop));
+    m->meter.computer->requested += (int64_t)bytes;
     begin_pieces(s, m, blocks, count);
     peer_request(m->peer, blocks, count);
     swarm_wake_tick(s);
@@ -461,7 +470,8 @@ void fetch_block(struct swarm *s, struct member *m,
     if (s->down.total == 0) {
         log_trace("swarm", "%s: first block", s->m->name);
         /* Uploads begin with slow start from now on. */
-        loadmeter_expect(&(struct capacity_download){.rate = PACE_BLOCK},
+        loadmeter_expect(&(struct capacity_download){.rate = PACE_BLOCK,
+                                                     .least_delay = DBL_MAX},
                          loop_now_ms(s->loop));
     }
     note_block(s, m, b->length);
@@ -519,6 +529,7 @@ void fetch_reject(struct swarm *s, struct member *m,
 
     throttle_refused(m, b->length);
     pace_refused(&m->pace, b->length, loop_now_ms(s->loop));
+    m->meter.computer->requested -= b->length;
     if (s->picker == NULL) {
         return;
     }

@@ -72,6 +72,7 @@ void loadmeter_leave(struct member *m)
                (struct capacity_counts){
                    .prompt = m->meter.counts.prompt,
                    .acked = MAX(m->up.total, m->meter.counts.acked)});
+    m->meter.computer->requested -= (int64_t)pace_under_way(&m->pace);
     pthread_mutex_lock(&meter.lock);
     if (--m->meter.computer->connections == 0 &&
         map_count(meter.peers) > LOADMETER_PEERS) {

@@ -14,8 +14,6 @@
 #include "util/bitfield.h"
 #include "wire/manifest.h"
 
-enum { OFFER_PATIENCE_MS = 20000 /* whatever a seeder tells */ };
-
 bool offer_is_spared(const struct swarm *s, const struct member *m)
 {
     return m->is_origin || (m->has_suggested && s->m->has_base &&
@@ -121,19 +119,21 @@ static enum origin_use decide(struct swarm *s, const struct member *m)
 }
 
 /* A seeder is left to its new pieces only while the other takers pass them on
- * to us. Before 0.5 its suggestions were the only sign of spreading. */
+ * to us. Its items take turns, so any of them counts. Before 0.5 its
+ * suggestions were the only sign of spreading. */
 static bool is_reserved(const struct swarm *s, const struct member *m)
 {
-    double waited =
-        (double)(loop_now_ms(s->loop) - MAX(s->passed_ms, m->joined_ms));
-    double patience =
-        2 * m->pace.others_ms +
-        4 * capacity_queue_ms(s->m->piece_length, (double)m->load.rate);
+    struct loadmeter_peer *c = m->meter.computer;
+    double piece_ms =
+        capacity_queue_ms(s->m->piece_length, (double)m->load.rate);
+    double waited;
 
+    c->passed_ms = MAX(c->passed_ms, s->passed_ms);
+    waited = (double)(loop_now_ms(s->loop) - MAX(c->passed_ms, m->joined_ms));
     if (m->load.has_own) {
-        patience += (s->member_count > 1 ? 3 : 1) * PACE_LATE_MS;
         return m->load.is_spreading &&
-               waited < MIN(patience, OFFER_PATIENCE_MS);
+               waited < superseed_patience_ms(m->pace.others_ms, piece_ms,
+                                              s->member_count == 1);
     }
     return m->has_suggested && s->member_count > 1 &&
            picker_has_unheld(s->picker) && waited < PACE_AHEAD_MS;

@@ -39,10 +39,13 @@ struct loadmeter_report {
 
 struct loadmeter_peer {
     unsigned connections;
-    _Atomic uint64_t queue; /* its part of ours */
-    _Atomic bool is_near;   /* a round trip was short */
+    _Atomic uint64_t queue;        /* its part of ours */
+    _Atomic int64_t requested;     /* bytes that we await, of all items */
+    _Atomic uint32_t least_rtt_us; /* 0: unknown */
     struct loadmeter_report told, heard;
     struct origin_member giving; /* only for the thread that downloads */
+    int64_t passed_ms; /* the same; the latest of its items' passed_ms */
+    _Atomic int64_t spreading_ms; /* we last took part in its spreading */
 };
 
 struct loadmeter_share {

@@ -14,13 +14,16 @@
 #include "wire/manifest.h"
 
 enum {
-    SPREAD_AHEAD = 2, /* pieces suggested to a taker and not loaded, at least */
-    SPREAD_PROMPT_MS = 300, /* of the line are suggested ahead */
-    SPREAD_FEW = 64,   /* pieces: several such items are under way at once */
-    SPREAD_TRIED = 16, /* takers get a first piece, to show their uplinks */
-    SPREAD_QUEUE_MS = 2000, /* a longer queue is not waited for */
+    SPREAD_FEW = 64, /* pieces: several such items are under way at once */
     SPREAD_YIELD_MS = 3000,
 };
+
+/* The items that this thread seeds share one window of suggestions. */
+static _Thread_local struct {
+    LIST_HEAD(, swarm) swarms;
+    struct superseed_recent recent;
+    uint64_t turns;
+} seeded;
 
 static void note(struct swarm *s, uint32_t piece)
 {
@@ -35,18 +38,15 @@ static uint32_t kept(const struct member *m)
     return m->suggested < SPREAD_KEPT ? m->suggested : SPREAD_KEPT;
 }
 
-/* About the pieces that it loads in SPREAD_PROMPT_MS and two round trips. */
-static double fade(struct member *m, int64_t now_ms)
+/* One taker alone may ask for what it likes. */
+static bool is_suggesting(const struct swarm *s)
 {
-    m->loaded /=
-        1 + (double)(now_ms - m->loaded_ms) /
-                (SPREAD_PROMPT_MS + (m->is_far ? 8.0 : 2.0) * m->rtt_ms);
-    m->loaded_ms = now_ms;
-    return m->loaded;
+    return s->member_count > 1 || s->is_spreading;
 }
 
 void spread_has(struct swarm *s, struct member *m, uint32_t piece)
 {
+    int64_t now = loop_now_ms(s->loop);
     bool is_collision;
 
     if (s->spread == NULL || bitfield_test(s->seen, piece)) {
@@ -56,23 +56,20 @@ void spread_has(struct swarm *s, struct member *m, uint32_t piece)
     note(s, piece);
     for (uint32_t i = 0; i < kept(m); i++) {
         if (m->suggestions[i] == piece) {
-            double took = (double)(loop_now_ms(s->loop) - m->suggested_ms[i]);
-
-            took = s->spread_ms > 0
-                       ? MIN(took, 2 * s->spread_ms + SPREAD_PROMPT_MS)
-                       : took;
-            s->spread_ms += (took - s->spread_ms) / (s->spread_ms > 0 ? 8 : 1);
-            m->loaded = fade(m, loop_now_ms(s->loop)) + 1;
+            m->rtt_ms = peer_rtt_us(m->peer) / 1000;
+            s->spread_ms = superseed_mean_ms(
+                s->spread_ms, (double)(now - m->suggested_ms[i]));
+            superseed_arrived(&m->recent, m->rtt_ms, m->is_far, now);
+            if (is_suggesting(s)) {
+                superseed_arrived(&seeded.recent, m->rtt_ms, m->is_far, now);
+            }
             is_collision = false;
         }
     }
     if (is_collision) { /* another seeder is at the same pieces */
         s->spread_next = 0;
     }
-    if (s->member_count > 1 || s->is_spreading) {
-        m->rtt_ms = peer_rtt_us(m->peer) / 1000;
-        spread_suggest(s);
-    }
+    spread_suggest(s);
 }
 
 void spread_note(struct swarm *s, const struct member *m)
@@ -97,6 +94,7 @@ static bool keep_track(struct swarm *s)
     if (s->spread == NULL) {
         s->spread = bitfield_new(s->m->piece_count);
         s->seen = bitfield_new(s->m->piece_count);
+        LIST_INSERT_HEAD(&seeded.swarms, s, spread_link);
         for (uint32_t i = 0; i < s->slots; i++) {
             if (s->members[i] != NULL) {
                 spread_note(s, s->members[i]);
@@ -152,6 +150,18 @@ void spread_requested(struct swarm *s, struct member *m)
     }
 }
 
+/* The front of a gap is where another seeder may be at work. */
+static uint32_t middle_of_gap(const struct bitfield *spread)
+{
+    uint32_t count = bitfield_size(spread);
+    uint32_t first = bitfield_next_clear(spread, random_below(count));
+
+    if (first == BITFIELD_NONE) {
+        first = bitfield_next_clear(spread, 0);
+    }
+    return (first + MIN(bitfield_next_set(spread, first), count)) / 2;
+}
+
 /* Pieces go in order, which is best for the disk. Several seeders keep out of
  * each other's way by beginning anywhere. */
 static uint32_t next_piece(struct swarm *s)
@@ -160,10 +170,7 @@ static uint32_t next_piece(struct swarm *s)
 
     if (piece == 0 || piece == s->m->piece_count ||
         bitfield_test(s->spread, piece)) {
-        piece = bitfield_next_clear(s->spread, random_below(s->m->piece_count));
-    }
-    if (piece == BITFIELD_NONE) {
-        piece = bitfield_next_clear(s->spread, 0);
+        piece = middle_of_gap(s->spread);
     }
     s->spread_next = piece + 1;
     return piece;
@@ -181,108 +188,162 @@ struct spread_taker {
     int room; /* for more suggestions */
 };
 
-/* Suggestions form a window, for each taker and for all together: as many as
- * were loaded lately. One that is overdue holds up only its own taker, and one
- * that it ignores, nobody. Returns what this taker adds to the room of all. */
-static double count_room(const struct swarm *s, struct spread_taker *t,
-                         double queue_ms)
+struct spread_takers {
+    struct spread_taker at[MEMBERS_MAX];
+    size_t count;
+};
+
+static struct superseed_wait describe_wait(const struct member *m, uint32_t i,
+                                           double queue_ms)
 {
-    struct member *m = t->member;
-    int64_t now = loop_now_ms(s->loop);
-    double usual = MAX(s->spread_ms, queue_ms);
-    double lately = fade(m, now);
-    int timely = 0;
-
-    t->room = (m->up.total > 0 ? SPREAD_AHEAD : 1) + (int)(2 * lately);
-    t->room = MIN(t->room, SPREAD_KEPT);
-    for (uint32_t i = 0; i < kept(m); i++) {
-        double age = (double)(now - m->suggested_ms[i]);
-
-        if (!bitfield_test(s->seen, m->suggestions[i])) {
-            timely += age < SPREAD_PROMPT_MS + 1.5 * usual;
-            t->room -=
-                m->meter.counts.queue > 0 || age < SPREAD_QUEUE_MS + usual;
-        }
-    }
-    return m->is_far ? MAX(t->room, 0) : lately - timely;
+    return (struct superseed_wait){
+        .age_ms = (double)(loop_now_ms(m->swarm->loop) - m->suggested_ms[i]),
+        .mean_ms = m->swarm->spread_ms,
+        .queue_ms = queue_ms,
+        .rtt_ms = m->rtt_ms,
+        .is_requesting = m->meter.counts.queue > 0};
 }
 
-static struct spread_taker *draw_taker(struct spread_taker *takers,
-                                       size_t count)
+/* The path limits a far taker, so it takes no room from the others. */
+static int count_room(struct swarm *s, struct member *m, double queue_ms)
+{
+    int room = superseed_taker_window(&m->recent, m->up.total > 0,
+                                      loop_now_ms(s->loop));
+
+    room = MIN(room, SPREAD_KEPT);
+    for (uint32_t i = 0; i < kept(m); i++) {
+        if (!bitfield_test(s->seen, m->suggestions[i])) {
+            struct superseed_wait w = describe_wait(m, i, queue_ms);
+
+            s->spread_open += !m->is_far && superseed_holds_line(&w);
+            room -= superseed_holds_taker(&w);
+        }
+    }
+    return room;
+}
+
+static struct superseed_line describe_line(const struct swarm *s,
+                                           struct capacity *c)
+{
+    uint64_t queue = loadmeter_read(c, loop_now_ms(s->loop));
+
+    return (struct superseed_line){.queue = queue,
+                                   .rate = c->best,
+                                   .up = c->up,
+                                   .piece_length = s->m->piece_length,
+                                   .takers = s->member_count};
+}
+
+/* Also counts the item's open suggestions. Returns the line's window. */
+static int list_takers(struct swarm *s, struct spread_takers *all)
+{
+    struct capacity c;
+    struct superseed_line line = describe_line(s, &c);
+    double queue_ms = capacity_queue_ms(line.queue, line.rate),
+           surplus = line.rate;
+
+    all->count = 0;
+    s->spread_open = 0;
+    s->spread_counted_ms = loop_now_ms(s->loop);
+    for (uint32_t i = 0; i < s->slots; i++) {
+        struct member *m = s->members[i];
+
+        if (m != NULL && is_served(m)) {
+            all->at[all->count].member = m;
+            all->at[all->count++].room = count_room(s, m, queue_ms);
+            surplus -= (double)m->load.rate;
+        }
+    }
+    for (size_t i = 0; i < all->count; i++) {
+        const struct peermsg_load *l = &all->at[i].member->load;
+
+        all->at[i].weight = superseed_weight(l->queue, l->rate, line.rate,
+                                             surplus / (double)all->count);
+    }
+    return superseed_line_window(&seeded.recent, &line, s->spread_counted_ms);
+}
+
+/* Of a large item each taker first gets one piece, to show its uplink. */
+static struct spread_taker *draw_taker(const struct swarm *s,
+                                       struct spread_takers *all)
 {
     struct spread_taker *drawn = NULL;
     double lot = 0;
 
-    for (size_t i = 0; i < count; i++) {
-        lot += takers[i].room > 0 ? takers[i].weight : 0;
+    for (size_t i = 0; i < all->count; i++) {
+        struct spread_taker *t = &all->at[i];
+
+        if (s->m->piece_count > SPREAD_FEW && t->member->suggested == 0 &&
+            t->member->load.rate == 0) {
+            return t;
+        }
+        lot += t->room > 0 ? t->weight : 0;
     }
     lot *= random_below(UINT16_MAX) / (double)UINT16_MAX;
-    for (size_t i = 0; i < count && lot >= 0; i++) {
-        if (takers[i].room > 0) {
-            drawn = &takers[i];
+    for (size_t i = 0; i < all->count && lot >= 0; i++) {
+        if (all->at[i].room > 0) {
+            drawn = &all->at[i];
             lot -= drawn->weight;
         }
     }
     return drawn;
 }
 
-static size_t list_takers(const struct swarm *s, struct spread_taker *takers,
-                          double rate)
+static bool has_suggestions(const struct swarm *s)
 {
-    double surplus = rate;
-    size_t count = 0;
-
-    for (uint32_t i = 0; i < s->slots; i++) {
-        if (s->members[i] != NULL && is_served(s->members[i])) {
-            takers[count++].member = s->members[i];
-            surplus -= (double)s->members[i]->load.rate;
-        }
-    }
-    for (size_t i = 0; i < count; i++) {
-        const struct peermsg_load *l = &takers[i].member->load;
-
-        takers[i].weight =
-            capacity_weight(l->queue, l->rate, rate, surplus / (double)count);
-    }
-    return count;
+    return is_suggesting(s) && !bitfield_is_full(s->spread);
 }
 
-static double read_queue_ms(const struct swarm *s, struct capacity *line)
+static void suggest_next(struct swarm *s, struct spread_takers *all)
 {
-    uint64_t queue = loadmeter_read(line, loop_now_ms(s->loop));
+    struct spread_taker *t = has_suggestions(s) ? draw_taker(s, all) : NULL;
 
-    return MIN(capacity_queue_ms(queue, line->best), SPREAD_QUEUE_MS);
-}
-
-static void hand_out(struct swarm *s)
-{
-    struct spread_taker takers[MEMBERS_MAX], *t;
-    struct capacity line;
-    double queue_ms = read_queue_ms(s, &line);
-    double room = queue_ms > 2 * SPREAD_PROMPT_MS ? 1 : 1 + SPREAD_AHEAD;
-    size_t count = list_takers(s, takers, line.best);
-    bool is_large = s->m->piece_count > SPREAD_FEW;
-    bool is_idle = is_large && line.best > 0 && queue_ms < PACE_SAMPLE_MS;
-
-    for (size_t i = 0; i < count && !bitfield_is_full(s->spread); i++) {
-        if (is_large && takers[i].member->suggested == 0 && i < SPREAD_TRIED) {
-            suggest(s, takers[i].member, next_piece(s));
-        }
-        room += count_room(s, &takers[i], queue_ms);
-    }
-    while ((is_idle || room-- >= 1) && !bitfield_is_full(s->spread) &&
-           (t = draw_taker(takers, count)) != NULL) {
+    s->has_more = t != NULL;
+    if (t != NULL) {
         suggest(s, t->member, next_piece(s));
         t->room--;
+        s->spread_open += !t->member->is_far;
+        s->spread_turn = ++seeded.turns;
     }
 }
 
-/* One taker alone may ask for what it likes. */
+/* The item that has waited longest; NULL if none waits or the window is full.
+ */
+static struct swarm *whose_turn(int window, int64_t now_ms)
+{
+    struct swarm *s, *next = NULL;
+
+    LIST_FOREACH(s, &seeded.swarms, spread_link)
+    {
+        if (now_ms - s->spread_counted_ms < SUPERSEED_AHEAD_MS) {
+            window -= s->spread_open;
+        }
+        if (s->has_more &&
+            (next == NULL || s->spread_turn < next->spread_turn)) {
+            next = s;
+        }
+    }
+    return window > 0 ? next : NULL;
+}
+
 void spread_suggest(struct swarm *s)
 {
-    if ((s->member_count > 1 || s->is_spreading) && keep_track(s) &&
-        !bitfield_is_full(s->spread)) {
-        hand_out(s);
+    struct spread_takers takers;
+    int64_t now = loop_now_ms(s->loop);
+    struct swarm *next;
+    int window;
+
+    if (!keep_track(s) || (!has_suggestions(s) && s->spread_open == 0)) {
+        return;
+    }
+    s->has_more = has_suggestions(s);
+    window = list_takers(s, &takers);
+    while ((next = whose_turn(window, now)) != NULL) {
+        if (next != s) {
+            s = next;
+            (void)list_takers(s, &takers);
+        }
+        suggest_next(s, &takers);
     }
 }
 
@@ -307,8 +368,6 @@ static struct member *find_free(const struct swarm *s)
 /* Everybody waits for what a slow taker was to bring. */
 static void suggest_again(struct swarm *s, double queue_ms, int64_t now_ms)
 {
-    double patience = 2 * (s->spread_ms + queue_ms) + SPREAD_PROMPT_MS;
-
     if (bitfield_count(s->seen) == 0 || !bitfield_is_full(s->spread)) {
         return;
     }
@@ -316,10 +375,11 @@ static void suggest_again(struct swarm *s, double queue_ms, int64_t now_ms)
         struct member *m = s->members[i];
 
         for (uint32_t k = 0; m != NULL && k < kept(m); k++) {
+            struct superseed_wait w = describe_wait(m, k, queue_ms);
             struct member *other;
 
             if (bitfield_test(s->seen, m->suggestions[k]) ||
-                (double)(now_ms - m->suggested_ms[k]) < patience) {
+                !superseed_is_overdue(&w)) {
                 continue;
             }
             other = find_free(s);
@@ -345,8 +405,8 @@ static bool has_taker(const struct swarm *s)
 
 void spread_poll(struct swarm *s, int64_t now_ms)
 {
-    struct capacity line;
-    double queue_ms = read_queue_ms(s, &line);
+    struct capacity c;
+    struct superseed_line line = describe_line(s, &c);
     bool has_new, is_first;
 
     s->is_spreading = false;
@@ -355,19 +415,21 @@ void spread_poll(struct swarm *s, int64_t now_ms)
     }
     has_new = !bitfield_is_full(s->seen);
     /* A follower holds small items only to pass them on. */
-    is_first = has_new && s->member_count > 1 &&
-               (line.down <= 0 || s->m->piece_count > SPREAD_FEW) &&
-               (!bitfield_is_full(s->spread) || queue_ms > SWARM_POLL_MS);
+    is_first =
+        has_new && s->member_count > 1 &&
+        (c.down <= 0 || s->m->piece_count > SPREAD_FEW) &&
+        (!bitfield_is_full(s->spread) ||
+         superseed_is_busy(&line, s->m->piece_count - bitfield_count(s->seen)));
     if (is_first && has_taker(s)) {
         loadmeter_spread(now_ms);
     }
     /* For a while, an item that is out gives way to new pieces of others. */
     s->is_spreading =
-        is_first || (now_ms - line.spread_ms < 2 * SWARM_POLL_MS &&
+        is_first || (now_ms - c.spread_ms < 2 * SWARM_POLL_MS &&
                      (has_new || now_ms - s->seen_ms < SPREAD_YIELD_MS));
     spread_suggest(s);
-    if (has_new && s->member_count > 1 && queue_ms < SPREAD_QUEUE_MS) {
-        suggest_again(s, queue_ms, now_ms);
+    if (has_new && s->member_count > 1) {
+        suggest_again(s, capacity_queue_ms(line.queue, line.rate), now_ms);
     }
 }
 
@@ -394,10 +456,12 @@ void spread_left(struct swarm *s, const struct member *m)
         }
     }
     spread_suggest(s);
-    if (s->member_count == 0) { /* the next takers begin anew */
+    if (s->member_count == 0 && s->spread != NULL) { /* the next begin anew */
+        LIST_REMOVE(s, spread_link);
         bitfield_free(s->spread);
         bitfield_free(s->seen);
         s->spread = s->seen = NULL;
-        s->is_spreading = false;
+        s->is_spreading = s->has_more = false;
+        s->spread_open = 0;
     }
 }

@@ -148,8 +148,6 @@ void swarm_free(struct swarm *s)
     dialer_free(s->own_dialer);
     book_free(s->book);
     hashes_unref(s->hashes);
-    bitfield_free(s->spread);
-    bitfield_free(s->seen);
     runpool_free(s->pool);
     map_free(s->party_by_id, NULL);
     map_free(s->refused, NULL);

@@ -22,6 +22,7 @@
 #include "engine/peers/policy/origin.h"
 #include "engine/peers/policy/pace.h"
 #include "engine/peers/policy/speedometer.h"
+#include "engine/peers/policy/superseed.h"
 #include "engine/peers/policy/valve.h"
 #include "engine/peers/swarm/intake.h"
 #include "engine/peers/swarm/rate_parts.h"
@@ -145,8 +146,7 @@ struct member {
     struct bitfield *offer; /* what may be asked; or NULL */
     uint32_t offer_at;      /* value of others_changed it was made at */
     /* serving */
-    double loaded; /* suggested pieces, lately; as of loaded_ms */
-    int64_t loaded_ms;
+    struct superseed_recent recent;
     uint32_t suggested; /* pieces, since ever; the last ones: */
     uint32_t suggestions[SPREAD_KEPT];
     int64_t suggested_ms[SPREAD_KEPT]; /* when */
@@ -244,10 +244,15 @@ struct swarm {
     struct bitfield *seen;   /* pieces that takers have; or NULL */
     double spread_ms;        /* from a suggestion until its taker has it */
     uint32_t spread_next;    /* the piece to suggest next */
-    bool is_spreading;       /* new pieces keep our line busy */
-    int64_t seen_ms;         /* a piece last reached its first taker */
-    uint32_t served;         /* takers, now */
-    bool is_crowded;         /* others wait */
+    LIST_ENTRY(swarm) spread_link; /* while `spread` exists */
+    uint64_t spread_turn; /* order of its last suggestion among all items */
+    int spread_open;      /* suggestions in the line's window */
+    int64_t spread_counted_ms; /* as of then */
+    bool has_more;             /* pieces to suggest, and a taker for them */
+    bool is_spreading;         /* new pieces keep our line busy */
+    int64_t seen_ms;           /* a piece last reached its first taker */
+    uint32_t served;           /* takers, now */
+    bool is_crowded;           /* others wait */
 
     /* fetch.c; picker and intake are NULL when it is complete. */
     struct picker *picker;
