@@ -487,6 +487,21 @@ static void pace_rate_ignores_a_burst(void **state)
     assert_in_range(pace_rate(&p), 1000, 5000);
 }
 
+static void pace_jam_outlasts_its_gaps(void **state)
+{
+    static const struct {
+        int64_t seen_s, until_s;
+    } rows[] = {{10, 10}, {11, 12}, {14, 18}, {19, 28},
+                {30, 50}, {49, 69}, {80, 80}};
+    struct pace_jam j = {0};
+
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        pace_note_jam(&j, rows[i].seen_s * SECOND);
+        assert_int_equal(j.until_ms, rows[i].until_s * SECOND);
+    }
+}
+
 static void pace_held_does_not_grow(void **state)
 {
     struct pace p;
@@ -525,6 +540,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(pace_beside_other_items_keeps_no_reserve),
         cmocka_unit_test(pace_rate_ignores_a_burst),
+        cmocka_unit_test(pace_jam_outlasts_its_gaps),
         cmocka_unit_test(pace_held_does_not_grow),
         cmocka_unit_test(pace_goes_before_by_load),
         cmocka_unit_test(pace_outruns_by_round_trip),

@@ -224,6 +224,14 @@ bool pace_is_late(const struct pace *p, int64_t heard_ms, int64_t now_ms)
            (double)(now_ms - since) > expected + 4.0 * p->rtt_ms + PACE_LATE_MS;
 }
 
+void pace_note_jam(struct pace_jam *j, int64_t now_ms)
+{
+    if (now_ms > j->until_ms + PACE_LATE_MS) {
+        j->since_ms = now_ms;
+    }
+    j->until_ms = now_ms + MIN(now_ms - j->since_ms, PACE_JAM_MS);
+}
+
 /* Members pass on whole pieces, so bytes come in bursts. This looks back a
  * quarter as far as it looks ahead, but not over a pause. */
 int64_t pace_time_left(uint64_t left, uint64_t rate, const uint32_t *rates,

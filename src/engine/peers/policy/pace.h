@@ -31,6 +31,7 @@ enum {
     PACE_TRUST = 16,      /* times sooner than measured, when it says so */
     PACE_BUSY_MS = 300,   /* a queue of this length keeps a line full */
     PACE_LATE_MS = 2000,  /* silence beyond what was expected */
+    PACE_JAM_MS = 20000,
 };
 
 struct pace {
@@ -100,6 +101,13 @@ bool pace_outruns(const struct pace *idle, const struct pace *asked,
 /* It is silent since `heard_ms`, its last byte, though two blocks should have
  * come by now. */
 bool pace_is_late(const struct pace *p, int64_t heard_ms, int64_t now_ms);
+
+/* Our own downlink is full. TCP then stalls for seconds, which hides that, so a
+ * jam counts for as long again as it has lasted, up to PACE_JAM_MS. */
+struct pace_jam {
+    int64_t since_ms, until_ms;
+};
+void pace_note_jam(struct pace_jam *j, int64_t now_ms);
 
 /* Seconds for `left` bytes of a whole download, or -1 while nothing comes, by
  * its `rate` now and those of the `count` seconds before, the newest last. */

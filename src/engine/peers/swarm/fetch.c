@@ -920,6 +920,7 @@ void fetch_tick(struct swarm *s, int64_t now_ms)
         return;
     }
     leafask_expire(s, now_ms);
+    late_tick(s, now_ms);
     s->others_changed++; /* rates and waiting times have */
     for (uint32_t i = 0; i < s->slots; i++) {
         struct member *m = s->members[i];

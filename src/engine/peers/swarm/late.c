@@ -51,7 +51,7 @@ static bool stands_still(const struct swarm *s, int64_t now_ms)
 
 /* Bytes come, but most givers need long for a block: it is our own line that is
  * full, and asking for a block twice would only fill it more. */
-static bool is_jammed(const struct swarm *s, int64_t now_ms)
+static bool looks_jammed(const struct swarm *s, int64_t now_ms)
 {
     uint32_t asked = 0, slow = 0, heard = 0;
 
@@ -65,6 +65,26 @@ static bool is_jammed(const struct swarm *s, int64_t now_ms)
         }
     }
     return heard > 0 && slow > 1 && 2 * slow >= asked;
+}
+
+/* A peer that others keep busy is slow for a reason of its own. */
+void late_tick(struct swarm *s, int64_t now_ms)
+{
+    for (uint32_t i = 0; i < s->slots; i++) {
+        const struct member *m = s->members[i];
+
+        if (m != NULL && m->pace.others_ms >= PACE_BUSY_MS) {
+            return;
+        }
+    }
+    if (looks_jammed(s, now_ms)) {
+        pace_note_jam(&s->jam, now_ms);
+    }
+}
+
+static bool is_jammed(const struct swarm *s, int64_t now_ms)
+{
+    return now_ms < s->jam.until_ms || looks_jammed(s, now_ms);
 }
 
 /* Who keeps us waiting for its speed limit says so each second. */

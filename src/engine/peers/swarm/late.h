@@ -30,4 +30,7 @@ bool late_is_stalled(const struct swarm *s, const struct member *m,
 /* The connection is of no use. */
 bool late_is_gone(const struct member *m, int64_t now_ms);
 
+/* Once a second: notes whether our own downlink is full. */
+void late_tick(struct swarm *s, int64_t now_ms);
+
 #endif /* P2P_ENGINE_LATE_H */

@@ -270,6 +270,7 @@ struct swarm {
     struct stopwatch disk_wait;   /* nothing is asked for until it has room */
     struct bad_piece *bad_pieces; /* that failed and are not there yet */
     uint32_t bad_count, bad_room;
+    struct pace_jam jam;
     struct rate down;
     uint64_t wasted;
     uint32_t bad_blocks;
