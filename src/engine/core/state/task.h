@@ -22,9 +22,9 @@
  *   change.
  * - A task is not freed while a callback or a worker has its address. It may
  *   therefore outlive its answer.
- * - Downloads and checks outlive their commands, so they are no tasks. They
- * take a command over with task_own(), and then decide themselves what ends it.
- * A task lends its command to a login in the same way.
+ * - Downloads and checks outlive their commands, so they are no tasks.
+ *   They take a command over with task_own(), and then decide themselves
+ *   what ends it. A task lends its command to a login in the same way.
  */
 #ifndef P2P_ENGINE_TASK_H
 #define P2P_ENGINE_TASK_H
