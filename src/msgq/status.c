@@ -100,7 +100,9 @@ void status_add(struct rows *list, struct status_entry entry)
 
 char *status_first_of(const char *first, unsigned count)
 {
-    return count > 1 ? mem_printf(_("%s and %u more"), first, count - 1)
+    return count > 1 ? mem_printf(ngettext("%s and %u more", "%s and %u more",
+                                           count - 1),
+                                  first, count - 1)
                      : mem_strdup(first);
 }
 

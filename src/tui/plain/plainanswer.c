@@ -198,6 +198,29 @@ static void word_contents(struct answer *a)
     put_list(a, &list);
 }
 
+static void add_changes(char **details, const struct row_version *v)
+{
+    if (v->added > 0) {
+        add_detail(details, mem_printf(ngettext("%u new", "%u new", v->added),
+                                       v->added));
+    }
+    if (v->changed > 0) {
+        add_detail(details,
+                   mem_printf(ngettext("%u changed", "%u changed", v->changed),
+                              v->changed));
+    }
+    if (v->renamed > 0) {
+        add_detail(details,
+                   mem_printf(ngettext("%u renamed", "%u renamed", v->renamed),
+                              v->renamed));
+    }
+    if (v->removed > 0) {
+        add_detail(details,
+                   mem_printf(ngettext("%u removed", "%u removed", v->removed),
+                              v->removed));
+    }
+}
+
 static void word_versions(struct answer *a)
 {
     char size[UNITS_TEXT], when[UNITS_TEXT];
@@ -206,19 +229,10 @@ static void word_versions(struct answer *a)
     rows_init(&list, ROWS_FIELDS);
     for (size_t i = 0; i < a->rows->count; i++) {
         const struct row_version *v = rows_at(a->rows, i);
-        const uint32_t counts[] = {v->added, v->changed, v->renamed,
-                                   v->removed};
-        const char *words[] = {_("added"), _("changed"), _("renamed"),
-                               _("removed")};
         char *details = mem_strdup(units_timestamp(v->date, when));
 
         add_detail(&details, mem_strdup(units_size(v->size, size)));
-        for (size_t k = 0; k < sizeof counts / sizeof counts[0]; k++) {
-            if (counts[k] > 0) {
-                add_detail(&details,
-                           mem_printf("%u %s", (unsigned)counts[k], words[k]));
-            }
-        }
+        add_changes(&details, v);
         add_detail(&details,
                    rowtext_full(rows_field(ROWS_VERSIONS, "here"), v));
         add_entry(&list, mem_strdup(v->id), details);
