@@ -5,9 +5,11 @@ import functools
 import os
 import re
 import shutil
+from pathlib import Path
 
 from backloglib import run_parts
 from clientlib import Client, Lab, check, make_file, run, wait_for
+from databaselib import add_row, rows_in
 from placelib import listed, tree
 from revertlib import dated
 from statuslib import problems, restart, shell, wait_problem, write
@@ -66,6 +68,25 @@ def nowhere(options: str, lab: Lab, anna: Client, bob: Client) -> None:
     check('revert' not in anna.refused('revert club album %s --only 9.jpg' % wanted, 'not_found'),
           'without a rest there is no advice')
     publish(anna, album, bob)
+
+
+def databases(lab: Lab, anna: Client, bob: Client) -> None:
+    """Nobody has the wanted state of one database, nor the journal of another."""
+    album = write(lab.path('album'), range(2), 1, dated=True)
+    top = Path(album)
+    add_row(top / 'journal.db', 'first')
+    publish(anna, album, bob)
+    add_row(top / 'journal.db', 'second', closes=False)
+    add_row(top / 'main.db', 'second')
+    wanted, good = publish(anna, album), tree(album)
+    for name in 'journal.db', 'main.db':
+        add_row(top / name, 'third')
+        add_row(top / name, 'fourth', closes=False)
+    publish(anna, write(album, range(2), 2))
+    rows = rows_in(top)
+    anna.do('revert club album %s --partial --exact' % wanted)
+    check(tree(album)['0.jpg'] == good['0.jpg'] and rows_in(top) == rows,
+          '--partial does not part a database from its journal')
 
 
 def undo_elsewhere(lab: Lab, anna: Client, bob: Client, unpublished: range) -> tuple:
@@ -132,7 +153,7 @@ def main() -> None:
               functools.partial(nowhere, '--only 1.jpg --only 8.jpg'),
               functools.partial(backup, True), functools.partial(backup, False))
     run_parts(functools.partial(damage_remains, False), functools.partial(damage_remains, True),
-              nothing_remains)
+              nothing_remains, databases)
 
 
 run(main)

@@ -12,6 +12,7 @@
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/extras.h"
 #include "engine/local/disk/guard.h"
+#include "engine/local/disk/sidecar.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/scan/tree.h"
@@ -102,10 +103,21 @@ static void add_file(struct strays *s, const struct tree_file *f)
     fd_close(fd);
 }
 
+/* A database that was left out keeps its journals. */
+static bool is_left_out(const struct strays *s, const char *path)
+{
+    char *full = mem_join(s->record->file_name, path);
+    const bool is = map_get(s->job->left_out, full, sidecar_stem(full)) != NULL;
+
+    free(full);
+    return is;
+}
+
 static void add_steps(struct strays *s)
 {
     for (size_t i = 0; i < s->tree.count; i++) {
-        if (!is_wanted(s, s->tree.files[i].path)) {
+        if (!is_wanted(s, s->tree.files[i].path) &&
+            !is_left_out(s, s->tree.files[i].path)) {
             add_file(s, &s->tree.files[i]);
         }
     }

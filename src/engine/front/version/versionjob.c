@@ -133,6 +133,7 @@ void versionjob_close(struct versionjob *j)
     manifest_free(j->ignore.manifest);
     free(j->ignore.data);
     map_free(j->publishable, NULL);
+    map_free(j->left_out, NULL);
     free(j->downloads);
     free(j->list.all);
     free(j->text);

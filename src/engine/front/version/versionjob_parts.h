@@ -58,6 +58,7 @@ struct versionjob {
     struct revert_ignore ignore;
     size_t strays; /* versionexact.h; counted only where they matter */
     struct map *publishable; /* a set of paths, if strays may be private */
+    struct map *left_out;    /* a set of stems (sidecar.h), for --partial */
     bool is_stalled;         /* its watch, when the job ran last */
     bool has_watch;          /* that may not have seen the disk yet */
     bool has_vanished;       /* it waits until that watch is stalled */
