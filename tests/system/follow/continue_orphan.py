@@ -83,11 +83,12 @@ def agree(lab: Lab) -> None:
 
 
 def no_rule(lab: Lab) -> None:
-    """Ben has only downloaded the album, and two others continue it."""
+    """Ben has only downloaded the album, eve follows it, and two others continue it."""
     ann = lab.member('ann', 'family')
-    ben, cat, dan = (lab.member(name, 'family', ann) for name in ('ben', 'cat', 'dan'))
+    ben, cat, dan, eve = (lab.member(name, 'family', ann) for name in ('ben', 'cat', 'dan', 'eve'))
     album = fill(lab.path('album'), {'kept': 10})
-    publish(ann, album, [ben, cat, dan])
+    publish(ann, album, [ben, cat, dan, eve])
+    eve.do('follow family ann/album')
     ann.do('replace_account ann2')
     for heir in cat, dan:
         wait_for(lambda: 'ann2 removed ann' in heir.log(), 'the news')
@@ -95,6 +96,8 @@ def no_rule(lab: Lab) -> None:
         wait_for(lambda: heir.name in [f['publisher'] for f in ben.do('list_files family')], 'it')
         note, = wait_for(lambda: [e for e in ben.do('status') if e['kind'] == 'continued'], 'advice')
         check(not note['problem'], 'a holder without a rule gets a note')
+        wait_for(lambda: [e['problem'] for e in eve.do('status') if e['kind'] == 'continued']
+                 == [heir is cat], "a follower's problem, which a second heir makes a note")
     ben.do(note['command'])
     wait_for(lambda: tree(ben.home + '/album') in (tree(cat.home + '/album'),
                                                    tree(dan.home + '/album')), 'the continuation')

@@ -274,15 +274,17 @@ static bool is_unlisted(struct core *c, const struct index_row *row)
 void continuation_add_status(struct core *c, const struct index_row *row,
                              bool is_followed, struct rows *list)
 {
+    unsigned count;
     const struct catalog_file *f =
-        find_best(c, row->group, row->by, row->name, &(unsigned){0});
+        find_best(c, row->group, row->by, row->name, &count);
     char *name = spelling_shown(row->name), *key = mem_join(row->by, row->name);
     struct status_entry e = {
         .key = key, .group = row->group, .name = row->name, .is_problem = true};
 
     if (f != NULL && !is_mine(c, f)) {
         e.kind = STATUS_CONTINUED;
-        e.is_problem = is_followed;
+        /* With several, 0.4 had an entry only for an unlisted item. */
+        e.is_problem = is_followed && (count == 1 || is_unlisted(c, row));
         e.message =
             mem_printf(_("The author of %s has left, and %s continues it. Your "
                          "copy gets no updates until you agree."),
