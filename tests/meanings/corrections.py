@@ -335,6 +335,21 @@ CORRECTIONS = [
 
 # Corrected results that no random script reaches, so they excuse nothing. Each names its test.
 TESTED_ELSEWHERE = {
+    'revert and get --version take files from members who have skipped that version. 0.4.0 '
+    'failed.':
+        'system/versions/revert_untidy.py',
+    'revert moves files back from the trash if the disk has little room. 0.4.0 copied them, or '
+    'failed.':
+        'system/versions/revert_room.py',
+    'If another computer undoes a mass change, the watch that published it stalls while it has '
+    'further changes, and status ends with 8. 0.4.0 published the rest of the damage.':
+        'system/versions/revert_untidy.py',
+    'download_file to a backup gives the warning most_changed while status suspects that version. '
+    '0.4.0 was silent.':
+        'system/versions/revert_untidy.py',
+    'If several members continue a folder, status has the entry continued. 0.4.0 had none, or the '
+    'problem unlisted.':
+        'system/follow/continue_orphan.py',
     'If no other computer can have the lost files of your folder, the command in status is '
     'share or null. 0.4.0 advised a revert that could not work.':
         'system/status/status_notes.py',
