@@ -13,6 +13,7 @@
 
 #include "engine/front/command/itemcmd.h"
 #include "engine/local/index/index.h"
+#include "engine/sync/follow/follows.h"
 #include "engine/sync/order/order_book.h"
 #include "engine/sync/order/order_control.h"
 #include "engine/sync/order/orders.h"
@@ -134,6 +135,12 @@ void places_observe(struct core *c, void (*cb)(void *arg), void *arg)
     (void)c;
     (void)cb;
     (void)arg;
+}
+
+bool follows_has_any(const struct core *c)
+{
+    (void)c;
+    return false;
 }
 
 static struct order *hold_order(const char *name, enum order_cause cause)

@@ -346,6 +346,14 @@ bool transfer_row_listing(struct core *c, const struct index_row *row,
     return false;
 }
 
+void transfer_row_fill(struct core *c, const struct index_row *row,
+                       struct row_transfer *out)
+{
+    (void)c;
+    (void)row;
+    (void)out;
+}
+
 bool transfer_row_is_unreadable(const struct index_row *row)
 {
     (void)row;
