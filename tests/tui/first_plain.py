@@ -54,7 +54,7 @@ def main():
         talk(other, r'Your name \[other\]:', 'maria', 'Your password .*:',
              'a long one of my own', r'\[Y/n\]', 'n',
              r'How about maria2\?\nYour name \[maria2\]:', '')
-        other.wait(r'You are in\.\n', 'maria2, five words ' + steps.WORDS)
+        other.wait(r'You are in\.\n', 'maria2, five words: ' + steps.WORDS)
 
         laptop = plain(stage, 'laptop')
         talk(laptop, 'or help:', 'login', 'Tracker:', address,
