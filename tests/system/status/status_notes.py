@@ -169,7 +169,7 @@ def paused_download(lab: Lab, anna: Client, bob: Client) -> None:
     anna.do('upload_file %s club' % make_file(lab.path('film'), 4 << 20))
     bob.do('limit down 16K')
     bob.do('follow club --into ' + bob.home)
-    wait_for(lambda: bob.do('show_downloads'), 'the download')
+    wait_for(lambda: (bob.transfer('film') or {}).get('peers'), 'the download to begin')
     bob.do('pause club film')
     by_rule = note(bob, 'behind', 'paused')
     bob.do('unfollow club')
