@@ -94,7 +94,8 @@ def no_rule(lab: Lab) -> None:
         wait_for(lambda: 'ann2 removed ann' in heir.log(), 'the news')
         heir.do('upload_file %s family' % fill(heir.home + '/album', {heir.name: 20}))
         wait_for(lambda: heir.name in [f['publisher'] for f in ben.do('list_files family')], 'it')
-        note, = wait_for(lambda: [e for e in ben.do('status') if e['kind'] == 'continued'], 'advice')
+        note, = wait_for(lambda: [e for e in ben.do('status') if e['kind'] == 'continued'],
+                         'advice')
         check(not note['problem'], 'a holder without a rule gets a note')
         wait_for(lambda: [e['problem'] for e in eve.do('status') if e['kind'] == 'continued']
                  == [heir is cat], "a follower's problem, which a second heir makes a note")
