@@ -44,6 +44,7 @@ static int set_up(void **state)
     (void)state;
     corelab_init(&lab);
     lab.core.logout = logout_new(&lab.core);
+    lab.core.upkeep = upkeep_new(&lab.core);
     lab.core.disk = disk_new(1);
     lab.core.port = disk_port_new(lab.core.disk, lab.core.loop);
     disk_port_on_idle(lab.core.port, on_idle, lab.core.loop);
@@ -60,6 +61,7 @@ static int tear_down(void **state)
 {
     (void)state;
     stop_engine();
+    upkeep_free(lab.core.upkeep);
     logout_free(lab.core.logout);
     disk_port_free(lab.core.port);
     disk_free(lab.core.disk);
@@ -158,6 +160,7 @@ static void accountcmd_passwd_is_on_disk_first(void **state)
 
     (void)state;
     json_decref(create(words, 0));
+    tasks_admit(&lab.core, 2, TASK_ENGINE);
     accountcmd_passwd(&lab.core,
                       &(struct command){.request = 2,
                                         .secret = words,
@@ -186,11 +189,9 @@ static void accountcmd_passwd_on_disk_succeeds_at_a_stop(void **state)
                                         .secret2 = own,
                                         .options = COMMAND_OPTION_KEEP_COPY});
     loop_run(lab.core.loop, NULL);
-    lab.core.upkeep = upkeep_new(&lab.core);
     lab.core.is_stopping = true;
     corelab_answer(&lab, "server.ping", P2P_ECANCELED, NULL);
     corelab_assert_reply(&lab, 2, 0);
-    upkeep_free(lab.core.upkeep);
 }
 
 /* One is with a worker, one waits. */
