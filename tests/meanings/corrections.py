@@ -341,6 +341,9 @@ TESTED_ELSEWHERE = {
     'revert moves files back from the trash if the disk has little room. 0.4.0 copied them, or '
     'failed.':
         'system/versions/revert_room.py',
+    'revert --local leaves a database out if it lacks its journal, and the other way round. 0.4.0 '
+    'restored the one without the other.':
+        'system/versions/revert_local.py',
     'If another computer undoes a mass change, the watch that published it stalls while it has '
     'further changes, and status ends with 8. 0.4.0 published the rest of the damage.':
         'system/versions/revert_untidy.py',

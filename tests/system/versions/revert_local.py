@@ -3,10 +3,12 @@
 """`revert --local`: a follower restores his own folder, and goes on following."""
 import functools
 import os
+from pathlib import Path
 from typing import Callable
 
 from backloglib import run_parts
 from clientlib import Client, Lab, check, make_file, run, wait_for
+from databaselib import add_row, rows_in
 from placelib import tree
 from statuslib import problems, restart, shell, wait_problem, write
 
@@ -76,6 +78,37 @@ def own_work(lab: Lab, anna: Client, bob: Client) -> None:
           'the unedited photo is named: ' + done.stderr)
     check(set(tree(copy).values()) == set(before.values()),
           'his edit, his photos and his deletion stay, and no damaged file does')
+
+
+def database(lab: Lab, anna: Client, bob: Client) -> None:
+    album, copy, _ = begin(lab, anna, bob)
+    for name in 'whole.db', 'parted.db':
+        add_row(Path(album, name), 'first', closes=False)
+    wanted = publish(anna, bob, album)
+    for name in 'whole.db', 'parted.db':
+        add_row(Path(album, name), 'second')
+    publish(anna, bob, album)
+    journal, = (row['place'] for row in bob.do('trash') if row['path'].endswith('parted.db-wal'))
+    os.unlink(journal)
+    done = shell(bob, 'p2ptui revert club album %s --local' % wanted)
+    check(done.returncode == 0 and 'except parted.db,' in done.stderr, done.stderr)
+    check(rows_in(Path(copy)) == {'whole.db': {'first'}},
+          'a database comes back only with its journal')
+    check(any(row['path'].endswith('parted.db') for row in bob.do('trash')),
+          'its later state is in the trash')
+
+
+def own_rows(lab: Lab, anna: Client, bob: Client) -> None:
+    album, copy, _ = begin(lab, anna, bob)
+    add_row(Path(album, 'tags.db'), 'first', closes=False)
+    wanted = publish(anna, bob, album)
+    add_row(Path(album, 'tags.db'), 'second')
+    publish(anna, bob, album)
+    os.unlink(next(row['place'] for row in bob.do('trash') if row['path'].endswith('-wal')))
+    add_row(Path(copy, 'tags.db'), 'his', closes=False)
+    bob.do('revert club album %s --local' % wanted)
+    check(list(rows_in(Path(copy)).values()) == [{'first', 'second', 'his'}],
+          'a database that he has changed stays whole')
 
 
 def unfinished(lab: Lab, anna: Client, bob: Client) -> None:
@@ -161,5 +194,5 @@ def refusals(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 run(lambda: run_parts(functools.partial(attack, overwrite), functools.partial(attack, rename),
-                      own_work, unfinished, removed, removed_in_repair, stopped, withdrawn,
-                      selection, refusals))
+                      own_work, database, own_rows, unfinished, removed, removed_in_repair,
+                      stopped, withdrawn, selection, refusals))

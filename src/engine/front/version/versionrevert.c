@@ -199,34 +199,6 @@ static void tell_missing(struct versionjob *j, const struct checkout *k)
     free(names);
 }
 
-/* A database is valid only with its own journals, so all of them count as
- * missing if one is. SQLite builds a -shm file again. */
-static void add_sidecars(struct versionjob *j, struct checkout *k)
-{
-    const struct item_record *r = k->record;
-
-    map_free(j->left_out, NULL);
-    j->left_out = map_new();
-    for (uint32_t i = bitfield_next_set(k->missing, 0); i != BITFIELD_NONE;
-         i = bitfield_next_set(k->missing, i + 1)) {
-        const struct planfile f = planfile_describe(r, r->file_name, i);
-
-        if (!sidecar_is_mapped(f.path)) {
-            (void)map_put(j->left_out, f.path, sidecar_stem(f.path), j);
-        }
-        planfile_close(&f);
-    }
-    for (uint32_t i = 0; i < r->manifest->file_count; i++) {
-        const struct planfile f = planfile_describe(r, r->file_name, i);
-
-        if (choice_has(r->chosen, i) &&
-            map_get(j->left_out, f.path, sidecar_stem(f.path)) != NULL) {
-            (void)bitfield_set(k->missing, i);
-        }
-        planfile_close(&f);
-    }
-}
-
 /* The present version may have journals that the wanted one lacks. */
 static void spare_sidecars(struct versionjob *j, const struct item_record *old)
 {
@@ -270,7 +242,8 @@ static void finish(struct versionjob *j, struct checkout *k,
                    const struct item_record *old)
 {
     j->err.code = revert_finish(&j->revert, k, &j->text, &j->err);
-    add_sidecars(j, k);
+    map_free(j->left_out, NULL);
+    j->left_out = revert_omit_databases(k);
     if (j->err.code == 0 && bitfield_count(k->missing) > 0 &&
         command_has(j->command, COMMAND_OPTION_PARTIAL) && has_rest(j, k)) {
         j->err.code = finish_rest(j, k, old);

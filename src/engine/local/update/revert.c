@@ -13,6 +13,7 @@
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/filecache.h"
 #include "engine/local/disk/guard.h"
+#include "engine/local/disk/sidecar.h"
 #include "engine/local/disk/staging.h"
 #include "engine/local/scan/carry.h"
 #include "engine/local/store/choice.h"
@@ -430,6 +431,32 @@ int revert_finish(struct revert *r, struct checkout *k, char **notice,
     return rv;
 }
 
+struct map *revert_omit_databases(struct checkout *k)
+{
+    const struct item_record *r = k->record;
+    struct map *stems = map_new();
+
+    for (uint32_t i = bitfield_next_set(k->missing, 0); i != BITFIELD_NONE;
+         i = bitfield_next_set(k->missing, i + 1)) {
+        const struct planfile f = planfile_describe(r, r->file_name, i);
+
+        if (!sidecar_is_mapped(f.path)) { /* SQLite builds a -shm file again */
+            (void)map_put(stems, f.path, sidecar_stem(f.path), stems);
+        }
+        planfile_close(&f);
+    }
+    for (uint32_t i = 0; i < r->manifest->file_count; i++) {
+        const struct planfile f = planfile_describe(r, r->file_name, i);
+
+        if (choice_has(r->chosen, i) &&
+            map_get(stems, f.path, sidecar_stem(f.path)) != NULL) {
+            (void)bitfield_set(k->missing, i);
+        }
+        planfile_close(&f);
+    }
+    return stems;
+}
+
 void revert_close(struct revert *r)
 {
     end_loan(&r->loan);
@@ -442,7 +469,7 @@ void revert_close(struct revert *r)
 
 /* ---- A download ---------------------------------------------------------- */
 
-static void omit_unkept(const struct checkout *k, struct bitfield *needed)
+static void omit_unkept(struct checkout *k, struct bitfield *needed)
 {
     const struct manifest *m = k->record->manifest;
 
@@ -450,10 +477,11 @@ static void omit_unkept(const struct checkout *k, struct bitfield *needed)
          i++) {
         if (bitfield_test(needed, i) && m->files[i].size > 0 &&
             !versionfiles_verify(k->files, &m->files[i])) {
-            bitfield_clear(needed, i);
             (void)bitfield_set(k->missing, i);
         }
     }
+    map_free(revert_omit_databases(k), NULL);
+    bitfield_subtract(needed, k->missing);
 }
 
 static int copy_pending(const struct checkout *k, struct storage *s,

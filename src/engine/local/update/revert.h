@@ -62,6 +62,11 @@ void revert_lend(struct revert *r, const struct manifest *source,
  * has changed. `*notice` as storage_update_take_notice(). */
 int revert_finish(struct revert *r, struct checkout *k, char **notice,
                   struct err *e);
+
+/* A database is valid only with its own journals, so all of them join
+ * k->missing if one is there. Returns the set of their stems (sidecar.h). */
+struct map *revert_omit_databases(struct checkout *k);
+
 void revert_close(struct revert *r);
 
 /* All of that for a download, whose unfinished record is `update`, and only
