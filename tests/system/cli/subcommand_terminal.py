@@ -195,6 +195,7 @@ def pipes(ann: Shell, bob: Shell) -> None:
     """As release 0.4 printed them, with 0 for a number and one blank between columns."""
     row = 'GROUP NAME SIZE HAVE DOWN UP PEERS STATE\nfriends docs 0 B 0% - - 0 sharing\n'
     copies = 'NAME USER THIS ONE ONLINE LAST HEARD COMPUTER\ndocs (ann yes|bob no) yes 0 0 .*'
+    newest = ann.do('versions', 'docs')[0]['hash']
     for shell, words, out, error in (
             (ann, 'share docs', row, 'docs is up to date in friends: nothing has changed\n'),
             (ann, 'invite', r'p0p:\S+\n', 'warning: .*'),
@@ -211,7 +212,7 @@ def pipes(ann: Shell, bob: Shell) -> None:
             (ann, 'copies friends docs', copies, ''),
             (ann, 'wait docs --copies 1', copies, ''),
             (ann, 'versions docs', 'VERSION DATE ADDED CHANGED RENAMED REMOVED SIZE HERE\n.*', ''),
-            (ann, 'revert docs 0s', row, '[^\n]*\n'),
+            (ann, 'revert docs ' + newest, row, '[^\n]*\n'),
             (ann, 'trash', 'NAME SIZE SINCE UNTIL\n', ''),
             (ann, 'restore nothing', '', 'p0ptui: [^\n]*\n')):
         done = shell.run(*words.split())
