@@ -317,6 +317,8 @@ def change_taken_back(lab, anna, bob):
 def rest_is_missing(lab, anna, bob):
     f = Folder(lab, anna, bob, 'stalled')
     f.begin_slowly()
+    # The kill may have come before bob's journal had any of the new files.
+    wait_for(lambda: f.rows()[0]['files_here'] >= len(f.first), 'a file beside the unchanged ones')
     anna.kill()
     wait_for(lambda: 'files are in ' + f.copy in bob.log(), 'the notice')
     now, wanted = tree(f.copy), tree(f.source)
