@@ -23,6 +23,8 @@ class Proxy:
     def __init__(self, port: int) -> None:
         self.is_open = threading.Event()
         self.is_open.set()
+        self.shortest_held = 0  # bytes
+        self.has_held = False
         self.listener = socket.create_server(('127.0.0.1', 0))
         threading.Thread(target=self.accept, args=(port,), daemon=True).start()
 
@@ -38,7 +40,8 @@ class Proxy:
         with contextlib.suppress(OSError):
             sink.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
             while data := source.recv(65536):
-                if may_hold:
+                if may_hold and len(data) >= self.shortest_held:
+                    self.has_held |= not self.is_open.is_set()
                     self.is_open.wait()
                 sink.sendall(data)
             sink.shutdown(socket.SHUT_WR)

@@ -607,6 +607,18 @@ struct publication *publication_start_version(struct core *c, const char *group,
     return start(c, PUBLICATION_NEW, group, l, base, ops, arg, e);
 }
 
+bool publication_is_sent(const struct publication *p)
+{
+    const struct publications *all = p != NULL ? queue_of(p) : NULL;
+
+    for (size_t i = 0; all != NULL && i < all->count; i++) {
+        if (all->sent[i] == p) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void publication_cancel(struct publication *p)
 {
     struct publications *all;

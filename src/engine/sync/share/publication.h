@@ -58,6 +58,9 @@ struct publication *publication_start_version(struct core *c, const char *group,
                                               const struct publication_ops *ops,
                                               void *arg, struct err *e);
 
+/* Is its write on the way to the tracker? False for NULL. */
+bool publication_is_sent(const struct publication *p);
+
 /* No callback follows; it may take effect all the same. NULL is allowed. */
 void publication_cancel(struct publication *p);
 

@@ -491,9 +491,17 @@ struct share_task {
     struct sharecmd *share;
 };
 
+/* What the tracker may list by now must be held, so a cancel is too late. */
 static bool on_stop(void *task)
 {
-    cancel(((struct share_task *)task)->share);
+    struct share_task *t = task;
+
+    if (t->task.lost == TASK_FRONT &&
+        publication_is_sent(t->share->publication)) {
+        task_commit(&t->task, _("the command may still be carried out"));
+        return false;
+    }
+    cancel(t->share);
     return true;
 }
 
@@ -705,7 +713,7 @@ void sharecmd_stop(struct core *c)
 
     for (s = map_next(c->shares, &cursor, NULL, NULL); s != NULL;
          s = map_next(c->shares, &cursor, NULL, NULL)) {
-        if (s->task == NULL) {
+        if (s->task == NULL || s->task->is_committed) {
             cancel(s);
         }
     }
