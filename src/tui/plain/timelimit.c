@@ -69,13 +69,16 @@ void timelimit_explain(const struct timelimit *t, enum command_kind kind,
                        bool runs_on, struct event *reply)
 {
     const char *sequel = sequel_of(reply, runs_on);
+    const bool is_timeout = t != NULL && t->phase != TIMELIMIT_RUNNING;
     char *text;
 
-    if (t == NULL || t->phase == TIMELIMIT_RUNNING) {
+    if (!is_timeout && (sequel == NULL || !runs_on)) {
         append(&reply->text, reply->text != NULL ? sequel : NULL);
         return;
     }
-    if (t->phase == TIMELIMIT_UNANSWERED) {
+    if (!is_timeout) { /* the engine's own text says "stopped" */
+        text = mem_strdup(_("no longer waiting"));
+    } else if (t->phase == TIMELIMIT_UNANSWERED) {
         text = mem_strdup(_("timed out; p2ptui does not answer, and may still "
                             "carry the command out"));
     } else if (sequel != NULL && runs_on) {
@@ -93,5 +96,5 @@ void timelimit_explain(const struct timelimit *t, enum command_kind kind,
                : rows_value(&reply->rows, "reason"));
     free(reply->text);
     reply->text = text;
-    reply->code = P2P_ETIMEDOUT;
+    reply->code = is_timeout ? P2P_ETIMEDOUT : reply->code;
 }

@@ -205,6 +205,7 @@ void transfer_waiter_refuse(struct waiting *w, int code, const char *why)
     struct event *e = event_new(EVENT_REPLY);
     const struct row_transfer *row = NULL;
     struct rows rows;
+    char *names;
 
     rows_init(&rows, ROWS_TRANSFERS);
     if (w->request != 0 && code == P2P_ECANCELED && active != NULL &&
@@ -214,6 +215,7 @@ void transfer_waiter_refuse(struct waiting *w, int code, const char *why)
     } else if (w->request != 0 && code == P2P_ECANCELED && t->row->yields) {
         row = fill_yielding(t, rows_add(&rows));
     }
+    names = row != NULL ? transfer_missing_text(t, MISSING_IN_SENTENCE) : NULL;
     e->request = transfer_waiter_end(w, code, why);
     e->code = code;
     rows_init(&e->rows, ROWS_FIELDS);
@@ -225,14 +227,21 @@ void transfer_waiter_refuse(struct waiting *w, int code, const char *why)
         core_add_field(&e->rows, "paused", _("Paused"), why);
     }
     if (e->request != 0 && e->rows.count > 0) {
-        e->text = row != NULL ? mem_printf("%s; %s", why, row->reason)
-                              : mem_strdup(why);
+        /* The reason promises what a paused download does not do. */
+        if (names != NULL && t->row->is_paused && !t->row->yields) {
+            e->text = mem_printf(_("%s; missing: %s"), why, names);
+        } else if (row != NULL) {
+            e->text = mem_printf("%s; %s", why, row->reason);
+        } else {
+            e->text = mem_strdup(why);
+        }
         core_post(t->core, e);
     } else {
         core_reply(t->core, e->request, code, why);
         event_free(e);
     }
     rows_close(&rows);
+    free(names);
 }
 
 /* Of an unfinished one: it is neither there nor to be downloaded. */
