@@ -209,7 +209,15 @@ bool fetches_pause(struct core *c, const struct command *command)
     const struct task *t = find_fetch(c, command);
     bool has_copy;
 
-    if (t == NULL || !core_is_of_screen(c, command->request)) {
+    if (t == NULL) {
+        return false;
+    }
+    if (!core_is_of_screen(c, command->request)) {
+        char *text = describe(t);
+
+        core_warn(c, command->request, "fetching", t->command->group,
+                  _("%s. That goes on until you end that command."), text);
+        free(text);
         return false;
     }
     has_copy = index_main(c->index, &t->item, INDEX_ANY_KIND) != NULL;

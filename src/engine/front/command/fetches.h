@@ -24,8 +24,9 @@ void fetches_check_versions(struct core *c);
  * the item has no copy here, so that nothing else is left to do. */
 bool fetches_remove(struct core *c, const struct command *command);
 
-/* On the screen, "Pause" and "Stop" of a fetch's row end that fetch. Returns
- * true if that has answered the command, because the item has no copy here. */
+/* On the screen, "Pause" and "Stop" of a fetch's row end that fetch; a shell
+ * is warned that it goes on. Returns true if the command is answered, because
+ * the item has no copy here. */
 bool fetches_pause(struct core *c, const struct command *command);
 
 /* Add a row for the Transfers view, or a note of `status`, for each fetch. */
