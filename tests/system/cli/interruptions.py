@@ -238,6 +238,8 @@ def slow_holder(how):
                      'the downloads')
             check(all(alice.do('why family ' + name)['cause'] == 'fetching' for name in FETCHES)
                   and not alice.transfer('looked'), 'why shows them, and downloads does not')
+            check(alice.ask('pause family reverted')['warnings'] == ['fetching']
+                  and alice.ask('resume family reverted')['ok'], 'pause says that a fetch goes on')
         interrupt(world, how, processes, [*FETCHES, *DOWNLOADS])
         errors, stopped = collect(world, how, processes)
         if how == 'remove':  # a rule leaves out what the user removes
@@ -245,6 +247,8 @@ def slow_holder(how):
         check(not errors.pop('LOGOUT', None) and all(errors.values()), 'each command fails')
         if how == 'withdrawal':
             check(errors['followed']['code'] == 'not_found', 'follow --once fails as get does')
+        if how == 'logout':
+            check(all('logged in' in error['message'] for error in errors.values()), 'each says why')
         check(how == 'quit' or not world.notes('fetching'), 'and none fetches any more')
         world.bob.do('limit up none')
         for name, error in errors.items():
@@ -298,6 +302,21 @@ def silent_tracker(how, batch):
         finish(world, how, stopped)
 
 
+def late_cancel():
+    """The tracker lists the item, whatever the user does once the call is on its way."""
+    with new_world() as world:
+        world.proxy.shortest_held = 600  # only a call with a signed listing is so long
+        write(world.lab.path('late'), 'file', 1)
+        world.proxy.is_open.clear()
+        process = world.start('upload_file late family')
+        wait_for(lambda: world.proxy.has_held, 'the call')
+        process.send_signal(signal.SIGINT)
+        check('may still' in answer(process)['error']['message'], 'the answer says so')
+        world.proxy.is_open.set()
+        wait_for(lambda: world.bob.ask('download_file family late')['ok'], 'the item to be held')
+        world.stop()
+
+
 def uninterrupted():
     """Without this control, a row that writes elsewhere would pass every comparison."""
     lines = rows_of(BATCHES[0])
@@ -315,6 +334,7 @@ def uninterrupted():
 
 def main():
     check_table()
+    late_cancel()
     if not sys.argv[1:]:
         slow_holder('hangup')
         slow_holder('withdrawal')

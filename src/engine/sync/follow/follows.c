@@ -95,6 +95,12 @@ static char *reason_or_advice(const struct follow_rule *r)
     return advice != NULL ? advice : follow_reason_of_rule(r, true);
 }
 
+static const char *why_no_group(const struct core *c)
+{
+    return profile_user_id(c->profile) == NULL ? _("not logged in")
+                                               : _("you are not in its group");
+}
+
 static void add_row(struct rows *rows, struct follow_rule *r)
 {
     *(struct row_follow *)rows_add(rows) = (struct row_follow){
@@ -103,7 +109,7 @@ static void add_row(struct rows *rows, struct follow_rule *r)
         .label = label_of(r),
         .path = mem_strdup(r->directory),
         .reason = follow_rule_group(r) == NULL
-                      ? mem_strdup(_("you are not in its group"))
+                      ? mem_strdup(why_no_group(r->all->core))
                   : route_is_open(r->all->core, r->group) ||
                           filelist_has_neighbours(r->all->core->files, r->group)
                       ? reason_or_advice(r)
@@ -457,7 +463,7 @@ static void run_rules(struct follows *all, bool is_tick)
 
         next = TAILQ_NEXT(r, link);
         if (g == NULL && r->once != 0) {
-            end_rule(r, P2P_EACCES, _("you are not in its group"));
+            end_rule(r, P2P_EACCES, why_no_group(all->core));
         }
         if (g == NULL || filelist_must_wait(all->core->files, r->group)) {
             is_waiting |= g != NULL;
