@@ -94,6 +94,7 @@ void subcommand_close(struct subcommand *s)
 {
     lineparse_close(&s->line);
     lineparse_free_words(s->words, s->count);
+    free(s->no_group_word);
     free(s->argv);
 }
 

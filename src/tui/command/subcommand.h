@@ -24,6 +24,7 @@ struct subcommand {
     struct lineparse line; /* empty while only a GROUP can complete it */
     bool may_lack_group;
     struct err no_group; /* why "ls WORD" failed, while reread.h tries again */
+    char *no_group_word; /* that WORD, as it was typed */
     bool needs_engine;   /* what it begins is of no use once that has ended */
 };
 

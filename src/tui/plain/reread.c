@@ -78,7 +78,8 @@ static bool reread_ls(struct subcommand *s, const struct event *reply)
     err_set(&s->no_group, reply->code, "%s",
             reply->text != NULL ? reply->text : _(err_text(reply->code)));
     c->kind = COMMAND_CONTENTS;
-    c->name = c->group;
+    c->name = mem_strdup(c->group);
+    s->no_group_word = c->group;
     c->group = NULL;
     command_trim_name(c);
     return true;
@@ -91,7 +92,7 @@ static void refuse_ls(struct subcommand *s, struct event *reply)
 
     if (reply->code == P2P_ENOENT && s->no_group.code == P2P_ENOENT) {
         reply->text = mem_printf(_("there is no group %s, and %s"),
-                                 s->line.command->name, text);
+                                 s->no_group_word, text);
         free(text);
     } else if (s->no_group.code != P2P_ENOENT) {
         reply->code = s->no_group.code;

@@ -91,6 +91,7 @@ def misspelt(bob: Shell) -> None:
         check('did you mean' not in bob.expect(5, 'get', name).stderr, 'no far guess')
     answer, = bob.answers('ls', 'nothing', status=5)
     check(answer['command'] == 'list_files', 'ls fails as ls')
+    check('no group club/,' in bob.expect(5, 'ls', 'club/').stderr, 'with the word as it was typed')
     for typed, meant in ('send', 'share'), ('receive', 'get'), ('GET', 'get'), ('Ls', 'ls'):
         check("did you mean '%s'" % meant in bob.expect(2, typed, 'a.jpg').stderr, typed)
     for words in [], ['get']:
