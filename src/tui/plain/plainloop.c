@@ -298,7 +298,9 @@ static void finish(struct plain *p, struct event *e)
         } else if (c->kind == COMMAND_CREATE_GROUP ||
                    c->kind == COMMAND_LIST_FILES) {
             use_group(p, c->group);
-        } else if (c->kind == COMMAND_UPLOAD_FILE || c->kind == COMMAND_SERVE) {
+        } else if (c->kind == COMMAND_UPLOAD_FILE || c->kind == COMMAND_SERVE ||
+                   (c->kind == COMMAND_REVERT &&
+                    command_has(c, COMMAND_OPTION_WATCH))) {
             plainloop_warn_unserved(p);
         }
     }

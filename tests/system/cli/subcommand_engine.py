@@ -24,6 +24,9 @@ def nothing_stays(alice: Shell) -> None:
         check(done.stderr.count("'p2ptui --background'") == 1 and STAYS not in done.stderr
               and all('not_running' in line for line in done.stdout.splitlines())
               and not engine_of(alice.state), '%s: nobody serves it, which is said once' % words)
+    version = alice.do('versions', 'a')[0]['hash']
+    check('not_running' in alice.answers('revert', 'a', version, '--watch')[0]['warnings'],
+          'nor does anybody watch it')
     for words in ['ls'], ['follow', '--once']:
         check(STAYS not in alice.expect(0, *words).stderr and not engine_of(alice.state),
               '%s leaves nothing running' % words)
