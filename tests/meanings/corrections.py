@@ -344,6 +344,9 @@ TESTED_ELSEWHERE = {
     'revert --local leaves a database out if it lacks its journal, and the other way round. 0.4.0 '
     'restored the one without the other.':
         'system/versions/revert_local.py',
+    'status asks the tracker before it notes that no other computer has your item. 0.4.0 kept '
+    'that note for minutes after a download.':
+        'system/status/status_rules.py',
     'If another computer undoes a mass change, the watch that published it stalls while it has '
     'further changes, and status ends with 8. 0.4.0 published the rest of the damage.':
         'system/versions/revert_untidy.py',

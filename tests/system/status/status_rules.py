@@ -72,6 +72,14 @@ def forms(lab: Lab, anna: Client, bob: Client) -> None:
           and 'p2ptui_problems{kind="stalled"} 0\n' in done.stdout, 'the gauges')
 
 
+def copy_is_counted(lab: Lab, anna: Client, bob: Client) -> None:
+    """No screen is open, so the tracker does not tell her by itself."""
+    anna.do('upload_file %s club' % write(lab.path('album'), range(3), 1))
+    wait_for(lambda: 'only_copy' in str(anna.do('status')), 'the note')
+    bob.do('download_file club album')
+    wait_for(lambda: not anna.do('status'), 'status alone to learn of his copy')
+
+
 def alert_programs(lab: Lab, anna: Client, bob: Client) -> None:
     """The manual's lines, with stand-ins for mail and curl."""
     with open(MANUAL) as f:
@@ -179,5 +187,5 @@ def hit_on_its_first_day(lab: Lab, anna: Client, bob: Client) -> None:
     check(problems(anna), 'an earlier version that lacks the photos makes their loss no repair')
 
 
-run(lambda: run_parts(quiet_week, forms, alert_programs, failed_alerts, nightly_backup,
-                      passing_mirror, dismissed, hit_on_its_first_day))
+run(lambda: run_parts(quiet_week, forms, copy_is_counted, alert_programs, failed_alerts,
+                      nightly_backup, passing_mirror, dismissed, hit_on_its_first_day))

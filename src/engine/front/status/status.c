@@ -8,6 +8,7 @@
 
 #include "engine/core/session/session.h"
 #include "engine/core/state/core.h"
+#include "engine/core/state/task.h"
 #include "engine/front/status/statusalert.h"
 #include "engine/front/status/statuscause.h"
 #include "engine/front/status/statuscensus.h"
@@ -45,6 +46,7 @@ enum {
     POLL_MS = 60000,   /* for causes that change without an event */
     STORE_MS = 86400 * 1000, /* of running time that a crash may forget */
     CHEAP_ROWS = 10000,      /* their census is taken whenever it is needed */
+    PATIENCE_MS = 500,       /* for the tracker's count of copies */
     ROWS_PER_MS = 20,        /* of the pause between larger ones */
 };
 
@@ -411,12 +413,11 @@ void status_greet(struct core *c)
 
 /* ---- Commands ------------------------------------------------------------ */
 
-void status_run(struct core *c, const struct command *command)
+static void reply(struct core *c, const struct command *command)
 {
     struct status *s = c->status;
     struct rows shown;
 
-    derive(s, s->census.groups == NULL);
     statuslist_show(&s->list, command->group, &shown);
     if (command->group != NULL && group_find(c, command->group) == NULL &&
         status_count_problems(&shown) == 0) {
@@ -427,6 +428,68 @@ void status_run(struct core *c, const struct command *command)
         core_reply_rows(c, command->request, &shown);
     } else {
         statussummary_reply(c, command, &s->census, &shown);
+    }
+}
+
+/* A `status` that waits for the lists of some groups. */
+struct recount {
+    struct task task;
+    unsigned lists;
+};
+
+static void forget_lists(void *task)
+{
+    filelist_forget(((struct recount *)task)->task.core->files, task);
+}
+
+static void end_recount(void *task)
+{
+    struct recount *r = task;
+
+    derive(r->task.core->status, false);
+    reply(r->task.core, r->task.command);
+    task_free(&r->task);
+}
+
+static void on_list(void *task, int code, const char *text,
+                    const struct catalog *k)
+{
+    struct recount *r = task;
+
+    (void)code; /* the last count will do */
+    (void)text;
+    (void)k;
+    if (--r->lists == 0) {
+        task_set_alarm(&r->task, 0, end_recount);
+    }
+}
+
+/* The tracker sends counts of copies only to a screen, or when it is asked. So
+ * a note that nobody else has a copy is checked before it is shown. */
+void status_run(struct core *c, const struct command *command)
+{
+    static const struct task_type type = {.size = sizeof(struct recount),
+                                          .clear = forget_lists};
+    struct status *s = c->status;
+    struct recount *r = NULL;
+
+    derive(s, s->census.groups == NULL);
+    for (size_t i = 0; i < s->list.count && command->options == 0; i++) {
+        const struct row_status *entry = &s->list.status[i];
+
+        if (entry->kind == STATUS_ONLY_COPY &&
+            status_is_shown(entry, command->group) &&
+            route_is_open(c, entry->group)) {
+            r = r != NULL ? r : task_new(c, command, &type);
+            r->lists++;
+            task_set_alarm(&r->task, PATIENCE_MS, end_recount);
+            filelist_ask(c->files, entry->group, entry->name, on_list, r);
+        }
+    }
+    if (r != NULL) {
+        task_await(&r->task);
+    } else {
+        reply(c, command);
     }
 }
 
