@@ -92,14 +92,17 @@ static const char *why_not_concern(const struct ui *ui,
     if (needs_status(&ui->model) || model_concern(&ui->model) != CONCERN_NONE) {
         return NULL;
     }
-    return s != NULL && s->session.problem != NULL
-               ? s->session.problem
+    if (s != NULL && s->session.problem != NULL) {
+        return s->session.problem;
+    }
+    return model_rows(&ui->model, ROWS_STATUS)->count > 0
+               ? NULL
                : _("nothing needs your attention");
 }
 
 static void advise(struct ui *ui)
 {
-    if (needs_status(&ui->model)) {
+    if (needs_status(&ui->model) || model_concern(&ui->model) == CONCERN_NONE) {
         ui->wants_action = "news.status";
     } else {
         page_concern(ui);
