@@ -556,6 +556,7 @@ static const struct rowfield status_fields[] = {
     FIELD(TEXT, status, command, "command"),
     FIELD(BOOL, status, is_temporary, NULL),
     FIELD(I64, status, lasted_ms, NULL),
+    FIELD(U32, status, count, NULL),
     FIELD(BOOL, status, is_alerted, NULL),
     FIELD(BOOL, status, is_dismissed, NULL),
     FIELD(BOOL, status, has_ended, NULL),

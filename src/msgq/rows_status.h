@@ -49,6 +49,7 @@ struct row_status {
     /* The engine's own. */
     bool is_temporary; /* its cause ends by itself, as an unplugged disk does */
     int64_t lasted_ms; /* of running time, if so */
+    uint32_t count;    /* of its files or items; while dismissed, the most */
     bool is_alerted, is_dismissed;
     bool has_ended; /* and its last alert is still due */
 };

@@ -95,6 +95,7 @@ void status_add(struct rows *list, struct status_entry entry)
                             .message = entry.message,
                             .cause = mem_strdup(entry.cause),
                             .command = entry.command,
+                            .count = entry.count,
                             .is_temporary = entry.is_temporary};
 }
 

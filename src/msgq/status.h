@@ -29,6 +29,7 @@ struct status_entry {
     const char *key; /* tells it from others of its kind and group; or NULL */
     const char *group, *name, *cause;
     char *message, *command; /* taken */
+    uint32_t count;          /* a dismissal ends when this grows */
     bool is_problem, is_temporary;
 };
 

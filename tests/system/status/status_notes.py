@@ -79,8 +79,7 @@ def originals(lab: Lab, anna: Client, bob: Client) -> None:
     album = write(lab.path('album'), range(3), 1)
     bob.do('upload_file %s club' % album)
     bob.do('pause club album')
-    note(bob, 'unpublished', 'paused')
-    bob.do('resume club album')
+    bob.do(note(bob, 'unpublished', 'paused')['command'])
     wait_end(bob, 'unpublished')
     make_file(album + '/1.jpg', 5)
     bob.ask('verify club album')
@@ -113,8 +112,12 @@ def unreadable(lab: Lab, anna: Client, bob: Client) -> None:
         top = write(lab.path(name), range(3), 1)
         anna.do(command % top)
         os.mkdir(top + '/new', 0)
-        note(anna, 'unpublished', 'no_permission')
-        os.chmod(top + '/new', 0o755)
+        anna.do('dismiss ' + note(anna, 'unpublished', 'no_permission')['id'])
+        os.mkdir(top + '/newer', 0)
+        check('and 1 more' in note(anna, 'unpublished', 'no_permission')['message'],
+              'a dismissal does not cover further files')
+        for path in top + '/new', top + '/newer':
+            os.chmod(path, 0o755)
         wait_end(anna, 'unpublished')
 
 
@@ -129,10 +132,31 @@ def recent_files(lab: Lab, anna: Client, bob: Client) -> None:
     wait_for(lambda: tree(bob.home + '/album') == tree(album), 'the damage')
     check({round((row['until'] - row['time']) / 86400) for row in bob.do('trash')} == {30},
           'it prolongs no trash')
+    bob.do(note(bob, 'files_lost')['command'])
+    check(tree(bob.home + '/album') == good, 'his advice works')
+    wait_for(lambda: [(row['kind'], row['command']) for row in bob.do('status')]
+             == [('mass_change', None)], 'one note that it is done')
+    check('newer files to the trash' in entry['message'], 'hers says what it removes')
     anna.do(entry['command'])
-    check(tree(album) == good, 'the advice works')
+    check(tree(album) == good, 'and works')
     for member in anna, bob:
         wait_end(member, 'files_lost')
+    wait_end(bob, 'mass_change')
+
+
+def damage_after_dismissal(lab: Lab, anna: Client, bob: Client) -> None:
+    album = followed(lab, anna, bob, 'album')
+    tagged = tree(write(album, range(8), 2))
+    anna.do('upload_file %s club' % album)
+    for member in anna, bob:
+        member.do('dismiss ' + note(member, 'files_lost')['id'])
+    wait_for(lambda: tree(bob.home + '/album') == tagged, 'the tags')
+    anna.do('upload_file %s club' % write(album, range(1), 3))
+    check(not entries(anna, 'files_lost'), 'a dismissed note stays away')
+    anna.do('upload_file %s club' % write(album, range(8), 4))
+    note(bob, 'files_lost')
+    anna.do(note(anna, 'files_lost')['command'])
+    check(tree(album).items() & tagged.items(), 'the way back keeps the change that she meant')
 
 
 def served(lab: Lab, anna: Client, bob: Client) -> None:
@@ -143,6 +167,9 @@ def served(lab: Lab, anna: Client, bob: Client) -> None:
     anna.do(serve)
     check(not entries(anna, 'files_lost'), 'files that have moved are not lost')
     write(top + 'er', range(8), 2)
+    anna.do(serve)
+    anna.do('dismiss ' + note(anna, 'files_lost')['id'])
+    write(top + 'er', range(8), 3)
     note(anna, 'files_lost')
     restart(anna)
     anna.do(serve)
@@ -174,7 +201,7 @@ def paused_download(lab: Lab, anna: Client, bob: Client) -> None:
     by_rule = note(bob, 'behind', 'paused')
     bob.do('unfollow club')
     wait_for(lambda: note(bob, 'behind', 'paused')['id'] != by_rule['id'], 'one without a rule')
-    bob.do('resume club film')
+    bob.do(note(bob, 'behind', 'paused')['command'])
     wait_end(bob, 'behind')
 
 
@@ -201,7 +228,8 @@ def dead_tracker() -> None:
 
 def main() -> None:
     run_parts(hidden_names, meant_by_the_follower, originals, behind, unreadable)
-    run_parts(recent_files, served, no_wolf, paused_download, pending_removal)
+    run_parts(recent_files, damage_after_dismissal, served, no_wolf, paused_download,
+              pending_removal)
     dead_tracker()
     subprocess.run([sys.executable, MODEL, '--status'], check=True)
 

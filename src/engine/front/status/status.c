@@ -511,7 +511,7 @@ void status_dismiss(struct core *c, const struct command *command)
         return;
     }
     entry->is_dismissed = true;
-    if (entry->kind == STATUS_MASS_CHANGE) {
+    if (entry->kind == STATUS_MASS_CHANGE || entry->kind == STATUS_FILES_LOST) {
         statuscause_dismiss(c, entry->id);
     }
     derive(s, false);

@@ -73,7 +73,8 @@ static void add_profile(struct core *c, struct rows *list)
                              .kind = STATUS_RECOVERY_NOTE,
                              .message = mem_strdup(_(
                                  "Your recovery note is only on this computer. "
-                                 "'note' shows it; write it down."))});
+                                 "'note' shows it. Write it down, then give "
+                                 "'note' its fourth word."))});
     }
 }
 
@@ -327,30 +328,6 @@ static char *advise_on_mass_change(struct core *c, const struct index_row *row,
         date);
 }
 
-static char *describe_mass_change(struct core *c, const struct index_row *row,
-                                  const struct massrow *mass)
-{
-    char *name = spelling_shown(row->name);
-    char *what =
-        mem_printf(_("%u of the %u files of %s were changed or "
-                     "removed within a day."),
-                   (unsigned)mass->held.lost, (unsigned)mass->held.all, name);
-    char *advice = advise_on_mass_change(c, row, mass);
-    char *text =
-        is_restored(row, mass)
-            ? mem_printf(
-                  _("Your copy of %s is restored, but its newest version is "
-                    "still damaged. Until its author has mended that, a "
-                    "download, a repair or a backup brings the damaged files."),
-                  name)
-            : mem_printf("%s %s", what, advice);
-
-    free(advice);
-    free(what);
-    free(name);
-    return text;
-}
-
 /* NULL if it cannot work. */
 static char *way_back(struct core *c, const struct index_row *row,
                       const uint8_t hash[INDEX_HASH])
@@ -371,66 +348,81 @@ static char *way_back(struct core *c, const struct index_row *row,
     return command;
 }
 
-/* The mass change of recent files. It may be everyday work, so it is a note. */
-static void add_lost_files(void *walk, const struct massrow *mass)
+/* The mass change of recent files may be everyday work. */
+static char *advise_on_note(struct core *c, const struct index_row *row,
+                            const struct massrow *mass)
 {
-    const struct mass_search *w = walk;
-    const struct index_row *row =
-        index_main(w->core->index, &mass->item, INDEX_ANY_KIND);
-    char date[UNITS_TEXT], *key, *name, *command, *advice;
+    char date[UNITS_TEXT];
 
-    if (row == NULL || is_additions(row) || mass->noted_until <= clock_wall()) {
-        return;
-    }
-    key = mem_join(row->by, row->name);
-    name = spelling_shown(row->name);
-    command = way_back(w->core, row, mass->noted.hash);
-    advice =
-        command != NULL
-            ? mem_printf(
-                  _("If nobody meant that, restore the earlier version; the "
-                    "trash of a computer that had it keeps it until about %s."),
-                  units_date(mass->noted_until, date))
-            : mem_strdup(_("No other computer has the earlier version."));
-    status_add(w->list, (struct status_entry){
-                            .kind = STATUS_FILES_LOST,
-                            .key = key,
-                            .group = row->group,
-                            .name = row->name,
-                            .message = mem_printf(
-                                _("%u of the %u files of %s were changed or "
-                                  "removed within a day. %s"),
-                                (unsigned)mass->noted.lost,
-                                (unsigned)mass->noted.all, name, advice),
-                            .command = command});
-    free(advice);
-    free(name);
-    free(key);
+    return has_no_way_back(c, row)
+               ? mem_strdup(_("No other computer has the earlier version."))
+               : mem_printf(
+                     _("If nobody meant that, restore the earlier version; the "
+                       "trash of a computer that had it keeps it until about "
+                       "%s."),
+                     units_date(mass->noted_until, date));
 }
 
+static char *describe_mass_change(struct core *c, const struct index_row *row,
+                                  const struct massrow *mass)
+{
+    const struct mass_loss *loss = mass->is_open ? &mass->held : &mass->noted;
+    const bool is_exact = row->is_original && original_is_mine(c, row) &&
+                          !has_no_way_back(c, row);
+    char *name = spelling_shown(row->name);
+    char *advice = mass->is_open ? advise_on_mass_change(c, row, mass)
+                                 : advise_on_note(c, row, mass);
+    char *what =
+        mem_printf(_("%u of the %u files of %s were changed or "
+                     "removed within a day. %s"),
+                   (unsigned)loss->lost, (unsigned)loss->all, name, advice);
+    char *text;
+
+    if (is_restored(row, mass)) {
+        text = mem_printf(
+            _("Your copy of %s is restored, but its newest version is "
+              "still damaged. Until its author has mended that, a "
+              "download, a repair or a backup brings the damaged files."),
+            name);
+    } else if (is_exact) {
+        text = mem_printf(_("%s That moves newer files to the trash."), what);
+    } else {
+        text = mem_strdup(what);
+    }
+    free(advice);
+    free(what);
+    free(name);
+    return text;
+}
+
+/* One that is open is a problem, and one of recent files a note. */
 static void add_mass_change(void *walk, const struct massrow *mass)
 {
     const struct mass_search *w = walk;
     struct core *c = w->core;
     const struct index_row *row =
         index_main(c->index, &mass->item, INDEX_ANY_KIND);
+    const struct mass_loss *loss = mass->is_open ? &mass->held : &mass->noted;
+    bool is_back;
     char *key;
 
-    if (row == NULL || is_additions(row)) {
+    if (row == NULL || is_additions(row) ||
+        (!mass->is_open && mass->noted_until <= clock_wall())) {
         return;
     }
-    key = mem_printf("%s/%s/%lld", row->by, row->name, (long long)mass->since);
+    is_back = is_restored(row, mass);
+    key = mem_printf("%s/%s/%lld", row->by, row->name,
+                     (long long)(mass->is_open ? mass->since : 0));
     status_add(w->list,
                (struct status_entry){
-                   .kind = STATUS_MASS_CHANGE,
+                   .kind = mass->is_open || is_back ? STATUS_MASS_CHANGE
+                                                    : STATUS_FILES_LOST,
                    .key = key,
                    .group = row->group,
                    .name = row->name,
-                   .is_problem = !is_restored(row, mass),
+                   .is_problem = mass->is_open && !is_back,
                    .message = describe_mass_change(c, row, mass),
-                   .command = is_restored(row, mass)
-                                  ? NULL
-                                  : way_back(c, row, mass->held.hash)});
+                   .command = is_back ? NULL : way_back(c, row, loss->hash)});
     if (w->dismissed != NULL && status_find(w->list, w->dismissed) != NULL) {
         massrow_answer(profile_db(c->profile), &mass->item);
         rows_close(w->list);
@@ -439,13 +431,18 @@ static void add_mass_change(void *walk, const struct massrow *mass)
     free(key);
 }
 
+static void add_mass_changes(struct mass_search w)
+{
+    massrow_each_open(profile_db(w.core->profile), add_mass_change, &w);
+    massrow_each_noted(profile_db(w.core->profile), add_mass_change, &w);
+}
+
 void statuscause_dismiss(struct core *c, const char *id)
 {
     struct rows list;
 
     rows_init(&list, ROWS_STATUS);
-    massrow_each_open(profile_db(c->profile), add_mass_change,
-                      &(struct mass_search){c, &list, id});
+    add_mass_changes((struct mass_search){c, &list, id});
     rows_close(&list);
 }
 
@@ -497,8 +494,5 @@ void statuscause_add(struct core *c, struct rows *list)
                                  .message = mem_strdup(damage->text)});
         }
     }
-    massrow_each_open(profile_db(c->profile), add_mass_change,
-                      &(struct mass_search){c, list, NULL});
-    massrow_each_noted(profile_db(c->profile), add_lost_files,
-                       &(struct mass_search){c, list, NULL});
+    add_mass_changes((struct mass_search){c, list, NULL});
 }

@@ -202,7 +202,7 @@ static bool has_mass_change(struct core *c, const struct index_row *row)
         return false;
     }
     massrow_load(profile_db(c->profile), &l, &mass);
-    return mass.is_open;
+    return mass.is_open || mass.restored == row->serial;
 }
 
 static enum lag judge(struct core *c, const struct index_row *row)
@@ -272,6 +272,7 @@ static void add_lag(const struct census_pass *p, enum lag lag)
         .group = row->group,
         .name = row->name,
         .cause = lag_words[lag == LAG_WATCH_BEHIND ? LAG_BEHIND : lag],
+        .count = p->lags[lag].count,
         .is_temporary = lag == LAG_WATCH_BEHIND};
 
     if (lag == LAG_CHANGED) {
@@ -280,7 +281,8 @@ static void add_lag(const struct census_pass *p, enum lag lag)
                                some, why);
     } else if (lag == LAG_DOWNLOAD_PAUSED) {
         e.kind = STATUS_BEHIND;
-        e.message = mem_printf(_("%s is not downloaded: %s"), some, why);
+        e.message =
+            mem_printf(_("The download of %s does not go on: %s"), some, why);
     } else {
         e.kind = STATUS_UNPUBLISHED;
         e.message = mem_printf(
@@ -288,6 +290,11 @@ static void add_lag(const struct census_pass *p, enum lag lag)
     }
     if (lag == LAG_UNWATCHED && !additions_is_row(row)) {
         e.command = status_command("share", path, row->group, NULL);
+    } else if (lag == LAG_PAUSED || lag == LAG_DOWNLOAD_PAUSED) {
+        char *operand = transfer_row_operand(p->core, p->catalog, row);
+
+        e.command = status_command("resume", row->group, operand, NULL);
+        free(operand);
     }
     status_add(p->list, e);
     free(path);

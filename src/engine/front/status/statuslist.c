@@ -19,8 +19,12 @@ static void inherit(struct row_status *entry, const struct row_status *old,
         entry->lasted_ms = goes_on ? old->lasted_ms + step->elapsed_ms : 0;
         entry->is_problem = entry->lasted_ms >= STATUSLIST_PATIENCE_MS;
     }
-    entry->is_dismissed =
-        goes_on && old->is_dismissed && status_can_dismiss(entry);
+    entry->is_dismissed = goes_on && old->is_dismissed &&
+                          status_can_dismiss(entry) &&
+                          entry->count <= old->count;
+    if (entry->is_dismissed) { /* after a start it is counted up again */
+        entry->count = old->count;
+    }
 }
 
 /* A mass change comes first, also as a note. */

@@ -203,9 +203,10 @@ void massrow_answer(struct profiledb *db, const struct listing *item)
 
     pthread_mutex_lock(&writing);
     massrow_load(db, item, &row);
-    if (row.is_open) {
+    if (row.is_open || row.noted_until != 0) {
+        row.until = row.is_open ? clock_wall() + ANSWERED_S : row.until;
         row.is_open = false;
-        row.until = clock_wall() + ANSWERED_S;
+        row.noted_until = 0;
         row.floor = row.item.serial;
         row.slack = 0;
         save(db, &row);
@@ -220,10 +221,11 @@ void massrow_note_restored(struct profiledb *db, const struct listing *item,
 
     pthread_mutex_lock(&writing);
     massrow_load(db, item, &row);
-    if (row.is_open) {
-        row.restored = memcmp(hash, row.held.hash, sizeof row.held.hash) == 0
-                           ? item->serial
-                           : 0;
+    if (row.is_open || row.noted_until != 0) {
+        const struct mass_loss *loss = row.is_open ? &row.held : &row.noted;
+
+        row.restored =
+            memcmp(hash, loss->hash, sizeof loss->hash) == 0 ? item->serial : 0;
         save(db, &row);
     }
     pthread_mutex_unlock(&writing);

@@ -56,7 +56,8 @@ typedef void (*massrow_cb)(void *arg, const struct massrow *row);
 void massrow_each_open(struct profiledb *db, massrow_cb found, void *arg);
 void massrow_each_noted(struct profiledb *db, massrow_cb found, void *arg);
 
-/* The user has seen the open mass change. Its version stays for a week more. */
+/* The user has seen the mass change, so the next one counts from here. A held
+ * version stays for a week more. */
 void massrow_answer(struct profiledb *db, const struct listing *item);
 
 /* The download of the version `item` has got the files of version `hash`. */

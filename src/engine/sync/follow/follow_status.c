@@ -302,6 +302,7 @@ static void add_stall(struct rows *list, enum stall stall,
                   .is_temporary = stall <= STALL_NO_HOLDER ||
                                   (stall >= STALL_HIDDEN && r->goal == 0),
                   .cause = causes[stall],
+                  .count = s->count,
                   .message = describe(stall, s),
                   .command = advise(stall, s)},
               list);

@@ -54,6 +54,7 @@ void mirrorloss_note(struct mirrorloss *l, const char *path,
         l->since = clock_wall();
         l->all = count_served(l);
     }
+    l->replaced += row != NULL;
     if (row != NULL && map_get_text(l->lost, path) == NULL) {
         struct lost_file f = {.stamp = {row->size, row->stamp.mtime_ns}};
 

@@ -20,6 +20,7 @@ struct mirrorloss {
     int64_t since;       /* the first loss; seconds since 1970 */
     uint32_t all;        /* files that are served */
     uint32_t most;       /* files that are lost, once they are most; or 0 */
+    uint32_t replaced;   /* files since then; one may count several times */
 };
 
 /* `file` is about to replace the item `row` at `path`. One may be NULL. */

@@ -64,6 +64,7 @@ static void add_left_out(struct rows *list, struct status_entry e,
     first = leftout_describe(&n->first);
     some = status_first_of(first, n->count);
     e.kind = STATUS_UNPUBLISHED;
+    e.count = n->count;
     e.cause = leftout_word(n->first.cause);
     e.key = key = mem_join(e.cause, e.key);
     e.message =
@@ -259,6 +260,7 @@ static void add_lost_files(const struct mirror *s, struct rows *list)
                 .key = s->directory,
                 .group = s->group,
                 .cause = STATUS_SERVED,
+                .count = s->loss.replaced / s->loss.most,
                 .message = mem_printf(
                     _("%u of the %u files of %s were changed or removed within "
                       "a day. If you did not mean that, members who had them "
