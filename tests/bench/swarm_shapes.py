@@ -73,6 +73,7 @@ SHAPES = {
     'dead-holder': Shape(2, [20, 0.032], [20], goals={'ideal': 1.3}),
     'idle-server': Shape(30, [100, 8], [20], serve=True, goals={'alone': 2}),
     'idle-photos': Shape(60, [100, 8], [20], files=30, serve=True, goals={'alone': 2}),
+    'idle-notes': Shape(6, [20, 0.3], [5], files=300, serve=True, goals={'alone': 2}),
     'busy-server': Shape(10, [5], [5] * 20, serve=True, goals={'copies': 2}),
     'small-items': Shape(4, [5], [5] * 9, files=40, serve=True, goals={'copies': 2}),
 }
@@ -91,6 +92,7 @@ TITLES = {
     'one-strong': 'sharer at 10; takers at 50 and four at 0.5',
     'idle-server': 'server at 100, holder at 8; a film',
     'idle-photos': 'server at 100, holder at 8; 30 photos',
+    'idle-notes': 'server at 20, holder at 0.3; 300 small files',
     'busy-server': 'server and 20 takers at 5',
     'small-items': 'server and nine followers at 5; 40 small files',
 }

@@ -39,6 +39,19 @@ static void origin_decide_waits_for_others(void **state)
 }
 
 /* Nobody else can be asked: the origin gives everything, at once. */
+static void origin_decide_waits_only_for_the_first_item(void **state)
+{
+    const struct origin_others o = {.are_connecting = true};
+    struct origin_server server = {.is_free = true};
+
+    (void)state;
+    assert_int_equal(origin_decide(&o, &server), ORIGIN_NOTHING);
+    server.was_needed = true;
+    assert_int_equal(origin_decide(&o, &server), ORIGIN_ALL);
+    server.is_free = false;
+    assert_int_equal(origin_decide(&o, &server), ORIGIN_NOTHING);
+}
+
 static void origin_decide_alone(void **state)
 {
     struct origin_others o = {0};
@@ -88,8 +101,8 @@ static void origin_decide_uses_idle_server(void **state)
                                   .peak = rows[i].peak_mb * 1e6,
                                   .were_slow = rows[i].were_slow,
                                   .is_our_limit = rows[i].is_our_limit};
-        struct origin_server server = {rows[i].server_mb * 1e6,
-                                       rows[i].is_free};
+        struct origin_server server = {.rate = rows[i].server_mb * 1e6,
+                                       .is_free = rows[i].is_free};
 
         assert_int_equal(origin_decide(&o, &server), rows[i].use);
     }
@@ -300,6 +313,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(origin_decide_waits_for_others),
+        cmocka_unit_test(origin_decide_waits_only_for_the_first_item),
         cmocka_unit_test(origin_decide_alone),
         cmocka_unit_test(origin_decide_by_rate),
         cmocka_unit_test(origin_decide_uses_idle_server),

@@ -439,6 +439,30 @@ static void pace_outruns_by_round_trip(void **state)
     }
 }
 
+static void pace_outruns_by_what_is_told(void **state)
+{
+    static const struct {
+        uint64_t queue, rate;
+        uint32_t silent_ms;
+        bool outruns;
+    } rows[] = {
+        {0, 0, 500, false},
+        {0, 1000000, 500, true},
+        {0, 1000000, 250, false},
+        {1000000, 1000000, 500, false},
+    };
+    const struct pace asked = {.asked = PACE_BLOCK};
+
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        struct pace idle = {0};
+
+        pace_told(&idle, rows[i].queue, rows[i].rate);
+        assert_int_equal(pace_outruns(&idle, &asked, rows[i].silent_ms),
+                         rows[i].outruns);
+    }
+}
+
 static void pace_share_shrinks_at_the_end(void **state)
 {
     struct pace p = {.last = 1e6};
@@ -544,6 +568,7 @@ int main(void)
         cmocka_unit_test(pace_held_does_not_grow),
         cmocka_unit_test(pace_goes_before_by_load),
         cmocka_unit_test(pace_outruns_by_round_trip),
+        cmocka_unit_test(pace_outruns_by_what_is_told),
         cmocka_unit_test(pace_share_shrinks_at_the_end),
         cmocka_unit_test(pace_fits_the_line),
         cmocka_unit_test(pace_starts_fast),

@@ -30,7 +30,8 @@ bool origin_would_help(const struct origin_others *others,
 enum origin_use origin_decide(const struct origin_others *others,
                               const struct origin_server *server)
 {
-    if (others->are_connecting && others->waited_ms < ORIGIN_WAIT_MS) {
+    if (others->are_connecting && others->waited_ms < ORIGIN_WAIT_MS &&
+        !(server->is_free && server->was_needed)) {
         return ORIGIN_NOTHING;
     }
     if (others->able == 0 ||

@@ -5,6 +5,7 @@
  * It gives what nobody else can give now. It joins the others once their lines
  * have kept us waiting for a second, unless other takers keep it busy. A busy
  * origin, or a relay, joins only when the others give less than ORIGIN_ENOUGH.
+ * Later items do not wait for slow members again.
  * Pure: no sockets, no clock.
  */
 #ifndef P2P_ENGINE_ORIGIN_H
@@ -37,6 +38,7 @@ struct origin_member {
     uint64_t bytes; /* since begin_ms */
     int64_t begin_ms;
     int64_t slow_until_ms;
+    int64_t needed_until_ms; /* as an origin: the others were slow */
 };
 void origin_member_gave(struct origin_member *m, uint64_t bytes,
                         int64_t now_ms);
@@ -55,8 +57,9 @@ struct origin_others {
 
 /* What is known of the origin. */
 struct origin_server {
-    double rate;  /* that it has told; 0: unknown */
-    bool is_free; /* no relay, and no other taker keeps it busy */
+    double rate;     /* that it has told; 0: unknown */
+    bool is_free;    /* no relay, and no other taker keeps it busy */
+    bool was_needed; /* for an earlier item, since the others were slow */
 };
 
 enum origin_use {

@@ -208,10 +208,14 @@ bool pace_outruns(const struct pace *idle, const struct pace *asked,
     double blocks = (double)pace_under_way(asked) / PACE_BLOCK;
     double silent = (double)(now_ms - asked->moved_ms);
     double each = asked->last > 0 ? pace_block_ms(asked) : 0;
+    double sooner = idle->rtt_ms + blocks * pace_block_ms(idle);
 
+    /* A small item ends before anybody's rate is measured. */
+    if (idle->last == 0 && idle->told_rate > 0) {
+        sooner = pace_due_ms(idle, pace_under_way(asked), now_ms);
+    }
     return MAX(silent, blocks * each - silent) >
-           4 * PACE_SAMPLE_MS +
-               2 * (idle->rtt_ms + blocks * pace_block_ms(idle));
+           4 * PACE_SAMPLE_MS + 2 * sooner;
 }
 
 bool pace_is_late(const struct pace *p, int64_t heard_ms, int64_t now_ms)

@@ -90,19 +90,24 @@ static void make_offer(const struct swarm *s, struct member *m)
 }
 
 /* The next item need not wait a second to find that out again. */
-static void remember_slow(const struct swarm *s)
+static void remember_slow(const struct swarm *s, const struct member *origin)
 {
+    const int64_t until_ms = loop_now_ms(s->loop) + ORIGIN_KEEP_MS;
+
+    origin->meter.computer->giving.needed_until_ms = until_ms;
     for (uint32_t i = 0; i < s->slots; i++) {
         if (s->members[i] != NULL && offer_is_able(s, s->members[i])) {
-            s->members[i]->meter.computer->giving.slow_until_ms =
-                loop_now_ms(s->loop) + ORIGIN_KEEP_MS;
+            s->members[i]->meter.computer->giving.slow_until_ms = until_ms;
         }
     }
 }
 
 static enum origin_use decide(struct swarm *s, const struct member *m)
 {
-    struct origin_server server = {.rate = (double)m->load.rate};
+    struct origin_server server = {
+        .rate = (double)m->load.rate,
+        .was_needed =
+            loop_now_ms(s->loop) < m->meter.computer->giving.needed_until_ms};
     struct origin_others others;
 
     look_at_others(s, m, &others);
@@ -113,7 +118,7 @@ static enum origin_use decide(struct swarm *s, const struct member *m)
          (m->origin_use == ORIGIN_ALL && others.able_ms >= ORIGIN_WAIT_MS));
     if (others.able_ms >= ORIGIN_WAIT_MS &&
         origin_would_help(&others, &server)) {
-        remember_slow(s);
+        remember_slow(s, m);
     }
     return origin_decide(&others, &server);
 }
