@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 """Whatever is not up to date is at least a note, which ends with its cause or by its advice."""
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -92,6 +93,16 @@ def originals(lab: Lab, anna: Client, bob: Client) -> None:
     wait_end(bob, 'unpublished')
     bob.do('unpublish club album')
     check(not entries(bob, 'unpublished'), 'his own command needs no note')
+
+
+def moved_and_renamed(lab: Lab, anna: Client, bob: Client) -> None:
+    album = followed(lab, anna, bob, 'album', options='--watch')
+    os.renames(album, lab.path('archive', 'photos'))
+    option = re.search(r'--as \S+', note(anna, 'stalled', 'away')['message'])[0]
+    anna.do('upload_file %s club %s' % (lab.path('archive', 'photos'), option))
+    wait_end(anna, 'stalled')
+    top = write(lab.path('archive', 'photos'), range(8, 9), 1)
+    wait_for(lambda: tree(bob.home + '/album') == tree(top), 'the watch to go on')
 
 
 def behind(lab: Lab, anna: Client, bob: Client) -> None:
@@ -227,7 +238,8 @@ def dead_tracker() -> None:
 
 
 def main() -> None:
-    run_parts(hidden_names, meant_by_the_follower, originals, behind, unreadable)
+    run_parts(hidden_names, meant_by_the_follower, originals, moved_and_renamed, behind,
+              unreadable)
     run_parts(recent_files, damage_after_dismissal, served, no_wolf, paused_download,
               pending_removal)
     dead_tracker()

@@ -37,6 +37,7 @@
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/spelling.h"
 #include "engine/local/scan/rescan.h"
 #include "engine/sync/mirror/watches_parts.h"
 #include "util/text.h"
@@ -597,8 +598,11 @@ static void on_looked(void *arg, enum place_state state, const char *why)
 
 static void show_absence(struct item_watch *w)
 {
-    char *text = mem_printf(
-        _("cannot read %s; if you have moved it, share its new path"), w->path);
+    char *name = spelling_escaped(name_of(w));
+    char *text =
+        mem_printf(_("cannot read %s; if you have moved it, share its new "
+                     "path, with --as %s if you have also renamed it"),
+                   w->path, name);
     struct index_row *row = mark_row(w);
 
     if (row != NULL && !row->is_away && !w->core->is_stopping) {
@@ -606,6 +610,7 @@ static void show_absence(struct item_watch *w)
     }
     set_problem(w, "away", text);
     free(text);
+    free(name);
 }
 
 /* While the folder is missing, on_failure() comes again. */
