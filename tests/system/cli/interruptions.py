@@ -248,7 +248,8 @@ def slow_holder(how):
         if how == 'withdrawal':
             check(errors['followed']['code'] == 'not_found', 'follow --once fails as get does')
         if how == 'logout':
-            check(all('logged in' in error['message'] for error in errors.values()), 'each says why')
+            check(all('logged in' in error['message'] for error in errors.values()),
+                  'each says why')
         check(how == 'quit' or not world.notes('fetching'), 'and none fetches any more')
         world.bob.do('limit up none')
         for name, error in errors.items():
@@ -302,7 +303,7 @@ def silent_tracker(how, batch):
         finish(world, how, stopped)
 
 
-def late_cancel():
+def late_cancel(then_logout):
     """The tracker lists the item, whatever the user does once the call is on its way."""
     with new_world() as world:
         world.proxy.shortest_held = 600  # only a call with a signed listing is so long
@@ -312,8 +313,14 @@ def late_cancel():
         wait_for(lambda: world.proxy.has_held, 'the call')
         process.send_signal(signal.SIGINT)
         check('may still' in answer(process)['error']['message'], 'the answer says so')
+        if then_logout:
+            process = world.start('logout')
+            wait_for(lambda: 'command LOGOUT' in world.trace(), 'the logout')
         world.proxy.is_open.set()
-        wait_for(lambda: world.bob.ask('download_file family late')['ok'], 'the item to be held')
+        if then_logout:
+            check(answer(process)['ok'], 'a logout meanwhile succeeds')
+        else:
+            wait_for(lambda: world.bob.ask('download_file family late')['ok'], 'it to be held')
         world.stop()
 
 
@@ -334,13 +341,14 @@ def uninterrupted():
 
 def main():
     check_table()
-    late_cancel()
+    late_cancel(False)
     if not sys.argv[1:]:
         slow_holder('hangup')
         slow_holder('withdrawal')
         silent_tracker('logout', BATCHES[0])
     if sys.argv[1:] == ['full']:
         uninterrupted()
+        late_cancel(True)
     for how in INTERRUPTIONS if sys.argv[1:] == ['full'] else sys.argv[1:]:
         slow_holder(how)
         for batch in BATCHES:

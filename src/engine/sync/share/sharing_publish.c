@@ -577,6 +577,13 @@ static void on_published(void *arg, int code, const char *text)
     struct sharecmd *s = arg;
 
     s->publication = NULL;
+    /* After a cancel that came too late, nothing else would stop it. */
+    if (s->task != NULL && s->task->is_committed &&
+        (code != 0 ||
+         publication_check(s->core, s->group, &(struct err){0}) < 0)) {
+        sharing_end(s, P2P_ECANCELED, NULL);
+        return;
+    }
     if (code == 0 && !s->is_served) {
         tell_published(s);
     }
