@@ -185,6 +185,9 @@ def served(lab: Lab, anna: Client, bob: Client) -> None:
     restart(anna)
     anna.do(serve)
     anna.do('dismiss ' + note(anna, 'files_lost')['id'])
+    restart(anna)
+    write(top + 'er', range(8), 4)
+    note(anna, 'files_lost')
 
 
 def no_wolf(lab: Lab, anna: Client, bob: Client) -> None:

@@ -151,6 +151,7 @@ static bool may_last(void *status, const struct row_status *entry)
         return has_group && may_lag(s, entry, is_unseen);
     case STATUS_FILES_LOST: /* a served directory forgets its loss at a stop */
         return has_group && text_equal(entry->cause, STATUS_SERVED) &&
+               !entry->is_dismissed &&
                map_get_text(s->unseen, entry->id) != NULL &&
                clock_wall() < entry->since + MASSCHANGE_NOTE_S;
     case STATUS_TRACKER_DOWN:
@@ -446,7 +447,7 @@ static void end_recount(void *task)
 {
     struct recount *r = task;
 
-    derive(r->task.core->status, false);
+    derive(r->task.core->status, true);
     reply(r->task.core, r->task.command);
     task_free(&r->task);
 }

@@ -24,6 +24,7 @@
 #include "engine/sync/transfer/transfer_view.h"
 #include "msgq/status.h"
 #include "trust/listing.h"
+#include "util/clock.h"
 #include "util/hex.h"
 #include "util/intl.h"
 #include "util/map.h"
@@ -202,7 +203,8 @@ static bool has_mass_change(struct core *c, const struct index_row *row)
         return false;
     }
     massrow_load(profile_db(c->profile), &l, &mass);
-    return mass.is_open || mass.restored == row->serial;
+    return mass.is_open ||
+           (mass.noted_until > clock_wall() && mass.restored == row->serial);
 }
 
 static enum lag judge(struct core *c, const struct index_row *row)

@@ -4,6 +4,7 @@
 #include "engine/front/status/statuslist.h"
 
 #include <stdlib.h>
+#include <sys/param.h>
 
 #include "msgq/status.h"
 #include "util/text.h"
@@ -19,11 +20,12 @@ static void inherit(struct row_status *entry, const struct row_status *old,
         entry->lasted_ms = goes_on ? old->lasted_ms + step->elapsed_ms : 0;
         entry->is_problem = entry->lasted_ms >= STATUSLIST_PATIENCE_MS;
     }
+    /* Release 0.4 stored no count. */
     entry->is_dismissed = goes_on && old->is_dismissed &&
                           status_can_dismiss(entry) &&
-                          entry->count <= old->count;
+                          (old->count == 0 || entry->count <= old->count);
     if (entry->is_dismissed) { /* after a start it is counted up again */
-        entry->count = old->count;
+        entry->count = MAX(entry->count, old->count);
     }
 }
 

@@ -260,7 +260,8 @@ static void add_lost_files(const struct mirror *s, struct rows *list)
                 .key = s->directory,
                 .group = s->group,
                 .cause = STATUS_SERVED,
-                .count = s->loss.replaced / s->loss.most,
+                .count =
+                    s->loss.replaced / (s->loss.all / 4 + 1), /* quarters */
                 .message = mem_printf(
                     _("%u of the %u files of %s were changed or removed within "
                       "a day. If you did not mean that, members who had them "
