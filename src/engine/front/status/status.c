@@ -433,19 +433,19 @@ static void reply(struct core *c, const struct command *command)
 }
 
 /* A `status` that waits for the lists of some groups. */
-struct recount {
+struct status_query {
     struct task task;
     unsigned lists;
 };
 
 static void forget_lists(void *task)
 {
-    filelist_forget(((struct recount *)task)->task.core->files, task);
+    filelist_forget(((struct status_query *)task)->task.core->files, task);
 }
 
 static void end_recount(void *task)
 {
-    struct recount *r = task;
+    struct status_query *r = task;
 
     derive(r->task.core->status, true);
     reply(r->task.core, r->task.command);
@@ -455,7 +455,7 @@ static void end_recount(void *task)
 static void on_list(void *task, int code, const char *text,
                     const struct catalog *k)
 {
-    struct recount *r = task;
+    struct status_query *r = task;
 
     (void)code; /* the last count will do */
     (void)text;
@@ -469,10 +469,10 @@ static void on_list(void *task, int code, const char *text,
  * a note that nobody else has a copy is checked before it is shown. */
 void status_run(struct core *c, const struct command *command)
 {
-    static const struct task_type type = {.size = sizeof(struct recount),
+    static const struct task_type type = {.size = sizeof(struct status_query),
                                           .clear = forget_lists};
     struct status *s = c->status;
-    struct recount *r = NULL;
+    struct status_query *r = NULL;
 
     derive(s, s->census.groups == NULL);
     for (size_t i = 0; i < s->list.count && command->options == 0; i++) {
