@@ -91,7 +91,10 @@ class Comparison:
             release, tree = dict(release, files=None), dict(tree, files=None)
         new_facts = dict(facts(tree, self.site))
         for key, value in facts(release, self.site):
-            old, new = self.labels[0].apply(value), self.labels[1].apply(new_facts.get(key, ABSENT))
+            if key not in new_facts:  # a label for it would shift all later ones
+                found[key[1:]] = value, ABSENT
+                continue
+            old, new = self.labels[0].apply(value), self.labels[1].apply(new_facts[key])
             if old != new or type(old) is not type(new):
                 found[key[1:]] = old, new
         return found

@@ -253,12 +253,30 @@ def is_emptied(s: Situation) -> bool:
             and (ends_with(s, PROBLEM, 0) or ends_with(s, PROBLEM, PROBLEM)))
 
 
+# The note that nobody else has an item
+
+def has_stale_note(s: Situation) -> bool:
+    if s.step.words != ['status']:
+        return False
+    notes = reply(s.outcomes[-1]).get('result', {}).get('notes', {}).values()
+    return any(note['kind'] == 'only_copy' and note['name'] == row['name'] and row['copies'] > 1
+               for note in notes for row in s.outcomes[-1]['rows']['carol'])
+
+
+def is_only_copy_note(s: Situation, fact: str, old: Any, new: Any) -> bool:
+    return '.notes.only_copy ' in fact and new == ABSENT
+
+
 ALBUM = ['alice: write album/a.jpg album/b.jpg', 'alice: upload_file album club',
          'bob: download_file club album']
 ONCE = 'bob: follow club scans --once'
 SCANS = ['alice: fill scans', 'alice: upload_file scans club --watch', ONCE]
 
 CORRECTIONS = [
+    Correction(
+        'status asks the tracker before it notes that no other computer has your item. 0.4.0 kept '
+        'that note for minutes after a download.',
+        has_stale_note, is_only_copy_note, [*SCANS, 'alice: status'], diverges=False),
     Correction(
         'status has only a note about a watched folder that had at most 20 files and is now '
         'empty. 0.4.0 ended with 8.',
@@ -344,9 +362,6 @@ TESTED_ELSEWHERE = {
     'revert --local leaves a database out if it lacks its journal, and the other way round. 0.4.0 '
     'restored the one without the other.':
         'system/versions/revert_local.py',
-    'status asks the tracker before it notes that no other computer has your item. 0.4.0 kept '
-    'that note for minutes after a download.':
-        'system/status/status_rules.py',
     'If another computer undoes a mass change, the watch that published it stalls while it has '
     'further changes, and status ends with 8. 0.4.0 published the rest of the damage.':
         'system/versions/revert_untidy.py',
