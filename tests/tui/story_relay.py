@@ -78,8 +78,9 @@ def main():
         dave.wait('Saved in')
         wait_for(lambda: os.path.exists(os.path.join(carol.home, 'two')), 'the download')
         dave.keys('!')
-        dave.wait('othing needs your attention')
+        dave.wait('Worth knowing')  # the notes of status, since no question is left
         check('Relay for two' not in dave.text(), 'after yes the question is gone')
+        dave.leave_dialog('Worth knowing')
 
 
 clientlib.run(main)
