@@ -617,8 +617,8 @@ class Troubles:
             os.chmod(self.write(source), 0)
         else:
             self.write(source, '.hidden%d' % n)
-            if kind == 'share hidden':
-                self.alice.ask('upload_file %s club' % source)
+            if kind == 'share hidden':  # a withdrawal has ended the watch
+                self.alice.ask('upload_file %s club --watch' % source)
 
     def settle(self):
         """Two versions of another watched folder take longer than one of the album."""
