@@ -95,6 +95,21 @@ def originals(lab: Lab, anna: Client, bob: Client) -> None:
     check(not entries(bob, 'unpublished'), 'his own command needs no note')
 
 
+def added_without_a_watch(lab: Lab, anna: Client, bob: Client) -> None:
+    def is_noted() -> bool:
+        jump(anna, 1)
+        return bool(entries(anna, 'unpublished', 'not_watched'))
+
+    use_jumping_clock(lab, anna)
+    album = write(lab.path('album'), range(3), 1)
+    anna.do('upload_file %s club' % album)
+    for number in 3, 4:
+        write(album + '/2026', range(number, number + 1), 1)
+        wait_for(is_noted, 'status to hear of the new photo')
+        anna.do(note(anna, 'unpublished', 'not_watched')['command'])
+        wait_end(anna, 'unpublished')
+
+
 def moved_and_renamed(lab: Lab, anna: Client, bob: Client) -> None:
     album = followed(lab, anna, bob, 'album', options='--watch')
     os.renames(album, lab.path('archive', 'photos'))
@@ -242,7 +257,7 @@ def dead_tracker() -> None:
 
 def main() -> None:
     run_parts(hidden_names, meant_by_the_follower, originals, moved_and_renamed, behind,
-              unreadable)
+              unreadable, added_without_a_watch)
     run_parts(recent_files, damage_after_dismissal, served, no_wolf, paused_download,
               pending_removal)
     dead_tracker()

@@ -12,6 +12,7 @@
 #include "engine/front/command/itemcmd.h"
 #include "engine/front/command/newscmd.h"
 #include "engine/group/catalog/catalog.h"
+#include "engine/group/history/group.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
@@ -33,6 +34,7 @@
 #include "util/err.h"
 #include "util/hex.h"
 #include "util/intl.h"
+#include "util/map.h"
 #include "util/mem.h"
 #include "util/text.h"
 #include "wire/manifest.h"
@@ -409,8 +411,10 @@ static bool can_publish(const struct core *c, const struct index_row *row)
            text_equal(row->by, profile_user_id(c->profile));
 }
 
-/* NULL when there is nothing to count. */
-static struct count *start_count(struct changes *all, const char *group)
+/* `only` is a set of copies, or NULL for all. Returns NULL when there is
+ * nothing to count. */
+static struct count *start_count(struct changes *all, const char *group,
+                                 const struct map *only)
 {
     struct core *c = all->core;
     struct count *n = mem_calloc(1, sizeof *n);
@@ -418,6 +422,9 @@ static struct count *start_count(struct changes *all, const char *group)
     size_t cursor = 0;
 
     while ((row = index_next(c->index, group, &cursor)) != NULL) {
+        if (only != NULL && map_get(only, row->copy, INDEX_HASH) == NULL) {
+            continue;
+        }
         if (row->is_up_to_date || row->is_away) {
             set_counts(c, row, (uint32_t[CHANGE_REMOVED + 1]){0});
         } else if (can_publish(c, row)) {
@@ -449,6 +456,20 @@ static struct count *start_count(struct changes *all, const char *group)
     return n;
 }
 
+/* So `status` hears of new files. These disks have just been woken anyway. */
+static void count_unwatched(struct changes *all)
+{
+    struct map *due = places_take_unwatched(all->core);
+    const struct group *g;
+    size_t cursor = 0;
+
+    while (due != NULL &&
+           (g = map_next(all->core->groups, &cursor, NULL, NULL)) != NULL) {
+        (void)start_count(all, group_name(g), due);
+    }
+    map_free(due, NULL);
+}
+
 static void on_timer(void *arg)
 {
     struct changes *all = arg;
@@ -457,9 +478,12 @@ static void on_timer(void *arg)
     const char *group;
     size_t cursor = 0;
 
+    if (LIST_EMPTY(&all->counts)) {
+        count_unwatched(all);
+    }
     while ((group = core_next_watched(all->core, &cursor)) != NULL) {
         if (is_due) {
-            (void)start_count(all, group);
+            (void)start_count(all, group, NULL);
         }
     }
     timer_start(all->timer, COUNT_MS);
@@ -471,7 +495,7 @@ void changes_list_files(struct core *c, const struct command *command)
     struct changes *all = c->mirrors->changes;
     struct count *n = command->group != NULL && LIST_EMPTY(&all->counts) &&
                               !core_is_of_screen(all->core, command->request)
-                          ? start_count(all, command->group)
+                          ? start_count(all, command->group, NULL)
                           : NULL;
 
     if (n == NULL) {

@@ -3,7 +3,8 @@
  * that from the newest.
  *
  * The rows of my originals get the counts before "list_files" answers, and from
- * time to time while a screen shows their group.
+ * time to time while a screen shows their group. A folder without a watch also
+ * gets them after each of its checks (places.h).
  */
 #ifndef P2P_ENGINE_CHANGES_H
 #define P2P_ENGINE_CHANGES_H

@@ -110,7 +110,8 @@ struct places {
 
     struct timer *poll, *tell, *round;
     int64_t polled_due_ms, renew_due_ms;
-    struct map *changes; /* for the next round; a worker's until it begins */
+    struct map *changes;   /* for the next round; a worker's until it begins */
+    struct map *unwatched; /* for places_take_unwatched(); or NULL */
     bool is_renewing;
     int64_t poll_ms;
     unsigned polls;
@@ -260,6 +261,22 @@ static bool is_worth_telling(const struct index_row *row)
             (row->state == INDEX_INCOMPLETE && !row->is_paused));
 }
 
+static void note_unwatched(struct places *p, const struct index_row *row)
+{
+    if (row->is_original && row->is_directory && !row->is_watched) {
+        p->unwatched = p->unwatched != NULL ? p->unwatched : map_new();
+        (void)map_put(p->unwatched, row->copy, INDEX_HASH, p);
+    }
+}
+
+struct map *places_take_unwatched(struct core *c)
+{
+    struct map *taken = places_of(c)->unwatched;
+
+    places_of(c)->unwatched = NULL;
+    return taken;
+}
+
 /* A sample that has news stands for the rows that were passed over. */
 static void apply(struct places *p, const struct placeprobe *probe)
 {
@@ -276,6 +293,7 @@ static void apply(struct places *p, const struct placeprobe *probe)
     if (p->now.kind == SWEEP_ROUND) {
         row->is_quiet = probe->is_quiet;
         row->is_polled = !probe->is_quiet && can_be_watched(row);
+        note_unwatched(p, row);
     }
     if (probe->is_deleted && row->role == INDEX_FURTHER &&
         row->state != INDEX_INCOMPLETE &&
@@ -814,6 +832,7 @@ void places_close(struct places *p)
     map_free(p->next.points, free);
     map_free(p->now.changes, NULL);
     map_free(p->changes, NULL);
+    map_free(p->unwatched, NULL);
     copywatch_reset();
     free(p->why);
     free(p);

@@ -20,6 +20,7 @@
 
 struct core;
 struct index_row;
+struct map;
 struct places;
 
 /* Open it after the rows are loaded, and close it after the disk port and the
@@ -29,6 +30,10 @@ void places_close(struct places *p); /* NULL is allowed */
 
 /* `cb` runs after each change of the mounts. There is one observer. */
 void places_observe(struct core *c, void (*cb)(void *arg), void *arg);
+
+/* The original folders without a watch that a round has checked since the last
+ * call, as a set of their `copy`; or NULL. A check finds no new files. */
+struct map *places_take_unwatched(struct core *c);
 
 /* The group's list has changed for an item of this name (see standby.h). */
 void places_note_listing(struct core *c, const char *name);
