@@ -512,8 +512,8 @@ struct event *fixture_status(enum event_kind kind)
             .group = GROUP,
             .name = "photos",
             .message = mem_printf(_("%u of the %u files of %s were "
-                                    "changed or removed within a day."),
-                                  214, 267, "photos"),
+                                    "changed or removed within a day. %s"),
+                                  214, 267, "photos", ""),
             .command = mem_strdup("revert " GROUP " photos 3fa9c1d2 --exact")});
 
     status_add(&e->rows,
@@ -544,7 +544,8 @@ void fixture_post_worries(struct link *l)
                    .kind = STATUS_RECOVERY_NOTE,
                    .message = mem_strdup(
                        _("Your recovery note is only on this computer. "
-                         "'note' shows it; write it down."))});
+                         "'note' shows it. Write it down, then give 'note' its "
+                         "fourth word."))});
     status->rows.status[1].since = FIXTURE_NOW - 60;
     groups->rows.groups[0].has_two_histories = true;
     post(l, session);
