@@ -25,11 +25,11 @@ def download_beside(server, holder, client):
     """A download that both could serve; its row.
 
     An origin is asked when nobody else answers within a second, which a busy
-    machine brings about. So the server joins only when the holder is sending, and
-    the holder is slow until then.
+    machine brings about. So the server joins only when the holder is sending.
+    It would also help a slow holder, so the client's own limit sets the pace.
     """
     before = given(holder)
-    holder.do('limit up 2M')
+    client.do('limit down 2M')
     freeze(server.process)
     try:
         client.send('download_file club archive.bin')
@@ -38,7 +38,6 @@ def download_beside(server, holder, client):
         server.process.send_signal(signal.SIGCONT)
     wait_for(lambda: server.transfer('archive.bin')['peers'] or client.has_answer(),
              'the server to be connected')
-    holder.do('limit up none')
     reply = client.answer()
     check(reply['ok'], 'the download ends: %s' % reply.get('error'))
     return reply['result'][0]
