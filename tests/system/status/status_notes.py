@@ -179,6 +179,7 @@ def damage_after_dismissal(lab: Lab, anna: Client, bob: Client) -> None:
     wait_for(lambda: tree(bob.home + '/album') == tagged, 'the tags')
     anna.do('upload_file %s club' % write(album, range(1), 3))
     check(not entries(anna, 'files_lost'), 'a dismissed note stays away')
+    wait_for(lambda: tree(bob.home + '/album') == tree(album), 'bob to have the way back')
     anna.do('upload_file %s club' % write(album, range(8), 4))
     note(bob, 'files_lost')
     anna.do(note(anna, 'files_lost')['command'])
@@ -215,8 +216,10 @@ def no_wolf(lab: Lab, anna: Client, bob: Client) -> None:
     anna.do('dismiss ' + note(anna, 'stalled')['id'])
     for n in range(25):
         os.unlink('%s/%d.jpg' % (album, n))
-    entry = wait_problem(anna, 'stalled')
-    check(entry['argv'][0] == 'share', 'nobody has the files, so revert is not advised')
+    # Until the copies are counted, status assumes that somebody may have one.
+    entry, = wait_for(lambda: [row for row in problems(anna) if row['argv'][0] == 'share'],
+                      'the advice to share, since nobody has the files')
+    check(entry['kind'] == 'stalled', 'it is that of the stalled watch')
     anna.do(entry['command'])
     wait_end(anna, 'stalled')
 
