@@ -474,7 +474,6 @@ void status_run(struct core *c, const struct command *command)
     struct status *s = c->status;
     struct status_query *r = NULL;
 
-    derive(s, s->census.groups == NULL);
     for (size_t i = 0; i < s->list.count && command->options == 0; i++) {
         const struct row_status *entry = &s->list.status[i];
 
@@ -490,6 +489,7 @@ void status_run(struct core *c, const struct command *command)
     if (r != NULL) {
         task_await(&r->task);
     } else {
+        derive(s, s->census.groups == NULL);
         reply(c, command);
     }
 }
