@@ -164,7 +164,7 @@ static void on_finished(void *arg, int code, const char *why)
         on_lost(s, bad);
     } else if (code < 0) {
         on_failed(s, code, why);
-    } else if (!s->is_stopping) {
+    } else {
         s->setup.ops->on_complete(s->setup.arg);
     }
     bitfield_free(bad);

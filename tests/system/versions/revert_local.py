@@ -3,6 +3,7 @@
 """`revert --local`: a follower restores his own folder, and goes on following."""
 import functools
 import os
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Callable
 
@@ -10,6 +11,7 @@ from backloglib import run_parts
 from clientlib import Client, Lab, check, make_file, run, wait_for
 from databaselib import add_row, rows_in
 from placelib import tree
+from samplelib import preload
 from statuslib import problems, restart, shell, wait_problem, write
 
 
@@ -124,6 +126,26 @@ def unfinished(lab: Lab, anna: Client, bob: Client) -> None:
     check(tree(copy) == good and not problems(bob), 'also when her plug was pulled in an update')
 
 
+def amid_renames(lab: Lab, anna: Client, bob: Client) -> None:
+    album, copy, first = begin(lab, anna, bob)
+    good = tree(album)
+    bob.prefix = ['env', 'LD_PRELOAD=' + preload(lab, 'heldrename'), 'HELDRENAME_TO=*9.jpg',
+                  'HELDRENAME=' + make_file(lab.path('hold'), 0),
+                  'HELDRENAME_END=' + lab.path('end')]
+    restart(bob, '--set', 'disk.threads=4')
+    anna.do('upload_file %s club' % write(album, range(10), 2))
+    wait_for(lambda: not os.path.exists(lab.path('hold')), 'the update to place its files')
+    with ThreadPoolExecutor(1) as pool:
+        revert = pool.submit(shell, bob, 'p2ptui revert club album %s --local' % first)
+        wait_for(lambda: row(bob)['state'] in ('failed', 'paused'), 'the revert to stop the update')
+        make_file(lab.path('end'), 0)
+    check(revert.result().returncode == 0 and tree(copy) == good,
+          'also while an update places its files: ' + revert.result().stderr)
+    wait_for(lambda: row(bob)['state'] == 'paused', 'the pause')
+    bob.do('resume club album')
+    wait_for(lambda: tree(copy) == tree(album), 'resume to bring the newest version')
+
+
 def damage(lab: Lab, anna: Client, bob: Client) -> dict:
     album = begin(lab, anna, bob)[0]
     good = tree(album)
@@ -194,5 +216,5 @@ def refusals(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 run(lambda: run_parts(functools.partial(attack, overwrite), functools.partial(attack, rename),
-                      own_work, database, own_rows, unfinished, removed, removed_in_repair,
-                      stopped, withdrawn, selection, refusals))
+                      own_work, database, own_rows, unfinished, amid_renames, removed,
+                      removed_in_repair, stopped, withdrawn, selection, refusals))

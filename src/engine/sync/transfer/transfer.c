@@ -63,7 +63,10 @@ static void complete(struct transfer *t)
 {
     const struct group *g = group_find(t->core, t->record->group);
 
-    if (!transfer_choice_applied(t)) {
+    transfer_tell_own_files(t->core, t->record, content_storage(t->content));
+    /* A stopped swarm still finishes its renames. Whoever closed the files
+     * needs the record as it was; the next opening finds the renames done. */
+    if (transfer_is_lost(t) || !transfer_choice_applied(t)) {
         transfer_touch(t);
         return;
     }
@@ -87,7 +90,7 @@ static void on_swarm_stopped(void *arg)
     struct transfer *t = arg;
 
     transfer_swarm_ended(t);
-    if (!t->record->complete && !t->core->is_stopping && !transfer_is_lost(t) &&
+    if (!t->record->complete && !t->core->is_stopping &&
         storage_is_complete(content_storage(t->content)) &&
         storage_update_is_done(content_storage(t->content))) {
         complete(t); /* its renames could not be stopped any more */

@@ -231,7 +231,6 @@ bool transfer_choice_applied(struct transfer *t)
     const struct item_record *r = t->record;
     struct storage *s = content_storage(t->content);
 
-    transfer_tell_own_files(t->core, t->record, content_storage(t->content));
     if (storage_update_is_done(s)) {
         t->renewals = 0;
         if (storage_placed(s) != NULL) {
