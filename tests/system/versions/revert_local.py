@@ -146,6 +146,20 @@ def amid_renames(lab: Lab, anna: Client, bob: Client) -> None:
     wait_for(lambda: tree(copy) == tree(album), 'resume to bring the newest version')
 
 
+def as_updates_begin(lab: Lab, anna: Client, bob: Client) -> None:
+    album, copy, first = begin(lab, anna, bob)
+    good = tree(album)
+    publish(anna, bob, write(album, range(10), 2))
+    for seed in range(3, 11):
+        last = anna.do('upload_file %s club' % write(album, range(10), seed))[0]['hash']
+        # Hardly a pause between the polls, since an update opens within milliseconds.
+        wait_for(lambda: any(row(bob)['hash'] == last for _ in range(200)), 'the update')
+        bob.do('revert club album %s --local' % first)
+        check(tree(copy) == good, 'also at the moment that an update begins')
+        bob.do('resume club album')
+        wait_for(lambda: row(bob)['state'] == 'sharing', 'the newest version')
+
+
 def damage(lab: Lab, anna: Client, bob: Client) -> dict:
     album = begin(lab, anna, bob)[0]
     good = tree(album)
@@ -216,5 +230,5 @@ def refusals(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 run(lambda: run_parts(functools.partial(attack, overwrite), functools.partial(attack, rename),
-                      own_work, database, own_rows, unfinished, amid_renames, removed,
-                      removed_in_repair, stopped, withdrawn, selection, refusals))
+                      own_work, database, own_rows, unfinished, amid_renames, as_updates_begin,
+                      removed, removed_in_repair, stopped, withdrawn, selection, refusals))

@@ -61,13 +61,24 @@ static int choose_version(struct versionjob *j)
     return j->err.code;
 }
 
+/* While an update begins, its row and the database name different versions. */
+static int load_copy(struct versionjob *j)
+{
+    j->copy = item_load_at(j->db, j->held.copy, NULL);
+    if (j->copy != NULL) {
+        j->held = item_key(j->copy);
+    } else if (item_exists(j->db, j->held)) { /* for the reason of the error */
+        return item_load(j->db, j->held, &j->copy, &j->err);
+    }
+    return 0;
+}
+
 static int open_local(struct versionjob *j)
 {
     const struct item_record nowhere = {
         .group = j->command->group, .name = j->item.name, .listing = j->item};
 
-    if (item_exists(j->db, j->held) &&
-        item_load(j->db, j->held, &j->copy, &j->err) < 0) {
+    if (load_copy(j) < 0) {
         return j->err.code;
     }
     j->list =

@@ -391,17 +391,17 @@ struct item_record *item_load_at(struct profiledb *db,
     struct index_row row;
     struct stored s;
     uint8_t *value;
+    int rv = P2P_EAGAIN;
 
     memcpy(key.copy, copy, INDEX_HASH);
     s = item_reading(db, key);
-    value = item_get_row(&s, &row);
-    if (value != NULL && known != NULL &&
-        memcmp(known->hash, row.hash, INDEX_HASH) == 0) {
-        (void)item_load_with(db, row.key, known, &r, NULL);
-    } else if (value != NULL) {
-        (void)item_load(db, row.key, &r, NULL);
+    while (rv == P2P_EAGAIN && (value = item_get_row(&s, &row)) != NULL) {
+        const bool is_known =
+            known != NULL && memcmp(known->hash, row.hash, INDEX_HASH) == 0;
+
+        rv = item_load_with(db, row.key, is_known ? known : NULL, &r, NULL);
+        free(value);
     }
-    free(value);
     return r;
 }
 
