@@ -38,6 +38,7 @@ struct past_request {
     bool is_read;
     bool is_busy; /* a callback is due, which frees it if it has ended */
     struct pastjob job;
+    const struct content *lane; /* in which the job ran; only compared */
 };
 
 static void request_free(void *request)
@@ -114,18 +115,21 @@ static void work(void *request)
 
 static void on_worked(void *request);
 
-/* In the lane of the copy's update, which moves its files. */
+/* The lane of the copy's update, which moves its files. */
+static const struct content *lane_of(const struct index_row *row)
+{
+    return row->transfer != NULL ? row->transfer->content : NULL;
+}
+
 static void submit(struct past_request *r, const struct index_row *row)
 {
-    disk_submit(r->past->core->port,
-                &(struct disk_job){.work = work,
-                                   .done = on_worked,
-                                   .drop = request_free,
-                                   .arg = r,
-                                   .lane = row->transfer != NULL
-                                               ? row->transfer->content
-                                               : NULL,
-                                   .class = DISK_BULK});
+    r->lane = lane_of(row);
+    disk_submit(r->past->core->port, &(struct disk_job){.work = work,
+                                                        .done = on_worked,
+                                                        .drop = request_free,
+                                                        .arg = r,
+                                                        .lane = r->lane,
+                                                        .class = DISK_BULK});
 }
 
 static void on_worked(void *request)
@@ -135,7 +139,8 @@ static void on_worked(void *request)
     struct pastaccess a;
     const struct group *g = check_access(r, &a);
 
-    if (g != NULL && !index_key_equal(&held, &r->job.held)) {
+    if (g != NULL &&
+        (!index_key_equal(&held, &r->job.held) || lane_of(a.row) != r->lane)) {
         submit(r, a.row);
         return;
     }
