@@ -147,14 +147,18 @@ def amid_renames(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 def as_updates_begin(lab: Lab, anna: Client, bob: Client) -> None:
-    album, copy, first = begin(lab, anna, bob)
-    good = tree(album)
-    publish(anna, bob, write(album, range(10), 2))
-    for seed in range(3, 11):
+    def has_begun() -> bool:
+        """Hardly a pause between the polls, since an update opens within milliseconds."""
+        rows = (row(bob) for _ in range(200))
+        return any(r['hash'] == last and r['pieces'] for r in rows)
+
+    album, copy, last = begin(lab, anna, bob)
+    for seed in range(2, 10):
+        good, wanted = tree(album), last
         last = anna.do('upload_file %s club' % write(album, range(10), seed))[0]['hash']
-        # Hardly a pause between the polls, since an update opens within milliseconds.
-        wait_for(lambda: any(row(bob)['hash'] == last for _ in range(200)), 'the update')
-        bob.do('revert club album %s --local' % first)
+        wait_for(has_begun, 'the update')
+        bob.do('revert club album %s --local' % wanted)
+        wait_for(lambda: row(bob)['state'] == 'paused', 'the pause')
         check(tree(copy) == good, 'also at the moment that an update begins')
         bob.do('resume club album')
         wait_for(lambda: row(bob)['state'] == 'sharing', 'the newest version')

@@ -336,6 +336,7 @@ static void on_newest(void *query, int code, const char *text,
     }
     if (row != NULL) {
         j->held = row->key;
+        j->held_serial = row->serial;
         j->is_served = row->is_origin;
     }
     j->task.item = j->item;

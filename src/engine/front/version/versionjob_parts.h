@@ -64,6 +64,7 @@ struct versionjob {
     bool has_vanished;       /* it waits until that watch is stalled */
 
     /* Of `revert --local`. */
+    uint64_t held_serial;    /* of the row, which may be ahead of `copy` */
     struct transfer *locked; /* or NULL */
     task_fn *on_reverted;
 

@@ -130,18 +130,30 @@ static void check_files(struct versionjob *j)
     item_record_free(r);
 }
 
+static void reopen_files(struct versionjob *j)
+{
+    versionfiles_free(j->files);
+    j->files = versionfiles_open(j->db, j->copy);
+    versionfiles_add_inherited(j->files, j->db, j->copy);
+}
+
 void versionlocal_check(struct versionjob *j)
 {
     const struct item_record *copy = j->copy;
 
     if (copy == NULL || copy->is_original) {
         refuse(j);
-    } else if (j->version->listing.serial >= copy->listing.serial) {
+    } else if (j->version->listing.serial >= j->held_serial) {
         (void)err_set(&j->err, P2P_EINVAL,
                       _("--local needs a version before that of your copy"));
     } else if (place_look(j->db, copy->directory, copy->file_name, NULL,
                           &j->err) == PLACE_HERE) {
         check_files(j);
+        if (j->err.code != 0) { /* an update may just have trashed them */
+            j->err = (struct err){0};
+            reopen_files(j);
+            check_files(j);
+        }
     }
 }
 
@@ -233,9 +245,7 @@ static void work(void *job)
         refuse(j);
         return;
     }
-    versionfiles_free(j->files);
-    j->files = versionfiles_open(j->db, j->copy);
-    versionfiles_add_inherited(j->files, j->db, j->copy);
+    reopen_files(j);
     put_back(j, base);
     item_record_free(base);
 }
