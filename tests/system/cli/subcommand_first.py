@@ -106,7 +106,8 @@ def with_a_notice(hal: Shell, tracker: str) -> None:
 def one_shot(carol: Shell, dora: Shell) -> None:
     """dora's engine ends with each command."""
     wait_for(lambda: not engine_of(dora.state), 'the engine to end')
-    check('dora' in [row['user'] for row in carol.do('copies', ALBUM)], 'the tracker counts her')
+    wait_for(lambda: 'dora' in [row['user'] for row in carol.do('copies', ALBUM)],
+             'the tracker to count her')
     said = on_terminal(dora, '--background') + on_terminal(dora, 'quit')
     wait_for(lambda: not engine_of(dora.state), 'the engine to end')
     check('reboot' in said and 'reboot' not in on_terminal(dora, '--background'),

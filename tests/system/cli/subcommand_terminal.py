@@ -154,7 +154,7 @@ def bars(ann: Shell, bob: Shell, eve: Shell) -> None:
     ann.do('accept_request', 'friends', 'eve')
     Path(ann.home, 'film').write_bytes(os.urandom(24 << 20))
     ann.do('share', 'film')
-    ann.do('limit', 'up', '1M')
+    ann.do('limit', 'up', '400K')
     wait = Terminal(ann, 'wait', 'film', '--copies', '3', columns=40)
     wait.shows('Waiting for somebody')
     gets = [Terminal(bob, 'get', 'film'), Terminal(eve, 'get', 'film', columns=40, look=LOOKS[1])]

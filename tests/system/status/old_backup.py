@@ -47,6 +47,8 @@ def watched(lab: Lab, anna: Client, bob: Client) -> None:
     first_day = datetime.datetime.now(datetime.timezone.utc).date()
     anna.start()
     wait_for(lambda: tree(bob.home + '/album') == tree(top), 'the loss to reach bob')
+    wait_for(lambda: notes(anna), 'the note')
+    anna.do('wait club album --copies 1')
     restart(anna)
     note, = notes(anna)
     check(not note['problem'] and '(30)' in note['message'] and not notes(bob)

@@ -214,6 +214,7 @@ def no_wolf(lab: Lab, anna: Client, bob: Client) -> None:
         shutil.move(outbox + '/' + name, lab.path(name))
     wait_for(lambda: entries(anna, 'stalled'), 'the empty outbox')
     anna.do('dismiss ' + note(anna, 'stalled')['id'])
+    anna.do('wait club album --copies 1')  # or the first scan might see half of the loss
     for n in range(25):
         os.unlink('%s/%d.jpg' % (album, n))
     # Until the copies are counted, status assumes that somebody may have one.
