@@ -241,7 +241,7 @@ static bool is_served(void *crowd)
     return count_served(c) == c->served;
 }
 
-static void crowd_open(struct crowd *c)
+static void crowd_open_empty(struct crowd *c)
 {
     const struct lab_file files[] = {{"data.bin", PIECES * PIECE}, {NULL, 0}};
 
@@ -254,6 +254,11 @@ static void crowd_open(struct crowd *c)
     c->nothing = lab_node(c->lab, "nothing", NULL, false);
     c->hashes = hashes_new(c->nothing->content);
     c->pool = runpool_new();
+}
+
+static void crowd_open(struct crowd *c)
+{
+    crowd_open_empty(c);
     while (c->count < TAKERS) {
         add_taker(c);
     }
@@ -484,6 +489,31 @@ static void member_hears_of_a_piece_at_once(void **state)
     crowd_close(&c);
 }
 
+static bool is_unchoked(void *taker)
+{
+    return !peer_chokes_us(((struct taker *)taker)->peer);
+}
+
+/* The only taker would wait for the pieces that were left to the holder. */
+static void member_suggests_nothing_beside_a_partial_holder(void **state)
+{
+    struct crowd c;
+
+    (void)state;
+    crowd_open_empty(&c);
+    add_taker(&c);
+    peer_send_pieces(c.takers[0].peer, content_verified(c.nothing->content));
+    peer_set_interested(c.takers[0].peer, false);
+    peer_send_have(c.takers[0].peer, 0);
+    assert_true(lab_run(c.lab, knows_of_a_piece, c.seeder, 10000));
+    add_taker(&c);
+    assert_true(lab_run(c.lab, is_unchoked, &c.takers[1], 10000));
+    for (unsigned i = 0; i < PIECES; i++) {
+        assert_int_equal(c.suggested[i], 0);
+    }
+    crowd_close(&c);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -494,6 +524,7 @@ int main(void)
         cmocka_unit_test(member_suggests_each_piece_once),
         cmocka_unit_test(member_suggests_again_what_left),
         cmocka_unit_test(member_suggests_again_what_is_late),
+        cmocka_unit_test(member_suggests_nothing_beside_a_partial_holder),
     };
 
     return cmocka_run_group_tests_name("engine/member", tests, NULL, NULL);

@@ -38,10 +38,27 @@ static uint32_t kept(const struct member *m)
     return m->suggested < SPREAD_KEPT ? m->suggested : SPREAD_KEPT;
 }
 
+/* A member with some files of a folder stays connected, but takes no more. */
+static bool is_taker(const struct member *m)
+{
+    return !m->was_active || peer_wants_us(m->peer) ||
+           bitfield_count(peer_have(m->peer)) == 0;
+}
+
+static bool has_several_takers(const struct swarm *s)
+{
+    uint32_t count = 0;
+
+    for (uint32_t i = 0; i < s->slots && count < 2; i++) {
+        count += s->members[i] != NULL && is_taker(s->members[i]);
+    }
+    return count > 1;
+}
+
 /* One taker alone may ask for what it likes. */
 static bool is_suggesting(const struct swarm *s)
 {
-    return s->member_count > 1 || s->is_spreading;
+    return has_several_takers(s) || s->is_spreading;
 }
 
 void spread_has(struct swarm *s, struct member *m, uint32_t piece)
@@ -178,7 +195,7 @@ static uint32_t next_piece(struct swarm *s)
 
 static bool is_served(const struct member *m)
 {
-    return m->was_active && !m->load.is_queued &&
+    return m->was_active && is_taker(m) && !m->load.is_queued &&
            !upload_is_choked(peer_upload(m->peer));
 }
 
@@ -416,7 +433,7 @@ void spread_poll(struct swarm *s, int64_t now_ms)
     has_new = !bitfield_is_full(s->seen);
     /* A follower holds small items only to pass them on. */
     is_first =
-        has_new && s->member_count > 1 &&
+        has_new && has_several_takers(s) &&
         (c.down <= 0 || s->m->piece_count > SPREAD_FEW) &&
         (!bitfield_is_full(s->spread) ||
          superseed_is_busy(&line, s->m->piece_count - bitfield_count(s->seen)));
@@ -428,7 +445,7 @@ void spread_poll(struct swarm *s, int64_t now_ms)
         is_first || (now_ms - c.spread_ms < 2 * SWARM_POLL_MS &&
                      (has_new || now_ms - s->seen_ms < SPREAD_YIELD_MS));
     spread_suggest(s);
-    if (has_new && s->member_count > 1) {
+    if (has_new && has_several_takers(s)) {
         suggest_again(s, capacity_queue_ms(line.queue, line.rate), now_ms);
     }
 }
