@@ -36,6 +36,8 @@ def varying_fields(row: dict) -> set[str]:
         fields.add('seeders')
     if row.get('state') == 'failed':  # these are zeroed for a missing place once the row is idle
         fields |= {'have', 'files_here', 'pieces_have'}
+    if row.get('kind') == 'not_running':  # when the list was last stored, as for a new note
+        fields.add('since')
     return fields
 
 
