@@ -230,20 +230,15 @@ def is_here(s: Situation, fact: str, old: Any, new: Any) -> bool:
             and s.outcomes[-1]['answer']['output'][int(match[1])]['command'] == 'contents')
 
 
-# get ITEM PLACE with an option
+# A download by an engine that ends with its command
 
-def has_option_without_group(s: Situation) -> bool:
-    words = s.step.line.split()
-    return (words[:2] == ['p2ptui', 'get'] and 'club' not in words and ends_with(s, NOT_FOUND, 0)
-            and any(word.startswith('--') for word in words[4:]))
+def is_counted_at_once(s: Situation) -> bool:
+    return (s.step.words[0] not in ACTS and s.step.computer not in s.outcomes[-1]['rows']
+            and any(is_one_more_copy(s, fact, *values) for fact, values in s.differences.items()))
 
 
-def arrives_at_place(s: Situation, fact: str, old: Any, new: Any) -> bool:
-    item, place = s.step.line.split()[2:4]
-    if fact.startswith('files.'):
-        return concerns_files(fact, old, new, s.step.computer,
-                              r'(^|\.)%s(/|$)' % re.escape(place.rstrip('/')))
-    return fact.startswith(('answer.', 'rows.' + s.step.computer)) or counts_holders(s, fact, item)
+def is_one_more_copy(s: Situation, fact: str, old: Any, new: Any) -> bool:
+    return fact.startswith('rows.') and fact.endswith('.copies_off') and new == old + 1
 
 
 # What status says of a folder that has lost its files
@@ -345,14 +340,17 @@ CORRECTIONS = [
         [*ALBUM, 'alice: write album/c.jpg', ALBUM[1], 'bob: contents club album'],
         diverges=False),
     Correction(
-        'get ITEM PLACE works with options such as --only and --version. 0.4.0 then took ITEM for '
-        'a group, and failed.',
-        has_option_without_group, arrives_at_place,
-        [*ALBUM, 'bob: p2ptui get album past --version {album@2}']),
+        'wait, copies and list_files count a download whose p2ptui has ended with the command. '
+        '0.4.0 could miss that copy until the next start.',
+        is_counted_at_once, is_one_more_copy,
+        [*ALBUM[:2], 'bob: stop', 'bob: download_file club album']),
 ]
 
 # Corrected results that no random script reaches, so they excuse nothing. Each names its test.
 TESTED_ELSEWHERE = {
+    'get ITEM PLACE works with options such as --only and --version. 0.4.0 then took ITEM for '
+    'a group, and failed.':
+        'system/cli/operands.py',
     'revert and get --version take files from members who have skipped that version. 0.4.0 '
     'failed.':
         'system/versions/revert_untidy.py',

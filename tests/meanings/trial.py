@@ -21,7 +21,7 @@ REPLAYS = 40  # the known races of the release take their rarer way in a sixth o
 @contextlib.contextmanager
 def new_site() -> Iterator[Site]:
     """Its dates are ahead of the real ones, so that no file's ctime is ever recent."""
-    release = release_build(RELEASES[-1])
+    release = os.path.abspath(release_build(RELEASES[-1]))
     try:
         enter_namespaces()
     except OSError as error:

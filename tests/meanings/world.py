@@ -197,6 +197,9 @@ class Computer:
     def command(self, line: str) -> dict:
         """As a script runs it. While the computer's engine is stopped, the command has its own."""
         output = self.world.path('logs', 'output')
+        if self.world.build_of(self.name) == self.world.site.release:
+            # The release needs the group here. The tree must do the same without it.
+            line = re.sub(r'^p2ptui get (?!club )(?=\S+ [^-\s]\S*(?<!/) --)', r'\g<0>club ', line)
         if line.startswith('p2ptui '):
             options = ['-l', self.address, *(re.sub('^~', self.home, word)
                                              for word in shlex.split(line)[1:])]
@@ -406,14 +409,16 @@ class World:
                 text += '--- log of %s ---\n%s' % (name, ''.join(f.readlines()[-8:]))
         return text
 
+    def build_of(self, name: str) -> str:
+        return self.site.release if name in self.outdated else self.build
+
     def spawn(self, name: str, words: list[str], variables: dict, **more: Any) -> subprocess.Popen:
         environment = dict(
             os.environ, **variables, LC_ALL='C.UTF-8', TZ='UTC', VIRTUALCLOCK=self.path('clock'),
             LD_PRELOAD=self.site.library,
             LD_LIBRARY_PATH=os.path.abspath(os.path.join(BUILD, 'tests/lib/fake')))
-        build = self.site.release if name in self.outdated else self.build
         with open(self.path('logs', name), 'ab') as log:
-            process = subprocess.Popen([os.path.join(build, words[0]), *words[1:]],
+            process = subprocess.Popen([os.path.join(self.build_of(name), words[0]), *words[1:]],
                                        env=environment, stderr=log, **more)
         self.clock.add(process)
         return process
