@@ -15,6 +15,7 @@
 #include "lib/swarmlab.h"
 #include "msgq/rows.h"
 #include "util/bitfield.h"
+#include "util/clock.h"
 #include "wire/manifest.h"
 
 enum { KIB = 1024, MIB = 1024 * KIB, PIECE = 64 * KIB, LIMIT_MS = 20000 };
@@ -156,6 +157,23 @@ static void origin_is_minor_below_a_third(void **state)
 }
 
 /* ---- Swarms ------------------------------------------------------------ */
+
+/* Or a busy machine makes the members seem slow, and the origin joins them. */
+static int freeze(void **state)
+{
+    (void)state;
+    clock_freeze(clock_now_us(), clock_wall());
+    return 0;
+}
+
+static int thaw(void **state)
+{
+    (void)state;
+    clock_thaw();
+    return 0;
+}
+
+#define FROZEN(test) cmocka_unit_test_setup_teardown(test, freeze, thaw)
 
 static struct lab *make_lab(uint64_t size)
 {
@@ -321,9 +339,9 @@ int main(void)
         cmocka_unit_test(origin_leave_gaps_takes_all_others_out),
         cmocka_unit_test(origin_is_minor_below_a_third),
         cmocka_unit_test(origin_gives_all_when_alone),
-        cmocka_unit_test(origin_gives_nothing_beside_full_peer),
-        cmocka_unit_test(origin_gives_what_others_lack),
-        cmocka_unit_test(origin_takes_over_from_the_dead),
+        FROZEN(origin_gives_nothing_beside_full_peer),
+        FROZEN(origin_gives_what_others_lack),
+        FROZEN(origin_takes_over_from_the_dead),
         cmocka_unit_test(origin_does_not_wait_for_the_unreachable),
         cmocka_unit_test(origin_is_shown),
     };
