@@ -78,6 +78,18 @@ def is_whole_again(s: Situation, fact: str, old: Any, new: Any) -> bool:
         if row['original'] and row['cause'] == 'damaged')
 
 
+def was_cleared(s: Situation, fact: str, old: Any, new: Any) -> bool:
+    """`clear` drops a paused item only if it is whole."""
+    cleared = [row for step, release, tree in zip(s.steps, s.outcomes, s.tree_outcomes)
+               if step.words == ['clear'] for row in release['rows'].get(step.computer, [])
+               if row['cause'] == 'damaged'
+               and row['name'] not in [one['name'] for one in tree['rows'][step.computer]]]
+    if fact == 'answer.status':
+        return new in (FAILED, NOT_FOUND) and any(
+            row['item_name'] in s.step.words for row in cleared)
+    return any(fact.startswith('answer.%s.' % row['name']) for row in cleared)
+
+
 # A revert after a deletion
 
 def leaves_no_strays(s: Situation) -> bool:
@@ -192,23 +204,47 @@ def lacks_empty_file(s: Situation) -> bool:
 
 def reverts_ignore_file(s: Situation) -> bool:
     def ignore_files(outcome: dict) -> set:
-        return {one for one in contents(outcome['files'][s.step.computer]).items()
-                if one[0].endswith('/.p2pignore')}
+        return {(path, what['content'], what['mode'])
+                for path, what in outcome['files'][s.step.computer].items()
+                if path.endswith('/.p2pignore')}
     return (s.step.words[0] == 'revert' and ends_with(s, 0, 0)
             and ignore_files(s.outcomes[-2]) != ignore_files(s.outcomes[-1]))
+
+
+def follows_revert(s: Situation, fact: str) -> bool:
+    """In the release the author's other computer refuses the version with the private file.
+    Here it takes the revert, and so has what the reverting computer has."""
+    def follows(at: int, author: str) -> bool:
+        other = 'alice' if author == 'laptop' else 'laptop'
+        old, new = s.outcomes[at], s.tree_outcomes[at]
+        behind, taken = contents(old['files'][other]), contents(new['files'][other])
+        paths = [path for path in behind.keys() | taken.keys()
+                 if behind.get(path) != taken.get(path)]
+        return (any(row['original'] and row['state'] == 'stopped'
+                    for row in old['rows'].get(other, []))
+                and all(taken.get(path) == contents(new['files'][author]).get(path)
+                        for path in paths)
+                and any(fact == 'files.' + other or fact.startswith('files.%s.%s' % (other, path))
+                        for path in paths))
+    return any(follows(at, step.computer) for at, step in enumerate(s.steps)
+               if step.words[0] == 'revert')
 
 
 def stays_private(s: Situation, fact: str, old: Any, new: Any) -> bool:
     """No new copy gets the file."""
     had = {'files.alice.%s.content' % path for path in s.tree_outcomes[-2]['files']['alice']}
-    return fact.endswith('/private.content') and new == ABSENT and fact not in had
+    return ((fact.endswith('/private.content') and new == ABSENT and fact not in had)
+            or follows_revert(s, fact))
 
 
 def keeps_ignore_file(s: Situation, fact: str, old: Any, new: Any) -> bool:
     """The version is another, also at the followers. The reverting computer only keeps more."""
+    if follows_revert(s, fact):
+        return True
     if fact.startswith('files.'):
         computer = fact.split('.')[1]
-        keeps_more = fact == 'files.' + computer and set(old) < set(new)
+        keeps_more = fact.endswith('/.p2pignore.mode') or (
+            fact == 'files.' + computer and set(old) < set(new))
         return (concerns_files(fact, old, new, computer, r'/(\.p2pignore|private)$')
                 and (keeps_more or computer != s.step.computer))
     return fact.startswith('answer.output.0.result.') or is_row_of(s, fact, s.step.words[2])
@@ -283,7 +319,7 @@ CORRECTIONS = [
         'changes or goes, it is published as removed. 0.4.0 listed the file but could not send it.',
         is_moved_to_hidden, is_whole_again,
         ['alice: write album/a.jpg album/b.jpg', 'alice: upload_file album club --watch',
-         'alice: mv album/a.jpg album/.old/a.jpg']),
+         'alice: mv album/a.jpg album/.old/a.jpg'], was_cleared),
     Correction(
         'After a revert that leaves no other files in the folder, a stalled watch goes on. 0.4.0 '
         'kept it stalled, with the warning still_stalled.',
@@ -348,6 +384,9 @@ CORRECTIONS = [
 
 # Corrected results that no random script reaches, so they excuse nothing. Each names its test.
 TESTED_ELSEWHERE = {
+    'get ITEM --version finds the group by itself, and so can ask its members. 0.4.0 failed '
+    'unless the files were on this computer.':
+        'system/cli/operands.py',
     'get ITEM PLACE works with options such as --only and --version. 0.4.0 then took ITEM for '
     'a group, and failed.':
         'system/cli/operands.py',
