@@ -445,7 +445,7 @@ void spread_poll(struct swarm *s, int64_t now_ms)
         is_first || (now_ms - c.spread_ms < 2 * SWARM_POLL_MS &&
                      (has_new || now_ms - s->seen_ms < SPREAD_YIELD_MS));
     spread_suggest(s);
-    if (has_new && has_several_takers(s)) {
+    if (has_new && s->member_count > 1) {
         suggest_again(s, capacity_queue_ms(line.queue, line.rate), now_ms);
     }
 }
