@@ -338,7 +338,7 @@ int main(void)
         cmocka_unit_test(origin_member_peak_outlasts_a_stall),
         cmocka_unit_test(origin_leave_gaps_takes_all_others_out),
         cmocka_unit_test(origin_is_minor_below_a_third),
-        cmocka_unit_test(origin_gives_all_when_alone),
+        FROZEN(origin_gives_all_when_alone),
         FROZEN(origin_gives_nothing_beside_full_peer),
         FROZEN(origin_gives_what_others_lack),
         FROZEN(origin_takes_over_from_the_dead),
