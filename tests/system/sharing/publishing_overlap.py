@@ -110,7 +110,8 @@ def main() -> None:
         anna.stop()
         anna.prefix = ['env', 'LD_PRELOAD=' + lab.path('held.so'), 'HELDRENAME=' + lab.path('hold'),
                        'HELDRENAME_END=' + lab.path('end'), 'HELDRENAME_TO=*.leaves',
-                       'ASAN_OPTIONS=verify_asan_link_order=0:' + os.environ.get('ASAN_OPTIONS', '')]
+                       'ASAN_OPTIONS=verify_asan_link_order=0:'
+                       + os.environ.get('ASAN_OPTIONS', '')]
         anna.start()
         after_a_watch(lab, anna, bob)
         others = [Client(lab, 'anna') for _ in range(2)]
