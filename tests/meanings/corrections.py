@@ -82,7 +82,7 @@ def was_cleared(s: Situation, fact: str, old: Any, new: Any) -> bool:
     """`clear` drops a paused item only if it is whole."""
     cleared = [row for step, release, tree in zip(s.steps, s.outcomes, s.tree_outcomes)
                if step.words == ['clear'] for row in release['rows'].get(step.computer, [])
-               if row['cause'] == 'damaged'
+               if row['original'] and (row['state'], row['cause']) == ('stopped', 'damaged')
                and row['name'] not in [one['name'] for one in tree['rows'][step.computer]]]
     if fact == 'answer.status':
         return new in (FAILED, NOT_FOUND) and any(
@@ -223,9 +223,11 @@ def follows_revert(s: Situation, fact: str) -> bool:
         return (any(row['original'] and row['state'] == 'stopped'
                     for row in old['rows'].get(other, []))
                 and all(taken.get(path) == contents(new['files'][author]).get(path)
+                        == contents(s.tree_outcomes[-1]['files'][other]).get(path)
                         for path in paths)
-                and any(fact == 'files.' + other or fact.startswith('files.%s.%s' % (other, path))
+                and any(subject in ('files.' + other, 'files.%s.%s' % (other, path))
                         for path in paths))
+    subject = re.sub(r'\.(content|mode|modified)$', '', fact)
     return any(follows(at, step.computer) for at, step in enumerate(s.steps)
                if step.words[0] == 'revert')
 
@@ -269,7 +271,8 @@ def is_here(s: Situation, fact: str, old: Any, new: Any) -> bool:
 # A download by an engine that ends with its command
 
 def is_counted_at_once(s: Situation) -> bool:
-    return (s.step.words[0] not in ACTS and s.step.computer not in s.outcomes[-1]['rows']
+    return (s.step.words[0] in ('download_file', 'follow')
+            and s.step.computer not in s.outcomes[-1]['rows']
             and any(is_one_more_copy(s, fact, *values) for fact, values in s.differences.items()))
 
 
@@ -382,7 +385,8 @@ CORRECTIONS = [
         [*ALBUM[:2], 'bob: stop', 'bob: download_file club album']),
 ]
 
-# Corrected results that no random script reaches, so they excuse nothing. Each names its test.
+# Corrected results in which no random script differs, so they excuse nothing.
+# Each names its test.
 TESTED_ELSEWHERE = {
     'get ITEM --version finds the group by itself, and so can ask its members. 0.4.0 failed '
     'unless the files were on this computer.':
