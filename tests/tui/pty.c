@@ -322,6 +322,24 @@ void pty_wait_text(struct pty *p, const char *text, bool there)
     }
 }
 
+void pty_wait_row(struct pty *p, int row)
+{
+    int64_t end = clock_now_ms() + PTY_PATIENCE_MS;
+
+    while (pty_cursor(p).row != row) {
+        wait_on(p, end, "cursor in that row");
+    }
+}
+
+void pty_wait_mouse(struct pty *p, bool is_taken)
+{
+    int64_t end = clock_now_ms() + PTY_PATIENCE_MS;
+
+    while (pty_has_mouse(p) != is_taken) {
+        wait_on(p, end, "change of the mouse");
+    }
+}
+
 void pty_wait_output(struct pty *p, const char *bytes)
 {
     int64_t end = clock_now_ms() + PTY_PATIENCE_MS;

@@ -58,6 +58,8 @@ const char *pty_demo(void);
 void pty_wait_frames(struct pty *p, int count); /* since the beginning */
 void pty_wait_idle(struct pty *p);
 void pty_wait_text(struct pty *p, const char *text, bool there);
+void pty_wait_row(struct pty *p, int row); /* of the cursor */
+void pty_wait_mouse(struct pty *p, bool is_taken);
 void pty_wait_output(struct pty *p, const char *bytes);
 int pty_wait_end(struct pty *p);   /* the status as of waitpid() */
 void pty_wait_stop(struct pty *p); /* by a signal */
@@ -65,7 +67,7 @@ void pty_wait_stop(struct pty *p); /* by a signal */
 /* Take what comes within that time; false when nothing did. */
 bool pty_take(struct pty *p, int ms);
 
-/* Type; returns when the answer to it is on the screen. */
+/* Type, and wait for the next frame, which may not be the answer yet. */
 void pty_type(struct pty *p, const char *bytes);
 /* The same without waiting. */
 void pty_send(struct pty *p, const char *bytes);

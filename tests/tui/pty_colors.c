@@ -14,6 +14,7 @@
 #include <cmocka.h>
 
 #include "tests/tui/pty.h"
+#include "util/clock.h"
 
 static struct pty pty;
 
@@ -196,24 +197,28 @@ static void direct_colors(void **state)
     }
 }
 
+static void wait_background(const char *text, int color)
+{
+    const int64_t end = clock_now_ms() + PTY_PATIENCE_MS;
+
+    pty_wait_text(&pty, text, true);
+    while (background_of(text) != color) {
+        assert_true(clock_now_ms() < end && pty_take(&pty, PTY_PATIENCE_MS));
+        pty_wait_text(&pty, text, true);
+    }
+}
+
 /* A theme is changed while it runs, and everything is drawn anew in it. */
 static void theme_changes_at_once(void **state)
 {
-    int frames;
-
     (void)state;
     start("xterm-256color", NULL, NULL, "look.theme=terminal");
     assert_int_equal(background_of("film-club"), -1);
     pty_type(&pty, ":theme dark\r");
-    pty_wait_idle(&pty);
-    frames = pty.frames;
-    pty_type(&pty, "k");
-    pty_wait_frames(&pty, frames + 1);
-    assert_int_equal(background_of("film-club"), 233);
+    wait_background("film-club", 233);
     assert_int_equal(color_of("film-club"), 252);
     pty_type(&pty, ":theme terminal\r");
-    pty_type(&pty, "j");
-    assert_int_equal(background_of("film-club"), -1);
+    wait_background("film-club", -1);
 }
 
 static void vivid_palette(void **state)
@@ -239,7 +244,7 @@ static void cursor_is_on_the_focus(void **state)
     assert_true(pty_cell(&pty, x + 3, y).attrs.reverse);
     assert_false(pty.cursor);
     pty_type(&pty, "\033[B");
-    assert_int_equal(pty_cursor(&pty).row, y + 1);
+    pty_wait_row(&pty, y + 1);
     pty_type(&pty, ":");
     pty_type(&pty, "abc");
     pty_wait_text(&pty, ":abc", true);

@@ -101,11 +101,11 @@ static void cursor_keys_in_both_modes(void **state)
         start(terms[i], "notice.title=off");
         row = pty_cursor(&pty).row;
         pty_type(&pty, "\033[B");
-        assert_int_equal(pty_cursor(&pty).row, row + 1);
+        pty_wait_row(&pty, row + 1);
         pty_type(&pty, "\033OB");
-        assert_int_equal(pty_cursor(&pty).row, row + 2);
+        pty_wait_row(&pty, row + 2);
         pty_type(&pty, "\033OA");
-        assert_int_equal(pty_cursor(&pty).row, row + 1);
+        pty_wait_row(&pty, row + 1);
         tear_down(NULL);
     }
 }
@@ -172,7 +172,7 @@ static void mouse_chooses_and_presses(void **state)
     assert_true(pty_has_mouse(&pty));
     assert_true(pty_find(&pty, "design-notes.pdf", &x, &y));
     pty_click(&pty, x, y);
-    assert_int_equal(pty_cursor(&pty).row, y);
+    pty_wait_row(&pty, y);
     click("m Menu");
     pty_wait_text(&pty, "[File]", true);
     click("Account");
@@ -192,9 +192,9 @@ static void mouse_wheel_scrolls(void **state)
     start_usual();
     row = pty_cursor(&pty).row;
     pty_type(&pty, "\033[<65;40;5M");
-    assert_int_equal(pty_cursor(&pty).row, row + 3);
+    pty_wait_row(&pty, row + 3);
     pty_type(&pty, "\033[<64;40;5M");
-    assert_int_equal(pty_cursor(&pty).row, row);
+    pty_wait_row(&pty, row);
 }
 
 static void mouse_is_let_go(void **state)
@@ -204,16 +204,16 @@ static void mouse_is_let_go(void **state)
     pty_type(&pty, "M");
     pty_wait_text(&pty, "Mouse off: select text freely. M brings it back.",
                   true);
-    assert_false(pty_has_mouse(&pty));
+    pty_wait_mouse(&pty, false);
     pty_type(&pty, "M");
     pty_wait_text(&pty, "Mouse on.", true);
-    assert_true(pty_has_mouse(&pty));
+    pty_wait_mouse(&pty, true);
     pty_type(&pty, "?"); /* a page that people copy from */
     pty_wait_text(&pty, "Letters Search", true);
-    assert_false(pty_has_mouse(&pty));
+    pty_wait_mouse(&pty, false);
     pty_type(&pty, "q");
     pty_wait_text(&pty, "Letters Search", false);
-    assert_true(pty_has_mouse(&pty));
+    pty_wait_mouse(&pty, true);
     tear_down(NULL);
     start("xterm-256color", "keys.mouse=off");
     assert_false(pty_has_mouse(&pty));
