@@ -90,7 +90,7 @@ static void on_swarm_stopped(void *arg)
     struct transfer *t = arg;
 
     transfer_swarm_ended(t);
-    if (!t->record->complete && !t->core->is_stopping &&
+    if (!t->record->complete && !t->core->is_stopping && !transfer_is_lost(t) &&
         storage_is_complete(content_storage(t->content)) &&
         storage_update_is_done(content_storage(t->content))) {
         complete(t); /* its renames could not be stopped any more */
