@@ -156,6 +156,11 @@ def not_here(t: Table, bob: Shell) -> None:
           '--version finds the group of an item that is not here')
     check(bob.do('get', 'club', 'photos/')[0]['path'] == bob.home + '/photos/club',
           'behind an item, a word with a slash stays the destination')
+    Path(t.alice.home, 'club').write_text('overwritten')
+    t.alice.do('share ~/club club')
+    t.shells[t.alice].do('get', 'club', './then', '--version', version)
+    check(Path(t.alice.home, 'then').read_text() == 'named like its group',
+          'without its group, the author gets a version that only a member has')
     t.alice.do('create_group other')
     t.alice.do('share ~/club other')
     check('name the group' in t.shells[t.alice].run('forget', './club').stderr, 'two items there')
