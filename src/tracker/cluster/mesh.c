@@ -205,20 +205,25 @@ void mesh_send(struct mesh *m, const char *address, const uint8_t *bytes,
                size_t size, enum packet_lane lane)
 {
     struct mesh_route *r = route_to(m, address);
-    const struct mesh_lane *n;
     uint8_t length[LENGTH];
+    bool is_held_up;
 
     if (r == NULL) {
         return;
     }
-    for (int i = 0; i < PACKET_LANES; i++) {
-        keep_lane(&r->lanes[i]);
-    }
-    n = &r->lanes[lane];
-    if (n->is_open && conn_queued(n->conn) < QUEUE_MAX) {
-        packet_put_number(length, size);
-        conn_write(n->conn, length, sizeof(length));
-        conn_write(n->conn, bytes, size);
+    /* On a lossy path TCP can hold one connection up for seconds. Urgent
+     * packets may come twice and in any order, so they then take all lanes. */
+    is_held_up = lane == PACKET_URGENT &&
+                 (!r->lanes[lane].is_open ||
+                  conn_is_unheard(r->lanes[lane].conn, REPEAT_MIN_MS));
+    packet_put_number(length, size);
+    for (struct mesh_lane *n = r->lanes; n < r->lanes + PACKET_LANES; n++) {
+        keep_lane(n);
+        if ((n == &r->lanes[lane] || is_held_up) && n->is_open &&
+            conn_queued(n->conn) < QUEUE_MAX) {
+            conn_write(n->conn, length, sizeof(length));
+            conn_write(n->conn, bytes, size);
+        }
     }
 }
 
