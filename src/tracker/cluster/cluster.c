@@ -81,8 +81,9 @@ static void send_image_packet(void *arg, const char *address, struct packet *p)
 {
     const struct cluster *c = arg;
 
+    /* Never urgent: each copy of a request would be answered with a chunk. */
     replica_send(c->replica, address, p,
-                 p->size > 0 ? PACKET_BULK : PACKET_URGENT);
+                 p->size > 0 ? PACKET_BULK : PACKET_LOG);
 }
 
 static void on_fetched(void *arg, bool is_here)

@@ -35,7 +35,7 @@ enum packet_kind {
     PACKET_KINDS
 };
 
-/* Each keeps its order, and none holds up another. */
+/* None holds up another. Only urgent packets come twice or out of order. */
 enum packet_lane {
     PACKET_URGENT, /* heartbeats, votes, pings */
     PACKET_LOG,    /* commands and entries */

@@ -127,7 +127,7 @@ static void pass_to_core(struct replica *r, const struct packet *p)
 }
 
 /* An offer that crossed our answer to the last one would start another copy.
- * Pings share their lane, so a later round's pong marks the end of those. */
+ * Unless their lane has stalled, those come before a later round's pong. */
 static bool is_stale_offer(struct replica *r, const struct packet *p)
 {
     return p->kind == PACKET_SNAPSHOT &&
