@@ -16,6 +16,21 @@ static const struct usage_limits limits = {.unread = 1000,
                                            .traffic_per_address = 100,
                                            .traffic_per_account = 10};
 
+/* The sum shows in how much another address may add before all must wait. */
+static void assert_all_unread(struct usage *u, size_t bytes)
+{
+    struct usage_part filler, other;
+
+    usage_enter(u, &filler, "10.0.0.8", 0);
+    usage_enter(u, &other, "10.0.0.9", 0);
+    usage_set_unread(u, &filler, limits.unread - bytes - 1);
+    assert_int_equal(usage_wait(u, &other, 0), 0);
+    usage_set_unread(u, &filler, limits.unread - bytes);
+    assert_int_equal(usage_wait(u, &other, 0), USAGE_UNTIL_READ);
+    usage_leave(u, &filler, 0);
+    usage_leave(u, &other, 0);
+}
+
 /* An account waits for its own answers, its neighbours do not. */
 static void usage_wait_until_read(void **state)
 {
@@ -40,11 +55,11 @@ static void usage_wait_until_read(void **state)
     assert_true(usage_set_unread(u, &c, 0));
     assert_true(usage_set_unread(u, &a, 99));
     assert_int_equal(usage_wait(u, &b, 0), 0);
-    assert_int_equal(usage_unread(u), 99);
+    assert_all_unread(u, 99);
     usage_leave(u, &a, 0);
     usage_leave(u, &b, 0);
     usage_leave(u, &c, 0);
-    assert_int_equal(usage_unread(u), 0);
+    assert_all_unread(u, 0);
     usage_free(u);
 }
 

@@ -208,11 +208,6 @@ bool usage_presses(const struct usage *u, const struct usage_part *p)
            p->address->unread >= u->limits.unread_per_address;
 }
 
-uint64_t usage_unread(const struct usage *u)
-{
-    return u->unread;
-}
-
 /* ---- Traffic ------------------------------------------------------------ */
 
 void usage_add_traffic(struct usage_part *p, size_t bytes, int64_t now_ms)

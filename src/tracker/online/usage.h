@@ -85,6 +85,4 @@ bool usage_presses(const struct usage *u, const struct usage_part *p);
 bool usage_begin_line(struct usage_part *p);
 void usage_end_line(struct usage_part *p);
 
-uint64_t usage_unread(const struct usage *u); /* of all */
-
 #endif /* P2P_TRACKER_USAGE_H */
