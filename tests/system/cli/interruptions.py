@@ -306,8 +306,10 @@ def silent_tracker(how, batch):
 def late_cancel(then_logout):
     """The tracker lists the item, whatever the user does once the call is on its way."""
     with new_world() as world:
-        world.proxy.shortest_held = 600  # only a call with a signed listing is so long
-        write(world.lab.path('late'), 'file', 1)
+        # Only this manifest is so long, even if the proxy reads several other calls at once.
+        world.proxy.shortest_held = 8000
+        for number in range(200):
+            write(world.lab.path('late'), 'file%d' % number, number, 100)
         world.proxy.is_open.clear()
         process = world.start('upload_file late family')
         wait_for(lambda: world.proxy.has_held, 'the call')
