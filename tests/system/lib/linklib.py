@@ -23,21 +23,21 @@ def trusting() -> ssl.SSLContext:
     return context
 
 
-def begin(url: str, fields: Optional[dict[str, str]] = None,
-          method: str = 'GET', body: Optional[bytes] = None) -> http.client.HTTPResponse:
+def begin(url: str, fields: Optional[dict[str, str]] = None, method: str = 'GET',
+          body: Optional[bytes] = None, timeout: float = DEADLINE) -> http.client.HTTPResponse:
     """The answer with its body still to be read. The path is sent as it is."""
     parts = urlsplit(url)
-    conn = (http.client.HTTPSConnection(parts.netloc, timeout=DEADLINE, context=trusting())
+    conn = (http.client.HTTPSConnection(parts.netloc, timeout=timeout, context=trusting())
             if parts.scheme == 'https'
-            else http.client.HTTPConnection(parts.netloc, timeout=DEADLINE))
+            else http.client.HTTPConnection(parts.netloc, timeout=timeout))
     conn.request(method, url[url.index(parts.netloc) + len(parts.netloc):], body,
                  headers={'Connection': 'close', **(fields or {})})
     return conn.getresponse()
 
 
 def get(url: str, fields: Optional[dict[str, str]] = None, method: str = 'GET',
-        body: Optional[bytes] = None) -> Answer:
-    with begin(url, fields, method, body) as r:
+        body: Optional[bytes] = None, timeout: float = DEADLINE) -> Answer:
+    with begin(url, fields, method, body, timeout) as r:
         return Answer(r.status, {name.lower(): value for name, value in r.getheaders()
                                  if name != 'Date'}, r.read())
 

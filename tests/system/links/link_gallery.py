@@ -10,7 +10,7 @@ import subprocess
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from clientlib import Client, Lab, check, run, skip_part, wait_for
+from clientlib import DEADLINE, Client, Lab, check, run, skip_part, wait_for
 from linklib import crowd, get
 from photolib import PLACE, camera_photo, claiming, decode, encode, exif, landscape, resembles
 
@@ -180,7 +180,9 @@ def moving(alice: Client, bob: Client) -> None:
     files = {'%d.jpg' % n: camera_photo(0) + bytes([n]) for n in range(12)}
     url = share(alice, 'trip', files)
     with ThreadPoolExecutor(len(files)) as pool:
-        answers = pool.map(get, [url + name + '?screen' for name in files])
+        # The last photo waits for all others, and they are scaled at a low priority.
+        answers = pool.map(lambda name: get(url + name + '?screen', timeout=len(files) * DEADLINE),
+                           files)
         share(alice, 'trip', {'new.jpg': encode(SMALL)})
         check({one.status for one in answers} == {200}, 'a new version costs no waiting photo')
         wait_for(lambda: any(row['name'] == 'trip' and row['files'] == 13
