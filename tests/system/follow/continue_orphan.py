@@ -4,7 +4,7 @@
 import os
 import shutil
 
-from clientlib import Lab, check, run, wait_for
+from clientlib import Client, Lab, check, run, wait_for
 from pastlib import Holder, keys
 from placelib import fill, tree
 from revertlib import publish
@@ -82,6 +82,10 @@ def agree(lab: Lab) -> None:
           "the new author gets none of the old one's past")
 
 
+def advice_for(member: Client) -> list[dict]:
+    return [entry for entry in member.do('status') if entry['kind'] == 'continued']
+
+
 def no_rule(lab: Lab) -> None:
     """Ben has only downloaded the album, eve follows it, and two others continue it."""
     ann = lab.member('ann', 'family')
@@ -92,17 +96,21 @@ def no_rule(lab: Lab) -> None:
     ann.do('replace_account ann2')
     for heir in cat, dan:
         wait_for(lambda: 'ann2 removed ann' in heir.log(), 'the news')
+        if heir is dan:
+            wait_for(lambda: advice_for(dan), "advice to take cat's album")
         heir.do('upload_file %s family' % fill(heir.home + '/album', {heir.name: 20}))
-        wait_for(lambda: heir.name in [f['publisher'] for f in ben.do('list_files family')], 'it')
-        note, = wait_for(lambda: [e for e in ben.do('status') if e['kind'] == 'continued'],
-                         'advice')
+        for one in ben, heir:
+            wait_for(lambda: heir.name in [f['publisher'] for f in one.do('list_files family')],
+                     'the new item')
+        check(not advice_for(heir), 'the advice ends with the share')
+        note, = wait_for(lambda: advice_for(ben), 'advice')
         check(not note['problem'], 'a holder without a rule gets a note')
-        wait_for(lambda: [e['problem'] for e in eve.do('status') if e['kind'] == 'continued']
-                 == [heir is cat], "a follower's problem, which a second heir makes a note")
+        wait_for(lambda: [e['problem'] for e in advice_for(eve)] == [heir is cat],
+                 "a follower's problem, which a second heir makes a note")
     ben.do(note['command'])
     wait_for(lambda: tree(ben.home + '/album') in (tree(cat.home + '/album'),
                                                    tree(dan.home + '/album')), 'the continuation')
-    check(not any(e['kind'] == 'continued' for one in (cat, dan) for e in one.do('status')),
+    check(not advice_for(cat) and not advice_for(dan),
           'who continues it himself gets no such advice')
 
 

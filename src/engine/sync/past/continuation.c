@@ -57,8 +57,8 @@ static const char *authors_in(const char *claim)
     return claim != NULL ? claim + strnlen(claim, HASH_DIGITS) : "";
 }
 
-static void save_claim(struct core *c, const char *group,
-                       const struct listing *l, const char *authors)
+void continuation_save_claim(struct core *c, const char *group,
+                             const struct listing *l, const char *authors)
 {
     char *key = mem_printf(CLAIM_KEY, l->group, l->by, l->name);
     char *value = mem_printf("%s%s", l->hash, authors);
@@ -92,8 +92,8 @@ static void on_manifest(void *fetch, int code, const char *text,
 
     (void)text;
     if (g != NULL) {
-        save_claim(f->core, group_name(g), &f->listing,
-                   m->continues != NULL ? m->continues : "");
+        continuation_save_claim(f->core, group_name(g), &f->listing,
+                                m->continues != NULL ? m->continues : "");
     }
     manifest_free(m);
     free(f);

@@ -14,11 +14,16 @@
 struct catalog_file;
 struct core;
 struct index_row;
+struct listing;
 struct row_file;
 struct rows;
 
 /* Is `by` an author who is no member of the group? */
 bool continuation_is_gone(struct core *c, const char *group, const char *by);
+
+/* Store the `authors` that the manifest of `l` names, and announce a change. */
+void continuation_save_claim(struct core *c, const char *group,
+                             const struct listing *l, const char *authors);
 
 /* The listed item that continues the item `name` of `by`. NULL if there is
  * none, or more than one. */

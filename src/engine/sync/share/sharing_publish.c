@@ -17,6 +17,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/sync/order/inquiry.h"
 #include "engine/sync/order/original.h"
+#include "engine/sync/past/continuation.h"
 #include "engine/sync/share/publication.h"
 #include "engine/sync/share/publish_decide.h"
 #include "engine/sync/share/sharing.h"
@@ -436,6 +437,16 @@ static void sign_after(struct sharecmd *s, uint64_t serial)
     }
 }
 
+/* Without our own claim, status would advise another member's continuation. */
+static void adopt_published(struct sharecmd *s)
+{
+    if (s->manifest->continues != NULL) {
+        continuation_save_claim(s->core, s->group, &s->listing,
+                                s->manifest->continues);
+    }
+    sharing_adopt(s);
+}
+
 static void adopt_nearby(struct sharecmd *s)
 {
     s->is_nearby = true;
@@ -450,7 +461,7 @@ static void adopt_nearby(struct sharecmd *s)
               "sees it when the tracker is back"),
             s->manifest->name, s->group);
     }
-    sharing_adopt(s);
+    adopt_published(s);
 }
 
 /* Neighbours hear of all that is served, and upkeep.c brings to the tracker
@@ -588,7 +599,7 @@ static void on_published(void *arg, int code, const char *text)
         tell_published(s);
     }
     if (code == 0) {
-        sharing_adopt(s);
+        adopt_published(s);
     } else if (code == P2P_EEXIST || (code == P2P_ENOENT && !s->is_first)) {
         compare(s);
     } else if (filelist_seek(s->core->files, s->group, code)) {
