@@ -11,7 +11,8 @@ sim=${builddir:-.}/tests/sim/sim_copy
 # 4115: a command has found a further copy at a place that then gets the main one.
 # 246: the stick is unplugged while its copy is removed.
 # 6849: as 427, but the earlier main copy has another version.
-for seed in 1446 3043 427 533 798 1560 4115 246 6849; do
+# 6671, 6758: the main copy is removed and ordered again while a backup begins.
+for seed in 1446 3043 427 533 798 1560 4115 246 6849 6671 6758; do
     "$sim" 4 $seed || exit
 done
 "$sim" 220 && "$sim" --turns 20

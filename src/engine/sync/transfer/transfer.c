@@ -540,6 +540,7 @@ static void take_files(struct transfer *t, const struct filejob_opened *result)
     }
     if (result->record != NULL) {
         take_record(t, result->record);
+        transfer_further_check_claim(t);
     }
     t->is_reopening = false;
     t->row->is_away = t->row->is_away_told = false;

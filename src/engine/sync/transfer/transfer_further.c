@@ -115,7 +115,7 @@ static void take_over(struct transfer *t, struct index_row *earlier)
     free(text);
 }
 
-/* A download of another version, whose place was missing. */
+/* The item's main download at another place, unless it is being removed. */
 static struct index_row *find_other_main(const struct transfer *t)
 {
     const struct listing *l = &t->record->listing;
@@ -127,6 +127,13 @@ static struct index_row *find_other_main(const struct transfer *t)
              (row->is_original || transfer_is_going(row->transfer) ||
               memcmp(row->copy, t->row->copy, INDEX_HASH) == 0));
     return row;
+}
+
+void transfer_further_check_claim(struct transfer *t)
+{
+    if (t->record->claim == ITEM_CLAIM_VACANT && find_other_main(t) == NULL) {
+        t->record->role = INDEX_FURTHER;
+    }
 }
 
 void transfer_further_promote(struct transfer *t)
