@@ -87,7 +87,7 @@ def real(home):
                                  port: two.host.address + ':16666'},
           way + ': a second computer gets another one')
     two.do('host stop')
-    check(list(router.passed_on()) == [16666], way + ': it is closed at the end')
+    wait_for(lambda: list(router.passed_on()) == [16666], way + ': the port to be closed')
     os.kill(process_named(one.host, 'p2p-tracker'), 9)
     wait_for(lambda: not router.passed_on(), 'the port to be closed after kill -9')
 

@@ -101,8 +101,8 @@ def main():
         bob.stop()
 
         alice.stop()
-        check([to for to in home.passed_on().values() if desk.address in to]
-              == [desk.address + ':16666'], 'her peer port is closed when she leaves')
+        wait_for(lambda: [to for to in home.passed_on().values() if desk.address in to]
+                 == [desk.address + ':16666'], 'her peer port to be closed when she leaves')
         check(maria.do('list_files films')[0]['name'] == 'film.bin',
               'and her tracker goes on')
         new_address(lab, home, away, alice, maria)
