@@ -450,12 +450,20 @@ class Turns(Story):
             return sorted(contents(top).values()) == sorted(contents(self.copy).values())
         return contents(top) == contents(self.copy)
 
+    def needs_consent(self, one):
+        """A watch stops when the other computer's version undoes its mass change."""
+        log = one.client.log()
+        if 'has undone a mass change' not in log:
+            return False
+        self.expect('most of its files' in log, 'a watch has stopped without a mass change')
+        return any(entry['cause'] == 'undone' for entry in one.do('status'))
+
     def rests(self):
         """All three have one version, from which nothing differs."""
         hashes = set()
         self.show_folders()
         for one in self.tops:
-            if not self.watches:
+            if not self.watches or self.needs_consent(one):
                 self.upload(one)
         for one in *self.tops, self.bob:
             hashes |= {(row['hash'], row['state']) for row in one.do('show_downloads')}
