@@ -115,6 +115,13 @@ void itemlab_await_tasks(void)
     }
 }
 
+void itemlab_await_flag(const bool *flag)
+{
+    for (unsigned i = 0; !*flag; i++) {
+        run_a_little(i);
+    }
+}
+
 void itemlab_await_call(void)
 {
     for (unsigned i = 0; lab.call_count == 0; i++) {

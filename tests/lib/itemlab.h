@@ -16,6 +16,7 @@ int itemlab_tear_down(void **state);
 void itemlab_settle(void);
 void itemlab_await_call(void);
 void itemlab_await_tasks(void); /* until no command waits */
+void itemlab_await_flag(const bool *flag);
 
 /* The next event of this kind, for event_free(); others are dropped. When there
  * is none: NULL, or with `waits` the loop runs until there is. */

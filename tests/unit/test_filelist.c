@@ -12,6 +12,7 @@
 #include <string.h>
 
 #include "engine/group/catalog/catalog.h"
+#include "engine/group/list/groupfiles.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
 #include "engine/sync/transfer/filelist.h"
@@ -464,6 +465,30 @@ static void filelist_ask_too_many_files(void **state)
     corelab_answer(&lab, "item.list", P2P_EACCES, NULL);
 }
 
+static bool note_call(void *is_called, const struct group *g)
+{
+    (void)g;
+    *(bool *)is_called = true;
+    return true;
+}
+
+static void filelist_ask_behind_a_silent_round_calls_members(void **state)
+{
+    static const struct groupfiles_neighbours ops = {.seek_early = note_call};
+    bool is_called = false;
+
+    (void)state;
+    filelist_ask(lab.core.files, "club", FILELIST_HELD, NULL, NULL);
+    filelist_ask(lab.core.files, "club", "a", NULL, NULL);
+    /* Only while the round waits: its start would use the other ops. */
+    filelist_set_neighbours(lab.core.files, &ops, &is_called);
+    itemlab_await_flag(&is_called);
+    filelist_set_neighbours(lab.core.files, NULL, NULL);
+    assert_int_equal(lab.call_count, 1);
+    itemlab_list(NULL, 0);
+    itemlab_list(NULL, 0);
+}
+
 int main(void)
 {
 #define TEST(name) \
@@ -485,6 +510,7 @@ int main(void)
         TEST(filelist_ask_known_not_what_we_withdrew),
         TEST(filelist_ask_known_damaged_row),
         TEST(filelist_ask_too_many_files),
+        TEST(filelist_ask_behind_a_silent_round_calls_members),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

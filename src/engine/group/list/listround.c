@@ -206,15 +206,25 @@ static void stop_waiting(struct listround *r)
     }
 }
 
+static bool has_command(const struct asks *asks)
+{
+    const struct ask *a = STAILQ_FIRST(asks);
+
+    while (a != NULL && a->need < LISTROUND_FRESH) {
+        a = STAILQ_NEXT(a, link);
+    }
+    return a != NULL;
+}
+
 /* So the waits for the tracker and for members run side by side. */
 static bool seek_early(const struct listround *r)
 {
     const struct groupfiles_lan *lan = r->files->lan;
     const struct group *g = group_find(r->core, r->files->group);
 
-    return r->is_for_command && r->round.now != ROUND_SEEKING &&
-           r->quiet_ms >= ALONE_MS && lan->ops != NULL && g != NULL &&
-           lan->ops->seek_early(lan->arg, g);
+    return (r->is_for_command || has_command(&r->later)) &&
+           r->round.now != ROUND_SEEKING && r->quiet_ms >= ALONE_MS &&
+           lan->ops != NULL && g != NULL && lan->ops->seek_early(lan->arg, g);
 }
 
 static void on_tick(void *arg)
@@ -653,18 +663,12 @@ static void on_group(void *arg, int code, const char *text, struct group *g)
 
 static void begin_round(struct listround *r)
 {
-    const struct ask *a;
-
     if (r->round.now != ROUND_IDLE || STAILQ_EMPTY(&r->later) ||
         groupfiles_must_wait(r->files)) {
         return;
     }
     STAILQ_CONCAT(&r->present, &r->later);
-    r->is_for_command = false;
-    STAILQ_FOREACH(a, &r->present, link)
-    {
-        r->is_for_command |= a->need >= LISTROUND_FRESH;
-    }
+    r->is_for_command = has_command(&r->present);
     state_move(&r->round, ROUND_SYNCING);
     start_ticking(r);
     group_need(r->core, r->files->group, on_group, r);
