@@ -98,7 +98,7 @@ def side_by_side(story: Homes, bob: Member, carol: Member) -> None:
     carol.share('last.bin')
     bob.options += ['--set', 'timeout.tracker=600']  # a silent one is given up after 50 s
     restart(bob)
-    bob.do('list_files lab --fresh')
+    wait_for(lambda: bob.ask('list_files lab --fresh')['ok'], 'the tracker')
     wait_for(lambda: not bob.outgoing(), 'the calls of the start to end')
     story.pull_cable()
     bob.send('download_file lab last.bin')
