@@ -10,7 +10,8 @@ RELEASE_0_1 = 'ad7620d4'
 RELEASE_0_2 = 'e2584490'
 RELEASE_0_3 = 'ac5f2b87'
 RELEASE_0_4 = '9e8d9d51'
-RELEASES = RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4
+RELEASE_0_5 = '0635148b'
+RELEASES = RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, RELEASE_0_5
 TESTS = os.path.abspath(os.path.join(os.path.dirname(__file__), '../..'))
 
 
