@@ -8,7 +8,7 @@ import tempfile
 from clientlib import check, run
 from comparison import Comparison
 from trial import complaint, is_race, new_site, play_lines, try_tree
-from verdict import Correction
+from verdict import Correction, excused_strays
 
 SCRIPT = ['alice: write album/a.jpg', 'alice: upload_file album club',
           'bob: download_file club album stick/', 'carol: probe', 'bob: forget club album',
@@ -25,8 +25,16 @@ exec '%s/p2ptui' "$@"
 '''
 FORGET_REMOVES = '"forget "*) word="remove ${word#* }"; : >"$mark" ;;'
 AFTERWARDS = FORGET_REMOVES + ' "upload_file "*) [ ! -e "$mark" ] || word="%s" ;;'
-AS_CORRECTION = [Correction('forget deletes', lambda s: s.step.words[0] == 'forget',
-                            lambda s, fact, old, new: True, [])]
+
+
+def is_deleted(s, fact, old, new):
+    if fact == 'files.bob':
+        return set(new) == {path for path in old if not path.startswith('stick/album/')}
+    return fact.startswith(('files.bob.stick/album/', 'answer.output.'))
+
+
+DELETES = Correction('forget deletes', lambda s: s.step.words[0] == 'forget', is_deleted, [])
+AS_CORRECTION = [DELETES]
 
 
 def try_planted(site, play, cases, corrections):
@@ -40,10 +48,23 @@ def try_planted(site, play, cases, corrections):
     return found
 
 
+def find_broad_corrections(site, s):
+    check(not excused_strays(site, DELETES, s, AS_CORRECTION), 'a narrow correction passes')
+    for what, broad in {
+        'any answer': DELETES._replace(
+            changes=lambda s, fact, *values: 'answer' in fact or is_deleted(s, fact, *values)),
+        'any file': DELETES._replace(
+            changes=lambda s, fact, *values: 'files' in fact or is_deleted(s, fact, *values)),
+        'any later loss': DELETES._replace(entails=lambda *_: True),
+    }.items():
+        check(excused_strays(site, broad, s, [broad]), 'one that excuses %s is found' % what)
+
+
 def find_planted_programs(site, play):
     found = try_planted(site, play, FORGET_REMOVES, AS_CORRECTION)
     check(found.corrected and not found.fault and found.steps == len(SCRIPT),
           'a script is played to its end after a correction')
+    find_broad_corrections(site, found.corrected[0][1])
     for what, cases, corrections, step, fact in [
             ('a forget that deletes', FORGET_REMOVES, [], 5, 'files.bob'),
             ('a share that fails after a correction', AFTERWARDS % '$word --as ..', AS_CORRECTION,

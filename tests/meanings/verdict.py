@@ -4,6 +4,7 @@
 Every fact is compared until a correction explains a difference. From then on the two worlds are
 not alike, and only losses count: a command that no longer ends with 0, a file that carol no longer
 gets, and a file that is gone from the author's computer."""
+import copy
 from typing import Any, Callable, Iterator, NamedTuple, Optional
 
 from comparison import ABSENT, Comparison, Differences
@@ -106,3 +107,42 @@ def judge(site: Site, steps: list[Step], release: Iterator[dict], tree: Iterator
             return Verdict(count, corrected, s)
         corrected += applying
     return Verdict(len(steps), corrected)
+
+
+def stray_differences(s: Situation) -> Iterator[tuple[tuple, dict]]:
+    """The tree's last outcome, each time with one more difference."""
+    def changed(*keys: str, to: Any = None) -> tuple[tuple, dict]:
+        outcome = part = copy.deepcopy(s.tree_outcomes[-1])
+        for key in keys[:-1]:
+            part = part[key]
+        if to is None:
+            del part[keys[-1]]
+        else:
+            part[keys[-1]] = to
+        return (keys, to), outcome
+
+    old, new = s.outcomes[-1], s.tree_outcomes[-1]
+    if new['answer']:
+        for status in {-11, *range(9)} - {old['answer']['status'], new['answer']['status']}:
+            yield changed('answer', 'status', to=status)
+    for computer, files in new['files'].items():
+        yield changed('files', computer, 'stray/', to='folder')
+        for path in sorted(contents(files).keys() & old['files'][computer].keys())[:4]:
+            yield changed('files', computer, path)
+            yield changed('files', computer, path, 'content', to='stray')
+
+
+def excused_strays(site: Site, one: Correction, s: Situation,
+                   corrections: list[Correction]) -> list[tuple]:
+    """The further differences that a correction would let pass, in its step or in later ones."""
+    def passes(outcome: dict) -> bool:
+        return not judge(site, s.steps, iter(s.outcomes), iter([*s.tree_outcomes[:-1], outcome]),
+                         corrections).fault
+
+    def is_entailed(outcome: dict) -> bool:
+        return one.entails is not None and any(
+            one.entails(s, fact, *values)
+            for fact, values in losses(s.step, s.tree_outcomes[-1], outcome).items())
+
+    return [what for what, outcome in stray_differences(s)
+            if passes(outcome) or is_entailed(outcome)]

@@ -42,8 +42,6 @@ LONG_AGO = 1500000000
 SHORT_NAMES = {'upload_file': 'share', 'download_file': 'get', 'stop_share': 'unshare'}
 # As subcommands, these are also played without their group.
 GROUP_FIRST = 'download_file', 'follow', 'revert', 'stop_share', 'unpublish', 'verify', 'wait'
-# "get ITEM PLACE --option" and "get ITEM --version" must do what the release does with the group.
-NEEDS_GROUP = re.compile(r'^p2ptui get (?!club )(?=\S+ [^-\s]\S*(?<!/) --|.* --version)')
 
 CLONE_NEWNS, CLONE_NEWUSER, CLONE_NEWNET = 0x20000, 0x10000000, 0x40000000
 MS_BIND, MS_REC, MS_PRIVATE, MNT_DETACH = 0x1000, 0x4000, 0x40000, 2
@@ -199,8 +197,6 @@ class Computer:
     def command(self, line: str) -> dict:
         """As a script runs it. While the computer's engine is stopped, the command has its own."""
         output = self.world.path('logs', 'output')
-        if self.world.build_of(self.name) == self.world.site.release:
-            line = NEEDS_GROUP.sub('p2ptui get club ', line)
         if line.startswith('p2ptui '):
             options = ['-l', self.address, *(re.sub('^~', self.home, word)
                                              for word in shlex.split(line)[1:])]
