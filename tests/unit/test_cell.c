@@ -10,6 +10,7 @@
 #include <locale.h>
 #include <stdlib.h>
 #include <string.h>
+#include <wchar.h>
 
 #include "tui/terminal/cell.h"
 #include "util/text.h"
@@ -205,10 +206,27 @@ static void joiners_of_other_scripts_are_not_shown(void **state)
     }
 }
 
+/* What the kernel's cp437.uni and the Fixed16 fonts of console-setup 1.221 have
+ * in common. Only CyrAsia lacks the middle dot. */
+static void glyph_character_is_in_the_console_fonts(void **state)
+{
+    static const wchar_t common[] = L"£°±·•←↑→↓≤≥─│┌┐└┘├┤┬┴┼═║╔╗╚╝█░▒■▲▶▼◀♦";
+
+    (void)state;
+    for (enum glyph sign = 0; sign < GLYPH_COUNT; sign++) {
+        uint32_t character = glyph_character(GLYPH_BASIC, sign);
+
+        if (character > '~' && wcschr(common, (wchar_t)character) == NULL) {
+            fail_msg("the console lacks U+%04X", character);
+        }
+    }
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(glyph_character_is_in_the_console_fonts),
         TEST(canvas_text_is_clipped),
         TEST(canvas_inside_larger_than_parent),
         TEST(canvas_inside_empty),

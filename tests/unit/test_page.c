@@ -263,6 +263,18 @@ static void page_invite_replaces_its_line(void **state)
     assert_null(stage_take(&s, COMMAND_UNINVITE));
 }
 
+/* The console has no half blocks. */
+static void page_invite_code_on_the_console(void **state)
+{
+    (void)state;
+    pages_open(&s, "invite-code");
+    screen_ui(s.screen)->tier = GLYPH_BASIC;
+    assert_true(stage_shows(&s, "needs a window of 74 columns and 39 rows"));
+    assert_true(stage_shows_at(&s, 128, 48, " ██  ██████  ██ "));
+    assert_false(stage_shows_at(&s, 128, 48, "▀"));
+    assert_false(stage_shows_at(&s, 128, 48, "▄"));
+}
+
 static void page_note_comes_before_logout(void **state)
 {
     (void)state;
@@ -443,6 +455,7 @@ int main(void)
         TEST(page_values_are_no_markup),
         TEST(page_start_checks_before_it_sends),
         TEST(page_start_lists_no_names_for_a_field_it_left),
+        TEST(page_invite_code_on_the_console),
         TEST(page_invite_replaces_its_line),
         TEST(page_invite_names_the_download_page),
         TEST(page_note_comes_before_logout),

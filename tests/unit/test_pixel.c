@@ -63,6 +63,20 @@ static void pixel_look_mixes_a_colour_that_is_missing(void **state)
     assert_int_equal(look.colors.back, 3);
 }
 
+static void pixel_look_on_the_console_has_two_shades(void **state)
+{
+    const struct pixel grey = {51, 51, 51};
+    struct pixel_look dark = look_of(THEME_8, GLYPH_BASIC, grey, grey);
+
+    (void)state;
+    assert_int_equal(dark.character, 0x2591);
+    assert_int_equal(dark.colors.attributes, THEME_REVERSE);
+    assert_int_equal(look_of(THEME_8, GLYPH_BASIC, black, white).character,
+                     0x2592);
+    assert_int_equal(look_of(THEME_8, GLYPH_BASIC, black, black).character,
+                     ' ');
+}
+
 static void pixel_look_without_blocks_or_colours(void **state)
 {
     struct pixel_look blank = look_of(THEME_256, GLYPH_ASCII, white, white);
@@ -84,6 +98,7 @@ int main(void)
         cmocka_unit_test(pixel_look_keeps_to_ordered_pairs),
         cmocka_unit_test(pixel_look_turns_the_block_for_the_order),
         cmocka_unit_test(pixel_look_mixes_a_colour_that_is_missing),
+        cmocka_unit_test(pixel_look_on_the_console_has_two_shades),
         cmocka_unit_test(pixel_look_without_blocks_or_colours),
     };
 

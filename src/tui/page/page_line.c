@@ -47,7 +47,7 @@ static void draw_line_alone(struct page *p, struct canvas *body)
 static void draw_code_alone(struct page *p, struct canvas *body)
 {
     struct canvas all = canvas_all(body->cells, body->tier);
-    struct qr *q = qr_new(code_text(p));
+    struct qr *q = qr_new(code_text(p), all.tier);
 
     page_set(p, "why", "");
     if (q == NULL || all.tier == GLYPH_ASCII) {
@@ -88,8 +88,9 @@ void page_show_alone(struct page *p, bool as_code)
 void page_draw_line(struct page *p, struct canvas *body, bool has_code)
 {
     struct canvas all = canvas_all(body->cells, body->tier);
-    struct qr *q =
-        all.tier == GLYPH_ASCII || !has_code ? NULL : qr_new(code_text(p));
+    struct qr *q = all.tier == GLYPH_ASCII || !has_code
+                       ? NULL
+                       : qr_new(code_text(p), all.tier);
     int x = body->x - 1, width = INVITE_TEXT, height = body->height;
     int rows = PAGE_ROWS - 5,
         left = q == NULL ? 0 : all.width - x - qr_columns(q) - 1;

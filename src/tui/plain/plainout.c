@@ -684,7 +684,8 @@ static char *take_text(struct buf *b)
 
 char *plainout_code(const char *line, bool is_terminal)
 {
-    struct qr *q = qr_new(line);
+    const char *terminal = is_terminal ? getenv("TERM") : NULL;
+    struct qr *q = qr_new(line, glyph_tier_wanted("auto", "UTF-8", terminal));
     struct buf b;
 
     buf_init(&b, (size_t)1 << 20);

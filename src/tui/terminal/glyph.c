@@ -7,6 +7,8 @@
 #include <string.h>
 #include <strings.h>
 
+/* The second column keeps to what the kernel's font and console-setup's Fixed
+ * fonts all have; test_cell.c lists that. */
 static const uint32_t characters[GLYPH_COUNT][GLYPH_TIERS] = {
     [GLYPH_HORIZONTAL] = {0x2500, 0x2500, '-'},
     [GLYPH_VERTICAL] = {0x2502, 0x2502, '|'},
@@ -31,19 +33,19 @@ static const uint32_t characters[GLYPH_COUNT][GLYPH_TIERS] = {
     [GLYPH_HEAVY_THUMB] = {0x2590, 0x2588, '#'},
     [GLYPH_THUMB] = {0x2503, 0x2588, '#'},
     [GLYPH_NONE] = {0x00b7, 0x00b7, '.'},
-    [GLYPH_LIGHT] = {0x25aa, 0x2592, ':'},
-    [GLYPH_MEDIUM] = {0x25aa, 0x2593, '='},
+    [GLYPH_LIGHT] = {0x25aa, 0x2591, ':'},
+    [GLYPH_MEDIUM] = {0x25aa, 0x2592, '='},
     [GLYPH_BLOCK] = {0x25a0, 0x2588, '#'},
     [GLYPH_UNAVAILABLE] = {0x2717, '-', '-'},
     [GLYPH_SPARK_1] = {0x2581, 0x2591, '_'},
     [GLYPH_SPARK_2] = {0x2582, 0x2591, '_'},
-    [GLYPH_SPARK_3] = {0x2583, 0x2592, '.'},
+    [GLYPH_SPARK_3] = {0x2583, 0x2591, '.'},
     [GLYPH_SPARK_4] = {0x2584, 0x2592, '-'},
-    [GLYPH_SPARK_5] = {0x2585, 0x2593, '-'},
-    [GLYPH_SPARK_6] = {0x2586, 0x2593, '='},
+    [GLYPH_SPARK_5] = {0x2585, 0x2592, '-'},
+    [GLYPH_SPARK_6] = {0x2586, 0x2592, '='},
     [GLYPH_SPARK_7] = {0x2587, 0x2588, '='},
     [GLYPH_SPARK_8] = {0x2588, 0x2588, '#'},
-    [GLYPH_DONE] = {0x2713, 0x221a, '+'},
+    [GLYPH_DONE] = {0x2713, '+', '+'},
     [GLYPH_FAILED] = {0x2717, 'x', 'x'},
     [GLYPH_SECRET] = {0x2022, 0x2022, '*'},
     [GLYPH_DOWN] = {0x2193, 0x2193, 'v'},
@@ -53,7 +55,7 @@ static const uint32_t characters[GLYPH_COUNT][GLYPH_TIERS] = {
     [GLYPH_SORTED_DOWN] = {0x25bc, 0x25bc, 'v'},
     [GLYPH_SORTED_UP] = {0x25b2, 0x25b2, '^'},
     [GLYPH_PAUSED] = {0x2551, 0x2551, '"'},
-    [GLYPH_REUSED] = {0x2261, 0x2261, '%'},
+    [GLYPH_REUSED] = {0x2261, '%', '%'},
     [GLYPH_LIT] = {0x25cf, 0x2022, '*'},
     [GLYPH_HALF_LIT] = {0x25d0, '%', '%'},
     [GLYPH_UNLIT] = {0x25cb, 'o', 'o'},
@@ -63,7 +65,7 @@ static const uint32_t characters[GLYPH_COUNT][GLYPH_TIERS] = {
     [GLYPH_OUT_OF] = {0x2039, '<', '<'},
     [GLYPH_CARET] = {0x258f, '_', '_'},
     [GLYPH_CUT] = {0x2026, '~', '~'},
-    [GLYPH_UPPER_HALF] = {0x2580, 0x2580, ' '},
+    [GLYPH_UPPER_HALF] = {0x2580, 0x2592, ' '},
     [GLYPH_UNKNOWN] = {0xfffd, '?', '?'},
 };
 

@@ -8,8 +8,10 @@
 #include "util/text.h"
 
 enum {
+    UPPER_HALF = 0x2580,
     LOWER_HALF = 0x2584,
     LIGHT_SHADE = 0x2591, /* the medium and the dark one follow */
+    DARK_SHADE = 0x2593,
     FIRST_GREY = 232,
     GREYS = 24,
     BASIC_LEVEL = 205, /* of a channel that is on, in one of 8 colours */
@@ -161,6 +163,22 @@ static struct pixel_look in_blocks(enum theme_colors colors,
     return look;
 }
 
+/* The Linux console's fonts lack the half blocks and the dark shade. */
+static struct pixel_look in_shades(enum theme_colors colors, struct pixel p)
+{
+    int error = 0;
+    short color = nearest(colors, p, &error);
+    struct pixel_look look = {' ', {color, color, 0}};
+
+    try_shades(colors, &(struct cell){.upper = p, .lower = p}, 2 * error,
+               &look);
+    if (look.character == DARK_SHADE) {
+        look.character = LIGHT_SHADE;
+        look.colors.attributes = THEME_REVERSE;
+    }
+    return look;
+}
+
 /* ---- Without blocks ----------------------------------------------------- */
 
 static struct pixel_look in_characters(const struct theme_style *style,
@@ -183,8 +201,11 @@ struct pixel_look pixel_look(const struct theme_style *style,
     struct pixel p = mix(cell->upper, cell->lower, 2);
     short color;
 
-    if (style->colors != THEME_MONO && cell->character != ' ') {
+    if (style->colors != THEME_MONO && cell->character == UPPER_HALF) {
         return in_blocks(style->colors, cell);
+    }
+    if (style->colors != THEME_MONO && cell->character != ' ') {
+        return in_shades(style->colors, p);
     }
     if (style->colors != THEME_256) {
         return in_characters(style, p);

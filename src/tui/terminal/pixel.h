@@ -2,8 +2,9 @@
 /* pixel: how each kind of terminal shows the cells of a picture.
  *
  * With colours and UTF-8, a cell is a half block, or a shade that mixes two
- * colours. Without UTF-8 it is a blank on one of 256 colours. Otherwise it is a
- * character that is as dense as its pixels are bright.
+ * colours; the Linux console has only shades. Without UTF-8 it is a blank on
+ * one of 256 colours. Otherwise it is a character that is as dense as its
+ * pixels are bright.
  *
  * Direct colours are painted over the 256, which need few enough pairs for
  * curses.

@@ -671,7 +671,8 @@ static void put_pixels(struct terminal *t, int x, int y,
         style.colors = THEME_8;
     }
     look = pixel_look(&style, cell);
-    setcchar(&out, (wchar_t[]){(wchar_t)look.character, 0}, A_NORMAL,
+    setcchar(&out, (wchar_t[]){(wchar_t)look.character, 0},
+             look.colors.attributes & THEME_REVERSE ? A_REVERSE : A_NORMAL,
              style.colors == THEME_256 ? pair_of_picture(t, look.colors)
                                        : pair_of(t, look.colors),
              NULL);

@@ -18,15 +18,16 @@ enum { QR_MARGIN = 2 /* modules; the usual four do not fit into 24 rows */ };
 
 struct qr {
     QRcode *code;
+    int scale; /* columns, and half rows, of a module */
 };
 
 /* Capitals take fewer modules, and mean the same behind an invitation's slash.
  * A URL stays as it is. */
-struct qr *qr_new(const char *line)
+struct qr *qr_new(const char *line, enum glyph_tier tier)
 {
     char *text = mem_strdup(line);
     bool is_url = strstr(text, "://") != NULL;
-    struct qr q;
+    struct qr q = {.scale = tier == GLYPH_BASIC ? 2 : 1};
 
     for (char *at = text + strcspn(text, "/"); !is_url && *at != '\0'; at++) {
         *at = (char)(*at >= 'a' && *at <= 'z' ? *at - 'a' + 'A' : *at);
@@ -46,7 +47,7 @@ void qr_free(struct qr *q)
 
 int qr_columns(const struct qr *q)
 {
-    return q->code->width + 2 * QR_MARGIN;
+    return q->scale * (q->code->width + 2 * QR_MARGIN);
 }
 
 int qr_rows(const struct qr *q)
@@ -58,8 +59,8 @@ static int module_at(const struct qr *q, int x, int y)
 {
     int side = q->code->width;
 
-    x -= QR_MARGIN;
-    y -= QR_MARGIN;
+    x = x / q->scale - QR_MARGIN;
+    y = y / q->scale - QR_MARGIN;
     return x < 0 || y < 0 || x >= side || y >= side
                ? 0
                : q->code->data[y * side + x] & 1;

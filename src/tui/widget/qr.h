@@ -1,14 +1,18 @@
 /* SPDX-License-Identifier: MIT */
-/* qr: an invitation or a link as a QR code of half blocks, with its margin. */
+/* qr: an invitation or a link as a QR code, with its margin. */
 #ifndef P2P_TUI_QR_H
 #define P2P_TUI_QR_H
+
+#include "tui/terminal/glyph.h"
 
 struct buf;
 struct canvas;
 struct qr; /* Opaque; defined in qr.c. */
 
-struct qr *qr_new(const char *line); /* NULL: it is empty, or too long */
-void qr_free(struct qr *q);          /* NULL allowed */
+/* NULL: the line is empty, or too long. The Linux console has no half blocks,
+ * so its code is twice as wide and as high. */
+struct qr *qr_new(const char *line, enum glyph_tier tier);
+void qr_free(struct qr *q); /* NULL allowed */
 
 int qr_columns(const struct qr *q);
 int qr_rows(const struct qr *q);
