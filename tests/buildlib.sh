@@ -27,10 +27,15 @@ quick_linker() {
     ! command -v ld.gold >/dev/null || echo -fuse-ld=gold
 }
 
+# Tests have a HOME of their own, so run-test passes this on as P2P_BUILD_CACHE.
+cache_root() {
+    echo "${P2P_BUILD_CACHE:-${XDG_CACHE_HOME:-${HOME:-/dev/null}/.cache}/p2ptui-build}"
+}
+
 # cache_directory NAME: make and print a directory for results that outlast a checkout.
 # Its users touch a file at each use; after 30 days without one, the file goes.
 cache_directory() (
-    directory=${XDG_CACHE_HOME:-${HOME:-/dev/null}/.cache}/p2ptui-build/$1
+    directory=$(cache_root)/$1
     if ! mkdir -p "$directory" 2>/dev/null || [ ! -w "$directory" ]; then
         directory=${builddir:-build}/cache/$1
         mkdir -p "$directory" || exit 1

@@ -631,6 +631,10 @@ int main(int argc, char **argv)
     bindtextdomain(PACKAGE, argv[2]);
     bind_textdomain_codeset(PACKAGE, "UTF-8");
     textdomain(PACKAGE);
+    /* "Report a problem" shows these, and they are no words to translate. */
+    unsetenv("TERM");
+    unsetenv("COLORTERM");
+    unsetenv("LANG");
     setenv("TZ", "UTC", 1);
     tzset();
     speak(language);

@@ -3,7 +3,7 @@
 """A single tracker with flipped bits in its database, without its key, or with
 the database of release 0.1: nothing changes in silence.
 
-FLIPS in the environment sets how many bits are tried."""
+P2P_TEST_FLIPS in the environment sets how many bits are tried."""
 import contextlib
 import os
 import random
@@ -101,7 +101,7 @@ def flips_everywhere(lab, good):
     dice = random.Random(18)
     places = [at for at, byte in enumerate(data) if any(data[max(at - 2, 0):at + 2])]
     outcomes = dict.fromkeys(('harmless', 'repaired', 'ended'), 0)
-    for at in dice.sample(places, int(os.environ.get('FLIPS', 120))):
+    for at in dice.sample(places, int(os.environ.get('P2P_TEST_FLIPS', 120))):
         copy, bit = Copy(lab, good), dice.randrange(8)
         flip(copy.db, at, bit)
         status, said = copy.start()
