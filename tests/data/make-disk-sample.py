@@ -7,7 +7,7 @@
 It needs root and strace. The keys are new with each run. Never replace the image to make a test
 pass.
 
-tracker    a single tracker, ended by kill -9
+tracker    a single tracker, ended by kill -9; from 0.5 on with its options, for stored_options.py
 facts.json what the release answered about all this
 
 The group "lab", for tests/system/compat/stored_versions.py:
@@ -69,7 +69,7 @@ DESK = {
     **{'index/%03d%s' % (number, 'x' * 230): 0 for number in range(600)}}
 UPLOAD_SIZE = 200000
 RELEASES = {'0.2': releaselib.RELEASE_0_2, '0.3': releaselib.RELEASE_0_3,
-            '0.4': releaselib.RELEASE_0_4}
+            '0.4': releaselib.RELEASE_0_4, '0.5': releaselib.RELEASE_0_5}
 
 
 def answers(client: 'Client', *lines: str) -> dict:
@@ -350,7 +350,10 @@ def family_group(lab: 'DiskLab', facts: dict) -> None:
 
 
 def story(lab: 'DiskLab', release: str, facts: dict) -> None:
-    tracker = lab.server('tracker').start()
+    tracker = lab.server('tracker')
+    if release not in ('0.2', '0.3', '0.4'):
+        tracker.options += ['--relay', '3M']
+    tracker.start()
     gina = home_group(lab, facts) if release != '0.2' else None
     if release not in ('0.2', '0.3'):
         family_group(lab, facts)

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""What release 0.4 stored of the group "family" opens whole and goes on: the entries of `status`,
-continuations and a half-done revert (tests/data/make-disk-sample.py has the details)."""
+"""What releases from 0.4 on stored of the group "family" opens whole and goes on: the entries of
+`status`, continuations and a half-done revert (tests/data/make-disk-sample.py has the details)."""
 import json
 import os
 
@@ -71,11 +71,11 @@ def revert(facts, hana, cora):
     update(cora, 'scans', version(hana, 'scans'))
     wait_for(lambda: not problems(hana) + problems(cora), 'the problems to end')
     wait_for(lambda: False in alerts(cora, entry), 'the alert about the end')
-    check(alerts(cora, entry) == [True, False], 'the alert that 0.4 sent is not repeated')
+    check(alerts(cora, entry) == [True, False], 'the alert that the release sent is not repeated')
 
 
-def main():
-    with DiskLab(DISK_SAMPLES['0.4']) as lab:
+def story(archive):
+    with DiskLab(archive) as lab:
         with open(lab.path('facts.json')) as f:
             facts = json.load(f)
         before = stamps(*(lab.path(home, name) for home in ('hana-home', 'cora-home')
@@ -89,6 +89,13 @@ def main():
         continuations(lab, facts, hana, cora)
         revert(facts, hana, cora)
         check(tree(cora.home + '/slides') == facts['slides']['files'], 'a local revert stays')
+
+
+def main():
+    for release, archive in DISK_SAMPLES.items():
+        if release not in ('0.2', '0.3'):
+            print('the sample of ' + release)
+            story(archive)
 
 
 enter_namespace()
