@@ -12,4 +12,6 @@ CORRECTIONS: list[Correction] = [
 # Corrected results in which no random script differs, so they excuse nothing.
 # The text of NEWS -> its test, below tests/.
 TESTED_ELSEWHERE: dict[str, str] = {
+    'upload_file from a 9p or vboxsf disk that shows all files as executable keeps the bits that '
+    'were published. 0.5.0 published each file as executable.': 'unit/test_mount_points.c',
 }

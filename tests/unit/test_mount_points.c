@@ -11,6 +11,7 @@
 #include <fcntl.h>
 #include <stdlib.h>
 #include <sys/stat.h>
+#include <sys/vfs.h>
 
 #include "../lib/sample.h"
 #include "engine/local/disk/mounts.h"
@@ -21,6 +22,15 @@
 static char *parent, *child;
 static int misses_left; /* at 0 both are made, as if by another thread */
 static int refusal;
+static long disk_type;
+
+/* It replaces the C library's function. */
+int fstatfs(int fd, struct statfs *out)
+{
+    (void)fd;
+    *out = (struct statfs){.f_type = disk_type};
+    return 0;
+}
 
 #ifdef STATX_MNT_ID
 // NOLINTNEXTLINE(*-reserved-identifier,cert-dcl*): the linker wants the names
@@ -81,11 +91,32 @@ static void mounts_differ_where_statx_is_refused(void **state)
     refusal = 0;
 }
 
+static void mounts_find_modes_by_type_of_disk(void **state)
+{
+    static const struct {
+        long type;
+        enum mounts_modes modes;
+    } disks[] = {
+        {0xef53, MODES_STORED},      /* ext4 */
+        {0x4d44, MODES_FIXED},       /* FAT */
+        {0x01021997, MODES_UNKNOWN}, /* 9p */
+        {0x786f4256, MODES_UNKNOWN}, /* vboxsf */
+    };
+
+    (void)state;
+    for (size_t i = 0; i < sizeof disks / sizeof *disks; i++) {
+        disk_type = disks[i].type;
+        assert_int_equal(mounts_find_modes(AT_FDCWD), disks[i].modes);
+    }
+    disk_type = 0;
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(directory_made_meanwhile_is_no_mount_point),
         cmocka_unit_test(mounts_differ_where_statx_is_refused),
+        cmocka_unit_test(mounts_find_modes_by_type_of_disk),
     };
 
     return cmocka_run_group_tests_name("engine/mount_points", tests, NULL,

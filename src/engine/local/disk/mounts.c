@@ -27,6 +27,7 @@ enum {
     EXFAT_TYPE = 0x2011bab0,
     FUSE_TYPE = 0x65735546,
     NTFS_TYPE = 0x7366746e,
+    VBOXSF_TYPE = 0x786f4256,
     XFS_TYPE = 0x58465342,
     UUID_SIZE = 16,
     XFS_GEOMETRY_SIZE = 112,
@@ -152,9 +153,12 @@ enum mounts_modes mounts_find_modes(int dir)
     if (disk.f_type == MSDOS_SUPER_MAGIC || disk.f_type == EXFAT_TYPE) {
         return MODES_FIXED;
     }
-    return disk.f_type == NTFS_TYPE || disk.f_type == FUSE_TYPE || is_smb(&disk)
-               ? MODES_UNKNOWN
-               : MODES_STORED;
+    /* 9p and vboxsf show a host's disk, such as that of Windows under WSL2. */
+    if (disk.f_type == NTFS_TYPE || disk.f_type == FUSE_TYPE || is_smb(&disk) ||
+        disk.f_type == V9FS_MAGIC || disk.f_type == VBOXSF_TYPE) {
+        return MODES_UNKNOWN;
+    }
+    return MODES_STORED;
 }
 
 char *mounts_disk_of(const char *directory, const char *name)

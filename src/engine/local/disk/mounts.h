@@ -50,7 +50,7 @@ char *mounts_disk_of(const char *directory, const char *name);
 enum mounts_modes {
     MODES_STORED,
     MODES_FIXED,   /* by the options of the mount */
-    MODES_UNKNOWN, /* either: NTFS, SMB, FUSE */
+    MODES_UNKNOWN, /* either: NTFS, SMB, FUSE, 9p, vboxsf */
 };
 enum mounts_modes mounts_find_modes(int dir); /* blocks */
 
