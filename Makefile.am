@@ -20,7 +20,8 @@ AM_DISTCHECK_CONFIGURE_FLAGS = RAFT_CFLAGS='$(abs_raft_cflags)' \
 endif
 
 EXTRA_DIST = .clang-format .clang-tidy .flake8 autogen.sh quickstart HACKING SECURITY \
-	build-aux/demo build-aux/get-libraft build-aux/install-build \
+	build-aux/advise-libraft build-aux/demo build-aux/get-libraft \
+	build-aux/install-build tests/check-libraft-advice \
 	src/layers tests/check-layers tests/check-circles tests/check-source \
 	tests/check-format tests/check-hardening tests/check-po tests/check-needs \
 	tests/run-python tests/run-test tests/run-each tests/lint tests/lint-c \
@@ -42,7 +43,8 @@ check_DATA =
 unit_tests =
 fuzz_tests =
 script_tests = tests/check-layers tests/check-circles tests/check-source \
-	tests/check-format tests/check-hardening tests/check-po tests/check-needs
+	tests/check-format tests/check-hardening tests/check-po tests/check-needs \
+	tests/check-libraft-advice
 TEST_EXTENSIONS = .py
 LOG_COMPILER = $(SHELL) $(srcdir)/tests/run-test
 PY_LOG_COMPILER = $(LOG_COMPILER) $(SHELL) $(srcdir)/tests/run-python
