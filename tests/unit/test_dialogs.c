@@ -135,7 +135,7 @@ static void dialogs_share_one_file(void **state)
     (void)state;
     stage_type(&s, "s");
     assert_true(stage_shows(&s, "with dev_team"));
-    assert_true(stage_shows(&s, "8 entries"));
+    assert_true(stage_shows(&s, "1 of 8"));
     stage_type(&s, "/holi");
     stage_key(&s, KEY_RETURN);
     assert_true(stage_shows(&s, "Same as  :share ~/Public/holiday.mkv"));
@@ -259,7 +259,7 @@ static void dialogs_share_reads_on(void **state)
     while (screen_due_ms(s.screen) == s.now_ms) {
         screen_tick(s.screen, s.now_ms);
     }
-    assert_true(stage_shows(&s, "100,000 entries"));
+    assert_true(stage_shows(&s, "1 of 100,000"));
 }
 
 /* Clicks choose, a second one on a file marks it, on a folder opens it. */

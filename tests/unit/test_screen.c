@@ -621,10 +621,21 @@ static void screen_is_never_due_when_idle(void **state)
     assert_int_equal(screen_due_ms(s.screen), -1);
 }
 
+static void screen_list_shows_its_position(void **state)
+{
+    (void)state;
+    stage_type(&s, "gj");
+    assert_true(stage_shows(&s, "━ 2 of 6 ━┛"));
+    stage_key(&s, 'G');
+    assert_true(stage_shows(&s, "━ 6 of 6 ━┛"));
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup_teardown(screen_list_shows_its_position, set_up,
+                                        tear_down),
         TEST(screen_looks_as_agreed),
         TEST(screen_menu_shows_only_keys_that_work),
         TEST(screen_accepts_a_request),

@@ -10,6 +10,7 @@
 #include "tui/ui/tables.h"
 #include "tui/ui/ui.h"
 #include "util/intl.h"
+#include "util/units.h"
 
 enum {
     PANES_TAB = 12,  /* columns of a name that stands for a pane */
@@ -92,6 +93,25 @@ static void draw_scroll_bar(const struct table *t, struct canvas *c, int x,
     }
 }
 
+/* "12 of 2,000" in the lower line of the frame. */
+static void draw_position(const struct tables *v, int pane, struct canvas *c)
+{
+    char place[UNITS_TEXT], all[UNITS_TEXT], text[PANE_TEXT_MAX];
+    int count, position = tables_position(v, pane, &count), width;
+
+    if (v->table[pane].y == 0 || position < 1 || count < 2) {
+        return;
+    }
+    snprintf(text, sizeof(text), _("%s of %s"),
+             units_count((uint64_t)position, place),
+             units_count((uint64_t)count, all));
+    width = cell_width(text) + 2;
+    if (width + 2 * PANES_FRAME <= c->width) {
+        draw_format(c, c->width - PANES_FRAME - width, c->height - 1, width,
+                    ROLE_FRAME, " %s ", text);
+    }
+}
+
 /* All but the upper line, which the title is. */
 static void draw_border(struct canvas *c, bool focused)
 {
@@ -131,6 +151,9 @@ struct canvas panes_place_above(struct ui *ui, int pane, struct canvas *c,
     panes_heading(ui, pane, c, border, 0, c->width - 2 * border);
     draw_scroll_bar(&v->table[pane], c, c->width - 1,
                     tables_has_focus(ui, pane));
+    if (tables_has_focus(ui, pane) && !c->frameless) {
+        draw_position(v, pane, c);
+    }
     return canvas_inside(c, border, 1 + inner.height, width, rest);
 }
 

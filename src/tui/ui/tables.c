@@ -292,6 +292,18 @@ const void *tables_chosen(const struct tables *v, int pane)
                                                       : t->rows[t->list.row];
 }
 
+int tables_position(const struct tables *v, int pane, int *count)
+{
+    const struct table *t = &v->table[pane];
+    char *first =
+        t->count > 0 ? key_of(&v->view->panes[pane], t->rows[0]) : NULL;
+    int skipped = text_equal(first, TABLES_UP) ? 1 : 0;
+
+    free(first);
+    *count = t->count - skipped;
+    return t->list.row + 1 - skipped;
+}
+
 void tables_choose(struct ui *ui, struct tables *v, int pane, const char *key)
 {
     char *copy;

@@ -139,6 +139,9 @@ int tables_row_of(const struct tables *v, int pane, const void *row);
 /* The chosen row, NULL when there is none. */
 const void *tables_chosen(const struct tables *v, int pane);
 
+/* Its place from 1 on, and the rows in all; neither counts TABLES_UP. */
+int tables_position(const struct tables *v, int pane, int *count);
+
 bool tables_is_marked(const struct tables *v, int pane, const void *row);
 
 /* The next marked row, in the order of the list; NULL after the last. `cursor`

@@ -196,14 +196,21 @@ static void draw_path(const struct browser *b, struct canvas *c)
     bool wide = c->width >= BROWSER_WIDE;
     char *path = wide ? mem_strdup(b->path) : browser_short_path(b, b->path);
     size_t count = count_rows(b);
-    char text[64], number[UNITS_TEXT];
+    size_t position = b->row + 1 - (b->row_count - count);
+    char text[64], number[UNITS_TEXT], place[UNITS_TEXT];
     int width;
 
-    snprintf(text, sizeof(text),
-             browser_is_reading(b)
-                 ? _("%s entries ...")
-                 : ngettext("%s entry", "%s entries", (unsigned long)count),
-             units_count(count, number));
+    units_count(count, number);
+    if (browser_is_reading(b)) {
+        snprintf(text, sizeof(text), _("%s entries ..."), number);
+    } else if (position > 0 && count > 1) {
+        snprintf(text, sizeof(text), _("%s of %s"),
+                 units_count(position, place), number);
+    } else {
+        snprintf(text, sizeof(text),
+                 ngettext("%s entry", "%s entries", (unsigned long)count),
+                 number);
+    }
     width = cell_width(text);
     draw_right(c, c->width - 1, 0, width, ROLE_FRAME, text);
     draw_name(c, 1, 0, c->width - width - 4, ROLE_TITLE, path);
