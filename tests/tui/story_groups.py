@@ -89,7 +89,7 @@ def owner_decides(alice, clients):
     ask(alice, 'x', r'Reject eve\?')
     type_past_guard(alice, 'who?')
     alice.keys('Tab')
-    alice.wait(r'\[> Keep waiting <\]')
+    alice.wait(r'\[> Cancel <\]')
     alice.keys('Tab')
     alice.wait(r'\[> Reject <\]')
     alice.keys('Enter')

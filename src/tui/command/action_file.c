@@ -576,7 +576,7 @@ static void ask_to_drop(struct ui *ui, struct command *c)
             mem_strdup(_("Its connections for this file end now, and for 10 "
                          "minutes it is not let in again. It stays a member "
                          "of the group.")),
-            _("Drop"), _("Keep it"));
+            _("Drop"), _("Cancel"));
 }
 
 static void ask_to_clear(struct ui *ui, struct command *c)
@@ -585,7 +585,7 @@ static void ask_to_clear(struct ui *ui, struct command *c)
             mem_strdup(_("Files that are complete and no longer shared, and "
                          "those whose data is gone, leave the list. Nothing is "
                          "deleted from your disk.")),
-            _("Clear"), _("Keep it"));
+            _("Clear"), _("Cancel"));
 }
 
 /* ---- Afterwards --------------------------------------------------------- */

@@ -456,7 +456,7 @@ static void ask_to_remove(struct ui *ui, struct command *c)
                         _("The removed member may know these invitations. Make "
                           "new ones for friends who have not joined yet."));
     }
-    confirm_open(ui, d, _("Remove"), _("Keep it"));
+    confirm_open(ui, d, _("Remove"), _("Cancel"));
 }
 
 /* With one history the engine says what is wrong. */
@@ -505,7 +505,7 @@ static void ask_to_hand_over(struct ui *ui, struct command *c)
                          "stay as an admin, and cannot take it back "
                          "yourself."),
                        c->user),
-            _("Hand over"), _("Keep it"));
+            _("Hand over"), _("Cancel"));
 }
 
 static unsigned shared_in(const struct ui *ui, const char *group)
@@ -560,7 +560,7 @@ static void ask_to_leave(struct ui *ui, struct command *c)
         confirm(ui, c, mem_printf(_("Take back the request to %s?"), group),
                 mem_strdup(_("The owner does not see it any more. You may ask "
                              "again at any time.")),
-                _("Take it back"), _("Keep it"));
+                _("Take it back"), _("Cancel"));
     } else {
         confirm(ui, c, mem_printf(_("Leave %s?"), group),
                 leaving_text(ui, group), _("Leave"), _("Stay"));
@@ -601,7 +601,7 @@ static void ask_to_delete(struct ui *ui, struct command *c)
     dialog_add_text(d, _("Type the name of the group to confirm:"));
     dialog_add_field(d, "name", "", "", 256)->value = c->group;
     dialog_add_button(d, CONFIRM_YES, _("Delete"), 0);
-    dialog_add_button(d, CONFIRM_NO, _("Keep it"), 0);
+    dialog_add_button(d, CONFIRM_NO, _("Cancel"), 0);
     dialog_focus_button(d, CONFIRM_NO); /* what Enter in the field presses */
     dialog_focus(d, dialog_part(d, "name"));
     dialog_set_guard(d, ui->now_ms);
@@ -620,7 +620,7 @@ static const struct form reject_form = {
               {.kind = PART_BLANK},
               {PART_FIELD, N_("Reason"), "REASON", .max = GROUP_MESSAGE_MAX}},
     .send = N_("Reject"),
-    .close = N_("Keep waiting"),
+    .close = N_("Cancel"),
     .hint = N_("Tab Next field  Enter OK  Esc Cancel"),
     .is_question = true,
     .closes = true,
