@@ -19,6 +19,7 @@
 #include "tui/terminal/key.h"
 #include "tui/screen/screen.h"
 #include "tui/ui/ui.h"
+#include "tui/ui/wording.h"
 #include "util/mem.h"
 
 /* The view, with all that an engine would have told. */
@@ -178,6 +179,7 @@ static void groups_view_removes_member(void **state)
     stage_key(&s, 'x');
     assert_true(stage_shows(&s, "Remove bob from the group?"));
     assert_true(stage_shows(&s, "the group's 6"));
+    assert_true(stage_shows(&s, "Cancel <]"));
     stage_key(&s, KEY_RETURN);
     assert_null(stage_take(&s, COMMAND_REMOVE_MEMBER));
     stage_key(&s, 'x');
@@ -471,9 +473,30 @@ static void groups_view_is_safe(void **state)
     stage_close(&s);
 }
 
+static void groups_view_drops_the_key_for_a_time(void **state)
+{
+    struct event *e = fixture_members();
+    struct stage s;
+
+    (void)state;
+    open_members(&s);
+    e->rows.members[1].since = FIXTURE_NOW - 3600;
+    stage_post(&s, e);
+    for (int width = 80; width <= 120; width++) {
+        assert_true(stage_shows_at(&s, width, 24, "today 13:02"));
+    }
+    assert_false(stage_shows(&s, "0B77"));
+    assert_true(stage_shows_at(&s, 100, 24, "0B77"));
+    wording_use_12_hours(true);
+    assert_true(stage_shows(&s, "today 1:02 pm"));
+    wording_use_12_hours(false);
+    stage_close(&s);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(groups_view_drops_the_key_for_a_time),
         cmocka_unit_test(groups_view_looks_as_agreed),
         cmocka_unit_test(groups_view_accepts),
         cmocka_unit_test(groups_view_accepts_marked),

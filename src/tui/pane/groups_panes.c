@@ -23,11 +23,12 @@
 #include "util/units.h"
 
 enum {
-    GROUPS_ONLINE = 8,     /* columns from which a lamp has a word */
-    ABOUT_LINES = 6,       /* lines about a group, with its name */
-    GROUPS_DETAILS = 18,   /* lines of a pane whose list leaves room for it */
-    GROUPS_LIST_WIDE = 44, /* columns from which a list has all columns */
-    GROUPS_KEY_WIDE = 70,  /* columns from which a key has two ends */
+    GROUPS_ONLINE = 8,       /* columns from which a lamp has a word */
+    ABOUT_LINES = 6,         /* lines about a group, with its name */
+    GROUPS_DETAILS = 18,     /* lines of a pane whose list leaves room for it */
+    GROUPS_LIST_WIDE = 44,   /* columns from which a list has all columns */
+    GROUPS_MEMBER_NAME = 10, /* columns that a name keeps before a key */
+    GROUPS_KEY_WIDE = 70,    /* columns from which a key has two ends */
 };
 
 /* ---- Pieces ----------------------------------------------------------- */
@@ -609,9 +610,9 @@ static void draw_member(const struct spot *s)
 static const struct column member_columns[] = {
     {"user", .look = {{2, COLUMNS_REST}, {2, COLUMNS_REST}}, draw_member},
     {"role", .look = {{1, 8}, {1, 10}}},
-    {"online", .look = {{1, 12}, {1, 14}}, draw_seen},
-    {"since", .look = {{1, 10}, {1, 13}}},
-    {"key", .look = {{1, 7}, {1, 12}}, draw_key},
+    {"online", .look = {{1, 13}, {1, 14}}, draw_seen},
+    {"since", .look = {{1, 11}, {1, 13}}},
+    {"key", .look = {{1, 7}, {1, 12}}, draw_key, .goes = 1},
     {NULL},
 };
 
@@ -656,7 +657,8 @@ void groups_members_draw(struct ui *ui, int pane, struct canvas *c)
     bool tight = v->layout < LAYOUT_NARROW;
     struct columns k = {ROWS_MEMBERS,
                         tight ? tight_member_columns : member_columns,
-                        .look = c->width >= (tight ? 30 : GROUPS_KEY_WIDE)};
+                        .look = c->width >= (tight ? 30 : GROUPS_KEY_WIDE),
+                        .least = GROUPS_MEMBER_NAME};
     bool keys = c->height >= 6;
     struct canvas rows =
         canvas_inside(c, 0, 1, c->width, c->height - 1 - (keys ? 3 : 0));

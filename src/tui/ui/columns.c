@@ -8,6 +8,7 @@
 #include "tui/ui/rowtext.h"
 #include "tui/ui/tables.h"
 #include "tui/ui/ui.h"
+#include "tui/ui/wording.h"
 #include "util/intl.h"
 #include "util/text.h"
 
@@ -46,13 +47,27 @@ static bool drop_column(struct columns *k)
     return next >= 0;
 }
 
+/* Widths are given for a clock of 24 hours. */
+static int width_of(const struct columns *k, const struct column *a)
+{
+    const struct rowfield *f = rows_field(k->kind, a->key);
+    int width = a->look[k->look].width;
+
+    if (a->extra && !k->extras) {
+        return 0;
+    }
+    if (a->draw == NULL && f->unit == UNIT_TIME && width > 0) {
+        return width + wording_clock_width(false) - cell_width("14:02");
+    }
+    return width;
+}
+
 void columns_place(struct columns *k, int room)
 {
     int i, x = 0;
 
     for (i = 0; k->all[i].key != NULL; i++) {
-        k->width[i] =
-            k->all[i].extra && !k->extras ? 0 : k->all[i].look[k->look].width;
+        k->width[i] = width_of(k, &k->all[i]);
     }
     while (rest_of(k, room) < k->least && drop_column(k)) {
     }
