@@ -15,7 +15,7 @@ from scripts import KINDS, kinds_of
 from trial import (REPLAYS, complaint, is_race, new_site, play_lines, play_seed, script_text,
                    try_tree)
 
-GATE_SEEDS = 7, 8, 14, 26, 33, 37, 43, 48, 50, 92  # a run of many seeds prints such a set
+GATE_SEEDS = 6, 7, 11, 12, 13, 19, 26, 32, 33, 35  # a run of many seeds prints such a set
 
 
 class Report(NamedTuple):

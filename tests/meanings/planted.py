@@ -6,25 +6,28 @@ import os
 import tempfile
 
 from clientlib import check, run
-from comparison import Comparison
+from comparison import ABSENT, Comparison
 from trial import complaint, is_race, new_site, play_lines, try_tree
 from verdict import Correction, excused_strays
 
 SCRIPT = ['alice: write album/a.jpg', 'alice: upload_file album club',
           'bob: download_file club album stick/', 'carol: probe', 'bob: forget club album',
-          'alice: append album/a.jpg', 'alice: upload_file album club', 'carol: probe']
+          'alice: append album/a.jpg', 'alice: upload_file album club', 'carol: probe',
+          'laptop: download_file club album']
+ON_TERMINAL = [*SCRIPT[:2], 'bob: p2ptui get album', 'bob: terminal p2ptui get album',
+               'bob: terminal p2ptui forget club album']
 # The release, with some commands rewritten.
 PLANTED = '''#!/bin/sh
-mark=$HOME/../corrected
+mark=$HOME/../corrected p2ptui='%s/p2ptui'
 for word; do
     shift
     case $word in %s esac
     set -- "$@" "$word"
 done
-exec '%s/p2ptui' "$@"
+exec "$p2ptui" "$@"
 '''
 FORGET_REMOVES = '"forget "*) word="remove ${word#* }"; : >"$mark" ;;'
-AFTERWARDS = FORGET_REMOVES + ' "upload_file "*) [ ! -e "$mark" ] || word="%s" ;;'
+AFTERWARDS = FORGET_REMOVES + ' "%s"*) [ ! -e "$mark" ] || word="%s" ;;'
 
 
 def is_deleted(s, fact, old, new):
@@ -33,7 +36,12 @@ def is_deleted(s, fact, old, new):
     return fact.startswith(('files.bob.stick/album/', 'answer.output.'))
 
 
-DELETES = Correction('forget deletes', lambda s: s.step.words[0] == 'forget', is_deleted, [])
+def stays_deleted(s, fact, old, new):
+    return fact.startswith('files.bob.stick/album/') and new == ABSENT
+
+
+DELETES = Correction('forget deletes', lambda s: s.step.words[0] == 'forget', is_deleted, [],
+                     stays_deleted)
 AS_CORRECTION = [DELETES]
 
 
@@ -41,7 +49,7 @@ def try_planted(site, play, cases, corrections):
     tree = tempfile.mkdtemp(dir=os.path.dirname(site.top))
     os.symlink(site.release + '/p2p-tracker', tree + '/p2p-tracker')
     with open(tree + '/p2ptui', 'w') as f:
-        f.write(PLANTED % (cases, site.release))
+        f.write(PLANTED % (site.release, cases))
         os.chmod(f.name, 0o755)
     found = try_tree(site, tree, play, corrections)
     print(complaint(found), end='')
@@ -67,14 +75,35 @@ def find_planted_programs(site, play):
     find_broad_corrections(site, found.corrected[0][1])
     for what, cases, corrections, step, fact in [
             ('a forget that deletes', FORGET_REMOVES, [], 5, 'files.bob'),
-            ('a share that fails after a correction', AFTERWARDS % '$word --as ..', AS_CORRECTION,
-             7, 'answer.status'),
+            ('a share that fails after a correction', AFTERWARDS % ('upload_file', '$word --as ..'),
+             AS_CORRECTION, 7, 'answer.status'),
             ('a share that ends with 0 and publishes nothing after a correction',
-             AFTERWARDS % 'list', AS_CORRECTION, 8, 'answer.album.files.album/a.jpg.content')]:
+             AFTERWARDS % ('upload_file', 'list'), AS_CORRECTION, 8,
+             'answer.album.files.album/a.jpg.content'),
+            ('a download to another place after a correction',
+             AFTERWARDS % ('download_file club album', '$word work/'), AS_CORRECTION, 9,
+             'files.laptop.album/a.jpg.content')]:
         found = try_planted(site, play, cases, corrections)
         check(found.fault and found.steps == step and fact in found.fault.differences,
               what + ' is found, at its step')
         check(not is_race(site, found, corrections, replays=1), 'and is not taken for a race')
+
+
+def find_planted_on_terminal(site):
+    """Each plant leaves the third step alone, which has no terminal."""
+    play = play_lines(site, ON_TERMINAL)
+    for what, cases, step, fact in [
+            ('a new question', 'get) [ ! -t 0 ] || read -r answer </dev/tty ;;', 4,
+             'answer.questions'),
+            ('an engine that is left running',
+             'get) [ ! -t 1 ] || "$p2ptui" --background --no-config --state-dir "$mark" ;;', 4,
+             'answer.left_running'),
+            ('a forget that deletes, but not a new sentence before it,',
+             'get) [ ! -t 1 ] || echo Fetching. ;; forget) [ ! -t 1 ] || word=remove ;;', 5,
+             'files.bob')]:
+        found = try_planted(site, play, cases, [])
+        check(found.fault and found.steps == step and fact in found.fault.differences,
+              'on a terminal %s is found, at its step' % what)
 
 
 def find_planted_upgrade(site):
@@ -124,6 +153,7 @@ def main():
     with new_site() as site:
         play = play_lines(site, SCRIPT)
         find_planted_programs(site, play)
+        find_planted_on_terminal(site)
         find_planted_upgrade(site)
         find_doctored_outcomes(site, play)
 

@@ -25,11 +25,12 @@ COMMANDS = (
     *OPTIONS, 'stop_share', 'forget', 'undo', 'clear', 'pause', 'resume', 'wait', 'unfollow',
     'unwatch', 'unpublish', 'restore', 'serve', 'unserve', 'share_additions', 'take_additions',
     'list', 'list_files', 'follows', 'info', 'changes', 'versions', 'contents', 'copies', 'status',
-    'dismiss', 'logout', 'login')
+    'dismiss', 'logout', 'login', 'join')
 KINDS = {*ACTS, *COMMANDS, *('%s %s' % (name, one) for name in OPTIONS for one in OPTIONS[name]),
          'download_file without a place', 'download_file to the stick', 'a hidden name',
          'a timeout', 'a command with its own engine', 'a subcommand',
-         'a subcommand without its group'}
+         'a subcommand without its group', 'a subcommand on a terminal', '-c on a terminal',
+         'a question', 'an engine left running'}
 
 Steps = Iterator[Step]
 
@@ -49,6 +50,12 @@ def kinds_of(step: Step, outcome: dict) -> set[str]:
         kinds.add('a timeout')
     if name not in ACTS and step.computer not in outcome['rows']:
         kinds.add('a command with its own engine')
+    if name not in ACTS and outcome['answer']['left_running']:
+        kinds.add('an engine left running')
+    if step.is_on_terminal:
+        kinds.add('a subcommand on a terminal' if step.is_subcommand else '-c on a terminal')
+        if outcome['answer']['questions']:
+            kinds.add('a question')
     if step.is_subcommand:
         lacks_group = 'club' in words and 'club' not in step.line.split()
         kinds.add('a subcommand without its group' if lacks_group else 'a subcommand')
@@ -58,6 +65,16 @@ def kinds_of(step: Step, outcome: dict) -> set[str]:
 def step(computer: str, *words: str) -> Step:
     return Step(computer, ' '.join(
         shlex.quote(word) if ' ' in word or '(' in word else word for word in words))
+
+
+def on_terminal(one: Step, answer: str = '') -> Step:
+    return one._replace(line='terminal ' + one.line + (' <<< ' + answer if answer else ''))
+
+
+def result_of(outcome: dict) -> list:
+    """Nothing after an error, and on a terminal."""
+    output = outcome['answer']['output']
+    return output[-1].get('result', []) if output else []
 
 
 class Copy:
@@ -77,6 +94,7 @@ class Writer:
         self.top = top
         self.hand = RARE_MOVES[seed % HANDS::HANDS]
         self.outdated = self.random.sample(MEMBERS, 2) if seed % 4 == 0 else []
+        self.has_terminal = seed % 3 == 0
         self.outcomes: list[dict] = []  # the player adds each
         self.rows: dict[str, list] = {}  # also of engines that are stopped now
         self.places: list[tuple[str, str, str]] = []  # computer, item and path of any download
@@ -96,13 +114,19 @@ class Writer:
                 if (one.words[0] not in ACTS and one.computer in self.followers
                         and not self.is_on(one.computer)):
                     yield step(one.computer, 'start')
-                yield self.as_subcommand(one) if self.chance(0.4) else one
+                yield self.vary(one)
         yield from self.probe()
+
+    def vary(self, one: Step) -> Step:
+        """One of the ways to run a command."""
+        if one.words[0] in ACTS or one.is_on_terminal:
+            return one
+        if '&&' not in one.words and self.chance(0.8 if self.has_terminal else 0.4):
+            one = self.as_subcommand(one)
+        return on_terminal(one, self.random.choice(['', 'y'])) if self.has_terminal else one
 
     def as_subcommand(self, one: Step) -> Step:
         name, *words = one.words
-        if name in ACTS or '&&' in words:
-            return one
         if name in (*GROUP_FIRST, 'upload_file') and self.chance(0.6):
             words.remove('club')
         return step(one.computer, 'p2ptui', SHORT_NAMES.get(name, name), *words)
@@ -113,7 +137,9 @@ class Writer:
         if played.words[0] == 'follow' and '--once' not in played.words:
             self.followers.add(played.computer)
         if played.words[0] == 'download_file' and '--version' not in played.words:
-            for row in outcome['answer']['output'][-1].get('result', []):
+            rows = [row for row in outcome['rows'].get(played.computer, [])
+                    if row['name'] == played.words[2] and row['path']]
+            for row in rows if played.is_on_terminal else result_of(outcome):
                 copy = Copy(played.computer, row, self.top)
                 self.places.append((copy.computer, copy.name, copy.path))
 
@@ -365,7 +391,7 @@ class Writer:
                 yield from self.update()
         for one in self.pick([one for one in self.downloads() if one.name == 'album']):
             yield step(one.computer, 'trash')
-            for row in self.pick(self.outcomes[-1]['answer']['output'][-1]['result']):
+            for row in self.pick(result_of(self.outcomes[-1])):
                 path = os.path.relpath(row['path'], os.path.join(self.top, one.computer))
                 yield step(one.computer, 'restore', path,
                            *['restored'] * self.exists(one.computer, path))
@@ -480,7 +506,8 @@ class Writer:
 
     def check_status(self, computer: str) -> Steps:
         yield step(computer, 'status')
-        if self.outcomes[-1]['answer']['status'] == 8 and self.chance(0.5):
+        last = self.outcomes[-1]
+        if last['answer']['status'] == 8 and result_of(last) and self.chance(0.5):
             yield step(computer, 'dismiss', '{problem@%d}' % len(self.outcomes))
 
     def lose_original(self) -> Steps:
@@ -546,6 +573,21 @@ class Writer:
             yield one.command('remove')
             yield one.command('download_file', one.path)
 
+    def get_hidden(self) -> Steps:
+        yield step('alice', 'write', 'project/main.c', 'project/.envrc')
+        yield step('alice', 'upload_file', 'project', 'club')
+        yield on_terminal(self.as_subcommand(step('bob', 'download_file', 'club', 'project')),
+                          self.random.choice(['', 'y', 'y']))
+
+    def join(self) -> Steps:
+        """Without a name, the first command asks for one."""
+        name = self.maybe(0.5, 'dave')
+        yield on_terminal(step('dave', 'p2ptui', 'join', '{invitation}', *name),
+                          '' if name else 'dave')
+        for item in self.pick(self.listed()):
+            command = self.random.choice(['download_file', 'follow'])
+            yield on_terminal(self.as_subcommand(step('dave', command, 'club', item['name'])))
+
     def wait(self) -> Steps:
         """Never for fewer copies than there are, since it would name the quickest."""
         for one in self.pick(self.originals()):
@@ -580,4 +622,5 @@ HANDS = 8
 RARE_MOVES = [Writer.serve, Writer.add_to_album, Writer.use_trash, Writer.work_in_file, Writer.cron,
               Writer.adopt, Writer.watch_a_while, Writer.withdraw, Writer.share_more,
               Writer.ignore, Writer.lose_original, Writer.lose_copy, Writer.use_database,
-              Writer.log_out, Writer.lose_empty_file, Writer.compare_with_clean_copy]
+              Writer.log_out, Writer.lose_empty_file, Writer.compare_with_clean_copy,
+              Writer.get_hidden, Writer.join]

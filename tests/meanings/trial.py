@@ -78,7 +78,7 @@ def brief(step: Step, outcome: dict) -> str:
         return ''
     answer = outcome['answer']
     errors = [line['error']['message'] for line in answer['output'] if 'error' in line]
-    return ' '.join([str(answer['status']), *errors])
+    return ' '.join([str(answer['status']), *errors, answer.get('message', '')[-200:]]).strip()
 
 
 def script_text(steps: list[Step], outcomes: list[dict]) -> str:

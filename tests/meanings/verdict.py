@@ -2,8 +2,8 @@
 """Whether a script has meant the same on the release and in this tree.
 
 Every fact is compared until a correction explains a difference. From then on the two worlds are
-not alike, and only losses count: a command that no longer ends with 0, a file that carol no longer
-gets, and a file that is gone from the author's computer."""
+not alike, and only the essentials count: that a command which ended with 0 still ends in the same
+way, that carol gets the same files, and that every computer has the same files."""
 import copy
 from typing import Any, Callable, Iterator, NamedTuple, Optional
 
@@ -37,7 +37,7 @@ class Correction(NamedTuple):
     applies: Callable[[Situation], bool]  # only where the release's result is wrong
     changes: Excuse  # in that step
     example: list[str]  # a script whose last step is corrected
-    entails: Optional[Excuse] = None  # losses in later steps
+    entails: Optional[Excuse] = None  # in later steps
     diverges: bool = True  # false if only an answer differs, so that all facts are still compared
 
 
@@ -51,25 +51,27 @@ def contents(files: dict) -> dict[str, str]:
     return {path: what['content'] for path, what in files.items() if 'content' in what}
 
 
-def losses(step: Step, release: dict, tree: dict) -> Differences:
+def essential_differences(step: Step, release: dict, tree: dict) -> Differences:
     found = {}
 
-    def compare_files(prefix: str, old: dict, new: dict) -> None:
-        kept = contents(new)
-        for path, content in contents(old).items():
-            found['%s.%s.content' % (prefix, path)] = content, kept.get(path, ABSENT)
+    def compare_files(prefix: str, release_files: dict, tree_files: dict) -> None:
+        old, new = contents(release_files), contents(tree_files)
+        for path in sorted(old.keys() | new.keys()):
+            found['%s.%s.content' % (prefix, path)] = old.get(path, ABSENT), new.get(path, ABSENT)
 
-    compare_files('files.alice', release['files']['alice'], tree['files']['alice'])
+    for computer, files in release['files'].items():
+        compare_files('files.' + computer, files, tree['files'][computer])
     if step.words == ['probe']:
         for name, old in release['answer'].items():
             new = tree['answer'].get(name, {'error': ABSENT, 'files': {}})
             if old['error'] is None:
                 found['answer.%s.error' % name] = None, new['error']
-            compare_files('answer.%s.files' % name, old['files'], new['files'])
+                compare_files('answer.%s.files' % name, old['files'], new['files'])
     elif step.words[0] not in ACTS:
-        old, new = release['answer']['status'], tree['answer']['status']
-        if old == 0 or new < 0:  # a signal
-            found['answer.status'] = old, new
+        old, new = release['answer'], tree['answer']
+        if old['status'] == 0 or new['status'] < 0:  # a signal
+            for field in 'status', 'questions', 'left_running':
+                found['answer.' + field] = old.get(field), new.get(field)
     return {fact: (old, new) for fact, (old, new) in found.items() if old != new}
 
 
@@ -95,7 +97,8 @@ def judge(site: Site, steps: list[Step], release: Iterator[dict], tree: Iterator
             return Verdict(count - 1, corrected)
         old.append(next(release))
         new.append(next(tree))
-        s = Situation(steps[:count], old[:], new[:], losses(step, old[-1], new[-1]) if has_diverged
+        s = Situation(steps[:count], old[:], new[:],
+                      essential_differences(step, old[-1], new[-1]) if has_diverged
                       else comparison.differences(old[-1], new[-1]))
         applying = [(one, s) for one in corrections
                     if (s.differences or has_diverged) and one.applies(s)]
@@ -127,6 +130,7 @@ def stray_differences(s: Situation) -> Iterator[tuple[tuple, dict]]:
             yield changed('answer', 'status', to=status)
     for computer, files in new['files'].items():
         yield changed('files', computer, 'stray/', to='folder')
+        yield changed('files', computer, 'stray', to={'content': 'stray'})
         for path in sorted(contents(files).keys() & old['files'][computer].keys())[:4]:
             yield changed('files', computer, path)
             yield changed('files', computer, path, 'content', to='stray')
@@ -142,7 +146,7 @@ def excused_strays(site: Site, one: Correction, s: Situation,
     def is_entailed(outcome: dict) -> bool:
         return one.entails is not None and any(
             one.entails(s, fact, *values)
-            for fact, values in losses(s.step, s.tree_outcomes[-1], outcome).items())
+            for fact, values in essential_differences(s.step, s.tree_outcomes[-1], outcome).items())
 
     return [what for what, outcome in stray_differences(s)
             if passes(outcome) or is_entailed(outcome)]

@@ -32,6 +32,7 @@ struct sleeper {
 static struct {
     _Atomic int64_t now_ms; /* since the epoch below */
     int64_t epoch_s;
+    int64_t owner; /* the process of clock.py */
     struct sleeper sleepers[SLEEPERS];
 } * shared;
 
@@ -101,6 +102,9 @@ time_t time(time_t *out)
 static struct sleeper *begin_wait(int64_t ms, sigset_t *mask)
 {
     attach();
+    if (getppid() == shared->owner) { /* a daemon has lost this by fork() */
+        prctl(PR_SET_PDEATHSIG, SIGKILL);
+    }
     pthread_sigmask(SIG_BLOCK, NULL, mask);
     sigdelset(mask, SIGRTMAX);
     for (int i = 0; i < SLEEPERS; i++) {

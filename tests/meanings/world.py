@@ -1,12 +1,15 @@
 # SPDX-License-Identifier: MIT
-"""A tracker and four computers of one release, on which a script is played step by step.
+"""A tracker and five computers of one release, on which a script is played step by step.
 
 A step is a line like "bob: download_file club album stick/". It is a command of p2ptui, or one of
 ACTS, which is what the user does otherwise. Paths start at the computer's home, where `stick` is
 a second file system. Alice has two computers; carol only tries what the group can download.
+Dave has no profile until he joins with {invitation}.
 {album@5} is the hash that the group's list had for album after step 5, and {@5} is that time.
 Commands that are joined by && are several -c of one program. A line like "p2ptui get album" is run
 as a subcommand. {problem@5} is the id of the first problem that `status` listed in step 5.
+"terminal p2ptui get album <<< y" runs on a terminal, where each question is answered with y, or
+without <<< by Enter.
 
 A world has its own mounts, network and clock, so both releases see the same paths, ports and dates.
 """
@@ -32,8 +35,9 @@ from typing import Any, BinaryIO, Callable, Collection, NamedTuple, Optional, Un
 from clientlib import BUILD, Failure
 from clock import Clock, libc
 from placelib import drop_other_tests_mounts
+from terminal import Terminal
 
-USERS = {'alice': 'alice', 'laptop': 'alice', 'bob': 'bob', 'carol': 'carol'}
+USERS = {'alice': 'alice', 'laptop': 'alice', 'bob': 'bob', 'carol': 'carol', 'dave': 'dave'}
 TRACKER = '127.0.0.1:16666'
 # Virtual seconds. What a step sets going has the rest of its time to end.
 STEP_S, TIMEOUT_S, PROBE_TIMEOUT_S = 23, 14, 2
@@ -65,15 +69,27 @@ class Step(NamedTuple):
         return cls(*text.strip().split(': ', 1))
 
     @property
+    def is_on_terminal(self) -> bool:
+        return self.line.startswith('terminal ')
+
+    @property
+    def command(self) -> str:
+        return self.line.removeprefix('terminal ').partition(' <<< ')[0]
+
+    @property
+    def typed(self) -> str:
+        return self.line.partition(' <<< ')[2]
+
+    @property
     def is_subcommand(self) -> bool:
-        return self.line.startswith('p2ptui ')
+        return self.command.startswith('p2ptui ')
 
     @property
     def words(self) -> list[str]:
         """As -c takes them: with the command's long name and its group."""
         if not self.is_subcommand:
-            return shlex.split(self.line)
-        _, name, *rest = shlex.split(self.line)
+            return shlex.split(self.command)
+        _, name, *rest = shlex.split(self.command)
         name = {short: long for long, short in SHORT_NAMES.items()}.get(name, name)
         if name in (*GROUP_FIRST, 'upload_file') and 'club' not in rest:
             rest.insert(1 if name == 'upload_file' else 0, 'club')
@@ -179,35 +195,49 @@ class Computer:
         return {'alice': [*TRACKER.split(':'), own],
                 'laptop': ['-l', own, *TRACKER.split(':')],
                 'bob': [own, self.world.path('tracker_info.txt')],
-                'carol': ['-t', TRACKER, '-l', own]}[self.name]
+                'carol': ['-t', TRACKER, '-l', own],
+                'dave': ['-l', own]}[self.name]
 
-    def p2ptui(self, options: list[str], output: str, **streams: Any) -> subprocess.Popen:
-        world = self.world
-        with open(output, 'wb') as f:
-            return world.spawn(
-                self.name,
-                ['p2ptui', '--json', '--no-config',
-                 '--state-dir', world.path('profiles', self.name),
-                 '--set', 'computer.name=' + self.name, '--set', 'disk.threads=2',
-                 '--set', 'share.run-on=off',  # the clock would not know a background engine
-                 *options],
-                {'HOME': self.home, 'P2PTUI_PASSWORD': 'the password of ' + USERS[self.name]},
-                stdout=f, **streams)
+    def p2ptui(self, options: list[str], **more: Any) -> subprocess.Popen:
+        return self.world.spawn(
+            self.name,
+            ['p2ptui', '--no-config', '--state-dir', self.world.path('profiles', self.name),
+             '--set', 'computer.name=' + self.name, '--set', 'disk.threads=2', *options],
+            {'HOME': self.home, 'P2PTUI_PASSWORD': 'the password of ' + USERS[self.name]}, **more)
 
-    def command(self, line: str) -> dict:
+    def command(self, step: Step) -> dict:
         """As a script runs it. While the computer's engine is stopped, the command has its own."""
-        output = self.world.path('logs', 'output')
-        if line.startswith('p2ptui '):
-            options = ['-l', self.address, *(re.sub('^~', self.home, word)
-                                             for word in shlex.split(line)[1:])]
+        options = ['--timeout=%d' % TIMEOUT_S]
+        if self.engine:  # it would have to give way to one in the background
+            options += ['--set', 'share.run-on=off']
+        if step.is_subcommand:
+            options += ['-l', self.address, *(re.sub('^~', self.home, word)
+                                              for word in shlex.split(step.command)[1:])]
         else:
-            options = [word for one in line.split(' && ') for word in ('-c', one)]
+            options += [word for one in step.command.split(' && ') for word in ('-c', one)]
             options += self.addresses()
-        process = self.p2ptui(['--timeout=%d' % TIMEOUT_S, *options], output,
-                              stdin=subprocess.DEVNULL, cwd=self.directory)
-        self.world.wait(lambda: process.returncode is not None, line)
+        return (self.run_on_terminal if step.is_on_terminal else self.run_with_json)(step, options)
+
+    def run_with_json(self, step: Step, options: list[str]) -> dict:
+        output = self.world.path('logs', 'output')
+        with open(output, 'wb') as f:
+            process = self.p2ptui(['--json', *options], stdin=subprocess.DEVNULL, stdout=f,
+                                  cwd=self.directory)
+        self.world.wait(lambda: process.returncode is not None, step.line)
         with open(output, 'rb') as f:
             return {'status': process.returncode, 'output': [read_reply(one) for one in f]}
+
+    def run_on_terminal(self, step: Step, options: list[str]) -> dict:
+        def has_ended() -> bool:
+            while terminal.attend():
+                self.world.clock.wait_for_rest()
+            return process.returncode is not None
+
+        with contextlib.closing(Terminal(step.typed)) as terminal:
+            process = self.p2ptui(options, cwd=self.directory, **terminal.streams())
+            self.world.wait(has_ended, step.line)
+        return {'status': process.returncode, 'output': [], 'questions': terminal.questions,
+                'message': terminal.text()}
 
     def send(self, line: str) -> None:
         self.engine.stdin.write(line.encode() + b'\n')
@@ -228,8 +258,10 @@ class Computer:
 
     def start(self) -> None:
         output = self.world.path('logs', self.name + '.json')
-        self.engine = self.p2ptui(['--plain', '--timeout=%d' % PROBE_TIMEOUT_S, *self.addresses()],
-                                  output, stdin=subprocess.PIPE, bufsize=0, cwd=self.home)
+        with open(output, 'wb') as f:
+            self.engine = self.p2ptui(
+                ['--json', '--plain', '--timeout=%d' % PROBE_TIMEOUT_S, *self.addresses()],
+                stdin=subprocess.PIPE, stdout=f, bufsize=0, cwd=self.home)
         self.answers = open(output, 'rb')
 
     def stop(self, how: int = signal.SIGTERM) -> None:
@@ -412,11 +444,11 @@ class World:
     def spawn(self, name: str, words: list[str], variables: dict, **more: Any) -> subprocess.Popen:
         environment = dict(
             os.environ, **variables, LC_ALL='C.UTF-8', TZ='UTC', VIRTUALCLOCK=self.path('clock'),
-            LD_PRELOAD=self.site.library,
+            TERM='xterm', LD_PRELOAD=self.site.library,
             LD_LIBRARY_PATH=os.path.abspath(os.path.join(BUILD, 'tests/lib/fake')))
         with open(self.path('logs', name), 'ab') as log:
             process = subprocess.Popen([os.path.join(self.build_of(name), words[0]), *words[1:]],
-                                       env=environment, stderr=log, **more)
+                                       env=environment, **{'stderr': log, **more})
         self.clock.add(process)
         return process
 
@@ -433,21 +465,31 @@ class World:
             f.write(TRACKER + '\n')
         self.computers = {name: Computer(self, name) for name in USERS}
         self.clock.wait_for_rest()
-        for one in self.computers.values():
-            one.start()
+        for name in 'alice', 'laptop', 'bob', 'carol':
+            self.computers[name].start()
         for text in ('alice: create_user alice', 'bob: create_user bob', 'carol: create_user carol',
                      'alice: create_group club', 'bob: join_group club', 'carol: join_group club',
                      'alice: accept_request club bob', 'alice: accept_request club carol',
-                     'laptop: login alice'):
+                     'laptop: login alice', 'alice: invite club'):
             step = Step.parse(text)
             answer = self.computers[step.computer].ask(step.line)
             if not answer['ok']:
                 raise Failure('%s: %s' % (step, answer))
+        self.invitation = answer['result']['line']
         self.end_step()
 
     def end_step(self) -> None:
         self.steps += 1
         self.clock.run(self.steps * STEP_S * 1000)
+
+    def end_background_engines(self) -> int:
+        """Returns their number. They have had the rest of their step."""
+        engines = self.clock.descendants()
+        for one in engines:
+            one.send_signal(signal.SIGTERM)
+        if engines:
+            self.wait(lambda: not self.clock.descendants(), 'the end of a background engine')
+        return len(engines)
 
     def expand(self, reference: re.Match) -> str:
         name, step = reference[1], int(reference[2])
@@ -462,12 +504,16 @@ class World:
         if name in ACTS:
             answer = getattr(computer, name)(*arguments)
         else:
-            answer = computer.command(re.sub(r'{([^@]*)@(\d+)}', self.expand, step.line))
+            line = step.line.replace('{invitation}', self.invitation)
+            line = re.sub(r'{([^@]*)@(\d+)}', self.expand, line)
+            answer = computer.command(step._replace(line=line))
         self.end_step()
+        if name not in ACTS:
+            answer['left_running'] = self.end_background_engines()
         rows = self.rows()
         files = {name: files_below(one.home) for name, one in self.computers.items()}
         self.lists.append({row['name']: row['hash'] for row in rows['carol']})
-        if step.words == ['status']:
+        if step.words == ['status'] and answer['output']:
             for row in list(answer['output'][0]['result']['problems'].values())[:1]:
                 self.lists[-1]['problem'] = row['id']
         return {'answer': answer, 'rows': rows, 'files': files}
