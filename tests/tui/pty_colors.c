@@ -241,7 +241,8 @@ static void cursor_is_on_the_focus(void **state)
     assert_true(pty_find(&pty, "▌  debian", &x, &y));
     assert_int_equal(pty_cursor(&pty).row, y);
     assert_int_equal(pty_cursor(&pty).col, x);
-    assert_true(pty_cell(&pty, x + 3, y).attrs.reverse);
+    assert_int_equal(pty_cell(&pty, x + 3, y).bg.indexed.idx, 237);
+    assert_int_equal(pty_cell(&pty, pty.width - 2, y).bg.indexed.idx, 237);
     assert_false(pty.cursor);
     pty_type(&pty, "\033[B");
     pty_wait_row(&pty, y + 1);

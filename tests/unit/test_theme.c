@@ -263,16 +263,37 @@ static void theme_look_peers_differ(void **state)
     }
 }
 
-/* A full bar on the chosen row must not look empty: only the name turns. */
-static void theme_look_without_grounds(void **state)
+static void assert_on_bar(const struct theme_style *style, enum theme_role role)
 {
-    struct theme_style style = {.name = THEME_TERMINAL};
+    struct theme_look plain = theme_look(style, role, ROLE_TEXT);
+    struct theme_look look = theme_look(style, role, ROLE_ROW);
+
+    if (style->colors == THEME_MONO) {
+        assert_true((look.attributes ^ plain.attributes) & THEME_REVERSE);
+        return;
+    }
+    assert_int_equal(look.back, theme_look(style, ROLE_TEXT, ROLE_ROW).back);
+    assert_true(look.back >= 0);
+    assert_int_not_equal(look.back, plain.back);
+    assert_int_not_equal(look.back, look.color);
+    if (style->found == THEME_TERMINAL) { /* its own text may be any colour */
+        assert_true(look.color >= 0);
+    }
+}
+
+static void theme_look_selection_is_a_bar(void **state)
+{
+    struct theme_style style = {0};
 
     (void)state;
     for (; style.colors < THEME_COLORS; style.colors++) {
-        assert_true(theme_look(&style, ROLE_TITLE, ROLE_ROW).attributes &
-                    THEME_REVERSE);
-        assert_int_equal(theme_look(&style, ROLE_HAVE, ROLE_ROW).attributes, 0);
+        for (style.name = 0; style.name < THEME_NAMES; style.name++) {
+            for (style.found = 0; style.found <= THEME_LIGHT; style.found++) {
+                for (enum theme_role role = 0; role < ROLE_ROW; role++) {
+                    assert_on_bar(&style, role);
+                }
+            }
+        }
     }
 }
 
@@ -316,7 +337,7 @@ int main(void)
         cmocka_unit_test(theme_look_few_colors),
         cmocka_unit_test(theme_look_signals),
         cmocka_unit_test(theme_look_peers_differ),
-        cmocka_unit_test(theme_look_without_grounds),
+        cmocka_unit_test(theme_look_selection_is_a_bar),
         cmocka_unit_test(theme_of_answer_any_text),
         cmocka_unit_test(theme_colors_for_settings),
     };

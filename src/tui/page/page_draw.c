@@ -286,12 +286,14 @@ static void put_line(struct pen *n, const struct page_line *l)
 
     n->x = n->is_narrow ? 0 : l->indent;
     put_front(n, l);
-    if (l->kind == PAGE_CHOICE && n->page->focus == l) {
-        canvas_highlight(&n->canvas, 0, top, n->x - 1, THEME_REVERSE);
-        canvas_cursor(&n->canvas, 0, top, false);
-    }
     rows = put_rest(n, l);
     n->y += rows;
+    if (l->kind == PAGE_CHOICE && n->page->focus == l) {
+        for (int y = top; y < n->y; y++) {
+            canvas_ground(&n->canvas, 0, y, n->canvas.width, ROLE_ROW);
+        }
+        canvas_cursor(&n->canvas, 0, top, false);
+    }
     if (l->name != NULL) {
         canvas_hit(&n->canvas, 0, top, n->canvas.width, n->y - top, HIT_PART,
                    (int)(l - n->page->table->lines), 0);

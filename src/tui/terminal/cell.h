@@ -105,8 +105,7 @@ void canvas_paint(struct canvas *c, int x, int y, int width,
 void canvas_ground(struct canvas *c, int x, int y, int width,
                    enum theme_role ground);
 
-/* The same for a whole row, whose first words become a title: that is what a
- * terminal without grounds shows of it. */
+/* The same for a whole row, whose first words become a title. */
 void canvas_choose(struct canvas *c, int y, enum theme_role ground);
 
 /* All that has been drawn steps back, behind what is drawn next. */

@@ -43,7 +43,7 @@ static const unsigned short entries[ROLE_COUNT][PALETTES] = {
     [ROLE_RULE] =         {OWN|D, OWN|D, 0|D,   241,   239,   250,   246},
     [ROLE_EMPTY] =        {OWN|D, OWN|D, 0|D,   240|D, 236,   254,   238},
     [ROLE_FLASH] =        {OWN|R, OWN|B, 0|B,   OWN,   231,   220,   231},
-    [ROLE_ROW] =          {OWN,   OWN,   OWN,   OWN,   237,   253,   237},
+    [ROLE_ROW] =          {OWN,   4,     6,     OWN,   237,   253,   237},
     [ROLE_ROW_IDLE] =     {OWN,   OWN,   OWN,   OWN,   235,   255,   234},
     [ROLE_TAB] =          {OWN,   OWN,   OWN,   OWN,   24,    153,   19},
     [ROLE_CODE] =         {OWN|R, 0,     0,     16,    16,    16,    16},
@@ -129,13 +129,19 @@ static void put_on(struct theme_look *look, enum theme_palette palette,
                    enum theme_role role, enum theme_role ground)
 {
     if (color_of(ground, palette) < 0) {
-        if (role == ROLE_TITLE && (ground == ROLE_ROW || ground == ROLE_TAB)) {
+        if (ground == ROLE_ROW) {
+            look->attributes = (look->attributes & ~THEME_DIM) ^ THEME_REVERSE;
+        } else if (role == ROLE_TITLE && ground == ROLE_TAB) {
             look->attributes |= THEME_REVERSE;
         }
         return;
     }
     look->back = color_of(ground, palette);
-    if (ground == ROLE_ROW && role == ROLE_FRAME) {
+    if (palette == FEW || palette == FEW_LIGHT) {
+        /* Each terminal has its own eight: only black and white are safe. */
+        look->color = palette == FEW ? 7 : 0;
+        look->attributes &= THEME_BOLD;
+    } else if (ground == ROLE_ROW && role == ROLE_FRAME) {
         look->color = palette == LIGHT ? 238 : 250;
     } else if (ground == ROLE_ROW && role == ROLE_RULE) {
         look->color = 244;
@@ -147,7 +153,9 @@ static void put_on(struct theme_look *look, enum theme_palette palette,
 struct theme_look theme_look(const struct theme_style *style,
                              enum theme_role role, enum theme_role ground)
 {
-    enum theme_palette palette = palette_of(style);
+    /* On an unknown background the bar brings its own, and all its colours. */
+    const bool is_dark_bar = palette_of(style) == EITHER && ground == ROLE_ROW;
+    enum theme_palette palette = is_dark_bar ? DARK : palette_of(style);
     struct theme_look look = {color_of(role, palette), backgrounds[palette],
                               entry_of(role, palette) >> SHIFT};
 
@@ -155,7 +163,7 @@ struct theme_look theme_look(const struct theme_style *style,
         look.back = backgrounds[style->colors == THEME_256 ? LIGHT : FEW_LIGHT];
         return look;
     }
-    if (style->name == THEME_TERMINAL) {
+    if (style->name == THEME_TERMINAL && !is_dark_bar) {
         look.back = -1;
         look.color =
             look.color == color_of(ROLE_TEXT, palette) ? -1 : look.color;

@@ -76,8 +76,8 @@ struct theme_look {
     unsigned attributes;
 };
 
-/* `ground` is ROLE_TEXT where there is none. With too few colours for grounds,
- * a title on one is reversed. */
+/* `ground` is ROLE_TEXT where there is none. Without colours ROLE_ROW is
+ * reversed; where ROLE_TAB has no colour, its title is. */
 struct theme_look theme_look(const struct theme_style *style,
                              enum theme_role role, enum theme_role ground);
 
