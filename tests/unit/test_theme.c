@@ -263,6 +263,24 @@ static void theme_look_peers_differ(void **state)
     }
 }
 
+static void theme_look_eight_people_differ(void **state)
+{
+    struct theme_style style = {THEME_TERMINAL, .colors = THEME_8};
+
+    (void)state;
+    for (; style.colors < THEME_COLORS; style.colors++) {
+        for (int i = 0; i < 8 * 8; i++) {
+            struct theme_look a =
+                theme_look(&style, theme_tone(i / 8, TONE_FULL), ROLE_TEXT);
+            struct theme_look b =
+                theme_look(&style, theme_tone(i % 8, TONE_FULL), ROLE_TEXT);
+
+            assert_int_equal(a.color == b.color && a.attributes == b.attributes,
+                             i / 8 == i % 8);
+        }
+    }
+}
+
 static void assert_on_bar(const struct theme_style *style, enum theme_role role)
 {
     struct theme_look plain = theme_look(style, role, ROLE_TEXT);
@@ -337,6 +355,7 @@ int main(void)
         cmocka_unit_test(theme_look_few_colors),
         cmocka_unit_test(theme_look_signals),
         cmocka_unit_test(theme_look_peers_differ),
+        cmocka_unit_test(theme_look_eight_people_differ),
         cmocka_unit_test(theme_look_selection_is_a_bar),
         cmocka_unit_test(theme_of_answer_any_text),
         cmocka_unit_test(theme_colors_for_settings),

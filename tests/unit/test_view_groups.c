@@ -18,6 +18,7 @@
 #include "tests/tui/stage.h"
 #include "tui/terminal/key.h"
 #include "tui/screen/screen.h"
+#include "tui/ui/main_state.h"
 #include "tui/ui/ui.h"
 #include "tui/ui/wording.h"
 #include "util/mem.h"
@@ -493,9 +494,50 @@ static void groups_view_drops_the_key_for_a_time(void **state)
     stage_close(&s);
 }
 
+/* The colours of the first `count` of some friends, who join one by one. */
+static void read_colours(struct stage *s, int count, enum theme_role *out)
+{
+    static const char *const names[] = {"eva", "cleo", "ben",  "ana",
+                                        "dev", "gus",  "finn", "hana"};
+    struct event *e = event_new(EVENT_ROWS);
+
+    e->group = mem_strdup("dev_team");
+    rows_init(&e->rows, ROWS_MEMBERS);
+    for (int i = count - 1; i >= 0; i--) {
+        struct row_member *m = rows_add(&e->rows);
+
+        m->user = mem_strdup(names[i]);
+        m->since = FIXTURE_NOW - 100 + i;
+    }
+    stage_post(s, e);
+    free(stage_draw(s, 80, 24));
+    for (int i = 0; i < count; i++) {
+        out[i] = main_state_person_role(screen_ui(s->screen), names[i]);
+    }
+}
+
+static void groups_view_gives_eight_people_eight_colours(void **state)
+{
+    enum theme_role few[3], all[8];
+    struct stage s;
+
+    (void)state;
+    open_view(&s, GLYPH_FULL);
+    read_colours(&s, 3, few);
+    read_colours(&s, 8, all);
+    assert_memory_equal(few, all, sizeof few);
+    for (int i = 0; i < 8; i++) {
+        for (int k = 0; k < i; k++) {
+            assert_int_not_equal(all[i], all[k]);
+        }
+    }
+    stage_close(&s);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(groups_view_gives_eight_people_eight_colours),
         cmocka_unit_test(groups_view_drops_the_key_for_a_time),
         cmocka_unit_test(groups_view_looks_as_agreed),
         cmocka_unit_test(groups_view_accepts),

@@ -613,6 +613,9 @@ void main_state_update(struct ui *ui)
         main_state_choose_group(ui, first_group(ui));
     }
     begin_with_news(ui);
+    people_set_members(
+        &ui->main->people,
+        model_rows_of(&ui->model, ROWS_MEMBERS, ui->group, NULL));
     tables_update(ui, &ui->main->t, MAIN_GROUPS);
     search(ui);
 }

@@ -23,6 +23,69 @@ static int preferred_hue(const char *name)
     return (int)((uint64_t)hash * THEME_MAIN_HUES >> 32);
 }
 
+/* The hues in the order in which a name tries them: the main ones first. */
+static int nth_hue(const char *name, int n)
+{
+    return n < THEME_MAIN_HUES ? (preferred_hue(name) + n) % THEME_MAIN_HUES
+                               : n;
+}
+
+static int member_hue(const struct people *p, const char *name)
+{
+    for (int hue = 0;
+         name != NULL && name[0] != '\0' && hue < THEME_PERSON_HUES; hue++) {
+        if (strncmp(p->members[hue], name, PEOPLE_NAME - 1) == 0) {
+            return hue;
+        }
+    }
+    return NO_HUE;
+}
+
+static bool joined_before(const struct row_member *a,
+                          const struct row_member *b)
+{
+    if (a->since != b->since) {
+        return a->since < b->since;
+    }
+    return strcmp(a->user, b->user) < 0;
+}
+
+/* Who joined next after `last`, or first if that is NULL. NULL: nobody. */
+static const struct row_member *next_member(const struct rows *members,
+                                            const struct row_member *last)
+{
+    const struct row_member *next = NULL;
+
+    for (size_t i = 0; i < members->count; i++) {
+        const struct row_member *m = &members->members[i];
+
+        if (m->user != NULL && (last == NULL || joined_before(last, m)) &&
+            (next == NULL || joined_before(m, next))) {
+            next = m;
+        }
+    }
+    return next;
+}
+
+void people_set_members(struct people *p, const struct rows *members)
+{
+    const struct row_member *m = NULL;
+
+    memset(p->members, 0, sizeof p->members);
+    for (int i = 0; i < THEME_PERSON_HUES; i++) {
+        int n = 0;
+
+        m = next_member(members, m);
+        if (m == NULL) {
+            return;
+        }
+        while (p->members[nth_hue(m->user, n)][0] != '\0') {
+            n++;
+        }
+        snprintf(p->members[nth_hue(m->user, n)], PEOPLE_NAME, "%s", m->user);
+    }
+}
+
 static bool is_hue_free(const struct people *p, int hue)
 {
     for (int i = 0; i < p->count; i++) {
@@ -33,20 +96,20 @@ static bool is_hue_free(const struct people *p, int hue)
     return true;
 }
 
-/* The main hues come first. When all hues are taken, they repeat. */
+/* When all hues are taken, they repeat. */
 static int free_hue(const struct people *p, const char *name)
 {
-    const int preferred = preferred_hue(name);
+    const int own = member_hue(p, name);
 
+    if (own != NO_HUE && is_hue_free(p, own)) {
+        return own;
+    }
     for (int i = 0; i < THEME_PERSON_HUES; i++) {
-        const int hue =
-            i < THEME_MAIN_HUES ? (preferred + i) % THEME_MAIN_HUES : i;
-
-        if (is_hue_free(p, hue)) {
-            return hue;
+        if (is_hue_free(p, nth_hue(name, i))) {
+            return nth_hue(name, i);
         }
     }
-    return preferred;
+    return preferred_hue(name);
 }
 
 /* The first letter of the name that nobody has, or else of the alphabet. */
@@ -163,11 +226,16 @@ void people_gather(struct people *p, const struct event_pieces *pieces,
     qsort(p->all, (size_t)p->count, sizeof p->all[0], compare_names);
     read_people(p, senders, peers); /* sorting has changed the indexes */
 
-    /* Preferred hues are dealt first, so that a clash displaces no third. */
+    for (int i = 0; i < p->count; i++) {
+        p->all[i].hue = member_hue(p, p->all[i].name);
+    }
+    /* Preferred hues are dealt next, so that a clash displaces no third. */
     for (int i = 0; i < p->count; i++) {
         const int hue = preferred_hue(p->all[i].name);
 
-        p->all[i].hue = is_hue_free(p, hue) ? hue : NO_HUE;
+        if (p->all[i].hue == NO_HUE && is_hue_free(p, hue)) {
+            p->all[i].hue = hue;
+        }
     }
     for (int i = 0; i < p->count; i++) {
         (void)people_add(p, p->all[i].name);
@@ -186,7 +254,11 @@ const struct participant *people_of_source(const struct people *p,
 int people_hue(const struct people *p, const char *name)
 {
     const struct participant *one = people_find(p, name);
+    const int own = member_hue(p, name);
 
+    if (own != NO_HUE) {
+        return own;
+    }
     if (one != NULL) {
         return one->hue;
     }

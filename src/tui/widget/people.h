@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: MIT */
 /* people: the colour and the initial of each person in a transfer. Pure.
  *
- * The colour follows from the name alone, so it is the same in every view and
- * after a restart. If two people in one transfer would get the same one, the
- * later name in the alphabet takes a free colour.
+ * A name prefers one colour. A group's first twelve members take theirs in the
+ * order in which they joined, or else a free one, so that they keep it in every
+ * view and on every computer. Others yield in a clash within the transfer.
  */
 #ifndef P2P_TUI_PEOPLE_H
 #define P2P_TUI_PEOPLE_H
@@ -35,8 +35,12 @@ struct people {
     int count;
     bool has_senders;
     struct participant all[PEOPLE_MAX];
-    uint8_t of_source[UINT8_MAX + 1]; /* index + 1, or 0 */
+    uint8_t of_source[UINT8_MAX + 1];             /* index + 1, or 0 */
+    char members[THEME_PERSON_HUES][PEOPLE_NAME]; /* by hue; "": it is free */
 };
+
+/* Deal the colours to the first of these ROWS_MEMBERS. */
+void people_set_members(struct people *p, const struct rows *members);
 
 /* The senders in `pieces` (NULL allowed) and the `peers`, sorted by name. */
 void people_gather(struct people *p, const struct event_pieces *pieces,
