@@ -611,7 +611,7 @@ static const struct column member_columns[] = {
     {"user", .look = {{2, COLUMNS_REST}, {2, COLUMNS_REST}}, draw_member},
     {"role", .look = {{1, 8}, {1, 10}}},
     {"online", .look = {{1, 13}, {1, 14}}, draw_seen},
-    {"since", .look = {{1, 11}, {1, 13}}},
+    {"since", .look = {{1, 12}, {1, 13}}},
     {"key", .look = {{1, 7}, {1, 12}}, draw_key, .goes = 1},
     {NULL},
 };
