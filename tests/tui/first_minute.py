@@ -22,7 +22,7 @@ def start_group(alice):
     alice.keys('s')
     alice.wait('Its name', steps.WORDS)
     alice.keys('holiday films', 'Tab', '~/Nor', 'Tab', 'Enter')
-    alice.wait('Copied', 'Scan it with a phone', 'Norway.mkv is shared. Your '
+    alice.wait('Copied', '(?m)^p2p:', 'Norway.mkv is shared. Your '
                'router has opened port 16666 for friends.')
     return wait_for(lambda: alice.stage.tmux('show-buffer', check=False),
                     'the copied message')

@@ -263,6 +263,24 @@ static void page_invite_replaces_its_line(void **state)
     assert_null(stage_take(&s, COMMAND_UNINVITE));
 }
 
+/* However long the line and the news below it are. */
+static void page_invite_shows_the_line(void **state)
+{
+    struct page *p;
+
+    (void)state;
+    pages_open(&s, "invite");
+    p = page_of(ui_dialog(screen_ui(s.screen)));
+    for (int more = 0; more <= 160; more += 20) {
+        page_give(p, "line", mem_printf(FIXTURE_LINE "%0*d", more + 1, 0));
+        page_say(p, NOTICE_DONE, "%0*d", more, 0);
+        assert_true(stage_shows(&s, "p2p:t2.lab/"));
+        assert_true(stage_shows(&s, "download and share"));
+        assert_true(stage_shows_at(&s, 60, 20, "p2p:t2.lab/"));
+        assert_true(stage_shows_at(&s, 120, 24, "p2p:t2.lab/"));
+    }
+}
+
 /* The console has no half blocks. */
 static void page_invite_code_on_the_console(void **state)
 {
@@ -456,6 +474,7 @@ int main(void)
         TEST(page_start_checks_before_it_sends),
         TEST(page_start_lists_no_names_for_a_field_it_left),
         TEST(page_invite_code_on_the_console),
+        TEST(page_invite_shows_the_line),
         TEST(page_invite_replaces_its_line),
         TEST(page_invite_names_the_download_page),
         TEST(page_note_comes_before_logout),

@@ -244,6 +244,7 @@ static void describe(struct page *p)
 
 static void draw_beside(struct page *p, struct canvas *body)
 {
+    page_set_flag(p, "keep_line", true);
     page_draw_line(p, body, true);
 }
 

@@ -13,6 +13,7 @@ enum {
     INVITE_TEXT = 38, /* columns beside the code */
     INVITE_TEXT_MIN = 36,
     INVITE_WIDE_ROWS = 18, /* of the text without the code, with three VPNs */
+    INVITE_ROWS_MIN = 6,   /* of the text, or the line stays behind its key */
 };
 
 static const char *code_text(struct page *p)
@@ -83,8 +84,8 @@ void page_show_alone(struct page *p, bool as_code)
              as_code ? code_text(p) : page_get(p, "line"));
 }
 
-/* The code comes first, and the line where rows are left. An invitation with a
- * limit keeps the line, whose addresses are the limit. */
+/* The text gets the rows above the line. Beside a code the line gives way,
+ * unless the page has set "keep_line". */
 void page_draw_line(struct page *p, struct canvas *body, bool has_code)
 {
     struct canvas all = canvas_all(body->cells, body->tier);
@@ -92,29 +93,33 @@ void page_draw_line(struct page *p, struct canvas *body, bool has_code)
                        ? NULL
                        : qr_new(code_text(p), all.tier);
     int x = body->x - 1, width = INVITE_TEXT, height = body->height;
-    int rows = PAGE_ROWS - 5,
-        left = q == NULL ? 0 : all.width - x - qr_columns(q) - 1;
-    int kept = page_has(p, "limit") ? line_rows(p, all.width) : 0;
+    int left = q == NULL ? 0 : all.width - x - qr_columns(q) - 1;
+    int line = line_rows(p, all.width), rows = height - line;
+    int kept = page_has(p, "keep_line") ? line : 0;
 
     page_set_flag(p, "code",
                   left >= INVITE_TEXT_MIN && qr_rows(q) + kept <= height);
+    if (line > 0) { /* the text stays in place while a new line is made */
+        page_set_flag(p, "wide", !page_has(p, "code"));
+    }
     if (page_has(p, "code")) {
         width = left < width ? left : width;
         rows = qr_rows(q);
         qr_draw(q, &all, x + width + (left > width ? 2 : 1), body->y);
-    } else if (kept > 0 && all.width >= PAGE_COLUMNS) {
-        width = body->width; /* so that the text needs fewer rows */
+    } else if (rows > INVITE_WIDE_ROWS) {
         rows = INVITE_WIDE_ROWS;
     }
-    if (rows + line_rows(p, all.width) <= height) {
-        draw_line(p, &all,
-                  body->y + rows + (rows + line_rows(p, all.width) < height));
+    if (page_has(p, "wide")) {
+        width = body->width;
+    }
+    if (line > 0 && rows >= INVITE_ROWS_MIN && rows + line <= height) {
+        draw_line(p, &all, body->y + rows + (rows + line < height));
         height = rows;
     }
     if (x > 0) {
         *body = canvas_inside(&all, x, body->y, width, height);
     } else {
-        body->height = height;
+        *body = canvas_inside(body, 0, 0, body->width, height);
     }
     qr_free(q);
 }

@@ -239,7 +239,7 @@ static void draw_help(struct page *p, struct canvas *body)
 
     if (page_has(p, "line")) { /* no code stands beside the text */
         page_draw_line(p, &narrowed, false);
-        body->height = narrowed.height;
+        *body = canvas_inside(body, 0, 0, body->width, narrowed.height);
     }
 }
 
