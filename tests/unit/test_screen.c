@@ -630,10 +630,41 @@ static void screen_list_shows_its_position(void **state)
     assert_true(stage_shows(&s, "━ 6 of 6 ━┛"));
 }
 
+static void screen_key_outside_ascii_gets_one_notice(void **state)
+{
+    const struct ui *ui = screen_ui(s.screen);
+    const size_t before = ui->model.notice_count;
+
+    (void)state;
+    stage_key(&s, L'м');
+    assert_true(stage_shows(&s, "Latin letters"));
+    stage_key(&s, L'е');
+    stage_key(&s, L'λ');
+    assert_int_equal(ui->model.notice_count, before + 1);
+}
+
+/* In a question and on a page too, but not where text is typed. */
+static void screen_key_outside_ascii_elsewhere(void **state)
+{
+    (void)state;
+    for (const char *opens = "/:ciq"; *opens != '\0'; opens++) {
+        stage_key(&s, *opens);
+        stage_answer_all(&s);
+        stage_key(&s, L'м');
+        assert_true(stage_shows(
+            &s, strchr("iq", *opens) != NULL ? "Latin letters" : "м"));
+        stage_key(&s, KEY_ESCAPE);
+    }
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup_teardown(
+            screen_key_outside_ascii_gets_one_notice, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(screen_key_outside_ascii_elsewhere,
+                                        set_up, tear_down),
         cmocka_unit_test_setup_teardown(screen_list_shows_its_position, set_up,
                                         tear_down),
         TEST(screen_looks_as_agreed),

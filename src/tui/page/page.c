@@ -455,6 +455,9 @@ static void usual_key(struct page *p, int key)
         page_say(p, NOTICE_INFO, "%s", _("In a terminal it is Ctrl+Shift+V."));
         break;
     default:
+        if (key_layout_hint(key) != NULL) {
+            page_say(p, NOTICE_INFO, "%s", key_layout_hint(key));
+        }
         break;
     }
 }

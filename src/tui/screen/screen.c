@@ -315,6 +315,15 @@ static void tell_where(struct screen *s, int key)
     }
 }
 
+/* A typed word gets one notice, not one for each letter. */
+static void tell_once(struct ui *ui, const char *text)
+{
+    if (!text_equal(ui->toast.text, text) &&
+        !text_equal(ui->toast.next, text)) {
+        ui_notice(ui, NOTICE_INFO, "%s", text);
+    }
+}
+
 /* ":help WORD": a page, or one command in full. */
 static void explain(struct ui *ui, const char *word)
 {
@@ -446,6 +455,8 @@ static void view_key(struct screen *s, int key)
     a = action_of_key(s, key);
     if (a != NULL) {
         perform_action(s->ui, a);
+    } else if (key_layout_hint(key) != NULL) {
+        tell_once(s->ui, key_layout_hint(key));
     } else {
         tell_where(s, key);
     }

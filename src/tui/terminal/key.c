@@ -47,6 +47,14 @@ static bool is_name(const char *name, const char *text, size_t length)
     return strlen(name) == length && memcmp(name, text, length) == 0;
 }
 
+const char *key_layout_hint(int key)
+{
+    if (key < 0x80 || key >= KEY_FIRST_NAMED) {
+        return NULL;
+    }
+    return _("The keys are Latin letters. Check your keyboard layout.");
+}
+
 const char *key_label(int key, char out[KEY_NAME_MAX])
 {
     size_t i;

@@ -52,6 +52,10 @@ const char *key_label(int key, char out[KEY_NAME_MAX]);
  * key_shown() gives it, or KEY_NONE. */
 int key_from_name(const char *name, size_t length);
 
+/* What to say when nothing took this key: for a letter outside ASCII that the
+ * keyboard's layout may be the cause, otherwise NULL. */
+const char *key_layout_hint(int key);
+
 enum {
     KEY_SHOWN_MAX = 64 /* bytes that are enough for the keys of an action */
 };

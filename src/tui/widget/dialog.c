@@ -599,6 +599,7 @@ static int move_or_press(struct dialog *d, const struct part *p, int key)
         d->top++;
         return DIALOG_NONE;
     default:
+        dialog_set_note(d, key_layout_hint(key));
         return button_of_key(d, key);
     }
 }
