@@ -342,6 +342,48 @@ static void transfers_view_history_turns_and_ages(void **state)
     stage_close(&s);
 }
 
+/* A minute of traffic that began `ago_s` before now. */
+static void post_burst(struct stage *s, uint32_t ago_s)
+{
+    struct event *e = fixture_traffic();
+
+    for (size_t i = 0; i < e->rows.count; i++) {
+        struct row_traffic *t = &e->rows.traffic[i];
+
+        memset(t->down, 0, sizeof t->down);
+        memset(t->up, 0, sizeof t->up);
+        for (uint32_t ago = ago_s; ago > ago_s - 60; ago--) {
+            if (ago / t->slot_s < t->slots) {
+                t->down[t->slots - 1 - ago / t->slot_s] += 1024 * 1024;
+            }
+        }
+    }
+    stage_post(s, e);
+}
+
+static void transfers_view_graph_fits_the_traffic(void **state)
+{
+    static const struct {
+        uint32_t ago_s;
+        const char *axis;
+    } bursts[] = {{90, " 5 min ago"},  {240, " 5 min ago"},
+                  {330, "15 min ago"}, {2000, "1 h ago"},
+                  {9000, "24 h ago"},  {200000, "30 d ago"}};
+    struct event *none = event_new(EVENT_ROWS);
+    struct stage s;
+
+    (void)state;
+    open_view(&s, GLYPH_FULL);
+    rows_init(&none->rows, ROWS_TRANSFERS);
+    stage_post(&s, none);
+    for (size_t i = 0; i < sizeof bursts / sizeof bursts[0]; i++) {
+        post_burst(&s, bursts[i].ago_s);
+        assert_true(stage_shows(&s, bursts[i].axis));
+        assert_true(stage_shows(&s, "↓ 60 MiB"));
+    }
+    stage_close(&s);
+}
+
 /* Commands that list are places of this view. */
 static void transfers_view_answers_lists(void **state)
 {
@@ -511,6 +553,7 @@ int main(void)
         cmocka_unit_test(transfers_view_clears_and_removes_what_is_stopped),
         cmocka_unit_test(transfers_view_offers_hours_only_for_a_limit),
         cmocka_unit_test(transfers_view_shows_hours_when_narrow),
+        cmocka_unit_test(transfers_view_graph_fits_the_traffic),
         cmocka_unit_test(transfers_view_names_every_layer),
         cmocka_unit_test(transfers_view_opens_nothing_half),
         cmocka_unit_test(transfers_view_cuts_reasons_between_clauses),

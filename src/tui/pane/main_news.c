@@ -203,13 +203,13 @@ void main_news_day(struct ui *ui, int pane, struct canvas *c)
     struct canvas graph = canvas_inside(c, 1, 0, c->width - 1, c->height);
 
     (void)pane;
-    traffic_draw(ui, SPAN_DAY, false, &graph);
+    traffic_draw(ui, WINDOW_DAY, false, &graph);
     canvas_hit(c, 0, 0, c->width, c->height, HIT_KEY, '2', HIT_NO_ROW);
 }
 
 void main_news_describe_day(const struct ui *ui, int pane, struct pane_title *t)
 {
     (void)pane;
-    traffic_draw_totals(ui, SPAN_DAY, &t->after);
+    traffic_draw_totals(ui, WINDOW_DAY, &t->after);
     snprintf(t->right, sizeof(t->right), "2 %s", _("Transfers"));
 }

@@ -124,7 +124,7 @@ void transfers_describe(const struct ui *ui, int pane, struct pane_title *t)
                    ngettext("%s file", "%s files", count),
                    units_count(count, number));
         phrase_add(&t->figures, ROLE_FRAME, "%s  ", _("Last 24 hours"));
-        traffic_draw_totals(ui, SPAN_DAY, &t->figures);
+        traffic_draw_totals(ui, WINDOW_DAY, &t->figures);
     }
 }
 

@@ -343,8 +343,8 @@ static int draw_below_news(struct ui *ui, struct canvas *c, int x, int end)
     if (end <= MAIN_FILES_LEAST + MAIN_LATELY_LEAST) {
         return end;
     }
-    if (traffic_draw_total(ui, SPAN_DAY, false) +
-                traffic_draw_total(ui, SPAN_DAY, true) >
+    if (traffic_draw_total(ui, WINDOW_DAY, false) +
+                traffic_draw_total(ui, WINDOW_DAY, true) >
             0 &&
         c->cells->height >= LAYOUT_TALL_FROM &&
         end - y >= MAIN_LATELY_LEAST + MAIN_DAY_ROWS) {

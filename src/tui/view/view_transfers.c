@@ -32,7 +32,7 @@ enum {
 
 struct transfers_view {
     struct tables t;
-    enum traffic_span span;
+    enum traffic_window span;
     bool has_span; /* somebody chose it */
 };
 
@@ -157,32 +157,32 @@ static const char *const columns[] = {
 
 /* ---- Layout ------------------------------------------------------------- */
 
-/* Until one is chosen: the shortest in which something moved. */
-static enum traffic_span span_of(const struct ui *ui)
+/* Until one is chosen, it follows the traffic. */
+static enum traffic_window span_of(const struct ui *ui)
 {
     const struct transfers_view *v = ui->view_state[VIEW_TRANSFERS];
-    enum traffic_span span = SPAN_MINUTE;
 
-    while (span < SPAN_DAY && v->t.table[TRANSFERS_MOVING].count == 0 &&
-           traffic_draw_total(ui, span, false) +
-                   traffic_draw_total(ui, span, true) ==
-               0) {
-        span++;
+    if (v->has_span) {
+        return v->span;
     }
-    return v->has_span ? v->span : span;
+    if (v->t.table[TRANSFERS_MOVING].count > 0) {
+        return WINDOW_MINUTE;
+    }
+    return traffic_draw_fit(ui);
 }
 
 static void draw_history(struct ui *ui, struct canvas *c)
 {
-    static const char *const words[SPAN_COUNT] = {N_("minute"), N_("hour"),
-                                                  N_("day"), N_("month")};
-    enum traffic_span span = span_of(ui);
+    static const char *const words[WINDOW_COUNT] = {N_("minute"), N_("5 min"),
+                                                    N_("15 min"), N_("hour"),
+                                                    N_("day"),    N_("month")};
+    enum traffic_window span = span_of(ui);
     struct phrase choice = {0};
     int x, y = c->height - 1;
 
     traffic_draw(ui, span, true, c);
     phrase_sign(&choice, ROLE_KEY, GLYPH_LEFT);
-    for (enum traffic_span s = 0; s < SPAN_COUNT; s++) {
+    for (enum traffic_window s = 0; s < WINDOW_COUNT; s++) {
         if (s == span || tables_of(ui)->layout >= LAYOUT_FULL) {
             phrase_add(&choice, s == span ? ROLE_TITLE : ROLE_FRAME, " %s ",
                        _(words[s]));
@@ -393,7 +393,8 @@ static bool press(struct ui *ui, int key)
     bool is_longer = key == KEY_ARROW_RIGHT || key == 'l';
 
     if (is_longer || key == KEY_ARROW_LEFT || key == 'h') {
-        v->span = (span_of(ui) + (is_longer ? 1 : SPAN_COUNT - 1)) % SPAN_COUNT;
+        v->span =
+            (span_of(ui) + (is_longer ? 1 : WINDOW_COUNT - 1)) % WINDOW_COUNT;
         v->has_span = true;
         return true;
     }
