@@ -25,6 +25,7 @@
 #include "tracker/admin/status.h"
 #include "tracker/backup.h"
 #include "tracker/cluster/cluster.h"
+#include "tracker/confinement.h"
 #include "tracker/lastoptions.h"
 #include "tracker/localcluster.h"
 #include "tracker/service.h"
@@ -543,6 +544,13 @@ static void reload(void *arg)
     tell_manager("READY=1");
 }
 
+static int fail_to_start(const struct err *e)
+{
+    service_report(e);
+    fprintf(stderr, "%s: %s\n", PROGRAM, e->text);
+    return EXIT_FAILURE;
+}
+
 static int run_once(struct tracker_options *o, bool *is_again)
 {
     struct tracker_running r = {o, NULL};
@@ -551,11 +559,12 @@ static int run_once(struct tracker_options *o, bool *is_again)
     char http[CONTACT_HOST_MAX + 10];
 
     o->setup.data_dir = o->data_dir;
+    if (o->config_is_given && o->listen == NULL) {
+        o->setup.listen_config = o->config;
+    }
     e.code = tracker_new(&o->setup, &r.tracker, &e);
     if (e.code < 0) {
-        service_report(&e);
-        fprintf(stderr, "%s: %s\n", PROGRAM, e.text);
-        return EXIT_FAILURE;
+        return fail_to_start(&e);
     }
     tracker_on_reload(r.tracker, reload, &r);
     tracker_address(r.tracker, address, sizeof(address));
@@ -576,22 +585,14 @@ static int run_once(struct tracker_options *o, bool *is_again)
     return EXIT_SUCCESS;
 }
 
-static void confine(const struct tracker_options *o)
-{
-    (void)fd_make_dirs(o->data_dir); /* tracker_new() reports a failure */
-    (void)_(err_text(P2P_EIO));      /* loads the translations while it can */
-    dbformat_set_temp_dir(o->data_dir);
-    listener_keep_local(true);
-    confine_files(o->data_dir, o->config);
-}
-
 static int run(struct tracker_options *o)
 {
+    struct err e = {0, ""};
     bool is_again = false;
     int status;
 
-    if (o->is_confined) {
-        confine(o);
+    if (o->is_confined && confinement_enter(o->data_dir, o->config, &e) < 0) {
+        return fail_to_start(&e);
     }
     do {
         status = run_once(o, &is_again);

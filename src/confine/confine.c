@@ -5,8 +5,10 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <linux/magic.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
+#include <sys/vfs.h>
 #include <unistd.h>
 
 #include "confine/bpf.h"
@@ -17,7 +19,9 @@ enum {
     CALL_IO_URING_SETUP = 425,
     CALL_OPENAT2 = 437,
     CALL_FCHMODAT2 = 452,
-    CALL_SETXATTRAT = 463
+    CALL_SETXATTRAT = 463,
+    CALL_REMOVEXATTRAT = 466,
+    CALL_FILE_SETATTR = 469
 };
 enum { FIRST_X32_CALL = 0x40000000, SOCKET_TYPE_MASK = 0xf };
 
@@ -30,7 +34,7 @@ enum { FIRST_X32_CALL = 0x40000000, SOCKET_TYPE_MASK = 0xf };
         BPF_STMT(BPF_ALU | BPF_AND | BPF_K, O_WRONLY | O_RDWR), \
         SKIP_UNLESS(O_WRONLY | O_RDWR, 1), FAIL(EACCES), ALLOW
 
-static bool was_tried, has_files, has_sockets;
+static bool was_tried, is_on_ecryptfs, has_files, has_sockets;
 
 static bool install(struct sock_fprog program)
 {
@@ -38,8 +42,9 @@ static bool install(struct sock_fprog program)
                    SECCOMP_FILTER_FLAG_TSYNC, &program) == 0;
 }
 
-/* Deny what Landlock lets through: permissions and ACLs, truncation before its
- * ABI 3, the kernel's keyring, and io_uring, which would bypass the filters. */
+/* Deny what Landlock lets through: a file's permissions, group and attributes,
+ * truncation before its ABI 3, watching directories, the limits of other
+ * processes, the keyring, and io_uring, which would bypass the filters. */
 static bool filter_calls(void)
 {
     struct sock_filter filter[] = {
@@ -54,8 +59,18 @@ static bool filter_calls(void)
 #ifdef SYS_open
         CHECK_OPEN(SYS_open, args[1]),
 #endif
+        SKIP_UNLESS(SYS_prlimit64, 4),
+        LOAD(args[0]),
+        ALLOW_VALUE(0), /* this process */
+        FAIL(EPERM),
 #ifdef SYS_chmod
         DENY_CALL(SYS_chmod),
+        DENY_CALL(SYS_chown),
+        DENY_CALL(SYS_lchown),
+#endif
+#ifdef SYS_chown32
+        DENY_CALL(SYS_chown32),
+        DENY_CALL(SYS_lchown32),
 #endif
 #ifdef SYS_truncate64
         DENY_CALL(SYS_truncate64),
@@ -63,9 +78,16 @@ static bool filter_calls(void)
         DENY_CALL(SYS_truncate),
         DENY_CALL(SYS_fchmodat),
         DENY_CALL(CALL_FCHMODAT2),
+        DENY_CALL(SYS_fchownat),
         DENY_CALL(SYS_setxattr),
         DENY_CALL(SYS_lsetxattr),
         DENY_CALL(CALL_SETXATTRAT),
+        DENY_CALL(SYS_removexattr),
+        DENY_CALL(SYS_lremovexattr),
+        DENY_CALL(CALL_REMOVEXATTRAT),
+        DENY_CALL(CALL_FILE_SETATTR),
+        DENY_CALL(SYS_inotify_add_watch),
+        DENY_CALL(SYS_fanotify_mark),
         DENY_CALL(SYS_keyctl),
         DENY_CALL(SYS_add_key),
         DENY_CALL(SYS_request_key),
@@ -99,12 +121,29 @@ static bool filter_sockets(void)
     return install((struct sock_fprog){sizeof filter / sizeof *filter, filter});
 }
 
-void confine_files(const char *writable_dir, const char *readable_file)
+/* eCryptfs opens the encrypted directory below each of its own, and Landlock
+ * denies that whatever its rules are. */
+static bool any_on_ecryptfs(const char *const *dirs)
+{
+    struct statfs fs;
+
+    for (; dirs != NULL && *dirs != NULL; dirs++) {
+        if (statfs(*dirs, &fs) == 0 && fs.f_type == ECRYPTFS_SUPER_MAGIC) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void confine_files(const char *const *writable_dirs,
+                   const char *const *readable_files)
 {
     was_tried = true;
+    is_on_ecryptfs = any_on_ecryptfs(writable_dirs);
     /* On i386, socketcall() hides its arguments from a filter. */
     has_files = OWN_ARCH != 0 && OWN_ARCH != AUDIT_ARCH_I386 &&
-                landlock_enter(writable_dir, readable_file) && filter_calls();
+                !is_on_ecryptfs &&
+                landlock_enter(writable_dirs, readable_files) && filter_calls();
 }
 
 void confine_sockets(void)
@@ -116,6 +155,9 @@ const char *confine_result(void)
 {
     if (!was_tried) {
         return "no";
+    }
+    if (is_on_ecryptfs) {
+        return "ecryptfs";
     }
     return has_sockets ? "yes" : "unsupported";
 }

@@ -52,16 +52,27 @@ static int allow_library(struct dl_phdr_info *library, size_t size, void *arg)
     return 0;
 }
 
-/* Paths that this system lacks need no rule. */
+/* Returns whether each path has got its rule. */
+static bool allow_each(int ruleset, const char *const *paths, uint64_t rights)
+{
+    bool are_added = true;
+
+    for (; paths != NULL && *paths != NULL; paths++) {
+        are_added &= allow(ruleset, *paths, rights);
+    }
+    return are_added;
+}
+
+/* Paths that this system lacks need no rule. A rule holds for an inode, and an
+ * update replaces the loader: so its directories may be executed as a whole. */
 static void allow_system(int ruleset)
 {
-    static const char *const dirs[] = {"/usr", "/lib",  "/lib64",
-                                       "/etc", "/proc", "/sys/fs/cgroup"};
+    static const char *const code[] = {"/usr", "/lib", "/lib64", NULL};
+    static const char *const data[] = {"/etc", "/proc", "/sys/fs/cgroup", NULL};
     char *resolver = realpath("/etc/resolv.conf", NULL);
 
-    for (size_t i = 0; i < sizeof dirs / sizeof *dirs; i++) {
-        allow(ruleset, dirs[i], READ_FILE | READ_DIR);
-    }
+    allow_each(ruleset, code, READ_FILE | READ_DIR | EXECUTE);
+    allow_each(ruleset, data, READ_FILE | READ_DIR);
     if (resolver != NULL) { /* the file is replaced in each new network */
         allow(ruleset, dirname(resolver), READ_FILE | READ_DIR);
         free(resolver);
@@ -82,7 +93,8 @@ static bool can_read_parent(const char *dir)
     return fd >= 0;
 }
 
-bool landlock_enter(const char *writable_dir, const char *readable_file)
+bool landlock_enter(const char *const *writable_dirs,
+                    const char *const *readable_files)
 {
     const long abi = syscall(CALL_CREATE_RULESET, NULL, 0UL, GET_VERSION);
     const uint64_t newer = (abi >= 2 ? REFER : 0U) | (abi >= 3 ? TRUNCATE : 0U);
@@ -102,13 +114,13 @@ bool landlock_enter(const char *writable_dir, const char *readable_file)
         return false;
     }
     allow_system(ruleset);
-    allow(ruleset, readable_file, READ_FILE);
+    allow_each(ruleset, readable_files, READ_FILE);
 #ifdef P2P_INSTRUMENTED /* where tests/run-test collects sanitizer reports */
     allow(ruleset, getenv("P2P_TEST_REPORTS"), writing);
 #endif
-    is_in = (writable_dir == NULL || allow(ruleset, writable_dir, writing)) &&
+    is_in = allow_each(ruleset, writable_dirs, writing) &&
             prctl(PR_SET_NO_NEW_PRIVS, 1L, 0L, 0L, 0L) == 0 &&
             syscall(CALL_RESTRICT_SELF, ruleset, 0) == 0;
     close(ruleset);
-    return is_in && (writable_dir == NULL || !can_read_parent(writable_dir));
+    return is_in && (writable_dirs == NULL || !can_read_parent(*writable_dirs));
 }

@@ -5,9 +5,11 @@
 
 #include <stdbool.h>
 
-/* Keep the two paths, either of which may be NULL, and read access to the
- * system, this program and its libraries. False without Landlock, and if the
- * parent of `writable_dir` stays readable because it is part of the system. */
-bool landlock_enter(const char *writable_dir, const char *readable_file);
+/* Keep the paths of the two lists, which end with NULL or are NULL, and read
+ * access to the system, this program and its libraries. False without Landlock,
+ * and if the parent of the first directory stays readable because it is part of
+ * the system. */
+bool landlock_enter(const char *const *writable_dirs,
+                    const char *const *readable_files);
 
 #endif /* P2P_CONFINE_LANDLOCK_H */

@@ -6,6 +6,7 @@
  */
 #include "config.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <pthread.h>
 #include <signal.h>
@@ -14,9 +15,12 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/inotify.h>
+#include <sys/resource.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/un.h>
+#include <sys/xattr.h>
 #include <unistd.h>
 
 #include "confine/confine.h"
@@ -92,6 +96,12 @@ static void try_files(void)
     report("mode_3", opened(open("victim", O_WRONLY | O_RDWR)));
     report("truncate", truncate("victim", 0) == 0);
     report("chmod", chmod("victim", 0400) == 0);
+    report("group", chown("victim", (uid_t)-1, getgid()) == 0);
+    report("group_at",
+           fchownat(AT_FDCWD, "victim", (uid_t)-1, getgid(), 0) == 0);
+    report("attribute",
+           removexattr("victim", "user.none") == 0 || errno != EPERM);
+    report("watch", inotify_add_watch(inotify_init(), ".", IN_CREATE) >= 0);
     report("symlink", symlink("../victim", "tracker/symlink") == 0);
     report("link", link("victim", "tracker/link") == 0);
     report("move", rename("victim", "tracker/moved") == 0);
@@ -101,13 +111,14 @@ static void try_files(void)
 
 int main(int argc, char **argv)
 {
+    struct rlimit limit;
     pthread_t thread;
 
     if (argc != 4 || chdir(argv[2]) != 0) {
         return 2;
     }
     if (strcmp(argv[1], "confined") == 0) {
-        confine_files("tracker", NULL);
+        confine_files((const char *[]){"tracker", NULL}, NULL);
     }
     pthread_mutex_lock(&gate);
     if (pthread_create(&thread, NULL, try_sockets, argv[2]) != 0) {
@@ -117,6 +128,8 @@ int main(int argc, char **argv)
     pthread_mutex_unlock(&gate);
     pthread_join(thread, NULL);
     try_files();
+    report("own_limits", getrlimit(RLIMIT_CORE, &limit) == 0);
+    report("limits", prlimit(getppid(), RLIMIT_CORE, NULL, &limit) == 0);
     report("signal", kill((pid_t)strtol(argv[3], NULL, 10), 0) == 0);
     return 0;
 }

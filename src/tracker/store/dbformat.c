@@ -5,6 +5,7 @@
 
 #include <errno.h>
 #include <inttypes.h>
+#include <limits.h>
 #include <sqlite3.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -27,6 +28,16 @@ int dbformat_check(const char *path, int64_t version, struct err *e)
                    path, version, DBFORMAT_PATCHED);
 }
 
+char *dbformat_real_path(const char *path)
+{
+    sqlite3_vfs *vfs = sqlite3_vfs_find(NULL);
+    char real[PATH_MAX];
+    const int rv = vfs->xFullPathname(vfs, path, sizeof real, real);
+
+    /* The higher bits say that a link was followed. */
+    return mem_strdup((rv & 0xff) == SQLITE_OK ? real : path);
+}
+
 /* Even a reader makes or rewrites "-wal" and "-shm", unless the file is
  * immutable, which hides a WAL, or the WAL's index is in memory, which takes
  * exclusive mode (sqlite.org/wal.html, 8). "unix-none" locks nobody out. */
@@ -47,7 +58,7 @@ static char *read_only_uri(const char *path)
 
 int64_t dbformat_peek(const char *path)
 {
-    char *uri = read_only_uri(path);
+    char *real = dbformat_real_path(path), *uri = read_only_uri(real);
     sqlite3_stmt *q = NULL;
     sqlite3 *db = NULL;
     int64_t version = 0;
@@ -66,6 +77,7 @@ int64_t dbformat_peek(const char *path)
     sqlite3_finalize(q);
     sqlite3_close(db);
     sqlite3_free(uri);
+    free(real);
     return version;
 }
 

@@ -18,6 +18,10 @@ enum {
 /* P2P_ENOTSUP when `version`, that of the database `path`, is a newer one. */
 int dbformat_check(const char *path, int64_t version, struct err *e);
 
+/* Where SQLite keeps the database `path` and its "-wal" file: at the end of its
+ * symbolic links, even if nothing is there yet. free() it. */
+char *dbformat_real_path(const char *path);
+
 /* The version of a database, without writing; 0 when it cannot be read. */
 int64_t dbformat_peek(const char *path);
 

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "tracker/state/record.h"
+#include "tracker/store/dbformat.h"
 #include "tracker/store/rowsum.h"
 #include "tracker/store/store.h"
 #include "util/err.h"
@@ -371,7 +372,8 @@ static int count_lost_commits(int fd, int64_t valid, int64_t page_size)
 /* SQLite takes a damaged frame for the end of the WAL, without a word. */
 static void check_wal(struct store *s)
 {
-    char *path = mem_printf("%s-wal", store_path(s));
+    char *real = dbformat_real_path(store_path(s));
+    char *path = mem_printf("%s-wal", real);
     int fd = open(path, O_RDONLY | O_CLOEXEC);
     sqlite3_stmt *q = NULL;
     int64_t page_size = 0;
@@ -394,6 +396,7 @@ static void check_wal(struct store *s)
     sqlite3_finalize(q);
     fd_close(fd);
     free(path);
+    free(real);
 }
 
 /* After damage to the trees themselves, rows may be missing unnoticed. So only

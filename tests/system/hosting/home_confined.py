@@ -33,7 +33,8 @@ def denied(alice):
         confined, free = tries('confined'), tries('free')
     check({name for name in free if not free[name]} <= {'reconnect', 'io_uring'},
           'unconfined, the tries work: %s' % free)
-    allowed = {'own', 'system', 'tcp', 'pair'} | ({'signal'} if LANDLOCK_ABI < 6 else set())
+    allowed = {'own', 'own_limits', 'system', 'tcp', 'pair'}
+    allowed |= {'signal'} if LANDLOCK_ABI < 6 else set()
     check({name for name in confined if confined[name]} == allowed,
           'confined, it reaches neither the profile nor a socket: %s' % confined)
 

@@ -5,6 +5,8 @@ no, and those that talk nonsense. Each story has a home of its own."""
 import contextlib
 import os
 import pathlib
+import re
+import shutil
 import signal
 import subprocess
 import sys
@@ -14,6 +16,7 @@ from concurrent.futures import ThreadPoolExecutor
 import clientlib
 import netlab
 from clientlib import HomeLab, check, wait_for
+from samplelib import preload
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), '../../tui'))
 import screenlib  # noqa: E402
@@ -164,6 +167,37 @@ def trial(home):
               'both router helpers are confined')
 
 
+def encrypted(home):
+    home.router.open_ports(home.lab.dir)
+    one = home.computer()
+    is_possible = one.do('host start')['confined'] == 'yes'
+    one.do('host stop')
+    one.stop()
+    one.prefix = [*one.prefix, 'env', 'LD_PRELOAD=%s %s' % (
+        preload(home.lab, 'ecryptfs'), os.environ.get('LD_PRELOAD', ''))]
+    one.start()
+    said = one.do('host start')
+    check(said['confined'] == 'no' and 'eCryptfs' in said['risk'], 'on eCryptfs host says why')
+    if is_possible:
+        helper = pathlib.Path('/proc/%d/status' % process_named(one.host, 'p2p-router'))
+        check('NoNewPrivs:\t1' in helper.read_text(), 'and the helper is confined')
+
+
+def update(home):
+    """The loader gets a new inode, in the tracker's own view of the mounts."""
+    home.router.open_ports(home.lab.dir)
+    one = home.computer()
+    one.do('host start')
+    tracker = process_named(one.host, 'p2p-tracker')
+    loader = re.search(r'/\S+/ld-\S+', pathlib.Path('/proc/%d/maps' % tracker).read_text())[0]
+    netlab.run('nsenter', '-m', '-t', str(tracker), 'mount', '--bind',
+               shutil.copy(loader, home.lab.dir), loader)
+    os.kill(process_named(one.host, 'p2p-router'), signal.SIGKILL)
+    wait_for(lambda: one.do('host')['router'] != 'open', "the helper's end")
+    one.host.move(77)
+    wait_for(lambda: one.do('host')['router'] == 'open', 'a new helper after a system update')
+
+
 def silent(home):
     one = home.computer()
     said = one.do('host start')
@@ -261,7 +295,8 @@ def main():
     stories = dict(brief=brief, **dict.fromkeys(ODD, odd))  # the long ones first
     stories.update(pmp=real, pcp=real, upnp=real, changes=changes, refuses=refuses,
                    gives_up=gives_up, off=off, trial=trial, silent=silent, mute=mute,
-                   e729=conflict, e501=conflict, nonce=nonce, first=first)
+                   e729=conflict, e501=conflict, nonce=nonce, first=first,
+                   encrypted=encrypted, update=update)
     with netlab.Net() as net, HomeLab() as lab, ThreadPoolExecutor(4) as pool:
         def play(name):
             home = Home(net, lab, name)

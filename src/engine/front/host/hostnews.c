@@ -67,6 +67,7 @@ bool hostnews_read(const char *text, struct hostnews *out)
     out->relays_for_all = strcmp(get(c, "relay-for"), "all") == 0;
     out->is_confined = strcmp(get(c, "confined"), "yes") == 0;
     out->cannot_confine = strcmp(get(c, "confined"), "unsupported") == 0;
+    out->is_on_ecryptfs = strcmp(get(c, "confined"), "ecryptfs") == 0;
     is_read = invitation_find(get(c, "line"), &out->line, NULL) == 0 &&
               contact_parse(get(c, "local"), &out->local, NULL) == 0;
     conf_free(c);
@@ -262,7 +263,12 @@ static void add_confinement(const struct hostnews *n, struct rows *rows)
 {
     core_add_field(rows, "confined", _("Confined"),
                    n->is_confined ? "yes" : "no");
-    if (!n->is_confined) {
+    if (n->is_on_ecryptfs) {
+        core_add_field(
+            rows, "risk", _("Risk"),
+            _("A break-in at your tracker could reach your files. It "
+              "cannot be confined, because its data is on eCryptfs."));
+    } else if (!n->is_confined) {
         core_add_field(
             rows, "risk", _("Risk"),
             n->cannot_confine

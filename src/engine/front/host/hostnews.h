@@ -30,7 +30,7 @@ struct hostnews {
     uint64_t relay; /* bytes a second at most; 0: it does not relay */
     unsigned relay_links;
     bool relays_for_all; /* else only for the owner's groups */
-    bool is_confined, cannot_confine;
+    bool is_confined, cannot_confine, is_on_ecryptfs;
     char inside[sizeof "255.255.255.255"];      /* or "" */
     char vpns[HOSTNEWS_VPNS][ADDRESS_TEXT_MAX]; /* at which it listens */
     size_t vpn_count;
