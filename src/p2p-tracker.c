@@ -434,19 +434,24 @@ static void say_kept(const struct tracker_options *o, const char *name,
     free(safe);
 }
 
-static void keep_option(struct tracker_options *o, const char *name,
-                        char **given, const char *last)
+/* `new_config` may be NULL. Its keys are the options' names without "--". */
+static void keep_option(struct tracker_options *o, const char *new_config,
+                        const char *name, char **given, const char *last)
 {
-    if (*given == NULL && last != NULL) {
+    if (*given == NULL && last != NULL &&
+        (new_config == NULL || !trackerconf_has_key(new_config, name + 2))) {
         set_text(given, last);
         say_kept(o, name, last);
     }
 }
 
-/* Add those options of the last start that are not given anew. */
+/* Add those options of the last start that are not given anew, by an option or
+ * by a --config that the last start did not name. */
 static void keep_options(struct tracker_options *o)
 {
     const char *values[OPTION_VERSION + 1] = {NULL};
+    const char *new_config = NULL;
+    char *last_config = NULL;
     struct lastoptions last;
     int option;
 
@@ -456,14 +461,23 @@ static void keep_options(struct tracker_options *o)
                                                   long_options, NULL)) != -1) {
         values[option] = optarg != NULL ? optarg : "";
     }
-    keep_option(o, "--listen", &o->listen, values[OPTION_LISTEN]);
-    if (optind + 1 == last.argc && isdigit((unsigned char)*last.argv[optind])) {
-        keep_option(o, "--listen", &o->listen, last.argv[optind]); /* PORT */
+    if (values[OPTION_LISTEN] == NULL && optind + 1 == last.argc &&
+        isdigit((unsigned char)*last.argv[optind])) {
+        values[OPTION_LISTEN] = last.argv[optind]; /* PORT */
     }
-    keep_option(o, "--http", &o->http, values[OPTION_HTTP]);
-    keep_option(o, "--relay", &o->relay, values[OPTION_RELAY]);
-    if (!o->config_is_given && values[OPTION_CONFIG] != NULL) {
-        set_text(&o->config, values[OPTION_CONFIG]);
+    if (values[OPTION_CONFIG] != NULL) {
+        last_config = lastoptions_path(&last, values[OPTION_CONFIG]);
+        make_real(&last_config);
+    }
+    make_real(&o->config);
+    if (o->config_is_given && !text_equal(o->config, last_config)) {
+        new_config = o->config;
+    }
+    keep_option(o, new_config, "--listen", &o->listen, values[OPTION_LISTEN]);
+    keep_option(o, new_config, "--http", &o->http, values[OPTION_HTTP]);
+    keep_option(o, new_config, "--relay", &o->relay, values[OPTION_RELAY]);
+    if (!o->config_is_given && last_config != NULL) {
+        set_text(&o->config, last_config);
         o->config_is_given = true;
         say_kept(o, "--config", o->config);
     }
@@ -471,6 +485,7 @@ static void keep_options(struct tracker_options *o)
         o->is_confined = true;
         say_kept(o, "--sandbox", NULL);
     }
+    free(last_config);
     free(last.text);
 }
 

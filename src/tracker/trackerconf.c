@@ -258,6 +258,21 @@ int trackerconf_resolve(struct tracker_options *o, struct err *e)
     return rv;
 }
 
+bool trackerconf_has_key(const char *path, const char *key)
+{
+    struct conf *c = NULL;
+    struct conf_line line;
+    bool has = false;
+
+    if (conf_load(path, &c, NULL) == 0) {
+        for (size_t n = 0; !has && conf_line_at(c, n, &line); n++) {
+            has = spelling_is(line.key, key);
+        }
+        conf_free(c);
+    }
+    return has;
+}
+
 char *trackerconf_default_data_dir(void)
 {
     const char *dir = getenv("STATE_DIRECTORY");

@@ -34,6 +34,9 @@ struct tracker_options {
  * from the options of the command line. */
 int trackerconf_resolve(struct tracker_options *o, struct err *e);
 
+/* Does the configuration file at `path` set `key`? */
+bool trackerconf_has_key(const char *path, const char *key);
+
 /* Where systemd says, where XDG says, or below the home directory; NULL if none
  * of them is known. free() it. */
 char *trackerconf_default_data_dir(void);

@@ -35,6 +35,31 @@ def restarts(user, program):
     user.run('p2p-tracker stop')
 
 
+def takes_new_config(user):
+    user.write('first', 'listen = 7010\n')
+    user.write('second', 'Listen = 7011\n')
+    user.run('p2p-tracker start --sandbox --config first --listen 7000 --http 7001')
+    user.run('ln -s first same; p2p-tracker restart --config same')
+    check([p[-4:] for p in ports(user)] == ['7000', '7001'], 'options win over the same file')
+    said = user.run('p2p-tracker restart --config second')
+    check([p[-4:] for p in ports(user)] == ['7011', '7001'], 'a new file wins with its keys')
+    check('keeping --sandbox' in said and 'keeping --listen' not in said, '--sandbox stays')
+    user.run('p2p-tracker stop')
+
+
+def finds_relative_config(user, old):
+    """Release 0.4 shows its options only in its command line."""
+    user.run('mkdir here')
+    user.write('here/conf', 'listen = 7020\nhttp = off\n')
+    user.write('conf', 'listen = 7021\nhttp = off\n')
+    for begin in (lambda line: user.start('sh -c "cd here; exec %s"' % line).says('its line is'),
+                  lambda line: user.run('cd here; %s start' % line)):
+        begin(old + '/p2p-tracker --config conf')
+        user.run('p2p-tracker restart')
+        check([p[-4:] for p in ports(user)] == ['7020'], 'a relative path keeps its meaning')
+        user.run('p2p-tracker stop')
+
+
 def main():
     old = release_build(RELEASE_0_4)
     with new_user() as user:
@@ -43,6 +68,8 @@ def main():
         user.run('p2ptui -c "host stop"')
         restarts(user, 'p2p-tracker')
         restarts(user, old + '/p2p-tracker')
+        takes_new_config(user)
+        finds_relative_config(user, old)
         crashed = user.start('p2p-tracker --listen 127.0.0.1:7004 --http off')
         crashed.says('its line is')
         crashed.kill()
