@@ -6,6 +6,7 @@
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "trust/lines.h"
 #include "util/conf.h"
@@ -199,6 +200,33 @@ static int apply_key(struct tracker_options *o, const char *key,
     return rv;
 }
 
+static void warn_of_unknown_key(const char *path, const struct conf_line *line)
+{
+    static const char *const keys[] = {"data-dir", "listen",   "http",
+                                       "address",  "router",   "owner",
+                                       "sign-up",  "log-level"};
+    const size_t count = sizeof keys / sizeof *keys;
+    size_t least = strlen(line->key) / 3 + 2; /* more edits make another word */
+    const char *nearest = NULL;
+
+    for (size_t i = 0; i < count + sizeof limits / sizeof *limits; i++) {
+        const char *key = i < count ? keys[i] : limits[i - count].key;
+        const size_t edits = spelling_distance(line->key, key);
+
+        if (edits < least) {
+            least = edits;
+            nearest = key;
+        }
+    }
+    if (nearest == NULL) {
+        log_warn("config", "%s:%d: unknown key '%s'", path, line->line,
+                 line->key);
+    } else {
+        log_warn("config", "%s:%d: unknown key '%s'; did you mean '%s'?", path,
+                 line->line, line->key, nearest);
+    }
+}
+
 /* Read the configuration file into `o`; a missing default file is fine. */
 static int apply_config(struct tracker_options *o, struct err *e)
 {
@@ -220,8 +248,7 @@ static int apply_config(struct tracker_options *o, struct err *e)
     for (n = 0; rv == 0 && conf_line_at(c, n, &line); n++) {
         rv = apply_key(o, line.key, line.value, &why);
         if (rv == P2P_ENOENT) {
-            log_warn("config", "%s:%d: unknown key '%s'", o->config, line.line,
-                     line.key);
+            warn_of_unknown_key(o->config, &line);
             rv = 0;
         } else if (rv < 0) {
             err_set(e, rv, "%s:%d: %s: %s", o->config, line.line, line.key,

@@ -44,6 +44,7 @@ static const struct {
     {"behind", "lag"},
     {"abilities", "abilities"},
     {"common_abilities", "abilities of all members"},
+    {"sign_up", "sign-up"},
 };
 
 static int dial(const struct contact *c, struct err *e)

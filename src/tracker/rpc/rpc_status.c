@@ -83,6 +83,8 @@ json_t *rpc_status(const struct rpc *r)
     put(o, "applied", ledger_stats(r->ledger)->applied);
     json_object_set_new(o, "writable",
                         json_boolean(ledger_problem(r->ledger) == NULL));
+    json_object_set_new(o, "sign_up",
+                        json_string(r->is_sign_up_closed ? "closed" : "open"));
     put_abilities(o);
     put_state(o, r);
     put_load(o, r);

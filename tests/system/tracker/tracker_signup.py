@@ -39,7 +39,9 @@ def closing(user, tracker):
     user.run(client('ann', 'create_user ann', 'create_group lab'))
     tracker.says('new account ann')
     tracker.says('new group lab, by ann')
+    check('sign-up: open' in user.run(TRACKER + 'data status'), 'status shows that it is open')
     set_sign_up(user, tracker, 'Closed')
+    check('sign-up: closed' in user.run(TRACKER + 'data status'), 'and that it is closed')
     check(is_refused(user, 'eve'), 'a stranger is refused')
     set_sign_up(user, tracker, 'shut')
     tracker.says("'shut' is not open or closed")
@@ -54,6 +56,15 @@ def closing(user, tracker):
     user.run('p2ptui -p cy -t 127.0.0.1:7001 -c "create_user cy" -c "join %s"' % invite(user))
     tracker.says('new account cy')
     set_sign_up(user, tracker, 'closed')
+
+
+def misspelt_keys(user):
+    meant = {'signup': 'sign-up', 'Sign_Up': 'sign-up', 'lisen': 'listen', 'datadir': 'data-dir',
+             'max_unread_per_account': 'max-unread-per-account', 'colour': ''}
+    user.write('typos', ''.join(key + ' = closed\n' for key in meant))
+    said = user.run('p2p-tracker --config typos --data-dir data --fingerprint')
+    check(dict(re.findall(r"unknown key '(.*?)'(?:; did you mean '(.*)')?", said)) == meant,
+          'a misspelt key is answered with the right one')
 
 
 def backup(user, tracker):
@@ -87,6 +98,7 @@ def main():
         user.write('conf', '')
         tracker = start(user, 'data')
         closing(user, tracker)
+        misspelt_keys(user)
         backup(user, tracker)
         lost_data(user)
 
