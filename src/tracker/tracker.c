@@ -49,6 +49,7 @@
 #include "util/buf.h"
 #include "util/clock.h"
 #include "util/err.h"
+#include "util/intl.h"
 #include "util/log.h"
 #include "util/mem.h"
 #include "util/units.h"
@@ -665,6 +666,15 @@ static int start(struct tracker *t, struct err *e)
     }
     rv = listener_new(t->loop, t->setup.listen.host, t->setup.listen.port,
                       clients_accept, t->clients, &t->listener, e);
+    if (rv == P2P_EBUSY && t->setup.listen_config != NULL) {
+        const struct err cause = *e;
+
+        return err_set(
+            e, rv,
+            _("%.100s. End the program that has it, or change the port of "
+              "'listen', and of any 'address', in %s"),
+            cause.text, t->setup.listen_config);
+    }
     if (rv == 0) {
         rv = start_http(t, e);
         if (rv == P2P_EBUSY && t->rpc.cluster != NULL &&

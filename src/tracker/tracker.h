@@ -26,7 +26,8 @@ struct tracker_setup {
     const char *data_dir;
     struct contact
         listen; /* host "" for all addresses, port 0 for a free one */
-    struct contact address; /* by which others know it; host "": not named */
+    const char *listen_config; /* the file that sets it, for advice; or NULL */
+    struct contact address;    /* by which others know it; host "": not named */
     bool asks_router; /* for its port; main() must call router_take_over() */
     bool has_http;
     struct contact http;

@@ -14,4 +14,10 @@ CORRECTIONS: list[Correction] = [
 TESTED_ELSEWHERE: dict[str, str] = {
     'upload_file from a 9p or vboxsf disk that shows all files as executable keeps the bits that '
     'were published. 0.5.0 published each file as executable.': 'unit/test_mount_points.c',
+    "p2p-tracker restart --config with a new file uses that file's listen, http and relay. 0.5.0 "
+    'kept the options of the last start.': 'system/tracker/tracker_restart.py',
+    'host start works on eCryptfs, and with a key or database that is a symbolic link. 0.5.0 '
+    'failed.': 'system/hosting/home_linked.py',
+    'host start takes another port if a second tracker holds the one that p2ptui chose, unless an'
+    ' address is set. 0.5.0 failed.': 'system/hosting/home_second_user.py',
 }

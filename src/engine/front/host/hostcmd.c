@@ -20,6 +20,7 @@
 #include "engine/front/host/hosting.h"
 #include "engine/front/host/hostnews.h"
 #include "engine/front/host/hostoffer.h"
+#include "engine/front/host/hostport.h"
 #include "engine/front/host/hostrestart.h"
 #include "engine/front/recovery/helper.h"
 #include "engine/group/history/act.h"
@@ -264,6 +265,9 @@ static void on_news(void *arg)
     struct group *g;
     size_t cursor = 0;
 
+    if (hosting_early_news(h->hosting) != NULL) {
+        hostport_follow(h->core, &hosting_early_news(h->hosting)->local);
+    }
     report_running(h);
     for (j = tasks_next(h->core, &host_task, NULL); j != NULL;
          j = tasks_next(h->core, &host_task, &j->task)) {
@@ -614,6 +618,7 @@ void hostcmd_resume(struct hostcmd *h)
 {
     hostrestart_start(h->restart);
     hosting_look(h->hosting);
+    hosting_await(h->hosting); /* no command is to fail at an earlier port */
     hostrestart_update(h->restart, is_running(h));
 }
 

@@ -11,17 +11,15 @@
 #include <unistd.h>
 
 #include "engine/core/state/core.h"
+#include "engine/front/host/hostport.h"
 #include "engine/local/profile/profile.h"
-#include "engine/peers/server/server.h"
 #include "net/bulletin.h"
-#include "net/listener.h"
 #include "util/child.h"
 #include "util/conf.h"
 #include "util/contact.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/intl.h"
-#include "util/ipscope.h"
 #include "util/log.h"
 #include "util/mem.h"
 #include "util/spelling.h"
@@ -33,10 +31,7 @@
 #define HOSTFILES_PROGRAM "p2p-tracker"
 #define HOSTFILES_RELAY "1M" /* a second: a part of a home's uplink */
 
-enum {
-    HOSTFILES_PORTS = 50, /* that are tried when others have the usual one */
-    HOSTFILES_WAIT_MS = 15000,
-};
+enum { HOSTFILES_WAIT_MS = 15000 };
 
 /* One account gets a fifth of the total, which has to hold a full group. */
 #define QUOTA_NOTE \
@@ -92,53 +87,6 @@ int hostfiles_want(const struct core *c, bool is_wanted, struct err *e)
 }
 
 /* ---- The configuration --------------------------------------------------- */
-
-/* 0 when it is taken. */
-static uint16_t try_port(const struct core *c, const char *host, uint16_t port)
-{
-    struct listener *l;
-
-    if (listener_new(c->loop, host, port, NULL, NULL, &l, NULL) < 0) {
-        return 0;
-    }
-    port = listener_port(l);
-    listener_free(l);
-    return port;
-}
-
-static uint16_t free_port(const struct core *c, const char *host,
-                          const char *address)
-{
-    /* Where no friend can come, the usual port is left to others. */
-    bool is_any = ipscope_text(host) == IPSCOPE_SELF;
-    struct contact named;
-    uint16_t port = 0;
-
-    /* No router forwards a port of the loopback to another one. */
-    if (address != NULL &&
-        contact_parse_tracker(address, &named, &(struct err){0}) == 0 &&
-        ipscope_text(named.host) == IPSCOPE_SELF) {
-        port = try_port(c, host, named.port);
-    }
-    for (int i = 0; port == 0 && i < HOSTFILES_PORTS; i++) {
-        /* The one after a tracker's port is for its figures. */
-        port = try_port(c, host,
-                        (uint16_t)(is_any ? 0 : CONTACT_TRACKER_PORT + 2 * i));
-    }
-    /* The tracker will say what is wrong. */
-    return port != 0 ? port : CONTACT_TRACKER_PORT;
-}
-
-/* It listens at the addresses at which this program does. */
-static char *new_config(const struct core *c, const char *address)
-{
-    struct contact at = {.port = free_port(c, server_host(c->server), address)};
-    char text[CONTACT_HOST_MAX + 10];
-
-    snprintf(at.host, sizeof at.host, "%s", server_host(c->server));
-    contact_format(&at, text, sizeof text);
-    return mem_printf("%slisten = %s\n", first_config, text + (text[0] == ':'));
-}
 
 /* `value` NULL takes it out. */
 static void set(char **text, const char *key, const char *value)
@@ -203,7 +151,7 @@ static void raise_quotas(char **text)
 }
 
 /* 1 when it was changed. */
-static int configure(const struct core *c, const char *path,
+static int configure(const struct core *c, const char *dir, const char *path,
                      const char *address, struct err *e)
 {
     struct textfile_form form = {0};
@@ -214,7 +162,8 @@ static int configure(const struct core *c, const char *path,
     if (rv < 0 && rv != P2P_ENOENT) {
         return err_set(e, rv, "%s", why.text);
     }
-    text = old != NULL ? mem_strdup(old) : new_config(c, address);
+    text = old != NULL ? mem_strdup(old)
+                       : hostport_choose(c, first_config, address);
     raise_quotas(&text);
     set(&text, "router", c->asks_router ? "on" : "off");
     if (has_only(text, "relay", NULL) && has_only(text, "owner-relay", NULL)) {
@@ -224,6 +173,9 @@ static int configure(const struct core *c, const char *path,
         set(&text, "owner", profile_user_id(c->profile));
     }
     rv = address != NULL ? set_address(&text, address, e) : 0;
+    if (rv == 0 && has_only(text, "address", NULL)) {
+        hostport_choose_again(c, dir, &text);
+    }
     if (rv == 0 && !text_equal(text, old)) {
         rv = textfile_replace(path, text, &form, 0600);
         rv = rv < 0 ? complain(rv, path, e) : 1;
@@ -355,7 +307,7 @@ int hostfiles_start(const struct core *c, const char *address,
     int rv = complain(fd_make_dirs(dir), dir, e);
 
     if (rv == 0) {
-        rv = configure(c, config, address, e);
+        rv = configure(c, dir, config, address, e);
     }
     free(dir);
     free(config);

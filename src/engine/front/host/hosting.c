@@ -3,6 +3,7 @@
 
 #include "engine/front/host/hosting.h"
 
+#include <poll.h>
 #include <stdlib.h>
 
 #include "engine/core/state/core.h"
@@ -13,6 +14,8 @@
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/mem.h"
+
+enum { HOSTING_AWAIT_MS = 1000 };
 
 struct hosting {
     struct core *core;
@@ -58,6 +61,13 @@ void hosting_look(struct hosting *h)
         hang_up(h);
     }
     free(dir);
+}
+
+void hosting_await(const struct hosting *h)
+{
+    if (h->fd >= 0) {
+        (void)poll(&(struct pollfd){h->fd, POLLIN, 0}, 1, HOSTING_AWAIT_MS);
+    }
 }
 
 bool hosting_is_asking(const struct hosting *h)

@@ -18,6 +18,10 @@ void hosting_free(struct hosting *h);
 /* Find out whether it runs; it may have been started by others. */
 void hosting_look(struct hosting *h);
 
+/* Block for a moment, so that its first news are read in the loop's next turn.
+ */
+void hosting_await(const struct hosting *h);
+
 /* It runs, and will soon say where friends find it. */
 bool hosting_is_asking(const struct hosting *h);
 
