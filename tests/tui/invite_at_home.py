@@ -1,9 +1,26 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""The invitation page behind a closed router: its warning, the ways out, a VPN."""
+"""The invitation page behind a closed router: its warning, the ways out, a VPN.
+After founding it also tells of a tracker that starts with the computer."""
+import os
+
+import steps
 from screenlib import Stage, clientlib, require_tmux
 from clientlib import HomeLab, check
+from shelllib import mock_systemd
 import netlab
+
+
+def tells_of_boot(lab, stage, host):
+    variables = mock_systemd(lab.dir, os.environ['PATH'])
+    host.prefix = [*host.prefix, 'env', *map('='.join, variables.items())]
+    bob = stage.screen('bob', host=host)
+    bob.wait('This is the first start')
+    bob.keys('s')
+    bob.wait('Its name', steps.WORDS)
+    bob.keys('club', 'Enter')
+    bob.wait('Copied', r"starts\s+with\s+the\s+computer,\s+until\s+'host\s+stop'")
+    print(bob.text())
 
 
 def main():
@@ -36,6 +53,7 @@ def main():
         check('What to do' not in ann.text(), 'with the VPN the warning is gone')
         ann.keys('l')
         ann.wait('p2p:10.8.0.1,192.168')
+        tells_of_boot(lab, stage, net.host('bob', behind=net.router('flat')))
 
 
 clientlib.run(main)

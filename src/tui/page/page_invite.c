@@ -201,6 +201,7 @@ static const struct page_line invite_lines[] = {
      .keys = "*c*",
      .when = "line !code"},
     {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT, "~{boot}~", .when = "boot"},
     {.kind = PAGE_TEXT,
      N_("~Whoever uses it first joins. You will see who it was.~"),
      .flags = PAGE_EXTRA},

@@ -63,8 +63,8 @@ bool firstuse_mention_reboot(const struct options *o)
                         access(path, F_OK) != 0;
 
     if (is_due) {
-        prose_print(2, _("p2ptui runs until `'quit'` or a reboot; see `'p2ptui "
-                         "autostart'`.\n"));
+        prose_print(
+            2, _("p2ptui runs until `'quit'` or reboot; see `'autostart'`.\n"));
         (void)fd_create_file(path, "", 0, 0600);
     }
     free(path);

@@ -41,6 +41,7 @@ struct guide_talk {
     char *me;           /* who was logged in before, or NULL */
     char *tracker;      /* in use before, or NULL */
     char *user, *password;
+    bool hosts;          /* it has started the tracker on this computer */
     bool takes_defaults; /* only what has none is asked */
     struct guidesay_items shared;
 };
@@ -276,6 +277,15 @@ static void write_down(struct guide_talk *t)
     }
 }
 
+static void mention_boot(struct guide_talk *t)
+{
+    if (t->hosts && CALL(t, COMMAND_HOST) &&
+        rows_value(&t->last->rows, "boot") != NULL) {
+        prose_print(1, _("Your tracker starts with the computer, until "
+                         "`'p2ptui host stop'`.\n"));
+    }
+}
+
 static bool reach(struct guide_talk *t)
 {
     return (CALL(t, COMMAND_TRACKER_ADD, .text = t->tracker) ||
@@ -399,12 +409,12 @@ static bool meet(struct guide_talk *t)
     bool is_met = false;
 
     while ((t->takes_defaults && count == 0) || ask_tracker(t)) {
-        const bool hosts =
+        t->hosts =
             t->tracker == NULL || strcmp(t->tracker, _("this computer")) == 0;
 
         /* With 1, the router is asked meanwhile. */
-        is_met = hosts ? CALL(t, COMMAND_HOST_START, .number = 1) : reach(t);
-        if (is_met || hosts || t->last->code == P2P_ECANCELED) {
+        is_met = t->hosts ? CALL(t, COMMAND_HOST_START, .number = 1) : reach(t);
+        if (is_met || t->hosts || t->last->code == P2P_ECANCELED) {
             break;
         }
         say_failure(t);
@@ -456,7 +466,6 @@ static void share(struct guide_talk *t, struct command c)
         if (s->count++ == 0) {
             s->first = mem_strdup(t->last->rows.transfers->name);
         }
-        s->size += t->last->rows.transfers->size;
         s->watched += command_has(&c, COMMAND_OPTION_WATCH);
     }
 }
@@ -549,11 +558,10 @@ static bool confirm_share(struct guide_talk *t, const struct lineparse *line,
                      : mem_printf(_("%s and %zu more"), basename(path),
                                   line->path_count);
 
-    plan =
-        t->user != NULL
-            ? prose_format(_("Share %s as %s, in a new group \"%s\"?"), what,
-                           t->user, group)
-            : prose_format(_("Share %s in a new group \"%s\"?"), what, group);
+    plan = t->user != NULL
+               ? prose_format(_("Share %s as %s in new group \"%s\"?"), what,
+                              t->user, group)
+               : prose_format(_("Share %s in new group \"%s\"?"), what, group);
     free(what);
     free(path);
     return confirm(t, plan);
@@ -656,6 +664,7 @@ struct event *guide_run(const struct guide *g, const char *line)
         if (t.me == NULL) {
             write_down(&t);
         }
+        mention_boot(&t);
         event_free(t.last);
         t.last = NULL;
     }
@@ -674,6 +683,7 @@ struct event *guide_begin(const struct guide *g, const struct lineparse *line)
     if (line->command->kind == COMMAND_JOIN ? join(&t, line->command->text)
                                             : start_with(&t, line, &code)) {
         write_down(&t);
+        mention_boot(&t);
         event_free(t.last);
         t.last = event_new(EVENT_REPLY);
         t.last->code = code;

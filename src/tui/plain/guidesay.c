@@ -14,7 +14,6 @@
 #include "util/mem.h"
 #include "util/spelling.h"
 #include "util/text.h"
-#include "util/units.h"
 
 void guidesay_shared(const struct guidesay_items *items)
 {
@@ -22,19 +21,14 @@ void guidesay_shared(const struct guidesay_items *items)
                      ? mem_strdup(items->first)
                      : mem_printf(ngettext("%u item", "%u items", items->count),
                                   items->count);
-    char size[UNITS_TEXT];
 
-    units_size(items->size, size);
     if (items->watched == 0) {
-        prose_print(1, _("{Sharing} *%s* (%s), without later changes.\n"), what,
-                    size);
+        prose_print(1, _("{Sharing} *%s*, without later changes.\n"), what);
     } else if (items->watched == items->count) {
-        prose_print(1, _("{Sharing} *%s* (%s) and later changes.\n"), what,
-                    size);
+        prose_print(1, _("{Sharing} *%s* and later changes.\n"), what);
     } else {
-        prose_print(1,
-                    _("{Sharing} *%s* (%s), and later changes of folders.\n"),
-                    what, size);
+        prose_print(1, _("{Sharing} *%s*, and later changes of folders.\n"),
+                    what);
     }
     free(what);
 }
@@ -97,11 +91,11 @@ void guidesay_invitation(const struct rows *invitation,
     add_word(&line, "p2ptui");
     add_word(&line, next);
     if (uses == 1) {
-        prose_print(1, _("Send this to one friend, by %s:\n"), day);
+        prose_print(1, _("For one friend, until %s:\n"), day);
     } else {
         prose_print(1,
-                    ngettext("Send this to up to %u friend, by %s:\n",
-                             "Send this to up to %u friends, by %s:\n", uses),
+                    ngettext("For up to %u friend, until %s:\n",
+                             "For up to %u friends, until %s:\n", uses),
                     uses, day);
     }
     prose_print(1, "\n    `%s`\n\n", line);
@@ -124,7 +118,7 @@ void guidesay_note(const struct rows *note)
                     tracker, rows_value(note, "user"), spare);
     } else {
         prose_print(1,
-                    _("<Write down>, since nobody can reset it: %s, %s, "
+                    _("<Write down> for recovery: %s, %s, "
                       "password: *%s*\n"),
                     tracker, rows_value(note, "user"),
                     rows_value(note, "password"));

@@ -4,7 +4,6 @@
 #define P2P_TUI_GUIDESAY_H
 
 #include <stdbool.h>
-#include <stdint.h>
 
 struct rows;
 
@@ -12,7 +11,6 @@ struct rows;
 struct guidesay_items {
     char *first; /* its name; NULL: nothing */
     unsigned count, watched;
-    uint64_t size;
 };
 
 void guidesay_shared(const struct guidesay_items *items);

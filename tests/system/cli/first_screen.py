@@ -9,7 +9,7 @@ from pathlib import Path
 
 import netlab
 from clientlib import BUILD, HomeLab, Lab, check, engine_of, make_file, run, wait_for
-from shelllib import converse
+from shelllib import converse, mock_systemd
 
 README = Path(os.environ.get('srcdir', '.'), 'README.md').read_text(encoding='utf-8')
 SHARE, JOIN = re.findall(r'^p2ptui .*?(?= +#)', README, re.M)[:2]
@@ -65,7 +65,13 @@ def play(net: netlab.Net, columns: int) -> None:
         os.mkdir(ann.home + '/photos')
         for seed, name in enumerate(PHOTOS):
             make_file(ann.home + '/photos/' + name, 100000, seed)
-        sent = command_in(ann.begin(SHARE, 80))
+        has_systemd = columns == 80
+        if has_systemd:
+            ann.environment.update(mock_systemd(ann.home, ann.environment['PATH']))
+        said = ann.begin(SHARE, 80)
+        check(("with the computer, until 'p2ptui host stop'" in ' '.join(said.split()))
+              == has_systemd, 'it tells of a tracker that starts with the computer')
+        sent = command_in(said)
         check(sent == JOIN.replace('LINE', sent.split()[2]), "the message is README's command")
         bob.begin(sent, 50)
         check(has_album(bob, ann), 'the friend has the album')
@@ -79,6 +85,7 @@ def play(net: netlab.Net, columns: int) -> None:
         check(has_album(eve, ann), 'a third member has it from the friend')
         check('reboot' not in ann.type(SHARE), 'the reboot is not mentioned again')
         check('warning' not in ann.type('p2ptui host stop'), 'her own stop is no loss')
+        check(not list(Path(ann.state).glob('*.service')), 'and ends the start at boot')
 
 
 def main() -> None:

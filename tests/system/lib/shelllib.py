@@ -53,6 +53,22 @@ def converse(words: List[str], cwd: str, environment: Dict[str, str],
         os.close(master)
 
 
+def mock_systemd(directory: str, path: str) -> Dict[str, str]:
+    """Scripts that stand in for systemd and start a hosted tracker's unit. Returns the variables
+    that make a program find them, before the rest of `path`."""
+    tools = os.path.join(directory, 'run')
+    os.makedirs(tools + '/systemd/private')
+    systemctl = '''[ "$2" = enable ] || exit 0
+eval "setsid $(sed -n 's/^ExecStart=//p' "$4")" </dev/null >/dev/null 2>&1 &
+until [ -S "${4%/*}/tracker/bulletin" ] || ! kill -0 $!; do sleep 0.1; done
+'''
+    for name, script in ('loginctl', ''), ('systemctl', systemctl):
+        with open(os.path.join(tools, name), 'w') as f:
+            f.write('#!/bin/sh\n' + script)
+        os.chmod(f.name, 0o700)
+    return dict(XDG_RUNTIME_DIR=tools, PATH=tools + os.pathsep + path)
+
+
 class Shell:
     """It shares the profile and the home of the Client of that name, if there is one."""
 

@@ -300,6 +300,11 @@ static void describe(struct hostjob *j)
     }
     dir = hostfiles_dir(j->task.core);
     hostnews_describe(hosting_news(hosting), dir, &rows);
+    if (hostfiles_has_unit(j->task.core)) {
+        core_add_field(
+            &rows, "boot", _("At boot"),
+            _("Your tracker starts with the computer, until 'host stop'."));
+    }
     if (movecmd_can_bring_password(j->task.core, j->task.core->host->pin)) {
         core_add_field(&rows, "password_here", _("Your password"), "no");
     }
