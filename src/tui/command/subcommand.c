@@ -142,6 +142,7 @@ static int move_last_word(struct lineparse *line, const char *group,
                           struct err *e)
 {
     struct command *c = line->command;
+    int rv;
 
     if (last_word_of(c) != LAST_PATH || c->number != 0) {
         return err_set(e, P2P_EUSAGE,
@@ -149,10 +150,11 @@ static int move_last_word(struct lineparse *line, const char *group,
                          "path; add the name of a group"),
                        c->group);
     }
-    if (lineparse_add_path(line, c->group, e) == 0) {
+    rv = lineparse_add_path(line, c->group, e);
+    if (rv == 0) {
         mem_set_string(&c->group, group);
     }
-    return e->code;
+    return rv;
 }
 
 int subcommand_check_new_group(struct subcommand *s, struct err *e)
@@ -199,6 +201,7 @@ int subcommand_parse(struct subcommand *s, struct err *e)
         s->may_lack_group = true;
         s->needs_engine = needs_engine(other.command);
         lineparse_close(&other);
+        *e = (struct err){0};
         return 0;
     }
     if (rv == 0) {

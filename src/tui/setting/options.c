@@ -300,6 +300,7 @@ static int set_password_file(struct reading *r, const char *text, struct err *e)
     int rv = secret_from_file(path, &password, e);
 
     if (rv == 0 || (rv == P2P_ENOENT && can_be_made(path))) {
+        *e = (struct err){0};
         mem_free_secret(r->o->password);
         r->o->password = password;
         mem_set_string(&r->o->password_file, rv == 0 ? NULL : path);
@@ -505,6 +506,7 @@ static int read_file(struct reading *r, const char *path,
 
     next_place(r, origin);
     if (rv == P2P_ENOENT && !must_exist) {
+        *e = (struct err){0};
         return 0;
     }
     if (rv == P2P_EINVAL && e->text[0] != '\0') {
