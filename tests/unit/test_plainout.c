@@ -210,12 +210,35 @@ static void plainout_table_is_for_people(void **state)
     buf_close(&b);
 }
 
+static void plainout_add_hint_leaves_no_stray_stop(void **state)
+{
+    static const char *const cases[][2] = {
+        {"x does not answer", "x does not answer; try again later"},
+        {"x does not answer.", "x does not answer; try again later"},
+        {"x 没有应答。", "x 没有应答; try again later"},
+        {"cannot reach ../..", "cannot reach ../..; try again later"},
+        {"x is off. Tell ana.", "x is off. Tell ana."},
+        {"x 没有应答。请告诉朋友。", "x 没有应答。请告诉朋友。"},
+    };
+
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        struct event e = {.code = P2P_ENOTRACKER,
+                          .text = mem_strdup(cases[i][0])};
+
+        plainout_add_hint(&e);
+        assert_string_equal(e.text, cases[i][1]);
+        free(e.text);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(plainout_json_success),
         cmocka_unit_test(plainout_json_request),
         cmocka_unit_test(plainout_json_failure),
+        cmocka_unit_test(plainout_add_hint_leaves_no_stray_stop),
         cmocka_unit_test(plainout_table_is_safe),
         cmocka_unit_test(plainout_words_of_rows),
         cmocka_unit_test(plainout_status_is_the_contract),

@@ -875,13 +875,17 @@ char *plainout_warning(const struct event *e)
 void plainout_add_hint(struct event *e)
 {
     const char *hint = plainout_hint(e->code), *gap = _("; ");
-    char *text;
+    char *clause;
 
-    if (hint == NULL || e->text == NULL || strstr(e->text, gap) != NULL ||
-        strstr(e->text, ". ") != NULL) {
+    if (hint == NULL || e->text == NULL) {
         return;
     }
-    text = mem_printf("%s%s%s", e->text, gap, hint);
-    free(e->text);
-    e->text = text;
+    /* A text of several clauses or sentences has its own advice. */
+    clause = wording_clause(e->text);
+    if (strstr(clause, gap) == NULL && strstr(clause, ". ") == NULL &&
+        strstr(clause, "。") == NULL) {
+        free(e->text);
+        e->text = mem_printf("%s%s%s", clause, gap, hint);
+    }
+    free(clause);
 }

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 
 #include "msgq/event.h"
+#include "tui/ui/wording.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -57,9 +58,10 @@ static const char *sequel_of(const struct event *reply, bool runs_on)
 /* `more` may be NULL. */
 static void append(char **text, const char *more)
 {
-    char *before = *text;
-
     if (more != NULL) {
+        char *before = wording_clause(*text);
+
+        free(*text);
         *text = mem_printf("%s; %s", before, more);
         free(before);
     }

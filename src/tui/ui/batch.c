@@ -8,6 +8,7 @@
 
 #include "tui/ui/ui.h"
 #include "util/buf.h"
+#include "tui/ui/wording.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/spelling.h"
@@ -44,10 +45,13 @@ static void sum_up(struct ui *ui, const struct ui_batch *b,
     if (b->failed == 0 && kind != COMMAND_DOWNLOAD_FILE) {
         say_done(ui, kind, b->count);
     } else if (b->failed > 0 && kind == COMMAND_DOWNLOAD_FILE) {
+        char *clause = wording_clause(b->cause);
+
         ui_withdraw_info(ui);
         ui_notice(ui, NOTICE_ERROR,
                   b->failed > 1 ? _("%s; the log (5) has more") : "%s",
-                  b->cause);
+                  b->failed > 1 ? clause : b->cause);
+        free(clause);
     } else if (b->failed > 0) {
         ui_notice(ui, NOTICE_ERROR, _("Failed for %s of %s files. %s"),
                   units_count(b->failed, failed), units_count(b->count, all),

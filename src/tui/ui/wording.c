@@ -206,6 +206,24 @@ const char *wording_sentence(const char *text, char *out, size_t size)
     return out;
 }
 
+char *wording_clause(const char *sentence)
+{
+    static const char *const stops[] = {".", "。"};
+    const size_t length = strlen(sentence);
+
+    for (size_t i = 0; i < sizeof stops / sizeof stops[0]; i++) {
+        const size_t end = length - strlen(stops[i]);
+
+        /* The dots of a path, such as "../..", are no stop. */
+        if (length > strlen(stops[i]) &&
+            strcmp(sentence + end, stops[i]) == 0 &&
+            strchr("./ ", sentence[end - 1]) == NULL) {
+            return mem_strndup(sentence, end);
+        }
+    }
+    return mem_strdup(sentence);
+}
+
 const char *wording_title(const char *label, char *out, size_t size)
 {
     size_t length = strlen(label);

@@ -32,6 +32,9 @@ const char *wording_state(enum transfer_state state, uint32_t sources);
  * address in front stays as it is. */
 const char *wording_sentence(const char *text, char *out, size_t size);
 
+/* Without its full stop, so that another clause can follow; free(). */
+char *wording_clause(const char *sentence);
+
 /* What a peer does for us in one short word: "sending", "busy", "slow"... */
 const char *wording_peer(const struct row_peer *p);
 
