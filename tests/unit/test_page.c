@@ -297,7 +297,8 @@ static void page_note_comes_before_logout(void **state)
 {
     (void)state;
     pages_open(&s, "note");
-    pages_press(&s, "\033:logout\n");
+    pages_press(&s, "\033:logout\ny"); /* downloads are running */
+    refuse(COMMAND_LOGOUT, P2P_EACCES);
     sent(COMMAND_NOTE);
     assert_true(stage_shows(&s, "lusab"));
     pages_press(&s, "t");

@@ -73,7 +73,7 @@ static bool show_note(struct ui *ui, struct command *c)
     if (c->text != NULL || !model_has_note(&ui->model)) {
         return false;
     }
-    page_note(ui, c->kind == COMMAND_LOGOUT);
+    page_note(ui, false);
     return true;
 }
 
@@ -365,7 +365,7 @@ static const struct action rows[] = {
      "logout", NULL, "",
      N_("end the login; transfers stop until you log in again"),
      ACTION_ANYWHERE, COMMAND_LOGOUT, .offline = true,
-     .why_not = why_not_log_out, .show = show_note,
+     .why_not = why_not_log_out,
      .asks = SETTING_ASK_LOGOUT, .ask = ask_to_log_out,
      .done = N_("You are logged out")},
     {"screen.suspend", ACTION_MENU_ACCOUNT, N_("To the shell"), "^Z", NULL,

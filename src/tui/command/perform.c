@@ -10,6 +10,7 @@
 #include "tui/command/action.h"
 #include "tui/command/lineparse.h"
 #include "tui/form/form.h"
+#include "tui/page/page.h"
 #include "tui/pane/groups_state.h"
 #include "tui/ui/argument.h"
 #include "tui/ui/batch.h"
@@ -496,6 +497,12 @@ void perform_answered(struct ui *ui, struct ui_request *r, struct event *e)
     wording_title(_(a->label), title, sizeof(title));
     if (e->code == P2P_EPASSWORD && r->again != NULL) {
         form_unlock(ui, r->again, title);
+        return;
+    }
+    /* The engine refuses while the only password is not written down. */
+    if (r->kind == COMMAND_LOGOUT && e->code == P2P_EACCES &&
+        model_has_note(&ui->model)) {
+        page_note(ui, true);
         return;
     }
     if (e->code != 0 && e->rows.kind == ROWS_COPIES && e->text != NULL) {
