@@ -109,6 +109,7 @@ struct screen *screen_new(struct link *link, const struct tui_setup *setup,
     }
     start_watching(s->ui);
     open_first_page(s->ui);
+    typed_command_restore(&s->typed, s->ui);
     return s;
 }
 
@@ -162,8 +163,9 @@ static void handle_session(struct screen *s)
     if (model_is_connected(&ui->model)) {
         run_setup_commands(s);
     }
+    /* The page would take the next typed command for a password. */
     if (!logged_in && model_is_connected(&ui->model) && !ui->login_offered &&
-        ui_dialog(ui) == NULL) {
+        ui_dialog(ui) == NULL && !s->typed.needs_no_colon) {
         ui->login_offered = true;
         page_login(ui, s->last_user);
     }
@@ -438,7 +440,7 @@ static void view_key(struct screen *s, int key)
         return;
     }
     if (s->typed.needs_no_colon && key == KEY_ESCAPE) {
-        s->typed.needs_no_colon = false;
+        typed_command_set(&s->typed, s->ui, false);
         return;
     }
     if (key == 'c' && s->ui->view_id == VIEW_MAIN &&

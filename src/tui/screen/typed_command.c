@@ -4,15 +4,74 @@
 #include "tui/screen/typed_command.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "tui/command/action.h"
 #include "tui/page/page.h"
 #include "tui/screen/prompt.h"
+#include "tui/setting/options.h"
 #include "tui/terminal/key.h"
 #include "tui/ui/argument.h"
+#include "tui/ui/setup.h"
 #include "tui/ui/ui.h"
+#include "util/fd.h"
 #include "util/intl.h"
+#include "util/mem.h"
+
+/* ---- From one start to the next ----------------------------------------- */
+
+/* In the profile while its user types commands without a colon. */
+static const char marker[] = "typed-commands";
+static const char classic_only[] = "classic";
+
+/* As in "p2ptui HOST PORT" and "p2ptui IP:PORT TRACKERS_FILE". */
+static bool is_classic_start(const struct options *o)
+{
+    return settings_origin(&o->settings, SETTING_TRACKER) == ORIGIN_LINE ||
+           settings_origin(&o->settings, SETTING_TRACKERS) == ORIGIN_LINE;
+}
+
+void typed_command_set(struct typed_command *t, const struct ui *ui, bool is_on)
+{
+    const struct options *o = ui->setup->options;
+    const char *starts;
+    char *path;
+
+    t->needs_no_colon = is_on;
+    if (o == NULL) {
+        return;
+    }
+    path = mem_join(o->state_dir, marker);
+    starts = is_classic_start(o) ? classic_only : "all";
+    if (is_on) {
+        (void)fd_replace_file(path, starts, strlen(starts), 0600);
+    } else {
+        (void)unlink(path);
+    }
+    free(path);
+}
+
+void typed_command_restore(struct typed_command *t, const struct ui *ui)
+{
+    const struct options *o = ui->setup->options;
+    uint8_t *starts = NULL;
+    char *path;
+
+    if (o == NULL || ui->setup->first_run) { /* nothing came of the commands */
+        typed_command_set(t, ui, false);
+        return;
+    }
+    path = mem_join(o->state_dir, marker);
+    t->needs_no_colon =
+        fd_read_file(path, TYPED_COMMAND_MAX, &starts, NULL) == 0 &&
+        (is_classic_start(o) || strcmp((char *)starts, classic_only) != 0);
+    free(starts);
+    free(path);
+}
+
+/* ---- On the first page -------------------------------------------------- */
 
 static void first_word(const char *line, char word[TYPED_COMMAND_MAX])
 {
@@ -54,7 +113,7 @@ bool typed_command_begin(struct typed_command *t, struct page *p,
                                  a != action_find("account.login"))) {
         return false;
     }
-    t->needs_no_colon = line[0] != ':';
+    typed_command_set(t, p->ui, line[0] != ':');
     prompt_open(prompt, "");
     (void)edit_insert(&prompt->edit, line + strspn(line, " :"));
     ui_close(p->ui, p->dialog);

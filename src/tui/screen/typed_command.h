@@ -22,6 +22,12 @@ struct typed_command {
     bool needs_no_colon; /* until Esc, a letter opens the command line */
 };
 
+/* Turn `needs_no_colon` on or off, also for later starts. If this start names a
+ * tracker on the command line, that holds only for such starts. */
+void typed_command_set(struct typed_command *t, const struct ui *ui,
+                       bool is_on);
+void typed_command_restore(struct typed_command *t, const struct ui *ui);
+
 /* Sees each key before the page. A command's name goes into the field of the
  * first page, and Enter there runs it or explains. True: the key is dealt with.
  */
