@@ -60,10 +60,6 @@ static bool reread_get(struct lineparse *line, struct event *reply, int signals)
         line->next_path = 0;
         return lineparse_next_path(line);
     }
-    /* In "get A B DIR/", an A that is no item may be a mistyped group. */
-    if (reply->code == P2P_ENOENT && line->path_count == 2) {
-        line->next_path = line->path_count;
-    }
     return false;
 }
 

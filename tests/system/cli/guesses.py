@@ -49,7 +49,9 @@ def get_several(bob: Shell) -> None:
     check(got(bob, 'a.jpg', 'b.jpg', 'one/') == both, 'two items')
     check(got(bob, 'club', 'a.jpg', 'b.jpg', 'two/') == both, 'with their group')
     check(got(bob, 'club', 'a.jpg', 'three/') == [[True], ['a.jpg']], 'a group stays the group')
-    check(got(bob, 'clbu', 'a.jpg', 'none/', status=5) == [[False], []], 'also a mistyped one')
+    for words, worked in (['none', 'a.jpg'], [False, True]), (['a.jpg', 'none'], [True, False]):
+        check(got(bob, *words, words[0] + '-first/', status=5) == [worked, ['a.jpg']],
+              'an unknown name does not stop the other one')
     check(got(bob, LONG, 'missing', 'c.jpg', 'four/', status=5)
           == [[True, False, True], [LONG, 'c.jpg']], 'a failure stops nothing')
     check(got(bob, LATIN, 'a.jpg', 'five/')[0] == [True, True], 'a name that is not UTF-8')
