@@ -20,6 +20,7 @@
 #include "tui/plain/prose.h"
 #include "tui/setting/pathname.h"
 #include "tui/setting/secret.h"
+#include "tui/setting/yesno.h"
 #include "tui/ui/argument.h"
 #include "tui/ui/newcomer.h"
 #include "tui/ui/succession.h"
@@ -146,13 +147,6 @@ static bool ask_password(struct guide_talk *t)
                 &t->password);
 }
 
-static bool is_yes(const char *answer)
-{
-    return answer == NULL || spelling_is(answer, "y") ||
-           spelling_is(answer, "yes") || spelling_is(answer, _("yes")) ||
-           (strlen(answer) == 1 && rpmatch(answer) == 1);
-}
-
 /* The one question; takes `plan`, which is from prose_format(). If no name can
  * be proposed, a name is the answer. */
 static bool confirm(struct guide_talk *t, char *plan)
@@ -162,11 +156,13 @@ static bool confirm(struct guide_talk *t, char *plan)
                                    : _("%s Your name [c: change]: "),
                    plan);
     char *answer = NULL;
-    const bool goes_on = take(t, read_line(t, prompt, false), &answer);
+    bool goes_on = take(t, read_line(t, prompt, false), &answer);
+    const int choice = answer != NULL ? yesno_word(answer) : 1;
 
-    t->takes_defaults = is_yes(answer);
-    if (!t->takes_defaults && t->user == NULL && strlen(answer) > 1 &&
-        !spelling_is(answer, "no")) {
+    t->takes_defaults = choice == 1;
+    if (choice == 0) {
+        goes_on = take(t, NULL, &answer);
+    } else if (choice < 0 && t->user == NULL && strlen(answer) > 1) {
         t->user = mem_strdup(answer);
         t->takes_defaults = true;
     }
@@ -321,7 +317,7 @@ static bool ask_to_load(struct guide_talk *t, const struct rows *about,
                           field(about, "newest"), units_size(size, text),
                           folder, *loads ? "[Y/n]" : "[y/N]");
     goes_on = take(t, read_line(t, prompt, false), &answer);
-    *loads = answer == NULL ? *loads : rpmatch(answer) == 1;
+    *loads = answer == NULL ? *loads : yesno_answer(answer) == 1;
     free(answer);
     free(folder);
     return goes_on;

@@ -5,7 +5,6 @@
 
 #include <poll.h>
 #include <stdlib.h>
-#include <string.h>
 #include <unistd.h>
 
 #include "msgq/command.h"
@@ -13,6 +12,7 @@
 #include "tui/command/subcommand.h"
 #include "tui/plain/plainwrite.h"
 #include "tui/plain/prose.h"
+#include "tui/setting/yesno.h"
 #include "util/intl.h"
 #include "util/mem.h"
 
@@ -29,7 +29,6 @@ static bool ask_about_hidden(const char *item, const char *names, int signals)
 {
     struct pollfd fds[] = {{0, POLLIN, 0}, {signals, POLLIN, 0}};
     char answer[ANSWER_MAX + 1] = "";
-    const char *word;
 
     prose_print(2,
                 _("*%s* has hidden files, which programs may obey: %s\n"
@@ -39,8 +38,7 @@ static bool ask_about_hidden(const char *item, const char *names, int signals)
         read(0, answer, ANSWER_MAX) <= 0) {
         prose_print(2, "\n");
     }
-    word = answer + strspn(answer, " \t");
-    return *word == 'y' || *word == 'Y' || rpmatch(word) == 1;
+    return yesno_answer(answer) == 1;
 }
 
 static bool reread_get(struct lineparse *line, struct event *reply, int signals)

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "tui/setting/options.h"
+#include "tui/setting/yesno.h"
 #include "util/fd.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -59,7 +60,7 @@ static bool ask(const char *name)
         if (read(STDIN_FILENO, line, PORTPROFILE_TEXT_MAX) <= 0) {
             return false;
         }
-        answer = line[0] == '\n' ? 1 : rpmatch(line);
+        answer = line[0] == '\n' ? 1 : yesno_answer(line);
     }
     return answer == 1;
 }

@@ -62,7 +62,7 @@ def with_wrong_answers(erik: Shell, tracker: str) -> None:
     make_album(erik)
     nowhere = '127.0.0.1:%d' % reserve_port()
     said = on_terminal(erik, 'share', ALBUM, status=-signal.SIGINT, **{
-        'Share': 'no', 'group [friends': 'x' * 65, 'of the group [friends': 'lab',
+        'Share': 'c', 'group [friends': 'x' * 65, 'of the group [friends': 'lab',
         'password': 'short', 'Meet': nowhere, 'this computer': tracker, 'lab2': '\x03'})
     for complaint in 'A name is', 'A password has', 'cannot be reached', 'There is a lab':
         check(complaint in said, 'an answer is refused when it is given: ' + complaint)
