@@ -332,6 +332,9 @@ static bool spawn_engine(void *arg)
     p->has_spawned =
         child_start(&c, CHILD_SELF, (const char *const *)p->words) == 0 &&
         child_end(&c, SPAWN_MS) == 0;
+    p->attach_setup.is_provisional =
+        p->has_spawned && p->subcommand != NULL &&
+        p->subcommand->action->kind == COMMAND_JOIN;
     return p->has_spawned;
 }
 
@@ -367,6 +370,7 @@ static void parts_init(struct parts *p, struct options *o, struct subcommand *s)
         .state_dir = o->state_dir,
         .download_dir = o->download_dir,
         .is_usual_dir = !p->engine_setup.is_dir_named,
+        .has_options = launch_has_options(o) || p->engine_setup.is_dir_named,
         .trackers = p->trackers,
         .settings = p->settings,
         .wishes = p->wishes,

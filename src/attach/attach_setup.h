@@ -16,8 +16,14 @@ enum attach_role {
                           ATTACH_SPAWNS leaves and nobody is logged in */
 };
 
-/* In COMMAND_ATTACH: this front end starts engines in the background. */
-enum { ATTACH_SPAWNS = 4 };
+/* Bits in COMMAND_ATTACH. An engine that runs only because of `join` is
+ * provisional: it gives way to one that is started with other wishes. */
+enum {
+    ATTACH_SPAWNS = 4, /* this front end starts engines in the background */
+    ATTACH_PROVISIONAL = 8, /* it has started this one, for `join` */
+    ATTACH_KEEP = 16,       /* no front end: the engine is wanted as it is */
+    ATTACH_REPLACE = 32,    /* no front end: a provisional engine is to end */
+};
 
 /* All is borrowed until attach_end(). The functions may run on any thread. */
 struct attach_setup {
@@ -26,6 +32,8 @@ struct attach_setup {
     const char *state_dir;
     const char *download_dir;
     bool is_usual_dir;    /* no option has named it */
+    bool has_options;     /* the command line says how an engine is to work */
+    bool is_provisional;  /* spawn() has started an engine for `join` */
     const char *trackers; /* named for this run, one a line; or NULL */
     const char
         *settings;      /* "KEY=VALUE" lines: what an engine here would take, */

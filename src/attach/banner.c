@@ -48,8 +48,8 @@ static char *first_line(void)
 char *banner_make(bool stays, const char *settings)
 {
     char *line = first_line();
-    char *banner =
-        mem_printf("%s%s\n%s", line, stays ? "stays" : "ends", settings);
+    char *banner = mem_printf("%s%s\nprovisional=no\n%s", line,
+                              stays ? "stays" : "ends", settings);
 
     free(line);
     return banner;
@@ -87,6 +87,16 @@ uint64_t banner_version(const char *banner)
 bool banner_stays(const char *banner)
 {
     return strstr(banner, "\nstays\n") != NULL;
+}
+
+bool banner_is_provisional(const char *banner)
+{
+    return strstr(banner, "\nprovisional=yes\n") != NULL;
+}
+
+void banner_set_provisional(char **banner, bool is_provisional)
+{
+    banner_set(banner, "provisional", is_provisional ? "yes" : "no");
 }
 
 char *banner_lacks(const char *banner, const char *settings)

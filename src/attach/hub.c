@@ -61,7 +61,7 @@ struct hub {
     struct backlog *unseen; /* notices for the next screen, as texts */
     char *user;             /* who is logged in, or NULL */
     uint64_t login_request; /* the last one that may change that, or 0 */
-    bool hands_over;        /* our script has ended; the guests go on */
+    bool hands_over;        /* the guests go on with another engine */
     bool must_stop;
     bool is_stopping, has_stopped; /* COMMAND_QUIT is sent; and done */
 };
@@ -284,6 +284,28 @@ static void take_own(struct hub *h)
     }
 }
 
+/* Whether a guest waits for something that no other engine could repeat. */
+static bool has_unfinished(const struct hub *h)
+{
+    for (size_t i = 0; i < h->guest_count; i++) {
+        if (h->guests[i]->unfinished > 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whoever would have started an engine anyway makes this one permanent. A busy
+ * one does not give way, since its successor might give up waiting. */
+static void settle_provisional(struct hub *h, int64_t bits)
+{
+    if ((bits & (ATTACH_SPAWNS | ATTACH_KEEP | COMMAND_AS_SCREEN)) != 0) {
+        banner_set_provisional(&h->banner, (bits & ATTACH_PROVISIONAL) != 0);
+    }
+    h->hands_over |= (bits & ATTACH_REPLACE) != 0 &&
+                     banner_is_provisional(h->banner) && !has_unfinished(h);
+}
+
 static void attach_guest(struct hub *h, struct hub_guest *g, bool is_screen)
 {
     char *text;
@@ -309,6 +331,14 @@ static int take_command(struct hub *h, struct hub_guest *g, struct command *c)
     }
     if (c->kind == COMMAND_QUIT && c->number != COMMAND_ONLY_ME) {
         h->must_stop = true;
+        command_free(c);
+        return 0;
+    }
+    if (c->kind == COMMAND_ATTACH) {
+        settle_provisional(h, c->number);
+    }
+    if (c->kind == COMMAND_ATTACH &&
+        (c->number & (ATTACH_KEEP | ATTACH_REPLACE)) != 0) {
         command_free(c);
         return 0;
     }
@@ -431,11 +461,8 @@ static void check_profile(struct hub *h)
 
 static void stop_when_due(struct hub *h)
 {
-    bool is_due = h->hands_over;
+    const bool is_due = h->hands_over && !has_unfinished(h);
 
-    for (size_t i = 0; i < h->guest_count; i++) {
-        is_due &= h->guests[i]->unfinished == 0;
-    }
     if (!has_room(h) || !(is_due || h->must_stop)) {
         return;
     }

@@ -100,7 +100,8 @@ static void greet(struct remote *r, const char *banner)
     c->text = mem_strdup(s->trackers);
     c->number = (s->is_usual_dir ? COMMAND_USUAL_DIR : 0) |
                 (s->role == ATTACH_SCREEN ? COMMAND_AS_SCREEN : 0) |
-                (s->spawn != NULL ? ATTACH_SPAWNS : 0);
+                (s->spawn != NULL ? ATTACH_SPAWNS : 0) |
+                (s->is_provisional ? ATTACH_PROVISIONAL : 0);
     channel_send(&r->channel, tape_of_command(c));
     channel_flush(&r->channel);
     command_free(c);
@@ -153,6 +154,25 @@ static bool has_successor(struct remote *r)
     return r->successor_lock == P2P_EBUSY;
 }
 
+/* Tell a provisional engine whether this process replaces it, and return that.
+ * A plain --background would only start the same engine again. */
+static bool replaces(struct remote *r, const char *banner)
+{
+    const struct attach_setup *s = r->setup;
+    char *lacks = banner_lacks(banner, s->wishes);
+    const bool does =
+        s->role == ATTACH_HEADLESS || s->has_options || lacks != NULL;
+
+    channel_send(&r->channel,
+                 tape_of_command(&(struct command){
+                     .kind = COMMAND_ATTACH,
+                     .request = REMOTE_ATTACH,
+                     .number = does ? ATTACH_REPLACE : ATTACH_KEEP}));
+    channel_flush(&r->channel);
+    free(lacks);
+    return does;
+}
+
 static int judge(struct remote *r, const char *banner, struct err *e)
 {
     r->is_ours = banner_is_ours(banner);
@@ -164,8 +184,10 @@ static int judge(struct remote *r, const char *banner, struct err *e)
     }
     if ((r->setup->role >= ATTACH_HEADLESS && banner_stays(banner)) ||
         (r->setup->role == ATTACH_BACKGROUND && has_successor(r))) {
+        const bool ends = banner_is_provisional(banner) && replaces(r, banner);
+
         return err_set(
-            e, P2P_EEXIST,
+            e, ends ? P2P_EAGAIN : P2P_EEXIST,
             _("p2ptui is already running with the profile in %s, as process "
               "%ld; 'p2ptui quit' ends it, --profile chooses another"),
             r->setup->state_dir, (long)r->channel.pid);

@@ -23,7 +23,8 @@ enum remote_end {
 };
 
 /* Connect, and wait for its banner. P2P_ENOENT: there is none. P2P_EEXIST: it
- * stays, and this process is there to run one. Other codes with a sentence. */
+ * stays, and this process is there to run one. P2P_EAGAIN: it was asked to give
+ * way. Other codes with a sentence. */
 int remote_new(const struct attach_setup *setup, struct front *front,
                struct remote **out, struct err *e);
 

@@ -155,6 +155,17 @@ char *launch_settings(const struct options *o, bool only_wishes)
     return lines;
 }
 
+bool launch_has_options(const struct options *o)
+{
+    bool has = o->has_config && o->settings.path != NULL;
+
+    for (enum setting_id id = 0; id < SETTING_COUNT; id++) {
+        has |= is_for_engine(id) &&
+               settings_origin(&o->settings, id) == ORIGIN_LINE;
+    }
+    return has;
+}
+
 char *launch_trackers(const struct options *o)
 {
     char *lines;

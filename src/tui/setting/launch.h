@@ -21,6 +21,9 @@ void launch_free_words(char **words);
  * what the user has set and cannot know to be in effect. free() them. */
 char *launch_settings(const struct options *o, bool only_wishes);
 
+/* Whether the command line has a setting for the engine, or a file of them. */
+bool launch_has_options(const struct options *o);
+
 /* The trackers named for this run alone, one a line; free(). NULL: none.
  * Half a pin is filled up with zeros. */
 char *launch_trackers(const struct options *o);
