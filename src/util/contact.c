@@ -23,16 +23,6 @@ enum {
 
 static const char pin_scheme[] = "sha256:";
 
-/* Set `e` to P2P_EINVAL, "REASON: INPUT", with the input made safe to show. */
-static int refuse(struct err *e, const char *reason, const char *input)
-{
-    char *safe = text_safe(input, strnlen(input, CONTACT_SHOWN_MAX));
-    int rv = err_set(e, P2P_EINVAL, "%s: \"%s\"", reason, safe);
-
-    free(safe);
-    return rv;
-}
-
 static bool is_blank(char c)
 {
     return c == ' ' || c == '\t' || c == '\r' || c == '\n';
@@ -48,6 +38,24 @@ static char *copy_trimmed(const char *from, const char *to)
         to--;
     }
     return mem_strndup(from, (size_t)(to - from));
+}
+
+static int refuse(struct err *e, const char *reason)
+{
+    return err_set(e, P2P_EINVAL, "%s", reason);
+}
+
+/* Add to the reason in `e` the input as it was typed, made safe to show. */
+static void quote(struct err *e, const char *input)
+{
+    char *typed = copy_trimmed(input, input + strlen(input));
+    char *safe = text_safe(typed, strnlen(typed, CONTACT_SHOWN_MAX));
+
+    if (e != NULL) {
+        err_set(e, e->code, "%s: \"%s\"", e->text, safe);
+    }
+    free(safe);
+    free(typed);
 }
 
 static int parse_port(const char *text, uint16_t *port)
@@ -125,15 +133,14 @@ static int parse_address(char *text, struct contact *out, struct err *e)
     size_t length;
 
     if (colon == NULL || (bracketed && (colon == text || colon[-1] != ']'))) {
-        return refuse(e, _("expected HOST:PORT"), text);
+        return refuse(e, _("expected HOST:PORT"));
     }
     length = (size_t)(colon - text);
     if (bracketed) {
         host++;
         length -= 2;
     } else if (memchr(text, ':', length) != NULL) {
-        return refuse(e, _("an IPv6 address needs brackets, as in [::1]:PORT"),
-                      text);
+        return refuse(e, _("an IPv6 address needs brackets, as in [::1]:PORT"));
     }
     if (length >= sizeof(out->host)) {
         char reason[ERR_TEXT_MAX];
@@ -141,15 +148,15 @@ static int parse_address(char *text, struct contact *out, struct err *e)
         snprintf(reason, sizeof(reason),
                  _("the host name is too long; it has at most %d bytes"),
                  CONTACT_HOST_MAX - 1);
-        return refuse(e, reason, text);
+        return refuse(e, reason);
     }
     if (parse_port(colon + 1, &out->port) < 0) {
-        return refuse(e, _("the port is not a number from 1 to 65535"), text);
+        return refuse(e, _("the port is not a number from 1 to 65535"));
     }
     memcpy(out->host, host, length);
     out->host[length] = '\0';
     if (bracketed ? !is_ipv6(out->host) : !is_host_name(out->host)) {
-        return refuse(e, _("not a host name or an address"), text);
+        return refuse(e, _("not a host name or an address"));
     }
     return 0;
 }
@@ -160,7 +167,7 @@ static int parse_pin(const char *text, struct contact *out, struct err *e)
 
     if (strncmp(text, pin_scheme, scheme) != 0 ||
         hex_decode(text + scheme, out->pin, sizeof(out->pin)) < 0) {
-        return refuse(e, _("a pin is sha256: and 64 hexadecimal digits"), text);
+        return refuse(e, _("a pin is sha256: and 64 hexadecimal digits"));
     }
     out->has_pin = true;
     return 0;
@@ -189,7 +196,7 @@ static int parse_range(const char *from, const char *to, struct contact *out,
     }
     rv = parse_address(text, &found, e);
     if (rv == 0 && found.port == 0) {
-        rv = refuse(e, _("the port is not a number from 1 to 65535"), text);
+        rv = refuse(e, _("the port is not a number from 1 to 65535"));
     }
     if (rv == 0 && pin != NULL) {
         rv = parse_pin(pin, &found, e);
@@ -204,7 +211,12 @@ static int parse_range(const char *from, const char *to, struct contact *out,
 
 int contact_parse(const char *text, struct contact *out, struct err *e)
 {
-    return parse_range(text, text + strlen(text), out, e);
+    const int rv = parse_range(text, text + strlen(text), out, e);
+
+    if (rv < 0) {
+        quote(e, text);
+    }
+    return rv;
 }
 
 /* Bytes of `prefix`, if `text` begins with it in either case; else 0. */
@@ -268,8 +280,13 @@ static char *complete(const char *typed, unsigned port)
 int contact_parse_tracker(const char *text, struct contact *out, struct err *e)
 {
     char *whole = complete(text, CONTACT_TRACKER_PORT);
-    int rv = contact_parse(whole, out, e);
+    const int rv = parse_range(whole, whole + strlen(whole), out, e);
 
+    if (rv < 0 && e != NULL) {
+        quote(e, text);
+        err_set(e, rv, _("%s; write HOST:PORT, such as 127.0.0.1:%d"), e->text,
+                CONTACT_TRACKER_PORT);
+    }
     free(whole);
     return rv;
 }
@@ -307,6 +324,8 @@ int contact_parse_listen_or(const char *text, uint16_t port,
     }
     if (rv == 0) {
         *out = found;
+    } else {
+        quote(e, text);
     }
     free(copy);
     return rv;

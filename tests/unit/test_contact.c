@@ -307,6 +307,27 @@ static void contact_parse_list_errors(void **state)
     }
 }
 
+static void contact_parse_list_quotes_the_line_as_typed(void **state)
+{
+    static const char *const cases[][2] = {
+        {"1 127.0.0.1 5001\r\n", "\"1 127.0.0.1 5001\""},
+        {"127.0.0.1\n5001\n", "\"5001\""},
+        {"Tracker1 Example.org:5001\n", "\"Tracker1 Example.org:5001\""},
+        {"127.0.0.1 70000\n", "\"127.0.0.1 70000\""},
+        {"127.0.0.1;5001\n", "\"127.0.0.1;5001\""},
+    };
+    struct contact list[CONTACT_LIST_MAX];
+    struct err e;
+
+    (void)state;
+    for (size_t i = 0; i < COUNT(cases); i++) {
+        assert_int_equal(contact_parse_list(cases[i][0], "f", list, &e),
+                         P2P_EINVAL);
+        assert_non_null(strstr(e.text, cases[i][1]));
+        assert_non_null(strstr(e.text, "write HOST:PORT"));
+    }
+}
+
 /* As many as fit are read; one more is an error, not a silent loss. */
 static void contact_parse_list_maximum(void **state)
 {
@@ -388,6 +409,7 @@ int main(void)
         cmocka_unit_test(contact_parse_listen_cases),
         cmocka_unit_test(contact_parse_list_file),
         cmocka_unit_test(contact_parse_list_errors),
+        cmocka_unit_test(contact_parse_list_quotes_the_line_as_typed),
         cmocka_unit_test(contact_parse_list_maximum),
         cmocka_unit_test(contact_load_list_files),
         cmocka_unit_test(contact_same_place_cases),
