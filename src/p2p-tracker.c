@@ -5,7 +5,6 @@
 #include <errno.h>
 #include <getopt.h>
 #include <inttypes.h>
-#include <libgen.h>
 #include <signal.h>
 #include <stdbool.h>
 #include <stdio.h>
@@ -29,6 +28,7 @@
 #include "tracker/lastoptions.h"
 #include "tracker/localcluster.h"
 #include "tracker/service.h"
+#include "tracker/statussearch.h"
 #include "tracker/store/dbformat.h"
 #include "tracker/store/keys.h"
 #include "tracker/tracker.h"
@@ -230,6 +230,23 @@ static int read_member_line(struct tracker_options *o)
 /* A command that this process does itself; NULL: there is none of the name. */
 static const struct tracker_chore *chore_named(const char *name);
 
+/* Commands ignore case. A file of trackers may have such a name, and keeps it.
+ */
+static void lower_command(char *word)
+{
+    char *lower = mem_strdup(word);
+
+    for (char *at = lower; *at != '\0'; at++) {
+        *at = spelling_lower(*at);
+    }
+    if ((strcmp(lower, "status") == 0 || operate_knows(lower) ||
+         chore_named(lower) != NULL) &&
+        access(word, F_OK) != 0) {
+        memcpy(word, lower, strlen(lower) + 1);
+    }
+    free(lower);
+}
+
 static int use_arguments(struct tracker_options *o, int count, char **arguments)
 {
     struct contact c;
@@ -238,6 +255,7 @@ static int use_arguments(struct tracker_options *o, int count, char **arguments)
     if (count == 0) {
         return EXIT_SUCCESS;
     }
+    lower_command(arguments[0]);
     if (count == 1 && strcmp(arguments[0], "status") == 0) {
         o->wants_status = true;
         return EXIT_SUCCESS;
@@ -566,6 +584,19 @@ static int fail_to_start(const struct err *e)
     return EXIT_FAILURE;
 }
 
+/* For a "p2p-tracker PORT" that has found its directory locked. */
+static void advise_cluster(const struct tracker_options *o, const struct err *e)
+{
+    if (e->code == P2P_EBUSY && o->listen != NULL && o->order == NULL &&
+        o->setup.charter.count == 0 && strstr(e->text, o->data_dir) != NULL) {
+        fputs(_("To run several trackers together, stop that one, and "
+                "write one HOST:PORT a line\ninto tracker_info.txt. Then "
+                "start each with the number of its line:\n"),
+              stderr);
+        fprintf(stderr, "  %s tracker_info.txt 1\n", PROGRAM);
+    }
+}
+
 static int run_once(struct tracker_options *o, bool *is_again)
 {
     struct tracker_running r = {o, NULL};
@@ -579,7 +610,10 @@ static int run_once(struct tracker_options *o, bool *is_again)
     }
     e.code = tracker_new(&o->setup, &r.tracker, &e);
     if (e.code < 0) {
-        return fail_to_start(&e);
+        const int status = fail_to_start(&e);
+
+        advise_cluster(o, &e);
+        return status;
     }
     tracker_on_reload(r.tracker, reload, &r);
     tracker_address(r.tracker, address, sizeof(address));
@@ -629,44 +663,6 @@ static int show_fingerprint(const struct tracker_options *o)
     return close_output();
 }
 
-static bool has_database(const char *dir)
-{
-    char *path = mem_join(dir, "tracker.db");
-    const bool has = access(path, F_OK) == 0;
-
-    free(path);
-    return has;
-}
-
-/* Frees `dir`, which may be NULL. */
-static bool print_status_in(char *dir)
-{
-    const bool runs = dir != NULL && status_print_local(dir, stdout, NULL) == 0;
-
-    if (runs) {
-        printf("data directory: %s\n", dir);
-    }
-    free(dir);
-    return runs;
-}
-
-/* Print the status of the first of the user's trackers that runs: the usual
- * one, a member of a local cluster, or the one that p2ptui hosts. The last must
- * not answer for a usual one that has died. */
-static bool search_status(void)
-{
-    char *dir = trackerconf_default_data_dir();
-    const bool is_found =
-        dir != NULL &&
-        (print_status_in(mem_strdup(dir)) ||
-         print_status_in(localcluster_find(dir)) ||
-         (!has_database(dir) &&
-          print_status_in(mem_join(dirname(dir), "p2ptui/default/tracker"))));
-
-    free(dir);
-    return is_found;
-}
-
 /* Through the directory of data when one is named; else through HTTP, which is
  * open to other users too. */
 static int show_status(const struct tracker_options *o)
@@ -683,7 +679,7 @@ static int show_status(const struct tracker_options *o)
         return close_output();
     }
     if (o->data_dir == NULL && o->http == NULL &&
-        (!o->config_is_given || !o->setup.has_http) && search_status()) {
+        (!o->config_is_given || !o->setup.has_http) && statussearch_print()) {
         return close_output();
     }
     if (!is_local && !o->setup.has_http) {
@@ -905,8 +901,9 @@ static int prepare_local_member(struct tracker_options *o, struct err *e)
 static bool turn_to_local_cluster(struct tracker_options *o)
 {
     const char *name = o->order != NULL ? o->order[0] : "";
-    char *member =
-        has_database(o->data_dir) ? NULL : localcluster_find(o->data_dir);
+    char *member = statussearch_has_database(o->data_dir)
+                       ? NULL
+                       : localcluster_find(o->data_dir);
     const bool is_ambiguous = member != NULL && (strcmp(name, "stop") == 0 ||
                                                  strcmp(name, "restart") == 0 ||
                                                  strcmp(name, "promote") == 0);

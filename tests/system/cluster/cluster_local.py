@@ -115,12 +115,26 @@ def other_files(user):
     check("users' copy" in user.run('p2p-tracker public 1', 2), 'pins get no other key')
 
 
+def second_port(user):
+    first = user.start('p2p-tracker --data-dir alone --http off 9001')
+    first.says('listening')
+    check('tracker_info' not in user.run('p2p-tracker --data-dir other --http off 9001', 1),
+          'a port that is taken has another cause')
+    advice = user.run('p2p-tracker --data-dir alone --http off 9002', 1).splitlines()[-1].strip()
+    user.run('p2p-tracker STOP --data-dir alone')
+    user.write('tracker_info.txt', '127.0.0.1:9001\n127.0.0.1:9002\n')
+    for job in [user.start('env XDG_STATE_HOME=$HOME/classic ' + line)
+                for line in (advice, advice[:-1] + '2')]:
+        job.says('ready')
+
+
 def main():
     old = release_build()
     with new_user() as user:
         founding(user)
         losses(user, changed_file(user), old)
         other_files(user)
+        second_port(user)
 
 
 run(main)
