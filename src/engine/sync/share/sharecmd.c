@@ -36,6 +36,7 @@
 #include "engine/sync/transfer/transfer_view.h"
 #include "msgq/leftout.h"
 #include "net/loop.h"
+#include "trust/roster.h"
 #include "util/bitfield.h"
 #include "util/err.h"
 #include "util/intl.h"
@@ -435,11 +436,33 @@ static void hash_again(struct sharecmd *s)
     manifest_free(m);
 }
 
+static bool is_fellow_member(struct core *c, const char *name)
+{
+    const struct group *g;
+    size_t cursor = 0;
+
+    while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
+        if (group_roster(g) != NULL &&
+            roster_find_name(group_roster(g), name) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void on_group(void *arg, int code, const char *text, struct group *g)
 {
     struct sharecmd *s = arg;
+    struct err e = {0};
 
-    if (code != 0) {
+    if (code == P2P_ENOENT && is_fellow_member(s->core, s->group)) {
+        err_set(&e, code,
+                _("%s is a person, and files are shared with groups; make a "
+                  "group of two: 'create_group GROUP', 'invite GROUP', then "
+                  "'share PATH GROUP'"),
+                s->group);
+        sharing_end(s, code, e.text);
+    } else if (code != 0) {
         sharing_end(s, code, text);
     } else if (sharing_go_on(s)) {
         mem_set_string(&s->task->command->group, group_name(g));
@@ -571,6 +594,23 @@ static const char *only_group(struct core *c)
                : NULL;
 }
 
+/* The next step for a user who names no group, and has no single one. */
+static const char *why_no_group(const struct core *c)
+{
+    if (c->session == NULL) {
+        return _("no tracker is known; accept an invitation with 'join', or "
+                 "name one with --tracker HOST:PORT");
+    }
+    if (profile_user(c->profile) == NULL) {
+        return _("not logged in; use 'login USER', or 'register USER'");
+    }
+    if (map_count(c->groups) == 0) {
+        return _("you are in no group yet; use 'create_group GROUP', or accept "
+                 "an invitation with 'join'");
+    }
+    return _("name one of your groups: 'share PATH GROUP'");
+}
+
 static bool is_name(const char *name)
 {
     return name[0] != '\0' && strlen(name) <= NAME_MAX &&
@@ -587,7 +627,8 @@ void sharecmd_run(struct core *c, const struct command *command,
 
     if (command->path == NULL || command->path[0] != '/' || group == NULL) {
         core_reply(c, command->request, P2P_EUSAGE,
-                   _("upload_file needs a path and a group"));
+                   group == NULL ? why_no_group(c)
+                                 : _("upload_file needs a path and a group"));
         map_free(only, NULL);
         return;
     }
