@@ -691,6 +691,17 @@ static void offer_invitations(struct ui *ui, const struct ui_request *r)
 }
 
 /* It is chosen as soon as it is listed. */
+static void say_created(struct ui *ui, struct ui_request *r, struct event *e)
+{
+    (void)e;
+    ui_notice_about(
+        ui, NOTICE_DONE, r->group,
+        command_has(r->again, COMMAND_OPTION_HIDDEN)
+            ? _("Group %s is created; you are its owner")
+            : _("Group %s is created. Everybody at the tracker sees its name."),
+        r->group);
+}
+
 static void choose_new(struct ui *ui, const struct ui_request *r)
 {
     mem_set_string(&ui->new_group, r->group);
@@ -717,7 +728,7 @@ static const struct action rows[] = {
      "create_group", NULL, "GROUP [--hidden]",
      N_("create a group; you are its owner"),
      ACTION_ANYWHERE, COMMAND_CREATE_GROUP, .any_group = true,
-     .form = create_group, .done = N_("Group %s is created; you are its owner"),
+     .form = create_group, .answer = say_created,
      .failed = N_("Cannot create %s"), .after = choose_new},
     {"group.join", ACTION_MENU_GROUP, N_("Ask to join..."), "J", N_("Join"),
      "join_group", NULL, "GROUP [MESSAGE...]",

@@ -605,6 +605,16 @@ static void word_join(struct answer *a)
     free(command);
 }
 
+static void word_new_group(struct answer *a)
+{
+    if (command_has(a->command, COMMAND_OPTION_HIDDEN)) {
+        SAY(a, _("{Created} %s, a hidden group.\n"), a->command->group);
+    } else {
+        SAY(a, _("{Created} %s. Everybody at the tracker sees its name.\n"),
+            a->command->group);
+    }
+}
+
 static void word_request(struct answer *a)
 {
     SAY(a, _("{Asked.} An admin must accept.\n"));
@@ -704,6 +714,7 @@ static const struct wording_row {
 } answers[COMMAND_KIND_COUNT] = {
     [COMMAND_UPLOAD_FILE] = {word_share, ROWS_TRANSFERS, true},
     [COMMAND_INVITE] = {.needs_group = true}, /* guide.h has its message */
+    [COMMAND_CREATE_GROUP] = {word_new_group},
     [COMMAND_JOIN] = {word_join, ROWS_FIELDS, true},
     [COMMAND_JOIN_GROUP] = {word_request},
     [COMMAND_LIST_FILES] = {word_files, ROWS_FILES, false, true},
