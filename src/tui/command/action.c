@@ -69,17 +69,22 @@ static bool has_word(const char *words, const char *wanted)
 
 const struct action *action_find_command(const char *word)
 {
-    size_t i;
+    const struct action *found = NULL;
+    char *lower = mem_strdup(word);
 
-    for (i = 0; i < action_count(); i++) {
+    for (char *at = lower; *at != '\0'; at++) {
+        *at = spelling_lower(*at);
+    }
+    for (size_t i = 0; i < action_count() && found == NULL; i++) {
         const struct action *a = action_at(i);
 
         if (a->command != NULL &&
-            (strcmp(a->command, word) == 0 || has_word(a->aliases, word))) {
-            return a;
+            (strcmp(a->command, lower) == 0 || has_word(a->aliases, lower))) {
+            found = a;
         }
     }
-    return NULL;
+    mem_free_secret(lower); /* its second word may be a password */
+    return found;
 }
 
 const struct action *action_find_words(char *const *words, size_t count,

@@ -385,7 +385,7 @@ static char *as_picture(const struct ui *ui, const char *line)
     if (lineparse_split(line, &words, &count, NULL) < 0) {
         return NULL;
     }
-    if (count > 0 && strcmp(words[0], "pieces") == 0 &&
+    if (count > 0 && spelling_is(words[0], "pieces") &&
         (count == 1 || (count == 2 && is_picture(ui, words[1])))) {
         other = mem_printf("picture %s", count == 2 ? words[1] : "");
     }

@@ -82,7 +82,11 @@ void subcommand_take(struct subcommand *s, int argc, char **argv)
         return;
     }
     if (options_name_tracker(argc, argv)) {
-        s->host = action_find_command(argv[first]) != NULL ? argv[first] : NULL;
+        /* With capitals, it is hardly meant as a command. */
+        if (action_find_command(argv[first]) != NULL &&
+            strpbrk(argv[first], "ABCDEFGHIJKLMNOPQRSTUVWXYZ") == NULL) {
+            s->host = argv[first];
+        }
         return;
     }
     s->argc = first;

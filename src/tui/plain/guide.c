@@ -640,22 +640,22 @@ static struct event *end_talk(struct guide_talk *t)
 bool guide_knows(const char *line)
 {
     return strncasecmp(line + strspn(line, " <>\"'"), "p2p:", 4) == 0 ||
-           strcmp(line, "start") == 0 || strcmp(line, "login") == 0 ||
-           strcmp(line, "demo") == 0;
+           spelling_is(line, "start") || spelling_is(line, "login") ||
+           spelling_is(line, "demo");
 }
 
 struct event *guide_run(const struct guide *g, const char *line)
 {
     struct guide_talk t = {.guide = g};
 
-    if (strcmp(line, "demo") == 0) {
+    if (spelling_is(line, "demo")) {
         say(_("The demo needs the full screen: start p2ptui without "
               "--plain, and press d."));
         return NULL;
     }
     propose(&t);
-    if (strcmp(line, "start") == 0   ? start(&t)
-        : strcmp(line, "login") == 0 ? log_in(&t)
+    if (spelling_is(line, "start")   ? start(&t)
+        : spelling_is(line, "login") ? log_in(&t)
                                      : join(&t, line)) {
         if (t.me == NULL) {
             write_down(&t);

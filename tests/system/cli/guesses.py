@@ -94,8 +94,12 @@ def misspelt(bob: Shell) -> None:
     answer, = bob.answers('ls', 'nothing', status=5)
     check(answer['command'] == 'list_files', 'ls fails as ls')
     check('no group club/,' in bob.expect(5, 'ls', 'club/').stderr, 'with the word as it was typed')
-    for typed, meant in ('send', 'share'), ('receive', 'get'), ('GET', 'get'), ('Ls', 'ls'):
+    for typed, meant in ('send', 'share'), ('receive', 'get'), ('GTE', 'get'):
         check("did you mean '%s'" % meant in bob.expect(2, typed, 'a.jpg').stderr, typed)
+    check(bob.do('Ls', 'club') == bob.do('ls', 'club') == bob.do('-c', 'LIST_FILES club')
+          and bob.do('Tracker', 'CERT') == bob.do('tracker', 'cert'), 'commands ignore case')
+    shown = bob.expect(0, '--print-config', 'Get', '2026')
+    check('Get:2026' in shown.stdout and not shown.stderr, 'but HOST PORT stays that')
     for words in [], ['get']:
         check(bob.expect(0, *words, '-h').stdout == bob.expect(0, *words, '--help').stdout, '-h')
 
