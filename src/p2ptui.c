@@ -20,6 +20,7 @@
 #include "attach/channel.h"
 #include "attach/reaper.h"
 #include "attach/remote.h"
+#include "engine/core/session/localtracker.h"
 #include "engine/engine.h"
 #include "engine/group/list/storedlist.h"
 #include "engine/local/update/trash.h"
@@ -596,6 +597,10 @@ static int run_screen(struct options *o)
         setup.options = o;
     } else {
         mem_set_string(&o->settings.path, NULL);
+    }
+    if (setup.first_run && o->tracker_count == 0 && o->invitation == NULL &&
+        localtracker_answers()) {
+        setup.local_tracker = LOCALTRACKER_HOST;
     }
     parts_init(&p, o, NULL);
     e.code = show(&p, &setup, &e);

@@ -101,8 +101,7 @@ def choose_log_out(bob):
 
 
 def log_out_and_in(stage, bob):
-    choose_log_out(bob)
-    steps.write_note(bob)  # it comes first
+    choose_log_out(bob)  # his password is his own, so the note does not come first
     bob.wait('[lL]og in', 'Name +.bob ')
     bob.leave_dialog('Name +.bob ')
     steps.quit_all(bob)

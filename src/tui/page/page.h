@@ -209,6 +209,10 @@ void page_start(struct ui *ui);
 void page_login(struct ui *ui, const char *user);
 void page_register(struct ui *ui, const char *user, bool then_ask);
 
+/* The top page, for an account, gets the setup's local tracker if it has none.
+ */
+void page_propose_tracker(struct ui *ui);
+
 void page_note(struct ui *ui, bool then_log_out);
 struct page *page_password(struct ui *ui, int64_t bits); /* of COMMAND_PASSWD */
 void page_after_spare(struct page *p); /* it is the value "present" */

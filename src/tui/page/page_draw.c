@@ -12,6 +12,7 @@
 #include "tui/terminal/cell.h"
 #include "tui/terminal/draw.h"
 #include "tui/ui/notice.h"
+#include "tui/ui/setup.h"
 #include "tui/ui/ui.h"
 #include "tui/widget/dialog.h"
 #include "tui/terminal/key.h"
@@ -376,6 +377,7 @@ static void draw_head(struct page *p, struct canvas *c, bool has_more)
     const char *host =
         page_has(p, "reach") ? _("this computer") : page_get(p, "host");
     bool is_up = model_is_connected(&p->ui->model);
+    bool is_offer = !is_up && text_equal(host, p->ui->setup->local_tracker);
     int x = 3 + canvas_text(c, 1, 0, c->width, ROLE_FRAME, "p2ptui");
     int left = c->width - x - width_of(p, head) - 5;
 
@@ -386,7 +388,7 @@ static void draw_head(struct page *p, struct canvas *c, bool has_more)
         draw_right(c, c->width - 3, 0, left, ROLE_FRAME,
                    cell_width(more) <= left ? more : "");
         canvas_sign(c, c->width - 2, 0, GLYPH_DOWN, ROLE_FRAME);
-    } else if (host[0] != '\0' && cell_width(host) <= left) {
+    } else if (host[0] != '\0' && !is_offer && cell_width(host) <= left) {
         draw_right(c, c->width - 4, 0, left, ROLE_TEXT, host);
         canvas_sign(c, c->width - 2, 0, is_up ? GLYPH_LIT : GLYPH_UNLIT,
                     is_up ? ROLE_HAVE : ROLE_FRAME);

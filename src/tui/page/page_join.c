@@ -516,6 +516,7 @@ static bool first_key(struct page *p, int key)
         page_recover(p->ui);
     } else if (key == 'a' && page_has(p, "host")) {
         page_register(p->ui, NULL, true);
+        page_propose_tracker(p->ui);
     } else if (key == 'd') {
         look_around(p);
     } else if (key == 'q') {
@@ -538,6 +539,9 @@ static void update_first(struct page *p)
 {
     const struct event *s = p->ui->model.session;
 
+    if (!page_has(p, "host")) {
+        page_set(p, "host", p->ui->setup->local_tracker);
+    }
     page_set(p, "problem", s != NULL ? s->session.problem : NULL);
     page_set_flag(p, "may_quit", !page_has(p, "me") && !page_has(p, "message"));
 }

@@ -96,6 +96,17 @@ static bool is_at_tracker(struct page *p)
     return false;
 }
 
+void page_propose_tracker(struct ui *ui)
+{
+    struct page *p = page_of(ui_dialog(ui));
+
+    if (p != NULL && ui->setup->local_tracker != NULL &&
+        !page_has(p, "address")) {
+        page_set(p, "address", ui->setup->local_tracker);
+        page_focus(p, "user");
+    }
+}
+
 /* ---- Starting a group --------------------------------------------------- */
 
 static const struct page_line start_lines[] = {

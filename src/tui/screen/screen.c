@@ -435,7 +435,7 @@ static void view_key(struct screen *s, int key)
         prompt_open(&s->prompt, "");
         return;
     }
-    if (s->typed.needs_no_colon && key >= 'a' && key <= 'z') {
+    if (s->typed.needs_no_colon && typed_command_is_letter(key)) {
         prompt_open(&s->prompt, (char[]){(char)key, '\0'});
         return;
     }

@@ -8,6 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "msgq/command.h"
 #include "tui/command/action.h"
 #include "tui/page/page.h"
 #include "tui/screen/prompt.h"
@@ -19,6 +20,7 @@
 #include "util/fd.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/spelling.h"
 
 /* ---- From one start to the next ----------------------------------------- */
 
@@ -101,6 +103,20 @@ static void return_to_first(const struct typed_command *t, struct ui *ui)
     page_focus(page_of(ui_dialog(ui)), "message");
 }
 
+/* The first page has only offered it so far. */
+static void use_local_tracker(struct ui *ui)
+{
+    const struct event *s = ui->model.session;
+
+    if (ui->setup->local_tracker != NULL &&
+        (s == NULL || s->session.tracker == NULL)) {
+        struct command *c = command_new(COMMAND_TRACKER_ADD, 0);
+
+        c->text = mem_strdup(ui->setup->local_tracker);
+        ui_send(ui, c, ui_ignore_reply);
+    }
+}
+
 bool typed_command_begin(struct typed_command *t, struct page *p,
                          struct prompt *prompt, const char *line)
 {
@@ -113,6 +129,7 @@ bool typed_command_begin(struct typed_command *t, struct page *p,
                                  a != action_find("account.login"))) {
         return false;
     }
+    use_local_tracker(p->ui);
     typed_command_set(t, p->ui, line[0] != ':');
     prompt_open(prompt, "");
     (void)edit_insert(&prompt->edit, line + strspn(line, " :"));
@@ -124,8 +141,8 @@ bool typed_command_resume(const struct typed_command *t, struct page *p,
                           struct prompt *prompt, const char *text)
 {
     /* Only that page has "spaced". No command begins with its keys, x and y. */
-    if (!t->needs_no_colon || !page_has(p, "spaced") || text[0] < 'a' ||
-        text[0] >= 'x') {
+    if (!t->needs_no_colon || !page_has(p, "spaced") ||
+        spelling_lower(text[0]) < 'a' || spelling_lower(text[0]) >= 'x') {
         return false;
     }
     prompt_open(prompt, "");
@@ -146,19 +163,30 @@ static bool enter(struct typed_command *t, struct ui *ui, struct prompt *prompt)
     }
     if (typed_command_begin(t, p, prompt, line)) {
         prompt_key(prompt, ui, KEY_RETURN);
+        page_propose_tracker(ui); /* if a page asks for the rest */
         return true;
     }
     page_set(p, "message", "");
-    page_say(p, NOTICE_ASK, "%s",
-             _("This page takes no commands. Paste an invitation or start a "
-               "group first; after that, : opens the command line."));
+    if (page_has(p, "host") && !page_has(p, "me")) {
+        page_say(p, NOTICE_ASK, "%s",
+                 _("You need an account first. Type: register NAME"));
+    } else {
+        page_say(p, NOTICE_ASK, "%s",
+                 _("This page takes no commands. Paste an invitation or start "
+                   "a group first; after that, : opens the command line."));
+    }
     return true;
+}
+
+bool typed_command_is_letter(int key)
+{
+    return (key >= 'a' && key <= 'z') || (key >= 'A' && key <= 'Z');
 }
 
 bool typed_command_key(struct typed_command *t, struct ui *ui,
                        struct prompt *prompt, int key)
 {
-    if (key >= 'a' && key <= 'z' &&
+    if (typed_command_is_letter(key) &&
         typed_command_resume(t, page_of(ui_dialog(ui)), prompt,
                              (char[]){(char)key, '\0'})) {
         return true;

@@ -28,6 +28,8 @@ void typed_command_set(struct typed_command *t, const struct ui *ui,
                        bool is_on);
 void typed_command_restore(struct typed_command *t, const struct ui *ui);
 
+bool typed_command_is_letter(int key); /* that a command may begin with */
+
 /* Sees each key before the page. A command's name goes into the field of the
  * first page, and Enter there runs it or explains. True: the key is dealt with.
  */

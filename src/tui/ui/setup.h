@@ -21,9 +21,10 @@ struct tui_setup {
     const char *user;            /* who logged in last, offered in the dialog */
     const char *invitation;      /* begin with its page */
     const char *invitation_path; /* where one is kept that was put off */
-    const char *download_dir;    /* offered by "Download to..." */
-    const char *home;            /* "~" of the file browser; NULL: $HOME */
-    const char *share_dir;       /* where it begins; NULL: the present one */
+    const char *local_tracker; /* on this computer; the first page offers it */
+    const char *download_dir;  /* offered by "Download to..." */
+    const char *home;          /* "~" of the file browser; NULL: $HOME */
+    const char *share_dir;     /* where it begins; NULL: the present one */
     const struct browser_source *files; /* NULL: those of this computer */
     const char *history_path;      /* lines typed before; no file when NULL */
     const char *log_path;          /* where standard error goes meanwhile */
