@@ -20,4 +20,11 @@ TESTED_ELSEWHERE: dict[str, str] = {
     'failed.': 'system/hosting/home_linked.py',
     'host start takes another port if a second tracker holds the one that p2ptui chose, unless an'
     ' address is set. 0.5.0 failed.': 'system/hosting/home_second_user.py',
+    'get A B DIR/ downloads B although A is unknown, and still ends with 5. 0.5.0 stopped at A.':
+        'system/cli/guesses.py',
+    '--headless, and --background with options, replace a p2ptui that runs only because of a '
+    'first join on a terminal. 0.5.0 failed, or ignored the options.':
+        'system/cli/join_gives_way.py',
+    'Commands ignore case, unless the words read as HOST PORT. 0.5.0 refused capitals.':
+        'system/cli/guesses.py',
 }
