@@ -12,6 +12,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/uio.h>
 #include <unistd.h>
 
 #include "crypto/merkle.h"
@@ -149,12 +150,50 @@ void sample_write(const char *directory, const char *path, uint64_t size)
     free(full);
 }
 
+static char *directory_in(const char *parent)
+{
+    char *path = mem_printf("%s/p2p-XXXXXX", parent);
+
+    assert_non_null(mkdtemp(path));
+    return path;
+}
+
 char *sample_directory(void)
 {
     const char *base = getenv("TMPDIR");
-    char *path = mem_printf("%s/p2p-XXXXXX", base != NULL ? base : "/tmp");
 
-    assert_non_null(mkdtemp(path));
+    return directory_in(base != NULL ? base : "/tmp");
+}
+
+static bool has_nowait(const char *directory)
+{
+    char byte = 0;
+    struct iovec part = {.iov_base = &byte, .iov_len = 1};
+    char *path = mem_printf("%s/probe", directory);
+    int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+    bool has;
+
+    assert_int_equal(fd_pwrite_all(fd, &byte, 1, 0), 0);
+    has = preadv2(fd, &part, 1, 0, RWF_NOWAIT) == 1;
+    close(fd);
+    assert_int_equal(unlink(path), 0);
+    free(path);
+    return has;
+}
+
+char *sample_directory_on_disk(void)
+{
+    char *path = sample_directory();
+
+    if (!has_nowait(path)) {
+        sample_remove(path);
+        path = directory_in("/var/tmp");
+    }
+    if (!has_nowait(path)) {
+        sample_remove(path);
+        path = NULL;
+        skip();
+    }
     return path;
 }
 

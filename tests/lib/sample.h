@@ -38,6 +38,10 @@ void sample_write(const char *directory, const char *path, uint64_t size);
 char *sample_directory(void);
 void sample_remove(char *directory);
 
+/* One where fd_preadv_cached() works, which it does not on a tmpfs. Skips the
+ * test if there is none. */
+char *sample_directory_on_disk(void);
+
 /* A storage under the paths of the file tree, staged as NAME.part. */
 static inline int storage_create(const struct manifest *m,
                                  const char *directory, const char *name,

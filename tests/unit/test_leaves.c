@@ -41,7 +41,7 @@ static void leaves_read_what_was_written(void **state)
         {"big", 5 * PIECE + 7}, {"empty", 0}, {"small", 100}};
     static const uint32_t order[] = {5, 0, 6, 2};
     struct manifest *m = sample_manifest("stuff", true, PIECE, files, 3);
-    char *state_dir = sample_directory();
+    char *state_dir = sample_directory_on_disk();
     char *path = item_file(state_dir, m->hash, "leaves");
     uint8_t leaves[ROOM][32], back[ROOM][32];
     int fd = leaves_open(state_dir, m);

@@ -260,19 +260,33 @@ static void unplug(const char *place, bool is_away)
     free(elsewhere);
 }
 
+/* A directory for temporary files that is not on the profile's file system. */
+static const char *other_file_system(const struct fixture *f)
+{
+    static const char *const candidates[] = {"/dev/shm", "/var/tmp"};
+    struct stat here, there;
+
+    assert_int_equal(stat(f->state, &here), 0);
+    for (size_t i = 0; i < sizeof candidates / sizeof *candidates; i++) {
+        if (access(candidates[i], W_OK) == 0 &&
+            stat(candidates[i], &there) == 0 && here.st_dev != there.st_dev) {
+            return candidates[i];
+        }
+    }
+    skip(); /* there is only one */
+    return NULL;
+}
+
 /* On another file system it lies beside its old place. */
 static void removal_take_on_another_file_system(void **state)
 {
     struct fixture *f = *state;
     struct item_record *back = NULL;
-    char place[] = "/dev/shm/p2p-test.XXXXXX";
-    struct stat here, there;
+    char place[64];
 
-    if (mkdtemp(place) == NULL || stat(place, &there) < 0 ||
-        stat(f->state, &here) < 0 || here.st_dev == there.st_dev) {
-        (void)rmdir(place);
-        skip(); /* there is only one */
-    }
+    (void)snprintf(place, sizeof place, "%s/p2p-test.XXXXXX",
+                   other_file_system(f));
+    assert_non_null(mkdtemp(place));
     free(f->r->directory);
     f->r->directory = mem_strdup(place);
     sample_remove(f->home);
@@ -299,16 +313,12 @@ static void removal_make_room_elsewhere(void **state)
 {
     struct fixture *f = *state;
     struct item_record *back = NULL;
-    struct stat here, there;
 
     take(f);
-    if (stat(f->state, &here) == 0 && stat("/dev/shm", &there) == 0 &&
-        here.st_dev != there.st_dev) {
-        removal_make_room(f->db, "/dev/shm");
-        assert_int_equal(removal_undo(f->db, &back, &f->e), 0);
-        item_record_free(back);
-        take(f);
-    }
+    removal_make_room(f->db, other_file_system(f));
+    assert_int_equal(removal_undo(f->db, &back, &f->e), 0);
+    item_record_free(back);
+    take(f);
     removal_make_room(f->db, f->home);
     assert_int_equal(removal_undo(f->db, &back, &f->e), P2P_ENOENT);
 }

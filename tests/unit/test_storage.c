@@ -305,6 +305,15 @@ static void storage_finish_finds_foreign_writes(void **state)
     free(path);
 }
 
+/* For storage_read_cached(). */
+static void move_to_disk(struct fixture *f)
+{
+    char *directory = sample_directory_on_disk();
+
+    sample_remove(f->directory);
+    f->directory = directory;
+}
+
 /* Nothing of it is given to others, but what still fits. */
 static void storage_read_refuses_foreign_writes(void **state)
 {
@@ -313,6 +322,7 @@ static void storage_read_refuses_foreign_writes(void **state)
     struct iovec part = {.iov_base = &byte, .iov_len = 1};
     uint32_t i;
 
+    move_to_disk(f);
     f->m = sample_single("file", 8 * PIECE, PIECE);
     create(f);
     for (i = 0; i < 4; i++) {
@@ -552,26 +562,16 @@ static void storage_read_changed_file(void **state)
     free(path);
 }
 
-/* Whether its file system can read without waiting; tmpfs cannot. */
-static bool has_nowait(const char *path)
-{
-    char byte;
-    struct iovec part = {.iov_base = &byte, .iov_len = 1};
-    int fd = open(path, O_RDONLY | O_CLOEXEC);
-    ssize_t got = preadv2(fd, &part, 1, 0, RWF_NOWAIT);
-
-    assert_int_equal(close(fd), 0);
-    return got == 1;
-}
-
 /* Without waiting: only what is open, in memory, and known to be unchanged. */
 static void storage_read_cached_or_not(void **state)
 {
     struct fixture *f = *state;
     struct iovec part = {.iov_base = f->back, .iov_len = BLOCK};
-    char *path = at(f, "file");
+    char *path;
     struct storage_stamp stamp;
 
+    move_to_disk(f);
+    path = at(f, "file");
     f->m = sample_single("file", PIECE + 5, PIECE);
     complete(f);
     assert_int_equal(storage_stamp_all(f->s, f->m, &stamp, &f->e), 0);
@@ -579,11 +579,6 @@ static void storage_read_cached_or_not(void **state)
     assert_int_equal(storage_read_cached(f->s, 0, 0, &part, 1), P2P_EAGAIN);
     assert_int_equal(read_piece(f, 0, 0, BLOCK), 0);
     memset(f->back, 0xee, BLOCK);
-    if (!has_nowait(path)) {
-        free(path);
-        skip();
-        return;
-    }
     assert_int_equal(storage_read_cached(f->s, 0, 0, &part, 1), 0);
     sample_piece(f->m, 0, f->data);
     assert_memory_equal(f->back, f->data, BLOCK);
