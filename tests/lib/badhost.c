@@ -21,6 +21,7 @@ struct trouble {
     int64_t is_over_quota;
     int64_t write_ms;
     int64_t is_walled; /* no new connection can be made */
+    int64_t read_ms;
 };
 
 static const struct trouble none;
@@ -63,6 +64,18 @@ int connect(int fd, __CONST_SOCKADDR_ARG to, socklen_t size)
         return -1;
     }
     return real(fd, to, size);
+}
+
+ssize_t pread64(int fd, void *data, size_t size, off64_t at)
+{
+    HIDDEN(pread64);
+    wait_for_disk(trouble->read_ms);
+    return real(fd, data, size, at);
+}
+
+ssize_t pread(int fd, void *data, size_t size, off_t at)
+{
+    return pread64(fd, data, size, at);
 }
 
 ssize_t pwrite64(int fd, const void *data, size_t size, off64_t at)

@@ -329,6 +329,9 @@ static void on_piece(void *arg, uint32_t piece)
 
     (void)piece;
     n->pieces++;
+    if (n->lab->at_piece != NULL) {
+        timer_start(n->lab->at_piece, 0);
+    }
 }
 
 static void on_complete(void *arg)
@@ -627,6 +630,29 @@ bool lab_run(struct lab *l, bool (*is_done)(void *arg), void *arg,
     loop_run(l->loop, "lab");
     timer_free(w.timer);
     return w.was_done;
+}
+
+static void look_at_piece(void *arg)
+{
+    struct waiting *w = arg;
+
+    if (w->is_done(w->arg)) {
+        w->was_done = true;
+        loop_stop(w->loop);
+    }
+}
+
+bool lab_run_to_piece(struct lab *l, bool (*is_done)(void *arg), void *arg,
+                      int64_t limit_ms)
+{
+    struct waiting w = {.loop = l->loop, .is_done = is_done, .arg = arg};
+    bool was_done;
+
+    l->at_piece = timer_new(l->loop, look_at_piece, &w);
+    was_done = lab_run(l, is_done, arg, limit_ms);
+    timer_free(l->at_piece);
+    l->at_piece = NULL;
+    return was_done || w.was_done;
 }
 
 bool lab_is_complete(void *node)

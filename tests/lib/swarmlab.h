@@ -67,6 +67,7 @@ struct lab {
     bool is_directory;
     struct lab_node nodes[LAB_NODES];
     unsigned node_count;
+    struct timer *at_piece; /* during lab_run_to_piece() */
 };
 
 struct lab *lab_new(void);
@@ -115,6 +116,10 @@ void lab_expect_unchanged(struct lab_node *n);
 /* Run the loop until `is_done(arg)` or the time is over; true when it was. */
 bool lab_run(struct lab *l, bool (*is_done)(void *arg), void *arg,
              int64_t limit_ms);
+/* For a state in the middle of a transfer, which a fast machine would pass
+ * between two looks of lab_run(): this also looks after each piece. */
+bool lab_run_to_piece(struct lab *l, bool (*is_done)(void *arg), void *arg,
+                      int64_t limit_ms);
 bool lab_is_complete(void *node); /* for lab_run */
 bool lab_is_stopped(void *node);
 void lab_stop(struct lab_node *n); /* its swarm; runs the loop until done */

@@ -11,7 +11,6 @@ screenlib.
 """
 import os
 import re
-import signal
 import time
 
 import steps
@@ -19,7 +18,7 @@ from screenlib import Stage, clientlib, require_tmux
 from clientlib import check, check_time, wait_for
 from profilelib import journal_size
 
-SIZE = 384 * 1024 * 1024
+SIZE = 12 * 1024 * 1024
 GROUP = 'club'
 FILE = 'data.bin'
 BACK_SECONDS = 5  # to reconnect after two seconds, and to say so
@@ -31,6 +30,7 @@ def prepare(lab):
     taker = lab.member('taker', GROUP, giver)
     source = clientlib.make_file(lab.path(FILE), SIZE)
     giver.do('upload_file %s %s' % (source, GROUP))
+    giver.do('limit up 64K')
     for client in (giver, taker):
         client.stop()
     return giver, taker, source
@@ -43,44 +43,20 @@ def screen_of(stage, client, size):
         '-t', '127.0.0.1:%d' % client.lab.tracker.port))
 
 
-class SlowGiver:
-    """A giver who is stopped, but for moments."""
-
-    def __init__(self, screen, taker):
-        self.process = screen.engine()
-        self.taker = taker
-
-    def stop(self):
-        os.kill(self.process, signal.SIGSTOP)
-
-    def go_on(self):
-        os.kill(self.process, signal.SIGCONT)
-
-    def give_some(self):
-        """Until a few pieces more are verified."""
-        before = journal_size(self.taker)
-        self.go_on()
-        wait_for(lambda: journal_size(self.taker) > before, 'more pieces')
-        self.stop()
-
-
 def percent(screen):
     found = re.search(r'▌[ ●]*%s .* (\d+)%%' % re.escape(FILE), screen.text())
     return int(found.group(1)) if found else 0
 
 
-def lost(giver, taker, slow, tracker):
+def lost(giver, taker, tracker):
     tracker.kill()
     taker.wait('○ offline', r'Tracker \S+ lost;\s+tra')
     before = percent(taker)
     check(before < 100, 'it is lost in the middle, at %d%%' % before)
-    while percent(taker) <= before:
-        slow.give_some()
-        taker.stage.watch_frames(0.3)
+    wait_for(lambda: taker.stage.watch_frames(0.3) or percent(taker) > before, 'more pieces')
     check(percent(taker) < 100, 'and the download goes on: %d%%'
           % percent(taker))
     taker.wait('○ offline')
-    slow.go_on()
     giver.wait('○ offline', r'Tracker \S+ lost; transfers continue \(|No tracker;')
 
 
@@ -128,16 +104,12 @@ def story(size):
         taker = screen_of(stage, clients[1], size)
         giver.wait(steps.row(FILE, steps.HERE))
         taker.wait(steps.row(FILE, steps.NOT_HERE), 'd Download')
-        slow = SlowGiver(giver, clients[1])
         taker.keys('d')
         wait_for(lambda: journal_size(clients[1]) > 0, 'the first piece')
-        slow.stop()
-        try:
-            lost(giver, taker, slow, lab.tracker)
-            needs_tracker(taker)
-            back(giver, taker, lab.tracker)
-        finally:
-            slow.go_on()
+        lost(giver, taker, lab.tracker)
+        needs_tracker(taker)
+        back(giver, taker, lab.tracker)
+        giver.keys(':', 'limit up none', 'Enter')
         ends(taker, clients[1], clients[2])
         steps.quit_all(giver, taker)
 

@@ -261,10 +261,10 @@ static void dialer_changes_way_while_data_flows(void **state)
     swarm_add_peer(s.lena->swarm, &s.to);
     grant(&s, RUNG_RELAY, s.sara);
     s.way = WAY_RELAY;
-    assert_true(lab_run(s.lab, flows, &s, LIMIT_MS));
+    assert_true(lab_run_to_piece(s.lab, flows, &s, LIMIT_MS));
     grant(&s, RUNG_MEET, s.sara);
     s.way = WAY_MET;
-    assert_true(lab_run(s.lab, flows, &s, LIMIT_MS));
+    assert_true(lab_run_to_piece(s.lab, flows, &s, LIMIT_MS));
     assert_true(lab_run(s.lab, lab_is_complete, s.lena, LIMIT_MS));
     assert_true(lab_is_same(s.lena));
     assert_int_equal(dialer_counts(s.dialer).handshakes, 2);

@@ -81,7 +81,7 @@ static struct lab_node *half_loaded(struct lab *l, struct lab_node **from)
 
     *from = lab_seeder(l, "sara", NULL);
     lab_connect(n, *from);
-    assert_true(lab_run(l, is_half_way, n, LIMIT_MS));
+    assert_true(lab_run_to_piece(l, is_half_way, n, LIMIT_MS));
     lab_stop(n);
     assert_int_equal(n->completed, 0);
     n->stopped = 0;
@@ -143,7 +143,7 @@ static void swarm_outlives_the_workers(void **state)
 
     (void)state;
     lab_connect(lena, sara);
-    assert_true(lab_run(l, is_half_way, lena, LIMIT_MS));
+    assert_true(lab_run_to_piece(l, is_half_way, lena, LIMIT_MS));
     lab_stop(sara);
     swarm_stop(lena->swarm);
     end_hastily(lena);

@@ -275,7 +275,7 @@ static void origin_takes_over_from_the_dead(void **state)
     (void)state;
     lab_connect(loader, origin);
     lab_connect(loader, peer);
-    assert_true(lab_run(l, has_quarter, loader, LIMIT_MS));
+    assert_true(lab_run_to_piece(l, has_quarter, loader, LIMIT_MS));
     assert_false(lab_is_complete(loader));
     assert_int_equal(given(origin), 0);
     lab_stop(peer);

@@ -311,7 +311,7 @@ static void server_ends_removed_member(void **state)
     (void)state;
     stage_open(&t, 64 * 1024 * KIB, true);
     server_serve(t.server, t.host->content, t.host->membership);
-    assert_true(lab_run(t.lab, has_some, t.loader, LIMIT_MS));
+    assert_true(lab_run_to_piece(t.lab, has_some, t.loader, LIMIT_MS));
     lab_remove(t.lab, "lena");
     server_set_membership(t.server, t.host->membership);
     assert_true(lab_run(t.lab, has_nobody, t.loader, LIMIT_MS / 2));
@@ -359,7 +359,7 @@ static void server_drops_user(void **state)
     stage_open(&t, 64 * 1024 * KIB, true);
     server_serve(t.server, t.host->content, t.host->membership);
     assert_int_equal(count_takers(&t), 0);
-    assert_true(lab_run(t.lab, has_some, t.loader, LIMIT_MS));
+    assert_true(lab_run_to_piece(t.lab, has_some, t.loader, LIMIT_MS));
     assert_int_equal(count_takers(&t), 1);
     server_drop_user(t.server, t.lab->manifest->hash, "lena");
     assert_true(lab_run(t.lab, has_nobody, t.loader, LIMIT_MS));
@@ -379,7 +379,7 @@ static void server_free_in_the_middle(void **state)
     (void)state;
     stage_open(&t, 64 * 1024 * KIB, true);
     server_serve(t.server, t.host->content, t.host->membership);
-    assert_true(lab_run(t.lab, has_some, t.loader, LIMIT_MS));
+    assert_true(lab_run_to_piece(t.lab, has_some, t.loader, LIMIT_MS));
     stage_close(&t);
 }
 

@@ -120,7 +120,7 @@ static void swarm_read_comes_first(void **state)
         swarm_read(loader->swarm, l, READ_AT + 1, READ_AT + 2);
         swarm_set_sequential(loader->swarm, true);
         lab_connect(loader, seeder);
-        assert_true(lab_run(l, has_first_bytes, loader, LIMIT_MS));
+        assert_true(lab_run_to_piece(l, has_first_bytes, loader, LIMIT_MS));
         swarm_set_queued(loader->swarm, true);
         assert_true(lab_run(l, are_both_readable, loader, LIMIT_MS));
         assert_false(is_readable(loader, 0));
@@ -282,7 +282,7 @@ static void swarm_survives_lost_seeder(void **state)
     first = lab_seeder(l, "sara", NULL);
     lab_connect(loader, first);
     lab_connect(loader, lab_seeder(l, "sven", NULL));
-    assert_true(lab_run(l, has_quarter, loader, LIMIT_MS));
+    assert_true(lab_run_to_piece(l, has_quarter, loader, LIMIT_MS));
     lab_stop(first);
     assert_true(lab_run(l, lab_is_complete, loader, LIMIT_MS));
     assert_true(lab_is_same(loader));
@@ -375,7 +375,7 @@ static void swarm_ends_removed_member(void **state)
     seeder = lab_seeder(l, "sara", NULL);
     loader = lab_loader(l, "lena", NULL);
     lab_connect(loader, seeder);
-    assert_true(lab_run(l, has_quarter, loader, LIMIT_MS));
+    assert_true(lab_run_to_piece(l, has_quarter, loader, LIMIT_MS));
     lab_remove(l, "lena");
     assert_int_equal(lab_stats(seeder).peers, 0);
     sent = lab_stats(seeder).total_up;
@@ -484,7 +484,7 @@ static void swarm_pauses_and_goes_on(void **state)
     seeder = lab_seeder(l, "sara", NULL);
     loader = lab_loader(l, "lena", NULL);
     lab_connect(loader, seeder);
-    assert_true(lab_run(l, has_quarter, loader, LIMIT_MS));
+    assert_true(lab_run_to_piece(l, has_quarter, loader, LIMIT_MS));
     swarm_set_paused(loader->swarm, true);
     assert_int_equal(lab_stats(loader).peers, 0);
     assert_int_equal(lab_stats(loader).reason, SWARM_REASON_PAUSED);
@@ -507,7 +507,7 @@ static void swarm_refuses_dropped_user(void **state)
     sara = lab_seeder(l, "sara", NULL);
     loader = lab_loader(l, "lena", NULL);
     lab_connect(loader, sara);
-    assert_true(lab_run(l, has_quarter, loader, LIMIT_MS));
+    assert_true(lab_run_to_piece(l, has_quarter, loader, LIMIT_MS));
     assert_false(swarm_refuse_user(loader->swarm, "nobody", 1));
     assert_true(swarm_refuse_user(loader->swarm, "sara",
                                   loop_now_ms(l->loop) + SWARM_REFUSED_MS));
@@ -534,7 +534,7 @@ static void swarm_lets_dropped_user_back(void **state)
     sara = lab_seeder(l, "sara", NULL);
     loader = lab_loader(l, "lena", NULL);
     lab_connect(loader, sara);
-    assert_true(lab_run(l, has_quarter, loader, LIMIT_MS));
+    assert_true(lab_run_to_piece(l, has_quarter, loader, LIMIT_MS));
     assert_true(
         swarm_refuse_user(loader->swarm, "sara", loop_now_ms(l->loop) - 2000));
     swarm_hurry(loader->swarm);

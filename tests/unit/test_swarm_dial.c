@@ -96,7 +96,7 @@ static void swarm_loses_holder_that_was_reached(void **state)
     sara = lab_seeder(l, "sara", NULL);
     p = lab_endpoint(sara);
     swarm_add_peer(lena->swarm, &p);
-    assert_true(lab_run(l, has_some, lena, LIMIT_MS));
+    assert_true(lab_run_to_piece(l, has_some, lena, LIMIT_MS));
     lab_stop(sara);
     assert_true(lab_run(l, has_reason, lena, LIMIT_MS));
     assert_int_equal(lena->completed, 0);

@@ -16,7 +16,7 @@ from clientlib import (DEADLINE, NO_TIMEOUTS, Failure, Lab, Staging, check, chec
                        make_file, run, wait_for)
 
 KILLS = int(os.environ.get('P2P_TEST_KILLS', 50))
-SIZE = int(os.environ.get('P2P_TEST_SIZE', 400 * 1000 * 1000))
+SIZE = 32 << 20
 
 
 def roles(client):
@@ -116,8 +116,9 @@ def removal(lab, alice, bob, erin):
     alice.do('set_role lab erin admin')
     alice.do('share %s lab' % big)
     part = Staging(bob.home + '/big.bin')
+    alice.do('limit up 256K')
     bob.send('download_file lab big.bin')
-    wait_for(lambda: os.path.exists(part) and os.stat(part).st_blocks > 8192,
+    wait_for(lambda: os.path.exists(part) and os.stat(part).st_blocks > 1024,
              'the transfer to run')
     freeze(alice.process)
     try:
@@ -133,6 +134,7 @@ def removal(lab, alice, bob, erin):
     check_time(took, 2, 'from the removal to the end')
     check(bob.transfer('big.bin')['state'] == 'stopped', 'it is stopped, not lost')
     wait_for(lambda: alice.do('peers lab big.bin') == [], 'alice to drop bob')
+    alice.do('limit up none')
     bob.refused('download_file lab big.bin', 'not_authorised')
     bob.do('whoami')  # the exit status is that of the last command
     bob.stop()
@@ -146,7 +148,7 @@ def removal(lab, alice, bob, erin):
     bob.do('download_file lab big.bin')
     row = bob.transfer('big.bin')
     check(row['state'] == 'sharing', 'taken back it is completed')
-    check(row['total_down'] <= SIZE - before + 64 * row['piece_length'],
+    check(before > 0 and row['total_down'] <= SIZE - before + row['piece_length'],
           'and only what was missing was loaded')
 
 

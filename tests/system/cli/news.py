@@ -83,6 +83,7 @@ def main():
         alice = lab.member('alice', 'films')
         bob = lab.member('bob', 'films', alice)
         visits(lab, alice, bob)
+        alice.do('limit up 4M')  # so that it takes a measurable time
         bob.do('download_file films Norway.mkv')
         wait_for(lambda: has_kept(bob, 'diary', '"alice",1,%d' % SIZE),
                  'the diary to be written unasked')

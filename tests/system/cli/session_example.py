@@ -28,6 +28,10 @@ def main():
         wait_for(lambda: bob.do('list_files friends')[0]['seeders'] == 1,
                  'one seeder to be known')
 
+        # Or the first connection may carry the whole file before a second is made.
+        for client in (alice, bob, carol, dave):
+            client.do('limit up 40M')
+
         # All three load at once and serve each other meanwhile.
         for client in (bob, carol, dave):
             client.send("download 'big movie ü.bin' %s/" % client.home)

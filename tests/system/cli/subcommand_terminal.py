@@ -165,6 +165,8 @@ def bars(ann: Shell, bob: Shell, eve: Shell) -> None:
     says(bob, r'film ■*·+ \d+%', 'status')
     says(ann, '^Paused the unfinished downloads', 'pause')
     says(ann, '^Resumed the unfinished downloads', 'resume')
+    for get in gets:  # only a download of over a second names its time
+        get.shows(r' ([4-9]|\d\d)%')
     ann.do('limit', 'up', 'off')
     for get in gets:
         get.ends(r'^Saved ~/film \(24 MiB, \d+ s, from (ann|ann and \w+|\w+ and ann)\)\.')

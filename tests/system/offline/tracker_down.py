@@ -10,15 +10,17 @@ from clientlib import (Lab, Staging, check, check_time, make_file, run, sha256, 
                        wait_rounds)
 from profilelib import journal_size
 
-SIZE = 384 * 1024 * 1024
+SIZE = 32 * 1024 * 1024
 RESTARTS = int(os.environ.get('P2P_TEST_RESTARTS', 20))
 
 
 def killed_in_the_middle(lab, giver, taker, source):
     """The swarm is among the members."""
+    giver.do('limit up 256K')
     taker.send('download_file club data.bin')
     wait_for(lambda: journal_size(taker), 'first data')
     lab.tracker.kill()
+    giver.do('limit up none')
     reply = taker.answer()
     check(reply['ok'], 'it completes without the tracker: %s'
           % reply.get('error'))
@@ -82,7 +84,8 @@ def started_before(lab, giver):
 
 def flapping(lab, giver, early, source):
     """The tracker comes and goes while a file is loaded. The sharer is
-    stopped meanwhile, so that the load cannot end before all restarts."""
+    stopped and then slow, so that the load cannot end before all restarts."""
+    giver.do('limit up 256K')
     giver.do('stop_share club data.bin')
     lab.clients[1].do('stop_share club data.bin')
     early.send('download_file club data.bin')
@@ -93,6 +96,7 @@ def flapping(lab, giver, early, source):
         if count == RESTARTS // 2:
             giver.ask('resume club data.bin')
         lab.tracker.start()
+    giver.do('limit up none')
     reply = early.answer()
     check(reply['ok'], '%d restarts of the tracker later it is loaded: %s'
           % (RESTARTS, reply.get('error')))

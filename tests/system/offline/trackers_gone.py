@@ -8,7 +8,7 @@ import os
 from clientlib import Lab, Staging, check, make_file, run, sha256, wait_for
 from profilelib import journal_size, journals, met
 
-SIZE = 384 * 1024 * 1024
+SIZE = 32 * 1024 * 1024
 
 
 def recorded(client):
@@ -32,7 +32,7 @@ def address_of(client):
 
 def begin(client):
     """Start the download; the member is killed in the middle of it."""
-    client.do('limit down 64M')  # where it met somebody is committed a moment later
+    client.do('limit down 256K')
     client.send('download_file club data.bin')
     wait_for(lambda: journal_size(client) and met(client),
              'first data at ' + client.name)
@@ -66,15 +66,15 @@ def main():
             client.start()
         wait_for(lambda: giver.transfer('data.bin')['state'] == 'sharing',
                  'the giver to share without a tracker')
-        giver.do('limit up 256K')  # who has everything looks for nobody
-        for client in (taker, third):
+        eve.do('limit down none')
+        for client in (taker, third):  # still limited: who has everything looks for nobody
             client.start()
         # They may meet eve too, before they hear of her removal.
         for client, other in (taker, third), (third, taker):
             wait_for(lambda: {address, address_of(other)} <= set(met(client)), 'both to be met')
             print('ok: %s was introduced to one it never met' % client.name)
-        giver.do('limit up none')
         for client in (taker, third):
+            client.do('limit down none')
             wait_for(lambda: (client.transfer('data.bin') or {}).get('state') ==
                      'sharing', client.name + ' to complete')
             check(sha256(client.home + '/data.bin') == expected,

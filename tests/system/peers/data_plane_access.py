@@ -15,7 +15,7 @@ import subprocess
 import threading
 import time
 
-from clientlib import (DEADLINE, Lab, check, check_time, make_file, run, sha256, wait_for,
+from clientlib import (BUILD, DEADLINE, Lab, check, check_time, make_file, run, sha256, wait_for,
                        wait_rounds)
 from peerlib import (BITFIELD, BLOCK, HAVE, PIECE, REJECT, Ended, Peer, Pems,
                      Torrent, context, piece_root)
@@ -324,8 +324,11 @@ def removal_holds_alone(lab, owner, member_door, item):
 
 def busy_download(client, expected, label, disturb):
     """Another member loads a file while somebody misbehaves."""
+    client.do('limit down 256K')
     client.send('download_file club big.bin')
     disturb()
+    subprocess.run([os.path.join(BUILD, 'p2ptui'), '--config', client.lab.config,
+                    '--state-dir', client.state, '-c', 'limit down none'], check=True)
     reply = client.answer()
     check(reply['ok'], '%s: another member loads meanwhile: %s'
           % (label, reply.get('error')))

@@ -4,11 +4,13 @@
 Offsets behind 4 GiB must be right, so a marker lies there."""
 import os
 import signal
+import struct
 import subprocess
 import time
 
 from clientlib import BUILD, DEADLINE, Lab, check, check_time, run, wait_for
 from peerlib import BLOCK, Peer, Pems, Torrent, piece_root
+from samplelib import preload
 
 GIB = 1 << 30
 SIZE = 5 * GIB + 4321
@@ -47,13 +49,16 @@ def interrupted(lab, client, source):
     client.do('export_member club %s' % lab.path('unused'))  # the certificate
     client.stop()
     before = files_below(client.state)
+    with open(lab.path('trouble'), 'wb') as f:  # badhost.c: each read takes 20 ms
+        f.write(struct.pack('7q', 0, 0, 0, 0, 0, 0, 20))
+    slow_disk = {'LD_PRELOAD': preload(lab, 'badhost'), 'BADHOST': lab.path('trouble')}
     for signal_number in (signal.SIGINT, signal.SIGTERM, signal.SIGKILL):
         process = subprocess.Popen(
             [os.path.join(BUILD, 'p2ptui'), '--state-dir', client.state, '-t',
              '127.0.0.1:%d' % lab.tracker.port, '-c',
              'upload_file %s club' % source],
             stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
-            stderr=subprocess.PIPE, env=dict(os.environ, HOME=client.home))
+            stderr=subprocess.PIPE, env=dict(os.environ, HOME=client.home, **slow_disk))
         wait_for(lambda: any('leaves-' in name and os.path.getsize(name) > 0
                              for name in files_below(client.state)),
                  'the hashing to be under way')

@@ -18,6 +18,7 @@ def main():
         seeder = lab.member('seeder', 'lab')
         victim = lab.member('victim', 'lab', seeder)
         seeder.do('upload_file %s lab 64K' % source)
+        seeder.do('limit up 2M')  # or each round may end before its first kill
         kills = 0
         rounds = 0
         while kills < KILLS:
@@ -50,6 +51,7 @@ def main():
                 check(sha256(victim.home + '/big.bin') == expected,
                       'round %d ended right after %d kills' % (rounds, kills))
                 victim.do('remove lab big.bin')
+        seeder.do('limit up none')
         wait_for(lambda: victim.transfer('big.bin')['state'] == 'sharing',
                  'the end of the download')
         check(sha256(victim.home + '/big.bin') == expected,
