@@ -71,7 +71,7 @@ def main():
             os.mkdir(small)
             if not mount('-t', 'tmpfs', '-o', 'size=%d' % DISK, 'tmpfs',
                          small):
-                print('no file system of its own is to be had')
+                print('only root can mount a tmpfs')
                 sys.exit(77)
             try:
                 story(lab, stage, small, size)

@@ -110,14 +110,14 @@ int main(void)
     /* In a mount namespace of its own the tmpfs ends with the process. */
     if (geteuid() != 0 || unshare(CLONE_NEWNS) < 0 ||
         mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) < 0) {
-        (void)fprintf(stderr, "a tmpfs cannot be mounted here\n");
+        (void)fprintf(stderr, "only root can mount a tmpfs\n");
         return 77;
     }
     place = sample_directory();
     if (mount("tmpfs", place, "tmpfs", 0, "size=1m") < 0) {
         (void)rmdir(place);
         free(place);
-        (void)fprintf(stderr, "a tmpfs cannot be mounted here\n");
+        (void)fprintf(stderr, "only root can mount a tmpfs\n");
         return 77;
     }
     rv = cmocka_run_group_tests_name("engine/storage_full", tests, NULL, NULL);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
 /* A swarm that loads onto a full disk, a small tmpfs of its own. Exits 77
- * (skipped) where it may not mount one. */
+ * (skipped) where it only root can mount one. */
 #include "config.h"
 
 #include <setjmp.h>

@@ -126,7 +126,7 @@ def tracker_returns(lab: HomeLab) -> None:
 def process_1(lab: HomeLab) -> None:
     unshare = ['unshare', '--pid', '--fork', '--kill-child', '--mount-proc']
     if subprocess.run(unshare + ['true']).returncode:
-        return skip_part('no namespace for processes can be made here')
+        return skip_part('only root can make a namespace for processes')
     shell = Shell(lab, 'one')
     shell.program = unshare + shell.program
     shell.expect(2, '-c', 'no_such_command')

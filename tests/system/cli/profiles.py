@@ -6,7 +6,7 @@ import json
 import os
 import subprocess
 
-from clientlib import BUILD, DEADLINE, Failure, Lab, check, run, skip_part
+from clientlib import BUILD, DEADLINE, Failure, Lab, allow_inspection, check, run
 
 COUNT = 10
 
@@ -39,11 +39,8 @@ class One:
 
 
 def listening(pid):
-    """The TCP ports that a process listens on, as ss -ltnp shows them; None
-    where only root may know: it hides even from its own user."""
+    """The TCP ports that a process listens on, as ss -ltnp shows them."""
     inodes = set()
-    if not os.access('/proc/%d/fd' % pid, os.R_OK):
-        return None
     for fd in os.listdir('/proc/%d/fd' % pid):
         try:
             inodes.add(os.readlink('/proc/%d/fd/%s' % (pid, fd)))
@@ -67,6 +64,7 @@ def second(lab, profile):
 
 
 def main():
+    allow_inspection()
     with Lab() as lab:
         names = ['user%d' % n for n in range(COUNT)]
         all_of_them = []
@@ -83,10 +81,7 @@ def main():
                   'each has a port of its own')
             for one, port in zip(all_of_them, ports):
                 found = listening(one.process.pid)
-                if found is None:
-                    skip_part('only root may see where it listens')
-                else:
-                    check(found == [port], 'listens on %s, says %d' % (found, port))
+                check(found == [port], 'listens on %s, says %d' % (found, port))
             second(lab, names[0])
             check(all_of_them[0].do('whoami')['user'] == names[0],
                   'and the first one works on')

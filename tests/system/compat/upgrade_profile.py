@@ -9,8 +9,9 @@ import shutil
 import signal
 import subprocess
 
-from clientlib import (BUILD, DEADLINE, Lab, check, freeze, make_file, run, sha256, skip_part,
-                       wait_for)
+from clientlib import (BUILD, DEADLINE, Lab, allow_inspection, check, freeze, make_file, run,
+                       sha256, skip_part, wait_for)
+from placelib import bytes_read
 from releaselib import release_build
 from samplelib import expect, stored, tree
 
@@ -105,7 +106,7 @@ def without_room(lab, anna):
         return subprocess.call(['mount', *words, lab.path('disk')], stderr=subprocess.DEVNULL)
     os.mkdir(lab.path('disk'))
     if mount('-t', 'tmpfs', '-o', 'size=8m,mode=700', 'tmpfs'):
-        return skip_part('no file system of its own is to be had')
+        return skip_part('only root can mount a tmpfs')
     try:
         state = copy_of(lab, anna, 'disk')
         before = tree(state)
@@ -162,11 +163,6 @@ def format_1(lab, anna):
           'format 1 is refused, and untouched')
 
 
-def bytes_read(client):
-    with open('/proc/%d/io' % client.process.pid) as f:
-        return int(f.readline().split()[1])
-
-
 def is_whole(lab, giver, anna):
     anna.do('resume lab half')
     had = anna.transfer('half')['have']
@@ -210,6 +206,7 @@ def old_once_more(lab, anna, old):
 
 
 def main():
+    allow_inspection()
     old = release_build()
     with Lab() as lab:
         giver = lab.member('giver', 'lab')

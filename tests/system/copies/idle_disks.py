@@ -4,11 +4,11 @@
 copies. Originals get inotify watches before copies do."""
 import os
 
-from clientlib import Client, Lab, check, make_file, run, skip_part, wait_for
+from clientlib import Client, Lab, allow_inspection, check, make_file, run, skip_part, wait_for
 from copies import expect
 from costlib import SYNCS, pass_time, traced, write_photos
 from folderlib import works
-from placelib import drop_other_tests_mounts, enter_namespace
+from placelib import drop_other_tests_mounts, try_namespace
 from statuslib import restart, use_jumping_clock
 
 ROUND, POLLED, DAY = 62, 610, 86400  # seconds; docs/reference.md
@@ -113,8 +113,9 @@ def few_watches(lab: Lab, alice: Client, bob: Client) -> None:
 
 
 def main() -> None:
-    enter_namespace()
-    drop_other_tests_mounts()
+    if try_namespace():
+        drop_other_tests_mounts()
+    allow_inspection()
     with Lab() as lab:
         alice = lab.member('alice', 'lab')
         bob = lab.member('bob', 'lab', alice, ['--set', 'download.check-days=3650'])

@@ -9,7 +9,7 @@ import subprocess
 
 from backloglib import run_parts
 from clientlib import BUILD, Client, Lab, Staging, check, make_file, run, sha256, wait_for
-from placelib import enter_namespace, fill, listed, plugged, tree, wait_sharing
+from placelib import fill, listed, mounts, plugged, tree, try_namespace, wait_sharing
 from profilelib import journal_size, rows
 from samplelib import restart_decaying
 
@@ -31,6 +31,7 @@ def from_shell(client: Client, line: str, *options: str) -> subprocess.Completed
                            client.state, *options, '-c', line], capture_output=True, text=True)
 
 
+@mounts
 def edited_main_copy(lab: Lab, anna: Client, bob: Client) -> None:
     source, home, stick = lab.path('album'), bob.home + '/album', lab.path('stick', 'album')
     publish(anna, source, {'large': 1 << 20, 'rotated': 5000})
@@ -81,6 +82,7 @@ def selections(lab: Lab, anna: Client, bob: Client) -> None:
           and bob.transfer('album')['partial'], 'a whole backup leaves the selection at home')
 
 
+@mounts
 def at_a_place(lab: Lab, anna: Client, bob: Client) -> None:
     source, home, stick = lab.path('album'), bob.home + '/album', lab.path('stick', 'album')
     publish(anna, source, {'a': 70000, 'b': 20})
@@ -192,6 +194,7 @@ def background_check(lab: Lab, anna: Client, bob: Client) -> None:
     wait_sharing(bob, 'album')
 
 
+@mounts
 def two_sticks(lab: Lab, anna: Client, bob: Client) -> None:
     source, point = lab.path('docs'), lab.path('usb')
     publish(anna, source, {str(n): 5000 for n in range(6)})
@@ -209,6 +212,7 @@ def two_sticks(lab: Lab, anna: Client, bob: Client) -> None:
                 publish(anna, source, {'5': 6000 + week})
 
 
+@mounts
 def kept_download(lab: Lab, anna: Client, bob: Client) -> None:
     source, home, stick = lab.path('album'), bob.home + '/album', lab.path('stick', 'album')
     publish(anna, source, {'a': 10})
@@ -240,6 +244,7 @@ def main_copy_is_missing(lab: Lab, anna: Client, bob: Client) -> None:
           'the new place takes over, and the answer says so')
 
 
+@mounts
 def killed_on_other_stick(lab: Lab, anna: Client, bob: Client) -> None:
     source, point = lab.path('album'), lab.path('usb')
     publish(anna, source, {'a': 10})
@@ -330,5 +335,5 @@ def main() -> None:
     run_parts(kept_download, main_copy_is_missing, killed_on_other_stick, newer_than_main_copy)
 
 
-enter_namespace()
+try_namespace()
 run(main)

@@ -121,7 +121,7 @@ def without_room(lab, anna, bob):
     disk = lab.path('disk')
     os.mkdir(disk)
     if subprocess.run(['mount', '-t', 'tmpfs', '-o', 'nr_inodes=1', 'tmpfs', disk]).returncode:
-        skip_part('no file system of its own is to be had')
+        skip_part('only root can mount a tmpfs')
         return
     try:
         anna.do('upload_file %s club' % make_file(lab.path('large'), 9000, seed=97))

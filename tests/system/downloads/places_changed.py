@@ -6,7 +6,7 @@ import os
 import shutil
 
 from clientlib import Client, Lab, check, make_file, run, sha256, wait_for
-from placelib import enter_namespace, fill, plugged, tree
+from placelib import fill, mounts, plugged, tree, try_namespace
 
 
 def append(path: str) -> None:
@@ -21,6 +21,7 @@ def fetch(alice: Client, bob: Client, source: str, to: str = '') -> str:
     return os.path.join(to or bob.home, name)
 
 
+@mounts
 def same_stamp(lab: Lab, alice: Client, bob: Client) -> None:
     with plugged(lab, 'exfat', lab.path('stick')) as disk:
         top = fetch(alice, bob, fill(lab.path('pair'), {'edited': 5000, 'ours': 5000}), disk.point)
@@ -104,5 +105,5 @@ def main() -> None:
             story(lab, alice, bob)
 
 
-enter_namespace()
+try_namespace()
 run(main)

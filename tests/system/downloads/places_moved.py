@@ -5,7 +5,7 @@ import os
 import shutil
 import subprocess
 
-from clientlib import (BUILD, Client, Lab, Staging, check, make_file, run, sha256, skip_part,
+from clientlib import (BUILD, Client, Lab, Staging, allow_inspection, check, make_file, run, sha256,
                        wait_for)
 from placelib import bytes_read, fill, tree, wait_away, wait_sharing
 
@@ -79,16 +79,13 @@ def shared_again(lab: Lab, alice: Client, bob: Client) -> None:
     want = tree(top)
     first, = alice.do('upload_file %s club' % top)
     os.rename(lab.path('old'), lab.path('new'))
-    before = bytes_read(alice) if os.geteuid() == 0 else None
+    before = bytes_read(alice)
     row, = alice.do('upload_file %s club' % lab.path('new', 'photos'))
     check(row['path'] == lab.path('new', 'photos') and row['hash'] == first['hash'],
           'a moved folder takes its new path')
     os.rename(lab.path('new', 'photos'), lab.path('new', 'holiday'))
     alice.do('upload_file %s club' % lab.path('new', 'holiday'))
-    if before is None:
-        skip_part('only root may see what was read')
-    else:
-        check(bytes_read(alice) - before < LARGE // 2, 'neither move nor rename is hashed')
+    check(bytes_read(alice) - before < LARGE // 2, 'neither move nor rename is hashed')
     for name in 'photos', 'holiday':
         bob.do('download_file club ' + name)
         check(tree(bob.home + '/' + name) == want, name + ' is served from the new path')
@@ -137,6 +134,7 @@ def ctimes(lab: Lab, alice: Client, bob: Client) -> None:
 
 
 def main() -> None:
+    allow_inspection()
     with Lab() as lab:
         alice = lab.member('alice', 'club')
         bob = lab.member('bob', 'club', alice)

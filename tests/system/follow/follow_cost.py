@@ -3,7 +3,7 @@
 """A follower of a large folder examines only what has changed, and overlooks no edit."""
 import os
 
-from clientlib import Client, Lab, check, make_file, run, sha256, wait_for
+from clientlib import Client, Lab, allow_inspection, check, make_file, run, sha256, wait_for
 from costlib import traced, write_photos
 
 FILES = 1000  # the least for which events are trusted
@@ -35,6 +35,7 @@ def update(lab: Lab, alice: Client, bob: Client, name: str) -> None:
 
 
 def main() -> None:
+    allow_inspection()
     with Lab() as lab:
         alice = lab.member('alice', 'lab')
         bob = lab.member('bob', 'lab', alice)

@@ -5,6 +5,7 @@ Everything listens on 127.0.0.1 with free ports and lives in one scratch
 directory. Waiting is always for a condition with a deadline, never for time
 alone. Every process a test started is ended by its pid.
 """
+import atexit
 import collections
 import contextlib
 import glob
@@ -502,6 +503,19 @@ def restart_without_privileges(client):
     client.prefix = AS_OTHERS
     client.start()
     return True
+
+
+def allow_inspection():
+    """Lets the test trace the programs that it starts from now on, and read /proc/PID/io and
+    /proc/PID/fd. They hold keys, so otherwise only root may."""
+    if os.geteuid() == 0:
+        return
+    directory = tempfile.mkdtemp(prefix='p2p-test.')
+    atexit.register(shutil.rmtree, directory)
+    source = os.path.join(os.path.dirname(__file__), '../../lib/dumpable.c')
+    subprocess.run([*os.environ.get('CC', 'cc').split(), '-shared', '-fPIC', '-o',
+                    directory + '/dumpable.so', source], check=True)
+    os.environ['LD_PRELOAD'] = directory + '/dumpable.so'
 
 
 def run(main):

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: MIT
-"""Counts of what a running program does: system calls, written bytes and memory."""
+"""Counts of what a running program does: system calls, written bytes and memory.
+Most need clientlib.allow_inspection()."""
 import contextlib
 import os
 import re

@@ -118,7 +118,7 @@ def disk(lab: Lab, kind: str, size: int = 50 << 20) -> Iterator[str]:
     place = lab.path(kind)
     os.mkdir(place)
     if os.geteuid() != 0 or not mount(kind, place, size):
-        print('no %s can be mounted here' % kind)
+        print('mounting %s needs root and its tools' % kind)
         sys.exit(77)
     try:
         yield place

@@ -1,24 +1,46 @@
 # SPDX-License-Identifier: MIT
 """Disks that come and go, in a mount namespace of the test's own."""
 import contextlib
+import functools
 import os
 import subprocess
 import sys
 import tempfile
-from typing import Iterator
+from typing import Callable, Iterator
 
-from clientlib import Client, Lab, Staging, make_file, sha256, wait_for
+from clientlib import Client, Lab, Staging, make_file, sha256, skip_part, wait_for
 from folderlib import works
 
 
-def enter_namespace() -> None:
-    """Runs the test anew in one; it is skipped where that is not allowed."""
-    if os.environ.get('P2P_OWN_MOUNTS') is None:
-        if not works('unshare', '--mount', 'true'):
-            print('no mount namespace can be made here')
-            sys.exit(77)
+def try_namespace() -> bool:
+    """Runs the test anew in one; False where that is not allowed."""
+    if 'P2P_OWN_MOUNTS' not in os.environ and works('unshare', '--mount', 'true'):
         os.environ['P2P_OWN_MOUNTS'] = '1'
         os.execvp('unshare', ['unshare', '--mount', sys.executable, '-u'] + sys.argv)
+    return 'P2P_OWN_MOUNTS' in os.environ
+
+
+def enter_namespace() -> None:
+    """For a test that mounts throughout; it is skipped without a namespace."""
+    if not try_namespace():
+        print('only root can mount disks')
+        sys.exit(77)
+
+
+def may_mount(part: str) -> bool:
+    """After try_namespace(). Without one, this part of the test counts as skipped."""
+    if 'P2P_OWN_MOUNTS' not in os.environ:
+        skip_part(part + ': only root can mount disks')
+    return 'P2P_OWN_MOUNTS' in os.environ
+
+
+def mounts(part: Callable[..., None]) -> Callable[..., None]:
+    """Decorates a part of a test that needs the namespace."""
+    @functools.wraps(part)
+    def guarded(*arguments: object) -> None:
+        if may_mount(part.__name__):
+            part(*arguments)
+    return guarded
 
 
 def drop_other_tests_mounts() -> None:
@@ -125,6 +147,6 @@ def wait_sharing(client: Client, name: str) -> None:
 
 
 def bytes_read(client: Client) -> int:
-    """Also through the cache. Only root may know that of a process with secrets."""
+    """Also through the cache. After clientlib.allow_inspection()."""
     with open('/proc/%d/io' % client.process.pid) as f:
         return int(f.readline().split()[1])

@@ -66,7 +66,8 @@ def write(top: str, numbers: range, seed: int, dated: bool = False) -> str:
 
 
 def use_jumping_clock(lab: Lab, client: Client) -> None:
-    client.prefix = ['env', 'LD_PRELOAD=' + preload(lab, 'clockshift'),
+    client.prefix = ['env', 'LD_PRELOAD=%s %s' % (preload(lab, 'clockshift'),
+                                                  os.environ.get('LD_PRELOAD', '')),
                      'ASAN_OPTIONS=verify_asan_link_order=0',
                      'CLOCKJUMP=' + make_file(client.state + '.jump', 0)]
     restart(client)

@@ -324,7 +324,7 @@ def full_disk(alice: Client) -> None:
     disk = alice.lab.path('small')
     os.mkdir(disk)
     if subprocess.run(['mount', '-t', 'tmpfs', '-o', 'size=4m', 'tmpfs', disk]).returncode != 0:
-        clientlib.skip_part('no tmpfs can be mounted')
+        clientlib.skip_part('only root can mount a tmpfs')
         return
     try:
         top, url = share(alice, 'small')

@@ -9,7 +9,7 @@ import socket
 
 import clientlib
 import trackerlib
-from clientlib import DEADLINE, Lab, check, make_file, wait_for
+from clientlib import DEADLINE, Lab, allow_inspection, check, make_file, wait_for
 from evillib import Evil
 from reachlib import Player, call, heard, key_of, pour, prove, token
 
@@ -154,6 +154,7 @@ def removed(lab, alice):
 
 
 def main():
+    allow_inspection()
     os.environ['P2P_TRACE'] = 'reach'
     with Lab() as lab:
         alice = lab.member('alice', 'lab')

@@ -6,7 +6,7 @@ import os
 import shutil
 import subprocess
 
-from clientlib import Lab, check, run, skip_part, wait_for
+from clientlib import Lab, allow_inspection, check, run, skip_part, wait_for
 from limitlib import K, M, begin, cases, rates, share
 
 
@@ -159,6 +159,7 @@ def trickle(alice, bob):
 
 
 def main():
+    allow_inspection()
     with Lab() as lab:
         shares(lab)
     small_items()

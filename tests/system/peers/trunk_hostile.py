@@ -8,7 +8,7 @@ import socket
 import struct
 import subprocess
 
-from clientlib import Lab, check, make_file, run, wait_for
+from clientlib import Lab, allow_inspection, check, make_file, run, wait_for
 from data_plane_access import Door, port_of
 from peerlib import (BLOCK, EXTENDED, HAVE_ALL, HAVE_NONE, INTERESTED, REQUEST,
                      UNCHOKE, Ended, Pems, context)
@@ -187,6 +187,7 @@ def hoards(doors, item):
 
 
 def main():
+    allow_inspection()
     with Lab(options=['--relay', '10000000']) as lab:
         alice = lab.member('alice', 'lab')
         bob = lab.member('bob', 'lab', alice, options=[

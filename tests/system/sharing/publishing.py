@@ -4,7 +4,8 @@
 import os
 import shutil
 
-from clientlib import (Client, Lab, check, make_file, restart_without_privileges, run, wait_for)
+from clientlib import (Client, Lab, allow_inspection, check, make_file, restart_without_privileges,
+                       run, wait_for)
 from placelib import bytes_read, fill, listed
 from publishlib import changes, check_download, contents, version
 
@@ -186,6 +187,7 @@ def rule_6_unreadable_and_ignored(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 def main() -> None:
+    allow_inspection()
     with Lab() as lab:
         anna = lab.member('anna', 'club')
         bob = lab.member('bob', 'club', anna)

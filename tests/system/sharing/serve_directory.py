@@ -9,8 +9,9 @@ restart without reading everything again, until it is ended.
 import os
 import signal
 
-from clientlib import (Lab, check, make_file, restart_without_privileges, run, sha256,
-                       skip_part, wait_for)
+from clientlib import (Lab, allow_inspection, check, make_file, restart_without_privileges, run,
+                       sha256, wait_for)
+from placelib import bytes_read
 from placelib import wait_tracker
 
 COUNT = int(os.environ.get('P2P_SERVE_FILES', '300'))
@@ -140,16 +141,6 @@ def unreadable(server, member, top):
     check(int(row['refused']) == 0, 'and nothing is refused any more')
 
 
-def read_bytes(client):
-    """Bytes the process has read, also through the cache; None where only root
-    may know: a process with secrets hides even from its own user."""
-    try:
-        with open('/proc/%d/io' % client.process.pid) as f:
-            return int(f.readline().split()[1])
-    except PermissionError:
-        return None
-
-
 def restart(server, member, top):
     server.stop()
     make_file(os.path.join(top, 'while-away.bin'), 5000, 20)
@@ -160,12 +151,8 @@ def restart(server, member, top):
              'what changed while it was away is noticed')
     check(names(member) == (before | {'while-away.bin'}) - {'plain.txt'},
           'everything else is as it was')
-    count = read_bytes(server)
-    if count is None:
-        skip_part('only root may see what the server has read')
-    else:
-        check(count < 24 * 1024 * 1024,
-              'nothing was hashed again (%d bytes read)' % count)
+    count = bytes_read(server)
+    check(count < 24 * 1024 * 1024, 'nothing was hashed again (%d bytes read)' % count)
     row = server.do('serve %s club' % top)
     check(int(row['files']) == len(names(member)), 'serve again only looks')
 
@@ -235,6 +222,7 @@ def past_the_quota(lab, server, member, top):
 
 
 def main():
+    allow_inspection()
     with Lab() as lab:
         top = lab.path('archive')
         os.makedirs(os.path.join(top, 'sub', 'dir'))
@@ -292,12 +280,11 @@ def main():
         server.start()
         server.do('list')
         check('ignored.bin' not in names(member), 'it is not followed any more')
-        begun = read_bytes(server)
+        begun = bytes_read(server)
         server.do('serve %s club' % top)
         check('ignored.bin' in names(member), 'until it is served again')
-        if begun is not None:
-            check(read_bytes(server) - begun < 24 * 1024 * 1024,
-                  'and even then nothing is hashed twice')
+        check(bytes_read(server) - begun < 24 * 1024 * 1024,
+              'and even then nothing is hashed twice')
 
         # Another account of the same profile has its own list.
         server.do('set_role club one admin')

@@ -7,8 +7,9 @@ import shutil
 import socket
 import time
 
-from clientlib import Lab, check, check_time, make_file, run, sha256, wait_for
+from clientlib import Lab, allow_inspection, check, check_time, make_file, run, sha256, wait_for
 from peerlib import BLOCK, Ended, Peer, Pems
+from placelib import bytes_read
 from profilelib import journal_size
 
 KIB = 1024
@@ -254,30 +255,21 @@ def stopped(lab, giver, taker):
     third.do('list')  # its exit status is that of the last command
 
 
-def cpu_seconds(client):
-    with open('/proc/%d/stat' % client.process.pid) as f:
-        fields = f.read().rsplit(')', 1)[1].split()
-    return (int(fields[11]) + int(fields[12])) / os.sysconf('SC_CLK_TCK')
-
-
 def restarted(lab, giver, taker):
     """Shared again after a restart, without hashing again."""
-    source = make_file(lab.path('large.bin'), 512 << 20, 10)
+    source = make_file(lab.path('large.bin'), 32 << 20, 10)
     giver.do('upload_file %s club' % source)
-    hashing = cpu_seconds(giver)
     giver.stop()
     giver.start()
     wait_for(lambda: giver.transfer('large.bin') and
              giver.transfer('large.bin')['state'] == 'sharing',
              'sharing after the restart')
-    took = cpu_seconds(giver)
-    print('CPU seconds: %.2f before, %.2f for the restart' % (hashing, took))
-    check(took < max(0.25, hashing / 3), 'nothing was hashed again')
+    check(bytes_read(giver) < 16 << 20, 'nothing was hashed again')
     wait_for(lambda: any(r['seeders'] == 1 for r in taker.do('list_files club')
                          if r['name'] == 'large.bin'), 'the tracker to know')
 
     # A pause holds over a restart, and a resume ends it.
-    giver.do('limit up 2M')
+    giver.do('limit up 256K')
     of_earlier_downloads = journal_size(taker)
     taker.send('download_file club large.bin')
     wait_for(lambda: journal_size(taker) > of_earlier_downloads, 'the first piece')
@@ -304,6 +296,7 @@ def restarted(lab, giver, taker):
 
 
 def main():
+    allow_inspection()
     with Lab() as lab:
         giver = lab.member('giver', 'club')
         taker = lab.member('taker', 'club', giver)

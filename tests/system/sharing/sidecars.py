@@ -5,8 +5,8 @@ import mmap
 import os
 
 from backloglib import growing
-from clientlib import (Client, Lab, check, make_file, restart_without_privileges, run, skip_part,
-                       wait_for)
+from clientlib import (Client, Lab, allow_inspection, check, make_file, restart_without_privileges,
+                       run, wait_for)
 from placelib import bytes_read, fill
 from publishlib import check_download, contents, wait_listed
 
@@ -52,9 +52,6 @@ def unreadable_journal(lab: Lab, anna: Client) -> None:
 
 
 def beside_a_directory(lab: Lab, anna: Client, bob: Client) -> None:
-    if os.geteuid() != 0:
-        skip_part('only root may see what was read')
-        return
     top = fill(lab.path('served'), {'travel/a': 4 << 20})
     anna.do('serve %s club' % top)
     before = bytes_read(anna)
@@ -65,6 +62,7 @@ def beside_a_directory(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 def main() -> None:
+    allow_inspection()
     with Lab() as lab:
         anna = lab.member('anna', 'club')
         bob = lab.member('bob', 'club', anna)

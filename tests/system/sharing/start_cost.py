@@ -3,7 +3,7 @@
 """A start with many served files does not rewrite their stored list, however late the tracker."""
 import os
 
-from clientlib import NO_TIMEOUTS, Client, Lab, check, run, wait_for
+from clientlib import NO_TIMEOUTS, Client, Lab, allow_inspection, check, run, wait_for
 from costlib import counter, late_tracker, write_photos
 from placelib import listed
 
@@ -17,6 +17,7 @@ def rounds(anna: Client, state: str) -> int:
 
 
 def main() -> None:
+    allow_inspection()
     with Lab() as lab:
         anna = lab.member('anna', 'club', options=NO_TIMEOUTS)
         anna.do('serve %s club' % write_photos(lab.path('top'), FILES, FILES))

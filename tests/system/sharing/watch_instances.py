@@ -3,10 +3,9 @@
 """All watches and served directories share one inotify instance, also where they overlap."""
 import contextlib
 import os
-import sys
 
 from backloglib import run_parts
-from clientlib import Client, Lab, run, wait_for
+from clientlib import Client, Lab, allow_inspection, run, wait_for
 from placelib import fill, listed
 from publishlib import wait_listed
 
@@ -41,7 +40,5 @@ def overlap(lab: Lab, anna: Client, bob: Client) -> None:
     wait_for(lambda: instances(anna) == [1], 'unused directories to be released')
 
 
-if os.geteuid() != 0:
-    print('only root sees the descriptors of a process with secrets')
-    sys.exit(77)
+allow_inspection()
 run(lambda: run_parts(overlap))

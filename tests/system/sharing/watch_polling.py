@@ -7,10 +7,10 @@ import shutil
 import subprocess
 
 from backloglib import run_parts
-from clientlib import Client, Lab, check, make_file, run, skip_part, wait_for
+from clientlib import Client, Lab, allow_inspection, check, make_file, run, skip_part, wait_for
 from costlib import pass_time, traced
 from folderlib import works
-from placelib import drop_other_tests_mounts, enter_namespace, fill, listed
+from placelib import drop_other_tests_mounts, fill, listed, mounts, try_namespace
 from statuslib import LONG_AGO, restart, use_jumping_clock
 
 MINUTE, POLL = 62, 610  # seconds; docs/reference.md
@@ -35,6 +35,7 @@ def add_and_wait(anna: Client, parent: str, seconds: int) -> None:
     wait_for(is_published, 'the new files below ' + parent)
 
 
+@mounts
 def fuse(lab: Lab, anna: Client, bob: Client) -> None:
     below, point = lab.path('nas'), lab.path('mount')
     for path in below, point:
@@ -60,6 +61,9 @@ def replaced_parent(lab: Lab, anna: Client, bob: Client) -> None:
 
 def other_owner(lab: Lab, anna: Client, bob: Client) -> None:
     """Without CAP_LEASE, root cannot tell whether another user's file is open."""
+    if os.geteuid() != 0:
+        skip_part('only root can give a file to another user')
+        return
     anna.prefix = ['setpriv', '--inh-caps=-all', '--bounding-set=-lease']
     if not works(*anna.prefix, 'true'):
         skip_part('this root cannot give up its privileges')
@@ -95,8 +99,9 @@ def local_disk_sleeps() -> None:
 
 
 def main() -> None:
-    enter_namespace()
-    drop_other_tests_mounts()
+    if try_namespace():
+        drop_other_tests_mounts()
+    allow_inspection()
     run_parts(fuse, replaced_parent, other_owner)
     local_disk_sleeps()
 

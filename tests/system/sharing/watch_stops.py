@@ -8,7 +8,7 @@ from typing import Optional
 
 from backloglib import command, run_parts
 from clientlib import Client, Lab, check, run, wait_for
-from placelib import enter_namespace, fill, listed, plugged
+from placelib import fill, listed, mounts, plugged, try_namespace
 from publishlib import wait_listed
 
 
@@ -47,11 +47,13 @@ def restore(lab: Lab, anna: Client, bob: Client, line: str, name: str) -> None:
         anna.stop()
 
 
+@mounts
 def watch_restored(lab: Lab, anna: Client, bob: Client) -> None:
     restore(lab, anna, bob, 'share %s club --watch', 'top')
     check(listed(bob)['top']['files'] == 4, 'the watch goes on')
 
 
+@mounts
 def served_restored(lab: Lab, anna: Client, bob: Client) -> None:
     restore(lab, anna, bob, 'serve %s club', 'a')
     check(set(listed(bob)) == {'a', 'sub--b', 'newest', 'c'}, 'serving goes on')
@@ -95,6 +97,6 @@ def newer_version(lab: Lab, anna: Client, bob: Client, is_running: bool = True) 
     wait_listed(bob, 'top', 'd')
 
 
-enter_namespace()
+try_namespace()
 run(lambda: run_parts(watch_restored, served_restored, vanished, newer_version,
                       lambda *args: newer_version(*args, is_running=False)))

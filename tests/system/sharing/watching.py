@@ -11,7 +11,7 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import Callable
 
 from clientlib import Client, Lab, check, make_file, run, wait_for
-from placelib import enter_namespace, fill, listed, plugged
+from placelib import fill, listed, mounts, plugged, try_namespace
 from publishlib import check_download, contents, version, wait_listed
 
 
@@ -94,6 +94,7 @@ def restart_and_unwatch(lab: Lab, anna: Client, bob: Client) -> None:
           'no longer watched')
 
 
+@mounts
 def rule_6_away_is_not_deleted(lab: Lab, anna: Client, bob: Client) -> None:
     top = lab.path('top')
     with plugged(lab, 'bind', top, 'outer') as outer:
@@ -179,5 +180,5 @@ def main() -> None:
                                unwatch_while_publishing, hidden_in_renamed_folder]))
 
 
-enter_namespace()
+try_namespace()
 run(main)

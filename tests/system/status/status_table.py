@@ -11,7 +11,7 @@ from typing import Callable
 
 from backloglib import run_parts
 from clientlib import BUILD, Client, Lab, Tracker, check, make_file, reserve_port, run, wait_for
-from placelib import enter_namespace, tree, wait_tracker
+from placelib import may_mount, tree, try_namespace, wait_tracker
 from revertlib import operate, restore_tracker
 from samplelib import restart_decaying
 from statuslib import (ODD, alerts, jump, problems, record_alerts, restart, shell,
@@ -252,6 +252,8 @@ def hosting(lab, anna, bob):
 
 
 def play(plant: Callable, lab: Lab, anna: Client, bob: Client) -> None:
+    if plant in (disk_full, not_stored) and not may_mount(plant.__name__):
+        return
     for member in anna, bob:
         record_alerts(member)
     story = plant(lab, anna, bob)
@@ -277,7 +279,7 @@ def play(plant: Callable, lab: Lab, anna: Client, bob: Client) -> None:
 
 
 def main() -> None:
-    enter_namespace()
+    try_namespace()
     for plants in ((logged_out, removed, vanished, over_max, occupied, overwritten_by_ransomware),
                    (served_and_away, decayed, renamed_by_ransomware, mass_change_of_author,
                     mass_change_of_follower, two_histories),

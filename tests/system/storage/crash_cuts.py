@@ -9,7 +9,8 @@ import sys
 
 import crashlib
 import tracelib
-from clientlib import DEADLINE, Failure, Lab, Staging, check, make_file, run, wait_for
+from clientlib import (DEADLINE, Failure, Lab, Staging, allow_inspection, check, make_file, run,
+                       wait_for)
 from profilelib import CHUNKED_FILES, chunked_tables
 from samplelib import SampleLab, expect, killat, unpack
 
@@ -170,6 +171,7 @@ def upgrade(name):
 
 
 def main():
+    allow_inspection()
     if not shutil.which('strace') or subprocess.call(tracelib.recorder('/dev/null') + ['true']):
         print('strace is not installed, or not allowed')
         sys.exit(77)

@@ -59,7 +59,7 @@ def main():
         small = lab.path('small')
         os.mkdir(small)
         if not mount('-t', 'tmpfs', '-o', 'size=8m', 'tmpfs', small):
-            print('no file system of its own is to be had')
+            print('only root can mount a tmpfs')
             sys.exit(77)
         try:
             with_small_disk(lab, small)

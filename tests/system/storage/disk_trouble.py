@@ -25,7 +25,7 @@ def unmount(place):
 def failing_read(lab, giver, path):
     """The memory of a process cannot be read at its beginning."""
     if not mount('--bind', '/proc/%d/mem' % os.getpid(), path):
-        print('no file can be put over another here')
+        print('only root can mount a file over another')
         sys.exit(77)
     try:
         why = giver.refused('verify club data.bin', 'io')

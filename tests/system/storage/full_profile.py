@@ -210,7 +210,7 @@ def main():
         os.mkdir(lab.path('alice'))
         if subprocess.call(['mount', '-t', 'tmpfs', '-o', 'size=4m,mode=700', 'tmpfs',
                             lab.path('alice')], stderr=subprocess.DEVNULL) != 0:
-            print('no file system of its own is to be had')
+            print('only root can mount a tmpfs')
             sys.exit(77)
         try:
             lab.config = make_file(lab.path('alice', 'p2ptui.conf'), 0)

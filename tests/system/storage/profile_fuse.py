@@ -36,7 +36,7 @@ def main():
         if shutil.which('bindfs') is None or subprocess.call(
                 ['bindfs', '--no-allow-other', '-o', 'direct_io', lab.path('below'),
                  lab.path('anna')]) != 0:
-            print('bindfs is missing, or may not mount')
+            print('this needs bindfs, and root or access to /dev/fuse')
             sys.exit(77)
         try:
             story(lab)

@@ -8,7 +8,7 @@ import shutil
 import subprocess
 import sys
 
-from clientlib import Lab, Staging, check, make_file, run, sha256, wait_for
+from clientlib import Lab, Staging, allow_inspection, check, make_file, run, sha256, wait_for
 from profilelib import stored_items
 
 
@@ -86,6 +86,7 @@ def small_file(lab, giver, taker):
 
 
 def main():
+    allow_inspection()
     if shutil.which('strace') is None:
         print('strace is not installed')
         sys.exit(77)

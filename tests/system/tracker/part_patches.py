@@ -11,6 +11,7 @@ import subprocess
 from typing import Any
 
 import tracelib
+from clientlib import allow_inspection
 from clusterlib import Cluster, until
 from patchlib import make_patch
 from releaselib import RELEASE_0_2, release_build
@@ -135,5 +136,6 @@ def in_cluster() -> None:
 
 
 os.umask(0o077)  # for the key in a restored image
+allow_inspection()
 alone()
 in_cluster()

@@ -41,6 +41,7 @@ def limit_files() -> list[str]:
 
 def main() -> None:
     if not limit_files() or subprocess.call(['mount', '-t', 'tmpfs', 'none', TOP]) != 0:
+        print('no cgroup can be faked here')
         raise SystemExit(77)
     os.mkdir(TOP + '/memory')
     for path in limit_files():

@@ -13,10 +13,12 @@ import sqlite3
 import subprocess
 import time
 
+from clientlib import allow_inspection
 from trackerlib import (LIMIT, PROGRAM, Refused, Tracker, check, manifest,
                         publish_long, put_parts, read_long)
 from trustlib import History
 
+allow_inspection()
 t = Tracker(config="requests-per-second = 1000000\n"
                    "requests-burst = 1000000\n").start()
 
@@ -49,12 +51,7 @@ def threads():
 
 
 def descriptors():
-    """How many the tracker has open. It keeps other programs of its user out
-    of its memory, and with that out of this list; then only root sees it."""
-    try:
-        return len(os.listdir("/proc/%d/fd" % t.process.pid))
-    except PermissionError:
-        return 0
+    return len(os.listdir("/proc/%d/fd" % t.process.pid))
 
 
 try:

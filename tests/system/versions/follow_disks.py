@@ -7,7 +7,7 @@ import shutil
 
 from clientlib import Client, Lab, check, make_file, run, wait_for
 from folderlib import disk
-from placelib import enter_namespace, fill, plugged, tree
+from placelib import fill, mounts, plugged, tree, try_namespace
 from updates import Folder, begun_elsewhere, without_a_trash
 
 
@@ -20,6 +20,7 @@ def arrives(bob: Client, *paths: str) -> None:
              ' '.join(paths))
 
 
+@mounts
 def unplugged_before_the_first_file(lab: Lab, anna: Client, bob: Client) -> None:
     point, top = lab.path('point'), fill(lab.path('top'), {'a': 10})
     with plugged(lab, 'bind', point) as ours:
@@ -32,6 +33,7 @@ def unplugged_before_the_first_file(lab: Lab, anna: Client, bob: Client) -> None
         arrives(bob, point + '/into/top/a')
 
 
+@mounts
 def another_disk(lab: Lab, anna: Client, bob: Client) -> None:
     point, song = lab.path('point'), lab.path('song')
     with plugged(lab, 'bind', point) as ours:
@@ -72,6 +74,7 @@ def another_directory(lab: Lab, anna: Client, bob: Client) -> None:
     check(set(before.values()) <= set(tree(into).values()), 'adoption keeps their files')
 
 
+@mounts
 def part_without_marks(lab: Lab, anna: Client, bob: Client) -> None:
     with disk(lab, 'ramfs'):
         without_a_trash(lab, anna, bob, 'ramfs')
@@ -93,7 +96,7 @@ def part_without_marks(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 def main() -> None:
-    enter_namespace()
+    try_namespace()
     for part in (unplugged_before_the_first_file, another_disk, another_directory,
                  part_without_marks):
         with Lab() as lab:

@@ -4,7 +4,7 @@
 are neither hashed nor sent again, also to a member of 0.2."""
 import os
 
-from clientlib import Lab, check, restart_without_privileges, run
+from clientlib import Lab, allow_inspection, check, restart_without_privileges, run
 from placelib import bytes_read, fill, listed, tree
 from publishlib import check_download
 from releaselib import RELEASE_0_2, release_build
@@ -16,6 +16,7 @@ SIZES = {'large': LARGE, 'some': 300000, 'block': 16384, 'few': 40000, 'one': 65
 
 
 def main() -> None:
+    allow_inspection()
     with Lab() as lab:
         anna = lab.member('anna', 'club')
         members = lab.member('bob', 'club', anna), lab.member('old', 'club', anna, build=OLD)

@@ -172,7 +172,7 @@ def same_size_on_fuse(lab: Lab, anna: Client, bob: Client) -> None:
     disk = lab.path('fuse')
     os.mkdir(disk)
     if shutil.which('bindfs') is None or subprocess.call(['bindfs', disk, disk]) != 0:
-        skip_part('bindfs is missing, or may not mount')
+        skip_part('this needs bindfs, and root or access to /dev/fuse')
         return
     try:
         anna.do('upload_file %s club' % make_file(lab.path('image'), 6 << 20))

@@ -105,7 +105,7 @@ def main():
         small = lab.path('small')
         os.mkdir(small)
         if subprocess.call(['mount', '-t', 'tmpfs', '-o', 'size=8m', 'tmpfs', small]):
-            print('no file system of its own is to be had')
+            print('only root can mount a tmpfs')
             sys.exit(77)
         try:
             rule_3_trash_and_restore(lab, anna, bob, small, 'far')
