@@ -27,4 +27,9 @@ TESTED_ELSEWHERE: dict[str, str] = {
         'system/cli/join_gives_way.py',
     'Commands ignore case, unless the words read as HOST PORT. 0.5.0 refused capitals.':
         'system/cli/guesses.py',
+    'A folder that was moved or copied without its .p2pignore keeps its last patterns until it '
+    'has an empty one, and upload_file warns with lost_patterns. If only that file was deleted, '
+    'a watch or served directory waits for a minute without removals. 0.5.0 published the '
+    'private files at once.':
+        'system/sharing/lost_ignore.py',
 }

@@ -3,6 +3,7 @@
 import json
 import os
 import subprocess
+from typing import Optional
 
 from clientlib import BUILD, DEADLINE, Client, Lab, make_file, wait_for
 from samplelib import preload
@@ -20,6 +21,11 @@ def shell(client: Client, line: str) -> subprocess.CompletedProcess:
         env=dict(os.environ, P=os.path.abspath(os.path.join(BUILD, 'p2ptui')), C=client.lab.config,
                  S=client.state, HOME=client.home, LC_ALL='C.UTF-8',
                  P2PTUI_PASSWORD='password of ' + client.name))
+
+
+def entries(member: Client, kind: str, cause: Optional[str] = None) -> list:
+    return [row for row in member.do('status')
+            if row['kind'] == kind and cause in (None, row['cause'])]
 
 
 def problems(client: Client) -> list:

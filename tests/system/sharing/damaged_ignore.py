@@ -8,6 +8,7 @@ from backloglib import run_parts
 from clientlib import Client, Lab, check, run, wait_for
 from placelib import fill, listed
 from publishlib import contents, wait_listed
+from statuslib import entries
 
 PATTERNS = b'private\n'
 
@@ -40,6 +41,8 @@ def watched(name: str, lab: Lab, anna: Client, bob: Client) -> None:
     check('private' not in wait_listed(bob, 'top', 'next'), 'the watch goes on after a revert')
     (top / '.p2pignore.un~').write_bytes(b'Vim\x9fUnDo\xe5\0')
     (top / '.p2pignore').rename(top / '.p2pignore.off')
+    wait_for(lambda: entries(anna, 'unpublished', 'deleted_patterns'), 'the note')
+    anna.do('upload_file %s club' % top)
     check(wait_listed(bob, 'top', 'private'), 'patterns can still be put aside on purpose')
 
 

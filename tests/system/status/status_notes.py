@@ -12,14 +12,9 @@ from backloglib import run_parts
 from clientlib import AS_OTHERS, Client, Lab, check, make_file, run, wait_for
 from clusterlib import Cluster
 from placelib import tree, wait_tracker
-from statuslib import jump, problems, restart, use_jumping_clock, wait_problem, write
+from statuslib import entries, jump, problems, restart, use_jumping_clock, wait_problem, write
 
 MODEL = os.path.join(os.path.dirname(__file__), '../follow/folder_model.py')
-
-
-def entries(member: Client, kind: str, cause: Optional[str] = None) -> list:
-    return [row for row in member.do('status')
-            if row['kind'] == kind and cause in (None, row['cause'])]
 
 
 def note(member: Client, kind: str, cause: Optional[str] = None) -> dict:

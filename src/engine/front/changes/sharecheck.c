@@ -199,7 +199,7 @@ static void on_checked(void *check)
     }
     if (k->tries++ < RENAME_TRIES &&
         (continues(k) ? rv == P2P_EBUSY || is_catching_up(k)
-                      : watches_find_renamed(c->mirrors->watches, command->path,
+                      : relocate_is_expected(c->mirrors->watches, command->path,
                                              k->id))) {
         task_sleep(&k->task, RENAME_MS, on_checked);
         return;

@@ -175,8 +175,10 @@ static int replace_patterns(struct strays *s, const char *top)
 static int scan(struct strays *s, const char *top)
 {
     struct versionjob *j = s->job;
-    const struct tree_setup setup = {
-        .path = top, .downloads = j->downloads, .cancel = &j->task.is_stopped};
+    const struct tree_setup setup = {.path = top,
+                                     .downloads = j->downloads,
+                                     .ignore_db = j->db,
+                                     .cancel = &j->task.is_stopped};
 
     for (int scans = 0; scans < SCANS_MAX; scans++) {
         int rv = tree_scan(&s->tree, &setup, &j->err);

@@ -10,17 +10,16 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine/core/diary/receipt.h"
 #include "engine/front/version/versionjob.h"
 #include "engine/front/version/versionpast.h"
 #include "engine/local/disk/beneath.h"
-#include "engine/local/index/profiledb.h"
 #include "engine/local/scan/tree.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/itemrecord.h"
 #include "engine/local/store/leaves.h"
 #include "engine/local/update/planfile.h"
 #include "engine/local/update/versionfiles.h"
+#include "engine/sync/share/sharing_ignore.h"
 #include "util/bitfield.h"
 #include "util/fd.h"
 #include "util/intl.h"
@@ -159,27 +158,6 @@ bool versionignore_resume(struct versionjob *j)
     return true;
 }
 
-/* Whether patterns excluded anything when the folder was last shared. */
-static bool had_exclusions(const struct versionjob *j)
-{
-    uint8_t *value = NULL;
-    size_t size;
-    bool had = false;
-
-    if (j->copy != NULL &&
-        profiledb_get(j->db, PROFILEDB_RECEIPTS, j->copy->copy, INDEX_HASH,
-                      &value, &size) == 0) {
-        struct receipt *r =
-            receipt_new(j->copy->manifest->piece_count, value, size);
-        const char *left_out = receipt_report(r)->left_out;
-
-        had = left_out != NULL && strstr(left_out, "ignored\t") != NULL;
-        receipt_free(r);
-    }
-    free(value);
-    return had;
-}
-
 static const struct manifest_file *find_published(const struct versionjob *j)
 {
     return j->copy != NULL ? find_file(j->copy->manifest, IGNORE_FILE) : NULL;
@@ -188,7 +166,8 @@ static const struct manifest_file *find_published(const struct versionjob *j)
 /* A .p2pignore that lists itself is in no version. */
 static bool was_unpublished(const struct versionjob *j)
 {
-    return find_published(j) == NULL && had_exclusions(j);
+    return find_published(j) == NULL &&
+           sharing_ignore_had_exclusions(j->db, j->copy);
 }
 
 /* Whether the folder had a .p2pignore; ransomware may append a suffix. */
@@ -244,7 +223,8 @@ static int read_present(struct versionjob *j, const char *path, DIR *top,
     fd_close(fd);
     is_published = has_root(find_published(j), g->present);
     if (fd < 0 || has_root(find_file(j->manifest, IGNORE_FILE), g->present) ||
-        (is_published && (!g->is_suspect || had_exclusions(j))) ||
+        (is_published &&
+         (!g->is_suspect || sharing_ignore_had_exclusions(j->db, j->copy))) ||
         !excludes_nothing(j, path)) {
         return 0;
     }

@@ -23,7 +23,6 @@
 static int read_patterns(struct exclusion *x, const char *path, struct err *e)
 {
     struct stat status;
-    char *text;
     int rv;
 
     if (stat(path, &status) < 0) {
@@ -38,10 +37,9 @@ static int read_patterns(struct exclusion *x, const char *path, struct err *e)
         return err_set(e, P2P_ETOOBIG, _("%s is larger than %d bytes"), path,
                        IGNORE_TEXT_MAX);
     }
-    rv = textfile_read(path, IGNORE_TEXT_MAX, &text, NULL, e);
+    rv = textfile_read(path, IGNORE_TEXT_MAX, &x->text, NULL, e);
     if (rv == 0) {
-        x->patterns = ignore_parse(text);
-        free(text);
+        x->patterns = ignore_parse(x->text);
     }
     return rv;
 }
@@ -170,6 +168,7 @@ void exclusion_close(struct exclusion *x)
     x->downloads = NULL;
     ignore_free(x->patterns);
     x->patterns = NULL;
+    mem_set_string(&x->text, NULL);
 }
 
 static bool is_upload(const char *name)

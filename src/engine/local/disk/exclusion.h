@@ -22,6 +22,7 @@ struct map;
 
 struct exclusion {
     struct ignore *patterns; /* or NULL */
+    char *text;              /* of the .p2pignore; NULL: there is none */
     struct map *downloads;   /* a set of relative paths; or NULL */
     bool keeps_litter;
 };

@@ -14,6 +14,12 @@
 #include "util/map.h"
 #include "util/mem.h"
 
+static int leave_out(const struct treewalk *w, const char *path,
+                     enum leftout_cause cause)
+{
+    return w->on_left_out != NULL ? w->on_left_out(w->arg, path, cause) : 0;
+}
+
 /* `d` has its descriptor, which is taken, its path and `only`. */
 static int enter(const struct treewalk *w, const struct treewalk_dir *parent,
                  struct treewalk_dir d)
@@ -41,12 +47,12 @@ static int examine(const struct treewalk *w, struct treewalk_entry *x,
         return 0;
     }
     if (fstatat(x->parent->fd, x->name, &x->status, AT_SYMLINK_NOFOLLOW) < 0) {
-        return w->on_left_out(w->arg, x->path, LEFTOUT_NONE);
+        return leave_out(w, x->path, LEFTOUT_NONE);
     }
     cause = exclusion_cause(&w->exclusion, x->path, S_ISDIR(x->status.st_mode));
     cause = w->judge(w->arg, x, cause);
     if (cause != LEFTOUT_NONE) {
-        return w->on_left_out(w->arg, x->path, cause);
+        return leave_out(w, x->path, cause);
     }
     if (!S_ISDIR(x->status.st_mode)) {
         return only == NULL ? w->on_file(w->arg, x) : 0;
@@ -54,11 +60,11 @@ static int examine(const struct treewalk *w, struct treewalk_entry *x,
     d.fd = openat(x->parent->fd, x->name,
                   O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
     if (d.fd < 0) {
-        return w->on_left_out(w->arg, x->path, LEFTOUT_NONE);
+        return leave_out(w, x->path, LEFTOUT_NONE);
     }
     if (exclusion_holds_keys(d.fd)) {
         fd_close(d.fd);
-        return w->on_left_out(w->arg, x->path, LEFTOUT_KEYS);
+        return leave_out(w, x->path, LEFTOUT_KEYS);
     }
     return enter(w, x->parent, d);
 }
@@ -93,13 +99,13 @@ static int read_all(const struct treewalk *w, struct treewalk_dir *d)
     int rv = 0;
 
     if (dir == NULL) {
-        return w->on_left_out(w->arg, d->path, LEFTOUT_NONE);
+        return leave_out(w, d->path, LEFTOUT_NONE);
     }
     do {
         errno = 0;
         entry = readdir(dir);
         if (entry == NULL && errno != 0) {
-            rv = w->on_left_out(w->arg, d->path, LEFTOUT_NONE);
+            rv = leave_out(w, d->path, LEFTOUT_NONE);
         } else if (entry != NULL && strcmp(entry->d_name, ".") != 0 &&
                    strcmp(entry->d_name, "..") != 0 &&
                    (w->passes_over == NULL || !w->passes_over(entry))) {

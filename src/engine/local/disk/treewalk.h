@@ -37,7 +37,7 @@ struct treewalk {
     /* Why it is left out, given the verdict of `exclusion`. */
     enum leftout_cause (*judge)(void *arg, const struct treewalk_entry *x,
                                 enum leftout_cause rule);
-    /* LEFTOUT_NONE: a call has failed, and errno says why. */
+    /* LEFTOUT_NONE: a call has failed, and errno says why. May be NULL. */
     int (*on_left_out)(void *arg, const char *path, enum leftout_cause cause);
     int (*on_file)(void *arg, const struct treewalk_entry *x); /* any kind */
     int (*on_directory)(void *arg, struct treewalk_dir *d);    /* may read it */

@@ -63,10 +63,11 @@ struct share {
     atomic_uint refs; /* jobs under way */
     atomic_bool is_cancelled;
     struct disk_port *port;
-    char *path, *top, *name, *downloads;
+    char *path, *top, *name, *group, *downloads;
     char *root_pem, *leaves_path;
     const struct map *only;
     uint32_t piece_length;
+    enum lastignore_mode ignore_mode;
     bool keeps_litter, accepts_decay, is_for_old_tracker;
     struct manifest *model, *parsed;
     const struct share_ops *ops;
@@ -133,6 +134,7 @@ static void share_unref(struct share *s)
     free(s->path);
     free(s->top);
     free(s->name);
+    free(s->group);
     free(s->downloads);
     free(s);
 }
@@ -272,6 +274,7 @@ static void scan_work(void *arg)
 {
     struct chunk *c = arg;
     struct share *s = c->s;
+    const bool is_again = s->known != NULL;
     struct tree_setup setup = {
         .path = s->path,
         .top = s->top,
@@ -280,6 +283,8 @@ static void scan_work(void *arg)
         .is_shared = true,
         .downloads = s->downloads,
         .db = s->db,
+        .ignore_db = s->only == NULL ? s->db : NULL,
+        .ignore_mode = s->ignore_mode,
         .only = s->only,
         .model = s->model,
         .keeps = is_in_base,
@@ -288,14 +293,14 @@ static void scan_work(void *arg)
         .on_mount = s->db != NULL && s->top == NULL ? on_mount : NULL,
         .arg = s};
 
-    if (s->recent != NULL &&
+    if (s->recent != NULL && !is_again &&
         (!s->is_base ||
          (s->known = carry_load(s->db, s->known_item, s->parsed)) == NULL)) {
         (void)err_set(&c->err, P2P_ENOENT,
                       _("its last version is not here; share it again"));
         return;
     }
-    if (s->recent == NULL || s->rescan == NULL ||
+    if (is_again || s->recent == NULL || s->rescan == NULL ||
         !rescan_run(s->rescan, s->known, &s->tree, &setup)) {
         (void)tree_scan(&s->tree, &setup, &c->err);
     }
@@ -349,13 +354,19 @@ static void plan_work(void *arg)
 {
     struct chunk *c = arg;
     struct share *s = c->s;
+    bool is_stale = false;
 
     if (s->has_known && s->known == NULL) {
         s->known = carry_load(s->db, s->known_item, s->parsed);
-        if (has_base(s) && carry_may_keep(s->known, &s->tree.left_out)) {
-            tree_close(&s->tree); /* the base was not known at the first scan */
-            scan_work(c);
-        }
+        is_stale = has_base(s) && carry_may_keep(s->known, &s->tree.left_out);
+    }
+    is_stale |= s->ignore_mode != LASTIGNORE_LOOK &&
+                s->ops->recover_patterns(&(struct share_scan){
+                    s->db, &s->tree, s->group, item_name(s),
+                    has_base(s) ? s->known->record : NULL, s->parent});
+    if (is_stale) {
+        tree_close(&s->tree); /* the base was not known at the first scan */
+        scan_work(c);
     }
     if (c->err.code != 0) {
         return;
@@ -951,6 +962,8 @@ struct share *share_start(const struct share_setup *setup)
     s->path = mem_strdup(setup->path);
     s->top = mem_strdup(setup->top);
     s->name = mem_strdup(setup->name);
+    s->group = mem_strdup(setup->group);
+    s->ignore_mode = setup->ignore_mode;
     s->downloads = setup->downloads;
     s->only = setup->only;
     s->rescan = setup->rescan;

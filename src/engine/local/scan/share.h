@@ -9,6 +9,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "engine/local/scan/lastignore.h"
+
 struct bitfield;
 struct share;
 struct disk_port;
@@ -21,12 +23,25 @@ struct rescan;
 struct storage_stamp;
 struct err;
 struct leftout;
+struct tree;
 
 enum {
     SHARE_QUIET_MS = 2000 /* without a change, before a watch takes a file */
 };
 
+/* A scan, and what is known of its item once that is done. */
+struct share_scan {
+    struct profiledb *db;
+    const struct tree *tree;
+    const char *group, *name;
+    const struct item_record *base; /* or NULL */
+    const struct manifest *parent;  /* as in struct share_setup */
+};
+
 struct share_ops {
+    /* On a worker, unless `ignore_mode` is LASTIGNORE_LOOK: true if it has
+     * found lost patterns, so that the scan is repeated. */
+    bool (*recover_patterns)(const struct share_scan *scan);
     /* At most 4 times a second. */
     void (*on_progress)(void *arg, uint64_t done, uint64_t total);
     /* Right before a successful on_done: the real path (no "." or link), what
@@ -67,11 +82,13 @@ struct share_setup {
     const char *top;         /* `path` lies in this directory, and no symbolic
                                 link below it is followed; NULL: anywhere */
     const char *name;        /* true name of the item; NULL: that of `path` */
+    const char *group;       /* for recover_patterns */
     const char *root_pem;    /* group root, goes into the manifest */
     uint32_t piece_length;   /* 0: chosen from the size */
     const char *leaves_path; /* file to write the leaves to; replaced */
     char *downloads;         /* as in struct tree_setup; taken */
     const struct map *only;  /* the same; borrowed until on_done */
+    enum lastignore_mode ignore_mode;
     bool keeps_litter;
     bool accepts_decay;            /* as a change (index/decay.h) */
     bool is_for_old_tracker;       /* refuse what tree_check_old() does */

@@ -714,6 +714,8 @@ static int scan_top(struct tree_scan *s, const struct tree_setup *setup,
         fd_close(fd);
         return rv;
     }
+    t->ignore = lastignore_apply(setup->ignore_db, s->top, setup->ignore_mode,
+                                 &s->walk.exclusion);
     downloads_exclude(&s->walk.exclusion, setup->db, s->top, setup->downloads);
     s->kept = setup->model != NULL ? tree_collect_paths(setup->model) : NULL;
     rv = treewalk_run(&s->walk, fd);

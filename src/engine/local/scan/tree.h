@@ -11,6 +11,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "engine/local/scan/lastignore.h"
 #include "engine/local/store/storage_stamp.h"
 #include "msgq/leftout.h"
 #include "wire/manifest.h"
@@ -57,6 +58,7 @@ struct tree {
     struct map *held;      /* a set: left out for what may pass; or NULL */
     struct map *temporary; /* a set: LEFTOUT_TEMPORARY; or NULL */
     uint32_t hidden;       /* names below the top that begin with a dot */
+    enum lastignore_state ignore;
 };
 
 struct tree_setup {
@@ -68,6 +70,8 @@ struct tree_setup {
     bool is_shared;        /* so a lack of memory is blamed on it (mem.h) */
     const char *downloads; /* these two for downloads_exclude() */
     struct profiledb *db;
+    struct profiledb *ignore_db; /* these two for lastignore_apply() */
+    enum lastignore_mode ignore_mode;
     const struct manifest *model; /* no rule leaves its paths out; or NULL */
     /* A set of paths and their directories: the rest is not even reported. Or
      * NULL. */

@@ -825,6 +825,9 @@ static int begin(struct planner *p)
     rv = rv == 0 ? survey(p) : rv;
     rv = rv == 0 ? check_still_here(p) : rv;
     rv = rv == 0 && apply_is_turn(p) ? apply_check_ignored(p) : rv;
+    if (rv == 0) {
+        apply_keep_patterns(p);
+    }
     beneath_cache_close(&cache);
     p->home.cache = NULL;
     return rv;

@@ -10,6 +10,8 @@
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/exclusion.h"
 #include "engine/local/disk/mark.h"
+#include "engine/local/scan/lastignore.h"
+#include "engine/local/store/choice.h"
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/itemrecord.h"
 #include "util/bitfield.h"
@@ -136,6 +138,7 @@ int apply_check_ignored(struct planner *p)
                  ? exclusion_open(&x, top, true, p->e)
                  : 0;
 
+    (void)lastignore_apply(p->t->db, top, LASTIGNORE_LOOK, &x);
     for (size_t i = 0; x.patterns != NULL && rv == 0 && i < p->wanted_count;
          i++) {
         const struct node *w = &p->wanted[i];
@@ -146,16 +149,48 @@ int apply_check_ignored(struct planner *p)
             continue;
         }
         inside = w->f.path + strlen(r->file_name) + 1;
-        if (is_ignored(p, &x, &w->f) || (strcmp(inside, EXCLUSION_FILE) == 0 &&
-                                         differs(p, w) && differs(p, w->old))) {
-            rv =
-                err_set(p->e, P2P_EINVAL,
-                        _("%s of the new version conflicts with %s/.p2pignore; "
-                          "make that file the same on both computers"),
-                        inside, top);
+        if (is_ignored(p, &x, &w->f) ||
+            (x.text != NULL && strcmp(inside, EXCLUSION_FILE) == 0 &&
+             differs(p, w) && differs(p, w->old))) {
+            rv = err_set(
+                p->e, P2P_EINVAL,
+                x.text != NULL
+                    ? _("%s of the new version conflicts with %s/.p2pignore; "
+                        "make that file the same on both computers")
+                    : _("%s of the new version conflicts with the last "
+                        "patterns of %s; an empty .p2pignore there ends them"),
+                inside, top);
         }
     }
     exclusion_close(&x);
     free(top);
     return rv;
+}
+
+static bool has_ignore_file(const struct item_record *r)
+{
+    return choice_find(r->manifest, EXCLUSION_FILE, strlen(EXCLUSION_FILE),
+                       &(size_t){0}) > 0;
+}
+
+void apply_keep_patterns(const struct planner *p)
+{
+    const struct item_record *r = p->t->new;
+    struct exclusion x;
+    char *top;
+
+    if ((r->mode != ITEM_FETCH && r->mode != ITEM_FOLLOW) ||
+        !has_ignore_file(p->t->old) || has_ignore_file(r)) {
+        return;
+    }
+    top = mem_join(r->directory, r->file_name);
+    if (exclusion_open(&x, top, true, NULL) == 0 && x.text != NULL) {
+        lastignore_put(p->t->db, top, x.text, NULL);
+        if (r->is_original) {
+            lastignore_set_place(p->t->db, r->group, r->manifest->true_name,
+                                 top);
+        }
+    }
+    exclusion_close(&x);
+    free(top);
 }

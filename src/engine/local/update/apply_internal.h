@@ -69,6 +69,11 @@ int apply_examine(struct planner *p, const struct planfile *f,
 int apply_check_top(struct planner *p);
 int apply_check_ignored(struct planner *p); /* of an original */
 
+/* If the new version lacks .p2pignore, the author's other computer may just
+ * have lost it. So its patterns are stored, and hold when this copy is shared.
+ */
+void apply_keep_patterns(const struct planner *p);
+
 /* ---- apply_database.c: a database and its journals change together ---- */
 
 void apply_find_databases(struct planner *p, const struct item_record *r);

@@ -287,6 +287,11 @@ int dirscan_run(const struct dirscan_request *r, struct dirscan *out,
         close(fd);
         return rv;
     }
+    if (r->is_new && w.walk.exclusion.text == NULL) {
+        (void)lastignore_inherit_from_source(r->ignore_db, top);
+    }
+    out->ignore =
+        lastignore_apply(r->ignore_db, top, r->ignore_mode, &w.walk.exclusion);
     (void)treewalk_run(&w.walk, fd);
     exclusion_close(&w.walk.exclusion);
     if (out->file_count > 0) {

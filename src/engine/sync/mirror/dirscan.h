@@ -14,6 +14,7 @@
 #include <stddef.h>
 
 #include "engine/local/disk/exclusion.h"
+#include "engine/local/scan/lastignore.h"
 #include "engine/local/store/storage_stamp.h"
 #include "msgq/leftout.h"
 
@@ -49,8 +50,11 @@ struct dirscan_mount {
 };
 
 struct dirscan_request {
-    const char *top;        /* absolute */
-    uint64_t profile_mount; /* for mounts_identity() */
+    const char *top;             /* absolute */
+    uint64_t profile_mount;      /* for mounts_identity() */
+    struct profiledb *ignore_db; /* these two for lastignore_apply() */
+    enum lastignore_mode ignore_mode;
+    bool is_new; /* it may be a copy of a directory with patterns */
     bool keeps_litter;
     struct map *kept; /* a set: litter that is kept all the same; or NULL */
     bool only_directories; /* hidden ones too */
@@ -76,6 +80,7 @@ struct dirscan {
     struct dirscan_dir *dirs; /* those that are watched */
     size_t dir_count, dir_room;
     struct leftout left_out;
+    enum lastignore_state ignore;
     struct map *unread; /* paths that could not be looked at; or NULL */
     bool is_partial;    /* the same for all: too many files, or a read error */
     bool is_unwatched;  /* the system allows no more watches */

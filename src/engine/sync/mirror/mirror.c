@@ -16,6 +16,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/store/place.h"
 #include "engine/sync/mirror/mirror_parts.h"
 #include "engine/sync/mirror/mirror_plan.h"
 #include "engine/sync/mirror/mirror_work.h"
@@ -222,16 +223,27 @@ static void set_litter_rules(struct mirror *s)
     }
 }
 
+static void scan_all(struct mirror *s)
+{
+    if (mirroranswer_is_due(&s->answer)) {
+        treewatch_confirm_deletion(s->watch);
+    }
+    treewatch_scan(s->watch, NULL, 0);
+}
+
 static void turn_on(struct mirror *s)
 {
-    const struct treewatch_setup setup = {.hub = s->core->mirrors->hub,
-                                          .loop = s->core->loop,
-                                          .port = s->core->port,
-                                          .top = s->directory,
-                                          .state_dir = s->core->state_dir,
-                                          .on_scan = mirror_plan_on_scan,
-                                          .on_failure = mirror_plan_on_failure,
-                                          .arg = s};
+    const struct treewatch_setup setup = {
+        .hub = s->core->mirrors->hub,
+        .loop = s->core->loop,
+        .port = s->core->port,
+        .top = s->directory,
+        .state_dir = s->core->state_dir,
+        .on_scan = mirror_plan_on_scan,
+        .on_failure = mirror_plan_on_failure,
+        .ignore_db = profile_db(s->core->profile),
+        .is_new = place_served_get(s->disks, "")->identity == 0,
+        .arg = s};
 
     state_move(&s->state, MIRROR_ON);
     s->watch = treewatch_new(&setup);
@@ -241,7 +253,7 @@ static void turn_on(struct mirror *s)
                     _("Changes in %s are seen once a minute: %s"), s->directory,
                     _(err_text(treewatch_problem(s->watch))));
     }
-    treewatch_scan(s->watch, NULL, 0);
+    scan_all(s);
 }
 
 /* From here on notices keep the catalog, in which orders look for namesakes.
@@ -283,7 +295,7 @@ void mirror_wake(struct mirror *s)
         state_move(&s->state, MIRROR_ASKING);
         group_need(s->core, s->group, on_group, s);
     } else if (s->state.now == MIRROR_ON) {
-        treewatch_scan(s->watch, NULL, 0);
+        scan_all(s);
     }
 }
 

@@ -55,7 +55,8 @@ struct mirror {
     void *arg;
     struct state state;
     bool keeps_litter;
-    struct treewatch *watch; /* while it is on */
+    enum lastignore_state ignore; /* of the last scan */
+    struct treewatch *watch;      /* while it is on */
     char *disks_prefix;
     struct map *disks; /* place_served_load() */
     struct mirror_plan plan;

@@ -513,6 +513,10 @@ void mirror_plan_on_scan(void *mirror, struct dirscan *found)
         treewatch_go_on(s->watch);
         return;
     }
+    if (s->ignore != found->ignore) {
+        s->ignore = found->ignore;
+        core_touch_status(s->core);
+    }
     s->plan.found = found;
     s->plan.known = bitfield_new((uint32_t)found->file_count);
     dirscan_forget_gone(found, s->refused, free);

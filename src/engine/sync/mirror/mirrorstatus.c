@@ -80,6 +80,35 @@ static void add_left_out(struct rows *list, struct status_entry e,
     free(n->first.path);
 }
 
+/* `e` has the key, the group and the name. */
+static void add_lost_patterns(struct rows *list, struct status_entry e,
+                              const char *place, enum lastignore_state state)
+{
+    char *key;
+
+    if (state == LASTIGNORE_LOST) {
+        e.cause = "lost_patterns";
+        e.message =
+            mem_printf(_("%s has lost its .p2pignore, so the last patterns "
+                         "still keep files private. An empty .p2pignore ends "
+                         "them."),
+                       place);
+    } else if (state == LASTIGNORE_PENDING) {
+        e.cause = "deleted_patterns";
+        e.message =
+            mem_printf(_("The .p2pignore of %s was deleted. Unless you put it "
+                         "back, the files that it excluded are published in a "
+                         "minute."),
+                       place);
+    } else {
+        return;
+    }
+    e.kind = STATUS_UNPUBLISHED;
+    e.key = key = mem_join(e.cause, e.key);
+    status_add(list, e);
+    free(key);
+}
+
 /* Takes the message. Without a tracker, the entry about that says it all. */
 static void add_delay(struct core *c, struct rows *list, struct status_entry e)
 {
@@ -178,6 +207,11 @@ static void add_watch(const struct item_watch *w, struct rows *list)
                                        row != NULL ? row->name : name_of(w)};
     struct left_out_count n = {0};
 
+    if (w->left_out.totals[LEFTOUT_IGNORED] > 0) {
+        add_lost_patterns(
+            list, e, w->path,
+            lastignore_get_state(profile_db(w->core->profile), w->path));
+    }
     if (w->problem != NULL) {
         add_stall(w, row, e, list);
         return;
@@ -300,6 +334,9 @@ static void add_served(const struct mirror *s, struct rows *list)
                                       s->directory, s->problem.text)});
     } else {
         add_unserved_files(s, list);
+        add_lost_patterns(
+            list, (struct status_entry){.key = s->directory, .group = s->group},
+            s->directory, s->ignore);
     }
     add_lost_files(s, list);
 }

@@ -14,6 +14,8 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/item_base.h"
 #include "engine/sync/mirror/dirscan.h"
+#include "engine/sync/mirror/treewatch.h"
+#include "engine/sync/mirror/watches_parts.h"
 #include "engine/sync/place/placerow.h"
 #include "engine/sync/share/sharing.h"
 #include "engine/sync/share/sharing_version.h"
@@ -141,4 +143,21 @@ void relocate_cancel(struct relocate *r)
     if (r != NULL) {
         r->setup.on_done = NULL;
     }
+}
+
+bool relocate_is_expected(struct watches *all, const char *path, uint64_t id)
+{
+    const size_t parent = (size_t)(strrchr(path, '/') - path) + 1;
+    const struct item_watch *w;
+    size_t cursor = 0;
+
+    while ((w = map_next(all->by_key, &cursor, NULL, NULL)) != NULL) {
+        if (id != 0 && w->top_id == id && w->is_directory &&
+            strcmp(w->path, path) != 0 && strncmp(w->path, path, parent) == 0 &&
+            strchr(w->path + parent, '/') == NULL) {
+            treewatch_scan(w->tree, NULL, 0);
+            return true;
+        }
+    }
+    return false;
 }

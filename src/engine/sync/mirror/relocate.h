@@ -5,11 +5,13 @@
 #ifndef P2P_ENGINE_RELOCATE_H
 #define P2P_ENGINE_RELOCATE_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 struct core;
 struct index_row;
 struct relocate;
+struct watches;
 
 struct relocate_setup {
     struct core *core;
@@ -31,5 +33,9 @@ struct index_row *relocate_find_row(const struct relocate_setup *from);
 /* Without a search; the codes of on_done. transfer_read_first() comes before.
  */
 int relocate_move(const struct relocate_setup *from, const char *to);
+
+/* Is a watch about to find its folder, with this mounts_directory_id(), at
+ * `path`? */
+bool relocate_is_expected(struct watches *all, const char *path, uint64_t id);
 
 #endif /* P2P_ENGINE_RELOCATE_H */

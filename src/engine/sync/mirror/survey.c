@@ -161,14 +161,17 @@ int survey_run(struct survey_job *s, const struct carry *item, struct err *e)
             : NULL;
     struct bitfield *met;
     struct tree t;
-    int rv = tree_scan(&t,
-                       &(struct tree_setup){.path = path,
-                                            .downloads = s->downloads,
-                                            .db = item->db,
-                                            .model = m,
-                                            .only = only,
-                                            .cancel = s->cancel},
-                       e);
+    int rv = tree_scan(
+        &t,
+        &(struct tree_setup){
+            .path = path,
+            .downloads = s->downloads,
+            .db = item->db,
+            .ignore_db = r->is_original && only == NULL ? item->db : NULL,
+            .model = m,
+            .only = only,
+            .cancel = s->cancel},
+        e);
 
     free(path);
     map_free(only, NULL);

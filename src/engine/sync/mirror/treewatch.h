@@ -18,6 +18,7 @@ struct dirscan_file;
 struct disk_port;
 struct err;
 struct loop;
+struct profiledb;
 struct treewatch;
 struct treewatch_hub;
 
@@ -26,6 +27,7 @@ enum {
     TREEWATCH_LOOK_MS =
         60000,                /* between scans where the system tells nothing */
     TREEWATCH_AWAY_MS = 8000, /* the longest pause for a missing top */
+    TREEWATCH_DELETION_MS = 60000, /* see treewatch_note_pending() */
 };
 
 /* The one inotify instance of all watches, since a user has only 128. It is
@@ -47,6 +49,8 @@ struct treewatch_setup {
      * scan finds only directories; with `is_flat` only the top. */
     void (*on_change)(void *arg, const char *path);
     bool is_flat;
+    struct profiledb *ignore_db; /* as in struct dirscan_request */
+    bool is_new;                 /* the same */
     void *arg;
 };
 
@@ -65,6 +69,15 @@ void treewatch_keep_path(struct treewatch *w, const char *path);
 /* Scan the file at the relative `path` (NULL: all) at most `delay_ms` later. */
 void treewatch_scan(struct treewatch *w, const char *path, int64_t delay_ms);
 void treewatch_go_on(struct treewatch *w);
+
+/* After a scan by others: does .p2pignore look deleted (scan/lastignore.h)? All
+ * files may be about to go. So the deletion is confirmed, and all is scanned,
+ * only when nothing has been removed for TREEWATCH_DELETION_MS. */
+void treewatch_note_pending(struct treewatch *w, bool is_pending);
+bool treewatch_is_deletion_confirmed(const struct treewatch *w);
+
+/* The user has asked for the next scan, which confirms such a deletion. */
+void treewatch_confirm_deletion(struct treewatch *w);
 
 /* Is a scan due, under way or in use? */
 bool treewatch_is_busy(const struct treewatch *w);

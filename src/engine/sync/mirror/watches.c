@@ -287,6 +287,11 @@ static void on_end(void *arg, int code, const char *text)
     const struct index_row *row;
 
     w->order = 0;
+    if (code == 0 && w->is_directory) {
+        treewatch_note_pending(
+            w->tree, lastignore_get_state(profile_db(w->core->profile),
+                                          w->path) == LASTIGNORE_PENDING);
+    }
     if (code != 0 && is_behind(w)) {
         look_in(w, 0);
         return;
@@ -422,6 +427,7 @@ static void block_until_shared(struct item_watch *w)
 static void publish(struct item_watch *w, const struct index_row *row)
 {
     const bool is_undone = watches_record_is_undone(w);
+    const bool is_confirmed = treewatch_is_deletion_confirmed(w->tree);
     const struct sharecmd_order order = {.group = w->group,
                                          .path = w->path,
                                          .name = name_of(w),
@@ -431,6 +437,7 @@ static void publish(struct item_watch *w, const struct index_row *row)
                                          .rescan = w->rescan,
                                          .is_private = exclusion_is_temporary,
                                          .keeps_litter = w->keeps_litter,
+                                         .accepts_deletion = is_confirmed,
                                          .refuses_changes = is_undone,
                                          .on_left_out = on_left_out,
                                          .on_end = on_end,
@@ -836,23 +843,6 @@ void watches_share_only(struct core *c, const struct command *command,
     }
     block_until_shared(find(c->mirrors->watches, command->group, name));
     sharecmd_run(c, command, only, on_part_shared);
-}
-
-bool watches_find_renamed(struct watches *all, const char *path, uint64_t id)
-{
-    const size_t parent = (size_t)(strrchr(path, '/') - path) + 1;
-    const struct item_watch *w;
-    size_t cursor = 0;
-
-    while ((w = map_next(all->by_key, &cursor, NULL, NULL)) != NULL) {
-        if (id != 0 && w->top_id == id && w->is_directory &&
-            strcmp(w->path, path) != 0 && strncmp(w->path, path, parent) == 0 &&
-            strchr(w->path + parent, '/') == NULL) {
-            treewatch_scan(w->tree, NULL, 0);
-            return true;
-        }
-    }
-    return false;
 }
 
 void watches_move(struct watches *all, const char *group, const char *name,

@@ -27,10 +27,6 @@ void watches_load(struct watches *all);
 void watches_share(struct core *c, const struct command *command);
 void watches_unwatch(struct core *c, const struct command *command);
 
-/* Is a watch about to find its folder, with this mounts_directory_id(), at
- * `path`? */
-bool watches_find_renamed(struct watches *all, const char *path, uint64_t id);
-
 /* After relocate_move(); the item need not have a watch. */
 void watches_move(struct watches *all, const char *group, const char *name,
                   const char *path);

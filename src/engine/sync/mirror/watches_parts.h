@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* watches_parts: a watch, for watches.c and mirrorstatus.c alone. */
+/* watches_parts: a watch, for the files of this folder alone. */
 #ifndef P2P_ENGINE_WATCHES_PARTS_H
 #define P2P_ENGINE_WATCHES_PARTS_H
 

@@ -26,6 +26,7 @@
 #include "engine/sync/share/publication.h"
 #include "engine/sync/share/sharing.h"
 #include "engine/sync/share/sharing_adopt.h"
+#include "engine/sync/share/sharing_ignore.h"
 #include "engine/sync/share/sharing_publish.h"
 #include "engine/sync/share/sharing_select.h"
 #include "engine/sync/share/sharing_version.h"
@@ -360,6 +361,7 @@ static void on_all_known(void *arg)
 }
 
 static const struct share_ops sharing_ops = {
+    .recover_patterns = sharing_ignore_recover,
     .find_known = find_known,
     .on_all_known = on_all_known,
     .find_base = find_base,
@@ -370,6 +372,16 @@ static const struct share_ops sharing_ops = {
     .on_progress = on_progress,
     .on_done = on_hashed,
 };
+
+/* A scan for given paths changes no stored patterns. */
+static enum lastignore_mode choose_ignore_mode(const struct sharecmd *s)
+{
+    if (s->only != NULL || s->model != NULL) {
+        return LASTIGNORE_LOOK;
+    }
+    return s->on_end == NULL || s->accepts_deletion ? LASTIGNORE_DECIDE
+                                                    : LASTIGNORE_WAIT;
+}
 
 static void hash_files(struct sharecmd *s, const char *root_pem)
 {
@@ -387,6 +399,8 @@ static void hash_files(struct sharecmd *s, const char *root_pem)
         .top = s->top,
         .only = s->only,
         .name = s->item_name,
+        .group = s->group,
+        .ignore_mode = choose_ignore_mode(s),
         .downloads =
             s->is_served ? NULL : sharing_list_downloads(s->core, s->group),
         .piece_length = s->piece_length,
@@ -561,6 +575,7 @@ uint64_t sharecmd_order(struct core *c, const struct sharecmd_order *order)
     s->recent = order->recent;
     s->rescan = order->rescan;
     s->accepts_decay = order->accepts_decay;
+    s->accepts_deletion = order->accepts_deletion;
     s->refuses_changes = order->refuses_changes;
     s->on_left_out = order->on_left_out;
     s->is_private = order->is_private;

@@ -99,7 +99,7 @@ struct sharecmd {
     bool is_served;
     const struct map *recent; /* of a watch, as in struct share_setup */
     struct rescan *rescan;    /* the same, until the scan takes it */
-    bool accepts_decay, refuses_changes;
+    bool accepts_decay, accepts_deletion, refuses_changes;
     void (*on_left_out)(void *arg, const struct leftout *l);
     bool (*is_private)(const char *name);
     struct listing in_the_way; /* becomes the parent, if nobody else has it */

@@ -11,6 +11,7 @@
 #include "engine/local/disk/layout.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/scan/lastignore.h"
 #include "engine/local/scan/tree.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/item.h"
@@ -101,6 +102,14 @@ static void tell_report(struct sharecmd *s, struct transfer *t)
                     ngettext("%u hidden name is included in %s",
                              "%u hidden names are included in %s", r->hidden),
                     (unsigned)r->hidden, name);
+    }
+    if (r->left_out != NULL && strstr(r->left_out, "ignored\t") != NULL &&
+        lastignore_get_state(profile_db(s->core->profile), s->path) ==
+            LASTIGNORE_LOST) {
+        core_warn(s->core, s->request, "lost_patterns", s->group,
+                  _("%s has lost its .p2pignore, so the last patterns still "
+                    "keep files private. An empty .p2pignore ends them."),
+                  s->path);
     }
     warn_if_too_large(s, name);
     if (s->has_lost_dates) {
@@ -466,6 +475,10 @@ void sharing_adopt(struct sharecmd *s)
         return;
     }
     sharing_save_alias(s);
+    if (s->manifest->is_directory && s->only == NULL) {
+        lastignore_set_place(profile_db(s->core->profile), s->group,
+                             sharing_name(s), s->path);
+    }
     if (later != NULL && transfer_row_listing(s->core, later, &s->listing)) {
         keep_item(s, later);
     } else if (row == NULL) {

@@ -1,0 +1,449 @@
+/* SPDX-License-Identifier: MIT */
+/* Stored (pack.h): state, patterns; then path, inode, ctime and checksum of
+ * each file of the sample. */
+#include "config.h"
+
+#include "engine/local/scan/lastignore.h"
+
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "engine/local/disk/beneath.h"
+#include "engine/local/disk/crc32c.h"
+#include "engine/local/disk/layout.h"
+#include "engine/local/disk/treewalk.h"
+#include "engine/local/index/pack.h"
+#include "engine/local/index/profiledb.h"
+#include "engine/local/store/choice.h"
+#include "engine/local/store/itemrecord.h"
+#include "engine/local/store/storage_stamp.h"
+#include "util/buf.h"
+#include "util/fd.h"
+#include "util/mem.h"
+#include "wire/ignore.h"
+#include "wire/manifest.h"
+
+/* In the table meta. */
+#define PATTERNS_KEY "patterns "      /* and the path */
+#define PLACE_KEY "patterns-at %s/%s" /* group, name */
+
+enum {
+    SAMPLE_FILES = 16,
+    SUBDIRECTORY_FILES = 4, /* of these, so that no subdirectory has all */
+    SAMPLE_DIRECTORIES = 64,
+    HEAD_BYTES = 4096,
+    SECOND_NS = 1000000000,
+};
+
+struct stored_patterns {
+    enum lastignore_state state;
+    const char *patterns;
+    struct unpack sample;
+};
+
+static struct stored_patterns decode(const uint8_t *value, size_t size)
+{
+    struct stored_patterns s = {.sample = {.at = value, .left = size}};
+
+    s.state = (enum lastignore_state)unpack_number(&s.sample);
+    s.patterns = unpack_text(&s.sample);
+    return s.patterns != NULL ? s : (struct stored_patterns){0};
+}
+
+/* The result points into *value; free() that. */
+static struct stored_patterns load(struct profiledb *db, const char *top,
+                                   uint8_t **value)
+{
+    char *key = mem_printf(PATTERNS_KEY "%s", top);
+    size_t size = 0;
+    int rv;
+
+    *value = NULL;
+    rv = profiledb_get(db, PROFILEDB_META, key, strlen(key), value, &size);
+    free(key);
+    return rv == 0 ? decode(*value, size) : (struct stored_patterns){0};
+}
+
+static void store(struct profiledb *db, const char *top,
+                  struct stored_patterns s)
+{
+    char *key = mem_printf(PATTERNS_KEY "%s", top);
+    struct buf value;
+
+    buf_init(&value, PACK_MAX);
+    if (s.state == LASTIGNORE_DELETED) {
+        profiledb_delete(db, PROFILEDB_META, key, strlen(key));
+    } else {
+        pack_number(&value, s.state);
+        pack_text(&value, s.patterns);
+        (void)buf_append(&value, s.sample.at, s.sample.left);
+        profiledb_put(db, PROFILEDB_META, key, strlen(key), buf_head(&value),
+                      buf_length(&value));
+    }
+    buf_close(&value);
+    free(key);
+}
+
+/* ---- The sample ---------------------------------------------------------- */
+
+struct sampler {
+    struct treewalk walk;
+    struct buf packed;
+    unsigned files, limit, directories;
+};
+
+/* Of a file's size and first bytes; 0 if it cannot be read. */
+static uint64_t checksum(int dir, const char *path)
+{
+    uint8_t head[HEAD_BYTES];
+    struct stat status;
+    const int fd = beneath_open_file(dir, path, O_RDONLY, &status);
+    const ssize_t size = fd >= 0 ? pread(fd, head, sizeof head, 0) : -1;
+
+    fd_close(fd);
+    return size < 0 ? 0
+                    : ((uint64_t)status.st_size + 1) << 32 |
+                          crc32c(0, head, (size_t)size);
+}
+
+static void pack_file(struct buf *out, const char *path,
+                      const struct storage_stamp *stamp, uint64_t sum)
+{
+    pack_text(out, path);
+    pack_number(out, stamp->inode);
+    pack_number(out, (uint64_t)stamp->ctime_ns);
+    pack_number(out, sum);
+}
+
+/* Hidden files stay behind when a folder is emptied, and so prove nothing. */
+static enum leftout_cause judge(void *arg, const struct treewalk_entry *x,
+                                enum leftout_cause rule)
+{
+    (void)arg;
+    return exclusion_is_temporary(x->name) ? LEFTOUT_TEMPORARY : rule;
+}
+
+static int on_file(void *arg, const struct treewalk_entry *x)
+{
+    struct sampler *s = arg;
+    struct storage_stamp stamp;
+
+    if (S_ISREG(x->status.st_mode)) {
+        storage_make_stamp(&x->status, &stamp);
+        pack_file(&s->packed, x->path, &stamp,
+                  checksum(x->parent->fd, x->name));
+        s->files++;
+    }
+    return s->files >= s->limit;
+}
+
+static int on_directory(void *arg, struct treewalk_dir *d)
+{
+    struct sampler *s = arg;
+    const unsigned limit = s->limit;
+
+    if (d->depth == 2 && s->files + SUBDIRECTORY_FILES < limit) {
+        s->limit = s->files + SUBDIRECTORY_FILES;
+    }
+    if (++s->directories < SAMPLE_DIRECTORIES) {
+        (void)treewalk_read(&s->walk, d);
+    }
+    s->limit = limit;
+    return s->files >= limit || s->directories >= SAMPLE_DIRECTORIES;
+}
+
+/* With a new sample, unless no file is left: the old one may find them at their
+ * new place. A row that would stay the same is not written. */
+static void store_anew(struct profiledb *db, const char *top,
+                       enum lastignore_state state, const char *patterns)
+{
+    static const atomic_bool never;
+    struct sampler s = {.walk = {.cancel = &never,
+                                 .judge = judge,
+                                 .on_file = on_file,
+                                 .on_directory = on_directory,
+                                 .arg = &s},
+                        .limit = SAMPLE_FILES};
+    uint8_t *value;
+    const struct stored_patterns old = load(db, top, &value);
+    struct unpack sample;
+
+    buf_init(&s.packed, PACK_MAX);
+    (void)treewalk_run(&s.walk, open(top, O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+    sample = (struct unpack){buf_head(&s.packed), buf_length(&s.packed), false};
+    if (sample.left == 0) {
+        sample = old.sample;
+    }
+    if (old.state != state || strcmp(old.patterns, patterns) != 0 ||
+        old.sample.left != sample.left ||
+        (sample.left > 0 &&
+         memcmp(old.sample.at, sample.at, sample.left) != 0)) {
+        store(db, top, (struct stored_patterns){state, patterns, sample});
+    }
+    buf_close(&s.packed);
+    free(value);
+}
+
+/* 0 where the disk keeps no such time. */
+static int64_t find_birth_ns(int dir, const char *path)
+{
+#ifdef STATX_BTIME
+    struct statx x;
+
+    if (statx(dir, path, AT_SYMLINK_NOFOLLOW, STATX_BTIME, &x) == 0 &&
+        (x.stx_mask & STATX_BTIME) != 0 && x.stx_btime.tv_sec > 0 &&
+        x.stx_btime.tv_sec < INT64_MAX / SECOND_NS) {
+        return x.stx_btime.tv_sec * SECOND_NS + x.stx_btime.tv_nsec;
+    }
+#endif
+    (void)dir;
+    (void)path;
+    return 0;
+}
+
+/* Inode numbers are used again, so the file must also be old enough. */
+static bool is_same_inode(int dir, const char *path, uint64_t inode,
+                          int64_t ctime_ns)
+{
+    struct storage_stamp now;
+    struct stat status;
+    int64_t birth_ns;
+
+    if (beneath_stat(dir, path, &status) < 0 || status.st_ino != inode) {
+        return false;
+    }
+    storage_make_stamp(&status, &now);
+    birth_ns = find_birth_ns(dir, path);
+    return birth_ns != 0 ? birth_ns <= ctime_ns : now.ctime_ns == ctime_ns;
+}
+
+struct comparison {
+    unsigned all, same, copied; /* copied: another inode with that content */
+    int64_t newest_ns;          /* the sample's latest ctime */
+};
+
+static struct comparison compare(const char *top, struct unpack sample)
+{
+    const int dir = open(top, O_PATH | O_DIRECTORY | O_CLOEXEC);
+    struct comparison n = {0};
+    const char *path;
+
+    while ((path = unpack_text(&sample)) != NULL) {
+        const uint64_t inode = unpack_number(&sample);
+        const int64_t ctime_ns = (int64_t)unpack_number(&sample);
+        const uint64_t sum = unpack_number(&sample);
+
+        n.all++;
+        n.newest_ns = ctime_ns > n.newest_ns ? ctime_ns : n.newest_ns;
+        if (is_same_inode(dir, path, inode, ctime_ns)) {
+            n.same++;
+        } else if (sum != 0 && checksum(dir, path) == sum) {
+            n.copied++;
+        }
+    }
+    fd_close(dir);
+    return n;
+}
+
+/* ---- One place ----------------------------------------------------------- */
+
+static enum lastignore_state judge_absence(const char *top,
+                                           struct stored_patterns s,
+                                           enum lastignore_mode mode)
+{
+    struct comparison n;
+
+    if (s.state == LASTIGNORE_NONE) {
+        return LASTIGNORE_NONE;
+    }
+    if (*s.patterns == '\0') {
+        return LASTIGNORE_DELETED;
+    }
+    if (s.state == LASTIGNORE_LOST) {
+        return LASTIGNORE_LOST;
+    }
+    n = compare(top, s.sample);
+    if (n.copied > 0 || n.same == 0 || 2 * n.same < n.all) {
+        return LASTIGNORE_LOST;
+    }
+    return mode == LASTIGNORE_WAIT ? LASTIGNORE_PENDING : LASTIGNORE_DELETED;
+}
+
+enum lastignore_state lastignore_apply(struct profiledb *db, const char *top,
+                                       enum lastignore_mode mode,
+                                       struct exclusion *x)
+{
+    enum lastignore_state state;
+    uint8_t *value;
+    struct stored_patterns s;
+
+    if (db == NULL) {
+        return LASTIGNORE_NONE;
+    }
+    if (x->text != NULL) {
+        if (mode != LASTIGNORE_LOOK) {
+            store_anew(db, top, LASTIGNORE_PRESENT, x->text);
+        }
+        return LASTIGNORE_PRESENT;
+    }
+    s = load(db, top, &value);
+    state = judge_absence(top, s, mode);
+    if (state == LASTIGNORE_PENDING || state == LASTIGNORE_LOST) {
+        x->patterns = ignore_parse(s.patterns);
+    }
+    if (state == LASTIGNORE_LOST && mode != LASTIGNORE_LOOK) {
+        store_anew(db, top, state, s.patterns);
+    } else if (state != s.state && mode != LASTIGNORE_LOOK) {
+        store(db, top, (struct stored_patterns){state, s.patterns, s.sample});
+    }
+    free(value);
+    return state;
+}
+
+enum lastignore_state lastignore_get_state(struct profiledb *db,
+                                           const char *top)
+{
+    uint8_t *value;
+    const enum lastignore_state state = load(db, top, &value).state;
+
+    free(value);
+    return state;
+}
+
+/* When the copy's files were surely still beside their .p2pignore. A check that
+ * has missed that file has also renewed the stamps of the others. */
+static int64_t find_last_seen_ns(const struct item_record *r)
+{
+    int64_t seen_ns = 0;
+    size_t at;
+
+    if (choice_find(r->manifest, IGNORE_FILE, strlen(IGNORE_FILE), &at) == 0 ||
+        r->stamps[at].inode == 0) {
+        return r->listing.serial < INT64_MAX / SECOND_NS
+                   ? (int64_t)r->listing.serial * SECOND_NS
+                   : 0;
+    }
+    for (size_t i = 0; i < r->manifest->file_count; i++) {
+        if (r->stamps[i].ctime_ns > seen_ns) {
+            seen_ns = r->stamps[i].ctime_ns;
+        }
+    }
+    return seen_ns;
+}
+
+void lastignore_put(struct profiledb *db, const char *top, const char *patterns,
+                    const struct item_record *files)
+{
+    const int64_t seen_ns = files != NULL ? find_last_seen_ns(files) : 0;
+    struct buf sample;
+
+    /* The copy's row may have followed its files into a new directory. */
+    if (files == NULL || find_birth_ns(AT_FDCWD, top) > seen_ns) {
+        store_anew(db, top, LASTIGNORE_LOST, patterns);
+        return;
+    }
+    buf_init(&sample, PACK_MAX);
+    for (size_t i = 0; i < files->manifest->file_count;
+         i += files->manifest->file_count / SAMPLE_FILES + 1) {
+        const char *path = layout_file(files->layout, files->manifest, i);
+
+        if (*path != '.') {
+            struct storage_stamp stamp = files->stamps[i];
+
+            stamp.ctime_ns =
+                stamp.ctime_ns < seen_ns ? stamp.ctime_ns : seen_ns;
+            pack_file(&sample, path, &stamp, 0);
+        }
+    }
+    store(db, top,
+          (struct stored_patterns){
+              LASTIGNORE_PRESENT,
+              patterns,
+              {buf_head(&sample), buf_length(&sample), false}});
+    buf_close(&sample);
+}
+
+/* ---- A new place --------------------------------------------------------- */
+
+void lastignore_set_place(struct profiledb *db, const char *group,
+                          const char *name, const char *top)
+{
+    char *key = mem_printf(PLACE_KEY, group, name);
+
+    if (lastignore_get_state(db, top) != LASTIGNORE_NONE) {
+        profiledb_put(db, PROFILEDB_META, key, strlen(key), top, strlen(top));
+    } else if (profiledb_get(db, PROFILEDB_META, key, strlen(key), NULL,
+                             NULL) == 0) {
+        profiledb_delete(db, PROFILEDB_META, key, strlen(key));
+    }
+    free(key);
+}
+
+/* The .p2pignore at `from` may have been edited since its last scan. */
+static bool copy_patterns(struct profiledb *db, const char *from,
+                          const char *top)
+{
+    uint8_t *value;
+    const struct stored_patterns s = load(db, from, &value);
+
+    if (s.state != LASTIGNORE_NONE) {
+        struct exclusion x;
+        const bool is_sound = exclusion_open(&x, from, false, NULL) == 0 &&
+                              x.text != NULL && ignore_is_text(x.text);
+
+        lastignore_put(db, top, is_sound ? x.text : s.patterns, NULL);
+        exclusion_close(&x);
+    }
+    free(value);
+    return s.state != LASTIGNORE_NONE;
+}
+
+bool lastignore_inherit(struct profiledb *db, const char *group,
+                        const char *name, const char *top)
+{
+    char *key = mem_printf(PLACE_KEY, group, name);
+    uint8_t *place = NULL;
+    const bool has = profiledb_get(db, PROFILEDB_META, key, strlen(key), &place,
+                                   NULL) == 0 &&
+                     strcmp((char *)place, top) != 0 &&
+                     copy_patterns(db, (char *)place, top);
+
+    free(place);
+    free(key);
+    return has;
+}
+
+struct closest_source {
+    const char *top;
+    char *found;
+    int64_t newest_ns;
+};
+
+static void on_candidate(void *arg, const struct profiledb_row *row)
+{
+    struct closest_source *s = arg;
+    const struct comparison n = compare(
+        s->top, decode(row->value, row->is_damaged ? 0 : row->size).sample);
+
+    if (2 * (n.same + n.copied) > n.all && n.newest_ns >= s->newest_ns) {
+        mem_set_string(&s->found,
+                       (const char *)row->key + strlen(PATTERNS_KEY));
+        s->newest_ns = n.newest_ns;
+    }
+}
+
+bool lastignore_inherit_from_source(struct profiledb *db, const char *top)
+{
+    struct closest_source s = {.top = top};
+    bool has;
+
+    if (lastignore_get_state(db, top) == LASTIGNORE_NONE) {
+        (void)profiledb_each(db, PROFILEDB_META, PATTERNS_KEY,
+                             strlen(PATTERNS_KEY), on_candidate, &s);
+    }
+    has = s.found != NULL && copy_patterns(db, s.found, top);
+    free(s.found);
+    return has;
+}

@@ -1,0 +1,228 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/sync/share/sharing_ignore.h"
+
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/diary/receipt.h"
+#include "engine/local/disk/treewalk.h"
+#include "engine/local/index/profiledb.h"
+#include "engine/local/scan/share.h"
+#include "engine/local/scan/tree.h"
+#include "engine/local/store/choice.h"
+#include "engine/local/store/itemrecord.h"
+#include "util/buf.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+/* What the last share has left out, if patterns excluded any of it; or NULL.
+ * `is_whole`: it names each entry, and exactly. free(). */
+static char *load_left_out(struct profiledb *db, const struct item_record *copy,
+                           bool *is_whole)
+{
+    uint8_t *value = NULL;
+    char *list = NULL;
+    size_t size;
+
+    if (copy != NULL && profiledb_get(db, PROFILEDB_RECEIPTS, copy->copy,
+                                      INDEX_HASH, &value, &size) == 0) {
+        struct receipt *r =
+            receipt_new(copy->manifest->piece_count, value, size);
+        const struct receipt_report *report = receipt_report(r);
+        uint32_t lines = 0;
+
+        if (report->left_out != NULL &&
+            strstr(report->left_out, "ignored\t") != NULL) {
+            list = mem_strdup(report->left_out);
+            for (const char *c = list; *c != '\0'; c++) {
+                lines += *c == '\n';
+            }
+            *is_whole =
+                lines == report->left_out_count && strchr(list, '%') == NULL;
+        }
+        receipt_free(r);
+    }
+    free(value);
+    return list;
+}
+
+bool sharing_ignore_had_exclusions(struct profiledb *db,
+                                   const struct item_record *copy)
+{
+    char *list = load_left_out(db, copy, &(bool){false});
+    const bool had = list != NULL;
+
+    free(list);
+    return had;
+}
+
+/* ---- Patterns from paths ------------------------------------------------- */
+
+struct guess {
+    struct treewalk walk;
+    struct map *published; /* a set: paths of the last version */
+    struct map
+        *extensions; /* of those: `published`; with a pattern: `patterns` */
+    struct buf patterns;
+};
+
+static const char *find_extension(const char *path)
+{
+    const char *dot = strrchr(path, '.');
+
+    return dot != NULL && dot > path && dot[-1] != '/' &&
+                   strchr(dot, '/') == NULL
+               ? dot
+               : NULL;
+}
+
+static void add_pattern(struct guess *g, const char *prefix, const char *text)
+{
+    (void)buf_append_text(&g->patterns, prefix);
+    for (const char *c = text; *c != '\0'; c++) {
+        const bool is_special =
+            strchr("*[\\\r\n", *c) != NULL || (*c == ' ' && c[1] == '\0');
+
+        (void)buf_append(&g->patterns, is_special ? "?" : c, 1);
+    }
+    (void)buf_append_text(&g->patterns, "\n");
+}
+
+/* An extension that no published file has was likely excluded as a whole. */
+static void exclude(struct guess *g, const char *path)
+{
+    const char *extension = find_extension(path);
+    const void *use =
+        extension != NULL ? map_get_text(g->extensions, extension) : NULL;
+
+    if (extension == NULL || use == g->published) {
+        add_pattern(g, "/", path);
+    } else if (use == NULL) {
+        (void)map_put_text(g->extensions, extension, &g->patterns);
+        add_pattern(g, "*", extension);
+    }
+}
+
+static enum leftout_cause judge(void *arg, const struct treewalk_entry *x,
+                                enum leftout_cause rule)
+{
+    struct guess *g = arg;
+
+    if (rule == LEFTOUT_NONE && map_get_text(g->published, x->path) == NULL) {
+        exclude(g, x->path);
+        return LEFTOUT_IGNORED;
+    }
+    return S_ISDIR(x->status.st_mode) ? rule : LEFTOUT_IGNORED;
+}
+
+static int on_directory(void *arg, struct treewalk_dir *d)
+{
+    const struct guess *g = arg;
+
+    return treewalk_read(&g->walk, d);
+}
+
+/* They exclude what `left_out` lists as ignored, or with NULL all below `top`
+ * that the version `last` lacks. free(). */
+static char *guess_patterns(const char *top, const struct manifest *last,
+                            const char *left_out)
+{
+    static const atomic_bool never;
+    struct guess g = {.walk = {.cancel = &never,
+                               .judge = judge,
+                               .on_directory = on_directory,
+                               .arg = &g},
+                      .published = tree_collect_paths(last),
+                      .extensions = map_new()};
+    struct leftout_entry entry;
+    char *text;
+
+    buf_init(&g.patterns, SIZE_MAX / 2);
+    for (size_t i = 0; i < last->file_count + last->extra_count; i++) {
+        const char *extension =
+            find_extension(i < last->file_count
+                               ? last->files[i].true_path
+                               : last->extras[i - last->file_count].true_path);
+
+        if (extension != NULL) {
+            (void)map_put_text(g.extensions, extension, g.published);
+        }
+    }
+    if (left_out == NULL) {
+        (void)treewalk_run(&g.walk,
+                           open(top, O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+    }
+    while (left_out != NULL && leftout_next(&left_out, &entry)) {
+        if (entry.cause == LEFTOUT_IGNORED) {
+            exclude(&g, entry.path);
+        }
+        free(entry.path);
+    }
+    (void)buf_append(&g.patterns, "", 1);
+    text = mem_strdup((char *)buf_head(&g.patterns));
+    buf_close(&g.patterns);
+    map_free(g.extensions, NULL);
+    map_free(g.published, NULL);
+    return text;
+}
+
+/* ---- Recovering ---------------------------------------------------------- */
+
+static bool has_patterns(const struct manifest *m)
+{
+    size_t i;
+
+    return choice_find(m, EXCLUSION_FILE, strlen(EXCLUSION_FILE), &i) == 1 &&
+           m->files[i].size > 0;
+}
+
+static bool derive(const struct share_scan *scan, const struct manifest *last)
+{
+    const struct item_record *base = scan->base;
+    const char *top = scan->tree->path;
+    char *place =
+        base != NULL ? mem_join(base->directory, base->file_name) : NULL;
+    const bool is_here = place != NULL && strcmp(place, top) == 0;
+    bool is_whole = false, has;
+    char *left_out = load_left_out(scan->db, base, &is_whole), *text = NULL;
+    struct exclusion old = {0};
+
+    if (place != NULL && !is_here &&
+        exclusion_open(&old, place, false, NULL) == 0) {
+        text = mem_strdup(old.text);
+    }
+    if (text == NULL && (left_out != NULL || has_patterns(last))) {
+        text = guess_patterns(top, last, is_whole ? left_out : NULL);
+    }
+    has = text != NULL && *text != '\0';
+    if (has) {
+        lastignore_put(scan->db, top, text, is_here ? base : NULL);
+    }
+    exclusion_close(&old);
+    free(text);
+    free(left_out);
+    free(place);
+    return has;
+}
+
+bool sharing_ignore_recover(const struct share_scan *scan)
+{
+    const struct tree *t = scan->tree;
+    const struct manifest *last =
+        scan->base != NULL ? scan->base->manifest : scan->parent;
+
+    if (!t->is_directory || t->ignore == LASTIGNORE_PRESENT) {
+        return false;
+    }
+    if (lastignore_inherit(scan->db, scan->group, scan->name, t->path)) {
+        return true;
+    }
+    if (t->ignore != LASTIGNORE_NONE) {
+        return false;
+    }
+    return last != NULL ? last->is_directory && derive(scan, last)
+                        : lastignore_inherit_from_source(scan->db, t->path);
+}
