@@ -32,4 +32,6 @@ TESTED_ELSEWHERE: dict[str, str] = {
     'a watch or served directory waits for a minute without removals. 0.5.0 published the '
     'private files at once.':
         'system/sharing/lost_ignore.py',
+    'upload_file leaves a watch on that began while it ran. 0.5.0 ended it.':
+        'system/sharing/overlapping_shares.py',
 }

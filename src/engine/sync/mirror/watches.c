@@ -776,6 +776,7 @@ static void on_shared(const struct sharecmd *s)
     const char *name = s->item_name != NULL ? s->item_name : s->name;
     struct item_watch *old = find(all, s->group, name);
     bool goes_on = old != NULL && (s->was_shared || s->takes_over ||
+                                   old->shared_ms >= s->asked_ms ||
                                    strcmp(old->path, s->path) != 0);
     const struct index_row *row = index_listed(all->core->index, &s->listing);
     bool is_own = row != NULL &&
@@ -806,6 +807,7 @@ static void on_shared(const struct sharecmd *s)
             all, &(struct item_watch){.key = key_of(all->core, s->group, name),
                                       .group = s->group,
                                       .path = s->path,
+                                      .shared_ms = loop_now_ms(s->core->loop),
                                       .is_directory = row->is_directory,
                                       .keeps_litter = s->keeps_litter}));
     }

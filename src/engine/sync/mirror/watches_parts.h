@@ -50,6 +50,7 @@ struct item_watch {
     char *problem;           /* that was told last */
     const char *cause;       /* the same as a word for scripts */
     struct leftout left_out; /* by the last order */
+    int64_t shared_ms;       /* when a command began it; 0: in an earlier run */
     int64_t began_ms;        /* the last order */
     int64_t checked_ms;      /* the same, of the last one that had a result */
     bool only_checks;        /* that order publishes no change */

@@ -514,6 +514,7 @@ static struct sharecmd *sharing_new(struct core *c, uint64_t request,
 
     s->core = c;
     s->request = request;
+    s->asked_ms = loop_now_ms(c->loop);
     s->group = mem_strdup(group);
     s->phase = TRANSFER_HASHING;
     s->hash_again = hash_again;

@@ -50,6 +50,7 @@ struct sharecmd {
     struct share *share; /* while hashing */
     enum transfer_state phase;
     uint64_t done, total;
+    int64_t asked_ms;
     int64_t started_ms;              /* the phase */
     struct publication *publication; /* while the tracker is written to */
     struct listing listing;
