@@ -7,6 +7,8 @@
 
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/text.h"
+#include "util/textfile.h"
 
 #define JPEG_MAGIC "\xff\xd8\xff"
 
@@ -47,6 +49,47 @@ static const struct {
     {"MZ\x90", "Windows", 0, PROGRAM},
 };
 
+/* Formats that have no description. */
+static const struct {
+    const char *magic;
+    unsigned offset;
+} others[] = {
+    {"ustar", 257},
+    {"BZh", 0},
+    {"\x04\x22\x4d\x18", 0} /* LZ4 */,
+    {"LZIP", 0},
+    {"\x1f\x9d", 0} /* compress */,
+    {"\x78\x9c", 0} /* zlib */,
+    {"!<arch>", 0},
+    {"07070", 0} /* cpio */,
+    {"hsqs", 0} /* SquashFS */,
+    {"SQLite format 3", 0},
+    {"DUCK", 8},
+    {"PAR1", 0} /* Parquet */,
+    {"ARROW1", 0},
+    {"ORC", 0},
+    {"Obj\x01", 0} /* Avro */,
+    {"\x89HDF", 0},
+    {"CDF", 0},
+    {"\x93NUMPY", 0},
+    {"MATLAB", 0},
+    {"DICM", 128},
+    {"BM", 0},
+    {"P5\n", 0},
+    {"P6\n", 0},
+    {"\xff\x0a", 0} /* JPEG XL */,
+    {"JXL ", 4},
+    {"jP  ", 4} /* JPEG 2000 */,
+    {"8BPS", 0},
+    {"AT&TFORM", 0} /* DjVu */,
+    {"RIFF", 0},
+    {"FORM", 0} /* AIFF */,
+    {"MThd", 0},
+    {"wvpk", 0},
+    {"FLV", 0},
+    {"\x30\x26\xb2\x75", 0} /* ASF */,
+};
+
 static char *describe(enum family family, const char *format)
 {
     return mem_printf(family == PICTURE    ? _("%s picture")
@@ -72,4 +115,81 @@ char *filetype_describe(const uint8_t head[FILETYPE_BYTES])
 bool filetype_is_jpeg(const uint8_t head[FILETYPE_BYTES])
 {
     return memcmp(head, JPEG_MAGIC, sizeof JPEG_MAGIC - 1) == 0;
+}
+
+/* `magic` is a literal, which may hold zeros. */
+#define BEGINS(head, magic) (memcmp(head, magic, sizeof(magic) - 1) == 0)
+
+static bool has_magic(const uint8_t *head, const char *magic, unsigned offset)
+{
+    return memcmp(head + offset, magic, strlen(magic)) == 0;
+}
+
+bool filetype_is_known(const uint8_t *data, size_t size)
+{
+    enum { ZIP_FLAGS = 6, ZIP_ENCRYPTED = 1, HEAD_BYTES = 512 };
+    uint8_t head[HEAD_BYTES] = {0};
+    bool is_known;
+
+    memcpy(head, data, size < sizeof head ? size : sizeof head);
+    if (BEGINS(head, "PK\3\4")) {
+        return (head[ZIP_FLAGS] & ZIP_ENCRYPTED) == 0;
+    }
+    is_known = BEGINS(head, "MM\0*") ||                       /* TIFF */
+               BEGINS(head, "\x5d\0\0") ||                    /* LZMA */
+               (head[0] == 0xff && (head[1] & 0xe0) == 0xe0); /* MP3, AAC */
+    for (size_t i = 0; i < sizeof types / sizeof types[0]; i++) {
+        is_known |= has_magic(head, types[i].magic, types[i].offset);
+    }
+    for (size_t i = 0; i < sizeof others / sizeof others[0]; i++) {
+        is_known |= has_magic(head, others[i].magic, others[i].offset);
+    }
+    return is_known;
+}
+
+static bool has_prefix(const char *text, const char *prefix)
+{
+    return strncmp(text, prefix, strlen(prefix)) == 0;
+}
+
+/* Short words and columns of numbers have the same alphabet. */
+static bool is_encoded(const char *text)
+{
+    enum { ENCODED_MIN = 16 /* characters of the first line */ };
+    static const char alphabet[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
+                                   "abcdefghijklmnopqrstuvwxyz"
+                                   "0123456789+/-_=\n";
+
+    if (has_prefix(text, "-----BEGIN PGP MESSAGE") ||
+        has_prefix(text, "-----BEGIN AGE ENCRYPTED")) {
+        return true;
+    }
+    return text[strspn(text, alphabet)] == '\0' &&
+           text[strspn(text, "0123456789-\n")] != '\0' &&
+           strcspn(text, "\n") >= ENCODED_MIN;
+}
+
+bool filetype_is_text(const uint8_t *data, size_t size)
+{
+    enum { NOISE_MAX = 64 /* longer noise has a control character */ };
+    char text[TEXTFILE_ROOM(FILETYPE_SAMPLE) + 1];
+    const size_t length =
+        textfile_feed(&(struct textfile_decoder){0}, data,
+                      size < FILETYPE_SAMPLE ? size : FILETYPE_SAMPLE, text);
+    size_t high = 0;
+
+    if (size == 1) { /* the decoder waits for a second byte */
+        return data[0] == '\n' || (data[0] >= ' ' && data[0] < 0x7f);
+    }
+    text[length] = '\0';
+    for (size_t i = 0; i < length; i++) {
+        if (text[i] == '\0' || ((uint8_t)text[i] < ' ' &&
+                                strchr("\t\n\f\x1a\x1b", text[i]) == NULL)) {
+            return false;
+        }
+        high += (uint8_t)text[i] >= 0x80;
+    }
+    return length > 0 && !is_encoded(text) &&
+           (length > NOISE_MAX || 4 * high <= length ||
+            text_is_utf8(text, length));
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
 /* A text has no CR and no mark at a line's start, is the same when it comes in
- * parts, and survives being written back. */
+ * parts, and survives being written back. Zeros are of no file type. */
 #include "config.h"
 
 #include <string.h>
@@ -8,6 +8,7 @@
 #include "tests/fuzz/fuzz.h"
 #include "util/buf.h"
 #include "util/textfile.h"
+#include "wire/filetype.h"
 
 static void check_parts(const uint8_t *data, size_t size, const char *text)
 {
@@ -48,6 +49,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct textfile_form form;
     char *text = NULL;
 
+    if (size >= 2 &&
+        (filetype_is_text(data, size) || filetype_is_known(data, size))) {
+        REQUIRE(data[0] != 0 || memcmp(data, data + 1, size - 1) != 0);
+    }
     if (size > 0 && textfile_decode("f", data, size, &text, &form, NULL) == 0) {
         REQUIRE(strchr(text, '\r') == NULL);
         REQUIRE(strncmp(text, "\xef\xbb\xbf", 3) != 0);

@@ -34,4 +34,7 @@ TESTED_ELSEWHERE: dict[str, str] = {
         'system/sharing/lost_ignore.py',
     'upload_file leaves a watch on that began while it ran. 0.5.0 ended it.':
         'system/sharing/overlapping_shares.py',
+    'follow --once and status accept a copy whose files were unzipped, compressed, converted or '
+    'renamed. 0.5.0 ended with 6, and had an entry damaged.':
+        'system/follow/once_converted.py',
 }

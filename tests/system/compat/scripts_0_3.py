@@ -173,7 +173,8 @@ def encrypted_mirror(lab: Lab, anna: Client, bob: Client, spared: int = 0) -> No
     bob.stop()
     check(night(anna, bob, top, 'a') == 0, 'a sound copy')
     for path in sorted(Path(bob.home, 'photos').iterdir())[spared:]:
-        path.rename(str(path) + '.locked')
+        path.unlink()
+        fill(str(path.parent), {path.name + '.locked': 200})
     check([night(anna, bob, top, new) for new in 'bbc'] == [6] * 3, 'no version hides the damage')
     bob.start()
     bob.do('dismiss ' + wait_problem(bob, 'damaged')['id'])

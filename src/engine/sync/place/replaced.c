@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "engine/core/state/core.h"
 #include "engine/local/disk/beneath.h"
@@ -18,14 +19,25 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/item.h"
+#include "engine/local/store/leaves.h"
 #include "engine/local/update/masschange.h"
 #include "net/loop.h"
 #include "util/fd.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "wire/filetype.h"
 #include "wire/manifest.h"
 
-enum { PAUSE_FACTOR = 10 /* times as long as the last look took */ };
+enum {
+    PAUSE_FACTOR = 10, /* times as long as the last look took */
+    READ_ALL = 256,    /* new files; of more, ever fewer are read */
+};
+
+/* What recognises a file without reading more than its first piece. */
+struct start {
+    uint64_t size;
+    uint8_t hash[MANIFEST_HASH];
+};
 
 struct replaced {
     struct core *core;
@@ -37,8 +49,10 @@ struct replaced {
     /* The worker's, while it looks. */
     struct index_key row;
     int64_t began_ms;
-    struct map *names; /* a set: of the item's files, without directories */
-    uint32_t unknown;
+    struct map *names;    /* a set: of the item's files, without directories */
+    struct map *contents; /* a set: of their sizes, and their struct start */
+    uint32_t piece_length;
+    uint32_t unknown, new_files, next_read;
     bool result;
 };
 
@@ -63,19 +77,56 @@ static enum leftout_cause judge(void *arg, const struct treewalk_entry *x,
     return x->parent->depth > MANIFEST_DEPTH_MAX ? LEFTOUT_REFUSED : rule;
 }
 
-static int pass_over(void *arg, const char *path, enum leftout_cause cause)
+static void add_content(struct replaced *r, const struct manifest_file *f)
 {
-    (void)arg;
-    (void)path;
-    (void)cause;
-    return 0;
+    struct start start = {.size = f->size};
+
+    memcpy(start.hash, f->layer != NULL ? f->layer : f->root,
+           sizeof start.hash);
+    (void)map_put(r->contents, &f->size, sizeof f->size, r);
+    (void)map_put(r->contents, &start, sizeof start, r);
+}
+
+static bool is_published(const struct replaced *r, int fd, uint64_t size)
+{
+    struct start start = {.size = size};
+
+    return map_get(r->contents, &size, sizeof size) != NULL &&
+           leaves_hash_file(fd, size < r->piece_length ? size : r->piece_length,
+                            start.hash) &&
+           map_get(r->contents, &start, sizeof start) != NULL;
+}
+
+static bool has_known_content(const struct replaced *r,
+                              const struct treewalk_entry *x)
+{
+    uint8_t head[FILETYPE_SAMPLE];
+    struct stat status;
+    const int fd =
+        S_ISREG(x->status.st_mode)
+            ? beneath_open_file(x->parent->fd, x->name, O_RDONLY, &status)
+            : -1;
+    const ssize_t size = fd >= 0 ? pread(fd, head, sizeof head, 0) : -1;
+    const bool has =
+        size > 0 && (filetype_is_known(head, (size_t)size) ||
+                     filetype_is_text(head, (size_t)size) ||
+                     is_published(r, fd, (uint64_t)status.st_size));
+
+    fd_close(fd);
+    return has;
 }
 
 static int on_file(void *arg, const struct treewalk_entry *x)
 {
     struct replaced *r = arg;
 
-    r->unknown += map_get_text(r->names, x->name) == NULL;
+    if (map_get_text(r->names, x->name) == NULL &&
+        r->new_files++ == r->next_read) {
+        const uint32_t stands_for = r->next_read / READ_ALL + 1;
+
+        r->next_read += stands_for;
+        r->unknown += has_known_content(r, x) ? 0 : stands_for;
+    }
     return disk_is_ending();
 }
 
@@ -87,7 +138,6 @@ static struct treewalk walk_of(struct replaced *r)
 
     return (struct treewalk){.cancel = &never,
                              .judge = judge,
-                             .on_left_out = pass_over,
                              .on_file = on_file,
                              .on_directory = on_directory,
                              .arg = r};
@@ -114,7 +164,7 @@ static struct mass_loss count_gone(struct replaced *r,
                    *suffix = strrchr(name, '.');
 
         (void)map_put_text(r->names, name, r);
-        if (suffix != NULL) { /* as gunzip or gpg would name its output */
+        if (suffix != NULL) { /* gunzip or gpg may have output of any kind */
             (void)map_put(r->names, name, (size_t)(suffix - name), r);
         }
         if (choice_has(item->chosen, i)) {
@@ -149,15 +199,21 @@ static void look(void *arg)
     path = mem_join(item->directory, item->file_name);
     top = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     r->names = map_new();
-    r->unknown = 0;
+    r->contents = map_new();
+    r->piece_length = item->manifest->piece_length;
+    r->unknown = r->new_files = r->next_read = 0;
     gone = top >= 0 ? count_gone(r, item, top) : (struct mass_loss){0};
     if (masschange_is_most(gone)) {
+        for (size_t i = 0; i < item->manifest->file_count; i++) {
+            add_content(r, &item->manifest->files[i]);
+        }
         (void)treewalk_run(&w, top);
         r->result = r->unknown > gone.lost / 2;
     } else {
         fd_close(top);
     }
     map_free(r->names, NULL);
+    map_free(r->contents, NULL);
     item_record_free(item);
     free(path);
 }

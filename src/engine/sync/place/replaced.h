@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: MIT */
 /* replaced: finds the downloaded folders of which most files are gone, while
- * about as many with unknown names have appeared. Ransomware leaves that
- * behind; deleting, unpacking or sorting files into directories does not. An
- * overwritten file counts as one that is gone and one that has appeared. */
+ * about as many with unknown names and contents have appeared. Ransomware
+ * leaves that behind; deleting, unpacking, converting or renaming files does
+ * not. An overwritten file counts as one that is gone and one that has
+ * appeared. */
 #ifndef P2P_ENGINE_REPLACED_H
 #define P2P_ENGINE_REPLACED_H
 
