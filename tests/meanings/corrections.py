@@ -4,9 +4,51 @@ occur. Both lists are emptied at a release.
 
 To add one, give it a row here and the same text in NEWS, under "What changes for scripts".
 corrected.py compares the lists, plays each example, and checks that the row is narrow."""
-from verdict import Correction
+import re
+from typing import Any
+
+from comparison import ABSENT, in_order
+from verdict import Correction, Situation
+
+
+# A .p2pignore that is gone. In the scripts it excludes one file, which is called private.
+
+def items_without_private(s: Situation) -> set[str]:
+    if not any(re.match(r'(rm|mv) \S*/\.p2pignore', step.line) for step in s.steps):
+        return set()
+    return {old['name'] for old in s.outcomes[-1]['rows']['carol']
+            for new in s.tree_outcomes[-1]['rows']['carol']
+            if (old['name'], old['files']) == (new['name'], new['files'] + 1)}
+
+
+def has_not_arrived(s: Situation, fact: str, old: Any, new: Any) -> bool:
+    """A computer that had the private file must keep it."""
+    match = re.fullmatch(r'(?:files\.(\w+)\.)?(.*/private)(\.(content|mode|modified))?', fact)
+    return bool(match) and new == ABSENT and match[2] not in (
+        s.tree_outcomes[-2]['files'].get(match[1], {}))
+
+
+def is_left_out(s: Situation, fact: str, old: Any, new: Any) -> bool:
+    if match := re.match(r'rows\.(\w+)\.(\d+)\.', fact):
+        row = in_order(s.outcomes[-1]['rows'][match[1]])[int(match[2])]
+        return row['name'] in items_without_private(s)
+    if re.fullmatch(r'files\.\w+', fact):
+        return set(new) < set(old) and all(
+            has_not_arrived(s, '%s.%s' % (fact, path), None, ABSENT) for path in {*old} - {*new})
+    return has_not_arrived(s, fact, old, new) or (
+        s.step.words[0] == 'upload_file' and fact.startswith('answer.output.0.result.'))
+
 
 CORRECTIONS: list[Correction] = [
+    Correction(
+        'A folder that was moved or copied without its .p2pignore keeps its last patterns until it '
+        'has an empty one, and upload_file warns with lost_patterns. If only that file was '
+        'deleted, a watch or served directory waits for a minute without removals. 0.5.0 published '
+        'the private files at once.',
+        lambda s: bool(items_without_private(s)), is_left_out,
+        ['alice: write album/a.jpg album/private', 'alice: touch album/.p2pignore private',
+         'alice: upload_file album club --watch', 'bob: follow club --hidden',
+         'alice: rm album/.p2pignore'], has_not_arrived),
 ]
 
 # Corrected results in which no random script differs, so they excuse nothing.
@@ -27,11 +69,6 @@ TESTED_ELSEWHERE: dict[str, str] = {
         'system/cli/join_gives_way.py',
     'Commands ignore case, unless the words read as HOST PORT. 0.5.0 refused capitals.':
         'system/cli/guesses.py',
-    'A folder that was moved or copied without its .p2pignore keeps its last patterns until it '
-    'has an empty one, and upload_file warns with lost_patterns. If only that file was deleted, '
-    'a watch or served directory waits for a minute without removals. 0.5.0 published the '
-    'private files at once.':
-        'system/sharing/lost_ignore.py',
     'upload_file leaves a watch on that began while it ran. 0.5.0 ended it.':
         'system/sharing/overlapping_shares.py',
     'follow --once and status accept a copy whose files were unzipped, compressed, converted or '
