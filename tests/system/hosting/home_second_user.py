@@ -3,12 +3,15 @@
 """Two users of one computer, each with a uid of her own, host a tracker each."""
 import os
 import re
+import select
 import shutil
 import socket
 import tempfile
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from clientlib import BUILD, check, end_engines, run, wait_for
+from netlab import Host
 from shelllib import converse
 from userlib import User, new_user
 
@@ -40,6 +43,14 @@ class Person(User):
 
     def port(self) -> int:
         return int(re.search(r'^listen = (\d+)', self.config.read_text(), re.M)[1])
+
+
+def count_calls(listener: socket.socket) -> int:
+    count = 0
+    while select.select([listener], [], [], 0)[0]:
+        listener.accept()[0].close()
+        count += 1
+    return count
 
 
 def moves(anna: Person, otto: Person) -> None:
@@ -78,8 +89,19 @@ def stays(anna: Person, otto: Person) -> None:
     check(':16668' in anna.do('p2ptui host start'), 'the choice of release 0.5 moves too')
 
 
+def lost_address(anna: Person, neighbour: Host) -> None:
+    """The address at which she listened is now that of another computer."""
+    anna.do('p2ptui host stop')
+    anna.config.write_text('http = off\nlisten = %s:16666\n' % neighbour.address)
+    with ThreadPoolExecutor(1, initializer=neighbour.enter) as there:
+        listener = there.submit(socket.create_server, ('', 16666)).result()
+    with listener:
+        anna.do('p2ptui host start', 6)
+        check(count_calls(listener) == 0, 'another computer is not probed')
+
+
 def main() -> None:
-    with new_user(), tempfile.TemporaryDirectory(prefix='p2p-', dir='/tmp') as top:
+    with new_user() as root, tempfile.TemporaryDirectory(prefix='p2p-', dir='/tmp') as top:
         os.chmod(top, 0o755)
         for program in 'p2ptui', 'p2p-tracker':  # others may not enter the build directory
             os.chmod(shutil.copy(os.path.join(BUILD, program), top), 0o755)
@@ -90,6 +112,7 @@ def main() -> None:
             stays(anna, otto)
             with socket.create_server(('127.0.0.1', 16667)):  # a tracker's HTTP port
                 check(':16670' in eva.begin(), 'a first share beside all their ports')
+            lost_address(anna, root.net.host('neighbour'))
         finally:
             for person in people:
                 person.end_all()

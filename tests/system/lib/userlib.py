@@ -34,6 +34,8 @@ class Job:
 
 
 class User:
+    net: Net  # of new_user()
+
     def __init__(self, home: str) -> None:
         self.home = home
         self.jobs: List[Job] = []
@@ -82,6 +84,7 @@ def new_user() -> Iterator[User]:
     with Net() as net, tempfile.TemporaryDirectory(prefix='p2p-') as home:
         net.host('here').enter()
         user = User(home)
+        user.net = net
         try:
             yield user
         finally:

@@ -16,7 +16,7 @@
 #include "util/contact.h"
 
 enum {
-    LOCALTRACKER_MS = 2000,
+    LOCALTRACKER_MS = 3000,
     UID_FIRST_PERSON = 1000,   /* UID_MIN of login.defs(5) */
     UID_FIRST_DYNAMIC = 61184, /* systemd's DynamicUser=, as in our unit */
     UID_LAST_DYNAMIC = 65519,
@@ -106,15 +106,14 @@ static void on_dialed(void *probe, int fd, const char *why)
         .loop = p->loop, .fd = fd, .tls = p->tls, .ops = &ops, .arg = p});
 }
 
-static bool completes_handshake(void)
+bool localtracker_is_at(const char *host, uint16_t port)
 {
     struct localtracker_probe p = {.loop = loop_new(),
                                    .tls = tlsctx_new_tracker_client()};
     struct timer *limit = timer_new(p.loop, stop, &p);
 
     timer_start(limit, LOCALTRACKER_MS);
-    p.dial = dial_start(p.loop, LOCALTRACKER_HOST, CONTACT_TRACKER_PORT, NULL,
-                        on_dialed, &p);
+    p.dial = dial_start(p.loop, host, port, NULL, on_dialed, &p);
     loop_run(p.loop, NULL);
     if (p.dial != NULL) {
         dial_cancel(p.dial);
@@ -132,5 +131,6 @@ bool localtracker_answers(void)
 
     count_listeners("/proc/net/tcp", &trusted, &others);
     count_listeners("/proc/net/tcp6", &trusted, &others);
-    return trusted > 0 && others == 0 && completes_handshake();
+    return trusted > 0 && others == 0 &&
+           localtracker_is_at(LOCALTRACKER_HOST, CONTACT_TRACKER_PORT);
 }

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "crypto/trackerprobe.h"
+#include "engine/core/session/localtracker.h"
 #include "engine/core/session/session.h"
 #include "engine/core/state/core.h"
 #include "engine/local/profile/profile.h"
@@ -109,14 +109,17 @@ static bool is_running(const char *dir)
     return fd >= 0;
 }
 
-/* It is asked twice whether ours runs, since systemd may be starting it. */
+/* An address at which no port is free has gone to another computer. Whether
+ * ours runs is asked twice, since systemd may be starting it. */
 static bool has_other_tracker(const struct core *c, const char *dir,
                               const struct contact *at)
 {
     const bool is_any = ipscope_text(at->host) == IPSCOPE_NONE;
 
     return !is_running(dir) && try_port(c, at->host, at->port) == 0 &&
-           trackerprobe(is_any ? "127.0.0.1" : at->host, at->port) &&
+           try_port(c, at->host, 0) != 0 &&
+           localtracker_is_at(is_any ? LOCALTRACKER_HOST : at->host,
+                              at->port) &&
            !is_running(dir);
 }
 
