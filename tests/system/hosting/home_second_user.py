@@ -66,6 +66,20 @@ def moves(anna: Person, otto: Person) -> None:
     otto.do('p2ptui invite')
 
 
+def retries(anna: Person) -> None:
+    log = Path(anna.state, 'tracker/log')
+    anna.power_off()
+    anna.config.write_text('http = off\nlisten = 16680\n')  # where her engine does not log in
+    with socket.create_server(('', 16680)) as silent:
+        log.unlink()
+        anna.do('p2ptui --background')
+        for _ in range(2):
+            wait_for(log.exists, 'an attempt to start her tracker')
+            log.unlink()
+        check(count_calls(silent) == 1, 'a silent program is waited for only once')
+    wait_for(Path(anna.state, 'tracker/bulletin').exists, 'a start at the free port')
+
+
 def stays(anna: Person, otto: Person) -> None:
     def is_refused(what: str) -> None:
         before = anna.port()
@@ -112,6 +126,7 @@ def main() -> None:
             stays(anna, otto)
             with socket.create_server(('127.0.0.1', 16667)):  # a tracker's HTTP port
                 check(':16670' in eva.begin(), 'a first share beside all their ports')
+            retries(anna)
             lost_address(anna, root.net.host('neighbour'))
         finally:
             for person in people:

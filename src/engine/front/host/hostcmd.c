@@ -392,7 +392,7 @@ void hostcmd_start(struct core *c, const struct command *command)
     struct hostjob *j = task_new(c, command, &host_task);
     struct err e = {0};
 
-    hostfiles_start(c, command->text, &j->child, &e);
+    hostfiles_start(c, command->text, true, &j->child, &e);
     after_child(j, &e, started);
 }
 
@@ -594,7 +594,7 @@ void hostcmd_host_for(struct core *c, const struct command *command)
     struct err e = {0};
 
     if (invitecmd_read(command->text, &j->request, &e) == 0) {
-        hostfiles_start(c, NULL, &j->child, &e);
+        hostfiles_start(c, NULL, true, &j->child, &e);
     }
     after_child(j, &e, await_router);
 }

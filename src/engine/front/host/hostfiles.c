@@ -152,7 +152,7 @@ static void raise_quotas(char **text)
 
 /* 1 when it was changed. */
 static int configure(const struct core *c, const char *dir, const char *path,
-                     const char *address, struct err *e)
+                     const char *address, bool may_move, struct err *e)
 {
     struct textfile_form form = {0};
     struct err why = {0};
@@ -173,7 +173,7 @@ static int configure(const struct core *c, const char *dir, const char *path,
         set(&text, "owner", profile_user_id(c->profile));
     }
     rv = address != NULL ? set_address(&text, address, e) : 0;
-    if (rv == 0 && has_only(text, "address", NULL)) {
+    if (rv == 0 && may_move && has_only(text, "address", NULL)) {
         hostport_choose_again(c, dir, &text);
     }
     if (rv == 0 && !text_equal(text, old)) {
@@ -299,7 +299,7 @@ int hostfiles_run(const struct core *c, const char *verb, const char *argument,
     return rv;
 }
 
-int hostfiles_start(const struct core *c, const char *address,
+int hostfiles_start(const struct core *c, const char *address, bool may_move,
                     struct child *out, struct err *e)
 {
     char *dir = hostfiles_dir(c);
@@ -307,7 +307,7 @@ int hostfiles_start(const struct core *c, const char *address,
     int rv = complain(fd_make_dirs(dir), dir, e);
 
     if (rv == 0) {
-        rv = configure(c, dir, config, address, e);
+        rv = configure(c, dir, config, address, may_move, e);
     }
     free(dir);
     free(config);

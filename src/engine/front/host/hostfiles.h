@@ -31,8 +31,9 @@ int hostfiles_run(const struct core *c, const char *verb, const char *argument,
                   struct child *out, struct err *e);
 
 /* Begin its start, a new one if its configuration had to change. `address` is
- * its public name, "auto" for none, or NULL for what it was. */
-int hostfiles_start(const struct core *c, const char *address,
+ * its public name, "auto" for none, or NULL for what it was. With `may_move`,
+ * hostport_choose_again() applies, which can block. */
+int hostfiles_start(const struct core *c, const char *address, bool may_move,
                     struct child *out, struct err *e);
 
 /* Name the account that is logged in as the owner of a tracker that is wanted.

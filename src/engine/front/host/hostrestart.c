@@ -63,7 +63,8 @@ static bool begin(struct hostrestart *r)
     if (!hostfiles_is_wanted(r->core)) {
         return false;
     }
-    if (hostfiles_start(r->core, NULL, &r->child, &e) < 0) {
+    /* A program that is no tracker must not stall the loop at each retry. */
+    if (hostfiles_start(r->core, NULL, !r->has_failed, &r->child, &e) < 0) {
         fail(r, &e);
         return false;
     }
