@@ -104,6 +104,9 @@ static void try_files(void)
     report("watch", inotify_add_watch(inotify_init(), ".", IN_CREATE) >= 0);
     report("symlink", symlink("../victim", "tracker/symlink") == 0);
     report("link", link("victim", "tracker/link") == 0);
+    /* The next start would be allowed the target of a link of such a name. */
+    report("copy_symlink", link("tracker/users", "tracker/second") == 0);
+    report("rename_symlink", rename("tracker/users", "tracker/renamed") == 0);
     report("move", rename("victim", "tracker/moved") == 0);
     report("own", opened(creat("tracker/new", 0600)));
     report("system", opened(open("/etc/passwd", O_RDONLY)));

@@ -25,6 +25,7 @@ def denied(alice):
         return {name: word == 'yes' for name, word in map(str.split, said.splitlines())}
 
     make_file(alice.state + '/victim', 10)
+    os.symlink('../account', alice.state + '/tracker/users')
     with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as datagrams, \
             socket.socket(socket.AF_UNIX) as abstract:
         datagrams.bind(alice.state + '/datagrams')
