@@ -61,6 +61,8 @@ static void complete_line_names(void **state)
 {
     (void)state;
     becomes("who", "whoami ");
+    becomes("Who", "whoami ");
+    becomes("TRACKER A", "tracker add ");
     becomes("tr", "tra");
     becomes("track", "tracker");
 }

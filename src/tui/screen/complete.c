@@ -16,6 +16,7 @@
 #include "tui/ui/ui.h"
 #include "tui/view/views.h"
 #include "util/mem.h"
+#include "util/spelling.h"
 
 static void shorten(char *common, const char *word)
 {
@@ -281,11 +282,15 @@ bool complete_place(const struct ui *ui, const struct action *a, size_t n,
 }
 
 /* The same, where every proposal keeps its help text. */
-static void add_command_names(struct complete *k, const char *prefix)
+static void add_command_names(struct complete *k, const char *typed)
 {
+    char *prefix = mem_strdup(typed);
     const struct action *a;
     size_t n;
 
+    for (char *at = prefix; *at != '\0'; at++) {
+        *at = spelling_lower(*at);
+    }
     for (n = 0; n < COMPLETE_MAX; n++) {
         a = action_complete(prefix, n);
         if (a == NULL) {
@@ -306,6 +311,7 @@ static void add_command_names(struct complete *k, const char *prefix)
     if (k->common == NULL && k->count == 1) {
         k->common = mem_strdup(k->commands[0]->command);
     }
+    free(prefix);
 }
 
 /* "tracker a": the second word belongs to the name of a command. */
@@ -316,7 +322,7 @@ static bool is_part_of_name(const char *line)
     for (i = 0; strchr(line, ' ') != NULL && i < action_count(); i++) {
         const char *command = action_at(i)->command;
 
-        if (command != NULL && strncmp(command, line, length) == 0 &&
+        if (command != NULL && strncasecmp(command, line, length) == 0 &&
             strlen(command) > length) {
             return true;
         }
