@@ -64,7 +64,7 @@ bool firstuse_mention_reboot(const struct options *o)
 
     if (is_due) {
         prose_print(
-            2, _("p2ptui runs until `'quit'` or reboot; see `'autostart'`.\n"));
+            2, _("A reboot or `'quit'` ends p2ptui; see `'autostart'`.\n"));
         (void)fd_create_file(path, "", 0, 0600);
     }
     free(path);

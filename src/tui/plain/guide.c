@@ -554,10 +554,11 @@ static bool confirm_share(struct guide_talk *t, const struct lineparse *line,
                      : mem_printf(_("%s and %zu more"), basename(path),
                                   line->path_count);
 
-    plan = t->user != NULL
-               ? prose_format(_("Share %s as %s in new group \"%s\"?"), what,
-                              t->user, group)
-               : prose_format(_("Share %s in new group \"%s\"?"), what, group);
+    plan =
+        t->user != NULL
+            ? prose_format(_("Share %s as %s, in a new group \"%s\"?"), what,
+                           t->user, group)
+            : prose_format(_("Share %s in a new group \"%s\"?"), what, group);
     free(what);
     free(path);
     return confirm(t, plan);
