@@ -8,8 +8,8 @@ import re
 import subprocess
 from pathlib import Path
 
-import netlab
 from clientlib import BUILD, HomeLab, check, end_engines, run
+from samplelib import preload
 from shelllib import converse
 
 TOP = Path(os.environ.get('srcdir', '.'))
@@ -39,6 +39,7 @@ class Newcomer:
             (self.home / path).write_text(path)
         self.environment = dict(
             os.environ, HOME=str(self.home), XDG_CONFIG_DIRS=str(self.home), LOGNAME=name,
+            P2PTUI_NET_LISTEN='127.0.0.1:0',
             TERM='xterm', PATH=os.path.abspath(BUILD) + os.pathsep + os.environ['PATH'])
 
     def type(self, form: str, status: int = 0, **answers: str) -> str:
@@ -63,12 +64,14 @@ def first_share(person: Newcomer, form: str) -> None:
 def main() -> None:
     forms = shown_forms()
     check({'share ~/photos', 'share *.jpg', 'join LINE', 'get photos'} <= set(forms), str(forms))
-    with netlab.Net() as net, HomeLab() as lab:
-        net.host('here').enter()
+    with HomeLab() as lab:
         people = [Newcomer(lab, 'user%d' % number) for number in range(len(forms) + 1)]
         founder = people[-1]
+        founder.environment['LD_PRELOAD'] = '%s %s' % (preload(lab, 'ecryptfs'),
+                                                       os.environ.get('LD_PRELOAD', ''))
         try:
             founder.type('share photos notes.txt lab')
+            check('eCryptfs' in founder.type('host'), 'a first share works in an encrypted home')
             line = re.findall(r'p2p:\S+', founder.type('invite --uses 20'))[0].rstrip("'")
             for person, form in zip(people, forms):
                 if '--help' in form:
