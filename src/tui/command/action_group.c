@@ -690,7 +690,6 @@ static void offer_invitations(struct ui *ui, const struct ui_request *r)
     }
 }
 
-/* It is chosen as soon as it is listed. */
 static void say_created(struct ui *ui, struct ui_request *r, struct event *e)
 {
     (void)e;
@@ -702,6 +701,7 @@ static void say_created(struct ui *ui, struct ui_request *r, struct event *e)
         r->group);
 }
 
+/* It is chosen as soon as it is listed. */
 static void choose_new(struct ui *ui, const struct ui_request *r)
 {
     mem_set_string(&ui->new_group, r->group);
