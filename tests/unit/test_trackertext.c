@@ -110,6 +110,10 @@ static void trackertext_invitation(void **state)
     assert_non_null(
         strstr(trackertext("this invitation is over", out, sizeof(out)),
                "Ask the friend"));
+    assert_string_equal(
+        trackertext("this invitation was used at 1 by the last of 3; ask ana",
+                    out, sizeof(out)),
+        "All 3 places are taken. Ask ana for a new invitation.");
 }
 
 /* A limit is said with its number and the way out, whichever tracker refuses.

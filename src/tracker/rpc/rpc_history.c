@@ -3,6 +3,7 @@
 
 #include "tracker/rpc/rpc_history.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -94,21 +95,62 @@ static json_t *preview(const struct registry *r, const struct record_group *g)
                                    (json_int_t)newest->size));
 }
 
-static void refuse_invitation(struct call *c, const struct record_entry *made)
-{
-    const struct record_entry *use = registry_last_use(c->rpc->registry, made);
+/* The refusal of an invitation that is used up. Only the stored entry has the
+ * number of its places. */
+struct refusal_load {
+    struct call_load load; /* first */
+    char group_id[RECORD_ID];
+    int64_t number, used_at;
+    char inviter[TEXT_NAME_MAX + 1];
+};
 
-    if (use != NULL) {
-        call_refuse(c, P2P_EACCES, "this invitation was used at %lld",
-                    (long long)use->time);
-    } else {
-        call_refuse(c, P2P_EACCES, "this invitation is over");
+static void add_places(void *arg, const char *text, const char *signature)
+{
+    struct refusal_load *l = arg;
+    struct entry *entry = NULL;
+
+    if (entry_read_known(text, signature, &entry, NULL) == 0 &&
+        entry->act == ENTRY_INVITE && strcmp(entry->argument[2], "1") != 0) {
+        err_set(&l->load.error, P2P_EACCES,
+                "this invitation was used at %lld by the last of %s; ask %s",
+                (long long)l->used_at, entry->argument[2], l->inviter);
     }
+    entry_free(entry);
 }
 
-/* The group of an invitation that is open, or that a member names; else NULL
- * and refused. */
-static const struct record_group *invited_to(struct call *c)
+static void read_places(struct worker_job *job)
+{
+    struct refusal_load *l = (struct refusal_load *)job;
+
+    err_set(&l->load.error, P2P_EACCES, "this invitation was used at %lld",
+            (long long)l->used_at);
+    (void)reader_entries(l->load.reader, l->group_id, l->number, l->number + 1,
+                         add_places, l, &(struct err){0});
+}
+
+static int refuse_invitation(struct call *c, const struct record_group *g,
+                             const struct record_entry *made)
+{
+    const struct record_entry *use = registry_last_use(c->rpc->registry, made);
+    const struct roster_member *by = roster_find(g->roster, made->by_id);
+    struct refusal_load *l;
+
+    if (use == NULL || g->roster->is_deleted) {
+        return call_refuse(c, P2P_EACCES, "this invitation is over");
+    }
+    l = mem_calloc(1, sizeof(*l));
+    l->load.job.work = read_places;
+    l->load.job.done = call_load_end;
+    memcpy(l->group_id, made->group_id, sizeof(l->group_id));
+    l->number = made->number;
+    l->used_at = use->time;
+    snprintf(l->inviter, sizeof(l->inviter), "%s",
+             (by != NULL ? by : roster_first_owner(g->roster))->card.name);
+    return call_load(c, &l->load, NULL);
+}
+
+/* Answer somebody who names an invitation that is open, or a member. */
+static int load_for_invited(struct call *c, int64_t from)
 {
     const struct registry *r = c->rpc->registry;
     const struct record_entry *n;
@@ -119,13 +161,12 @@ static const struct record_group *invited_to(struct call *c)
 
     if (jsonrpc_get_hex(c->params, "invite", half, sizeof(half), &c->error) <
         0) {
-        return NULL;
+        return c->error.code;
     }
     hex_encode(half, sizeof(half), hex);
     n = registry_invitation(r, hex);
     if (n == NULL) {
-        call_refuse(c, P2P_ENOENT, "no such group");
-        return NULL;
+        return call_refuse(c, P2P_ENOENT, "no such group");
     }
     g = registry_group(r, n->group_id);
     i = g->roster->is_deleted ? NULL
@@ -133,10 +174,9 @@ static const struct record_group *invited_to(struct call *c)
     if (i != NULL && i->end > clock_wall()) {
         attempts_invite(c->rpc->attempts, c->session->host, clock_now_ms());
     } else if (registry_member(r, g->id, c->session->user_id) == NULL) {
-        refuse_invitation(c, n);
-        return NULL;
+        return refuse_invitation(c, g, n);
     }
-    return g;
+    return load(c, g, g->roster->count, from, preview(r, g));
 }
 
 int rpc_history_entries(struct call *c, json_t **result)
@@ -153,9 +193,7 @@ int rpc_history_entries(struct call *c, json_t **result)
         return c->error.code;
     }
     if (json_object_get(c->params, "invite") != NULL) {
-        g = invited_to(c);
-        return g == NULL ? c->error.code
-                         : load(c, g, g->roster->count, from, preview(r, g));
+        return load_for_invited(c, from);
     }
     if (!c->session->is_logged_in) {
         return call_refuse(c, P2P_ENOTLOGIN, "%s", err_text(P2P_ENOTLOGIN));

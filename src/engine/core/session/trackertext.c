@@ -186,6 +186,8 @@ static const char *about_invitation(const char *said, char *out, size_t size)
 {
     static const char used[] = "this invitation was used at %lld";
     size_t at = strcspn(used, "%");
+    const char *places = strstr(said, " by the last of ");
+    const char *inviter = strstr(said, "; ask ");
     struct moment when;
 
     if (strcmp(said, "this invitation is over") == 0) {
@@ -194,6 +196,19 @@ static const char *about_invitation(const char *said, char *out, size_t size)
     }
     if (strncmp(said, used, at) != 0) {
         return NULL;
+    }
+    if (places != NULL && inviter != NULL) {
+        const unsigned long count =
+            strtoul(places + strlen(" by the last of "), NULL, 10);
+
+        snprintf(
+            out, size,
+            ngettext("Its %lu place is taken. Ask %s for a new invitation.",
+                     "All %lu places are taken. Ask %s for a new "
+                     "invitation.",
+                     count),
+            count, inviter + strlen("; ask "));
+        return out;
     }
     when = moment_of(strtoll(said + at, NULL, 10), clock_wall());
     snprintf(out, size,
