@@ -32,6 +32,7 @@
 #include "router/router.h"
 #include "thumbnail/thumbnail.h"
 #include "trust/invitation.h"
+#include "trust/invitation.h"
 #include "tui/command/action.h"
 #include "tui/command/subcommand.h"
 #include "tui/view/adopt.h"
@@ -39,6 +40,7 @@
 #include "tui/setting/launch.h"
 #include "tui/setting/options.h"
 #include "tui/setting/portprofile.h"
+#include "tui/plain/askinvitation.h"
 #include "tui/plain/firstuse.h"
 #include "tui/plain/plain.h"
 #include "tui/plain/plainhelp.h"
@@ -413,6 +415,20 @@ static bool is_first_run(const struct options *o)
     return !has_had_account(o) && !firstprofile_exists(o->state_dir);
 }
 
+static char *parse_invitation(const char *text)
+{
+    struct invitation found;
+    char line[INVITATION_MAX], *copy = NULL;
+
+    if (invitation_find(text, &found, NULL) == 0) {
+        invitation_write(&found, line);
+        copy = mem_strdup(line);
+    }
+    mem_wipe(&found, sizeof found);
+    mem_wipe(line, sizeof line);
+    return copy;
+}
+
 static int run_plain(const struct parts *p)
 {
     struct options *o = p->options;
@@ -429,6 +445,7 @@ static int run_plain(const struct parts *p)
         .is_new = is_first_run(o) && o->tracker_count == 0,
         .invitation = o->invitation,
         .first_dir = o->first_dir,
+        .parse_invitation = parse_invitation,
         .json = o->json,
         .quiet = o->quiet,
         .timeout_s = o->timeout_s,
@@ -802,6 +819,10 @@ static int read_subcommand(const struct options *o, struct subcommand *s,
     }
     if (s->count == 0 || o->mode >= OPTIONS_HELP) {
         return 0;
+    }
+    if (!o->json && o->command_count == 0 && isatty(1) &&
+        tcgetpgrp(0) == getpgrp()) {
+        askinvitation_for_join(s, parse_invitation);
     }
     return subcommand_parse(s, e) < 0 ? P2P_EUSAGE : check_account(o, s, e);
 }

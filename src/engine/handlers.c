@@ -248,8 +248,17 @@ static void run_handler(struct core *c, const struct command *command)
 
 static void dispatch(struct core *c, struct command respelled)
 {
-    respelled.group = typedname_group(c, respelled.group);
-    errand_dispatch(c, &respelled, run_handler);
+    /* These two name a group that the user is not in. */
+    const bool is_new = respelled.kind == COMMAND_CREATE_GROUP ||
+                        respelled.kind == COMMAND_JOIN_GROUP;
+    struct err e = {0};
+
+    respelled.group = typedname_group(c, respelled.group, !is_new, &e);
+    if (e.code != 0) {
+        core_reply(c, respelled.request, e.code, e.text);
+    } else {
+        errand_dispatch(c, &respelled, run_handler);
+    }
     free(respelled.group);
 }
 

@@ -198,7 +198,7 @@ static void on_searched(void *task, int code, const char *text,
     struct operands *o = task;
     struct command *command = o->task.command;
     const bool is_final = code == P2P_ECANCELED ||
-                          command->kind == COMMAND_CONTENTS ||
+                          command->kind != COMMAND_DOWNLOAD_FILE ||
                           (code == P2P_EINVAL && command->group == NULL);
 
     if (!task_resume(&o->task, is_final ? code : 0, text)) {
@@ -352,7 +352,7 @@ static void resolve_download(struct operands *o)
     if (command->path_as_name != NULL) {
         o->usual_place =
             mem_printf("%s/", core_download_dir(c, command->request));
-        o->first_group = typedname_group(c, command->name);
+        o->first_group = typedname_group(c, command->name, true, NULL);
         if (group_find(c, o->first_group) == NULL) {
             mem_set_string(&o->first_group, NULL);
         }
@@ -382,8 +382,9 @@ void operands_resolve(struct core *c, const struct command *command,
         finish(o);
     } else if (command->kind == COMMAND_DOWNLOAD_FILE) {
         resolve_download(o);
-    } else if (command->kind == COMMAND_CONTENTS && command->group == NULL &&
-               c->session != NULL) {
+    } else if ((command->kind == COMMAND_CONTENTS ||
+                command->kind == COMMAND_COPIES) &&
+               command->group == NULL && c->session != NULL) {
         order_search_start(c, command->name, on_searched, o);
     } else {
         resolve_item(o);

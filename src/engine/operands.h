@@ -11,7 +11,7 @@
  *    refused with the field "items", and the shell sends A and B one by one.
  * 2. A word that names no item may be the path of a copy, and then sets `at`.
  * 3. A download of an item that is on this computer, or of an earlier version,
- *    gets its group, and so does the `contents` that stands for "ls FOLDER".
+ *    gets its group, and so do "ls FOLDER" and "copies FILE".
  *    Any other download finds its group when it is ordered.
  * 4. Paths lose their "..", and typedname.h respells the names.
  *

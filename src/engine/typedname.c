@@ -8,6 +8,7 @@
 
 #include "engine/core/state/task.h"
 #include "engine/group/catalog/catalog.h"
+#include "engine/group/history/groupowner.h"
 #include "engine/local/index/index.h"
 #include "engine/sync/place/places.h"
 #include "engine/sync/transfer/filelist.h"
@@ -18,8 +19,10 @@
 #include "util/mem.h"
 #include "util/spelling.h"
 
-char *typedname_group(struct core *c, const char *typed)
+char *typedname_group(struct core *c, const char *typed, bool takes_owner,
+                      struct err *e)
 {
+    bool is_ambiguous = false;
     const struct group *g;
     size_t cursor = 0;
 
@@ -31,7 +34,14 @@ char *typedname_group(struct core *c, const char *typed)
             return mem_strdup(group_name(g));
         }
     }
-    return mem_strdup(typed);
+    g = takes_owner ? groupowner_find(c, typed, &is_ambiguous) : NULL;
+    if (is_ambiguous) {
+        err_set(e, P2P_EINVAL,
+                _("several of your groups are %s; 'mygroups' shows a name for "
+                  "each"),
+                typed);
+    }
+    return mem_strdup(g != NULL ? group_name(g) : typed);
 }
 
 /* The roster itself knows the accents of some alphabets only. */

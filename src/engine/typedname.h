@@ -10,9 +10,11 @@
 
 #include "engine/front/command/errand.h"
 
-/* The label of my group that `typed` is another composition of; else `typed`,
- * which may be NULL. free(). */
-char *typedname_group(struct core *c, const char *typed);
+/* The label of my group that `typed` is another composition of, or with
+ * `takes_owner` names as NAME@OWNER; else `typed`, which may be NULL. `e` is
+ * set if several groups fit. free(). */
+char *typedname_group(struct core *c, const char *typed, bool takes_owner,
+                      struct err *e);
 
 /* Give the command to `handler`, now or later, with its user and file as they
  * are stored; or refuse it as ambiguous. */

@@ -67,6 +67,8 @@ static const char *const state_words[] = {
 
 static const struct rowfield group_fields[] = {
     FIELD(TEXT, group, name, "group", SHOWN(NAME, N_("Group"), N_("GROUP"))),
+    FIELD(TEXT, group, title, NULL),
+    FIELD(TEXT, group, full_name, NULL),
     FIELD(TEXT, group, owner, "owner", SHOWN(NAME, N_("Owner"), N_("OWNER"))),
     ENUM(group, role, role_words, SHOWN(ROLE, N_("You"), N_("YOU ARE"))),
     FIELD(U32, group, members, "members",

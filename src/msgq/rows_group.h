@@ -19,6 +19,8 @@ enum group_role {
 
 struct row_group {
     char *name;
+    char *title;     /* for people, of namesakes: "friends@gus"; else NULL */
+    char *full_name; /* NAME@OWNER, valid for every member; NULL to outsiders */
     char *owner;
     char *note; /* reason of a rejection, or NULL */
     char *key;  /* SHA-256 of its first entry, hex; NULL to outsiders */
@@ -41,6 +43,12 @@ struct row_group {
     bool is_followed;       /* a follow rule covers all of it */
     char *tracker;          /* "host:port", or NULL */
 };
+
+/* The name that people see, and may type. */
+static inline const char *rows_group_title(const struct row_group *g)
+{
+    return g->title != NULL ? g->title : g->name;
+}
 
 struct row_request {
     char *group, *user, *message;

@@ -228,7 +228,9 @@ int invitation_find(const char *text, struct invitation *out, struct err *e)
 {
     const char *first = contact_find_line(text);
 
-    for (const char *at = first; at != NULL; at = contact_find_line(at + 1)) {
+    /* Also one that looks like a port: the wrap may follow "p2p:192". */
+    for (const char *at = strcasestr(text, "p2p:"); at != NULL;
+         at = strcasestr(at + 1, "p2p:")) {
         if (read_line(at, out, NULL) == 0) {
             return 0;
         }

@@ -54,6 +54,10 @@ CORRECTIONS: list[Correction] = [
 # Corrected results in which no random script differs, so they excuse nothing.
 # The text of NEWS -> its test, below tests/.
 TESTED_ELSEWHERE: dict[str, str] = {
+    'ls and copies without a group give one answer for each of your groups, and copies FILE finds '
+    'its group. 0.5.0 failed if you were in several.': 'system/cli/second_invitation.py',
+    'join takes a wrapped invitation as several words, and GROUP@OWNER names a group. 0.5.0 '
+    'failed.': 'system/cli/second_invitation.py',
     'upload_file from a 9p or vboxsf disk that shows all files as executable keeps the bits that '
     'were published. 0.5.0 published each file as executable.': 'unit/test_mount_points.c',
     "p2p-tracker restart --config with a new file uses that file's listen, http and relay. 0.5.0 "

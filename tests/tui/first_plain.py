@@ -41,7 +41,7 @@ def main():
         talk(maria, r'They share 1 file.\nYour name \[maria\]:', '',
              'Your password .*:', '',
              r'Download Norway.mkv, 1.0 MiB, into ~/Downloads\? \[Y/n\]', '')
-        words = re.search(steps.WORDS, maria.wait('It is downloading', 'Write down'))[0]
+        words = re.search(steps.WORDS, maria.wait('It is downloading', 'Recovery note', steps.WORDS))[0]
         copy = os.path.join(maria.home, 'Downloads', 'Norway.mkv')
         clientlib.wait_for(lambda: os.path.exists(copy), 'the file')
         check(clientlib.sha256(copy) == clientlib.sha256(path), 'maria has it')
@@ -54,7 +54,7 @@ def main():
         talk(other, r'Your name \[other\]:', 'maria', 'Your password .*:',
              'a long one of my own', r'\[Y/n\]', 'n',
              r'How about maria2\?\nYour name \[maria2\]:', '')
-        other.wait(r'You are in\.\n', 'maria2, five words: ' + steps.WORDS)
+        other.wait(r'You are in\.\n', 'Name +maria2\n +Five words +' + steps.WORDS)
 
         laptop = plain(stage, 'laptop')
         talk(laptop, 'or help:', 'login', 'Tracker:', address,

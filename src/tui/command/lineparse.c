@@ -312,17 +312,14 @@ static int set_field(struct lineparse *p, const char *name, const char *word,
     return 0;
 }
 
-static char *join(char **words, size_t count)
+char *lineparse_join(char *const *words, size_t count)
 {
-    char *text;
-    char *longer;
-    size_t i;
+    char *text = mem_strdup("");
 
-    assert(count > 0);
-    text = mem_strdup(words[0]);
-    for (i = 1; i < count; i++) {
-        longer = mem_printf("%s %s", text, words[i]);
-        free(text);
+    for (size_t i = 0; i < count; i++) {
+        char *longer = mem_printf("%s%s%s", text, i > 0 ? " " : "", words[i]);
+
+        mem_free_secret(text);
         text = longer;
     }
     return text;
@@ -428,7 +425,7 @@ static int fill(struct lineparse *p, char **words, size_t count, struct err *e)
         spare -= fields[i].optional ? 1 : 0;
         assert(used < count);
         if (fields[i].rest) {
-            rest = join(words + used, count - used);
+            rest = lineparse_join(words + used, count - used);
             rv = set_field(p, fields[i].name, rest, e);
             free(rest);
             used = count;
@@ -687,7 +684,7 @@ static const char *version_in(const struct action *a, char **words, size_t i)
 /* Appends words[1] to words[0], if that is a time from `offset` on. */
 static bool join_next(char **words, size_t count, size_t offset)
 {
-    char *both = count > 1 ? join(words, 2) : NULL;
+    char *both = count > 1 ? lineparse_join(words, 2) : NULL;
 
     if (both == NULL || !units_parse_timestamp(both + offset, &(int64_t){0})) {
         free(both);
@@ -779,6 +776,36 @@ static int fill_with_group(struct lineparse *p, char **words, size_t count,
     return fill_with_options(p, words, count, group, e);
 }
 
+/* The parts of a wrapped invitation are one word. So is the "&& p2ptui get"
+ * that is printed behind it. Returns the new count. */
+static size_t join_invitation(char **words, size_t count)
+{
+    size_t first = 0, end;
+    const struct action *a = action_find_words(words, count, &first);
+    char *text = NULL;
+
+    if (a == NULL || (a->kind != COMMAND_JOIN && a->kind != COMMAND_HOST_FOR)) {
+        return count;
+    }
+    for (end = first; end < count && !argument_has_whole_code(text); end++) {
+        mem_free_secret(text);
+        text = lineparse_join(words + first, end - first + 1);
+    }
+    if (!argument_has_whole_code(text) || !argument_begins_invitation(text)) {
+        mem_free_secret(text);
+        return count;
+    }
+    for (size_t i = end - 1; i < count; i++) {
+        end = strstr(words[i], "&&") != NULL ? count : end;
+    }
+    for (size_t i = first; i < end; i++) {
+        mem_free_secret(words[i]);
+    }
+    words[first++] = text;
+    memmove(words + first, words + end, (count - end) * sizeof *words);
+    return first + count - end;
+}
+
 /* What is joined tells how: so an invitation never goes to a tracker as the
  * name of a group, or as a message. */
 static const struct action *find_action(char **words, size_t count,
@@ -821,7 +848,7 @@ static void turn_to_help(struct lineparse *p)
 static void suggest_two_words(const struct lineparse *p, char **words,
                               struct err *e)
 {
-    char *both = join(words, 2);
+    char *both = lineparse_join(words, 2);
     const struct action *near = action_nearest(both);
 
     if (near != NULL && strchr(near->command, ' ') != NULL) {
@@ -838,6 +865,7 @@ static int parse_words(struct lineparse p, char **words, size_t count,
     int rv = 0;
 
     if (count > 0) {
+        count = join_invitation(words, count);
         p.action = find_action(words, count, &used);
         rv =
             p.action == NULL ? lineparse_unknown(words[0], p.is_literal, e) : 0;

@@ -71,4 +71,7 @@ int lineparse_split(const char *line, char ***words, size_t *count,
                     struct err *e);
 void lineparse_free_words(char **words, size_t count);
 
+/* The words with a blank between each two; free(). */
+char *lineparse_join(char *const *words, size_t count);
+
 #endif /* P2P_TUI_LINEPARSE_H */

@@ -318,9 +318,13 @@ void perform_command(struct ui *ui, struct command *c)
 static void run_typed(struct ui *ui, struct lineparse *p)
 {
     const struct action *a = p->action;
+    const struct row_group *g = model_group(&ui->model, p->command->group);
     const char *why = NULL;
     struct selection at;
 
+    if (g != NULL && !a->any_group) { /* it may have been typed as its title */
+        mem_set_string(&p->command->group, g->name);
+    }
     if (lineparse_missing_secret(p) != 0) {
         a->form(ui, p->command); /* hidden while it is typed */
         return;

@@ -9,7 +9,6 @@
 #include <sys/stat.h>
 
 #include "msgq/rows.h"
-#include "msgq/status.h"
 #include "tui/command/action.h"
 #include "tui/setting/options.h"
 #include "tui/ui/argument.h"
@@ -98,6 +97,7 @@ void subcommand_close(struct subcommand *s)
 {
     lineparse_close(&s->line);
     lineparse_free_words(s->words, s->count);
+    rows_close(&s->all_groups);
     free(s->no_group_word);
     free(s->argv);
 }
@@ -271,8 +271,9 @@ static int ask_for_group(const struct rows *groups, struct err *e)
         char *before = names;
 
         if (is_mine(g)) {
-            names = count++ > 0 ? mem_printf("%s, %s", before, g->name)
-                                : mem_strdup(g->name);
+            names = count++ > 0
+                        ? mem_printf("%s, %s", before, rows_group_title(g))
+                        : mem_strdup(rows_group_title(g));
             free(before);
         }
     }
@@ -304,6 +305,31 @@ static int settle_last_word(struct lineparse *line, const struct rows *groups,
     return line->command->group == NULL ? ask_for_group(groups, e) : 0;
 }
 
+bool subcommand_next_group(struct subcommand *s)
+{
+    while (s->next_group < s->all_groups.count) {
+        const struct row_group *g = &s->all_groups.groups[s->next_group++];
+
+        if (is_mine(g)) {
+            lineparse_close(&s->line);
+            return lineparse_words(s->words, s->count, rows_group_title(g),
+                                   &s->line, NULL) == 0;
+        }
+    }
+    return false;
+}
+
+/* `ls` and `copies` without a group run once for each of the user's groups. */
+static bool begin_all_groups(struct subcommand *s, const struct rows *groups)
+{
+    if (groups->kind != ROWS_GROUPS || (s->action->kind != COMMAND_LIST_FILES &&
+                                        s->action->kind != COMMAND_COPIES)) {
+        return false;
+    }
+    rows_copy(&s->all_groups, groups);
+    return subcommand_next_group(s);
+}
+
 int subcommand_settle(struct subcommand *s, const struct rows *groups,
                       struct err *e)
 {
@@ -321,28 +347,15 @@ int subcommand_settle(struct subcommand *s, const struct rows *groups,
                    ? 0
                    : settle_last_word(&s->line, groups, e);
     }
+    if (c == NULL && only == NULL && begin_all_groups(s, groups)) {
+        return 0;
+    }
+    if (c != NULL && only == NULL && groups->kind == ROWS_GROUPS &&
+        !subcommand_is_listed(groups, c->group)) {
+        s->may_lack_group = false; /* reread.h may take the word for an item */
+    }
     lineparse_close(&s->line);
     return lineparse_words(s->words, s->count, only, &s->line, e) < 0
                ? ask_for_group(groups, e)
                : 0;
-}
-
-static bool is_number(const char *word)
-{
-    return word[strspn(word, "0123456789")] == '\0';
-}
-
-char *subcommand_advise(const char *group, const char *item)
-{
-    const char *command = item != NULL ? "get" : "ls";
-    const char *last = item != NULL ? item : group;
-
-    if (last[0] != '-' && !isdigit((unsigned char)last[0])) {
-        return status_command(command, last, NULL);
-    }
-    if (is_number(group) && is_number(last)) {
-        return mem_printf("-c '%s %s%s%s'", command, group,
-                          item != NULL ? " " : "", item != NULL ? item : "");
-    }
-    return status_command(command, "--", group, item, NULL);
 }

@@ -8,10 +8,9 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "msgq/rows.h"
 #include "tui/command/lineparse.h"
 #include "util/err.h"
-
-struct rows;
 
 struct subcommand {
     int argc; /* what is left for options_read() */
@@ -23,7 +22,9 @@ struct subcommand {
     bool begins_profile;   /* the guide asks for the account */
     struct lineparse line; /* empty while only a GROUP can complete it */
     bool may_lack_group;
-    struct err no_group; /* why "ls WORD" failed, while reread.h tries again */
+    struct rows all_groups; /* if it runs for each of them; else empty */
+    size_t next_group;
+    struct err no_group; /* why WORD was no group, while reread.h tries again */
     char *no_group_word; /* that WORD, as it was typed */
     bool needs_engine;   /* what it begins is of no use once that has ended */
 };
@@ -50,9 +51,7 @@ const char *subcommand_only_group(const struct rows *groups, const char *word);
 int subcommand_settle(struct subcommand *s, const struct rows *groups,
                       struct err *e);
 
-/* The words after "p2ptui" that download `item`, or with NULL list `group`.
- * They are quoted for a shell, and neither name can pass for an option or a
- * port. free() */
-char *subcommand_advise(const char *group, const char *item);
+/* Make `line` that of the next of `all_groups`. False after the last. */
+bool subcommand_next_group(struct subcommand *s);
 
 #endif /* P2P_TUI_SUBCOMMAND_H */

@@ -77,9 +77,13 @@ static void spell(struct page *p, const char *text, struct letters *out)
         text += length;
         if (*text == '{') {
             char *name = mem_strndup(text + 1, strcspn(text + 1, "}"));
+            const char *value = page_get(p, name);
 
-            add_letters(out, page_get(p, name), page_edit(p, name)->length,
-                        role);
+            /* A plain name may be that of a group to which I am invited. */
+            if (strcmp(name, "group") == 0 && strchr(value, '@') != NULL) {
+                value = model_group_title(&p->ui->model, value);
+            }
+            add_letters(out, value, strlen(value), role);
             text += 1 + strlen(name);
             free(name);
         } else if (*text != '\0') {

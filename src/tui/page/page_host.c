@@ -93,26 +93,6 @@ static void on_moved(struct page *p, const struct event *e)
     page_close(p);
 }
 
-static void on_note(struct page *p, const struct event *e)
-{
-    page_set(p, "present", rows_value(&e->rows, "password"));
-    if (page_has(p, "present")) {
-        p->table->enter(p);
-    } else {
-        page_account_failed(p, &(struct event){.code = P2P_EPASSWORD});
-    }
-}
-
-/* A new founder has not written her generated password down yet. */
-static void on_not_moved(struct page *p, const struct event *e)
-{
-    if (e->code == P2P_EPASSWORD && !page_has(p, "present")) {
-        page_send(p, command_new(COMMAND_NOTE, 0), on_note, on_note);
-    } else {
-        page_account_failed(p, e);
-    }
-}
-
 static void move(struct page *p)
 {
     const char *line = contact_find_line(page_get(p, "reply"));
@@ -127,7 +107,7 @@ static void move(struct page *p)
     c->text = mem_strdup(line);
     c->secret =
         page_has(p, "present") ? mem_strdup(page_get(p, "present")) : NULL;
-    page_send(p, c, on_moved, on_not_moved);
+    page_send(p, c, on_moved, page_account_failed);
 }
 
 /* At first her own message is still in the clipboard. */

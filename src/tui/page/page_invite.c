@@ -64,7 +64,8 @@ static void on_invited(struct page *p, const struct event *e)
     take_reach(p, &e->rows);
     words = mem_printf(_("%s invites you to \"%s\". Install p2ptui (it needs "
                          "Linux), start it and paste this message."),
-                       page_get(p, "me"), page_get(p, "group"));
+                       page_get(p, "me"),
+                       model_group_title(&p->ui->model, page_get(p, "group")));
     message = mem_printf("%s\n%s%s%s", page_get(p, "line"), words,
                          download[0] != '\0' ? "\n" : "", download);
     free(words);
@@ -204,6 +205,11 @@ static const struct page_line invite_lines[] = {
     {.kind = PAGE_TEXT, "~{boot}~", .when = "boot"},
     {.kind = PAGE_TEXT,
      N_("~Whoever uses it first joins. You will see who it was.~"),
+     .when = "!several",
+     .flags = PAGE_EXTRA},
+    {.kind = PAGE_TEXT,
+     N_("~The first {uses} who use it join. You will see who they are.~"),
+     .when = "several",
      .flags = PAGE_EXTRA},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT,

@@ -101,6 +101,24 @@ struct command *page_account_command(struct page *p, enum command_kind kind)
     return c;
 }
 
+/* Stored generated words are filled in, and Enter is pressed for the user. */
+static void unlock(struct page *p, const struct event *note)
+{
+    const char *words = rows_value(&note->rows, "password");
+
+    page_set_flag(p, "locked", true);
+    if (words != NULL) {
+        page_set(p, "present", words);
+    }
+    if (page_needs(p, "present",
+                   _("This tracker is new to you. Type your password: the five "
+                     "words on your recovery note, unless you chose your "
+                     "own.")) &&
+        words != NULL) {
+        p->table->enter(p);
+    }
+}
+
 void page_account_failed(struct page *p, const struct event *e)
 {
     if (e->code == P2P_EEXIST && page_has(p, "new")) {
@@ -110,11 +128,11 @@ void page_account_failed(struct page *p, const struct event *e)
                  page_get(p, "user"), next);
         page_give(p, "user", next);
         page_focus(p, "user");
+    } else if (e->code == P2P_EPASSWORD && !page_has(p, "locked") &&
+               model_has_note(&p->ui->model)) {
+        page_send(p, command_new(COMMAND_NOTE, 0), unlock, unlock);
     } else if (e->code == P2P_EPASSWORD) {
-        page_set_flag(p, "locked", true);
-        page_needs(p, "present",
-                   _("This tracker is new to you. Type your password: the "
-                     "account is the same there."));
+        unlock(p, e);
     } else {
         page_complain(p, e);
     }

@@ -110,7 +110,7 @@ static void draw_group_tight(struct ui *ui, struct canvas *c, int y, int table,
     enum theme_role role = rowtext_relation(g, chosen, text, sizeof(text));
     int width = cell_text_width(text, strlen(text));
 
-    draw_name(c, 1, y, c->width - width - 3, ROLE_TEXT, g->name);
+    draw_name(c, 1, y, c->width - width - 3, ROLE_TEXT, rows_group_title(g));
     if (g->role != GROUP_NONE) {
         draw_right(c, c->width - 1, y, width, role, text);
     }
@@ -330,7 +330,7 @@ void groups_all_draw(struct ui *ui, int pane, struct canvas *c)
         struct canvas box =
             canvas_inside(c, 0, y + 1, c->width, ABOUT_LINES - 1);
 
-        draw_name(c, 1, y, c->width - 2, ROLE_TITLE, g->name);
+        draw_name(c, 1, y, c->width - 2, ROLE_TITLE, rows_group_title(g));
         groups_about_draw(ui, GROUPS_ABOUT, &box);
         draw_keys(c, 1, c->height - 1, group_keys(ui));
     }

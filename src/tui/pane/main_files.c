@@ -80,7 +80,8 @@ static void name_folder(const struct ui *ui, struct pane_title *t)
 
     text_encode(glyph_character(ui->tier, GLYPH_INTO), sign);
     if (ui->main->t.layout > LAYOUT_NARROW) {
-        snprintf(t->more, sizeof(t->more), "%s %s %s/%s", f->item.group, sign,
+        snprintf(t->more, sizeof(t->more), "%s %s %s/%s",
+                 model_group_title(&ui->model, f->item.group), sign,
                  f->item.name, f->path);
     } else {
         snprintf(t->more, sizeof(t->more), "%s/%s", f->item.name, f->path);
@@ -100,7 +101,7 @@ void main_files_describe(const struct ui *ui, int pane, struct pane_title *t)
         g = &ui->main->news.row;
         main_news_name(ui, t);
     } else {
-        snprintf(t->more, sizeof(t->more), "%s", g->name);
+        snprintf(t->more, sizeof(t->more), "%s", rows_group_title(g));
     }
     if (main_state_is_inside(ui)) {
         name_folder(ui, t);
@@ -381,7 +382,7 @@ static const struct column columns[COLUMNS_MAX] = {
 
 static void draw_group(const struct spot *s)
 {
-    columns_put(s, ROLE_FRAME, s->text);
+    columns_put(s, ROLE_FRAME, model_group_title(&s->ui->model, s->text));
 }
 
 static const struct column mixed_columns[COLUMNS_MAX] = {
@@ -476,7 +477,8 @@ static void draw_way_back(const struct ui *ui, struct canvas *c, int y)
 
     phrase_add(&p, ROLE_TEXT, TABLES_UP " ");
     if (f->path[0] == '\0' && text_equal(f->item.group, ui->main->group)) {
-        phrase_add(&p, ROLE_FRAME, _("back to %s"), f->item.group);
+        phrase_add(&p, ROLE_FRAME, _("back to %s"),
+                   model_group_title(&ui->model, f->item.group));
     } else {
         phrase_add(&p, ROLE_FRAME, "%s", _("back"));
     }

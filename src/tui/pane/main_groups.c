@@ -75,7 +75,8 @@ static void draw_group(struct ui *ui, struct canvas *c, int y, int pane,
 
     say_mark(g, c->width >= GROUPS_WORDS, &mark);
     draw_line(c, 1, y, is_out ? ROLE_FRAME : ROLE_TEXT,
-              g == &ui->main->news.row ? _("What is new") : g->name, &mark);
+              g == &ui->main->news.row ? _("What is new") : rows_group_title(g),
+              &mark);
 }
 
 void main_groups_draw(struct ui *ui, int pane, struct canvas *c)

@@ -293,7 +293,8 @@ static void draw_row(struct ui *ui, struct canvas *c, int y, int pane,
     }
     if (v->wide) {
         end -= TRANSFERS_GROUP;
-        draw_name(c, end + 2, y, TRANSFERS_GROUP - 2, ROLE_FRAME, t->group);
+        draw_name(c, end + 2, y, TRANSFERS_GROUP - 2, ROLE_FRAME,
+                  model_group_title(&ui->model, t->group));
     }
     draw_sign(pane, t, c, x, y);
     draw_name(c, x + 2, y, end - x - 2, ROLE_TEXT, t->name);

@@ -7,8 +7,12 @@
 #include <string.h>
 
 #include "msgq/command.h"
+#include "msgq/event.h"
 #include "msgq/rows.h"
+#include "tui/plain/prose.h"
 #include "tui/setting/secret.h"
+#include "tui/setting/yesno.h"
+#include "tui/ui/newcomer.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -52,6 +56,29 @@ static int choose(const char *prompt, const char *made_up, char **out,
     return rv;
 }
 
+/* Somebody who took the generated words with Enter knows of no password. */
+char *askpass_explained_prompt(void)
+{
+    return prose_format(
+        "%s\n%s",
+        _("This needs the password of your p2ptui account: the five words on "
+          "your recovery note, unless you chose your own."),
+        _("Password: "));
+}
+
+static int ask_present(const struct askpass *a, struct command *c,
+                       struct err *e)
+{
+    char *prompt = a->explains ? askpass_explained_prompt()
+                               : prose_format("%s", _("Password: "));
+    char *shown = prose_render(2, prompt);
+    const int rv = secret_ask(shown, &c->secret, e);
+
+    free(shown);
+    free(prompt);
+    return rv;
+}
+
 static int fill_present(struct askpass *a, struct command *c, struct err *e)
 {
     if (a->given == NULL && a->new_file != NULL &&
@@ -59,7 +86,7 @@ static int fill_present(struct askpass *a, struct command *c, struct err *e)
         return P2P_EUSAGE;
     }
     if (a->given == NULL) {
-        return secret_ask(_("Password: "), &c->secret, e);
+        return ask_present(a, c, e);
     }
     c->secret = mem_strdup(a->given);
     return 0;
@@ -125,4 +152,91 @@ void askpass_done(struct askpass *a, const struct command *c,
     if (c->secret != NULL && !command_has(c, COMMAND_OPTION_KEEP_COPY)) {
         rows_drop_value(answer, "password");
     }
+}
+
+/* ---- The stored words --------------------------------------------------- */
+
+static char *join_question(const struct askpass *a, const struct command *c,
+                           const char *me)
+{
+    struct command *look = command_new(COMMAND_INVITATION, 0);
+    char *question = NULL;
+    struct event *e;
+
+    look->text = mem_strdup(c->text);
+    e = a->call(a->arg, look);
+    if (e->code == 0) {
+        question = prose_format(
+            _("Join %s in \"%s\" as %s, at the tracker %s? [Y/n]: "),
+            rows_value(&e->rows, "by"), rows_value(&e->rows, "group"), me,
+            rows_value(&e->rows, "tracker"));
+    }
+    event_free(e);
+    return question;
+}
+
+/* NULL if the password must be typed for `c`. */
+static char *consent_question(const struct askpass *a, const struct command *c,
+                              const char *me)
+{
+    char *tracker, *question;
+
+    switch (c->kind) {
+    case COMMAND_JOIN:
+        return join_question(a, c, me);
+    case COMMAND_TRANSFER_GROUP:
+        return prose_format(_("Make %s the owner of \"%s\"? You cannot take "
+                              "that back. [y/N]: "),
+                            c->user, c->group);
+    case COMMAND_MOVE_GROUP:
+        tracker = newcomer_named_tracker(c->text);
+        question = prose_format(
+            _("Move \"%s\" and your account to the tracker %s? [Y/n]: "),
+            c->group, tracker);
+        free(tracker);
+        return question;
+    default:
+        return NULL;
+    }
+}
+
+static int ask_consent(const char *question, bool is_usual, struct err *e)
+{
+    char *shown = prose_render(2, question), *answer = NULL;
+    int rv = secret_ask_echoed(shown, &answer, e);
+
+    if (rv == 0) {
+        const bool is_empty = answer[strspn(answer, " \t")] == '\0';
+        const bool agrees = is_empty ? is_usual : yesno_answer(answer) == 1;
+
+        rv = agrees ? 0 : err_set(e, P2P_ECANCELED, _("canceled"));
+    }
+    mem_free_secret(answer);
+    free(shown);
+    return rv;
+}
+
+int askpass_offer_stored(const struct askpass *a, struct command *c,
+                         struct err *e)
+{
+    struct event *note;
+    const char *words;
+    char *question = NULL;
+    int rv = 0;
+
+    if (a->given != NULL || a->new_file != NULL) {
+        return 0;
+    }
+    note = a->call(a->arg, command_new(COMMAND_NOTE, 0));
+    words = rows_value(&note->rows, "password");
+    if (words != NULL) {
+        question = consent_question(a, c, rows_value(&note->rows, "user"));
+    }
+    if (question != NULL) {
+        rv = ask_consent(question, c->kind != COMMAND_TRANSFER_GROUP, e);
+        c->secret = rv == 0 ? mem_strdup(words) : NULL;
+    }
+    free(question);
+    event_free(note);
+    return rv;
 }

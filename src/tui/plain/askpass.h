@@ -12,12 +12,27 @@
 
 struct command;
 struct err;
+struct event;
 struct rows;
 
 struct askpass {
     char *given;          /* owned; instead of asking, or NULL */
     const char *new_file; /* is to get the made-up password, or NULL */
+    bool explains;        /* the user expects no question for a password */
+    /* Takes `c`, and returns the engine's answer. */
+    struct event *(*call)(void *arg, struct command *c);
+    void *arg;
 };
+
+/* "Password: " below a line that says which one, as from prose_format(). */
+char *askpass_explained_prompt(void);
+
+/* For a person at a terminal, after the engine has asked for the password of
+ * `c`. If that is the generated words and they are still stored, `join`,
+ * `move_group` and `transfer_group` get them after one question. Otherwise `c`
+ * stays as it is. P2P_ECANCELED if the answer is no. */
+int askpass_offer_stored(const struct askpass *a, struct command *c,
+                         struct err *e);
 
 /* Must the engine make up a password before askpass_fill()? */
 bool askpass_wants_made_up(const struct askpass *a, const struct command *c);

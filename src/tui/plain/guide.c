@@ -15,6 +15,7 @@
 #include "tui/command/lineparse.h"
 #include "tui/command/subcommand.h"
 #include "tui/plain/askpass.h"
+#include "tui/plain/friendline.h"
 #include "tui/plain/guidesay.h"
 #include "tui/plain/plainout.h"
 #include "tui/plain/prose.h"
@@ -147,6 +148,22 @@ static bool ask_password(struct guide_talk *t)
                 &t->password);
 }
 
+/* For a tracker that is new to the account. The user has agreed to it. */
+static bool get_own_password(struct guide_talk *t)
+{
+    struct event *note =
+        t->guide->call(t->guide->arg, command_new(COMMAND_NOTE, 0));
+
+    mem_free_secret(t->password);
+    t->password = mem_strdup(t->guide->password != NULL
+                                 ? t->guide->password
+                                 : rows_value(&note->rows, "password"));
+    event_free(note);
+    return t->password != NULL ||
+           take(t, read_line(t, askpass_explained_prompt(), true),
+                &t->password);
+}
+
 /* The one question; takes `plan`, which is from prose_format(). If no name can
  * be proposed, a name is the answer. */
 static bool confirm(struct guide_talk *t, char *plan)
@@ -248,7 +265,7 @@ static bool ask_other_name(struct guide_talk *t, const char *question,
 static bool mend_account(struct guide_talk *t)
 {
     if (t->last->code == P2P_EPASSWORD) {
-        return ask_password(t);
+        return get_own_password(t);
     }
     return t->last->code == P2P_EEXIST && t->me == NULL &&
            ask_other_name(t, _("Your name"), &t->user);
@@ -269,7 +286,12 @@ static bool enter(struct guide_talk *t, enum command_kind kind, char *line)
 static void write_down(struct guide_talk *t)
 {
     if (CALL(t, COMMAND_NOTE)) {
-        guidesay_note(&t->last->rows);
+        char *note = guidesay_note(&t->last->rows);
+        char *shown = prose_render(1, note);
+
+        fd_write_all(1, shown, strlen(shown));
+        mem_free_secret(shown);
+        mem_free_secret(note);
     }
 }
 
@@ -349,6 +371,10 @@ static bool come_in(struct guide_talk *t, const struct rows *about, char *line)
                 field(about, "group"));
     say(people);
     free(people);
+    if (t->me != NULL) {
+        prose_print(1, _("You join as %s, at the tracker %s.\n"), t->me,
+                    field(about, "tracker"));
+    }
     if (!ask_account(t) ||
         (has_file && t->guide->download_dir != NULL &&
          !ask_to_load(t, about, &loads)) ||
@@ -435,7 +461,7 @@ static bool create(struct guide_talk *t, char **group)
         return true;
     }
     if (t->me == NULL || t->last->code == P2P_ENOTLOGIN) {
-        if ((t->me != NULL && !ask_password(t)) ||
+        if ((t->me != NULL && !get_own_password(t)) ||
             !enter(t, COMMAND_CREATE_USER, NULL)) {
             return false;
         }
@@ -461,15 +487,30 @@ static void share(struct guide_talk *t, struct command c)
                t->last->rows.count > 0) {
         if (s->count++ == 0) {
             s->first = mem_strdup(t->last->rows.transfers->name);
+            s->hash = mem_strdup(t->last->rows.transfers->hash);
         }
         s->watched += command_has(&c, COMMAND_OPTION_WATCH);
     }
+}
+
+/* What the friend runs after joining. */
+static char *next_command(const struct guide_talk *t, const char *group)
+{
+    const struct friendline engine = {t->guide->call, t->guide->arg};
+
+    if (t->shared.count == 0) {
+        return mem_strdup("ls");
+    }
+    return t->shared.count == 1
+               ? friendline_get(&engine, group, t->shared.first, t->shared.hash)
+               : friendline_get_all(&engine, group);
 }
 
 static bool invite(struct guide_talk *t, const struct command *c)
 {
     struct rows made;
     const char *advice;
+    char *next;
 
     if (t->shared.count > 0) {
         guidesay_shared(&t->shared);
@@ -479,8 +520,9 @@ static bool invite(struct guide_talk *t, const struct command *c)
     }
     rows_copy(&made, &t->last->rows);
     advice = rows_value(&made, "advice");
+    next = next_command(t, field(&made, "group"));
     guidesay_invitation(
-        &made, &t->shared,
+        &made, next,
         advice != NULL && CALL(t, COMMAND_HOST) &&
             text_equal(advice, rows_value(&t->last->rows, "advice")));
     if (c->with_code) {
@@ -489,6 +531,7 @@ static bool invite(struct guide_talk *t, const struct command *c)
         fd_write_all(1, code, strlen(code));
         free(code);
     }
+    free(next);
     rows_close(&made);
     return true;
 }
@@ -631,6 +674,7 @@ static struct event *end_talk(struct guide_talk *t)
 {
     rows_close(&t->note);
     free(t->shared.first);
+    free(t->shared.hash);
     free(t->me);
     free(t->tracker);
     free(t->user);
@@ -640,9 +684,8 @@ static struct event *end_talk(struct guide_talk *t)
 
 bool guide_knows(const char *line)
 {
-    return strncasecmp(line + strspn(line, " <>\"'"), "p2p:", 4) == 0 ||
-           spelling_is(line, "start") || spelling_is(line, "login") ||
-           spelling_is(line, "demo");
+    return argument_begins_invitation(line) || spelling_is(line, "start") ||
+           spelling_is(line, "login") || spelling_is(line, "demo");
 }
 
 struct event *guide_run(const struct guide *g, const char *line)

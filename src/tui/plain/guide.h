@@ -19,6 +19,7 @@ struct guide {
     void *arg;
     const char *download_dir; /* NULL: no download is offered */
     bool is_terminal;
+    const char *password; /* from the environment or a file; or NULL */
 };
 
 /* Is it a pasted invitation, or one of the words start, login and demo? */

@@ -5,9 +5,9 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "msgq/rows.h"
-#include "tui/command/subcommand.h"
 #include "tui/plain/prose.h"
 #include "tui/ui/newcomer.h"
 #include "util/intl.h"
@@ -47,14 +47,6 @@ static void add_word(char **line, const char *word)
     mem_free_secret(before);
 }
 
-static char *next_command(const char *group, const struct guidesay_items *items)
-{
-    if (items->count == 1) {
-        return subcommand_advise(group, items->first);
-    }
-    return mem_strdup(items->count == 0 ? "ls" : "follow --once");
-}
-
 static void say_reach(const struct rows *invitation, bool host_explains)
 {
     const char *limit = rows_value(invitation, "limit");
@@ -77,13 +69,12 @@ static long long number(const struct rows *fields, const char *key)
     return value != NULL ? strtoll(value, NULL, 10) : 0;
 }
 
-void guidesay_invitation(const struct rows *invitation,
-                         const struct guidesay_items *items, bool host_explains)
+void guidesay_invitation(const struct rows *invitation, const char *next,
+                         bool host_explains)
 {
     const unsigned uses = (unsigned)number(invitation, "uses");
     char *day = newcomer_day(number(invitation, "until"));
     char *code = spelling_escaped(rows_value(invitation, "line"));
-    char *next = next_command(rows_value(invitation, "group"), items);
     char *line = mem_strdup("p2ptui join");
 
     add_word(&line, code);
@@ -102,26 +93,28 @@ void guidesay_invitation(const struct rows *invitation,
     say_reach(invitation, host_explains);
     mem_free_secret(line);
     mem_free_secret(code);
-    free(next);
     free(day);
 }
 
-void guidesay_note(const struct rows *note)
+char *guidesay_note(const struct rows *note)
 {
     const char *spare = rows_value(note, "spare");
-    char *tracker = newcomer_note_tracker(note);
+    const char *labels[] = {_("Tracker"), _("Name"),
+                            spare != NULL ? _("Five words") : _("Password")};
+    char *tracker = newcomer_note_tracker(note), *text;
+    int gaps[3], widest = 0;
 
-    if (spare != NULL) {
-        prose_print(1,
-                    _("<Write down>, in case you forget your password: %s, %s, "
-                      "five words: *%s*\n"),
-                    tracker, rows_value(note, "user"), spare);
-    } else {
-        prose_print(1,
-                    _("<Write down> for recovery: %s, %s, "
-                      "password: *%s*\n"),
-                    tracker, rows_value(note, "user"),
-                    rows_value(note, "password"));
+    for (int i = 0; i < 3; i++) {
+        widest = MAX(widest, text_width(labels[i]));
     }
+    for (int i = 0; i < 3; i++) {
+        gaps[i] = widest - text_width(labels[i]);
+    }
+    text = prose_format("<%s>\n  %s%*s  %s\n  %s%*s  %s\n  %s%*s  *%s*\n",
+                        _("Recovery note (write it down):"), labels[0], gaps[0],
+                        "", tracker, labels[1], gaps[1], "",
+                        rows_value(note, "user"), labels[2], gaps[2], "",
+                        spare != NULL ? spare : rows_value(note, "password"));
     free(tracker);
+    return text;
 }

@@ -10,18 +10,18 @@ struct rows;
 /* What a first share has published. */
 struct guidesay_items {
     char *first; /* its name; NULL: nothing */
+    char *hash;  /* of the first */
     unsigned count, watched;
 };
 
 void guidesay_shared(const struct guidesay_items *items);
 
-/* The answer to COMMAND_INVITE, as a command line that joins and downloads
- * `items`. `host_explains`: the command "host" has the invitation's advice. */
-void guidesay_invitation(const struct rows *invitation,
-                         const struct guidesay_items *items,
+/* The answer to COMMAND_INVITE, as a command line that joins and then runs
+ * `next`. `host_explains`: the command "host" has the invitation's advice. */
+void guidesay_invitation(const struct rows *invitation, const char *next,
                          bool host_explains);
 
-/* The answer to COMMAND_NOTE. */
-void guidesay_note(const struct rows *note);
+/* The answer to COMMAND_NOTE, as from prose_format(); mem_free_secret(). */
+char *guidesay_note(const struct rows *note);
 
 #endif /* P2P_TUI_GUIDESAY_H */

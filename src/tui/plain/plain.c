@@ -18,11 +18,13 @@
 #include "tui/plain/prose.h"
 #include "tui/plain/setuplog.h"
 #include "tui/terminal/stopsignal.h"
+#include "tui/ui/argument.h"
 #include "util/buf.h"
 #include "util/clock.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/text.h"
 
 static void run_parsed(struct plain *p, const struct lineparse *line)
 {
@@ -76,13 +78,19 @@ static char *read_for_guide(void *arg)
 
 static void run_guide(struct plain *p, const char *line)
 {
-    struct guide g = {plainloop_call,      begin_for_guide, read_for_guide, p,
-                      p->setup->first_dir, p->input_is_tty};
+    struct guide g = {plainloop_call,      begin_for_guide, read_for_guide,  p,
+                      p->setup->first_dir, p->input_is_tty, p->askpass.given};
+    char *whole = NULL;
     struct event *failure;
 
+    if (p->input_is_tty && argument_begins_invitation(line)) {
+        whole =
+            askinvitation_read(line, p->setup->parse_invitation, p->signals);
+    }
     p->status = 0;
     p->is_guided = true;
-    failure = guide_run(&g, line);
+    failure = guide_run(&g, whole != NULL ? whole : line);
+    mem_free_secret(whole);
     plainloop_end_questions(p);
     if (failure != NULL) {
         plainloop_print(p, NULL, failure);
@@ -128,7 +136,8 @@ static bool settle_group(struct plain *p, struct subcommand *s)
 
 static void guide_subcommand(struct plain *p, const struct subcommand *s)
 {
-    struct guide g = {plainloop_call, NULL, read_for_guide, p, NULL, true};
+    struct guide g = {plainloop_call, NULL, read_for_guide,  p,
+                      NULL,           true, p->askpass.given};
     struct event *e;
 
     p->is_guided = true;
@@ -139,6 +148,18 @@ static void guide_subcommand(struct plain *p, const struct subcommand *s)
         plainloop_warn_unserved(p);
     }
     plainloop_print(p, s->action->command, e);
+}
+
+/* The answer of `copies` does not show which of several groups it is about. */
+static void name_group(struct plain *p, const struct subcommand *s)
+{
+    if (s->all_groups.count > 0 && s->action->kind == COMMAND_COPIES &&
+        !p->setup->json) {
+        char *safe = text_safe_string(s->line.command->group);
+
+        plainwrite_text(&p->out, 1, mem_printf("%s:\n", safe));
+        free(safe);
+    }
 }
 
 /* As cp does, it goes on after a path that fails, and fails in the end. */
@@ -154,10 +175,11 @@ static void run_subcommand(struct plain *p, struct subcommand *s)
         p->subcommand = NULL;
     }
     while (p->subcommand != NULL && !p->leaving && !p->stopped) {
+        name_group(p, s);
         run_parsed(p, &s->line);
         plainloop_wait_for_answer(p);
         p->status = status = status != 0 ? status : p->status;
-        if (!lineparse_next_path(&s->line)) {
+        if (!lineparse_next_path(&s->line) && !subcommand_next_group(s)) {
             p->subcommand = NULL;
         }
     }
@@ -228,6 +250,8 @@ int plain_run(const struct plain_setup *setup)
 
     p.askpass.given = mem_strdup(setup->password);
     p.askpass.new_file = setup->password_file;
+    p.askpass.call = plainloop_call_aside;
+    p.askpass.arg = &p;
     p.input_is_tty = setup->reads_input && isatty(0);
     p.out.status = &p.status;
     p.out.shows_steps = setup->reads_input;

@@ -12,6 +12,8 @@
 #include "msgq/status.h"
 #include "tui/command/action.h"
 #include "tui/command/subcommand.h"
+#include "tui/plain/friendline.h"
+#include "tui/plain/guidesay.h"
 #include "tui/plain/plainlive.h"
 #include "tui/plain/plainout.h"
 #include "tui/plain/plainstatus.h"
@@ -460,8 +462,10 @@ char *plainanswer_end(struct plainanswer *run)
     } else if (watched == 0) {
         later = _("Later changes are not shared; add --watch.");
     }
-    command = subcommand_advise(first->group,
-                                run->shared.count == 1 ? first->name : NULL);
+    command = run->shared.count == 1
+                  ? friendline_get(&(struct friendline){run->call, run->arg},
+                                   first->group, first->name, first->hash)
+                  : mem_strdup("ls");
     text = prose_format(_("Friends run: `p2ptui %s`\n%s\n"), command, later);
     free(command);
     rows_close(&run->shared);
@@ -594,15 +598,12 @@ static void word_link(struct answer *a)
 
 static void word_join(struct answer *a)
 {
-    char *command = subcommand_advise(rows_value(a->rows, "group"), NULL);
-
     put_engine_text(a);
-    if (rows_value(a->rows, "user") != NULL) {
-        SAY(a, _("<Write down>, since nobody can reset it:\n"));
-        plainout_table(a->out, a->rows);
+    if (rows_value(a->rows, "password") != NULL ||
+        rows_value(a->rows, "spare") != NULL) {
+        put(a->out, guidesay_note(a->rows));
     }
-    SAY(a, _("See what is shared: `p2ptui %s`\n"), command);
-    free(command);
+    SAY(a, _("See what is shared: `p2ptui %s`\n"), "ls");
 }
 
 static void word_new_group(struct answer *a)

@@ -44,6 +44,17 @@ void plainloop_prompt(struct plain *p)
     }
 }
 
+static void show_titles(struct rows *groups)
+{
+    for (size_t i = 0; i < groups->count; i++) {
+        struct row_group *g = &groups->groups[i];
+
+        if (g->title != NULL) {
+            mem_set_string(&g->name, g->title);
+        }
+    }
+}
+
 /* Returns whether it was said in sentences. */
 static bool print_event(struct plain *p, const char *name, struct event *e)
 {
@@ -78,6 +89,9 @@ static bool print_event(struct plain *p, const char *name, struct event *e)
     } else if (e->rows.kind == ROWS_STATUS) {
         plainstatus_print(&b, e);
     } else {
+        if (e->rows.kind == ROWS_GROUPS && prose_columns(1) > 0) {
+            show_titles(&e->rows);
+        }
         plainout_table(&b, &e->rows);
         /* What became of it is not for scripts. */
         if (e->text != NULL && e->text[0] != '\0' && !p->setup->quiet) {
@@ -182,14 +196,20 @@ void plainloop_send(struct plain *p, struct command *c, const char *name)
 static void send_with_password(struct plain *p, const char *made_up)
 {
     struct err e = {0};
-    int rv;
+    int rv = 0;
 
     if (made_up == NULL && askpass_wants_made_up(&p->askpass, p->typed)) {
         plainloop_send(p, command_new(COMMAND_MAKE_PASSWORD, 0), p->command);
         return;
     }
     plainwrite_clear(&p->out);
-    rv = askpass_fill(&p->askpass, p->typed, made_up, &e);
+    p->askpass.explains = p->was_refused;
+    if (p->was_refused && prose_columns(1) > 0 && tcgetpgrp(0) == getpgrp()) {
+        rv = askpass_offer_stored(&p->askpass, p->typed, &e);
+    }
+    if (rv == 0) {
+        rv = askpass_fill(&p->askpass, p->typed, made_up, &e);
+    }
     if (rv < 0) {
         plainloop_end_questions(p);
         plainloop_fail(p, p->command,

@@ -6,6 +6,8 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "tui/plain/askinvitation.h"
+
 struct link;
 struct options;
 struct setuplog;
@@ -24,6 +26,7 @@ struct plain_setup {
     bool is_new;      /* no account, no tracker: the prompt says how to begin */
     const char *invitation; /* to begin with, or NULL */
     const char *first_dir;  /* for the file that it offers */
+    askinvitation_parser *parse_invitation;
     bool json;
     bool quiet;                /* no progress and no notices */
     long timeout_s;            /* a command may take so long; 0: for ever */

@@ -61,17 +61,21 @@ static bool reread_get(struct lineparse *line, struct event *reply, int signals)
     return false;
 }
 
-static bool reread_ls(struct subcommand *s, const struct event *reply)
+/* "ls FOLDER" and "copies FILE": the only word is no group. */
+static bool reread_as_item(struct subcommand *s, const struct event *reply)
 {
     struct command *c = s->line.command;
 
     if ((reply->code != P2P_ENOENT && reply->code != P2P_ENOTRACKER) ||
-        command_has(c, COMMAND_OPTION_FRESH) || s->may_lack_group) {
+        command_has(c, COMMAND_OPTION_FRESH) || c->name != NULL ||
+        s->may_lack_group) {
         return false;
     }
     err_set(&s->no_group, reply->code, "%s",
             reply->text != NULL ? reply->text : _(err_text(reply->code)));
-    c->kind = COMMAND_CONTENTS;
+    if (c->kind == COMMAND_LIST_FILES) {
+        c->kind = COMMAND_CONTENTS;
+    }
     c->name = mem_strdup(c->group);
     s->no_group_word = c->group;
     c->group = NULL;
@@ -79,8 +83,8 @@ static bool reread_ls(struct subcommand *s, const struct event *reply)
     return true;
 }
 
-/* The word of `ls` is no folder either. */
-static void refuse_ls(struct subcommand *s, struct event *reply)
+/* That word is no item either. */
+static void refuse_as_item(struct subcommand *s, struct event *reply)
 {
     char *text = reply->text;
 
@@ -101,9 +105,10 @@ bool reread_refused(struct subcommand *s, struct event *reply,
 
     plainwrite_clear(out);
     if (s->no_group.code != 0 && reply->code != P2P_ECANCELED) {
-        refuse_ls(s, reply);
+        refuse_as_item(s, reply);
     }
     return (kind == COMMAND_DOWNLOAD_FILE &&
             reread_get(&s->line, reply, signals)) ||
-           (kind == COMMAND_LIST_FILES && reread_ls(s, reply));
+           ((kind == COMMAND_LIST_FILES || kind == COMMAND_COPIES) &&
+            reread_as_item(s, reply));
 }

@@ -2,6 +2,7 @@
 /* reread: the second reading of a subcommand that the engine has refused.
  *
  *   ls WORD            WORD is no group, so it may be a folder
+ *   copies WORD        WORD is no group, so it may be an item
  *   get A B... DIR/    A is no group, so it is the first item
  *   get ITEM           it has hidden names, and a person is there to ask
  *

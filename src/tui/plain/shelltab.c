@@ -165,7 +165,7 @@ static void offer_values(struct shelltab *t, const char *name,
     } else if (text_equal(name, "GROUP")) {
         r = ask(t, (struct command){.kind = COMMAND_LIST_MY_GROUPS});
         for (size_t i = 0; r->kind == ROWS_GROUPS && i < r->count; i++) {
-            offer_operand(t, r->groups[i].name);
+            offer_operand(t, rows_group_title(&r->groups[i]));
         }
     } else if (text_equal(name, "FILE") && at.group != NULL) {
         r = ask(t, (struct command){COMMAND_LIST_FILES, .group = at.group});

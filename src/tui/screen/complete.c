@@ -68,7 +68,7 @@ static void add_groups(struct complete *k, const struct ui *ui,
 
     for (i = 0; i < r->count; i++) {
         if (fits_group(k->action, &r->groups[i])) {
-            add(k, r->groups[i].name, prefix);
+            add(k, rows_group_title(&r->groups[i]), prefix);
         }
     }
 }

@@ -554,6 +554,11 @@ void screen_paste(struct screen *s, const char *text, int64_t now_ms)
             page_paste(page_of(d), text);
     } else if (d != NULL) {
         taken = dialog_paste(d, text);
+    } else if (s->prompt.open && s->prompt.edit.length == 0 &&
+               argument_begins_invitation(text)) {
+        prompt_key(&s->prompt, s->ui, KEY_RETURN); /* an empty line closes it */
+        page_join(s->ui, text, NULL);
+        taken = true;
     } else if (s->prompt.open) {
         taken = edit_insert(&s->prompt.edit, text);
     } else if (tables_of(s->ui)->is_typing) {

@@ -170,7 +170,7 @@ static void add_pasted(int fd, struct termios mode, char **secret)
     mem_wipe(rest, sizeof rest);
 }
 
-int secret_ask(const char *prompt, char **out, struct err *e)
+static int ask(const char *prompt, bool echoes, char **out, struct err *e)
 {
     int fd = open("/dev/tty", O_RDWR | O_CLOEXEC | O_NOCTTY);
     struct termios before, silent;
@@ -188,7 +188,9 @@ int secret_ask(const char *prompt, char **out, struct err *e)
     }
     signals = stopsignal_open();
     silent = before;
-    silent.c_lflag &= ~(tcflag_t)ECHO;
+    if (!echoes) {
+        silent.c_lflag &= ~(tcflag_t)ECHO;
+    }
     /* These two keys would leave the terminal without its echo. */
     silent.c_cc[VSUSP] = silent.c_cc[VQUIT] = _POSIX_VDISABLE;
     tcsetattr(fd, TCSAFLUSH, &silent);
@@ -200,9 +202,19 @@ int secret_ask(const char *prompt, char **out, struct err *e)
         add_pasted(fd, silent, out);
     }
     tcsetattr(fd, TCSAFLUSH, &before);
-    fd_write_all(fd, "\n", 1);
+    fd_write_all(fd, "\n", echoes && rv == 0 ? 0 : 1);
     fd_close(signals);
     close(fd);
     mem_wipe(line, sizeof line);
     return rv;
+}
+
+int secret_ask(const char *prompt, char **out, struct err *e)
+{
+    return ask(prompt, false, out, e);
+}
+
+int secret_ask_echoed(const char *prompt, char **out, struct err *e)
+{
+    return ask(prompt, true, out, e);
 }

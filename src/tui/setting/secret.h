@@ -19,4 +19,8 @@ int secret_to_file(const char *path, const char *secret, struct err *e);
  * pending. A paste is read like such a file. */
 int secret_ask(const char *prompt, char **out, struct err *e);
 
+/* The same with echo, for consent to the use of a password. Here too, whatever
+ * was typed or pasted before the question is dropped. */
+int secret_ask_echoed(const char *prompt, char **out, struct err *e);
+
 #endif /* P2P_TUI_SECRET_H */

@@ -3,6 +3,7 @@
 
 #include "tui/ui/argument.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -163,4 +164,38 @@ bool argument_is_invitation(const char *text)
 
     return (scheme != NULL && strchr(scheme, '/') != NULL) ||
            strspn(slash != NULL ? slash + 1 : text, base32) >= ARGUMENT_CODE;
+}
+
+bool argument_begins_invitation(const char *text)
+{
+    static const char skipped[] = " \t\r\n<>|\"'";
+    static const char *const printed[] = {"p2ptui", "join"};
+    const char *at = text + strspn(text, skipped);
+
+    for (size_t i = 0; i < 2; i++) {
+        if (strncmp(at, printed[i], strlen(printed[i])) != 0) {
+            return i == 0 && strncasecmp(at, "p2p:", strlen("p2p:")) == 0;
+        }
+        at += strlen(printed[i]);
+        at += strspn(at, skipped);
+    }
+    return *at == '\0' || strncasecmp(at, "p2p:", strlen("p2p:")) == 0;
+}
+
+bool argument_has_whole_code(const char *text)
+{
+    const char *scheme = text != NULL ? strcasestr(text, "p2p:") : NULL;
+    const char *at = scheme != NULL ? strchr(scheme, '/') : NULL;
+    size_t letters = 0;
+
+    for (; at != NULL && *at != '\0'; at++) {
+        if (*at == '/') { /* a mail program may have added "http://" */
+            letters = 0;
+        }
+        letters += isascii(*at) && isalnum(*at);
+        if (letters == ARGUMENT_CODE) {
+            return true;
+        }
+    }
+    return false;
 }

@@ -63,4 +63,12 @@ void argument_set_literal(struct command *c, const char *name,
 /* Is there an invitation in it, or what is left of one? It is a secret. */
 bool argument_is_invitation(const char *text);
 
+/* Whether `text` begins with "p2p:", or with the "p2ptui join" that is printed
+ * before it. Blanks, quotes and the ">" of a quoted mail are skipped. */
+bool argument_begins_invitation(const char *text);
+
+/* Whether `text` (or NULL) has "p2p:" and enough letters for a group's code.
+ * Only the engine can verify their checksum. */
+bool argument_has_whole_code(const char *text);
+
 #endif /* P2P_TUI_ARGUMENT_H */

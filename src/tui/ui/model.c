@@ -495,11 +495,19 @@ const struct row_group *model_group(const struct model *m, const char *name)
     size_t i;
 
     for (i = 0; name != NULL && i < r->count; i++) {
-        if (is_same(name, r->groups[i].name)) {
+        if (is_same(name, r->groups[i].name) ||
+            text_equal(name, r->groups[i].title)) {
             return &r->groups[i];
         }
     }
     return NULL;
+}
+
+const char *model_group_title(const struct model *m, const char *name)
+{
+    const struct row_group *g = model_group(m, name);
+
+    return g != NULL ? rows_group_title(g) : name;
 }
 
 /* Without this version, another of the name stands for it. */

@@ -113,6 +113,7 @@ const struct rows *model_rows_of(const struct model *m, enum rows_kind kind,
 
 /* NULL when there is none. */
 const struct row_group *model_group(const struct model *m, const char *name);
+const char *model_group_title(const struct model *m, const char *name);
 const struct row_transfer *model_transfer(const struct model *m,
                                           const char *group, const char *name);
 const struct row_transfer *model_transfer_of(const struct model *m,

@@ -116,6 +116,17 @@ char *newcomer_tracker(const char *address)
                : mem_strdup(address);
 }
 
+char *newcomer_named_tracker(const char *text)
+{
+    const char *line = contact_find_line(text);
+
+    if (line == NULL) {
+        return mem_strdup(text);
+    }
+    line += strlen("p2p:");
+    return mem_strndup(line, strcspn(line, ",/"));
+}
+
 char *newcomer_note_tracker(const struct rows *note)
 {
     const char *all = rows_value(note, "addresses");

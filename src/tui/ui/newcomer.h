@@ -33,4 +33,7 @@ char *newcomer_note_tracker(const struct rows *note);
 /* What speaks against this password at `tracker`; NULL: nothing. */
 char *newcomer_weakness(const char *password, const char *tracker);
 
+/* A typed tracker; of a line, whose code may be a secret, the first address. */
+char *newcomer_named_tracker(const char *text);
+
 #endif /* P2P_TUI_NEWCOMER_H */

@@ -128,7 +128,7 @@ static void describe(const struct ui *ui, int pane, struct pane_title *t)
     if (pane == GROUPS_ALL) {
         sorted_text(v, tables_of(ui)->wide, t->right, sizeof(t->right));
     } else if (pane == GROUPS_ABOUT && g != NULL) {
-        snprintf(t->title, sizeof(t->title), "%s", g->name);
+        snprintf(t->title, sizeof(t->title), "%s", rows_group_title(g));
     } else if (pane == GROUPS_MEMBERS && g != NULL) {
         snprintf(t->right, sizeof(t->right), _("%u of %u online"), g->online,
                  g->members);
@@ -348,7 +348,7 @@ static void draw_tiny(struct ui *ui, struct canvas *c)
         draw_format(c, 0, 0, c->width, ROLE_WARNING,
                     ngettext("%u asks", "%u ask", g->requests), g->requests);
     } else {
-        draw_name(c, 0, 0, c->width, ROLE_TEXT, g->name);
+        draw_name(c, 0, 0, c->width, ROLE_TEXT, rows_group_title(g));
     }
 }
 

@@ -120,7 +120,8 @@ def advice(alice: Shell, bob: Shell) -> None:
         listing = advised(bob, 'join', alice.do('-c', 'invite ' + group)['line'])
         Path(alice.home, item).write_text(item)
         get = advised(alice, 'share', '--', './' + item, group)
-        wait_for(lambda: len(bob.do(*listing)) == 1, '%s to list the item' % listing)
+        wait_for(lambda: group in [row['group'] for answer in bob.answers(*listing)
+                                   for row in answer['result']], '%s to list the item' % listing)
         check(Path(bob.do(*get)[0]['path']).read_text() == item, '%s downloads it' % get)
 
 

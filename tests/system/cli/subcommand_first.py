@@ -40,7 +40,7 @@ def with_questions(alice: Shell, bob: Shell) -> None:
           and not os.path.exists(alice.state + '/account'), 'a wrong path makes no account')
     wait_for(lambda: not engine_of(alice.state), 'the engine to end')
     said = on_terminal(alice, 'share', ALBUM, Share='c', group=' %s ' % GROUP)
-    check('Write down' in said and said.count('reboot') == 1, 'note and engine')
+    check('Recovery note' in said and said.count('reboot') == 1, 'note and engine')
     check(alice.do('ls')[0]['watched'], 'the folder is kept up to date')
     join, get = commands_in(said)
     if shutil.which('fish'):
@@ -48,10 +48,10 @@ def with_questions(alice: Shell, bob: Shell) -> None:
         words = subprocess.run(
             ['fish', '--no-config', '-c', "printf '%s\\n' " + printed],
             env=alice.environment, capture_output=True, text=True, timeout=DEADLINE).stdout
-        check(words.splitlines() == get and GROUP in get, 'fish reads the same words')
+        check(words.splitlines() == get and get[-1] == 'alice/' + ALBUM, 'fish reads the same words')
     else:
         skip_part('fish is not installed')
-    check('Write down' in on_terminal(bob, *join, Join=' Y ') and engine_of(bob.state), 'bob is in')
+    check('Recovery note' in on_terminal(bob, *join, Join=' Y ') and engine_of(bob.state), 'bob is in')
     check('Saved ~/%s (' % ALBUM in on_terminal(bob, *get), 'get says where')
     check(Path(bob.home, ALBUM, 'beach.jpg').read_text() == 'sand', 'and has the album')
     check(']: ' not in on_terminal(alice, 'share', ALBUM), 'the second time nothing is asked')
@@ -68,7 +68,7 @@ def with_wrong_answers(erik: Shell, tracker: str) -> None:
         check(complaint in said, 'an answer is refused when it is given: ' + complaint)
     check([row['address'] for row in erik.do('trackers')] == [tracker], 'no wrong address is kept')
     said = on_terminal(erik, 'share', ALBUM)
-    check(said.count(']: ') == 1 and 'p2p:' in said and 'erik, password' in said,
+    check(said.count(']: ') == 1 and 'p2p:' in said and re.search('Name +erik\n +Password', said),
           'the same command finishes the set-up')
     check('p2p:' not in on_terminal(erik, 'share', ALBUM), 'once')
     Path(erik.state, 'first-command').write_text(os.path.realpath(Path(erik.home, ALBUM)))
@@ -84,7 +84,7 @@ def with_several_files(fay: Shell, gus: Shell) -> None:
     for name in 'a.jpg', 'b.jpg':
         Path(fay.home, name).write_text(name)
     said = on_terminal(fay, 'share', 'a.jpg', 'b.jpg', Share='fay')
-    check(said.count(']: ') == 1 and 'fay, password' in said and '2 items' in said,
+    check(said.count(']: ') == 1 and re.search('Name +fay\n', said) and '2 items' in said,
           'the name is the one question, and the last file is not taken for the group')
     join, get = commands_in(said)
     on_terminal(gus, *join, 'gus')

@@ -107,14 +107,14 @@ def sharing(ann: Shell, bob: Shell) -> None:
     os.mkdir(Path(ann.home, 'docs'))
     Path(ann.home, 'docs', 'a').write_text('one')
     Path(ann.home, MARKED).write_text('marks')
-    says(ann, r'Shared docs \(1 file, 3 B\).* Friends run: p2ptui get docs '
+    says(ann, r'Shared docs \(1 file, 3 B\).* Friends run: p2ptui get ann/docs '
          'Later changes are not shared; add --watch', 'share', 'docs')
     says(ann, r'^docs is shared already, and has not changed\. Friends run', 'share', 'docs',
          repeats=True)
     says(ann, 'changes are shared too', 'share', MARKED, '--watch')
     says(ann, re.escape(MARKED) + '.*changes are shared too', 'share', MARKED)
     says(ann, 'p2ptui join p2p:', 'invite')
-    says(bob, 'You are in "friends" as bob.*Write down.*Five words', 'join',
+    says(bob, 'You are in "friends" as bob.*Recovery note.*Five words', 'join',
          ann.do('invite')['line'], 'bob')
     says(bob, r'Only owners and admins invite\. Ask ann\.', 'invite', status=4)
     says(bob, r'friends has 2 items.* docs 3 B from ann', 'ls', repeats=True)

@@ -82,7 +82,7 @@ def group_left_out(alice: Shell, bob: Shell) -> None:
         alice.expect(2, command)
     bob.expect(2, '-c', 'ls')
     bob.do('create_group', 'second')
-    for words in ['ls'], ['share', '#1'], ['serve', 'odd']:
+    for words in ['invite'], ['share', '#1'], ['serve', 'odd']:
         check('(lab, second)' in bob.expect(2, *words).stderr, 'of two groups none is chosen')
     check('ends with this run' in bob.expect(0, 'use', 'lab').stderr, 'use is not kept')
 

@@ -23,11 +23,14 @@ def visible(output: bytes) -> str:
 
 
 def converse(words: List[str], cwd: str, environment: Dict[str, str],
-             answers: Dict[str, Any], columns: int = 200) -> Tuple[int, str]:
+             answers: Dict[str, Any], columns: int = 200,
+             ending: bytes = rb'\]: ', typed_ahead: str = '') -> Tuple[int, str]:
     """Run a program on a terminal. A question gets the first answer whose key it contains,
-    and each answer is given once; else it gets Enter. An answer may be a function."""
+    and each answer is given once; else it gets Enter. An answer may be a function.
+    A question is a line with that `ending`."""
     master, terminal = pty.openpty()
     fcntl.ioctl(master, termios.TIOCSWINSZ, struct.pack('4H', 24, columns, 0, 0))
+    os.write(master, typed_ahead.encode())
     answers = dict(answers)
     process = subprocess.Popen(words, cwd=cwd, env=environment, stdin=terminal, stdout=terminal,
                                stderr=terminal, start_new_session=True,
@@ -40,7 +43,7 @@ def converse(words: List[str], cwd: str, environment: Dict[str, str],
                 seen += os.read(master, 65536)
             except OSError:  # the program has closed the terminal
                 return process.wait(DEADLINE), visible(seen)
-            question = re.search(rb'([^\n]*\]: )', seen[answered:])
+            question = re.search(rb'([^\n]*(%s))' % ending, seen[answered:])
             if question:
                 answered += question.end()
                 key = next((key for key in answers if key.encode() in question[1]), '')

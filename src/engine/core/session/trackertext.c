@@ -186,6 +186,8 @@ static const char *about_invitation(const char *said, char *out, size_t size)
 {
     static const char used[] = "this invitation was used at %lld";
     size_t at = strcspn(used, "%");
+    /* Of one for several people, the tracker says
+     * "this invitation was used at %lld by the last of %s; ask %s". */
     const char *places = strstr(said, " by the last of ");
     const char *inviter = strstr(said, "; ask ");
     struct moment when;

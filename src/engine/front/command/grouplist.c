@@ -13,6 +13,7 @@
 #include "engine/front/command/newscmd.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/groupdamage.h"
+#include "engine/group/history/groupowner.h"
 #include "engine/group/history/presence.h"
 #include "engine/group/history/survey.h"
 #include "engine/sync/follow/follows.h"
@@ -93,6 +94,7 @@ static void add_own_group(const struct core *c, struct rows *rows,
     }
     row->name = mem_strdup(group_name(g));
     row->owner = mem_strdup(roster_first_owner(r)->card.name);
+    row->full_name = mem_printf("%s@%s", r->name, row->owner);
     row->key = mem_strdup(r->group);
     row->role = role_of(group_me(g));
     row->members = r->member_count;
@@ -150,6 +152,31 @@ static void add_damaged_groups(struct core *c, struct rows *rows)
     }
 }
 
+/* Groups of one name are shown with their owners, where that tells them apart.
+ * All but the first of them have a label that is not the name. */
+static void add_titles(struct core *c, struct rows *rows)
+{
+    struct map *shared_names = map_new();
+    struct group *g;
+    size_t cursor = 0;
+
+    while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
+        if (strcmp(group_name(g), group_roster(g)->name) != 0) {
+            map_put_text(shared_names, group_roster(g)->name, g);
+        }
+    }
+    for (size_t i = 0; i < rows->count; i++) {
+        struct row_group *row = &rows->groups[i];
+
+        g = row->full_name != NULL ? group_find(c, row->name) : NULL;
+        if (g != NULL &&
+            map_get_text(shared_names, group_roster(g)->name) != NULL) {
+            row->title = groupowner_title(c, g);
+        }
+    }
+    map_free(shared_names, NULL);
+}
+
 static void fill_groups(struct core *c, json_t *result, bool only_mine,
                         struct rows *rows)
 {
@@ -173,6 +200,7 @@ static void fill_groups(struct core *c, json_t *result, bool only_mine,
         add_own_group(c, rows, g, map_get_text(told, group_id(g)));
     }
     add_damaged_groups(c, rows);
+    add_titles(c, rows);
     map_free(told, NULL);
     rows_sort(rows, "name");
 }

@@ -267,7 +267,8 @@ static void tell_joined(struct errand *e)
 {
     mem_set_string(&e->task.command->group, group_name(e->group));
     core_add_field(&e->rows, "group", _("Group"), e->task.command->group);
-    errand_end(e, 0, _("You are in \"%s\" as %s."), e->task.command->group,
+    errand_end(e, 0, _("You are in \"%s\" as %s."),
+               group_roster(e->group)->name,
                profile_user(e->task.core->profile));
 }
 

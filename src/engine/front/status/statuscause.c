@@ -73,8 +73,8 @@ static void add_profile(struct core *c, struct rows *list)
                              .kind = STATUS_RECOVERY_NOTE,
                              .message = mem_strdup(_(
                                  "Your recovery note is only on this computer. "
-                                 "'note' shows it. Write it down, then give "
-                                 "'note' its fourth word."))});
+                                 "'note' shows it. Write it down, then type: "
+                                 "p2ptui note FOURTH-WORD"))});
     }
 }
 

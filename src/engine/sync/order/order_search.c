@@ -9,12 +9,14 @@
 #include "engine/core/state/core.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
+#include "engine/group/history/groupowner.h"
 #include "engine/group/history/survey.h"
 #include "engine/sync/transfer/filelist.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/text.h"
 
 struct order_search {
     struct core *core;
@@ -33,6 +35,21 @@ struct searched_group {
     char *group;
 };
 
+/* For the refusal, if the two groups have one name. */
+static void name_by_owners(struct order_search *s)
+{
+    const struct group *a = group_find(s->core, s->group);
+    const struct group *b = group_find(s->core, s->other_group);
+
+    if (a != NULL && b != NULL &&
+        text_equal(group_roster(a)->name, group_roster(b)->name)) {
+        free(s->group);
+        free(s->other_group);
+        s->group = groupowner_title(s->core, a);
+        s->other_group = groupowner_title(s->core, b);
+    }
+}
+
 static void end_one(struct order_search *s)
 {
     struct err e = {0};
@@ -41,6 +58,7 @@ static void end_one(struct order_search *s)
         return;
     }
     if (s->other_group != NULL) {
+        name_by_owners(s);
         err_set(&e, P2P_EINVAL,
                 _("%s is in %s and in %s; say which: get GROUP "
                   "FILE"),
