@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
 /* A swarm that loads onto a full disk, a small tmpfs of its own. Exits 77
- * (skipped) where it only root can mount one. */
+ * (skipped) where it may not mount one. */
 #include "config.h"
 
 #include <setjmp.h>
@@ -104,7 +104,7 @@ int main(void)
 
     if (unshare(CLONE_NEWNS) < 0 ||
         mount("none", "/", NULL, MS_REC | MS_PRIVATE, NULL) < 0) {
-        printf("1..0 # SKIP may not mount\n");
+        printf("1..0 # SKIP only root can mount\n");
         return 77;
     }
     return cmocka_run_group_tests_name("engine/swarm_full", tests, NULL, NULL);

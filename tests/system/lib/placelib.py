@@ -61,6 +61,9 @@ class Disk:
         self.kind = kind
         self.source = lab.path(name + '.disk')
         self.point = ''
+        if os.geteuid() != 0:
+            print('only root can mount disks')
+            sys.exit(77)
         if kind == 'bind':
             os.mkdir(self.source)
             return
