@@ -101,7 +101,9 @@ def added_without_a_watch(lab: Lab, anna: Client, bob: Client) -> None:
     for number in 3, 4:
         write(album + '/2026', range(number, number + 1), 1)
         wait_for(is_noted, 'status to hear of the new photo')
-        anna.do(note(anna, 'unpublished', 'not_watched')['command'])
+        entry = note(anna, 'unpublished', 'not_watched')
+        check(entry['message'] == 'Your changes to album are not shared.', 'the rest is shared')
+        anna.do(entry['command'])
         wait_end(anna, 'unpublished')
 
 

@@ -246,8 +246,6 @@ static char *explain_lag(struct core *c, const struct index_row *row,
     case LAG_PAUSED:
     case LAG_DOWNLOAD_PAUSED:
         return mem_strdup(_("you paused it"));
-    case LAG_UNWATCHED:
-        return mem_strdup(_("it has changed on disk, and is not auto-shared"));
     default:
         break;
     }
@@ -285,6 +283,9 @@ static void add_lag(const struct census_pass *p, enum lag lag)
         e.kind = STATUS_BEHIND;
         e.message =
             mem_printf(_("The download of %s does not go on: %s"), some, why);
+    } else if (lag == LAG_UNWATCHED) {
+        e.kind = STATUS_UNPUBLISHED;
+        e.message = mem_printf(_("Your changes to %s are not shared."), some);
     } else {
         e.kind = STATUS_UNPUBLISHED;
         e.message = mem_printf(
