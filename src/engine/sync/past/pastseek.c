@@ -74,8 +74,8 @@ static void advise(struct pastseek *s, struct transfer *t, const char *user,
     free(t->stall.advice);
     t->stall.advice =
         mem_printf(is_mine ? _("%s has an earlier version whole: %s")
-                           : _("%s has an earlier version whole, which its "
-                               "author gets back with %s"),
+                           : _("if the rest is lost, its author can go back to "
+                               "what %s has: %s"),
                    user, command);
     free(command);
     free(item);

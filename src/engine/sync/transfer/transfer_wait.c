@@ -502,19 +502,69 @@ static int64_t last_seen(json_t *result, const char *user)
     return 0;
 }
 
+/* A person at a shell reads `brief` instead, unless it is NULL. Takes both. */
+static void post_waiting(const struct transfer *t, char *text, char *brief)
+{
+    struct event *e = event_new(EVENT_NOTICE);
+
+    e->level = NOTICE_WARNING;
+    e->time = clock_wall();
+    e->group = mem_strdup(t->record->group);
+    e->name = mem_strdup(t->record->name);
+    e->text = text;
+    if (brief != NULL) {
+        rows_init(&e->rows, ROWS_FIELDS);
+        core_add_field(&e->rows, "brief", "", brief);
+    }
+    core_post(t->core, e);
+    free(brief);
+}
+
+/* For a folder that is here in part, and waits for its author; else NULL. The
+ * author herself needs the whole reason, which says how to get files back. */
+static char *describe_part(const struct transfer *t)
+{
+    const struct item_record *r = t->record;
+    const struct row_transfer *row;
+    struct rows rows;
+    char *text = NULL;
+
+    rows_init(&rows, ROWS_TRANSFERS);
+    transfer_fill_row(t, rows_add(&rows));
+    row = rows.transfers;
+    if (row->missing != NULL && r->publisher[0] != '\0' &&
+        !text_equal(r->publisher, profile_user(t->core->profile)) &&
+        (text_equal(row->cause, "no_holder") ||
+         text_equal(row->cause, "no_tracker"))) {
+        char *name = spelling_shown(r->name);
+        char *names = transfer_missing_text(t, MISSING_IN_SENTENCE);
+
+        text = mem_printf(
+            _("%s: %u of %u files are here. The rest (%s) comes when %s is "
+              "online."),
+            name, (unsigned)row->files_here, (unsigned)row->files, names,
+            r->publisher);
+        free(names);
+        free(name);
+    }
+    rows_close(&rows);
+    return text;
+}
+
 static void tell(struct transfer *t, const char *why, int64_t seen)
 {
     const struct item_record *r = t->record;
     char ago[UNITS_TEXT];
 
     if (seen > 0) {
-        core_notice(t->core, NOTICE_WARNING, r->group, r->name,
-                    _("%s waits: %s; %s shared it, and was online %s ago"),
-                    r->name, why, t->record->publisher,
-                    units_duration(clock_wall() - seen, ago));
+        post_waiting(
+            t,
+            mem_printf(_("%s waits: %s; %s shared it, and was online %s ago"),
+                       r->name, why, r->publisher,
+                       units_duration(clock_wall() - seen, ago)),
+            describe_part(t));
     } else {
-        core_notice(t->core, NOTICE_WARNING, r->group, r->name,
-                    _("%s waits: %s"), r->name, why);
+        post_waiting(t, mem_printf(_("%s waits: %s"), r->name, why), NULL);
     }
 }
 
@@ -568,21 +618,17 @@ static bool tell_host_away(struct transfer *t)
               text_equal(rows.transfers->cause, "no_tracker") &&
               !route_is_open(c, r->group) && !route_is_connecting(c, r->group);
     if (is_away) {
-        struct event *e = event_new(EVENT_NOTICE);
         char *name = spelling_shown(r->name);
-        char *brief = mem_printf(_("%s's computer does not answer. %s waits "
-                                   "for somebody who has it."),
-                                 owner, name);
+        char *brief = text_equal(owner, r->publisher) ? describe_part(t) : NULL;
 
-        e->level = NOTICE_WARNING;
-        e->time = clock_wall();
-        e->group = mem_strdup(r->group);
-        e->name = mem_strdup(r->name);
-        e->text = mem_printf(_("%s waits: %s"), name, rows.transfers->reason);
-        rows_init(&e->rows, ROWS_FIELDS);
-        core_add_field(&e->rows, "brief", "", brief);
-        core_post(c, e);
-        free(brief);
+        if (brief == NULL) {
+            brief = mem_printf(_("%s's computer does not answer. %s waits for "
+                                 "somebody who has it."),
+                               owner, name);
+        }
+        post_waiting(
+            t, mem_printf(_("%s waits: %s"), name, rows.transfers->reason),
+            brief);
         free(name);
     }
     rows_close(&rows);
