@@ -713,7 +713,7 @@ static const struct action rows[] = {
      ACTION_IN_FILES, COMMAND_UNPUBLISH, .takes_away = true, .has_no_entry = true,
      .group_in_use = true, .marks = ACTION_MARKS_ALL,
      .asks = SETTING_ASK_UNPUBLISH, .ask_about = form_remove,
-     .done = N_("%s is removed from the group"),
+     .done = N_("%s is removed from the group; all copies stay"),
      .failed = N_("Cannot unpublish %s"), .after = refresh_files},
     {"file.verify", ACTION_MENU_FILE, N_("Verify again"), "v", NULL,
      "verify", NULL, "[GROUP] FILE [--repair] [--at=PATH]",

@@ -508,6 +508,28 @@ static void ask_to_hand_over(struct ui *ui, struct command *c)
             _("Hand over"), _("Cancel"));
 }
 
+/* What the engine adds is too long for a notice. */
+static void say_with_remark(struct ui *ui, const struct ui_request *r,
+                            const struct event *e, char *done)
+{
+    ui_notice_about(ui, NOTICE_DONE, r->group, "%s", done);
+    if (e->text != NULL && e->text[0] != '\0') {
+        form_notice(ui, r->group, e->text);
+    }
+    free(done);
+}
+
+static void say_handed_over(struct ui *ui, struct ui_request *r,
+                            struct event *e)
+{
+    say_with_remark(ui, r, e, mem_printf(_("%s is the owner now"), r->user));
+}
+
+static void say_left(struct ui *ui, struct ui_request *r, struct event *e)
+{
+    say_with_remark(ui, r, e, mem_printf(_("You left %s"), r->group));
+}
+
 static unsigned shared_in(const struct ui *ui, const char *group)
 {
     const struct rows *r = model_rows(&ui->model, ROWS_TRANSFERS);
@@ -817,7 +839,7 @@ static const struct action rows[] = {
      ACTION_IN_GROUPS | ACTION_IN_MEMBERS, COMMAND_TRANSFER_GROUP,
      .roles = OWNS, .why_not = why_not_hand_over,
      .advice = N_("Choose a member; o hands the group over."),
-     .ask = ask_to_hand_over, .done = N_("%s is the owner now"),
+     .ask = ask_to_hand_over, .answer = say_handed_over,
      .after = refresh_all},
     {"group.move", ACTION_MENU_GROUP, N_("Move to a tracker..."), NULL, NULL,
      "move_group", NULL, "GROUP HOST",
@@ -857,7 +879,7 @@ static const struct action rows[] = {
      ACTION_IN_GROUPS | ACTION_IN_REQUESTS | ACTION_IN_MEMBERS, COMMAND_LEAVE_GROUP,
      .takes_away = true, .roles = MAY_LEAVE,
      .why_not = why_not_leave, .asks = SETTING_ASK_LEAVE, .ask = ask_to_leave,
-     .done = N_("You left %s"), .failed = N_("Cannot leave %s"),
+     .answer = say_left, .failed = N_("Cannot leave %s"),
      .after = refresh_groups},
     {"group.delete", ACTION_MENU_GROUP, N_("Delete..."), "D", N_("Delete"),
      "delete_group", NULL, "GROUP",

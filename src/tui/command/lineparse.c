@@ -717,6 +717,14 @@ static size_t join_timestamp(const struct action *a, char **words, size_t count)
 
 /* ---- Lines ------------------------------------------------------------- */
 
+/* Such a word may mean any of the ways to stop. By its spelling it would lead
+ * to delete_group. */
+static bool means_delete(const char *word)
+{
+    return spelling_is(word, "delete") || spelling_is(word, "del") ||
+           spelling_is(word, "rm") || spelling_is(word, "erase");
+}
+
 int lineparse_unknown(const char *word, bool is_literal, struct err *e)
 {
     const struct action *near = action_nearest(word);
@@ -726,6 +734,13 @@ int lineparse_unknown(const char *word, bool is_literal, struct err *e)
 
     if (argument_is_invitation(word)) {
         rv = misplaced(e);
+    } else if (means_delete(word)) {
+        rv = err_set(e, P2P_EUSAGE,
+                     _("there is no command '%s'; 'unpublish' takes an item "
+                       "off the group's list, 'remove' deletes your download, "
+                       "and 'unshare' stops uploading it. 'help all' has more "
+                       "ways to stop"),
+                     safe);
     } else if (near != NULL) {
         rv = err_set(
             e, P2P_EUSAGE,
@@ -869,6 +884,10 @@ static int parse_words(struct lineparse p, char **words, size_t count,
         p.action = find_action(words, count, &used);
         rv =
             p.action == NULL ? lineparse_unknown(words[0], p.is_literal, e) : 0;
+        if (count > 1 && means_delete(words[0]) &&
+            spelling_is(words[1], "group")) {
+            rv = lineparse_unknown("delete group", p.is_literal, e);
+        }
     }
     if (p.action != NULL) {
         count = used + join_timestamp(p.action, words + used, count - used);

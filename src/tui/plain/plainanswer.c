@@ -31,6 +31,7 @@
 #include "util/units.h"
 
 enum {
+    ANSWER_KEEPERS = 5,    /* that `unpublish` names */
     ANSWER_TRANSFERS = 10, /* that `status` shows */
     ANSWER_WIDE = 70,      /* columns */
 };
@@ -129,6 +130,22 @@ static void put_list(struct answer *a, struct rows *list)
     rows_close(list);
 }
 
+/* An older copy is not called absent; the words are the screen's. free() */
+static char *describe_state(const struct row_file *f, uint32_t sources)
+{
+    char size[UNITS_TEXT], *text;
+
+    if (!f->has_update || f->state != TRANSFER_NONE) {
+        return mem_strdup(wording_state(f->state, sources));
+    }
+    text = mem_strdup(_("old"));
+    if (f->update_bytes > 0) {
+        add_detail(&text, mem_printf(_("update: %s"),
+                                     units_size(f->update_bytes, size)));
+    }
+    return text;
+}
+
 static void word_files(struct answer *a)
 {
     char size[UNITS_TEXT], when[WORDING_MAX];
@@ -153,7 +170,7 @@ static void word_files(struct answer *a)
 
         add_detail(&details,
                    mem_strdup(wording_day(f->time, clock_wall(), when)));
-        add_detail(&details, mem_strdup(wording_state(f->state, f->seeders)));
+        add_detail(&details, describe_state(f, f->seeders));
         if (f->have > 0 && f->have < f->size) {
             add_detail(&details,
                        mem_strdup(wording_percent(f->have, f->size, when)));
@@ -165,6 +182,9 @@ static void word_files(struct answer *a)
         }
         add_entry(&list, spelling_shown(f->name), details);
         sum += f->size;
+        if (f->state == TRANSFER_NONE) { /* no note is to say it again */
+            a->reply->rows.files[i].has_update = false;
+        }
     }
     if (list.count == 0) {
         SAY(a, _("Nothing is shared in *%s* yet.\n"), a->command->group);
@@ -192,7 +212,7 @@ static void word_contents(struct answer *a)
                        mem_printf(ngettext("%u file", "%u files", f->files),
                                   (unsigned)f->files));
         }
-        add_detail(&details, mem_strdup(wording_state(f->state, 1)));
+        add_detail(&details, describe_state(f, 1));
         add_entry(&list, spelling_shown(f->name), details);
     }
     SAY(a, list.count > 0 ? _("*%s* has:\n") : _("*%s* is empty.\n"),
@@ -359,6 +379,29 @@ static void drop_place(struct answer *a, const struct row_transfer *t)
     free(name);
 }
 
+/* Members cannot see whether a folder is auto-shared, so every folder that is
+ * downloaded whole for the first time gets this advice. */
+static void advise_follow(struct answer *a, const struct row_transfer *t)
+{
+    const char *typed = a->command->name;
+    const char *slash = typed != NULL ? strrchr(typed, '/') : NULL;
+    const bool names_part =
+        a->command->text != NULL ||
+        (slash != NULL && slash[1] != '\0' &&
+         !text_equal(slash + 1, t->item_name != NULL ? t->item_name : t->name));
+    char *item, *command;
+
+    if (t->files == 0 || t->is_partial || names_part || t->reused > 0 ||
+        !t->is_main) {
+        return;
+    }
+    item = status_operand(t->name, t->hash);
+    command = status_command("follow", t->group, item, NULL);
+    SAY(a, _("To get later changes too: `p2ptui %s`\n"), command);
+    free(command);
+    free(item);
+}
+
 static void word_download(struct answer *a)
 {
     const struct row_transfer *t = a->rows->transfers;
@@ -383,6 +426,9 @@ static void word_download(struct answer *a)
     SAY(a, is_old ? _("{You have} *%s* (%s).\n") : _("{Saved} *%s* (%s).\n"),
         path, details);
     drop_place(a, t);
+    if (!is_old) {
+        advise_follow(a, t);
+    }
     free(path);
     free(details);
 }
@@ -571,6 +617,58 @@ static void word_remove(struct answer *a)
              "runs `'unpublish'`.\n"));
 }
 
+/* The group forgets who has an item when it is unpublished. NULL if no other
+ * computer is known to have it; else free(). */
+static char *find_keepers(const struct plainanswer *run,
+                          const struct command *unpublish)
+{
+    struct command *c = command_new(COMMAND_COPIES, 0);
+    struct event *e;
+    char *text = NULL;
+    size_t others = 0;
+
+    c->group = mem_strdup(unpublish->group);
+    c->name = mem_strdup(unpublish->name);
+    e = run->call(run->arg, c);
+    for (size_t i = 0; e->rows.kind == ROWS_COPIES && i < e->rows.count; i++) {
+        others += !e->rows.copies[i].is_own;
+    }
+    if (others > ANSWER_KEEPERS) {
+        text = mem_printf(ngettext("%zu other computer keeps it",
+                                   "%zu other computers keep it", others),
+                          others);
+    } else if (others > 0) {
+        char *names = name_holders(e->rows.copies, e->rows.count, true);
+
+        text = mem_printf(ngettext("%s keeps it", "%s keep it", others), names);
+        free(names);
+    }
+    event_free(e);
+    return text;
+}
+
+static void word_unpublish(struct answer *a)
+{
+    const char *keepers = a->run->keepers;
+
+    SAY(a, _("{Unpublished} *%s*. No copy is deleted: %s.\n"), a->command->name,
+        keepers != NULL ? keepers : _("whoever downloaded it keeps it"));
+    mem_set_string(&a->run->keepers, NULL);
+}
+
+static void word_hand_over(struct answer *a)
+{
+    SAY(a, _("{Handed} %s over to %s. You stay as an admin.\n"),
+        a->command->group, a->command->user);
+}
+
+/* It is also true when a request to join was taken back. */
+static void word_leave(struct answer *a)
+{
+    SAY(a, _("{You are out} of %s. What you have stays on your disk.\n"),
+        a->command->group);
+}
+
 static void word_revert(struct answer *a)
 {
     SAY(a, _("{Reverted} *%s*.\n"), a->command->name);
@@ -727,6 +825,9 @@ static const struct wording_row {
     [COMMAND_STOP_SHARE] = {word_pause},
     [COMMAND_RESUME] = {word_resume},
     [COMMAND_REMOVE] = {word_remove},
+    [COMMAND_UNPUBLISH] = {word_unpublish},
+    [COMMAND_TRANSFER_GROUP] = {word_hand_over},
+    [COMMAND_LEAVE_GROUP] = {word_leave},
     [COMMAND_LINK] = {word_link, ROWS_FIELDS, true, true},
     [COMMAND_STATUS] = {word_status, ROWS_STATUS},
     [COMMAND_COPIES] = {word_copies, ROWS_COPIES, false, true},
@@ -736,6 +837,17 @@ static const struct wording_row {
     [COMMAND_TRASH] = {word_trash, ROWS_TRASH},
     [COMMAND_RESTORE] = {word_restore, ROWS_FIELDS, true},
 };
+
+void plainanswer_prepare(struct plainanswer *run, struct command *c)
+{
+    if (c->kind == COMMAND_UNPUBLISH) {
+        free(run->keepers);
+        run->keepers = find_keepers(run, c);
+    } else if (c->kind == COMMAND_LEAVE_GROUP ||
+               c->kind == COMMAND_TRANSFER_GROUP) {
+        c->number = 1; /* a person reads the answer; see groupcmd.h */
+    }
+}
 
 bool plainanswer_success(struct plainanswer *run, const struct command *c,
                          struct event *e, struct buf *out)
@@ -780,6 +892,7 @@ void plainanswer_failure(struct plainanswer *run, const char *name,
         e->code == P2P_EACCES && c != NULL && c->kind == COMMAND_INVITE;
     struct event *groups = NULL;
 
+    mem_set_string(&run->keepers, NULL);
     if (a == NULL || a->kind == ACTION_LOCAL || !answers[a->kind].needs_group) {
         return;
     }

@@ -19,11 +19,15 @@ struct plainanswer {
     struct event *(*call)(void *arg, struct command *c);
     void *arg;
     int64_t began;      /* seconds since 1970 */
+    char *keepers;      /* a sentence on the copies of what is unpublished */
     bool is_new;        /* no account, no tracker */
     bool was_running;   /* the engine, before this run */
     bool hosts;         /* the profile's own tracker runs */
     struct rows shared; /* ROWS_FILES: what this run has shared */
 };
+
+/* Before `c` is sent: find out what its answer can no longer ask for. */
+void plainanswer_prepare(struct plainanswer *a, struct command *c);
 
 /* Append the sentences (prose.h) for the reply `e` to `c`, with its text.
  * False if that command has none. */

@@ -35,6 +35,8 @@ static const struct summary first_commands[] = {
     {"versions GROUP FILE", N_("see its earlier versions")},
     {"revert GROUP FILE VERSION", N_("go back to one of them")},
     {"trash, restore PATH", N_("see what updates replaced, bring it back")},
+    {"unpublish GROUP FILE", N_("take it off the list; all copies stay")},
+    {"leave GROUP", N_("leave the group; your files stay")},
     {"quit", N_("end the transfers in the background")},
     {NULL, NULL},
 };

@@ -226,6 +226,9 @@ static void run_remote(struct plain *p, const struct lineparse *line)
     p->command = line->action->command;
     p->is_typed_in_shell = line->is_literal;
     p->was_refused = false;
+    if (plainwrite_is_prose(&p->out, 1) && !p->setup->has_no_engine) {
+        plainanswer_prepare(&p->sentences, p->typed);
+    }
     if (p->setup->has_no_engine) {
         struct event *e = plainstatus_recall(p->setup->options, p->typed);
 

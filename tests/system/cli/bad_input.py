@@ -155,9 +155,9 @@ def lines(shell):
         raise Failure('help does not offer just what works without the screen')
     first, stops, rest = (part.split('\n')[1:] for part in offered.split('\n\n'))
     names = [line.split()[0] for line in rest if line.startswith('  ')]
-    if (len(first), len(stops)) != (13, 5) or any(
+    if (len(first), len(stops)) != (15, 5) or any(
             line.split()[0].strip(',') not in names for line in first + stops):
-        raise Failure('help does not begin with 13 commands and five ways to stop')
+        raise Failure('help does not begin with 15 commands and five ways to stop')
     for one, partner in ('copies', 'wait'), ('trash', 'restore'), ('follow', 'unfollow'):
         if names[names.index(one) + 1] != partner:
             raise Failure('help parts %s from %s' % (partner, one))

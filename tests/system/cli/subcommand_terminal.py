@@ -189,7 +189,7 @@ def leading_on(ann: Shell, bob: Shell) -> None:
     says(bob, r'^Keeping .*~/notes', 'follow', 'note', '--into', 'notes')
     says(ann, "Friends still see .*'unpublish'", 'remove', 'note')
     check('note' in bob.run('ls', '--fresh').stdout, 'they do')
-    ann.do('unpublish', 'note')
+    says(ann, r'^Unpublished note\. No copy is deleted: ', 'unpublish', 'note')
     check('note' not in bob.run('ls', '--fresh').stdout, 'and then they do not')
 
 
@@ -271,6 +271,8 @@ def main() -> None:
             bars(ann, bob, eve)
             one_file(ann, bob)
             leading_on(ann, bob)
+            says(eve, r'^You are out of friends\. What you have stays on your disk\.$', 'leave',
+                 'friends')
             stopping(lab, ann, bob, eve)
             host_away(lab, ann, bob)
         except BaseException:

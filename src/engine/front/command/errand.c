@@ -126,8 +126,8 @@ void errand_resume(void *errand, int code, const char *text)
         route_must_defer(e->task.core, e->task.command->group, code)) {
         err_set(&e->trouble, code, "%s", text != NULL ? text : err_text(code));
         e->defer(e);
-    } else if (code == 0 && e->next == errand_done) {
-        errand_done(e);
+    } else if (code == 0 && (e->next == errand_done || e->next == e->ending)) {
+        e->next(e);
     } else if (!task_resume(&e->task, code, text)) {
         return;
     } else if (e->group_id[0] != '\0' && e->group == NULL) {

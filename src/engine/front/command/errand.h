@@ -45,6 +45,7 @@ struct errand {
     struct invitation line;
     unsigned round;
     errand_step answer;  /* the last step, where the caller chooses it */
+    errand_step ending;  /* if set, a last step that needs no group */
     errand_step defer;   /* if set, takes a failure of route_must_defer() */
     errand_step on_stop; /* if set, runs before a stop is answered */
     bool has_suspended;

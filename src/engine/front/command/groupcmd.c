@@ -3,6 +3,7 @@
 
 #include "engine/front/command/groupcmd.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -17,9 +18,11 @@
 #include "engine/group/history/formertracker.h"
 #include "engine/group/history/groupnews.h"
 #include "engine/local/profile/profile.h"
+#include "msgq/status.h"
 #include "net/loop.h"
 #include "trust/chronicle.h"
 #include "trust/root.h"
+#include "util/hex.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "wire/jsonrpc.h"
@@ -135,6 +138,63 @@ static void decide(struct errand *e, const struct roster_member *whom,
     }
 }
 
+static struct errand *begin_parting(struct core *c,
+                                    const struct command *command,
+                                    const struct invitation *own)
+{
+    struct errand *e = errand_about_group(c, command);
+
+    if (e != NULL && own != NULL &&
+        (command->number == 1 || core_is_of_screen(c, command->request))) {
+        e->line = *own;
+    }
+    return e;
+}
+
+/* If the group meets at our own tracker, `outcome` becomes the name of the
+ * owner who can move it. Leaving forgets the group, so this comes first. */
+static void note_who_moves(struct errand *e, const char *owner)
+{
+    char own[2 * INVITATION_HALF + 1];
+
+    hex_encode(e->line.pin, sizeof e->line.pin, own);
+    if (strncmp(group_pin(e->group), own, strlen(own)) == 0) {
+        (void)snprintf(e->outcome, sizeof e->outcome, "%s", owner);
+    }
+}
+
+static const char *other_owner(const struct group *g)
+{
+    const struct roster *r = group_roster(g);
+
+    for (uint32_t i = 0; i < r->member_count; i++) {
+        if (r->members[i].role == ROSTER_OWNER &&
+            &r->members[i] != group_me(g)) {
+            return r->members[i].card.name;
+        }
+    }
+    return group_me(g)->card.name; /* who may not leave */
+}
+
+static void end_parting(struct errand *e)
+{
+    char *group, *move;
+
+    if (e->outcome[0] == '\0') {
+        errand_done(e);
+        return;
+    }
+    group = mem_printf("%s@%s", e->name, e->outcome); /* among namesakes too */
+    move = status_inline(status_command("move_group", group, "LINE", NULL));
+    errand_end(e, 0,
+               _("The group still meets at the tracker on this computer. To "
+                 "move it, %s runs 'host start', and then %s with the line "
+                 "that this shows."),
+               e->outcome, move);
+    free(move);
+    free(group);
+}
+
 /* `round` invitations were open before. */
 static void tell_taken_out(struct errand *e)
 {
@@ -159,7 +219,7 @@ static void take_out(struct errand *e)
                                    .argument = {e->person.id},
                                    .about = e->person.id,
                                    .key = e->master},
-               is_me ? errand_done : tell_taken_out);
+               is_me ? end_parting : tell_taken_out);
 }
 
 static void suspend(void *errand)
@@ -238,6 +298,8 @@ static void leave(struct errand *e)
 
     if (code == 0) {
         e->defer = leave;
+        e->ending = end_parting;
+        note_who_moves(e, other_owner(e->group));
         decide(e, group_me(e->group), ROSTER_NOBODY, take_out);
     } else if (code == P2P_EACCES || code == P2P_EEXIST || code == P2P_ENOENT ||
                code == P2P_EVERIFY || code == P2P_ENOTLOGIN) {
@@ -278,9 +340,10 @@ static void on_group_to_leave(void *arg, int code, const char *text,
     }
 }
 
-void groupcmd_leave(struct core *c, const struct command *command)
+void groupcmd_leave(struct core *c, const struct command *command,
+                    const struct invitation *own)
 {
-    struct errand *e = errand_about_group(c, command);
+    struct errand *e = begin_parting(c, command, own);
 
     if (e != NULL) {
         group_need(c, command->group, on_group_to_leave, e);
@@ -333,7 +396,7 @@ void groupcmd_set_role(struct core *c, const struct command *command)
 static void step_down(struct errand *e)
 {
     give_role(e, profile_user_id(e->task.core->profile), ROSTER_ADMIN,
-              errand_done);
+              end_parting);
 }
 
 static void make_owner(struct errand *e)
@@ -350,13 +413,15 @@ static void transfer(struct errand *e)
         task_end(&e->task, P2P_EINVAL,
                  _("you own the group already; name somebody else"));
     } else if (whom != NULL) {
+        note_who_moves(e, whom->card.name);
         decide(e, whom, ROSTER_OWNER, make_owner);
     }
 }
 
-void groupcmd_transfer(struct core *c, const struct command *command)
+void groupcmd_transfer(struct core *c, const struct command *command,
+                       const struct invitation *own)
 {
-    errand_open(errand_about_group(c, command), transfer);
+    errand_open(begin_parting(c, command, own), transfer);
 }
 
 /* ---- The group itself -------------------------------------------------- */

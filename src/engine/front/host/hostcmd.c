@@ -12,6 +12,7 @@
 #include "engine/core/state/task.h"
 #include "engine/front/command/accountcmd.h"
 #include "engine/front/command/errand.h"
+#include "engine/front/command/groupcmd.h"
 #include "engine/front/command/invitecmd.h"
 #include "engine/front/command/movecmd.h"
 #include "engine/front/command/trackercmd.h"
@@ -510,6 +511,24 @@ static void move(struct hostjob *j)
 void hostcmd_move(struct core *c, const struct command *command)
 {
     after_news(task_new(c, command, &host_task), move);
+}
+
+/* Only its pin is final while the router is asked. */
+static const struct invitation *early_line(const struct core *c)
+{
+    const struct hostnews *n = hosting_early_news(c->host->hosting);
+
+    return n != NULL ? &n->line : NULL;
+}
+
+void hostcmd_leave(struct core *c, const struct command *command)
+{
+    groupcmd_leave(c, command, early_line(c));
+}
+
+void hostcmd_transfer(struct core *c, const struct command *command)
+{
+    groupcmd_transfer(c, command, early_line(c));
 }
 
 static void add_addresses(const struct core *c, struct rows *fields)

@@ -52,6 +52,10 @@ void hostcmd_invite(struct core *c, const struct command *command);
 void hostcmd_move(struct core *c, const struct command *command);
 void hostcmd_note(struct core *c, const struct command *command);
 
+/* These of groupcmd.h need to know which tracker is ours. */
+void hostcmd_leave(struct core *c, const struct command *command);
+void hostcmd_transfer(struct core *c, const struct command *command);
+
 /* The two sides of hostfriend.h. */
 void hostcmd_ask(struct core *c, const struct command *command);
 void hostcmd_host_for(struct core *c, const struct command *command);

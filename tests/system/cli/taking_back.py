@@ -1,0 +1,110 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""What a terminal says of an older copy, of taking an item back, and of leaving a group."""
+import re
+import shlex
+import subprocess
+from pathlib import Path
+
+from clientlib import Failure, HomeLab, check, engine_of, run, wait_for
+from shelllib import Shell, converse
+
+
+def said(shell: Shell, *words: str, status: int = 0) -> str:
+    code, text = converse(shell.program + list(words), shell.home, shell.environment, {})
+    print('$ %s\n%s' % (' '.join(words), text))
+    if code != status:
+        raise Failure('%s ends with %d' % (words, code))
+    return ' '.join(text.split())
+
+
+def add_photo(shell: Shell, name: str) -> None:
+    Path(shell.home, 'my album').mkdir(exist_ok=True)
+    Path(shell.home, 'my album', name).write_text(name * 4000)
+
+
+def stop(shell: Shell) -> None:
+    shell.expect(0, 'quit')
+    wait_for(lambda: not engine_of(shell.state), 'the engine to end')
+
+
+def older_copy(ann: Shell, bob: Shell, eve: Shell) -> None:
+    for name in 'a.jpg', 'b.jpg':
+        add_photo(ann, name)
+    ann.do('share', 'my album')
+    advice = said(bob, 'get', 'my album').partition('To get later changes too: p2ptui ')[2]
+    check(advice.startswith('follow '), 'the first get of a folder names follow')
+    wait_for(lambda: 'follow' not in said(bob, 'get', 'my album'), 'a later one that does not')
+
+    add_photo(ann, 'new.jpg')
+    ann.do('share', 'my album')
+    wait_for(lambda: re.search(r', old, update: [\d.]+ KiB', said(bob, 'ls')), 'an old copy')
+    check(said(bob, 'ls').count('update') == 1, 'that is said once')
+    check('a.jpg 20 KiB, not here' not in said(bob, 'ls', 'my album'), 'nor are its files absent')
+
+    stop(ann)
+    check('my album: 2 of 3 files are here. The rest (new.jpg) comes when ann is online.'
+          in said(eve, '--timeout', '8', 'get', 'my album', status=7), 'get says what it awaits')
+    ann.expect(0, '--background')
+    said(bob, *shlex.split(advice))
+    wait_for(Path(bob.home, 'my album', 'new.jpg').exists, 'the advised follow to bring the photo')
+
+
+def taking_back(ann: Shell, bob: Shell) -> None:
+    for word in 'delete', 'rm':
+        text = said(ann, word, 'my album', status=2)
+        check(all(way in text for way in ("'unpublish'", "'remove'", "'unshare'"))
+              and 'delete_group' not in text, word + ' shows the ways to stop')
+    check('delete_group' in said(ann, 'delete', 'group', 'club', status=2), 'unless it is a group')
+
+    ann.do('wait', 'my album', '--copies', '3')
+    check(re.search('No copy is deleted: (bob and eve|eve and bob) keep it',
+                    said(ann, 'unpublish', 'my album')), 'unpublish says who keeps a copy')
+    check(Path(bob.home, 'my album', 'a.jpg').exists(), 'and he does')
+    for name in 'only here', 'piped':
+        Path(ann.home, name).write_text(name)
+        ann.do('share', name)
+    check('whoever downloaded it' in said(ann, 'unpublish', 'only here'), 'it invents no holder')
+    check_silent(ann.expect(0, 'unpublish', 'piped'))
+
+
+def check_silent(done: 'subprocess.CompletedProcess[str]') -> None:
+    check(done.stdout + done.stderr == '', 'a pipe gets no sentence')
+
+
+def leaving(lab: HomeLab, ann: Shell, bob: Shell, eve: Shell) -> None:
+    check_silent(ann.expect(0, 'transfer_group', 'club', 'eve'))
+    check('still meets' not in said(eve, 'transfer_group', 'club', 'ann'), 'eve hosts nothing')
+    way = r"still meets at the tracker on this computer\. To move it, bob runs '(.*?)', and " \
+          r"then '(.*?)'"
+    check(re.search(way, said(ann, 'transfer_group', 'club', 'bob')), 'handing over tells of it')
+    advice = re.search(way, said(ann, 'leave', 'club'))
+    if advice is None:
+        raise Failure('leaving does not tell of the tracker')
+    line = re.findall(r'p2p:\S+', said(bob, *advice[1].split()))[0]
+    said(bob, *advice[2].replace('LINE', line).split())
+    address = line[len('p2p:'):].partition('/')[0]
+    wait_for(lambda: address in eve.run('--json', 'list_groups').stdout, 'eve to follow the move')
+    lab.operate(ann, 'stop')
+    check('still meets' not in said(eve, 'leave', 'club'), "the group works without ann's tracker")
+
+
+def main() -> None:
+    with HomeLab() as lab:
+        ann, bob, eve = (Shell(lab, name) for name in ('ann', 'bob', 'eve'))
+        try:
+            for words in ('host', 'start'), ('register', 'ann'), ('create_group', 'club'):
+                ann.do(*words)
+            for shell, name in (bob, 'bob'), (eve, 'eve'):
+                shell.do('join', ann.do('invite')['line'], name)
+            for shell in ann, bob, eve:
+                shell.expect(0, '--background')
+            older_copy(ann, bob, eve)
+            taking_back(ann, bob)
+            leaving(lab, ann, bob, eve)
+        finally:
+            for shell in ann, bob:
+                lab.operate(shell, 'stop')
+
+
+run(main)
