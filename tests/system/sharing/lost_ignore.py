@@ -5,6 +5,7 @@ name the parts to run."""
 import os
 import shutil
 import sqlite3
+import subprocess
 import sys
 import time
 from contextlib import closing
@@ -97,6 +98,14 @@ def same_place(lab: Lab, anna: Client, bob: Client) -> None:
     share(anna, top)
     put_anew(top)
     check(share(anna, top) == share(anna, top) == HELD, 'files that were put there anew')
+    top = make_album(lab, 'moved')
+    share(anna, top)
+    aside = top.rename(lab.path('aside'))
+    top.mkdir()
+    for path in list(aside.glob('[!.]*')):
+        path.rename(top / path.name)
+    if subprocess.check_output(['stat', '-c', '%W', top]).strip() != b'0':  # a time of birth
+        check(share(anna, top) == HELD, 'the same files in a new directory')
     top = make_album(lab, 'deleted')
     share(anna, top)
     for name in '.p2pignore', '1.jpg', '2.jpg':

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* Stored (pack.h): state, patterns; then path, inode, ctime and checksum of
- * each file of the sample. */
+/* Stored (pack.h): state, patterns, the directory's id; then path, inode, ctime
+ * and checksum of each file of the sample. */
 #include "config.h"
 
 #include "engine/local/scan/lastignore.h"
@@ -13,6 +13,7 @@
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/crc32c.h"
 #include "engine/local/disk/layout.h"
+#include "engine/local/disk/mounts.h"
 #include "engine/local/disk/treewalk.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
@@ -40,6 +41,7 @@ enum {
 struct stored_patterns {
     enum lastignore_state state;
     const char *patterns;
+    uint64_t top_id; /* mounts_directory_id(); 0: unknown */
     struct unpack sample;
 };
 
@@ -49,6 +51,7 @@ static struct stored_patterns decode(const uint8_t *value, size_t size)
 
     s.state = (enum lastignore_state)unpack_number(&s.sample);
     s.patterns = unpack_text(&s.sample);
+    s.top_id = unpack_number(&s.sample);
     return s.patterns != NULL ? s : (struct stored_patterns){0};
 }
 
@@ -78,6 +81,7 @@ static void store(struct profiledb *db, const char *top,
     } else {
         pack_number(&value, s.state);
         pack_text(&value, s.patterns);
+        pack_number(&value, s.top_id);
         (void)buf_append(&value, s.sample.at, s.sample.left);
         profiledb_put(db, PROFILEDB_META, key, strlen(key), buf_head(&value),
                       buf_length(&value));
@@ -168,19 +172,22 @@ static void store_anew(struct profiledb *db, const char *top,
                         .limit = SAMPLE_FILES};
     uint8_t *value;
     const struct stored_patterns old = load(db, top, &value);
+    const int dir = open(top, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    const uint64_t top_id = mounts_directory_id(dir, "");
     struct unpack sample;
 
     buf_init(&s.packed, PACK_MAX);
-    (void)treewalk_run(&s.walk, open(top, O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+    (void)treewalk_run(&s.walk, dir);
     sample = (struct unpack){buf_head(&s.packed), buf_length(&s.packed), false};
     if (sample.left == 0) {
         sample = old.sample;
     }
     if (old.state != state || strcmp(old.patterns, patterns) != 0 ||
-        old.sample.left != sample.left ||
+        old.top_id != top_id || old.sample.left != sample.left ||
         (sample.left > 0 &&
          memcmp(old.sample.at, sample.at, sample.left) != 0)) {
-        store(db, top, (struct stored_patterns){state, patterns, sample});
+        store(db, top,
+              (struct stored_patterns){state, patterns, top_id, sample});
     }
     buf_close(&s.packed);
     free(value);
@@ -222,12 +229,13 @@ static bool is_same_inode(int dir, const char *path, uint64_t inode,
 struct comparison {
     unsigned all, same, copied; /* copied: another inode with that content */
     int64_t newest_ns;          /* the sample's latest ctime */
+    uint64_t top_id;
 };
 
 static struct comparison compare(const char *top, struct unpack sample)
 {
     const int dir = open(top, O_PATH | O_DIRECTORY | O_CLOEXEC);
-    struct comparison n = {0};
+    struct comparison n = {.top_id = mounts_directory_id(dir, "")};
     const char *path;
 
     while ((path = unpack_text(&sample)) != NULL) {
@@ -265,6 +273,9 @@ static enum lastignore_state judge_absence(const char *top,
         return LASTIGNORE_LOST;
     }
     n = compare(top, s.sample);
+    if (s.top_id != 0 && s.top_id != n.top_id) { /* a new directory */
+        return LASTIGNORE_LOST;
+    }
     if (n.copied > 0 || n.same == 0 || 2 * n.same < n.all) {
         return LASTIGNORE_LOST;
     }
@@ -296,7 +307,8 @@ enum lastignore_state lastignore_apply(struct profiledb *db, const char *top,
     if (state == LASTIGNORE_LOST && mode != LASTIGNORE_LOOK) {
         store_anew(db, top, state, s.patterns);
     } else if (state != s.state && mode != LASTIGNORE_LOOK) {
-        store(db, top, (struct stored_patterns){state, s.patterns, s.sample});
+        s.state = state;
+        store(db, top, s);
     }
     free(value);
     return state;
@@ -359,9 +371,9 @@ void lastignore_put(struct profiledb *db, const char *top, const char *patterns,
     }
     store(db, top,
           (struct stored_patterns){
-              LASTIGNORE_PRESENT,
-              patterns,
-              {buf_head(&sample), buf_length(&sample), false}});
+              .state = LASTIGNORE_PRESENT,
+              .patterns = patterns,
+              .sample = {buf_head(&sample), buf_length(&sample), false}});
     buf_close(&sample);
 }
 
