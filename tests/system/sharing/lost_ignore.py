@@ -111,6 +111,7 @@ def same_place(lab: Lab, anna: Client, bob: Client) -> None:
     for name in '.p2pignore', '1.jpg', '2.jpg':
         (top / name).unlink()
     fill(str(top), {'1.jpg': 1, 'new.jpg': 1})
+    Path(shutil.copy(top / '3.jpg', top / 'saved')).rename(top / '3.jpg')
     check(share(anna, top) == share(anna, top) == PUBLISHED, 'a deletion amid other work')
 
 

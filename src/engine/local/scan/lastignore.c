@@ -276,7 +276,8 @@ static enum lastignore_state judge_absence(const char *top,
     if (s.top_id != 0 && s.top_id != n.top_id) { /* a new directory */
         return LASTIGNORE_LOST;
     }
-    if (n.copied > 0 || n.same == 0 || 2 * n.same < n.all) {
+    /* A single copy may be a file that an editor has saved by renaming. */
+    if (n.copied > 1 || n.same == 0 || 2 * n.same < n.all) {
         return LASTIGNORE_LOST;
     }
     return mode == LASTIGNORE_WAIT ? LASTIGNORE_PENDING : LASTIGNORE_DELETED;
