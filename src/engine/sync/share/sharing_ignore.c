@@ -217,12 +217,11 @@ bool sharing_ignore_recover(const struct share_scan *scan)
     if (!t->is_directory || t->ignore == LASTIGNORE_PRESENT) {
         return false;
     }
-    if (lastignore_inherit(scan->db, scan->group, scan->name, t->path)) {
-        return true;
+    if (last == NULL) { /* a new item: its name alone proves nothing */
+        return t->ignore == LASTIGNORE_NONE &&
+               lastignore_inherit_from_source(scan->db, t->path);
     }
-    if (t->ignore != LASTIGNORE_NONE) {
-        return false;
-    }
-    return last != NULL ? last->is_directory && derive(scan, last)
-                        : lastignore_inherit_from_source(scan->db, t->path);
+    return lastignore_inherit(scan->db, scan->group, scan->name, t->path) ||
+           (t->ignore == LASTIGNORE_NONE && last->is_directory &&
+            derive(scan, last));
 }
