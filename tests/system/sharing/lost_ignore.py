@@ -128,16 +128,17 @@ def forget_patterns(client: Client) -> None:
 
 def old_profile(lab: Lab, anna: Client, bob: Client) -> None:
     tops = {name: make_album(lab, name)
-            for name in ('kept', 'gone', 'many', 'moved', 'anew', 'deleted')}
+            for name in ('kept', 'locked', 'gone', 'many', 'moved', 'anew', 'deleted')}
     made = int(time.time())
     wait_for(lambda: time.time() > made + 1.1, 'a later second, since versions have no finer date')
     fill(str(tops['many']), {'%d.raw' % n: 0 for n in range(1001)})
     for top in tops.values():
         share(anna, top)
     forget_patterns(anna)
-    for name in 'kept', 'gone', 'many':
+    (tops['locked'] / '.p2pignore').write_bytes(b'\xe1q\x93\x07Z\xfe')
+    for name in 'kept', 'locked', 'gone', 'many':
         new = copy_visible(tops[name], lab.path('disk', name))
-        if name != 'kept':
+        if name in ('gone', 'many'):
             shutil.rmtree(tops[name])
         fill(str(new), {'new.jpg': 1, 'new.raw': 1})
         check(share(anna, new, '--replace') == HELD, name + ': the patterns are found')

@@ -17,6 +17,7 @@
 #include "util/buf.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "wire/ignore.h"
 
 /* What the last share has left out, if patterns excluded any of it; or NULL.
  * `is_whole`: it names each entry, and exactly. free(). */
@@ -191,7 +192,8 @@ static bool derive(const struct share_scan *scan, const struct manifest *last)
     struct exclusion old = {0};
 
     if (place != NULL && !is_here &&
-        exclusion_open(&old, place, false, NULL) == 0) {
+        exclusion_open(&old, place, false, NULL) == 0 && old.text != NULL &&
+        ignore_is_text(old.text)) {
         text = mem_strdup(old.text);
     }
     if (text == NULL && (left_out != NULL || has_patterns(last))) {
