@@ -127,6 +127,12 @@ static bool differs(struct planner *p, const struct node *n)
            apply_examine(p, &n->f, STAMP_PROVEN, &now) != PLANFILE_FITS;
 }
 
+static bool has_ignore_file(const struct item_record *r)
+{
+    return choice_find(r->manifest, EXCLUSION_FILE, strlen(EXCLUSION_FILE),
+                       &(size_t){0}) > 0;
+}
+
 /* The next scan would publish an ignored arrival as removed. And a private file
  * loses its pattern when it, or the file of patterns, becomes "my changes". */
 int apply_check_ignored(struct planner *p)
@@ -134,11 +140,14 @@ int apply_check_ignored(struct planner *p)
     const struct item_record *r = p->t->new;
     char *top = mem_join(r->directory, r->file_name);
     struct exclusion x = {0};
-    int rv = p->t->old->manifest->is_directory && r->manifest->is_directory
-                 ? exclusion_open(&x, top, true, p->e)
-                 : 0;
+    int rv = 0;
 
-    (void)lastignore_apply(p->t->db, top, LASTIGNORE_LOOK, &x);
+    if (p->t->old->manifest->is_directory && r->manifest->is_directory) {
+        rv = exclusion_open(&x, top, true, p->e);
+        if (!has_ignore_file(r)) { /* else the last patterns end now */
+            (void)lastignore_apply(p->t->db, top, LASTIGNORE_LOOK, &x);
+        }
+    }
     for (size_t i = 0; x.patterns != NULL && rv == 0 && i < p->wanted_count;
          i++) {
         const struct node *w = &p->wanted[i];
@@ -165,12 +174,6 @@ int apply_check_ignored(struct planner *p)
     exclusion_close(&x);
     free(top);
     return rv;
-}
-
-static bool has_ignore_file(const struct item_record *r)
-{
-    return choice_find(r->manifest, EXCLUSION_FILE, strlen(EXCLUSION_FILE),
-                       &(size_t){0}) > 0;
 }
 
 void apply_keep_patterns(const struct planner *p)
