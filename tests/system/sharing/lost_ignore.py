@@ -117,6 +117,20 @@ def same_place(lab: Lab, anna: Client, bob: Client) -> None:
     check(share(anna, top) == share(anna, top) == PUBLISHED, 'a deletion amid other work')
 
 
+def downloaded(lab: Lab, anna: Client, bob: Client) -> None:
+    top = make_album(lab, 'top')
+    for _ in range(2):
+        share(anna, top)
+        wait_for(lambda: 'top' in listed(bob) and version(bob, 'top') == version(anna, 'top'),
+                 'the version')
+        bob.do('download_file club top')
+        (top / '.p2pignore').unlink(missing_ok=True)
+    bob.do('create_group own')
+    answer = bob.ask('upload_file %s own' % Path(bob.home, 'top'))
+    check(answer['ok'] and 'lost_patterns' not in answer.get('warnings', []),
+          'patterns that the author has ended hold in no copy')
+
+
 def forget_patterns(client: Client) -> None:
     """Leave the profile as release 0.5 wrote it."""
     client.stop()
@@ -251,5 +265,6 @@ def two_computers(lab: Lab, anna: Client, bob: Client) -> None:
           'a computer that never had the patterns publishes no new file')
 
 
-PARTS = new_place, same_place, old_profile, watched, watched_anew, served, two_computers
+PARTS = (new_place, same_place, downloaded, old_profile, watched, watched_anew, served,
+         two_computers)
 run(lambda: run_parts(*(part for part in PARTS if part.__name__ in sys.argv or not sys.argv[1:])))

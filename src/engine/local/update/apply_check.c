@@ -176,6 +176,17 @@ int apply_check_ignored(struct planner *p)
     return rv;
 }
 
+static bool has_ignored_file(const struct manifest *m,
+                             const struct exclusion *x)
+{
+    bool has = false;
+
+    for (size_t i = 0; !has && i < m->file_count; i++) {
+        has = exclusion_is_ignored(x, m->files[i].true_path, false);
+    }
+    return has;
+}
+
 void apply_keep_patterns(const struct planner *p)
 {
     const struct item_record *r = p->t->new;
@@ -183,15 +194,24 @@ void apply_keep_patterns(const struct planner *p)
     char *top;
 
     if ((r->mode != ITEM_FETCH && r->mode != ITEM_FOLLOW) ||
-        !has_ignore_file(p->t->old) || has_ignore_file(r)) {
+        !r->manifest->is_directory || has_ignore_file(r)) {
         return;
     }
     top = mem_join(r->directory, r->file_name);
-    if (exclusion_open(&x, top, true, NULL) == 0 && x.text != NULL) {
+    if (exclusion_open(&x, top, true, NULL) == 0 && x.text != NULL &&
+        has_ignore_file(p->t->old)) {
         lastignore_put(p->t->db, top, x.text, NULL);
         if (r->is_original) {
             lastignore_set_place(p->t->db, r->group, r->manifest->true_name,
                                  top);
+        }
+    }
+    /* The author has ended them, and a download is shared whole. */
+    if (!r->is_original &&
+        lastignore_get_state(p->t->db, top) == LASTIGNORE_LOST) {
+        (void)lastignore_apply(p->t->db, top, LASTIGNORE_LOOK, &x);
+        if (has_ignored_file(r->manifest, &x)) {
+            lastignore_put(p->t->db, top, "", NULL);
         }
     }
     exclusion_close(&x);
