@@ -11,6 +11,7 @@
 #include "util/textfile.h"
 
 #define JPEG_MAGIC "\xff\xd8\xff"
+#define SEVEN_ZIP_MAGIC "7z\xbc\xaf"
 
 enum family { PICTURE, FILM, SOUND, DOCUMENT, ARCHIVE, PROGRAM };
 
@@ -43,7 +44,7 @@ static const struct {
     {"\x1f\x8b\x08", "gzip", 0, ARCHIVE},
     {"\3757zXZ", "xz", 0, ARCHIVE},
     {"\x28\xb5\x2f\xfd", "zstd", 0, ARCHIVE},
-    {"7z\xbc\xaf", "7z", 0, ARCHIVE},
+    {SEVEN_ZIP_MAGIC, "7z", 0, ARCHIVE},
     {"Rar!", "RAR", 0, ARCHIVE},
     {"\177ELF", "Linux", 0, PROGRAM},
     {"MZ\x90", "Windows", 0, PROGRAM},
@@ -147,6 +148,17 @@ bool filetype_is_known(const uint8_t *data, size_t size)
     return is_known;
 }
 
+/* The methods of an archive of several files may be compressed, and not seen.
+ */
+bool filetype_is_encrypted_7z(const uint8_t head[FILETYPE_BYTES],
+                              const uint8_t *tail, size_t size)
+{
+    static const uint8_t aes[] = {0x06, 0xf1, 0x07, 0x01};
+
+    return BEGINS(head, SEVEN_ZIP_MAGIC) &&
+           memmem(tail, size, aes, sizeof aes) != NULL;
+}
+
 static bool has_prefix(const char *text, const char *prefix)
 {
     return strncmp(text, prefix, strlen(prefix)) == 0;
@@ -161,7 +173,9 @@ static bool is_encoded(const char *text)
                                    "0123456789+/-_=\n";
 
     if (has_prefix(text, "-----BEGIN PGP MESSAGE") ||
-        has_prefix(text, "-----BEGIN AGE ENCRYPTED")) {
+        has_prefix(text, "-----BEGIN AGE ENCRYPTED") ||
+        has_prefix(text, "-----BEGIN PKCS7") ||
+        has_prefix(text, "-----BEGIN CMS")) {
         return true;
     }
     return text[strspn(text, alphabet)] == '\0' &&

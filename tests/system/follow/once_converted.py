@@ -35,12 +35,21 @@ def encrypted(data: bytes) -> bytes:
     return random.Random(data).randbytes(len(data))
 
 
+def like_7z(method: str) -> Callable[[bytes], bytes]:
+    """The magic, the data, and the end of a real archive's header from its methods on."""
+    return lambda data: (b"7z\xbc\xaf'\x1c\0\4" + encrypted(data)
+                         + bytes.fromhex(method + '2121010001000c0a0600080a0120303a360000'))
+
+
 HARMLESS: dict[str, Callable[[bytes], bytes]] = {
     'renamed': lambda data: data, 'gz': gzip.compress, 'xz': lzma.compress, 'bz2': bz2.compress,
-    'zip': zipped, 'tar': tarred, 'utf16': lambda data: ('Größe, 1\n' * 999).encode('utf-16')}
+    'zip': zipped, 'tar': tarred, '7z': like_7z(''),
+    'utf16': lambda data: ('Größe, 1\n' * 999).encode('utf-16')}
 HARMFUL: dict[str, Callable[[bytes], bytes]] = {
     'locked': encrypted, 'empty': lambda data: b'', 'zeroed': lambda data: bytes(len(data)),
-    'base64': lambda data: base64.encodebytes(encrypted(data))}
+    'base64': lambda data: base64.encodebytes(encrypted(data)),
+    'pem': lambda data: b'-----BEGIN CMS-----\n' + base64.encodebytes(encrypted(data)),
+    '7z-aes': like_7z('2406f1070112530faa21a02c790e4a09df3630fb2de87012')}
 
 
 def main() -> None:

@@ -97,10 +97,20 @@ static bool is_published(const struct replaced *r, int fd, uint64_t size)
            map_get(r->contents, &start, sizeof start) != NULL;
 }
 
+static bool is_encrypted(int fd, const uint8_t *head, off_t size)
+{
+    uint8_t tail[FILETYPE_SAMPLE];
+    const ssize_t got =
+        pread(fd, tail, sizeof tail,
+              size > FILETYPE_SAMPLE ? size - FILETYPE_SAMPLE : 0);
+
+    return got > 0 && filetype_is_encrypted_7z(head, tail, (size_t)got);
+}
+
 static bool has_known_content(const struct replaced *r,
                               const struct treewalk_entry *x)
 {
-    uint8_t head[FILETYPE_SAMPLE];
+    uint8_t head[FILETYPE_SAMPLE] = {0};
     struct stat status;
     const int fd =
         S_ISREG(x->status.st_mode)
@@ -108,7 +118,8 @@ static bool has_known_content(const struct replaced *r,
             : -1;
     const ssize_t size = fd >= 0 ? pread(fd, head, sizeof head, 0) : -1;
     const bool has =
-        size > 0 && (filetype_is_known(head, (size_t)size) ||
+        size > 0 && ((filetype_is_known(head, (size_t)size) &&
+                      !is_encrypted(fd, head, status.st_size)) ||
                      filetype_is_text(head, (size_t)size) ||
                      is_published(r, fd, (uint64_t)status.st_size));
 
