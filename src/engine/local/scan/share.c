@@ -364,8 +364,8 @@ static void plan_work(void *arg)
                 s->ops->recover_patterns(&(struct share_scan){
                     s->db, &s->tree, s->group, item_name(s),
                     has_base(s) ? s->known->record : NULL, s->parent});
-    if (is_stale) {
-        tree_close(&s->tree); /* the base was not known at the first scan */
+    if (is_stale) { /* the first scan lacked the base, or the patterns */
+        tree_close(&s->tree);
         scan_work(c);
     }
     if (c->err.code != 0) {
