@@ -9,10 +9,12 @@ import subprocess
 import sys
 import time
 from contextlib import closing
+from http.client import HTTPConnection
 from pathlib import Path
+from urllib.parse import urlsplit
 
 from backloglib import run_parts
-from clientlib import Client, Failure, Lab, check, run, wait_for
+from clientlib import DEADLINE, Client, Failure, Lab, check, run, wait_for
 from placelib import fill, listed
 from publishlib import changes, contents, version, wait_listed
 from statuslib import entries, restart, use_jumping_clock
@@ -129,6 +131,25 @@ def downloaded(lab: Lab, anna: Client, bob: Client) -> None:
     answer = bob.ask('upload_file %s own' % Path(bob.home, 'top'))
     check(answer['ok'] and 'lost_patterns' not in answer.get('warnings', []),
           'patterns that the author has ended hold in no copy')
+
+
+def files_of_others(lab: Lab, anna: Client, bob: Client) -> None:
+    top = make_album(lab, 'top', PATTERNS + '.p2pignore\n')
+    share(anna, top)
+    put_anew(top)
+    check(share(anna, top) == HELD, 'the patterns hold')
+    row, = bob.do('download_file club top')
+    fill(row['path'], {'his.jpg': 3, 'his.raw': 4})
+    bob.do('share_additions club top')
+    wait_for(lambda: listed(anna).get('top (+bob)', {}).get('seeders'), 'the additions')
+    anna.ask('take_additions club top')
+    check([path.name for path in top.glob('his.*')] == ['his.jpg'],
+          'no file is taken that would stay unpublished')
+    url = urlsplit(anna.do('link club top --upload --local')['url'])
+    for name, status in ('a.raw', 400), ('a.jpg', 201):
+        with closing(HTTPConnection(url.netloc, timeout=DEADLINE)) as guest:
+            guest.request('PUT', url.path + name, b'new')
+            check(guest.getresponse().status == status, 'a guest sends ' + name)
 
 
 def forget_patterns(client: Client) -> None:
@@ -265,6 +286,6 @@ def two_computers(lab: Lab, anna: Client, bob: Client) -> None:
           'a computer that never had the patterns publishes no new file')
 
 
-PARTS = (new_place, same_place, downloaded, old_profile, watched, watched_anew, served,
-         two_computers)
+PARTS = (new_place, same_place, downloaded, files_of_others, old_profile, watched, watched_anew,
+         served, two_computers)
 run(lambda: run_parts(*(part for part in PARTS if part.__name__ in sys.argv or not sys.argv[1:])))

@@ -15,6 +15,7 @@
 #include "engine/local/index/profiledb.h"
 #include "engine/local/scan/carry.h"
 #include "engine/local/scan/downloads.h"
+#include "engine/local/scan/lastignore.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/removal.h"
 #include "engine/local/update/checkout.h"
@@ -148,6 +149,7 @@ void takejob_choose(struct takejob *j)
                       j->path);
     } else if (exclusion_open(&x, j->path, false, &j->err) == 0) {
         mem_set_string(&j->true_name, folder->record->manifest->true_name);
+        (void)lastignore_apply(j->db, j->path, LASTIGNORE_LOOK, &x);
         downloads_exclude(&x, NULL, j->path, j->downloads);
         choose_files(j, folder->record->manifest, &x);
     }

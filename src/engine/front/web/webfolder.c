@@ -16,6 +16,7 @@
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/disk/exclusion.h"
+#include "engine/local/scan/lastignore.h"
 #include "engine/sync/mirror/dirscan.h"
 #include "trust/listing.h"
 #include "util/err.h"
@@ -106,8 +107,8 @@ static bool is_left_out(const struct exclusion *x, char *path)
     return true;
 }
 
-int webfolder_check_names(const struct webfolder *f, const char *directory,
-                          const char *name)
+int webfolder_check_names(const struct webfolder *f, struct profiledb *db,
+                          const char *directory, const char *name)
 {
     char *path = f->inside != NULL
                      ? mem_printf("%s/%s/%s", f->inside, directory, name)
@@ -115,6 +116,7 @@ int webfolder_check_names(const struct webfolder *f, const char *directory,
     struct exclusion x;
     int rv = exclusion_open(&x, f->top, false, NULL) < 0 ? P2P_EIO : 0;
 
+    (void)lastignore_apply(db, f->top, LASTIGNORE_LOOK, &x);
     if (rv == 0 &&
         (exclusion_is_key_name(name) ||
          exclusion_is_temporary(listing_name_in(directory)) ||

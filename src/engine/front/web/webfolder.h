@@ -15,6 +15,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+struct profiledb;
 struct sha256;
 
 struct webfolder {
@@ -32,8 +33,8 @@ int webfolder_open(struct webfolder *f, const char *top, const char *inside,
 void webfolder_close(struct webfolder *f);
 
 /* P2P_EINVAL if a scan or a watch would not publish such a file. */
-int webfolder_check_names(const struct webfolder *f, const char *directory,
-                          const char *name);
+int webfolder_check_names(const struct webfolder *f, struct profiledb *db,
+                          const char *directory, const char *name);
 
 /* "IMG (2).jpg"; the name itself for 1. free() */
 char *webfolder_numbered(const char *name, unsigned number, bool is_file);

@@ -395,7 +395,7 @@ static int try_name(const struct webinbox *b, struct guest_file *f,
         webfolder_stamp(&b->folder, path) != 0 ||
                 (twin != NULL && webfolder_stamp(&b->folder, twin->path) != 0)
             ? P2P_EEXIST
-            : webfolder_check_names(&b->folder, directory, name);
+            : webfolder_check_names(&b->folder, b->db, directory, name);
 
     if (rv == 0) {
         mem_set_string(&f->path, path);
@@ -582,7 +582,7 @@ static int create(struct webinbox *b, struct webinbox_call *call)
     struct uploadreq *u = &call->upload;
     struct guest_file *f;
     char *directory = below(call->folder, u->guest);
-    int rv = webfolder_check_names(&b->folder, directory, u->name);
+    int rv = webfolder_check_names(&b->folder, b->db, directory, u->name);
 
     free(directory);
     rv = rv < 0 ? rv : check_quota(b, u->length);
