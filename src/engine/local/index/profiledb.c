@@ -699,6 +699,16 @@ static int read_page(struct profiledb *db, struct db_page *p)
     return code < 0 ? P2P_EIO : 0;
 }
 
+/* The first row's memory becomes its value, which saves the page faults of a
+ * large copy. Only for rows that were just read, and so have no other user. */
+static uint8_t *take_value(struct db_list *rows)
+{
+    struct db_change *c = rows->at[0];
+
+    rows->at[0] = NULL;
+    return memmove(c, c->row.value, c->row.size + 1);
+}
+
 int profiledb_get(struct profiledb *db, enum profiledb_table table,
                   const void *key, size_t key_size, uint8_t **value,
                   size_t *size)
@@ -707,25 +717,27 @@ int profiledb_get(struct profiledb *db, enum profiledb_table table,
     struct db_page p = {
         .table = table, .prefix = &row, .from = row, .is_exact = true};
     struct db_change *c;
+    bool is_queued;
     int code;
 
     pthread_mutex_lock(&db->lock);
     c = map_get(db->latest[table], key, key_size);
-    if (c != NULL) {
+    is_queued = c != NULL;
+    if (is_queued) {
         list_add(&p.rows, change_ref(c));
     }
     pthread_mutex_unlock(&db->lock);
-    code = c == NULL ? read_page(db, &p) : 0;
+    code = is_queued ? 0 : read_page(db, &p);
     c = code == 0 && p.rows.count > 0 ? p.rows.at[0] : NULL;
     if (c == NULL || c->action != DBFILE_PUT) {
         code = code < 0 ? code : P2P_ENOENT;
     } else if (c->row.is_damaged) {
         code = P2P_EVERIFY;
     } else if (value != NULL) {
-        *value = copy_value(c);
         if (size != NULL) {
             *size = value_size(c);
         }
+        *value = is_queued ? copy_value(c) : take_value(&p.rows);
     }
     list_clear(&p.rows);
     return code;
