@@ -60,7 +60,8 @@
     X(REJECT_REQUEST) /* group, user, text = reason or NULL */                 \
     X(NEWS)           /* ROWS_NEWS */                                          \
     X(SEEN)           /* group or NULL for all: its files are new no more */   \
-    X(SEARCH)         /* text = part of a name; ROWS_FOUND */                  \
+    X(SEARCH)         /* text = part of a name; ROWS_FOUND. ALL: inside        \
+                         folders too; EVENT_ROWS may bring the first rows */   \
     X(LATELY)         /* ROWS_LATELY */                                        \
     X(TRAFFIC)        /* ROWS_TRAFFIC */                                       \
     X(PIECES)         /* group, name; ROWS_PIECES */                           \

@@ -35,7 +35,8 @@ enum notice_level {
 };
 
 /* The large tables, files and transfers, travel in parts (rowfeed.h). The
- * screen answers each part with COMMAND_ACK. */
+ * screen answers each part with COMMAND_ACK. A search sends its first results
+ * as EVENT_CHANGES with its request number, which need no answer. */
 enum event_part {
     EVENT_WHOLE,   /* no part: all rows */
     EVENT_FIRST,   /* replaces the table */

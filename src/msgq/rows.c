@@ -185,6 +185,7 @@ static const struct rowfield file_fields[] = {
     FIELD(TEXT, file, group, "group", SHOWN(NAME, NULL, N_("GROUP"))),
     FIELD(TEXT, file, name, "name", SHOWN(NAME, N_("Name"), N_("NAME"))),
     FIELD(TEXT, file, item_name, "item_name"),
+    FIELD(TEXT, file, folder, NULL),
     FIELD(TEXT, file, hash, "hash"),
     FIELD(U64, file, size, "size", SHOWN(BYTES, N_("Size"), N_("SIZE"))),
     FIELD(BOOL, file, is_directory, "directory"),
@@ -725,6 +726,16 @@ void *rows_add(struct rows *r)
     memset(row, 0, size);
     r->count++;
     return row;
+}
+
+void rows_move(struct rows *to, struct rows *from)
+{
+    to->kind = from->kind;
+    for (size_t n = 0; n < from->count; n++) {
+        memcpy(rows_add(to), rows_at(from, n), kinds[from->kind].size);
+    }
+    from->count = 0;
+    rows_close(from);
 }
 
 /* The text of a row that field `f` is about. */

@@ -70,6 +70,8 @@ enum transfer_state {
 struct row_file {
     char *group, *name, *publisher;
     char *item_name; /* without the "bob/" that a namesake adds to `name` */
+    char *folder;    /* found inside a folder: the start of `name` that names
+                        the folder; else NULL */
     char *hash;      /* 64 hex digits */
     uint64_t size;   /* bytes */
     int64_t time;    /* published, seconds since 1970 */
@@ -114,7 +116,7 @@ enum {
     ROWS_BUCKETS = 32,    /* equal parts of an item, to show what a peer has */
     ROWS_MAP = 2048,      /* the same at most, for the grid of a sender */
     ROWS_FULL = 9, /* level of a part that is complete; 0 is an empty one */
-    ROWS_NEWS_MAX = 1000, /* of what is new or found a screen gets the newest */
+    ROWS_NEWS_MAX = 1000, /* of what is new or found a screen gets no more */
 };
 
 struct row_transfer {
@@ -250,7 +252,8 @@ struct rows {
  * fill (valid until the next rows_add). */
 void rows_init(struct rows *r, enum rows_kind kind);
 void *rows_add(struct rows *r);
-void *rows_at(const struct rows *r, size_t n); /* the n-th, from 0 */
+void rows_move(struct rows *to, struct rows *from); /* append; closes `from` */
+void *rows_at(const struct rows *r, size_t n);      /* the n-th, from 0 */
 
 /* Make `to` (not in use) equal to `from`, with strings of its own. */
 void rows_copy(struct rows *to, const struct rows *from);

@@ -474,6 +474,54 @@ char *spelling_key(const char *text)
     return key;
 }
 
+/* Append what the outline keeps of `c`; at most 4 bytes. */
+static char *put_outline(char *to, uint32_t c)
+{
+    if (c < 0x80) {
+        const char lower = spelling_lower((char)c);
+
+        *to = lower;
+        return to + ((lower >= 'a' && lower <= 'z') || (c >= '0' && c <= '9'));
+    }
+    if (key_character(c, 0) != c ||
+        utf8proc_get_property((utf8proc_int32_t)c)->combining_class != 0) {
+        return to;
+    }
+    return to + text_encode(c, to);
+}
+
+bool spelling_outline(const char *text, char *out, size_t size)
+{
+    enum { PARTS = 8 /* more than any character decomposes into */ };
+    const char *end = text + strlen(text), *full = out + size - 4 * PARTS;
+
+    while (text < end && out < full) {
+        utf8proc_int32_t parts[PARTS];
+        utf8proc_ssize_t count;
+        uint32_t c = (unsigned char)*text;
+        size_t length;
+
+        if (c < 0x80) {
+            out = put_outline(out, c);
+            text++;
+            continue;
+        }
+        length = text_decode(text, (size_t)(end - text), &c);
+        if (length == 0) {
+            return false;
+        }
+        count = utf8proc_decompose_char((utf8proc_int32_t)c, parts, PARTS,
+                                        UTF8PROC_DECOMPOSE | UTF8PROC_CASEFOLD,
+                                        NULL);
+        for (utf8proc_ssize_t i = 0; i < count && i < PARTS; i++) {
+            out = put_outline(out, (uint32_t)parts[i]);
+        }
+        text += length;
+    }
+    *out = '\0';
+    return text == end;
+}
+
 char *spelling_name_key(const char *standin)
 {
     char *name = standin_decode(standin);

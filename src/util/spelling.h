@@ -70,6 +70,11 @@ bool spelling_is_equivalent(const char *a, const char *b);
  * in the kind of their blanks and apostrophes. */
 char *spelling_key(const char *text);
 
+/* The key without accents and punctuation, made many times faster and without
+ * allocating. If a key contains another, so does its outline. False when `text`
+ * is not UTF-8 or the outline may not fit; `size` is at least 64. */
+bool spelling_outline(const char *text, char *out, size_t size);
+
 /* The key of the true name behind a stand-in (standin.h). */
 char *spelling_name_key(const char *standin);
 

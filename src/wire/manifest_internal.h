@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
 /* manifest_internal: the "p2p names" of a manifest, from stand-in paths to true
- * names; for manifest*.c alone. */
+ * names; for manifest*.c and filetree.c alone. */
 #ifndef P2P_WIRE_MANIFEST_INTERNAL_H
 #define P2P_WIRE_MANIFEST_INTERNAL_H
 

@@ -14,6 +14,7 @@
 #include "util/mem.h"
 #include "util/standin.h"
 #include "util/text.h"
+#include "wire/filetree.h"
 #include "wire/manifest.h"
 
 enum { REBUILD_PIECES_MAX = 4096 /* bounds the work for one input */ };
@@ -284,6 +285,36 @@ static void check_bytes(const struct manifest *m)
     free(data);
 }
 
+/* The quick walk meets the same files. */
+static void check_filetree(const struct manifest *m)
+{
+    struct filetree *t =
+        filetree_new(m->info, m->info_size, m->name, m->piece_length);
+    const struct filetree_entry *e;
+    size_t count = 0;
+
+    REQUIRE(t != NULL);
+    while ((e = filetree_next(t)) != NULL) {
+        const struct manifest_file *f = &m->files[count];
+
+        check_true_path(e->file.path, e->file.true_path);
+        if (e->is_directory) {
+            continue;
+        }
+        REQUIRE(count < m->file_count && e->index == count);
+        REQUIRE(strcmp(e->file.path, f->path) == 0);
+        REQUIRE(!m->is_directory ||
+                strcmp(e->file.true_path, f->true_path) == 0);
+        REQUIRE(e->file.size == f->size && e->file.mtime == f->mtime);
+        REQUIRE(e->file.first_piece == f->first_piece &&
+                e->file.piece_count == f->piece_count);
+        REQUIRE(memcmp(e->file.root, f->root, 32) == 0);
+        count++;
+    }
+    REQUIRE(count == m->file_count);
+    filetree_free(t);
+}
+
 static void read_listing(const uint8_t *data, size_t size)
 {
     char *part[MANIFEST_LISTING];
@@ -341,6 +372,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     }
     check_true_paths(m);
     check_pieces(m);
+    check_filetree(m);
     check_torrent(m);
     check_bytes(m);
     if (m->piece_count <= REBUILD_PIECES_MAX) {

@@ -3,6 +3,7 @@
 """Somebody comes back, sees what is new in two groups, loads it, marks all as
 seen, and finds a file again. Real programs in a terminal; see screenlib."""
 import os
+import signal
 
 import steps
 from screenlib import Stage, clientlib, require_tmux
@@ -45,6 +46,35 @@ def story(lab, alice, screen):
     print('ok: the figures of a group follow its files')
 
 
+def search_inside(lab, alice, screen):
+    os.makedirs(lab.path('parts/act 2'))
+    for name in 'page7.pdf', 'page8.pdf', 'page9.pdf':
+        clientlib.make_file(lab.path('parts/act 2', name), 99, name)
+    alice.do('share %s choir' % lab.path('parts'))
+    screen.wait('parts/')
+    clientlib.freeze(lab.tracker.process)
+    screen.type(':search page\n')
+    screen.wait(r'scores/page1.pdf .* choir +✓', r'Searching\.\.\.')
+    print('ok: what is here is found while another list is on its way')
+    screen.type('/8\n')
+    screen.wait('in all groups / page8')
+    lab.tracker.process.send_signal(signal.SIGCONT)
+    screen.wait('parts/act 2/page8.pdf', '1 file, 99 B')
+    screen.keys('Enter')
+    screen.wait('choir › parts/act 2/', '▌ *page8.pdf', 'page9.pdf')
+    screen.keys('BSpace')
+    screen.wait('▌ *act 2/')
+    screen.keys('BSpace')
+    screen.wait('in all groups / page8')
+    screen.keys('d')
+    screen.wait(r'parts/act 2/page8.pdf .* ✓')
+    screen.type(':search act 2/\n')
+    screen.wait('page8.pdf .* ✓', 'page9.pdf')
+    clientlib.check('✓' not in screen.line('act 2/page9.pdf'), 'only that file was downloaded')
+    screen.keys('Down', 'Down', 'd')
+    screen.wait('page9.pdf .* ✓')
+
+
 def sharer_leaves(lab, alice, screen, sit_down):
     carol = lab.member('carol', 'films', alice)
     screen.type(':list_files films\n')
@@ -64,6 +94,18 @@ def sharer_leaves(lab, alice, screen, sit_down):
     second.keys('5')
     clientlib.check('not shown' not in second.wait('━ Log'),
                     'the next screen is not warned again')
+
+
+def search_without_tracker(lab, alice, screen):
+    os.mkdir(lab.path('far'))
+    clientlib.make_file(lab.path('far/page2.pdf'), 9)
+    alice.do('share %s choir' % lab.path('far'))
+    screen.type(':list_files choir\n')
+    screen.wait('far/')
+    lab.tracker.stop()
+    screen.type(':search page\n')
+    screen.wait('scores/page1.pdf', '1 folder could not be searched')
+    lab.tracker.start()
 
 
 def name_is_no_option(lab, stage, alice):
@@ -106,7 +148,9 @@ def main():
 
         screen = sit_down('bob')
         story(lab, alice, screen)
+        search_inside(lab, alice, screen)
         sharer_leaves(lab, alice, screen, sit_down)
+        search_without_tracker(lab, alice, screen)
         steps.quit_all(screen)
         name_is_no_option(lab, stage, alice)
 

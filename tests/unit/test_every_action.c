@@ -700,6 +700,7 @@ static const struct {
     {"--continue", "--continue"},
     {"--alive", "--alive"},
     {"--metrics", "--metrics"},
+    {"--inside", "--inside"},
     {"--upload", "--upload=1G"},
     {"--role=ROLE", "--role reader"},
     {"--uses=N", "--uses 5"},

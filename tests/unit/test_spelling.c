@@ -20,6 +20,7 @@
 #include "util/mem.h"
 #include "util/speed.h"
 #include "util/standin.h"
+#include "util/text.h"
 #include "util/units.h"
 
 #define NBSP "\xc2\xa0"
@@ -183,6 +184,30 @@ static void names_fit_by_degrees(void **state)
     assert_int_equal(fit("Cafe", "Café"), SPELLING_OTHER);
 }
 
+/* A search drops a name by its outline, so that must be the key's outline. */
+static void every_character_has_the_outline_of_its_key(void **state)
+{
+    char of_text[128], of_key[128];
+
+    (void)state;
+    for (uint32_t c = 1; c < 0x20000; c += c == 0xd7ff ? 0x801 : 1) {
+        char text[8] = "i", *key;
+
+        text_encode(c, text + 1);
+        key = spelling_key(text);
+        assert_true(spelling_outline(text, of_text, sizeof of_text));
+        assert_true(spelling_outline(key, of_key, sizeof of_key));
+        assert_string_equal(of_text, of_key);
+        free(key);
+    }
+    assert_true(spelling_outline("Café_2.JPG", of_text, sizeof of_text));
+    assert_string_equal(of_text, "cafe2jpg");
+    assert_false(spelling_outline("Caf\xe9", of_text, sizeof of_text));
+    assert_false(spelling_outline("0123456789012345678901234567890123456789"
+                                  "0123456789012345678901234567890123456789",
+                                  of_text, 64));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -193,6 +218,7 @@ int main(void)
         cmocka_unit_test(a_comma_is_decimal_unless_it_is_ambiguous),
         cmocka_unit_test(an_address_may_be_pasted),
         cmocka_unit_test(names_fit_by_degrees),
+        cmocka_unit_test(every_character_has_the_outline_of_its_key),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

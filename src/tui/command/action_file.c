@@ -50,9 +50,12 @@ static const char *why_not_here(const struct ui *ui, const struct selection *at)
 {
     struct main_item item;
 
-    return is_item(ui, at, &item) && item.transfer == NULL
-               ? _("it is not on this computer")
-               : NULL;
+    if (!is_item(ui, at, &item) || item.transfer != NULL) {
+        return NULL;
+    }
+    return main_found_path(item.file) != NULL
+               ? _("it is inside a folder; Enter leads there")
+               : _("it is not on this computer");
 }
 
 static const char *why_not_stop(const struct ui *ui, const struct selection *at)

@@ -28,7 +28,7 @@ static const struct action rows[] = {
      N_("list what others shared since your last visit, in all groups"),
      ACTION_ANYWHERE, COMMAND_NEWS, .show = show_news},
     {"news.search", ACTION_MENU_FILE, N_("Find in all groups"), NULL, NULL,
-     "search", NULL, "TEXT...",
+     "search", NULL, "TEXT... [--inside]",
      N_("list the files of all your groups whose names contain a text"),
      ACTION_ANYWHERE, COMMAND_SEARCH, .show = show_news},
     {"news.seen", ACTION_MENU_FILE, N_("Mark as seen"), NULL, NULL,

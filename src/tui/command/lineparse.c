@@ -461,6 +461,7 @@ static void set_flag(struct command *c, const char *name)
         {"--adopt", COMMAND_OPTION_ADOPT},
         {"--empty", COMMAND_OPTION_EMPTY},
         {"--once", COMMAND_OPTION_ONCE},
+        {"--inside", COMMAND_OPTION_ALL},
         {"--fresh", COMMAND_OPTION_FRESH},
         {"--exact", COMMAND_OPTION_EXACT},
         {"--partial", COMMAND_OPTION_PARTIAL},

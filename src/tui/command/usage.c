@@ -32,6 +32,7 @@ static const struct usage_row options[] = {
     {"changes", "--version", N_("list what that version changed")},
     {NULL, "--version", N_("an earlier version: its hash, a date, or an age like 3d")},
     {NULL, "--fresh", N_("fail unless the tracker answers")},
+    {NULL, "--inside", N_("also files inside folders; the default on a terminal")},
     {NULL, "--repair", N_("download what differs; the old content goes to the trash")},
     {NULL, "--at", N_("the copy at PATH, instead of the main one")},
     {"show_downloads", "--all", N_("also further copies, such as backups")},

@@ -27,6 +27,7 @@ enum {
     FILES_COUNTED = 28, /* of names from which a folder's files are counted, */
     FILES_AGED = 70,    /* of a list that has both ages and copies, */
     FILES_RATE = 6,     /* and of a rate with its arrow */
+    FILES_WARNED = 4,   /* rows of a list that has room for a warning */
 };
 
 /* A row as the columns take it. */
@@ -38,6 +39,12 @@ struct file_line {
 static const struct main_item *item_at(const struct spot *s)
 {
     return ((const struct file_line *)s->row)->item;
+}
+
+static bool is_searching(const struct ui *ui)
+{
+    return ui->main->search.request != 0 && !ui->main->search.is_repeated &&
+           !main_state_is_inside(ui);
 }
 
 /* ---- The title ---------------------------------------------------------- */
@@ -63,8 +70,11 @@ static void count_files(const struct ui *ui, struct pane_title *t)
         snprintf(t->right, sizeof(t->right),
                  v->t.wide ? _("%s of %s files  Esc shows all") : _("%s of %s"),
                  count, units_count(files->shown_sum.files, all));
+    } else if (is_searching(ui)) {
+        snprintf(t->right, sizeof(t->right), "%s", _("Searching..."));
     } else if (main_state_is_cut(ui)) {
-        snprintf(t->right, sizeof(t->right), _("the newest %s"),
+        snprintf(t->right, sizeof(t->right),
+                 v->t.filter != NULL ? _("the first %s") : _("the newest %s"),
                  units_count(main_state_count(ui), count));
     } else if (listed > 0) {
         snprintf(t->right, sizeof(t->right),
@@ -400,6 +410,18 @@ static const struct column mixed_columns[COLUMNS_MAX] = {
      N_("Now")},
 };
 
+/* Paths need the room, and age and copies would be those of the folder. */
+static const struct column found_columns[COLUMNS_MAX] = {
+    {"name", .look = {{3, COLUMNS_REST}, {3, COLUMNS_REST}}, draw_file_name,
+     N_("Name")},
+    {"size", .look = {{0, 0}, {0, 9, true}}, .title = N_("Size"), .goes = 1},
+    {"publisher", .look = {{0, 0}, {2, 5}}, draw_person, N_("By")},
+    {"group", .look = {{2, 9}, {2, 13}}, draw_group, N_("Group")},
+    {"have", .look = {{1, 4}, {2, 4}}, draw_here, N_("Here")},
+    {"state", .look = {{2, FILES_RATE}, {2, FILES_RATE + 1}}, draw_now,
+     N_("Now")},
+};
+
 static const struct column few_columns[COLUMNS_MAX] = {
     {"name", .look = {{2, COLUMNS_REST}}, draw_file_name},
     {"copies", .look = {{1, 0, true}}, draw_copies},
@@ -519,7 +541,11 @@ static void draw_empty(struct ui *ui, struct canvas *c)
     const char *text = "";
     int y = c->height > 8 ? 1 : 0;
 
-    if (ui->main->news.is_chosen) {
+    if (is_searching(ui)) {
+        text = _("Searching...");
+    } else if (ui->main->search.problem != NULL) {
+        text = _("No such name was found.");
+    } else if (ui->main->news.is_chosen) {
         text = tables_filtered(ui) != NULL
                    ? _("No file of your groups has such a name.")
                    : _("Nothing is new. / finds a file in all groups.");
@@ -527,7 +553,7 @@ static void draw_empty(struct ui *ui, struct canvas *c)
         y +=
             1 + draw_wrapped(c, 3, y, c->width - 4, 0, 2, ROLE_TEXT,
                              _("Nothing here has such a name. Esc shows all."));
-        text = _("Enter looks in all groups.");
+        text = _("Enter looks in all groups, and inside their folders.");
     } else if (g == NULL) {
         return;
     } else if (g->role == GROUP_PENDING) {
@@ -553,11 +579,48 @@ static void draw_empty(struct ui *ui, struct canvas *c)
     draw_wrapped(c, 3, y, c->width - 4, 0, c->height, ROLE_TEXT, text);
 }
 
+static const struct column *columns_of_list(const struct ui *ui)
+{
+    const struct table *t = &ui->main->t.table[MAIN_FILES];
+
+    if (!ui->main->news.is_chosen || main_state_is_inside(ui)) {
+        return columns;
+    }
+    for (int n = 0; n < t->count; n++) {
+        const struct main_item *item = t->rows[n];
+
+        if (main_found_path(item->file) != NULL) {
+            return found_columns;
+        }
+    }
+    return mixed_columns;
+}
+
+/* Below the results, since the status line may be telling of the tracker.
+ * Returns the rows that it takes. */
+static int draw_search_problem(const struct ui *ui, struct canvas *c)
+{
+    const char *problem = ui->main->search.problem;
+    char text[WORDING_SENTENCE];
+    int rows;
+
+    if (problem == NULL || main_state_is_inside(ui) ||
+        c->height < FILES_WARNED) {
+        return 0;
+    }
+    wording_sentence(problem, text, sizeof(text));
+    rows = cell_width(text) > c->width - 4 ? 2 : 1;
+    draw_wrapped(c, 3, c->height - rows, c->width - 4, 0, rows, ROLE_WARNING,
+                 text);
+    return rows;
+}
+
 void main_files_draw(struct ui *ui, int pane, struct canvas *c)
 {
     const struct tables *v = tables_of(ui);
     int top = v->layout < LAYOUT_NARROW || look_is_beside(ui) ? 0 : 1, lines;
-    struct canvas rows = canvas_inside(c, 0, top, c->width, c->height - top);
+    const int end = c->height - draw_search_problem(ui, c);
+    struct canvas rows = canvas_inside(c, 0, top, c->width, end - top);
     struct column fitted[COLUMNS_MAX];
     struct columns k = {ROWS_FILES,
                         fitted,
@@ -579,9 +642,7 @@ void main_files_draw(struct ui *ui, int pane, struct canvas *c)
     memcpy(fitted,
            v->layout < LAYOUT_NARROW ? few_columns
            : top == 0                ? photo_columns
-           : ui->main->news.is_chosen && !main_state_is_inside(ui)
-               ? mixed_columns
-               : columns,
+                                     : columns_of_list(ui),
            sizeof(fitted));
     for (struct column *a = fitted; a->key != NULL; a++) {
         if (a->draw == draw_now || a->draw == draw_person ||

@@ -299,6 +299,7 @@ int plain_run(const struct plain_setup *setup)
     mem_free_secret(p.askpass.given);
     plainout_clear_warnings(&p.warnings);
     free(p.to_accept);
+    rows_close(&p.found);
     return p.interrupted                    ? PLAIN_INTERRUPTED
            : p.status == 0 && p.has_problem ? PLAINSTATUS_PROBLEM
                                             : p.status;

@@ -33,6 +33,7 @@
 enum {
     ANSWER_KEEPERS = 5,    /* that `unpublish` names */
     ANSWER_TRANSFERS = 10, /* that `status` shows */
+    ANSWER_NAMES = 40,     /* columns of the results of a search */
     ANSWER_WIDE = 70,      /* columns */
 };
 
@@ -218,6 +219,64 @@ static void word_contents(struct answer *a)
     SAY(a, list.count > 0 ? _("*%s* has:\n") : _("*%s* is empty.\n"),
         a->command->text != NULL ? a->command->text : a->command->name);
     put_list(a, &list);
+}
+
+static const char *found_state(const struct row_file *f)
+{
+    if (f->has_update) {
+        return _("old");
+    }
+    if (f->have == f->size &&
+        (f->state == TRANSFER_SHARING || f->state == TRANSFER_STOPPED)) {
+        return _("on this computer");
+    }
+    if (f->files_here > 0 && f->state == TRANSFER_SHARING) {
+        return _("partly here");
+    }
+    return wording_state(f->state, f->seeders);
+}
+
+/* Each name is written as `get` takes it in a shell. The results come in parts,
+ * so the width of their column cannot depend on them. */
+void plainanswer_found(struct plainanswer *run, const struct rows *rows,
+                       struct buf *out)
+{
+    const int half = prose_columns(1) / 2 - 4;
+    const int width = half < ANSWER_NAMES ? half : ANSWER_NAMES;
+
+    for (size_t i = 0; i < rows->count; i++) {
+        const struct row_file *f = &rows->files[i];
+        char *path = mem_printf("%s%s", f->name, f->is_directory ? "/" : "");
+        char *name = spelling_escaped(path), size[UNITS_TEXT];
+        char *details =
+            mem_printf(_("%s from %s in %s"), units_size(f->size, size),
+                       f->publisher, f->group);
+        const int gap = width - text_width(name);
+
+        add_detail(&details, mem_strdup(found_state(f)));
+        put(out, prose_format("  *%s*%*s  %s\n", name, gap > 0 ? gap : 0, "",
+                              details));
+        free(details);
+        free(name);
+        free(path);
+    }
+    run->found += rows->count;
+}
+
+static void word_search(struct answer *a)
+{
+    char count[UNITS_TEXT];
+
+    plainanswer_found(a->run, a->rows, a->out);
+    if (a->run->found > 0) {
+        SAY(a,
+            ngettext("%s result. To download it: `p2ptui get NAME`\n",
+                     "%s results. To download one: `p2ptui get NAME`\n",
+                     a->run->found),
+            units_count(a->run->found, count));
+    } else {
+        SAY(a, "%s\n", _("No such name was found."));
+    }
 }
 
 static void add_changes(char **details, const struct row_version *v)
@@ -818,6 +877,7 @@ static const struct wording_row {
     [COMMAND_JOIN_GROUP] = {word_request},
     [COMMAND_LIST_FILES] = {word_files, ROWS_FILES, false, true},
     [COMMAND_CONTENTS] = {word_contents, ROWS_CONTENTS},
+    [COMMAND_SEARCH] = {word_search, ROWS_FOUND},
     [COMMAND_DOWNLOAD_FILE] = {word_download, ROWS_TRANSFERS, true, true},
     [COMMAND_FOLLOW] = {word_follow, ROWS_FOLLOWS, true, true},
     [COMMAND_UNFOLLOW] = {word_unfollow},

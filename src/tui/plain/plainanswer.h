@@ -24,6 +24,7 @@ struct plainanswer {
     bool was_running;   /* the engine, before this run */
     bool hosts;         /* the profile's own tracker runs */
     struct rows shared; /* ROWS_FILES: what this run has shared */
+    size_t found;       /* results of a search that are printed */
 };
 
 /* Before `c` is sent: find out what its answer can no longer ask for. */
@@ -33,6 +34,10 @@ void plainanswer_prepare(struct plainanswer *a, struct command *c);
  * False if that command has none. */
 bool plainanswer_success(struct plainanswer *a, const struct command *c,
                          struct event *e, struct buf *out);
+
+/* Append a line for each of these results of a search. */
+void plainanswer_found(struct plainanswer *a, const struct rows *rows,
+                       struct buf *out);
 
 /* What is said once, after the last path of `share`; free(). It
  * releases `a`. */

@@ -229,6 +229,9 @@ static void run_remote(struct plain *p, const struct lineparse *line)
     if (plainwrite_is_prose(&p->out, 1) && !p->setup->has_no_engine) {
         plainanswer_prepare(&p->sentences, p->typed);
     }
+    if (p->typed->kind == COMMAND_SEARCH && prose_columns(1) > 0) {
+        p->typed->options |= COMMAND_OPTION_ALL;
+    }
     if (p->setup->has_no_engine) {
         struct event *e = plainstatus_recall(p->setup->options, p->typed);
 
@@ -355,12 +358,32 @@ static bool reread(struct plain *p, struct event *e)
     return true;
 }
 
+/* A person reads the results of a search as they come. A table or JSON needs
+ * all of them. */
+static void on_found(struct plain *p, struct event *e)
+{
+    struct buf b;
+
+    if (!plainwrite_is_prose(&p->out, 1)) {
+        rows_move(&p->found, &e->rows);
+        return;
+    }
+    buf_init(&b, PLAIN_OUTPUT_MAX);
+    plainanswer_found(&p->sentences, &e->rows, &b);
+    plainwrite_buf(&p->out, 1, &b);
+}
+
 static void on_reply(struct plain *p, struct event *e)
 {
     if (e->request != p->waiting || p->waiting == 0) {
         return;
     }
     p->waiting = 0;
+    if (p->found.count > 0 && e->rows.kind == ROWS_FOUND) {
+        rows_move(&p->found, &e->rows);
+        rows_move(&e->rows, &p->found);
+    }
+    rows_close(&p->found);
     if (p->to_accept != NULL) {
         struct command *next = guide_accept_next(p->to_accept, e);
 
@@ -418,6 +441,11 @@ static void on_event(struct plain *p, struct event *e)
     case EVENT_PROGRESS:
         if (!p->setup->quiet && e->request == p->waiting) {
             plainwrite_progress(&p->out, e);
+        }
+        break;
+    case EVENT_ROWS:
+        if (e->rows.kind == ROWS_FOUND && e->request == p->waiting) {
+            on_found(p, e);
         }
         break;
     case EVENT_NOTICE:

@@ -45,6 +45,7 @@ struct plain {
     uint64_t begun; /* by the guide, which did not wait for it; 0: nothing */
     struct plainout_warnings warnings;
     struct plainanswer sentences;
+    struct rows found; /* by the running search, and not printed yet */
     bool input_is_tty;
     int status;
     bool has_problem; /* by the last `status`, which stops no later command */

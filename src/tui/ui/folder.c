@@ -147,10 +147,35 @@ void folder_open(struct ui *ui, const struct main_item *item, const char *path)
        NULL);
 }
 
+/* A file that a search has found is shown in its directory, under the cursor.
+ */
+static void open_found(struct ui *ui, const struct row_file *found)
+{
+    const char *inside = main_found_path(found);
+    const char *slash = strrchr(inside, '/');
+    const char *name = slash != NULL ? slash + 1 : inside;
+    char *wanted = found->is_directory ? NULL : mem_strdup(name);
+    char *path = mem_strndup(inside, wanted != NULL ? (size_t)(name - inside)
+                                                    : strlen(inside));
+
+    folder_open(ui,
+                &(struct main_item){.name = found->folder,
+                                    .group = found->group,
+                                    .file = found},
+                path);
+    ui->main->folder.wanted = wanted;
+    free(path);
+}
+
 bool folder_enter(struct ui *ui)
 {
     const struct main_item *row = tables_chosen(&ui->main->t, MAIN_FILES);
 
+    if (row != NULL && !main_state_is_inside(ui) &&
+        main_found_path(row->file) != NULL) {
+        open_found(ui, row->file);
+        return true;
+    }
     if (row == NULL || !main_item_is_folder(row)) {
         return false;
     }

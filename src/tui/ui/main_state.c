@@ -114,6 +114,17 @@ uint32_t main_item_sources(const struct main_item *item)
     return item->file->seeders;
 }
 
+const char *main_found_path(const struct row_file *f)
+{
+    size_t length;
+
+    if (f == NULL || f->folder == NULL || f->name == NULL) {
+        return NULL;
+    }
+    length = strlen(f->folder);
+    return strlen(f->name) > length ? f->name + length + 1 : NULL;
+}
+
 /* ---- The files of a group --------------------------------------------- */
 
 static void set_item(struct main_items *l, size_t slot, struct main_item item)
@@ -324,7 +335,8 @@ static void build_mixed(const struct ui *ui, struct main_view *v)
         const struct row_file *f = &files->files[i];
         const struct row_group *g = model_group(&ui->model, f->group);
 
-        if (f->name != NULL && f->hash != NULL && g != NULL &&
+        if (f->name != NULL &&
+            (f->hash != NULL || main_found_path(f) != NULL) && g != NULL &&
             g->role >= GROUP_READER) {
             set_item(&v->items, v->items.count,
                      (struct main_item){.name = f->name,
@@ -482,6 +494,14 @@ void main_state_moved(struct ui *ui, int pane)
     }
 }
 
+void main_state_close_search(struct main_view *v)
+{
+    rows_close(&v->search.rows);
+    free(v->search.text);
+    free(v->search.problem);
+    v->search = (struct main_search){0};
+}
+
 void main_state_free(void *state)
 {
     struct main_view *v = state;
@@ -493,7 +513,7 @@ void main_state_free(void *state)
     free(v->look.name);
     free(v->look.problem);
     map_free(v->filters, free);
-    free(v->news.searched);
+    main_state_close_search(v);
     free(v->band.group);
     free(v->band.name);
     free(v->items.slots);
@@ -572,22 +592,6 @@ static void begin_with_news(struct ui *ui)
     }
 }
 
-/* Again when a transfer came or went, since the rows say what is here. */
-static void search(struct ui *ui)
-{
-    struct main_news *n = &ui->main->news;
-    const char *text =
-        n->is_chosen && !main_state_is_inside(ui) ? ui->main->t.filter : NULL;
-    size_t transfers = rowset_count(ui->model.transfers);
-
-    if (text != NULL &&
-        (!text_equal(text, n->searched) || transfers != n->transfers)) {
-        ui_search(ui, text);
-    }
-    mem_set_string(&n->searched, text);
-    n->transfers = transfers;
-}
-
 bool main_state_choose_news(struct ui *ui, const char *text)
 {
     char *filter;
@@ -617,7 +621,6 @@ void main_state_update(struct ui *ui)
         &ui->main->people,
         model_rows_of(&ui->model, ROWS_MEMBERS, ui->group, NULL));
     tables_update(ui, &ui->main->t, MAIN_GROUPS);
-    search(ui);
 }
 
 void main_state_choose_group(struct ui *ui, const char *name)

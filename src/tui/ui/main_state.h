@@ -99,9 +99,17 @@ struct main_news {
     bool is_chosen;
     struct row_group row;
     char name[sizeof MAIN_NEWS];
-    int64_t began;    /* the screen; what was new by then is shown first */
-    char *searched;   /* in all groups, */
-    size_t transfers; /* when there were so many */
+    int64_t began; /* the screen; what was new by then is shown first */
+};
+
+/* The search in all groups (search.h). */
+struct main_search {
+    char *text;                /* NULL: there is none */
+    uint64_t request;          /* under way, or 0 */
+    struct rows rows;          /* that it has brought so far */
+    bool is_repeated;          /* its earlier results stay until it ends */
+    size_t transfers, notices; /* of the model, when it began */
+    char *problem;             /* why results may be missing, or NULL */
 };
 
 /* The rows of the list of files; those without a name are unused. A group has
@@ -123,6 +131,7 @@ struct main_items {
 struct main_view {
     struct tables t;
     struct main_news news;
+    struct main_search search;
     char *group;          /* whose files are listed; NULL: none */
     struct piecemap map;  /* of the band's file */
     struct people people; /* likewise */
@@ -134,6 +143,7 @@ struct main_view {
 };
 
 void main_state_free(void *state);
+void main_state_close_search(struct main_view *v);
 
 /* Another row of a pane is chosen (view.h). */
 void main_state_moved(struct ui *ui, int pane);
@@ -188,6 +198,9 @@ const struct event_pieces *main_state_pieces(const struct ui *ui);
 /* What is known of an item of a group; false when nothing is. */
 bool main_item_find(const struct ui *ui, const char *group, const char *name,
                     struct main_item *out);
+
+/* The path in its folder, if `f` (or NULL) was found inside one; else NULL. */
+const char *main_found_path(const struct row_file *f);
 
 /* What is known of an item from either row. */
 enum transfer_state main_item_state(const struct main_item *item);

@@ -234,6 +234,16 @@ static void handle_progress(struct ui *ui, struct event *e)
     event_free(e);
 }
 
+static void handle_part(struct ui *ui, struct event *e)
+{
+    struct ui_request *r = find_request(ui, e->request);
+
+    if (r != NULL && r->on_part != NULL) {
+        r->on_part(ui, r, e);
+    }
+    event_free(e);
+}
+
 /* An answer that comes late must not hide what is shown now. */
 static bool is_outdated(const struct ui *ui, const struct event *e)
 {
@@ -367,6 +377,10 @@ static void note_pieces(struct ui *ui, const struct event *e)
 
 static void take_rows(struct ui *ui, struct event *e)
 {
+    if (e->rows.kind == ROWS_FOUND && e->request != 0) {
+        handle_part(ui, e);
+        return;
+    }
     if (e->part != EVENT_WHOLE) {
         struct command *c =
             command_new(COMMAND_ACK, link_next_request(ui->link));
@@ -523,14 +537,6 @@ void ui_refresh(struct ui *ui, enum command_kind kind, const char *group)
     struct command *c = command_new(kind, 0);
 
     c->group = mem_strdup(group);
-    ui_send(ui, c, keep_rows);
-}
-
-void ui_search(struct ui *ui, const char *text)
-{
-    struct command *c = command_new(COMMAND_SEARCH, 0);
-
-    c->text = mem_strdup(text);
     ui_send(ui, c, keep_rows);
 }
 

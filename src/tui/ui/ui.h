@@ -62,6 +62,7 @@ struct ui_request {
     int64_t sent_ms;
     struct dialog *dialog; /* waits for it; NULL when closed meanwhile */
     ui_reply_cb *on_reply;
+    ui_reply_cb *on_part;   /* for rows that precede the reply; or NULL */
     struct ui_batch *batch; /* that it is part of, or NULL */
     bool has_progress;
     struct event_progress progress;
@@ -180,9 +181,6 @@ void ui_ignore_reply(struct ui *ui, struct ui_request *r, struct event *e);
 
 /* Ask for rows again; the answer is shown in the view. */
 void ui_refresh(struct ui *ui, enum command_kind kind, const char *group);
-
-/* The same for the files of all groups with `text` in their names. */
-void ui_search(struct ui *ui, const char *text);
 
 /* Ask the engine to report on this from now on, and for what is known. */
 void ui_watch(struct ui *ui, const char *group, const char *name);

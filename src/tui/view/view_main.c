@@ -17,6 +17,7 @@
 #include "tui/ui/look.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/panes.h"
+#include "tui/ui/search.h"
 #include "tui/ui/setup.h"
 #include "tui/ui/ui.h"
 #include "tui/ui/version.h"
@@ -112,6 +113,13 @@ static const char *keys_of_look(const struct ui *ui)
                                : "Backspace d E e z";
 }
 
+static bool is_found_inside(const struct ui *ui)
+{
+    const struct main_item *item = main_state_item(ui);
+
+    return item != NULL && main_found_path(item->file) != NULL;
+}
+
 static const char *keys_of_files(const struct ui *ui)
 {
     const struct main_item *item = main_state_item(ui);
@@ -126,6 +134,9 @@ static const char *keys_of_files(const struct ui *ui)
     }
     if (main_state_is_inside(ui) || ui->main->look.is_open) {
         return "Space d E Backspace e / Enter";
+    }
+    if (is_found_inside(ui)) {
+        return "Enter d Space /";
     }
     if (version_has_changes(item)) {
         return "S Enter s Space /";
@@ -635,6 +646,10 @@ static bool press(struct ui *ui, int key)
         !main_state_is_inside(ui)) {
         return main_state_choose_news(ui, tables_filtered(ui));
     }
+    if (key == KEY_RETURN && tables_has_focus(ui, MAIN_FILES) &&
+        is_found_inside(ui)) {
+        return folder_enter(ui);
+    }
     if (key == '*' && tables_has_focus(ui, MAIN_FILES) &&
         main_state_is_cut(ui)) {
         ui_notice(ui, NOTICE_WARNING, "%s",
@@ -658,6 +673,7 @@ static bool press(struct ui *ui, int key)
 
 static void settled(struct ui *ui)
 {
+    search_follow(ui);
     folder_follow(ui);
     band_follow(ui);
 }

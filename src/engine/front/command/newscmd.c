@@ -10,6 +10,9 @@
 #include "engine/core/session/session.h"
 #include "engine/core/state/task.h"
 #include "engine/front/command/keepers.h"
+#include "engine/front/search/listcache.h"
+#include "engine/front/search/searchcmd.h"
+#include "engine/front/search/searchjob.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/catalog/visit.h"
 #include "engine/group/history/group.h"
@@ -25,7 +28,6 @@
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
-#include "util/spelling.h"
 #include "util/text.h"
 
 enum {
@@ -49,9 +51,10 @@ struct newscmd {
     struct core *core;
     void (*on_counts)(struct core *c);
     struct timer *soon, *recount, *poll;
-    int64_t recount_ms; /* its pause */
-    struct map *counts; /* group -> struct news_count */
-    bool was_empty;     /* the table that screens got last */
+    int64_t recount_ms;      /* its pause */
+    struct map *counts;      /* group -> struct news_count */
+    bool was_empty;          /* the table that screens got last */
+    struct listcache *lists; /* for searches */
 };
 
 /* A command that waits for the lists of groups. */
@@ -261,28 +264,10 @@ struct news_hit {
 };
 
 struct news_hits {
-    char *part; /* of a name, folded; NULL: what is new is wanted */
-    struct spelling_search whole; /* for names that a stand-in has cut */
+    const struct search_pattern *part; /* NULL: what is new is wanted */
     struct news_hit *list;
     size_t count;
 };
-
-static bool has_part(const char *name, const struct news_hits *h)
-{
-    const char *part = h->part;
-    char *folded = spelling_name_key(name);
-    char *standin = strchr(part, '%') != NULL ? spelling_key(name) : NULL;
-    bool has = strstr(folded, part) != NULL ||
-               (standin != NULL && strstr(standin, part) != NULL);
-
-    for (size_t i = 0; i < sizeof h->whole.hashed / sizeof *h->whole.hashed;
-         i++) {
-        has = has || text_equal(h->whole.hashed[i], name);
-    }
-    free(folded);
-    free(standin);
-    return has;
-}
 
 static void add_hit(struct news_hits *h, const char *group,
                     const struct catalog_file *f)
@@ -302,7 +287,8 @@ static void find_in(const struct catalog *k, const char *group,
     while ((h->part != NULL || catalog_totals(k)->news > 0) &&
            (f = catalog_next(k, &cursor)) != NULL) {
         if (f->publisher != NULL &&
-            (h->part != NULL ? has_part(f->name, h) : f->is_new)) {
+            (h->part != NULL ? search_pattern_fits_item(h->part, f->name)
+                             : f->is_new)) {
             add_hit(h, group, f);
         }
     }
@@ -363,12 +349,13 @@ static void find_newest(const struct catalog *k, const char *group,
 static void fill(struct core *c, const char *part, bool is_for_screen,
                  struct rows *rows)
 {
-    struct news_hits h = {.part = part != NULL ? spelling_key(part) : NULL};
+    struct search_pattern pattern = {0};
+    struct news_hits h = {.part = part != NULL ? &pattern : NULL};
     const struct group *g;
     size_t cursor = 0;
 
     if (part != NULL) {
-        spelling_search_init(&h.whole, part);
+        search_pattern_init(&pattern, part);
     }
     while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
         struct news_count *count = map_get_text(c->news->counts, group_name(g));
@@ -402,8 +389,7 @@ static void fill(struct core *c, const char *part, bool is_for_screen,
         }
     }
     free(h.list);
-    free(h.part);
-    spelling_search_close(&h.whole);
+    search_pattern_close(&pattern);
 }
 
 /* ---- Screens ------------------------------------------------------------ */
@@ -565,7 +551,12 @@ static void answer(struct core *c, const struct command *command)
         diary_reply(c->diary, command->request, ROWS_LATELY);
     } else {
         fill(c, command->text, core_is_of_screen(c, command->request), &rows);
-        core_reply_rows(c, command->request, &rows);
+        if (rows.kind == ROWS_FOUND &&
+            command_has(command, COMMAND_OPTION_ALL)) {
+            searchcmd_run(c, c->news->lists, command, &rows);
+        } else {
+            core_reply_rows(c, command->request, &rows);
+        }
     }
 }
 
@@ -707,6 +698,7 @@ struct newscmd *newscmd_new(struct core *c, void (*on_counts)(struct core *c))
     n->recount = timer_new(c->loop, on_recount, n);
     n->poll = timer_new(c->loop, on_poll, n);
     n->counts = map_new();
+    n->lists = listcache_new(c, searchcmd_wake);
     return n;
 }
 
@@ -716,5 +708,6 @@ void newscmd_free(struct newscmd *n)
     timer_free(n->recount);
     timer_free(n->poll);
     map_free(n->counts, count_free);
+    listcache_free(n->lists);
     free(n);
 }

@@ -114,6 +114,15 @@ int item_load_with(struct profiledb *db, struct index_key key,
                    const struct manifest *m, struct item_record **out,
                    struct err *e);
 
+/* Only the info bytes of its manifest, unparsed, and perhaps without the keys
+ * from "ssl-cert" on. They lie in `*memory`, which is to be freed. */
+int item_load_info(struct profiledb *db, struct index_key key, uint8_t **memory,
+                   const uint8_t **info, size_t *size);
+
+/* Only the chosen ones among its `files`. */
+int item_load_choice(struct profiledb *db, struct index_key key, size_t files,
+                     struct bitfield **out);
+
 /* Only its listing; 0 or a negative code. */
 int item_load_listing(struct profiledb *db, struct index_key key,
                       struct listing *out);

@@ -424,6 +424,29 @@ int item_load_old_base(struct profiledb *db, struct index_key key,
     return rv == 0 && (flags & HAS_BASE) == 0 ? P2P_ENOENT : rv;
 }
 
+int item_load_info(struct profiledb *db, struct index_key key, uint8_t **memory,
+                   const uint8_t **info, size_t *size)
+{
+    const struct stored s = item_reading(db, key);
+    struct unpack u = {0};
+    int rv = item_get(&s, MANIFEST, memory, &u.left);
+
+    if (rv < 0) {
+        return rv;
+    }
+    u.at = *memory;
+    *info = unpack_bytes(&u, size);
+    return item_has_other_version(&s) ? P2P_EAGAIN : 0;
+}
+
+int item_load_choice(struct profiledb *db, struct index_key key, size_t files,
+                     struct bitfield **out)
+{
+    const struct stored s = item_reading(db, key);
+
+    return read_bits(&s, CHOSEN, files, out);
+}
+
 int item_load_listing(struct profiledb *db, struct index_key key,
                       struct listing *out)
 {

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: MIT */
+/* searchcmd: the part of "search" that looks inside folders.
+ *
+ * It takes one folder after the other, newest first: those whose manifest is
+ * here, and then those whose manifest has to be fetched (listcache.h). A worker
+ * walks each (searchjob.h). Results go to the front end as they are found, and
+ * the reply has the last ones.
+ */
+#ifndef P2P_ENGINE_SEARCHCMD_H
+#define P2P_ENGINE_SEARCHCMD_H
+
+struct command;
+struct core;
+struct listcache;
+struct rows;
+
+enum { SEARCH_RESULTS_MAX = 100000 /* for a screen: ROWS_NEWS_MAX */ };
+
+/* `items` are the results among the items themselves; their content is taken.
+ */
+void searchcmd_run(struct core *c, struct listcache *lists,
+                   const struct command *command, struct rows *items);
+
+/* The callback for listcache_new(). */
+void searchcmd_wake(struct core *c);
+
+#endif /* P2P_ENGINE_SEARCHCMD_H */
