@@ -58,6 +58,8 @@ TESTED_ELSEWHERE: dict[str, str] = {
     'its group. 0.5.0 failed if you were in several.': 'system/cli/second_invitation.py',
     'join takes a wrapped invitation as several words, and GROUP@OWNER names a group. 0.5.0 '
     'failed.': 'system/cli/second_invitation.py',
+    "get saves an item as 'NAME (GROUP)' if its author's item of that name from another group "
+    "lies there. 0.5.0 failed with 'exists'.": 'system/cli/search.py',
     'upload_file from a 9p or vboxsf disk that shows all files as executable keeps the bits that '
     'were published. 0.5.0 published each file as executable.': 'unit/test_mount_points.c',
     "p2p-tracker restart --config with a new file uses that file's listen, http and relay. 0.5.0 "

@@ -43,23 +43,43 @@ enum item_entry order_place_entry(const struct order *o, const char *directory,
                        : ITEM_ENTER_COPY;
 }
 
-/* Beside a namesake from somebody else: "IMG_0001 (bob).JPG". A name that is
- * too long for that stays, and is refused as any that is taken. */
-char *order_place_new_name(const struct order *o, const struct manifest *m)
+/* "IMG_0001 (bob).JPG". A name that is too long for that stays, and is refused
+ * as any that is taken. */
+static char *with_tag(const char *name, bool is_directory, const char *tag)
 {
-    const char *name = o->file_name != NULL ? o->file_name : naming_usual(m);
-    const struct index_row *there =
-        additions_find_owner(o->all->core->index, o->target->directory, name);
-    const char *dot = m->is_directory ? NULL : strrchr(name + 1, '.');
+    const char *dot = is_directory ? NULL : strrchr(name + 1, '.');
     size_t stem = dot != NULL ? (size_t)(dot - name) : strlen(name);
 
-    if (there == NULL || strcmp(there->by, o->by) == 0 ||
-        strcmp(name, naming_usual(m)) != 0 ||
-        strlen(name) + strlen(o->attempt->publisher) + 3 > TEXT_COMPONENT_MAX) {
+    if (strlen(name) + strlen(tag) + 3 > TEXT_COMPONENT_MAX) {
         return mem_strdup(name);
     }
-    return mem_printf("%.*s (%s)%s", (int)stem, name, o->attempt->publisher,
-                      name + stem);
+    return mem_printf("%.*s (%s)%s", (int)stem, name, tag, name + stem);
+}
+
+/* Beside a namesake it is tagged with its publisher, or with its group if the
+ * author does not tell them apart. */
+char *order_place_new_name(const struct order *o, const struct manifest *m)
+{
+    struct index *x = o->all->core->index;
+    const char *usual = o->file_name != NULL ? o->file_name : naming_usual(m);
+    const struct index_row *there =
+        additions_find_owner(x, o->target->directory, usual);
+    char *name = mem_strdup(usual);
+
+    if (there == NULL || strcmp(usual, naming_usual(m)) != 0) {
+        return name;
+    }
+    if (strcmp(there->by, o->by) != 0) {
+        free(name);
+        name = with_tag(usual, m->is_directory, o->attempt->publisher);
+        there = additions_find_owner(x, o->target->directory, name);
+    }
+    if (there != NULL && o->group != NULL && strcmp(there->by, o->by) == 0 &&
+        !text_equal(there->group, o->group)) {
+        free(name);
+        name = with_tag(usual, m->is_directory, o->group);
+    }
+    return name;
 }
 
 /* The name that is asked for; NULL when any will do. Beside a namesake, or on a
