@@ -19,6 +19,7 @@
 #include "tui/plain/plainstatus.h"
 #include "tui/plain/prose.h"
 #include "tui/plain/reread.h"
+#include "tui/setting/options.h"
 #include "tui/terminal/stopsignal.h"
 #include "tui/ui/opener.h"
 #include "util/buf.h"
@@ -350,7 +351,9 @@ static void finish(struct plain *p, struct event *e)
 static bool reread(struct plain *p, struct event *e)
 {
     if (e->code == 0 || !p->is_typed_in_shell || p->subcommand == NULL ||
-        p->leaving || !reread_refused(p->subcommand, e, &p->out, p->signals)) {
+        p->leaving ||
+        !reread_refused(p->subcommand, e, &p->out,
+                        p->setup->options->download_dir, p->signals)) {
         return false;
     }
     forget_typed(p);

@@ -5,6 +5,8 @@
 
 #include <poll.h>
 #include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "msgq/command.h"
@@ -41,7 +43,50 @@ static bool ask_about_hidden(const char *item, const char *names, int signals)
     return yesno_answer(answer) == 1;
 }
 
-static bool reread_get(struct lineparse *line, struct event *reply, int signals)
+/* "photos (gus)" or "a (gus 2).jpg", whichever is free in `directory`. */
+static char *free_place(const char *directory, const char *item,
+                        const char *author)
+{
+    char *path = mem_join(directory, item);
+    struct stat st;
+    const bool is_file = stat(path, &st) == 0 && S_ISREG(st.st_mode);
+    const char *dot = is_file ? strrchr(item + 1, '.') : NULL;
+    const int stem = (int)(dot != NULL ? (size_t)(dot - item) : strlen(item));
+
+    for (unsigned n = 1; lstat(path, &st) == 0; n++) {
+        char *tag = n > 1 ? mem_printf("%s %u", author, n) : mem_strdup(author);
+
+        free(path);
+        path = mem_printf("%s/%.*s (%s)%s", directory, stem, item, tag,
+                          item + stem);
+        free(tag);
+    }
+    return path;
+}
+
+/* AUTHOR/ITEM is what p2ptui prints for a friend, who may have files of that
+ * name. The refusal of FOLDER/FILE names the folder's place, not the file's. */
+static bool choose_place_beside(struct command *c, const struct event *reply,
+                                const char *directory)
+{
+    const char *slash = c->name != NULL ? strchr(c->name, '/') : NULL;
+    char *author;
+
+    if ((reply->code != P2P_EEXIST && reply->code != P2P_EOCCUPIED) ||
+        c->path != NULL || c->version != NULL || slash == NULL ||
+        strchr(slash + 1, '/') != NULL || reply->text == NULL ||
+        strstr(reply->text, slash) == NULL) {
+        return false;
+    }
+    author = mem_strndup(c->name, (size_t)(slash - c->name));
+    c->path = free_place(directory, slash + 1, author);
+    c->options |= COMMAND_OPTION_USUAL_PLACE; /* no consent to hidden names */
+    free(author);
+    return true;
+}
+
+static bool reread_get(struct lineparse *line, struct event *reply,
+                       const char *directory, int signals)
 {
     struct command *c = line->command;
     const char *hidden = rows_value(&reply->rows, "hidden");
@@ -58,7 +103,7 @@ static bool reread_get(struct lineparse *line, struct event *reply, int signals)
         line->next_path = 0;
         return lineparse_next_path(line);
     }
-    return false;
+    return prose_columns(1) > 0 && choose_place_beside(c, reply, directory);
 }
 
 /* "ls FOLDER" and "copies FILE": the only word is no group. */
@@ -99,7 +144,7 @@ static void refuse_as_item(struct subcommand *s, struct event *reply)
 }
 
 bool reread_refused(struct subcommand *s, struct event *reply,
-                    struct plainwrite *out, int signals)
+                    struct plainwrite *out, const char *directory, int signals)
 {
     const enum command_kind kind = s->line.command->kind;
 
@@ -108,7 +153,7 @@ bool reread_refused(struct subcommand *s, struct event *reply,
         refuse_as_item(s, reply);
     }
     return (kind == COMMAND_DOWNLOAD_FILE &&
-            reread_get(&s->line, reply, signals)) ||
+            reread_get(&s->line, reply, directory, signals)) ||
            ((kind == COMMAND_LIST_FILES || kind == COMMAND_COPIES) &&
             reread_as_item(s, reply));
 }

@@ -90,6 +90,30 @@ def second_group(gus: Shell, ida: Shell) -> None:
     talk(ida, *get)
 
 
+def taken_names(gus: Shell, ida: Shell) -> None:
+    """Files that she does not share have the names of what he shares."""
+    for shell in gus, ida:
+        Path(shell.home, 'trip').mkdir()
+        for path in 'trip/a', 'map.pdf':
+            Path(shell.home, path).write_text(shell.home + path)
+    Path(ida.home, 'map (gus).pdf').write_text('hers too')
+    for item, file, beside in (('trip', 'trip/a', 'trip (gus)/a'),
+                               ('map.pdf', 'map.pdf', 'map (gus 2).pdf')):
+        get, = printed(talk(gus, 'share', item))
+        for script in get, ['--json', *get]:
+            check('exists already' in str(ida.expect(1, *script)), 'a script is refused')
+        check('--adopt' in talk(ida, 'get', item, status=1), 'the bare name may be her copy')
+        if item == 'trip':
+            talk(ida, 'get', 'trip/a', status=1)
+        check(beside.split('/')[0] in talk(ida, *get), 'she is told where it is')
+        check([Path(ida.home, path).read_text() for path in (file, beside)]
+              == [ida.home + file, gus.home + file], 'she has both')
+    Path(gus.home, 'trip/b').write_text('new')
+    talk(ida, *printed(talk(gus, 'share', 'trip'))[0])
+    check([str(path.relative_to(ida.home)) for path in Path(ida.home).glob('trip*/b')]
+          == ['trip (gus)/b'], 'the same line updates that copy')
+
+
 def wrapped(gus: Shell, ida: Shell, ben: Shell, late: Shell) -> None:
     line = gus.do('invite', '--uses', '2')['line']
     start, rest = line[:-30], line[-30:]
@@ -138,6 +162,17 @@ def handing_over(gus: Shell, ida: Shell, eve: Shell) -> None:
           and re.search(r'Move "trip" and your account to the tracker [^/ ]+\?', said), 'a move')
 
 
+def same_author(gus: Shell, ben: Shell) -> None:
+    """He has another album of that name, for another group."""
+    talk(ben, 'get', 'gus/photos')
+    ben.do('join', gus.do('invite', 'trip')['line'])
+    Path(gus.home, 'second/photos').mkdir(parents=True)
+    Path(gus.home, 'second/photos/a').write_text('second')
+    talk(ben, *printed(talk(gus, 'share', 'second/photos', 'trip'))[0])
+    check([Path(ben.home, album, 'a').read_text() for album in ('photos', 'photos (trip)')]
+          == ['gus', 'second'], 'ben has both')
+
+
 def main() -> None:
     with HomeLab() as lab:
         gus, ida = (person(lab, name, 'photos/a') for name in ('gus', 'ida'))
@@ -147,9 +182,11 @@ def main() -> None:
             found(ida, 'photos')
             second_friend(gus, ida, join, get)
             second_group(gus, ida)
+            taken_names(gus, ida)
             wrapped(gus, ida, ben, Shell(lab, 'late'))
             written_down(ben, eve)
             handing_over(gus, ida, eve)
+            same_author(gus, ben)
         finally:
             for host in gus, ida, eve:
                 lab.operate(host, 'stop')
