@@ -156,6 +156,14 @@ void askpass_done(struct askpass *a, const struct command *c,
 
 /* ---- The stored words --------------------------------------------------- */
 
+char *askpass_join_question(const struct rows *invitation, const char *me)
+{
+    return prose_format(
+        _("Join %s in \"%s\" as %s, at the tracker %s? [Y/n]: "),
+        rows_value(invitation, "by"), rows_value(invitation, "group"), me,
+        rows_value(invitation, "tracker"));
+}
+
 static char *join_question(const struct askpass *a, const struct command *c,
                            const char *me)
 {
@@ -166,10 +174,7 @@ static char *join_question(const struct askpass *a, const struct command *c,
     look->text = mem_strdup(c->text);
     e = a->call(a->arg, look);
     if (e->code == 0) {
-        question = prose_format(
-            _("Join %s in \"%s\" as %s, at the tracker %s? [Y/n]: "),
-            rows_value(&e->rows, "by"), rows_value(&e->rows, "group"), me,
-            rows_value(&e->rows, "tracker"));
+        question = askpass_join_question(&e->rows, me);
     }
     event_free(e);
     return question;

@@ -27,6 +27,10 @@ struct askpass {
 /* "Password: " below a line that says which one, as from prose_format(). */
 char *askpass_explained_prompt(void);
 
+/* What is asked before `me` joins with the stored words, as from
+ * prose_format(). `invitation` is the answer to COMMAND_INVITATION. */
+char *askpass_join_question(const struct rows *invitation, const char *me);
+
 /* For a person at a terminal, after the engine has asked for the password of
  * `c`. If that is the generated words and they are still stored, `join`,
  * `move_group` and `transfer_group` get them after one question. Otherwise `c`

@@ -43,6 +43,7 @@ struct guide_talk {
     char *me;           /* who was logged in before, or NULL */
     char *tracker;      /* in use before, or NULL */
     char *user, *password;
+    char *question;      /* before the stored words are used; or NULL */
     bool hosts;          /* it has started the tracker on this computer */
     bool takes_defaults; /* only what has none is asked */
     struct guidesay_items shared;
@@ -148,19 +149,40 @@ static bool ask_password(struct guide_talk *t)
                 &t->password);
 }
 
-/* For a tracker that is new to the account. The user has agreed to it. */
+/* Without a question, the user has chosen the tracker. */
+static bool agrees_to_stored(struct guide_talk *t)
+{
+    char *answer = NULL;
+    bool agrees =
+        t->question == NULL ||
+        take(t, read_line(t, mem_strdup(t->question), false), &answer);
+
+    if (answer != NULL && yesno_answer(answer) != 1) {
+        agrees = take(t, NULL, &answer);
+    }
+    free(answer);
+    return agrees;
+}
+
+/* For a tracker that is new to the account. A pipe brings the password. */
 static bool get_own_password(struct guide_talk *t)
 {
-    struct event *note =
-        t->guide->call(t->guide->arg, command_new(COMMAND_NOTE, 0));
+    struct event *note;
 
-    mem_free_secret(t->password);
-    t->password = mem_strdup(t->guide->password != NULL
-                                 ? t->guide->password
-                                 : rows_value(&note->rows, "password"));
+    if (!t->guide->is_terminal || t->password != NULL) {
+        return ask_password(t);
+    }
+    if (t->guide->password != NULL) {
+        t->password = mem_strdup(t->guide->password);
+        return true;
+    }
+    note = t->guide->call(t->guide->arg, command_new(COMMAND_NOTE, 0));
+    t->password = mem_strdup(rows_value(&note->rows, "password"));
     event_free(note);
-    return t->password != NULL ||
-           take(t, read_line(t, askpass_explained_prompt(), true),
+    if (t->password != NULL) {
+        return agrees_to_stored(t);
+    }
+    return take(t, read_line(t, askpass_explained_prompt(), true),
                 &t->password);
 }
 
@@ -371,10 +393,6 @@ static bool come_in(struct guide_talk *t, const struct rows *about, char *line)
                 field(about, "group"));
     say(people);
     free(people);
-    if (t->me != NULL) {
-        prose_print(1, _("You join as %s, at the tracker %s.\n"), t->me,
-                    field(about, "tracker"));
-    }
     if (!ask_account(t) ||
         (has_file && t->guide->download_dir != NULL &&
          !ask_to_load(t, about, &loads)) ||
@@ -406,6 +424,9 @@ static bool join(struct guide_talk *t, const char *message)
     }
     if (is_in) {
         rows_copy(&about, &t->last->rows);
+        if (t->me != NULL) {
+            t->question = askpass_join_question(&about, t->me);
+        }
         is_in = t->guide->begin != NULL ? come_in(t, &about, line)
                                         : come_in_briefly(t, &about, line);
         rows_close(&about);
@@ -675,6 +696,7 @@ static struct event *end_talk(struct guide_talk *t)
     rows_close(&t->note);
     free(t->shared.first);
     free(t->shared.hash);
+    free(t->question);
     free(t->me);
     free(t->tracker);
     free(t->user);

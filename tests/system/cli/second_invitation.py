@@ -4,10 +4,11 @@
 password that they never chose. The lines that are printed for one work for the other."""
 import re
 import shlex
+import subprocess
 from pathlib import Path
 from typing import Any
 
-from clientlib import HomeLab, Lab, check, run
+from clientlib import DEADLINE, HomeLab, Lab, check, run
 from shelllib import Shell, converse
 
 QUESTIONS = rb'\]: |Password: |press Enter\.'
@@ -114,6 +115,24 @@ def taken_names(gus: Shell, ida: Shell) -> None:
           == ['trip (gus)/b'], 'the same line updates that copy')
 
 
+def at_the_prompt(gus: Shell, eve: Shell) -> None:
+    """--plain takes an invitation too, and uses the stored words only after the question."""
+    line = gus.do('invite', 'friends')['line']
+    before = len(owners(eve))
+    piped = subprocess.run(eve.program + ['--plain', line], env=eve.environment, input='n\n',
+                           capture_output=True, text=True, timeout=DEADLINE)
+    check('Password: ' in piped.stdout and len(owners(eve)) == before,
+          'a pipe is asked for the password')
+    for answer, joins in ('n', 0), ('', 1):
+        _, said = converse(eve.program + ['--plain', line], eve.home, eve.environment,
+                           {'Download': 'n', 'at the tracker': answer, '> ': 'exit'},
+                           ending=rb'\]:? |> ')
+        print(said)
+        check('as eve, at the tracker' in said and 'Password' not in said
+              and len(owners(eve)) == before + joins, 'the answer %r counts' % answer)
+    eve.do('leave', 'friends@gus')
+
+
 def wrapped(gus: Shell, ida: Shell, ben: Shell, late: Shell) -> None:
     line = gus.do('invite', '--uses', '2')['line']
     start, rest = line[:-30], line[-30:]
@@ -185,6 +204,7 @@ def main() -> None:
             taken_names(gus, ida)
             wrapped(gus, ida, ben, Shell(lab, 'late'))
             written_down(ben, eve)
+            at_the_prompt(gus, eve)
             handing_over(gus, ida, eve)
             same_author(gus, ben)
         finally:
