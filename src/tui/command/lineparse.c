@@ -811,8 +811,10 @@ static size_t join_invitation(char **words, size_t count)
         mem_free_secret(text);
         return count;
     }
-    for (size_t i = end - 1; i < count; i++) {
-        end = strstr(words[i], "&&") != NULL ? count : end;
+    for (size_t i = end; i < count; i++) {
+        if (strcmp(words[i], "&&") == 0) {
+            end = count;
+        }
     }
     for (size_t i = first; i < end; i++) {
         mem_free_secret(words[i]);

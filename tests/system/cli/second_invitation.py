@@ -153,6 +153,11 @@ def wrapped(gus: Shell, ida: Shell, ben: Shell, late: Shell) -> None:
           'the third person is accused of nothing')
 
 
+def odd_name(gus: Shell, newcomer: Shell) -> None:
+    newcomer.do('join', gus.do('invite')['line'], 'tom&&jo')
+    check(newcomer.do('whoami')['user'] == 'tom&&jo', 'a name is not taken for the next command')
+
+
 def written_down(ben: Shell, eve: Shell) -> None:
     """Her line for several items names a group that ben has too."""
     join, get_all = found(eve, 'x.jpg', 'y.jpg')
@@ -203,6 +208,7 @@ def main() -> None:
             second_group(gus, ida)
             taken_names(gus, ida)
             wrapped(gus, ida, ben, Shell(lab, 'late'))
+            odd_name(gus, Shell(lab, 'tom'))
             written_down(ben, eve)
             at_the_prompt(gus, eve)
             handing_over(gus, ida, eve)
