@@ -32,7 +32,6 @@
 #include "router/router.h"
 #include "thumbnail/thumbnail.h"
 #include "trust/invitation.h"
-#include "trust/invitation.h"
 #include "tui/command/action.h"
 #include "tui/command/subcommand.h"
 #include "tui/view/adopt.h"
