@@ -456,7 +456,7 @@ static void advise_follow(struct answer *a, const struct row_transfer *t)
     }
     item = status_operand(t->name, t->hash);
     command = status_command("follow", t->group, item, NULL);
-    SAY(a, _("To get later changes too: `p2ptui %s`\n"), command);
+    SAY(a, _("For later changes: `p2ptui %s`\n"), command);
     free(command);
     free(item);
 }

@@ -32,7 +32,7 @@ def older_copy(ann: Shell, bob: Shell, eve: Shell) -> None:
     for name in 'a.jpg', 'b.jpg':
         add_photo(ann, name)
     ann.do('share', 'my album')
-    advice = said(bob, 'get', 'my album').partition('To get later changes too: p2ptui ')[2]
+    advice = said(bob, 'get', 'my album').partition('For later changes: p2ptui ')[2]
     check(advice.startswith('follow '), 'the first get of a folder names follow')
     wait_for(lambda: 'follow' not in said(bob, 'get', 'my album'), 'a later one that does not')
 
