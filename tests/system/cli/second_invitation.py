@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: MIT
 """Two people have each followed README, so both have a group "friends", an album "photos" and a
 password that they never chose. The lines that are printed for one work for the other."""
+import os
 import re
 import shlex
 import subprocess
@@ -195,6 +196,14 @@ def same_author(gus: Shell, ben: Shell) -> None:
     talk(ben, *printed(talk(gus, 'share', 'second/photos', 'trip'))[0])
     check([Path(ben.home, album, 'a').read_text() for album in ('photos', 'photos (trip)')]
           == ['gus', 'second'], 'ben has both')
+
+    gus.do('create_group', 'a/../b')
+    ben.do('join', gus.do('invite', 'a/../b')['line'])
+    Path(gus.home, 'second/photos/a').write_text('third')
+    gus.do('-c', 'upload_file second/photos a/../b')
+    os.mkdir(ben.home + '/photos (a')
+    ben.do('-c', 'download_file a/../b photos %s/' % ben.home)
+    check(Path(ben.home, 'photos (a_.._b)/a').read_text() == 'third', "a group's name is no path")
 
 
 def main() -> None:

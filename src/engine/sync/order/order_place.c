@@ -78,6 +78,9 @@ char *order_place_new_name(const struct order *o, const struct manifest *m)
         !text_equal(there->group, o->group)) {
         free(name);
         name = with_tag(usual, m->is_directory, o->group);
+        for (char *at = name; (at = strchr(at, '/')) != NULL;) {
+            *at = '_'; /* a group's name may have slashes */
+        }
     }
     return name;
 }
