@@ -29,6 +29,7 @@
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/intl.h"
+#include "util/map.h"
 #include "util/mem.h"
 #include "util/spelling.h"
 #include "util/text.h"
@@ -47,6 +48,7 @@ struct guide_talk {
     bool hosts;          /* it has started the tracker on this computer */
     bool takes_defaults; /* only what has none is asked */
     struct guidesay_items shared;
+    struct map *hashes; /* a set: of the shared items; or NULL */
 };
 
 /* ---- Talking ------------------------------------------------------------ */
@@ -496,22 +498,43 @@ static bool create(struct guide_talk *t, char **group)
     return t->last->code == 0;
 }
 
-/* A folder is kept up to date. */
-static void share(struct guide_talk *t, struct command c)
+/* An item counts once, however often its path was named. */
+static void count_shared(struct guide_talk *t, const struct row_transfer *item,
+                         bool is_watched)
 {
     struct guidesay_items *s = &t->shared;
 
+    if (s->count == 0) {
+        s->first = mem_strdup(item->name);
+        s->hash = mem_strdup(item->hash);
+        t->hashes = map_new();
+    }
+    if (map_put_text(t->hashes, item->hash, t) == NULL) {
+        s->count++;
+        s->watched += is_watched;
+    }
+}
+
+/* A folder is kept up to date. After a failure, the text of `t->last` names
+ * the path. */
+static bool share(struct guide_talk *t, struct command c)
+{
     c.options |= newcomer_share_options(c.path);
     if (!call(t, &c)) {
-        say_failure(t);
-    } else if (t->last->rows.kind == ROWS_TRANSFERS &&
-               t->last->rows.count > 0) {
-        if (s->count++ == 0) {
-            s->first = mem_strdup(t->last->rows.transfers->name);
-            s->hash = mem_strdup(t->last->rows.transfers->hash);
-        }
-        s->watched += command_has(&c, COMMAND_OPTION_WATCH);
+        char *path = wording_path(c.path), *why = t->last->text;
+
+        t->last->text =
+            mem_printf(_("%s is not shared: %s"), path,
+                       why != NULL ? why : _(err_text(t->last->code)));
+        free(why);
+        free(path);
+        return false;
     }
+    if (t->last->rows.kind == ROWS_TRANSFERS && t->last->rows.count > 0) {
+        count_shared(t, t->last->rows.transfers,
+                     command_has(&c, COMMAND_OPTION_WATCH));
+    }
+    return true;
 }
 
 /* What the friend runs after joining. */
@@ -594,8 +617,8 @@ static bool start(struct guide_talk *t)
                    ask_path(t, &c.path) && ask_account(t) && meet(t) &&
                    create(t, &c.group);
 
-    if (is_done && c.path != NULL) {
-        share(t, c);
+    if (is_done && c.path != NULL && !share(t, c)) {
+        say_failure(t);
     }
     is_done = is_done &&
               invite(t, &(struct command){COMMAND_INVITE, .group = c.group});
@@ -649,9 +672,10 @@ static bool found_group(struct guide_talk *t, const struct lineparse *line,
            meet(t) && create(t, group);
 }
 
-/* `code` becomes that of a path that could not be shared. */
+/* `reply` gets the failure of the first path that could not be shared, so that
+ * it is printed last. Further failures are printed at once. */
 static bool start_with(struct guide_talk *t, const struct lineparse *line,
-                       int *code)
+                       struct event *reply)
 {
     struct command c = *line->command;
     bool is_done = true;
@@ -663,12 +687,23 @@ static bool start_with(struct guide_talk *t, const struct lineparse *line,
     is_done = is_done && found_group(t, line, &c.group);
     for (size_t i = 0; is_done && i <= line->path_count; i++) {
         c.path = path_at(line, i);
-        share(t, c);
-        *code = *code != 0 ? *code : t->last->code;
-        is_done = t->last->code != P2P_ECANCELED;
+        if (share(t, c)) {
+            continue;
+        }
+        if (t->last->code == P2P_ECANCELED) {
+            is_done = false;
+        } else if (reply->code == 0) {
+            reply->code = t->last->code;
+            reply->text = mem_strdup(t->last->text);
+        } else {
+            say_failure(t);
+        }
     }
     is_done = is_done &&
               invite(t, &(struct command){COMMAND_INVITE, .group = c.group});
+    if (!is_done && reply->code != 0) {
+        say(reply->text);
+    }
     free(c.group);
     return is_done;
 }
@@ -697,6 +732,7 @@ static struct event *end_talk(struct guide_talk *t)
     free(t->shared.first);
     free(t->shared.hash);
     free(t->question);
+    map_free(t->hashes, NULL);
     free(t->me);
     free(t->tracker);
     free(t->user);
@@ -736,19 +772,20 @@ struct event *guide_run(const struct guide *g, const char *line)
 struct event *guide_begin(const struct guide *g, const struct lineparse *line)
 {
     struct guide_talk t = {.guide = g};
-    int code = 0;
+    struct event *reply = event_new(EVENT_REPLY);
 
     propose(&t);
     if (t.me != NULL) {
         mem_set_string(&t.user, t.me);
     }
     if (line->command->kind == COMMAND_JOIN ? join(&t, line->command->text)
-                                            : start_with(&t, line, &code)) {
+                                            : start_with(&t, line, reply)) {
         write_down(&t);
         mention_boot(&t);
         event_free(t.last);
-        t.last = event_new(EVENT_REPLY);
-        t.last->code = code;
+        t.last = reply;
+    } else {
+        event_free(reply);
     }
     return end_talk(&t);
 }

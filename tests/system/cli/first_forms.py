@@ -61,11 +61,21 @@ def first_share(person: Newcomer, form: str) -> None:
         check(word == 'lab' or '"%s"' % os.path.basename(word) in listed, word + ' is shared')
 
 
+def namesakes(person: Newcomer) -> None:
+    (person.home / 'photos/a.jpg').write_text('another picture')
+    said = ' '.join(person.type('share *.jpg photos/a.jpg ./b.jpg', status=1).split())
+    check('Sharing 2 items' in said, 'a path that is named twice counts once')
+    check(said.count('already') == 1 and 'p2ptui: ~/photos/a.jpg is not shared: ' in said,
+          'the failure is told once, with its path')
+    person.type('share photos/a.jpg --as other.jpg')
+    check('"other.jpg"' in person.type('--json ls'), 'its advice works')
+
+
 def main() -> None:
     forms = shown_forms()
     check({'share ~/photos', 'share *.jpg', 'join LINE', 'get photos'} <= set(forms), str(forms))
     with HomeLab() as lab:
-        people = [Newcomer(lab, 'user%d' % number) for number in range(len(forms) + 1)]
+        people = [Newcomer(lab, 'user%d' % number) for number in range(len(forms) + 2)]
         founder = people[-1]
         founder.environment['LD_PRELOAD'] = '%s %s' % (preload(lab, 'ecryptfs'),
                                                        os.environ.get('LD_PRELOAD', ''))
@@ -86,6 +96,7 @@ def main() -> None:
                 else:
                     check('p2ptui join' in person.type(form, status=3), 'get names the first step')
                 person.leave()
+            namesakes(people[-2])
         finally:
             for person in people:
                 person.leave()
