@@ -40,6 +40,13 @@ def second_start(user: User, stage: Stage) -> None:
 
     second = terminal(user, stage, 'second', CLASSIC)
     second.wait(TYPING)
+    enter(second, 'create_user alice apples-and-pears', 'This name is taken', 'Log in')
+    second.keys('Tab', 'Enter')
+    second.wait(r'Name +\[alice ')
+    enter(second, 'apples-and-pears', 'Files lab')
+    enter(second, 'create_group lab', 'exists already', r'Another name.*Show members')
+    second.leave_dialog('exists already')
+    enter(second, 'logout', 'You are logged out', TYPING)
     enter(second, 'login alice apples-and-pears', 'Files lab')
     enter(second, 'create_group choir --hidden', 'choir is created; you are')
     check(TYPING not in terminal(user, stage, 'bare', '').wait('Files (lab|choir)'),

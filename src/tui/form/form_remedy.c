@@ -153,8 +153,10 @@ static void show_list(struct ui *ui, const struct command *c)
 
 static void log_in(struct ui *ui, const struct command *c)
 {
-    (void)c;
     want(ui, COMMAND_LOGIN, NULL);
+    if (c->kind == COMMAND_CREATE_USER) { /* other commands name other people */
+        ui->wants_command->user = mem_strdup(c->user);
+    }
 }
 
 static void show_trackers(struct ui *ui, const struct command *c)
@@ -212,7 +214,7 @@ static struct remedies for_name(const struct ui *ui, const struct command *c)
 {
     switch (c->kind) {
     case COMMAND_CREATE_GROUP:
-        return (struct remedies){&other_name, &join};
+        return (struct remedies){&other_name, for_role(ui, c).first};
     case COMMAND_CREATE_USER:
         return (struct remedies){&other_name, &login};
     case COMMAND_EXPORT:
