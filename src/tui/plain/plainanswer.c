@@ -14,6 +14,7 @@
 #include "tui/command/subcommand.h"
 #include "tui/plain/friendline.h"
 #include "tui/plain/guidesay.h"
+#include "tui/plain/namesakes.h"
 #include "tui/plain/plainlive.h"
 #include "tui/plain/plainout.h"
 #include "tui/plain/plainstatus.h"
@@ -448,17 +449,16 @@ static void advise_follow(struct answer *a, const struct row_transfer *t)
         a->command->text != NULL ||
         (slash != NULL && slash[1] != '\0' &&
          !text_equal(slash + 1, t->item_name != NULL ? t->item_name : t->name));
-    char *item, *command;
+    char *command;
 
     if (t->files == 0 || t->is_partial || names_part || t->reused > 0 ||
         !t->is_main) {
         return;
     }
-    item = status_operand(t->name, t->hash);
-    command = status_command("follow", t->group, item, NULL);
+    command =
+        namesakes_follow(&(struct friendline){a->run->call, a->run->arg}, t);
     SAY(a, _("For later changes: `p2ptui %s`\n"), command);
     free(command);
-    free(item);
 }
 
 static void word_download(struct answer *a)

@@ -15,7 +15,9 @@
 #include "tui/command/action.h"
 #include "tui/command/lineparse.h"
 #include "tui/command/subcommand.h"
+#include "tui/plain/friendline.h"
 #include "tui/plain/guide.h"
+#include "tui/plain/namesakes.h"
 #include "tui/plain/plainstatus.h"
 #include "tui/plain/prose.h"
 #include "tui/plain/reread.h"
@@ -92,6 +94,11 @@ static bool print_event(struct plain *p, const char *name, struct event *e)
     } else {
         if (e->rows.kind == ROWS_GROUPS && prose_columns(1) > 0) {
             show_titles(&e->rows);
+        } else if (p->typed != NULL && plainwrite_is_prose(&p->out, 1) &&
+                   !p->setup->has_no_engine) {
+            namesakes_show_titles(
+                &(struct friendline){p->sentences.call, p->sentences.arg},
+                &e->rows);
         }
         plainout_table(&b, &e->rows);
         /* What became of it is not for scripts. */
