@@ -54,6 +54,8 @@ CORRECTIONS: list[Correction] = [
 # Corrected results in which no random script differs, so they excuse nothing.
 # The text of NEWS -> its test, below tests/.
 TESTED_ELSEWHERE: dict[str, str] = {
+    'An advised get --version names the author if two items have that name. 0.5.0 advised a '
+    'command that failed.': 'system/cli/month_of_friends.py',
     'ls and copies without a group give one answer for each of your groups, and copies FILE finds '
     'its group. 0.5.0 failed if you were in several.': 'system/cli/second_invitation.py',
     'join takes a wrapped invitation as several words, and GROUP@OWNER names a group. 0.5.0 '

@@ -46,7 +46,8 @@ static void warn_if_most(struct core *c, const struct updatenews *n)
     } else if (verdict.is_repair || !masschange_is_most(loss)) {
         return;
     }
-    name = status_operand(n->listing->name, n->listing->hash);
+    name = status_operand(n->label != NULL ? n->label : n->listing->name,
+                          n->listing->hash);
     back = updatenews_way_back(n->group, name, loss.hash,
                                n->stage == UPDATE_PUBLISHED);
     e = event_new(EVENT_NOTICE);

@@ -17,6 +17,7 @@ struct updatenews {
     enum updatenews_stage stage;
     const char *group, *publisher;
     const struct listing *listing;
+    const char *label;  /* tells it from namesakes; NULL for one's own item */
     uint8_t before[32]; /* the version that the changes start from */
     struct diff_counts changes;
     struct mass_verdict preview; /* of UPDATE_LISTED */

@@ -18,6 +18,7 @@
 #include "engine/sync/order/inquiry.h"
 #include "engine/sync/order/original.h"
 #include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_update.h"
 #include "net/loop.h"
 #include "util/err.h"
@@ -144,15 +145,20 @@ static void on_compared(void *newer)
     const struct index_row *held = index_get(n->core->index, n->job.held);
 
     if (held != NULL && n->manifest->is_directory && !n->core->is_stopping) {
+        char *label = transfer_row_label(
+            n->core, filelist_loaded(n->core->files, held->group), held->group,
+            &n->listing, n->publisher);
         struct updatenews news = {.stage = UPDATE_LISTED,
                                   .group = held->group,
                                   .publisher = n->publisher,
                                   .listing = &n->listing,
+                                  .label = label,
                                   .changes = n->changes,
                                   .preview = n->preview};
 
         memcpy(news.before, held->hash, sizeof news.before);
         updatenews_tell(n->core, &news);
+        free(label);
     }
     end_job(n, 0);
 }

@@ -15,8 +15,10 @@
 #include "engine/peers/member/membership.h"
 #include "engine/peers/swarm/swarm.h"
 #include "engine/sync/past/pastpoll.h"
+#include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_internal.h"
+#include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_stage.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "engine/sync/transfer/transfer_why.h"
@@ -65,7 +67,8 @@ static void advise(struct pastseek *s, struct transfer *t, const char *user,
     }
     s->whole = l->serial;
     is_mine = strcmp(l->by, membership_own_user_id(group_membership(g))) == 0;
-    item = status_operand(l->name, transfer_listing(t)->hash);
+    item = transfer_row_operand(
+        s->core, filelist_loaded(s->core->files, group_name(g)), t->row);
     (void)snprintf(hash, sizeof hash, "%.*s", LISTING_HASH_SHORT, l->hash);
     command = status_inline(
         is_mine ? status_command("get", group_name(g), item, "--version", hash,

@@ -17,6 +17,8 @@
 #include "engine/local/store/item.h"
 #include "engine/local/store/storage.h"
 #include "engine/local/update/storage_update.h"
+#include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_stage.h"
 #include "engine/sync/transfer/transfer_wait.h"
 #include "net/loop.h"
@@ -97,7 +99,13 @@ static void tell_changes(const struct transfer *t)
     if (r->manifest->is_directory &&
         storage_update_changes(content_storage(t->content), &n.changes,
                                n.before)) {
+        char *label = transfer_row_label(
+            t->core, filelist_loaded(t->core->files, r->group), r->group,
+            &r->listing, r->publisher);
+
+        n.label = label;
         updatenews_tell(t->core, &n);
+        free(label);
     }
 }
 
