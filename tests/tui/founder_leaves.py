@@ -5,7 +5,7 @@ from screenlib import Stage, clientlib, require_tmux
 from clientlib import HomeLab
 from steps import give_password, press_until_gone
 
-ADVICE = r'still\s+meets', r"bob\s+runs\s+'host[\s│]+start'", 'lab@bob'
+ADVICE = r'still\s+meets', r"'host[\s│]+start'", 'lab@ann'
 
 
 def main() -> None:

@@ -179,6 +179,9 @@ def handing_over(gus: Shell, ida: Shell, eve: Shell) -> None:
           and 'several of your groups' in ida.expect(1, 'ls', 'friends@ida').stderr
           and 'friends@ida' not in talk(ida, 'mygroups'), 'an ambiguous owner is refused')
     check(ida.do('ls', 'friends@gus'), "the founder's printed lines go on working")
+    check("let another member run 'host start'"
+          in talk(ida, 'move_group', 'friends@gus', ida.do('host')['line'], status=1),
+          'her own tracker cannot take both')
 
     gus.do('create_group', 'trip')
     there = eve.do('host')

@@ -75,8 +75,8 @@ def check_silent(done: 'subprocess.CompletedProcess[str]') -> None:
 def leaving(lab: HomeLab, ann: Shell, bob: Shell, eve: Shell) -> None:
     check_silent(ann.expect(0, 'transfer_group', 'club', 'eve'))
     check('still meets' not in said(eve, 'transfer_group', 'club', 'ann'), 'eve hosts nothing')
-    way = r"still meets at the tracker on this computer\. To move it, bob runs '(.*?)', and " \
-          r"then '(.*?)'"
+    way = r"still meets at the tracker on this computer\. To move it, a member .*? " \
+          r"runs '(.*?)'\. Then the owner runs '(.*?)'"
     check(re.search(way, said(ann, 'transfer_group', 'club', 'bob')), 'handing over tells of it')
     advice = re.search(way, said(ann, 'leave', 'club'))
     if advice is None:

@@ -151,29 +151,18 @@ static struct errand *begin_parting(struct core *c,
     return e;
 }
 
-/* If the group meets at our own tracker, `outcome` becomes the name of the
- * owner who can move it. Leaving forgets the group, so this comes first. */
-static void note_who_moves(struct errand *e, const char *owner)
+/* If the group meets at our own tracker, `outcome` becomes its founder's name.
+ * The new owner may have a group of this name too, so only NAME@FOUNDER tells
+ * them apart. Leaving forgets the group, so this comes first. */
+static void note_founder(struct errand *e)
 {
     char own[2 * INVITATION_HALF + 1];
 
     hex_encode(e->line.pin, sizeof e->line.pin, own);
     if (strncmp(group_pin(e->group), own, strlen(own)) == 0) {
-        (void)snprintf(e->outcome, sizeof e->outcome, "%s", owner);
+        (void)snprintf(e->outcome, sizeof e->outcome, "%s",
+                       chronicle_deed(group_chronicle(e->group), 0)->by->name);
     }
-}
-
-static const char *other_owner(const struct group *g)
-{
-    const struct roster *r = group_roster(g);
-
-    for (uint32_t i = 0; i < r->member_count; i++) {
-        if (r->members[i].role == ROSTER_OWNER &&
-            &r->members[i] != group_me(g)) {
-            return r->members[i].card.name;
-        }
-    }
-    return group_me(g)->card.name; /* who may not leave */
 }
 
 static void end_parting(struct errand *e)
@@ -184,13 +173,14 @@ static void end_parting(struct errand *e)
         errand_done(e);
         return;
     }
-    group = mem_printf("%s@%s", e->name, e->outcome); /* among namesakes too */
+    group = mem_printf("%s@%s", e->name, e->outcome);
     move = status_inline(status_command("move_group", group, "LINE", NULL));
     errand_end(e, 0,
                _("The group still meets at the tracker on this computer. To "
-                 "move it, %s runs 'host start', and then %s with the line "
-                 "that this shows."),
-               e->outcome, move);
+                 "move it, a member who hosts no other \"%s\" runs 'host "
+                 "start'. Then the owner runs %s with the line that this "
+                 "shows."),
+               e->name, move);
     free(move);
     free(group);
 }
@@ -299,7 +289,7 @@ static void leave(struct errand *e)
     if (code == 0) {
         e->defer = leave;
         e->ending = end_parting;
-        note_who_moves(e, other_owner(e->group));
+        note_founder(e);
         decide(e, group_me(e->group), ROSTER_NOBODY, take_out);
     } else if (code == P2P_EACCES || code == P2P_EEXIST || code == P2P_ENOENT ||
                code == P2P_EVERIFY || code == P2P_ENOTLOGIN) {
@@ -413,7 +403,7 @@ static void transfer(struct errand *e)
         task_end(&e->task, P2P_EINVAL,
                  _("you own the group already; name somebody else"));
     } else if (whom != NULL) {
-        note_who_moves(e, whom->card.name);
+        note_founder(e);
         decide(e, whom, ROSTER_OWNER, make_owner);
     }
 }

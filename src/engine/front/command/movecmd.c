@@ -186,7 +186,9 @@ static void log_in(struct errand *e)
     }
     if (namesake != NULL && namesake != e->group) {
         errand_end(e, P2P_EEXIST,
-                   _("you are in another group of this name there: %s"),
+                   _("you are in another group of this name there: %s. A "
+                     "tracker has room for only one; let another member run "
+                     "'host start'"),
                    group_name(namesake));
         return;
     }
