@@ -6,7 +6,7 @@ import shlex
 import subprocess
 from pathlib import Path
 
-from clientlib import Failure, HomeLab, check, engine_of, run, wait_for
+from clientlib import Client, Failure, HomeLab, Lab, check, engine_of, run, wait_for
 from shelllib import Shell, converse
 
 
@@ -89,7 +89,16 @@ def leaving(lab: HomeLab, ann: Shell, bob: Shell, eve: Shell) -> None:
     check('still meets' not in said(eve, 'leave', 'club'), "the group works without ann's tracker")
 
 
+def removing_oneself(lab: Lab, owner: Client) -> None:
+    admin = lab.member('dan', 'lab', owner)
+    owner.do('set_role lab dan admin')
+    check(admin.ask('remove_member lab dan')['ok'], 'an admin may remove himself')
+
+
 def main() -> None:
+    with Lab() as small:
+        owner = small.member('cleo', 'lab')
+        removing_oneself(small, owner)
     with HomeLab() as lab:
         ann, bob, eve = (Shell(lab, name) for name in ('ann', 'bob', 'eve'))
         try:

@@ -204,6 +204,7 @@ static void take_out(struct errand *e)
         strcmp(e->person.id, profile_user_id(e->task.core->profile)) == 0;
 
     e->round = (unsigned)group_roster(e->group)->invite_count;
+    e->ending = end_parting;
     errand_act(e,
                &(struct act_order){.act = ENTRY_REMOVE,
                                    .argument = {e->person.id},
@@ -288,7 +289,6 @@ static void leave(struct errand *e)
 
     if (code == 0) {
         e->defer = leave;
-        e->ending = end_parting;
         note_founder(e);
         decide(e, group_me(e->group), ROSTER_NOBODY, take_out);
     } else if (code == P2P_EACCES || code == P2P_EEXIST || code == P2P_ENOENT ||
@@ -385,6 +385,7 @@ void groupcmd_set_role(struct core *c, const struct command *command)
 
 static void step_down(struct errand *e)
 {
+    e->ending = end_parting;
     give_role(e, profile_user_id(e->task.core->profile), ROSTER_ADMIN,
               end_parting);
 }
