@@ -245,6 +245,8 @@ static void run_remote(struct plain *p, const struct lineparse *line)
 
         print_status(p, p->typed, e);
         event_free(e);
+    } else if (p->leaving) { /* a signal came while the answer was prepared */
+        plainloop_fail(p, p->command, P2P_ECANCELED, _("canceled"));
     } else if (lineparse_missing_secret(line) != 0) {
         send_with_password(p, NULL);
     } else {

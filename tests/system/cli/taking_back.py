@@ -1,12 +1,16 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """What a terminal says of an older copy, of taking an item back, and of leaving a group."""
+import os
+import pty
 import re
 import shlex
+import signal
 import subprocess
 from pathlib import Path
 
-from clientlib import Client, Failure, HomeLab, Lab, check, engine_of, run, wait_for
+from clientlib import (DEADLINE, Client, Failure, HomeLab, Lab, check, engine_of, freeze,
+                       make_file, run, wait_for)
 from shelllib import Shell, converse
 
 
@@ -95,10 +99,35 @@ def removing_oneself(lab: Lab, owner: Client) -> None:
     check(admin.ask('remove_member lab dan')['ok'], 'an admin may remove himself')
 
 
+def interrupted(lab: Lab, owner: Client) -> None:
+    """A terminal first asks who has copies, and the frozen tracker keeps that waiting."""
+    owner.do('share %s lab' % make_file(lab.path('kept'), 9))
+    shell = Shell(lab, owner.name)
+    master, terminal = pty.openpty()
+    freeze(lab.tracker.process)
+    with subprocess.Popen(['env', '--default-signal', *shell.program, 'unpublish', 'lab', 'kept'],
+                          env=shell.environment, stdin=subprocess.DEVNULL,
+                          stdout=terminal) as process:
+        try:
+            wait_for(lambda: 'command COPIES' in owner.log(), 'the question')
+            process.send_signal(signal.SIGINT)
+            process.wait(DEADLINE)
+        finally:
+            lab.tracker.process.send_signal(signal.SIGCONT)
+    os.close(master)
+    os.close(terminal)
+    owner.do('ls lab')
+    check('UNPUBLISH' not in owner.log().partition('command CANCEL')[2],
+          'nothing is unpublished after Ctrl-C')
+
+
 def main() -> None:
     with Lab() as small:
+        os.environ['P2P_TRACE'] = 'engine'
         owner = small.member('cleo', 'lab')
+        del os.environ['P2P_TRACE']
         removing_oneself(small, owner)
+        interrupted(small, owner)
     with HomeLab() as lab:
         ann, bob, eve = (Shell(lab, name) for name in ('ann', 'bob', 'eve'))
         try:
