@@ -370,6 +370,8 @@ static bool reread(struct plain *p, struct event *e)
     return true;
 }
 
+static void on_signal(struct plain *p, bool is_in_command);
+
 /* A person reads the results of a search as they come. A table or JSON needs
  * all of them. */
 static void on_found(struct plain *p, struct event *e)
@@ -378,6 +380,14 @@ static void on_found(struct plain *p, struct event *e)
 
     if (!plainwrite_is_prose(&p->out, 1)) {
         rows_move(&p->found, &e->rows);
+        return;
+    }
+    /* The engine is faster than a terminal, so many more parts may wait. */
+    on_signal(p, true);
+    if (p->interrupted) {
+        p->waiting = 0;
+        plainloop_fail(p, p->command, P2P_ECANCELED, _("canceled"));
+        forget_typed(p);
         return;
     }
     buf_init(&b, PLAIN_OUTPUT_MAX);

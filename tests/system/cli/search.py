@@ -112,6 +112,18 @@ def names_work(lab, alice, bob, shell):
     check(sha256(tops[0] + '/twin.odd') in tree(shell.home).values(), 'are both here')
 
 
+def interrupted(lab, alice, bob, shell):
+    top, source = lab.path('many'), make_file(lab.path('source'), 1)
+    os.mkdir(top)
+    for number in range(2100):
+        os.link(source, '%s/%0200d.many' % (top, number))
+    bob.do('share %s lab' % top)
+    status, text = converse(['env', '--default-signal', *shell.program, 'search', '.many'],
+                            shell.home, shell.environment, {'': '\x03'}, ending=rb'\.many')
+    check(status != 0 and 'canceled' in text and '2099.many' not in text,
+          'Ctrl-C ends a flood of results')
+
+
 def without_tracker(lab, alice, bob, shell):
     for name in 'far', 'further':
         share(lab, alice, 'lab', name, {'tram.png': 1})
@@ -136,7 +148,7 @@ def main():
         alice = lab.member('alice', 'lab')
         bob = lab.member('bob', 'lab', alice)
         shell = Shell(lab, 'bob')
-        for part in here_or_not, names_work, without_tracker:
+        for part in here_or_not, names_work, interrupted, without_tracker:
             part(lab, alice, bob, shell)
 
 
