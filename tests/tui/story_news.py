@@ -3,6 +3,7 @@
 """Somebody comes back, sees what is new in two groups, loads it, marks all as
 seen, and finds a file again. Real programs in a terminal; see screenlib."""
 import os
+import re
 import signal
 
 import steps
@@ -108,6 +109,24 @@ def search_without_tracker(lab, alice, screen):
     lab.tracker.start()
 
 
+def search_ends_with_screen(lab, stage, alice):
+    os.environ['P2P_TRACE'] = 'engine'
+    dora = lab.member('dora', 'choir', alice)
+    del os.environ['P2P_TRACE']
+    screen = stage.screen('dora', options=('--config', lab.config, '--state-dir', dora.state))
+    screen.wait('parts/')
+    clientlib.freeze(lab.tracker.process)
+    screen.type(':search page\n')
+    search = clientlib.wait_for(lambda: re.search(r'command SEARCH (\w+)', dora.log()), 'a search')
+    os.kill(screen.pid(), signal.SIGKILL)
+    left = clientlib.wait_for(lambda: re.search(r'DETACH (\w+)\n.*answer \1\n', dora.log(), re.S),
+                              'the screen to be gone')
+    lab.tracker.process.send_signal(signal.SIGCONT)
+    clientlib.check('answer %s\n' % search[1] in left.string[:left.end()],
+                    'a search fetches no more lists for a screen that has left')
+    dora.stop()
+
+
 def name_is_no_option(lab, stage, alice):
     script, called = lab.path('notify'), lab.path('called')
     with open(script, 'w') as f:
@@ -149,6 +168,7 @@ def main():
         screen = sit_down('bob')
         story(lab, alice, screen)
         search_inside(lab, alice, screen)
+        search_ends_with_screen(lab, stage, alice)
         sharer_leaves(lab, alice, screen, sit_down)
         search_without_tracker(lab, alice, screen)
         steps.quit_all(screen)

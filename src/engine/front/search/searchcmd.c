@@ -435,6 +435,7 @@ void searchcmd_run(struct core *c, struct listcache *lists,
     const struct group *g;
     size_t cursor = 0;
 
+    s->task.needs |= TASK_FRONT; /* also a screen's: nobody else reads it */
     s->lists = lists;
     s->is_for_screen = core_is_of_screen(c, command->request);
     s->room = s->is_for_screen ? ROWS_NEWS_MAX : SEARCH_RESULTS_MAX;
