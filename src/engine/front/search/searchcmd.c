@@ -297,7 +297,6 @@ static void begin_job(void *task)
         describe_copy(s->task.core, row, &s->job.copy);
     }
     s->job.pattern = &s->pattern;
-    s->job.name = f != NULL ? mem_strdup(f->name) : NULL;
     s->job.room = s->room;
     task_read(&s->task, DISK_NORMAL, step_work, step_done);
 }
@@ -361,15 +360,17 @@ static void go_on(void *task)
             task_await(&s->task);
             return;
         }
+        if (f == NULL || (row == NULL && s->job.fetched == NULL)) {
+            s->unread += f != NULL && folder->is_here; /* removed meanwhile */
+            continue;
+        }
+        s->job.name = mem_strdup(f->name);
         if (row != NULL && row->state == INDEX_INCOMPLETE && !row->is_away) {
             transfer_when_open(c, row, begin_job, s); /* for its pieces */
-            return;
-        }
-        if (row != NULL || s->job.fetched != NULL) {
+        } else {
             begin_job(s);
-            return;
         }
-        s->unread += f != NULL && folder->is_here; /* removed meanwhile */
+        return;
     }
     finish(s);
 }

@@ -204,7 +204,6 @@ static void open_next_tree(struct searchjob *j)
     j->tree = NULL;
     if (j->copy.db != NULL && !j->is_in_copy) {
         j->tree = open_copy(j);
-        j->has_failed = j->tree == NULL && j->fetched == NULL;
         j->older = j->fetched != NULL ? map_new() : NULL;
     }
     j->is_in_copy = j->tree != NULL;
@@ -212,7 +211,7 @@ static void open_next_tree(struct searchjob *j)
         j->tree = filetree_new(j->fetched->info, j->fetched->info_size, j->name,
                                j->fetched->piece_length);
     }
-    j->is_done = j->tree == NULL;
+    j->is_done = j->has_failed = j->tree == NULL;
 }
 
 static void visit(struct searchjob *j, const struct filetree_entry *e)
