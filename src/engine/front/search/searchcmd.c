@@ -336,8 +336,13 @@ static void fetch_ahead(struct searchcmd *s)
 /* False while the manifest of the next folder is on its way. */
 static bool fetch_next(struct searchcmd *s)
 {
-    fetch_ahead(s);
-    if (!listcache_take(s->lists, s->folders[s->next].hash, &s->job.fetched)) {
+    const struct search_folder *folder = &s->folders[s->next];
+
+    /* Else go_on() passes it at once, and perhaps thousands more. */
+    if (can_fetch(s->task.core, folder->group, folder->hash)) {
+        fetch_ahead(s);
+    }
+    if (!listcache_take(s->lists, folder->hash, &s->job.fetched)) {
         return false;
     }
     s->unread += s->job.fetched == NULL;
