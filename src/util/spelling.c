@@ -474,6 +474,26 @@ char *spelling_key(const char *text)
     return key;
 }
 
+static uint32_t loose_character(uint32_t c, uint32_t previous)
+{
+    const bool is_accent = c >= 0x300 && c <= 0x36f;
+
+    return is_accent ? 0 : key_character(c, previous);
+}
+
+char *spelling_loose_key(const char *text)
+{
+    char *folded, *key;
+
+    if (is_ascii(text)) {
+        return spelling_key(text);
+    }
+    folded = normalize(text, UTF8PROC_DECOMPOSE | UTF8PROC_CASEFOLD);
+    key = recode(folded, loose_character);
+    free(folded);
+    return key;
+}
+
 /* Append what the outline keeps of `c`; at most 4 bytes. */
 static char *put_outline(char *to, uint32_t c)
 {

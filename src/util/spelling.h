@@ -70,6 +70,9 @@ bool spelling_is_equivalent(const char *a, const char *b);
  * in the kind of their blanks and apostrophes. */
 char *spelling_key(const char *text);
 
+/* The key without accents, for searches: "cafe" is to find "Café". */
+char *spelling_loose_key(const char *text);
+
 /* The key without accents and punctuation, made many times faster and without
  * allocating. If a key contains another, so does its outline. False when `text`
  * is not UTF-8 or the outline may not fit; `size` is at least 64. */

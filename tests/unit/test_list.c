@@ -77,6 +77,9 @@ static void list_matches_any_case(void **state)
     assert_true(list_matches("\xc3\x9c"
                              "ber",
                              "\xc3\xbc"));
+    assert_true(list_matches("café crème", "cafe creme"));
+    assert_true(list_matches("cafe creme", "café"));
+    assert_int_equal(list_match_column("Été à Nîmes", "nimes"), 6);
     assert_false(list_matches("debian", "ubuntu"));
     assert_false(list_matches(NULL, "a"));
 }

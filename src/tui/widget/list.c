@@ -77,7 +77,7 @@ bool list_key(struct list *l, int key, int count)
 /* Bytes of the key of `text` before `needle`, which is a key; -1: no match. */
 static long find_key(const char *text, const char *needle)
 {
-    char *key = spelling_key(text);
+    char *key = spelling_loose_key(text);
     const char *found = strstr(key, needle);
     long at = found != NULL ? found - key : -1;
 
@@ -87,7 +87,7 @@ static long find_key(const char *text, const char *needle)
 
 int list_match_column(const char *text, const char *wanted)
 {
-    char *shown = spelling_shown(text), *needle = spelling_key(wanted);
+    char *shown = spelling_shown(text), *needle = spelling_loose_key(wanted);
     char *composed = spelling_composed(shown);
     long at = find_key(composed, needle);
     int column = at < 0 ? -1 : 0;
@@ -96,7 +96,7 @@ int list_match_column(const char *text, const char *wanted)
     for (const char *from = composed; at > 0 && *from != '\0';) {
         uint32_t character;
         size_t size = text_decode(from, strnlen(from, 4), &character);
-        char *one = mem_strndup(from, size), *key = spelling_key(one);
+        char *one = mem_strndup(from, size), *key = spelling_loose_key(one);
 
         at -= (long)strlen(key);
         column += cell_text_width(from, size);
@@ -145,7 +145,7 @@ bool list_matches(const char *text, const char *wanted)
     if (is_plain(wanted) && is_plain(text)) {
         return has_plain(text, wanted);
     }
-    needle = spelling_key(wanted);
+    needle = spelling_loose_key(wanted);
     matches = find_key(text, needle) >= 0;
     free(needle);
     return matches ||

@@ -20,7 +20,7 @@ void list_scroll(struct list *l, int count, int room);
 /* Arrows, j k, PgUp PgDn, g G, Home End; false for other keys. */
 bool list_key(struct list *l, int key, int count);
 
-/* Does `text` (NULL allowed) contain `wanted`, whatever the case of both? */
+/* Does `text` (NULL allowed) contain `wanted`, ignoring case and accents? */
 bool list_matches(const char *text, const char *wanted);
 
 /* The column of `text` at which that is; -1: nowhere. */

@@ -346,8 +346,8 @@ static void find_newest(const struct catalog *k, const char *group,
     free(h.list);
 }
 
-static void fill(struct core *c, const char *part, bool is_for_screen,
-                 struct rows *rows)
+static void fill(struct core *c, const char *part, bool ignores_accents,
+                 bool is_for_screen, struct rows *rows)
 {
     struct search_pattern pattern = {0};
     struct news_hits h = {.part = part != NULL ? &pattern : NULL};
@@ -355,7 +355,7 @@ static void fill(struct core *c, const char *part, bool is_for_screen,
     size_t cursor = 0;
 
     if (part != NULL) {
-        search_pattern_init(&pattern, part);
+        search_pattern_init(&pattern, part, ignores_accents);
     }
     while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
         struct news_count *count = map_get_text(c->news->counts, group_name(g));
@@ -478,7 +478,7 @@ static void on_soon(void *arg)
             timer_start(n->poll, NEWS_COPIES_MS);
         }
         keepers_ask(n->core);
-        fill(n->core, NULL, true, &rows);
+        fill(n->core, NULL, false, true, &rows);
         see_downloads(n, &rows);
         if (rows.count > 0 || !n->was_empty) {
             n->was_empty = rows.count == 0;
@@ -550,9 +550,11 @@ static void answer(struct core *c, const struct command *command)
     } else if (command->kind == COMMAND_LATELY) {
         diary_reply(c->diary, command->request, ROWS_LATELY);
     } else {
-        fill(c, command->text, core_is_of_screen(c, command->request), &rows);
-        if (rows.kind == ROWS_FOUND &&
-            command_has(command, COMMAND_OPTION_ALL)) {
+        const bool is_inside = command_has(command, COMMAND_OPTION_ALL);
+
+        fill(c, command->text, is_inside,
+             core_is_of_screen(c, command->request), &rows);
+        if (rows.kind == ROWS_FOUND && is_inside) {
             searchcmd_run(c, c->news->lists, command, &rows);
         } else {
             core_reply_rows(c, command->request, &rows);

@@ -447,7 +447,7 @@ void searchcmd_run(struct core *c, struct listcache *lists,
     s->room = s->is_for_screen ? ROWS_NEWS_MAX : SEARCH_RESULTS_MAX;
     s->room -= items->count < s->room ? items->count : s->room;
     s->sent_ms = loop_now_ms(c->loop);
-    search_pattern_init(&s->pattern, command->text);
+    search_pattern_init(&s->pattern, command->text, true);
     for (size_t i = 0; !s->is_for_screen && i < items->count; i++) {
         struct row_file *row = &items->files[i];
         const struct catalog_file *f = listed(c, row->group, row->hash);

@@ -24,9 +24,11 @@ struct search_older {
 
 /* ---- Names -------------------------------------------------------------- */
 
-void search_pattern_init(struct search_pattern *p, const char *text)
+void search_pattern_init(struct search_pattern *p, const char *text,
+                         bool ignores_accents)
 {
-    p->key = spelling_key(text);
+    p->key_of = ignores_accents ? spelling_loose_key : spelling_key;
+    p->key = p->key_of(text);
     p->has_slash = strchr(text, '/') != NULL;
     if (!spelling_outline(p->key, p->outline, sizeof p->outline)) {
         p->outline[0] = '\0';
@@ -40,28 +42,26 @@ void search_pattern_close(struct search_pattern *p)
     spelling_search_close(&p->whole);
 }
 
-/* Takes `key`. */
-static bool fits_key(const struct search_pattern *p, char *key)
-{
-    const bool fits = strstr(key, p->key) != NULL;
-
-    free(key);
-    return fits;
-}
-
 static bool fits_name(const struct search_pattern *p, const char *name)
 {
-    char outline[SEARCH_OUTLINE];
+    char outline[SEARCH_OUTLINE], *key;
+    bool fits;
 
     if (spelling_outline(name, outline, sizeof outline) &&
         strstr(outline, p->outline) == NULL) {
         return false;
     }
-    return fits_key(p, spelling_key(name));
+    key = p->key_of(name);
+    fits = strstr(key, p->key) != NULL;
+    free(key);
+    return fits;
 }
 
 bool search_pattern_fits_item(const struct search_pattern *p, const char *name)
 {
+    char *true_key;
+    bool fits;
+
     for (size_t i = 0; i < sizeof p->whole.hashed / sizeof *p->whole.hashed;
          i++) {
         if (text_equal(p->whole.hashed[i], name)) {
@@ -71,8 +71,11 @@ bool search_pattern_fits_item(const struct search_pattern *p, const char *name)
     if (strchr(name, '%') == NULL) {
         return fits_name(p, name);
     }
-    return fits_key(p, spelling_name_key(name)) ||
+    true_key = spelling_name_key(name);
+    fits = fits_name(p, true_key) ||
            (strchr(p->key, '%') != NULL && fits_name(p, name));
+    free(true_key);
+    return fits;
 }
 
 static bool fits_entry(const struct searchjob *j,

@@ -17,13 +17,15 @@ enum {
 };
 
 struct search_pattern {
+    char *(*key_of)(const char *text);
     char *key;
     char outline[SEARCH_OUTLINE];
     bool has_slash;               /* so it is compared with whole paths */
     struct spelling_search whole; /* for names that a stand-in has cut */
 };
 
-void search_pattern_init(struct search_pattern *p, const char *text);
+void search_pattern_init(struct search_pattern *p, const char *text,
+                         bool ignores_accents);
 void search_pattern_close(struct search_pattern *p);
 
 /* For the name of an item in a list, which may be a stand-in. */
