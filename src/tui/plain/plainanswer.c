@@ -904,7 +904,7 @@ void plainanswer_prepare(struct plainanswer *run, struct command *c)
         free(run->keepers);
         run->keepers = find_keepers(run, c);
     } else if (c->kind == COMMAND_LEAVE_GROUP ||
-               c->kind == COMMAND_TRANSFER_GROUP) {
+               c->kind == COMMAND_TRANSFER_GROUP || c->kind == COMMAND_SEARCH) {
         c->number = 1; /* a person reads the answer; see groupcmd.h */
     }
 }

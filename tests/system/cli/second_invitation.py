@@ -168,6 +168,8 @@ def written_down(ben: Shell, eve: Shell) -> None:
     check(re.search(r'five words on your recovery note.*\nPassword: ', said), 'it says which')
     talk(ben, *get_all)
     check(len(list(Path(ben.home).rglob('?.jpg'))) == 2, 'he has her files')
+    check('in friends@eve,' in talk(ben, 'search', 'x.jpg'), 'search names the group as ls does')
+    check('in friends@gus,' in talk(ben, 'search', 'photos/a'), 'also inside a folder')
 
 
 def handing_over(gus: Shell, ida: Shell, eve: Shell) -> None:

@@ -11,6 +11,7 @@
 #include "engine/front/search/searchjob.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
+#include "engine/group/history/groupowner.h"
 #include "engine/group/history/route.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
@@ -27,6 +28,7 @@
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/text.h"
 #include "util/units.h"
 
 enum {
@@ -136,6 +138,24 @@ static char *label_of(const struct searchcmd *s, const char *group,
 
 /* ---- Results ------------------------------------------------------------ */
 
+/* The group as a result names it: for a person at a shell, NAME@OWNER if the
+ * user has several groups of that name. free() */
+static char *shown_group(const struct searchcmd *s, const char *label)
+{
+    struct core *c = s->task.core;
+    const struct group *g = group_find(c, label), *other;
+    size_t cursor = 0;
+
+    while (s->task.command->number != 0 && g != NULL &&
+           (other = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
+        if (other != g &&
+            text_equal(group_roster(other)->name, group_roster(g)->name)) {
+            return groupowner_title(c, g);
+        }
+    }
+    return mem_strdup(label);
+}
+
 static void send_results(struct searchcmd *s)
 {
     struct event *e;
@@ -155,7 +175,7 @@ static void send_results(struct searchcmd *s)
 static void take_results(struct searchcmd *s, const char *group,
                          const struct catalog_file *f)
 {
-    char *label = label_of(s, group, f);
+    char *label = label_of(s, group, f), *shown = shown_group(s, group);
     const struct row_file *item;
     struct rows holder;
 
@@ -169,7 +189,7 @@ static void take_results(struct searchcmd *s, const char *group,
         row->name = mem_join(label, path);
         row->folder = mem_strdup(label);
         row->item_name = mem_strdup(f->name);
-        row->group = mem_strdup(group);
+        row->group = mem_strdup(shown);
         row->publisher = mem_strdup(f->publisher);
         row->time = item->time;
         row->piece_length = item->piece_length;
@@ -182,6 +202,7 @@ static void take_results(struct searchcmd *s, const char *group,
     s->room -= s->job.rows.count;
     rows_move(&s->rows, &s->job.rows);
     rows_close(&holder);
+    free(shown);
     free(label);
 }
 
@@ -451,11 +472,14 @@ void searchcmd_run(struct core *c, struct listcache *lists,
     for (size_t i = 0; !s->is_for_screen && i < items->count; i++) {
         struct row_file *row = &items->files[i];
         const struct catalog_file *f = listed(c, row->group, row->hash);
+        char *shown = shown_group(s, row->group);
 
         if (f != NULL) {
             free(row->name);
             row->name = label_of(s, row->group, f);
         }
+        free(row->group);
+        row->group = shown;
     }
     rows_move(&s->rows, items);
     while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {

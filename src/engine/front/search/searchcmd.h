@@ -17,7 +17,7 @@ struct rows;
 enum { SEARCH_RESULTS_MAX = 100000 /* for a screen: ROWS_NEWS_MAX */ };
 
 /* `items` are the results among the items themselves; their content is taken.
- */
+ * A command's `number` is not 0 if a person at a shell reads the results. */
 void searchcmd_run(struct core *c, struct listcache *lists,
                    const struct command *command, struct rows *items);
 
