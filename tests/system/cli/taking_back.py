@@ -47,8 +47,10 @@ def older_copy(ann: Shell, bob: Shell, eve: Shell) -> None:
     check('a.jpg 20 KiB, not here' not in said(bob, 'ls', 'my album'), 'nor are its files absent')
 
     stop(ann)
+    waiting = said(eve, '--timeout', '8', 'get', 'my album', status=7)
     check('my album: 2 of 3 files are here. The rest (new.jpg) comes when ann is online.'
-          in said(eve, '--timeout', '8', 'get', 'my album', status=7), 'get says what it awaits')
+          in waiting, 'get says what it awaits')
+    check(waiting.count('2 of 3') == 1, 'and says it once')
     ann.expect(0, '--background')
     said(bob, *shlex.split(advice))
     wait_for(Path(bob.home, 'my album', 'new.jpg').exists, 'the advised follow to bring the photo')

@@ -16,13 +16,16 @@
 #include "engine/local/store/storage_sync.h"
 #include "engine/sync/transfer/transfer_stage.h"
 #include "engine/sync/transfer/transfer_why.h"
+#include "msgq/event.h"
 #include "msgq/status.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
 #include "util/buf.h"
+#include "util/clock.h"
 #include "util/hex.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/spelling.h"
 #include "util/text.h"
 
 enum {
@@ -250,6 +253,25 @@ static void placing_drop(void *arg)
     free(p);
 }
 
+/* A waiting command is told by transfer_lose_patience() what is missing, so a
+ * person at a shell is spared this notice. Takes `text`. */
+static void post_placed(const struct transfer *t, char *text)
+{
+    struct event *e = event_new(EVENT_NOTICE);
+
+    e->level = NOTICE_WARNING;
+    e->time = clock_wall();
+    e->group = mem_strdup(t->record->group);
+    e->name = mem_strdup(t->record->name);
+    e->text = spelling_shown_in(text, e->name);
+    if (transfer_has_command(t)) {
+        rows_init(&e->rows, ROWS_FIELDS);
+        core_add_field(&e->rows, "brief", "", "-");
+    }
+    core_post(t->core, e);
+    free(text);
+}
+
 static void tell_placed(const struct transfer *t, const struct bitfield *placed,
                         const struct err *e)
 {
@@ -261,11 +283,11 @@ static void tell_placed(const struct transfer *t, const struct bitfield *placed,
                     _("%s: the complete files cannot get their names yet: %s"),
                     r->name, e->text);
     } else if (names != NULL && e->code > 0) {
-        core_notice(t->core, NOTICE_WARNING, r->group, r->name,
-                    _("%s: %u of %u files are in %s/%s; missing: %s"), r->name,
-                    (unsigned)bitfield_count(placed),
-                    (unsigned)transfer_sum(t).files, r->directory, r->file_name,
-                    names);
+        post_placed(
+            t, mem_printf(_("%s: %u of %u files are in %s/%s; missing: %s"),
+                          r->name, (unsigned)bitfield_count(placed),
+                          (unsigned)transfer_sum(t).files, r->directory,
+                          r->file_name, names));
     }
     free(names);
 }
