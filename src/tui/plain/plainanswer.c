@@ -763,6 +763,15 @@ static void word_join(struct answer *a)
     SAY(a, _("See what is shared: `p2ptui %s`\n"), "ls");
 }
 
+static void word_note(struct answer *a)
+{
+    if (a->command->text != NULL) {
+        SAY(a, "%s\n", _("The copy is deleted. Keep your recovery note safe."));
+    } else {
+        put(a->out, guidesay_note(a->rows));
+    }
+}
+
 static void word_new_group(struct answer *a)
 {
     if (command_has(a->command, COMMAND_OPTION_HIDDEN)) {
@@ -874,6 +883,7 @@ static const struct wording_row {
     [COMMAND_INVITE] = {.needs_group = true}, /* guide.h has its message */
     [COMMAND_CREATE_GROUP] = {word_new_group},
     [COMMAND_JOIN] = {word_join, ROWS_FIELDS, true},
+    [COMMAND_NOTE] = {word_note},
     [COMMAND_JOIN_GROUP] = {word_request},
     [COMMAND_LIST_FILES] = {word_files, ROWS_FILES, false, true},
     [COMMAND_CONTENTS] = {word_contents, ROWS_CONTENTS},

@@ -17,6 +17,7 @@
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/text.h"
 
 static bool needs_screen(const struct action *a);
 
@@ -63,8 +64,18 @@ static void do_set(struct plain *p, const struct lineparse *line)
 
 static void do_autostart(struct plain *p, const struct lineparse *line)
 {
-    plainloop_print(p, line->action->command,
-                    plainset_autostart(p->setup->options, line->command->text));
+    struct event *e =
+        plainset_autostart(p->setup->options, line->command->text);
+    const bool is_off =
+        e->code == 0 && text_equal(rows_value(&e->rows, "autostart"), "off");
+
+    plainloop_print(p, line->action->command, e);
+    if (is_off && line->command->text == NULL &&
+        plainwrite_is_prose(&p->out, 1)) {
+        plainwrite_text(
+            &p->out, 1,
+            mem_printf("%s\n", _("To change that: p2ptui autostart on")));
+    }
 }
 
 static void do_quit(struct plain *p, const struct lineparse *line)

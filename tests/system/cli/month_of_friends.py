@@ -15,6 +15,7 @@ ENTER = ''
 # `invite` names these, without operands, as ways to a tracker that other homes can reach. Here all
 # live on one computer.
 NOT_RUN = {'tracker add', 'tracker use', 'host ask', 'move_group'}
+NOT_RUN.add('autostart on')  # it would change this computer; attach.py runs it with a mock systemd
 
 
 def write_note_down(person: Computer, first_answer: Answer) -> str:

@@ -163,7 +163,10 @@ def written_down(ben: Shell, eve: Shell) -> None:
     """Her line for several items names a group that ben has too."""
     join, get_all = found(eve, 'x.jpg', 'y.jpg')
     words = ben.do('note')['password']
-    ben.do('note', words.split()[3])
+    check(re.search(r'write it down\):\n.*\n +Name +ben\n +Password +' + words, talk(ben, 'note')),
+          'the note looks as it did the first time')
+    check('is deleted' in talk(ben, 'note', words.split()[3]), 'the right word gets an answer')
+    check('p2ptui autostart on' in talk(ben, 'autostart'), 'the hint below the note leads on')
     said = talk(ben, *join, Password=words)
     check(re.search(r'five words on your recovery note.*\nPassword: ', said), 'it says which')
     talk(ben, *get_all)
