@@ -74,6 +74,20 @@ def search_inside(lab, alice, screen):
     clientlib.check('✓' not in screen.line('act 2/page9.pdf'), 'only that file was downloaded')
     screen.keys('Down', 'Down', 'd')
     screen.wait('page9.pdf .* ✓')
+    screen.keys('Enter')
+    screen.wait('choir › parts/act 2/', 'page7.pdf')
+    dora = lab.member('dora', 'choir', alice)
+    os.makedirs(lab.path('of dora/parts'))
+    clientlib.make_file(lab.path('of dora/parts/solo.pdf'), 9)
+    dora.do('share "%s" choir' % lab.path('of dora/parts'))
+    screen.wait('› alice/parts/act 2/')
+    screen.keys('Home', 'Down', 'd')
+    screen.wait('page7.pdf .* ✓')
+    print('ok: an open folder stays usable when a namesake comes')
+    dora.do('unpublish choir dora/parts')
+    screen.wait('choir › parts/act 2/')
+    alice.do('unpublish choir parts')
+    screen.wait('The folder that was open is no longer shared')
 
 
 def sharer_leaves(lab, alice, screen, sit_down):

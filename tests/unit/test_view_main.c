@@ -498,6 +498,10 @@ static void main_says_what_is_filtered(void **state)
     assert_false(stage_shows(&s, "No files here yet."));
     stage_key(&s, KEY_ESCAPE);
     assert_true(stage_shows(&s, "firmware_0.9.bin"));
+    stage_type(&s, "/ware");
+    assert_true(stage_shows(&s, "Enter Keep the filter"));
+    stage_type(&s, "zzz");
+    assert_true(stage_shows(&s, "Enter Look in all groups"));
     stage_close(&s);
 }
 

@@ -30,6 +30,7 @@
 #include "tui/ui/tables.h"
 #include "tui/ui/argument.h"
 #include "tui/ui/band.h"
+#include "tui/ui/main_state.h"
 #include "tui/ui/ui.h"
 #include "tui/view/views.h"
 #include "tui/ui/wording.h"
@@ -809,7 +810,10 @@ static void draw_below(struct screen *s, struct canvas *c)
     } else if (tables_of(ui)->is_typing) {
         statusline_draw(ui, c, y);
         statusline_hint(
-            c, y + 1, _("Enter Keep the filter  Esc Show all  Up Down Choose"));
+            c, y + 1,
+            main_state_can_look_further(ui)
+                ? _("Enter Look in all groups  Esc Show all")
+                : _("Enter Keep the filter  Esc Show all  Up Down Choose"));
     } else if (s->typed.needs_no_colon) {
         statusline_draw(ui, c, y);
         statusline_hint(c, y + 1,

@@ -10,6 +10,8 @@
 #include "tui/ui/ui.h"
 #include "tui/ui/wording.h"
 #include "util/buf.h"
+#include "util/err.h"
+#include "util/intl.h"
 #include "util/mem.h"
 #include "util/text.h"
 
@@ -54,6 +56,12 @@ static void on_listed(struct ui *ui, struct ui_request *r, struct event *e)
         return;
     }
     f->request = 0;
+    if (e->code == P2P_ENOENT && f->rows.kind != ROWS_NONE) {
+        ui_notice(ui, NOTICE_INFO, "%s",
+                  _("The folder that was open is no longer shared."));
+        close_folder(ui);
+        return;
+    }
     if (e->code != 0 || e->rows.kind != ROWS_CONTENTS) {
         ui_notice(ui, NOTICE_WARNING, "%s",
                   wording_sentence(ui_reply_text(e), text, sizeof(text)));
@@ -130,6 +138,10 @@ void folder_open(struct ui *ui, const struct main_item *item, const char *path)
                             .is_directory = true};
     size_t length = path != NULL ? strlen(path) : 0;
 
+    if (item->file != NULL) {
+        self.publisher = mem_strdup(item->file->publisher);
+        self.item_name = mem_strdup(item->file->item_name);
+    }
     main_state_close_folder(v);
     rows_init(&v->folder.self, ROWS_FILES);
     *(struct row_file *)rows_add(&v->folder.self) = self;

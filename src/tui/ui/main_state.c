@@ -296,6 +296,28 @@ void main_state_close_folder(struct main_view *v)
     memset(f, 0, sizeof(*f));
 }
 
+/* When a namesake comes or goes, the list calls the open folder "bob/photos"
+ * instead of "photos", or the reverse. */
+static void relabel_folder(const struct ui *ui, struct row_file *self)
+{
+    const struct row_file *listed;
+    char *label;
+
+    if (self->publisher == NULL || self->item_name == NULL ||
+        model_file(&ui->model, self->group, self->name) != NULL) {
+        return;
+    }
+    label = mem_join(self->publisher, self->item_name);
+    listed = model_file(&ui->model, self->group, label);
+    if (listed == NULL) {
+        listed = model_file(&ui->model, self->group, self->item_name);
+    }
+    if (listed != NULL && text_equal(listed->publisher, self->publisher)) {
+        mem_set_string(&self->name, listed->name);
+    }
+    free(label);
+}
+
 static void build_inside(const struct ui *ui, struct main_view *v)
 {
     static char dots[] = TABLES_UP;
@@ -303,6 +325,7 @@ static void build_inside(const struct ui *ui, struct main_view *v)
     struct main_folder *f = &v->folder;
     const struct row_file *self = f->self.files;
 
+    relabel_folder(ui, f->self.files);
     (void)main_item_find(ui, self->group, self->name, &f->item);
     f->item.file = f->item.file != NULL ? f->item.file : self;
     if (f->is_listed && v->items.is_reversed == v->t.reverse) {
@@ -590,6 +613,13 @@ static void begin_with_news(struct ui *ui)
         mem_set_string(&ui->visited, NULL);
         main_state_choose_group(ui, MAIN_NEWS);
     }
+}
+
+bool main_state_can_look_further(const struct ui *ui)
+{
+    return ui->view_id == VIEW_MAIN && tables_has_focus(ui, MAIN_FILES) &&
+           tables_filtered(ui) != NULL && main_state_item(ui) == NULL &&
+           !main_state_is_inside(ui);
 }
 
 bool main_state_choose_news(struct ui *ui, const char *text)

@@ -155,6 +155,9 @@ void main_state_choose_group(struct ui *ui, const char *name);
 /* What is new, or with `text` what has it in its name; false when there is no
  * such list. */
 bool main_state_choose_news(struct ui *ui, const char *text);
+/* Does the filter match none of a group's files, so that Enter searches all
+ * groups? */
+bool main_state_can_look_further(const struct ui *ui);
 void main_state_choose_file(struct ui *ui, const char *name);
 
 bool main_state_is_inside(const struct ui *ui); /* a folder */

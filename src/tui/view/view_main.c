@@ -641,9 +641,7 @@ static bool press(struct ui *ui, int key)
         ui->wants_action = "account.join";
         return true;
     }
-    if (key == KEY_RETURN && tables_has_focus(ui, MAIN_FILES) &&
-        tables_filtered(ui) != NULL && main_state_item(ui) == NULL &&
-        !main_state_is_inside(ui)) {
+    if (key == KEY_RETURN && main_state_can_look_further(ui)) {
         return main_state_choose_news(ui, tables_filtered(ui));
     }
     if (key == KEY_RETURN && tables_has_focus(ui, MAIN_FILES) &&
