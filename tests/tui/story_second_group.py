@@ -30,6 +30,12 @@ def join(screen, gus):
     for name in 'friends@ida', 'friends@gus':
         command(screen, 'ls ' + name)
         screen.wait('▌' + name)
+    gus.do('share', clientlib.make_file(gus.home + '/tram.jpg', 9))
+    screen.wait('tram.jpg')
+    command(screen, 'search tram')
+    screen.wait('in all groups / tram', r'tram\.jpg .*@gus')
+    command(screen, 'ls friends@ida')
+    screen.wait('▌friends@ida')
     command(screen, 'invite friends@ida --uses 3')
     screen.wait('The first 3 who use it join')
     screen.leave_dialog('Good for')

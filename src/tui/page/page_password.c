@@ -176,7 +176,7 @@ static const struct page_line note_lines[] = {
      .flags = PAGE_EXTRA},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT,
-     N_("Until then a copy stays on this computer, where a thief could find "
+     N_("For now a copy stays on this computer, where a thief could find "
         "it."),
      .flags = PAGE_EXTRA},
     {.kind = PAGE_TEXT,

@@ -43,10 +43,12 @@ void item_draw_about(const struct ui *ui, const struct main_item *item,
         y++;
     }
     if (f != NULL && !item_has_unknown_holders(ui, item)) {
-        draw_format(c, 1, y, room, ROLE_TEXT,
-                    _("Online: %u with all of it, %u downloading"), f->seeders,
-                    f->leechers);
-        y++;
+        draw_format(c, 1, y++, room, ROLE_TEXT, _("Online with all of it: %u"),
+                    f->seeders);
+        if (f->leechers > 0) {
+            draw_format(c, 1, y++, room, ROLE_TEXT,
+                        _("Online with a part of it: %u"), f->leechers);
+        }
     }
     if (state == TRANSFER_NONE) {
         bool waiting = f == NULL || f->seeders == 0;

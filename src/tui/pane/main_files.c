@@ -390,9 +390,16 @@ static const struct column columns[COLUMNS_MAX] = {
     {"state", .look = {{2, FILES_RATE}, {2, 14}}, draw_now, N_("Now")},
 };
 
+/* Groups of one name are cut in the middle: they differ only in "@OWNER". */
 static void draw_group(const struct spot *s)
 {
-    columns_put(s, ROLE_FRAME, model_group_title(&s->ui->model, s->text));
+    const char *title = model_group_title(&s->ui->model, s->text);
+
+    if (title != NULL && strchr(title, '@') != NULL) {
+        draw_name(s->c, s->x, s->y, s->width, ROLE_FRAME, title);
+    } else {
+        columns_put(s, ROLE_FRAME, title);
+    }
 }
 
 static const struct column mixed_columns[COLUMNS_MAX] = {
