@@ -227,6 +227,7 @@ SIM_SEEDS = 10000
 check-sim: tests/sim/sim_copy
 	tests/sim/sim_copy $(SIM_SEEDS)
 	tests/sim/sim_copy --turns 1000
+	$(SHELL) $(srcdir)/tests/sim/all_commands.sh
 
 # Two computers of one author, with the real programs.
 TURN_SEEDS = 1000

@@ -86,32 +86,24 @@ static void hash_file(int content, struct manifest_source_file *f,
     }
 }
 
-struct manifest *album_manifest(unsigned version)
+static struct manifest *build(struct manifest_source source, unsigned count,
+                              const char *const *paths, const int *contents)
 {
     static const struct manifest_hasher hasher = {sha256_digest,
                                                   merkle_file_root};
     struct manifest_source_file files[SIM_PATHS] = {0};
     merkle_hash pieces[SIM_PATHS][PIECES_MAX];
-    uint8_t base[MANIFEST_HASH];
-    struct manifest_source source = {.name = SIM_ITEM,
-                                     .is_directory = world->is_folder,
-                                     .piece_length = PIECE,
-                                     .root_pem = SIM_ROOT_PEM,
-                                     .files = files};
     struct manifest *m = NULL;
     struct err e = {0};
 
-    if (version > 0) {
-        (void)hex_decode(world->versions[version - 1].listing.hash, base,
-                         sizeof base);
-        source.base = base;
-    }
-    for (unsigned i = 0; i < SIM_PATHS; i++) {
-        const int content = world->versions[version].contents[i];
-
-        if (content != CONTENT_NONE) {
-            files[source.file_count].path = album_paths[i];
-            hash_file(content, &files[source.file_count++], pieces[i]);
+    source.is_directory = world->is_folder;
+    source.piece_length = PIECE;
+    source.root_pem = SIM_ROOT_PEM;
+    source.files = files;
+    for (unsigned i = 0; i < count; i++) {
+        if (contents[i] != CONTENT_NONE) {
+            files[source.file_count].path = paths[i];
+            hash_file(contents[i], &files[source.file_count++], pieces[i]);
         }
     }
     if (manifest_build(&source, &hasher, &m, &e) < 0) {
@@ -120,11 +112,48 @@ struct manifest *album_manifest(unsigned version)
     return m;
 }
 
+struct manifest *album_manifest(unsigned version)
+{
+    struct manifest_source source = {.name = SIM_ITEM};
+    uint8_t base[MANIFEST_HASH];
+    /* An original finds itself among the ancestors of a newer version. */
+    struct manifest *parent = world->sends_all && version > 0
+                                  ? played_tracker_manifest(version - 1)
+                                  : NULL;
+    struct manifest *m;
+
+    if (version > 0) {
+        (void)hex_decode(world->versions[version - 1].listing.hash, base,
+                         sizeof base);
+        source.base = base;
+    }
+    if (world->orphan_versions > 0 && version == world->orphan_versions) {
+        source.continues = played_group_first_author();
+    }
+    source.parent = parent;
+    m = build(source, SIM_PATHS, album_paths,
+              world->versions[version].contents);
+    manifest_free(parent);
+    return m;
+}
+
+/* The folder may have the first path too. */
+struct manifest *album_additions(void)
+{
+    static const char *const paths[SIM_ADDED_FILES] = {"b", "g/h", "n"};
+
+    return build((struct manifest_source){.name = SIM_ADDITIONS},
+                 SIM_ADDED_FILES, paths, world->added);
+}
+
 int album_content_of(const struct manifest_file *f)
 {
     static struct manifest_source_file known[SIM_CONTENTS];
     merkle_hash pieces[PIECES_MAX];
 
+    if (f->size == 0) {
+        return CONTENT_EMPTY;
+    }
     for (int content = world->last_content; content > CONTENT_EMPTY;
          content--) {
         if (known[content].size == 0) {
@@ -138,17 +167,26 @@ int album_content_of(const struct manifest_file *f)
     sim_fail("nobody has written the content of %s", f->path);
 }
 
+static bool is_listed(const struct manifest *m)
+{
+    const struct sim_version *all = world->versions;
+    char hex[2 * MANIFEST_HASH + 1];
+
+    hex_encode(m->hash, MANIFEST_HASH, hex);
+    return strcmp(hex, all[world->version_count - 1].listing.hash) == 0 ||
+           (world->orphan_versions > 0 &&
+            strcmp(hex, all[world->orphan_versions - 1].listing.hash) == 0) ||
+           strcmp(m->name, SIM_ADDITIONS) == 0;
+}
+
 bool album_piece(const struct manifest *m, uint32_t piece, uint8_t *out)
 {
     static uint8_t data[PIECES_MAX * PIECE];
-    const struct version *v = &world->versions[world->version_count - 1];
-    char hex[2 * MANIFEST_HASH + 1];
     uint64_t offset;
     uint32_t length;
     const struct manifest_file *f = manifest_piece(m, piece, &offset, &length);
 
-    hex_encode(m->hash, MANIFEST_HASH, hex);
-    if (strcmp(hex, v->listing.hash) != 0 || played_group_is_away()) {
+    if (!is_listed(m) || played_group_is_away()) {
         return false;
     }
     album_fill(album_content_of(f), data);
@@ -165,7 +203,7 @@ static bool is_above(const char *above, const char *path)
     return strncmp(above, path, length) == 0 && path[length] == '/';
 }
 
-static void put(struct version *v, unsigned path, int content)
+static void put(struct sim_version *v, unsigned path, int content)
 {
     for (unsigned i = 0; i < SIM_PATHS; i++) {
         if (is_above(album_paths[i], album_paths[path]) ||
@@ -176,7 +214,7 @@ static void put(struct version *v, unsigned path, int content)
     v->contents[path] = content;
 }
 
-static void change(struct version *v)
+static void change(struct sim_version *v)
 {
     const unsigned from = sim_below(SIM_PATHS), to = sim_below(SIM_PATHS);
     const int content = v->contents[from];
@@ -192,14 +230,37 @@ static void change(struct version *v)
     }
 }
 
+/* What the group has is no longer only the user's. */
+void album_take(struct sim_version *v, const struct manifest *m)
+{
+    for (size_t n = 0; n < m->file_count; n++) {
+        const int content = album_content_of(&m->files[n]);
+
+        world->is_own[content] = false;
+        for (unsigned i = 0; i < album_path_count(); i++) {
+            if (!world->is_folder ||
+                strcmp(m->files[n].true_path, album_paths[i]) == 0) {
+                v->contents[i] = content;
+            }
+        }
+    }
+}
+
+uint64_t album_newest_serial(void)
+{
+    const unsigned count = world->version_count;
+
+    return count > 0 ? world->versions[count - 1].listing.serial : 0;
+}
+
 void album_publish(void)
 {
     const unsigned number = world->version_count;
-    struct version *v = &world->versions[number];
+    struct sim_version *v = &world->versions[number];
     struct manifest *m;
 
     if (number > 0) {
-        *v = v[-1];
+        memcpy(v->contents, v[-1].contents, sizeof v->contents);
     }
     for (unsigned n = number > 0 ? sim_below(4) : 12; n > 0 && world->is_folder;
          n--) {
@@ -209,8 +270,11 @@ void album_publish(void)
     m = album_manifest(number);
     hex_encode(m->hash, MANIFEST_HASH, v->listing.hash);
     v->listing.size = m->size;
-    v->listing.serial = number + 1;
+    v->listing.serial = album_newest_serial() + 1;
     played_group_sign(&v->listing);
+    if (world->sends_all) {
+        played_tracker_store(number, m);
+    }
     manifest_free(m);
     world->version_count++;
     sim_trace("version %u is published, %.8s:", number, v->listing.hash);

@@ -70,7 +70,8 @@ const struct index_row *apart_row(const struct core *c, unsigned place)
 
     while ((row = index_next_copy(c->index, NULL, &cursor)) != NULL) {
         if (strcmp(row->directory, directory) == 0 &&
-            (found == NULL || row->state == INDEX_INCOMPLETE)) {
+            (found == NULL || row->state == INDEX_INCOMPLETE ||
+             (row->role == INDEX_MAIN && strcmp(row->by, found->by) != 0))) {
             found = row;
         }
     }

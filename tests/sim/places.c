@@ -12,6 +12,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "engine/local/disk/staging.h"
 #include "sim/sim.h"
 #include "util/fd.h"
 #include "util/mem.h"
@@ -201,6 +202,16 @@ void user_delete(unsigned place)
     free(top);
 }
 
+void user_give_up(unsigned place)
+{
+    char *top = place_top(place);
+
+    for (unsigned i = 0; i < album_path_count(); i++) {
+        give_up(place_content(top, i));
+    }
+    free(top);
+}
+
 void user_rename(unsigned place)
 {
     char *top = place_top(place);
@@ -329,16 +340,33 @@ void check_files_whole(void)
     }
 }
 
+/* What a revert has put back, and could not publish, counts as an edit. */
 static bool is_published(int content)
 {
+    bool is = false;
+
     for (unsigned v = 0; v < world->version_count; v++) {
         for (unsigned i = 0; i < SIM_PATHS; i++) {
-            if (world->versions[v].contents[i] == content) {
-                return true;
+            if (world->versions[v].contents[i] != content) {
+                continue;
             }
+            if (world->versions[v].open_reverts > 0) {
+                return false;
+            }
+            is = true;
         }
     }
-    return false;
+    return is;
+}
+
+bool places_keep_deletions(void)
+{
+    bool has_reverted = false;
+
+    for (unsigned v = 0; v < world->version_count; v++) {
+        has_reverted |= world->versions[v].open_reverts > 0;
+    }
+    return world->has_original && (world->has_edited || has_reverted);
 }
 
 /* A directory in the place of a file is an edit too, and so is the reverse. */
@@ -369,7 +397,7 @@ bool place_has(const char *top, unsigned version, bool may_lack)
 
 static bool is_of_newest(const char *path, const char *directory_end)
 {
-    const struct version *v = &world->versions[world->version_count - 1];
+    const struct sim_version *v = &world->versions[world->version_count - 1];
     char *directory = mem_strndup(path, (size_t)(directory_end - path));
     char *top = mem_join(directory, SIM_ITEM);
     bool is = false;
@@ -388,29 +416,74 @@ static bool is_of_newest(const char *path, const char *directory_end)
 bool places_know_past(void)
 {
     return !world->has_lost_profile && !world->has_adopted &&
-           !world->has_copied && !world->has_moved && world->open_removals == 0;
+           !world->has_copied && !world->has_moved &&
+           world->open_removals == 0 && world->orphan_versions == 0 &&
+           !world->has_dropped_original;
 }
 
-static int refuse_leftover(const char *path, const struct stat *status,
+static char *older_file; /* the first by name, in any order of the walk */
+
+static int note_older_file(const char *path, const struct stat *status,
                            int kind, struct FTW *where)
 {
-    (void)status;
-    if (where->level == 1 && strstr(path + where->base, ".part") != NULL) {
-        sim_fail("a staging is left: %s", path);
-    }
+    (void)status, (void)where;
     if (kind == FTW_F && places_know_past() &&
         !is_of_newest(path, strchr(path + strlen(world->root) + 1, '/')) &&
-        is_published(read_content(path))) {
-        sim_fail("a file of an older version is left: %s", path);
+        is_published(read_content(path)) &&
+        (older_file == NULL || strcmp(path, older_file) < 0)) {
+        mem_set_string(&older_file, path);
     }
     return 0;
+}
+
+static int note_false_edit(const char *path, const struct stat *status,
+                           int kind, struct FTW *where)
+{
+    (void)status, (void)where;
+    return kind == FTW_F && strstr(path, " (my changes ") != NULL &&
+           is_published(read_content(path));
+}
+
+void check_no_false_edits(const char *top)
+{
+    if (places_know_past() &&
+        nftw(top, note_false_edit, WALK_FDS, FTW_PHYS) > 0) {
+        sim_fail("a published file is kept as \"my changes\" in %s", top);
+    }
+}
+
+/* `forget` leaves the staging of a first download, and only a download of the
+ * same item under the same name takes it up. */
+static bool is_of_namesake(const char *staging)
+{
+    const struct listing *first = &world->versions[0].listing;
+    char *orphans = staging_name(SIM_ITEM, first->group, first->by, SIM_ITEM);
+    const bool is =
+        strcmp(staging, orphans) == 0 || strstr(staging, " (") != NULL;
+
+    free(orphans);
+    return is && world->orphan_versions > 0;
 }
 
 void check_no_leftovers(unsigned place)
 {
     char *directory = place_directory(place);
+    char *pattern = mem_join(directory, "*.part*");
+    glob_t found;
 
-    (void)nftw(directory, refuse_leftover, WALK_FDS, FTW_PHYS);
+    if (glob(pattern, GLOB_PERIOD, NULL, &found) == 0) {
+        for (size_t i = 0; i < found.gl_pathc; i++) {
+            if (!is_of_namesake(strrchr(found.gl_pathv[i], '/') + 1)) {
+                sim_fail("a staging is left: %s", found.gl_pathv[i]);
+            }
+        }
+        globfree(&found);
+    }
+    (void)nftw(directory, note_older_file, WALK_FDS, FTW_PHYS);
+    if (older_file != NULL) {
+        sim_fail("a file of an older version is left: %s", older_file);
+    }
+    free(pattern);
     free(directory);
 }
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* played_group: a group of two whose tracker answers a little later.
+/* played_group: a small group whose tracker answers a little later.
  * Nobody takes anything from this computer. */
 #include "config.h"
 
@@ -15,10 +15,12 @@
 #include "engine/local/disk/disk.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/serials.h"
+#include "engine/peers/member/membership.h"
 #include "engine/peers/server/server.h"
 #include "engine/sync/follow/follows.h"
 #include "engine/sync/order/inquiry.h"
 #include "engine/sync/order/orders.h"
+#include "engine/sync/past/pastpoll.h"
 #include "engine/sync/share/sharing_version.h"
 #include "engine/sync/transfer/announce.h"
 #include "engine/sync/transfer/filelist.h"
@@ -26,6 +28,7 @@
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "lib/people.h"
+#include "msgq/rows.h"
 #include "sim/sim.h"
 #include "util/hex.h"
 #include "util/map.h"
@@ -33,58 +36,93 @@
 #include "wire/manifest.h"
 
 struct group {
-    struct person *author;
+    struct person *owner, *author, *first_author;
     struct history *history;
     struct core *core;
     struct catalog *catalog;
     char *key;
     unsigned listed; /* the version in it */
+    unsigned rows;   /* that it has been given */
 };
 static struct group family;
 
 void played_group_init(void)
 {
-    struct person *user = person_new("anna");
+    struct person *user = family.owner = person_new("anna");
 
     family.author = person_new("bob");
+    family.first_author = person_new("carl");
     family.history = history_new();
     if (people_create(family.history, user) < 0 ||
-        people_add(family.history, user->key, family.author, "member") < 0) {
+        people_add(family.history, user->key, family.author, "member") < 0 ||
+        (world->sends_all && people_add(family.history, user->key,
+                                        family.first_author, "member") < 0)) {
         sim_fail("%s", people_error.text);
     }
-    person_free(user);
+}
+
+const char *played_group_first_author(void)
+{
+    return family.first_author->card.id;
+}
+
+static void sign(struct listing *l, const struct person *by, const char *name)
+{
+    memcpy(l->group, family.history->roster->group, sizeof l->group);
+    memcpy(l->by, by->card.id, sizeof l->by);
+    memcpy(l->name, name, strlen(name) + 1);
+    l->entries = family.history->roster->count;
+    listing_sign(l, by->key);
 }
 
 void played_group_sign(struct listing *l)
 {
-    memcpy(l->group, family.history->roster->group, sizeof l->group);
-    memcpy(l->by, family.author->card.id, sizeof l->by);
-    memcpy(l->name, SIM_ITEM, sizeof SIM_ITEM);
-    l->entries = family.history->roster->count;
-    listing_sign(l, family.author->key);
+    const bool is_first =
+        world->role == ROLE_SURVIVOR && world->orphan_versions == 0;
+
+    sign(l, is_first ? family.first_author : family.author, SIM_ITEM);
 }
 
 /* ---- The list ----------------------------------------------------------- */
 
-static void list_version(unsigned version)
+static void list(const struct listing *l)
 {
-    const struct listing *l = &world->versions[version].listing;
-
-    family.listed = version;
     if (!catalog_restore(
             family.catalog,
             &(struct catalog_row){
                 .file = {.listing = *l, .is_directory = world->is_folder},
-                .number = l->serial,
+                .number = l->serial + (world->sends_all ? ++family.rows : 0),
                 .seeders = 1,
                 .check = CATALOG_SIGNED})) {
-        sim_fail("the catalog does not take version %u", version);
+        sim_fail("the catalog does not take %s", l->hash);
     }
     catalog_note(family.catalog, l, false);
 }
 
+static void list_version(unsigned version)
+{
+    family.listed = version;
+    list(&world->versions[version].listing);
+}
+
+static void list_additions(void)
+{
+    struct manifest *m = album_additions();
+    struct listing l = {.size = m->size, .serial = 1};
+
+    hex_encode(m->hash, MANIFEST_HASH, l.hash);
+    sign(&l, family.owner, SIM_ADDITIONS);
+    list(&l);
+    manifest_free(m);
+}
+
 void played_group_open(struct core *c)
 {
+    if (world->orphan_versions > 0 &&
+        people_act(family.history, family.owner->key, ENTRY_REMOVE,
+                   played_group_first_author(), NULL) < 0) {
+        sim_fail("%s", people_error.text);
+    }
     family.core = c;
     family.catalog =
         catalog_new(family.history->roster,
@@ -93,6 +131,12 @@ void played_group_open(struct core *c)
     family.key = mem_printf("%s/%.32s", profile_user_id(c->profile),
                             family.history->roster->group);
     family.listed = UINT_MAX;
+    if (world->role == ROLE_AUTHOR && world->is_folder) {
+        list_additions();
+    }
+    if (world->orphan_versions > 0) {
+        list(&world->versions[world->orphan_versions - 1].listing);
+    }
     played_group_catch_up(false);
 }
 
@@ -103,6 +147,9 @@ static void on_version(void *arg)
     uint8_t hash[MANIFEST_HASH];
 
     (void)arg;
+    if (family.listed + 1 == world->version_count) {
+        return; /* a publication from here has brought the list up to date */
+    }
     (void)hex_decode(replaced, hash, sizeof hash);
     orders_unpublished(family.core, hash);
     if (!sharing_is_replaced(family.core, hash)) {
@@ -144,14 +191,44 @@ struct question {
     filelist_cb on_list;
     inquiry_cb on_manifest;
     session_answer_cb on_call;
+    bool seeks_holders;
     void *arg;
-    uint64_t serial;
+    struct listing item;
 };
 static LIST_HEAD(, question) questions;
+
+/* NULL if the tracker does not list it. */
+static struct manifest *find_manifest(const struct listing *l)
+{
+    const struct sim_version *v = &world->versions[family.listed];
+
+    if (strcmp(l->name, SIM_ADDITIONS) == 0) {
+        return album_additions();
+    }
+    if (world->orphan_versions > 0 && strcmp(l->by, v->listing.by) != 0) {
+        v = &world->versions[world->orphan_versions - 1];
+    }
+    if (l->serial != v->listing.serial) {
+        return NULL;
+    }
+    return (v->is_stored ? played_tracker_manifest
+                         : album_manifest)((unsigned)(v - world->versions));
+}
+
+static void name_holders(const struct question *q)
+{
+    json_t *result = world->is_holder_off
+                         ? json_pack("{s:[]}", "peers")
+                         : json_pack("{s:[{s:s}]}", "peers", "user", "bob");
+
+    q->on_call(q->arg, 0, NULL, result);
+    json_decref(result);
+}
 
 static void answer(void *arg)
 {
     struct question q = *(struct question *)arg;
+    struct manifest *m;
 
     LIST_REMOVE((struct question *)arg, link);
     free(arg);
@@ -161,13 +238,12 @@ static void answer(void *arg)
         q.on_manifest(q.arg, P2P_ENOTRACKER, "away", NULL);
     } else if (q.on_list != NULL) {
         q.on_list(q.arg, 0, NULL, family.catalog);
+    } else if (q.on_call != NULL && q.seeks_holders) {
+        name_holders(&q);
     } else if (q.on_call != NULL) {
         q.on_call(q.arg, P2P_ENOTSUP, "not played", NULL);
-    } else if (q.on_manifest != NULL &&
-               q.serial == world->versions[family.listed].listing.serial) {
-        q.on_manifest(q.arg, 0, NULL,
-                      (world->takes_turns ? played_tracker_manifest
-                                          : album_manifest)(family.listed));
+    } else if (q.on_manifest != NULL && (m = find_manifest(&q.item)) != NULL) {
+        q.on_manifest(q.arg, 0, NULL, m);
     } else if (q.on_manifest != NULL) {
         q.on_manifest(q.arg, P2P_ENOENT, "no such item", NULL);
     }
@@ -232,7 +308,7 @@ void inquiry_add(struct core *c, const struct listing *l, inquiry_cb cb,
                  void *arg)
 {
     (void)c;
-    ask((struct question){.on_manifest = cb, .arg = arg, .serial = l->serial});
+    ask((struct question){.on_manifest = cb, .arg = arg, .item = *l});
 }
 
 void inquiry_start(struct core *c, const struct listing *l, inquiry_cb cb,
@@ -244,9 +320,63 @@ void inquiry_start(struct core *c, const struct listing *l, inquiry_cb cb,
 void route_call(const struct core *c, const char *label, const char *method,
                 json_t *params, session_answer_cb cb, void *arg)
 {
-    (void)c, (void)label, (void)method;
+    const bool seeks_holders = strcmp(method, "swarm.locate") == 0 ||
+                               strcmp(method, "swarm.peers") == 0;
+
+    (void)c, (void)label;
     json_decref(params);
-    ask((struct question){.on_call = cb, .arg = arg});
+    ask((struct question){.on_call = cb,
+                          .seeks_holders = seeks_holders && world->sends_all,
+                          .arg = arg});
+}
+
+void session_forget(struct session *s, const void *arg)
+{
+    struct question *q;
+
+    (void)s;
+    LIST_FOREACH(q, &questions, link)
+    {
+        q->on_call = q->arg == arg ? NULL : q->on_call;
+    }
+}
+
+/* ---- Earlier versions, which no other computer keeps -------------------- */
+
+struct pastpoll {
+    void (*on_done)(void *arg); /* NULL once it is called or unwanted */
+    void *arg;
+};
+
+static void end_poll(void *poll)
+{
+    struct pastpoll *p = poll;
+    const struct pastpoll ended = *p;
+
+    p->on_done = NULL;
+    if (ended.on_done != NULL) {
+        ended.on_done(ended.arg);
+    } else {
+        free(p);
+    }
+}
+
+struct pastpoll *pastpoll_start(const struct pastpoll_setup *setup)
+{
+    struct pastpoll *p = mem_alloc(sizeof *p);
+
+    *p = (struct pastpoll){setup->on_done, setup->arg};
+    sim_later(NULL, end_poll, p);
+    return p;
+}
+
+void pastpoll_free(struct pastpoll *p)
+{
+    if (p != NULL && p->on_done != NULL) {
+        p->on_done = NULL; /* end_poll() is still to come */
+    } else {
+        free(p);
+    }
 }
 
 /* ---- The group ---------------------------------------------------------- */
@@ -273,6 +403,31 @@ void server_rest(struct server *s, const uint8_t hash[32])
     sim_later(NULL, on_rested, mem_dup(hash, MANIFEST_HASH));
 }
 
+struct stats_question {
+    server_stats_cb cb;
+    void *arg;
+};
+
+static void tell_stats(void *question)
+{
+    struct stats_question *q = question;
+    struct rows peers;
+
+    rows_init(&peers, ROWS_PEERS);
+    q->cb(q->arg, NULL, 0, &peers);
+    rows_close(&peers);
+    free(q);
+}
+
+void server_ask_stats(struct server *s, const uint8_t *detail,
+                      server_stats_cb cb, void *arg)
+{
+    const struct stats_question q = {cb, arg};
+
+    (void)s, (void)detail;
+    sim_later(NULL, tell_stats, mem_dup(&q, sizeof q));
+}
+
 /* ---- What never changes ------------------------------------------------- */
 
 #pragma GCC diagnostic ignored "-Wunused-parameter"
@@ -292,7 +447,20 @@ ALWAYS(struct group *group_find_id(struct core *c, const char *id), &family)
 ALWAYS(const char *group_name(const struct group *g), SIM_GROUP)
 ALWAYS(const char *group_key(const struct group *g), g->key)
 ALWAYS(const char *group_root_pem(const struct group *g), SIM_ROOT_PEM)
-ALWAYS(struct membership *group_membership(const struct group *g), NULL)
+ALWAYS(const struct history *group_history(const struct group *g), g->history)
+/* Only tested against NULL. */
+ALWAYS(struct membership *group_membership(const struct group *g),
+       world->sends_all ? (struct membership *)(void *)&family : NULL)
+ALWAYS(const char *membership_own_user_id(const struct membership *m),
+       profile_user_id(family.core->profile))
+ALWAYS(struct pastpoll *pastpoll_relist(struct core *c, const char *group,
+                                        const char *name,
+                                        void (*on_done)(void *arg), void *arg),
+       NULL)
+ALWAYS(bool announce_is_busy(const struct announce *a), false)
+ALWAYS(bool announce_read_peer(const struct announce *a, json_t *o,
+                               struct endpoint *out),
+       false)
 ALWAYS(bool route_is_open(const struct core *c, const char *label),
        !played_group_is_away())
 ALWAYS(bool filelist_is_current(struct filelist *f, const char *group),
@@ -340,7 +508,8 @@ NOTHING(filelist_warn_if_old(struct filelist *f, const char *group,
                              uint64_t request))
 NOTHING(filelist_set_followed(struct filelist *f, filelist_followed_cb cb,
                               void *arg))
-NOTHING(session_forget(struct session *s, const void *arg))
+NOTHING(server_drop_user(struct server *s, const uint8_t hash[32],
+                         const char *user))
 NOTHING(inquiry_flush(struct core *c))
 NOTHING(server_set_budget(struct server *s, struct budget *b))
 NOTHING(server_set_membership(struct server *s, struct membership *m))

@@ -100,7 +100,7 @@ static void fetch_done(void *arg)
     timer_start(s->timer, s->has_come ? 0 : RETRY_MS);
     if (s->err.code < 0) {
         on_failed(s, s->err.code, s->err.text);
-    } else if (s->has_come) {
+    } else if (s->has_come && s->setup.ops->on_piece != NULL) {
         s->setup.ops->on_piece(s->setup.arg, s->piece);
     }
 }
@@ -108,7 +108,8 @@ static void fetch_done(void *arg)
 static bool choose_piece(struct swarm *s)
 {
     const struct bitfield *skipped = storage_skipped(s->storage);
-    const uint32_t count = s->manifest->piece_count, first = sim_below(count);
+    const uint32_t count = s->manifest->piece_count;
+    const uint32_t first = count > 0 ? sim_below(count) : 0;
 
     for (uint32_t i = 0; i < count; i++) {
         s->piece = (first + i) % count;
@@ -266,6 +267,27 @@ bool swarm_is_read(const struct swarm *s)
 void swarm_set_queued(struct swarm *s, bool is_queued)
 {
     (void)s, (void)is_queued;
+}
+
+void swarm_set_sequential(struct swarm *s, bool is_sequential)
+{
+    (void)s, (void)is_sequential;
+}
+
+void swarm_hurry(struct swarm *s)
+{
+    (void)s;
+}
+
+bool swarm_refuse_user(struct swarm *s, const char *user, int64_t until_ms)
+{
+    (void)user, (void)until_ms;
+    return !s->is_starved;
+}
+
+void swarm_get_peers(const struct swarm *s, struct rows *out)
+{
+    (void)s, (void)out;
 }
 
 const char *swarm_next_unreached(const struct swarm *s, size_t *cursor)

@@ -44,37 +44,52 @@ struct manifest *played_tracker_manifest(unsigned version)
     return m;
 }
 
-static void store(const struct publication *p, const struct manifest *m)
+void played_tracker_store(unsigned version, const struct manifest *m)
 {
-    const struct listing *l = &p->listing;
-    char *path = mem_printf("%s/%u", world->top, world->version_count);
+    char *path = mem_printf("%s/%u", world->top, version);
     const struct patch_bytes bytes = patch_bytes_of(m);
     const int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
 
-    if (world->version_count == SIM_VERSIONS ||
+    if (version == SIM_VERSIONS ||
         fd_write_all(fd, bytes.data, bytes.size) < 0) {
-        sim_fail("cannot store version %u", world->version_count);
+        sim_fail("cannot store version %u", version);
     }
+    world->versions[version].is_stored = true;
+    fd_close(fd);
+    free(bytes.data);
+    free(path);
+}
+
+static void store(const struct publication *p, const struct manifest *m)
+{
+    const struct listing *l = &p->listing;
+
+    played_tracker_store(world->version_count, m);
     sim_trace("the tracker lists %.8s, serial %u:", l->hash,
               (unsigned)l->serial);
     for (size_t i = 0; i < m->file_count; i++) {
         sim_trace("    %s = %d", m->files[i].path,
                   album_content_of(&m->files[i]));
     }
-    disks_check_oddities(m);
+    if (world->takes_turns) {
+        disks_check_oddities(m);
+    } else {
+        album_take(&world->versions[world->version_count], m);
+    }
     if (disks_is_idle() && p->kind != PUBLICATION_RESTORE) {
         sim_fail("a computer whose user did nothing has published");
     }
     world->versions[world->version_count++].listing = *l;
-    fd_close(fd);
-    free(bytes.data);
-    free(path);
 }
 
 static int judge(const struct publication *p, const struct listing *known)
 {
     if (strcmp(known->hash, p->listing.hash) == 0) {
         return P2P_EEXIST;
+    }
+    if (strcmp(known->by, p->listing.by) != 0 ||
+        strcmp(known->name, p->listing.name) != 0) {
+        return P2P_EACCES; /* it has no room for another item */
     }
     if (p->kind == PUBLICATION_RESTORE) {
         return p->listing.serial > known->serial ? 0 : P2P_EVERIFY;
@@ -139,6 +154,11 @@ struct publication *publication_start_version(struct core *c, const char *group,
 
     hex_encode(base->hash, MANIFEST_HASH, p->base);
     return p;
+}
+
+bool publication_is_sent(const struct publication *p)
+{
+    return p != NULL;
 }
 
 void publication_cancel(struct publication *p)

@@ -8,6 +8,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/queue.h>
 #include <sys/syscall.h>
 #include <time.h>
@@ -69,13 +70,21 @@ void sim_trace(const char *format, ...)
 
 void sim_fail(const char *format, ...)
 {
+    char text[1024], *top;
     va_list args;
 
     va_start(args, format);
-    (void)fprintf(stderr, "FAILED: seed %lu: ", (unsigned long)world->seed);
-    (void)vfprintf(stderr, format, args);
-    (void)fputc('\n', stderr);
+    (void)vsnprintf(text, sizeof text, format, args);
     va_end(args);
+    /* The list of failing seeds holds these lines, for any machine. */
+    while (world->sends_all && world->top[0] != '\0' &&
+           (top = strstr(text, world->top)) != NULL) {
+        const char *rest = top + strlen(world->top);
+
+        memmove(top, rest, strlen(rest) + 1);
+    }
+    (void)fprintf(stderr, "FAILED: seed %lu: %s\n", (unsigned long)world->seed,
+                  text);
     _exit(EXIT_FAILURE);
 }
 
@@ -104,6 +113,7 @@ int sim_renameat2(int from_dir, const char *from, int to_dir, const char *to,
         return -1;
     }
     sim_trace("  rename %s to %s", from, to);
+    repeatable_note_rename(from_dir, from);
     return (int)syscall(SYS_renameat2, from_dir, from, to_dir, to, flags);
 }
 
@@ -163,6 +173,9 @@ int64_t clock_wall_ms(void)
 {
     struct timespec now;
 
+    if (world->sends_all) {
+        return repeatable_wall_ms();
+    }
     (void)clock_gettime(CLOCK_REALTIME, &now);
     return (now.tv_sec + (world->takes_turns ? 60 : 0)) * INT64_C(1000) +
            now.tv_nsec / 1000000;

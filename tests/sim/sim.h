@@ -10,16 +10,18 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "msgq/command.h"
 #include "trust/listing.h"
 
-struct command;
 struct core;
+struct event;
 struct index_row;
 struct manifest;
 struct manifest_file;
 
 #define SIM_GROUP "family"
 #define SIM_ITEM "album"
+#define SIM_ADDITIONS SIM_ITEM " (+anna)"
 #define SIM_ROOT_PEM "a root\n"
 
 enum {
@@ -29,28 +31,48 @@ enum {
     SIM_COMPUTERS = 3, /* two of the author's, and a follower */
     SIM_VERSIONS = 256,
     SIM_CONTENTS = 1024,
-    SIM_KILLED = 9, /* the exit status of a life that is cut short */
+    SIM_ADDED_FILES = 3,
+    SIM_FAVOURITES = 3,
+    SIM_RENAMED = 2048,
+    SIM_REQUESTS = 400, /* of one life */
+    SIM_KILLED = 9,     /* the exit status of a life that is cut short */
 };
 
 /* A content is a number. */
 enum { CONTENT_UNKNOWN = -1, CONTENT_NONE, CONTENT_EMPTY };
 
-struct version {
+struct sim_version {
     int contents[SIM_PATHS];
     struct listing listing;
+    bool is_stored;        /* played_tracker.c has its manifest */
+    bool was_here;         /* in the main copy */
+    unsigned open_reverts; /* to it; their files may lie unpublished */
+};
+
+/* Who the user is. Bob publishes from another computer. */
+enum role {
+    ROLE_MEMBER,
+    ROLE_AUTHOR,   /* bob; anna has shared additions to his folder */
+    ROLE_SURVIVOR, /* a member; carl is the author, until bob continues */
+    ROLES
+};
+
+/* Of all seeds of a run. */
+struct tally {
+    unsigned long sent[COMMAND_KIND_COUNT], succeeded[COMMAND_KIND_COUNT];
 };
 
 /* What outlives the engine: memory that all its processes share. */
 struct world {
     uint64_t seed, random;
     bool is_verbose;
-    char root[64];
+    char root[112];
     int64_t now_ms;
     unsigned acts_left;
     unsigned kill_in; /* steps and changes to the disk; 0: never */
 
     bool is_folder, is_holder_off;
-    struct version versions[SIM_VERSIONS];
+    struct sim_version versions[SIM_VERSIONS];
     unsigned version_count;
     int last_content;
     bool is_own[SIM_CONTENTS]; /* the user wrote it, and has not undone that */
@@ -60,6 +82,21 @@ struct world {
     bool has_moved, has_copied, has_lost_profile;
     unsigned open_removals; /* in the end: those that a kill has cut short */
     unsigned disturbances;
+
+    /* Of commands.c. */
+    bool sends_all;
+    enum role role;
+    bool has_original, has_dropped_original; /* perhaps */
+    unsigned orphan_versions; /* so many were carl's, once he has left */
+    int added[SIM_ADDED_FILES];
+    enum command_kind favourites[SIM_FAVOURITES];
+    struct tally tally;
+
+    /* Of repeatable.c: a hash table. */
+    struct renamed {
+        uint64_t inode;
+        unsigned times;
+    } renamed[SIM_RENAMED];
 
     /* Of stick.c. Only a disk that the profile knows is unplugged. */
     bool has_stick, is_stick_known, is_unplugged;
@@ -73,7 +110,7 @@ struct world {
     unsigned computer;
     bool is_cut_off[SIM_COMPUTERS];
     bool is_renamed[SIM_COMPUTERS]; /* its folder */
-    char top[48];
+    char top[96];
 
     unsigned long kills, successes, steps, holds;
 };
@@ -101,6 +138,30 @@ bool sim_run_step(int64_t until_ms);            /* sim_step(), and its events */
 int sim_command(const struct command *command); /* its code; takes its path */
 void sim_trace_rows(void);
 
+/* Returns the number of its request; takes its `path` and `at`. */
+unsigned sim_send(struct command command);
+bool sim_awaits(enum command_kind kind); /* is such a one unanswered? */
+unsigned sim_unanswered(void);           /* the newest such request, or 0 */
+
+/* ---- commands.c ---- */
+
+void commands_check_table(void);
+bool commands_check_tally(void); /* has each succeeded at least once? */
+char *commands_item_name(void);  /* borrowed */
+
+/* One to three commands, each while the one before may still be at work. */
+void commands_send_some(const struct core *c);
+
+/* `is_alone`: nothing else has happened to a copy since its command. */
+void commands_check_reply(const struct core *c, enum command_kind kind,
+                          const struct event *e, bool is_alone);
+
+/* ---- repeatable.c ---- */
+
+const char *repeatable_start(void); /* the directory for the seeds' files */
+int64_t repeatable_wall_ms(void);
+void repeatable_note_rename(int dir, const char *path);
+
 /* ---- stick.c ---- */
 
 void stick_plug(bool is_in);
@@ -114,7 +175,8 @@ void apart_release_all(void);
 void apart_check(void);
 void apart_check_roles(const struct core *c);
 
-/* The row at a place, or NULL; of two the unfinished one. */
+/* The row at a place, or NULL; of two the unfinished one, and of namesakes the
+ * main one. */
 const struct index_row *apart_row(const struct core *c, unsigned place);
 
 /* ---- turns.c ---- */
@@ -135,12 +197,14 @@ bool disks_is_oddity(const struct manifest_file *f);
 /* ---- played_tracker.c ---- */
 
 struct manifest *played_tracker_manifest(unsigned version);
+void played_tracker_store(unsigned version, const struct manifest *m);
 
 /* ---- played_group.c ---- */
 
 void played_group_init(void);
 void played_group_open(struct core *c);
 void played_group_sign(struct listing *l);
+const char *played_group_first_author(void); /* carl's id */
 void played_group_tell_version(void);
 bool played_group_is_away(void);
 
@@ -157,10 +221,15 @@ uint32_t album_size(int content);
 void album_fill(int content, uint8_t *out); /* album_size() bytes */
 void album_publish(void);
 struct manifest *album_manifest(unsigned version);
+struct manifest *album_additions(void);
+
+/* Note the files of a version that an engine has published. */
+void album_take(struct sim_version *v, const struct manifest *m);
+uint64_t album_newest_serial(void);
 
 int album_content_of(const struct manifest_file *f);
 
-/* The bytes of a piece of the newest version; false for any other. */
+/* The bytes of a piece; false if its version has been replaced. */
 bool album_piece(const struct manifest *m, uint32_t piece, uint8_t *out);
 
 /* ---- places.c ---- */
@@ -178,6 +247,7 @@ void user_rename(unsigned place); /* a file in it */
 void user_move(unsigned from, unsigned to);
 void user_copy(unsigned from, unsigned to);
 void user_lose_profile(void);
+void user_give_up(unsigned place); /* her edits there may be deleted */
 
 /* A program opens a file, or -1; and later writes to it, and closes it. */
 int user_open(unsigned place);
@@ -187,6 +257,9 @@ bool user_write_to(const char *path, int content);
 /* Otherwise a file of an older version may look like one of the user's. */
 bool places_know_past(void);
 
+/* No download brings back what its author has deleted from an original. */
+bool places_keep_deletions(void);
+
 /* For each content: is it in a file below `top`? Valid until the next call. */
 const bool *places_find_contents(const char *top);
 bool place_equals(const char *top, const struct manifest *m);
@@ -194,6 +267,7 @@ bool place_equals(const char *top, const struct manifest *m);
 void check_nothing_lost(void);
 void check_files_whole(void);
 void check_no_leftovers(unsigned place);
+void check_no_false_edits(const char *top);
 
 /* Has `top` all files of a version, or the user's own in their places? */
 bool place_has(const char *top, unsigned version, bool may_lack);

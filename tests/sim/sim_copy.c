@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: MIT */
-/* sim_copy [--turns] [SEEDS [FIRST]]: an author publishes versions, while a
- * user gives commands, changes her copies, unplugs one and has the engine
- * killed. No byte of hers is lost, success is true, no command changes a place
- * that it does not name, a rule catches up by itself, and in the end each place
- * gives the same result, whatever its past. One seed alone shows its log, and
- * keeps its files. With --turns the author has two computers (turns.c).
+/* sim_copy [--turns | --all] [SEEDS [FIRST]]: an author publishes versions,
+ * while a user gives commands, changes her copies, unplugs one and has the
+ * engine killed. No byte of hers is lost, success is true, no command changes a
+ * place that it does not name, a rule catches up by itself, and in the end each
+ * place gives the same result, whatever its past. One seed alone shows its log,
+ * and keeps its files. With --turns the author has two computers (turns.c).
+ * With --all the user gives every command that can be played (commands.c).
  */
 #include "config.h"
 
@@ -46,11 +47,11 @@
 
 enum {
     ACTS = 40,
-    REQUESTS = 2 * ACTS,
     PATIENCE_MS = 30 * 60 * 1000,
     REST_MS = 30000,
     LIFE_S = 600, /* of real time, against an endless loop */
     NO_ANSWER = 1,
+    TALLY_SEEDS = 300, /* in so many, each command succeeds */
     OFF_VERSIONS = 24, /* none is published between two lives after so many */
 };
 
@@ -62,7 +63,7 @@ static struct request {
     enum command_kind kind;
     unsigned version, disturbances; /* when it was made */
     bool names_stick;
-} requests[REQUESTS];
+} requests[SIM_REQUESTS];
 static unsigned last_request, unanswered;
 
 /* ---- The engine --------------------------------------------------------- */
@@ -79,6 +80,11 @@ static void ignore_core(struct core *c)
     (void)c;
 }
 
+static void ignore_group(struct core *c, const char *group)
+{
+    (void)c, (void)group;
+}
+
 static void ignore_timer(void *arg)
 {
     (void)arg;
@@ -87,16 +93,19 @@ static void ignore_timer(void *arg)
 static void open_profile(struct core *c)
 {
     static const uint8_t pin[32] = {1};
+    const bool is_author =
+        world->takes_turns ? world->computer < 2 : world->role == ROLE_AUTHOR;
     struct err e = {0};
 
     c->state_dir = mem_join(world->root, "profile");
     c->download_dir = place_directory(0);
     if (profile_open(c->state_dir, &c->profile, &e) < 0 ||
         (profile_user(c->profile) == NULL &&
-         signin(c->profile,
-                world->takes_turns && world->computer < 2 ? "bob" : "anna",
-                pin) < 0)) {
+         signin(c->profile, is_author ? "bob" : "anna", pin) < 0)) {
         sim_fail("the profile does not open: %s", e.text);
+    }
+    if (world->sends_all) { /* it goes into manifests */
+        profile_set_computer_name(c->profile, "laptop");
     }
 }
 
@@ -114,6 +123,7 @@ static void start_engine(struct core *c)
     c->shares = map_new();
     c->ended_reverts = map_new();
     c->on_ended = ignore_core;
+    c->on_unsigned = ignore_group;
     STAILQ_INIT(&c->outbox);
     tasks_open(c);
     saves_open(c);
@@ -144,7 +154,8 @@ static void check_success(const struct request *r, const struct event *e)
     if (r->disturbances != world->disturbances) {
         return;
     }
-    while (!place_has(e->rows.transfers[0].path, version, false)) {
+    while (!place_has(e->rows.transfers[0].path, version,
+                      places_keep_deletions())) {
         if (++version == world->version_count) {
             sim_fail("success, but %s is no version",
                      e->rows.transfers[0].path);
@@ -166,6 +177,9 @@ static void take_reply(const struct event *e)
     r->code = e->code;
     unanswered--;
     world->open_removals -= r->kind == COMMAND_REMOVE;
+    world->tally.succeeded[r->kind] += e->code == 0;
+    commands_check_reply(&core, r->kind, e,
+                         r->disturbances == world->disturbances);
     if (e->code == 0 && r->kind == COMMAND_DOWNLOAD_FILE) {
         world->is_stick_known |=
             r->names_stick && r->disturbances == world->disturbances;
@@ -207,12 +221,15 @@ static void run_for(int64_t ms)
 
 /* ---- Commands ----------------------------------------------------------- */
 
-/* Takes its paths. */
-static const struct request *send_command(struct command command)
+unsigned sim_send(struct command command)
 {
-    char group[] = SIM_GROUP, name[] = SIM_ITEM;
+    char group[] = SIM_GROUP;
     struct request *r = &requests[++last_request];
 
+    if (last_request == SIM_REQUESTS) {
+        sim_fail("too many commands");
+    }
+    world->tally.sent[command.kind]++;
     world->disturbances++;
     *r = (struct request){
         .code = NO_ANSWER,
@@ -224,20 +241,53 @@ static const struct request *send_command(struct command command)
             unanswered == 0 && !world->has_selected ? world->disturbances : 0};
     unanswered++;
     world->open_removals += command.kind == COMMAND_REMOVE;
+    /* No base is stored of an original, so its files then count as edits. */
+    world->has_dropped_original |=
+        world->has_original &&
+        (command.kind == COMMAND_REMOVE || command.kind == COMMAND_FORGET ||
+         command.kind == COMMAND_CLEAR);
     command.request = last_request;
     command.group = group;
-    command.name = name;
-    sim_trace("command %u: %s %s %s, options %d", last_request,
+    sim_trace("command %u: %s %s %.8s %s %s, options %#llx", last_request,
               command_kind_name(command.kind),
+              command.name != NULL ? command.name : "",
+              command.version != NULL ? command.version : "",
               command.path != NULL ? command.path
               : command.at != NULL ? command.at
                                    : "",
-              command.only != NULL ? command.only : "", (int)command.options);
+              command.only != NULL ? command.only : "",
+              (unsigned long long)command.options);
     saves_watch(&core, command.request);
     handlers_run(&core, &command);
     free(command.path);
     free(command.at);
-    return r;
+    return last_request;
+}
+
+bool sim_awaits(enum command_kind kind)
+{
+    bool awaits = false;
+
+    for (unsigned i = 1; i <= last_request; i++) {
+        awaits |= requests[i].kind == kind && requests[i].code == NO_ANSWER;
+    }
+    return awaits;
+}
+
+unsigned sim_unanswered(void)
+{
+    unsigned i = last_request;
+
+    while (i > 0 && requests[i].code != NO_ANSWER) {
+        i--;
+    }
+    return i;
+}
+
+static const struct request *send_command(struct command command)
+{
+    command.name = commands_item_name();
+    return &requests[sim_send(command)];
 }
 
 static const struct request *download(unsigned place, bool adopts)
@@ -310,7 +360,8 @@ static void await_answers(void)
     sim_trace_rows();
     for (unsigned i = 1; i <= last_request; i++) {
         if (requests[i].code == NO_ANSWER) {
-            sim_fail("command %u is never answered", i);
+            sim_fail("command %u, %s, is never answered", i,
+                     command_kind_name(requests[i].kind));
         }
     }
 }
@@ -408,7 +459,7 @@ static bool is_at_rest(void)
     while ((row = index_next_copy(core.index, NULL, &cursor)) != NULL) {
         if (row->state == INDEX_INCOMPLETE ||
             (row->role == INDEX_MAIN && world->is_following &&
-             row->serial != world->version_count)) {
+             row->serial != album_newest_serial())) {
             return false;
         }
     }
@@ -475,7 +526,9 @@ static void act(void)
 
     hold_further_copies();
     apart_check_roles(&core);
-    if (world->has_stick && sim_chance(30)) {
+    if (world->sends_all && sim_chance(45)) {
+        commands_send_some(&core);
+    } else if (world->has_stick && sim_chance(30)) {
         act_with_stick();
     } else if (kind < 5) {
         publish();
@@ -485,7 +538,9 @@ static void act(void)
     } else if (kind < 9) {
         (void)send_command((struct command){.kind = COMMAND_DOWNLOAD_FILE});
     } else if (kind < 12) {
-        (void)download(sim_below(SIM_PLACES), may_control && sim_chance(10));
+        const bool adopts = may_control && sim_chance(10);
+
+        (void)download(sim_below(SIM_PLACES), adopts);
     } else if (kind < 16 && may_touch) {
         touch_copy();
     } else if (kind == 16 && may_control && world->is_folder) {
@@ -509,7 +564,7 @@ static void check_rule(void)
         while ((row = index_next(core.index, NULL, &cursor)) != NULL) {
             char *top = mem_join(row->directory, row->file_name);
 
-            has_newest |= row->serial == world->version_count &&
+            has_newest |= row->serial == album_newest_serial() &&
                           place_has(top, world->version_count - 1,
                                     world->has_selected || world->has_edited);
             free(top);
@@ -529,14 +584,32 @@ static int download_and_wait(unsigned place, bool adopts)
     return r->code;
 }
 
+/* Sharing a download makes it an original, which nobody else may update. */
+static void forget_shared_download(unsigned place)
+{
+    const struct index_row *row = apart_row(&core, place);
+
+    if (world->role == ROLE_AUTHOR || row == NULL || !row->is_original) {
+        return;
+    }
+    apart_release(place);
+    (void)send_command(
+        (struct command){.kind = COMMAND_FORGET, .at = place_top(place)});
+    await_answers();
+}
+
 /* A changed file is named, and stays. A second download widens a selection. */
 static void check_place(unsigned place)
 {
     char *top = place_top(place);
-    int code = download_and_wait(place, false);
+    int code;
 
+    forget_shared_download(place);
+    code = download_and_wait(place, false);
     if (code == P2P_EOCCUPIED &&
-        (world->has_lost_profile || world->has_copied || world->has_edited)) {
+        (world->has_dropped_original || world->has_lost_profile ||
+         world->has_copied || world->has_edited ||
+         world->orphan_versions > 0)) {
         code = download_and_wait(place, true);
     }
     if (code == 0 && world->has_selected) {
@@ -546,7 +619,8 @@ static void check_place(unsigned place)
         !(world->has_edited && (code == P2P_EVERIFY || code == P2P_EEXIST))) {
         sim_fail("the last download to %s fails: %s", top, err_text(code));
     }
-    if (code == 0 && !place_has(top, world->version_count - 1, false)) {
+    if (code == 0 &&
+        !place_has(top, world->version_count - 1, places_keep_deletions())) {
         sim_fail("%s is not the newest version", top);
     }
     run_for(REST_MS);
@@ -556,6 +630,33 @@ static void check_place(unsigned place)
     free(top);
 }
 
+/* Free the usual name at each place for the item that continues the orphan.
+ * Beside the other, each of the two has its author in its name. */
+static void forget_namesakes(void)
+{
+    char orphan[] = "carl/" SIM_ITEM;
+
+    apart_release_all();
+    (void)sim_send((struct command){.kind = COMMAND_UNFOLLOW, .name = orphan});
+    (void)send_command((struct command){.kind = COMMAND_UNFOLLOW});
+    for (unsigned place = 0; place < SIM_PLACES; place++) {
+        char *top = place_top(place), *beside = mem_printf("%s (bob)", top);
+        char *away = mem_printf("%s.away", beside);
+
+        (void)send_command(
+            (struct command){.kind = COMMAND_FORGET, .at = mem_strdup(beside)});
+        (void)sim_send((struct command){.kind = COMMAND_FORGET,
+                                        .name = orphan,
+                                        .at = mem_printf("%s (carl)", top)});
+        (void)sim_send((struct command){
+            .kind = COMMAND_FORGET, .name = orphan, .at = top});
+        run_for(REST_MS);
+        (void)rename(beside, away); /* or a download goes on there */
+        free(away);
+        free(beside);
+    }
+}
+
 static void finish(void)
 {
     sim_trace("the faults end");
@@ -563,6 +664,10 @@ static void finish(void)
     world->is_holder_off = false;
     stick_plug(true);
     run_for(REST_MS);
+    if (world->orphan_versions > 0) {
+        forget_namesakes();
+        forget_namesakes(); /* the first may only have ended an update */
+    }
     if (world->has_left_rule) { /* it may be paused */
         (void)send_command((struct command){.kind = COMMAND_RESUME});
     }
@@ -604,6 +709,9 @@ static void live(void)
         const int64_t until_ms = world->now_ms + REST_MS;
 
         world->acts_left--;
+        if (world->sends_all) { /* a change of the engine keeps the next act */
+            world->random = world->seed * ACTS + world->acts_left;
+        }
         act();
         for (unsigned n = sim_below(pauses[sim_below(4)]);
              n > 0 && sim_run_step(until_ms); n--) {
@@ -642,6 +750,11 @@ static void run_seed(void)
     }
     world->is_folder = sim_chance(80);
     world->has_stick = (world->seed & 16) != 0;
+    world->role = world->sends_all ? world->seed % ROLES : ROLE_MEMBER;
+    for (unsigned i = 0; world->role == ROLE_AUTHOR && i < SIM_ADDED_FILES;
+         i++) {
+        world->added[i] = album_new_content();
+    }
     album_publish();
     while ((status = in_child(live)) == SIM_KILLED) {
         world->kills++;
@@ -653,7 +766,13 @@ static void run_seed(void)
             world->is_stick_known = false;
             user_lose_profile();
         }
-        if (sim_chance(20) && world->version_count < OFF_VERSIONS) {
+        if (world->role == ROLE_SURVIVOR && world->orphan_versions == 0 &&
+            world->is_folder) {
+            sim_trace("carl leaves, and bob continues his folder");
+            world->orphan_versions = world->version_count;
+            world->has_left_rule = true;
+            album_publish();
+        } else if (sim_chance(20) && world->version_count < OFF_VERSIONS) {
             album_publish();
         }
     }
@@ -663,11 +782,10 @@ static void run_seed(void)
     check_nothing_lost();
 }
 
-/* The keys of copies depend on the path, and so does the course of a seed. */
-static void make_top(uint64_t seed)
+/* The keys of copies depend on the path, and so does the course of a seed,
+ * except with --all. */
+static void make_top(const char *parent, uint64_t seed)
 {
-    const char *parent = access("/dev/shm", W_OK) == 0 ? "/dev/shm" : "/tmp";
-
     for (unsigned attempt = 0;; attempt++) {
         (void)snprintf(world->top, sizeof world->top, "%s/p2p-sim-%llun%u",
                        parent, (unsigned long long)seed, attempt);
@@ -680,29 +798,33 @@ static void make_top(uint64_t seed)
     }
 }
 
-static void begin_world(uint64_t seed, bool is_verbose)
+static void begin_world(const char *parent, uint64_t seed, bool is_verbose)
 {
     *world = (struct world){.seed = seed,
                             .random = seed,
                             .is_verbose = is_verbose,
                             .takes_turns = world->takes_turns,
+                            .sends_all = world->sends_all,
+                            .tally = world->tally,
                             .acts_left = ACTS,
                             .last_content = CONTENT_EMPTY,
                             .kills = world->kills,
                             .successes = world->successes,
                             .holds = world->holds,
                             .steps = world->steps};
-    make_top(seed);
+    make_top(parent, seed);
     memcpy(world->root, world->top, sizeof world->top);
 }
 
 int main(int argc, char **argv)
 {
     const bool takes_turns = argc > 1 && strcmp(argv[1], "--turns") == 0;
-    const int at = takes_turns ? 2 : 1;
+    const bool sends_all = argc > 1 && strcmp(argv[1], "--all") == 0;
+    const int at = takes_turns || sends_all ? 2 : 1;
     const unsigned long seeds = argc > at ? strtoul(argv[at], NULL, 10) : 1;
     const unsigned long first =
         argc > at + 1 ? strtoul(argv[at + 1], NULL, 10) : 0;
+    const char *parent = access("/dev/shm", W_OK) == 0 ? "/dev/shm" : "/tmp";
     unsigned long failures = 0;
 
     world = mmap(NULL, sizeof *world, PROT_READ | PROT_WRITE,
@@ -711,16 +833,24 @@ int main(int argc, char **argv)
         return EXIT_FAILURE;
     }
     world->takes_turns = takes_turns;
+    world->sends_all = sends_all;
+    commands_check_table();
+    if (sends_all) {
+        parent = repeatable_start();
+    }
     log_set_level(LOG_LEVEL_WARN);
     played_group_init();
     for (unsigned long seed = first; seed < first + seeds; seed++) {
-        begin_world(seed, seeds == 1);
+        begin_world(parent, seed, seeds == 1);
         failures +=
             in_child(takes_turns ? turns_run_seed : run_seed) != EXIT_SUCCESS;
         world->kill_in = 0;
         if (seeds > 1) {
             places_delete_all();
         }
+    }
+    if (sends_all && seeds >= TALLY_SEEDS && !commands_check_tally()) {
+        return EXIT_FAILURE;
     }
     printf("%lu seeds, %lu failed: %lu steps, %lu kills, %lu successes and %lu "
            "untouched places checked\n",
