@@ -14,13 +14,15 @@
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/gossip.h"
 #include "engine/group/history/group.h"
+#include "engine/group/history/groupnote.h"
+#include "engine/group/history/groupowner.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/store/serials.h"
 #include "lib/club.h"
 #include "lib/corelab.h"
 #include "lib/sample.h"
 #include "util/hex.h"
-#include "engine/group/history/groupnote.h"
+#include "util/mem.h"
 #include "wire/manifest.h"
 
 struct club the_club;
@@ -139,6 +141,12 @@ const char *group_name(const struct group *g)
 {
     (void)g;
     return "club";
+}
+
+char *groupowner_title(struct core *c, const struct group *g)
+{
+    (void)c;
+    return mem_strdup(group_name(g));
 }
 
 const char *group_pin(const struct group *g)
