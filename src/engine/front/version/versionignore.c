@@ -306,7 +306,8 @@ bool versionignore_open(struct versionjob *j, const struct item_record *r)
         g->target = j->version;
         g->manifest = manifest_ref(j->manifest);
         is_ready = versionignore_resume(j);
-    } else if (rv < 0 && g->is_named) { /* it may be older than the lost one */
+    } else if (rv < 0 && own != NULL && g->is_named) {
+        /* It may be older than the lost one. */
         g->is_unsure |= !has_root(find_published(j), own->root);
     }
     g->unreverted = spare(g, r, dirfd(top));
