@@ -123,6 +123,24 @@ def interrupted(lab: Lab, owner: Client) -> None:
           'nothing is unpublished after Ctrl-C')
 
 
+def author_has_left(lab: Lab, owner: Client, gil: Shell) -> None:
+    author = lab.member('fay', 'lab', owner)
+    fay = Shell(lab, 'fay')
+    add_photo(fay, 'a.jpg')
+    fay.do('share', 'my album')
+    gil.do('get', 'my album')
+    add_photo(fay, 'new.jpg')
+    fay.do('share', 'my album')
+    owner.do('get lab "my album"')
+    author.do('leave_group lab')
+    wait_for(lambda: any((row['name'], row['publisher']) == ('my album', 'cleo')
+                         for row in gil.do('ls')), 'cleo to sign it')
+    advice = said(gil, 'get', 'my album', status=6).partition('another place: p2ptui ')[2]
+    said(gil, *shlex.split(advice))
+    check(Path(gil.home, 'from-cleo', 'my album', 'new.jpg').exists()
+          and not Path(gil.home, 'my album', 'new.jpg').exists(), 'the advice makes a second copy')
+
+
 def main() -> None:
     with Lab() as small:
         os.environ['P2P_TRACE'] = 'engine'
@@ -130,6 +148,9 @@ def main() -> None:
         del os.environ['P2P_TRACE']
         removing_oneself(small, owner)
         interrupted(small, owner)
+        small.member('gil', 'lab', owner)
+        gil = Shell(small, 'gil')
+        author_has_left(small, owner, gil)
     with HomeLab() as lab:
         ann, bob, eve = (Shell(lab, name) for name in ('ann', 'bob', 'eve'))
         try:

@@ -3,14 +3,19 @@
 
 #include "engine/sync/order/order_older.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "engine/group/history/group.h"
 #include "engine/local/index/index.h"
 #include "engine/sync/order/order_book.h"
+#include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "engine/sync/order/original.h"
+#include "msgq/status.h"
 #include "util/intl.h"
+#include "util/mem.h"
 #include "wire/manifest.h"
 
 static struct index_row *next_version(const struct order *o,
@@ -57,6 +62,29 @@ struct index_row *order_older(const struct order *o)
                                                                        : NULL;
 }
 
+static int refuse_other_signer(struct order *o, const struct group *g)
+{
+    struct order_attempt *a = o->attempt;
+    struct core *c = o->all->core;
+    const char *group = group_name(g);
+    char *label = transfer_row_label(c, filelist_loaded(c->files, group), group,
+                                     &a->listing, a->publisher);
+    char *item = status_operand(label, a->listing.hash);
+    char *place = mem_printf(_("from-%s/"), a->publisher);
+    char *get = status_command("get", group, item, place, NULL);
+
+    err_set(&a->err, P2P_EVERIFY,
+            _("the new version of %s is signed by %s, not by who shared it, "
+              "and so does not change your copy. To download it to another "
+              "place: p2ptui %s"),
+            o->name, a->publisher, get);
+    free(get);
+    free(place);
+    free(item);
+    free(label);
+    return P2P_EVERIFY;
+}
+
 int order_older_check(struct order *o, const struct transfer *older,
                       const struct group *g)
 {
@@ -65,11 +93,7 @@ int order_older_check(struct order *o, const struct transfer *older,
     const struct index_row *row;
 
     if (!listing_is_by_author(&a->listing, group_roster(g))) {
-        return err_set(&a->err, P2P_EVERIFY,
-                       _("the new version of %s is signed by %s, not by who "
-                         "shared it, and so does not change your copy; "
-                         "download it to another place"),
-                       o->name, a->publisher);
+        return refuse_other_signer(o, g);
     }
     if (listing_is_by_author(transfer_listing(older), group_roster(g)) &&
         transfer_listing(older)->serial >= a->listing.serial) {
