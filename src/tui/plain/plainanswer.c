@@ -32,10 +32,9 @@
 #include "util/units.h"
 
 enum {
-    ANSWER_KEEPERS = 5,    /* that `unpublish` names */
-    ANSWER_TRANSFERS = 10, /* that `status` shows */
-    ANSWER_NAMES = 40,     /* columns of the results of a search */
-    ANSWER_WIDE = 70,      /* columns */
+    ANSWER_KEEPERS = 5, /* that `unpublish` names */
+    ANSWER_NAMES = 40,  /* columns of the results of a search */
+    ANSWER_WIDE = 70,   /* columns */
 };
 
 /* One answer while it is worded. */
@@ -791,41 +790,6 @@ static void word_request(struct answer *a)
     }
 }
 
-static void put_transfers(struct answer *a)
-{
-    struct event *e = ask(a->run, COMMAND_SHOW_DOWNLOADS, NULL);
-    size_t shown = 0;
-
-    for (size_t i = 0; e->rows.kind == ROWS_TRANSFERS && i < e->rows.count;
-         i++) {
-        const struct row_transfer *t = &e->rows.transfers[i];
-        char rate[UNITS_TEXT];
-
-        if ((t->state != TRANSFER_LOADING && t->takers == 0) ||
-            (a->command->group != NULL &&
-             !text_equal(a->command->group, t->group)) ||
-            shown++ >= ANSWER_TRANSFERS) {
-            continue;
-        }
-        if (t->state == TRANSFER_LOADING) {
-            plainlive_transfer(t->name,
-                               &(struct event_progress){t->state, t->have,
-                                                        t->size, t->rate_down,
-                                                        t->eta, t->peers},
-                               t->givers, prose_columns(1), a->out);
-        } else {
-            SAY(a,
-                ngettext("Sending *%s* to %u member at %s.\n",
-                         "Sending *%s* to %u members at %s.\n", t->takers),
-                t->name, (unsigned)t->takers, units_rate(t->rate_up, rate));
-        }
-    }
-    if (shown > ANSWER_TRANSFERS) {
-        SAY(a, _("See the others: `p2ptui downloads`\n"));
-    }
-    event_free(e);
-}
-
 /* Two notes are only reminders; every other entry tells of trouble. */
 static bool has_trouble(const struct rows *list)
 {
@@ -864,7 +828,10 @@ static void word_status(struct answer *a)
         }
     }
     if (a->reply->text != NULL) {
-        put_transfers(a);
+        struct event *e = ask(a->run, COMMAND_SHOW_DOWNLOADS, NULL);
+
+        plainlive_list(&e->rows, a->command->group, a->out);
+        event_free(e);
     }
     mem_set_string(&a->reply->text, NULL);
     buf_append_text(a->out, runs && a->rows->count > 0 ? "\n" : "");

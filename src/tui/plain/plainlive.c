@@ -18,6 +18,7 @@
 #include "util/units.h"
 
 enum {
+    LIST_MAX = 10, /* transfers that `status` shows */
     BAR_MIN = 10,
     BAR_MAX = 20,
     BAR_MARGINS = 9,       /* columns of the percentage and the gaps */
@@ -232,5 +233,49 @@ void plainlive_update(struct plainlive *l, const struct event *e,
         plainlive_transfer(e->name != NULL ? e->name : l->name, &e->progress,
                            has_row ? e->rows.transfers->givers : NULL, columns,
                            out);
+    }
+}
+
+/* Takes `text`. */
+static void put_sentence(struct buf *out, char *text)
+{
+    buf_append_text(out, text);
+    free(text);
+}
+
+void plainlive_list(const struct rows *transfers, const char *group,
+                    struct buf *out)
+{
+    size_t shown = 0;
+
+    for (size_t i = 0;
+         transfers->kind == ROWS_TRANSFERS && i < transfers->count; i++) {
+        const struct row_transfer *t = &transfers->transfers[i];
+        char rate[UNITS_TEXT];
+
+        if ((t->state != TRANSFER_LOADING && t->takers == 0) ||
+            (group != NULL && !text_equal(group, t->group)) ||
+            shown++ >= LIST_MAX) {
+            continue;
+        }
+        if (t->state == TRANSFER_LOADING) {
+            plainlive_transfer(t->name,
+                               &(struct event_progress){t->state, t->have,
+                                                        t->size, t->rate_down,
+                                                        t->eta, t->peers},
+                               t->givers, prose_columns(1), out);
+        } else {
+            put_sentence(
+                out,
+                prose_format(ngettext("Sending *%s* to %u member at %s.\n",
+                                      "Sending *%s* to %u members at %s.\n",
+                                      t->takers),
+                             t->name, (unsigned)t->takers,
+                             units_rate(t->rate_up, rate)));
+        }
+    }
+    if (shown > LIST_MAX) {
+        put_sentence(out,
+                     prose_format(_("See the others: `p2ptui downloads`\n")));
     }
 }

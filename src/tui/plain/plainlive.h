@@ -13,6 +13,7 @@ struct buf;
 struct command;
 struct event;
 struct event_progress;
+struct rows;
 
 enum { PLAINLIVE_TAKERS = 10 /* that get a line */ };
 
@@ -37,6 +38,11 @@ void plainlive_update(struct plainlive *l, const struct event *e,
 /* The same for one transfer. `givers` is as in rows.h, or NULL. */
 void plainlive_transfer(const char *name, const struct event_progress *p,
                         const char *givers, int columns, struct buf *out);
+
+/* For `status`: those of `transfers` that are active in `group`; NULL: in any.
+ */
+void plainlive_list(const struct rows *transfers, const char *group,
+                    struct buf *out);
 
 /* "from ann and bob" for those givers; free(). */
 char *plainlive_senders(const char *givers);
