@@ -221,13 +221,18 @@ static void word_contents(struct answer *a)
     put_list(a, &list);
 }
 
+static bool is_here(const struct row_file *f)
+{
+    return !f->has_update && f->have == f->size &&
+           (f->state == TRANSFER_SHARING || f->state == TRANSFER_STOPPED);
+}
+
 static const char *found_state(const struct row_file *f)
 {
     if (f->has_update) {
         return _("old");
     }
-    if (f->have == f->size &&
-        (f->state == TRANSFER_SHARING || f->state == TRANSFER_STOPPED)) {
+    if (is_here(f)) {
         return _("on this computer");
     }
     if (f->files_here > 0 && f->state == TRANSFER_SHARING) {
@@ -253,6 +258,7 @@ void plainanswer_found(struct plainanswer *run, const struct rows *rows,
                        f->publisher, f->group);
         const int gap = width - text_width(name);
 
+        run->found_here += is_here(f);
         add_detail(&details, mem_strdup(found_state(f)));
         put(out, prose_format("  *%s*%*s  %s\n", name, gap > 0 ? gap : 0, "",
                               details));
@@ -268,11 +274,14 @@ static void word_search(struct answer *a)
     char count[UNITS_TEXT];
 
     plainanswer_found(a->run, a->rows, a->out);
-    if (a->run->found > 0) {
+    if (a->run->found > a->run->found_here) {
         SAY(a,
             ngettext("%s result. To download it: `p2ptui get NAME`\n",
                      "%s results. To download one: `p2ptui get NAME`\n",
                      a->run->found),
+            units_count(a->run->found, count));
+    } else if (a->run->found > 0) {
+        SAY(a, ngettext("%s result.\n", "%s results.\n", a->run->found),
             units_count(a->run->found, count));
     } else {
         SAY(a, "%s\n", _("No such name was found."));

@@ -25,6 +25,7 @@ struct plainanswer {
     bool hosts;         /* the profile's own tracker runs */
     struct rows shared; /* ROWS_FILES: what this run has shared */
     size_t found;       /* results of a search that are printed */
+    size_t found_here;  /* those of them that need no download */
 };
 
 /* Before `c` is sent: find out what its answer can no longer ask for. */

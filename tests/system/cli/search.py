@@ -59,6 +59,9 @@ def here_or_not(lab, alice, bob, shell):
     check(table.count('GROUP') == 1 and all(name in table for name in sizes), 'one table has all')
     check(len(printed_names(shell, 'tram')) == len(sizes), 'a terminal needs no option')
     check('No such name' in on_terminal(shell, 'search zebra'), 'and hears of a miss')
+    check('To download' in on_terminal(shell, 'search tram') and
+          on_terminal(shell, 'search tower').endswith('on this computer\n1 result.\n'),
+          'a download is advised only for what is not here')
 
     tab = [shell.program[0], '--complete', 'p2ptui search --i']
     check(b'--inside' in subprocess.check_output(tab, env=shell.environment), 'Tab knows it')
