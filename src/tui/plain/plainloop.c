@@ -58,6 +58,18 @@ static void show_titles(struct rows *groups)
     }
 }
 
+/* A script gets "no" in this field of `host`. */
+static void explain_password_field(struct rows *r)
+{
+    for (size_t i = 0; r->kind == ROWS_FIELDS && i < r->count; i++) {
+        if (text_equal(r->fields[i].key, "password_here")) {
+            mem_set_string(
+                &r->fields[i].value,
+                _("comes to this tracker when you move a group here"));
+        }
+    }
+}
+
 /* Returns whether it was said in sentences. */
 static bool print_event(struct plain *p, const char *name, struct event *e)
 {
@@ -99,6 +111,9 @@ static bool print_event(struct plain *p, const char *name, struct event *e)
             namesakes_show_titles(
                 &(struct friendline){p->sentences.call, p->sentences.arg},
                 &e->rows);
+        }
+        if (prose_columns(1) > 0) {
+            explain_password_field(&e->rows);
         }
         plainout_table(&b, &e->rows);
         /* What became of it is not for scripts. */

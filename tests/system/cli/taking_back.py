@@ -87,7 +87,10 @@ def leaving(lab: HomeLab, ann: Shell, bob: Shell, eve: Shell) -> None:
     advice = re.search(way, said(ann, 'leave', 'club'))
     if advice is None:
         raise Failure('leaving does not tell of the tracker')
-    line = re.findall(r'p2p:\S+', said(bob, *advice[1].split()))[0]
+    started = said(bob, *advice[1].split())
+    check('Your password comes to this tracker when' in started
+          and bob.do('host')['password_here'] == 'no', 'a terminal explains what a script gets')
+    line = re.findall(r'p2p:\S+', started)[0]
     said(bob, *advice[2].replace('LINE', line).split())
     address = line[len('p2p:'):].partition('/')[0]
     wait_for(lambda: address in eve.run('--json', 'list_groups').stdout, 'eve to follow the move')
