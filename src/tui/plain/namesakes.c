@@ -106,3 +106,43 @@ void namesakes_show_titles(const struct friendline *engine, struct rows *table)
     }
     event_free(groups);
 }
+
+/* Only where `label` is a whole word, or begins a path. */
+static void replace_label(char **text, const char *label, const char *title)
+{
+    const size_t length = strlen(label);
+    const char *found;
+    size_t at = 0;
+
+    while ((found = strstr(*text + at, label)) != NULL) {
+        char *before = *text;
+
+        at = (size_t)(found - before);
+        if ((at > 0 && found[-1] != ' ') ||
+            strchr(" /,\n", found[length]) == NULL) {
+            at++;
+            continue;
+        }
+        *text = mem_printf("%.*s%s%s", (int)at, before, title, found + length);
+        at += strlen(title);
+        free(before);
+    }
+}
+
+void namesakes_show_titles_in(const struct friendline *engine, char **text)
+{
+    struct event *e;
+
+    if (*text == NULL || strchr(*text, '@') == NULL) {
+        return;
+    }
+    e = ask(engine, COMMAND_LIST_MY_GROUPS, NULL);
+    for (size_t i = 0; e->rows.kind == ROWS_GROUPS && i < e->rows.count; i++) {
+        const struct row_group *g = &e->rows.groups[i];
+
+        if (strchr(g->name, '@') != NULL) {
+            replace_label(text, g->name, rows_group_title(g));
+        }
+    }
+    event_free(e);
+}

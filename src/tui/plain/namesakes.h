@@ -16,4 +16,7 @@ char *namesakes_follow(const struct friendline *engine,
 /* In the column of groups, show those of one name as NAME@OWNER. */
 void namesakes_show_titles(const struct friendline *engine, struct rows *table);
 
+/* The same for the labels in `*text`, which may be NULL. */
+void namesakes_show_titles_in(const struct friendline *engine, char **text);
+
 #endif /* P2P_TUI_NAMESAKES_H */

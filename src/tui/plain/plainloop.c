@@ -85,6 +85,14 @@ static bool print_event(struct plain *p, const char *name, struct event *e)
             &p->sentences, name,
             p->subcommand != NULL ? p->subcommand->line.command : NULL, e);
     }
+    if (e->code == 0 && p->typed != NULL && plainwrite_is_prose(&p->out, 1) &&
+        !p->setup->has_no_engine &&
+        (p->typed->kind == COMMAND_STATUS ||
+         p->typed->kind == COMMAND_MOVE_GROUP)) {
+        namesakes_show_titles_in(
+            &(struct friendline){p->sentences.call, p->sentences.arg},
+            &e->text);
+    }
     buf_init(&b, PLAIN_OUTPUT_MAX);
     plainwrite_clear(&p->out);
     if (e->code == 0 || p->setup->json) {

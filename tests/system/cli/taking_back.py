@@ -91,8 +91,9 @@ def leaving(lab: HomeLab, ann: Shell, bob: Shell, eve: Shell) -> None:
     check('Your password comes to this tracker when' in started
           and bob.do('host')['password_here'] == 'no', 'a terminal explains what a script gets')
     line = re.findall(r'p2p:\S+', started)[0]
-    said(bob, *advice[2].replace('LINE', line).split())
     address = line[len('p2p:'):].partition('/')[0]
+    check('uses the tracker %s now' % address
+          in said(bob, *advice[2].replace('LINE', line).split()), "the members' address is named")
     wait_for(lambda: address in eve.run('--json', 'list_groups').stdout, 'eve to follow the move')
     lab.operate(ann, 'stop')
     check('still meets' not in said(eve, 'leave', 'club'), "the group works without ann's tracker")
@@ -144,6 +145,15 @@ def author_has_left(lab: Lab, owner: Client, gil: Shell) -> None:
           and not Path(gil.home, 'my album', 'new.jpg').exists(), 'the advice makes a second copy')
 
 
+def two_groups_of_one_name(gil: Shell) -> None:
+    with Lab() as other:
+        gil.do('join', other.member('joe', 'lab').do('invite lab')['line'])
+        gil.do('follow', 'lab@joe')
+        check('Auto-download: lab@joe' in said(gil, 'status', 'lab@joe'), 'status names the owner')
+        check('Auto-download: lab@127.0.0.1' in gil.run('status', 'lab@joe').stdout,
+              'a pipe keeps the label')
+
+
 def main() -> None:
     with Lab() as small:
         os.environ['P2P_TRACE'] = 'engine'
@@ -154,6 +164,7 @@ def main() -> None:
         small.member('gil', 'lab', owner)
         gil = Shell(small, 'gil')
         author_has_left(small, owner, gil)
+        two_groups_of_one_name(gil)
     with HomeLab() as lab:
         ann, bob, eve = (Shell(lab, name) for name in ('ann', 'bob', 'eve'))
         try:

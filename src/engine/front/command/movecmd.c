@@ -31,7 +31,10 @@ static void tell_moved(struct errand *e)
     const struct deposit *there =
         profile_deposit(e->task.core->profile, e->pin);
     char *limits = e->trouble.code != 0 ? rescue_owner_limits(e->group) : NULL;
+    char address[CONTACT_HOST_MAX + 16];
 
+    /* The one that members are given; we may reach it on the loopback. */
+    contact_format(e->line.trackers, address, sizeof address);
     if (limits != NULL) {
         core_warn(e->task.core, e->task.command->request, "needs_owner",
                   e->task.command->group, "%s", limits);
@@ -50,8 +53,7 @@ static void tell_moved(struct errand *e)
             ? _("%s uses the tracker %s now. Its members follow automatically.")
             : _("%s uses the tracker %s now. Its members follow when they "
                 "connect to a member who knows this, or with an invitation."),
-        e->task.command->group,
-        session_address_at(e->task.core->session, e->pin));
+        e->task.command->group, address);
 }
 
 static void wait_for_files(struct errand *e)
