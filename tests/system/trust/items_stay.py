@@ -38,7 +38,7 @@ def signer_goes(lab, anna, carl):
     check(signers(carl) in ({'kept': 'anna'}, {'kept': 'carl'}),
           'a holder signs anew; what nobody holds is not shown')
     anna.do('unpublish club lone')
-    wait_for(lambda: signers(carl) and 'No file of club is hidden any more' in carl.log(),
+    wait_for(lambda: signers(carl) and 'The list of club is in order' in carl.log(),
              'the end of the warning')
     anna.do('unpublish club kept')
 

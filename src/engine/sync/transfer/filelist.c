@@ -824,8 +824,10 @@ static void tell_doubts(struct group_list *s, bool always)
                     _("%s. What a member has comes back by itself."), text);
         free(text);
     } else if (hidden == 0 && s->told_hidden > 0) {
-        core_notice(s->files.core, NOTICE_INFO, group, NULL,
-                    _("No file of %s is hidden any more"), group);
+        core_notice(
+            s->files.core, NOTICE_INFO, group, NULL,
+            _("The list of %s is in order: members have signed all its files"),
+            group);
     }
     if (older > (always ? 0 : s->told_older)) {
         core_notice(s->files.core, NOTICE_WARNING, group, NULL,
