@@ -447,6 +447,15 @@ static void on_reply(struct plain *p, struct event *e)
     plainloop_prompt(p);
 }
 
+static bool is_joining(const struct plain *p)
+{
+    const struct action *a =
+        p->subcommand != NULL ? p->subcommand->action : NULL;
+
+    return a != NULL &&
+           (a->kind == COMMAND_JOIN || a->kind == COMMAND_JOIN_GROUP);
+}
+
 static void on_notice(struct plain *p, const struct event *e)
 {
     const bool is_brief = !p->setup->reads_input && !p->setup->serves;
@@ -459,6 +468,10 @@ static void on_notice(struct plain *p, const struct event *e)
     if (p->is_guided && text_equal(e->warning, "old_list") &&
         plainwrite_is_prose(&p->out, 2)) {
         return; /* the user has not asked for that list */
+    }
+    if (is_joining(p) && text_equal(e->warning, "one_owner") &&
+        plainwrite_is_prose(&p->out, 2)) {
+        return; /* it is about another group */
     }
     plainwrite_notice(&p->out, e, is_brief);
 }

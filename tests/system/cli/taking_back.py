@@ -154,6 +154,16 @@ def two_groups_of_one_name(gil: Shell) -> None:
               'a pipe keeps the label')
 
 
+def owner_joins(lab: Lab, owner: Client) -> None:
+    """He first hears of his group's new member while he joins another group."""
+    hal = Shell(lab, 'hal')
+    hal.do('-t', '127.0.0.1:%d' % lab.tracker.port, 'register', 'hal')
+    hal.do('create_group', 'own')
+    Shell(lab, 'ivy').do('join', hal.do('invite')['line'], 'ivy')
+    check('only owner' not in said(hal, 'join', owner.do('invite lab')['line']),
+          'join does not warn of another group')
+
+
 def main() -> None:
     with Lab() as small:
         os.environ['P2P_TRACE'] = 'engine'
@@ -165,6 +175,7 @@ def main() -> None:
         gil = Shell(small, 'gil')
         author_has_left(small, owner, gil)
         two_groups_of_one_name(gil)
+        owner_joins(small, owner)
     with HomeLab() as lab:
         ann, bob, eve = (Shell(lab, name) for name in ('ann', 'bob', 'eve'))
         try:
