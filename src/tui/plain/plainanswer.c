@@ -447,20 +447,37 @@ static void drop_place(struct answer *a, const struct row_transfer *t)
     free(name);
 }
 
+static bool names_part(const struct command *c, const struct row_transfer *t)
+{
+    const char *typed = c->name;
+    const char *slash = typed != NULL ? strrchr(typed, '/') : NULL;
+
+    return c->text != NULL ||
+           (slash != NULL && slash[1] != '\0' &&
+            !text_equal(slash + 1,
+                        t->item_name != NULL ? t->item_name : t->name));
+}
+
+/* An update keeps the choice of files, also when the whole folder is named. */
+static void advise_rest(struct answer *a, const struct row_transfer *t)
+{
+    const struct command *c = a->command;
+
+    if (t->is_partial && t->files_here < t->files && c->only == NULL &&
+        c->version == NULL && !names_part(c, t)) {
+        SAY(a, _("These are the files that you chose before. Repeat the "
+                 "command to get the rest.\n"));
+    }
+}
+
 /* Members cannot see whether a folder is auto-shared, so every folder that is
  * downloaded whole for the first time gets this advice. */
 static void advise_follow(struct answer *a, const struct row_transfer *t)
 {
-    const char *typed = a->command->name;
-    const char *slash = typed != NULL ? strrchr(typed, '/') : NULL;
-    const bool names_part =
-        a->command->text != NULL ||
-        (slash != NULL && slash[1] != '\0' &&
-         !text_equal(slash + 1, t->item_name != NULL ? t->item_name : t->name));
     char *command;
 
-    if (t->files == 0 || t->is_partial || names_part || t->reused > 0 ||
-        !t->is_main) {
+    if (t->files == 0 || t->is_partial || names_part(a->command, t) ||
+        t->reused > 0 || !t->is_main) {
         return;
     }
     command =
@@ -493,6 +510,7 @@ static void word_download(struct answer *a)
     SAY(a, is_old ? _("{You have} *%s* (%s).\n") : _("{Saved} *%s* (%s).\n"),
         path, details);
     drop_place(a, t);
+    advise_rest(a, t);
     if (!is_old) {
         advise_follow(a, t);
     }

@@ -130,9 +130,15 @@ def interrupted(lab: Lab, owner: Client) -> None:
 def author_has_left(lab: Lab, owner: Client, gil: Shell) -> None:
     author = lab.member('fay', 'lab', owner)
     fay = Shell(lab, 'fay')
-    add_photo(fay, 'a.jpg')
+    for name in 'a.jpg', 'b.jpg':
+        add_photo(fay, name)
     fay.do('share', 'my album')
-    gil.do('get', 'my album')
+    check('Repeat' not in said(gil, 'get', 'my album/a.jpg'), 'one file is what he asked for')
+    add_photo(fay, 'c.jpg')
+    fay.do('share', 'my album')
+    check('Repeat the command' in said(gil, 'get', 'my album'), 'an update keeps the choice')
+    check('Repeat' not in said(gil, 'get', 'my album')
+          and Path(gil.home, 'my album', 'c.jpg').exists(), 'and the same command brings the rest')
     add_photo(fay, 'new.jpg')
     fay.do('share', 'my album')
     owner.do('get lab "my album"')
