@@ -251,6 +251,24 @@ static void send_with_password(struct plain *p, const char *made_up)
     }
 }
 
+/* A person is not asked for a password that no tracker could check. */
+static bool logs_in_nowhere(struct plain *p, const struct lineparse *line)
+{
+    struct event *e;
+    bool has_none;
+
+    if (!p->is_new || line->command->kind != COMMAND_LOGIN ||
+        command_has(line->command, COMMAND_OPTION_WORDS_ONLY) ||
+        !plainwrite_is_prose(&p->out, 1) || p->setup->has_no_engine) {
+        return false;
+    }
+    e = plainloop_call_aside(p, command_new(COMMAND_TRACKERS, 0));
+    has_none =
+        e->code == P2P_ENOTRACKER || (e->code == 0 && e->rows.count == 0);
+    event_free(e);
+    return has_none;
+}
+
 static void run_remote(struct plain *p, const struct lineparse *line)
 {
     p->typed = command_copy(line->command);
@@ -268,6 +286,10 @@ static void run_remote(struct plain *p, const struct lineparse *line)
 
         print_status(p, p->typed, e);
         event_free(e);
+    } else if (logs_in_nowhere(p, line)) {
+        plainloop_fail(
+            p, p->command, P2P_ENOTRACKER,
+            _("no tracker is known; name one with --tracker HOST:PORT"));
     } else if (p->leaving) { /* a signal came while the answer was prepared */
         plainloop_fail(p, p->command, P2P_ECANCELED, _("canceled"));
     } else if (lineparse_missing_secret(line) != 0) {

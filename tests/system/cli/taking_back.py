@@ -170,6 +170,13 @@ def owner_joins(lab: Lab, owner: Client) -> None:
           'join does not warn of another group')
 
 
+def login_without_tracker(lab: Lab) -> None:
+    new = Shell(lab, 'new')
+    del new.environment['P2PTUI_PASSWORD']
+    check(said(new, 'login', 'gil', status=3).startswith('p2ptui: no tracker is known'),
+          'that comes before the question for a password')
+
+
 def main() -> None:
     with Lab() as small:
         os.environ['P2P_TRACE'] = 'engine'
@@ -182,6 +189,7 @@ def main() -> None:
         author_has_left(small, owner, gil)
         two_groups_of_one_name(gil)
         owner_joins(small, owner)
+        login_without_tracker(small)
     with HomeLab() as lab:
         ann, bob, eve = (Shell(lab, name) for name in ('ann', 'bob', 'eve'))
         try:
