@@ -17,6 +17,7 @@
 #include "tui/setting/yesno.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/text.h"
 
 enum { ANSWER_MAX = 4096 /* a terminal's longest line */ };
 
@@ -143,6 +144,25 @@ static void refuse_as_item(struct subcommand *s, struct event *reply)
     }
 }
 
+/* With one group, the only word of `follow` is taken for an item of it. */
+static void refuse_as_group(const struct subcommand *s, struct event *reply)
+{
+    const struct command *c = s->line.command;
+    char *text = reply->text;
+
+    if (reply->code != P2P_ENOENT || c->name == NULL || text == NULL ||
+        strstr(text, _("there is no such file")) == NULL) {
+        return;
+    }
+    for (size_t i = 1; i < s->count; i++) {
+        if (text_equal(s->words[i], c->group)) {
+            return;
+        }
+    }
+    reply->text = mem_printf(_("there is no group %s, and %s"), c->name, text);
+    free(text);
+}
+
 bool reread_refused(struct subcommand *s, struct event *reply,
                     struct plainwrite *out, const char *directory, int signals)
 {
@@ -151,6 +171,9 @@ bool reread_refused(struct subcommand *s, struct event *reply,
     plainwrite_clear(out);
     if (s->no_group.code != 0 && reply->code != P2P_ECANCELED) {
         refuse_as_item(s, reply);
+    }
+    if (kind == COMMAND_FOLLOW && prose_columns(2) > 0) {
+        refuse_as_group(s, reply);
     }
     return (kind == COMMAND_DOWNLOAD_FILE &&
             reread_get(&s->line, reply, directory, signals)) ||

@@ -56,6 +56,12 @@ def older_copy(ann: Shell, bob: Shell, eve: Shell) -> None:
     wait_for(Path(bob.home, 'my album', 'new.jpg').exists, 'the advised follow to bring the photo')
 
 
+def small_answers(ann: Shell, bob: Shell) -> None:
+    check('there is no group clb, and' in said(bob, 'follow', 'clb', '--once', status=5)
+          and 'no group' not in said(bob, 'follow', 'club', 'clb', '--once', status=5),
+          'the only word of follow may be a mistyped group')
+
+
 def taking_back(ann: Shell, bob: Shell) -> None:
     for word in 'delete', 'rm':
         text = said(ann, word, 'my album', status=2)
@@ -200,6 +206,7 @@ def main() -> None:
             for shell in ann, bob, eve:
                 shell.expect(0, '--background')
             older_copy(ann, bob, eve)
+            small_answers(ann, bob)
             taking_back(ann, bob)
             leaving(lab, ann, bob, eve)
         finally:
