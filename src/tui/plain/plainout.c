@@ -356,6 +356,9 @@ void plainout_table(struct buf *out, const struct rows *rows)
         put_lines(out, _("No file of your groups has such a name."));
     } else if (rows->kind == ROWS_NEWS && rows->count == 0) {
         put_lines(out, _("Nothing is new."));
+    } else if (rows->kind == ROWS_CHANGES && rows->count == 0 &&
+               prose_columns(1) > 0) {
+        put_lines(out, _("There are no changes."));
     } else if (tables[rows->kind][0] != NULL) {
         rows_table(out, rows);
     }

@@ -60,6 +60,8 @@ def small_answers(ann: Shell, bob: Shell) -> None:
     check('there is no group clb, and' in said(bob, 'follow', 'clb', '--once', status=5)
           and 'no group' not in said(bob, 'follow', 'club', 'clb', '--once', status=5),
           'the only word of follow may be a mistyped group')
+    check(said(ann, 'changes', 'my album') == 'There are no changes.'
+          and 'SIZE' in ann.run('changes', 'my album').stdout, 'only a pipe gets an empty table')
 
 
 def taking_back(ann: Shell, bob: Shell) -> None:
