@@ -495,6 +495,11 @@ static void on_notice(struct plain *p, const struct event *e)
         plainwrite_is_prose(&p->out, 2)) {
         return; /* it is about another group */
     }
+    if (p->typed != NULL && p->typed->kind == COMMAND_UPLOAD_FILE &&
+        rows_value(&e->rows, "in_answer") != NULL &&
+        plainwrite_is_prose(&p->out, 1)) {
+        return;
+    }
     plainwrite_notice(&p->out, e, is_brief);
 }
 

@@ -214,7 +214,10 @@ static void put_report(struct buf *out, const struct row_transfer *row)
         return;
     }
     put_left_out(out, row->left_out, text_width(_("Left out")) + 2);
-    if (row->left_out_count > 0) {
+    if (row->left_out_count > 0 && row->litter == 0 && prose_columns(1) > 0) {
+        buf_printf(out, _("Left out in all: %u\n"),
+                   (unsigned)row->left_out_count);
+    } else if (row->left_out_count > 0) {
         buf_printf(out, _("Left out in all: %u (litter: %u)\n"),
                    (unsigned)row->left_out_count, (unsigned)row->litter);
     }

@@ -62,6 +62,11 @@ def small_answers(ann: Shell, bob: Shell) -> None:
           'the only word of follow may be a mistyped group')
     check(said(ann, 'changes', 'my album') == 'There are no changes.'
           and 'SIZE' in ann.run('changes', 'my album').stdout, 'only a pipe gets an empty table')
+    Path(ann.home, 'notes').mkdir()
+    for name in 'public', 'secret', '.p2pignore':
+        Path(ann.home, 'notes', name).write_text('secret\n')
+    shared = said(ann, 'share', 'notes')
+    check(shared.count('secret') == 1 and 'litter' not in shared, 'what is ignored is named once')
 
 
 def taking_back(ann: Shell, bob: Shell) -> None:

@@ -28,9 +28,11 @@
 #include "engine/sync/transfer/transfer_view.h"
 #include "msgq/leftout.h"
 #include "net/loop.h"
+#include "util/clock.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/spelling.h"
 
 enum { BUSY_MS = 20, BUSY_TRIES = 500 /* while a worker has the item */ };
 
@@ -79,6 +81,26 @@ static void warn_if_too_large(const struct sharecmd *s, const char *name)
     free(cause);
 }
 
+/* The field "in_answer" says that the answer to `share` has the whole list. */
+static void tell_summary(const struct sharecmd *s, const struct transfer *t,
+                         const char *summary)
+{
+    const struct receipt_report *r = &s->report;
+    struct event *e = event_new(EVENT_NOTICE);
+
+    e->level = r->left_out_count > r->litter ? NOTICE_WARNING : NOTICE_INFO;
+    e->time = clock_wall();
+    e->group = mem_strdup(s->group);
+    e->name = mem_strdup(transfer_name(t));
+    e->text = spelling_shown_in(summary, e->name);
+    if (s->request != 0 &&
+        is_same_place(s, transfer_directory(t), transfer_file_name(t))) {
+        rows_init(&e->rows, ROWS_FIELDS);
+        core_add_field(&e->rows, "in_answer", "", "yes");
+    }
+    core_post(s->core, e);
+}
+
 /* Tell what a folder's item lacks; `t` keeps it for the answer and for info. */
 static void tell_report(struct sharecmd *s, struct transfer *t)
 {
@@ -91,10 +113,7 @@ static void tell_report(struct sharecmd *s, struct transfer *t)
         tell_entries(s, name);
     }
     if (summary != NULL && (!is_screen || r->left_out_count > r->litter)) {
-        core_notice(s->core,
-                    r->left_out_count > r->litter ? NOTICE_WARNING
-                                                  : NOTICE_INFO,
-                    s->group, name, "%s", summary);
+        tell_summary(s, t, summary);
     }
     free(summary);
     if (r->hidden > 0) {
