@@ -889,7 +889,10 @@ static int parse_words(struct lineparse p, char **words, size_t count,
             p.action == NULL ? lineparse_unknown(words[0], p.is_literal, e) : 0;
         if (count > 1 && means_delete(words[0]) &&
             spelling_is(words[1], "group")) {
-            rv = lineparse_unknown("delete group", p.is_literal, e);
+            rv = err_set(
+                e, P2P_EUSAGE,
+                _("there is no command '%s %s'; did you mean 'delete_group'?"),
+                words[0], words[1]);
         }
     }
     if (p.action != NULL) {

@@ -75,6 +75,7 @@ def taking_back(ann: Shell, bob: Shell) -> None:
         check(all(way in text for way in ("'unpublish'", "'remove'", "'unshare'"))
               and 'delete_group' not in text, word + ' shows the ways to stop')
     check('delete_group' in said(ann, 'delete', 'group', 'club', status=2), 'unless it is a group')
+    check("'rm group'" in said(ann, 'rm', 'group', status=2), 'the words are quoted as typed')
 
     ann.do('wait', 'my album', '--copies', '3')
     check(re.search('No copy is deleted: (bob and eve|eve and bob) keep it',
