@@ -144,17 +144,23 @@ def interrupted(lab: Lab, owner: Client) -> None:
 def author_has_left(lab: Lab, owner: Client, gil: Shell) -> None:
     author = lab.member('fay', 'lab', owner)
     fay = Shell(lab, 'fay')
+
+    def share_album() -> None:
+        fay.do('share', 'my album')
+        gil.do('ls', '--fresh')
+        owner.do('ls lab --fresh')
+
     for name in 'a.jpg', 'b.jpg':
         add_photo(fay, name)
-    fay.do('share', 'my album')
+    share_album()
     check('Repeat' not in said(gil, 'get', 'my album/a.jpg'), 'one file is what he asked for')
     add_photo(fay, 'c.jpg')
-    fay.do('share', 'my album')
+    share_album()
     check('Repeat the command' in said(gil, 'get', 'my album'), 'an update keeps the choice')
     check('Repeat' not in said(gil, 'get', 'my album')
           and Path(gil.home, 'my album', 'c.jpg').exists(), 'and the same command brings the rest')
     add_photo(fay, 'new.jpg')
-    fay.do('share', 'my album')
+    share_album()
     owner.do('get lab "my album"')
     author.do('leave_group lab')
     wait_for(lambda: any((row['name'], row['publisher']) == ('my album', 'cleo')
