@@ -111,7 +111,8 @@ def names_work(lab, alice, bob, shell):
           "an author's folders of one name lie side by side")
     for text in 'CAF\u00c9 $', 'u\u0308ber', '\u0436\u0423\u041a', 'k\\s':
         check(len(shell.do('search', '--inside', text)) == 1, ascii(text) + ' is found')
-    check(len(found(bob, 'uber.odd')) == len(found(bob, 'cafe $')) == 1, 'accents need not be typed')
+    check(len(found(bob, 'uber.odd')) == len(found(bob, 'cafe $')) == 1,
+          'accents need not be typed')
     check(found(bob, 'ete') and not bob.do('search ete'), 'for an item too, but only with --inside')
     check(len(found(bob, 'twin.odd')) == 2, 'names that differ only in case')
     check(sha256(tops[0] + '/twin.odd') in tree(shell.home).values(), 'are both here')
