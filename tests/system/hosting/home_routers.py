@@ -232,7 +232,7 @@ def first(home):
         os.kill(helper, signal.SIGSTOP)
         wait_for(lambda: 'items: 1' in home.lab.operate(one, 'status').stdout, 'the share')
         os.kill(helper, signal.SIGCONT)
-        print(shell.wait('p2p:' + home.router.address, 'Tracker ' + home.router.address))
+        print(shell.wait('p2p:' + home.router.address, 'Tracker +' + home.router.address))
     one.start()
 
 
