@@ -19,7 +19,8 @@ static const struct column table[COUNT + 1] = {
 
 static struct columns place(int look, int least, int room)
 {
-    struct columns k = {.all = table, .look = look, .least = least};
+    struct columns k = {
+        .kind = ROWS_PEERS, .all = table, .look = look, .least = least};
 
     columns_place(&k, room);
     return k;
