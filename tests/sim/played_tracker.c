@@ -50,11 +50,12 @@ void played_tracker_store(unsigned version, const struct manifest *m)
     const struct patch_bytes bytes = patch_bytes_of(m);
     const int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
 
-    if (version == SIM_VERSIONS ||
-        fd_write_all(fd, bytes.data, bytes.size) < 0) {
+    if (version < SIM_VERSIONS &&
+        fd_write_all(fd, bytes.data, bytes.size) >= 0) {
+        world->versions[version].is_stored = true;
+    } else {
         sim_fail("cannot store version %u", version);
     }
-    world->versions[version].is_stored = true;
     fd_close(fd);
     free(bytes.data);
     free(path);
