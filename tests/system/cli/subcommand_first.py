@@ -48,10 +48,12 @@ def with_questions(alice: Shell, bob: Shell) -> None:
         words = subprocess.run(
             ['fish', '--no-config', '-c', "printf '%s\\n' " + printed],
             env=alice.environment, capture_output=True, text=True, timeout=DEADLINE).stdout
-        check(words.splitlines() == get and get[-1] == 'alice/' + ALBUM, 'fish reads the same words')
+        check(words.splitlines() == get and get[-1] == 'alice/' + ALBUM,
+              'fish reads the same words')
     else:
         skip_part('fish is not installed')
-    check('Recovery note' in on_terminal(bob, *join, Join=' Y ') and engine_of(bob.state), 'bob is in')
+    check('Recovery note' in on_terminal(bob, *join, Join=' Y ') and engine_of(bob.state),
+          'bob is in')
     check('Saved ~/%s (' % ALBUM in on_terminal(bob, *get), 'get says where')
     check(Path(bob.home, ALBUM, 'beach.jpg').read_text() == 'sand', 'and has the album')
     check(']: ' not in on_terminal(alice, 'share', ALBUM), 'the second time nothing is asked')
