@@ -8,9 +8,11 @@
 
 #include <cmocka.h>
 
+#include <linux/magic.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/vfs.h>
 #include <unistd.h>
 
 #include "crypto/merkle.h"
@@ -225,6 +227,18 @@ static void hashes_answer_with_damaged_leaves(void **state)
     stage_close(&t);
 }
 
+/* A tmpfs cannot read without waiting, so the labs move to a disk. */
+static void avoid_tmpfs(void)
+{
+    const char *dir = getenv("TMPDIR");
+    struct statfs disk;
+
+    assert_int_equal(statfs(dir != NULL ? dir : "/tmp", &disk), 0);
+    if (disk.f_type == TMPFS_MAGIC) {
+        assert_int_equal(setenv("TMPDIR", "/var/tmp", 1), 0);
+    }
+}
+
 /* Once a worker has opened the file of leaves, it is not needed for the next
  * answers, until the file rests. */
 static void hashes_answer_now_after_a_worker(void **state)
@@ -235,6 +249,7 @@ static void hashes_answer_now_after_a_worker(void **state)
     struct err e = {0};
 
     (void)state;
+    avoid_tmpfs();
     stage_open(&t, 5 * 64 * KIB, 64 * KIB);
     hashes_request(t.m, 2, 0, &r);
     buf_init(&slow, 1 << 20);
