@@ -15,12 +15,19 @@ AM_LDFLAGS = $(P2P_LDFLAGS)
 # The lint and distcheck work in other directories, and need the whole path.
 if UNPACKED_RAFT
 abs_raft_cflags = -I$(abs_top_srcdir)/build/libraft
-AM_DISTCHECK_CONFIGURE_FLAGS = RAFT_CFLAGS='$(abs_raft_cflags)' \
+distcheck_raft = RAFT_CFLAGS='$(abs_raft_cflags)' \
 	RAFT_LIBS='$(abs_top_srcdir)/build/libraft/libraft.a'
 endif
+if UNPACKED_NGTCP2
+abs_ngtcp2 = $(abs_top_srcdir)/build/libngtcp2
+lint_ngtcp2 = CPATH='$(abs_ngtcp2)'
+distcheck_ngtcp2 = NGTCP2_CFLAGS='-I$(abs_ngtcp2)' NGTCP2_LIBS='$(abs_ngtcp2)/libngtcp2.a'
+endif
+AM_DISTCHECK_CONFIGURE_FLAGS = $(distcheck_raft) $(distcheck_ngtcp2)
 
 EXTRA_DIST = .clang-format .clang-tidy .flake8 autogen.sh quickstart HACKING SECURITY \
 	build-aux/advise-libraft build-aux/demo build-aux/get-libraft \
+	build-aux/get-library \
 	build-aux/install-build tests/check-libraft-advice \
 	src/layers tests/check-layers tests/check-circles tests/check-source \
 	tests/check-format tests/check-hardening tests/check-po tests/check-needs \
@@ -87,6 +94,9 @@ include src/net/module.am
 include src/http/module.am
 include src/confine/module.am
 include src/router/module.am
+include src/dht/module.am
+include src/tunnel/module.am
+include src/meet/module.am
 include src/thumbnail/module.am
 include src/engine/module.am
 include src/tracker/module.am
@@ -102,7 +112,7 @@ format:
 
 # What the compilers do not see, in LINT_FILES or else in all new files.
 lint: config.h
-	srcdir='$(abs_top_srcdir)' builddir='$(abs_top_builddir)' CC='$(CC)' \
+	srcdir='$(abs_top_srcdir)' builddir='$(abs_top_builddir)' CC='$(CC)' $(lint_ngtcp2) \
 		LINT_FLAGS="-std=gnu11 $(DEFS) -I$(abs_top_builddir) -I$(abs_top_srcdir) \
 		-I$(abs_top_srcdir)/src -I$(abs_top_srcdir)/tests $(abs_raft_cflags) \
 		-DLOCALEDIR=\"x\" -DSYSCONFDIR=\"x\" -DEXAMPLESDIR=\"x\" $(library_cflags)" \

@@ -162,6 +162,26 @@ AS_IF([test "x$with_raft" != xno], [
     [no,*], [AC_MSG_WARN([$no_raft])])])
 AM_CONDITIONAL([UNPACKED_RAFT], [test $unpacked_raft = yes])
 AM_CONDITIONAL([HAVE_RAFT], [test $have_raft = yes])
+
+AC_ARG_WITH([ngtcp2],
+  [AS_HELP_STRING([--without-ngtcp2], [no way to a tracker behind a closed router])],
+  [], [with_ngtcp2=check])
+have_ngtcp2=no
+unpacked_ngtcp2=no
+AS_IF([test "x$with_ngtcp2" != xno], [
+  PKG_CHECK_MODULES([NGTCP2], [libngtcp2 >= 1.11.0], [have_ngtcp2=yes], [
+    AS_IF([test -f "$srcdir/build/libngtcp2/libngtcp2.a" && test "x$cross_compiling" = xno], [
+      AC_MSG_NOTICE([linking the libngtcp2 of build/libngtcp2])
+      have_ngtcp2=yes
+      unpacked_ngtcp2=yes
+      NGTCP2_CFLAGS='-I$(top_srcdir)/build/libngtcp2'
+      NGTCP2_LIBS='$(top_srcdir)/build/libngtcp2/libngtcp2.a'])])
+  no_ngtcp2="libngtcp2 1.11.0 is missing, so nobody reaches a tracker behind a closed router; install it, or on Debian run $srcdir/build-aux/get-library libngtcp2, and configure again"
+  AS_CASE([$have_ngtcp2,$with_ngtcp2],
+    [no,yes], [AC_MSG_ERROR([$no_ngtcp2])],
+    [no,*], [AC_MSG_WARN([$no_ngtcp2])])])
+AM_CONDITIONAL([UNPACKED_NGTCP2], [test $unpacked_ngtcp2 = yes])
+AM_CONDITIONAL([HAVE_NGTCP2], [test $have_ngtcp2 = yes])
 dnl Without them files are opened component by component, and served directories
 dnl are looked at once a minute.
 AC_CHECK_HEADERS([linux/openat2.h sys/inotify.h])
@@ -206,6 +226,7 @@ AS_ECHO(["
     hardening        $hardened
     sanitizers       $enable_sanitizers
     clusters         $have_raft
+    closed routers   $have_ngtcp2
     unit tests       $have_cmocka
     translations     $USE_NLS
 "])
