@@ -236,6 +236,17 @@ static struct weblisten_settings links_of(const struct settings *s)
     };
 }
 
+/* Whoever leaves the router alone wants no calls to the DHT either. */
+static char *dht_of(const struct settings *s)
+{
+    const char *value = settings_value(s, SETTING_DHT);
+
+    if (value[0] != '\0') {
+        return mem_strdup(value);
+    }
+    return settings_on(s, SETTING_ROUTER) ? NULL : mem_strdup("off");
+}
+
 static struct engine_setup engine_setup_of(const struct options *o)
 {
     struct engine_setup setup = {
@@ -254,6 +265,7 @@ static struct engine_setup engine_setup_of(const struct options *o)
         .relay = (uint64_t)settings_number(&o->settings, SETTING_RELAY) << 10,
         .seeks_lan = settings_on(&o->settings, SETTING_LAN),
         .asks_router = settings_on(&o->settings, SETTING_ROUTER),
+        .dht = dht_of(&o->settings),
         .disk_threads =
             (unsigned)settings_number(&o->settings, SETTING_DISK_THREADS),
         .disk_memory =
@@ -392,6 +404,7 @@ static void parts_close(struct parts *p)
     launch_free_words(p->words);
     weblisten_settings_close(&p->engine_setup.links);
     free(p->engine_setup.computer_name);
+    free(p->engine_setup.dht);
     free(p->engine_setup.status_program);
     free(p->trackers);
     free(p->settings);

@@ -35,6 +35,9 @@ struct engine_setup {
     uint64_t reserve;    /* bytes that downloads leave free on a disk */
     unsigned check_days; /* between background checks; 0: none */
     bool seeks_lan;      /* for members, while a tracker is away */
+    /* net.dht: "on", "off" or a list of nodes. NULL: it is not set, so names
+     * are called, but a hosted tracker needs the user's consent. */
+    char *dht;
     unsigned disk_threads; /* 0 = by the processors */
     size_t disk_memory;    /* bytes that may wait for the disk; 0 = default */
     struct limits_settings limits;

@@ -98,6 +98,33 @@ static void settings_choice_matches_its_names(void **state)
     settings_close(&s);
 }
 
+static void settings_put_dht_takes_a_switch_or_nodes(void **state)
+{
+    static const char *const cases[][2] = {
+        {"Yes", "on"},
+        {"off", "off"},
+        {"a.example:1", "a.example:1"},
+        {"a.example:1, 192.0.2.1:2 b:3,", "a.example:1,192.0.2.1:2,b:3"},
+        {"maybe", NULL},
+        {"a.example:1,b.example", NULL},
+        {"a:1,a:2,a:3,a:4,a:5,a:6,a:7,a:8,a:9,b:1,b:2,b:3,b:4,b:5,b:6,b:7,b:8",
+         NULL},
+    };
+    struct settings s;
+
+    (void)state;
+    settings_init(&s);
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        assert_int_equal(
+            settings_put(&s, SETTING_DHT, ORIGIN_FILE, cases[i][0], NULL),
+            cases[i][1] != NULL ? 0 : P2P_EUSAGE);
+        if (cases[i][1] != NULL) {
+            assert_string_equal(settings_value(&s, SETTING_DHT), cases[i][1]);
+        }
+    }
+    settings_close(&s);
+}
+
 /* Languages that can be chosen are those there are. */
 static void setting_languages_are_those_of_po(void **state)
 {
@@ -309,6 +336,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(setting_table_is_whole),
         cmocka_unit_test(settings_choice_matches_its_names),
+        cmocka_unit_test(settings_put_dht_takes_a_switch_or_nodes),
         cmocka_unit_test(setting_languages_are_those_of_po),
         cmocka_unit_test(settings_value_by_origin),
         cmocka_unit_test(settings_put_refuses),

@@ -19,6 +19,8 @@
 #include "util/spelling.h"
 #include "util/text.h"
 
+enum { SETTING_DHT_NODES_MAX = 16 /* as TUNNEL_FIRST_NODES_MAX */ };
+
 /* ---- The table -------------------------------------------------------- */
 
 enum setting_id setting_find(const char *name)
@@ -170,6 +172,31 @@ static int check_list(const char *text, struct err *e)
     return rv;
 }
 
+/* A switch, or the DHT's first nodes. */
+static int check_dht(const char *text, struct err *e)
+{
+    unsigned count = 0;
+    bool is_valid = true;
+    struct contact c;
+
+    if (spelling_switch(text) >= 0) {
+        return 0;
+    }
+    do {
+        char *node = mem_strndup(text, strcspn(text, ","));
+
+        is_valid = contact_parse(node, &c, NULL) == 0 && !c.has_pin &&
+                   ++count <= SETTING_DHT_NODES_MAX;
+        text += strlen(node);
+        free(node);
+    } while (is_valid && *text++ == ',');
+    return is_valid ? 0
+                    : err_set(e, P2P_EUSAGE,
+                              _("net.dht is on, off, or up to %d nodes such as "
+                                "HOST:PORT,HOST:PORT"),
+                              SETTING_DHT_NODES_MAX);
+}
+
 static bool is_printable(const char *text)
 {
     for (; *text != '\0'; text++) {
@@ -211,6 +238,9 @@ static int check_typed(enum setting_id id, const char *text, struct err *e)
     }
     if (id == SETTING_LINK_ADDRESS || id == SETTING_LINK_URL) {
         return check_link(id, text, e);
+    }
+    if (id == SETTING_DHT) {
+        return check_dht(text, e);
     }
     return a->type == SETTING_LIST ? check_list(text, e) : 0;
 }
@@ -259,6 +289,21 @@ static void join_pins(char *value)
     }
 }
 
+/* One comma between two nodes, also where blanks were typed. */
+static void join_nodes(char *value)
+{
+    char *out = value;
+
+    for (const char *at = value; *at != '\0'; at++) {
+        if (strchr(", ", *at) == NULL) {
+            *out++ = *at;
+        } else if (out > value && strchr(", ", at[1]) == NULL) {
+            *out++ = ',';
+        }
+    }
+    *out = '\0';
+}
+
 /* One way to write each value: words as the table has them, numbers without
  * zeros in front, paths without quotes. What is no value stays for the error.
  */
@@ -274,7 +319,8 @@ static char *settle(enum setting_id id, const char *text)
     }
     value =
         a->type == SETTING_PATH ? spelling_path(text) : spelling_value(text);
-    if (a->type == SETTING_BOOL && spelling_switch(value) >= 0) {
+    if ((a->type == SETTING_BOOL || id == SETTING_DHT) &&
+        spelling_switch(value) >= 0) {
         mem_set_string(&value, spelling_switch(value) == 1 ? "on" : "off");
     } else if (a->type == SETTING_CHOICE && choice_index(a, value) >= 0) {
         mem_set_string(&value, a->choices[choice_index(a, value)].word);
@@ -283,6 +329,8 @@ static char *settle(enum setting_id id, const char *text)
         value = mem_printf("%ld", number);
     } else if (a->type == SETTING_LIST) {
         join_pins(value);
+    } else if (id == SETTING_DHT) {
+        join_nodes(value);
     }
     return value;
 }

@@ -228,6 +228,10 @@ static const struct setting table[SETTING_COUNT] = {
         "lan.discovery", NULL, "on", N_("Find neighbours"), N_("without a tracker"),
         N_("While a tracker is down, members in your network still see and download your files."),
         NULL, SECTION_NETWORK, SETTING_BOOL, 0, 0, false},
+    [SETTING_DHT] = {
+        "net.dht", NULL, "", N_("Meet in the DHT"), N_("on, off"),
+        N_("Closed routers meet in BitTorrent's public DHT. Empty: if the group chose it."),
+        NULL, SECTION_NETWORK, SETTING_TEXT, 0, 0, false},
     [SETTING_LINK_LISTEN] = {
         "link.listen", NULL, "", N_("Links listen on"), N_("[address:]port"),
         N_("The port that browsers connect to. Empty is a port that is chosen once, and kept."),

@@ -35,6 +35,7 @@ POLL = 0.02  # seconds
 # As in run-test, for tests that are started by hand.
 os.environ['P2PTUI_NET_ROUTER'] = 'off'
 os.environ['P2PTUI_LAN_DISCOVERY'] = 'off'
+os.environ['P2PTUI_NET_DHT'] = 'off'
 os.environ.pop('XDG_RUNTIME_DIR', None)
 
 
