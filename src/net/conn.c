@@ -16,6 +16,7 @@
 #include "crypto/cert.h"
 #include "crypto/tlsctx.h"
 #include "net/address.h"
+#include "net/carried.h"
 #include "net/loop_internal.h"
 #include "net/timeout.h"
 #include "net/watch.h"
@@ -693,10 +694,8 @@ static void on_event(void *arg, int events)
 static void note_address(struct conn *c)
 {
     struct sockaddr_storage peer;
-    socklen_t size = sizeof(peer);
 
-    memset(&peer, 0, sizeof(peer));
-    getpeername(c->stream.fd, (struct sockaddr *)&peer, &size);
+    (void)carried_get_peer(c->stream.fd, &peer);
     address_format((struct sockaddr *)&peer, c->address);
 }
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* conn_facts: what can be asked of a conn; declared in conn.h. */
+/* conn_facts: what can be asked of a conn; declared in conn.h. What the kernel
+ * does not know of its socket is kept here too; declared in carried.h. */
 #include "config.h"
 
 #include "net/conn.h"
@@ -7,15 +8,132 @@
 #include <linux/sockios.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
+#include <pthread.h>
 #include <string.h>
 #include <sys/ioctl.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
 
 #include "crypto/cert.h"
 #include "crypto/tlsctx.h"
 #include "net/conn_parts.h"
 #include "net/address.h"
+#include "net/carried.h"
 #include "net/interfaces.h"
+#include "util/clock.h"
+#include "util/mem.h"
+
+struct carried {
+    ino_t inode; /* tells it from a later socket with the same descriptor */
+    struct sockaddr_storage peer;
+    uint32_t rtt_us;
+    bool is_silent;
+    int64_t silent_since_ms;
+};
+
+static pthread_mutex_t carried_lock = PTHREAD_MUTEX_INITIALIZER;
+static struct carried **carried_by_fd; /* a slot may be NULL */
+static size_t carried_slots;
+
+void carried_add(int fd, const char *address)
+{
+    struct carried entry = {0};
+    size_t slot = (size_t)fd;
+    struct stat st;
+
+    if (fstat(fd, &st) != 0 || !address_from_text(address, &entry.peer)) {
+        return;
+    }
+    entry.inode = st.st_ino;
+    pthread_mutex_lock(&carried_lock);
+    if (slot >= carried_slots) {
+        size_t slots = 2 * slot + 1;
+
+        carried_by_fd =
+            mem_realloc(carried_by_fd, slots * sizeof(struct carried *));
+        while (carried_slots < slots) {
+            carried_by_fd[carried_slots++] = NULL;
+        }
+    }
+    if (carried_by_fd[slot] == NULL) {
+        carried_by_fd[slot] = mem_calloc(1, sizeof entry);
+    }
+    *carried_by_fd[slot] = entry;
+    pthread_mutex_unlock(&carried_lock);
+}
+
+void carried_report(const char *address, uint32_t rtt_us, uint32_t unacked_ms)
+{
+    struct sockaddr_storage peer;
+
+    if (!address_from_text(address, &peer)) {
+        return;
+    }
+    pthread_mutex_lock(&carried_lock);
+    for (size_t i = 0; i < carried_slots; i++) {
+        struct carried *entry = carried_by_fd[i];
+
+        if (entry != NULL && address_is_equal((struct sockaddr *)&entry->peer,
+                                              (struct sockaddr *)&peer)) {
+            entry->rtt_us = rtt_us;
+            entry->is_silent = unacked_ms > 0;
+            entry->silent_since_ms = clock_mono_ms() - unacked_ms;
+        }
+    }
+    pthread_mutex_unlock(&carried_lock);
+}
+
+static bool find_carried(int fd, struct carried *out)
+{
+    struct stat st;
+    bool is_listed;
+
+    pthread_mutex_lock(&carried_lock);
+    is_listed = (size_t)fd < carried_slots && carried_by_fd[fd] != NULL;
+    if (is_listed) {
+        *out = *carried_by_fd[fd];
+    }
+    pthread_mutex_unlock(&carried_lock);
+    return is_listed && fstat(fd, &st) == 0 && S_ISSOCK(st.st_mode) &&
+           st.st_ino == out->inode;
+}
+
+bool carried_has(int fd)
+{
+    struct carried entry;
+
+    return find_carried(fd, &entry);
+}
+
+bool carried_get_peer(int fd, struct sockaddr_storage *out)
+{
+    socklen_t size = sizeof *out;
+    struct carried entry;
+
+    if (find_carried(fd, &entry)) {
+        *out = entry.peer;
+        return true;
+    }
+    memset(out, 0, sizeof *out);
+    return getpeername(fd, (struct sockaddr *)out, &size) == 0;
+}
+
+/* Zeros when there is none. */
+static struct tcp_info tcp_info_of(int fd)
+{
+    struct tcp_info info = {0};
+    socklen_t size = sizeof(info);
+
+    (void)getsockopt(fd, IPPROTO_TCP, TCP_INFO, &info, &size);
+    return info;
+}
+
+uint32_t carried_rtt_us(int fd)
+{
+    struct carried entry;
+
+    return find_carried(fd, &entry) ? entry.rtt_us : tcp_info_of(fd).tcpi_rtt;
+}
 
 size_t conn_unacked(const struct conn *c)
 {
@@ -86,20 +204,15 @@ bool conn_is_stranded(const struct conn *c)
     return c->stream.fd >= 0 && !interfaces_have(c->stream.fd);
 }
 
-/* Zeros when there is none. */
-static struct tcp_info tcp_info_of(const struct conn *c)
-{
-    struct tcp_info info = {0};
-    socklen_t size = sizeof(info);
-
-    (void)getsockopt(c->stream.fd, IPPROTO_TCP, TCP_INFO, &info, &size);
-    return info;
-}
-
 bool conn_is_unheard(const struct conn *c, uint32_t ms)
 {
-    struct tcp_info info = tcp_info_of(c);
+    struct carried entry;
+    struct tcp_info info;
 
+    if (find_carried(c->stream.fd, &entry)) {
+        return entry.is_silent && clock_mono_ms() - entry.silent_since_ms >= ms;
+    }
+    info = tcp_info_of(c->stream.fd);
     return info.tcpi_retransmits > 0 && info.tcpi_last_ack_recv >= ms;
 }
 
@@ -108,7 +221,7 @@ uint32_t conn_rtt_us(const struct conn *c)
     if (c->via != NULL) {
         return (uint32_t)c->via->measure(c->via_arg, CONN_RTT_US);
     }
-    return tcp_info_of(c).tcpi_rtt;
+    return carried_rtt_us(c->stream.fd);
 }
 
 int64_t conn_shared_heard_ms(const struct conn *c)
