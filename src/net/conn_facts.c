@@ -9,6 +9,7 @@
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <pthread.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/ioctl.h>
 #include <sys/socket.h>
@@ -48,12 +49,14 @@ void carried_add(int fd, const char *address)
     pthread_mutex_lock(&carried_lock);
     if (slot >= carried_slots) {
         size_t slots = 2 * slot + 1;
+        struct carried **grown = mem_calloc(slots, sizeof(struct carried *));
 
-        carried_by_fd =
-            mem_realloc(carried_by_fd, slots * sizeof(struct carried *));
-        while (carried_slots < slots) {
-            carried_by_fd[carried_slots++] = NULL;
+        for (size_t i = 0; i < carried_slots; i++) {
+            grown[i] = carried_by_fd[i];
         }
+        free(carried_by_fd);
+        carried_by_fd = grown;
+        carried_slots = slots;
     }
     if (carried_by_fd[slot] == NULL) {
         carried_by_fd[slot] = mem_calloc(1, sizeof entry);
@@ -77,7 +80,7 @@ void carried_report(const char *address, uint32_t rtt_us, uint32_t unacked_ms)
                                               (struct sockaddr *)&peer)) {
             entry->rtt_us = rtt_us;
             entry->is_silent = unacked_ms > 0;
-            entry->silent_since_ms = clock_mono_ms() - unacked_ms;
+            entry->silent_since_ms = clock_now_ms() - unacked_ms;
         }
     }
     pthread_mutex_unlock(&carried_lock);
@@ -210,7 +213,7 @@ bool conn_is_unheard(const struct conn *c, uint32_t ms)
     struct tcp_info info;
 
     if (find_carried(c->stream.fd, &entry)) {
-        return entry.is_silent && clock_mono_ms() - entry.silent_since_ms >= ms;
+        return entry.is_silent && clock_now_ms() - entry.silent_since_ms >= ms;
     }
     info = tcp_info_of(c->stream.fd);
     return info.tcpi_retransmits > 0 && info.tcpi_last_ack_recv >= ms;
