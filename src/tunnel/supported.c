@@ -1,0 +1,10 @@
+/* SPDX-License-Identifier: MIT */
+/* supported: for a build with ngtcp2. */
+#include "config.h"
+
+#include "tunnel/tunnel.h"
+
+bool tunnel_is_supported(void)
+{
+    return true;
+}
