@@ -295,11 +295,14 @@ class Net:
                 skip('netswitch: ' + answer)
             raise Failure('netswitch: %s: %s' % (line, answer))
 
-    def join(self, host, device):
-        """Give a host its cable to the internet."""
+    def plug(self, host, device):
         host.port = '%s-%d' % (self.prefix, host.number)
         self.order('add ' + host.port)
         host.plug(host.port, device)
+
+    def join(self, host, device):
+        """Give a host its cable to the internet."""
+        self.plug(host, device)
         host.own('11.78.0.%d' % host.number, '2001:db8::%d' % host.number, device)
         for other in self.hosts:
             # The internet knows the way to the IPv6 networks of homes.
