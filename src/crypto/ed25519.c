@@ -3,18 +3,20 @@
 
 #include "crypto/ed25519.h"
 
-#include <openssl/err.h>
-#include <openssl/evp.h>
 #include <stdlib.h>
 #include <string.h>
+
+#include <openssl/err.h>
+#include <openssl/evp.h>
 
 static EVP_PKEY *open_seed(const uint8_t seed[ED25519_SEED_SIZE])
 {
     EVP_PKEY *pkey = EVP_PKEY_new_raw_private_key(EVP_PKEY_ED25519, NULL, seed,
                                                   ED25519_SEED_SIZE);
 
-    if (pkey == NULL)
+    if (pkey == NULL) {
         abort();
+    }
     return pkey;
 }
 
@@ -24,8 +26,9 @@ void ed25519_from_seed(const uint8_t seed[ED25519_SEED_SIZE],
     EVP_PKEY *pkey = open_seed(seed);
     size_t size = ED25519_PUBLIC_SIZE;
 
-    if (EVP_PKEY_get_raw_public_key(pkey, out->public_key, &size) != 1)
+    if (EVP_PKEY_get_raw_public_key(pkey, out->public_key, &size) != 1) {
         abort();
+    }
     memmove(out->seed, seed, ED25519_SEED_SIZE);
     EVP_PKEY_free(pkey);
 }
@@ -39,8 +42,9 @@ void ed25519_sign(const struct ed25519_key *key, const void *data, size_t size,
 
     if (context == NULL ||
         EVP_DigestSignInit(context, NULL, NULL, NULL, pkey) != 1 ||
-        EVP_DigestSign(context, signature, &length, data, size) != 1)
+        EVP_DigestSign(context, signature, &length, data, size) != 1) {
         abort();
+    }
     EVP_MD_CTX_free(context);
     EVP_PKEY_free(pkey);
 }

@@ -144,8 +144,9 @@ enum dht_status {
 typedef void dht_status_fn(void *user, const struct dht_address *node,
                            enum dht_status status, const struct dht_item *item);
 
-/* Poll with one packet. An item comes only if its seq is above `known_seq`,
- * which is the last one of this node, or DHT_NO_SEQ. */
+/* Poll, without repeating a lost packet. An item comes only if its seq is not
+ * `known_seq`, which is the last one of this node, or DHT_NO_SEQ. It is lower
+ * if the node has lost the item meanwhile. */
 struct dht_job *dht_get(struct dht *d, const struct dht_address *node,
                         const uint8_t key[ED25519_PUBLIC_SIZE],
                         int64_t known_seq, dht_status_fn *done, void *user);
