@@ -22,6 +22,7 @@
 struct interfaces_list {
     char (*out)[ADDRESS_TEXT_MAX];
     size_t count, max;
+    bool takes_link_local;
 };
 
 static void add(struct interfaces_list *l, const struct sockaddr *a)
@@ -29,7 +30,8 @@ static void add(struct interfaces_list *l, const struct sockaddr *a)
     enum ipscope scope = address_scope(a);
     char text[ADDRESS_TEXT_MAX];
 
-    if (l->count == l->max || (scope != IPSCOPE_HOME && scope != IPSCOPE_FAR)) {
+    if (l->count == l->max ||
+        scope < (l->takes_link_local ? IPSCOPE_LINK : IPSCOPE_HOME)) {
         return;
     }
     address_format(a, text);
@@ -148,6 +150,52 @@ size_t interfaces_of_vpns(uint16_t port, char (*out)[ADDRESS_TEXT_MAX],
             add_v4(&l, four, port);
         }
     }
+    freeifaddrs(all);
+    return l.count;
+}
+
+static bool is_for_guests(const struct ifaddrs *a)
+{
+    static const char *const names[] = {"docker", "br-",    "virbr",  "veth",
+                                        "lxc",    "lxd",    "podman", "cni",
+                                        "vmnet",  "vboxnet"};
+
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+        if (strncmp(a->ifa_name, names[i], strlen(names[i])) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void add_lans(struct interfaces_list *l, const struct ifaddrs *all,
+                     bool of_guests, uint16_t port)
+{
+    for (const struct ifaddrs *a = all; a != NULL; a = a->ifa_next) {
+        if (a->ifa_addr != NULL && a->ifa_addr->sa_family == AF_INET &&
+            (a->ifa_flags & IFF_RUNNING) != 0 &&
+            is_for_guests(a) == of_guests &&
+            address_scope(a->ifa_addr) != IPSCOPE_FAR) {
+            struct sockaddr_in four;
+
+            memcpy(&four, a->ifa_addr, sizeof four);
+            add_v4(l, four, port);
+        }
+    }
+}
+
+size_t interfaces_of_lans(uint16_t port, char (*out)[ADDRESS_TEXT_MAX],
+                          size_t max)
+{
+    struct interfaces_list l = {
+        .out = out, .max = max, .takes_link_local = true};
+    struct ifaddrs *all;
+
+    if (getifaddrs(&all) != 0) {
+        return 0;
+    }
+    add_lans(&l, all, false, port);
+    add_lans(&l, all, true, port);
     freeifaddrs(all);
     return l.count;
 }

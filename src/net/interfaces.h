@@ -19,6 +19,11 @@ size_t interfaces_list(const char *host, uint16_t port,
 size_t interfaces_of_vpns(uint16_t port, char (*out)[ADDRESS_TEXT_MAX],
                           size_t max);
 
+/* The same for all private and link-local IPv4 addresses. Those of bridges for
+ * containers and virtual machines come last. */
+size_t interfaces_of_lans(uint16_t port, char (*out)[ADDRESS_TEXT_MAX],
+                          size_t max);
+
 /* Whether the interface of this name, such as "tun0", belongs to a VPN. */
 bool interfaces_is_vpn(const char *name);
 

@@ -17,6 +17,7 @@
 
 #include "tracker/cluster/logstore.h"
 #include "tracker/copystore.h"
+#include "tracker/dhtname.h"
 #include "tracker/online/copydb.h"
 #include "tracker/upgrade/olddb.h"
 #include "util/err.h"
@@ -141,6 +142,7 @@ static const struct {
     {"tracker.db", copy_database},   {"tracker.key", copy_text},
     {"tracker.crt", copy_text},      {"p2p-tracker.conf", copy_if_there},
     {OLDDB_FILE, copy_old_accounts}, {COPYSTORE_DIR, copy_lists},
+    {DHTNAME_FILE, copy_if_there},
 };
 
 static int copy_all(const char *data_dir, const char *part, struct err *e)

@@ -172,6 +172,7 @@ int service_print_line(const char *data_dir, FILE *out, struct err *e)
            conf_parse(data_dir, text, &c, NULL) == 0) {
         is_known =
             conf_get(c, "line") != NULL &&
+            !text_equal(conf_get(c, "dht"), "trying") &&
             !text_equal(conf_get(c, "router"), portmap_word(PORTMAP_ASKING));
         if (is_known) {
             fprintf(out, "%s\n", conf_get(c, "line"));

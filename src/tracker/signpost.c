@@ -17,6 +17,7 @@
 #include "net/portmap.h"
 #include "net/relay.h"
 #include "tracker/cluster/replica.h"
+#include "tracker/dhtname.h"
 #include "trust/invitation.h"
 #include "util/err.h"
 #include "util/hex.h"
@@ -29,6 +30,7 @@ struct signpost {
     struct signpost_setup setup;
     struct bulletin *bulletin; /* NULL when it could not be made */
     struct portmap *portmap;
+    struct dhtname *name;
     struct netwatch *netwatch;
     struct timer *first;
     struct relay_stats relay;
@@ -41,7 +43,20 @@ struct signpost {
 struct signpost_own {
     struct contact v4, v6;
     struct contact routed; /* of the default route; a VPN's differs from v4 */
+    struct contact spare[INVITATION_HOSTS - 1]; /* only without a router */
 };
+
+/* Without a router nothing tells which network the friends are in. */
+static void find_without_router(uint16_t port, struct signpost_own *own)
+{
+    char all[INVITATION_HOSTS][ADDRESS_TEXT_MAX];
+    const size_t count = interfaces_of_lans(port, all, INVITATION_HOSTS);
+
+    for (size_t i = 0; i < count; i++) {
+        (void)contact_parse(all[i], i == 0 ? &own->v4 : &own->spare[i - 1],
+                            NULL);
+    }
+}
 
 /* Bridges of containers and the like have private addresses, too: of those only
  * the one counts that the local router sees. */
@@ -75,6 +90,11 @@ static void find_own(const struct contact *listen, struct signpost_own *own)
             own->v4 = c;
             best = rank;
         }
+    }
+    if (inside[0] == '\0' && routed[0] == '\0' &&
+        ipscope_text(listen->host) == IPSCOPE_NONE &&
+        ipscope_text(own->v4.host) != IPSCOPE_FAR) {
+        find_without_router(listen->port, own);
     }
 }
 
@@ -137,11 +157,31 @@ static const char *gather(const struct signpost *s,
         return "everywhere";
     }
     add(i, own->v6); /* some routers let it through */
+    for (size_t n = 0; !is_named && n < INVITATION_HOSTS - 1; n++) {
+        add(i, own->spare[n]);
+    }
     if (i->tracker_count > 0) {
         return "home";
     }
     add(i, local_of(s));
     return "computer";
+}
+
+/* Returns who can come with the help of the DHT. A name that has worked stays
+ * in the line while the router is open: members need it when that closes. */
+static const char *add_name(struct signpost *s, const char *reach,
+                            struct invitation *i)
+{
+    const bool is_named = s->setup.address.host[0] != '\0';
+
+    dhtname_set_needed(s->name,
+                       !is_named && strcmp(reach, "home") == 0 &&
+                           portmap_state(s->portmap)->result != PORTMAP_ASKING);
+    if (!is_named && dhtname_get(s->name)[0] != '\0' &&
+        strcmp(reach, "computer") != 0) {
+        invitation_add_name(i, dhtname_get(s->name));
+    }
+    return dhtname_is_published(s->name) ? "everywhere" : reach;
 }
 
 static void post(void *arg)
@@ -160,6 +200,10 @@ static void post(void *arg)
     for (size_t n = 0; n < REPLICA_MEMBERS; n++) {
         add(&i, s->others[n]);
     }
+    if (s->setup.address.host[0] == '\0') {
+        add(&i, own.v6); /* for friends who have no IPv4 */
+    }
+    reach = add_name(s, reach, &i);
     hex_decode(s->setup.pin, local.pin, sizeof local.pin);
     memcpy(i.pin, local.pin, sizeof i.pin);
     invitation_write(&i, line);
@@ -177,6 +221,7 @@ static void post(void *arg)
              "relay = %llu\nrelay-links = %u\nrelay-for = %s\nconfined = %s\n",
              (unsigned long long)s->relay.rate, s->relay.links,
              s->relays_for_owner ? "owner" : "all", confine_result());
+    dhtname_format(s->name, text + strlen(text), sizeof text - strlen(text));
     if (s->bulletin != NULL) {
         bulletin_post(s->bulletin, text);
     }
@@ -210,9 +255,26 @@ void signpost_set_members(struct signpost *s,
     }
 }
 
+void signpost_reload(struct signpost *s)
+{
+    if (s != NULL) {
+        dhtname_reload(s->name);
+        post(s);
+    }
+}
+
+void signpost_expect_calls(struct signpost *s)
+{
+    if (s != NULL) {
+        dhtname_expect_calls(s->name);
+    }
+}
+
 struct signpost *signpost_new(struct loop *l,
                               const struct signpost_setup *setup)
 {
+    const struct dhtname_setup name = {setup->dht, setup->data_dir, setup->pin,
+                                       setup->accept, setup->accept_arg};
     struct signpost *s = mem_calloc(1, sizeof *s);
     int rv = bulletin_new(l, setup->data_dir, &s->bulletin);
 
@@ -225,6 +287,7 @@ struct signpost *signpost_new(struct loop *l,
         s->portmap = portmap_new(l, setup->listen.host, setup->listen.port,
                                  setup->data_dir, post, s);
     }
+    s->name = dhtname_new(l, &name, post, s);
     s->netwatch = netwatch_new(l, post, s);
     s->first = timer_new(l, post, s);
     timer_start(s->first, 0);
@@ -237,6 +300,7 @@ void signpost_free(struct signpost *s)
         return;
     }
     portmap_free(s->portmap);
+    dhtname_free(s->name);
     netwatch_free(s->netwatch);
     timer_free(s->first);
     bulletin_free(s->bulletin);

@@ -46,6 +46,7 @@
 #include "tracker/store/worker.h"
 #include "tracker/store/writer.h"
 #include "tracker/upgrade/olddb.h"
+#include "tunnel/tunnel.h"
 #include "util/buf.h"
 #include "util/clock.h"
 #include "util/err.h"
@@ -234,6 +235,13 @@ static void log_creation(const struct tracker *t, const struct effect *f)
     }
 }
 
+static bool is_invitation(const struct effect *f)
+{
+    const struct record_entry *n = f->kind == RECORD_ENTRY ? f->next : NULL;
+
+    return n != NULL && n->invitation != NULL && n->invitation[0] != '\0';
+}
+
 static void on_applied(void *arg, const struct mutation *c,
                        const struct effects *effects)
 {
@@ -241,6 +249,9 @@ static void on_applied(void *arg, const struct mutation *c,
 
     for (size_t i = 0; i < effects->count; i++) {
         log_creation(t, &effects->list[i]);
+        if (is_invitation(&effects->list[i])) {
+            signpost_expect_calls(t->signpost);
+        }
     }
     notify_applied(t->rpc.notify, c, effects);
     if (c->type == MUTATION_USER_DELETE) {
@@ -644,8 +655,15 @@ static void put_up_signpost(struct tracker *t)
         .listen.port = listener_port(t->listener),
         .address = t->setup.address,
         .asks_router = t->setup.asks_router,
+        .dht = t->setup.dht,
+        .accept = clients_accept,
+        .accept_arg = t->clients,
     };
 
+    if (t->rpc.cluster != NULL && tunnel_setting_is_on(setup.dht)) {
+        log_warn("tracker", "'dht' is ignored in a cluster");
+        setup.dht = "off";
+    }
     snprintf(setup.listen.host, sizeof(setup.listen.host), "%s",
              listener_host(t->listener));
     t->signpost = signpost_new(t->loop, &setup);
@@ -745,6 +763,7 @@ void tracker_reload(struct tracker *t, const struct tracker_setup *setup)
     t->setup.is_sign_up_closed = setup->is_sign_up_closed;
     t->setup.clients = setup->clients;
     set_limits(t);
+    signpost_reload(t->signpost);
     if (http_changed) {
         http_free(t->http);
         t->http = NULL;

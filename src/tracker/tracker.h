@@ -20,6 +20,7 @@ struct tracker;
 
 enum {
     TRACKER_HTTP_PORT = 16667,
+    TRACKER_DHT_MAX = 4096, /* bytes of the setting with its NUL */
 };
 
 struct tracker_setup {
@@ -29,6 +30,7 @@ struct tracker_setup {
     const char *listen_config; /* the file that sets it, for advice; or NULL */
     struct contact address;    /* by which others know it; host "": not named */
     bool asks_router; /* for its port; main() must call router_take_over() */
+    char dht[TRACKER_DHT_MAX]; /* "", on, off, or the DHT's first nodes */
     bool has_http;
     struct contact http;
     uint64_t min_free;     /* bytes that writes leave on the disk */

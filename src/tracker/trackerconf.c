@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "trust/lines.h"
+#include "tunnel/tunnel.h"
 #include "util/conf.h"
 #include "util/err.h"
 #include "util/intl.h"
@@ -76,6 +77,18 @@ static int read_switch(const char *text, bool *out, struct err *e)
     return spelling_switch(text) >= 0
                ? 0
                : err_set(e, P2P_EINVAL, "'%s' is not on or off", text);
+}
+
+static int read_dht(const char *text, char out[TRACKER_DHT_MAX], struct err *e)
+{
+    if (spelling_switch(text) >= 0) {
+        text = spelling_switch(text) == 1 ? "on" : "off";
+    }
+    if (snprintf(out, TRACKER_DHT_MAX, "%s", text) >= TRACKER_DHT_MAX) {
+        return err_set(e, P2P_EINVAL, "it is longer than %d bytes",
+                       TRACKER_DHT_MAX - 1);
+    }
+    return tunnel_setting_check(out, e);
 }
 
 /* Limits are counts or sizes. */
@@ -162,6 +175,9 @@ static int apply_value(struct tracker_options *o, const char *key,
     if (spelling_is(key, "router")) {
         return read_switch(value, &s->asks_router, e);
     }
+    if (spelling_is(key, "dht")) {
+        return read_dht(value, s->dht, e);
+    }
     if (spelling_is(key, "owner")) {
         snprintf(s->owner, sizeof(s->owner), "%s", value);
         return lines_is_hex(value, sizeof(s->owner) - 1)
@@ -202,9 +218,9 @@ static int apply_key(struct tracker_options *o, const char *key,
 
 static void warn_of_unknown_key(const char *path, const struct conf_line *line)
 {
-    static const char *const keys[] = {"data-dir", "listen",   "http",
-                                       "address",  "router",   "owner",
-                                       "sign-up",  "log-level"};
+    static const char *const keys[] = {"data-dir", "listen",    "http",
+                                       "address",  "router",    "owner",
+                                       "sign-up",  "log-level", "dht"};
     const size_t count = sizeof keys / sizeof *keys;
     size_t least = strlen(line->key) / 3 + 2; /* more edits make another word */
     const char *nearest = NULL;

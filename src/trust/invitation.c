@@ -121,6 +121,17 @@ enum ipscope invitation_reach(const struct invitation *i)
     return widest;
 }
 
+void invitation_add_name(struct invitation *i, const char *name)
+{
+    struct contact *last;
+
+    i->tracker_count += i->tracker_count < INVITATION_HOSTS;
+    last = &i->trackers[i->tracker_count - 1];
+    /* The port means nothing, and a line leaves this one out. */
+    *last = (struct contact){.port = CONTACT_TRACKER_PORT};
+    snprintf(last->host, sizeof last->host, "%s", name);
+}
+
 /* Mail breaks lines, and begins each with the sign of a quotation. */
 static bool is_filling(char c)
 {

@@ -51,6 +51,10 @@ enum ipscope invitation_scope(const char *host);
  * IPSCOPE_HOME: it is a fallback, which most home routers block. */
 enum ipscope invitation_reach(const struct invitation *i);
 
+/* Put a name of the DHT (tunnel/tunnel.h) last, in place of the last address if
+ * the line is full. */
+void invitation_add_name(struct invitation *i, const char *name);
+
 /* The key whose public half is in the invite entry; key_free() it. */
 struct key *invitation_key(const uint8_t secret[INVITATION_HALF]);
 

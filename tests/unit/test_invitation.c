@@ -138,6 +138,24 @@ static void invitation_key_comes_from_its_secret(void **state)
     assert_string_not_equal(first, second);
 }
 
+static void invitation_add_name_stays_within_four_addresses(void **state)
+{
+    struct invitation i = sample();
+    char line[INVITATION_MAX];
+
+    (void)state;
+    i.trackers[1].port = 7;
+    invitation_add_name(&i, "n.dht.invalid");
+    invitation_write(&i, line);
+    assert_non_null(strstr(line, "p2p:t1.lab,n.dht.invalid/"));
+
+    i.trackers[1] = i.trackers[2] = i.trackers[3] = i.trackers[0];
+    i.tracker_count = INVITATION_HOSTS;
+    invitation_add_name(&i, "n.dht.invalid");
+    invitation_write(&i, line);
+    assert_non_null(strstr(line, "p2p:t1.lab,t1.lab,t1.lab,n.dht.invalid/"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -145,6 +163,7 @@ int main(void)
         cmocka_unit_test(invitation_names_several_places),
         cmocka_unit_test(invitation_that_is_not_complete_is_told),
         cmocka_unit_test(invitation_may_name_a_tracker_alone),
+        cmocka_unit_test(invitation_add_name_stays_within_four_addresses),
         cmocka_unit_test(invitation_key_comes_from_its_secret),
     };
 

@@ -83,7 +83,8 @@ def real(home):
     one, two = home.computer(), home.computer()
     first = one.do('host start')
     check((first['router'], first['reach']) == ('open', 'everywhere')
-          and first['addresses'] == '%s:16666 %s:16666' % (router.address, one.host.address),
+          and first['addresses'] == '%s:16666 %s:16666 [%s]:16666' % (
+              router.address, one.host.address, one.host.address6),
           way + ': the port is opened')
     port = int(two.do('host start')['addresses'].split()[0].split(':')[1])
     check(router.passed_on() == {16666: one.host.address + ':16666',

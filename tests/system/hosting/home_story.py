@@ -87,7 +87,7 @@ def main():
         path = make_file(os.path.join(alice.home, 'film.bin'), 256 << 10)
         alice.do('upload_file %s films' % path)
         line = alice.do('invite films --uses 2')['line']
-        check(line.startswith('p2p:%s,%s/' % (home.address, desk.address)),
+        check(line.startswith('p2p:%s,%s' % (home.address, desk.address)),
               'the invitation names her router and her computer')
 
         laptop = net.host('laptop', behind=away)
