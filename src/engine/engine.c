@@ -423,6 +423,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     e->check_days = setup->check_days;
     e->status_program = mem_strdup(setup->status_program);
     c->asks_router = setup->asks_router;
+    c->dht = mem_strdup(setup->dht);
     timeout_set(TIMEOUT_CONNECT, setup->connect_s);
     timeout_set(TIMEOUT_REQUEST, setup->request_s);
     timeout_set(TIMEOUT_IDLE, setup->idle_s);
@@ -549,6 +550,7 @@ static void close_core(struct engine *e)
     for (size_t i = 0; i < COMMAND_FRONTS_MAX; i++) {
         core_forget_front(&c->fronts[i]);
     }
+    free(c->dht);
     free(c->state_dir);
     free(c->download_dir);
 }

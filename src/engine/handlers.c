@@ -201,6 +201,7 @@ static const struct command_row {
     [COMMAND_HOST_FOR] = {hostcmd_host_for, NEEDS_ENGINE},
     [COMMAND_HOST_STOP] = {hostcmd_stop, NEEDS_ENGINE},
     [COMMAND_HOST_RELAY] = {hostcmd_relay, NEEDS_ENGINE},
+    [COMMAND_HOST_RENAME] = {hostcmd_rename, NEEDS_ENGINE},
     [COMMAND_HOST_BACKUP] = {hostcmd_backup, NEEDS_ENGINE},
     [COMMAND_CANCEL] = {do_cancel, NEEDS_ENGINE},
     [COMMAND_STATUS] = {status_run, TASK_FRONT},

@@ -152,6 +152,9 @@
     X(HOST_STOP)      /* it stays off until HOST_START */                      \
     X(HOST_BACKUP)    /* path: a new directory for its data and its key */     \
     X(HOST_RELAY)     /* text = on, off or bytes a second; answered as HOST */ \
+    X(HOST_RENAME)    /* ROWS_FIELDS groups, invitations, cuts_off, line.      \
+                         BY_HAND or a screen: only a `question`, until         \
+                         number = 1 */                                         \
     X(HOST_ASK)       /* group; ROWS_FIELDS message, next, line, id */         \
     X(HOST_FOR)       /* text = that message; ROWS_FIELDS, as in p2ptui(1) */  \
     X(WATCH_TRACKERS) /* number = 1: send ROWS_TRACKERS with figures every 2 s \
@@ -219,6 +222,7 @@ enum {
 #define COMMAND_OPTION_AS_READER   (1LL << 30) /* ACCEPT_REQUEST: may not share */
 #define COMMAND_OPTION_PAUSE       (1LL << 31) /* CANCEL: pause a download that it began */
 #define COMMAND_OPTION_PARTIAL     (1LL << 32) /* REVERT: all but the files that nobody has */
+#define COMMAND_OPTION_BY_HAND     (1LL << 33) /* HOST_...: a person typed it on a terminal */
 /* clang-format on */
 
 /* In `secret`: the first of several lines, this mark, and all of them. The

@@ -66,6 +66,24 @@ static void ask_to_forget(struct ui *ui, struct command *c)
             _("Forget"), _("Cancel"));
 }
 
+/* The engine's first answer is the question. */
+static void show_renaming(struct ui *ui, struct ui_request *r, struct event *e)
+{
+    const char *question = rows_value(&e->rows, "question");
+    struct command *c;
+
+    (void)r;
+    if (question == NULL) {
+        form_rows(ui, _("My tracker"), NULL, e);
+        return;
+    }
+    c = command_new(COMMAND_HOST_RENAME, 0);
+    c->number = 1;
+    confirm(ui, c, mem_strdup(question),
+            mem_strdup(rows_value(&e->rows, "cuts_off")), _("Rename"),
+            _("Cancel"));
+}
+
 /* ---- Details ---------------------------------------------------------- */
 
 static void add(struct rows *rows, const char *label, const char *value)
@@ -212,6 +230,11 @@ static const struct action rows[] = {
      "host relay", NULL, "SPEED",
      N_("how fast your tracker may relay for your groups: on, off, or 500K"),
      ACTION_ANYWHERE, COMMAND_HOST_RELAY, .offline = true, .shows_rows = true},
+    {"host.rename", ACTION_MENU_CLUSTER, N_("New DHT name..."), NULL, NULL,
+     "host rename", NULL, "",
+     N_("give your tracker a new name in the DHT, so that old lines stop working"),
+     ACTION_ANYWHERE, COMMAND_HOST_RENAME, .takes_away = true, .offline = true,
+     .answer = show_renaming},
     {"host.stop", ACTION_MENU_CLUSTER, N_("Stop my tracker"), NULL, NULL,
      "host stop", NULL, "",
      N_("stop your tracker until you start it again; its data stays"),

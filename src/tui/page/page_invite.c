@@ -46,6 +46,8 @@ static void take_reach(struct page *p, const struct rows *invitation)
 
     page_set(p, "limit", rows_value(invitation, "limit"));
     page_set(p, "advice", rows_value(invitation, "advice"));
+    page_set(p, "dht", rows_value(invitation, "dht"));
+    page_set(p, "dht_news", rows_value(invitation, "dht_news"));
     vpns = vpns != NULL ? vpns : "";
     for (size_t i = 0; i < sizeof vpn_names / sizeof vpn_names[0]; i++) {
         size_t length = strcspn(vpns, " ");
@@ -62,10 +64,15 @@ static void on_invited(struct page *p, const struct event *e)
 
     page_take(p, &e->rows);
     take_reach(p, &e->rows);
-    words = mem_printf(_("%s invites you to \"%s\". Install p2ptui (it needs "
-                         "Linux), start it and paste this message."),
-                       page_get(p, "me"),
-                       model_group_title(&p->ui->model, page_get(p, "group")));
+    words =
+        mem_printf(text_equal(page_get(p, "dht"), "published")
+                       ? _("%s invites you to \"%s\". Install p2ptui 0.6 or "
+                           "later (it needs "
+                           "Linux), start it and paste this message.")
+                       : _("%s invites you to \"%s\". Install p2ptui (it needs "
+                           "Linux), start it and paste this message."),
+                   page_get(p, "me"),
+                   model_group_title(&p->ui->model, page_get(p, "group")));
     message = mem_printf("%s\n%s%s%s", page_get(p, "line"), words,
                          download[0] != '\0' ? "\n" : "", download);
     free(words);
@@ -202,6 +209,7 @@ static const struct page_line invite_lines[] = {
      .keys = "*c*",
      .when = "line !code"},
     {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT, "~{dht_news}~", .when = "dht_news"},
     {.kind = PAGE_TEXT, "~{boot}~", .when = "boot"},
     {.kind = PAGE_TEXT,
      N_("~Whoever uses it first joins. You will see who it was.~"),

@@ -302,6 +302,7 @@ static const struct page_line hosting_lines[] = {
     {.kind = PAGE_TEXT,
      N_("Leave this computer on. When your friend has pasted the reply, the "
         "group appears here, and you can join it.")},
+    {.kind = PAGE_TEXT, "~{dht_news}~", .when = "dht_news"},
     {.kind = PAGE_KEYS, N_("l Line alone  c QR code  Esc Later")},
     {.kind = PAGE_END},
 };
@@ -344,6 +345,7 @@ static void on_hosting(struct page *p, const struct event *e)
     keep(p);
     page_set(p, "line", rows_value(&e->rows, "line"));
     page_set(p, "invitation", rows_value(&e->rows, "invitation"));
+    page_set(p, "dht_news", rows_value(&e->rows, "dht_news"));
     page_copy_message(p, e);
     page_turn(p, &table);
     look_for_group(p);

@@ -124,15 +124,22 @@ static void move_to(struct page *p, const char *tracker)
 /* A tracker that members cannot call is worth a second Enter. */
 static void on_hosting(struct page *p, const struct event *e)
 {
+    const bool is_by_name =
+        text_equal(rows_value(&e->rows, "dht"), "published");
+
     page_take(p, &e->rows);
-    if (text_equal(page_get(p, "reach"), "everywhere") ||
+    if ((text_equal(page_get(p, "reach"), "everywhere") && !is_by_name) ||
         page_has(p, "warned")) {
         move_to(p, page_get(p, "line"));
     } else {
         page_set_flag(p, "warned", true);
-        page_say(p, NOTICE_WARNING, "%s",
-                 _("Members outside your network cannot call you. Enter moves "
-                   "it anyway."));
+        page_say(
+            p, NOTICE_WARNING, "%s",
+            is_by_name
+                ? _("Members need p2ptui 0.6, and meet you through the public "
+                    "DHT. Enter moves it.")
+                : _("Members outside your network cannot call you. Enter moves "
+                    "it anyway."));
     }
 }
 
@@ -185,6 +192,7 @@ static const struct page_line help_lines[] = {
      N_("^The line works only in your own network. From elsewhere, another "
         "member has to help.^"),
      .when = "line near"},
+    {.kind = PAGE_TEXT, "~{dht_news}~", .when = "line dht_news"},
     {.kind = PAGE_KEYS,
      N_("y Copy the line  l Show it alone  Esc Back"),
      .when = "line"},

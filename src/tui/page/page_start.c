@@ -146,7 +146,11 @@ static const struct page_line start_lines[] = {
     {.kind = PAGE_TEXT,
      N_("~Enter asks your router to let friends in. If it refuses, the next "
         "page says what to do.~"),
-     .when = "here router"},
+     .when = "here router !may_use_dht"},
+    {.kind = PAGE_TEXT,
+     N_("~Enter asks your router to let friends in. If it refuses, p2ptui "
+        "tries BitTorrent's public DHT.~"),
+     .when = "here router may_use_dht"},
     {.kind = PAGE_SAYS, N_("Nothing is sent before you press Enter.")},
     {.kind = PAGE_KEYS,
      N_("Enter Start and invite  Tab Next, complete  Esc Back")},
@@ -247,6 +251,9 @@ void page_start(struct ui *ui)
 
     page_set_flag(p, "router",
                   settings_on(ui->setup->settings, SETTING_ROUTER));
+    page_set_flag(
+        p, "may_use_dht",
+        !text_equal(settings_value(ui->setup->settings, SETTING_DHT), "off"));
     page_set(p, "address", page_get(p, "host"));
     page_set(p, "chosen", page_has(p, "host") ? "address" : "here");
     if (!page_has(p, "me")) {

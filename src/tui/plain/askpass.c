@@ -205,7 +205,7 @@ static char *consent_question(const struct askpass *a, const struct command *c,
     }
 }
 
-static int ask_consent(const char *question, bool is_usual, struct err *e)
+int askpass_consent(const char *question, bool is_usual, struct err *e)
 {
     char *shown = prose_render(2, question), *answer = NULL;
     int rv = secret_ask_echoed(shown, &answer, e);
@@ -238,7 +238,7 @@ int askpass_offer_stored(const struct askpass *a, struct command *c,
         question = consent_question(a, c, rows_value(&note->rows, "user"));
     }
     if (question != NULL) {
-        rv = ask_consent(question, c->kind != COMMAND_TRANSFER_GROUP, e);
+        rv = askpass_consent(question, c->kind != COMMAND_TRANSFER_GROUP, e);
         c->secret = rv == 0 ? mem_strdup(words) : NULL;
     }
     free(question);

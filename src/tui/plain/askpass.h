@@ -38,6 +38,10 @@ char *askpass_join_question(const struct rows *invitation, const char *me);
 int askpass_offer_stored(const struct askpass *a, struct command *c,
                          struct err *e);
 
+/* Ask a question that is from prose_format(). Enter alone answers `is_usual`.
+ * P2P_ECANCELED if the answer is no. */
+int askpass_consent(const char *question, bool is_usual, struct err *e);
+
 /* Must the engine make up a password before askpass_fill()? */
 bool askpass_wants_made_up(const struct askpass *a, const struct command *c);
 

@@ -458,7 +458,9 @@ static bool meet(struct guide_talk *t)
             t->tracker == NULL || strcmp(t->tracker, _("this computer")) == 0;
 
         /* With 1, the router is asked meanwhile. */
-        is_met = t->hosts ? CALL(t, COMMAND_HOST_START, .number = 1) : reach(t);
+        is_met = t->hosts ? CALL(t, COMMAND_HOST_START, .number = 1,
+                                 .options = COMMAND_OPTION_BY_HAND)
+                          : reach(t);
         if (is_met || t->hosts || t->last->code == P2P_ECANCELED) {
             break;
         }
@@ -568,7 +570,8 @@ static bool invite(struct guide_talk *t, const struct command *c)
     guidesay_invitation(
         &made, next,
         advice != NULL && CALL(t, COMMAND_HOST) &&
-            text_equal(advice, rows_value(&t->last->rows, "advice")));
+            text_equal(advice, rows_value(&t->last->rows, "advice")),
+        t->hosts);
     if (c->with_code) {
         char *code = plainout_code(field(&made, "line"), true);
 

@@ -47,13 +47,22 @@ static void add_word(char **line, const char *word)
     mem_free_secret(before);
 }
 
-static void say_reach(const struct rows *invitation, bool host_explains)
+static void say_reach(const struct rows *invitation, bool host_explains,
+                      bool is_new_host)
 {
+    const char *dht = rows_value(invitation, "dht");
     const char *limit = rows_value(invitation, "limit");
     const char *advice = rows_value(invitation, "advice");
 
     if (limit == NULL) {
+        if (text_equal(dht, "published") ||
+            (is_new_host && text_equal(dht, "unused"))) {
+            prose_print(1, "%s\n", rows_value(invitation, "dht_news"));
+        }
         return;
+    }
+    if (is_new_host && dht != NULL && !text_equal(dht, "unused")) {
+        limit = _("DHT unavailable: works only in your own network.");
     }
     if (host_explains) {
         prose_print(1, _("%s See `'p2ptui host'`.\n"), limit);
@@ -70,7 +79,7 @@ static long long number(const struct rows *fields, const char *key)
 }
 
 void guidesay_invitation(const struct rows *invitation, const char *next,
-                         bool host_explains)
+                         bool host_explains, bool is_new_host)
 {
     const unsigned uses = (unsigned)number(invitation, "uses");
     char *day = newcomer_day(number(invitation, "until"));
@@ -90,7 +99,7 @@ void guidesay_invitation(const struct rows *invitation, const char *next,
                     uses, day);
     }
     prose_print(1, "\n    `%s`\n\n", line);
-    say_reach(invitation, host_explains);
+    say_reach(invitation, host_explains, is_new_host);
     mem_free_secret(line);
     mem_free_secret(code);
     free(day);

@@ -269,6 +269,13 @@ static bool logs_in_nowhere(struct plain *p, const struct lineparse *line)
     return has_none;
 }
 
+/* These agree to the DHT, or ask first, only when a person types them. */
+static bool is_about_hosting(const struct command *c)
+{
+    return c->kind == COMMAND_HOST_START || c->kind == COMMAND_HOST_FOR ||
+           c->kind == COMMAND_HOST_RENAME;
+}
+
 static void run_remote(struct plain *p, const struct lineparse *line)
 {
     p->typed = command_copy(line->command);
@@ -280,6 +287,9 @@ static void run_remote(struct plain *p, const struct lineparse *line)
     }
     if (p->typed->kind == COMMAND_SEARCH && prose_columns(1) > 0) {
         p->typed->options |= COMMAND_OPTION_ALL;
+    }
+    if (is_about_hosting(p->typed) && prose_columns(1) > 0 && isatty(0)) {
+        p->typed->options |= COMMAND_OPTION_BY_HAND;
     }
     if (p->setup->has_no_engine) {
         struct event *e = plainstatus_recall(p->setup->options, p->typed);
@@ -336,6 +346,30 @@ static bool go_on_with_password(struct plain *p, const struct event *e)
     }
     p->was_refused = true;
     send_with_password(p, NULL);
+    return true;
+}
+
+/* False unless the answer is the question of 'host rename'. */
+static bool ask_to_rename(struct plain *p, const struct event *e)
+{
+    struct err why = {0};
+    char *question;
+
+    if (p->typed == NULL || p->typed->kind != COMMAND_HOST_RENAME ||
+        rows_value(&e->rows, "question") == NULL) {
+        return false;
+    }
+    question = prose_format("%s\n%s [y/N] ", rows_value(&e->rows, "cuts_off"),
+                            rows_value(&e->rows, "question"));
+    if (p->leaving) {
+        plainloop_fail(p, p->command, P2P_ECANCELED, _("canceled"));
+    } else if (askpass_consent(question, false, &why) < 0) {
+        plainloop_fail(p, p->command, why.code, why.text);
+    } else {
+        p->typed->number = 1;
+        plainloop_send(p, command_copy(p->typed), p->command);
+    }
+    free(question);
     return true;
 }
 
@@ -462,7 +496,7 @@ static void on_reply(struct plain *p, struct event *e)
         rows_close(&e->rows);
         rows_init(&e->rows, ROWS_NONE);
     }
-    if (!go_on_with_password(p, e) && !reread(p, e)) {
+    if (!go_on_with_password(p, e) && !ask_to_rename(p, e) && !reread(p, e)) {
         finish(p, e);
     }
     forget_typed(p);

@@ -1,12 +1,13 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """README's first screen on two computers, in a wide and in a narrow terminal.
-A third member then gets the album from the friend alone."""
+A third member then gets the album from the friend alone. Then the same in two closed homes."""
 import filecmp
 import os
 import re
 from pathlib import Path
 
+import meetlib
 import netlab
 from clientlib import BUILD, HomeLab, Lab, check, engine_of, make_file, run, wait_for
 from shelllib import converse, mock_systemd
@@ -89,10 +90,31 @@ def play(net: netlab.Net, columns: int) -> None:
         check(not list(Path(ann.state).glob('*.service')), 'and ends the start at boot')
 
 
+def play_apart(net: meetlib.Internet) -> None:
+    """Nothing is set: the first share is the consent."""
+    net.dht().replace_first_nodes()
+    with HomeLab() as lab:
+        ann, bob = (Person(lab, net.home(name), 80) for name in ('ann', 'bob'))
+        for one in ann, bob:
+            del one.environment['P2PTUI_NET_ROUTER']
+        os.mkdir(ann.home + '/photos')
+        for seed, name in enumerate(PHOTOS):
+            make_file(ann.home + '/photos/' + name, 10000, seed)
+        ann.environment.update(mock_systemd(ann.home, ann.environment['PATH']))
+        said = ann.begin(SHARE, 80)
+        check("BitTorrent's public DHT" in said and '0.6' in said and 'own network' not in said,
+              'she is told of the DHT, and of the release that her friend needs')
+        bob.begin(command_in(said), 80)
+        check(has_album(bob, ann), 'the friend in another home has the album')
+        ann.type('p2ptui host stop')
+
+
 def main() -> None:
     with netlab.Net() as net:
         for columns in 80, 40:
             play(net, columns)
+    with meetlib.Internet() as internet:
+        play_apart(internet)
 
 
 run(main)

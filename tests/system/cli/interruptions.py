@@ -123,6 +123,7 @@ HOST_ASK host ask family
 HOST_FOR host for {invitation}
 HOST_STOP host stop
 HOST_RELAY host relay off
+HOST_RENAME host rename
 HOST_BACKUP host backup {out}/backup''']
 DELAY_LOGOUT = 'CREATE_USER', 'LOGIN', 'PASSWD'  # it is refused while one of them runs
 

@@ -154,6 +154,7 @@ struct core {
         uint64_t rates, takers;
     } seen;
     bool asks_router; /* to pass on our ports */
+    char *dht;        /* as in struct engine_setup */
     bool is_stopping;
     unsigned asks; /* unfinished work that a stop waits for */
     /* Takes each answer (task.h). */

@@ -17,6 +17,7 @@
 #include "engine/group/history/chores.h"
 #include "engine/group/history/formertracker.h"
 #include "engine/group/history/groupnews.h"
+#include "engine/group/history/groupplace.h"
 #include "engine/local/profile/profile.h"
 #include "msgq/status.h"
 #include "net/loop.h"
@@ -188,6 +189,8 @@ static void end_parting(struct errand *e)
 /* `round` invitations were open before. */
 static void tell_taken_out(struct errand *e)
 {
+    char name[TUNNEL_NAME_SIZE];
+
     if (e->round > 0) {
         core_warn(e->task.core, e->task.command->request, "invitations_ended",
                   group_name(e->group),
@@ -195,7 +198,15 @@ static void tell_taken_out(struct errand *e)
                            "Removing %s ends %u open invitations.", e->round),
                   e->person.name, e->round);
     }
-    errand_done(e);
+    if (groupplace_name(group_roster(e->group), name)) {
+        errand_end(e, 0,
+                   _("%s is removed, but can still follow the tracker's "
+                     "address in the DHT. 'host rename' on the tracker's "
+                     "computer ends that."),
+                   e->person.name);
+    } else {
+        errand_done(e);
+    }
 }
 
 static void take_out(struct errand *e)

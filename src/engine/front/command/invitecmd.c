@@ -47,9 +47,14 @@ const char *invitecmd_ways_out(void)
              "ask'), or move it to one elsewhere with 'move_group'.");
 }
 
-/* We may reach the tracker at a private address, while the group's history has
- * one for everybody. */
-static void add_public_places(struct errand *e)
+const char *invitecmd_dht_news(void)
+{
+    return _(
+        "Friends need p2ptui 0.6; you meet through BitTorrent's public DHT.");
+}
+
+/* Add those addresses of the group's history that reach at least this far. */
+static void add_known_places(struct errand *e, enum ipscope least)
 {
     char *const *known = group_roster(e->group)->place.addresses;
     struct invitation *line = &e->line;
@@ -60,7 +65,45 @@ static void add_public_places(struct errand *e)
         struct contact *next = &line->trackers[line->tracker_count];
 
         line->tracker_count += contact_parse(known[i], next, NULL) == 0 &&
-                               invitation_scope(next->host) == IPSCOPE_FAR;
+                               invitation_scope(next->host) >= least &&
+                               !tunnel_is_name(next->host);
+    }
+}
+
+/* Take the names in the DHT out of the line. `last` gets the last one. */
+static void drop_names(struct invitation *line, char last[TUNNEL_NAME_SIZE])
+{
+    int count = 0;
+
+    for (int i = 0; i < line->tracker_count; i++) {
+        if (tunnel_is_name(line->trackers[i].host)) {
+            memcpy(last, line->trackers[i].host, TUNNEL_NAME_SIZE);
+        } else {
+            line->trackers[count++] = line->trackers[i];
+        }
+    }
+    line->tracker_count = count;
+}
+
+/* We may reach the tracker at a private address or by an earlier name, while
+ * the group's history has what everybody needs. */
+static void complete_line(struct errand *e)
+{
+    const struct roster *r = group_roster(e->group);
+    const bool meets_there = text_equal(r->place.pin, e->pin);
+    char name[TUNNEL_NAME_SIZE] = "";
+
+    drop_names(&e->line, name);
+    if (meets_there && e->line.tracker_count == 0) {
+        add_known_places(e, IPSCOPE_LINK);
+    } else if (meets_there && invitation_reach(&e->line) != IPSCOPE_FAR) {
+        add_known_places(e, IPSCOPE_FAR);
+    }
+    if ((meets_there && groupplace_name(r, name)) || name[0] != '\0') {
+        invitation_add_name(&e->line, name);
+        core_add_field(&e->rows, "dht", "DHT", "published");
+        core_add_field(&e->rows, "dht_news", _("Meeting"),
+                       invitecmd_dht_news());
     }
 }
 
@@ -105,12 +148,9 @@ static void name_tracker(struct errand *e)
                         NULL);
     e->line.tracker_count = 1 + session_others(s, e->pin, e->line.trackers + 1,
                                                INVITATION_HOSTS - 1);
-    if (invitation_reach(&e->line) != IPSCOPE_FAR &&
-        text_equal(group_roster(e->group)->place.pin, e->pin)) {
-        add_public_places(e);
-    }
     rows_close(&e->rows);
     rows_init(&e->rows, ROWS_FIELDS);
+    complete_line(e);
     add_reach(e);
 }
 

@@ -23,6 +23,9 @@ void invitecmd_make(struct core *c, const struct command *command,
  */
 const char *invitecmd_ways_out(void);
 
+/* What is said of a line that works by its name in the DHT. */
+const char *invitecmd_dht_news(void);
+
 void invitecmd_list(struct core *c, const struct command *command);
 void invitecmd_end(struct core *c, const struct command *command);
 

@@ -3,6 +3,7 @@
 
 #include "engine/front/host/hostcmd.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/queue.h>
@@ -16,6 +17,7 @@
 #include "engine/front/command/invitecmd.h"
 #include "engine/front/command/movecmd.h"
 #include "engine/front/command/trackercmd.h"
+#include "engine/front/host/hostdht.h"
 #include "engine/front/host/hostfiles.h"
 #include "engine/front/host/hostfriend.h"
 #include "engine/front/host/hosting.h"
@@ -26,6 +28,7 @@
 #include "engine/front/recovery/helper.h"
 #include "engine/group/history/act.h"
 #include "engine/group/history/group.h"
+#include "engine/group/history/groupplace.h"
 #include "engine/group/history/headcheck.h"
 #include "engine/sync/lan/lan.h"
 #include "net/loop.h"
@@ -41,7 +44,7 @@
 #include "util/text.h"
 
 enum {
-    HOSTCMD_NEWS_MS = 25000, /* more than a router is given */
+    HOSTCMD_NEWS_MS = 35000, /* more than a router and the DHT are given */
     HOSTCMD_RELOAD_MS = 10000,
 };
 
@@ -51,9 +54,14 @@ struct hostjob {
     struct child child;
     struct readable *output; /* while the child runs */
     void (*next)(struct hostjob *j);
-    uint64_t relay; /* of 'host relay': the rate that is waited for, */
-    int64_t due_ms; /* and until when */
-    struct invitation request; /* of 'host for' */
+    /* Of a change while the tracker runs: whether it has taken it, and until
+     * when that is waited for. */
+    bool (*is_taken)(const struct hostjob *j, const struct hostnews *n);
+    int64_t due_ms;
+    uint64_t relay;                  /* of 'host relay' */
+    char old_name[TUNNEL_NAME_SIZE]; /* of 'host rename' */
+    struct invitation request;       /* of 'host for' */
+    bool has_tried_dht;              /* likewise */
 };
 
 struct hostcmd {
@@ -136,6 +144,13 @@ static void after_news(struct hostjob *j, void (*next)(struct hostjob *j))
     }
 }
 
+/* A person reads the answer, and can be asked. */
+static bool is_by_hand(struct core *c, const struct command *command)
+{
+    return command_has(command, COMMAND_OPTION_BY_HAND) ||
+           core_is_of_screen(c, command->request);
+}
+
 /* A name counts as public. */
 static bool is_public(const char *address)
 {
@@ -165,9 +180,11 @@ void hostcmd_tell_group(struct hostcmd *h, struct group *g)
 {
     const struct hostnews *n = hosting_news(h->hosting);
     const char *before = group_roster(g)->place.addresses[0];
-    char pin[2 * CONTACT_PIN_SIZE + 1];
+    const char *name = n != NULL ? hostnews_name(n) : NULL;
+    char known[TUNNEL_NAME_SIZE], pin[2 * CONTACT_PIN_SIZE + 1];
     char addresses[INVITATION_HOSTS][CONTACT_HOST_MAX + 16];
     struct act_order order = {.act = ENTRY_MEET, .argument = {pin}};
+    bool is_new_name;
 
     hostoffer_look(h->offer, g);
     if (n == NULL || hosting_is_asking(h->hosting) || headcheck_is_due(g) ||
@@ -179,14 +196,20 @@ void hostcmd_tell_group(struct hostcmd *h, struct group *g)
         contact_format(&n->line.trackers[i], addresses[i], sizeof addresses[i]);
         order.argument[i + 1] = addresses[i];
     }
-    /* A router that is away for a while makes nobody forget the way in. */
-    if (!text_equal(group_pin(g), pin) ||
-        (is_public(before) && !is_public(order.argument[1]) &&
-         n->reach != HOSTNEWS_VPN)) {
+    if (!text_equal(group_pin(g), pin)) {
         return;
     }
+    is_new_name = name != NULL && !(groupplace_name(group_roster(g), known) &&
+                                    strcmp(name, known) == 0);
+    /* A router that is away for a while makes nobody forget the way in. */
+    if (is_public(before) && !is_public(order.argument[1]) &&
+        n->reach != HOSTNEWS_VPN && !is_new_name) {
+        return;
+    }
+    /* Members who know the name find a closed home at any address. */
     if (before != NULL && !text_equal(before, order.argument[1]) &&
-        n->reach != HOSTNEWS_VPN) {
+        n->reach != HOSTNEWS_VPN &&
+        (is_new_name || n->dht.state != HOSTDHT_PUBLISHED)) {
         warn_of_change(h, n);
     }
     act_start(g, &order, NULL, NULL); /* unless it says so already */
@@ -295,7 +318,7 @@ static void describe(struct hostjob *j)
     struct rows rows;
     char *dir;
 
-    if (hosting_is_asking(hosting)) {
+    if (hosting_is_asking(hosting) && hosting_news(hosting) == NULL) {
         task_end(&j->task, P2P_ETIMEDOUT, _("your tracker does not answer"));
         return;
     }
@@ -390,10 +413,16 @@ static void started(struct hostjob *j)
 
 void hostcmd_start(struct core *c, const struct command *command)
 {
+    const struct hostfiles_wish wish = {
+        .address = command->text,
+        .may_move = true,
+        .agrees_to_dht =
+            is_by_hand(c, command) &&
+            (command->text == NULL || text_equal(command->text, "auto"))};
     struct hostjob *j = task_new(c, command, &host_task);
     struct err e = {0};
 
-    hostfiles_start(c, command->text, true, &j->child, &e);
+    hostfiles_start(c, &wish, &j->child, &e);
     after_child(j, &e, started);
 }
 
@@ -421,13 +450,28 @@ void hostcmd_stop(struct core *c, const struct command *command)
     after_child(j, &e, stopped);
 }
 
-static void await_relay(struct hostjob *j)
+static void tell_renamed(struct hostjob *j)
+{
+    struct core *c = j->task.core;
+    const struct hostnews *n = hosting_news(c->host->hosting);
+    char *dir = hostfiles_dir(c);
+    struct rows rows;
+
+    hostnews_describe(n, dir, &rows);
+    hostdht_add_cut_off(c, c->host->pin, &rows);
+    free(dir);
+    task_end_rows(&j->task, &rows);
+}
+
+static void await_change(struct hostjob *j)
 {
     const struct hostnews *n = hosting_news(j->task.core->host->hosting);
     int64_t left = j->due_ms - loop_now_ms(j->task.core->loop);
 
-    if (n == NULL || (n->relay == j->relay && !n->relays_for_all)) {
-        describe(j);
+    if (n == NULL || j->is_taken(j, n)) {
+        after_news(j, j->task.command->kind == COMMAND_HOST_RENAME
+                          ? tell_renamed
+                          : describe);
     } else if (left > 0) {
         task_sleep(&j->task, left, on_waited);
     } else {
@@ -437,11 +481,16 @@ static void await_relay(struct hostjob *j)
     }
 }
 
-static void confirm_relay(struct hostjob *j)
+static void confirm_change(struct hostjob *j)
 {
     j->due_ms = loop_now_ms(j->task.core->loop) + HOSTCMD_RELOAD_MS;
-    j->next = await_relay;
-    await_relay(j);
+    j->next = await_change;
+    await_change(j);
+}
+
+static bool has_relay(const struct hostjob *j, const struct hostnews *n)
+{
+    return n->relay == j->relay && !n->relays_for_all;
 }
 
 void hostcmd_relay(struct core *c, const struct command *command)
@@ -456,7 +505,49 @@ void hostcmd_relay(struct core *c, const struct command *command)
     }
     look(c->host);
     task_commit(&j->task, _("the command may still be carried out"));
-    after_news(j, confirm_relay);
+    j->is_taken = has_relay;
+    after_news(j, confirm_change);
+}
+
+static bool has_other_name(const struct hostjob *j, const struct hostnews *n)
+{
+    return !text_equal(hostnews_name(n), j->old_name);
+}
+
+static void rename_tracker(struct hostjob *j)
+{
+    struct core *c = j->task.core;
+    const struct hostnews *n = hosting_news(c->host->hosting);
+    struct err e = {0};
+    struct rows rows;
+
+    if (n == NULL) {
+        task_end(&j->task, P2P_ENOTRACKER,
+                 _("No tracker of yours runs here; 'host start' starts it."));
+    } else if (!hostfiles_has_name(c)) {
+        task_end(&j->task, P2P_ENOENT,
+                 _("your tracker has no name in the DHT"));
+    } else if (is_by_hand(c, j->task.command) && j->task.command->number == 0) {
+        rows_init(&rows, ROWS_FIELDS);
+        hostdht_add_cut_off(c, c->host->pin, &rows);
+        core_add_field(&rows, "question", "",
+                       _("Give your tracker a new name?"));
+        task_end_rows(&j->task, &rows);
+    } else if (hostfiles_drop_name(c, &e) < 0) {
+        task_end(&j->task, e.code, e.text);
+    } else {
+        snprintf(j->old_name, sizeof j->old_name, "%.*s", TUNNEL_NAME_SIZE - 1,
+                 hostnews_name(n) != NULL ? hostnews_name(n) : "");
+        task_commit(&j->task, _("the command may still be carried out"));
+        j->is_taken = has_other_name;
+        confirm_change(j);
+    }
+}
+
+void hostcmd_rename(struct core *c, const struct command *command)
+{
+    look(c->host);
+    after_news(task_new(c, command, &host_task), rename_tracker);
 }
 
 static void saved(struct hostjob *j)
@@ -574,8 +665,21 @@ void hostcmd_ask(struct core *c, const struct command *command)
 static void decline(struct hostjob *j)
 {
     task_end(&j->task, P2P_ENOTRACKER,
-             _("This computer cannot be called either, so your friend must ask "
-               "somebody else. 'host start' says what would help."));
+             j->has_tried_dht
+                 ? _("Your router is closed, and BitTorrent's public DHT does "
+                     "not let everybody in, so your friend must ask somebody "
+                     "else. 'host start' says what would help.")
+                 : _("This computer cannot be called either, so your friend "
+                     "must ask "
+                     "somebody else. 'host start' says what would help."));
+}
+
+/* Behind a strict router it would shut out all members who have one too. */
+static bool can_host(const struct hostnews *n)
+{
+    return n != NULL && n->reach >= HOSTNEWS_VPN &&
+           !(n->dht.state == HOSTDHT_PUBLISHED &&
+             n->dht.router == TUNNEL_ROUTER_STRICT);
 }
 
 /* A tracker that was started only for this stays only if it is of use. */
@@ -585,7 +689,8 @@ static void answer_request(struct hostjob *j)
     struct err e = {0};
     struct rows rows;
 
-    if (n == NULL || n->reach < HOSTNEWS_VPN) {
+    if (!can_host(n)) {
+        j->has_tried_dht = n != NULL && n->dht.state >= HOSTDHT_TRYING;
         if (hostfiles_is_wanted(j->task.core)) {
             decline(j);
         } else {
@@ -609,11 +714,13 @@ static void await_router(struct hostjob *j)
 
 void hostcmd_host_for(struct core *c, const struct command *command)
 {
+    const struct hostfiles_wish wish = {
+        .may_move = true, .agrees_to_dht = is_by_hand(c, command)};
     struct hostjob *j = task_new(c, command, &host_task);
     struct err e = {0};
 
     if (invitecmd_read(command->text, &j->request, &e) == 0) {
-        hostfiles_start(c, NULL, true, &j->child, &e);
+        hostfiles_start(c, &wish, &j->child, &e);
     }
     after_child(j, &e, await_router);
 }

@@ -45,6 +45,7 @@ void hostcmd_show(struct core *c, const struct command *command);
 void hostcmd_start(struct core *c, const struct command *command);
 void hostcmd_stop(struct core *c, const struct command *command);
 void hostcmd_relay(struct core *c, const struct command *command);
+void hostcmd_rename(struct core *c, const struct command *command);
 void hostcmd_backup(struct core *c, const struct command *command);
 
 /* An invitation waits until it is known where friends find that tracker. */

@@ -14,6 +14,7 @@
 #include "engine/front/host/hostport.h"
 #include "engine/local/profile/profile.h"
 #include "net/bulletin.h"
+#include "tunnel/tunnel.h"
 #include "util/child.h"
 #include "util/conf.h"
 #include "util/contact.h"
@@ -38,6 +39,10 @@ enum { HOSTFILES_WAIT_MS = 15000 };
     "# Whoever finds it can make an account, but not store more than this.\n"
 #define QUOTA_TOTAL "5G"
 
+/* The user's consent. As a line of the file it is in each backup, and outlasts
+ * a run with net.dht = off. */
+#define DHT_NOTE "# While this line is here, an unset net.dht allows the DHT."
+
 static const char first_config[] =
     "# The tracker that p2ptui starts; p2p-tracker(8) explains the keys.\n"
     "http = off\n" QUOTA_NOTE "quota-total = " QUOTA_TOTAL "\n";
@@ -55,6 +60,11 @@ static char *config_path(const struct core *c)
 static char *mark_path(const struct core *c)
 {
     return mem_printf("%s/hosting", c->state_dir);
+}
+
+static char *name_path(const struct core *c)
+{
+    return mem_printf("%s/tracker/dht-name", c->state_dir);
 }
 
 static int complain(int rv, const char *path, struct err *e)
@@ -150,10 +160,32 @@ static void raise_quotas(char **text)
     free(old);
 }
 
+/* Off is the tracker's default, so the file of an earlier release stays. */
+static void set_dht(const struct core *c, char **text, bool agrees)
+{
+    const char *value = c->dht;
+
+    if (!tunnel_is_supported() || text_equal(value, "off")) {
+        set(text, "dht", NULL);
+        return;
+    }
+    if (agrees && strstr(*text, DHT_NOTE) == NULL) {
+        char *before = *text;
+
+        *text = mem_printf(DHT_NOTE "\n%s", before);
+        free(before);
+    }
+    if (value == NULL && strstr(*text, DHT_NOTE) != NULL) {
+        value = "on";
+    }
+    set(text, "dht", value);
+}
+
 /* 1 when it was changed. */
 static int configure(const struct core *c, const char *dir, const char *path,
-                     const char *address, bool may_move, struct err *e)
+                     const struct hostfiles_wish *wish, struct err *e)
 {
+    const char *address = wish->address;
     struct textfile_form form = {0};
     struct err why = {0};
     char *old = NULL, *text;
@@ -166,6 +198,7 @@ static int configure(const struct core *c, const char *dir, const char *path,
                        : hostport_choose(c, first_config, address);
     raise_quotas(&text);
     set(&text, "router", c->asks_router ? "on" : "off");
+    set_dht(c, &text, wish->agrees_to_dht);
     if (has_only(text, "relay", NULL) && has_only(text, "owner-relay", NULL)) {
         set(&text, "owner-relay", HOSTFILES_RELAY);
     }
@@ -173,7 +206,7 @@ static int configure(const struct core *c, const char *dir, const char *path,
         set(&text, "owner", profile_user_id(c->profile));
     }
     rv = address != NULL ? set_address(&text, address, e) : 0;
-    if (rv == 0 && may_move && has_only(text, "address", NULL)) {
+    if (rv == 0 && wish->may_move && has_only(text, "address", NULL)) {
         hostport_choose_again(c, dir, &text);
     }
     if (rv == 0 && !text_equal(text, old)) {
@@ -185,29 +218,37 @@ static int configure(const struct core *c, const char *dir, const char *path,
     return rv;
 }
 
-/* Change one key of an existing file. A tracker that runs reads it again, which
- * ends no session. */
-static int reconfigure(const struct core *c, const char *key, const char *value,
-                       struct err *e)
+/* A tracker that runs reads its files again, which ends no session. */
+static int reload(const struct core *c, struct err *e)
 {
-    struct textfile_form form = {0};
-    char *path = config_path(c), *dir = hostfiles_dir(c), *text = NULL;
-    int rv = textfile_read(path, CONF_FILE_MAX, &text, &form, e), fd = -1;
-    pid_t pid;
+    char *dir = hostfiles_dir(c);
+    const int fd = bulletin_open(dir);
+    const pid_t pid = fd >= 0 ? bulletin_author(fd) : 0;
+    int rv = 0;
 
-    if (rv >= 0 && !has_only(text, key, value)) {
-        set(&text, key, value);
-        rv = complain(textfile_replace(path, text, &form, 0600), path, e);
-        fd = rv >= 0 ? bulletin_open(dir) : -1;
-    }
-    pid = fd >= 0 ? bulletin_author(fd) : 0;
     if (fd >= 0 && (pid <= 0 || kill(pid, SIGHUP) != 0)) {
         rv = err_set(e, P2P_EACCES, "%s",
                      _("this takes effect when your tracker is started again"));
     }
     fd_close(fd);
-    free(text);
     free(dir);
+    return rv;
+}
+
+/* Change one key of an existing file. */
+static int reconfigure(const struct core *c, const char *key, const char *value,
+                       struct err *e)
+{
+    struct textfile_form form = {0};
+    char *path = config_path(c), *text = NULL;
+    int rv = textfile_read(path, CONF_FILE_MAX, &text, &form, e);
+
+    if (rv >= 0 && !has_only(text, key, value)) {
+        set(&text, key, value);
+        rv = complain(textfile_replace(path, text, &form, 0600), path, e);
+        rv = rv < 0 ? rv : reload(c, e);
+    }
+    free(text);
     free(path);
     return rv < 0 ? rv : 0;
 }
@@ -243,6 +284,29 @@ int hostfiles_set_relay(const struct core *c, const char *speed, uint64_t *rate,
                        _("you have no tracker; 'host start' starts one"));
     }
     return rv < 0 ? rv : reconfigure(c, "relay", NULL, e);
+}
+
+bool hostfiles_has_name(const struct core *c)
+{
+    char *path = name_path(c);
+    const bool has = access(path, F_OK) == 0;
+
+    free(path);
+    return has;
+}
+
+int hostfiles_drop_name(const struct core *c, struct err *e)
+{
+    char *path = name_path(c), *dir = hostfiles_dir(c);
+    int rv = complain(unlink(path) == 0 ? 0 : err_from_errno(errno), path, e);
+
+    if (rv == 0) {
+        fd_sync_dir(dir);
+        rv = reload(c, e);
+    }
+    free(dir);
+    free(path);
+    return rv;
 }
 
 /* ---- The program --------------------------------------------------------- */
@@ -299,7 +363,7 @@ int hostfiles_run(const struct core *c, const char *verb, const char *argument,
     return rv;
 }
 
-int hostfiles_start(const struct core *c, const char *address, bool may_move,
+int hostfiles_start(const struct core *c, const struct hostfiles_wish *wish,
                     struct child *out, struct err *e)
 {
     char *dir = hostfiles_dir(c);
@@ -307,7 +371,7 @@ int hostfiles_start(const struct core *c, const char *address, bool may_move,
     int rv = complain(fd_make_dirs(dir), dir, e);
 
     if (rv == 0) {
-        rv = configure(c, dir, config, address, may_move, e);
+        rv = configure(c, dir, config, wish, e);
     }
     free(dir);
     free(config);

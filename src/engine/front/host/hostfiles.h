@@ -3,6 +3,7 @@
  *
  *   tracker/                  its data
  *   tracker/p2p-tracker.conf  made at the first start; the user may change it
+ *   tracker/dht-name          its name in the DHT, once it has one
  *   hosting                   is there from 'host start' until 'host stop'
  */
 #ifndef P2P_ENGINE_HOSTFILES_H
@@ -30,11 +31,22 @@ bool hostfiles_has_unit(const struct core *c);
 int hostfiles_run(const struct core *c, const char *verb, const char *argument,
                   struct child *out, struct err *e);
 
-/* Begin its start, a new one if its configuration had to change. `address` is
- * its public name, "auto" for none, or NULL for what it was. With `may_move`,
- * hostport_choose_again() applies, which can block. */
-int hostfiles_start(const struct core *c, const char *address, bool may_move,
+struct hostfiles_wish {
+    /* Its public name, "auto" for none, or NULL for what it was. */
+    const char *address;
+    bool may_move; /* hostport_choose_again() applies, which can block */
+    /* The user is told of the DHT. The configuration remembers that. */
+    bool agrees_to_dht;
+};
+
+/* Begin its start, a new one if its configuration had to change. */
+int hostfiles_start(const struct core *c, const struct hostfiles_wish *wish,
                     struct child *out, struct err *e);
+
+/* Its name in the DHT: whether it has one, and dropping it. A tracker that runs
+ * makes a new one soon. */
+bool hostfiles_has_name(const struct core *c);
+int hostfiles_drop_name(const struct core *c, struct err *e);
 
 /* Name the account that is logged in as the owner of a tracker that is wanted.
  */

@@ -65,16 +65,22 @@ void hostfriend_ask(struct core *c, const struct command *command,
 void hostfriend_reply(const struct hostnews *n,
                       const struct invitation *request, struct rows *rows)
 {
+    const bool is_by_name = n->dht.state == HOSTDHT_PUBLISHED;
     struct invitation here = *request;
     char line[INVITATION_MAX];
 
     rows_init(rows, ROWS_FIELDS);
     invitation_write(&n->line, line);
     add(rows, "message", _("Message"),
-        mem_printf("%s\n# %s", line,
+        mem_printf("%s\n# %s%s%s", line,
                    _("I can host your group. In p2ptui, give this line to "
-                     "Group > Manage > Move to a tracker, or to move_group.")));
+                     "Group > Manage > Move to a tracker, or to move_group."),
+                   is_by_name ? " " : "",
+                   is_by_name ? _("It needs p2ptui 0.6.") : ""));
     core_add_field(rows, "line", _("Its line"), line);
+    if (n->dht.state >= HOSTDHT_UNUSED) {
+        hostdht_add_state(&n->dht, rows);
+    }
     here.trackers[0] = n->local;
     here.tracker_count = 1;
     memcpy(here.pin, n->line.pin, sizeof here.pin);

@@ -43,7 +43,7 @@ static void on_readable(void *arg)
 
     do {
         rv = bulletin_read(h->fd, 0, text);
-    } while (rv == 0 && hostnews_read(text, &h->news));
+    } while (rv == 0 && hostnews_read(text, h->core->dht, &h->news));
     if (rv != P2P_EAGAIN) {
         hang_up(h);
     }
@@ -72,7 +72,8 @@ void hosting_await(const struct hosting *h)
 
 bool hosting_is_asking(const struct hosting *h)
 {
-    return h->fd >= 0 && h->news.router == PORTMAP_ASKING;
+    return h->fd >= 0 && (h->news.router == PORTMAP_ASKING ||
+                          h->news.dht.state == HOSTDHT_TRYING);
 }
 
 const struct hostnews *hosting_news(const struct hosting *h)

@@ -25,7 +25,7 @@ void hosting_await(const struct hosting *h);
 /* It runs, and will soon say where friends find it. */
 bool hosting_is_asking(const struct hosting *h);
 
-/* NULL unless it runs and has said that. */
+/* NULL unless it runs and has heard from the router. */
 const struct hostnews *hosting_news(const struct hosting *h);
 
 /* The same while it asks the router: only `local` and the pin are final. */

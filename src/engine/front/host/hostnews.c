@@ -42,7 +42,7 @@ static void find_vpns(struct hostnews *n)
     }
 }
 
-bool hostnews_read(const char *text, struct hostnews *out)
+bool hostnews_read(const char *text, const char *dht, struct hostnews *out)
 {
     struct conf *c;
     bool is_read;
@@ -62,6 +62,7 @@ bool hostnews_read(const char *text, struct hostnews *out)
         }
     }
     snprintf(out->inside, sizeof out->inside, "%s", get(c, "inside"));
+    out->dht = hostdht_read(c, dht);
     out->relay = strtoull(get(c, "relay"), NULL, 10);
     out->relay_links = (unsigned)strtoul(get(c, "relay-links"), NULL, 10);
     out->relays_for_all = strcmp(get(c, "relay-for"), "all") == 0;
@@ -77,14 +78,24 @@ bool hostnews_read(const char *text, struct hostnews *out)
     return is_read;
 }
 
-/* The public IPv6 address in the line, or NULL. */
-static const char *ipv6_of(const struct hostnews *n)
+const char *hostnews_name(const struct hostnews *n)
 {
     const char *last = n->line.trackers[n->line.tracker_count - 1].host;
 
-    return strchr(last, ':') != NULL && ipscope_text(last) == IPSCOPE_FAR
-               ? last
-               : NULL;
+    return tunnel_is_name(last) ? last : NULL;
+}
+
+/* The public IPv6 address in the line, or NULL. */
+static const char *ipv6_of(const struct hostnews *n)
+{
+    for (int i = 0; i < n->line.tracker_count; i++) {
+        const char *host = n->line.trackers[i].host;
+
+        if (strchr(host, ':') != NULL && ipscope_text(host) == IPSCOPE_FAR) {
+            return host;
+        }
+    }
+    return NULL;
 }
 
 static char *news_of(const struct hostnews *n)
@@ -101,6 +112,13 @@ static char *news_of(const struct hostnews *n)
         return mem_printf(
             _("People in your own network or in your VPN (%s) can join."),
             best->host);
+    }
+    if (n->dht.state == HOSTDHT_PUBLISHED) {
+        return mem_strdup(
+            n->dht.router == TUNNEL_ROUTER_STRICT
+                ? _("Friends can join, unless their router is as strict as "
+                    "yours. Then let a friend host ('host ask').")
+                : _("Friends can join, although your router is closed."));
     }
     if (n->router == PORTMAP_OPEN) {
         return mem_printf(_("Your router has opened port %d for friends."),
@@ -168,6 +186,9 @@ static char *advice_of(const struct hostnews *n, const char *dir)
                           dir);
     }
     text = router_advice(n);
+    if (hostdht_advice(&n->dht) != NULL) {
+        append(&text, mem_strdup(hostdht_advice(&n->dht)));
+    }
     if (ipv6_of(n) != NULL) {
         append(&text,
                mem_printf(_("Friends who have IPv6 can join if your router's "
@@ -182,14 +203,15 @@ static char *advice_of(const struct hostnews *n, const char *dir)
     return text;
 }
 
-static char *addresses_of(const struct invitation *line)
+static char *addresses_of(const struct hostnews *n)
 {
+    const int count = n->line.tracker_count - (hostnews_name(n) != NULL);
     char all[INVITATION_MAX] = "";
     size_t at = 0;
 
-    for (int i = 0; i < line->tracker_count; i++) {
+    for (int i = 0; i < count; i++) {
         all[at++] = ' ';
-        contact_format(&line->trackers[i], all + at, sizeof all - at);
+        contact_format(&n->line.trackers[i], all + at, sizeof all - at);
         at = strlen(all);
     }
     return mem_strdup(all + 1);
@@ -206,7 +228,7 @@ static void add(struct rows *rows, const char *key, const char *label,
 void hostnews_add_addresses(const struct hostnews *n, const char *label,
                             struct rows *rows)
 {
-    add(rows, "addresses", label, addresses_of(&n->line));
+    add(rows, "addresses", label, addresses_of(n));
 }
 
 static void add_advice(const struct hostnews *n, const char *dir,
@@ -240,6 +262,9 @@ void hostnews_add_reach(const struct hostnews *n, const char *dir,
         add(rows, "limit", _("Limit"), news_of(n));
     }
     add_advice(n, dir, rows);
+    if (n->dht.state >= HOSTDHT_UNUSED) {
+        hostdht_add_state(&n->dht, rows);
+    }
 }
 
 char *hostnews_relay(const struct hostnews *n)
@@ -302,6 +327,8 @@ void hostnews_describe(const struct hostnews *n, const char *dir,
         core_add_field(rows, "tracker", _("For you"), text);
         core_add_field(rows, "reach", _("Reach"), reaches[n->reach]);
         core_add_field(rows, "router", _("Router"), portmap_word(n->router));
+        hostdht_add_state(&n->dht, rows);
+        hostdht_add_figures(&n->dht, rows);
         add(rows, "relay", _("Relay"), hostnews_relay(n));
         core_add_number(rows, "relay_rate", _("Relay limit"), n->relay);
         core_add_number(rows, "relay_links", _("Relayed now"), n->relay_links);

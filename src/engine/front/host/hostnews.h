@@ -7,6 +7,7 @@
 
 #include <stdbool.h>
 
+#include "engine/front/host/hostdht.h"
 #include "net/address.h"
 #include "net/portmap.h"
 #include "trust/invitation.h"
@@ -27,6 +28,7 @@ struct hostnews {
     struct contact local;   /* for us, with the whole pin */
     enum portmap_result router;
     enum hostnews_reach reach;
+    struct hostdht dht;
     uint64_t relay; /* bytes a second at most; 0: it does not relay */
     unsigned relay_links;
     bool relays_for_all; /* else only for the owner's groups */
@@ -36,8 +38,11 @@ struct hostnews {
     size_t vpn_count;
 };
 
-/* From a bulletin of the tracker. */
-bool hostnews_read(const char *text, struct hostnews *out);
+/* From a bulletin of the tracker. `dht` is the setting of struct core. */
+bool hostnews_read(const char *text, const char *dht, struct hostnews *out);
+
+/* The name in its line for the DHT, or NULL. */
+const char *hostnews_name(const struct hostnews *n);
 
 /* A sentence about its relay; free() it. */
 char *hostnews_relay(const struct hostnews *n);
@@ -46,7 +51,8 @@ char *hostnews_relay(const struct hostnews *n);
 void hostnews_describe(const struct hostnews *n, const char *dir,
                        struct rows *rows);
 
-/* Add "addresses": those of its line, with blanks between them. */
+/* Add "addresses": those of its line, with blanks between them. The name for
+ * the DHT is left out, since nobody can call it without the pin. */
 void hostnews_add_addresses(const struct hostnews *n, const char *label,
                             struct rows *rows);
 

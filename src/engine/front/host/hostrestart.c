@@ -57,14 +57,15 @@ static void fail(struct hostrestart *r, const struct err *e)
 
 static bool begin(struct hostrestart *r)
 {
+    /* A program that is no tracker must not stall the loop at each retry. */
+    const struct hostfiles_wish wish = {.may_move = !r->has_failed};
     struct err e = {0};
 
     r->tried_ms = loop_now_ms(r->core->loop);
     if (!hostfiles_is_wanted(r->core)) {
         return false;
     }
-    /* A program that is no tracker must not stall the loop at each retry. */
-    if (hostfiles_start(r->core, NULL, !r->has_failed, &r->child, &e) < 0) {
+    if (hostfiles_start(r->core, &wish, &r->child, &e) < 0) {
         fail(r, &e);
         return false;
     }

@@ -57,6 +57,21 @@ void groupplace_follow(struct core *c, const struct roster *r,
     }
 }
 
+bool groupplace_name(const struct roster *r, char out[TUNNEL_NAME_SIZE])
+{
+    char *const *addresses = r->place.addresses;
+    struct contact at;
+
+    for (int i = 0; i < ROSTER_ADDRESSES_MAX && addresses[i] != NULL; i++) {
+        if (contact_parse_tracker(addresses[i], &at, NULL) == 0 &&
+            tunnel_is_name(at.host)) {
+            memcpy(out, at.host, TUNNEL_NAME_SIZE);
+            return true;
+        }
+    }
+    return false;
+}
+
 char *groupplace_label(const struct core *c, const struct roster *r,
                        const char *pin)
 {

@@ -5,6 +5,10 @@
 #ifndef P2P_ENGINE_GROUPPLACE_H
 #define P2P_ENGINE_GROUPPLACE_H
 
+#include <stdbool.h>
+
+#include "tunnel/tunnel.h"
+
 struct core;
 struct roster;
 
@@ -16,5 +20,8 @@ void groupplace_follow(struct core *c, const struct roster *r,
 /* A label that none of my groups has, in new memory. */
 char *groupplace_label(const struct core *c, const struct roster *r,
                        const char *pin);
+
+/* The name in the DHT at which the group meets; false if it has none. */
+bool groupplace_name(const struct roster *r, char out[TUNNEL_NAME_SIZE]);
 
 #endif /* P2P_ENGINE_GROUPPLACE_H */

@@ -10,6 +10,7 @@
 #include "crypto/pubkey.h"
 #include "engine/core/state/core.h"
 #include "engine/group/history/group.h"
+#include "engine/group/history/groupplace.h"
 #include "engine/local/profile/profile.h"
 #include "trust/roster.h"
 #include "util/mem.h"
@@ -51,12 +52,18 @@ static bool read_offer(const char *offer, const struct roster_member *by,
 static bool reaches_members(const struct roster *r, const char *line)
 {
     const char *address = r->place.addresses[0];
+    char name[TUNNEL_NAME_SIZE];
     struct invitation to;
     struct contact now;
 
-    return invitation_find(line, &to, NULL) == 0 && to.is_tracker &&
-           (address == NULL || contact_parse_tracker(address, &now, NULL) < 0 ||
-            invitation_reach(&to) >= invitation_scope(now.host));
+    if (invitation_find(line, &to, NULL) < 0 || !to.is_tracker ||
+        (groupplace_name(r, name) && invitation_reach(&to) != IPSCOPE_FAR)) {
+        return false;
+    }
+    /* A name in the DHT does not replace an open port: not all can call it. */
+    to.tracker_count -= tunnel_is_name(to.trackers[to.tracker_count - 1].host);
+    return address == NULL || contact_parse_tracker(address, &now, NULL) < 0 ||
+           invitation_reach(&to) >= invitation_scope(now.host);
 }
 
 const struct roster_member *hostline_find(const struct group *g, json_t *answer,

@@ -1,0 +1,139 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/front/host/hostdht.h"
+
+#include <stdlib.h>
+
+#include "engine/core/state/core.h"
+#include "engine/front/command/invitecmd.h"
+#include "engine/group/history/group.h"
+#include "trust/roster.h"
+#include "util/conf.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/text.h"
+
+/* clang-format off */
+static const struct {
+    const char *word;   /* in the bulletin and in JSON */
+    const char *advice; /* N_() */
+} states[HOSTDHT_STATES] = {
+    [HOSTDHT_UNSUPPORTED] = {"unsupported",
+        N_("This p2ptui was built without ngtcp2, so friends cannot meet you through the DHT.")},
+    [HOSTDHT_OFF] = {"off",
+        N_("To meet friends through BitTorrent's public DHT, use 'set net.dht on', then 'quit' and start again.")},
+    [HOSTDHT_UNASKED] = {"unasked",
+        N_("To meet friends through BitTorrent's public DHT, type 'host start' on a terminal, or set net.dht.")},
+    [HOSTDHT_UNUSED] = {"unused", NULL},
+    [HOSTDHT_TRYING] = {"trying", NULL},
+    [HOSTDHT_PUBLISHED] = {"published", NULL},
+    [HOSTDHT_SILENT] = {"dht_silent",
+        N_("BitTorrent's public DHT does not answer here; a firewall may block UDP.")},
+    [HOSTDHT_NOT_STORED] = {"not_stored",
+        N_("BitTorrent's public DHT has not stored your address yet. Invite again in a minute.")},
+    [HOSTDHT_NOT_SAVED] = {"not_saved",
+        N_("Your tracker cannot save its name for the DHT; its log says why.")},
+    [HOSTDHT_NO_HELPER] = {"no_helper",
+        N_("Your tracker's process for the DHT does not run; its log says why.")},
+};
+/* clang-format on */
+
+static unsigned read_count(const struct conf *bulletin, const char *key)
+{
+    const char *value = conf_get(bulletin, key);
+
+    return value != NULL ? (unsigned)strtoul(value, NULL, 10) : 0;
+}
+
+struct hostdht hostdht_read(const struct conf *bulletin, const char *setting)
+{
+    struct hostdht d = {.state = HOSTDHT_UNASKED,
+                        .answered = read_count(bulletin, "dht-answered"),
+                        .stored = read_count(bulletin, "dht-stored")};
+
+    if (!tunnel_is_supported()) {
+        d.state = HOSTDHT_UNSUPPORTED;
+    } else if (text_equal(setting, "off")) {
+        d.state = HOSTDHT_OFF;
+    }
+    /* A tracker that says "off", or nothing, does not know why. */
+    for (enum hostdht_state s = HOSTDHT_UNUSED; s < HOSTDHT_STATES; s++) {
+        if (text_equal(conf_get(bulletin, "dht"), states[s].word)) {
+            d.state = s;
+        }
+    }
+    for (enum tunnel_router r = 0; r <= TUNNEL_ROUTER_STRICT; r++) {
+        if (text_equal(conf_get(bulletin, "dht-router"),
+                       tunnel_router_word(r))) {
+            d.router = r;
+        }
+    }
+    return d;
+}
+
+const char *hostdht_advice(const struct hostdht *d)
+{
+    const char *advice = states[d->state].advice;
+
+    return advice != NULL ? _(advice) : NULL;
+}
+
+void hostdht_add_state(const struct hostdht *d, struct rows *rows)
+{
+    const char *news = NULL;
+
+    if (d->state == HOSTDHT_UNUSED) {
+        news = _("If your router closes, BitTorrent's public DHT steps in.");
+    } else if (d->state == HOSTDHT_PUBLISHED) {
+        news = invitecmd_dht_news();
+    } else if (d->state >= HOSTDHT_TRYING) {
+        news = _("Your tracker keeps trying BitTorrent's public DHT.");
+    }
+    core_add_field(rows, "dht", "DHT", states[d->state].word);
+    if (news != NULL) {
+        core_add_field(rows, "dht_news", _("Meeting"), news);
+    }
+}
+
+void hostdht_add_figures(const struct hostdht *d, struct rows *rows)
+{
+    if (d->state >= HOSTDHT_TRYING) {
+        core_add_number(rows, "dht_answered", _("Nodes answered"), d->answered);
+        core_add_number(rows, "dht_stored", _("Nodes stored"), d->stored);
+        core_add_field(rows, "router_kind", _("Kind of router"),
+                       tunnel_router_word(d->router));
+    }
+}
+
+void hostdht_add_cut_off(const struct core *c, const char *pin,
+                         struct rows *rows)
+{
+    char *groups = NULL, *text;
+    const struct group *g;
+    unsigned invitations = 0;
+    size_t cursor = 0;
+
+    while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
+        if (text_equal(group_pin(g), pin)) {
+            char *before = groups;
+
+            groups = before != NULL
+                         ? mem_printf("%s, %s", before, group_name(g))
+                         : mem_strdup(group_name(g));
+            invitations += (unsigned)group_roster(g)->invite_count;
+            free(before);
+        }
+    }
+    text = mem_printf(
+        _("A new name cuts off members who are offline now; they need 'tracker "
+          "add' with your new line. Groups: %s. Open invitations that then "
+          "work only in your own network: %u."),
+        groups != NULL ? groups : "-", invitations);
+    core_add_field(rows, "groups", _("Groups"), groups);
+    core_add_number(rows, "invitations", _("Invitations"), invitations);
+    core_add_field(rows, "cuts_off", _("Note"), text);
+    free(text);
+    free(groups);
+}

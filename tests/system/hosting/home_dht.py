@@ -1,0 +1,109 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""A group whose founder is behind a closed router: a silent DHT, friends from elsewhere and of
+release 0.5, a new address, a new name, a backup, and a friend who cannot host."""
+import os
+import re
+from pathlib import Path
+
+import meetlib
+from clientlib import BUILD, HomeLab, check, make_file, run, sha256, wait_for
+from releaselib import RELEASE_0_5, release_build
+from shelllib import converse
+
+OLD = release_build(RELEASE_0_5)
+
+
+def name_in(text):
+    found = re.findall(r'[a-z2-7]{16}\.dht\.invalid', text)
+    return found[-1] if found else None
+
+
+def passes(giver, taker, name):
+    path = make_file(os.path.join(giver.home, name), 200000, name)
+    giver.do('upload_file %s lab' % path)
+    wait_for(lambda: taker.ask('download_file lab ' + name)['ok'],
+             '%s to get %s' % (taker.name, name))
+    return sha256(os.path.join(taker.home, name)) == sha256(path)
+
+
+def knows(member, name):
+    return name in str(member.do('trackers'))
+
+
+def silent(alice, dht):
+    dht.silence()
+    meetlib.found(alice)
+    made = alice.ask('invite lab')
+    check('local_invitation' in made['warnings'] and not name_in(made['result']['line']) and
+          'does not answer' in made['result']['advice'],
+          'with a silent DHT the line has no name, and the warning says why')
+    dht.silence([])
+    alice.do('host stop')
+    said = alice.do('host start')
+    check(said['dht'] == 'published' and said['reach'] == 'everywhere' and 'advice' not in said
+          and int(said['dht_answered']) > 0 and int(said['dht_stored']) > 0
+          and said['router_kind'] == 'steady', 'host tells of the nodes and the router')
+
+
+def renamed(alice, home, bob):
+    def type_rename(answer):
+        return converse(
+            home.prefix + [os.path.abspath(BUILD) + '/p2ptui', '--config', alice.lab.config,
+                           '--state-dir', alice.state, 'host', 'rename'],
+            alice.home, dict(os.environ, HOME=alice.home, LC_ALL='C.UTF-8'),
+            {'new name': answer}, 300, rb'\[y/N\] ')
+
+    old = name_in(meetlib.invite(alice))
+    status, said = type_rename('')
+    check(status != 0 and 'Groups: lab.' in said and 'own network: 1.' in said and
+          name_in(alice.do('host')['line']) == old, 'rename lists what it cuts off, and asks')
+    status, said = type_rename('y')
+    new = name_in(said)
+    check(status == 0 and new not in (None, old), 'it gives a new name')
+    wait_for(lambda: knows(bob, new), 'bob to be told')
+    check(passes(alice, bob, 'renamed.bin'), 'a member who is online goes on')
+    return new
+
+
+def restored(lab, alice, name):
+    alice.do('host backup ' + lab.path('copy'))
+    alice.do('host stop')
+    Path(alice.state, 'tracker').rename(lab.path('lost'))
+    check(lab.operate(alice, 'restore', lab.path('copy')).returncode == 0 and
+          name_in(alice.do('host start')['line']) == name, 'a backup has the name')
+
+
+def main():
+    with meetlib.Internet() as net, HomeLab() as lab:
+        dht = net.dht()
+        home = net.home('alice')
+        alice = lab.client('alice', dht.options, home)
+        silent(alice, dht)
+
+        bob = lab.client('bob', dht.options, net.home('bob'))
+        line = meetlib.invite(alice)
+        check(line.startswith('p2p:%s,%s/' % (home.address, name_in(line))), 'the name is last')
+        bob.do('join %s bob' % line)
+        check(passes(alice, bob, 'there.bin') and passes(bob, alice, 'back.bin'),
+              'files flow both ways')
+        sister = lab.client('sister', host=net.host('sister', behind=home.router), build=OLD)
+        sister.do('join %s sister' % meetlib.invite(alice))
+        check(passes(alice, sister, 'near.bin'), 'release 0.5 joins in the same network')
+        alice.do('set_role lab bob admin')
+        wait_for(lambda: bob.ask('invite lab')['ok'], 'bob to be an admin')
+        check(meetlib.invite(bob).split('/')[0] == line.split('/')[0], 'he names the same places')
+
+        home.renumber()
+        check(passes(alice, bob, 'moved.bin'), 'a new address needs no command')
+        check("'host rename'" in alice.ask('remove_member lab sister')['message'],
+              'a removal mentions the name')
+        restored(lab, alice, renamed(alice, home, bob))
+
+        carol = lab.client('carol', dht.options, net.home('carol', 'random'))
+        said = carol.refused('host for ' + alice.do('host ask lab')['line'], 'no_tracker')
+        check('DHT' in said and carol.do('host')['state'] == 'stopped',
+              'a friend whose router is strict declines to host')
+
+
+run(main)
