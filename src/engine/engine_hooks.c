@@ -8,6 +8,7 @@
 
 #include "engine/core/diary/diary.h"
 #include "engine/core/session/session.h"
+#include "engine/core/session/session_dht.h"
 #include "engine/core/state/trackernews.h"
 #include "engine/engine_internal.h"
 #include "engine/front/changes/backlog.h"
@@ -498,6 +499,7 @@ void engine_on_moved(void *arg)
              "this computer has other addresses than before, or has slept");
     if (c->session != NULL) {
         session_moved(c->session);
+        session_dht_hurry(c->session, false);
     }
     reach_doubt(c->reach);
     announce_moved(c->announce);

@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 
+#include "engine/core/session/session_dht.h"
 #include "engine/core/state/core.h"
 #include "engine/core/state/task.h"
 #include "engine/front/changes/additionscmd.h"
@@ -276,6 +277,9 @@ static void download_here(struct core *c, struct command placed)
 void handlers_run(struct core *c, const struct command *command)
 {
     tasks_admit(c, command->request, row_of(command)->needs);
+    if (c->session != NULL && (row_of(command)->needs & TASK_LOGIN) != 0) {
+        session_dht_hurry(c->session, false);
+    }
     if (command->kind == COMMAND_DOWNLOAD_FILE && command->path == NULL) {
         download_here(c, *command);
     } else if (row_of(command)->run != NULL) {

@@ -9,7 +9,6 @@
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <pthread.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/ioctl.h>
 #include <sys/socket.h>
@@ -49,14 +48,12 @@ void carried_add(int fd, const char *address)
     pthread_mutex_lock(&carried_lock);
     if (slot >= carried_slots) {
         size_t slots = 2 * slot + 1;
-        struct carried **grown = mem_calloc(slots, sizeof(struct carried *));
 
-        for (size_t i = 0; i < carried_slots; i++) {
-            grown[i] = carried_by_fd[i];
+        carried_by_fd =
+            mem_resize(carried_by_fd, slots, sizeof(struct carried *));
+        while (carried_slots < slots) {
+            carried_by_fd[carried_slots++] = NULL;
         }
-        free(carried_by_fd);
-        carried_by_fd = grown;
-        carried_slots = slots;
     }
     if (carried_by_fd[slot] == NULL) {
         carried_by_fd[slot] = mem_calloc(1, sizeof entry);

@@ -12,6 +12,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -68,6 +69,7 @@ struct dial {
     int64_t deadline_ms;   /* end of it all, loop_now_ms() */
     uv_getaddrinfo_t look_up;
     bool is_looking_up; /* libuv holds `look_up` */
+    void *call;         /* of the hook, or NULL */
     struct sockaddr_storage addresses[DIAL_ADDRESSES_MAX];
     int count;                               /* addresses known */
     struct attempt attempts[DIAL_TRIES_MAX]; /* one for each address, then,
@@ -109,6 +111,9 @@ static void stop_all(struct dial *d)
     timer_free(d->timer);
     d->timer = NULL;
     loop_task_cancel(&d->task);
+    if (d->call != NULL) {
+        (*loop_dial_hook(d->loop))->cancel(d->call);
+    }
     if (d->is_looking_up) {
         uv_cancel((uv_req_t *)&d->look_up); /* works while it is queued */
     }
@@ -406,6 +411,47 @@ static void start_look_up(struct dial *d)
     timer_start(d->timer, d->limit_ms);
 }
 
+bool dial_is_dht_name(const char *host)
+{
+    static const char suffix[] = ".dht.invalid";
+    const size_t size = sizeof suffix - 1;
+    size_t length = strlen(host);
+
+    length -= length > 0 && host[length - 1] == '.';
+    return length >= size &&
+           strncasecmp(host + length - size, suffix, size) == 0;
+}
+
+void dial_set_hook(struct loop *l, const struct dial_hook *hook)
+{
+    *loop_dial_hook(l) = hook;
+}
+
+static void on_called(void *arg, int fd, const char *why)
+{
+    struct dial *d = arg;
+
+    d->call = NULL;
+    snprintf(d->why, sizeof(d->why), "%s", why);
+    finish(d, fd);
+}
+
+static void start_call(struct dial *d)
+{
+    const struct dial_hook *hook = *loop_dial_hook(d->loop);
+    struct err e = {0};
+
+    if (hook == NULL) {
+        note_errno(d, NULL, EHOSTUNREACH);
+        finish(d, d->code);
+        return;
+    }
+    d->call = hook->start(hook->arg, d->host, on_called, d, &e);
+    if (d->call == NULL) {
+        on_called(d, e.code, e.text);
+    }
+}
+
 static void on_task(void *arg)
 {
     struct dial *d = arg;
@@ -416,6 +462,8 @@ static void on_task(void *arg)
         finish(d, d->code); /* found by dial_start() */
     } else if (d->host == NULL) {
         try_next(d);
+    } else if (dial_is_dht_name(d->host)) {
+        start_call(d);
     } else if (read_address(d->host, d->port, &list)) {
         keep_addresses(d, list);
         freeaddrinfo(list);

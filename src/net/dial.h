@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* dial: resolve a name and connect, within one time limit. Of several addresses
- * the first that answers is taken.
+ * the first that answers is taken. A name that ends in .dht.invalid goes to the
+ * hook of the loop instead, and never to the resolver.
  */
 #ifndef P2P_NET_DIAL_H
 #define P2P_NET_DIAL_H
@@ -10,6 +11,7 @@
 #include <stdint.h>
 
 struct dial;
+struct err;
 struct loop;
 
 enum {
@@ -38,5 +40,19 @@ bool dial_is_resolving(const struct dial *d);
 
 /* Give up without a callback. */
 void dial_cancel(struct dial *d);
+
+bool dial_is_dht_name(const char *host);
+
+/* Connects to such names, within a time limit of its own. */
+struct dial_hook {
+    /* Returns the call, whose `cb` comes later; or NULL, with the reason. */
+    void *(*start)(void *arg, const char *name, dial_done_cb cb, void *cb_arg,
+                   struct err *e);
+    void (*cancel)(void *call);
+    void *arg;
+};
+
+/* `hook` is borrowed. With NULL, as at first, such dials fail. */
+void dial_set_hook(struct loop *l, const struct dial_hook *hook);
 
 #endif /* P2P_NET_DIAL_H */

@@ -47,8 +47,9 @@ struct loop {
     int64_t now_ms;           /* the time of this turn, when now_known */
     bool now_known;           /* read the clock once a turn, when asked */
     atomic_uintptr_t owner;   /* who runs it; 0 while it does not run */
-    uint8_t *scratch;         /* LOOP_SCRATCH_SIZE bytes, made when used */
-    uint8_t *spare;           /* see loop_spare() */
+    const struct dial_hook *dial_hook;
+    uint8_t *scratch; /* LOOP_SCRATCH_SIZE bytes, made when used */
+    uint8_t *spare;   /* see loop_spare() */
     struct signal_slot signals[LOOP_SIGNALS_MAX];
     int signal_count;
 };
@@ -290,6 +291,11 @@ uint8_t *loop_scratch(struct loop *l)
         l->scratch = mem_alloc(LOOP_SCRATCH_SIZE);
     }
     return l->scratch;
+}
+
+const struct dial_hook **loop_dial_hook(struct loop *l)
+{
+    return &l->dial_hook;
 }
 
 uint8_t **loop_spare(struct loop *l)

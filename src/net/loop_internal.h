@@ -8,6 +8,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+struct dial_hook;
 struct loop;
 
 /* A function to run once at the end of the present turn, embedded in the
@@ -36,5 +37,8 @@ uint8_t *loop_scratch(struct loop *l);
 
 /* A place for one idle buffer of net/gather; the loop frees what it holds. */
 uint8_t **loop_spare(struct loop *l);
+
+/* The place of dial_set_hook(). */
+const struct dial_hook **loop_dial_hook(struct loop *l);
 
 #endif /* P2P_NET_LOOP_INTERNAL_H */

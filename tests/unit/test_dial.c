@@ -19,10 +19,13 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include "net/carried.h"
+#include "net/conn.h"
 #include "net/dial.h"
 #include "net/dial_internal.h"
 #include "net/listener.h"
 #include "net/loop.h"
+#include "util/clock.h"
 #include "util/err.h"
 
 struct fixture {
@@ -402,6 +405,81 @@ static void dial_start_never_meets_itself(void **state)
     }
 }
 
+/* A hook that counts; it refuses a name in capitals. */
+static unsigned hook_starts, hook_cancels;
+
+static void *hook_start(void *arg, const char *name, dial_done_cb cb,
+                        void *cb_arg, struct err *e)
+{
+    (void)cb;
+    hook_starts++;
+    if (name[0] == 'A') {
+        err_set(e, P2P_ECONNECT, "not this one");
+        return NULL;
+    }
+    stop(arg);
+    return cb_arg;
+}
+
+static void hook_cancel(void *call)
+{
+    assert_non_null(call);
+    hook_cancels++;
+}
+
+static void dial_start_gives_dht_names_to_the_hook(void **state)
+{
+    struct fixture *f = *state;
+    const struct dial_hook hook = {hook_start, hook_cancel, f};
+
+    assert_false(dial_is_dht_name("dht.invalid.example"));
+    dial(f, "a.dht.invalid", 1, NULL);
+    assert_non_null(strstr(f->why, "no route to host"));
+
+    dial_set_hook(f->loop, &hook);
+    dial(f, "A.DHT.Invalid.", 1, NULL);
+    assert_string_equal(f->why, "not this one");
+
+    f->dial = dial_start(f->loop, "a.dht.invalid", 1, NULL, on_done, f);
+    loop_run(f->loop, NULL);
+    assert_false(dial_is_resolving(f->dial));
+    dial_cancel(f->dial);
+    assert_int_equal(hook_starts, 2);
+    assert_int_equal(hook_cancels, 1);
+}
+
+static void a_carried_socket_has_the_facts_of_its_path(void **state)
+{
+    static const struct conn_ops ops = {0};
+    struct fixture *f = *state;
+    struct conn *c;
+    int pair[2], fd;
+
+    assert_int_equal(socketpair(AF_UNIX, SOCK_STREAM, 0, pair), 0);
+    fd = pair[0];
+    carried_add(fd, "203.0.113.1:4000");
+    c = conn_new(&(struct conn_setup){.loop = f->loop, .fd = fd, .ops = &ops});
+    assert_string_equal(conn_address(c), "203.0.113.1:4000");
+    assert_int_equal(conn_own_port(c), 0);
+
+    clock_freeze(10000000, 0);
+    carried_report("203.0.113.1:4000", 30000, 1000);
+    carried_report("203.0.113.1:4001", 1, 0);
+    assert_int_equal(conn_rtt_us(c), 30000);
+    assert_false(conn_is_unheard(c, 2000));
+    clock_freeze(11000000, 0);
+    assert_true(conn_is_unheard(c, 2000));
+    carried_report("203.0.113.1:4000", 30000, 0);
+    assert_false(conn_is_unheard(c, 0));
+    clock_thaw();
+
+    conn_free(c);
+    assert_int_equal(dup2(pair[1], fd), fd);
+    assert_false(carried_has(fd));
+    close(fd);
+    close(pair[1]);
+}
+
 int main(void)
 {
 #define TEST(f) cmocka_unit_test_setup_teardown(f, set_up, tear_down)
@@ -422,6 +500,8 @@ int main(void)
         TEST(dial_start_any_takes_what_answers),
         TEST(dial_start_any_in_vain),
         TEST(dial_start_never_meets_itself),
+        TEST(dial_start_gives_dht_names_to_the_hook),
+        TEST(a_carried_socket_has_the_facts_of_its_path),
     };
     return cmocka_run_group_tests_name("net/dial", tests, NULL, NULL);
 }

@@ -258,12 +258,24 @@ static const struct page_line wait_lines[] = {
     {.kind = PAGE_TEXT,
      N_("{silence} Your invitation is kept, and p2ptui keeps trying."),
      .when = "silence"},
+    {.kind = PAGE_TEXT, "~{disclosure}~", .when = "disclosure"},
+    {.kind = PAGE_TEXT, "{step}", .when = "step"},
     {.kind = PAGE_KEYS, N_("Esc Not now")},
     {.kind = PAGE_END},
 };
 
+static void hear_step(struct page *p, const struct event *e)
+{
+    if (rows_value(&e->rows, "step") != NULL) {
+        page_set(p, "step", e->text);
+    } else if (rows_value(&e->rows, "disclosure") != NULL) {
+        page_set(p, "disclosure", e->text);
+    }
+}
+
 static void on_refused(struct page *p, const struct event *e)
 {
+    page_set(p, "step", "");
     if (e->code == P2P_ENOTRACKER || e->code == P2P_ETIMEDOUT) {
         keep(p);
         page_set(p, "silence", ui_reply_text(e));
@@ -388,7 +400,7 @@ static bool request_key(struct page *p, int key)
 static bool open_message(struct page *p, const char *text)
 {
     static const struct page_table table = {wait_lines, .key = put_off,
-                                            .wake = look};
+                                            .wake = look, .hear = hear_step};
     static const struct page_table request = {request_lines,
                                               .key = request_key};
     const char *line = contact_find_line(text);

@@ -517,6 +517,14 @@ static void on_notice(struct plain *p, const struct event *e)
     const bool is_brief = !p->setup->reads_input && !p->setup->serves;
 
     plainout_take_warning(&p->warnings, e);
+    if (!p->setup->quiet && rows_value(&e->rows, "step") != NULL) {
+        plainwrite_step(&p->out, e->text);
+        return;
+    }
+    if (!p->setup->quiet && rows_value(&e->rows, "disclosure") != NULL) {
+        plainwrite_disclosure(&p->out, e);
+        return;
+    }
     if (p->setup->quiet ||
         ((p->is_guided || is_brief) && e->level < NOTICE_WARNING)) {
         return; /* -c prints answers; only trouble is said besides */
@@ -549,6 +557,7 @@ static void on_event(struct plain *p, struct event *e)
         print_event(p, "download_file", e);
     } else if (e->kind == EVENT_REPLY && p->is_guided &&
                e->request == p->waiting) {
+        plainwrite_clear(&p->out); /* a question may follow a step */
         p->waiting = 0;
         p->answer = e;
         return;

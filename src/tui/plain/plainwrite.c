@@ -151,6 +151,38 @@ void plainwrite_notice(struct plainwrite *w, const struct event *e,
     free(safe);
 }
 
+void plainwrite_disclosure(struct plainwrite *w, const struct event *e)
+{
+    char *safe;
+
+    if (!plainwrite_is_prose(w, 2)) {
+        plainwrite_notice(w, e, false);
+        return;
+    }
+    safe = text_safe_string(e->text);
+    plainwrite_text(w, 2, mem_printf("%s\n", safe));
+    free(safe);
+}
+
+void plainwrite_step(struct plainwrite *w, const char *text)
+{
+    char *safe, *line;
+
+    if (!w->error_is_tty || !plainwrite_is_prose(w, 2)) {
+        return; /* a script wants no line that moves */
+    }
+    plainwrite_clear(w);
+    safe = text_safe_string(text);
+    line = prose_wrap(safe, 0, false);
+    w->live_lines = 1;
+    for (const char *c = line; *c != '\0'; c++) {
+        w->live_lines += *c == '\n';
+    }
+    fd_write_all(2, line, strlen(line));
+    free(line);
+    free(safe);
+}
+
 void plainwrite_error(struct plainwrite *w, int code, const char *text)
 {
     char *safe = text_safe_string(text != NULL ? text : _(err_text(code)));

@@ -41,4 +41,10 @@ void plainwrite_error(struct plainwrite *w, int code, const char *text);
 
 void plainwrite_close(struct plainwrite *w);
 
+/* A notice that the user must see, although nothing is wrong. */
+void plainwrite_disclosure(struct plainwrite *w, const struct event *e);
+
+/* What a command does now; on a terminal it stands until the next output. */
+void plainwrite_step(struct plainwrite *w, const char *text);
+
 #endif /* P2P_TUI_PLAINWRITE_H */

@@ -132,13 +132,6 @@ static bool may_have_moved(const struct uplink_away *a, const struct uplinks *l)
            clock_wall() - a->since >= ABSENCE_LONG;
 }
 
-/* Other problems come from something that does answer. */
-static bool is_silent(const struct uplink *u)
-{
-    return u->problem_code == 0 || u->problem_code == P2P_ECONNECT ||
-           u->problem_code == P2P_ECLOSED || u->problem_code == P2P_ETIMEDOUT;
-}
-
 /* `u` is the address of the tracker that was heard last. */
 static void track(struct uplink_away *a, const struct uplink *u)
 {
@@ -153,7 +146,8 @@ static void track(struct uplink_away *a, const struct uplink *u)
             memmove(a->owner, owner, sizeof a->owner);
             store(a, u);
         }
-    } else if (a->since == 0 && u->problem != NULL && is_silent(u)) {
+    } else if (a->since == 0 && uplink_problem(u) != NULL &&
+               uplink_is_silent(u)) {
         a->was_seen = u->heard_ms != 0;
         a->since =
             clock_wall() -
@@ -172,17 +166,22 @@ static void update(struct uplink_away *a, const struct uplinks *l,
     if (is_ours) {
         track(a, u);
     }
-    if (uplink_is_ready(u) || !is_silent(u)) {
+    if (uplink_is_ready(u) || !uplink_is_silent(u)) {
         return;
     }
-    if (u->problem != NULL && !has_route(l, u)) {
+    if (uplink_problem(u) != NULL && !has_route(l, u)) {
         snprintf(a->text, sizeof a->text,
                  _("this computer has no route to the tracker %s; check "
                    "your network"),
                  u->address);
     } else if (is_ours) {
         describe(a, u);
-        if (l->is_isolated) {
+        if (uplink_dht_failure(u) != NULL) {
+            size_t length = strlen(a->text);
+
+            snprintf(a->text + length, sizeof a->text - length, ". %s",
+                     uplink_dht_failure(u));
+        } else if (l->is_isolated) {
             blame_network(a, l, profile_user(u->profile));
         }
         a->may_have_moved = may_have_moved(a, l);
@@ -218,7 +217,7 @@ void absence_update(const struct uplinks *l)
 
 int64_t absence_seconds(const struct uplink *u)
 {
-    return u->problem != NULL && u->absence.since != 0
+    return uplink_problem(u) != NULL && u->absence.since != 0
                ? clock_wall() - u->absence.since
                : 0;
 }

@@ -9,7 +9,9 @@
 
 #include "crypto/random.h"
 #include "engine/core/session/absence.h"
+#include "engine/core/session/dhtcalls.h"
 #include "engine/core/session/session_internal.h"
+#include "engine/core/session/uplink_internal.h"
 #include "engine/local/profile/identity.h"
 #include "engine/local/profile/profile.h"
 #include "net/loop.h"
@@ -225,6 +227,7 @@ static void look_again(struct session *s)
     for (size_t i = 0; i < s->list.count; i++) {
         follow_cluster(s, s->list.places[i].uplink);
     }
+    session_dht_look(s);
     absence_update(&s->list);
     s->ops->on_state(s->arg);
     greet(s);
@@ -340,8 +343,10 @@ static struct uplink *new_uplink(struct session *s, const struct contact *c,
         .from = s->from,
         .key = key,
     };
+    struct uplink *u = uplink_new(&setup);
 
-    return uplink_new(&setup);
+    uplink_dht_open(u, s->dht, &s->list);
+    return u;
 }
 
 static void on_tidy(void *arg)
@@ -592,17 +597,25 @@ static void recall(struct session *s)
     }
 }
 
+static bool is_in_doubt(const struct uplink *u)
+{
+    return uplink_problem(u) != NULL || u->dht.dial != NULL;
+}
+
 void session_suggest(struct session *s, const struct contact *c)
 {
     size_t n = session_find(s, c), guesses = 0;
     char pin[SESSION_PIN_SIZE];
     struct uplinks_place *p;
 
+    if (session_dht_take(s, c)) {
+        return;
+    }
     hex_encode(c->pin, sizeof c->pin, pin);
     for (size_t i = 0; i < s->list.count; i++) {
         p = &s->list.places[i];
         if (uplinks_has_pin(p->uplink, pin)) {
-            if (i == n || (!p->is_guess && uplink_problem(p->uplink) == NULL)) {
+            if (i == n || (!p->is_guess && !is_in_doubt(p->uplink))) {
                 return;
             }
             guesses += p->is_guess;
@@ -780,6 +793,7 @@ struct session *session_new(const struct session_setup *setup)
     s->from = setup->from;
     s->call_ms =
         setup->call_ms > 0 ? setup->call_ms : timeout_ms(TIMEOUT_TRACKER);
+    s->dht = dhtcalls_new(s->loop, s->profile, on_waited, s);
     s->ping = timer_new(s->loop, on_ping, s);
     s->home = timer_new(s->loop, on_waited, s);
     s->patience = timer_new(s->loop, on_waited, s);
@@ -789,7 +803,8 @@ struct session *session_new(const struct session_setup *setup)
     s->tidy = timer_new(s->loop, on_tidy, s);
     s->nowhere = new_uplink(s, &(struct contact){.port = 0}, NULL);
     for (i = 0; i < setup->tracker_count && i < CONTACT_LIST_MAX; i++) {
-        if (session_find(s, &setup->trackers[i]) == s->list.count) {
+        if (!session_dht_take(s, &setup->trackers[i]) &&
+            session_find(s, &setup->trackers[i]) == s->list.count) {
             add_place(s, &setup->trackers[i]);
         }
     }
@@ -848,6 +863,7 @@ void session_free(struct session *s)
     uplink_free(s->gate);
     uplink_free(s->lobby);
     uplink_free(s->guest);
+    dhtcalls_free(s->dht);
     timer_free(s->tidy);
     timer_free(s->patience);
     timer_free(s->ping);

@@ -15,6 +15,7 @@ struct session {
     int64_t call_ms;
     const char *from;
     struct uplinks list;
+    struct dhtcalls *dht;
     bool is_chosen; /* the primary was, by the user */
     bool is_started;
     bool is_stopped;
@@ -38,5 +39,10 @@ static inline struct uplink *primary(const struct session *s)
 {
     return s->list.places[s->list.primary].uplink;
 }
+
+/* Of session_dht.c. The second learns the name if `c` is one with a pin, and
+ * returns true if `c` then needs no place in the list. */
+void session_dht_look(struct session *s);
+bool session_dht_take(struct session *s, const struct contact *c);
 
 #endif /* P2P_ENGINE_SESSION_INTERNAL_H */

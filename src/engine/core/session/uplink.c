@@ -14,8 +14,10 @@
 #include "engine/core/session/uplink_internal.h"
 #include "engine/local/profile/identity.h"
 #include "engine/local/profile/profile.h"
+#include "net/carried.h"
 #include "net/conn.h"
 #include "net/dial.h"
+#include "net/interfaces.h"
 #include "net/loop.h"
 #include "net/timeout.h"
 #include "util/buf.h"
@@ -286,6 +288,7 @@ static void become_ready(struct uplink *u)
     u->is_vain = false;
     u->ready_ms = loop_now_ms(u->loop);
     set_problem(u, 0, NULL);
+    uplink_dht_ready(u);
     keep_watch(u);
     tell_state(u);
     TAILQ_FOREACH(c, &u->calls, link)
@@ -299,11 +302,6 @@ static void become_ready(struct uplink *u)
 /* ---- Greeting ---------------------------------------------------------- */
 
 static void greet(struct uplink *u);
-
-static const struct deposit *deposit_of(const struct uplink *u)
-{
-    return u->key == NULL ? profile_deposit(u->profile, u->known) : NULL;
-}
 
 static void end_greeting(struct uplink *u)
 {
@@ -628,6 +626,7 @@ static void take_socket(struct uplink *u, int fd)
 
     cancel_dials(u);
     u->is_vain = false;
+    u->dht.is_used = carried_has(fd);
     u->silence.is_unheard = u->silence.is_hung;
     state_move(&u->state, UPLINK_HANDSHAKE);
     u->conn = conn_new(&setup);
@@ -663,13 +662,18 @@ static void dial(struct uplink *u)
 {
     bool is_first = u->dial == NULL;
     struct dial **slot = is_first ? &u->dial : &u->silence.redial;
+    const char *host = u->tracker.host;
 
     if (!is_in(u, UPLINK_DIALING)) {
         state_move(&u->state, UPLINK_DIALING);
     }
     u->is_vain = false;
     dial_cancel(*slot);
-    *slot = dial_start(u->loop, u->tracker.host, u->tracker.port, u->from,
+    uplink_dht_look(u);
+    if (dial_is_dht_name(host) && uplink_dht_name(u) != NULL) {
+        host = uplink_dht_name(u); /* it may have a newer one */
+    }
+    *slot = dial_start(u->loop, host, u->tracker.port, u->from,
                        is_first ? on_dialed : on_redialed, u);
     uplink_watch_silence(u);
 }
@@ -680,6 +684,9 @@ static void drop_conn(struct uplink *u)
     struct uplink_call *c, *next;
 
     cancel_dials(u);
+    if (u->conn != NULL) {
+        uplink_dht_hang_up(u);
+    }
     conn_free(u->conn);
     u->conn = NULL;
     buf_clear(&u->in);
@@ -695,6 +702,20 @@ static void drop_conn(struct uplink *u)
             call_free(c);
         }
     }
+}
+
+/* A stream of the DHT takes the place of a dial or handshake. */
+static void take_stream(struct uplink *u, int fd)
+{
+    if (is_in(u, UPLINK_HANDSHAKE)) {
+        drop_conn(u);
+        state_move(&u->state, UPLINK_WAITING);
+    }
+    if (is_in(u, UPLINK_WAITING)) {
+        timer_stop(u->retry);
+        state_move(&u->state, UPLINK_DIALING);
+    }
+    take_socket(u, fd);
 }
 
 /* Calls that mean one connection end with it. */
@@ -734,12 +755,15 @@ static void lose(struct uplink *u, int code, const char *why)
     why = why != NULL ? why : _(err_text(code));
     log_info("uplink", "tracker %s: %s", u->address, why);
     set_problem(u, code, why);
+    u->dht.has_failed |= u->dht.is_used && u->conn != NULL && !was_ready;
     drop_conn(u);
     u->is_vain = !was_ready;
     state_move(&u->state, UPLINK_WAITING);
     timer_start(u->retry, uplink_next_delay(u, was_ready));
     end_bound(u, u->problem);
-    tell_state(u);
+    if (was_ready || !uplink_dht_is_awaited(u)) {
+        tell_state(u);
+    }
 }
 
 static void on_retry(void *arg)
@@ -762,7 +786,7 @@ void uplink_hurry(struct uplink *u)
 
 void uplink_renew(struct uplink *u)
 {
-    const struct deposit *own = deposit_of(u);
+    const struct deposit *own = uplink_deposit(u);
 
     if (u->conn != NULL && uplink_refusal(u) == NULL &&
         strcmp(u->shown, own != NULL ? own->card.key : "") == 0) {
@@ -788,13 +812,21 @@ void uplink_expect(struct uplink *u, const uint8_t half[16])
     uplink_hurry(u);
 }
 
+/* A path through the DHT is asked whether it lives, and is left when this may
+ * now be the tracker's own network. */
 void uplink_moved(struct uplink *u)
 {
+    const bool has_path = u->conn != NULL && u->dht.is_used;
+
     u->silence.is_unheard = u->silence.is_hung = false;
     if (is_in(u, UPLINK_DIALING) ||
+        (has_path && interfaces_are_near(u->address)) ||
         (u->conn != NULL && conn_is_stranded(u->conn))) {
         lose(u, P2P_ECLOSED, _("this computer changed its network"));
+    } else if (has_path) {
+        uplink_ping(u);
     }
+    u->dht.is_used = has_path && u->conn != NULL;
     uplink_hurry(u);
 }
 
@@ -871,7 +903,7 @@ static void on_silence_tick(void *arg)
 {
     struct uplink *u = arg;
 
-    if (deposit_of(u) == NULL || !uplink_count_silence(u)) {
+    if (uplink_deposit(u) == NULL || !uplink_count_silence(u)) {
         return;
     }
     if (u->conn != NULL && !uplink_is_unheard(u)) {
@@ -903,18 +935,9 @@ struct uplink *uplink_new(const struct uplink_setup *setup)
     u->delay_ms = -1;
     u->silence.probe_fd = -1;
     u->key = setup->key;
+    u->dht.take = take_stream;
     u->tls = tlsctx_new_tracker_asking(uplink_key_for, u);
-    /* What the user says now counts for more than what was seen. */
-    if (u->tracker.has_pin ||
-        profile_find_pin(u->profile, &u->tracker, u->tracker.pin)) {
-        hex_encode(u->tracker.pin, CONTACT_PIN_SIZE, u->known);
-    }
-    if (u->tracker.has_half_pin) {
-        hex_encode(setup->tracker->pin, CONTACT_PIN_SIZE / 2, u->half);
-        if (!uplink_fits_line(u, u->known)) {
-            u->known[0] = '\0';
-        }
-    }
+    uplink_recall_pin(u);
     buf_init(&u->in, JSONRPC_ANSWER_MAX + CONN_RECORD);
     TAILQ_INIT(&u->calls);
     u->retry = timer_new(u->loop, on_retry, u);
@@ -928,6 +951,7 @@ struct uplink *uplink_new(const struct uplink_setup *setup)
 void uplink_start(struct uplink *u)
 {
     if (is_in(u, UPLINK_IDLE)) {
+        uplink_dht_start(u);
         dial(u);
     }
 }
@@ -948,6 +972,7 @@ void uplink_stop(struct uplink *u)
     }
     state_move(&u->state, UPLINK_ENDED);
     drop_conn(u);
+    uplink_dht_stop(u);
     timer_stop(u->retry);
     cancel_calls(u);
     timer_stop(u->deadline);
@@ -964,14 +989,11 @@ void uplink_free(struct uplink *u)
     timer_free(u->watch);
     timer_free(u->silence.tick);
     timer_free(u->deadline);
+    timer_free(u->dht.due);
+    timer_free(u->dht.wait);
     tlsctx_unref(u->tls);
     buf_close(&u->in);
     free(u->version);
     free(u->problem);
     free(u);
-}
-
-bool uplink_may_know_us(const struct uplink *u)
-{
-    return uplink_refusal(u) == NULL && deposit_of(u) != NULL;
 }

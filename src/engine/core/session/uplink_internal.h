@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* uplink_internal: an uplink laid open to its own files: uplink.c acts,
- * uplink_timing.c says when, and uplink_facts.c and absence.c answer questions.
+ * uplink_timing.c says when, uplink_dht.c calls the tracker's name, and
+ * uplink_facts.c and absence.c answer questions.
  */
 #ifndef P2P_ENGINE_UPLINK_INTERNAL_H
 #define P2P_ENGINE_UPLINK_INTERNAL_H
@@ -66,6 +67,18 @@ struct uplink_silence {
     int64_t hung_ms, next_probe_ms;
 };
 
+struct uplink_dht {
+    struct dhtcalls *calls;     /* NULL: it has no session, and calls no name */
+    const struct uplinks *list; /* of that session */
+    struct timer *due;          /* runs until the name is dialled */
+    struct timer *wait;         /* runs while commands wait for it */
+    struct dial *dial;
+    void (*take)(struct uplink *u, int fd); /* the stream that it brings */
+    bool is_used;    /* the connection, or the last one, is a stream of it */
+    bool has_failed; /* since the tracker answered last */
+    bool is_wanted;  /* the reader of a line waits for the whole attempt */
+};
+
 struct uplink {
     struct state state;
     struct loop *loop;
@@ -106,6 +119,7 @@ struct uplink {
     char owner[TEXT_NAME_MAX + 1]; /* as its hello names him, or "" */
     struct uplink_away absence;
     struct uplink_silence silence;
+    struct uplink_dht dht;
     char *problem;
     int problem_code;
     int32_t delay_ms;
@@ -119,7 +133,36 @@ struct uplink {
 bool uplink_fits_line(const struct uplink *u, const char *pin);
 bool uplink_is_acceptable(const struct uplink *u, const char *pin);
 const struct key *uplink_key_for(void *arg, const uint8_t pin[32]);
+void uplink_recall_pin(struct uplink *u);
 void uplink_remember_pin(struct uplink *u);
+
+/* Of uplink_dht.c; session_dht.h has the rules. */
+void uplink_dht_open(struct uplink *u, struct dhtcalls *calls,
+                     const struct uplinks *list);
+void uplink_dht_start(struct uplink *u);
+void uplink_dht_look(struct uplink *u); /* see that the name gets dialled */
+void uplink_dht_want(struct uplink *u);
+void uplink_dht_ready(struct uplink *u);
+void uplink_dht_hang_up(struct uplink *u);
+void uplink_dht_stop(struct uplink *u);
+
+/* Of uplink_facts.c. The known pin, else the half that a line names, else "".
+ */
+const char *uplink_dht_pin(const struct uplink *u);
+bool uplink_dht_has_pin(const struct uplink *u, const char *pin);
+const struct uplink *uplink_dht_caller(const struct uplink *u);
+const char *uplink_dht_name(const struct uplink *u);    /* or NULL */
+const char *uplink_dht_failure(const struct uplink *u); /* or NULL */
+
+/* The name is needed and has not failed yet; and commands wait for it. */
+bool uplink_dht_may_answer(const struct uplink *u);
+bool uplink_dht_is_awaited(const struct uplink *u);
+
+/* The profile's account at its tracker; NULL with a key of its own. */
+const struct deposit *uplink_deposit(const struct uplink *u);
+
+/* Nothing has answered; other problems come from something that does. */
+bool uplink_is_silent(const struct uplink *u);
 
 /* The pause before the next dial. */
 int64_t uplink_next_delay(struct uplink *u, bool was_ready);

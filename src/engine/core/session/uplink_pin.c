@@ -37,6 +37,21 @@ const struct key *uplink_key_for(void *arg, const uint8_t pin[32])
     return profile_key(u->profile);
 }
 
+/* What the user says now counts for more than what was seen. */
+void uplink_recall_pin(struct uplink *u)
+{
+    if (u->tracker.has_half_pin) {
+        hex_encode(u->tracker.pin, CONTACT_PIN_SIZE / 2, u->half);
+    }
+    if (u->tracker.has_pin ||
+        profile_find_pin(u->profile, &u->tracker, u->tracker.pin)) {
+        hex_encode(u->tracker.pin, CONTACT_PIN_SIZE, u->known);
+    }
+    if (u->tracker.has_half_pin && !uplink_fits_line(u, u->known)) {
+        u->known[0] = '\0';
+    }
+}
+
 void uplink_remember_pin(struct uplink *u)
 {
     uint8_t pin[CONTACT_PIN_SIZE];

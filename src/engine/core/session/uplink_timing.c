@@ -77,7 +77,7 @@ static void on_probe_dialed(void *arg, int fd, const char *why)
 
 /* A slow tracker closes the probe, and the time that the line takes to deliver
  * it is granted again. A tracker on this computer stalls under our own load,
- * and a cluster has vigil.h. */
+ * a cluster has vigil.h, and a path through the DHT takes no TCP call. */
 static bool has_hung(struct uplink *u, int64_t patience)
 {
     struct uplink_silence *s = &u->silence;
@@ -92,7 +92,7 @@ static bool has_hung(struct uplink *u, int64_t patience)
         s->hung_ms += unacked == 0 ? TICK_MS : -TICK_MS;
     } else if ((s->hung_ms += TICK_MS) >= PROBE_AFTER_MS &&
                loop_now_ms(u->loop) >= s->next_probe_ms &&
-               !u->vigil.is_member &&
+               !u->vigil.is_member && !u->dht.is_used &&
                contact_parse(conn_address(u->conn), &at, NULL) == 0 &&
                ipscope_text(at.host) != IPSCOPE_SELF) {
         s->hung_ms = PROBE_AFTER_MS;
@@ -101,6 +101,12 @@ static bool has_hung(struct uplink *u, int64_t patience)
             dial_start(u->loop, at.host, at.port, u->from, on_probe_dialed, s);
     }
     return unacked == 0 && s->hung_ms >= patience;
+}
+
+/* What a stream of the DHT has not delivered is with the helper process. */
+static bool may_be_unacked(const struct uplink *u)
+{
+    return u->dht.is_used || conn_unacked(u->conn) > 0;
 }
 
 /* A session is given up early enough for one new dial. */
@@ -123,7 +129,7 @@ bool uplink_count_silence(struct uplink *u)
         is_over = s->quiet_ms >= (s->is_unheard ? redial + line : whole);
     } else {
         s->rtt_ms = conn_rtt_us(u->conn) / 1000;
-        s->quiet_ms = conn_unacked(u->conn) > 0 ? s->quiet_ms + TICK_MS : 0;
+        s->quiet_ms = may_be_unacked(u) ? s->quiet_ms + TICK_MS : 0;
         s->is_hung = has_hung(u, patience);
         is_over = s->is_hung || (s->quiet_ms >= patience &&
                                  conn_is_unheard(u->conn, (uint32_t)patience));
@@ -142,5 +148,5 @@ void uplink_inherit_silence(struct uplink *u, const struct uplink *of)
 
 bool uplink_is_unheard(const struct uplink *u)
 {
-    return u->silence.is_unheard;
+    return u->silence.is_unheard && !uplink_dht_is_awaited(u);
 }

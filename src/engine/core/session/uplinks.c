@@ -6,7 +6,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "engine/core/session/uplink.h"
+#include "engine/core/session/uplink_internal.h"
 #include "util/intl.h"
 #include "util/ipscope.h"
 #include "util/text.h"
@@ -155,7 +155,7 @@ void uplinks_explain(const struct uplinks *l, const struct uplink *cause,
                 has_other ? _("the tracker cannot be reached: %s")
                           : _("no tracker can be reached: %s"),
                 absence);
-    } else if (has_other) {
+    } else if (has_other || uplink_dht_failure(cause) != NULL) {
         err_set(e, P2P_ENOTRACKER, _("%s cannot be reached: %s"),
                 uplink_address(cause), why);
     } else {

@@ -236,6 +236,20 @@ void trackernews_account(struct trackernews *n, const struct uplink *u,
     }
 }
 
+/* The field makes a shell print it, although it is no warning. */
+void trackernews_tell_dht(void *core)
+{
+    struct event *e = event_new(EVENT_NOTICE);
+
+    e->level = NOTICE_INFO;
+    e->time = clock_wall();
+    e->text = mem_strdup(_("Using BitTorrent's public DHT, which sees your "
+                           "address (net.dht)."));
+    rows_init(&e->rows, ROWS_FIELDS);
+    core_add_field(&e->rows, "disclosure", "", "dht");
+    core_post(core, e);
+}
+
 struct trackernews *trackernews_new(struct core *c, trackernews_is_off is_off)
 {
     struct trackernews *n = mem_calloc(1, sizeof *n);

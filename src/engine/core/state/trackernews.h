@@ -25,4 +25,7 @@ void trackernews_update(struct trackernews *n);
 void trackernews_account(struct trackernews *n, const struct uplink *u,
                          const struct greeting *g);
 
+/* The DHT is about to be used for the first time. */
+void trackernews_tell_dht(void *core);
+
 #endif /* P2P_ENGINE_TRACKERNEWS_H */

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "engine/core/session/session.h"
+#include "engine/core/session/session_dht.h"
 #include "engine/core/state/core.h"
 #include "engine/core/state/limits.h"
 #include "engine/core/state/task.h"
@@ -18,6 +19,7 @@
 #include "engine/local/update/trash.h"
 #include "engine/sync/lan/lan.h"
 #include "engine/sync/transfer/announce.h"
+#include "net/dial.h"
 #include "util/contact.h"
 #include "util/err.h"
 #include "util/hex.h"
@@ -62,6 +64,12 @@ static int check_trackers(struct core *c, const char *lines, struct err *e)
     for (int i = 0; i < count; i++) {
         size_t n = session_find(c->session, &named[i]);
 
+        if (is_known && named[i].has_pin && dial_is_dht_name(named[i].host)) {
+            char hex[SESSION_PIN_SIZE];
+
+            hex_encode(named[i].pin, sizeof named[i].pin, hex);
+            session_dht_add(c->session, hex, named[i].host);
+        }
         if (n >= session_count(c->session)) {
             continue;
         }

@@ -478,6 +478,7 @@ void invitecmd_follow(struct core *c, const struct command *command)
         task_end(&e->task, err.code, err.text);
     } else {
         e->next = read_group;
-        trackercmd_visit(c, &e->line, e->pin, errand_resume, e);
+        trackercmd_visit(c, &e->line, command->request, e->pin, errand_resume,
+                         e);
     }
 }

@@ -221,7 +221,8 @@ static void visit(struct errand *e)
     if (read_target(e, &to, &err) < 0) {
         task_end(&e->task, err.code, err.text);
     } else if (contact_is_line(e->task.command->text)) {
-        trackercmd_visit(e->task.core, &to, e->pin, errand_resume, e);
+        trackercmd_visit(e->task.core, &to, e->task.command->request, e->pin,
+                         errand_resume, e);
     } else {
         trackercmd_visit_address(e->task.core, to.trackers, e->pin, on_visited,
                                  e);

@@ -8,12 +8,16 @@
 #include <sys/queue.h>
 
 #include "engine/core/session/session.h"
+#include "engine/core/session/session_dht.h"
 #include "engine/core/state/task.h"
 #include "engine/group/history/formertracker.h"
 #include "engine/local/profile/profile.h"
+#include "net/dial.h"
 #include "net/interfaces.h"
 #include "net/loop.h"
 #include "trust/invitation.h"
+#include "tunnel/tunnel.h"
+#include "util/clock.h"
 #include "util/contact.h"
 #include "util/err.h"
 #include "util/hex.h"
@@ -49,8 +53,11 @@ struct approach {
     bool is_new[INVITATION_HOSTS]; /* in the list */
     int count;
     char half[2 * INVITATION_HALF + 1]; /* "": the address alone says it */
-    char *pin;         /* where that of a visit goes, or NULL */
-    const char *cause; /* likely, if nobody answers; or NULL */
+    char *pin;           /* where that of a visit goes, or NULL */
+    const char *cause;   /* likely, if nobody answers; or NULL */
+    struct contact name; /* of the line, in the DHT; else its host is "" */
+    uint64_t request;    /* that is told the steps of that call, or 0 */
+    const char *step;    /* that was told last */
     struct timer *end;
     trackercmd_reach_cb cb;
     void *arg;
@@ -392,6 +399,7 @@ int trackercmd_keep_primary(struct core *c, struct err *e)
     struct contact at = *uplink_contact(session_uplink(s, session_primary(s)));
 
     at.has_pin = hex_decode(session_pin(s), at.pin, sizeof at.pin) == 0;
+    session_dht_keep(c->session, session_pin(s));
     return remember_added(c, &at, e);
 }
 
@@ -538,6 +546,7 @@ void trackercmd_retry(struct core *c, const struct command *command)
     if (!core_refuse_without_tracker(c, command->request)) {
         session_renew(c->session); /* who has refused is asked again */
         session_retry(c->session);
+        session_dht_hurry(c->session, true);
         core_reply(c, command->request, 0, NULL);
     }
 }
@@ -611,6 +620,11 @@ static size_t find_reached(const struct approach *r)
     return session_count(s);
 }
 
+static bool has_name(const struct approach *r)
+{
+    return r->name.host[0] != '\0';
+}
+
 /* P2P_EAGAIN while an address may still answer. */
 static int approach_outcome(const struct approach *r)
 {
@@ -628,8 +642,9 @@ static int approach_outcome(const struct approach *r)
         if (u != NULL && !is_clear(u)) {
             return P2P_EAGAIN;
         }
-        if (u != NULL &&
-            (uplink_is_ready(u) || uplink_problem_code(u) == P2P_EPIN)) {
+        /* Another tracker of ours may have the same address in its home. */
+        if (u != NULL && ((uplink_is_ready(u) && !has_name(r)) ||
+                          uplink_problem_code(u) == P2P_EPIN)) {
             code = P2P_EPIN;
         }
     }
@@ -672,6 +687,10 @@ static void on_approach_end(void *arg)
                 _("The tracker at %s is not the one that your invitation "
                   "names. Nothing was sent. Tell the friend who sent it."),
                 r->places[0].host);
+    } else if (code != 0 && has_name(r) &&
+               session_dht_failure(s, r->half) != NULL) {
+        err_set(&e, P2P_ENOTRACKER, _("The tracker does not answer. %s."),
+                session_dht_failure(s, r->half));
     } else if (code != 0) {
         err_set(&e, P2P_ENOTRACKER, _("%s does not answer.%s"),
                 r->places[0].host, r->cause != NULL ? r->cause : "");
@@ -679,10 +698,37 @@ static void on_approach_end(void *arg)
     approach_end(r, e.code, code != 0 ? e.text : NULL);
 }
 
+static void add_place(struct approach *r, int i, const uint8_t *half)
+{
+    struct session *s = r->core->session;
+    size_t n;
+
+    r->is_new[i] |= find_reached(r) == session_count(s) &&
+                    session_add(s, &r->places[i], NULL) == 0;
+    n = session_find(s, &r->places[i]);
+    if (n < session_count(s) && half != NULL) {
+        session_expect(s, n, half);
+    }
+}
+
+/* A name of the DHT needs a place in the list only if no address gets one. */
+static void call_name(struct approach *r, const uint8_t *half)
+{
+    struct session *s = r->core->session;
+
+    if (!session_dht_expect(s, r->half, r->name.host) &&
+        r->count < INVITATION_HOSTS) {
+        r->places[r->count] = r->name;
+        add_place(r, r->count++, half);
+        session_dht_expect(s, r->half, r->name.host);
+    }
+}
+
 static void approach_start(const struct approach *plan, const uint8_t *half)
 {
     struct approach *r = mem_dup(plan, sizeof *r);
     struct core *c = r->core;
+    int64_t limit = TRACKERCMD_REACH_MS;
 
     if (half != NULL) {
         hex_encode(half, INVITATION_HALF, r->half);
@@ -692,19 +738,35 @@ static void approach_start(const struct approach *plan, const uint8_t *half)
         r->is_new[0] = true;
     }
     for (int i = 0; i < r->count; i++) {
-        size_t n;
-
-        r->is_new[i] |= find_reached(r) == session_count(c->session) &&
-                        session_add(c->session, &r->places[i], NULL) == 0;
-        n = session_find(c->session, &r->places[i]);
-        if (n < session_count(c->session) && half != NULL) {
-            session_expect(c->session, n, half);
-        }
+        add_place(r, i, half);
+    }
+    if (has_name(r)) {
+        call_name(r, half);
+        limit += TUNNEL_CALL_MAX_MS;
     }
     r->end = timer_new(c->loop, on_approach_end, r);
-    timer_start(r->end,
-                approach_outcome(r) == P2P_EAGAIN ? TRACKERCMD_REACH_MS : 0);
+    timer_start(r->end, approach_outcome(r) == P2P_EAGAIN ? limit : 0);
     LIST_INSERT_HEAD(&c->trackers->approaches, r, link);
+}
+
+static void tell_step(struct approach *r)
+{
+    const char *step =
+        has_name(r) ? session_dht_step(r->core->session, r->half) : NULL;
+    struct event *e;
+
+    if (step == NULL || step == r->step || r->request == 0) {
+        return;
+    }
+    r->step = step;
+    e = event_new(EVENT_NOTICE);
+    e->request = r->request;
+    e->level = NOTICE_INFO;
+    e->time = clock_wall();
+    e->text = mem_strdup(step);
+    rows_init(&e->rows, ROWS_FIELDS);
+    core_add_field(&e->rows, "step", "", "dht");
+    core_post(r->core, e);
 }
 
 /* What an invited friend is told besides; NULL when this computer is offline.
@@ -740,15 +802,24 @@ static const char *cause_of_silence(const struct invitation *line)
                : NULL;
 }
 
-void trackercmd_visit(struct core *c, const struct invitation *line, char *pin,
-                      trackercmd_reach_cb cb, void *arg)
+void trackercmd_visit(struct core *c, const struct invitation *line,
+                      uint64_t request, char *pin, trackercmd_reach_cb cb,
+                      void *arg)
 {
-    struct approach r = {
-        .core = c, .count = line->tracker_count, .cb = cb, .arg = arg};
+    struct approach r = {.core = c, .request = request, .cb = cb, .arg = arg};
 
     r.pin = pin;
     r.cause = line->is_tracker ? NULL : cause_of_silence(line);
-    memcpy(r.places, line->trackers, sizeof r.places);
+    for (int i = 0; i < line->tracker_count; i++) {
+        if (dial_is_dht_name(line->trackers[i].host)) {
+            r.name = line->trackers[i];
+        } else {
+            r.places[r.count++] = line->trackers[i];
+        }
+    }
+    if (r.count == 0) {
+        r.places[r.count++] = r.name;
+    }
     approach_start(&r, line->pin);
 }
 
@@ -765,7 +836,7 @@ void trackercmd_visit_address(struct core *c, const struct contact *at,
 void trackercmd_reach(struct core *c, const struct invitation *line,
                       trackercmd_reach_cb cb, void *arg)
 {
-    trackercmd_visit(c, line, NULL, cb, arg);
+    trackercmd_visit(c, line, 0, NULL, cb, arg);
 }
 
 /* ---- Watching ------------------------------------------------------------ */
@@ -848,6 +919,7 @@ void trackercmd_update(struct trackers *t)
 
     LIST_FOREACH(r, &t->approaches, link)
     {
+        tell_step(r);
         if (approach_outcome(r) != P2P_EAGAIN) {
             timer_start(r->end, 0); /* the list is not changed from here */
         }

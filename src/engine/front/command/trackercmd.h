@@ -7,6 +7,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 struct core;
 struct core_front;
@@ -41,9 +42,11 @@ void trackercmd_reach(struct core *c, const struct invitation *line,
                       trackercmd_reach_cb cb, void *arg);
 
 /* The same, but who is logged in keeps the primary; the tracker's pin is put
- * into `pin` (SESSION_PIN_SIZE bytes). */
-void trackercmd_visit(struct core *c, const struct invitation *line, char *pin,
-                      trackercmd_reach_cb cb, void *arg);
+ * into `pin` (SESSION_PIN_SIZE bytes). `request` is told the steps of a call
+ * through the DHT, in notices with the field "step". */
+void trackercmd_visit(struct core *c, const struct invitation *line,
+                      uint64_t request, char *pin, trackercmd_reach_cb cb,
+                      void *arg);
 void trackercmd_visit_address(struct core *c, const struct contact *at,
                               char *pin, trackercmd_reach_cb cb, void *arg);
 

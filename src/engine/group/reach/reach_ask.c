@@ -267,6 +267,12 @@ static void ask_next(void *arg)
     n = places[a->asked++];
     (void)snprintf(a->tracker, sizeof a->tracker, "%s",
                    uplink_far_end(session_uplink(c->session, n)));
+    if (a->way == REACH_MEET && reach_name_at(a->reach, a->tracker) != NULL) {
+        a->code = P2P_ECONNECT;
+        json_decref(params);
+        timer_start(a->next, 0);
+        return;
+    }
     if (a->asked < count) {
         timer_start(a->next, ANSWER_MS);
     }

@@ -155,6 +155,9 @@ void reach_give(struct reach *r, enum reach_way way, struct group *g,
             reach_dial_relay(r, g, tracker, params, &v->opening, on_dialled, v);
         return;
     }
+    if (reach_name_at(r, tracker) != NULL) {
+        return;
+    }
     v->punch = reach_punch(r, reach_member(g, v->user_id), params,
                            &(struct punch_setup){.tracker = tracker,
                                                  .knock = v->opening,

@@ -9,6 +9,7 @@
 #include <sys/socket.h>
 
 #include "engine/core/session/session.h"
+#include "engine/core/session/session_dht.h"
 #include "engine/core/session/uplinks.h"
 #include "engine/core/state/core.h"
 #include "engine/group/history/group.h"
@@ -174,6 +175,13 @@ static struct dial *dial_member(struct reach *r, const char *tracker,
                           server_host(r->core->server), cb, arg);
 }
 
+const char *reach_name_at(const struct reach *r, const char *tracker)
+{
+    return r->core->session != NULL
+               ? session_dht_name_at(r->core->session, tracker)
+               : NULL;
+}
+
 struct dial *reach_dial_relay(struct reach *r, const struct group *g,
                               const char *tracker, json_t *told,
                               struct opening *o, dial_done_cb cb, void *arg)
@@ -184,6 +192,11 @@ struct dial *reach_dial_relay(struct reach *r, const struct group *g,
     o->kind = OPENING_RELAY;
     if (peer == NULL &&
         opening_token(reach_json_text(told, "pass"), o->proof)) {
+        const char *name = reach_name_at(r, tracker);
+
+        if (name != NULL) {
+            return dial_start(r->core->loop, name, 0, NULL, cb, arg);
+        }
         return dial_start_any(r->core->loop, (const char *[]){tracker, tracker},
                               2, server_host(r->core->server), cb, arg);
     }

@@ -85,4 +85,8 @@ struct dial *reach_dial_relay(struct reach *r, const struct group *g,
  * the session's list; returns how many. */
 size_t reach_trackers(const struct reach *r, const char *pin, size_t *out);
 
+/* The name, if this "ip:port" of a tracker is the end of a path through the
+ * DHT; else NULL. No meeting is possible there, for that needs TCP. */
+const char *reach_name_at(const struct reach *r, const char *tracker);
+
 #endif /* P2P_ENGINE_REACH_PARTS_H */

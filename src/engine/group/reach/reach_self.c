@@ -25,7 +25,7 @@ struct reach_test {
     bool changes_ports;
     bool has_come;
     uint16_t outside;  /* the router's port, when it began */
-    uint16_t own_port; /* of the session that asked */
+    uint16_t own_port; /* of the session that asked; 0: it is no TCP */
     int64_t due_ms;
     char ticket[OPENING_TOKEN];
     struct timer *limit;
@@ -77,6 +77,7 @@ static void on_answer(void *arg, int code, const char *text, json_t *result)
         conclude(t, CALLABLE_UNKNOWN);
     } else if (!t->has_come) {
         t->changes_ports =
+            t->own_port != 0 &&
             address_port((struct sockaddr *)&seen) != t->own_port;
         timer_start(t->limit, REACH_TEST_MS);
     }

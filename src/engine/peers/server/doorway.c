@@ -12,6 +12,7 @@
 
 #include "crypto/cert.h"
 #include "net/address.h"
+#include "net/carried.h"
 #include "net/conn.h"
 #include "net/crowd.h"
 #include "net/listener.h"
@@ -193,11 +194,10 @@ static void on_accept(void *arg, int fd, const char *address)
 
 void doorway_take(struct doorway *d, int fd, bool is_relayed)
 {
-    struct sockaddr_storage other = {0};
-    socklen_t size = sizeof other;
+    struct sockaddr_storage other;
     char host[ADDRESS_TEXT_MAX];
 
-    (void)getpeername(fd, (struct sockaddr *)&other, &size);
+    (void)carried_get_peer(fd, &other);
     address_host((struct sockaddr *)&other, host);
     add_guest(d, fd, host, is_relayed ? WAY_RELAY : WAY_DIRECT);
 }

@@ -1,0 +1,426 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/core/session/dhtcalls.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+#include <sys/queue.h>
+
+#include "engine/local/index/jsonrow.h"
+#include "engine/local/profile/profile.h"
+#include "net/dial.h"
+#include "net/loop.h"
+#include "tunnel/tunnel.h"
+#include "util/clock.h"
+#include "util/err.h"
+#include "util/hex.h"
+#include "util/intl.h"
+#include "util/log.h"
+#include "util/mem.h"
+#include "util/ratelimit.h"
+#include "util/units.h"
+
+#define NAME_KEY "dht_name/%s"
+#define USED_KEY "dht_used"
+
+struct callee {
+    LIST_ENTRY(callee) link;
+    struct dhtcalls *calls;
+    char pin[DHTCALLS_PIN_DIGITS + 1];
+    char names[DHTCALLS_NAMES][TUNNEL_NAME_SIZE]; /* the first is dialled */
+    size_t count;
+    char stored[TUNNEL_NAME_SIZE]; /* in the profile, or "" */
+    const char *step;
+    char failure[ERR_TEXT_MAX]; /* or "" */
+    int64_t failing_ms;         /* since when, if there is a failure */
+    int64_t rest_until_ms;
+    struct ratelimit hurries;
+};
+
+struct dhtcall {
+    struct callee *callee;
+    char name[TUNNEL_NAME_SIZE];
+    struct tunnel_call *call;
+    dial_done_cb cb;
+    void *arg;
+};
+
+struct dhtcalls {
+    struct loop *loop;
+    struct profile *profile;
+    struct tunnel *tunnel; /* NULL: net.dht is off */
+    struct dial_hook hook;
+    LIST_HEAD(, callee) callees;
+    void (*on_step)(void *arg);
+    void *arg;
+    void (*on_first_use)(void *arg); /* NULL once that is settled */
+    void *first_use_arg;
+};
+
+/* Names. */
+
+static void forget_failures(struct callee *t)
+{
+    t->step = NULL;
+    t->failure[0] = '\0';
+    t->rest_until_ms = 0;
+    ratelimit_init(&t->hurries, 1.0 / 3600, DHTCALLS_HURRIES,
+                   loop_now_ms(t->calls->loop));
+}
+
+static void load(struct callee *t)
+{
+    char key[sizeof NAME_KEY + sizeof t->pin];
+    const char *name;
+    json_t *row;
+
+    snprintf(key, sizeof key, NAME_KEY, t->pin);
+    row = jsonrow_get(profile_db(t->calls->profile), PROFILEDB_META, key, NULL);
+    name = json_string_value(json_object_get(row, "name"));
+    if (name != NULL && tunnel_is_name(name)) {
+        snprintf(t->stored, sizeof t->stored, "%s", name);
+        memcpy(t->names[t->count++], t->stored, sizeof t->stored);
+    }
+    json_decref(row);
+}
+
+static struct callee *callee_of(struct dhtcalls *d, const char *pin)
+{
+    struct callee *t;
+
+    LIST_FOREACH(t, &d->callees, link)
+    {
+        if (strncmp(t->pin, pin, DHTCALLS_PIN_DIGITS) == 0) {
+            return t;
+        }
+    }
+    t = mem_calloc(1, sizeof *t);
+    t->calls = d;
+    snprintf(t->pin, sizeof t->pin, "%s", pin);
+    forget_failures(t);
+    load(t);
+    LIST_INSERT_HEAD(&d->callees, t, link);
+    return t;
+}
+
+static size_t find_name(const struct callee *t, const char *name)
+{
+    size_t n = 0;
+
+    while (n < t->count && strcasecmp(t->names[n], name) != 0) {
+        n++;
+    }
+    return n;
+}
+
+static void move_to_front(struct callee *t, size_t n)
+{
+    char name[TUNNEL_NAME_SIZE];
+
+    memcpy(name, t->names[n], sizeof name);
+    memmove(t->names[1], t->names[0], n * sizeof name);
+    memcpy(t->names[0], name, sizeof name);
+}
+
+bool dhtcalls_add(struct dhtcalls *d, const char *pin, const char *name,
+                  bool is_first)
+{
+    struct callee *t = callee_of(d, pin);
+    size_t n = find_name(t, name);
+    const bool is_new = n == t->count;
+
+    if (!tunnel_is_name(name)) {
+        return false;
+    }
+    if (is_new) {
+        t->count += t->count < DHTCALLS_NAMES;
+        n = t->count - 1;
+        snprintf(t->names[n], sizeof t->names[n], "%s", name);
+    }
+    if (is_first && n > 0) {
+        move_to_front(t, n);
+        forget_failures(t); /* they were another name's */
+    }
+    return is_new;
+}
+
+const char *dhtcalls_name(struct dhtcalls *d, const char *pin)
+{
+    const struct callee *t = callee_of(d, pin);
+
+    return t->count > 0 ? t->names[0] : NULL;
+}
+
+void dhtcalls_keep(struct dhtcalls *d, const char *pin)
+{
+    struct callee *t = callee_of(d, pin);
+    char key[sizeof NAME_KEY + sizeof t->pin];
+
+    if (t->count > 0 && strcmp(t->stored, t->names[0]) != 0) {
+        memcpy(t->stored, t->names[0], sizeof t->stored);
+        snprintf(key, sizeof key, NAME_KEY, t->pin);
+        jsonrow_put(profile_db(d->profile), PROFILEDB_META, key,
+                    json_pack("{s:s}", "name", t->stored));
+    }
+}
+
+/* Sentences. */
+
+static const char *const steps[TUNNEL_STEPS] = {
+    [TUNNEL_STEP_DHT] = N_("Asking the DHT"),
+    [TUNNEL_STEP_LOOKUP] = N_("Finding the tracker"),
+    [TUNNEL_STEP_PUNCH] = N_("Calling the tracker"),
+    [TUNNEL_STEP_SEARCH] =
+        N_("Passing a strict router; this can take a minute"),
+};
+
+static const char *failure_text(enum tunnel_failure failure)
+{
+    switch (failure) {
+    case TUNNEL_UNSUPPORTED:
+        return _("Other networks reach it through the DHT, but this p2ptui was "
+                 "built without ngtcp2: install one that has it");
+    case TUNNEL_DHT_SILENT:
+        return _("The DHT, which leads there, does not answer here: this "
+                 "network may block UDP, so try another one");
+    case TUNNEL_NO_RECORD:
+        return _("No record of it was found in the DHT: ask its owner to look "
+                 "at 'host', and for a new line");
+    case TUNNEL_BOTH_STRICT:
+        return _("Your router and the one there are both strict, so they "
+                 "cannot meet: ask its owner to let a friend host ('host "
+                 "ask')");
+    case TUNNEL_NO_ANSWER:
+        return _("It is in the DHT, but did not answer the call: it has just "
+                 "gone off, or a network blocks UDP. Try again, or from "
+                 "another network");
+    default:
+        return _("The process that calls it through the DHT has failed: try "
+                 "again");
+    }
+}
+
+static void explain(struct callee *t, const struct tunnel_result *result)
+{
+    if (result->failure == TUNNEL_LAST_SEEN) {
+        struct moment when = moment_of(result->last_seen, clock_wall());
+
+        snprintf(t->failure, sizeof t->failure,
+                 _("It was last seen in the DHT on %s at %s: ask its owner to "
+                   "turn it on"),
+                 when.day, when.hour);
+    } else {
+        snprintf(t->failure, sizeof t->failure, "%s",
+                 failure_text(result->failure));
+    }
+}
+
+const char *dhtcalls_step(struct dhtcalls *d, const char *pin)
+{
+    return callee_of(d, pin)->step;
+}
+
+const char *dhtcalls_failure(struct dhtcalls *d, const char *pin)
+{
+    const struct callee *t = callee_of(d, pin);
+
+    if (t->count == 0) {
+        return NULL;
+    }
+    if (!tunnel_is_supported()) {
+        return failure_text(TUNNEL_UNSUPPORTED);
+    }
+    if (d->tunnel == NULL) {
+        return _("Other networks reach it through the DHT, but net.dht is off: "
+                 "type 'p2ptui set net.dht on' and 'p2ptui quit'");
+    }
+    return t->failure[0] != '\0' ? t->failure : NULL;
+}
+
+/* Rests. */
+
+void dhtcalls_reached(struct dhtcalls *d, const char *pin)
+{
+    forget_failures(callee_of(d, pin));
+}
+
+int64_t dhtcalls_rest_ms(struct dhtcalls *d, const char *pin)
+{
+    int64_t left = callee_of(d, pin)->rest_until_ms - loop_now_ms(d->loop);
+
+    return left > 0 ? left : 0;
+}
+
+void dhtcalls_hurry(struct dhtcalls *d, const char *pin, bool is_forced)
+{
+    struct callee *t = callee_of(d, pin);
+
+    if (dhtcalls_rest_ms(d, pin) > 0 &&
+        (is_forced || ratelimit_take(&t->hurries, 1, loop_now_ms(d->loop)))) {
+        t->rest_until_ms = 0;
+    }
+}
+
+static void begin_rest(struct callee *t)
+{
+    int64_t now = loop_now_ms(t->calls->loop), rest;
+
+    if (t->failure[0] == '\0') {
+        t->failing_ms = now;
+    }
+    rest = DHTCALLS_REST_MIN_MS + (now - t->failing_ms) / DHTCALLS_REST_SHARE;
+    t->rest_until_ms =
+        now + (rest < DHTCALLS_REST_MAX_MS ? rest : DHTCALLS_REST_MAX_MS);
+}
+
+/* The hook. */
+
+static void on_step(void *arg, enum tunnel_step step)
+{
+    const struct dhtcall *call = arg;
+    struct callee *t = call->callee;
+
+    t->step = _(steps[step]);
+    t->calls->on_step(t->calls->arg);
+}
+
+static void on_done(void *arg, const struct tunnel_result *result)
+{
+    struct dhtcall call = *(struct dhtcall *)arg;
+    struct callee *t = call.callee;
+
+    free(arg);
+    t->step = NULL;
+    if (result->failure == TUNNEL_OK) {
+        t->failure[0] = '\0';
+        call.cb(call.arg, result->fd, "");
+        return;
+    }
+    log_info("dht", "no path to a tracker: %s",
+             tunnel_failure_word(result->failure));
+    if (find_name(t, call.name) == 0) {
+        begin_rest(t);
+        explain(t, result);
+        for (size_t i = 1; i < t->count; i++) { /* the first goes last */
+            move_to_front(t, t->count - 1);
+        }
+    }
+    call.cb(call.arg, P2P_ECONNECT,
+            t->failure[0] != '\0' ? t->failure : _("no answer"));
+}
+
+static void tell_first_use(struct dhtcalls *d)
+{
+    struct profiledb *db = profile_db(d->profile);
+    json_t *row;
+
+    if (d->on_first_use == NULL) {
+        return;
+    }
+    row = jsonrow_get(db, PROFILEDB_META, USED_KEY, NULL);
+    if (row == NULL) {
+        d->on_first_use(d->first_use_arg);
+        jsonrow_put(db, PROFILEDB_META, USED_KEY, json_object());
+    }
+    json_decref(row);
+    d->on_first_use = NULL;
+}
+
+static struct callee *callee_named(const struct dhtcalls *d, const char *name)
+{
+    struct callee *t;
+
+    LIST_FOREACH(t, &d->callees, link)
+    {
+        if (t->count > 0 && find_name(t, name) == 0) {
+            return t;
+        }
+    }
+    return NULL;
+}
+
+static void *start_call(void *arg, const char *name, dial_done_cb cb,
+                        void *cb_arg, struct err *e)
+{
+    static const struct tunnel_caller caller = {on_step, on_done};
+    struct dhtcalls *d = arg;
+    struct callee *t = callee_named(d, name);
+    uint8_t half[TUNNEL_HALF_PIN];
+    struct dhtcall *call;
+
+    if (t == NULL || hex_decode(t->pin, half, sizeof half) < 0) {
+        err_set(e, P2P_ECONNECT,
+                _("%s can be called only with the whole line that names it"),
+                name);
+        return NULL;
+    }
+    if (!dhtcalls_is_on(d) || dhtcalls_rest_ms(d, t->pin) > 0) {
+        const char *failure = dhtcalls_failure(d, t->pin);
+
+        err_set(e, P2P_ECONNECT, "%s",
+                failure != NULL ? failure : _("no answer"));
+        return NULL;
+    }
+    tell_first_use(d);
+    call = mem_alloc(sizeof *call);
+    *call = (struct dhtcall){.callee = t, .cb = cb, .arg = cb_arg};
+    memcpy(call->name, t->names[0], sizeof call->name);
+    call->call = tunnel_call(d->tunnel, call->name, half, &caller, call);
+    return call;
+}
+
+static void cancel_call(void *arg)
+{
+    struct dhtcall *call = arg;
+
+    tunnel_cancel(call->call);
+    free(call);
+}
+
+/* Life. */
+
+struct dhtcalls *dhtcalls_new(struct loop *l, struct profile *p,
+                              void (*on_new_step)(void *arg), void *arg)
+{
+    struct dhtcalls *d = mem_calloc(1, sizeof *d);
+
+    d->loop = l;
+    d->profile = p;
+    d->on_step = on_new_step;
+    d->arg = arg;
+    d->hook = (struct dial_hook){start_call, cancel_call, d};
+    LIST_INIT(&d->callees);
+    dial_set_hook(l, &d->hook);
+    return d;
+}
+
+void dhtcalls_set(struct dhtcalls *d, const char *setting,
+                  void (*on_first_use)(void *arg), void *arg)
+{
+    d->on_first_use = on_first_use;
+    d->first_use_arg = arg;
+    if (setting == NULL || tunnel_setting_is_on(setting)) {
+        d->tunnel = tunnel_new(d->loop, setting, profile_dir(d->profile));
+    }
+}
+
+bool dhtcalls_is_on(const struct dhtcalls *d)
+{
+    return d->tunnel != NULL && tunnel_is_supported();
+}
+
+void dhtcalls_free(struct dhtcalls *d)
+{
+    struct callee *t = LIST_FIRST(&d->callees), *next;
+
+    dial_set_hook(d->loop, NULL);
+    tunnel_free(d->tunnel);
+    for (; t != NULL; t = next) {
+        next = LIST_NEXT(t, link);
+        free(t);
+    }
+    free(d);
+}

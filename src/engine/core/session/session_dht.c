@@ -1,0 +1,120 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/core/session/session_dht.h"
+
+#include <string.h>
+
+#include "engine/core/session/dhtcalls.h"
+#include "engine/core/session/session_internal.h"
+#include "engine/core/session/uplink_internal.h"
+#include "net/dial.h"
+#include "util/hex.h"
+
+void session_dht_look(struct session *s)
+{
+    for (size_t i = 0; i < s->list.count; i++) {
+        uplink_dht_look(s->list.places[i].uplink);
+    }
+}
+
+void session_dht_set(struct session *s, const char *setting,
+                     void (*on_first_use)(void *arg), void *arg)
+{
+    dhtcalls_set(s->dht, setting, on_first_use, arg);
+}
+
+static bool is_listed(const struct session *s, const char *pin)
+{
+    for (size_t i = 0; i < s->list.count; i++) {
+        if (uplink_dht_has_pin(s->list.places[i].uplink, pin)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A history may be behind the name that worked last, or ahead of it. What it
+ * gains while its tracker answers is the newer. */
+bool session_dht_take(struct session *s, const struct contact *c)
+{
+    char pin[SESSION_PIN_SIZE];
+
+    if (!dial_is_dht_name(c->host) || !(c->has_pin || c->has_half_pin)) {
+        return false;
+    }
+    hex_encode(c->pin, sizeof c->pin, pin);
+    if (dhtcalls_add(s->dht, pin, c->host, c->has_half_pin)) {
+        if (is_listed(s, pin) && session_is_in_at(s, pin)) {
+            dhtcalls_add(s->dht, pin, c->host, true);
+            dhtcalls_keep(s->dht, pin);
+        }
+        session_dht_look(s);
+    }
+    return is_listed(s, pin);
+}
+
+void session_dht_add(struct session *s, const char *pin, const char *name)
+{
+    dhtcalls_add(s->dht, pin, name, true);
+    session_dht_look(s);
+}
+
+bool session_dht_expect(struct session *s, const char *pin, const char *name)
+{
+    dhtcalls_add(s->dht, pin, name, true);
+    dhtcalls_hurry(s->dht, pin, false);
+    for (size_t i = 0; i < s->list.count; i++) {
+        struct uplink *u = s->list.places[i].uplink;
+
+        if (uplink_dht_has_pin(u, pin) && !uplink_is_ready(u)) {
+            uplink_dht_want(u);
+        }
+    }
+    return is_listed(s, pin);
+}
+
+void session_dht_keep(struct session *s, const char *pin)
+{
+    dhtcalls_keep(s->dht, pin);
+}
+
+void session_dht_hurry(struct session *s, bool is_forced)
+{
+    for (size_t i = 0; i < s->list.count; i++) {
+        const struct uplink *u = s->list.places[i].uplink;
+
+        if (u->dht.has_failed) {
+            dhtcalls_hurry(s->dht, uplink_dht_pin(u), is_forced);
+        }
+    }
+    session_dht_look(s);
+}
+
+const char *session_dht_name(const struct session *s, const char *pin)
+{
+    return dhtcalls_name(s->dht, pin);
+}
+
+const char *session_dht_step(const struct session *s, const char *pin)
+{
+    return dhtcalls_step(s->dht, pin);
+}
+
+const char *session_dht_failure(const struct session *s, const char *pin)
+{
+    return dhtcalls_failure(s->dht, pin);
+}
+
+const char *session_dht_name_at(const struct session *s, const char *far_end)
+{
+    for (size_t i = 0; i < s->list.count; i++) {
+        const struct uplink *u = s->list.places[i].uplink;
+
+        if (uplink_is_open(u) && u->dht.is_used &&
+            strcmp(uplink_far_end(u), far_end) == 0) {
+            return uplink_dht_name(u);
+        }
+    }
+    return NULL;
+}

@@ -1,0 +1,46 @@
+/* SPDX-License-Identifier: MIT */
+/* session_dht: trackers of a session that have a name in the DHT.
+ *
+ * A session dials the name while no address of that tracker answers. The uplink
+ * keeps its address, and uplink_far_end() is then that of a UDP path: the
+ * tracker takes no TCP call there, and sees no TCP port of ours.
+ *
+ * While a first attempt is awaited the tracker has no problem yet, so commands
+ * wait: for the whole attempt where there is no account or session_dht_expect()
+ * was called, else for 10 s after the start and 2.5 s after a loss.
+ *
+ * A `pin` is hex, and only its first half counts.
+ */
+#ifndef P2P_ENGINE_SESSION_DHT_H
+#define P2P_ENGINE_SESSION_DHT_H
+
+#include <stdbool.h>
+
+struct session;
+
+/* Before session_start(); as dhtcalls_set(). Without it no name is called. */
+void session_dht_set(struct session *s, const char *setting,
+                     void (*on_first_use)(void *arg), void *arg);
+
+/* A line has this name. */
+void session_dht_add(struct session *s, const char *pin, const char *name);
+
+/* The same, and its reader waits. False if no address of the list
+ * is of that tracker. */
+bool session_dht_expect(struct session *s, const char *pin, const char *name);
+
+/* Have the name at the next start, also without a login. */
+void session_dht_keep(struct session *s, const char *pin);
+
+/* Somebody wants the trackers now; as dhtcalls_hurry(). */
+void session_dht_hurry(struct session *s, bool is_forced);
+
+/* As in dhtcalls.h; each may be NULL. */
+const char *session_dht_name(const struct session *s, const char *pin);
+const char *session_dht_step(const struct session *s, const char *pin);
+const char *session_dht_failure(const struct session *s, const char *pin);
+
+/* The name to dial for this uplink_far_end(); NULL if TCP leads there. */
+const char *session_dht_name_at(const struct session *s, const char *far_end);
+
+#endif /* P2P_ENGINE_SESSION_DHT_H */
