@@ -26,9 +26,9 @@ endif
 AM_DISTCHECK_CONFIGURE_FLAGS = $(distcheck_raft) $(distcheck_ngtcp2)
 
 EXTRA_DIST = .clang-format .clang-tidy .flake8 autogen.sh quickstart HACKING SECURITY \
-	build-aux/advise-libraft build-aux/demo build-aux/get-libraft \
+	build-aux/advise-library build-aux/demo build-aux/get-libraft \
 	build-aux/get-library \
-	build-aux/install-build tests/check-libraft-advice \
+	build-aux/install-build tests/check-library-advice \
 	src/layers tests/check-layers tests/check-circles tests/check-source \
 	tests/check-format tests/check-hardening tests/check-po tests/check-needs \
 	tests/run-python tests/run-test tests/run-each tests/lint tests/lint-c \
@@ -51,7 +51,7 @@ unit_tests =
 fuzz_tests =
 script_tests = tests/check-layers tests/check-circles tests/check-source \
 	tests/check-format tests/check-hardening tests/check-po tests/check-needs \
-	tests/check-libraft-advice
+	tests/check-library-advice
 TEST_EXTENSIONS = .py
 LOG_COMPILER = $(SHELL) $(srcdir)/tests/run-test
 PY_LOG_COMPILER = $(LOG_COMPILER) $(SHELL) $(srcdir)/tests/run-python

@@ -33,6 +33,7 @@
 #include "tracker/store/keys.h"
 #include "tracker/tracker.h"
 #include "tracker/trackerconf.h"
+#include "tunnel/tunnel.h"
 #include "util/child.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -77,6 +78,7 @@ static int show_version(void)
     if (cluster_why_unsupported() != NULL) {
         printf("Note: %s.\n", cluster_why_unsupported());
     }
+    fputs(tunnel_version_note(), stdout);
     package_print_abilities(PACKAGE_TRACKER);
     return close_output();
 }

@@ -54,6 +54,7 @@
 #include "tui/ui/recorder.h"
 #include "tui/ui/setup.h"
 #include "tui/screen/tui.h"
+#include "tunnel/tunnel.h"
 #include "util/buf.h"
 #include "util/child.h"
 #include "util/clock.h"
@@ -883,6 +884,8 @@ int main(int argc, char **argv)
         print_help();
     } else if (options.mode == OPTIONS_VERSION) {
         options_print_version();
+        fputs(tunnel_version_note(), stdout);
+        package_print_abilities(PACKAGE_CLIENT);
     } else if (options.mode == OPTIONS_PRINT_CONFIG) {
         options_print_config(&options);
     } else if (options.demo != NULL && options.mode != OPTIONS_SCREEN) {

@@ -8,3 +8,8 @@ bool tunnel_is_supported(void)
 {
     return true;
 }
+
+const char *tunnel_version_note(void)
+{
+    return "";
+}

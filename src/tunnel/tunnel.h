@@ -34,6 +34,9 @@ struct tunnel_publication;
  * with TUNNEL_UNSUPPORTED; all else works. */
 bool tunnel_is_supported(void);
 
+/* For --version: in such a build a line that says so, else "". */
+const char *tunnel_version_note(void);
+
 /* Names. */
 
 #define TUNNEL_NAME_SUFFIX ".dht.invalid"

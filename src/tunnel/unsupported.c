@@ -4,7 +4,17 @@
 
 #include "tunnel/tunnel.h"
 
+#include "util/intl.h"
+
 bool tunnel_is_supported(void)
 {
     return false;
+}
+
+const char *tunnel_version_note(void)
+{
+    return _("Note: built without ngtcp2, so a tracker behind a closed router "
+             "is out of reach.\n"
+             "To add it, run './quickstart build --with-ngtcp2' in the "
+             "source.\n");
 }

@@ -20,7 +20,6 @@
 #include "util/intl.h"
 #include "util/log.h"
 #include "util/mem.h"
-#include "util/package.h"
 #include "util/spelling.h"
 #include "util/textfile.h"
 
@@ -111,7 +110,6 @@ void options_print_version(void)
     printf("p2ptui (%s) %s\n", PACKAGE_NAME, PACKAGE_VERSION);
     printf("%s", _("Copyright (C) 2026 The p2ptui authors\n"
                    "License MIT: free software, without any warranty.\n"));
-    package_print_abilities(PACKAGE_CLIENT);
 }
 
 static void put_help_entry(struct buf *out, const struct option_entry *o)

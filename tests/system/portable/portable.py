@@ -52,7 +52,8 @@ class Root:
         uid = USERS.get(user, 0)
         return [CHROOT, '--userspec=%d:%d' % (uid, uid), self.path, '/bin/env', '-i', 'PATH=/bin',
                 'HOME=/home/' + user, 'LOGNAME=' + user, 'P2PTUI_NET_ROUTER=off',
-                'P2PTUI_LAN_DISCOVERY=off', '/bin/sh', '-ec', 'cd ~ 2>&- || :; ' + script]
+                'P2PTUI_LAN_DISCOVERY=off', 'P2PTUI_NET_DHT=off',
+                '/bin/sh', '-ec', 'cd ~ 2>&- || :; ' + script]
 
     def run(self, user, script, status=0):
         done = subprocess.run(self.words(user, script), stdin=subprocess.DEVNULL, text=True,
