@@ -28,23 +28,13 @@
 #include <stddef.h>
 #include <stdint.h>
 
-struct endpoint;
+#include "meet/pathplan.h"
+
+struct udp_endpoint;
 struct loop;
 struct path;
 struct sockaddr;
 struct sockaddr_storage;
-
-enum {
-    PATH_SECRET_SIZE = 32,
-    PATH_NONCE_SIZE = 8,
-    PATHS_MAX = 256,        /* of an endpoint, punching or open */
-    PATH_STREAMS_MAX = 64,  /* that one side may have opened at once */
-    PATH_PUNCH_MS = 30000,  /* one attempt, */
-    PATH_SEARCH_MS = 60000, /* and one that needs a search of ports */
-    PATH_KEEP_ALIVE_MS = 15000,
-    PATH_STALL_MS = 3000, /* of unacknowledged data, before on_stall */
-    PATH_IDLE_MS = 60000, /* of silence, before the path ends */
-};
 
 enum endpoint_socket {
     ENDPOINT_QUERIES, /* the one that punches */
@@ -58,55 +48,26 @@ typedef void endpoint_receiver(void *arg, enum endpoint_socket socket,
 
 /* Bind the sockets, to ports of the system's choice. 0 or a code. */
 int endpoint_new(struct loop *l, endpoint_receiver *receive, void *arg,
-                 struct endpoint **out);
-void endpoint_free(struct endpoint *e); /* after its paths; NULL is allowed */
+                 struct udp_endpoint **out);
+void endpoint_free(
+    struct udp_endpoint *e); /* after its paths; NULL is allowed */
 
 /* Send to an IPv4 address. A failure counts as a lost packet. */
-void endpoint_send(struct endpoint *e, enum endpoint_socket socket,
+void endpoint_send(struct udp_endpoint *e, enum endpoint_socket socket,
                    const struct sockaddr *to, const void *data, size_t size);
 
 /* Take new IPv4 sockets, so that routers make new entries. The old one stays
- * for as long as a path uses it. 0 or a code; then nothing has changed. */
-int endpoint_renew(struct endpoint *e);
-
-/* Where a computer can be reached. An address of zeros means none. */
-struct path_addresses {
-    uint8_t ip4[4];
-    uint16_t port4; /* 0: its router gives each destination another port */
-    uint8_t ip6[16];
-    uint16_t port6;
-};
+ * for as long as a path uses it. Do so after a failed attempt too: its probes
+ * may have spoilt this port at a router that remembers strangers. 0 or a code;
+ * then nothing has changed. */
+int endpoint_renew(struct udp_endpoint *e);
 
 /* Set ip6 and port6 to this computer's public IPv6 address of the moment and
  * the endpoint's port, or to zeros. It sends nothing. */
-void endpoint_own_ip6(const struct endpoint *e, struct path_addresses *own);
+void endpoint_own_ip6(const struct udp_endpoint *e, struct path_addresses *own);
 
 /* For tests on the loopback: private addresses may be probed. */
-void endpoint_allow_private(struct endpoint *e);
-
-enum path_role { PATH_CALLER, PATH_CALLEE };
-
-struct path_plan {
-    enum path_role role;
-    uint8_t secret[PATH_SECRET_SIZE];
-    uint8_t nonce[PATH_NONCE_SIZE]; /* new for each attempt */
-    bool has_random_ports;          /* our own router, as we told the other */
-    struct path_addresses other;    /* untrusted; checked here */
-};
-
-enum path_end {
-    /* Before on_open. The first three come at once. */
-    PATH_NO_ADDRESS,  /* the other has no public one that we could probe */
-    PATH_BOTH_STRICT, /* both have random ports; with IPv6 it comes after 15 s
-                       */
-    PATH_FULL,        /* PATHS_MAX, or no more descriptors */
-    PATH_RATIONED,    /* no answer, and the limits held probes back */
-    PATH_NO_ANSWER,
-    /* After it. */
-    PATH_CLOSED,   /* by the other side, or it broke the protocol */
-    PATH_SILENT,   /* for PATH_IDLE_MS */
-    PATH_REPLACED, /* by a later one with that secret, role and address */
-};
+void endpoint_allow_private(struct udp_endpoint *e);
 
 struct path_handlers {
     void (*on_open)(void *arg, struct path *p);
@@ -120,7 +81,7 @@ struct path_handlers {
 };
 
 /* Begin to punch. `plan` is copied; `handlers` must stay. Never NULL. */
-struct path *path_new(struct endpoint *e, const struct path_plan *plan,
+struct path *path_new(struct udp_endpoint *e, const struct path_plan *plan,
                       const struct path_handlers *handlers, void *arg);
 
 /* In any state; it tells the other side. Data that is still on its way is lost,

@@ -1,0 +1,382 @@
+/* SPDX-License-Identifier: MIT */
+/* Two connections, joined by socket pairs that lose the packets we choose. */
+#include "config.h"
+
+#include <errno.h>
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <string.h>
+#include <sys/param.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include <cmocka.h>
+
+#include "meet/quic.h"
+#include "net/readable.h"
+#include "tests/lib/streamlab.h"
+#include "util/clock.h"
+#include "util/err.h"
+
+enum { MIB = 1 << 20, UDP_HEADERS = 48 /* over IPv6 */ };
+
+struct side {
+    struct quic *quic;
+    int wire;
+    struct readable *readable;
+    unsigned packets, lose_every;
+    size_t bytes, largest, mtu;
+};
+
+static struct side client, server;
+
+static void send_packets(void *arg, const uint8_t *data, size_t size,
+                         size_t segment)
+{
+    struct side *s = arg;
+
+    for (size_t at = 0; at < size; at += segment) {
+        size_t part = MIN(segment, size - at);
+
+        s->packets++;
+        s->bytes += part + UDP_HEADERS;
+        if (part <= s->mtu &&
+            (s->lose_every == 0 || s->packets % s->lose_every != 0)) {
+            s->largest = MAX(s->largest, part);
+            (void)send(s->wire, data + at, part, MSG_NOSIGNAL);
+        }
+    }
+}
+
+static void on_wire(void *arg)
+{
+    struct side *s = arg;
+    uint8_t packet[2048];
+    ssize_t size;
+
+    while ((size = recv(s->wire, packet, sizeof packet, 0)) > 0) {
+        if (s->quic != NULL) {
+            quic_receive(s->quic, packet, (size_t)size);
+        }
+    }
+    if (s->quic != NULL) {
+        quic_flush(s->quic);
+    }
+}
+
+static void on_change(void *arg)
+{
+    (void)arg;
+}
+
+static struct quic_facts facts_of(const struct side *s)
+{
+    struct quic_facts facts;
+
+    quic_get_facts(s->quic, &facts);
+    return facts;
+}
+
+static void start(struct side *s, uint8_t secret, uint64_t key_packets)
+{
+    bool is_server = s == &server;
+    struct quic_config c = {.is_server = is_server,
+                            .own_id = {is_server},
+                            .other_id = {!is_server},
+                            .key_packets = key_packets,
+                            .send = send_packets,
+                            .on_change = on_change,
+                            .arg = s};
+
+    memset(&c.secrets, secret, sizeof c.secrets);
+    for (uint8_t level = 0; level < PROBE_LEVELS; level++) {
+        c.secrets.sending[level][0] = (uint8_t)(2 * level + is_server);
+        c.secrets.receiving[level][0] = (uint8_t)(2 * level + !is_server);
+    }
+    assert_int_equal(quic_new(streamlab_loop, &c, &s->quic), 0);
+    quic_flush(s->quic);
+}
+
+static void connect_both(uint64_t key_packets)
+{
+    start(&server, 7, key_packets);
+    start(&client, 7, key_packets);
+    RUN_UNTIL(facts_of(&client).state == QUIC_OPEN &&
+              facts_of(&server).state == QUIC_OPEN);
+}
+
+static void open_stream(const struct side *from, const struct side *to,
+                        int ends[2])
+{
+    ends[0] = quic_open_stream(from->quic);
+    assert_true(ends[0] >= 0);
+    RUN_UNTIL((ends[1] = quic_accept_stream(to->quic)) >= 0);
+}
+
+static void close_stream(const int ends[2])
+{
+    close(ends[0]);
+    close(ends[1]);
+    RUN_UNTIL(facts_of(&client).streams + facts_of(&server).streams == 0);
+}
+
+/* Let time pass in steps, after each of which the two can talk. */
+static void pass_ms(int64_t ms, int64_t step_ms)
+{
+    for (; ms > 0; ms -= step_ms) {
+        unsigned before;
+
+        clock_freeze(clock_now_us() + step_ms * 1000, 0);
+        do {
+            before = client.packets + server.packets;
+            on_wire(&server);
+            on_wire(&client);
+        } while (client.packets + server.packets != before);
+    }
+}
+
+static int set_up(void **state)
+{
+    struct side *sides[] = {&client, &server};
+    int wire[2];
+
+    (void)state;
+    streamlab_begin();
+    assert_int_equal(
+        socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_NONBLOCK, 0, wire), 0);
+    for (size_t i = 0; i < 2; i++) {
+        *sides[i] = (struct side){.wire = wire[i], .mtu = 1472};
+        assert_int_equal(readable_new(streamlab_loop, wire[i], on_wire,
+                                      sides[i], &sides[i]->readable),
+                         0);
+    }
+    return 0;
+}
+
+static int tear_down(void **state)
+{
+    (void)state;
+    quic_free(client.quic);
+    quic_free(server.quic);
+    readable_free(client.readable);
+    readable_free(server.readable);
+    close(client.wire);
+    close(server.wire);
+    clock_thaw();
+    streamlab_end();
+    return 0;
+}
+
+static void receive_with_other_secrets(void **state)
+{
+    (void)state;
+    start(&server, 7, QUIC_KEY_PACKETS);
+    start(&client, 8, QUIC_KEY_PACKETS);
+    RUN_UNTIL(facts_of(&server).state == QUIC_CLOSED);
+    assert_int_equal(server.packets, 0);
+    pass_ms(11000, 1000);
+    assert_int_equal(facts_of(&client).state, QUIC_SILENT);
+    assert_int_equal(quic_open_stream(client.quic), P2P_ECLOSED);
+}
+
+static void streams_with_loss(void **state)
+{
+    size_t written[2] = {0}, received[2] = {0};
+    int ends[2];
+
+    (void)state;
+    client.lose_every = server.lose_every = 2;
+    connect_both(QUIC_KEY_PACKETS);
+    client.lose_every = 11;
+    server.lose_every = 13;
+    open_stream(&server, &client, ends);
+    while (received[0] + received[1] < 2 * MIB) {
+        for (size_t i = 0; i < 2; i++) {
+            (void)streamlab_write(ends[i], &written[i], MIB);
+            (void)streamlab_read(ends[i], &received[i], MIB);
+        }
+        streamlab_turn();
+    }
+    close_stream(ends);
+}
+
+static void streams_half_closed(void **state)
+{
+    int ends[2];
+
+    (void)state;
+    connect_both(QUIC_KEY_PACKETS);
+    open_stream(&client, &server, ends);
+    streamlab_transfer(ends[0], ends[1], 10);
+    assert_int_equal(shutdown(ends[0], SHUT_WR), 0);
+    RUN_UNTIL(streamlab_has_ended(ends[1]));
+    streamlab_transfer(ends[1], ends[0], MIB);
+    assert_false(streamlab_has_ended(ends[0]));
+    assert_int_equal(shutdown(ends[1], SHUT_WR), 0);
+    RUN_UNTIL(streamlab_has_ended(ends[0]));
+    close_stream(ends);
+}
+
+static void streams_closed_with_data_on_its_way(void **state)
+{
+    size_t written = 0, received = 0;
+    int ends[2];
+
+    (void)state;
+    connect_both(QUIC_KEY_PACKETS);
+    open_stream(&client, &server, ends);
+    RUN_UNTIL(streamlab_write(ends[0], &written, MIB));
+    close(ends[0]);
+    RUN_UNTIL(facts_of(&client).streams == 0);
+    assert_int_equal(send(ends[1], "x", 1, MSG_NOSIGNAL), -1);
+    assert_int_equal(errno, EPIPE);
+    quic_free(client.quic);
+    client.quic = NULL;
+    RUN_UNTIL(facts_of(&server).state == QUIC_DRAINING);
+    RUN_UNTIL(streamlab_read(ends[1], &received, MIB));
+    RUN_UNTIL(streamlab_has_ended(ends[1]));
+    RUN_UNTIL(facts_of(&server).state == QUIC_CLOSED);
+    close(ends[1]);
+}
+
+static void streams_reader_who_stops(void **state)
+{
+    const size_t size = 2 * QUIC_STREAM_WINDOW_MAX;
+    size_t written = 0, received = 0, before;
+    int slow[2], other[2];
+
+    (void)state;
+    connect_both(QUIC_KEY_PACKETS);
+    open_stream(&client, &server, slow);
+    open_stream(&client, &server, other);
+    do { /* streams take turns, so the other one shows that `slow` stands */
+        before = written;
+        assert_false(streamlab_write(slow[0], &written, size));
+        streamlab_transfer(other[0], other[1], MIB / 2);
+    } while (written > before);
+    assert_true(written < QUIC_STREAM_WINDOW_MAX);
+    while (!streamlab_read(slow[1], &received, size)) {
+        (void)streamlab_write(slow[0], &written, size);
+        streamlab_turn();
+    }
+    close(other[0]);
+    close(other[1]);
+    close_stream(slow);
+}
+
+static void open_stream_at_the_limit(void **state)
+{
+    int ends[PATH_STREAMS_MAX][2];
+    int fd;
+
+    (void)state;
+    connect_both(QUIC_KEY_PACKETS);
+    for (size_t i = 0; i < PATH_STREAMS_MAX; i++) {
+        open_stream(&client, &server, ends[i]);
+    }
+    assert_int_equal(quic_open_stream(client.quic), P2P_EFULL);
+    for (size_t i = 0; i < PATH_STREAMS_MAX; i++) {
+        close(ends[i][0]);
+        close(ends[i][1]);
+    }
+    RUN_UNTIL((fd = quic_open_stream(client.quic)) >= 0);
+    close(fd);
+}
+
+static void keys_are_updated(void **state)
+{
+    int ends[2];
+
+    (void)state;
+    connect_both(100);
+    client.lose_every = 17;
+    open_stream(&client, &server, ends);
+    while (facts_of(&client).key_updates < 3 ||
+           facts_of(&server).key_updates < 3) {
+        streamlab_transfer(ends[0], ends[1], MIB / 8);
+    }
+    streamlab_transfer(ends[1], ends[0], MIB / 8);
+    close_stream(ends);
+}
+
+static void packet_size_is_found(void **state)
+{
+    (void)state;
+    client.mtu = 1420;
+    connect_both(QUIC_KEY_PACKETS);
+    for (int i = 0; i < 100; i++) {
+        pass_ms(100, 100);
+        assert_false(facts_of(&client).is_stalled);
+    }
+    assert_int_equal(client.largest, 1412);
+    assert_int_equal(server.largest, 1472);
+}
+
+static void idle_costs_little(void **state)
+{
+    enum { MINUTES = 10 };
+
+    (void)state;
+    connect_both(QUIC_KEY_PACKETS);
+    pass_ms(20000, 100);
+    client.bytes = server.bytes = 0;
+    pass_ms(MINUTES * 60000, 200);
+    assert_int_equal(facts_of(&client).state, QUIC_OPEN);
+    assert_true(facts_of(&client).silence_ms <= PATH_KEEP_ALIVE_MS + 1000);
+    assert_in_range((client.bytes + server.bytes) * 24 * 60 / MINUTES, 1,
+                    1200000);
+}
+
+static void stall_recovery_and_silence(void **state)
+{
+    int ends[2];
+
+    (void)state;
+    connect_both(QUIC_KEY_PACKETS);
+    open_stream(&client, &server, ends);
+    pass_ms(2000, 100);
+    client.mtu = 0;
+    assert_int_equal(write(ends[0], "x", 1), 1);
+    while (facts_of(&client).unacked_ms == 0) {
+        streamlab_turn();
+        pass_ms(1, 1);
+    }
+    pass_ms(PATH_STALL_MS - 200, 100);
+    assert_false(facts_of(&client).is_stalled);
+    pass_ms(300, 100);
+    assert_true(facts_of(&client).is_stalled);
+    client.mtu = 1472;
+    pass_ms(2000, 100);
+    assert_false(facts_of(&client).is_stalled);
+    assert_int_equal(read(ends[1], (char[1]){0}, 1), 1);
+
+    server.mtu = 0;
+    pass_ms(PATH_KEEP_ALIVE_MS + PATH_STALL_MS + 2000, 100);
+    assert_true(facts_of(&client).is_stalled);
+    pass_ms(PATH_IDLE_MS, 1000);
+    assert_int_equal(facts_of(&client).state, QUIC_SILENT);
+    assert_true(streamlab_has_ended(ends[0]));
+    close(ends[0]);
+    close(ends[1]);
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        TEST(receive_with_other_secrets),
+        TEST(streams_with_loss),
+        TEST(streams_half_closed),
+        TEST(streams_closed_with_data_on_its_way),
+        TEST(streams_reader_who_stops),
+        TEST(open_stream_at_the_limit),
+        TEST(keys_are_updated),
+        TEST(packet_size_is_found),
+        TEST(idle_costs_little),
+        TEST(stall_recovery_and_silence),
+    };
+
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
