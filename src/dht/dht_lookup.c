@@ -13,7 +13,8 @@
 #include "dht/shortlist.h"
 
 enum {
-    QUERIES_MAX = 180,
+    QUERIES_MAX = 190,
+    PACKETS_ENOUGH = 170, /* with the replies, once the item is found */
     SILENT_MS = 7500, /* the end if no node answers */
     SPARSE_MS = 2500, /* the earliest end if hardly any does */
     DEADLINE_MS = 15000,
@@ -21,7 +22,7 @@ enum {
     STORED_BATCH = 8, /* stored nodes are asked in batches */
     BATCH_MS = 400,
     BUILT_IN_MS = 800, /* how long they are spared if we know others */
-    REPEAT_MS = 2000,  /* for a silent first node */
+    REPEAT_MS = 600, /* for a first node; doubled each time */
     WIDEN_ROUNDS = 3,
     WIDEN_BITS = 4,
 };
@@ -36,7 +37,7 @@ struct lookup_job {
 
     int64_t best_seq, last_query, wake;
     size_t queries, replies, answered;
-    int widened;
+    int widened, depth; /* rounds; the nearest node's bits before the last */
     struct {
         int tries;
         int64_t asked_at;
@@ -58,7 +59,8 @@ static bool ask(struct lookup_job *j, const struct dht_address *node,
 {
     struct krpc_query query = {method, *target, DHT_NO_SEQ, NULL, NULL};
 
-    if (j->queries == QUERIES_MAX) {
+    if (j->queries == QUERIES_MAX ||
+ (j->best_seq != DHT_NO_SEQ && j->queries + j->replies >= PACKETS_ENOUGH)) {
         return false;
     }
     j->last_query = now; /* waiting for a turn is no reason to end either */
@@ -82,7 +84,7 @@ static int64_t first_node_due(const struct lookup_job *j, size_t i,
         return INT64_MAX;
     }
     if (j->first[i].tries > 0) {
-        return j->first[i].asked_at + REPEAT_MS;
+        return j->first[i].asked_at + (REPEAT_MS << j->first[i].tries) / 2;
     }
     if (origin == DHT_STORED) {
         due += (int64_t)(stored / STORED_BATCH) * BATCH_MS;
@@ -104,13 +106,9 @@ static void ask_first_nodes(struct lookup_job *j, int64_t now)
     }
     for (size_t i = 0; i < d->first_count; i++) {
         const struct dht_address *node = &d->first[i].address;
-        const struct dht_candidate *c = shortlist_find(&j->list, node);
         int64_t due = first_node_due(j, i, stored, knows_others);
 
         stored += d->first[i].origin == DHT_STORED;
-        if (c != NULL && c->answered) {
-            continue;
-        }
         if (due > now) {
             wake_at(j, due);
         } else if (ask(j, node, KRPC_FIND_NODE, &j->list.target, now)) {
@@ -153,10 +151,15 @@ static void widen(struct lookup_job *j, int64_t now)
             guides[count++] = &c->node;
         }
     }
-    j->widened++;
     if (count == 0) {
         return;
     }
+    bit = nodeid_common_bits(&guides[0]->id, &j->list.target);
+    if (bit == j->depth && j->list.holders >= DHT_REPLICAS) {
+        return;
+    }
+    j->depth = bit;
+    j->widened++;
     bit = nodeid_common_bits(&guides[count - 1]->id, &j->list.target);
     if (bit < WIDEN_BITS - 1 || bit == NODEID_BITS) {
         bit = WIDEN_BITS - 1;
@@ -206,15 +209,14 @@ static int64_t step(struct dht_job *job, int64_t now)
          dht_outside(job->dht).known)) {
         return finish(j);
     }
-    if (j->answered < FEW || (j->widened > 0 && j->list.holders < FEW)) {
+    if (j->answered < FEW || (j->widened > 0 && j->list.secure_holders < FEW)) {
         ask_first_nodes(j, now);
     }
     ask_nearest(j, now, soft, j->answered < FEW);
-    if (now >= j->last_query + soft && j->list.holders < DHT_REPLICAS / 2) {
+    if (now >= j->last_query + soft) {
         ask_nearest(j, now, soft, true);
     }
-    if (now >= j->last_query + soft && j->answered > 0 &&
-        j->widened < (j->list.holders < DHT_REPLICAS ? WIDEN_ROUNDS : 1)) {
+    if (now >= j->last_query + soft && j->widened < WIDEN_ROUNDS) {
         widen(j, now);
     }
     if (now >= earliest_end(j, soft)) {
@@ -286,6 +288,7 @@ static struct lookup_job *start(struct dht *d, enum krpc_method method,
     j->done = done;
     j->user = user;
     j->best_seq = DHT_NO_SEQ;
+    j->depth = -1;
     j->list.target = *target;
     for (size_t i = 0; i < d->good_count; i++) {
         (void)shortlist_add(&j->list, &d->good[i], SHORTLIST_OWN);

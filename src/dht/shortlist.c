@@ -8,12 +8,12 @@
 #include "dht/dht_internal.h"
 
 enum {
-    PARALLEL = 4,    /* queries under way to nearer nodes than the next */
-    DOUBT_MAX = 3,   /* unanswered queries to the nodes of one source */
+    PARALLEL = 3,    /* queries under way to nearer nodes than the next */
+    DOUBT_MAX = 4,   /* unanswered queries to the nodes of one source */
     CREDIT = 3,      /* what an answer takes off that */
     NETWORK_MAX = 2, /* nodes of one /24 that others may name */
     INSECURE_SHARE = DHT_REPLICAS / 4,
-    INSECURE_QUERIES = 6, /* for each place of that share */
+    INSECURE_QUERIES = 4, /* for each place of that share */
 };
 
 struct dht_candidate *shortlist_find(struct shortlist *s,
@@ -57,6 +57,7 @@ static struct dht_candidate *insert(struct shortlist *s,
             (s->count - 1 - low) * sizeof *c);
     s->nodes[low] = *c;
     s->nodes[low].secure = nodeid_is_secure(&c->node.id, c->node.address.ip);
+    s->heard_secure |= s->nodes[low].secure;
     return &s->nodes[low];
 }
 
@@ -95,22 +96,30 @@ shortlist_add(struct shortlist *s, const struct krpc_node *node, uint8_t source)
     return insert(s, &fresh);
 }
 
-/* Once enough holders have valid ids, the others are needed less. */
-static bool has_secure_holders(const struct shortlist *s)
+static size_t at_most(size_t count, size_t limit)
 {
-    return s->secure_holders >= INSECURE_SHARE;
+    return count < limit ? count : limit;
+}
+
+/* Where valid ids are rare, the others must do. */
+static size_t insecure_share(const struct shortlist *s, bool trusting)
+{
+    bool needed = !s->heard_secure ||
+                  (trusting && s->secure_holders < DHT_REPLICAS - INSECURE_SHARE);
+
+    return needed ? DHT_REPLICAS : INSECURE_SHARE;
 }
 
 struct dht_candidate *shortlist_next(struct shortlist *s,
                                      const struct dht_candidate *previous,
                                      int64_t since, bool trusting)
 {
-    size_t share = has_secure_holders(s) ? INSECURE_SHARE : DHT_REPLICAS;
+    size_t share = insecure_share(s, trusting);
     size_t secure = 0, insecure = 0, pending = 0, insecure_pending = 0;
 
     /* Behind holders the search has arrived, and may spread out. */
     for (size_t i = 0; i < s->count && pending < PARALLEL + secure &&
-                       secure < DHT_REPLICAS - INSECURE_SHARE;
+                       secure + at_most(insecure, INSECURE_SHARE) < DHT_REPLICAS;
          i++) {
         struct dht_candidate *c = &s->nodes[i];
 

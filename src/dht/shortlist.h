@@ -41,6 +41,7 @@ struct dht_candidate {
 struct shortlist {
     struct nodeid target;
     size_t count, holders, secure_holders, insecure_asked;
+    bool heard_secure;
     struct dht_candidate nodes[SHORTLIST_MAX];
     /* For each source: rises when its nodes are asked, falls when they answer.
      */
