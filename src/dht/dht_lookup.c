@@ -15,14 +15,14 @@
 enum {
     QUERIES_MAX = 190,
     PACKETS_ENOUGH = 170, /* with the replies, once the item is found */
-    SILENT_MS = 7500, /* the end if no node answers */
-    SPARSE_MS = 2500, /* the earliest end if hardly any does */
+    SILENT_MS = 7500,     /* the end if no node answers */
+    SPARSE_MS = 2500,     /* the earliest end if hardly any does */
     DEADLINE_MS = 15000,
     FEW = 4,          /* nodes; with fewer the walk takes any it can get */
     STORED_BATCH = 8, /* stored nodes are asked in batches */
     BATCH_MS = 400,
     BUILT_IN_MS = 800, /* how long they are spared if we know others */
-    REPEAT_MS = 600, /* for a first node; doubled each time */
+    REPEAT_MS = 600,   /* for a first node; doubled each time */
     WIDEN_ROUNDS = 3,
     WIDEN_BITS = 4,
 };
@@ -60,7 +60,8 @@ static bool ask(struct lookup_job *j, const struct dht_address *node,
     struct krpc_query query = {method, *target, DHT_NO_SEQ, NULL, NULL};
 
     if (j->queries == QUERIES_MAX ||
- (j->best_seq != DHT_NO_SEQ && j->queries + j->replies >= PACKETS_ENOUGH)) {
+        (j->best_seq != DHT_NO_SEQ &&
+         j->queries + j->replies >= PACKETS_ENOUGH)) {
         return false;
     }
     j->last_query = now; /* waiting for a turn is no reason to end either */

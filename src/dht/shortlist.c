@@ -104,8 +104,9 @@ static size_t at_most(size_t count, size_t limit)
 /* Where valid ids are rare, the others must do. */
 static size_t insecure_share(const struct shortlist *s, bool trusting)
 {
-    bool needed = !s->heard_secure ||
-                  (trusting && s->secure_holders < DHT_REPLICAS - INSECURE_SHARE);
+    bool needed =
+        !s->heard_secure ||
+        (trusting && s->secure_holders < DHT_REPLICAS - INSECURE_SHARE);
 
     return needed ? DHT_REPLICAS : INSECURE_SHARE;
 }
@@ -118,8 +119,9 @@ struct dht_candidate *shortlist_next(struct shortlist *s,
     size_t secure = 0, insecure = 0, pending = 0, insecure_pending = 0;
 
     /* Behind holders the search has arrived, and may spread out. */
-    for (size_t i = 0; i < s->count && pending < PARALLEL + secure &&
-                       secure + at_most(insecure, INSECURE_SHARE) < DHT_REPLICAS;
+    for (size_t i = 0;
+         i < s->count && pending < PARALLEL + secure &&
+         secure + at_most(insecure, INSECURE_SHARE) < DHT_REPLICAS;
          i++) {
         struct dht_candidate *c = &s->nodes[i];
 
