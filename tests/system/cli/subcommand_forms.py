@@ -127,7 +127,7 @@ bob 0 passwd "password of bob" "the new password of bob"
 dora 0 host start
 dora 0 host
 dora 0 host relay off
-dora 1 host rename
+dora 5 host rename
 dora 0 host backup copy
 dora 0 host stop
 dora 0 exit
