@@ -54,15 +54,14 @@ static void say_reach(const struct rows *invitation, bool host_explains,
     const char *limit = rows_value(invitation, "limit");
     const char *advice = rows_value(invitation, "advice");
 
-    if (limit == NULL) {
-        if (text_equal(dht, "published") ||
-            (is_new_host && text_equal(dht, "unused"))) {
-            prose_print(1, "%s\n", rows_value(invitation, "dht_news"));
-        }
-        return;
-    }
-    if (is_new_host && dht != NULL && !text_equal(dht, "unused")) {
+    if (text_equal(dht, "published") ||
+        (is_new_host && text_equal(dht, "unused"))) {
+        prose_print(1, "%s\n", rows_value(invitation, "dht_news"));
+    } else if (is_new_host && dht != NULL) {
         limit = _("DHT unavailable: works only in your own network.");
+    }
+    if (limit == NULL) {
+        return;
     }
     if (host_explains) {
         prose_print(1, _("%s See `'p2ptui host'`.\n"), limit);

@@ -103,5 +103,10 @@ def main():
         check(restart(alice, ROUTER)['line'] == line, 'consent and name are remembered')
         check(all(map(is_quiet, homes)), 'the others still send nothing')
 
+        dora = lab.client('dora', host=net.home('dora'))
+        check("'set net.dht on'" in dora.do('host start')['advice'], 'net.router = off is off')
+        dora.do('set net.dht on')
+        check(restart(dora, [])['dht'] == 'published', 'until the advice is followed')
+
 
 run(main)
