@@ -23,35 +23,10 @@
 #include <stdint.h>
 
 #include "crypto/ed25519.h"
-
-enum {
-    DHT_PACKET_MAX = 2048, /* longer packets are ignored */
-    DHT_VALUE_MAX = 996,   /* bencoded, BEP 44's 1000 bytes */
-    DHT_REPLICAS = 16,     /* nodes that should hold an item */
-    DHT_NEAREST_MAX = 24,  /* those, and spares */
-    DHT_NO_SEQ = -1,
-};
+#include "dht/types.h"
 
 struct dht;
 struct dht_job;
-
-struct dht_address {
-    uint8_t ip[4];
-    uint16_t port; /* in host order */
-};
-
-bool dht_address_is_equal(const struct dht_address *a,
-                          const struct dht_address *b);
-
-/* Not private or reserved, and with a port from 1024. */
-bool dht_address_is_public(const struct dht_address *a);
-
-/* A mutable item without salt, whose value is a string of bytes. */
-struct dht_item {
-    int64_t seq; /* 0 or more */
-    size_t size;
-    uint8_t value[DHT_VALUE_MAX];
-};
 
 /* libtorrent lists whoever puts as a node, so puts have their own socket. */
 enum dht_socket { DHT_SOCKET_QUERY, DHT_SOCKET_PUT };
@@ -108,13 +83,6 @@ struct dht_outside dht_outside(const struct dht *d);
 void dht_forget_outside(struct dht *d);
 
 /* ---- Jobs that walk through the DHT ---- */
-
-struct dht_result {
-    size_t answered; /* nodes; 0: the DHT does not answer here */
-    /* The nearest nodes that know BEP 44, nearest first, one for each /24. */
-    size_t count;
-    struct dht_address nearest[DHT_NEAREST_MAX];
-};
 
 typedef void dht_result_fn(void *user, const struct dht_result *result);
 typedef void dht_found_fn(void *user, const struct dht_item *item);

@@ -71,8 +71,6 @@ struct dht {
     struct dht_transaction ring[DHT_WINDOW_QUERIES];
 };
 
-bool dht_same_network(const struct dht_address *a, const struct dht_address *b);
-
 /* Count how `voter` sees us. True when v->agreed has changed. */
 bool dht_vote(struct dht_votes *v, const struct dht_address *voter,
               const struct dht_address *seen);

@@ -4,8 +4,9 @@
 #ifndef P2P_DHT_KRPC_H
 #define P2P_DHT_KRPC_H
 
-#include "dht/dht.h"
+#include "crypto/ed25519.h"
 #include "dht/nodeid.h"
+#include "dht/types.h"
 
 struct buf;
 

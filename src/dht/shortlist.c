@@ -5,8 +5,6 @@
 
 #include <string.h>
 
-#include "dht/dht_internal.h"
-
 enum {
     PARALLEL = 3,    /* queries under way to nearer nodes than the next */
     DOUBT_MAX = 4,   /* unanswered queries to the nodes of one source */

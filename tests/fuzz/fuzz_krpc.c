@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "dht/dht.h"
 #include "dht/krpc.h"
 #include "tests/fuzz/fuzz.h"
 

@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: MIT */
+/* address: where a node of the DHT is, and whether it may be asked. */
+#ifndef P2P_DHT_ADDRESS_H
+#define P2P_DHT_ADDRESS_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct dht_address {
+    uint8_t ip[4];
+    uint16_t port; /* in host order */
+};
+
+bool dht_address_is_equal(const struct dht_address *a,
+                          const struct dht_address *b);
+
+/* Not private or reserved, and with a port from 1024. */
+bool dht_address_is_public(const struct dht_address *a);
+
+/* Are both in one /24? */
+bool dht_same_network(const struct dht_address *a, const struct dht_address *b);
+
+#endif /* P2P_DHT_ADDRESS_H */
