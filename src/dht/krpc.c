@@ -186,7 +186,7 @@ bool krpc_read(const uint8_t *packet, size_t size, struct krpc_reply *out)
 
 struct nodeid krpc_target(const uint8_t key[ED25519_PUBLIC_SIZE])
 {
-    struct nodeid target;
+    struct nodeid target = {{0}};
 
     sha1_digest(key, ED25519_PUBLIC_SIZE, target.bytes);
     return target;

@@ -348,7 +348,7 @@ static int store(struct dhtsim *s, const struct sim_query *q)
 {
     const struct bencode *a = &q->arguments;
     struct sim_item *item = find_item(s, q);
-    struct krpc_signed r;
+    struct krpc_signed r = {.item.size = 0};
     uint64_t token = 0;
     int64_t cas;
 

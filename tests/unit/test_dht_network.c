@@ -123,7 +123,9 @@ static const struct figures *try_many(struct dhtsim_shape shape, int churn,
     const char *wanted = getenv("DHT_TRIALS");
     size_t n = wanted != NULL ? strtoul(wanted, NULL, 10) : trials;
 
-    assert_in_range(n, 1, TRIALS_MAX);
+    if (n == 0 || n > TRIALS_MAX) {
+        n = trials;
+    }
     memset(&f, 0, sizeof f);
     for (shape.seed = 1; shape.seed <= n; shape.seed++) {
         try_once(&shape, churn, &f);

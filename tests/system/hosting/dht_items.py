@@ -3,36 +3,37 @@
 """libtorrent reads an item that our DHT client wrote, and the client reads libtorrent's."""
 import hashlib
 import os
+import subprocess
 import sys
 
 import meetlib
-from clientlib import BUILD, DEADLINE, check, run, wait_for
+from clientlib import BUILD, DEADLINE, check, run
 
 TOOL = os.path.abspath(os.path.join(BUILD, 'tests/lib/dht_tool'))
 LONG = 'x' * 990
 
-# Arguments: its address, a first node, the public key, and to write: the private key and a value.
+# It writes, and reads after a line of input. Later it would wait long for the tool's sockets,
+# which nodes list though they never answer.
 LIBTORRENT = '''
-import os, sys, time
+import os, sys
 import libtorrent as lt
-own, first, key, *put = sys.argv[1:]
+own, first, key, private = sys.argv[1:]
 node = lt.session({
     'listen_interfaces': own + ':6881', 'dht_bootstrap_nodes': first + ':6881',
     'enable_lsd': False, 'enable_upnp': False, 'enable_natpmp': False,
     'dht_ignore_dark_internet': False, 'alert_mask': lt.alert.category_t.dht_notification})
-while True:
-    node.wait_for_alert(1000)
+while node.wait_for_alert(120000):
     for alert in node.pop_alerts():
-        if isinstance(alert, lt.dht_bootstrap_alert) and put:
-            node.dht_put_mutable_item(bytes.fromhex(put[0]), bytes.fromhex(key), put[1], '')
-        elif isinstance(alert, lt.dht_bootstrap_alert):
-            node.dht_get_mutable_item(bytes.fromhex(key), '')
+        if isinstance(alert, lt.dht_bootstrap_alert):
+            node.dht_put_mutable_item(bytes.fromhex(private), bytes.fromhex(key), 'hello ', '')
         elif isinstance(alert, lt.dht_put_alert):
-            os._exit(0 if alert.num_success else 1)
-        elif isinstance(alert, lt.dht_mutable_item_alert) and not put:
+            print(alert.num_success, flush=True)
+            sys.stdin.readline()
+            node.dht_get_mutable_item(bytes.fromhex(key), '')
+        elif isinstance(alert, lt.dht_mutable_item_alert) and (alert.seq > 1 or
+                                                               alert.authoritative):
             print(alert.seq, alert.item['value'].decode(), flush=True)
-            if alert.seq > 1 or alert.authoritative:
-                os._exit(0)
+            os._exit(0)
 '''
 
 
@@ -53,22 +54,20 @@ def main():
         def tool(home, *text):
             return home.run(TOOL, first, '6881', *text, timeout=DEADLINE).splitlines()
 
-        def libtorrent(*words):
-            return dht.host.run(sys.executable, '-c', LIBTORRENT, dht.add_address(), first,
-                                *words, timeout=DEADLINE)
-
-        said = tool(plain, 'hello ')
-        key = said[0].split()[1]
-        check(said.count('stored') >= 8, 'the nodes store an item: %s' % said)
-        check(said[1].startswith('outside 11.') and said[1].endswith(' fixed'),
-              'they tell the public address')
-        said = tool(strict, LONG)
-        check(said[1] == 'found 1 hello ' and said.count('stored') >= 8,
-              'another home finds it, and adds to it up to the greatest size')
-        check(said[2].endswith(' random'), 'it learns that its ports are random')
-        check('2 hello ' + LONG in libtorrent(key), 'libtorrent reads the item')
-        libtorrent(key, expanded_key(), 'theirs')
-        wait_for(lambda: 'found 3 theirs' in tool(plain), "the client to read libtorrent's item")
+        key, outside = tool(plain)
+        check(outside.startswith('outside 11.') and outside.endswith(' fixed'),
+              'the nodes tell the public address')
+        with subprocess.Popen(
+                dht.host.prefix + [sys.executable, '-c', LIBTORRENT, dht.add_address(), first,
+                                   key.split()[1], expanded_key()],
+                stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as other:
+            check(int(other.stdout.readline()) > 0, 'libtorrent writes an item')
+            said = tool(strict, LONG)
+            check(said[1] == 'found 1 hello ', 'the client reads it')
+            check(said[2].endswith(' random'), 'it learns that its ports are random')
+            check(said.count('stored') >= 8, 'it adds to the item, up to the greatest size')
+            read = other.communicate('\n', DEADLINE)[0]
+        check(read == '2 hello %s\n' % LONG, 'libtorrent reads that')
 
 
 run(main)
