@@ -7,6 +7,7 @@
 #include <netinet/in.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 #include <sys/socket.h>
 
 #include "crypto/agree.h"
@@ -37,6 +38,12 @@ static const struct state_rule rules[] = {
     [OPEN] = {"open", STATE_BIT(ENDING)},
     [ENDING] = {"ending", STATE_BIT(ENDED)},
     [ENDED] = {"ended", 0},
+};
+
+enum {
+    /* The callee waits longer, so that only one side sends keep-alives. */
+    CALLEE_KEEP_ALIVE_MS = PATH_KEEP_ALIVE_MS + 1000,
+    KEEP_ALIVE_MIN_MS = PATH_KEEP_ALIVE_MS / 4,
 };
 
 struct udp_endpoint {
@@ -72,6 +79,7 @@ struct path {
     struct quic *quic;
     struct udp *socket;
     struct sockaddr_storage address;
+    unsigned keep_alive_ms;
     bool has_received; /* in this batch of packets */
     bool is_stalled;   /* as the owner knows it */
 };
@@ -130,6 +138,34 @@ static void on_quic_change(void *arg)
     timer_start(p->timer, 0);
 }
 
+/* Is `old` an open path of the same two sides, by secret and role? */
+static bool is_predecessor(const struct path *old, const struct path *p)
+{
+    return old != p && old->state.now == OPEN && old->role == p->role &&
+           agree_is_equal(old->secret, p->secret, sizeof p->secret);
+}
+
+/* Some routers forget an idle port within seconds. A caller who has lost a path
+ * that way sends keep-alives twice as often on the next. */
+static unsigned choose_keep_alive_ms(const struct path *p)
+{
+    struct quic_facts facts;
+
+    if (p->role == PATH_CALLEE) {
+        return CALLEE_KEEP_ALIVE_MS;
+    }
+    for (const struct path *old = p->endpoint->paths; old != NULL;
+         old = old->next) {
+        if (is_predecessor(old, p)) {
+            quic_get_facts(old->quic, &facts);
+            if (facts.is_forgotten) {
+                return MAX(old->keep_alive_ms / 2, KEEP_ALIVE_MIN_MS);
+            }
+        }
+    }
+    return PATH_KEEP_ALIVE_MS;
+}
+
 /* False if it cannot be made; the path then ends, or goes on punching. */
 static bool make_quic(struct path *p, struct udp *u, const struct sockaddr *to,
                       const uint8_t *cookie)
@@ -137,6 +173,7 @@ static bool make_quic(struct path *p, struct udp *u, const struct sockaddr *to,
     const struct probe_keys *keys = holepunch_keys(p->punch);
     struct quic_config config = {.is_server = p->role == PATH_CALLER,
                                  .key_packets = QUIC_KEY_PACKETS,
+                                 .keep_alive_ms = choose_keep_alive_ms(p),
                                  .send = send_packets,
                                  .on_change = on_quic_change,
                                  .arg = p};
@@ -148,6 +185,7 @@ static bool make_quic(struct path *p, struct udp *u, const struct sockaddr *to,
     memcpy(config.own_id, keys->own_id, PROBE_ID_SIZE);
     memcpy(config.other_id, keys->other_id, PROBE_ID_SIZE);
     memcpy(config.cookie, cookie, PROBE_COOKIE_SIZE);
+    p->keep_alive_ms = config.keep_alive_ms;
     rv = quic_new(p->endpoint->reader.loop, &config, &p->quic);
     mem_wipe(&config, sizeof config);
     if (rv < 0) {
@@ -272,9 +310,8 @@ static void on_batch_end(void *arg)
 static void end_older_paths(const struct path *p)
 {
     for (struct path *old = p->endpoint->paths; old != NULL; old = old->next) {
-        if (old != p && old->state.now == OPEN && old->role == p->role &&
-            is_from_other(old, (const struct sockaddr *)&p->address) &&
-            agree_is_equal(old->secret, p->secret, sizeof p->secret)) {
+        if (is_predecessor(old, p) &&
+            is_from_other(old, (const struct sockaddr *)&p->address)) {
             end(old, PATH_REPLACED);
         }
     }

@@ -26,12 +26,13 @@ enum {
     INITIAL_RTT_MS = 100,
     HANDSHAKE_MS = 10000,
     DRAIN_MS = 3000,
-    /* The client waits longer, so that only one side sends keep-alives. */
-    CLIENT_KEEP_ALIVE_MS = PATH_KEEP_ALIVE_MS + 1000,
     /* ngtcp2 does not repeat every lost packet, for example no probe of the
      * packet size. A ping settles those before they look like a stall. */
     UNACKED_KEEP_ALIVE_MS = 1000,
     TRIM_AFTER_PACKETS = 256,
+    /* Fewer acknowledgements save processor time. ngtcp2 still sends one after
+     * an eighth of the round trip. */
+    ACK_PACKETS = 10,
 };
 
 #define NEVER UINT64_MAX
@@ -142,13 +143,17 @@ static uint64_t bytes_in_flight(const struct quic *q)
 
 void quic_receive(struct quic *q, const uint8_t *data, size_t size)
 {
+    ngtcp2_tstamp now = now_ns();
     uint64_t in_flight;
     int rv;
 
     if (!is_alive(q)) {
         return;
     }
-    q->heard = now_ns();
+    if (now - q->heard >= q->config.keep_alive_ms * MS) {
+        q->has_outlived_silence = true;
+    }
+    q->heard = now;
     q->packets_since_trim++;
     in_flight = bytes_in_flight(q);
     rv = ngtcp2_conn_read_pkt(q->conn, &q->path.path, NULL, data, size,
@@ -233,8 +238,7 @@ static void watch_acks(struct quic *q, ngtcp2_tstamp now)
 
     if (bytes_in_flight(q) == 0) {
         q->unacked = NEVER;
-        keep_alive_ms =
-            q->config.is_server ? PATH_KEEP_ALIVE_MS : CLIENT_KEEP_ALIVE_MS;
+        keep_alive_ms = q->config.keep_alive_ms;
     } else if (q->unacked == NEVER) {
         q->unacked = now;
     }
@@ -345,6 +349,7 @@ static void make_settings(ngtcp2_settings *s, ngtcp2_tstamp now)
     s->handshake_timeout = HANDSHAKE_MS * MS;
     s->cc_algo = NGTCP2_CC_ALGO_BBR; /* its CUBIC is slow under light loss */
     s->max_stream_window = QUIC_STREAM_WINDOW_MAX;
+    s->ack_thresh = ACK_PACKETS;
     s->max_tx_udp_payload_size = QUIC_PACKET_MAX;
     s->pmtud_probes = packet_sizes;
     s->pmtud_probeslen = sizeof packet_sizes / sizeof *packet_sizes;
@@ -461,6 +466,9 @@ void quic_get_facts(const struct quic *q, struct quic_facts *out)
     *out = (struct quic_facts){
         .state = (enum quic_state)q->state.now,
         .is_stalled = q->is_stalled,
+        .is_forgotten =
+            q->is_stalled && !q->has_outlived_silence &&
+            q->unacked >= q->heard + q->config.keep_alive_ms / 2 * MS,
         .streams = q->stream_count,
         .key_updates = q->key_generations > 0 ? q->key_generations - 1 : 0,
         .round_trip_us = (int64_t)(info.smoothed_rtt / NGTCP2_MICROSECONDS),

@@ -42,6 +42,7 @@ struct quic_config {
     uint8_t own_id[PROBE_ID_SIZE], other_id[PROBE_ID_SIZE];
     uint8_t cookie[PROBE_COOKIE_SIZE]; /* the server's, as the client echoes */
     uint64_t key_packets;              /* sent before the keys are updated */
+    unsigned keep_alive_ms;
     /* Neither may call a function of this header. `send` gets packets of
      * `segment` bytes; the last may be shorter. */
     void (*send)(void *arg, const uint8_t *data, size_t size, size_t segment);
@@ -52,6 +53,9 @@ struct quic_config {
 struct quic_facts {
     enum quic_state state;
     bool is_stalled;
+    /* It stalled after its first long silence, as when a router forgets an idle
+     * port sooner than the keep-alive comes. */
+    bool is_forgotten;
     unsigned streams;
     unsigned key_updates;
     int64_t round_trip_us, silence_ms, unacked_ms;

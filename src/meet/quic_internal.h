@@ -30,6 +30,7 @@ struct quic {
     ngtcp2_tstamp heard;     /* when the last packet came */
     ngtcp2_tstamp unacked;   /* since when data waits; UINT64_MAX: none does */
     bool is_stalled;
+    bool has_outlived_silence; /* one as long as the keep-alive */
     uint64_t packets_since_trim;
 
     /* quic_crypto.c */

@@ -552,6 +552,24 @@ static void probe_agree_for_one_connection(void **state)
     assert_false(probe_agree(&a, low_order, &of_a));
 }
 
+/* The values were computed from p2p-protocol(7) by another library. */
+static void probe_agree_as_documented(void **state)
+{
+    struct probe_keys k = keys_of(plan_of(PATH_CALLER));
+    uint8_t other_private[X25519_SIZE], other[X25519_SIZE];
+    struct traffic_secrets s;
+
+    (void)state;
+    memset(k.private_key, 3, X25519_SIZE);
+    memset(other_private, 4, X25519_SIZE);
+    x25519_public(k.private_key, k.public_key);
+    x25519_public(other_private, other);
+    assert_true(probe_agree(&k, other, &s));
+    assert_memory_equal(k.own_id, "\x08\x0d\xe6\x5e\x4b\x0c\xbb\x15", 8);
+    assert_memory_equal(s.sending[0], "\x99\xca\xe7\x79\x5d\x45\x35\xed", 8);
+    assert_memory_equal(s.receiving[2], "\xed\x84\x9c\xa0\x4f\x58\xa6\xfa", 8);
+}
+
 static void keep_probe(void *arg, unsigned socket, const struct sockaddr *to,
                        int ttl, const uint8_t probe[PROBE_SIZE])
 {
@@ -613,6 +631,7 @@ int main(void)
         cmocka_unit_test_setup(succeed_forgives_only_the_searched_host, set_up),
         cmocka_unit_test(probe_read_needs_secret_nonce_and_role),
         cmocka_unit_test(probe_agree_for_one_connection),
+        cmocka_unit_test(probe_agree_as_documented),
         cmocka_unit_test_setup(receive_replayed_probes, set_up),
     };
 

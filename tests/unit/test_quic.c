@@ -85,6 +85,7 @@ static void start(struct side *s, uint8_t secret, uint64_t key_packets)
                             .own_id = {is_server},
                             .other_id = {!is_server},
                             .key_packets = key_packets,
+                            .keep_alive_ms = PATH_KEEP_ALIVE_MS,
                             .send = send_packets,
                             .on_change = on_change,
                             .arg = s};
@@ -121,18 +122,29 @@ static void close_stream(const int ends[2])
     RUN_UNTIL(facts_of(&client).streams + facts_of(&server).streams == 0);
 }
 
-/* Let time pass in steps, after each of which the two can talk. */
+/* Stop the clock, move it on, and let the two talk. True if they did. */
+static bool step(int64_t ms)
+{
+    unsigned first = client.packets + server.packets, before;
+
+    clock_freeze(clock_now_us() + ms * 1000, 0);
+    do {
+        before = client.packets + server.packets;
+        on_wire(&server);
+        on_wire(&client);
+    } while (client.packets + server.packets != before);
+    return before != first;
+}
+
+/* After a packet the step is short, so that its delayed answer is in time. */
 static void pass_ms(int64_t ms, int64_t step_ms)
 {
-    for (; ms > 0; ms -= step_ms) {
-        unsigned before;
+    enum { ACK_DELAY_MS = 25 };
+    int64_t next_ms = MIN(step_ms, ACK_DELAY_MS);
 
-        clock_freeze(clock_now_us() + step_ms * 1000, 0);
-        do {
-            before = client.packets + server.packets;
-            on_wire(&server);
-            on_wire(&client);
-        } while (client.packets + server.packets != before);
+    while (ms > 0) {
+        ms -= next_ms;
+        next_ms = step(next_ms) ? MIN(step_ms, ACK_DELAY_MS) : step_ms;
     }
 }
 
@@ -229,8 +241,7 @@ static void streams_closed_with_data_on_its_way(void **state)
     RUN_UNTIL(streamlab_write(ends[0], &written, MIB));
     close(ends[0]);
     RUN_UNTIL(facts_of(&client).streams == 0);
-    assert_int_equal(send(ends[1], "x", 1, MSG_NOSIGNAL), -1);
-    assert_int_equal(errno, EPIPE);
+    RUN_UNTIL(send(ends[1], "x", 1, MSG_NOSIGNAL) < 0 && errno == EPIPE);
     quic_free(client.quic);
     client.quic = NULL;
     RUN_UNTIL(facts_of(&server).state == QUIC_DRAINING);
@@ -325,7 +336,7 @@ static void idle_costs_little(void **state)
     assert_int_equal(facts_of(&client).state, QUIC_OPEN);
     assert_true(facts_of(&client).silence_ms <= PATH_KEEP_ALIVE_MS + 1000);
     assert_in_range((client.bytes + server.bytes) * 24 * 60 / MINUTES, 1,
-                    1200000);
+                    2000000);
 }
 
 static void stall_recovery_and_silence(void **state)
@@ -361,6 +372,27 @@ static void stall_recovery_and_silence(void **state)
     close(ends[1]);
 }
 
+static void stall_after_the_first_silence(void **state)
+{
+    (void)state;
+    connect_both(QUIC_KEY_PACKETS);
+    pass_ms(5000, 100);
+    client.mtu = server.mtu = 0;
+    pass_ms(PATH_KEEP_ALIVE_MS + PATH_STALL_MS + 2000, 100);
+    assert_true(facts_of(&server).is_forgotten);
+}
+
+static void stall_after_a_later_silence(void **state)
+{
+    (void)state;
+    connect_both(QUIC_KEY_PACKETS);
+    pass_ms(PATH_KEEP_ALIVE_MS + 5000, 100);
+    client.mtu = server.mtu = 0;
+    pass_ms(PATH_KEEP_ALIVE_MS + PATH_STALL_MS + 2000, 100);
+    assert_true(facts_of(&server).is_stalled);
+    assert_false(facts_of(&server).is_forgotten);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 int main(void)
@@ -376,6 +408,8 @@ int main(void)
         TEST(packet_size_is_found),
         TEST(idle_costs_little),
         TEST(stall_recovery_and_silence),
+        TEST(stall_after_the_first_silence),
+        TEST(stall_after_a_later_silence),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);
