@@ -78,6 +78,7 @@ static unsigned loss_percent;
 static uint32_t seed;
 
 /* A search misses now and then, so its first port must be repeatable. */
+// NOLINTNEXTLINE(*-reserved-identifier,cert-dcl*): the linker wants the name
 uint32_t __wrap_random_below(uint32_t limit);
 uint32_t __wrap_random_below(uint32_t limit)
 {

@@ -91,7 +91,7 @@ static void start(struct side *s, uint8_t secret, uint64_t key_packets)
                             .arg = s};
 
     memset(&c.secrets, secret, sizeof c.secrets);
-    for (uint8_t level = 0; level < PROBE_LEVELS; level++) {
+    for (int level = 0; level < PROBE_LEVELS; level++) {
         c.secrets.sending[level][0] = (uint8_t)(2 * level + is_server);
         c.secrets.receiving[level][0] = (uint8_t)(2 * level + !is_server);
     }
