@@ -30,6 +30,7 @@ enum {
      * packet size. A ping settles those before they look like a stall. */
     UNACKED_KEEP_ALIVE_MS = 1000,
     TRIM_AFTER_PACKETS = 256,
+    TRIM_AFTER_SILENCE_MS = 1000,
     /* Fewer acknowledgements save processor time. ngtcp2 still sends one after
      * an eighth of the round trip. */
     ACK_PACKETS = 10,
@@ -250,6 +251,14 @@ static void watch_acks(struct quic *q, ngtcp2_tstamp now)
     }
 }
 
+static ngtcp2_tstamp trim_deadline(const struct quic *q)
+{
+    if (q->packets_since_trim < TRIM_AFTER_PACKETS) {
+        return NEVER;
+    }
+    return q->heard + TRIM_AFTER_SILENCE_MS * MS;
+}
+
 static ngtcp2_tstamp next_deadline(const struct quic *q)
 {
     ngtcp2_tstamp due;
@@ -258,6 +267,7 @@ static ngtcp2_tstamp next_deadline(const struct quic *q)
         return q->state.now == QUIC_DRAINING ? q->heard + DRAIN_MS * MS : NEVER;
     }
     due = ngtcp2_conn_get_expiry(q->conn);
+    due = MIN(due, trim_deadline(q));
     if (q->unacked != NEVER && !q->is_stalled) {
         due = MIN(due, q->unacked + PATH_STALL_MS * MS);
     }
@@ -333,8 +343,7 @@ static void on_timer(void *arg)
 {
     struct quic *q = arg;
 
-    if (q->packets_since_trim >= TRIM_AFTER_PACKETS &&
-        now_ns() - q->heard >= UNACKED_KEEP_ALIVE_MS / 2 * MS) {
+    if (now_ns() >= trim_deadline(q)) {
         trim_memory(q);
     }
     q->timer_due = 0;
@@ -442,7 +451,7 @@ void quic_free(struct quic *q)
     quic_streams_free(q);
     readable_free(q->timer);
     fd_close(q->timer_fd);
-    if (q->packets_since_trim >= TRIM_AFTER_PACKETS) {
+    if (trim_deadline(q) != NEVER) {
         trim_memory(q);
     }
     mem_wipe(q, sizeof *q);
