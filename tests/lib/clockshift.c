@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: MIT */
 /* clockshift: preloaded into a program, it sets the clock that the program sees
  * wrong by $CLOCKSHIFT seconds. Its timers jump ahead by as many seconds as the
- * file $CLOCKJUMP has bytes.
+ * file $CLOCKJUMP has bytes. $CLOCKSLEEP does that to the clocks that run on
+ * while a computer sleeps.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
@@ -15,6 +16,7 @@ int clock_gettime(clockid_t id, struct timespec *out)
     int (*real)(clockid_t, struct timespec *);
     const char *shift = getenv("CLOCKSHIFT");
     const char *jump = getenv("CLOCKJUMP");
+    const char *slept = getenv("CLOCKSLEEP");
     struct stat status;
     int rv;
 
@@ -25,6 +27,10 @@ int clock_gettime(clockid_t id, struct timespec *out)
     }
     if (rv == 0 && (id == CLOCK_MONOTONIC || id == CLOCK_MONOTONIC_COARSE) &&
         jump != NULL && stat(jump, &status) == 0) {
+        out->tv_sec += status.st_size;
+    }
+    if (rv == 0 && (id == CLOCK_REALTIME || id == CLOCK_BOOTTIME) &&
+        slept != NULL && stat(slept, &status) == 0) {
         out->tv_sec += status.st_size;
     }
     return rv;

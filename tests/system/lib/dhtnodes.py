@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: MIT
 """dhtnodes.py ADDRESS...: a libtorrent node of the DHT at port 6881 of each address.
 meetlib.py runs it in a namespace. It prints "ready" when the nodes know each other,
-and ends with its input."""
+and ends with its input. Each line of that is the address of a further node."""
 import os
 import random
 import sys
@@ -48,7 +48,9 @@ def main(addresses):
         time.sleep(0.3)
         lonely = [a for a in lonely if known(nodes[a]) < min(BUCKET, len(addresses) - 1)]
     print('ready', flush=True)
-    sys.stdin.read()
+    for line in sys.stdin:
+        for node in nodes.values():
+            node.add_dht_node((line.strip(), PORT))
     os._exit(0)  # each session would take its time
 
 

@@ -172,10 +172,17 @@ class Dht:
         nft(net.core, COUNTERS % ('forward', NODES, 'forward', NODES))
         self.setting = ','.join('%s:%d' % (address, PORT) for address in self.addresses[:2])
         self.options = ['--set', 'net.dht=' + self.setting]
-        self.process = subprocess.Popen(
-            self.host.prefix + [sys.executable, os.path.join(os.path.dirname(__file__),
-                                                             'dhtnodes.py'), *self.addresses],
-            stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+        self.words = [sys.executable, os.path.join(os.path.dirname(__file__), 'dhtnodes.py'),
+                      *self.addresses]
+        self.process = None
+        self.restart()
+
+    def restart(self):
+        """The nodes get new ids, and have forgotten all items."""
+        if self.process:
+            self.process.communicate()
+        self.process = subprocess.Popen(self.host.prefix + self.words, bufsize=0,
+                                        stdin=subprocess.PIPE, stdout=subprocess.PIPE)
         if not select.select([self.process.stdout], [], [], DEADLINE)[0] or \
                 self.process.stdout.readline() != b'ready\n':
             raise Failure('the nodes of the DHT do not start')
@@ -185,6 +192,10 @@ class Dht:
         self.addresses.append('11.80.%d.1' % (len(self.addresses) + 1))
         self.host.ip('addr', 'add', self.addresses[-1] + '/24', 'dev', 'eth0')
         return self.addresses[-1]
+
+    def introduce(self, address):
+        """libtorrent's nodes learn of the node that now runs there."""
+        self.process.stdin.write(address.encode() + b'\n')
 
     def silence(self, addresses=None):
         """From now on exactly these answer no home, though other nodes name them.
