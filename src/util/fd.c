@@ -6,6 +6,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
+#include <linux/magic.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,13 +15,15 @@
 #include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <sys/uio.h>
+#include <sys/vfs.h>
 #include <unistd.h>
 
 #include "util/err.h"
 #include "util/mem.h"
 
 enum {
-    FD_FIRST_READ = 4096 /* bytes; files whose size says nothing (/proc) */
+    FD_FIRST_READ = 4096,  /* bytes; files whose size says nothing (/proc) */
+    FD_HOLE_LEAST = 65536, /* fewer bytes are read faster than asked about */
 };
 
 /* Whether [offset, offset + size) can be addressed by an off_t. */
@@ -34,6 +37,44 @@ int fd_pread_all(int fd, void *data, size_t size, uint64_t offset)
     struct iovec part = {.iov_base = data, .iov_len = size};
 
     return fd_preadv_all(fd, &part, 1, offset);
+}
+
+/* Not ZFS, which syncs its pool for SEEK_DATA in a file with unsynced writes,
+ * nor FUSE, whose server may not have seen such writes yet. */
+static bool knows_its_holes(int fd)
+{
+    struct statfs fs;
+
+    if (fstatfs(fd, &fs) < 0) {
+        return false;
+    }
+    switch ((uint32_t)fs.f_type) {
+    case BTRFS_SUPER_MAGIC:
+    case EXT4_SUPER_MAGIC:
+    case F2FS_SUPER_MAGIC:
+    case NFS_SUPER_MAGIC:
+    case OVERLAYFS_SUPER_MAGIC:
+    case TMPFS_MAGIC:
+    case XFS_SUPER_MAGIC:
+        return true;
+    default:
+        return false;
+    }
+}
+
+bool fd_is_hole(int fd, size_t size, uint64_t offset)
+{
+    struct stat status;
+    off_t data;
+
+    if (size < FD_HOLE_LEAST || !fits(offset, size) || fstat(fd, &status) < 0 ||
+        offset + size > (uint64_t)status.st_size ||
+        status.st_blocks >= status.st_size / S_BLKSIZE ||
+        !knows_its_holes(fd)) {
+        return false;
+    }
+    data = lseek(fd, (off_t)offset, SEEK_DATA);
+    return data < 0 ? errno == ENXIO : (uint64_t)data >= offset + size;
 }
 
 int fd_pwrite_all(int fd, const void *data, size_t size, uint64_t offset)

@@ -22,6 +22,11 @@ int fd_preadv_all(int fd, struct iovec *parts, int count, uint64_t offset);
 int fd_preadv_cached(int fd, const struct iovec *parts, int count,
                      uint64_t offset);
 
+/* Whether these bytes lie in a hole of a sparse file: they are zeros, and need
+ * not be read. False when in doubt, and for a few bytes. Moves the file offset.
+ */
+bool fd_is_hole(int fd, size_t size, uint64_t offset);
+
 /* The content of a file of at most `max` bytes in new memory with a NUL behind
  * it (free() it); `size` may be NULL. P2P_ETOOBIG when it is larger. */
 int fd_read_file(const char *path, size_t max, uint8_t **data, size_t *size);

@@ -343,6 +343,23 @@ static void fd_set_nonblocking_flags(void **state)
     assert_true(fd_set_nonblocking(ends[0]) < 0);
 }
 
+static void fd_is_hole_only_where_nothing_is_written(void **state)
+{
+    enum { MIB = 1 << 20 };
+    int fd = open("file", O_RDWR | O_CREAT, 0600);
+
+    (void)state;
+    assert_int_equal(ftruncate(fd, 16 * MIB), 0);
+    assert_int_equal(fd_pwrite_all(fd, "x", 1, 8 * MIB - 1), 0);
+    assert_false(fd_is_hole(fd, 8 * MIB, 0));
+    assert_false(fd_is_hole(fd, MIB, 8 * MIB - 1));
+    assert_false(fd_is_hole(fd, MIB, 15 * MIB + 1)); /* beyond its end */
+    assert_false(fd_is_hole(-1, MIB, 0));
+    /* Some file systems are not asked. */
+    assert_int_equal(fd_is_hole(fd, 8 * MIB, 8 * MIB), fd_is_hole(fd, MIB, 0));
+    close(fd);
+}
+
 #define FD_TEST(f) cmocka_unit_test_setup_teardown(f, set_up, tear_down)
 
 int main(void)
@@ -351,6 +368,7 @@ int main(void)
         FD_TEST(fd_pread_all_round_trip),
         FD_TEST(fd_pread_all_out_of_range),
         FD_TEST(fd_preadv_all_many_parts),
+        FD_TEST(fd_is_hole_only_where_nothing_is_written),
         FD_TEST(fd_write_all_goes_on),
         FD_TEST(fd_read_file_maximum),
         FD_TEST(fd_read_file_odd_files),

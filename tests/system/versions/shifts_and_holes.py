@@ -1,7 +1,9 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Bytes that an insertion or a cut has moved do not travel, nor do the holes of a sparse file."""
+"""Bytes that an insertion or a cut has moved do not travel, nor do the holes of a sparse file.
+Holes are not even read."""
 import random
+import subprocess
 from pathlib import Path
 
 from clientlib import Client, Lab, check, run, wait_for
@@ -12,6 +14,27 @@ BLOCK, MIB = 1 << 14, 1 << 20
 def received(client: Client) -> int:
     return sum(row['total_down'] for row in client.do('traffic')
                if row['span'] == 'day' and not row['user'])
+
+
+def bytes_read(client: Client) -> int:
+    return int(Path('/proc/%d/io' % client.process.pid).read_text().split()[1])
+
+
+def holes_are_not_read(lab: Lab, anna: Client, bob: Client) -> None:
+    source, copy = Path(lab.path('disk')), Path(bob.home, 'disk')
+    with source.open('wb') as f:
+        f.truncate(256 * MIB + 5)
+        f.seek(100 * MIB - 3)
+        f.write(b'across two blocks')
+    kind = subprocess.check_output(['stat', '-f', '-c', '%T', source], text=True).strip()
+    asks = kind in ('ext2/ext3', 'xfs', 'btrfs', 'tmpfs', 'overlayfs')
+    for client, line in ((anna, 'upload_file %s lab' % source), (anna, 'verify lab disk'),
+                         (bob, 'download_file lab disk %s' % copy), (bob, 'verify lab disk')):
+        before = bytes_read(client)
+        client.do(line)
+        read = bytes_read(client) - before
+        check(read < 16 * MIB or not asks, '%s reads %d bytes' % (line, read))
+    check(subprocess.call(['cmp', source, copy]) == 0, 'the copy is equal')
 
 
 def main() -> None:
@@ -46,6 +69,7 @@ def main() -> None:
                                          ('its update', 'image', b'y' + image[1:], 1),
                                          ('only zeros', 'blank', bytes(MIB + 5), 0)):
             check(carry(what, name, data, blocks) < 8 * BLOCK, 'its holes stay holes')
+        holes_are_not_read(lab, anna, bob)
 
 
 run(main)

@@ -43,6 +43,9 @@ static int copy_data(int old, int new, off_t size)
         const size_t now =
             (size_t)(size - at < COPY_STEP ? size - at : COPY_STEP);
 
+        if (fd_is_hole(old, now, (uint64_t)at)) {
+            continue;
+        }
         errno = EBUSY; /* if it has shrunk */
         rv = fd_pread_all(old, data, now, (uint64_t)at);
         if (rv == 0 && (data[0] != 0 || memcmp(data, data + 1, now - 1) != 0)) {

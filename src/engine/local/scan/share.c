@@ -38,6 +38,7 @@
 #include "engine/local/store/item.h"
 #include "engine/local/store/leaves.h"
 #include "engine/local/store/place.h"
+#include "engine/local/store/zeros.h"
 #include "util/clock.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -436,11 +437,11 @@ static int hash_piece(struct share *s, int fd, uint64_t offset, uint32_t length,
         if (atomic_load_explicit(&s->is_cancelled, memory_order_relaxed)) {
             return P2P_ECANCELED;
         }
-        rv = fd_pread_all(fd, buffer, now, offset + done);
+        rv = zeros_hash_range(fd, buffer, now, offset + done,
+                              leaves + done / MERKLE_BLOCK);
         if (rv < 0) {
             return rv == P2P_ERANGE ? P2P_EVERIFY : rv; /* shorter now */
         }
-        sha256_leaves(buffer, now, leaves + done / MERKLE_BLOCK);
     }
     return 0;
 }

@@ -17,6 +17,7 @@
 #include "engine/local/disk/disk.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/journal.h"
+#include "engine/local/store/zeros.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/log.h"
@@ -173,10 +174,9 @@ bool leaves_hash_file(int fd, uint64_t length, uint8_t root[32])
         uint64_t left = length - i * DISK_BUFFER;
         uint32_t size = left < DISK_BUFFER ? (uint32_t)left : DISK_BUFFER;
 
-        if (fd_pread_all(fd, data, size, i * DISK_BUFFER) < 0) {
+        if (zeros_hash_range(fd, data, size, i * DISK_BUFFER, leaves) < 0) {
             break;
         }
-        sha256_leaves(data, size, leaves);
         merkle_piece_root(leaves, (size + MERKLE_BLOCK - 1) / MERKLE_BLOCK,
                           length, DISK_BUFFER, pieces[i]);
     }

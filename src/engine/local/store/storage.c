@@ -282,9 +282,11 @@ static int check_piece(struct storage *s, uint32_t piece, size_t file,
     return rv == 0 && !matches ? changed(s, file, e) : rv;
 }
 
+/* With `leaves`, the one part is hashed, and holds nothing of use afterwards.
+ */
 static int read_file(struct storage *s, const struct piece_place *at,
                      uint32_t piece, enum read_kind kind, struct iovec *parts,
-                     int count, struct err *e)
+                     int count, uint8_t (*leaves)[32], struct err *e)
 {
     struct filecache_file *f;
     int rv = get_readable(s, at->file, &f, e);
@@ -298,7 +300,10 @@ static int read_file(struct storage *s, const struct piece_place *at,
         rv = check_piece(s, piece, at->file, f, e);
     }
     if (rv == 0) {
-        rv = fd_preadv_all(f->fd, parts, count, at->offset);
+        rv = leaves != NULL ? zeros_hash_range(f->fd, parts->iov_base,
+                                               (uint32_t)parts->iov_len,
+                                               at->offset, leaves)
+                            : fd_preadv_all(f->fd, parts, count, at->offset);
         if (rv == P2P_ERANGE) { /* shorter than it was */
             rv = changed(s, at->file, e);
         } else if (rv < 0) {
@@ -334,7 +339,7 @@ static int read_parts(struct storage *s, uint32_t piece, uint32_t offset,
     memcpy(copy, parts, (size_t)count * sizeof *copy);
     count = cut_parts(copy, count, at.rest);
     if (count > 0) {
-        rv = read_file(s, &at, piece, kind, copy, count, e);
+        rv = read_file(s, &at, piece, kind, copy, count, NULL, e);
     }
     if (copy != few) {
         free(copy);
@@ -650,8 +655,11 @@ static int hash_piece(struct storage *s, uint32_t piece, enum read_kind kind,
         uint32_t now =
             length - done < DISK_BUFFER ? length - done : DISK_BUFFER;
         struct iovec part = {.iov_base = buffer, .iov_len = now};
+        struct piece_place at = {.file = (size_t)(file - s->m->files),
+                                 .offset = start + done};
 
-        rv = read_parts(s, piece, done, &part, 1, kind, e);
+        rv = read_file(s, &at, piece, kind, &part, 1,
+                       leaves + done / MERKLE_BLOCK, e);
         if (rv < 0) {
             /* What was never written, or is gone, does not match. */
             return !atomic_load(&s->is_complete) &&
@@ -659,7 +667,6 @@ static int hash_piece(struct storage *s, uint32_t piece, enum read_kind kind,
                        ? 0
                        : rv;
         }
-        sha256_leaves(buffer, now, leaves + done / MERKLE_BLOCK);
     }
     merkle_piece_root((const merkle_hash *)leaves,
                       (length - 1) / MERKLE_BLOCK + 1, file->size,

@@ -72,11 +72,7 @@ static bool guess_zeros(const struct storage *s, struct old_piece *o)
     }
     memset(o->data, 0, o->length);
     o->is_in_place = false;
-    for (uint32_t at = 0; at < o->length; at += MERKLE_BLOCK) {
-        zeros_leaf(o->length - at < MERKLE_BLOCK ? o->length - at
-                                                 : MERKLE_BLOCK,
-                   o->found[at / MERKLE_BLOCK]);
-    }
+    zeros_leaves(o->length, o->found);
     return true;
 }
 

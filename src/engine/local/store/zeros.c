@@ -42,6 +42,30 @@ void zeros_leaf(uint32_t size, uint8_t out[32])
     }
 }
 
+void zeros_leaves(uint32_t size, uint8_t (*out)[32])
+{
+    for (uint32_t at = 0; at < size; at += MERKLE_BLOCK) {
+        zeros_leaf(size - at < MERKLE_BLOCK ? size - at : MERKLE_BLOCK,
+                   out[at / MERKLE_BLOCK]);
+    }
+}
+
+int zeros_hash_range(int fd, uint8_t *buffer, uint32_t size, uint64_t offset,
+                     uint8_t (*out)[32])
+{
+    int rv;
+
+    if (fd_is_hole(fd, size, offset)) {
+        zeros_leaves(size, out);
+        return 0;
+    }
+    rv = fd_pread_all(fd, buffer, size, offset);
+    if (rv == 0) {
+        sha256_leaves(buffer, size, out);
+    }
+    return rv;
+}
+
 static bool is_zeros(const struct manifest *m, const struct manifest_file *f,
                      uint32_t piece)
 {
@@ -73,13 +97,14 @@ static bool is_blank(const uint8_t *data, size_t size)
     return size > 0 && data[0] == 0 && memcmp(data, data + 1, size - 1) == 0;
 }
 
-/* Not by SEEK_DATA: asked of a file with unsynced writes, ZFS syncs its pool.
- */
 bool zeros_fill_hole(int fd, const uint8_t *data, size_t size, uint64_t offset)
 {
     uint8_t there[4 * MERKLE_BLOCK];
     bool fills = is_blank(data, size);
 
+    if (fills && fd_is_hole(fd, size, offset)) {
+        return true;
+    }
     for (size_t at = 0; fills && at < size; at += sizeof there) {
         const size_t now = size - at < sizeof there ? size - at : sizeof there;
 

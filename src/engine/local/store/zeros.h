@@ -15,6 +15,14 @@ struct manifest_file;
 /* The leaf of a block of `size` zeros. */
 void zeros_leaf(uint32_t size, uint8_t out[32]);
 
+/* The leaves of `size` zeros. */
+void zeros_leaves(uint32_t size, uint8_t (*out)[32]);
+
+/* The leaves of `size` bytes of a file, which are read into `buffer` unless
+ * they are a hole. Returns as fd_pread_all(). */
+int zeros_hash_range(int fd, uint8_t *buffer, uint32_t size, uint64_t offset,
+                     uint8_t (*out)[32]);
+
 /* Is `piece`, of the file `f`, a full piece of zeros? Or is its neighbour, so
  * that a hole probably reaches into it? */
 bool zeros_is_near(const struct manifest *m, const struct manifest_file *f,
