@@ -35,12 +35,13 @@ FIGURES = {
     'rsync': 'time against rsync',
     'tcp': 'time against plain TCP',
     'alone': 'seconds more than from the first holder alone',
+    'server': 'seconds more than 1.5 times those of the server alone, as computed',
     'copies': 'copies from the first holder',
     'twice': 'percent received twice',
     'relayed': 'percent relayed',
     'memory': 'MB of memory of a taker',
 }
-RANDOM_GOALS = {'ideal': 1.5, 'whole': 1.1, 'libtorrent': 1.1}
+RANDOM_GOALS = {'ideal': 1.5, 'whole': 1.1, 'libtorrent': 1.1, 'server': 2}
 
 PLAIN = '''
 import socket, sys, time
@@ -94,7 +95,7 @@ def time_libtorrent(name, shape, path):
         for line in f:
             if line.startswith(key):
                 return float(line[len(key):])
-        seconds = run_libtorrent(shape).seconds
+        seconds = run_libtorrent(dataclasses.replace(shape, holders=shape.used_holders())).seconds
         print(key, '%.2f' % seconds, file=f)
     return seconds
 
@@ -102,7 +103,7 @@ def time_libtorrent(name, shape, path):
 def time_rivals(name, shape, options):
     seconds = {'ideal': shape.ideal(), 'whole': shape.whole_copies()}
     if ('libtorrent' in options.rivals and importlib.util.find_spec('libtorrent')
-            and not shape.routers and not name.endswith('+')):
+            and not shape.routers and not shape.lacks and not name.endswith('+')):
         seconds['libtorrent'] = time_libtorrent(name, shape, options.libtorrent_times)
     if 'rsync' in options.rivals and shutil.which('rsync') and 'rsync' in shape.goals:
         seconds['rsync'] = run_rsync(shape).seconds
@@ -110,7 +111,9 @@ def time_rivals(name, shape, options):
 
 
 def goals_of(name):
-    return RANDOM_GOALS if name.isdigit() else swarm_shapes.find(name).goals
+    if not name.rstrip('+').isdigit():
+        return swarm_shapes.find(name).goals
+    return {'server': 2} if name.endswith('+') else RANDOM_GOALS
 
 
 def measure(name, options):
@@ -126,6 +129,8 @@ def measure(name, options):
         figures = {'seconds': result.seconds,
                    **{rival: result.seconds / seconds for rival, seconds in rivals.items()},
                    **result.figures}
+        if shape.serve:
+            figures['server'] = result.seconds - 1.5 * shape.server_alone()
         if 'alone' in shape.goals:
             alone = dataclasses.replace(shape, holders=shape.holders[:1])
             figures['alone'] = result.seconds - run_p2ptui(alone, options.build).seconds
@@ -160,7 +165,7 @@ def judge(table):
         for what, limit in goals_of(name).items():
             if what in figures:
                 goals.at_most('%s, %s' % (name, FIGURES[what]), figures[what], limit)
-        if name + '+' in table:
+        if name + '+' in table and 'server' not in figures:
             goals.at_most(name + ', time with one more holder against without',
                           table[name + '+']['seconds'] / figures['seconds'], 1.1)
     drawn = [figures['ideal'] for name, figures in table.items() if name.isdigit()]
@@ -204,7 +209,7 @@ def main():
         results = pool.map(measure, options.shapes, [options] * len(options.shapes))
         for name, (figures, uplinks) in zip(options.shapes, results):
             table[name] = figures
-            print('%-12s' % name + '  '.join('%s %.2f' % pair for pair in figures.items()),
+            print('%-13s' % name + '  '.join('%s %.2f' % pair for pair in figures.items()),
                   *(uplinks if options.uplinks else []), sep='\n    ', flush=True)
     if options.chart:
         with open(options.chart, 'w', encoding='utf-8') as f:

@@ -109,14 +109,17 @@ class Group:
                 for name in self.holders + self.takers if name in processes}
         ends: dict[str, float] = {}
         start = time.monotonic()
-        for name in self.takers + self.vanishing:
-            begin(name)
+        starts = {name: i * self.shape.apart for i, name in enumerate(self.takers + self.vanishing)}
         while len(ends) < len(self.takers):
+            for name in [name for name, at in starts.items() if start + at <= time.monotonic()]:
+                begin(name)
+                del starts[name]
             time.sleep(0.01)
             now = time.monotonic() - start
             if now > LIMIT:
                 raise Failure('only %s have it after %d s' % (list(ends), LIMIT))
-            ends.update({name: now for name in self.takers if name not in ends and is_done(name)})
+            ends.update({name: now for name in self.takers
+                         if name not in ends and name not in starts and is_done(name)})
             for name, counts in sent.items():
                 if now >= len(counts):
                     counts.append(bytes_sent(processes[name]))
@@ -161,6 +164,13 @@ def publish(group: Group, first: Client) -> str:
     return 'download_file lab data %s/'
 
 
+def lose_part(holder: Client, part: float) -> None:
+    with open(holder.home + '/data/f0', 'r+b') as f:
+        f.write(bytes(int(part * os.path.getsize(f.name))))
+    holder.refused('verify lab f0', 'verify')
+    holder.do('show_downloads')  # its exit status is that of the last command
+
+
 def run_p2ptui(shape: Shape, build: Optional[str] = None) -> Result:
     options = ['--relay', '100M'] if shape.routers else []
     with make_group(shape) as group, Lab(group.net.host('t'), options, build) as lab:
@@ -177,6 +187,8 @@ def run_p2ptui(shape: Shape, build: Optional[str] = None) -> Result:
 
         for name in group.holders[1:]:
             members[name].do(command % members[name].home)
+            if shape.lacks:
+                lose_part(members[name], shape.lacks)
         group.shape_lines()
         for name in group.laggards:
             begin(name)

@@ -23,19 +23,36 @@ class Shape:
     down: float = 0     # the downlink of the laggards, or without any, of the takers
     laggards: int = 0   # further takers, who begin first and are not waited for
     vanish: int = 0     # further takers, who are killed after a third of the ideal time
+    apart: float = 0    # seconds from one taker's start to the next one's
+    lacks: float = 0    # the part of a single file that the further holders have lost
     routers: dict[str, str] = dataclasses.field(default_factory=dict)
     goals: dict[str, float] = dataclasses.field(default_factory=dict)
 
+    def spares_server(self, members: list[float]) -> bool:
+        return self.serve and 3 * sum(members) >= 2 * self.holders[0]
+
+    def used_holders(self) -> list[float]:
+        if self.spares_server(self.holders[1:]) and not self.lacks:
+            return self.holders[1:]
+        return self.holders
+
     def ideal(self) -> float:
         """Seconds for one copy to leave the holders, to arrive, and for all copies."""
-        rates = [sum(self.holders), sum(self.holders + self.takers) / len(self.takers)]
+        holders, members = self.used_holders(), self.holders[1:] + self.takers
+        rates = [sum(holders), sum(holders + self.takers) / len(self.takers)]
+        if len(self.takers) > 1 and self.spares_server(members):  # it sends one copy at most
+            rates.append(sum(members) / (len(self.takers) - 1))
         if self.down and not self.laggards:
             rates.append(self.down)
-        return self.mb * 8 / min(rates)
+        return self.mb * 8 / min(rates) + self.apart * (len(self.takers) - 1)
+
+    def server_alone(self) -> float:
+        """Seconds if the first holder sends every copy."""
+        return ONE_COPY * len(self.takers) * self.mb * 8 / self.holders[0]
 
     def whole_copies(self) -> float:
         """Seconds if each taker copies all from one holder, and they choose best."""
-        ends = sorted(count * self.mb * 8 / up for up in self.holders
+        ends = sorted(count * self.mb * 8 / up for up in self.used_holders()
                       for count in range(1, len(self.takers) + 1))
         return ONE_COPY * max(ends[len(self.takers) - 1], self.ideal())
 
@@ -48,6 +65,8 @@ class Shape:
         return '; '.join(words + [self.congestion or 'default TCP'])
 
 
+LAN = 10000     # Mbit/s that limit nothing
+SPARED = {'copies': 0.1, 'server': 2}
 EVEN = {'ideal': 1.35, 'twice': 3, 'copies': 2}
 SHAPES = {
     '3x2': Shape(10, [2], [2] * 2, goals=EVEN),
@@ -74,6 +93,18 @@ SHAPES = {
     'idle-server': Shape(30, [100, 8], [20], serve=True, goals={'alone': 2}),
     'idle-photos': Shape(60, [100, 8], [20], files=30, serve=True, goals={'alone': 2}),
     'idle-notes': Shape(6, [20, 0.3], [5], files=300, serve=True, goals={'alone': 2}),
+    'idle-half': Shape(60, [100, 50], [20], serve=True, goals={'server': 2}),
+    'idle-far': Shape(30, [100, 20], [20], serve=True, cable={'delay': 10}, goals={'server': 2}),
+    'equal-20': Shape(20, [20, 20], [20], serve=True, goals=SPARED),
+    'equal-100': Shape(80, [100, 100], [100], serve=True, goals=SPARED),
+    'equal-lan': Shape(400, [LAN, LAN], [LAN], serve=True, goals={'copies': 0.1}),
+    'equal-far': Shape(20, [20, 20], [20], serve=True, cable={'delay': 10}, goals=SPARED),
+    'equal-photos': Shape(24, [20, 20], [20], files=12, serve=True, goals=SPARED),
+    'equal-three': Shape(30, [20, 20], [20] * 3, serve=True, goals={**SPARED, 'copies': 0.3}),
+    'gaps-20': Shape(20, [20, 20], [20], serve=True, lacks=0.25, goals={**SPARED, 'copies': 0.35}),
+    'gaps-lan': Shape(400, [LAN, LAN], [LAN], serve=True, lacks=0.25, goals={'copies': 0.35}),
+    'one-by-one': Shape(30, [20], [20] * 20, serve=True, apart=3, goals={'copies': 2}),
+    'rush': Shape(20, [100], [20] * 20, serve=True, goals={**SPARED, 'copies': 2.5}),
     'busy-server': Shape(10, [5], [5] * 20, serve=True, goals={'copies': 2}),
     'small-items': Shape(4, [5], [5] * 9, files=40, serve=True, goals={'copies': 2}),
 }
