@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """Who is asked when several hold a file: an idle holder before one whose upload another
-file uses up, and an idle server beside a member on a slow line."""
+file uses up, an idle server beside a member on a slow line, and a member before a server that
+is no faster."""
 import os
 import re
 import subprocess
@@ -51,12 +52,24 @@ def idle_server(lab, server, friend, me):
     check(given < 24 * M, 'the server has joined a slow friend, who sent %d bytes' % given)
 
 
+def equal_member(lab, server, friend, me):
+    make_file(lab.path('served', 'clip'), 4 * M)
+    wait_for(lambda: any(row['name'] == 'clip' for row in me.do('list_files lab')), 'the clip')
+    friend.do('download_file lab clip')
+    for holder in server, friend:
+        holder.do('limit up 512K')
+    me.do('download_file lab clip')
+    given = friend.transfer('clip')['total_up']
+    check(given >= 3 * M, 'a friend as fast as the server has sent %d bytes' % given)
+
+
 def main():
     with Lab() as lab:
         busy = lab.member('busy', 'lab')
         idle, me, other = (lab.member(name, 'lab', busy) for name in ('idle', 'me', 'other'))
         busy_holder(busy, idle, me, other)
         idle_server(lab, idle, other, me)
+        equal_member(lab, idle, other, busy)
 
 
 run(main)

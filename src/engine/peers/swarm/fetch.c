@@ -167,8 +167,7 @@ static void note_block(struct swarm *s, struct member *m, uint32_t bytes)
     swarm_count(m, SPEED_DOWN, bytes);
     throttle_came(m, bytes);
     pace_came(&m->pace, bytes, round_trip_ms(m, now), now);
-    m->meter.computer->requested -= bytes;
-    origin_member_gave(&m->meter.computer->giving, bytes, now);
+    offer_came(m, bytes);
     if (!bitfield_is_full(peer_have(m->peer))) {
         s->passed_ms = now;
     }
@@ -296,7 +295,8 @@ void fetch_fill(struct swarm *s, struct member *m)
         return;
     }
     offer = offer_of(s, m);
-    count = offer != NULL ? throttle_may_ask(m, want - under_way) : 0;
+    count = offer != NULL ? offer_allows(s, m, want - under_way) : 0;
+    count = count > 0 ? throttle_may_ask(m, count) : 0;
     if (count == 0) {
         return;
     }
@@ -315,8 +315,8 @@ void fetch_fill(struct swarm *s, struct member *m)
         bytes += blocks[i].length;
     }
     throttle_asked(m, bytes);
+    offer_asked(m, bytes);
     pace_ask(&m->pace, bytes, loop_now_ms(s->loop));
-    m->meter.computer->requested += (int64_t)bytes;
     begin_pieces(s, m, blocks, count);
     peer_request(m->peer, blocks, count);
     swarm_wake_tick(s);
@@ -529,7 +529,7 @@ void fetch_reject(struct swarm *s, struct member *m,
 
     throttle_refused(m, b->length);
     pace_refused(&m->pace, b->length, loop_now_ms(s->loop));
-    m->meter.computer->requested -= b->length;
+    offer_refused(m, b->length);
     if (s->picker == NULL) {
         return;
     }

@@ -9,6 +9,7 @@
 #include <sys/param.h>
 
 #include "engine/peers/swarm/swarm_parts.h"
+#include "net/loop.h"
 #include "util/map.h"
 #include "util/mem.h"
 
@@ -72,6 +73,10 @@ void loadmeter_leave(struct member *m)
                (struct capacity_counts){
                    .prompt = m->meter.counts.prompt,
                    .acked = MAX(m->up.total, m->meter.counts.acked)});
+    if (pace_under_way(&m->pace) > 0) { /* we have waited in vain */
+        origin_member_refused(&m->meter.computer->giving,
+                              loop_now_ms(m->swarm->loop));
+    }
     m->meter.computer->requested -= (int64_t)pace_under_way(&m->pace);
     pthread_mutex_lock(&meter.lock);
     if (--m->meter.computer->connections == 0 &&

@@ -8,6 +8,8 @@
 #include "engine/local/store/content.h"
 #include "engine/local/store/storage.h"
 #include "engine/peers/policy/book.h"
+#include "engine/peers/policy/picker.h"
+#include "engine/peers/swarm/spread.h"
 #include "engine/peers/swarm/swarm_parts.h"
 #include "engine/peers/swarm/throttle.h"
 #include "net/loop.h"
@@ -37,13 +39,52 @@ static bool is_at_our_limit(const struct member *m)
            m->swarm->disk_wait.percent >= STOPWATCH_MOSTLY;
 }
 
+static bool is_seeder(const struct member *m)
+{
+    return bitfield_is_full(peer_have(m->peer));
+}
+
+static uint32_t count_takers(const struct swarm *s)
+{
+    uint32_t count = 1;
+
+    for (uint32_t i = 0; i < s->slots; i++) {
+        const struct member *m = s->members[i];
+
+        count += m != NULL && m->was_active && spread_is_taker(m);
+    }
+    return count;
+}
+
+static void add_other(const struct member *m, struct origin_others *out,
+                      int64_t now_ms)
+{
+    const struct loadmeter_peer *c = m->meter.computer;
+    const struct origin_meter *meter = &c->giving.meter;
+    bool is_asked = c->requested > 0;
+    double gives = origin_meter_rate(meter, is_asked || !is_seeder(m), now_ms);
+
+    out->measured_ms =
+        MAX(out->measured_ms, origin_meter_waited(meter, is_asked, now_ms));
+    out->rate += m->down.per_second;
+    origin_lines_add(&out->all, gives, (double)m->load.rate, out->takers);
+    if (is_seeder(m)) {
+        origin_lines_add(&out->seeders, gives, (double)m->load.rate,
+                         out->takers);
+    }
+}
+
 static void look_at_others(struct swarm *s, const struct member *origin,
                            struct origin_others *out)
 {
     int64_t now = loop_now_ms(s->loop);
+    double left =
+        (double)(s->m->piece_count - picker_verified_count(s->picker)) *
+        s->m->piece_length;
+    double rate = (double)speedometer_read(&s->down.speed, now);
 
     *out = (struct origin_others){.waited_ms = now - origin->joined_ms,
-                                  .were_slow = true,
+                                  .takers = count_takers(s),
                                   .is_our_limit = is_at_our_limit(origin)};
     out->are_connecting = book_count_state(s->book, BOOK_DIALING) > 0;
     for (uint32_t i = 0; i < s->slots; i++) {
@@ -54,18 +95,26 @@ static void look_at_others(struct swarm *s, const struct member *origin,
         }
         out->are_connecting |= !m->in_picker;
         if (offer_is_able(s, m)) {
-            out->able++;
-            out->rate += m->down.per_second;
-            out->peak += m->meter.computer->giving.peak;
-            out->were_slow &= now < m->meter.computer->giving.slow_until_ms;
+            add_other(m, out, now);
         }
     }
-    if (out->able == 0) {
+    if (out->all.count == 0) {
         s->able_since_ms = 0;
     } else if (s->able_since_ms == 0) {
         s->able_since_ms = now;
     }
     out->able_ms = now - s->able_since_ms;
+    out->is_nearly_done =
+        left < MIN(rate, out->all.give) * ORIGIN_WAIT_MS / 1000;
+}
+
+/* Whether the pieces of `other` are not asked of `m`. */
+static bool goes_before(const struct member *other, const struct member *m)
+{
+    return m->origin_use <= ORIGIN_GAPS ||
+           (m->origin_use == ORIGIN_NEW && !is_seeder(other)) ||
+           pace_goes_before(&other->pace, &m->pace,
+                            loop_now_ms(m->swarm->loop));
 }
 
 static void make_offer(const struct swarm *s, struct member *m)
@@ -80,47 +129,57 @@ static void make_offer(const struct swarm *s, struct member *m)
     for (uint32_t i = 0; i < s->slots; i++) {
         const struct member *o = s->members[i];
 
-        if (o != NULL && offer_is_able(s, o) &&
-            (m->origin_use != ORIGIN_ALL ||
-             pace_goes_before(&o->pace, &m->pace, loop_now_ms(s->loop)))) {
+        if (o != NULL && offer_is_able(s, o) && goes_before(o, m)) {
             others[count++] = peer_have(o->peer);
         }
     }
     origin_leave_gaps(m->offer, others, count);
 }
 
-/* The next item need not wait a second to find that out again. */
-static void remember_slow(const struct swarm *s, const struct member *origin)
-{
-    const int64_t until_ms = loop_now_ms(s->loop) + ORIGIN_KEEP_MS;
-
-    origin->meter.computer->giving.needed_until_ms = until_ms;
-    for (uint32_t i = 0; i < s->slots; i++) {
-        if (s->members[i] != NULL && offer_is_able(s, s->members[i])) {
-            s->members[i]->meter.computer->giving.slow_until_ms = until_ms;
-        }
-    }
-}
-
 static enum origin_use decide(struct swarm *s, const struct member *m)
 {
+    struct loadmeter_peer *c = m->meter.computer;
+    int64_t now = loop_now_ms(s->loop);
     struct origin_server server = {
-        .rate = (double)m->load.rate,
-        .was_needed =
-            loop_now_ms(s->loop) < m->meter.computer->giving.needed_until_ms};
+        .use = m->origin_use,
+        .meter = c->giving.meter,
+        .told = (double)m->load.rate,
+        .rtt_ms = c->least_rtt_us / 1000,
+        .item_size = s->m->size,
+        .is_asked = c->requested > 0,
+        .is_relayed = m->way.kind == WAY_RELAY,
+        .is_busy = !m->busy.has_heard || m->pace.others_ms >= PACE_BUSY_MS,
+        .was_needed = now < c->giving.needed_until_ms};
     struct origin_others others;
+    enum origin_use use;
 
     look_at_others(s, m, &others);
-    /* Once joined it stays, or all its takers would leave it together. */
-    server.is_free =
-        m->way.kind != WAY_RELAY && m->busy.has_heard &&
-        (m->pace.others_ms < PACE_BUSY_MS ||
-         (m->origin_use == ORIGIN_ALL && others.able_ms >= ORIGIN_WAIT_MS));
-    if (others.able_ms >= ORIGIN_WAIT_MS &&
-        origin_would_help(&others, &server)) {
-        remember_slow(s, m);
+    use = origin_decide(&others, &server, now);
+    /* The next item need not wait a second to find that out again. */
+    if (use == ORIGIN_ALL && !server.is_relayed &&
+        (others.all.count > 0 || server.use == ORIGIN_PROBE)) {
+        c->giving.needed_until_ms = now + ORIGIN_KEEP_MS;
+    } else if (use == ORIGIN_GAPS && server.use > ORIGIN_GAPS) {
+        c->giving.needed_until_ms = 0;
     }
-    return origin_decide(&others, &server);
+    return use;
+}
+
+static bool is_not_offered(const void *offer, const struct picker_block *b)
+{
+    return !bitfield_test(offer, b->piece);
+}
+
+static void renew_offer(struct swarm *s, struct member *m)
+{
+    enum origin_use before = m->origin_use;
+
+    m->origin_use = offer_is_spared(s, m) ? decide(s, m) : ORIGIN_ALL;
+    m->offer_at = s->others_changed;
+    make_offer(s, m);
+    if (m->origin_use < before && m->origin_use != ORIGIN_NOTHING) {
+        (void)peer_withdraw(m->peer, PEER_REQUESTS, is_not_offered, m->offer);
+    }
 }
 
 /* A seeder is left to its new pieces only while the other takers pass them on
@@ -162,10 +221,50 @@ const struct bitfield *offer_of(struct swarm *s, struct member *m)
     if (!offer_is_spared(s, m) && (s->member_count == 1 || m->is_far)) {
         return peer_have(m->peer);
     }
-    if (m->offer == NULL || m->offer_at != s->others_changed) {
-        m->origin_use = offer_is_spared(s, m) ? decide(s, m) : ORIGIN_ALL;
-        m->offer_at = s->others_changed;
-        make_offer(s, m);
+    if (m->offer == NULL || m->offer_at != s->others_changed ||
+        m->origin_use == ORIGIN_PROBE) {
+        renew_offer(s, m);
     }
     return m->origin_use == ORIGIN_NOTHING ? NULL : m->offer;
+}
+
+size_t offer_allows(const struct swarm *s, const struct member *m,
+                    size_t blocks)
+{
+    if (m->origin_use != ORIGIN_PROBE || !offer_is_spared(s, m)) {
+        return blocks;
+    }
+    return (size_t)MIN(blocks,
+                       origin_probe_left(&m->meter.computer->giving.meter,
+                                         s->m->size, loop_now_ms(s->loop)) /
+                           PICKER_BLOCK);
+}
+
+void offer_asked(struct member *m, uint64_t bytes)
+{
+    struct loadmeter_peer *c = m->meter.computer;
+
+    if (c->requested == 0) {
+        origin_member_resume(&c->giving, m->pace.asked > 0 && !is_seeder(m),
+                             loop_now_ms(m->swarm->loop));
+    }
+    c->giving.meter.asked += bytes;
+    c->requested += (int64_t)bytes;
+}
+
+void offer_came(struct member *m, uint64_t bytes)
+{
+    struct loadmeter_peer *c = m->meter.computer;
+
+    c->requested -= (int64_t)bytes;
+    c->giving.meter.was_busy = m->pace.others_ms >= PACE_BUSY_MS;
+    origin_member_gave(&c->giving, bytes, loop_now_ms(m->swarm->loop));
+}
+
+void offer_refused(struct member *m, uint64_t bytes)
+{
+    struct loadmeter_peer *c = m->meter.computer;
+
+    c->requested -= (int64_t)bytes;
+    origin_member_refused(&c->giving, loop_now_ms(m->swarm->loop));
 }

@@ -38,8 +38,7 @@ static uint32_t kept(const struct member *m)
     return m->suggested < SPREAD_KEPT ? m->suggested : SPREAD_KEPT;
 }
 
-/* A member with some files of a folder stays connected, but takes no more. */
-static bool is_taker(const struct member *m)
+bool spread_is_taker(const struct member *m)
 {
     return !m->was_active || peer_wants_us(m->peer) ||
            bitfield_count(peer_have(m->peer)) == 0;
@@ -50,7 +49,7 @@ static bool has_several_takers(const struct swarm *s)
     uint32_t count = 0;
 
     for (uint32_t i = 0; i < s->slots && count < 2; i++) {
-        count += s->members[i] != NULL && is_taker(s->members[i]);
+        count += s->members[i] != NULL && spread_is_taker(s->members[i]);
     }
     return count > 1;
 }
@@ -195,7 +194,7 @@ static uint32_t next_piece(struct swarm *s)
 
 static bool is_served(const struct member *m)
 {
-    return m->was_active && is_taker(m) && !m->load.is_queued &&
+    return m->was_active && spread_is_taker(m) && !m->load.is_queued &&
            !upload_is_choked(peer_upload(m->peer));
 }
 

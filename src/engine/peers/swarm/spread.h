@@ -5,6 +5,7 @@
 #ifndef P2P_ENGINE_SPREAD_H
 #define P2P_ENGINE_SPREAD_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 struct member;
@@ -21,5 +22,8 @@ void spread_take_back(struct swarm *s, struct member *m);
 /* Decides whether new pieces still keep our line busy. */
 void spread_poll(struct swarm *s, int64_t now_ms);
 void spread_left(struct swarm *s, const struct member *m); /* for others now */
+
+/* A member with some files of a folder stays connected, but takes no more. */
+bool spread_is_taker(const struct member *m);
 
 #endif /* P2P_ENGINE_SPREAD_H */

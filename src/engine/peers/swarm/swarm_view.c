@@ -232,7 +232,7 @@ static const char *peer_reason(const struct swarm *s, const struct member *m)
     if (m->is_slow) {
         return _("slow");
     }
-    return peer_extensions(m->peer)->p2p_origin && m->origin_use != ORIGIN_ALL
+    return peer_extensions(m->peer)->p2p_origin && m->origin_use <= ORIGIN_GAPS
                ? _("origin: sends what others lack")
                : NULL;
 }
