@@ -91,11 +91,6 @@ void session_dht_hurry(struct session *s, bool is_forced)
     session_dht_look(s);
 }
 
-const char *session_dht_name(const struct session *s, const char *pin)
-{
-    return dhtcalls_name(s->dht, pin);
-}
-
 const char *session_dht_step(const struct session *s, const char *pin)
 {
     return dhtcalls_step(s->dht, pin);

@@ -36,7 +36,6 @@ void session_dht_keep(struct session *s, const char *pin);
 void session_dht_hurry(struct session *s, bool is_forced);
 
 /* As in dhtcalls.h; each may be NULL. */
-const char *session_dht_name(const struct session *s, const char *pin);
 const char *session_dht_step(const struct session *s, const char *pin);
 const char *session_dht_failure(const struct session *s, const char *pin);
 
