@@ -66,6 +66,7 @@ struct tunnel_call {
     enum tunnel_failure failure;
 };
 
+// NOLINTBEGIN(*-reserved-identifier,cert-dcl*): the linker wants the names
 struct dial *__real_dial_start(struct loop *l, const char *host, uint16_t port,
                                const char *from, dial_done_cb cb, void *arg);
 struct dial *__wrap_dial_start(struct loop *l, const char *host, uint16_t port,
@@ -77,6 +78,7 @@ struct tunnel_call *__wrap_tunnel_call(struct tunnel *t, const char *name,
                                        const struct tunnel_caller *caller,
                                        void *arg);
 void __wrap_tunnel_cancel(struct tunnel_call *c);
+// NOLINTEND(*-reserved-identifier,cert-dcl*)
 
 struct dial *__wrap_dial_start(struct loop *l, const char *host, uint16_t port,
                                const char *from, dial_done_cb cb, void *arg)
@@ -400,8 +402,8 @@ static void an_absent_tracker_is_called_rarely(void **state)
         assert_non_null(strstr(f.text, "last seen"));
         first_day = ms < DAY_MS ? f.calls : first_day;
     }
-    assert_in_range(first_day, 72, 125);
-    assert_in_range(f.calls - first_day, 2 * 72, 2 * 96);
+    assert_in_range(first_day, 48, 105);
+    assert_in_range(f.calls - first_day, 2 * 48, 2 * 72);
 
     f.calls = 0;
     dhtcalls_hurry(d, f.pin, true);

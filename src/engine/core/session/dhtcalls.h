@@ -5,7 +5,7 @@
  * the hook of net/dial on its loop: dialling such a name gives a stream on the
  * one path to that tracker. uplink_dht.c decides when a name is dialled.
  *
- * An attempt costs some hundred packets, so after a failure the name rests for
+ * A failed attempt costs about 160 kB, so after a failure the name rests for
  * a share of the time that it has failed. Meanwhile a dial fails at once.
  *
  * A `pin` is hex, and only its first half counts.
@@ -25,7 +25,7 @@ enum {
     DHTCALLS_NAMES = 4, /* of one tracker; they are tried in turn */
     DHTCALLS_REST_MIN_MS = 1000,
     DHTCALLS_REST_SHARE = 4,
-    DHTCALLS_REST_MAX_MS = 20 * 60 * 1000,
+    DHTCALLS_REST_MAX_MS = 30 * 60 * 1000,
     DHTCALLS_HURRIES = 10, /* rests that can be cut short; then one an hour */
 };
 
