@@ -20,6 +20,7 @@
 #include <uv.h>
 
 #include "net/address.h"
+#include "net/dial.h"
 #include "net/watch.h"
 #include "net/loop.h"
 #include "util/err.h"
@@ -209,7 +210,8 @@ static int listen_on_host(const char *host, uint16_t port, struct err *e)
     int rv;
 
     snprintf(service, sizeof(service), "%u", (unsigned)port);
-    rv = getaddrinfo(host, service, &hints, &list);
+    rv = dial_is_dht_name(host) ? EAI_NONAME
+                                : getaddrinfo(host, service, &hints, &list);
     if (rv != 0) {
         return err_set(e, P2P_EINVAL, _("listen on %s: %s"), host,
                        gai_strerror(rv));

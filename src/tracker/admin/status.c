@@ -11,6 +11,7 @@
 #include <sys/time.h>
 #include <unistd.h>
 
+#include "net/dial.h"
 #include "tracker/admin/metrics.h"
 #include "tracker/admin/operate.h"
 #include "util/buf.h"
@@ -58,7 +59,8 @@ static int dial(const struct contact *c, struct err *e)
 
     contact_format(c, address, sizeof(address));
     snprintf(port, sizeof(port), "%u", (unsigned)c->port);
-    if (getaddrinfo(c->host, port, &hints, &list) != 0 || list == NULL) {
+    if (dial_is_dht_name(c->host) ||
+        getaddrinfo(c->host, port, &hints, &list) != 0 || list == NULL) {
         return err_set(e, P2P_ECONNECT, "%s is not an address", address);
     }
     fd = socket(list->ai_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
