@@ -416,6 +416,7 @@ int quic_new(struct loop *l, const struct quic_config *config,
 
     q->config = *config;
     q->loop = l;
+    q->on_socket_ready = quic_flush;
     q->heard = now_ns();
     q->unacked = NEVER;
     q->timer_due = NEVER;

@@ -46,6 +46,7 @@ struct quic {
     struct quic_stream *streams[2 * PATH_STREAMS_MAX];
     unsigned stream_count, own_stream_count;
     unsigned turn; /* the stream that sends next */
+    void (*on_socket_ready)(struct quic *q);
 };
 
 void quic_crypto_set_callbacks(ngtcp2_callbacks *c);

@@ -59,7 +59,7 @@ static void on_readable(void *arg)
     struct quic_stream *s = arg;
 
     s->may_read = true;
-    quic_flush(s->quic);
+    s->quic->on_socket_ready(s->quic);
 }
 
 static void on_writable(void *arg)
@@ -67,7 +67,7 @@ static void on_writable(void *arg)
     struct quic_stream *s = arg;
 
     s->is_socket_full = false;
-    quic_flush(s->quic);
+    s->quic->on_socket_ready(s->quic);
 }
 
 static void stream_free(struct quic_stream *s)
