@@ -31,6 +31,7 @@ from shelllib import Shell, converse  # noqa: E402
 
 SIZES = [int(word) for word in os.environ.get('BENCH_BYTES', '100000 536870912').split()]
 ROUNDS = int(os.environ.get('BENCH_ROUNDS', 5))
+LARGE = 100 << 20  # below it the time is mostly that of making two accounts
 RELAY = ['--relay', '127.0.0.1:9009', '--relay6', '', '--disable-clipboard', '--ignore-stdin']
 
 
@@ -79,12 +80,12 @@ class Croc:
             if line.rstrip().endswith(b' has 1'):
                 self.has_sender.set()
 
-    def send(self, path: str) -> float:
+    def send(self, path: str, *options: str) -> float:
         environment = dict(self.environment, CROC_SECRET=secrets.token_hex(8))
         self.has_sender.clear()
         with tempfile.TemporaryDirectory(prefix='p2p-test.') as home:
             start = time.monotonic()
-            sender = subprocess.Popen(['croc', *RELAY, 'send', '--no-local', path],
+            sender = subprocess.Popen(['croc', *RELAY, *options, 'send', '--no-local', path],
                                       env=environment, stderr=subprocess.DEVNULL)
             try:
                 if not self.has_sender.wait(DEADLINE):  # a receiver who comes first may fail
@@ -107,8 +108,10 @@ def measure(path: str, croc: Optional[Croc]) -> None:
           % (size, get, share, join - share, get - join))
     if croc:
         rival = statistics.median(took for _, took in rounds)
-        print('%d bytes: %.2f s with croc' % (size, rival))
-        goals.at_most("the time over croc's for %d bytes" % size, get / rival, 1)
+        plain = statistics.median(croc.send(path, '--no-compress') for _ in range(ROUNDS))
+        print('%d bytes: %.2f s with croc, %.2f s without its compression' % (size, rival, plain))
+        if size >= LARGE:
+            goals.at_most("the time over croc's for %d bytes" % size, get / rival, 1)
 
 
 def main() -> None:

@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: MIT
-"""A libtorrent member of a group, over plain TCP, for swarm_runs.py.
+"""A libtorrent member of a group, over plain TCP, or over uTP if LTSWARM_UTP is set.
 
     ltswarm.py make TORRENT SOURCE
     ltswarm.py ADDRESS TORRENT DIRECTORY
@@ -14,7 +14,8 @@ import time
 
 import libtorrent as lt
 
-PORT = 6881
+PORT = int(os.environ.get('LTSWARM_PORT', 6881))
+IS_UTP = 'LTSWARM_UTP' in os.environ
 
 
 def make(torrent: str, source: str) -> None:
@@ -30,7 +31,8 @@ def take_part(address: str, torrent: str, directory: str) -> None:
     session = lt.session({
         'listen_interfaces': '%s:%d' % (address, PORT),
         'enable_dht': False, 'enable_lsd': False, 'enable_upnp': False, 'enable_natpmp': False,
-        'enable_outgoing_utp': False, 'enable_incoming_utp': False})
+        'enable_outgoing_utp': IS_UTP, 'enable_incoming_utp': IS_UTP,
+        'enable_outgoing_tcp': not IS_UTP, 'enable_incoming_tcp': not IS_UTP})
     params = lt.add_torrent_params()
     params.ti = lt.torrent_info(torrent)
     params.save_path = directory
