@@ -192,6 +192,7 @@ static struct limits_settings limits_of(const struct settings *s)
 {
     struct limits_settings l = {
         .exempts_lan = !settings_on(s, SETTING_LIMIT_LAN),
+        .yields = settings_on(s, SETTING_YIELD),
         .at_once = (unsigned)settings_number(s, SETTING_AT_ONCE),
         .is_at_once_set =
             settings_origin(s, SETTING_AT_ONCE) != ORIGIN_BUILT_IN,

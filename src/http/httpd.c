@@ -65,6 +65,7 @@ struct httpd_exchange {
     const struct httpd_watch *watch;
     void *arg;
     uint64_t owed; /* bytes of the body */
+    struct gate_facts facts;
     bool has_head;
     bool keep_alive;
     bool lacks_tls;
@@ -401,6 +402,17 @@ bool httpd_has_room(const struct httpd_exchange *x)
 {
     return conn_takes_writes(x->conn) &&
            conn_queued(x->conn) < (is_busy(x->server) ? 1 : CONN_LOW_WATER);
+}
+
+const char *httpd_next_hop(const struct httpd_exchange *x)
+{
+    return conn_address(x->conn);
+}
+
+struct gate_facts httpd_measure(struct httpd_exchange *x)
+{
+    return gate_note(&x->facts, conn_rtt_us(x->conn),
+                     conn_queued(x->conn) + conn_unacked(x->conn));
 }
 
 void httpd_write(struct httpd_exchange *x, const void *data, size_t size)

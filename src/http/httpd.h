@@ -16,6 +16,8 @@
 #include <stdint.h>
 #include <sys/types.h>
 
+#include "net/gate.h"
+
 struct err;
 struct httpd;
 struct httpd_exchange; /* one request and its answer */
@@ -74,6 +76,10 @@ ssize_t httpd_read(struct httpd_exchange *x, uint8_t *data, size_t size,
 
 /* The caller's address, without port; valid as long as `x`. */
 const char *httpd_address(const struct httpd_exchange *x);
+
+/* For a gate: "ip:port" of the caller or its proxy, and the way there. */
+const char *httpd_next_hop(const struct httpd_exchange *x);
+struct gate_facts httpd_measure(struct httpd_exchange *x);
 
 /* Send the head; arguments as for httpreq_head(). True when `length` bytes are
  * to follow; false (HEAD, 304, empty) when only httpd_end() is left to do. */

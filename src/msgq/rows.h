@@ -187,10 +187,10 @@ struct row_peer {
     /* What it got from here lately, newest first: number of the piece + 1 (0
      * ends the list), and how many milliseconds ago. */
     uint32_t given[ROWS_GIVEN], given_ago[ROWS_GIVEN];
-    int32_t load;    /* 0..100; -1 when it is not known */
-    uint32_t queue;  /* our outstanding requests to it */
-    int32_t rtt_ms;  /* -1 unknown */
-    uint32_t pieces; /* it has */
+    int32_t load, use, own_use; /* 0..100, or -1; the last is our part */
+    uint32_t queue;             /* our outstanding requests to it */
+    int32_t rtt_ms;             /* -1 unknown */
+    uint32_t pieces;            /* it has */
     /* A digit for the level of each part: ROWS_BUCKETS of them, and a finer map
      * if it lacks pieces and this computer needs none. Either may be NULL. */
     char *buckets, *map;
@@ -198,7 +198,7 @@ struct row_peer {
     bool is_origin; /* serves a whole directory: asked last */
     bool is_slow;   /* slower than what was asked of it, or stopped */
     uint32_t bad_blocks;
-    bool banned;
+    bool banned, is_yielding, we_yield; /* see the setting net.yield */
     enum way_kind way;
     char *via; /* the member who relays; NULL: the tracker, or nobody */
 };

@@ -13,6 +13,7 @@
 #define P2P_NET_CARRIED_H
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
 struct sockaddr_storage;
@@ -28,9 +29,11 @@ void carried_report(const char *address, uint32_t rtt_us, uint32_t unacked_ms);
 
 /* Was `fd` added? Then no TCP port is at either end. */
 bool carried_has(int fd);
+bool carried_leads_to(const char *address); /* was one added for it? */
 
 /* In place of getpeername() and TCP_INFO, for a socket of either kind. */
 bool carried_get_peer(int fd, struct sockaddr_storage *out);
 uint32_t carried_rtt_us(int fd); /* 0: unknown */
+size_t carried_unacked(int fd);  /* as conn_unacked() */
 
 #endif /* P2P_NET_CARRIED_H */

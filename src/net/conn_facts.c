@@ -105,6 +105,26 @@ bool carried_has(int fd)
     return find_carried(fd, &entry);
 }
 
+bool carried_leads_to(const char *address)
+{
+    struct sockaddr_storage peer;
+    bool is_found = false;
+
+    if (!address_from_text(address, &peer)) {
+        return false;
+    }
+    pthread_mutex_lock(&carried_lock);
+    for (size_t i = 0; i < carried_slots && !is_found; i++) {
+        const struct carried *entry = carried_by_fd[i];
+
+        is_found = entry != NULL &&
+                   address_is_equal((const struct sockaddr *)&entry->peer,
+                                    (struct sockaddr *)&peer);
+    }
+    pthread_mutex_unlock(&carried_lock);
+    return is_found;
+}
+
 bool carried_get_peer(int fd, struct sockaddr_storage *out)
 {
     socklen_t size = sizeof *out;
@@ -135,14 +155,19 @@ uint32_t carried_rtt_us(int fd)
     return find_carried(fd, &entry) ? entry.rtt_us : tcp_info_of(fd).tcpi_rtt;
 }
 
-size_t conn_unacked(const struct conn *c)
+size_t carried_unacked(int fd)
 {
     int bytes = 0;
 
+    return ioctl(fd, SIOCOUTQ, &bytes) == 0 ? (size_t)bytes : 0;
+}
+
+size_t conn_unacked(const struct conn *c)
+{
     if (c->via != NULL) {
         return (size_t)c->via->measure(c->via_arg, CONN_UNACKED);
     }
-    return ioctl(c->stream.fd, SIOCOUTQ, &bytes) == 0 ? (size_t)bytes : 0;
+    return carried_unacked(c->stream.fd);
 }
 
 size_t conn_queued(const struct conn *c)

@@ -230,7 +230,7 @@ static bool is_neighbour(const uv_interface_address_t *a, const char *host)
                         &a->netmask.netmask4.sin_addr, 4);
 }
 
-bool interfaces_are_near(const char *address)
+static bool is_in_own_subnet(const char *address, bool counts_vpns)
 {
     uv_interface_address_t *all = NULL;
     struct contact at;
@@ -242,10 +242,21 @@ bool interfaces_are_near(const char *address)
         return false;
     }
     for (int i = 0; i < count && !is_near; i++) {
-        is_near = is_neighbour(&all[i], at.host);
+        is_near = is_neighbour(&all[i], at.host) &&
+                  (counts_vpns || !interfaces_is_vpn(all[i].name));
     }
     uv_free_interface_addresses(all, count);
     return is_near;
+}
+
+bool interfaces_are_near(const char *address)
+{
+    return is_in_own_subnet(address, true);
+}
+
+bool interfaces_are_in_lan(const char *address)
+{
+    return is_in_own_subnet(address, false);
 }
 
 bool interfaces_have(int fd)

@@ -33,6 +33,9 @@ bool interfaces_lead_to(const char *address);
 /* Is "ip:port" this computer, or in one of its own subnets? */
 bool interfaces_are_near(const char *address);
 
+/* The same without the subnets of VPNs, whose packets take the uplink. */
+bool interfaces_are_in_lan(const char *address);
+
 /* Does a socket still have an address of this computer? When it moved to
  * another network, nothing comes any more on those of before, and nobody says
  * so. */

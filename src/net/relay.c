@@ -11,6 +11,9 @@
 #include <unistd.h>
 #include <uv.h>
 
+#include "net/address.h"
+#include "net/carried.h"
+#include "net/gate.h"
 #include "net/loop.h"
 #include "net/timeout.h"
 #include "net/watch.h"
@@ -35,8 +38,11 @@ struct relay_end {
     int fd; /* -1 until it has come */
     struct watch *watch;
     size_t credit; /* what it left of its last portion: windows cut them */
+    struct gate_sender *pacing; /* of what is sent to it; or NULL */
+    struct gate_facts facts;
     bool is_in_line;
     bool is_full;   /* it takes no more now */
+    bool is_held;   /* the gate lets nothing go to it now */
     bool has_ended; /* it sends no more */
 };
 
@@ -65,7 +71,8 @@ struct relay {
     uint64_t rate, bytes;
     struct ratelimit budget;
     size_t portion;
-    uint8_t *buffer; /* of two portions */
+    uint8_t *buffer;         /* of two portions */
+    const struct gate *gate; /* or NULL */
     void (*on_links)(void *arg);
     void *arg;
 };
@@ -96,6 +103,9 @@ static void link_free(struct relay_link *k)
     for (struct relay_end *e = k->ends; e < k->ends + 2; e++) {
         if (e->is_in_line) {
             TAILQ_REMOVE(&k->relay->line, e, in_line);
+        }
+        if (e->pacing != NULL) {
+            k->relay->gate->close(e->pacing);
         }
         watch_free(e->watch);
         if (e->fd >= 0) {
@@ -187,7 +197,8 @@ static struct relay_end *opposite(const struct relay_end *e)
 static void watch_ends(struct relay_link *k)
 {
     for (struct relay_end *e = k->ends; e < k->ends + 2; e++) {
-        bool reads = !e->has_ended && !e->is_in_line && !opposite(e)->is_full;
+        bool reads = !e->has_ended && !e->is_in_line && !opposite(e)->is_full &&
+                     !opposite(e)->is_held;
 
         watch_set(e->watch,
                   (reads ? UV_READABLE : 0) | (e->is_full ? UV_WRITABLE : 0));
@@ -201,8 +212,14 @@ static bool carry(struct relay_end *from)
     struct relay_end *to = opposite(from);
     size_t most =
         r->portion + (from->credit < r->portion ? from->credit : r->portion);
-    ssize_t seen = recv(from->fd, r->buffer, most, MSG_PEEK), sent;
+    size_t paced = to->pacing != NULL ? r->gate->allow(to->pacing) : most;
+    ssize_t seen, sent;
 
+    to->is_held = paced == 0;
+    if (to->is_held) {
+        return true;
+    }
+    seen = recv(from->fd, r->buffer, paced < most ? paced : most, MSG_PEEK);
     if (seen < 0) {
         return errno == EAGAIN;
     }
@@ -214,6 +231,9 @@ static bool carry(struct relay_end *from)
     to->is_full = sent < seen;
     if (sent < 0) {
         return errno == EAGAIN;
+    }
+    if (to->pacing != NULL) {
+        r->gate->spend(to->pacing, (size_t)sent);
     }
     from->link->moved_ms = loop_now_ms(r->loop);
     from->credit = most - (size_t)sent;
@@ -338,6 +358,32 @@ static bool make_room(struct relay *r, const struct relay_ticket *t,
     return true;
 }
 
+static struct gate_facts measure(void *arg)
+{
+    struct relay_end *e = arg;
+
+    return gate_note(&e->facts, carried_rtt_us(e->fd), carried_unacked(e->fd));
+}
+
+static void on_paced_turn(void *arg)
+{
+    struct relay_end *e = arg;
+
+    e->is_held = false;
+    watch_ends(e->link);
+}
+
+static void begin_pacing(struct relay *r, struct relay_end *e)
+{
+    struct sockaddr_storage far;
+    char address[ADDRESS_TEXT_MAX];
+
+    (void)carried_get_peer(e->fd, &far);
+    address_format((struct sockaddr *)&far, address);
+    e->pacing = r->gate->open(
+        &(struct gate_setup){r->loop, address, measure, on_paced_turn, e});
+}
+
 static void join(struct relay_link *k)
 {
     struct relay *r = k->relay;
@@ -346,6 +392,9 @@ static void join(struct relay_link *k)
 
     for (struct relay_end *e = k->ends; ok && e < k->ends + 2; e++) {
         ok = watch_new(r->loop, e->fd, on_end, e, &e->watch) == 0;
+        if (ok && r->gate != NULL) {
+            begin_pacing(r, e);
+        }
     }
     log_trace("reach", "relay %s %s", ok ? "joins" : "has no room for",
               k->ticket.asker);
@@ -473,6 +522,11 @@ void relay_set_rate(struct relay *r, uint64_t rate)
         clear(&r->expected, NULL, NULL);
         clear(&r->joined, NULL, NULL);
     }
+}
+
+void relay_set_gate(struct relay *r, const struct gate *gate)
+{
+    r->gate = gate;
 }
 
 struct relay_stats relay_stats(const struct relay *r)

@@ -12,6 +12,7 @@
 
 #include "net/opening.h"
 
+struct gate;
 struct loop;
 struct relay;
 
@@ -45,6 +46,9 @@ void relay_free(struct relay *r); /* NULL is allowed */
 /* Bytes a second, of both directions together; 0 ends all links. */
 void relay_set_rate(struct relay *r, uint64_t rate);
 struct relay_stats relay_stats(const struct relay *r);
+
+/* Before the first link: `gate` paces what goes to each end. */
+void relay_set_gate(struct relay *r, const struct gate *gate);
 
 /* The ticket and its two connections may come in any order; `fd` is taken. */
 void relay_expect(struct relay *r, const struct relay_ticket *t);

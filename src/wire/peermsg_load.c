@@ -28,6 +28,9 @@ int peermsg_put_load(struct buf *b, uint8_t id, const struct peermsg_load *l)
         put(&text, "held", l->held);
         put(&text, "limit", l->limit);
     }
+    if (l->line > 0) {
+        put(&text, "line", l->line);
+    }
     if (l->has_own) {
         put(&text, "own", l->own);
     }
@@ -39,6 +42,12 @@ int peermsg_put_load(struct buf *b, uint8_t id, const struct peermsg_load *l)
     put(&text, "slots", l->slots);
     if (l->is_spreading) {
         put(&text, "spreading", 1);
+    }
+    if (l->has_use) {
+        put(&text, "use", l->use);
+    }
+    if (l->is_yielding) {
+        put(&text, "yielding", 1);
     }
     bencode_put_end(&text);
     rv = peermsg_put_extended(b, id, buf_head(&text), buf_length(&text));
@@ -77,6 +86,12 @@ int peermsg_read_load(const uint8_t *data, size_t size,
     l.has_own = get(&dict, "own", &l.own) == 0;
     l.is_spreading = get(&dict, "spreading", &flag) == 0 && flag > 0;
     l.is_queued = get(&dict, "queued", &flag) == 0 && flag > 0;
+    l.is_yielding = get(&dict, "yielding", &flag) == 0 && flag > 0;
+    l.has_use = get(&dict, "use", &l.use) == 0;
+    (void)get(&dict, "line", &l.line);
+    if (l.use > 100) {
+        return P2P_EPROTO;
+    }
     *out = l;
     return 0;
 }

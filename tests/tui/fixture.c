@@ -299,6 +299,7 @@ struct event *fixture_peers(unsigned step)
         p->user = mem_strdup(peers[i].user);
         p->address = mem_strdup("10.0.0.7:6000");
         p->load = (peers[i].load + (int32_t)(step * (i + 3)) % 40) % 100;
+        p->use = p->load;
         p->rtt_ms = peers[i].rtt;
         p->rate_down = peers[i].rate * MIB / 10;
         p->total_down = peers[i].gave * MIB / 10;

@@ -8,6 +8,7 @@
 
 #include <cmocka.h>
 
+#include <stdlib.h>
 #include <sys/param.h>
 
 #include "engine/peers/policy/capacity.h"
@@ -168,6 +169,42 @@ static void capacity_is_news_by_change_and_age(void **state)
     }
 }
 
+/* Five seconds at `rate` kB/s; a negative one keeps requests waiting. */
+static void send_at(struct model *m, int rate)
+{
+    for (int i = 0; i < 25; i++) {
+        m->n.acked += (uint64_t)abs(rate) * 200;
+        m->n.queue = rate < 0 ? BUFFERS : 0;
+        m->now += 200;
+        capacity_sample(&m->c, &m->n, m->now);
+    }
+}
+
+static void capacity_use_of_line_or_limit(void **state)
+{
+    static const struct {
+        int before, now, limit, use;
+    } rows[] = {
+        {0, -400, 400, 100}, {0, 200, 400, 50}, {0, -600, 0, 100},
+        {-600, 300, 0, 50},  {-600, 0, 0, 0},   {-600, 300, 9000, 50},
+        {-600, -300, 0, 95}, {0, 0, 0, 0},
+    };
+    struct model never_full = {0};
+
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        struct model m = {0};
+
+        send_at(&m, rows[i].before);
+        send_at(&m, rows[i].now);
+        assert_in_range(abs(capacity_use(&m.c, (uint64_t)rows[i].limit * 1000) -
+                            rows[i].use),
+                        0, 7);
+    }
+    send_at(&never_full, 300);
+    assert_int_equal(capacity_use(&never_full.c, 0), -1);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -178,6 +215,7 @@ int main(void)
         cmocka_unit_test(capacity_sinks_while_packets_queue),
         cmocka_unit_test(capacity_survives_one_stuck_connection),
         cmocka_unit_test(capacity_is_news_by_change_and_age),
+        cmocka_unit_test(capacity_use_of_line_or_limit),
     };
 
     return cmocka_run_group_tests_name("engine/capacity", tests, NULL, NULL);

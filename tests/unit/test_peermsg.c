@@ -773,6 +773,7 @@ static void peermsg_load_golden(void **state)
         "d5:limiti1e5:queuei1e4:ratei1e5:slotsi1ee",
         "d4:heldi101e5:limiti1e5:queuei1e4:ratei1e5:slotsi1ee",
         "d5:queuei1e4:ratei1ee",
+        "d5:queuei1e4:ratei1e5:slotsi1e3:usei101ee",
         "d5:queuei-1e4:ratei1e5:slotsi1ee",
         "d5:queue1:14:ratei1e5:slotsi1ee",
         "d5:queuei1e4:ratei9007199254740992e5:slotsi1ee",
@@ -802,13 +803,15 @@ static void peermsg_load_optional_keys(void **state)
 {
     struct fixture *f = *state;
     static const char golden[] =
-        "d3:owni7e5:queuei9e6:queuedi1e4:ratei1e5:slotsi0e9:spreadingi1ee";
+        "d4:linei8e3:owni7e5:queuei9e6:queuedi1e4:ratei1e5:slotsi0e"
+        "9:spreadingi1e3:usei0e8:yieldingi1ee";
     struct peermsg_load l;
     struct peermsg m;
 
     assert_int_equal(
         peermsg_read_load((const uint8_t *)golden, sizeof golden - 1, &l), 0);
     assert_true(l.has_own && l.own == 7 && l.is_queued && l.is_spreading);
+    assert_true(l.line == 8 && l.has_use && l.use == 0 && l.is_yielding);
     assert_int_equal(peermsg_put_load(&f->b, 5, &l), 0);
     assert_int_equal(read_one(f, buf_head(&f->b), buf_length(&f->b), &m), 1);
     assert_int_equal(m.size, sizeof golden - 1);

@@ -42,7 +42,7 @@ static void main_view_warns_from_half_load(void **state)
 
     (void)state;
     stage_open(&s, GLYPH_FULL);
-    e->rows.peers[0].load = 50;
+    e->rows.peers[0].load = e->rows.peers[0].use = 50;
     stage_post(&s, e);
     assert_true(stage_shows(&s, "2 busy"));
     stage_close(&s);

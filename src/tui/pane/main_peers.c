@@ -71,10 +71,12 @@ void main_peers_describe(const struct ui *ui, int pane, struct pane_title *t)
     bool giving = band_is_giving(ui);
     unsigned busy = 0, overloaded = 0;
     const char *name = NULL;
+    bool yields = false;
 
     (void)pane;
     for (size_t i = 0; i < r->count; i++) {
         busy += (giving ? r->peers[i].rate_up : r->peers[i].rate_down) > 0;
+        yields |= giving ? r->peers[i].we_yield : r->peers[i].is_yielding;
         if (r->peers[i].load >= WORDING_BUSY) {
             overloaded++;
             name = r->peers[i].user;
@@ -92,6 +94,10 @@ void main_peers_describe(const struct ui *ui, int pane, struct pane_title *t)
         snprintf(t->right, sizeof(t->right),
                  ngettext("%u of %zu sending", "%u of %zu sending", busy), busy,
                  r->count);
+    }
+    if (yields && overloaded == 0) {
+        phrase_add(&t->figures, ROLE_FRAME, "%s%s", _("holding back"),
+                   t->right[0] != '\0' ? ", " : "");
     }
 }
 
@@ -195,21 +201,26 @@ void main_peers_draw_who(const struct spot *s)
               p->user != NULL ? p->user : p->address);
 }
 
-/* Uncoloured, so that it does not read as the progress of the download. */
+/* Uncoloured, so that it does not read as the progress of the download. Our
+ * part comes first, and that of others is dimmer. */
 void main_peers_draw_load(const struct spot *s)
 {
     const struct row_peer *p = s->row;
     const bool is_busy = p->load >= WORDING_BUSY;
-    const int load = p->load < 100 ? p->load : 100,
+    const int use = p->use < 100 ? p->use : 100,
               meter = s->width - PEERS_NUMBER;
 
-    if (load < 0) {
+    if (use < 0) {
         columns_put(s, ROLE_FRAME, "-");
         return;
     }
-    draw_bar_in(s->c, s->x, s->y, meter, load, is_busy ? ROLE_BUSY : ROLE_TEXT);
+    draw_bar_in(s->c, s->x, s->y, meter, use, is_busy ? ROLE_BUSY : ROLE_FRAME);
+    for (int i = 0;
+         i < draw_bar_cells(meter, p->own_use < use ? p->own_use : use); i++) {
+        canvas_sign(s->c, s->x + i, s->y, GLYPH_BLOCK, ROLE_TEXT);
+    }
     draw_format(s->c, s->x + meter, s->y, PEERS_NUMBER,
-                is_busy ? ROLE_BUSY : ROLE_TEXT, "%4d%%%s", load,
+                is_busy ? ROLE_BUSY : ROLE_TEXT, "%4d%%%s", use,
                 is_busy && !s->c->cells->has_tones ? "!" : "");
 }
 

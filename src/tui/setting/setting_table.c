@@ -202,6 +202,10 @@ static const struct setting table[SETTING_COUNT] = {
         "limit.lan", NULL, "on", N_("Limits in the LAN too"), "",
         N_("Off: limits do not apply to members in your own network or on this computer."),
         NULL, SECTION_LIMITS, SETTING_BOOL, 0, 0, true},
+    [SETTING_YIELD] = {
+        "net.yield", NULL, "on", N_("Uploads hold back"), "",
+        N_("Slows uploads while they would delay calls and browsing in your home."),
+        NULL, SECTION_LIMITS, SETTING_BOOL, 0, 0, true},
     [SETTING_AT_ONCE] = {
         "limit.downloads", NULL, "4", N_("Downloads at once"), "",
         N_("The others wait in a queue, except small ones. 0: no queue."),

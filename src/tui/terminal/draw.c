@@ -199,14 +199,21 @@ int draw_percent(uint64_t part, uint64_t whole)
     return percent == 0 && part > 0 ? 1 : percent;
 }
 
-void draw_bar_in(struct canvas *c, int x, int y, int width, int percent,
-                 enum theme_role role)
+int draw_bar_cells(int width, int percent)
 {
     int filled = (width * percent + 50) / 100;
 
     filled -= filled == width && percent < 100;
+    return filled <= 0 && width > 0 && percent > 0 ? 1 : filled;
+}
+
+void draw_bar_in(struct canvas *c, int x, int y, int width, int percent,
+                 enum theme_role role)
+{
+    const int filled = draw_bar_cells(width, percent);
+
     for (int i = 0; i < width; i++) {
-        bool is_full = i < filled || (i == 0 && percent > 0);
+        bool is_full = i < filled;
 
         canvas_sign(c, x + i, y,
                     is_full || canvas_has_tones(c) ? GLYPH_BLOCK : GLYPH_NONE,

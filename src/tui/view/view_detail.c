@@ -91,8 +91,7 @@ bool view_detail_choose(struct ui *ui, const char *group, const char *name)
 static int compare_peers(const void *left, const void *right, int column)
 {
     const struct row_peer *a = left, *b = right;
-    int order =
-        column == BY_LOAD ? (b->load > a->load) - (b->load < a->load) : 0;
+    int order = column == BY_LOAD ? (b->use > a->use) - (b->use < a->use) : 0;
 
     return order != 0 ? order : main_peers_compare(a, b, column);
 }

@@ -15,7 +15,7 @@ NUMBERS = set('''members online files requests created bytes time since seen
     copies copies_off heard update_bytes files_new files_changed files_removed files_own
     reused takers finished took_ms slots slot_seconds piece files_here
     size seeders leechers pieces piece_length have pieces_have rate_down rate_up
-    total_down total_up eta peers bad_blocks load queue rtt_ms delay_ms
+    total_down total_up eta peers bad_blocks load use queue rtt_ms delay_ms
     limit_down limit_up priority place rate left_out_count litter hidden_names
     renamed_count skipped_link_count undated
     cert_until users users_online groups items item_bytes join_requests swarms

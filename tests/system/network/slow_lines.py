@@ -19,6 +19,7 @@ def watch(giver, observer):
 
 
 def jam(alice, alice_at, bob, observer):
+    alice.do('set net.yield off')
     load = watch(alice, observer)
     alice_at.cable(up=1000, loss=0, queue=1024)
     # Unlike BBR, this one fills a router's queue.

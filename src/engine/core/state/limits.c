@@ -12,6 +12,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/peers/server/server.h"
 #include "engine/peers/swarm/throttle.h"
+#include "engine/peers/peer/yieldgate.h"
 #include "net/loop.h"
 #include "net/stream.h"
 #include "util/clock.h"
@@ -252,6 +253,7 @@ static void configure(struct limits *l, const struct limits_settings *s)
         }
     }
     l->settings = *s;
+    yieldgate_enable(s->yields);
     hand_out(l);
     if (ends_command) {
         save(l);
@@ -315,6 +317,8 @@ void limits_setting(struct limits *l, const char *key, const char *value,
         save(l);
     } else if (strcmp(key, "limit.lan") == 0) {
         s.exempts_lan = strcmp(value, "off") == 0;
+    } else if (strcmp(key, "net.yield") == 0) {
+        s.yields = strcmp(value, "off") != 0;
     } else if (strcmp(key, "limit.downloads") == 0) {
         s.at_once = (unsigned)strtoul(value, NULL, 10);
         s.is_at_once_set = is_set;

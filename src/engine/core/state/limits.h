@@ -22,7 +22,7 @@ enum { LIMITS_MAX = 256 /* rules */ };
 
 struct limits_settings {
     struct speed all[SPEED_DIRECTIONS];
-    bool exempts_lan;
+    bool exempts_lan, yields;
     unsigned dscp;
     unsigned at_once;    /* downloads; 0: any number */
     bool is_at_once_set; /* by the user, and so never exceeded */

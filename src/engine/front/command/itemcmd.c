@@ -327,7 +327,7 @@ static void fill_holder(json_t *one, struct row_peer *p)
     p->address = mem_strdup(json_string_value(best));
     p->is_seed = json_is_true(json_object_get(one, "seed"));
     p->way = WAY_NONE;
-    p->load = -1;
+    p->load = p->use = -1;
     p->rtt_ms = -1;
 }
 

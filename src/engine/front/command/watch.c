@@ -205,6 +205,7 @@ static uint64_t sum_peers(const struct rows *rows)
         mix(&sum, p->rates_down, sizeof p->rates_down);
         mix(&sum, p->rates_up, sizeof p->rates_up);
         mix_number(&sum, (uint64_t)(int64_t)p->load);
+        mix_number(&sum, (uint64_t)(int64_t)p->use);
     }
     return sum;
 }

@@ -140,6 +140,7 @@ static void end_renewed(struct webbody *b)
 static void free_body(struct webbody *b)
 {
     close_item(b);
+    webvalve_end(&b->limit);
     webrenewal_cancel(b->renewal);
     end_renewed(b);
     if (b->is_answered) {
@@ -934,7 +935,7 @@ void webbody_request(void *arg, struct httpd_exchange *x, struct httpreq *r)
                           .request = r,
                           .route = route,
                           .status = 200,
-                          .limit = {.on_turn = pump, .arg = b}};
+                          .limit = {.on_turn = pump, .arg = b, .paced = x}};
     buf_init(&b->fields, FIELDS_MAX);
     LIST_INSERT_HEAD(&all->bodies, b, link);
     httpd_watch(x, &watch, b);

@@ -7,6 +7,8 @@
 #include <string.h>
 
 #include "engine/peers/policy/valve.h"
+#include "engine/peers/server/yieldsender.h"
+#include "http/httpd.h"
 #include "net/interfaces.h"
 #include "net/loop.h"
 #include "trust/listing.h"
@@ -129,6 +131,41 @@ static bool is_exempt(const struct webvalve_user *u)
            !is_held(u->valve->all);
 }
 
+static struct gate_facts measure(void *arg)
+{
+    const struct webvalve_user *u = arg;
+
+    return httpd_measure(u->paced);
+}
+
+static void on_paced_turn(void *arg)
+{
+    const struct webvalve_user *u = arg;
+
+    u->on_turn(u->arg);
+}
+
+static size_t pace(struct webvalve_user *u, size_t size)
+{
+    size_t allowed;
+
+    if (u->paced != NULL && !u->has_begun) {
+        u->has_begun = true;
+        u->pacing = yieldsender_gate.open(
+            &(struct gate_setup){u->valve->all->loop, httpd_next_hop(u->paced),
+                                 measure, on_paced_turn, u});
+    }
+    allowed = u->pacing != NULL ? yieldsender_gate.allow(u->pacing) : size;
+    return allowed < size ? allowed : size;
+}
+
+void webvalve_end(struct webvalve_user *u)
+{
+    if (u->pacing != NULL) {
+        yieldsender_gate.close(u->pacing);
+    }
+}
+
 size_t webvalve_allow(struct webvalve_user *u)
 {
     size_t size = is_exempt(u) ? WEBVALVE_PORTION : allowance(u->valve);
@@ -136,12 +173,16 @@ size_t webvalve_allow(struct webvalve_user *u)
     if (size == 0) {
         TAILQ_INSERT_TAIL(&u->valve->waiting, u, turn);
         u->is_queued = true;
+        return 0;
     }
-    return size;
+    return pace(u, size);
 }
 
 void webvalve_spend(const struct webvalve_user *u, size_t bytes)
 {
+    if (u->pacing != NULL) {
+        yieldsender_gate.spend(u->pacing, bytes);
+    }
     if (!is_exempt(u)) {
         valve_spend(&u->valve->valve, "", bytes,
                     loop_now_ms(u->valve->all->loop));

@@ -12,6 +12,8 @@
 #include "util/speed.h"
 
 struct budget;
+struct gate_sender;
+struct httpd_exchange;
 struct listing;
 struct loop;
 struct webvalves;
@@ -21,12 +23,14 @@ enum { WEBVALVE_PORTION = 64 * 1024 /* bytes that are allowed at once */ };
 struct webvalve_user {
     void (*on_turn)(void *arg);
     void *arg;
-    bool is_near; /* in our own network */
+    bool is_near;                 /* in our own network */
+    struct httpd_exchange *paced; /* passes the yield gate too; or NULL */
 
     /* Set by the functions below. */
     struct webvalve *valve;
     TAILQ_ENTRY(webvalve_user) turn;
-    bool is_queued;
+    bool is_queued, has_begun;
+    struct gate_sender *pacing; /* NULL in the local network */
 };
 
 struct webvalves *webvalves_new(struct loop *loop, enum speed_direction d);
@@ -42,8 +46,9 @@ bool webvalves_is_near(const struct webvalves *all, const char *host);
 void webvalve_join(struct webvalves *all, struct webvalve_user *u,
                    const char *group, const struct listing *item);
 void webvalve_leave(struct webvalve_user *u); /* also if it never joined */
+void webvalve_end(struct webvalve_user *u);   /* at last, if it is `paced` */
 
-/* Bytes that may go now. With 0 the user is queued, and on_turn follows. */
+/* Bytes that may go now. With 0 the user waits, and on_turn follows. */
 size_t webvalve_allow(struct webvalve_user *u);
 void webvalve_spend(const struct webvalve_user *u, size_t bytes);
 

@@ -16,6 +16,8 @@ enum {
     REPLY_PART = 20,      /* of a download's rate is needed on the uplink */
     HAVE_BYTES = 200,     /* on the wire, with its acknowledgement */
     EMPTY_MS = 25,        /* of delay, besides that of one block */
+    USE_MS = 700,         /* over which use is smoothed */
+    LINE_MS = 1500,       /* and the line's rate */
     NEWS_PART = 4,        /* a smaller change is not worth a report */
     NEWS_URGENT_PART = 2,
 };
@@ -60,6 +62,29 @@ static void follow_line(struct capacity *c, bool is_full, bool has_begun,
             c->full *= 1 + 0.005 * (c->clear_samples - PACING_HOLD);
         }
         c->full = MAX(c->full, c->up);
+    }
+}
+
+/* While requests are kept waiting, it sends all that it can. */
+static void follow_use(struct capacity *c, const struct capacity_counts *now,
+                       double span_ms)
+{
+    const struct capacity_counts *then = &c->sampled;
+    uint64_t acked = now->acked - then->acked;
+    double rate = (double)(acked + now->other - then->other) * 1000 / span_ms;
+    bool is_backlogged =
+        (then->queue > then->in_flight && now->queue > now->in_flight) ||
+        is_standing(then->queue, now->queue, acked);
+
+    c->used += (rate - c->used) * span_ms / (span_ms + USE_MS);
+    c->backlog_ms = is_backlogged ? c->backlog_ms + span_ms : 0;
+    if (c->backlog_ms > USE_MS && c->line <= 0) {
+        c->line = c->used;
+    } else if (c->backlog_ms > USE_MS || (c->line > 0 && c->used > c->line)) {
+        c->line += (c->used - c->line) * span_ms / (span_ms + LINE_MS);
+    }
+    if (c->backlog_ms > LINE_MS) { /* it may have been on a faster network */
+        c->line = MIN(c->line, 1.2 * c->used);
     }
 }
 
@@ -115,8 +140,10 @@ void capacity_sample(struct capacity *c, const struct capacity_counts *now,
     }
     if (span < CAPACITY_REST_MS) {
         estimate(c, now, now_ms);
+        follow_use(c, now, (double)span);
     } else {
         *c = (struct capacity){.best = c->best,
+                               .line = c->line,
                                .down = c->down,
                                .down_ms = c->down_ms,
                                .rested = now->acked};
@@ -176,6 +203,24 @@ bool capacity_batches_haves(const struct capacity *c, uint32_t piece_length,
 {
     return c->full > 0 &&
            c->down / piece_length * peers * HAVE_BYTES > c->full / 8;
+}
+
+double capacity_most(const struct capacity *c, uint64_t limit)
+{
+    if (limit > 0 && (c->line <= 0 || (double)limit < c->line)) {
+        return (double)limit;
+    }
+    return c->line;
+}
+
+int capacity_use(const struct capacity *c, uint64_t limit)
+{
+    double most = capacity_most(c, limit);
+
+    if (most <= 0) {
+        return c->used < PACE_BLOCK ? 0 : -1;
+    }
+    return (int)MIN(100 * c->used / most + 0.5, 100);
 }
 
 static bool differ(double a, double b, unsigned part)

@@ -28,6 +28,7 @@ struct capacity_counts {
     uint64_t in_flight; /* the part of it that is being sent */
     uint64_t acked;     /* since the beginning */
     uint64_t prompt;    /* of those: sent and acknowledged between two counts */
+    uint64_t other;     /* sent to guests and as a relay, since the beginning */
 };
 
 /* All zeros: nothing is known. */
@@ -39,6 +40,9 @@ struct capacity {
     int64_t down_ms;
     double best; /* upload rate, lately */
     double full; /* upload rate when the line was full; 0: it never was */
+    double used; /* the rate now, with guests and relayed data */
+    double line; /* the same when it last was all that it could; 0: never */
+    double backlog_ms;      /* for which requests have been kept waiting */
     unsigned clear_samples; /* paced ones, since it was full */
     uint64_t rested;        /* bytes acknowledged before the last rest */
     uint64_t stood;         /* queued bytes, summed while the queue stands */
@@ -74,6 +78,12 @@ void capacity_spend(struct capacity *c, uint64_t bytes, int64_t now_ms);
  */
 bool capacity_batches_haves(const struct capacity *c, uint32_t piece_length,
                             uint32_t peers);
+
+/* What it can send under `limit` (0: none); 0 if that is not known. */
+double capacity_most(const struct capacity *c, uint64_t limit);
+
+/* The percentage of that which is in use, or -1. */
+int capacity_use(const struct capacity *c, uint64_t limit);
 
 /* What a load report says of the computer. */
 struct capacity_report {

@@ -5,6 +5,7 @@
 
 #include <stdio.h>
 
+#include "engine/peers/swarm/loadmeter.h"
 #include "engine/peers/swarm/swarm.h"
 #include "engine/peers/swarm/swarm_parts.h"
 #include "engine/peers/swarm/throttle.h"
@@ -134,6 +135,27 @@ static void rank_silence(const struct swarm *s, struct swarm_stats *out)
     if (silent != NULL && rank(out, SWARM_REASON_SILENT, 100)) {
         (void)snprintf(out->cause.user, sizeof out->cause.user, "%s",
                        s->parties[silent->party].user);
+    }
+}
+
+void bottleneck_find_yield(const struct swarm *s, struct swarm_stats *out)
+{
+    const struct member *most = NULL;
+
+    for (uint32_t i = 0; i < s->slots; i++) {
+        const struct member *m = s->members[i];
+
+        most = weight_of(m) > weight_of(most) ? m : most;
+        if (s->state.now == SWARM_SERVING && m != NULL && m->was_active &&
+            loadmeter_yields(m)) {
+            out->reason = SWARM_REASON_OWN_YIELD;
+        }
+    }
+    if (s->state.now == SWARM_LOADING && most != NULL &&
+        most->load.is_yielding) {
+        out->reason = SWARM_REASON_THEIR_YIELD;
+        (void)snprintf(out->cause.user, sizeof out->cause.user, "%s",
+                       s->parties[most->party].user);
     }
 }
 

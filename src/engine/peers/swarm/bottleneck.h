@@ -13,4 +13,7 @@ struct swarm_stats;
 /* Sets `reason` and `cause`, when there is one. */
 void bottleneck_find(const struct swarm *s, struct swarm_stats *out);
 
+/* The least of all causes: we hold back, or the peer that sends most does. */
+void bottleneck_find_yield(const struct swarm *s, struct swarm_stats *out);
+
 #endif /* P2P_ENGINE_BOTTLENECK_H */

@@ -4,6 +4,7 @@
 #include "engine/peers/swarm/busy.h"
 
 #include <float.h>
+#include <stdlib.h>
 #include <sys/param.h>
 
 #include "engine/peers/swarm/choke.h"
@@ -13,7 +14,15 @@
 #include "net/loop.h"
 #include "util/bitfield.h"
 
-enum { BUSY_BURST = 16 /* urgent reports beyond one a second */ };
+enum {
+    BUSY_BURST = 16,   /* urgent reports beyond one a second */
+    BUSY_USE_STEP = 5, /* percent: a smaller change is not worth a report */
+};
+
+static int use_of(const struct peermsg_load *l)
+{
+    return l->has_use ? (int)l->use : -1;
+}
 
 static struct capacity_report recall(const struct loadmeter_report *r)
 {
@@ -26,6 +35,9 @@ static void keep(struct loadmeter_report *r, const struct peermsg_load *l,
     r->queue = l->queue;
     r->own = l->own;
     r->rate = l->rate;
+    r->line = l->line;
+    r->use = use_of(l);
+    r->is_yielding = l->is_yielding;
     r->ms = now_ms;
 }
 
@@ -36,8 +48,13 @@ static bool is_computer_news(const struct peermsg_load *l,
 {
     struct capacity_report now = {l->queue, l->own, l->rate};
     struct capacity_report then = recall(told);
+    int use = use_of(l), told_use = told->use;
+    bool looks_different = abs(use - told_use) >= BUSY_USE_STEP ||
+                           (use <= 0 && use != told_use) ||
+                           l->is_yielding != told->is_yielding;
 
-    return told->ms == 0 || capacity_is_news(&now, &then, now_ms - told->ms);
+    return told->ms == 0 || capacity_is_news(&now, &then, now_ms - told->ms) ||
+           (looks_different && now_ms - told->ms >= CAPACITY_NEWS_MS);
 }
 
 static bool is_item_news(const struct peermsg_load *l,
@@ -62,13 +79,21 @@ static struct peermsg_load measure(const struct member *m, int64_t now_ms)
                              .is_queued =
                                  m->swarm->is_queued && m->load.is_spreading,
                              .is_spreading = m->swarm->is_spreading};
+    uint64_t limit = throttle_upload_limit(m);
+    int use = capacity_use(&line, limit);
 
     l.rate = (uint64_t)line.best;
+    l.line = (uint64_t)capacity_most(&line, limit);
+    l.is_yielding = r == NULL && loadmeter_yields(m);
     if (r != NULL) {
         l.limit = r->speed.rate;
         l.held = m->throttle.held.percent;
         l.rate = MIN(l.rate, l.limit);
+        l.line = l.limit;
+        use = 100;
     }
+    l.has_use = use >= 0;
+    l.use = (uint64_t)MAX(use, 0);
     return l;
 }
 
@@ -113,18 +138,6 @@ void busy_tell(struct member *m)
     }
 }
 
-/* The part of the round trip that packets spend in queues. */
-static uint32_t measure_delay(const struct member *m)
-{
-    uint32_t rtt = MAX(peer_rtt_us(m->peer), 1);
-    uint32_t least = m->meter.computer->least_rtt_us;
-
-    if (least == 0 || rtt < least) {
-        m->meter.computer->least_rtt_us = least = rtt;
-    }
-    return rtt - least;
-}
-
 void busy_recall(struct member *m)
 {
     struct loadmeter_peer *c = m->meter.computer;
@@ -132,12 +145,13 @@ void busy_recall(struct member *m)
     int64_t now = loop_now_ms(m->swarm->loop);
 
     if (c->least_rtt_us == 0 || c->least_rtt_us >= SWARM_FAR_MS * 1000) {
-        (void)measure_delay(m);
+        (void)loadmeter_delay_us(m);
     }
     m->is_far = c->least_rtt_us >= SWARM_FAR_MS * 1000;
     m->busy.has_heard = c->heard.ms != 0;
     m->load.queue = r.queue;
     m->load.rate = r.rate;
+    m->load.is_yielding = c->heard.is_yielding;
     m->pace.others_ms = capacity_others_ms(&r);
     /* When it stops, all its takers would rush at it for their last pieces. */
     if (m->load.is_spreading && m->in_picker && !m->swarm->is_queued) {
@@ -168,7 +182,7 @@ static void describe_download(struct swarm *s)
             supply += MAX((double)m->load.rate, m->down.per_second);
         }
         if (peer_requests(m->peer) > 0 || m->meter.counts.in_flight > 0) {
-            double delay = measure_delay(m);
+            double delay = loadmeter_delay_us(m);
 
             d.least_delay = MIN(d.least_delay, delay);
             d.upload_delay += delay * (double)m->meter.counts.in_flight;

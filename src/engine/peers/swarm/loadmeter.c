@@ -4,11 +4,13 @@
 #include "engine/peers/swarm/loadmeter.h"
 
 #include <pthread.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
 
 #include "engine/peers/swarm/swarm_parts.h"
+#include "net/carried.h"
 #include "net/loop.h"
 #include "util/map.h"
 #include "util/mem.h"
@@ -46,6 +48,21 @@ static const char *name_of(const struct member *m, char out[LOADMETER_NAME])
     return out;
 }
 
+/* Thousands of items may join from one place, so the kernel is asked once. */
+static void locate(struct loadmeter_peer *p, const char *address)
+{
+    const char *port = strrchr(address, ':');
+    char host[sizeof p->host];
+
+    (void)snprintf(host, sizeof host, "%.*s",
+                   port != NULL ? (int)(port - address) : 0, address);
+    if (strcmp(host, p->host) != 0) {
+        memcpy(p->host, host, sizeof host);
+        p->is_remote = yieldgate_applies(address);
+        p->least_rtt_us = 0;
+    }
+}
+
 void loadmeter_join(struct member *m)
 {
     char name[LOADMETER_NAME];
@@ -61,8 +78,11 @@ void loadmeter_join(struct member *m)
         (void)map_put(meter.peers, name, sizeof name, p);
     }
     p->connections++;
+    locate(p, peer_address(m->peer));
+    m->meter.is_remote = p->is_remote;
     pthread_mutex_unlock(&meter.lock);
     m->meter.computer = p;
+    m->meter.flow.is_carried = carried_leads_to(peer_address(m->peer));
 }
 
 void loadmeter_leave(struct member *m)
@@ -77,6 +97,9 @@ void loadmeter_leave(struct member *m)
         origin_member_refused(&m->meter.computer->giving,
                               loop_now_ms(m->swarm->loop));
     }
+    if (m->meter.is_remote) {
+        yieldgate_leave(&m->meter.flow);
+    }
     m->meter.computer->requested -= (int64_t)pace_under_way(&m->pace);
     pthread_mutex_lock(&meter.lock);
     if (--m->meter.computer->connections == 0 &&
@@ -84,6 +107,20 @@ void loadmeter_leave(struct member *m)
         free(map_remove(meter.peers, name_of(m, name), sizeof name));
     }
     pthread_mutex_unlock(&meter.lock);
+}
+
+uint32_t loadmeter_delay_us(const struct member *m)
+{
+    uint32_t rtt = peer_rtt_us(m->peer);
+    uint32_t least = m->meter.computer->least_rtt_us;
+
+    if (rtt == 0) {
+        return 0;
+    }
+    if (least == 0 || rtt < least) {
+        m->meter.computer->least_rtt_us = least = rtt;
+    }
+    return rtt - least;
 }
 
 /* On a full line most of the queue waits in the kernel, or in the router. */
@@ -107,6 +144,13 @@ void loadmeter_count(struct member *m)
                              MAX(begun - in_flight, m->meter.begun) -
                              m->meter.begun});
     m->meter.begun = begun;
+    if (m->meter.is_remote && m->meter.flow.sent > 0) {
+        uint32_t delay = loadmeter_delay_us(m);
+        uint32_t least = m->meter.computer->least_rtt_us;
+
+        yieldgate_observe(&m->meter.flow, least + delay, least, in_flight,
+                          loop_now_ms(m->swarm->loop));
+    }
 }
 
 uint64_t loadmeter_read(struct capacity *out, int64_t now_ms)
@@ -135,24 +179,43 @@ void loadmeter_spread(int64_t now_ms)
     pthread_mutex_unlock(&meter.lock);
 }
 
-unsigned loadmeter_allow(const struct member *m, unsigned blocks,
-                         int64_t now_ms, int64_t *due_ms)
+void loadmeter_add_other(uint64_t bytes)
+{
+    pthread_mutex_lock(&meter.lock);
+    meter.counts.other += bytes;
+    pthread_mutex_unlock(&meter.lock);
+}
+
+unsigned loadmeter_allow(struct member *m, unsigned blocks, int64_t now_ms,
+                         int64_t *due_ms)
 {
     pthread_mutex_lock(&meter.lock);
     blocks = capacity_allow(&meter.capacity, &meter.counts,
                             m->meter.counts.in_flight > 0, blocks, now_ms);
-    if (blocks == 0) {
-        *due_ms = (int64_t)meter.capacity.paced_ms + 1;
-    }
+    *due_ms = (int64_t)meter.capacity.paced_ms + 1;
     pthread_mutex_unlock(&meter.lock);
+    if (blocks > 0 && m->meter.is_remote) {
+        size_t bytes = yieldgate_allow(&m->meter.flow, now_ms, due_ms);
+
+        blocks = (unsigned)MIN(blocks, bytes / YIELD_BLOCK);
+    }
     return blocks;
 }
 
 void loadmeter_spend(struct member *m, uint64_t bytes, int64_t now_ms)
 {
+    if (m->meter.is_remote) {
+        yieldgate_spend(&m->meter.flow, bytes);
+    }
     m->meter.counts.in_flight += bytes;
     pthread_mutex_lock(&meter.lock);
     meter.counts.in_flight += bytes;
     capacity_spend(&meter.capacity, bytes, now_ms);
     pthread_mutex_unlock(&meter.lock);
+}
+
+bool loadmeter_yields(const struct member *m)
+{
+    return m->meter.is_remote && m->meter.counts.queue > 0 &&
+           yieldgate_is_holding(loop_now_ms(m->swarm->loop));
 }

@@ -27,9 +27,18 @@ void loadmeter_expect(const struct capacity_download *d, int64_t now_ms);
 /* New pieces of some item are keeping the line busy. */
 void loadmeter_spread(int64_t now_ms);
 
-/* As capacity_allow() and capacity_spend(). */
-unsigned loadmeter_allow(const struct member *m, unsigned blocks,
-                         int64_t now_ms, int64_t *due_ms);
+/* Bytes went to a guest of a link, or were relayed. */
+void loadmeter_add_other(uint64_t bytes);
+
+/* The part of its round trip that packets spend in queues. */
+uint32_t loadmeter_delay_us(const struct member *m);
+
+/* Whether its requests wait for the sake of our home's other traffic. */
+bool loadmeter_yields(const struct member *m);
+
+/* As capacity_allow() and capacity_spend(), and through the yield gate. */
+unsigned loadmeter_allow(struct member *m, unsigned blocks, int64_t now_ms,
+                         int64_t *due_ms);
 void loadmeter_spend(struct member *m, uint64_t bytes, int64_t now_ms);
 
 #endif /* P2P_ENGINE_LOADMETER_H */

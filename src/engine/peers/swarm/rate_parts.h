@@ -9,6 +9,7 @@
 #include "engine/peers/policy/capacity.h"
 #include "engine/peers/policy/origin.h"
 #include "engine/peers/policy/valve.h"
+#include "engine/peers/peer/yieldgate.h"
 #include "util/ratelimit.h"
 #include "wire/peermsg.h"
 
@@ -33,14 +34,18 @@ struct throttle_member {
 /* The part of a load report that holds for all items. Both threads write it; a
  * mixture of two reports does no harm. */
 struct loadmeter_report {
-    _Atomic uint64_t queue, own, rate;
+    _Atomic uint64_t queue, own, rate, line;
+    _Atomic int use; /* percent; -1: not known */
+    _Atomic bool is_yielding;
     _Atomic int64_t ms; /* 0: there was none */
 };
 
 struct loadmeter_peer {
     unsigned connections;
-    _Atomic uint64_t queue;        /* its part of ours */
-    _Atomic int64_t requested;     /* bytes that we await, of all items */
+    char host[64];             /* where it was last; under the meter's lock */
+    bool is_remote;            /* that is outside our local network */
+    _Atomic uint64_t queue;    /* its part of ours */
+    _Atomic int64_t requested; /* bytes that we await, of all items */
     _Atomic uint32_t least_rtt_us; /* 0: unknown */
     struct loadmeter_report told, heard;
     struct origin_member giving; /* only for the thread that downloads */
@@ -52,6 +57,8 @@ struct loadmeter_share {
     struct loadmeter_peer *computer; /* NULL before it has joined */
     struct capacity_counts counts;   /* as they were added */
     uint64_t begun;                  /* upload_begun() at the last count */
+    bool is_remote;                  /* then it passes the yield gate, as: */
+    struct yieldgate_flow flow;
 };
 
 struct busy_reports {

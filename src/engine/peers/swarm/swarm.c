@@ -366,7 +366,8 @@ static bool sample_all(struct swarm *s, int64_t now_ms)
         tally_member(s, m, false);
         moves = moves || peer_requests(m->peer) > 0 || !upload_is_idle(u) ||
                 peer_we_want(m->peer) || heads_are_busy(s, m) ||
-                (peer_wants_us(m->peer) && upload_is_choked(u));
+                (peer_wants_us(m->peer) &&
+                 (upload_is_choked(u) || m->busy.told.use > 0));
     }
     sample(&s->down, now_ms);
     sample(&s->up, now_ms);
@@ -399,7 +400,8 @@ static void on_poll(void *arg)
             if ((s->is_spreading && peer_wants_us(m->peer) &&
                  !m->load.is_queued) ||
                 m->meter.counts.queue > 0 || peer_requests(m->peer) > 0) {
-                timer_start(s->poll, SWARM_POLL_MS);
+                /* All items together, so that their counts add up. */
+                timer_start(s->poll, SWARM_POLL_MS - now % SWARM_POLL_MS);
             }
         }
     }

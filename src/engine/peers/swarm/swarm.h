@@ -135,7 +135,9 @@ enum swarm_reason {
     SWARM_REASON_THEIR_LIMIT,
     SWARM_REASON_PRIORITY, /* another download has a higher one */
     SWARM_REASON_RELAYED,
-    SWARM_REASON_SILENT, /* nobody who was asked says anything */
+    SWARM_REASON_SILENT,    /* nobody who was asked says anything */
+    SWARM_REASON_OWN_YIELD, /* uploads hold back for our home's other traffic */
+    SWARM_REASON_THEIR_YIELD,
 };
 
 struct swarm_cause {

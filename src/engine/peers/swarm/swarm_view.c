@@ -7,12 +7,14 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "engine/local/store/content.h"
 #include "engine/peers/member/membership.h"
 #include "engine/peers/policy/book.h"
 #include "engine/peers/policy/picker.h"
 #include "engine/peers/swarm/bottleneck.h"
+#include "engine/peers/swarm/loadmeter.h"
 #include "engine/peers/swarm/swarm.h"
 #include "msgq/event.h"
 #include "msgq/rows.h"
@@ -204,6 +206,9 @@ void swarm_get_stats(const struct swarm *s, struct swarm_stats *out)
     if (out->reason == SWARM_REASON_NONE) {
         find_relay(s, out);
     }
+    if (out->reason == SWARM_REASON_NONE) {
+        bottleneck_find_yield(s, out);
+    }
 }
 
 /* Why a peer is slow or unused, or NULL. */
@@ -232,6 +237,9 @@ static const char *peer_reason(const struct swarm *s, const struct member *m)
     if (m->is_slow) {
         return _("slow");
     }
+    if (m->load.is_yielding) {
+        return _("holds back for other traffic at its home");
+    }
     return peer_extensions(m->peer)->p2p_origin && m->origin_use <= ORIGIN_GAPS
                ? _("origin: sends what others lack")
                : NULL;
@@ -245,6 +253,26 @@ static int32_t load_of(const struct member *m)
         return -1;
     }
     return m->pace.others_ms >= 2000 ? 100 : (int32_t)(m->pace.others_ms / 20);
+}
+
+/* How much of what it can send is in use, and how much of that for us. A peer
+ * of 0.5 does not say, but a limit or a long queue shows that it is full. */
+static void fill_use(const struct member *m, struct row_peer *row)
+{
+    const struct loadmeter_report *r = &m->meter.computer->heard;
+    uint64_t line = r->line;
+
+    row->use = row->load >= 0 ? r->use : -1;
+    if (row->load >= 0 && row->use < 0 && r->rate > 0 &&
+        (m->load.limit > 0 ||
+         capacity_queue_ms(r->queue, (double)r->rate) >= PACE_BUSY_MS)) {
+        row->use = 100;
+        line = r->rate;
+    }
+    if (row->use > 0 && line > 0) {
+        row->own_use =
+            (int32_t)MIN(100 * row->rate_down / line, (uint64_t)row->use);
+    }
 }
 
 /* A digit for each of `parts` equal parts of `have`; free(). */
@@ -285,6 +313,9 @@ static void fill_row(const struct swarm *s, const struct member *m,
     memcpy(row->rates_up, m->up.history, sizeof row->rates_up);
     upload_fill_given(peer_upload(m->peer), row);
     row->load = load_of(m);
+    fill_use(m, row);
+    row->is_yielding = row->load >= 0 && m->load.is_yielding;
+    row->we_yield = loadmeter_yields(m);
     row->queue = (uint32_t)peer_requests(m->peer);
     row->rtt_ms = rtt == 0 ? -1 : (int32_t)((rtt + 500) / 1000);
     row->pieces = bitfield_count(peer_have(m->peer));
@@ -325,7 +356,7 @@ void swarm_get_peers(const struct swarm *s, struct rows *out)
             row->user = mem_strdup(y->user);
             row->address = mem_strdup(y->address);
             row->reason = mem_strdup(_("sent bad data and is banned"));
-            row->load = -1;
+            row->load = row->use = -1;
             row->rtt_ms = -1;
             row->bad_blocks = y->bad_blocks;
             row->way = WAY_NONE;

@@ -169,8 +169,13 @@ static unsigned may_send(void *arg, unsigned blocks)
     blocks = (unsigned)allow(m, SPEED_UP, blocks);
     stopwatch_set(&m->throttle.held, blocks == 0, loop_now_ms(m->swarm->loop));
     if (blocks > 0) {
-        blocks = loadmeter_allow(m, blocks, loop_now_ms(m->swarm->loop),
-                                 &m->swarm->throttle.paced_ms);
+        struct throttle_swarm *own = &m->swarm->throttle;
+        int64_t due = 0;
+
+        blocks = loadmeter_allow(m, blocks, loop_now_ms(m->swarm->loop), &due);
+        if (blocks == 0 && (own->paced_ms == 0 || due < own->paced_ms)) {
+            own->paced_ms = due;
+        }
         await_portion(m->swarm);
     }
     return blocks;
@@ -182,6 +187,15 @@ static void on_send(void *arg, size_t bytes)
 
     loadmeter_spend(m, bytes, loop_now_ms(m->swarm->loop));
     spend(m, SPEED_UP, bytes);
+}
+
+uint64_t throttle_upload_limit(const struct member *m)
+{
+    const struct valve *v = valve_of(m, SPEED_UP);
+
+    return v != NULL ? budget_lowest(m->swarm->throttle.owner->budget, SPEED_UP,
+                                     "", "")
+                     : 0;
 }
 
 const struct budget_rule *throttle_holds_taker(const struct member *m)

@@ -54,6 +54,9 @@ void throttle_rest(struct swarm *s);
 const struct valve_account *throttle_tightest(const struct member *m,
                                               enum speed_direction d);
 
+/* The limit for all uploads together, if it holds for `m`; else 0. */
+uint64_t throttle_upload_limit(const struct member *m);
+
 /* The limit that kept `m` waiting in the last lap, or NULL. */
 const struct budget_rule *throttle_holds_taker(const struct member *m);
 

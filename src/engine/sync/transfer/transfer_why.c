@@ -74,7 +74,7 @@ void transfer_why_unreached(const struct transfer *t, struct rows *out)
         row->user = mem_strdup(user);
         row->reason = mem_strdup(text);
         row->way = WAY_NONE;
-        row->load = row->rtt_ms = -1;
+        row->load = row->use = row->rtt_ms = -1;
     }
 }
 
@@ -192,6 +192,15 @@ static void say_slow(const struct core *core, const struct swarm_stats *s,
         say(row, "their_limit",
             _("at the limit that %s has set, %s; other holders are asked too"),
             s->cause.user, units_rate(s->cause.limit.rate, rate));
+    } else if (s->reason == SWARM_REASON_OWN_YIELD) {
+        say(row, "own_yield", "%s",
+            _("your line is full, so uploads hold back to keep calls and "
+              "browsing fast; the setting net.yield turns that off"));
+    } else if (s->reason == SWARM_REASON_THEIR_YIELD) {
+        say(row, "their_yield",
+            _("the line of %s is full, and holds back for other traffic "
+              "there; other holders are asked too"),
+            s->cause.user);
     } else if (s->reason == SWARM_REASON_RELAYED) {
         say_relayed(core, &s->cause, row);
     } else if (s->reason == SWARM_REASON_SILENT) {

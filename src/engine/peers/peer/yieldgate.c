@@ -1,0 +1,123 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/peers/peer/yieldgate.h"
+
+#include <pthread.h>
+#include <sys/param.h>
+
+#include "net/interfaces.h"
+
+/* A trickle of short messages brings too few ACKs for a fresh round trip. */
+enum { PACKET = 1200 };
+
+static struct {
+    pthread_mutex_t lock;
+    struct yield yield;
+    uint64_t left_behind; /* bytes of flows that ended unobserved */
+    bool is_on;
+} gate = {.lock = PTHREAD_MUTEX_INITIALIZER};
+
+void yieldgate_enable(bool is_on)
+{
+    pthread_mutex_lock(&gate.lock);
+    if (!is_on) {
+        gate.yield = (struct yield){.booked = gate.yield.booked,
+                                    .granted = gate.yield.booked};
+    }
+    gate.is_on = is_on;
+    pthread_mutex_unlock(&gate.lock);
+}
+
+bool yieldgate_applies(const char *address)
+{
+    return !interfaces_are_in_lan(address);
+}
+
+size_t yieldgate_allow(struct yieldgate_flow *f, int64_t now_ms,
+                       int64_t *due_ms)
+{
+    size_t bytes;
+
+    pthread_mutex_lock(&gate.lock);
+    bytes = yield_allow(&gate.yield, &f->turn, now_ms, due_ms);
+    pthread_mutex_unlock(&gate.lock);
+    return bytes;
+}
+
+void yieldgate_spend(struct yieldgate_flow *f, size_t bytes)
+{
+    f->sent += bytes;
+    pthread_mutex_lock(&gate.lock);
+    yield_spend(&gate.yield, &f->turn, bytes);
+    pthread_mutex_unlock(&gate.lock);
+}
+
+bool yieldgate_is_holding(int64_t now_ms)
+{
+    bool is_holding;
+
+    pthread_mutex_lock(&gate.lock);
+    is_holding = yield_is_holding(&gate.yield, now_ms);
+    pthread_mutex_unlock(&gate.lock);
+    return is_holding;
+}
+
+/* The kernel knows only what waits for the carrying process. On the line is
+ * what was sent within the last round trip. */
+static uint64_t guess_on_line(struct yieldgate_flow *f, uint32_t rtt_us,
+                              int64_t now_ms)
+{
+    double span_ms = (double)MIN(now_ms - f->observed_ms, YIELD_FRESH_MS);
+    double rate =
+        (double)(f->sent - f->observed_sent) / MAX(span_ms, YIELD_SAMPLE_MS);
+
+    f->rate += (rate - f->rate) / 4;
+    f->observed_sent = f->sent;
+    return (uint64_t)(f->rate * rtt_us / 1000);
+}
+
+void yieldgate_observe(struct yieldgate_flow *f, uint32_t rtt_us,
+                       uint32_t least_us, uint64_t unacked, int64_t now_ms)
+{
+    struct yield_path p;
+    uint64_t acked;
+
+    if (now_ms / YIELD_SAMPLE_MS == f->observed_ms / YIELD_SAMPLE_MS) {
+        return;
+    }
+    if (f->is_carried) {
+        unacked += guess_on_line(f, rtt_us, now_ms);
+    }
+    acked = MAX(f->acked, f->sent - MIN(f->sent, unacked));
+    p = (struct yield_path){rtt_us / 1000.0, least_us / 1000.0,
+                            acked - f->acked, f->sent - acked};
+    f->observed_ms = now_ms;
+    f->acked = acked;
+    /* On a slow line the wait for a turn is long, and ages no round trip. */
+    if (p.acked >= PACKET ||
+        (p.unacked == 0 && f->turn.bytes > 0 && f->acked_ms > 0)) {
+        f->acked_ms = now_ms;
+    }
+    if (rtt_us == 0 || now_ms - f->acked_ms >= YIELD_FRESH_MS) {
+        return;
+    }
+    pthread_mutex_lock(&gate.lock);
+    if (gate.is_on) {
+        p.acked += gate.left_behind;
+        yield_observe(&gate.yield, &p, now_ms);
+    }
+    gate.left_behind = 0;
+    pthread_mutex_unlock(&gate.lock);
+}
+
+void yieldgate_leave(struct yieldgate_flow *f)
+{
+    pthread_mutex_lock(&gate.lock);
+    yield_spend(&gate.yield, &f->turn, 0);
+    if (gate.yield.rate > 0) {
+        gate.left_behind += f->sent - f->acked;
+    }
+    pthread_mutex_unlock(&gate.lock);
+    *f = (struct yieldgate_flow){0};
+}

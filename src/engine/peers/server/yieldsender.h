@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: MIT */
+/* yieldsender: a connection outside the swarms at the yield gate: a guest of a
+ * link, or one end of a relay. It watches the round trip while bytes are under
+ * way, and calls its user when a turn has come.
+ */
+#ifndef P2P_ENGINE_YIELDSENDER_H
+#define P2P_ENGINE_YIELDSENDER_H
+
+#include "net/gate.h"
+
+/* Its open() gives NULL for an address in the local network. */
+extern const struct gate yieldsender_gate;
+
+#endif /* P2P_ENGINE_YIELDSENDER_H */
