@@ -23,7 +23,7 @@ import netlab  # noqa: E402
 GROUP = 'holiday films'
 FILM = 'Summer 2026 in Norway.mkv'
 OLD_FILM = 'Winter 2025, long cut.mkv'
-LINES = {'alice': dict(up=20000, delay=4), 'carol': dict(up=24000, delay=2),
+LINES = {'alice': dict(up=20000, delay=4), 'carol': dict(up=56000, delay=2),
          'dave': dict(up=8000, delay=18)}
 # What the others download meanwhile, so that bob's senders have a load.
 OTHERS = {'dora': 'Spring 2026.mkv', 'alice': 'IMG_9.JPG', 'carol': 'IMG_10.JPG'}
@@ -160,7 +160,9 @@ def tell_story(bob, people, hosts):
     for name, line in LINES.items():
         hosts[name].cable(**line)
     bob.type('d')
-    vary_lines(hosts, 18)
+    vary_lines(hosts, 7)
+    bob.type(':limit down 4500K\n')  # so that not every line is full
+    vary_lines(hosts, 11)
     people['dora'].do('join_group robotics "Hi, it is me from the workshop"')
     for name, item in OTHERS.items():
         people[name].send('download_file "%s" "%s"' % (GROUP, item))
@@ -168,6 +170,7 @@ def tell_story(bob, people, hosts):
     for name in OTHERS:
         people[name].answer()
     bob.wait(steps.row(FILM, '✓'), 'Has it')
+    bob.type(':limit down none\n')
     people['dora'].send('download_file "%s" "%s"' % (GROUP, FILM))
     bob.wait('1 downloading')
     time.sleep(15)
