@@ -27,10 +27,6 @@ def passes(giver, taker, name):
     return sha256(os.path.join(taker.home, name)) == sha256(path)
 
 
-def knows(member, name):
-    return name in str(member.do('trackers'))
-
-
 def silent(alice, dht):
     dht.silence()
     meetlib.found(alice)
@@ -46,22 +42,25 @@ def silent(alice, dht):
           and said['router_kind'] == 'steady', 'host tells of the nodes and the router')
 
 
-def renamed(alice, home, bob):
-    def type_rename(answer):
-        return converse(
-            home.prefix + [os.path.abspath(BUILD) + '/p2ptui', '--config', alice.lab.config,
-                           '--state-dir', alice.state, 'host', 'rename'],
-            alice.home, dict(os.environ, HOME=alice.home, LC_ALL='C.UTF-8'),
-            {'new name': answer}, 300, rb'\[y/N\] ')
+def on_terminal(client, line, answer=''):
+    return converse(
+        client.prefix + [os.path.abspath(BUILD) + '/p2ptui', '--config', client.lab.config,
+                         '--state-dir', client.state, *line.split()],
+        client.home, dict(os.environ, HOME=client.home, LC_ALL='C.UTF-8'),
+        {'new name': answer}, 300, rb'\[y/N\] ')
 
+
+def renamed(alice, bob):
     old = name_in(meetlib.invite(alice))
-    status, said = type_rename('')
+    status, said = on_terminal(alice, 'host rename', '')
     check(status != 0 and 'Groups: lab.' in said and 'own network: 1.' in said and
           name_in(alice.do('host')['line']) == old, 'rename lists what it cuts off, and asks')
-    status, said = type_rename('y')
+    known = len(alice.do('history lab'))
+    status, said = on_terminal(alice, 'host rename', 'y')
     new = name_in(said)
     check(status == 0 and new not in (None, old), 'it gives a new name')
-    wait_for(lambda: knows(bob, new), 'bob to be told')
+    wait_for(lambda: len(bob.do('history lab')) > known, 'bob to be told')
+    check(name_in(meetlib.invite(bob)) == new, 'his invitations have it')
     check(passes(alice, bob, 'renamed.bin'), 'a member who is online goes on')
     return new
 
@@ -96,9 +95,9 @@ def main():
 
         home.renumber()
         check(passes(alice, bob, 'moved.bin'), 'a new address needs no command')
-        check("'host rename'" in alice.ask('remove_member lab sister')['message'],
+        check("'host rename'" in on_terminal(alice, 'remove_member lab sister')[1],
               'a removal mentions the name')
-        restored(lab, alice, renamed(alice, home, bob))
+        restored(lab, alice, renamed(alice, bob))
 
         carol = lab.client('carol', dht.options, net.home('carol', 'random'))
         said = carol.refused('host for ' + alice.do('host ask lab')['line'], 'no_tracker')

@@ -35,7 +35,8 @@ def type_host_start(client, home):
         home.prefix + [os.path.abspath(BUILD) + '/p2ptui', '--config', client.lab.config,
                        '--state-dir', client.state, *ROUTER, 'host', 'start'],
         client.home, dict(os.environ, HOME=client.home, LC_ALL='C.UTF-8'), {})
-    check(status == 0, 'host start on a terminal: ' + said)
+    print(said)
+    check(status == 0, 'it ends well')
     return ' '.join(said.split())
 
 
