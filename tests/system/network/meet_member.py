@@ -1,0 +1,146 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""Friends in other homes call a tracker behind a closed router through the DHT:
+what they see, what they are told when it fails, and how they come back."""
+import fcntl
+import filecmp
+import json
+import os
+import pty
+import re
+import select
+import struct
+import subprocess
+import termios
+from concurrent.futures import ThreadPoolExecutor
+
+import meetlib
+from clientlib import HomeLab, check, make_file, run, wait_for
+from pagelib import Computer
+from shelllib import converse
+
+DISCLOSURE = "BitTorrent's public DHT"
+
+
+def computer(lab, host):
+    one = Computer(lab, host)
+    one.environment.update(LOGNAME=host.name, USER=host.name)
+    one.run('p2ptui set net.dht on')
+    return one
+
+
+def on_terminal(person, line):
+    status, said = converse(person.prefix + ['sh', '-c', line], str(person.home),
+                            person.environment, {}, 80)
+    print('$ %s\n%s' % (line, said))
+    check(status == 0, 'it ends well')
+    return said
+
+
+def invite(founder):
+    return founder.result('p2ptui invite friends')['line']
+
+
+def refusal(person, line):
+    done = person.attempt('p2ptui --json -c "join %s %s"' % (line, person.host.name))
+    print(done.stdout, done.stderr)
+    error = json.loads(done.stdout)['error']
+    check(done.returncode == 3 and error['code'] == 'no_tracker', 'it fails as ever')
+    return error['message']
+
+
+def gets(friend, founder, name):
+    make_file(str(founder.home / name), 300000, len(name))
+    founder.run('p2ptui share %s friends' % name)
+    wait_for(lambda: friend.attempt('p2ptui get %s' % name).returncode == 0, name)
+    check(filecmp.cmp(founder.home / name, friend.home / name, shallow=False), 'it has ' + name)
+
+
+def join_and_download(ann, bob):
+    (ann.home / 'photos').mkdir()
+    make_file(str(ann.home / 'photos/1.jpg'), 200000)
+    sent = re.search(r'p2ptui join .*', on_terminal(ann, 'p2ptui share photos'))[0]
+    check('.dht.invalid' in sent, 'the line has a name')
+    said = on_terminal(bob, sent)
+    check(said.count(']: ') == 1, 'there is one question')
+    check(0 <= said.find(DISCLOSURE) < said.find(']: '), 'he is told of the DHT before it')
+    check(len(said.split()) <= 60, '%d words are at most 60' % len(said.split()))
+    check(filecmp.cmp(ann.home / 'photos/1.jpg', bob.home / 'photos/1.jpg', shallow=False),
+          'he has the photo')
+    check(len(bob.result('p2ptui trackers')) == 1, 'the name is no second tracker')
+
+    bob.run('p2ptui quit')
+    said = on_terminal(bob, 'p2ptui ls friends')
+    check('warning' not in said, 'without an engine a command waits for the path')
+    check(DISCLOSURE not in said, 'he was told once')
+    bob.run('p2ptui --background')
+
+
+def join_on_the_screen(person, line):
+    master, terminal = pty.openpty()
+    fcntl.ioctl(master, termios.TIOCSWINSZ, struct.pack('4H', 24, 80, 0, 0))
+    seen = bytearray()
+
+    def shows(text):
+        while select.select([master], [], [], 0)[0]:
+            seen.extend(os.read(master, 65536))
+        return text.encode() in seen
+    with subprocess.Popen(person.prefix + ['sh', '-c', 'exec p2ptui ' + line], cwd=person.home,
+                          env=person.environment, stdin=terminal, stdout=terminal,
+                          stderr=terminal, start_new_session=True) as process:
+        try:
+            wait_for(lambda: shows('invites you'), 'the invitation')
+            check(shows(DISCLOSURE) and shows('Calling the tracker'), 'the screen shows the steps')
+            os.write(master, b'\r')
+            wait_for(lambda: shows('') and (person.home / 'Downloads/photos/1.jpg').exists(),
+                     'the photo')
+        finally:
+            process.kill()
+            os.close(master)
+            os.close(terminal)
+
+
+def failures(lab, net, ann):
+    line = invite(ann)
+    off, office, misled = (computer(lab, net.home(name)) for name in ('off', 'office', 'misled'))
+    off.run('p2ptui set net.dht off')
+    office.host.block_udp()
+    other = re.sub(r'\w+\.dht', 'a' * 16 + '.dht', line)
+    with ThreadPoolExecutor() as pool:
+        said = list(pool.map(refusal, (off, office, misled), (line, line, other)))
+    check('net.dht is off' in said[0] and off.host.traffic().packets == 0, 'off sends nothing')
+    check('does not answer here' in said[1], 'a network without UDP is named')
+    check('No record' in said[2], 'an unknown name is named')
+
+    for advised in re.findall(r"'(p2ptui .*?)'", said[0]):
+        off.attempt(advised)
+    join_on_the_screen(off, line)
+
+
+def absence(ann, bob):
+    def status():
+        return ' '.join(bob.attempt('sleep 0.5; p2ptui status').stdout.split())
+
+    ann.host.cable(cable=0)
+    check('photos' in bob.run('p2ptui ls friends'), 'the stored list stands in')
+    wait_for(lambda: re.search('has not answered.*did not answer the call', status()),
+             'status to name the step')
+    ann.host.cable(cable=1)
+    wait_for(lambda: 'has not answered' not in status(), 'the session to come back by itself')
+
+    ann.run('p2ptui host stop && p2ptui host start')
+    gets(bob, ann, 'restart')
+    bob.host.renumber()
+    gets(bob, ann, 'moved')
+
+
+def main():
+    with meetlib.Internet() as net, HomeLab() as lab:
+        net.dht().replace_first_nodes()
+        ann, bob = computer(lab, net.home('ann')), computer(lab, net.home('bob', 'double'))
+        join_and_download(ann, bob)
+        failures(lab, net, ann)
+        absence(ann, bob)
+
+
+run(main)
