@@ -16,6 +16,7 @@ enum {
     SOFT_FIRST_MS = 500,
     SOFT_MIN_MS = 200,
     SOFT_MAX_MS = 2000,
+    SLOW_QUERY_MS = 1000,
 };
 
 void dht_random(const struct dht *d, void *out, size_t size)
@@ -63,6 +64,11 @@ void dht_cancel(struct dht_job *job)
         job->ended = true;
         dht_drop_queries(job);
     }
+}
+
+void dht_slow_down(struct dht_job *job)
+{
+    job->is_slow = true;
 }
 
 static void free_job(struct dht_job **link)
@@ -187,6 +193,16 @@ struct dht_outside dht_outside(const struct dht *d)
     return d->votes.agreed;
 }
 
+bool dht_dissents(const struct dht *d)
+{
+    const struct dht_outside *agreed = &d->votes.agreed;
+    const struct dht_address *seen = &d->last_seen;
+
+    return agreed->known && seen->port != 0 &&
+           (memcmp(seen->ip, agreed->address.ip, sizeof seen->ip) != 0 ||
+            (!agreed->random_ports && seen->port != agreed->address.port));
+}
+
 void dht_forget_outside(struct dht *d)
 {
     d->votes = (struct dht_votes){0};
@@ -226,8 +242,12 @@ bool dht_ask(struct dht_job *job, enum dht_socket socket,
     struct dht_transaction *t;
     struct buf packet;
 
-    if (!has_turn(d, node, now)) {
+    if (!has_turn(d, node, now) || (job->is_slow && now < job->next_query)) {
         return false;
+    }
+    if (job->is_slow) {
+        job->next_query = now + SLOW_QUERY_MS;
+        job->started_at += SLOW_QUERY_MS; /* its time limits count from here */
     }
     t = &d->ring[d->sent++ % DHT_WINDOW_QUERIES];
     *t = (struct dht_transaction){.node = *node,
@@ -309,7 +329,11 @@ bool dht_receive(struct dht *d, enum dht_socket socket,
     if (!reply.is_error) {
         note_good(d, &(struct krpc_node){reply.id, *from});
     }
-    if (socket == DHT_SOCKET_QUERY) {
+    d->last_seen = reply.seen;
+    /* Liars who name each other can fill a walk, but not with valid ids. */
+    if (socket == DHT_SOCKET_QUERY &&
+        (!d->votes.agreed.known ||
+         (!reply.is_error && nodeid_is_secure(&reply.id, from->ip)))) {
         note_outside(d, from, &reply.seen);
     }
     if (t->job != NULL) {

@@ -63,6 +63,9 @@ int64_t dht_run(struct dht *d, int64_t now);
 
 void dht_cancel(struct dht_job *job); /* no more callbacks; NULL is allowed */
 
+/* For routine look-ups: one query a second, and as much more time. */
+void dht_slow_down(struct dht_job *job);
+
 /* ---- Nodes ---- */
 
 /* Look-ups start at nodes that have answered, then at stored ones, and turn to
@@ -78,6 +81,10 @@ void dht_add_first_node(struct dht *d, const struct dht_address *node,
 size_t dht_good_nodes(const struct dht *d, struct dht_address *out, size_t max);
 
 struct dht_outside dht_outside(const struct dht *d);
+
+/* For the `done` of a poll: does that node see us at another address than
+ * dht_outside()? Only nodes with valid ids can change that once it is known. */
+bool dht_dissents(const struct dht *d);
 
 /* After new sockets, sleep or a new network: dht_outside() is unknown again. */
 void dht_forget_outside(struct dht *d);

@@ -50,14 +50,15 @@ struct dht_job {
     const struct dht_job_type *type;
     struct dht *dht;
     struct dht_job *next;
-    bool started, ended;
-    int64_t started_at, due;
+    bool started, ended, is_slow;
+    int64_t started_at, due, next_query;
 };
 
 struct dht {
     struct dht_hooks hooks;
     struct nodeid id;
     struct dht_votes votes;
+    struct dht_address last_seen; /* our address in the last reply */
     struct dht_job *jobs;
     int64_t round_trip, deviation; /* smoothed, in ms */
     size_t first_count;

@@ -19,6 +19,7 @@ enum {
     PREFIX_BITS = 20,
     INPUT_BITS = 23, /* that BEP 42 hashes */
     BUCKET = 8,
+    HEADERS = 28, /* of IPv4 and UDP */
     SECURE_NET = 44,   /* to 47 */
     INSECURE_NET = 64, /* to 79 */
     NODE_PORT = 6880,  /* plus BEP 42's r */
@@ -534,6 +535,7 @@ static void on_send(void *user, enum dht_socket socket,
 
     count_flood(c, to);
     c->sent++;
+    c->bytes += size + HEADERS;
     c->to_victim += to->ip[0] == 97;
     c->to_first += to->ip[0] == router.ip[0];
     c->to_private += to->ip[0] == 98 || to->ip[0] >= 100;
@@ -575,6 +577,7 @@ static void deliver(struct dhtsim *s, size_t index)
     s->now = p.at;
     if (p.is_reply) {
         p.client->received++;
+        p.client->bytes += buf_length(&p.data) + HEADERS;
         (void)dht_receive(p.client->dht, p.socket, &p.node, buf_head(&p.data),
                           buf_length(&p.data), s->now);
     } else {
@@ -583,30 +586,34 @@ static void deliver(struct dhtsim *s, size_t index)
     buf_close(&p.data);
 }
 
-void dhtsim_run(struct dhtsim *s)
+bool dhtsim_step(struct dhtsim *s, int64_t until)
 {
     const struct sim_packet *packets = s->state->packets;
+    int64_t due = until;
+    size_t first = 0;
 
-    for (;;) {
-        int64_t due = INT64_MAX;
-        size_t first = 0;
+    for (size_t i = 0; i < s->client_count; i++) {
+        int64_t own = dht_run(s->clients[i].dht, s->now);
 
-        for (size_t i = 0; i < s->client_count; i++) {
-            int64_t own = dht_run(s->clients[i].dht, s->now);
+        due = own < due ? own : due;
+    }
+    if (due == INT64_MAX) {
+        return false;
+    }
+    for (size_t i = 1; i < s->state->packet_count; i++) {
+        first = packets[i].at < packets[first].at ? i : first;
+    }
+    if (s->state->packet_count > 0 && packets[first].at <= due) {
+        deliver(s, first);
+    } else {
+        s->now = due;
+    }
+    return true;
+}
 
-            due = own < due ? own : due;
-        }
-        if (due == INT64_MAX) {
-            return;
-        }
-        for (size_t i = 1; i < s->state->packet_count; i++) {
-            first = packets[i].at < packets[first].at ? i : first;
-        }
-        if (s->state->packet_count > 0 && packets[first].at <= due) {
-            deliver(s, first);
-        } else {
-            s->now = due;
-        }
+void dhtsim_run(struct dhtsim *s)
+{
+    while (dhtsim_step(s, INT64_MAX)) {
     }
 }
 

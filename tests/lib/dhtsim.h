@@ -39,6 +39,7 @@ struct dhtsim_client {
     struct dht_address outside; /* the put socket has the next port */
     bool random_ports;
     size_t sent, received, puts, outside_changes;
+    size_t bytes; /* both ways, with headers */
     size_t to_victim, to_private, to_first;
     struct nodeid id; /* in its last query */
 };
@@ -59,6 +60,9 @@ void dhtsim_free(struct dhtsim *s);
 
 /* With two built-in first nodes, of which one is silent. */
 struct dhtsim_client *dhtsim_client(struct dhtsim *s);
+
+/* To the next event, or to `until`. False when there is neither. */
+bool dhtsim_step(struct dhtsim *s, int64_t until);
 
 /* Until no client has a job. */
 void dhtsim_run(struct dhtsim *s);
