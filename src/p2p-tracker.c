@@ -18,6 +18,7 @@
 #include <unistd.h>
 
 #include "confine/confine.h"
+#include "meet/meet.h"
 #include "net/listener.h"
 #include "router/router.h"
 #include "tracker/admin/operate.h"
@@ -971,6 +972,7 @@ int main(int argc, char **argv)
     int status;
 
     router_take_over(argc, argv);
+    meet_take_over(argc, argv);
     package_use_locale();
     harden();
     tracker_setup_init(&o.setup);

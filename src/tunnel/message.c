@@ -21,8 +21,7 @@ union control {
     char bytes[CMSG_SPACE(sizeof(int))];
 };
 
-int tunnel_message_send(int socket, const struct tunnel_message *m, int fd,
-                        int flags)
+int tunnel_message_send(int socket, const struct tunnel_message *m, int fd)
 {
     struct tunnel_message copy = *m;
     struct iovec part = {&copy, sizeof copy};
@@ -38,9 +37,7 @@ int tunnel_message_send(int socket, const struct tunnel_message *m, int fd,
         packet.msg_control = &control;
         packet.msg_controllen = sizeof control;
     }
-    do {
-        sent = sendmsg(socket, &packet, flags | MSG_NOSIGNAL);
-    } while (sent < 0 && errno == EINTR);
+    sent = sendmsg(socket, &packet, MSG_DONTWAIT | MSG_NOSIGNAL);
     return sent < 0 ? err_from_errno(errno) : 0;
 }
 

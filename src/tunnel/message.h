@@ -9,7 +9,9 @@
 #ifndef P2P_TUNNEL_MESSAGE_H
 #define P2P_TUNNEL_MESSAGE_H
 
+#include "net/address.h"
 #include "tunnel/name.h"
+#include "tunnel/status.h"
 
 /* The helper's argv[0]. Its one argument is the setting. */
 #define TUNNEL_PROGRAM "p2p-meet"
@@ -55,10 +57,8 @@ struct tunnel_message {
     char address[ADDRESS_TEXT_MAX];
 };
 
-/* `fd` (-1: none) stays the caller's. `flags` are those of send(). 0 or a
- * code. */
-int tunnel_message_send(int socket, const struct tunnel_message *m, int fd,
-                        int flags);
+/* Does not wait. `fd` (-1: none) stays the caller's. 0 or a code. */
+int tunnel_message_send(int socket, const struct tunnel_message *m, int fd);
 
 /* Does not wait. 0 with a message that is yet to be checked, and in `fd` the
  * stream that came with it, or -1. P2P_EAGAIN when none is there, P2P_ECLOSED

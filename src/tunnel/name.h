@@ -1,11 +1,34 @@
 /* SPDX-License-Identifier: MIT */
-/* name: what follows from a name and from the setting. The rest is declared in
- * tunnel.h. No I/O. */
+/* name: names in the DHT, their secrets, and the setting. No I/O. */
 #ifndef P2P_TUNNEL_NAME_H
 #define P2P_TUNNEL_NAME_H
 
-#include "tunnel/tunnel.h"
 #include "util/contact.h"
+
+/* Names. */
+
+#define TUNNEL_NAME_SUFFIX ".dht.invalid"
+
+enum {
+    TUNNEL_LETTERS = 16, /* of base32, in lower case */
+    TUNNEL_NAME_SIZE = TUNNEL_LETTERS + sizeof TUNNEL_NAME_SUFFIX,
+    TUNNEL_HALF_PIN = 16, /* the bytes of a pin that an invitation holds */
+};
+
+void tunnel_name_new(char out[TUNNEL_NAME_SIZE]);
+
+/* Is this host, without a port, a well-formed name? Case does not matter. */
+bool tunnel_is_name(const char *host);
+
+/* The setting "on", "off" or "HOST:PORT,...". */
+
+enum { TUNNEL_FIRST_NODES_MAX = 16 };
+
+/* 0, or P2P_EINVAL with the reason in `e`, which may be NULL. */
+int tunnel_setting_check(const char *value, struct err *e);
+
+/* For "on" and for a list. False for NULL, "" and a value that is not valid. */
+bool tunnel_setting_is_on(const char *value);
 
 enum { TUNNEL_SECRET_SIZE = 32 };
 

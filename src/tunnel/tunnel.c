@@ -77,8 +77,7 @@ static bool is_wanted(const struct tunnel *t)
 /* A helper that does not read is stuck. Its end shows in on_readable(). */
 static void tell_helper(struct tunnel *t, const struct tunnel_message *m)
 {
-    if (t->helper.pid != 0 &&
-        tunnel_message_send(t->helper.fd, m, -1, MSG_DONTWAIT) < 0) {
+    if (t->helper.pid != 0 && tunnel_message_send(t->helper.fd, m, -1) < 0) {
         kill(t->helper.pid, SIGKILL);
     }
 }

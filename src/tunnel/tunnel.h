@@ -23,8 +23,9 @@
 #include <stdint.h>
 
 #include "net/address.h"
+#include "tunnel/name.h"
+#include "tunnel/status.h"
 
-struct err;
 struct loop;
 struct tunnel;
 struct tunnel_call;
@@ -36,31 +37,6 @@ bool tunnel_is_supported(void);
 
 /* For --version: in such a build a line that says so, else "". */
 const char *tunnel_version_note(void);
-
-/* Names. */
-
-#define TUNNEL_NAME_SUFFIX ".dht.invalid"
-
-enum {
-    TUNNEL_LETTERS = 16, /* of base32, in lower case */
-    TUNNEL_NAME_SIZE = TUNNEL_LETTERS + sizeof TUNNEL_NAME_SUFFIX,
-    TUNNEL_HALF_PIN = 16, /* the bytes of a pin that an invitation holds */
-};
-
-void tunnel_name_new(char out[TUNNEL_NAME_SIZE]);
-
-/* Is this host, without a port, a well-formed name? Case does not matter. */
-bool tunnel_is_name(const char *host);
-
-/* The setting "on", "off" or "HOST:PORT,...". */
-
-enum { TUNNEL_FIRST_NODES_MAX = 16 };
-
-/* 0, or P2P_EINVAL with the reason in `e`, which may be NULL. */
-int tunnel_setting_check(const char *value, struct err *e);
-
-/* For "on" and for a list. False for NULL, "" and a value that is not valid. */
-bool tunnel_setting_is_on(const char *value);
 
 /* The tunnel. */
 
@@ -74,40 +50,7 @@ struct tunnel *tunnel_new(struct loop *l, const char *setting,
 /* Ends all streams. Withdraw and cancel first. NULL is allowed. */
 void tunnel_free(struct tunnel *t);
 
-enum tunnel_router {
-    TUNNEL_ROUTER_UNKNOWN,
-    TUNNEL_ROUTER_STEADY, /* all destinations see the same port */
-    TUNNEL_ROUTER_STRICT, /* each sees another; two of these do not meet */
-};
-
-enum tunnel_failure {
-    TUNNEL_OK,
-    TUNNEL_UNSUPPORTED, /* built without ngtcp2 */
-    TUNNEL_NO_HELPER,   /* the process does not start, or it died */
-    TUNNEL_DHT_SILENT,  /* no node answers here; known within 8 s */
-    TUNNEL_NOT_STORED,  /* nodes answer, but none stores our record */
-    /* Of calls only: */
-    TUNNEL_NO_RECORD,   /* nodes answer, but none knows the name */
-    TUNNEL_LAST_SEEN,   /* no answer, and the record is over 25 minutes old */
-    TUNNEL_BOTH_STRICT, /* see TUNNEL_ROUTER_STRICT */
-    TUNNEL_NO_ANSWER,   /* the record is fresh, but no packet came through */
-    TUNNEL_FAILURES
-};
-
-/* "steady", "dht_silent", ...: for logs and JSON. */
-const char *tunnel_router_word(enum tunnel_router router);
-const char *tunnel_failure_word(enum tunnel_failure failure);
-
 /* Being called. */
-
-struct tunnel_state {
-    /* While it is TUNNEL_OK and `stored` is 0, the first try is under way.
-     * After a failure the helper goes on trying. */
-    enum tunnel_failure failure;
-    enum tunnel_router router;
-    unsigned answered; /* nodes, in the last look-up */
-    unsigned stored;   /* nodes that hold the record; from 1 on calls work */
-};
 
 struct tunnel_listener {
     /* tunnel_state() has changed. */
@@ -132,20 +75,6 @@ void tunnel_expect_calls(struct tunnel_publication *p);
 void tunnel_withdraw(struct tunnel_publication *p);
 
 /* Calling. */
-
-enum {
-    TUNNEL_CALL_MS = 30000,        /* an attempt ends by itself after this */
-    TUNNEL_CALL_SEARCH_MS = 60000, /* or this, if it searches ports */
-    TUNNEL_CALL_MAX_MS = TUNNEL_CALL_SEARCH_MS + 5000, /* whatever happens */
-};
-
-enum tunnel_step {
-    TUNNEL_STEP_DHT,    /* asking the DHT's first nodes */
-    TUNNEL_STEP_LOOKUP, /* looking for the name's record */
-    TUNNEL_STEP_PUNCH,  /* leaving a call, and waiting for the answer */
-    TUNNEL_STEP_SEARCH, /* the same where one router is strict; slower */
-    TUNNEL_STEPS
-};
 
 struct tunnel_result {
     enum tunnel_failure failure;

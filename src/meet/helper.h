@@ -1,0 +1,104 @@
+/* SPDX-License-Identifier: MIT */
+/* The parts of the helper process. meet.c has the loop, the DHT and the
+ * parent's messages; incoming.c the published names and the paths that callers
+ * made; outgoing.c the called names; helper_path.c what all paths have in
+ * common. */
+#ifndef P2P_MEET_HELPER_H
+#define P2P_MEET_HELPER_H
+
+#include <sys/queue.h>
+
+#include "meet/path.h"
+#include "meet/record.h"
+#include "tunnel/message.h"
+
+enum {
+    /* A path without streams, or a helper without work, waits so long for the
+     * next call. */
+    HELPER_LINGER_MS = 30000,
+};
+
+struct helper {
+    struct loop *loop;
+    struct udp_endpoint *endpoint;
+    struct dht *dht;
+    struct firstnodes *firstnodes;
+    struct timer *timer;
+    struct path_addresses own_ip6;
+    bool has_sent; /* to the DHT, from the present sockets */
+
+    LIST_HEAD(, incoming) incoming;
+    LIST_HEAD(, outgoing) outgoing;
+    LIST_HEAD(, helper_path) paths;
+
+    int64_t busy_until;
+    bool told_idle;
+};
+
+/* Tell the parent. Takes `fd`, which may be -1. */
+void helper_tell(const struct tunnel_message *message, int fd);
+void helper_tell_nodes(const struct helper *h);
+
+/* Run publishers, callers and the DHT in the loop's next turn. */
+void helper_wake(struct helper *h);
+
+/* Take new sockets; our address is then unknown. */
+void helper_renew(struct helper *h);
+
+struct meet_now helper_now(const struct helper *h);
+
+/* ---- A path, and whom it serves ---- */
+
+struct helper_path;
+
+/* Each may be NULL, and may free the path. */
+struct helper_path_hooks {
+    void (*on_open)(void *arg, struct helper_path *p);
+    void (*on_stream)(void *arg, struct helper_path *p,
+                      int fd); /* takes `fd` */
+    void (*on_stall)(void *arg, struct helper_path *p, bool is_stalled);
+    /* The path is freed after this; the hook must not do it. */
+    void (*on_end)(void *arg, struct helper_path *p, enum path_end why);
+};
+
+struct helper_path {
+    LIST_ENTRY(helper_path) entry;
+    struct helper *helper;
+    struct path *path;
+    const struct helper_path_hooks *hooks;
+    void *arg;
+    struct timer *check;
+    int64_t linger_ms, used_at;
+    int64_t told_rtt_us;
+    bool is_stalled;
+};
+
+/* It ends by itself when it has had no stream for a while. */
+struct helper_path *helper_path_new(struct helper *h,
+                                    const struct path_plan *plan,
+                                    const struct helper_path_hooks *hooks,
+                                    void *arg);
+void helper_path_free(
+    struct helper_path *p); /* no hook runs; NULL is allowed */
+
+/* No more hooks; it ends with its last stream. */
+void helper_path_release(struct helper_path *p);
+
+/* Pass a stream of this path to the parent. Takes `fd`. */
+void helper_path_hand_over(struct helper_path *p, enum tunnel_message_type type,
+                           uint32_t id, int fd);
+
+/* ---- Names ---- */
+
+/* Each ignores the messages that are for the other. */
+void incoming_take(struct helper *h, const struct tunnel_message *message);
+void outgoing_take(struct helper *h, const struct tunnel_message *message);
+
+void incoming_run(struct helper *h);
+void outgoing_run(struct helper *h);
+int64_t incoming_due(const struct helper *h);
+int64_t outgoing_due(const struct helper *h);
+
+void incoming_retry(struct helper *h); /* the network has changed */
+
+#endif /* P2P_MEET_HELPER_H */

@@ -1,0 +1,250 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "meet/meet.h"
+
+#include <netinet/in.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+#include <sys/prctl.h>
+#include <sys/resource.h>
+#include <unistd.h>
+
+#include "confine/confine.h"
+#include "meet/firstnodes.h"
+#include "meet/helper.h"
+#include "net/loop.h"
+#include "net/netwatch.h"
+#include "net/readable.h"
+#include "util/clock.h"
+#include "util/err.h"
+#include "util/fd.h"
+#include "util/log.h"
+#include "util/mem.h"
+
+enum { HELPER_MEMORY = 512 << 20 /* enough for the buffers of all paths */ };
+
+/* It waits for a slow parent. One that is gone shows at the input. */
+void helper_tell(const struct tunnel_message *message, int fd)
+{
+    struct pollfd room = {.fd = STDIN_FILENO, .events = POLLOUT};
+
+    while (tunnel_message_send(STDIN_FILENO, message, fd) == P2P_EAGAIN) {
+        poll(&room, 1, -1);
+    }
+    fd_close(fd);
+}
+
+void helper_tell_nodes(const struct helper *h)
+{
+    struct tunnel_message message = {.type = TUNNEL_MSG_NODES};
+    struct dht_address good[TUNNEL_NODES_MAX];
+
+    message.nodes.count =
+        (uint32_t)dht_good_nodes(h->dht, good, TUNNEL_NODES_MAX);
+    for (size_t i = 0; i < message.nodes.count; i++) {
+        memcpy(message.nodes.list[i].ip, good[i].ip, sizeof good[i].ip);
+        message.nodes.list[i].port = good[i].port;
+    }
+    if (message.nodes.count > 0) {
+        helper_tell(&message, -1);
+    }
+}
+
+struct meet_now helper_now(const struct helper *h)
+{
+    const struct dht_outside outside = dht_outside(h->dht);
+    struct meet_now now = {loop_now_ms(h->loop), clock_wall(), outside.known,
+                           h->own_ip6};
+
+    memcpy(now.own.ip4, outside.address.ip, sizeof now.own.ip4);
+    now.own.port4 = outside.address.port;
+    return now;
+}
+
+void helper_wake(struct helper *h)
+{
+    timer_start(h->timer, 0);
+}
+
+static void look_around(struct helper *h)
+{
+    dht_forget_outside(h->dht);
+    endpoint_own_ip6(h->endpoint, &h->own_ip6);
+    helper_wake(h);
+}
+
+void helper_renew(struct helper *h)
+{
+    if (h->has_sent) {
+        log_trace("meet", "taking new sockets");
+        h->has_sent = endpoint_renew(h->endpoint) < 0;
+        firstnodes_resolve(h->firstnodes);
+    }
+    look_around(h);
+}
+
+static void on_network(void *arg)
+{
+    look_around(arg);
+    incoming_retry(arg);
+}
+
+/* When to look again. */
+static int64_t check_idle(struct helper *h)
+{
+    if (h->told_idle || !LIST_EMPTY(&h->incoming) ||
+        !LIST_EMPTY(&h->outgoing) || !LIST_EMPTY(&h->paths)) {
+        return INT64_MAX;
+    }
+    if (loop_now_ms(h->loop) < h->busy_until) {
+        return h->busy_until;
+    }
+    h->told_idle = true;
+    helper_tell(&(struct tunnel_message){.type = TUNNEL_MSG_IDLE}, -1);
+    return INT64_MAX;
+}
+
+static void run(void *arg)
+{
+    struct helper *h = arg;
+    const int64_t now = loop_now_ms(h->loop);
+    int64_t dues[4], due = INT64_MAX;
+
+    incoming_run(h);
+    outgoing_run(h);
+    dues[0] = dht_run(h->dht, now);
+    dues[1] = incoming_due(h);
+    dues[2] = outgoing_due(h);
+    dues[3] = check_idle(h);
+    for (size_t i = 0; i < sizeof dues / sizeof *dues; i++) {
+        due = MIN(due, dues[i]);
+    }
+    if (due != INT64_MAX && !timer_is_running(h->timer)) {
+        timer_start(h->timer, MAX(due - now, 1));
+    }
+}
+
+/* ---- The DHT's packets ---- */
+
+static void send_packet(void *user, enum dht_socket socket,
+                        const struct dht_address *to, const uint8_t *packet,
+                        size_t size)
+{
+    struct helper *h = user;
+    struct sockaddr_in address = {.sin_family = AF_INET,
+                                  .sin_port = htons(to->port)};
+
+    memcpy(&address.sin_addr, to->ip, sizeof to->ip);
+    h->has_sent = true;
+    endpoint_send(h->endpoint,
+                  socket == DHT_SOCKET_PUT ? ENDPOINT_PUTS : ENDPOINT_QUERIES,
+                  (struct sockaddr *)&address, packet, size);
+}
+
+static void on_packet(void *arg, enum endpoint_socket socket,
+                      const struct sockaddr *from, const uint8_t *data,
+                      size_t size)
+{
+    struct helper *h = arg;
+    struct dht_address node;
+
+    if (firstnodes_convert(from, &node) &&
+        dht_receive(h->dht,
+                    socket == ENDPOINT_PUTS ? DHT_SOCKET_PUT : DHT_SOCKET_QUERY,
+                    &node, data, size, loop_now_ms(h->loop))) {
+        helper_wake(h);
+    }
+}
+
+static void on_first_node(void *arg)
+{
+    helper_wake(arg);
+}
+
+/* ---- The parent ---- */
+
+static void add_stored_nodes(struct helper *h, const struct tunnel_nodes *nodes)
+{
+    for (size_t i = 0; i < MIN(nodes->count, TUNNEL_NODES_MAX); i++) {
+        struct dht_address node = {.port = nodes->list[i].port};
+
+        memcpy(node.ip, nodes->list[i].ip, sizeof node.ip);
+        dht_add_first_node(h->dht, &node, DHT_STORED);
+    }
+    firstnodes_resolve(h->firstnodes);
+}
+
+static void on_message(void *arg)
+{
+    struct helper *h = arg;
+    struct tunnel_message message;
+    int fd;
+    const int rv = tunnel_message_receive(STDIN_FILENO, &message, &fd);
+
+    fd_close(fd);
+    if (rv < 0) {
+        if (rv != P2P_EAGAIN) {
+            loop_stop(h->loop);
+        }
+        return;
+    }
+    if (message.type == TUNNEL_MSG_NODES) {
+        add_stored_nodes(h, &message.nodes); /* the first message */
+    }
+    incoming_take(h, &message);
+    outgoing_take(h, &message);
+    mem_wipe(&message, sizeof message);
+    h->told_idle = false;
+    helper_wake(h);
+}
+
+static void confine(void)
+{
+    prctl(PR_SET_NAME, TUNNEL_PROGRAM);
+    signal(SIGPIPE, SIG_IGN);
+    fd_raise_limit();
+    setrlimit(RLIMIT_CORE, &(struct rlimit){0, 0});
+#ifndef P2P_INSTRUMENTED /* sanitizers reserve terabytes */
+    setrlimit(RLIMIT_DATA, &(struct rlimit){HELPER_MEMORY, HELPER_MEMORY});
+#endif
+    confine_files(NULL, NULL);
+    confine_sockets();
+}
+
+static int serve(struct helper *h, const char *setting)
+{
+    const struct dht_hooks hooks = {.send = send_packet, .user = h};
+    struct readable *input;
+
+    h->loop = loop_new();
+    h->timer = timer_new(h->loop, run, h);
+    h->dht = dht_new(&hooks);
+    h->firstnodes = firstnodes_new(h->loop, h->dht, setting, on_first_node, h);
+    if (h->firstnodes == NULL ||
+        endpoint_new(h->loop, on_packet, h, &h->endpoint) < 0 ||
+        readable_new(h->loop, STDIN_FILENO, on_message, h, &input) < 0) {
+        return EXIT_FAILURE;
+    }
+    (void)netwatch_new(h->loop, on_network, h);
+    endpoint_own_ip6(h->endpoint, &h->own_ip6);
+    loop_run(h->loop, TUNNEL_PROGRAM);
+    while (!LIST_EMPTY(&h->paths)) {
+        helper_path_free(LIST_FIRST(&h->paths)); /* tells the other side */
+    }
+    return EXIT_SUCCESS;
+}
+
+void meet_take_over(int argc, char **argv)
+{
+    static struct helper h;
+
+    if (argc != 2 || strcmp(argv[0], TUNNEL_PROGRAM) != 0) {
+        return;
+    }
+    confine();
+    _exit(serve(&h, argv[1])); /* threads may still wait for the resolver */
+}

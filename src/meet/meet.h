@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: MIT */
+/* meet: the helper process of tunnel/tunnel.h.
+ *
+ * It reads packets from the whole internet, so it is a process of its own: it
+ * opens none of the user's files, and its only secrets are those of the names.
+ * What its streams carry is encrypted by its parent.
+ */
+#ifndef P2P_MEET_MEET_H
+#define P2P_MEET_MEET_H
+
+/* First thing in main(): does not return when the program was started as that
+ * process. */
+void meet_take_over(int argc, char **argv);
+
+#endif /* P2P_MEET_MEET_H */

@@ -1,0 +1,511 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "meet/publisher.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include "crypto/random.h"
+#include "meet/replicas.h"
+#include "util/mem.h"
+#include "util/ratelimit.h"
+
+enum {
+    QUICK_POLL_MS = 1000, /* also the least gap between routine jobs */
+    POLL_MS = 5000,
+    AFTER_CALL_MS = 30000,  /* of quick polls: callers come in crowds */
+    ROUND_MS = 600000,      /* of puts */
+    EARLY_ROUND_MS = 60000, /* when the record is outdated */
+    PUT_GAP_MS = 5000,      /* within a routine round */
+    LOOKUP_MS = 3600000,
+    EPOCH_MS = 3600000,
+    MIDNIGHT_S = 1800, /* so long before and after it, both days' keys serve */
+    SLEEP_S = 20,      /* a longer gap between two runs */
+    RETRY_MS = 2000,   /* after a failure; doubled each time */
+    RETRY_MAX_MS = 300000,
+    DISSENTS = 3, /* polls in a row; then we ask for our address anew */
+    /* Nodes must not be able to keep us busy: so many urgent rounds at once,
+     * then one in so many seconds. */
+    URGENT_BURST = 10,
+    URGENT_EVERY_S = 300,
+    DAYS = 2,
+};
+
+struct epoch {
+    bool is_valid;
+    uint32_t number;
+    size_t count;
+    uint8_t answered[PUBLISHER_CALLS_MAX][PATH_NONCE_SIZE];
+};
+
+struct publisher_day {
+    struct replicas *replicas; /* NULL: the slot is free */
+    int64_t number;
+    int64_t lookup_at;
+};
+
+struct publisher {
+    struct dht *dht;
+    uint8_t secret[TUNNEL_SECRET_SIZE];
+    const struct publisher_hooks *hooks;
+    void *arg;
+
+    struct meet_now now; /* of the last run */
+    bool has_run, has_news;
+    struct publisher_day days[DAYS]; /* by the day's lowest bit */
+    struct dht_job *locate;
+    struct tunnel_state state, told;
+
+    bool has_published;
+    struct path_addresses published;
+    struct epoch epochs[2]; /* the present one, and the one before */
+
+    bool is_urgent;
+    struct ratelimit urgency;
+    int64_t round_at, put_at, epoch_at;
+    int64_t polled_at, quiet_until, quick_until;
+    size_t polled_day;
+    unsigned silent_polls, dissents; /* in a row */
+
+    bool is_resting; /* after a failure, until retry_at */
+    int64_t retry_at, retry_ms;
+};
+
+/* ---- What the DHT's callbacks leave for the next run ---- */
+
+static void fail(struct publisher *p, enum tunnel_failure failure)
+{
+    if (p->is_resting) {
+        return;
+    }
+    p->state.failure = failure;
+    p->state.stored = 0;
+    p->is_resting = true;
+    p->retry_at = p->now.ms + p->retry_ms;
+    p->retry_ms = MIN(2 * p->retry_ms, RETRY_MAX_MS);
+}
+
+static void on_located(void *user, const struct dht_result *result)
+{
+    struct publisher *p = user;
+
+    p->locate = NULL;
+    p->has_news = true;
+    if (!dht_outside(p->dht).known) {
+        p->state.answered = (unsigned)result->answered;
+        fail(p, TUNNEL_DHT_SILENT);
+    }
+}
+
+static void on_lookup(void *arg, size_t answered)
+{
+    struct publisher *p = arg;
+
+    p->has_news = true;
+    p->state.answered = (unsigned)answered;
+    p->round_at = 0;
+    if (answered == 0) {
+        fail(p, TUNNEL_DHT_SILENT);
+    } else {
+        p->silent_polls = 0;
+    }
+}
+
+static void on_put(void *arg)
+{
+    struct publisher *p = arg;
+
+    p->has_news = true;
+}
+
+static bool was_answered(const struct publisher *p,
+                         const struct record_call *call)
+{
+    for (size_t i = 0; i < 2; i++) {
+        const struct epoch *e = &p->epochs[i];
+
+        for (size_t k = 0; k < e->count; k++) {
+            if (memcmp(e->answered[k], call->nonce, PATH_NONCE_SIZE) == 0) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+static void take_call(struct publisher *p, const struct record_call *call)
+{
+    struct epoch *e = &p->epochs[call->epoch == p->epochs[0].number ? 0 : 1];
+    struct path_plan plan;
+
+    if (!e->is_valid || e->number != call->epoch ||
+        e->count == PUBLISHER_CALLS_MAX || was_answered(p, call)) {
+        return;
+    }
+    memcpy(e->answered[e->count++], call->nonce, PATH_NONCE_SIZE);
+    publisher_expect_calls(p, p->now.ms + AFTER_CALL_MS);
+    record_plan(p->secret, PATH_CALLEE, call->nonce, &p->published,
+                &call->addresses, &plan);
+    p->hooks->on_call(p->arg, &plan);
+    mem_wipe(&plan, sizeof plan);
+}
+
+static void on_poll(void *arg, const struct call_record *calls, bool dissents)
+{
+    struct publisher *p = arg;
+
+    p->has_news = true;
+    if (calls == NULL) {
+        p->silent_polls++;
+        return;
+    }
+    if (p->silent_polls >= RECORD_MAILBOXES) {
+        p->retry_at = 0; /* the line is back */
+    }
+    p->silent_polls = 0;
+    p->dissents = dissents ? p->dissents + 1 : 0;
+    for (size_t i = 0; i < calls->count; i++) {
+        take_call(p, &calls->calls[i]);
+    }
+}
+
+/* ---- Days ---- */
+
+static void update_days(struct publisher *p)
+{
+    static const struct replicas_hooks hooks = {on_lookup, on_put, on_poll};
+    const int64_t first = MAX(p->now.wall - MIDNIGHT_S, 0) / RECORD_DAY_S;
+    const int64_t last = MAX(p->now.wall + MIDNIGHT_S, 0) / RECORD_DAY_S;
+
+    for (size_t i = 0; i < DAYS; i++) {
+        struct publisher_day *d = &p->days[i];
+
+        if (d->number < first || d->number > last) {
+            replicas_free(d->replicas);
+            d->replicas = NULL;
+        }
+    }
+    for (int64_t number = first; number <= last; number++) {
+        if (p->days[number % DAYS].replicas == NULL) {
+            p->days[number % DAYS] = (struct publisher_day){
+                replicas_new(p->dht, p->secret, number, &hooks, p), number, 0};
+        }
+    }
+}
+
+/* Of all days: what is true of any, and the most copies. */
+static struct replicas_facts sum_facts(const struct publisher *p)
+{
+    struct replicas_facts sum = {0};
+
+    for (size_t i = 0; i < DAYS; i++) {
+        if (p->days[i].replicas != NULL) {
+            const struct replicas_facts f = replicas_facts(p->days[i].replicas);
+
+            sum.is_looking |= f.is_looking;
+            sum.is_putting |= f.is_putting;
+            sum.has_nodes |= f.has_nodes;
+            sum.lacks_mailboxes |= f.lacks_mailboxes;
+            sum.stored = MAX(sum.stored, f.stored);
+        }
+    }
+    return sum;
+}
+
+/* ---- Reasons to begin anew ---- */
+
+/* Put at the nodes that are known, and look for others meanwhile. */
+static void hurry(struct publisher *p)
+{
+    p->is_urgent = true;
+    p->is_resting = false;
+    p->round_at = 0;
+    for (size_t i = 0; i < DAYS; i++) {
+        p->days[i].lookup_at = 0;
+    }
+}
+
+/* Our polls can keep a router's dead entries alive, hence new sockets. */
+static void start_over(struct publisher *p)
+{
+    dht_cancel(p->locate);
+    p->locate = NULL;
+    p->hooks->renew(p->arg);
+    p->now.knows_own = false;
+    hurry(p);
+}
+
+/* Those who called before are punching towards a socket that is gone. */
+static void move(struct publisher *p)
+{
+    p->has_published = false;
+    p->epochs[0].is_valid = p->epochs[1].is_valid = false;
+    publisher_expect_calls(p, p->now.ms + PUBLISHER_EXPECT_MS);
+}
+
+static bool may_hurry(struct publisher *p)
+{
+    return ratelimit_take(&p->urgency, 1, p->now.ms);
+}
+
+static void check_health(struct publisher *p)
+{
+    if (p->is_resting) {
+        if (p->now.ms >= p->retry_at) {
+            start_over(p);
+        }
+    } else if (p->has_published && p->now.knows_own &&
+               !record_same_addresses(&p->published, &p->now.own)) {
+        if (may_hurry(p)) {
+            const bool was_urgent = p->is_urgent;
+
+            move(p);
+            p->round_at = 0;
+            if (!was_urgent) {
+                hurry(p);
+            }
+        }
+    } else if (p->is_urgent) {
+        return;
+    } else if (p->silent_polls >= RECORD_MAILBOXES && may_hurry(p)) {
+        start_over(p);
+    } else if (p->dissents >= DISSENTS) {
+        p->dissents = 0;
+        dht_forget_outside(p->dht);
+        p->now.knows_own = false;
+    }
+}
+
+/* ---- Work ---- */
+
+static void look_up(struct publisher *p)
+{
+    if (!p->now.knows_own && p->locate == NULL) {
+        p->locate = dht_locate(p->dht, on_located, p);
+    }
+    for (size_t i = 0; i < DAYS; i++) {
+        struct publisher_day *d = &p->days[i];
+
+        if (d->replicas != NULL && p->now.ms >= d->lookup_at &&
+            (p->is_urgent || !sum_facts(p).is_looking)) {
+            d->lookup_at = p->now.ms + LOOKUP_MS;
+            replicas_look_up(d->replicas, p->is_urgent);
+        }
+    }
+}
+
+static void renew_epoch(struct publisher *p)
+{
+    struct epoch *e = &p->epochs[0];
+
+    if (e->is_valid && p->now.ms < p->epoch_at &&
+        e->count < PUBLISHER_CALLS_MAX) {
+        return;
+    }
+    p->epochs[1] = *e;
+    e->is_valid = true;
+    e->count = 0;
+    random_fill(&e->number, sizeof e->number);
+    p->epoch_at = p->now.ms + EPOCH_MS;
+}
+
+static bool needs_round(const struct publisher *p)
+{
+    const bool is_outdated =
+        p->epochs[0].count == PUBLISHER_CALLS_MAX ||
+        (sum_facts(p).lacks_mailboxes && p->silent_polls == 0);
+
+    return p->now.knows_own &&
+           p->now.ms >=
+               p->round_at - (is_outdated ? ROUND_MS - EARLY_ROUND_MS : 0);
+}
+
+static void begin_round(struct publisher *p)
+{
+    if (p->has_published &&
+        !record_same_addresses(&p->published, &p->now.own)) {
+        move(p); /* more often than urgency allows */
+    }
+    renew_epoch(p);
+    p->published = p->now.own;
+    p->has_published = true;
+    p->round_at = p->now.ms + ROUND_MS;
+    for (size_t i = 0; i < DAYS; i++) {
+        struct publisher_day *d = &p->days[i];
+
+        if (d->replicas == NULL) {
+            continue;
+        }
+        if (!p->is_urgent && replicas_facts(d->replicas).lacks_nodes) {
+            d->lookup_at = MIN(d->lookup_at, p->round_at);
+        }
+        replicas_publish(d->replicas, &p->now, p->epochs[0].number);
+    }
+}
+
+/* A routine put takes the turn of a poll, and waits for a look-up's end. */
+static void put(struct publisher *p)
+{
+    for (size_t i = 0; i < DAYS; i++) {
+        struct replicas *r = p->days[i].replicas;
+
+        while (r != NULL &&
+               (p->is_urgent || (p->now.ms >= MAX(p->put_at, p->quiet_until) &&
+                                 !sum_facts(p).is_looking)) &&
+               replicas_put_next(r)) {
+            if (!p->is_urgent) {
+                p->put_at = p->now.ms + PUT_GAP_MS;
+                p->quiet_until = p->now.ms + QUICK_POLL_MS;
+            }
+        }
+    }
+}
+
+static bool has_two_days(const struct publisher *p)
+{
+    return p->days[0].replicas != NULL && p->days[1].replicas != NULL;
+}
+
+static int64_t poll_due(const struct publisher *p)
+{
+    const bool is_quick = (p->polled_at < p->quick_until ||
+                           p->silent_polls > 1 || p->dissents > 0) &&
+                          p->silent_polls < RECORD_MAILBOXES;
+    const int64_t gap = has_two_days(p) ? POLL_MS / 2 : POLL_MS;
+
+    return MAX(p->polled_at + (is_quick ? QUICK_POLL_MS : gap), p->quiet_until);
+}
+
+static void poll_mailboxes(struct publisher *p)
+{
+    if (p->now.ms < poll_due(p)) {
+        return;
+    }
+    p->polled_at = p->now.ms;
+    p->quiet_until = p->now.ms + QUICK_POLL_MS;
+    do {
+        p->polled_day = (p->polled_day + 1) % DAYS;
+    } while (p->days[p->polled_day].replicas == NULL);
+    replicas_poll(p->days[p->polled_day].replicas);
+}
+
+/* What the rounds have come to. An earlier round says nothing of a failure's
+ * end, so that waits until the work is no longer urgent. */
+static void judge(struct publisher *p)
+{
+    const struct replicas_facts facts = sum_facts(p);
+    const bool is_done =
+        !facts.is_looking && !facts.is_putting && p->round_at > p->now.ms;
+
+    if (is_done && facts.stored == 0) {
+        fail(p, TUNNEL_NOT_STORED);
+        return;
+    }
+    if (is_done) {
+        p->is_urgent = false;
+        p->retry_ms = RETRY_MS;
+    }
+    if (facts.stored > 0 && (is_done || p->state.failure == TUNNEL_OK)) {
+        p->state.failure = TUNNEL_OK;
+        p->state.stored = facts.stored;
+    }
+}
+
+static void tell_state(struct publisher *p)
+{
+    if (p->now.knows_own) {
+        p->state.router =
+            p->now.own.port4 == 0 ? TUNNEL_ROUTER_STRICT : TUNNEL_ROUTER_STEADY;
+    }
+    if (memcmp(&p->state, &p->told, sizeof p->state) != 0) {
+        p->told = p->state;
+        p->hooks->on_state(p->arg, &p->state);
+    }
+}
+
+void publisher_run(struct publisher *p, const struct meet_now *now)
+{
+    /* The monotonic clock stands still during sleep; the other does not. */
+    const bool has_slept = llabs(now->wall - p->now.wall) > SLEEP_S;
+
+    p->now = *now;
+    p->has_news = false;
+    if (!p->has_run) {
+        p->has_run = true;
+        ratelimit_init(&p->urgency, 1.0 / URGENT_EVERY_S, URGENT_BURST,
+                       now->ms);
+        move(p);
+        hurry(p);
+    } else if (has_slept) {
+        p->retry_ms = RETRY_MS;
+        move(p);
+        start_over(p);
+    }
+    update_days(p);
+    check_health(p);
+    if (!p->is_resting) {
+        look_up(p);
+        if (needs_round(p)) {
+            begin_round(p);
+        }
+        put(p);
+        judge(p);
+    }
+    poll_mailboxes(p);
+    tell_state(p);
+}
+
+/* All else that has a time can wait for the next poll. */
+int64_t publisher_due(const struct publisher *p)
+{
+    if (p->has_news || !p->has_run) {
+        return 0;
+    }
+    if (p->is_resting) {
+        return MIN(poll_due(p), p->retry_at);
+    }
+    if (p->quiet_until > p->now.ms && sum_facts(p).is_putting) {
+        return p->quiet_until;
+    }
+    return poll_due(p);
+}
+
+void publisher_expect_calls(struct publisher *p, int64_t until_ms)
+{
+    p->quick_until = MAX(p->quick_until, until_ms);
+}
+
+void publisher_retry(struct publisher *p)
+{
+    p->retry_at = 0;
+    p->retry_ms = RETRY_MS;
+}
+
+struct publisher *publisher_new(struct dht *d,
+                                const uint8_t secret[TUNNEL_SECRET_SIZE],
+                                const struct publisher_hooks *hooks, void *arg)
+{
+    struct publisher *p = mem_calloc(1, sizeof *p);
+
+    p->dht = d;
+    memcpy(p->secret, secret, sizeof p->secret);
+    p->hooks = hooks;
+    p->arg = arg;
+    p->retry_ms = RETRY_MS;
+    return p;
+}
+
+void publisher_free(struct publisher *p)
+{
+    if (p == NULL) {
+        return;
+    }
+    dht_cancel(p->locate);
+    for (size_t i = 0; i < DAYS; i++) {
+        replicas_free(p->days[i].replicas);
+    }
+    mem_wipe(p, sizeof *p);
+    free(p);
+}
