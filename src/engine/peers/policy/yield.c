@@ -224,8 +224,10 @@ static void share(struct yield *y, const struct yield_sample *now)
 static bool must_drain(const struct yield *y, const struct yield_sample *now)
 {
     double risen_ms = now->delay_ms - y->baseline_ms, margin = margin_ms(y);
-    bool is_piling_up = y->known > 0 && backlog_ms(y) - y->low_backlog_ms >
-                                            margin + 1.3 * block_ms(y);
+    /* Far above the last measurement, what piles up is at a slow taker. */
+    bool is_piling_up =
+        y->known > 0 && y->rate < 1.4 * y->line &&
+        backlog_ms(y) - y->low_backlog_ms > margin + 1.3 * block_ms(y);
     bool is_high = now->delay_ms > block_ms(y) + MARGIN_MS + y->noise_ms;
 
     /* Many takers of a slow line get a block so seldom that their round trips
