@@ -5,6 +5,7 @@ what the lines allow, libtorrent, and a whole copy for each. Needs root for netw
 
 A SHAPE is a name in swarm_shapes.py, the seed of a random group, or a seed with "+" for the
 same group with one more holder. Without any: the usual names, seeds 1 to 30, and 1+ to 10+.
+P2PTUI_NET_YIELD=off measures without that setting, against stricter goals.
 """
 import argparse
 import concurrent.futures
@@ -41,7 +42,9 @@ FIGURES = {
     'relayed': 'percent relayed',
     'memory': 'MB of memory of a taker',
 }
-RANDOM_GOALS = {'ideal': 1.5, 'whole': 1.1, 'libtorrent': 1.1, 'server': 2}
+YIELDS = os.environ.get('P2PTUI_NET_YIELD') != 'off'
+RANDOM_MEDIAN = 1.27 if YIELDS else 1.2
+RANDOM_GOALS = {'ideal': 1.6 if YIELDS else 1.5, 'whole': 1.1, 'libtorrent': 1.1, 'server': 2}
 
 PLAIN = '''
 import socket, sys, time
@@ -170,7 +173,8 @@ def judge(table):
                           table[name + '+']['seconds'] / figures['seconds'], 1.1)
     drawn = [figures['ideal'] for name, figures in table.items() if name.isdigit()]
     if drawn:
-        goals.at_most('random groups, median ' + FIGURES['ideal'], statistics.median(drawn), 1.2)
+        goals.at_most('random groups, median ' + FIGURES['ideal'], statistics.median(drawn),
+                      RANDOM_MEDIAN)
     goals.finish()
 
 

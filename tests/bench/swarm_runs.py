@@ -62,6 +62,13 @@ def bytes_sent(process: subprocess.Popen) -> int:
         return next(int(line.split()[9]) for line in f if 'eth0:' in line)
 
 
+def use_congestion(host: netlab.Host, name: str) -> netlab.Host:
+    host.without_ipv6()
+    for route in host.run('ip', '-4', 'route').splitlines():
+        host.ip('route', 'replace', *route.replace('linkdown', '').split(), 'congctl', name)
+    return host
+
+
 class Group:
     """The hosts of a shape, by name, and its files. Lines are unlimited until shape_lines()."""
 
@@ -90,8 +97,7 @@ class Group:
             else:
                 line = host = self.net.host(name)
             if has_congestion:
-                host.without_ipv6().ip('route', 'replace', '11.78.0.0/24', 'dev', 'eth0',
-                                       'congctl', self.shape.congestion)
+                use_congestion(host, self.shape.congestion)
             self.hosts[name], self.lines[name] = host, (line, up)
         return names
 

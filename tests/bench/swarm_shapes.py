@@ -3,7 +3,6 @@
 import dataclasses
 import math
 import random
-from typing import Optional
 
 IDEAL_S = 15        # of a random group
 TOTAL_MBIT = 200    # of all its uplinks: two cores carry no more
@@ -18,7 +17,7 @@ class Shape:
     takers: list[float]
     files: int = 1
     serve: bool = False
-    congestion: Optional[str] = None    # else the machine's
+    congestion: str = 'cubic'
     cable: dict[str, float] = dataclasses.field(default_factory=dict)  # see netlab.py
     down: float = 0     # the downlink of the laggards, or without any, of the takers
     laggards: int = 0   # further takers, who begin first and are not waited for
@@ -62,7 +61,7 @@ class Shape:
                  'takers ' + ' '.join('%g' % up for up in self.takers)]
         if self.cable:
             words.append('%d ms' % (4 * self.cable['delay']))
-        return '; '.join(words + [self.congestion or 'default TCP'])
+        return '; '.join(words + [self.congestion])
 
 
 LAN = 10000     # Mbit/s that limit nothing
