@@ -14,7 +14,6 @@ Only `join` and `open` stretch passwords, since here all computers share the pro
 """
 import concurrent.futures
 import contextlib
-import glob
 import itertools
 import json
 import os
@@ -42,7 +41,6 @@ DAY = 86400
 STEADY = [kind for kind in KINDS if kind != 'random']  # no ports are searched between these
 AT_ONCE = 12  # pairs
 SPEED = 20  # of the idle founder's clock
-FAKETIME = glob.glob('/usr/lib/*/faketime/libfaketimeMT.so.1')
 PING = '''import socket, sys
 s = socket.socket(type=socket.SOCK_DGRAM)
 s.settimeout(1)
@@ -238,17 +236,16 @@ def changed_since(top: str, moment: float) -> list[str]:
 
 def idle(net: Internet) -> None:
     """One founder has just invited a member, who stays. The other's clock runs fast."""
-    if not FAKETIME:
-        raise Failure('faketime is not installed')
     dht = net.dht(48)
     with HomeLab() as lab:
         busy, quiet = net.home('ann'), net.home('cat')
-        founder = person(lab, dht, quiet, 'LD_PRELOAD=' + FAKETIME[0], 'FAKETIME=+0 x%d' % SPEED)
+        founder = person(lab, dht, quiet, 'LD_PRELOAD=' + preload(lab, 'clockspeed'),
+                         'CLOCKSPEED=%d' % SPEED)
         found(founder)
         calm = time.monotonic() + 32 * 60 / SPEED
         enter(person(lab, dht, net.home('bob')), found(person(lab, dht, busy)))
-        time.sleep(20)
-        packets, megabytes, path = measure(busy, 120)
+        time.sleep(15)
+        packets, megabytes, path = measure(busy, 75)
         print('after an invitation: %.2f packets a second, %.1f MB a day' % (packets, megabytes))
         goals.at_most('packets a second', packets, 3)
         goals.at_most("MB a day for a member's path and session", path, 2)
