@@ -15,6 +15,9 @@
 enum {
     CHECK_MS = 5000,
     QUICK_CHECK_MS = 250, /* while it is stalled */
+    /* While data flows: uploads are paced by the round trip. */
+    BUSY_CHECK_MS = 100,
+    BUSY_SILENCE_MS = 600,
 };
 
 static const struct helper_path_hooks no_hooks;
@@ -72,9 +75,15 @@ static void check(void *arg)
         return;
     }
     p->is_stalled = facts.is_stalled;
-    timer_start(p->check, p->is_stalled ? QUICK_CHECK_MS : CHECK_MS);
+    if (p->is_stalled) {
+        timer_start(p->check, QUICK_CHECK_MS);
+    } else if (facts.streams > 0 && facts.silence_ms < BUSY_SILENCE_MS) {
+        timer_start(p->check, BUSY_CHECK_MS);
+    } else {
+        timer_start(p->check, CHECK_MS);
+    }
     if (p->is_stalled != was_stalled ||
-        4 * llabs(facts.round_trip_us - p->told_rtt_us) > p->told_rtt_us) {
+        16 * llabs(facts.round_trip_us - p->told_rtt_us) > p->told_rtt_us) {
         const struct tunnel_message message = describe(p, TUNNEL_MSG_FACTS);
 
         helper_tell(&message, -1);
