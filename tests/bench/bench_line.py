@@ -191,7 +191,8 @@ def wall_off(one: netlab.Host, other: netlab.Host) -> None:
 
 
 def run_p2ptui(scene: Scene, build: str) -> dict[str, float]:
-    with make_home(scene) as home, clientlib.Lab(home.net.host('t'), ['--relay', '0'], build) as lab:
+    with make_home(scene) as home, \
+            clientlib.Lab(home.net.host('t'), ['--relay', '0'], build) as lab:
         open_port(home, 6881)
         open_port(home, 8443)
         options = ['-l', '6881', '--set', 'link.listen=8443']
