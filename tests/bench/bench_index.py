@@ -8,7 +8,7 @@
   start    the start with 200,000 served files
   all      marking all of 10,000, then of 100,000 files on the screen, and downloading them
   items    only the 10,000 of "all"
-  folder   sharing and downloading a folder of 50,000, then of 500,000 files
+  folder   sharing and downloading a folder of 50,000, then of 500,000 files, beside rsync
 
 Environment:
   BENCH_SCALE   divides every count, for a quick look (1)
@@ -209,6 +209,14 @@ def bench_all(old: dict[str, str]) -> None:
                       download_all('p2ptui', None, 100000 // SCALE) / few, 12)
 
 
+def rsync_cost(*words: str) -> float:
+    before = os.times()
+    subprocess.check_call(['rsync', '-a', *words])
+    after = os.times()
+    return (after.children_user + after.children_system
+            - before.children_user - before.children_system)
+
+
 def folder(title: str, build: Optional[str], count: int) -> dict[str, float]:
     with Lab(build=build) as lab:
         anna = lab.member('anna', 'club', build=build)
@@ -223,6 +231,9 @@ def folder(title: str, build: Optional[str], count: int) -> dict[str, float]:
                                               + cpu_of(anna.process) - before)
         figures['download, most memory, MB'] = memory(bob.process, 'VmHWM')
         subprocess.check_call(['diff', '-r', top, bob.home + '/photos'])
+        if build is None and shutil.which('rsync'):  # what the kernel makes of as many files
+            figures['rsync, copy, CPU s'] = rsync_cost(top, lab.path('copy'))
+            figures['rsync, read both, CPU s'] = rsync_cost('--checksum', top, lab.path('copy'))
         print('%s, %d files: %s' % (title, count, '; '.join(
             '%s %.1f' % pair for pair in figures.items())), flush=True)
         return figures
@@ -234,7 +245,10 @@ def bench_folder(old: dict[str, str]) -> None:
         folder(name, build, count)
     few, many = folder('p2ptui', None, count), folder('p2ptui', None, 10 * count)
     for what in few:
-        goals.at_most(what + ', ten times the files as a multiple', many[what] / few[what], 12)
+        if what.startswith('rsync'):
+            print('  %s, ten times the files as a multiple: %.1f' % (what, many[what] / few[what]))
+        else:
+            goals.at_most(what + ', ten times the files as a multiple', many[what] / few[what], 12)
 
 
 def main() -> None:
