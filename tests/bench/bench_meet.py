@@ -77,7 +77,11 @@ def join(friend: Client, line: str) -> tuple[float, Optional[str]]:
     """Seconds, and the error if there is one."""
     start = time.monotonic()
     reply = friend.ask('join %s %s' % (line, friend.name))
-    return time.monotonic() - start, None if reply['ok'] else reply['error']['message']
+    took = time.monotonic() - start
+    if reply['ok']:
+        return took, None
+    friend.kill()  # the lab would take its exit status for a fault
+    return took, reply['error']['message']
 
 
 def enter(friend: Client, line: str) -> float:
