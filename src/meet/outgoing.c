@@ -263,10 +263,23 @@ static struct outgoing *find_or_add(struct helper *h, const uint8_t *secret)
     return out;
 }
 
+/* The other side has closed it, and its streams hand over their last data. */
+static bool is_closing(const struct helper_path *p)
+{
+    struct path_facts facts;
+
+    path_get_facts(p->path, &facts);
+    return !facts.is_open;
+}
+
 static void add_call(struct outgoing *out, uint32_t id)
 {
     struct waiting_call *call = mem_calloc(1, sizeof *call);
 
+    if (out->open != NULL && is_closing(out->open)) {
+        helper_path_release(out->open);
+        out->open = NULL;
+    }
     call->id = id;
     LIST_INSERT_HEAD(&out->calls, call, entry);
     if (out->open != NULL && !out->open->is_stalled) {
