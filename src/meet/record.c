@@ -176,6 +176,18 @@ void record_write_address(const struct record_keys *keys,
     out->seq = r->time;
 }
 
+/* So that a false record cannot aim all six mailboxes at one stranger. */
+static bool has_mailbox_near(const struct address_record *r,
+                             const struct dht_address *node)
+{
+    for (size_t i = 0; i < r->mailbox_count; i++) {
+        if (dht_same_network(&r->mailboxes[i], node)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool record_read_address(const struct record_keys *keys,
                          const struct dht_item *item,
                          struct address_record *out)
@@ -197,7 +209,7 @@ bool record_read_address(const struct record_keys *keys,
 
         take_bytes(&at, node.ip, sizeof node.ip);
         node.port = (uint16_t)take_number(&at, PORT_SIZE);
-        if (dht_address_is_public(&node)) {
+        if (dht_address_is_public(&node) && !has_mailbox_near(out, &node)) {
             out->mailboxes[out->mailbox_count++] = node;
         }
     }

@@ -4,6 +4,7 @@
  * other's present address. */
 #include "config.h"
 
+#include <netinet/in.h>
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdlib.h>
@@ -13,16 +14,19 @@
 #include <cmocka.h>
 
 #include "meet/caller.h"
+#include "meet/holepunch.h"
 #include "meet/publisher.h"
+#include "net/ration.h"
 #include "tests/lib/dhtsim.h"
 
 #define SECOND INT64_C(1000)
-#define WINDOW (2 * SECOND) /* a lost packet's repeat may fall into the next \
-                             */
+/* Two seconds, since a lost packet's repeat may fall into the next one. */
+#define WINDOW (2 * SECOND)
 #define MINUTE (60 * SECOND)
 #define HOUR (60 * MINUTE)
 
-enum { FRIENDS = 20, DAY = 20000, NOON = 12 * 3600 };
+enum { FRIENDS = 20, DAY = 20000, NOON = 12 * 3600, PUNCHES = 512 };
+enum { VICTIM = 97 /* the first byte of its address, as in dhtsim.c */ };
 
 static const uint8_t secret[TUNNEL_SECRET_SIZE] = {7};
 
@@ -47,7 +51,50 @@ static struct town {
     size_t answers, renewals;
     size_t sent_before, most_in_window;
     int64_t window;
+
+    /* In tests of false records, each plan goes to the real holepunch.c. */
+    struct holepunch_limits *limits;
+    struct holepunch *punches[PUNCHES];
+    size_t punch_count, victim_probes, other_probes;
 } town;
+
+static void count_probe(void *arg, unsigned socket, const struct sockaddr *to,
+                        int ttl, const uint8_t probe[PROBE_SIZE])
+{
+    struct sockaddr_in v4;
+
+    (void)arg, (void)socket, (void)ttl, (void)probe;
+    memcpy(&v4, to, sizeof v4);
+    if (to->sa_family == AF_INET && ntohl(v4.sin_addr.s_addr) >> 24 == VICTIM &&
+        ntohs(v4.sin_port) >= HOLEPUNCH_PORT_MIN) {
+        town.victim_probes++;
+    } else {
+        town.other_probes++;
+    }
+}
+
+static void begin_punch(const struct path_plan *plan)
+{
+    if (town.limits != NULL) {
+        assert_in_range(town.punch_count, 0, PUNCHES - 1);
+        town.punches[town.punch_count++] = holepunch_new(
+            town.limits, plan, true, count_probe, NULL, town.sim->now);
+    }
+}
+
+/* Returns when the next probe is due, or `end`. */
+static int64_t run_punches(int64_t end)
+{
+    for (size_t i = 0; i < town.punch_count; i++) {
+        enum path_end why;
+        const int64_t due = holepunch_run(town.punches[i], town.sim->now, &why);
+
+        if (due >= 0) {
+            end = MIN(end, due);
+        }
+    }
+    return end;
+}
 
 static struct meet_now now_of(const struct computer *c)
 {
@@ -80,6 +127,7 @@ static void on_call(void *arg, const struct path_plan *plan)
     (void)arg;
     town.answers++;
     assert_int_equal(plan->role, PATH_CALLEE);
+    begin_punch(plan);
     for (struct computer *c = town.friends; c < town.friends + FRIENDS; c++) {
         c->is_in |=
             c->caller != NULL &&
@@ -109,6 +157,7 @@ static void punch(void *arg, const struct path_plan *plan)
     struct computer *c = arg;
 
     c->plan = *plan;
+    begin_punch(plan);
 }
 
 static bool is_answered(void *arg)
@@ -170,6 +219,7 @@ static bool step(int64_t end)
             is_calling = true;
         }
     }
+    end = run_punches(end);
     (void)dhtsim_step(town.sim, MAX(end, town.sim->now + 1));
     return is_calling;
 }
@@ -242,6 +292,10 @@ static int close_town(void **state)
         caller_free(town.friends[i].caller);
     }
     publisher_free(town.publisher);
+    for (size_t i = 0; i < town.punch_count; i++) {
+        holepunch_free(town.punches[i]);
+    }
+    holepunch_limits_free(town.limits);
     if (town.sim != NULL) {
         dhtsim_free(town.sim);
     }
@@ -445,6 +499,194 @@ static void strict_routers_search_or_fail(void **state)
     assert_int_equal(town.friends[1].failure, TUNNEL_BOTH_STRICT);
 }
 
+/* ---- Somebody who has the line writes false records ---- */
+
+static struct forger {
+    struct dht *dht;
+    struct record_keys keys;
+    struct address_record record; /* the true one */
+    struct dht_result holders;
+    size_t written;
+} forger;
+
+static const struct path_addresses forbidden[] = {
+    {.ip4 = {127, 0, 0, 1}, .port4 = 5000},
+    {.ip4 = {192, 168, 1, 1}, .port4 = 5000},
+    {.ip4 = {10, 0, 0, 1}},
+    {.ip4 = {169, 254, 0, 7}, .port4 = 5000},
+    {.ip4 = {100, 64, 0, 1}, .port4 = 5000},
+    {.ip4 = {224, 0, 0, 1}, .port4 = 5000},
+    {.ip4 = {VICTIM, 1, 1, 1}, .port4 = 53},
+    {.ip6 = {[15] = 1}, .port6 = 5000},
+    {.ip6 = {0xfd, [15] = 1}, .port6 = 5000},
+    {.ip6 = {[10] = 0xff, 0xff, 192, 168, 1, 1}, .port6 = 5000},
+};
+
+enum { FORBIDDEN = sizeof forbidden / sizeof *forbidden };
+
+static struct path_addresses victim_at(size_t port)
+{
+    return (struct path_addresses){.ip4 = {VICTIM, 1, 1, 1},
+                                   .port4 = (uint16_t)port};
+}
+
+static void on_true_record(void *user, const struct dht_item *item)
+{
+    (void)user;
+    assert_true(record_read_address(&forger.keys, item, &forger.record));
+}
+
+static void on_holders(void *user, const struct dht_result *result)
+{
+    (void)user;
+    forger.holders = *result;
+}
+
+static void on_forged(void *user, const struct dht_address *node,
+                      enum dht_status status, const struct dht_item *item)
+{
+    (void)user, (void)node, (void)item;
+    forger.written += status == DHT_OK;
+}
+
+static void start_forger(void)
+{
+    found_at(NOON);
+    town.sim->forced = DHTSIM_HONEST; /* liars would name the victim too */
+    town.limits = holepunch_limits_new();
+    forger = (struct forger){.dht = dhtsim_client(town.sim)->dht};
+    record_keys(secret, DAY, &forger.keys);
+    (void)dht_lookup(forger.dht, forger.keys.address.public_key, on_true_record,
+                     on_holders, NULL);
+    pass(10 * SECOND);
+}
+
+/* Takes ten seconds, in which the publisher polls each mailbox. */
+static void forge_calls(const struct call_record *calls)
+{
+    struct dht_item item = {.seq = town.sim->now};
+
+    record_write_calls(&forger.keys, calls, &item);
+    forger.written = 0;
+    for (size_t i = 0; i < forger.record.mailbox_count; i++) {
+        (void)dht_put(forger.dht, &forger.record.mailboxes[i],
+                      &forger.keys.calls, &item, on_forged, NULL);
+    }
+    pass(10 * SECOND);
+    assert_true(forger.written > 0);
+}
+
+static void add_false_call(struct call_record *calls, struct path_addresses to)
+{
+    static uint32_t nonce;
+    struct record_call *call = &calls->calls[calls->count++];
+
+    *call = (struct record_call){.epoch = forger.record.epoch, .addresses = to};
+    nonce++;
+    memcpy(call->nonce, &nonce, sizeof nonce);
+}
+
+static void replayed_call_gets_no_probe(void **state)
+{
+    struct call_record calls = {0};
+    size_t probes;
+
+    (void)state;
+    start_forger();
+    add_false_call(&calls, victim_at(5000));
+    forge_calls(&calls);
+    pass(PATH_PUNCH_MS);
+    probes = town.victim_probes;
+    assert_true(probes > 0);
+
+    forge_calls(&calls);
+    start_publisher();
+    pass(10 * SECOND);
+    forge_calls(&calls);
+    assert_int_equal(town.answers, 1);
+    assert_int_equal(town.victim_probes, probes);
+}
+
+static void false_calls_reach_a_stranger_only_by_ration(void **state)
+{
+    enum { ROUNDS = 6, SECONDS = ROUNDS * 10 + PATH_SEARCH_MS / 1000 };
+    struct call_record calls = {0};
+
+    (void)state;
+    start_forger();
+    for (size_t i = 0; i < FORBIDDEN; i++) {
+        add_false_call(&calls, forbidden[i]);
+    }
+    forge_calls(&calls);
+    assert_int_equal(town.victim_probes + town.other_probes, 0);
+
+    for (int round = 0; round < ROUNDS; round++) {
+        for (calls.count = 0; calls.count < RECORD_CALLS_MAX;) {
+            add_false_call(&calls, victim_at(5000 + calls.count));
+        }
+        forge_calls(&calls);
+    }
+    pass(PATH_SEARCH_MS);
+    assert_int_equal(town.answers, ROUNDS * RECORD_CALLS_MAX);
+    assert_in_range(town.victim_probes, 1, RATION_CALLS + SECONDS);
+
+    /* Calls without a port ask for searches, which take turns. */
+    town.victim_probes = 0;
+    for (calls.count = 0; calls.count < RECORD_CALLS_MAX;) {
+        add_false_call(&calls, victim_at(0));
+    }
+    forge_calls(&calls);
+    pass(PATH_SEARCH_MS);
+    assert_in_range(town.victim_probes, SEARCH_PROBES, 2 * SEARCH_PROBES);
+    assert_int_equal(town.other_probes + town.founder.client->to_private, 0);
+}
+
+/* A whole attempt with a record that names `to`, for its mailboxes too. */
+static void call_by_false_record(struct path_addresses to)
+{
+    struct address_record *r = &forger.record;
+    struct dht_item item;
+
+    r->time += 60;
+    r->addresses = to;
+    r->mailbox_count = RECORD_MAILBOXES;
+    for (size_t i = 0; i < RECORD_MAILBOXES; i++) {
+        memcpy(r->mailboxes[i].ip, to.ip4, sizeof to.ip4);
+        r->mailboxes[i].port = (uint16_t)(to.port4 + i);
+    }
+    record_write_address(&forger.keys, r, &item);
+    for (size_t i = 0; i < forger.holders.count; i++) {
+        (void)dht_put(forger.dht, &forger.holders.nearest[i],
+                      &forger.keys.address, &item, on_forged, NULL);
+    }
+    pass(5 * SECOND);
+    begin_call(town.friends);
+    (void)finish_calls();
+    assert_false(town.friends[0].is_in);
+    assert_int_equal(town.friends[0].last_seen, r->time);
+}
+
+static void false_address_reaches_a_stranger_only_by_ration(void **state)
+{
+    const struct dhtsim_client *c;
+
+    (void)state;
+    start_forger();
+    town.is_asleep = true;
+    for (size_t i = 0; i < FORBIDDEN; i++) {
+        call_by_false_record(forbidden[i]);
+    }
+    c = town.friends[0].client;
+    assert_int_equal(town.victim_probes + c->to_victim, 0);
+
+    call_by_false_record(victim_at(5000));
+    print_message("%zu probes, %zu queries\n", town.victim_probes,
+                  c->to_victim);
+    assert_true(town.victim_probes > 0 && c->to_victim > 0);
+    assert_in_range(town.victim_probes + c->to_victim, 0, RATION_CALLS);
+    assert_int_equal(town.other_probes + c->to_private, 0);
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_teardown(name, close_town)
@@ -461,6 +703,9 @@ int main(void)
         TEST(silence_is_told_and_ends),
         TEST(nodes_without_items_are_told),
         TEST(strict_routers_search_or_fail),
+        TEST(replayed_call_gets_no_probe),
+        TEST(false_calls_reach_a_stranger_only_by_ration),
+        TEST(false_address_reaches_a_stranger_only_by_ration),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);
