@@ -206,7 +206,6 @@ static struct replicas_facts sum_facts(const struct publisher *p)
 
             sum.is_looking |= f.is_looking;
             sum.is_putting |= f.is_putting;
-            sum.has_nodes |= f.has_nodes;
             sum.lacks_mailboxes |= f.lacks_mailboxes;
             sum.stored = MAX(sum.stored, f.stored);
         }

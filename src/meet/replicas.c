@@ -247,17 +247,12 @@ void replicas_poll(struct replicas *r)
 
 /* ---- Holders ---- */
 
-static bool has_nodes(const struct replicas *r)
-{
-    return r->holder_count > 0 && r->spares.count > 0;
-}
-
 void replicas_publish(struct replicas *r, const struct meet_now *now,
                       uint32_t epoch)
 {
     struct address_record record = {.epoch = epoch, .addresses = now->own};
 
-    if (!has_nodes(r)) {
+    if (r->holder_count == 0 || r->spares.count == 0) {
         return;
     }
     stop_putting(r);
@@ -328,7 +323,6 @@ struct replicas_facts replicas_facts(const struct replicas *r)
     return (struct replicas_facts){
         .is_looking = r->lookup != NULL || r->second_lookup != NULL,
         .is_putting = r->is_putting,
-        .has_nodes = has_nodes(r),
         .lacks_mailboxes = lacks_mailboxes && r->next_spare < r->spares.count,
         .lacks_nodes = 2 * stored < MIN(r->holder_count, DHT_REPLICAS) ||
                        (lacks_mailboxes && r->next_spare == r->spares.count),
