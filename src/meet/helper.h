@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* The parts of the helper process. meet.c has the loop, the DHT and the
- * parent's messages; incoming.c the published names and the paths that callers
- * made; outgoing.c the called names; helper_path.c what all paths have in
- * common. */
+/* helper: what the parts of the helper process share. meet.c has the loop, the
+ * DHT and the parent's messages; incoming.c the published names; outgoing.c the
+ * called ones. */
 #ifndef P2P_MEET_HELPER_H
 #define P2P_MEET_HELPER_H
 
@@ -42,7 +41,10 @@ void helper_tell_nodes(const struct helper *h);
 /* Run publishers, callers and the DHT in the loop's next turn. */
 void helper_wake(struct helper *h);
 
-/* Take new sockets; our address is then unknown. */
+/* Find out our own addresses anew. */
+void helper_look_around(struct helper *h);
+
+/* The same, with new sockets and the first nodes' present addresses. */
 void helper_renew(struct helper *h);
 
 struct meet_now helper_now(const struct helper *h);
@@ -54,8 +56,8 @@ struct helper_path;
 /* Each may be NULL, and may free the path. */
 struct helper_path_hooks {
     void (*on_open)(void *arg, struct helper_path *p);
-    void (*on_stream)(void *arg, struct helper_path *p,
-                      int fd); /* takes `fd` */
+    /* Takes `fd`. */
+    void (*on_stream)(void *arg, struct helper_path *p, int fd);
     void (*on_stall)(void *arg, struct helper_path *p, bool is_stalled);
     /* The path is freed after this; the hook must not do it. */
     void (*on_end)(void *arg, struct helper_path *p, enum path_end why);
@@ -78,8 +80,9 @@ struct helper_path *helper_path_new(struct helper *h,
                                     const struct path_plan *plan,
                                     const struct helper_path_hooks *hooks,
                                     void *arg);
-void helper_path_free(
-    struct helper_path *p); /* no hook runs; NULL is allowed */
+
+/* No hook runs. NULL is allowed. */
+void helper_path_free(struct helper_path *p);
 
 /* No more hooks; it ends with its last stream. */
 void helper_path_release(struct helper_path *p);
@@ -87,18 +90,5 @@ void helper_path_release(struct helper_path *p);
 /* Pass a stream of this path to the parent. Takes `fd`. */
 void helper_path_hand_over(struct helper_path *p, enum tunnel_message_type type,
                            uint32_t id, int fd);
-
-/* ---- Names ---- */
-
-/* Each ignores the messages that are for the other. */
-void incoming_take(struct helper *h, const struct tunnel_message *message);
-void outgoing_take(struct helper *h, const struct tunnel_message *message);
-
-void incoming_run(struct helper *h);
-void outgoing_run(struct helper *h);
-int64_t incoming_due(const struct helper *h);
-int64_t outgoing_due(const struct helper *h);
-
-void incoming_retry(struct helper *h); /* the network has changed */
 
 #endif /* P2P_MEET_HELPER_H */

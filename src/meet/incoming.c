@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: MIT */
-/* The names that the parent has published. */
 #include "config.h"
+
+#include "meet/incoming.h"
 
 #include <stdlib.h>
 #include <sys/param.h>
 
-#include "meet/helper.h"
 #include "meet/publisher.h"
 #include "net/loop.h"
 #include "util/log.h"

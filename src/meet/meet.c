@@ -4,7 +4,6 @@
 #include "meet/meet.h"
 
 #include <netinet/in.h>
-#include <poll.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
@@ -15,81 +14,20 @@
 
 #include "confine/confine.h"
 #include "meet/firstnodes.h"
-#include "meet/helper.h"
+#include "meet/incoming.h"
+#include "meet/outgoing.h"
 #include "net/loop.h"
 #include "net/netwatch.h"
 #include "net/readable.h"
-#include "util/clock.h"
 #include "util/err.h"
 #include "util/fd.h"
-#include "util/log.h"
 #include "util/mem.h"
 
 enum { HELPER_MEMORY = 512 << 20 /* enough for the buffers of all paths */ };
 
-/* It waits for a slow parent. One that is gone shows at the input. */
-void helper_tell(const struct tunnel_message *message, int fd)
-{
-    struct pollfd room = {.fd = STDIN_FILENO, .events = POLLOUT};
-
-    while (tunnel_message_send(STDIN_FILENO, message, fd) == P2P_EAGAIN) {
-        poll(&room, 1, -1);
-    }
-    fd_close(fd);
-}
-
-void helper_tell_nodes(const struct helper *h)
-{
-    struct tunnel_message message = {.type = TUNNEL_MSG_NODES};
-    struct dht_address good[TUNNEL_NODES_MAX];
-
-    message.nodes.count =
-        (uint32_t)dht_good_nodes(h->dht, good, TUNNEL_NODES_MAX);
-    for (size_t i = 0; i < message.nodes.count; i++) {
-        memcpy(message.nodes.list[i].ip, good[i].ip, sizeof good[i].ip);
-        message.nodes.list[i].port = good[i].port;
-    }
-    if (message.nodes.count > 0) {
-        helper_tell(&message, -1);
-    }
-}
-
-struct meet_now helper_now(const struct helper *h)
-{
-    const struct dht_outside outside = dht_outside(h->dht);
-    struct meet_now now = {loop_now_ms(h->loop), clock_wall(), outside.known,
-                           h->own_ip6};
-
-    memcpy(now.own.ip4, outside.address.ip, sizeof now.own.ip4);
-    now.own.port4 = outside.address.port;
-    return now;
-}
-
-void helper_wake(struct helper *h)
-{
-    timer_start(h->timer, 0);
-}
-
-static void look_around(struct helper *h)
-{
-    dht_forget_outside(h->dht);
-    endpoint_own_ip6(h->endpoint, &h->own_ip6);
-    helper_wake(h);
-}
-
-void helper_renew(struct helper *h)
-{
-    if (h->has_sent) {
-        log_trace("meet", "taking new sockets");
-        h->has_sent = endpoint_renew(h->endpoint) < 0;
-        firstnodes_resolve(h->firstnodes);
-    }
-    look_around(h);
-}
-
 static void on_network(void *arg)
 {
-    look_around(arg);
+    helper_look_around(arg);
     incoming_retry(arg);
 }
 

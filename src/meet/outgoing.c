@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: MIT */
-/* The names that the parent calls. Each has an open path, an attempt to make
- * one, or both: beside a stalled path we call anew, and take whichever answers
- * first. The parent's calls wait until a path works or the attempt fails. */
+/* Each name has an open path, an attempt to make one, or both: beside a stalled
+ * path we call anew, and take whichever answers first. The parent's calls wait
+ * until a path works or the attempt fails. */
 #include "config.h"
+
+#include "meet/outgoing.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -10,7 +12,6 @@
 
 #include "crypto/agree.h"
 #include "meet/caller.h"
-#include "meet/helper.h"
 #include "net/loop.h"
 #include "util/log.h"
 #include "util/mem.h"

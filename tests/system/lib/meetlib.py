@@ -23,7 +23,7 @@ import sys
 import tempfile
 
 import netlab
-from clientlib import DEADLINE, Failure
+from clientlib import BUILD, DEADLINE, Failure
 
 # The routers of a home:
 #   plain   keeps ports, and drops what nobody asked for
@@ -163,6 +163,8 @@ class Dht:
     def __init__(self, net, count, cable):
         if importlib.util.find_spec('libtorrent') is None:
             netlab.skip('python3-libtorrent is not installed')
+        if 'without ngtcp2' in subprocess.check_output([BUILD + '/p2ptui', '--version'], text=True):
+            netlab.skip('p2ptui is built without ngtcp2')
         self.net = net
         self.host = net.host('dht', **cable)
         self.addresses = []
