@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* unsupported: for a build without ngtcp2. */
+/* For a build without ngtcp2. */
 #include "config.h"
 
 #include "tunnel/tunnel.h"

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* supported: for a build with ngtcp2. */
+/* For a build with ngtcp2. */
 #include "config.h"
 
 #include "tunnel/tunnel.h"
