@@ -16,7 +16,6 @@
 #include "crypto/cert.h"
 #include "crypto/tlsctx.h"
 #include "net/address.h"
-#include "net/carried.h"
 #include "net/loop_internal.h"
 #include "net/timeout.h"
 #include "net/watch.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
 /* conn_facts: what can be asked of a conn; declared in conn.h. What the kernel
- * does not know of its socket is kept here too; declared in carried.h. */
+ * does not know of its socket is kept here too. */
 #include "config.h"
 
 #include "net/conn.h"
@@ -18,7 +18,6 @@
 #include "crypto/tlsctx.h"
 #include "net/conn_parts.h"
 #include "net/address.h"
-#include "net/carried.h"
 #include "net/interfaces.h"
 #include "util/clock.h"
 #include "util/mem.h"

@@ -12,7 +12,7 @@
 #include <uv.h>
 
 #include "net/address.h"
-#include "net/carried.h"
+#include "net/conn.h"
 #include "net/gate.h"
 #include "net/loop.h"
 #include "net/timeout.h"

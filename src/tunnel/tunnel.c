@@ -13,7 +13,7 @@
 #include <sys/queue.h>
 #include <sys/socket.h>
 
-#include "net/carried.h"
+#include "net/conn.h"
 #include "net/loop.h"
 #include "net/readable.h"
 #include "tunnel/message.h"

@@ -19,7 +19,6 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "net/carried.h"
 #include "net/conn.h"
 #include "net/dial.h"
 #include "net/dial_internal.h"

@@ -20,7 +20,7 @@
 #include "lib/linetracker.h"
 #include "lib/sample.h"
 #include "lib/signin.h"
-#include "net/carried.h"
+#include "net/conn.h"
 #include "net/dial.h"
 #include "net/loop.h"
 #include "tunnel/tunnel.h"

@@ -17,7 +17,7 @@
 
 #include <cmocka.h>
 
-#include "net/carried.h"
+#include "net/conn.h"
 #include "net/loop.h"
 #include "tunnel/message.h"
 #include "tunnel/nodefile.h"

@@ -14,7 +14,6 @@
 #include "engine/core/session/uplink_internal.h"
 #include "engine/local/profile/identity.h"
 #include "engine/local/profile/profile.h"
-#include "net/carried.h"
 #include "net/conn.h"
 #include "net/dial.h"
 #include "net/interfaces.h"

@@ -12,7 +12,6 @@
 
 #include "crypto/cert.h"
 #include "net/address.h"
-#include "net/carried.h"
 #include "net/conn.h"
 #include "net/crowd.h"
 #include "net/listener.h"

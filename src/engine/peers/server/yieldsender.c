@@ -8,7 +8,7 @@
 
 #include "engine/peers/peer/yieldgate.h"
 #include "engine/peers/swarm/loadmeter.h"
-#include "net/carried.h"
+#include "net/conn.h"
 #include "net/loop.h"
 #include "util/mem.h"
 

@@ -10,7 +10,7 @@
 #include <sys/param.h>
 
 #include "engine/peers/swarm/swarm_parts.h"
-#include "net/carried.h"
+#include "net/conn.h"
 #include "net/loop.h"
 #include "util/map.h"
 #include "util/mem.h"
