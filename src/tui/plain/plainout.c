@@ -29,6 +29,7 @@
 enum {
     PLAINOUT_COLUMNS = 9, /* most columns of a table */
     PLAINOUT_WIDE = 70,   /* a narrower terminal gets blocks, not wide tables */
+    PLAINOUT_ALL_PEERS = 110, /* columns that the whole table of peers needs */
 };
 
 /* ---- Tables ------------------------------------------------------------ */
@@ -70,6 +71,23 @@ static const char *const tables[ROWS_FIELDS][PLAINOUT_COLUMNS + 1] = {
     [ROWS_TRASH] = {"path", "size", "time", "until"},
 };
 
+static bool is_narrow(void)
+{
+    return prose_columns(1) > 0 && prose_columns(1) < PLAINOUT_WIDE;
+}
+
+/* A terminal gets the load that the screen's meter shows. */
+static const char *const *peer_columns(void)
+{
+    static const char *const all[] = {
+        "user",     "address", "rate_down", "rate_up", "total_down",
+        "total_up", "client",  "way",       "use",     NULL};
+    static const char *const few[] = {"user", "address", "rate_down", "rate_up",
+                                      "way",  "use",     NULL};
+
+    return is_narrow() || prose_columns(1) >= PLAINOUT_ALL_PEERS ? all : few;
+}
+
 static const char *const *columns_of(const struct rows *r)
 {
     static const char *const copies[] = {"group", "name",    "size", "have",
@@ -78,6 +96,9 @@ static const char *const *columns_of(const struct rows *r)
                                         "until", "sent",  NULL};
     bool has_local = false;
 
+    if (r->kind == ROWS_PEERS && prose_columns(1) > 0) {
+        return peer_columns();
+    }
     /* A person takes "LOCAL no" to mean that a link works everywhere. */
     for (size_t i = 0; r->kind == ROWS_LINKS && i < r->count; i++) {
         has_local |= r->links[i].is_local;
@@ -98,11 +119,6 @@ static void pad(struct buf *out, int columns)
     for (; columns > 0; columns--) {
         buf_append(out, " ", 1);
     }
-}
-
-static bool is_narrow(void)
-{
-    return prose_columns(1) > 0 && prose_columns(1) < PLAINOUT_WIDE;
 }
 
 /* Without a column of labels, which would take half of a narrow terminal. */

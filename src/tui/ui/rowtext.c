@@ -244,7 +244,7 @@ static const struct line_column {
     [ROWS_PEERS] = {{"letter", 2},
                     {"user", 14},
                     {"address", 22},
-                    {"load", 5},
+                    {"use", 5},
                     {"rate_down", 9},
                     {"rate_up", 9}},
     [ROWS_LATELY] = {{"time", ROWTEXT_VALUE - 2}, {"text", 0}},
