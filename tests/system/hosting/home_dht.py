@@ -53,12 +53,13 @@ def on_terminal(client, line, answer=''):
 def renamed(alice, bob):
     old = name_in(meetlib.invite(alice))
     status, said = on_terminal(alice, 'host rename', '')
-    check(status != 0 and 'Groups: lab.' in said and 'own network: 1.' in said and
+    check(status != 0 and 'Members of lab ' in said and '1 open invitation ' in said and
           name_in(alice.do('host')['line']) == old, 'rename lists what it cuts off, and asks')
     known = len(alice.do('history lab'))
     status, said = on_terminal(alice, 'host rename', 'y')
     new = name_in(said)
     check(status == 0 and new not in (None, old), 'it gives a new name')
+    check('has a new name' in said and 'Relay' not in said, 'and says so briefly')
     wait_for(lambda: len(bob.do('history lab')) > known, 'bob to be told')
     check(name_in(meetlib.invite(bob)) == new, 'his invitations have it')
     check(passes(alice, bob, 'renamed.bin'), 'a member who is online goes on')

@@ -184,15 +184,15 @@ static const char *failure_text(enum tunnel_failure failure)
         return _("Other networks reach it through the DHT, but this p2ptui was "
                  "built without ngtcp2: install one that has it");
     case TUNNEL_DHT_SILENT:
-        return _("The DHT, which leads there, does not answer here: this "
-                 "network may block UDP, so try another one");
+        return _("The DHT is needed to find it, but does not answer here: your "
+                 "network may block UDP, so try another network");
     case TUNNEL_NO_RECORD:
         return _("No record of it was found in the DHT: ask its owner to look "
                  "at 'host', and for a new line");
     case TUNNEL_BOTH_STRICT:
-        return _("Your router and the one there are both strict, so they "
-                 "cannot meet: ask its owner to let a friend host ('host "
-                 "ask')");
+        return _("Its router and yours are both strict, and allow no "
+                 "connection: try another network, or ask the tracker's owner "
+                 "to let a friend host ('host ask')");
     case TUNNEL_NO_ANSWER:
         return _("It is in the DHT, but did not answer the call: it has just "
                  "gone off, or a network blocks UDP. Try again, or from "

@@ -34,6 +34,7 @@
 #include "net/loop.h"
 #include "net/readable.h"
 #include "trust/roster.h"
+#include "util/clock.h"
 #include "util/child.h"
 #include "util/err.h"
 #include "util/hex.h"
@@ -45,6 +46,7 @@
 
 enum {
     HOSTCMD_NEWS_MS = 35000, /* more than a router and the DHT are given */
+    HOSTCMD_QUIET_MS = 4000, /* a longer wait for the DHT is announced */
     HOSTCMD_RELOAD_MS = 10000,
 };
 
@@ -134,13 +136,45 @@ static bool is_early(const struct hostjob *j)
            j->task.command->number == 1;
 }
 
+/* The field makes a shell show it on a line that is erased afterwards. */
+static void tell_dht_wait(const struct hostjob *j)
+{
+    struct event *e = event_new(EVENT_NOTICE);
+
+    e->request = j->task.command->request;
+    e->level = NOTICE_INFO;
+    e->time = clock_wall();
+    e->text = mem_strdup(_("Waiting for BitTorrent's public DHT"));
+    rows_init(&e->rows, ROWS_FIELDS);
+    core_add_field(&e->rows, "step", "", "dht");
+    core_post(j->task.core, e);
+}
+
+static void on_waited_quietly(void *arg)
+{
+    struct hostjob *j = arg;
+    const struct hosting *h = j->task.core->host->hosting;
+    const struct hostnews *n = hosting_early_news(h);
+
+    if (!hosting_is_asking(h)) {
+        j->next(j);
+        return;
+    }
+    if (n != NULL && n->dht.state == HOSTDHT_TRYING) {
+        tell_dht_wait(j);
+    }
+    task_sleep(&j->task, HOSTCMD_NEWS_MS - HOSTCMD_QUIET_MS, on_waited);
+}
+
 static void after_news(struct hostjob *j, void (*next)(struct hostjob *j))
 {
     j->next = next;
-    if (hosting_is_asking(j->task.core->host->hosting)) {
+    if (!hosting_is_asking(j->task.core->host->hosting)) {
+        next(j);
+    } else if (is_early(j)) {
         task_sleep(&j->task, HOSTCMD_NEWS_MS, on_waited);
     } else {
-        next(j);
+        task_sleep(&j->task, HOSTCMD_QUIET_MS, on_waited_quietly);
     }
 }
 
@@ -454,12 +488,14 @@ static void tell_renamed(struct hostjob *j)
 {
     struct core *c = j->task.core;
     const struct hostnews *n = hosting_news(c->host->hosting);
-    char *dir = hostfiles_dir(c);
     struct rows rows;
 
-    hostnews_describe(n, dir, &rows);
+    if (n == NULL) {
+        describe(j);
+        return;
+    }
+    hostnews_describe_renamed(n, &rows);
     hostdht_add_cut_off(c, c->host->pin, &rows);
-    free(dir);
     task_end_rows(&j->task, &rows);
 }
 

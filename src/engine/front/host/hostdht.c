@@ -107,6 +107,32 @@ void hostdht_add_figures(const struct hostdht *d, struct rows *rows)
     }
 }
 
+/* It is shown before the renaming and after it. free() the result. */
+static char *cut_off_text(const char *groups, unsigned invitations)
+{
+    char *members, *lines, *text;
+
+    if (groups == NULL) {
+        return mem_strdup(
+            _("Earlier lines will work only in your own network."));
+    }
+    members = mem_printf(_("Members of %s who are offline now will need "
+                           "'tracker add' with your new line."),
+                         groups);
+    if (invitations == 0) {
+        return members;
+    }
+    lines = mem_printf(
+        ngettext("%u open invitation will work only in your own network.",
+                 "%u open invitations will work only in your own network.",
+                 invitations),
+        invitations);
+    text = mem_printf("%s %s", members, lines);
+    free(members);
+    free(lines);
+    return text;
+}
+
 void hostdht_add_cut_off(const struct core *c, const char *pin,
                          struct rows *rows)
 {
@@ -126,11 +152,7 @@ void hostdht_add_cut_off(const struct core *c, const char *pin,
             free(before);
         }
     }
-    text = mem_printf(
-        _("A new name cuts off members who are offline now; they need 'tracker "
-          "add' with your new line. Groups: %s. Open invitations that then "
-          "work only in your own network: %u."),
-        groups != NULL ? groups : "-", invitations);
+    text = cut_off_text(groups, invitations);
     core_add_field(rows, "groups", _("Groups"), groups);
     core_add_number(rows, "invitations", _("Invitations"), invitations);
     core_add_field(rows, "cuts_off", _("Note"), text);

@@ -305,6 +305,18 @@ static void add_confinement(const struct hostnews *n, struct rows *rows)
     }
 }
 
+void hostnews_describe_renamed(const struct hostnews *n, struct rows *rows)
+{
+    char *news = mem_strdup(_("Your tracker has a new name."));
+    char line[INVITATION_MAX];
+
+    append(&news, news_of(n));
+    invitation_write(&n->line, line);
+    rows_init(rows, ROWS_FIELDS);
+    add(rows, "news", _("Now"), news);
+    core_add_field(rows, "line", _("Its line"), line);
+}
+
 void hostnews_describe(const struct hostnews *n, const char *dir,
                        struct rows *rows)
 {
@@ -322,7 +334,12 @@ void hostnews_describe(const struct hostnews *n, const char *dir,
         add_advice(n, dir, rows);
         invitation_write(&n->line, text);
         core_add_field(rows, "line", _("Its line"), text);
-        hostnews_add_addresses(n, _("For friends"), rows);
+        /* Friends elsewhere use the name in the DHT, not these addresses. */
+        hostnews_add_addresses(n,
+                               n->dht.state == HOSTDHT_PUBLISHED
+                                   ? _("In your network")
+                                   : _("For friends"),
+                               rows);
         contact_format(&n->local, text, sizeof text);
         core_add_field(rows, "tracker", _("For you"), text);
         core_add_field(rows, "reach", _("Reach"), reaches[n->reach]);

@@ -51,6 +51,9 @@ char *hostnews_relay(const struct hostnews *n);
 void hostnews_describe(const struct hostnews *n, const char *dir,
                        struct rows *rows);
 
+/* Make ROWS_FIELDS with "news" and "line", after 'host rename'. */
+void hostnews_describe_renamed(const struct hostnews *n, struct rows *rows);
+
 /* Add "addresses": those of its line, with blanks between them. The name for
  * the DHT is left out, since nobody can call it without the pin. */
 void hostnews_add_addresses(const struct hostnews *n, const char *label,
