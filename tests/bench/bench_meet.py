@@ -249,7 +249,7 @@ def idle(net: Internet) -> None:
         calm = time.monotonic() + 32 * 60 / SPEED
         enter(person(lab, dht, net.home('bob')), found(person(lab, dht, busy)))
         time.sleep(15)
-        packets, megabytes, path = measure(busy, 75)
+        packets, megabytes, path = measure(busy, 60)  # one ping and five empty lines
         print('after an invitation: %.2f packets a second, %.1f MB a day' % (packets, megabytes))
         goals.at_most('packets a second', packets, 3)
         goals.at_most("MB a day for a member's path and session", path, 2)

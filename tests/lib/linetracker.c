@@ -106,6 +106,10 @@ static void handle(struct line_conn *k, const char *text, size_t size)
     struct jsonrpc_message m;
     struct err e = {0};
 
+    if (size == 0) {
+        t->empty_lines++;
+        return;
+    }
     if (jsonrpc_parse(text, size, &m, &e) < 0) {
         fprintf(stderr, "linetracker: %s\n", e.text);
         abort();

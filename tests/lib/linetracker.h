@@ -41,6 +41,7 @@ struct linetracker {
     unsigned keys; /* connections that showed one */
     struct linetracker_seen seen[LINETRACKER_SEEN];
     unsigned seen_count;
+    unsigned empty_lines;
     struct linetracker_parts *parts;
 };
 

@@ -371,6 +371,43 @@ static void a_new_name_takes_over(void **state)
     assert_int_equal(f.calls, 4);
 }
 
+/* One turn of the session's timer; true if the tracker gets an empty line. */
+static bool keeps_alive(void)
+{
+    const unsigned lines = f.tracker.empty_lines;
+    const unsigned pings = linetracker_count(&f.tracker, "server.ping");
+
+    uplink_ping((struct uplink *)(uintptr_t)session_uplink(f.session, 0));
+    assert_int_equal(ping(), 0);
+    assert_int_equal(linetracker_count(&f.tracker, "server.ping") - pings,
+                     f.tracker.empty_lines > lines ? 1 : 2);
+    return f.tracker.empty_lines > lines;
+}
+
+static void an_idle_path_gets_one_ping_in_six_turns(void **state)
+{
+    (void)state;
+    clock_freeze(0, 0);
+    start(NULL, NAME);
+    assert_int_equal(ping(), 0);
+    for (int turn = 0; turn <= 6; turn++) {
+        clock_freeze((int64_t)turn * SESSION_PING_MS * 1000, 0);
+        assert_int_equal(keeps_alive(), turn % 6 != 0);
+    }
+
+    carried_report(PATH, 0, 1);
+    assert_false(keeps_alive());
+    carried_report(PATH, 0, 0);
+    assert_true(keeps_alive());
+
+    f.is_near = true;
+    f.home_port = f.tracker.port;
+    start(NULL, NAME);
+    assert_int_equal(ping(), 0);
+    assert_false(keeps_alive());
+    assert_false(keeps_alive());
+}
+
 static void on_dialed(void *arg, int fd, const char *why)
 {
     on_answer(arg, fd, why, NULL);
@@ -422,6 +459,7 @@ int main(void)
         TEST(an_impostor_on_the_path_learns_nothing),
         TEST(each_failure_names_its_step),
         TEST(a_new_name_takes_over),
+        TEST(an_idle_path_gets_one_ping_in_six_turns),
         TEST(an_absent_tracker_is_called_rarely),
     };
 

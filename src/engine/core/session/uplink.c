@@ -823,6 +823,7 @@ void uplink_moved(struct uplink *u)
         (u->conn != NULL && conn_is_stranded(u->conn))) {
         lose(u, P2P_ECLOSED, _("this computer changed its network"));
     } else if (has_path) {
+        u->dht.empty_lines = 0;
         uplink_ping(u);
     }
     u->dht.is_used = has_path && u->conn != NULL;
@@ -882,7 +883,7 @@ void uplink_ping(struct uplink *u)
         lose(u, P2P_ETIMEDOUT, _("the tracker stopped answering"));
         return;
     }
-    if (is_in(u, UPLINK_READY)) {
+    if (is_in(u, UPLINK_READY) && !uplink_dht_keep_alive(u)) {
         uplink_call_now(u, "server.ping", NULL, on_ping_answer, u);
     }
 }

@@ -12,6 +12,7 @@
 
 #include "engine/core/session/dhtcalls.h"
 #include "engine/core/session/uplinks.h"
+#include "net/conn.h"
 #include "net/dial.h"
 #include "net/interfaces.h"
 #include "net/loop.h"
@@ -21,6 +22,7 @@ enum {
     HEAD_START_MS = 2000,  /* of an address that may well answer */
     FIRST_WAIT_MS = 10000, /* after the start, until the tracker is away */
     AGAIN_WAIT_MS = 2500,  /* the same after a stream has ended */
+    EMPTY_LINES = 5,       /* between two pings */
 };
 
 /* A private address in another network is most likely the one in the tracker's
@@ -138,6 +140,24 @@ void uplink_dht_hang_up(struct uplink *u)
         !timer_is_running(u->dht.wait)) {
         timer_start(u->dht.wait, AGAIN_WAIT_MS);
     }
+}
+
+/* An empty line keeps both the session and the path alive, at a third of a
+ * ping's bytes. Its acknowledgement stands for the answer, so the pings only
+ * have to find a tracker that hangs while its helper process runs. */
+bool uplink_dht_keep_alive(struct uplink *u)
+{
+    struct uplink_dht *d = &u->dht;
+
+    if (!d->is_used || d->empty_lines == 0 || !TAILQ_EMPTY(&u->calls) ||
+        conn_is_unheard(u->conn, 0)) {
+        d->empty_lines = EMPTY_LINES;
+        return false;
+    }
+    d->empty_lines--;
+    u->heard_ms = loop_now_ms(u->loop);
+    conn_write(u->conn, "\n", 1);
+    return true;
 }
 
 void uplink_dht_want(struct uplink *u)

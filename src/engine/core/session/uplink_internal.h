@@ -77,6 +77,7 @@ struct uplink_dht {
     bool is_used;    /* the connection, or the last one, is a stream of it */
     bool has_failed; /* since the tracker answered last */
     bool is_wanted;  /* the reader of a line waits for the whole attempt */
+    unsigned empty_lines; /* still to be sent before the next ping */
 };
 
 struct uplink {
@@ -145,6 +146,7 @@ void uplink_dht_want(struct uplink *u);
 void uplink_dht_ready(struct uplink *u);
 void uplink_dht_hang_up(struct uplink *u);
 void uplink_dht_stop(struct uplink *u);
+bool uplink_dht_keep_alive(struct uplink *u); /* true: it replaces this ping */
 
 /* Of uplink_facts.c. The known pin, else the half that a line names, else "".
  */
