@@ -299,6 +299,9 @@ static void expire(struct tracker *t)
 
     if (t->rpc.cluster != NULL) {
         cluster_status(t->rpc.cluster, &s);
+    } else if (t->ticks > 1 &&
+               !plan_has_expired(t->rpc.registry, clock_wall())) {
+        return; /* after the start, an idle disk may sleep */
     }
     if (s.replica.is_leader) {
         call_write(&t->rpc, mutation_new(MUTATION_EXPIRE, clock_wall()), NULL,

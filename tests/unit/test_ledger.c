@@ -948,6 +948,8 @@ static void plan_expire(void **state)
     set_id(c->user_id, 3);
     set_id(c->op, 1);
     assert_int_equal(submit(f, c), 0);
+    assert_false(plan_has_expired(f->registry, T0 + PLAN_COOL_DOWN - 1));
+    assert_true(plan_has_expired(f->registry, T0 + PLAN_COOL_DOWN));
     c = mutation_new(MUTATION_EXPIRE, T0 + PLAN_COOL_DOWN - 1);
     assert_int_equal(submit(f, c), 0);
     assert_int_equal(registry_count(f->registry, RECORD_REJECTION), 1);
@@ -955,6 +957,7 @@ static void plan_expire(void **state)
     assert_int_equal(submit(f, c), 0);
     assert_int_equal(registry_count(f->registry, RECORD_REJECTION), 0);
     assert_int_equal(registry_count(f->registry, RECORD_OP), 1);
+    assert_false(plan_has_expired(f->registry, T0 + 400 * 86400));
     /* A clock that jumps must not let an operation happen twice. */
     c = mutation_new(MUTATION_EXPIRE, T0 + 400 * 86400);
     assert_int_equal(submit(f, c), 0);

@@ -465,6 +465,19 @@ static int plan_expire(struct plan *p)
     return 0;
 }
 
+bool plan_has_expired(const struct registry *r, int64_t time)
+{
+    const struct mutation c = {.type = MUTATION_EXPIRE, .time = time};
+    struct effects effects;
+    bool has_any;
+
+    effects_init(&effects);
+    plan_expire(&(struct plan){.r = r, .c = &c, .out = &effects});
+    has_any = effects.count > 0;
+    effects_close(&effects);
+    return has_any;
+}
+
 /* ---- The table ---------------------------------------------------------- */
 
 struct rule {

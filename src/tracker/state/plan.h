@@ -42,6 +42,9 @@ bool plan_raises_limits(const struct registry *r, const struct mutation *c,
 /* May a group hold so many? 0, or P2P_EFULL with a sentence. */
 int plan_check_item_count(int64_t count, bool is_raised, struct err *e);
 
+/* Would MUTATION_EXPIRE at `time` forget anything? */
+bool plan_has_expired(const struct registry *r, int64_t time);
+
 /* Decide about the mutation that has `index` in the log. Returns
  *   0              `out` holds the effects and the outcome
  *   PLAN_REPEATED  the operation was done before; out->outcome is its outcome
