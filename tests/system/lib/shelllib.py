@@ -62,7 +62,7 @@ def mock_systemd(directory: str, path: str) -> Dict[str, str]:
     tools = os.path.join(directory, 'run')
     os.makedirs(tools + '/systemd/private')
     systemctl = '''[ "$2" = enable ] || exit 0
-eval "setsid $(sed -n 's/^ExecStart=//p' "$4")" </dev/null >/dev/null 2>&1 &
+eval "exec setsid $(sed -n 's/^ExecStart=//p' "$4")" </dev/null >/dev/null 2>&1 &
 until [ -S "${4%/*}/tracker/bulletin" ] || ! kill -0 $!; do sleep 0.1; done
 '''
     for name, script in ('loginctl', ''), ('systemctl', systemctl):
