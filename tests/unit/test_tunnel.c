@@ -180,7 +180,7 @@ static void is_name_only_for_sixteen_letters(void **state)
         "abcdefgh234567yzz.dht.invalid",
         "abcdefgh134567yz.dht.invalid",
         "abcdefgh234567yz.dht.invalie",
-        NAME ":16666",
+        "abcdefgh234567yz.dht.invalid:16666",
     };
     char first[TUNNEL_NAME_SIZE], second[TUNNEL_NAME_SIZE];
 

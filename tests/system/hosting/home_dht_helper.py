@@ -75,7 +75,8 @@ def helper_in(home):
 
 
 def status_of(pid, field):
-    return int(re.search(r'^%s:\t(\d+)' % field, Path('/proc/%d/status' % pid).read_text(), re.M)[1])
+    status = Path('/proc/%d/status' % pid).read_text()
+    return int(re.search(r'^%s:\t(\d+)' % field, status, re.M)[1])
 
 
 def late_resolver(alice, dht):
