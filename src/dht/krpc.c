@@ -9,7 +9,20 @@
 #include "util/buf.h"
 #include "wire/bencode.h"
 
-enum { ADDRESS_SIZE = 6, NODE_SIZE = NODEID_SIZE + ADDRESS_SIZE };
+enum {
+    ADDRESS_SIZE = 6,
+    NODE_SIZE = NODEID_SIZE + ADDRESS_SIZE,
+    ENTRIES_MAX = 24,
+};
+
+/* A dictionary whose keys may come in any order, unlike bencode's: the program
+ * behind some of the first nodes writes "v" after "y". */
+struct krpc_dict {
+    size_t count;
+    struct {
+        struct bencode key, value;
+    } entries[ENTRIES_MAX];
+};
 
 static void put_bytes(struct buf *out, const char *key, const void *bytes,
                       size_t size)
@@ -70,23 +83,91 @@ void krpc_write(struct buf *out, const struct krpc_query *query,
     bencode_put_end(out);
 }
 
-/* Copy a string of `least` to `most` bytes. Its length, or -1. */
-static int take(const struct bencode *dict, const char *key, void *out,
-                size_t least, size_t most)
+static bool skip_byte(const uint8_t **at, const uint8_t *end, uint8_t byte)
 {
-    const uint8_t *text;
-    size_t length;
+    bool is_there = *at < end && **at == byte;
 
-    if (!bencode_find_string(dict, key, &text, &length) || length < least ||
-        length > most) {
-        return -1;
-    }
-    memcpy(out, text, length);
-    return (int)length;
+    *at += is_there;
+    return is_there;
 }
 
-static bool take_exactly(const struct bencode *dict, const char *key, void *out,
-                         size_t size)
+static bool next_value(const uint8_t **at, const uint8_t *end,
+                       struct bencode *out)
+{
+    size_t used;
+
+    if (bencode_parse_prefix(*at, (size_t)(end - *at), out, &used) < 0) {
+        return false;
+    }
+    *at += used;
+    return true;
+}
+
+static bool is_key(const struct bencode *key, const char *name)
+{
+    return key->length == strlen(name) &&
+           memcmp(key->text, name, key->length) == 0;
+}
+
+/* The packet's own entries go to `top`, and those of its "r" to `body`. */
+static bool split(const uint8_t *at, const uint8_t *end, struct krpc_dict *top,
+                  struct krpc_dict *body)
+{
+    struct krpc_dict *dict = top;
+    struct bencode key;
+
+    top->count = body->count = 0;
+    if (!skip_byte(&at, end, 'd')) {
+        return false;
+    }
+    while (dict != NULL) {
+        if (skip_byte(&at, end, 'e')) {
+            dict = dict == body ? top : NULL;
+            continue;
+        }
+        if (!next_value(&at, end, &key) || key.type != BENCODE_STRING) {
+            return false;
+        }
+        if (dict == top && is_key(&key, "r") && skip_byte(&at, end, 'd')) {
+            dict = body;
+        } else if (dict->count < ENTRIES_MAX &&
+                   next_value(&at, end, &dict->entries[dict->count].value)) {
+            dict->entries[dict->count++].key = key;
+        } else {
+            return false;
+        }
+    }
+    return at == end;
+}
+
+/* NULL if it is absent, or of another type. */
+static const struct bencode *find(const struct krpc_dict *dict, const char *key,
+                                  enum bencode_type type)
+{
+    for (size_t i = 0; i < dict->count; i++) {
+        if (is_key(&dict->entries[i].key, key) &&
+            dict->entries[i].value.type == type) {
+            return &dict->entries[i].value;
+        }
+    }
+    return NULL;
+}
+
+/* Copy a string of `least` to `most` bytes. Its length, or -1. */
+static int take(const struct krpc_dict *dict, const char *key, void *out,
+                size_t least, size_t most)
+{
+    const struct bencode *value = find(dict, key, BENCODE_STRING);
+
+    if (value == NULL || value->length < least || value->length > most) {
+        return -1;
+    }
+    memcpy(out, value->text, value->length);
+    return (int)value->length;
+}
+
+static bool take_exactly(const struct krpc_dict *dict, const char *key,
+                         void *out, size_t size)
 {
     return take(dict, key, out, size, size) >= 0;
 }
@@ -97,25 +178,21 @@ static struct dht_address read_address(const uint8_t at[ADDRESS_SIZE])
                                 (uint16_t)(at[4] << 8 | at[5])};
 }
 
-static void read_nodes(const struct bencode *body, struct krpc_reply *out)
+static void read_nodes(const struct krpc_dict *body, struct krpc_reply *out)
 {
-    const uint8_t *at;
-    size_t left;
+    const struct bencode *nodes = find(body, "nodes", BENCODE_STRING);
+    size_t count = nodes != NULL ? nodes->length / NODE_SIZE : 0;
 
-    if (!bencode_find_string(body, "nodes", &at, &left)) {
-        return;
-    }
-    while (left >= NODE_SIZE && out->node_count < KRPC_NODES_MAX) {
+    while (out->node_count < count && out->node_count < KRPC_NODES_MAX) {
+        const uint8_t *at = nodes->text + out->node_count * NODE_SIZE;
         struct krpc_node *node = &out->nodes[out->node_count++];
 
         memcpy(node->id.bytes, at, NODEID_SIZE);
         node->address = read_address(at + NODEID_SIZE);
-        at += NODE_SIZE;
-        left -= NODE_SIZE;
     }
 }
 
-static bool read_record(const struct bencode *body, struct krpc_reply *out)
+static bool read_record(const struct krpc_dict *body, struct krpc_reply *out)
 {
     struct krpc_signed *record = &out->record;
     int size = take(body, "v", record->item.value, 0, DHT_VALUE_MAX);
@@ -130,32 +207,30 @@ static bool read_record(const struct bencode *body, struct krpc_reply *out)
                         sizeof record->signature);
 }
 
-static bool read_response(const struct bencode *top, struct krpc_reply *out)
+static bool read_response(const struct krpc_dict *body, struct krpc_reply *out)
 {
-    struct bencode body, value;
+    const struct bencode *seq = find(body, "seq", BENCODE_INTEGER);
     int size;
 
-    if (!bencode_find(top, "r", &body) ||
-        !take_exactly(&body, "id", out->id.bytes, NODEID_SIZE)) {
+    if (!take_exactly(body, "id", out->id.bytes, NODEID_SIZE) ||
+        (seq != NULL && seq->integer < 0)) {
         return false;
     }
-    size = take(&body, "token", out->token.bytes, 1, KRPC_TOKEN_MAX);
+    size = take(body, "token", out->token.bytes, 1, KRPC_TOKEN_MAX);
     out->token.size = size < 0 ? 0 : (size_t)size;
-    read_nodes(&body, out);
-    if (bencode_find_integer(&body, "seq", &out->seq) && out->seq < 0) {
-        return false;
-    }
-    out->has_record = bencode_find(&body, "v", &value);
-    return !out->has_record || read_record(&body, out);
+    read_nodes(body, out);
+    out->seq = seq != NULL ? seq->integer : DHT_NO_SEQ;
+    out->has_record = find(body, "v", BENCODE_STRING) != NULL;
+    return !out->has_record || read_record(body, out);
 }
 
-static bool read_error(const struct bencode *top, struct krpc_reply *out)
+static bool read_error(const struct krpc_dict *top, struct krpc_reply *out)
 {
-    struct bencode list, code;
+    const struct bencode *list = find(top, "e", BENCODE_LIST);
+    struct bencode code;
     struct bencode_cursor at = {0};
 
-    if (!bencode_find(top, "e", &list) || list.type != BENCODE_LIST ||
-        !bencode_next(&list, &at, NULL, &code) ||
+    if (list == NULL || !bencode_next(list, &at, NULL, &code) ||
         code.type != BENCODE_INTEGER) {
         return false;
     }
@@ -166,11 +241,11 @@ static bool read_error(const struct bencode *top, struct krpc_reply *out)
 
 bool krpc_read(const uint8_t *packet, size_t size, struct krpc_reply *out)
 {
-    struct bencode top;
+    struct krpc_dict top, body;
     uint8_t seen[ADDRESS_SIZE], kind = 0;
 
     *out = (struct krpc_reply){.seq = DHT_NO_SEQ};
-    if (size > DHT_PACKET_MAX || bencode_parse(packet, size, &top) < 0 ||
+    if (size > DHT_PACKET_MAX || !split(packet, packet + size, &top, &body) ||
         !take_exactly(&top, "t", out->transaction, KRPC_TRANSACTION_SIZE) ||
         !take_exactly(&top, "y", &kind, 1)) {
         return false;
@@ -181,7 +256,7 @@ bool krpc_read(const uint8_t *packet, size_t size, struct krpc_reply *out)
     if (kind == 'e') {
         return read_error(&top, out);
     }
-    return kind == 'r' && read_response(&top, out);
+    return kind == 'r' && read_response(&body, out);
 }
 
 struct nodeid krpc_target(const uint8_t key[ED25519_PUBLIC_SIZE])

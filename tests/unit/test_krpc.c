@@ -17,6 +17,7 @@
 
 #define ID "2:id20:abcdefghij0123456789"
 #define REPLY(body) "d1:rd" ID body "e1:t4:wxyz1:y1:re"
+#define EIGHT_ENTRIES "0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:"
 #define K32 "kkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkk"
 
 static const char bep44_key[] =
@@ -187,8 +188,27 @@ static void krpc_read_replies_and_errors(void **state)
     assert_int_equal(r.record.item.size, 2);
     assert_true(read_text(REPLY("3:seqi9e5:token65:" K32 K32 "k"), &r));
     assert_true(!r.has_record && r.seq == 9 && r.token.size == 0);
+    assert_true(read_text(REPLY("3:seqi9e1:vle"), &r) && !r.has_record);
     assert_true(read_text("d1:eli301e3:CASe1:t4:wxyz1:y1:ee", &r));
     assert_true(r.is_error && r.error == KRPC_CAS_MISMATCH);
+}
+
+/* The first is how bootstrap-dht answers when it is given a version. */
+static void krpc_read_unsorted_keys(void **state)
+{
+    struct krpc_reply r;
+
+    (void)state;
+    assert_true(read_text("d2:ip6:\1\2\3\4\5\6"
+                          "1:rd" ID "5:nodes26:nnnnnnnnnnnnnnnnnnnn\7\7\7\7\7\7"
+                          "e1:t4:wxyz1:y1:r1:v4:LT01e",
+                          &r));
+    assert_int_equal(r.node_count, 1);
+    assert_int_equal(r.seen.port, 0x506);
+    assert_true(read_text("d1:y1:r1:t4:wxyz1:rd1:v2:hi5:token2:to3:seqi9e"
+                          "3:sig64:" K32 K32 "1:k32:" K32 ID "ee",
+                          &r));
+    assert_true(r.has_record && r.seq == 9 && r.token.size == 2);
 }
 
 static void krpc_read_refuses_the_rest(void **state)
@@ -206,7 +226,10 @@ static void krpc_read_refuses_the_rest(void **state)
         REPLY("3:seqi-1e"),
         REPLY("3:seqi1e1:v2:hi"),
         REPLY("1:k32:" K32 "3:sig64:" K32 K32 "1:v2:hi"),
-        REPLY("1:k32:" K32 "3:seqi1e3:sig64:" K32 K32 "1:vle"),
+        "d1:rd" ID "1:t4:wxyz1:y1:re",
+        REPLY("5:token"),
+        REPLY("i1e1:x"),
+        REPLY(EIGHT_ENTRIES EIGHT_ENTRIES EIGHT_ENTRIES),
     };
     struct krpc_reply r;
 
@@ -226,6 +249,7 @@ int main(void)
         cmocka_unit_test(nodeid_secure_bep42_vectors),
         cmocka_unit_test(krpc_write_each_method),
         cmocka_unit_test(krpc_read_replies_and_errors),
+        cmocka_unit_test(krpc_read_unsorted_keys),
         cmocka_unit_test(krpc_read_refuses_the_rest),
     };
 
