@@ -120,8 +120,8 @@ typedef void dht_status_fn(void *user, const struct dht_address *node,
                            enum dht_status status, const struct dht_item *item);
 
 /* Poll, without repeating a lost packet. An item comes only if its seq is not
- * `known_seq`, which is the last one of this node, or DHT_NO_SEQ. It is lower
- * if the node has lost the item meanwhile. */
+ * `known_seq`, which is that of this node's last item, or DHT_NO_SEQ. If the
+ * node has lost it, an empty item with DHT_NO_SEQ comes, or a lower seq. */
 struct dht_job *dht_get(struct dht *d, const struct dht_address *node,
                         const uint8_t key[ED25519_PUBLIC_SIZE],
                         int64_t known_seq, dht_status_fn *done, void *user);

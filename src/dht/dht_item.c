@@ -78,13 +78,17 @@ static int64_t step(struct dht_job *job, int64_t now)
 static void take_poll(struct item_job *j, const struct krpc_reply *reply,
                       int64_t now)
 {
-    if (reply->has_record && reply->seq != j->query.seq) {
+    static const struct dht_item nothing = {.seq = DHT_NO_SEQ};
+
+    if (reply->seq == j->query.seq) {
+        finish(j, DHT_OK, NULL);
+    } else if (reply->has_record) {
         finish(j, DHT_OK, &reply->record.item);
-    } else if (reply->seq != DHT_NO_SEQ && reply->seq < j->query.seq) {
+    } else if (reply->seq > 0 && reply->seq < j->query.seq) {
         /* The node lost the item, and its writers count from the start. */
         plan(j, KRPC_GET, DHT_NO_SEQ, now);
     } else {
-        finish(j, DHT_OK, NULL);
+        finish(j, DHT_OK, &nothing); /* uTorrent says so by a seq of 0 */
     }
 }
 

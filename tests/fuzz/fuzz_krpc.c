@@ -58,7 +58,7 @@ static void on_status(void *user, const struct dht_address *node,
                       enum dht_status status, const struct dht_item *item)
 {
     (void)node;
-    if (item != NULL) {
+    if (item != NULL && item->seq != DHT_NO_SEQ) {
         REQUIRE(status != DHT_SILENT);
         on_found(user, item);
     }

@@ -22,6 +22,7 @@ static struct {
     struct dht_result result;
     enum dht_status status;
     int64_t seq;
+    bool has_item;
 } told;
 
 static void on_result(void *user, const struct dht_result *result)
@@ -38,6 +39,7 @@ static void on_status(void *user, const struct dht_address *at,
     assert_true(dht_address_is_equal(at, &node));
     told.calls++;
     told.status = status;
+    told.has_item = item != NULL;
     told.seq = item != NULL ? item->seq : DHT_NO_SEQ;
 }
 
@@ -267,9 +269,10 @@ static void dht_get_shows_only_news(void **state)
     assert_true(get(DHT_NO_SEQ) == DHT_OK && told.seq == DHT_NO_SEQ);
     assert_int_equal(put(5, 'a'), DHT_OK);
     assert_true(get(4) == DHT_OK && told.seq == 5);
-    assert_true(get(5) == DHT_OK && told.seq == DHT_NO_SEQ);
+    assert_true(get(5) == DHT_OK && !told.has_item);
     assert_int_equal(me->sent, 6);
     dhtsim_forget(sim);
+    assert_true(get(5) == DHT_OK && told.has_item && told.seq == DHT_NO_SEQ);
     assert_int_equal(put(1, 'b'), DHT_OK);
     assert_true(get(5) == DHT_OK && told.seq == 1);
     sim->forced = DHTSIM_FORGER;

@@ -339,6 +339,22 @@ static void call_is_not_answered_again_after_a_restart(void **state)
     assert_gets_in(6 * SECOND);
 }
 
+/* The second call record has the same seq as the first. */
+static void call_is_heard_after_the_nodes_lost_an_earlier_one(void **state)
+{
+    (void)state;
+    open_town(NOON, 1);
+    town.sim->forced = DHTSIM_HONEST; /* so that no mailbox is replaced */
+    town.sim->shape.loss = 0;
+    start_publisher();
+    pass(10 * SECOND);
+    assert_gets_in(6 * SECOND);
+    pass(MINUTE);
+    dhtsim_forget(town.sim);
+    pass(12 * MINUTE);
+    assert_gets_in(10 * SECOND);
+}
+
 static void twenty_call_at_once(void **state)
 {
     (void)state;
@@ -693,6 +709,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(call_is_answered_once),
         TEST(call_is_not_answered_again_after_a_restart),
+        TEST(call_is_heard_after_the_nodes_lost_an_earlier_one),
         TEST(twenty_call_at_once),
         TEST(waiting_for_a_day_is_cheap),
         TEST(call_around_midnight),
