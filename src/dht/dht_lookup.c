@@ -119,6 +119,18 @@ static void ask_first_nodes(struct lookup_job *j, int64_t now)
     }
 }
 
+/* Also those that have answered other jobs meanwhile: a first node may name
+ * only three nodes to an address that has just asked it. */
+static void add_good_nodes(struct lookup_job *j, int64_t now)
+{
+    const struct dht *d = j->job.dht;
+
+    for (size_t i = 0; i < d->good_count; i++) {
+        (void)shortlist_add(&j->list, &d->good[i], SHORTLIST_OWN);
+    }
+    wake_at(j, now + BATCH_MS);
+}
+
 static void ask_nearest(struct lookup_job *j, int64_t now, int64_t soft,
                         bool trusting)
 {
@@ -161,6 +173,7 @@ static void widen(struct lookup_job *j, int64_t now)
     }
     j->depth = bit;
     j->widened++;
+    j->list.has_widened = true;
     bit = nodeid_common_bits(&guides[count - 1]->id, &j->list.target);
     if (bit < WIDEN_BITS - 1 || bit == NODEID_BITS) {
         bit = WIDEN_BITS - 1;
@@ -199,6 +212,14 @@ static int64_t earliest_end(const struct lookup_job *j, int64_t soft)
     return end > least ? end : least;
 }
 
+/* The walk has hardly begun, or has met few but liars. */
+static bool needs_first_nodes(const struct lookup_job *j, bool has_stalled)
+{
+    return j->answered < FEW ||
+           (j->list.secure_holders < FEW &&
+            (j->widened > 0 || (has_stalled && j->list.heard_secure)));
+}
+
 static int64_t step(struct dht_job *job, int64_t now)
 {
     struct lookup_job *j = (struct lookup_job *)job;
@@ -210,7 +231,8 @@ static int64_t step(struct dht_job *job, int64_t now)
          dht_outside(job->dht).known)) {
         return finish(j);
     }
-    if (j->answered < FEW || (j->widened > 0 && j->list.secure_holders < FEW)) {
+    if (needs_first_nodes(j, now >= j->last_query + soft)) {
+        add_good_nodes(j, now);
         ask_first_nodes(j, now);
     }
     ask_nearest(j, now, soft, j->answered < FEW);
@@ -291,9 +313,6 @@ static struct lookup_job *start(struct dht *d, enum krpc_method method,
     j->best_seq = DHT_NO_SEQ;
     j->depth = -1;
     j->list.target = *target;
-    for (size_t i = 0; i < d->good_count; i++) {
-        (void)shortlist_add(&j->list, &d->good[i], SHORTLIST_OWN);
-    }
     return j;
 }
 

@@ -6,10 +6,11 @@
 #include <string.h>
 
 enum {
-    PARALLEL = 3,    /* queries under way to nearer nodes than the next */
-    DOUBT_MAX = 4,   /* unanswered queries to the nodes of one source */
-    CREDIT = 3,      /* what an answer takes off that */
-    NETWORK_MAX = 2, /* nodes of one /24 that others may name */
+    PARALLEL = 3,       /* queries under way to nearer nodes than the next */
+    DOUBT_MAX = 4,      /* unanswered queries to the nodes of one source */
+    CREDIT = 3,         /* what an answer takes off that */
+    NETWORK_MAX = 2,    /* nodes of one /24 that others may name */
+    TOO_NEAR_BITS = 32, /* to be chance among some millions of nodes */
     INSECURE_SHARE = DHT_REPLICAS / 4,
     INSECURE_QUERIES = 4, /* for each place of that share */
 };
@@ -59,6 +60,12 @@ static struct dht_candidate *insert(struct shortlist *s,
     return &s->nodes[low];
 }
 
+/* Spies copy the start of each target into their id. */
+static bool is_too_near(const struct shortlist *s, const struct krpc_node *node)
+{
+    return nodeid_common_bits(&node->id, &s->target) >= TOO_NEAR_BITS;
+}
+
 struct dht_candidate *
 shortlist_add(struct shortlist *s, const struct krpc_node *node, uint8_t source)
 {
@@ -77,9 +84,10 @@ shortlist_add(struct shortlist *s, const struct krpc_node *node, uint8_t source)
         }
     }
     if (known == NULL) {
-        return source == SHORTLIST_OWN || neighbours < NETWORK_MAX
-                   ? insert(s, &fresh)
-                   : NULL;
+        bool is_credible = source == SHORTLIST_OWN ||
+                           (neighbours < NETWORK_MAX && !is_too_near(s, node));
+
+        return is_credible ? insert(s, &fresh) : NULL;
     }
     if (source == SHORTLIST_OWN) {
         fresh = *known;
@@ -103,8 +111,8 @@ static size_t at_most(size_t count, size_t limit)
 static size_t insecure_share(const struct shortlist *s, bool trusting)
 {
     bool needed =
-        !s->heard_secure ||
-        (trusting && s->secure_holders < DHT_REPLICAS - INSECURE_SHARE);
+        !s->heard_secure || (trusting && s->has_widened &&
+                             s->secure_holders < DHT_REPLICAS - INSECURE_SHARE);
 
     return needed ? DHT_REPLICAS : INSECURE_SHARE;
 }
@@ -160,6 +168,9 @@ void shortlist_answered(struct shortlist *s, struct dht_candidate *c)
 void shortlist_judged(struct shortlist *s, struct dht_candidate *c,
                       enum candidate_state state)
 {
+    if (is_too_near(s, &c->node)) {
+        state = CANDIDATE_LIAR;
+    }
     c->state = state;
     s->holders += state == CANDIDATE_HOLDER;
     s->secure_holders += state == CANDIDATE_HOLDER && c->secure;

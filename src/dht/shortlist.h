@@ -26,7 +26,7 @@ enum candidate_state {
     CANDIDATE_ASKED,
     CANDIDATE_HOLDER, /* it can hold the item */
     CANDIDATE_ROUTER, /* it knows no BEP 44 */
-    CANDIDATE_LIAR,   /* it showed a forged item */
+    CANDIDATE_LIAR,   /* it showed a forged item, or is too near */
 };
 
 struct dht_candidate {
@@ -42,6 +42,7 @@ struct shortlist {
     struct nodeid target;
     size_t count, holders, secure_holders, insecure_asked;
     bool heard_secure;
+    bool has_widened; /* the walk has asked for the neighbouring ranges */
     struct dht_candidate nodes[SHORTLIST_MAX];
     /* For each source: rises when its nodes are asked, falls when they answer.
      */

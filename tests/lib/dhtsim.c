@@ -19,7 +19,7 @@ enum {
     PREFIX_BITS = 20,
     INPUT_BITS = 23, /* that BEP 42 hashes */
     BUCKET = 8,
-    HEADERS = 28, /* of IPv4 and UDP */
+    HEADERS = 28,      /* of IPv4 and UDP */
     SECURE_NET = 44,   /* to 47 */
     INSECURE_NET = 64, /* to 79 */
     NODE_PORT = 6880,  /* plus BEP 42's r */
@@ -247,7 +247,8 @@ static struct nodeid claimed_id(const struct dhtsim *s, uint32_t i,
     struct nodeid id = *target;
     uint64_t filler = mix(s, i, 7);
 
-    memcpy(id.bytes + 4, &filler, sizeof filler);
+    /* In every other network the lie is modest enough to be believed. */
+    memcpy(id.bytes + (s->shape.seed % 2 == 0 ? 3 : 4), &filler, sizeof filler);
     return id;
 }
 

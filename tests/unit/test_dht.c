@@ -263,6 +263,35 @@ static void dht_put_at_bad_nodes_fails(void **state)
     }
 }
 
+static void dht_lookup_gives_no_place_to_a_spy(void **state)
+{
+    (void)state;
+    sim->forced = DHTSIM_ACCOMPLICE;
+    assert_int_equal(look_up(), 0);
+    assert_true(told.result.answered >= 8);
+}
+
+static void ignore_result(void *user, const struct dht_result *result)
+{
+    (void)user, (void)result;
+}
+
+static void dht_lookup_takes_the_nodes_that_another_job_found(void **state)
+{
+    enum { AFTER_THE_LAST_TRY_MS = 5000 };
+
+    (void)state;
+    sim->forced = DHTSIM_SILENT;
+    (void)dht_lookup(me->dht, key.public_key, NULL, on_result, NULL);
+    while (sim->now < AFTER_THE_LAST_TRY_MS) {
+        (void)dhtsim_step(sim, AFTER_THE_LAST_TRY_MS);
+    }
+    sim->forced = -1;
+    (void)dht_locate(me->dht, ignore_result, NULL);
+    dhtsim_run(sim);
+    assert_true(told.result.count >= DHT_REPLICAS);
+}
+
 static void dht_get_shows_only_news(void **state)
 {
     (void)state;
@@ -357,6 +386,8 @@ int main(void)
         TEST(dht_get_at_a_private_address_only_if_named),
         TEST(dht_put_tells_what_the_node_holds),
         TEST(dht_put_at_bad_nodes_fails),
+        TEST(dht_lookup_takes_the_nodes_that_another_job_found),
+        TEST(dht_lookup_gives_no_place_to_a_spy),
         TEST(dht_get_shows_only_news),
         TEST(dht_get_many_times_floods_no_node),
         TEST(dht_cancel_inside_a_callback),

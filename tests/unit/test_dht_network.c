@@ -155,7 +155,7 @@ static void dht_lookup_among_a_million_with_liars_and_churn(void **state)
     (void)state;
     assert_true(100 * f->found >= 99 * f->trials);
     assert_in_range(f->most_packets, 1, 199);
-    assert_true(f->holders >= 10 * f->trials);
+    assert_true(f->holders >= 12 * f->trials);
     assert_in_range(f->found_ms[f->trials / 2], 1, 2000);
 }
 
