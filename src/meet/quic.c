@@ -31,9 +31,6 @@ enum {
     UNACKED_KEEP_ALIVE_MS = 1000,
     TRIM_AFTER_PACKETS = 256,
     TRIM_AFTER_SILENCE_MS = 1000,
-    /* Fewer acknowledgements save processor time. ngtcp2 still sends one after
-     * an eighth of the round trip. */
-    ACK_PACKETS = 10,
 };
 
 #define NEVER UINT64_MAX
@@ -358,7 +355,6 @@ static void make_settings(ngtcp2_settings *s, ngtcp2_tstamp now)
     s->handshake_timeout = HANDSHAKE_MS * MS;
     s->cc_algo = NGTCP2_CC_ALGO_BBR; /* its CUBIC is slow under light loss */
     s->max_stream_window = QUIC_STREAM_WINDOW_MAX;
-    s->ack_thresh = ACK_PACKETS;
     s->max_tx_udp_payload_size = QUIC_PACKET_MAX;
     s->pmtud_probes = packet_sizes;
     s->pmtud_probeslen = sizeof packet_sizes / sizeof *packet_sizes;

@@ -6,6 +6,7 @@
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
 #include <sys/socket.h>
@@ -14,6 +15,7 @@
 #include <cmocka.h>
 
 #include "meet/quic.h"
+#include "net/loop.h"
 #include "net/readable.h"
 #include "tests/lib/streamlab.h"
 #include "util/clock.h"
@@ -21,8 +23,23 @@
 
 enum { MIB = 1 << 20, UDP_HEADERS = 48 /* over IPv6 */ };
 
+/* An uplink in simulated time, with a queue and random loss. */
+enum { LINE_SLOTS = 4096, LINE_DELAY_US = 20000, LINE_QUEUE_US = 40000 };
+
+struct line {
+    int64_t mbit, free_at;
+    unsigned loss_per_mille, seed;
+    size_t first, end;
+    struct line_packet {
+        int64_t due;
+        size_t size;
+        uint8_t bytes[1472];
+    } packets[LINE_SLOTS];
+};
+
 struct side {
     struct quic *quic;
+    struct line *line; /* in place of the wire */
     int wire;
     struct readable *readable;
     unsigned packets, lose_every;
@@ -30,6 +47,33 @@ struct side {
 };
 
 static struct side client, server;
+
+static void line_send(struct line *l, const uint8_t *data, size_t size)
+{
+    struct line_packet *p = &l->packets[l->end % LINE_SLOTS];
+
+    l->free_at = MAX(l->free_at, clock_now_us());
+    if (l->free_at - clock_now_us() > LINE_QUEUE_US ||
+        (unsigned)rand_r(&l->seed) % 1000 < l->loss_per_mille) {
+        return;
+    }
+    assert_true(++l->end - l->first <= LINE_SLOTS);
+    l->free_at += (int64_t)size * 8 / l->mbit;
+    p->due = l->free_at + LINE_DELAY_US;
+    p->size = size;
+    memcpy(p->bytes, data, size);
+}
+
+static void line_deliver(struct line *l, struct quic *to)
+{
+    while (l->first < l->end &&
+           l->packets[l->first % LINE_SLOTS].due <= clock_now_us()) {
+        const struct line_packet *p = &l->packets[l->first++ % LINE_SLOTS];
+
+        quic_receive(to, p->bytes, p->size);
+    }
+    quic_flush(to);
+}
 
 static void send_packets(void *arg, const uint8_t *data, size_t size,
                          size_t segment)
@@ -41,8 +85,10 @@ static void send_packets(void *arg, const uint8_t *data, size_t size,
 
         s->packets++;
         s->bytes += part + UDP_HEADERS;
-        if (part <= s->mtu &&
-            (s->lose_every == 0 || s->packets % s->lose_every != 0)) {
+        if (s->line != NULL) {
+            line_send(s->line, data + at, part);
+        } else if (part <= s->mtu &&
+                   (s->lose_every == 0 || s->packets % s->lose_every != 0)) {
             s->largest = MAX(s->largest, part);
             (void)send(s->wire, data + at, part, MSG_NOSIGNAL);
         }
@@ -211,6 +257,49 @@ static void streams_with_loss(void **state)
         streamlab_turn();
     }
     close_stream(ends);
+}
+
+static void stop_loop(void *arg)
+{
+    loop_stop(arg);
+}
+
+/* With rarer acknowledgements than RFC 9000 asks for, BBR loses speed. */
+static void streams_fill_a_lossy_line(void **state)
+{
+    enum { MBIT = 20, RUN_US = 2000000, STEP_US = 500 };
+    static struct line up = {.mbit = MBIT, .loss_per_mille = 5, .seed = 1};
+    static struct line down = {.mbit = MBIT, .loss_per_mille = 5, .seed = 2};
+    struct timer *stop = timer_new(streamlab_loop, stop_loop, streamlab_loop);
+    size_t written = 0, received = 0;
+    int from = -1, to = -1;
+
+    (void)state;
+    clock_freeze(clock_now_us(), 0);
+    client.line = &up;
+    server.line = &down;
+    start(&server, 7, QUIC_KEY_PACKETS);
+    start(&client, 7, QUIC_KEY_PACKETS);
+    for (int us = 0; us < RUN_US; us += STEP_US) {
+        clock_freeze(clock_now_us() + STEP_US, 0);
+        line_deliver(&up, server.quic);
+        line_deliver(&down, client.quic);
+        if (from < 0) {
+            from = quic_open_stream(client.quic);
+        } else if (to < 0) {
+            to = quic_accept_stream(server.quic);
+        } else {
+            (void)streamlab_write(from, &written, SIZE_MAX);
+            (void)streamlab_read(to, &received, SIZE_MAX);
+        }
+        timer_start(stop, 0);
+        loop_run(streamlab_loop, NULL);
+    }
+    assert_in_range(received * 8 / RUN_US, MBIT / 2, MBIT);
+    assert_true(3 * server.packets > client.packets);
+    timer_free(stop);
+    close(from);
+    close(to);
 }
 
 static void streams_half_closed(void **state)
@@ -400,6 +489,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(receive_with_other_secrets),
         TEST(streams_with_loss),
+        TEST(streams_fill_a_lossy_line),
         TEST(streams_half_closed),
         TEST(streams_closed_with_data_on_its_way),
         TEST(streams_reader_who_stops),
