@@ -60,6 +60,7 @@
 #include "engine/sync/transfer/transfer_wait.h"
 #include "engine/sync/place/undo.h"
 #include "engine/sync/share/upkeep.h"
+#include "engine/group/reach/reach_udp.h"
 #include "engine/group/reach/ways.h"
 #include "engine/sync/past/past.h"
 #include "engine/sync/share/relist.h"
@@ -493,6 +494,7 @@ static void close_core(struct engine *e)
     end_lan(c);
     past_stop(c->past);
     dialer_free(c->dialer);
+    reach_udp_end_all(c->reach);
     changes_close(c);
     mirrors_free(c->mirrors);
     announce_free(c->announce);

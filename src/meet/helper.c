@@ -73,3 +73,15 @@ void helper_renew(struct helper *h)
     firstnodes_resolve(h->firstnodes); /* the last try may have had no DNS */
     helper_look_around(h);
 }
+
+void helper_hold_address(struct helper *h)
+{
+    if (h->address_users++ == 0 && LIST_EMPTY(&h->incoming)) {
+        helper_renew(h);
+    }
+}
+
+void helper_release_address(struct helper *h)
+{
+    h->address_users--;
+}

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT */
 /* helper: what the parts of the helper process share. meet.c has the loop, the
  * DHT and the parent's messages; incoming.c the published names; outgoing.c the
- * called ones. */
+ * called ones; meetings.c the meetings without a name. */
 #ifndef P2P_MEET_HELPER_H
 #define P2P_MEET_HELPER_H
 
@@ -24,10 +24,12 @@ struct helper {
     struct firstnodes *firstnodes;
     struct timer *timer;
     struct path_addresses own_ip6;
-    bool has_sent; /* to the DHT, from the present sockets */
+    bool has_sent;          /* to the DHT, from the present sockets */
+    unsigned address_users; /* see helper_hold_address() */
 
     LIST_HEAD(, incoming) incoming;
     LIST_HEAD(, outgoing) outgoing;
+    LIST_HEAD(, meeting) meetings;
     LIST_HEAD(, helper_path) paths;
 
     int64_t busy_until;
@@ -46,6 +48,13 @@ void helper_look_around(struct helper *h);
 
 /* The same, with new sockets and the first nodes' present addresses. */
 void helper_renew(struct helper *h);
+
+/* Around an attempt that tells our address to others. It gets new sockets
+ * unless somebody relies on the present ones: since the last attempt our router
+ * may have got another address, forgotten our port, or spoilt it by remembering
+ * a probe. */
+void helper_hold_address(struct helper *h);
+void helper_release_address(struct helper *h);
 
 struct meet_now helper_now(const struct helper *h);
 

@@ -15,6 +15,7 @@
 #include "confine/confine.h"
 #include "meet/firstnodes.h"
 #include "meet/incoming.h"
+#include "meet/meetings.h"
 #include "meet/outgoing.h"
 #include "net/loop.h"
 #include "net/netwatch.h"
@@ -35,7 +36,8 @@ static void on_network(void *arg)
 static int64_t check_idle(struct helper *h)
 {
     if (h->told_idle || !LIST_EMPTY(&h->incoming) ||
-        !LIST_EMPTY(&h->outgoing) || !LIST_EMPTY(&h->paths)) {
+        !LIST_EMPTY(&h->outgoing) || !LIST_EMPTY(&h->meetings) ||
+        !LIST_EMPTY(&h->paths)) {
         return INT64_MAX;
     }
     if (loop_now_ms(h->loop) < h->busy_until) {
@@ -54,6 +56,7 @@ static void run(void *arg)
 
     incoming_run(h);
     outgoing_run(h);
+    meetings_run(h);
     dues[0] = dht_run(h->dht, now);
     dues[1] = incoming_due(h);
     dues[2] = outgoing_due(h);
@@ -135,6 +138,7 @@ static void on_message(void *arg)
     }
     incoming_take(h, &message);
     outgoing_take(h, &message);
+    meetings_take(h, &message);
     mem_wipe(&message, sizeof message);
     h->told_idle = false;
     helper_wake(h);

@@ -79,6 +79,9 @@ static void end_attempt(struct outgoing *out)
 {
     helper_path_free(out->punching);
     out->punching = NULL;
+    if (out->caller != NULL) {
+        helper_release_address(out->helper);
+    }
     caller_free(out->caller);
     out->caller = NULL;
     out->helper->busy_until = loop_now_ms(out->helper->loop) + HELPER_LINGER_MS;
@@ -163,22 +166,6 @@ static bool is_answered(void *arg)
     return facts.is_answered;
 }
 
-/* Does anybody rely on the address that the DHT has told? */
-static bool uses_dht(const struct helper *h)
-{
-    const struct outgoing *out;
-
-    LIST_FOREACH(out, &h->outgoing, entry)
-    {
-        if (out->caller != NULL) {
-            return true;
-        }
-    }
-    return !LIST_EMPTY(&h->incoming);
-}
-
-/* Since the last attempt our router may have got another address, forgotten
- * our port, or spoilt it by remembering a probe. */
 static void begin_attempt(struct outgoing *out)
 {
     static const struct caller_hooks hooks = {on_step, punch, is_answered};
@@ -186,9 +173,7 @@ static void begin_attempt(struct outgoing *out)
     if (out->caller != NULL) {
         return;
     }
-    if (!uses_dht(out->helper)) {
-        helper_renew(out->helper);
-    }
+    helper_hold_address(out->helper);
     out->step = TUNNEL_STEP_DHT;
     out->caller = caller_new(out->helper->dht, out->secret, &hooks, out);
     helper_wake(out->helper);

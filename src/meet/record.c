@@ -135,6 +135,20 @@ static bool take_addresses(const uint8_t **at, struct path_addresses *a)
     return has_ip4 || has_ip6;
 }
 
+_Static_assert((int)ADDRESSES_SIZE == TUNNEL_PLACE_SIZE, "a place is these");
+
+void record_write_place(const struct path_addresses *a,
+                        uint8_t out[TUNNEL_PLACE_SIZE])
+{
+    put_addresses(&out, a);
+}
+
+void record_read_place(const uint8_t place[TUNNEL_PLACE_SIZE],
+                       struct path_addresses *out)
+{
+    (void)take_addresses(&place, out);
+}
+
 /* ---- Records ---- */
 
 static void close_box(const struct record_keys *keys, const char *kind,

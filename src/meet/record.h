@@ -71,6 +71,13 @@ void record_plan(const uint8_t secret[TUNNEL_SECRET_SIZE], enum path_role role,
 bool record_same_addresses(const struct path_addresses *a,
                            const struct path_addresses *b);
 
+/* The addresses alone, as a record holds them. What is not public is read as
+ * none. */
+void record_write_place(const struct path_addresses *a,
+                        uint8_t out[TUNNEL_PLACE_SIZE]);
+void record_read_place(const uint8_t place[TUNNEL_PLACE_SIZE],
+                       struct path_addresses *out);
+
 void record_write_address(const struct record_keys *keys,
                           const struct address_record *r, struct dht_item *out);
 

@@ -353,6 +353,7 @@ static const struct rowfield peer_fields[] = {
     ENUM(peer, way, way_words, SHOWN(WAY, N_("Connected"), N_("CONNECTED"))),
     FIELD(TEXT, peer, via, "via"),
     FIELD(I32, peer, use, "use", SHOWN(PERCENT, N_("Load"), N_("LOAD"))),
+    FIELD(BOOL, peer, is_udp, "udp"),
     FIELD(I32, peer, own_use, NULL),
     FIELD(BOOL, peer, is_yielding, NULL),
     FIELD(BOOL, peer, we_yield, NULL),

@@ -194,7 +194,7 @@ struct row_peer {
     /* A digit for the level of each part: ROWS_BUCKETS of them, and a finer map
      * if it lacks pieces and this computer needs none. Either may be NULL. */
     char *buckets, *map;
-    bool is_seed, is_incoming, chokes_us, we_choke, interested;
+    bool is_seed, is_incoming, is_udp, chokes_us, we_choke, interested;
     bool is_origin; /* serves a whole directory: asked last */
     bool is_slow;   /* slower than what was asked of it, or stopped */
     uint32_t bad_blocks;

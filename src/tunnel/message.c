@@ -171,6 +171,6 @@ bool tunnel_message_is_sound(const struct tunnel_message *m)
         return m->failure != TUNNEL_OK && m->failure < TUNNEL_FAILURES &&
                m->last_seen >= 0 && m->last_seen <= LAST_SEEN_MAX;
     default:
-        return m->type == TUNNEL_MSG_IDLE;
+        return m->type == TUNNEL_MSG_IDLE || m->type == TUNNEL_MSG_PLACE;
     }
 }

@@ -35,6 +35,12 @@ enum tunnel_message_type {
     TUNNEL_MSG_FAILED,   /* id, failure, last_seen */
     TUNNEL_MSG_FACTS,    /* address, rtt_us, unacked_ms */
     TUNNEL_MSG_IDLE,     /* it has nothing to do, and may be ended */
+    /* Of tunnel_meet(), which is a call in all else. The first comes from the
+     * helper. */
+    TUNNEL_MSG_PLACE,  /* id, place */
+    TUNNEL_MSG_OFFER,  /* id, secret */
+    TUNNEL_MSG_ANSWER, /* id, secret, place */
+    TUNNEL_MSG_PUNCH,  /* id, place */
 };
 
 struct tunnel_node {
@@ -55,6 +61,7 @@ struct tunnel_message {
     int64_t last_seen;
     uint8_t secret[TUNNEL_SECRET_SIZE];
     char address[ADDRESS_TEXT_MAX];
+    uint8_t place[TUNNEL_PLACE_SIZE];
 };
 
 /* Does not wait. `fd` (-1: none) stays the caller's. 0 or a code. */

@@ -42,6 +42,9 @@ enum {
     TUNNEL_CALL_MAX_MS = TUNNEL_CALL_SEARCH_MS + 5000, /* whatever happens */
 };
 
+/* Bytes that say where a helper can be reached. Only helpers read them. */
+enum { TUNNEL_PLACE_SIZE = 24 };
+
 enum tunnel_step {
     TUNNEL_STEP_DHT,    /* asking the DHT's first nodes */
     TUNNEL_STEP_LOOKUP, /* looking for the name's record */

@@ -48,6 +48,7 @@ struct tunnel_call {
     struct timer *deadline;
     enum tunnel_failure failure; /* to be told at the deadline */
     const struct tunnel_caller *caller;
+    tunnel_place_cb *on_place; /* of a meeting, until it has run */
     void *arg;
 };
 
@@ -126,6 +127,19 @@ static void end_helper(struct tunnel *t)
     }
 }
 
+static void fail_meetings(struct tunnel *t)
+{
+    struct tunnel_call *c;
+
+    LIST_FOREACH(c, &t->calls, link)
+    {
+        if (c->request.type == TUNNEL_MSG_OFFER ||
+            c->request.type == TUNNEL_MSG_ANSWER) {
+            fail_soon(c, TUNNEL_NO_HELPER);
+        }
+    }
+}
+
 static void lose_helper(struct tunnel *t, const char *why)
 {
     log_warn("tunnel", "the process " TUNNEL_PROGRAM " %s", why);
@@ -133,6 +147,7 @@ static void lose_helper(struct tunnel *t, const char *why)
         kill(t->helper.pid, SIGKILL);
     }
     end_helper(t);
+    fail_meetings(t);
     if (loop_now_ms(t->loop) - t->started_ms >= RESTART_MAX_MS) {
         t->early_deaths = 0;
     }
@@ -171,6 +186,13 @@ static bool take_call_news(struct tunnel_call *c,
         if (c->caller->on_step != NULL) {
             c->caller->on_step(c->arg, (enum tunnel_step)m->step);
         }
+        return false;
+    }
+    if (m->type == TUNNEL_MSG_PLACE && c->on_place != NULL) {
+        tunnel_place_cb *on_place = c->on_place;
+
+        c->on_place = NULL;
+        on_place(c->arg, m->place);
         return false;
     }
     if (m->type == TUNNEL_MSG_FAILED) {
@@ -313,12 +335,10 @@ static void on_start(void *arg)
 }
 
 static void request(struct tunnel *t, struct tunnel_message *m,
-                    enum tunnel_message_type type, const char *name,
-                    const uint8_t half_pin[TUNNEL_HALF_PIN])
+                    enum tunnel_message_type type)
 {
     m->type = (uint8_t)type;
     m->id = ++t->last_id;
-    tunnel_secret(name, half_pin, m->secret);
     tell_helper(t, m);
     if (t->helper.pid == 0) {
         timer_start(t->start, 0);
@@ -374,7 +394,8 @@ tunnel_publish(struct tunnel *t, const char *name,
     p->arg = arg;
     p->news = timer_new(t->loop, on_news, p);
     LIST_INSERT_HEAD(&t->publications, p, link);
-    request(t, &p->request, TUNNEL_MSG_PUBLISH, name, half_pin);
+    tunnel_secret(name, half_pin, p->request.secret);
+    request(t, &p->request, TUNNEL_MSG_PUBLISH);
     return p;
 }
 
@@ -409,9 +430,8 @@ static void on_deadline(void *arg)
     finish(c, &(struct tunnel_result){.failure = c->failure, .fd = -1});
 }
 
-struct tunnel_call *tunnel_call(struct tunnel *t, const char *name,
-                                const uint8_t half_pin[TUNNEL_HALF_PIN],
-                                const struct tunnel_caller *caller, void *arg)
+static struct tunnel_call *
+new_call(struct tunnel *t, const struct tunnel_caller *caller, void *arg)
 {
     struct tunnel_call *c = mem_calloc(1, sizeof *c);
 
@@ -421,9 +441,19 @@ struct tunnel_call *tunnel_call(struct tunnel *t, const char *name,
     c->failure = TUNNEL_NO_HELPER;
     c->deadline = timer_new(t->loop, on_deadline, c);
     LIST_INSERT_HEAD(&t->calls, c, link);
+    return c;
+}
+
+struct tunnel_call *tunnel_call(struct tunnel *t, const char *name,
+                                const uint8_t half_pin[TUNNEL_HALF_PIN],
+                                const struct tunnel_caller *caller, void *arg)
+{
+    struct tunnel_call *c = new_call(t, caller, arg);
+
     if (tunnel_is_name(name)) {
         timer_start(c->deadline, TUNNEL_CALL_MAX_MS);
-        request(t, &c->request, TUNNEL_MSG_CALL, name, half_pin);
+        tunnel_secret(name, half_pin, c->request.secret);
+        request(t, &c->request, TUNNEL_MSG_CALL);
     } else {
         c->request.type = TUNNEL_MSG_CANCEL; /* asks nothing of a helper */
         fail_soon(c, TUNNEL_NO_RECORD);
@@ -437,4 +467,31 @@ void tunnel_cancel(struct tunnel_call *c)
         tell_id(c->tunnel, TUNNEL_MSG_CANCEL, c->request.id);
         free_call(c);
     }
+}
+
+struct tunnel_call *tunnel_meet(struct tunnel *t,
+                                const uint8_t secret[TUNNEL_SECRET_SIZE],
+                                const uint8_t *offer, tunnel_place_cb *on_place,
+                                const struct tunnel_caller *caller, void *arg)
+{
+    struct tunnel_call *c = new_call(t, caller, arg);
+
+    c->on_place = on_place;
+    timer_start(c->deadline, TUNNEL_CALL_MAX_MS);
+    memcpy(c->request.secret, secret, sizeof c->request.secret);
+    if (offer != NULL) {
+        memcpy(c->request.place, offer, sizeof c->request.place);
+    }
+    request(t, &c->request,
+            offer != NULL ? TUNNEL_MSG_ANSWER : TUNNEL_MSG_OFFER);
+    return c;
+}
+
+void tunnel_punch(struct tunnel_call *c,
+                  const uint8_t answer[TUNNEL_PLACE_SIZE])
+{
+    struct tunnel_message m = {.type = TUNNEL_MSG_PUNCH, .id = c->request.id};
+
+    memcpy(m.place, answer, sizeof m.place);
+    tell_helper(c->tunnel, &m);
 }

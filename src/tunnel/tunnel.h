@@ -101,4 +101,25 @@ struct tunnel_call *tunnel_call(struct tunnel *t, const char *name,
  * next call finds the path. NULL is allowed. */
 void tunnel_cancel(struct tunnel_call *c);
 
+/* Meeting without a name.
+ *
+ * Two computers that can pass messages, and have a secret for this one meeting,
+ * need the DHT only to learn their own addresses, their `place`:
+ *
+ *   one:    tunnel_meet(NULL), on_place --.        .--> tunnel_punch(answer)
+ *   other:                tunnel_meet(offer), on_place
+ *
+ * Both then get one stream by on_done. It fails if the helper dies, because the
+ * next one is at another place. */
+
+/* Runs at most once, before on_done. */
+typedef void tunnel_place_cb(void *arg, const uint8_t place[TUNNEL_PLACE_SIZE]);
+
+struct tunnel_call *tunnel_meet(struct tunnel *t,
+                                const uint8_t secret[TUNNEL_SECRET_SIZE],
+                                const uint8_t *offer, tunnel_place_cb *on_place,
+                                const struct tunnel_caller *caller, void *arg);
+void tunnel_punch(struct tunnel_call *c,
+                  const uint8_t answer[TUNNEL_PLACE_SIZE]);
+
 #endif /* P2P_TUNNEL_TUNNEL_H */

@@ -35,6 +35,7 @@ static const struct {
     [ABILITY_RECOVERY] = {"recovery", PACKAGE_TRACKER},
     [ABILITY_LINK_UPLOADS] = {"link-uploads", PACKAGE_CLIENT},
     [ABILITY_PART_PATCHES] = {"part-patches", PACKAGE_TRACKER},
+    [ABILITY_UDP_MEETINGS] = {"udp-meetings", PACKAGE_TRACKER},
 };
 
 uint64_t package_abilities(enum package_program program)

@@ -59,6 +59,12 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct dht_item item = {.size = size + SEAL_OVERHEAD};
     uint64_t seq = 0;
 
+    if (size >= TUNNEL_PLACE_SIZE) {
+        struct path_addresses place;
+
+        record_read_place(data, &place);
+        require_public(&place);
+    }
     if (item.size > DHT_VALUE_MAX) {
         return 0;
     }

@@ -20,7 +20,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     if (!tunnel_message_is_sound(&m)) {
         return 0;
     }
-    REQUIRE(m.type >= TUNNEL_MSG_NODES && m.type <= TUNNEL_MSG_IDLE);
+    REQUIRE(m.type >= TUNNEL_MSG_NODES && m.type <= TUNNEL_MSG_PLACE);
     if (m.type == TUNNEL_MSG_STATE || m.type == TUNNEL_MSG_FAILED) {
         REQUIRE(*tunnel_failure_word((enum tunnel_failure)m.failure) != '\0');
     }

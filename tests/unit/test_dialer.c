@@ -44,6 +44,7 @@ struct scene {
     struct index *index;      /* of the server; may be NULL */
     struct conn *held[SERVER_WAITING_EACH + 1];
     unsigned held_count;
+    bool has_udp;
 };
 
 static void *on_ask(void *arg, enum rung r, const char *group, const char *key,
@@ -76,6 +77,14 @@ static bool is_local(void *arg, const char *group)
     return true;
 }
 
+static bool has_udp(void *arg, const char *group)
+{
+    const struct scene *s = arg;
+
+    (void)group;
+    return s->has_udp;
+}
+
 static bool is_asked(void *ask)
 {
     return ((struct ask *)ask)->cb != NULL;
@@ -105,7 +114,7 @@ static void grant(struct scene *s, enum rung r, const struct lab_node *to)
 static void scene_open(struct scene *s, uint64_t size, bool is_single)
 {
     static const struct dialer_help help = {on_ask, on_cancel, is_hard,
-                                            is_local};
+                                            is_local, has_udp};
     const struct lab_file files[] = {{"data.bin", size}, {NULL, 0}};
 
     *s = (struct scene){.lab = lab_new()};
@@ -251,24 +260,31 @@ static bool flows(void *scene)
     return result;
 }
 
-static void dialer_changes_way_while_data_flows(void **state)
+static void leave_relay_for(enum rung better)
 {
     struct scene s;
 
-    (void)state;
     scene_open(&s, 64 * MIB, false);
+    s.has_udp = better == RUNG_UDP;
     hide_sara(&s);
     swarm_add_peer(s.lena->swarm, &s.to);
     grant(&s, RUNG_RELAY, s.sara);
     s.way = WAY_RELAY;
     assert_true(lab_run_to_piece(s.lab, flows, &s, LIMIT_MS));
-    grant(&s, RUNG_MEET, s.sara);
+    grant(&s, better, s.sara);
     s.way = WAY_MET;
     assert_true(lab_run_to_piece(s.lab, flows, &s, LIMIT_MS));
     assert_true(lab_run(s.lab, lab_is_complete, s.lena, LIMIT_MS));
     assert_true(lab_is_same(s.lena));
     assert_int_equal(dialer_counts(s.dialer).handshakes, 2);
     scene_close(&s);
+}
+
+static void dialer_changes_way_while_data_flows(void **state)
+{
+    (void)state;
+    leave_relay_for(RUNG_MEET);
+    leave_relay_for(RUNG_UDP);
 }
 
 static bool complaints_are_heard(void *scene)

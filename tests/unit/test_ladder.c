@@ -61,6 +61,30 @@ static void ladder_leaves_relay_later(void **state)
     }
 }
 
+static void ladder_tries_udp_before_relay(void **state)
+{
+    const struct ladder_hints closed = {
+        .has_help = true, .is_closed = true, .has_udp = true};
+    struct ladder l = {0};
+
+    (void)state;
+    ladder_want(&l, &closed, 0);
+    expect_at(&l, RUNG_DIAL, 0);
+    expect_at(&l, RUNG_MEET, 0);
+    ladder_failed(&l, RUNG_MEET, false, 5);
+    expect_at(&l, RUNG_UDP, 5);
+    expect_at(&l, RUNG_RELAY, 5 + LADDER_MEET_MS);
+    ladder_up(&l, RUNG_RELAY, 2000);
+    ladder_failed(&l, RUNG_DIAL, false, 3000);
+    ladder_failed(&l, RUNG_UDP, false, 3000);
+
+    expect_at(&l, RUNG_DIAL, 3000 + LADDER_AGAIN_MS);
+    expect_at(&l, RUNG_MEET, 3000 + LADDER_AGAIN_MS);
+    expect_at(&l, RUNG_UDP, 3000 + LADDER_AGAIN_MS + LADDER_MEET_MS);
+    ladder_up(&l, RUNG_UDP, 40000);
+    assert_true(ladder_runs(&l, RUNG_MEET));
+}
+
 /* All rungs fail at once; how many there were. */
 static unsigned climb_in_vain(struct ladder *l, int64_t now)
 {
@@ -106,8 +130,8 @@ static void shake(struct life *f)
     for (enum rung r = RUNG_RELAY; r < RUNGS; r++) {
         f->works[r] = one_in(f, 2);
     }
-    f->hints =
-        (struct ladder_hints){true, one_in(f, 2), one_in(f, 2), one_in(f, 2)};
+    f->hints = (struct ladder_hints){true, one_in(f, 2), one_in(f, 2),
+                                     one_in(f, 2), one_in(f, 2)};
     if (one_in(f, 2)) {
         ladder_lost(&f->l);
     } else if (one_in(f, 2)) {
@@ -140,7 +164,7 @@ static void step(struct life *f)
             ends = r;
         }
     }
-    assert_true(at != INT64_MAX || before >= RUNG_MEET); /* never stuck */
+    assert_true(at != INT64_MAX || before >= RUNG_UDP); /* never stuck */
     f->now = at != INT64_MAX ? at : f->now;
     if (ends != RUNG_NONE && f->works[ends]) {
         ladder_up(&f->l, ends, f->now);
@@ -166,7 +190,9 @@ static void ladder_lives_at_random(void **state)
         }
         assert_true(!f.works[RUNG_RELAY] || f.l.best >= RUNG_RELAY);
         assert_true(!(f.works[RUNG_MEET] || f.works[RUNG_DIAL]) ||
-                    f.l.best >= RUNG_MEET);
+                    f.l.best >= RUNG_UDP);
+        assert_true(!(f.works[RUNG_UDP] && f.l.hints.has_udp) ||
+                    f.l.best >= RUNG_UDP);
     }
 }
 
@@ -175,6 +201,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(ladder_gives_head_starts),
         cmocka_unit_test(ladder_leaves_relay_later),
+        cmocka_unit_test(ladder_tries_udp_before_relay),
         cmocka_unit_test(ladder_spares_tracker),
         cmocka_unit_test(ladder_lives_at_random),
     };

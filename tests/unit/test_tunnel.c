@@ -36,7 +36,7 @@ static const uint8_t pin[TUNNEL_HALF_PIN] = {1, 2, 3};
 static void answer(const char *part, const struct tunnel_message *asked,
                    unsigned stored_nodes)
 {
-    struct tunnel_message m = {.type = asked->type == TUNNEL_MSG_CALL
+    struct tunnel_message m = {.type = asked->type != TUNNEL_MSG_PUBLISH
                                            ? TUNNEL_MSG_OPENED
                                            : TUNNEL_MSG_ACCEPTED,
                                .id = asked->id,
@@ -83,7 +83,12 @@ static int play_helper(const char *part)
            tunnel_message_receive(STDIN_FILENO, &m, &fd) == 0) {
         if (m.type == TUNNEL_MSG_NODES) {
             stored_nodes = m.nodes.count;
-        } else if (m.type == TUNNEL_MSG_CALL || m.type == TUNNEL_MSG_PUBLISH) {
+        } else if (m.type == TUNNEL_MSG_OFFER) {
+            m.type = TUNNEL_MSG_PLACE;
+            m.place[0] = m.secret[0];
+            tunnel_message_send(STDIN_FILENO, &m, -1);
+        } else if (m.type == TUNNEL_MSG_CALL || m.type == TUNNEL_MSG_PUBLISH ||
+                   m.type == TUNNEL_MSG_PUNCH) {
             answer(part, &m, stored_nodes);
         }
     }
@@ -98,7 +103,8 @@ struct parent {
     struct timer *timer;
     struct tunnel_publication *publication;
     struct tunnel_result result;
-    unsigned streams;
+    struct tunnel_call *meeting;
+    unsigned streams, places;
 };
 
 static void on_done(void *arg, const struct tunnel_result *result)
@@ -263,6 +269,34 @@ static void call_fails_with_a_helper_that_breaks_the_rules(void **state)
     }
 }
 
+static void on_place(void *arg, const uint8_t place[TUNNEL_PLACE_SIZE])
+{
+    struct parent *p = arg;
+
+    assert_int_equal(place[0], 7);
+    p->places++;
+    tunnel_punch(p->meeting, place);
+}
+
+/* A next helper would be elsewhere than the other side was told. */
+static void meet_gives_a_stream_or_ends_with_its_helper(void **state)
+{
+    static const struct tunnel_caller caller = {.on_done = on_done};
+    static const uint8_t secret[TUNNEL_SECRET_SIZE] = {7};
+    struct parent p;
+
+    (void)state;
+    for (int dies = 0; dies < 2; dies++) {
+        begin(&p, dies ? "dies:1" : "honest:1", NULL);
+        p.meeting = tunnel_meet(p.tunnel, secret, NULL, on_place, &caller, &p);
+        loop_run(p.loop, "test");
+        assert_int_equal(p.places, 1);
+        assert_int_equal(p.result.failure, dies ? TUNNEL_NO_HELPER : TUNNEL_OK);
+        fd_close(p.result.fd);
+        end(&p);
+    }
+}
+
 static void publish_takes_no_caller_from_a_private_address(void **state)
 {
     struct parent p;
@@ -337,6 +371,7 @@ int main(int argc, char **argv)
     const struct CMUnitTest with[] = {
         cmocka_unit_test(call_gives_a_stream_and_the_idle_helper_ends),
         cmocka_unit_test(call_fails_with_a_helper_that_breaks_the_rules),
+        cmocka_unit_test(meet_gives_a_stream_or_ends_with_its_helper),
         cmocka_unit_test(publish_takes_no_caller_from_a_private_address),
         cmocka_unit_test(publish_keeps_nodes_for_the_same_setting),
     };

@@ -20,6 +20,8 @@
 #include "util/hex.h"
 #include "wire/jsonrpc.h"
 
+enum { UDP_DIGITS_MAX = 128 };
+
 /* The caller wants a connection with `giver`. The proof is for that one: a
  * tracker can neither check nor make it. */
 struct wish {
@@ -158,6 +160,29 @@ static void end_with_ipv4(const struct call *c,
                reader->reader.tracker[0] == '[' && at[0] != '[' ? at : "");
 }
 
+/* An offer or an answer, which only the two can check. It goes under a method
+ * of its own, which members before 0.6 ignore. */
+static int pass_udp(const struct wish *w)
+{
+    struct call *c = w->call;
+    const struct peercard *sender = card_of(c, c->session);
+    const char *place = "";
+
+    if (jsonrpc_get_text(c->params, "udp", true, UDP_DIGITS_MAX, &place,
+                         &c->error) < 0) {
+        return c->error.code;
+    }
+    if (sender == NULL || place[strspn(place, "0123456789abcdef")] != '\0') {
+        return call_refuse(c, P2P_EINVAL, "%s", err_text(P2P_EINVAL));
+    }
+    begin_notice(w);
+    buf_printf(c->text, "\"id\":\"%016" PRIx64 "\",\"udp\":\"%s\"}", sender->id,
+               place);
+    send_notice(c, "reach.udp", w->giver);
+    buf_append_text(c->text, "{}");
+    return 0;
+}
+
 int rpc_reach_meet(struct call *c, json_t **result)
 {
     struct wish w;
@@ -165,6 +190,9 @@ int rpc_reach_meet(struct call *c, json_t **result)
     (void)result; /* written as text */
     if (!read_wish(c, &w)) {
         return c->error.code;
+    }
+    if (json_object_get(c->params, "udp") != NULL) {
+        return pass_udp(&w);
     }
     if (!rendezvous_expect(c->rpc->rendezvous, w.ticket, c->session->user_id)) {
         return call_refuse(c, P2P_EEXIST, "%s", err_text(P2P_EEXIST));

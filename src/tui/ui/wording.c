@@ -106,6 +106,9 @@ const char *wording_way(const struct row_peer *p, char out[WORDING_MAX])
                : p->reason != NULL ? _("not reachable")
                                    : "-";
     }
+    if (p->is_udp) {
+        return _("direct, UDP");
+    }
     if (p->way != WAY_RELAY) {
         return p->way == WAY_LAN ? _("direct, LAN") : _("direct");
     }

@@ -329,6 +329,12 @@ static void tell_first_use(struct dhtcalls *d)
     d->on_first_use = NULL;
 }
 
+struct tunnel *dhtcalls_use_tunnel(struct dhtcalls *d)
+{
+    tell_first_use(d);
+    return d->tunnel;
+}
+
 static struct callee *callee_named(const struct dhtcalls *d, const char *name)
 {
     struct callee *t;

@@ -19,6 +19,7 @@
 struct dhtcalls;
 struct loop;
 struct profile;
+struct tunnel;
 
 enum {
     DHTCALLS_PIN_DIGITS = 32,
@@ -39,6 +40,9 @@ void dhtcalls_free(struct dhtcalls *d); /* after all dials */
 void dhtcalls_set(struct dhtcalls *d, const char *setting,
                   void (*on_first_use)(void *arg), void *arg);
 bool dhtcalls_is_on(const struct dhtcalls *d);
+
+/* For a use that begins now, so `on_first_use` may run. It must be on. */
+struct tunnel *dhtcalls_use_tunnel(struct dhtcalls *d);
 
 /* Returns false if the name was known. With `is_first` it is tried next. */
 bool dhtcalls_add(struct dhtcalls *d, const char *pin, const char *name,

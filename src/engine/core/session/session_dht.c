@@ -113,3 +113,13 @@ const char *session_dht_name_at(const struct session *s, const char *far_end)
     }
     return NULL;
 }
+
+bool session_dht_is_allowed(const struct session *s, const char *pin)
+{
+    return dhtcalls_is_on(s->dht) && dhtcalls_name(s->dht, pin) != NULL;
+}
+
+struct tunnel *session_dht_use_tunnel(struct session *s, const char *pin)
+{
+    return session_dht_is_allowed(s, pin) ? dhtcalls_use_tunnel(s->dht) : NULL;
+}

@@ -17,6 +17,7 @@
 #include <stdbool.h>
 
 struct session;
+struct tunnel;
 
 /* Before session_start(); as dhtcalls_set(). Without it no name is called. */
 void session_dht_set(struct session *s, const char *setting,
@@ -41,5 +42,12 @@ const char *session_dht_failure(const struct session *s, const char *pin);
 
 /* The name to dial for this uplink_far_end(); NULL if TCP leads there. */
 const char *session_dht_name_at(const struct session *s, const char *far_end);
+
+/* May the groups of this tracker use the DHT? It needs a name, and net.dht. */
+bool session_dht_is_allowed(const struct session *s, const char *pin);
+
+/* As dhtcalls_use_tunnel(); NULL if that is not allowed. Cancel its calls
+ * before session_free(). */
+struct tunnel *session_dht_use_tunnel(struct session *s, const char *pin);
 
 #endif /* P2P_ENGINE_SESSION_DHT_H */

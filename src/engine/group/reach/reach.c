@@ -12,6 +12,7 @@
 #include "engine/group/reach/reach_give.h"
 #include "engine/group/reach/reach_parts.h"
 #include "engine/group/reach/reach_self.h"
+#include "engine/group/reach/reach_udp.h"
 #include "engine/peers/server/yieldsender.h"
 #include "net/ration.h"
 #include "net/relay.h"
@@ -92,6 +93,8 @@ void reach_push(struct reach *r, const char *pin, const char *method,
         reach_give(r, REACH_MEET, g, params);
     } else if (strcmp(method, "reach.relay") == 0) {
         reach_give(r, REACH_RELAY, g, params);
+    } else if (strcmp(method, "reach.udp") == 0) {
+        reach_udp_push(r, g, params);
     } else if (strcmp(method, "reach.expect") == 0) {
         reach_expect(r, g, params);
     }

@@ -2,12 +2,13 @@
 /* reach: connections to members who cannot be called, with the help of the
  * group's tracker or, while that is away, of a hub. Who loads asks; who gives
  * is told to come, and hands what comes of it to its server. What results is a
- * bare TCP connection: TLS has to show who is at its end, and who asked is its
+ * bare connection: TLS has to show who is at its end, and who asked is its
  * client. Lives on p2p-dl.
  *
  *   reach.c        the object, and what the trackers and the doorway bring
  *   reach_ask.c    the side that loads
  *   reach_give.c   the side that gives, and the relay between two others
+ *   reach_udp.c    both sides of a meeting over UDP
  *   reach_self.c   can this computer be called?
  *   reach_text.c   what people are told
  *   reach_parts.c  what those share

@@ -15,6 +15,7 @@
 #include "engine/group/reach/reach_hub.h"
 #include "engine/group/reach/reach_parts.h"
 #include "engine/group/reach/reach_self.h"
+#include "engine/group/reach/reach_udp.h"
 #include "engine/peers/member/endpoint.h"
 #include "engine/peers/server/server.h"
 #include "net/address.h"
@@ -52,6 +53,7 @@ struct reach_ask {
     struct timer *next;
     struct punch *punch;
     struct dial *dial;
+    struct reach_udp *udp;
     reach_done_cb cb;
     void *arg;
 };
@@ -74,6 +76,7 @@ void reach_cancel(struct reach_ask *a)
     }
     drop_ticket(a);
     punch_free(a->punch);
+    reach_udp_cancel(a->udp);
     if (a->dial != NULL) {
         dial_cancel(a->dial);
     }
@@ -281,6 +284,29 @@ static void ask_next(void *arg)
                     on_answer, a);
 }
 
+/* It leaves no outcome: the advice for people is about TCP and relays. */
+static void on_udp(void *arg, int fd)
+{
+    struct reach_ask was = *(struct reach_ask *)arg;
+
+    log_trace("reach", "meeting over UDP for %s: %s", was.key,
+              fd < 0 ? err_word(fd) : "connected");
+    core_stir(was.reach->core);
+    reach_cancel(arg);
+    was.cb(was.arg, fd, NULL);
+}
+
+static void ask_udp(void *arg)
+{
+    struct reach_ask *a = arg;
+
+    a->udp = reach_udp_ask(a->reach, group_find(a->reach->core, a->group),
+                           a->key, on_udp, a);
+    if (a->udp == NULL) {
+        on_udp(a, P2P_ENOTSUP);
+    }
+}
+
 struct reach_ask *reach_ask(struct reach *r, enum reach_way way,
                             const char *group, const char *key,
                             reach_done_cb cb, void *arg)
@@ -294,7 +320,8 @@ struct reach_ask *reach_ask(struct reach *r, enum reach_way way,
     a->code = P2P_EAGAIN;
     a->cb = cb;
     a->arg = arg;
-    a->next = timer_new(r->core->loop, ask_next, a);
+    a->next =
+        timer_new(r->core->loop, way == REACH_UDP ? ask_udp : ask_next, a);
     timer_start(a->next, 0);
     return a;
 }

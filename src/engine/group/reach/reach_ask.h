@@ -12,6 +12,7 @@ struct reach_ask;
 enum reach_way {
     REACH_MEET,  /* both call at the same moment, or the other calls our port */
     REACH_RELAY, /* both call a third one */
+    REACH_UDP,   /* see reach_udp.h */
 };
 
 /* `fd` >= 0: connected, non-blocking, taken; begin TLS as the client. `via` is
@@ -21,7 +22,7 @@ enum reach_way {
 typedef void (*reach_done_cb)(void *arg, int fd, const char *via);
 
 /* `key` (endpoint.h) is a computer of a member of `group`. `cb` comes once,
- * never inside this call, and the ask is gone then. Never NULL. Both ways may
+ * never inside this call, and the ask is gone then. Never NULL. All ways may
  * run side by side. Who asks for a relay again soon gets another one. */
 struct reach_ask *reach_ask(struct reach *r, enum reach_way way,
                             const char *group, const char *key,

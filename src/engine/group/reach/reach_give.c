@@ -17,7 +17,6 @@
 #include "net/relay.h"
 #include "trust/card.h"
 #include "util/log.h"
-#include "util/map.h"
 #include "util/mem.h"
 
 /* Each connection that comes of it goes to the server; who asked uses one. */
@@ -100,19 +99,6 @@ static bool is_proven(struct reach *r, const struct card *who,
            opening_is_same(shown, right);
 }
 
-static bool use_ticket(struct reach *r, const char *ticket)
-{
-    if (map_get_text(r->tickets, ticket) != NULL) {
-        return false;
-    }
-    if (map_count(r->tickets) >= REACH_REMEMBERED) {
-        map_free(r->tickets, NULL);
-        r->tickets = map_new();
-    }
-    (void)map_put_text(r->tickets, ticket, r);
-    return true;
-}
-
 static struct reach_visit *begin_visit(struct reach *r, struct group *g,
                                        json_t *params)
 {
@@ -127,7 +113,7 @@ static struct reach_visit *begin_visit(struct reach *r, struct group *g,
         group_doubt(g);
         return NULL;
     }
-    if (!has_room(r, who->id) || !use_ticket(r, o.ticket)) {
+    if (!has_room(r, who->id) || !reach_use_ticket(r, o.ticket)) {
         return NULL;
     }
     v = mem_calloc(1, sizeof *v);

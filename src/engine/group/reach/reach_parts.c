@@ -116,6 +116,15 @@ bool reach_prove(struct reach *r, const struct card *other, const char *ticket,
     return true;
 }
 
+bool reach_use_ticket(struct reach *r, const char *ticket)
+{
+    if (map_get_text(r->tickets, ticket) != NULL) {
+        return false;
+    }
+    remember(&r->tickets, ticket, r, NULL);
+    return true;
+}
+
 json_t *reach_told_by(const struct reach_hub *hub)
 {
     return json_pack("{s:s,s:{s:s,s:[s]}}", "said_by", hub->address, "peer",

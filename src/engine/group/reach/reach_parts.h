@@ -35,6 +35,7 @@ struct reach {
     uint16_t outside; /* the port that the router passes on, or 0 */
     struct map *asks; /* ticket -> struct reach_ask */
     LIST_HEAD(, reach_visit) visits;
+    LIST_HEAD(, reach_udp) udp_meetings;
     struct map *tickets;  /* that were followed */
     struct map *pairs;    /* key of a member -> struct pair */
     struct map *outcomes; /* key of a computer -> struct reach_outcome */
@@ -66,6 +67,9 @@ const struct card *reach_member(const struct group *g, const char *id);
 bool reach_prove(struct reach *r, const struct card *other, const char *ticket,
                  const char *what, char out[OPENING_TOKEN]);
 
+/* False when a wish with this ticket was followed before. */
+bool reach_use_ticket(struct reach *r, const char *ticket);
+
 /* What a tracker would have told of a wish. A hub names no address but its own.
  */
 json_t *reach_told_by(const struct reach_hub *hub);
@@ -86,7 +90,7 @@ struct dial *reach_dial_relay(struct reach *r, const struct group *g,
 size_t reach_trackers(const struct reach *r, const char *pin, size_t *out);
 
 /* The name, if this "ip:port" of a tracker is the end of a path through the
- * DHT; else NULL. No meeting is possible there, for that needs TCP. */
+ * DHT; else NULL. No meeting over TCP is possible there. */
 const char *reach_name_at(const struct reach *r, const char *tracker);
 
 #endif /* P2P_ENGINE_REACH_PARTS_H */

@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "engine/core/session/session_dht.h"
 #include "engine/core/session/uplink.h"
 #include "engine/core/state/core.h"
 #include "engine/group/history/route.h"
@@ -15,10 +16,12 @@
 static void *ask(void *arg, enum rung r, const char *group, const char *key,
                  dialer_helped_cb cb, void *cb_arg)
 {
+    static const enum reach_way ways[RUNGS] = {[RUNG_RELAY] = REACH_RELAY,
+                                               [RUNG_UDP] = REACH_UDP,
+                                               [RUNG_MEET] = REACH_MEET};
     const struct core *c = arg;
 
-    return reach_ask(c->reach, r == RUNG_MEET ? REACH_MEET : REACH_RELAY, group,
-                     key, cb, cb_arg);
+    return reach_ask(c->reach, ways[r], group, key, cb, cb_arg);
 }
 
 static void cancel(void *asked)
@@ -57,9 +60,18 @@ static bool is_local(void *arg, const char *group)
     return is_known;
 }
 
+static bool has_udp(void *arg, const char *group)
+{
+    const struct core *c = arg;
+    struct route route = route_of(c, group);
+
+    return c->session != NULL && session_dht_is_allowed(c->session, route.pin);
+}
+
 struct dialer *ways_new_dialer(struct core *c, const char *from)
 {
-    static const struct dialer_help help = {ask, cancel, is_hard, is_local};
+    static const struct dialer_help help = {ask, cancel, is_hard, is_local,
+                                            has_udp};
     struct dialer_setup setup = {.loop = c->loop,
                                  .from = from,
                                  .peer_id = c->peer_id,

@@ -34,6 +34,9 @@ void ladder_want(struct ladder *l, const struct ladder_hints *hints,
     if (!hints->has_help || now_ms < l->rest_ms) {
         possible &= bit(RUNG_DIAL);
     }
+    if (!hints->has_udp) {
+        possible &= ~bit(RUNG_UDP);
+    }
     if (!ladder_is_climbing(l)) {
         l->tried = 0;
         l->retries = 0;
@@ -68,7 +71,8 @@ static int64_t head_start(const struct ladder_hints *h, enum rung r)
     if (r == RUNG_DIAL && !h->is_closed) {
         return h->is_open ? LADDER_OPEN_MS : LADDER_DIAL_MS;
     }
-    return r == RUNG_MEET && !h->is_hard ? LADDER_MEET_MS : 0;
+    return r == RUNG_UDP || (r == RUNG_MEET && !h->is_hard) ? LADDER_MEET_MS
+                                                            : 0;
 }
 
 enum rung ladder_next(struct ladder *l, int64_t now_ms)

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: MIT */
-/* ladder: which way to another computer is tried when: call it, meet it, ask a
- * relay. Each has a head start before the next, and they run side by side. A
- * connection is only ever replaced by a better one.
+/* ladder: which way to another computer is tried when: call it, meet it over
+ * TCP, meet it over UDP, ask a relay. Each has a head start before the next,
+ * and they run side by side. A connection is only ever replaced by a better
+ * one.
  *
  * A climb begins with ladder_want() and lasts while something runs or is still
  * to begin. After each call the owner starts what ladder_next() names, ends
@@ -16,14 +17,14 @@
 #include <stdint.h>
 
 /* From worst to best. */
-enum rung { RUNG_NONE, RUNG_RELAY, RUNG_MEET, RUNG_DIAL, RUNGS };
+enum rung { RUNG_NONE, RUNG_RELAY, RUNG_UDP, RUNG_MEET, RUNG_DIAL, RUNGS };
 
 enum {
     LADDER_DIAL_MS = 300,  /* head start of a call */
     LADDER_OPEN_MS = 1500, /* of one that should work: a packet may be lost */
-    LADDER_MEET_MS = 1000,
-    LADDER_TLS_MS = 2000, /* of whatever was answered */
-    LADDER_RETRIES = 2,   /* in one climb, of what was answered and broke */
+    LADDER_MEET_MS = 1000, /* of either kind */
+    LADDER_TLS_MS = 2000,  /* of whatever was answered */
+    LADDER_RETRIES = 2,    /* in one climb, of what was answered and broke */
     /* When nothing worked the tracker is left alone, each time twice as long.
      */
     LADDER_REST_MS = 1000,
@@ -37,7 +38,8 @@ struct ladder_hints {
     bool has_help;  /* a tracker knows it: it can be met, or relayed */
     bool is_open;   /* the tracker could call it */
     bool is_closed; /* it could not */
-    bool is_hard;   /* a meeting will probably fail */
+    bool is_hard;   /* a meeting over TCP will probably fail */
+    bool has_udp;   /* the group may meet over UDP */
 };
 
 /* All zero: nothing is wanted. */

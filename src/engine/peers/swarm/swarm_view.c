@@ -18,6 +18,7 @@
 #include "engine/peers/swarm/swarm.h"
 #include "msgq/event.h"
 #include "msgq/rows.h"
+#include "net/conn.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
 #include "util/err.h"
@@ -328,6 +329,7 @@ static void fill_row(const struct swarm *s, const struct member *m,
     }
     row->is_origin = peer_extensions(m->peer)->p2p_origin;
     row->way = m->way.kind;
+    row->is_udp = row->way == WAY_MET && carried_leads_to(row->address);
     row->via = m->way.via[0] != '\0' ? mem_strdup(m->way.via) : NULL;
     row->is_slow = s->picker != NULL && (m->is_slow || m->is_snubbed);
     row->is_incoming = peer_is_incoming(m->peer);

@@ -595,7 +595,7 @@ static bool is_known_to_crawl(const struct dialer_remote *r,
 static void on_helped(void *arg, int fd, const char *via)
 {
     struct dialer_attempt *a = arg;
-    struct way way = {.kind = a->rung == RUNG_MEET ? WAY_MET : WAY_RELAY};
+    struct way way = {.kind = a->rung == RUNG_RELAY ? WAY_RELAY : WAY_MET};
 
     a->ask = NULL;
     if (fd < 0) {
@@ -621,8 +621,8 @@ static void start_attempt(struct dialer_attempt *a)
 
     if (a->rung != RUNG_DIAL) {
         log_trace("trunk", "%s: asking for a %s", r->to.key,
-                  a->rung == RUNG_MEET ? "meeting" : "relay");
-        d->counts.meetings += a->rung == RUNG_MEET;
+                  a->rung == RUNG_RELAY ? "relay" : "meeting");
+        d->counts.meetings += a->rung != RUNG_RELAY;
         d->counts.relays += a->rung == RUNG_RELAY;
         a->ask = d->help->ask(d->arg, a->rung, membership_group(r->membership),
                               r->to.key, on_helped, a);
@@ -668,6 +668,8 @@ static void want(struct dialer_remote *r)
 
     h.is_hard = h.has_help &&
                 d->help->is_hard(d->arg, membership_group(r->membership), p);
+    h.has_udp =
+        h.has_help && d->help->has_udp(d->arg, membership_group(r->membership));
     ladder_want(&r->ladder, &h, now_of(r));
 }
 

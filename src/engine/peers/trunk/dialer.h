@@ -38,6 +38,7 @@ struct dialer_help {
     bool (*is_hard)(void *arg, const char *group, const struct endpoint *p);
     /* The group's tracker is on the loopback, so calls there are free. */
     bool (*is_local)(void *arg, const char *group);
+    bool (*has_udp)(void *arg, const char *group); /* as in ladder_hints */
 };
 
 struct dialer_setup {

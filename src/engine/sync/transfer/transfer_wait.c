@@ -448,6 +448,34 @@ static char *say_all_is_well(const struct row_transfer *row)
                       units_rate(row->rate_down, rate));
 }
 
+/* Of the other routes only a relay is named, since it is a cause. */
+static void add_udp_source(const struct transfer *t, struct row_transfer *row)
+{
+    const struct row_peer *best = NULL;
+    struct rows peers;
+
+    if (t->swarm == NULL || !transfer_is_in(t, STAGE_LOADING)) {
+        return;
+    }
+    rows_init(&peers, ROWS_PEERS);
+    swarm_get_peers(t->swarm, &peers);
+    for (size_t i = 0; i < peers.count; i++) {
+        const struct row_peer *p = rows_at(&peers, i);
+
+        if (p->is_udp && (best == NULL || p->rate_down > best->rate_down)) {
+            best = p;
+        }
+    }
+    if (best != NULL) {
+        char *reason = row->reason;
+
+        row->reason = mem_printf(_("%s; %s is connected directly, over UDP"),
+                                 reason, best->user);
+        free(reason);
+    }
+    rows_close(&peers);
+}
+
 static void reply_why(struct transfer *t, uint64_t request)
 {
     const char *refusal = announce_refusal(t->core->announce, t->row);
@@ -464,6 +492,7 @@ static void reply_why(struct transfer *t, uint64_t request)
         row->cause = mem_strdup("none");
         row->reason = say_all_is_well(row);
     }
+    add_udp_source(t, row);
     rows_init(&fields, ROWS_FIELDS);
     core_add_field(&fields, "cause", _("Cause"), row->cause);
     core_add_field(&fields, "reason", _("Why"), row->reason);
