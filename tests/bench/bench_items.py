@@ -22,7 +22,7 @@ def main():
     with netlab.Net() as net, clientlib.Lab(net.host('t')) as lab:
         home = net.router('home', delay=25)
         flat = net.host('b', behind=net.router('flat', delay=25))
-        alice = lab.member('alice', 'lab', host=net.host('a', behind=home))
+        alice = lab.member('alice', 'lab', host=net.host('a', behind=home).use_congestion('cubic'))
         source, names = offer(alice, 1000)
         alice.do('upload_file %s lab' % source)
         for kbit in map(int, sys.argv[1:] or (20000, 100000)):

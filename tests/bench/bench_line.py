@@ -24,7 +24,7 @@ sys.path.insert(0, os.path.join(os.path.dirname(HERE), 'system/lib'))
 import clientlib  # noqa: E402
 import goals  # noqa: E402
 import netlab  # noqa: E402
-from swarm_runs import LTSWARM, use_congestion  # noqa: E402
+from swarm_runs import LTSWARM  # noqa: E402
 
 WARM_S = 6      # from the first byte until measuring begins
 MEASURE_S = 15
@@ -98,7 +98,7 @@ def start(host: netlab.Host, code: str, *words: str, waits: bool = False) -> sub
 
 
 def use_cubic(host: netlab.Host) -> netlab.Host:
-    return use_congestion(host, 'cubic')
+    return host.without_ipv6().use_congestion('cubic')
 
 
 class Home:

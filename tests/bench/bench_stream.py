@@ -29,7 +29,8 @@ def play(url: str, first: int) -> float:
 
 def main() -> None:
     with netlab.Net() as net, Lab(net.host('t')) as lab:
-        alice = lab.member('alice', 'lab', host=net.host('alice', up=5000, delay=20))
+        line = net.host('alice', up=5000, delay=20).use_congestion('cubic')
+        alice = lab.member('alice', 'lab', host=line)
         home = net.host('bob')
         bob = lab.member('bob', 'lab', alice, host=home)
         with open(lab.path('film.mkv'), 'wb') as f:

@@ -62,13 +62,6 @@ def bytes_sent(process: subprocess.Popen) -> int:
         return next(int(line.split()[9]) for line in f if 'eth0:' in line)
 
 
-def use_congestion(host: netlab.Host, name: str) -> netlab.Host:
-    host.without_ipv6()
-    for route in host.run('ip', '-4', 'route').splitlines():
-        host.ip('route', 'replace', *route.replace('linkdown', '').split(), 'congctl', name)
-    return host
-
-
 class Group:
     """The hosts of a shape, by name, and its files. Lines are unlimited until shape_lines()."""
 
@@ -97,7 +90,7 @@ class Group:
             else:
                 line = host = self.net.host(name)
             if has_congestion:
-                use_congestion(host, self.shape.congestion)
+                host.without_ipv6().use_congestion(self.shape.congestion)
             self.hosts[name], self.lines[name] = host, (line, up)
         return names
 

@@ -145,6 +145,13 @@ class Host:
         self.has_ipv6 = False
         return self
 
+    def use_congestion(self, name):
+        """For TCP over the routes that it has now."""
+        for family in ['-4', '-6'] if self.has_ipv6 else ['-4']:
+            for route in self.run('ip', family, 'route').replace('linkdown', '').splitlines():
+                self.ip(family, 'route', 'replace', *route.split(), 'congctl', name)
+        return self
+
     def pretend(self, directory, battery=False, uptime=60, sleeps=0):
         """What its programs read of power and uptime; `directory` takes the files."""
         files = {'uptime': '%d.00 0.00' % uptime,

@@ -12,7 +12,7 @@ def main():
     with netlab.Net() as net, clientlib.Lab(net.host('t')) as lab:
         home = net.host('alice').without_ipv6()
         # Unlike BBR, this one fills a router's queue.
-        home.ip('route', 'replace', '11.78.0.0/24', 'dev', 'eth0', 'congctl', 'reno')
+        home.use_congestion('reno')
         alice = lab.member('alice', 'lab', host=home)
         bob = lab.member('bob', 'lab', alice, host=net.host('bob'))
         share(alice, 'film', 64 * M)
