@@ -16,6 +16,8 @@ enum {
     UNSENT = 3 * 12, /* packets that wait in the kernel, at a low rate */
     BEGIN_MS = 5000,
     POLL_MS = 100,
+    SWELL_MS = 850,   /* from one height of the swell to the next */
+    TRICKLE_MS = 300, /* between the blocks of a trickle */
 };
 
 struct flow {
@@ -35,6 +37,7 @@ struct world {
     struct flow flows[LINESIM_TAKERS], bulk;
     int64_t now;
     double packet_ms, busy_ms, used_ms;
+    double swell_ms, swell_aim_ms;
     uint32_t dice;
 };
 
@@ -53,7 +56,6 @@ static void transmit(struct world *w, struct flow *f)
 {
     const struct linesim *s = w->setup;
     double at = w->busy_ms = (double)w->now + queue_ms(w) + w->packet_ms;
-    int64_t swell = llabs((int64_t)at % 1700 - 850);
 
     if (f != &w->bulk && at >= s->from_s * 1000 && at < s->to_s * 1000) {
         w->used_ms += w->packet_ms;
@@ -63,9 +65,8 @@ static void transmit(struct world *w, struct flow *f)
             MAX(at, f->downlink_ms) + PACKET * 8 / s->slow_mbit / 1000;
     }
     f->packets[f->tail % RING].sent_ms = (double)w->now;
-    f->packets[f->tail++ % RING].acked_ms = at + s->rtt_ms +
-                                            roll(w) * s->jitter_ms +
-                                            (double)swell * s->swell_ms / 850;
+    f->packets[f->tail++ % RING].acked_ms =
+        at + s->rtt_ms + roll(w) * s->jitter_ms + w->swell_ms;
     f->unsent--;
 }
 
@@ -130,6 +131,9 @@ static void upload(struct world *w, struct flow *f)
            yield_allow(&w->yield, &f->turn, w->now, &f->due_ms) > 0) {
         yield_spend(&w->yield, &f->turn, YIELD_BLOCK);
         f->unsent += YIELD_BLOCK / PACKET;
+        if (w->now < w->setup->trickle_s * 1000) {
+            f->due_ms = w->now + TRICKLE_MS;
+        }
     }
 }
 
@@ -139,6 +143,11 @@ static void step(struct world *w)
     bool is_later = s->later_mbit > 0 && w->now >= 20000;
 
     w->packet_ms = PACKET * 8 / (is_later ? s->later_mbit : s->mbit) / 1000;
+    if (s->swell_ms > 0 && w->now % SWELL_MS == 0) {
+        w->swell_aim_ms = s->swell_ms * pow(roll(w), 2);
+    }
+    w->swell_ms += (w->swell_aim_ms - w->swell_ms) /
+                   (double)(SWELL_MS - w->now % SWELL_MS);
     w->bulk.unsent =
         w->now >= s->bulk_s * 1000 && w->now < s->bulk_end_s * 1000 ? RING : 0;
     run_tcp(w, &w->bulk);

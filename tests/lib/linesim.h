@@ -14,10 +14,11 @@ struct linesim {
     double mbit;
     double later_mbit; /* from second 20 on; 0: the same */
     int queue_ms, rtt_ms, takers;
-    int jitter_ms;    /* each packet is up to so much later */
-    int swell_ms;     /* a queue on the way back swells and ebbs so much */
-    double slow_mbit; /* the first taker's downlink; 0: any */
-    int join_s;       /* the other takers begin then */
+    int jitter_ms;          /* each packet is up to so much later */
+    int swell_ms;           /* a queue on the way back swells up to so much */
+    int trickle_s;          /* until then the takers ask for little */
+    double slow_mbit;       /* the first taker's downlink; 0: any */
+    int join_s;             /* the other takers begin then */
     int bulk_s, bulk_end_s; /* somebody else's upload; we begin at second 5 */
     int from_s, to_s;       /* what is measured */
     bool is_off;            /* no yielding */

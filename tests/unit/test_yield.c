@@ -16,12 +16,13 @@ enum { RATE = 1000000 };
 /* Two seconds of two paths that carry RATE together; then the first has one
  * delay and the second another. */
 static struct yield after_delays(double first_ms, double second_ms,
-                                 double rtt_ms)
+                                 double rtt_ms, unsigned blocks)
 {
     struct yield y = {0};
 
     for (int64_t now = 1000; now <= 3300; now += YIELD_SAMPLE_MS) {
-        struct yield_path p = {rtt_ms, rtt_ms, RATE / 20, RATE / 10};
+        struct yield_path p = {rtt_ms, rtt_ms, RATE / 20,
+                               (uint64_t)blocks * YIELD_BLOCK};
 
         p.rtt_ms = rtt_ms + (now > 3000 ? first_ms : 0);
         yield_observe(&y, &p, now);
@@ -35,18 +36,21 @@ static void yield_holds_back_when_all_are_delayed(void **state)
 {
     static const struct {
         double first_ms, second_ms, rtt_ms;
-        unsigned rate;
+        unsigned blocks, rate; /* under way on each path; allowed */
     } rows[] = {
-        {0, 0, 20, 0},           {40, 40, 20, 0}, /* jitter */
-        {900, 5, 20, 0},                          /* one taker's downlink */
-        {90, 900, 20, RATE / 4}, {90, 90, 20, RATE / 4},
-        {90, 90, 800, 0}, /* somebody's queue was there first */
+        {0, 0, 20, 6, 0},           /* no queue */
+        {40, 40, 20, 6, 0},         /* jitter */
+        {900, 5, 20, 6, 0},         /* one taker's downlink */
+        {90, 900, 20, 6, RATE / 4}, /* that, and our uplink */
+        {90, 90, 20, 6, RATE / 4},  /* our uplink */
+        {900, 900, 20, 1, 0},       /* too few bytes to be the cause */
+        {90, 90, 800, 6, 0},        /* somebody's queue was there first */
     };
 
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        struct yield y =
-            after_delays(rows[i].first_ms, rows[i].second_ms, rows[i].rtt_ms);
+        struct yield y = after_delays(rows[i].first_ms, rows[i].second_ms,
+                                      rows[i].rtt_ms, rows[i].blocks);
 
         assert_int_equal((unsigned)y.rate, rows[i].rate);
     }
@@ -153,6 +157,51 @@ static void yield_follows_what_else_happens(void **state)
     }
 }
 
+/* Wi-Fi, a full downlink or the takers' own uploads delay all answers. */
+static void yield_is_not_stopped_by_delays_elsewhere(void **state)
+{
+    struct linesim s = {.mbit = 30,
+                        .queue_ms = 1000,
+                        .rtt_ms = 20,
+                        .swell_ms = 150,
+                        .trickle_s = 12,
+                        .from_s = 13,
+                        .to_s = 28};
+
+    (void)state;
+    for (s.seed = 0; s.seed < 10; s.seed++) {
+        s.takers = 1 + (int)s.seed % 5;
+        expect(&s, 60, 400, 0.6);
+    }
+}
+
+static void yield_works_on_a_long_way(void **state)
+{
+    const struct linesim s = {.mbit = 5,
+                              .queue_ms = 2000,
+                              .rtt_ms = 300,
+                              .takers = 1,
+                              .from_s = 20,
+                              .to_s = 50};
+
+    (void)state;
+    expect(&s, 60, 600, 0.9);
+}
+
+static void yield_follows_a_line_that_is_much_slower(void **state)
+{
+    const struct linesim s = {.mbit = 30,
+                              .later_mbit = 3,
+                              .queue_ms = 1000,
+                              .rtt_ms = 20,
+                              .takers = 1,
+                              .from_s = 32,
+                              .to_s = 45};
+
+    (void)state;
+    expect(&s, 60, 150, 0.9);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -162,6 +211,9 @@ int main(void)
         cmocka_unit_test(linesim_fills_the_queue_without_yield),
         cmocka_unit_test(yield_keeps_a_quarter_beside_an_upload),
         cmocka_unit_test(yield_follows_what_else_happens),
+        cmocka_unit_test(yield_is_not_stopped_by_delays_elsewhere),
+        cmocka_unit_test(yield_works_on_a_long_way),
+        cmocka_unit_test(yield_follows_a_line_that_is_much_slower),
     };
 
     return cmocka_run_group_tests_name("engine/yield", tests, NULL, NULL);

@@ -20,6 +20,8 @@ enum {
     TURN_MS = 5,        /* of the rate go in one turn */
     BURST_MS = 20,      /* makes up for late timers */
     WAIT_MOST_MS = 100, /* the rate may change meanwhile */
+    QUEUE_BLOCKS = 3,   /* under way: up to so many say nothing of the line */
+    FALL_PERIODS = 8,
     RATE_LEAST = 2 * YIELD_BLOCK,
 };
 
@@ -46,11 +48,12 @@ static double block_ms(const struct yield *y)
 }
 
 /* The longest that our own queue can be. Unlike a smoothed round trip this has
- * no lag, but it includes what waits elsewhere. */
+ * no lag, but it includes what waits elsewhere. A long shortest round trip may
+ * have had a queue in it. */
 static double backlog_ms(const struct yield *y)
 {
     return (double)y->samples[0].unacked * 1000 / best_guess(y) -
-           y->samples[0].least_ms;
+           MIN(y->samples[0].least_ms, LONG_QUEUE_MS);
 }
 
 /* A round trip without our own burst. The shortest one counts too: somebody
@@ -58,7 +61,7 @@ static double backlog_ms(const struct yield *y)
 static double foreign_ms(const struct yield *y, double delay_ms)
 {
     return y->samples[0].least_ms +
-           MAX(delay_ms - MIN(block_ms(y), LONG_QUEUE_MS), 0);
+           MAX(delay_ms - MIN(block_ms(y), 2 * LONG_QUEUE_MS), 0);
 }
 
 /* Somebody else's queue swells and ebbs by a part of its length. */
@@ -85,6 +88,47 @@ static unsigned periods_for(const struct yield *y, int blocks, unsigned least)
     return (unsigned)MAX(blocks * block_ms(y) / YIELD_SAMPLE_MS, least);
 }
 
+/* Whether more than so many blocks were under way throughout. */
+static bool has_stood(const struct yield *y, unsigned blocks, unsigned periods)
+{
+    for (unsigned i = 0; i <= periods; i++) {
+        if (i >= y->count ||
+            y->samples[i].unacked <= (uint64_t)blocks * YIELD_BLOCK) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Our queue consists of our bytes. With few under way the delay is elsewhere:
+ * on the way back, in the air, or at the takers. */
+static bool may_be_our_queue(const struct yield *y)
+{
+    if (y->line <= 0) {
+        return has_stood(y, QUEUE_BLOCKS, 5);
+    }
+    return has_stood(y, 1, 0) && (backlog_ms(y) > 0 || has_stood(y, 8, 0));
+}
+
+/* Far less gets through than is allowed, and not for a moment only. Somebody
+ * else's upload looks the same, so the test is not repeated at once. */
+static bool has_line_fallen(const struct yield *y)
+{
+    unsigned periods = FALL_PERIODS;
+    double allowed = 0;
+
+    for (unsigned i = 0; i < periods; i++) {
+        allowed += y->samples[i].rate / periods;
+        if (y->samples[i].delay_ms < LONG_QUEUE_MS + block_ms(y)) {
+            return false;
+        }
+    }
+    return (y->fallen_ms == 0 ||
+            y->samples[0].ms - y->fallen_ms > RECHECK_MS) &&
+           has_stood(y, QUEUE_BLOCKS, periods) &&
+           delivered(y, periods) < 0.8 * allowed;
+}
+
 /* A long queue loses packets, and a repair acknowledges much at once. */
 static void follow_peak(struct yield *y)
 {
@@ -108,16 +152,16 @@ static void measure_line(struct yield *y)
     bool is_growing = y->rate <= 0 || y->rate > 1.3 * before;
     double got = delivered(y, is_growing ? 3 : periods_for(y, 8, 4));
 
-    if (y->is_unsure && got < 0.7 * before) { /* it carries much less now */
-        y->line = MAX(got, before / 2);
-        y->step = STEP_LEAST;
+    if (has_line_fallen(y)) {
+        y->line = delivered(y, FALL_PERIODS);
+        y->peaks[0] = y->peaks[1] = 0;
+        y->fallen_ms = y->samples[0].ms;
     } else if (y->rate >= before) { /* we have filled it */
         y->line = MAX(MAX(got, peak), 0.9 * before);
         y->step = STEP_LEAST;
         y->noise_ms *= 0.6;
         y->alarms = 0;
-    } else { /* it has carried this rate before, so the cause may be elsewhere
-              */
+    } else { /* it has carried more, so the cause may be elsewhere */
         y->line = MAX(peak, 0.97 * before);
         if (++y->alarms > 1) {
             y->noise_ms = MIN(y->noise_ms + MARGIN_MS, NOISE_MOST_MS);
@@ -141,21 +185,21 @@ static void enter(struct yield *y, enum yield_phase phase, int64_t now_ms,
 
 static void set_rate(struct yield *y, double part)
 {
-    y->rate = MAX(part * y->line, MIN(part, FLOOR_PART) * y->known);
+    y->rate = part * y->line;
 }
 
 static void begin_draining(struct yield *y)
 {
     const struct yield_sample *now = y->samples;
-    double before = y->line, span_ms;
+    double before = y->rate > 0 ? y->line : 0, span_ms;
 
+    y->line = before;
     y->is_unsure = now->delay_ms > LONG_QUEUE_MS + block_ms(y);
     measure_line(y);
-    if (y->line > 1.25 * before) {
+    if (y->line > 1.1 * before || y->line < 0.7 * before) {
         y->step = STEP_UNSURE;
         y->is_unsure = true;
     }
-    y->has_fallen = y->line < 0.7 * before;
     y->paths = now->paths;
     set_rate(y, DRAIN_PART);
     if (y->is_unsure) {
@@ -174,8 +218,8 @@ static void drain(struct yield *y, const struct yield_sample *now)
 
     if (backlog_ms(y) < block_ms(y) + 10) {
         y->until_ms = now->ms;
-    } else if (y->known <= 0 && y->is_unsure && periods >= 2 &&
-               delivered(y, 2) > y->line / 2) {
+    } else if ((y->known <= 0 || y->fallen_ms == y->phase_ms) && y->is_unsure &&
+               periods >= 2 && delivered(y, 2) > y->line / 2) {
         y->line = MAX(delivered(y, periods + 2), RATE_LEAST);
     }
 }
@@ -184,39 +228,52 @@ static void drain(struct yield *y, const struct yield_sample *now)
 static void follow_clock(struct yield *y, int64_t now_ms)
 {
     if (y->phase == YIELD_DRAINING && now_ms >= y->until_ms) {
+        /* On a long way the round trips catch up later. */
+        double far_ms = MIN(y->samples[0].least_ms - LONG_QUEUE_MS, CROWDED_MS);
+
         set_rate(y, SETTLE_PART);
         y->baseline_ms = y->samples[0].delay_ms;
-        enter(y, YIELD_SETTLING, now_ms, SETTLE_MS + 3 * block_ms(y));
+        enter(y, YIELD_SETTLING, now_ms,
+              SETTLE_MS + 3 * (block_ms(y) + MAX(far_ms, 0)));
     }
 }
 
 static void end_settling(struct yield *y, const struct yield_sample *now)
 {
-    if (foreign_ms(y, now->delay_ms) < CROWDED_MS) {
+    bool is_crowded = foreign_ms(y, now->delay_ms) >= CROWDED_MS;
+    bool is_queued = now->delay_ms > LONG_QUEUE_MS + block_ms(y);
+
+    if (!is_crowded) {
         y->known = y->line;
-    } else if (y->known > 0) {
+        y->fallen_ms = 0;
+    }
+    if (!is_crowded || (y->known <= 0 && !is_queued)) { /* or a long way */
+        y->low_backlog_ms = DBL_MAX;
+        set_rate(y, PROBE_PART);
+        enter(y, YIELD_PROBING, now->ms, 0);
+    } else if (y->known <= 0 && !y->has_drained_twice &&
+               now->least_ms < CROWDED_MS) {
+        y->has_drained_twice = true;
+        begin_draining(y);
+    } else {
         y->rate = FLOOR_PART * y->known;
         enter(y, YIELD_SHARING, now->ms, RECHECK_MS);
-        return;
     }
-    set_rate(y, PROBE_PART);
-    y->low_backlog_ms = DBL_MAX;
-    enter(y, YIELD_PROBING, now->ms, 0);
 }
 
-/* If not even the floor gets through, the line may have become slower. */
+/* If the rate does not hold us back, the queue may be ours after all. */
 static void share(struct yield *y, const struct yield_sample *now)
 {
-    if (foreign_ms(y, now->delay_ms) < CROWDED_MS) {
-        y->line = MAX(y->line, y->rate);
+    if (y->known > 0 && foreign_ms(y, now->delay_ms) < CROWDED_MS) {
+        y->line = MAX(y->line, 0.8 * y->known);
         y->step = STEP_EAGER;
         y->noise_ms = 0;
         y->baseline_ms = now->delay_ms;
         enter(y, YIELD_SETTLING, now->ms, SETTLE_MS);
     } else if (y->held > 0.5) {
         y->until_ms = now->ms + RECHECK_MS;
-    } else if (now->ms >= y->until_ms) {
-        y->known = 0;
+    } else if (now->ms >= y->until_ms && has_stood(y, QUEUE_BLOCKS, 5)) {
+        y->rate = y->known = 0;
         begin_draining(y);
     }
 }
@@ -237,16 +294,14 @@ static bool must_drain(const struct yield *y, const struct yield_sample *now)
         return true;
     }
     return risen_ms > (is_piling_up ? margin / 3 : margin) ||
-           (is_high && (y->has_fallen || now->ms - y->phase_ms > RECHECK_MS));
+           (is_high && now->ms - y->phase_ms > RECHECK_MS);
 }
 
 /* The last measurement says little if its paths were slow and a new one has
- * come, or if the line has never been ours alone. */
+ * come. */
 static void raise_rate(struct yield *y, const struct yield_sample *now)
 {
-    if (now->paths > 1.4 * y->paths ||
-        (y->known <= 0 && foreign_ms(y, y->baseline_ms) > CROWDED_MS &&
-         now->ms - y->phase_ms > PAUSE_MS)) {
+    if (now->paths > 1.4 * y->paths) {
         y->step = MAX(y->step, STEP_EAGER);
     }
     y->rate *= 1 + y->step;
@@ -266,13 +321,15 @@ static void decide(struct yield *y)
     y->low_backlog_ms = MIN(y->low_backlog_ms, backlog_ms(y));
     if (y->phase == YIELD_DRAINING) {
         drain(y, now);
+    } else if (has_line_fallen(y)) {
+        begin_draining(y);
     } else if (y->phase == YIELD_SETTLING) {
         if (now->ms >= y->until_ms) {
             end_settling(y, now);
         }
     } else if (y->phase == YIELD_SHARING) {
         share(y, now);
-    } else if (must_drain(y, now)) {
+    } else if (may_be_our_queue(y) && must_drain(y, now)) {
         begin_draining(y);
     } else if (y->was_held) {
         raise_rate(y, now);
@@ -304,6 +361,7 @@ static void take_sample(struct yield *y)
         y->samples[i] = y->samples[i - 1];
     }
     y->samples[0] = y->next;
+    y->samples[0].rate = y->rate;
     /* A connection on another thread may have missed this period. */
     y->samples[0].delay_ms = MIN(y->next.delay_ms, y->former_ms);
     y->former_ms = y->next.delay_ms;
@@ -321,8 +379,10 @@ void yield_observe(struct yield *y, const struct yield_path *p, int64_t now_ms)
     grant(y, now_ms);
     if (now_ms / YIELD_SAMPLE_MS > s->ms / YIELD_SAMPLE_MS) {
         take_sample(y);
-        *s = (struct yield_sample){now_ms,      s->acked, 0, delay_ms,
-                                   p->least_ms, 0,        0};
+        *s = (struct yield_sample){.ms = now_ms,
+                                   .acked = s->acked,
+                                   .delay_ms = delay_ms,
+                                   .least_ms = p->least_ms};
     }
     s->paths++;
     s->sending += p->unacked > 0;

@@ -4,7 +4,8 @@
  * (RFC 6817), but the means are a rate and TCP's round trips.
  *
  * Only the lowest delay of all busy connections counts: a queue that delays
- * just some of them is not on our line.
+ * just some of them is not on our line. Nor is a delay ours while we have few
+ * bytes under way.
  *
  *   PROBING --the delay rises--> DRAINING --> SETTLING --> PROBING
  *                                             ^  |
@@ -16,7 +17,8 @@
  * queue must be empty. SETTLING sends a little less than the line carries while
  * the smoothed round trips catch up. The delay that remains is the baseline:
  * jitter, or a queue that holding back does not shorten. If it is long, it is
- * somebody else's upload, and SHARING sends a third of the known rate.
+ * somebody else's upload, and SHARING sends a third of the known rate. If no
+ * rate is known, it holds nothing back.
  *
  * Pure: rates are bytes per second, times milliseconds of a steady clock.
  */
@@ -46,6 +48,7 @@ struct yield_sample {
     int64_t ms;
     uint64_t acked, unacked;   /* bytes: since the beginning, and now */
     double delay_ms, least_ms; /* the lowest of each */
+    double rate;               /* that was allowed */
     unsigned paths, sending;   /* all, and those with bytes under way */
 };
 
@@ -65,8 +68,9 @@ struct yield {
     double line;                /* what got through when the delay last rose */
     double known;               /* the same, when the queue was ours alone */
     unsigned paths;             /* that were busy then */
-    bool has_fallen;            /* `line` did, and may have to fall further */
-    bool is_unsure;             /* of the queue's length */
+    int64_t fallen_ms; /* `line` fell, and `known` has not followed; or 0 */
+    bool has_drained_twice;             /* before anything was `known` */
+    bool is_unsure;                     /* of the queue's length */
     double baseline_ms, low_backlog_ms; /* the lowest since DRAINING */
     unsigned alarms; /* rises in a row, at a rate that the line carries */
     double noise_ms; /* more margin, after those */
