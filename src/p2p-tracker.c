@@ -18,6 +18,8 @@
 #include <unistd.h>
 
 #include "confine/confine.h"
+#include "engine/peers/peer/yieldgate.h"
+#include "engine/peers/peer/yieldsender.h"
 #include "meet/meet.h"
 #include "net/listener.h"
 #include "router/router.h"
@@ -608,6 +610,8 @@ static int run_once(struct tracker_options *o, bool *is_again)
     char http[CONTACT_HOST_MAX + 10];
 
     o->setup.data_dir = o->data_dir;
+    o->setup.owner_gate = &yieldsender_gate;
+    yieldgate_enable(true);
     if (o->config_is_given && o->listen == NULL) {
         o->setup.listen_config = o->config;
     }

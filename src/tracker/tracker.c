@@ -205,6 +205,10 @@ static void set_limits(struct tracker *t)
     t->rpc.relays_for_owner_only = t->setup.relay == 0;
     relay_set_rate(rendezvous_relay(t->rpc.rendezvous),
                    t->setup.relay > 0 ? t->setup.relay : t->setup.owner_relay);
+    if (t->setup.relay == 0 && t->setup.owner_relay > 0) {
+        relay_set_gate(rendezvous_relay(t->rpc.rendezvous),
+                       t->setup.owner_gate);
+    }
     post_relay(t);
     store_set_min_free(t->rpc.store, t->setup.min_free);
 }

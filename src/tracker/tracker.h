@@ -18,6 +18,8 @@
 struct err;
 struct tracker;
 
+struct gate;
+
 enum {
     TRACKER_HTTP_PORT = 16667,
     TRACKER_DHT_MAX = 4096, /* bytes of the setting with its NUL */
@@ -33,9 +35,10 @@ struct tracker_setup {
     char dht[TRACKER_DHT_MAX]; /* "", on, off, or the DHT's first nodes */
     bool has_http;
     struct contact http;
-    uint64_t min_free;     /* bytes that writes leave on the disk */
-    uint64_t relay;        /* bytes a second that it carries for members */
-    uint64_t owner_relay;  /* without `relay`: for the owner's groups only */
+    uint64_t min_free;    /* bytes that writes leave on the disk */
+    uint64_t relay;       /* bytes a second that it carries for members */
+    uint64_t owner_relay; /* without `relay`: for the owner's groups only */
+    const struct gate *owner_gate; /* paces that relay; or NULL */
     char owner[RECORD_ID]; /* id of the account whose computer this is, or "" */
     bool is_sign_up_closed; /* new accounts need an invitation */
     struct client_limits clients;

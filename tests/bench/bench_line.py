@@ -39,7 +39,7 @@ class Scene:
     jitter_ms: float = 0
     slow_mbit: float = 0    # the downlink of one more taker, who begins first
     bulk: str = ''          # somebody else's upload begins 'before' or 'after' ours
-    to: str = 'member'      # or 'guest' of a link, or a member through our 'relay'
+    to: str = 'member'      # or 'guest' of a link, or through our 'relay' or hosted 'tracker'
 
 
 SCENES = {
@@ -55,6 +55,7 @@ SCENES = {
     'bulk-first': Scene(5, bulk='before'),
     'guest': Scene(5, to='guest'),
     'relay': Scene(5, to='relay'),
+    'tracker': Scene(5, to='tracker'),
 }
 
 ECHO = '''
@@ -217,6 +218,28 @@ def run_p2ptui(scene: Scene, build: str) -> dict[str, float]:
         return figures
 
 
+def run_tracker(scene: Scene, build: str) -> dict[str, float]:
+    """A tracker in the home relays between two members, as that of `host start` does."""
+    with make_home(scene) as home, clientlib.HomeLab() as lab:
+        owner = lab.client('sharer', host=home.sharer, build=build)
+        port = owner.do('host start')['tracker'].split(':')[1]
+        open_port(home, int(port))
+        owner.do('host start %s:%s' % (home.router.address, port))
+        owner.do('create_user sharer')
+        owner.do('create_group lab')
+        line = owner.do('invite lab --uses 2')['line']
+        origin = use_cubic(home.net.host('origin'))
+        wall_off(origin, home.takers[0])
+        giver, taker = (lab.client(host.name, host=host, build=build)
+                        for host in (origin, home.takers[0]))
+        giver.do('join %s origin' % line)
+        taker.do('join %s taker' % line)
+        giver.do('upload_file %s lab' % home.make_file(0))
+        figures = home.measure(lambda _: taker.send('download_file lab f0'))
+        taker.kill()
+        return figures
+
+
 def run_tcp(scene: Scene) -> dict[str, float]:
     with make_home(scene) as home:
         def begin(number: int) -> None:
@@ -251,7 +274,7 @@ def run_utp(scene: Scene) -> dict[str, float]:
 
 def measure(name: str, options: argparse.Namespace) -> dict[str, dict[str, float]]:
     scene = SCENES[name]
-    runs = {'p2ptui': run_p2ptui(scene, options.build)}
+    runs = {'p2ptui': (run_tracker if scene.to == 'tracker' else run_p2ptui)(scene, options.build)}
     if 'tcp' in options.rivals:
         runs['tcp'] = run_tcp(scene)
     if ('utp' in options.rivals and importlib.util.find_spec('libtorrent')

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "engine/peers/policy/valve.h"
-#include "engine/peers/server/yieldsender.h"
+#include "engine/peers/peer/yieldsender.h"
 #include "http/httpd.h"
 #include "net/interfaces.h"
 #include "net/loop.h"

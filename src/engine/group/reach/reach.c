@@ -13,7 +13,7 @@
 #include "engine/group/reach/reach_parts.h"
 #include "engine/group/reach/reach_self.h"
 #include "engine/group/reach/reach_udp.h"
-#include "engine/peers/server/yieldsender.h"
+#include "engine/peers/peer/yieldsender.h"
 #include "net/ration.h"
 #include "net/relay.h"
 #include "net/rendezvous.h"

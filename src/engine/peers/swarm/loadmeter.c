@@ -9,6 +9,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "engine/peers/peer/yieldsender.h"
 #include "engine/peers/swarm/swarm_parts.h"
 #include "net/conn.h"
 #include "net/loop.h"
@@ -158,6 +159,7 @@ uint64_t loadmeter_read(struct capacity *out, int64_t now_ms)
     uint64_t queue;
 
     pthread_mutex_lock(&meter.lock);
+    meter.counts.other = yieldsender_total();
     capacity_sample(&meter.capacity, &meter.counts, now_ms);
     *out = meter.capacity;
     queue = meter.counts.queue;
@@ -176,13 +178,6 @@ void loadmeter_spread(int64_t now_ms)
 {
     pthread_mutex_lock(&meter.lock);
     meter.capacity.spread_ms = now_ms;
-    pthread_mutex_unlock(&meter.lock);
-}
-
-void loadmeter_add_other(uint64_t bytes)
-{
-    pthread_mutex_lock(&meter.lock);
-    meter.counts.other += bytes;
     pthread_mutex_unlock(&meter.lock);
 }
 

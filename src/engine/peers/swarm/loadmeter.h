@@ -27,9 +27,6 @@ void loadmeter_expect(const struct capacity_download *d, int64_t now_ms);
 /* New pieces of some item are keeping the line busy. */
 void loadmeter_spread(int64_t now_ms);
 
-/* Bytes went to a guest of a link, or were relayed. */
-void loadmeter_add_other(uint64_t bytes);
-
 /* The part of its round trip that packets spend in queues. */
 uint32_t loadmeter_delay_us(const struct member *m);
 

@@ -11,4 +11,6 @@
 /* Its open() gives NULL for an address in the local network. */
 extern const struct gate yieldsender_gate;
 
+uint64_t yieldsender_total(void); /* bytes that all of them have sent */
+
 #endif /* P2P_ENGINE_YIELDSENDER_H */

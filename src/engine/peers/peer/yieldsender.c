@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: MIT */
 #include "config.h"
 
-#include "engine/peers/server/yieldsender.h"
+#include "engine/peers/peer/yieldsender.h"
 
 #include <stdlib.h>
 #include <sys/param.h>
 
 #include "engine/peers/peer/yieldgate.h"
-#include "engine/peers/swarm/loadmeter.h"
 #include "net/conn.h"
 #include "net/loop.h"
 #include "util/mem.h"
@@ -17,6 +16,8 @@ struct gate_sender {
     struct yieldgate_flow flow;
     struct timer *turn, *watch;
 };
+
+static _Atomic uint64_t total;
 
 static void await_sample(struct gate_sender *s)
 {
@@ -70,7 +71,7 @@ static size_t sender_allow(struct gate_sender *s)
 static void sender_spend(struct gate_sender *s, size_t bytes)
 {
     yieldgate_spend(&s->flow, bytes);
-    loadmeter_add_other(bytes);
+    total += bytes;
     if (!timer_is_running(s->watch)) {
         await_sample(s);
     }
@@ -82,6 +83,11 @@ static void sender_close(struct gate_sender *s)
     timer_free(s->turn);
     timer_free(s->watch);
     free(s);
+}
+
+uint64_t yieldsender_total(void)
+{
+    return total;
 }
 
 const struct gate yieldsender_gate = {sender_open, sender_allow, sender_spend,
