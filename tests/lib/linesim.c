@@ -118,10 +118,10 @@ static void upload(struct world *w, struct flow *f)
                 : f->fresh_ms;
         f->least_ms = MIN(f->least_ms, f->srtt_ms);
         if (w->now - f->fresh_ms < YIELD_FRESH_MS) {
-            struct yield_path p = {f->srtt_ms, f->least_ms,
-                                   (uint64_t)(f->acked - f->observed) * PACKET,
-                                   (uint64_t)(f->tail - f->head + f->unsent) *
-                                       PACKET};
+            struct yield_path p = {
+                f->srtt_ms, f->least_ms,
+                (uint64_t)(f->acked - f->observed) * PACKET,
+                (uint64_t)(f->tail - f->head + f->unsent) * PACKET, 0};
 
             yield_observe(&w->yield, &p, w->now);
         }

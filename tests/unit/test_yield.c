@@ -16,13 +16,14 @@ enum { RATE = 1000000 };
 /* Two seconds of two paths that carry RATE together; then the first has one
  * delay and the second another. */
 static struct yield after_delays(double first_ms, double second_ms,
-                                 double rtt_ms, unsigned blocks)
+                                 double rtt_ms, unsigned blocks,
+                                 double return_ms)
 {
     struct yield y = {0};
 
     for (int64_t now = 1000; now <= 3300; now += YIELD_SAMPLE_MS) {
         struct yield_path p = {rtt_ms, rtt_ms, RATE / 20,
-                               (uint64_t)blocks * YIELD_BLOCK};
+                               (uint64_t)blocks * YIELD_BLOCK, return_ms};
 
         p.rtt_ms = rtt_ms + (now > 3000 ? first_ms : 0);
         yield_observe(&y, &p, now);
@@ -35,22 +36,25 @@ static struct yield after_delays(double first_ms, double second_ms,
 static void yield_holds_back_when_all_are_delayed(void **state)
 {
     static const struct {
-        double first_ms, second_ms, rtt_ms;
+        double first_ms, second_ms, rtt_ms, return_ms;
         unsigned blocks, rate; /* under way on each path; allowed */
     } rows[] = {
-        {0, 0, 20, 6, 0},           /* no queue */
-        {40, 40, 20, 6, 0},         /* jitter */
-        {900, 5, 20, 6, 0},         /* one taker's downlink */
-        {90, 900, 20, 6, RATE / 4}, /* that, and our uplink */
-        {90, 90, 20, 6, RATE / 4},  /* our uplink */
-        {900, 900, 20, 1, 0},       /* too few bytes to be the cause */
-        {90, 90, 800, 6, 0},        /* somebody's queue was there first */
+        {0, 0, 20, 0, 6, 0},             /* no queue */
+        {40, 40, 20, 0, 6, 0},           /* jitter */
+        {900, 5, 20, 0, 6, 0},           /* one taker's downlink */
+        {90, 900, 20, 0, 6, RATE / 4},   /* that, and our uplink */
+        {90, 90, 20, 0, 6, RATE / 4},    /* our uplink */
+        {900, 900, 20, 0, 1, 0},         /* too few bytes to be the cause */
+        {90, 90, 800, 0, 6, 0},          /* somebody's queue was there first */
+        {90, 90, 20, 80, 6, 0},          /* the takers' own uploads */
+        {190, 190, 20, 80, 6, RATE / 4}, /* those, and our uplink */
     };
 
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        struct yield y = after_delays(rows[i].first_ms, rows[i].second_ms,
-                                      rows[i].rtt_ms, rows[i].blocks);
+        struct yield y =
+            after_delays(rows[i].first_ms, rows[i].second_ms, rows[i].rtt_ms,
+                         rows[i].blocks, rows[i].return_ms);
 
         assert_int_equal((unsigned)y.rate, rows[i].rate);
     }
@@ -195,8 +199,8 @@ static void yield_follows_a_line_that_is_much_slower(void **state)
                               .queue_ms = 1000,
                               .rtt_ms = 20,
                               .takers = 1,
-                              .from_s = 32,
-                              .to_s = 45};
+                              .from_s = 55,
+                              .to_s = 70};
 
     (void)state;
     expect(&s, 60, 150, 0.9);

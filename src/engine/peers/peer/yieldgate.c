@@ -91,7 +91,7 @@ void yieldgate_observe(struct yieldgate_flow *f, uint32_t rtt_us,
     }
     acked = MAX(f->acked, f->sent - MIN(f->sent, unacked));
     p = (struct yield_path){rtt_us / 1000.0, least_us / 1000.0,
-                            acked - f->acked, f->sent - acked};
+                            acked - f->acked, f->sent - acked, f->return_ms};
     f->observed_ms = now_ms;
     f->acked = acked;
     /* On a slow line the wait for a turn is long, and ages no round trip. */

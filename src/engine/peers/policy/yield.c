@@ -185,7 +185,7 @@ static void enter(struct yield *y, enum yield_phase phase, int64_t now_ms,
 
 static void set_rate(struct yield *y, double part)
 {
-    y->rate = part * y->line;
+    y->rate = MAX(part * y->line, MIN(part, FLOOR_PART) * y->known);
 }
 
 static void begin_draining(struct yield *y)
@@ -321,14 +321,14 @@ static void decide(struct yield *y)
     y->low_backlog_ms = MIN(y->low_backlog_ms, backlog_ms(y));
     if (y->phase == YIELD_DRAINING) {
         drain(y, now);
+    } else if (y->phase == YIELD_SHARING) {
+        share(y, now);
     } else if (has_line_fallen(y)) {
         begin_draining(y);
     } else if (y->phase == YIELD_SETTLING) {
         if (now->ms >= y->until_ms) {
             end_settling(y, now);
         }
-    } else if (y->phase == YIELD_SHARING) {
-        share(y, now);
     } else if (may_be_our_queue(y) && must_drain(y, now)) {
         begin_draining(y);
     } else if (y->was_held) {
@@ -360,6 +360,7 @@ static void take_sample(struct yield *y)
     for (unsigned i = y->count - 1; i > 0; i--) {
         y->samples[i] = y->samples[i - 1];
     }
+    y->next.delay_ms = MAX(y->next.delay_ms - y->next.return_ms, 0);
     y->samples[0] = y->next;
     y->samples[0].rate = y->rate;
     /* A connection on another thread may have missed this period. */
@@ -382,7 +383,8 @@ void yield_observe(struct yield *y, const struct yield_path *p, int64_t now_ms)
         *s = (struct yield_sample){.ms = now_ms,
                                    .acked = s->acked,
                                    .delay_ms = delay_ms,
-                                   .least_ms = p->least_ms};
+                                   .least_ms = p->least_ms,
+                                   .return_ms = p->return_ms};
     }
     s->paths++;
     s->sending += p->unacked > 0;
@@ -390,6 +392,7 @@ void yield_observe(struct yield *y, const struct yield_path *p, int64_t now_ms)
     s->acked += p->acked;
     s->delay_ms = MIN(s->delay_ms, delay_ms);
     s->least_ms = MIN(s->least_ms, p->least_ms);
+    s->return_ms = MIN(s->return_ms, p->return_ms);
     follow_clock(y, now_ms);
 }
 

@@ -46,10 +46,10 @@ enum yield_phase {
 /* Of all busy connections, in one period. */
 struct yield_sample {
     int64_t ms;
-    uint64_t acked, unacked;   /* bytes: since the beginning, and now */
-    double delay_ms, least_ms; /* the lowest of each */
-    double rate;               /* that was allowed */
-    unsigned paths, sending;   /* all, and those with bytes under way */
+    uint64_t acked, unacked; /* bytes: since the beginning, and now */
+    double delay_ms, least_ms, return_ms; /* the lowest of each */
+    double rate;                          /* that was allowed */
+    unsigned paths, sending; /* all, and those with bytes under way */
 };
 
 /* All zeros: nothing is known, and nothing is held back. */
@@ -92,6 +92,7 @@ struct yield_path {
     double rtt_ms, least_ms; /* its smoothed round trip, and the shortest */
     uint64_t acked;          /* bytes, since it was last observed */
     uint64_t unacked;
+    double return_ms; /* its ACKs may wait so long behind the taker's uploads */
 };
 void yield_observe(struct yield *y, const struct yield_path *p, int64_t now_ms);
 

@@ -18,6 +18,7 @@
 
 enum {
     LOADMETER_NAME = PEER_ID + PUBKEY_SIZE,
+    LOADMETER_FULL = 80,   /* percent of a line in use */
     LOADMETER_PEERS = 1024 /* above this, a peer that leaves is forgotten */
 };
 
@@ -124,6 +125,16 @@ uint32_t loadmeter_delay_us(const struct member *m)
     return rtt - least;
 }
 
+/* A peer whose line is full answers behind a block or two of its own. */
+static double return_ms(const struct loadmeter_report *r)
+{
+    uint64_t line = r->line;
+
+    return r->use >= LOADMETER_FULL && line > 0
+               ? capacity_queue_ms(2 * YIELD_BLOCK, (double)line)
+               : 0;
+}
+
 /* On a full line most of the queue waits in the kernel, or in the router. */
 void loadmeter_count(struct member *m)
 {
@@ -149,6 +160,7 @@ void loadmeter_count(struct member *m)
         uint32_t delay = loadmeter_delay_us(m);
         uint32_t least = m->meter.computer->least_rtt_us;
 
+        m->meter.flow.return_ms = return_ms(&m->meter.computer->heard);
         yieldgate_observe(&m->meter.flow, least + delay, least, in_flight,
                           loop_now_ms(m->swarm->loop));
     }
