@@ -8,7 +8,9 @@
 
 #include "msgq/command.h"
 #include "msgq/event.h"
+#include "tui/setting/setting.h"
 #include "tui/terminal/cell.h"
+#include "tui/ui/setup.h"
 #include "tui/ui/ui.h"
 #include "tui/widget/dialog.h"
 #include "util/err.h"
@@ -55,6 +57,10 @@ static const struct page_line rescue_lines[] = {
      .width = 24},
     PAGE_UNLOCK_LINE,
     {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT,
+     N_("~Enter asks your router to let friends in. If it refuses, p2ptui "
+        "tries BitTorrent's public DHT.~"),
+     .when = "members agrees_to_dht"},
     {.kind = PAGE_TEXT, "~{limits}~", .when = "limits"},
     {.kind = PAGE_TEXT,
      N_("~If your computer was lost, go on with Account > A computer is "
@@ -158,9 +164,21 @@ static void move(struct page *p)
     }
 }
 
+/* Where net.dht leaves it open, starting the tracker is the consent. */
+static void note_consent(struct page *p)
+{
+    const struct settings *s = p->ui->setup->settings;
+
+    page_set_flag(p, "agrees_to_dht",
+                  text_equal(page_get(p, "chosen"), "here") &&
+                      settings_on(s, SETTING_ROUTER) &&
+                      !text_equal(settings_value(s, SETTING_DHT), "off"));
+}
+
 void page_rescue(struct ui *ui, const char *group, const char *helper_line)
 {
-    static const struct page_table table = {rescue_lines, .enter = move};
+    static const struct page_table table = {rescue_lines, .enter = move,
+                                            .update = note_consent};
     struct page *p = page_open(ui, &table);
 
     page_set(p, "group", group);

@@ -449,6 +449,7 @@ static bool ask_tracker(struct guide_talk *t)
 /* A mistyped address is forgotten at the end: the only tracker cannot be. */
 static bool meet(struct guide_talk *t)
 {
+    const int64_t options = t->guide->is_terminal ? COMMAND_OPTION_BY_HAND : 0;
     char **wrong = NULL;
     size_t count = 0;
     bool is_met = false;
@@ -459,7 +460,7 @@ static bool meet(struct guide_talk *t)
 
         /* With 1, the router is asked meanwhile. */
         is_met = t->hosts ? CALL(t, COMMAND_HOST_START, .number = 1,
-                                 .options = COMMAND_OPTION_BY_HAND)
+                                 .options = options)
                           : reach(t);
         if (is_met || t->hosts || t->last->code == P2P_ECANCELED) {
             break;
