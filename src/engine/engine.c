@@ -332,7 +332,7 @@ static void open_session(struct engine *e)
 
     if (e->tracker_count > 0) {
         e->core.session = session_new(&setup);
-        session_dht_set(e->core.session, e->dht, trackernews_tell_dht,
+        session_dht_set(e->core.session, e->core.dht, trackernews_tell_dht,
                         &e->core);
     }
 }
@@ -425,7 +425,6 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     c->reserve = setup->reserve > 0 ? setup->reserve : 1;
     e->user_id = mem_strdup(profile_user_id(c->profile));
     e->check_days = setup->check_days;
-    e->dht = mem_strdup(setup->dht);
     e->status_program = mem_strdup(setup->status_program);
     c->asks_router = setup->asks_router;
     c->dht = mem_strdup(setup->dht);
@@ -543,7 +542,6 @@ static void close_core(struct engine *e)
     netwatch_free(e->netwatch);
     free(e->served_by);
     free(e->user_id);
-    free(e->dht);
     free(e->status_program);
     saves_close(c);
     c->pool = NULL; /* for the `clear` of tasks that are left */

@@ -27,7 +27,6 @@ struct engine {
     struct restore *restore;
     struct netwatch *netwatch;
     char *status_program;
-    char *dht;        /* as in struct engine_setup */
     char *user_id;    /* of who is logged in, or NULL */
     char *served_by;  /* address of the last primary, or NULL */
     bool is_finished; /* ends when the last fact is delivered */
