@@ -59,6 +59,7 @@ struct hub {
     uint64_t last_id;
     struct map *requests;   /* of guests: number -> enum command_kind */
     struct backlog *unseen; /* notices for the next screen, as texts */
+    char *disclosure;       /* one of them that the next command prints, too */
     char *user;             /* who is logged in, or NULL */
     uint64_t login_request; /* the last one that may change that, or 0 */
     bool hands_over;        /* the guests go on with another engine */
@@ -110,6 +111,7 @@ static void tell_all(struct hub *h, struct event *e)
 {
     bool is_table = e->kind != EVENT_NOTICE && e->kind != EVENT_SESSION;
     bool has_screen = h->setup->role == ATTACH_SCREEN, is_seen = has_screen;
+    bool is_printed = !stays(h);
     char *text = NULL;
 
     for (size_t i = 0; i < h->guest_count; i++) {
@@ -119,11 +121,16 @@ static void tell_all(struct hub *h, struct event *e)
             text = text != NULL ? text : tape_of_event(e);
             tell(g, e, mem_strdup(text));
             is_seen |= g->is_screen;
+            is_printed = true;
         }
     }
     free(text);
     if (e->kind == EVENT_NOTICE && !is_seen) {
         backlog_add(h->unseen, e, tape_of_event(e));
+        if (!is_printed && rows_value(&e->rows, "disclosure") != NULL) {
+            free(h->disclosure);
+            h->disclosure = tape_of_event(e);
+        }
     }
     if (has_screen || !is_table) {
         front_post(h->front, e);
@@ -312,6 +319,11 @@ static void attach_guest(struct hub *h, struct hub_guest *g, bool is_screen)
 
     g->is_attached = true;
     g->is_screen = is_screen;
+    if (!is_screen && h->disclosure != NULL) {
+        tell(g, &(struct event){.kind = EVENT_NOTICE},
+             mem_strdup(h->disclosure));
+    }
+    mem_set_string(&h->disclosure, NULL);
     while (is_screen && (text = backlog_first(h->unseen)) != NULL) {
         backlog_shift(h->unseen);
         tell(g, &(struct event){.kind = EVENT_NOTICE}, text);
@@ -553,6 +565,7 @@ void hub_run(struct hub *h)
     map_free(h->requests, free);
     link_free(h->link);
     free(h->banner);
+    free(h->disclosure);
     free(h->user);
     free(h);
 }

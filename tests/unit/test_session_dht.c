@@ -439,7 +439,7 @@ static void an_absent_tracker_is_called_rarely(void **state)
         assert_non_null(strstr(f.text, "last seen"));
         first_day = ms < DAY_MS ? f.calls : first_day;
     }
-    assert_in_range(first_day, 48, 105);
+    assert_in_range(first_day, 48, 85); /* of 160 kB each: under 15 MB */
     assert_in_range(f.calls - first_day, 2 * 48, 2 * 72);
 
     f.calls = 0;

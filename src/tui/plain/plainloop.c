@@ -521,7 +521,7 @@ static void on_notice(struct plain *p, const struct event *e)
         plainwrite_step(&p->out, e->text);
         return;
     }
-    if (!p->setup->quiet && rows_value(&e->rows, "disclosure") != NULL) {
+    if (rows_value(&e->rows, "disclosure") != NULL) { /* also when quiet */
         plainwrite_disclosure(&p->out, e);
         return;
     }

@@ -104,7 +104,7 @@ def play_apart(net: meetlib.Internet) -> None:
         said = ann.begin(SHARE, 80)
         check("BitTorrent's public DHT" in said and '0.6' in said and 'own network' not in said,
               'she is told of the DHT, and of the release that her friend needs')
-        bob.begin(command_in(said), 80)
+        bob.begin(command_in(said), 60)
         check(has_album(bob, ann), 'the friend in another home has the album')
         ann.type('p2ptui host stop')
 

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import meetlib
 from clientlib import BUILD, HomeLab, check, run, wait_for
+from pagelib import Computer
 from releaselib import RELEASE_0_5, release_build
 from shelllib import converse
 
@@ -87,6 +88,21 @@ def upgraded(lab, home):
     return alice
 
 
+def joins_at_home(lab, host, alice):
+    sister = Computer(lab, host)
+    sister.run('p2ptui set net.dht on')
+    sister.begin('join %s sister' % meetlib.invite(alice))
+    return sister
+
+
+def is_told_in_advance(sister):
+    """The name reaches her engine while she is away from the computer."""
+    wait_for(lambda: 'public DHT' in (sister.state / 'log').read_text(), 'the notice')
+    said = [sister.attempt('p2ptui ls lab').stderr for _ in range(2)]
+    check(['public DHT' in text for text in said] == [True, False],
+          "a member's next command tells of the new name, once")
+
+
 def main():
     with meetlib.Internet() as net, HomeLab() as lab:
         dht = net.dht()
@@ -94,11 +110,14 @@ def main():
         homes = needless(net, lab, dht)
         home = net.home('alice')
         alice = upgraded(lab, home)
+        sister = joins_at_home(lab, net.host('sister', behind=home.router), alice)
         check(dht.traffic().packets == 0, 'so far nobody has sent a packet to the DHT')
 
         check("BitTorrent's public DHT" in type_host_start(alice, home), 'the answer says so')
         line = wait_for(lambda: alice.do('host').get('line'), 'the tracker')
         check('.dht.invalid/' in line and not is_quiet(home), 'host start on a terminal does')
+        is_told_in_advance(sister)
+        check('sees your address' not in alice.log(), 'the founder is not told of her own tracker')
         said = restart(alice, ROUTER + ['--set', 'net.dht=off'])
         check(said['dht'] == 'off' and '.dht.invalid' not in said['line'], 'off overrides it')
         check(restart(alice, ROUTER)['line'] == line, 'consent and name are remembered')

@@ -56,8 +56,9 @@ struct dhtcalls {
     LIST_HEAD(, callee) callees;
     void (*on_step)(void *arg);
     void *arg;
-    void (*on_first_use)(void *arg); /* NULL once that is settled */
+    void (*on_first_use)(void *arg);
     void *first_use_arg;
+    bool is_disclosed; /* saves a look into the profile */
 };
 
 /* Names. */
@@ -312,21 +313,29 @@ static void on_done(void *arg, const struct tunnel_result *result)
             t->failure[0] != '\0' ? t->failure : _("no answer"));
 }
 
-static void tell_first_use(struct dhtcalls *d)
+bool dhtcalls_take_first_use(struct dhtcalls *d)
 {
     struct profiledb *db = profile_db(d->profile);
     json_t *row;
 
-    if (d->on_first_use == NULL) {
-        return;
+    if (d->is_disclosed || !dhtcalls_is_on(d)) {
+        return false;
     }
+    d->is_disclosed = true;
     row = jsonrow_get(db, PROFILEDB_META, USED_KEY, NULL);
-    if (row == NULL) {
-        d->on_first_use(d->first_use_arg);
-        jsonrow_put(db, PROFILEDB_META, USED_KEY, json_object());
+    if (row != NULL) {
+        json_decref(row);
+        return false;
     }
-    json_decref(row);
-    d->on_first_use = NULL;
+    jsonrow_put(db, PROFILEDB_META, USED_KEY, json_object());
+    return true;
+}
+
+static void tell_first_use(struct dhtcalls *d)
+{
+    if (dhtcalls_take_first_use(d)) {
+        d->on_first_use(d->first_use_arg);
+    }
 }
 
 struct tunnel *dhtcalls_use_tunnel(struct dhtcalls *d)

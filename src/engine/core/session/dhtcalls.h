@@ -25,9 +25,9 @@ enum {
     DHTCALLS_PIN_DIGITS = 32,
     DHTCALLS_NAMES = 4, /* of one tracker; they are tried in turn */
     DHTCALLS_REST_MIN_MS = 1000,
-    DHTCALLS_REST_SHARE = 4,
+    DHTCALLS_REST_SHARE = 3,
     DHTCALLS_REST_MAX_MS = 30 * 60 * 1000,
-    DHTCALLS_HURRIES = 10, /* rests that can be cut short; then one an hour */
+    DHTCALLS_HURRIES = 5, /* rests that can be cut short; then one an hour */
 };
 
 /* It is off until dhtcalls_set(). `on_new_step`: of dhtcalls_step(). */
@@ -43,6 +43,10 @@ bool dhtcalls_is_on(const struct dhtcalls *d);
 
 /* For a use that begins now, so `on_first_use` may run. It must be on. */
 struct tunnel *dhtcalls_use_tunnel(struct dhtcalls *d);
+
+/* True once for a profile. The caller then tells the user, in place of
+ * `on_first_use`. */
+bool dhtcalls_take_first_use(struct dhtcalls *d);
 
 /* Returns false if the name was known. With `is_first` it is tried next. */
 bool dhtcalls_add(struct dhtcalls *d, const char *pin, const char *name,

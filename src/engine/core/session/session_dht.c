@@ -9,6 +9,7 @@
 #include "engine/core/session/session_internal.h"
 #include "engine/core/session/uplink_internal.h"
 #include "net/dial.h"
+#include "trust/invitation.h"
 #include "util/hex.h"
 
 void session_dht_look(struct session *s)
@@ -52,6 +53,24 @@ bool session_dht_take(struct session *s, const struct contact *c)
         session_dht_look(s);
     }
     return is_listed(s, pin);
+}
+
+const char *session_dht_name(const struct session *s, const char *pin)
+{
+    return dhtcalls_name(s->dht, pin);
+}
+
+bool session_dht_take_first_use(struct session *s, const char *pin)
+{
+    for (size_t i = 0; i < s->list.count; i++) {
+        const struct uplink *u = s->list.places[i].uplink;
+
+        if (uplink_dht_has_pin(u, pin) &&
+            invitation_scope(u->tracker.host) == IPSCOPE_SELF) {
+            return false;
+        }
+    }
+    return dhtcalls_take_first_use(s->dht);
 }
 
 void session_dht_add(struct session *s, const char *pin, const char *name)

@@ -23,6 +23,12 @@ struct tunnel;
 void session_dht_set(struct session *s, const char *setting,
                      void (*on_first_use)(void *arg), void *arg);
 
+/* The name of that tracker, or NULL. */
+const char *session_dht_name(const struct session *s, const char *pin);
+
+/* As dhtcalls_take_first_use(), if that tracker is on another computer. */
+bool session_dht_take_first_use(struct session *s, const char *pin);
+
 /* A line has this name. */
 void session_dht_add(struct session *s, const char *pin, const char *name);
 

@@ -8,6 +8,7 @@
 
 #include "engine/core/session/absence.h"
 #include "engine/core/session/session.h"
+#include "engine/core/session/session_dht.h"
 #include "engine/core/session/trackertext.h"
 #include "engine/core/session/uplink.h"
 #include "engine/core/state/core.h"
@@ -237,17 +238,35 @@ void trackernews_account(struct trackernews *n, const struct uplink *u,
 }
 
 /* The field makes a shell print it, although it is no warning. */
-void trackernews_tell_dht(void *core)
+static void disclose(struct core *c, char *text)
 {
     struct event *e = event_new(EVENT_NOTICE);
 
     e->level = NOTICE_INFO;
     e->time = clock_wall();
-    e->text = mem_strdup(_("Using BitTorrent's public DHT, which sees your "
-                           "address (net.dht)."));
+    e->text = text;
     rows_init(&e->rows, ROWS_FIELDS);
     core_add_field(&e->rows, "disclosure", "", "dht");
-    core_post(core, e);
+    core_post(c, e);
+}
+
+void trackernews_tell_dht(void *core)
+{
+    disclose(core,
+             mem_strdup(_("Using BitTorrent's public DHT, which sees your "
+                          "address (net.dht).")));
+}
+
+void trackernews_foretell_dht(struct core *c, const char *pin,
+                              const char *group)
+{
+    if (session_dht_take_first_use(c->session, pin)) {
+        disclose(c,
+                 mem_printf(
+                     _("From other networks you reach %s through BitTorrent's "
+                       "public DHT, which sees your address (net.dht)."),
+                     group));
+    }
 }
 
 struct trackernews *trackernews_new(struct core *c, trackernews_is_off is_off)

@@ -28,4 +28,9 @@ void trackernews_account(struct trackernews *n, const struct uplink *u,
 /* The DHT is about to be used for the first time. */
 void trackernews_tell_dht(void *core);
 
+/* The same in advance, for a group whose tracker has a name: the first call may
+ * come when nobody is at the computer. */
+void trackernews_foretell_dht(struct core *c, const char *pin,
+                              const char *group);
+
 #endif /* P2P_ENGINE_TRACKERNEWS_H */

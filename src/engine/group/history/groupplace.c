@@ -8,6 +8,7 @@
 
 #include "engine/core/session/session.h"
 #include "engine/core/state/core.h"
+#include "engine/core/state/trackernews.h"
 #include "engine/local/profile/profile.h"
 #include "trust/roster.h"
 #include "util/contact.h"
@@ -38,6 +39,7 @@ void groupplace_follow(struct core *c, const struct roster *r,
                        const char *label)
 {
     const struct roster_place *place = &r->place;
+    char name[TUNNEL_NAME_SIZE];
     struct contact at;
 
     if (place->pin[0] == '\0' || c->session == NULL ||
@@ -46,6 +48,9 @@ void groupplace_follow(struct core *c, const struct roster *r,
     }
     if (profile_deposit(c->profile, place->pin) == NULL) {
         bring_account(c, place, label);
+    }
+    if (groupplace_name(r, name)) {
+        trackernews_foretell_dht(c, place->pin, label);
     }
     for (int i = 0; i < ROSTER_ADDRESSES_MAX && place->addresses[i] != NULL;
          i++) {
