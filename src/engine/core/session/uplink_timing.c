@@ -77,7 +77,7 @@ static void on_probe_dialed(void *arg, int fd, const char *why)
 
 /* A slow tracker closes the probe, and the time that the line takes to deliver
  * it is granted again. A tracker on this computer stalls under our own load,
- * a cluster has vigil.h, and a path through the DHT takes no TCP call. */
+ * and a cluster has vigil.h. On a path of the DHT the probe is a stream. */
 static bool has_hung(struct uplink *u, int64_t patience)
 {
     struct uplink_silence *s = &u->silence;
@@ -89,16 +89,18 @@ static bool has_hung(struct uplink *u, int64_t patience)
         uplink_end_probe(u);
     } else if (s->probe != NULL || s->probe_fd >= 0) {
         (void)ioctl(s->probe_fd, SIOCOUTQ, &unacked);
+        unacked += u->dht.is_used && conn_is_unheard(u->conn, 0);
         s->hung_ms += unacked == 0 ? TICK_MS : -TICK_MS;
     } else if ((s->hung_ms += TICK_MS) >= PROBE_AFTER_MS &&
                loop_now_ms(u->loop) >= s->next_probe_ms &&
-               !u->vigil.is_member && !u->dht.is_used &&
+               !u->vigil.is_member &&
                contact_parse(conn_address(u->conn), &at, NULL) == 0 &&
                ipscope_text(at.host) != IPSCOPE_SELF) {
         s->hung_ms = PROBE_AFTER_MS;
         s->next_probe_ms = loop_now_ms(u->loop) + PROBE_PAUSE_MS;
         s->probe =
-            dial_start(u->loop, at.host, at.port, u->from, on_probe_dialed, s);
+            dial_start(u->loop, u->dht.is_used ? uplink_dht_name(u) : at.host,
+                       at.port, u->from, on_probe_dialed, s);
     }
     return unacked == 0 && s->hung_ms >= patience;
 }
