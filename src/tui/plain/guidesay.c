@@ -110,6 +110,7 @@ char *guidesay_note(const struct rows *note)
     const char *labels[] = {_("Tracker"), _("Name"),
                             spare != NULL ? _("Five words") : _("Password")};
     char *tracker = newcomer_note_tracker(note), *text;
+    const bool has_line = rows_value(note, "tracker_line") != NULL;
     int gaps[3], widest = 0;
 
     for (int i = 0; i < 3; i++) {
@@ -118,11 +119,14 @@ char *guidesay_note(const struct rows *note)
     for (int i = 0; i < 3; i++) {
         gaps[i] = widest - text_width(labels[i]);
     }
-    text = prose_format("<%s>\n  %s%*s  %s\n  %s%*s  %s\n  %s%*s  *%s*\n",
-                        _("Recovery note (write it down):"), labels[0], gaps[0],
-                        "", tracker, labels[1], gaps[1], "",
-                        rows_value(note, "user"), labels[2], gaps[2], "",
-                        spare != NULL ? spare : rows_value(note, "password"));
+    /* A line is too long to stand beside its label. */
+    text = prose_format(
+        has_line ? "<%s>\n  %s%*s\n    %s\n  %s%*s  %s\n  %s%*s  *%s*\n"
+                 : "<%s>\n  %s%*s  %s\n  %s%*s  %s\n  %s%*s  *%s*\n",
+        _("Recovery note (write it down):"), labels[0], has_line ? 0 : gaps[0],
+        "", tracker, labels[1], gaps[1], "", rows_value(note, "user"),
+        labels[2], gaps[2], "",
+        spare != NULL ? spare : rows_value(note, "password"));
     free(tracker);
     return text;
 }

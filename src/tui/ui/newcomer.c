@@ -132,7 +132,8 @@ char *newcomer_note_tracker(const struct rows *note)
     const char *all = rows_value(note, "addresses");
     char *first = all != NULL ? mem_strndup(all, strcspn(all, " "))
                               : mem_strdup(rows_value(note, "tracker"));
-    char *shown = newcomer_tracker(first);
+    const char *line = rows_value(note, "tracker_line");
+    char *shown = line != NULL ? mem_strdup(line) : newcomer_tracker(first);
     char *out =
         mem_printf("%s%s", shown, all != NULL ? all + strlen(first) : "");
 

@@ -9,10 +9,13 @@ import os
 import pty
 import re
 import select
+import signal
 import struct
 import subprocess
 import termios
+import time
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
 
 import meetlib
 from clientlib import HomeLab, check, make_file, run, wait_for
@@ -59,7 +62,9 @@ def gets(friend, founder, name):
 def join_and_download(ann, bob):
     (ann.home / 'photos').mkdir()
     make_file(str(ann.home / 'photos/1.jpg'), 200000)
-    sent = re.search(r'p2ptui join .*', on_terminal(ann, 'p2ptui share photos'))[0]
+    said = on_terminal(ann, 'p2ptui share photos')
+    check(re.search(r'Tracker\s+p2p:\S+\.dht\.invalid/', said), 'her recovery note has the name')
+    sent = re.search(r'p2ptui join .*', said)[0]
     check('.dht.invalid' in sent, 'the line has a name')
     said = on_terminal(bob, sent)
     check(said.count(']: ') == 1, 'there is one question')
@@ -69,11 +74,34 @@ def join_and_download(ann, bob):
           'he has the photo')
     check(len(bob.result('p2ptui trackers')) == 1, 'the name is no second tracker')
 
+    note = re.search(r'Tracker\s+(\S+).*Password +([a-z ]+)', said, re.S)
+
     bob.run('p2ptui quit')
     said = on_terminal(bob, 'p2ptui ls friends')
     check('warning' not in said, 'without an engine a command waits for the path')
     check(DISCLOSURE not in said, 'he was told once')
     bob.run('p2ptui --background')
+    return note.groups()
+
+
+def log_in_elsewhere(laptop, tracker, password):
+    laptop.environment['P2PTUI_PASSWORD'] = password
+    laptop.run('p2ptui --tracker %s login bob' % tracker)
+    check('photos' in laptop.run('p2ptui ls friends'), 'the recovery note is enough elsewhere')
+
+
+def hang(ann, bob):
+    tracker, = (pid for pid in ann.host.pids()
+                if Path('/proc/%d/comm' % pid).read_text() == 'p2p-tracker\n')
+    os.kill(tracker, signal.SIGSTOP)
+    try:
+        began = time.monotonic()
+        status = bob.attempt('p2ptui create_group other').returncode
+        took = time.monotonic() - began
+        check(status == 3 and took < 15, 'a hung tracker is away before the timeout: %.1f s' % took)
+    finally:
+        os.kill(tracker, signal.SIGCONT)
+    wait_for(lambda: bob.result('p2ptui trackers')[0]['logged_in'], 'the tracker to be back')
 
 
 def join_on_the_screen(person, line):
@@ -121,10 +149,16 @@ def absence(ann, bob):
     def status():
         return ' '.join(bob.attempt('sleep 0.5; p2ptui status').stdout.split())
 
+    make_file(str(ann.home / 'late'), 1000)
+    ann.run('p2ptui share late friends')
+    wait_for(lambda: 'late' in bob.run('p2ptui ls friends'), 'the file')
     ann.host.cable(cable=0)
     check('photos' in bob.run('p2ptui ls friends'), 'the stored list stands in')
     wait_for(lambda: re.search('has not answered.*did not answer the call', status()),
              'status to name the step')
+    bob.attempt('p2ptui get late --timeout 1')
+    wait_for(lambda: 'did not answer the call' in bob.run('sleep 0.5; p2ptui why late'),
+             'why to name it too')
     ann.host.cable(cable=1)
     wait_for(lambda: 'has not answered' not in status(), 'the session to come back by itself')
 
@@ -138,7 +172,9 @@ def main():
     with meetlib.Internet() as net, HomeLab() as lab:
         net.dht().replace_first_nodes()
         ann, bob = computer(lab, net.home('ann')), computer(lab, net.home('bob', 'double'))
-        join_and_download(ann, bob)
+        note = join_and_download(ann, bob)
+        log_in_elsewhere(computer(lab, net.home('laptop')), *note)
+        hang(ann, bob)
         failures(lab, net, ann)
         absence(ann, bob)
 

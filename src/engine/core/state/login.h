@@ -68,4 +68,9 @@ void login_unlock(struct core *c, const char *password, login_unlock_cb cb,
 void login_add_note(const struct core *c, const char *words, bool is_spare,
                     struct rows *fields);
 
+/* To such fields, "tracker_line" for the primary tracker with its name in the
+ * DHT, since a name is of no use without the pin. `name` NULL adds nothing. */
+void login_add_line(const struct core *c, const char *name,
+                    struct rows *fields);
+
 #endif /* P2P_ENGINE_LOGIN_H */

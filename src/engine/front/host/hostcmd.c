@@ -665,6 +665,7 @@ static void add_addresses(const struct core *c, struct rows *fields)
     if (n != NULL && n->reach != HOSTNEWS_COMPUTER && c->session != NULL &&
         text_equal(session_pin(c->session), c->host->pin)) {
         hostnews_add_addresses(n, _("From elsewhere"), fields);
+        login_add_line(c, hostnews_name(n), fields);
     }
 }
 
