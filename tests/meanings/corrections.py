@@ -54,6 +54,9 @@ CORRECTIONS: list[Correction] = [
 # Corrected results in which no random script differs, so they excuse nothing.
 # The text of NEWS -> its test, below tests/.
 TESTED_ELSEWHERE: dict[str, str] = {
+    "A tracker's line names a public IPv6 address also beside a public IPv4 one, and without a "
+    'router up to four addresses of this computer. 0.5.0 left out addresses that friends needed.':
+        'system/hosting/home_routers.py',
     'An advised get --version names the author if two items have that name. 0.5.0 advised a '
     'command that failed.': 'system/cli/month_of_friends.py',
     'ls and copies without a group give one answer for each of your groups, and copies FILE finds '

@@ -149,6 +149,21 @@ def off(home):
         check('did not open' not in said['advice'], 'and none is blamed')
 
 
+def switch(home):
+    one = home.computer(['--set', 'net.router=off'])
+    netlab.run(*one.host.prefix, 'sh', '-ec', """
+        ip route del default
+        ip link add docker0 type veth peer name cable
+        ip addr add 172.17.0.1/16 dev docker0
+        ip addr add 169.254.7.7/16 dev cable
+        ip link set docker0 up
+        ip link set cable up""")
+    want = [host + ':16666' for host in (one.host.address, '169.254.7.7', '172.17.0.1')]
+    one.do('host start')
+    wait_for(lambda: [at for at in one.do('host')['addresses'].split() if at[0] != '['] == want,
+             "all addresses without a router, and the containers' last")
+
+
 def trial(home):
     home.router.open_ports(home.lab.dir)
     one = home.computer(['-l', '127.0.0.1:0'])
@@ -295,7 +310,7 @@ def main():
     screenlib.require_tmux()
     stories = dict(brief=brief, **dict.fromkeys(ODD, odd))  # the long ones first
     stories.update(pmp=real, pcp=real, upnp=real, changes=changes, refuses=refuses,
-                   gives_up=gives_up, off=off, trial=trial, silent=silent, mute=mute,
+                   gives_up=gives_up, off=off, switch=switch, trial=trial, silent=silent, mute=mute,
                    e729=conflict, e501=conflict, nonce=nonce, first=first,
                    encrypted=encrypted, update=update)
     with netlab.Net() as net, HomeLab() as lab, ThreadPoolExecutor(4) as pool:
