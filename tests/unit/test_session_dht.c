@@ -408,6 +408,25 @@ static void an_idle_path_gets_one_ping_in_six_turns(void **state)
     assert_false(keeps_alive());
 }
 
+static void a_retired_name_is_not_called_until_it_is_added(void **state)
+{
+    (void)state;
+    start(NULL, NAME);
+    run(is_in);
+    session_dht_retire(f.session, f.pin);
+    linetracker_stop(&f.tracker);
+    linetracker_restart(&f.tracker);
+    run(is_out);
+    assert_int_equal(ping(), P2P_ENOTRACKER);
+    start(NULL, NULL);
+    assert_int_equal(ping(), P2P_ENOTRACKER);
+    assert_int_equal(f.calls, 1);
+
+    session_dht_retire(f.session, f.pin);
+    suggest(NAME);
+    run(is_in);
+}
+
 static void on_dialed(void *arg, int fd, const char *why)
 {
     on_answer(arg, fd, why, NULL);
@@ -460,6 +479,7 @@ int main(void)
         TEST(each_failure_names_its_step),
         TEST(a_new_name_takes_over),
         TEST(an_idle_path_gets_one_ping_in_six_turns),
+        TEST(a_retired_name_is_not_called_until_it_is_added),
         TEST(an_absent_tracker_is_called_rarely),
     };
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """A group whose founder is behind a closed router: a silent DHT, friends from elsewhere and of
-release 0.5, a new address, a new name, a backup, and a friend who cannot host."""
+release 0.5, a new address, a new name, a backup, a friend who cannot host, and the name's end."""
 import os
 import re
 from pathlib import Path
@@ -74,6 +74,32 @@ def restored(lab, alice, name):
           name_in(alice.do('host start')['line']) == name, 'a backup has the name')
 
 
+def stays_quiet(alice, member, host):
+    """The member does not turn to the DHT while alice's tracker is off."""
+    alice.do('host stop')
+    member.stop()
+    before = meetlib.counted(host).packets
+    member.start()
+    wait_for(lambda: member.do('trackers')[0].get('problem'), 'the tracker to be away')
+    return meetlib.counted(host).packets == before
+
+
+def given_address(alice, brother, host):
+    meetlib.nft(host, meetlib.COUNTERS % ('output', meetlib.NODES, 'input', meetlib.NODES))
+    brother.do('join %s brother' % meetlib.invite(alice))
+    known = len(brother.do('history lab'))
+    alice.do('host start ' + alice.do('host')['addresses'].split()[0])
+    wait_for(lambda: len(brother.do('history lab')) > known, 'the new line')
+    check(stays_quiet(alice, brother, host), 'a name that has left the line is not called')
+    alice.do('host start auto')
+
+
+def moved(server, alice, bob, home):
+    alice.do('move_group lab ' + server.do('host start')['line'])
+    check(passes(alice, bob, 'server.bin') and stays_quiet(alice, bob, home),
+          'after a move to a server nobody calls the name')
+
+
 def main():
     with meetlib.Internet() as net, HomeLab() as lab:
         dht = net.dht()
@@ -81,7 +107,8 @@ def main():
         alice = lab.client('alice', dht.options, home)
         silent(alice, dht)
 
-        bob = lab.client('bob', dht.options, net.home('bob'))
+        bobs = net.home('bob')
+        bob = lab.client('bob', dht.options, bobs)
         line = meetlib.invite(alice)
         check(line.startswith('p2p:%s,%s/' % (home.address, name_in(line))), 'the name is last')
         bob.do('join %s bob' % line)
@@ -104,6 +131,9 @@ def main():
         said = carol.refused('host for ' + alice.do('host ask lab')['line'], 'no_tracker')
         check('DHT' in said and carol.do('host')['state'] == 'stopped',
               'a friend whose router is strict declines to host')
+        beside = net.host('brother', behind=home.router)
+        given_address(alice, lab.client('brother', dht.options, beside), beside)
+        moved(lab.client('server', dht.options, net.host('server')), alice, bob, bobs)
 
 
 run(main)

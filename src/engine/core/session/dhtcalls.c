@@ -33,6 +33,7 @@ struct callee {
     char names[DHTCALLS_NAMES][TUNNEL_NAME_SIZE]; /* the first is dialled */
     size_t count;
     char stored[TUNNEL_NAME_SIZE]; /* in the profile, or "" */
+    bool is_retired;
     const char *step;
     char failure[ERR_TEXT_MAX]; /* or "" */
     int64_t failing_ms;         /* since when, if there is a failure */
@@ -136,6 +137,7 @@ bool dhtcalls_add(struct dhtcalls *d, const char *pin, const char *name,
     if (!tunnel_is_name(name)) {
         return false;
     }
+    t->is_retired = false;
     if (is_new) {
         t->count += t->count < DHTCALLS_NAMES;
         n = t->count - 1;
@@ -160,12 +162,31 @@ void dhtcalls_keep(struct dhtcalls *d, const char *pin)
     struct callee *t = callee_of(d, pin);
     char key[sizeof NAME_KEY + sizeof t->pin];
 
-    if (t->count > 0 && strcmp(t->stored, t->names[0]) != 0) {
+    if (t->count > 0 && !t->is_retired && strcmp(t->stored, t->names[0]) != 0) {
         memcpy(t->stored, t->names[0], sizeof t->stored);
         snprintf(key, sizeof key, NAME_KEY, t->pin);
         jsonrow_put(profile_db(d->profile), PROFILEDB_META, key,
                     json_pack("{s:s}", "name", t->stored));
     }
+}
+
+void dhtcalls_retire(struct dhtcalls *d, const char *pin)
+{
+    struct callee *t = callee_of(d, pin);
+    char key[sizeof NAME_KEY + sizeof t->pin];
+
+    t->is_retired = true;
+    if (t->stored[0] != '\0') {
+        t->stored[0] = '\0';
+        snprintf(key, sizeof key, NAME_KEY, t->pin);
+        profiledb_delete(profile_db(d->profile), PROFILEDB_META, key,
+                         strlen(key));
+    }
+}
+
+bool dhtcalls_is_retired(struct dhtcalls *d, const char *pin)
+{
+    return callee_of(d, pin)->is_retired;
 }
 
 /* Sentences. */

@@ -55,6 +55,11 @@ bool dhtcalls_add(struct dhtcalls *d, const char *pin, const char *name,
 /* The name to dial; NULL when that tracker has none. */
 const char *dhtcalls_name(struct dhtcalls *d, const char *pin);
 
+/* The tracker needs no name any more: it is not called until one is added
+ * again. A path that is open stays. */
+void dhtcalls_retire(struct dhtcalls *d, const char *pin);
+bool dhtcalls_is_retired(struct dhtcalls *d, const char *pin);
+
 /* Store that name in the profile, for the next start. */
 void dhtcalls_keep(struct dhtcalls *d, const char *pin);
 

@@ -3,6 +3,7 @@
 
 #include "engine/core/session/session_dht.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "engine/core/session/dhtcalls.h"
@@ -11,6 +12,7 @@
 #include "net/dial.h"
 #include "trust/invitation.h"
 #include "util/hex.h"
+#include "util/mem.h"
 
 void session_dht_look(struct session *s)
 {
@@ -55,9 +57,36 @@ bool session_dht_take(struct session *s, const struct contact *c)
     return is_listed(s, pin);
 }
 
-const char *session_dht_name(const struct session *s, const char *pin)
+char *session_dht_line(const struct session *s, const char *addresses,
+                       const char *name)
 {
-    return dhtcalls_name(s->dht, pin);
+    const char *all = addresses != NULL ? addresses : session_tracker(s);
+    const char *pin = session_pin(s);
+    struct invitation line = {.is_tracker = true};
+    uint8_t whole[CONTACT_PIN_SIZE];
+    char text[INVITATION_MAX];
+
+    if (pin == NULL || hex_decode(pin, whole, sizeof whole) < 0) {
+        return NULL;
+    }
+    name = name != NULL ? name : dhtcalls_name(s->dht, pin);
+    if (name == NULL) {
+        return NULL;
+    }
+    snprintf(text, sizeof text, "%.*s", (int)strcspn(all, " "), all);
+    line.tracker_count =
+        contact_parse(text, line.trackers, NULL) == 0 &&
+        invitation_scope(line.trackers[0].host) != IPSCOPE_SELF &&
+        !dial_is_dht_name(line.trackers[0].host);
+    memcpy(line.pin, whole, sizeof line.pin);
+    invitation_add_name(&line, name);
+    invitation_write(&line, text);
+    return mem_strdup(text);
+}
+
+void session_dht_retire(struct session *s, const char *pin)
+{
+    dhtcalls_retire(s->dht, pin);
 }
 
 bool session_dht_take_first_use(struct session *s, const char *pin)
@@ -135,7 +164,8 @@ const char *session_dht_name_at(const struct session *s, const char *far_end)
 
 bool session_dht_is_allowed(const struct session *s, const char *pin)
 {
-    return dhtcalls_is_on(s->dht) && dhtcalls_name(s->dht, pin) != NULL;
+    return dhtcalls_is_on(s->dht) && dhtcalls_name(s->dht, pin) != NULL &&
+           !dhtcalls_is_retired(s->dht, pin);
 }
 
 struct tunnel *session_dht_use_tunnel(struct session *s, const char *pin)

@@ -23,8 +23,14 @@ struct tunnel;
 void session_dht_set(struct session *s, const char *setting,
                      void (*on_first_use)(void *arg), void *arg);
 
-/* The name of that tracker, or NULL. */
-const char *session_dht_name(const struct session *s, const char *pin);
+/* The primary's line, since its name is of no use without the pin; free() it.
+ * It has the first word of `addresses`, and `name`. For NULL the session's own
+ * are taken. NULL if there is no name. */
+char *session_dht_line(const struct session *s, const char *addresses,
+                       const char *name);
+
+/* As dhtcalls_retire(). */
+void session_dht_retire(struct session *s, const char *pin);
 
 /* As dhtcalls_take_first_use(), if that tracker is on another computer. */
 bool session_dht_take_first_use(struct session *s, const char *pin);

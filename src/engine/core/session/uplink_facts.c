@@ -209,7 +209,8 @@ const struct uplink *uplink_dht_caller(const struct uplink *u)
     const struct uplinks *l = u->dht.list;
     const struct uplink *caller = u->key != NULL ? u : NULL;
 
-    if (uplink_is_ready(u) || uplink_dht_name(u) == NULL) {
+    if (uplink_is_ready(u) || uplink_dht_name(u) == NULL ||
+        dhtcalls_is_retired(u->dht.calls, uplink_dht_pin(u))) {
         return NULL;
     }
     for (size_t i = 0; i < l->count; i++) {

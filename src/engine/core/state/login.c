@@ -11,17 +11,13 @@
 #include "crypto/random.h"
 #include "engine/core/session/passform.h"
 #include "engine/core/session/session.h"
-#include "engine/core/session/session_dht.h"
 #include "engine/core/state/core.h"
 #include "engine/core/state/login_seed.h"
 #include "engine/core/state/task.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/profile/identity.h"
 #include "engine/local/profile/profile.h"
-#include "trust/invitation.h"
-#include "tunnel/name.h"
 #include "util/err.h"
-#include "util/hex.h"
 #include "util/intl.h"
 #include "util/log.h"
 #include "util/mem.h"
@@ -46,48 +42,6 @@ static void login_free(void *arg)
     mem_free_secret(l->fresh);
     mem_wipe(l, sizeof *l);
     free(l);
-}
-
-void login_add_line(const struct core *c, const char *name, struct rows *fields)
-{
-    const char *all = rows_value(fields, "addresses");
-    char *first = all != NULL ? mem_strndup(all, strcspn(all, " "))
-                              : mem_strdup(session_tracker(c->session));
-    struct invitation line = {.is_tracker = true};
-    uint8_t pin[CONTACT_PIN_SIZE];
-    char text[INVITATION_MAX];
-
-    line.tracker_count =
-        contact_parse(first, line.trackers, NULL) == 0 &&
-        invitation_scope(line.trackers[0].host) != IPSCOPE_SELF &&
-        !tunnel_is_name(line.trackers[0].host);
-    free(first);
-    if (name != NULL && rows_value(fields, "tracker_line") == NULL &&
-        hex_decode(session_pin(c->session), pin, sizeof pin) == 0) {
-        memcpy(line.pin, pin, sizeof line.pin);
-        invitation_add_name(&line, name);
-        invitation_write(&line, text);
-        core_add_field(fields, "tracker_line", _("Its line"), text);
-    }
-}
-
-void login_add_note(const struct core *c, const char *words, bool is_spare,
-                    struct rows *fields)
-{
-    core_add_field(fields, "tracker", _("Tracker"),
-                   c->session != NULL ? session_tracker(c->session) : NULL);
-    core_add_field(fields, "user", _("User"), profile_user(c->profile));
-    if (words[0] != '\0') {
-        core_add_field(fields, is_spare ? "spare" : "password",
-                       is_spare ? _("Five words") : _("Password"), words);
-    }
-    if (c->add_host_addresses != NULL) {
-        c->add_host_addresses(c, fields);
-    }
-    if (c->session != NULL && session_pin(c->session) != NULL) {
-        login_add_line(c, session_dht_name(c->session, session_pin(c->session)),
-                       fields);
-    }
 }
 
 static void tell(struct login *l, int code, const char *text)

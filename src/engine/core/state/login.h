@@ -68,8 +68,7 @@ void login_unlock(struct core *c, const char *password, login_unlock_cb cb,
 void login_add_note(const struct core *c, const char *words, bool is_spare,
                     struct rows *fields);
 
-/* To such fields, "tracker_line" for the primary tracker with its name in the
- * DHT, since a name is of no use without the pin. `name` NULL adds nothing. */
+/* To such fields, "tracker_line" if session_dht_line() gives one. */
 void login_add_line(const struct core *c, const char *name,
                     struct rows *fields);
 

@@ -7,9 +7,11 @@
 
 #include "engine/core/session/entries.h"
 #include "engine/core/session/session.h"
+#include "engine/core/session/session_dht.h"
 #include "engine/core/state/core.h"
 #include "engine/group/history/group_parts.h"
 #include "engine/group/history/groupnote.h"
+#include "engine/group/history/groupplace.h"
 #include "util/err.h"
 #include "util/map.h"
 #include "util/text.h"
@@ -18,13 +20,34 @@ enum {
     FORMER_ENTRIES = 8 /* the move, and cards or removals just before it */
 };
 
+void formertracker_retire_name(struct core *c, const char *pin)
+{
+    char name[TUNNEL_NAME_SIZE];
+    const struct group *g;
+    size_t cursor = 0;
+
+    if (c->session == NULL || pin == NULL) {
+        return;
+    }
+    while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
+        if (g->damage == NULL && text_equal(g->pin, pin) &&
+            groupplace_name(g->history->roster, name)) {
+            return;
+        }
+    }
+    session_dht_retire(c->session, pin);
+}
+
 static void on_told(void *arg, int code, const char *text, json_t *result)
 {
+    struct group *g = arg;
+
     (void)text;
     (void)result;
     if (code != P2P_ECANCELED && code != P2P_ENOTRACKER &&
         code != P2P_ENOMAJORITY) {
-        group_set_note(arg, "group", "former", NULL);
+        formertracker_retire_name(g->core, group_note(g, "group", "former"));
+        group_set_note(g, "group", "former", NULL);
     }
 }
 

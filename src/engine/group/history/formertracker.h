@@ -12,6 +12,10 @@ struct group;
 /* Does nothing unless that is still to do, and we are logged in there. */
 void formertracker_tell(struct group *g);
 
+/* That tracker's name in the DHT is not called any more, unless a group there
+ * still has it. `pin` may be NULL. */
+void formertracker_retire_name(struct core *c, const char *pin);
+
 /* If a group has left the primary, the pin of a tracker that no group has left;
  * else NULL. The former one may be a thief's, so new groups go there instead.
  */

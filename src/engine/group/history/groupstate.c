@@ -11,6 +11,7 @@
 #include "crypto/tlsctx.h"
 #include "engine/core/session/session.h"
 #include "engine/core/state/core.h"
+#include "engine/group/history/formertracker.h"
 #include "engine/group/history/groupdamage.h"
 #include "engine/group/history/groupnews.h"
 #include "engine/group/history/groupplace.h"
@@ -145,6 +146,22 @@ static void yield_to_namesake(struct group *g)
     }
 }
 
+/* Only the loss of a name counts: a history without one may be behind. A former
+ * tracker that is away keeps its name until it is told of the move. */
+static void note_name(struct group *g)
+{
+    const struct session *s = g->core->session;
+    const char *named = group_note(g, "group", "named"); /* a pin */
+    char name[TUNNEL_NAME_SIZE];
+    const bool is_named = groupplace_name(g->history->roster, name);
+    const bool has_left = named != NULL && strcmp(named, g->pin) != 0;
+
+    if (has_left ? s != NULL && session_is_in_at(s, named) : !is_named) {
+        formertracker_retire_name(g->core, named);
+    }
+    group_set_note(g, "group", "named", is_named ? g->pin : NULL);
+}
+
 static void take_place(struct group *g)
 {
     const struct roster *r = g->history->roster;
@@ -160,6 +177,7 @@ static void take_place(struct group *g)
     }
     if (group_me(g) != NULL) {
         group_set_note(g, "group", "tracker", g->pin);
+        note_name(g);
         groupplace_follow(g->core, r, g->name);
     }
 }
