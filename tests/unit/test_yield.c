@@ -60,6 +60,27 @@ static void yield_holds_back_when_all_are_delayed(void **state)
     }
 }
 
+static unsigned known_after_settling(double delay_ms)
+{
+    struct yield y = {.phase = YIELD_SETTLING,
+                      .until_ms = 1300,
+                      .line = RATE / 2.0,
+                      .known = RATE};
+    const struct yield_path p = {20 + delay_ms, 20, RATE / 20, YIELD_BLOCK, 0};
+
+    for (int64_t now = 1000; now <= 1500; now += YIELD_SAMPLE_MS) {
+        yield_observe(&y, &p, now);
+    }
+    return (unsigned)y.known;
+}
+
+static void yield_keeps_the_known_rate_while_a_queue_grows(void **state)
+{
+    (void)state;
+    assert_int_equal(known_after_settling(10), RATE / 2);
+    assert_int_equal(known_after_settling(200), RATE);
+}
+
 static void yield_gives_turns_in_order(void **state)
 {
     struct yield y = {.rate = 10 * YIELD_BLOCK};
@@ -210,6 +231,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(yield_holds_back_when_all_are_delayed),
+        cmocka_unit_test(yield_keeps_the_known_rate_while_a_queue_grows),
         cmocka_unit_test(yield_gives_turns_in_order),
         cmocka_unit_test(yield_keeps_the_queue_short),
         cmocka_unit_test(linesim_fills_the_queue_without_yield),

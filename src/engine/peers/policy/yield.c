@@ -243,8 +243,8 @@ static void end_settling(struct yield *y, const struct yield_sample *now)
     bool is_crowded = foreign_ms(y, now->delay_ms) >= CROWDED_MS;
     bool is_queued = now->delay_ms > LONG_QUEUE_MS + block_ms(y);
 
-    if (!is_crowded) {
-        y->known = y->line;
+    if (!is_crowded) { /* somebody else's queue may be growing */
+        y->known = is_queued ? MAX(y->known, y->line) : y->line;
         y->fallen_ms = 0;
     }
     if (!is_crowded || (y->known <= 0 && !is_queued)) { /* or a long way */
