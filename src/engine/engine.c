@@ -516,6 +516,7 @@ static void close_core(struct engine *e)
     undo_free(c->undo);
     newscmd_free(c->news);
     diary_free(c->diary);
+    c->diary = NULL;
     disk_port_free(c->port);
     disk_free(c->disk);
     status_close(c);

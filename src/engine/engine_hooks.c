@@ -349,6 +349,7 @@ static void on_group_moved(struct core *c)
 static void on_group_lost(struct core *c, const char *group)
 {
     weblinks_group_lost(c);
+    status_note_group_lost(c, group);
     follows_group_lost(c, group);
     orders_group_lost(c, group);
     mirrors_group_lost(c->mirrors, group);

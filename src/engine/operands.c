@@ -333,7 +333,7 @@ static void on_first_word(void *task, int code, const char *text,
         return;
     }
     if (code != P2P_ENOENT &&
-        (code != P2P_ENOTRACKER ||
+        ((code != P2P_ENOTRACKER && code != P2P_EPIN) ||
          !is_in_stored_list(o->task.core, command->group))) {
         resolve_group(o);
     } else if (has_third_word(command)) {

@@ -57,6 +57,11 @@ TESTED_ELSEWHERE: dict[str, str] = {
     "A tracker's line names a public IPv6 address also beside a public IPv4 one, and without a "
     'router up to four addresses of this computer. 0.5.0 left out addresses that friends needed.':
         'system/hosting/home_routers.py',
+    'status has no entry if fewer than 20 files of a folder were edited, none was removed, and '
+    'each is still text or keeps most of its bytes. 0.5.0 ended with 8 if they were old.':
+        'system/status/status_notes.py',
+    "Stored lists stand in while a stranger, such as a login page, answers at the tracker's "
+    'address. 0.5.0 failed.': 'system/status/status_table.py',
     'An advised get --version names the author if two items have that name. 0.5.0 advised a '
     'command that failed.': 'system/cli/month_of_friends.py',
     'ls and copies without a group give one answer for each of your groups, and copies FILE finds '

@@ -162,6 +162,12 @@ UNUSED_PART(watches_load, watches)
 UNUSED_PART(watches_wake, watches)
 UNUSED_PART(recovery_run, mirrors)
 
+void watches_group_lost(struct watches *all, const char *group)
+{
+    (void)all;
+    (void)group;
+}
+
 bool sharecmd_cancel(struct core *c, uint64_t request)
 {
     (void)c;

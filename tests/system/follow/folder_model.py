@@ -35,7 +35,7 @@ from clientlib import AS_OTHERS, Failure, Lab, Staging, check, run, wait_for
 from placelib import enter_namespace, plugged
 from profilelib import rows
 from samplelib import killat
-from statuslib import jump, restart, use_jumping_clock
+from statuslib import entries, jump, pass_days, restart, use_jumping_clock
 
 SEEDS = 12
 SEEDS_A_LAB = 50  # the trash grows with each
@@ -50,6 +50,7 @@ DOWNLOAD, FOLLOW = 'download_file club %s %s/', 'follow club %s --once --into %s
 TROUBLES = ['add', 'add', 'edit', 'delete', 'empty', 'move', 'move to hidden', 'hidden',
             'share hidden', 'unreadable', 'pause original', 'resume', 'withdraw', 'edit copy',
             'delete in copy', 'move copy', 'pause copy', 'remove copy']
+ENDINGS = ['delete_group club', 'remove_member club alice', 'holder stays off']
 SIZES = [0, 1, 300, 16384, 40000, 200000]
 
 
@@ -645,10 +646,10 @@ class Troubles:
             sizes = {name: os.path.getsize(os.path.join(top, name)) for name in files(top)
                      if name in published or one is self.alice or not self.is_bobs(name)}
             # That others lack the newest version says nothing about this disk.
-            entries = [row for row in one.do('status') if row['kind'] != 'only_copy']
+            told = [row for row in one.do('status') if row['kind'] != 'only_copy']
             if (sizes != published and (published or one is self.alice)
-                    and not any(row['name'] == 'album' for row in entries)):
-                return '%s has %s, not %s; status: %s' % (one.name, sizes, published, entries)
+                    and not any(row['name'] == 'album' for row in told)):
+                return '%s has %s, not %s; status: %s' % (one.name, sizes, published, told)
         return None
 
     def is_told(self):
@@ -676,6 +677,23 @@ class Troubles:
             except Failure:
                 raise Failure('seed %d, after %s: %s' % (self.seed, self.log, self.untold()))
         self.carol.do('list')  # her exit status is that of her last command
+        self.end(ENDINGS[self.seed % len(ENDINGS)])
+
+    def end(self, kind):
+        """Whatever has happened to the album, the beacon is watched and held until now."""
+        def wait_told(one):
+            wait_for(lambda: any(row['name'] == 'beacon' or row['cause'] in ('removed', 'author_left')
+                                 for row in one.do('status') if row['kind'] != 'only_copy'),
+                     '%s to hear of: %s' % (one.name, kind))
+
+        if kind == 'holder stays off':
+            self.bob.stop()
+            pass_days(self.lab, self.alice, 8)
+            wait_for(lambda: entries(self.alice, 'only_copy', 'silent'), kind)
+        else:
+            self.carol.do(kind)
+            wait_told(self.alice)
+            wait_told(self.bob)
 
 
 def play_troubles(seed):

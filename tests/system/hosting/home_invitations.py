@@ -53,6 +53,12 @@ def closed(net, lab):
     said = bob.refused('join %s bob' % made['line'], 'no_tracker')
     check("the cause is at your friend's" in said and 'your network' not in said,
           'the friend is told where the cause is')
+    near = computer(net, lab, 'nia', ann.router)
+    ann.host.run('nft', 'add table inet wall; add chain inet wall in { type filter hook input '
+                 'priority 0; }; add rule inet wall in tcp dport 16666 reject')
+    check('firewall there may block TCP port 16666'
+          in near.refused('join %s nia' % made['line'], 'no_tracker'), 'a neighbour reads more')
+    near.kill()
     bob.kill()  # his exit status would be that of the refusal
 
 

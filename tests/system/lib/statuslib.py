@@ -71,6 +71,22 @@ def write(top: str, numbers: range, seed: int, dated: bool = False) -> str:
     return top
 
 
+def write_essays(top: str) -> str:
+    os.makedirs(top)
+    for n in range(8):
+        with open('%s/%d.txt' % (top, n), 'w') as f:
+            f.write('This is essay number %d.\n' % n * 50)
+        os.utime(f.name, LONG_AGO)
+    return top
+
+
+def add_lines(top: str) -> None:
+    """A day's work on most of the essays."""
+    for n in range(5):
+        with open('%s/%d.txt' % (top, n), 'a') as f:
+            f.write('One more line.\n')
+
+
 def use_jumping_clock(lab: Lab, client: Client) -> None:
     client.prefix = ['env', 'LD_PRELOAD=%s %s' % (preload(lab, 'clockshift'),
                                                   os.environ.get('LD_PRELOAD', '')),
@@ -83,3 +99,15 @@ def jump(client: Client, hours: int) -> None:
     path = client.state + '.jump'
     os.truncate(path, os.path.getsize(path) + 3600 * hours)
     client.do('status')
+
+
+def pass_days(lab: Lab, client: Client, days: int) -> None:
+    """Start the tracker and this member again, so much later."""
+    later = ['env', 'LD_PRELOAD=%s %s' % (preload(lab, 'clockshift'),
+                                          os.environ.get('LD_PRELOAD', '')),
+             'ASAN_OPTIONS=verify_asan_link_order=0', 'CLOCKSHIFT=%d' % (days * 86400)]
+    client.stop()
+    lab.tracker.stop()
+    lab.tracker.prefix = client.prefix = later
+    lab.tracker.start()
+    client.start()

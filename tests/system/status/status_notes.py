@@ -12,7 +12,8 @@ from backloglib import run_parts
 from clientlib import AS_OTHERS, Client, Lab, check, make_file, run, wait_for
 from clusterlib import Cluster
 from placelib import tree, wait_tracker
-from statuslib import entries, jump, problems, restart, use_jumping_clock, wait_problem, write
+from statuslib import (add_lines, entries, jump, pass_days, problems, restart, use_jumping_clock,
+                       wait_problem, write, write_essays)
 
 MODEL = os.path.join(os.path.dirname(__file__), '../follow/folder_model.py')
 
@@ -128,6 +129,18 @@ def behind(lab: Lab, anna: Client, bob: Client) -> None:
     wait_end(anna, 'unpublished')
 
 
+def edited_on_both(lab: Lab, anna: Client, bob: Client) -> None:
+    album = write(lab.path('album'), range(3), 1)
+    anna.do('upload_file %s club' % album)
+    laptop = lab.client('laptop')
+    laptop.do('login anna "password of anna"')
+    laptop.do('download_file club album %s/' % laptop.home)
+    laptop.do('upload_file %s club' % write(laptop.home + '/album', range(1), 2))
+    write(album, range(1), 3)
+    anna.do('download_file club album')
+    check('my changes' in note(anna, 'changed', 'conflict')['message'], 'it names her file')
+
+
 def unreadable(lab: Lab, anna: Client, bob: Client) -> None:
     anna.prefix = AS_OTHERS
     restart(anna)
@@ -235,6 +248,111 @@ def paused_download(lab: Lab, anna: Client, bob: Client) -> None:
     wait_end(bob, 'behind')
 
 
+def ended_with_the_group(lab: Lab, anna: Client, bob: Client) -> None:
+    anna.do('upload_file %s club' % make_file(lab.path('film'), 4 << 20))
+    album, top = write(lab.path('album'), range(2), 1), write(lab.path('served'), range(1), 2)
+    bob.do('upload_file %s club --watch' % album)
+    bob.do('serve %s club' % top)
+    start_slowly(bob, 'film')
+    anna.do('upload_file %s club --watch' % write(lab.path('hers'), range(2), 3))
+    anna.do('delete_group club')
+
+    def ended() -> dict:
+        return {row['name']: row for row in bob.do('status') if row['cause'] == 'ended'}
+
+    wait_for(lambda: set(ended()) == {'album', top, 'film'}, 'a note for each')
+    restart(bob)
+    bob.do('dismiss ' + ended()['film']['id'])
+    check(set(ended()) == {'album', top} and not problems(bob), 'each lasts until it is dismissed')
+    check(not entries(anna, 'unpublished'), 'her own command leaves none')
+
+
+def start_slowly(member: Client, name: str) -> None:
+    member.do('limit down 16K')
+    member.do('follow club %s --into %s' % (name, member.home))
+    wait_for(lambda: (member.transfer(name) or {}).get('peers'), 'the download to begin')
+    member.do('unfollow club ' + name)
+
+
+def download_stands(lab: Lab, anna: Client, bob: Client) -> None:
+    anna.do('upload_file %s club' % make_file(lab.path('film'), 4 << 20))
+    start_slowly(bob, 'film')
+    check(not entries(bob, 'behind'), 'a slow download is fine')
+    anna.stop()
+    note(bob, 'behind', 'stalled')
+    anna.start()
+    anna.do('unpublish club film')
+    note(bob, 'behind', 'unavailable')
+    check(not entries(bob, 'behind', 'stalled'), 'one entry tells of it')
+
+
+def some_are_lost(lab: Lab, anna: Client, bob: Client) -> None:
+    album = write(lab.path('album'), range(60), 1, dated=True)
+    good = tree(album)
+    bob.do('follow club --into ' + bob.home)
+    for numbers in range(0), range(10), range(10, 19), range(19, 20):
+        check(not entries(anna, 'files_lost'), 'fewer than 20 are no entry')
+        anna.do('upload_file %s club' % write(album, numbers, 2))
+        wait_for(lambda: tree(bob.home + '/album') == tree(album), 'the version')
+    check(note(bob, 'files_lost')['message'].startswith('20 of the 60'), 'he counts them too')
+    anna.do('upload_file %s club' % write(album, range(60, 62), 2))
+    entry = note(anna, 'files_lost')
+    check('moves 2 newer files' in entry['message'], 'it counts what the advice takes out')
+    anna.do(entry['command'])
+    check(tree(album) == good, 'the advice works')
+    wait_end(anna, 'files_lost')
+
+
+def single_files(lab: Lab, anna: Client, bob: Client) -> None:
+    top = write(lab.path('served'), range(45), 1, dated=True)
+    anna.do('serve %s club' % top)
+    bob.do('follow club --into ' + bob.home)
+
+    def has_all() -> bool:
+        return tree(top).items() <= tree(bob.home).items()
+
+    wait_for(has_all, 'the files')
+    write(top, range(20), 2)
+    wait_for(has_all, 'the new versions')
+    for member in anna, bob:
+        wait_for(lambda: note(member, 'files_lost')['message'].startswith('20 '), 'the number')
+    for n in range(20):
+        check(not entries(bob, 'behind', 'removed'), 'to put %d away is fine' % n)
+        bob.do('remove club %d.jpg' % (20 + n))
+    note(bob, 'behind', 'removed')
+
+
+def homework(lab: Lab, anna: Client, bob: Client) -> None:
+    school = write_essays(lab.path('school'))
+    bob.do('follow club --into ' + bob.home)
+
+    def publish() -> None:
+        anna.do('upload_file %s club' % school)
+        wait_for(lambda: tree(bob.home + '/school') == tree(school), 'the version')
+
+    publish()
+    add_lines(school)
+    publish()
+    for member in anna, bob:
+        wait_end(member, 'files_lost')
+        check(not problems(member), 'work is no loss')
+    wait_for(lambda: {round((row['until'] - row['time']) / 86400) for row in bob.do('trash')}
+             == {90}, 'the way back to be held')
+    make_file(school + '/7.txt', 3000)
+    publish()
+    for member in anna, bob:
+        wait_problem(member, 'mass_change')
+
+
+def holder_stays_off(lab: Lab, anna: Client, bob: Client) -> None:
+    followed(lab, anna, bob, 'album')
+    wait_end(anna, 'only_copy')
+    bob.stop()
+    pass_days(lab, anna, 8)
+    wait_for(lambda: re.search(r'since \d{4}-', note(anna, 'only_copy', 'silent')['message']),
+             'the date')
+
+
 def pending_removal(lab: Lab, anna: Client, bob: Client) -> None:
     lab.tracker.stop()
     anna.ask('remove_member club bob')
@@ -258,9 +376,11 @@ def dead_tracker() -> None:
 
 def main() -> None:
     run_parts(hidden_names, meant_by_the_follower, originals, moved_and_renamed, behind,
-              unreadable, added_without_a_watch)
+              unreadable, added_without_a_watch, edited_on_both)
     run_parts(recent_files, damage_after_dismissal, served, no_wolf, paused_download,
               pending_removal)
+    run_parts(ended_with_the_group, download_stands, some_are_lost, single_files, homework,
+              holder_stays_off)
     dead_tracker()
     subprocess.run([sys.executable, MODEL, '--status'], check=True)
 

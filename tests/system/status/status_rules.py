@@ -7,10 +7,10 @@ import re
 import shutil
 
 from backloglib import run_parts
-from clientlib import Client, Lab, check, run, wait_for
+from clientlib import Client, Lab, check, make_file, run, wait_for
 from placelib import tree, wait_tracker
-from statuslib import (jump, problems, restart, script, shell, use_jumping_clock, wait_problem,
-                       write)
+from statuslib import (add_lines, jump, problems, restart, script, shell, use_jumping_clock,
+                       wait_problem, write, write_essays)
 
 MANUAL = os.path.join(os.path.dirname(__file__), '../../../docs/status.md')
 
@@ -23,10 +23,26 @@ def quiet_week(lab: Lab, anna: Client, bob: Client) -> None:
     wait_for(lambda: tree(bob.home + '/album') == tree(album), 'the album')
     bob.do('download_file club album %s/' % lab.path('stick'))
     os.rename(lab.path('stick'), lab.path('drawer'))
+    school, photos = write_essays(lab.path('school')), write(lab.path('photos'), range(70), 9, True)
+    anna.do('upload_file %s club' % school)
+    anna.do('upload_file %s club --watch' % photos)
+    wait_for(lambda: all(tree(bob.home + '/' + os.path.basename(top)) == tree(top)
+                         for top in (school, photos)), 'essays and photos')
+    write(photos + '/.dtrash', range(1), 8)
+    wait_for(lambda: 'List such names in .p2pignore' in str(anna.do('status')), 'the advice')
+    with open(photos + '/.p2pignore', 'w') as f:
+        f.write('.dtrash\n')
+    wait_for(lambda: 'p2pignore' not in str(anna.do('status')), 'the advice to work')
     for day in range(7):
+        add_lines(school)
+        for n in range(2):
+            os.remove('%s/%d.jpg' % (photos, 2 * day + n))
+        anna.do('upload_file %s club' % make_file(lab.path('bill%d' % day), 100, day))
+        wait_for(lambda: os.path.exists('%s/bill%d' % (bob.home, day)), 'the bill')
+        os.rename('%s/bill%d' % (bob.home, day), lab.path('drawer', 'bill%d' % day))
         for name in os.listdir(album)[:6]:
             os.renames(album + '/' + name, '%s/day %d/%s' % (album, day + 10 * len(name), name))
-        for top in album, write(data, range(8), day):
+        for top in album, school, write(data, range(8), day):
             anna.do('upload_file %s club' % top)
             wait_for(lambda: tree(bob.home + '/' + os.path.basename(top)) == tree(top), top)
         jump(bob, 14)

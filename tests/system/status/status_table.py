@@ -189,10 +189,12 @@ def disk_full(lab, anna, bob):
 
 
 def other_tracker(lab, anna, bob):
+    bob.do('list_files club')
     lab.tracker.stop()
     os.rename(lab.tracker.data, lab.path('kept'))
     lab.tracker = Tracker(lab, lab.tracker.port)
     yield bob, 'other_tracker'
+    check(bob.ask('list_files club').get('warnings') == ['old_list'], 'the stored list stands in')
     lab.tracker.stop()
     shutil.rmtree(lab.tracker.data)
     os.rename(lab.path('kept'), lab.tracker.data)

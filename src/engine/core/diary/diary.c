@@ -7,10 +7,12 @@
 
 #include "engine/core/diary/traffic.h"
 #include "engine/core/state/core.h"
+#include "engine/core/state/task.h"
 #include "engine/local/index/jsonrow.h"
 #include "engine/local/profile/profile.h"
 #include "engine/peers/policy/speedometer.h"
 #include "engine/peers/swarm/swarm_ops.h"
+#include "msgq/status.h"
 #include "net/loop.h"
 #include "util/clock.h"
 #include "util/err.h"
@@ -30,6 +32,7 @@ struct diary {
     struct traffic *traffic;
     struct map *rates; /* user -> struct diary_rates, unless both are 0 */
     struct speedometer brief_down, brief_up;
+    struct rows notes;
     struct timer *show, *save;
     bool has_news, has_moved; /* since it was shown */
     int64_t wall_ms; /* the time of day when the loop's clock was at 0 */
@@ -226,6 +229,7 @@ struct diary *diary_new(struct core *c, void (*on_rates)(struct core *c))
     d->core = c;
     d->on_rates = on_rates;
     d->rates = map_new();
+    rows_init(&d->notes, ROWS_STATUS);
     d->show = timer_new(c->loop, on_show, d);
     d->save = timer_new(c->loop, save, d);
     return d;
@@ -238,9 +242,44 @@ void diary_free(struct diary *d)
     }
     timer_free(d->show);
     timer_free(d->save);
+    rows_close(&d->notes);
     map_free(d->rates, free);
     lately_free(d->lately);
     traffic_free(d->traffic);
     free(d->user);
     free(d);
+}
+
+static bool is_leaving(const struct core *c, const char *group)
+{
+    const struct task *t = NULL;
+
+    while ((t = tasks_next(c, NULL, t)) != NULL) {
+        if (t->command != NULL && text_equal(t->command->group, group) &&
+            (t->command->kind == COMMAND_LEAVE_GROUP ||
+             t->command->kind == COMMAND_DELETE_GROUP)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void diary_keep_note(struct diary *d, struct status_entry note)
+{
+    if (d == NULL || is_leaving(d->core, note.group)) {
+        free(note.message);
+        free(note.command);
+        return;
+    }
+    status_add(&d->notes, note);
+    core_touch_status(d->core);
+}
+
+void diary_take_notes(struct diary *d, struct rows *out)
+{
+    rows_init(out, ROWS_STATUS);
+    if (d != NULL) {
+        *out = d->notes;
+        rows_init(&d->notes, ROWS_STATUS);
+    }
 }

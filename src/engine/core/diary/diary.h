@@ -12,6 +12,7 @@
 
 struct core;
 struct diary;
+struct status_entry;
 struct swarm_tally;
 
 enum {
@@ -30,6 +31,11 @@ void diary_fill_member(const struct diary *d, struct row_member *row);
 /* Bytes per second of transfers that were too brief for a rate of their own. */
 void diary_brief_rates(const struct diary *d, uint64_t *down, uint64_t *up);
 void diary_show(struct diary *d); /* both tables, at once */
+
+/* Queue a note for the status list, which keeps it since its cause leaves no
+ * other trace. Not while the user is leaving or deleting its group. */
+void diary_keep_note(struct diary *d, struct status_entry note);
+void diary_take_notes(struct diary *d, struct rows *out); /* initialises it */
 
 /* Answers with ROWS_LATELY or ROWS_TRAFFIC. */
 void diary_reply(struct diary *d, uint64_t request, enum rows_kind kind);

@@ -16,6 +16,7 @@
 #include "util/hex.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/spelling.h"
 
 char *updatenews_way_back(const char *group, const char *operand,
                           const uint8_t version[32], bool is_author)
@@ -99,7 +100,8 @@ void updatenews_check_backup(struct core *c, uint64_t request,
 
     massrow_load(db, l, &row);
     loss = row.is_open ? &row.held : &row.noted;
-    if ((row.is_open || row.noted_until > clock_wall()) &&
+    if ((row.is_open ||
+         (row.noted_until > clock_wall() && masschange_is_most(*loss))) &&
         versions_get(db, l, loss->hash, &good) == 0 &&
         good.listing.serial < l->serial) {
         core_warn(c, request, "most_changed", group,
@@ -108,4 +110,46 @@ void updatenews_check_backup(struct core *c, uint64_t request,
                     "it has replaced is in the trash."),
                   l->name, (unsigned)loss->lost, (unsigned)loss->all);
     }
+}
+
+/* `e` has the kind, the group, the name and the message. */
+static void note_end(struct core *c, struct status_entry e)
+{
+    char *key = mem_join(UPDATENEWS_ENDED, e.name);
+
+    e.key = key;
+    e.cause = UPDATENEWS_ENDED;
+    diary_keep_note(c->diary, e);
+    free(key);
+}
+
+void updatenews_end_sharing(struct core *c, const char *group, const char *name,
+                            const char *why)
+{
+    char *shown = spelling_shown(name);
+
+    note_end(
+        c, (struct status_entry){
+               .kind = STATUS_UNPUBLISHED,
+               .group = group,
+               .name = name,
+               .message = mem_printf(
+                   _("Changes to %s no longer go to %s: %s. Your files stay."),
+                   shown, group, why)});
+    free(shown);
+}
+
+void updatenews_end_download(struct core *c, const char *group,
+                             const char *name, const char *why)
+{
+    char *shown = spelling_shown(name);
+
+    note_end(
+        c, (struct status_entry){
+               .kind = STATUS_BEHIND,
+               .group = group,
+               .name = name,
+               .message = mem_printf(_("The download of %s does not go on: %s"),
+                                     shown, why)});
+    free(shown);
 }

@@ -33,4 +33,15 @@ void updatenews_check_backup(struct core *c, uint64_t request,
 char *updatenews_way_back(const char *group, const char *operand,
                           const uint8_t version[32], bool is_author);
 
+/* The causes of two notes that last until they are dismissed. */
+#define UPDATENEWS_ENDED "ended"
+#define UPDATENEWS_CONFLICT "conflict"
+
+/* Notes that a watch or a served directory, or else a download, has ended
+ * without a command. `name` is that of the item, or the served path. */
+void updatenews_end_sharing(struct core *c, const char *group, const char *name,
+                            const char *why);
+void updatenews_end_download(struct core *c, const char *group,
+                             const char *name, const char *why);
+
 #endif /* P2P_ENGINE_UPDATENEWS_H */

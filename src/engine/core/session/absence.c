@@ -106,14 +106,15 @@ static void blame_network(struct uplink_away *a, const struct uplinks *l,
             return;
         }
     }
-    err_set(&e, P2P_ENOTRACKER,
-            text_equal(a->owner, user)
-                ? _("no member answers, and %s. If you have locked that "
-                    "computer out, log in here with your new recovery note; if "
-                    "not, this network may block p2ptui")
-                : _("this network probably blocks p2ptui, unless everybody is "
-                    "offline: no member answers, and %s"),
-            a->text);
+    err_set(
+        &e, P2P_ENOTRACKER,
+        text_equal(a->owner, user)
+            ? _("no member answers, and %s. If you have locked that "
+                "computer out, log in here with your new recovery note; if "
+                "not, this network may block p2ptui")
+            : _("%s, and no member answers. Their computers are off or cannot "
+                "be reached from here; this network may also block p2ptui"),
+        a->text);
     memcpy(a->text, e.text, sizeof a->text);
 }
 
@@ -165,6 +166,12 @@ static void update(struct uplink_away *a, const struct uplinks *l,
     a->may_have_moved = false;
     if (is_ours) {
         track(a, u);
+    }
+    if (uplink_problem_code(u) == P2P_EPIN) {
+        snprintf(a->text, sizeof a->text,
+                 _("something else answers at %s, perhaps this network's login "
+                   "page"),
+                 u->address);
     }
     if (uplink_is_ready(u) || !uplink_is_silent(u)) {
         return;

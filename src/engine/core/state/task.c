@@ -155,7 +155,8 @@ static void set_verdict(struct task *t, enum task_need lost)
         {TASK_FRONT, P2P_ECANCELED, N_("canceled")},
         {TASK_GROUP, P2P_EACCES, N_("you are not in its group")},
         {TASK_ITEM, P2P_ENOENT, N_("it was withdrawn from its group")},
-        {TASK_FILES, P2P_ECANCELED, N_("it was removed")},
+        {TASK_FILES, P2P_ECANCELED,
+         N_("its files were replaced or removed meanwhile")},
         {TASK_VERSION, P2P_ECANCELED,
          N_("canceled, since it was shared again")},
     };

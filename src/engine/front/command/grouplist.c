@@ -15,6 +15,7 @@
 #include "engine/group/history/groupdamage.h"
 #include "engine/group/history/groupowner.h"
 #include "engine/group/history/presence.h"
+#include "engine/group/history/route.h"
 #include "engine/group/history/survey.h"
 #include "engine/sync/follow/follows.h"
 #include "engine/sync/lan/lan.h"
@@ -380,11 +381,14 @@ static void on_pinged(void *arg, int code, const char *text, json_t *result)
 {
     struct errand *e = arg;
 
-    if (code == P2P_ENOTRACKER &&
+    if ((code == P2P_ENOTRACKER || code == P2P_EPIN) &&
         e->task.command->kind == COMMAND_LIST_MY_GROUPS &&
         e->task.core->known != NULL && map_count(e->task.core->groups) > 0) {
         core_warn(e->task.core, e->task.command->request, "old_list", NULL,
-                  "%s", text != NULL ? text : _(err_text(code)));
+                  "%s",
+                  code == P2P_ENOTRACKER && text != NULL
+                      ? text
+                      : route_absence(e->task.core, NULL));
         e->next = tell_groups;
         code = 0;
     }

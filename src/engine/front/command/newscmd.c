@@ -590,7 +590,8 @@ static void on_listed(void *arg, int code, const char *text,
     if (--a->waits > 0) {
         return;
     }
-    if (a->err.code == P2P_ENOTRACKER && a->has_list) {
+    if ((a->err.code == P2P_ENOTRACKER || a->err.code == P2P_EPIN) &&
+        a->has_list) {
         a->err.code = 0;
     }
     if (task_resume(&a->task, a->err.code, a->err.text)) {

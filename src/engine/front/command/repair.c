@@ -50,7 +50,8 @@ static void confirm(struct repair *r, uint64_t request)
     if (t != NULL) {
         transfer_confirm(t, request);
     } else {
-        core_reply(r->task.core, request, P2P_ECANCELED, _("it was removed"));
+        core_reply(r->task.core, request, P2P_ECANCELED,
+                   _("its files were replaced or removed meanwhile"));
     }
 }
 

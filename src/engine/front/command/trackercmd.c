@@ -659,6 +659,25 @@ static void approach_end(struct approach *r, int code, const char *text)
     free(r);
 }
 
+/* No router stands between two computers of one subnet. */
+static void suspect_firewall(const struct approach *r, struct err *e)
+{
+    char address[CONTACT_HOST_MAX + 10];
+    const struct err before = *e;
+
+    for (int i = 0; i < r->count; i++) {
+        contact_format(&r->places[i], address, sizeof address);
+        if (ipscope_text(r->places[i].host) != IPSCOPE_SELF &&
+            interfaces_are_in_lan(address)) {
+            err_set(e, before.code,
+                    _("%s If you are in that network, a firewall there may "
+                      "block TCP port %u."),
+                    before.text, (unsigned)r->places[i].port);
+            return;
+        }
+    }
+}
+
 static void on_approach_end(void *arg)
 {
     struct approach *r = arg;
@@ -694,6 +713,9 @@ static void on_approach_end(void *arg)
     } else if (code != 0) {
         err_set(&e, P2P_ENOTRACKER, _("%s does not answer.%s"),
                 r->places[0].host, r->cause != NULL ? r->cause : "");
+    }
+    if (e.code == P2P_ENOTRACKER) {
+        suspect_firewall(r, &e);
     }
     approach_end(r, e.code, code != 0 ? e.text : NULL);
 }

@@ -6,6 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/core/diary/diary.h"
+#include "engine/core/diary/updatenews.h"
 #include "engine/core/session/session.h"
 #include "engine/core/state/core.h"
 #include "engine/core/state/task.h"
@@ -45,19 +47,19 @@ enum {
     SETTLE_MS = 20000, /* after a start, until every cause has shown again */
     POLL_MS = 60000,   /* for causes that change without an event */
     STORE_MS = 86400 * 1000, /* of running time that a crash may forget */
-    CHEAP_ROWS = 10000,      /* their census is taken whenever it is needed */
-    PATIENCE_MS = 500,       /* for the tracker's count of copies */
-    ROWS_PER_MS = 20,        /* of the pause between larger ones */
+    RECOUNT_MS = 86400 * 1000,
+    CHEAP_ROWS = 10000, /* their census is taken whenever it is needed */
+    PATIENCE_MS = 500,  /* for the tracker's count of copies */
+    ROWS_PER_MS = 20,   /* of the pause between larger ones */
 };
 
 struct status {
     struct core *core;
     struct rows list;
-    struct rows withdrawn; /* new notes; may_last() keeps them in the list */
-    struct map *unseen;    /* a set: ids from the last run, until found again */
+    struct map *unseen; /* a set: ids from the last run, until found again */
     struct statusalert *alert;
     struct statuscensus census;
-    struct timer *poll;
+    struct timer *poll, *day;
     int64_t began_ms, derived_ms, census_ms, stored_ms;
     uint64_t stored, shown; /* fingerprints */
     bool is_census_old;
@@ -132,6 +134,23 @@ static bool may_lag(const struct status *s, const struct row_status *entry,
              !filelist_is_current(s->core->files, entry->group)));
 }
 
+/* Has the user begun again what this note says has ended? */
+static bool is_renewed(const struct status *s, const struct row_status *entry)
+{
+    const struct index_row *row;
+
+    if (entry->name == NULL || group_find(s->core, entry->group) == NULL) {
+        return false;
+    }
+    row = transfer_row_named(s->core, entry->group, entry->name);
+    if (entry->kind == STATUS_BEHIND) { /* a failed order has its own entry */
+        return is_ordered(s, entry) || (row != NULL && !row->is_withdrawn);
+    }
+    return row != NULL ? row->is_watched
+                       : mirrorstatus_serves(s->core->mirrors, entry->group,
+                                             entry->name);
+}
+
 /* Without this, each start would end the entries and begin them anew. */
 static bool may_last(void *status, const struct row_status *entry)
 {
@@ -142,6 +161,12 @@ static bool may_last(void *status, const struct row_status *entry)
     const bool has_group =
         entry->group != NULL && group_find(c, entry->group) != NULL;
 
+    if (text_equal(entry->cause, UPDATENEWS_ENDED)) {
+        return !entry->is_dismissed && !is_renewed(s, entry);
+    }
+    if (text_equal(entry->cause, UPDATENEWS_CONFLICT)) {
+        return !entry->is_dismissed;
+    }
     switch (entry->kind) {
     case STATUS_DAMAGED:
     case STATUS_CHANGED:
@@ -296,8 +321,7 @@ static bool find_causes(struct status *s, struct rows *found)
     struct core *c = s->core;
     char *followed = follow_status_names(c, NULL);
 
-    *found = s->withdrawn;
-    rows_init(&s->withdrawn, ROWS_STATUS);
+    diary_take_notes(c->diary, found); /* may_last() keeps them */
     for (size_t i = 0; i < s->census.entries.count; i++) {
         rows_copy_row(ROWS_STATUS, rows_add(found),
                       &s->census.entries.status[i]);
@@ -345,7 +369,10 @@ static void derive(struct status *s, bool may_be_costly)
         (has_temporary(s) && now - s->stored_ms >= STORE_MS)) {
         store(s);
     }
-    if (map_count(s->unseen) > 0 && now - s->began_ms < SETTLE_MS) {
+    if (s->census.has_downloads) {
+        s->is_census_old = true;
+        timer_start(s->poll, STATUSCENSUS_ALONE_MS);
+    } else if (map_count(s->unseen) > 0 && now - s->began_ms < SETTLE_MS) {
         timer_start(s->poll, s->began_ms + SETTLE_MS - now);
     } else if (may_change || s->is_census_old || has_temporary(s) ||
                status_count_problems(&s->list) > 0) {
@@ -364,11 +391,51 @@ static void on_timer(void *status)
     }
 }
 
+static void on_recounted(void *status, int code, const char *text,
+                         const struct catalog *k)
+{
+    (void)code;
+    (void)text;
+    (void)k;
+    status_note_change(((struct status *)status)->core);
+}
+
+/* No event tells that a holder has been silent for a week. */
+static void on_day(void *status)
+{
+    struct status *s = status;
+    const struct statuscensus_group *g;
+    size_t cursor = 0;
+
+    while (!s->core->is_stopping && s->census.groups != NULL &&
+           (g = map_next(s->census.groups, &cursor, NULL, NULL)) != NULL) {
+        if (g->originals > 0 && route_is_open(s->core, g->name)) {
+            filelist_ask(s->core->files, g->name, FILELIST_HELD, on_recounted,
+                         s);
+        }
+    }
+    timer_start(s->day, RECOUNT_MS);
+}
+
 void status_note_change(struct core *c)
 {
     if (c->status != NULL) {
         c->status->is_census_old = true;
         core_touch_status(c);
+    }
+}
+
+void status_note_group_lost(struct core *c, const char *group)
+{
+    const struct index_row *row;
+    size_t cursor = 0;
+
+    while ((row = index_next_copy(c->index, group, &cursor)) != NULL) {
+        if (row->state == INDEX_INCOMPLETE && !row->is_paused &&
+            !follow_status_covers(c, row)) {
+            updatenews_end_download(c, group, row->name,
+                                    _("you are not in its group"));
+        }
     }
 }
 
@@ -378,8 +445,8 @@ static void note_withdrawal(struct status *s, const struct index_row *row)
     char *name = spelling_shown(row->name);
     char *path = mem_join(row->directory, row->file_name);
 
-    status_add(
-        &s->withdrawn,
+    diary_keep_note(
+        s->core->diary,
         (struct status_entry){
             .kind = STATUS_UNPUBLISHED,
             .key = path,
@@ -547,10 +614,11 @@ void status_open(struct core *c, const char *program)
     *s = (struct status){.core = c,
                          .unseen = map_new(),
                          .alert = statusalert_new(c),
-                         .poll = timer_new(c->loop, on_timer, s)};
+                         .poll = timer_new(c->loop, on_timer, s),
+                         .day = timer_new(c->loop, on_day, s)};
+    timer_start(s->day, RECOUNT_MS);
     s->began_ms = s->derived_ms = s->stored_ms = now_of(s);
     statusalert_set_program(s->alert, program);
-    rows_init(&s->withdrawn, ROWS_STATUS);
     load(s);
     c->status = s;
     c->status_timer = timer_new(c->loop, on_timer, s);
@@ -564,6 +632,8 @@ void status_stop(struct core *c)
 
     s->census_ms = INT32_MIN; /* its pause is over */
     derive(s, s->census.groups != NULL);
+    filelist_forget(c->files, s);
+    statuscensus_stop(c, &s->census);
     if (s->stored_ms != now_of(s) && (s->needs_engine || has_temporary(s))) {
         store(s); /* for the time of the stop, and the running time */
     }
@@ -581,10 +651,10 @@ void status_close(struct core *c)
     c->status_timer = NULL;
     c->status = NULL;
     timer_free(s->poll);
+    timer_free(s->day);
     statusalert_free(s->alert);
     statuscensus_close(&s->census);
     map_free(s->unseen, NULL);
-    rows_close(&s->withdrawn);
     rows_close(&s->list);
     free(s);
 }

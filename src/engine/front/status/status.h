@@ -22,6 +22,7 @@ void status_close(struct core *c); /* after the disk port */
 
 /* A catalog or the members of a group have changed. */
 void status_note_change(struct core *c);
+void status_note_group_lost(struct core *c, const char *group);
 
 /* Send the list again, for a screen that has just attached. */
 void status_greet(struct core *c);

@@ -25,6 +25,7 @@
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/identity.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/update/masschange.h"
 #include "engine/local/update/versions.h"
 #include "engine/sync/order/original.h"
 #include "engine/sync/transfer/filelist.h"
@@ -127,18 +128,20 @@ static void add_trackers(struct core *c, struct rows *list)
             continue;
         }
         status_add(
-            list,
-            (struct status_entry){
-                .kind = STATUS_OTHER_TRACKER,
-                .key = uplink_address(u),
-                .name = uplink_address(u),
-                .is_problem = true,
-                .message = mem_printf(
-                    _("The tracker at %s is not the one you know. It was "
-                      "reinstalled, or somebody has taken its place. It "
-                      "learned "
-                      "nothing about you. Downloads from friends continue."),
-                    uplink_address(u))});
+            list, (struct status_entry){
+                      .kind = STATUS_OTHER_TRACKER,
+                      .key = uplink_address(u),
+                      .name = uplink_address(u),
+                      .is_problem = true,
+                      .message = mem_printf(
+                          _("The tracker at %s is not the one you know. It was "
+                            "reinstalled, or somebody has taken its place. It "
+                            "learned "
+                            "nothing about you. Downloads from friends "
+                            "continue. A network's login page looks the same. "
+                            "If there is none, ask the operator for the new "
+                            "line, for 'tracker add LINE'."),
+                          uplink_address(u))});
     }
 }
 
@@ -360,7 +363,17 @@ static char *advise_on_note(struct core *c, const struct index_row *row,
                      _("If nobody meant that, restore the earlier version; the "
                        "trash of a computer that had it keeps it until about "
                        "%s."),
-                     units_date(mass->noted_until, date));
+                     units_date(mass->is_open ? mass->until : mass->noted_until,
+                                date));
+}
+
+/* A few changed files may be work, which shows when they have been read. */
+static bool is_alarming(const struct index_row *row, const struct massrow *mass)
+{
+    return mass->is_open &&
+           !(mass->may_be_work &&
+             (row->is_original || row->state == INDEX_INCOMPLETE ||
+              row->serial < mass->item.serial));
 }
 
 static char *describe_mass_change(struct core *c, const struct index_row *row,
@@ -370,8 +383,8 @@ static char *describe_mass_change(struct core *c, const struct index_row *row,
     const bool is_exact = row->is_original && original_is_mine(c, row) &&
                           !has_no_way_back(c, row);
     char *name = spelling_shown(row->name);
-    char *advice = mass->is_open ? advise_on_mass_change(c, row, mass)
-                                 : advise_on_note(c, row, mass);
+    char *advice = is_alarming(row, mass) ? advise_on_mass_change(c, row, mass)
+                                          : advise_on_note(c, row, mass);
     char *what =
         mem_printf(_("%u of the %u files of %s were changed or "
                      "removed within a day. %s"),
@@ -384,6 +397,11 @@ static char *describe_mass_change(struct core *c, const struct index_row *row,
               "still damaged. Until its author has mended that, a "
               "download, a repair or a backup brings the damaged files."),
             name);
+    } else if (is_exact && loss->added > 0) {
+        text = mem_printf(ngettext("%s That moves %u newer file to the trash.",
+                                   "%s That moves %u newer files to the trash.",
+                                   loss->added),
+                          what, (unsigned)loss->added);
     } else if (is_exact) {
         text = mem_printf(_("%s That moves newer files to the trash."), what);
     } else {
@@ -395,40 +413,77 @@ static char *describe_mass_change(struct core *c, const struct index_row *row,
     return text;
 }
 
-/* One that is open is a problem, and one of recent files a note. */
-static void add_mass_change(void *walk, const struct massrow *mass)
+static void add_changed_items(const struct mass_search *w,
+                              const struct massrow *mass)
 {
-    const struct mass_search *w = walk;
+    const struct group *g = group_find_id(w->core, mass->item.group);
+
+    if (g != NULL) {
+        status_add(w->list,
+                   (struct status_entry){
+                       .kind = STATUS_FILES_LOST,
+                       .key = mass->item.by,
+                       .group = group_name(g),
+                       .cause = STATUSCAUSE_SOME,
+                       .message = mem_printf(
+                           _("%u old files that are shared one by one were "
+                             "overwritten within a day. If nobody meant that, "
+                             "'versions' lists the earlier contents of each."),
+                           (unsigned)mass->noted.lost)});
+    }
+}
+
+/* One that is open is a problem, and any other a note. */
+static void add_changed_folder(const struct mass_search *w,
+                               const struct massrow *mass)
+{
     struct core *c = w->core;
     const struct index_row *row =
         index_main(c->index, &mass->item, INDEX_ANY_KIND);
     const struct mass_loss *loss = mass->is_open ? &mass->held : &mass->noted;
-    bool is_back;
+    bool is_back, is_open;
     char *key;
 
-    if (row == NULL || is_additions(row) ||
-        (!mass->is_open && mass->noted_until <= clock_wall())) {
+    if (row == NULL || is_additions(row)) {
         return;
     }
     is_back = is_restored(row, mass);
+    is_open = is_alarming(row, mass);
     key = mem_printf("%s/%s/%lld", row->by, row->name,
-                     (long long)(mass->is_open ? mass->since : 0));
-    status_add(w->list,
-               (struct status_entry){
-                   .kind = mass->is_open || is_back ? STATUS_MASS_CHANGE
-                                                    : STATUS_FILES_LOST,
-                   .key = key,
-                   .group = row->group,
-                   .name = row->name,
-                   .is_problem = mass->is_open && !is_back,
-                   .message = describe_mass_change(c, row, mass),
-                   .command = is_back ? NULL : way_back(c, row, loss->hash)});
+                     (long long)(is_open ? mass->since : 0));
+    status_add(
+        w->list,
+        (struct status_entry){
+            .kind = is_open || is_back ? STATUS_MASS_CHANGE : STATUS_FILES_LOST,
+            .key = key,
+            .group = row->group,
+            .name = row->name,
+            .cause = mass->is_open || masschange_is_most(*loss)
+                         ? NULL
+                         : STATUSCAUSE_SOME,
+            .is_problem = is_open && !is_back,
+            .message = describe_mass_change(c, row, mass),
+            .command = is_back ? NULL : way_back(c, row, loss->hash)});
+    free(key);
+}
+
+static void add_mass_change(void *walk, const struct massrow *mass)
+{
+    const struct mass_search *w = walk;
+
+    if (!mass->is_open && mass->noted_until <= clock_wall()) {
+        return;
+    }
+    if (mass->item.name[0] == '\0') {
+        add_changed_items(w, mass);
+    } else {
+        add_changed_folder(w, mass);
+    }
     if (w->dismissed != NULL && status_find(w->list, w->dismissed) != NULL) {
-        massrow_answer(profile_db(c->profile), &mass->item);
+        massrow_answer(profile_db(w->core->profile), &mass->item);
         rows_close(w->list);
         rows_init(w->list, ROWS_STATUS);
     }
-    free(key);
 }
 
 static void add_mass_changes(struct mass_search w)

@@ -3,6 +3,9 @@
 #ifndef P2P_ENGINE_STATUSCAUSE_H
 #define P2P_ENGINE_STATUSCAUSE_H
 
+/* The cause of a files_lost entry about many files that are not most. */
+#define STATUSCAUSE_SOME "some"
+
 struct core;
 struct rows;
 

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/core/session/session.h"
 #include "engine/core/state/core.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
@@ -23,6 +24,7 @@
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "msgq/status.h"
+#include "net/loop.h"
 #include "trust/listing.h"
 #include "util/clock.h"
 #include "util/hex.h"
@@ -31,12 +33,16 @@
 #include "util/mem.h"
 #include "util/spelling.h"
 #include "util/text.h"
+#include "util/units.h"
 
 enum {
-    ASKED_MAX = 1000 /* downloads of a group that are asked why they wait */
+    ASKED_MAX = 1000, /* downloads of a group that are asked why they wait */
+    STILL_MS = 15000, /* without progress, before a download is a note */
+    WEEK_S = 7 * 86400,
+    ASK_AGAIN_S = 3600, /* since when holders are silent */
 };
 
-/* Why a copy is not up to date. All but the last two are of originals. */
+/* Why a copy is not up to date. Up to LAG_OTHER it is an original. */
 enum lag {
     LAG_WATCH_BEHIND,
     LAG_BEHIND,
@@ -47,25 +53,89 @@ enum lag {
     LAG_OTHER, /* whatever is not declared fine */
     LAG_CHANGED,
     LAG_DOWNLOAD_PAUSED,
+    LAG_DOWNLOAD_STANDS,
+    LAG_DOWNLOAD_UNLISTED,
     LAGS /* fine, or another entry tells of it */
 };
 
 static const char *const lag_words[LAGS] = {
-    "watch_behind", "newer_version", "unlisted", "away",  "paused",
-    "not_watched",  "waiting",       "changed",  "paused"};
+    "watch_behind", "newer_version", "unlisted",   "away",
+    "paused",       "not_watched",   "waiting",    "changed",
+    "paused",       "stalled",       "unavailable"};
+
+struct download_progress {
+    uint64_t bytes;
+    int64_t since_ms; /* when they last changed */
+};
+
+/* When another holder of an item was last heard of. */
+struct silence {
+    struct core *core;
+    char hash[CARD_HASH_SIZE];
+    int64_t asked, heard; /* 0: not known */
+};
+
+struct counted_rows {
+    const struct index_row *first;
+    unsigned count;
+};
 
 struct census_pass {
     struct core *core;
     struct rows *list;
     struct statuscensus_group *group;
     const struct catalog *catalog; /* NULL unless it is current */
-    const struct index_row *first_alone;
-    uint32_t alone, asked;
-    struct {
-        const struct index_row *first;
-        unsigned count;
-    } lags[LAGS + 1];
+    struct statuscensus *census;
+    struct map *progress; /* of the census before */
+    uint32_t asked;
+    struct counted_rows alone, silent, lags[LAGS + 1];
 };
+
+static void count_row(struct counted_rows *rows, const struct index_row *row)
+{
+    if (rows->count++ == 0) {
+        rows->first = row;
+    }
+}
+
+static bool is_one_of(const char *word, const char *const *words)
+{
+    while (*words != NULL && !text_equal(word, *words)) {
+        words++;
+    }
+    return *words != NULL;
+}
+
+/* Of a download that no rule looks after. */
+static bool stands_still(struct census_pass *p, const struct index_row *row,
+                         const struct row_transfer *t)
+{
+    static const char *const queued[] = {
+        "queue", "choked", "priority", "own_limit", "clock", "fetching", NULL};
+    static const char *const alone[] = {"no_holder", "no_tracker",
+                                        "unreachable", "banned_source", NULL};
+    const struct download_progress *last =
+        map_get(p->progress, row->copy, INDEX_HASH);
+    const int64_t now_ms = loop_now_ms(p->core->loop);
+    struct download_progress now = {t->have + t->total_down, now_ms};
+    bool stands;
+
+    if (t->state == TRANSFER_QUEUED || t->state == TRANSFER_CHECKING) {
+        return false;
+    }
+    if (last != NULL && last->bytes == now.bytes &&
+        !is_one_of(t->cause, queued)) {
+        now.since_ms = last->since_ms;
+    }
+    free(map_put(p->census->progress, row->copy, INDEX_HASH,
+                 mem_dup(&now, sizeof now)));
+    stands =
+        t->state == TRANSFER_FAILED ||
+        now_ms - now.since_ms >=
+            (is_one_of(t->cause, alone) ? STATUSCENSUS_ALONE_MS : STILL_MS);
+    p->census->has_downloads |= !stands;
+    return stands;
+}
 
 /* Takes `message`. */
 static void add_damage(struct census_pass *p, const struct index_row *row,
@@ -121,6 +191,10 @@ static bool ask_transfer(struct census_pass *p, const struct index_row *row)
                                     _("There is no room for downloads in %s. "
                                       "They continue when you have made some."),
                                     row->directory)});
+    } else if (row->state == INDEX_INCOMPLETE &&
+               !follow_status_covers(p->core, row) &&
+               !transfer_is_going(row->transfer) && stands_still(p, row, t)) {
+        count_row(&p->lags[LAG_DOWNLOAD_STANDS], row);
     }
     rows_close(&rows);
     return has_decayed;
@@ -142,9 +216,9 @@ static void count_original(struct census_pass *p, const struct index_row *row)
         f = catalog_get(p->catalog, hash);
     }
     if (f != NULL && f->size > 0 && transfer_row_is_whole(row) &&
-        f->copies.online + f->copies.off <= row->is_offered &&
-        p->alone++ == 0) {
-        p->first_alone = row;
+        f->copies.online + f->copies.recent <= row->is_offered) {
+        count_row(f->copies.off > f->copies.recent ? &p->silent : &p->alone,
+                  row);
     }
 }
 
@@ -221,6 +295,12 @@ static enum lag judge(struct core *c, const struct index_row *row)
                row->role == INDEX_MAIN && row->wish == INDEX_THIS_VERSION &&
                !follow_status_covers(c, row) && !has_mass_change(c, row)) {
         lag = LAG_DOWNLOAD_PAUSED;
+    } else if (row->state == INDEX_INCOMPLETE && row->is_retired &&
+               row->wish == INDEX_NOT_WANTED && row->role == INDEX_MAIN &&
+               !transfer_is_going(row->transfer) &&
+               !follow_status_covers(c, row) &&
+               transfer_row_named(c, row->group, row->name) == NULL) {
+        return LAG_DOWNLOAD_UNLISTED; /* no list shows it */
     }
     if (lag != LAGS &&
         (transfer_is_going(row->transfer) || sharing_is_at(c, row) ||
@@ -242,8 +322,10 @@ static char *explain_lag(struct core *c, const struct index_row *row,
     case LAG_BEHIND:
         return original_describe_behind(original_newer(c, row)->hash, NULL);
     case LAG_UNLISTED:
+    case LAG_DOWNLOAD_UNLISTED:
         return mem_strdup(_("it is no longer in the group's list"));
-    case LAG_PAUSED:
+    case LAG_PAUSED: /* also by `unserve` */
+        return mem_strdup(_("you stopped sharing it"));
     case LAG_DOWNLOAD_PAUSED:
         return mem_strdup(_("you paused it"));
     default:
@@ -279,7 +361,7 @@ static void add_lag(const struct census_pass *p, enum lag lag)
         e.kind = STATUS_CHANGED;
         e.message = mem_printf(_("Your copy of %s is not as it was shared: %s"),
                                some, why);
-    } else if (lag == LAG_DOWNLOAD_PAUSED) {
+    } else if (lag >= LAG_DOWNLOAD_PAUSED) {
         e.kind = STATUS_BEHIND;
         e.message =
             mem_printf(_("The download of %s does not go on: %s"), some, why);
@@ -323,9 +405,7 @@ static void look_at(struct census_pass *p, const struct index_row *row)
                ask_transfer(p, row)) {
         lag = LAGS;
     }
-    if (p->lags[lag].count++ == 0) {
-        p->lags[lag].first = row;
-    }
+    count_row(&p->lags[lag], row);
     if (row->is_original) {
         if (!row->is_withdrawn && !row->is_paused) {
             count_original(p, row);
@@ -340,16 +420,16 @@ static void look_at(struct census_pass *p, const struct index_row *row)
 
 static void add_alone(const struct census_pass *p)
 {
-    char *name = spelling_shown(p->first_alone->name);
+    char *name = spelling_shown(p->alone.first->name);
 
     status_add(
         p->list,
         (struct status_entry){
             .kind = STATUS_ONLY_COPY,
             .group = p->group->name,
-            .name = p->first_alone->name,
+            .name = p->alone.first->name,
             .message =
-                p->alone == 1
+                p->alone.count == 1
                     ? mem_printf(_("No other computer has the newest version "
                                    "of %s yet."),
                                  name)
@@ -358,19 +438,99 @@ static void add_alone(const struct census_pass *p)
                                    "of %s and of %u more item yet.",
                                    "No other computer has the newest version "
                                    "of %s and of %u more items yet.",
-                                   p->alone - 1),
-                          name, (unsigned)(p->alone - 1))});
+                                   p->alone.count - 1),
+                          name, p->alone.count - 1)});
+    free(name);
+}
+
+static void on_holders(void *silence, int code, const char *text,
+                       json_t *result)
+{
+    struct silence *s = silence;
+    json_t *copy;
+    size_t i;
+
+    (void)code; /* the note has no date then */
+    (void)text;
+    json_array_foreach(json_array_get(json_object_get(result, "copies"), 0), i,
+                       copy)
+    {
+        const int64_t heard = core_json_integer(copy, "heard");
+
+        if (heard > s->heard && heard < clock_wall() - WEEK_S / 2) {
+            s->heard = heard;
+        }
+    }
+    core_touch_status(s->core);
+}
+
+/* The list of files has only counts, so the tracker is asked. 0 until then. */
+static int64_t find_last_heard(const struct census_pass *p,
+                               const struct index_row *row)
+{
+    struct silence *s = map_get_text(p->census->silences, row->group);
+    char hash[CARD_HASH_SIZE];
+
+    if (s == NULL) {
+        s = mem_dup(&(struct silence){.core = p->core}, sizeof *s);
+        (void)map_put_text(p->census->silences, row->group, s);
+    }
+    hex_encode(row->hash, INDEX_HASH, hash);
+    if (strcmp(hash, s->hash) != 0) {
+        memcpy(s->hash, hash, sizeof hash);
+        s->asked = s->heard = 0;
+    }
+    if (clock_wall() - s->asked > ASK_AGAIN_S && !p->core->is_stopping &&
+        route_is_open(p->core, row->group)) {
+        s->asked = clock_wall();
+        session_forget(p->core->session, s);
+        route_call(
+            p->core, row->group, "copy.list",
+            json_pack("{s:s,s:[s]}", "group", row->group, "hashes", hash),
+            on_holders, s);
+    }
+    return s->heard;
+}
+
+static void add_silent(const struct census_pass *p)
+{
+    const struct index_row *row = p->silent.first;
+    const int64_t heard = find_last_heard(p, row);
+    char *name = spelling_shown(row->name), date[UNITS_TEXT];
+    char *some = status_first_of(name, p->silent.count);
+
+    status_add(
+        p->list,
+        (struct status_entry){
+            .kind = STATUS_ONLY_COPY,
+            .key = "silent",
+            .group = row->group,
+            .name = row->name,
+            .cause = "silent",
+            .count = p->silent.count,
+            .message = heard != 0
+                           ? mem_printf(_("No other computer that has %s has "
+                                          "been heard of since %s."),
+                                        some, units_date(heard, date))
+                           : mem_printf(_("No other computer that has %s has "
+                                          "been heard of for a week."),
+                                        some)});
+    free(some);
     free(name);
 }
 
 static struct statuscensus_group *take_group(struct core *c, const char *name,
-                                             struct rows *list)
+                                             struct statuscensus *census,
+                                             struct map *progress)
 {
-    struct census_pass p = {c, list,
+    struct census_pass p = {c,
+                            &census->entries,
                             mem_calloc(1, sizeof *p.group + strlen(name) + 1),
                             .catalog = filelist_is_current(c->files, name)
                                            ? filelist_loaded(c->files, name)
-                                           : NULL};
+                                           : NULL,
+                            .census = census,
+                            .progress = progress};
     const struct index_row *row;
     size_t cursor = 0;
 
@@ -383,23 +543,43 @@ static struct statuscensus_group *take_group(struct core *c, const char *name,
             add_lag(&p, lag);
         }
     }
-    if (p.alone > 0) {
+    if (p.alone.count > 0) {
         add_alone(&p);
+    }
+    if (p.silent.count > 0) {
+        add_silent(&p);
     }
     return p.group;
 }
 
 void statuscensus_take(struct core *c, struct statuscensus *out)
 {
+    struct map *progress = out->progress != NULL ? out->progress : map_new();
+    struct map *silences = out->silences != NULL ? out->silences : map_new();
     const struct group *g;
     size_t cursor = 0;
 
+    out->progress = out->silences = NULL;
     statuscensus_close(out);
     rows_init(&out->entries, ROWS_STATUS);
     out->groups = map_new();
+    out->progress = map_new();
+    out->silences = silences;
     while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
         (void)map_put_text(out->groups, group_name(g),
-                           take_group(c, group_name(g), &out->entries));
+                           take_group(c, group_name(g), out, progress));
+    }
+    map_free(progress, free);
+}
+
+void statuscensus_stop(struct core *c, struct statuscensus *census)
+{
+    struct silence *s;
+    size_t cursor = 0;
+
+    while (census->silences != NULL && c->session != NULL &&
+           (s = map_next(census->silences, &cursor, NULL, NULL)) != NULL) {
+        session_forget(c->session, s);
     }
 }
 
@@ -407,5 +587,7 @@ void statuscensus_close(struct statuscensus *census)
 {
     rows_close(&census->entries);
     map_free(census->groups, free);
+    map_free(census->progress, free);
+    map_free(census->silences, free);
     *census = (struct statuscensus){0};
 }

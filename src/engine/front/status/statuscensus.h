@@ -19,13 +19,20 @@ struct statuscensus_group {
     char name[];
 };
 
+/* A download without a holder is a note after this time. */
+enum { STATUSCENSUS_ALONE_MS = 5000 };
+
 struct statuscensus {
+    struct map *progress; /* of downloads, by their copy */
+    struct map *silences; /* of holders, by group */
+    bool has_downloads;   /* that may come to a stand without an event */
     struct rows entries;
     struct map *groups; /* name -> struct statuscensus_group */
 };
 
 /* `out` must be all zero, or an earlier census, which is replaced. */
 void statuscensus_take(struct core *c, struct statuscensus *out);
+void statuscensus_stop(struct core *c, struct statuscensus *census);
 void statuscensus_close(struct statuscensus *census);
 
 #endif /* P2P_ENGINE_STATUSCENSUS_H */

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "engine/core/state/core.h"
+#include "engine/front/status/statuscause.h"
 #include "engine/local/index/additions_name.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
@@ -34,6 +35,7 @@ static bool has_mass_entry(const struct removal_walk *w,
         const struct row_status *e = &w->list->status[i];
 
         if ((e->kind == STATUS_MASS_CHANGE || e->kind == STATUS_FILES_LOST) &&
+            !text_equal(e->cause, STATUSCAUSE_SOME) &&
             text_equal(e->group, row->group) &&
             text_equal(e->name, row->name)) {
             const struct row_status *before = status_find(w->previous, e->id);

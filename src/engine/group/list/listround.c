@@ -265,7 +265,7 @@ static void end_round(struct listround *r, int code, const char *text)
 {
     timer_stop(r->ticking);
     r->has_yielded = false;
-    if (code == P2P_ENOTRACKER || code == P2P_ETIMEDOUT) {
+    if (code == P2P_ENOTRACKER || code == P2P_ETIMEDOUT || code == P2P_EPIN) {
         take_patient(r, &r->present);
     }
     answer_all(r, &r->present, code, text);

@@ -87,6 +87,11 @@ static struct massrow parse(struct unpack u)
     unpack_loss(&u, &row.noted);
     row.noted_until = (int64_t)unpack_number(&u);
     row.noted_slack = (uint32_t)unpack_number(&u);
+    row.held.added = (uint32_t)unpack_number(&u);
+    row.noted.added = (uint32_t)unpack_number(&u);
+    row.may_be_work = unpack_number(&u) != 0;
+    unpack_loss(&u, &row.tally);
+    row.tally_since = unpack_number(&u);
     return row;
 }
 
@@ -144,6 +149,11 @@ static void save(struct profiledb *db, const struct massrow *row)
     pack_loss(&b, &row->noted);
     pack_number(&b, (uint64_t)row->noted_until);
     pack_number(&b, row->noted_slack);
+    pack_number(&b, row->held.added);
+    pack_number(&b, row->noted.added);
+    pack_number(&b, row->may_be_work);
+    pack_loss(&b, &row->tally);
+    pack_number(&b, row->tally_since);
     put(batch, ROW, row, &b);
     put(batch, OPEN, row, row->is_open ? &b : NULL);
     put(batch, NOTED, row, row->noted_until != 0 ? &b : NULL);
@@ -208,7 +218,7 @@ void massrow_answer(struct profiledb *db, const struct listing *item)
         row.is_open = false;
         row.noted_until = 0;
         row.floor = row.item.serial;
-        row.slack = 0;
+        row.slack = row.tally.lost = 0;
         save(db, &row);
     }
     pthread_mutex_unlock(&writing);

@@ -17,6 +17,7 @@ struct profiledb;
 struct mass_loss {
     uint8_t hash[32];
     uint32_t lost, all;
+    uint32_t added; /* files that only the later one has */
 };
 
 struct mass_verdict {
@@ -41,6 +42,12 @@ struct massrow {
     struct mass_loss noted;
     int64_t noted_until;  /* 0: there is none */
     uint32_t noted_slack; /* files that must come before it can be repaired */
+
+    bool may_be_work; /* until the changed files have been read */
+
+    /* Old files that were lost within a day, however many the folder has. */
+    struct mass_loss tally;
+    uint64_t tally_since; /* the serial of the first loss */
 };
 
 /* Without a row, `out` is an empty one for `item`. */

@@ -3,18 +3,27 @@
 
 #include "engine/local/update/masschange.h"
 
+#include <fcntl.h>
+#include <pthread.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
+#include "engine/local/disk/beneath.h"
 #include "engine/local/disk/disk.h"
+#include "engine/local/disk/layout.h"
+#include "engine/local/store/leaves.h"
 #include "util/clock.h"
+#include "util/fd.h"
 #include "util/mem.h"
+#include "wire/filetype.h"
 #include "wire/manifest.h"
 
 enum {
     LOST_MIN = 5, /* files; fewer are ordinary work in any folder */
     DAY_S = 86400,
-    OLD_S = 7 * DAY_S,
     HELD_S = 90 * DAY_S,
     TURNS_MAX = 8, /* changes of all files; nothing older is better then */
 };
@@ -35,6 +44,7 @@ struct mass_judge {
 struct mass_look {
     struct mass_loss loss;
     uint32_t old_lost; /* of the lost files, those with an old date */
+    uint32_t removed;
 };
 
 struct mass_loss masschange_loss(const struct diff_counts *changes)
@@ -43,12 +53,31 @@ struct mass_loss masschange_loss(const struct diff_counts *changes)
                    lost = of[DIFF_CHANGED] + of[DIFF_REMOVED];
 
     return (struct mass_loss){.lost = lost,
-                              .all = lost + of[DIFF_SAME] + of[DIFF_MOVED]};
+                              .all = lost + of[DIFF_SAME] + of[DIFF_MOVED],
+                              .added = of[DIFF_NEW]};
 }
 
 bool masschange_is_most(struct mass_loss loss)
 {
     return loss.lost >= LOST_MIN && loss.lost > loss.all / 2;
+}
+
+static bool is_old(const struct manifest_file *f, const struct listing *now)
+{
+    return f->has_mtime && f->mtime < (int64_t)now->serial - MASSCHANGE_OLD_S;
+}
+
+/* The old files of `m` that are of this kind in its comparison `d`. */
+static uint32_t count_old(const struct mass_judge *j, const struct manifest *m,
+                          const struct diff *d, enum diff_kind kind)
+{
+    uint32_t count = 0;
+
+    for (size_t i = 0; i < m->file_count; i++) {
+        count += d->old_files[i].kind == kind &&
+                 is_old(&m->files[i], j->new.listing);
+    }
+    return count;
 }
 
 /* The step is a repair if it takes most of its files from `m`, or only removes
@@ -57,17 +86,12 @@ static struct mass_look compare(struct mass_judge *j, const struct manifest *m)
 {
     struct diff *d = diff_new(m, j->new.manifest);
     const struct diff_counts counts = diff_count(d);
-    struct mass_look look = {masschange_loss(&counts), 0};
+    struct mass_look look = {masschange_loss(&counts), 0,
+                             counts.of[DIFF_REMOVED]};
 
     memcpy(look.loss.hash, m->hash, MANIFEST_HASH);
-    for (size_t i = 0; i < m->file_count; i++) {
-        const enum diff_kind kind = d->old_files[i].kind;
-
-        look.old_lost +=
-            (kind == DIFF_CHANGED || kind == DIFF_REMOVED) &&
-            m->files[i].has_mtime &&
-            m->files[i].mtime < (int64_t)j->new.listing->serial - OLD_S;
-    }
+    look.old_lost =
+        count_old(j, m, d, DIFF_CHANGED) + count_old(j, m, d, DIFF_REMOVED);
     j->loses_old |= m == j->old && look.old_lost > look.loss.lost / 2;
     j->row.verdict.is_repair |=
         masschange_is_most(j->step) &&
@@ -138,11 +162,23 @@ static struct mass_look find_way_back(struct mass_judge *j,
     return best;
 }
 
+/* An earlier note stays unless more is lost now, since the later way back may
+ * be damaged already. */
+static void note_if_worse(struct massrow *row, struct mass_loss loss)
+{
+    if (row->noted_until <= clock_wall() || loss.lost > row->noted.lost) {
+        row->noted = loss;
+        row->noted_until = clock_wall() + MASSCHANGE_NOTE_S;
+        row->noted_slack = 0;
+    }
+}
+
 static void judge_day(struct mass_judge *j, const struct mass_loss *told)
 {
     struct massrow *row = &j->row;
     struct mass_window w = find_window(j);
-    struct mass_look best = {{.lost = (uint32_t)w.sum, .all = w.fewest}, 0};
+    struct mass_look best = {
+        .loss = {.lost = (uint32_t)w.sum, .all = w.fewest}};
 
     if (masschange_is_most(best.loss)) {
         best = find_way_back(j, &w);
@@ -159,6 +195,11 @@ static void judge_day(struct mass_judge *j, const struct mass_loss *told)
             memcmp(told->hash, best.loss.hash, MANIFEST_HASH) != 0;
         row->verdict.way_back = best.loss;
         row->is_open = best.old_lost > best.loss.lost / 2;
+        row->may_be_work =
+            best.loss.lost < MASSCHANGE_MANY && best.removed == 0;
+        if (row->noted_until == 0) { /* it may have been work so far */
+            note_if_worse(row, best.loss);
+        }
     }
     if (row->is_open) {
         row->held = best.loss;
@@ -172,6 +213,7 @@ static void judge_day(struct mass_judge *j, const struct mass_loss *told)
 static bool judge_open(struct mass_judge *j)
 {
     struct massrow *row = &j->row;
+    struct mass_look look;
     struct manifest *m;
     uint32_t lost;
 
@@ -180,7 +222,10 @@ static bool judge_open(struct mass_judge *j)
         row->is_open = disk_is_ending();
         return row->is_open;
     }
-    lost = compare(j, m).loss.lost;
+    look = compare(j, m);
+    lost = look.loss.lost;
+    row->held.added = look.loss.added;
+    row->may_be_work &= lost < MASSCHANGE_MANY && look.removed == 0;
     manifest_free(m);
     row->held.lost = lost > row->held.lost ? lost : row->held.lost;
     if (2 * lost < row->held.lost) {
@@ -220,6 +265,7 @@ static bool is_note_repaired(struct mass_judge *j, uint32_t come)
     d = diff_new(m, j->new.manifest);
     counts = diff_count(d);
     lost = masschange_loss(&counts).lost;
+    row->noted.added = counts.of[DIFF_NEW];
     diff_free(d);
     manifest_free(m);
     row->noted.lost = lost > row->noted.lost ? lost : row->noted.lost;
@@ -228,8 +274,6 @@ static bool is_note_repaired(struct mass_judge *j, uint32_t come)
     return 2 * lost < row->noted.lost;
 }
 
-/* An earlier note stays unless more is lost now, since the later way back may
- * be damaged already. */
 static void judge_note(struct mass_judge *j, uint32_t come)
 {
     struct massrow *row = &j->row;
@@ -237,11 +281,52 @@ static void judge_note(struct mass_judge *j, uint32_t come)
 
     if (row->is_open || (is_noted && is_note_repaired(j, come))) {
         row->noted_until = 0;
-    } else if (row->verdict.is_mass &&
-               (!is_noted || row->verdict.way_back.lost > row->noted.lost)) {
-        row->noted = row->verdict.way_back;
-        row->noted_until = clock_wall() + MASSCHANGE_NOTE_S;
-        row->noted_slack = 0;
+    } else if (row->verdict.is_mass) {
+        note_if_worse(row, row->verdict.way_back);
+    }
+}
+
+static void add_to_tally(struct massrow *row, const struct manifest *old,
+                         uint64_t serial, uint32_t lost)
+{
+    if (row->tally.lost == 0 || serial > row->tally_since + DAY_S) {
+        row->tally = (struct mass_loss){0};
+        memcpy(row->tally.hash, old->hash, MANIFEST_HASH);
+        row->tally_since = serial;
+    }
+    row->tally.lost += lost;
+}
+
+/* The step has lost so many old files. One may count in several steps, so the
+ * sum only says when to compare. */
+static void judge_tally(struct mass_judge *j, uint32_t lost)
+{
+    struct massrow *row = &j->row;
+    struct manifest *m = NULL;
+
+    if (row->is_open || row->verdict.is_mass || row->verdict.is_repair) {
+        row->tally.lost = 0;
+        return;
+    }
+    if (lost == 0) {
+        return;
+    }
+    add_to_tally(row, j->old, j->new.listing->serial, lost);
+    if (row->tally.lost < MASSCHANGE_MANY) {
+        return;
+    }
+    if (memcmp(row->tally.hash, j->old->hash, MANIFEST_HASH) == 0) {
+        m = manifest_ref(j->old);
+    }
+    if (m != NULL || versions_load(j->db, j->new.listing, row->tally.hash,
+                                   j->old, &m, NULL) == 0) {
+        const struct mass_look look = compare(j, m);
+
+        row->tally.lost = look.old_lost;
+        if (look.old_lost >= MASSCHANGE_MANY) {
+            note_if_worse(row, look.loss);
+        }
+        manifest_free(m);
     }
 }
 
@@ -253,7 +338,7 @@ static bool judge(struct mass_judge *j)
     struct mass_loss told;
     struct version known;
     struct diff *d;
-    uint32_t spent;
+    uint32_t spent, old_lost;
     bool is_known, was_noted;
 
     if (!j->old->is_directory || !j->new.manifest->is_directory) {
@@ -269,7 +354,13 @@ static bool judge(struct mass_judge *j)
     }
     d = diff_new(j->old, j->new.manifest);
     counts = diff_count(d);
+    old_lost = count_old(j, j->old, d, DIFF_CHANGED);
+    if (counts.of[DIFF_REMOVED] < MASSCHANGE_MANY) { /* see removedfiles.h */
+        old_lost += count_old(j, j->old, d, DIFF_REMOVED);
+    }
     diff_free(d);
+    row->held.added += counts.of[DIFF_NEW];
+    row->noted.added += counts.of[DIFF_NEW];
     j->step = masschange_loss(&counts);
     j->same = j->step.all - j->step.lost;
     spent = j->step.lost + (row->is_open ? counts.of[DIFF_NEW] : 0);
@@ -285,6 +376,7 @@ static bool judge(struct mass_judge *j)
     }
     was_noted = row->noted_until > clock_wall();
     judge_note(j, counts.of[DIFF_NEW] + counts.of[DIFF_CHANGED]);
+    judge_tally(j, old_lost);
     return spent > 0 || was_noted;
 }
 
@@ -315,4 +407,141 @@ void masschange_judge(struct profiledb *db, const struct manifest *old,
         is_done = is_done || massrow_save(db, &j.row, j.was_open);
         manifest_free(j.way_back);
     }
+}
+
+void masschange_count_file(struct profiledb *db, const struct manifest *old,
+                           struct signed_manifest new)
+{
+    static pthread_mutex_t counting = PTHREAD_MUTEX_INITIALIZER;
+    struct listing author = *new.listing;
+    struct massrow row;
+
+    if (old->is_directory || new.manifest->is_directory ||
+        !is_old(old->files, new.listing) ||
+        memcmp(old->files->root, new.manifest->files->root, MANIFEST_HASH) ==
+            0 ||
+        versions_get(db, new.listing, new.manifest->hash,
+                     &(struct version){0}) == 0) {
+        return;
+    }
+    author.name[0] = '\0';
+    pthread_mutex_lock(&counting);
+    massrow_load(db, &author, &row);
+    row.item.serial = author.serial;
+    add_to_tally(&row, old, author.serial, 1);
+    if (row.tally.lost >= MASSCHANGE_MANY) {
+        note_if_worse(&row, row.tally);
+    }
+    (void)massrow_save(db, &row, false);
+    pthread_mutex_unlock(&counting);
+}
+
+/* ---- Telling work from damage -------------------------------------------- */
+
+/* The old content is gone, so only the name can tell that it was no text. */
+static bool has_binary_name(const char *path)
+{
+    static const char *const suffixes[] = {
+        ".jpg", ".jpeg", ".png",  ".gif", ".heic", ".mp3",
+        ".mp4", ".mov",  ".pdf",  ".zip", ".doc",  ".docx",
+        ".xls", ".xlsx", ".pptx", ".odt", ".ods"};
+    const char *suffix = strrchr(path, '.');
+
+    for (size_t i = 0; suffix != NULL && i < sizeof suffixes / sizeof *suffixes;
+         i++) {
+        if (strcasecmp(suffix, suffixes[i]) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool keeps_most_pieces(const struct manifest *old,
+                              const struct manifest_file *was,
+                              const struct manifest *m,
+                              const struct manifest_file *f)
+{
+    uint64_t kept = 0;
+
+    for (uint32_t i = 0; old->piece_length == m->piece_length &&
+                         i < f->piece_count && i < was->piece_count;
+         i++) {
+        if (memcmp(manifest_piece_hash(old, was->first_piece + i),
+                   manifest_piece_hash(m, f->first_piece + i),
+                   MANIFEST_HASH) == 0) {
+            kept += m->piece_length;
+        }
+    }
+    return kept > was->size / 2;
+}
+
+/* Is it still text, or has it only grown? */
+static bool reads_as_edited(int top, const char *path,
+                            const struct manifest_file *was)
+{
+    uint8_t head[FILETYPE_SAMPLE], root[MANIFEST_HASH];
+    struct stat status;
+    const int fd = beneath_open_file(top, path, O_RDONLY, &status);
+    const ssize_t size = fd >= 0 ? pread(fd, head, sizeof head, 0) : -1;
+    const bool is_edited =
+        size > 0 &&
+        (was->size == 0 ||
+         (filetype_is_text(head, (size_t)size) && !has_binary_name(path)) ||
+         ((uint64_t)status.st_size > was->size &&
+          leaves_hash_file(fd, was->size, root) &&
+          memcmp(root, was->root, sizeof root) == 0));
+
+    fd_close(fd);
+    return is_edited;
+}
+
+static bool is_work(const struct manifest *old, const struct manifest *m,
+                    const char *top, const struct item_layout *layout)
+{
+    struct diff *d = diff_new(old, m);
+    const int dir = open(top, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    bool is = dir >= 0 && d->files[DIFF_REMOVED] == 0 &&
+              d->files[DIFF_CHANGED] < MASSCHANGE_MANY;
+
+    for (size_t i = 0; is && i < m->file_count; i++) {
+        if (d->new_files[i].kind == DIFF_CHANGED) {
+            const struct manifest_file *was =
+                &old->files[d->new_files[i].at_path];
+
+            is = keeps_most_pieces(old, was, m, &m->files[i]) ||
+                 reads_as_edited(dir,
+                                 layout != NULL ? layout_file(layout, m, i)
+                                                : m->files[i].true_path,
+                                 was);
+        }
+    }
+    fd_close(dir);
+    diff_free(d);
+    return is;
+}
+
+void masschange_review(struct profiledb *db, struct signed_manifest new,
+                       const char *top, const struct item_layout *layout)
+{
+    struct manifest *old = NULL;
+    const uint8_t *way_back;
+    struct massrow row;
+    bool was_open;
+
+    massrow_load(db, new.listing, &row);
+    if (!row.may_be_work || row.item.serial > new.listing->serial) {
+        return;
+    }
+    was_open = row.is_open;
+    way_back = was_open ? row.held.hash : row.noted.hash;
+    row.may_be_work = false;
+    if (memcmp(way_back, row.verdict.way_back.hash, MANIFEST_HASH) == 0 &&
+        versions_load(db, new.listing, way_back, new.manifest, &old, NULL) ==
+            0 &&
+        is_work(old, new.manifest, top, layout)) {
+        row.is_open = false; /* `until` still holds the way back */
+        row.noted_until = 0;
+    }
+    (void)massrow_save(db, &row, was_open);
+    manifest_free(old);
 }

@@ -5,7 +5,8 @@
  * The way back is the version of that day, or the one before them, that has
  * lost most files since. If most of those were old, the change stays open until
  * they are back or the user answers, and that version stays in the trash.
- * Otherwise it is noted until they are back or the trash expires. For workers.
+ * Otherwise it is noted until they are back or the trash expires.
+ * Many old files are noted also if they are not most. For workers.
  */
 #ifndef P2P_ENGINE_MASSCHANGE_H
 #define P2P_ENGINE_MASSCHANGE_H
@@ -15,6 +16,14 @@
 
 /* As long as a trash keeps files by default. */
 enum { MASSCHANGE_NOTE_S = 30 * 86400 };
+
+/* So many lost files are worth a note, and are never taken for work. */
+enum { MASSCHANGE_MANY = 20 };
+
+/* In seconds; a file with an earlier date is old. */
+enum { MASSCHANGE_OLD_S = 7 * 86400 };
+
+struct item_layout;
 
 /* Of one step from a version to another; its hash is left out. No I/O. */
 struct mass_loss masschange_loss(const struct diff_counts *changes);
@@ -26,5 +35,14 @@ struct mass_verdict masschange_preview(struct profiledb *db,
                                        struct signed_manifest new);
 void masschange_judge(struct profiledb *db, const struct manifest *old,
                       struct signed_manifest new);
+
+/* When the files of `new` lie at `top`: a change of a few files is closed if
+ * they were only edited. `layout` may be NULL. */
+void masschange_review(struct profiledb *db, struct signed_manifest new,
+                       const char *top, const struct item_layout *layout);
+
+/* Count an item that is one file, in its author's row without a name. */
+void masschange_count_file(struct profiledb *db, const struct manifest *old,
+                           struct signed_manifest new);
 
 #endif /* P2P_ENGINE_MASSCHANGE_H */

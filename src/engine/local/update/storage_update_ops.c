@@ -25,6 +25,7 @@
 #include "engine/local/update/apply.h"
 #include "engine/local/update/base.h"
 #include "engine/local/update/leftovers.h"
+#include "engine/local/update/masschange.h"
 #include "engine/local/update/storage_update_internal.h"
 #include "engine/local/update/versions.h"
 #include "util/bitfield.h"
@@ -119,6 +120,11 @@ static int apply_to_base(struct storage *s, struct err *e)
                      (struct signed_manifest){&u->base->listing,
                                               u->base->manifest},
                      (struct signed_manifest){&u->wanted->listing, s->m});
+    }
+    if (u->is_done && s->m->is_directory) {
+        masschange_review(u->db,
+                          (struct signed_manifest){&u->wanted->listing, s->m},
+                          s->path, u->wanted->layout);
     }
     if (u->is_done && s->is_update) {
         struct diff *d = diff_new(u->base->manifest, s->m);

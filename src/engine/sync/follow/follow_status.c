@@ -9,11 +9,15 @@
 
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/index/index.h"
+#include "engine/local/index/jsonrow.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/update/masschange.h"
 #include "engine/sync/follow/follow_reason.h"
 #include "engine/sync/follow/follow_run.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "msgq/status.h"
+#include "util/clock.h"
 #include "util/err.h"
 #include "util/hex.h"
 #include "util/intl.h"
@@ -24,6 +28,7 @@
 #include "util/units.h"
 
 enum {
+    DAY_S = 86400,
     ASKED_MAX = 1000 /* downloads of a rule that are asked why they stand */
 };
 
@@ -336,12 +341,61 @@ static void add_unlisted(const struct follow_rule *r, struct rows *list)
     free(name);
 }
 
+/* Under a group's rule, moving or deleting a single file is filing it away. */
+static bool is_filed(const struct follow_item *i, enum stall stall)
+{
+    const struct catalog *k =
+        filelist_loaded(i->rule->all->core->files, i->rule->group);
+    const struct catalog_file *f;
+    char hash[CARD_HASH_SIZE];
+
+    if (i->rule->name != NULL || k == NULL ||
+        (stall != STALL_MOVED && stall != STALL_REMOVED)) {
+        return false;
+    }
+    hex_encode(i->hash, INDEX_HASH, hash);
+    f = catalog_get(k, hash);
+    return f != NULL && !f->is_directory;
+}
+
+/* Have many of its `count` filed items gone within a day? The profile has the
+ * count at the start of that day, and the last one. */
+static bool are_many_filed(const struct follow_rule *r, json_int_t count)
+{
+    struct core *c = r->all->core;
+    char *key = mem_printf("filed/%s", r->key);
+    json_t *row =
+        jsonrow_get(profile_db(c->profile), PROFILEDB_META, key, NULL);
+    json_int_t base = json_integer_value(json_object_get(row, "base")),
+               last = json_integer_value(json_object_get(row, "last")),
+               since = json_integer_value(json_object_get(row, "since"));
+
+    if (count > last &&
+        clock_wall() - since >
+            (last - base < MASSCHANGE_MANY ? DAY_S : MASSCHANGE_NOTE_S)) {
+        base = last;
+        since = clock_wall();
+    }
+    /* After a start the items are counted up again. */
+    if (count > last || (count < last && r->all->has_seen_places &&
+                         filelist_is_current(c->files, r->group) &&
+                         clock_wall() - since > DAY_S)) {
+        base = count < base ? count : base;
+        jsonrow_put(profile_db(c->profile), PROFILEDB_META, key,
+                    json_pack("{s:I, s:I, s:I}", "base", base, "last", count,
+                              "since", since));
+    }
+    json_decref(row);
+    free(key);
+    return count - base >= MASSCHANGE_MANY;
+}
+
 static void add_rule(const struct follow_rule *r, struct rows *list)
 {
     struct stalled_items stalls[STALLS + 1] = {0};
     const struct follow_item *i;
     size_t cursor = 0;
-    unsigned asked = 0;
+    unsigned asked = 0, filed[STALLS + 1] = {0};
 
     while ((i = map_next(r->items, &cursor, NULL, NULL)) != NULL) {
         char *why = NULL;
@@ -352,14 +406,22 @@ static void add_rule(const struct follow_rule *r, struct rows *list)
             is_told(list, r->group, i->name)) {
             stall = STALLS;
         }
+        filed[stall] += is_filed(i, stall);
         s = &stalls[stall];
         s->bytes += i->cost;
-        if (s->count++ == 0) {
+        if (s->count++ == 0 ||
+            (is_filed(s->first, stall) && !is_filed(i, stall))) {
             s->first = i;
+            free(s->why);
             s->why = why;
         } else {
             free(why);
         }
+    }
+    if (filed[STALL_MOVED] + filed[STALL_REMOVED] > 0 &&
+        !are_many_filed(r, filed[STALL_MOVED] + filed[STALL_REMOVED])) {
+        stalls[STALL_MOVED].count -= filed[STALL_MOVED];
+        stalls[STALL_REMOVED].count -= filed[STALL_REMOVED];
     }
     for (enum stall stall = 0; stall <= STALLS; stall++) {
         if (stall < STALLS && stalls[stall].count > 0) {

@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/core/diary/updatenews.h"
 #include "engine/core/state/core.h"
 #include "engine/group/history/group.h"
 #include "engine/local/disk/mounts.h"
@@ -273,9 +274,15 @@ static void on_group(void *arg, int code, const char *text, struct group *g)
 
     (void)g;
     if (code != 0) {
+        const bool is_asked = mirroranswer_is_due(&s->answer);
+
         state_move(&s->state, MIRROR_OFF);
         mirroranswer_send(&s->answer, code, text);
         if (code == P2P_EACCES || code == P2P_ENOENT) {
+            if (!is_asked) {
+                updatenews_end_sharing(s->core, s->group, s->directory,
+                                       _("you are not in its group"));
+            }
             s->on_refused(s->arg, s); /* no such group, or not ours */
         }
         return;

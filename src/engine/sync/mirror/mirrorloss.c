@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
@@ -69,7 +70,7 @@ void mirrorloss_note(struct mirrorloss *l, const char *path,
 }
 
 /* A file that has moved, or has its old content, is not lost. */
-static uint32_t count_lost(struct mirrorloss *l)
+static uint32_t count_lost(struct mirrorloss *l, uint32_t *old)
 {
     const struct lost_file *f;
     size_t cursor = 0, size;
@@ -81,6 +82,9 @@ static uint32_t count_lost(struct mirrorloss *l)
         if ((row != NULL && !transfer_is_going(row->transfer)) ||
             map_get(l->arrived, &f->stamp, sizeof f->stamp) != NULL) {
             free(map_remove(l->lost, path, size));
+        } else if (f->stamp.mtime_ns / 1000000000 <
+                   l->since - MASSCHANGE_OLD_S) {
+            ++*old;
         }
     }
     map_free(l->arrived, NULL);
@@ -90,16 +94,18 @@ static uint32_t count_lost(struct mirrorloss *l)
 
 void mirrorloss_judge(struct mirrorloss *l)
 {
-    struct mass_loss loss = {.lost = l->lost != NULL ? count_lost(l) : 0,
+    uint32_t old = 0;
+    struct mass_loss loss = {.lost = l->lost != NULL ? count_lost(l, &old) : 0,
                              .all = l->all};
+    const bool is_many = old >= MASSCHANGE_MANY;
 
     if (2 * loss.lost < l->most) {
         mirrorloss_close(l);
-    } else if (masschange_is_most(loss) && loss.lost > l->most) {
+    } else if ((is_many || masschange_is_most(loss)) && loss.lost > l->most) {
         const uint32_t now = count_served(l); /* it may have grown */
 
-        l->all = loss.all = now > l->all ? now : l->all;
-        l->most = masschange_is_most(loss) ? loss.lost : l->most;
+        l->all = loss.all = MAX(MAX(now, l->all), loss.lost);
+        l->most = is_many || masschange_is_most(loss) ? loss.lost : l->most;
     }
 }
 

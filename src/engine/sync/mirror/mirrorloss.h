@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: MIT */
-/* mirrorloss: has a served directory lost most of its files within a day? Its
+/* mirrorloss: has a served directory lost most or many files within a day? Its
  * files are separate items, so masschange.h cannot tell. Not stored. */
 #ifndef P2P_ENGINE_MIRRORLOSS_H
 #define P2P_ENGINE_MIRRORLOSS_H
@@ -19,7 +19,7 @@ struct mirrorloss {
     struct map *arrived; /* a set: sizes and dates of the new files */
     int64_t since;       /* the first loss; seconds since 1970 */
     uint32_t all;        /* files that are served */
-    uint32_t most;       /* files that are lost, once they are most; or 0 */
+    uint32_t most;       /* files that are lost, once they are noted; or 0 */
     uint32_t replaced;   /* files since then; one may count several times */
 };
 

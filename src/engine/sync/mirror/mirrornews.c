@@ -9,6 +9,7 @@
 
 #include "engine/core/state/core.h"
 #include "engine/sync/mirror/dirscan.h"
+#include "engine/sync/mirror/watches_parts.h"
 #include "msgq/leftout.h"
 #include "util/intl.h"
 #include "util/map.h"
@@ -101,4 +102,21 @@ void mirrornews_tell(struct core *c, const char *group,
     }
     shared->count = 0;
     withdrawn->count = 0;
+}
+
+void mirrornews_tell_of_watch(struct item_watch *w,
+                              const struct leftout_entry *x)
+{
+    char *words;
+
+    if (map_count(w->told) < WATCH_TOLD_MAX &&
+        map_put_text(w->told, x->path, w) == NULL) {
+        words = leftout_describe(x);
+        core_notice(w->core, NOTICE_WARNING, w->group, name_of(w),
+                    x->cause == LEFTOUT_TEMPORARY
+                        ? _("%s: %s is published only when you share again")
+                        : _("%s: %s is not updated"),
+                    name_of(w), words);
+        free(words);
+    }
 }

@@ -31,4 +31,10 @@ void mirrornews_add(struct mirrornews *n, const char *path);
 void mirrornews_tell(struct core *c, const char *group,
                      struct mirrornews *shared, struct mirrornews *withdrawn);
 
+/* Warn once that a watch leaves out this path. */
+struct item_watch;
+struct leftout_entry;
+void mirrornews_tell_of_watch(struct item_watch *w,
+                              const struct leftout_entry *x);
+
 #endif /* P2P_ENGINE_MIRRORNEWS_H */

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/core/diary/updatenews.h"
 #include "engine/core/state/core.h"
 #include "engine/local/disk/exclusion.h"
 #include "engine/local/index/index.h"
@@ -322,9 +323,12 @@ void mirrors_group_lost(struct mirrors *v, const char *group)
             core_notice(v->core, NOTICE_WARNING, group, NULL,
                         _("%s is not served any more: you are not in %s"),
                         mirror_directory(s), group);
+            updatenews_end_sharing(v->core, group, mirror_directory(s),
+                                   _("you are not in its group"));
             forget(v, s);
         }
     }
+    watches_group_lost(v->watches, group);
 }
 
 bool mirrors_unpublished(struct mirrors *v, const uint8_t hash[32])

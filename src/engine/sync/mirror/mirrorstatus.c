@@ -7,6 +7,7 @@
 
 #include "engine/core/diary/updatenews.h"
 #include "engine/group/history/route.h"
+#include "engine/local/disk/exclusion.h"
 #include "engine/local/scan/carry.h"
 #include "engine/local/store/place.h"
 #include "engine/local/update/masschange.h"
@@ -44,6 +45,11 @@ static void count_left_out(struct left_out_count *n, const void *path,
         cause == LEFTOUT_VANISHED) {
         return;
     }
+    /* Writing that file is what the note about hidden names advises. */
+    if (cause == LEFTOUT_TEMPORARY && length == strlen(EXCLUSION_FILE) &&
+        memcmp(path, EXCLUSION_FILE, length) == 0) {
+        return;
+    }
     if (n->count++ == 0 || cause < n->first.cause) {
         free(n->first.path);
         n->first =
@@ -67,12 +73,13 @@ static void add_left_out(struct rows *list, struct status_entry e,
     e.count = n->count;
     e.cause = leftout_word(n->first.cause);
     e.key = key = mem_join(e.cause, e.key);
-    e.message =
-        mem_printf(n->first.cause == LEFTOUT_TEMPORARY
-                       ? _("Not published from %s: %s. Share the folder again "
-                           "to publish such names, or list them in .p2pignore.")
-                       : _("Not published from %s: %s."),
-                   place, some);
+    e.message = mem_printf(
+        n->first.cause == LEFTOUT_TEMPORARY
+            ? _("Not published from %s: %s. List such names in .p2pignore. If "
+                "you share the folder again, they are published, and members "
+                "get no updates until they accept hidden names.")
+            : _("Not published from %s: %s."),
+        place, some);
     status_add(list, e);
     free(key);
     free(some);
@@ -353,4 +360,16 @@ size_t mirrorstatus_add(const struct mirrors *v, struct rows *list)
         }
     }
     return count;
+}
+
+bool mirrorstatus_serves(const struct mirrors *v, const char *group,
+                         const char *directory)
+{
+    for (size_t i = 0; i < v->count; i++) {
+        if (text_equal(v->all[i]->group, group) &&
+            text_equal(v->all[i]->directory, directory)) {
+            return true;
+        }
+    }
+    return false;
 }

@@ -4,6 +4,7 @@
 #ifndef P2P_ENGINE_MIRRORSTATUS_H
 #define P2P_ENGINE_MIRRORSTATUS_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
 struct mirrors;
@@ -11,5 +12,8 @@ struct rows;
 
 /* Returns how many of them the user has, stopped or not. */
 size_t mirrorstatus_add(const struct mirrors *v, struct rows *list);
+
+bool mirrorstatus_serves(const struct mirrors *v, const char *group,
+                         const char *directory);
 
 #endif /* P2P_ENGINE_MIRRORSTATUS_H */

@@ -7,8 +7,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/core/diary/updatenews.h"
 #include "engine/core/state/core.h"
 #include "engine/core/state/task.h"
+#include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
@@ -17,6 +19,7 @@
 #include "engine/local/scan/share.h"
 #include "engine/sync/mirror/dirscan.h"
 #include "engine/sync/mirror/mirror.h"
+#include "engine/sync/mirror/mirrornews.h"
 #include "engine/sync/mirror/mirrorplan.h"
 #include "engine/sync/mirror/mirrors_parts.h"
 #include "engine/sync/mirror/relocate.h"
@@ -49,8 +52,7 @@ enum {
     PAUSE_HASHES = 128,    /* and 1 ms for so many of its files and pieces */
     STREAK_MAX = 16,       /* versions in a row that lengthen it; */
     STREAK_GAP_MS = 10000, /* such a gap ends the row */
-    TOLD_MAX = 100,
-    RESCAN_FILES = 1000, /* fewer are scanned whole in no time */
+    RESCAN_FILES = 1000,   /* fewer are scanned whole in no time */
     WHOLE_SCAN_MS =
         600000, /* after a partial one, for changes without an event */
 };
@@ -194,22 +196,6 @@ static void show_block(struct item_watch *w, const char *text)
     }
 }
 
-static void tell_left_out(struct item_watch *w, const struct leftout_entry *x)
-{
-    char *words;
-
-    if (map_count(w->told) < TOLD_MAX &&
-        map_put_text(w->told, x->path, w) == NULL) {
-        words = leftout_describe(x);
-        core_notice(w->core, NOTICE_WARNING, w->group, name_of(w),
-                    x->cause == LEFTOUT_TEMPORARY
-                        ? _("%s: %s is published only when you share again")
-                        : _("%s: %s is not updated"),
-                    name_of(w), words);
-        free(words);
-    }
-}
-
 /* ---- Publishing ---------------------------------------------------------- */
 
 /* In a folder an order tells whether the path counts, and what goes with it. */
@@ -220,7 +206,7 @@ static void name_busy(struct item_watch *w, const char *path)
         timer_start(w->timer, 0);
     } else if (w->left_out.count == 0) {
         leftout_add(&w->left_out, path, LEFTOUT_BUSY);
-        tell_left_out(w, w->left_out.entries);
+        mirrornews_tell_of_watch(w, w->left_out.entries);
         (void)mark_row(w);
     }
 }
@@ -354,7 +340,7 @@ static void on_left_out(void *arg, const struct leftout *l)
         }
         leftout_add(&w->left_out, x.path, x.cause);
         if (is_news) {
-            tell_left_out(w, &x);
+            mirrornews_tell_of_watch(w, &x);
         }
     }
 }
@@ -544,6 +530,10 @@ static void on_timer(void *arg)
             w->core, NOTICE_INFO, w->group, name_of(w),
             _("Auto-share is off for %s: it is not shared from here any more"),
             name_of(w));
+        if (row != NULL || group_find(w->core, w->group) == NULL) {
+            updatenews_end_sharing(w->core, w->group, name_of(w),
+                                   _("it is no longer in the group's list"));
+        }
         end(w);
     } else if (row != NULL && is_being_reverted(w->core, row)) {
         timer_start(w->timer, SHARE_QUIET_MS);
@@ -982,6 +972,20 @@ void watches_wake(struct watches *all)
         if (w->is_due && !w->is_away) {
             w->retry_ms = 0;
             look_in(w, SHARE_QUIET_MS);
+        }
+    }
+}
+
+void watches_group_lost(struct watches *all, const char *group)
+{
+    struct item_watch *w;
+    size_t cursor = 0;
+
+    while ((w = map_next(all->by_key, &cursor, NULL, NULL)) != NULL) {
+        if (find(all, group, name_of(w)) == w) {
+            updatenews_end_sharing(all->core, group, name_of(w),
+                                   _("you are not in its group"));
+            end(w);
         }
     }
 }

@@ -61,4 +61,7 @@ void watches_wake(struct watches *all);
 void watches_share_only(struct core *c, const struct command *command,
                         struct map *only);
 
+/* End those of a group that the user is no longer in. */
+void watches_group_lost(struct watches *all, const char *group);
+
 #endif /* P2P_ENGINE_WATCHES_H */

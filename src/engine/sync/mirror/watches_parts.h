@@ -11,6 +11,8 @@
 #include "engine/local/profile/profile.h"
 #include "msgq/leftout.h"
 
+enum { WATCH_TOLD_MAX = 100 /* paths that get a notice */ };
+
 /* Why a watch waits until the user shares again. The letters are stored. */
 enum watch_block {
     BLOCK_NONE = 0,

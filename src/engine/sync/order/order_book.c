@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "crypto/sha256.h"
+#include "engine/core/diary/updatenews.h"
 #include "engine/core/session/absence.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
@@ -639,6 +640,10 @@ void order_book_tally(struct order *o, int code, const char *why)
     if (o->is_followed) {
         tell_follower(o, code, why);
         return;
+    }
+    if (code != 0 && code != P2P_ECANCELED && why != NULL && o->name != NULL &&
+        o->group != NULL) {
+        updatenews_end_download(o->all->core, o->group, o->name, why);
     }
     o->all->tallied_ms = loop_now_ms(o->all->core->loop);
     if (y->count++ == 0) {

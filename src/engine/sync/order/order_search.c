@@ -136,7 +136,7 @@ static void on_list(void *arg, int code, const char *text,
             code == P2P_ENOTRACKER || code == P2P_ECANCELED ? code : P2P_ENOENT,
             text);
     }
-    if (code == P2P_ENOTRACKER) {
+    if (code == P2P_ENOTRACKER || code == P2P_EPIN) {
         filelist_ask_stored(s->core->files, g->group, s->words, on_known_list,
                             g);
     } else {
@@ -174,7 +174,7 @@ static void on_groups(void *arg, int code, const char *text, json_t *result)
             search_in(s, group);
         }
     }
-    while (code == P2P_ENOTRACKER &&
+    while ((code == P2P_ENOTRACKER || code == P2P_EPIN) &&
            (g = map_next(s->core->groups, &cursor, NULL, NULL)) != NULL) {
         search_in(s, group_name(g));
     }

@@ -299,6 +299,14 @@ void continuation_add_status(struct core *c, const struct index_row *row,
             name);
         e.command = share_command(row);
         status_add(list, e);
+    } else if (f == NULL && is_followed) {
+        e.kind = STATUS_BEHIND;
+        e.key = row->by; /* one note for all of that author's items */
+        e.cause = "author_left";
+        e.is_problem = false;
+        e.message = mem_printf(_("Auto-download does not update %s: %s"), name,
+                               _("its author has left the group"));
+        status_add(list, e);
     }
     free(key);
     free(name);

@@ -26,7 +26,6 @@
 #define PATHS_KEY "removal paths "
 
 enum {
-    REMOVED_MIN = 20,
     TRASH_S = 30 * 86400, /* the members' settings are not known here */
     ONLY_MAX = 50,        /* options in the command */
 };
@@ -261,8 +260,8 @@ void removedfiles_record(struct profiledb *db, const char *top,
 {
     struct diff *d = diff_new(old, new.manifest);
     struct map *paths = list_removed(d, old, top);
-    const bool is_many =
-        map_count(paths) >= REMOVED_MIN && !is_mass_change(db, d, new.listing);
+    const bool is_many = map_count(paths) >= MASSCHANGE_MANY &&
+                         !is_mass_change(db, d, new.listing);
     struct removal_note n = {0};
     struct unpack u;
     uint8_t *value = read_row(db, NOTE_KEY, new.listing, &u);

@@ -418,6 +418,9 @@ static void history_work(void *arg)
         removedfiles_record(profile_db(s->core->profile), s->path,
                             sharing_base(s), new);
         note_damage(profile_db(s->core->profile), &s->listing);
+    } else if (sharing_base(s) != NULL && !s->is_served) { /* mirrorloss.h */
+        masschange_count_file(profile_db(s->core->profile), sharing_base(s),
+                              new);
     }
     if (undoes) {
         versions_add(profile_db(s->core->profile), undone, new);
@@ -431,6 +434,9 @@ static void history_work(void *arg)
     if (s->manifest->has_base &&
         memcmp(s->manifest->base, s->replaces, MANIFEST_HASH) != 0) {
         keep_version(s, s->base_row, new);
+    }
+    if (is_next_version(s)) {
+        masschange_review(profile_db(s->core->profile), new, s->path, NULL);
     }
 }
 

@@ -7,7 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/core/diary/diary.h"
 #include "engine/core/diary/receipt.h"
+#include "engine/core/diary/updatenews.h"
 #include "engine/core/session/session.h"
 #include "engine/core/state/core.h"
 #include "engine/core/state/task.h"
@@ -25,6 +27,7 @@
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_stage.h"
 #include "engine/sync/transfer/transfer_view.h"
+#include "msgq/status.h"
 #include "net/loop.h"
 #include "util/bitfield.h"
 #include "util/clock.h"
@@ -38,6 +41,24 @@
 
 enum { PATIENCE_MS = 5000 /* members are called meanwhile */ };
 
+static void note_conflict(struct core *c, const struct item_record *r,
+                          const char *notice)
+{
+    char *name = spelling_shown(r->name);
+
+    diary_keep_note(
+        c->diary, (struct status_entry){
+                      .kind = STATUS_CHANGED,
+                      .key = notice,
+                      .group = r->group,
+                      .name = r->name,
+                      .cause = UPDATENEWS_CONFLICT,
+                      .message = mem_printf(_("%s was changed both here and on "
+                                              "another computer of yours: %s"),
+                                            name, notice)});
+    free(name);
+}
+
 void transfer_tell_own_files(struct core *c, const struct item_record *r,
                              struct storage *s)
 {
@@ -45,6 +66,9 @@ void transfer_tell_own_files(struct core *c, const struct item_record *r,
 
     if (notice != NULL) {
         core_notice(c, NOTICE_WARNING, r->group, r->name, "%s", notice);
+        if (r->is_original) {
+            note_conflict(c, r, notice);
+        }
         free(notice);
     }
 }
