@@ -337,7 +337,7 @@ static void mirrorlist_put_and_load(void **state)
     mirrorlist_delete(db, &list[2]);
     profiledb_close(db);
     assert_int_equal(profiledb_open(*state, &db, NULL), 0);
-    mirrorlist_load(db, add_entry, found);
+    mirrorlist_load(db, add_entry, NULL, found);
     assert_string_equal(found, "u1|a b|/srv/x \xff|0;u2|b|/|1;");
     profiledb_close(db);
 }

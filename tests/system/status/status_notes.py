@@ -12,6 +12,7 @@ from backloglib import run_parts
 from clientlib import AS_OTHERS, Client, Lab, check, make_file, run, wait_for
 from clusterlib import Cluster
 from placelib import tree, wait_tracker
+from profilelib import change
 from statuslib import (add_lines, entries, jump, pass_days, problems, restart, use_jumping_clock,
                        wait_problem, write, write_essays)
 
@@ -267,6 +268,27 @@ def ended_with_the_group(lab: Lab, anna: Client, bob: Client) -> None:
     check(not entries(anna, 'unpublished'), 'her own command leaves none')
 
 
+def damaged_records(lab: Lab, anna: Client, bob: Client) -> None:
+    album, top = write(lab.path('album'), range(2), 1), write(lab.path('served'), range(1), 2)
+    orders = 'upload_file %s club --watch' % album, 'serve %s club' % top
+    for order in orders + ('follow club --into ' + bob.home,):
+        bob.do(order)
+    bob.stop()
+    for table in 'watched', 'served', 'follows':
+        check(change(bob, "UPDATE %s SET value = x'00' WHERE length(value) > 0" % table), table)
+    bob.start()
+
+    def ended() -> dict:
+        return {row['name']: row for row in bob.do('status') if row['cause'] == 'ended'}
+
+    wait_for(lambda: set(ended()) == {'album', top, None}, 'a note for each')
+    restart(bob)
+    check(len(ended()) == 3 and not problems(bob), 'they last, as notes')
+    for order in orders + ('dismiss ' + ended()[None]['id'],):
+        bob.do(order)
+    wait_for(lambda: not ended(), 'the advice to work')
+
+
 def start_slowly(member: Client, name: str) -> None:
     member.do('limit down 16K')
     member.do('follow club %s --into %s' % (name, member.home))
@@ -378,7 +400,7 @@ def main() -> None:
     run_parts(hidden_names, meant_by_the_follower, originals, moved_and_renamed, behind,
               unreadable, added_without_a_watch, edited_on_both)
     run_parts(recent_files, damage_after_dismissal, served, no_wolf, paused_download,
-              pending_removal)
+              pending_removal, damaged_records)
     run_parts(ended_with_the_group, download_stands, some_are_lost, single_files, homework,
               holder_stays_off)
     dead_tracker()

@@ -10,6 +10,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/core/diary/diary.h"
+#include "engine/core/diary/updatenews.h"
 #include "engine/group/history/group.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
@@ -17,6 +19,7 @@
 #include "engine/local/store/place.h"
 #include "engine/sync/follow/follow_known.h"
 #include "engine/sync/order/orders.h"
+#include "msgq/status.h"
 #include "net/loop.h"
 #include "util/buf.h"
 #include "util/intl.h"
@@ -204,6 +207,19 @@ void follow_rule_delete(const struct follow_rule *r)
     set(r->all->core, rule_key(r), NULL, 0);
 }
 
+static void report_damage(struct core *c)
+{
+    const char *text = _("A rule of 'follow' is lost: its record was damaged. "
+                         "'follows' lists the others.");
+
+    core_notice(c, NOTICE_ERROR, NULL, NULL, "%s", text);
+    diary_keep_note(c->diary,
+                    (struct status_entry){.kind = STATUS_BEHIND,
+                                          .key = UPDATENEWS_ENDED,
+                                          .cause = UPDATENEWS_ENDED,
+                                          .message = mem_strdup(text)});
+}
+
 static void on_stored(void *arg, const struct profiledb_row *row)
 {
     struct follows *all = arg;
@@ -219,9 +235,7 @@ static void on_stored(void *arg, const struct profiledb_row *row)
     if (row->is_damaged || u.has_failed || key == NULL || group == NULL ||
         directory == NULL || strchr(key, '/') == NULL ||
         (by == NULL) != (name == NULL)) {
-        core_notice(all->core, NOTICE_ERROR, NULL, NULL, "%s",
-                    _("A rule of 'follow' is lost: its record was damaged. "
-                      "'follows' lists the others."));
+        report_damage(all->core);
         set(all->core, mem_strndup((const char *)row->key, row->key_size), NULL,
             0);
         return;

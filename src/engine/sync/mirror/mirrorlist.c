@@ -15,7 +15,7 @@
 
 struct mirrorlist_reader {
     struct profiledb *db;
-    mirrorlist_found_cb found;
+    mirrorlist_found_cb found, damaged;
     void *arg;
 };
 
@@ -52,6 +52,9 @@ static void read_row(void *arg, const struct profiledb_row *row)
             "mirror",
             _("the record that %s is served to %s is damaged; serve it again"),
             entry.directory, entry.group);
+        if (r->damaged != NULL) {
+            r->damaged(r->arg, &entry);
+        }
         profiledb_delete(r->db, PROFILEDB_SERVED, row->key, row->key_size);
     } else {
         r->found(r->arg, &entry);
@@ -59,9 +62,10 @@ static void read_row(void *arg, const struct profiledb_row *row)
     json_decref(value);
 }
 
-void mirrorlist_load(struct profiledb *db, mirrorlist_found_cb found, void *arg)
+void mirrorlist_load(struct profiledb *db, mirrorlist_found_cb found,
+                     mirrorlist_found_cb damaged, void *arg)
 {
-    struct mirrorlist_reader r = {db, found, arg};
+    struct mirrorlist_reader r = {db, found, damaged, arg};
 
     if (profiledb_each(db, PROFILEDB_SERVED, NULL, 0, read_row, &r) < 0) {
         log_warn("mirror", "%s",

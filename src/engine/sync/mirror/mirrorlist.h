@@ -18,11 +18,12 @@ struct mirrorlist_entry {
     bool keeps_litter;
 };
 
-/* `found` borrows the entry. Damaged rows are named in the log, and dropped. */
+/* Both callbacks borrow the entry. A damaged row is named in the log, passed to
+ * `damaged` unless that is NULL, and dropped. */
 typedef void (*mirrorlist_found_cb)(void *arg,
                                     const struct mirrorlist_entry *entry);
 void mirrorlist_load(struct profiledb *db, mirrorlist_found_cb found,
-                     void *arg);
+                     mirrorlist_found_cb damaged, void *arg);
 
 bool mirrorlist_has(struct profiledb *db, const struct mirrorlist_entry *entry);
 void mirrorlist_put(struct profiledb *db, const struct mirrorlist_entry *entry);

@@ -26,6 +26,7 @@
 #include "util/log.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/standin.h"
 #include "util/text.h"
 
 /* ---- The list ---------------------------------------------------------- */
@@ -152,9 +153,21 @@ static void on_stored(void *arg, const struct mirrorlist_entry *entry)
     mirror_wake(s);
 }
 
+static void on_damaged(void *arg, const struct mirrorlist_entry *entry)
+{
+    const struct mirrors *v = arg;
+    char *group = standin_printable(entry->group, strlen(entry->group));
+    char *path = standin_printable(entry->directory, strlen(entry->directory));
+
+    updatenews_end_sharing(v->core, group, path,
+                           _("its record is damaged; serve it again"));
+    free(path);
+    free(group);
+}
+
 void mirrors_load_new(struct mirrors *v)
 {
-    mirrorlist_load(profile_db(v->core->profile), on_stored, v);
+    mirrorlist_load(profile_db(v->core->profile), on_stored, on_damaged, v);
 }
 
 void mirrors_load(struct mirrors *v)

@@ -744,8 +744,7 @@ static void on_stored(void *arg, const struct profiledb_row *row)
     struct item_watch w;
 
     if (!watches_record_read(row, &w)) {
-        profiledb_report(db, _("the record of a watch is damaged; repeat "
-                               "'share --watch'"));
+        watches_record_report_damage(all->core, row);
         profiledb_delete(db, PROFILEDB_WATCHED, row->key, row->key_size);
         return;
     }

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/core/diary/updatenews.h"
 #include "engine/core/state/core.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
@@ -14,7 +15,9 @@
 #include "engine/sync/mirror/watches_parts.h"
 #include "engine/sync/share/sharing_version.h"
 #include "trust/listing.h"
+#include "util/intl.h"
 #include "util/mem.h"
+#include "util/standin.h"
 
 void watches_record_save(const struct item_watch *w)
 {
@@ -52,6 +55,24 @@ bool watches_record_read(const struct profiledb_row *row,
     w.top_id = strtoull(rest, NULL, 16); /* release 0.2 stored none */
     *out = w;
     return true;
+}
+
+void watches_record_report_damage(struct core *c,
+                                  const struct profiledb_row *row)
+{
+    const char *why = _("the record of a watch is damaged; repeat "
+                        "'share --watch'");
+    char *key = standin_printable((const char *)row->key, row->key_size);
+    char *group = strchr(key, '/'), *name = strrchr(key, '/');
+
+    profiledb_report(profile_db(c->profile), "%s", why);
+    if (group == name) { /* the key is damaged too */
+        updatenews_end_sharing(c, "?", "?", why);
+    } else {
+        *name = '\0';
+        updatenews_end_sharing(c, group + 1, name + 1, why);
+    }
+    free(key);
 }
 
 bool watches_record_may_expose(const struct item_watch *w)

@@ -18,6 +18,11 @@ void watches_record_save(const struct item_watch *w);
 bool watches_record_read(const struct profiledb_row *row,
                          struct item_watch *out);
 
+/* Warn of a row that cannot be read, and leave a note that its watch ended. */
+struct core;
+void watches_record_report_damage(struct core *c,
+                                  const struct profiledb_row *row);
+
 /* A key in the table meta, with a folder's path: until that is shared whole,
  * a revert publishes no new files from it, and its watch waits. */
 #define WATCHES_PRIVATE_KEY "kept private %s"
