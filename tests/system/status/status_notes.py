@@ -325,6 +325,23 @@ def some_are_lost(lab: Lab, anna: Client, bob: Client) -> None:
     wait_end(anna, 'files_lost')
 
 
+def some_are_removed(lab: Lab, anna: Client, bob: Client) -> None:
+    album = write(lab.path('album'), range(60), 1, dated=True)
+    good = tree(album)
+    bob.do('follow club --into ' + bob.home)
+    for gone in range(0), range(20):
+        for n in gone:
+            os.remove('%s/%d.jpg' % (album, n))
+        anna.do('upload_file %s club' % album)
+        wait_for(lambda: tree(bob.home + '/album') == tree(album), 'the version')
+    entry = note(bob, 'files_lost')
+    check(entry['message'].startswith('20 of the 60'), 'a member hears of the removal')
+    note(anna, 'files_removed')
+    check(not entries(anna, 'files_lost'), 'the author has one note')
+    bob.do(entry['command'])
+    check(tree(bob.home + '/album') == good, 'the advice brings them back')
+
+
 def single_files(lab: Lab, anna: Client, bob: Client) -> None:
     top = write(lab.path('served'), range(45), 1, dated=True)
     anna.do('serve %s club' % top)
@@ -402,7 +419,7 @@ def main() -> None:
     run_parts(recent_files, damage_after_dismissal, served, no_wolf, paused_download,
               pending_removal, damaged_records)
     run_parts(ended_with_the_group, download_stands, some_are_lost, single_files, homework,
-              holder_stays_off)
+              holder_stays_off, some_are_removed)
     dead_tracker()
     subprocess.run([sys.executable, MODEL, '--status'], check=True)
 

@@ -35,6 +35,7 @@ struct mass_judge {
     struct massrow row;
     struct mass_loss step; /* from `old` */
     uint32_t same;         /* files of `new` that `old` has */
+    bool is_received;      /* `new` was published on another computer */
     bool was_open;
     bool loses_old;            /* most of what the step loses has an old date */
     struct manifest *way_back; /* of a change that has just been opened */
@@ -355,7 +356,8 @@ static bool judge(struct mass_judge *j)
     d = diff_new(j->old, j->new.manifest);
     counts = diff_count(d);
     old_lost = count_old(j, j->old, d, DIFF_CHANGED);
-    if (counts.of[DIFF_REMOVED] < MASSCHANGE_MANY) { /* see removedfiles.h */
+    /* The publisher has another note for many removals; see removedfiles.h. */
+    if (j->is_received || counts.of[DIFF_REMOVED] < MASSCHANGE_MANY) {
         old_lost += count_old(j, j->old, d, DIFF_REMOVED);
     }
     diff_free(d);
@@ -393,12 +395,13 @@ struct mass_verdict masschange_preview(struct profiledb *db,
 }
 
 void masschange_judge(struct profiledb *db, const struct manifest *old,
-                      struct signed_manifest new)
+                      struct signed_manifest new, bool is_received)
 {
     bool is_done = false;
 
     while (!is_done) { /* the user may answer meanwhile */
-        struct mass_judge j = {.db = db, .old = old, .new = new};
+        struct mass_judge j = {
+            .db = db, .old = old, .new = new, .is_received = is_received};
 
         is_done = !judge(&j);
         if (j.row.is_open && j.way_back != NULL) {

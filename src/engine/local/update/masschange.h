@@ -34,7 +34,7 @@ struct mass_verdict masschange_preview(struct profiledb *db,
                                        const struct manifest *old,
                                        struct signed_manifest new);
 void masschange_judge(struct profiledb *db, const struct manifest *old,
-                      struct signed_manifest new);
+                      struct signed_manifest new, bool is_received);
 
 /* When the files of `new` lie at `top`: a change of a few files is closed if
  * they were only edited. `layout` may be NULL. */

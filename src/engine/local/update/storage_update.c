@@ -522,7 +522,7 @@ static void keep_version(const struct opener *o, const struct item_record *old)
     const struct signed_manifest new = {&o->r->listing, o->r->manifest};
 
     if (old != NULL && old->listing.serial < new.listing->serial) {
-        masschange_judge(o->db, old->manifest, new);
+        masschange_judge(o->db, old->manifest, new, true);
         masschange_count_file(o->db, old->manifest, new);
         versions_add(
             o->db, (struct signed_manifest){&old->listing, old->manifest}, new);

@@ -414,7 +414,8 @@ static void history_work(void *arg)
                         inquiry_fits(&s->in_the_way, s->parent);
 
     if (is_next_version(s)) {
-        masschange_judge(profile_db(s->core->profile), sharing_base(s), new);
+        masschange_judge(profile_db(s->core->profile), sharing_base(s), new,
+                         false);
         removedfiles_record(profile_db(s->core->profile), s->path,
                             sharing_base(s), new);
         note_damage(profile_db(s->core->profile), &s->listing);
