@@ -217,6 +217,22 @@ def served(lab: Lab, anna: Client, bob: Client) -> None:
     note(anna, 'files_lost')
 
 
+def served_wording(lab: Lab, anna: Client, bob: Client) -> None:
+    top = write(lab.path('served'), range(10), 1)
+    serve = 'serve %s club' % top
+    anna.do(serve)
+    for numbers, seed in (range(10), 2), (range(10, 30), 1):
+        write(top, numbers, seed)
+        anna.do(serve)
+    for n in range(5, 30):
+        os.remove('%s/%d.jpg' % (top, n))
+    anna.do(serve)
+    lost, total = re.match(r'(\d+) of the (\d+)', note(anna, 'files_lost')['message']).groups()
+    check(10 < int(lost) <= int(total), 'no more files are lost than there were')
+    anna.do('unserve %s club' % top)
+    check('you stopped sharing' in note(anna, 'unpublished', 'paused')['message'], 'not a pause')
+
+
 def no_wolf(lab: Lab, anna: Client, bob: Client) -> None:
     outbox, album = write(lab.path('outbox'), range(2), 1), write(lab.path('album'), range(30), 1)
     for top in outbox, album:
@@ -417,7 +433,7 @@ def main() -> None:
     run_parts(hidden_names, meant_by_the_follower, originals, moved_and_renamed, behind,
               unreadable, added_without_a_watch, edited_on_both)
     run_parts(recent_files, damage_after_dismissal, served, no_wolf, paused_download,
-              pending_removal, damaged_records)
+              pending_removal, damaged_records, served_wording)
     run_parts(ended_with_the_group, download_stands, some_are_lost, single_files, homework,
               holder_stays_off, some_are_removed)
     dead_tracker()
