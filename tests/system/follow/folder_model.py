@@ -682,7 +682,8 @@ class Troubles:
     def end(self, kind):
         """Whatever has happened to the album, the beacon is watched and held until now."""
         def wait_told(one):
-            wait_for(lambda: any(row['name'] == 'beacon' or row['cause'] in ('removed', 'author_left')
+            causes = 'removed', 'author_left'
+            wait_for(lambda: any(row['name'] == 'beacon' or row['cause'] in causes
                                  for row in one.do('status') if row['kind'] != 'only_copy'),
                      '%s to hear of: %s' % (one.name, kind))
 
