@@ -208,6 +208,7 @@ void main_peers_draw_load(const struct spot *s)
     const struct row_peer *p = s->row;
     const bool is_busy = p->load >= WORDING_BUSY;
     const int use = p->use < 100 ? p->use : 100,
+              own = p->own_use < use ? p->own_use : use,
               meter = s->width - PEERS_NUMBER;
 
     if (use < 0) {
@@ -215,8 +216,7 @@ void main_peers_draw_load(const struct spot *s)
         return;
     }
     draw_bar_in(s->c, s->x, s->y, meter, use, is_busy ? ROLE_BUSY : ROLE_FRAME);
-    for (int i = 0;
-         i < draw_bar_cells(meter, p->own_use < use ? p->own_use : use); i++) {
+    for (int i = 0; own > 0 && i < draw_bar_cells(meter, own); i++) {
         canvas_sign(s->c, s->x + i, s->y, GLYPH_BLOCK, ROLE_TEXT);
     }
     draw_format(s->c, s->x + meter, s->y, PEERS_NUMBER,
