@@ -17,6 +17,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/core/session/session_dht.h"
 #include "engine/core/state/saves.h"
 #include "engine/local/profile/profile.h"
 #include "engine/sync/lan/lan.h"
@@ -265,6 +266,56 @@ size_t session_primary(const struct session *s)
 {
     (void)s;
     return 0;
+}
+
+/* The played tracker has no name in the DHT. */
+char *session_dht_line(const struct session *s, const char *addresses,
+                       const char *name)
+{
+    (void)s;
+    (void)addresses;
+    (void)name;
+    return NULL;
+}
+
+const char *session_dht_name_at(const struct session *s, const char *far_end)
+{
+    (void)s;
+    (void)far_end;
+    return NULL;
+}
+
+bool session_dht_is_allowed(const struct session *s, const char *pin)
+{
+    (void)s;
+    (void)pin;
+    return false;
+}
+
+struct tunnel *session_dht_use_tunnel(struct session *s, const char *pin)
+{
+    (void)s;
+    (void)pin;
+    return NULL;
+}
+
+bool session_dht_take_first_use(struct session *s, const char *pin)
+{
+    (void)s;
+    (void)pin;
+    return false;
+}
+
+void session_dht_retire(struct session *s, const char *pin)
+{
+    (void)s;
+    (void)pin;
+}
+
+void session_dht_hurry(struct session *s, bool is_forced)
+{
+    (void)s;
+    (void)is_forced;
 }
 
 /* The real one would link the real session. */
