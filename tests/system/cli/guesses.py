@@ -96,8 +96,10 @@ def misspelt(bob: Shell) -> None:
     check('no group club/,' in bob.expect(5, 'ls', 'club/').stderr, 'with the word as it was typed')
     for typed, meant in ('send', 'share'), ('receive', 'get'), ('GTE', 'get'):
         check("did you mean '%s'" % meant in bob.expect(2, typed, 'a.jpg').stderr, typed)
-    check(bob.do('Ls', 'club') == bob.do('ls', 'club') == bob.do('-c', 'LIST_FILES club')
-          and bob.do('Tracker', 'CERT') == bob.do('tracker', 'cert'), 'commands ignore case')
+    # The counts of copies may still change between two lists.
+    wait_for(lambda: bob.do('Ls', 'club') == bob.do('ls', 'club')
+             == bob.do('-c', 'LIST_FILES club'), 'the same list in any case of letters')
+    check(bob.do('Tracker', 'CERT') == bob.do('tracker', 'cert'), 'commands ignore case')
     shown = bob.expect(0, '--print-config', 'Get', '2026')
     check('Get:2026' in shown.stdout and not shown.stderr, 'but HOST PORT stays that')
     for words in [], ['get']:
