@@ -133,7 +133,7 @@ def impostor(net, lab, dht, alice, name, bob):
             stdout=subprocess.PIPE) as tool:
         try:
             check(tool.stdout.readline() == b'stored\n', 'a false record is stored')
-            wait_for(lambda: bob.ask('list_files lab').get('error', {}).get('code') == 'wrong_pin',
+            wait_for(lambda: bob.ask('list_groups').get('error', {}).get('code') == 'wrong_pin',
                      'the member to refuse the impostor')
             carol.refused('join %s carol' % line, 'wrong_pin')
             carol.do('list')  # its last command gives the exit status
