@@ -76,7 +76,10 @@ class Story:
         self.values['TRACKER_LINE'] = wait_for(
             lambda: re.search(r'p2p:\S+', self.type(MOVE[:1])), 'the tracker')[0]
         self.type(MOVE[1:])
-        wait_for(lambda: self.box.host.address in self.friend.run('p2ptui trackers'), 'bob to move')
+        # He keeps the address that answers first.
+        addresses = self.box.host.address + ':', '[%s]:' % self.box.host.address6
+        wait_for(lambda: any(row['address'].startswith(addresses) and row['logged_in']
+                             for row in self.friend.result('p2ptui trackers')), 'bob to move')
         self.laptop.run('p2ptui host stop; p2ptui quit')
 
         self.url = re.search(r'https://\S+/', self.type(LINK[:1]))[0]
