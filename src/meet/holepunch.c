@@ -270,17 +270,21 @@ static void probe_target(struct holepunch *h, struct probe_target *t,
                t == &h->targets[TARGET_HEARD] ? h->heard.cookie : NULL);
 }
 
+/* The side with random ports takes no turns: it sends to one port, with a low
+ * TTL. Else two who call each other would both wait for the other's turn, and a
+ * call to a computer that is off would hold up all others. */
 static bool begin_search(struct holepunch *h, int64_t now_ms)
 {
     struct holepunch_limits *l = h->limits;
 
-    if (l->searching != NULL || now_ms < l->next_search_ms) {
+    if (!h->has_random_ports &&
+        (l->searching != NULL || now_ms < l->next_search_ms)) {
         return false;
     }
     for (size_t i = 0; i < SEARCHES_PER_HOUR; i++) {
         if (l->free_from_ms[i] <= now_ms) {
             l->free_from_ms[i] = now_ms + HOUR_MS;
-            l->searching = h;
+            l->searching = h->has_random_ports ? l->searching : h;
             h->search.free_from_ms = &l->free_from_ms[i];
             return true;
         }

@@ -343,7 +343,7 @@ static void count(void *arg, unsigned socket, const struct sockaddr *to,
 {
     int64_t pause_ms = now_ms - stranger.last_search_ms;
 
-    (void)arg, (void)ttl, (void)probe;
+    (void)arg, (void)probe;
     assert_int_equal(address_scope(to), IPSCOPE_FAR);
     assert_true(address_port(to) >= 1024);
     stranger.over_ip6 += socket == HOLEPUNCH_IP6;
@@ -351,7 +351,10 @@ static void count(void *arg, unsigned socket, const struct sockaddr *to,
         stranger.probes++;
         return;
     }
-    if (stranger.searched++ > 0) {
+    if (socket >= HOLEPUNCH_FIRST_SPARE) {
+        stranger.searched++;
+        assert_in_range(ttl, 3, 7);
+    } else if (stranger.searched++ > 0) {
         assert_true(pause_ms >= 1000 / SEARCH_PROBES_PER_SECOND);
         stranger.longest_pause_ms = MAX(stranger.longest_pause_ms, pause_ms);
     }
@@ -446,9 +449,22 @@ static void run_limits_searches(void **state)
         assert_int_equal(pester(&plan, 600000), PATH_RATIONED);
         assert_in_range(stranger.searched, SEARCH_PROBES,
                         SEARCHES_PER_HOUR * SEARCH_PROBES);
-        assert_true(stranger.longest_pause_ms >= SEARCH_APART_MS);
+        assert_true(plan.has_random_ports ||
+                    stranger.longest_pause_ms >= SEARCH_APART_MS);
         assert_true(now_ms - stranger.last_search_ms > 200000);
     }
+}
+
+static void run_opens_random_ports_for_all_attempts_at_once(void **state)
+{
+    struct path_plan plan = plan_of(PATH_CALLEE);
+
+    (void)state;
+    plan.has_random_ports = true;
+    plan.other =
+        (struct path_addresses){.ip4 = {203, 0, 113, 9}, .port4 = INNER_PORT};
+    (void)pester(&plan, 1000);
+    assert_int_equal(stranger.searched, 5 * SEARCH_PROBES_PER_SECOND);
 }
 
 static void run_tries_ip6_between_strict_routers(void **state)
@@ -628,6 +644,8 @@ int main(void)
         cmocka_unit_test_setup(run_sends_nothing_to_private_addresses, set_up),
         cmocka_unit_test_setup(run_gives_a_stranger_only_a_ration, set_up),
         cmocka_unit_test_setup(run_limits_searches, set_up),
+        cmocka_unit_test_setup(run_opens_random_ports_for_all_attempts_at_once,
+                               set_up),
         cmocka_unit_test_setup(run_tries_ip6_between_strict_routers, set_up),
         cmocka_unit_test_setup(succeed_forgives_only_the_searched_host, set_up),
         cmocka_unit_test(probe_read_needs_secret_nonce_and_role),
