@@ -40,6 +40,7 @@ struct caller_mailbox {
 struct caller {
     struct dht *dht;
     uint8_t secret[TUNNEL_SECRET_SIZE];
+    int64_t newer_than;
     const struct caller_hooks *hooks;
     void *arg;
 
@@ -73,6 +74,7 @@ static void on_record(void *user, const struct dht_item *item)
     struct address_record record;
 
     if (record_read_address(&d->keys, item, &record) &&
+        record.time > d->caller->newer_than &&
         (!d->has_record || record.time > d->record.time)) {
         d->record = record;
         d->has_record = true;
@@ -111,7 +113,7 @@ static void look_up(struct caller *c, struct caller_day *d)
 
 static bool is_fresh(const struct caller *c, const struct address_record *r)
 {
-    return llabs(c->now.wall - r->time) <= RECORD_FRESH_S;
+    return llabs(c->now.wall - r->time) <= TUNNEL_FRESH_S;
 }
 
 /* A record from a clock that was ahead must not hide a fresh one. Around
@@ -146,7 +148,7 @@ static void try_other_days(struct caller *c)
     const struct caller_day *today = &c->days[0];
     const bool is_hopeful = today->has_record && is_fresh(c, &today->record);
 
-    if (c->tried_other_days || !c->is_heard ||
+    if (c->tried_other_days || c->newer_than > 0 || !c->is_heard ||
         (is_hopeful && c->now.ms < c->started_at + OTHER_DAYS_MS)) {
         return;
     }
@@ -329,7 +331,7 @@ static enum tunnel_failure outcome(const struct caller *c)
     if (c->path_failure == TUNNEL_BOTH_STRICT) {
         return TUNNEL_BOTH_STRICT;
     }
-    return c->now.wall - c->record.time > RECORD_FRESH_S ? TUNNEL_LAST_SEEN
+    return c->now.wall - c->record.time > TUNNEL_FRESH_S ? TUNNEL_LAST_SEEN
                                                          : TUNNEL_NO_ANSWER;
 }
 
@@ -380,12 +382,14 @@ int64_t caller_last_seen(const struct caller *c)
 
 struct caller *caller_new(struct dht *d,
                           const uint8_t secret[TUNNEL_SECRET_SIZE],
-                          const struct caller_hooks *hooks, void *arg)
+                          int64_t newer_than, const struct caller_hooks *hooks,
+                          void *arg)
 {
     struct caller *c = mem_calloc(1, sizeof *c);
 
     c->dht = d;
     memcpy(c->secret, secret, sizeof c->secret);
+    c->newer_than = newer_than;
     c->hooks = hooks;
     c->arg = arg;
     return c;

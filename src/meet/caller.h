@@ -24,10 +24,11 @@ struct caller_hooks {
     bool (*is_answered)(void *arg); /* a probe has come on that path */
 };
 
-/* `hooks` must stay. */
+/* `newer_than` is as in tunnel_call(). `hooks` must stay. */
 struct caller *caller_new(struct dht *d,
                           const uint8_t secret[TUNNEL_SECRET_SIZE],
-                          const struct caller_hooks *hooks, void *arg);
+                          int64_t newer_than, const struct caller_hooks *hooks,
+                          void *arg);
 void caller_free(struct caller *c); /* NULL is allowed */
 
 /* TUNNEL_OK while the attempt goes on. */

@@ -85,7 +85,9 @@ static void publish(struct helper *h, const struct tunnel_message *message)
 
     in->helper = h;
     in->id = message->id;
-    in->publisher = publisher_new(h->dht, message->secret, &hooks, in);
+    in->publisher =
+        publisher_new(h->dht, message->secret,
+                      message->type == TUNNEL_MSG_PUBLISH_SLOW, &hooks, in);
     LIST_INSERT_HEAD(&h->incoming, in, entry);
 }
 
@@ -111,7 +113,8 @@ void incoming_take(struct helper *h, const struct tunnel_message *message)
     while (in != NULL && in->id != message->id) {
         in = LIST_NEXT(in, entry);
     }
-    if (in == NULL && message->type == TUNNEL_MSG_PUBLISH) {
+    if (in == NULL && (message->type == TUNNEL_MSG_PUBLISH ||
+                       message->type == TUNNEL_MSG_PUBLISH_SLOW)) {
         publish(h, message);
     } else if (in != NULL && message->type == TUNNEL_MSG_EXPECT) {
         publisher_retry(in->publisher);

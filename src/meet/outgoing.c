@@ -89,7 +89,7 @@ static void end_attempt(struct outgoing *out)
     helper_wake(out->helper);
 }
 
-static void begin_attempt(struct outgoing *out);
+static void begin_attempt(struct outgoing *out, int64_t newer_than);
 
 /* ---- Paths ---- */
 
@@ -111,7 +111,7 @@ static void on_stall(void *arg, struct helper_path *p, bool is_stalled)
 
     (void)p;
     if (is_stalled) {
-        begin_attempt(out);
+        begin_attempt(out, 0);
     } else {
         end_attempt(out);
         open_streams(out);
@@ -166,7 +166,7 @@ static bool is_answered(void *arg)
     return facts.is_answered;
 }
 
-static void begin_attempt(struct outgoing *out)
+static void begin_attempt(struct outgoing *out, int64_t newer_than)
 {
     static const struct caller_hooks hooks = {on_step, punch, is_answered};
 
@@ -175,7 +175,8 @@ static void begin_attempt(struct outgoing *out)
     }
     helper_hold_address(out->helper);
     out->step = TUNNEL_STEP_DHT;
-    out->caller = caller_new(out->helper->dht, out->secret, &hooks, out);
+    out->caller =
+        caller_new(out->helper->dht, out->secret, newer_than, &hooks, out);
     helper_wake(out->helper);
 }
 
@@ -258,7 +259,7 @@ static bool is_closing(const struct helper_path *p)
     return !facts.is_open;
 }
 
-static void add_call(struct outgoing *out, uint32_t id)
+static void add_call(struct outgoing *out, uint32_t id, int64_t newer_than)
 {
     struct waiting_call *call = mem_calloc(1, sizeof *call);
 
@@ -273,7 +274,7 @@ static void add_call(struct outgoing *out, uint32_t id)
     } else if (out->caller != NULL) {
         tell_step(out, id);
     } else {
-        begin_attempt(out);
+        begin_attempt(out, newer_than);
     }
 }
 
@@ -297,7 +298,8 @@ static void cancel_call(const struct helper *h, uint32_t id)
 void outgoing_take(struct helper *h, const struct tunnel_message *message)
 {
     if (message->type == TUNNEL_MSG_CALL) {
-        add_call(find_or_add(h, message->secret), message->id);
+        add_call(find_or_add(h, message->secret), message->id,
+                 message->last_seen);
     } else if (message->type == TUNNEL_MSG_CANCEL) {
         cancel_call(h, message->id);
     }

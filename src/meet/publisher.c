@@ -13,10 +13,8 @@
 #include "util/ratelimit.h"
 
 enum {
-    QUICK_POLL_MS = 1000, /* also the least gap between routine jobs */
-    POLL_MS = 5000,
+    QUICK_POLL_MS = 1000,   /* also the least gap between routine jobs */
     AFTER_CALL_MS = 30000,  /* of quick polls: callers come in crowds */
-    ROUND_MS = 600000,      /* of puts */
     EARLY_ROUND_MS = 60000, /* when the record is outdated */
     PUT_GAP_MS = 5000,      /* within a routine round */
     LOOKUP_MS = 3600000,
@@ -32,6 +30,18 @@ enum {
     URGENT_EVERY_S = 300,
     DAYS = 2,
 };
+
+struct publisher_pace {
+    int64_t poll_ms;
+    int64_t round_ms;  /* of puts; below TUNNEL_FRESH_S */
+    int64_t expect_ms; /* of quick polls, at a new address */
+    unsigned patience; /* silent polls before the next one comes quickly */
+};
+
+/* A call should be read within the 12 s in which its probes have a low TTL. */
+static const struct publisher_pace usual_pace = {5000, 600000,
+                                                 PUBLISHER_EXPECT_MS, 1};
+static const struct publisher_pace slow_pace = {8000, 1200000, 120000, 0};
 
 struct epoch {
     bool is_valid;
@@ -49,6 +59,7 @@ struct publisher_day {
 struct publisher {
     struct dht *dht;
     uint8_t secret[TUNNEL_SECRET_SIZE];
+    const struct publisher_pace *pace;
     const struct publisher_hooks *hooks;
     void *arg;
 
@@ -241,7 +252,7 @@ static void move(struct publisher *p)
 {
     p->has_published = false;
     p->epochs[0].is_valid = p->epochs[1].is_valid = false;
-    publisher_expect_calls(p, p->now.ms + PUBLISHER_EXPECT_MS);
+    publisher_expect_calls(p, p->now.ms + p->pace->expect_ms);
 }
 
 static bool may_hurry(struct publisher *p)
@@ -318,7 +329,8 @@ static bool needs_round(const struct publisher *p)
 
     return p->now.knows_own &&
            p->now.ms >=
-               p->round_at - (is_outdated ? ROUND_MS - EARLY_ROUND_MS : 0);
+               p->round_at -
+                   (is_outdated ? p->pace->round_ms - EARLY_ROUND_MS : 0);
 }
 
 static void begin_round(struct publisher *p)
@@ -330,7 +342,7 @@ static void begin_round(struct publisher *p)
     renew_epoch(p);
     p->published = p->now.own;
     p->has_published = true;
-    p->round_at = p->now.ms + ROUND_MS;
+    p->round_at = p->now.ms + p->pace->round_ms;
     for (size_t i = 0; i < DAYS; i++) {
         struct publisher_day *d = &p->days[i];
 
@@ -369,10 +381,11 @@ static bool has_two_days(const struct publisher *p)
 
 static int64_t poll_due(const struct publisher *p)
 {
-    const bool is_quick = (p->polled_at < p->quick_until ||
-                           p->silent_polls > 1 || p->dissents > 0) &&
-                          p->silent_polls < RECORD_MAILBOXES;
-    const int64_t gap = has_two_days(p) ? POLL_MS / 2 : POLL_MS;
+    const bool is_quick =
+        (p->polled_at < p->quick_until || p->silent_polls > p->pace->patience ||
+         p->dissents > 0) &&
+        p->silent_polls < RECORD_MAILBOXES;
+    const int64_t gap = p->pace->poll_ms / (has_two_days(p) ? 2 : 1);
 
     return MAX(p->polled_at + (is_quick ? QUICK_POLL_MS : gap), p->quiet_until);
 }
@@ -484,12 +497,14 @@ void publisher_retry(struct publisher *p)
 
 struct publisher *publisher_new(struct dht *d,
                                 const uint8_t secret[TUNNEL_SECRET_SIZE],
+                                bool is_slow,
                                 const struct publisher_hooks *hooks, void *arg)
 {
     struct publisher *p = mem_calloc(1, sizeof *p);
 
     p->dht = d;
     memcpy(p->secret, secret, sizeof p->secret);
+    p->pace = is_slow ? &slow_pace : &usual_pace;
     p->hooks = hooks;
     p->arg = arg;
     p->retry_ms = RETRY_MS;

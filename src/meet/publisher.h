@@ -31,9 +31,10 @@ struct publisher_hooks {
     void (*renew)(void *arg);
 };
 
-/* `hooks` must stay. */
+/* `is_slow` is as in struct tunnel_listener. `hooks` must stay. */
 struct publisher *publisher_new(struct dht *d,
                                 const uint8_t secret[TUNNEL_SECRET_SIZE],
+                                bool is_slow,
                                 const struct publisher_hooks *hooks, void *arg);
 void publisher_free(struct publisher *p); /* NULL is allowed */
 

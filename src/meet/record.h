@@ -22,7 +22,6 @@ enum {
     RECORD_DAY_S = 86400,
     RECORD_MAILBOXES = 6, /* the nodes that hold the call record */
     RECORD_CALLS_MAX = 24,
-    RECORD_FRESH_S = 1500, /* an older address record means "last seen" */
 };
 
 /* What a publisher or a caller knows of the present. */

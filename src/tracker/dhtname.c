@@ -96,7 +96,8 @@ static void on_stream(void *arg, int fd, const char *address)
 
 void dhtname_set_needed(struct dhtname *d, bool is_needed)
 {
-    static const struct tunnel_listener listener = {on_state, on_stream};
+    static const struct tunnel_listener listener = {.on_state = on_state,
+                                                    .on_stream = on_stream};
     uint8_t pin[CONTACT_PIN_SIZE] = {0};
 
     if (!is_needed) {

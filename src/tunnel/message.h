@@ -23,7 +23,7 @@ enum tunnel_message_type {
     TUNNEL_MSG_PUBLISH,  /* id, secret */
     TUNNEL_MSG_EXPECT,   /* id */
     TUNNEL_MSG_WITHDRAW, /* id */
-    TUNNEL_MSG_CALL,     /* id, secret */
+    TUNNEL_MSG_CALL,     /* id, secret; last_seen is `newer_than` */
     TUNNEL_MSG_CANCEL,   /* id */
     /* Both ways. */
     TUNNEL_MSG_NODES, /* nodes */
@@ -41,6 +41,8 @@ enum tunnel_message_type {
     TUNNEL_MSG_OFFER,  /* id, secret */
     TUNNEL_MSG_ANSWER, /* id, secret, place */
     TUNNEL_MSG_PUNCH,  /* id, place */
+    /* As TUNNEL_MSG_PUBLISH, for a listener with `is_slow`. */
+    TUNNEL_MSG_PUBLISH_SLOW,
 };
 
 struct tunnel_node {

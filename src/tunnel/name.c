@@ -20,12 +20,21 @@ static char lower(char c)
     return c >= 'A' && c <= 'Z' ? (char)(c - 'A' + 'a') : c;
 }
 
-void tunnel_name_new(char out[TUNNEL_NAME_SIZE])
+void tunnel_name_from(const uint8_t bytes[TUNNEL_LETTERS],
+                      char out[TUNNEL_NAME_SIZE])
 {
     for (size_t i = 0; i < TUNNEL_LETTERS; i++) {
-        out[i] = base32[random_below(sizeof base32 - 1)];
+        out[i] = base32[bytes[i] % (sizeof base32 - 1)];
     }
     memcpy(out + TUNNEL_LETTERS, TUNNEL_NAME_SUFFIX, sizeof TUNNEL_NAME_SUFFIX);
+}
+
+void tunnel_name_new(char out[TUNNEL_NAME_SIZE])
+{
+    uint8_t bytes[TUNNEL_LETTERS];
+
+    random_fill(bytes, sizeof bytes);
+    tunnel_name_from(bytes, out);
 }
 
 bool tunnel_is_name(const char *host)

@@ -12,10 +12,13 @@
 enum {
     TUNNEL_LETTERS = 16, /* of base32, in lower case */
     TUNNEL_NAME_SIZE = TUNNEL_LETTERS + sizeof TUNNEL_NAME_SUFFIX,
-    TUNNEL_HALF_PIN = 16, /* the bytes of a pin that an invitation holds */
+    TUNNEL_HALF_PIN = 16,    /* the bytes of a pin that an invitation holds */
+    TUNNEL_GROUP_NAMES = 64, /* of members' computers, that a group keeps */
 };
 
 void tunnel_name_new(char out[TUNNEL_NAME_SIZE]);
+void tunnel_name_from(const uint8_t bytes[TUNNEL_LETTERS],
+                      char out[TUNNEL_NAME_SIZE]);
 
 /* Is this host, without a port, a well-formed name? Case does not matter. */
 bool tunnel_is_name(const char *host);

@@ -40,6 +40,7 @@ enum {
     TUNNEL_CALL_MS = 30000,        /* an attempt ends by itself after this */
     TUNNEL_CALL_SEARCH_MS = 60000, /* or this, if it searches ports */
     TUNNEL_CALL_MAX_MS = TUNNEL_CALL_SEARCH_MS + 5000, /* whatever happens */
+    TUNNEL_FRESH_S = 1500, /* an older address record means "last seen" */
 };
 
 /* Bytes that say where a helper can be reached. Only helpers read them. */

@@ -395,7 +395,8 @@ tunnel_publish(struct tunnel *t, const char *name,
     p->news = timer_new(t->loop, on_news, p);
     LIST_INSERT_HEAD(&t->publications, p, link);
     tunnel_secret(name, half_pin, p->request.secret);
-    request(t, &p->request, TUNNEL_MSG_PUBLISH);
+    request(t, &p->request,
+            listener->is_slow ? TUNNEL_MSG_PUBLISH_SLOW : TUNNEL_MSG_PUBLISH);
     return p;
 }
 
@@ -446,6 +447,7 @@ new_call(struct tunnel *t, const struct tunnel_caller *caller, void *arg)
 
 struct tunnel_call *tunnel_call(struct tunnel *t, const char *name,
                                 const uint8_t half_pin[TUNNEL_HALF_PIN],
+                                int64_t newer_than,
                                 const struct tunnel_caller *caller, void *arg)
 {
     struct tunnel_call *c = new_call(t, caller, arg);
@@ -453,6 +455,7 @@ struct tunnel_call *tunnel_call(struct tunnel *t, const char *name,
     if (tunnel_is_name(name)) {
         timer_start(c->deadline, TUNNEL_CALL_MAX_MS);
         tunnel_secret(name, half_pin, c->request.secret);
+        c->request.last_seen = newer_than;
         request(t, &c->request, TUNNEL_MSG_CALL);
     } else {
         c->request.type = TUNNEL_MSG_CANCEL; /* asks nothing of a helper */

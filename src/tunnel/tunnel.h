@@ -58,6 +58,8 @@ struct tunnel_listener {
     /* `fd` is non-blocking and the callee's. `address`, as "ip:port", is the
      * caller's real one, and is public. */
     void (*on_stream)(void *arg, int fd, const char *address);
+    /* Answer calls some seconds later, for two thirds of the traffic. */
+    bool is_slow;
 };
 
 /* `name` must be well-formed. `listener` must outlive the publication. */
@@ -92,9 +94,14 @@ struct tunnel_caller {
 
 /* Opens one stream: at once if there is a path to that name, else after an
  * attempt to meet, which all calls of one name share. A `name` that is not
- * well-formed ends with TUNNEL_NO_RECORD. `caller` must outlive the call. */
+ * well-formed ends with TUNNEL_NO_RECORD. `caller` must outlive the call.
+ *
+ * With a time in `newer_than`, in seconds since 1970, only later records count.
+ * Without one the attempt ends after a single look-up, with TUNNEL_NO_RECORD.
+ * 0 makes a whole attempt. */
 struct tunnel_call *tunnel_call(struct tunnel *t, const char *name,
                                 const uint8_t half_pin[TUNNEL_HALF_PIN],
+                                int64_t newer_than,
                                 const struct tunnel_caller *caller, void *arg);
 
 /* Frees `c`; no callback follows. The attempt goes on to its end, so that the

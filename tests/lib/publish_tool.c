@@ -38,7 +38,8 @@ static void on_stream(void *arg, int fd, const char *address)
 
 int main(int argc, char **argv)
 {
-    static const struct tunnel_listener listener = {on_state, on_stream};
+    static const struct tunnel_listener listener = {.on_state = on_state,
+                                                    .on_stream = on_stream};
     struct contact nodes[TUNNEL_FIRST_NODES_MAX];
     uint8_t half_pin[TUNNEL_HALF_PIN];
     struct loop *l;

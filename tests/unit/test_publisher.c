@@ -38,7 +38,7 @@ struct computer {
     bool is_in;
     enum tunnel_step step;
     enum tunnel_failure failure;
-    int64_t last_seen;
+    int64_t last_seen, newer_than;
 };
 
 static struct town {
@@ -46,7 +46,7 @@ static struct town {
     int64_t first_wall;
     struct computer founder, friends[FRIENDS];
     struct publisher *publisher;
-    bool is_asleep;
+    bool is_asleep, is_slow;
     struct tunnel_state state;
     size_t answers, renewals;
     size_t sent_before, most_in_window;
@@ -241,7 +241,7 @@ static void begin_call(struct computer *c)
         c->client = dhtsim_client(town.sim);
     }
     c->is_in = false;
-    c->caller = caller_new(c->client->dht, secret, &hooks, c);
+    c->caller = caller_new(c->client->dht, secret, c->newer_than, &hooks, c);
 }
 
 /* How long all calls took to end. */
@@ -267,8 +267,8 @@ static void start_publisher(void)
     static const struct publisher_hooks hooks = {on_state, on_call, renew};
 
     publisher_free(town.publisher);
-    town.publisher =
-        publisher_new(town.founder.client->dht, secret, &hooks, NULL);
+    town.publisher = publisher_new(town.founder.client->dht, secret,
+                                   town.is_slow, &hooks, NULL);
 }
 
 static void open_town(int64_t time_of_day, uint64_t seed)
@@ -389,6 +389,53 @@ static void waiting_for_a_day_is_cheap(void **state)
     assert_int_equal(town.renewals, 0);
     assert_int_equal(c->to_private + town.sim->floods, 0);
     assert_gets_in(15 * SECOND);
+}
+
+/* It leaves a third of 15 MB for a member's own calls. */
+static void slow_publisher_is_cheaper(void **state)
+{
+    (void)state;
+    open_town(NOON, 1);
+    town.is_slow = true;
+    start_publisher();
+    for (int hour = 0; hour < 24; hour++) {
+        town.sim->churn = 2 * hour;
+        pass(HOUR);
+    }
+    print_message("%zu bytes\n", town.founder.client->bytes);
+    assert_in_range(town.founder.client->bytes, 0, 10000000);
+    for (int i = 0; i < 10; i++) {
+        pass(3 * MINUTE);
+        town.friends[0].newer_than =
+            now_of(&town.founder).wall - TUNNEL_FRESH_S;
+        assert_gets_in(20 * SECOND);
+    }
+}
+
+static void call_for_a_newer_record_is_one_lookup(void **state)
+{
+    struct computer *c = town.friends;
+    size_t whole;
+
+    (void)state;
+    found_at(NOON);
+    town.is_asleep = true;
+    pass(MINUTE);
+    begin_call(c);
+    (void)finish_calls();
+    assert_int_equal(c->failure, TUNNEL_NO_ANSWER);
+    whole = c->client->bytes;
+
+    c->newer_than = c->last_seen;
+    begin_call(c);
+    (void)finish_calls();
+    assert_int_equal(c->failure, TUNNEL_NO_RECORD);
+    print_message("%zu bytes, then %zu\n", whole, c->client->bytes - whole);
+    assert_in_range(c->client->bytes - whole, 1, whole / 4);
+
+    town.is_asleep = false;
+    pass(20 * SECOND);
+    assert_gets_in(10 * SECOND);
 }
 
 static void call_around_midnight(void **state)
@@ -712,6 +759,8 @@ int main(void)
         TEST(call_is_heard_after_the_nodes_lost_an_earlier_one),
         TEST(twenty_call_at_once),
         TEST(waiting_for_a_day_is_cheap),
+        TEST(slow_publisher_is_cheaper),
+        TEST(call_for_a_newer_record_is_one_lookup),
         TEST(call_around_midnight),
         TEST(call_with_a_wrong_clock),
         TEST(clock_set_back_outbids_its_own_record),

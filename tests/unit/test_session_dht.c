@@ -14,6 +14,7 @@
 #include <string.h>
 
 #include "engine/core/session/dhtcalls.h"
+#include "engine/core/session/redial.h"
 #include "engine/core/session/session.h"
 #include "engine/core/session/session_dht.h"
 #include "engine/local/profile/profile.h"
@@ -57,7 +58,10 @@ static struct {
     int64_t called_ms;
     int code;
     char text[ERR_TEXT_MAX];
+    unsigned whole_calls;
 } f;
+
+enum { RECORD_TIME = 1000000000 };
 
 struct tunnel_call {
     const struct tunnel_caller *caller;
@@ -75,6 +79,7 @@ bool __wrap_interfaces_are_near(const char *address);
 bool __wrap_tunnel_is_supported(void);
 struct tunnel_call *__wrap_tunnel_call(struct tunnel *t, const char *name,
                                        const uint8_t *half_pin,
+                                       int64_t newer_than,
                                        const struct tunnel_caller *caller,
                                        void *arg);
 void __wrap_tunnel_cancel(struct tunnel_call *c);
@@ -103,7 +108,7 @@ static void on_path(void *arg, int fd, const char *why)
 {
     struct tunnel_call *c = arg;
     struct tunnel_result result = {
-        .failure = c->failure, .fd = fd, .last_seen = 1000000000};
+        .failure = c->failure, .fd = fd, .last_seen = RECORD_TIME};
 
     (void)why;
     if (fd >= 0) {
@@ -115,6 +120,7 @@ static void on_path(void *arg, int fd, const char *why)
 
 struct tunnel_call *__wrap_tunnel_call(struct tunnel *t, const char *name,
                                        const uint8_t *half_pin,
+                                       int64_t newer_than,
                                        const struct tunnel_caller *caller,
                                        void *arg)
 {
@@ -124,9 +130,12 @@ struct tunnel_call *__wrap_tunnel_call(struct tunnel *t, const char *name,
     assert_memory_equal(half_pin, f.tracker.pin, TUNNEL_HALF_PIN);
     assert_int_equal(f.told, 1);
     f.calls++;
+    f.whole_calls += newer_than == 0;
     f.called_ms = clock_now_ms();
     *c = (struct tunnel_call){.caller = caller, .arg = arg};
-    c->failure = strcmp(name, f.published) == 0 ? f.failure : TUNNEL_NO_RECORD;
+    c->failure = strcmp(name, f.published) == 0 && newer_than < RECORD_TIME
+                     ? f.failure
+                     : TUNNEL_NO_RECORD;
     c->dial = __real_dial_start(
         f.loop, "127.0.0.1",
         c->failure == TUNNEL_OK ? f.path_port : CLOSED_PORT, NULL, on_path, c);
@@ -452,20 +461,44 @@ static void an_absent_tracker_is_called_rarely(void **state)
     dhtcalls_add(d, f.pin, NAME, false);
     f.failure = TUNNEL_LAST_SEEN;
     for (int64_t ms = 0; ms < 3 * DAY_MS; ms += 60000) {
-        clock_freeze(ms * 1000, 0);
+        clock_freeze(ms * 1000, RECORD_TIME + ms / 1000);
         dhtcalls_hurry(d, f.pin, false);
         dial_name();
         assert_non_null(strstr(f.text, "last seen"));
         first_day = ms < DAY_MS ? f.calls : first_day;
     }
-    assert_in_range(first_day, 48, 85); /* of 160 kB each: under 15 MB */
+    assert_in_range(first_day, 48, 85);
+    assert_int_equal(f.whole_calls, 2);
     assert_in_range(f.calls - first_day, 2 * 48, 2 * 72);
 
     f.calls = 0;
     dhtcalls_hurry(d, f.pin, true);
     dial_name();
     assert_int_equal(f.calls, 1);
+
+    f.failure = TUNNEL_NO_ANSWER;
+    dhtcalls_renew(d);
+    dhtcalls_hurry(d, f.pin, true);
+    dial_name();
+    assert_non_null(strstr(f.text, "did not answer"));
     dhtcalls_free(d);
+}
+
+static void many_failing_names_cost_little_more_than_one(void **state)
+{
+    static const struct redial_pace pace = {1000, 1800000, 3};
+
+    (void)state;
+    for (unsigned names = 1; names <= 12; names++) {
+        struct redial r = {0};
+        unsigned calls = 0; /* on the second day */
+
+        while (r.rest_until_ms < 2 * DAY_MS) {
+            calls += r.rest_until_ms >= DAY_MS ? names : 0;
+            redial_rest(&r, &pace, names - 1, r.rest_until_ms);
+        }
+        assert_in_range(calls, 48 - names, 48 + names);
+    }
 }
 
 int main(void)
@@ -481,6 +514,7 @@ int main(void)
         TEST(an_idle_path_gets_one_ping_in_six_turns),
         TEST(a_retired_name_is_not_called_until_it_is_added),
         TEST(an_absent_tracker_is_called_rarely),
+        TEST(many_failing_names_cost_little_more_than_one),
     };
 
     return cmocka_run_group_tests_name("engine/session_dht", tests, NULL, NULL);

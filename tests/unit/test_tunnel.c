@@ -163,14 +163,15 @@ static enum tunnel_failure call(struct parent *p, const char *name)
 {
     static const struct tunnel_caller caller = {.on_done = on_done};
 
-    tunnel_call(p->tunnel, name, pin, &caller, p);
+    tunnel_call(p->tunnel, name, pin, 0, &caller, p);
     loop_run(p->loop, "test");
     return p->result.failure;
 }
 
 static const struct tunnel_state *publish(struct parent *p)
 {
-    static const struct tunnel_listener listener = {on_state, on_stream};
+    static const struct tunnel_listener listener = {.on_state = on_state,
+                                                    .on_stream = on_stream};
 
     p->publication = tunnel_publish(p->tunnel, NAME, pin, &listener, p);
     loop_run(p->loop, "test");

@@ -9,6 +9,7 @@
 #include <strings.h>
 #include <sys/queue.h>
 
+#include "engine/core/session/redial.h"
 #include "engine/local/index/jsonrow.h"
 #include "engine/local/profile/profile.h"
 #include "net/dial.h"
@@ -36,8 +37,7 @@ struct callee {
     bool is_retired;
     const char *step;
     char failure[ERR_TEXT_MAX]; /* or "" */
-    int64_t failing_ms;         /* since when, if there is a failure */
-    int64_t rest_until_ms;
+    struct redial redial;
     struct ratelimit hurries;
 };
 
@@ -68,7 +68,7 @@ static void forget_failures(struct callee *t)
 {
     t->step = NULL;
     t->failure[0] = '\0';
-    t->rest_until_ms = 0;
+    t->redial = (struct redial){0};
     ratelimit_init(&t->hurries, 1.0 / 3600, DHTCALLS_HURRIES,
                    loop_now_ms(t->calls->loop));
 }
@@ -271,7 +271,8 @@ void dhtcalls_reached(struct dhtcalls *d, const char *pin)
 
 int64_t dhtcalls_rest_ms(struct dhtcalls *d, const char *pin)
 {
-    int64_t left = callee_of(d, pin)->rest_until_ms - loop_now_ms(d->loop);
+    int64_t left =
+        callee_of(d, pin)->redial.rest_until_ms - loop_now_ms(d->loop);
 
     return left > 0 ? left : 0;
 }
@@ -282,20 +283,49 @@ void dhtcalls_hurry(struct dhtcalls *d, const char *pin, bool is_forced)
 
     if (dhtcalls_rest_ms(d, pin) > 0 &&
         (is_forced || ratelimit_take(&t->hurries, 1, loop_now_ms(d->loop)))) {
-        t->rest_until_ms = 0;
+        t->redial.rest_until_ms = 0;
+    }
+}
+
+void dhtcalls_renew(struct dhtcalls *d)
+{
+    struct callee *t;
+
+    LIST_FOREACH(t, &d->callees, link)
+    {
+        redial_renew(&t->redial);
     }
 }
 
 static void begin_rest(struct callee *t)
 {
-    int64_t now = loop_now_ms(t->calls->loop), rest;
+    static const struct redial_pace pace = {
+        .min_ms = 1000, .max_ms = 1800000, .share = 3};
+    const struct callee *other;
+    unsigned failing = 0;
 
-    if (t->failure[0] == '\0') {
-        t->failing_ms = now;
+    LIST_FOREACH(other, &t->calls->callees, link)
+    {
+        failing += other != t && other->redial.has_failed && !other->is_retired;
     }
-    rest = DHTCALLS_REST_MIN_MS + (now - t->failing_ms) / DHTCALLS_REST_SHARE;
-    t->rest_until_ms =
-        now + (rest < DHTCALLS_REST_MAX_MS ? rest : DHTCALLS_REST_MAX_MS);
+    redial_rest(&t->redial, &pace, failing, loop_now_ms(t->calls->loop));
+}
+
+static void take_failure(struct callee *t, const struct tunnel_result *result)
+{
+    const struct tunnel_result old = {.failure = TUNNEL_LAST_SEEN,
+                                      .last_seen = t->redial.record_time};
+
+    begin_rest(t);
+    if (redial_count(&t->redial, result)) {
+        explain(t, result);
+    } else if (old.last_seen > 0 &&
+               clock_wall() - old.last_seen > TUNNEL_FRESH_S) {
+        explain(t, &old);
+    }
+    for (size_t i = 1; i < t->count; i++) { /* the first goes last */
+        move_to_front(t, t->count - 1);
+    }
 }
 
 /* The hook. */
@@ -318,17 +348,14 @@ static void on_done(void *arg, const struct tunnel_result *result)
     t->step = NULL;
     if (result->failure == TUNNEL_OK) {
         t->failure[0] = '\0';
+        t->redial = (struct redial){0};
         call.cb(call.arg, result->fd, "");
         return;
     }
     log_info("dht", "no path to a tracker: %s",
              tunnel_failure_word(result->failure));
     if (find_name(t, call.name) == 0) {
-        begin_rest(t);
-        explain(t, result);
-        for (size_t i = 1; i < t->count; i++) { /* the first goes last */
-            move_to_front(t, t->count - 1);
-        }
+        take_failure(t, result);
     }
     call.cb(call.arg, P2P_ECONNECT,
             t->failure[0] != '\0' ? t->failure : _("no answer"));
@@ -404,7 +431,9 @@ static void *start_call(void *arg, const char *name, dial_done_cb cb,
     call = mem_alloc(sizeof *call);
     *call = (struct dhtcall){.callee = t, .cb = cb, .arg = cb_arg};
     memcpy(call->name, t->names[0], sizeof call->name);
-    call->call = tunnel_call(d->tunnel, call->name, half, &caller, call);
+    call->call =
+        tunnel_call(d->tunnel, call->name, half,
+                    redial_newer_than(&t->redial, clock_wall()), &caller, call);
     return call;
 }
 

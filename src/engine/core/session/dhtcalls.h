@@ -5,8 +5,7 @@
  * the hook of net/dial on its loop: dialling such a name gives a stream on the
  * one path to that tracker. uplink_dht.c decides when a name is dialled.
  *
- * A failed attempt costs about 160 kB, so after a failure the name rests for
- * a share of the time that it has failed. Meanwhile a dial fails at once.
+ * After a failure the name rests (redial.h). Meanwhile a dial fails at once.
  *
  * A `pin` is hex, and only its first half counts.
  */
@@ -23,10 +22,7 @@ struct tunnel;
 
 enum {
     DHTCALLS_PIN_DIGITS = 32,
-    DHTCALLS_NAMES = 4, /* of one tracker; they are tried in turn */
-    DHTCALLS_REST_MIN_MS = 1000,
-    DHTCALLS_REST_SHARE = 3,
-    DHTCALLS_REST_MAX_MS = 30 * 60 * 1000,
+    DHTCALLS_NAMES = 4,   /* of one tracker; they are tried in turn */
     DHTCALLS_HURRIES = 5, /* rests that can be cut short; then one an hour */
 };
 
@@ -70,6 +66,9 @@ int64_t dhtcalls_rest_ms(struct dhtcalls *d, const char *pin); /* left of it */
 
 /* End the rest, if DHTCALLS_HURRIES allows it or `is_forced`. */
 void dhtcalls_hurry(struct dhtcalls *d, const char *pin, bool is_forced);
+
+/* As redial_renew(), for all trackers. */
+void dhtcalls_renew(struct dhtcalls *d);
 
 /* Translated, without a last period, or NULL: what the attempt does now; and
  * which step of the last one failed, with the way out. */

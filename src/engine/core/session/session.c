@@ -757,6 +757,7 @@ void session_moved(struct session *s)
 {
     size_t i;
 
+    dhtcalls_renew(s->dht);
     for (i = 0; i < s->list.count; i++) {
         uplink_moved(s->list.places[i].uplink);
     }

@@ -111,6 +111,7 @@ void session_dht_add(struct session *s, const char *pin, const char *name)
 bool session_dht_expect(struct session *s, const char *pin, const char *name)
 {
     dhtcalls_add(s->dht, pin, name, true);
+    dhtcalls_renew(s->dht);
     dhtcalls_hurry(s->dht, pin, false);
     for (size_t i = 0; i < s->list.count; i++) {
         struct uplink *u = s->list.places[i].uplink;
@@ -129,6 +130,9 @@ void session_dht_keep(struct session *s, const char *pin)
 
 void session_dht_hurry(struct session *s, bool is_forced)
 {
+    if (is_forced) {
+        dhtcalls_renew(s->dht);
+    }
     for (size_t i = 0; i < s->list.count; i++) {
         const struct uplink *u = s->list.places[i].uplink;
 

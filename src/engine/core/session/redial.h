@@ -1,0 +1,47 @@
+/* SPDX-License-Identifier: MIT */
+/* redial: when and how a name in the DHT is called again after a failure.
+ *
+ * A whole attempt costs about 160 kB, and behind a strict router one of the few
+ * searches of an hour. So one record is tried only twice. Later attempts just
+ * look for a newer one, which a computer writes when it comes back.
+ *
+ * Between attempts the name rests for a share of the time that it has failed.
+ * That is multiplied by the number of failing names, so that many cost as much
+ * as one. No I/O, no clock.
+ */
+#ifndef P2P_ENGINE_REDIAL_H
+#define P2P_ENGINE_REDIAL_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct tunnel_result;
+
+struct redial_pace {
+    int64_t min_ms, max_ms; /* of a rest, while only one name fails */
+    int share;              /* the divisor of the time that it has failed */
+};
+
+/* All zero: nothing has failed. */
+struct redial {
+    bool has_failed;
+    int64_t failing_ms, rest_until_ms;
+    int64_t record_time; /* of the record that was tried last; 0: none found */
+    unsigned record_tries;
+};
+
+/* `others`: how many other names are failing. */
+void redial_rest(struct redial *r, const struct redial_pace *pace,
+                 unsigned others, int64_t now_ms);
+
+/* Count a failed attempt against its record. False if it only found that there
+ * is no newer one, so that the earlier failure still holds. */
+bool redial_count(struct redial *r, const struct tunnel_result *result);
+
+/* The same record may work now: try it once more. */
+void redial_renew(struct redial *r);
+
+/* For tunnel_call(); `wall` is in seconds since 1970. */
+int64_t redial_newer_than(const struct redial *r, int64_t wall);
+
+#endif /* P2P_ENGINE_REDIAL_H */
