@@ -283,6 +283,10 @@ void push_handle(struct core *c, int64_t *spent_ms, const char *pin,
         }
         return;
     }
+    if (strcmp(method, "group.names") == 0 && may_cost(spent_ms)) {
+        lan_hear_names(c, pin, params);
+        return;
+    }
     if (strcmp(method, "group.escrows") == 0 && may_cost(spent_ms)) {
         groupescrow_push(c, pin, params);
         return;

@@ -73,6 +73,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         REQUIRE(IS_SAME(a[i], b[i], id) && IS_SAME(a[i], b[i], name));
         REQUIRE(IS_SAME(a[i], b[i], login) && IS_SAME(a[i], b[i], key));
         REQUIRE(IS_SAME(a[i], b[i], order) && a[i].heard == b[i].heard);
+        REQUIRE(IS_SAME(a[i], b[i], dht));
     }
     return 0;
 }

@@ -97,6 +97,7 @@ static const struct {
     {"group.members", "nnnnyyyyn", ""},
     {"group.hosts", "nnnnyyyyn", "\"offer\":\"x\""},
     {"group.peers", "nnnnyyyyn", ""},
+    {"group.names", "nnnnyyyyn", ""},
     {"group.certificate", "nnnnyyyyn", ""},
     {"group.certify", "nnnnyyyyn", "\"certificates\":[]"},
     {"item.publish", "nnnnnyyyn", "\"name\":\"x\",\"info\":\"eA==\""},
@@ -897,6 +898,52 @@ static void rpc_peers_names_the_callable_first(void **state)
                         f->people[MEMBER]->card.id);
 }
 
+#define DHT_NAME "\"dht\":\"abcdefghijklmnop.dht.invalid\""
+
+static void name_computer(struct fixture *f, int who, unsigned computer,
+                          const char *name)
+{
+    char params[256];
+
+    snprintf(
+        params, sizeof params,
+        "\"computer\":\"%016x\",\"login\":\"%032x\",\"computer_name\":\"%s\"",
+        computer, computer, name);
+    assert_string_equal(call(f, who, "account.computer", params), "");
+}
+
+static size_t count_names(struct fixture *f)
+{
+    assert_string_equal(call(f, OWNER, "group.names", ""), "");
+    return json_object_size(
+        json_object_get(json_object_get(f->answer, "result"), "names"));
+}
+
+static void rpc_names_keeps_a_few_for_each_member(void **state)
+{
+    struct fixture *f = *state;
+
+    assert_string_not_equal(call(f, READER, "group.names", DHT_NAME), "");
+    name_computer(f, READER, 1, "desk");
+    assert_string_not_equal(
+        call(f, READER, "group.names", "\"dht\":\"example.org\""), "");
+    assert_int_equal(count_names(f), 0);
+    assert_string_equal(call(f, READER, "group.names", DHT_NAME), "");
+    name_computer(f, READER, 1, "renamed");
+    assert_int_equal(count_names(f), 1);
+
+    /* Only who has a name hears of a new one, and only once. */
+    for (unsigned computer = 1; computer <= 5; computer++) {
+        name_computer(f, MEMBER, computer, "laptop");
+        f->lines = 0;
+        assert_string_equal(call(f, MEMBER, "group.names", DHT_NAME), "");
+        assert_string_equal(call(f, MEMBER, "group.names", DHT_NAME), "");
+        assert_int_equal(f->lines, 3);
+        assert_ptr_equal(f->pushed, f->sessions[READER]);
+    }
+    assert_int_equal(count_names(f), 1 + 4);
+}
+
 static void rpc_peers_keeps_the_lowest_ids(void **state)
 {
     enum { CROWD = RPC_PEERS_MAX + 4 };
@@ -1243,6 +1290,7 @@ int main(void)
         TEST(rpc_handle_names_neighbours_first),
         TEST(rpc_peers_names_the_callable_first),
         TEST(rpc_peers_keeps_the_lowest_ids),
+        TEST(rpc_names_keeps_a_few_for_each_member),
         TEST(rpc_handle_chooses_a_relay),
         TEST(rpc_handle_announce_checks_addresses),
         TEST(rpc_handle_notification),

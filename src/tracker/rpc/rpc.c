@@ -21,6 +21,7 @@
 #include "tracker/rpc/rpc_history.h"
 #include "tracker/rpc/rpc_item.h"
 #include "tracker/rpc/rpc_operator.h"
+#include "tracker/rpc/rpc_names.h"
 #include "tracker/rpc/rpc_peers.h"
 #include "tracker/rpc/rpc_reach.h"
 #include "tracker/rpc/rpc_recovery.h"
@@ -117,6 +118,7 @@ static const struct method methods[] = {
     OPERATE("operator.remove_member", NONE, rpc_cluster_remove),
     OPERATE("operator.promote", NONE, rpc_cluster_promote),
     READ("group.peers", GROUP, READER, rpc_peers_list),
+    READ("group.names", GROUP, READER, rpc_names_exchange),
     /* Checks the group of each of its items. */
     READ("swarm.announce", USER, NONE, rpc_swarm_announce),
     READ("swarm.peers", ITEM, READER, rpc_swarm_peers),

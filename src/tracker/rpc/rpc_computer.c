@@ -120,6 +120,9 @@ int rpc_computer_hello(struct call *c, json_t **result)
     if (strcmp(k->login, told.login) == 0) {
         memcpy(told.order, k->order, sizeof told.order);
     }
+    if (strcmp(k->key, told.key) == 0) {
+        memcpy(told.dht, k->dht, sizeof told.dht);
+    }
     if (strcmp(k->login, told.login) != 0 || strcmp(k->name, told.name) != 0 ||
         strcmp(k->key, told.key) != 0) {
         *k = told; /* never heard, so it is stored */

@@ -129,9 +129,10 @@ static char *encode(const struct computer_list *l)
         const struct computer *k = &l->all[n];
 
         json_array_append_new(
-            all, json_pack("{s:s,s:s,s:s,s:s,s:s,s:I}", "id", k->id, "name",
-                           k->name, "login", k->login, "key", k->key, "order",
-                           k->order, "heard", (json_int_t)k->heard));
+            all, json_pack("{s:s,s:s,s:s,s:s,s:s,s:I,s:s*}", "id", k->id,
+                           "name", k->name, "login", k->login, "key", k->key,
+                           "order", k->order, "heard", (json_int_t)k->heard,
+                           "dht", k->dht[0] != '\0' ? k->dht : NULL));
     }
     text = json_dumps(all, JSON_COMPACT);
     json_decref(all);
@@ -278,6 +279,9 @@ static bool read_text(const json_t *one, const char *key, char *out,
 static bool decode(const json_t *one, struct computer *k)
 {
     k->heard = json_integer_value(json_object_get(one, "heard"));
+    if (!read_text(one, "dht", k->dht, sizeof k->dht)) {
+        k->dht[0] = '\0';
+    }
     return read_text(one, "id", k->id, sizeof k->id) &&
            read_text(one, "name", k->name, sizeof k->name) &&
            read_text(one, "login", k->login, sizeof k->login) &&

@@ -13,6 +13,7 @@
 #include <stdint.h>
 
 #include "crypto/pubkey.h"
+#include "tunnel/name.h"
 #include "util/text.h"
 
 struct computers;
@@ -31,6 +32,7 @@ struct computer {
     char login[COMPUTER_LOGIN_SIZE];
     char key[PUBKEY_SIZE];            /* of that login; "": logged out */
     char order[PUBKEY_SIGNATURE_MAX]; /* to end that login, or "" */
+    char dht[TUNNEL_NAME_SIZE];       /* its name in the DHT, or "" */
     int64_t heard;                    /* seconds since 1970 */
 };
 

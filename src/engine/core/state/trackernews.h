@@ -33,4 +33,7 @@ void trackernews_tell_dht(void *core);
 void trackernews_foretell_dht(struct core *c, const char *pin,
                               const char *group);
 
+/* This computer is about to publish its own name there, for that group. */
+void trackernews_tell_dht_name(struct core *c, const char *group);
+
 #endif /* P2P_ENGINE_TRACKERNEWS_H */

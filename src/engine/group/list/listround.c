@@ -293,9 +293,8 @@ static bool is_about_copy_here(const struct listround *r, const struct ask *a)
     return false;
 }
 
-/* Members were called all the while that the tracker was silent. Only a
- * question that has no answer without them waits for them once more. */
-static bool has_sought_meanwhile(const struct listround *r)
+/* Has a question no answer without members? */
+static bool needs_members(const struct listround *r)
 {
     const struct ask *a = STAILQ_FIRST(&r->present);
 
@@ -303,7 +302,23 @@ static bool has_sought_meanwhile(const struct listround *r)
            (a->need < LISTROUND_FRESH || is_about_copy_here(r, a))) {
         a = STAILQ_NEXT(a, link);
     }
-    return a == NULL && r->was_away && r->quiet_ms >= LISTROUND_SILENT_MS;
+    return a != NULL;
+}
+
+/* Members were called all the while that the tracker was silent. Only a
+ * question that needs them waits for them once more. */
+static bool has_sought_meanwhile(const struct listround *r)
+{
+    return !needs_members(r) && r->was_away &&
+           r->quiet_ms >= LISTROUND_SILENT_MS;
+}
+
+static bool expects_members(const struct listround *r)
+{
+    const struct groupfiles_lan *lan = r->files->lan;
+    const struct group *g = groupfiles_away(r->files);
+
+    return g != NULL && needs_members(r) && lan->ops->expects_any(lan->arg, g);
 }
 
 static int64_t seeking_ms(const struct listround *r)
@@ -453,6 +468,8 @@ static void end_seeking(void *arg)
                route_is_open(r->core, r->files->group)) {
         put_off_round(r); /* the tracker is back: ask it */
         begin_round(r);
+    } else if (expects_members(r)) {
+        timer_start(r->seeking, GATHER_MS);
     } else {
         end_round(r, r->away.code, r->away.text);
     }

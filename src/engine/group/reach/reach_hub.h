@@ -25,6 +25,12 @@ struct reach_hubs {
                 json_t *wish, struct reach_hub *out, session_answer_cb cb,
                 void *cb_arg);
     void (*forget)(void *arg, const void *cb_arg);
+    bool (*has_talk)(void *arg, const struct group *g);
+    /* Pass on a wish with "udp"; false when no talk is open. */
+    bool (*pass_udp)(void *arg, const struct group *g, json_t *wish);
+    /* False while members are still being called who may know that the user
+     * `asker` was removed. */
+    bool (*is_informed)(void *arg, const struct group *g, const char *asker);
 };
 
 #endif /* P2P_ENGINE_REACH_HUB_H */

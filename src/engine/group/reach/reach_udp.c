@@ -13,6 +13,7 @@
 #include "engine/core/state/core.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
+#include "engine/group/reach/reach_hub.h"
 #include "engine/group/reach/reach_parts.h"
 #include "engine/peers/member/endpoint.h"
 #include "engine/peers/server/server.h"
@@ -74,26 +75,48 @@ static bool is_proven(struct reach *r, const struct udp_party *from,
            opening_is_same(shown, right);
 }
 
-/* False when no tracker can pass it on. */
+/* False when no tracker can pass offers on; else the one in the session's list.
+ */
+static bool find_tracker(const struct reach *r, const struct group *g,
+                         size_t *out)
+{
+    size_t trackers[CONTACT_LIST_MAX];
+
+    if (reach_trackers(r, group_pin(g), trackers) == 0 ||
+        route_lacks(r->core, group_pin(g), ABILITY_UDP_MEETINGS)) {
+        return false;
+    }
+    *out = trackers[0];
+    return true;
+}
+
+/* Both ways, since the other may have the tracker or miss it. False when nobody
+ * can pass it on. */
 static bool send_place(struct reach *r, const struct udp_party *to,
                        const char *kind, const char *place,
                        session_answer_cb cb, void *arg)
 {
     const struct group *g = group_find_id(r->core, to->group_id);
-    size_t trackers[CONTACT_LIST_MAX];
     char proof[OPENING_TOKEN];
     struct route route;
+    size_t tracker;
+    json_t *wish;
+    bool is_passed;
 
-    if (!prove(r, to, kind, to->id, place, proof) ||
-        reach_trackers(r, group_pin(g), trackers) == 0) {
+    if (!prove(r, to, kind, to->id, place, proof)) {
         return false;
     }
     route = route_of(r->core, group_name(g));
-    session_call_at(r->core->session, trackers[0], "reach.meet",
-                    json_pack("{s:s,s:s,s:s,s:s,s:s,s:s}", "group", route.name,
-                              "user_id", to->user_id, "id", to->id, "ticket",
-                              to->ticket, "proof", proof, "udp", place),
-                    cb, arg);
+    wish = json_pack("{s:s,s:s,s:s,s:s,s:s,s:s}", "group", route.name,
+                     "user_id", to->user_id, "id", to->id, "ticket", to->ticket,
+                     "proof", proof, "udp", place);
+    is_passed = r->hubs != NULL && r->hubs->pass_udp(r->hubs_arg, g, wish);
+    if (!find_tracker(r, g, &tracker)) {
+        json_decref(wish);
+        return is_passed;
+    }
+    session_call_at(r->core->session, tracker, "reach.meet", wish,
+                    is_passed ? NULL : cb, arg);
     return true;
 }
 
@@ -225,14 +248,14 @@ struct reach_udp *reach_udp_ask(struct reach *r, const struct group *g,
                                 const char *key, reach_udp_cb *cb, void *arg)
 {
     const char *slash = strchr(key, '/');
-    size_t trackers[CONTACT_LIST_MAX];
+    size_t tracker;
     struct udp_party giver;
     struct reach_udp *m;
 
     if (slash == NULL ||
         !set_party(&giver, g, reach_member(g, key), slash + 1) ||
-        reach_trackers(r, group_pin(g), trackers) == 0 ||
-        route_lacks(r->core, group_pin(g), ABILITY_UDP_MEETINGS)) {
+        !(find_tracker(r, g, &tracker) ||
+          (r->hubs != NULL && r->hubs->has_talk(r->hubs_arg, g)))) {
         return NULL;
     }
     random_hex(OPENING_RANDOM, giver.ticket);
@@ -281,8 +304,12 @@ static bool has_room(const struct reach *r, const char *user_id)
 static void take_offer(struct reach *r, const struct group *g,
                        const struct udp_party *asker, const uint8_t *place)
 {
+    const bool is_informed =
+        r->hubs == NULL || r->hubs->is_informed(r->hubs_arg, g, asker->user_id);
+
     if (reach_use_ticket(r, asker->ticket) &&
-        (!has_room(r, asker->user_id) || begin(r, g, asker, place) == NULL)) {
+        (!is_informed || !has_room(r, asker->user_id) ||
+         begin(r, g, asker, place) == NULL)) {
         log_trace("reach", "a meeting over UDP is declined");
         decline(r, asker);
     }

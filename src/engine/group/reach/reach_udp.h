@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: MIT */
 /* reach_udp: two members meet over UDP, in a group that may use the DHT.
  *
- * Who loads sends an offer through the tracker, and who gives an answer. Each
- * holds the sender's place (tunnel/tunnel.h) under a proof, so the tracker can
- * aim nobody's probes elsewhere. An answer without a place declines.
+ * Who loads sends an offer through the tracker or a hub, and who gives an
+ * answer. Each holds the sender's place (tunnel/tunnel.h) under a proof, so
+ * nobody between can aim probes elsewhere. An answer without a place declines.
  */
 #ifndef P2P_ENGINE_REACH_UDP_H
 #define P2P_ENGINE_REACH_UDP_H

@@ -20,11 +20,13 @@
 #include "engine/peers/member/membership.h"
 #include "engine/sync/lan/addressbook.h"
 #include "engine/sync/lan/discovery.h"
+#include "engine/sync/lan/lan_dht.h"
 #include "engine/sync/lan/lan_dial.h"
 #include "engine/sync/lan/lan_hub.h"
 #include "engine/sync/lan/lan_line.h"
 #include "engine/sync/lan/lan_poll.h"
 #include "engine/sync/lan/lanmsg.h"
+#include "engine/sync/lan/membernames.h"
 #include "engine/sync/transfer/filelist.h"
 #include "net/loop.h"
 #include "util/contact.h"
@@ -127,6 +129,15 @@ void lan_hear_peers(struct core *c, const char *pin, json_t *params)
     }
 }
 
+void lan_hear_names(struct core *c, const char *pin, json_t *params)
+{
+    const struct group *g = group_find_id(c, lanmsg_text(params, "group_id"));
+
+    if (g != NULL && strcmp(group_pin(g), pin) == 0) {
+        membernames_exchange(c, g);
+    }
+}
+
 /* A call to the tracker about a group. */
 struct peers_call {
     struct core *core;
@@ -158,6 +169,7 @@ void lan_synced(struct lan *l, const struct group *g)
     r->group = mem_strdup(group_name(g));
     route_call(l->core, r->group, "group.peers",
                json_pack("{s:s}", "group", r->group), on_peers, r);
+    membernames_exchange(l->core, g);
     lan_dial_synced(l, g);
 }
 
@@ -313,6 +325,8 @@ void lan_moved(struct lan *l)
         return;
     }
     hang_up(l);
+    lan_dht_free(l->dht);
+    l->dht = lan_dht_new(l, lan_line_take_stream);
     lan_dial_hold(l);
     lan_poll_restart(l);
     l->away = 0;
@@ -332,19 +346,6 @@ bool lan_is_on(const struct lan *l)
 
 /* ---- Files -------------------------------------------------------------- */
 
-static bool has_talk(const struct lan *l, const struct group *g)
-{
-    const struct lan_line *k;
-
-    TAILQ_FOREACH(k, &l->lines, link)
-    {
-        if (k->neighbour != NULL && neighbour_is_in(k->neighbour, g)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static bool seek(void *arg, const struct group *g)
 {
     struct lan *l = arg;
@@ -360,7 +361,19 @@ static bool seek(void *arg, const struct group *g)
         call_anew(l, 0);
     }
     lan_dial_hurry(l);
-    return has_beacons || addressbook_has_any(g) || has_talk(l, g);
+    if (lan_hub_has_talk(l, g)) {
+        return true;
+    }
+    lan_dht_hurry(l->dht, NULL);
+    return has_beacons || addressbook_has_any(g) ||
+           membernames_count(l->core, g) > 0;
+}
+
+static bool expects_any(void *arg, const struct group *g)
+{
+    const struct lan *l = arg;
+
+    return lan_dht_expects_members(l->dht, g);
 }
 
 static bool seek_early(void *arg, const struct group *g)
@@ -398,7 +411,8 @@ static bool has_any(void *arg, const struct group *g)
 {
     const struct lan *l = arg;
 
-    return has_talk(l, g) && has_failed(l->core->session, group_pin(g));
+    return lan_hub_has_talk(arg, g) &&
+           has_failed(l->core->session, group_pin(g));
 }
 
 /* Hubs count holders that we count too, but never us. */
@@ -524,6 +538,7 @@ struct lan *lan_new(struct core *c, const char *host, uint16_t port,
         .seek = seek,
         .seek_early = seek_early,
         .knows_any = addressbook_has_any,
+        .expects_any = expects_any,
         .has_any = has_any,
         .list = list,
     };
@@ -538,6 +553,7 @@ struct lan *lan_new(struct core *c, const char *host, uint16_t port,
     l->look = timer_new(c->loop, on_look, l);
     l->call = timer_new(c->loop, on_call, l);
     l->uses_beacons = uses_beacons;
+    l->dht = lan_dht_new(l, lan_line_take_stream);
     lan_poll_open(l);
     lan_dial_open(l);
     reach_set_hubs(c->reach, lan_hub_for_reach(), l);
@@ -555,6 +571,7 @@ void lan_free(struct lan *l)
     reach_set_hubs(l->core->reach, NULL, NULL);
     lan_poll_close(l);
     lan_dial_close(l);
+    lan_dht_free(l->dht);
     keyring_close(&l->ring);
     timer_free(l->look);
     timer_free(l->call);

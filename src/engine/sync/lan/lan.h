@@ -4,9 +4,10 @@
  *
  *   lan.c          what the engine sees, and when beacons are sent
  *   lan_dial.c     whom to call beyond the LAN (addressbook.c)
+ *   lan_dht.c      the same behind closed routers (membernames.c)
  *   lan_poll.c     asking all members before a decision
  *   lan_line.c     one talk with each computer
- *   lan_hub.c      what is passed on between two talks
+ *   lan_hub.c      what is passed on between two talks (lan_udp.c)
  *   lan_copy.c     who has a whole copy
  *   neighbour.c    what is said in one (lanmsg.c)
  *   talk.c         the connection
@@ -61,8 +62,9 @@ void lan_tell_relay(const struct lan *l);
 /* The tracker has our history of this group. */
 void lan_synced(struct lan *l, const struct group *g);
 
-/* The push group.peers of the tracker with this pin. */
+/* The pushes group.peers and group.names of the tracker with this pin. */
 void lan_hear_peers(struct core *c, const char *pin, json_t *params);
+void lan_hear_names(struct core *c, const char *pin, json_t *params);
 
 /* A connection to our port that began with OPENING_TALK; `fd` is taken. */
 void lan_opened(struct lan *l, int fd, const struct opening *o);

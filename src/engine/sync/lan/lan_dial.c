@@ -12,6 +12,7 @@
 #include "engine/group/history/route.h"
 #include "engine/peers/member/membership.h"
 #include "engine/sync/lan/addressbook.h"
+#include "engine/sync/lan/lan_dht.h"
 #include "engine/sync/lan/lan_isolation.h"
 #include "engine/sync/lan/lan_line.h"
 #include "engine/sync/lan/talk.h"
@@ -287,7 +288,7 @@ static bool is_needed(const struct lan_line *k)
         !STAILQ_EMPTY(&k->lan->polls)) {
         return true;
     }
-    while (k->target == NULL &&
+    while ((k->port == 0 || k->is_by_beacon) &&
            (g = map_next(k->lan->core->groups, &cursor, NULL, NULL)) != NULL) {
         if (neighbour_is_away(k->neighbour, g) ||
             (is_away(k->lan, g) && neighbour_is_in(k->neighbour, g))) {
@@ -360,6 +361,7 @@ static void on_review(void *arg)
             2 * l->round_pause_ms < most ? 2 * l->round_pause_ms : most;
         timer_start(l->next_round, l->round_pause_ms);
     }
+    lan_dht_review(l->dht);
     wait = end_needless(l);
     if (lan_isolation_review(l) && wait < 0) {
         wait = LAN_HEAD_START_MS / 2;

@@ -13,7 +13,6 @@
 struct card;
 
 enum {
-    LAN_HUBS = 3,              /* talks that are kept for a group */
     LAN_CANDIDATES = 64,       /* members of it who are tried */
     LAN_HEAD_START_MS = 300,   /* of a call, before the next address is tried */
     LAN_LINGER_MS = 5000,      /* of another talk, for the histories */

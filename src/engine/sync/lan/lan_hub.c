@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/core/session/session_dht.h"
 #include "engine/core/state/core.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
@@ -19,6 +20,8 @@
 #include "engine/peers/member/introduce.h"
 #include "engine/peers/member/membership.h"
 #include "engine/sync/lan/addressbook.h"
+#include "engine/sync/lan/lan_dht.h"
+#include "engine/sync/lan/lan_udp.h"
 #include "engine/sync/lan/lanmsg.h"
 #include "engine/sync/lan/talk.h"
 #include "engine/sync/transfer/transfer_row.h"
@@ -40,15 +43,24 @@ struct lan_line *lan_hub_find(const struct lan *l, uint64_t ticket)
     return k;
 }
 
+bool lan_hub_has_talk(void *lan, const struct group *g)
+{
+    const struct lan *l = lan;
+    const struct lan_line *k;
+
+    TAILQ_FOREACH(k, &l->lines, link)
+    {
+        if (k->neighbour != NULL && neighbour_is_in(k->neighbour, g)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* NULL unless he is a member of `g`, which may be NULL. */
 static const char *user_in(const struct lan_line *k, const struct group *g)
 {
-    const struct membership_user *u =
-        g != NULL && k->neighbour != NULL
-            ? membership_find(group_membership(g), k->key)
-            : NULL;
-
-    return u != NULL ? u->id : NULL;
+    return neighbour_user_in(k->neighbour, g);
 }
 
 /* Two in our LAN talk with each other. */
@@ -321,6 +333,16 @@ static void take_address(struct lan_line *k, const struct lanmsg_address *a,
     timer_start(k->lan->review, 0);
 }
 
+/* Members seldom call a name that has failed, but it may be a better hub. */
+static void pass_arrival(const struct lan_line *of, const struct lan_line *to,
+                         const struct group *g)
+{
+    if (to->is_over_udp && neighbour_is_away(to->neighbour, g)) {
+        talk_notify(to->other.talk, "lan.online",
+                    json_pack("{s:s}", "key", of->key));
+    }
+}
+
 static void on_state(struct lan_line *to, const struct group *g)
 {
     struct lan *l = to->lan;
@@ -333,12 +355,17 @@ static void on_state(struct lan_line *to, const struct group *g)
             if (are_joined(to, k)) {
                 neighbour_retell_all(to->neighbour, k->neighbour, g);
                 pass_address(k, to, g);
+                pass_arrival(to, k, g);
             }
         }
     } else if (to->ping_ms > 0 && l->core->session != NULL &&
                now - l->retried_ms >= LAN_RETRY_MIN_MS) {
         l->retried_ms = now;
         session_retry(l->core->session); /* he has the tracker */
+    }
+    if (!neighbour_is_away(to->neighbour, g) && l->core->session != NULL &&
+        !route_is_open(l->core, group_name(g))) {
+        session_dht_hurry(l->core->session, true);
     }
 }
 
@@ -439,7 +466,7 @@ static void describe(const struct lan_line *k, const struct group *g,
 {
     memcpy(out->user_id, user_in(k, g), sizeof out->user_id);
     snprintf(out->address, sizeof out->address, "%s",
-             k->address != NULL && k->port == 0
+             k->address != NULL && k->target == NULL
                  ? lanmsg_text(k->address, "address")
                  : k->other.address);
 }
@@ -461,6 +488,11 @@ bool lan_hub_hear(struct lan_line *k, const char *method, json_t *params)
     } else if (strcmp(method, "reach.asked") == 0 &&
                text_equal(user_in(k, g), lanmsg_text(params, "user_id"))) {
         reach_consent_push(k->lan->core, g, method, params);
+    } else if (strcmp(method, "lan.online") == 0 && may_wish(k)) {
+        lan_dht_hurry(k->lan->dht, lanmsg_text(params, "key"));
+    } else if (strcmp(method, "reach.udp") == 0 && user_in(k, g) != NULL &&
+               may_wish(k)) {
+        lan_udp_hear(k, g, params);
     } else if (is_wish(method) && user_in(k, g) != NULL) {
         describe(k, g, &hub);
         reach_hub_push(k->lan->core->reach, g, &hub, method, params);
@@ -477,7 +509,8 @@ static int ask_self(void *arg, const struct group *g, json_t *wish,
     struct contact self = {.port = l->port};
     bool is_everywhere = ipscope_text(l->host) == IPSCOPE_NONE;
 
-    if (giver == NULL || giver->target != NULL || giver->is_by_beacon) {
+    if (giver == NULL || giver->target != NULL || giver->is_by_beacon ||
+        giver->is_over_udp) {
         return P2P_ENOENT;
     }
     snprintf(self.host, sizeof self.host, "%s",
@@ -519,8 +552,12 @@ static void forget(void *arg, const void *cb_arg)
 
 const struct reach_hubs *lan_hub_for_reach(void)
 {
-    static const struct reach_hubs ops = {
-        .ask_self = ask_self, .ask = ask, .forget = forget};
+    static const struct reach_hubs ops = {.ask_self = ask_self,
+                                          .ask = ask,
+                                          .forget = forget,
+                                          .has_talk = lan_hub_has_talk,
+                                          .pass_udp = lan_udp_pass,
+                                          .is_informed = lan_udp_is_informed};
 
     return &ops;
 }

@@ -22,6 +22,9 @@ const struct reach_hubs *lan_hub_for_reach(void); /* its `arg` is the lan */
 /* NULL when that talk has ended, or `l` is NULL. */
 struct lan_line *lan_hub_find(const struct lan *l, uint64_t ticket);
 
+/* With a member of `g` who has told what he holds. */
+bool lan_hub_has_talk(void *lan, const struct group *g);
+
 /* False ends the talk. */
 bool lan_hub_hear(struct lan_line *k, const char *method, json_t *params);
 

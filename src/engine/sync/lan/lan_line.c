@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "engine/core/state/core.h"
 #include "engine/group/history/group.h"
@@ -34,7 +35,6 @@
 
 enum {
     CROSSING_MS = 3000, /* within which both may have called each other */
-    LASTING_MS = 10000, /* longer than a needless talk lingers */
     WISHES_PER_SECOND = 10,
     WISHES_BURST = 64,
 };
@@ -341,7 +341,7 @@ static void call_again(const struct lan_line *k)
 {
     struct lan *l = k->lan;
 
-    if (loop_now_ms(l->core->loop) - k->begun_ms >= LASTING_MS) {
+    if (loop_now_ms(l->core->loop) - k->begun_ms >= LAN_LASTING_MS) {
         l->round_pause_ms = LAN_FIRST_MS;
         timer_start(l->next_round, LAN_FIRST_MS);
     }
@@ -414,7 +414,7 @@ struct lan_line *lan_line_dial(struct lan *l, const char *key, const char *host,
     return k;
 }
 
-void lan_line_accept(struct lan *l, int fd, const char *host, bool is_by_beacon)
+static void make_room_for_guest(struct lan *l)
 {
     struct lan_line *oldest = TAILQ_FIRST(&l->lines);
 
@@ -424,5 +424,33 @@ void lan_line_accept(struct lan *l, int fd, const char *host, bool is_by_beacon)
     if (oldest != NULL && count_lines(l, "") >= LAN_GUESTS) {
         lan_line_free(oldest);
     }
+}
+
+void lan_line_accept(struct lan *l, int fd, const char *host, bool is_by_beacon)
+{
+    make_room_for_guest(l);
     talk_accept(line_new(l, host, is_by_beacon)->other.talk, fd);
+}
+
+void lan_line_take_stream(struct lan *l, int fd, const char *address,
+                          const char *called)
+{
+    struct lan_line *k;
+    struct contact at;
+
+    if (contact_parse(address, &at, NULL) < 0 ||
+        (called != NULL && !has_room(l, called))) {
+        close(fd);
+        return;
+    }
+    make_room_for_guest(l);
+    k = line_new(l, at.host, false);
+    k->is_over_udp = true;
+    if (called != NULL) {
+        k->port = at.port;
+        memcpy(k->key, called, sizeof k->key);
+        talk_begin(k->other.talk, called, fd);
+    } else {
+        talk_accept(k->other.talk, fd);
+    }
 }

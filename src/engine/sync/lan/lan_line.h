@@ -24,6 +24,11 @@ struct lan_line *lan_line_dial(struct lan *l, const char *key, const char *host,
 void lan_line_accept(struct lan *l, int fd, const char *host,
                      bool is_by_beacon);
 
+/* A stream through the DHT, from or to this "ip:port"; `fd` is taken. `called`
+ * is the member key that we have called, or NULL. */
+void lan_line_take_stream(struct lan *l, int fd, const char *address,
+                          const char *called);
+
 /* Make a talk that has died without a word end soon. */
 void lan_line_probe(struct lan_line *k);
 void lan_line_free(struct lan_line *k);

@@ -18,6 +18,8 @@
 enum {
     LAN_FIRST_MS = 1000,    /* that a tracker has before the first call; */
     LAN_SELDOM_MS = 600000, /* then the pauses double, up to this */
+    LAN_HUBS = 3,           /* talks that are kept for a group */
+    LAN_LASTING_MS = 10000, /* longer than a needless talk lingers */
     LAN_TALKS = 128,        /* with members, */
     LAN_TALKS_EACH = 16,    /* with one of them, */
     LAN_GUESTS = 64,        /* and with who has not proved to be one */
@@ -38,13 +40,14 @@ struct lan_line {
     char host[ADDRESS_TEXT_MAX];
     uint16_t port;             /* that we called, or 0 */
     bool is_by_beacon;         /* else it uses the port for pieces */
+    bool is_over_udp;          /* or a stream of lan_dht.c */
     struct lan_target *target; /* that we called, or NULL */
     struct neighbour_setup other;
     struct neighbour *neighbour;
     int64_t begun_ms;
     int64_t ping_ms; /* between the caller's signs of life; 0: no hub */
     struct timer *ping;
-    bool is_wanted; /* by lan_dial.c */
+    bool is_wanted; /* by lan_dial.c or lan_dht.c */
     bool has_said_relay;
     /* Of lan_hub.c: */
     char seen[ADDRESS_TEXT_MAX]; /* our host as he sees it */
@@ -72,6 +75,7 @@ struct lan {
     int64_t silent_until_ms;           /* and until when that counts */
     struct timer *look;
     const struct lan_copy_ops *copy_ops;
+    struct lan_dht *dht;
     /* Beacons: */
     bool uses_beacons;
     struct discovery *discovery; /* NULL: in no LAN, or no use for it */

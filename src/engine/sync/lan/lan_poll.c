@@ -11,6 +11,7 @@
 #include "engine/group/history/headcheck.h"
 #include "engine/peers/member/membership.h"
 #include "engine/sync/lan/addressbook.h"
+#include "engine/sync/lan/lan_dht.h"
 #include "engine/sync/lan/lan_dial.h"
 #include "net/loop.h"
 #include "trust/roster.h"
@@ -117,6 +118,7 @@ static void start_headchecks(struct lan *l)
         }
         if (p == NULL && headcheck_is_due(g)) {
             lan_poll(l, g, NULL, NULL);
+            lan_dht_tell_return(l->dht, g);
         }
     }
 }

@@ -719,6 +719,13 @@ bool neighbour_hear(struct neighbour *n, const char *method, json_t *params)
 
 /* ---- Looking, and life -------------------------------------------------- */
 
+const char *neighbour_user_in(const struct neighbour *n, const struct group *g)
+{
+    const struct membership_user *u = n != NULL ? member_in(n, g) : NULL;
+
+    return u != NULL ? u->id : NULL;
+}
+
 bool neighbour_is_in(const struct neighbour *n, const struct group *g)
 {
     return n->has_listed && is_common(n, g);

@@ -70,6 +70,9 @@ void neighbour_item_changed(struct neighbour *n, const uint8_t hash[32]);
 void neighbour_tell_history(struct neighbour *n, const struct group *g,
                             const struct peermsg_history *h);
 
+/* His user id, or NULL unless he is a member of `g`. Either may be NULL. */
+const char *neighbour_user_in(const struct neighbour *n, const struct group *g);
+
 /* Do both take each other for members, and has he told what he holds? */
 bool neighbour_is_in(const struct neighbour *n, const struct group *g);
 

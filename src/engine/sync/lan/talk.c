@@ -461,6 +461,12 @@ void talk_dial(struct talk *t, const char *key, const char *host, uint16_t port,
     t->dial = dial_start(t->loop, host, port, from, on_dialled, t);
 }
 
+void talk_begin(struct talk *t, const char *key, int fd)
+{
+    snprintf(t->called, sizeof t->called, "%s", key);
+    talk_accept(t, fd);
+}
+
 struct talk *talk_new(struct loop *l, const struct keyring *ring,
                       const struct talk_ops *ops, void *arg)
 {

@@ -45,6 +45,9 @@ void talk_accept(struct talk *t, int fd);
 void talk_dial(struct talk *t, const char *key, const char *host, uint16_t port,
                const char *from, bool is_shared);
 
+/* In place of talk_dial(): `fd` is connected already, and is taken. */
+void talk_begin(struct talk *t, const char *key, int fd);
+
 /* Is this OPENING_TALK a member's? Nobody else gets a handshake. */
 bool talk_is_proven(const struct keyring *ring, const struct opening *o);
 

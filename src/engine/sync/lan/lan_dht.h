@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: MIT */
+/* lan_dht: talks with members behind closed routers, through the DHT.
+ *
+ * While a tracker that has a name is absent, this computer publishes its own
+ * name (membernames.h). It calls the others in their common order until it has
+ * LAN_HUBS talks, so all meet at the same hubs, as in lan_dial.h.
+ *
+ * Whoever comes online calls those who wait. So a name that has failed is
+ * seldom called again, and waiting costs little.
+ */
+#ifndef P2P_ENGINE_LAN_DHT_H
+#define P2P_ENGINE_LAN_DHT_H
+
+#include "engine/sync/lan/lan_parts.h"
+
+/* Begins a talk, as lan_line_take_stream() does. */
+typedef void lan_dht_stream_cb(struct lan *l, int fd, const char *address,
+                               const char *called);
+
+struct lan_dht *lan_dht_new(struct lan *l, lan_dht_stream_cb *take_stream);
+void lan_dht_free(struct lan_dht *d);
+
+/* Publish or withdraw, call, and mark the talks that are wanted. */
+void lan_dht_review(struct lan_dht *d);
+
+/* The tracker of `g` on this computer may have been off. Call some members,
+ * who hear in the talk that it is back, and tell the others. */
+void lan_dht_tell_return(struct lan_dht *d, const struct group *g);
+
+/* End the rests of the computers with this member key, or with NULL of all.
+ * Only a few such calls are made in a day. */
+void lan_dht_hurry(struct lan_dht *d, const char *key);
+
+/* Are members of `g` being called for the first time since its tracker went? */
+bool lan_dht_is_calling(const struct lan_dht *d, const struct group *g);
+
+/* Are any being called, or may they not have missed the tracker yet? It ends
+ * within TUNNEL_CALL_SEARCH_MS of the tracker's loss. */
+bool lan_dht_expects_members(const struct lan_dht *d, const struct group *g);
+
+#endif /* P2P_ENGINE_LAN_DHT_H */
