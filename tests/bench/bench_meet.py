@@ -9,6 +9,8 @@
   midnight  the keys of the records change with the day
   sleep     her computer wakes after 14 hours
   open      the first `share` behind an open router, beside release 0.5
+  absent    a file from a member, after the founder's cable is pulled
+  waiting   what a member costs while the founders of his three groups are off
 
 Only `join` and `open` stretch passwords, since here all computers share the processors.
 """
@@ -348,8 +350,79 @@ def open_router(net: Internet) -> None:
     goals.at_most('the count of packets to the DHT', home.traffic().packets, 0)
 
 
+def switch_off(client: Client, home: Home) -> None:
+    home.cable(cable=0)
+    for pid in home.pids():
+        os.kill(pid, signal.SIGKILL)
+    client.process.wait()
+
+
+def lose_founder(lab: HomeLab, dht: Dht, homes: list[Home]) -> tuple[float, float, float]:
+    """Seconds for a member who was running, and for one who starts once the others poll slowly.
+    Then MB a day for the idle path between two."""
+    founder, holder, present, late = (person(lab, dht, home) for home in homes)
+    line = found(founder)
+    for member in holder, present, late:
+        enter(member, line)
+    download(holder, founder)
+    late.stop()
+    switch_off(founder, homes[0])
+    start = time.monotonic()
+    download(present, founder)
+    first = time.monotonic() - start
+    present.do('remove lab film')
+    time.sleep(150)  # until the path that carried the file has ended
+    path = measure(homes[1], 60)[2]
+    start = time.monotonic()
+    late.start()
+    download(late, founder)
+    return first, time.monotonic() - start, path
+
+
+def absent(net: Internet) -> None:
+    dht = net.dht(48, delay=40)
+    dht.silence(random.Random(1).sample(dht.addresses[2:], 19))
+    kinds = [[STEADY[(n + m) % len(STEADY)] for m in range(4)] for n in range(len(STEADY))]
+    kinds.append(['plain', 'random', 'double', 'shift'])
+    groups = [[net.home('m%d%d' % (n, m), kind, delay=10) for m, kind in enumerate(four)]
+              for n, four in enumerate(kinds)]
+    with HomeLab() as lab, concurrent.futures.ThreadPoolExecutor(len(groups)) as pool:
+        results = list(pool.map(lambda homes: lose_founder(lab, dht, homes), groups))
+    for four, result in zip(kinds, results):
+        print('%-28s at once %4.1f s, later %4.1f s, path %.1f MB a day'
+              % (' '.join(four), *result))
+    at_once, later, paths = zip(*results)
+    goals.at_most('the worst time after the cable is pulled', max(at_once), 60)
+    goals.at_most('the worst time of a member who starts later', max(later), 30)
+    goals.at_most('the median MB a day for a path between members', statistics.median(paths), 2)
+
+
+def waiting(net: Internet) -> None:
+    """Each group has one more member, who is off too. Rests only grow after the third hour."""
+    dht, home = net.dht(48), net.home('bob')
+    with HomeLab() as lab:
+        member, others = person(lab, dht, home), []
+        for n in range(3):
+            homes = net.home('ann%d' % n), net.home('cat%d' % n)
+            founder, friend = (person(lab, dht, one) for one in homes)
+            enter(friend, meetlib.found(founder, 'lab%d' % n))
+            enter(member, meetlib.invite(founder, 'lab%d' % n))
+            others += zip((founder, friend), homes)
+        member.stop()
+        for other in others:
+            switch_off(*other)
+        member.prefix += ['LD_PRELOAD=' + preload(lab, 'clockspeed'), 'CLOCKSPEED=%d' % SPEED]
+        member.start()
+        member.do('list')
+        first = sum(measure(home, 3600, SPEED)[1:]) / 24
+        _, dht_part, rest = measure(home, 2 * 3600, SPEED)
+        print('a waiting member: %.1f MB in the first hour; then %.1f MB a day for the DHT, and '
+              '%.1f for calls over TCP' % (first, dht_part, rest))
+        goals.at_most('MB on the first day', first + (dht_part + rest) * 23 / 24, 15)
+
+
 PARTS = {'pairs': pairs, 'join': joins, 'crowd': crowd, 'idle': idle, 'midnight': midnight,
-         'sleep': sleep, 'open': open_router}
+         'sleep': sleep, 'open': open_router, 'absent': absent, 'waiting': waiting}
 
 
 def main() -> None:
