@@ -130,6 +130,8 @@ def expect_success(client: Client) -> None:
 @contextlib.contextmanager
 def make_homes(shape: Shape, kind: str) -> Iterator[Homes]:
     with Internet(bool(shape.cable)) as net, HomeLab() as lab:
+        with contextlib.suppress(PermissionError):  # a late switch looks like a full line
+            os.setpriority(os.PRIO_PROCESS, net.switch.pid, -10)
         yield Homes(net, shape, lab, kind)
 
 

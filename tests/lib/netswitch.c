@@ -24,6 +24,7 @@
 #include <string.h>
 #include <sys/epoll.h>
 #include <sys/ioctl.h>
+#include <sys/param.h>
 #include <sys/timerfd.h>
 #include <unistd.h>
 
@@ -38,6 +39,7 @@ enum {
     LINE = 512,
     QUEUE_MS = 100, /* what a router keeps, unless told otherwise */
     QUEUE_LEAST = 32 * 1024,
+    TICK_US = 500, /* waking for each frame would cost more than passing it */
 };
 
 /* One direction of a cable: a rate and a queue before it. */
@@ -175,7 +177,7 @@ static bool enter(struct port *p, struct lane *l, struct frame *f,
     return true;
 }
 
-static void arrive(struct frame *f, int64_t now_us)
+static void arrive(struct frame *f)
 {
     struct port *to = &ports[f->to];
 
@@ -188,7 +190,7 @@ static void arrive(struct frame *f, int64_t now_us)
         return;
     }
     f->is_across = true;
-    if (enter(to, &to->down, f, now_us)) {
+    if (enter(to, &to->down, f, f->due_us)) {
         push(f);
     } else {
         free(f);
@@ -200,7 +202,7 @@ static void deliver_due(void)
     int64_t now = clock_now_us();
 
     while (heap_count > 0 && heap[0]->due_us <= now) {
-        arrive(pop(), now);
+        arrive(pop());
     }
 }
 
@@ -367,18 +369,19 @@ static void obey(int epoll, char *line)
 
 /* ---- The loop ---------------------------------------------------------- */
 
-/* Wake up when the next frame is due. */
+/* Wake up at the first tick after the next frame is due. */
 static void set_timer(int timer)
 {
+    static int64_t last;
+    int64_t due = heap_count > 0 ? roundup(heap[0]->due_us, TICK_US) : 0;
     struct itimerspec when = {0};
 
-    if (heap_count > 0) {
-        int64_t due = heap[0]->due_us > 0 ? heap[0]->due_us : 1;
-
+    if (due != last) {
+        last = due;
         when.it_value.tv_sec = due / 1000000;
         when.it_value.tv_nsec = due % 1000000 * 1000;
+        (void)timerfd_settime(timer, TFD_TIMER_ABSTIME, &when, NULL);
     }
-    (void)timerfd_settime(timer, TFD_TIMER_ABSTIME, &when, NULL);
 }
 
 static void run(int epoll, int timer)
