@@ -29,6 +29,8 @@ enum {
     /* ngtcp2 does not repeat every lost packet, for example no probe of the
      * packet size. A ping settles those before they look like a stall. */
     UNACKED_KEEP_ALIVE_MS = 1000,
+    BLACK_HOLE_MS = 1000,
+    BLACK_HOLE_TIMEOUTS = 3,
     TRIM_AFTER_PACKETS = 256,
     TRIM_AFTER_SILENCE_MS = 1000,
 };
@@ -203,17 +205,31 @@ static void add_to_batch(struct quic *q, struct quic_batch *b, size_t size)
     }
 }
 
+/* ngtcp2 never lowers the size that it has found, but a path's MTU may shrink.
+ * Pings still pass then, so only the streams show it. */
+static size_t choose_packet_room(struct quic *q, ngtcp2_tstamp now)
+{
+    ngtcp2_duration wait = quic_streams_wait(q, now);
+
+    if (wait >= BLACK_HOLE_MS * MS &&
+        wait >= BLACK_HOLE_TIMEOUTS * ngtcp2_conn_get_pto(q->conn)) {
+        q->small_until = now + QUIC_SMALL_PACKETS_MS * MS;
+    }
+    return now < q->small_until ? NGTCP2_MAX_UDP_PAYLOAD_SIZE : QUIC_PACKET_MAX;
+}
+
 /* As much as may leave at once. ngtcp2's timer paces the rest. */
 static void send_packets(struct quic *q, ngtcp2_tstamp now)
 {
     size_t quantum = ngtcp2_conn_get_send_quantum(q->conn);
+    size_t room = choose_packet_room(q, now);
     struct quic_batch batch;
     ngtcp2_ssize size = 0;
 
     batch.size = batch.segment = batch.count = 0;
     for (size_t sent = 0; sent < quantum; sent += (size_t)size) {
         quic_crypto_renew(q, now);
-        size = quic_streams_write(q, batch.bytes + batch.size, now);
+        size = quic_streams_write(q, batch.bytes + batch.size, room, now);
         if (size <= 0) {
             break;
         }

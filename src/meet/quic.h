@@ -26,6 +26,8 @@ enum {
     /* Bytes that may wait for a reader. */
     QUIC_STREAM_WINDOW_MAX = 4 << 20,
     QUIC_CONNECTION_WINDOW = 16 << 20,
+    /* After packets of the size found have stopped arriving (RFC 8899). */
+    QUIC_SMALL_PACKETS_MS = 600000,
 };
 
 enum quic_state {

@@ -32,6 +32,7 @@ struct quic {
     bool is_stalled;
     bool has_outlived_silence; /* one as long as the keep-alive */
     uint64_t packets_since_trim;
+    ngtcp2_tstamp small_until; /* packets have the size that every path takes */
 
     /* quic_crypto.c */
     uint8_t message[1 + UINT8_MAX]; /* of the handshake, as far as it came */
@@ -60,10 +61,13 @@ int quic_stream_open(struct quic *q);
 /* Pass data between the sockets and the queues; free the finished streams. */
 void quic_streams_pump(struct quic *q);
 
-/* One packet into QUIC_PACKET_MAX bytes, with data of the next stream that has
+/* One packet into `room` bytes, with data of the next stream that has
  * some. The result is ngtcp2's. */
-ngtcp2_ssize quic_streams_write(struct quic *q, uint8_t *out,
+ngtcp2_ssize quic_streams_write(struct quic *q, uint8_t *out, size_t room,
                                 ngtcp2_tstamp now);
+
+/* The longest time for which a stream's sent data has made no progress. */
+ngtcp2_duration quic_streams_wait(const struct quic *q, ngtcp2_tstamp now);
 
 /* Wait for the sockets that had nothing more to read. */
 void quic_streams_watch(struct quic *q);

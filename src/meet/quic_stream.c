@@ -15,6 +15,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>
+#include <sys/param.h>
 #include <sys/socket.h>
 #include <sys/uio.h>
 #include <unistd.h>
@@ -42,11 +43,12 @@ struct quic_stream {
 
     struct chunkq out; /* until it is acknowledged */
     size_t out_sent;
-    bool is_announced; /* the other side was told of the stream */
-    bool may_read;     /* the socket is not known to be empty */
-    bool has_read_end; /* of the socket */
-    bool is_out_done;  /* nothing more will be sent */
-    bool is_blocked;   /* by flow control, in this flush */
+    ngtcp2_tstamp out_since; /* the first of those bytes waits since then */
+    bool is_announced;       /* the other side was told of the stream */
+    bool may_read;           /* the socket is not known to be empty */
+    bool has_read_end;       /* of the socket */
+    bool is_out_done;        /* nothing more will be sent */
+    bool is_blocked;         /* by flow control, in this flush */
 
     struct chunkq in;
     bool is_socket_full;
@@ -197,6 +199,9 @@ static int on_acked(ngtcp2_conn *conn, int64_t id, uint64_t offset,
     (void)conn, (void)id, (void)offset, (void)arg;
     chunkq_drop(&s->out, (size_t)size);
     s->out_sent -= (size_t)size;
+    if (size > 0) {
+        s->out_since = s->quic->heard;
+    }
     return 0;
 }
 
@@ -348,7 +353,7 @@ static bool wants_to_send(const struct quic_stream *s)
 }
 
 static ngtcp2_ssize write_stream(struct quic_stream *s, uint8_t *out,
-                                 ngtcp2_tstamp now)
+                                 size_t room, ngtcp2_tstamp now)
 {
     struct iovec parts[2];
     ngtcp2_vec data[2];
@@ -360,9 +365,12 @@ static ngtcp2_ssize write_stream(struct quic_stream *s, uint8_t *out,
     }
     /* The end is read when under a packet is left, so `data` has all of it. */
     size = ngtcp2_conn_writev_stream(
-        s->quic->conn, NULL, NULL, out, QUIC_PACKET_MAX, &taken,
+        s->quic->conn, NULL, NULL, out, room, &taken,
         s->has_read_end ? NGTCP2_WRITE_STREAM_FLAG_FIN : 0, s->id, data, count,
         now);
+    if (s->out_sent == 0) {
+        s->out_since = now;
+    }
     if (taken >= 0) {
         s->out_sent += (size_t)taken;
         s->is_announced = true;
@@ -371,7 +379,8 @@ static ngtcp2_ssize write_stream(struct quic_stream *s, uint8_t *out,
     return size;
 }
 
-ngtcp2_ssize quic_streams_write(struct quic *q, uint8_t *out, ngtcp2_tstamp now)
+ngtcp2_ssize quic_streams_write(struct quic *q, uint8_t *out, size_t room,
+                                ngtcp2_tstamp now)
 {
     for (unsigned i = 0; i < q->stream_count; i++) {
         unsigned index = (q->turn + i) % q->stream_count;
@@ -382,7 +391,7 @@ ngtcp2_ssize quic_streams_write(struct quic *q, uint8_t *out, ngtcp2_tstamp now)
         if (!wants_to_send(s)) {
             continue;
         }
-        size = write_stream(s, out, now);
+        size = write_stream(s, out, room, now);
         if (size == NGTCP2_ERR_STREAM_DATA_BLOCKED) {
             s->is_blocked = true;
         } else if (size == NGTCP2_ERR_STREAM_SHUT_WR) {
@@ -392,8 +401,21 @@ ngtcp2_ssize quic_streams_write(struct quic *q, uint8_t *out, ngtcp2_tstamp now)
             return size;
         }
     }
-    return ngtcp2_conn_write_pkt(q->conn, NULL, NULL, out, QUIC_PACKET_MAX,
-                                 now);
+    return ngtcp2_conn_write_pkt(q->conn, NULL, NULL, out, room, now);
+}
+
+ngtcp2_duration quic_streams_wait(const struct quic *q, ngtcp2_tstamp now)
+{
+    ngtcp2_tstamp since = now;
+
+    for (unsigned i = 0; i < q->stream_count; i++) {
+        const struct quic_stream *s = q->streams[i];
+
+        if (s->out_sent > 0 && !s->is_closed) {
+            since = MIN(since, s->out_since);
+        }
+    }
+    return now - since;
 }
 
 void quic_streams_watch(struct quic *q)

@@ -400,6 +400,23 @@ static void keys_are_updated(void **state)
     close_stream(ends);
 }
 
+/* With a stopped clock, which may not run for as long as a stall takes. */
+static void transfer_in_steps(const int ends[2], size_t size)
+{
+    enum { STEP_MS = 5 };
+    struct timer *stop = timer_new(streamlab_loop, stop_loop, streamlab_loop);
+    size_t written = 0, received = 0;
+
+    for (int ms = 0; !streamlab_read(ends[1], &received, size); ms += STEP_MS) {
+        assert_true(ms < PATH_STALL_MS);
+        (void)streamlab_write(ends[0], &written, size);
+        timer_start(stop, 0);
+        loop_run(streamlab_loop, NULL);
+        (void)step(STEP_MS);
+    }
+    timer_free(stop);
+}
+
 static void packet_size_is_found(void **state)
 {
     (void)state;
@@ -411,6 +428,27 @@ static void packet_size_is_found(void **state)
     }
     assert_int_equal(client.largest, 1412);
     assert_int_equal(server.largest, 1472);
+}
+
+/* Small packets still pass, so the path is not silent. */
+static void packet_size_follows_the_path(void **state)
+{
+    int ends[2];
+
+    (void)state;
+    connect_both(QUIC_KEY_PACKETS);
+    open_stream(&client, &server, ends);
+    pass_ms(5000, 100);
+    assert_int_equal(client.largest, 1472);
+    client.mtu = 1232;
+    transfer_in_steps(ends, 20000);
+    client.mtu = 1472;
+    pass_ms(QUIC_SMALL_PACKETS_MS, 1000);
+    client.largest = 0;
+    transfer_in_steps(ends, 20000);
+    assert_int_equal(client.largest, 1472);
+    close(ends[0]);
+    close(ends[1]);
 }
 
 static void idle_costs_little(void **state)
@@ -496,6 +534,7 @@ int main(void)
         TEST(open_stream_at_the_limit),
         TEST(keys_are_updated),
         TEST(packet_size_is_found),
+        TEST(packet_size_follows_the_path),
         TEST(idle_costs_little),
         TEST(stall_recovery_and_silence),
         TEST(stall_after_the_first_silence),
