@@ -31,6 +31,7 @@ enum {
     UNACKED_KEEP_ALIVE_MS = 1000,
     BLACK_HOLE_MS = 1000,
     BLACK_HOLE_TIMEOUTS = 3,
+    FLUSH_ROUNDS = 4, /* then the other paths have their turn */
     TRIM_AFTER_PACKETS = 256,
     TRIM_AFTER_SILENCE_MS = 1000,
 };
@@ -223,10 +224,10 @@ static void send_packets(struct quic *q, ngtcp2_tstamp now)
 {
     size_t quantum = ngtcp2_conn_get_send_quantum(q->conn);
     size_t room = choose_packet_room(q, now);
-    struct quic_batch batch;
+    /* On the stack a hardened build would clear it for each call. */
+    static struct quic_batch batch;
     ngtcp2_ssize size = 0;
 
-    batch.size = batch.segment = batch.count = 0;
     for (size_t sent = 0; sent < quantum; sent += (size_t)size) {
         quic_crypto_renew(q, now);
         size = quic_streams_write(q, batch.bytes + batch.size, room, now);
@@ -298,8 +299,7 @@ static void set_timer(struct quic *q, ngtcp2_tstamp now)
         return;
     }
     if (due != NEVER) {
-        ngtcp2_tstamp later = now_ns();
-        ngtcp2_duration wait = due > later ? due - later : 1;
+        ngtcp2_duration wait = due > now ? due - now : 1;
 
         value.it_value.tv_sec = (time_t)(wait / NGTCP2_SECONDS);
         value.it_value.tv_nsec = (long)(wait % NGTCP2_SECONDS);
@@ -322,10 +322,8 @@ static void handle_deadlines(struct quic *q, ngtcp2_tstamp now)
     }
 }
 
-void quic_flush(struct quic *q)
+static void flush_once(struct quic *q, ngtcp2_tstamp now)
 {
-    ngtcp2_tstamp now = now_ns();
-
     if (is_alive(q)) {
         handle_deadlines(q, now);
     }
@@ -339,6 +337,19 @@ void quic_flush(struct quic *q)
                (q->stream_count == 0 || now >= next_deadline(q))) {
         enter(q, QUIC_CLOSED);
     }
+}
+
+/* The pause after a send is often over when the system call returns. Another
+ * round then costs less than the timer. */
+void quic_flush(struct quic *q)
+{
+    ngtcp2_tstamp now = now_ns();
+    unsigned rounds = 0;
+
+    do {
+        flush_once(q, now);
+        now = now_ns();
+    } while (++rounds < FLUSH_ROUNDS && next_deadline(q) <= now);
     quic_streams_watch(q);
     set_timer(q, now);
 }
