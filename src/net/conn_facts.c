@@ -22,6 +22,8 @@
 #include "util/clock.h"
 #include "util/mem.h"
 
+enum { CARRIED_UNSENT_MAX = 512 << 10 };
+
 struct carried {
     ino_t inode; /* tells it from a later socket with the same descriptor */
     struct sockaddr_storage peer;
@@ -209,10 +211,15 @@ void conn_set_unsent(struct conn *c, unsigned bytes)
 {
     if (c->via != NULL) {
         c->via->set_unsent(c->via_arg, bytes);
-        return;
+    } else if (carried_has(c->stream.fd)) {
+        /* All that a socket pair holds is unsent. */
+        bytes = bytes > 0 ? bytes : CARRIED_UNSENT_MAX;
+        (void)setsockopt(c->stream.fd, SOL_SOCKET, SO_SNDBUF, &bytes,
+                         sizeof(bytes));
+    } else {
+        (void)setsockopt(c->stream.fd, IPPROTO_TCP, TCP_NOTSENT_LOWAT, &bytes,
+                         sizeof(bytes));
     }
-    (void)setsockopt(c->stream.fd, IPPROTO_TCP, TCP_NOTSENT_LOWAT, &bytes,
-                     sizeof(bytes));
 }
 
 uint16_t conn_own_port(const struct conn *c)

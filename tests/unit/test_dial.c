@@ -479,6 +479,26 @@ static void a_carried_socket_has_the_facts_of_its_path(void **state)
     close(pair[1]);
 }
 
+static void a_carried_socket_holds_little_unsent(void **state)
+{
+    static const struct conn_ops ops = {0};
+    static const uint8_t data[1 << 18];
+    struct fixture *f = *state;
+    struct conn *c;
+    int pair[2];
+
+    assert_int_equal(socketpair(AF_UNIX, SOCK_STREAM, 0, pair), 0);
+    carried_add(pair[0], "203.0.113.1:4000");
+    c = conn_new(
+        &(struct conn_setup){.loop = f->loop, .fd = pair[0], .ops = &ops});
+    conn_set_unsent(c, 16384);
+    assert_in_range(send(pair[0], data, sizeof data, MSG_DONTWAIT), 1, 65536);
+    conn_set_unsent(c, 0);
+    assert_true(send(pair[0], data, sizeof data, MSG_DONTWAIT) > 65536);
+    conn_free(c);
+    close(pair[1]);
+}
+
 int main(void)
 {
 #define TEST(f) cmocka_unit_test_setup_teardown(f, set_up, tear_down)
@@ -501,6 +521,7 @@ int main(void)
         TEST(dial_start_never_meets_itself),
         TEST(dial_start_gives_dht_names_to_the_hook),
         TEST(a_carried_socket_has_the_facts_of_its_path),
+        TEST(a_carried_socket_holds_little_unsent),
     };
     return cmocka_run_group_tests_name("net/dial", tests, NULL, NULL);
 }
