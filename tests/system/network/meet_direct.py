@@ -5,11 +5,13 @@ import contextlib
 import copy
 import os
 import signal
+import time
 
 import meetlib
-from clientlib import HomeLab, check, make_file, run, sha256, wait_for
+from clientlib import HomeLab, before_timeout, check, check_time, make_file, run, sha256, wait_for
 
 UDP, RELAY, LAN = ('met', True), ('relay', False), ('lan', False)
+HEAD = 384 << 10  # bytes that come before the troubles
 BLOCK = 'add rule inet core silent ip saddr {%s, %s} ip daddr {%s, %s} drop'
 
 
@@ -53,21 +55,39 @@ def address_of_source(taker, name):
             if p['udp'] and p['total_down'] > 0]
 
 
+@contextlib.contextmanager
+def recovery(taker, name, what):
+    """The download goes on, before a silent path would end by itself."""
+    start = time.monotonic()
+    with before_timeout(60, what):
+        yield
+        received = taker.transfer(name)['total_down']
+        wait_for(lambda: taker.transfer(name)['total_down'] > received, 'more data')
+    check_time(time.monotonic() - start, 15, what)
+
+
 def troubles(net, bob, carol, block):
     with download(bob, carol, UDP) as name:
         wait_for_route(carol, name, UDP)
         check('bob is connected directly, over UDP' in carol.do('why lab ' + name)['reason'],
               'why names the route')
+        bob.do('limit up 128K')
+        wait_for(lambda: carol.transfer(name)['have'] >= HEAD, 'the first pieces')
+        bob.do('limit up 64K')
         for victim in bob, carol:
             old = address_of_source(carol, name)
-            kill_helper(victim)
-            wait_for(lambda old=old: address_of_source(carol, name) not in ([], old), 'a new path')
-            print('ok: a new path after a kill at', victim.name, flush=True)
-        meetlib.nft(net.core, block)
-        wait_for_route(carol, name, RELAY)
-        print('ok: the relay replaces a dead path', flush=True)
+            with recovery(carol, name, 'a new path after a kill at ' + victim.name):
+                kill_helper(victim)
+                wait_for(lambda old=old: address_of_source(carol, name) not in ([], old), 'a path')
+        with recovery(carol, name, 'the relay replaces a dead path'):
+            meetlib.nft(net.core, block)
+            wait_for_route(carol, name, RELAY)
         meetlib.nft(net.core, 'flush chain inet core silent')
         wait_for_route(carol, name, UDP)
+        print('ok: the download leaves the relay by itself', flush=True)
+    row = carol.transfer(name)
+    check(row['total_down'] - row['size'] < HEAD and row['bad_blocks'] == 0,
+          'what had come before was kept')
 
 
 def main():
