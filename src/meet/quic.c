@@ -31,6 +31,8 @@ enum {
     UNACKED_KEEP_ALIVE_MS = 1000,
     BLACK_HOLE_MS = 1000,
     BLACK_HOLE_TIMEOUTS = 3,
+    BURST_QUANTA = 4,
+    BURSTS_PER_WINDOW = 16,
     FLUSH_ROUNDS = 4, /* then the other paths have their turn */
     TRIM_AFTER_PACKETS = 256,
     TRIM_AFTER_SILENCE_MS = 1000,
@@ -219,16 +221,31 @@ static size_t choose_packet_room(struct quic *q, ngtcp2_tstamp now)
     return now < q->small_until ? NGTCP2_MAX_UDP_PAYLOAD_SIZE : QUIC_PACKET_MAX;
 }
 
+/* ngtcp2's quantum is a millisecond of data. Paced so evenly, the BBR of its
+ * release 1.11 stays a tenth below the line between its probes. A slow line has
+ * a small window, and keeps short bursts. */
+static size_t burst_size(const struct quic *q)
+{
+    size_t quantum = ngtcp2_conn_get_send_quantum(q->conn);
+    ngtcp2_conn_info info;
+    uint64_t size;
+
+    ngtcp2_conn_get_conn_info(q->conn, &info);
+    size = MIN(BURST_QUANTA * quantum, info.cwnd / BURSTS_PER_WINDOW);
+    size = MAX(size, quantum);
+    return (size_t)MIN(size, UDP_BATCH_BYTES - QUIC_PACKET_MAX);
+}
+
 /* As much as may leave at once. ngtcp2's timer paces the rest. */
 static void send_packets(struct quic *q, ngtcp2_tstamp now)
 {
-    size_t quantum = ngtcp2_conn_get_send_quantum(q->conn);
+    size_t burst = burst_size(q);
     size_t room = choose_packet_room(q, now);
     /* On the stack a hardened build would clear it for each call. */
     static struct quic_batch batch;
     ngtcp2_ssize size = 0;
 
-    for (size_t sent = 0; sent < quantum; sent += (size_t)size) {
+    for (size_t sent = 0; sent < burst; sent += (size_t)size) {
         quic_crypto_renew(q, now);
         size = quic_streams_write(q, batch.bytes + batch.size, room, now);
         if (size <= 0) {

@@ -42,7 +42,7 @@ struct side {
     struct line *line; /* in place of the wire */
     int wire;
     struct readable *readable;
-    unsigned packets, lose_every;
+    unsigned packets, long_batches, lose_every;
     size_t bytes, largest, mtu;
 };
 
@@ -80,6 +80,7 @@ static void send_packets(void *arg, const uint8_t *data, size_t size,
 {
     struct side *s = arg;
 
+    s->long_batches += size > 6 * segment;
     for (size_t at = 0; at < size; at += segment) {
         size_t part = MIN(segment, size - at);
 
@@ -297,6 +298,7 @@ static void streams_fill_a_lossy_line(void **state)
     }
     assert_in_range(received * 8 / RUN_US, MBIT / 2, MBIT);
     assert_true(3 * server.packets > client.packets);
+    assert_in_range(client.long_batches, 10, client.packets);
     timer_free(stop);
     close(from);
     close(to);
