@@ -210,12 +210,11 @@ def race(shape: Shape, kind: str) -> Result:
 def groups(seeds: list[int], options: argparse.Namespace) -> None:
     shapes = [dataclasses.replace(draw(seed), congestion=options.congestion) for seed in seeds]
     ratios = []
-    with concurrent.futures.ProcessPoolExecutor(options.jobs) as pool:
+    with concurrent.futures.ProcessPoolExecutor(2) as pool:
         closed, opened = pool.map(first_byte, (CLOSED, OPEN))
         print('the first byte: UDP %.2f s, TCP %.2f' % (closed, opened))
-        runs = [[pool.submit(race, shape, kind) for kind in (CLOSED, OPEN)] for shape in shapes]
-        for seed, shape, pair in zip(seeds, shapes, runs):
-            udp, tcp = (one.result() for one in pair)
+        for seed, shape in zip(seeds, shapes):
+            udp, tcp = pool.map(race, (shape, shape), (CLOSED, OPEN))
             ratios.append((udp.seconds - (closed - opened)) / tcp.seconds)
             print('group %d: UDP %.1f s, TCP %.1f; %s' % (seed, udp.seconds, tcp.seconds, shape),
                   *(['UDP', *udp.uplinks, 'TCP', *tcp.uplinks] if options.uplinks else []),
@@ -286,7 +285,6 @@ def read_options() -> argparse.Namespace:
     parser.add_argument('parts', nargs='*', metavar='PART',
                         default=['lines', 'unshaped', 'first', 'groups'])
     parser.add_argument('--congestion', choices=['cubic', 'bbr'], default='cubic', help='of TCP')
-    parser.add_argument('--jobs', type=int, default=2, help='groups at once (%(default)s)')
     parser.add_argument('--uplinks', action='store_true',
                         help='show the tenths of each uplink in use, second by second')
     return parser.parse_args()
