@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/core/state/copylock.h"
 #include "engine/core/state/task.h"
 #include "engine/group/history/group.h"
 #include "engine/local/index/index.h"
@@ -157,6 +158,28 @@ static void inherit_choice(const struct order *o, struct item_record *r)
     }
 }
 
+/* Whether a command has the chosen place, or a role that this copy may get. */
+static bool is_place_locked(const struct order *o,
+                            const struct index_row *older)
+{
+    const struct order_attempt *a = o->attempt;
+    struct item_record r = {0};
+    struct index_row row = {.group_id = a->listing.group,
+                            .by = a->listing.by,
+                            .name = a->manifest->name,
+                            .directory = a->directory,
+                            .file_name = a->file_name};
+    unsigned scope = COPYLOCK_FILES;
+
+    choose_role(o, older, &r);
+    if (r.role == INDEX_MAIN || r.claim != ITEM_CLAIM_NONE) {
+        scope |= COPYLOCK_MAIN;
+    }
+    indexrow_copy_key(&row, row.copy);
+    return copylocks_is_wanted(transfer_pool_locks(o->all->core), row.copy,
+                               scope);
+}
+
 static void adopt(struct order *o, const struct index_row *older)
 {
     struct order_attempt *a = o->attempt;
@@ -171,7 +194,7 @@ static void adopt(struct order *o, const struct index_row *older)
         a->look = (struct order_look){0}; /* the next waits for its files */
         return;
     }
-    if (!choose_place(o, older)) {
+    if (!choose_place(o, older) || is_place_locked(o, older)) {
         return;
     }
     r = mem_calloc(1, sizeof *r);
@@ -695,7 +718,10 @@ void order_reconcile(struct order *o, const struct group *ready)
         row != NULL && order_attempt_held(o) == NULL) {
         inquiry_start(o->all->core, &a->listing, on_lineage,
                       order_attempt_await(o, true));
-    } else if (row != NULL && transfer_is_going(row->transfer)) {
+    } else if (row != NULL &&
+               (transfer_is_going(row->transfer) ||
+                copylocks_is_wanted(transfer_pool_locks(o->all->core),
+                                    row->copy, COPYLOCK_FILES))) {
         a->look = (struct order_look){0};
     } else if (row == NULL || (row->transfer != NULL &&
                                transfer_is_being_created(row->transfer))) {

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/core/state/copylock.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/local/index/index.h"
@@ -18,6 +19,7 @@
 #include "engine/sync/order/original.h"
 #include "engine/sync/place/places.h"
 #include "engine/sync/transfer/transfer.h"
+#include "engine/sync/transfer/transfer_pool.h"
 #include "net/loop.h"
 #include "util/intl.h"
 #include "util/map.h"
@@ -257,6 +259,7 @@ void orders_open(struct core *c)
     all->soon = timer_new(c->loop, order_window_on_soon, all);
     all->tick = timer_new(c->loop, order_window_on_tick, all);
     all->retry = timer_new(c->loop, order_window_on_retry, all);
+    copylocks_observe(transfer_pool_locks(c), all->soon);
     all->targets = (struct order_targets){c, map_new(), all->soon, all->retry};
     c->orders = &all->hooks;
 }
@@ -310,6 +313,7 @@ void orders_close(struct core *c)
     timer_free(all->soon);
     timer_free(all->tick);
     timer_free(all->retry);
+    copylocks_observe(transfer_pool_locks(c), NULL);
     close_tally(&all->done);
     close_tally(&all->failed);
     free(all);

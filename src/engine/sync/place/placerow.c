@@ -244,7 +244,8 @@ bool placerow_move(struct core *c, struct index_row *row,
     if (row->transfer == NULL) {
         return move_idle(c, row, at);
     }
-    r = transfer_close(row->transfer);
+    r = transfer_is_locked(row->transfer) ? NULL
+                                          : transfer_close(row->transfer);
     if (r == NULL) {
         return false;
     }

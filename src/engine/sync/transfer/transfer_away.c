@@ -53,7 +53,7 @@ bool transfer_go_away(struct transfer *t, enum place_state state,
                       const char *why)
 {
     char *text = mem_strdup(why); /* it may be t->reason, which closing frees */
-    const bool is_closed = transfer_close(t) != NULL;
+    const bool is_closed = !transfer_is_locked(t) && transfer_close(t) != NULL;
 
     if (is_closed) {
         t->comes_back = false;

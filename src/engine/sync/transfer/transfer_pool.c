@@ -7,9 +7,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/core/state/copylock.h"
 #include "engine/core/state/core.h"
 #include "engine/group/history/group.h"
 #include "engine/local/disk/disk.h"
+#include "engine/local/disk/mark.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
@@ -164,6 +166,9 @@ static void read_done(void *arg)
     }
     c->pool->has_failed = transfer_of(c, row) == NULL;
     (void)map_remove(c->pool->reading, &j->row, sizeof j->row);
+    if (!c->is_stopping) { /* else this may run on a worker */
+        copylocks_wake(c->pool->locks);
+    }
     for (struct record_job *next; j != NULL; j = next) {
         next = j->next;
         row = c->is_stopping ? NULL : index_find(c->index, &j->row);
@@ -364,7 +369,9 @@ static bool is_idle(const struct transfer *t)
     return !t->row->needs_details && transfer_is_at_rest(t) && t->jobs == 0 &&
            t->swarm == NULL && t->ending == NULL && t->known == NULL &&
            t->more == NULL && !t->waits_for_group &&
-           !transfer_is_awaited(t, GOAL_COMPLETE);
+           !transfer_is_awaited(t, GOAL_COMPLETE) &&
+           !copylocks_is_wanted(t->core->pool->locks, t->row->copy,
+                                COPYLOCK_FILES);
 }
 
 /* Whoever stores a record knows neither its progress nor its receipt. */
@@ -675,6 +682,98 @@ void transfer_pool_withdraw(struct core *c, const char *group, const char *why)
     core_stir(c);
 }
 
+/* ---- Locks -------------------------------------------------------------- */
+
+struct copylocks *transfer_pool_locks(const struct core *c)
+{
+    return c->pool->locks;
+}
+
+/* Call `visit` for each transfer of the locked copy. It may remove rows. */
+static void visit_locked(struct core *c, const struct copylock *l,
+                         void (*visit)(struct transfer *t))
+{
+    struct index_key *keys = NULL;
+    struct index_row *row = NULL;
+    size_t count = 0;
+
+    while ((row = index_named_copy(c->index, l->name, row)) != NULL) {
+        if (memcmp(row->copy, l->copy, INDEX_HASH) == 0) {
+            keys = mem_resize(keys, count + 1, sizeof *keys);
+            keys[count++] = row->key;
+        }
+    }
+    for (size_t i = 0; i < count; i++) {
+        row = index_find(c->index, &keys[i]);
+        if (row != NULL && row->transfer != NULL) {
+            visit(row->transfer);
+        }
+    }
+    free(keys);
+}
+
+/* A swarm could give files their names at any moment. */
+static void stop_swarm(struct transfer *t)
+{
+    const bool is_downloading =
+        !t->record->complete && (t->swarm != NULL || t->waits_for_group);
+
+    transfer_end_swarm(t);
+    if (is_downloading) {
+        transfer_forget_group_wait(t);
+        transfer_run(t);
+    } else if (transfer_is_in(t, STAGE_REMOVING) && t->jobs == 0 &&
+               t->ending == NULL) {
+        transfer_touch(t); /* it waited for a holder that now asks again */
+    }
+}
+
+/* Opening an unfinished copy writes to it, so that must not come later. */
+static bool is_at_work(struct core *c, const struct copylock *l,
+                       struct index_row *row)
+{
+    const struct transfer *t = row->transfer;
+
+    if (t == NULL && (l->needs_transfer || row->state == INDEX_INCOMPLETE)) {
+        return transfer_must_wait(c, row) || transfer_of(c, row) != NULL;
+    }
+    return t != NULL &&
+           (t->jobs > 0 || t->ending != NULL || transfer_is_going(t));
+}
+
+static bool may_change_main(const struct transfer *t)
+{
+    return t != NULL &&
+           (transfer_is_going(t) || transfer_is_being_created(t)) &&
+           (t->row->role == INDEX_MAIN || t->record->claim != ITEM_CLAIM_NONE);
+}
+
+static bool yield(void *core, const struct copylock *l)
+{
+    struct core *c = core;
+    struct index_row *row = NULL;
+    bool is_busy = false;
+
+    visit_locked(c, l, stop_swarm);
+    while (!is_busy &&
+           (row = index_named_copy(c->index, l->name, row)) != NULL) {
+        if (memcmp(row->copy, l->copy, INDEX_HASH) == 0) {
+            is_busy = is_at_work(c, l, row);
+        } else if ((l->scope & COPYLOCK_MAIN) != 0 &&
+                   memcmp(row->copy, l->copy, MARK_ITEM) == 0) {
+            is_busy = may_change_main(row->transfer);
+        }
+    }
+    return !is_busy;
+}
+
+static void resume(void *core, const struct copylock *l)
+{
+    visit_locked(core, l, transfer_touch);
+}
+
+static const struct copylocks_ops lock_ops = {.yield = yield, .resume = resume};
+
 /* ---- Life --------------------------------------------------------------- */
 
 static void on_row(void *arg, const struct index_row *stored)
@@ -750,6 +849,7 @@ void transfer_pool_open(struct core *c)
     c->pool->reconcile = transfer_reconcile;
     c->pool->forget = transfer_pool_forget;
     c->pool->set_running = transfer_pool_set_running;
+    c->pool->locks = copylocks_new(c->loop, &lock_ops, c);
     c->pool->groups = map_new();
     c->pool->verifying = map_new();
     c->pool->reading = map_new();
@@ -785,6 +885,7 @@ void transfer_pool_close(struct core *c)
         transfer_drop(t);
         index_set_transfer(c->index, row, NULL);
     }
+    copylocks_free(c->pool->locks);
     map_free(c->pool->groups, group_drop);
     map_free(c->pool->reading, NULL);
     map_free(c->pool->verifying, NULL);

@@ -101,4 +101,7 @@ void transfer_pool_expect(struct core *c, const uint8_t copy[32], bool is);
 /* Give the memory that records have left back to the system. */
 void transfer_pool_trim_soon(struct core *c);
 
+/* The locks of all copies (core/state/copylock.h). */
+struct copylocks *transfer_pool_locks(const struct core *c);
+
 #endif /* P2P_ENGINE_TRANSFER_POOL_H */

@@ -3,6 +3,7 @@
 
 #include "engine/sync/transfer/transfer_reconcile.h"
 
+#include "engine/core/state/copylock.h"
 #include "engine/core/state/core.h"
 #include "engine/local/index/indexrow.h"
 #include "engine/sync/transfer/transfer.h"
@@ -16,18 +17,23 @@
 
 static enum transfer_step next_step(const struct transfer *t)
 {
+    const struct copylocks *locks = t->core->pool->locks;
+    const uint8_t *copy = t->row->copy;
+
+    /* A lock's holder counts as a job, and a request for it allows no swarm. */
     return transfer_decide(&(struct transfer_facts){
         .stage = (enum transfer_stage)t->stage.now,
         .is_stopping = t->core->is_stopping,
         .is_open = t->content != NULL,
         .is_complete = t->record->complete,
         .is_active = t->row->is_offered || t->swarm != NULL,
-        .has_job = t->jobs > 0,
+        .has_job = t->jobs > 0 || transfer_is_locked(t),
         .has_ending_swarm = t->ending != NULL,
         .asks_group = t->waits_for_group,
         .is_unchecked = transfer_check_is_due(t),
         .is_new_share = t->origin == FILEJOB_SHARE,
-        .is_standby = t->row->is_standby,
+        .is_standby = t->row->is_standby ||
+                      copylocks_is_wanted(locks, copy, COPYLOCK_FILES),
         .is_back = t->comes_back,
         .wants_run = !t->row->is_paused,
         .wants_fill = t->to_fill != BITFIELD_NONE,
@@ -88,6 +94,7 @@ void transfer_reconcile(struct transfer *t)
         steps[step](t);
     }
     t->is_reconciling = false;
+    copylocks_wake(t->core->pool->locks);
     if (step == STEP_FORGET) {
         transfer_finish_removal(t);
     } else if (is_settled(t)) {

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "engine/core/diary/receipt.h"
+#include "engine/core/state/copylock.h"
 #include "engine/core/state/core.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
@@ -52,6 +53,7 @@ void transfer_unlist(struct core *c, struct index_row *row, bool was_update)
     const struct index_key key = row->key;
     const enum index_role role = row->role;
     index_remove(c->index, row);
+    copylocks_wake(c->pool->locks);
     if (was_update && c->pool->restore != NULL) {
         c->pool->restore(c, key, role);
     }

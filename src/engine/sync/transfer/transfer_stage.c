@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "engine/core/diary/receipt.h"
+#include "engine/core/state/copylock.h"
 #include "engine/core/state/core.h"
 #include "engine/group/history/group.h"
 #include "engine/local/index/index.h"
@@ -209,6 +210,7 @@ void transfer_move(struct transfer *t, enum transfer_stage stage,
         t->core->on_item(t->core, t->hash);
     }
     transfer_tell_progress(t);
+    copylocks_wake(t->core->pool->locks);
     core_stir(t->core);
 }
 

@@ -109,6 +109,7 @@ struct transfer_pool {
     size_t waking;
     bool is_pressed;
     struct places *places;
+    struct copylocks *locks;
     void (*reconcile)(struct transfer *t); /* for transfer_touch() */
     void (*forget)(struct core *c, struct index_row *row, uint64_t request);
     void (*set_running)(struct core *c, struct index_row *row, bool is_running);

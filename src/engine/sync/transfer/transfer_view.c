@@ -8,6 +8,7 @@
 
 #include "engine/core/diary/diary.h"
 #include "engine/core/diary/receipt.h"
+#include "engine/core/state/copylock.h"
 #include "engine/core/state/core.h"
 #include "engine/core/state/limits.h"
 #include "engine/group/history/group.h"
@@ -250,9 +251,15 @@ bool transfer_is_being_stored(const struct transfer *t)
            !t->row->was_here;
 }
 
+bool transfer_is_locked(const struct transfer *t)
+{
+    return copylocks_holder(t->core->pool->locks, t->row->copy,
+                            COPYLOCK_FILES) != NULL;
+}
+
 bool transfer_is_being_looked_at(const struct transfer *t)
 {
-    return transfer_is_checking(t) || t->jobs > 0;
+    return transfer_is_checking(t) || t->jobs > 0 || transfer_is_locked(t);
 }
 
 const char *transfer_reason(const struct transfer *t)

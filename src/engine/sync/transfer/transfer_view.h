@@ -65,6 +65,7 @@ const char *transfer_publisher(const struct transfer *t);
 bool transfer_is_withdrawn(const struct transfer *t);
 const char *transfer_directory(const struct transfer *t); /* of its data */
 const char *transfer_file_name(const struct transfer *t); /* in there */
+bool transfer_is_locked(const struct transfer *t);        /* by a command */
 bool transfer_is_going(const struct transfer *t); /* being removed; NULL: no */
 
 /* Is it new, so that its files may not exist yet? */

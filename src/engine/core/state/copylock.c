@@ -1,0 +1,192 @@
+/* SPDX-License-Identifier: MIT */
+/* One list has the locks of all copies. It is short, since only commands enter
+ * it, and transfers do not. copylock.h has the rules. */
+#include "config.h"
+
+#include "engine/core/state/copylock.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/core/state/task.h"
+#include "engine/local/disk/mark.h"
+#include "net/loop.h"
+#include "util/mem.h"
+
+struct copylocks {
+    TAILQ_HEAD(, copylock) queue;
+    uint64_t departures; /* from the queue, which invalidate a walk */
+    struct timer *grant, *observer;
+    const struct copylocks_ops *ops;
+    void *arg;
+};
+
+static bool overlaps(const struct copylock *l, const uint8_t *copy,
+                     unsigned scope)
+{
+    const unsigned both = l->scope & scope;
+    const size_t size = both == COPYLOCK_FILES ? INDEX_HASH : MARK_ITEM;
+
+    return both != 0 && memcmp(l->copy, copy, size) == 0;
+}
+
+static const struct copylock *find_from(const struct copylock *l,
+                                        const uint8_t *copy, unsigned scope)
+{
+    while (l != NULL && !overlaps(l, copy, scope)) {
+        l = TAILQ_NEXT(l, link);
+    }
+    return l;
+}
+
+const struct copylock *copylocks_holder(const struct copylocks *all,
+                                        const uint8_t copy[INDEX_HASH],
+                                        unsigned scope)
+{
+    const struct copylock *l = find_from(TAILQ_FIRST(&all->queue), copy, scope);
+
+    while (l != NULL && !l->is_held) {
+        l = find_from(TAILQ_NEXT(l, link), copy, scope);
+    }
+    return l;
+}
+
+bool copylocks_is_wanted(const struct copylocks *all,
+                         const uint8_t copy[INDEX_HASH], unsigned scope)
+{
+    return find_from(TAILQ_FIRST(&all->queue), copy, scope) != NULL;
+}
+
+void copylocks_wake(struct copylocks *all)
+{
+    if (!TAILQ_EMPTY(&all->queue) && !timer_is_running(all->grant)) {
+        timer_start(all->grant, 0);
+    }
+}
+
+/* A transfer that yields may answer commands, and so free `l`. */
+static void try_to_grant(struct copylocks *all, struct copylock *l)
+{
+    const uint64_t departures = all->departures;
+    struct copylock asked = *l;
+
+    asked.name = mem_strdup(l->name);
+    if (all->ops->yield(all->arg, &asked) && departures == all->departures) {
+        l->is_held = true;
+        if (l->task == NULL || task_resume(l->task, 0, NULL)) {
+            l->on_held(l->arg);
+        }
+    }
+    free(asked.name);
+}
+
+static void on_grant(void *locks)
+{
+    struct copylocks *all = locks;
+    const uint64_t departures = all->departures;
+    struct copylock *l;
+
+    TAILQ_FOREACH(l, &all->queue, link)
+    {
+        if (!l->is_held &&
+            find_from(TAILQ_FIRST(&all->queue), l->copy, l->scope) == l) {
+            try_to_grant(all, l);
+        }
+        if (departures != all->departures) {
+            return; /* that release has started the timer again */
+        }
+    }
+}
+
+void copylock_release(struct copylock *l)
+{
+    struct copylocks *all = l->all;
+    const struct copylock released = *l;
+
+    if (all != NULL) {
+        TAILQ_REMOVE(&all->queue, l, link);
+        *l = (struct copylock){.needs_transfer = l->needs_transfer};
+        all->departures++;
+        copylocks_wake(all);
+        if (all->observer != NULL) {
+            timer_start(all->observer, 0);
+        }
+        if (all->ops != NULL && (released.scope & COPYLOCK_FILES) != 0) {
+            all->ops->resume(all->arg, &released);
+        }
+        free(released.name);
+    }
+}
+
+/* The target may point into a row, which the release could remove. */
+static void enqueue(struct copylocks *all, struct copylock *l,
+                    struct copylock_target target)
+{
+    struct copylock next = {
+        .needs_transfer = l->needs_transfer, .scope = target.scope, .all = all};
+
+    memcpy(next.copy, target.copy, INDEX_HASH);
+    if (l->scope != next.scope || memcmp(l->copy, next.copy, INDEX_HASH) != 0) {
+        next.name = mem_strdup(target.name);
+        copylock_release(l);
+        *l = next;
+        TAILQ_INSERT_TAIL(&all->queue, l, link);
+    }
+}
+
+void copylock_take(struct copylocks *all, struct copylock *l,
+                   struct copylock_target target, void (*on_held)(void *arg),
+                   void *arg)
+{
+    enqueue(all, l, target);
+    l->is_held = false;
+    l->on_held = on_held;
+    l->arg = arg;
+    copylocks_wake(all);
+}
+
+void copylock_await(struct copylocks *all, struct copylock *l,
+                    struct copylock_target target, struct task *t,
+                    void (*next)(void *task))
+{
+    copylock_take(all, l, target, next, t);
+    l->task = t;
+    task_await(t);
+}
+
+bool copylock_try(struct copylocks *all, struct copylock *l,
+                  struct copylock_target target)
+{
+    if (!copylocks_is_wanted(all, target.copy, target.scope)) {
+        enqueue(all, l, target);
+        l->is_held = true;
+    }
+    return l->is_held;
+}
+
+void copylocks_observe(struct copylocks *all, struct timer *timer)
+{
+    all->observer = timer;
+}
+
+struct copylocks *copylocks_new(struct loop *loop,
+                                const struct copylocks_ops *ops, void *arg)
+{
+    struct copylocks *all = mem_calloc(1, sizeof *all);
+
+    TAILQ_INIT(&all->queue);
+    all->grant = timer_new(loop, on_grant, all);
+    all->ops = ops;
+    all->arg = arg;
+    return all;
+}
+
+void copylocks_free(struct copylocks *all)
+{
+    all->ops = NULL;
+    while (!TAILQ_EMPTY(&all->queue)) {
+        copylock_release(TAILQ_FIRST(&all->queue));
+    }
+    timer_free(all->grant);
+    free(all);
+}

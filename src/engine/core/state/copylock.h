@@ -1,0 +1,120 @@
+/* SPDX-License-Identifier: MIT */
+/* copylock: who may change the files of a copy. A queue, owned by the loop.
+ *
+ * A copy's state is in its row, its record and its files, and a change of them
+ * takes several turns of the loop. The copy's transfer has the lock as long as
+ * nobody asks for it. Any other writer keeps a struct copylock in its own
+ * struct, and takes these steps:
+ *
+ *   fetch     whatever it needs from the network
+ *   lock      copylock_take(), or copylock_await() for a task
+ *   check     row and record, which may have changed during the wait
+ *   change    the files on a worker, and then row and record
+ *   unlock    copylock_release(); a task's `clear` calls that too
+ *
+ * These rules hold:
+ *
+ * - Requests that overlap are granted in their order. Others do not wait for
+ *   each other, so a hung backup disk does not block the main copy.
+ * - A request stops the copy's swarm, and is granted when the transfer has
+ *   finished its disk work. Until the release the transfer opens, fills and
+ *   removes nothing, and no download begins at the place.
+ * - Nobody holds COPYLOCK_FILES or COPYLOCK_MAIN while waiting for the network,
+ *   or for the copy's transfer.
+ */
+#ifndef P2P_ENGINE_COPYLOCK_H
+#define P2P_ENGINE_COPYLOCK_H
+
+#include <sys/queue.h>
+
+#include "engine/local/index/indexrow.h"
+
+struct copylocks;
+struct loop;
+struct task;
+struct timer;
+
+/* What a lock covers. All but the first concern every copy of the item. */
+enum copylock_scope {
+    COPYLOCK_FILES = 1, /* the files, row and record of one copy */
+    COPYLOCK_MAIN = 2,  /* the choice of the main copy */
+    /* Temporary files that a fetch fills. They are reserved for as long as the
+     * network takes, so nobody waits for them: see copylock_try(). */
+    COPYLOCK_STAGING = 4, /* of a revert */
+    COPYLOCK_REPAIR = 8,  /* of the repair of an original */
+};
+
+/* All zero at first. */
+struct copylock {
+    bool needs_transfer; /* the owner sets it to have an idle copy opened */
+
+    /* These may be read. */
+    uint8_t copy[INDEX_HASH];
+    char *name; /* of the item */
+    unsigned scope;
+    bool is_held;
+    void *arg;
+
+    /* Private. */
+    struct copylocks *all; /* NULL: neither held nor asked for */
+    TAILQ_ENTRY(copylock) link;
+    void (*on_held)(void *arg);
+    struct task *task;
+};
+
+/* A copy, which need not have a row. */
+struct copylock_target {
+    const uint8_t *copy; /* as in struct index_key */
+    const char *name;
+    unsigned scope; /* bits of enum copylock_scope */
+};
+
+/* ---- For writers --------------------------------------------------------- */
+
+/* Call `on_held` with the lock, in a later turn of the loop. The transfer has
+ * no job at that moment. A holder that needs such a moment again repeats the
+ * call, and keeps its place in the queue. */
+void copylock_take(struct copylocks *all, struct copylock *l,
+                   struct copylock_target target, void (*on_held)(void *arg),
+                   void *arg);
+
+/* The same as the last call of a task's step. A stop ends the task at once. */
+void copylock_await(struct copylocks *all, struct copylock *l,
+                    struct copylock_target target, struct task *t,
+                    void (*next)(void *task));
+
+/* Reserve temporary files. Returns false if somebody else has them. */
+bool copylock_try(struct copylocks *all, struct copylock *l,
+                  struct copylock_target target);
+
+/* Unlock, or leave the queue. Does nothing for a lock that is in neither. */
+void copylock_release(struct copylock *l);
+
+/* The lock that is held on any part of `scope`, or NULL. */
+const struct copylock *copylocks_holder(const struct copylocks *all,
+                                        const uint8_t copy[INDEX_HASH],
+                                        unsigned scope);
+
+/* Whether any part of `scope` is held or asked for. */
+bool copylocks_is_wanted(const struct copylocks *all,
+                         const uint8_t copy[INDEX_HASH], unsigned scope);
+
+/* ---- For transfers and orders -------------------------------------------- */
+
+struct copylocks_ops {
+    /* Make the transfers give way. Returns false while one is still at work. */
+    bool (*yield)(void *arg, const struct copylock *l);
+    void (*resume)(void *arg, const struct copylock *l); /* after a release */
+};
+
+struct copylocks *copylocks_new(struct loop *loop,
+                                const struct copylocks_ops *ops, void *arg);
+void copylocks_free(struct copylocks *all); /* its locks may outlive it */
+
+/* A transfer may have finished its work. */
+void copylocks_wake(struct copylocks *all);
+
+/* Make `timer` fire after each release. NULL: no longer. */
+void copylocks_observe(struct copylocks *all, struct timer *timer);
+
+#endif /* P2P_ENGINE_COPYLOCK_H */

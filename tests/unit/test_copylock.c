@@ -1,0 +1,165 @@
+/* SPDX-License-Identifier: MIT */
+/* Who waits for whom in the queue of locks. */
+#include "config.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+
+#include <cmocka.h>
+
+#include "engine/core/state/copylock.h"
+#include "engine/core/state/task.h"
+#include "lib/corelab.h"
+#include "net/loop.h"
+
+enum { HOME, STICK, OTHER_ITEM, COPIES, LOCKS = 3, TURNS = 4 };
+
+static const uint8_t copies[COPIES][INDEX_HASH] = {
+    [STICK] = {[INDEX_HASH - 1] = 1}, [OTHER_ITEM] = {1}};
+
+static struct corelab lab;
+static struct copylocks *all;
+static struct copylock locks[LOCKS];
+static bool is_stick_hung;
+
+static bool yield(void *arg, const struct copylock *l)
+{
+    (void)arg;
+    return !is_stick_hung || l->copy[INDEX_HASH - 1] == 0;
+}
+
+static void resume(void *arg, const struct copylock *l)
+{
+    (void)arg, (void)l;
+}
+
+static void ignore(void *arg)
+{
+    (void)arg;
+}
+
+static int set_up(void **state)
+{
+    static const struct copylocks_ops ops = {yield, resume};
+
+    (void)state;
+    corelab_init(&lab);
+    all = copylocks_new(lab.core.loop, &ops, NULL);
+    is_stick_hung = false;
+    return 0;
+}
+
+static int tear_down(void **state)
+{
+    (void)state;
+    copylocks_free(all);
+    corelab_close(&lab);
+    return 0;
+}
+
+static void stop(void *loop)
+{
+    loop_stop(loop);
+}
+
+static void run_loop(void)
+{
+    struct timer *t = timer_new(lab.core.loop, stop, lab.core.loop);
+
+    for (int i = 0; i < TURNS; i++) {
+        timer_start(t, 1);
+        loop_run(lab.core.loop, "test");
+    }
+    timer_free(t);
+}
+
+static struct copylock_target target(int copy, unsigned scope)
+{
+    return (struct copylock_target){copies[copy], "album", scope};
+}
+
+static bool take(int lock, int copy, unsigned scope)
+{
+    copylock_take(all, &locks[lock], target(copy, scope), ignore, NULL);
+    run_loop();
+    return locks[lock].is_held;
+}
+
+static void copylock_take_keeps_the_order(void **state)
+{
+    (void)state;
+    assert_true(take(0, HOME, COPYLOCK_FILES));
+    assert_false(take(1, HOME, COPYLOCK_FILES));
+    assert_false(take(2, HOME, COPYLOCK_FILES));
+    assert_true(take(0, HOME, COPYLOCK_FILES));
+    copylock_release(&locks[0]);
+    run_loop();
+    assert_true(locks[1].is_held);
+    assert_false(locks[2].is_held);
+}
+
+static void copylock_take_passes_a_hung_copy(void **state)
+{
+    (void)state;
+    is_stick_hung = true;
+    assert_false(take(0, STICK, COPYLOCK_FILES));
+    assert_true(take(1, HOME, COPYLOCK_FILES | COPYLOCK_MAIN));
+    is_stick_hung = false;
+    copylocks_wake(all);
+    run_loop();
+    assert_true(locks[0].is_held);
+}
+
+static void copylock_take_reserves_main_for_the_item(void **state)
+{
+    (void)state;
+    assert_true(take(0, HOME, COPYLOCK_FILES | COPYLOCK_MAIN));
+    assert_false(take(1, STICK, COPYLOCK_FILES | COPYLOCK_MAIN));
+    assert_true(take(2, OTHER_ITEM, COPYLOCK_FILES | COPYLOCK_MAIN));
+}
+
+static void copylock_try_blocks_no_writer(void **state)
+{
+    (void)state;
+    assert_true(copylock_try(all, &locks[0], target(HOME, COPYLOCK_STAGING)));
+    assert_false(copylock_try(all, &locks[1], target(HOME, COPYLOCK_STAGING)));
+    assert_true(take(2, HOME, COPYLOCK_FILES));
+}
+
+static void clear(void *task)
+{
+    (void)task;
+    copylock_release(&locks[1]);
+}
+
+static void copylock_await_ends_at_a_cancel(void **state)
+{
+    static const struct task_type type = {.size = sizeof(struct task),
+                                          .clear = clear};
+
+    (void)state;
+    assert_true(take(0, HOME, COPYLOCK_FILES));
+    tasks_admit(&lab.core, 1, TASK_ENGINE);
+    copylock_await(all, &locks[1], target(HOME, COPYLOCK_FILES),
+                   task_new(&lab.core, &(struct command){.request = 1}, &type),
+                   ignore);
+    assert_true(tasks_cancel(&lab.core, 1));
+    corelab_assert_reply(&lab, 1, P2P_ECANCELED);
+    copylock_release(&locks[0]);
+    assert_false(copylocks_is_wanted(all, copies[HOME], COPYLOCK_FILES));
+}
+
+int main(void)
+{
+#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
+    const struct CMUnitTest tests[] = {
+        TEST(copylock_take_keeps_the_order),
+        TEST(copylock_take_passes_a_hung_copy),
+        TEST(copylock_take_reserves_main_for_the_item),
+        TEST(copylock_try_blocks_no_writer),
+        TEST(copylock_await_ends_at_a_cancel),
+    };
+
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
