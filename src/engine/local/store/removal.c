@@ -237,14 +237,18 @@ static bool is_kept_in(struct profiledb *db, const struct item_record *r,
     return is;
 }
 
+static bool is_unmounted(struct profiledb *db, const struct item_record *r)
+{
+    return place_look(db, r->directory, r->file_name, NULL, NULL) ==
+           PLACE_UNMOUNTED;
+}
+
 /* Its disk is unplugged; or, of a further copy, another one is in its place. */
 static bool is_on_other_disk(struct profiledb *db, const struct item_record *r)
 {
     return !is_kept_in(db, r, PLACE_STATE) &&
            !is_kept_in(db, r, PLACE_BESIDE) &&
-           ((r->role == INDEX_FURTHER && r->complete) ||
-            place_look(db, r->directory, r->file_name, NULL, NULL) ==
-                PLACE_UNMOUNTED);
+           ((r->role == INDEX_FURTHER && r->complete) || is_unmounted(db, r));
 }
 
 /* May it lie beside its old place, on a disk that is not plugged in now? */
@@ -567,8 +571,8 @@ static int bring_back(struct profiledb *db, const struct item_record *r,
     return rv;
 }
 
-/* The newest that still counts. */
-static bool find_newest(struct profiledb *db, struct index_key *out)
+int removal_find_last(struct profiledb *db, struct index_key *out,
+                      struct err *e)
 {
     int64_t newest = (clock_wall() - REMOVAL_KEEP_S) * 1000;
     struct item_aside *list;
@@ -584,7 +588,9 @@ static bool find_newest(struct profiledb *db, struct index_key *out)
         }
     }
     free(list);
-    return found;
+    return found ? 0
+                 : err_set(e, P2P_ENOENT,
+                           _("nothing was removed in the last 10 minutes"));
 }
 
 /* The version that a removed update was to replace may have its row again. */
@@ -604,22 +610,22 @@ static int check_vacant(struct profiledb *db, const struct item_record *r,
                        _("%s is on this computer again; 'remove' that first"),
                        r->name);
     }
-    return is_on_other_disk(db, r) ? err_set(e, P2P_ENOENT,
-                                             _("what was removed from %s/%s is "
-                                               "not there; plug that disk in"),
-                                             r->directory, r->file_name)
-                                   : 0;
+    return is_on_other_disk(db, r) || is_unmounted(db, r)
+               ? err_set(e, P2P_ENOENT,
+                         _("what was removed from %s/%s is "
+                           "not there; plug that disk in"),
+                         r->directory, r->file_name)
+               : 0;
 }
 
 int removal_undo(struct profiledb *db, struct item_record **out, struct err *e)
 {
-    struct index_key key;
+    struct index_key key = {0};
     struct item_record *r = NULL, *there;
-    int rv;
+    int rv = removal_find_last(db, &key, e);
 
-    if (!find_newest(db, &key)) {
-        return err_set(e, P2P_ENOENT,
-                       _("nothing was removed in the last 10 minutes"));
+    if (rv < 0) {
+        return rv;
     }
     rv = item_load_aside(db, key, &r, e);
     there = rv == 0 ? item_load_at(db, r->copy, NULL) : NULL;

@@ -17,6 +17,7 @@
 #include <stdint.h>
 
 struct bitfield;
+struct index_key;
 struct item_record;
 struct profiledb;
 struct err;
@@ -43,7 +44,11 @@ struct bitfield *removal_unchanged(const struct item_record *r,
 int removal_take(struct profiledb *db, const struct item_record *r,
                  const struct bitfield *placed, struct err *e);
 
-/* Bring back what was removed last: its record, or P2P_ENOENT. */
+/* The key of what was removed last, or P2P_ENOENT. */
+int removal_find_last(struct profiledb *db, struct index_key *out,
+                      struct err *e);
+
+/* Bring that back: its record, or P2P_ENOENT. Needs the copy's lock. */
 int removal_undo(struct profiledb *db, struct item_record **out, struct err *e);
 
 /* Delete what was removed REMOVAL_KEEP_S ago. Seconds until there is something

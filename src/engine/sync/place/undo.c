@@ -5,7 +5,9 @@
 
 #include <stdlib.h>
 
+#include "engine/core/state/copylock.h"
 #include "engine/core/state/core.h"
+#include "engine/core/state/task.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
@@ -17,7 +19,6 @@
 #include "engine/local/update/versions.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
-#include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "net/loop.h"
 #include "util/err.h"
@@ -168,83 +169,107 @@ void undo_soon(struct undo *u)
 /* ---- Back --------------------------------------------------------------- */
 
 struct returning {
-    struct core *core;
-    uint64_t request;
+    struct task task;
+    struct copylock lock;
     struct profiledb *db;
-    struct item_record *record;
+    struct item_record *aside; /* what was removed last, at the last look */
+    struct item_record *back;  /* the same, once its files are back */
     struct err err;
     bool has_more;
 };
 
-static void return_work(void *arg)
+static void return_clear(void *task)
 {
-    struct returning *r = arg;
-    struct item_aside *list;
+    struct returning *r = task;
 
-    r->err.code = removal_undo(r->db, &r->record, &r->err);
+    copylock_release(&r->lock);
+    item_record_free(r->aside);
+    item_record_free(r->back);
+}
+
+static const struct task_type return_task = {.size = sizeof(struct returning),
+                                             .clear = return_clear};
+
+/* Only the worker learns which copy is meant. Unless it has that copy's lock,
+ * it changes nothing, and runs again with it. */
+static void return_work(void *task)
+{
+    struct returning *r = task;
+    struct item_aside *list;
+    struct index_key key;
+    int rv = removal_find_last(r->db, &key, &r->err);
+
+    if (rv == 0 && r->aside != NULL &&
+        index_key_equal(&key, (struct index_key[]){item_key(r->aside)})) {
+        rv = removal_undo(r->db, &r->back, &r->err);
+    } else if (rv == 0) {
+        item_record_free(r->aside);
+        r->aside = NULL;
+        rv = item_load_aside(r->db, key, &r->aside, &r->err);
+    }
+    r->err.code = rv;
     r->has_more = item_list_aside(r->db, &list) > 0;
     free(list);
 }
 
-static void return_drop(void *arg)
+static void list_again(struct returning *r)
 {
-    struct returning *r = arg;
+    struct core *c = r->task.core;
+    struct item_record *back = r->back;
+    struct index_row *base = index_copy_at(c->index, &back->listing,
+                                           back->directory, back->file_name);
+    char *text = mem_printf(_("%s is back"), back->name);
 
-    item_record_free(r->record);
-    free(r);
+    if (base != NULL && base->serial < back->listing.serial) {
+        transfer_pool_forget(c, base, 0);
+    }
+    r->back = NULL;
+    transfer_adopt(c, back, FILEJOB_DISK, NULL, 0);
+    core_refresh_files_soon(c);
+    task_end(&r->task, 0, text);
+    free(text);
 }
 
-static bool is_here(const struct core *c, const struct item_record *r)
-{
-    const struct index_key key = item_key(r);
-    const struct index_row *row = r->role == INDEX_MAIN
-                                      ? index_get(c->index, key.hash)
-                                      : index_find(c->index, &key);
+static void submit_return(void *task);
 
-    return row != NULL && !transfer_row_is_unreadable(row);
-}
-
-static void return_done(void *arg)
+static void return_done(void *task)
 {
-    struct returning *r = arg;
-    struct core *c = r->core;
-    char *text;
+    struct returning *r = task;
+    struct core *c = r->task.core;
 
     set_can_undo(c, r->has_more);
-    if (r->err.code < 0) {
-        core_reply(c, r->request, r->err.code, r->err.text);
-    } else if (is_here(c, r->record)) {
-        core_reply(c, r->request, P2P_EEXIST, NULL);
-    } else {
-        struct index_row *base =
-            index_copy_at(c->index, &r->record->listing, r->record->directory,
-                          r->record->file_name);
+    if (r->back != NULL) {
+        list_again(r);
+    } else if (task_resume(&r->task, r->err.code, r->err.text)) {
+        struct copylock_target target = {r->aside->copy, r->aside->name,
+                                         COPYLOCK_FILES};
 
-        if (base != NULL && base->serial < r->record->listing.serial) {
-            transfer_pool_forget(c, base, 0);
-        }
-        text = mem_printf(_("%s is back"), r->record->name);
-        transfer_adopt(c, r->record, FILEJOB_DISK, NULL, 0);
-        r->record = NULL;
-        core_refresh_files_soon(c);
-        core_reply(c, r->request, 0, text);
-        free(text);
+        target.scope |= r->aside->role == INDEX_MAIN ? COPYLOCK_MAIN : 0;
+        copylock_await(transfer_pool_locks(c), &r->lock, target, &r->task,
+                       submit_return);
     }
-    return_drop(r);
+}
+
+/* The lane keeps the expiry away from the files that lie aside. */
+static void submit_return(void *task)
+{
+    struct returning *r = task;
+
+    if (r->lock.is_held) {
+        task_commit(&r->task, NULL);
+    }
+    disk_submit(r->task.core->port, &(struct disk_job){.work = return_work,
+                                                       .done = return_done,
+                                                       .arg = r,
+                                                       .lane = removal_lane(),
+                                                       .class = DISK_NORMAL});
 }
 
 void undo_command(struct core *c, const struct command *command)
 {
-    struct returning *r = mem_calloc(1, sizeof *r);
-    struct disk_job job = {.work = return_work,
-                           .done = return_done,
-                           .drop = return_drop,
-                           .arg = r,
-                           .lane = removal_lane(),
-                           .class = DISK_NORMAL};
+    struct returning *r = task_new(c, command, &return_task);
 
-    r->core = c;
-    r->request = command->request;
     r->db = profile_db(c->profile);
-    disk_submit(c->port, &job);
+    r->lock.needs_transfer = true; /* the worker deletes the record of a base */
+    submit_return(r);
 }
