@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "engine/core/state/core.h"
+#include "engine/core/state/copylock.h"
 #include "engine/core/state/task.h"
 #include "engine/group/history/gossip.h"
 #include "engine/group/history/group.h"
@@ -1166,15 +1167,29 @@ static void transfer_remove_while_loading(void **state)
     assert_gone();
 }
 
+static void suspend_and_stop(void *transfer)
+{
+    transfer_update_suspend(transfer, "staging");
+    loop_stop(f.core.loop);
+}
+
 /* Its storage is still that of the complete copy. */
 static void transfer_remove_while_reverting(void **state)
 {
+    struct copylock lock = {0};
+    const struct index_row *row;
+
     (void)state;
     start_sharing();
-    assert_true(transfer_update_lock(f.t));
+    row = index_get(f.core.index, transfer_hash(f.t));
+    copylock_take(
+        transfer_pool_locks(&f.core), &lock,
+        (struct copylock_target){row->copy, row->name, COPYLOCK_FILES},
+        suspend_and_stop, f.t);
+    loop_run(f.core.loop, "test");
     transfer_remove_data(f.t, false, 1);
     assert_null(f.on_forgotten);
-    transfer_update_unlock(f.t);
+    copylock_release(&lock);
     assert_waits(1);
     assert_int_equal(f.removal, FILEJOB_REMOVE_STAGING);
     forgotten(0);

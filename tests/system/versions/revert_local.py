@@ -137,7 +137,7 @@ def amid_renames(lab: Lab, anna: Client, bob: Client) -> None:
     wait_for(lambda: not os.path.exists(lab.path('hold')), 'the update to place its files')
     with ThreadPoolExecutor(1) as pool:
         revert = pool.submit(shell, bob, 'p2ptui revert club album %s --local' % first)
-        wait_for(lambda: row(bob)['state'] in ('failed', 'paused'), 'the revert to stop the update')
+        wait_for(lambda: row(bob)['state'] == 'queued', 'the revert to stop the update')
         make_file(lab.path('end'), 0)
     check(revert.result().returncode == 0 and tree(copy) == good,
           'also while an update places its files: ' + revert.result().stderr)

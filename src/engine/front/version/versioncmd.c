@@ -15,6 +15,7 @@
 #include "engine/front/version/versionplace.h"
 #include "engine/front/version/versionrevert.h"
 #include "engine/group/catalog/catalog.h"
+#include "engine/local/disk/mark.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/provenance.h"
@@ -25,8 +26,9 @@
 #include "engine/sync/past/pastaccess.h"
 #include "engine/sync/share/sharing.h"
 #include "engine/sync/transfer/filelist.h"
+#include "engine/sync/transfer/transfer_away.h"
+#include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_row.h"
-#include "engine/sync/transfer/transfer_update.h"
 #include "msgq/status.h"
 #include "util/intl.h"
 #include "util/map.h"
@@ -67,8 +69,8 @@ static void query_clear(void *query)
     if (j->task.lost == TASK_VERSION && !j->task.is_committed) {
         set_ended(j, true);
     }
-    if (j->locked != NULL && j->task.core->pool != NULL) {
-        transfer_update_unlock(j->locked);
+    if (j->suspended != NULL && j->task.core->pool != NULL) {
+        transfer_come_back(j->suspended);
     }
     versionfetch_free(q->fetch);
     pastpoll_free(q->relisting);
@@ -232,6 +234,7 @@ static void on_worked(void *query)
     struct versionjob *j = &q->job;
 
     if (q->fetch != NULL && versionfetch_continue(q->fetch)) {
+        copylock_release(&j->lock);
         task_await(&j->task);
     } else if (j->has_vanished || (versionfetch_obstacles(q->fetch) == NULL &&
                                    versionrevert_go_back(j))) {
@@ -259,11 +262,33 @@ static void prepare_revert(struct version_query *q)
     j->has_watch =
         row != NULL && row->is_watched && !j->is_stalled && !j->has_vanished;
     j->has_vanished = false;
-    if (row != NULL) {
-        j->held = row->key;
-    }
     free(j->downloads);
     j->downloads = sharing_list_downloads(q->job.task.core, j->command->group);
+}
+
+static void on_locked(void *query)
+{
+    struct version_query *q = query;
+
+    if (publishes(q->job.command)) {
+        prepare_revert(q);
+    }
+    task_write(&q->job.task, DISK_BULK, work, on_worked);
+}
+
+/* Two reverts would fetch into one staging. */
+static int reserve_staging(struct versionjob *j)
+{
+    uint8_t item[INDEX_HASH] = {0};
+    const struct copylock_target target = {item, j->item.name,
+                                           COPYLOCK_STAGING};
+
+    mark_item(j->item.group, j->item.by, j->item.name, item);
+    if (copylock_try(transfer_pool_locks(j->task.core), &j->staging, target)) {
+        return 0;
+    }
+    return err_set(&j->err, P2P_EBUSY,
+                   _("%s is being reverted or updated already"), j->item.name);
 }
 
 static void submit(void *query)
@@ -279,11 +304,11 @@ static void submit(void *query)
         answer(q);
         return;
     }
-    if (publishes(j->command)) {
-        prepare_revert(q);
-    }
-    if (j->command->kind == COMMAND_REVERT ||
-        j->command->kind == COMMAND_DOWNLOAD_FILE) {
+    if (publishes(j->command) && reserve_staging(j) < 0) {
+        answer(q);
+    } else if (j->command->kind == COMMAND_REVERT) {
+        versionjob_lock(j, on_locked);
+    } else if (j->command->kind == COMMAND_DOWNLOAD_FILE) {
         task_write(&j->task, DISK_BULK, work, on_worked);
     } else {
         task_read(&j->task, DISK_BULK, work, on_worked);
@@ -336,7 +361,6 @@ static void on_newest(void *query, int code, const char *text,
     }
     if (row != NULL) {
         j->held = row->key;
-        j->held_serial = row->serial;
         j->is_served = row->is_origin;
     }
     j->task.item = j->item;
@@ -496,6 +520,8 @@ void versioncmd_run(struct core *c, const struct command *command)
         mem_set_string(&q->job.command->path,
                        core_download_dir(c, command->request));
         set_item_from_copy(&q->job.task);
+        q->job.had_copy = q->job.task.item.name[0] != '\0';
+        q->job.lock.needs_transfer = versionlocal_is_asked(command);
     }
     if (c->session == NULL || command->group == NULL) {
         on_listed(q, P2P_ENOTRACKER, NULL, NULL);

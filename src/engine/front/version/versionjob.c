@@ -10,14 +10,64 @@
 #include "engine/front/command/lookjob.h"
 #include "engine/front/version/versionname.h"
 #include "engine/front/version/versionpast.h"
+#include "engine/local/index/index.h"
 #include "engine/local/store/item.h"
 #include "engine/local/update/versionfiles.h"
+#include "engine/sync/transfer/transfer_pool.h"
 #include "msgq/command.h"
 #include "util/clock.h"
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "wire/manifest.h"
+
+/* Returns the main copy's row, or NULL. */
+static const struct index_row *find_place(const struct versionjob *j,
+                                          uint8_t copy[INDEX_HASH])
+{
+    const struct index_row *row =
+        index_main(j->task.core->index, &j->item, INDEX_ANY_KIND);
+
+    if (row != NULL) {
+        memcpy(copy, row->copy, INDEX_HASH);
+    } else {
+        indexrow_copy_key(&(struct index_row){.group_id = j->item.group,
+                                              .by = j->item.by,
+                                              .name = j->item.name,
+                                              .directory = j->command->path,
+                                              .file_name = j->item.name},
+                          copy);
+    }
+    return row;
+}
+
+static void on_locked(void *job)
+{
+    struct versionjob *j = job;
+    uint8_t copy[INDEX_HASH];
+    const struct index_row *row = find_place(j, copy);
+
+    if (memcmp(copy, j->lock.copy, INDEX_HASH) != 0) {
+        versionjob_lock(j, j->on_locked); /* another copy is the main one now */
+        return;
+    }
+    if (row != NULL) {
+        j->held = row->key;
+    }
+    j->on_locked(j);
+}
+
+void versionjob_lock(struct versionjob *j, task_fn *next)
+{
+    uint8_t copy[INDEX_HASH];
+    const struct copylock_target target = {copy, j->item.name,
+                                           COPYLOCK_FILES | COPYLOCK_MAIN};
+
+    (void)find_place(j, copy);
+    j->on_locked = next;
+    copylock_await(transfer_pool_locks(j->task.core), &j->lock, target,
+                   &j->task, on_locked);
+}
 
 /* One that is only listed so far. */
 static void add_newest(struct versionjob *j)
@@ -96,21 +146,36 @@ static int open_local(struct versionjob *j)
     return 0;
 }
 
+/* Its lock was free meanwhile, so the copy may have another version or state.
+ */
+static int reload_copy(struct versionjob *j)
+{
+    struct item_record *old = j->copy;
+    bool is_same;
+    int rv;
+
+    if (old == NULL || j->on_locked == NULL) {
+        return 0;
+    }
+    is_same = memcmp(old->manifest->hash, j->held.hash, MANIFEST_HASH) == 0;
+    if (is_same && (memcmp(old->copy, j->held.copy, INDEX_HASH) != 0 ||
+                    !item_exists(j->db, j->held))) {
+        return 0; /* it has moved or gone, but the staging has not */
+    }
+    j->copy = NULL;
+    rv = item_load_with(j->db, j->held, is_same ? old->manifest : NULL,
+                        &j->copy, &j->err);
+    item_record_free(old);
+    return rv;
+}
+
 int versionjob_open(struct versionjob *j)
 {
     j->err = (struct err){0};
     rows_close(&j->rows);
     rows_init(&j->rows, ROWS_NONE);
-    if (j->files == NULL && open_local(j) < 0) {
+    if ((j->files == NULL ? open_local(j) : reload_copy(j)) < 0) {
         return j->err.code;
-    }
-    if (j->copy != NULL && /* a version was published during a fetch */
-        memcmp(j->copy->manifest->hash, j->held.hash, MANIFEST_HASH) != 0) {
-        item_record_free(j->copy);
-        j->copy = NULL;
-        if (item_load(j->db, j->held, &j->copy, &j->err) < 0) {
-            return j->err.code;
-        }
     }
     if (j->past != NULL && !versionpast_merge(j)) {
         return P2P_EAGAIN;
@@ -149,6 +214,8 @@ void versionjob_close(struct versionjob *j)
     free(j->list.all);
     free(j->text);
     free(j->missing);
+    copylock_release(&j->staging);
+    copylock_release(&j->lock);
 }
 
 struct item_record *versionjob_make_record(const struct versionjob *j)

@@ -6,6 +6,11 @@
 
 #include "engine/front/version/versionjob_parts.h"
 
+/* On the loop, as the last call of a step: run `next` with the lock of the main
+ * copy, which is then j->held, or else of the place where one would be built.
+ */
+void versionjob_lock(struct versionjob *j, task_fn *next);
+
 /* Repeated after each wait for the members (versionpast.h). */
 int versionjob_open(struct versionjob *j);
 void versionjob_close(struct versionjob *j);

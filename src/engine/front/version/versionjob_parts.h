@@ -3,6 +3,7 @@
 #ifndef P2P_ENGINE_VERSIONJOB_PARTS_H
 #define P2P_ENGINE_VERSIONJOB_PARTS_H
 
+#include "engine/core/state/copylock.h"
 #include "engine/core/state/task.h"
 #include "engine/local/disk/exclusion.h"
 #include "engine/local/index/indexrow.h"
@@ -53,6 +54,8 @@ struct versionjob {
     struct manifest *manifest;     /* of that */
 
     /* Of a revert. */
+    struct copylock lock, staging;
+    task_fn *on_locked;
     struct revert revert;
     char *downloads; /* as in struct tree_setup */
     struct revert_ignore ignore;
@@ -64,8 +67,8 @@ struct versionjob {
     bool has_vanished;       /* it waits until that watch is stalled */
 
     /* Of `revert --local`. */
-    uint64_t held_serial;    /* of the row, which may be ahead of `copy` */
-    struct transfer *locked; /* or NULL */
+    bool had_copy;              /* when the command came */
+    struct transfer *suspended; /* or NULL */
     task_fn *on_reverted;
 
     struct rows rows; /* the answer, unless there is an error */

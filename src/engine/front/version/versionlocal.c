@@ -5,6 +5,7 @@
 
 #include <errno.h>
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "engine/core/state/core.h"
@@ -14,6 +15,7 @@
 #include "engine/local/disk/naming.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/profiledb.h"
+#include "engine/local/profile/profile.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
@@ -24,7 +26,6 @@
 #include "engine/local/update/versionfiles.h"
 #include "engine/sync/past/pastaccess.h"
 #include "engine/sync/transfer/transfer_missing.h"
-#include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_update.h"
 #include "msgq/command.h"
 #include "util/bitfield.h"
@@ -32,8 +33,6 @@
 #include "util/mem.h"
 #include "util/text.h"
 #include "wire/manifest.h"
-
-enum { BUSY_MS = 20 /* while a worker or a swarm has the copy */ };
 
 bool versionlocal_is_asked(const struct command *c)
 {
@@ -59,6 +58,12 @@ struct index_row *versionlocal_find_withdrawn(struct core *c,
 }
 
 /* ---- On a worker --------------------------------------------------------- */
+
+static void refuse_replaced(struct versionjob *j)
+{
+    (void)err_set(&j->err, P2P_ECANCELED,
+                  _("its files were replaced or removed meanwhile"));
+}
 
 static void refuse(struct versionjob *j)
 {
@@ -130,30 +135,29 @@ static void check_files(struct versionjob *j)
     item_record_free(r);
 }
 
-static void reopen_files(struct versionjob *j)
-{
-    versionfiles_free(j->files);
-    j->files = versionfiles_open(j->db, j->copy);
-    versionfiles_add_inherited(j->files, j->db, j->copy);
-}
-
 void versionlocal_check(struct versionjob *j)
 {
     const struct item_record *copy = j->copy;
 
-    if (copy == NULL || copy->is_original) {
+    if (copy == NULL && j->had_copy) {
+        refuse_replaced(j);
+    } else if (copy == NULL || copy->is_original) {
         refuse(j);
-    } else if (j->version->listing.serial >= j->held_serial) {
+    } else if (j->version->listing.serial >= copy->listing.serial) {
         (void)err_set(&j->err, P2P_EINVAL,
                       _("--local needs a version before that of your copy"));
     } else if (place_look(j->db, copy->directory, copy->file_name, NULL,
                           &j->err) == PLACE_HERE) {
         check_files(j);
-        if (j->err.code != 0) { /* an update may just have trashed them */
-            j->err = (struct err){0};
-            reopen_files(j);
-            check_files(j);
+        if (copy->staging == NULL) {
+            j->copy->staging = revert_choose_staging(copy);
         }
+    }
+    if (j->err.code == 0 && copy != NULL && !copy->complete &&
+        item_base_load(j->db, copy->copy, NULL) < 0) {
+        (void)err_set(&j->err, P2P_EINVAL,
+                      _("its download is unfinished; 'remove' that first, or "
+                        "use 'get --version'"));
     }
 }
 
@@ -232,7 +236,6 @@ static void put_back(struct versionjob *j, const struct item_record *base)
     free(disk);
 }
 
-/* An update may have moved files since the check. */
 static void work(void *job)
 {
     struct versionjob *j = job;
@@ -242,51 +245,50 @@ static void work(void *job)
         return;
     }
     if (item_base_load(j->db, j->held.copy, &base) < 0) {
-        refuse(j);
+        refuse_replaced(j);
         return;
     }
-    reopen_files(j);
     put_back(j, base);
     item_record_free(base);
 }
 
 /* ---- On the loop --------------------------------------------------------- */
 
-static void try_to_lock(struct versionjob *j)
+/* A share waits for the tracker without the lock, after it has read the files.
+ */
+static bool is_becoming_original(const struct core *c,
+                                 const struct index_row *row)
 {
-    struct core *c = j->task.core;
-    struct index_row *row = index_main(c->index, &j->item, INDEX_DOWNLOAD);
-    struct transfer *t;
-
-    if (transfer_must_wait(c, row)) {
-        return;
-    }
-    t = transfer_of(c, row);
-    if (t == NULL || transfer_is_at_original(t)) {
-        refuse(j);
-        return;
-    }
-    if (row->is_paused && row->state != INDEX_INCOMPLETE && !row->is_retired) {
-        pastaccess_withhold(c, &j->copy->listing); /* it stays stopped */
-    }
-    if (transfer_update_lock(t)) {
-        j->locked = t;
-        j->held = row->key;
-    }
+    return text_equal(row->by, profile_user_id(c->profile)) &&
+           c->is_sharing != NULL && c->is_sharing(c, row);
 }
 
-static void await_lock(void *job)
+static void close_copy(void *job)
 {
     struct versionjob *j = job;
+    struct core *c = j->task.core;
+    const struct index_key checked = item_key(j->copy);
+    const struct index_row *row = index_find(c->index, &j->held);
 
-    if (j->locked == NULL) {
-        try_to_lock(j);
-    }
-    if (j->err.code != 0) {
+    if (row == NULL || row->transfer == NULL ||
+        !index_key_equal(&checked, &j->held) ||
+        memcmp(row->copy, j->lock.copy, INDEX_HASH) != 0) {
+        refuse_replaced(j);
         j->on_reverted(j);
-    } else if (j->locked == NULL || transfer_update_has_swarm(j->locked)) {
-        task_sleep(&j->task, BUSY_MS, await_lock);
+    } else if (transfer_is_at_original(row->transfer)) {
+        refuse(j);
+        j->on_reverted(j);
+    } else if (is_becoming_original(c, row)) {
+        (void)err_set(&j->err, P2P_EBUSY,
+                      _("%s is being reverted or updated already"), row->name);
+        j->on_reverted(j);
     } else {
+        if (row->is_paused && row->state != INDEX_INCOMPLETE &&
+            !row->is_retired) {
+            pastaccess_withhold(c, &j->copy->listing); /* it stays stopped */
+        }
+        j->suspended = row->transfer;
+        transfer_update_suspend(j->suspended, j->copy->staging);
         task_write(&j->task, DISK_BULK, work, j->on_reverted);
     }
 }
@@ -294,5 +296,5 @@ static void await_lock(void *job)
 void versionlocal_start(struct versionjob *j, void (*done)(void *job))
 {
     j->on_reverted = done;
-    await_lock(j);
+    versionjob_lock(j, close_copy); /* a look at the files may have begun */
 }

@@ -3,11 +3,9 @@
 
 #include "engine/local/update/revert.h"
 
-#include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/file.h>
 #include <sys/stat.h>
 
 #include "engine/local/disk/beneath.h"
@@ -149,30 +147,13 @@ static void find_staged(struct revert *r, const struct checkout *k)
     free(leaves);
 }
 
-/* staging_lock() would let a second revert of this process in. */
-static int check_alone(const struct storage *s, struct err *e)
-{
-    char *path = mem_join(s->directory, s->part);
-    const int fd = open(path, O_RDONLY | O_NONBLOCK | O_NOFOLLOW | O_CLOEXEC);
-    const bool is_taken =
-        fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) < 0 && errno == EWOULDBLOCK;
-
-    fd_close(fd);
-    free(path);
-    return is_taken
-               ? err_set(e, P2P_EBUSY,
-                         _("%s is being reverted or updated already"), s->path)
-               : 0;
-}
-
 /* Files of an earlier opening stay verified, unless the staging has gone. */
 static int stage(struct revert *r, struct checkout *k, struct storage *s,
                  struct err *e)
 {
     const bool is_first = r->storage == NULL;
-    int rv = is_first ? check_alone(s, e) : 0;
+    const int rv = storage_begin(s, NULL, e);
 
-    rv = rv < 0 ? rv : storage_begin(s, NULL, e);
     if (!is_first) {
         filecache_forget(r->storage); /* open for writing */
         release(r->storage);
@@ -194,7 +175,7 @@ static int stage(struct revert *r, struct checkout *k, struct storage *s,
     return rv;
 }
 
-static char *choose_staging(const struct item_record *r)
+char *revert_choose_staging(const struct item_record *r)
 {
     return r->manifest->is_directory
                ? staging_choose(r->directory, r->file_name, r->listing.group,
@@ -289,7 +270,7 @@ int revert_open(struct revert *r, struct checkout *k,
 
     take_arrivals(r, k->files);
     if (new->staging == NULL) {
-        new->staging = choose_staging(new);
+        new->staging = revert_choose_staging(new);
     }
     k->missing = bitfield_new((uint32_t) new->manifest->file_count);
     rv = rv < 0 ? rv : apply_survey(&task, &survey, e);
@@ -504,7 +485,7 @@ int revert_download(struct checkout *k, const struct item_record *update,
     struct storage *s;
     int rv;
 
-    k->record->staging = choose_staging(k->record);
+    k->record->staging = revert_choose_staging(k->record);
     k->missing = bitfield_new((uint32_t)k->record->manifest->file_count);
     rv = apply_survey(&task, &survey, e);
     if (rv < 0) {

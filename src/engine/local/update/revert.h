@@ -44,6 +44,9 @@ struct revert {
 int revert_check_unchosen(const struct item_record *old,
                           const struct map *spared, struct err *e);
 
+/* The staging for the place of `r`; free(). */
+char *revert_choose_staging(const struct item_record *r);
+
 /* Is the folder there without most of its files, as stops a watch? */
 bool revert_has_vanished(const struct item_record *old);
 

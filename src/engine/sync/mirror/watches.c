@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "engine/core/diary/updatenews.h"
+#include "engine/core/state/copylock.h"
 #include "engine/core/state/core.h"
 #include "engine/core/state/task.h"
 #include "engine/group/history/group.h"
@@ -476,19 +477,6 @@ static bool may_publish(const struct item_watch *w)
            find(w->all, w->group, name_of(w)) == w;
 }
 
-/* Whether a revert is fetching files that will replace those of `row`. */
-static bool is_being_reverted(const struct core *c, const struct index_row *row)
-{
-    const struct task *t = NULL;
-
-    do {
-        t = tasks_next(c, NULL, t);
-    } while (t != NULL &&
-             ((t->needs & TASK_VERSION) == 0 || t->glimpse == NULL ||
-              index_main(c->index, &t->item, INDEX_ANY_KIND) != row));
-    return t != NULL;
-}
-
 static void on_whole_scan(void *arg)
 {
     look_in(arg, 0);
@@ -535,7 +523,9 @@ static void on_timer(void *arg)
                                    _("it is no longer in the group's list"));
         }
         end(w);
-    } else if (row != NULL && is_being_reverted(w->core, row)) {
+    } else if (row != NULL &&
+               copylocks_is_wanted(transfer_pool_locks(w->core), row->copy,
+                                   COPYLOCK_FILES | COPYLOCK_STAGING)) {
         timer_start(w->timer, SHARE_QUIET_MS);
     } else {
         publish(w, row);

@@ -3,6 +3,7 @@
 
 #include "engine/sync/transfer/transfer_update.h"
 
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -23,6 +24,7 @@
 #include "engine/sync/transfer/transfer_wait.h"
 #include "util/bitfield.h"
 #include "util/intl.h"
+#include "util/mem.h"
 #include "util/text.h"
 #include "wire/manifest.h"
 
@@ -96,37 +98,24 @@ bool transfer_update_prepare(struct transfer *older)
                          : older->ending == NULL && older->jobs == 0;
 }
 
-bool transfer_update_lock(struct transfer *t)
+void transfer_update_suspend(struct transfer *t, const char *staging)
 {
     struct profiledb *db = profile_db(t->core->profile);
     struct item_record *r = transfer_close(t), *previous;
 
-    if (r == NULL) {
-        return false;
-    }
-    t->jobs++;
+    assert(r != NULL);
     t->row->is_paused = t->is_update = true;
     previous = item_record_copy(r);
     item_record_unfinish(r, ITEM_FOLLOW);
+    if (r->staging == NULL) { /* else it would be read as 0.2's NAME.part */
+        r->staging = mem_strdup(staging);
+    }
     (void)item_begin(db, previous, r, NULL); /* one version: it cannot fail */
     item_record_free(previous);
     t->row->state = INDEX_INCOMPLETE;
     t->row->needs_details = true;
     item_save_row(db, t->row);
     index_changed(t->core->index, t->row);
-    return true;
-}
-
-bool transfer_update_has_swarm(const struct transfer *t)
-{
-    return t->ending != NULL;
-}
-
-void transfer_update_unlock(struct transfer *t)
-{
-    t->jobs--;
-    t->comes_back = true;
-    transfer_touch(t);
 }
 
 static bool may_be_main(const struct core *c, const struct item_record *base,

@@ -22,11 +22,9 @@ bool transfer_is_of_rule(const struct transfer *t); /* such an update */
  */
 bool transfer_update_prepare(struct transfer *older);
 
-/* Turn a download into a paused update with closed files, so that a worker may
- * change its place once it has no swarm. False while it is busy. */
-bool transfer_update_lock(struct transfer *t);
-bool transfer_update_has_swarm(const struct transfer *t);
-void transfer_update_unlock(struct transfer *t);
+/* Turn a download into a paused update with closed files, in the turn in which
+ * its lock (copylock.h) was granted. transfer_come_back() opens it again. */
+void transfer_update_suspend(struct transfer *t, const char *staging);
 
 /* A further copy needs other computers, but its version is no longer shared. */
 void transfer_update_halt(struct transfer *t);
