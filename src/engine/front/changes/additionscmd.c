@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/core/state/copylock.h"
 #include "engine/core/state/core.h"
 #include "engine/core/state/task.h"
 #include "engine/front/changes/takejob.h"
@@ -27,6 +28,7 @@
 #include "engine/sync/share/sharing_version.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/glimpse.h"
+#include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "util/bitfield.h"
 #include "util/intl.h"
@@ -124,6 +126,7 @@ struct take {
     struct listing *placed;
     size_t queued, placed_count;
     struct takejob job;
+    struct copylock lock;
 };
 
 static void take_clear(void *take)
@@ -141,6 +144,7 @@ static void take_clear(void *take)
     free(t->queue);
     free(t->placed);
     glimpse_end(t->task.glimpse);
+    copylock_release(&t->lock);
 }
 
 static const struct task_type take_task = {.size = sizeof(struct take),
@@ -224,7 +228,35 @@ static void on_placed(void *take)
     t->placed = mem_resize(t->placed, t->placed_count + 1, sizeof *t->placed);
     t->placed[t->placed_count++] = t->job.record->listing;
     takejob_reset(&t->job);
+    copylock_release(&t->lock);
     take_next(t);
+}
+
+/* A watch or another command may have published the folder meanwhile. */
+static void refresh_folder(struct take *t)
+{
+    const struct index_row *row =
+        sharing_find_own(t->task.core, t->task.command->group,
+                         t->task.command->name, t->job.path);
+
+    if (row != NULL) {
+        t->job.folder = row->key;
+    }
+}
+
+static void on_locked(void *take)
+{
+    refresh_folder(take);
+    task_write(take, DISK_BULK, work, on_placed);
+}
+
+static void place(struct take *t)
+{
+    const struct copylock_target target = {t->job.folder.copy,
+                                           t->task.item.name, COPYLOCK_FILES};
+
+    copylock_await(transfer_pool_locks(t->task.core), &t->lock, target,
+                   &t->task, on_locked);
 }
 
 static void on_fetched(void *take, int code, const char *why,
@@ -247,7 +279,7 @@ static void on_fetched(void *take, int code, const char *why,
             free(path);
         }
     }
-    task_write(&t->task, DISK_BULK, work, on_placed);
+    place(t);
 }
 
 static void on_chosen(void *take)
@@ -265,18 +297,14 @@ static void on_chosen(void *take)
                                 j->record->manifest, j->needed, on_fetched, t);
         task_await(&t->task);
     } else {
-        task_write(&t->task, DISK_BULK, work, on_placed);
+        place(t);
     }
 }
 
-/* A watch may have published the folder meanwhile. */
 static void on_manifest(void *take, int code, const char *text,
                         struct manifest *m)
 {
     struct take *t = take;
-    const struct index_row *row =
-        sharing_find_own(t->task.core, t->task.command->group,
-                         t->task.command->name, t->job.path);
     const struct index_row *held =
         index_listed(t->task.core->index, &t->job.record->listing);
 
@@ -284,9 +312,7 @@ static void on_manifest(void *take, int code, const char *text,
     if (held != NULL) {
         memcpy(t->job.record->copy, held->copy, sizeof held->copy);
     }
-    if (row != NULL) {
-        t->job.folder = row->key;
-    }
+    refresh_folder(t);
     if (task_resume(&t->task, code == 0 && !m->is_directory ? P2P_EINVAL : code,
                     text)) {
         task_read(&t->task, DISK_BULK, work, on_chosen);
@@ -374,21 +400,11 @@ static void on_listed(void *take, int code, const char *text,
     take_next(t);
 }
 
-static bool is_taking(const struct core *c)
-{
-    const struct task *t = tasks_next(c, &take_task, NULL); /* the newest */
-
-    return t != NULL && (!t->is_answered || t->is_committed);
-}
-
 void additionscmd_take(struct core *c, const struct command *command)
 {
     if (command->group == NULL || command->name == NULL) {
         core_reply(c, command->request, P2P_EUSAGE,
                    _("name a group and a file"));
-    } else if (is_taking(c)) {
-        core_reply(c, command->request, P2P_EBUSY,
-                   _("additions are being taken in; try again afterwards"));
     } else if (!core_refuse_without_tracker(c, command->request)) {
         struct take *t = task_new(c, command, &take_task);
 

@@ -3,8 +3,7 @@
 
 #include "engine/front/command/repair.h"
 
-#include <string.h>
-
+#include "engine/core/state/copylock.h"
 #include "engine/core/state/core.h"
 #include "engine/core/state/task.h"
 #include "engine/front/command/repairjob.h"
@@ -27,6 +26,7 @@ enum { PAUSE_MS = 500, PAUSES = 10 };
 
 struct repair {
     struct task task;
+    struct copylock lock, temporary;
     struct repairjob job;
     unsigned pauses;
 };
@@ -64,6 +64,8 @@ static void repair_clear(void *arg)
         confirm(r, 0);
     }
     repairjob_close(&r->job);
+    copylock_release(&r->temporary);
+    copylock_release(&r->lock);
 }
 
 static const struct task_type repair_task = {.size = sizeof(struct repair),
@@ -86,6 +88,21 @@ static void step_work(void *arg)
 
 static void step_done(void *arg);
 
+static void on_locked(void *arg)
+{
+    task_write(arg, DISK_BULK, step_work, step_done);
+}
+
+/* The step replaces a file only if that is still the decayed one. */
+static void start_step(struct repair *r)
+{
+    const struct copylock_target target = {r->job.row.copy, r->task.item.name,
+                                           COPYLOCK_FILES};
+
+    copylock_await(transfer_pool_locks(r->task.core), &r->lock, target,
+                   &r->task, on_locked);
+}
+
 static void fetch(void *arg);
 
 static void on_loaded(void *arg, int code, const char *why,
@@ -105,7 +122,7 @@ static void on_loaded(void *arg, int code, const char *why,
     } else {
         repairjob_skip(&r->job, code, why);
     }
-    task_write(&r->task, DISK_BULK, step_work, step_done);
+    start_step(r);
 }
 
 static void fetch(void *arg)
@@ -130,6 +147,7 @@ static void step_done(void *arg)
 
     glimpse_end(r->task.glimpse);
     r->task.glimpse = NULL;
+    copylock_release(&r->lock);
     if (r->job.count == 0) {
         transfer_when_open(c, index_get(c->index, r->job.row.hash), on_open, r);
     } else {
@@ -140,21 +158,19 @@ static void step_done(void *arg)
 void repair_start(struct core *c, const uint8_t hash[32], uint64_t request)
 {
     const struct index_row *row = index_get(c->index, hash);
-    struct repair *r = tasks_next(c, &repair_task, NULL);
+    const struct copylock_target target = {row->copy, row->name,
+                                           COPYLOCK_REPAIR};
+    struct repair *r = task_new(
+        c, &(struct command){.kind = COMMAND_VERIFY, .request = request},
+        &repair_task);
 
-    for (; r != NULL; r = tasks_next(c, &repair_task, &r->task)) {
-        if (memcmp(r->job.row.hash, hash, INDEX_HASH) == 0) {
-            core_reply(c, request, P2P_EBUSY,
-                       _("it is being repaired already"));
-            return;
-        }
-    }
-    r = task_new(c,
-                 &(struct command){.kind = COMMAND_VERIFY, .request = request},
-                 &repair_task);
     r->task.command->group = mem_strdup(row->group);
     indexrow_listing(row, &r->task.item);
     r->job = (struct repairjob){
         .db = profile_db(c->profile), .row = row->key, .fd = -1};
-    task_write(&r->task, DISK_BULK, step_work, step_done);
+    if (copylock_try(transfer_pool_locks(c), &r->temporary, target)) {
+        start_step(r);
+    } else {
+        task_end(&r->task, P2P_EBUSY, _("it is being repaired already"));
+    }
 }
