@@ -6,9 +6,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/core/state/copylock.h"
 #include "engine/core/state/task.h"
 #include "engine/group/history/group.h"
 #include "engine/local/disk/disk.h"
+#include "engine/local/disk/mark.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/profile/profile.h"
@@ -29,16 +31,15 @@
 #include "util/mem.h"
 #include "wire/manifest.h"
 
-enum { BUSY_MS = 20 /* while a worker has one of the rows */ };
-
 struct handover {
     struct follows *all;
     struct core *core;
     struct profiledb *db;
     struct listing successor, orphan;
     char publisher[CARD_NAME_SIZE];
-    uint8_t copy[INDEX_HASH];   /* the orphan's */
-    struct item_record *record; /* that copy, as the successor has it */
+    uint8_t copy[INDEX_HASH];           /* the orphan's */
+    struct item_record *record;         /* that copy, as the successor has it */
+    struct copylock old_lock, new_lock; /* the place, under both authors */
     struct err err;
     follow_continue_cb cb;
     bool holds_successor; /* no rule may fetch it during the handover */
@@ -93,6 +94,12 @@ static void release_successor(struct handover *h)
     }
 }
 
+static void unlock(struct handover *h)
+{
+    copylock_release(&h->new_lock);
+    copylock_release(&h->old_lock);
+}
+
 static void on_converted(void *task)
 {
     struct pending_follow *p = task;
@@ -104,6 +111,7 @@ static void on_converted(void *task)
         row.is_retired = true;
         transfer_update_retire(h->core, index_put(h->core->index, &row), true);
     }
+    unlock(h);
     release_successor(h);
     if (task_resume(&p->task, h->err.code, h->err.text)) {
         h->cb(p, &h->orphan);
@@ -130,16 +138,44 @@ static bool forget_download(struct handover *h, const struct listing *l)
     return row != NULL;
 }
 
+static void lock_orphan(struct pending_follow *p);
+
 /* Forgetting an unfinished update gives its base a row, which goes next. */
 static void forget_downloads(void *task)
 {
     struct handover *h = ((struct pending_follow *)task)->handover;
 
     if (forget_download(h, &h->successor) || forget_download(h, &h->orphan)) {
-        task_sleep(task, BUSY_MS, forget_downloads);
+        unlock(h);
+        lock_orphan(task);
     } else {
         task_read(task, DISK_NORMAL, convert, on_converted);
     }
+}
+
+static void lock_place(struct pending_follow *p, struct copylock *lock,
+                       const struct listing *l, task_fn *next)
+{
+    uint8_t copy[INDEX_HASH];
+    const struct copylock_target target = {copy, l->name,
+                                           COPYLOCK_FILES | COPYLOCK_MAIN};
+
+    memcpy(copy, p->handover->copy, INDEX_HASH);
+    mark_item(l->group, l->by, l->name, copy);
+    copylock_await(transfer_pool_locks(p->task.core), lock, target, &p->task,
+                   next);
+}
+
+static void lock_successor(void *task)
+{
+    struct handover *h = ((struct pending_follow *)task)->handover;
+
+    lock_place(task, &h->new_lock, &h->successor, forget_downloads);
+}
+
+static void lock_orphan(struct pending_follow *p)
+{
+    lock_place(p, &p->handover->old_lock, &p->handover->orphan, lock_successor);
 }
 
 /* Of the former authors who are gone, the last whose item is here, or else the
@@ -180,7 +216,7 @@ static void hand_over(struct pending_follow *p, const struct index_row *row)
     decline(h, &h->orphan, true);
     decline(h, &h->successor, true);
     h->holds_successor = true;
-    forget_downloads(p);
+    lock_orphan(p);
 }
 
 static void on_manifest(void *task, int code, const char *text,
@@ -238,6 +274,7 @@ void follow_continue(struct pending_follow *p, struct follows *all,
 void follow_continue_clear(struct pending_follow *p)
 {
     if (p->handover != NULL) {
+        unlock(p->handover);
         release_successor(p->handover);
         item_record_free(p->handover->record);
         free(p->handover);

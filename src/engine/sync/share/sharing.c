@@ -95,7 +95,7 @@ static void answer_stop(const struct sharecmd *s, const char *text)
 
 void sharing_drop(struct sharecmd *s)
 {
-    timer_free(s->retry);
+    copylock_release(&s->lock);
     sharing_close_first(&s->first);
     free(s->report.left_out);
     if (s->leaves_path != NULL) {

@@ -13,6 +13,7 @@
 #include <stdint.h>
 
 #include "engine/core/diary/receipt.h"
+#include "engine/core/state/copylock.h"
 #include "engine/local/index/indexrow.h"
 #include "msgq/rows.h"
 #include "trust/listing.h"
@@ -72,10 +73,9 @@ struct sharecmd {
     bool has_former;
     bool is_former;               /* the stamps of all files prove it */
     bool is_looking, is_canceled; /* a cancel waits for places_look() */
-    struct timer *retry;          /* while the item is busy; or NULL */
-    unsigned tries;
-    bool is_adopted; /* its transfer answers */
-    bool resumes;    /* it is a stopped download, and still listed */
+    struct copylock lock;         /* asked for while a copy is busy */
+    bool is_adopted;              /* its transfer answers */
+    bool resumes; /* it is a stopped download, and still listed */
     /* Of a version. */
     uint8_t replaces[MANIFEST_HASH];
     bool has_old;

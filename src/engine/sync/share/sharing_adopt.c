@@ -27,14 +27,11 @@
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "msgq/leftout.h"
-#include "net/loop.h"
 #include "util/clock.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/spelling.h"
-
-enum { BUSY_MS = 20, BUSY_TRIES = 500 /* while a worker has the item */ };
 
 static bool is_same_place(const struct sharecmd *s, const char *directory,
                           const char *name)
@@ -240,6 +237,48 @@ static void look(struct sharecmd *s, struct index_row *row, places_look_cb cb)
     places_look(s->core, row, cb, s);
 }
 
+/* ---- The lock ------------------------------------------------------------ */
+
+/* A share changes rows within one turn of the loop, and then leaves the copy to
+ * its transfer. So it queues only behind other work, and then decides anew. */
+static void on_locked(void *arg)
+{
+    struct sharecmd *s = arg;
+
+    copylock_release(&s->lock);
+    sharing_adopt(s);
+}
+
+static void wait_for(struct sharecmd *s, const struct index_row *row)
+{
+    const struct copylock_target target = {row->copy, row->name,
+                                           COPYLOCK_FILES | COPYLOCK_MAIN};
+
+    copylock_take(transfer_pool_locks(s->core), &s->lock, target, on_locked, s);
+}
+
+/* Whether the shared place can get the main copy of `l` now. Else it waits. */
+static bool claim_place(struct sharecmd *s, const struct listing *l)
+{
+    struct index_row row = {.group_id = l->group,
+                            .by = l->by,
+                            .name = l->name,
+                            .directory = s->directory,
+                            .file_name = s->name};
+
+    indexrow_copy_key(&row, row.copy);
+    if (copylocks_holder(transfer_pool_locks(s->core), row.copy,
+                         COPYLOCK_FILES | COPYLOCK_MAIN) != NULL) {
+        wait_for(s, &row);
+        return false;
+    }
+    if (!placerow_clear(s->core, l, s->directory, s->name)) {
+        wait_for(s, index_copy_at(s->core->index, l, s->directory, s->name));
+        return false;
+    }
+    return true;
+}
+
 /* ---- A new item ---------------------------------------------------------- */
 
 /* Only now may the old version go, and "serve" count it: its answer waits for
@@ -264,15 +303,12 @@ static void on_stored(void *arg)
     }
 }
 
-static void retry(struct sharecmd *s);
-
 static void add_item(struct sharecmd *s)
 {
     struct item_record *r;
     struct transfer *t;
 
-    if (!placerow_clear(s->core, &s->listing, s->directory, s->name)) {
-        retry(s);
+    if (!claim_place(s, &s->listing)) {
         return;
     }
     r = mem_calloc(1, sizeof *r);
@@ -394,24 +430,6 @@ static void keep_item(struct sharecmd *s, struct index_row *row)
     }
 }
 
-static void on_retry(void *arg)
-{
-    sharing_adopt(arg);
-}
-
-static void retry(struct sharecmd *s)
-{
-    if (s->tries++ == BUSY_TRIES) {
-        sharing_end(s, P2P_EBUSY,
-                    _("it is being removed; try again in a moment"));
-        return;
-    }
-    if (s->retry == NULL) {
-        s->retry = timer_new(s->core->loop, on_retry, s);
-    }
-    timer_start(s->retry, BUSY_MS);
-}
-
 static void move_item(struct sharecmd *s, struct index_row *row);
 
 static void on_read(void *arg)
@@ -431,12 +449,18 @@ static void on_read(void *arg)
 
 static void move_item(struct sharecmd *s, struct index_row *row)
 {
+    struct listing l;
+
+    indexrow_listing(row, &l);
+    if (!claim_place(s, &l)) {
+        return;
+    }
     if (row->transfer != NULL && s->listing.hash[0] != '\0') {
         transfer_set_listing(row->transfer, &s->listing, s->publisher);
     }
     if ((s->model != NULL && s->has_layout) || row->state == INDEX_INCOMPLETE) {
+        wait_for(s, row);
         transfer_pool_forget(s->core, row, 0);
-        retry(s);
     } else if (read_first(s, row, on_read)) {
         return;
     } else if (move_here(s, row)) {
@@ -445,7 +469,7 @@ static void move_item(struct sharecmd *s, struct index_row *row)
         transfer_pool_forget(s->core, row, 0);
         add_item(s);
     } else {
-        retry(s);
+        wait_for(s, row);
     }
 }
 
@@ -511,7 +535,7 @@ void sharing_adopt(struct sharecmd *s)
             add_item(s);
         }
     } else if (transfer_is_going(row->transfer)) {
-        retry(s);
+        wait_for(s, row);
     } else if (transfer_row_is_unreadable(row)) {
         transfer_pool_forget(s->core, row, 0);
         add_item(s);
