@@ -560,6 +560,19 @@ static bool is_earlier(const struct index_row *row,
              strcmp(row->group_id, shared->group_id) == 0));
 }
 
+/* A place has one record of an item, which the share has just stored. */
+static bool is_overwritten(const struct core *c, const struct index_row *row,
+                           const struct index_row *shared)
+{
+    if (row->order != NULL ||
+        memcmp(row->copy, shared->copy, INDEX_HASH) != 0) {
+        return false;
+    }
+    return (row->transfer == NULL ||
+            !transfer_is_being_created(row->transfer)) &&
+           item_exists(profile_db(c->profile), shared->key);
+}
+
 /* An open item leaves the profile later, which must not be after the note. */
 static void forget_row(struct core *c, struct index_row *row,
                        const struct index_row *shared)
@@ -583,7 +596,7 @@ static void retire(struct core *c, const struct index_row *shared,
         bool is_old = s != NULL && is_base(s, row);
 
         if (row != shared && !transfer_is_going(row->transfer) &&
-            ((is_old && s->is_served) ||
+            ((is_old && s->is_served) || is_overwritten(c, row, shared) ||
              ((is_own(c, row, shared->group) ||
                (original_is_mine(c, row) &&
                 strcmp(row->group, shared->group) == 0)) &&
