@@ -11,6 +11,7 @@
 #include "engine/core/state/task.h"
 #include "engine/group/history/group.h"
 #include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/place.h"
 #include "engine/sync/order/inquiry.h"
@@ -34,6 +35,7 @@
 #include "util/bitfield.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/text.h"
 #include "wire/manifest.h"
 
 enum {
@@ -158,6 +160,12 @@ static void inherit_choice(const struct order *o, struct item_record *r)
     }
 }
 
+static bool is_locked(const struct order *o, const struct index_row *row)
+{
+    return copylocks_is_wanted(transfer_pool_locks(o->all->core), row->copy,
+                               COPYLOCK_FILES);
+}
+
 /* Whether a command has the chosen place, or a role that this copy may get. */
 static bool is_place_locked(const struct order *o,
                             const struct index_row *older)
@@ -185,9 +193,12 @@ static void adopt(struct order *o, const struct index_row *older)
     struct order_attempt *a = o->attempt;
     struct core *c = o->all->core;
     const bool is_original = older != NULL && older->is_original;
+    const bool is_mine =
+        is_original ||
+        (older != NULL && text_equal(older->by, profile_user_id(c->profile)));
     struct item_record *r;
 
-    if (is_original && c->is_sharing != NULL && c->is_sharing(c, older)) {
+    if (is_mine && c->is_sharing != NULL && c->is_sharing(c, older)) {
         return; /* that may give it another version */
     }
     if (older != NULL && !transfer_update_prepare(older->transfer)) {
@@ -549,11 +560,22 @@ static void copy(struct order *o, const struct order_facts *f,
                  enum item_claim claim, const struct group *ready)
 {
     const struct transfer *t = f->held->transfer;
+    struct index_row *older = order_older(o);
 
     /* It may yet turn out to be changed, or fail to be made. */
     if (((f->is_on_same_disk || f->held->is_original) &&
          transfer_state(t) == TRANSFER_CHECKING) ||
         transfer_is_being_created(t)) {
+        return;
+    }
+    /* An original has the version, so a download at the place yields its role.
+     */
+    if (f->held->is_original && older != NULL && !older->is_original &&
+        order_is_at_target(o, older)) {
+        if (!transfer_is_going(older->transfer) && !is_locked(o, older)) {
+            transfer_further_set_role(o->all->core, older, INDEX_FURTHER);
+            timer_start(o->all->soon, 0);
+        }
         return;
     }
     o->attempt->claim = claim;
@@ -719,9 +741,7 @@ void order_reconcile(struct order *o, const struct group *ready)
         inquiry_start(o->all->core, &a->listing, on_lineage,
                       order_attempt_await(o, true));
     } else if (row != NULL &&
-               (transfer_is_going(row->transfer) ||
-                copylocks_is_wanted(transfer_pool_locks(o->all->core),
-                                    row->copy, COPYLOCK_FILES))) {
+               (transfer_is_going(row->transfer) || is_locked(o, row))) {
         a->look = (struct order_look){0};
     } else if (row == NULL || (row->transfer != NULL &&
                                transfer_is_being_created(row->transfer))) {
