@@ -209,12 +209,25 @@ static bool has_row(const struct opener *o)
     return o->w->previous != NULL && o->r->role == INDEX_MAIN;
 }
 
+/* Its staging shows that this is still the disk for which --adopt was given. */
+static bool is_adoption_begun(const struct opener *o,
+                              const struct item_record *base)
+{
+    return o->w->previous != NULL && !o->w->previous->complete &&
+           !base->complete &&
+           (base->is_adopted || !plan_was_begun(o->db, base)) &&
+           place_exists(o->r->directory, o->r->staging);
+}
+
 /* A row vouches for its place, but `follow` enters no directory that has taken
  * the place of a folder. An editor drops the mark of a single file. */
 static bool is_sure_of(const struct opener *o, const struct item_record *base)
 {
     const bool is_folder = base->manifest->is_directory;
 
+    if (!has_row(o) && is_adoption_begun(o, base)) {
+        return true;
+    }
     if (!has_row(o)) {
         return base->role == INDEX_FURTHER && !is_folder &&
                S_ISREG(o->there.st_mode);
