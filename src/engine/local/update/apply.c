@@ -885,7 +885,11 @@ int apply_update(const struct apply_task *t, const struct storage_stamp *built,
 
     rv = rv == 0 ? run_plan(&p) : rv;
     rv = rv == 0 ? take_results(&p) : rv;
-    if (rv == 0 && t->new->manifest->is_directory && !t->new->is_original) {
+    /* An original gets no mark, but one from its time as a download stays true.
+     */
+    if (rv == 0 && t->new->manifest->is_directory &&
+        (!t->new->is_original ||
+         mark_read(p.home.fd, t->new->file_name, &(struct mark){0}))) {
         struct mark mark;
 
         item_mark(t->new, &mark);
