@@ -102,11 +102,6 @@ static void on_commands(void *arg)
                        _("p2ptui is stopping"));
         } else {
             saves_watch(&e->core, command->request);
-            if (command->kind == COMMAND_FORGET ||
-                command->kind == COMMAND_UNDO ||
-                command->kind == COMMAND_UNSERVE) {
-                saves_require(&e->core, command->request);
-            }
             handlers_run(&e->core, command);
         }
         command_free(command);

@@ -7,6 +7,7 @@
 
 #include "engine/core/session/session_dht.h"
 #include "engine/core/state/core.h"
+#include "engine/core/state/saves.h"
 #include "engine/core/state/task.h"
 #include "engine/front/changes/additionscmd.h"
 #include "engine/front/changes/backlog.h"
@@ -98,6 +99,7 @@ enum {
 static const struct command_row {
     void (*run)(struct core *c, const struct command *command);
     unsigned needs;
+    unsigned traits; /* bits of enum command_trait (typedname.h) */
 } handlers[COMMAND_KIND_COUNT] = {
     [COMMAND_CREATE_USER] = {accountcmd_create, NEEDS_ENGINE},
     [COMMAND_MAKE_PASSWORD] = {accountcmd_make_password, NEEDS_ENGINE},
@@ -108,8 +110,8 @@ static const struct command_row {
     [COMMAND_LOGOUT] = {accountcmd_logout, NEEDS_ENGINE},
     [COMMAND_WHOAMI] = {accountcmd_whoami, TASK_FRONT},
     [COMMAND_PASSWD] = {accountcmd_passwd, NEEDS_ENGINE},
-    [COMMAND_CREATE_GROUP] = {groupcmd_create, NEEDS_LOGIN},
-    [COMMAND_JOIN_GROUP] = {requestcmd_join, NEEDS_LOGIN},
+    [COMMAND_CREATE_GROUP] = {groupcmd_create, NEEDS_LOGIN, TRAIT_NEW_GROUP},
+    [COMMAND_JOIN_GROUP] = {requestcmd_join, NEEDS_LOGIN, TRAIT_NEW_GROUP},
     [COMMAND_LEAVE_GROUP] = {hostcmd_leave, NEEDS_LOGIN},
     [COMMAND_DELETE_GROUP] = {groupcmd_delete, NEEDS_LOGIN},
     [COMMAND_TRANSFER_GROUP] = {hostcmd_transfer, NEEDS_LOGIN},
@@ -125,7 +127,7 @@ static const struct command_row {
     [COMMAND_SEARCH] = {newscmd_run, NEEDS_ASKER},
     [COMMAND_LATELY] = {newscmd_run, NEEDS_ASKER},
     [COMMAND_TRAFFIC] = {newscmd_traffic, NEEDS_ENGINE},
-    [COMMAND_PIECES] = {itemcmd_pieces, NEEDS_ENGINE},
+    [COMMAND_PIECES] = {itemcmd_pieces, NEEDS_ENGINE, TRAIT_MAIN_ONLY},
     [COMMAND_MEMBERS] = {grouplist_members, NEEDS_ASKER},
     [COMMAND_NUMBERS] = {requestcmd_numbers, NEEDS_ASKER},
     [COMMAND_COMPARE] = {requestcmd_compare, NEEDS_LOGIN},
@@ -139,44 +141,52 @@ static const struct command_row {
     [COMMAND_INVITATION] = {invitecmd_follow, TASK_FRONT},
     [COMMAND_JOIN] = {invitecmd_follow, NEEDS_ENGINE},
     [COMMAND_LIST_FILES] = {changes_list_files, NEEDS_ASKER},
-    [COMMAND_UPLOAD_FILE] = {sharecheck_run, NEEDS_LOGIN | TASK_GROUP},
-    [COMMAND_SHARE_ADDED] = {additionscmd_share, NEEDS_LOGIN},
-    [COMMAND_TAKE_ADDED] = {additionscmd_take, NEEDS_ITEM},
+    [COMMAND_UPLOAD_FILE] = {sharecheck_run, NEEDS_LOGIN | TASK_GROUP,
+                             TRAIT_OWN_PATH},
+    [COMMAND_SHARE_ADDED] = {additionscmd_share, NEEDS_LOGIN, TRAIT_MAIN_ONLY},
+    [COMMAND_TAKE_ADDED] = {additionscmd_take, NEEDS_ITEM, TRAIT_MAIN_ONLY},
     [COMMAND_UNWATCH] = {watches_unwatch, NEEDS_ENGINE},
-    [COMMAND_CHANGES] = {changes_command, TASK_FRONT},
+    [COMMAND_CHANGES] = {changes_command, TASK_FRONT,
+                         TRAIT_MAIN_ONLY | TRAIT_VERSIONS},
     [COMMAND_VERSIONS] = {versioncmd_run, NEEDS_ITEM},
-    [COMMAND_REVERT] = {versioncmd_run, NEEDS_ITEM | TASK_VERSION},
+    [COMMAND_REVERT] = {versioncmd_run, NEEDS_ITEM | TASK_VERSION,
+                        TRAIT_MAIN_ONLY},
     [COMMAND_LOST_FOLDERS] = {versionlost_run, NEEDS_ASKER},
-    [COMMAND_DOWNLOAD_FILE] = {downloadcmd_run, NEEDS_LOGIN},
-    [COMMAND_CONTENTS] = {lookcmd_run, NEEDS_ITEM},
-    [COMMAND_LOOK] = {lookcmd_run, NEEDS_ITEM},
-    [COMMAND_OPEN] = {lookcmd_run, NEEDS_ITEM},
-    [COMMAND_SEQUENTIAL] = {itemcmd_sequential, NEEDS_ENGINE},
+    [COMMAND_DOWNLOAD_FILE] = {downloadcmd_run, NEEDS_LOGIN, TRAIT_VERSIONS},
+    [COMMAND_CONTENTS] = {lookcmd_run, NEEDS_ITEM,
+                          TRAIT_FINDS_GROUP | TRAIT_LOOKS | TRAIT_VERSIONS},
+    [COMMAND_LOOK] = {lookcmd_run, NEEDS_ITEM, TRAIT_LOOKS},
+    [COMMAND_OPEN] = {lookcmd_run, NEEDS_ITEM,
+                      TRAIT_MAIN_ONLY | TRAIT_NEEDS_FILES},
+    [COMMAND_SEQUENTIAL] = {itemcmd_sequential, NEEDS_ENGINE, TRAIT_MAIN_ONLY},
     [COMMAND_SHOW_DOWNLOADS] = {itemcmd_show_downloads, TASK_FRONT},
     [COMMAND_LIST] = {itemcmd_list, TASK_FRONT},
-    [COMMAND_INFO] = {itemcmd_info, NEEDS_ENGINE},
+    [COMMAND_INFO] = {itemcmd_info, NEEDS_ENGINE, TRAIT_LOOKS},
     [COMMAND_PEERS] = {itemcmd_peers, TASK_FRONT},
     [COMMAND_LOCATE] = {itemcmd_locate, NEEDS_ASKER},
-    [COMMAND_COPIES] = {copylist_run, NEEDS_ASKER},
+    [COMMAND_COPIES] = {copylist_run, NEEDS_ASKER, TRAIT_FINDS_GROUP},
     [COMMAND_WAIT] = {backlog_wait, NEEDS_ASKER},
-    [COMMAND_PAUSE] = {itemcmd_pause, NEEDS_ENGINE},
-    [COMMAND_RESUME] = {itemcmd_resume, NEEDS_ENGINE},
-    [COMMAND_VERIFY] = {itemcmd_verify, NEEDS_ITEM},
-    [COMMAND_SERVE] = {mirrors_command, NEEDS_LOGIN},
-    [COMMAND_UNSERVE] = {mirrors_end_command, NEEDS_ENGINE},
-    [COMMAND_FOLLOW] = {follows_follow, NEEDS_LOGIN},
+    [COMMAND_PAUSE] = {itemcmd_pause, NEEDS_ENGINE, TRAIT_MAIN_ONLY},
+    [COMMAND_RESUME] = {itemcmd_resume, NEEDS_ENGINE,
+                        TRAIT_MAIN_ONLY | TRAIT_NEEDS_FILES},
+    [COMMAND_VERIFY] = {itemcmd_verify, NEEDS_ITEM, TRAIT_NEEDS_FILES},
+    [COMMAND_SERVE] = {mirrors_command, NEEDS_LOGIN, TRAIT_OWN_PATH},
+    [COMMAND_UNSERVE] = {mirrors_end_command, NEEDS_ENGINE, TRAIT_MUST_SAVE},
+    [COMMAND_FOLLOW] = {follows_follow, NEEDS_LOGIN, TRAIT_MAIN_ONLY},
     [COMMAND_UNFOLLOW] = {follows_unfollow, NEEDS_ENGINE},
     [COMMAND_FOLLOWS] = {follows_list, NEEDS_ENGINE},
     [COMMAND_LINK] = {weblinkcmd_make, NEEDS_ASKER},
     [COMMAND_LINKS] = {weblinkcmd_list, NEEDS_ENGINE},
     [COMMAND_UNLINK] = {weblinkcmd_end, NEEDS_ENGINE},
-    [COMMAND_STOP_SHARE] = {itemcmd_stop_share, NEEDS_ENGINE},
-    [COMMAND_UNPUBLISH] = {unpublish_run, NEEDS_LOGIN},
-    [COMMAND_REMOVE] = {itemcmd_remove, NEEDS_ENGINE},
-    [COMMAND_UNDO] = {undo_command, NEEDS_ENGINE},
+    [COMMAND_STOP_SHARE] = {itemcmd_stop_share, NEEDS_ENGINE, TRAIT_MAIN_ONLY},
+    [COMMAND_UNPUBLISH] = {unpublish_run, NEEDS_LOGIN, TRAIT_EXACT_NAME},
+    [COMMAND_REMOVE] = {itemcmd_remove, NEEDS_ENGINE,
+                        TRAIT_EXACT_NAME | TRAIT_ENDS_FETCH},
+    [COMMAND_UNDO] = {undo_command, NEEDS_ENGINE, TRAIT_MUST_SAVE},
     [COMMAND_TRASH] = {trashcmd_run, NEEDS_ENGINE},
-    [COMMAND_RESTORE] = {trashcmd_run, NEEDS_ENGINE},
-    [COMMAND_FORGET] = {itemcmd_forget, NEEDS_ENGINE},
+    [COMMAND_RESTORE] = {trashcmd_run, NEEDS_ENGINE, TRAIT_TEXT_PATH},
+    [COMMAND_FORGET] = {itemcmd_forget, NEEDS_ENGINE,
+                        TRAIT_UNOPENED | TRAIT_ENDS_FETCH | TRAIT_MUST_SAVE},
     [COMMAND_CLEAR] = {itemcmd_clear, NEEDS_ENGINE},
     [COMMAND_ANNOUNCE] = {itemcmd_announce, NEEDS_ENGINE},
     [COMMAND_DROP_PEER] = {itemcmd_drop_peer, NEEDS_ENGINE},
@@ -184,11 +194,12 @@ static const struct command_row {
     [COMMAND_LIMIT_DOWN] = {limitcmd_set, NEEDS_ENGINE},
     [COMMAND_LIMIT_UP] = {limitcmd_set, NEEDS_ENGINE},
     [COMMAND_PRIORITY] = {limitcmd_set, NEEDS_ENGINE},
-    [COMMAND_QUEUE] = {limitcmd_queue, NEEDS_ENGINE},
-    [COMMAND_WHY] = {limitcmd_why, NEEDS_ENGINE},
+    [COMMAND_QUEUE] = {limitcmd_queue, NEEDS_ENGINE, TRAIT_MAIN_ONLY},
+    [COMMAND_WHY] = {limitcmd_why, NEEDS_ENGINE, TRAIT_MAIN_ONLY | TRAIT_LOOKS},
     [COMMAND_EXPORT_MEMBER] = {exportcmd_member, NEEDS_LOGIN},
     [COMMAND_EXPORT] = {torrentcmd_export, NEEDS_LOGIN},
-    [COMMAND_IMPORT] = {torrentcmd_import, NEEDS_LOGIN | TASK_ITEM},
+    [COMMAND_IMPORT] = {torrentcmd_import, NEEDS_LOGIN | TASK_ITEM,
+                        TRAIT_TEXT_PATH},
     [COMMAND_TRACKERS] = {trackercmd_list, TASK_FRONT},
     [COMMAND_TRACKER_ADD] = {trackercmd_add, NEEDS_ENGINE},
     [COMMAND_TRACKER_FORGET] = {trackercmd_forget, NEEDS_ENGINE},
@@ -207,26 +218,27 @@ static const struct command_row {
     [COMMAND_CANCEL] = {do_cancel, NEEDS_ENGINE},
     [COMMAND_STATUS] = {status_run, TASK_FRONT},
     [COMMAND_DISMISS] = {status_dismiss, NEEDS_ENGINE},
-    [COMMAND_WATCH] = {do_watch, NEEDS_ENGINE},
+    [COMMAND_WATCH] = {do_watch, NEEDS_ENGINE, TRAIT_NO_ITEM},
     [COMMAND_ACK] = {watch_ack, NEEDS_ENGINE},
     [COMMAND_ATTACH] = {frontcmd_attach, NEEDS_ENGINE},
     [COMMAND_DETACH] = {frontcmd_detach, NEEDS_ENGINE},
-    [COMMAND_SETTING] = {do_setting, NEEDS_ENGINE},
+    [COMMAND_SETTING] = {do_setting, NEEDS_ENGINE, TRAIT_NO_ITEM},
 };
+
+static bool has_trait(const struct command *command, enum command_trait trait)
+{
+    return (handlers[command->kind].traits & trait) != 0;
+}
 
 /* With --version or --local a command works on an item's history, as `versions`
  * does, and publishes nothing. */
 static const struct command_row *row_of(const struct command *command)
 {
-    const enum command_kind kind = command->kind;
-
     if (versionlocal_is_asked(command) ||
-        (command->version != NULL &&
-         (kind == COMMAND_CHANGES || kind == COMMAND_CONTENTS ||
-          kind == COMMAND_DOWNLOAD_FILE))) {
+        (command->version != NULL && has_trait(command, TRAIT_VERSIONS))) {
         return &handlers[COMMAND_VERSIONS];
     }
-    return &handlers[kind];
+    return &handlers[command->kind];
 }
 
 static void run_respelled(struct core *c, const struct command *command)
@@ -235,8 +247,8 @@ static void run_respelled(struct core *c, const struct command *command)
     if (command->kind == COMMAND_STOP_SHARE) {
         itemcmd_note_stop(c, command);
     }
-    if ((command->kind == COMMAND_REMOVE || command->kind == COMMAND_FORGET) &&
-        command->name != NULL && fetches_remove(c, command)) {
+    if (has_trait(command, TRAIT_ENDS_FETCH) && command->name != NULL &&
+        fetches_remove(c, command)) {
         core_reply(c, command->request, 0, NULL);
     } else if (!order_control_run(c, command)) {
         row_of(command)->run(c, command);
@@ -245,14 +257,12 @@ static void run_respelled(struct core *c, const struct command *command)
 
 static void run_handler(struct core *c, const struct command *command)
 {
-    operands_resolve(c, command, run_respelled);
+    operands_resolve(c, command, handlers[command->kind].traits, run_respelled);
 }
 
 static void dispatch(struct core *c, struct command respelled)
 {
-    /* These two name a group that the user is not in. */
-    const bool is_new = respelled.kind == COMMAND_CREATE_GROUP ||
-                        respelled.kind == COMMAND_JOIN_GROUP;
+    const bool is_new = has_trait(&respelled, TRAIT_NEW_GROUP);
     struct err e = {0};
 
     respelled.group = typedname_group(c, respelled.group, !is_new, &e);
@@ -276,6 +286,9 @@ static void download_here(struct core *c, struct command placed)
 
 void handlers_run(struct core *c, const struct command *command)
 {
+    if (has_trait(command, TRAIT_MUST_SAVE)) {
+        saves_require(c, command->request);
+    }
     tasks_admit(c, command->request, row_of(command)->needs);
     if (c->session != NULL && (row_of(command)->needs & TASK_LOGIN) != 0) {
         session_dht_hurry(c->session, false);

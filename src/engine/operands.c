@@ -25,6 +25,7 @@
 struct operands {
     struct task task;
     errand_handler handler;
+    unsigned traits;
     char *usual_place; /* of the front end, which may leave meanwhile */
     char *first_group; /* the first word of "get A B/", spelled as a group */
     char *second_word; /* of "get A B", once that is FILE TO */
@@ -46,16 +47,14 @@ static void finish(struct operands *o)
 {
     struct command *command = o->task.command;
 
-    /* These two resolve their path themselves, links included. */
-    if (command->kind != COMMAND_UPLOAD_FILE &&
-        command->kind != COMMAND_SERVE) {
+    if ((o->traits & TRAIT_OWN_PATH) == 0) {
         (void)place_resolve_parents(&command->path);
     }
-    if (command->kind == COMMAND_IMPORT || command->kind == COMMAND_RESTORE) {
+    if ((o->traits & TRAIT_TEXT_PATH) != 0) {
         (void)place_resolve_parents(&command->text);
     }
     (void)place_resolve_parents(&command->at);
-    typedname_run(o->task.core, command, o->handler);
+    typedname_run(o->task.core, command, o->traits, o->handler);
     task_free(&o->task);
 }
 
@@ -96,18 +95,6 @@ static const struct index_row *find_copy(const struct operands *o,
     }
     free(real);
     return found;
-}
-
-/* These commands have no --at, and would act on other files than were named. */
-static bool is_for_main_copy(enum command_kind kind)
-{
-    return kind == COMMAND_PAUSE || kind == COMMAND_RESUME ||
-           kind == COMMAND_STOP_SHARE || kind == COMMAND_SEQUENTIAL ||
-           kind == COMMAND_QUEUE || kind == COMMAND_WHY ||
-           kind == COMMAND_PIECES || kind == COMMAND_OPEN ||
-           kind == COMMAND_REVERT || kind == COMMAND_SHARE_ADDED ||
-           kind == COMMAND_TAKE_ADDED || kind == COMMAND_FOLLOW ||
-           kind == COMMAND_CHANGES;
 }
 
 static void name_copy(struct operands *o, const struct catalog *k,
@@ -165,7 +152,7 @@ static void on_listed(void *task, int code, const char *text,
             _("%s holds %s of %s and %s of %s; name the group and the item"),
             command->name, row->name, row->group, rival->name, rival->group);
     } else if (row != NULL && row->role != INDEX_MAIN &&
-               is_for_main_copy(command->kind)) {
+               (o->traits & TRAIT_MAIN_ONLY) != 0) {
         err_set(&e, P2P_ENOENT,
                 _("%s is a further copy of %s; this command acts only on the "
                   "main copy"),
@@ -372,19 +359,19 @@ static void resolve_download(struct operands *o)
 }
 
 void operands_resolve(struct core *c, const struct command *command,
-                      errand_handler handler)
+                      unsigned traits, errand_handler handler)
 {
     struct operands *o = task_new(c, command, &operands_task);
 
     o->handler = handler;
+    o->traits = traits;
     (void)place_resolve_parents(&o->task.command->name_as_path);
     if (command->name == NULL) {
         finish(o);
     } else if (command->kind == COMMAND_DOWNLOAD_FILE) {
         resolve_download(o);
-    } else if ((command->kind == COMMAND_CONTENTS ||
-                command->kind == COMMAND_COPIES) &&
-               command->group == NULL && c->session != NULL) {
+    } else if ((traits & TRAIT_FINDS_GROUP) != 0 && command->group == NULL &&
+               c->session != NULL) {
         order_search_start(c, command->name, on_searched, o);
     } else {
         resolve_item(o);

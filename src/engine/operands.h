@@ -25,8 +25,9 @@
 
 #include "engine/front/command/errand.h"
 
-/* Give the resolved command to `handler`, now or later; or refuse it. */
+/* Give the resolved command to `handler`, now or later; or refuse it.
+ * `traits` has bits of enum command_trait (typedname.h). */
 void operands_resolve(struct core *c, const struct command *command,
-                      errand_handler handler);
+                      unsigned traits, errand_handler handler);
 
 #endif /* P2P_ENGINE_OPERANDS_H */

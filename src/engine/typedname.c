@@ -67,6 +67,7 @@ static void respell_user(struct core *c, struct command *command)
 struct typedname {
     struct task task;
     errand_handler handler;
+    unsigned traits;
     struct spelling_search search;
     char *group;              /* of the best file here */
     uint8_t copy[INDEX_HASH]; /* that is looked at */
@@ -149,12 +150,6 @@ static void open_item(struct typedname *n, bool opens)
     transfer_when_open(n->task.core, row, on_open, n);
 }
 
-static bool needs_files(const struct command *command)
-{
-    return command->kind == COMMAND_OPEN || command->kind == COMMAND_VERIFY ||
-           command->kind == COMMAND_RESUME;
-}
-
 /* The codes of release 0.1, where `verify` tells files that were missing at the
  * start from those that went later. */
 static int away_code(struct core *c, const struct command *command)
@@ -178,7 +173,7 @@ static void on_looked(void *arg, enum place_state state, const char *why)
     if (!task_resume(&n->task, 0, NULL)) {
         return;
     }
-    if (why != NULL && needs_files(command) &&
+    if (why != NULL && (n->traits & TRAIT_NEEDS_FILES) != 0 &&
         (state == PLACE_UNMOUNTED ||
          (command->options & COMMAND_OPTION_REPAIR) == 0)) {
         task_end(&n->task, away_code(n->task.core, command), why);
@@ -192,30 +187,21 @@ static void on_looked(void *arg, enum place_state state, const char *why)
 static void run(struct typedname *n)
 {
     const struct command *command = n->task.command;
-    enum command_kind kind = command->kind;
-    bool looks = needs_files(command) || kind == COMMAND_INFO ||
-                 kind == COMMAND_WHY || kind == COMMAND_LOOK ||
-                 kind == COMMAND_CONTENTS;
+    const bool looks = (n->traits & (TRAIT_LOOKS | TRAIT_NEEDS_FILES)) != 0;
     struct index_row *row;
     struct err e = {0};
 
     if (looks && command->name != NULL &&
         transfer_row_of_command(n->task.core, command, &row, &e) == 0) {
-        if (kind == COMMAND_VERIFY) {
+        if (command->kind == COMMAND_VERIFY) {
             memcpy(n->copy, row->copy, INDEX_HASH);
             transfer_pool_expect(n->task.core, n->copy, true);
         }
         places_look(n->task.core, row, on_looked, n);
     } else {
-        open_item(n, command->name != NULL && kind != COMMAND_WATCH &&
-                         kind != COMMAND_SETTING && kind != COMMAND_FORGET);
+        open_item(n, command->name != NULL &&
+                         (n->traits & (TRAIT_NO_ITEM | TRAIT_UNOPENED)) == 0);
     }
-}
-
-static bool is_destructive(const struct command *command)
-{
-    return command->kind == COMMAND_REMOVE ||
-           command->kind == COMMAND_UNPUBLISH;
 }
 
 static void respell_file(struct command *command, const char *name)
@@ -243,7 +229,8 @@ static void on_listed(void *arg, int code, const char *text,
     if (spelling_search_result(&n->search, &e) == NULL) {
         task_end(&n->task, e.code, e.text);
     } else if ((k == NULL || filelist_is_old(n->task.core->files, n->group)) &&
-               is_destructive(command) && n->search.fit < SPELLING_SAME_NFC) {
+               (n->traits & TRAIT_EXACT_NAME) != 0 &&
+               n->search.fit < SPELLING_SAME_NFC) {
         err_set(&e, P2P_ENOENT,
                 _("%s is not on this computer; did you mean %s?"),
                 command->name, n->search.best);
@@ -259,8 +246,7 @@ static bool needs_search(struct core *c, const struct command *command)
 {
     const struct catalog *k = NULL;
 
-    if (command->kind == COMMAND_WATCH || command->kind == COMMAND_SETTING ||
-        (command->kind == COMMAND_DOWNLOAD_FILE && command->group == NULL) ||
+    if ((command->kind == COMMAND_DOWNLOAD_FILE && command->group == NULL) ||
         transfer_row_named(c, command->group, command->name) != NULL) {
         return false; /* and no catalog is loaded for it */
     }
@@ -273,13 +259,15 @@ static bool needs_search(struct core *c, const struct command *command)
 }
 
 void typedname_run(struct core *c, const struct command *command,
-                   errand_handler handler)
+                   unsigned traits, errand_handler handler)
 {
     struct typedname *n = task_new(c, command, &name_task);
 
     n->handler = handler;
+    n->traits = traits;
     respell_user(c, n->task.command);
-    if (command->name != NULL && needs_search(c, command)) {
+    if (command->name != NULL && (traits & TRAIT_NO_ITEM) == 0 &&
+        needs_search(c, command)) {
         spelling_search_init(&n->search, listing_name_in(command->name));
         search_here(n);
     }
