@@ -237,7 +237,7 @@ SIM_SEEDS = 10000
 check-sim: tests/sim/sim_copy
 	tests/sim/sim_copy $(SIM_SEEDS)
 	tests/sim/sim_copy --turns 1000
-	$(SHELL) $(srcdir)/tests/sim/all_commands.sh
+	tests/sim/sim_copy --all 1000
 
 # Two computers of one author, with the real programs.
 TURN_SEEDS = 1000

@@ -315,6 +315,7 @@ static void send_one_revert(const struct core *c, struct command command)
         world->has_original = true;
         world->versions[r.version].open_reverts++;
     }
+    world->versions[r.version].was_restored |= r.is_local;
     world->has_left_rule = true;
     reverts[sim_send(command)] = r;
 }
@@ -379,6 +380,12 @@ static void send_restore(const struct core *c, struct command command)
     free(to);
 }
 
+static void send_dismiss(const struct core *c, struct command command)
+{
+    command.text = sim_status_last_id();
+    send_nameless(c, command);
+}
+
 /* As Ctrl-C does it. */
 static void send_cancel(const struct core *c, struct command command)
 {
@@ -389,10 +396,8 @@ static void send_cancel(const struct core *c, struct command command)
 
 /* ---- The table ---------------------------------------------------------- */
 
-#define NEEDS_LISTING "it reads the real listing, which is played"
 #define NEEDS_WATCH "it needs a watch, and inotify is played only with --turns"
 #define NEEDS_WEB "it needs the web server, which listens on a real socket"
-#define NEEDS_STATUS "it needs the status list, which reads the real listing"
 
 static const struct play {
     void (*send)(const struct core *c, struct command command);
@@ -439,6 +444,9 @@ static const struct play {
     [COMMAND_WHY] = {send_plain, 1},
     [COMMAND_SHOW_DOWNLOADS] = {send_nameless, 1},
     [COMMAND_LIST] = {send_nameless, 1},
+    [COMMAND_LIST_FILES] = {send_nameless, 1},
+    [COMMAND_STATUS] = {send_nameless, 1},
+    [COMMAND_DISMISS] = {send_dismiss, 1},
     [COMMAND_FOLLOWS] = {send_nameless, 1},
 
     [COMMAND_UNPUBLISH] = {.reason = "the played tracker withdraws nothing"},
@@ -449,10 +457,7 @@ static const struct play {
     [COMMAND_SERVE] = {.reason = NEEDS_WATCH},
     [COMMAND_UNSERVE] = {.reason = NEEDS_WATCH},
     [COMMAND_LINK] = {.reason = NEEDS_WEB},
-    [COMMAND_WATCH] = {.reason = NEEDS_LISTING},
-    [COMMAND_LIST_FILES] = {.reason = NEEDS_LISTING},
-    [COMMAND_STATUS] = {.reason = NEEDS_STATUS},
-    [COMMAND_DISMISS] = {.reason = NEEDS_STATUS},
+    [COMMAND_WATCH] = {.reason = "no screen is played"},
 };
 
 /* The rows that name no item, and change no copy. */
@@ -581,8 +586,10 @@ void commands_check_reply(const struct core *c, enum command_kind kind,
     if (kind != COMMAND_REVERT) {
         return;
     }
+    /* Until they are published, another command takes its files for edits. */
     if (!r->is_local && world->role == ROLE_AUTHOR &&
-        (e->code == 0 || is_refusal(e->code))) {
+        ((e->code == 0 && (is_alone || !r->had_download)) ||
+         is_refusal(e->code))) {
         world->versions[r->version].open_reverts--;
     }
     if (row == NULL) {

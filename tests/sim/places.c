@@ -340,7 +340,8 @@ void check_files_whole(void)
     }
 }
 
-/* What a revert has put back, and could not publish, counts as an edit. */
+/* What a revert has put back, and could not publish, counts as an edit. So does
+ * what `revert --local` has, once the record of its steps is lost. */
 static bool is_published(int content)
 {
     bool is = false;
@@ -350,7 +351,8 @@ static bool is_published(int content)
             if (world->versions[v].contents[i] != content) {
                 continue;
             }
-            if (world->versions[v].open_reverts > 0) {
+            if (world->versions[v].open_reverts > 0 ||
+                (world->versions[v].was_restored && world->has_lost_profile)) {
                 return false;
             }
             is = true;

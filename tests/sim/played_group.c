@@ -9,6 +9,7 @@
 
 #include "engine/core/session/session.h"
 #include "engine/core/state/core.h"
+#include "engine/front/host/hostcmd.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
@@ -42,7 +43,6 @@ struct group {
     struct catalog *catalog;
     char *key;
     unsigned listed; /* the version in it */
-    unsigned rows;   /* that it has been given */
 };
 static struct group family;
 
@@ -91,7 +91,7 @@ static void list(const struct listing *l)
             family.catalog,
             &(struct catalog_row){
                 .file = {.listing = *l, .is_directory = world->is_folder},
-                .number = l->serial + (world->sends_all ? ++family.rows : 0),
+                .number = l->serial,
                 .seeders = 1,
                 .check = CATALOG_SIGNED})) {
         sim_fail("the catalog does not take %s", l->hash);
@@ -102,7 +102,9 @@ static void list(const struct listing *l)
 static void list_version(unsigned version)
 {
     family.listed = version;
-    list(&world->versions[version].listing);
+    if (!world->sends_all) {
+        list(&world->versions[version].listing);
+    }
 }
 
 static void list_additions(void)
@@ -112,7 +114,7 @@ static void list_additions(void)
 
     hex_encode(m->hash, MANIFEST_HASH, l.hash);
     sign(&l, family.owner, SIM_ADDITIONS);
-    list(&l);
+    listing_add(&l, false);
     manifest_free(m);
 }
 
@@ -131,11 +133,15 @@ void played_group_open(struct core *c)
     family.key = mem_printf("%s/%.32s", profile_user_id(c->profile),
                             family.history->roster->group);
     family.listed = UINT_MAX;
+    if (world->sends_all) {
+        listing_open(c);
+    }
     if (world->role == ROLE_AUTHOR && world->is_folder) {
         list_additions();
     }
     if (world->orphan_versions > 0) {
-        list(&world->versions[world->orphan_versions - 1].listing);
+        listing_add(&world->versions[world->orphan_versions - 1].listing,
+                    false);
     }
     played_group_catch_up(false);
 }
@@ -149,6 +155,10 @@ static void on_version(void *arg)
     (void)arg;
     if (family.listed + 1 == world->version_count) {
         return; /* a publication from here has brought the list up to date */
+    }
+    if (world->sends_all) {
+        listing_tell_version(++family.listed);
+        return;
     }
     (void)hex_decode(replaced, hash, sizeof hash);
     orders_unpublished(family.core, hash);
@@ -191,7 +201,8 @@ struct question {
     filelist_cb on_list;
     inquiry_cb on_manifest;
     session_answer_cb on_call;
-    bool seeks_holders;
+    bool seeks_holders, seeks_list, is_held_back;
+    json_int_t since;
     void *arg;
     struct listing item;
 };
@@ -208,7 +219,7 @@ static struct manifest *find_manifest(const struct listing *l)
     if (world->orphan_versions > 0 && strcmp(l->by, v->listing.by) != 0) {
         v = &world->versions[world->orphan_versions - 1];
     }
-    if (l->serial != v->listing.serial) {
+    if (l->serial != v->listing.serial || strcmp(l->by, v->listing.by) != 0) {
         return NULL;
     }
     return (v->is_stored ? played_tracker_manifest
@@ -230,6 +241,10 @@ static void answer(void *arg)
     struct question q = *(struct question *)arg;
     struct manifest *m;
 
+    if (q.seeks_list && listing_is_silent()) {
+        ((struct question *)arg)->is_held_back = true;
+        return;
+    }
     LIST_REMOVE((struct question *)arg, link);
     free(arg);
     if (q.on_list != NULL && played_group_is_away()) {
@@ -238,6 +253,11 @@ static void answer(void *arg)
         q.on_manifest(q.arg, P2P_ENOTRACKER, "away", NULL);
     } else if (q.on_list != NULL) {
         q.on_list(q.arg, 0, NULL, family.catalog);
+    } else if (q.on_call != NULL && q.seeks_list) {
+        json_t *page = listing_page(family.listed, q.since);
+
+        q.on_call(q.arg, 0, NULL, page);
+        json_decref(page);
     } else if (q.on_call != NULL && q.seeks_holders) {
         name_holders(&q);
     } else if (q.on_call != NULL) {
@@ -257,51 +277,38 @@ static void ask(struct question q)
     sim_later(&family, answer, kept);
 }
 
-void filelist_ask(struct filelist *f, const char *group, const char *name,
-                  filelist_cb cb, void *arg)
-{
-    (void)f, (void)group, (void)name;
-    ask((struct question){.on_list = cb, .arg = arg});
-}
-
-void filelist_ask_known(struct filelist *f, const char *group, const char *name,
-                        filelist_cb cb, void *arg)
-{
-    filelist_ask(f, group, name, cb, arg);
-}
-
-void filelist_ask_stored(struct filelist *f, const char *group,
-                         const char *name, filelist_cb cb, void *arg)
-{
-    (void)f, (void)group, (void)name;
-    cb(arg, 0, NULL, family.catalog);
-}
-
-void filelist_forget(struct filelist *f, const void *arg)
+void played_group_end_silence(void)
 {
     struct question *q;
 
-    (void)f;
+    LIST_FOREACH(q, &questions, link)
+    {
+        if (q->is_held_back) {
+            q->is_held_back = false;
+            sim_later(&family, answer, q);
+        }
+    }
+}
+
+static void forget_lists(const void *arg)
+{
+    struct question *q;
+
     LIST_FOREACH(q, &questions, link)
     {
         q->on_list = q->arg == arg ? NULL : q->on_list;
     }
 }
 
-struct catalog *filelist_catalog(struct filelist *f, const char *group)
+bool inquiry_is_running(const struct core *c, const char *hash)
 {
-    (void)f, (void)group;
-    return family.catalog;
-}
+    const struct question *q = LIST_FIRST(&questions);
 
-struct catalog *filelist_loaded(struct filelist *f, const char *group)
-{
-    return filelist_catalog(f, group);
-}
-
-const struct serials *filelist_seen(struct filelist *f, const char *group)
-{
-    return catalog_seen(filelist_catalog(f, group));
+    (void)c;
+    while (q != NULL && strcmp(q->item.hash, hash) != 0) {
+        q = LIST_NEXT(q, link);
+    }
+    return q != NULL && world->sends_all;
 }
 
 void inquiry_add(struct core *c, const struct listing *l, inquiry_cb cb,
@@ -324,10 +331,12 @@ void route_call(const struct core *c, const char *label, const char *method,
                                strcmp(method, "swarm.peers") == 0;
 
     (void)c, (void)label;
-    json_decref(params);
     ask((struct question){.on_call = cb,
                           .seeks_holders = seeks_holders && world->sends_all,
+                          .seeks_list = strcmp(method, "item.list") == 0,
+                          .since = core_json_integer(params, "since"),
                           .arg = arg});
+    json_decref(params);
 }
 
 void session_forget(struct session *s, const void *arg)
@@ -384,6 +393,11 @@ void pastpoll_free(struct pastpoll *p)
 void group_need(struct core *c, const char *name, group_ready_cb cb, void *arg)
 {
     cb(arg, 0, NULL, group_find(c, name));
+}
+
+void group_sync(struct group *g, group_ready_cb cb, void *arg)
+{
+    cb(arg, 0, NULL, g);
 }
 
 const struct roster *group_roster(const struct group *g)
@@ -463,13 +477,29 @@ ALWAYS(bool announce_read_peer(const struct announce *a, json_t *o,
        false)
 ALWAYS(bool route_is_open(const struct core *c, const char *label),
        !played_group_is_away())
-ALWAYS(bool filelist_is_current(struct filelist *f, const char *group),
-       !played_group_is_away())
-ALWAYS(bool filelist_seek(struct filelist *f, const char *group, int code),
-       code == P2P_ENOTRACKER)
-ALWAYS(bool filelist_is_withdrawing(struct filelist *f, const char *group,
-                                    const char *hash),
+ALWAYS(bool filelist_is_only_here(struct filelist *f,
+                                  const struct index_row *row),
        false)
+ALWAYS(bool group_is_damaged(const struct group *g), false)
+ALWAYS(const char *group_pin(const struct group *g), "")
+ALWAYS(const char *group_quarrel(const struct group *g), NULL)
+ALWAYS(const char *group_note(const struct group *g, const char *subject,
+                              const char *key),
+       NULL)
+ALWAYS(size_t group_count_notes(const struct group *g, const char *subject), 0)
+ALWAYS(const struct roster_member *group_me(const struct group *g),
+       roster_find(group_roster(g), profile_user_id(g->core->profile)))
+ALWAYS(bool hostcmd_is_down(const struct hostcmd *h), false)
+ALWAYS(size_t session_count(const struct session *s), 0)
+ALWAYS(size_t session_logins(const struct session *s), 1)
+ALWAYS(const char *session_refusal_at(const struct session *s, const char *pin),
+       NULL)
+ALWAYS(bool route_is_read_only(const struct core *c, const char *label), false)
+ALWAYS(bool route_is_writable(const struct core *c, const char *label),
+       !played_group_is_away())
+ALWAYS(const char *route_owner(const struct core *c, const char *pin), NULL)
+ALWAYS(int64_t route_heard_ms(const struct core *c, const char *label),
+       listing_is_silent() ? 0 : world->now_ms)
 ALWAYS(bool group_is_parted(const struct group *g), false)
 ALWAYS(bool publication_has_old_tracker(const struct core *c,
                                         const char *group),
@@ -484,13 +514,6 @@ ALWAYS(bool route_lacks(const struct core *c, const char *pin,
 /* Slow, so that computers which are apart often choose one serial. */
 ALWAYS(int64_t route_time(const struct core *c, const char *label),
        world->now_ms / 60000)
-ALWAYS(bool filelist_is_old(struct filelist *f, const char *group), false)
-ALWAYS(bool filelist_must_wait(struct filelist *f, const char *group), false)
-ALWAYS(bool filelist_has_neighbours(struct filelist *f, const char *group),
-       false)
-ALWAYS(bool filelist_is_only_here(struct filelist *f,
-                                  const struct index_row *row),
-       false)
 ALWAYS(struct disk *disk_of(const struct disk_port *p), NULL)
 ALWAYS(unsigned disk_threads(const struct disk *d), 2)
 ALWAYS(uint16_t server_port(const struct server *s), 1)
@@ -504,10 +527,6 @@ ALWAYS(const char *announce_refusal(const struct announce *a,
 NOTHING(core_post_session(struct core *c))
 NOTHING(core_set_session_flag(struct core *c, bool *flag, bool value))
 NOTHING(core_warn_if_old(struct core *c, uint64_t request, enum rows_kind kind))
-NOTHING(filelist_warn_if_old(struct filelist *f, const char *group,
-                             uint64_t request))
-NOTHING(filelist_set_followed(struct filelist *f, filelist_followed_cb cb,
-                              void *arg))
 NOTHING(server_drop_user(struct server *s, const uint8_t hash[32],
                          const char *user))
 NOTHING(inquiry_flush(struct core *c))
@@ -522,4 +541,64 @@ NOTHING(announce_item(struct announce *a, const uint8_t hash[32],
                       const char *event))
 NOTHING(announce_leave(struct announce *a, const uint8_t hash[32]))
 NOTHING(announce_hungry(struct announce *a, const uint8_t hash[32]))
+NOTHING(group_doubt(struct group *g))
+NOTHING(group_set_note(struct group *g, const char *subject, const char *key,
+                       const char *text))
+NOTHING(route_relabel(const struct core *c, const char *pin, json_t *params))
+
+/* Without --all the engine has no filelist, and the last argument plays it. */
+#define LIST_CALL(name, parameters, arguments, played) \
+    WRAP(name);                                        \
+    void wrap_##name parameters                        \
+    {                                                  \
+        f != NULL ? real_##name arguments : played;    \
+    }
+#define LIST_VALUE(type, name, parameters, arguments, played) \
+    WRAP(name);                                               \
+    ALWAYS(type wrap_##name parameters,                       \
+           f != NULL ? real_##name arguments : played)
+
+LIST_CALL(filelist_ask,
+          (struct filelist * f, const char *group, const char *name,
+           filelist_cb cb, void *arg),
+          (f, group, name, cb, arg),
+          ask((struct question){.on_list = cb, .arg = arg}))
+LIST_CALL(filelist_ask_known,
+          (struct filelist * f, const char *group, const char *name,
+           filelist_cb cb, void *arg),
+          (f, group, name, cb, arg),
+          ask((struct question){.on_list = cb, .arg = arg}))
+LIST_CALL(filelist_ask_stored,
+          (struct filelist * f, const char *group, const char *name,
+           filelist_cb cb, void *arg),
+          (f, group, name, cb, arg), cb(arg, 0, NULL, family.catalog))
+LIST_CALL(filelist_forget, (struct filelist * f, const void *arg), (f, arg),
+          forget_lists(arg))
+LIST_CALL(filelist_warn_if_old,
+          (struct filelist * f, const char *group, uint64_t request),
+          (f, group, request), (void)0)
+LIST_CALL(filelist_set_followed,
+          (struct filelist * f, filelist_followed_cb cb, void *arg),
+          (f, cb, arg), (void)0)
+LIST_VALUE(struct catalog *, filelist_catalog,
+           (struct filelist * f, const char *group), (f, group), family.catalog)
+LIST_VALUE(struct catalog *, filelist_loaded,
+           (struct filelist * f, const char *group), (f, group), family.catalog)
+LIST_VALUE(const struct serials *, filelist_seen,
+           (struct filelist * f, const char *group), (f, group),
+           catalog_seen(family.catalog))
+LIST_VALUE(bool, filelist_is_current, (struct filelist * f, const char *group),
+           (f, group), !played_group_is_away())
+LIST_VALUE(bool, filelist_seek,
+           (struct filelist * f, const char *group, int code), (f, group, code),
+           code == P2P_ENOTRACKER)
+LIST_VALUE(bool, filelist_is_withdrawing,
+           (struct filelist * f, const char *group, const char *hash),
+           (f, group, hash), false)
+LIST_VALUE(bool, filelist_is_old, (struct filelist * f, const char *group),
+           (f, group), false)
+LIST_VALUE(bool, filelist_must_wait, (struct filelist * f, const char *group),
+           (f, group), false)
+LIST_VALUE(bool, filelist_has_neighbours,
+           (struct filelist * f, const char *group), (f, group), false)
 /* NOLINTEND(misc-unused-parameters,bugprone-macro-parentheses) */

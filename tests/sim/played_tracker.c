@@ -123,7 +123,12 @@ static void arrive(void *publication)
               : m == NULL            ? P2P_ENOENT
               : count > 0 ? judge(p, &world->versions[count - 1].listing)
                           : 0;
-    if (p->code == 0) {
+    if (p->code == P2P_EACCES && world->takes_namesake &&
+        m->continues != NULL) {
+        world->takes_namesake = false;
+        p->code = 0;
+        listing_add(&p->listing, true);
+    } else if (p->code == 0) {
         store(p, m);
         played_group_catch_up(true);
     }

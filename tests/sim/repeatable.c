@@ -27,11 +27,6 @@
 
 enum { EXIT_SKIP = 77, FIRST_SECOND = 2000000000 };
 
-/* Declares real_NAME and wrap_NAME with the type of NAME. */
-#define WRAP(name)                                         \
-    __typeof__(name) real_##name __asm__("__real_" #name); \
-    __typeof__(name) wrap_##name __asm__("__wrap_" #name)
-
 /* ---- The disk ----------------------------------------------------------- */
 
 /* Without marks or exact dates the engine takes other paths. */

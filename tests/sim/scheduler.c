@@ -39,6 +39,7 @@ struct timer {
 static TAILQ_HEAD(, job) jobs = TAILQ_HEAD_INITIALIZER(jobs);
 static TAILQ_HEAD(, timer) timers = TAILQ_HEAD_INITIALIZER(timers);
 static unsigned job_count;
+static const void *current_job;
 
 /* splitmix64 */
 unsigned sim_below(unsigned limit)
@@ -76,7 +77,7 @@ void sim_fail(const char *format, ...)
     va_start(args, format);
     (void)vsnprintf(text, sizeof text, format, args);
     va_end(args);
-    /* The list of failing seeds holds these lines, for any machine. */
+    /* A seed then fails with the same line on any machine. */
     while (world->sends_all && world->top[0] != '\0' &&
            (top = strstr(text, world->top)) != NULL) {
         const char *rest = top + strlen(world->top);
@@ -267,12 +268,18 @@ static struct job *choose_job(void)
     return j;
 }
 
+const void *sim_current_job(void)
+{
+    return current_job;
+}
+
 static void run_job(struct job *j)
 {
     const struct disk_job job = j->job;
 
     if (!j->has_worked) {
         j->has_worked = true;
+        current_job = job.arg;
         job.work(job.arg);
         return;
     }

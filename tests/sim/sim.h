@@ -3,10 +3,13 @@
  * storage and profile are the real ones, on a real file system. Workers, timers
  * (scheduler.c), the group (played_group.c) and the swarm (played_swarm.c) are
  * played; their functions come first in the link, and so replace the engine's.
+ * With --all the list of files (listing.c) and `status` (status.c) are real
+ * too.
  */
 #ifndef P2P_TESTS_SIM_H
 #define P2P_TESTS_SIM_H
 
+#include <jansson.h>
 #include <stdbool.h>
 #include <stdint.h>
 
@@ -23,6 +26,11 @@ struct manifest_file;
 #define SIM_ITEM "album"
 #define SIM_ADDITIONS SIM_ITEM " (+anna)"
 #define SIM_ROOT_PEM "a root\n"
+
+/* Declares real_NAME and wrap_NAME with the type of NAME. */
+#define WRAP(name)                                         \
+    __typeof__(name) real_##name __asm__("__real_" #name); \
+    __typeof__(name) wrap_##name __asm__("__wrap_" #name)
 
 enum {
     SIM_PATHS = 9,
@@ -46,6 +54,7 @@ struct sim_version {
     struct listing listing;
     bool is_stored;        /* played_tracker.c has its manifest */
     bool was_here;         /* in the main copy */
+    bool was_restored;     /* perhaps, by `revert --local` */
     unsigned open_reverts; /* to it; their files may lie unpublished */
 };
 
@@ -88,6 +97,7 @@ struct world {
     enum role role;
     bool has_original, has_dropped_original; /* perhaps */
     unsigned orphan_versions; /* so many were carl's, once he has left */
+    bool takes_namesake;      /* the tracker lists one more item */
     int added[SIM_ADDED_FILES];
     enum command_kind favourites[SIM_FAVOURITES];
     struct tally tally;
@@ -131,8 +141,39 @@ void sim_later(const void *lane, void (*cb)(void *arg), void *arg);
  */
 bool sim_step(int64_t until_ms);
 
+/* The argument of the job that a worker is running. */
+const void *sim_current_job(void);
+
+/* ---- listing.c ---- */
+
+void listing_open(struct core *c);
+
+/* Add an item that has only this version, and notify the client if `is_new`. */
+void listing_add(const struct listing *l, bool is_new);
+void listing_tell_version(unsigned version);
+
+/* The answer to item.list while `version` is listed. */
+json_t *listing_page(unsigned version, json_int_t since);
+
+/* Keep the tracker silent for a while, during a command that needs the list. */
+void listing_try_silence(void);
+bool listing_is_silent(void);
+
+/* ---- status.c ---- */
+
+void sim_status_open(struct core *c);
+void sim_status_ask(void);
+void sim_status_take_reply(const struct event *e);
+void sim_status_await(void);
+char *sim_status_last_id(void); /* of an entry that was shown; borrowed */
+
+/* Have the user continue the orphan herself. False if she has no copy of it. */
+bool sim_status_try_continuing(void);
+
 /* ---- sim_copy.c ---- */
 
+struct core *sim_core(void);
+void sim_run_for(int64_t ms);
 struct core *sim_start_engine(void);
 bool sim_run_step(int64_t until_ms);            /* sim_step(), and its events */
 int sim_command(const struct command *command); /* its code; takes its path */
@@ -206,6 +247,7 @@ void played_group_open(struct core *c);
 void played_group_sign(struct listing *l);
 const char *played_group_first_author(void); /* carl's id */
 void played_group_tell_version(void);
+void played_group_end_silence(void);
 bool played_group_is_away(void);
 
 /* Learn the versions that others have published, with or without notices. */

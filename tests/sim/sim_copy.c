@@ -142,7 +142,15 @@ static void start_engine(struct core *c)
     orders_load(c);
     follows_open(c, ignore_core, is_never_dismissed);
     mirrors_load(c->mirrors);
+    if (world->sends_all) {
+        sim_status_open(c);
+    }
     upkeep_look(c->upkeep, SIM_GROUP);
+}
+
+struct core *sim_core(void)
+{
+    return &core;
 }
 
 /* Unless something else has happened to the copy since the command, or it may
@@ -201,7 +209,9 @@ bool sim_run_step(int64_t until_ms)
         (void)profiledb_flush(profile_db(core.profile), NULL);
     }
     while ((e = link_receive(core.link)) != NULL) {
-        if (e->kind == EVENT_REPLY && e->request != 0) {
+        if (e->kind == EVENT_REPLY && e->request >= SIM_REQUESTS) {
+            sim_status_take_reply(e);
+        } else if (e->kind == EVENT_REPLY && e->request != 0) {
             take_reply(e);
         } else if (e->text != NULL) {
             sim_trace("notice: %s", e->text);
@@ -211,7 +221,7 @@ bool sim_run_step(int64_t until_ms)
     return has_moved && world->now_ms < until_ms;
 }
 
-static void run_for(int64_t ms)
+void sim_run_for(int64_t ms)
 {
     const int64_t until_ms = world->now_ms + ms;
 
@@ -417,6 +427,7 @@ static void hold_further_copies(void)
         const struct index_row *row = apart_row(&core, place);
 
         if (row != NULL && row->role == INDEX_FURTHER &&
+            strcmp(row->file_name, SIM_ITEM) == 0 &&
             row->state == INDEX_COMPLETE && row->transfer == NULL) {
             apart_hold(place);
         }
@@ -474,7 +485,7 @@ static void name_place_alone(unsigned place)
     const struct index_row *home;
     bool was_held[SIM_PLACES], stays_main, was_partial;
 
-    run_for(REST_MS);
+    sim_run_for(REST_MS);
     /* A command waits for the disk of a main copy. */
     if (!is_at_rest() || stick_is_absent(place)) {
         return;
@@ -490,7 +501,7 @@ static void name_place_alone(unsigned place)
     }
     (void)name_place(place);
     await_answers();
-    run_for(REST_MS);
+    sim_run_for(REST_MS);
     home = apart_row(&core, 0);
     if (stays_main && (home == NULL || home->role != INDEX_MAIN ||
                        home->is_partial != was_partial)) {
@@ -528,6 +539,8 @@ static void act(void)
     apart_check_roles(&core);
     if (world->sends_all && sim_chance(45)) {
         commands_send_some(&core);
+    } else if (world->sends_all && sim_chance(2)) {
+        listing_try_silence();
     } else if (world->has_stick && sim_chance(30)) {
         act_with_stick();
     } else if (kind < 5) {
@@ -559,7 +572,7 @@ static void check_rule(void)
     while (!has_newest && world->now_ms < until_ms) {
         size_t cursor = 0;
 
-        run_for(REST_MS);
+        sim_run_for(REST_MS);
         world->now_ms += REST_MS;
         while ((row = index_next(core.index, NULL, &cursor)) != NULL) {
             char *top = mem_join(row->directory, row->file_name);
@@ -587,15 +600,21 @@ static int download_and_wait(unsigned place, bool adopts)
 /* Sharing a download makes it an original, which nobody else may update. */
 static void forget_shared_download(unsigned place)
 {
-    const struct index_row *row = apart_row(&core, place);
+    char *directory = place_directory(place);
 
-    if (world->role == ROLE_AUTHOR || row == NULL || !row->is_original) {
-        return;
+    /* The first `forget` may only end an order for the place. */
+    for (int i = 0; i < 2 && world->role != ROLE_AUTHOR; i++) {
+        const struct index_row *row =
+            index_at_copy(core.index, directory, SIM_ITEM, NULL);
+
+        if (row != NULL && row->is_original) {
+            apart_release(place);
+            (void)send_command((struct command){.kind = COMMAND_FORGET,
+                                                .at = place_top(place)});
+            await_answers();
+        }
     }
-    apart_release(place);
-    (void)send_command(
-        (struct command){.kind = COMMAND_FORGET, .at = place_top(place)});
-    await_answers();
+    free(directory);
 }
 
 /* A changed file is named, and stays. A second download widens a selection. */
@@ -616,14 +635,15 @@ static void check_place(unsigned place)
         code = download_and_wait(place, false);
     }
     if (code != 0 &&
-        !(world->has_edited && (code == P2P_EVERIFY || code == P2P_EEXIST))) {
+        !(world->has_edited && (code == P2P_EVERIFY || code == P2P_EEXIST)) &&
+        !(places_keep_deletions() && code == P2P_EVERIFY)) {
         sim_fail("the last download to %s fails: %s", top, err_text(code));
     }
     if (code == 0 &&
         !place_has(top, world->version_count - 1, places_keep_deletions())) {
         sim_fail("%s is not the newest version", top);
     }
-    run_for(REST_MS);
+    sim_run_for(REST_MS);
     if (code == 0) {
         check_no_leftovers(place);
     }
@@ -650,7 +670,7 @@ static void forget_namesakes(void)
                                         .at = mem_printf("%s (carl)", top)});
         (void)sim_send((struct command){
             .kind = COMMAND_FORGET, .name = orphan, .at = top});
-        run_for(REST_MS);
+        sim_run_for(REST_MS);
         (void)rename(beside, away); /* or a download goes on there */
         free(away);
         free(beside);
@@ -663,7 +683,12 @@ static void finish(void)
     world->kill_in = 0;
     world->is_holder_off = false;
     stick_plug(true);
-    run_for(REST_MS);
+    sim_run_for(REST_MS);
+    sim_status_await();
+    if (world->orphan_versions > 0 && unanswered == 0 &&
+        sim_status_try_continuing()) {
+        return; /* her item now takes the name at that place */
+    }
     if (world->orphan_versions > 0) {
         forget_namesakes();
         forget_namesakes(); /* the first may only have ended an update */
@@ -713,6 +738,9 @@ static void live(void)
             world->random = world->seed * ACTS + world->acts_left;
         }
         act();
+        if (world->sends_all) {
+            sim_status_ask();
+        }
         for (unsigned n = sim_below(pauses[sim_below(4)]);
              n > 0 && sim_run_step(until_ms); n--) {
         }

@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: MIT */
+/* writers: whoever moves a copy's files has its lock. The engine cannot assert
+ * that itself, since its workers may not read what the loop owns. */
+#include "config.h"
+
+#include "engine/core/state/copylock.h"
+#include "engine/core/state/task.h"
+#include "engine/local/store/item.h"
+#include "engine/local/store/item_base.h"
+#include "engine/local/store/removal.h"
+#include "engine/local/update/plan.h"
+#include "engine/sync/transfer/transfer_pool.h"
+#include "sim/sim.h"
+
+/* A job is a task's, or else a transfer's, which has what no task holds. */
+static void check_writer(const char *what, const struct item_record *r)
+{
+    const struct task *t = NULL;
+    const struct copylock *holder;
+    uint8_t copy[ITEM_COPY_KEY];
+
+    do {
+        t = tasks_next(sim_core(), NULL, t);
+    } while (t != NULL && t != sim_current_job());
+    item_copy_key(r, copy);
+    holder =
+        copylocks_holder(transfer_pool_locks(sim_core()), copy, COPYLOCK_FILES);
+    if ((holder != NULL ? holder->arg : NULL) != t) {
+        sim_fail("%s of a %s in %s lacks the lock", what,
+                 t != NULL ? "command" : "transfer", r->directory);
+    }
+}
+
+WRAP(plan_run);
+int wrap_plan_run(struct profiledb *db, const struct item_record *old,
+                  const struct buf *steps, struct err *e)
+{
+    check_writer("a plan", old);
+    return real_plan_run(db, old, steps, e);
+}
+
+WRAP(removal_take);
+int wrap_removal_take(struct profiledb *db, const struct item_record *r,
+                      const struct bitfield *placed, struct err *e)
+{
+    check_writer("a removal", r);
+    return real_removal_take(db, r, placed, e);
+}
+
+WRAP(removal_undo);
+int wrap_removal_undo(struct profiledb *db, struct item_record **out,
+                      struct err *e)
+{
+    const int rv = real_removal_undo(db, out, e);
+
+    if (rv == 0) {
+        check_writer("an undo", *out);
+    }
+    return rv;
+}
