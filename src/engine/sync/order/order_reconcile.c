@@ -339,6 +339,7 @@ static bool is_checked(struct order *o, const struct index_row *older,
 {
     struct order_attempt *a = o->attempt;
     struct index_row *source = find_source(o);
+    const bool replaces_main = older != NULL && older->role == INDEX_MAIN;
     struct bitfield *files = NULL;
 
     if (a->manifest == NULL && source != NULL) {
@@ -351,10 +352,10 @@ static bool is_checked(struct order *o, const struct index_row *older,
         inquiry_add(o->all->core, &a->listing, on_manifest,
                     order_attempt_await(o, true));
         timer_start(o->all->soon, 0);
-    } else if (ready == NULL && source == NULL) {
+    } else if (ready == NULL && (source == NULL || replaces_main)) {
         group_need(o->all->core, o->group, on_group,
                    order_attempt_await(o, true));
-    } else if (older != NULL && older->role == INDEX_MAIN &&
+    } else if (replaces_main &&
                order_older_check(o, older->transfer, ready) < 0) {
         order_attempt_refuse(o);
     } else if (source == NULL && order_hidden_refuse(o, older)) {
