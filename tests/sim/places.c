@@ -378,7 +378,18 @@ static bool is_replaced(const char *top, unsigned path)
     const bool is = access(full, F_OK) == 0 || errno == ENOTDIR;
 
     free(full);
-    return is && world->has_edited;
+    return is && (world->has_edited || !places_know_past());
+}
+
+bool place_is_obstructed(const char *top, unsigned version)
+{
+    bool is = false;
+
+    for (unsigned i = 0; i < album_path_count(); i++) {
+        is |= world->versions[version].contents[i] != CONTENT_NONE &&
+              place_content(top, i) == CONTENT_NONE && is_replaced(top, i);
+    }
+    return is;
 }
 
 bool place_has(const char *top, unsigned version, bool may_lack)

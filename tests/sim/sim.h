@@ -311,6 +311,9 @@ void check_files_whole(void);
 void check_no_leftovers(unsigned place);
 void check_no_false_edits(const char *top);
 
+/* Is a file or directory of the user's in the way of a version's file? */
+bool place_is_obstructed(const char *top, unsigned version);
+
 /* Has `top` all files of a version, or the user's own in their places? */
 bool place_has(const char *top, unsigned version, bool may_lack);
 void places_delete_all(void);

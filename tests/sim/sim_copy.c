@@ -635,7 +635,9 @@ static void check_place(unsigned place)
         code = download_and_wait(place, false);
     }
     if (code != 0 &&
-        !(world->has_edited && (code == P2P_EVERIFY || code == P2P_EEXIST)) &&
+        !((world->has_edited ||
+           place_is_obstructed(top, world->version_count - 1)) &&
+          (code == P2P_EVERIFY || code == P2P_EEXIST)) &&
         !(places_keep_deletions() && code == P2P_EVERIFY)) {
         sim_fail("the last download to %s fails: %s", top, err_text(code));
     }
