@@ -6,6 +6,7 @@ import re
 import shutil
 import subprocess
 import sys
+import time
 from typing import Optional
 
 from backloglib import run_parts
@@ -377,6 +378,41 @@ def single_files(lab: Lab, anna: Client, bob: Client) -> None:
     note(bob, 'behind', 'removed')
 
 
+def single_files_removed(lab: Lab, anna: Client, bob: Client) -> None:
+    top = lab.path('served')
+    for n in range(41):  # each has its own size
+        write(top + ('/old' if n < 21 else ''), range(n, n + 1), n, dated=True)
+    write(top + '/recent', range(3), 50)
+    serve = 'serve %s club' % top
+    anna.do(serve)
+    cat = lab.member('cat', 'club', anna)
+    for member in bob, cat:
+        member.do('follow club --into ' + member.home)
+        member.do('follow club --once --into ' + member.home)
+    cat.stop()
+    done = time.time()
+    wait_for(lambda: time.time() > done + 1, 'a later serial, which counts seconds')
+    os.rename(top + '/old', top + '/older')
+    shutil.rmtree(top + '/recent')
+    for n in range(21, 40):
+        os.remove('%s/%d.jpg' % (top, n))
+    anna.do(serve)
+    wait_for(lambda: tree(top).items() <= tree(bob.home).items(), 'the renamed files')
+    wait_end(bob, 'files_lost')
+    os.remove(top + '/40.jpg')
+    anna.do(serve)
+    cat.start()
+    for member in bob, cat:
+        wait_for(lambda: 'and 19 more' in note(member, 'files_lost', 'withdrawn')['message'],
+                 'a count without the renamed and the recent files')
+    restart(bob)
+    bob.do('dismiss ' + note(bob, 'files_lost')['id'])
+    restart(bob)
+    check(not entries(bob, 'files_lost'), 'it lasts until it is dismissed')
+    write(top, range(40, 41), 40, dated=True)
+    wait_end(cat, 'files_lost')
+
+
 def homework(lab: Lab, anna: Client, bob: Client) -> None:
     school = write_essays(lab.path('school'))
     bob.do('follow club --into ' + bob.home)
@@ -435,7 +471,7 @@ def main() -> None:
     run_parts(recent_files, damage_after_dismissal, served, no_wolf, paused_download,
               pending_removal, damaged_records, served_wording)
     run_parts(ended_with_the_group, download_stands, some_are_lost, single_files, homework,
-              holder_stays_off, some_are_removed)
+              holder_stays_off, some_are_removed, single_files_removed)
     dead_tracker()
     subprocess.run([sys.executable, MODEL, '--status'], check=True)
 

@@ -17,6 +17,7 @@
 #include "engine/front/status/statuslist.h"
 #include "engine/front/status/statusremoval.h"
 #include "engine/front/status/statussummary.h"
+#include "engine/front/status/statuswithdrawal.h"
 #include "engine/front/web/weblink.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
@@ -59,6 +60,7 @@ struct status {
     struct map *unseen; /* a set: ids from the last run, until found again */
     struct statusalert *alert;
     struct statuscensus census;
+    struct map *withdrawn; /* statuswithdrawal_scan() */
     struct timer *poll, *day;
     int64_t began_ms, derived_ms, census_ms, stored_ms;
     uint64_t stored, shown; /* fingerprints */
@@ -174,8 +176,11 @@ static bool may_last(void *status, const struct row_status *entry)
     case STATUS_UNPUBLISHED:
     case STATUS_BEHIND:
         return has_group && may_lag(s, entry, is_unseen);
-    case STATUS_FILES_LOST: /* a served directory forgets its loss at a stop */
-        return has_group && text_equal(entry->cause, STATUS_SERVED) &&
+    case STATUS_FILES_LOST: /* these two losses are forgotten at a stop */
+        return has_group &&
+               (text_equal(entry->cause, STATUS_SERVED) ||
+                (text_equal(entry->cause, STATUS_WITHDRAWN) &&
+                 !statuswithdrawal_is_back(c, entry->group, entry->name))) &&
                !entry->is_dismissed &&
                map_get_text(s->unseen, entry->id) != NULL &&
                clock_wall() < entry->since + MASSCHANGE_NOTE_S;
@@ -301,6 +306,19 @@ static bool has_temporary(const struct status *s)
     return false;
 }
 
+static void take_census(struct status *s)
+{
+    const struct group *g;
+    size_t cursor = 0;
+
+    statuscensus_take(s->core, &s->census);
+    s->withdrawn = statuswithdrawal_scan(s->core, s->withdrawn);
+    while ((g = map_next(s->core->groups, &cursor, NULL, NULL)) != NULL) {
+        statuswithdrawal_add(s->core, s->withdrawn, group_name(g),
+                             &s->census.entries);
+    }
+}
+
 static void renew_census(struct status *s, bool may_be_costly)
 {
     const size_t rows = index_count(s->core->index, NULL);
@@ -309,7 +327,7 @@ static void renew_census(struct status *s, bool may_be_costly)
         (may_be_costly && s->is_census_old &&
          (s->census.groups == NULL ||
           now_of(s) - s->census_ms >= (int64_t)rows / ROWS_PER_MS))) {
-        statuscensus_take(s->core, &s->census);
+        take_census(s);
         s->census_ms = now_of(s);
         s->is_census_old = false;
     }
@@ -613,6 +631,7 @@ void status_open(struct core *c, const char *program)
 
     *s = (struct status){.core = c,
                          .unseen = map_new(),
+                         .withdrawn = statuswithdrawal_scan(c, NULL),
                          .alert = statusalert_new(c),
                          .poll = timer_new(c->loop, on_timer, s),
                          .day = timer_new(c->loop, on_day, s)};
@@ -655,6 +674,7 @@ void status_close(struct core *c)
     statusalert_free(s->alert);
     statuscensus_close(&s->census);
     map_free(s->unseen, NULL);
+    map_free(s->withdrawn, free);
     rows_close(&s->list);
     free(s);
 }
