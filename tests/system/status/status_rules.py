@@ -15,6 +15,10 @@ from statuslib import (add_lines, jump, problems, restart, script, shell, use_ju
 MANUAL = os.path.join(os.path.dirname(__file__), '../../../docs/status.md')
 
 
+def wait_few_notes(*members: Client) -> None:
+    wait_for(lambda: max(len(one.do('status')) for one in members) <= 3, 'at most 3 notes')
+
+
 def quiet_week(lab: Lab, anna: Client, bob: Client) -> None:
     use_jumping_clock(lab, bob)
     album, data = write(lab.path('album'), range(12), 1, dated=True), lab.path('data')
@@ -30,9 +34,6 @@ def quiet_week(lab: Lab, anna: Client, bob: Client) -> None:
                          for top in (school, photos)), 'essays and photos')
     write(photos + '/.dtrash', range(1), 8)
     wait_for(lambda: 'List such names in .p2pignore' in str(anna.do('status')), 'the advice')
-    with open(photos + '/.p2pignore', 'w') as f:
-        f.write('.dtrash\n')
-    wait_for(lambda: 'p2pignore' not in str(anna.do('status')), 'the advice to work')
     for day in range(7):
         add_lines(school)
         for n in range(2):
@@ -47,16 +48,21 @@ def quiet_week(lab: Lab, anna: Client, bob: Client) -> None:
             wait_for(lambda: tree(bob.home + '/' + os.path.basename(top)) == tree(top), top)
         jump(bob, 14)
         check(not problems(anna) + problems(bob), 'day %d' % day)
+        wait_few_notes(anna, bob)
         lab.tracker.stop()
-        wait_for(lambda: 'no_tracker' in str(bob.do('status')), 'a note')
+        wait_for(lambda: all('no_tracker' in str(one.do('status')) for one in (anna, bob)),
+                 'a note')
         jump(bob, 10)
         check(not problems(bob), 'and its night, in which the founder sleeps')
-        wait_for(lambda: max(len(one.do('status')) for one in (anna, bob)) <= 3, 'at most 3 notes')
+        wait_few_notes(anna, bob)
         lab.tracker.start()
         for member in anna, bob:
             member.ask('tracker retry')
         wait_tracker(anna, bob)
         wait_for(lambda: 'no_tracker' not in str(bob.do('status')), 'the note to go')
+    with open(photos + '/.p2pignore', 'w') as f:
+        f.write('.dtrash\n')
+    wait_for(lambda: 'p2pignore' not in str(anna.do('status')), 'the advice to work')
 
 
 def forms(lab: Lab, anna: Client, bob: Client) -> None:

@@ -69,6 +69,26 @@ void statuslist_update(struct rows *list, struct rows *found,
     *list = *found;
 }
 
+/* Only the tracker counts copies, and members may have fetched one since its
+ * last count. The entry stays in the list, to keep its date. */
+static bool is_unverifiable(const struct rows *list,
+                            const struct row_status *entry)
+{
+    if (entry->kind != STATUS_ONLY_COPY || entry->cause != NULL) {
+        return false;
+    }
+    for (size_t i = 0; i < list->count; i++) {
+        const struct row_status *other = &list->status[i];
+
+        if (other->kind == STATUS_NO_TRACKER && other->is_temporary &&
+            text_equal(other->group, entry->group) &&
+            status_is_shown(other, NULL)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void statuslist_show(const struct rows *list, const char *group,
                      struct rows *out)
 {
@@ -76,7 +96,7 @@ void statuslist_show(const struct rows *list, const char *group,
     for (size_t i = 0; i < list->count; i++) {
         const struct row_status *entry = &list->status[i];
 
-        if (status_is_shown(entry, group)) {
+        if (status_is_shown(entry, group) && !is_unverifiable(list, entry)) {
             rows_copy_row(ROWS_STATUS, rows_add(out), entry);
         }
     }
