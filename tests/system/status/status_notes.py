@@ -422,9 +422,12 @@ def homework(lab: Lab, anna: Client, bob: Client) -> None:
         wait_for(lambda: tree(bob.home + '/school') == tree(school), 'the version')
 
     publish()
+    cat = lab.member('cat', 'club', anna)
+    cat.do('download_file club school --only 1.txt')
     add_lines(school)
     publish()
-    for member in anna, bob:
+    cat.do('download_file club school')
+    for member in anna, bob, cat:
         wait_end(member, 'files_lost')
         check(not problems(member), 'work is no loss')
     wait_for(lambda: {round((row['until'] - row['time']) / 86400) for row in bob.do('trash')}

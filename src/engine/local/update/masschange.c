@@ -498,6 +498,8 @@ static bool reads_as_edited(int top, const char *path,
     return is_edited;
 }
 
+/* A copy of some of the files is judged by those, if any of them has changed.
+ */
 static bool is_work(const struct manifest *old, const struct manifest *m,
                     const char *top, const struct item_layout *layout)
 {
@@ -505,22 +507,26 @@ static bool is_work(const struct manifest *old, const struct manifest *m,
     const int dir = open(top, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     bool is = dir >= 0 && d->files[DIFF_REMOVED] == 0 &&
               d->files[DIFF_CHANGED] < MASSCHANGE_MANY;
+    bool has_proof = false;
 
     for (size_t i = 0; is && i < m->file_count; i++) {
         if (d->new_files[i].kind == DIFF_CHANGED) {
             const struct manifest_file *was =
                 &old->files[d->new_files[i].at_path];
+            const char *path = layout != NULL ? layout_file(layout, m, i)
+                                              : m->files[i].true_path;
 
-            is = keeps_most_pieces(old, was, m, &m->files[i]) ||
-                 reads_as_edited(dir,
-                                 layout != NULL ? layout_file(layout, m, i)
-                                                : m->files[i].true_path,
-                                 was);
+            if (keeps_most_pieces(old, was, m, &m->files[i]) ||
+                reads_as_edited(dir, path, was)) {
+                has_proof = true;
+            } else {
+                is = beneath_stat(dir, path, &(struct stat){0}) < 0;
+            }
         }
     }
     fd_close(dir);
     diff_free(d);
-    return is;
+    return is && has_proof;
 }
 
 void masschange_review(struct profiledb *db, struct signed_manifest new,
