@@ -447,6 +447,31 @@ def holder_stays_off(lab: Lab, anna: Client, bob: Client) -> None:
              'the date')
 
 
+def holder_falls_silent(lab: Lab, anna: Client, bob: Client) -> None:
+    """She stays connected, and the tracker has no event for it."""
+    lab.tracker.stop()
+    use_jumping_clock(lab, anna)
+    slept = make_file(lab.path('slept'), 0)
+    lab.tracker.prefix = anna.prefix[:-1] + ['CLOCKSLEEP=' + slept]
+    lab.tracker.start()
+    for member in anna, bob:
+        member.ask('tracker retry')
+    wait_tracker(anna, bob)
+    followed(lab, anna, bob, 'album')
+    anna.do('wait club album')
+    bob.stop()
+    wait_for(lambda: [row for row in anna.do('copies club') if not row['online']], 'bob to be off')
+    wait_end(anna, 'only_copy')
+    os.truncate(slept, 8 * 86400)
+
+    def is_noted() -> bool:
+        jump(anna, 25)
+        anna.ask('sessions')  # the tracker answers before the clock jumps again
+        return bool(entries(anna, 'only_copy', 'silent'))
+
+    wait_for(is_noted, 'the daily count')
+
+
 def pending_removal(lab: Lab, anna: Client, bob: Client) -> None:
     lab.tracker.stop()
     anna.ask('remove_member club bob')
@@ -470,7 +495,7 @@ def dead_tracker() -> None:
 
 def main() -> None:
     run_parts(hidden_names, meant_by_the_follower, originals, moved_and_renamed, behind,
-              unreadable, added_without_a_watch, edited_on_both)
+              unreadable, added_without_a_watch, edited_on_both, holder_falls_silent)
     run_parts(recent_files, damage_after_dismissal, served, no_wolf, paused_download,
               pending_removal, damaged_records, served_wording)
     run_parts(ended_with_the_group, download_stands, some_are_lost, single_files, homework,
