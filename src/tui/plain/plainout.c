@@ -846,8 +846,6 @@ const char *plainout_advice(const char *warning)
     static const char *const advice[][2] = {
         {"two_histories",
          N_(" Only an owner can resolve this, with 'settle'.")},
-        {"other_tracker", N_(" Ask its operator for its new line: 'tracker add "
-                             "LINE' accepts it.")},
         {"invitations_ended",
          N_(" The removed member may know these invitations. 'invite' makes "
             "new ones for friends who have not joined yet.")},

@@ -112,7 +112,8 @@ static bool reread_as_item(struct subcommand *s, const struct event *reply)
 {
     struct command *c = s->line.command;
 
-    if ((reply->code != P2P_ENOENT && reply->code != P2P_ENOTRACKER) ||
+    if ((reply->code != P2P_ENOENT && reply->code != P2P_ENOTRACKER &&
+         reply->code != P2P_EPIN) ||
         command_has(c, COMMAND_OPTION_FRESH) || c->name != NULL ||
         s->may_lack_group) {
         return false;

@@ -102,6 +102,28 @@ def copy_is_counted(lab: Lab, anna: Client, bob: Client) -> None:
     wait_for(lambda: not anna.do('status'), 'status alone to learn of his copy')
 
 
+def login_page(lab: Lab, anna: Client, bob: Client) -> None:
+    """Another certificate answers at the tracker's address."""
+    anna.do('upload_file %s club' % write(lab.path('album'), range(3), 1))
+    anna.do('upload_file %s club' % make_file(lab.path('film'), 100))
+    bob.do('download_file club album')
+    bob.stop()
+    lab.tracker.stop()
+    shutil.rmtree(lab.tracker.data)
+    lab.tracker.start()
+    anna.ask('tracker retry')
+    wait_problem(anna, 'other_tracker')
+    anna.do('upload_file %s club' % make_file(lab.path('late'), 100, 2))
+    for line in 'ls', 'ls album', 'get film', 'get club late':
+        done, = wait_for(lambda: [one for one in [shell(bob, 'p2ptui ' + line)]
+                                  if one.returncode == 0], line)
+        check('tracker add' not in done.stderr, 'it advises no new certificate')
+    check({'film', 'late'} <= set(os.listdir(bob.home)), 'a member has given the files')
+    check('tracker add' in shell(bob, 'p2ptui sessions').stderr, 'a failure names the way out')
+    anna.refused('remove_member club bob', 'wrong_pin')
+    check('pending' in [row['kind'] for row in anna.do('status')], 'a removal holds here at once')
+
+
 def alert_programs(lab: Lab, anna: Client, bob: Client) -> None:
     """The manual's lines, with stand-ins for mail and curl."""
     with open(MANUAL) as f:
@@ -210,4 +232,4 @@ def hit_on_its_first_day(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 run(lambda: run_parts(quiet_week, forms, copy_is_counted, alert_programs, failed_alerts,
-                      nightly_backup, passing_mirror, dismissed, hit_on_its_first_day))
+                      nightly_backup, passing_mirror, dismissed, hit_on_its_first_day, login_page))

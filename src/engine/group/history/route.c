@@ -123,7 +123,8 @@ bool route_is_writable(const struct core *c, const char *label)
 /* A change times out if the majority is lost while it is under way. */
 bool route_must_defer(const struct core *c, const char *label, int code)
 {
-    return code == P2P_ENOTRACKER || code == P2P_ENOMAJORITY ||
+    return code == P2P_ENOTRACKER || code == P2P_EPIN ||
+           code == P2P_ENOMAJORITY ||
            (code == P2P_ETIMEDOUT && route_is_read_only(c, label));
 }
 
