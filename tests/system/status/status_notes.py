@@ -162,7 +162,8 @@ def unreadable(lab: Lab, anna: Client, bob: Client) -> None:
 def recent_files(lab: Lab, anna: Client, bob: Client) -> None:
     album = followed(lab, anna, bob, 'album')
     good = tree(album)
-    anna.do('upload_file %s club' % write(album, range(8), 2))
+    anna.do('upload_file %s club' % write(album, range(11), 2))
+    wait_for(lambda: 'newer files (3) to the trash' in anna.log(), 'the warning to count them')
     restart(anna)
     for member in bob, anna:
         entry = note(member, 'files_lost')
@@ -337,6 +338,10 @@ def some_are_lost(lab: Lab, anna: Client, bob: Client) -> None:
     anna.do('upload_file %s club' % write(album, range(60, 62), 2))
     entry = note(anna, 'files_lost')
     check('moves 2 newer files' in entry['message'], 'it counts what the advice takes out')
+    write(album, range(62, 63), 2)
+    wait_for(lambda: anna.do('list_files club')
+             and 'moves 3' in note(anna, 'files_lost')['message'],
+             'an unpublished file to count too')
     anna.do(entry['command'])
     check(tree(album) == good, 'the advice works')
     wait_end(anna, 'files_lost')

@@ -29,6 +29,24 @@ char *updatenews_way_back(const char *group, const char *operand,
                : status_command("get", group, operand, "--version", hash, NULL);
 }
 
+/* The command comes last, so that it is easy to copy. */
+static char *describe(const struct updatenews *n, struct mass_loss loss,
+                      const char *back)
+{
+    if (n->stage == UPDATE_PUBLISHED && loss.added > 0) {
+        return mem_printf(
+            _("The new version of %s changes or removes most of its files "
+              "(%u of %u). Undoing that moves the newer files (%u) to the "
+              "trash. The way back: %s"),
+            n->listing->name, (unsigned)loss.lost, (unsigned)loss.all,
+            (unsigned)loss.added, back);
+    }
+    return mem_printf(
+        _("The new version of %s changes or removes most of its files "
+          "(%u of %u). The way back: %s"),
+        n->listing->name, (unsigned)loss.lost, (unsigned)loss.all, back);
+}
+
 static void warn_if_most(struct core *c, const struct updatenews *n)
 {
     struct mass_verdict verdict = n->preview;
@@ -57,10 +75,7 @@ static void warn_if_most(struct core *c, const struct updatenews *n)
     e->time = clock_wall();
     e->group = mem_strdup(n->group);
     e->name = mem_strdup(n->listing->name);
-    e->text = mem_printf(
-        _("The new version of %s changes or removes most of its files "
-          "(%u of %u). The way back: %s"),
-        n->listing->name, (unsigned)loss.lost, (unsigned)loss.all, back);
+    e->text = describe(n, loss, back);
     core_post(c, e);
     free(back);
     free(name);

@@ -382,6 +382,7 @@ static char *describe_mass_change(struct core *c, const struct index_row *row,
     const struct mass_loss *loss = mass->is_open ? &mass->held : &mass->noted;
     const bool is_exact = row->is_original && original_is_mine(c, row) &&
                           !has_no_way_back(c, row);
+    const unsigned newer = loss->added + row->files_new;
     char *name = spelling_shown(row->name);
     char *advice = is_alarming(row, mass) ? advise_on_mass_change(c, row, mass)
                                           : advise_on_note(c, row, mass);
@@ -397,11 +398,11 @@ static char *describe_mass_change(struct core *c, const struct index_row *row,
               "still damaged. Until its author has mended that, a "
               "download, a repair or a backup brings the damaged files."),
             name);
-    } else if (is_exact && loss->added > 0) {
+    } else if (is_exact && newer > 0) {
         text = mem_printf(ngettext("%s That moves %u newer file to the trash.",
                                    "%s That moves %u newer files to the trash.",
-                                   loss->added),
-                          what, (unsigned)loss->added);
+                                   newer),
+                          what, newer);
     } else if (is_exact) {
         text = mem_printf(_("%s That moves newer files to the trash."), what);
     } else {

@@ -92,6 +92,7 @@ static struct massrow parse(struct unpack u)
     row.may_be_work = unpack_number(&u) != 0;
     unpack_loss(&u, &row.tally);
     row.tally_since = unpack_number(&u);
+    row.verdict.way_back.added = (uint32_t)unpack_number(&u);
     return row;
 }
 
@@ -154,6 +155,7 @@ static void save(struct profiledb *db, const struct massrow *row)
     pack_number(&b, row->may_be_work);
     pack_loss(&b, &row->tally);
     pack_number(&b, row->tally_since);
+    pack_number(&b, row->verdict.way_back.added);
     put(batch, ROW, row, &b);
     put(batch, OPEN, row, row->is_open ? &b : NULL);
     put(batch, NOTED, row, row->noted_until != 0 ? &b : NULL);
