@@ -7,6 +7,7 @@ import shutil
 import subprocess
 import sys
 import time
+from pathlib import Path
 from typing import Optional
 
 from backloglib import run_parts
@@ -28,6 +29,12 @@ def note(member: Client, kind: str, cause: Optional[str] = None) -> dict:
 
 def wait_end(member: Client, kind: str) -> None:
     wait_for(lambda: not entries(member, kind), kind + ' to end')
+
+
+def is_stored(member: Client, word: str) -> bool:
+    """Without a command, after which the list would be made anew."""
+    path = Path(member.state, 'status')
+    return path.exists() and '"%s"' % word in path.read_text()
 
 
 def followed(lab: Lab, anna: Client, bob: Client, *names: str, options: str = '') -> str:
@@ -320,7 +327,9 @@ def download_stands(lab: Lab, anna: Client, bob: Client) -> None:
     check(not entries(bob, 'behind'), 'a slow download is fine')
     anna.stop()
     note(bob, 'behind', 'stalled')
+    wait_for(lambda: is_stored(bob, 'stalled'), 'the stored list')
     anna.start()
+    wait_for(lambda: not is_stored(bob, 'stalled'), 'the note to end by itself')
     anna.do('unpublish club film')
     note(bob, 'behind', 'unavailable')
     check(not entries(bob, 'behind', 'stalled'), 'one entry tells of it')

@@ -118,7 +118,6 @@ static bool stands_still(struct census_pass *p, const struct index_row *row,
         map_get(p->progress, row->copy, INDEX_HASH);
     const int64_t now_ms = loop_now_ms(p->core->loop);
     struct download_progress now = {t->have + t->total_down, now_ms};
-    bool stands;
 
     if (t->state == TRANSFER_QUEUED || t->state == TRANSFER_CHECKING) {
         return false;
@@ -129,12 +128,10 @@ static bool stands_still(struct census_pass *p, const struct index_row *row,
     }
     free(map_put(p->census->progress, row->copy, INDEX_HASH,
                  mem_dup(&now, sizeof now)));
-    stands =
-        t->state == TRANSFER_FAILED ||
-        now_ms - now.since_ms >=
-            (is_one_of(t->cause, alone) ? STATUSCENSUS_ALONE_MS : STILL_MS);
-    p->census->has_downloads |= !stands;
-    return stands;
+    p->census->has_downloads |= t->state != TRANSFER_FAILED;
+    return t->state == TRANSFER_FAILED ||
+           now_ms - now.since_ms >=
+               (is_one_of(t->cause, alone) ? STATUSCENSUS_ALONE_MS : STILL_MS);
 }
 
 /* Takes `message`. */

@@ -25,7 +25,7 @@ enum { STATUSCENSUS_ALONE_MS = 5000 };
 struct statuscensus {
     struct map *progress; /* of downloads, by their copy */
     struct map *silences; /* of holders, by group */
-    bool has_downloads;   /* that may come to a stand without an event */
+    bool has_downloads;   /* that may stall or resume without an event */
     struct rows entries;
     struct map *groups; /* name -> struct statuscensus_group */
 };
