@@ -479,9 +479,9 @@ def holder_falls_silent(lab: Lab, anna: Client, bob: Client) -> None:
     os.truncate(slept, 8 * 86400)
 
     def is_noted() -> bool:
-        jump(anna, 25)
+        os.truncate(anna.state + '.jump', os.path.getsize(anna.state + '.jump') + 86400)
         anna.ask('sessions')  # the tracker answers before the clock jumps again
-        return bool(entries(anna, 'only_copy', 'silent'))
+        return is_stored(anna, 'silent')
 
     wait_for(is_noted, 'the daily count')
 

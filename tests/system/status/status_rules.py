@@ -100,6 +100,8 @@ def copy_is_counted(lab: Lab, anna: Client, bob: Client) -> None:
     wait_for(lambda: 'only_copy' in str(anna.do('status')), 'the note')
     bob.do('download_file club album')
     wait_for(lambda: not anna.do('status'), 'status alone to learn of his copy')
+    bob.do('remove club album')
+    wait_for(lambda: 'only_copy' in str(anna.do('status')), 'and of its loss')
 
 
 def login_page(lab: Lab, anna: Client, bob: Client) -> None:

@@ -49,9 +49,10 @@ enum {
     POLL_MS = 60000,   /* for causes that change without an event */
     STORE_MS = 86400 * 1000, /* of running time that a crash may forget */
     RECOUNT_MS = 86400 * 1000,
-    CHEAP_ROWS = 10000, /* their census is taken whenever it is needed */
-    PATIENCE_MS = 500,  /* for the tracker's count of copies */
-    ROWS_PER_MS = 20,   /* of the pause between larger ones */
+    RECOUNT_ROWS = 1000, /* of a group that each `status` has counted anew */
+    CHEAP_ROWS = 10000,  /* their census is taken whenever it is needed */
+    PATIENCE_MS = 500,   /* for the tracker's count of copies */
+    ROWS_PER_MS = 20,    /* of the pause between larger ones */
 };
 
 struct status {
@@ -550,31 +551,53 @@ static void on_list(void *task, int code, const char *text,
     }
 }
 
-/* The tracker sends counts of copies only to a screen, or when it is asked. So
- * a note that nobody else has a copy is checked before it is shown. */
+/* The name to ask the tracker for, or NULL if its last count will do. */
+static const char *choose_recount(const struct status *s,
+                                  const struct statuscensus_group *g)
+{
+    for (size_t i = 0; i < s->list.count; i++) {
+        const struct row_status *entry = &s->list.status[i];
+
+        if (entry->kind == STATUS_ONLY_COPY &&
+            status_is_shown(entry, g->name)) {
+            return entry->name;
+        }
+    }
+    return g->originals > 0 &&
+                   index_count(s->core->index, g->name) <= RECOUNT_ROWS
+               ? FILELIST_HELD
+               : NULL;
+}
+
+/* The tracker sends counts of copies only to a screen, or when it is asked. */
 void status_run(struct core *c, const struct command *command)
 {
     static const struct task_type type = {.size = sizeof(struct status_query),
                                           .clear = forget_lists};
     struct status *s = c->status;
+    const struct statuscensus_group *g;
     struct status_query *r = NULL;
+    size_t cursor = 0;
 
-    for (size_t i = 0; i < s->list.count && command->options == 0; i++) {
-        const struct row_status *entry = &s->list.status[i];
+    if (s->census.groups == NULL) {
+        derive(s, true);
+    }
+    while (command->options == 0 &&
+           (g = map_next(s->census.groups, &cursor, NULL, NULL)) != NULL) {
+        const char *name = choose_recount(s, g);
 
-        if (entry->kind == STATUS_ONLY_COPY &&
-            status_is_shown(entry, command->group) &&
-            route_is_open(c, entry->group)) {
+        if (name != NULL && route_is_open(c, g->name) &&
+            (command->group == NULL || text_equal(command->group, g->name))) {
             r = r != NULL ? r : task_new(c, command, &type);
             r->lists++;
             task_set_alarm(&r->task, PATIENCE_MS, end_recount);
-            filelist_ask(c->files, entry->group, entry->name, on_list, r);
+            filelist_ask(c->files, g->name, name, on_list, r);
         }
     }
     if (r != NULL) {
         task_await(&r->task);
     } else {
-        derive(s, s->census.groups == NULL);
+        derive(s, false);
         reply(c, command);
     }
 }
