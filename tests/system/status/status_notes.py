@@ -386,6 +386,8 @@ def single_files(lab: Lab, anna: Client, bob: Client) -> None:
     wait_for(has_all, 'the new versions')
     for member in anna, bob:
         wait_for(lambda: note(member, 'files_lost')['message'].startswith('20 '), 'the number')
+    check('anna shares with club' in note(bob, 'files_lost')['message'], 'it says whose they are')
+    wait_for(lambda: len(bob.do('trash')) == 20, 'the trash to have them')
     for n in range(20):
         check(not entries(bob, 'behind', 'removed'), 'to put %d away is fine' % n)
         bob.do('remove club %d.jpg' % (20 + n))

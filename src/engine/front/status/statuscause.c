@@ -418,19 +418,23 @@ static void add_changed_items(const struct mass_search *w,
                               const struct massrow *mass)
 {
     const struct group *g = group_find_id(w->core, mass->item.group);
+    const struct roster_member *author =
+        g != NULL ? roster_find(group_roster(g), mass->item.by) : NULL;
 
     if (g != NULL) {
-        status_add(w->list,
-                   (struct status_entry){
-                       .kind = STATUS_FILES_LOST,
-                       .key = mass->item.by,
-                       .group = group_name(g),
-                       .cause = STATUSCAUSE_SOME,
-                       .message = mem_printf(
-                           _("%u old files that are shared one by one were "
-                             "overwritten within a day. If nobody meant that, "
-                             "'versions' lists the earlier contents of each."),
-                           (unsigned)mass->noted.lost)});
+        status_add(w->list, (struct status_entry){
+                                .kind = STATUS_FILES_LOST,
+                                .key = mass->item.by,
+                                .group = group_name(g),
+                                .cause = STATUSCAUSE_SOME,
+                                .message = mem_printf(
+                                    _("%u old files that %s shares with %s "
+                                      "were overwritten within a day. "
+                                      "Members who had them find the earlier "
+                                      "contents with 'trash'."),
+                                    (unsigned)mass->noted.lost,
+                                    author != NULL ? author->card.name : "?",
+                                    group_name(g))});
     }
 }
 
