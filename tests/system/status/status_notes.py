@@ -356,6 +356,15 @@ def some_are_lost(lab: Lab, anna: Client, bob: Client) -> None:
     wait_end(anna, 'files_lost')
 
 
+def hidden_files_go_too(lab: Lab, anna: Client, bob: Client) -> None:
+    album = followed(lab, anna, bob, 'album', options='--watch')
+    anna.do('upload_file %s club' % write(album, range(8), 2))
+    write(album + '/.dtrash', range(1), 3)
+    wait_for(lambda: 'the hidden ones' in note(anna, 'files_lost')['message'], 'the advice to tell')
+    anna.do(note(anna, 'files_lost')['command'])
+    check(not os.path.exists(album + '/.dtrash/0.jpg'), 'it is true')
+
+
 def some_are_removed(lab: Lab, anna: Client, bob: Client) -> None:
     album = write(lab.path('album'), range(60), 1, dated=True)
     good = tree(album)
@@ -513,7 +522,7 @@ def main() -> None:
     run_parts(hidden_names, meant_by_the_follower, originals, moved_and_renamed, behind,
               unreadable, added_without_a_watch, edited_on_both, holder_falls_silent)
     run_parts(recent_files, damage_after_dismissal, served, no_wolf, paused_download,
-              pending_removal, damaged_records, served_wording)
+              pending_removal, damaged_records, served_wording, hidden_files_go_too)
     run_parts(ended_with_the_group, download_stands, some_are_lost, single_files, homework,
               holder_stays_off, some_are_removed, single_files_removed)
     dead_tracker()

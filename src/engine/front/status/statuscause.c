@@ -27,6 +27,7 @@
 #include "engine/local/profile/profile.h"
 #include "engine/local/update/masschange.h"
 #include "engine/local/update/versions.h"
+#include "engine/sync/mirror/mirrorstatus.h"
 #include "engine/sync/order/original.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
@@ -398,6 +399,10 @@ static char *describe_mass_change(struct core *c, const struct index_row *row,
               "still damaged. Until its author has mended that, a "
               "download, a repair or a backup brings the damaged files."),
             name);
+    } else if (is_exact && mirrorstatus_has_hidden(c->mirrors, row)) {
+        text = mem_printf(_("%s That moves the newer files (%u) to the trash, "
+                            "and also the hidden ones that are not published."),
+                          what, newer);
     } else if (is_exact && newer > 0) {
         text = mem_printf(ngettext("%s That moves %u newer file to the trash.",
                                    "%s That moves %u newer files to the trash.",

@@ -15,6 +15,7 @@
 #include "engine/sync/mirror/mirror_parts.h"
 #include "engine/sync/mirror/mirrorplan.h"
 #include "engine/sync/mirror/mirrors_parts.h"
+#include "engine/sync/mirror/watches.h"
 #include "engine/sync/mirror/watches_parts.h"
 #include "engine/sync/order/original.h"
 #include "engine/sync/share/sharing_version.h"
@@ -372,4 +373,15 @@ bool mirrorstatus_serves(const struct mirrors *v, const char *group,
         }
     }
     return false;
+}
+
+bool mirrorstatus_has_hidden(const struct mirrors *v,
+                             const struct index_row *row)
+{
+    struct backlog_state state = {0};
+    const bool has = watches_get_backlog(v->watches, row, &state) &&
+                     state.left_out.totals[LEFTOUT_TEMPORARY] > 0;
+
+    leftout_close(&state.left_out);
+    return has;
 }

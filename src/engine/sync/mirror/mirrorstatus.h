@@ -7,6 +7,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+struct index_row;
 struct mirrors;
 struct rows;
 
@@ -15,5 +16,9 @@ size_t mirrorstatus_add(const struct mirrors *v, struct rows *list);
 
 bool mirrorstatus_serves(const struct mirrors *v, const char *group,
                          const char *directory);
+
+/* Does the watch of `row` leave out hidden or temporary names? */
+bool mirrorstatus_has_hidden(const struct mirrors *v,
+                             const struct index_row *row);
 
 #endif /* P2P_ENGINE_MIRRORSTATUS_H */
