@@ -483,18 +483,19 @@ def holder_falls_silent(lab: Lab, anna: Client, bob: Client) -> None:
         member.ask('tracker retry')
     wait_tracker(anna, bob)
     followed(lab, anna, bob, 'album')
+    cat = lab.member('cat', 'club', anna)
+    cat.do('upload_file %s club' % make_file(lab.path('film'), 100))
+    cat.do('wait club film')
     anna.do('wait club album')
     bob.stop()
     wait_for(lambda: [row for row in anna.do('copies club') if not row['online']], 'bob to be off')
+    jump(anna, 23)  # shorter timers may ask for the list too
+    wait_tracker(anna)
     wait_end(anna, 'only_copy')
     os.truncate(slept, 8 * 86400)
-
-    def is_noted() -> bool:
-        os.truncate(anna.state + '.jump', os.path.getsize(anna.state + '.jump') + 86400)
-        anna.ask('sessions')  # the tracker answers before the clock jumps again
-        return is_stored(anna, 'silent')
-
-    wait_for(is_noted, 'the daily count')
+    note(cat, 'only_copy', 'silent')  # so the tracker knows
+    os.truncate(anna.state + '.jump', 86400)
+    wait_for(lambda: is_stored(anna, 'silent'), 'the daily count')
 
 
 def pending_removal(lab: Lab, anna: Client, bob: Client) -> None:
