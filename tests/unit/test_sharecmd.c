@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "engine/core/state/task.h"
+#include "engine/core/state/copylock.h"
 #include "engine/group/catalog/catalog.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/index.h"
@@ -248,6 +249,20 @@ bool transfer_is_being_stored(const struct transfer *t)
     return false;
 }
 
+bool transfer_is_being_created(const struct transfer *t)
+{
+    (void)t;
+    return false;
+}
+
+static struct copylocks *locks; /* which nobody takes */
+
+struct copylocks *transfer_pool_locks(const struct core *c)
+{
+    (void)c;
+    return locks;
+}
+
 void transfer_pass_waiters(struct transfer *t, struct transfer *next)
 {
     (void)t;
@@ -456,6 +471,7 @@ static int set_up(void **state)
     club_open();
     listed = club_listing(the_club.anna, "song", OLD);
     lab.core.shares = map_new();
+    locks = copylocks_new(lab.core.loop, NULL, NULL);
     return 0;
 }
 
@@ -466,6 +482,7 @@ static int tear_down(void **state)
     map_free(lab.core.shares, NULL);
     forget_all();
     club_close();
+    copylocks_free(locks);
     corelab_close(&lab);
     return 0;
 }
