@@ -38,12 +38,17 @@ enum {
 
 #define NEVER INT64_MAX
 
+/* A search that has found nobody so far. */
+struct counted_search {
+    in_addr_t host;
+    int64_t until_ms;
+};
+
 struct holepunch_limits {
     struct ration *ration;
     bool allows_private;
     const struct holepunch *searching; /* one at a time */
-    /* For each search that an hour allows: from when it is free again. */
-    int64_t free_from_ms[SEARCHES_PER_HOUR];
+    struct counted_search counted[SEARCHES_PER_HOUR_LOW_TTL];
     int64_t next_search_ms;
 };
 
@@ -64,8 +69,6 @@ struct port_search {
     int64_t last_ms;            /* of its last probe */
     unsigned probes;
     unsigned port_index;
-    /* Once it has begun: its entry in the limits. */
-    int64_t *free_from_ms;
 };
 
 struct holepunch {
@@ -276,20 +279,29 @@ static void probe_target(struct holepunch *h, struct probe_target *t,
 static bool begin_search(struct holepunch *h, int64_t now_ms)
 {
     struct holepunch_limits *l = h->limits;
+    const in_addr_t host = h->search.address.sin_addr.s_addr;
+    struct counted_search *slot = NULL;
+    unsigned count = 0;
 
     if (!h->has_random_ports &&
         (l->searching != NULL || now_ms < l->next_search_ms)) {
         return false;
     }
-    for (size_t i = 0; i < SEARCHES_PER_HOUR; i++) {
-        if (l->free_from_ms[i] <= now_ms) {
-            l->free_from_ms[i] = now_ms + HOUR_MS;
-            l->searching = h->has_random_ports ? l->searching : h;
-            h->search.free_from_ms = &l->free_from_ms[i];
-            return true;
+    for (size_t i = 0; i < SEARCHES_PER_HOUR_LOW_TTL; i++) {
+        if (l->counted[i].until_ms <= now_ms) {
+            slot = &l->counted[i];
+        } else if (!h->has_random_ports || l->counted[i].host == host) {
+            count++;
         }
     }
-    return false;
+    if (slot == NULL || count >= SEARCHES_PER_HOUR) {
+        return false;
+    }
+    *slot = (struct counted_search){host, now_ms + HOUR_MS};
+    if (!h->has_random_ports) {
+        l->searching = h;
+    }
+    return true;
 }
 
 static void continue_search(struct holepunch *h, int64_t now_ms)
@@ -393,7 +405,11 @@ void holepunch_succeed(struct holepunch *h, const struct sockaddr *address)
     }
     if (s->probes > 0 &&
         is_same_host(address, (struct sockaddr *)&s->address)) {
-        *s->free_from_ms = 0;
+        for (size_t i = 0; i < SEARCHES_PER_HOUR_LOW_TTL; i++) {
+            if (l->counted[i].host == s->address.sin_addr.s_addr) {
+                l->counted[i].until_ms = 0;
+            }
+        }
         if (l->searching == h) {
             l->searching = NULL;
         }

@@ -35,6 +35,9 @@ enum {
     /* These two count only searches that found nobody. */
     SEARCH_APART_MS = 20000,
     SEARCHES_PER_HOUR = 6,
+    /* For the side with random ports that limit is per host, and this for all.
+     */
+    SEARCHES_PER_HOUR_LOW_TTL = 32,
 };
 
 /* The sockets of an attempt, by number. */

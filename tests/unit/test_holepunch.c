@@ -467,6 +467,31 @@ static void run_opens_random_ports_for_all_attempts_at_once(void **state)
     assert_int_equal(stranger.searched, 5 * SEARCH_PROBES_PER_SECOND);
 }
 
+static void run_counts_random_ports_for_each_host(void **state)
+{
+    struct holepunch_limits *limits = holepunch_limits_new();
+    struct path_plan plan = plan_of(PATH_CALLEE);
+    enum path_end end;
+
+    (void)state;
+    memset(&stranger, 0, sizeof stranger);
+    plan.has_random_ports = true;
+    for (uint8_t host = 1; host <= 8; host++) {
+        plan.other = (struct path_addresses){.ip4 = {203, 0, 113, host},
+                                             .port4 = INNER_PORT};
+        for (int i = 0; i < 2 * SEARCHES_PER_HOUR; i++) {
+            struct holepunch *h =
+                holepunch_new(limits, &plan, false, count, NULL, now_ms);
+
+            (void)holepunch_run(h, now_ms, &end);
+            holepunch_free(h);
+        }
+        assert_int_equal(stranger.searched, MIN(host * SEARCHES_PER_HOUR,
+                                                SEARCHES_PER_HOUR_LOW_TTL));
+    }
+    holepunch_limits_free(limits);
+}
+
 static void run_tries_ip6_between_strict_routers(void **state)
 {
     struct path_plan plan = plan_of(PATH_CALLER);
@@ -644,6 +669,7 @@ int main(void)
         cmocka_unit_test_setup(run_sends_nothing_to_private_addresses, set_up),
         cmocka_unit_test_setup(run_gives_a_stranger_only_a_ration, set_up),
         cmocka_unit_test_setup(run_limits_searches, set_up),
+        cmocka_unit_test_setup(run_counts_random_ports_for_each_host, set_up),
         cmocka_unit_test_setup(run_opens_random_ports_for_all_attempts_at_once,
                                set_up),
         cmocka_unit_test_setup(run_tries_ip6_between_strict_routers, set_up),

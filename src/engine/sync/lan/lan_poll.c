@@ -11,7 +11,6 @@
 #include "engine/group/history/headcheck.h"
 #include "engine/peers/member/membership.h"
 #include "engine/sync/lan/addressbook.h"
-#include "engine/sync/lan/lan_dht.h"
 #include "engine/sync/lan/lan_dial.h"
 #include "net/loop.h"
 #include "trust/roster.h"
@@ -118,7 +117,6 @@ static void start_headchecks(struct lan *l)
         }
         if (p == NULL && headcheck_is_due(g)) {
             lan_poll(l, g, NULL, NULL);
-            lan_dht_tell_return(l->dht, g);
         }
     }
 }
