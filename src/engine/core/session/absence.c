@@ -229,9 +229,10 @@ int64_t absence_seconds(const struct uplink *u)
                : 0;
 }
 
+/* A name in the DHT follows every address. */
 char *absence_advice(const struct uplink *u)
 {
-    return u->absence.may_have_moved
+    return u->absence.may_have_moved && uplink_dht_caller(u) == NULL
                ? mem_printf(_("If %s's computer is on, its address may have "
                               "changed: ask for the line that 'host' shows "
                               "there, and type 'tracker add LINE'"),
