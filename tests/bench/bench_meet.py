@@ -357,6 +357,17 @@ def switch_off(client: Client, home: Home) -> None:
     client.process.wait()
 
 
+def measure_path(home: Home, other: Home, seconds: float) -> float:
+    """MB a day over UDP between the two."""
+    meetlib.nft(home.router,
+                'table ip path { chain c { type filter hook forward priority 10\n%s}\n}'
+                % ''.join('meta l4proto udp ip %s %s counter\n' % (end, other.public)
+                          for end in ('saddr', 'daddr')))
+    time.sleep(seconds)
+    counts = re.findall(r'bytes (\d+)', home.router.run('nft', 'list table ip path'))
+    return sum(map(int, counts)) / seconds * DAY / 1e6
+
+
 def lose_founder(lab: HomeLab, dht: Dht, homes: list[Home]) -> tuple[float, float, float]:
     """Seconds for a member who was running, and for one who starts once the others poll slowly.
     Then MB a day for the idle path between two."""
@@ -372,7 +383,7 @@ def lose_founder(lab: HomeLab, dht: Dht, homes: list[Home]) -> tuple[float, floa
     first = time.monotonic() - start
     present.do('remove lab film')
     time.sleep(150)  # until the path that carried the file has ended
-    path = measure(homes[1], 60)[2]
+    path = measure_path(homes[1], homes[2], 120)
     start = time.monotonic()
     late.start()
     download(late, founder)
