@@ -97,8 +97,8 @@ struct tunnel_caller {
  * well-formed ends with TUNNEL_NO_RECORD. `caller` must outlive the call.
  *
  * With a time in `newer_than`, in seconds since 1970, only later records count.
- * Without one the attempt ends after a single look-up, with TUNNEL_NO_RECORD.
- * 0 makes a whole attempt. */
+ * If there is none, the attempt ends after a single look-up, with
+ * TUNNEL_NO_RECORD. 0 makes a whole attempt. */
 struct tunnel_call *tunnel_call(struct tunnel *t, const char *name,
                                 const uint8_t half_pin[TUNNEL_HALF_PIN],
                                 int64_t newer_than,

@@ -299,6 +299,13 @@ struct tunnel *session_dht_use_tunnel(struct session *s, const char *pin)
     return NULL;
 }
 
+bool session_dht_is_own(const struct session *s, const char *pin)
+{
+    (void)s;
+    (void)pin;
+    return false;
+}
+
 bool session_dht_take_first_use(struct session *s, const char *pin)
 {
     (void)s;
@@ -307,6 +314,12 @@ bool session_dht_take_first_use(struct session *s, const char *pin)
 }
 
 void session_dht_retire(struct session *s, const char *pin)
+{
+    (void)s;
+    (void)pin;
+}
+
+void session_dht_restart(struct session *s, const char *pin)
 {
     (void)s;
     (void)pin;

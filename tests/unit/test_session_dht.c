@@ -461,7 +461,7 @@ static void an_absent_tracker_is_called_rarely(void **state)
     dhtcalls_add(d, f.pin, NAME, false);
     f.failure = TUNNEL_LAST_SEEN;
     for (int64_t ms = 0; ms < 3 * DAY_MS; ms += 60000) {
-        clock_freeze(ms * 1000, RECORD_TIME + ms / 1000);
+        clock_freeze(ms * 1000, RECORD_TIME + 3600 + ms / 1000);
         dhtcalls_hurry(d, f.pin, false);
         dial_name();
         assert_non_null(strstr(f.text, "last seen"));

@@ -3,6 +3,7 @@
 """Five closed homes over three days. The group goes on while its founder is off.
 
 Arguments replace the kinds of router, the founder's first."""
+import contextlib
 import os
 import signal
 import sys
@@ -30,18 +31,21 @@ class Story:
         self.ann, self.bob, self.carol, self.dave, self.erin = self.homes
         self.friends = list(self.homes)[1:]
 
+    def signal(self, one, number):
+        for pid in self.homes[one].pids():
+            with contextlib.suppress(ProcessLookupError):  # an idle helper ends
+                os.kill(pid, number)
+
     def sleep(self, *people):
         for one in people:
             self.homes[one].cable(cable=0)
-            for pid in self.homes[one].pids():
-                os.kill(pid, signal.SIGSTOP)
+            self.signal(one, signal.SIGSTOP)
 
     def wake(self, *people):
         for one in people:
             self.homes[one].forget()
             self.homes[one].cable(cable=1)
-            for pid in self.homes[one].pids():
-                os.kill(pid, signal.SIGCONT)
+            self.signal(one, signal.SIGCONT)
 
     def night(self):
         self.dht.restart()
@@ -150,10 +154,19 @@ def removal(s):
     s.night()
     s.wake(s.bob, s.carol)
     add_photo(s.bob, s.carol, 'last')
-    for one in s.erin, s.dave:
-        one.start()
+    s.erin.start()
     s.erin.send('download_file lab diary')
+    wait_for(lambda: is_published(s.erin), 'erin to wait')
+    for one in s.bob, s.carol:  # so she reaches dave before the news does
+        s.signal(one, signal.SIGSTOP)
+    s.dave.prefix = s.dave.prefix + ['P2P_TRACE=reach']
+    s.dave.start()
+    wait_for(lambda: 'UDP is declined' in s.dave.log(), 'dave to put her off')
+    s.signal(s.erin, signal.SIGSTOP)  # so the others may take their time
+    for one in s.bob, s.carol:
+        s.signal(one, signal.SIGCONT)
     wait_for(lambda: not knows(s.dave, 'erin'), 'dave to hear of the removal')
+    s.signal(s.erin, signal.SIGCONT)
     download(s.bob, s.dave, 'diary')
     wait_for(lambda: s.dave.transfer('diary')['total_up'] >= 300000, 'his count')
     check(s.dave.transfer('diary')['total_up'] == 300000 and not has_copy(s.erin, s.dave, 'diary'),

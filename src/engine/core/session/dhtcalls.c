@@ -283,8 +283,13 @@ void dhtcalls_hurry(struct dhtcalls *d, const char *pin, bool is_forced)
 
     if (dhtcalls_rest_ms(d, pin) > 0 &&
         (is_forced || ratelimit_take(&t->hurries, 1, loop_now_ms(d->loop)))) {
-        t->redial.rest_until_ms = 0;
+        redial_hurry(&t->redial, clock_wall());
     }
+}
+
+void dhtcalls_restart(struct dhtcalls *d, const char *pin)
+{
+    callee_of(d, pin)->redial = (struct redial){0};
 }
 
 void dhtcalls_renew(struct dhtcalls *d)
@@ -336,6 +341,7 @@ static void on_step(void *arg, enum tunnel_step step)
     struct callee *t = call->callee;
 
     t->step = _(steps[step]);
+    t->redial.has_searched |= step == TUNNEL_STEP_SEARCH;
     t->calls->on_step(t->calls->arg);
 }
 

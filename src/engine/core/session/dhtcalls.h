@@ -67,6 +67,9 @@ int64_t dhtcalls_rest_ms(struct dhtcalls *d, const char *pin); /* left of it */
 /* End the rest, if DHTCALLS_HURRIES allows it or `is_forced`. */
 void dhtcalls_hurry(struct dhtcalls *d, const char *pin, bool is_forced);
 
+/* The tracker is said to be back: the rests begin anew, with none. */
+void dhtcalls_restart(struct dhtcalls *d, const char *pin);
+
 /* As redial_renew(), for all trackers. */
 void dhtcalls_renew(struct dhtcalls *d);
 

@@ -45,6 +45,14 @@ void redial_renew(struct redial *r)
     r->record_tries = MIN(r->record_tries, RECORD_TRIES - 1);
 }
 
+void redial_hurry(struct redial *r, int64_t wall)
+{
+    r->rest_until_ms = 0;
+    if (!r->has_searched && wall - r->record_time <= TUNNEL_FRESH_S) {
+        redial_renew(r);
+    }
+}
+
 /* A record from a clock that was ahead must not hide those that follow. */
 int64_t redial_newer_than(const struct redial *r, int64_t wall)
 {

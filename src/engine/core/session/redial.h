@@ -28,6 +28,7 @@ struct redial {
     int64_t failing_ms, rest_until_ms;
     int64_t record_time; /* of the record that was tried last; 0: none found */
     unsigned record_tries;
+    bool has_searched; /* an attempt had to search ports; the owner sets it */
 };
 
 /* `others`: how many other names are failing. */
@@ -40,6 +41,10 @@ bool redial_count(struct redial *r, const struct tunnel_result *result);
 
 /* The same record may work now: try it once more. */
 void redial_renew(struct redial *r);
+
+/* Somebody waits: end the rest, and renew a fresh record if it needs no search.
+ */
+void redial_hurry(struct redial *r, int64_t wall);
 
 /* For tunnel_call(); `wall` is in seconds since 1970. */
 int64_t redial_newer_than(const struct redial *r, int64_t wall);

@@ -89,17 +89,22 @@ void session_dht_retire(struct session *s, const char *pin)
     dhtcalls_retire(s->dht, pin);
 }
 
-bool session_dht_take_first_use(struct session *s, const char *pin)
+bool session_dht_is_own(const struct session *s, const char *pin)
 {
     for (size_t i = 0; i < s->list.count; i++) {
         const struct uplink *u = s->list.places[i].uplink;
 
         if (uplink_dht_has_pin(u, pin) &&
             invitation_scope(u->tracker.host) == IPSCOPE_SELF) {
-            return false;
+            return true;
         }
     }
-    return dhtcalls_take_first_use(s->dht);
+    return false;
+}
+
+bool session_dht_take_first_use(struct session *s, const char *pin)
+{
+    return !session_dht_is_own(s, pin) && dhtcalls_take_first_use(s->dht);
 }
 
 void session_dht_add(struct session *s, const char *pin, const char *name)
@@ -140,6 +145,12 @@ void session_dht_hurry(struct session *s, bool is_forced)
             dhtcalls_hurry(s->dht, uplink_dht_pin(u), is_forced);
         }
     }
+    session_dht_look(s);
+}
+
+void session_dht_restart(struct session *s, const char *pin)
+{
+    dhtcalls_restart(s->dht, pin);
     session_dht_look(s);
 }
 

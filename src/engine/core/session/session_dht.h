@@ -32,6 +32,9 @@ char *session_dht_line(const struct session *s, const char *addresses,
 /* As dhtcalls_retire(). */
 void session_dht_retire(struct session *s, const char *pin);
 
+/* Does that tracker run on this computer? */
+bool session_dht_is_own(const struct session *s, const char *pin);
+
 /* As dhtcalls_take_first_use(), if that tracker is on another computer. */
 bool session_dht_take_first_use(struct session *s, const char *pin);
 
@@ -47,6 +50,9 @@ void session_dht_keep(struct session *s, const char *pin);
 
 /* Somebody wants the trackers now; as dhtcalls_hurry(). */
 void session_dht_hurry(struct session *s, bool is_forced);
+
+/* As dhtcalls_restart(). */
+void session_dht_restart(struct session *s, const char *pin);
 
 /* As in dhtcalls.h; each may be NULL. */
 const char *session_dht_step(const struct session *s, const char *pin);

@@ -27,8 +27,9 @@ struct groupfiles_neighbours {
      * repeated as long as that lasts; false when none are called. */
     bool (*seek_early)(void *arg, const struct group *g);
     bool (*knows_any)(const struct group *g); /* who can be called */
-    /* Are calls under way that take longer than LISTROUND_SEEK_MS? */
-    bool (*expects_any)(void *arg, const struct group *g);
+    /* Are calls under way that take longer than LISTROUND_SEEK_MS? With
+     * `has_stored`: are they worth a wait although a stored list would do? */
+    bool (*expects_any)(void *arg, const struct group *g, bool has_stored);
     bool (*has_any)(void *arg, const struct group *g);
     /* catalog_put_offer() of all that they and this computer hold. */
     void (*list)(void *arg, const struct group *g, struct catalog *k);

@@ -185,8 +185,19 @@ static void take_patient(struct listround *r, struct asks *from)
     STAILQ_CONCAT(from, &rest);
 }
 
+static bool expects_members(const struct listround *r, bool has_stored)
+{
+    const struct groupfiles_lan *lan = r->files->lan;
+    const struct group *g = groupfiles_away(r->files);
+
+    return g != NULL && lan->ops->expects_any(lan->arg, g, has_stored);
+}
+
 static bool has_waited_enough(const struct listround *r)
 {
+    if (r->is_for_command && expects_members(r, true)) {
+        return false;
+    }
     if (r->round.now == ROUND_SEEKING) {
         return !route_is_open(r->core, r->files->group) &&
                r->quiet_ms >= (r->has_sought ? 0 : LISTROUND_GLANCE_MS);
@@ -311,14 +322,6 @@ static bool has_sought_meanwhile(const struct listround *r)
 {
     return !needs_members(r) && r->was_away &&
            r->quiet_ms >= LISTROUND_SILENT_MS;
-}
-
-static bool expects_members(const struct listround *r)
-{
-    const struct groupfiles_lan *lan = r->files->lan;
-    const struct group *g = groupfiles_away(r->files);
-
-    return g != NULL && needs_members(r) && lan->ops->expects_any(lan->arg, g);
 }
 
 static int64_t seeking_ms(const struct listround *r)
@@ -468,7 +471,7 @@ static void end_seeking(void *arg)
                route_is_open(r->core, r->files->group)) {
         put_off_round(r); /* the tracker is back: ask it */
         begin_round(r);
-    } else if (expects_members(r)) {
+    } else if (needs_members(r) && expects_members(r, false)) {
         timer_start(r->seeking, GATHER_MS);
     } else {
         end_round(r, r->away.code, r->away.text);

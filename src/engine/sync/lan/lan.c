@@ -369,11 +369,12 @@ static bool seek(void *arg, const struct group *g)
            membernames_count(l->core, g) > 0;
 }
 
-static bool expects_any(void *arg, const struct group *g)
+static bool expects_any(void *arg, const struct group *g, bool has_stored)
 {
     const struct lan *l = arg;
 
-    return lan_dht_expects_members(l->dht, g);
+    return has_stored ? lan_dht_is_starting(l->dht, g)
+                      : lan_dht_expects_members(l->dht, g);
 }
 
 static bool seek_early(void *arg, const struct group *g)
@@ -390,6 +391,7 @@ static bool seek_early(void *arg, const struct group *g)
     }
     snprintf(l->silent_pin, sizeof l->silent_pin, "%s", group_pin(g));
     l->silent_until_ms = now + LAN_FIRST_MS;
+    lan_dht_call_early(l->dht, g);
     return true;
 }
 

@@ -27,8 +27,9 @@ enum {
     BREAK_MS = 2000,       /* in which a lost tracker is often back */
     NOTICE_MS = 20000,     /* until idle members miss a tracker, and call */
     RETURN_MS = 5000,      /* until our own tracker has published its name */
+    ASK_MS = 120000,       /* for all first calls, while the DHT is silent */
     HURRIES = 12,          /* calls ahead of their time; then one in */
-    HURRY_EVERY_S = 7200,
+    HURRY_EVERY_S = 3 * 3600,
 };
 
 static const struct redial_pace pace = {
@@ -43,18 +44,32 @@ struct dht_callee {
     struct redial redial;
     struct tunnel_call *call; /* or NULL */
     int64_t called_ms;
-    int64_t talk_ms; /* when the talk with it began; 0: there is none */
-    bool is_hurried;
-    bool is_listed; /* by the last review */
+    int64_t talk_ms;         /* when the talk with it began; 0: there is none */
+    bool is_asked;           /* a call has got as far as the DHT */
+    struct ratelimit *hurry; /* pays for a call ahead of its time; or NULL */
+    bool is_listed;          /* by the last review */
+};
+
+/* A group's tracker:
+ *
+ *   UNKNOWN --> AWAITED --> ABSENT <--> PRESENT <-- RETURNED
+ *
+ * The first two also lead to ABSENT or PRESENT, and to RETURNED if it runs on
+ * this computer. */
+enum tracker_phase {
+    PHASE_UNKNOWN, /* after the start, or waking */
+    PHASE_AWAITED, /* by a command: members are called once */
+    PHASE_ABSENT,  /* they are called, and can call us */
+    PHASE_PRESENT,
+    PHASE_RETURNED, /* they are called once, to hear of it */
 };
 
 struct dht_group {
-    bool had_tracker;  /* since the start, or waking */
-    bool is_absent;    /* its tracker, */
-    int64_t lost_ms;   /* since then */
-    bool is_calling;   /* somebody for the first time, */
-    bool is_redialing; /* or again */
-    int64_t return_ms; /* from then on members are told of it; 0: not due */
+    enum tracker_phase phase;
+    int64_t since_ms; /* of that phase's calls; it may lie ahead */
+    bool had_tracker;
+    bool has_calls;   /* under way, or about to begin */
+    bool has_unasked; /* computers that have not had their first call */
 };
 
 struct lan_dht {
@@ -64,7 +79,9 @@ struct lan_dht {
     struct map *callees; /* "KEY NAME" -> struct dht_callee */
     struct tunnel_publication *publication;
     char published[TUNNEL_NAME_SIZE];
-    struct ratelimit hurries;
+    struct ratelimit own_hurries, hub_hurries;
+    bool is_offline; /* the publication has failed */
+    int64_t begun_ms;
     struct timer *next;
     int64_t next_ms; /* of the next review that the clock asks for */
 };
@@ -89,15 +106,30 @@ static struct tunnel *tunnel_for(const struct lan_dht *d, const struct group *g)
     return session_dht_use_tunnel(d->lan->core->session, group_pin(g));
 }
 
+static void callee_free(void *callee)
+{
+    struct dht_callee *t = callee;
+
+    tunnel_cancel(t->call);
+    free(t);
+}
+
 /* ---- Being called ---- */
 
+/* Who is back on the internet has come online, and must call. */
 static void on_published(void *arg)
 {
-    const struct lan_dht *d = arg;
+    struct lan_dht *d = arg;
     const struct tunnel_state *state = tunnel_state(d->publication);
 
     log_trace("lan", "our name in the DHT: %s, at %u nodes",
               tunnel_failure_word(state->failure), state->stored);
+    if (d->is_offline && state->failure == TUNNEL_OK) {
+        map_free(d->callees, callee_free);
+        d->callees = map_new();
+        timer_start(d->lan->review, 0);
+    }
+    d->is_offline = state->failure != TUNNEL_OK;
 }
 
 static void on_stream(void *arg, int fd, const char *address)
@@ -139,14 +171,6 @@ static void publish(struct lan_dht *d, struct group *g)
 
 /* ---- Calling one computer ---- */
 
-static void callee_free(void *callee)
-{
-    struct dht_callee *t = callee;
-
-    tunnel_cancel(t->call);
-    free(t);
-}
-
 static struct dht_callee *callee_of(struct lan_dht *d,
                                     const struct membername *m)
 {
@@ -176,6 +200,13 @@ static unsigned count_other_failing(const struct dht_callee *own)
     return count;
 }
 
+static void on_step(void *arg, enum tunnel_step step)
+{
+    struct dht_callee *t = arg;
+
+    t->redial.has_searched |= step == TUNNEL_STEP_SEARCH;
+}
+
 /* A rest follows every call, since the other may yet refuse the talk. */
 static void on_called(void *arg, const struct tunnel_result *result)
 {
@@ -185,6 +216,8 @@ static void on_called(void *arg, const struct tunnel_result *result)
     log_trace("lan", "calling a member's name: %s",
               tunnel_failure_word(result->failure));
     t->call = NULL;
+    t->is_asked |= result->failure != TUNNEL_DHT_SILENT &&
+                   result->failure != TUNNEL_NO_HELPER;
     redial_rest(&t->redial, &pace, count_other_failing(t), now_of(t->owner));
     if (result->failure == TUNNEL_OK) {
         t->owner->take_stream(l, result->fd, result->address, t->key);
@@ -198,16 +231,20 @@ static void on_called(void *arg, const struct tunnel_result *result)
 static void call_if_due(struct dht_callee *t, const struct group *g,
                         const char *name)
 {
-    static const struct tunnel_caller caller = {.on_done = on_called};
+    static const struct tunnel_caller caller = {on_step, on_called};
     struct lan_dht *d = t->owner;
     const int64_t wall = clock_wall();
-    const int64_t tried = redial_newer_than(&t->redial, wall);
+    int64_t tried;
 
-    if (t->call != NULL ||
-        (waits_until(d, t->redial.rest_until_ms) &&
-         !(t->is_hurried && ratelimit_take(&d->hurries, 1, now_of(d))))) {
+    if (t->hurry != NULL &&
+        t->redial.rest_until_ms - now_of(d) > HEAD_START_MS &&
+        ratelimit_take(t->hurry, 1, now_of(d))) {
+        redial_hurry(&t->redial, wall);
+    }
+    if (t->call != NULL || waits_until(d, t->redial.rest_until_ms)) {
         return;
     }
+    tried = redial_newer_than(&t->redial, wall);
     t->called_ms = now_of(d);
     t->call = tunnel_call(tunnel_for(d, g), name, no_pin,
                           MAX(tried, wall - TUNNEL_FRESH_S), &caller, t);
@@ -242,6 +279,7 @@ static void follow_talk(struct dht_callee *t, const struct lan_line *k)
     }
     t->talk_ms = k != NULL && k->neighbour != NULL ? k->begun_ms : 0;
     if (t->talk_ms != 0) {
+        t->is_asked = true;
         tunnel_cancel(t->call);
         t->call = NULL;
     }
@@ -260,25 +298,51 @@ static struct dht_group *state_of(struct lan_dht *d, const struct group *g)
     return s;
 }
 
+static void enter(const struct lan_dht *d, struct dht_group *s,
+                  enum tracker_phase phase, int64_t delay_ms)
+{
+    s->phase = phase;
+    s->since_ms = now_of(d) + delay_ms;
+}
+
 static void follow_tracker(const struct lan_dht *d, const struct group *g,
                            struct dht_group *s)
 {
-    if (route_is_open(d->lan->core, group_name(g))) {
-        s->had_tracker = true;
-        s->is_absent = false;
-    } else if (!s->is_absent &&
-               !route_is_connecting(d->lan->core, group_name(g))) {
-        s->is_absent = true;
-        s->lost_ms = now_of(d);
+    const struct core *c = d->lan->core;
+
+    if (!route_is_open(c, group_name(g))) {
+        if (s->phase != PHASE_ABSENT &&
+            !route_is_connecting(c, group_name(g))) {
+            enter(d, s, PHASE_ABSENT, s->had_tracker ? BREAK_MS : 0);
+        }
+        return;
     }
+    if (!s->had_tracker && session_dht_is_own(c->session, group_pin(g)) &&
+        membernames_count(c, g) > 0) {
+        enter(d, s, PHASE_RETURNED, RETURN_MS);
+    } else if (s->phase != PHASE_RETURNED || !s->has_unasked ||
+               d->lan->router.port != 0) {
+        s->phase = PHASE_PRESENT; /* an open router needs no DHT */
+    }
+    s->had_tracker = true;
 }
 
-/* A call keeps later names waiting, but only a talk takes a hub's place. */
+static bool is_greeting(struct lan_dht *d, const struct lan_line *k,
+                        const struct group *g)
+{
+    return (k->neighbour == NULL || !neighbour_is_synced(k->neighbour, g)) &&
+           waits_until(d, k->begun_ms + LAN_LASTING_MS);
+}
+
+/* A call keeps later names waiting, but only a talk takes a hub's place. The
+ * computers of one member count as one hub, since he may have been removed. */
 static void call_members(struct lan_dht *d, const struct group *g,
                          struct dht_group *s, const struct membername *names,
                          size_t count)
 {
-    unsigned talks = 0, calls = 0;
+    const bool is_absent = s->phase == PHASE_ABSENT;
+    const struct card *last_hub = NULL;
+    unsigned hubs = 0, calls = 0;
 
     for (size_t i = 0; i < count; i++) {
         struct dht_callee *t = callee_of(d, &names[i]);
@@ -286,22 +350,23 @@ static void call_members(struct lan_dht *d, const struct group *g,
 
         follow_talk(t, k);
         if (k != NULL) {
-            k->is_wanted |= s->is_absent && talks < LAN_HUBS;
-            talks++;
-            s->is_calling |= k->neighbour == NULL ||
-                             (!neighbour_is_synced(k->neighbour, g) &&
-                              waits_until(d, k->begun_ms + LAN_LASTING_MS));
+            k->is_wanted |= s->phase != PHASE_RETURNED && hubs < LAN_HUBS;
+            hubs += names[i].who != last_hub;
+            last_hub = names[i].who;
+            s->has_calls |=
+                k->neighbour == NULL || !neighbour_is_in(k->neighbour, g);
+            s->has_unasked |= is_greeting(d, k, g);
             continue;
         }
-        if (talks + calls < LAN_HUBS &&
-            (s->is_absent || !t->redial.has_failed)) {
+        if (hubs + calls < LAN_HUBS && (is_absent || !t->is_asked)) {
             call_if_due(t, g, names[i].name);
         }
         if (t->call != NULL) {
             calls += waits_until(d, t->called_ms + HEAD_START_MS);
-            s->is_calling |= !t->redial.has_failed;
-            s->is_redialing |= t->redial.has_failed;
+            s->has_calls = true;
         }
+        s->has_unasked |= !t->is_asked && hubs < LAN_HUBS &&
+                          waits_until(d, s->since_ms + ASK_MS);
     }
 }
 
@@ -313,24 +378,17 @@ static bool review_group(struct lan_dht *d, const struct group *g)
     size_t count;
 
     follow_tracker(d, g, s);
-    s->is_calling = s->is_redialing = false;
-    if (d->lan->router.port != 0) {
-        s->return_ms = 0; /* an open router needs no DHT */
-    }
-    if (s->is_absent && s->had_tracker &&
-        waits_until(d, s->lost_ms + BREAK_MS)) {
-        s->is_calling = membernames_count(d->lan->core, g) > 0;
-        return false;
-    }
-    if (!s->is_absent && (s->return_ms == 0 || waits_until(d, s->return_ms))) {
+    s->has_calls = s->has_unasked = false;
+    if (s->phase == PHASE_UNKNOWN || s->phase == PHASE_PRESENT) {
         return false;
     }
     count = membernames_list(d->lan->core, g, names);
-    call_members(d, g, s, names, count);
-    if (!s->is_absent && !s->is_calling) {
-        s->return_ms = 0;
+    if (count > 0 && waits_until(d, s->since_ms)) {
+        s->has_calls = s->has_unasked = true;
+        return false;
     }
-    return s->is_absent && count > 0;
+    call_members(d, g, s, names, count);
+    return s->phase == PHASE_ABSENT && count > 0;
 }
 
 /* ---- All groups ---- */
@@ -343,7 +401,8 @@ static void drop_unlisted(struct lan_dht *d)
 
     while ((t = map_next(d->callees, &cursor, &id, &size)) != NULL) {
         if (t->is_listed) {
-            t->is_listed = t->is_hurried = false;
+            t->is_listed = false;
+            t->hurry = NULL;
         } else {
             callee_free(map_remove(d->callees, id, size));
         }
@@ -373,10 +432,12 @@ void lan_dht_review(struct lan_dht *d)
     }
 }
 
-void lan_dht_tell_return(struct lan_dht *d, const struct group *g)
+void lan_dht_call_early(struct lan_dht *d, const struct group *g)
 {
-    if (membernames_count(d->lan->core, g) > 0) {
-        state_of(d, g)->return_ms = now_of(d) + RETURN_MS;
+    struct dht_group *s = state_of(d, g);
+
+    if (s->phase == PHASE_UNKNOWN) {
+        enter(d, s, PHASE_AWAITED, 0);
         timer_start(d->lan->review, 0);
     }
 }
@@ -387,7 +448,11 @@ void lan_dht_hurry(struct lan_dht *d, const char *key)
     size_t cursor = 0;
 
     while ((t = map_next(d->callees, &cursor, NULL, NULL)) != NULL) {
-        t->is_hurried |= key == NULL || strcmp(t->key, key) == 0;
+        if (key == NULL) {
+            t->hurry = &d->own_hurries;
+        } else if (strcmp(t->key, key) == 0) {
+            t->hurry = &d->hub_hurries;
+        }
     }
     timer_start(d->lan->review, 0);
 }
@@ -398,7 +463,7 @@ bool lan_dht_is_calling(const struct lan_dht *d, const struct group *g)
     const struct dht_group *s = map_get_text(d->groups, group_id(g));
 
     return !route_is_open(d->lan->core, group_name(g)) &&
-           (s == NULL || !s->is_absent || s->is_calling) &&
+           (s == NULL || s->phase != PHASE_ABSENT || s->has_unasked) &&
            membernames_count(d->lan->core, g) > 0;
 }
 
@@ -407,14 +472,22 @@ bool lan_dht_expects_members(const struct lan_dht *d, const struct group *g)
 {
     const struct dht_group *s = map_get_text(d->groups, group_id(g));
 
-    if (s == NULL || !s->is_absent) {
-        return false;
+    if (s == NULL || s->phase != PHASE_ABSENT) {
+        return lan_dht_is_calling(d, g);
     }
-    if (s->is_calling || s->is_redialing) {
-        return now_of(d) - s->lost_ms < TUNNEL_CALL_SEARCH_MS;
+    if (s->has_calls) {
+        return now_of(d) - s->since_ms < TUNNEL_CALL_SEARCH_MS;
     }
-    return s->had_tracker && now_of(d) - s->lost_ms < NOTICE_MS &&
+    return s->had_tracker && now_of(d) - s->since_ms < NOTICE_MS &&
            membernames_count(d->lan->core, g) > 1;
+}
+
+bool lan_dht_is_starting(const struct lan_dht *d, const struct group *g)
+{
+    const struct dht_group *s = map_get_text(d->groups, group_id(g));
+
+    return s != NULL && !s->had_tracker && s->has_calls &&
+           now_of(d) - d->begun_ms < HEAD_START_MS;
 }
 
 static void on_next(void *arg)
@@ -433,7 +506,9 @@ struct lan_dht *lan_dht_new(struct lan *l, lan_dht_stream_cb *take_stream)
     d->groups = map_new();
     d->callees = map_new();
     d->next = timer_new(l->core->loop, on_next, d);
-    ratelimit_init(&d->hurries, 1.0 / HURRY_EVERY_S, HURRIES, now_of(d));
+    d->begun_ms = now_of(d);
+    ratelimit_init(&d->own_hurries, 1.0 / HURRY_EVERY_S, HURRIES, d->begun_ms);
+    d->hub_hurries = d->own_hurries;
     return d;
 }
 

@@ -6,7 +6,8 @@
  * LAN_HUBS talks, so all meet at the same hubs, as in lan_dial.h.
  *
  * Whoever comes online calls those who wait. So a name that has failed is
- * seldom called again, and waiting costs little.
+ * seldom called again, and waiting costs little. A tracker's host calls too,
+ * and members hear in those talks that it is back.
  */
 #ifndef P2P_ENGINE_LAN_DHT_H
 #define P2P_ENGINE_LAN_DHT_H
@@ -23,19 +24,22 @@ void lan_dht_free(struct lan_dht *d);
 /* Publish or withdraw, call, and mark the talks that are wanted. */
 void lan_dht_review(struct lan_dht *d);
 
-/* The tracker of `g` on this computer may have been off. Call some members,
- * who hear in the talk that it is back, and tell the others. */
-void lan_dht_tell_return(struct lan_dht *d, const struct group *g);
+/* A command waits for the tracker of `g`. Call members beside the first call to
+ * it, which takes 10 s to count as failed. */
+void lan_dht_call_early(struct lan_dht *d, const struct group *g);
 
 /* End the rests of the computers with this member key, or with NULL of all.
  * Only a few such calls are made in a day. */
 void lan_dht_hurry(struct lan_dht *d, const char *key);
 
-/* Are members of `g` being called for the first time since its tracker went? */
+/* Has a member of `g` yet to be called, since its tracker went? */
 bool lan_dht_is_calling(const struct lan_dht *d, const struct group *g);
 
 /* Are any being called, or may they not have missed the tracker yet? It ends
  * within TUNNEL_CALL_SEARCH_MS of the tracker's loss. */
 bool lan_dht_expects_members(const struct lan_dht *d, const struct group *g);
+
+/* Are any being called, in the first seconds after the start or waking? */
+bool lan_dht_is_starting(const struct lan_dht *d, const struct group *g);
 
 #endif /* P2P_ENGINE_LAN_DHT_H */

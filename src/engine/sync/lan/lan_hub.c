@@ -365,7 +365,7 @@ static void on_state(struct lan_line *to, const struct group *g)
     }
     if (!neighbour_is_away(to->neighbour, g) && l->core->session != NULL &&
         !route_is_open(l->core, group_name(g))) {
-        session_dht_hurry(l->core->session, true);
+        session_dht_restart(l->core->session, group_pin(g));
     }
 }
 
@@ -493,7 +493,10 @@ bool lan_hub_hear(struct lan_line *k, const char *method, json_t *params)
     } else if (strcmp(method, "reach.udp") == 0 && user_in(k, g) != NULL &&
                may_wish(k)) {
         lan_udp_hear(k, g, params);
-    } else if (is_wish(method) && user_in(k, g) != NULL) {
+    } else if (is_wish(method) && user_in(k, g) != NULL &&
+               (!k->is_over_udp ||
+                lan_udp_is_informed(k->lan, g,
+                                    lanmsg_text(params, "user_id")))) {
         describe(k, g, &hub);
         reach_hub_push(k->lan->core->reach, g, &hub, method, params);
     }
