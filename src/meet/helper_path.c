@@ -15,9 +15,6 @@
 enum {
     CHECK_MS = 5000,
     QUICK_CHECK_MS = 250, /* while it is stalled */
-    /* While data flows: uploads are paced by the round trip. */
-    BUSY_CHECK_MS = 100,
-    BUSY_SILENCE_MS = 600,
 };
 
 static const struct helper_path_hooks no_hooks;
@@ -75,13 +72,7 @@ static void check(void *arg)
         return;
     }
     p->is_stalled = facts.is_stalled;
-    if (p->is_stalled) {
-        timer_start(p->check, QUICK_CHECK_MS);
-    } else if (facts.streams > 0 && facts.silence_ms < BUSY_SILENCE_MS) {
-        timer_start(p->check, BUSY_CHECK_MS);
-    } else {
-        timer_start(p->check, CHECK_MS);
-    }
+    timer_start(p->check, p->is_stalled ? QUICK_CHECK_MS : CHECK_MS);
     if (p->is_stalled != was_stalled ||
         16 * llabs(facts.round_trip_us - p->told_rtt_us) > p->told_rtt_us) {
         const struct tunnel_message message = describe(p, TUNNEL_MSG_FACTS);
@@ -93,7 +84,7 @@ static void check(void *arg)
     }
 }
 
-static void on_stall(void *arg, struct path *path)
+static void on_change(void *arg, struct path *path)
 {
     (void)path;
     check(arg);
@@ -128,8 +119,8 @@ struct helper_path *helper_path_new(struct helper *h,
                                     const struct helper_path_hooks *hooks,
                                     void *arg)
 {
-    static const struct path_handlers handlers = {on_open, on_stream, on_stall,
-                                                  on_end};
+    static const struct path_handlers handlers = {on_open, on_stream, on_change,
+                                                  on_end, on_change};
     struct helper_path *p = mem_calloc(1, sizeof *p);
 
     p->helper = h;

@@ -44,6 +44,7 @@ enum {
     /* The callee waits longer, so that only one side sends keep-alives. */
     CALLEE_KEEP_ALIVE_MS = PATH_KEEP_ALIVE_MS + 1000,
     KEEP_ALIVE_MIN_MS = PATH_KEEP_ALIVE_MS / 4,
+    TRAFFIC_REPORT_MS = 100,
 };
 
 struct udp_endpoint {
@@ -81,6 +82,7 @@ struct path {
     struct sockaddr_storage address;
     unsigned keep_alive_ms;
     bool has_received; /* in this batch of packets */
+    bool has_traffic;  /* of which the owner was not told */
     bool is_stalled;   /* as the owner knows it */
 };
 
@@ -301,6 +303,10 @@ static void on_batch_end(void *arg)
     for (struct path *p = e->paths; p != NULL; p = p->next) {
         if (p->has_received && p->quic != NULL) {
             quic_flush(p->quic);
+            p->has_traffic = true;
+            if (!timer_is_running(p->timer)) {
+                timer_start(p->timer, TRAFFIC_REPORT_MS);
+            }
         }
         p->has_received = false;
     }
@@ -367,6 +373,9 @@ static void report_open(struct path *p)
         if (p->is_stalled && p->handlers->on_stall != NULL) {
             p->handlers->on_stall(p->arg, p);
         }
+    } else if (p->has_traffic && p->handlers->on_traffic != NULL) {
+        p->has_traffic = false;
+        p->handlers->on_traffic(p->arg, p);
     }
 }
 

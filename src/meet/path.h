@@ -78,6 +78,9 @@ struct path_handlers {
     void (*on_stall)(void *arg, struct path *p);
     /* The last call. The owner still has to call path_free(). */
     void (*on_end)(void *arg, struct path *p, enum path_end why);
+    /* Packets have come, so the round trip may have changed. About ten times a
+     * second while they do; may be NULL. */
+    void (*on_traffic)(void *arg, struct path *p);
 };
 
 /* Begin to punch. `plan` is copied; `handlers` must stay. Never NULL. */

@@ -28,7 +28,7 @@ struct computer {
 
 struct party {
     struct path *path;
-    bool is_open, has_ended;
+    bool is_open, has_ended, has_traffic;
     enum path_end end;
     int stream;
 };
@@ -73,6 +73,14 @@ static void on_end(void *arg, struct path *p, enum path_end why)
     path_free(p);
 }
 
+static void on_traffic(void *arg, struct path *p)
+{
+    struct party *party = arg;
+
+    assert_ptr_equal(p, party->path);
+    party->has_traffic = true;
+}
+
 static struct sockaddr_in loopback(uint16_t port)
 {
     return (struct sockaddr_in){.sin_family = AF_INET,
@@ -115,7 +123,7 @@ static struct path_plan plan_to(const struct computer *other, uint8_t nonce)
 static void start(struct party *party, const struct path_plan *plan)
 {
     static const struct path_handlers handlers = {on_open, on_stream, NULL,
-                                                  on_end};
+                                                  on_end, on_traffic};
     const struct computer *c = plan->role == PATH_CALLER ? &bob : &alice;
 
     *party = (struct party){.stream = -1};
@@ -200,6 +208,23 @@ static void open_stream_from_both_sides(void **state)
     assert_true(facts.is_open && facts.is_answered && !facts.needs_search);
     assert_true(facts.round_trip_us > 0);
     assert_int_equal(alice.datagrams + bob.datagrams, 0);
+    part(pair);
+}
+
+static void traffic_is_reported_after_a_pause(void **state)
+{
+    struct party pair[2];
+    struct path_facts facts;
+
+    (void)state;
+    meet(pair, 1);
+    do {
+        streamlab_turn();
+        path_get_facts(pair[0].path, &facts);
+    } while (facts.silence_ms < 200);
+    pair[0].has_traffic = false;
+    talk(&pair[0], &pair[1], 1);
+    RUN_UNTIL(pair[0].has_traffic);
     part(pair);
 }
 
@@ -324,6 +349,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(open_stream_from_both_sides),
+        TEST(traffic_is_reported_after_a_pause),
         TEST(send_beside_a_path),
         TEST(new_over_ip6),
         TEST(new_without_the_secret),
