@@ -261,6 +261,28 @@ def no_wolf(lab: Lab, anna: Client, bob: Client) -> None:
     wait_end(anna, 'stalled')
 
 
+def vanished_watch(lab: Lab, anna: Client, bob: Client) -> None:
+    def wait_count(count: int) -> dict:
+        return wait_for(lambda: [row for row in problems(anna)
+                                 if 'trash: %d.' % count in row['message']], 'the count')[0]
+
+    album = lab.path('album')
+    write(album + '/2019', range(25), 1)
+    good = tree(write(album, range(2), 2))
+    anna.do('upload_file %s club --watch' % album)
+    bob.do('download_file club album')
+    anna.stop()
+    write(album, range(2, 5), 3)
+    shutil.rmtree(album + '/2019')
+    anna.start()
+    wait_count(3)
+    write(album + '/.hidden', range(1), 4)
+    wait_count(4)
+    restart(anna)
+    anna.do(wait_count(4)['command'])
+    check(tree(album) == good and len(anna.do('trash')) == 4, 'so many go to the trash')
+
+
 def paused_download(lab: Lab, anna: Client, bob: Client) -> None:
     anna.do('upload_file %s club' % make_file(lab.path('film'), 4 << 20))
     bob.do('limit down 16K')
@@ -521,7 +543,8 @@ def dead_tracker() -> None:
 
 def main() -> None:
     run_parts(hidden_names, meant_by_the_follower, originals, moved_and_renamed, behind,
-              unreadable, added_without_a_watch, edited_on_both, holder_falls_silent)
+              unreadable, added_without_a_watch, edited_on_both, holder_falls_silent,
+              vanished_watch)
     run_parts(recent_files, damage_after_dismissal, served, no_wolf, paused_download,
               pending_removal, damaged_records, served_wording, hidden_files_go_too)
     run_parts(ended_with_the_group, download_stands, some_are_lost, single_files, homework,

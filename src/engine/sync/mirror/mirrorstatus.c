@@ -131,15 +131,22 @@ static void add_delay(struct core *c, struct rows *list, struct status_entry e)
 
 /* ---- Watches ------------------------------------------------------------- */
 
-static char *revert_command(const struct item_watch *w,
-                            const struct index_row *row)
+/* `e` has the message. */
+static void advise_revert(const struct item_watch *w,
+                          const struct index_row *row, struct status_entry *e)
 {
     char *operand = transfer_row_operand(
         w->core, filelist_loaded(w->core->files, w->group), row);
-    char *command = updatenews_way_back(w->group, operand, row->hash, true);
+    char *message = e->message;
 
+    e->command = updatenews_way_back(w->group, operand, row->hash, true);
+    if (w->strays > 0) {
+        e->message = mem_printf(
+            _("%s (Files that 'revert' would move to the trash: %u.)"), message,
+            (unsigned)w->strays);
+        free(message);
+    }
     free(operand);
-    return command;
 }
 
 /* Restoring loses nothing, where sharing would publish the loss. */
@@ -161,7 +168,7 @@ static void advise_on_vanished(const struct item_watch *w,
               "ransomware: restore its last version, which moves all other "
               "files to the trash."),
             name);
-        e->command = revert_command(w, row);
+        advise_revert(w, row, e);
     }
 }
 
@@ -187,8 +194,7 @@ static void add_stall(const struct item_watch *w, const struct index_row *row,
     } else if (w->block == BLOCK_UNDONE && row != NULL && !w->is_away) {
         e.message = mem_printf(_("Changes to %s are not published: %s"), name,
                                w->problem);
-        e.command =
-            revert_command(w, row); /* sharing would repeat the damage */
+        advise_revert(w, row, &e); /* sharing would repeat the damage */
     } else {
         e.message = mem_printf(_("Changes to %s are not published: %s"), name,
                                w->problem);

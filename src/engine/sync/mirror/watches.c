@@ -26,6 +26,7 @@
 #include "engine/sync/mirror/relocate.h"
 #include "engine/sync/mirror/treewatch.h"
 #include "engine/sync/mirror/watches_record.h"
+#include "engine/sync/mirror/watches_strays.h"
 #include "engine/sync/order/original.h"
 #include "engine/sync/place/places.h"
 #include "engine/sync/share/additions.h"
@@ -138,6 +139,7 @@ static void watch_free(void *watch)
     sharecmd_abandon(w->core, w->order);
     treewatch_free(w->tree);
     relocate_cancel(w->search);
+    watches_strays_cancel(w);
     timer_free(w->timer);
     timer_free(w->whole_scan);
     rescan_free(w->rescan);
@@ -291,6 +293,7 @@ static void on_end(void *arg, int code, const char *text)
         w->block = w->only_checks ? BLOCK_UNDONE : BLOCK_VANISHED;
         watches_record_save(w);
         show_block(w, text);
+        look_in(w, 0);
         return;
     }
     if (code != P2P_EVERIFY && code != P2P_EAGAIN && code != P2P_ECANCELED &&
@@ -495,6 +498,7 @@ static void on_timer(void *arg)
     if (next != INT64_MAX) {
         timer_start(w->timer, next - now + GATHER_MS);
     }
+    watches_strays_count(w);
     if (!w->is_due || w->order != 0 || !may_publish(w) ||
         ((!w->is_directory || w->is_empty) && next != INT64_MAX)) {
         return;

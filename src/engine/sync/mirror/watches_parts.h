@@ -57,6 +57,8 @@ struct item_watch {
     int64_t checked_ms;      /* the same, of the last one that had a result */
     bool only_checks;        /* that order publishes no change */
     bool is_partial;         /* that order has passed over a change */
+    struct stray_count *counting; /* under way, or NULL */
+    uint32_t strays; /* while blocked: files that its version lacks */
     struct watches *all;
 };
 
