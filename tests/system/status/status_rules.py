@@ -121,7 +121,10 @@ def login_page(lab: Lab, anna: Client, bob: Client) -> None:
                                   if one.returncode == 0], line)
         check('tracker add' not in done.stderr, 'it advises no new certificate')
     check({'film', 'late'} <= set(os.listdir(bob.home)), 'a member has given the files')
-    check('tracker add' in shell(bob, 'p2ptui sessions').stderr, 'a failure names the way out')
+    check(re.search('login page.*tracker add', shell(bob, 'p2ptui sessions').stderr),
+          'a failure names both causes')
+    wait_for(lambda: 'perhaps this network has a login page' in anna.log(), 'the warning')
+    check('album' in shell(bob, 'p2ptui copies club').stdout, 'members tell their copies')
     anna.refused('remove_member club bob', 'wrong_pin')
     check('pending' in [row['kind'] for row in anna.do('status')], 'a removal holds here at once')
 

@@ -392,13 +392,12 @@ static int check_pin(struct uplink *u, struct err *e)
     cert_free(cert);
     hex_encode(pin, sizeof pin, u->pin);
     if (!uplink_is_acceptable(u, u->pin)) {
-        return err_set(
-            e, P2P_EPIN,
-            _("The tracker at %s is not the one you know. It was reinstalled, "
-              "or somebody has taken its place. It learned nothing about you. "
-              "Ask its operator for its new line: 'tracker add LINE' accepts "
-              "the new certificate."),
-            u->address);
+        return err_set(e, P2P_EPIN,
+                       _("The tracker at %s is not the one you know. It "
+                         "learned nothing about you. Unless this network has a "
+                         "login page, ask its operator for its new line: "
+                         "'tracker add LINE' accepts the new certificate."),
+                       u->address);
     }
     if (!is_first && strcmp(u->known, u->pin) != 0) {
         uplink_fail_calls(u, P2P_EPIN,

@@ -154,11 +154,10 @@ static void tell_other(struct core *c, const char *address)
     e->time = clock_wall();
     e->warning = mem_strdup("other_tracker");
     e->name = mem_strdup(address);
-    e->text =
-        mem_printf(_("The tracker at %s is not the one you know. It was "
-                     "reinstalled, or somebody has taken its place. It learned "
-                     "nothing about you. Downloads from friends continue."),
-                   address);
+    e->text = mem_printf(
+        _("The tracker at %s is not the one you know; perhaps this network has "
+          "a login page. It learned nothing about you. See 'status'."),
+        address);
     core_post(c, e);
 }
 

@@ -153,7 +153,7 @@ static void on_answer(void *arg, int code, const char *text, json_t *result)
     if (!task_resume(&q->task, 0, NULL)) {
         return;
     }
-    if (code == P2P_ENOTRACKER) {
+    if (code == P2P_ENOTRACKER || code == P2P_EPIN) {
         ask_members(q);
         return;
     } else if (code == P2P_ENOTSUP && !q->is_old) {
