@@ -15,6 +15,7 @@
 #include "engine/local/disk/disk.h"
 #include "engine/local/disk/layout.h"
 #include "engine/local/store/leaves.h"
+#include "util/bitfield.h"
 #include "util/clock.h"
 #include "util/fd.h"
 #include "util/mem.h"
@@ -501,7 +502,8 @@ static bool reads_as_edited(int top, const char *path,
 /* A copy of some of the files is judged by those, if any of them has changed.
  */
 static bool is_work(const struct manifest *old, const struct manifest *m,
-                    const char *top, const struct item_layout *layout)
+                    const char *top, const struct item_layout *layout,
+                    const struct bitfield *chosen)
 {
     struct diff *d = diff_new(old, m);
     const int dir = open(top, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
@@ -520,7 +522,7 @@ static bool is_work(const struct manifest *old, const struct manifest *m,
                 reads_as_edited(dir, path, was)) {
                 has_proof = true;
             } else {
-                is = beneath_stat(dir, path, &(struct stat){0}) < 0;
+                is = chosen != NULL && !bitfield_test(chosen, (uint32_t)i);
             }
         }
     }
@@ -530,7 +532,8 @@ static bool is_work(const struct manifest *old, const struct manifest *m,
 }
 
 void masschange_review(struct profiledb *db, struct signed_manifest new,
-                       const char *top, const struct item_layout *layout)
+                       const char *top, const struct item_layout *layout,
+                       const struct bitfield *chosen)
 {
     struct manifest *old = NULL;
     const uint8_t *way_back;
@@ -547,7 +550,7 @@ void masschange_review(struct profiledb *db, struct signed_manifest new,
     if (memcmp(way_back, row.verdict.way_back.hash, MANIFEST_HASH) == 0 &&
         versions_load(db, new.listing, way_back, new.manifest, &old, NULL) ==
             0 &&
-        is_work(old, new.manifest, top, layout)) {
+        is_work(old, new.manifest, top, layout, chosen)) {
         row.is_open = false; /* `until` still holds the way back */
         row.noted_until = 0;
     }

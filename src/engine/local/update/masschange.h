@@ -23,6 +23,7 @@ enum { MASSCHANGE_MANY = 20 };
 /* In seconds; a file with an earlier date is old. */
 enum { MASSCHANGE_OLD_S = 7 * 86400 };
 
+struct bitfield;
 struct item_layout;
 
 /* Of one step from a version to another; its hash is left out. No I/O. */
@@ -37,9 +38,11 @@ void masschange_judge(struct profiledb *db, const struct manifest *old,
                       struct signed_manifest new, bool is_received);
 
 /* When the files of `new` lie at `top`: a change of a few files is closed if
- * they were only edited. `layout` may be NULL. */
+ * they were only edited. `layout` may be NULL, and so may `chosen` for a copy
+ * of all files. */
 void masschange_review(struct profiledb *db, struct signed_manifest new,
-                       const char *top, const struct item_layout *layout);
+                       const char *top, const struct item_layout *layout,
+                       const struct bitfield *chosen);
 
 /* Count an item that is one file, in its author's row without a name. */
 void masschange_count_file(struct profiledb *db, const struct manifest *old,

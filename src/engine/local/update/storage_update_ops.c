@@ -124,7 +124,7 @@ static int apply_to_base(struct storage *s, struct err *e)
     if (u->is_done && s->m->is_directory) {
         masschange_review(u->db,
                           (struct signed_manifest){&u->wanted->listing, s->m},
-                          s->path, u->wanted->layout);
+                          s->path, u->wanted->layout, u->wanted->chosen);
     }
     if (u->is_done && s->is_update) {
         struct diff *d = diff_new(u->base->manifest, s->m);

@@ -437,7 +437,8 @@ static void history_work(void *arg)
         keep_version(s, s->base_row, new);
     }
     if (is_next_version(s)) {
-        masschange_review(profile_db(s->core->profile), new, s->path, NULL);
+        masschange_review(profile_db(s->core->profile), new, s->path, NULL,
+                          NULL);
     }
 }
 
