@@ -62,6 +62,10 @@ TESTED_ELSEWHERE: dict[str, str] = {
         'system/status/status_notes.py',
     "Stored lists stand in while a stranger, such as a login page, answers at the tracker's "
     'address. 0.5.0 failed.': 'system/status/status_table.py',
+    'With such a stranger, leave, remove_member and unpublish still fail, but are kept for later. '
+    '0.5.0 dropped them.': 'system/status/status_rules.py',
+    'status leaves out the note only_copy while the tracker, which counts copies, is briefly off. '
+    '0.5.0 showed an old count.': 'system/status/status_rules.py',
     'An advised get --version names the author if two items have that name. 0.5.0 advised a '
     'command that failed.': 'system/cli/month_of_friends.py',
     'ls and copies without a group give one answer for each of your groups, and copies FILE finds '

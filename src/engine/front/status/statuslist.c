@@ -70,7 +70,8 @@ void statuslist_update(struct rows *list, struct rows *found,
 }
 
 /* Only the tracker counts copies, and members may have fetched one since its
- * last count. The entry stays in the list, to keep its date. */
+ * last count. The entry stays in the list, to keep its date, and shows again
+ * when the tracker's absence has become a problem. */
 static bool is_unverifiable(const struct rows *list,
                             const struct row_status *entry)
 {
@@ -81,7 +82,7 @@ static bool is_unverifiable(const struct rows *list,
         const struct row_status *other = &list->status[i];
 
         if (other->kind == STATUS_NO_TRACKER && other->is_temporary &&
-            text_equal(other->group, entry->group) &&
+            !other->is_problem && text_equal(other->group, entry->group) &&
             status_is_shown(other, NULL)) {
             return true;
         }
