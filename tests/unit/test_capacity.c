@@ -27,8 +27,7 @@ struct model {
 /* Returns the mean rate of the uploads. */
 static uint64_t run(struct model *m, uint64_t up, uint64_t down, int ms)
 {
-    const struct capacity_download d = {.rate = (double)down * 1000,
-                                        .least_delay = m->delay_us};
+    struct capacity_download d = {.rate = (double)down * 1000};
     uint64_t before = m->n.acked;
 
     for (int i = 0; i < ms; i++) {
@@ -40,6 +39,9 @@ static uint64_t run(struct model *m, uint64_t up, uint64_t down, int ms)
         if (m->now++ % 100 == 0) {
             m->n.prompt += MAX(m->n.acked, m->counted) - m->counted;
             m->counted = m->n.acked + m->n.in_flight;
+            d.least_delay =
+                m->delay_us +
+                (up > 0 ? (double)m->n.in_flight * 1000 / (double)up : 0);
             capacity_expect(&m->c, &d, m->now);
             capacity_sample(&m->c, &m->n, m->now);
         }
@@ -59,7 +61,7 @@ static void capacity_leaves_room_for_a_download(void **state)
     } rows[] = {
         {125, 0, 124, 125},   /* a seeder */
         {625, 625, 620, 625}, /* among equals */
-        {1250, 3750, 1000, 1230}, {125, 1250, 40, 100}, {62, 5000, 8, 20},
+        {1250, 3750, 1000, 1230}, {125, 1250, 40, 105}, {62, 5000, 8, 20},
     };
 
     (void)state;
@@ -145,6 +147,43 @@ static void capacity_survives_one_stuck_connection(void **state)
     assert_in_range(m.c.best, 550e3, 700e3);
 }
 
+/* Its first takers answer late, while its own queue is empty. */
+static void capacity_recovers_from_a_false_alarm(void **state)
+{
+    struct model m = {0};
+
+    (void)state;
+    (void)run(&m, 0, 1000, 1000);
+    assert_true(capacity_pacing(&m.c) > 0);
+    (void)run(&m, 5000, 1000, 15000);
+    assert_int_equal(run(&m, 5000, 1000, 1000), 5000);
+}
+
+static void capacity_survives_one_stalled_sample(void **state)
+{
+    struct model m = {0};
+
+    (void)state;
+    (void)run(&m, 5000, 0, 3001);
+    capacity_sample(&m.c, &m.n, m.now + 200);
+    assert_in_range(m.c.best, 4500e3, 5500e3);
+}
+
+static void capacity_makes_up_for_late_timers(void **state)
+{
+    struct capacity c = {.full = 1100e3, .down = 2000e3};
+    const struct capacity_counts n = {0};
+    uint64_t sent = 0;
+
+    (void)state;
+    for (int64_t now = 0; now <= 1000; now += 50) {
+        for (; capacity_allow(&c, &n, true, 1, now) > 0; sent += BLOCK) {
+            capacity_spend(&c, BLOCK, now);
+        }
+    }
+    assert_in_range(sent, 950e3, 1050e3);
+}
+
 static void capacity_is_news_by_change_and_age(void **state)
 {
     static const struct capacity_report told = {1000000, 0, 1000000};
@@ -214,6 +253,9 @@ int main(void)
         cmocka_unit_test(capacity_ignores_a_queue_at_the_peers),
         cmocka_unit_test(capacity_sinks_while_packets_queue),
         cmocka_unit_test(capacity_survives_one_stuck_connection),
+        cmocka_unit_test(capacity_recovers_from_a_false_alarm),
+        cmocka_unit_test(capacity_survives_one_stalled_sample),
+        cmocka_unit_test(capacity_makes_up_for_late_timers),
         cmocka_unit_test(capacity_is_news_by_change_and_age),
         cmocka_unit_test(capacity_use_of_line_or_limit),
     };

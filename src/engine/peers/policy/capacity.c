@@ -11,6 +11,7 @@ enum {
     FORGET_MS = 60000, /* for the best rate to fade while it is not needed */
     EXPECT_MS = 500,   /* the fastest download counts so long */
     PACING_BURST_MS = 10,
+    PACING_LATE_MS = 60,  /* of a late timer are made up for */
     PACING_DRAIN_MS = 80, /* a pause, for a full line's queue to leave */
     PACING_HOLD = 6,      /* samples before the rate rises again */
     REPLY_PART = 20,      /* of a download's rate is needed on the uplink */
@@ -37,7 +38,9 @@ static bool is_standing(uint64_t before, uint64_t now, uint64_t acked)
 }
 
 /* The pacing rate falls back when the line is full. It sinks a little while
- * packets queue up, and else rises ever faster. */
+ * packets queue up, and else rises ever faster. Takers who answer late look
+ * like a full line too, so it rises steeply beyond what round trips have
+ * confirmed. */
 static void follow_line(struct capacity *c, bool is_full, bool has_begun,
                         int64_t now_ms)
 {
@@ -58,6 +61,8 @@ static void follow_line(struct capacity *c, bool is_full, bool has_begun,
         if (was_tried && !c->was_empty && c->full > 0.7 * c->best) {
             c->full *= 0.96;
             c->clear_samples = 0;
+        } else if (was_tried && c->was_empty && c->up > 1.2 * c->confirmed) {
+            c->full *= 1.25;
         } else if (was_tried && ++c->clear_samples > PACING_HOLD) {
             c->full *= 1 + 0.005 * (c->clear_samples - PACING_HOLD);
         }
@@ -111,10 +116,14 @@ static void estimate(struct capacity *c, const struct capacity_counts *now,
         c->stood = 0;
     }
     if (c->stood > 2 * PACE_START) {
-        c->up = MIN(c->up, 4 * rate + PACE_START);
+        c->up = MIN(c->up, 4 * MAX(rate, c->sample_rate) + PACE_START);
         c->best = MIN(c->best + (c->up - c->best) / 16, 3 * c->up);
     }
+    c->sample_rate = rate;
     c->best = MAX(c->best, c->up);
+    if (!c->was_empty && is_standing(then->in_flight, now->in_flight, acked)) {
+        c->confirmed = c->best;
+    }
     follow_line(c, is_full && !c->was_clear, has_begun, now_ms);
 }
 
@@ -193,7 +202,7 @@ void capacity_spend(struct capacity *c, uint64_t bytes, int64_t now_ms)
     double rate = capacity_pacing(c);
 
     if (rate > 0) {
-        c->paced_ms = MAX(c->paced_ms, (double)(now_ms - PACING_BURST_MS)) +
+        c->paced_ms = MAX(c->paced_ms, (double)(now_ms - PACING_LATE_MS)) +
                       capacity_queue_ms(bytes, rate);
     }
 }

@@ -43,6 +43,8 @@ struct capacity {
     double used; /* the rate now, with guests and relayed data */
     double line; /* the same when it last was all that it could; 0: never */
     double backlog_ms;      /* for which requests have been kept waiting */
+    double sample_rate;     /* of the last sample alone */
+    double confirmed;       /* `best` when round trips last showed a queue */
     unsigned clear_samples; /* paced ones, since it was full */
     uint64_t rested;        /* bytes acknowledged before the last rest */
     uint64_t stood;         /* queued bytes, summed while the queue stands */
