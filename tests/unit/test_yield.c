@@ -11,7 +11,7 @@
 #include "engine/peers/policy/yield.h"
 #include "lib/linesim.h"
 
-enum { RATE = 1000000 };
+enum { RATE = 1000000, UPTIME_MS = 3600000 };
 
 /* Two seconds of two paths that carry RATE together; then the first has one
  * delay and the second another. */
@@ -26,9 +26,9 @@ static struct yield after_delays(double first_ms, double second_ms,
                                (uint64_t)blocks * YIELD_BLOCK, return_ms};
 
         p.rtt_ms = rtt_ms + (now > 3000 ? first_ms : 0);
-        yield_observe(&y, &p, now);
+        yield_observe(&y, &p, UPTIME_MS + now);
         p.rtt_ms = rtt_ms + (now > 3000 ? second_ms : 0);
-        yield_observe(&y, &p, now);
+        yield_observe(&y, &p, UPTIME_MS + now);
     }
     return y;
 }
@@ -123,6 +123,22 @@ static void yield_keeps_the_queue_short(void **state)
         s.rtt_ms = 2 + (int)s.seed * 37 % 80;
         s.jitter_ms = s.seed % 3 == 0 ? 30 : 0;
         expect(&s, 60, 150, 0.9);
+    }
+}
+
+static void yield_notices_a_queue_among_many_takers(void **state)
+{
+    struct linesim s = {.mbit = 2,
+                        .queue_ms = 1000,
+                        .jitter_ms = 4,
+                        .takers = 5,
+                        .from_s = 11,
+                        .to_s = 26};
+
+    (void)state;
+    for (s.seed = 0; s.seed < 30; s.seed++) {
+        s.rtt_ms = 10 + (int)s.seed;
+        expect(&s, 49, 150, 0.95);
     }
 }
 
@@ -234,6 +250,7 @@ int main(void)
         cmocka_unit_test(yield_keeps_the_known_rate_while_a_queue_grows),
         cmocka_unit_test(yield_gives_turns_in_order),
         cmocka_unit_test(yield_keeps_the_queue_short),
+        cmocka_unit_test(yield_notices_a_queue_among_many_takers),
         cmocka_unit_test(linesim_fills_the_queue_without_yield),
         cmocka_unit_test(yield_keeps_a_quarter_beside_an_upload),
         cmocka_unit_test(yield_follows_what_else_happens),

@@ -56,6 +56,16 @@ static double backlog_ms(const struct yield *y)
            MIN(y->samples[0].least_ms, LONG_QUEUE_MS);
 }
 
+/* The backlog that has lasted. One sample may catch a fresh block, or a late
+ * ACK. */
+static double standing_ms(const struct yield *y)
+{
+    uint64_t now = y->samples[0].unacked;
+    uint64_t grown = now - MIN(now, y->samples[1].unacked);
+
+    return backlog_ms(y) - (double)grown * 1000 / best_guess(y);
+}
+
 /* A round trip without our own burst. The shortest one counts too: somebody
  * else's queue may have been there from the beginning. */
 static double foreign_ms(const struct yield *y, double delay_ms)
@@ -282,14 +292,16 @@ static bool must_drain(const struct yield *y, const struct yield_sample *now)
 {
     double risen_ms = now->delay_ms - y->baseline_ms, margin = margin_ms(y);
     /* Far above the last measurement, what piles up is at a slow taker. */
+    bool is_near_line = y->known > 0 && y->rate < 1.4 * y->line;
+    double most_ms = y->low_backlog_ms + margin;
     bool is_piling_up =
-        y->known > 0 && y->rate < 1.4 * y->line &&
-        backlog_ms(y) - y->low_backlog_ms > margin + 1.3 * block_ms(y);
+        is_near_line && backlog_ms(y) > most_ms + 1.3 * block_ms(y);
     bool is_high = now->delay_ms > block_ms(y) + MARGIN_MS + y->noise_ms;
 
     /* Many takers of a slow line get a block so seldom that their round trips
      * lag by seconds. If most have one under way, the queue is ours. */
-    if (is_piling_up && block_ms(y) > 2 * MARGIN_MS && now->sending > 2 &&
+    if (is_near_line && standing_ms(y) > most_ms + block_ms(y) / 2 &&
+        block_ms(y) > 2 * MARGIN_MS && now->sending > 2 &&
         2 * now->sending >= now->paths) {
         return true;
     }
@@ -355,6 +367,9 @@ static void take_sample(struct yield *y)
     if (y->next.ms - y->samples[0].ms > PAUSE_MS + block_ms(y)) {
         y->count = 0;
         y->held = 0;
+    }
+    if (y->phase_ms == 0) { /* the first PROBING begins with the first upload */
+        y->phase_ms = y->next.ms;
     }
     y->count = MIN(y->count + 1, YIELD_SAMPLES);
     for (unsigned i = y->count - 1; i > 0; i--) {
