@@ -18,7 +18,9 @@
 
 enum {
     LOADMETER_NAME = PEER_ID + PUBKEY_SIZE,
-    LOADMETER_FULL = 80,   /* percent of a line in use */
+    LOADMETER_FULL = 80,       /* percent of a line in use */
+    LOADMETER_START_MS = 4000, /* for a taker to learn its line and tell it */
+    LOADMETER_START_QUEUE_MS = 400,
     LOADMETER_PEERS = 1024 /* above this, a peer that leaves is forgotten */
 };
 
@@ -125,11 +127,22 @@ uint32_t loadmeter_delay_us(const struct member *m)
     return rtt - least;
 }
 
-/* A peer whose line is full answers behind a block or two of its own. */
-static double return_ms(const struct loadmeter_report *r)
+/* A peer whose line is full answers behind a block or two of its own. Our
+ * fellow takers first fill their queues, all at once, before they can say so.
+ */
+static double return_ms(const struct member *m, int64_t now_ms)
 {
+    struct loadmeter_peer *p = m->meter.computer;
+    const struct loadmeter_report *r = &p->heard;
     uint64_t line = r->line;
 
+    if (p->first_sent_ms == 0) {
+        p->first_sent_ms = now_ms;
+    }
+    if (m->swarm->picker != NULL &&
+        now_ms - p->first_sent_ms < LOADMETER_START_MS) {
+        return LOADMETER_START_QUEUE_MS;
+    }
     return r->use >= LOADMETER_FULL && line > 0
                ? capacity_queue_ms(2 * YIELD_BLOCK, (double)line)
                : 0;
@@ -160,7 +173,7 @@ void loadmeter_count(struct member *m)
         uint32_t delay = loadmeter_delay_us(m);
         uint32_t least = m->meter.computer->least_rtt_us;
 
-        m->meter.flow.return_ms = return_ms(&m->meter.computer->heard);
+        m->meter.flow.return_ms = return_ms(m, loop_now_ms(m->swarm->loop));
         yieldgate_observe(&m->meter.flow, least + delay, least, in_flight,
                           loop_now_ms(m->swarm->loop));
     }

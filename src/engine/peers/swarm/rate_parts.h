@@ -47,6 +47,7 @@ struct loadmeter_peer {
     _Atomic uint64_t queue;    /* its part of ours */
     _Atomic int64_t requested; /* bytes that we await, of all items */
     _Atomic uint32_t least_rtt_us; /* 0: unknown */
+    _Atomic int64_t first_sent_ms; /* 0: we have sent it nothing */
     struct loadmeter_report told, heard;
     struct origin_member giving; /* only for the thread that downloads */
     int64_t passed_ms; /* the same; the latest of its items' passed_ms */
