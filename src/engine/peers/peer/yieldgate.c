@@ -42,6 +42,9 @@ size_t yieldgate_allow(struct yieldgate_flow *f, int64_t now_ms,
     pthread_mutex_lock(&gate.lock);
     bytes = yield_allow(&gate.yield, &f->turn, now_ms, due_ms);
     pthread_mutex_unlock(&gate.lock);
+    if (bytes == 0) {
+        f->held_ms = now_ms;
+    }
     return bytes;
 }
 
@@ -77,6 +80,12 @@ static uint64_t guess_on_line(struct yieldgate_flow *f, uint32_t rtt_us,
     return (uint64_t)(f->rate * rtt_us / 1000);
 }
 
+/* A flow whose requests were cancelled keeps its turn, but stops asking. */
+static bool is_waiting(const struct yieldgate_flow *f, int64_t now_ms)
+{
+    return f->turn.bytes > 0 && now_ms - f->held_ms < YIELD_FRESH_MS;
+}
+
 void yieldgate_observe(struct yieldgate_flow *f, uint32_t rtt_us,
                        uint32_t least_us, uint64_t unacked, int64_t now_ms)
 {
@@ -96,7 +105,7 @@ void yieldgate_observe(struct yieldgate_flow *f, uint32_t rtt_us,
     f->acked = acked;
     /* On a slow line the wait for a turn is long, and ages no round trip. */
     if (p.acked >= PACKET ||
-        (p.unacked == 0 && f->turn.bytes > 0 && f->acked_ms > 0)) {
+        (p.unacked == 0 && is_waiting(f, now_ms) && f->acked_ms > 0)) {
         f->acked_ms = now_ms;
     }
     if (rtt_us == 0 || now_ms - f->acked_ms >= YIELD_FRESH_MS) {

@@ -16,6 +16,7 @@ struct yieldgate_flow {
     uint64_t sent, acked; /* bytes */
     int64_t acked_ms;     /* its round trip was last known to be fresh */
     int64_t observed_ms;
+    int64_t held_ms;        /* it was last refused */
     double return_ms;       /* set by its owner; see struct yield_path */
     bool is_carried;        /* set by its owner; see carried_add() */
     uint64_t observed_sent; /* for those: `sent` at `observed_ms`, */

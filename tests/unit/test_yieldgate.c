@@ -1,0 +1,51 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <cmocka.h>
+
+#include "engine/peers/peer/yieldgate.h"
+
+enum { LEAST_US = 20000, QUEUED_US = 200000, UNACKED = 20 * YIELD_BLOCK };
+
+/* Whether a flow with long round trips gets paced, beside one that holds a turn
+ * and last had a short round trip. */
+static bool is_paced_beside(bool keeps_asking)
+{
+    struct yieldgate_flow busy = {.sent = UNACKED};
+    struct yieldgate_flow other = {
+        .turn.bytes = YIELD_BLOCK, .acked_ms = 1000, .held_ms = 1000};
+    int64_t now, due;
+
+    yieldgate_enable(false);
+    yieldgate_enable(true);
+    for (now = 1000; now < 3000; now += YIELD_SAMPLE_MS) {
+        if (keeps_asking) {
+            other.held_ms = now;
+        }
+        yieldgate_spend(&busy, 100000);
+        yieldgate_observe(&busy, QUEUED_US, LEAST_US, UNACKED, now);
+        yieldgate_observe(&other, LEAST_US, LEAST_US, 0, now);
+    }
+    return yieldgate_allow(&busy, now, &due) != SIZE_MAX;
+}
+
+static void yieldgate_observe_forgets_an_abandoned_turn(void **state)
+{
+    (void)state;
+    assert_false(is_paced_beside(true));
+    assert_true(is_paced_beside(false));
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(yieldgate_observe_forgets_an_abandoned_turn),
+    };
+
+    return cmocka_run_group_tests_name("engine/yieldgate", tests, NULL, NULL);
+}
