@@ -575,6 +575,7 @@ static void reload(void *arg)
         log_error("tracker", "not reloaded: %s", e.text);
     } else {
         log_set_level(fresh.level);
+        yieldgate_enable(fresh.owner_yields);
         tracker_reload(r->tracker, &fresh.setup);
         log_info("tracker", "configuration reloaded");
     }
@@ -611,7 +612,7 @@ static int run_once(struct tracker_options *o, bool *is_again)
 
     o->setup.data_dir = o->data_dir;
     o->setup.owner_gate = &yieldsender_gate;
-    yieldgate_enable(true);
+    yieldgate_enable(o->owner_yields);
     if (o->config_is_given && o->listen == NULL) {
         o->setup.listen_config = o->config;
     }

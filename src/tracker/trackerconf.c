@@ -185,6 +185,9 @@ static int apply_value(struct tracker_options *o, const char *key,
                    : err_set(e, P2P_EINVAL, "%s",
                              _("this is no id of an account"));
     }
+    if (spelling_is(key, "owner-yield")) {
+        return read_switch(value, &o->owner_yields, e);
+    }
     if (spelling_is(key, "sign-up")) {
         s->is_sign_up_closed = spelling_is(value, "closed");
         return s->is_sign_up_closed || spelling_is(value, "open")
@@ -218,9 +221,9 @@ static int apply_key(struct tracker_options *o, const char *key,
 
 static void warn_of_unknown_key(const char *path, const struct conf_line *line)
 {
-    static const char *const keys[] = {"data-dir", "listen",    "http",
-                                       "address",  "router",    "owner",
-                                       "sign-up",  "log-level", "dht"};
+    static const char *const keys[] = {
+        "data-dir", "listen",  "http",      "address", "router",
+        "owner",    "sign-up", "log-level", "dht",     "owner-yield"};
     const size_t count = sizeof keys / sizeof *keys;
     size_t least = strlen(line->key) / 3 + 2; /* more edits make another word */
     const char *nearest = NULL;
@@ -280,6 +283,7 @@ int trackerconf_resolve(struct tracker_options *o, struct err *e)
     int rv;
 
     o->level = LOG_LEVEL_INFO;
+    o->owner_yields = true;
     if (o->is_local_member) {
         o->setup.http.port = 0; /* a fixed one might be in the trackers file */
     }
@@ -294,6 +298,9 @@ int trackerconf_resolve(struct tracker_options *o, struct err *e)
     }
     if (rv == 0 && o->relay != NULL) {
         rv = apply_limit(&o->setup, "relay", o->relay, e);
+    }
+    if (o->setup.relay > 0) { /* a server has no household to spare */
+        o->owner_yields = false;
     }
     if (o->command_dir != NULL) {
         mem_set_string(&o->data_dir, o->command_dir);

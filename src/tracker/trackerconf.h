@@ -28,6 +28,7 @@ struct tracker_options {
     char *const *order;   /* for the tracker that runs; of argv */
     int order_words;
     enum log_level level;
+    bool owner_yields; /* the owner's relay holds back */
 };
 
 /* Fill `setup`, `data_dir` and `level` from the configuration file, and then

@@ -33,6 +33,11 @@ def stays_apart(taker, group, name):
     wait_for(lambda: 'is not reachable' in str(taker.transfer(name)), 'the obstacle')
 
 
+def relay_yields(owner):
+    with open(os.path.join(owner.state, 'tracker/p2p-tracker.conf')) as f:
+        return 'owner-yield = off' not in f.read().splitlines()
+
+
 def main():
     with netlab.Net() as net, HomeLab() as lab:
         alice = lab.client('alice', host=net.host('desk').without_ipv6())
@@ -50,8 +55,11 @@ def main():
         carol.do('pause theirs theirs.bin')
 
         check(int(alice.do('host relay off')['relay_rate']) == 0, 'it can be turned off')
+        check(relay_yields(alice), 'it holds back by default')
         alice.do('host stop')
+        alice.do('set net.yield off')
         check(int(alice.do('host start')['relay_rate']) == 0, 'and stays so')
+        check(not relay_yields(alice), 'it follows net.yield')
         for client in bob, carol:
             wait_for(lambda: any(t['connected'] for t in client.do('trackers')), 'the tracker')
         path = share(bob, 'ours.bin', 'lab', 16 << 20)

@@ -13,6 +13,7 @@
 #include "engine/core/state/core.h"
 #include "engine/front/host/hostport.h"
 #include "engine/local/profile/profile.h"
+#include "engine/peers/peer/yieldgate.h"
 #include "net/bulletin.h"
 #include "tunnel/tunnel.h"
 #include "util/child.h"
@@ -181,6 +182,12 @@ static void set_dht(const struct core *c, char **text, bool agrees)
     set(text, "dht", value);
 }
 
+/* On is the tracker's default. */
+static const char *yield_value(bool is_on)
+{
+    return is_on ? NULL : "off";
+}
+
 /* 1 when it was changed. */
 static int configure(const struct core *c, const char *dir, const char *path,
                      const struct hostfiles_wish *wish, struct err *e)
@@ -198,6 +205,7 @@ static int configure(const struct core *c, const char *dir, const char *path,
                        : hostport_choose(c, first_config, address);
     raise_quotas(&text);
     set(&text, "router", c->asks_router ? "on" : "off");
+    set(&text, "owner-yield", yield_value(yieldgate_is_enabled()));
     set_dht(c, &text, wish->agrees_to_dht);
     if (has_only(text, "relay", NULL) && has_only(text, "owner-relay", NULL)) {
         set(&text, "owner-relay", HOSTFILES_RELAY);

@@ -15,7 +15,7 @@ static struct {
     pthread_mutex_t lock;
     struct yield yield;
     uint64_t left_behind; /* bytes of flows that ended unobserved */
-    bool is_on;
+    _Atomic bool is_on;
 } gate = {.lock = PTHREAD_MUTEX_INITIALIZER};
 
 void yieldgate_enable(bool is_on)
@@ -27,6 +27,11 @@ void yieldgate_enable(bool is_on)
     }
     gate.is_on = is_on;
     pthread_mutex_unlock(&gate.lock);
+}
+
+bool yieldgate_is_enabled(void)
+{
+    return gate.is_on;
 }
 
 bool yieldgate_applies(const char *address)

@@ -24,6 +24,7 @@ struct yieldgate_flow {
 };
 
 void yieldgate_enable(bool is_on); /* it begins off */
+bool yieldgate_is_enabled(void);
 
 /* Whether traffic to "ip:port" takes the uplink. Asks the kernel. */
 bool yieldgate_applies(const char *address);
