@@ -4,7 +4,7 @@
 home, and the part of the line that they use, beside plain TCP and libtorrent over uTP.
 All TCP is cubic. Needs root for network namespaces.
 
-A SCENE is a name in SCENES; without any, all of them.
+A SCENE is a name in SCENES, or "meter" for the load meter; without any, all of them.
 """
 import argparse
 import concurrent.futures
@@ -23,6 +23,8 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path.insert(0, os.path.join(os.path.dirname(HERE), 'system/lib'))
 import clientlib  # noqa: E402
 import goals  # noqa: E402
+import limitlib  # noqa: E402
+import meetlib  # noqa: E402
 import netlab  # noqa: E402
 from swarm_runs import LTSWARM  # noqa: E402
 
@@ -40,6 +42,7 @@ class Scene:
     slow_mbit: float = 0    # the downlink of one more taker, who begins first
     bulk: str = ''          # somebody else's upload begins 'before' or 'after' ours
     to: str = 'member'      # or 'guest' of a link, or through our 'relay' or hosted 'tracker'
+    udp: bool = False       # all routers are closed, so members meet on a UDP path
 
 
 SCENES = {
@@ -56,6 +59,16 @@ SCENES = {
     'guest': Scene(5, to='guest'),
     'relay': Scene(5, to='relay'),
     'tracker': Scene(5, to='tracker'),
+    'udp-2': Scene(2, 3, udp=True),
+    'udp-5x3': Scene(5, 1, 3, udp=True),
+    'udp-40': Scene(40, 0.3, udp=True),
+}
+# On a line of 4 Mbit/s: the sharer's limit, the taker's, and the true percentage.
+METER_STEPS = {
+    'full': ('none', 'none', 100),
+    'half': ('none', '232K', 50),
+    'idle': ('none', '1K', 0),
+    'limit': ('200K', 'none', 100),
 }
 
 ECHO = '''
@@ -107,11 +120,11 @@ class Home:
 
     def __init__(self, net: netlab.Net, scene: Scene, directory: str) -> None:
         self.net, self.scene = net, scene
-        self.router = net.router('home', 'cone')
+        self.router = net.router('home', 'port' if scene.udp else 'cone')
         self.sharer = use_cubic(net.host('sharer', behind=self.router))
         self.bystander = use_cubic(net.host('bystander', behind=self.router))
         self.far = net.host('far')
-        self.takers = [use_cubic(net.host('m%d' % i))
+        self.takers = [net.home('m%d' % i) if scene.udp else use_cubic(net.host('m%d' % i))
                        for i in range(scene.takers + bool(scene.slow_mbit))]
         self.size = int(scene.mbit / 8 * 1e6 * (80 if scene.bulk else 40))
         self.directory = directory
@@ -177,8 +190,9 @@ class Home:
 
 @contextlib.contextmanager
 def make_home(scene: Scene) -> Iterator[Home]:
-    with tempfile.TemporaryDirectory(prefix='p2p-bench.') as directory, netlab.Net() as net:
-        yield Home(net, scene, directory)
+    with tempfile.TemporaryDirectory(prefix='p2p-bench.') as directory:
+        with meetlib.Internet() if scene.udp else netlab.Net() as net:
+            yield Home(net, scene, directory)
 
 
 def open_port(home: Home, port: int) -> None:
@@ -240,6 +254,48 @@ def run_tracker(scene: Scene, build: str) -> dict[str, float]:
         return figures
 
 
+def run_udp(scene: Scene, build: str) -> dict[str, float]:
+    """The founder lives in a further home, and relays nothing."""
+    with make_home(scene) as home, clientlib.HomeLab() as lab:
+        options = home.net.dht().options
+        founder, giver, *takers = (lab.client(host.name, options, host, build=build) for host in (
+            home.net.home('founder'), home.sharer, *home.takers))
+        giver.do('join %s sharer' % meetlib.found(founder))
+        founder.do('host relay off')
+        for number, taker in enumerate(takers):
+            meetlib.nft(home.takers[number], 'table ip wall { chain c {\n'
+                        'type filter hook input priority 0\nip protocol tcp drop\n}\n}')
+            taker.do('join %s %s' % (meetlib.invite(founder), taker.name))
+            giver.do('upload_file %s lab' % home.make_file(number))
+        figures = home.measure(lambda number: takers[number].send('download_file lab f%d' % number))
+        for taker in takers:
+            taker.kill()
+        return figures
+
+
+def run_meter(build: str) -> dict[str, float]:
+    """The median of what a taker reads of the sharer's load, in each of METER_STEPS."""
+    with netlab.Net() as net, clientlib.Lab(net.host('t'), build=build) as lab:
+        host = use_cubic(net.host('sharer'))
+        giver = lab.member('sharer', 'lab', host=host, build=build)
+        taker = lab.member('taker', 'lab', giver, host=net.host('taker'), build=build)
+        limitlib.share(giver, 'film', 32 << 20)
+        host.cable(up=4000, queue=512, delay=5)
+        limitlib.begin(taker, 'film')
+        figures = {}
+        for name, (up, down, _) in METER_STEPS.items():
+            giver.do('limit up ' + up)
+            taker.do('limit down ' + down)
+            time.sleep(WARM_S)
+            readings = []
+            for _ in range(9):
+                time.sleep(0.5)
+                readings += [row['use'] for row in taker.do('peers lab film')]
+            figures[name] = statistics.median(readings)
+        taker.kill()
+        return figures
+
+
 def run_tcp(scene: Scene) -> dict[str, float]:
     with make_home(scene) as home:
         def begin(number: int) -> None:
@@ -273,8 +329,12 @@ def run_utp(scene: Scene) -> dict[str, float]:
 
 
 def measure(name: str, options: argparse.Namespace) -> dict[str, dict[str, float]]:
+    if name == 'meter':
+        return {'p2ptui': run_meter(options.build)}
     scene = SCENES[name]
-    runs = {'p2ptui': (run_tracker if scene.to == 'tracker' else run_p2ptui)(scene, options.build)}
+    run = run_tracker if scene.to == 'tracker' else run_p2ptui
+    runs = {'p2ptui': (run_udp if scene.udp else run)(scene, options.build)}
+    scene = dataclasses.replace(scene, udp=False)  # the rivals need open routers
     if 'tcp' in options.rivals:
         runs['tcp'] = run_tcp(scene)
     if ('utp' in options.rivals and importlib.util.find_spec('libtorrent')
@@ -284,6 +344,10 @@ def measure(name: str, options: argparse.Namespace) -> dict[str, dict[str, float
 
 
 def judge(name: str, runs: dict[str, dict[str, float]]) -> None:
+    if name == 'meter':
+        for step, (_, _, percent) in METER_STEPS.items():
+            goals.at_most('meter, points off at ' + step, abs(runs['p2ptui'][step] - percent), 15)
+        return
     ours, scene = runs['p2ptui'], SCENES[name]
     if scene.bulk:
         goals.at_least(name + ', part of the line beside it', ours['used'], 0.25)
@@ -300,7 +364,7 @@ def judge(name: str, runs: dict[str, dict[str, float]]) -> None:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument('scenes', nargs='*', metavar='SCENE', default=list(SCENES),
+    parser.add_argument('scenes', nargs='*', metavar='SCENE', default=[*SCENES, 'meter'],
                         help=' '.join(SCENES))
     parser.add_argument('--build', help='the directory of other programs to measure')
     parser.add_argument('--rivals', default='tcp,utp', help='default: %(default)s')
