@@ -217,6 +217,20 @@ def rsync_cost(*words: str) -> float:
             - before.children_user - before.children_system)
 
 
+def load_into_cache(top: str) -> None:
+    """A small folder is still cached from its making. Of a large one the kernel may have
+    dropped much, and reading a file from the disk costs the giver three times as much."""
+    for directory, _, names in os.walk(top):
+        for name in names:
+            with open(os.path.join(directory, name), 'rb', buffering=0) as f:
+                f.read()
+
+
+def bytes_from_disk(client: Client) -> int:
+    with open('/proc/%d/io' % client.process.pid) as f:
+        return next(int(line.split()[1]) for line in f if line.startswith('read_bytes'))
+
+
 def folder(title: str, build: Optional[str], count: int) -> dict[str, float]:
     with Lab(build=build) as lab:
         anna = lab.member('anna', 'club', build=build)
@@ -226,9 +240,11 @@ def folder(title: str, build: Optional[str], count: int) -> dict[str, float]:
             reset_peak(one.process)
         figures = {'share, CPU s': cost(anna, 'upload_file %s club' % top),
                    'share, most memory, MB': memory(anna.process, 'VmHWM')}
-        before = cpu_of(anna.process)
+        load_into_cache(top)
+        before, read = cpu_of(anna.process), bytes_from_disk(anna)
         figures['download, CPU s of both'] = (cost(bob, 'download_file club photos')
                                               + cpu_of(anna.process) - before)
+        print('the giver read %.0f MB from the disk' % ((bytes_from_disk(anna) - read) / MB))
         figures['download, most memory, MB'] = memory(bob.process, 'VmHWM')
         subprocess.check_call(['diff', '-r', top, bob.home + '/photos'])
         if build is None and shutil.which('rsync'):  # what the kernel makes of as many files
