@@ -330,6 +330,25 @@ static void picker_pick_shares_only_with_leaves(void **state)
     finish(&f);
 }
 
+static void picker_pick_frees_a_piece_that_is_no_longer_offered(void **state)
+{
+    struct bitfield *offer = draw(".");
+    struct picker_block out[1];
+    struct fixture f;
+
+    (void)state;
+    start(&f, ".", false);
+    add(&f, 0, "x");
+    add(&f, 1, "x");
+    expect(&f, 0, 0, 1, "0.0");
+    assert_int_equal(receive(&f, 0, 0, 0, 0), 0);
+    expect(&f, 1, 0, 4, "");
+    assert_int_equal(picker_pick(f.p, 0, offer, 0, out, 1), 0);
+    expect(&f, 1, 0, 4, "0.1 0.2 0.3");
+    bitfield_free(offer);
+    finish(&f);
+}
+
 /* When the owner leaves, what it gave stays and another goes on. */
 static void picker_remove_peer_frees_piece(void **state)
 {
@@ -1042,6 +1061,7 @@ int main(void)
         cmocka_unit_test(picker_pick_short_tail),
         cmocka_unit_test(picker_pick_shares_only_with_leaves),
         cmocka_unit_test(picker_failed_mixture_comes_from_one),
+        cmocka_unit_test(picker_pick_frees_a_piece_that_is_no_longer_offered),
         cmocka_unit_test(picker_remove_peer_frees_piece),
         cmocka_unit_test(picker_received_not_asked),
         cmocka_unit_test(picker_received_late_is_taken),

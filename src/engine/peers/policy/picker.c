@@ -529,6 +529,9 @@ static struct load *choose(struct picker *p, uint32_t peer,
         if (is_open_to(p, l, peer, have)) {
             return l;
         }
+        if (!bitfield_test(have, l->piece) && !may_join(p, l, NOBODY)) {
+            let_go(p, l, peer); /* it is spared now, so others must finish */
+        }
     }
     l = *any_open ? best_open(p, peer, have) : NULL;
     *any_open = l != NULL;
@@ -770,14 +773,13 @@ void picker_give_back(struct picker *p, uint32_t peer,
 {
     struct load *l = b->piece < p->pieces ? load_at(p, b->piece) : NULL;
     uint32_t i = l == NULL ? NO_BLOCK : load_find(l, b->offset, b->length);
-    uint32_t k;
     int slot = i == NO_BLOCK ? -1 : load_slot(&l->block[i], peer);
 
     if (slot < 0) {
         return;
     }
     unask(p, l, i, slot);
-    for (k = 0; k < l->blocks && p->peers[peer].requests > 0; k++) {
+    for (uint32_t k = 0; k < l->blocks && p->peers[peer].requests > 0; k++) {
         if (load_slot(&l->block[k], peer) >= 0) {
             return; /* it is still at it */
         }
