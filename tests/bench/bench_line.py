@@ -4,7 +4,8 @@
 home, and the part of the line that they use, beside plain TCP and libtorrent over uTP.
 All TCP is cubic. Needs root for network namespaces.
 
-A SCENE is a name in SCENES, or "meter" for the load meter; without any, all of them.
+A SCENE is a name in SCENES, "meter" for the load meter, or "lan" for a download within
+the home; without any, all of them.
 """
 import argparse
 import concurrent.futures
@@ -30,6 +31,7 @@ from swarm_runs import LTSWARM  # noqa: E402
 
 WARM_S = 6      # from the first byte until measuring begins
 MEASURE_S = 15
+LAN_MBIT = 200
 RECOVER_S = 10  # after somebody else's upload has ended
 
 
@@ -296,6 +298,21 @@ def run_meter(build: str) -> dict[str, float]:
         return figures
 
 
+def run_lan(build: str) -> dict[str, float]:
+    """Nothing holds back here, so the time should be that of the cable."""
+    with make_home(Scene(LAN_MBIT)) as home, clientlib.Lab(home.far, build=build) as lab:
+        giver = lab.member('sharer', 'lab', host=home.sharer, build=build)
+        taker = lab.member('taker', 'lab', giver, host=home.bystander, build=build)
+        size = 200 * 10**6
+        giver.do('upload_file %s lab' % clientlib.make_file(lab.path('film'), size))
+        home.sharer.run('tc', 'qdisc', 'replace', 'dev', 'eth0', 'root', 'tbf', 'rate',
+                        '%dmbit' % LAN_MBIT, 'burst', '128kb', 'latency', '200ms')
+        began = time.monotonic()
+        taker.do('download_file lab film')
+        seconds = time.monotonic() - began
+        return {'seconds': seconds, 'used': size * 8 / 1e6 / LAN_MBIT / seconds}
+
+
 def run_tcp(scene: Scene) -> dict[str, float]:
     with make_home(scene) as home:
         def begin(number: int) -> None:
@@ -329,8 +346,8 @@ def run_utp(scene: Scene) -> dict[str, float]:
 
 
 def measure(name: str, options: argparse.Namespace) -> dict[str, dict[str, float]]:
-    if name == 'meter':
-        return {'p2ptui': run_meter(options.build)}
+    if name not in SCENES:
+        return {'p2ptui': {'meter': run_meter, 'lan': run_lan}[name](options.build)}
     scene = SCENES[name]
     run = run_tracker if scene.to == 'tracker' else run_p2ptui
     runs = {'p2ptui': (run_udp if scene.udp else run)(scene, options.build)}
@@ -348,6 +365,9 @@ def judge(name: str, runs: dict[str, dict[str, float]]) -> None:
         for step, (_, _, percent) in METER_STEPS.items():
             goals.at_most('meter, points off at ' + step, abs(runs['p2ptui'][step] - percent), 15)
         return
+    if name == 'lan':
+        goals.at_least('lan, part of the cable', runs['p2ptui']['used'], 0.9)
+        return
     ours, scene = runs['p2ptui'], SCENES[name]
     if scene.bulk:
         goals.at_least(name + ', part of the line beside it', ours['used'], 0.25)
@@ -364,7 +384,7 @@ def judge(name: str, runs: dict[str, dict[str, float]]) -> None:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument('scenes', nargs='*', metavar='SCENE', default=[*SCENES, 'meter'],
+    parser.add_argument('scenes', nargs='*', metavar='SCENE', default=[*SCENES, 'meter', 'lan'],
                         help=' '.join(SCENES))
     parser.add_argument('--build', help='the directory of other programs to measure')
     parser.add_argument('--rivals', default='tcp,utp', help='default: %(default)s')
