@@ -158,6 +158,12 @@ static int reload_copy(struct versionjob *j)
         return 0;
     }
     is_same = memcmp(old->manifest->hash, j->held.hash, MANIFEST_HASH) == 0;
+    if (is_same && memcmp(old->copy, j->held.copy, INDEX_HASH) != 0 &&
+        item_exists(j->db, item_key(old))) {
+        /* It is a further copy now, and the lock is that of the main one. */
+        return err_set(&j->err, P2P_ECANCELED,
+                       _("its files were replaced or removed meanwhile"));
+    }
     if (is_same && (memcmp(old->copy, j->held.copy, INDEX_HASH) != 0 ||
                     !item_exists(j->db, j->held))) {
         return 0; /* it has moved or gone, but the staging has not */
