@@ -251,8 +251,10 @@ static void on_locked(void *arg)
 
 static void wait_for(struct sharecmd *s, const struct index_row *row)
 {
-    const struct copylock_target target = {row->copy, row->name,
-                                           COPYLOCK_FILES | COPYLOCK_MAIN};
+    /* A further copy whose disk hangs must not hold up the main one. */
+    const struct copylock_target target = {
+        row->copy, row->name,
+        COPYLOCK_FILES | (row->role == INDEX_MAIN ? COPYLOCK_MAIN : 0)};
 
     copylock_take(transfer_pool_locks(s->core), &s->lock, target, on_locked, s);
 }
@@ -264,7 +266,8 @@ static bool claim_place(struct sharecmd *s, const struct listing *l)
                             .by = l->by,
                             .name = l->name,
                             .directory = s->directory,
-                            .file_name = s->name};
+                            .file_name = s->name,
+                            .role = INDEX_MAIN};
 
     indexrow_copy_key(&row, row.copy);
     if (copylocks_holder(transfer_pool_locks(s->core), row.copy,
