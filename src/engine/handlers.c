@@ -34,6 +34,7 @@
 #include "engine/front/computer/sessioncmd.h"
 #include "engine/front/copies/copylist.h"
 #include "engine/front/host/hostcmd.h"
+#include "engine/front/host/hostfiles.h"
 #include "engine/front/recovery/rescue.h"
 #include "engine/front/status/status.h"
 #include "engine/front/version/versioncmd.h"
@@ -74,6 +75,7 @@ static void do_setting(struct core *c, const struct command *command)
 {
     weblinkcmd_setting(c, command);
     status_setting(c, command);
+    hostfiles_setting(c, command->name, command->text);
     frontcmd_setting(c, command);
 }
 

@@ -60,6 +60,8 @@ def main():
         alice.do('set net.yield off')
         check(int(alice.do('host start')['relay_rate']) == 0, 'and stays so')
         check(not relay_yields(alice), 'it follows net.yield')
+        alice.do('set net.yield on')
+        wait_for(lambda: relay_yields(alice), 'the running tracker to follow too')
         for client in bob, carol:
             wait_for(lambda: any(t['connected'] for t in client.do('trackers')), 'the tracker')
         path = share(bob, 'ours.bin', 'lab', 16 << 20)

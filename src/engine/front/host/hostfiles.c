@@ -272,6 +272,17 @@ void hostfiles_update_owner(const struct core *c)
     }
 }
 
+void hostfiles_setting(const struct core *c, const char *key, const char *value)
+{
+    const bool is_on = !text_equal(value, "off");
+    struct err e = {0};
+
+    if (text_equal(key, "net.yield") && hostfiles_is_wanted(c) &&
+        reconfigure(c, "owner-yield", yield_value(is_on), &e) < 0) {
+        log_warn("host", "%s", e.text);
+    }
+}
+
 int hostfiles_set_relay(const struct core *c, const char *speed, uint64_t *rate,
                         struct err *e)
 {

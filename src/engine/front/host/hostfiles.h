@@ -52,6 +52,10 @@ int hostfiles_drop_name(const struct core *c, struct err *e);
  */
 void hostfiles_update_owner(const struct core *c);
 
+/* A setting was changed. A tracker that is wanted follows net.yield. */
+void hostfiles_setting(const struct core *c, const char *key,
+                       const char *value);
+
 /* Relay for the owner's groups only. `speed` is "on", "off" or a size, which
  * `rate` gets. A tracker that runs follows soon. */
 int hostfiles_set_relay(const struct core *c, const char *speed, uint64_t *rate,
