@@ -54,8 +54,8 @@ struct dht_callee {
  *
  *   UNKNOWN --> AWAITED --> ABSENT <--> PRESENT <-- RETURNED
  *
- * The first two also lead to ABSENT or PRESENT, and to RETURNED if it runs on
- * this computer. */
+ * Phases may be skipped. A tracker on this computer becomes PRESENT by way of
+ * RETURNED. */
 enum tracker_phase {
     PHASE_UNKNOWN, /* after the start, or waking */
     PHASE_AWAITED, /* by a command: members are called once */
@@ -317,7 +317,8 @@ static void follow_tracker(const struct lan_dht *d, const struct group *g,
         }
         return;
     }
-    if (!s->had_tracker && session_dht_is_own(c->session, group_pin(g)) &&
+    if ((!s->had_tracker || s->phase == PHASE_ABSENT) &&
+        session_dht_is_own(c->session, group_pin(g)) &&
         membernames_count(c, g) > 0) {
         enter(d, s, PHASE_RETURNED, RETURN_MS);
     } else if (s->phase != PHASE_RETURNED || !s->has_unasked ||
