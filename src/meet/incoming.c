@@ -42,10 +42,22 @@ static void on_stall(void *arg, struct helper_path *p, bool is_stalled)
     }
 }
 
+static void on_end(void *arg, struct helper_path *p, enum path_end why)
+{
+    const struct incoming *in = arg;
+    struct path_facts facts;
+
+    path_get_facts(p->path, &facts);
+    if ((why == PATH_NO_ANSWER || why == PATH_RATIONED) &&
+        !facts.needs_search) {
+        publisher_note_failed_answer(in->publisher);
+    }
+}
+
 static void on_call(void *arg, const struct path_plan *plan)
 {
-    static const struct helper_path_hooks hooks = {.on_stream = on_stream,
-                                                   .on_stall = on_stall};
+    static const struct helper_path_hooks hooks = {
+        .on_stream = on_stream, .on_stall = on_stall, .on_end = on_end};
     struct incoming *in = arg;
 
     log_trace("meet", "answering a call");

@@ -28,6 +28,9 @@ enum {
      * then one in so many seconds. */
     URGENT_BURST = 10,
     URGENT_EVERY_S = 300,
+    /* The same for callers, whose failed calls make us change the port. */
+    NEW_PORT_BURST = 4,
+    NEW_PORT_EVERY_S = 3 * 3600,
     DAYS = 2,
 };
 
@@ -64,7 +67,7 @@ struct publisher {
     void *arg;
 
     struct meet_now now; /* of the last run */
-    bool has_run, has_news;
+    bool has_run, has_news, has_failed_answer;
     struct publisher_day days[DAYS]; /* by the day's lowest bit */
     struct dht_job *locate;
     struct tunnel_state state, told;
@@ -74,7 +77,8 @@ struct publisher {
     struct epoch epochs[2]; /* the present one, and the one before */
 
     bool is_urgent;
-    struct ratelimit urgency;
+    struct ratelimit urgency, new_ports;
+    int64_t renewed_at;
     int64_t round_at, put_at, epoch_at;
     int64_t polled_at, quiet_until, quick_until;
     size_t polled_day;
@@ -243,6 +247,7 @@ static void start_over(struct publisher *p)
     dht_cancel(p->locate);
     p->locate = NULL;
     p->hooks->renew(p->arg);
+    p->renewed_at = p->now.ms;
     p->now.knows_own = false;
     hurry(p);
 }
@@ -258,6 +263,17 @@ static void move(struct publisher *p)
 static bool may_hurry(struct publisher *p)
 {
     return ratelimit_take(&p->urgency, 1, p->now.ms);
+}
+
+/* A slow publisher may read a call after the caller's probes have arrived. A
+ * router that remembers them gives our answer another port, and Linux then uses
+ * that port for every new destination. Answers from older sockets do not count.
+ */
+static bool needs_new_port(struct publisher *p)
+{
+    return p->has_failed_answer && p->pace == &slow_pace &&
+           p->now.ms - p->renewed_at > PATH_PUNCH_MS &&
+           ratelimit_take(&p->new_ports, 1, p->now.ms);
 }
 
 static void check_health(struct publisher *p)
@@ -279,7 +295,8 @@ static void check_health(struct publisher *p)
         }
     } else if (p->is_urgent) {
         return;
-    } else if (p->silent_polls >= RECORD_MAILBOXES && may_hurry(p)) {
+    } else if ((p->silent_polls >= RECORD_MAILBOXES && may_hurry(p)) ||
+               needs_new_port(p)) {
         start_over(p);
     } else if (p->dissents >= DISSENTS) {
         p->dissents = 0;
@@ -448,6 +465,8 @@ void publisher_run(struct publisher *p, const struct meet_now *now)
         p->has_run = true;
         ratelimit_init(&p->urgency, 1.0 / URGENT_EVERY_S, URGENT_BURST,
                        now->ms);
+        ratelimit_init(&p->new_ports, 1.0 / NEW_PORT_EVERY_S, NEW_PORT_BURST,
+                       now->ms);
         move(p);
         hurry(p);
     } else if (has_slept) {
@@ -457,6 +476,7 @@ void publisher_run(struct publisher *p, const struct meet_now *now)
     }
     update_days(p);
     check_health(p);
+    p->has_failed_answer = false;
     if (!p->is_resting) {
         look_up(p);
         if (needs_round(p)) {
@@ -487,6 +507,11 @@ int64_t publisher_due(const struct publisher *p)
 void publisher_expect_calls(struct publisher *p, int64_t until_ms)
 {
     p->quick_until = MAX(p->quick_until, until_ms);
+}
+
+void publisher_note_failed_answer(struct publisher *p)
+{
+    p->has_failed_answer = p->has_news = true;
 }
 
 void publisher_retry(struct publisher *p)

@@ -44,6 +44,9 @@ int64_t publisher_due(const struct publisher *p); /* it may be in the past */
 /* Poll each second until `until_ms`, at least. */
 void publisher_expect_calls(struct publisher *p, int64_t until_ms);
 
+/* Our probes have not reached a caller, although no search was needed. */
+void publisher_note_failed_answer(struct publisher *p);
+
 /* After a failure, try again at once. */
 void publisher_retry(struct publisher *p);
 

@@ -412,6 +412,26 @@ static void slow_publisher_is_cheaper(void **state)
     }
 }
 
+static void failed_answers_change_the_port_a_few_times(void **state)
+{
+    (void)state;
+    open_town(NOON, 1);
+    town.is_slow = true;
+    start_publisher();
+    pass(MINUTE);
+    for (int i = 0; i < 2; i++) { /* the second left from the old port */
+        publisher_note_failed_answer(town.publisher);
+        pass(20 * SECOND);
+        assert_int_equal(town.renewals, 1);
+    }
+    for (int i = 0; i < 10; i++) {
+        publisher_note_failed_answer(town.publisher);
+        assert_gets_in(30 * SECOND);
+        pass(MINUTE);
+    }
+    assert_int_equal(town.renewals, 4);
+}
+
 static void call_for_a_newer_record_is_one_lookup(void **state)
 {
     struct computer *c = town.friends;
@@ -760,6 +780,7 @@ int main(void)
         TEST(twenty_call_at_once),
         TEST(waiting_for_a_day_is_cheap),
         TEST(slow_publisher_is_cheaper),
+        TEST(failed_answers_change_the_port_a_few_times),
         TEST(call_for_a_newer_record_is_one_lookup),
         TEST(call_around_midnight),
         TEST(call_with_a_wrong_clock),
