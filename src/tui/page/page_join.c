@@ -92,6 +92,7 @@ static const struct page_line join_lines[] = {
      N_("~Files go from computer to computer. Nobody outside the group can "
         "read them.~"),
      .flags = PAGE_EXTRA},
+    {.kind = PAGE_TEXT, "~{disclosure}~", .when = "disclosure"},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_BLANK},
     PAGE_NAME_LINE(28, "new"),
@@ -486,6 +487,7 @@ static const struct page_line first_lines[] = {
      .when = "host !me",
      .keys = "^a^",
      .key = 'a'},
+    {.kind = PAGE_TEXT, "~{disclosure}~", .when = "disclosure"},
     {.kind = PAGE_SAYS, N_("Tracker: {problem}"), .when = "host problem"},
     {.kind = PAGE_SAYS,
      N_("This is the first start. Nothing is set up, and nothing was sent."),
