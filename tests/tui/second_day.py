@@ -50,7 +50,7 @@ def previewed_after_deletion(lab: Lab, bob: Client, screen: Screen) -> None:
 def tracker_off(lab: Lab, anna: Client, bob: Client, screen: Screen) -> None:
     anna.stop()  # or she would stand in for it
     lab.tracker.stop()
-    screen.wait('offline')
+    screen.wait('○ no tracker')
     choose(screen, 'bass')
     text = screen.wait('the one stored on', 'not known without the tracker')
     check('nobody' not in text, 'without a tracker nobody is said to be offline')

@@ -188,7 +188,7 @@ void panes_lamp(const struct ui *ui, bool words, struct phrase *out)
     away = e->session.trackers_total - e->session.trackers_up;
     if (e->session.trackers_up == 0) {
         phrase_sign(out, ROLE_ERROR, GLYPH_UNLIT);
-        phrase_add(out, ROLE_ERROR, " %s", _("offline"));
+        phrase_add(out, ROLE_ERROR, " %s", _("no tracker"));
     } else if (away == 0) {
         phrase_sign(out, ROLE_HAVE, GLYPH_LIT);
     } else {
