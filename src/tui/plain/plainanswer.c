@@ -147,6 +147,19 @@ static char *describe_state(const struct row_file *f, uint32_t sources)
     return text;
 }
 
+/* As on the screen, computers that are off count too. free() */
+static char *describe_copies(const struct row_file *f)
+{
+    const unsigned all = f->copies + f->copies_off;
+    char *count = mem_printf(ngettext("%u copy", "%u copies", all), all);
+    char *off = mem_printf(_(", %u off"), (unsigned)f->copies_off);
+    char *text = mem_printf("%s%s", count, f->copies_off > 0 ? off : "");
+
+    free(off);
+    free(count);
+    return text;
+}
+
 static void word_files(struct answer *a)
 {
     char size[UNITS_TEXT], when[WORDING_MAX];
@@ -176,10 +189,8 @@ static void word_files(struct answer *a)
             add_detail(&details,
                        mem_strdup(wording_percent(f->have, f->size, when)));
         }
-        if (f->copies > 0) { /* 0 may mean that no tracker counts them */
-            add_detail(&details,
-                       mem_printf(ngettext("%u copy", "%u copies", f->copies),
-                                  (unsigned)f->copies));
+        if (f->copies + f->copies_off > 0) { /* else perhaps nobody counts */
+            add_detail(&details, describe_copies(f));
         }
         add_entry(&list, spelling_shown(f->name), details);
         sum += f->size;
