@@ -469,6 +469,7 @@ static void on_found(struct plain *p, struct event *e)
         forget_typed(p);
         return;
     }
+    plainwrite_clear(&p->out);
     buf_init(&b, PLAIN_OUTPUT_MAX);
     plainanswer_found(&p->sentences, &e->rows, &b);
     plainwrite_buf(&p->out, 1, &b);
@@ -480,6 +481,7 @@ static void on_reply(struct plain *p, struct event *e)
         return;
     }
     p->waiting = 0;
+    plainwrite_clear(&p->out); /* a question may follow a step */
     if (p->found.count > 0 && e->rows.kind == ROWS_FOUND) {
         rows_move(&p->found, &e->rows);
         rows_move(&e->rows, &p->found);
@@ -545,6 +547,18 @@ static void on_notice(struct plain *p, const struct event *e)
     plainwrite_notice(&p->out, e, is_brief);
 }
 
+static void on_session(struct plain *p, const struct event_session *s)
+{
+    if (p->is_calling && s->connected) {
+        plainwrite_clear(&p->out);
+    }
+    p->is_calling = s->logged_in && s->tracker != NULL && !s->connected &&
+                    s->problem == NULL;
+    p->runs_on = s->runs_on;
+    p->sentences.was_running |= s->runs_on;
+    p->sentences.hosts |= s->hosts;
+}
+
 static void on_event(struct plain *p, struct event *e)
 {
     p->is_new = p->is_new && !e->session.logged_in;
@@ -580,9 +594,7 @@ static void on_event(struct plain *p, struct event *e)
         on_notice(p, e);
         break;
     case EVENT_SESSION:
-        p->runs_on = e->session.runs_on;
-        p->sentences.was_running |= e->session.runs_on;
-        p->sentences.hosts |= e->session.hosts;
+        on_session(p, &e->session);
         break;
     case EVENT_STOPPED:
         p->stopped = true;
@@ -669,6 +681,10 @@ void plainloop_wait_once(struct plain *p)
         {.fd = 0, .events = POLLIN},
     };
     int left = p->waiting != 0 ? timelimit_left(&p->limit, clock_now_ms()) : -1;
+    const bool may_explain = p->waiting != 0 && p->is_calling &&
+                             !p->setup->quiet && p->out.live_lines == 0 &&
+                             (left < 0 || left > PLAIN_SILENCE_MS);
+    int ready;
 
     if (p->is_guided && p->waiting == 0) {
         fds[1].fd = -1; /* notices wait while a question is open */
@@ -678,9 +694,13 @@ void plainloop_wait_once(struct plain *p)
                         !p->input.has_ended && !p->leaving
                     ? 0
                     : -1;
-    if (poll(fds, 3, left) < 0 && errno != EINTR) {
+    ready = poll(fds, 3, may_explain ? PLAIN_SILENCE_MS : left);
+    if (ready < 0 && errno != EINTR) {
         p->stopped = true;
         return;
+    }
+    if (ready == 0 && may_explain) {
+        plainwrite_step(&p->out, _("Calling the tracker"));
     }
     if (fds[0].revents != 0) {
         on_signal(p, p->waiting != 0);

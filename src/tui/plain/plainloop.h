@@ -21,6 +21,7 @@ struct lineparse;
 enum {
     PLAIN_OUTPUT_MAX = INT32_MAX, /* bytes; twice what an answer has */
     PLAIN_INTERRUPTED = 130,      /* exit status after SIGINT */
+    PLAIN_SILENCE_MS = 1000,      /* before a command says what it waits for */
 };
 
 struct plain {
@@ -53,6 +54,7 @@ struct plain {
     bool ends_engine; /* also one that others use */
     bool runs_on;     /* the engine, after this */
     bool has_warned;  /* that it does not */
+    bool is_calling;  /* the tracker has neither answered nor failed yet */
     bool stopped;
     bool interrupted; /* by SIGINT: the exit status says so */
     int signals;      /* signalfd */
