@@ -20,9 +20,12 @@
 #include "engine/front/version/versionname.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/store/item.h"
+#include "engine/local/update/masschange.h"
 #include "engine/local/update/trash.h"
+#include "util/bitfield.h"
 #include "util/clock.h"
 #include "util/err.h"
+#include "util/fd.h"
 #include "util/hex.h"
 #include "util/mem.h"
 #include "util/units.h"
@@ -65,7 +68,7 @@ static struct made make(unsigned number, unsigned count, unsigned changed)
     for (unsigned i = 0; i < count; i++) {
         const unsigned seed[] = {i, i < changed ? number : 0};
 
-        (void)snprintf(paths[i], sizeof *paths, "%03u/IMG_%06u.jpg", i / 500,
+        (void)snprintf(paths[i], sizeof *paths, "%03u/IMG_%06u.txt", i / 500,
                        i);
         s.files[i] = (struct manifest_source_file){
             .path = paths[i], .size = 1000 + i % 9000, .piece_count = 1};
@@ -286,6 +289,54 @@ static void find_by_hash_and_time(void **state)
     }
 }
 
+/* Whether the alarm for `v` stays open after a look at the files in `home`. */
+static bool stays_open(const struct made *old, const struct made *v,
+                       const struct bitfield *chosen)
+{
+    struct massrow row;
+    bool was_open;
+
+    massrow_load(db, &v->listing, &row);
+    was_open = row.is_open;
+    row.item.serial = v->listing.serial;
+    row.is_open = row.may_be_work = true;
+    row.since = NOON;
+    row.until = NOON + DAY;
+    memcpy(row.held.hash, old->manifest->hash, MANIFEST_HASH);
+    row.verdict.way_back = row.held;
+    assert_true(massrow_save(db, &row, was_open));
+    masschange_review(db, (struct signed_manifest){&v->listing, v->manifest},
+                      home, NULL, chosen);
+    massrow_load(db, &v->listing, &row);
+    return row.is_open;
+}
+
+/* One changed file reads as text. Ransomware may have renamed the others. */
+static void review_excuses_only_files_that_were_not_chosen(void **state)
+{
+    struct made old = make(1, 6, 6), v = make(2, 6, 6);
+    struct bitfield *chosen = bitfield_new(6);
+    char *dir = mem_join(home, "000");
+    char *first = mem_join(home, v.manifest->files[0].true_path);
+
+    (void)state;
+    hold(&old);
+    add(&old, &v);
+    hold(&v);
+    assert_int_equal(mkdir(dir, 0700), 0);
+    assert_int_equal(fd_replace_file(first, "an essay\n", 9, 0600), 0);
+    assert_true(stays_open(&old, &v, NULL));
+    bitfield_set(chosen, 0);
+    assert_false(stays_open(&old, &v, chosen));
+    bitfield_set(chosen, 1);
+    assert_true(stays_open(&old, &v, chosen));
+    free(first);
+    free(dir);
+    bitfield_free(chosen);
+    manifest_free(v.manifest);
+    manifest_free(old.manifest);
+}
+
 static int set_up(void **state)
 {
     (void)state;
@@ -315,6 +366,7 @@ int main(int argc, char **argv)
         TEST(add_many_versions_in_little_room),
         TEST(find_by_hash_and_time),
         TEST(add_many_files_in_little_room),
+        TEST(review_excuses_only_files_that_were_not_chosen),
     };
 
     if (argc > 1) {

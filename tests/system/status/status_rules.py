@@ -9,8 +9,8 @@ import shutil
 from backloglib import run_parts
 from clientlib import Client, Lab, check, make_file, run, wait_for
 from placelib import tree, wait_tracker
-from statuslib import (add_lines, jump, problems, restart, script, shell, use_jumping_clock,
-                       wait_problem, write, write_essays)
+from statuslib import (add_lines, entries, jump, problems, restart, script, shell,
+                       use_jumping_clock, wait_problem, write, write_essays)
 
 MANUAL = os.path.join(os.path.dirname(__file__), '../../../docs/status.md')
 
@@ -102,6 +102,18 @@ def copy_is_counted(lab: Lab, anna: Client, bob: Client) -> None:
     wait_for(lambda: not anna.do('status'), 'status alone to learn of his copy')
     bob.do('remove club album')
     wait_for(lambda: 'only_copy' in str(anna.do('status')), 'and of its loss')
+
+
+def only_copy_without_tracker(lab: Lab, anna: Client, bob: Client) -> None:
+    use_jumping_clock(lab, anna)
+    anna.do('upload_file %s club' % write(lab.path('album'), range(3), 1))
+    wait_for(lambda: entries(anna, 'only_copy'), 'the note')
+    lab.tracker.stop()
+    wait_for(lambda: entries(anna, 'no_tracker'), 'the loss')
+    check(not entries(anna, 'only_copy'), 'a count that may be outdated is hidden')
+    jump(anna, 73)
+    wait_problem(anna, 'no_tracker')
+    check(entries(anna, 'only_copy'), 'but not for ever')
 
 
 def login_page(lab: Lab, anna: Client, bob: Client) -> None:
@@ -237,4 +249,5 @@ def hit_on_its_first_day(lab: Lab, anna: Client, bob: Client) -> None:
 
 
 run(lambda: run_parts(quiet_week, forms, copy_is_counted, alert_programs, failed_alerts,
-                      nightly_backup, passing_mirror, dismissed, hit_on_its_first_day, login_page))
+                      nightly_backup, passing_mirror, dismissed, hit_on_its_first_day, login_page,
+                      only_copy_without_tracker))
