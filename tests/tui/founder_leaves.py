@@ -17,7 +17,7 @@ def main() -> None:
         lab.client('bob').do('join %s bob' % founder.do('invite lab')['line'])
         founder.stop()
         ann = stage.screen('ann', options=('--state-dir', founder.state))
-        ann.wait('lab')
+        ann.wait('lab', '● bob')
         ann.keys(':transfer_group lab bob', 'Enter')
         ann.wait('Hand lab over to bob')
         press_until_gone(ann, 'y', 'Hand lab over')

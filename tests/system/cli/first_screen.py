@@ -10,7 +10,7 @@ from pathlib import Path
 import meetlib
 import netlab
 from clientlib import BUILD, HomeLab, Lab, check, engine_of, make_file, run, wait_for
-from shelllib import converse, mock_systemd
+from shelllib import converse, count_words, mock_systemd
 
 README = Path(os.environ.get('srcdir', '.'), 'README.md').read_text(encoding='utf-8')
 SHARE, JOIN = re.findall(r'^p2ptui .*?(?= +#)', README, re.M)[:2]
@@ -42,7 +42,7 @@ class Person:
     def begin(self, line: str, words: int) -> str:
         said = self.type(line)
         check(said.count(']: ') == 1, 'there is one question')
-        check(len(said.split()) <= words, '%d words are at most %d' % (len(said.split()), words))
+        check(count_words(said) <= words, '%d words are at most %d' % (count_words(said), words))
         check(said.count('reboot') == 1, 'a reboot is mentioned once')
         check(engine_of(self.state), 'p2ptui runs on')
         return said

@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: MIT
 """The process p2p-meet: it outlasts a resolver's failure, writes the record that the manual
 describes, is confined, returns after a kill, and lets nobody pose as the tracker."""
-import contextlib
 import ctypes
 import hashlib
 import os
@@ -67,11 +66,7 @@ def half_pin(founder):
 
 
 def helper_in(home):
-    for pid in subprocess.check_output(['ip', 'netns', 'pids', home.space], text=True).split():
-        with contextlib.suppress(OSError):
-            if Path('/proc', pid, 'comm').read_text() == 'p2p-meet\n':
-                return int(pid)
-    return None
+    return meetlib.process_in(home, 'p2p-meet')
 
 
 def status_of(pid, field):

@@ -13,6 +13,7 @@ which is off in all other tests, is unset here. A home is its computer, a netlab
 `enter()` lets the test itself send from there.
 """
 import collections
+import contextlib
 import importlib.util
 import os
 import re
@@ -87,6 +88,15 @@ def nft(host, rules):
 def counted(host):
     found = re.findall(r'packets (\d+) bytes (\d+)', host.run('nft', 'list table ip traffic'))
     return Traffic(*(int(number) for pair in found for number in pair))
+
+
+def process_in(host, name):
+    """The pid of its process of that name, or None. Others may end during the search."""
+    for pid in host.pids():
+        with contextlib.suppress(OSError), open('/proc/%d/comm' % pid) as comm:
+            if comm.read() == name + '\n':
+                return pid
+    return None
 
 
 class Home(netlab.Host):

@@ -9,7 +9,7 @@ import select
 import struct
 import subprocess
 import termios
-from typing import Any, Dict, List, Tuple
+from typing import Any, Callable, Dict, List, Tuple
 
 from clientlib import BUILD, DEADLINE, Failure, Lab
 
@@ -22,9 +22,15 @@ def visible(output: bytes) -> str:
     return re.sub(r'[^\n]*\r(\033\[K)?', '', text)
 
 
+def count_words(said: str) -> int:
+    """Without the time that a download names only if it took a second or more."""
+    return len(re.sub(r'\s\d+\s+s,', '', said).split())
+
+
 def converse(words: List[str], cwd: str, environment: Dict[str, str],
              answers: Dict[str, Any], columns: int = 200,
-             ending: bytes = rb'\]: ', typed_ahead: str = '') -> Tuple[int, str]:
+             ending: bytes = rb'\]: ', typed_ahead: str = '',
+             render: Callable[[bytes], str] = visible) -> Tuple[int, str]:
     """Run a program on a terminal. A question gets the first answer whose key it contains,
     and each answer is given once; else it gets Enter. An answer may be a function.
     A question is a line with that `ending`."""
@@ -42,7 +48,7 @@ def converse(words: List[str], cwd: str, environment: Dict[str, str],
             try:
                 seen += os.read(master, 65536)
             except OSError:  # the program has closed the terminal
-                return process.wait(DEADLINE), visible(seen)
+                return process.wait(DEADLINE), render(seen)
             question = re.search(rb'([^\n]*(%s))' % ending, seen[answered:])
             if question:
                 answered += question.end()

@@ -39,17 +39,6 @@ def download(giver, taker, route):
     shell.stop()
 
 
-def kill_helper(client):
-    for thread in os.listdir('/proc/%d/task' % client.process.pid):
-        with open('/proc/%d/task/%s/children' % (client.process.pid, thread)) as f:
-            for pid in f.read().split():
-                with open('/proc/%s/comm' % pid) as comm:
-                    if comm.read() == 'p2p-meet\n':
-                        os.kill(int(pid), signal.SIGKILL)
-                        return
-    check(False, client.name + ' has a helper')
-
-
 def address_of_source(taker, name):
     return [p['address'] for p in taker.do('peers lab ' + name)
             if p['udp'] and p['total_down'] > 0]
@@ -66,7 +55,7 @@ def recovery(taker, name, what):
     check_time(time.monotonic() - start, 15, what)
 
 
-def troubles(net, bob, carol, block):
+def troubles(net, homes, bob, carol):
     with download(bob, carol, UDP) as name:
         wait_for_route(carol, name, UDP)
         check('bob is connected directly, over UDP' in carol.do('why lab ' + name)['reason'],
@@ -77,10 +66,10 @@ def troubles(net, bob, carol, block):
         for victim in bob, carol:
             old = address_of_source(carol, name)
             with recovery(carol, name, 'a new path after a kill at ' + victim.name):
-                kill_helper(victim)
+                os.kill(meetlib.process_in(homes[victim.name], 'p2p-meet'), signal.SIGKILL)
                 wait_for(lambda old=old: address_of_source(carol, name) not in ([], old), 'a path')
         with recovery(carol, name, 'the relay replaces a dead path'):
-            meetlib.nft(net.core, block)
+            meetlib.nft(net.core, BLOCK % ((homes['bob'].public, homes['carol'].public) * 2))
             wait_for_route(carol, name, RELAY)
         meetlib.nft(net.core, 'flush chain inet core silent')
         wait_for_route(carol, name, UDP)
@@ -116,7 +105,7 @@ def main():
                 pass
         check(meetlib.counted(homes['erin']).packets == 0, 'net.dht = off sends nothing')
         check(ann.log().count("Using BitTorrent's public DHT") == 1, 'the founder is told, once')
-        troubles(net, bob, carol, BLOCK % ((homes['bob'].public, homes['carol'].public) * 2))
+        troubles(net, homes, bob, carol)
 
 
 run(main)

@@ -2,25 +2,22 @@
 # SPDX-License-Identifier: MIT
 """Friends in other homes call a tracker behind a closed router through the DHT:
 what they see, what they are told when it fails, and how they come back."""
-import fcntl
 import filecmp
 import json
 import os
-import pty
 import re
-import select
 import signal
-import struct
-import subprocess
-import termios
-import time
+import sys
 from concurrent.futures import ThreadPoolExecutor
-from pathlib import Path
 
 import meetlib
-from clientlib import HomeLab, check, make_file, run, wait_for
+from clientlib import HomeLab, before_timeout, check, make_file, run, wait_for
 from pagelib import Computer
-from shelllib import converse
+from shelllib import converse, count_words, visible
+
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), '../../tui'))
+import screenlib  # noqa: E402
+import steps  # noqa: E402
 
 DISCLOSURE = "BitTorrent's public DHT"
 
@@ -69,7 +66,7 @@ def join_and_download(ann, bob):
     said = on_terminal(bob, sent)
     check(said.count(']: ') == 1, 'there is one question')
     check(0 <= said.find(DISCLOSURE) < said.find(']: '), 'he is told of the DHT before it')
-    check(len(said.split()) <= 60, '%d words are at most 60' % len(said.split()))
+    check(count_words(said) <= 60, '%d words are at most 60' % count_words(said))
     check(filecmp.cmp(ann.home / 'photos/1.jpg', bob.home / 'photos/1.jpg', shallow=False),
           'he has the photo')
     check(len(bob.result('p2ptui trackers')) == 1, 'the name is no second tracker')
@@ -90,42 +87,36 @@ def log_in_elsewhere(laptop, tracker, password):
     check('photos' in laptop.run('p2ptui ls friends'), 'the recovery note is enough elsewhere')
 
 
+def wait_login(person):
+    wait_for(lambda: person.result('p2ptui trackers')[0]['logged_in'], 'the session')
+
+
 def hang(ann, bob):
-    tracker, = (pid for pid in ann.host.pids()
-                if Path('/proc/%d/comm' % pid).read_text() == 'p2p-tracker\n')
+    wait_login(bob)
+    tracker = meetlib.process_in(ann.host, 'p2p-tracker')
     os.kill(tracker, signal.SIGSTOP)
     try:
-        began = time.monotonic()
-        status = bob.attempt('p2ptui create_group other').returncode
-        took = time.monotonic() - began
-        check(status == 3 and took < 15, 'a hung tracker is away before the timeout: %.1f s' % took)
+        with before_timeout(15, 'a hung tracker is away'):
+            check(bob.attempt('p2ptui create_group other').returncode == 3, 'the command fails')
     finally:
         os.kill(tracker, signal.SIGCONT)
-    wait_for(lambda: bob.result('p2ptui trackers')[0]['logged_in'], 'the tracker to be back')
+    wait_login(bob)
 
 
-def join_on_the_screen(person, line):
-    master, terminal = pty.openpty()
-    fcntl.ioctl(master, termios.TIOCSWINSZ, struct.pack('4H', 24, 80, 0, 0))
-    seen = bytearray()
-
-    def shows(text):
-        while select.select([master], [], [], 0)[0]:
-            seen.extend(os.read(master, 65536))
-        return text.encode() in seen
-    with subprocess.Popen(person.prefix + ['sh', '-c', 'exec p2ptui ' + line], cwd=person.home,
-                          env=person.environment, stdin=terminal, stdout=terminal,
-                          stderr=terminal, start_new_session=True) as process:
-        try:
-            wait_for(lambda: shows('invites you'), 'the invitation')
-            check(shows(DISCLOSURE) and shows('Calling the tracker'), 'the screen shows the steps')
-            os.write(master, b'\r')
-            wait_for(lambda: shows('') and (person.home / 'Downloads/photos/1.jpg').exists(),
-                     'the photo')
-        finally:
-            process.kill()
-            os.close(master)
-            os.close(terminal)
+def join_on_the_screen(lab, ann, person, line):
+    """A quick call would end between two frames, so nothing passes between the homes at first."""
+    core = ann.host.net.core
+    os.symlink(person.home, '%s-home' % person.home)
+    for one, other in (ann, person), (person, ann):
+        meetlib.nft(core, 'add rule inet core silent ip saddr %s ip daddr %s drop'
+                    % (one.host.public, other.host.public))
+    with screenlib.Stage(lab) as stage:
+        screen = stage.screen(person.host.name, options=[line], host=person.host)
+        screen.wait(DISCLOSURE, 'Calling the tracker')
+        meetlib.nft(core, 'flush chain inet core silent')
+        print(screen.wait('invites you', DISCLOSURE))
+        steps.press_until_gone(screen, 'Enter', 'invites you')
+        wait_for((person.home / 'Downloads/photos/1.jpg').exists, 'the photo')
 
 
 def failures(lab, net, ann):
@@ -142,7 +133,7 @@ def failures(lab, net, ann):
 
     for advised in re.findall(r"'(p2ptui .*?)'", said[0]):
         off.attempt(advised)
-    join_on_the_screen(off, line)
+    join_on_the_screen(lab, ann, off, line)
 
 
 def absence(ann, bob):
@@ -168,7 +159,20 @@ def absence(ann, bob):
     gets(bob, ann, 'moved')
 
 
+def first_command(ann, bob):
+    """His engine starts while she is off."""
+    bob.run('p2ptui quit')
+    ann.host.cable(cable=0)
+    _, raw = converse(bob.prefix + ['p2ptui', 'ls'], str(bob.home), bob.environment, {},
+                      render=bytes.decode)
+    said = visible(raw.encode())
+    print(said)
+    check('Calling the tracker' in raw and 'Calling' not in said, 'a line tells of the wait')
+    check(re.search(r'photos .* [23] copies, \d off', said), 'ls counts copies as the screen does')
+
+
 def main():
+    screenlib.require_tmux()
     with meetlib.Internet() as net, HomeLab() as lab:
         net.dht().replace_first_nodes()
         ann, bob = computer(lab, net.home('ann')), computer(lab, net.home('bob', 'double'))
@@ -177,6 +181,7 @@ def main():
         hang(ann, bob)
         failures(lab, net, ann)
         absence(ann, bob)
+        first_command(ann, bob)
 
 
 run(main)
