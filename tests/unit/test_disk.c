@@ -563,9 +563,32 @@ static void disk_submit_waits_for_room(void **state)
     finish(&f);
 }
 
+/* Without stand-ins the third job never runs. */
+static void disk_submit_while_all_workers_hang(void **state)
+{
+    static struct fixture f;
+
+    (void)state;
+    start(&f, 2);
+    for (int i = 0; i < 2; i++) {
+        submit(&f, wait_work, i, NULL, DISK_NORMAL);
+        sem_wait(&f.arrived);
+    }
+    submit(&f, work, 2, NULL, DISK_NORMAL);
+    f.wanted = 1;
+    alarm(120);
+    loop_run(f.loop, "test");
+    alarm(0);
+    assert_int_equal(f.works, 1);
+    sem_post(&f.gate);
+    sem_post(&f.gate);
+    finish(&f);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(disk_submit_while_all_workers_hang),
         cmocka_unit_test(disk_submit_runs_both_functions),
         cmocka_unit_test(disk_submit_lane_keeps_order),
         cmocka_unit_test(disk_submit_runs_in_parallel),

@@ -39,6 +39,7 @@ enum {
      * goes on while peers load at full speed. */
     FAIR_TURN = 16,
     LANE_AT_ONCE = 256,
+    STALL_MS = 2000, /* without a free worker: then others stand in */
     PAGE = 4096,
 };
 
@@ -71,6 +72,7 @@ struct disk {
     unsigned ports;
     unsigned working, most_working; /* the others are idle, or stand aside */
     unsigned aside;
+    unsigned stalls; /* each has moved all that were working to `aside` */
     unsigned idle;
     bool is_waking;        /* one of those is signalled, and wakes the next */
     unsigned thread_count; /* grows under the lock, until it is ending */
@@ -80,7 +82,9 @@ struct disk {
 struct disk_port {
     struct disk *disk;
     struct wake *wake;
-    struct disk_list done; /* under the lock */
+    struct timer *watchdog; /* runs while jobs are pending */
+    unsigned seen_turns;    /* when it was started */
+    struct disk_list done;  /* under the lock */
     struct disk_list
         batch;      /* owner thread only: done() is being called for these */
     size_t pending; /* owner thread only */
@@ -160,15 +164,20 @@ static struct disk_entry *next_entry(struct disk *d)
     return NULL;
 }
 
+static bool has_job(const struct disk *d)
+{
+    bool has = false;
+
+    for (int i = 0; i < CLASSES; i++) {
+        has |= d->queue[i].first != NULL;
+    }
+    return has;
+}
+
 /* One at a time: a burst of short jobs would wake a thread for each. */
 static void wake_worker(struct disk *d)
 {
-    bool has_job = false;
-
-    for (int i = 0; i < CLASSES; i++) {
-        has_job |= d->queue[i].first != NULL;
-    }
-    if (has_job && d->idle > 0 && !d->is_waking &&
+    if (has_job(d) && d->idle > 0 && !d->is_waking &&
         d->working < d->most_working) {
         d->is_waking = true;
         pthread_cond_signal(&d->work_to_do);
@@ -279,6 +288,22 @@ static void run_lane(struct disk *d, struct disk_entry *e)
 }
 
 static _Thread_local struct disk *own; /* the worker's */
+static _Thread_local unsigned seen_stalls;
+
+static void begin_working(struct disk *d)
+{
+    d->working++;
+    seen_stalls = d->stalls;
+}
+
+static void end_working(struct disk *d)
+{
+    if (seen_stalls == d->stalls) {
+        d->working--;
+    } else {
+        d->aside--;
+    }
+}
 
 bool disk_is_ending(void)
 {
@@ -295,10 +320,10 @@ static void *worker(void *arg)
     for (;;) {
         e = d->working < d->most_working ? next_entry(d) : NULL;
         if (e != NULL) {
-            d->working++;
+            begin_working(d);
             wake_worker(d);
             (e->job.work_all != NULL ? run_lane : run)(d, e);
-            d->working--;
+            end_working(d);
         } else if (atomic_load(&d->is_ending)) {
             break;
         } else {
@@ -339,17 +364,22 @@ static void start_workers(struct disk *d, unsigned count)
     }
 }
 
+/* Let spare threads stand in for `count` workers. Under the lock. */
+static void replace_workers(struct disk *d, unsigned count)
+{
+    d->aside += count;
+    if (d->aside <= THREADS_SPARE_MAX && !atomic_load(&d->is_ending)) {
+        start_workers(d, d->most_working + d->aside);
+    }
+    wake_worker(d);
+}
+
 void disk_step_aside(void)
 {
     if (own != NULL) {
         pthread_mutex_lock(&own->lock);
-        own->working--;
-        own->aside++;
-        if (own->aside <= THREADS_SPARE_MAX && !disk_is_ending() &&
-            own->thread_count < own->most_working + own->aside) {
-            start_workers(own, own->most_working + own->aside);
-        }
-        wake_worker(own);
+        end_working(own);
+        replace_workers(own, 1);
         pthread_mutex_unlock(&own->lock);
     }
 }
@@ -358,7 +388,7 @@ void disk_step_back(void)
 {
     if (own != NULL) {
         pthread_mutex_lock(&own->lock);
-        own->working++;
+        begin_working(own);
         own->aside--;
         pthread_mutex_unlock(&own->lock);
     }
@@ -474,12 +504,34 @@ static void on_wake(void *arg)
         }
         job = e->job;
         free(e);
-        p->pending--;
+        if (--p->pending == 0) {
+            timer_stop(p->watchdog);
+        }
         job.done(job.arg);
         if (!is_gone && p->pending == 0 && p->on_idle != NULL) {
             p->on_idle(p->on_idle_arg);
         }
     }
+}
+
+/* A disk that hangs must not keep all workers from the other disks. */
+static void on_watchdog(void *port)
+{
+    struct disk_port *p = port;
+    struct disk *d = p->disk;
+
+    pthread_mutex_lock(&d->lock);
+    if (d->turns == p->seen_turns && d->working >= d->most_working &&
+        has_job(d)) {
+        const unsigned stalled = d->working;
+
+        d->working = 0;
+        d->stalls++;
+        replace_workers(d, stalled);
+    }
+    p->seen_turns = d->turns;
+    pthread_mutex_unlock(&d->lock);
+    timer_start(p->watchdog, STALL_MS);
 }
 
 struct disk_port *disk_port_new(struct disk *d, struct loop *l)
@@ -488,6 +540,7 @@ struct disk_port *disk_port_new(struct disk *d, struct loop *l)
 
     p->disk = d;
     p->wake = wake_new(l, on_wake, p);
+    p->watchdog = timer_new(l, on_watchdog, p);
     pthread_mutex_lock(&d->lock);
     d->ports++;
     pthread_mutex_unlock(&d->lock);
@@ -505,6 +558,7 @@ void disk_port_free(struct disk_port *p)
     }
     d = p->disk;
     wake = p->wake;
+    timer_free(p->watchdog);
     if (p->is_gone != NULL) {
         *p->is_gone = true;
     }
@@ -547,8 +601,11 @@ void disk_submit(struct disk_port *p, const struct disk_job *job)
     assert((unsigned)job->class < CLASSES);
     e->job = *job;
     e->port = p;
-    p->pending++;
     pthread_mutex_lock(&d->lock);
+    if (p->pending++ == 0) {
+        p->seen_turns = d->turns;
+        timer_start(p->watchdog, STALL_MS);
+    }
     p->entries++;
     atomic_fetch_add(&d->bytes, job->bytes);
     if (job->lane != NULL) {
