@@ -311,11 +311,11 @@ static const char *trash_tree(void)
 
 static int restore(const char *path, const char *to)
 {
-    char *where;
-    int rv = trash_restore(db, at(path), to ? at(to) : NULL, &where,
-                           &(unsigned){0}, NULL);
+    struct trash_choice c;
+    int rv = trash_choose(db, at(path), to ? at(to) : NULL, &c, NULL);
 
-    free(where);
+    rv = rv < 0 ? rv : trash_restore(db, c.files, c.count, NULL);
+    trash_choice_close(&c);
     return rv;
 }
 

@@ -192,20 +192,21 @@ static size_t count_trash(void)
 static void assert_rescued(uint64_t offset)
 {
     char *from = mem_join(home, r->staging), *to = mem_join(home, "back");
-    char *where = NULL, *notice = storage_update_take_notice(s);
+    struct trash_choice c;
+    char *notice = storage_update_take_notice(s);
     char text[5] = "";
     int fd;
 
     assert_int_equal(count_trash(), 1);
     assert_non_null(notice);
-    assert_int_equal(trash_restore(db, from, to, &where, &(unsigned){0}, NULL),
-                     0);
+    assert_int_equal(trash_choose(db, from, to, &c, NULL), 0);
+    assert_int_equal(trash_restore(db, c.files, c.count, NULL), 0);
     fd = open(to, O_RDONLY);
     assert_int_equal(pread(fd, text, 4, (off_t)offset), 4);
     assert_string_equal(text, "mine");
     close(fd);
     free(notice);
-    free(where);
+    trash_choice_close(&c);
     free(from);
     free(to);
 }

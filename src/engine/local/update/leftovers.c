@@ -12,6 +12,7 @@
 
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/guard.h"
+#include "engine/local/disk/keylock.h"
 #include "engine/local/disk/move.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/store/itemrecord.h"
@@ -31,6 +32,7 @@ struct leftovers {
     int dir;
     struct map *downloaded, *kept; /* sets of paths */
     char *trash;                   /* made and locked for the first file */
+    struct keylock lock;
     int trash_fd;
     unsigned trashed;
 };
@@ -97,7 +99,7 @@ static int open_trash(struct leftovers *l)
     if (l->trash == NULL) {
         int rv;
 
-        trash_lock();
+        trash_lock(&l->lock, l->item->directory, l->item->name);
         rv = trash_make(l->db, l->item, &l->trash, NULL);
         rv = rv == 0 ? profiledb_flush(l->db, NULL) : rv;
         l->trash_fd = rv == 0 ? trash_open(l->trash, l->item->directory) : -1;
@@ -106,11 +108,11 @@ static int open_trash(struct leftovers *l)
     return l->trash_fd;
 }
 
-static void close_trash(const struct leftovers *l)
+static void close_trash(struct leftovers *l)
 {
     if (l->trash != NULL) {
         trash_settle(l->db, l->trash);
-        trash_unlock();
+        keylock_release(&l->lock);
         fd_close(l->trash_fd);
         free(l->trash);
     }

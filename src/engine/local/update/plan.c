@@ -16,6 +16,7 @@
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/extras.h"
 #include "engine/local/disk/guard.h"
+#include "engine/local/disk/keylock.h"
 #include "engine/local/disk/move.h"
 #include "engine/local/disk/sidecar.h"
 #include "engine/local/disk/writer.h"
@@ -726,13 +727,14 @@ int plan_run(struct profiledb *db, const struct item_record *old,
              const struct buf *steps, struct err *e)
 {
     char date[TRASH_DATE_MAX], *trash = NULL;
+    struct keylock lock;
     struct execution r;
     uint8_t copy[ITEM_COPY_KEY];
     struct buf plan;
     int rv;
 
     item_copy_key(old, copy);
-    trash_lock();
+    trash_lock(&lock, old->directory, old->name);
     trash_today(date);
     rv = open_place(&r, old->directory, NULL,
                     (struct unpack){buf_head(steps), buf_length(steps), false},
@@ -749,7 +751,7 @@ int plan_run(struct profiledb *db, const struct item_record *old,
         rv = profiledb_flush(db, e);
     }
     rv = rv == 0 ? carry_out(db, copy, &r, &plan, e) : rv;
-    trash_unlock();
+    keylock_release(&lock);
     close_place(&r);
     buf_close(&plan);
     free(trash);
@@ -790,19 +792,30 @@ static int continue_plan(struct profiledb *db, const uint8_t *copy,
     return rv;
 }
 
+/* The plan names its lock, and may be finished or replaced during the wait. */
 static int resume(struct profiledb *db, const uint8_t *copy, struct err *e)
 {
-    struct buf plan;
+    struct keylock lock;
+    struct buf seen, plan;
     int rv;
 
+    buf_init(&seen, PACK_MAX);
     buf_init(&plan, PACK_MAX);
-    trash_lock();
-    rv = load(db, copy, ITEM_PLAN, &plan, e);
-    if (rv == 0 && buf_length(&plan) > 0) {
-        rv = continue_plan(db, copy, &plan, e);
+    rv = load(db, copy, ITEM_PLAN, &seen, e);
+    if (rv == 0 && buf_length(&seen) > 0) {
+        struct unpack u = {buf_head(&seen), buf_length(&seen), false};
+
+        (void)unpack_text(&u);
+        trash_lock_place(&lock, db, unpack_text(&u));
+        rv = load(db, copy, ITEM_PLAN, &plan, e);
+        if (rv == 0 && buf_length(&plan) == buf_length(&seen) &&
+            memcmp(buf_head(&plan), buf_head(&seen), buf_length(&plan)) == 0) {
+            rv = continue_plan(db, copy, &plan, e);
+        }
+        keylock_release(&lock);
     }
-    trash_unlock();
     buf_close(&plan);
+    buf_close(&seen);
     return rv;
 }
 

@@ -382,7 +382,7 @@ static int apply_staged(struct storage *s, struct err *e)
     const int rv = storage_finish(s, e);
 
     if (s->update->trashed_at != NULL) {
-        trash_recount(s->update->db);
+        trash_recount(s->update->db, s->path);
     }
     return rv == 0 && !storage_update_is_done(s) ? refuse_changed(s, e) : rv;
 }

@@ -6,7 +6,6 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
-#include <pthread.h>
 #include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -15,9 +14,11 @@
 #include <unistd.h>
 
 #include "crypto/random.h"
+#include "crypto/sha256.h"
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/disk/exclusion.h"
+#include "engine/local/disk/keylock.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
@@ -40,7 +41,6 @@ enum {
     AWAY_S = 30 * DAY_S, /* then a disk does not come back */
 };
 
-static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static atomic_uint keep_days = 30;
 static atomic_bool is_yielding, keeps_all;
 
@@ -58,20 +58,6 @@ bool trash_keeps_nothing(void)
 void trash_set_yielding(bool lets_oldest_go)
 {
     atomic_store(&is_yielding, lets_oldest_go);
-}
-
-void trash_lock(void)
-{
-    if (pthread_mutex_trylock(&lock) != 0) {
-        disk_step_aside();
-        pthread_mutex_lock(&lock);
-        disk_step_back();
-    }
-}
-
-void trash_unlock(void)
-{
-    pthread_mutex_unlock(&lock);
 }
 
 /* ---- Rows --------------------------------------------------------------- */
@@ -132,13 +118,18 @@ struct bins trash_load(struct profiledb *db, const char *prefix)
     return list;
 }
 
+static void close_bin(const struct bin *b)
+{
+    free(b->place);
+    free(b->home);
+    free(b->group);
+    free(b->name);
+}
+
 void trash_free_bins(struct bins list)
 {
     for (size_t i = 0; i < list.count; i++) {
-        free(list.all[i].place);
-        free(list.all[i].home);
-        free(list.all[i].group);
-        free(list.all[i].name);
+        close_bin(&list.all[i]);
     }
     free(list.all);
 }
@@ -159,6 +150,79 @@ const char *trash_below(const char *path, const char *top)
 static int64_t until(const struct bin *b)
 {
     return b->time_ms / 1000 + (int64_t)atomic_load(&keep_days) * DAY_S;
+}
+
+/* Without the bins of copies that lie apart from `path`, whose disks may hang.
+ */
+static struct bins load_near(struct profiledb *db, const char *path)
+{
+    struct bins list = trash_load(db, "");
+    size_t count = 0;
+
+    for (struct bin *b = list.all; b < list.all + list.count; b++) {
+        char *copy = *path != '\0' ? trash_roots_find_copy(db, b) : NULL;
+
+        if (copy == NULL || trash_below(path, copy) != NULL ||
+            trash_below(copy, path) != NULL ||
+            trash_below(path, b->place) != NULL) {
+            list.all[count++] = *b;
+        } else {
+            close_bin(b);
+        }
+        free(copy);
+    }
+    list.count = count;
+    return list;
+}
+
+/* ---- Locks -------------------------------------------------------------- */
+
+void trash_lock(struct keylock *l, const char *home, const char *name)
+{
+    char *path = mem_join(home, name);
+    uint8_t key[SHA256_SIZE];
+
+    sha256_digest(path, strlen(path), key);
+    free(path);
+    keylock_take(l, key);
+}
+
+void trash_lock_place(struct keylock *l, struct profiledb *db,
+                      const char *place)
+{
+    struct bins list = trash_load(db, place);
+
+    if (list.count == 1) {
+        trash_lock(l, list.all->home, list.all->name);
+    } else {
+        trash_lock(l, place, "");
+    }
+    trash_free_bins(list);
+}
+
+/* Lock a listed bin, and read its row again. False, with no lock, if it is
+ * gone. */
+static bool lock_bin(struct keylock *l, struct profiledb *db, struct bin *b)
+{
+    struct bins now;
+    bool has_moved;
+
+    trash_lock(l, b->home, b->name);
+    now = trash_load(db, b->place);
+    if (now.count != 1) {
+        keylock_release(l);
+        trash_free_bins(now);
+        return false;
+    }
+    has_moved = strcmp(b->home, now.all->home) != 0;
+    mem_set_string(&b->home, now.all->home);
+    b->bytes = now.all->bytes;
+    trash_free_bins(now);
+    if (has_moved) {
+        keylock_release(l);
+        return lock_bin(l, db, b);
+    }
+    return true;
 }
 
 /* ---- Directories -------------------------------------------------------- */
@@ -300,7 +364,7 @@ static void forget(struct profiledb *db, struct bin *b)
 }
 
 /* The user may have deleted some of it. */
-void trash_count(struct profiledb *db, struct bin *b)
+static void trash_count(struct profiledb *db, struct bin *b)
 {
     uint64_t bytes = walk(b, AT_FDCWD, b->place, "", NULL);
 
@@ -308,6 +372,16 @@ void trash_count(struct profiledb *db, struct bin *b)
         b->bytes = bytes;
         save(db, b);
     }
+}
+
+void trash_count_place(struct profiledb *db, const char *place)
+{
+    struct bins list = trash_load(db, place);
+
+    if (list.count == 1) {
+        trash_count(db, list.all);
+    }
+    trash_free_bins(list);
 }
 
 static void settle(struct profiledb *db, struct bin *b)
@@ -437,11 +511,10 @@ uint64_t trash_make_room(struct profiledb *db, const char *directory,
                          const char *disk, uint64_t bytes)
 {
     uint64_t freed = 0, left = 0;
-    struct bins list;
+    struct bins list = trash_load(db, "");
+    struct keylock lock;
     struct stat x, y;
 
-    trash_lock();
-    list = trash_load(db, "");
     for (struct bin *b = list.all; b < list.all + list.count; b++) {
         if (directory != NULL ? trash_below(b->home, directory) == NULL
                               : stat(disk, &x) < 0 || stat(b->place, &y) < 0 ||
@@ -450,12 +523,15 @@ uint64_t trash_make_room(struct profiledb *db, const char *directory,
         }
         if (freed < bytes && atomic_load(&is_yielding)) {
             freed += b->bytes;
+            if (!lock_bin(&lock, db, b)) {
+                continue;
+            }
             delete_bin(db, b, NULL);
+            keylock_release(&lock);
             freed -= freed < b->bytes ? freed : b->bytes;
         }
         left += b->bytes;
     }
-    trash_unlock();
     trash_free_bins(list);
     return left;
 }
@@ -474,39 +550,47 @@ bool trash_is_expired(int64_t since_ms)
     return trash_clock_agreed() >= until(&(struct bin){.time_ms = since_ms});
 }
 
-void trash_expire(struct profiledb *db)
+static void expire_near(struct profiledb *db, const char *path)
 {
     struct map *held = map_new();
-    struct bins list;
+    struct bins list = load_near(db, path);
+    struct keylock lock;
 
-    trash_lock();
-    list = trash_load(db, "");
     if (list.count > 0) {
         (void)trash_clock_stamp(db);
     }
     for (size_t i = 0; i < list.count && !disk_is_ending(); i++) {
+        if (!lock_bin(&lock, db, &list.all[i])) {
+            continue;
+        }
         if (trash_keeps_nothing() ||
             trash_clock_agreed() >= until(&list.all[i])) {
             delete_bin(db, &list.all[i], atomic_load(&keeps_all) ? NULL : held);
         } else if (access(list.all[i].place, F_OK) < 0) {
             trash_count(db, &list.all[i]);
         }
+        keylock_release(&lock);
     }
-    trash_unlock();
     trash_free_bins(list);
     trash_roots_free_cache(held);
 }
 
-void trash_recount(struct profiledb *db)
+void trash_expire(struct profiledb *db)
 {
-    struct bins list;
+    expire_near(db, "");
+}
 
-    trash_lock();
-    list = trash_load(db, "");
+void trash_recount(struct profiledb *db, const char *path)
+{
+    struct bins list = load_near(db, path);
+    struct keylock lock;
+
     for (size_t i = 0; i < list.count; i++) {
-        trash_count(db, &list.all[i]);
+        if (lock_bin(&lock, db, &list.all[i])) {
+            trash_count(db, &list.all[i]);
+            keylock_release(&lock);
+        }
     }
-    trash_unlock();
     trash_free_bins(list);
 }
 
@@ -519,19 +603,22 @@ static int by_path(const void *a, const void *b)
     return strcmp(x->path, y->path);
 }
 
-void trash_list(struct profiledb *db, struct rows *out)
+void trash_list_near(struct profiledb *db, const char *path, struct rows *out)
 {
     struct map *held = map_new();
+    struct keylock lock;
     struct bins list;
 
-    trash_expire(db);
-    trash_lock();
-    list = trash_load(db, "");
+    expire_near(db, path);
+    list = load_near(db, path);
     rows_init(out, ROWS_TRASH);
     for (size_t i = list.count; i-- > 0;) {
         struct bin *b = &list.all[i];
         size_t first = out->count;
 
+        if (!lock_bin(&lock, db, b)) {
+            continue;
+        }
         follow_copy(db, b);
         trash_count(db, b);
         (void)walk(b, AT_FDCWD, b->place, "", out);
@@ -540,14 +627,19 @@ void trash_list(struct profiledb *db, struct rows *out)
             (void)trash_roots_mark_held(db, b, held, out, first);
         }
         (void)trash_roots_mark_work(db, b, out, first);
+        keylock_release(&lock);
         if (out->count > first) {
             qsort(rows_at(out, first), out->count - first,
                   sizeof(struct row_trash), by_path);
         }
     }
-    trash_unlock();
     trash_free_bins(list);
     trash_roots_free_cache(held);
+}
+
+void trash_list(struct profiledb *db, struct rows *out)
+{
+    trash_list_near(db, "", out);
 }
 
 /* False when nothing of it is at or below `e->path`. */
@@ -595,16 +687,17 @@ static bool empty_bin(struct profiledb *db, struct bin *b,
 void trash_empty(struct profiledb *db, struct trash_emptying *e)
 {
     bool is_known = e->path[0] == '\0';
-    struct bins list;
+    struct bins list = load_near(db, e->path);
+    struct keylock lock;
 
     rows_init(e->spared, ROWS_TRASH);
-    trash_lock();
-    list = trash_load(db, "");
     for (size_t i = list.count; i-- > 0;) {
-        follow_copy(db, &list.all[i]);
-        is_known |= empty_bin(db, &list.all[i], e);
+        if (lock_bin(&lock, db, &list.all[i])) {
+            follow_copy(db, &list.all[i]);
+            is_known |= empty_bin(db, &list.all[i], e);
+            keylock_release(&lock);
+        }
     }
-    trash_unlock();
     trash_free_bins(list);
     if (!is_known) {
         (void)err_set(e->err, P2P_ENOENT, _("%s is not in the trash"), e->path);

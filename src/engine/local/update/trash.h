@@ -15,11 +15,13 @@
 #define P2P_ENGINE_TRASH_H
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
 struct buf;
 struct err;
 struct item_record;
+struct keylock;
 struct profiledb;
 struct rows;
 
@@ -42,19 +44,39 @@ uint64_t trash_make_room(struct profiledb *db, const char *directory,
 void trash_start(struct profiledb *db, bool has_history);
 bool trash_is_expired(int64_t since_ms);
 void trash_expire(struct profiledb *db);
-void trash_recount(struct profiledb *db); /* after files were moved out */
+
+/* After files were moved out to the copy at `path`. */
+void trash_recount(struct profiledb *db, const char *path);
 
 /* ROWS_TRASH, newest first. */
 void trash_list(struct profiledb *db, struct rows *out);
 
-/* Bring back the newest file that was at `path` or lies there in the trash, or
- * all below it. Nothing is overwritten. `to` may be NULL; free() `*where`.
- * `*older` counts the contents of those files that stay. */
-int trash_restore(struct profiledb *db, const char *path, const char *to,
-                  char **where, unsigned *older, struct err *e);
+/* The files that a `restore` brings back. */
+struct trash_choice {
+    struct trash_return {
+        char *place;       /* in the trash */
+        char *path;        /* where it goes */
+        size_t top_length; /* links are followed only in so much of `path` */
+        char *bin;         /* the directory of its update */
+    } * files;
+    size_t count;
+    char *where;    /* the path of them all */
+    unsigned older; /* contents of those files that stay */
+};
+
+/* Choose the newest file that was at `path` or lies there in the trash, or all
+ * below it. `to` may be NULL. trash_choice_close() follows in any case. */
+int trash_choose(struct profiledb *db, const char *path, const char *to,
+                 struct trash_choice *out, struct err *e);
+void trash_choice_close(struct trash_choice *c); /* any thread */
+
+/* Nothing is overwritten. Returns the first error; the other files move all the
+ * same. Needs the lock of the copy that they go into. */
+int trash_restore(struct profiledb *db, const struct trash_return *files,
+                  size_t count, struct err *e);
 
 struct trash_emptying {
-    const char *path; /* as for trash_restore(); "": all */
+    const char *path; /* as for trash_choose(); "": all */
     bool takes_own;   /* also what is of no version */
     uint64_t freed;
     struct rows *spared; /* ROWS_TRASH */
@@ -68,10 +90,15 @@ typedef void (*trash_root_cb)(void *arg, const uint8_t *root, const char *place,
 void trash_each_root(struct profiledb *db, const struct item_record *r,
                      trash_root_cb found, void *arg);
 
-/* ---- Filling it, between trash_lock() and trash_unlock() ----------------- */
+/* ---- Filling it, under its lock ------------------------------------------ */
 
-void trash_lock(void);
-void trash_unlock(void);
+/* Lock what the item `name` in the directory `home` has in the trash, until
+ * keylock_release(). The expiry has no lock of the copy, and needs this one. */
+void trash_lock(struct keylock *l, const char *home, const char *name);
+
+/* The same for the copy that has made the directory `place`. */
+void trash_lock_place(struct keylock *l, struct profiledb *db,
+                      const char *place);
 
 enum { TRASH_DATE_MAX = 16 };
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* trash_internal: what the files of the trash share; under trash_lock(). */
+/* trash_internal: what the files of the trash share. A bin changes only
+ * under trash_lock(). */
 #ifndef P2P_ENGINE_TRASH_INTERNAL_H
 #define P2P_ENGINE_TRASH_INTERNAL_H
 
@@ -26,7 +27,10 @@ struct bins {
 
 struct bins trash_load(struct profiledb *db, const char *prefix);
 void trash_free_bins(struct bins list);
-void trash_count(struct profiledb *db, struct bin *b);
+void trash_count_place(struct profiledb *db, const char *place);
+
+/* trash_list() without the bins of copies that lie apart from `path`. */
+void trash_list_near(struct profiledb *db, const char *path, struct rows *out);
 
 /* What follows `top` in a path at or below it: "" or "/...". Else NULL. */
 const char *trash_below(const char *path, const char *top);
@@ -59,6 +63,10 @@ bool trash_roots_is_published(const struct trash_roots *roots,
 void trash_roots_thin(struct profiledb *db, const struct bin *b,
                       void (*on_thinned)(struct profiledb *db,
                                          const char *place));
+
+/* The path of its copy, for free(). NULL if that has no row there, and so may
+ * have moved. Reads only the database. */
+char *trash_roots_find_copy(struct profiledb *db, const struct bin *b);
 
 /* If its copy was renamed or is mounted elsewhere, `b` gets the present paths,
  * and the result is true. Its own row is left to the caller. */

@@ -12,6 +12,7 @@
 
 #include "engine/local/disk/attributes.h"
 #include "engine/local/disk/beneath.h"
+#include "engine/local/disk/keylock.h"
 #include "engine/local/disk/move.h"
 #include "engine/local/store/place.h"
 #include "engine/local/update/trash.h"
@@ -80,31 +81,56 @@ static int bring_back(const char *place, const char *top, const char *path,
     return rv;
 }
 
+int trash_restore(struct profiledb *db, const struct trash_return *files,
+                  size_t count, struct err *e)
+{
+    int rv = 0;
+
+    for (size_t i = 0; i < count;) {
+        const char *bin = files[i].bin;
+        struct keylock lock;
+
+        trash_lock_place(&lock, db, bin);
+        for (; i < count && strcmp(files[i].bin, bin) == 0; i++) {
+            const struct trash_return *f = &files[i];
+            char *top =
+                mem_strndup(f->path, f->top_length > 0 ? f->top_length : 1);
+            const int one = bring_back(
+                f->place, top, f->path + f->top_length + 1, rv == 0 ? e : NULL);
+
+            rv = rv == 0 ? one : rv;
+            free(top);
+        }
+        trash_count_place(db, bin);
+        keylock_release(&lock);
+    }
+    return rv;
+}
+
 /* Rows come newest first, so the search goes on where the last one ended. */
-static size_t home_length(struct bins *list, const struct row_trash *row)
+static const struct bin *find_bin(struct bins *list,
+                                  const struct row_trash *row)
 {
     for (size_t n = 0; n < list->count; n++) {
         if (trash_below(row->place, list->all[list->last].place) != NULL) {
-            return strlen(list->all[list->last].home);
+            return &list->all[list->last];
         }
         list->last = (list->last > 0 ? list->last : list->count) - 1;
     }
-    return 0;
+    return NULL;
 }
 
-static int restore_row(struct bins *list, const struct row_trash *row,
-                       const char *to, const char *rest, struct err *e)
+static void add_file(struct trash_choice *c, const struct bin *b,
+                     const struct row_trash *row, const char *to,
+                     const char *rest)
 {
-    char *path =
-        to != NULL ? mem_printf("%s%s", to, rest) : mem_strdup(row->path);
-    size_t cut =
-        to != NULL ? (size_t)(strrchr(to, '/') - to) : home_length(list, row);
-    int rv;
-
-    path[cut] = '\0';
-    rv = bring_back(row->place, cut > 0 ? path : "/", path + cut + 1, e);
-    free(path);
-    return rv;
+    c->files[c->count++] = (struct trash_return){
+        .place = mem_strdup(row->place),
+        .path =
+            to != NULL ? mem_printf("%s%s", to, rest) : mem_strdup(row->path),
+        .top_length =
+            to != NULL ? (size_t)(strrchr(to, '/') - to) : strlen(b->home),
+        .bin = mem_strdup(b->place)};
 }
 
 /* As with mv, a directory that exists takes it under its old name. */
@@ -172,53 +198,72 @@ static int refuse_unknown(const struct rows *rows, const char *path,
     return err_set(e, P2P_ENOENT, _("%s is not in the trash"), path);
 }
 
-int trash_restore(struct profiledb *db, const char *path, const char *to,
-                  char **where, unsigned *older, struct err *e)
+static void choose_among(struct profiledb *db, const struct rows *rows,
+                         const char *path, const char *to,
+                         struct trash_choice *out)
 {
-    char *typed = mem_strndup(path, (size_t)(trash_below(path, path) - path));
-    char *target;
+    char *typed = respell(
+        rows, mem_strndup(path, (size_t)(trash_below(path, path) - path)));
+    char *target = to != NULL && *typed != '\0' ? destination(typed, to) : NULL;
     struct map *seen = map_new();
-    struct bins list;
-    struct rows rows;
-    int rv = 0;
+    struct bins list = trash_load(db, "");
 
-    *older = 0;
-    trash_list(db, &rows);
-    list = trash_load(db, "");
-    typed = respell(&rows, typed);
-    target = to != NULL && *typed != '\0' ? destination(typed, to) : NULL;
-    *where = mem_strdup(target);
-    trash_lock();
-    for (size_t i = 0; i < rows.count && *typed != '\0'; i++) {
-        struct row_trash *row = rows_at(&rows, i);
+    *out = (struct trash_choice){
+        .files = mem_calloc(rows->count + 1, sizeof *out->files),
+        .where = mem_strdup(target)};
+    for (size_t i = 0; i < rows->count && *typed != '\0'; i++) {
+        struct row_trash *row = rows_at(rows, i);
+        const struct bin *b = find_bin(&list, row);
         const char *rest = trash_below(row->path, typed);
         char *place = mem_strdup(row->place);
-        int one;
 
         (void)place_resolve_parents(&place);
         rest = strcmp(place, typed) == 0 ? "" : rest;
         free(place);
-        if (rest == NULL || map_put_text(seen, row->path, row) != NULL) {
-            *older += rest != NULL;
+        if (rest == NULL || b == NULL) {
             continue;
         }
-        if (*where == NULL) {
-            *where = mem_strdup(*rest == '\0' ? row->path : typed);
+        if (map_put_text(seen, row->path, row) != NULL) {
+            out->older++;
+            continue;
         }
-        one = restore_row(&list, row, target, rest, rv == 0 ? e : NULL);
-        rv = rv == 0 ? one : rv;
+        if (out->where == NULL) {
+            out->where = mem_strdup(*rest == '\0' ? row->path : typed);
+        }
+        add_file(out, b, row, target, rest);
     }
-    for (size_t i = 0; i < list.count; i++) {
-        trash_count(db, &list.all[i]);
-    }
-    trash_unlock();
-    if (map_count(seen) == 0) {
-        rv = refuse_unknown(&rows, path, e);
-    }
-    rows_close(&rows);
     trash_free_bins(list);
     map_free(seen, NULL);
     free(target);
     free(typed);
+}
+
+int trash_choose(struct profiledb *db, const char *path, const char *to,
+                 struct trash_choice *out, struct err *e)
+{
+    struct rows rows;
+    int rv;
+
+    trash_list_near(db, path, &rows);
+    choose_among(db, &rows, path, to, out);
+    if (out->count == 0) { /* the copy's own path may be spelled otherwise */
+        trash_choice_close(out);
+        rows_close(&rows);
+        trash_list(db, &rows);
+        choose_among(db, &rows, path, to, out);
+    }
+    rv = out->count == 0 ? refuse_unknown(&rows, path, e) : 0;
+    rows_close(&rows);
     return rv;
+}
+
+void trash_choice_close(struct trash_choice *c)
+{
+    for (size_t i = 0; i < c->count; i++) {
+        free(c->files[i].place);
+        free(c->files[i].path);
+        free(c->files[i].bin);
+    }
+    free(c->files);
+    free(c->where);
 }

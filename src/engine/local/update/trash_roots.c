@@ -489,6 +489,31 @@ static char *find_old_name(const struct trash_roots *roots, const struct bin *b,
     return mem_strndup(any->file.path, strcspn(any->file.path, "/"));
 }
 
+char *trash_roots_find_copy(struct profiledb *db, const struct bin *b)
+{
+    struct trash_roots *roots = trash_roots_load(db, b);
+    uint8_t copy[INDEX_HASH], *row = NULL;
+    char *name = find_old_name(roots, b, copy);
+    char *path = name != NULL ? mem_join(b->home, name) : mem_strdup(b->home);
+
+    if (name != NULL) {
+        indexrow_copy_key(&(struct index_row){.group_id = roots->group_id,
+                                              .by = roots->by,
+                                              .name = b->name,
+                                              .directory = b->home,
+                                              .file_name = name},
+                          copy);
+        if (profiledb_get(db, PROFILEDB_ITEMS, copy, sizeof copy, &row,
+                          &(size_t){0}) < 0) {
+            mem_set_string(&path, NULL);
+        }
+    }
+    free(row);
+    free(name);
+    trash_roots_free(roots);
+    return path;
+}
+
 static void save_as(struct profiledb *db, const struct trash_roots *roots,
                     const struct bin *moved, const char *name)
 {

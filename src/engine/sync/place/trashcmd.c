@@ -4,10 +4,14 @@
 #include "engine/sync/place/trashcmd.h"
 
 #include <stdlib.h>
+#include <string.h>
 
+#include "engine/core/state/copylock.h"
 #include "engine/core/state/task.h"
+#include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/update/trash.h"
+#include "engine/sync/transfer/transfer_pool.h"
 #include "msgq/command.h"
 #include "msgq/event.h"
 #include "util/err.h"
@@ -19,8 +23,12 @@ struct trash_job {
     struct task task;
     struct profiledb *db;
     struct event *reply;
-    unsigned older; /* contents that a restore has passed over */
     struct err err;
+
+    /* Of `restore`, which moves files[first..end) into one copy at a time. */
+    struct trash_choice choice;
+    size_t first, end;
+    struct copylock lock;
 };
 
 static void list_work(void *arg)
@@ -53,23 +61,13 @@ static void empty_work(void *arg)
                                 units_size(e.freed, size));
 }
 
-static void restore_work(void *arg)
-{
-    struct trash_job *j = arg;
-    char *where;
-
-    j->err.code =
-        trash_restore(j->db, j->task.command->path, j->task.command->text,
-                      &where, &j->older, &j->err);
-    rows_init(&j->reply->rows, ROWS_FIELDS);
-    core_add_field(&j->reply->rows, "path", _("Path"),
-                   where != NULL ? where : "");
-    free(where);
-}
-
 static void job_clear(void *arg)
 {
-    event_free(((struct trash_job *)arg)->reply);
+    struct trash_job *j = arg;
+
+    copylock_release(&j->lock);
+    trash_choice_close(&j->choice);
+    event_free(j->reply);
 }
 
 static const struct task_type trash_task = {.size = sizeof(struct trash_job),
@@ -79,19 +77,91 @@ static void job_done(void *arg)
 {
     struct trash_job *j = arg;
 
-    if (j->older > 0) {
+    if (j->choice.older > 0) {
         core_warn(j->task.core, j->task.command->request, "older_in_trash",
                   NULL,
                   _("Only the newest content of each file is restored; older "
                     "ones in the trash: %u. Repeat 'restore' to another place "
                     "for the next older, or see 'versions'"),
-                  j->older);
+                  j->choice.older);
     }
     if (j->err.code < 0) {
         task_end(&j->task, j->err.code, j->err.text);
     } else {
         task_end_with(&j->task, 0, j->reply->text, &j->reply->rows);
     }
+}
+
+static void choose_work(void *arg)
+{
+    struct trash_job *j = arg;
+
+    j->err.code = trash_choose(j->db, j->task.command->path,
+                               j->task.command->text, &j->choice, &j->err);
+    rows_init(&j->reply->rows, ROWS_FIELDS);
+    core_add_field(&j->reply->rows, "path", _("Path"),
+                   j->choice.where != NULL ? j->choice.where : "");
+}
+
+static void restore_work(void *arg)
+{
+    struct trash_job *j = arg;
+    struct err e = {0};
+
+    e.code =
+        trash_restore(j->db, j->choice.files + j->first, j->end - j->first, &e);
+    if (j->err.code == 0) {
+        j->err = e;
+    }
+}
+
+/* The innermost copy that a chosen file goes into, or NULL. */
+static const struct index_row *find_copy(const struct trash_job *j, size_t file)
+{
+    char *directory = mem_strdup(j->choice.files[file].path), *slash;
+    const struct index_row *row = NULL;
+
+    while (row == NULL && (slash = strrchr(directory, '/')) != NULL) {
+        *slash = '\0';
+        row =
+            index_at_copy(j->task.core->index,
+                          slash > directory ? directory : "/", slash + 1, NULL);
+    }
+    free(directory);
+    return row;
+}
+
+static void restore_next(void *arg);
+
+static void on_locked(void *arg)
+{
+    task_commit(arg, NULL);
+    task_write(arg, DISK_NORMAL, restore_work, restore_next);
+}
+
+static void restore_next(void *arg)
+{
+    struct trash_job *j = arg;
+    const struct index_row *row;
+
+    copylock_release(&j->lock);
+    j->first = j->end;
+    if (j->first == j->choice.count) {
+        job_done(j);
+        return;
+    }
+    row = find_copy(j, j->first);
+    do {
+        j->end++;
+    } while (j->end < j->choice.count && find_copy(j, j->end) == row);
+    if (row == NULL) {
+        on_locked(j);
+        return;
+    }
+    copylock_await(
+        transfer_pool_locks(j->task.core), &j->lock,
+        (struct copylock_target){row->copy, row->name, COPYLOCK_FILES},
+        &j->task, on_locked);
 }
 
 static bool is_relative(const char *path)
@@ -119,10 +189,11 @@ void trashcmd_run(struct core *c, const struct command *command)
     j = task_new(c, command, &trash_task);
     j->db = profile_db(c->profile);
     j->reply = event_new(EVENT_REPLY);
-    if (restores || empties) {
+    if (restores) {
+        task_read(&j->task, DISK_NORMAL, choose_work, restore_next);
+    } else if (empties) {
         task_commit(&j->task, NULL);
-        task_write(&j->task, DISK_NORMAL, restores ? restore_work : empty_work,
-                   job_done);
+        task_write(&j->task, DISK_NORMAL, empty_work, job_done);
     } else {
         task_read(&j->task, DISK_NORMAL, list_work, job_done);
     }
