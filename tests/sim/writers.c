@@ -48,10 +48,10 @@ int wrap_removal_take(struct profiledb *db, const struct item_record *r,
 }
 
 WRAP(removal_undo);
-int wrap_removal_undo(struct profiledb *db, struct item_record **out,
-                      struct err *e)
+int wrap_removal_undo(struct profiledb *db, const struct item_aside *removed,
+                      struct item_record **out, struct err *e)
 {
-    const int rv = real_removal_undo(db, out, e);
+    const int rv = real_removal_undo(db, removed, out, e);
 
     if (rv == 0) {
         check_writer("an undo", *out);

@@ -93,6 +93,14 @@ static void take(struct fixture *f)
     assert_false(exists(f, "mine/three"));
 }
 
+static int undo_last(struct fixture *f, struct item_record **back)
+{
+    struct item_aside last;
+    const int rv = removal_find_last(f->db, INT64_MAX, &last, &f->e);
+
+    return rv < 0 ? rv : removal_undo(f->db, &last, back, &f->e);
+}
+
 /* What was removed comes back as it was, and only once. */
 static void removal_undo_brings_all_back(void **state)
 {
@@ -101,14 +109,14 @@ static void removal_undo_brings_all_back(void **state)
 
     take(f);
     assert_false(exists(f, "mine"));
-    assert_int_equal(removal_undo(f->db, &back, &f->e), 0);
+    assert_int_equal(undo_last(f, &back), 0);
     assert_true(is_known(f));
     assert_true(exists(f, "mine/a/one"));
     assert_true(exists(f, "mine/a/b/two"));
     assert_true(exists(f, "mine/three"));
     assert_string_equal(back->file_name, "mine");
     item_record_free(back);
-    assert_int_equal(removal_undo(f->db, &back, &f->e), P2P_ENOENT);
+    assert_int_equal(undo_last(f, &back), P2P_ENOENT);
 }
 
 /* Files that others put into the directory are not ours to take. */
@@ -137,7 +145,7 @@ static void removal_take_unfinished(void **state)
     assert_int_equal(removal_take(f->db, f->r, placed, &f->e), 0);
     assert_false(exists(f, "mine.part"));
     assert_true(exists(f, "mine/a/one"));
-    assert_int_equal(removal_undo(f->db, &back, &f->e), 0);
+    assert_int_equal(undo_last(f, &back), 0);
     assert_true(exists(f, "mine.part/a/b/two"));
     bitfield_free(placed);
     item_record_free(back);
@@ -154,12 +162,12 @@ static void removal_undo_never_overwrites(void **state)
 
     take(f);
     sample_write(f->home, "mine/three", 3);
-    assert_int_equal(removal_undo(f->db, &back, &f->e), P2P_EEXIST);
+    assert_int_equal(undo_last(f, &back), P2P_EEXIST);
     assert_int_equal(stat(path, &status), 0);
     assert_int_equal(status.st_size, 3);
     assert_false(is_known(f));
     assert_int_equal(unlink(path), 0);
-    assert_int_equal(removal_undo(f->db, &back, &f->e), 0);
+    assert_int_equal(undo_last(f, &back), 0);
     assert_int_equal(stat(path, &status), 0);
     assert_int_equal(status.st_size, PIECE);
     assert_true(exists(f, "mine/a/one"));
@@ -182,7 +190,7 @@ static void removal_clear_deletes_after_ten_minutes(void **state)
     assert_true(next > 0 && next <= REMOVAL_KEEP_S + 1);
     assert_int_equal(access(aside, F_OK), 0);
     clock_freeze(clock_now_us(), now + REMOVAL_KEEP_S + 5);
-    assert_int_equal(removal_undo(f->db, &back, &f->e), P2P_ENOENT);
+    assert_int_equal(undo_last(f, &back), P2P_ENOENT);
     assert_int_equal(removal_clear(f->db), -1);
     assert_int_not_equal(access(aside, F_OK), 0);
     free(aside);
@@ -294,7 +302,7 @@ static void removal_take_on_another_file_system(void **state)
     item_update(f->db, f->r);
     sample_write(place, "mine/a/one", PIECE + 7);
     take(f);
-    assert_int_equal(removal_undo(f->db, &back, &f->e), 0);
+    assert_int_equal(undo_last(f, &back), 0);
     assert_true(exists(f, "mine/a/one"));
     item_record_free(back);
     take(f);
@@ -316,11 +324,11 @@ static void removal_make_room_elsewhere(void **state)
 
     take(f);
     removal_make_room(f->db, other_file_system(f));
-    assert_int_equal(removal_undo(f->db, &back, &f->e), 0);
+    assert_int_equal(undo_last(f, &back), 0);
     item_record_free(back);
     take(f);
     removal_make_room(f->db, f->home);
-    assert_int_equal(removal_undo(f->db, &back, &f->e), P2P_ENOENT);
+    assert_int_equal(undo_last(f, &back), P2P_ENOENT);
 }
 
 /* The clock is set by a few seconds now and then. */
@@ -332,7 +340,7 @@ static void removal_clear_clock_corrected(void **state)
     take(f);
     clock_freeze(clock_now_us(), clock_wall() - 30);
     assert_true(removal_clear(f->db) > 0);
-    assert_int_equal(removal_undo(f->db, &back, &f->e), 0);
+    assert_int_equal(undo_last(f, &back), 0);
     item_record_free(back);
 }
 

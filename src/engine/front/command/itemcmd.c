@@ -17,7 +17,7 @@
 #include "engine/group/history/route.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/index.h"
-#include "engine/local/store/removal.h"
+#include "engine/local/profile/profile.h"
 #include "engine/peers/server/server.h"
 #include "engine/sync/follow/follows.h"
 #include "engine/sync/order/order_control.h"
@@ -543,10 +543,10 @@ void itemcmd_remove(struct core *c, const struct command *command)
     struct transfer *t = find(c, command);
 
     if (t != NULL) {
+        undo_soon(c->undo, transfer_row(t));
         transfer_remove_data(
             t, command_has(command, COMMAND_OPTION_DELETE_ORIGINAL),
             command->request);
-        undo_soon(c->undo);
     }
 }
 
@@ -611,7 +611,7 @@ void itemcmd_clear(struct core *c, const struct command *command)
     disk_submit(c->port, &(struct disk_job){.work = no_work,
                                             .done = on_cleared,
                                             .arg = r,
-                                            .lane = removal_lane(),
+                                            .lane = profile_db(c->profile),
                                             .class = DISK_NORMAL});
 }
 

@@ -882,7 +882,8 @@ void filejob_forget(struct disk_port *port, struct content *content,
         .done = forget_done,
         .drop = forgetting_free,
         .arg = f,
-        .lane = removal_lane(),
+        /* `clear` answers behind those that change only the database. */
+        .lane = removal == FILEJOB_REMOVE_NOTHING ? content_db(content) : NULL,
         .class = DISK_NORMAL,
     };
 

@@ -144,8 +144,9 @@ int item_take_back(struct profiledb *db, struct index_key key, struct err *e);
 void item_drop_aside(struct profiledb *db, struct index_key key);
 void item_move_aside(struct profiledb *db, const struct item_aside *one,
                      const uint8_t copy[INDEX_HASH]);
-/* Set key->hash to the version that was removed from key->copy, if any was. */
-void item_find_aside(struct profiledb *db, struct index_key *key);
+/* Set key->hash to the version that was removed from key->copy, if any was.
+ * Returns its since_ms, or -1. */
+int64_t item_find_aside(struct profiledb *db, struct index_key *key);
 size_t item_list_aside(struct profiledb *db, struct item_aside **out);
 int item_load_aside(struct profiledb *db, struct index_key key,
                     struct item_record **out, struct err *e);

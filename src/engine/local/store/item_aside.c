@@ -115,18 +115,23 @@ static int64_t read_since(const struct profiledb_row *row,
     return row->is_damaged ? 0 : since_ms;
 }
 
-static void find_one(void *key, const struct profiledb_row *row)
+static void find_one(void *arg, const struct profiledb_row *row)
 {
-    (void)read_since(row, key);
+    struct item_aside *one = arg;
+
+    one->since_ms = read_since(row, &one->key);
 }
 
-void item_find_aside(struct profiledb *db, struct index_key *key)
+int64_t item_find_aside(struct profiledb *db, struct index_key *key)
 {
     uint8_t since[1 + INDEX_HASH] = {SINCE};
+    struct item_aside one = {*key, -1};
 
     memcpy(since + 1, key->copy, INDEX_HASH);
     (void)profiledb_each(db, PROFILEDB_ASIDE, since, sizeof since, find_one,
-                         key);
+                         &one);
+    *key = one.key;
+    return one.since_ms;
 }
 
 static void list_one(void *arg, const struct profiledb_row *row)

@@ -13,6 +13,7 @@
 
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/extras.h"
+#include "engine/local/disk/keylock.h"
 #include "engine/local/disk/layout.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/store/choice.h"
@@ -330,6 +331,24 @@ static void drop(struct profiledb *db, struct index_key key, bool waits)
     }
 }
 
+/* Since it was listed, it may have been brought back and removed again. */
+static bool is_still_aside(struct profiledb *db, struct item_aside one)
+{
+    return item_find_aside(db, &one.key) == one.since_ms;
+}
+
+static void drop_listed(struct profiledb *db, const struct item_aside *one,
+                        bool waits)
+{
+    struct keylock lock;
+
+    keylock_take(&lock, one->key.copy);
+    if (is_still_aside(db, *one)) {
+        drop(db, one->key, waits);
+    }
+    keylock_release(&lock);
+}
+
 /* ---- Changed files ------------------------------------------------------ */
 
 /* `*s` is opened at the first need. */
@@ -487,12 +506,12 @@ static int put_aside(struct profiledb *db, struct index_key key, int home,
 /* What was removed from its place before, in any version. */
 static void drop_earlier(struct profiledb *db, struct index_key key)
 {
-    item_find_aside(db, &key);
+    (void)item_find_aside(db, &key);
     drop(db, key, false);
 }
 
-int removal_take(struct profiledb *db, const struct item_record *r,
-                 const struct bitfield *placed, struct err *e)
+static int take(struct profiledb *db, const struct item_record *r,
+                const struct bitfield *placed, struct err *e)
 {
     const struct index_key key = item_key(r);
     int from = open_home(r);
@@ -522,6 +541,19 @@ int removal_take(struct profiledb *db, const struct item_record *r,
     }
     (void)fd_sync_dir(r->directory); /* or a power cut brings the files back */
     close(from);
+    return rv;
+}
+
+int removal_take(struct profiledb *db, const struct item_record *r,
+                 const struct bitfield *placed, struct err *e)
+{
+    const struct index_key key = item_key(r);
+    struct keylock lock;
+    int rv;
+
+    keylock_take(&lock, key.copy);
+    rv = take(db, r, placed, e);
+    keylock_release(&lock);
     return rv;
 }
 
@@ -571,8 +603,8 @@ static int bring_back(struct profiledb *db, const struct item_record *r,
     return rv;
 }
 
-int removal_find_last(struct profiledb *db, struct index_key *out,
-                      struct err *e)
+int removal_find_last(struct profiledb *db, int64_t until_ms,
+                      struct item_aside *out, struct err *e)
 {
     int64_t newest = (clock_wall() - REMOVAL_KEEP_S) * 1000;
     struct item_aside *list;
@@ -581,9 +613,9 @@ int removal_find_last(struct profiledb *db, struct index_key *out,
     size_t i;
 
     for (i = 0; i < count; i++) {
-        if (list[i].since_ms >= newest) {
+        if (list[i].since_ms >= newest && list[i].since_ms <= until_ms) {
             newest = list[i].since_ms;
-            *out = list[i].key;
+            *out = list[i];
             found = true;
         }
     }
@@ -618,16 +650,12 @@ static int check_vacant(struct profiledb *db, const struct item_record *r,
                : 0;
 }
 
-int removal_undo(struct profiledb *db, struct item_record **out, struct err *e)
+static int undo(struct profiledb *db, struct index_key key,
+                struct item_record **out, struct err *e)
 {
-    struct index_key key = {0};
     struct item_record *r = NULL, *there;
-    int rv = removal_find_last(db, &key, e);
+    int rv = item_load_aside(db, key, &r, e);
 
-    if (rv < 0) {
-        return rv;
-    }
-    rv = item_load_aside(db, key, &r, e);
     there = rv == 0 ? item_load_at(db, r->copy, NULL) : NULL;
     rv = rv == 0 ? check_vacant(db, r, there, e) : rv;
     rv = rv == 0 ? bring_back(db, r, e) : rv;
@@ -648,6 +676,18 @@ int removal_undo(struct profiledb *db, struct item_record **out, struct err *e)
     return 0;
 }
 
+int removal_undo(struct profiledb *db, const struct item_aside *removed,
+                 struct item_record **out, struct err *e)
+{
+    struct keylock lock;
+    int rv;
+
+    keylock_take(&lock, removed->key.copy);
+    rv = is_still_aside(db, *removed) ? undo(db, removed->key, out, e) : 1;
+    keylock_release(&lock);
+    return rv;
+}
+
 int64_t removal_clear(struct profiledb *db)
 {
     int64_t now = clock_wall();
@@ -661,7 +701,7 @@ int64_t removal_clear(struct profiledb *db)
 
         /* Or the clock was set back by more than a correction. */
         if (left <= 0 || left > INT64_C(2) * REMOVAL_KEEP_S) {
-            drop(db, list[i].key, left > -AWAY_S);
+            drop_listed(db, &list[i], left > -AWAY_S);
         } else if (next < 0 || left < next) {
             next = left;
         }
@@ -702,7 +742,7 @@ void removal_make_room(struct profiledb *db, const char *directory)
     count = item_list_aside(db, &list);
     for (i = 0; i < count; i++) {
         if (lies_on(db, list[i].key, status.st_dev)) {
-            drop(db, list[i].key, true);
+            drop_listed(db, &list[i], true);
         }
     }
     free(list);

@@ -7,8 +7,7 @@
  *                      DIRECTORY/.p2ptui-removed-HASH/NAME
  *
  * Only the item's own files go; what others put into its directory stays.
- * All functions are for workers; those with a database are jobs of the
- * lane removal_lane().
+ * All functions are for workers, and exclude each other for one copy only.
  */
 #ifndef P2P_ENGINE_REMOVAL_H
 #define P2P_ENGINE_REMOVAL_H
@@ -17,7 +16,7 @@
 #include <stdint.h>
 
 struct bitfield;
-struct index_key;
+struct item_aside;
 struct item_record;
 struct profiledb;
 struct err;
@@ -44,12 +43,14 @@ struct bitfield *removal_unchanged(const struct item_record *r,
 int removal_take(struct profiledb *db, const struct item_record *r,
                  const struct bitfield *placed, struct err *e);
 
-/* The key of what was removed last, or P2P_ENOENT. */
-int removal_find_last(struct profiledb *db, struct index_key *out,
-                      struct err *e);
+/* What was removed last, up to `until_ms`; or P2P_ENOENT. Any thread. */
+int removal_find_last(struct profiledb *db, int64_t until_ms,
+                      struct item_aside *out, struct err *e);
 
-/* Bring that back: its record, or P2P_ENOENT. Needs the copy's lock. */
-int removal_undo(struct profiledb *db, struct item_record **out, struct err *e);
+/* Bring that back, and give its record. 1 if it lies aside no longer. Needs the
+ * copy's lock. */
+int removal_undo(struct profiledb *db, const struct item_aside *removed,
+                 struct item_record **out, struct err *e);
 
 /* Delete what was removed REMOVAL_KEEP_S ago. Seconds until there is something
  * to delete again, or -1. */

@@ -38,6 +38,7 @@ struct undo {
     struct timer *timer, *trash_timer;
     int64_t expire_due_ms;
     struct clearing *clearing; /* under way */
+    struct index_key last;     /* of the latest `remove` */
 };
 
 static void set_can_undo(struct core *c, bool value)
@@ -81,7 +82,6 @@ static void on_timer(void *arg)
     struct disk_job job = {.work = clear_work,
                            .done = clear_done,
                            .drop = free,
-                           .lane = removal_lane(),
                            .class = DISK_BULK};
 
     if (u->clearing != NULL) {
@@ -158,8 +158,9 @@ void undo_free(struct undo *u)
     free(u);
 }
 
-void undo_soon(struct undo *u)
+void undo_soon(struct undo *u, const struct index_row *row)
 {
+    u->last = row->key;
     if (!timer_is_running(u->timer)) {
         timer_start(u->timer, (int64_t)REMOVAL_KEEP_S * 1000);
     }
@@ -172,7 +173,9 @@ struct returning {
     struct task task;
     struct copylock lock;
     struct profiledb *db;
-    struct item_record *aside; /* what was removed last, at the last look */
+    int64_t until_ms;          /* the user cannot have meant a later removal */
+    struct item_aside last;    /* the last one until then */
+    struct item_record *aside; /* its record */
     struct item_record *back;  /* the same, once its files are back */
     struct err err;
     bool has_more;
@@ -190,22 +193,25 @@ static void return_clear(void *task)
 static const struct task_type return_task = {.size = sizeof(struct returning),
                                              .clear = return_clear};
 
-/* Only the worker learns which copy is meant. Unless it has that copy's lock,
- * it changes nothing, and runs again with it. */
+/* The first run only learns which lock is needed. So does one that finds its
+ * removal undone by another command. */
 static void return_work(void *task)
 {
     struct returning *r = task;
     struct item_aside *list;
-    struct index_key key;
-    int rv = removal_find_last(r->db, &key, &r->err);
+    int rv =
+        r->aside != NULL ? removal_undo(r->db, &r->last, &r->back, &r->err) : 1;
 
-    if (rv == 0 && r->aside != NULL &&
-        index_key_equal(&key, (struct index_key[]){item_key(r->aside)})) {
-        rv = removal_undo(r->db, &r->back, &r->err);
-    } else if (rv == 0) {
+    while (rv > 0) {
         item_record_free(r->aside);
         r->aside = NULL;
-        rv = item_load_aside(r->db, key, &r->aside, &r->err);
+        rv = removal_find_last(r->db, r->until_ms, &r->last, &r->err);
+        if (rv == 0 &&
+            (rv = item_load_aside(r->db, r->last.key, &r->aside, &r->err)) <
+                0 &&
+            item_find_aside(r->db, &r->last.key) != r->last.since_ms) {
+            rv = 1;
+        }
     }
     r->err.code = rv;
     r->has_more = item_list_aside(r->db, &list) > 0;
@@ -250,26 +256,48 @@ static void return_done(void *task)
     }
 }
 
-/* The lane keeps the expiry away from the files that lie aside. */
 static void submit_return(void *task)
 {
     struct returning *r = task;
 
-    if (r->lock.is_held) {
+    if (r->aside != NULL) {
         task_commit(&r->task, NULL);
     }
     disk_submit(r->task.core->port, &(struct disk_job){.work = return_work,
                                                        .done = return_done,
                                                        .arg = r,
-                                                       .lane = removal_lane(),
+
                                                        .class = DISK_NORMAL});
+}
+
+static void on_removed(void *task)
+{
+    struct returning *r = task;
+    const int64_t since_ms = item_find_aside(r->db, &r->last.key);
+
+    if (since_ms > r->until_ms) {
+        r->until_ms = since_ms;
+    }
+    submit_return(r);
 }
 
 void undo_command(struct core *c, const struct command *command)
 {
     struct returning *r = task_new(c, command, &return_task);
+    const struct index_row *row = index_find(c->index, &c->undo->last);
 
     r->db = profile_db(c->profile);
     r->lock.needs_transfer = true; /* the worker deletes the record of a base */
-    submit_return(r);
+    if (removal_find_last(r->db, INT64_MAX, &r->last, NULL) == 0) {
+        r->until_ms = r->last.since_ms;
+    }
+    if (row == NULL || !transfer_is_going(row->transfer)) {
+        submit_return(r);
+        return;
+    }
+    r->last.key = row->key; /* the user means that one, once it is done */
+    copylock_await(
+        transfer_pool_locks(c), &r->lock,
+        (struct copylock_target){row->copy, row->name, COPYLOCK_FILES},
+        &r->task, on_removed);
 }

@@ -7,13 +7,14 @@
 
 struct command;
 struct core;
+struct index_row;
 struct undo;
 
 struct undo *undo_new(struct core *c);
 void undo_free(struct undo *u); /* NULL is allowed */
 
-/* Something was removed: its time runs from now on. */
-void undo_soon(struct undo *u);
+/* This copy is being removed: its time runs from now on. */
+void undo_soon(struct undo *u, const struct index_row *row);
 
 /* COMMAND_UNDO */
 void undo_command(struct core *c, const struct command *command);
