@@ -27,6 +27,11 @@ static bool overlaps(const struct copylock *l, const uint8_t *copy,
     const unsigned both = l->scope & scope;
     const size_t size = both == COPYLOCK_FILES ? INDEX_HASH : MARK_ITEM;
 
+    if (both ==
+        COPYLOCK_SHARING) { /* a key is the item's, and then the place's */
+        return memcmp(l->copy + MARK_ITEM, copy + MARK_ITEM,
+                      INDEX_HASH - MARK_ITEM) == 0;
+    }
     return both != 0 && memcmp(l->copy, copy, size) == 0;
 }
 
@@ -71,7 +76,8 @@ static void try_to_grant(struct copylocks *all, struct copylock *l)
     struct copylock asked = *l;
 
     asked.name = mem_strdup(l->name);
-    if (all->ops->yield(all->arg, &asked) && departures == all->departures) {
+    if ((l->scope == COPYLOCK_SHARING || all->ops->yield(all->arg, &asked)) &&
+        departures == all->departures) {
         l->is_held = true;
         if (l->task == NULL || task_resume(l->task, 0, NULL)) {
             l->on_held(l->arg);
@@ -154,12 +160,18 @@ void copylock_await(struct copylocks *all, struct copylock *l,
     task_await(t);
 }
 
+void copylock_join(struct copylocks *all, struct copylock *l,
+                   struct copylock_target target)
+{
+    enqueue(all, l, target);
+    l->is_held = true;
+}
+
 bool copylock_try(struct copylocks *all, struct copylock *l,
                   struct copylock_target target)
 {
     if (!copylocks_is_wanted(all, target.copy, target.scope)) {
-        enqueue(all, l, target);
-        l->is_held = true;
+        copylock_join(all, l, target);
     }
     return l->is_held;
 }

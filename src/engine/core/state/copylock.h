@@ -34,7 +34,8 @@ struct loop;
 struct task;
 struct timer;
 
-/* What a lock covers. All but the first concern every copy of the item. */
+/* What a lock covers. All but the first and the last concern every copy of the
+ * item. */
 enum copylock_scope {
     COPYLOCK_FILES = 1, /* the files, row and record of one copy */
     COPYLOCK_MAIN = 2,  /* the choice of the main copy */
@@ -42,6 +43,10 @@ enum copylock_scope {
      * network takes, so nobody waits for them: see copylock_try(). */
     COPYLOCK_STAGING = 4, /* of a revert */
     COPYLOCK_REPAIR = 8,  /* of the repair of an original */
+    /* The place, for any item, from a share's scan to its row. Several shares
+     * may have it at once, and wait for the tracker. So a writer that waits for
+     * it asks for nothing else meanwhile. */
+    COPYLOCK_SHARING = 16,
 };
 
 /* All zero at first. */
@@ -86,6 +91,10 @@ void copylock_await(struct copylocks *all, struct copylock *l,
 /* Reserve temporary files. Returns false if somebody else has them. */
 bool copylock_try(struct copylocks *all, struct copylock *l,
                   struct copylock_target target);
+
+/* Hold it at once, beside any other holder. */
+void copylock_join(struct copylocks *all, struct copylock *l,
+                   struct copylock_target target);
 
 /* Unlock, or leave the queue. Does nothing for a lock that is in neither. */
 void copylock_release(struct copylock *l);

@@ -139,8 +139,6 @@ struct core {
     struct transfer_pool *pool;
     struct map *ended_reverts; /* for the status list: struct listing */
     struct map *shares;        /* request number -> struct sharecmd */
-    /* Does one of them read the place of `row`? NULL before the first. */
-    bool (*is_sharing)(const struct core *c, const struct index_row *row);
     struct tasks *tasks;
     struct core_orders *orders;
     TAILQ_HEAD(, inquiry) inquiries;

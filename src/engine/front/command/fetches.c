@@ -10,6 +10,7 @@
 #include "engine/local/index/index.h"
 #include "engine/sync/order/order_control.h"
 #include "engine/sync/past/pastaccess.h"
+#include "engine/sync/share/sharing_version.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/glimpse.h"
 #include "engine/sync/transfer/transfer_row.h"
@@ -183,8 +184,8 @@ static bool is_superseded(const struct task *t)
         strcmp(f->hash, t->item.hash) == 0) {
         return false;
     }
-    return own == NULL || (own != index_get_hex(c->index, f->hash) &&
-                           (c->is_sharing == NULL || !c->is_sharing(c, own)));
+    return own == NULL ||
+           (own != index_get_hex(c->index, f->hash) && !sharing_is_at(c, own));
 }
 
 void fetches_check_versions(struct core *c)

@@ -25,7 +25,9 @@
 #include "engine/local/update/storage_update.h"
 #include "engine/local/update/versionfiles.h"
 #include "engine/sync/past/pastaccess.h"
+#include "engine/sync/share/sharing_version.h"
 #include "engine/sync/transfer/transfer_missing.h"
+#include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_update.h"
 #include "msgq/command.h"
 #include "util/bitfield.h"
@@ -254,15 +256,6 @@ static void work(void *job)
 
 /* ---- On the loop --------------------------------------------------------- */
 
-/* A share waits for the tracker without the lock, after it has read the files.
- */
-static bool is_becoming_original(const struct core *c,
-                                 const struct index_row *row)
-{
-    return text_equal(row->by, profile_user_id(c->profile)) &&
-           c->is_sharing != NULL && c->is_sharing(c, row);
-}
-
 static void close_copy(void *job)
 {
     struct versionjob *j = job;
@@ -278,10 +271,13 @@ static void close_copy(void *job)
     } else if (transfer_is_at_original(row->transfer)) {
         refuse(j);
         j->on_reverted(j);
-    } else if (is_becoming_original(c, row)) {
-        (void)err_set(&j->err, P2P_EBUSY,
-                      _("%s is being reverted or updated already"), row->name);
-        j->on_reverted(j);
+    } else if (text_equal(row->by, profile_user_id(c->profile)) &&
+               sharing_is_at(c, row)) {
+        /* That may make it an original, or fail. */
+        copylock_await(
+            transfer_pool_locks(c), &j->lock,
+            (struct copylock_target){row->copy, row->name, COPYLOCK_SHARING},
+            &j->task, j->check_again);
     } else {
         if (row->is_paused && row->state != INDEX_INCOMPLETE &&
             !row->is_retired) {
@@ -293,8 +289,10 @@ static void close_copy(void *job)
     }
 }
 
-void versionlocal_start(struct versionjob *j, void (*done)(void *job))
+void versionlocal_start(struct versionjob *j, void (*again)(void *job),
+                        void (*done)(void *job))
 {
+    j->check_again = again;
     j->on_reverted = done;
     versionjob_lock(j, close_copy); /* a look at the files may have begun */
 }

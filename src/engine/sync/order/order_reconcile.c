@@ -198,7 +198,8 @@ static void adopt(struct order *o, const struct index_row *older)
         (older != NULL && text_equal(older->by, profile_user_id(c->profile)));
     struct item_record *r;
 
-    if (is_mine && c->is_sharing != NULL && c->is_sharing(c, older)) {
+    if (is_mine && copylocks_is_wanted(transfer_pool_locks(c), older->copy,
+                                       COPYLOCK_SHARING)) {
         return; /* that may give it another version */
     }
     if (older != NULL && !transfer_update_prepare(older->transfer)) {

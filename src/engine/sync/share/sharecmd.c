@@ -486,6 +486,20 @@ static void on_group(void *arg, int code, const char *text, struct group *g)
     }
 }
 
+static void reserve_place(struct sharecmd *s)
+{
+    struct index_row row = {.group_id = "",
+                            .by = "",
+                            .name = "",
+                            .directory = s->directory,
+                            .file_name = s->name};
+
+    indexrow_copy_key(&row, row.copy);
+    copylock_join(
+        transfer_pool_locks(s->core), &s->place,
+        (struct copylock_target){row.copy, s->name, COPYLOCK_SHARING});
+}
+
 /* Split an absolute path; trailing slashes are dropped. */
 static bool split_path(struct sharecmd *s, const char *path)
 {
@@ -504,6 +518,7 @@ static bool split_path(struct sharecmd *s, const char *path)
     s->directory = slash == s->path
                        ? mem_strdup("/")
                        : mem_strndup(s->path, (size_t)(slash - s->path));
+    reserve_place(s);
     return true;
 }
 
@@ -518,7 +533,6 @@ static struct sharecmd *sharing_new(struct core *c, uint64_t request,
     s->group = mem_strdup(group);
     s->phase = TRANSFER_HASHING;
     s->hash_again = hash_again;
-    c->is_sharing = sharing_is_at;
     s->leaves_path = new_leaves_path(c);
     map_put(c->shares, &s->request, sizeof s->request, s);
     return s;

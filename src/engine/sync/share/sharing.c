@@ -96,6 +96,7 @@ static void answer_stop(const struct sharecmd *s, const char *text)
 void sharing_drop(struct sharecmd *s)
 {
     copylock_release(&s->lock);
+    copylock_release(&s->place);
     sharing_close_first(&s->first);
     free(s->report.left_out);
     if (s->leaves_path != NULL) {

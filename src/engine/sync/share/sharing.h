@@ -74,6 +74,7 @@ struct sharecmd {
     bool is_former;               /* the stamps of all files prove it */
     bool is_looking, is_canceled; /* a cancel waits for places_look() */
     struct copylock lock;         /* asked for while a copy is busy */
+    struct copylock place;        /* COPYLOCK_SHARING */
     bool is_adopted;              /* its transfer answers */
     bool resumes; /* it is a stopped download, and still listed */
     /* Of a version. */

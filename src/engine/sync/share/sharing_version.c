@@ -62,13 +62,8 @@ static bool is_own(const struct core *c, const struct index_row *row,
 
 bool sharing_is_at(const struct core *c, const struct index_row *row)
 {
-    const struct sharecmd *s;
-    size_t cursor = 0;
-
-    do {
-        s = map_next(c->shares, &cursor, NULL, NULL);
-    } while (s != NULL && !lies_at(row, s->path));
-    return s != NULL;
+    return copylocks_holder(transfer_pool_locks(c), row->copy,
+                            COPYLOCK_SHARING) != NULL;
 }
 
 struct index_row *sharing_find_behind(struct core *c, const char *group,
