@@ -268,7 +268,7 @@ static struct job *choose_job(void)
     return j;
 }
 
-const void *sim_current_job(void)
+const void *disk_current_job(void)
 {
     return current_job;
 }

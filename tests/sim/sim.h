@@ -141,9 +141,6 @@ void sim_later(const void *lane, void (*cb)(void *arg), void *arg);
  */
 bool sim_step(int64_t until_ms);
 
-/* The argument of the job that a worker is running. */
-const void *sim_current_job(void);
-
 /* ---- listing.c ---- */
 
 void listing_open(struct core *c);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
-/* writers: whoever moves a copy's files has its lock. The engine cannot assert
- * that itself, since its workers may not read what the loop owns. */
+/* writers: whoever moves a copy's files has its lock. The engine asserts only
+ * that nobody else has it. */
 #include "config.h"
 
 #include "engine/core/state/copylock.h"
@@ -8,27 +8,44 @@
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
 #include "engine/local/store/removal.h"
+#include "engine/local/update/checkout.h"
 #include "engine/local/update/plan.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "sim/sim.h"
 
 /* A job is a task's, or else a transfer's, which has what no task holds. */
-static void check_writer(const char *what, const struct item_record *r)
+static void check_holder(const char *what, const uint8_t *copy,
+                         const char *directory)
 {
     const struct task *t = NULL;
     const struct copylock *holder;
-    uint8_t copy[ITEM_COPY_KEY];
 
     do {
         t = tasks_next(sim_core(), NULL, t);
-    } while (t != NULL && t != sim_current_job());
-    item_copy_key(r, copy);
+    } while (t != NULL && t != disk_current_job());
     holder =
         copylocks_holder(transfer_pool_locks(sim_core()), copy, COPYLOCK_FILES);
     if ((holder != NULL ? holder->arg : NULL) != t) {
         sim_fail("%s of a %s in %s lacks the lock", what,
-                 t != NULL ? "command" : "transfer", r->directory);
+                 t != NULL ? "command" : "transfer", directory);
     }
+}
+
+static void check_writer(const char *what, const struct item_record *r)
+{
+    uint8_t copy[ITEM_COPY_KEY];
+
+    item_copy_key(r, copy);
+    check_holder(what, copy, r->directory);
+}
+
+WRAP(checkout_run);
+int wrap_checkout_run(struct checkout *k, struct err *e)
+{
+    if (k->inside != NULL) {
+        check_holder("a checkout", k->inside, k->record->directory);
+    }
+    return real_checkout_run(k, e);
 }
 
 WRAP(plan_run);

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "engine/core/state/task.h"
+#include "engine/local/disk/copyowner.h"
 #include "engine/local/disk/mark.h"
 #include "net/loop.h"
 #include "util/mem.h"
@@ -69,6 +70,14 @@ void copylocks_wake(struct copylocks *all)
     }
 }
 
+static void set_held(struct copylock *l, bool is_held)
+{
+    if (l->is_held != is_held && (l->scope & COPYLOCK_FILES) != 0) {
+        copyowner_set(l->copy, is_held ? l->arg : NULL);
+    }
+    l->is_held = is_held;
+}
+
 /* A transfer that yields may answer commands, and so free `l`. */
 static void try_to_grant(struct copylocks *all, struct copylock *l)
 {
@@ -78,7 +87,7 @@ static void try_to_grant(struct copylocks *all, struct copylock *l)
     asked.name = mem_strdup(l->name);
     if ((l->scope == COPYLOCK_SHARING || all->ops->yield(all->arg, &asked)) &&
         departures == all->departures) {
-        l->is_held = true;
+        set_held(l, true);
         if (l->task == NULL || task_resume(l->task, 0, NULL)) {
             l->on_held(l->arg);
         }
@@ -110,6 +119,7 @@ void copylock_release(struct copylock *l)
     const struct copylock released = *l;
 
     if (all != NULL) {
+        set_held(l, false);
         TAILQ_REMOVE(&all->queue, l, link);
         *l = (struct copylock){.needs_transfer = l->needs_transfer};
         all->departures++;
@@ -145,7 +155,7 @@ void copylock_take(struct copylocks *all, struct copylock *l,
                    void *arg)
 {
     enqueue(all, l, target);
-    l->is_held = false;
+    set_held(l, false);
     l->on_held = on_held;
     l->arg = arg;
     copylocks_wake(all);
@@ -164,7 +174,7 @@ void copylock_join(struct copylocks *all, struct copylock *l,
                    struct copylock_target target)
 {
     enqueue(all, l, target);
-    l->is_held = true;
+    set_held(l, true);
 }
 
 bool copylock_try(struct copylocks *all, struct copylock *l,

@@ -238,7 +238,8 @@ void takejob_place(struct takejob *j)
     struct checkout k = {.db = j->db,
                          .record = r,
                          .files = j->files,
-                         .is_canceled = j->is_canceled};
+                         .is_canceled = j->is_canceled,
+                         .inside = j->folder.copy};
     const int dir = open(j->path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 
     if (dir < 0) {

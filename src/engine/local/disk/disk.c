@@ -233,6 +233,13 @@ static void release_entry(struct disk_entry *e)
     free(e);
 }
 
+static _Thread_local const void *current_job;
+
+const void *disk_current_job(void)
+{
+    return current_job;
+}
+
 /* Under the lock, which is given up while the job's functions run. */
 static void run(struct disk *d, struct disk_entry *e)
 {
@@ -240,6 +247,7 @@ static void run(struct disk *d, struct disk_entry *e)
 
     if (!e->is_worked) {
         pthread_mutex_unlock(&d->lock);
+        current_job = e->job.arg;
         e->job.work(e->job.arg);
         pthread_mutex_lock(&d->lock);
         e->is_worked = true;

@@ -2,7 +2,8 @@
 /* disk: the worker threads p2p-disk-N that read, hash and write.
  *
  * A job is two functions: work() runs on a worker, done() later on the loop
- * that submitted it.
+ * that submitted it. When no worker has been free for two seconds, spare
+ * threads take the waiting jobs.
  */
 #ifndef P2P_ENGINE_DISK_H
 #define P2P_ENGINE_DISK_H
@@ -49,6 +50,9 @@ void disk_port_on_idle(struct disk_port *p, void (*cb)(void *arg), void *arg);
 
 /* Jobs submitted through this port and not yet done. */
 size_t disk_pending(const struct disk_port *p);
+
+/* Inside a work(): its argument. */
+const void *disk_current_job(void);
 
 /* For long work(): the pool waits for this thread, whose result nobody wants
  * any more. False on threads that are no workers. */

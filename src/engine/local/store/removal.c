@@ -3,6 +3,7 @@
 
 #include "engine/local/store/removal.h"
 
+#include <assert.h>
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -12,6 +13,7 @@
 #include <unistd.h>
 
 #include "engine/local/disk/beneath.h"
+#include "engine/local/disk/copyowner.h"
 #include "engine/local/disk/extras.h"
 #include "engine/local/disk/keylock.h"
 #include "engine/local/disk/layout.h"
@@ -551,6 +553,7 @@ int removal_take(struct profiledb *db, const struct item_record *r,
     struct keylock lock;
     int rv;
 
+    assert(copyowner_may_write(key.copy));
     keylock_take(&lock, key.copy);
     rv = take(db, r, placed, e);
     keylock_release(&lock);
@@ -682,6 +685,7 @@ int removal_undo(struct profiledb *db, const struct item_aside *removed,
     struct keylock lock;
     int rv;
 
+    assert(copyowner_may_write(removed->key.copy));
     keylock_take(&lock, removed->key.copy);
     rv = is_still_aside(db, *removed) ? undo(db, removed->key, out, e) : 1;
     keylock_release(&lock);

@@ -3,11 +3,13 @@
 
 #include "engine/local/update/checkout.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <stdlib.h>
 #include <unistd.h>
 
 #include "engine/local/disk/beneath.h"
+#include "engine/local/disk/copyowner.h"
 #include "engine/local/disk/filecache.h"
 #include "engine/local/disk/layout.h"
 #include "engine/local/disk/naming.h"
@@ -130,8 +132,10 @@ int checkout_run(struct checkout *k, struct err *e)
 {
     struct item_record *r = k->record;
     struct storage *s;
-    int dir, rv = choose_names(k->db, r, e);
+    int dir, rv;
 
+    assert(k->inside == NULL || copyowner_may_write(k->inside));
+    rv = choose_names(k->db, r, e);
     k->missing = bitfield_new((uint32_t)r->manifest->file_count);
     if (rv < 0) {
         return rv;

@@ -7,6 +7,7 @@
 
 #include <stdatomic.h>
 #include <stddef.h>
+#include <stdint.h>
 
 struct bitfield;
 struct err;
@@ -21,6 +22,8 @@ struct checkout {
         *record; /* version, place and `chosen`; gets its names */
     struct versionfiles *files;
     const atomic_bool *is_canceled;
+    const uint8_t
+        *inside; /* the copy that has the place, and is locked; or NULL */
 
     struct bitfield *missing; /* chosen files that are nowhere; the caller's */
     size_t undated;           /* as storage_undated() */

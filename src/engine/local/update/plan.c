@@ -3,6 +3,7 @@
 
 #include "engine/local/update/plan.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -14,6 +15,7 @@
 
 #include "engine/local/disk/attributes.h"
 #include "engine/local/disk/beneath.h"
+#include "engine/local/disk/copyowner.h"
 #include "engine/local/disk/extras.h"
 #include "engine/local/disk/guard.h"
 #include "engine/local/disk/keylock.h"
@@ -734,6 +736,7 @@ int plan_run(struct profiledb *db, const struct item_record *old,
     int rv;
 
     item_copy_key(old, copy);
+    assert(copyowner_may_write(copy));
     trash_lock(&lock, old->directory, old->name);
     trash_today(date);
     rv = open_place(&r, old->directory, NULL,
