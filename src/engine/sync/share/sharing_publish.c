@@ -69,6 +69,7 @@ static void refuse_part(struct sharecmd *s)
 static void send_item(struct sharecmd *s);
 static void carry_out(struct sharecmd *s, enum publish_verdict verdict);
 static void share_nearby(struct sharecmd *s);
+static void compare(struct sharecmd *s);
 
 static bool is_manifest(const struct manifest *m, const char *hash)
 {
@@ -83,12 +84,16 @@ static void on_parent(void *arg, int code, const char *text, struct manifest *m)
 {
     struct sharecmd *s = arg;
 
-    manifest_free(s->parent);
-    s->parent = m;
+    if (m != NULL) {
+        manifest_free(s->parent);
+        s->parent = m;
+    }
     if (!sharing_go_on(s)) {
         return;
     }
-    if (code != 0) {
+    if (code == P2P_ENOENT && s->rounds < ROUNDS_MAX) {
+        compare(s); /* a later version has replaced that one */
+    } else if (code != 0) {
         sharing_end(s, code, text);
     } else {
         s->hash_again(s);
