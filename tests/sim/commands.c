@@ -586,10 +586,8 @@ void commands_check_reply(const struct core *c, enum command_kind kind,
     if (kind != COMMAND_REVERT) {
         return;
     }
-    /* Until they are published, another command takes its files for edits. */
     if (!r->is_local && world->role == ROLE_AUTHOR &&
-        ((e->code == 0 && (is_alone || !r->had_download)) ||
-         is_refusal(e->code))) {
+        (e->code == 0 || is_refusal(e->code))) {
         world->versions[r->version].open_reverts--;
     }
     if (row == NULL) {

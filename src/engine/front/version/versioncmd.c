@@ -240,7 +240,7 @@ static void on_worked(void *query)
                                    versionrevert_go_back(j))) {
         submit(q);
     } else if (versionlocal_is_asked(j->command) && j->err.code == 0) {
-        versionlocal_start(j, submit, answer);
+        versionlocal_start(j, answer);
     } else {
         answer(q);
     }

@@ -11,6 +11,7 @@
 #include "engine/front/version/versionname.h"
 #include "engine/front/version/versionpast.h"
 #include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
 #include "engine/local/store/item.h"
 #include "engine/local/update/versionfiles.h"
 #include "engine/sync/transfer/transfer_pool.h"
@@ -19,6 +20,7 @@
 #include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/text.h"
 #include "wire/manifest.h"
 
 /* Returns the main copy's row, or NULL. */
@@ -41,14 +43,32 @@ static const struct index_row *find_place(const struct versionjob *j,
     return row;
 }
 
+static void lock_again(void *job)
+{
+    struct versionjob *j = job;
+
+    versionjob_lock(j, j->on_locked);
+}
+
 static void on_locked(void *job)
 {
     struct versionjob *j = job;
     uint8_t copy[INDEX_HASH];
     const struct index_row *row = find_place(j, copy);
+    struct copylocks *locks = transfer_pool_locks(j->task.core);
 
     if (memcmp(copy, j->lock.copy, INDEX_HASH) != 0) {
-        versionjob_lock(j, j->on_locked); /* another copy is the main one now */
+        lock_again(j); /* another copy is the main one now */
+        return;
+    }
+    /* Its author's share is about to make it an original, of other files. */
+    if ((row == NULL || !row->is_original) &&
+        text_equal(j->item.by, profile_user_id(j->task.core->profile)) &&
+        copylocks_holder(locks, copy, COPYLOCK_SHARING) != NULL) {
+        copylock_await(
+            locks, &j->lock,
+            (struct copylock_target){copy, j->item.name, COPYLOCK_SHARING},
+            &j->task, lock_again);
         return;
     }
     if (row != NULL) {

@@ -69,7 +69,7 @@ struct versionjob {
     /* Of `revert --local`. */
     bool had_copy;              /* when the command came */
     struct transfer *suspended; /* or NULL */
-    task_fn *check_again, *on_reverted;
+    task_fn *on_reverted;
 
     struct rows rows; /* the answer, unless there is an error */
     char *text;

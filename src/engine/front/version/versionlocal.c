@@ -15,7 +15,6 @@
 #include "engine/local/disk/naming.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/profiledb.h"
-#include "engine/local/profile/profile.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
@@ -25,9 +24,7 @@
 #include "engine/local/update/storage_update.h"
 #include "engine/local/update/versionfiles.h"
 #include "engine/sync/past/pastaccess.h"
-#include "engine/sync/share/sharing_version.h"
 #include "engine/sync/transfer/transfer_missing.h"
-#include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_update.h"
 #include "msgq/command.h"
 #include "util/bitfield.h"
@@ -271,13 +268,6 @@ static void close_copy(void *job)
     } else if (transfer_is_at_original(row->transfer)) {
         refuse(j);
         j->on_reverted(j);
-    } else if (text_equal(row->by, profile_user_id(c->profile)) &&
-               sharing_is_at(c, row)) {
-        /* That may make it an original, or fail. */
-        copylock_await(
-            transfer_pool_locks(c), &j->lock,
-            (struct copylock_target){row->copy, row->name, COPYLOCK_SHARING},
-            &j->task, j->check_again);
     } else {
         if (row->is_paused && row->state != INDEX_INCOMPLETE &&
             !row->is_retired) {
@@ -289,10 +279,8 @@ static void close_copy(void *job)
     }
 }
 
-void versionlocal_start(struct versionjob *j, void (*again)(void *job),
-                        void (*done)(void *job))
+void versionlocal_start(struct versionjob *j, void (*done)(void *job))
 {
-    j->check_again = again;
     j->on_reverted = done;
     versionjob_lock(j, close_copy); /* a look at the files may have begun */
 }

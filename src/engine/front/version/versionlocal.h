@@ -23,9 +23,7 @@ struct index_row *versionlocal_find_withdrawn(struct core *c,
 void versionlocal_check(struct versionjob *j);
 
 /* After that check. `done` is the next step of the job, and finds the answer
- * there. The job's end must bring `j->suspended` back. After a wait for a
- * share, `again` repeats the check instead. */
-void versionlocal_start(struct versionjob *j, void (*again)(void *job),
-                        void (*done)(void *job));
+ * there. The job's end must bring `j->suspended` back. */
+void versionlocal_start(struct versionjob *j, void (*done)(void *job));
 
 #endif /* P2P_ENGINE_VERSIONLOCAL_H */
