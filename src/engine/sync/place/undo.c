@@ -193,6 +193,27 @@ static void return_clear(void *task)
 static const struct task_type return_task = {.size = sizeof(struct returning),
                                              .clear = return_clear};
 
+/* Load the record of the removal that is meant. 1 if that has just gone. */
+static int find_meant(struct returning *r)
+{
+    int rv;
+
+    item_record_free(r->aside);
+    r->aside = NULL;
+    if (item_find_aside(r->db, &r->last.key) > r->until_ms) {
+        return err_set(&r->err, P2P_ECANCELED,
+                       _("its files were replaced or removed meanwhile"));
+    }
+    rv = removal_find_last(r->db, r->until_ms, &r->last, &r->err);
+    if (rv < 0) {
+        return rv;
+    }
+    rv = item_load_aside(r->db, r->last.key, &r->aside, &r->err);
+    return rv < 0 && item_find_aside(r->db, &r->last.key) != r->last.since_ms
+               ? 1
+               : rv;
+}
+
 /* The first run only learns which lock is needed. So does one that finds its
  * removal undone by another command. */
 static void return_work(void *task)
@@ -203,15 +224,7 @@ static void return_work(void *task)
         r->aside != NULL ? removal_undo(r->db, &r->last, &r->back, &r->err) : 1;
 
     while (rv > 0) {
-        item_record_free(r->aside);
-        r->aside = NULL;
-        rv = removal_find_last(r->db, r->until_ms, &r->last, &r->err);
-        if (rv == 0 &&
-            (rv = item_load_aside(r->db, r->last.key, &r->aside, &r->err)) <
-                0 &&
-            item_find_aside(r->db, &r->last.key) != r->last.since_ms) {
-            rv = 1;
-        }
+        rv = find_meant(r);
     }
     r->err.code = rv;
     r->has_more = item_list_aside(r->db, &list) > 0;
