@@ -562,13 +562,31 @@ int removal_take(struct profiledb *db, const struct item_record *r,
 
 /* ---- And back ----------------------------------------------------------- */
 
+/* -1 with EEXIST if a name is taken: half of it would mix two versions. */
+static int check_names(const struct item_record *r, int from, int to)
+{
+    bool is_taken = false;
+
+    for (size_t i = 0; i < r->manifest->file_count && !is_taken; i++) {
+        char *path = path_of(r->manifest, r->layout, r->file_name, i);
+        struct stat status;
+
+        is_taken = beneath_stat(to, path, &status) == 0 &&
+                   beneath_stat(from, path, &status) == 0;
+        free(path);
+    }
+    errno = EEXIST;
+    return is_taken ? -1 : 0;
+}
+
 static int bring_back_from(const struct item_record *r, const char *path,
                            int to, struct err *e)
 {
     int dir = open_place(path);
     int rv = 0;
 
-    if (dir >= 0 && move_all(r, r->chosen, dir, to) < 0) {
+    if (dir >= 0 &&
+        (check_names(r, dir, to) < 0 || move_all(r, r->chosen, dir, to) < 0)) {
         rv = err_set_errno(e, errno, _("cannot put %s/%s back"), r->directory,
                            r->file_name);
     }
