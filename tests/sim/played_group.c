@@ -355,7 +355,24 @@ void session_forget(struct session *s, const void *arg)
 struct pastpoll {
     void (*on_done)(void *arg); /* NULL once it is called or unwanted */
     void *arg;
+    void (*on_list)(void *arg, const struct pastpoll_answer *a); /* or NULL */
 };
+
+static void list_first_version(const struct pastpoll *p)
+{
+    static const struct endpoint holder;
+    json_t *list = json_pack("{s:[o]}", "versions",
+                             pastmsg_write_version(&(struct version){
+                                 .listing = world->versions[0].listing}));
+    char *text = json_dumps(list, 0);
+
+    p->on_list(p->arg, &(struct pastpoll_answer){.from = &holder,
+                                                 .user = "anna",
+                                                 .data = (uint8_t *)text,
+                                                 .size = strlen(text)});
+    free(text);
+    json_decref(list);
+}
 
 static void end_poll(void *poll)
 {
@@ -364,6 +381,9 @@ static void end_poll(void *poll)
 
     p->on_done = NULL;
     if (ended.on_done != NULL) {
+        if (ended.on_list != NULL) {
+            list_first_version(&ended);
+        }
         ended.on_done(ended.arg);
     } else {
         free(p);
@@ -374,7 +394,10 @@ struct pastpoll *pastpoll_start(const struct pastpoll_setup *setup)
 {
     struct pastpoll *p = mem_alloc(sizeof *p);
 
-    *p = (struct pastpoll){setup->on_done, setup->arg};
+    *p = (struct pastpoll){setup->on_done, setup->arg, NULL};
+    if (world->has_past_holder && setup->query.kind == PASTMSG_LIST) {
+        p->on_list = setup->on_answer;
+    }
     sim_later(NULL, end_poll, p);
     return p;
 }

@@ -36,7 +36,8 @@ struct timer {
     bool is_running;
 };
 
-static TAILQ_HEAD(, job) jobs = TAILQ_HEAD_INITIALIZER(jobs);
+static TAILQ_HEAD(, job) jobs = TAILQ_HEAD_INITIALIZER(jobs),
+                         hung = TAILQ_HEAD_INITIALIZER(hung);
 static TAILQ_HEAD(, timer) timers = TAILQ_HEAD_INITIALIZER(timers);
 static unsigned job_count;
 static const void *current_job;
@@ -228,6 +229,40 @@ void timer_free(struct timer *t)
 
 /* ---- Jobs --------------------------------------------------------------- */
 
+static void add_job(struct job *j)
+{
+    const struct job *before;
+
+    TAILQ_FOREACH(before, &hung, link)
+    {
+        if (j->job.lane != NULL && j->job.lane == before->job.lane) {
+            TAILQ_INSERT_TAIL(&hung, j, link);
+            return;
+        }
+    }
+    TAILQ_INSERT_TAIL(&jobs, j, link);
+    job_count++;
+}
+
+void sim_hang_jobs(void)
+{
+    sim_trace("%u jobs hang", job_count);
+    TAILQ_CONCAT(&hung, &jobs, link);
+    job_count = 0;
+}
+
+void sim_resume_jobs(void)
+{
+    const struct job *j;
+
+    sim_trace("the jobs go on");
+    TAILQ_FOREACH(j, &hung, link)
+    {
+        job_count++;
+    }
+    TAILQ_CONCAT(&jobs, &hung, link);
+}
+
 void disk_submit(struct disk_port *p, const struct disk_job *job)
 {
     struct job *j = mem_calloc(1, sizeof *j);
@@ -235,8 +270,7 @@ void disk_submit(struct disk_port *p, const struct disk_job *job)
     (void)p;
     j->job = *job;
     j->has_worked = job->work == NULL;
-    TAILQ_INSERT_TAIL(&jobs, j, link);
-    job_count++;
+    add_job(j);
 }
 
 size_t disk_pending(const struct disk_port *p)

@@ -90,10 +90,13 @@ struct world {
     bool is_following, has_left_rule, has_edited, has_selected, has_adopted;
     bool has_moved, has_copied, has_lost_profile;
     unsigned open_removals; /* in the end: those that a kill has cut short */
+    unsigned open_undos;    /* the same; half a folder is no version */
     unsigned disturbances;
 
     /* Of commands.c. */
     bool sends_all;
+    bool has_past_holder; /* who lists the first version, but gives no file */
+    bool plays_scenes;    /* scenes.c chooses the commands instead */
     enum role role;
     bool has_original, has_dropped_original; /* perhaps */
     unsigned orphan_versions; /* so many were carl's, once he has left */
@@ -141,6 +144,16 @@ void sim_later(const void *lane, void (*cb)(void *arg), void *arg);
  */
 bool sim_step(int64_t until_ms);
 
+/* The present jobs, and later ones of their lanes, wait until the second call.
+ */
+void sim_hang_jobs(void);
+void sim_resume_jobs(void);
+
+/* ---- scenes.c ---- */
+
+void scenes_prepare(void);
+void scenes_play(void);
+
 /* ---- listing.c ---- */
 
 void listing_open(struct core *c);
@@ -178,6 +191,7 @@ void sim_trace_rows(void);
 
 /* Returns the number of its request; takes its `path` and `at`. */
 unsigned sim_send(struct command command);
+int sim_await(unsigned request); /* its code; fails if there is none in time */
 bool sim_awaits(enum command_kind kind); /* is such a one unanswered? */
 unsigned sim_unanswered(void);           /* the newest such request, or 0 */
 

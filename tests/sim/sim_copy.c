@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: MIT */
-/* sim_copy [--turns | --all] [SEEDS [FIRST]]: an author publishes versions,
- * while a user gives commands, changes her copies, unplugs one and has the
- * engine killed. No byte of hers is lost, success is true, no command changes a
- * place that it does not name, a rule catches up by itself, and in the end each
- * place gives the same result, whatever its past. One seed alone shows its log,
- * and keeps its files. With --turns the author has two computers (turns.c).
- * With --all the user gives every command that can be played (commands.c).
+/* sim_copy [--turns | --all | --scenes] [SEEDS [FIRST]]: an author publishes
+ * versions, while a user gives commands, changes her copies, unplugs one and
+ * has the engine killed. No byte of hers is lost, success is true, no command
+ * changes a place that it does not name, a rule catches up by itself, and in
+ * the end each place gives the same result, whatever its past. One seed alone
+ * shows its log, and keeps its files. With --turns the author has two computers
+ * (turns.c). With --all the user gives every command that can be played
+ * (commands.c). With --scenes each seed plays one rare order of events
+ * (scenes.c).
  */
 #include "config.h"
 
@@ -185,6 +187,7 @@ static void take_reply(const struct event *e)
     r->code = e->code;
     unanswered--;
     world->open_removals -= r->kind == COMMAND_REMOVE;
+    world->open_undos -= r->kind == COMMAND_UNDO;
     world->tally.succeeded[r->kind] += e->code == 0;
     commands_check_reply(&core, r->kind, e,
                          r->disturbances == world->disturbances);
@@ -251,6 +254,7 @@ unsigned sim_send(struct command command)
             unanswered == 0 && !world->has_selected ? world->disturbances : 0};
     unanswered++;
     world->open_removals += command.kind == COMMAND_REMOVE;
+    world->open_undos += command.kind == COMMAND_UNDO;
     /* No base is stored of an original, so its files then count as edits. */
     world->has_dropped_original |=
         world->has_original &&
@@ -374,6 +378,20 @@ static void await_answers(void)
                      command_kind_name(requests[i].kind));
         }
     }
+}
+
+int sim_await(unsigned request)
+{
+    const struct request *r = &requests[request];
+    const int64_t until_ms = world->now_ms + PATIENCE_MS;
+
+    while (r->code == NO_ANSWER && sim_run_step(until_ms)) {
+    }
+    if (r->code == NO_ANSWER) {
+        sim_fail("command %u, %s, is held up", request,
+                 command_kind_name(r->kind));
+    }
+    return r->code;
 }
 
 struct core *sim_start_engine(void)
@@ -597,13 +615,19 @@ static int download_and_wait(unsigned place, bool adopts)
     return r->code;
 }
 
-/* Sharing a download makes it an original, which nobody else may update. */
+/* Sharing a download makes it an original, which nobody else may update. Nor
+ * can its author, if a second original of his has that version already. */
 static void forget_shared_download(unsigned place)
 {
     char *directory = place_directory(place);
+    const struct index_row *newest = index_listed(
+        core.index, &world->versions[world->version_count - 1].listing);
+    const bool is_updated = world->role == ROLE_AUTHOR &&
+                            (newest == NULL || !newest->is_original ||
+                             strcmp(newest->directory, directory) == 0);
 
     /* The first `forget` may only end an order for the place. */
-    for (int i = 0; i < 2 && world->role != ROLE_AUTHOR; i++) {
+    for (int i = 0; i < 2 && !is_updated; i++) {
         const struct index_row *row =
             index_at_copy(core.index, directory, SIM_ITEM, NULL);
 
@@ -617,6 +641,14 @@ static void forget_shared_download(unsigned place)
     free(directory);
 }
 
+/* Only the profile knew the versions before. So a file of one, which a
+ * selection has left as it was, cannot be told from an edit. */
+static bool has_unknown_file(const char *top)
+{
+    return world->has_lost_profile && world->has_selected &&
+           !place_has(top, world->version_count - 1, true);
+}
+
 /* A changed file is named, and stays. A second download widens a selection. */
 static void check_place(unsigned place)
 {
@@ -627,7 +659,7 @@ static void check_place(unsigned place)
     code = download_and_wait(place, false);
     if (code == P2P_EOCCUPIED &&
         (world->has_dropped_original || world->has_lost_profile ||
-         world->has_copied || world->has_edited ||
+         world->has_copied || world->has_edited || world->open_undos > 0 ||
          world->orphan_versions > 0)) {
         code = download_and_wait(place, true);
     }
@@ -635,7 +667,7 @@ static void check_place(unsigned place)
         code = download_and_wait(place, false);
     }
     if (code != 0 &&
-        !((world->has_edited ||
+        !((world->has_edited || has_unknown_file(top) ||
            place_is_obstructed(top, world->version_count - 1)) &&
           (code == P2P_EVERIFY || code == P2P_EEXIST)) &&
         !(places_keep_deletions() && code == P2P_EVERIFY)) {
@@ -750,6 +782,13 @@ static void live(void)
     finish();
 }
 
+static void live_scene(void)
+{
+    (void)sim_start_engine();
+    scenes_play();
+    finish();
+}
+
 /* ---- A seed ------------------------------------------------------------- */
 
 /* The exit status of `run` in a process of its own. */
@@ -781,12 +820,16 @@ static void run_seed(void)
     world->is_folder = sim_chance(80);
     world->has_stick = (world->seed & 16) != 0;
     world->role = world->sends_all ? world->seed % ROLES : ROLE_MEMBER;
+    if (world->plays_scenes) {
+        scenes_prepare();
+    }
     for (unsigned i = 0; world->role == ROLE_AUTHOR && i < SIM_ADDED_FILES;
          i++) {
         world->added[i] = album_new_content();
     }
     album_publish();
-    while ((status = in_child(live)) == SIM_KILLED) {
+    while ((status = in_child(world->plays_scenes ? live_scene : live)) ==
+           SIM_KILLED) {
         world->kills++;
         check_nothing_lost();
         check_files_whole();
@@ -835,6 +878,7 @@ static void begin_world(const char *parent, uint64_t seed, bool is_verbose)
                             .is_verbose = is_verbose,
                             .takes_turns = world->takes_turns,
                             .sends_all = world->sends_all,
+                            .plays_scenes = world->plays_scenes,
                             .tally = world->tally,
                             .acts_left = ACTS,
                             .last_content = CONTENT_EMPTY,
@@ -849,7 +893,9 @@ static void begin_world(const char *parent, uint64_t seed, bool is_verbose)
 int main(int argc, char **argv)
 {
     const bool takes_turns = argc > 1 && strcmp(argv[1], "--turns") == 0;
-    const bool sends_all = argc > 1 && strcmp(argv[1], "--all") == 0;
+    const bool plays_scenes = argc > 1 && strcmp(argv[1], "--scenes") == 0;
+    const bool sends_all =
+        plays_scenes || (argc > 1 && strcmp(argv[1], "--all") == 0);
     const int at = takes_turns || sends_all ? 2 : 1;
     const unsigned long seeds = argc > at ? strtoul(argv[at], NULL, 10) : 1;
     const unsigned long first =
@@ -864,6 +910,7 @@ int main(int argc, char **argv)
     }
     world->takes_turns = takes_turns;
     world->sends_all = sends_all;
+    world->plays_scenes = plays_scenes;
     commands_check_table();
     if (sends_all) {
         parent = repeatable_start();
@@ -879,7 +926,8 @@ int main(int argc, char **argv)
             places_delete_all();
         }
     }
-    if (sends_all && seeds >= TALLY_SEEDS && !commands_check_tally()) {
+    if (sends_all && !plays_scenes && seeds >= TALLY_SEEDS &&
+        !commands_check_tally()) {
         return EXIT_FAILURE;
     }
     printf("%lu seeds, %lu failed: %lu steps, %lu kills, %lu successes and %lu "

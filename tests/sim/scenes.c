@@ -1,0 +1,261 @@
+/* SPDX-License-Identifier: MIT */
+/* scenes: orders of events that chance seldom finds, most of them with a job
+ * that hangs. The seed chooses the scene, and the moment within it. The usual
+ * checks of a life follow each. */
+#include "config.h"
+
+#include <stdlib.h>
+
+#include "engine/core/state/copylock.h"
+#include "engine/core/state/task.h"
+#include "engine/local/index/indexrow.h"
+#include "engine/sync/transfer/transfer_pool.h"
+#include "engine/sync/transfer/transfer_view.h"
+#include "sim/sim.h"
+#include "util/err.h"
+
+enum { HOME = 0, OTHER = 2, REST_MS = 30000 };
+
+static unsigned moment; /* counts the seeds of one scene */
+
+static void expect(bool is_true, const char *what)
+{
+    if (!is_true) {
+        sim_fail("expected that %s", what);
+    }
+}
+
+static unsigned ask(struct command command)
+{
+    command.name = commands_item_name();
+    return sim_send(command);
+}
+
+static unsigned ask_at(enum command_kind kind, unsigned place)
+{
+    return ask((struct command){.kind = kind, .at = place_top(place)});
+}
+
+static unsigned ask_download(unsigned place)
+{
+    return ask((struct command){.kind = COMMAND_DOWNLOAD_FILE,
+                                .path = place_directory(place)});
+}
+
+static unsigned ask_revert(int64_t options)
+{
+    if (options != COMMAND_OPTION_LOCAL) {
+        world->has_original = true;
+        world->versions[0].open_reverts++;
+    }
+    return ask((struct command){.kind = COMMAND_REVERT,
+                                .version = world->versions[0].listing.hash,
+                                .options = options});
+}
+
+static unsigned ask_share(unsigned place)
+{
+    world->has_original = true;
+    return sim_send((struct command){.kind = COMMAND_UPLOAD_FILE,
+                                     .path = place_top(place),
+                                     .options = COMMAND_OPTION_REPLACE});
+}
+
+static void download(unsigned place)
+{
+    expect(sim_await(ask_download(place)) == 0, "the download succeeds");
+    sim_run_for(REST_MS);
+}
+
+static void publish(void)
+{
+    album_publish();
+    played_group_tell_version();
+}
+
+static void download_two_versions(unsigned place)
+{
+    download(place);
+    publish();
+    download(place);
+}
+
+static void run_steps(unsigned count)
+{
+    while (count-- > 0) {
+        (void)sim_run_step(world->now_ms + REST_MS);
+    }
+}
+
+static void begin_removal(unsigned place)
+{
+    (void)ask_at(COMMAND_REMOVE, place);
+    while (!transfer_is_going(apart_row(sim_core(), place)->transfer)) {
+        run_steps(1);
+    }
+}
+
+static bool is_locked(unsigned place)
+{
+    return copylocks_holder(transfer_pool_locks(sim_core()),
+                            apart_row(sim_core(), place)->copy,
+                            COPYLOCK_FILES) != NULL;
+}
+
+static void run_revert_until(unsigned place, bool has_lock)
+{
+    while (sim_awaits(COMMAND_REVERT) && is_locked(place) != has_lock) {
+        run_steps(1);
+    }
+}
+
+/* ---- The scenes ---------------------------------------------------------- */
+
+static void undo_before_later_removal(void)
+{
+    unsigned undo;
+
+    download(HOME);
+    download(OTHER);
+    begin_removal(OTHER);
+    run_steps(moment % 4);
+    undo = sim_send((struct command){.kind = COMMAND_UNDO});
+    sim_hang_jobs();
+    (void)ask_at(COMMAND_REMOVE, HOME);
+    sim_run_for(REST_MS);
+    expect(!place_is_taken(HOME), "no removal waits for another copy");
+    sim_resume_jobs();
+    expect(sim_await(undo) == 0 && place_is_taken(OTHER) &&
+               !place_is_taken(HOME),
+           "undo takes the removal before it");
+}
+
+static void restore_during_revert(void)
+{
+    unsigned restore;
+
+    download_two_versions(HOME);
+    (void)ask_revert(COMMAND_OPTION_LOCAL);
+    run_revert_until(HOME, true);
+    sim_hang_jobs();
+    world->has_edited = world->has_copied = true; /* old files come back */
+    world->versions[0].open_reverts++;
+    restore = sim_send(
+        (struct command){.kind = COMMAND_RESTORE, .path = place_top(HOME)});
+    sim_run_for(REST_MS);
+    expect(sim_awaits(COMMAND_RESTORE) || sim_await(restore) == P2P_ENOENT,
+           "restore waits for the lock, if the trash has a file");
+    sim_resume_jobs();
+}
+
+static void revert_during_share(void)
+{
+    unsigned share, revert;
+
+    download_two_versions(HOME);
+    share = ask_share(HOME);
+    sim_hang_jobs();
+    revert = ask_revert(COMMAND_OPTION_LOCAL);
+    sim_run_for(REST_MS);
+    expect(sim_awaits(COMMAND_REVERT), "revert --local waits for the share");
+    if (moment % 2 == 0) {
+        (void)tasks_cancel(sim_core(), share);
+    }
+    sim_resume_jobs();
+    expect((sim_await(share) == 0) != (sim_await(revert) == 0),
+           "either the share or the revert succeeds");
+}
+
+static void share_of_hung_backup(void)
+{
+    download_two_versions(HOME);
+    download(OTHER);
+    begin_removal(OTHER);
+    sim_hang_jobs();
+    (void)ask_share(OTHER);
+    sim_run_for(REST_MS);
+    expect(sim_await(ask_revert(COMMAND_OPTION_LOCAL)) == 0,
+           "the main copy is reverted meanwhile");
+    sim_resume_jobs();
+}
+
+/* A download takes the role of a changed main copy. writers.c has the check. */
+static void new_main_copy_during_fetch(void)
+{
+    download_two_versions(OTHER);
+    (void)sim_await(sim_send((struct command){
+        .kind = COMMAND_TRASH, .options = COMMAND_OPTION_EMPTY}));
+    for (unsigned i = 0; i < SIM_PATHS; i++) {
+        user_write(OTHER);
+    }
+    world->has_past_holder = true;
+    (void)ask_revert(COMMAND_OPTION_PARTIAL);
+    run_revert_until(OTHER, true);
+    run_revert_until(OTHER, false);
+    sim_hang_jobs();
+    (void)ask_download(HOME);
+    sim_run_for(REST_MS);
+    sim_trace_rows();
+    sim_resume_jobs();
+}
+
+static void new_version_during_share(void)
+{
+    unsigned share;
+
+    download(HOME);
+    publish();
+    sim_run_for(REST_MS);
+    share = ask_share(HOME);
+    run_steps(moment);
+    if (world->version_count == 2) { /* the share is not listed yet */
+        publish();
+    }
+    expect(sim_await(share) == 0,
+           "share --replace builds on the newest version");
+}
+
+/* The swarm reports its renames to a transfer that has closed its files. */
+static void unplug_after_renames(void)
+{
+    char *top = place_top(SIM_STICK);
+
+    download(SIM_STICK);
+    publish();
+    (void)ask_download(SIM_STICK);
+    while (!place_has(top, 1, false)) {
+        run_steps(1);
+    }
+    sim_hang_jobs();
+    stick_plug(false);
+    sim_run_for(REST_MS);
+    sim_trace_rows();
+    sim_resume_jobs();
+    sim_run_for(REST_MS);
+    expect(!transfer_was_complete(apart_row(sim_core(), SIM_STICK)->transfer),
+           "no update completes while its disk is away");
+    stick_plug(true);
+    sim_run_for(REST_MS);
+    download(SIM_STICK);
+    free(top);
+}
+
+static void (*const scenes[])(void) = {
+    undo_before_later_removal,  restore_during_revert,
+    revert_during_share,        share_of_hung_backup,
+    new_main_copy_during_fetch, new_version_during_share,
+    unplug_after_renames,
+};
+enum { SCENES = sizeof scenes / sizeof *scenes, MOMENTS = 24 };
+
+void scenes_prepare(void)
+{
+    world->role = ROLE_AUTHOR;
+    world->is_folder = world->has_stick = world->has_left_rule = true;
+}
+
+void scenes_play(void)
+{
+    moment = (unsigned)(world->seed / SCENES % MOMENTS);
+    scenes[world->seed % SCENES]();
+}
