@@ -150,9 +150,7 @@ static int commit(const struct webinbox *b, const struct guest_file *f)
     int rv;
 
     store(b, f);
-    disk_step_aside();
     rv = profiledb_flush(b->db, &e);
-    disk_step_back();
     return rv == 0 || err_is_no_room(rv) ? rv : P2P_EIO;
 }
 
