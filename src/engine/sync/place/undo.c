@@ -243,6 +243,7 @@ static void list_again(struct returning *r)
         transfer_pool_forget(c, base, 0);
     }
     r->back = NULL;
+    copylock_release(&r->lock); /* the opening may write at once */
     transfer_adopt(c, back, FILEJOB_DISK, NULL, 0);
     core_refresh_files_soon(c);
     task_end(&r->task, 0, text);
