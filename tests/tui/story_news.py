@@ -120,6 +120,7 @@ def search_without_tracker(lab, alice, screen):
     alice.do('share %s choir' % lab.path('far'))
     screen.type(':list_files choir\n')
     screen.wait('far/')
+    alice.stop()  # or she would stand in for the tracker
     lab.tracker.stop()
     screen.type(':search page\n')
     screen.wait('scores/page1.pdf', '1 folder could not be searched')

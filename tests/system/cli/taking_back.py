@@ -32,6 +32,19 @@ def stop(shell: Shell) -> None:
     wait_for(lambda: not engine_of(shell.state), 'the engine to end')
 
 
+def missing_author(ann: Shell, eve: Shell) -> None:
+    def come_back_later() -> str:
+        eve.expect(7, '--timeout', '3', 'get', 'my album')
+        ann.expect(0, '--background')
+        return ''
+    status, waiting = converse(eve.program + ['get', 'my album'], eve.home, eve.environment,
+                               {'2 of 3': come_back_later}, ending=rb'is online\.')
+    print(waiting)
+    check(status == 0 and 'my album: 2 of 3 files are here. The rest (new.jpg) comes when ann is '
+          'online.' in waiting, 'get says what it awaits')
+    check(waiting.count('2 of 3') == 1, 'and says it once')
+
+
 def older_copy(ann: Shell, bob: Shell, eve: Shell) -> None:
     for name in 'a.jpg', 'b.jpg':
         add_photo(ann, name)
@@ -47,11 +60,7 @@ def older_copy(ann: Shell, bob: Shell, eve: Shell) -> None:
     check('a.jpg 20 KiB, not here' not in said(bob, 'ls', 'my album'), 'nor are its files absent')
 
     stop(ann)
-    waiting = said(eve, '--timeout', '8', 'get', 'my album', status=7)
-    check('my album: 2 of 3 files are here. The rest (new.jpg) comes when ann is online.'
-          in waiting, 'get says what it awaits')
-    check(waiting.count('2 of 3') == 1, 'and says it once')
-    ann.expect(0, '--background')
+    missing_author(ann, eve)
     said(bob, *shlex.split(advice))
     wait_for(Path(bob.home, 'my album', 'new.jpg').exists, 'the advised follow to bring the photo')
 
