@@ -99,6 +99,28 @@ static void yield_gives_turns_in_order(void **state)
     assert_int_equal(yield_allow(&y, &patient, 101, &due), 0);
 }
 
+static void yield_lets_a_block_follow_its_hashes(void **state)
+{
+    struct yield y = {.rate = 10 * YIELD_BLOCK};
+    struct yield_turn first = {0}, second = {0};
+    int64_t due = 0;
+
+    (void)state;
+    assert_int_equal(yield_allow(&y, &first, 0, &due), YIELD_BLOCK);
+    assert_int_equal(yield_allow(&y, &second, 0, &due), 0);
+    yield_spend(&y, &first, 128);
+    assert_int_equal(yield_allow(&y, &first, 0, &due), YIELD_BLOCK);
+    yield_spend(&y, &first, YIELD_BLOCK);
+    assert_int_equal(yield_allow(&y, &first, 0, &due), 0);
+    assert_int_equal(yield_allow(&y, &second, 99, &due), 0);
+
+    /* Without a block, the rest of the turn goes to the next sender. */
+    assert_int_equal(yield_allow(&y, &second, 101, &due), YIELD_BLOCK);
+    yield_spend(&y, &second, 128);
+    assert_int_equal(yield_allow(&y, &first, 103, &due), YIELD_BLOCK);
+    assert_int_equal(yield_allow(&y, &second, 103, &due), 0);
+}
+
 static void expect(const struct linesim *s, double median_ms, double p95_ms,
                    double share)
 {
@@ -249,6 +271,7 @@ int main(void)
         cmocka_unit_test(yield_holds_back_when_all_are_delayed),
         cmocka_unit_test(yield_keeps_the_known_rate_while_a_queue_grows),
         cmocka_unit_test(yield_gives_turns_in_order),
+        cmocka_unit_test(yield_lets_a_block_follow_its_hashes),
         cmocka_unit_test(yield_keeps_the_queue_short),
         cmocka_unit_test(yield_notices_a_queue_among_many_takers),
         cmocka_unit_test(linesim_fills_the_queue_without_yield),

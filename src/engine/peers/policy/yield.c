@@ -421,13 +421,17 @@ size_t yield_allow(struct yield *y, struct yield_turn *t, int64_t now_ms,
     }
     grant(y, now_ms);
     rate = y->rate;
-    if (t->bytes == 0) {
+    if (t->bytes == 0 && t->rest >= YIELD_BLOCK / 2 && now_ms <= t->rest_ms) {
+        y->granted -= (double)t->rest;
+        t->at = y->granted;
+        t->bytes = t->rest;
+    } else if (t->bytes == 0) {
         t->at = y->booked;
         t->bytes = (size_t)MAX(rate * TURN_MS / 1000, YIELD_BLOCK);
         y->booked += (double)t->bytes;
     }
     if (t->at <= y->granted) {
-        return t->bytes;
+        return MAX(t->bytes, YIELD_BLOCK);
     }
     y->was_held = true;
     wait_ms = MIN((t->at - y->granted) * 1000 / rate, WAIT_MOST_MS);
@@ -440,12 +444,18 @@ size_t yield_allow(struct yield *y, struct yield_turn *t, int64_t now_ms,
 
 void yield_spend(struct yield *y, struct yield_turn *t, size_t bytes)
 {
-    if (bytes < t->bytes) {
-        y->granted += (double)(t->bytes - bytes);
+    size_t rest = t->bytes - MIN(bytes, t->bytes);
+
+    if (rest > 0) {
+        y->granted += (double)rest;
     } else if (y->rate > 0) {
         y->booked += (double)(bytes - t->bytes);
     }
     *t = (struct yield_turn){0};
+    if (bytes > 0 && bytes < YIELD_BLOCK) {
+        t->rest = rest;
+        t->rest_ms = y->granted_ms;
+    }
 }
 
 bool yield_is_holding(const struct yield *y, int64_t now_ms)

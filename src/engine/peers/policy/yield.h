@@ -85,6 +85,8 @@ struct yield {
 struct yield_turn {
     double at;
     size_t bytes;
+    size_t rest; /* of its last turn, which it may go on with at `rest_ms` */
+    int64_t rest_ms;
 };
 
 /* A busy connection. */
@@ -101,7 +103,9 @@ void yield_observe(struct yield *y, const struct yield_path *p, int64_t now_ms);
 size_t yield_allow(struct yield *y, struct yield_turn *t, int64_t now_ms,
                    int64_t *due_ms);
 
-/* Ends the turn; what it did not use goes to the others. */
+/* Ends the turn; what it did not use goes to the others. After a short message
+ * the sender may go on at once: the next one sleeps until its own turn, and
+ * would then send together with the one after it. */
 void yield_spend(struct yield *y, struct yield_turn *t, size_t bytes);
 
 /* Whether senders have mostly been waiting for their turns. */
