@@ -236,6 +236,7 @@ def folder(title: str, build: Optional[str], count: int) -> dict[str, float]:
         anna = lab.member('anna', 'club', build=build)
         bob = lab.member('bob', 'club', anna, build=build)
         top = make_tree(lab.path('photos'), count, 100, 1000)
+        load_into_cache(top)
         for one in anna, bob:  # the peak so far is the password hash's
             reset_peak(one.process)
         figures = {'share, CPU s': cost(anna, 'upload_file %s club' % top),
@@ -244,7 +245,8 @@ def folder(title: str, build: Optional[str], count: int) -> dict[str, float]:
         before, read = cpu_of(anna.process), bytes_from_disk(anna)
         figures['download, CPU s of both'] = (cost(bob, 'download_file club photos')
                                               + cpu_of(anna.process) - before)
-        print('the giver read %.0f MB from the disk' % ((bytes_from_disk(anna) - read) / MB))
+        print('MB read from the disk: %.0f to share, %.0f to give'
+              % (read / MB, (bytes_from_disk(anna) - read) / MB))
         figures['download, most memory, MB'] = memory(bob.process, 'VmHWM')
         subprocess.check_call(['diff', '-r', top, bob.home + '/photos'])
         if build is None and shutil.which('rsync'):  # what the kernel makes of as many files
