@@ -231,11 +231,17 @@ def bytes_from_disk(client: Client) -> int:
         return next(int(line.split()[1]) for line in f if line.startswith('read_bytes'))
 
 
+def user_cpu(client: Client) -> float:
+    with open('/proc/%d/stat' % client.process.pid) as f:
+        return int(f.read().rsplit(')', 1)[1].split()[11]) / os.sysconf('SC_CLK_TCK')
+
+
 def folder(title: str, build: Optional[str], count: int) -> dict[str, float]:
     with Lab(build=build) as lab:
         anna = lab.member('anna', 'club', build=build)
         bob = lab.member('bob', 'club', anna, build=build)
         top = make_tree(lab.path('photos'), count, 100, 1000)
+        os.sync()  # or the taker's sync would write the giver's new files
         load_into_cache(top)
         for one in anna, bob:  # the peak so far is the password hash's
             reset_peak(one.process)
@@ -243,8 +249,10 @@ def folder(title: str, build: Optional[str], count: int) -> dict[str, float]:
                    'share, most memory, MB': memory(anna.process, 'VmHWM')}
         load_into_cache(top)
         before, read = cpu_of(anna.process), bytes_from_disk(anna)
+        own = user_cpu(anna) + user_cpu(bob)
         figures['download, CPU s of both'] = (cost(bob, 'download_file club photos')
                                               + cpu_of(anna.process) - before)
+        figures['download, CPU s outside the kernel'] = user_cpu(anna) + user_cpu(bob) - own
         print('MB read from the disk: %.0f to share, %.0f to give'
               % (read / MB, (bytes_from_disk(anna) - read) / MB))
         figures['download, most memory, MB'] = memory(bob.process, 'VmHWM')
