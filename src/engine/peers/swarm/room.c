@@ -153,7 +153,6 @@ void room_look(struct swarm *s)
     struct disk_job job = {.work = look_work,
                            .done = look_done,
                            .drop = look_drop,
-                           .lane = removal_lane(),
                            .class = DISK_NORMAL};
 
     if (s->look != NULL ||
