@@ -364,7 +364,7 @@ static void grant(struct yield *y, int64_t now_ms)
 
 static void take_sample(struct yield *y)
 {
-    if (y->next.ms - y->samples[0].ms > PAUSE_MS + block_ms(y)) {
+    if ((double)(y->next.ms - y->samples[0].ms) > PAUSE_MS + block_ms(y)) {
         y->count = 0;
         y->held = 0;
     }
