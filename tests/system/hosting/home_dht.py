@@ -10,6 +10,7 @@ import meetlib
 from clientlib import BUILD, HomeLab, check, make_file, run, sha256, wait_for
 from releaselib import RELEASE_0_5, release_build
 from shelllib import converse
+from statuslib import entries
 
 OLD = release_build(RELEASE_0_5)
 
@@ -40,6 +41,14 @@ def silent(alice, dht):
     check(said['dht'] == 'published' and said['reach'] == 'everywhere' and 'advice' not in said
           and int(said['dht_answered']) > 0 and int(said['dht_stored']) > 0
           and said['router_kind'] == 'steady', 'host tells of the nodes and the router')
+
+
+def offline(alice, home):
+    home.cable(cable=0)
+    note, = wait_for(lambda: entries(alice, 'no_tracker', 'unreachable'), 'a note')
+    check(not note['problem'], 'she is told that friends cannot reach her')
+    home.cable(cable=1)
+    wait_for(lambda: not entries(alice, 'no_tracker'), 'the note to end')
 
 
 def on_terminal(client, line, answer=''):
@@ -106,6 +115,7 @@ def main():
         home = net.home('alice')
         alice = lab.client('alice', dht.options, home)
         silent(alice, dht)
+        offline(alice, home)
 
         bobs = net.home('bob')
         bob = lab.client('bob', dht.options, bobs)

@@ -269,6 +269,7 @@ static void report_running(struct hostcmd *h)
     core_set_session_flag(h->core, &h->core->hosts, is_running(h));
     hostrestart_update(h->restart, is_running(h));
     lan_look(h->core->lan); /* headcheck.h */
+    core_touch_status(h->core);
 }
 
 static void look(struct hostcmd *h)
@@ -774,6 +775,15 @@ struct hostcmd *hostcmd_new(struct core *c)
     h->restart = hostrestart_new(c, on_restarted, h);
     c->add_host_addresses = add_addresses;
     return h;
+}
+
+bool hostcmd_is_cut_off(const struct hostcmd *h)
+{
+    const struct hostnews *n = hosting_news(h->hosting);
+
+    return n != NULL &&
+           (n->reach == HOSTNEWS_COMPUTER || n->dht.state >= HOSTDHT_SILENT) &&
+           hostfiles_has_name(h->core);
 }
 
 bool hostcmd_is_down(const struct hostcmd *h)

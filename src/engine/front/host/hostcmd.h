@@ -23,6 +23,9 @@ void hostcmd_resume(struct hostcmd *h);
 /* It should run, and does not. */
 bool hostcmd_is_down(const struct hostcmd *h);
 
+/* Friends have found it through the DHT, and now cannot. */
+bool hostcmd_is_cut_off(const struct hostcmd *h);
+
 /* A tracker is connected anew: it may be ours, started by somebody else. */
 void hostcmd_session_ready(struct hostcmd *h);
 

@@ -116,6 +116,16 @@ static void add_trackers(struct core *c, struct rows *list)
                 .message = mem_strdup(
                     _("The tracker that this computer hosts is not running.")),
                 .command = mem_strdup("host start")});
+    } else if (hostcmd_is_cut_off(c->host)) {
+        status_add(
+            list,
+            (struct status_entry){
+                .kind = STATUS_NO_TRACKER,
+                .key = "unreachable",
+                .cause = "unreachable",
+                .message = mem_strdup(
+                    _("Friends in other networks cannot reach your tracker. Is "
+                      "this computer online? 'host' says more."))});
     }
     for (size_t n = 0; c->session != NULL && n < session_count(c->session);
          n++) {
