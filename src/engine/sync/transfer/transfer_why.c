@@ -198,8 +198,8 @@ static void say_slow(const struct core *core, const struct swarm_stats *s,
               "browsing fast; the setting net.yield turns that off"));
     } else if (s->reason == SWARM_REASON_THEIR_YIELD) {
         say(row, "their_yield",
-            _("the line of %s is full, and holds back for other traffic "
-              "there; other holders are asked too"),
+            _("the line of %s is full, so uploads there hold back to keep "
+              "calls fast; other holders are asked too"),
             s->cause.user);
     } else if (s->reason == SWARM_REASON_RELAYED) {
         say_relayed(core, &s->cause, row);
