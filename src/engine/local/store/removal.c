@@ -40,13 +40,6 @@ enum {
     DEPTH_MAX = MANIFEST_DEPTH_MAX + 2, /* directories inside each other */
 };
 
-const void *removal_lane(void)
-{
-    static const char lane;
-
-    return &lane;
-}
-
 /* ---- Files of an item --------------------------------------------------- */
 
 static char *path_of(const struct manifest *m, const struct item_layout *l,

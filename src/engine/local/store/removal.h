@@ -25,8 +25,6 @@ enum { REMOVAL_KEEP_S = 600 /* how long removed data can come back */ };
 
 #define REMOVAL_PLACE ".p2ptui-removed-" /* and the hash */
 
-const void *removal_lane(void);
-
 /* Delete a directory that nobody else writes to, with all that is in it. */
 void removal_delete_scratch(const char *path);
 
