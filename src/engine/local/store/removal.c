@@ -101,6 +101,7 @@ static int move_file(int from, int to, const char *path)
     int old = beneath_open_parent(from, path, false, &last);
     int new = -1;
     int rv = old < 0 ? -1 : fstatat(old, last, &status, AT_SYMLINK_NOFOLLOW);
+    const bool is_absent = rv < 0 && is_gone(errno);
 
     if (rv == 0) {
         new = beneath_open_parent(to, path, true, &last);
@@ -108,7 +109,7 @@ static int move_file(int from, int to, const char *path)
     }
     fd_close(new);
     fd_close(old);
-    return rv < 0 && !is_gone(errno) ? -1 : 0;
+    return is_absent ? 0 : rv;
 }
 
 static int move_top(const struct manifest *m, const struct item_layout *l,
