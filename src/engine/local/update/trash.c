@@ -37,6 +37,7 @@
 #include "util/text.h"
 
 enum {
+    MAKE_TRIES = 16,
     DAY_S = 86400,
     AWAY_S = 30 * DAY_S, /* then a disk does not come back */
 };
@@ -270,6 +271,19 @@ void trash_today(char date[TRASH_DATE_MAX])
     }
 }
 
+static int make_place(const char *top, const char *place)
+{
+    struct stat status;
+
+    if ((mkdir(top, 0700) < 0 && errno != EEXIST) || lstat(top, &status) < 0) {
+        return err_from_errno(errno);
+    }
+    if (!S_ISDIR(status.st_mode)) {
+        return P2P_EEXIST;
+    }
+    return mkdir(place, 0700) < 0 ? err_from_errno(errno) : fd_sync_dir(top);
+}
+
 int trash_make(struct profiledb *db, const struct item_record *r, char **place,
                struct err *e)
 {
@@ -279,19 +293,15 @@ int trash_make(struct profiledb *db, const struct item_record *r, char **place,
     const char *base = is_near ? profiledb_dir(db) : disk;
     char *top = mem_printf("%s/%s", base, is_near ? "trash" : EXCLUSION_TRASH);
     char date[TRASH_DATE_MAX];
-    struct stat status;
     uint32_t random;
-    int rv;
+    int rv = P2P_ENOENT;
 
     trash_today(date);
     random_fill(&random, sizeof random);
     *place = mem_printf("%s/%s-%08x", top, date, (unsigned)random);
-    if ((mkdir(top, 0700) < 0 && errno != EEXIST) || lstat(top, &status) < 0) {
-        rv = err_from_errno(errno);
-    } else if (!S_ISDIR(status.st_mode)) {
-        rv = P2P_EEXIST;
-    } else {
-        rv = mkdir(*place, 0700) < 0 ? err_from_errno(errno) : fd_sync_dir(top);
+    /* Another copy's last bin may take `top` along meanwhile. */
+    for (int i = 0; i < MAKE_TRIES && rv == P2P_ENOENT; i++) {
+        rv = make_place(top, *place);
     }
     rv = rv == 0 ? fd_sync_dir(base) : rv;
     if (rv == 0) {
