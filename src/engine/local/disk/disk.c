@@ -297,6 +297,7 @@ static void run_lane(struct disk *d, struct disk_entry *e)
 
 static _Thread_local struct disk *own; /* the worker's */
 static _Thread_local unsigned seen_stalls;
+static _Thread_local unsigned aside_depth; /* the calls may nest */
 
 static void begin_working(struct disk *d)
 {
@@ -376,15 +377,17 @@ static void start_workers(struct disk *d, unsigned count)
 static void replace_workers(struct disk *d, unsigned count)
 {
     d->aside += count;
-    if (d->aside <= THREADS_SPARE_MAX && !atomic_load(&d->is_ending)) {
-        start_workers(d, d->most_working + d->aside);
+    if (!atomic_load(&d->is_ending)) {
+        start_workers(d, d->most_working + (d->aside < THREADS_SPARE_MAX
+                                                ? d->aside
+                                                : THREADS_SPARE_MAX));
     }
     wake_worker(d);
 }
 
 void disk_step_aside(void)
 {
-    if (own != NULL) {
+    if (own != NULL && aside_depth++ == 0) {
         pthread_mutex_lock(&own->lock);
         end_working(own);
         replace_workers(own, 1);
@@ -394,7 +397,7 @@ void disk_step_aside(void)
 
 void disk_step_back(void)
 {
-    if (own != NULL) {
+    if (own != NULL && --aside_depth == 0) {
         pthread_mutex_lock(&own->lock);
         begin_working(own);
         own->aside--;
