@@ -21,6 +21,7 @@
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "net/loop.h"
+#include "util/clock.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
@@ -39,11 +40,23 @@ struct undo {
     int64_t expire_due_ms;
     struct clearing *clearing; /* under way */
     struct index_key last;     /* of the latest `remove` */
+    int64_t last_ms;           /* when that came */
 };
 
 static void set_can_undo(struct core *c, bool value)
 {
     core_set_session_flag(c, &c->can_undo, value);
+}
+
+static bool is_removing(const struct core *c)
+{
+    const struct transfer *t;
+    size_t cursor = 0;
+
+    do {
+        t = index_next_transfer(c->index, &cursor);
+    } while (t != NULL && !transfer_is_going(t));
+    return t != NULL && c->can_undo;
 }
 
 /* ---- For good ----------------------------------------------------------- */
@@ -84,6 +97,10 @@ static void on_timer(void *arg)
                            .drop = free,
                            .class = DISK_BULK};
 
+    if (u->clearing != NULL ||
+        is_removing(u->core)) { /* more may lie aside soon */
+        timer_start(u->timer, (int64_t)REMOVAL_KEEP_S * 1000);
+    }
     if (u->clearing != NULL) {
         return;
     }
@@ -161,6 +178,7 @@ void undo_free(struct undo *u)
 void undo_soon(struct undo *u, const struct index_row *row)
 {
     u->last = row->key;
+    u->last_ms = clock_wall_ms();
     if (!timer_is_running(u->timer)) {
         timer_start(u->timer, (int64_t)REMOVAL_KEEP_S * 1000);
     }
@@ -257,7 +275,7 @@ static void return_done(void *task)
     struct returning *r = task;
     struct core *c = r->task.core;
 
-    set_can_undo(c, r->has_more);
+    set_can_undo(c, r->has_more || is_removing(c));
     if (r->back != NULL) {
         list_again(r);
     } else if (task_resume(&r->task, r->err.code, r->err.text)) {
@@ -280,7 +298,6 @@ static void submit_return(void *task)
     disk_submit(r->task.core->port, &(struct disk_job){.work = return_work,
                                                        .done = return_done,
                                                        .arg = r,
-
                                                        .class = DISK_NORMAL});
 }
 
@@ -295,6 +312,15 @@ static void on_removed(void *task)
     submit_return(r);
 }
 
+/* An earlier `remove` that had to hash may have ended after the latest. */
+static int64_t find_limit(const struct undo *u, struct profiledb *db)
+{
+    struct index_key key = u->last;
+    const int64_t since_ms = item_find_aside(db, &key);
+
+    return since_ms >= u->last_ms ? since_ms : INT64_MAX;
+}
+
 void undo_command(struct core *c, const struct command *command)
 {
     struct returning *r = task_new(c, command, &return_task);
@@ -302,7 +328,8 @@ void undo_command(struct core *c, const struct command *command)
 
     r->db = profile_db(c->profile);
     r->lock.needs_transfer = true; /* the worker deletes the record of a base */
-    if (removal_find_last(r->db, INT64_MAX, &r->last, NULL) == 0) {
+    if (removal_find_last(r->db, find_limit(c->undo, r->db), &r->last, NULL) ==
+        0) {
         r->until_ms = r->last.since_ms;
     }
     if (row == NULL || !transfer_is_going(row->transfer)) {
