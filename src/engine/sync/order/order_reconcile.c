@@ -160,10 +160,17 @@ static void inherit_choice(const struct order *o, struct item_record *r)
     }
 }
 
+/* A share makes the user's own download an original, with the files as they
+ * are. */
 static bool is_locked(const struct order *o, const struct index_row *row)
 {
-    return copylocks_is_wanted(transfer_pool_locks(o->all->core), row->copy,
-                               COPYLOCK_FILES);
+    const struct core *c = o->all->core;
+    unsigned scope = COPYLOCK_FILES;
+
+    if (!row->is_original && text_equal(row->by, profile_user_id(c->profile))) {
+        scope |= COPYLOCK_SHARING;
+    }
+    return copylocks_is_wanted(transfer_pool_locks(c), row->copy, scope);
 }
 
 /* Whether a command has the chosen place, or a role that this copy may get. */
