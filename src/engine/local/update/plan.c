@@ -3,7 +3,6 @@
 
 #include "engine/local/update/plan.h"
 
-#include <assert.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -736,7 +735,12 @@ int plan_run(struct profiledb *db, const struct item_record *old,
     int rv;
 
     item_copy_key(old, copy);
-    assert(copyowner_may_write(copy));
+    /* A copy whose record could not be read may open late, under a command's
+     * lock. */
+    if (!copyowner_may_write(copy)) {
+        return err_set(e, P2P_EBUSY,
+                       _("%s is being reverted or updated already"), old->name);
+    }
     trash_lock(&lock, old->directory, old->name);
     trash_today(date);
     rv = open_place(&r, old->directory, NULL,
