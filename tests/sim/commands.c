@@ -10,6 +10,7 @@
 /* Its table is static. */
 #include "engine/handlers.c" /* NOLINT(bugprone-suspicious-include) */
 #include "engine/local/index/index.h"
+#include "engine/sync/order/original.h"
 #include "msgq/event.h"
 #include "sim/sim.h"
 
@@ -597,6 +598,10 @@ void commands_check_reply(const struct core *c, enum command_kind kind,
         r->removals == count_removals() &&
         strstr(text, "an original") != NULL) {
         sim_fail("revert --local calls a download an original");
+    }
+    /* Its author may have a download beside the original. */
+    if (!r->is_local && original_of(c, &world->versions[0].listing) != NULL) {
+        row = original_of(c, &world->versions[0].listing);
     }
     top = mem_join(row->directory, row->file_name);
     check_no_false_edits(top);

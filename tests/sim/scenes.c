@@ -9,6 +9,9 @@
 #include "engine/core/state/copylock.h"
 #include "engine/core/state/task.h"
 #include "engine/local/index/indexrow.h"
+#include "engine/local/profile/profile.h"
+#include "engine/local/store/item.h"
+#include "engine/local/store/removal.h"
 #include "engine/sync/transfer/transfer_pool.h"
 #include "engine/sync/transfer/transfer_view.h"
 #include "sim/sim.h"
@@ -130,6 +133,52 @@ static void undo_before_later_removal(void)
            "undo takes the removal before it");
 }
 
+static void undo_after_slow_removal(void)
+{
+    download(HOME);
+    download(OTHER);
+    begin_removal(OTHER);
+    sim_hang_jobs();
+    (void)sim_await(ask_at(COMMAND_REMOVE, HOME));
+    sim_resume_jobs();
+    sim_run_for(REST_MS);
+    (void)sim_await(sim_send((struct command){.kind = COMMAND_UNDO}));
+    expect(place_is_taken(HOME) && !place_is_taken(OTHER),
+           "undo takes the removal that was asked for last");
+}
+
+static void expiry_during_removal(void)
+{
+    struct item_aside *list;
+
+    download(HOME);
+    begin_removal(HOME);
+    sim_hang_jobs();
+    sim_run_for(INT64_C(1500) * REMOVAL_KEEP_S);
+    sim_resume_jobs();
+    sim_run_for(INT64_C(1500) * REMOVAL_KEEP_S);
+    expect(item_list_aside(profile_db(sim_core()->profile), &list) == 0,
+           "what was removed expires");
+}
+
+static void download_during_revert(void)
+{
+    char *top = place_top(HOME);
+    unsigned revert;
+
+    download_two_versions(HOME);
+    revert = ask_revert(0);
+    run_revert_until(HOME, true);
+    (void)ask_download(HOME);
+    run_revert_until(HOME, false);
+    sim_hang_jobs();
+    sim_run_for(REST_MS);
+    sim_resume_jobs();
+    expect(sim_await(revert) == 0 && place_has(top, 0, false),
+           "no download changes what a revert is publishing");
+    free(top);
+}
+
 static void restore_during_revert(void)
 {
     unsigned restore;
@@ -244,7 +293,8 @@ static void (*const scenes[])(void) = {
     undo_before_later_removal,  restore_during_revert,
     revert_during_share,        share_of_hung_backup,
     new_main_copy_during_fetch, new_version_during_share,
-    unplug_after_renames,
+    unplug_after_renames,       undo_after_slow_removal,
+    expiry_during_removal,      download_during_revert,
 };
 enum { SCENES = sizeof scenes / sizeof *scenes, MOMENTS = 24 };
 

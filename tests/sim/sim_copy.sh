@@ -15,4 +15,4 @@ sim=${builddir:-.}/tests/sim/sim_copy
 for seed in 1446 3043 427 533 798 1560 4115 246 6849 6671 6758; do
     "$sim" 4 $seed || exit
 done
-"$sim" 130 && "$sim" --turns 20 && "$sim" --all 60 && "$sim" --scenes 70
+"$sim" 130 && "$sim" --turns 20 && "$sim" --all 60 && "$sim" --scenes 100
