@@ -513,6 +513,7 @@ ALWAYS(size_t group_count_notes(const struct group *g, const char *subject), 0)
 ALWAYS(const struct roster_member *group_me(const struct group *g),
        roster_find(group_roster(g), profile_user_id(g->core->profile)))
 ALWAYS(bool hostcmd_is_down(const struct hostcmd *h), false)
+ALWAYS(bool hostcmd_is_cut_off(const struct hostcmd *h), false)
 ALWAYS(size_t session_count(const struct session *s), 0)
 ALWAYS(size_t session_logins(const struct session *s), 1)
 ALWAYS(const char *session_refusal_at(const struct session *s, const char *pin),
