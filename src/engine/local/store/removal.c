@@ -651,6 +651,12 @@ static bool is_base_of(const struct item_record *there,
 static int check_vacant(struct profiledb *db, const struct item_record *r,
                         const struct item_record *there, struct err *e)
 {
+    if (there != NULL &&
+        !there->complete) { /* `remove` would delete what lies aside */
+        return err_set(e, P2P_EEXIST,
+                       _("%s is on this computer again; 'forget' that first"),
+                       r->name);
+    }
     if ((there != NULL && !is_base_of(there, r)) ||
         (r->role == INDEX_MAIN && item_has_main(db, item_key(r)))) {
         return err_set(e, P2P_EEXIST,
