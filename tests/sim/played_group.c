@@ -418,6 +418,13 @@ void group_need(struct core *c, const char *name, group_ready_cb cb, void *arg)
     cb(arg, 0, NULL, group_find(c, name));
 }
 
+/* No screen is told. */
+void core_set_session_flag(struct core *c, bool *flag, bool value)
+{
+    (void)c;
+    *flag = value;
+}
+
 void group_sync(struct group *g, group_ready_cb cb, void *arg)
 {
     cb(arg, 0, NULL, g);
@@ -549,7 +556,6 @@ ALWAYS(const char *announce_refusal(const struct announce *a,
        NULL)
 
 NOTHING(core_post_session(struct core *c))
-NOTHING(core_set_session_flag(struct core *c, bool *flag, bool value))
 NOTHING(core_warn_if_old(struct core *c, uint64_t request, enum rows_kind kind))
 NOTHING(server_drop_user(struct server *s, const uint8_t hash[32],
                          const char *user))
