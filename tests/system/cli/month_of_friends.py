@@ -71,6 +71,7 @@ class Month:
         ana.type(ben.type('p2ptui invite friends@ben').take('join'), {'Join ben in': ENTER})
         cleo.type('p2ptui create_group choir')
         eva.type(cleo.type('p2ptui invite choir').take('join'))
+        cleo.until('p2ptui members choir', 'eva')  # with that news comes a warning
 
     def two_albums_of_one_trip(self):
         ana, ben, cleo, eva = self.ana, self.ben, self.cleo, self.eva
