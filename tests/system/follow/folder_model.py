@@ -688,6 +688,10 @@ class Troubles:
                      '%s to hear of: %s' % (one.name, kind))
 
         if kind == 'holder stays off':
+            # The jump of his clock may have cut him off before he reported the last version.
+            wait_for(lambda: any(row['name'] == 'beacon' and row['copies'] == 2
+                                 for row in self.alice.fresh('list_files club')['result']),
+                     'the tracker to count his copy')
             self.bob.stop()
             pass_days(self.lab, self.alice, 8)
             wait_for(lambda: entries(self.alice, 'only_copy', 'silent'), kind)
