@@ -23,6 +23,7 @@ make_root() {
         quietly debootstrap --force-check-gpg --variant=minbase "$1" "$root" \
             ${DEBIAN_MIRROR:+"$DEBIAN_MIRROR"}
     fi
+    echo force-unsafe-io >"$root/etc/dpkg/dpkg.cfg.d/temporary-root"
 }
 
 # inside [--net] COMMAND...: its mounts and processes end with it. Not chroot,
@@ -43,7 +44,7 @@ inside() {
         hash -r
         umount --lazy /mnt
         env -i PATH=$PATH HOME=/root DEBIAN_FRONTEND=noninteractive \
-            P2PTUI_NET_ROUTER=off P2PTUI_LAN_DISCOVERY=off "$@" || exit
+            P2PTUI_NET_ROUTER=off P2PTUI_LAN_DISCOVERY=off P2PTUI_NET_DHT=off "$@" || exit
         ' sh "$@" </dev/null
 }
 

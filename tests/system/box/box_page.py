@@ -124,7 +124,8 @@ def rootless_podman(lab: HomeLab, box: Computer) -> Iterator[None]:
     (box.home / '.config/containers').mkdir(parents=True)
     (box.home / '.config/containers/containers.conf').write_text(
         '[containers]\nlog_driver = "k8s-file"\n'
-        'env = ["TERM=xterm", "P2PTUI_NET_ROUTER=off", "P2PTUI_LAN_DISCOVERY=off"]\n'
+        'env = ["TERM=xterm", "P2PTUI_NET_ROUTER=off", "P2PTUI_LAN_DISCOVERY=off", '
+        '"P2PTUI_NET_DHT=off"]\n'
         '[engine]\nruntime = "runc"\ncgroup_manager = "cgroupfs"\nevents_logger = "file"\n')
     (box.home / 'run').mkdir(0o700)
     box.add_program('docker', '[ "$1" = compose ] || exec podman "$@"\n'
