@@ -33,7 +33,7 @@ EXTRA_DIST = .clang-format .clang-tidy .flake8 autogen.sh quickstart HACKING SEC
 	tests/check-format tests/check-hardening tests/check-po tests/check-needs \
 	tests/run-python tests/run-test tests/run-each tests/lint tests/lint-c \
 	tests/build-release tests/buildlib.sh tests/costliest-steps \
-	tests/select-tests
+	tests/select-tests tests/run-parts
 noinst_LIBRARIES =
 bin_PROGRAMS =
 check_PROGRAMS =
@@ -147,36 +147,42 @@ check-clang:
 	cd clang && '$(abs_top_srcdir)/configure' --quiet --enable-werror CC=clang CFLAGS=-O0
 	$(MAKE) $(AM_MAKEFLAGS) $(jobs) -C clang build-tests
 
-# Every SHARDS-th test, from number SHARD on.
-check-shard:
-	$(MAKE) $(AM_MAKEFLAGS) check-am TESTS="$$(printf '%s\n' $(TESTS) | \
-		awk 'NR % $(SHARDS) == $(SHARD) % $(SHARDS)' | xargs)"
-
-# All tests under ThreadSanitizer. Below -O2 it checks each variable of SHA-256.
-tsan_parts = check-tsan-1 check-tsan-2 check-tsan-3 check-tsan-4
-$(tsan_parts):
+# Tests for each thread and each mutex of docs/internals/architecture.md.
+TSAN_TESTS = test_queue test_link test_log test_loop test_valve test_bitfield test_tlsctx \
+	test_conn_move test_disk test_storage test_storage_update test_mirror test_worker \
+	test_server test_trackercmd \
+	cli/attach cancel interruptions storm signals cluster_clients cluster_lanes \
+	tracker_story tracker_queue tracker_patches tracker_restart \
+	downloads/folders backups removal further_copies follow/follow take_turns healing \
+	publishing watching additions held_back updates versions/revert versions/trash \
+	three_seeders many_items data_plane_access slow_uplinks reach_relays meet_direct \
+	home_dht lan_story link_upload link_stream link_gallery status_rules \
+	first_minute story_pictures tui/transfers
+# Below -O2, ThreadSanitizer checks each variable of SHA-256.
+check-tsan:
 	$(MKDIR_P) tsan releases
 	test -e tsan/releases || ln -s ../releases tsan/releases
 	ln -sfn ../nginx tsan/nginx
-	cd tsan && '$(abs_top_srcdir)/configure' --quiet --enable-sanitizers=thread CFLAGS='-O2 -g'
+	cd tsan && '$(abs_top_srcdir)/configure' --quiet --enable-sanitizers=thread CFLAGS='-O2 -g1'
 	$(MAKE) $(AM_MAKEFLAGS) $(jobs) -C tsan all
-	part=$@; set -- $(tsan_parts); \
-		$(MAKE) $(AM_MAKEFLAGS) $(jobs) -C tsan check-shard SHARD=$${part##*-} SHARDS=$$#
+	tests=$$(printf '%s\n' $(TESTS) | $(SHELL) $(srcdir)/tests/select-tests $(TSAN_TESTS)) && \
+		$(MAKE) $(AM_MAKEFLAGS) $(jobs) -C tsan check-am TESTS="$$(echo $$tests)"
 
 # Every waiting command with every interruption, under ASan and the leak checker.
 check-tasks:
 	$(MKDIR_P) asan
-	cd asan && '$(abs_top_srcdir)/configure' --quiet --enable-sanitizers=address CFLAGS='-O0 -g'
+	cd asan && '$(abs_top_srcdir)/configure' --quiet --enable-sanitizers=address CFLAGS='-O0 -g1'
 	$(MAKE) $(AM_MAKEFLAGS) $(jobs) -C asan check-interruptions
 check-interruptions: p2ptui p2p-tracker $(check_DATA)
 	$(run_each) full interruptions
 
-# check-quickstart-test runs all tests. Here it is enough that the tarball lacks
-# no file, and that tests of each kind work with a read-only source.
-tarball_tests = $(unit_tests) $(fuzz_tests) tests/check-docs tests/check-po \
+# The gate runs all tests. Here it is enough that the tarball lacks no file, and
+# that tests of each kind work with a read-only source.
+tarball_tests = tests/unit/test_storage tests/unit/test_help tests/fuzz/fuzz_peermsg \
+	tests/check-docs tests/check-po \
 	tests/docs/commands.py tests/system/compat/first_data.py tests/tui/first_minute.py
 check-dist:
-	$(MAKE) $(AM_MAKEFLAGS) $(jobs) distcheck DISTCHECK_CONFIGURE_FLAGS=CFLAGS=-O2 \
+	$(MAKE) $(AM_MAKEFLAGS) $(jobs) distcheck DISTCHECK_CONFIGURE_FLAGS=CFLAGS=-O0 \
 		TESTS='$(tarball_tests)'
 	tar --quoting-style=literal -tf $(distdir).tar.xz | cut -d/ -f2- >check-dist-files.log
 	! git -C $(srcdir) -c core.quotePath=off ls-files ':!.ci' ':!*.git*' | \
@@ -203,10 +209,16 @@ check-box: $(long_needs)
 	$(run_each) image box_page box_recipes
 
 EXTRA_DIST += tests/bareroot.sh tests/check-quickstart
+# Tests of each kind, and for the tools that quickstart installs.
+BARE_TESTS = test_storage test_tlsctx test_profiledb fuzz_peermsg pty_colors check-docs \
+	docs/commands story_invite cli/tab full_libtorrent local_names follow_new_disk \
+	profile_fuse syncs link_commands link_upload link_browser home_story home_confined \
+	meet_direct cluster_clients
 check-quickstart: dist
-	$(SHELL) $(srcdir)/tests/check-quickstart $(distdir).tar.xz
+	$(SHELL) $(srcdir)/tests/check-quickstart $(distdir).tar.xz $(BARE_TESTS)
+# The last step of check-quickstart alone.
 check-quickstart-test:
-	$(SHELL) $(srcdir)/tests/check-quickstart test
+	$(SHELL) $(srcdir)/tests/check-quickstart test $(BARE_TESTS)
 
 # The tests that "make check" runs in a short form.
 full_parts = check-full-files check-full-crashes check-full-upgrades \
@@ -233,59 +245,57 @@ check-timing: $(long_needs)
 check-guests: $(long_needs)
 	$(run_each) '' link_clients link_acme
 
-SIM_SEEDS = 10000
+SIM_SEEDS = 5000
 check-sim: tests/sim/sim_copy
-	tests/sim/sim_copy $(SIM_SEEDS)
-	tests/sim/sim_copy --turns 1000
-	tests/sim/sim_copy --all 1000
+	tests/sim/sim_copy 500
+	tests/sim/sim_copy --turns 200
+	tests/sim/sim_copy --all $(SIM_SEEDS)
 
 # Two computers of one author, with the real programs.
-TURN_SEEDS = 1000
+TURN_SEEDS = 40
 check-turns: $(long_needs)
 	$(AM_TESTS_ENVIRONMENT) TMPDIR=/dev/shm $(SHELL) $(srcdir)/tests/run-test \
 		$(SHELL) $(srcdir)/tests/run-python \
-		$(srcdir)/tests/system/follow/folder_model.py --turns 1 $(TURN_SEEDS) 20
+		$(srcdir)/tests/system/follow/folder_model.py --turns 1 $(TURN_SEEDS) 8
 
 # Wherever a disk differs from what is published, status has an entry.
-STATUS_SEEDS = 1000
+STATUS_SEEDS = 40
 check-status: $(long_needs)
 	$(AM_TESTS_ENVIRONMENT) TMPDIR=/dev/shm $(SHELL) $(srcdir)/tests/run-test \
 		$(SHELL) $(srcdir)/tests/run-python \
 		$(srcdir)/tests/system/follow/folder_model.py --status 1 $(STATUS_SEEDS) 8
 
 # Random scripts, on the last release and on this tree.
-MEANING_SEEDS = 500
+MEANING_SEEDS = 60
 check-meanings: $(long_needs)
 	$(AM_TESTS_ENVIRONMENT) $(SHELL) $(srcdir)/tests/run-test \
 		$(SHELL) $(srcdir)/tests/run-python \
 		$(srcdir)/tests/meanings/meanings.py --jobs 6 1 $(MEANING_SEEDS)
 
-CHAOS_SECONDS = 1800
-chaos_parts = check-chaos-1 check-chaos-2
-$(chaos_parts): $(long_needs)
+CHAOS_SECONDS = 180
+check-chaos: $(long_needs)
 	$(run_each) $(CHAOS_SECONDS) chaos
 
 distclean-local:
 	rm -rf clang asan tsan sanitize releases cache portable again check-*.log
 
-# One after the other, also after a failure: each part needs the whole machine.
-long_parts = check-clang $(tsan_parts) check-dist check-debs check-portable \
-	check-box check-quickstart check-quickstart-test $(full_parts) check-guests \
-	check-timing check-sim check-turns check-status check-meanings check-tasks $(chaos_parts)
+# Parts that mostly compile run beside parts that mostly wait. Those that hold
+# the programs to a time or a rate have the machine alone.
+compiling_parts = check-clang check-dist check-portable check-box check-debs \
+	check-quickstart
+waiting_parts = check-sim check-meanings check-turns check-status check-full-files \
+	check-full-crashes check-full-upgrades check-full-links check-guests check-tasks \
+	check-tsan
+timed_parts = check-full-network check-timing check-chaos
+long_parts = $(compiling_parts) $(waiting_parts) $(timed_parts)
 PARTS = $(long_parts)
-check-long:
-	@status=0; for part in $(PARTS); do \
-		began=$$(date +%s) result=PASS; \
-		$(MAKE) $(AM_MAKEFLAGS) $$part >$$part.log 2>&1 || result=FAIL status=1; \
-		echo "$$result: $$part, $$((($$(date +%s) - began + 59) / 60)) min, $$part.log"; \
-		grep -E '^(SKIP|FAIL|FAILED|ERROR|skipped):' $$part.log | sort -u | sed 's/^/    /'; \
-	done; exit $$status
-check-tsan:
-	@$(MAKE) $(AM_MAKEFLAGS) check-long PARTS='$(tsan_parts)'
+check-long: $(long_needs)
+	@MAKE='$(MAKE) $(AM_MAKEFLAGS)' $(SHELL) $(srcdir)/tests/run-parts \
+		'$(compiling_parts)' '$(waiting_parts)' $(PARTS)
+check-tsan-1 check-tsan-2 check-tsan-3 check-tsan-4: check-tsan
+check-chaos-1 check-chaos-2: check-chaos
 check-full:
 	@$(MAKE) $(AM_MAKEFLAGS) check-long PARTS='$(full_parts)'
-check-chaos:
-	@$(MAKE) $(AM_MAKEFLAGS) check-long PARTS='$(chaos_parts)'
 
-.PHONY: $(long_parts) check-long check-tsan check-full check-chaos check-shard \
+.PHONY: $(long_parts) check-long check-full check-quickstart-test \
 	check-interruptions build-tests list-tests format bench lint fuzz

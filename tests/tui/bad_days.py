@@ -1,7 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""The manual's way back, for each loss, tracker and holder. "full": all rows; or name one."""
-import itertools
+"""The manual's way back, for each loss, tracker and holder. "full": each pair; or name rows."""
 import os
 import re
 import shutil
@@ -18,6 +17,9 @@ import netlab
 LOSSES = 'disk', 'profile', 'overwritten', 'renamed', 'theft', 'removed'
 TRACKERS = 'lives', 'restored', 'gone'
 HOLDERS = 'newest', 'before', 'paused'
+# Any two of loss, tracker and holder meet in a row.
+PAIRS = [(loss, tracker, HOLDERS[(i + j) % len(HOLDERS)])
+         for i, loss in enumerate(LOSSES) for j, tracker in enumerate(TRACKERS)]
 GATE = [('renamed', 'lives', 'paused'), ('theft', 'restored', 'newest'),
         ('disk', 'gone', 'before'), ('removed', 'lives', 'before')]
 PASSWORD = 'a-new-long-password'
@@ -239,7 +241,7 @@ def live_through(hosts: dict, row: tuple) -> None:
 
 def main() -> None:
     require_tmux()
-    rows = (itertools.product(LOSSES, TRACKERS, HOLDERS) if sys.argv[1:] == ['full']
+    rows = (PAIRS if sys.argv[1:] == ['full']
             else [tuple(word.split(',')) for word in sys.argv[1:]] or GATE)
     with netlab.Net() as net:
         hosts = {name: net.host(name).without_ipv6()

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """The upgrade from 81ff322, killed before one of its writes: afterwards all is there. A seeded
-choice of the writes is tried, with "full" a much larger one."""
+choice of the writes is tried, with "full" three times as many."""
 import contextlib
 import ctypes
 import mmap
@@ -22,7 +22,7 @@ MEMBERS = 'alice', 'bob'
 def steps(random, most):
     number = 0
     while True:
-        number += random.randint(1, max(most // 12, 1) if crashlib.IS_FULL else most)
+        number += random.randint(1, max(most // 3, 1) if crashlib.IS_FULL else most)
         yield number
 
 

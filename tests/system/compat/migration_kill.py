@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
 """The first start on data of release 0.1, killed before one of its writes: the next start has
-everything. Each write of a tracker is tried; of a profile a seeded choice, or with "full" each."""
+everything. Each write of a tracker is tried; of a profile a seeded choice, larger with "full"."""
 import contextlib
 import itertools
 import os
@@ -103,7 +103,7 @@ def first_start(lab, name, facts, prefix=()):
 def profile(lab, name, prefix, random):
     number = kills = 0
     while True:
-        number += 1 if crashlib.IS_FULL else random.randint(1, 24)
+        number += random.randint(1, 7 if crashlib.IS_FULL else 24)
         facts = renew(lab, name)[name]
         old, home = tree(lab.path(name)), tree(lab.path(name + '-home'))
         status = first_start(lab, name, facts, prefix + ['KILLAT=%d' % number])

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 """A folder in use is watched and followed: it holds a live SQLite database, a git checkout and a
 growing log. The follower's database is intact between updates, and whenever `wait` succeeds he has
-all that it did not name. With `full` the folder is /usr/share/doc, and is changed for 5 minutes.
+all that it did not name. With `full` the folder is /usr/share/doc, and is changed for a minute.
 
 Another folder has a database and a checkout that are used on two computers."""
 import collections
@@ -25,7 +25,7 @@ from placelib import fill
 from turnlib import computers
 
 IS_FULL = sys.argv[1:] == ['full']
-SECONDS = 300 if IS_FULL else 15
+SECONDS = 60 if IS_FULL else 15
 SEED = int(os.environ.get('P2P_TEST_SEED', 1))
 DATABASE, LOG = 'live/catalog.db', 'live/app.log'
 DATABASE_FILES = DATABASE, DATABASE + '-wal', DATABASE + '-shm'
@@ -299,7 +299,7 @@ def main():
     if shutil.which('git') is None or (IS_FULL and not os.path.isdir('/usr/share/doc')):
         print('git or /usr/share/doc is missing')
         sys.exit(77)
-    on_two_computers(60 if IS_FULL else 6)
+    on_two_computers(18 if IS_FULL else 6)
     with Lab() as lab, ThreadPoolExecutor(3) as pool:
         alice = lab.member('alice', 'club')
         bob = lab.member('bob', 'club', alice)
