@@ -641,11 +641,13 @@ static void forget_shared_download(unsigned place)
     free(directory);
 }
 
-/* Only the profile knew the versions before. So a file of one, which a
- * selection has left as it was, cannot be told from an edit. */
+/* Two kinds of published files count as edits: those of the orphan, which the
+ * user has adopted over its successor's copy; and one that a selection has left
+ * from a version that only a lost profile knew. */
 static bool has_unknown_file(const char *top)
 {
-    return world->has_lost_profile && world->has_selected &&
+    return ((world->has_adopted && world->orphan_versions > 0) ||
+            (world->has_lost_profile && world->has_selected)) &&
            !place_has(top, world->version_count - 1, true);
 }
 
