@@ -11,6 +11,7 @@
 #include "engine/handlers.c" /* NOLINT(bugprone-suspicious-include) */
 #include "engine/local/index/index.h"
 #include "engine/sync/order/original.h"
+#include "engine/sync/transfer/transfer_missing.h"
 #include "msgq/event.h"
 #include "sim/sim.h"
 
@@ -55,7 +56,9 @@ static bool has_original(const struct core *c)
     bool has = false;
 
     while ((row = index_next_copy(c->index, NULL, &cursor)) != NULL) {
-        has |= row->is_original;
+        /* The row learns it only at the next opening. */
+        has |= row->is_original || (row->transfer != NULL &&
+                                    transfer_is_at_original(row->transfer));
     }
     return has;
 }

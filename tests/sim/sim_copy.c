@@ -500,7 +500,7 @@ static bool is_at_rest(void)
  */
 static void name_place_alone(unsigned place)
 {
-    const struct index_row *home;
+    const struct index_row *home, *named;
     bool was_held[SIM_PLACES], stays_main, was_partial;
 
     sim_run_for(REST_MS);
@@ -510,7 +510,10 @@ static void name_place_alone(unsigned place)
     }
     home = apart_row(&core, 0);
     was_partial = home != NULL && home->is_partial;
-    stays_main = place == SIM_STICK && home != NULL &&
+    named = apart_row(&core, place);
+    /* Of two main copies that get one version, one must yield. */
+    stays_main = place == SIM_STICK &&
+                 (named == NULL || named->role != INDEX_MAIN) && home != NULL &&
                  home->role == INDEX_MAIN && place_is_taken(0) &&
                  !world->has_moved;
     memcpy(was_held, world->is_held, sizeof was_held);
