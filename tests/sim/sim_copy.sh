@@ -15,4 +15,6 @@ sim=${builddir:-.}/tests/sim/sim_copy
 for seed in 1446 3043 427 533 798 1560 4115 246 6849 6671 6758; do
     "$sim" 4 $seed || exit
 done
+# 3746: a further copy is made of a version that is no longer listed.
+"$sim" --all 2 3746 || exit
 "$sim" 130 && "$sim" --turns 20 && "$sim" --all 60 && "$sim" --scenes 100

@@ -431,7 +431,10 @@ static void take_version(struct order *o, const struct index_row *row)
 {
     struct order_attempt *a = o->attempt;
 
-    if (memcmp(row->hash, o->hash, INDEX_HASH) != 0 &&
+    /* An order may know its version, while this attempt has found no listing.
+     */
+    if ((memcmp(row->hash, o->hash, INDEX_HASH) != 0 ||
+         a->listing.hash[0] == '\0') &&
         transfer_row_listing(o->all->core, row, &a->listing)) {
         (void)snprintf(a->publisher, sizeof a->publisher, "%s", row->publisher);
         mem_set_string(&o->group, row->group);
