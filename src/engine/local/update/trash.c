@@ -37,7 +37,7 @@
 #include "util/text.h"
 
 enum {
-    MAKE_TRIES = 16,
+    RACE_TRIES = 16, /* against the jobs of other copies */
     DAY_S = 86400,
     AWAY_S = 30 * DAY_S, /* then a disk does not come back */
 };
@@ -300,7 +300,7 @@ int trash_make(struct profiledb *db, const struct item_record *r, char **place,
     random_fill(&random, sizeof random);
     *place = mem_printf("%s/%s-%08x", top, date, (unsigned)random);
     /* Another copy's last bin may take `top` along meanwhile. */
-    for (int i = 0; i < MAKE_TRIES && rv == P2P_ENOENT; i++) {
+    for (int i = 0; i < RACE_TRIES && rv == P2P_ENOENT; i++) {
         rv = make_place(top, *place);
     }
     rv = rv == 0 ? fd_sync_dir(base) : rv;
@@ -613,20 +613,21 @@ static int by_path(const void *a, const void *b)
     return strcmp(x->path, y->path);
 }
 
-void trash_list_near(struct profiledb *db, const char *path, struct rows *out)
+/* False if a bin was deleted meanwhile, or has followed its disk elsewhere. */
+static bool list_bins(struct profiledb *db, const char *path, struct rows *out)
 {
     struct map *held = map_new();
     struct keylock lock;
-    struct bins list;
+    struct bins list = load_near(db, path);
+    bool is_whole = true;
 
-    expire_near(db, path);
-    list = load_near(db, path);
     rows_init(out, ROWS_TRASH);
     for (size_t i = list.count; i-- > 0;) {
         struct bin *b = &list.all[i];
         size_t first = out->count;
 
         if (!lock_bin(&lock, db, b)) {
+            is_whole = false;
             continue;
         }
         follow_copy(db, b);
@@ -645,6 +646,15 @@ void trash_list_near(struct profiledb *db, const char *path, struct rows *out)
     }
     trash_free_bins(list);
     trash_roots_free_cache(held);
+    return is_whole;
+}
+
+void trash_list_near(struct profiledb *db, const char *path, struct rows *out)
+{
+    expire_near(db, path);
+    for (int i = 1; !list_bins(db, path, out) && i < RACE_TRIES; i++) {
+        rows_close(out);
+    }
 }
 
 void trash_list(struct profiledb *db, struct rows *out)
