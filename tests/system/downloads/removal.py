@@ -7,6 +7,7 @@ import os
 import subprocess
 
 from clientlib import BUILD, Lab, Staging, check, make_file, run, sha256, wait_for
+from limitlib import begin
 
 SIZE = 5 * 1024 * 1024
 
@@ -127,6 +128,24 @@ def own_files(lab, giver, taker):
     check(not os.path.exists(here('edited')), 'a second download goes')
 
 
+def advice_of_undo(lab, giver, taker):
+    source = make_file(lab.path('film.bin'), SIZE, 9)
+    path = os.path.join(taker.home, 'film.bin')
+    giver.do('upload_file %s club' % source)
+    taker.do('download_file club film.bin')
+    taker.do('remove club film.bin')
+    giver.do('limit up 1K')
+    begin(taker, 'film.bin', group='club')
+    check("'forget'" in taker.ask('undo')['error']['message'], 'a new download is in the way')
+    taker.do('forget club film.bin')
+    giver.do('limit up none')
+    make_file(path, 10)
+    check(path + ' is in the way' in taker.ask('undo')['error']['message'], 'and then a file')
+    os.rename(path, path + '.mine')
+    taker.do('undo')
+    check(sha256(path) == sha256(source), 'the advice brings the whole copy back')
+
+
 def one_shot(lab, taker, name, words):
     """People see what became of it."""
     done = subprocess.run(
@@ -148,6 +167,7 @@ def main():
         copies(taker)
         unfinished(lab, giver, taker)
         own_files(lab, giver, taker)
+        advice_of_undo(lab, giver, taker)
         taker.stop()
         one_shot(lab, taker, 'long.bin', "'undo'")
         one_shot(lab, taker, 'album', 'stays: ' + os.path.join(taker.home, 'album/a'))

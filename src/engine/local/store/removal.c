@@ -556,31 +556,34 @@ int removal_take(struct profiledb *db, const struct item_record *r,
 
 /* ---- And back ----------------------------------------------------------- */
 
-/* -1 with EEXIST if a name is taken: half of it would mix two versions. */
-static int check_names(const struct item_record *r, int from, int to)
+/* All names must be free: half of the files would mix two versions. */
+static int check_names(const struct item_record *r, int from, int to,
+                       struct err *e)
 {
-    bool is_taken = false;
+    int rv = 0;
 
-    for (size_t i = 0; i < r->manifest->file_count && !is_taken; i++) {
+    for (size_t i = 0; i < r->manifest->file_count && rv == 0; i++) {
         char *path = path_of(r->manifest, r->layout, r->file_name, i);
         struct stat status;
 
-        is_taken = beneath_stat(to, path, &status) == 0 &&
-                   beneath_stat(from, path, &status) == 0;
+        if (beneath_stat(to, path, &status) == 0 &&
+            beneath_stat(from, path, &status) == 0) {
+            rv = err_set(e, P2P_EEXIST,
+                         _("%s/%s is in the way; move it, and repeat 'undo'"),
+                         r->directory, path);
+        }
         free(path);
     }
-    errno = EEXIST;
-    return is_taken ? -1 : 0;
+    return rv;
 }
 
 static int bring_back_from(const struct item_record *r, const char *path,
                            int to, struct err *e)
 {
     int dir = open_place(path);
-    int rv = 0;
+    int rv = dir >= 0 ? check_names(r, dir, to, e) : 0;
 
-    if (dir >= 0 &&
-        (check_names(r, dir, to) < 0 || move_all(r, r->chosen, dir, to) < 0)) {
+    if (dir >= 0 && rv == 0 && move_all(r, r->chosen, dir, to) < 0) {
         rv = err_set_errno(e, errno, _("cannot put %s/%s back"), r->directory,
                            r->file_name);
     }
@@ -636,8 +639,9 @@ int removal_find_last(struct profiledb *db, int64_t until_ms,
     }
     free(list);
     return found ? 0
-                 : err_set(e, P2P_ENOENT,
-                           _("nothing was removed in the last 10 minutes"));
+                 : err_set(
+                       e, P2P_ENOENT,
+                       _("no removal of the last 10 minutes is left to undo"));
 }
 
 /* The version that a removed update was to replace may have its row again. */
@@ -651,8 +655,8 @@ static bool is_base_of(const struct item_record *there,
 static int check_vacant(struct profiledb *db, const struct item_record *r,
                         const struct item_record *there, struct err *e)
 {
-    if (there != NULL &&
-        !there->complete) { /* `remove` would delete what lies aside */
+    /* `remove` would delete what lies aside. */
+    if (there != NULL && !there->complete) {
         return err_set(e, P2P_EEXIST,
                        _("%s is on this computer again; 'forget' that first"),
                        r->name);
