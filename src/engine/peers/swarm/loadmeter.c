@@ -127,9 +127,9 @@ uint32_t loadmeter_delay_us(const struct member *m)
     return rtt - least;
 }
 
-/* A peer whose line is full answers behind a block or two of its own. Our
- * fellow takers first fill their queues, all at once, before they can say so.
- */
+/* A peer whose line is full answers behind a block or two of its own. Takers
+ * who pass pieces on first fill their queues, all at once, before they can say
+ * so. */
 static double return_ms(const struct member *m, int64_t now_ms)
 {
     struct loadmeter_peer *p = m->meter.computer;
@@ -139,7 +139,7 @@ static double return_ms(const struct member *m, int64_t now_ms)
     if (p->first_sent_ms == 0) {
         p->first_sent_ms = now_ms;
     }
-    if (m->swarm->picker != NULL &&
+    if ((m->swarm->picker != NULL || m->swarm->member_count > 1) &&
         now_ms - p->first_sent_ms < LOADMETER_START_MS) {
         return LOADMETER_START_QUEUE_MS;
     }
