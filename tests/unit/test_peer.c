@@ -496,6 +496,13 @@ static bool has_no_holder(void *node)
     return lab_stats(node).reason == SWARM_REASON_NO_HOLDER;
 }
 
+static bool lacks_one_piece(void *arg)
+{
+    const struct lab_node *node = arg;
+
+    return node->pieces == PIECES - 1;
+}
+
 /* As transfer_check.c does it; the first piece does not fit. */
 static void check_content(struct content *c)
 {
@@ -522,6 +529,7 @@ static void peer_asks_after_two_checks(void **state)
     check_content(seeder->content);
     check_content(seeder->content);
     swarm_set_queued(loader->swarm, false);
+    assert_true(lab_run(l, lacks_one_piece, loader, 20000));
     assert_true(lab_run(l, has_no_holder, loader, 20000));
     assert_int_equal(loader->pieces, PIECES - 1);
     assert_int_equal(lab_stats(loader).peers, 1);
