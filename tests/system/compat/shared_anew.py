@@ -46,17 +46,28 @@ def while_the_tracker_is_away(lab: Lab, d: Dump) -> None:
     wait_for(lambda: d.holds(sun='sun', mon='mon', tue='sat'), 'the kept download')
 
 
-def same_content_anew(lab: Lab, d: Dump) -> None:
+def share_same_content(lab: Lab, d: Dump) -> None:
     """With the same date it is the very item that is here."""
+    d.anna.do('unpublish club dump')
+    d.anna.ask('forget club dump')
+    d.sums['same'] = sha256(make_file(lab.path('dump'), 3000, 'same'))
+    os.utime(lab.path('dump'), (1, 1))
+    d.anna.do('upload_file %s club' % lab.path('dump'))
+
+
+def same_content_anew(lab: Lab, d: Dump) -> None:
     d.bob.stop()
-    for day in 'one', 'two':
-        d.anna.do('unpublish club dump')
-        d.anna.ask('forget club dump')
-        d.sums[day] = sha256(make_file(lab.path('dump'), 3000, 'same'))
-        os.utime(lab.path('dump'), (1, 1))
-        d.anna.do('upload_file %s club' % lab.path('dump'))
-        d.download_in(day)
-    check(d.holds(one='one', two='two'), 'an equal file is copied there')
+    for day in 'one', 'two', 'three':
+        share_same_content(lab, d)
+        if day == 'three':  # a p2ptui has seen the new listing before the script runs
+            d.bob.start()
+            d.bob.do('list_files club')
+            wait_for(lambda: d.anna.do('list_files club')[0]['seeders'] == 2, "bob's offer")
+            d.bob.stop()
+        answer = d.download_in(day).stdout
+        check(d.holds(**{day: 'same'}), 'an equal file arrives on day %s: %s' % (day, answer))
+    check(d.download_in('four').returncode == 0 and os.listdir(lab.path('four')) == [],
+          'it is copied once each time that it is shared')
 
 
 def main() -> None:

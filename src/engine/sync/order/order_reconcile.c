@@ -737,6 +737,21 @@ static void on_lineage(void *arg, int code, const char *text,
     order_reconcile(o, NULL);
 }
 
+/* Serials alone do not tell: upkeep.c gives an old copy the new listing. */
+static bool has_copy_since_listing(const struct order *o)
+{
+    const struct listing *l = &o->attempt->listing;
+    const struct index_row *row = NULL;
+
+    while ((row = index_with_hash(o->all->core->index, o->hash, row)) != NULL) {
+        if (row->state == INDEX_COMPLETE && row->serial >= l->serial &&
+            !row->is_relisted) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void order_reconcile(struct order *o, const struct group *ready)
 {
     struct order_attempt *a = o->attempt;
@@ -744,7 +759,7 @@ void order_reconcile(struct order *o, const struct group *ready)
 
     if (o->anew_directory != NULL && row != NULL &&
         row == order_attempt_held(o) && row->state == INDEX_COMPLETE &&
-        a->is_listed && row->serial < a->listing.serial) {
+        a->is_listed && !has_copy_since_listing(o)) {
         o->is_usual =
             false; /* the same content was shared anew: it is copied */
     }
