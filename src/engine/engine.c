@@ -35,7 +35,9 @@
 #include "engine/group/reach/reach_consent.h"
 #include "engine/handlers.h"
 #include "engine/local/disk/disk.h"
+#include "engine/local/disk/diskping.h"
 #include "engine/local/index/index.h"
+#include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/sweep.h"
 #include "engine/local/update/siblings.h"
@@ -637,6 +639,12 @@ void engine_free(struct engine *e)
     }
     pthread_join(e->thread, NULL);
     link_set_engine_wake(e->core.link, NULL, NULL);
+    if (disk_pending(e->core.port) > 0 && diskping_is_any_silent()) {
+        /* A worker may never return, so nothing that it uses can be freed. The
+         * next start goes on as after a kill. */
+        (void)profiledb_flush(profile_db(e->core.profile), NULL);
+        return;
+    }
     close_core(e);
     free(e);
 }

@@ -9,6 +9,7 @@
 
 #include "engine/core/state/task.h"
 #include "engine/group/catalog/catalog.h"
+#include "engine/local/disk/diskping.h"
 #include "engine/local/disk/mark.h"
 #include "engine/local/index/additions_name.h"
 #include "engine/local/index/index.h"
@@ -43,10 +44,17 @@ static void clear(void *task)
 static const struct task_type operands_task = {.size = sizeof(struct operands),
                                                .clear = clear};
 
-static void finish(struct operands *o)
+static void finish(void *operands)
 {
+    struct operands *o = operands;
     struct command *command = o->task.command;
 
+    if ((o->traits & TRAIT_AWAITS_DISK) != 0 && command->path != NULL &&
+        !command_has(command, COMMAND_OPTION_USUAL_PLACE) &&
+        !diskping_answers(command->path, DISKPING_BRIEF)) {
+        task_sleep(&o->task, DISKPING_BRIEF, finish);
+        return;
+    }
     if ((o->traits & TRAIT_OWN_PATH) == 0) {
         (void)place_resolve_parents(&command->path);
     }
@@ -76,7 +84,7 @@ static const struct index_row *find_copy(const struct operands *o,
         transfer_row_named(c, command->group, command->name) != NULL) {
         return NULL;
     }
-    real = realpath(path, NULL);
+    real = diskping_answers(path, DISKPING_BRIEF) ? realpath(path, NULL) : NULL;
     while ((real != NULL || strchr(command->name, '/') != NULL) &&
            (row = index_next_copy(c->index, command->group, &cursor)) != NULL) {
         if ((!text_equal(row->file_name, listing_name_in(command->name)) &&

@@ -10,6 +10,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "engine/local/disk/diskping.h"
 #include "engine/local/disk/staging.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -109,7 +110,15 @@ int exclusion_check_damage(const struct exclusion *x, const char *top,
     return rv;
 }
 
-/* `known` keeps the real paths of the directories; "" for a missing one. */
+/* A link may lead from there into the scanned tree. The scan waits for that
+ * disk only if it meets the download's name. */
+struct unresolved {
+    struct unresolved *next; /* of the same name */
+    char *directory;
+};
+
+/* `known` keeps the real paths of the directories; "" for a missing one. NULL
+ * if the disk does not answer. */
 static const char *real_directory(struct map *known, const char *path,
                                   size_t length)
 {
@@ -118,54 +127,107 @@ static const char *real_directory(struct map *known, const char *path,
     if (real == NULL) {
         char *typed = mem_strndup(path, length + 1);
 
-        real = realpath(typed, NULL);
-        real = real != NULL ? real : mem_strdup("");
-        (void)map_put(known, path, length, real);
+        if (diskping_answers(typed, DISKPING_BRIEF)) {
+            real = realpath(typed, NULL);
+            real = real != NULL ? real : mem_strdup("");
+            (void)map_put(known, path, length, real);
+        }
         free(typed);
     }
     return real;
 }
 
-static void add_download(struct exclusion *x, const char *directory,
+static void add_download(const struct exclusion *x, const char *directory,
                          const char *name)
 {
-    char *path =
-        *directory != '\0' ? mem_join(directory + 1, name) : mem_strdup(name);
+    const char *below = directory + strlen(x->real_top);
+    char *path = *below != '\0' ? mem_join(below + 1, name) : mem_strdup(name);
 
-    x->downloads = x->downloads != NULL ? x->downloads : map_new();
-    (void)map_put_text(x->downloads, path, x);
+    (void)map_put_text(x->downloads, path, x->downloads);
     free(path);
+}
+
+static void add_unresolved(const struct exclusion *x, const char *path,
+                           const char *name)
+{
+    struct unresolved *u = mem_alloc(sizeof *u);
+
+    u->directory = mem_strndup(path, (size_t)(strrchr(path, '/') - path) + 1);
+    u->next = map_put_text(x->unresolved, name, u);
+}
+
+static void free_unresolved(void *first)
+{
+    for (struct unresolved *u = first, *next; u != NULL; u = next) {
+        next = u->next;
+        free(u->directory);
+        free(u);
+    }
+}
+
+static bool is_scanned(const struct exclusion *x, const char *directory)
+{
+    const size_t length = strlen(x->real_top);
+
+    return strncmp(directory, x->real_top, length) == 0 &&
+           (directory[length] == '/' || directory[length] == '\0');
 }
 
 void exclusion_add_downloads(struct exclusion *x, const char *top,
                              const char *paths)
 {
-    char *real = paths != NULL && *paths != '\0' ? realpath(top, NULL) : NULL;
-    size_t length = real != NULL ? strlen(real) : 0;
-    struct map *known = map_new();
+    struct map *known;
 
-    for (; real != NULL && *paths != '\0'; paths += strlen(paths) + 1) {
+    x->real_top = paths != NULL && *paths != '\0' ? realpath(top, NULL) : NULL;
+    if (x->real_top == NULL) {
+        return;
+    }
+    known = map_new();
+    x->downloads = map_new();
+    x->unresolved = map_new();
+    for (; *paths != '\0'; paths += strlen(paths) + 1) {
         const char *slash = strrchr(paths, '/');
         const char *directory =
             real_directory(known, paths, (size_t)(slash - paths));
+        char *part = NULL;
 
-        if (strncmp(directory, real, length) == 0 &&
-            (directory[length] == '/' || directory[length] == '\0')) {
-            char *part = staging_plain_name(slash + 1);
-
-            add_download(x, directory + length, slash + 1);
-            add_download(x, directory + length, part);
-            free(part);
+        if (directory == NULL) {
+            part = staging_plain_name(slash + 1);
+            add_unresolved(x, paths, slash + 1);
+            add_unresolved(x, paths, part);
+        } else if (is_scanned(x, directory)) {
+            part = staging_plain_name(slash + 1);
+            add_download(x, directory, slash + 1);
+            add_download(x, directory, part);
         }
+        free(part);
     }
     map_free(known, free);
-    free(real);
+}
+
+static bool is_download(const struct exclusion *x, const char *path,
+                        const char *name)
+{
+    struct unresolved *first = map_remove_text(x->unresolved, name);
+
+    for (const struct unresolved *u = first; u != NULL; u = u->next) {
+        char *real = realpath(u->directory, NULL);
+
+        if (real != NULL && is_scanned(x, real)) {
+            add_download(x, real, name);
+        }
+        free(real);
+    }
+    free_unresolved(first);
+    return map_get_text(x->downloads, path) != NULL;
 }
 
 void exclusion_close(struct exclusion *x)
 {
     map_free(x->downloads, NULL);
-    x->downloads = NULL;
+    map_free(x->unresolved, free_unresolved);
+    x->downloads = x->unresolved = NULL;
+    mem_set_string(&x->real_top, NULL);
     ignore_free(x->patterns);
     x->patterns = NULL;
     mem_set_string(&x->text, NULL);
@@ -200,7 +262,7 @@ enum leftout_cause exclusion_cause(const struct exclusion *x, const char *path,
     }
     if (verdict != IGNORE_EXCLUDED &&
         (staging_is_name(name) ||
-         (x->downloads != NULL && map_get_text(x->downloads, path) != NULL))) {
+         (x->downloads != NULL && is_download(x, path, name)))) {
         return LEFTOUT_DOWNLOAD;
     }
     if (verdict != IGNORE_NO_MATCH) {

@@ -24,6 +24,8 @@ struct exclusion {
     struct ignore *patterns; /* or NULL */
     char *text;              /* of the .p2pignore; NULL: there is none */
     struct map *downloads;   /* a set of relative paths; or NULL */
+    struct map *unresolved;  /* name -> downloads on a silent disk; or NULL */
+    char *real_top;          /* for those */
     bool keeps_litter;
 };
 

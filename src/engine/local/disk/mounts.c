@@ -143,6 +143,15 @@ bool mounts_is_remote(int fd)
            (disk.f_type == NFS_SUPER_MAGIC || is_smb(&disk));
 }
 
+bool mounts_has_server(int fd)
+{
+    struct statfs disk;
+
+    return fstatfs(fd, &disk) < 0 || disk.f_type == NFS_SUPER_MAGIC ||
+           is_smb(&disk) || disk.f_type == FUSE_TYPE ||
+           disk.f_type == V9FS_MAGIC;
+}
+
 enum mounts_modes mounts_find_modes(int dir)
 {
     struct statfs disk;

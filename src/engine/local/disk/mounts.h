@@ -56,4 +56,7 @@ enum mounts_modes mounts_find_modes(int dir); /* blocks */
 
 bool mounts_is_remote(int fd); /* NFS or SMB */
 
+/* A network disk, or FUSE. Blocks until that server has answered. */
+bool mounts_has_server(int fd);
+
 #endif /* P2P_ENGINE_MOUNTS_H */

@@ -16,6 +16,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "engine/local/disk/diskping.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/disk/staging.h"
 #include "engine/local/index/profiledb.h"
@@ -341,8 +342,10 @@ bool place_is_same(const char *a, const char *b)
     struct stat one, other;
 
     return place_is_spelled_alike(a, b) ||
-           (stat(a, &one) == 0 && stat(b, &other) == 0 &&
-            one.st_dev == other.st_dev && one.st_ino == other.st_ino);
+           (diskping_answers(a, DISKPING_BRIEF) &&
+            diskping_answers(b, DISKPING_BRIEF) && stat(a, &one) == 0 &&
+            stat(b, &other) == 0 && one.st_dev == other.st_dev &&
+            one.st_ino == other.st_ino);
 }
 
 /* Cut the last name off. A directory that is gone was most likely the current
@@ -457,6 +460,13 @@ enum place_state place_look(struct profiledb *db, const char *directory,
     }
     free(path);
     return state;
+}
+
+bool place_is_missing(struct profiledb *db, const char *directory,
+                      const char *name, const char *staging)
+{
+    return diskping_answers(directory, DISKPING_BRIEF) &&
+           place_look(db, directory, name, staging, NULL) == PLACE_MISSING;
 }
 
 enum place_state place_look_at(struct profiledb *db, const char *directory,

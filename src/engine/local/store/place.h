@@ -34,11 +34,16 @@ enum place_state place_look_at(struct profiledb *db, const char *directory,
                                const char *name, const char *staging,
                                const struct storage *s, struct err *e);
 
+/* PLACE_MISSING, for the work on another copy: a disk that hangs gives false.
+ */
+bool place_is_missing(struct profiledb *db, const char *directory,
+                      const char *name, const char *staging);
+
 /* Is the name taken, be it by a dangling link? */
 bool place_exists(const char *directory, const char *name);
 
-/* Do two paths lead to one directory? Missing ones do if they differ only in
- * "." and slashes. */
+/* Do two paths lead to one directory? Those that are missing, or on a disk
+ * that hangs, do if they differ only in "." and slashes. */
 bool place_is_same(const char *a, const char *b);
 bool place_is_spelled_alike(const char *a, const char *b); /* does not block */
 

@@ -3,11 +3,11 @@
 
 #include "engine/local/update/sources.h"
 
-#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "engine/local/disk/beneath.h"
+#include "engine/local/disk/diskping.h"
 #include "engine/local/disk/layout.h"
 #include "engine/local/disk/staging.h"
 #include "engine/local/index/pack.h"
@@ -50,7 +50,7 @@ static bool offer(struct source_search *k, size_t file, const char *directory,
     if (!text_equal(k->directory, directory)) {
         mem_set_string(&k->directory, directory);
         fd_close(k->dir);
-        k->dir = open(directory, O_PATH | O_DIRECTORY | O_CLOEXEC);
+        k->dir = diskping_open(directory);
     }
     if (k->dir < 0 || beneath_stat(k->dir, path, &status) < 0 ||
         !S_ISREG(status.st_mode) || (uint64_t)status.st_size < size) {

@@ -161,8 +161,8 @@ static void load_known(struct opener *o)
             o->has_main |= rv == P2P_EAGAIN; /* it is just being updated */
             continue;
         }
-        if (!r->is_original && place_look(o->db, r->directory, r->file_name,
-                                          r->staging, NULL) == PLACE_MISSING) {
+        if (!r->is_original &&
+            place_is_missing(o->db, r->directory, r->file_name, r->staging)) {
             o->w->others[missing++] = o->w->others[i];
         } else {
             o->has_main |= r->role == INDEX_MAIN && !r->is_original;

@@ -17,6 +17,7 @@
 #include "crypto/sha256.h"
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/disk.h"
+#include "engine/local/disk/diskping.h"
 #include "engine/local/disk/exclusion.h"
 #include "engine/local/disk/keylock.h"
 #include "engine/local/disk/mounts.h"
@@ -153,24 +154,31 @@ static int64_t until(const struct bin *b)
     return b->time_ms / 1000 + (int64_t)atomic_load(&keep_days) * DAY_S;
 }
 
-/* Without the bins of copies that lie apart from `path`, whose disks may hang.
- */
+static bool concerns(struct profiledb *db, const struct bin *b,
+                     const char *path)
+{
+    char *copy = trash_roots_find_copy(db, b);
+    const bool is = copy == NULL || trash_below(path, copy) != NULL ||
+                    trash_below(copy, path) != NULL ||
+                    trash_below(path, b->place) != NULL;
+
+    free(copy);
+    return is;
+}
+
+/* The bins of the copies at `path`; for "", those of all disks that answer. */
 static struct bins load_near(struct profiledb *db, const char *path)
 {
     struct bins list = trash_load(db, "");
     size_t count = 0;
 
     for (struct bin *b = list.all; b < list.all + list.count; b++) {
-        char *copy = *path != '\0' ? trash_roots_find_copy(db, b) : NULL;
-
-        if (copy == NULL || trash_below(path, copy) != NULL ||
-            trash_below(copy, path) != NULL ||
-            trash_below(path, b->place) != NULL) {
+        if (*path != '\0' ? concerns(db, b, path)
+                          : diskping_answers(b->place, DISKPING_SPIN_UP)) {
             list.all[count++] = *b;
         } else {
             close_bin(b);
         }
-        free(copy);
     }
     list.count = count;
     return list;
@@ -517,18 +525,24 @@ uint64_t trash_size(struct profiledb *db, const char *directory)
     return sum;
 }
 
+static bool is_on_disk(const struct bin *b, const char *disk)
+{
+    struct stat x, y;
+
+    return stat(disk, &x) == 0 && diskping_answers(b->place, DISKPING_BRIEF) &&
+           stat(b->place, &y) == 0 && x.st_dev == y.st_dev;
+}
+
 uint64_t trash_make_room(struct profiledb *db, const char *directory,
                          const char *disk, uint64_t bytes)
 {
     uint64_t freed = 0, left = 0;
     struct bins list = trash_load(db, "");
     struct keylock lock;
-    struct stat x, y;
 
     for (struct bin *b = list.all; b < list.all + list.count; b++) {
         if (directory != NULL ? trash_below(b->home, directory) == NULL
-                              : stat(disk, &x) < 0 || stat(b->place, &y) < 0 ||
-                                    x.st_dev != y.st_dev) {
+                              : !is_on_disk(b, disk)) {
             continue;
         }
         if (freed < bytes && atomic_load(&is_yielding)) {

@@ -3,11 +3,11 @@
 
 #include "engine/local/update/versionfiles.h"
 
-#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "engine/local/disk/beneath.h"
+#include "engine/local/disk/diskping.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
@@ -178,7 +178,7 @@ static bool examine(struct versionfiles *v, struct root_place *p)
     if (v->opened != p->where.directory) {
         v->opened = p->where.directory;
         fd_close(v->dir);
-        v->dir = open(v->opened, O_PATH | O_DIRECTORY | O_CLOEXEC);
+        v->dir = diskping_open(v->opened);
     }
     if (v->dir < 0) {
         return false;
@@ -250,6 +250,7 @@ char *versionfiles_take_trashed(struct versionfiles *v,
 
     for (; p != NULL && bin == NULL; p = p->next) {
         if (p->may_move && memcmp(p->file.root, f->root, sizeof f->root) == 0 &&
+            diskping_answers(p->where.directory, DISKPING_BRIEF) &&
             stat(p->where.directory, &status) == 0 && status.st_dev == disk &&
             is_verified(v, p)) {
             p->may_move = false;

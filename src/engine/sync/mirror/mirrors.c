@@ -10,6 +10,7 @@
 
 #include "engine/core/diary/updatenews.h"
 #include "engine/core/state/core.h"
+#include "engine/local/disk/diskping.h"
 #include "engine/local/disk/exclusion.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
@@ -271,7 +272,10 @@ static char *meant_directory(struct core *c, const struct command *command)
     char *path, *slash;
 
     if (command->path == NULL || command->name == NULL) {
-        return command->path != NULL ? realpath(command->path, NULL) : NULL;
+        return command->path != NULL &&
+                       diskping_answers(command->path, DISKPING_BRIEF)
+                   ? realpath(command->path, NULL)
+                   : NULL;
     }
     path = mem_strdup(command->path);
     while ((slash = strrchr(path, '/')) != NULL) {

@@ -10,6 +10,7 @@
 #include "engine/core/state/core.h"
 #include "engine/local/disk/copywatch.h"
 #include "engine/local/disk/disk.h"
+#include "engine/local/disk/diskping.h"
 #include "engine/local/disk/filecache.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
@@ -76,6 +77,7 @@ struct place_batch {
     bool closes_files;
     size_t count;
     struct placeprobe probes[SWEEP_ROWS];
+    bool is_silent[SWEEP_ROWS]; /* its disk has not answered */
 };
 
 /* A places_look(), or with `on_seen` a places_when_seen(). */
@@ -223,6 +225,15 @@ static void sweep_work(void *arg)
     for (size_t i = 0; i < j->count && !disk_is_ending(); i++) {
         struct placeprobe *probe = &j->probes[i];
 
+        if (i > 0 && strcmp(probe[-1].directory, probe->directory) == 0) {
+            j->is_silent[i] = j->is_silent[i - 1];
+        } else {
+            j->is_silent[i] =
+                !diskping_answers(probe->directory, DISKPING_SPIN_UP);
+        }
+        if (j->is_silent[i]) {
+            continue;
+        }
         if (probe->watches && !probe->is_directory) {
             if (strcmp(directory, probe->directory) != 0) {
                 directory = probe->directory;
@@ -324,13 +335,27 @@ static void apply(struct places *p, const struct placeprobe *probe)
     }
 }
 
+/* The next round takes the row. */
+static void postpone(struct places *p, const struct placeprobe *probe)
+{
+    struct index_row *row = placeprobe_row(probe, p->core);
+
+    if (row != NULL) {
+        row->is_quiet = row->is_polled = false;
+    }
+}
+
 static void sweep_done(void *arg)
 {
     struct place_batch *j = arg;
     struct places *p = j->places;
 
     for (size_t i = 0; i < j->count; i++) {
-        apply(p, &j->probes[i]);
+        if (j->is_silent[i]) {
+            postpone(p, &j->probes[i]);
+        } else {
+            apply(p, &j->probes[i]);
+        }
     }
     sweep_drop(j);
     p->is_working = false;

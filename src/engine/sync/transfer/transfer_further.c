@@ -63,8 +63,7 @@ bool transfer_further_may_return(struct core *c, const struct index_row *row,
                0 &&
            (rival == NULL ||
             (!rival->is_original && rival->state != INDEX_INCOMPLETE &&
-             place_look(db, rival->directory, rival->file_name, NULL, NULL) ==
-                 PLACE_MISSING));
+             place_is_missing(db, rival->directory, rival->file_name, NULL)));
 }
 
 void transfer_further_set_role(struct core *c, struct index_row *row,

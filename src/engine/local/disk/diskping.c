@@ -1,0 +1,239 @@
+/* SPDX-License-Identifier: MIT */
+/* A thread of its own asks each directory of the path, from the top. Where it
+ * gets stuck, the silent disk begins, also if a link leads there.
+ */
+#include "config.h"
+
+#include "engine/local/disk/diskping.h"
+
+#include <fcntl.h>
+#include <poll.h>
+#include <pthread.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/eventfd.h>
+#include <sys/queue.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <sys/sysmacros.h>
+#include <unistd.h>
+
+#ifdef HAVE_LINUX_OPENAT2_H
+#include <linux/openat2.h>
+#endif
+
+#include "engine/local/disk/disk.h"
+#include "engine/local/disk/mounts.h"
+#include "util/child.h"
+#include "util/fd.h"
+#include "util/intl.h"
+#include "util/log.h"
+#include "util/mem.h"
+
+enum { STEP_MS = 100, LOCAL_DEVICES = 256 };
+
+struct diskping {
+    LIST_ENTRY(diskping) link;
+    char *path;
+    int done_fd;
+
+    /* Under the mutex. */
+    char *asked; /* the part of `path`; NULL before the first and at the end */
+    unsigned waited_ms;
+    unsigned references;
+};
+
+static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
+static LIST_HEAD(, diskping) pings;
+/* Those that have neither a block device nor a server, such as Btrfs. */
+static _Atomic unsigned local_minors[LOCAL_DEVICES];
+
+/* Spares the thread. It asks only the kernel's cache, since Linux 5.12. */
+static bool is_known_local(const char *path)
+{
+#if defined RESOLVE_CACHED && defined SYS_openat2
+    const struct open_how how = {.flags = O_PATH | O_CLOEXEC,
+                                 .resolve = RESOLVE_CACHED};
+    const int fd = (int)syscall(SYS_openat2, AT_FDCWD, path, &how, sizeof how);
+    struct statx x;
+    const bool is_known =
+        fd >= 0 &&
+        statx(fd, "", AT_EMPTY_PATH | AT_STATX_DONT_SYNC, 0, &x) == 0;
+
+    fd_close(fd);
+    return is_known &&
+           (x.stx_dev_major != 0 ||
+            local_minors[x.stx_dev_minor % LOCAL_DEVICES] == x.stx_dev_minor);
+#else
+    (void)path;
+    return false;
+#endif
+}
+
+/* Under the mutex. */
+static void unref(struct diskping *p)
+{
+    if (--p->references == 0) {
+        LIST_REMOVE(p, link);
+        fd_close(p->done_fd);
+        free(p->path);
+        free(p);
+    }
+}
+
+/* False if the path ends here. `device` is that of the directory above. */
+static bool ask(const char *directory, dev_t *device)
+{
+    const int fd = open(directory, O_PATH | O_CLOEXEC);
+    struct stat status;
+    const bool exists = fd >= 0 && fstat(fd, &status) == 0;
+
+    if (exists && status.st_dev != *device && major(status.st_dev) == 0) {
+        const unsigned number = minor(status.st_dev);
+
+        local_minors[number % LOCAL_DEVICES] =
+            mounts_has_server(fd) ? 0 : number;
+        *device = status.st_dev;
+    }
+    fd_close(fd);
+    return exists;
+}
+
+static void *run(void *ping)
+{
+    struct diskping *p = ping;
+    size_t length = 0;
+    dev_t device = 0;
+
+    pthread_setname_np(pthread_self(), "p2p-ping");
+    do {
+        length += strspn(p->path + length, "/");
+        length += strcspn(p->path + length, "/");
+        pthread_mutex_lock(&mutex);
+        free(p->asked);
+        p->asked = mem_strndup(p->path, length);
+        pthread_mutex_unlock(&mutex);
+    } while (ask(p->asked, &device) && p->path[length] != '\0');
+    pthread_mutex_lock(&mutex);
+    mem_set_string(&p->asked, NULL);
+    (void)eventfd_write(p->done_fd, 1);
+    unref(p);
+    pthread_mutex_unlock(&mutex);
+    return NULL;
+}
+
+/* The ping that has been stuck longest on the way to `path`, or NULL. Under the
+ * mutex. */
+static struct diskping *find_stuck(const char *path)
+{
+    struct diskping *p, *longest = NULL;
+
+    LIST_FOREACH(p, &pings, link)
+    {
+        if (p->waited_ms > (longest != NULL ? longest->waited_ms : 0) &&
+            p->asked != NULL && mounts_is_below(path, p->asked)) {
+            longest = p;
+        }
+    }
+    return longest;
+}
+
+/* NULL without a thread. Under the mutex. */
+static struct diskping *start(const char *path)
+{
+    struct diskping *p = mem_calloc(1, sizeof *p);
+    pthread_t thread;
+
+    p->path = mem_strdup(path);
+    p->done_fd = eventfd(0, EFD_CLOEXEC);
+    p->references = 1;
+    LIST_INSERT_HEAD(&pings, p, link);
+    if (p->done_fd < 0 || child_thread(&thread, run, p) != 0) {
+        unref(p);
+        return NULL;
+    }
+    pthread_detach(thread);
+    return p;
+}
+
+/* A clock would also count the time that the process was stopped. */
+static void count_step(struct diskping *p)
+{
+    const struct diskping *longest = find_stuck(p->asked);
+    const bool is_told =
+        longest != NULL && longest->waited_ms >= DISKPING_SPIN_UP;
+
+    p->waited_ms += STEP_MS;
+    if (p->waited_ms == DISKPING_SPIN_UP && !is_told) {
+        log_warn("disk", _("%s does not answer; going on without its files"),
+                 p->asked);
+    }
+}
+
+/* Under the mutex, which is given up meanwhile. */
+static bool await(struct diskping *p, unsigned timeout_ms)
+{
+    while (p->waited_ms < timeout_ms) {
+        const unsigned before_ms = p->waited_ms;
+        int ready;
+
+        pthread_mutex_unlock(&mutex);
+        disk_step_aside();
+        ready = poll(&(struct pollfd){p->done_fd, POLLIN, 0}, 1, STEP_MS);
+        disk_step_back();
+        pthread_mutex_lock(&mutex);
+        if (ready > 0) {
+            return true;
+        }
+        if (disk_is_ending()) {
+            break;
+        }
+        if (ready == 0 && p->asked != NULL && p->waited_ms == before_ms) {
+            count_step(p);
+        }
+    }
+    return false;
+}
+
+bool diskping_answers(const char *path, enum diskping_timeout timeout)
+{
+    struct diskping *p;
+    bool answers = true;
+
+    if (is_known_local(path)) {
+        return true;
+    }
+    pthread_mutex_lock(&mutex);
+    p = find_stuck(path);
+    if (p == NULL) {
+        p = start(path);
+    }
+    if (p != NULL) {
+        p->references++;
+        answers = await(p, timeout);
+        unref(p);
+    }
+    pthread_mutex_unlock(&mutex);
+    return answers;
+}
+
+int diskping_open(const char *directory)
+{
+    return diskping_answers(directory, DISKPING_SPIN_UP)
+               ? open(directory, O_PATH | O_DIRECTORY | O_CLOEXEC)
+               : -1;
+}
+
+bool diskping_is_any_silent(void)
+{
+    const struct diskping *p;
+    bool is = false;
+
+    pthread_mutex_lock(&mutex);
+    LIST_FOREACH(p, &pings, link)
+    {
+        is |= p->asked != NULL && p->waited_ms >= DISKPING_BRIEF;
+    }
+    pthread_mutex_unlock(&mutex);
+    return is;
+}

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: MIT */
+/* diskping: does the disk of a path answer? A call to a network disk whose
+ * server is gone may never return. So the loop, and work for another copy, ask
+ * here before they touch a copy's disk. For any thread.
+ */
+#ifndef P2P_ENGINE_DISKPING_H
+#define P2P_ENGINE_DISKPING_H
+
+#include <stdbool.h>
+
+/* In milliseconds. */
+enum diskping_timeout {
+    DISKPING_BRIEF = 1000,    /* for a look that can be left out */
+    DISKPING_SPIN_UP = 20000, /* for wanted files: the disk may be asleep */
+};
+
+/* Any answer counts, also that the absolute `path` is missing. A timeout is
+ * waited for once: while the disk stays silent, later calls fail at once. */
+bool diskping_answers(const char *path, enum diskping_timeout timeout);
+
+/* An O_PATH descriptor of a directory with wanted files, or -1. */
+int diskping_open(const char *directory);
+
+/* Whether a disk that has missed a timeout is still silent. */
+bool diskping_is_any_silent(void);
+
+#endif /* P2P_ENGINE_DISKPING_H */
