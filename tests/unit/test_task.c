@@ -86,6 +86,19 @@ static void task_write_delays_its_answer_and_a_leave(void **state)
     corelab_assert_reply(&lab, 3, 0);
 }
 
+static void task_write_answers_a_stop_with_its_note(void **state)
+{
+    struct task *t = begin(1);
+
+    (void)state;
+    t->note = "it stays paused";
+    task_write(t, DISK_NORMAL, change_nothing, succeed);
+    assert_true(tasks_cancel(&lab.core, 1));
+    loop_run(lab.core.loop, "test");
+    corelab_assert_reply(&lab, 1, P2P_ECANCELED);
+    assert_int_equal(lab.replies[1].rows.count, 1);
+}
+
 static void tasks_leave_spares_those_of_a_screen(void **state)
 {
     struct core_front *screen = core_meet_front(&lab.core, 1);
@@ -132,6 +145,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(task_read_is_answered_before_its_worker),
         TEST(task_write_delays_its_answer_and_a_leave),
+        TEST(task_write_answers_a_stop_with_its_note),
         TEST(tasks_leave_spares_those_of_a_screen),
         TEST(tasks_close_clears_a_task_that_a_worker_had),
     };

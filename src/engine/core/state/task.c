@@ -180,6 +180,13 @@ static bool must_end(struct task *t)
     return t->verdict.code != 0 && !t->is_committed;
 }
 
+static void answer_stop(struct task *t)
+{
+    t->is_answered = true;
+    abandon(t->core, find(t->core, t->command->request), t->verdict.code,
+            t->verdict.text, t->note);
+}
+
 /* Act on the verdict, as far as the present wait of the task allows. */
 static void stop(struct task *t)
 {
@@ -190,9 +197,7 @@ static void stop(struct task *t)
     if (t->is_recallable && must_end(t)) {
         task_end(t, t->verdict.code, t->verdict.text);
     } else if (!t->is_committed || t->note != NULL) {
-        t->is_answered = true;
-        abandon(t->core, find(t->core, t->command->request), t->verdict.code,
-                t->verdict.text, t->note);
+        answer_stop(t);
     }
 }
 
@@ -417,6 +422,9 @@ static void on_worked(void *task)
     const bool has_changed = t->is_writing && t->is_committed;
     task_fn *done = t->on_worked;
 
+    if (t->is_writing && !has_changed && t->note != NULL && must_end(t)) {
+        answer_stop(t);
+    }
     t->on_worked = NULL;
     t->is_writing = false;
     if (has_changed || task_resume(t, 0, NULL)) {

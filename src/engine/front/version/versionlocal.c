@@ -273,6 +273,7 @@ static void close_copy(void *job)
             !row->is_retired) {
             pastaccess_withhold(c, &j->copy->listing); /* it stays stopped */
         }
+        j->task.note = _("its update is paused");
         j->suspended = row->transfer;
         transfer_update_suspend(j->suspended, j->copy->staging);
         task_write(&j->task, DISK_BULK, work, j->on_reverted);
