@@ -176,7 +176,7 @@ static char *describe_result(struct versionjob *j, const struct checkout *k)
     }
     names = versionplace_name_missing(j, k->missing);
     text = mem_printf(
-        _("Restored, except %s; your edits are kept as \"my changes\""), names);
+        _("Restored, except %s; any edits are kept as \"my changes\""), names);
     if (j->missing == NULL) {
         j->missing = mem_strdup(names);
     }
