@@ -135,7 +135,7 @@ static void restore_next(void *arg);
 
 static void on_locked(void *arg)
 {
-    task_commit(arg, NULL);
+    task_commit(arg, _("the command may still be carried out"));
     task_write(arg, DISK_NORMAL, restore_work, restore_next);
 }
 
