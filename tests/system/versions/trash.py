@@ -65,6 +65,9 @@ def emptied_and_thinned(lab, anna, bob):
         anna.do('upload_file %s club' % source)
         bob.do('download_file club logs %s/' % lab.path('got'))
     check(len(bob.do('trash')) == 3, 'of a burst the first and the last content stay')
+    refusal = bob.ask('restore ' + copy)
+    check(not refusal['ok'] and 'older_in_trash' not in str(refusal),
+          'a refused restore does not speak of restored content')
     check('older_in_trash' in str(bob.ask('restore %s %s' % (copy, lab.path('back')))),
           'restore says that there are older ones')
     own = sha256(make_file(copy + '/log', MIB + 1, 'my own'))

@@ -77,7 +77,7 @@ static void job_done(void *arg)
 {
     struct trash_job *j = arg;
 
-    if (j->choice.older > 0) {
+    if (j->err.code == 0 && j->choice.older > 0) {
         core_warn(j->task.core, j->task.command->request, "older_in_trash",
                   NULL,
                   _("Only the newest content of each file is restored; older "
