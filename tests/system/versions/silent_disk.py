@@ -11,15 +11,15 @@ import sys
 from concurrent.futures import ThreadPoolExecutor
 
 from clientlib import Client, Lab, check, make_file, run, wait_for
-from placelib import tree
+from placelib import enter_namespace, tree
 from statuslib import shell, write
 
 
 @contextlib.contextmanager
 def mounted(lab: Lab, point: str):
     """Gives the server's process."""
-    if shutil.which('bindfs') is None or os.geteuid() != 0 or not os.path.exists('/dev/fuse'):
-        print('this needs bindfs, /dev/fuse and root')
+    if shutil.which('bindfs') is None or not os.path.exists('/dev/fuse'):
+        print('this needs bindfs and /dev/fuse')
         sys.exit(77)
     os.mkdir(lab.path('exported'))
     os.makedirs(point)
@@ -75,6 +75,7 @@ def hidden_download(lab: Lab, anna: Client, bob: Client, nas: str,
 
 
 def main() -> None:
+    enter_namespace()
     with Lab() as lab, mounted(lab, lab.path('mnt', 'nas')) as server:
         anna = lab.member('anna', 'club')
         bob = lab.member('bob', 'club', anna)
