@@ -72,6 +72,9 @@ TESTED_ELSEWHERE: dict[str, str] = {
     'its group. 0.5.0 failed if you were in several.': 'system/cli/second_invitation.py',
     'join takes a wrapped invitation as several words, and GROUP@OWNER names a group. 0.5.0 '
     'failed.': 'system/cli/second_invitation.py',
+    'get without a destination copies an item that was shared anew with the same content to the '
+    'current directory. 0.5.0 did not if it had seen that listing.':
+        'system/compat/shared_anew.py',
     "get saves an item as 'NAME (GROUP)' if its author's item of that name from another group "
     "lies there. 0.5.0 failed with 'exists'.": 'system/cli/search.py',
     'upload_file from a 9p or vboxsf disk that shows all files as executable keeps the bits that '
