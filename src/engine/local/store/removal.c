@@ -14,6 +14,7 @@
 
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/copyowner.h"
+#include "engine/local/disk/diskping.h"
 #include "engine/local/disk/extras.h"
 #include "engine/local/disk/keylock.h"
 #include "engine/local/disk/layout.h"
@@ -748,7 +749,7 @@ static bool lies_on(struct profiledb *db, struct index_key key, dev_t disk)
     for (place = 0; place < PLACES && !result; place++) {
         char *path = place_path(db, r, place);
 
-        result = is_on(path, disk);
+        result = diskping_answers(path, DISKPING_BRIEF) && is_on(path, disk);
         free(path);
     }
     item_record_free(r);
