@@ -557,7 +557,7 @@ int removal_take(struct profiledb *db, const struct item_record *r,
 
 /* ---- And back ----------------------------------------------------------- */
 
-/* All names must be free: half of the files would mix two versions. */
+/* After a failed move: P2P_EEXIST names the first file that is in the way. */
 static int check_names(const struct item_record *r, int from, int to,
                        struct err *e)
 {
@@ -582,11 +582,14 @@ static int bring_back_from(const struct item_record *r, const char *path,
                            int to, struct err *e)
 {
     int dir = open_place(path);
-    int rv = dir >= 0 ? check_names(r, dir, to, e) : 0;
+    int rv = 0;
 
-    if (dir >= 0 && rv == 0 && move_all(r, r->chosen, dir, to) < 0) {
+    if (dir >= 0 && move_all(r, r->chosen, dir, to) < 0) {
         rv = err_set_errno(e, errno, _("cannot put %s/%s back"), r->directory,
                            r->file_name);
+    }
+    if (rv == P2P_EEXIST) {
+        (void)check_names(r, dir, to, e);
     }
     if (dir >= 0) {
         close(dir);
