@@ -75,9 +75,10 @@ struct index_row {
     bool is_sequential : 1;
     bool is_withdrawn : 1;  /* this version has left the group's list */
     bool is_retired : 1;    /* paused for that reason, not by the user */
-    bool is_relisted : 1;   /* shared anew since it was downloaded */
     bool needs_details : 1; /* so it always has a transfer */
     bool lacks_consent : 1; /* has only hidden names that needed none */
+    /* Its author has listed the same content again since the download. */
+    bool is_shared_anew : 1;
 
     struct order *order; /* set until the download has begun */
 

@@ -53,7 +53,7 @@ struct item_record {
     bool is_adopted;    /* files of it lay there before we wrote */
     bool is_shared;     /* a download that was shared again; adopted too */
     bool lacks_consent; /* as in struct index_row */
-    bool is_relisted;   /* the same */
+    bool is_shared_anew;
     enum item_mode mode;
     enum item_entry entry; /* these two are not kept */
     enum item_claim claim;

@@ -745,7 +745,7 @@ static bool has_copy_since_listing(const struct order *o)
 
     while ((row = index_with_hash(o->all->core->index, o->hash, row)) != NULL) {
         if (row->state == INDEX_COMPLETE && row->serial >= l->serial &&
-            !row->is_relisted) {
+            !row->is_shared_anew) {
             return true;
         }
     }

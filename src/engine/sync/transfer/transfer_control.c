@@ -278,7 +278,7 @@ void transfer_set_listing(struct transfer *t, const struct listing *l,
         (!r->is_withdrawn && listing_equal(&r->listing, l))) {
         return;
     }
-    r->is_relisted |= is_shared_anew(t, l);
+    r->is_shared_anew |= is_shared_anew(t, l);
     r->listing = *l;
     r->is_withdrawn = false;
     t->row->wish = INDEX_THIS_VERSION;
