@@ -410,7 +410,7 @@ bool task_resume(struct task *t, int code, const char *text)
 void task_await(struct task *t)
 {
     t->is_recallable = true;
-    if (must_end(t)) {
+    if (must_end(t) || t->verdict.code != 0) {
         stop(t);
     }
 }
