@@ -44,17 +44,10 @@ static void clear(void *task)
 static const struct task_type operands_task = {.size = sizeof(struct operands),
                                                .clear = clear};
 
-static void finish(void *operands)
+static void finish(struct operands *o)
 {
-    struct operands *o = operands;
     struct command *command = o->task.command;
 
-    if ((o->traits & TRAIT_AWAITS_DISK) != 0 && command->path != NULL &&
-        !command_has(command, COMMAND_OPTION_USUAL_PLACE) &&
-        !diskping_answers(command->path, DISKPING_BRIEF)) {
-        task_sleep(&o->task, DISKPING_BRIEF, finish);
-        return;
-    }
     if ((o->traits & TRAIT_OWN_PATH) == 0) {
         (void)place_resolve_parents(&command->path);
     }
@@ -84,7 +77,8 @@ static const struct index_row *find_copy(const struct operands *o,
         transfer_row_named(c, command->group, command->name) != NULL) {
         return NULL;
     }
-    real = diskping_answers(path, DISKPING_BRIEF) ? realpath(path, NULL) : NULL;
+    real =
+        diskping_answers(path, DISKPING_SPIN_UP) ? realpath(path, NULL) : NULL;
     while ((real != NULL || strchr(command->name, '/') != NULL) &&
            (row = index_next_copy(c->index, command->group, &cursor)) != NULL) {
         if ((!text_equal(row->file_name, listing_name_in(command->name)) &&
@@ -366,6 +360,53 @@ static void resolve_download(struct operands *o)
     }
 }
 
+static void resolve(void *operands)
+{
+    struct operands *o = operands;
+    struct core *c = o->task.core;
+    const struct command *command = o->task.command;
+
+    (void)place_resolve_parents(&o->task.command->name_as_path);
+    if (command->name == NULL) {
+        finish(o);
+    } else if (command->kind == COMMAND_DOWNLOAD_FILE) {
+        resolve_download(o);
+    } else if ((o->traits & TRAIT_FINDS_GROUP) != 0 && command->group == NULL &&
+               c->session != NULL) {
+        order_search_start(c, command->name, on_searched, o);
+    } else {
+        resolve_item(o);
+    }
+}
+
+/* ---- Disks --------------------------------------------------------------- */
+
+static bool answers(const char *path, enum diskping_timeout timeout)
+{
+    return path == NULL || path[0] != '/' || diskping_answers(path, timeout);
+}
+
+/* The loop examines typed paths, and must not wait for a disk to wake. */
+static bool typed_paths_answer(const struct command *command,
+                               enum diskping_timeout timeout)
+{
+    return answers(command->at, timeout) &&
+           (command_has(command, COMMAND_OPTION_USUAL_PLACE) ||
+            answers(command->path, timeout)) &&
+           (command->name == NULL || strchr(command->name, '/') == NULL ||
+            answers(command->name_as_path, timeout));
+}
+
+static void await_disks(void *operands)
+{
+    const struct operands *o = operands;
+
+    while (!typed_paths_answer(o->task.command, DISKPING_SPIN_UP) &&
+           (o->traits & TRAIT_AWAITS_DISK) != 0 &&
+           !atomic_load(&o->task.is_stopped) && disk_sleep(DISKPING_BRIEF)) {
+    }
+}
+
 void operands_resolve(struct core *c, const struct command *command,
                       unsigned traits, errand_handler handler)
 {
@@ -373,15 +414,9 @@ void operands_resolve(struct core *c, const struct command *command,
 
     o->handler = handler;
     o->traits = traits;
-    (void)place_resolve_parents(&o->task.command->name_as_path);
-    if (command->name == NULL) {
-        finish(o);
-    } else if (command->kind == COMMAND_DOWNLOAD_FILE) {
-        resolve_download(o);
-    } else if ((traits & TRAIT_FINDS_GROUP) != 0 && command->group == NULL &&
-               c->session != NULL) {
-        order_search_start(c, command->name, on_searched, o);
+    if (typed_paths_answer(command, DISKPING_BRIEF)) {
+        resolve(o);
     } else {
-        resolve_item(o);
+        task_read(&o->task, DISK_NORMAL, await_disks, resolve);
     }
 }

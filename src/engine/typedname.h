@@ -13,20 +13,21 @@
 /* What happens to a command before its handler runs. Its row in handlers.c has
  * these bits. */
 enum command_trait {
-    TRAIT_NEW_GROUP = 1 << 0,    /* it names a group that the user is not in */
-    TRAIT_FINDS_GROUP = 1 << 1,  /* without a group, all lists are searched */
-    TRAIT_NO_ITEM = 1 << 2,      /* its `name` is not looked up */
-    TRAIT_EXACT_NAME = 1 << 3,   /* without a list, no similar name is taken */
-    TRAIT_OWN_PATH = 1 << 4,     /* it resolves `path` itself, links included */
-    TRAIT_TEXT_PATH = 1 << 5,    /* its `text` is a path */
-    TRAIT_MAIN_ONLY = 1 << 6,    /* the path of a further copy is refused */
-    TRAIT_UNOPENED = 1 << 7,     /* an idle copy stays idle */
-    TRAIT_LOOKS = 1 << 8,        /* the copy's place is examined first */
-    TRAIT_NEEDS_FILES = 1 << 9,  /* the same, and a missing place is an error */
-    TRAIT_VERSIONS = 1 << 10,    /* with --version it works on the history */
-    TRAIT_ENDS_FETCH = 1 << 11,  /* commands that fetch for the copy end */
-    TRAIT_MUST_SAVE = 1 << 12,   /* see saves_require() */
-    TRAIT_AWAITS_DISK = 1 << 13, /* the loop examines a `path` that was typed */
+    TRAIT_NEW_GROUP = 1 << 0,   /* it names a group that the user is not in */
+    TRAIT_FINDS_GROUP = 1 << 1, /* without a group, all lists are searched */
+    TRAIT_NO_ITEM = 1 << 2,     /* its `name` is not looked up */
+    TRAIT_EXACT_NAME = 1 << 3,  /* without a list, no similar name is taken */
+    TRAIT_OWN_PATH = 1 << 4,    /* it resolves `path` itself, links included */
+    TRAIT_TEXT_PATH = 1 << 5,   /* its `text` is a path */
+    TRAIT_MAIN_ONLY = 1 << 6,   /* the path of a further copy is refused */
+    TRAIT_UNOPENED = 1 << 7,    /* an idle copy stays idle */
+    TRAIT_LOOKS = 1 << 8,       /* the copy's place is examined first */
+    TRAIT_NEEDS_FILES = 1 << 9, /* the same, and a missing place is an error */
+    TRAIT_VERSIONS = 1 << 10,   /* with --version it works on the history */
+    TRAIT_ENDS_FETCH = 1 << 11, /* commands that fetch for the copy end */
+    TRAIT_MUST_SAVE = 1 << 12,  /* see saves_require() */
+    /* It begins only when the disks of its paths answer. */
+    TRAIT_AWAITS_DISK = 1 << 13,
 };
 
 /* The label of my group that `typed` is another composition of, or with

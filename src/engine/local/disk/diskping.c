@@ -48,8 +48,7 @@ static LIST_HEAD(, diskping) pings;
 /* Those that have neither a block device nor a server, such as Btrfs. */
 static _Atomic unsigned local_minors[LOCAL_DEVICES];
 
-/* Spares the thread. It asks only the kernel's cache, since Linux 5.12. */
-static bool is_known_local(const char *path)
+bool diskping_is_local(const char *path)
 {
 #if defined RESOLVE_CACHED && defined SYS_openat2
     const struct open_how how = {.flags = O_PATH | O_CLOEXEC,
@@ -200,7 +199,7 @@ bool diskping_answers(const char *path, enum diskping_timeout timeout)
     struct diskping *p;
     bool answers = true;
 
-    if (is_known_local(path)) {
+    if (diskping_is_local(path)) {
         return true;
     }
     pthread_mutex_lock(&mutex);

@@ -21,6 +21,10 @@ bool diskping_answers(const char *path, enum diskping_timeout timeout);
 /* An O_PATH descriptor of a directory with wanted files, or -1. */
 int diskping_open(const char *directory);
 
+/* Whether the kernel's cache shows that `path` needs no server. Never blocks;
+ * always false before Linux 5.12. */
+bool diskping_is_local(const char *path);
+
 /* Whether a disk that has missed a timeout is still silent. */
 bool diskping_is_any_silent(void);
 

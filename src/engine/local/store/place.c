@@ -341,11 +341,17 @@ bool place_is_same(const char *a, const char *b)
 {
     struct stat one, other;
 
-    return place_is_spelled_alike(a, b) ||
-           (diskping_answers(a, DISKPING_BRIEF) &&
-            diskping_answers(b, DISKPING_BRIEF) && stat(a, &one) == 0 &&
-            stat(b, &other) == 0 && one.st_dev == other.st_dev &&
-            one.st_ino == other.st_ino);
+    if (place_is_spelled_alike(a, b)) {
+        return true;
+    }
+    if (!diskping_answers(b, DISKPING_SPIN_UP) || stat(b, &other) < 0) {
+        return false;
+    }
+    /* Only a path to the same disk is worth a long wait. */
+    return diskping_answers(a, diskping_is_local(b) ? DISKPING_BRIEF
+                                                    : DISKPING_SPIN_UP) &&
+           stat(a, &one) == 0 && one.st_dev == other.st_dev &&
+           one.st_ino == other.st_ino;
 }
 
 /* Cut the last name off. A directory that is gone was most likely the current

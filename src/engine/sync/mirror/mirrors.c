@@ -273,7 +273,7 @@ static char *meant_directory(struct core *c, const struct command *command)
 
     if (command->path == NULL || command->name == NULL) {
         return command->path != NULL &&
-                       diskping_answers(command->path, DISKPING_BRIEF)
+                       diskping_answers(command->path, DISKPING_SPIN_UP)
                    ? realpath(command->path, NULL)
                    : NULL;
     }
