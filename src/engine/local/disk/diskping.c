@@ -216,11 +216,13 @@ bool diskping_answers(const char *path, enum diskping_timeout timeout)
     return answers;
 }
 
-int diskping_open(const char *directory)
+int diskping_open(const char *directory, const char *file)
 {
-    return diskping_answers(directory, DISKPING_SPIN_UP)
-               ? open(directory, O_PATH | O_DIRECTORY | O_CLOEXEC)
-               : -1;
+    char *path = mem_join(directory, file);
+    const bool answers = diskping_answers(path, DISKPING_SPIN_UP);
+
+    free(path);
+    return answers ? open(directory, O_PATH | O_DIRECTORY | O_CLOEXEC) : -1;
 }
 
 bool diskping_is_any_silent(void)

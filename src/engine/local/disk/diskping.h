@@ -18,8 +18,9 @@ enum diskping_timeout {
  * waited for once: while the disk stays silent, later calls fail at once. */
 bool diskping_answers(const char *path, enum diskping_timeout timeout);
 
-/* An O_PATH descriptor of a directory with wanted files, or -1. */
-int diskping_open(const char *directory);
+/* An O_PATH descriptor of `directory` if the wanted `file` below it answers,
+ * or -1. */
+int diskping_open(const char *directory, const char *file);
 
 /* Whether the kernel's cache shows that `path` needs no server. Never blocks;
  * always false before Linux 5.12. */

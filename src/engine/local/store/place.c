@@ -471,7 +471,11 @@ enum place_state place_look(struct profiledb *db, const char *directory,
 bool place_is_missing(struct profiledb *db, const char *directory,
                       const char *name, const char *staging)
 {
-    return diskping_answers(directory, DISKPING_BRIEF) &&
+    char *path = mem_join(directory, name);
+    const bool answers = diskping_answers(path, DISKPING_BRIEF);
+
+    free(path);
+    return answers &&
            place_look(db, directory, name, staging, NULL) == PLACE_MISSING;
 }
 

@@ -50,7 +50,7 @@ static bool offer(struct source_search *k, size_t file, const char *directory,
     if (!text_equal(k->directory, directory)) {
         mem_set_string(&k->directory, directory);
         fd_close(k->dir);
-        k->dir = diskping_open(directory);
+        k->dir = diskping_open(directory, path);
     }
     if (k->dir < 0 || beneath_stat(k->dir, path, &status) < 0 ||
         !S_ISREG(status.st_mode) || (uint64_t)status.st_size < size) {

@@ -178,7 +178,7 @@ static bool examine(struct versionfiles *v, struct root_place *p)
     if (v->opened != p->where.directory) {
         v->opened = p->where.directory;
         fd_close(v->dir);
-        v->dir = diskping_open(v->opened);
+        v->dir = diskping_open(v->opened, p->file.path);
     }
     if (v->dir < 0) {
         return false;

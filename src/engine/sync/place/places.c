@@ -213,6 +213,24 @@ static bool is_swept(struct places *p, const struct index_row *row)
              count_in_directory(p, row) == 0));
 }
 
+/* A folder may be a mount point. Single files share their directory's answer.
+ */
+static bool is_silent(const struct place_batch *j, size_t i)
+{
+    const struct placeprobe *probe = &j->probes[i];
+    char *path;
+    bool is;
+
+    if (i > 0 && !probe->is_directory && !probe[-1].is_directory &&
+        strcmp(probe[-1].directory, probe->directory) == 0) {
+        return j->is_silent[i - 1];
+    }
+    path = mem_join(probe->directory, probe->is_directory ? probe->name : "");
+    is = !diskping_answers(path, DISKPING_SPIN_UP);
+    free(path);
+    return is;
+}
+
 static void sweep_work(void *arg)
 {
     struct place_batch *j = arg;
@@ -225,12 +243,7 @@ static void sweep_work(void *arg)
     for (size_t i = 0; i < j->count && !disk_is_ending(); i++) {
         struct placeprobe *probe = &j->probes[i];
 
-        if (i > 0 && strcmp(probe[-1].directory, probe->directory) == 0) {
-            j->is_silent[i] = j->is_silent[i - 1];
-        } else {
-            j->is_silent[i] =
-                !diskping_answers(probe->directory, DISKPING_SPIN_UP);
-        }
+        j->is_silent[i] = is_silent(j, i);
         if (j->is_silent[i]) {
             continue;
         }
