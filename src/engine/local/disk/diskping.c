@@ -69,6 +69,13 @@ bool diskping_is_local(const char *path)
 #endif
 }
 
+void diskping_note_mount(void)
+{
+    for (size_t i = 0; i < LOCAL_DEVICES; i++) {
+        local_minors[i] = 0;
+    }
+}
+
 /* Under the mutex. */
 static void unref(struct diskping *p)
 {

@@ -26,6 +26,9 @@ int diskping_open(const char *directory, const char *file);
  * always false before Linux 5.12. */
 bool diskping_is_local(const char *path);
 
+/* A new mount may have got the device number of an old one. */
+void diskping_note_mount(void);
+
 /* Whether a disk that has missed a timeout is still silent. */
 bool diskping_is_any_silent(void);
 

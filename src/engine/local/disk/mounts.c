@@ -24,6 +24,7 @@
 
 /* Older headers lack some of these. */
 enum {
+    CEPH_TYPE = 0x00c36400,
     EXFAT_TYPE = 0x2011bab0,
     FUSE_TYPE = 0x65735546,
     NTFS_TYPE = 0x7366746e,
@@ -149,7 +150,8 @@ bool mounts_has_server(int fd)
 
     return fstatfs(fd, &disk) < 0 || disk.f_type == NFS_SUPER_MAGIC ||
            is_smb(&disk) || disk.f_type == FUSE_TYPE ||
-           disk.f_type == V9FS_MAGIC;
+           disk.f_type == V9FS_MAGIC || disk.f_type == VBOXSF_TYPE ||
+           disk.f_type == CEPH_TYPE;
 }
 
 enum mounts_modes mounts_find_modes(int dir)

@@ -568,6 +568,7 @@ static void on_mount(void *arg, const char *point)
     if (p->next.points == NULL) {
         p->next.points = map_new();
     }
+    diskping_note_mount();
     if (point != NULL) {
         copywatch_note_mount(point);
         free(map_put_text(p->next.points, point, mem_strdup(point)));
