@@ -41,6 +41,7 @@ struct diskping {
     char *asked; /* the part of `path`; NULL before the first and at the end */
     unsigned waited_ms;
     unsigned references;
+    bool is_done;
 };
 
 static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
@@ -122,6 +123,7 @@ static void *run(void *ping)
     } while (ask(p->asked, &device) && p->path[length] != '\0');
     pthread_mutex_lock(&mutex);
     mem_set_string(&p->asked, NULL);
+    p->is_done = true;
     (void)eventfd_write(p->done_fd, 1);
     unref(p);
     pthread_mutex_unlock(&mutex);
@@ -176,9 +178,16 @@ static void count_step(struct diskping *p)
     }
 }
 
-/* Under the mutex, which is given up meanwhile. */
-static bool await(struct diskping *p, unsigned timeout_ms)
+/* True once `p` (or NULL) has ended, or has left the way to `path`. Under the
+ * mutex, which is given up meanwhile. */
+static bool await(struct diskping *p, const char *path, unsigned timeout_ms)
 {
+    bool has_passed = false;
+
+    if (p == NULL) {
+        return true;
+    }
+    p->references++;
     while (p->waited_ms < timeout_ms) {
         const unsigned before_ms = p->waited_ms;
         int ready;
@@ -188,37 +197,29 @@ static bool await(struct diskping *p, unsigned timeout_ms)
         ready = poll(&(struct pollfd){p->done_fd, POLLIN, 0}, 1, STEP_MS);
         disk_step_back();
         pthread_mutex_lock(&mutex);
-        if (ready > 0) {
-            return true;
-        }
-        if (disk_is_ending()) {
+        has_passed = p->is_done ||
+                     (p->asked != NULL && !mounts_is_below(path, p->asked));
+        if (has_passed || disk_is_ending()) {
             break;
         }
         if (ready == 0 && p->asked != NULL && p->waited_ms == before_ms) {
             count_step(p);
         }
     }
-    return false;
+    unref(p);
+    return has_passed;
 }
 
 bool diskping_answers(const char *path, enum diskping_timeout timeout)
 {
-    struct diskping *p;
-    bool answers = true;
+    bool answers;
 
     if (diskping_is_local(path)) {
         return true;
     }
     pthread_mutex_lock(&mutex);
-    p = find_stuck(path);
-    if (p == NULL) {
-        p = start(path);
-    }
-    if (p != NULL) {
-        p->references++;
-        answers = await(p, timeout);
-        unref(p);
-    }
+    answers = await(find_stuck(path), path, timeout) &&
+              await(start(path), path, timeout);
     pthread_mutex_unlock(&mutex);
     return answers;
 }
