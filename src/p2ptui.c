@@ -20,6 +20,7 @@
 #include "attach/channel.h"
 #include "attach/reaper.h"
 #include "attach/remote.h"
+#include "crypto/tlsctx.h"
 #include "engine/core/session/localtracker.h"
 #include "engine/engine.h"
 #include "engine/group/list/storedlist.h"
@@ -101,6 +102,7 @@ static int complain(const struct options *o, const struct err *e)
 /* What every thread inherits, so it comes before the first of them. */
 static void prepare_process(void)
 {
+    tlsctx_keep_at_exit(); /* beside a hung disk, workers may still run then */
     package_use_locale();
     setlocale(LC_NUMERIC, "C"); /* files and protocols are not localised */
     prctl(PR_SET_DUMPABLE, 0);  /* keys and passwords are in memory */

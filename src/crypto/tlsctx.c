@@ -454,3 +454,8 @@ void tlsctx_explain(char *out, size_t size)
                  text != NULL ? text : "unknown reason");
     }
 }
+
+void tlsctx_keep_at_exit(void)
+{
+    (void)OPENSSL_init_crypto(OPENSSL_INIT_NO_ATEXIT, NULL);
+}

@@ -77,4 +77,7 @@ struct cert *tlsctx_peer_cert(const struct ssl_st *ssl);
 /* One sentence for the last OpenSSL errors of this thread; clears them. */
 void tlsctx_explain(char *out, size_t size);
 
+/* OpenSSL stays usable during exit(). Call it before any other use. */
+void tlsctx_keep_at_exit(void);
+
 #endif /* P2P_CRYPTO_TLSCTX_H */

@@ -481,7 +481,8 @@ static void drop_outbox(struct core *c)
     }
 }
 
-/* The other way round than init_core; all threads but this one are gone. */
+/* The other way round than init_core; all threads but this one are gone. Frees
+ * `e`. */
 static void close_core(struct engine *e)
 {
     struct core *c = &e->core;
@@ -514,6 +515,12 @@ static void close_core(struct engine *e)
     newscmd_free(c->news);
     diary_free(c->diary);
     c->diary = NULL;
+    if (disk_pending(c->port) > 0 && diskping_is_any_silent()) {
+        /* A worker may never return, so nothing that it uses can be freed. The
+         * next start goes on as after a kill. */
+        (void)profiledb_flush(profile_db(c->profile), NULL);
+        return;
+    }
     disk_port_free(c->port);
     disk_free(c->disk);
     status_close(c);
@@ -556,6 +563,7 @@ static void close_core(struct engine *e)
     free(c->dht);
     free(c->state_dir);
     free(c->download_dir);
+    free(e);
 }
 
 /* Those who met this computer look for it at the port it had then, and while no
@@ -612,7 +620,6 @@ int engine_new(const struct engine_setup *setup, struct engine **out,
     rv = start_server(e, &server, err);
     if (rv < 0) {
         close_core(e);
-        free(e);
         return rv;
     }
     e->core.limits = limits_new(&e->core, &setup->limits);
@@ -625,7 +632,6 @@ int engine_new(const struct engine_setup *setup, struct engine **out,
     if (pthread_create(&e->thread, NULL, engine_thread, e) != 0) {
         link_set_engine_wake(setup->link, NULL, NULL);
         close_core(e);
-        free(e);
         return err_set(err, P2P_EINTERNAL, "cannot start a thread");
     }
     *out = e;
@@ -639,12 +645,5 @@ void engine_free(struct engine *e)
     }
     pthread_join(e->thread, NULL);
     link_set_engine_wake(e->core.link, NULL, NULL);
-    if (disk_pending(e->core.port) > 0 && diskping_is_any_silent()) {
-        /* A worker may never return, so nothing that it uses can be freed. The
-         * next start goes on as after a kill. */
-        (void)profiledb_flush(profile_db(e->core.profile), NULL);
-        return;
-    }
     close_core(e);
-    free(e);
 }
