@@ -57,7 +57,9 @@ def use_main_copy(lab: Lab, anna: Client, bob: Client) -> None:
     bob.do('undo')
     check(tree(copy) == tree(album), 'it is removed by its path, and brought back')
     check(len(bob.do('versions club album')) == 3, 'its versions are listed')
-    check(any(row['path'].startswith(copy) for row in bob.do('trash')), 'so is its trash')
+    trash = bob.ask('trash')
+    check(any(row['path'].startswith(copy) for row in trash['result'])
+          and 'silent_disk' in trash['warnings'], 'so is its trash, with a warning of the other')
     bob.do('upload_file %s club' % write(lab.path('own'), range(2), 9))
 
 
