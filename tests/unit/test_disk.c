@@ -505,23 +505,55 @@ static void disk_submit_counts_memory(void **state)
     (void)state;
     start(&f, 1);
     disk_limit_memory(f.disk, 100);
-    assert_false(disk_is_full(f.disk));
+    assert_false(disk_is_full(f.disk, 0));
     for (int i = 0; i < 2; i++) {
         struct task *t = mem_alloc(sizeof *t);
 
         *t = (struct task){&f, i};
         job.arg = t;
-        assert_false(disk_is_full(f.disk));
+        assert_false(disk_is_full(f.disk, 0));
         disk_submit(f.port, &job);
-        assert_false(disk_has_room(f.disk));
+        assert_false(disk_has_room(f.disk, 0));
     }
-    assert_true(disk_is_full(f.disk));
+    assert_true(disk_is_full(f.disk, 0));
     sem_post(&f.gate);
     sem_post(&f.gate);
     f.wanted = 2;
     loop_run(f.loop, "test");
-    assert_false(disk_is_full(f.disk));
-    assert_true(disk_has_room(f.disk));
+    assert_false(disk_is_full(f.disk, 0));
+    assert_true(disk_has_room(f.disk, 0));
+    finish(&f);
+}
+
+static void disk_submit_spares_others_a_hung_device(void **state)
+{
+    enum { JOBS = 100, DEVICE = 7 }; /* more jobs than spare threads */
+    struct fixture f;
+    struct disk_job job = {.work = wait_work,
+                           .done = done,
+                           .drop = drop,
+                           .class = DISK_NORMAL,
+                           .device = DEVICE,
+                           .bytes = 1};
+
+    (void)state;
+    start(&f, 1);
+    disk_limit_memory(f.disk, JOBS);
+    for (int i = 0; i < JOBS; i++) {
+        job.arg = mem_dup(&(struct task){&f, i}, sizeof(struct task));
+        disk_submit(f.port, &job);
+    }
+    assert_true(disk_is_full(f.disk, DEVICE));
+    assert_true(disk_has_room(f.disk, 0));
+    submit(&f, work, JOBS, NULL, DISK_NORMAL);
+    f.wanted = 1;
+    loop_run(f.loop, "test");
+    for (int i = 0; i < JOBS; i++) {
+        sem_post(&f.gate);
+    }
+    f.wanted = JOBS + 1;
+    loop_run(f.loop, "test");
+    assert_true(disk_has_room(f.disk, DEVICE));
     finish(&f);
 }
 
@@ -529,7 +561,7 @@ static void note_room(void *arg)
 {
     struct task *t = arg;
 
-    assert_true(disk_has_room(t->f->disk));
+    assert_true(disk_has_room(t->f->disk, 0));
     t->f->order[0] = t->number;
     done(arg);
 }
@@ -593,6 +625,7 @@ int main(void)
         cmocka_unit_test(disk_submit_lane_keeps_order),
         cmocka_unit_test(disk_submit_runs_in_parallel),
         cmocka_unit_test(disk_submit_counts_memory),
+        cmocka_unit_test(disk_submit_spares_others_a_hung_device),
         cmocka_unit_test(disk_submit_waits_for_room),
         cmocka_unit_test(disk_submit_urgent_first),
         cmocka_unit_test(disk_submit_bulk_is_not_starved),

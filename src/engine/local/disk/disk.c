@@ -39,7 +39,9 @@ enum {
      * goes on while peers load at full speed. */
     FAIR_TURN = 16,
     LANE_AT_ONCE = 256,
-    STALL_MS = 2000, /* without a free worker: then others stand in */
+    STALL_MS = 2000,  /* without a free worker: then others stand in */
+    DEVICES = 64,     /* slots; the first is for all local disks */
+    DEVICE_LANES = 8, /* for each class; in all fewer than the spare threads */
     PAGE = 4096,
 };
 
@@ -60,12 +62,19 @@ struct disk_lane {
     struct disk_list waiting;
 };
 
+struct disk_device {
+    atomic_size_t bytes;     /* of its jobs */
+    struct disk_list parked; /* wait for room */
+    unsigned turns[CLASSES];
+    char lanes[CLASSES][DEVICE_LANES]; /* only their addresses count */
+};
+
 struct disk {
     pthread_mutex_t lock;
     pthread_cond_t work_to_do;
     struct disk_list queue[CLASSES];
-    struct disk_list parked; /* wait for room */
-    struct map *lanes;       /* pointer -> struct disk_lane */
+    struct disk_device devices[DEVICES];
+    struct map *lanes; /* pointer -> struct disk_lane */
     unsigned turns;
     atomic_size_t bytes, most_bytes; /* of jobs; the limit */
     atomic_bool is_ending;
@@ -190,13 +199,27 @@ static void enqueue(struct disk *d, struct disk_entry *e)
     wake_worker(d);
 }
 
+static size_t slot_of(uint64_t device)
+{
+    return device != 0 ? 1 + (size_t)(device % (DEVICES - 1)) : 0;
+}
+
 /* Data left the memory: those who waited for room may go. Under the lock. */
 static void drop_bytes(struct disk *d, struct disk_entry *e)
 {
+    if (e->job.bytes == 0) {
+        return;
+    }
     atomic_fetch_sub(&d->bytes, e->job.bytes);
+    atomic_fetch_sub(&d->devices[slot_of(e->job.device)].bytes, e->job.bytes);
     e->job.bytes = 0;
-    while (d->parked.first != NULL && disk_has_room(d)) {
-        enqueue(d, list_take(&d->parked));
+    for (size_t i = 0; i < DEVICES; i++) {
+        struct disk_list *parked = &d->devices[i].parked;
+
+        while (parked->first != NULL &&
+               disk_has_room(d, parked->first->job.device)) {
+            enqueue(d, list_take(parked));
+        }
     }
 }
 
@@ -467,14 +490,20 @@ void disk_limit_memory(struct disk *d, size_t bytes)
     atomic_store(&d->most_bytes, bytes);
 }
 
-bool disk_is_full(const struct disk *d)
+static bool has_reached(const struct disk *d, uint64_t device, size_t limit)
 {
-    return atomic_load(&d->bytes) >= atomic_load(&d->most_bytes);
+    return atomic_load(&d->bytes) >= limit &&
+           atomic_load(&d->devices[slot_of(device)].bytes) >= limit / 4;
 }
 
-bool disk_has_room(const struct disk *d)
+bool disk_is_full(const struct disk *d, uint64_t device)
 {
-    return atomic_load(&d->bytes) < atomic_load(&d->most_bytes) / 2;
+    return has_reached(d, device, atomic_load(&d->most_bytes));
+}
+
+bool disk_has_room(const struct disk *d, uint64_t device)
+{
+    return !has_reached(d, device, atomic_load(&d->most_bytes) / 2);
 }
 
 /* ---- Ports -------------------------------------------------------------- */
@@ -601,10 +630,24 @@ struct disk *disk_of(const struct disk_port *p)
     return p->disk;
 }
 
+/* The jobs of a network disk take its lanes in turn. Under the lock. */
+static const void *choose_lane(struct disk *d, const struct disk_job *job)
+{
+    struct disk_device *v = &d->devices[slot_of(job->device)];
+    const unsigned width =
+        d->most_working < DEVICE_LANES ? d->most_working : DEVICE_LANES;
+
+    if (job->device == 0 || job->lane != NULL || job->waits_for_room) {
+        return job->lane;
+    }
+    return &v->lanes[job->class][v->turns[job->class]++ % width];
+}
+
 void disk_submit(struct disk_port *p, const struct disk_job *job)
 {
     struct disk *d = p->disk;
     struct disk_entry *e = mem_calloc(1, sizeof *e);
+    struct disk_device *v = &d->devices[slot_of(job->device)];
     struct disk_lane *l = NULL;
 
     assert(job->work != NULL && job->done != NULL);
@@ -619,18 +662,20 @@ void disk_submit(struct disk_port *p, const struct disk_job *job)
     }
     p->entries++;
     atomic_fetch_add(&d->bytes, job->bytes);
-    if (job->lane != NULL) {
-        l = map_get(d->lanes, &job->lane, sizeof job->lane);
+    atomic_fetch_add(&v->bytes, job->bytes);
+    e->job.lane = choose_lane(d, job);
+    if (e->job.lane != NULL) {
+        l = map_get(d->lanes, &e->job.lane, sizeof e->job.lane);
         if (l == NULL) {
             struct disk_lane *made = mem_calloc(1, sizeof *made);
 
-            (void)map_put(d->lanes, &job->lane, sizeof job->lane, made);
+            (void)map_put(d->lanes, &e->job.lane, sizeof e->job.lane, made);
         }
     }
     if (l != NULL) {
         list_add(&l->waiting, e);
-    } else if (job->waits_for_room && !disk_has_room(d)) {
-        list_add(&d->parked, e);
+    } else if (job->waits_for_room && !disk_has_room(d, job->device)) {
+        list_add(&v->parked, e);
     } else {
         enqueue(d, e);
     }

@@ -10,6 +10,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 struct disk;      /* the pool */
 struct disk_port; /* one loop's way to it */
@@ -39,6 +40,9 @@ struct disk_job {
     void *arg;
     const void *lane;
     enum disk_class class;
+    /* Of the network disk that it works on, or 0. Few such jobs run at once, so
+     * a disk that hangs cannot take all threads. */
+    uint64_t device;
     size_t bytes;        /* of received data that it keeps until done() */
     bool waits_for_room; /* not before disk_has_room(); has no lane */
 };
@@ -73,11 +77,12 @@ enum { DISK_BUFFER = 256 * 1024 };
 void *disk_scratch(void);
 
 /* Received data that waits for a slow disk, of all ports together: above the
- * limit no more should be asked for. At first the limit is DISK_MEMORY. */
+ * limit no more should be asked for. At first the limit is DISK_MEMORY. Each
+ * `device` may always use a quarter of it, since another one may hang. */
 enum { DISK_MEMORY = 64 * 1024 * 1024 };
 void disk_limit_memory(struct disk *d, size_t bytes);
-bool disk_is_full(const struct disk *d);
-bool disk_has_room(const struct disk *d); /* half of it at least */
+bool disk_is_full(const struct disk *d, uint64_t device);
+bool disk_has_room(const struct disk *d, uint64_t device); /* half of it */
 
 struct disk *disk_of(const struct disk_port *p);
 unsigned disk_threads(const struct disk *d); /* that work at once */

@@ -70,6 +70,17 @@ bool diskping_is_local(const char *path)
 #endif
 }
 
+uint64_t diskping_remote_device(const char *directory)
+{
+    const int fd = open(directory, O_PATH | O_CLOEXEC);
+    struct stat status;
+    const bool is_remote = fd >= 0 && fstat(fd, &status) == 0 &&
+                           major(status.st_dev) == 0 && mounts_has_server(fd);
+
+    fd_close(fd);
+    return is_remote ? status.st_dev : 0;
+}
+
 void diskping_note_mount(void)
 {
     for (size_t i = 0; i < LOCAL_DEVICES; i++) {

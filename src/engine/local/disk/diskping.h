@@ -7,6 +7,7 @@
 #define P2P_ENGINE_DISKPING_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
 /* In milliseconds. */
 enum diskping_timeout {
@@ -25,6 +26,9 @@ int diskping_open(const char *directory, const char *file);
 /* Whether the kernel's cache shows that `path` needs no server. Never blocks;
  * always false before Linux 5.12. */
 bool diskping_is_local(const char *path);
+
+/* The device number of a disk that has a server, else 0. Blocks. */
+uint64_t diskping_remote_device(const char *directory);
 
 /* A new mount may have got the device number of an old one. */
 void diskping_note_mount(void);

@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "util/child.h"
 #include "util/clock.h"
 #include "util/mem.h"
 
@@ -139,6 +140,28 @@ static void close_chain(struct filecache_file *chain)
     }
 }
 
+static void *close_remote(void *file)
+{
+    close_file(file);
+    return NULL;
+}
+
+/* These may be of other items, so the caller waits for no network disk. */
+static void close_evicted(struct filecache_file *chain)
+{
+    for (struct filecache_file *next; chain != NULL; chain = next) {
+        pthread_t thread;
+
+        next = chain->next;
+        if (chain->is_remote &&
+            child_thread(&thread, close_remote, chain) == 0) {
+            pthread_detach(thread);
+        } else {
+            close_file(chain);
+        }
+    }
+}
+
 /* Under the lock. */
 static struct filecache_file *find(const void *owner, size_t number,
                                    bool writable)
@@ -193,7 +216,7 @@ struct filecache_file *filecache_add(const void *owner, size_t number,
         begin_close(own); /* its close() may report the other's failed writes */
     }
     pthread_mutex_unlock(&cache.lock);
-    close_chain(chain);
+    close_evicted(chain);
     return f;
 }
 
@@ -245,7 +268,7 @@ void filecache_close_idle(int64_t idle_ms)
     chain = idle_ms == 0 ? evict(0, INT64_MIN)
                          : evict(FILECACHE_MAX, clock_now_ms() - idle_ms);
     pthread_mutex_unlock(&cache.lock);
-    close_chain(chain);
+    close_evicted(chain);
 }
 
 unsigned filecache_count(void)

@@ -23,7 +23,8 @@ struct filecache_file {
     int fd;
     bool is_writable;
     _Atomic int64_t
-        checked_ms; /* the user's: when it last looked at the name */
+        checked_ms;         /* the user's: when it last looked at the name */
+    _Atomic bool is_remote; /* the user's: its close() may hang */
 
     const void *owner; /* the rest belongs to the cache */
     size_t number;

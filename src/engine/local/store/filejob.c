@@ -724,6 +724,7 @@ static void submit_check(struct filejob_verify *v)
         .work = check_work,
         .done = check_done,
         .drop = check_drop,
+        .device = storage_remote_device(content_storage(v->content)),
         .arg = k,
         .class = DISK_BULK,
     };

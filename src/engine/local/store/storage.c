@@ -70,6 +70,7 @@ static int open_file(struct storage *s, size_t file, bool writable,
         bitfield_set(s->seen, (uint32_t)file);
         pthread_mutex_unlock(&s->lock);
         *out = filecache_add(s, file, writable, fd);
+        (*out)->is_remote = s->remote_device != 0;
     }
     close(dir);
     free(path);
@@ -714,6 +715,11 @@ const char *storage_directory(const struct storage *s)
 const char *storage_disk(const struct storage *s)
 {
     return s->disk;
+}
+
+uint64_t storage_remote_device(const struct storage *s)
+{
+    return s->remote_device;
 }
 
 const char *storage_path(const struct storage *s)

@@ -61,7 +61,8 @@ struct storage *storage_ref(struct storage *s);
 void storage_unref(struct storage *s); /* NULL is allowed; any thread */
 
 const char *storage_directory(const struct storage *s);
-const char *storage_disk(const struct storage *s); /* a directory on it */
+const char *storage_disk(const struct storage *s);       /* a directory on it */
+uint64_t storage_remote_device(const struct storage *s); /* for a disk_job */
 const char *storage_path(const struct storage *s); /* final absolute path */
 const struct item_layout *storage_layout(const struct storage *s);
 bool storage_is_complete(const struct storage *s);

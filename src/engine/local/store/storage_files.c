@@ -12,6 +12,7 @@
 
 #include "engine/local/disk/attributes.h"
 #include "engine/local/disk/beneath.h"
+#include "engine/local/disk/diskping.h"
 #include "engine/local/disk/guard.h"
 #include "engine/local/disk/layout.h"
 #include "engine/local/disk/mounts.h"
@@ -63,6 +64,7 @@ struct storage *storage_new(const struct storage_site *at)
                               : mem_strdup(directory);
     s->is_guarded = guard_works(s->disk);
     if (!s->is_guarded) {
+        s->remote_device = diskping_remote_device(s->disk);
         s->written_at = mem_calloc(m->file_count + 1, sizeof *s->written_at);
         for (size_t i = 0; i < m->file_count; i++) {
             s->written_at[i] = clock_wall();

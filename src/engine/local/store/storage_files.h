@@ -62,6 +62,7 @@ struct storage {
     char *name, *part;
     char *path; /* directory/name */
     char *disk; /* mounts_disk_of() */
+    uint64_t remote_device;
     atomic_bool is_complete;
     bool was_begun; /* its staging was there before */
     struct staging_lock *staging_lock;

@@ -457,12 +457,18 @@ static void gather(struct upload *u, struct send *s, unsigned most)
     }
 }
 
+static uint64_t device_of(const struct upload *u)
+{
+    return storage_remote_device(content_storage(u->content));
+}
+
 static void start_run(struct upload *u, unsigned slot, unsigned most)
 {
     struct send *s = mem_calloc(1, sizeof *s);
     struct disk_job job = {.work = run_work,
                            .done = run_done,
                            .drop = run_drop,
+                           .device = device_of(u),
                            .arg = s,
                            .class = DISK_URGENT};
 
@@ -629,6 +635,7 @@ static void send_hash_job(struct upload *u, const struct hash_ask *a)
     struct disk_job job = {.work = hash_work,
                            .done = hash_done,
                            .drop = hash_drop,
+                           .device = device_of(u),
                            .arg = j,
                            .class = DISK_URGENT};
 

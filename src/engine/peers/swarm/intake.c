@@ -783,6 +783,11 @@ static struct check *check_new(struct intake *in)
     return c;
 }
 
+static uint64_t device_of(const struct intake *in)
+{
+    return storage_remote_device(content_storage(in->content));
+}
+
 static void submit(struct intake *in, struct check *c)
 {
     struct disk_job job = {.work = check_work,
@@ -790,6 +795,7 @@ static void submit(struct intake *in, struct check *c)
                            .drop = check_drop,
                            .arg = c,
                            .class = c->reused != NULL ? DISK_BULK : DISK_NORMAL,
+                           .device = device_of(in),
                            .bytes = c->bytes};
 
     in->backlog += c->bytes;
@@ -939,7 +945,8 @@ size_t intake_buffers(const struct intake *in)
 
 bool intake_is_full(const struct intake *in)
 {
-    return in->room_wait != NULL || disk_is_full(disk_of(in->port));
+    return in->room_wait != NULL ||
+           disk_is_full(disk_of(in->port), device_of(in));
 }
 
 static void room_work(void *arg)
@@ -965,6 +972,7 @@ void intake_await_room(struct intake *in)
                            .done = room_done,
                            .drop = free,
                            .class = DISK_URGENT,
+                           .device = device_of(in),
                            .waits_for_room = true};
 
     if (in->room_wait == NULL) {
