@@ -290,7 +290,7 @@ timed_parts = check-full-network check-timing check-chaos
 long_parts = $(compiling_parts) $(waiting_parts) $(timed_parts)
 PARTS = $(long_parts)
 check-long: $(long_needs)
-	@MAKE='$(MAKE) $(AM_MAKEFLAGS)' $(SHELL) $(srcdir)/tests/run-parts \
+	@MAKE='$(MAKE)' $(SHELL) $(srcdir)/tests/run-parts \
 		'$(compiling_parts)' '$(waiting_parts)' $(PARTS)
 check-tsan-1 check-tsan-2 check-tsan-3 check-tsan-4: check-tsan
 check-chaos-1 check-chaos-2: check-chaos
