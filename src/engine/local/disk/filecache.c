@@ -142,6 +142,7 @@ static void close_chain(struct filecache_file *chain)
 
 static void *close_remote(void *file)
 {
+    pthread_setname_np(pthread_self(), "p2p-close");
     close_file(file);
     return NULL;
 }
