@@ -515,7 +515,8 @@ static void close_core(struct engine *e)
     newscmd_free(c->news);
     diary_free(c->diary);
     c->diary = NULL;
-    if (disk_pending(c->port) > 0 && diskping_is_any_silent()) {
+    if (disk_pending(c->port) > 0 &&
+        diskping_find_silent(DISKPING_BRIEF, NULL)) {
         /* A worker may never return, so nothing that it uses can be freed. The
          * next start goes on as after a kill. */
         (void)profiledb_flush(profile_db(c->profile), NULL);

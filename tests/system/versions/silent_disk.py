@@ -56,10 +56,12 @@ def use_main_copy(lab: Lab, anna: Client, bob: Client) -> None:
     bob.do('remove ' + copy)
     bob.do('undo')
     check(tree(copy) == tree(album), 'it is removed by its path, and brought back')
-    check(len(bob.do('versions club album')) == 3, 'its versions are listed')
     trash = bob.ask('trash')
     check(any(row['path'].startswith(copy) for row in trash['result'])
-          and 'silent_disk' in trash['warnings'], 'so is its trash, with a warning of the other')
+          and 'silent_disk' in trash['warnings'], 'its trash is listed, with a warning')
+    versions = bob.ask('versions club album')
+    check(len(versions['result']) == 3 and 'silent_disk' in versions['warnings'],
+          'so are its versions')
     bob.do('upload_file %s club' % write(lab.path('own'), range(2), 9))
 
 

@@ -12,6 +12,7 @@
 #include "engine/core/session/session.h"
 #include "engine/core/session/trackertext.h"
 #include "engine/core/session/uplink.h"
+#include "engine/local/disk/diskping.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/peers/server/server.h"
@@ -307,6 +308,17 @@ void core_warn(struct core *c, uint64_t request, const char *word,
     e->request = request;
     e->warning = mem_strdup(word);
     core_post(c, e);
+}
+
+void core_warn_of_silent_disk(struct core *c, uint64_t request)
+{
+    char *path;
+
+    if (diskping_find_silent(DISKPING_SPIN_UP, &path)) {
+        core_warn(c, request, "silent_disk", NULL,
+                  _("%s does not answer; going on without its files"), path);
+        free(path);
+    }
 }
 
 void core_warn_left_out(struct core *c, uint64_t request, const char *group,

@@ -246,6 +246,9 @@ void core_warn(struct core *c, uint64_t request, const char *word,
 void core_warn_left_out(struct core *c, uint64_t request, const char *group,
                         struct leftout *l);
 
+/* Before an answer that may lack the files of a disk that does not answer. */
+void core_warn_of_silent_disk(struct core *c, uint64_t request);
+
 /* Before an answer with such rows: how old it is, if the trackers have no
  * majority. A screen has that in its status line all the time. */
 void core_warn_if_old(struct core *c, uint64_t request, enum rows_kind kind);

@@ -185,6 +185,7 @@ static void answer(void *query)
     const uint64_t request = j->command->request;
 
     warn_of_members(q);
+    core_warn_of_silent_disk(q->job.task.core, q->job.command->request);
     if (j->missing != NULL &&
         (j->err.code == 0 || !core_is_of_screen(q->job.task.core, request))) {
         core_warn(q->job.task.core, request, "not_kept", j->command->group,

@@ -244,16 +244,18 @@ int diskping_open(const char *directory, const char *file)
     return answers ? open(directory, O_PATH | O_DIRECTORY | O_CLOEXEC) : -1;
 }
 
-bool diskping_is_any_silent(void)
+bool diskping_find_silent(enum diskping_timeout timeout, char **path)
 {
     const struct diskping *p;
-    bool is = false;
 
     pthread_mutex_lock(&mutex);
-    LIST_FOREACH(p, &pings, link)
-    {
-        is |= p->asked != NULL && p->waited_ms >= DISKPING_BRIEF;
+    p = LIST_FIRST(&pings);
+    while (p != NULL && (p->asked == NULL || p->waited_ms < timeout)) {
+        p = LIST_NEXT(p, link);
+    }
+    if (p != NULL && path != NULL) {
+        *path = mem_strdup(p->asked);
     }
     pthread_mutex_unlock(&mutex);
-    return is;
+    return p != NULL;
 }

@@ -33,7 +33,8 @@ uint64_t diskping_remote_device(const char *directory);
 /* A new mount may have got the device number of an old one. */
 void diskping_note_mount(void);
 
-/* Whether a disk that has missed a timeout is still silent. */
-bool diskping_is_any_silent(void);
+/* Whether a disk that has missed `timeout` is still silent. `path` (or NULL)
+ * then gets where it begins; free(). */
+bool diskping_find_silent(enum diskping_timeout timeout, char **path);
 
 #endif /* P2P_ENGINE_DISKPING_H */

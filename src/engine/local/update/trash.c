@@ -184,20 +184,6 @@ static struct bins load_near(struct profiledb *db, const char *path)
     return list;
 }
 
-char *trash_find_silent(struct profiledb *db)
-{
-    struct bins list = trash_load(db, "");
-    char *home = NULL;
-
-    for (size_t i = 0; i < list.count && home == NULL; i++) {
-        if (!diskping_answers(list.all[i].place, DISKPING_SPIN_UP)) {
-            home = mem_strdup(list.all[i].home);
-        }
-    }
-    trash_free_bins(list);
-    return home;
-}
-
 /* ---- Locks -------------------------------------------------------------- */
 
 void trash_lock(struct keylock *l, const char *home, const char *name)

@@ -48,10 +48,6 @@ void trash_expire(struct profiledb *db);
 /* After files were moved out to the copy at `path`. */
 void trash_recount(struct profiledb *db, const char *path);
 
-/* The directory of a copy whose trash is left out because its disk does not
- * answer, or NULL; free(). */
-char *trash_find_silent(struct profiledb *db);
-
 /* ROWS_TRASH, newest first. */
 void trash_list(struct profiledb *db, struct rows *out);
 

@@ -24,7 +24,6 @@ struct trash_job {
     struct profiledb *db;
     struct event *reply;
     struct err err;
-    char *silent; /* trash_find_silent() */
 
     /* Of `restore`, which moves files[first..end) into one copy at a time. */
     struct trash_choice choice;
@@ -37,7 +36,6 @@ static void list_work(void *arg)
     struct trash_job *j = arg;
     char size[UNITS_TEXT];
 
-    j->silent = trash_find_silent(j->db);
     trash_list(j->db, &j->reply->rows);
     if (j->reply->rows.count > 0) {
         j->reply->text = mem_printf(_("The trash holds %s"),
@@ -55,7 +53,6 @@ static void empty_work(void *arg)
         .err = &j->err};
     char size[UNITS_TEXT];
 
-    j->silent = e.path[0] == '\0' ? trash_find_silent(j->db) : NULL;
     trash_empty(j->db, &e);
     j->reply->text = mem_printf(e.spared->count == 0
                                     ? _("Freed %s")
@@ -71,7 +68,6 @@ static void job_clear(void *arg)
     copylock_release(&j->lock);
     trash_choice_close(&j->choice);
     event_free(j->reply);
-    free(j->silent);
 }
 
 static const struct task_type trash_task = {.size = sizeof(struct trash_job),
@@ -81,10 +77,8 @@ static void job_done(void *arg)
 {
     struct trash_job *j = arg;
 
-    if (j->silent != NULL) {
-        core_warn(j->task.core, j->task.command->request, "silent_disk", NULL,
-                  _("%s does not answer; going on without its files"),
-                  j->silent);
+    if (j->task.command->path == NULL) {
+        core_warn_of_silent_disk(j->task.core, j->task.command->request);
     }
     if (j->err.code == 0 && j->choice.older > 0) {
         core_warn(j->task.core, j->task.command->request, "older_in_trash",
