@@ -157,7 +157,7 @@ TSAN_TESTS = test_queue test_link test_log test_loop test_valve test_bitfield te
 	publishing watching additions held_back updates versions/revert versions/trash \
 	three_seeders many_items data_plane_access slow_uplinks reach_relays meet_direct \
 	home_dht lan_story link_upload link_stream link_gallery status_rules \
-	first_minute story_pictures tui/transfers
+	first_minute story_pictures tui/transfers silent_disk
 # Below -O2, ThreadSanitizer checks each variable of SHA-256.
 check-tsan:
 	$(MKDIR_P) tsan releases
