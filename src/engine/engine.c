@@ -481,6 +481,54 @@ static void drop_outbox(struct core *c)
     }
 }
 
+/* What workers may use, so they must have ended. */
+static void free_state(struct engine *e)
+{
+    struct core *c = &e->core;
+
+    status_close(c);
+    follows_close(c);
+    orders_close(c);
+    transfer_pool_close(c);
+    manifest_free(c->last_look);
+    past_free(c->past);
+    places_close(e->places);
+    sharecmd_drop_all(c);
+    map_free(c->shares, NULL);
+    limits_free(c->limits);
+    map_free(c->groups, NULL);
+    timer_free(c->tick);
+    timer_free(c->files_timer);
+    timer_free(c->patience);
+    grouplist_free(c->lists);
+    timer_free(e->stopping);
+    timer_free(e->drain);
+    timer_free(e->certify);
+    reach_free(c->reach);
+    gossip_free(c->gossip);
+    wake_free(e->commands);
+    netwatch_free(e->netwatch);
+    free(e->served_by);
+    free(e->user_id);
+    free(e->status_program);
+    saves_close(c);
+    c->pool = NULL; /* for the `clear` of tasks that are left */
+    tasks_close(c);
+    map_free(c->ended_reverts, free);
+    drop_outbox(c);
+    siblings_free(c->siblings);
+    index_free(c->index);
+    loop_free(c->loop);
+    profile_close(c->profile);
+    for (size_t i = 0; i < COMMAND_FRONTS_MAX; i++) {
+        core_forget_front(&c->fronts[i]);
+    }
+    free(c->dht);
+    free(c->state_dir);
+    free(c->download_dir);
+    free(e);
+}
+
 /* The other way round than init_core; all threads but this one are gone. Frees
  * `e`. */
 static void close_core(struct engine *e)
@@ -524,47 +572,7 @@ static void close_core(struct engine *e)
     }
     disk_port_free(c->port);
     disk_free(c->disk);
-    status_close(c);
-    follows_close(c);
-    orders_close(c);
-    transfer_pool_close(c);
-    manifest_free(c->last_look);
-    past_free(c->past);
-    places_close(e->places);
-    sharecmd_drop_all(c);
-    map_free(c->shares, NULL);
-    limits_free(c->limits);
-    map_free(c->groups, NULL);
-    timer_free(c->tick);
-    timer_free(c->files_timer);
-    timer_free(c->patience);
-    grouplist_free(c->lists);
-    timer_free(e->stopping);
-    timer_free(e->drain);
-    timer_free(e->certify);
-    reach_free(c->reach);
-    gossip_free(c->gossip);
-    wake_free(e->commands);
-    netwatch_free(e->netwatch);
-    free(e->served_by);
-    free(e->user_id);
-    free(e->status_program);
-    saves_close(c);
-    c->pool = NULL; /* for the `clear` of tasks that are left */
-    tasks_close(c);
-    map_free(c->ended_reverts, free);
-    drop_outbox(c);
-    siblings_free(c->siblings);
-    index_free(c->index);
-    loop_free(c->loop);
-    profile_close(c->profile);
-    for (size_t i = 0; i < COMMAND_FRONTS_MAX; i++) {
-        core_forget_front(&c->fronts[i]);
-    }
-    free(c->dht);
-    free(c->state_dir);
-    free(c->download_dir);
-    free(e);
+    free_state(e);
 }
 
 /* Those who met this computer look for it at the port it had then, and while no
