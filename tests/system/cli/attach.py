@@ -12,6 +12,7 @@ import stat
 import subprocess
 import sys
 
+from abilities import can_switch_user
 from clientlib import (BUILD, DEADLINE, Lab, check, connect, engine_of,
                        is_running, make_file, run, sha256, skip_part, wait_for)
 
@@ -184,8 +185,8 @@ def bad_guests(alice):
 
 
 def other_user(alice):
-    if os.geteuid() != 0:
-        return skip_part('only root can become another user')
+    if not can_switch_user():
+        return skip_part('this user may not become another one')
     os.chmod(alice.state, 0o711)
     os.chmod(os.path.join(alice.state, 'socket'), 0o666)
     pid = os.fork()

@@ -24,6 +24,8 @@ import tempfile
 import threading
 import time
 
+from abilities import can_inspect_protected
+
 BUILD = os.environ.get('builddir', '.')
 # Seconds. Programs are many times slower under ThreadSanitizer.
 DEADLINE = 600 if os.environ.get('INSTRUMENTED') == '' else 120
@@ -508,8 +510,8 @@ def restart_without_privileges(client):
 
 def allow_inspection():
     """Lets the test trace the programs that it starts from now on, and read /proc/PID/io and
-    /proc/PID/fd. They hold keys, so otherwise only root may."""
-    if os.geteuid() == 0:
+    /proc/PID/fd. They hold keys, so otherwise that takes CAP_SYS_PTRACE."""
+    if can_inspect_protected():
         return
     directory = tempfile.mkdtemp(prefix='p2p-test.')
     atexit.register(shutil.rmtree, directory)

@@ -117,8 +117,8 @@ def disk(lab: Lab, kind: str, size: int = 50 << 20) -> Iterator[str]:
     """An empty disk. Where it cannot be had, the rest of the test is skipped."""
     place = lab.path(kind)
     os.mkdir(place)
-    if os.geteuid() != 0 or not mount(kind, place, size):
-        print('mounting %s needs root and its tools' % kind)
+    if not mount(kind, place, size):
+        print('mounting %s needs privileges and its tools' % kind)
         sys.exit(77)
     try:
         yield place

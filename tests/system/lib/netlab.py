@@ -21,6 +21,7 @@ import shutil
 import subprocess
 import sys
 
+from abilities import can_build_networks
 from clientlib import BUILD, Failure, wait_for
 
 SWITCH = os.path.join(BUILD, 'tests/lib/netswitch')
@@ -266,10 +267,10 @@ class Router(Host):
 
 class Net:
     def __init__(self):
-        if os.geteuid() != 0 or not os.path.exists('/dev/net/tun'):
-            skip('network namespaces need root and /dev/net/tun')
         if not shutil.which('ip') or not shutil.which('nft'):
             skip('"ip" or "nft" is not installed')
+        if not can_build_networks():
+            skip('this user may not create network namespaces with tap devices')
         if not os.path.exists(SWITCH):
             skip('netswitch is not built')
         self.prefix = 'n%x' % os.getpid()

@@ -23,14 +23,14 @@ def try_namespace() -> bool:
 def enter_namespace() -> None:
     """For a test that mounts throughout; it is skipped without a namespace."""
     if not try_namespace():
-        print('only root can mount disks')
+        print('this user may not mount disks')
         sys.exit(77)
 
 
 def may_mount(part: str) -> bool:
     """After try_namespace(). Without one, this part of the test counts as skipped."""
     if 'P2P_OWN_MOUNTS' not in os.environ:
-        skip_part(part + ': only root can mount disks')
+        skip_part(part + ': this user may not mount disks')
     return 'P2P_OWN_MOUNTS' in os.environ
 
 
@@ -61,9 +61,6 @@ class Disk:
         self.kind = kind
         self.source = lab.path(name + '.disk')
         self.point = ''
-        if os.geteuid() != 0:
-            print('only root can mount disks')
-            sys.exit(77)
         if kind == 'bind':
             os.mkdir(self.source)
             return

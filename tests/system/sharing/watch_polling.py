@@ -7,6 +7,7 @@ import shutil
 import subprocess
 
 from backloglib import run_parts
+from abilities import can_switch_user
 from clientlib import Client, Lab, allow_inspection, check, make_file, run, skip_part, wait_for
 from costlib import pass_time, traced
 from folderlib import works
@@ -61,8 +62,8 @@ def replaced_parent(lab: Lab, anna: Client, bob: Client) -> None:
 
 def other_owner(lab: Lab, anna: Client, bob: Client) -> None:
     """Without CAP_LEASE, root cannot tell whether another user's file is open."""
-    if os.geteuid() != 0:
-        skip_part('only root can give a file to another user')
+    if not can_switch_user():
+        skip_part('this user may not give a file to another one')
         return
     anna.prefix = ['setpriv', '--inh-caps=-all', '--bounding-set=-lease']
     if not works(*anna.prefix, 'true'):
