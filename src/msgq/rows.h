@@ -101,6 +101,7 @@ struct row_file {
     uint64_t update_bytes; /* and at most so much differs; 0: not known yet */
     uint32_t files_new, files_changed, files_removed; /* of an original, since
                                                          it was published */
+    uint32_t update_removes; /* files that the update moves to the trash */
     uint32_t files_own; /* added to this copy by its user, and not shared */
     char *adds_to;      /* the folder, if these are a member's additions */
     int64_t modified;   /* there: its own date, or the newest below it; or 0 */

@@ -45,7 +45,8 @@ struct row_follow {
     uint32_t copies;    /* the goal; 0: everything is downloaded */
     uint32_t pending;   /* items that are not up to date yet */
     bool takes_hidden;
-    bool is_adoptable; /* --adopt would let an item in that is refused */
+    bool keeps_deleted; /* --keep */
+    bool is_adoptable;  /* --adopt would let an item in that is refused */
 };
 
 /* A computer that holds the newest version of an item whole. */
