@@ -225,6 +225,8 @@ enum {
 #define COMMAND_OPTION_BY_HAND     (1LL << 33) /* HOST_...: a person typed it on a terminal */
 #define COMMAND_OPTION_KEEP        (1LL << 34) /* DOWNLOAD_FILE, FOLLOW: deleted files stay */
 #define COMMAND_OPTION_NO_KEEP     (1LL << 35) /* the same two: no longer */
+#define COMMAND_OPTION_FORCE       (1LL << 36) /* MOVE_GROUP: even if members are cut off */
+#define COMMAND_OPTION_DHT_ALWAYS  (1LL << 37) /* HOST_START: consent to net.dht = always */
 /* clang-format on */
 
 /* In `secret`: the first of several lines, this mark, and all of them. The
