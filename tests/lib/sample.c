@@ -192,6 +192,7 @@ char *sample_directory_on_disk(void)
     if (!has_nowait(path)) {
         sample_remove(path);
         path = NULL;
+        print_message("skipped: no temporary directory supports RWF_NOWAIT\n");
         skip();
     }
     return path;

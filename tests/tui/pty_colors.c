@@ -188,6 +188,8 @@ static void direct_colors(void **state)
             .arguments = {pty_demo(), "--set", all[i].setting}};
 
         if (!pty_knows(all[i].term)) {
+            print_message(
+                "skipped: a terminfo entry of ncurses-term is missing\n");
             skip();
         }
         pty_open(&pty, &run);
@@ -294,6 +296,7 @@ static void linux_console(void **state)
 {
     (void)state;
     if (!pty_knows("linux")) {
+        print_message("skipped: terminfo lacks the Linux console\n");
         skip();
     }
     start("linux", NULL, NULL, "look.color=auto");

@@ -250,6 +250,8 @@ static void options_read_without_home(void **state)
     char *expected;
 
     if (user == NULL || access("/.local/state/p2ptui", W_OK) == 0) {
+        print_message(
+            "skipped: this user has no account, or / has a profile\n");
         skip();
         return;
     }

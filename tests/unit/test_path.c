@@ -258,6 +258,7 @@ static void new_over_ip6(void **state)
     endpoint_own_ip6(alice.endpoint, &of_caller.other);
     endpoint_own_ip6(bob.endpoint, &of_callee.other);
     if (of_caller.other.port6 == 0) {
+        print_message("skipped: this computer has no IPv6\n");
         skip();
     }
     of_caller.has_random_ports = of_callee.has_random_ports = true;

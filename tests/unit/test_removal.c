@@ -282,7 +282,8 @@ static const char *other_file_system(const struct fixture *f)
             return candidates[i];
         }
     }
-    skip(); /* there is only one */
+    print_message("skipped: there is no second file system\n");
+    skip();
     return NULL;
 }
 

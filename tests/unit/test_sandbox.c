@@ -29,6 +29,7 @@ static void assert_holds_inside(bool (*holds)(void))
     assert_int_equal(waitpid(pid, &status, 0), pid);
     assert_true(WIFEXITED(status));
     if (WEXITSTATUS(status) == NO_SANDBOX) {
+        print_message("skipped: the kernel offers no seccomp filter\n");
         skip();
     }
     assert_int_equal(WEXITSTATUS(status), 0);

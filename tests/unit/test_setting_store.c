@@ -200,6 +200,7 @@ static void setting_store_respects_read_only(void **state)
     int rv;
 
     if (chown(f->dir, user, (gid_t)-1) < 0 || setresuid(user, user, self) < 0) {
+        print_message("skipped: root cannot become another user here\n");
         skip();
     }
     write_file(f, "x = 1\n", 0444);

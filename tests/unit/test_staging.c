@@ -162,6 +162,7 @@ static void mark_read_what_was_written(void **unused)
 
     (void)unused;
     if (!mark_is_possible(dir, "file")) {
+        print_message("skipped: the disk has no extended attributes\n");
         skip();
     }
     memset(&m, 7, sizeof m);
@@ -195,6 +196,7 @@ static void mark_read_of_older_releases(void **unused)
 
     (void)unused;
     if (!mark_is_possible(dir, "file")) {
+        print_message("skipped: the disk has no extended attributes\n");
         skip();
     }
     memset(old.version, 0xa7, MARK_VERSION);

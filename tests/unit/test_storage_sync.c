@@ -142,6 +142,7 @@ static void skip_without_syncfs(char *directory)
     if (disk.f_type != EXT4_SUPER_MAGIC && disk.f_type != XFS_SUPER_MAGIC &&
         disk.f_type != TMPFS_MAGIC) {
         sample_remove(directory);
+        print_message("skipped: the disk is not ext4, XFS or tmpfs\n");
         skip();
     }
 }

@@ -330,6 +330,7 @@ static void base_find_by_the_mark(void **unused)
     want_folder(1, "top");
     download();
     if (!mark_is_possible(dir, "top")) {
+        print_message("skipped: the disk has no extended attributes\n");
         skip();
     }
     want_folder(2, "top");
@@ -353,6 +354,7 @@ static void base_find_after_half_an_update(void **unused)
     want_folder(1, "top");
     download();
     if (!mark_is_possible(dir, "top")) {
+        print_message("skipped: the disk has no extended attributes\n");
         skip();
     }
     store();
@@ -483,6 +485,7 @@ static void fill_takes_only_what_is_intact(void **unused)
 static void begin_file(void)
 {
     if (!guard_works(home)) {
+        print_message("skipped: inotify cannot be trusted on this disk\n");
         skip();
     }
     want_file();

@@ -128,6 +128,7 @@ static int tear_down(void **state)
 static void begin(void)
 {
     if (!guard_works(home)) {
+        print_message("skipped: inotify cannot be trusted on this disk\n");
         skip();
     }
     assert_int_equal(look(), FILES);

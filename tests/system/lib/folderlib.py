@@ -10,6 +10,7 @@ import subprocess
 import sys
 from typing import Iterator, Sequence
 
+from abilities import works
 from clientlib import Lab, check, sha256
 
 DATE = 1300000000
@@ -86,11 +87,6 @@ def compare(source: str, row: dict, what: str, left_out: Sequence[dict] = (),
           '%s: %d entries, %d renamed and %d left out, as reported %s'
           % (what, len(found), len(renamed), len(absent),
              sorted(found.items() ^ expected.items(), key=str)[:10] or ''))
-
-
-def works(*words: str) -> bool:
-    return shutil.which(words[0]) is not None and subprocess.run(
-        words, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL).returncode == 0
 
 
 def mount(kind: str, place: str, size: int) -> bool:

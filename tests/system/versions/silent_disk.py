@@ -25,7 +25,10 @@ def mounted(lab: Lab, point: str):
     os.makedirs(point)
     server = subprocess.Popen(['bindfs', '-f', '--no-allow-other', lab.path('exported'), point])
     try:
-        wait_for(lambda: os.path.ismount(point), 'the mount')
+        wait_for(lambda: os.path.ismount(point) or server.poll() is not None, 'the mount')
+        if server.returncode is not None:
+            print('this user may not mount with FUSE')
+            sys.exit(77)
         yield server
     finally:
         server.terminate()
