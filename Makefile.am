@@ -140,6 +140,9 @@ bench: all $(bench_programs)
 jobs = -j3
 run_each = $(AM_TESTS_ENVIRONMENT) $(SHELL) $(srcdir)/tests/run-each
 long_needs = all tests/lib/netswitch $(check_DATA)
+# Sets and prints $seed. NEW_SEED=N repeats a run.
+new_seed = seed='$(NEW_SEED)'; seed=$${seed:-$$(shuf -i 100000-999999999 -n 1)}; \
+	echo "seed: NEW_SEED=$$seed"
 
 # Programs and tests compile with clang, without a warning.
 check-clang:
@@ -226,8 +229,10 @@ full_parts = check-full-files check-full-crashes check-full-upgrades \
 full_tests = revert revert_sources healing real_input bad_days
 check-full-files: $(long_needs)
 	$(run_each) full $(full_tests)
+	@$(new_seed); export P2P_TEST_SEED=$$seed; $(run_each) '' real_input
 check-full-crashes: $(long_needs)
 	$(run_each) full crash_kills crash_cuts
+	@$(new_seed); export P2P_TEST_SEED=$$seed; $(run_each) '' crash_kills crash_cuts
 check-full-upgrades: $(long_needs)
 	$(run_each) full migration_kill upgrade_unfinished first_kill
 check-full-network: $(long_needs)
@@ -245,32 +250,37 @@ check-timing: $(long_needs)
 check-guests: $(long_needs)
 	$(run_each) '' link_clients link_acme
 
+# Each of these plays its number of fixed seeds, and a quarter as many new ones.
 SIM_SEEDS = 5000
 check-sim: tests/sim/sim_copy
 	tests/sim/sim_copy 500
 	tests/sim/sim_copy --turns 200
 	tests/sim/sim_copy --all $(SIM_SEEDS)
+	@$(new_seed) && tests/sim/sim_copy 125 $$seed && tests/sim/sim_copy --turns 50 $$seed && \
+		tests/sim/sim_copy --all $$((($(SIM_SEEDS) + 3) / 4)) $$seed
+
+run_python = $(SHELL) $(srcdir)/tests/run-test $(SHELL) $(srcdir)/tests/run-python
+folder_model = $(AM_TESTS_ENVIRONMENT) TMPDIR=/dev/shm $(run_python) \
+	$(srcdir)/tests/system/follow/folder_model.py
 
 # Two computers of one author, with the real programs.
 TURN_SEEDS = 40
 check-turns: $(long_needs)
-	$(AM_TESTS_ENVIRONMENT) TMPDIR=/dev/shm $(SHELL) $(srcdir)/tests/run-test \
-		$(SHELL) $(srcdir)/tests/run-python \
-		$(srcdir)/tests/system/follow/folder_model.py --turns 1 $(TURN_SEEDS) 8
+	$(folder_model) --turns 1 $(TURN_SEEDS) 8
+	@$(new_seed); $(folder_model) --turns $$seed $$((($(TURN_SEEDS) + 3) / 4)) 8
 
 # Wherever a disk differs from what is published, status has an entry.
 STATUS_SEEDS = 40
 check-status: $(long_needs)
-	$(AM_TESTS_ENVIRONMENT) TMPDIR=/dev/shm $(SHELL) $(srcdir)/tests/run-test \
-		$(SHELL) $(srcdir)/tests/run-python \
-		$(srcdir)/tests/system/follow/folder_model.py --status 1 $(STATUS_SEEDS) 8
+	$(folder_model) --status 1 $(STATUS_SEEDS) 8
+	@$(new_seed); $(folder_model) --status $$seed $$((($(STATUS_SEEDS) + 3) / 4)) 8
 
 # Random scripts, on the last release and on this tree.
 MEANING_SEEDS = 60
+meanings = $(AM_TESTS_ENVIRONMENT) $(run_python) $(srcdir)/tests/meanings/meanings.py --jobs 6
 check-meanings: $(long_needs)
-	$(AM_TESTS_ENVIRONMENT) $(SHELL) $(srcdir)/tests/run-test \
-		$(SHELL) $(srcdir)/tests/run-python \
-		$(srcdir)/tests/meanings/meanings.py --jobs 6 1 $(MEANING_SEEDS)
+	$(meanings) 1 $(MEANING_SEEDS)
+	@$(new_seed); $(meanings) $$seed $$((($(MEANING_SEEDS) + 3) / 4))
 
 CHAOS_SECONDS = 180
 check-chaos: $(long_needs)
