@@ -551,6 +551,8 @@ static const char *const status_words[] = {
     [STATUS_TRACKER_DOWN] = "tracker_down",
     [STATUS_ALERT_FAILED] = "alert_failed",
     [STATUS_FILES_REMOVED] = "files_removed",
+    [STATUS_COMMAND_FAILED] = "command_failed",
+    [STATUS_SLOW_DISK] = "slow_disk",
 };
 
 /* status_json() writes these. */

@@ -188,6 +188,10 @@ static const struct setting table[SETTING_COUNT] = {
         "download.trash-yields", NULL, "off", N_("Trash makes room"), "",
         N_("Deletes the oldest trash when a download needs the room. Otherwise the download pauses."),
         NULL, SECTION_DOWNLOADS, SETTING_BOOL, 0, 0, true},
+    [SETTING_DOWNLOAD_COMMAND] = {
+        "download.command", NULL, "", N_("Run afterwards"), N_("gets $P2P_PATH"),
+        N_("A program that is started when a download or an update is complete."),
+        NULL, SECTION_DOWNLOADS, SETTING_TEXT, 0, 0, true},
 
     /* ---- Speed limits ---- */
     [SETTING_LIMIT_DOWN] = {

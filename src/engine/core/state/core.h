@@ -120,6 +120,7 @@ struct core {
     struct weblinks *web;
     bool hosts, can_undo, is_double_nat; /* as in struct event_session */
     struct diary *diary;
+    struct download_hook *download_hook;
     struct newscmd *news;
     struct upkeep *upkeep;
     struct saves *saves;

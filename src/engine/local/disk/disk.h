@@ -52,6 +52,16 @@ void disk_submit(struct disk_port *p, const struct disk_job *job);
  * submitted no other. It may not free the port. NULL: no longer. */
 void disk_port_on_idle(struct disk_port *p, void (*cb)(void *arg), void *arg);
 
+/* Whether a worker has been in one job for DISK_SLOW_MS. `cb` gets the argument
+ * of disk_port_on_idle(), and runs when the answer has changed. */
+enum { DISK_SLOW_MS = 30000 };
+bool disk_is_slow(const struct disk_port *p);
+void disk_port_on_slow(struct disk_port *p, void (*cb)(void *arg));
+
+/* Before disk_free(): let the workers end. False if one has not after `ms`;
+ * then neither the pool nor anything that a job uses may be freed. */
+bool disk_join(struct disk *d, int ms);
+
 /* Jobs submitted through this port and not yet done. */
 size_t disk_pending(const struct disk_port *p);
 
