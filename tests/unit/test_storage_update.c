@@ -485,7 +485,7 @@ static void fill_takes_only_what_is_intact(void **unused)
 static void begin_file(void)
 {
     if (!guard_works(home)) {
-        print_message("skipped: inotify cannot be trusted on this disk\n");
+        print_message("skipped: the disk keeps no exact file times\n");
         skip();
     }
     want_file();

@@ -128,7 +128,7 @@ static int tear_down(void **state)
 static void begin(void)
 {
     if (!guard_works(home)) {
-        print_message("skipped: inotify cannot be trusted on this disk\n");
+        print_message("skipped: the disk keeps no exact file times\n");
         skip();
     }
     assert_int_equal(look(), FILES);

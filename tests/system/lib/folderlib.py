@@ -4,7 +4,6 @@ programs reported about it."""
 import contextlib
 import os
 import re
-import shutil
 import stat
 import subprocess
 import sys
