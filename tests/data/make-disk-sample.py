@@ -35,6 +35,11 @@ hana       its owner, ended by kill -9: continues ivan's "recipes" and "songs"; 
            "scans", half reverted; one of "slides", which she has dismissed; a dismissed note
 cora       has agreed to the continuation of "recipes", and not yet to that of "songs"; has both
            mass changes, and has undone that of "slides" with revert --local; has had her alerts
+
+From 0.6 on also the group "club" of two homes behind NAT, for stored_dht.py.
+
+olga       hosts its tracker under a DHT name, and has stopped it; "letters" has a .p2pignore
+paul       knows the DHT names of that tracker and of her computer, and has downloaded nothing
 """
 import base64
 import importlib
@@ -48,9 +53,9 @@ from typing import TYPE_CHECKING
 from urllib.parse import urljoin
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), '..', 'system/lib'))
-clientlib, linklib, placelib, releaselib, revertlib, sample, statuslib = map(
-    importlib.import_module,
-    ('clientlib', 'linklib', 'placelib', 'releaselib', 'revertlib', 'samplelib', 'statuslib'))
+clientlib, linklib, meetlib, placelib, releaselib, revertlib, sample, statuslib = map(
+    importlib.import_module, ('clientlib', 'linklib', 'meetlib', 'placelib', 'releaselib',
+                              'revertlib', 'samplelib', 'statuslib'))
 if TYPE_CHECKING:
     from clientlib import Client
     from samplelib import DiskLab
@@ -69,7 +74,8 @@ DESK = {
     **{'index/%03d%s' % (number, 'x' * 230): 0 for number in range(600)}}
 UPLOAD_SIZE = 200000
 RELEASES = {'0.2': releaselib.RELEASE_0_2, '0.3': releaselib.RELEASE_0_3,
-            '0.4': releaselib.RELEASE_0_4, '0.5': releaselib.RELEASE_0_5}
+            '0.4': releaselib.RELEASE_0_4, '0.5': releaselib.RELEASE_0_5,
+            '0.6': releaselib.RELEASE_0_6}
 
 
 def answers(client: 'Client', *lines: str) -> dict:
@@ -349,7 +355,25 @@ def family_group(lab: 'DiskLab', facts: dict) -> None:
     cora.stop()
 
 
+def club_group(lab: 'DiskLab', facts: dict) -> None:
+    with meetlib.Internet() as net:
+        olga, paul = sample.two_homes(lab, net)
+        paul.do('join %s paul' % meetlib.found(olga, 'club'))
+        write(lab, {'letters/public': 3000, 'letters/private': 100}, 1, olga.home)
+        with open(olga.home + '/letters/.p2pignore', 'w') as f:
+            f.write('private\n')
+        olga.do('upload_file %s/letters club' % olga.home)
+        clientlib.wait_for(lambda: paul.do('list_files club'), 'the list')
+        facts['dht line'] = olga.do('host')['line']
+        clientlib.check('.dht.invalid' in facts['dht line'], 'the tracker has a DHT name')
+        olga.do('host stop')
+        paul.stop()
+        olga.stop()
+
+
 def story(lab: 'DiskLab', release: str, facts: dict) -> None:
+    if release not in ('0.2', '0.3', '0.4', '0.5'):
+        club_group(lab, facts)
     tracker = lab.server('tracker')
     if release not in ('0.2', '0.3', '0.4'):
         tracker.options += ['--relay', '3M']

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""The options that a tracker of 0.5 has kept start it again, with all that it stored."""
+"""The options that a tracker of 0.5 or later has kept start it again, with all that it stored."""
 import json
 import subprocess
 
@@ -9,8 +9,8 @@ from placelib import enter_namespace
 from samplelib import DISK_SAMPLES, DiskLab, address
 
 
-def main():
-    with DiskLab(DISK_SAMPLES['0.5']) as lab:
+def restart(archive):
+    with DiskLab(archive) as lab:
         with open(lab.path('facts.json')) as f:
             facts = json.load(f)
         tracker = lab.server('tracker')
@@ -25,6 +25,12 @@ def main():
             check(tracker.order('state-hash') == facts['state'], 'the database is whole')
         finally:
             tracker.order('stop')
+
+
+def main():
+    for release, archive in DISK_SAMPLES.items():
+        if release not in ('0.2', '0.3', '0.4'):
+            restart(archive)
 
 
 enter_namespace()

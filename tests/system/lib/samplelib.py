@@ -23,6 +23,7 @@ from urllib.parse import urlsplit
 
 import clusterlib
 import linklib
+import meetlib
 import placelib
 import trackerlib
 from clientlib import BUILD, DEADLINE, Client, Failure, HomeLab, Lab, check, wait_for
@@ -31,7 +32,7 @@ TESTS = os.path.abspath(os.path.join(os.path.dirname(__file__), '../..'))
 SAMPLE = os.path.join(TESTS, 'data', 'release-0.1.tar.xz')
 FIRST_SAMPLE = os.path.join(TESTS, 'data', 'release-81ff322.tar.xz')
 DISK_SAMPLES = {release: os.path.join(TESTS, 'data', 'release-%s.tar.xz' % release)
-                for release in ('0.2', '0.3', '0.4', '0.5')}
+                for release in ('0.2', '0.3', '0.4', '0.5', '0.6')}
 DISK_TOP = '/tmp/p2ptui-sample'
 MEMBERS = ('member1', 'member2', 'member3')
 NAMES = ('tracker', *MEMBERS, 'alice', 'bob', 'carol', 'dave', 'erin', 'hana', 'cora', 'guest',
@@ -315,6 +316,12 @@ class DiskLab(SampleLab):
         return super().person(
             name, '--set', 'link.listen=' + address(name, 26662), '--set', 'download.check-days=0',
             '--set', 'download.trash-days=3650', *options, prefix=prefix)
+
+
+def two_homes(lab: DiskLab, net: meetlib.Internet) -> list[Client]:
+    """Olga and paul, each behind NAT. Every run gives them the same addresses."""
+    dht = net.dht()
+    return [lab.client(name, dht.options, net.home(name), lab.build) for name in ('olga', 'paul')]
 
 
 def whole_cluster(members):

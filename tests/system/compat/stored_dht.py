@@ -1,0 +1,35 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""The DHT names and the remembered ignore patterns in the sample of 0.6 keep working."""
+import json
+import os
+
+import meetlib
+from clientlib import check, run, wait_for
+from placelib import enter_namespace, tree
+from publishlib import contents
+from samplelib import DISK_SAMPLES, DiskLab, two_homes
+
+
+def main():
+    with meetlib.Internet() as net, DiskLab(DISK_SAMPLES['0.6']) as lab:
+        with open(lab.path('facts.json')) as f:
+            facts = json.load(f)
+        olga, paul = two_homes(lab, net)
+        letters = os.path.join(olga.home, 'letters')
+        public = {'public': tree(letters)['public']}
+
+        check(olga.do('host')['state'] == 'stopped', 'her tracker is offline')
+        wait_for(lambda: paul.ask('download_file club letters')['ok'], 'a download')
+        check(tree(paul.home + '/letters') == public, 'members connect by their stored names')
+
+        check(olga.do('host start')['line'] == facts['dht line'], 'the tracker keeps its name')
+        wait_for(lambda: paul.ask('list_files club --fresh')['ok'], 'paul to reach the tracker')
+
+        os.remove(letters + '/.p2pignore')
+        check('lost_patterns' in olga.ask('upload_file %s club' % letters)['warnings']
+              and 'private' not in contents(olga, 'letters'), 'the stored patterns still apply')
+
+
+enter_namespace()
+run(main)
