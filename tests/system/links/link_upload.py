@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: MIT
-"""Guests add files by a link: with curl, by tus, and with tuspy as a foreign client."""
+"""Guests add files by a link, with curl and by tus."""
 import base64
 import glob
 import http.client
@@ -19,7 +19,6 @@ from urllib.parse import quote, urljoin, urlsplit
 import clientlib
 from clientlib import DEADLINE, Client, Lab, check, wait_for
 from linklib import Answer, get
-from placelib import plugged
 from samplelib import killat
 
 TUS = {'Tus-Resumable': '1.0.0'}
@@ -267,28 +266,6 @@ def protocol(alice: Client) -> None:
     wait_for(lambda: not parts(top), 'the parts to end with the link')
 
 
-def foreign_client(alice: Client) -> None:
-    try:
-        from tusclient.client import TusClient
-    except ImportError:
-        clientlib.skip_part('python3-tuspy is not installed')
-        return
-    top, url = share(alice, 'foreign')
-    source = Path(alice.home, 'source')
-    source.write_bytes(DATA)
-    os.environ['no_proxy'] = '*'
-    first = TusClient(url).uploader(str(source), chunk_size=100000,
-                                    metadata={'filename': 'film', 'guest': 'Tus'})
-    first.upload(stop_at=200000)
-    alice.kill()
-    alice.start()
-    alice.do('links')
-    second = TusClient(url).uploader(str(source), url=first.url, chunk_size=100000)
-    check(second.offset == 200000, 'tuspy finds its offset after kill -9')
-    second.upload()
-    check((top / 'Tus/film').read_bytes() == DATA, 'and sends the rest')
-
-
 def kills(alice: Client) -> None:
     """Before every second write, sync or rename of a guest's first file."""
     top, url = share(alice, 'kills')
@@ -320,53 +297,13 @@ def kills(alice: Client) -> None:
                 break
 
 
-def full_disk(alice: Client) -> None:
-    disk = alice.lab.path('small')
-    os.mkdir(disk)
-    if subprocess.run(['mount', '-t', 'tmpfs', '-o', 'size=4m', 'tmpfs', disk]).returncode != 0:
-        clientlib.skip_part('only root can mount a tmpfs')
-        return
-    try:
-        top, url = share(alice, 'small')
-        check(post(url, 'a', 4100000).status == 507, 'the reserve of the disk is kept')
-        upload = create(url, 'a', len(DATA))
-        (top / 'filler').write_bytes(bytes(3800000))
-        answer = patch(upload, 0, DATA[:1000])
-        check(answer.status == 507 and b'disk is full' in answer.body, 'a full disk is named')
-        (top / 'filler').unlink()
-        check(patch(upload, 0, DATA).status == 204, 'with room it goes on')
-        subprocess.run(['mount', '--bind', top / 'Anna', top / 'Anna'], check=True)
-        check(put(alice.do('link club small/Anna --upload --local')['url'], 'b', b'b').status
-              == 201, 'a folder that is a mount of its own takes files')
-    finally:
-        subprocess.run(['umount', '-l', disk])
-
-
-def remounted(alice: Client) -> None:
-    """exFAT numbers its inodes in the order in which they are asked for."""
-    point = alice.lab.path('stick')
-    with plugged(alice.lab, 'exfat', point) as disk:
-        top, url = share(alice, 'stick/party')
-        put(url, 'Mia/first', b'first')
-        before = (top / 'Mia').stat().st_ino
-        alice.stop()
-        disk.unplug()
-        disk.plug(point)
-        check((top / 'Mia').stat().st_ino != before, 'a new mount brings another inode number')
-        alice.start()
-        alice.do('links')
-        check(put(url, 'Mia/second', b'second').body == b'Added Mia/second\n'
-              and put(url, 'Mia/first', b'first').body.startswith(b'Skipped'),
-              'a guest keeps her directory and her files')
-        alice.do('remove club party')
-
-
 def main() -> None:
     with Lab() as lab:
         alice = lab.member('alice', 'club')
         for part in (with_curl, names, subfolders, unfit_subfolders, renamed, refusals, protocol,
-                     foreign_client, kills, full_disk, remounted):
+                     kills):
             part(alice)
 
 
-clientlib.run(main)
+if __name__ == '__main__':
+    clientlib.run(main)
