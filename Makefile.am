@@ -33,7 +33,7 @@ EXTRA_DIST = .clang-format .clang-tidy .flake8 autogen.sh quickstart HACKING SEC
 	tests/check-format tests/check-hardening tests/check-po tests/check-needs \
 	tests/run-python tests/run-test tests/run-each tests/lint tests/lint-c \
 	tests/build-release tests/buildlib.sh tests/costliest-steps \
-	tests/select-tests tests/run-parts
+	tests/select-tests tests/standard-suite tests/run-parts
 noinst_LIBRARIES =
 bin_PROGRAMS =
 check_PROGRAMS =
@@ -215,7 +215,7 @@ EXTRA_DIST += tests/bareroot.sh tests/check-quickstart
 # Tests of each kind, and for the tools that quickstart installs.
 BARE_TESTS = test_storage test_tlsctx test_profiledb fuzz_peermsg pty_colors check-docs \
 	docs/commands story_invite cli/tab full_libtorrent local_names follow_new_disk \
-	profile_fuse syncs link_commands link_upload link_browser home_story home_confined \
+	profile_fuse syncs link_commands link_upload_tuspy link_browser home_story home_confined \
 	meet_direct cluster_clients
 check-quickstart: dist
 	$(SHELL) $(srcdir)/tests/check-quickstart $(distdir).tar.xz $(BARE_TESTS)
