@@ -73,6 +73,7 @@ void leftout_close(struct leftout *l)
         free(l->entries[i].path);
     }
     free(l->entries);
+    free(l->warning);
     memset(l, 0, sizeof *l);
 }
 

@@ -57,6 +57,7 @@ struct leftout {
     size_t count, room;
     uint32_t total, totals[LEFTOUT_CAUSES]; /* with those past the limits */
     size_t bytes[LEFTOUT_CAUSES];
+    char *warning; /* that a nested .p2pignore is not obeyed; or NULL */
 };
 
 void leftout_add(struct leftout *l, const char *path, enum leftout_cause cause);

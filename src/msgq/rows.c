@@ -307,6 +307,7 @@ static const struct rowfield transfer_fields[] = {
     FIELD(U32, transfer, left_out_count, "left_out_count"),
     FIELD(U32, transfer, litter, "litter"),
     FIELD(U32, transfer, hidden, "hidden_names"),
+    FIELD(TEXT, transfer, first_hidden, NULL),
     FIELD(TEXT, transfer, renamed_from, "renamed_from"),
     FIELD(TEXT, transfer, renamed, "renamed", .lines = true,
           .words = renamed_words),

@@ -167,6 +167,7 @@ struct row_transfer {
     char *left_out, *left_out_summary;
     uint32_t left_out_count, litter; /* the litter is part of the count */
     uint32_t hidden;                 /* such names that are included */
+    char *first_hidden;              /* a few of them; only with the list */
 
     /* Only in the answer to a download: what is not as the sharer has it. */
     char *renamed_from;  /* the item's own name, if it had to be replaced */

@@ -284,6 +284,10 @@ static const struct setting table[SETTING_COUNT] = {
         "share.ask-unpublish", NULL, "on", N_("Ask before unpublishing"), "",
         N_("Asks before a file is removed from the group for everyone."),
         NULL, SECTION_SHARING, SETTING_BOOL, 0, 0, true},
+    [SETTING_NESTED_IGNORE] = {
+        "share.nested-ignore", NULL, "off", N_("Nested .p2pignore"), "",
+        N_("A .p2pignore in a subfolder keeps files below it private. If this is off, only the one at the top counts."),
+        NULL, SECTION_SHARING, SETTING_BOOL, 0, 0, true},
 
     /* ---- Notices ---- */
     [SETTING_NOTICE_WHEN] = {
@@ -392,6 +396,7 @@ const char *setting_origin_name(enum setting_origin origin)
 {
     static const char *const names[ORIGIN_COUNT] = {
         [ORIGIN_BUILT_IN] = N_("built in"),
+        [ORIGIN_PROFILE] = N_("this profile"),
         [ORIGIN_SYSTEM] = N_("system file"),
         [ORIGIN_FILE] = N_("your file"),
         [ORIGIN_ENVIRONMENT] = N_("environment"),
