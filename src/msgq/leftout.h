@@ -38,6 +38,7 @@ enum leftout_cause {
     LEFTOUT_DOWNLOAD,
     LEFTOUT_IGNORED, /* from here on they are left out on purpose */
     LEFTOUT_TAKEN,
+    LEFTOUT_KEPT,
     LEFTOUT_TEMPORARY,
     LEFTOUT_LITTER,
     LEFTOUT_CAUSES

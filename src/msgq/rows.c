@@ -215,6 +215,7 @@ static const struct rowfield file_fields[] = {
     FIELD(BOOL, file, has_update, "update"),
     FIELD(U64, file, update_bytes, "update_bytes"),
     FIELD(U32, file, update_removes, "update_removes"),
+    FIELD(BOOL, file, keeps_deleted, "keep"),
     FIELD(U32, file, files_new, "files_new"),
     FIELD(U32, file, files_changed, "files_changed"),
     FIELD(U32, file, files_removed, "files_removed"),

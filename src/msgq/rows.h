@@ -83,8 +83,9 @@ struct row_file {
     bool continues_copy;   /* it continues an orphan that is here */
     bool hides_namesakes;  /* all of them are orphans that it continues */
     bool is_watched, is_followed;
-    bool is_updated; /* inside a folder: its last update brought it */
-    char *holders;   /* of a watched one: lines of others online who have it */
+    bool keeps_deleted; /* its main copy has --keep */
+    bool is_updated;    /* inside a folder: its last update brought it */
+    char *holders; /* of a watched one: lines of others online who have it */
     char *holders_off;    /* the same of computers that are off */
     char *own_holders;    /* names of the user's other computers that have it */
     uint32_t files_added; /* by this version, if that is known */

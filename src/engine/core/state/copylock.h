@@ -34,8 +34,8 @@ struct loop;
 struct task;
 struct timer;
 
-/* What a lock covers. All but the first and the last concern every copy of the
- * item. */
+/* What a lock covers. All but the first and the last two concern every copy of
+ * the item. */
 enum copylock_scope {
     COPYLOCK_FILES = 1, /* the files, row and record of one copy */
     COPYLOCK_MAIN = 2,  /* the choice of the main copy */
@@ -47,6 +47,8 @@ enum copylock_scope {
      * may have it at once, and wait for the tracker. So a writer that waits for
      * it asks for nothing else meanwhile. */
     COPYLOCK_SHARING = 16,
+    /* Held with it, unless the share is that of a watch. */
+    COPYLOCK_SHARE_COMMAND = 32,
 };
 
 /* All zero at first. */

@@ -31,7 +31,8 @@ enum {
     PROFILE_PORT_MAX = 16,         /* bytes of the file "port" */
     /* Raise it with any change to a file of the profile that the release before
      * would misread, drop or overwrite. */
-    PROFILE_FORMAT = 4,
+    PROFILE_FORMAT = 5,
+    USUAL_FORMAT = 4, /* until profile_raise_format() */
     UNRELEASED_FORMAT = 1,
     FIRST_DB_FORMAT = 2,
     PROFILE_PINS_MAX = 1024, /* trackers remembered */
@@ -185,13 +186,12 @@ static long read_format(const struct profile *p)
     return format;
 }
 
-int profile_mark_format(struct profile *p, struct err *e)
+static int write_format(struct profile *p, int least, struct err *e)
 {
     char *path = path_of(p, "format");
-    char *text = mem_printf("%d\n", PROFILE_FORMAT);
+    char *text = mem_printf("%d\n", least);
     long format = read_format(p);
-    int rv =
-        format == PROFILE_FORMAT ? 0 : profile_write_private(path, text, e);
+    int rv = format >= least ? 0 : profile_write_private(path, text, e);
 
     if (format < 0) {
         profiledb_report(p->db, _("%s was damaged, and is rebuilt"), path);
@@ -200,6 +200,16 @@ int profile_mark_format(struct profile *p, struct err *e)
     free(text);
     free(path);
     return rv;
+}
+
+int profile_mark_format(struct profile *p, struct err *e)
+{
+    return write_format(p, USUAL_FORMAT, e);
+}
+
+int profile_raise_format(struct profile *p, struct err *e)
+{
+    return write_format(p, PROFILE_FORMAT, e);
 }
 
 /* Whether `test` holds for an entry of the directory. */

@@ -41,6 +41,8 @@ void profile_close(struct profile *p); /* NULL is allowed. */
 
 /* No older version may use it from now on. */
 int profile_mark_format(struct profile *p, struct err *e);
+/* Lock out release 0.6 too. Call before storing what it would misread. */
+int profile_raise_format(struct profile *p, struct err *e);
 /* Close it after a failed upgrade; a database that was made for it goes. */
 void profile_abandon(struct profile *p);
 
