@@ -56,7 +56,7 @@ class Story:
         self.friend.begin('join %s bob' % self.laptop.result('p2ptui invite family')['line'])
 
     def adapt(self, line: str) -> str:
-        line = re.sub(r'\b(TRACKER_)?LINE\b', lambda word: self.values[word[0]], line)
+        line = re.sub(r'TRACKER|p2p:\.{3}', lambda word: self.values[word[0]], line)
         return line if self.in_container else re.sub(r'docker exec (-\w+ )?p2ptui ', '', line)
 
     def type(self, lines: list[tuple[str, str]]) -> str:
@@ -70,10 +70,10 @@ class Story:
         return self.box.run(self.adapt(ALERT))
 
     def steps(self, start: list[tuple[str, str]]) -> None:
-        self.values['LINE'] = re.search(r'p2p:\S+', self.type(INVITE))[0]
+        self.values['p2p:...'] = re.search(r'p2p:\S+', self.type(INVITE))[0]
         self.type(start)
         wait_for(lambda: same(self.box.home / 'data/family/photos/beach.jpg', self.photo), 'a copy')
-        self.values['TRACKER_LINE'] = wait_for(
+        self.values['TRACKER'] = wait_for(
             lambda: re.search(r'p2p:\S+', self.type(MOVE[:1])), 'the tracker')[0]
         self.type(MOVE[1:])
         # He keeps the address that answers first.
