@@ -145,9 +145,9 @@ class Day:
             wait_for(lambda: 'old_list' in self.bob.ask('list_files family').get('warnings', []),
                      'bob to miss the tracker')
             self.password = '"%s"' % self.words
-            self.recover(admin, 'tracker add LINE', LINE=line)
+            self.recover(admin, 'tracker add TRACKER', TRACKER=line)
             self.recover(admin, 'login NAME --note', NAME='alice ' + self.password)
-        self.recover(admin, 'move_group GROUP LINE', LINE=line)
+        self.recover(admin, 'move_group GROUP TRACKER', TRACKER=line)
         if admin != self.bob:
             self.recover(admin, 'passwd --stolen')
         for one in self.followers:
