@@ -96,7 +96,7 @@ def first_screen(sharing, joining, sharer, friend):
     os.mkdir(sharer.path('photos'))
     photo = make_file(sharer.path('photos/beach.jpg'), 100000)
     invitation = re.search(r'p2ptui join (\S+)', on_terminal(sharer, sharing))[1]
-    on_terminal(friend, joining.replace('LINE', invitation, 1))
+    on_terminal(friend, joining.replace('INVITATION', invitation, 1))
     check(filecmp.cmp(photo, friend.path('photos/beach.jpg'), shallow=False), 'the album arrives')
 
 
@@ -144,7 +144,7 @@ def guide(alice, bob):
             check([row['user'] for row in alice.rows('members lab')] == ['alice'], 'bob is out')
             check([row['name'] for row in alice.rows('ls lab')] == ['photos'],
                   'the notes are unpublished')
-        said = {'alice': alice, 'bob': bob}[who].shell(line.replace('LINE', invitation))
+        said = {'alice': alice, 'bob': bob}[who].shell(line.replace('INVITATION', invitation))
         if said.startswith('p2p:'):
             invitation = said.split()[0]
     for name in 'photos/beach.jpg', 'photos/raw/1.dng':

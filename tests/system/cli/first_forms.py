@@ -15,7 +15,8 @@ from shelllib import converse
 TOP = Path(os.environ.get('srcdir', '.'))
 # What the words in capitals stand for. A form with any other one fails the test.
 VALUES = {'PATH...': ['photos', '*.jpg', 'photos notes.txt'], 'GROUP': ['lab', ''],
-          'FILE...': ['photos', 'photos notes.txt'], '[TO]': ['', 'copies/'], 'LINE': ['LINE']}
+          'FILE...': ['photos', 'photos notes.txt'], '[TO]': ['', 'copies/'],
+          'LINE': ['INVITATION']}
 
 
 def shown_forms() -> list[str]:
@@ -73,7 +74,8 @@ def namesakes(person: Newcomer) -> None:
 
 def main() -> None:
     forms = shown_forms()
-    check({'share ~/photos', 'share *.jpg', 'join LINE', 'get photos'} <= set(forms), str(forms))
+    check({'share ~/photos', 'share *.jpg', 'join INVITATION', 'get photos'} <= set(forms),
+          str(forms))
     with HomeLab() as lab:
         people = [Newcomer(lab, 'user%d' % number) for number in range(len(forms) + 2)]
         founder = people[-1]
@@ -90,7 +92,7 @@ def main() -> None:
                     first_share(person, form)
                 elif form.startswith('join'):
                     person.environment['P2PTUI_PASSWORD'] = 'a password of mine'
-                    person.type(form.replace('LINE', line))
+                    person.type(form.replace('INVITATION', line))
                     person.type('get notes.txt copy.txt')
                     check((person.home / 'copy.txt').read_text() == 'notes.txt', 'a member')
                 else:

@@ -73,7 +73,7 @@ def play(net: netlab.Net, columns: int) -> None:
         check(("with the computer, until 'p2ptui host stop'" in ' '.join(said.split()))
               == has_systemd, 'it tells of a tracker that starts with the computer')
         sent = command_in(said)
-        check(sent.replace(ann.host.name + '/', '') == JOIN.replace('LINE', sent.split()[2]),
+        check(sent.replace(ann.host.name + '/', '') == JOIN.replace('INVITATION', sent.split()[2]),
               "the message is README's command, with the author's name")
         bob.begin(sent, 50)
         check(has_album(bob, ann), 'the friend has the album')
