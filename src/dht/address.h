@@ -11,6 +11,11 @@ struct dht_address {
     uint16_t port; /* in host order */
 };
 
+/* For printf(): the format, and the arguments for a pointer to an address. */
+#define DHT_ADDRESS_FORMAT "%u.%u.%u.%u:%u"
+#define DHT_ADDRESS_ARGS(a) \
+    (a)->ip[0], (a)->ip[1], (a)->ip[2], (a)->ip[3], (a)->port
+
 bool dht_address_is_equal(const struct dht_address *a,
                           const struct dht_address *b);
 

@@ -10,6 +10,7 @@
 #include "dht/dht_internal.h"
 #include "util/buf.h"
 #include "util/mem.h"
+#include "util/log.h"
 
 enum {
     STORED_MAX = 32, /* of the first nodes; the rest is kept for the others */
@@ -292,9 +293,20 @@ int64_t dht_soft_timeout(const struct dht *d)
 static void note_outside(struct dht *d, const struct dht_address *voter,
                          const struct dht_address *seen)
 {
+    if (!d->votes.agreed.known || dht_dissents(d)) {
+        log_trace("meet",
+                  "DHT node " DHT_ADDRESS_FORMAT
+                  " replies, and sees us at " DHT_ADDRESS_FORMAT,
+                  DHT_ADDRESS_ARGS(voter), DHT_ADDRESS_ARGS(seen));
+    }
     if (!dht_vote(&d->votes, voter, seen)) {
         return;
     }
+    log_trace("meet", "our public address is " DHT_ADDRESS_FORMAT "; %s",
+              DHT_ADDRESS_ARGS(&d->votes.agreed.address),
+              d->votes.agreed.random_ports
+                  ? "symmetric NAT: each node sees another port"
+                  : "all nodes see the same port");
     if (!nodeid_is_secure(&d->id, d->votes.agreed.address.ip)) {
         dht_random(d, &d->id, sizeof d->id);
         nodeid_secure(&d->id, d->votes.agreed.address.ip);
@@ -312,6 +324,9 @@ bool dht_receive(struct dht *d, enum dht_socket socket,
     struct dht_transaction *t;
 
     if (!krpc_read(packet, size, &reply)) {
+        log_trace("meet",
+                  "%zu bytes from " DHT_ADDRESS_FORMAT " are no DHT reply",
+                  size, DHT_ADDRESS_ARGS(from));
         return false;
     }
     for (size_t back = 0; (t = recent(d, back, now)) != NULL; back++) {
@@ -328,6 +343,10 @@ bool dht_receive(struct dht *d, enum dht_socket socket,
     note_round_trip(d, now - t->sent_at);
     if (!reply.is_error) {
         note_good(d, &(struct krpc_node){reply.id, *from});
+    } else {
+        log_trace("meet",
+                  "DHT node " DHT_ADDRESS_FORMAT " replies with error %lld",
+                  DHT_ADDRESS_ARGS(from), (long long)reply.error);
     }
     d->last_seen = reply.seen;
     /* Liars who name each other can fill a walk, but not with valid ids. */

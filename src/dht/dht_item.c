@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "dht/dht_internal.h"
+#include "util/log.h"
 
 enum {
     TRIES = 3,       /* of one query of a write */
@@ -39,6 +40,17 @@ struct item_job {
 static void finish(struct item_job *j, enum dht_status status,
                    const struct dht_item *item)
 {
+    static const char *const words[] = {[DHT_OK] = "stored",
+                                        [DHT_SILENT] = "no reply",
+                                        [DHT_REFUSED] = "refused",
+                                        [DHT_CONFLICT] =
+                                            "it has a newer record"};
+
+    if (status != DHT_OK || j->puts > 0) {
+        log_trace("meet", "DHT %s at " DHT_ADDRESS_FORMAT ": %s",
+                  j->writes ? "put" : "get", DHT_ADDRESS_ARGS(&j->node),
+                  words[status]);
+    }
     dht_cancel(&j->job);
     j->done(j->user, &j->node, status, item);
 }

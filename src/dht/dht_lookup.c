@@ -11,6 +11,7 @@
 
 #include "dht/dht_internal.h"
 #include "dht/shortlist.h"
+#include "util/log.h"
 
 enum {
     QUERIES_MAX = 190,
@@ -190,10 +191,17 @@ static void widen(struct lookup_job *j, int64_t now)
 static int64_t finish(struct lookup_job *j)
 {
     struct dht_result result = {.answered = j->answered};
+    const bool is_found = j->method == KRPC_GET ? j->best_seq != DHT_NO_SEQ
+                                                : dht_outside(j->job.dht).known;
 
     if (j->method == KRPC_GET) {
         shortlist_result(&j->list, &result);
     }
+    log_trace("meet",
+              "DHT lookup of %s ends: %zu queries, %zu nodes replied, %zu can "
+              "store records, %s",
+              j->method == KRPC_GET ? "a record" : "our address", j->queries,
+              j->answered, result.count, is_found ? "found" : "not found");
     dht_cancel(&j->job);
     j->done(j->user, &result);
     return INT64_MAX;

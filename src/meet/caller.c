@@ -9,6 +9,7 @@
 
 #include "crypto/random.h"
 #include "util/mem.h"
+#include "util/log.h"
 
 enum {
     TICK_MS = 500,
@@ -76,6 +77,8 @@ static void on_record(void *user, const struct dht_item *item)
     if (record_read_address(&d->keys, item, &record) &&
         record.time > d->caller->newer_than &&
         (!d->has_record || record.time > d->record.time)) {
+        log_trace("meet", "found the peer's address record, written %lld s ago",
+                  (long long)(d->caller->now.wall - record.time));
         d->record = record;
         d->has_record = true;
         d->caller->has_news = true;
@@ -152,6 +155,7 @@ static void try_other_days(struct caller *c)
         (is_hopeful && c->now.ms < c->started_at + OTHER_DAYS_MS)) {
         return;
     }
+    log_trace("meet", "also looking under yesterday's and tomorrow's keys");
     c->tried_other_days = true;
     for (size_t i = is_hopeful ? 1 : 0; i < DAYS; i++) {
         look_up(c, &c->days[i]);
@@ -373,6 +377,19 @@ void caller_path_ended(struct caller *c, enum path_end why)
         why == PATH_BOTH_STRICT ? TUNNEL_BOTH_STRICT : TUNNEL_NO_ANSWER;
     c->has_news = true;
     stop_posting(c);
+}
+
+enum tunnel_cause caller_cause(const struct caller *c)
+{
+    if (outcome(c) == TUNNEL_DHT_SILENT) {
+        return c->now.silence;
+    }
+    if (c->day != NULL && is_fresh(c, &c->record) &&
+        memcmp(c->record.addresses.ip4, c->call.addresses.ip4,
+               sizeof c->call.addresses.ip4) == 0) {
+        return TUNNEL_CAUSE_SAME_NAT;
+    }
+    return TUNNEL_CAUSE_NONE;
 }
 
 int64_t caller_last_seen(const struct caller *c)

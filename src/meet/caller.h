@@ -38,6 +38,7 @@ int64_t caller_due(const struct caller *c); /* it may be in the past */
 /* The path has ended without opening. */
 void caller_path_ended(struct caller *c, enum path_end why);
 
+enum tunnel_cause caller_cause(const struct caller *c); /* after a failure */
 int64_t caller_last_seen(const struct caller *c); /* the record's time, or 0 */
 
 #endif /* P2P_MEET_CALLER_H */

@@ -15,6 +15,7 @@
 #include "net/readable.h"
 #include "tunnel/name.h"
 #include "util/mem.h"
+#include "util/log.h"
 
 #define BUILT_IN                                            \
     "dht.libtorrent.org:25401,dht.transmissionbt.com:6881," \
@@ -38,6 +39,7 @@ struct firstnodes {
     void *arg;
     int pair[2];
     struct readable *readable;
+    bool has_address; /* of any bootstrap node */
     size_t count;
     struct first_name names[TUNNEL_FIRST_NODES_MAX];
 };
@@ -62,8 +64,11 @@ static void *resolve(void *arg)
                                           .ai_socktype = SOCK_DGRAM};
     struct first_name *name = arg;
     struct addrinfo *list;
+    const int rv = getaddrinfo(name->contact.host, NULL, &hints, &list);
 
-    if (getaddrinfo(name->contact.host, NULL, &hints, &list) == 0) {
+    log_trace("meet", "DNS lookup of %s: %s", name->contact.host,
+              rv == 0 ? "resolved" : gai_strerror(rv));
+    if (rv == 0) {
         const struct addrinfo *at = list;
 
         for (int i = 0; i < ADDRESSES_MAX && at != NULL; i++) {
@@ -89,6 +94,7 @@ static void start_thread(struct first_name *name)
     if (atomic_exchange(&name->is_busy, true)) {
         return;
     }
+    log_trace("meet", "resolving the bootstrap node %s", name->contact.host);
     pthread_attr_init(&how);
     pthread_attr_setdetachstate(&how, PTHREAD_CREATE_DETACHED);
     pthread_attr_setstacksize(&how, STACK_SIZE);
@@ -96,6 +102,25 @@ static void start_thread(struct first_name *name)
         atomic_store(&name->is_busy, false);
     }
     pthread_attr_destroy(&how);
+}
+
+/* A DNS filter answers with 0.0.0.0 or a private address. */
+static void add_node(struct firstnodes *f, const struct dht_address *node)
+{
+    log_trace("meet", "bootstrap node: " DHT_ADDRESS_FORMAT,
+              DHT_ADDRESS_ARGS(node));
+    f->has_address |=
+        f->origin == DHT_NAMED ? node->ip[0] != 0 : dht_address_is_public(node);
+    dht_add_first_node(f->dht, node, f->origin);
+}
+
+enum tunnel_cause firstnodes_diagnose(const struct firstnodes *f)
+{
+    if (!f->has_address) {
+        return TUNNEL_CAUSE_DNS;
+    }
+    return f->origin == DHT_NAMED ? TUNNEL_CAUSE_BOOTSTRAP
+                                  : TUNNEL_CAUSE_NO_REPLY;
 }
 
 void firstnodes_resolve(struct firstnodes *f)
@@ -108,19 +133,19 @@ void firstnodes_resolve(struct firstnodes *f)
         if (!address_from_host(c->host, c->port, &address)) {
             start_thread(&f->names[i]);
         } else if (firstnodes_convert((struct sockaddr *)&address, &node)) {
-            dht_add_first_node(f->dht, &node, f->origin);
+            add_node(f, &node);
         }
     }
 }
 
 static void on_resolved(void *arg)
 {
-    const struct firstnodes *f = arg;
+    struct firstnodes *f = arg;
     struct dht_address node;
 
     if (recv(f->pair[0], &node, sizeof node, MSG_DONTWAIT) ==
         (ssize_t)sizeof node) {
-        dht_add_first_node(f->dht, &node, f->origin);
+        add_node(f, &node);
         f->added(f->arg);
     }
 }

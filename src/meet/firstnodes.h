@@ -7,6 +7,8 @@
 
 #include <stdbool.h>
 
+#include "tunnel/status.h"
+
 struct dht;
 struct dht_address;
 struct firstnodes;
@@ -22,6 +24,9 @@ struct firstnodes *firstnodes_new(struct loop *l, struct dht *d,
 
 /* Resolve all names, but those that are being resolved. */
 void firstnodes_resolve(struct firstnodes *f);
+
+/* Why the DHT may be silent: TUNNEL_CAUSE_DNS, _BOOTSTRAP or _NO_REPLY. */
+enum tunnel_cause firstnodes_diagnose(const struct firstnodes *f);
 
 /* False unless it is IPv4. */
 bool firstnodes_convert(const struct sockaddr *address,

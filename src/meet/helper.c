@@ -14,6 +14,8 @@
 #include "util/fd.h"
 #include "util/log.h"
 
+enum { RECENT_MS = 7000 /* just under the time that a silent lookup takes */ };
+
 /* It waits for a slow parent. One that is gone shows at the input. */
 void helper_tell(const struct tunnel_message *message, int fd)
 {
@@ -41,11 +43,21 @@ void helper_tell_nodes(const struct helper *h)
     }
 }
 
+static enum tunnel_cause diagnose_silence(const struct helper *h)
+{
+    if (h->replied_at != 0 &&
+        loop_now_ms(h->loop) - h->replied_at < RECENT_MS) {
+        return TUNNEL_CAUSE_FEW_NODES;
+    }
+    return h->send_error != 0 ? TUNNEL_CAUSE_NOT_SENT
+                              : firstnodes_diagnose(h->firstnodes);
+}
+
 struct meet_now helper_now(const struct helper *h)
 {
     const struct dht_outside outside = dht_outside(h->dht);
     struct meet_now now = {loop_now_ms(h->loop), clock_wall(), outside.known,
-                           h->own_ip6};
+                           h->own_ip6, diagnose_silence(h)};
 
     memcpy(now.own.ip4, outside.address.ip, sizeof now.own.ip4);
     now.own.port4 = outside.address.port;

@@ -25,6 +25,8 @@ struct helper {
     struct timer *timer;
     struct path_addresses own_ip6;
     bool has_sent;          /* to the DHT, from the present sockets */
+    int send_error;         /* errno of the last packet to the DHT, or 0 */
+    int64_t replied_at;     /* the DHT's last reply, or 0 */
     unsigned address_users; /* see helper_hold_address() */
 
     LIST_HEAD(, incoming) incoming;

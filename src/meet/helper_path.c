@@ -47,10 +47,20 @@ void helper_path_hand_over(struct helper_path *p, enum tunnel_message_type type,
 
 static void on_end(void *arg, struct path *path, enum path_end why)
 {
+    static const char *const reasons[] = {
+        [PATH_NO_ADDRESS] = "the peer has no public address",
+        [PATH_BOTH_STRICT] = "both sides are behind symmetric NAT",
+        [PATH_FULL] = "too many paths or descriptors",
+        [PATH_RATIONED] = "no answer, and our rate limit withheld probes",
+        [PATH_NO_ANSWER] = "hole punching got no answer",
+        [PATH_CLOSED] = "closed",
+        [PATH_SILENT] = "the peer went silent",
+        [PATH_REPLACED] = "replaced by a newer one",
+    };
     struct helper_path *p = arg;
 
     (void)path;
-    log_trace("meet", "a path ends for reason %d", (int)why);
+    log_trace("meet", "a UDP path ends: %s", reasons[why]);
     if (p->hooks->on_end != NULL) {
         p->hooks->on_end(p->arg, p, why);
     }
@@ -72,6 +82,10 @@ static void check(void *arg)
         return;
     }
     p->is_stalled = facts.is_stalled;
+    if (p->is_stalled != was_stalled) {
+        log_trace("meet", "a UDP path %s",
+                  was_stalled ? "works again" : "is stalled: no ACKs");
+    }
     timer_start(p->check, p->is_stalled ? QUICK_CHECK_MS : CHECK_MS);
     if (p->is_stalled != was_stalled ||
         16 * llabs(facts.round_trip_us - p->told_rtt_us) > p->told_rtt_us) {

@@ -13,6 +13,7 @@
 #include "net/address.h"
 #include "net/ration.h"
 #include "util/mem.h"
+#include "util/log.h"
 
 enum {
     HOUR_MS = 3600 * 1000,
@@ -77,6 +78,7 @@ struct holepunch {
     void *arg;
     struct probe_keys keys;
     bool has_random_ports, needs_search, is_answered;
+    unsigned sent; /* probes */
     int64_t end_ms;
     enum path_end failure; /* what to report at end_ms */
     struct probe_fields heard;
@@ -189,6 +191,7 @@ struct holepunch *holepunch_new(struct holepunch_limits *l,
                                 int64_t now_ms)
 {
     struct holepunch *h = mem_calloc(1, sizeof *h);
+    const uint8_t *ip = plan->other.ip4;
     bool uses_ip6;
 
     h->limits = l;
@@ -204,6 +207,12 @@ struct holepunch *holepunch_new(struct holepunch_limits *l,
     probe_keys_init(&h->keys, plan);
     uses_ip6 = has_ip6 && plan_ip6(h, &plan->other, now_ms);
     plan_ip4(h, &plan->other, uses_ip6, now_ms);
+    log_trace(
+        "meet",
+        "hole punching to %u.%u.%u.%u:%u%s; symmetric NAT here: %s, there: %s",
+        ip[0], ip[1], ip[2], ip[3], plan->other.port4,
+        uses_ip6 ? " and over IPv6" : "", h->has_random_ports ? "yes" : "no",
+        plan->other.port4 == 0 ? "yes" : "no");
     return h;
 }
 
@@ -219,17 +228,21 @@ static void end_search(struct holepunch *h)
 void holepunch_free(struct holepunch *h)
 {
     if (h != NULL) {
+        log_trace("meet",
+                  "hole punching ends: %u probes sent, %s from the peer",
+                  h->sent, h->is_answered ? "some" : "none");
         end_search(h);
         mem_wipe(h, sizeof *h);
         free(h);
     }
 }
 
-static void send_probe(const struct holepunch *h, unsigned socket,
+static void send_probe(struct holepunch *h, unsigned socket,
                        const struct sockaddr *to, int ttl, const uint8_t *echo)
 {
     uint8_t probe[PROBE_SIZE];
 
+    h->sent++;
     probe_write(&h->keys, to, echo, probe);
     h->send(h->arg, socket, to, ttl, probe);
 }

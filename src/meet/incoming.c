@@ -60,7 +60,7 @@ static void on_call(void *arg, const struct path_plan *plan)
         .on_stream = on_stream, .on_stall = on_stall, .on_end = on_end};
     struct incoming *in = arg;
 
-    log_trace("meet", "answering a call");
+    log_trace("meet", "a peer asks for a rendezvous");
     (void)helper_path_new(in->helper, plan, &hooks, in);
 }
 
@@ -68,15 +68,16 @@ static void on_state(void *arg, const struct tunnel_state *state)
 {
     const struct incoming *in = arg;
 
-    log_trace("meet", "published: %s, %u nodes answered, %u stored",
+    log_trace("meet", "published: %s, %u nodes answered, %u stored. %s",
               tunnel_failure_word(state->failure), state->answered,
-              state->stored);
+              state->stored, tunnel_cause_text(state->cause));
     if (state->stored > 0) {
         helper_tell_nodes(in->helper);
     }
     helper_tell(&(struct tunnel_message){.type = TUNNEL_MSG_STATE,
                                          .id = in->id,
                                          .failure = (uint8_t)state->failure,
+                                         .cause = state->cause,
                                          .router = (uint8_t)state->router,
                                          .answered = state->answered,
                                          .stored = state->stored},

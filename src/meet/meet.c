@@ -23,11 +23,13 @@
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/mem.h"
+#include "util/log.h"
 
 enum { HELPER_MEMORY = 512 << 20 /* enough for the buffers of all paths */ };
 
 static void on_network(void *arg)
 {
+    log_trace("meet", "this computer's network has changed");
     helper_look_around(arg);
     incoming_retry(arg);
 }
@@ -78,12 +80,19 @@ static void send_packet(void *user, enum dht_socket socket,
     struct helper *h = user;
     struct sockaddr_in address = {.sin_family = AF_INET,
                                   .sin_port = htons(to->port)};
+    int error;
 
     memcpy(&address.sin_addr, to->ip, sizeof to->ip);
     h->has_sent = true;
-    endpoint_send(h->endpoint,
-                  socket == DHT_SOCKET_PUT ? ENDPOINT_PUTS : ENDPOINT_QUERIES,
-                  (struct sockaddr *)&address, packet, size);
+    error = endpoint_send(h->endpoint,
+                          socket == DHT_SOCKET_PUT ? ENDPOINT_PUTS
+                                                   : ENDPOINT_QUERIES,
+                          (struct sockaddr *)&address, packet, size);
+    if (error != 0 && error != h->send_error) {
+        log_trace("meet", "cannot send to " DHT_ADDRESS_FORMAT ": %s",
+                  DHT_ADDRESS_ARGS(to), strerror(error));
+    }
+    h->send_error = error;
 }
 
 static void on_packet(void *arg, enum endpoint_socket socket,
@@ -97,6 +106,7 @@ static void on_packet(void *arg, enum endpoint_socket socket,
         dht_receive(h->dht,
                     socket == ENDPOINT_PUTS ? DHT_SOCKET_PUT : DHT_SOCKET_QUERY,
                     &node, data, size, loop_now_ms(h->loop))) {
+        h->replied_at = loop_now_ms(h->loop);
         helper_wake(h);
     }
 }

@@ -39,7 +39,8 @@ static void end_meeting(struct meeting *m)
 
 static void fail(struct meeting *m, enum tunnel_failure failure)
 {
-    log_trace("meet", "meeting: %s", tunnel_failure_word(failure));
+    log_trace("meet", "hole punching to a member failed (%s)",
+              tunnel_failure_word(failure));
     helper_tell(&(struct tunnel_message){.type = TUNNEL_MSG_FAILED,
                                          .id = m->request.id,
                                          .failure = (uint8_t)failure},

@@ -39,11 +39,12 @@ static void drop_call(struct waiting_call *call)
 }
 
 static void fail_call(struct waiting_call *call, enum tunnel_failure failure,
-                      int64_t last_seen)
+                      enum tunnel_cause cause, int64_t last_seen)
 {
     helper_tell(&(struct tunnel_message){.type = TUNNEL_MSG_FAILED,
                                          .id = call->id,
                                          .failure = (uint8_t)failure,
+                                         .cause = cause,
                                          .last_seen = last_seen},
                 -1);
     drop_call(call);
@@ -59,7 +60,7 @@ static void open_streams(struct outgoing *out)
 
         next = LIST_NEXT(call, entry);
         if (fd < 0) {
-            fail_call(call, TUNNEL_NO_ANSWER, 0);
+            fail_call(call, TUNNEL_NO_ANSWER, TUNNEL_CAUSE_NONE, 0);
         } else {
             helper_path_hand_over(out->open, TUNNEL_MSG_OPENED, call->id, fd);
             drop_call(call);
@@ -97,7 +98,7 @@ static void on_open(void *arg, struct helper_path *p)
 {
     struct outgoing *out = arg;
 
-    log_trace("meet", "the call is answered");
+    log_trace("meet", "rendezvous succeeded");
     helper_path_free(out->open);
     out->open = p;
     out->punching = NULL;
@@ -134,10 +135,16 @@ static void on_end(void *arg, struct helper_path *p, enum path_end why)
 
 static void on_step(void *arg, enum tunnel_step step)
 {
+    static const char *const steps[TUNNEL_STEPS] = {
+        [TUNNEL_STEP_DHT] = "asking the DHT for our public address",
+        [TUNNEL_STEP_LOOKUP] = "looking up the peer's address record",
+        [TUNNEL_STEP_PUNCH] = "putting our request into the peer's mailboxes",
+        [TUNNEL_STEP_SEARCH] = "putting our request, and searching ports",
+    };
     struct outgoing *out = arg;
     const struct waiting_call *call;
 
-    log_trace("meet", "calling: step %d", (int)step);
+    log_trace("meet", "rendezvous: %s", steps[step]);
     out->step = step;
     LIST_FOREACH(call, &out->calls, entry)
     {
@@ -185,17 +192,19 @@ static void run_attempt(struct outgoing *out)
     const struct meet_now now = helper_now(out->helper);
     const enum tunnel_failure failure = caller_run(out->caller, &now);
     const int64_t last_seen = caller_last_seen(out->caller);
+    const enum tunnel_cause cause = caller_cause(out->caller);
     struct waiting_call *next;
 
     if (failure == TUNNEL_OK) {
         return;
     }
-    log_trace("meet", "calling: %s", tunnel_failure_word(failure));
+    log_trace("meet", "rendezvous failed (%s). %s",
+              tunnel_failure_word(failure), tunnel_cause_text(cause));
     end_attempt(out);
     for (struct waiting_call *call = LIST_FIRST(&out->calls); call != NULL;
          call = next) {
         next = LIST_NEXT(call, entry);
-        fail_call(call, failure, last_seen);
+        fail_call(call, failure, cause, last_seen);
     }
 }
 

@@ -514,10 +514,11 @@ void endpoint_free(struct udp_endpoint *e)
     free(e);
 }
 
-void endpoint_send(struct udp_endpoint *e, enum endpoint_socket socket,
-                   const struct sockaddr *to, const void *data, size_t size)
+int endpoint_send(struct udp_endpoint *e, enum endpoint_socket socket,
+                  const struct sockaddr *to, const void *data, size_t size)
 {
-    udp_send(socket == ENDPOINT_PUTS ? e->puts : e->queries, to, 0, data, size);
+    return udp_send(socket == ENDPOINT_PUTS ? e->puts : e->queries, to, 0, data,
+                    size);
 }
 
 int endpoint_renew(struct udp_endpoint *e)

@@ -52,9 +52,9 @@ int endpoint_new(struct loop *l, endpoint_receiver *receive, void *arg,
 void endpoint_free(
     struct udp_endpoint *e); /* after its paths; NULL is allowed */
 
-/* Send to an IPv4 address. A failure counts as a lost packet. */
-void endpoint_send(struct udp_endpoint *e, enum endpoint_socket socket,
-                   const struct sockaddr *to, const void *data, size_t size);
+/* Send to an IPv4 address. 0, or errno if the packet did not leave. */
+int endpoint_send(struct udp_endpoint *e, enum endpoint_socket socket,
+                  const struct sockaddr *to, const void *data, size_t size);
 
 /* Take new IPv4 sockets, so that routers make new entries. The old one stays
  * for as long as a path uses it. Do so after a failed attempt too: its probes

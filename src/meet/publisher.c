@@ -11,6 +11,7 @@
 #include "meet/replicas.h"
 #include "util/mem.h"
 #include "util/ratelimit.h"
+#include "util/log.h"
 
 enum {
     QUICK_POLL_MS = 1000,   /* also the least gap between routine jobs */
@@ -31,6 +32,8 @@ enum {
     /* The same for callers, whose failed calls make us change the port. */
     NEW_PORT_BURST = 4,
     NEW_PORT_EVERY_S = 3 * 3600,
+    CHECK_POLLS = 20,       /* between two checks for a duplicate publisher */
+    DUPLICATE_MS = 1500000, /* for which one is reported: over two rounds */
     DAYS = 2,
 };
 
@@ -83,6 +86,8 @@ struct publisher {
     int64_t polled_at, quiet_until, quick_until;
     size_t polled_day;
     unsigned silent_polls, dissents; /* in a row */
+    unsigned unchecked_polls;
+    int64_t duplicate_until;
 
     bool is_resting; /* after a failure, until retry_at */
     int64_t retry_at, retry_ms;
@@ -96,6 +101,10 @@ static void fail(struct publisher *p, enum tunnel_failure failure)
         return;
     }
     p->state.failure = failure;
+    p->state.cause =
+        failure == TUNNEL_DHT_SILENT ? p->now.silence : TUNNEL_CAUSE_NONE;
+    log_trace("meet", "publishing failed; next try in %lld s",
+              (long long)p->retry_ms / 1000);
     p->state.stored = 0;
     p->is_resting = true;
     p->retry_at = p->now.ms + p->retry_ms;
@@ -186,11 +195,24 @@ static void on_poll(void *arg, const struct call_record *calls, bool dissents)
     }
 }
 
+/* The first time we publish again at once, so that the other notices us too. */
+static void on_overwritten(void *arg)
+{
+    struct publisher *p = arg;
+
+    if (p->now.ms >= p->duplicate_until) {
+        p->round_at = 0;
+    }
+    p->duplicate_until = p->now.ms + DUPLICATE_MS;
+    p->has_news = true;
+}
+
 /* ---- Days ---- */
 
 static void update_days(struct publisher *p)
 {
-    static const struct replicas_hooks hooks = {on_lookup, on_put, on_poll};
+    static const struct replicas_hooks hooks = {on_lookup, on_put, on_poll,
+                                                on_overwritten};
     const int64_t first = MAX(p->now.wall - MIDNIGHT_S, 0) / RECORD_DAY_S;
     const int64_t last = MAX(p->now.wall + MIDNIGHT_S, 0) / RECORD_DAY_S;
 
@@ -407,13 +429,29 @@ static int64_t poll_due(const struct publisher *p)
     return MAX(p->polled_at + (is_quick ? QUICK_POLL_MS : gap), p->quiet_until);
 }
 
+/* A tracker also checks just before each round, which erases the evidence. */
+static bool needs_check(const struct publisher *p)
+{
+    const bool is_last = p->round_at - p->now.ms < 2 * p->pace->poll_ms;
+
+    return p->pace == &usual_pace && p->silent_polls == 0 && !p->is_urgent &&
+           p->days[p->polled_day].replicas != NULL &&
+           p->unchecked_polls >= (is_last ? 2 : CHECK_POLLS);
+}
+
 static void poll_mailboxes(struct publisher *p)
 {
     if (p->now.ms < poll_due(p)) {
         return;
     }
-    p->polled_at = p->now.ms;
     p->quiet_until = p->now.ms + QUICK_POLL_MS;
+    if (needs_check(p)) {
+        p->unchecked_polls = 0;
+        replicas_check(p->days[p->polled_day].replicas);
+        return;
+    }
+    p->unchecked_polls++;
+    p->polled_at = p->now.ms;
     do {
         p->polled_day = (p->polled_day + 1) % DAYS;
     } while (p->days[p->polled_day].replicas == NULL);
@@ -448,6 +486,10 @@ static void tell_state(struct publisher *p)
         p->state.router =
             p->now.own.port4 == 0 ? TUNNEL_ROUTER_STRICT : TUNNEL_ROUTER_STEADY;
     }
+    if (p->state.failure == TUNNEL_OK) {
+        p->state.cause = p->now.ms < p->duplicate_until ? TUNNEL_CAUSE_DUPLICATE
+                                                        : TUNNEL_CAUSE_NONE;
+    }
     if (memcmp(&p->state, &p->told, sizeof p->state) != 0) {
         p->told = p->state;
         p->hooks->on_state(p->arg, &p->state);
@@ -470,6 +512,7 @@ void publisher_run(struct publisher *p, const struct meet_now *now)
         move(p);
         hurry(p);
     } else if (has_slept) {
+        log_trace("meet", "woke from sleep; publishing again");
         p->retry_ms = RETRY_MS;
         move(p);
         start_over(p);

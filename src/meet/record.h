@@ -30,6 +30,7 @@ struct meet_now {
     int64_t wall;              /* seconds since 1970 */
     bool knows_own;            /* the DHT has agreed on our address */
     struct path_addresses own; /* if so */
+    enum tunnel_cause silence; /* the cause, should the DHT fail now */
 };
 
 /* Wipe it after use. */

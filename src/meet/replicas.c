@@ -35,8 +35,9 @@ struct replicas {
     size_t holder_count;
     int64_t highest_seq;  /* of the address record, by anybody */
     struct dht_item item; /* of this round */
+    struct dht_job *check;
     bool is_putting;
-    size_t next_holder;
+    size_t next_holder, checked;
     unsigned running, stored, stored_before;
 
     struct replica_node mailboxes[RECORD_MAILBOXES];
@@ -77,6 +78,7 @@ void replicas_free(struct replicas *r)
     }
     stop_putting(r);
     dht_cancel(r->lookup);
+    dht_cancel(r->check);
     dht_cancel(r->second_lookup);
     for (size_t i = 0; i < r->mailbox_count; i++) {
         dht_cancel(r->mailboxes[i].job);
@@ -313,6 +315,36 @@ bool replicas_put_next(struct replicas *r)
         dht_put(r->dht, &h->address, &r->keys.address, &r->item, on_stored, h);
     r->running++;
     return true;
+}
+
+static void on_checked(void *user, const struct dht_address *node,
+                       enum dht_status status, const struct dht_item *item)
+{
+    struct replicas *r = user;
+
+    (void)node;
+    r->check = NULL;
+    r->checked += status != DHT_OK;
+    if (item != NULL && item->seq > r->highest_seq) {
+        note_seq(r, item);
+        r->hooks->on_overwritten(r->arg);
+    }
+}
+
+/* Only a holder that has accepted our record counts: another may still have one
+ * of our own from before the clock was set back. */
+void replicas_check(struct replicas *r)
+{
+    const size_t count = MIN(r->next_holder, r->holder_count);
+
+    for (size_t i = 0; i < count && r->check == NULL; i++) {
+        const struct replica_node *h = &r->holders[(r->checked + i) % count];
+
+        if (h->job == NULL && h->failures == 0) {
+            r->check = dht_get(r->dht, &h->address, r->keys.address.public_key,
+                               r->item.seq, on_checked, r);
+        }
+    }
 }
 
 struct replicas_facts replicas_facts(const struct replicas *r)

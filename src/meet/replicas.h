@@ -19,6 +19,7 @@ struct replicas_hooks {
     /* `calls` is NULL when the mailbox was silent. It `dissents` when it sees
      * us at another address. */
     void (*on_poll)(void *arg, const struct call_record *calls, bool dissents);
+    void (*on_overwritten)(void *arg); /* see replicas_check() */
 };
 
 struct replicas *replicas_new(struct dht *d,
@@ -40,6 +41,9 @@ bool replicas_put_next(struct replicas *r);
 
 /* Poll the next mailbox. */
 void replicas_poll(struct replicas *r);
+
+/* Read our address record back, to see whether somebody has overwritten it. */
+void replicas_check(struct replicas *r);
 
 struct replicas_facts {
     bool is_looking, is_putting;

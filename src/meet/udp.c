@@ -10,12 +10,17 @@
 #include <string.h>
 #include <sys/param.h>
 #include <sys/socket.h>
+#include <netinet/ip_icmp.h>
+#include <time.h>
+
+#include <linux/errqueue.h>
 
 #include "net/address.h"
 #include "net/readable.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/mem.h"
+#include "util/log.h"
 
 enum {
     OPTION_SEGMENT = 103, /* UDP_SEGMENT and UDP_GRO; older headers lack them */
@@ -48,6 +53,43 @@ static size_t segment_of(struct msghdr *m, size_t size)
     return segment > 0 ? (size_t)segment : size;
 }
 
+/* Drain the error queue, and return whether it held ICMP errors. Only those
+ * tell a dead node from a firewall. */
+static bool trace_icmp_errors(const struct udp *u)
+{
+    bool has_any = false;
+
+    while (log_is_traced("meet")) {
+        struct {
+            struct sock_extended_err error;
+            struct sockaddr_in from;
+        } icmp;
+        _Alignas(struct cmsghdr) uint8_t control[CMSG_SPACE(sizeof icmp)] = {0};
+        struct sockaddr_in to;
+        struct msghdr m = {.msg_name = &to,
+                           .msg_namelen = sizeof to,
+                           .msg_control = control,
+                           .msg_controllen = sizeof control};
+        char target[ADDRESS_TEXT_MAX], sender[ADDRESS_TEXT_MAX];
+
+        if (recvmsg(u->fd, &m, MSG_ERRQUEUE) < 0) {
+            break;
+        }
+        memcpy(&icmp, control + CMSG_LEN(0), sizeof icmp);
+        if (icmp.error.ee_origin != SO_EE_ORIGIN_ICMP) {
+            continue;
+        }
+        has_any = true;
+        if (icmp.error.ee_type != ICMP_TIME_EXCEEDED) { /* a low-TTL probe */
+            address_format((struct sockaddr *)&to, target);
+            address_host((struct sockaddr *)&icmp.from, sender);
+            log_trace("meet", "UDP to %s is rejected by %s (ICMP: %s)", target,
+                      sender, strerror((int)icmp.error.ee_errno));
+        }
+    }
+    return has_any;
+}
+
 static void on_readable(void *arg)
 {
     struct udp *u = udp_hold(arg);
@@ -68,6 +110,7 @@ static void on_readable(void *arg)
                             .msg_control = &control[i],
                             .msg_controllen = sizeof control[i]};
     }
+    (void)trace_icmp_errors(u);
     count = recvmmsg(u->fd, messages, UDP_READ_SLOTS, 0, NULL);
     readable_set(u->readable, true); /* a pending error stops the watch */
     for (int i = 0; i < count; i++) {
@@ -99,6 +142,7 @@ static void tune(int fd, int family)
 {
     if (family == AF_INET) {
         (void)set_option(fd, IPPROTO_IP, IP_MTU_DISCOVER, IP_PMTUDISC_PROBE);
+        (void)set_option(fd, IPPROTO_IP, IP_RECVERR, log_is_traced("meet"));
     } else {
         (void)set_option(fd, IPPROTO_IPV6, IPV6_V6ONLY, 1);
         (void)set_option(fd, IPPROTO_IPV6, IPV6_MTU_DISCOVER,
@@ -180,15 +224,22 @@ static bool send_with(const struct udp *u, const struct sockaddr *to,
     return sendmsg(u->fd, &m, 0) >= 0;
 }
 
-void udp_send(struct udp *u, const struct sockaddr *to, int ttl,
-              const uint8_t *data, size_t size)
+int udp_send(struct udp *u, const struct sockaddr *to, int ttl,
+             const uint8_t *data, size_t size)
 {
-    if (ttl == 0) {
-        (void)sendto(u->fd, data, size, 0, to, size_of(to->sa_family));
-    } else {
-        (void)send_with(u, to, data, size, IPPROTO_IP, IP_TTL, &ttl,
-                        sizeof ttl);
-    }
+    int error;
+
+    /* While tracing, an ICMP error for an earlier packet fails this send. */
+    do {
+        if (ttl == 0
+                ? sendto(u->fd, data, size, 0, to, size_of(to->sa_family)) >= 0
+                : send_with(u, to, data, size, IPPROTO_IP, IP_TTL, &ttl,
+                            sizeof ttl)) {
+            return 0;
+        }
+        error = errno;
+    } while (trace_icmp_errors(u));
+    return error;
 }
 
 void udp_send_batch(struct udp *u, const struct sockaddr *to,

@@ -38,10 +38,10 @@ void udp_release(struct udp *u);     /* NULL is allowed */
 
 uint16_t udp_port(const struct udp *u);
 
-/* A failure counts as a lost packet. A `ttl` of 0 is the usual one; others are
- * for IPv4 only. */
-void udp_send(struct udp *u, const struct sockaddr *to, int ttl,
-              const uint8_t *data, size_t size);
+/* 0, or errno if the packet did not leave. A `ttl` of 0 is the usual one;
+ * others are for IPv4 only. */
+int udp_send(struct udp *u, const struct sockaddr *to, int ttl,
+             const uint8_t *data, size_t size);
 
 /* Send `data` cut into packets of `segment` bytes; the last may be shorter. */
 void udp_send_batch(struct udp *u, const struct sockaddr *to,

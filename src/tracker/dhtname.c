@@ -174,9 +174,10 @@ void dhtname_format(const struct dhtname *d, char *out, size_t size)
     }
     state = tunnel_state(d->publication);
     snprintf(out, size,
-             "dht = %s\ndht-answered = %u\ndht-stored = %u\ndht-router = %s\n",
+             "dht = %s\ndht-answered = %u\ndht-stored = %u\ndht-router = "
+             "%s\ndht-cause = %u\n",
              publication_word(d), state->answered, state->stored,
-             tunnel_router_word(state->router));
+             tunnel_router_word(state->router), (unsigned)state->cause);
 }
 
 struct dhtname *dhtname_new(struct loop *l, const struct dhtname_setup *setup,

@@ -9,7 +9,7 @@
 
 #include "util/err.h"
 #include "util/fd.h"
-#include "util/log.h"
+#include "util/child.h"
 
 enum { COUNT_MAX = 9999 /* of nodes in a state */ };
 
@@ -78,14 +78,6 @@ static bool take_stream(const struct msghdr *packet, int *fd)
     return is_sound;
 }
 
-static void log_line(const char *line, size_t length)
-{
-    const char *end = memchr(line, '\n', length);
-
-    log_trace("meet", "%.*s",
-              (int)(end != NULL ? (size_t)(end - line) : length), line);
-}
-
 int tunnel_message_receive(int socket, struct tunnel_message *m, int *fd)
 {
     struct iovec part = {m, sizeof *m};
@@ -107,7 +99,7 @@ int tunnel_message_receive(int socket, struct tunnel_message *m, int *fd)
     } else if (got == 0) {
         rv = P2P_ECLOSED;
     } else if (m->zero != 0) {
-        log_line((const char *)m, (size_t)got);
+        child_trace("meet", (const char *)m, (size_t)got);
         rv = P2P_EAGAIN;
     } else if ((size_t)got != sizeof *m || (packet.msg_flags & MSG_TRUNC)) {
         rv = P2P_EPROTO;
@@ -158,7 +150,7 @@ bool tunnel_message_is_sound(const struct tunnel_message *m)
     case TUNNEL_MSG_NODES:
         return are_public(&m->nodes);
     case TUNNEL_MSG_STATE:
-        return m->failure <= TUNNEL_NOT_STORED &&
+        return m->failure <= TUNNEL_NOT_STORED && m->cause < TUNNEL_CAUSES &&
                m->router <= TUNNEL_ROUTER_STRICT && m->answered <= COUNT_MAX &&
                m->stored <= COUNT_MAX;
     case TUNNEL_MSG_ACCEPTED:
@@ -169,7 +161,8 @@ bool tunnel_message_is_sound(const struct tunnel_message *m)
         return m->step < TUNNEL_STEPS;
     case TUNNEL_MSG_FAILED:
         return m->failure != TUNNEL_OK && m->failure < TUNNEL_FAILURES &&
-               m->last_seen >= 0 && m->last_seen <= LAST_SEEN_MAX;
+               m->cause < TUNNEL_CAUSES && m->last_seen >= 0 &&
+               m->last_seen <= LAST_SEEN_MAX;
     default:
         return m->type == TUNNEL_MSG_IDLE || m->type == TUNNEL_MSG_PLACE;
     }

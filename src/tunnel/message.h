@@ -28,11 +28,11 @@ enum tunnel_message_type {
     /* Both ways. */
     TUNNEL_MSG_NODES, /* nodes */
     /* From the helper. */
-    TUNNEL_MSG_STATE,    /* id, failure, router, answered, stored */
+    TUNNEL_MSG_STATE,    /* id, failure, cause, router, answered, stored */
     TUNNEL_MSG_ACCEPTED, /* id, address, a descriptor */
     TUNNEL_MSG_STEP,     /* id, step */
     TUNNEL_MSG_OPENED,   /* id, address, a descriptor */
-    TUNNEL_MSG_FAILED,   /* id, failure, last_seen */
+    TUNNEL_MSG_FAILED,   /* id, failure, cause, last_seen */
     TUNNEL_MSG_FACTS,    /* address, rtt_us, unacked_ms */
     TUNNEL_MSG_IDLE,     /* it has nothing to do, and may be ended */
     /* Of tunnel_meet(), which is a call in all else. The first comes from the
@@ -64,6 +64,7 @@ struct tunnel_message {
     uint8_t secret[TUNNEL_SECRET_SIZE];
     char address[ADDRESS_TEXT_MAX];
     uint8_t place[TUNNEL_PLACE_SIZE];
+    uint64_t cause;
 };
 
 /* Does not wait. `fd` (-1: none) stays the caller's. 0 or a code. */

@@ -23,9 +23,28 @@ enum tunnel_failure {
     TUNNEL_FAILURES
 };
 
+/* The detail behind a failure, whose own words are a released interface. */
+enum tunnel_cause {
+    TUNNEL_CAUSE_NONE,
+    /* Of TUNNEL_DHT_SILENT: */
+    TUNNEL_CAUSE_NO_REPLY,  /* packets left, and none returned */
+    TUNNEL_CAUSE_BOOTSTRAP, /* the same, with the user's own bootstrap nodes */
+    TUNNEL_CAUSE_DNS,       /* no bootstrap node's name resolves */
+    TUNNEL_CAUSE_NOT_SENT,  /* the kernel refuses our packets */
+    TUNNEL_CAUSE_FEW_NODES, /* too few replies agree on our address */
+    /* Of a call without an answer: both have the same public address. */
+    TUNNEL_CAUSE_SAME_NAT,
+    /* Of a working publication: another computer writes its record too. */
+    TUNNEL_CAUSE_DUPLICATE,
+    TUNNEL_CAUSES
+};
+
 /* "steady", "dht_silent", ...: for logs and JSON. */
 const char *tunnel_router_word(enum tunnel_router router);
 const char *tunnel_failure_word(enum tunnel_failure failure);
+
+/* An untranslated sentence without its period; "" for TUNNEL_CAUSE_NONE. */
+const char *tunnel_cause_text(enum tunnel_cause cause);
 
 struct tunnel_state {
     /* While it is TUNNEL_OK and `stored` is 0, the first try is under way.
@@ -34,6 +53,7 @@ struct tunnel_state {
     enum tunnel_router router;
     unsigned answered; /* nodes, in the last look-up */
     unsigned stored;   /* nodes that hold the record; from 1 on calls work */
+    enum tunnel_cause cause;
 };
 
 enum {

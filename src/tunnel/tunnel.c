@@ -198,6 +198,7 @@ static bool take_call_news(struct tunnel_call *c,
     if (m->type == TUNNEL_MSG_FAILED) {
         result.failure = (enum tunnel_failure)m->failure;
         result.last_seen = m->last_seen;
+        result.cause = (enum tunnel_cause)m->cause;
     } else if (m->type == TUNNEL_MSG_OPENED && fd >= 0) {
         result.failure = TUNNEL_OK;
         result.fd = fd;
@@ -215,7 +216,8 @@ static bool take_publication_news(struct tunnel_publication *p,
     if (m->type == TUNNEL_MSG_STATE) {
         set_state(p, (struct tunnel_state){(enum tunnel_failure)m->failure,
                                            (enum tunnel_router)m->router,
-                                           m->answered, m->stored});
+                                           m->answered, m->stored,
+                                           (enum tunnel_cause)m->cause});
     } else if (m->type == TUNNEL_MSG_ACCEPTED && fd >= 0) {
         carried_add(fd, m->address);
         carried_report(m->address, m->rtt_us, 0);
@@ -325,6 +327,10 @@ static void on_start(void *arg)
     if (t->nodes.count == 0 && t->node_path != NULL) {
         nodefile_read(t->node_path, t->setting, &t->nodes);
     }
+    log_trace(
+        "meet",
+        "starting the DHT helper with the setting '%s' and %u cached nodes",
+        t->setting, t->nodes.count);
     t->started_ms = loop_now_ms(t->loop);
     if (child_start(&t->helper, CHILD_SELF, argv) < 0 ||
         readable_new(t->loop, t->helper.fd, on_readable, t, &t->readable) < 0) {

@@ -84,6 +84,7 @@ struct tunnel_result {
     int fd;
     char address[ADDRESS_TEXT_MAX]; /* with TUNNEL_OK: the real "ip:port" */
     int64_t last_seen; /* the record's time in seconds since 1970, or 0 */
+    enum tunnel_cause cause;
 };
 
 struct tunnel_caller {

@@ -16,11 +16,13 @@
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
+#include <stdio.h>
 
 #include "util/clock.h"
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/mem.h"
+#include "util/log.h"
 
 static int spawn(pid_t *pid, const char *program, const char *const *argv,
                  int input, int output)
@@ -93,6 +95,20 @@ int child_read(struct child *c)
                        MSG_DONTWAIT | MSG_TRUNC);
 
     return got > 0 || (got < 0 && errno == EAGAIN) ? 0 : P2P_ECLOSED;
+}
+
+void child_trace(const char *module, const char *line, size_t length)
+{
+    const char *end = memchr(line, '\n', length);
+    char prefix[48];
+    const size_t size =
+        (size_t)snprintf(prefix, sizeof prefix, "Z debug %.32s: ", module);
+    const char *found;
+
+    end = end != NULL ? end : line + length;
+    found = memmem(line, (size_t)(end - line), prefix, size);
+    line = found != NULL ? found + size : line;
+    log_trace(module, "%.*s", (int)(end - line), line);
 }
 
 int child_end(struct child *c, int ms)

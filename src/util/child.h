@@ -30,6 +30,9 @@ int child_start_with_input(pid_t *pid, const char *const *argv,
 /* Add to `said` what it wrote. P2P_ECLOSED when it has ended, else 0. */
 int child_read(struct child *c);
 
+/* Copy a line of a child's log into our trace, without its time and level. */
+void child_trace(const char *module, const char *line, size_t length);
+
 /* Wait for its end, and kill it after `ms`. Returns its exit status, or
  * P2P_ETIMEDOUT when it did not end by itself. */
 int child_end(struct child *c, int ms);

@@ -14,6 +14,7 @@
 #include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
+#include <ctype.h>
 
 #include "util/clock.h"
 #include "util/err.h"
@@ -165,12 +166,33 @@ static void write_line(enum log_level level, const char *text)
     /* A log that cannot be written is nothing to log about. */
 }
 
+/* Traces go into bug reports. Notices and errors may quote an invitation, a
+ * link or a DHT name, each of which gives access, so those are overwritten. */
+static void mask_secrets(char *text)
+{
+    static const char *const schemes[] = {"p2p:", "http://", "https://"};
+
+    for (size_t i = 0; i < sizeof schemes / sizeof *schemes; i++) {
+        for (char *at = text; (at = strcasestr(at, schemes[i])) != NULL;) {
+            at += strlen(schemes[i]);
+            memset(at, '*', strcspn(at, " '\""));
+        }
+    }
+    for (char *at = text; (at = strcasestr(at, ".dht.invalid")) != NULL; at++) {
+        for (char *c = at; c > text && isalnum((unsigned char)c[-1]); c--) {
+            c[-1] = '*';
+        }
+    }
+}
+
 static void __attribute__((format(printf, 3, 0)))
 log_message(enum log_level level, const char *module, const char *format,
             va_list args)
 {
     void (*hook)(enum log_level, const char *) = atomic_load(&log_hook);
-    bool shown = level == LOG_LEVEL_DEBUG || level <= atomic_load(&log_level);
+    const bool is_trace = level == LOG_LEVEL_DEBUG ||
+                          (trace_words[0] != '\0' && log_is_traced(module));
+    const bool shown = is_trace || level <= atomic_load(&log_level);
     char raw[LOG_TEXT_MAX];
     char text[LOG_LINE_MAX - LOG_TIME_MAX - 16];
     int saved = errno;
@@ -183,6 +205,9 @@ log_message(enum log_level level, const char *module, const char *format,
         return;
     }
     vsnprintf(raw, sizeof(raw), format, args);
+    if (is_trace) {
+        mask_secrets(raw);
+    }
     used = snprintf(text, sizeof(text), "%.32s: ", module);
     text_log_safe(raw, text + used, sizeof(text) - (size_t)used);
     if (shown) {

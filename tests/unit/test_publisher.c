@@ -46,6 +46,9 @@ static struct town {
     int64_t first_wall;
     struct computer founder, friends[FRIENDS];
     struct publisher *publisher;
+    struct computer twin; /* a copy of the founder's profile */
+    struct publisher *twin_publisher;
+    struct tunnel_state twin_state;
     bool is_asleep, is_slow;
     struct tunnel_state state;
     size_t answers, renewals;
@@ -118,8 +121,7 @@ static bool leads_to(const struct path_plan *plan, const struct computer *c)
 
 static void on_state(void *arg, const struct tunnel_state *state)
 {
-    (void)arg;
-    town.state = *state;
+    *(arg == &town.twin ? &town.twin_state : &town.state) = *state;
 }
 
 static void on_call(void *arg, const struct path_plan *plan)
@@ -210,6 +212,13 @@ static bool step(int64_t end)
         publisher_run(town.publisher, &now);
         (void)dht_run(town.founder.client->dht, now.ms);
         end = MIN(end, publisher_due(town.publisher));
+    }
+    if (town.twin_publisher != NULL) {
+        const struct meet_now now = now_of(&town.twin);
+
+        publisher_run(town.twin_publisher, &now);
+        (void)dht_run(town.twin.client->dht, now.ms);
+        end = MIN(end, publisher_due(town.twin_publisher));
     }
     for (struct computer *c = town.friends; c < town.friends + FRIENDS; c++) {
         if (c->caller != NULL) {
@@ -552,6 +561,33 @@ static void silence_is_told_and_ends(void **state)
     assert_gets_in(25 * SECOND);
 }
 
+static void duplicate_is_reported_by_both_while_it_lasts(void **state)
+{
+    static const struct publisher_hooks hooks = {on_state, on_call, renew};
+
+    (void)state;
+    found_at(NOON);
+    town.founder.clock_error = -600;
+    start_publisher(); /* its own earlier record is now a newer one */
+    for (int i = 0; i < 4; i++) {
+        pass(11 * MINUTE);
+        assert_int_equal(town.state.cause, TUNNEL_CAUSE_NONE);
+    }
+    town.twin.client = dhtsim_client(town.sim);
+    town.twin.clock_error = -590;
+    town.twin_publisher =
+        publisher_new(town.twin.client->dht, secret, false, &hooks, &town.twin);
+    for (int i = 0; i < 20; i++) {
+        pass(4 * MINUTE);
+        assert_int_equal(town.state.cause, TUNNEL_CAUSE_DUPLICATE);
+        assert_int_equal(town.twin_state.cause, TUNNEL_CAUSE_DUPLICATE);
+    }
+    publisher_free(town.twin_publisher);
+    town.twin_publisher = NULL;
+    pass(30 * MINUTE);
+    assert_int_equal(town.state.cause, TUNNEL_CAUSE_NONE);
+}
+
 static void nodes_without_items_are_told(void **state)
 {
     (void)state;
@@ -788,6 +824,7 @@ int main(void)
         TEST(new_address_reaches_a_call_under_way),
         TEST(sleep_shows_as_last_seen_and_ends_at_once),
         TEST(silence_is_told_and_ends),
+        TEST(duplicate_is_reported_by_both_while_it_lasts),
         TEST(nodes_without_items_are_told),
         TEST(strict_routers_search_or_fail),
         TEST(replayed_call_gets_no_probe),

@@ -64,11 +64,13 @@ def renamed(alice, bob):
     status, said = on_terminal(alice, 'host rename', '')
     check(status != 0 and 'Members of lab ' in said and '1 open invitation ' in said and
           name_in(alice.do('host')['line']) == old, 'rename lists what it cuts off, and asks')
+    check('recovery' in said, 'the question names the recovery notes')
     known = len(alice.do('history lab'))
     status, said = on_terminal(alice, 'host rename', 'y')
     new = name_in(said)
     check(status == 0 and new not in (None, old), 'it gives a new name')
     check('has a new name' in said and 'Relay' not in said, 'and says so briefly')
+    check('recovery' in said.split('has a new name')[1], 'so does the answer')
     wait_for(lambda: len(bob.do('history lab')) > known, 'bob to be told')
     check(name_in(meetlib.invite(bob)) == new, 'his invitations have it')
     check(passes(alice, bob, 'renamed.bin'), 'a member who is online goes on')
@@ -133,8 +135,8 @@ def main():
 
         home.renumber()
         check(passes(alice, bob, 'moved.bin'), 'a new address needs no command')
-        check("'host rename'" in on_terminal(alice, 'remove_member lab sister')[1],
-              'a removal mentions the name')
+        check('IP address' in on_terminal(alice, 'remove_member lab sister')[1],
+              'a removal says what the former member still sees')
         restored(lab, alice, renamed(alice, bob))
 
         carol = lab.client('carol', dht.options, net.home('carol', 'random'))

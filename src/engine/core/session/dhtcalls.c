@@ -206,19 +206,19 @@ static const char *failure_text(enum tunnel_failure failure)
         return _("Other networks reach it through the DHT, but this p2ptui was "
                  "built without ngtcp2: install one that has it");
     case TUNNEL_DHT_SILENT:
-        return _("The DHT is needed to find it, but does not answer here: your "
-                 "network may block UDP, so try another network");
+        return _("The DHT is needed to find it, but does not answer here");
     case TUNNEL_NO_RECORD:
-        return _("No record of it was found in the DHT: ask its owner to look "
-                 "at 'host', and for a new line");
+        return _("No record of it was found in the DHT: ask its owner to "
+                 "switch the computer on, or for a new invitation if it is on");
     case TUNNEL_BOTH_STRICT:
-        return _("Its router and yours are both strict, and allow no "
+        return _("Its router and yours are both strict (symmetric NAT), and "
+                 "allow no "
                  "connection: try another network, or ask the tracker's owner "
                  "to let a friend host ('host ask')");
     case TUNNEL_NO_ANSWER:
-        return _("It is in the DHT, but did not answer the call: it has just "
-                 "gone off, or a network blocks UDP. Try again, or from "
-                 "another network");
+        return _(
+            "It did not answer the call: ask its owner to switch the computer "
+            "on. If it is on, try again, or from another network");
     default:
         return _("The process that calls it through the DHT has failed: try "
                  "again");
@@ -232,11 +232,13 @@ static void explain(struct callee *t, const struct tunnel_result *result)
 
         snprintf(t->failure, sizeof t->failure,
                  _("It was last seen in the DHT on %s at %s: ask its owner to "
-                   "turn it on"),
+                   "switch the computer on"),
                  when.day, when.hour);
     } else {
         snprintf(t->failure, sizeof t->failure, "%s",
-                 failure_text(result->failure));
+                 result->cause != TUNNEL_CAUSE_NONE
+                     ? _(tunnel_cause_text(result->cause))
+                     : failure_text(result->failure));
     }
 }
 

@@ -200,9 +200,7 @@ static void tell_taken_out(struct errand *e)
     }
     if (groupplace_name(group_roster(e->group), name)) {
         errand_end(e, 0,
-                   _("%s is removed, but can still follow the tracker's "
-                     "address in the DHT. 'host rename' on the tracker's "
-                     "computer ends that."),
+                   _("%s is removed, but can still see the host's IP address."),
                    e->person.name);
     } else {
         errand_done(e);

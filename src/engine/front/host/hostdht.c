@@ -4,6 +4,7 @@
 #include "engine/front/host/hostdht.h"
 
 #include <stdlib.h>
+#include <stdio.h>
 
 #include "engine/core/state/core.h"
 #include "engine/front/command/invitecmd.h"
@@ -30,7 +31,7 @@ static const struct {
     [HOSTDHT_TRYING] = {"trying", NULL},
     [HOSTDHT_PUBLISHED] = {"published", NULL},
     [HOSTDHT_SILENT] = {"dht_silent",
-        N_("BitTorrent's public DHT does not answer here; a firewall may block UDP.")},
+        N_("BitTorrent's public DHT does not answer here.")},
     [HOSTDHT_NOT_STORED] = {"not_stored",
         N_("BitTorrent's public DHT has not stored your address yet. Invite again in a minute.")},
     [HOSTDHT_NOT_SAVED] = {"not_saved",
@@ -52,7 +53,13 @@ struct hostdht hostdht_read(const struct conf *bulletin, const char *setting)
     struct hostdht d = {.state = HOSTDHT_UNASKED,
                         .answered = read_count(bulletin, "dht-answered"),
                         .stored = read_count(bulletin, "dht-stored")};
+    const unsigned cause = read_count(bulletin, "dht-cause");
 
+    if (cause > TUNNEL_CAUSE_NONE && cause < TUNNEL_CAUSES) {
+        d.cause = (enum tunnel_cause)cause;
+        snprintf(d.cause_text, sizeof d.cause_text, "%s.",
+                 _(tunnel_cause_text(d.cause)));
+    }
     if (!tunnel_is_supported()) {
         d.state = HOSTDHT_UNSUPPORTED;
     } else if (text_equal(setting, "off")) {
@@ -77,6 +84,9 @@ const char *hostdht_advice(const struct hostdht *d)
 {
     const char *advice = states[d->state].advice;
 
+    if (d->cause != TUNNEL_CAUSE_NONE) {
+        return d->cause_text;
+    }
     return advice != NULL ? _(advice) : NULL;
 }
 
@@ -114,10 +124,12 @@ static char *cut_off_text(const char *groups, unsigned invitations)
 
     if (groups == NULL) {
         return mem_strdup(
-            _("Earlier lines will work only in your own network."));
+            _("Earlier invitations and recovery notes will work only in your "
+              "own network. Rewrite yours with 'note'."));
     }
     members = mem_printf(_("Members of %s who are offline now will need "
-                           "'tracker add' with your new line."),
+                           "'tracker add' with your new address. Everybody "
+                           "must rewrite their recovery note ('note')."),
                          groups);
     if (invitations == 0) {
         return members;

@@ -8,6 +8,7 @@
 #include <stdbool.h>
 
 #include "tunnel/tunnel.h"
+#include "util/err.h"
 
 struct conf;
 struct core;
@@ -31,7 +32,9 @@ enum hostdht_state {
 struct hostdht {
     enum hostdht_state state;
     enum tunnel_router router;
-    unsigned answered, stored; /* nodes */
+    enum tunnel_cause cause;
+    char cause_text[ERR_TEXT_MAX]; /* a translated sentence, or "" */
+    unsigned answered, stored;     /* nodes */
 };
 
 /* `setting` is that of struct core. */
