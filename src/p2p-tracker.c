@@ -34,6 +34,7 @@
 #include "tracker/statussearch.h"
 #include "tracker/store/dbformat.h"
 #include "tracker/store/keys.h"
+#include "tracker/thirdmember.h"
 #include "tracker/tracker.h"
 #include "tracker/trackerconf.h"
 #include "tunnel/tunnel.h"
@@ -560,7 +561,13 @@ static void tell_manager(const char *text)
 struct tracker_running {
     struct tracker_options *options;
     struct tracker *tracker;
+    struct thirdmember *third; /* or NULL */
 };
+
+static void on_members(void *third, const struct replica_status *s)
+{
+    thirdmember_tick(third, s);
+}
 
 static void reload(void *arg)
 {
@@ -577,6 +584,7 @@ static void reload(void *arg)
         log_set_level(fresh.level);
         yieldgate_enable(fresh.owner_yields);
         tracker_reload(r->tracker, &fresh.setup);
+        thirdmember_reload(r->third);
         log_info("tracker", "configuration reloaded");
     }
     free(fresh.data_dir);
@@ -603,9 +611,10 @@ static void advise_cluster(const struct tracker_options *o, const struct err *e)
     }
 }
 
-static int run_once(struct tracker_options *o, bool *is_again)
+static int run_once(struct tracker_options *o, struct thirdmember **third,
+                    bool *is_again)
 {
-    struct tracker_running r = {o, NULL};
+    struct tracker_running r = {o, NULL, *third};
     struct err e = {0, ""};
     char address[CONTACT_HOST_MAX + 10];
     char http[CONTACT_HOST_MAX + 10];
@@ -624,6 +633,7 @@ static int run_once(struct tracker_options *o, bool *is_again)
         return status;
     }
     tracker_on_reload(r.tracker, reload, &r);
+    tracker_on_members(r.tracker, on_members, r.third);
     tracker_address(r.tracker, address, sizeof(address));
     tracker_http_address(r.tracker, http, sizeof(http));
     save_options(o, address);
@@ -638,6 +648,10 @@ static int run_once(struct tracker_options *o, bool *is_again)
     *is_again = tracker_run(r.tracker);
     tell_manager(*is_again ? "RELOADING=1" : "STOPPING=1");
     listener_keep_local(o->is_confined && *is_again);
+    if (!*is_again) { /* now, because `stop` waits only until tracker_free() */
+        thirdmember_close(*third);
+        *third = NULL;
+    }
     tracker_free(r.tracker);
     return EXIT_SUCCESS;
 }
@@ -645,15 +659,19 @@ static int run_once(struct tracker_options *o, bool *is_again)
 static int run(struct tracker_options *o)
 {
     struct err e = {0, ""};
+    struct thirdmember *third;
     bool is_again = false;
     int status;
 
-    if (o->is_confined && confinement_enter(o->data_dir, o->config, &e) < 0) {
+    if (thirdmember_open(o, &third, &e) < 0 ||
+        (o->is_confined && confinement_enter(o->data_dir, o->config, &e) < 0)) {
+        thirdmember_close(third);
         return fail_to_start(&e);
     }
     do {
-        status = run_once(o, &is_again);
+        status = run_once(o, &third, &is_again);
     } while (status == EXIT_SUCCESS && is_again);
+    thirdmember_close(third);
     return status;
 }
 
@@ -729,6 +747,7 @@ static int stop_service(struct tracker_options *o, struct err *e)
     rv = service_stop(o->data_dir, e);
     if (rv == 0) {
         lastoptions_forget(o->data_dir);
+        thirdmember_stop_if_unused(o->data_dir);
     }
     return rv;
 }
@@ -828,7 +847,7 @@ static int promote(struct tracker_options *o, struct err *e)
         return err_set(e, P2P_ECANCELED,
                        _("nothing was done; 'promote --yes' does it"));
     }
-    rv = operate(o->data_dir, o->order, 1, stdout, e);
+    rv = thirdmember_promote(o->data_dir, e);
     if (rv == 0) {
         fputs(_("Promoted. This tracker now continues alone, and accepts "
                 "changes again.\n"),
@@ -893,10 +912,12 @@ static int give_order(struct tracker_options *o)
 static int prepare_local_member(struct tracker_options *o, struct err *e)
 {
     char *state_dir = trackerconf_default_data_dir();
+    const bool wants_third = !o->is_confined && isatty(STDOUT_FILENO) &&
+                             tcgetpgrp(STDIN_FILENO) == getpgrp();
     const int rv =
         state_dir != NULL
-            ? localcluster_prepare(&o->setup.charter, state_dir, &o->data_dir,
-                                   e)
+            ? localcluster_prepare(&o->setup.charter, state_dir, wants_third,
+                                   &o->data_dir, e)
             : err_set(e, P2P_EINVAL, "%s",
                       _("the key of the cluster needs a place; set HOME"));
 

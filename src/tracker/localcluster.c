@@ -13,6 +13,7 @@
 #include "net/bulletin.h"
 #include "tracker/cluster/charter.h"
 #include "tracker/store/keys.h"
+#include "tracker/thirdmember.h"
 #include "trust/invitation.h"
 #include "util/clock.h"
 #include "util/err.h"
@@ -60,13 +61,28 @@ static int load_or_store(const char *dir, const char *name, char **text,
     return rv;
 }
 
+/* A cluster of two is advised to add a third line. */
+static bool adds_third_line(const struct charter *c, const char *stored)
+{
+    struct charter two = *c;
+    char *list;
+    bool adds;
+
+    two.count = 2;
+    list = charter_list(&two);
+    adds = c->count == 3 && strcmp(list, stored) == 0;
+    free(list);
+    return adds;
+}
+
 static int check_members(const struct charter *c, const char *dir,
                          struct err *e)
 {
     char *given = charter_list(c), *stored = mem_strdup(given);
     int rv = load_or_store(dir, "members", &stored, e);
 
-    if (rv == 0 && strcmp(given, stored) != 0) {
+    if (rv == 0 && strcmp(given, stored) != 0 &&
+        (thirdmember_exists(dir) || !adds_third_line(c, stored))) {
         char *real = realpath(dir, NULL);
         char *word = spelling_escaped(real != NULL ? real : dir);
 
@@ -85,21 +101,27 @@ static int check_members(const struct charter *c, const char *dir,
 }
 
 int localcluster_prepare(struct charter *c, const char *state_dir,
-                         char **data_dir, struct err *e)
+                         bool wants_third, char **data_dir, struct err *e)
 {
     char *dir = mem_join(state_dir, "cluster");
+    char *members = mem_join(dir, "members");
     char *key_dir = mem_join(state_dir, "cluster-key");
     char *key = mem_join(key_dir, "tracker.key");
     char *lock_path = mem_join(key_dir, "lock");
     char pin[2 * CERT_PIN_SIZE + 1];
     int lock, rv;
+    bool is_locked, is_new;
 
     /* Members that start together must agree on one key. */
     (void)fd_make_dirs(key_dir);
     lock = open(lock_path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
-    rv = lock >= 0 && flock(lock, LOCK_EX) == 0
-             ? check_members(c, *data_dir != NULL ? *data_dir : dir, e)
-             : err_set_errno(e, errno, "%s", lock_path);
+    is_locked = lock >= 0 && flock(lock, LOCK_EX) == 0;
+    is_new = is_locked && *data_dir == NULL && access(members, F_OK) != 0;
+    rv = is_locked ? check_members(c, *data_dir != NULL ? *data_dir : dir, e)
+                   : err_set_errno(e, errno, "%s", lock_path);
+    if (rv == 0 && is_new && wants_third && !thirdmember_exists(dir)) {
+        rv = thirdmember_create(dir, c, e);
+    }
     if (*data_dir == NULL) {
         *data_dir = mem_printf("%s/%zu", dir, c->own + 1);
     }
@@ -114,6 +136,7 @@ int localcluster_prepare(struct charter *c, const char *state_dir,
     free(lock_path);
     free(key);
     free(key_dir);
+    free(members);
     free(dir);
     return rv;
 }

@@ -8,6 +8,7 @@
  *                    every release know the names in it, and never share it.
  *   cluster/members  the addresses, to notice a changed file; a member with a
  *                    data directory of its own choice has them there
+ *   cluster/third*   see thirdmember.h
  *   cluster/ID/      the data of each member
  */
 #ifndef P2P_TRACKER_LOCALCLUSTER_H
@@ -22,9 +23,10 @@ struct err;
 bool localcluster_fits(const struct charter *c);
 
 /* Give `c` its secret, and set *data_dir if that is NULL. P2P_EINVAL if the
- * addresses are not those of the stored cluster. */
+ * addresses are not those of the stored cluster. With `wants_third`, a new
+ * cluster of two in the default directory gets a third member. */
 int localcluster_prepare(struct charter *c, const char *state_dir,
-                         char **data_dir, struct err *e);
+                         bool wants_third, char **data_dir, struct err *e);
 
 /* The data directory of the first member that runs, or NULL; free() it. */
 char *localcluster_find(const char *state_dir);

@@ -57,7 +57,7 @@ static void redirect(int to, const char *path, int flags)
     }
 }
 
-static void leave_terminal(const char *data_dir)
+void service_leave_terminal(const char *data_dir)
 {
     setsid();
     if (chdir(data_dir) != 0) {
@@ -82,7 +82,7 @@ static int detach(const char *data_dir, struct err *e)
     if (pid == 0) {
         close(ends[0]);
         starter = ends[1];
-        leave_terminal(data_dir);
+        service_leave_terminal(data_dir);
         return SERVICE_IS_ME;
     }
     fd_close(ends[1]);

@@ -24,6 +24,9 @@ int service_start(const char *data_dir, const char *const *argv,
  * Does nothing in other processes. */
 void service_report(const struct err *e);
 
+/* Detach this process, and send its output to the file "log" in `data_dir`. */
+void service_leave_terminal(const char *data_dir);
+
 /* 0 when none runs any more, however it was started. */
 int service_stop(const char *data_dir, struct err *e);
 

@@ -89,6 +89,9 @@ struct tracker {
     struct err problem; /* the text that /healthz shows */
     void (*on_reload)(void *arg);
     void *reload_arg;
+    void (*on_members)(void *arg, const struct replica_status *s);
+    void *members_arg;
+    size_t member_count; /* at the last tick */
 };
 
 void tracker_setup_init(struct tracker_setup *s)
@@ -322,6 +325,15 @@ static void watch_members(struct tracker *t)
     }
     cluster_status(t->rpc.cluster, &s);
     signpost_set_members(t->signpost, &s.replica);
+    if (s.replica.count == 2 && t->member_count != 2) {
+        log_warn("cluster", "two trackers have no automatic failover. To get "
+                            "it, add a third line to the trackers file, and "
+                            "run that tracker beside the secondary");
+    }
+    t->member_count = s.replica.count;
+    if (t->on_members != NULL && !t->is_stopping) {
+        t->on_members(t->members_arg, &s.replica);
+    }
     /* Right after the start, no member has answered yet. */
     if (t->ticks >= REPLICA_PATIENCE_MS / TICK_MS) {
         outage_log(&t->outage, &s.replica, t->setup.data_dir);
@@ -749,6 +761,14 @@ void tracker_on_reload(struct tracker *t, void (*cb)(void *arg), void *arg)
 {
     t->on_reload = cb;
     t->reload_arg = arg;
+}
+
+void tracker_on_members(struct tracker *t,
+                        void (*cb)(void *arg, const struct replica_status *s),
+                        void *arg)
+{
+    t->on_members = cb;
+    t->members_arg = arg;
 }
 
 void tracker_reload(struct tracker *t, const struct tracker_setup *setup)

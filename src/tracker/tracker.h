@@ -57,6 +57,11 @@ int tracker_new(const struct tracker_setup *setup, struct tracker **out,
 /* Called on SIGHUP, on the loop's thread. */
 void tracker_on_reload(struct tracker *t, void (*cb)(void *arg), void *arg);
 
+/* Called once a second in a cluster, on the loop's thread. */
+void tracker_on_members(struct tracker *t,
+                        void (*cb)(void *arg, const struct replica_status *s),
+                        void *arg);
+
 /* Take what may change while running: HTTP, min_free, sign-up and the limits.
  */
 void tracker_reload(struct tracker *t, const struct tracker_setup *setup);

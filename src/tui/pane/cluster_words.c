@@ -284,6 +284,12 @@ const char *cluster_margin(const struct ui *ui, char out[CLUSTER_TEXT])
     if (!f.replicated) {
         return out;
     }
+    if (f.total == 2) {
+        snprintf(out, CLUSTER_TEXT, "%s",
+                 _("No automatic failover: run a third tracker beside the "
+                   "secondary."));
+        return out;
+    }
     if (f.up < f.needed) {
         then = _("Downloads continue; changes wait.");
     } else if (spare == 0) {
