@@ -227,7 +227,7 @@ struct parts {
     struct attach *attach; /* NULL while a recording plays */
     struct engine *engine; /* when it runs in this process */
     bool has_waited;       /* for an upgrade */
-    atomic_bool has_spawned;
+    atomic_bool has_spawned, owns_engine;
 };
 
 static struct weblisten_settings links_of(const struct settings *s)
@@ -297,9 +297,12 @@ static struct engine_setup engine_setup_of(const struct options *o)
 static int start_engine(void *arg, struct link *link, struct err *e)
 {
     struct parts *p = arg;
+    int rv;
 
     p->engine_setup.link = link;
-    return engine_new(&p->engine_setup, &p->engine, e);
+    rv = engine_new(&p->engine_setup, &p->engine, e);
+    p->owns_engine = rv == 0;
+    return rv;
 }
 
 /* An engine that is starting has the lock, but no socket yet. */
@@ -446,6 +449,11 @@ static char *parse_invitation(const char *text)
     return copy;
 }
 
+static const char *find_local_tracker(void)
+{
+    return localtracker_answers() ? LOCALTRACKER_HOST : NULL;
+}
+
 static int run_plain(const struct parts *p)
 {
     struct options *o = p->options;
@@ -454,6 +462,8 @@ static int run_plain(const struct parts *p)
         .subcommand = p->subcommand,
         .has_no_engine = p->attach == NULL,
         .has_spawned = p->has_spawned,
+        .owns_engine = p->owns_engine,
+        .find_local_tracker = find_local_tracker,
         .commands = o->commands,
         .command_count = o->command_count,
         .log = p->log,

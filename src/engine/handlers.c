@@ -41,6 +41,7 @@
 #include "engine/front/version/versionlocal.h"
 #include "engine/front/version/versionlost.h"
 #include "engine/front/web/weblinkcmd.h"
+#include "engine/groupfinder.h"
 #include "engine/operands.h"
 #include "engine/sync/follow/follows.h"
 #include "engine/sync/mirror/mirrors.h"
@@ -69,6 +70,15 @@ static void do_cancel(struct core *c, const struct command *command)
     }
     is_known = request != command->request && tasks_cancel(c, request);
     core_reply(c, command->request, is_known ? 0 : P2P_ENOENT, NULL);
+}
+
+static void do_my_groups(struct core *c, const struct command *command)
+{
+    if (command->name_as_path != NULL) {
+        groupfinder_run(c, command);
+    } else {
+        grouplist_groups(c, command);
+    }
 }
 
 static void do_setting(struct core *c, const struct command *command)
@@ -120,7 +130,7 @@ static const struct command_row {
     [COMMAND_SET_ROLE] = {groupcmd_set_role, NEEDS_LOGIN},
     [COMMAND_REMOVE_MEMBER] = {groupcmd_remove_member, NEEDS_LOGIN},
     [COMMAND_LIST_GROUPS] = {grouplist_groups, NEEDS_ASKER},
-    [COMMAND_LIST_MY_GROUPS] = {grouplist_groups, NEEDS_ASKER},
+    [COMMAND_LIST_MY_GROUPS] = {do_my_groups, NEEDS_ASKER, TRAIT_NO_ITEM},
     [COMMAND_LIST_REQUESTS] = {grouplist_requests, NEEDS_ASKER},
     [COMMAND_ACCEPT_REQUEST] = {requestcmd_accept, NEEDS_LOGIN},
     [COMMAND_REJECT_REQUEST] = {requestcmd_reject, NEEDS_LOGIN},

@@ -742,6 +742,11 @@ int lineparse_unknown(const char *word, bool is_literal, struct err *e)
                        "and 'unshare' stops uploading it. 'help all' has more "
                        "ways to stop"),
                      safe);
+    } else if (is_literal && spelling_is(word, "start")) {
+        rv = err_set(e, P2P_EUSAGE,
+                     _("there is no command '%s'; to start sharing again, run: "
+                       "p2ptui --background"),
+                     safe);
     } else if (near != NULL) {
         rv = err_set(
             e, P2P_EUSAGE,

@@ -8,6 +8,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "msgq/event.h"
 #include "msgq/rows.h"
 #include "tui/command/action.h"
 #include "tui/setting/options.h"
@@ -16,6 +17,7 @@
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/spelling.h"
+#include "util/text.h"
 #include "util/units.h"
 
 /* Addresses, ports and invitations get the messages of the options. */
@@ -80,7 +82,9 @@ void subcommand_take(struct subcommand *s, int argc, char **argv)
     if (first >= argc || !is_meant_as_command(argv + first)) {
         return;
     }
-    if (options_name_tracker(argc, argv)) {
+    if (options_name_tracker(argc, argv) &&
+        !(strcmp(argv[first], "search") == 0 &&
+          options_are_interactive(argc, argv))) {
         /* With capitals, it is hardly meant as a command. */
         if (action_find_command(argv[first]) != NULL &&
             strpbrk(argv[first], "ABCDEFGHIJKLMNOPQRSTUVWXYZ") == NULL) {
@@ -287,9 +291,8 @@ static int ask_for_group(const struct rows *groups, struct err *e)
     return e->code;
 }
 
-/* The last word of `share` is none of `groups`. */
-static int settle_last_word(struct lineparse *line, const struct rows *groups,
-                            struct err *e)
+/* The last word of `share` is none of the user's groups. */
+static int settle_last_word(struct lineparse *line, struct err *e)
 {
     const char *word = line->command->group;
 
@@ -299,10 +302,104 @@ static int settle_last_word(struct lineparse *line, const struct rows *groups,
                          "PATH GROUP, and is a power of two from 16K to 16M"),
                        word);
     }
-    if (move_last_word(line, subcommand_only_group(groups, NULL), e) < 0) {
+    return move_last_word(line, NULL, e);
+}
+
+/* The query of engine/groupfinder.h. free() *group, which may be NULL. */
+static int find_group(subcommand_call *call, void *arg, const char *name,
+                      const char *path, char **group)
+{
+    struct command *c = command_new(COMMAND_LIST_MY_GROUPS, 0);
+    struct event *reply;
+    int rv;
+
+    c->name = mem_strdup(name);
+    c->name_as_path = mem_strdup(path);
+    reply = call(arg, c);
+    rv = reply->code;
+    *group = mem_strdup(rows_value(&reply->rows, "group"));
+    event_free(reply);
+    return rv;
+}
+
+/* The only group in which all paths of `share` are shared, or NULL; free(). */
+static char *group_of_paths(const struct lineparse *line, subcommand_call *call,
+                            void *arg)
+{
+    char *group, *other;
+
+    (void)find_group(call, arg, NULL, line->command->path, &group);
+    for (size_t i = 0; group != NULL && i < line->path_count; i++) {
+        (void)find_group(call, arg, NULL, line->paths[i], &other);
+        if (!text_equal(group, other)) {
+            mem_set_string(&group, NULL);
+        }
+        free(other);
+    }
+    return group;
+}
+
+/* For `share` and `serve`, whose GROUP follows the paths. */
+static int settle_paths(struct lineparse *line, const struct rows *groups,
+                        subcommand_call *call, void *arg, struct err *e)
+{
+    struct command *c = line->command;
+
+    if (groups->kind != ROWS_GROUPS || subcommand_is_listed(groups, c->group)) {
+        return 0;
+    }
+    if (c->group != NULL && settle_last_word(line, e) < 0) {
         return e->code;
     }
-    return line->command->group == NULL ? ask_for_group(groups, e) : 0;
+    c->group = mem_strdup(subcommand_only_group(groups, NULL));
+    if (c->group == NULL && c->kind == COMMAND_UPLOAD_FILE) {
+        c->group = group_of_paths(line, call, arg);
+    }
+    return c->group == NULL ? ask_for_group(groups, e) : 0;
+}
+
+/* Commands that withdraw or delete need the group; `copies` has reread.h. */
+static bool may_find_group(const struct subcommand *s,
+                           const struct rows *groups)
+{
+    const enum command_kind kind = s->action->kind;
+    const struct command *c = s->line.command;
+
+    return groups->kind == ROWS_GROUPS && kind != COMMAND_UNPUBLISH &&
+           kind != COMMAND_REVERT && kind != COMMAND_COPIES &&
+           (c == NULL || !subcommand_is_listed(groups, c->group));
+}
+
+/* Read the first word as an item. Returns 1 if that has completed `line`. */
+static int settle_item(struct subcommand *s, const struct rows *groups,
+                       subcommand_call *call, void *arg, struct err *e)
+{
+    struct lineparse line;
+    struct command *c;
+
+    if (lineparse_words(s->words, s->count, "GROUP", &line, NULL) < 0) {
+        return 0;
+    }
+    c = line.command;
+    mem_set_string(&c->group, NULL);
+    if (c->name_as_path != NULL &&
+        find_group(call, arg, c->name, c->name_as_path, &c->group) ==
+            P2P_EINVAL) {
+        err_set(e, P2P_EUSAGE, _("%s is in more than one"), c->name);
+        (void)ask_for_group(groups, e);
+        if (s->line.command != NULL) { /* the status of an unknown group */
+            e->code = P2P_ENOENT;
+        }
+    }
+    /* A group's name never means an item of another group. */
+    if (c->group == NULL || (subcommand_is_listed(groups, c->name) &&
+                             !is_same_group(c->name, c->group))) {
+        lineparse_close(&line);
+        return e->code;
+    }
+    lineparse_close(&s->line);
+    s->line = line;
+    return 1;
 }
 
 bool subcommand_next_group(struct subcommand *s)
@@ -331,21 +428,18 @@ static bool begin_all_groups(struct subcommand *s, const struct rows *groups)
 }
 
 int subcommand_settle(struct subcommand *s, const struct rows *groups,
-                      struct err *e)
+                      subcommand_call *call, void *arg, struct err *e)
 {
     struct command *c = s->line.command;
     const char *only =
         subcommand_only_group(groups, c != NULL ? c->group : NULL);
 
-    if (c != NULL && c->group == NULL) { /* its GROUP comes second */
-        c->group = mem_strdup(only);
-        return ask_for_group(groups, e);
-    }
     if (c != NULL && has_group_second(c)) {
-        return groups->kind != ROWS_GROUPS ||
-                       subcommand_is_listed(groups, c->group)
-                   ? 0
-                   : settle_last_word(&s->line, groups, e);
+        return settle_paths(&s->line, groups, call, arg, e);
+    }
+    if (only == NULL && may_find_group(s, groups) &&
+        settle_item(s, groups, call, arg, e) != 0) {
+        return e->code;
     }
     if (c == NULL && only == NULL && begin_all_groups(s, groups)) {
         return 0;

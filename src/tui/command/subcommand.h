@@ -12,6 +12,8 @@
 #include "tui/command/lineparse.h"
 #include "util/err.h"
 
+struct event;
+
 struct subcommand {
     int argc; /* what is left for options_read() */
     char **argv;
@@ -46,10 +48,14 @@ bool subcommand_is_listed(const struct rows *groups, const char *word);
 /* Of ROWS_GROUPS: the user's only group, unless `word` (or NULL) names one. */
 const char *subcommand_only_group(const struct rows *groups, const char *word);
 
-/* Put that group in. P2P_EUSAGE if one is needed and there is no such one, and
- * P2P_ENOENT for a misplaced piece size. `e` must be empty. */
+/* Sends a command to the engine, and returns the reply. Takes `c`. */
+typedef struct event *subcommand_call(void *arg, struct command *c);
+
+/* Put that group in, or else the only one that has the item. P2P_EUSAGE if one
+ * is needed and there is no such one, and P2P_ENOENT for a misplaced piece
+ * size. `e` must be empty. */
 int subcommand_settle(struct subcommand *s, const struct rows *groups,
-                      struct err *e);
+                      subcommand_call *call, void *arg, struct err *e);
 
 /* Make `line` that of the next of `all_groups`. False after the last. */
 bool subcommand_next_group(struct subcommand *s);

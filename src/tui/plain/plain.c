@@ -117,15 +117,23 @@ static bool settle_group(struct plain *p, struct subcommand *s)
 {
     struct err why = {0};
     struct event *e;
+    bool has_failed;
+    int rv = 0;
 
     p->is_guided = true;
     e = plainloop_call(p, command_new(COMMAND_LIST_MY_GROUPS, 0));
+    has_failed =
+        e->code == P2P_ECANCELED || (e->code != 0 && s->line.action == NULL);
+    if (!has_failed && p->limit.phase == TIMELIMIT_RUNNING) {
+        rv = subcommand_settle(s, &e->rows, plainloop_call, p, &why);
+    }
     plainloop_end_questions(p);
-    if (e->code == P2P_ECANCELED || p->limit.phase != TIMELIMIT_RUNNING ||
-        (e->code != 0 && s->line.action == NULL)) {
+    if (has_failed || p->limit.phase != TIMELIMIT_RUNNING) {
         plainloop_fail(p, s->action->command,
                        e->code != 0 ? e->code : P2P_ETIMEDOUT, e->text);
-    } else if (subcommand_settle(s, &e->rows, &why) < 0) {
+    } else if (p->leaving) {
+        plainloop_fail(p, s->action->command, P2P_ECANCELED, _("canceled"));
+    } else if (rv < 0) {
         plainloop_fail(p, s->action->command,
                        why.code == P2P_ENOENT ? why.code : P2P_EUSAGE,
                        why.text);
@@ -184,6 +192,13 @@ static void run_subcommand(struct plain *p, struct subcommand *s)
         }
     }
     plainwrite_text(&p->out, 1, plainanswer_end(&p->sentences));
+    if (p->lists_unserved) {
+        plainwrite_text(
+            &p->out, 1,
+            prose_format(
+                _("p2ptui is not running. To share again: `p2ptui %s`\n"),
+                "--background"));
+    }
 }
 
 static void run_command(struct plain *p, const char *text)

@@ -70,6 +70,50 @@ static void explain_password_field(struct rows *r)
     }
 }
 
+/* The TUI offers such a tracker on its first page. */
+static void name_local_tracker(const struct plain *p, struct event *e)
+{
+    const char *address;
+
+    if (e->code != P2P_ENOTRACKER || !p->is_new || e->text == NULL ||
+        strstr(e->text, "--tracker HOST:PORT") == NULL) {
+        return;
+    }
+    address = p->setup->find_local_tracker();
+    if (address != NULL) {
+        free(e->text);
+        e->text = mem_printf(_("no tracker is known; to use the one on this "
+                               "computer, add --tracker %s"),
+                             address);
+    }
+}
+
+/* An engine that exits with the subcommand shares nothing, so an interactive
+ * list shows its items as stopped. Returns whether there were any. */
+static bool mark_unserved(const struct plain *p, struct rows *r)
+{
+    const enum command_kind kind = p->typed->kind;
+    bool has_any = false;
+
+    if (!p->setup->owns_engine || p->setup->serves || p->setup->quiet ||
+        !plainwrite_is_prose(&p->out, 1) || !isatty(0) ||
+        (kind != COMMAND_LIST && kind != COMMAND_SHOW_DOWNLOADS &&
+         r->kind != ROWS_FILES && r->kind != ROWS_CONTENTS)) {
+        return false;
+    }
+    for (size_t i = 0; i < r->count; i++) {
+        enum transfer_state *state = r->kind == ROWS_TRANSFERS
+                                         ? &r->transfers[i].state
+                                         : &r->files[i].state;
+
+        if (*state == TRANSFER_SHARING) {
+            *state = TRANSFER_STOPPED;
+            has_any = true;
+        }
+    }
+    return has_any;
+}
+
 /* Returns whether it was said in sentences. */
 static bool print_event(struct plain *p, const char *name, struct event *e)
 {
@@ -79,6 +123,7 @@ static bool print_event(struct plain *p, const char *name, struct event *e)
     if (text_equal(name, "open")) {
         opener_run(e);
     }
+    name_local_tracker(p, e);
     plainout_add_hint(e);
     if (e->code != 0 && plainwrite_is_prose(&p->out, 2)) {
         plainanswer_failure(
@@ -404,6 +449,7 @@ static void finish(struct plain *p, struct event *e)
         return;
     }
     if (e->code == 0 && c != NULL) {
+        p->lists_unserved |= mark_unserved(p, &e->rows);
         askpass_done(&p->askpass, c, &e->rows);
         if (c->kind == COMMAND_JOIN) {
             use_group(p, rows_value(&e->rows, "group"));

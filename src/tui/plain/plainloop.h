@@ -54,7 +54,8 @@ struct plain {
     bool ends_engine; /* also one that others use */
     bool runs_on;     /* the engine, after this */
     bool has_warned;  /* that it does not */
-    bool is_calling;  /* the tracker has neither answered nor failed yet */
+    bool lists_unserved; /* a list had items that no running engine shares */
+    bool is_calling;     /* the tracker has neither answered nor failed yet */
     bool stopped;
     bool interrupted; /* by SIGINT: the exit status says so */
     int signals;      /* signalfd */

@@ -21,12 +21,14 @@ struct plain_setup {
     struct subcommand *subcommand; /* then this, parsed; or NULL */
     bool has_no_engine;            /* all commands are `status` */
     bool has_spawned; /* the engine was put into the background for it */
+    bool owns_engine; /* no other was running, so it runs in this process */
     bool reads_input; /* then lines from standard input */
     bool serves;      /* then serve until SIGTERM or SIGINT */
     bool is_new;      /* no account, no tracker: the prompt says how to begin */
     const char *invitation; /* to begin with, or NULL */
     const char *first_dir;  /* for the file that it offers */
     askinvitation_parser *parse_invitation;
+    const char *(*find_local_tracker)(void); /* its address, or NULL */
     bool json;
     bool quiet;                /* no progress and no notices */
     long timeout_s;            /* a command may take so long; 0: for ever */
