@@ -2,9 +2,10 @@
 """One user's shell, on a computer of its own where all default ports are free."""
 import contextlib
 import os
+import signal
 import subprocess
 import tempfile
-from typing import Iterator, List
+from typing import Iterator, List, Optional
 
 from clientlib import BUILD, DEADLINE, check, end_engines, wait_for
 from netlab import Net
@@ -13,12 +14,13 @@ from netlab import Net
 class Job:
     """A command that keeps running."""
 
-    def __init__(self, user: 'User', line: str) -> None:
+    def __init__(self, user: 'User', line: str, stdin: int = subprocess.DEVNULL,
+                 stdout: Optional[int] = None) -> None:
         self.log = user.path('job-%d' % len(user.jobs))
         with open(self.log, 'w') as log:
             self.process = subprocess.Popen(
                 'exec ' + line, shell=True, cwd=user.home, env=user.environment,
-                stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+                stdin=stdin, stdout=stdout or log, stderr=log)
 
     def text(self) -> str:
         with open(self.log) as log:
@@ -27,6 +29,10 @@ class Job:
     def says(self, text: str) -> None:
         wait_for(lambda: text in self.text() or self.process.poll() is not None, text)
         check(text in self.text(), text)
+
+    def interrupt(self) -> None:
+        self.process.send_signal(signal.SIGINT)
+        self.process.wait(DEADLINE)
 
     def kill(self) -> None:
         self.process.kill()
@@ -65,8 +71,15 @@ class User:
     def until(self, line: str, text: str) -> None:
         wait_for(lambda: text in self.attempt(line).stdout, '%s to say %s' % (line, text))
 
-    def start(self, line: str) -> Job:
-        self.jobs.append(Job(self, line))
+    def start(self, line: str, stdin: int = subprocess.DEVNULL) -> Job:
+        self.jobs.append(Job(self, line, stdin))
+        return self.jobs[-1]
+
+    def start_on_terminal(self, line: str) -> Job:
+        """Only standard error goes to the job's log. The terminal stays open until we exit."""
+        _, terminal = os.openpty()
+        self.jobs.append(Job(self, 'setsid --ctty ' + line, terminal, terminal))
+        os.close(terminal)
         return self.jobs[-1]
 
     def end_all(self) -> None:
