@@ -203,7 +203,9 @@ class Router(Host):
             net.join(self, 'wan0')
         else:
             behind.connect(self, 'wan0')
-        self.ip('link', 'add', 'lan0', 'type', 'bridge')
+        # By default a bridge takes the lowest MAC address of its ports. A new computer would
+        # then cut the others off until their ARP entries expire.
+        self.ip('link', 'add', 'lan0', 'address', '02:00:00:00:00:%02x' % number, 'type', 'bridge')
         self.ip('link', 'set', 'lan0', 'up')
         self.ip('addr', 'add', self.block + '1/24', 'dev', 'lan0')
         self.ip('-6', 'addr', 'add', '2001:db8:%d::1/64' % number, 'dev', 'lan0', 'nodad')
