@@ -18,6 +18,9 @@ enum ipscope ipscope_v4(const uint8_t ip[4])
     if (ip[0] == 169 && ip[1] == 254) {
         return IPSCOPE_LINK;
     }
+    if (ip[0] == 192 && ip[1] == 0 && ip[2] == 0 && ip[3] < 8) {
+        return IPSCOPE_HOME; /* DS-Lite and 464XLAT (RFC 7335) */
+    }
     return ip[0] == 10 || (ip[0] == 172 && (ip[1] & 0xf0) == 16) ||
                    (ip[0] == 192 && ip[1] == 168) ||
                    (ip[0] == 100 && (ip[1] & 0xc0) == 64)
