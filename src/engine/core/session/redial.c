@@ -7,7 +7,7 @@
 
 #include "tunnel/tunnel.h"
 
-enum { RECORD_TRIES = 2 };
+enum { RECORD_TRIES = 2, OFFLINE_REST_MS = 45000 };
 
 void redial_rest(struct redial *r, const struct redial_pace *pace,
                  unsigned others, int64_t now_ms)
@@ -38,6 +38,19 @@ bool redial_count(struct redial *r, const struct tunnel_result *result)
         r->record_tries = 1;
     }
     return true;
+}
+
+void redial_limit_offline(struct redial *r, const struct tunnel_result *result,
+                          int64_t now_ms)
+{
+    const bool is_offline = result->failure == TUNNEL_DHT_SILENT;
+
+    if (is_offline) {
+        r->rest_until_ms = MIN(r->rest_until_ms, now_ms + OFFLINE_REST_MS);
+    } else if (r->was_offline) {
+        r->failing_ms = r->rest_until_ms = now_ms;
+    }
+    r->was_offline = is_offline;
 }
 
 void redial_renew(struct redial *r)

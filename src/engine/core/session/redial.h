@@ -25,6 +25,7 @@ struct redial_pace {
 /* All zero: nothing has failed. */
 struct redial {
     bool has_failed;
+    bool was_offline; /* in the last attempt */
     int64_t failing_ms, rest_until_ms;
     int64_t record_time; /* of the record that was tried last; 0: none found */
     unsigned record_tries;
@@ -38,6 +39,11 @@ void redial_rest(struct redial *r, const struct redial_pace *pace,
 /* Count a failed attempt against its record. False if it only found that there
  * is no newer one, so that the earlier failure still holds. */
 bool redial_count(struct redial *r, const struct tunnel_result *result);
+
+/* After redial_rest(). An attempt that did not reach the DHT cost nobody
+ * anything, so its rest is short. Once one does, the rests begin anew. */
+void redial_limit_offline(struct redial *r, const struct tunnel_result *result,
+                          int64_t now_ms);
 
 /* The same record may work now: try it once more. */
 void redial_renew(struct redial *r);

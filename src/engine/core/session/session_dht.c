@@ -154,6 +154,17 @@ void session_dht_restart(struct session *s, const char *pin)
     session_dht_look(s);
 }
 
+void session_dht_resume(struct session *s)
+{
+    session_retry(s);
+    session_dht_hurry(s, true);
+}
+
+const char *session_dht_name(const struct session *s, const char *pin)
+{
+    return dhtcalls_is_retired(s->dht, pin) ? NULL : dhtcalls_name(s->dht, pin);
+}
+
 const char *session_dht_step(const struct session *s, const char *pin)
 {
     return dhtcalls_step(s->dht, pin);
@@ -179,8 +190,7 @@ const char *session_dht_name_at(const struct session *s, const char *far_end)
 
 bool session_dht_is_allowed(const struct session *s, const char *pin)
 {
-    return dhtcalls_is_on(s->dht) && dhtcalls_name(s->dht, pin) != NULL &&
-           !dhtcalls_is_retired(s->dht, pin);
+    return dhtcalls_is_on(s->dht) && session_dht_name(s, pin) != NULL;
 }
 
 struct tunnel *session_dht_use_tunnel(struct session *s, const char *pin)

@@ -339,6 +339,14 @@ void lan_moved(struct lan *l)
     }
 }
 
+void lan_set_tracker_published(struct lan *l, bool is_published)
+{
+    if (l != NULL && is_published != l->is_tracker_published) {
+        l->is_tracker_published = is_published;
+        timer_start(l->review, 0);
+    }
+}
+
 bool lan_is_on(const struct lan *l)
 {
     return l != NULL && l->discovery != NULL;

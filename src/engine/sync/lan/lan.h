@@ -48,6 +48,9 @@ void lan_moved(struct lan *l);
 void lan_item_changed(struct lan *l, const uint8_t hash[32]);
 void lan_set_router(struct lan *l, const struct portmap_state *router);
 
+/* Whether the DHT has the address of the tracker on this computer. */
+void lan_set_tracker_published(struct lan *l, bool is_published);
+
 /* Is the tracker of some group away? */
 bool lan_stands_in(const struct lan *l);
 

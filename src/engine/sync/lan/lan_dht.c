@@ -55,7 +55,7 @@ struct dht_callee {
  *   UNKNOWN --> AWAITED --> ABSENT <--> PRESENT <-- RETURNED
  *
  * Phases may be skipped. A tracker on this computer becomes PRESENT by way of
- * RETURNED. */
+ * RETURNED, and passes that again when an outage of the DHT ends. */
 enum tracker_phase {
     PHASE_UNKNOWN, /* after the start, or waking */
     PHASE_AWAITED, /* by a command: members are called once */
@@ -68,8 +68,9 @@ struct dht_group {
     enum tracker_phase phase;
     int64_t since_ms; /* of that phase's calls; it may lie ahead */
     bool had_tracker;
-    bool has_calls;   /* under way, or about to begin */
-    bool has_unasked; /* computers that have not had their first call */
+    bool was_published; /* our own tracker, at the last review */
+    bool has_calls;     /* under way, or about to begin */
+    bool has_unasked;   /* computers that have not had their first call */
 };
 
 struct lan_dht {
@@ -127,6 +128,7 @@ static void on_published(void *arg)
     if (d->is_offline && state->failure == TUNNEL_OK) {
         map_free(d->callees, callee_free);
         d->callees = map_new();
+        session_dht_resume(d->lan->core->session);
         timer_start(d->lan->review, 0);
     }
     d->is_offline = state->failure != TUNNEL_OK;
@@ -309,7 +311,10 @@ static void follow_tracker(const struct lan_dht *d, const struct group *g,
                            struct dht_group *s)
 {
     const struct core *c = d->lan->core;
+    const bool is_published = d->lan->is_tracker_published;
+    const bool is_back = is_published && !s->was_published;
 
+    s->was_published = is_published;
     if (!route_is_open(c, group_name(g))) {
         if (s->phase != PHASE_ABSENT &&
             !route_is_connecting(c, group_name(g))) {
@@ -317,12 +322,12 @@ static void follow_tracker(const struct lan_dht *d, const struct group *g,
         }
         return;
     }
-    if ((!s->had_tracker || s->phase == PHASE_ABSENT) &&
+    if ((is_back || !s->had_tracker || s->phase == PHASE_ABSENT) &&
         session_dht_is_own(c->session, group_pin(g)) &&
         membernames_count(c, g) > 0) {
-        enter(d, s, PHASE_RETURNED, RETURN_MS);
+        enter(d, s, PHASE_RETURNED, is_back ? BREAK_MS : RETURN_MS);
     } else if (s->phase != PHASE_RETURNED || !s->has_unasked ||
-               d->lan->router.port != 0) {
+               (d->lan->router.port != 0 && !is_published)) {
         s->phase = PHASE_PRESENT; /* an open router needs no DHT */
     }
     s->had_tracker = true;

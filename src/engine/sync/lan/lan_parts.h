@@ -76,6 +76,7 @@ struct lan {
     struct timer *look;
     const struct lan_copy_ops *copy_ops;
     struct lan_dht *dht;
+    bool is_tracker_published;
     /* Beacons: */
     bool uses_beacons;
     struct discovery *discovery; /* NULL: in no LAN, or no use for it */
