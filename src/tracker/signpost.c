@@ -19,6 +19,7 @@
 #include "tracker/cluster/replica.h"
 #include "tracker/dhtname.h"
 #include "trust/invitation.h"
+#include "tunnel/name.h"
 #include "util/err.h"
 #include "util/hex.h"
 #include "util/log.h"
@@ -167,18 +168,20 @@ static const char *gather(const struct signpost *s,
     return "computer";
 }
 
-/* Returns who can come with the help of the DHT. A name that has worked stays
+/* Returns who can come with the help of the DHT. A name stays
  * in the line while the router is open: members need it when that closes. */
 static const char *add_name(struct signpost *s, const char *reach,
                             struct invitation *i)
 {
     const bool is_named = s->setup.address.host[0] != '\0';
+    const bool has_use = !is_named && strcmp(reach, "computer") != 0;
+    const bool is_closed = strcmp(reach, "home") == 0 &&
+                           portmap_state(s->portmap)->result != PORTMAP_ASKING;
 
-    dhtname_set_needed(s->name,
-                       !is_named && strcmp(reach, "home") == 0 &&
-                           portmap_state(s->portmap)->result != PORTMAP_ASKING);
-    if (!is_named && dhtname_get(s->name)[0] != '\0' &&
-        strcmp(reach, "computer") != 0) {
+    dhtname_set_needed(
+        s->name,
+        has_use && (is_closed || tunnel_setting_is_always(s->setup.dht)));
+    if (has_use && dhtname_get(s->name)[0] != '\0') {
         invitation_add_name(i, dhtname_get(s->name));
     }
     return dhtname_is_published(s->name) ? "everywhere" : reach;
@@ -194,6 +197,7 @@ static void post(void *arg)
     char line[INVITATION_MAX], address[CONTACT_HOST_MAX + 10],
         text[BULLETIN_MAX];
     const char *reach;
+    bool is_direct = false;
 
     find_own(&s->setup.listen, &own);
     reach = gather(s, &own, &i);
@@ -202,6 +206,7 @@ static void post(void *arg)
     }
     if (s->setup.address.host[0] == '\0') {
         add(&i, own.v6); /* for friends who have no IPv4 */
+        is_direct = strcmp(reach, "everywhere") == 0;
     }
     reach = add_name(s, reach, &i);
     hex_decode(s->setup.pin, local.pin, sizeof local.pin);
@@ -213,10 +218,10 @@ static void post(void *arg)
     }
     contact_format(&local, address, sizeof address);
     snprintf(text, sizeof text,
-             "line = %s\nlocal = %s,sha256:%s\nrouter = %s\nreach = %s\ninside "
-             "= %s\n",
+             "line = %s\nlocal = %s,sha256:%s\nrouter = %s\nreach = %s\n"
+             "inside = %s\ndirect = %s\n",
              line, address, s->setup.pin, portmap_word(router), reach,
-             own.v4.host);
+             own.v4.host, is_direct ? "yes" : "no");
     snprintf(text + strlen(text), sizeof text - strlen(text),
              "relay = %llu\nrelay-links = %u\nrelay-for = %s\nconfined = %s\n",
              (unsigned long long)s->relay.rate, s->relay.links,

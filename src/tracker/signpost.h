@@ -7,6 +7,7 @@
  *   local    HOST:PORT,sha256:PIN for programs on this computer
  *   router   a word of net/portmap.h
  *   reach    who can come: everywhere, home or computer
+ *   direct   yes: it has found a mapped port or a public address by itself
  *   inside   the address of this computer in the router's network
  *   relay, relay-links   bytes a second that it may relay; connections now
  *   relay-for            whose groups: owner or all
@@ -34,7 +35,7 @@ struct signpost_setup {
     struct contact listen;      /* as it is bound */
     struct contact address; /* as the operator names it; host "": he does not */
     bool asks_router;
-    const char *dht;           /* on, off, or the DHT's first nodes */
+    const char *dht;           /* the setting, see tunnel/name.h */
     listener_accept_cb accept; /* for those who come through the DHT */
     void *accept_arg;
 };

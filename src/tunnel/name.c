@@ -69,11 +69,25 @@ void tunnel_secret(const char *name, const uint8_t half_pin[TUNNEL_HALF_PIN],
     mem_wipe(both, sizeof both);
 }
 
+/* What follows a first word "always"; `value` itself if there is none. */
+static const char *skip_always(const char *value)
+{
+    const size_t length = strcspn(value, ", ");
+    char *word = mem_strndup(value, length);
+
+    if (spelling_is(word, "always")) {
+        value += length + strspn(value + length, ", ");
+    }
+    free(word);
+    return value;
+}
+
 size_t tunnel_setting_nodes(const char *value,
                             struct contact out[TUNNEL_FIRST_NODES_MAX])
 {
     size_t count = 0;
 
+    value = skip_always(value);
     for (value += strspn(value, ", "); *value != '\0';
          value += strspn(value, ", ")) {
         char *node = mem_strndup(value, strcspn(value, ", "));
@@ -96,7 +110,7 @@ int tunnel_setting_check(const char *value, struct err *e)
         return 0;
     }
     return err_set(e, P2P_EINVAL,
-                   "must be on, off, or up to %d nodes such as "
+                   "must be on, off, always, or up to %d nodes such as "
                    "HOST:PORT,HOST:PORT",
                    TUNNEL_FIRST_NODES_MAX);
 }
@@ -105,6 +119,13 @@ bool tunnel_setting_is_on(const char *value)
 {
     struct contact nodes[TUNNEL_FIRST_NODES_MAX];
 
-    return value != NULL && (spelling_switch(value) == 1 ||
-                             tunnel_setting_nodes(value, nodes) > 0);
+    return value != NULL &&
+           (spelling_switch(value) == 1 ||
+            (value[0] != '\0' && skip_always(value)[0] == '\0') ||
+            tunnel_setting_nodes(value, nodes) > 0);
+}
+
+bool tunnel_setting_is_always(const char *value)
+{
+    return tunnel_setting_is_on(value) && skip_always(value) != value;
 }

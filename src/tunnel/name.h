@@ -23,15 +23,16 @@ void tunnel_name_from(const uint8_t bytes[TUNNEL_LETTERS],
 /* Is this host, without a port, a well-formed name? Case does not matter. */
 bool tunnel_is_name(const char *host);
 
-/* The setting "on", "off" or "HOST:PORT,...". */
+/* The setting "on", "off", "HOST:PORT,..." or "always[,HOST:PORT...]". */
 
 enum { TUNNEL_FIRST_NODES_MAX = 16 };
 
 /* 0, or P2P_EINVAL with the reason in `e`, which may be NULL. */
 int tunnel_setting_check(const char *value, struct err *e);
 
-/* For "on" and for a list. False for NULL, "" and a value that is not valid. */
+/* False for "off", NULL, "" and a value that is not valid. */
 bool tunnel_setting_is_on(const char *value);
+bool tunnel_setting_is_always(const char *value); /* NULL is allowed */
 
 enum { TUNNEL_SECRET_SIZE = 32 };
 

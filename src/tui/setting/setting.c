@@ -172,10 +172,11 @@ static int check_list(const char *text, struct err *e)
     return rv;
 }
 
-/* A switch, or the DHT's first nodes. */
+/* A switch, or "always" and bootstrap nodes, each of which is optional. */
 static int check_dht(const char *text, struct err *e)
 {
     unsigned count = 0;
+    const char *const first = text;
     bool is_valid = true;
     struct contact c;
 
@@ -185,16 +186,19 @@ static int check_dht(const char *text, struct err *e)
     do {
         char *node = mem_strndup(text, strcspn(text, ","));
 
-        is_valid = contact_parse(node, &c, NULL) == 0 && !c.has_pin &&
-                   ++count <= SETTING_DHT_NODES_MAX;
+        is_valid = (text == first && spelling_is(node, "always")) ||
+                   (contact_parse(node, &c, NULL) == 0 && !c.has_pin &&
+                    ++count <= SETTING_DHT_NODES_MAX);
         text += strlen(node);
         free(node);
     } while (is_valid && *text++ == ',');
-    return is_valid ? 0
-                    : err_set(e, P2P_EUSAGE,
-                              _("net.dht is on, off, or up to %d nodes such as "
-                                "HOST:PORT,HOST:PORT"),
-                              SETTING_DHT_NODES_MAX);
+    return is_valid
+               ? 0
+               : err_set(
+                     e, P2P_EUSAGE,
+                     _("net.dht is on, off, always, or up to %d nodes such as "
+                       "HOST:PORT,HOST:PORT"),
+                     SETTING_DHT_NODES_MAX);
 }
 
 static bool is_printable(const char *text)

@@ -243,7 +243,8 @@ void hostcmd_tell_group(struct hostcmd *h, struct group *g)
     /* Members who know the name find a closed home at any address. */
     if (before != NULL && !text_equal(before, order.argument[1]) &&
         n->reach != HOSTNEWS_VPN &&
-        (is_new_name || n->dht.state != HOSTDHT_PUBLISHED)) {
+        (is_new_name || (n->dht.state != HOSTDHT_PUBLISHED &&
+                         n->dht.state != HOSTDHT_TRYING))) {
         warn_of_change(h, n);
     }
     act_start(g, &order, NULL, NULL); /* unless it says so already */
@@ -320,13 +321,16 @@ void hostcmd_recovery_push(struct hostcmd *h, const char *pin,
 static void on_news(void *arg)
 {
     struct hostcmd *h = arg;
+    const struct hostnews *n = hosting_early_news(h->hosting);
     struct hostjob *j;
     struct group *g;
     size_t cursor = 0;
 
-    if (hosting_early_news(h->hosting) != NULL) {
-        hostport_follow(h->core, &hosting_early_news(h->hosting)->local);
+    if (n != NULL) {
+        hostport_follow(h->core, &n->local);
     }
+    lan_set_tracker_published(h->core->lan,
+                              n != NULL && n->dht.state == HOSTDHT_PUBLISHED);
     report_running(h);
     for (j = tasks_next(h->core, &host_task, NULL); j != NULL;
          j = tasks_next(h->core, &host_task, &j->task)) {
@@ -451,6 +455,7 @@ void hostcmd_start(struct core *c, const struct command *command)
     const struct hostfiles_wish wish = {
         .address = command->text,
         .may_move = true,
+        .agrees_to_always = command_has(command, COMMAND_OPTION_DHT_ALWAYS),
         .agrees_to_dht =
             is_by_hand(c, command) &&
             (command->text == NULL || text_equal(command->text, "auto"))};
@@ -716,7 +721,7 @@ static void decline(struct hostjob *j)
 static bool can_host(const struct hostnews *n)
 {
     return n != NULL && n->reach >= HOSTNEWS_VPN &&
-           !(n->dht.state == HOSTDHT_PUBLISHED &&
+           !(hostnews_relies_on_dht(n) &&
              n->dht.router == TUNNEL_ROUTER_STRICT);
 }
 
@@ -781,7 +786,7 @@ bool hostcmd_is_cut_off(const struct hostcmd *h)
 {
     const struct hostnews *n = hosting_news(h->hosting);
 
-    return n != NULL &&
+    return n != NULL && !n->is_direct &&
            (n->reach == HOSTNEWS_COMPUTER || n->dht.state >= HOSTDHT_SILENT) &&
            hostfiles_has_name(h->core);
 }

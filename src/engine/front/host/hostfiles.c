@@ -43,6 +43,8 @@ enum { HOSTFILES_WAIT_MS = 15000 };
 /* The user's consent. As a line of the file it is in each backup, and outlasts
  * a run with net.dht = off. */
 #define DHT_NOTE "# While this line is here, an unset net.dht allows the DHT."
+#define ALWAYS_NOTE \
+    "# While this line is here, net.dht is \"always\" unless it is off."
 
 static const char first_config[] =
     "# The tracker that p2ptui starts; p2p-tracker(8) explains the keys.\n"
@@ -161,25 +163,39 @@ static void raise_quotas(char **text)
     free(old);
 }
 
+/* Store the consent if it is given now. Returns whether the file has it. */
+static bool keep_consent(char **text, const char *note, bool is_given)
+{
+    char *before = *text;
+
+    if (is_given && strstr(before, note) == NULL) {
+        *text = mem_printf("%s\n%s", note, before);
+        free(before);
+    }
+    return strstr(*text, note) != NULL;
+}
+
 /* Off is the tracker's default, so the file of an earlier release stays. */
-static void set_dht(const struct core *c, char **text, bool agrees)
+static void set_dht(const struct core *c, char **text,
+                    const struct hostfiles_wish *wish)
 {
     const char *value = c->dht;
+    char *always = NULL;
 
     if (!tunnel_is_supported() || text_equal(value, "off")) {
         set(text, "dht", NULL);
         return;
     }
-    if (agrees && strstr(*text, DHT_NOTE) == NULL) {
-        char *before = *text;
-
-        *text = mem_printf(DHT_NOTE "\n%s", before);
-        free(before);
-    }
-    if (value == NULL && strstr(*text, DHT_NOTE) != NULL) {
+    if (keep_consent(text, DHT_NOTE, wish->agrees_to_dht) && value == NULL) {
         value = "on";
     }
+    if (keep_consent(text, ALWAYS_NOTE, wish->agrees_to_always) &&
+        value != NULL && !tunnel_setting_is_always(value)) {
+        always = mem_printf("always,%s", value);
+        value = text_equal(value, "on") ? "always" : always;
+    }
     set(text, "dht", value);
+    free(always);
 }
 
 /* On is the tracker's default. */
@@ -206,7 +222,7 @@ static int configure(const struct core *c, const char *dir, const char *path,
     raise_quotas(&text);
     set(&text, "router", c->asks_router ? "on" : "off");
     set(&text, "owner-yield", yield_value(yieldgate_is_enabled()));
-    set_dht(c, &text, wish->agrees_to_dht);
+    set_dht(c, &text, wish);
     if (has_only(text, "relay", NULL) && has_only(text, "owner-relay", NULL)) {
         set(&text, "owner-relay", HOSTFILES_RELAY);
     }

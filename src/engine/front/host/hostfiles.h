@@ -36,7 +36,7 @@ struct hostfiles_wish {
     const char *address;
     bool may_move; /* hostport_choose_again() applies, which can block */
     /* The user is told of the DHT. The configuration remembers that. */
-    bool agrees_to_dht;
+    bool agrees_to_dht, agrees_to_always;
 };
 
 /* Begin its start, a new one if its configuration had to change. */

@@ -65,7 +65,7 @@ void hostfriend_ask(struct core *c, const struct command *command,
 void hostfriend_reply(const struct hostnews *n,
                       const struct invitation *request, struct rows *rows)
 {
-    const bool is_by_name = n->dht.state == HOSTDHT_PUBLISHED;
+    const bool is_by_name = hostnews_relies_on_dht(n);
     struct invitation here = *request;
     char line[INVITATION_MAX];
 

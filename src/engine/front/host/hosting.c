@@ -72,8 +72,9 @@ void hosting_await(const struct hosting *h)
 
 bool hosting_is_asking(const struct hosting *h)
 {
-    return h->fd >= 0 && (h->news.router == PORTMAP_ASKING ||
-                          h->news.dht.state == HOSTDHT_TRYING);
+    return h->fd >= 0 &&
+           (h->news.router == PORTMAP_ASKING ||
+            (h->news.dht.state == HOSTDHT_TRYING && !h->news.is_direct));
 }
 
 const struct hostnews *hosting_news(const struct hosting *h)

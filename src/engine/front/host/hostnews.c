@@ -62,6 +62,7 @@ bool hostnews_read(const char *text, const char *dht, struct hostnews *out)
         }
     }
     snprintf(out->inside, sizeof out->inside, "%s", get(c, "inside"));
+    out->is_direct = strcmp(get(c, "direct"), "yes") == 0;
     out->dht = hostdht_read(c, dht);
     out->relay = strtoull(get(c, "relay"), NULL, 10);
     out->relay_links = (unsigned)strtoul(get(c, "relay-links"), NULL, 10);
@@ -83,6 +84,11 @@ const char *hostnews_name(const struct hostnews *n)
     const char *last = n->line.trackers[n->line.tracker_count - 1].host;
 
     return tunnel_is_name(last) ? last : NULL;
+}
+
+bool hostnews_relies_on_dht(const struct hostnews *n)
+{
+    return n->dht.state == HOSTDHT_PUBLISHED && !n->is_direct;
 }
 
 /* The public IPv6 address in the line, or NULL. */
@@ -113,7 +119,7 @@ static char *news_of(const struct hostnews *n)
             _("People in your own network or in your VPN (%s) can join."),
             best->host);
     }
-    if (n->dht.state == HOSTDHT_PUBLISHED) {
+    if (hostnews_relies_on_dht(n)) {
         return mem_strdup(
             n->dht.router == TUNNEL_ROUTER_STRICT
                 ? _("Friends can join, unless their router is as strict as "
@@ -251,7 +257,11 @@ void hostnews_add_reach(const struct hostnews *n, const char *dir,
                         struct rows *rows)
 {
     core_add_field(rows, "reach", _("Reach"), reaches[n->reach]);
-    if (n->reach == HOSTNEWS_HOME) {
+    if (n->reach == HOSTNEWS_HOME && hostnews_name(n) != NULL) {
+        core_add_field(
+            rows, "limit", _("Limit"),
+            _("This invitation works only in your own network, for now."));
+    } else if (n->reach == HOSTNEWS_HOME) {
         core_add_field(
             rows, "limit", _("Limit"),
             ipv6_of(n) == NULL
@@ -305,6 +315,18 @@ static void add_confinement(const struct hostnews *n, struct rows *rows)
     }
 }
 
+static void suggest_always(const struct hostnews *n, struct rows *rows)
+{
+    if (n->is_direct &&
+        (n->dht.state == HOSTDHT_UNUSED || n->dht.state == HOSTDHT_UNASKED)) {
+        core_add_field(
+            rows, "tip", _("Tip"),
+            _("A firewall or a new IP address can cut friends off. To let them "
+              "find you through BitTorrent's public DHT too, use 'set net.dht "
+              "always', then 'quit' and start again."));
+    }
+}
+
 void hostnews_describe_renamed(const struct hostnews *n, struct rows *rows)
 {
     char *news = mem_strdup(_("Your tracker has a new name."));
@@ -336,9 +358,8 @@ void hostnews_describe(const struct hostnews *n, const char *dir,
         core_add_field(rows, "line", _("Its line"), text);
         /* Friends elsewhere use the name in the DHT, not these addresses. */
         hostnews_add_addresses(n,
-                               n->dht.state == HOSTDHT_PUBLISHED
-                                   ? _("In your network")
-                                   : _("For friends"),
+                               hostnews_relies_on_dht(n) ? _("In your network")
+                                                         : _("For friends"),
                                rows);
         contact_format(&n->local, text, sizeof text);
         core_add_field(rows, "tracker", _("For you"), text);
@@ -346,6 +367,7 @@ void hostnews_describe(const struct hostnews *n, const char *dir,
         core_add_field(rows, "router", _("Router"), portmap_word(n->router));
         hostdht_add_state(&n->dht, rows);
         hostdht_add_figures(&n->dht, rows);
+        suggest_always(n, rows);
         add(rows, "relay", _("Relay"), hostnews_relay(n));
         core_add_number(rows, "relay_rate", _("Relay limit"), n->relay);
         core_add_number(rows, "relay_links", _("Relayed now"), n->relay_links);

@@ -28,6 +28,7 @@ struct hostnews {
     struct contact local;   /* for us, with the whole pin */
     enum portmap_result router;
     enum hostnews_reach reach;
+    bool is_direct; /* by a mapped port or a public address that it found */
     struct hostdht dht;
     uint64_t relay; /* bytes a second at most; 0: it does not relay */
     unsigned relay_links;
@@ -43,6 +44,9 @@ bool hostnews_read(const char *text, const char *dht, struct hostnews *out);
 
 /* The name in its line for the DHT, or NULL. */
 const char *hostnews_name(const struct hostnews *n);
+
+/* Whether friends elsewhere come through the DHT, and have no other route. */
+bool hostnews_relies_on_dht(const struct hostnews *n);
 
 /* A sentence about its relay; free() it. */
 char *hostnews_relay(const struct hostnews *n);
