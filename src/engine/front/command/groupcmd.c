@@ -26,6 +26,7 @@
 #include "util/hex.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/text.h"
 #include "wire/jsonrpc.h"
 
 enum {
@@ -63,6 +64,25 @@ static int sign_first_entry(struct errand *e, struct err *err)
                                e->history, err);
 }
 
+/* The user may not know that the group depends on a friend's computer. */
+static void tell_host(struct errand *e)
+{
+    const struct core *c = e->task.core;
+
+    for (size_t n = 0; n < session_count(c->session); n++) {
+        const struct uplink *u = session_uplink(c->session, n);
+
+        if (text_equal(uplink_known_pin(u), e->pin) &&
+            uplink_owner(u) != NULL &&
+            !text_equal(uplink_owner(u), profile_user(c->profile))) {
+            errand_end(e, 0, _("%s's computer hosts %s."), uplink_owner(u),
+                       e->name);
+            return;
+        }
+    }
+    errand_done(e);
+}
+
 static void keep_new_group(struct errand *e)
 {
     if (!errand_adopt(e)) {
@@ -71,7 +91,7 @@ static void keep_new_group(struct errand *e)
     if (e->task.command->options & COMMAND_OPTION_HIDDEN) {
         group_set_note(e->group, "group", "hidden", "yes");
     }
-    errand_certify(e, errand_done);
+    errand_certify(e, tell_host);
 }
 
 static void create(struct errand *e)

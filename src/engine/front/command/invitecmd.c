@@ -11,6 +11,7 @@
 #include "crypto/cert.h"
 #include "crypto/random.h"
 #include "engine/core/session/session.h"
+#include "engine/core/session/session_dht.h"
 #include "engine/core/state/login.h"
 #include "engine/front/command/errand.h"
 #include "engine/front/command/trackercmd.h"
@@ -53,10 +54,11 @@ const char *invitecmd_dht_news(void)
         "Friends need p2ptui 0.6; you meet through BitTorrent's public DHT.");
 }
 
-/* Add those addresses of the group's history that reach at least this far. */
-static void add_known_places(struct errand *e, enum ipscope least)
+/* Add those addresses of the roster that reach at least this far. */
+static void add_known_places(struct errand *e, const struct roster *r,
+                             enum ipscope least)
 {
-    char *const *known = group_roster(e->group)->place.addresses;
+    char *const *known = r->place.addresses;
     struct invitation *line = &e->line;
 
     for (int i = 0; i < ROSTER_ADDRESSES_MAX && known[i] != NULL &&
@@ -86,18 +88,22 @@ static void drop_names(struct invitation *line, char last[TUNNEL_NAME_SIZE])
 }
 
 /* We may reach the tracker at a private address or by an earlier name, while
- * the group's history has what everybody needs. */
+ * a group's history has what everybody needs. */
 static void complete_line(struct errand *e)
 {
-    const struct roster *r = group_roster(e->group);
-    const bool meets_there = text_equal(r->place.pin, e->pin);
+    const struct roster *r = groupplace_source(e->task.core, e->group);
+    const bool meets_there = r != NULL && text_equal(r->place.pin, e->pin);
+    const char *dialed = session_dht_name(e->task.core->session, e->pin);
     char name[TUNNEL_NAME_SIZE] = "";
 
     drop_names(&e->line, name);
+    if (dialed != NULL) {
+        snprintf(name, sizeof name, "%s", dialed);
+    }
     if (meets_there && e->line.tracker_count == 0) {
-        add_known_places(e, IPSCOPE_LINK);
+        add_known_places(e, r, IPSCOPE_LINK);
     } else if (meets_there && invitation_reach(&e->line) != IPSCOPE_FAR) {
-        add_known_places(e, IPSCOPE_FAR);
+        add_known_places(e, r, IPSCOPE_FAR);
     }
     if ((meets_there && groupplace_name(r, name)) || name[0] != '\0') {
         invitation_add_name(&e->line, name);

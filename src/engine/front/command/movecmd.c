@@ -7,10 +7,12 @@
 #include <string.h>
 
 #include "engine/core/session/entries.h"
+#include "engine/core/session/session_dht.h"
 #include "engine/core/state/login.h"
 #include "engine/front/command/errand.h"
 #include "engine/front/command/trackercmd.h"
 #include "engine/front/recovery/rescue.h"
+#include "engine/group/history/groupplace.h"
 #include "engine/group/history/hostline.h"
 #include "engine/local/profile/identity.h"
 #include "engine/local/profile/profile.h"
@@ -175,6 +177,33 @@ static void bring_account(struct errand *e)
     }
 }
 
+/* Whether the group's present tracker has a public address or a DHT name. */
+static bool has_outside_route(const struct core *c, const struct group *g)
+{
+    const struct roster *r = groupplace_source(c, g);
+    const char *address = r != NULL
+                              ? r->place.addresses[0]
+                              : session_address_at(c->session, group_pin(g));
+    struct contact at;
+
+    return session_dht_name(c->session, group_pin(g)) != NULL ||
+           (address != NULL && contact_parse_tracker(address, &at, NULL) == 0 &&
+            invitation_scope(at.host) == IPSCOPE_FAR);
+}
+
+/* A tracker that is gone leaves members no route to lose. */
+static bool cuts_members_off(const struct errand *e)
+{
+    struct invitation to = e->line;
+
+    if (!is_own(e, e->pin)) {
+        (void)read_target(e, &to, NULL);
+    }
+    return e->trouble.code == 0 && group_roster(e->group)->member_count > 1 &&
+           invitation_reach(&to) != IPSCOPE_FAR &&
+           has_outside_route(e->task.core, e->group);
+}
+
 static void log_in(struct errand *e)
 {
     const struct group *namesake =
@@ -192,6 +221,15 @@ static void log_in(struct errand *e)
                      "tracker has room for only one; let another member run "
                      "'host start'"),
                    group_name(namesake));
+        return;
+    }
+    if (!command_has(e->task.command, COMMAND_OPTION_FORCE) &&
+        cuts_members_off(e)) {
+        errand_end(e, P2P_EINVAL,
+                   _("that tracker's address is private, so members in other "
+                     "networks would be cut off. On its computer, run 'set "
+                     "net.dht always', restart p2ptui, and use the address "
+                     "that 'host' shows. To move anyway, add --force"));
         return;
     }
     e->next = bring_history;

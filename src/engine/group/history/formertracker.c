@@ -31,7 +31,8 @@ void formertracker_retire_name(struct core *c, const char *pin)
     }
     while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
         if (g->damage == NULL && text_equal(g->pin, pin) &&
-            groupplace_name(g->history->roster, name)) {
+            (groupplace_name(g->history->roster, name) ||
+             groupplace_source(c, g) == NULL)) {
             return;
         }
     }

@@ -9,6 +9,7 @@
 #include "engine/core/session/session.h"
 #include "engine/core/state/core.h"
 #include "engine/core/state/trackernews.h"
+#include "engine/group/history/group_parts.h"
 #include "engine/local/profile/profile.h"
 #include "trust/roster.h"
 #include "util/contact.h"
@@ -75,6 +76,18 @@ bool groupplace_name(const struct roster *r, char out[TUNNEL_NAME_SIZE])
         }
     }
     return false;
+}
+
+const struct roster *groupplace_source(const struct core *c,
+                                       const struct group *g)
+{
+    const char *pin = g->pin;
+    size_t cursor = 0;
+
+    while (g != NULL && strcmp(g->history->roster->place.pin, pin) != 0) {
+        g = map_next(c->groups, &cursor, NULL, NULL);
+    }
+    return g != NULL ? g->history->roster : NULL;
 }
 
 char *groupplace_label(const struct core *c, const struct roster *r,

@@ -10,6 +10,7 @@
 #include "tunnel/tunnel.h"
 
 struct core;
+struct group;
 struct roster;
 
 /* Have the account and an address of the tracker that the history names; when
@@ -23,5 +24,10 @@ char *groupplace_label(const struct core *c, const struct roster *r,
 
 /* The name in the DHT at which the group meets; false if it has none. */
 bool groupplace_name(const struct roster *r, char out[TUNNEL_NAME_SIZE]);
+
+/* A roster that has the addresses of the tracker of `g`, or NULL. The host
+ * writes them only into her own groups, so it may be another group's. */
+const struct roster *groupplace_source(const struct core *c,
+                                       const struct group *g);
 
 #endif /* P2P_ENGINE_GROUPPLACE_H */
