@@ -14,6 +14,8 @@
 #include "net/loop.h"
 #include "util/mem.h"
 
+enum { PLACE_SCOPES = COPYLOCK_SHARING | COPYLOCK_SHARE_COMMAND };
+
 struct copylocks {
     TAILQ_HEAD(, copylock) queue;
     uint64_t departures; /* from the queue, which invalidate a walk */
@@ -28,8 +30,8 @@ static bool overlaps(const struct copylock *l, const uint8_t *copy,
     const unsigned both = l->scope & scope;
     const size_t size = both == COPYLOCK_FILES ? INDEX_HASH : MARK_ITEM;
 
-    if (both ==
-        COPYLOCK_SHARING) { /* a key is the item's, and then the place's */
+    /* A key is the item's, and then the place's. */
+    if ((both & PLACE_SCOPES) != 0) {
         return memcmp(l->copy + MARK_ITEM, copy + MARK_ITEM,
                       INDEX_HASH - MARK_ITEM) == 0;
     }
@@ -85,7 +87,7 @@ static void try_to_grant(struct copylocks *all, struct copylock *l)
     struct copylock asked = *l;
 
     asked.name = mem_strdup(l->name);
-    if ((l->scope == COPYLOCK_SHARING || all->ops->yield(all->arg, &asked)) &&
+    if (((l->scope & PLACE_SCOPES) != 0 || all->ops->yield(all->arg, &asked)) &&
         departures == all->departures) {
         set_held(l, true);
         if (l->task == NULL || task_resume(l->task, 0, NULL)) {

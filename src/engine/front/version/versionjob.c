@@ -56,19 +56,22 @@ static void on_locked(void *job)
     uint8_t copy[INDEX_HASH];
     const struct index_row *row = find_place(j, copy);
     struct copylocks *locks = transfer_pool_locks(j->task.core);
+    const unsigned share = row != NULL && row->is_original
+                               ? COPYLOCK_SHARE_COMMAND
+                               : COPYLOCK_SHARING;
 
     if (memcmp(copy, j->lock.copy, INDEX_HASH) != 0) {
         lock_again(j); /* another copy is the main one now */
         return;
     }
-    /* Its author's share is about to make it an original, of other files. */
-    if ((row == NULL || !row->is_original) &&
-        text_equal(j->item.by, profile_user_id(j->task.core->profile)) &&
-        copylocks_holder(locks, copy, COPYLOCK_SHARING) != NULL) {
-        copylock_await(
-            locks, &j->lock,
-            (struct copylock_target){copy, j->item.name, COPYLOCK_SHARING},
-            &j->task, lock_again);
+    /* Until a share or an earlier revert has stored its row, the record is not
+     * that of the files. The watch of an original is not awaited, since it may
+     * be publishing the damage. */
+    if (text_equal(j->item.by, profile_user_id(j->task.core->profile)) &&
+        copylocks_holder(locks, copy, share) != NULL) {
+        copylock_await(locks, &j->lock,
+                       (struct copylock_target){copy, j->item.name, share},
+                       &j->task, lock_again);
         return;
     }
     if (row != NULL) {

@@ -190,6 +190,10 @@ static bool is_place_locked(const struct order *o,
     if (r.role == INDEX_MAIN || r.claim != ITEM_CLAIM_NONE) {
         scope |= COPYLOCK_MAIN;
     }
+    /* The share of a revert goes on after `remove` has taken the row. */
+    if (text_equal(row.by, profile_user_id(o->all->core->profile))) {
+        scope |= COPYLOCK_SHARING;
+    }
     indexrow_copy_key(&row, row.copy);
     return copylocks_is_wanted(transfer_pool_locks(o->all->core), row.copy,
                                scope);

@@ -493,11 +493,14 @@ static void reserve_place(struct sharecmd *s)
                             .name = "",
                             .directory = s->directory,
                             .file_name = s->name};
+    unsigned scope = COPYLOCK_SHARING;
 
+    if (s->task != NULL) {
+        scope |= COPYLOCK_SHARE_COMMAND;
+    }
     indexrow_copy_key(&row, row.copy);
-    copylock_join(
-        transfer_pool_locks(s->core), &s->place,
-        (struct copylock_target){row.copy, s->name, COPYLOCK_SHARING});
+    copylock_join(transfer_pool_locks(s->core), &s->place,
+                  (struct copylock_target){row.copy, s->name, scope});
 }
 
 /* Split an absolute path; trailing slashes are dropped. */
