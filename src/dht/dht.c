@@ -204,6 +204,11 @@ bool dht_dissents(const struct dht *d)
             (!agreed->random_ports && seen->port != agreed->address.port));
 }
 
+bool dht_reply_has_ip(const struct dht *d)
+{
+    return d->last_seen.port != 0;
+}
+
 void dht_forget_outside(struct dht *d)
 {
     d->votes = (struct dht_votes){0};

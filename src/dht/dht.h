@@ -86,6 +86,9 @@ struct dht_outside dht_outside(const struct dht *d);
  * dht_outside()? Only nodes with valid ids can change that once it is known. */
 bool dht_dissents(const struct dht *d);
 
+/* Likewise: did that reply have an "ip" field at all? */
+bool dht_reply_has_ip(const struct dht *d);
+
 /* After new sockets, sleep or a new network: dht_outside() is unknown again. */
 void dht_forget_outside(struct dht *d);
 
@@ -118,6 +121,16 @@ enum dht_status {
 /* `item` is what the node holds, if it has shown that; else NULL. */
 typedef void dht_status_fn(void *user, const struct dht_address *node,
                            enum dht_status status, const struct dht_item *item);
+
+enum dht_ping_target {
+    DHT_PING_LATEST,    /* the node that answered last */
+    DHT_PING_BOOTSTRAP, /* a random bootstrap node or stored node */
+};
+
+/* One find_node query, which all nodes answer, and most with "ip". It ends with
+ * DHT_OK or DHT_SILENT. NULL if no node is known. */
+struct dht_job *dht_ping(struct dht *d, enum dht_ping_target target,
+                         dht_status_fn *done, void *user);
 
 /* Poll, without repeating a lost packet. An item comes only if its seq is not
  * `known_seq`, which is that of this node's last item, or DHT_NO_SEQ. If the

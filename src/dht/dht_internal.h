@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT */
 /* What the client offers its jobs. dht.c sends their queries and matches the
- * replies; dht_lookup.c and dht_item.c are the two kinds of job. */
+ * replies; dht_lookup.c, dht_item.c and dht_ping.c are the kinds of job. */
 #ifndef P2P_DHT_DHT_INTERNAL_H
 #define P2P_DHT_DHT_INTERNAL_H
 

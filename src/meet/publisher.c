@@ -24,7 +24,9 @@ enum {
     SLEEP_S = 20,      /* a longer gap between two runs */
     RETRY_MS = 2000,   /* after a failure; doubled each time */
     RETRY_MAX_MS = 300000,
-    DISSENTS = 3, /* polls in a row; then we ask for our address anew */
+    RETRY_DNS_MS = 30000, /* the most while no node is known */
+    DISSENTS = 3, /* replies in a row; then we ask for our address anew */
+    POLLS_WITHOUT_IP = RECORD_MAILBOXES + 1, /* then we ask by find_node */
     /* Nodes must not be able to keep us busy: so many urgent rounds at once,
      * then one in so many seconds. */
     URGENT_BURST = 10,
@@ -72,7 +74,7 @@ struct publisher {
     struct meet_now now; /* of the last run */
     bool has_run, has_news, has_failed_answer;
     struct publisher_day days[DAYS]; /* by the day's lowest bit */
-    struct dht_job *locate;
+    struct dht_job *locate, *ping;
     struct tunnel_state state, told;
 
     bool has_published;
@@ -85,7 +87,7 @@ struct publisher {
     int64_t round_at, put_at, epoch_at;
     int64_t polled_at, quiet_until, quick_until;
     size_t polled_day;
-    unsigned silent_polls, dissents; /* in a row */
+    unsigned silent_polls, dissents, polls_without_ip; /* in a row */
     unsigned unchecked_polls;
     int64_t duplicate_until;
 
@@ -176,6 +178,42 @@ static void take_call(struct publisher *p, const struct record_call *call)
     mem_wipe(&plan, sizeof plan);
 }
 
+/* A single bootstrap node that answers must not end every back-off. */
+static bool is_offline(const struct publisher *p)
+{
+    return p->is_resting && p->state.failure == TUNNEL_DHT_SILENT &&
+           p->state.answered == 0;
+}
+
+static void on_ping(void *user, const struct dht_address *node,
+                    enum dht_status status, const struct dht_item *item)
+{
+    struct publisher *p = user;
+
+    (void)node, (void)item;
+    p->ping = NULL;
+    p->has_news = true;
+    if (status == DHT_OK && is_offline(p)) {
+        log_trace("meet", "the DHT answers again");
+        p->retry_at = 0;
+    }
+    p->dissents =
+        status == DHT_OK && dht_dissents(p->dht) ? p->dissents + 1 : 0;
+}
+
+/* uTorrent omits "ip" in its replies to get, but not to find_node. */
+static void check_address(struct publisher *p, bool dissents)
+{
+    if (dht_reply_has_ip(p->dht)) {
+        p->polls_without_ip = 0;
+        p->dissents = dissents ? p->dissents + 1 : 0;
+    } else if (p->ping == NULL &&
+               (p->dissents > 0 || ++p->polls_without_ip >= POLLS_WITHOUT_IP)) {
+        p->polls_without_ip = 0;
+        p->ping = dht_ping(p->dht, DHT_PING_LATEST, on_ping, p);
+    }
+}
+
 static void on_poll(void *arg, const struct call_record *calls, bool dissents)
 {
     struct publisher *p = arg;
@@ -189,7 +227,7 @@ static void on_poll(void *arg, const struct call_record *calls, bool dissents)
         p->retry_at = 0; /* the line is back */
     }
     p->silent_polls = 0;
-    p->dissents = dissents ? p->dissents + 1 : 0;
+    check_address(p, dissents);
     for (size_t i = 0; i < calls->count; i++) {
         take_call(p, &calls->calls[i]);
     }
@@ -242,6 +280,7 @@ static struct replicas_facts sum_facts(const struct publisher *p)
             const struct replicas_facts f = replicas_facts(p->days[i].replicas);
 
             sum.is_looking |= f.is_looking;
+            sum.has_mailboxes |= f.has_mailboxes;
             sum.is_putting |= f.is_putting;
             sum.lacks_mailboxes |= f.lacks_mailboxes;
             sum.stored = MAX(sum.stored, f.stored);
@@ -275,11 +314,11 @@ static void start_over(struct publisher *p)
 }
 
 /* Those who called before are punching towards a socket that is gone. */
-static void move(struct publisher *p)
+static void move(struct publisher *p, int64_t expect_ms)
 {
     p->has_published = false;
     p->epochs[0].is_valid = p->epochs[1].is_valid = false;
-    publisher_expect_calls(p, p->now.ms + p->pace->expect_ms);
+    publisher_expect_calls(p, p->now.ms + expect_ms);
 }
 
 static bool may_hurry(struct publisher *p)
@@ -287,14 +326,13 @@ static bool may_hurry(struct publisher *p)
     return ratelimit_take(&p->urgency, 1, p->now.ms);
 }
 
-/* A slow publisher may read a call after the caller's probes have arrived. A
+/* A publisher may read a call after the caller's probes have arrived. A
  * router that remembers them gives our answer another port, and Linux then uses
  * that port for every new destination. Answers from older sockets do not count.
  */
 static bool needs_new_port(struct publisher *p)
 {
-    return p->has_failed_answer && p->pace == &slow_pace &&
-           p->now.ms - p->renewed_at > PATH_PUNCH_MS &&
+    return p->has_failed_answer && p->now.ms - p->renewed_at > PATH_PUNCH_MS &&
            ratelimit_take(&p->new_ports, 1, p->now.ms);
 }
 
@@ -308,8 +346,11 @@ static void check_health(struct publisher *p)
                !record_same_addresses(&p->published, &p->now.own)) {
         if (may_hurry(p)) {
             const bool was_urgent = p->is_urgent;
+            /* Callers can cause a new port, so it must be cheap. */
+            const bool is_same_ip = memcmp(p->published.ip4, p->now.own.ip4,
+                                           sizeof p->published.ip4) == 0;
 
-            move(p);
+            move(p, is_same_ip ? slow_pace.expect_ms : p->pace->expect_ms);
             p->round_at = 0;
             if (!was_urgent) {
                 hurry(p);
@@ -376,7 +417,7 @@ static void begin_round(struct publisher *p)
 {
     if (p->has_published &&
         !record_same_addresses(&p->published, &p->now.own)) {
-        move(p); /* more often than urgency allows */
+        move(p, p->pace->expect_ms); /* more often than urgency allows */
     }
     renew_epoch(p);
     p->published = p->now.own;
@@ -439,6 +480,18 @@ static bool needs_check(const struct publisher *p)
            p->unchecked_polls >= (is_last ? 2 : CHECK_POLLS);
 }
 
+/* A start or a midnight during an outage leaves no mailbox whose reply would
+ * show its end. */
+static void probe_network(struct publisher *p)
+{
+    if (is_offline(p) && p->ping == NULL && !sum_facts(p).has_mailboxes) {
+        p->ping = dht_ping(p->dht, DHT_PING_BOOTSTRAP, on_ping, p);
+        if (p->ping == NULL) {
+            p->retry_at = MIN(p->retry_at, p->now.ms + RETRY_DNS_MS);
+        }
+    }
+}
+
 static void poll_mailboxes(struct publisher *p)
 {
     if (p->now.ms < poll_due(p)) {
@@ -452,6 +505,7 @@ static void poll_mailboxes(struct publisher *p)
     }
     p->unchecked_polls++;
     p->polled_at = p->now.ms;
+    probe_network(p);
     do {
         p->polled_day = (p->polled_day + 1) % DAYS;
     } while (p->days[p->polled_day].replicas == NULL);
@@ -509,12 +563,12 @@ void publisher_run(struct publisher *p, const struct meet_now *now)
                        now->ms);
         ratelimit_init(&p->new_ports, 1.0 / NEW_PORT_EVERY_S, NEW_PORT_BURST,
                        now->ms);
-        move(p);
+        move(p, p->pace->expect_ms);
         hurry(p);
     } else if (has_slept) {
         log_trace("meet", "woke from sleep; publishing again");
         p->retry_ms = RETRY_MS;
-        move(p);
+        move(p, p->pace->expect_ms);
         start_over(p);
     }
     update_days(p);
@@ -584,6 +638,7 @@ void publisher_free(struct publisher *p)
     if (p == NULL) {
         return;
     }
+    dht_cancel(p->ping);
     dht_cancel(p->locate);
     for (size_t i = 0; i < DAYS; i++) {
         replicas_free(p->days[i].replicas);

@@ -355,6 +355,7 @@ struct replicas_facts replicas_facts(const struct replicas *r)
     return (struct replicas_facts){
         .is_looking = r->lookup != NULL || r->second_lookup != NULL,
         .is_putting = r->is_putting,
+        .has_mailboxes = r->mailbox_count > 0,
         .lacks_mailboxes = lacks_mailboxes && r->next_spare < r->spares.count,
         .lacks_nodes = 2 * stored < MIN(r->holder_count, DHT_REPLICAS) ||
                        (lacks_mailboxes && r->next_spare == r->spares.count),

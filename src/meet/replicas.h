@@ -47,6 +47,7 @@ void replicas_check(struct replicas *r);
 
 struct replicas_facts {
     bool is_looking, is_putting;
+    bool has_mailboxes;
     bool lacks_mailboxes; /* most have failed, and there are spares */
     bool lacks_nodes;     /* too many have failed, and no spare is left */
     unsigned stored;      /* by the last round, or by this one if more */

@@ -435,7 +435,10 @@ static void put_response(struct dhtsim *s, const struct sim_query *q,
         id = claimed_id(s, q->node, &q->target);
     }
     write_address(compact, &seen);
-    put_bytes(b, "ip", compact, sizeof compact);
+    if (is_method(q, "find_node") ||
+        (int)(mix(s, q->node, 10) % 100) >= s->shape.omit_ip) {
+        put_bytes(b, "ip", compact, sizeof compact);
+    }
     (void)buf_append_text(b, "1:rd");
     put_bytes(b, "id", id.bytes, NODEID_SIZE);
     if (is_method(q, "get") && q->kind != DHTSIM_NODES_ONLY) {

@@ -385,6 +385,7 @@ static void waiting_for_a_day_is_cheap(void **state)
     (void)state;
     found_at(NOON);
     c = town.founder.client;
+    town.sim->shape.omit_ip = 50;
     pass(20 * SECOND);
     town.most_in_window = 0;
     for (int hour = 0; hour < 24; hour++) {
@@ -511,6 +512,44 @@ static void new_address_reaches_a_call_under_way(void **state)
     pass(HOUR + 5 * MINUTE);
     town.founder.client->outside.ip[3]++;
     assert_gets_in(25 * SECOND);
+}
+
+static void new_address_is_noticed_where_nodes_omit_ip(void **state)
+{
+    for (int percent = 50; percent <= 100; percent += 10) {
+        open_town(NOON, (uint64_t)percent);
+        town.sim->shape.omit_ip = percent;
+        start_publisher();
+        pass(35 * MINUTE);
+        town.founder.client->outside.ip[3]++;
+        pass(40 * SECOND);
+        assert_gets_in(20 * SECOND);
+        close_town(state);
+    }
+}
+
+static void outage_since_the_start_ends_at_once(void **state)
+{
+    for (int minutes = 40; minutes < 45; minutes++) {
+        open_town(NOON, 1);
+        town.sim->forced = DHTSIM_SILENT;
+        start_publisher();
+        pass(minutes * MINUTE);
+        town.sim->forced = -1;
+        pass(MINUTE);
+        assert_int_equal(town.state.failure, TUNNEL_OK);
+        close_town(state);
+    }
+}
+
+static void failed_answer_changes_a_trackers_port(void **state)
+{
+    (void)state;
+    found_at(NOON);
+    pass(MINUTE);
+    publisher_note_failed_answer(town.publisher);
+    assert_gets_in(30 * SECOND);
+    assert_int_equal(town.renewals, 1);
 }
 
 static void sleep_shows_as_last_seen_and_ends_at_once(void **state)
@@ -822,6 +861,9 @@ int main(void)
         TEST(call_with_a_wrong_clock),
         TEST(clock_set_back_outbids_its_own_record),
         TEST(new_address_reaches_a_call_under_way),
+        TEST(new_address_is_noticed_where_nodes_omit_ip),
+        TEST(outage_since_the_start_ends_at_once),
+        TEST(failed_answer_changes_a_trackers_port),
         TEST(sleep_shows_as_last_seen_and_ends_at_once),
         TEST(silence_is_told_and_ends),
         TEST(duplicate_is_reported_by_both_while_it_lasts),

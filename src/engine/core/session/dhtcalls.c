@@ -324,6 +324,7 @@ static void take_failure(struct callee *t, const struct tunnel_result *result)
                                       .last_seen = t->redial.record_time};
 
     begin_rest(t);
+    redial_limit_offline(&t->redial, result, loop_now_ms(t->calls->loop));
     if (redial_count(&t->redial, result)) {
         explain(t, result);
     } else if (old.last_seen > 0 &&
