@@ -76,7 +76,7 @@ static void on_state(void *arg)
     if (is_stored(state) || state->failure != TUNNEL_OK) {
         timer_stop(d->first_try);
     }
-    if (is_stored(state) && !d->is_saved) {
+    if (is_stored(state) && !d->is_saved) { /* the disk was full, perhaps */
         save(d);
     }
     d->on_change(d->arg);
@@ -108,6 +108,9 @@ void dhtname_set_needed(struct dhtname *d, bool is_needed)
         (void)hex_decode(d->setup.pin, pin, sizeof pin);
         d->publication = tunnel_publish(d->tunnel, d->name, pin, &listener, d);
         timer_start(d->first_try, DHTNAME_TRY_MS);
+        if (!d->is_saved) {
+            save(d);
+        }
     }
 }
 

@@ -2,8 +2,8 @@
 /* dhtname: the name by which a tracker behind a closed router is called
  * (tunnel/tunnel.h). It is published only while it is needed.
  *
- * The file DHTNAME_FILE keeps it, from the moment when a node has first stored
- * its record. So a name that is in a line has worked, and outlasts a restart.
+ * The file DHTNAME_FILE keeps it, from the moment when publishing begins. So an
+ * invitation that is made before the DHT answers starts to work when it does.
  * Removing the file gives the tracker a new name.
  */
 #ifndef P2P_TRACKER_DHTNAME_H
@@ -20,7 +20,7 @@ struct dhtname;
 struct loop;
 
 struct dhtname_setup {
-    const char *setting;        /* on, off, or the DHT's first nodes */
+    const char *setting;        /* see tunnel/name.h */
     const char *data_dir, *pin; /* borrowed */
     listener_accept_cb accept;  /* takes each caller's stream */
     void *accept_arg;

@@ -33,7 +33,7 @@ static const struct {
     [HOSTDHT_SILENT] = {"dht_silent",
         N_("BitTorrent's public DHT does not answer here.")},
     [HOSTDHT_NOT_STORED] = {"not_stored",
-        N_("BitTorrent's public DHT has not stored your address yet. Invite again in a minute.")},
+        N_("BitTorrent's public DHT has not stored your address yet. Invitations will work once it has.")},
     [HOSTDHT_NOT_SAVED] = {"not_saved",
         N_("Your tracker cannot save its name for the DHT; its log says why.")},
     [HOSTDHT_NO_HELPER] = {"no_helper",
@@ -98,7 +98,9 @@ void hostdht_add_state(const struct hostdht *d, struct rows *rows)
         news = _("If your router closes, BitTorrent's public DHT steps in.");
     } else if (d->state == HOSTDHT_PUBLISHED) {
         news = invitecmd_dht_news();
-    } else if (d->state >= HOSTDHT_TRYING) {
+    } else if (d->state == HOSTDHT_TRYING) {
+        news = _("Your address is being published in BitTorrent's public DHT.");
+    } else if (d->state > HOSTDHT_TRYING) {
         news = _("Your tracker keeps trying BitTorrent's public DHT.");
     }
     core_add_field(rows, "dht", "DHT", states[d->state].word);
