@@ -696,6 +696,7 @@ static const struct {
     {"--local", "--local"},
     {"--home", "--home"},
     {"--exact", "--exact"},
+    {"--force", "--force"},
     {"--partial", "--partial"},
     {"--continue", "--continue"},
     {"--alive", "--alive"},

@@ -714,13 +714,17 @@ static void offer_invitations(struct ui *ui, const struct ui_request *r)
 
 static void say_created(struct ui *ui, struct ui_request *r, struct event *e)
 {
-    (void)e;
-    ui_notice_about(
-        ui, NOTICE_DONE, r->group,
+    char *text = mem_printf(
         command_has(r->again, COMMAND_OPTION_HIDDEN)
             ? _("Group %s is created; you are its owner")
             : _("Group %s is created. Everybody at the tracker sees its name."),
         r->group);
+
+    /* The engine's text names the host. It goes first, so it is never cut. */
+    ui_notice_about(ui, NOTICE_DONE, r->group, "%s%s%s",
+                    e->text != NULL ? e->text : "", e->text != NULL ? " " : "",
+                    text);
+    free(text);
 }
 
 /* It is chosen as soon as it is listed. */
@@ -842,7 +846,7 @@ static const struct action rows[] = {
      .ask = ask_to_hand_over, .answer = say_handed_over,
      .after = refresh_all},
     {"group.move", ACTION_MENU_GROUP, N_("Move to a tracker..."), NULL, NULL,
-     "move_group", NULL, "GROUP HOST",
+     "move_group", NULL, "GROUP HOST [--force]",
      N_("move a group to another tracker; its members follow"),
      ACTION_ANYWHERE, COMMAND_MOVE_GROUP, .group_in_use = true, .offline = true,
      .roles = DECIDES, .why_not = why_not_inside, .form = move_group,

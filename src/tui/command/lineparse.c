@@ -464,6 +464,7 @@ static void set_flag(struct command *c, const char *name)
         {"--inside", COMMAND_OPTION_ALL},
         {"--fresh", COMMAND_OPTION_FRESH},
         {"--exact", COMMAND_OPTION_EXACT},
+        {"--force", COMMAND_OPTION_FORCE},
         {"--partial", COMMAND_OPTION_PARTIAL},
         {"--continue", COMMAND_OPTION_CONTINUE},
         {"--alive", COMMAND_OPTION_ALIVE},

@@ -61,6 +61,7 @@ static const struct usage_row options[] = {
     {NULL, "--hours", N_("only at these hours, like 8-18 or 22:30-6")},
     {NULL, "--upgrade", N_("claim a pre-0.1 account; the tracker sees the password")},
     {NULL, "--note", N_("send nothing unless the password is five generated words")},
+    {"move_group", "--force", N_("even if members in other networks are cut off")},
     {NULL, "--stolen", N_("renew the five words too")},
     {"sessions", "--all", N_("also computers that are logged in but off")},
     {NULL, NULL, NULL},

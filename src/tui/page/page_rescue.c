@@ -122,6 +122,7 @@ static void move_to(struct page *p, const char *tracker)
     struct command *c = page_command(p, COMMAND_MOVE_GROUP, NULL);
 
     c->text = mem_strdup(tracker);
+    c->options |= page_has(p, "warned") ? COMMAND_OPTION_FORCE : 0;
     c->secret =
         page_has(p, "present") ? mem_strdup(page_get(p, "present")) : NULL;
     page_send(p, c, on_moved, on_not_moved);
