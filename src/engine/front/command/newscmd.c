@@ -287,8 +287,9 @@ static void find_in(const struct catalog *k, const char *group,
     while ((h->part != NULL || catalog_totals(k)->news > 0) &&
            (f = catalog_next(k, &cursor)) != NULL) {
         if (f->publisher != NULL &&
-            (h->part != NULL ? search_pattern_fits_item(h->part, f->name)
-                             : f->is_new)) {
+            (h->part != NULL
+                 ? search_pattern_fits_item(h->part, f->name, f->is_directory)
+                 : f->is_new)) {
             add_hit(h, group, f);
         }
     }
@@ -347,7 +348,7 @@ static void find_newest(const struct catalog *k, const char *group,
 }
 
 static void fill(struct core *c, const char *part, bool ignores_accents,
-                 bool is_for_screen, struct rows *rows)
+                 bool is_glob, bool is_for_screen, struct rows *rows)
 {
     struct search_pattern pattern = {0};
     struct news_hits h = {.part = part != NULL ? &pattern : NULL};
@@ -355,7 +356,7 @@ static void fill(struct core *c, const char *part, bool ignores_accents,
     size_t cursor = 0;
 
     if (part != NULL) {
-        search_pattern_init(&pattern, part, ignores_accents);
+        search_pattern_init(&pattern, part, ignores_accents, is_glob);
     }
     while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
         struct news_count *count = map_get_text(c->news->counts, group_name(g));
@@ -478,7 +479,7 @@ static void on_soon(void *arg)
             timer_start(n->poll, NEWS_COPIES_MS);
         }
         keepers_ask(n->core);
-        fill(n->core, NULL, false, true, &rows);
+        fill(n->core, NULL, false, false, true, &rows);
         see_downloads(n, &rows);
         if (rows.count > 0 || !n->was_empty) {
             n->was_empty = rows.count == 0;
@@ -551,11 +552,17 @@ static void answer(struct core *c, const struct command *command)
         diary_reply(c->diary, command->request, ROWS_LATELY);
     } else {
         const bool is_inside = command_has(command, COMMAND_OPTION_ALL);
+        const bool is_screen = core_is_of_screen(c, command->request);
+        struct rows globbed;
 
-        fill(c, command->text, is_inside,
-             core_is_of_screen(c, command->request), &rows);
+        rows_init(&globbed, ROWS_FOUND);
+        fill(c, command->text, is_inside, false, is_screen, &rows);
+        if (rows.count == 0 && choice_has_wildcard(command->text)) {
+            fill(c, command->text, is_inside, true, is_screen,
+                 is_inside ? &globbed : &rows);
+        }
         if (rows.kind == ROWS_FOUND && is_inside) {
-            searchcmd_run(c, c->news->lists, command, &rows);
+            searchcmd_run(c, c->news->lists, command, &rows, &globbed);
         } else {
             core_reply_rows(c, command->request, &rows);
         }

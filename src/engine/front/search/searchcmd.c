@@ -53,6 +53,8 @@ struct searchcmd {
     size_t count, next;
     struct searchjob job; /* in folders[next] */
     struct rows rows;     /* found, and not sent yet */
+    struct rows globbed;  /* for the second pass */
+    bool may_glob;        /* it has a wildcard, and nothing was found yet */
     size_t room;          /* for further results */
     int64_t sent_ms;
     unsigned unread; /* folders */
@@ -66,6 +68,7 @@ static void search_clear(void *task)
     searchjob_close(&s->job);
     search_pattern_close(&s->pattern);
     rows_close(&s->rows);
+    rows_close(&s->globbed);
     for (size_t i = 0; i < s->count; i++) {
         free(s->folders[i].group);
     }
@@ -200,6 +203,7 @@ static void take_results(struct searchcmd *s, const char *group,
         free(path);
     }
     s->room -= s->job.rows.count;
+    s->may_glob = false;
     rows_move(&s->rows, &s->job.rows);
     rows_close(&holder);
     free(shown);
@@ -370,6 +374,32 @@ static bool fetch_next(struct searchcmd *s)
     return true;
 }
 
+static void begin_pass(struct searchcmd *s, struct rows *items, bool is_glob)
+{
+    struct core *c = s->task.core;
+    const char *text = s->task.command->text;
+
+    s->may_glob = !is_glob && items->count == 0 && choice_has_wildcard(text);
+    s->next = s->unread = 0;
+    search_pattern_close(&s->pattern);
+    s->room -= items->count < s->room ? items->count : s->room;
+    s->sent_ms = loop_now_ms(c->loop);
+    search_pattern_init(&s->pattern, text, true, is_glob);
+    for (size_t i = 0; !s->is_for_screen && i < items->count; i++) {
+        struct row_file *row = &items->files[i];
+        const struct catalog_file *f = listed(c, row->group, row->hash);
+        char *shown = shown_group(s, row->group);
+
+        if (f != NULL) {
+            free(row->name);
+            row->name = label_of(s, row->group, f);
+        }
+        free(row->group);
+        row->group = shown;
+    }
+    rows_move(&s->rows, items);
+}
+
 static void go_on(void *task)
 {
     struct searchcmd *s = task;
@@ -398,7 +428,12 @@ static void go_on(void *task)
         }
         return;
     }
-    finish(s);
+    if (s->may_glob) {
+        begin_pass(s, &s->globbed, true);
+        task_sleep(&s->task, 0, go_on);
+    } else {
+        finish(s);
+    }
 }
 
 void searchcmd_wake(struct core *c)
@@ -456,7 +491,8 @@ static void add_folders(struct searchcmd *s, const char *group)
 }
 
 void searchcmd_run(struct core *c, struct listcache *lists,
-                   const struct command *command, struct rows *items)
+                   const struct command *command, struct rows *items,
+                   struct rows *globbed)
 {
     struct searchcmd *s = task_new(c, command, &search_task);
     const struct group *g;
@@ -466,22 +502,8 @@ void searchcmd_run(struct core *c, struct listcache *lists,
     s->lists = lists;
     s->is_for_screen = core_is_of_screen(c, command->request);
     s->room = s->is_for_screen ? ROWS_NEWS_MAX : SEARCH_RESULTS_MAX;
-    s->room -= items->count < s->room ? items->count : s->room;
-    s->sent_ms = loop_now_ms(c->loop);
-    search_pattern_init(&s->pattern, command->text, true);
-    for (size_t i = 0; !s->is_for_screen && i < items->count; i++) {
-        struct row_file *row = &items->files[i];
-        const struct catalog_file *f = listed(c, row->group, row->hash);
-        char *shown = shown_group(s, row->group);
-
-        if (f != NULL) {
-            free(row->name);
-            row->name = label_of(s, row->group, f);
-        }
-        free(row->group);
-        row->group = shown;
-    }
-    rows_move(&s->rows, items);
+    rows_move(&s->globbed, globbed);
+    begin_pass(s, items, false);
     while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
         add_folders(s, group_name(g));
     }

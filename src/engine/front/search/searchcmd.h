@@ -17,9 +17,12 @@ struct rows;
 enum { SEARCH_RESULTS_MAX = 100000 /* for a screen: ROWS_NEWS_MAX */ };
 
 /* `items` are the results among the items themselves; their content is taken.
+ * So is that of `globbed`, the items that match the text as a wildcard pattern.
+ * These count only if the literal text is found nowhere.
  * A command's `number` is not 0 if a person at a shell reads the results. */
 void searchcmd_run(struct core *c, struct listcache *lists,
-                   const struct command *command, struct rows *items);
+                   const struct command *command, struct rows *items,
+                   struct rows *globbed);
 
 /* The callback for listcache_new(). */
 void searchcmd_wake(struct core *c);

@@ -13,6 +13,7 @@
 #include "util/mem.h"
 #include "util/text.h"
 #include "wire/filetree.h"
+#include "wire/ignore.h"
 
 enum { STEP_ENTRIES = 30000 };
 
@@ -25,12 +26,13 @@ struct search_older {
 /* ---- Names -------------------------------------------------------------- */
 
 void search_pattern_init(struct search_pattern *p, const char *text,
-                         bool ignores_accents)
+                         bool ignores_accents, bool is_glob)
 {
     p->key_of = ignores_accents ? spelling_loose_key : spelling_key;
     p->key = p->key_of(text);
+    p->glob = is_glob ? choice_compile(p->key) : NULL;
     p->has_slash = strchr(text, '/') != NULL;
-    if (!spelling_outline(p->key, p->outline, sizeof p->outline)) {
+    if (is_glob || !spelling_outline(p->key, p->outline, sizeof p->outline)) {
         p->outline[0] = '\0';
     }
     spelling_search_init(&p->whole, text);
@@ -39,10 +41,12 @@ void search_pattern_init(struct search_pattern *p, const char *text,
 void search_pattern_close(struct search_pattern *p)
 {
     free(p->key);
+    ignore_free(p->glob);
     spelling_search_close(&p->whole);
 }
 
-static bool fits_name(const struct search_pattern *p, const char *name)
+static bool fits_name(const struct search_pattern *p, const char *name,
+                      bool is_directory)
 {
     char outline[SEARCH_OUTLINE], *key;
     bool fits;
@@ -52,12 +56,15 @@ static bool fits_name(const struct search_pattern *p, const char *name)
         return false;
     }
     key = p->key_of(name);
-    fits = strstr(key, p->key) != NULL;
+    fits = p->glob != NULL
+               ? ignore_match(p->glob, key, is_directory) == IGNORE_EXCLUDED
+               : strstr(key, p->key) != NULL;
     free(key);
     return fits;
 }
 
-bool search_pattern_fits_item(const struct search_pattern *p, const char *name)
+bool search_pattern_fits_item(const struct search_pattern *p, const char *name,
+                              bool is_directory)
 {
     char *true_key;
     bool fits;
@@ -69,11 +76,11 @@ bool search_pattern_fits_item(const struct search_pattern *p, const char *name)
         }
     }
     if (strchr(name, '%') == NULL) {
-        return fits_name(p, name);
+        return fits_name(p, name, is_directory);
     }
     true_key = spelling_name_key(name);
-    fits = fits_name(p, true_key) ||
-           (strchr(p->key, '%') != NULL && fits_name(p, name));
+    fits = fits_name(p, true_key, is_directory) ||
+           (strchr(p->key, '%') != NULL && fits_name(p, name, is_directory));
     free(true_key);
     return fits;
 }
@@ -85,10 +92,12 @@ static bool fits_entry(const struct searchjob *j,
     bool fits;
 
     if (!j->pattern->has_slash) {
-        return fits_name(j->pattern, e->name);
+        return fits_name(j->pattern, e->name, e->is_directory);
     }
     path = mem_join(j->name, e->file.true_path);
-    fits = fits_name(j->pattern, path);
+    fits = fits_name(j->pattern, path, e->is_directory) ||
+           (j->pattern->glob != NULL &&
+            fits_name(j->pattern, e->file.true_path, e->is_directory));
     free(path);
     return fits;
 }

@@ -20,16 +20,18 @@ struct search_pattern {
     char *(*key_of)(const char *text);
     char *key;
     char outline[SEARCH_OUTLINE];
+    struct ignore *glob;          /* the key as a wildcard pattern; or NULL */
     bool has_slash;               /* so it is compared with whole paths */
     struct spelling_search whole; /* for names that a stand-in has cut */
 };
 
 void search_pattern_init(struct search_pattern *p, const char *text,
-                         bool ignores_accents);
+                         bool ignores_accents, bool is_glob);
 void search_pattern_close(struct search_pattern *p);
 
 /* For the name of an item in a list, which may be a stand-in. */
-bool search_pattern_fits_item(const struct search_pattern *p, const char *name);
+bool search_pattern_fits_item(const struct search_pattern *p, const char *name,
+                              bool is_directory);
 
 /* The copy of the folder that is on this computer. */
 struct searchjob_copy {

@@ -14,6 +14,7 @@
 #include "util/spelling.h"
 #include "util/standin.h"
 #include "util/text.h"
+#include "wire/ignore.h"
 #include "wire/manifest.h"
 
 enum {
@@ -168,6 +169,121 @@ int choice_resolve(const struct manifest *m, const char *typed, size_t length,
                      m->true_name, (int)length, typed);
 }
 
+bool choice_has_wildcard(const char *text)
+{
+    return text != NULL && strpbrk(text, "*?") != NULL;
+}
+
+struct ignore *choice_compile(const char *patterns)
+{
+    char *text = mem_calloc(2, strlen(patterns) + 1), *to = text;
+    struct ignore *g;
+
+    for (const char *at = patterns; *at != '\0'; *to++ = *at++) {
+        if ((at == patterns || at[-1] == '\n') && (*at == '!' || *at == '#')) {
+            *to++ = '\\';
+        }
+    }
+    g = ignore_parse(text);
+    free(text);
+    return g;
+}
+
+struct bitfield *choice_match(const struct manifest *m, const char *patterns)
+{
+    struct bitfield *files = bitfield_new((uint32_t)m->file_count);
+    struct ignore *g = patterns != NULL ? choice_compile(patterns) : NULL;
+
+    for (uint32_t i = 0; g != NULL && i < m->file_count; i++) {
+        char *path = mem_strdup(m->files[i].true_path), *slash;
+        bool matches = ignore_match(g, path, false) == IGNORE_EXCLUDED;
+
+        while (!matches && (slash = strrchr(path, '/')) != NULL) {
+            *slash = '\0';
+            matches = ignore_match(g, path, true) == IGNORE_EXCLUDED;
+        }
+        if (matches) {
+            (void)bitfield_set(files, i);
+        }
+        free(path);
+    }
+    ignore_free(g);
+    return files;
+}
+
+static bool is_pattern(const struct manifest *m, const char *line)
+{
+    char *path = NULL;
+    const bool is = choice_has_wildcard(line) &&
+                    choice_resolve(m, line, strlen(line), &path,
+                                   &(struct err){0}) == P2P_ENOENT;
+
+    free(path);
+    return is;
+}
+
+/* Each line has a newline before and after it, so strstr() finds a repeat. */
+static void add_line(char **lines, const char *prefix, const char *text)
+{
+    char *line = mem_printf("\n%s%s\n", prefix, text), *before = *lines;
+
+    if (before == NULL || strstr(before, line) == NULL) {
+        *lines = mem_printf("%s%s", before != NULL ? before : "\n", line + 1);
+        free(before);
+    }
+    free(line);
+}
+
+/* A named directory is stored too: if all its files match a pattern, the chosen
+ * files do not show that it was wanted as a whole. */
+void choice_add_patterns(char **patterns, const struct manifest *m,
+                         const char *paths)
+{
+    char *copy = mem_strdup(paths), *rest = copy;
+    const bool has_any = *patterns != NULL || choice_has_wildcard(paths);
+    const char *line;
+    size_t first;
+
+    while ((line = strsep(&rest, "\n")) != NULL) {
+        if (*line != '\0' && (m == NULL || is_pattern(m, line))) {
+            add_line(patterns, "", line);
+        } else if (*line != '\0' && has_any &&
+                   choice_find(m, line, strlen(line), &first) > 0 &&
+                   !text_equal(m->files[first].path, line)) {
+            add_line(patterns, "/", line);
+        }
+    }
+    free(copy);
+}
+
+static int choose_line(const struct manifest *m, const char *line,
+                       struct bitfield *chosen, struct err *e)
+{
+    size_t first = 0, count;
+    char *path = NULL;
+    int rv;
+
+    if (is_pattern(m, line)) {
+        struct bitfield *files = choice_match(m, line);
+
+        count = bitfield_count(files);
+        choice_add(chosen, files);
+        bitfield_free(files);
+        return count > 0 ? 0
+                         : err_set(e, P2P_ENOENT,
+                                   _("%s has no file that matches '%s'; "
+                                     "'contents' shows what is in it"),
+                                   m->true_name, line);
+    }
+    rv = choice_resolve(m, line, strlen(line), &path, e);
+    count = path != NULL ? choice_find(m, path, strlen(path), &first) : 0;
+    for (size_t i = first; i < first + count; i++) {
+        (void)bitfield_set(chosen, (uint32_t)i);
+    }
+    free(path);
+    return rv;
+}
+
 int choice_parse(const struct manifest *m, const char *paths,
                  struct bitfield **out, struct err *e)
 {
@@ -177,18 +293,14 @@ int choice_parse(const struct manifest *m, const char *paths,
         bitfield_set_all(chosen);
     }
     while (paths != NULL) {
-        size_t first, count, length = strcspn(paths, "\n");
-        char *path = NULL;
-        int rv = choice_resolve(m, paths, length, &path, e);
+        const size_t length = strcspn(paths, "\n");
+        char *line = mem_strndup(paths, length);
+        const int rv = choose_line(m, line, chosen, e);
 
-        if (path == NULL) {
+        free(line);
+        if (rv < 0) {
             bitfield_free(chosen);
             return rv;
-        }
-        count = choice_find(m, path, strlen(path), &first);
-        free(path);
-        for (size_t i = first; i < first + count; i++) {
-            (void)bitfield_set(chosen, (uint32_t)i);
         }
         paths = paths[length] != '\0' ? paths + length + 1 : NULL;
     }

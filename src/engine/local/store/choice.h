@@ -15,9 +15,22 @@ struct manifest;
 struct manifest_file;
 
 /* The files that `paths` name, one a line; a folder names all below it, and
- * NULL everything. The errors of choice_resolve(). */
+ * NULL everything. A line that names nothing and has a wildcard is a pattern,
+ * which must match a file. The errors of choice_resolve(). */
 int choice_parse(const struct manifest *m, const char *paths,
                  struct bitfield **out, struct err *e);
+
+/* Patterns are those of wire/ignore.h, one a line, without its ! and #. */
+bool choice_has_wildcard(const char *text);          /* NULL has none */
+struct ignore *choice_compile(const char *patterns); /* ignore_free() */
+
+/* The files that match, or lie in a directory that does; bitfield_free(). */
+struct bitfield *choice_match(const struct manifest *m, const char *patterns);
+
+/* Add to `*patterns` (NULL: none yet) those lines of `paths` that choose files
+ * in later versions of `m`. If `m` is NULL, all lines do. */
+void choice_add_patterns(char **patterns, const struct manifest *m,
+                         const char *paths);
 
 /* The path in the manifest that `length` typed bytes mean (util/spelling.h),
  * without a last slash; free(). P2P_ENOENT: none; P2P_EINVAL: several. */

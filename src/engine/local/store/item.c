@@ -364,6 +364,7 @@ void item_record_free(struct item_record *r)
     free(r->directory);
     free(r->file_name);
     free(r->staging);
+    free(r->patterns);
     manifest_free(r->manifest);
     layout_unref(r->layout);
     free(r->stamps);
@@ -381,6 +382,7 @@ struct item_record *item_record_copy(const struct item_record *r)
     copy->directory = mem_strdup(r->directory);
     copy->file_name = mem_strdup(r->file_name);
     copy->staging = mem_strdup(r->staging);
+    copy->patterns = mem_strdup(r->patterns);
     copy->manifest = manifest_ref(r->manifest);
     copy->layout = layout_ref(r->layout);
     copy->chosen = choice_copy(r->chosen);
@@ -463,6 +465,7 @@ static void put_details(const struct stored *s, const struct item_record *r,
     pack_row(&out, row);
     pack_number(&out, (r->complete ? IS_COMPLETE : 0U) |
                           (r->chosen != NULL ? HAS_CHOICE : 0U) |
+                          (r->patterns != NULL ? HAS_PATTERNS : 0U) |
                           (r->layout != NULL ? HAS_NAMES : 0U) |
                           (r->staging != NULL ? HAS_STAGING : 0U));
     pack_number(&out, r->listing.entries);
@@ -471,6 +474,9 @@ static void put_details(const struct stored *s, const struct item_record *r,
     if (r->staging != NULL) {
         pack_text(&out, r->staging);
         pack_number(&out, r->mode);
+    }
+    if (r->patterns != NULL) {
+        pack_text(&out, r->patterns);
     }
     put_buf(s, DETAILS, &out);
 }

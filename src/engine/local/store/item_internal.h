@@ -40,6 +40,7 @@ enum {
     HAS_PART = 32,
     HAS_STAGING = 64,
     WAS_FURTHER = 256, /* of release 0.3 */
+    HAS_PATTERNS = 512,
 };
 
 /* The last two are the tables aside and copies. */

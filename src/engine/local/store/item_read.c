@@ -95,6 +95,9 @@ static int read_details(const struct stored *s, struct item_record *r,
         copy_text(l->signer, sizeof l->signer, unpack_text(&u));
         copy_text(l->signature, sizeof l->signature, unpack_text(&u));
         unpack_staging(&u, *flags, r);
+        if ((*flags & HAS_PATTERNS) != 0) {
+            mem_set_string(&r->patterns, unpack_text(&u));
+        }
         if (old_base != NULL && (*flags & HAS_BASE) != 0) {
             size_t size;
             const uint8_t *base = unpack_bytes(&u, &size);

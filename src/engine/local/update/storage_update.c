@@ -59,9 +59,11 @@ struct opener {
 
 /* ---- The choice --------------------------------------------------------- */
 
-/* Was all wanted in the nearest directory above `path` that `old` has? */
+/* Was all wanted in the nearest directory above `path` that `old` has, and not
+ * just because it all `matched` a pattern? */
 static bool is_in_choice(const struct manifest *old,
-                         const struct bitfield *wanted, const char *path)
+                         const struct bitfield *wanted,
+                         const struct bitfield *matched, const char *path)
 {
     for (size_t length = strlen(path); length-- > 0;) {
         size_t first, count = path[length] == '/'
@@ -70,7 +72,9 @@ static bool is_in_choice(const struct manifest *old,
 
         if (count > 0) {
             return bitfield_count_range(wanted, (uint32_t)first,
-                                        (uint32_t)(first + count)) == count;
+                                        (uint32_t)(first + count)) == count &&
+                   bitfield_count_range(matched, (uint32_t)first,
+                                        (uint32_t)(first + count)) < count;
         }
     }
     return false;
@@ -86,27 +90,36 @@ void storage_update_inherit_choice(struct item_record *r,
                                    const struct item_record *old)
 {
     const struct bitfield *wanted = old->chosen;
+    struct bitfield *matched, *matching;
     struct diff *d;
 
-    if (wanted == NULL || bitfield_is_full(wanted) ||
+    if (wanted == NULL || (bitfield_is_full(wanted) && old->patterns == NULL) ||
         !r->manifest->is_directory) {
         bitfield_free(r->chosen);
         r->chosen = NULL;
+        mem_set_string(&r->patterns, NULL);
         return;
     }
     if (r->chosen == NULL) {
         r->chosen = bitfield_new((uint32_t)r->manifest->file_count);
     }
+    choice_add_patterns(&r->patterns, NULL, old->patterns);
+    matched = choice_match(old->manifest, old->patterns);
+    matching = choice_match(r->manifest, old->patterns);
     d = diff_new(old->manifest, r->manifest);
     for (uint32_t i = 0; i < r->manifest->file_count; i++) {
         const struct diff_file *f = &d->new_files[i];
 
         if (was_wanted(wanted, f->at_path) || was_wanted(wanted, f->content) ||
-            is_in_choice(old->manifest, wanted, r->manifest->files[i].path)) {
+            (f->at_path == DIFF_NONE && bitfield_test(matching, i)) ||
+            is_in_choice(old->manifest, wanted, matched,
+                         r->manifest->files[i].path)) {
             (void)bitfield_set(r->chosen, i);
         }
     }
     diff_free(d);
+    bitfield_free(matching);
+    bitfield_free(matched);
 }
 
 /* Files that the user has deleted, and does not ask for now, leave the choice.
@@ -196,8 +209,10 @@ static int survey(struct opener *o)
                o->r->chosen != NULL) {
         if (old->chosen != NULL) {
             choice_add(o->r->chosen, old->chosen);
+            choice_add_patterns(&o->r->patterns, NULL, old->patterns);
         } else {
             bitfield_set_all(o->r->chosen);
+            mem_set_string(&o->r->patterns, NULL);
         }
     }
     return o->base != NULL ? apply_survey(&task, &o->survey, o->e) : 0;
