@@ -824,7 +824,7 @@ static struct bitfield *find_ours(struct forgetting *f, struct storage *s)
         return r.is_original ? choice_copy(r.chosen)
                              : removal_unchanged(&r, r.chosen, &f->changed);
     }
-    if (f->removal == FILEJOB_REMOVE_STAGING || storage_is_update(s) ||
+    if (f->removal != FILEJOB_REMOVE_OURS || storage_is_update(s) ||
         r.is_adopted || r.is_original ||
         (!storage_has_base(s) && bitfield_count(storage_placed(s)) == 0)) {
         return bitfield_new((uint32_t)r.manifest->file_count);
@@ -851,6 +851,10 @@ static void forget_work(void *arg)
     struct profiledb *db = content_db(f->content);
     struct storage *s = content_storage(f->content);
 
+    if (f->removal == FILEJOB_REMOVE_UNFINISHED && check_disk(f) == 0 &&
+        storage_finish_some(s, content_verified(f->content), &f->err) < 0) {
+        return;
+    }
     if (f->removal == FILEJOB_REMOVE_NOTHING) {
         item_forget_row(db, item_key(f->record));
     } else if (check_disk(f) == 0 &&

@@ -120,7 +120,8 @@ void filejob_verify_cancel(struct filejob_verify *v);
 
 enum filejob_removal {
     FILEJOB_REMOVE_NOTHING,
-    FILEJOB_REMOVE_STAGING, /* only of an unfinished record */
+    FILEJOB_REMOVE_STAGING,    /* only of an unfinished record */
+    FILEJOB_REMOVE_UNFINISHED, /* the same, after placing its finished files */
     FILEJOB_REMOVE_OURS, /* also the unchanged files that we have downloaded */
 };
 

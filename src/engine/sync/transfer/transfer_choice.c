@@ -12,6 +12,7 @@
 #include "engine/local/store/choice.h"
 #include "engine/local/store/content.h"
 #include "engine/local/store/item.h"
+#include "engine/local/store/item_base.h"
 #include "engine/local/store/storage.h"
 #include "engine/local/update/siblings.h"
 #include "engine/local/update/storage_update.h"
@@ -66,6 +67,75 @@ bool transfer_choice_add(struct transfer *t, const struct bitfield *files)
     }
     choice_add(t->more, files);
     return true;
+}
+
+void transfer_choice_note_patterns(struct transfer *t, const char *only)
+{
+    struct item_record *r = t->record;
+    const bool had_any = r->patterns != NULL;
+
+    if (only == NULL) {
+        mem_set_string(&r->patterns, NULL);
+    } else if (had_any || transfer_is_partial(t)) {
+        choice_add_patterns(&r->patterns, r->manifest, only);
+    }
+    if (had_any || r->patterns != NULL) {
+        transfer_remember(t);
+    }
+}
+
+bool transfer_choice_is_abandoned(const struct transfer *t, bool is_interrupted)
+{
+    struct item_record *base = NULL;
+    struct swarm_stats stats = {0};
+    bool is;
+
+    if (t->swarm != NULL) {
+        swarm_get_stats(t->swarm, &stats);
+    }
+    is = (is_interrupted || t->row->is_paused ||
+          stats.reason == SWARM_REASON_DISK_FULL ||
+          stats.reason == SWARM_REASON_QUOTA) &&
+         t->content != NULL && !t->record->complete && !transfer_is_going(t) &&
+         !transfer_has_command(t);
+    if (is && item_base_load(profile_db(t->core->profile), t->record->copy,
+                             &base) == 0) {
+        is = !base->complete;
+        item_record_free(base);
+    }
+    return is;
+}
+
+void transfer_choice_give_way(struct transfer *t)
+{
+    t->gives_way = true;
+}
+
+bool transfer_choice_narrow(struct transfer *t, const struct bitfield *files)
+{
+    struct item_record *r = t->record;
+    struct bitfield *rest = bitfield_new((uint32_t)r->manifest->file_count);
+    bool drops = false;
+
+    for (uint32_t i = 0; i < r->manifest->file_count; i++) {
+        const struct manifest_file *f = &r->manifest->files[i];
+
+        if ((files != NULL && bitfield_test(files, i)) ||
+            (f->size > 0 && choice_is_whole(f, content_verified(t->content)))) {
+            (void)bitfield_set(rest, i);
+        } else {
+            drops |= choice_has(r->chosen, i);
+        }
+    }
+    bitfield_free(drops ? r->chosen : rest);
+    if (drops) {
+        r->chosen = rest;
+        mem_set_string(&r->patterns, NULL);
+    }
+    if (drops && files != NULL) {
+        transfer_choice_renew(t, r->mode);
+    }
+    return drops;
 }
 
 static bool is_of_item(const struct index_row *row, const struct transfer *t)

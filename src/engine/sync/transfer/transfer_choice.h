@@ -26,6 +26,21 @@ void transfer_choice_any_order(struct transfer *t, uint64_t request);
 bool transfer_choice_add(struct transfer *t, const struct bitfield *files);
 void transfer_choice_reopen(struct transfer *t, filejob_opened_cb on_opened);
 
+/* Store the patterns of a later `get --only`. NULL asks for all files. */
+void transfer_choice_note_patterns(struct transfer *t, const char *only);
+
+/* Whether this open download was never complete, no command waits for it, and
+ * it is paused, out of space or known to be interrupted. */
+bool transfer_choice_is_abandoned(const struct transfer *t,
+                                  bool is_interrupted);
+
+/* Have such a download discarded when another copy takes over its role. */
+void transfer_choice_give_way(struct transfer *t);
+
+/* Reduce it to its finished files and `files`, which is NULL if an update
+ * follows. Returns whether that has dropped any. */
+bool transfer_choice_narrow(struct transfer *t, const struct bitfield *files);
+
 /* Open an unfinished one: it is new, or goes on as its record says. */
 void transfer_choice_open(struct transfer *t, filejob_opened_cb on_opened);
 void transfer_choice_opened(struct transfer *t,

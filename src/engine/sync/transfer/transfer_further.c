@@ -25,6 +25,7 @@
 #include "engine/local/update/leftovers.h"
 #include "engine/local/update/plan.h"
 #include "engine/sync/transfer/transfer_choice.h"
+#include "engine/sync/transfer/transfer_internal.h"
 #include "engine/sync/transfer/transfer_receipt.h"
 #include "engine/sync/transfer/transfer_stage.h"
 #include "engine/sync/transfer/transfer_view.h"
@@ -98,8 +99,13 @@ void transfer_further_set_role(struct core *c, struct index_row *row,
 static void take_over(struct transfer *t, struct index_row *earlier)
 {
     const struct item_record *r = t->record;
+    struct transfer *old = earlier->transfer;
+    const bool ends = old != NULL && old->gives_way &&
+                      transfer_choice_is_abandoned(old, true);
     char *text = mem_printf(
-        _("the main copy is now %s/%s; %s/%s stays as a further copy"),
+        ends ? _("%s/%s replaces the unfinished download to %s/%s; any "
+                 "finished files stay there")
+             : _("the main copy is now %s/%s; %s/%s stays as a further copy"),
         r->directory, r->file_name, earlier->directory, earlier->file_name);
     const struct waiting *w;
 
@@ -110,6 +116,9 @@ static void take_over(struct transfer *t, struct index_row *earlier)
     STAILQ_FOREACH(w, &t->waiters[GOAL_COMPLETE], link)
     {
         task_set_text(t->core, w->request, text);
+    }
+    if (ends) {
+        transfer_discard(old);
     }
     free(text);
 }

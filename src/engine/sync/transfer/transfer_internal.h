@@ -23,6 +23,9 @@ void transfer_announce(struct transfer *t, const char *event);
 /* End an unfinished download, whose base gets its row back. */
 void transfer_give_up(struct transfer *t);
 
+/* End one that was never complete. Its finished files get their names. */
+void transfer_discard(struct transfer *t);
+
 /* Remove the row. If it `was_update`, its base may get one again. */
 void transfer_unlist(struct core *c, struct index_row *row, bool was_update);
 

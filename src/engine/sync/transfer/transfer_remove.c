@@ -157,9 +157,10 @@ void transfer_finish_removal(struct transfer *t)
     }
     t->jobs++;
     filejob_forget(t->core->port, t->content, t->record,
-                   t->data != TRANSFER_DATA_GOES ? FILEJOB_REMOVE_NOTHING
-                   : t->is_update                ? FILEJOB_REMOVE_STAGING
-                                                 : FILEJOB_REMOVE_OURS,
+                   t->data == TRANSFER_DATA_FINISHED ? FILEJOB_REMOVE_UNFINISHED
+                   : t->data != TRANSFER_DATA_GOES   ? FILEJOB_REMOVE_NOTHING
+                   : t->is_update                    ? FILEJOB_REMOVE_STAGING
+                                                     : FILEJOB_REMOVE_OURS,
                    on_forgotten, t);
 }
 
@@ -187,6 +188,11 @@ void transfer_remove(struct transfer *t, uint64_t request)
 void transfer_give_up(struct transfer *t)
 {
     remove_as(t, TRANSFER_DATA_KEPT, 0);
+}
+
+void transfer_discard(struct transfer *t)
+{
+    remove_as(t, TRANSFER_DATA_FINISHED, 0);
 }
 
 /* Is the same place shared or loaded as another item, too? */

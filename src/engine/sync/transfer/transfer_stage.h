@@ -45,7 +45,8 @@ struct waiting {
 enum transfer_data {
     TRANSFER_DATA_STAYS,
     TRANSFER_DATA_GOES,
-    TRANSFER_DATA_KEPT, /* it was asked to go, but is an original */
+    TRANSFER_DATA_KEPT,     /* it was asked to go, but is an original */
+    TRANSFER_DATA_FINISHED, /* only the finished files stay */
 };
 
 /* Where it stands in the queue. */
@@ -162,6 +163,7 @@ struct transfer {
     struct bitfield *more; /* files to be added once nothing runs; or NULL */
     enum item_mode mode;   /* for that opening */
     bool is_reopening;
+    bool gives_way;           /* transfer_choice_give_way() */
     bool is_finishing;        /* complete, but not stored so */
     bool is_update;           /* of another version, until it is complete */
     struct choice_tally *sum; /* of a folder whose files are open */
