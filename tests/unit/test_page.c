@@ -458,9 +458,88 @@ static void page_first_survives_a_stray_letter(void **state)
     assert_true(stage_shows(&s, "pastes in most terminals"));
 }
 
+/* ---- Commands without a colon ------------------------------------------- */
+
+static void open_first_with_tracker(void)
+{
+    pages_open(&s, "first");
+    s.setup.has_demo = true;
+    stage_post(&s, fixture_session(false));
+}
+
+static void typed_command_runs_after_each_box(void **state)
+{
+    static const char *const before[] = {"whoami\n",
+                                         "version\n",
+                                         "help\n",
+                                         "help login\n",
+                                         "sessions\n",
+                                         "status\n",
+                                         "join_group book-swap\n",
+                                         "invite dev_team\n",
+                                         "history dev_team\n",
+                                         "wizard\n",
+                                         "xyzzy\n"};
+
+    (void)state;
+    open_first_with_tracker();
+    pages_press(&s, "register alice apples-and-pears\n");
+    refuse(COMMAND_CREATE_USER, P2P_EEXIST);
+    assert_true(stage_shows(&s, "Another name"));
+    pages_press(&s, "login alice apples-and-pears\n");
+    assert_string_equal(sent(COMMAND_LOGIN)->secret, "apples-and-pears");
+    fixture_post(s.link);
+    stage_receive(&s);
+    for (size_t i = 0; i < 2 * (sizeof before / sizeof before[0]); i++) {
+        pages_press(&s, before[i / 2]);
+        stage_answer_all(&s);
+        if (i % 2 == 0) {
+            pages_press(&s, "login bob bread-and-butter");
+        } else {
+            screen_paste(s.screen, "login bob bread-and-butter", s.now_ms);
+        }
+        pages_press(&s, "\n");
+        assert_string_equal(sent(COMMAND_LOGIN)->secret, "bread-and-butter");
+    }
+    pages_press(&s, "whoami\ncreate_group"); /* the answer comes in mid-line */
+    stage_answer_all(&s);
+    pages_press(&s, " lab\n");
+    assert_string_equal(sent(COMMAND_CREATE_GROUP)->group, "lab");
+    pages_press(&s, "leave_group film-club\ny"); /* a question keeps its keys */
+    sent(COMMAND_LEAVE_GROUP);
+}
+
+static void typed_command_runs_after_mistakes_on_first_page(void **state)
+{
+    static const struct {
+        const char *line, *answer;
+    } rows[] = {{"download a.txt b.txt\n", "register NAME"},
+                {"regster bob bread-and-butter\n", "register NAME"},
+                {"logn bob bread-and-butter\n", "register NAME"},
+                {"help\n", "Help: commands"},
+                {"help register\n", "create_user USER"}};
+
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        char *text;
+
+        open_first_with_tracker();
+        pages_press(&s, rows[i].line);
+        text = stage_draw(&s, 80, 24);
+        assert_non_null(strstr(text, rows[i].answer));
+        assert_null(strstr(text, "butter"));
+        free(text);
+        pages_press(&s, "register bob bread-and-butter\n");
+        assert_string_equal(sent(COMMAND_CREATE_USER)->user, "bob");
+        close_stage(state);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test_teardown(typed_command_runs_after_each_box,
+                                  close_stage),
+        cmocka_unit_test(typed_command_runs_after_mistakes_on_first_page),
         TEST(page_looks),
         TEST(page_first_survives_a_stray_letter),
         TEST(page_join_takes_a_paste_and_enter),

@@ -9,6 +9,7 @@
 #include "tui/form/confirm.h"
 #include "tui/form/form.h"
 #include "tui/form/leaving.h"
+#include "tui/form/takeover.h"
 #include "tui/ui/setup.h"
 #include "tui/ui/ui.h"
 #include "tui/widget/dialog.h"
@@ -27,6 +28,13 @@ static void log_in(struct ui *ui, struct command *c)
 static void create_account(struct ui *ui, struct command *c)
 {
     page_register(ui, c->user, false);
+}
+
+static void ask_to_switch(struct ui *ui, struct command *c)
+{
+    if (takeover_ask(ui, c) == NULL) {
+        ui_send(ui, c, NULL);
+    }
 }
 
 static void change_password(struct ui *ui, struct command *c)
@@ -301,12 +309,13 @@ static const struct action rows[] = {
      "login", NULL, "USER [PASSWORD] [--upgrade] [--note]",
      N_("log in; the login lasts until you log out"),
      ACTION_ANYWHERE, COMMAND_LOGIN, .offline = true, .form = log_in,
+     .ask = ask_to_switch,
      .done = N_("Logged in as %s"), .failed = N_("Cannot log in as %s")},
     {"account.create", ACTION_MENU_ACCOUNT, N_("Create account..."), NULL, NULL,
      "create_user", "register", "USER [PASSWORD]",
      N_("create an account at the tracker and log in"),
      ACTION_ANYWHERE, COMMAND_CREATE_USER, .offline = true,
-     .form = create_account,
+     .form = create_account, .ask = ask_to_switch,
      .done = N_("Account %s is created, and you are logged in"),
      .failed = N_("Cannot create the account %s")},
     {"account.join", ACTION_MENU_ACCOUNT, N_("Use an invitation..."), NULL, NULL,

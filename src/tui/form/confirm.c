@@ -65,6 +65,7 @@ struct dialog *confirm_new(char *title, struct command *const *c, size_t count)
     }
     dialog_set_data(d, p, pending_free);
     d->on_button = confirm_answer;
+    d->is_question = true;
     dialog_add_blank(d);
     return d;
 }

@@ -27,6 +27,7 @@ static struct dialog *offer_new(const struct command *c, const char *item,
     struct dialog *d = dialog_new(title, c->group);
     struct command *copy = command_copy(c);
 
+    d->is_question = true;
     mem_set_string(&copy->name, item);
     dialog_set_data(d, copy, command_drop);
     dialog_add_blank(d);

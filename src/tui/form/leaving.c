@@ -148,6 +148,7 @@ void leaving_begin(struct ui *ui)
     d->after = _("Always: it also starts with this computer. This page is "
                  "shown only once.");
     d->on_button = on_button;
+    d->is_question = true;
     d->hint = _("Enter OK  Esc Stay");
     dialog_add_button(d, LEAVING_LEAVE, _("OK"), 'q');
     dialog_add_button(d, LEAVING_BOOT, _("Always"), 'a');

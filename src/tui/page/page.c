@@ -10,7 +10,9 @@
 
 #include "msgq/command.h"
 #include "msgq/event.h"
+#include "tui/form/confirm.h"
 #include "tui/form/form.h"
+#include "tui/form/takeover.h"
 #include "tui/terminal/key.h"
 #include "tui/ui/newcomer.h"
 #include "tui/ui/succession.h"
@@ -309,13 +311,39 @@ static void on_reply(struct ui *ui, struct ui_request *r, struct event *e)
     }
 }
 
+static void send_now(struct page *p, struct command *c)
+{
+    p->dialog->busy = true;
+    ui_send(p->ui, c, on_reply)->dialog = p->dialog;
+}
+
+/* The question lies directly above the page that sends the command. */
+static bool on_takeover(struct ui *ui, struct dialog *d, int button)
+{
+    struct page *p = ui->dialog_count > 1
+                         ? page_of(ui->dialogs[ui->dialog_count - 2])
+                         : NULL;
+
+    if (button == CONFIRM_YES && p != NULL) {
+        send_now(p, command_copy(confirm_command(d, 0)));
+    }
+    return true;
+}
+
 void page_send(struct page *p, struct command *c, page_reply_cb *done,
                page_reply_cb *failed)
 {
+    /* Replacing a stolen account is meant for all terminals. */
+    struct dialog *question =
+        p->succession == NULL ? takeover_ask(p->ui, c) : NULL;
+
     p->done = done;
     p->failed = failed != NULL ? failed : page_complain;
-    p->dialog->busy = true;
-    ui_send(p->ui, c, on_reply)->dialog = p->dialog;
+    if (question != NULL) {
+        question->on_button = on_takeover;
+    } else {
+        send_now(p, c);
+    }
 }
 
 static void on_fetched(struct ui *ui, struct ui_request *r, struct event *e)

@@ -226,6 +226,9 @@ static const struct page_line invite_lines[] = {
     {.kind = PAGE_SAYS,
      N_("The invitation is not stored: send it before you leave this page.")},
     {.kind = PAGE_KEYS,
+     N_("Enter Done  y Copy line  l Line alone  x Take back"),
+     .when = "typing"},
+    {.kind = PAGE_KEYS,
      N_("Enter Done  y Copy line  l Line alone  n Next friend  x Take back")},
     {.kind = PAGE_HELP,
      N_("Whoever has the invitation can join, so send it only to your "

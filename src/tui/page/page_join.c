@@ -460,26 +460,17 @@ static const struct page_line first_lines[] = {
      N_("~I have a recovery note~"),
      N_("Computer lost"),
      .name = "recover",
-     .when = "!me !host",
+     .when = "!me",
      .keys = "^r^",
      .key = 'r'},
-    {.kind = PAGE_CHOICE, /* a small screen needs its row for "Ask to join" */
-     N_("~I have a recovery note~"),
-     N_("Computer lost"),
-     .name = "recover",
-     .when = "!me host",
-     .keys = "^r^",
-     .key = 'r',
-     .flags = PAGE_EXTRA},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_CHOICE,
      N_("~a demo with made-up people; nothing is sent~"),
      N_("Look around"),
      .name = "demo",
-     .when = "!me",
+     .when = "!me !host",
      .keys = "^d^",
      .key = 'd'},
-    {.kind = PAGE_BLANK},
     {.kind = PAGE_CHOICE,
      N_("~make an account, and ask a group at {host}~"),
      N_("Ask to join"),
@@ -498,7 +489,7 @@ static const struct page_line first_lines[] = {
      .when = "message"},
     {.kind = PAGE_KEYS, N_("s Start  Esc Back"), .when = "me"},
     {.kind = PAGE_KEYS,
-     N_("s Start  l Log in  d Look around  a Ask to join"),
+     N_("s Start  l Log in  a Ask to join  {up}{down} Choose"),
      .when = "host"},
     {.kind = PAGE_KEYS,
      N_("s Start  l Log in  d Look around  {up}{down} Choose")},
@@ -536,7 +527,7 @@ static bool first_key(struct page *p, int key)
     } else if (key == 'a' && page_has(p, "host")) {
         page_register(p->ui, NULL, true);
         page_propose_tracker(p->ui);
-    } else if (key == 'd') {
+    } else if (key == 'd' && !page_has(p, "host")) {
         look_around(p);
     } else if (key == 'q') {
         ui_quit(p->ui);

@@ -10,6 +10,8 @@
 #include "msgq/command.h"
 #include "tui/command/action.h"
 #include "tui/form/form_turn.h"
+#include "tui/form/takeover.h"
+#include "tui/setting/options.h"
 #include "tui/view/adopt.h"
 #include "tui/widget/dialog.h"
 #include "tui/terminal/draw.h"
@@ -107,6 +109,9 @@ struct screen *screen_new(struct link *link, const struct tui_setup *setup,
     if (setup->history_path != NULL &&
         settings_on(setup->settings, SETTING_HISTORY)) {
         typed_load(&s->prompt.history, setup->history_path);
+    }
+    if (setup->options != NULL) {
+        takeover_register(setup->options->state_dir);
     }
     start_watching(s->ui);
     open_first_page(s->ui);
@@ -465,6 +470,18 @@ static void view_key(struct screen *s, int key)
     }
 }
 
+/* Close what would swallow a command that is typed without a colon. */
+static void make_way(struct screen *s, int key)
+{
+    if (s->typed.needs_no_colon && !s->help.is_typing &&
+        typed_command_is_letter(key)) {
+        s->help.open = false;
+    }
+    if (!s->help.open) {
+        typed_command_dismiss(&s->typed, s->ui, &s->prompt, key);
+    }
+}
+
 static void dispatch(struct screen *s, int key)
 {
     struct dialog *d = ui_dialog(s->ui);
@@ -527,6 +544,7 @@ void screen_key(struct screen *s, int key, int64_t now_ms)
     default:
         /* What is typed behind q is meant for the shell. */
         if (!ui->wants_quit) {
+            make_way(s, key);
             dispatch(s, key);
         } else if (key == 'q') {
             ui_quit(ui);
@@ -539,9 +557,11 @@ void screen_key(struct screen *s, int key, int64_t now_ms)
 /* Pasted text never runs anything: it goes into a field or nowhere. */
 void screen_paste(struct screen *s, const char *text, int64_t now_ms)
 {
-    struct dialog *d = ui_dialog(s->ui);
+    struct dialog *d;
     bool taken = false;
 
+    make_way(s, 'a'); /* pasted text is never the key of a page */
+    d = ui_dialog(s->ui);
     s->ui->now_ms = now_ms;
     s->ui->dirty = true;
     s->ui->urgent = true;
@@ -550,8 +570,8 @@ void screen_paste(struct screen *s, const char *text, int64_t now_ms)
     } else if (page_of(d) != NULL) {
         taken =
             (page_is_first(page_of(d)) &&
-             typed_command_begin(&s->typed, page_of(d), &s->prompt, text)) ||
-            typed_command_resume(&s->typed, page_of(d), &s->prompt, text) ||
+             typed_command_paste(&s->typed, page_of(d), &s->prompt, text)) ||
+
             page_paste(page_of(d), text);
     } else if (d != NULL) {
         taken = dialog_paste(d, text);
@@ -791,7 +811,16 @@ static void draw_below(struct screen *s, struct canvas *c)
     struct dialog *d = ui_dialog(ui);
     int y = c->height - 2;
 
-    if (s->help.open) {
+    if (s->help.open && s->typed.needs_no_colon && !s->help.is_typing) {
+        statusline_hint(
+            c, y + 1,
+            _("Letters Type a command  Up Down Scroll  / Find  Esc Close"));
+    } else if (!s->help.open && typed_command_may_close(&s->typed, ui)) {
+        statusline_draw(ui, c, y);
+        statusline_hint(c, y + 1,
+                        _("Letters Type a command  Left Right Choose  Enter "
+                          "Select  Esc Close"));
+    } else if (s->help.open) {
         statusline_draw(ui, c, y);
         statusline_hint(
             c, y + 1,
@@ -872,8 +901,10 @@ void screen_draw(struct screen *s, struct cells *cells)
         return;
     }
     if (page >= 0) {
+        page_set_flag(page_of(ui->dialogs[page]), "typing",
+                      s->typed.needs_no_colon);
         page_draw(page_of(ui->dialogs[page]), &all,
-                  page == ui->dialog_count - 1);
+                  page == ui->dialog_count - 1 && !s->help.open);
     } else {
         if (!is_view_hidden(s)) {
             views_draw(ui, &top);
@@ -898,7 +929,7 @@ void screen_draw(struct screen *s, struct cells *cells)
         canvas_fade(&all);
         help_draw(&s->help, &all);
     }
-    if (page_of(ui_dialog(ui)) == NULL) {
+    if (page_of(ui_dialog(ui)) == NULL || s->help.open) {
         above =
             canvas_inside(&all, 0, top.height + has_problem, all.width, extra);
         canvas_clear(&above);

@@ -418,6 +418,8 @@ static void read_burst(struct tui *t)
     t->eager_ms = clock_now_ms();
     if (text.length > 0) {
         screen_paste(t->screen, text.text, t->eager_ms);
+    }
+    if (text.length > 0 && ui_dialog(screen_ui(t->screen)) != NULL) {
         dialog_set_guard(ui_dialog(screen_ui(t->screen)), t->eager_ms);
     }
     edit_close(&text);

@@ -10,6 +10,7 @@
 
 #include "msgq/command.h"
 #include "tui/command/action.h"
+#include "tui/command/perform.h"
 #include "tui/page/page.h"
 #include "tui/screen/prompt.h"
 #include "tui/setting/options.h"
@@ -17,10 +18,13 @@
 #include "tui/ui/argument.h"
 #include "tui/ui/setup.h"
 #include "tui/ui/ui.h"
+#include "tui/widget/dialog.h"
 #include "util/fd.h"
 #include "util/intl.h"
 #include "util/mem.h"
-#include "util/spelling.h"
+#include "util/text.h"
+
+enum { TYPO_SHORTEST = 4, TYPO_DISTINCT = 7 }; /* letters of a word */
 
 /* ---- From one start to the next ----------------------------------------- */
 
@@ -73,6 +77,54 @@ void typed_command_restore(struct typed_command *t, const struct ui *ui)
     free(path);
 }
 
+/* ---- Boxes that ask nothing --------------------------------------------- */
+
+bool typed_command_may_close(const struct typed_command *t, const struct ui *ui)
+{
+    const struct dialog *d = ui_dialog(ui);
+    struct page *p = page_of(d);
+
+    if (!t->needs_no_colon || d == NULL) {
+        return false;
+    }
+    if (p == NULL) {
+        return !dialog_asks(d);
+    }
+    if (page_is_first(p)) {
+        return page_has(p, "me");
+    }
+    /* Results to copy: five numbers, an invitation, a link. */
+    return p->table->is_copied_from &&
+           (p->focus == NULL || p->focus->name == NULL);
+}
+
+void typed_command_dismiss(struct typed_command *t, struct ui *ui,
+                           struct prompt *prompt, int key)
+{
+    struct page *p = page_of(ui_dialog(ui));
+    const bool held_l = t->holds_l;
+
+    t->holds_l = false;
+    if (!typed_command_may_close(t, ui) ||
+        !(prompt->open || key == ':' || typed_command_is_letter(key))) {
+        return;
+    }
+    /* Such pages tell the user to press these. No command begins with x or y,
+     * and l only shows the invitation alone, so the next key decides. */
+    if (p != NULL && !prompt->open && !held_l && !page_is_first(p)) {
+        t->holds_l = key == 'l' && page_has(p, "line");
+        if (t->holds_l || key == 'x' || key == 'y') {
+            return;
+        }
+    }
+    while (typed_command_may_close(t, ui)) {
+        ui_close(ui, ui_dialog(ui));
+    }
+    if (held_l && key != ':') {
+        prompt_open(prompt, "l");
+    }
+}
+
 /* ---- On the first page -------------------------------------------------- */
 
 static void first_word(const char *line, char word[TYPED_COMMAND_MAX])
@@ -81,12 +133,20 @@ static void first_word(const char *line, char word[TYPED_COMMAND_MAX])
     snprintf(word, TYPED_COMMAND_MAX, "%.*s", (int)strcspn(line, " "), line);
 }
 
+/* Also a mistyped one, or its password would land in a form. Short words
+ * resemble too many commands. */
 static bool is_command(const char *line)
 {
     char word[TYPED_COMMAND_MAX];
+    const struct action *nearest;
 
     first_word(line, word);
-    return action_find_command(word) != NULL || strcmp(word, "p2ptui") == 0;
+    if (action_find_command(word) != NULL || strcmp(word, "p2ptui") == 0) {
+        return true;
+    }
+    nearest = strlen(word) >= TYPO_SHORTEST ? action_nearest(word) : NULL;
+    return nearest != NULL &&
+           (nearest->kind == COMMAND_LOGIN || strlen(word) >= TYPO_DISTINCT);
 }
 
 /* The first letter of the word has opened another page above the first. */
@@ -117,8 +177,11 @@ static void use_local_tracker(struct ui *ui)
     }
 }
 
-bool typed_command_begin(struct typed_command *t, struct page *p,
-                         struct prompt *prompt, const char *line)
+/* If `line` is create_user or login and a tracker is known, close the first
+ * page `p` and put the line into the prompt. A user who leaves out the colon
+ * here will do so for the next commands. */
+static bool begin(struct typed_command *t, struct page *p,
+                  struct prompt *prompt, const char *line)
 {
     char word[TYPED_COMMAND_MAX];
     const struct action *a;
@@ -137,37 +200,40 @@ bool typed_command_begin(struct typed_command *t, struct page *p,
     return true;
 }
 
-bool typed_command_resume(const struct typed_command *t, struct page *p,
-                          struct prompt *prompt, const char *text)
+bool typed_command_paste(struct typed_command *t, struct page *p,
+                         struct prompt *prompt, const char *text)
 {
-    /* Only that page has "spaced". No command begins with its keys, x and y. */
-    if (!t->needs_no_colon || !page_has(p, "spaced") ||
-        spelling_lower(text[0]) < 'a' || spelling_lower(text[0]) >= 'x') {
+    if (begin(t, p, prompt, text)) {
+        return true;
+    }
+    if (!is_command(text) || argument_is_invitation(text)) {
         return false;
     }
-    prompt_open(prompt, "");
-    (void)edit_insert(&prompt->edit, text);
-    ui_close(p->ui, p->dialog);
-    return true;
+    page_focus(p, "message");
+    return edit_insert(page_edit(p, "message"), text);
 }
 
 static bool enter(struct typed_command *t, struct ui *ui, struct prompt *prompt)
 {
     struct page *p = page_of(ui_dialog(ui));
     const char *line = p != NULL ? page_get(p, "message") : "";
+    char word[TYPED_COMMAND_MAX];
 
     if (p == NULL || p->focus == NULL ||
-        strcmp(p->focus->name, "message") != 0 || !is_command(line) ||
+        !text_equal(p->focus->name, "message") || !is_command(line) ||
         argument_is_invitation(line)) {
         return false;
     }
-    if (typed_command_begin(t, p, prompt, line)) {
+    if (begin(t, p, prompt, line)) {
         prompt_key(prompt, ui, KEY_RETURN);
         page_propose_tracker(ui); /* if a page asks for the rest */
         return true;
     }
-    page_set(p, "message", "");
-    if (page_has(p, "host") && !page_has(p, "me")) {
+    first_word(line, word);
+    if (action_find_command(word) == action_find("help.commands")) {
+        t->needs_no_colon = true; /* until the help is closed */
+        (void)perform_line(ui, line + strspn(line, " :"));
+    } else if (page_has(p, "host") && !page_has(p, "me")) {
         page_say(p, NOTICE_ASK, "%s",
                  _("You need an account first. Type: register NAME"));
     } else {
@@ -175,6 +241,7 @@ static bool enter(struct typed_command *t, struct ui *ui, struct prompt *prompt)
                  _("This page takes no commands. Paste an invitation or start "
                    "a group first; after that, : opens the command line."));
     }
+    page_set(p, "message", "");
     return true;
 }
 
@@ -186,11 +253,7 @@ bool typed_command_is_letter(int key)
 bool typed_command_key(struct typed_command *t, struct ui *ui,
                        struct prompt *prompt, int key)
 {
-    if (typed_command_is_letter(key) &&
-        typed_command_resume(t, page_of(ui_dialog(ui)), prompt,
-                             (char[]){(char)key, '\0'})) {
-        return true;
-    }
+
     if (page_is_first(page_of(ui_dialog(ui)))) {
         *t = (struct typed_command){.first = ui_dialog(ui)};
     }

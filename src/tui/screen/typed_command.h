@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT */
-/* typed_command: a command typed on the first page. Its first letter may be a
- * key there: "share x" would open "Start a group" and name it "hare x".
+/* typed_command: commands typed without a colon, whose letters must not act
+ * as keys. On the first page "share x" would open "Start a group" and name it
+ * "hare x"; after an error, the box would swallow the next command.
  */
 #ifndef P2P_TUI_TYPED_COMMAND_H
 #define P2P_TUI_TYPED_COMMAND_H
@@ -19,6 +20,7 @@ struct typed_command {
     const struct dialog *first;   /* the page on which the word began */
     char word[TYPED_COMMAND_MAX]; /* typed since */
     size_t length;
+    bool holds_l; /* the last key, l, went to a page and may begin a command */
     bool needs_no_colon; /* until Esc, a letter opens the command line */
 };
 
@@ -36,15 +38,17 @@ bool typed_command_is_letter(int key); /* that a command may begin with */
 bool typed_command_key(struct typed_command *t, struct ui *ui,
                        struct prompt *prompt, int key);
 
-/* If `line` is create_user or login and a tracker is known, close the first
- * page `p` and put the line into the prompt. A user who leaves out the colon
- * here will do so for the next commands, whose letters must not act as keys. */
-bool typed_command_begin(struct typed_command *t, struct page *p,
-                         struct prompt *prompt, const char *line);
+/* Whether the top dialog or page gives way to the next command: the user types
+ * without a colon, and it asks nothing. */
+bool typed_command_may_close(const struct typed_command *t,
+                             const struct ui *ui);
 
-/* If `p` shows the five numbers after join_group, and such a user begins the
- * next command with `text`, close it and put that into the prompt. */
-bool typed_command_resume(const struct typed_command *t, struct page *p,
-                          struct prompt *prompt, const char *text);
+/* Close all such boxes if `key` begins or continues a command. */
+void typed_command_dismiss(struct typed_command *t, struct ui *ui,
+                           struct prompt *prompt, int key);
+
+/* Text pasted on the first page `p`. True: it was a command, and is taken. */
+bool typed_command_paste(struct typed_command *t, struct page *p,
+                         struct prompt *prompt, const char *text);
 
 #endif /* P2P_TUI_TYPED_COMMAND_H */

@@ -104,6 +104,16 @@ void dialog_set_bare(struct dialog *d, const char *title, const char *about,
     mem_set_string(&d->bare_foot, foot);
 }
 
+bool dialog_asks(const struct dialog *d)
+{
+    for (int i = 0; i < d->part_count; i++) {
+        if (d->parts[i].kind == PART_FIELD || d->parts[i].kind == PART_RADIO) {
+            return true;
+        }
+    }
+    return d->is_question || d->widget != NULL;
+}
+
 bool dialog_is_split(const struct dialog *d)
 {
     return d->widget != NULL && d->widget->height == NULL;

@@ -106,9 +106,10 @@ struct dialog {
     const char *hint;     /* the line of keys */
     const char *cut_hint; /* instead, while not all of the body is shown */
     const char *after;    /* advice below the buttons, where there is room */
-    bool copying; /* people copy from it: the mouse is left to the terminal
-                     while it is open */
-    bool closes;  /* a form: it does not wait for the answer */
+    bool copying;     /* people copy from it: the mouse is left to the terminal
+                         while it is open */
+    bool closes;      /* a form: it does not wait for the answer */
+    bool is_question; /* it waits for a decision, even without a field */
     bool arrows_choose; /* Up and Down go from one radio button to the next */
     dialog_button_cb *on_button;
     dialog_complete_cb *on_complete;
@@ -219,7 +220,12 @@ const char *dialog_note(const struct dialog *d);
  * same. */
 void dialog_set_same(struct dialog *d, const char *same);
 bool dialog_note_is_same(const struct dialog *d);
+/* The line of keys, in which Enter is named after the button that it presses.
+ * Valid until the next call. */
 const char *dialog_hint(const struct dialog *d);
+
+/* Whether it has a question or input, and does not just show something. */
+bool dialog_asks(const struct dialog *d);
 
 /* A dialog with a widget has two columns. */
 bool dialog_is_split(const struct dialog *d);
