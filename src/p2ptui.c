@@ -268,6 +268,7 @@ static struct engine_setup engine_setup_of(const struct options *o)
         .listen_host = o->listen.host,
         .listen_port = o->listen.port,
         .relay = (uint64_t)settings_number(&o->settings, SETTING_RELAY) << 10,
+        .nested_ignore = settings_on(&o->settings, SETTING_NESTED_IGNORE),
         .seeks_lan = settings_on(&o->settings, SETTING_LAN),
         .asks_router = settings_on(&o->settings, SETTING_ROUTER),
         .dht = dht_of(&o->settings),
@@ -743,6 +744,13 @@ static int run(struct options *o, struct subcommand *s)
     return status;
 }
 
+static bool is_interactive(const struct options *o)
+{
+    return o->mode == OPTIONS_SCREEN ||
+           (o->mode != OPTIONS_HEADLESS && o->command_count == 0 && !o->json &&
+            !o->quiet && isatty(0) && isatty(1));
+}
+
 static int run_front_end(struct options *o, struct subcommand *s)
 {
     struct err e = {0};
@@ -752,6 +760,9 @@ static int run_front_end(struct options *o, struct subcommand *s)
 
         portprofile_choose(o, running);
         free(running);
+    }
+    if (is_first_run(o) && is_interactive(o)) {
+        o->settings.new_profile = o->state_dir;
     }
     hold_signals();
     e.code = reaper_enter();

@@ -34,6 +34,7 @@ struct engine_setup {
     uint64_t relay;      /* bytes a second that are carried for other members */
     uint64_t reserve;    /* bytes that downloads leave free on a disk */
     unsigned check_days; /* between background checks; 0: none */
+    bool nested_ignore;  /* share.nested-ignore */
     bool seeks_lan;      /* for members, while a tracker is away */
     /* net.dht: "on", "off" or a list of nodes. NULL: it is not set, so names
      * are called, but a hosted tracker needs the user's consent. */

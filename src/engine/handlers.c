@@ -12,6 +12,7 @@
 #include "engine/front/changes/additionscmd.h"
 #include "engine/front/changes/backlog.h"
 #include "engine/front/changes/changes.h"
+#include "engine/front/changes/share_preview.h"
 #include "engine/front/changes/sharecheck.h"
 #include "engine/front/command/accountcmd.h"
 #include "engine/front/command/downloadcmd.h"
@@ -85,6 +86,7 @@ static void do_setting(struct core *c, const struct command *command)
 {
     weblinkcmd_setting(c, command);
     status_setting(c, command);
+    mirrors_setting(c->mirrors, command);
     hostfiles_setting(c, command->name, command->text);
     frontcmd_setting(c, command);
 }
@@ -248,6 +250,12 @@ static bool has_trait(const struct command *command, enum command_trait trait)
  * does, and publishes nothing. */
 static const struct command_row *row_of(const struct command *command)
 {
+    static const struct command_row preview = {.run = share_preview_run,
+                                               .needs = TASK_FRONT};
+
+    if (command_has(command, COMMAND_OPTION_PREVIEW)) {
+        return &preview;
+    }
     if (versionlocal_is_asked(command) ||
         (command->version != NULL && has_trait(command, TRAIT_VERSIONS))) {
         return &handlers[COMMAND_VERSIONS];

@@ -27,6 +27,7 @@ struct ignore_pattern {
 struct ignore {
     struct ignore_pattern *patterns;
     size_t count;
+    struct ignore *normalized; /* in NFC and without "./"; NULL: the same */
 };
 
 static struct ignore_parts split(char *text)
@@ -120,7 +121,7 @@ static char *from_windows(const char *line)
     return text;
 }
 
-struct ignore *ignore_parse(const char *text)
+static struct ignore *parse_lines(const char *text)
 {
     struct ignore *g = mem_calloc(1, sizeof *g);
     size_t lines = 1;
@@ -145,9 +146,44 @@ struct ignore *ignore_parse(const char *text)
     return g;
 }
 
+/* The text in NFC, with "/" for "./" at the start of a pattern. free(). */
+static char *normalize(const char *text)
+{
+    char *result = spelling_composed(text), *to = result;
+
+    for (const char *line = result; *line != '\0';) {
+        size_t length;
+
+        if (*line == '!') {
+            *to++ = *line++;
+        }
+        line += strncmp(line, "./", 2) == 0;
+        length = strcspn(line, "\n");
+        length += line[length] == '\n';
+        memmove(to, line, length);
+        to += length;
+        line += length;
+    }
+    *to = '\0';
+    return result;
+}
+
+struct ignore *ignore_parse(const char *text)
+{
+    struct ignore *g = parse_lines(text);
+    char *normalized = normalize(text);
+
+    if (strcmp(normalized, text) != 0) {
+        g->normalized = parse_lines(normalized);
+    }
+    free(normalized);
+    return g;
+}
+
 void ignore_free(struct ignore *g)
 {
     if (g != NULL) {
+        ignore_free(g->normalized);
         for (size_t i = 0; i < g->count; i++) {
             free(g->patterns[i].text);
         }
@@ -218,19 +254,14 @@ static bool path_matches(struct ignore_parts pattern, struct ignore_parts path)
     return part == pattern.end;
 }
 
-enum ignore_verdict ignore_match(const struct ignore *g, const char *path,
-                                 bool is_directory)
+static enum ignore_verdict match_bytes(const struct ignore *g, const char *path,
+                                       bool is_directory)
 {
     enum ignore_verdict verdict = IGNORE_NO_MATCH;
     const char *slash = strrchr(path, '/');
-    struct ignore_parts names;
-    char *copy;
+    char *copy = mem_strdup(path);
+    const struct ignore_parts names = split(copy);
 
-    if (g == NULL) {
-        return verdict;
-    }
-    copy = mem_strdup(path);
-    names = split(copy);
     for (size_t i = g->count; i > 0 && verdict == IGNORE_NO_MATCH; i--) {
         const struct ignore_pattern *p = &g->patterns[i - 1];
 
@@ -245,10 +276,38 @@ enum ignore_verdict ignore_match(const struct ignore *g, const char *path,
     return verdict;
 }
 
-bool ignore_is_nas_litter(const char *name)
+/* Normalizing only adds exclusions, so that it never exposes a file. */
+enum ignore_verdict ignore_match(const struct ignore *g, const char *path,
+                                 bool is_directory)
+{
+    enum ignore_verdict verdict;
+    const char *non_ascii = path;
+    char *composed;
+
+    if (g == NULL) {
+        return IGNORE_NO_MATCH;
+    }
+    verdict = match_bytes(g, path, is_directory);
+    while (*non_ascii != '\0' && (uint8_t)*non_ascii < 0x80) {
+        non_ascii++;
+    }
+    if (*non_ascii == '\0' && g->normalized == NULL) {
+        return verdict;
+    }
+    composed = *non_ascii != '\0' ? spelling_composed(path) : mem_strdup(path);
+    if (match_bytes(g->normalized != NULL ? g->normalized : g, composed,
+                    is_directory) == IGNORE_EXCLUDED) {
+        verdict = IGNORE_EXCLUDED;
+    }
+    free(composed);
+    return verdict;
+}
+
+bool ignore_was_served_litter(const char *name)
 {
     return strcmp(name, "@eaDir") == 0 || strcmp(name, "#recycle") == 0 ||
-           strcmp(name, ".@__thumb") == 0 || strcmp(name, "@Recycle") == 0;
+           strcmp(name, ".@__thumb") == 0 || strcmp(name, "@Recycle") == 0 ||
+           strcasecmp(name, "$RECYCLE.BIN") == 0;
 }
 
 bool ignore_is_litter(const char *name)
@@ -259,6 +318,7 @@ bool ignore_is_litter(const char *name)
         "Icon\r",
         "lost+found",
         ".Trash-*",
+        ".Trashes",
         "~$*",
         ".~lock.*",
         ".*.sw[m-p]",
@@ -278,7 +338,8 @@ bool ignore_is_litter(const char *name)
     }
     /* Windows writes these in either case. */
     return strcasecmp(name, "Thumbs.db") == 0 ||
-           strcasecmp(name, "desktop.ini") == 0 || ignore_is_nas_litter(name);
+           strcasecmp(name, "desktop.ini") == 0 ||
+           ignore_was_served_litter(name);
 }
 
 bool ignore_lies_in_litter(const char *path)

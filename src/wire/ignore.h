@@ -20,7 +20,8 @@ enum ignore_verdict {
 };
 
 /* One pattern a line. As in git, a malformed one matches nothing. One that
- * excludes also matches what it would name on Windows. */
+ * excludes also matches what it would name on Windows, in NFC, or
+ * with "/" for a leading "./". */
 struct ignore *ignore_parse(const char *text);
 void ignore_free(struct ignore *g); /* NULL is allowed. */
 
@@ -36,7 +37,8 @@ enum ignore_verdict ignore_match(const struct ignore *g, const char *path,
 bool ignore_is_litter(const char *name);
 bool ignore_lies_in_litter(const char *path); /* any of its components */
 
-/* The part of it that Synology and QNAP add: thumbnails and recycle bins. */
-bool ignore_is_nas_litter(const char *name);
+/* The part of it that earlier releases served: the thumbnails and recycle bins
+ * of Synology, QNAP and Windows. */
+bool ignore_was_served_litter(const char *name);
 
 #endif /* P2P_WIRE_IGNORE_H */

@@ -56,8 +56,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     }
     verdict = judge("", patterns, "", path);
     REQUIRE(judge("", patterns, "!**", path) == IGNORE_INCLUDED);
-    REQUIRE(judge("/**", patterns, "", path) ==
-            (verdict == IGNORE_NO_MATCH ? IGNORE_EXCLUDED : verdict));
+    /* A "!" must match both spellings to undo an exclusion. */
+    REQUIRE(verdict == IGNORE_INCLUDED ||
+            judge("/**", patterns, "", path) == IGNORE_EXCLUDED);
     check_list(path, patterns);
     free(path);
     return 0;

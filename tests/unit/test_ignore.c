@@ -64,7 +64,7 @@ static void ignore_match_as_git(void **state)
     }
 }
 
-static void ignore_match_windows_spellings(void **state)
+static void ignore_match_other_spellings(void **state)
 {
     static const struct {
         const char *text, *path;
@@ -85,6 +85,16 @@ static void ignore_match_windows_spellings(void **state)
         {"*\\?*", "a/b", false},
         {"a\\ ", "a", false},
         {"a\\\\b", "a/b", false},
+        {"./private/", "private", true},
+        {"./private", "a/private", false},
+        {"./a/*\n!./a/b", "a/b", false},
+        {"*\n!./a", "a", true},
+        {"B\xc3\xbcro", "a/Bu\xcc\x88ro", true},
+        {"Bu\xcc\x88ro/*", "B\xc3\xbcro/a", true},
+        {"B\xfcro", "Bu\xcc\x88ro", true},
+        {"B\xc3\xbcro/*\n!B\xc3\xbcro/a", "Bu\xcc\x88ro/a", false},
+        {"*\n!B\xc3\xbcro", "Bu\xcc\x88ro", true},
+        {"Bu*", "Bu\xcc\x88ro", true},
     };
 
     (void)state;
@@ -102,10 +112,11 @@ static void ignore_match_windows_spellings(void **state)
 static void ignore_is_litter_by_name(void **state)
 {
     static const char *const litter[] = {
-        ".DS_Store",     "._a.jpg",    "Icon\r",      "thumbs.db",
-        "Desktop.ini",   "lost+found", ".Trash-1000", "~$letter.docx",
-        ".~lock.a.odt#", ".a.txt.swp", ".#a.c",       "#a.c#",
-        "@eaDir",        "#recycle",   ".@__thumb",   "@Recycle"};
+        ".DS_Store",     "._a.jpg",      "Icon\r",      "thumbs.db",
+        "Desktop.ini",   "lost+found",   ".Trash-1000", "~$letter.docx",
+        ".~lock.a.odt#", ".a.txt.swp",   ".#a.c",       "#a.c#",
+        "@eaDir",        "#recycle",     ".@__thumb",   "@Recycle",
+        "$RECYCLE.BIN",  "$Recycle.Bin", ".Trashes"};
     static const char *const others[] = {"Icon",          ".git",   "a.swp",
                                          ".a.swf",        "#1.txt", "~a",
                                          "Thumbs.db.txt", "recycle"};
@@ -147,7 +158,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(ignore_match_as_git),
-        cmocka_unit_test(ignore_match_windows_spellings),
+        cmocka_unit_test(ignore_match_other_spellings),
         cmocka_unit_test(ignore_is_litter_by_name),
         cmocka_unit_test(leftout_add_past_the_limit),
     };

@@ -515,6 +515,11 @@ static void count_shared(struct guide_talk *t, const struct row_transfer *item,
     if (map_put_text(t->hashes, item->hash, t) == NULL) {
         s->count++;
         s->watched += is_watched;
+        s->files += item->files > 0 ? item->files : 1;
+        s->size += item->size;
+    }
+    if (s->hidden == NULL) {
+        s->hidden = mem_strdup(item->first_hidden);
     }
 }
 
@@ -597,6 +602,23 @@ static bool can_read(struct guide_talk *t, const char *path)
     return false;
 }
 
+static bool name_secrets(struct guide_talk *t, char *path, int64_t options)
+{
+    if (CALL(t, COMMAND_UPLOAD_FILE, .path = path,
+             .options = options | COMMAND_OPTION_PREVIEW) &&
+        t->last->text != NULL) {
+        char *shown = wording_path(path);
+
+        prose_print(
+            1,
+            _("%s contains *%s*, which may hold keys or passwords. To leave "
+              "them out, first list these names in %s/.p2pignore.\n"),
+            shown, t->last->text, shown);
+        free(shown);
+    }
+    return t->last->code != P2P_ECANCELED;
+}
+
 /* `path` stays NULL for "later". */
 static bool ask_path(struct guide_talk *t, char **path)
 {
@@ -606,7 +628,7 @@ static bool ask_path(struct guide_talk *t, char **path)
         *path = typed != NULL ? pathname_absolute(typed) : NULL;
         free(typed);
         if (*path == NULL || can_read(t, *path)) {
-            return true;
+            return *path == NULL || name_secrets(t, *path, 0);
         }
         say_failure(t);
         mem_set_string(path, NULL);
@@ -686,7 +708,8 @@ static bool start_with(struct guide_talk *t, const struct lineparse *line,
 
     c.group = mem_strdup(c.group);
     for (size_t i = 0; is_done && i <= line->path_count; i++) {
-        is_done = can_read(t, path_at(line, i));
+        is_done = can_read(t, path_at(line, i)) &&
+                  name_secrets(t, path_at(line, i), c.options);
     }
     is_done = is_done && found_group(t, line, &c.group);
     for (size_t i = 0; is_done && i <= line->path_count; i++) {
@@ -735,6 +758,7 @@ static struct event *end_talk(struct guide_talk *t)
     rows_close(&t->note);
     free(t->shared.first);
     free(t->shared.hash);
+    free(t->shared.hidden);
     free(t->question);
     map_free(t->hashes, NULL);
     free(t->me);

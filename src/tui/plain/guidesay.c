@@ -14,6 +14,7 @@
 #include "util/mem.h"
 #include "util/spelling.h"
 #include "util/text.h"
+#include "util/units.h"
 
 void guidesay_shared(const struct guidesay_items *items)
 {
@@ -21,15 +22,27 @@ void guidesay_shared(const struct guidesay_items *items)
                      ? mem_strdup(items->first)
                      : mem_printf(ngettext("%u item", "%u items", items->count),
                                   items->count);
+    char size[UNITS_TEXT];
+    char *amount =
+        mem_printf(ngettext("%u file, %s", "%u files, %s", items->files),
+                   items->files, units_size(items->size, size));
 
     if (items->watched == 0) {
-        prose_print(1, _("{Sharing} *%s*, without later changes.\n"), what);
+        prose_print(1, _("{Sharing} *%s* (%s), without later changes.\n"), what,
+                    items->files > 1 ? amount : size);
     } else if (items->watched == items->count) {
-        prose_print(1, _("{Sharing} *%s* and later changes.\n"), what);
+        prose_print(1, _("{Sharing} *%s* (%s) and later changes.\n"), what,
+                    amount);
     } else {
-        prose_print(1, _("{Sharing} *%s*, and later changes of folders.\n"),
-                    what);
+        prose_print(1,
+                    _("{Sharing} *%s* (%s), and later changes of folders.\n"),
+                    what, amount);
     }
+    if (items->hidden != NULL) {
+        prose_print(1, _("That includes hidden names, such as %s.\n"),
+                    items->hidden);
+    }
+    free(amount);
     free(what);
 }
 

@@ -4,14 +4,17 @@
 #define P2P_TUI_GUIDESAY_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
 struct rows;
 
 /* What a first share has published. */
 struct guidesay_items {
-    char *first; /* its name; NULL: nothing */
-    char *hash;  /* of the first */
-    unsigned count, watched;
+    char *first;  /* its name; NULL: nothing */
+    char *hash;   /* of the first */
+    char *hidden; /* the first hidden names in them; or NULL */
+    unsigned count, watched, files;
+    uint64_t size;
 };
 
 void guidesay_shared(const struct guidesay_items *items);

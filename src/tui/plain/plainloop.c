@@ -22,6 +22,7 @@
 #include "tui/plain/prose.h"
 #include "tui/plain/reread.h"
 #include "tui/setting/options.h"
+#include "tui/setting/profile_defaults.h"
 #include "tui/terminal/stopsignal.h"
 #include "tui/ui/opener.h"
 #include "util/buf.h"
@@ -573,7 +574,7 @@ static void on_notice(struct plain *p, const struct event *e)
         plainwrite_disclosure(&p->out, e);
         return;
     }
-    if (p->setup->quiet ||
+    if ((p->setup->quiet && !text_equal(e->warning, "inherited_patterns")) ||
         ((p->is_guided || is_brief) && e->level < NOTICE_WARNING)) {
         return; /* -c prints answers; only trouble is said besides */
     }
@@ -595,6 +596,17 @@ static void on_notice(struct plain *p, const struct event *e)
 
 static void on_session(struct plain *p, const struct event_session *s)
 {
+    struct command *c =
+        s->logged_in && p->setup->options != NULL
+            ? profile_defaults_adopt(&p->setup->options->settings)
+            : NULL;
+
+    if (c != NULL) {
+        c->request = link_next_request(p->link);
+        if (!link_send(p->link, c)) {
+            command_free(c);
+        }
+    }
     if (p->is_calling && s->connected) {
         plainwrite_clear(&p->out);
     }

@@ -237,7 +237,13 @@ static void put_report(struct buf *out, const struct row_transfer *row)
         buf_printf(out, _("Left out in all: %u (litter: %u)\n"),
                    (unsigned)row->left_out_count, (unsigned)row->litter);
     }
-    if (row->hidden > 0) {
+    if (row->first_hidden != NULL && prose_columns(1) > 0) {
+        char *safe = text_safe_string(row->first_hidden);
+
+        buf_printf(out, _("Hidden names included: %u (%s)\n"),
+                   (unsigned)row->hidden, safe);
+        free(safe);
+    } else if (row->hidden > 0) {
         buf_printf(out, _("Hidden names included: %u\n"),
                    (unsigned)row->hidden);
     }

@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "tui/setting/pathname.h"
+#include "tui/setting/profile_defaults.h"
 #include "tui/setting/secret.h"
 #include "util/buf.h"
 #include "util/conf.h"
@@ -918,6 +919,7 @@ static void settle(struct reading *r)
         o->state_dir = mem_printf("%s/p2ptui/%s", home, o->profile);
         free(home);
     }
+    profile_defaults_load(&o->settings, o->state_dir);
     contact_parse_listen(settings_value(&o->settings, SETTING_LISTEN),
                          &o->listen, NULL);
     if (o->mode == OPTIONS_HELP || o->mode == OPTIONS_VERSION ||

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "msgq/link.h"
+#include "tui/setting/profile_defaults.h"
 #include "tui/widget/dialog.h"
 #include "tui/ui/recorder.h"
 #include "tui/setting/pathname.h"
@@ -479,7 +480,13 @@ static void send_watch(struct ui *ui, int64_t flags)
 static void take_session(struct ui *ui, struct event *e)
 {
     bool had_user = model_user(&ui->model) != NULL;
+    struct command *c = e->session.logged_in && !ui->setup->is_demo
+                            ? profile_defaults_adopt(ui->setup->settings)
+                            : NULL;
 
+    if (c != NULL) {
+        ui_send(ui, c, ui_ignore_reply);
+    }
     model_apply(&ui->model, e);
     if (had_user && ui->model.tables[ROWS_TRANSFERS] == NULL && ui->has_parts) {
         ui->has_parts = false;

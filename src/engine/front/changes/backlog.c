@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "engine/core/state/task.h"
 #include "engine/front/changes/additionscmd.h"
@@ -12,11 +13,13 @@
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
+#include "engine/local/disk/exclusion.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/scan/carry.h"
 #include "engine/local/scan/tree.h"
+#include "engine/local/store/itemrecord.h"
 #include "engine/sync/follow/follows.h"
 #include "engine/sync/mirror/mirror.h"
 #include "engine/sync/mirror/mirrors_parts.h"
@@ -24,6 +27,7 @@
 #include "engine/sync/mirror/watches.h"
 #include "engine/sync/order/original.h"
 #include "engine/sync/share/sharing.h"
+#include "engine/sync/share/sharing_ignore.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "net/loop.h"
 #include "engine/sync/transfer/transfer_view.h"
@@ -173,6 +177,7 @@ struct flush {
     char *place, *top; /* the latter holds its files */
     char *downloads;
     enum leftout_cause cause; /* of a difference that is not named yet */
+    char *refusal;            /* inherited patterns leave files out; or NULL */
 };
 
 static void flush_clear(void *flush)
@@ -184,6 +189,7 @@ static void flush_clear(void *flush)
     free(f->place);
     free(f->top);
     free(f->downloads);
+    free(f->refusal);
 }
 
 static bool on_stop(void *task)
@@ -227,6 +233,17 @@ static void name_all(struct flush *f, const char *top, struct leftout *l,
     leftout_close(l);
 }
 
+static void check_inherited(struct flush *f, const struct item_record *r)
+{
+    char *own = mem_join(f->place, EXCLUSION_FILE);
+
+    if (access(own, F_OK) < 0) {
+        f->refusal = sharing_ignore_describe_inherited(
+            f->db, r->group, r->manifest->true_name, f->place);
+    }
+    free(own);
+}
+
 static void compare_work(void *flush)
 {
     struct flush *f = flush;
@@ -241,6 +258,8 @@ static void compare_work(void *flush)
     rows_init(&rows, ROWS_CHANGES);
     if (item == NULL || survey_run(&s, item, &(struct err){0}) < 0) {
         name_path(f, f->place, NULL, LEFTOUT_UNREADABLE);
+    } else if (skipped.totals[LEFTOUT_IGNORED] > 0) {
+        check_inherited(f, item->record);
     }
     f->left_out.total += skipped.total - (uint32_t)skipped.count;
     name_all(f, f->top, &skipped, LEFTOUT_CAUSES);
@@ -260,6 +279,10 @@ static void compare_done(void *flush)
 
     core_warn_left_out(f->task.core, f->task.command->request,
                        f->task.command->group, &f->left_out);
+    if (f->refusal != NULL) {
+        task_end(&f->task, P2P_EINVAL, f->refusal);
+        return;
+    }
     copywait_run(f->task.core, f->task.command, is_ahead);
     task_free(&f->task);
 }

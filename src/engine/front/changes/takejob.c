@@ -152,6 +152,7 @@ void takejob_choose(struct takejob *j)
         (void)lastignore_apply(j->db, j->path, LASTIGNORE_LOOK, &x);
         downloads_exclude(&x, NULL, j->path, j->downloads);
         choose_files(j, folder->record->manifest, &x);
+        (void)ignore_files_check(x.nested, &j->err);
     }
     exclusion_close(&x);
     carry_free(folder);

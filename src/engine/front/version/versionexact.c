@@ -57,6 +57,7 @@ static bool is_wanted(const struct strays *s, const char *path)
 
     free(key);
     return map_get_text(s->wanted, path) != NULL ||
+           ignore_files_is_nested(path) ||
            (alike != NULL && beneath_stat(s->tree.dir, path, &one) == 0 &&
             beneath_stat(s->tree.dir, alike, &other) == 0 &&
             one.st_ino == other.st_ino);

@@ -68,7 +68,7 @@ static int read_patterns(struct revert_ignore *g, const char *directory,
     if (rv == 0 && !ignore_is_text(text)) {
         rv = P2P_EINVAL;
     } else if (rv == 0) {
-        exclusion_close(&g->rules);
+        ignore_free(g->rules.patterns);
         g->rules.patterns = ignore_parse(text);
         g->is_suspect = is_suspect(text);
         g->has_syntax =
@@ -252,8 +252,52 @@ static bool meets_excluded(struct revert_ignore *g, int top, const char *path,
     return false;
 }
 
+/* A sound nested .p2pignore stays, unless --only names it. Otherwise the one of
+ * the version takes its place, and may exclude less. */
+static bool keeps_nested(struct versionjob *j, const struct item_record *r,
+                         const char *inside)
+{
+    char *path = mem_printf("%s/%s/%s", r->directory, r->file_name, inside),
+         *text = NULL;
+    const struct manifest_file *own = find_file(j->manifest, inside);
+    const int rv = ignore_files_read(path, &text, NULL);
+    const bool keeps =
+        text != NULL && ignore_is_text(text) &&
+        (j->command->only == NULL || strstr(j->command->only, inside) == NULL);
+    const bool is_only_missing =
+        rv == 0 && text == NULL && own != NULL &&
+        (j->copy == NULL ||
+         has_root(find_file(j->copy->manifest, inside), own->root));
+
+    j->ignore.is_unsure |=
+        keeps ? *text == '\0' || is_suspect(text) : !is_only_missing;
+    free(text);
+    free(path);
+    return keeps;
+}
+
+static bool is_spared(struct versionjob *j, const struct item_record *r,
+                      int top, const struct planfile *f)
+{
+    struct revert_ignore *g = &j->ignore;
+    const char *inside = f->path + strlen(r->file_name) + 1;
+
+    if (strcmp(inside, IGNORE_FILE) == 0) {
+        return !g->is_named;
+    }
+    if (ignore_files_is_nested(inside)) {
+        return keeps_nested(j, r, inside);
+    }
+    if (exclusion_spares_published(&g->rules, inside, f->is_directory) &&
+        j->copy != NULL && find_file(j->copy->manifest, inside) != NULL) {
+        return false;
+    }
+    return (g->rules.patterns != NULL || ignore_files_is_nested_on()) &&
+           meets_excluded(g, top, inside, f->is_directory);
+}
+
 /* Returns how many chosen files of `r` are excluded and lie on the disk. */
-static unsigned spare(struct revert_ignore *g, const struct item_record *r,
+static unsigned spare(struct versionjob *j, const struct item_record *r,
                       int top)
 {
     const struct manifest *m = r->manifest;
@@ -262,13 +306,11 @@ static unsigned spare(struct revert_ignore *g, const struct item_record *r,
     for (size_t i = 0; m->is_directory && i < m->file_count + m->extra_count;
          i++) {
         const struct planfile f = planfile_describe(r, r->file_name, i);
-        const char *inside = f.path + strlen(r->file_name) + 1;
-        const bool is_patterns = strcmp(inside, IGNORE_FILE) == 0;
+        const bool is_patterns =
+            strcmp(strrchr(f.path, '/') + 1, IGNORE_FILE) == 0;
 
-        if (is_patterns ? !g->is_named
-                        : g->rules.patterns != NULL &&
-                              meets_excluded(g, top, inside, f.is_directory)) {
-            (void)map_put_text(g->spared, f.path, g);
+        if (is_spared(j, r, top, &f)) {
+            (void)map_put_text(j->ignore.spared, f.path, j);
             count +=
                 !is_patterns && i < m->file_count && choice_has(r->chosen, i);
         }
@@ -288,6 +330,8 @@ bool versionignore_open(struct versionjob *j, const struct item_record *r)
         top != NULL && !g->is_lost ? read_present(j, path, top, &e) : 0;
     bool is_ready = true;
 
+    ignore_files_free(g->rules.nested);
+    g->rules.nested = ignore_files_new(path);
     free(path);
     map_free(g->spared, NULL);
     g->spared = map_new();
@@ -310,10 +354,11 @@ bool versionignore_open(struct versionjob *j, const struct item_record *r)
         /* It may be older than the lost one. */
         g->is_unsure |= !has_root(find_published(j), own->root);
     }
-    g->unreverted = spare(g, r, dirfd(top));
+    g->unreverted = spare(j, r, dirfd(top));
     if (j->copy != NULL) {
-        (void)spare(g, j->copy, dirfd(top));
+        (void)spare(j, j->copy, dirfd(top));
     }
+    g->is_unsure |= ignore_files_check(g->rules.nested, NULL) < 0;
     closedir(top);
     return is_ready;
 }

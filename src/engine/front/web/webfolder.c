@@ -124,6 +124,9 @@ int webfolder_check_names(const struct webfolder *f, struct profiledb *db,
          is_left_out(&x, path))) {
         rv = P2P_EINVAL;
     }
+    if (ignore_files_check(x.nested, NULL) < 0) {
+        rv = P2P_EIO;
+    }
     exclusion_close(&x);
     free(path);
     return rv;

@@ -18,32 +18,7 @@
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/spelling.h"
-#include "util/textfile.h"
 #include "wire/ignore.h"
-
-static int read_patterns(struct exclusion *x, const char *path, struct err *e)
-{
-    struct stat status;
-    int rv;
-
-    if (stat(path, &status) < 0) {
-        return errno == ENOENT
-                   ? 0
-                   : err_set_errno(e, errno, _("cannot read %s"), path);
-    }
-    if (!S_ISREG(status.st_mode)) { /* a pipe would block */
-        return err_set(e, P2P_EINVAL, _("%s is not a regular file"), path);
-    }
-    if (status.st_size > IGNORE_TEXT_MAX) {
-        return err_set(e, P2P_ETOOBIG, _("%s is larger than %d bytes"), path,
-                       IGNORE_TEXT_MAX);
-    }
-    rv = textfile_read(path, IGNORE_TEXT_MAX, &x->text, NULL, e);
-    if (rv == 0) {
-        x->patterns = ignore_parse(x->text);
-    }
-    return rv;
-}
 
 int exclusion_open(struct exclusion *x, const char *top, bool keeps_litter,
                    struct err *e)
@@ -51,40 +26,14 @@ int exclusion_open(struct exclusion *x, const char *top, bool keeps_litter,
     char *path = mem_printf("%s/" EXCLUSION_FILE, top);
     int rv;
 
-    *x = (struct exclusion){.keeps_litter = keeps_litter};
-    rv = read_patterns(x, path, e);
+    *x = (struct exclusion){.keeps_litter = keeps_litter,
+                            .nested = ignore_files_new(top)};
+    rv = ignore_files_read(path, &x->text, e);
+    if (x->text != NULL) {
+        x->patterns = ignore_parse(x->text);
+    }
     free(path);
     return rv;
-}
-
-static int check_text(const char *top, const char *name, struct err *e)
-{
-    char *path = mem_join(top, name), *text = NULL;
-    struct stat status;
-    bool is_binary = false;
-
-    if (stat(path, &status) == 0 && S_ISREG(status.st_mode)) {
-        const int rv = textfile_read(path, IGNORE_TEXT_MAX, &text, NULL, NULL);
-
-        is_binary = rv == P2P_EINVAL || rv == P2P_ETOOBIG ||
-                    (rv == 0 && !ignore_is_text(text));
-    }
-    free(text);
-    free(path);
-    if (is_binary) {
-        return err_set(e, P2P_EINVAL,
-                       _("%s is not text, so private files could be published; "
-                         "restore .p2pignore, or write it again in UTF-8"),
-                       name);
-    }
-    return 0;
-}
-
-/* Ransomware appends a suffix. So do editors, for their own binary files. */
-static bool is_renamed_ignore_file(const char *name)
-{
-    return strncmp(name, EXCLUSION_FILE ".", sizeof EXCLUSION_FILE) == 0 &&
-           !ignore_is_litter(name) && name[strlen(name) - 1] != '~';
 }
 
 int exclusion_check_damage(const struct exclusion *x, const char *top,
@@ -95,15 +44,15 @@ int exclusion_check_damage(const struct exclusion *x, const char *top,
     int rv = 0;
 
     if (x->patterns != NULL) {
-        return check_text(top, EXCLUSION_FILE, e);
+        return ignore_files_check_text(top, EXCLUSION_FILE, e);
     }
     directory = opendir(top);
     if (directory == NULL) {
         return err_set_errno(e, errno, _("cannot read %s"), top);
     }
     while (rv == 0 && (entry = readdir(directory)) != NULL) {
-        if (is_renamed_ignore_file(entry->d_name)) {
-            rv = check_text(top, entry->d_name, e);
+        if (ignore_files_is_renamed(entry->d_name)) {
+            rv = ignore_files_check_text(top, entry->d_name, e);
         }
     }
     closedir(directory);
@@ -230,6 +179,8 @@ void exclusion_close(struct exclusion *x)
     mem_set_string(&x->real_top, NULL);
     ignore_free(x->patterns);
     x->patterns = NULL;
+    ignore_files_free(x->nested);
+    x->nested = NULL;
     mem_set_string(&x->text, NULL);
 }
 
@@ -256,7 +207,12 @@ enum leftout_cause exclusion_cause(const struct exclusion *x, const char *path,
     enum ignore_verdict verdict = ignore_match(x->patterns, path, is_directory);
     const char *slash = strrchr(path, '/');
     const char *name = slash != NULL ? slash + 1 : path;
+    const enum nested_verdict nested =
+        ignore_files_match(x->nested, path, is_directory);
 
+    if (verdict != IGNORE_EXCLUDED && nested != NESTED_NO_MATCH) {
+        verdict = nested == NESTED_INCLUDED ? IGNORE_INCLUDED : IGNORE_EXCLUDED;
+    }
     if (is_scratch(name)) {
         return LEFTOUT_LITTER; /* whatever the patterns say */
     }
@@ -284,6 +240,15 @@ bool exclusion_is_ignored(const struct exclusion *x, const char *path,
     }
     free(above);
     return is;
+}
+
+bool exclusion_spares_published(const struct exclusion *x, const char *path,
+                                bool is_directory)
+{
+    return ignore_files_match(x->nested, path, is_directory) ==
+               NESTED_UNLESS_PUBLISHED &&
+           !exclusion_is_ignored(&(struct exclusion){.patterns = x->patterns},
+                                 path, is_directory);
 }
 
 static bool has_file(int directory, const char *name)

@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: MIT */
 /* exclusion: what a scan of a shared or served directory leaves out by rule:
- * litter, the patterns of its .p2pignore, downloads from the group that it goes
- * to, and directories with private keys. Blocks; for workers.
+ * litter, the patterns of its .p2pignore files, downloads from the group that
+ * it goes to, and directories with private keys. Blocks; for workers.
  */
 #ifndef P2P_ENGINE_EXCLUSION_H
 #define P2P_ENGINE_EXCLUSION_H
 
 #include <stdbool.h>
 
+#include "engine/local/disk/ignore_files.h"
 #include "msgq/leftout.h"
 
 #define EXCLUSION_FILE ".p2pignore"
@@ -26,6 +27,7 @@ struct exclusion {
     struct map *downloads;   /* a set of relative paths; or NULL */
     struct map *unresolved;  /* name -> downloads on a silent disk; or NULL */
     char *real_top;          /* for those */
+    struct ignore_files *nested; /* or NULL */
     bool keeps_litter;
 };
 
@@ -54,6 +56,10 @@ enum leftout_cause exclusion_cause(const struct exclusion *x, const char *path,
 /* Whether a pattern excludes this path, or a directory above it. */
 bool exclusion_is_ignored(const struct exclusion *x, const char *path,
                           bool is_directory);
+
+/* Whether only nested patterns that predate share.nested-ignore exclude it. */
+bool exclusion_spares_published(const struct exclusion *x, const char *path,
+                                bool is_directory);
 
 /* A trash, staging or scratch file of ours, which is never published. */
 bool exclusion_is_own_name(const char *name);

@@ -35,6 +35,23 @@ static int enter(const struct treewalk *w, const struct treewalk_dir *parent,
     return rv;
 }
 
+static enum leftout_cause apply_rules(const struct treewalk *w,
+                                      const char *path, bool is_directory)
+{
+    const enum leftout_cause cause =
+        exclusion_cause(&w->exclusion, path, is_directory);
+
+    if (cause != LEFTOUT_IGNORED || w->is_published == NULL ||
+        !exclusion_spares_published(&w->exclusion, path, is_directory) ||
+        !w->is_published(w->arg, path)) {
+        return cause;
+    }
+    if (!is_directory) {
+        ignore_files_note_published(w->exclusion.nested, path);
+    }
+    return LEFTOUT_NONE;
+}
+
 /* With `only` it is on the way there, and passes the same checks. */
 static int examine(const struct treewalk *w, struct treewalk_entry *x,
                    const char *only)
@@ -49,7 +66,10 @@ static int examine(const struct treewalk *w, struct treewalk_entry *x,
     if (fstatat(x->parent->fd, x->name, &x->status, AT_SYMLINK_NOFOLLOW) < 0) {
         return leave_out(w, x->path, LEFTOUT_NONE);
     }
-    cause = exclusion_cause(&w->exclusion, x->path, S_ISDIR(x->status.st_mode));
+    cause = apply_rules(w, x->path, S_ISDIR(x->status.st_mode));
+    if (w->err != NULL && ignore_files_check(w->exclusion.nested, w->err) < 0) {
+        return w->err->code;
+    }
     cause = w->judge(w->arg, x, cause);
     if (cause != LEFTOUT_NONE) {
         return leave_out(w, x->path, cause);

@@ -34,6 +34,9 @@ struct treewalk {
     const atomic_bool *cancel;
     const struct map *paths; /* a set: only these, and all below; NULL: all */
     bool (*passes_over)(const struct dirent *entry); /* or NULL */
+    /* For exclusion_spares_published(). NULL: nothing is. */
+    bool (*is_published)(void *arg, const char *path);
+    struct err *err; /* if set, an unusable nested .p2pignore ends the walk */
     /* Why it is left out, given the verdict of `exclusion`. */
     enum leftout_cause (*judge)(void *arg, const struct treewalk_entry *x,
                                 enum leftout_cause rule);

@@ -141,12 +141,15 @@ static bool has_litter(const struct manifest *m)
 /* The list may be cut, and has odd bytes as %XX. */
 bool carry_may_keep(const struct carry *c, const struct leftout *l)
 {
-    uint32_t others = l->totals[LEFTOUT_DOWNLOAD];
+    const bool is_nested = ignore_files_is_nested_on();
+    uint32_t others = l->totals[LEFTOUT_DOWNLOAD] +
+                      (is_nested ? l->totals[LEFTOUT_IGNORED] : 0);
 
     for (size_t i = 0; i < l->count; i++) {
         const struct leftout_entry *x = &l->entries[i];
 
-        others -= x->cause == LEFTOUT_DOWNLOAD &&
+        others -= (x->cause == LEFTOUT_DOWNLOAD ||
+                   (is_nested && x->cause == LEFTOUT_IGNORED)) &&
                   strchr(x->path, '%') == NULL && !carry_has(c, x->path);
     }
     return others > 0 ||

@@ -45,7 +45,7 @@ void carry_free(struct carry *c); /* NULL is allowed */
 /* Has it this path, as an entry or as a directory? */
 bool carry_has(const struct carry *c, const char *path);
 
-/* May it have a download or litter that a scan has left out? */
+/* May it have files that a scan left out, but that stay once published? */
 bool carry_may_keep(const struct carry *c, const struct leftout *l);
 
 /* Did the file have its listed content when its stamp was taken? */

@@ -23,12 +23,14 @@
 #include "util/buf.h"
 #include "util/fd.h"
 #include "util/mem.h"
+#include "util/text.h"
 #include "wire/ignore.h"
 #include "wire/manifest.h"
 
 /* In the table meta. */
-#define PATTERNS_KEY "patterns "      /* and the path */
-#define PLACE_KEY "patterns-at %s/%s" /* group, name */
+#define PATTERNS_KEY "patterns " /* and the path */
+#define PLACE_PREFIX "patterns-at "
+#define PLACE_KEY PLACE_PREFIX "%s/%s" /* group, name */
 
 enum {
     SAMPLE_FILES = 16,
@@ -384,13 +386,16 @@ void lastignore_set_place(struct profiledb *db, const char *group,
                           const char *name, const char *top)
 {
     char *key = mem_printf(PLACE_KEY, group, name);
+    const bool has_patterns = lastignore_get_state(db, top) != LASTIGNORE_NONE;
+    uint8_t *old = NULL;
 
-    if (lastignore_get_state(db, top) != LASTIGNORE_NONE) {
+    (void)profiledb_get(db, PROFILEDB_META, key, strlen(key), &old, NULL);
+    if (has_patterns && !text_equal((char *)old, top)) {
         profiledb_put(db, PROFILEDB_META, key, strlen(key), top, strlen(top));
-    } else if (profiledb_get(db, PROFILEDB_META, key, strlen(key), NULL,
-                             NULL) == 0) {
+    } else if (!has_patterns && old != NULL) {
         profiledb_delete(db, PROFILEDB_META, key, strlen(key));
     }
+    free(old);
     free(key);
 }
 
@@ -426,6 +431,46 @@ bool lastignore_inherit(struct profiledb *db, const char *group,
     free(place);
     free(key);
     return has;
+}
+
+struct place_change {
+    struct profiledb *db;
+    const char *from, *to;
+};
+
+static void change_place(void *arg, const struct profiledb_row *row)
+{
+    const struct place_change *c = arg;
+
+    if (!row->is_damaged && row->size == strlen(c->from) &&
+        memcmp(row->value, c->from, row->size) == 0) {
+        profiledb_put(c->db, PROFILEDB_META, row->key, row->key_size, c->to,
+                      strlen(c->to));
+    }
+}
+
+/* The row moves to a path that cannot exist, as if its items had lain there. */
+void lastignore_release(struct profiledb *db, const char *top)
+{
+    uint8_t *value;
+    const struct stored_patterns s = load(db, top, &value);
+    const struct comparison n = compare(top, s.sample);
+
+    if (s.state != LASTIGNORE_NONE && n.same + n.copied == 0) {
+        char *aside =
+            mem_printf("%s/" IGNORE_FILE "/%08x", top,
+                       (unsigned)crc32c(0, s.patterns, strlen(s.patterns)));
+
+        store(db, aside, s);
+        if (profiledb_each(db, PROFILEDB_META, PLACE_PREFIX,
+                           strlen(PLACE_PREFIX), change_place,
+                           &(struct place_change){db, top, aside}) == 0) {
+            store(db, top,
+                  (struct stored_patterns){.state = LASTIGNORE_DELETED});
+        }
+        free(aside);
+    }
+    free(value);
 }
 
 struct closest_source {

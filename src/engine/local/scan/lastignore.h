@@ -43,6 +43,9 @@ enum lastignore_state lastignore_get_state(struct profiledb *db,
 void lastignore_put(struct profiledb *db, const char *top, const char *patterns,
                     const struct item_record *files);
 
+/* As `group` below, with `top` as the name: a served directory. */
+#define LASTIGNORE_SERVED ""
+
 /* The item with this true name now lies at `top`. Any thread. */
 void lastignore_set_place(struct profiledb *db, const char *group,
                           const char *name, const char *top);
@@ -50,6 +53,10 @@ void lastignore_set_place(struct profiledb *db, const char *group,
 /* Give `top` the patterns of the item's last place, if that is another one. */
 bool lastignore_inherit(struct profiledb *db, const char *group,
                         const char *name, const char *top);
+
+/* If no sampled file is left in `top`, detach the patterns from that path. The
+ * items that had them get them back through lastignore_inherit(). */
+void lastignore_release(struct profiledb *db, const char *top);
 
 /* If `top` has none, give it those of a directory of which it is a copy. */
 bool lastignore_inherit_from_source(struct profiledb *db, const char *top);

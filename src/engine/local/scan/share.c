@@ -32,6 +32,7 @@
 #include "engine/local/index/decay.h"
 #include "engine/local/scan/carry.h"
 #include "engine/local/scan/family.h"
+#include "engine/local/scan/hidden_names.h"
 #include "engine/local/scan/published.h"
 #include "engine/local/scan/tree.h"
 #include "engine/local/store/hasher.h"
@@ -70,6 +71,7 @@ struct share {
     uint32_t piece_length;
     enum lastignore_mode ignore_mode;
     bool keeps_litter, accepts_decay, is_for_old_tracker;
+    bool refuses_secrets, has_scanned;
     struct manifest *model, *parsed;
     const struct share_ops *ops;
     void *arg;
@@ -286,6 +288,8 @@ static void scan_work(void *arg)
         .db = s->db,
         .ignore_db = s->only == NULL ? s->db : NULL,
         .ignore_mode = s->ignore_mode,
+        .may_be_reused = !s->has_scanned && s->recent == NULL &&
+                         s->ignore_mode == LASTIGNORE_DECIDE,
         .only = s->only,
         .model = s->model,
         .keeps = is_in_base,
@@ -294,6 +298,7 @@ static void scan_work(void *arg)
         .on_mount = s->db != NULL && s->top == NULL ? on_mount : NULL,
         .arg = s};
 
+    s->has_scanned = true;
     if (s->recent != NULL && !is_again &&
         (!s->is_base ||
          (s->known = carry_load(s->db, s->known_item, s->parsed)) == NULL)) {
@@ -351,6 +356,21 @@ static int make_leaves(struct share *s, struct err *e)
                : 0;
 }
 
+static int check_secrets(const struct share *s, struct err *e)
+{
+    char *names =
+        hidden_names_new_secrets(&s->tree, has_base(s) ? s->known : NULL);
+    const int rv =
+        names == NULL
+            ? 0
+            : err_set(e, SHARE_ESECRETS,
+                      _("%s contains %s, which may hold keys or passwords"),
+                      s->tree.name, names);
+
+    free(names);
+    return rv;
+}
+
 static void plan_work(void *arg)
 {
     struct chunk *c = arg;
@@ -369,7 +389,8 @@ static void plan_work(void *arg)
         tree_close(&s->tree);
         scan_work(c);
     }
-    if (c->err.code != 0) {
+    if (c->err.code != 0 ||
+        (s->refuses_secrets && check_secrets(s, &c->err) < 0)) {
         return;
     }
     if (s->piece_length == 0) {
@@ -972,6 +993,7 @@ struct share *share_start(const struct share_setup *setup)
     s->leaves_path = mem_strdup(setup->leaves_path);
     s->piece_length = setup->piece_length;
     s->keeps_litter = setup->keeps_litter;
+    s->refuses_secrets = setup->refuses_secrets;
     s->accepts_decay = setup->accepts_decay;
     s->is_for_old_tracker = setup->is_for_old_tracker;
     s->model = setup->model != NULL ? manifest_ref(setup->model) : NULL;

@@ -273,6 +273,13 @@ static int scan_link(struct tree_scan *s, int parent, const char *name,
     return add_extra(s, path, target, e);
 }
 
+static bool is_published(void *arg, const char *path)
+{
+    const struct tree_setup *setup = ((struct tree_scan *)arg)->setup;
+
+    return setup->keeps != NULL && setup->keeps(setup->arg, path);
+}
+
 static enum leftout_cause judge(void *arg, const struct treewalk_entry *x,
                                 enum leftout_cause rule)
 {
@@ -284,9 +291,8 @@ static enum leftout_cause judge(void *arg, const struct treewalk_entry *x,
         return LEFTOUT_IGNORED;
     }
     if (rule != LEFTOUT_NONE &&
-        !(rule != LEFTOUT_IGNORED && setup->keeps != NULL &&
-          !exclusion_is_own_name(x->name) &&
-          setup->keeps(setup->arg, x->path)) &&
+        !(rule != LEFTOUT_IGNORED && !exclusion_is_own_name(x->name) &&
+          is_published(arg, x->path)) &&
         (s->kept == NULL || map_get_text(s->kept, x->path) == NULL)) {
         return rule;
     }
@@ -714,6 +720,9 @@ static int scan_top(struct tree_scan *s, const struct tree_setup *setup,
         fd_close(fd);
         return rv;
     }
+    if (setup->may_be_reused && s->walk.exclusion.text == NULL) {
+        lastignore_release(setup->ignore_db, s->top);
+    }
     t->ignore = lastignore_apply(setup->ignore_db, s->top, setup->ignore_mode,
                                  &s->walk.exclusion);
     downloads_exclude(&s->walk.exclusion, setup->db, s->top, setup->downloads);
@@ -726,6 +735,7 @@ static int scan_top(struct tree_scan *s, const struct tree_setup *setup,
     if (t->extent.files >= NOTE_ENTRIES) {
         note_size(s, rv == 0);
     }
+    t->left_out.warning = ignore_files_warning(s->walk.exclusion.nested);
     map_free(s->kept, NULL);
     exclusion_close(&s->walk.exclusion);
     return rv == 0 ? arrange(t, s->needs_standins, e) : rv;
@@ -783,6 +793,8 @@ int tree_scan(struct tree *t, const struct tree_setup *setup, struct err *e)
                           .err = e,
                           .walk = {.cancel = setup->cancel,
                                    .passes_over = is_removal,
+                                   .is_published = is_published,
+                                   .err = e,
                                    .judge = judge,
                                    .on_left_out = leave_out,
                                    .on_file = on_file,

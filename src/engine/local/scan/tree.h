@@ -72,11 +72,12 @@ struct tree_setup {
     struct profiledb *db;
     struct profiledb *ignore_db; /* these two for lastignore_apply() */
     enum lastignore_mode ignore_mode;
+    bool may_be_reused;           /* lastignore_release() applies */
     const struct manifest *model; /* no rule leaves its paths out; or NULL */
     /* A set of paths and their directories: the rest is not even reported. Or
      * NULL. */
     const struct map *only;
-    /* Is this litter or download shared all the same? Or NULL. */
+    /* Whether the path is published, which overrides some rules. Or NULL. */
     bool (*keeps)(void *arg, const char *path);
     const atomic_bool *cancel; /* stops it early, with P2P_ECANCELED */
     /* May leave out more; `stamp` is NULL unless it is a file. Or NULL. */

@@ -133,6 +133,21 @@ static bool has_ignore_file(const struct item_record *r)
                        &(size_t){0}) > 0;
 }
 
+static bool conflicts_with_nested(struct planner *p,
+                                  struct ignore_files *nested,
+                                  const struct node *w, const char *inside)
+{
+    struct stat status = {0};
+    const bool exists = beneath_stat(p->home.fd, w->f.path, &status) == 0;
+    const enum nested_verdict verdict = ignore_files_match(
+        nested, inside, w->f.is_directory || S_ISDIR(status.st_mode));
+
+    return verdict == NESTED_EXCLUDED ||
+           (verdict == NESTED_UNLESS_PUBLISHED && w->old == NULL) ||
+           (exists && ignore_files_is_nested(inside) && differs(p, w) &&
+            differs(p, w->old));
+}
+
 /* The next scan would publish an ignored arrival as removed. And a private file
  * loses its pattern when it, or the file of patterns, becomes "my changes". */
 int apply_check_ignored(struct planner *p)
@@ -148,7 +163,7 @@ int apply_check_ignored(struct planner *p)
             (void)lastignore_apply(p->t->db, top, LASTIGNORE_LOOK, &x);
         }
     }
-    for (size_t i = 0; x.patterns != NULL && rv == 0 && i < p->wanted_count;
+    for (size_t i = 0; x.nested != NULL && rv == 0 && i < p->wanted_count;
          i++) {
         const struct node *w = &p->wanted[i];
         const char *inside;
@@ -158,7 +173,7 @@ int apply_check_ignored(struct planner *p)
             continue;
         }
         inside = w->f.path + strlen(r->file_name) + 1;
-        if (is_ignored(p, &x, &w->f) ||
+        if (is_ignored(p, &(struct exclusion){.patterns = x.patterns}, &w->f) ||
             (x.text != NULL && strcmp(inside, EXCLUSION_FILE) == 0 &&
              differs(p, w) && differs(p, w->old))) {
             rv = err_set(
@@ -168,6 +183,12 @@ int apply_check_ignored(struct planner *p)
                         "make that file the same on both computers")
                     : _("%s of the new version conflicts with the last "
                         "patterns of %s; an empty .p2pignore there ends them"),
+                inside, top);
+        } else if (conflicts_with_nested(p, x.nested, w, inside)) {
+            rv = err_set(
+                p->e, P2P_EINVAL,
+                _("%s of the new version conflicts with a .p2pignore in a "
+                  "subfolder of %s; make that file the same on both computers"),
                 inside, top);
         }
     }
@@ -210,7 +231,8 @@ void apply_keep_patterns(const struct planner *p)
     if (!r->is_original &&
         lastignore_get_state(p->t->db, top) == LASTIGNORE_LOST) {
         (void)lastignore_apply(p->t->db, top, LASTIGNORE_LOOK, &x);
-        if (has_ignored_file(r->manifest, &x)) {
+        if (has_ignored_file(r->manifest,
+                             &(struct exclusion){.patterns = x.patterns})) {
             lastignore_put(p->t->db, top, "", NULL);
         }
     }

@@ -183,6 +183,15 @@ static enum leftout_cause judge(void *arg, const struct treewalk_entry *x,
                : LEFTOUT_NONE;
 }
 
+/* A watch needs events from every directory that may have published files. */
+static bool is_published(void *arg, const char *path)
+{
+    const struct dirscan_request *r = ((struct dir_walk *)arg)->request;
+
+    return r->only_directories ||
+           (r->published != NULL && map_get_text(r->published, path) != NULL);
+}
+
 static bool is_file(const struct dirent *entry)
 {
     return entry->d_type == DT_REG;
@@ -246,6 +255,22 @@ bool dirscan_same_rights(const struct dirscan_rights *a,
     return a->mode == b->mode && a->user == b->user && a->group == b->group;
 }
 
+static enum lastignore_state
+apply_last_patterns(const struct dirscan_request *r, struct exclusion *x)
+{
+    enum lastignore_state state;
+
+    if (x->text == NULL && r->is_new) {
+        (void)lastignore_inherit_from_source(r->ignore_db, r->top);
+    } else if (x->text == NULL) {
+        (void)lastignore_inherit(r->ignore_db, LASTIGNORE_SERVED, r->top,
+                                 r->top);
+    }
+    state = lastignore_apply(r->ignore_db, r->top, r->ignore_mode, x);
+    lastignore_set_place(r->ignore_db, LASTIGNORE_SERVED, r->top, r->top);
+    return state;
+}
+
 int dirscan_run(const struct dirscan_request *r, struct dirscan *out,
                 struct err *e)
 {
@@ -254,6 +279,8 @@ int dirscan_run(const struct dirscan_request *r, struct dirscan *out,
         .walk = {.cancel = r->cancel,
                  .paths = r->paths,
                  .passes_over = r->only_directories ? is_file : NULL,
+                 .is_published = is_published,
+                 .err = r->only_directories ? NULL : e,
                  .judge = judge,
                  .on_left_out = on_left_out,
                  .on_file = add_file,
@@ -287,13 +314,15 @@ int dirscan_run(const struct dirscan_request *r, struct dirscan *out,
         close(fd);
         return rv;
     }
-    if (r->is_new && w.walk.exclusion.text == NULL) {
-        (void)lastignore_inherit_from_source(r->ignore_db, top);
+    if (r->ignore_db != NULL) {
+        out->ignore = apply_last_patterns(r, &w.walk.exclusion);
     }
-    out->ignore =
-        lastignore_apply(r->ignore_db, top, r->ignore_mode, &w.walk.exclusion);
-    (void)treewalk_run(&w.walk, fd);
+    rv = treewalk_run(&w.walk, fd);
+    out->left_out.warning = ignore_files_warning(w.walk.exclusion.nested);
     exclusion_close(&w.walk.exclusion);
+    if (rv < 0 && rv != P2P_ECANCELED) {
+        return rv;
+    }
     if (out->file_count > 0) {
         qsort(out->files, out->file_count, sizeof *out->files, compare_files);
     }

@@ -57,6 +57,7 @@ struct dirscan_request {
     bool is_new; /* it may be a copy of a directory with patterns */
     bool keeps_litter;
     struct map *kept; /* a set: litter that is kept all the same; or NULL */
+    struct map *published; /* a set, for struct treewalk; or NULL */
     bool only_directories; /* hidden ones too */
     bool is_flat;          /* only the top itself */
     /* A descriptor of dirwatch.c, or -1. Each directory is watched before it is
@@ -87,8 +88,8 @@ struct dirscan {
     bool misses_events; /* a file system such as NFS, which others change */
 };
 
-/* Blocks. An error only when the top or its .p2pignore cannot be used; release
- * with dirscan_close() otherwise. */
+/* Blocks. An error only when the top or a .p2pignore cannot be used; release
+ * with dirscan_close() in any case. */
 int dirscan_run(const struct dirscan_request *r, struct dirscan *out,
                 struct err *e);
 void dirscan_close(struct dirscan *d);

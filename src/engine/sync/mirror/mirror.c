@@ -17,6 +17,7 @@
 #include "engine/local/index/index.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/scan/tree.h"
 #include "engine/local/store/place.h"
 #include "engine/sync/mirror/mirror_parts.h"
 #include "engine/sync/mirror/mirror_plan.h"
@@ -193,14 +194,14 @@ static void on_trim(void *arg)
 #endif
 }
 
-static void keep_nas_litter_in(struct mirror *s, char *path)
+static void keep_litter_in(struct mirror *s, char *path)
 {
     for (char *name = path, *end; name != NULL; name = end) {
         end = strchr(name, '/');
         if (end != NULL) {
             *end = '\0';
         }
-        if (ignore_is_nas_litter(name)) {
+        if (ignore_was_served_litter(name)) {
             treewatch_keep_path(s->watch, path);
         }
         if (end != NULL) {
@@ -209,7 +210,7 @@ static void keep_nas_litter_in(struct mirror *s, char *path)
     }
 }
 
-/* Release 0.3 served a NAS's litter, and what is published is not withdrawn. */
+/* Earlier releases served some junk files, which are not withdrawn. */
 static void set_litter_rules(struct mirror *s)
 {
     const struct index_row *row;
@@ -219,9 +220,30 @@ static void set_litter_rules(struct mirror *s)
     treewatch_keep_litter(s->watch, s->keeps_litter);
     while ((row = index_next(s->core->index, s->group, &cursor)) != NULL) {
         if (mirror_work_path(s, row, path)) {
-            keep_nas_litter_in(s, path);
+            keep_litter_in(s, path);
         }
     }
+}
+
+/* A partial scan needs the set only if the last whole one has spared files. */
+static struct map *list_published(void *arg, bool is_whole_scan)
+{
+    struct mirror *s = arg;
+    const bool is_needed =
+        ignore_files_is_nested_on() &&
+        (is_whole_scan || s->answer.left_out.warning != NULL);
+    struct map *paths = map_new();
+    const struct index_row *row;
+    char path[PATH_MAX];
+    size_t cursor = 0;
+
+    while (is_needed &&
+           (row = index_next(s->core->index, s->group, &cursor)) != NULL) {
+        if (mirror_work_path(s, row, path) && strchr(path, '/') != NULL) {
+            tree_collect_path(paths, path);
+        }
+    }
+    return paths;
 }
 
 static void scan_all(struct mirror *s)
@@ -242,6 +264,7 @@ static void turn_on(struct mirror *s)
         .state_dir = s->core->state_dir,
         .on_scan = mirror_plan_on_scan,
         .on_failure = mirror_plan_on_failure,
+        .list_published = list_published,
         .ignore_db = profile_db(s->core->profile),
         .is_new = place_served_get(s->disks, "")->identity == 0,
         .arg = s};

@@ -22,6 +22,7 @@ struct mirroranswer_wait {
 
 void mirroranswer_count(struct mirroranswer *a, struct dirscan *found)
 {
+    core_touch_status(a->core);
     leftout_close(&a->left_out);
     a->left_out = found->left_out;
     memset(&found->left_out, 0, sizeof found->left_out);
@@ -107,6 +108,10 @@ static void reply_figures(struct mirroranswer *a, uint64_t request)
     core_add_number(&rows, "left_out_count", _("Left out in all"),
                     a->left_out.total + held.total);
     core_add_field(&rows, LEFTOUT_KEY, _("Left out"), list);
+    if (a->left_out.warning != NULL) {
+        core_warn(a->core, request, "nested_ignore", a->group, "%s",
+                  a->left_out.warning);
+    }
     core_reply_rows(a->core, request, &rows);
     leftout_close(&held);
     free(list);

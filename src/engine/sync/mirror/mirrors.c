@@ -27,6 +27,7 @@
 #include "util/log.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "util/spelling.h"
 #include "util/standin.h"
 #include "util/text.h"
 
@@ -314,6 +315,16 @@ void mirrors_end_command(struct core *c, const struct command *command)
 }
 
 /* ---- Events ------------------------------------------------------------ */
+
+void mirrors_setting(struct mirrors *v, const struct command *command)
+{
+    if (text_equal(command->name, "share.nested-ignore") &&
+        command->text != NULL) {
+        ignore_files_set_nested(v->core->state_dir,
+                                spelling_switch(command->text) == 1);
+        treewatch_hub_scan(v->hub);
+    }
+}
 
 void mirrors_session_ready(struct mirrors *v)
 {

@@ -32,6 +32,7 @@ void mirrors_command(struct core *c, const struct command *command);
 void mirrors_end_command(struct core *c, const struct command *command);
 
 /* Events. */
+void mirrors_setting(struct mirrors *v, const struct command *command);
 void mirrors_session_ready(struct mirrors *v);
 void mirrors_user_changed(struct mirrors *v);
 void mirrors_group_lost(struct mirrors *v, const char *group);

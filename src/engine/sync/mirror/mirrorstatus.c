@@ -117,6 +117,23 @@ static void add_lost_patterns(struct rows *list, struct status_entry e,
     free(key);
 }
 
+/* `e` has the key, the group and the name. */
+static void add_nested_ignore(struct rows *list, struct status_entry e,
+                              const struct leftout *l)
+{
+    if (l->warning != NULL) {
+        char *key = mem_join("nested_ignore", e.key);
+
+        e.kind = STATUS_UNPUBLISHED;
+        e.cause = "nested_ignore";
+        e.key = key;
+        e.count = ignore_files_is_nested_on(); /* so a dismissed note returns */
+        e.message = mem_strdup(l->warning);
+        status_add(list, e);
+        free(key);
+    }
+}
+
 /* Takes the message. Without a tracker, the entry about that says it all. */
 static void add_delay(struct core *c, struct rows *list, struct status_entry e)
 {
@@ -221,6 +238,7 @@ static void add_watch(const struct item_watch *w, struct rows *list)
                                        row != NULL ? row->name : name_of(w)};
     struct left_out_count n = {0};
 
+    add_nested_ignore(list, e, &w->left_out);
     if (w->left_out.totals[LEFTOUT_IGNORED] > 0) {
         add_lost_patterns(
             list, e, w->path,
@@ -233,6 +251,9 @@ static void add_watch(const struct item_watch *w, struct rows *list)
     for (size_t i = 0; i < w->left_out.count; i++) {
         const struct leftout_entry *x = &w->left_out.entries[i];
 
+        if (x->cause == LEFTOUT_TEMPORARY && ignore_files_is_nested(x->path)) {
+            continue;
+        }
         /* A file that was busy only for a moment has had no notice. */
         if (x->cause != LEFTOUT_BUSY ||
             map_get_text(w->told, x->path) != NULL) {
@@ -347,10 +368,11 @@ static void add_served(const struct mirror *s, struct rows *list)
                 .message = mem_printf(_("Changes to %s are not published: %s"),
                                       s->directory, s->problem.text)});
     } else {
+        const struct status_entry e = {.key = s->directory, .group = s->group};
+
         add_unserved_files(s, list);
-        add_lost_patterns(
-            list, (struct status_entry){.key = s->directory, .group = s->group},
-            s->directory, s->ignore);
+        add_nested_ignore(list, e, &s->answer.left_out);
+        add_lost_patterns(list, e, s->directory, s->ignore);
     }
     add_lost_files(s, list);
 }

@@ -156,6 +156,16 @@ void treewatch_confirm_deletion(struct treewatch *w)
     w->is_confirmed = true;
 }
 
+void treewatch_hub_scan(struct treewatch_hub *hub)
+{
+    struct treewatch *w;
+
+    LIST_FOREACH(w, &hub->watches, link)
+    {
+        treewatch_scan(w, NULL, 0);
+    }
+}
+
 /* Without a point, inotify tells whether a disk of this tree was unmounted. */
 static void on_mount(void *arg, const char *point)
 {
@@ -300,8 +310,9 @@ static void on_entry_event(struct treewatch *w, const char *path,
  */
 static bool concerns_all(const char *directory, const struct dirwatch_event *e)
 {
-    return directory[0] == '\0' && e->change != DIRWATCH_WRITTEN &&
-           (e->name == NULL || strcmp(e->name, EXCLUSION_FILE) == 0);
+    return e->change != DIRWATCH_WRITTEN &&
+           (e->name != NULL ? strcmp(e->name, EXCLUSION_FILE) == 0
+                            : directory[0] == '\0');
 }
 
 static void on_event(void *arg, const struct dirwatch_event *e)
@@ -426,6 +437,7 @@ static void scan_free(void *arg)
     fd_close(n->request.notify);
     map_free(n->request.paths, NULL);
     map_free(n->request.kept, NULL);
+    map_free(n->request.published, NULL);
     map_free(n->closed, NULL);
     dirscan_close(&n->found);
     free(n->top);
@@ -636,6 +648,10 @@ static void fill_request(struct treewatch *w, struct treewatch_job *n)
         .only_directories = w->setup.on_change != NULL,
         .is_flat = w->setup.is_flat,
     };
+    if (w->setup.list_published != NULL) {
+        n->request.published =
+            w->setup.list_published(w->setup.arg, w->needs_all);
+    }
     if (w->needs_all) {
         map_free(w->paths, NULL);
         timer_stop(w->look);

@@ -34,6 +34,7 @@ enum {
  * freed after them. */
 struct treewatch_hub *treewatch_hub_new(void);
 void treewatch_hub_free(struct treewatch_hub *hub);
+void treewatch_hub_scan(struct treewatch_hub *hub); /* every tree, wholly */
 
 struct treewatch_setup {
     struct treewatch_hub *hub;
@@ -49,6 +50,8 @@ struct treewatch_setup {
      * scan finds only directories; with `is_flat` only the top. */
     void (*on_change)(void *arg, const char *path);
     bool is_flat;
+    /* Makes `published` of struct dirscan_request. Or NULL. */
+    struct map *(*list_published)(void *arg, bool is_whole_scan);
     struct profiledb *ignore_db; /* as in struct dirscan_request */
     bool is_new;                 /* the same */
     void *arg;

@@ -325,8 +325,14 @@ static void on_end(void *arg, int code, const char *text)
 static void on_left_out(void *arg, const struct leftout *l)
 {
     struct item_watch *w = arg;
+    /* A partial scan may have skipped the cause of the last warning. */
+    char *warning =
+        mem_strdup(l->warning == NULL && timer_is_running(w->whole_scan)
+                       ? w->left_out.warning
+                       : l->warning);
 
     leftout_close(&w->left_out);
+    w->left_out.warning = warning;
     rescan_add_left_out(w->rescan, l);
     for (size_t i = 0; i < l->count; i++) {
         struct leftout_entry x = l->entries[i];
@@ -343,7 +349,7 @@ static void on_left_out(void *arg, const struct leftout *l)
             }
         }
         leftout_add(&w->left_out, x.path, x.cause);
-        if (is_news) {
+        if (is_news && !ignore_files_is_nested(x.path)) {
             mirrornews_tell_of_watch(w, &x);
         }
     }

@@ -82,6 +82,11 @@ static enum leftout_cause filter(void *arg, const char *path,
                : LEFTOUT_NONE;
 }
 
+static bool is_published(void *shared, const char *path)
+{
+    return shared != NULL && carry_has(shared, path);
+}
+
 static int fill_sets(struct selector *x, struct err *e)
 {
     const struct manifest *m = x->copy->record->manifest;
@@ -181,7 +186,9 @@ static int select_files(struct selector *x, struct err *e)
                   &(struct tree_setup){.path = path,
                                        .downloads = x->scan->downloads,
                                        .cancel = x->scan->cancel,
-                                       .filter = filter},
+                                       .filter = filter,
+                                       .keeps = is_published,
+                                       .arg = x->shared},
                   e);
 
     free(path);

@@ -225,6 +225,9 @@ static void on_hashed(void *arg, int code, const char *why, struct manifest *m,
     s->stamps = stamps;
     if (s->first.namesake != NULL && code != P2P_ECANCELED) {
         on_hashed_again(s);
+    } else if (code == SHARE_ESECRETS) {
+        s->remedy = "secrets";
+        sharing_end(s, P2P_EINVAL, why);
     } else if (code != 0) {
         sharing_end(s, code, why);
     } else if (!m->is_directory && s->report.left_out_count > 0) {
@@ -262,6 +265,10 @@ static void on_report(void *arg, const char *path, struct leftout *left_out,
     (void)split_path(s, path); /* never the root directory */
     if (s->on_left_out != NULL) {
         s->on_left_out(s->arg, left_out);
+    }
+    if (left_out->warning != NULL && s->on_end == NULL) {
+        core_warn(s->core, s->request, "nested_ignore", s->group, "%s",
+                  left_out->warning);
     }
     s->report = (struct receipt_report){
         .left_out = leftout_text(left_out),
@@ -407,6 +414,7 @@ static void hash_files(struct sharecmd *s, const char *root_pem)
         .leaves_path = s->leaves_path,
         .root_pem = root_pem,
         .keeps_litter = s->keeps_litter,
+        .refuses_secrets = s->refuses_secrets,
         .accepts_decay = s->takes_over || s->accepts_decay,
         .is_for_old_tracker = publication_has_old_tracker(s->core, s->group),
         .model = s->model != NULL ? s->model : s->first.namesake,
@@ -673,6 +681,8 @@ void sharecmd_run(struct core *c, const struct command *command,
     s->piece_length = (uint32_t)command->number;
     s->keeps_litter = command_has(command, COMMAND_OPTION_ALL);
     s->item_name = mem_strdup(command->as);
+    s->refuses_secrets = core_is_of_screen(c, command->request) &&
+                         !command_has(command, COMMAND_OPTION_SECRETS);
     s->on_shared = on_shared;
     s->only = only;
     s->takes_over = (command->options & COMMAND_OPTION_REPLACE) != 0;

@@ -60,7 +60,7 @@ struct sharecmd {
     struct manifest *manifest;
     struct storage_stamp *stamps;
     struct bitfield *good; /* as in struct item_record */
-    bool keeps_litter;
+    bool keeps_litter, refuses_secrets;
     struct item_layout *layout;
     bool has_layout; /* else the files have their true names */
     struct manifest_extent extent;

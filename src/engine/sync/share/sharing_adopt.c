@@ -11,6 +11,7 @@
 #include "engine/local/disk/layout.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/scan/hidden_names.h"
 #include "engine/local/scan/lastignore.h"
 #include "engine/local/scan/tree.h"
 #include "engine/local/store/choice.h"
@@ -19,6 +20,7 @@
 #include "engine/sync/place/placerow.h"
 #include "engine/sync/place/places.h"
 #include "engine/sync/share/sharing.h"
+#include "engine/sync/share/sharing_ignore.h"
 #include "engine/sync/share/sharing_version.h"
 #include "engine/sync/share/upkeep.h"
 #include "engine/sync/transfer/transfer.h"
@@ -98,6 +100,35 @@ static void tell_summary(const struct sharecmd *s, const struct transfer *t,
     core_post(s->core, e);
 }
 
+static void warn_of_lost_patterns(const struct sharecmd *s)
+{
+    char *inherited = sharing_ignore_describe_inherited(
+        profile_db(s->core->profile), s->group, sharing_name(s), s->path);
+
+    core_warn(s->core, s->request, "lost_patterns", s->group,
+              _("%s has lost its .p2pignore, so the last patterns still "
+                "keep files private. An empty .p2pignore ends them."),
+              s->path);
+    if (inherited != NULL) {
+        core_warn(s->core, s->request, "inherited_patterns", s->group, "%s",
+                  inherited);
+    }
+    free(inherited);
+}
+
+static void warn_of_secrets(const struct sharecmd *s, const struct transfer *t)
+{
+    char *names = hidden_names_list(transfer_manifest(t), 0);
+
+    if (names != NULL) {
+        core_warn(s->core, s->request, "secrets", s->group,
+                  _("Keys or passwords may be published: %s. To take them "
+                    "back, list these names in %s/.p2pignore and share again."),
+                  names, s->path);
+    }
+    free(names);
+}
+
 /* Tell what a folder's item lacks; `t` keeps it for the answer and for info. */
 static void tell_report(struct sharecmd *s, struct transfer *t)
 {
@@ -118,14 +149,12 @@ static void tell_report(struct sharecmd *s, struct transfer *t)
                     ngettext("%u hidden name is included in %s",
                              "%u hidden names are included in %s", r->hidden),
                     (unsigned)r->hidden, name);
+        warn_of_secrets(s, t);
     }
     if (r->left_out != NULL && strstr(r->left_out, "ignored\t") != NULL &&
         lastignore_get_state(profile_db(s->core->profile), s->path) ==
             LASTIGNORE_LOST) {
-        core_warn(s->core, s->request, "lost_patterns", s->group,
-                  _("%s has lost its .p2pignore, so the last patterns still "
-                    "keep files private. An empty .p2pignore ends them."),
-                  s->path);
+        warn_of_lost_patterns(s);
     }
     warn_if_too_large(s, name);
     if (s->has_lost_dates) {

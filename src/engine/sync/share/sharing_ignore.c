@@ -15,9 +15,13 @@
 #include "engine/local/store/choice.h"
 #include "engine/local/store/itemrecord.h"
 #include "util/buf.h"
+#include "util/intl.h"
 #include "util/map.h"
 #include "util/mem.h"
 #include "wire/ignore.h"
+
+/* In the table meta, without a value. */
+#define INHERITED_KEY "patterns-inherited %s/%s%s" /* group, name, path */
 
 /* What the last share has left out, if patterns excluded any of it; or NULL.
  * `is_whole`: it names each entry, and exactly. free(). */
@@ -210,18 +214,58 @@ static bool derive(const struct share_scan *scan, const struct manifest *last)
     return has;
 }
 
+static void set_inherited(const struct share_scan *scan, bool is_inherited)
+{
+    char *key =
+        mem_printf(INHERITED_KEY, scan->group, scan->name, scan->tree->path);
+
+    if (is_inherited) {
+        profiledb_put(scan->db, PROFILEDB_META, key, strlen(key), "", 0);
+    } else if (profiledb_get(scan->db, PROFILEDB_META, key, strlen(key), NULL,
+                             NULL) == 0) {
+        profiledb_delete(scan->db, PROFILEDB_META, key, strlen(key));
+    }
+    free(key);
+}
+
+char *sharing_ignore_describe_inherited(struct profiledb *db, const char *group,
+                                        const char *name, const char *top)
+{
+    char *key = mem_printf(INHERITED_KEY, group, name, top), *text = NULL;
+
+    if (profiledb_get(db, PROFILEDB_META, key, strlen(key), NULL, NULL) == 0) {
+        text =
+            mem_printf(_("%s looks like a copy of a folder with a .p2pignore, "
+                         "whose patterns leave files out. Give it its own "
+                         ".p2pignore, which may be empty, and share it again."),
+                       top);
+    }
+    free(key);
+    return text;
+}
+
 bool sharing_ignore_recover(const struct share_scan *scan)
 {
     const struct tree *t = scan->tree;
     const struct manifest *last =
         scan->base != NULL ? scan->base->manifest : scan->parent;
 
-    if (!t->is_directory || t->ignore == LASTIGNORE_PRESENT) {
+    if (!t->is_directory) {
         return false;
     }
     if (last == NULL) { /* a new item: its name alone proves nothing */
-        return t->ignore == LASTIGNORE_NONE &&
-               lastignore_inherit_from_source(scan->db, t->path);
+        const bool is_copy = t->ignore == LASTIGNORE_NONE &&
+                             lastignore_inherit_from_source(scan->db, t->path);
+
+        set_inherited(scan, is_copy || t->ignore == LASTIGNORE_LOST);
+        return is_copy;
+    }
+    /* With only a parent, the first scan mistook it for a new item. */
+    if (t->ignore == LASTIGNORE_PRESENT || scan->base == NULL) {
+        set_inherited(scan, false);
+    }
+    if (t->ignore == LASTIGNORE_PRESENT) {
+        return false;
     }
     return lastignore_inherit(scan->db, scan->group, scan->name, t->path) ||
            (t->ignore == LASTIGNORE_NONE && last->is_directory &&

@@ -17,6 +17,7 @@
 #include "engine/local/disk/filecache.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/scan/hidden_names.h"
 #include "engine/local/store/content.h"
 #include "engine/local/store/storage.h"
 #include "engine/local/update/storage_update.h"
@@ -132,6 +133,7 @@ static void reply_row(struct transfer *t, uint64_t request,
     }
     if (request == receipt_report(t->receipt)->request) {
         row->left_out = mem_strdup(receipt_report(t->receipt)->left_out);
+        row->first_hidden = hidden_names_list(t->record->manifest, 3);
     }
     if (kind != ANSWER_AT_ONCE) {
         const char *first = task_text(t->core, request);

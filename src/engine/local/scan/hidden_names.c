@@ -1,0 +1,78 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "engine/local/scan/hidden_names.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "engine/local/scan/carry.h"
+#include "engine/local/scan/tree.h"
+#include "util/map.h"
+#include "util/mem.h"
+#include "util/standin.h"
+
+struct hidden_list {
+    struct map *seen; /* a set of names */
+    char *text;
+    unsigned room; /* for names that are no secrets */
+};
+
+static bool is_secret(const char *name)
+{
+    return strcmp(name, ".ssh") == 0 || strcmp(name, ".gnupg") == 0 ||
+           strcmp(name, ".env") == 0 || strcmp(name, ".aws") == 0 ||
+           strcmp(name, ".netrc") == 0;
+}
+
+static void add_name(struct hidden_list *l, const char *start, size_t length)
+{
+    char *name = standin_printable(start, length), *before = l->text;
+    const bool is_first = is_secret(name);
+
+    if ((is_first || l->room > 0) && map_put_text(l->seen, name, l) == NULL) {
+        l->room -= !is_first;
+        if (before == NULL) {
+            l->text = mem_strdup(name);
+        } else {
+            l->text = is_first ? mem_printf("%s, %s", name, before)
+                               : mem_printf("%s, %s", before, name);
+        }
+        free(before);
+    }
+    free(name);
+}
+
+static void add_path(struct hidden_list *l, const char *path)
+{
+    for (; path != NULL; path = strstr(path, "/.")) {
+        path += *path == '/';
+        if (*path == '.') {
+            add_name(l, path, strcspn(path, "/"));
+        }
+    }
+}
+
+char *hidden_names_list(const struct manifest *m, unsigned others)
+{
+    struct hidden_list l = {.seen = map_new(), .room = others};
+
+    for (size_t i = 0; m->is_directory && i < m->file_count; i++) {
+        add_path(&l, m->files[i].true_path);
+    }
+    map_free(l.seen, NULL);
+    return l.text;
+}
+
+char *hidden_names_new_secrets(const struct tree *t, const struct carry *base)
+{
+    struct hidden_list l = {.seen = map_new()};
+
+    for (size_t i = 0; t->hidden > 0 && i < t->count; i++) {
+        if (base == NULL || !carry_has(base, t->files[i].path)) {
+            add_path(&l, t->files[i].path);
+        }
+    }
+    map_free(l.seen, NULL);
+    return l.text;
+}

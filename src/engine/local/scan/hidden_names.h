@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: MIT */
+/* hidden_names: collects the names with a leading dot in the paths of a folder,
+ * so that the user can be told what a share publishes. No I/O.
+ */
+#ifndef P2P_ENGINE_HIDDEN_NAMES_H
+#define P2P_ENGINE_HIDDEN_NAMES_H
+
+struct carry;
+struct manifest;
+struct tree;
+
+/* Both return a list such as ".ssh, .env", or NULL for none; free(). */
+
+/* The well-known secrets, then up to `others` other hidden names. */
+char *hidden_names_list(const struct manifest *m, unsigned others);
+
+/* The well-known secrets with files that `base` (or NULL) does not have. */
+char *hidden_names_new_secrets(const struct tree *t, const struct carry *base);
+
+#endif /* P2P_ENGINE_HIDDEN_NAMES_H */

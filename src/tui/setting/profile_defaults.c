@@ -1,0 +1,42 @@
+/* SPDX-License-Identifier: MIT */
+#include "config.h"
+
+#include "tui/setting/profile_defaults.h"
+
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "tui/setting/launch.h"
+#include "util/err.h"
+#include "util/fd.h"
+#include "util/mem.h"
+
+static const char marker[] = "nested-ignore-default";
+
+void profile_defaults_load(struct settings *s, const char *state_dir)
+{
+    char *path = mem_join(state_dir, marker);
+
+    settings_unset(s, SETTING_NESTED_IGNORE, ORIGIN_PROFILE);
+    if (access(path, F_OK) == 0) {
+        (void)settings_put(s, SETTING_NESTED_IGNORE, ORIGIN_PROFILE, "on",
+                           &(struct err){0});
+    }
+    free(path);
+}
+
+/* If the file cannot be written, the setting stays off and shares warn. */
+struct command *profile_defaults_adopt(struct settings *s)
+{
+    char *path;
+
+    if (s == NULL || s->new_profile == NULL) {
+        return NULL;
+    }
+    path = mem_join(s->new_profile, marker);
+    (void)fd_create_file(path, "", 0, 0600);
+    free(path);
+    profile_defaults_load(s, s->new_profile);
+    s->new_profile = NULL;
+    return launch_change(s, SETTING_NESTED_IGNORE);
+}
