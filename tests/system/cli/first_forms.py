@@ -21,6 +21,7 @@ VALUES = {'PATH...': ['photos', '*.jpg', 'photos notes.txt'], 'GROUP': ['lab', '
 
 def shown_forms() -> list[str]:
     texts = [(TOP / name).read_text(encoding='utf-8') for name in ('README.md', 'docs/guide.md')]
+    texts = [re.sub(r'p2p:\S+', 'INVITATION', text) for text in texts]
     short_help = subprocess.check_output([BUILD + '/p2ptui', '--no-config', 'help'], text=True)
     forms = [form.strip() for text in texts + [short_help] for form in
              re.findall(r"p2ptui ((?:share|join|get) [^`'#&\n]*)", text)]
