@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: MIT
-"""Members of the group "lab" that speak "MEMBERS BEHIND ROUTERS" of
+"""Members of the group "lab" that speak "NAT TRAVERSAL" of
 p2p-protocol(7) by hand."""
 import hmac
 import secrets
