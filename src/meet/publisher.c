@@ -190,7 +190,7 @@ static void on_ping(void *user, const struct dht_address *node,
 {
     struct publisher *p = user;
 
-    (void)node, (void)item;
+    (void)item;
     p->ping = NULL;
     p->has_news = true;
     if (status == DHT_OK && is_offline(p)) {
@@ -199,6 +199,12 @@ static void on_ping(void *user, const struct dht_address *node,
     }
     p->dissents =
         status == DHT_OK && dht_dissents(p->dht) ? p->dissents + 1 : 0;
+    /* Else liars could make us doubt our address again and again. */
+    for (size_t i = 0; i < DAYS && p->dissents > 0; i++) {
+        if (p->days[i].replicas != NULL) {
+            replicas_drop_mailbox(p->days[i].replicas, node);
+        }
+    }
 }
 
 /* uTorrent omits "ip" in its replies to get, but not to find_node. */

@@ -230,6 +230,15 @@ static void on_polled(void *user, const struct dht_address *node,
     r->hooks->on_poll(r->arg, status == DHT_SILENT ? NULL : &calls, dissents);
 }
 
+void replicas_drop_mailbox(struct replicas *r, const struct dht_address *node)
+{
+    for (size_t i = 0; i < r->mailbox_count; i++) {
+        if (dht_address_is_equal(&r->mailboxes[i].address, node)) {
+            r->mailboxes[i].failures = MAILBOX_FAILURES;
+        }
+    }
+}
+
 /* When none works, it is more likely our own line that has failed. */
 void replicas_poll(struct replicas *r)
 {

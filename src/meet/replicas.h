@@ -42,6 +42,9 @@ bool replicas_put_next(struct replicas *r);
 /* Poll the next mailbox. */
 void replicas_poll(struct replicas *r);
 
+/* If this node is a mailbox, a spare takes its place. */
+void replicas_drop_mailbox(struct replicas *r, const struct dht_address *node);
+
 /* Read our address record back, to see whether somebody has overwritten it. */
 void replicas_check(struct replicas *r);
 
