@@ -50,6 +50,9 @@ static void address_scope_of_each_range(void **state)
     assert_int_equal(scope("192.168.1.1"), IPSCOPE_HOME);
     assert_int_equal(scope("100.64.0.1"), IPSCOPE_HOME);
     assert_int_equal(scope("100.128.0.1"), IPSCOPE_FAR);
+    assert_int_equal(scope("192.0.0.2"), IPSCOPE_HOME);
+    assert_int_equal(scope("192.0.0.7"), IPSCOPE_HOME);
+    assert_int_equal(scope("192.0.0.9"), IPSCOPE_FAR);
     assert_int_equal(scope("fd00::1"), IPSCOPE_HOME);
     assert_int_equal(scope("2001:db8::1"), IPSCOPE_FAR);
     assert_int_equal(scope("::ffff:10.0.0.1"), IPSCOPE_HOME);

@@ -501,6 +501,21 @@ static void many_failing_names_cost_little_more_than_one(void **state)
     }
 }
 
+static void an_outage_causes_no_long_rest(void **state)
+{
+    static const struct redial_pace pace = {1000, 1800000, 3};
+    struct tunnel_result result = {.failure = TUNNEL_DHT_SILENT};
+    struct redial r = {0};
+
+    (void)state;
+    for (int64_t now = 0; now < DAY_MS + 120000; now = r.rest_until_ms) {
+        result.failure = now < DAY_MS ? TUNNEL_DHT_SILENT : TUNNEL_NO_RECORD;
+        redial_rest(&r, &pace, 0, now);
+        redial_limit_offline(&r, &result, now);
+        assert_in_range(r.rest_until_ms - now, 0, 45000);
+    }
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
@@ -514,6 +529,7 @@ int main(void)
         TEST(an_idle_path_gets_one_ping_in_six_turns),
         TEST(a_retired_name_is_not_called_until_it_is_added),
         TEST(an_absent_tracker_is_called_rarely),
+        TEST(an_outage_causes_no_long_rest),
         TEST(many_failing_names_cost_little_more_than_one),
     };
 

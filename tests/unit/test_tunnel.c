@@ -224,6 +224,11 @@ static void setting_is_a_switch_or_a_list(void **state)
     (void)state;
     assert_true(tunnel_setting_is_on("on"));
     assert_false(tunnel_setting_is_on("off"));
+    assert_true(tunnel_setting_is_always("Always"));
+    assert_true(tunnel_setting_is_always("always, a:1"));
+    assert_int_equal(tunnel_setting_nodes("always, a:1", nodes), 1);
+    assert_false(tunnel_setting_is_always("always.example:1"));
+    assert_false(tunnel_setting_is_on("always,off"));
     assert_false(tunnel_setting_is_on(NULL));
     assert_false(tunnel_setting_is_on(""));
     assert_int_equal(tunnel_setting_check("off", NULL), 0);

@@ -32,9 +32,9 @@ def silent(alice, dht):
     dht.silence()
     meetlib.found(alice)
     made = alice.ask('invite lab')
-    check('local_invitation' in made['warnings'] and not name_in(made['result']['line']) and
+    check('local_invitation' in made['warnings'] and name_in(made['result']['line']) and
           'does not answer' in made['result']['advice'],
-          'with a silent DHT the line has no name, and the warning says why')
+          'with a silent DHT the invitation has the name, and a warning says what is wrong')
     dht.silence([])
     alice.do('host stop')
     said = alice.do('host start')
