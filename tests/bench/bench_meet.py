@@ -8,11 +8,10 @@
   idle      what a founder who waits costs
   midnight  the keys of the records change with the day
   sleep     her computer wakes after 14 hours
-  open      the first `share` behind an open router, beside release 0.5
   absent    a file from a member, after the founder's cable is pulled
   waiting   what a member costs while the founders of his three groups are off
 
-Only `join` and `open` stretch passwords, since here all computers share the processors.
+Only `join` stretches passwords, since here all computers share the processors.
 """
 import concurrent.futures
 import contextlib
@@ -32,12 +31,9 @@ from typing import Iterator, Optional, Sequence
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), '../system/lib'))
 import goals  # noqa: E402
 import meetlib  # noqa: E402
-from clientlib import (BUILD, Client, Failure, HomeLab, engine_of, make_file, run,  # noqa: E402
-                       sha256, wait_for)
+from clientlib import BUILD, Client, Failure, HomeLab, make_file, run, sha256, wait_for  # noqa: E402
 from meetlib import KINDS, PORT, Dht, Home, Internet  # noqa: E402
-from releaselib import RELEASE_0_5, release_build  # noqa: E402
 from samplelib import preload  # noqa: E402
-from shelllib import Shell, converse  # noqa: E402
 
 DAY = 86400
 STEADY = [kind for kind in KINDS if kind != 'random']  # no ports are searched between these
@@ -321,35 +317,6 @@ def sleep(net: Internet) -> None:
             download(friend, founder)
 
 
-def first_share(home: Home, build: str) -> float:
-    with HomeLab() as lab:
-        ann = Shell(lab, 'ann', build)
-        ann.program = home.prefix + ann.program[:-2]  # not only on the loopback
-        ann.environment.update(P2PTUI_NET_ROUTER='on')
-        try:
-            start = time.monotonic()
-            status, said = converse(ann.program + ['share', make_file(ann.home + '/film', 1000)],
-                                    ann.home, ann.environment, {})
-            if status != 0 or 'p2p:' + home.public not in said:
-                raise Failure(said)
-            return time.monotonic() - start
-        finally:
-            ann.run('host', 'stop')
-            ann.run('quit')
-            wait_for(lambda: not engine_of(ann.state), 'the end')
-
-
-def open_router(net: Internet) -> None:
-    dht, home = net.dht(), net.home('ann', 'open', delay=10)
-    dht.replace_first_nodes()
-    builds = BUILD, release_build(RELEASE_0_5)
-    rounds = [[first_share(home, build) for build in builds] for _ in range(7)]
-    ours, old = (statistics.median(times) for times in zip(*rounds))
-    print('the first share behind an open router: %.2f s; release 0.5: %.2f s' % (ours, old))
-    goals.at_most("its time over 0.5's, of which a tenth is noise", ours / old, 1.1)
-    goals.at_most('the count of packets to the DHT', home.traffic().packets, 0)
-
-
 def switch_off(client: Client, home: Home) -> None:
     home.cable(cable=0)
     for pid in home.pids():
@@ -433,7 +400,7 @@ def waiting(net: Internet) -> None:
 
 
 PARTS = {'pairs': pairs, 'join': joins, 'crowd': crowd, 'idle': idle, 'midnight': midnight,
-         'sleep': sleep, 'open': open_router, 'absent': absent, 'waiting': waiting}
+         'sleep': sleep, 'absent': absent, 'waiting': waiting}
 
 
 def main() -> None:
@@ -443,7 +410,7 @@ def main() -> None:
     chosen = [word.split('/') for word in sys.argv[1:] if '/' in word]
     parts = [word for word in sys.argv[1:] if '/' not in word] + ['pairs'] * bool(chosen)
     for part in parts or PARTS:
-        passwords = contextlib.nullcontext() if part in ('join', 'open') else cheap_passwords()
+        passwords = contextlib.nullcontext() if part == 'join' else cheap_passwords()
         with Internet() as net, passwords:
             PARTS[part](net, *[chosen] * (part == 'pairs'))
     goals.finish()

@@ -46,6 +46,8 @@ CHANGES = {  # to netlab's rules, on the outermost router
 
 CORE, CORE6 = '11.78.0.254', '2001:db8::fffe'
 NODES = '11.80.0.0/16'
+MODEL_NODES = '15.0.0.0/8'  # of dhtmodel.py
+ALL_NODES = '{ %s, %s }' % (NODES, MODEL_NODES)
 PORT = 6881
 FIRST_NODES = ('dht.libtorrent.org', 'dht.transmissionbt.com', 'router.bt.ouinet.work',
                'relay.pkarr.org')
@@ -129,7 +131,7 @@ class Home(netlab.Host):
             self.without_ipv6()
         if cable:
             self.cable(**cable)
-        nft(self, COUNTERS % ('output', NODES, 'input', NODES))
+        nft(self, COUNTERS % ('output', ALL_NODES, 'input', ALL_NODES))
         net.give_resolver(self)
 
     @property
@@ -166,15 +168,49 @@ class Home(netlab.Host):
         return counted(self)
 
 
+def require_dht():
+    if importlib.util.find_spec('libtorrent') is None:
+        netlab.skip('python3-libtorrent is not installed')
+    if 'without ngtcp2' in subprocess.check_output([BUILD + '/p2ptui', '--version'], text=True):
+        netlab.skip('p2ptui is built without ngtcp2')
+
+
+def start_nodes(host, script, *arguments):
+    words = [sys.executable, os.path.join(os.path.dirname(__file__), script), *arguments]
+    process = subprocess.Popen(host.prefix + words, bufsize=0,
+                               stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+    if not select.select([process.stdout], [], [], DEADLINE)[0] or \
+            process.stdout.readline() != b'ready\n':
+        raise Failure('the nodes of the DHT do not start')
+    return process
+
+
+class LargeDht:
+    """The model of dhtmodel.py, whose Shape has the keywords. `setting` is as in Dht."""
+    setting = '15.0.1.1:6881,15.0.2.1:6881'
+
+    def __init__(self, net, **shape):
+        require_dht()
+        self.net = net
+        self.host = net.host('dht')
+        self.host.ip('route', 'add', 'local', MODEL_NODES, 'dev', 'lo')
+        net.core.ip('route', 'add', MODEL_NODES, 'via', self.host.address)
+        self.process = None
+        self.restart(**shape)
+
+    def restart(self, **shape):
+        if self.process:
+            self.process.communicate()
+        self.process = start_nodes(self.host, 'dhtmodel.py',
+                                   *('%s=%s' % pair for pair in shape.items()))
+
+
 class Dht:
     """libtorrent's nodes, each in a /24 of its own. The first two are the first nodes:
     `setting` is the value of net.dht that names them, and `options` set it."""
 
     def __init__(self, net, count, cable):
-        if importlib.util.find_spec('libtorrent') is None:
-            netlab.skip('python3-libtorrent is not installed')
-        if 'without ngtcp2' in subprocess.check_output([BUILD + '/p2ptui', '--version'], text=True):
-            netlab.skip('p2ptui is built without ngtcp2')
+        require_dht()
         self.net = net
         self.host = net.host('dht', **cable)
         self.addresses = []
@@ -184,8 +220,7 @@ class Dht:
         nft(net.core, COUNTERS % ('forward', NODES, 'forward', NODES))
         self.setting = ','.join('%s:%d' % (address, PORT) for address in self.addresses[:2])
         self.options = ['--set', 'net.dht=' + self.setting]
-        self.words = [sys.executable, os.path.join(os.path.dirname(__file__), 'dhtnodes.py'),
-                      *self.addresses]
+        self.words = ['dhtnodes.py', *self.addresses]
         self.process = None
         self.restart()
 
@@ -193,11 +228,7 @@ class Dht:
         """The nodes get new ids, and have forgotten all items."""
         if self.process:
             self.process.communicate()
-        self.process = subprocess.Popen(self.host.prefix + self.words, bufsize=0,
-                                        stdin=subprocess.PIPE, stdout=subprocess.PIPE)
-        if not select.select([self.process.stdout], [], [], DEADLINE)[0] or \
-                self.process.stdout.readline() != b'ready\n':
-            raise Failure('the nodes of the DHT do not start')
+        self.process = start_nodes(self.host, *self.words)
 
     def add_address(self):
         """One more of `host`, for a node that the test runs itself."""
