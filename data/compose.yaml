@@ -11,6 +11,7 @@ services:
       - ./data:/data # the group's files
     environment:
       P2PTUI_PASSWORD_FILE: /state/password # generated at the first start
+      P2PTUI_NET_DHT: always # friends find it through BitTorrent's public DHT
     command:
       - --headless
       - --setup # each of these runs until it has succeeded once

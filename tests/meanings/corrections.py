@@ -12,4 +12,7 @@ CORRECTIONS: list[Correction] = [
 # Corrected results in which no random script differs, so they excuse nothing.
 # The text of NEWS -> its test, below tests/.
 TESTED_ELSEWHERE: dict[str, str] = {
+    'move_group fails if it would leave members only a private address in place of a'
+    ' public one or a DHT name. --force moves anyway.': 'system/hosting/home_dht_groups.py',
+    'Addresses in 192.0.0.0/29 (DS-Lite, 464XLAT) count as private.': 'unit/test_address.c',
 }
