@@ -6,11 +6,13 @@
 #include <assert.h>
 #include <endian.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/random.h>
+#include <unistd.h>
 
 #include "util/mem.h"
 
@@ -87,8 +89,16 @@ static void fill_secret(uint64_t secret[2])
     do {
         got = getrandom(secret, 2 * sizeof(secret[0]), 0);
     } while (got < 0 && errno == EINTR);
+    if (got < 0) { /* before Linux 3.17, or a container forbids the call */
+        const int fd = open("/dev/urandom", O_RDONLY | O_CLOEXEC);
+
+        if (fd >= 0) {
+            got = read(fd, secret, 2 * sizeof(secret[0]));
+            close(fd);
+        }
+    }
     if (got != (ssize_t)(2 * sizeof(secret[0]))) {
-        perror("getrandom");
+        perror("getrandom and /dev/urandom");
         abort();
     }
 }
