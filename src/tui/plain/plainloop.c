@@ -322,6 +322,11 @@ static bool is_about_hosting(const struct command *c)
            c->kind == COMMAND_HOST_RENAME;
 }
 
+bool plainloop_is_interactive(const struct plain *p)
+{
+    return prose_columns(1) > 0 && isatty(0) && !p->setup->quiet;
+}
+
 static void run_remote(struct plain *p, const struct lineparse *line)
 {
     p->typed = command_copy(line->command);
@@ -334,7 +339,9 @@ static void run_remote(struct plain *p, const struct lineparse *line)
     if (p->typed->kind == COMMAND_SEARCH && prose_columns(1) > 0) {
         p->typed->options |= COMMAND_OPTION_ALL;
     }
-    if (is_about_hosting(p->typed) && prose_columns(1) > 0 && isatty(0)) {
+    if ((is_about_hosting(p->typed) && prose_columns(1) > 0 && isatty(0)) ||
+        (p->typed->kind == COMMAND_DOWNLOAD_FILE &&
+         plainloop_is_interactive(p))) {
         p->typed->options |= COMMAND_OPTION_BY_HAND;
     }
     if (p->setup->has_no_engine) {

@@ -72,6 +72,9 @@ void plainloop_succeed(struct plain *p, const char *name);
 void plainloop_prompt(struct plain *p);             /* if one is due */
 void plainloop_remark(struct plain *p, char *text); /* takes; not with -q */
 
+/* Input and output are terminals, and there is no -c, --json or -q. */
+bool plainloop_is_interactive(const struct plain *p);
+
 /* Warn once if what is shared will end with this run. */
 void plainloop_warn_unserved(struct plain *p);
 

@@ -58,6 +58,8 @@ static char *read_wish(struct core *c, const struct command *command,
         .is_usual = command->path == NULL ||
                     command_has(command, COMMAND_OPTION_USUAL_PLACE),
         .is_of_script = !core_is_of_screen(c, command->request),
+        .is_interactive = core_is_of_screen(c, command->request) ||
+                          command_has(command, COMMAND_OPTION_BY_HAND),
         .updates_original = command->only == NULL,
         .takes_hidden = command_has(command, COMMAND_OPTION_HIDDEN),
         .adopts = (command->options & COMMAND_OPTION_ADOPT) != 0,

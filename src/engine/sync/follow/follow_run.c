@@ -900,4 +900,16 @@ static void on_end(void *follows, const uint8_t hash[32], int code,
     follow_rule_touch(i);
 }
 
-const struct orders_follower follow_run_follower = {admit, on_end};
+static bool has_rule(void *follows, const struct index_row *row)
+{
+    const struct follow_rule *r =
+        TAILQ_FIRST(&((struct follows *)follows)->rules);
+
+    while (r != NULL &&
+           !follow_rule_covers(r, row->group_id, row->by, row->name)) {
+        r = TAILQ_NEXT(r, link);
+    }
+    return r != NULL;
+}
+
+const struct orders_follower follow_run_follower = {admit, on_end, has_rule};

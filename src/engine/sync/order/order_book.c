@@ -13,6 +13,7 @@
 #include "crypto/sha256.h"
 #include "engine/core/diary/updatenews.h"
 #include "engine/core/session/absence.h"
+#include "engine/core/state/task.h"
 #include "engine/group/history/group.h"
 #include "engine/group/history/route.h"
 #include "engine/local/index/index.h"
@@ -406,7 +407,13 @@ static void replace_twin(struct order *o)
     if (twin == NULL) {
         return;
     }
-    if (twin->cause != ORDER_FAILED) {
+    if (o->is_interactive && o->only != NULL && twin->request == 0 &&
+        !twin->is_followed &&
+        (twin->cause == ORDER_NO_ROOM || twin->cause == ORDER_NO_QUOTA)) {
+        task_set_text(
+            o->all->core, o->request,
+            _("this selection replaces that of the unfinished download"));
+    } else if (twin->cause != ORDER_FAILED) {
         inherit(o, twin);
     }
     if (twin->cause != ORDER_FAILED && twin->request == 0 &&

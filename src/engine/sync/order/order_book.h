@@ -106,7 +106,7 @@ struct order {
     bool is_pinned;   /* this version, not the newest */
     bool is_anew;     /* it goes to `anew_directory` */
     bool is_unlisted; /* only members have told of it */
-    bool is_sequential;
+    bool is_sequential, is_interactive;
     bool adopts, updates_original;
     bool takes_hidden; /* the consent of order_hidden.h */
     bool is_followed;  /* as in struct order_wish */

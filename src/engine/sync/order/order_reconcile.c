@@ -43,6 +43,68 @@ enum {
     ABSENCES_MAX = 3,     /* a disk that was mounted anew is absent at first */
 };
 
+/* ---- Abandoned downloads ------------------------------------------------ */
+
+/* An unfinished main copy that this order may overrule, or NULL. */
+static struct index_row *find_unfinished(const struct order *o)
+{
+    struct index_row *row =
+        o->is_interactive && o->attempt->is_listed
+            ? index_main(o->all->core->index, &o->attempt->listing,
+                         INDEX_DOWNLOAD)
+            : NULL;
+
+    return row != NULL && row->order == NULL &&
+                   row->state == INDEX_INCOMPLETE &&
+                   !o->all->follower->has_rule(o->all->follower_arg, row)
+               ? row
+               : NULL;
+}
+
+/* If a subcommand has had to start the engine, nothing was running before. */
+static bool is_abandoned(const struct order *o, const struct index_row *row)
+{
+    return row != NULL && row == find_unfinished(o) && row->transfer != NULL &&
+           transfer_choice_is_abandoned(
+               row->transfer, o->request != 0 &&
+                                  o->request >> COMMAND_FRONT_SHIFT == 0 &&
+                                  !core_is_of_screen(o->all->core, o->request));
+}
+
+static void replace_selection(const struct order *o,
+                              const struct index_row *row,
+                              const struct bitfield *files)
+{
+    if (o->only != NULL && is_abandoned(o, row) &&
+        transfer_choice_narrow(row->transfer, files)) {
+        task_set_text(
+            o->all->core, o->request,
+            _("this selection replaces that of the unfinished download"));
+    }
+}
+
+/* A named destination takes the role of an abandoned main copy. Returns false
+ * until that copy is open, since only then can it be judged. */
+static bool replace_destination(struct order *o)
+{
+    struct index_row *row = find_unfinished(o);
+
+    if (row == NULL || (o->is_usual && o->only == NULL)) {
+        return true;
+    }
+    if (transfer_must_wait(o->all->core, row) ||
+        (transfer_of(o->all->core, row) != NULL &&
+         transfer_is_opening(row->transfer))) {
+        return false;
+    }
+    if (!o->is_usual && !order_is_at_target(o, row) &&
+        o->attempt->err.code == 0 && is_abandoned(o, row)) {
+        o->attempt->claim = ITEM_CLAIM_ALWAYS;
+        transfer_choice_give_way(row->transfer);
+    }
+    return true;
+}
+
 /* ---- Downloading -------------------------------------------------------- */
 
 /* The choice of an earlier order is added, if it is right. NULL: all. */
@@ -57,7 +119,7 @@ static struct bitfield *choose_files(struct order *o)
         bitfield_free(files);
         files = both;
     }
-    if (bitfield_is_full(files)) {
+    if (bitfield_is_full(files) && !choice_has_wildcard(o->only)) {
         bitfield_free(files);
         files = NULL;
     }
@@ -149,7 +211,8 @@ static void inherit_choice(const struct order *o, struct item_record *r)
     const struct index_row *held = order_attempt_held(o);
 
     if (r->chosen == NULL || o->attempt->claim != ITEM_CLAIM_ALWAYS ||
-        held == NULL || held->is_away || held->transfer == NULL) {
+        held == NULL || held->is_away || held->transfer == NULL ||
+        is_abandoned(o, held)) {
         return;
     }
     if (transfer_chosen(held->transfer) != NULL) {
@@ -213,6 +276,7 @@ static void adopt(struct order *o, const struct index_row *older)
                                        COPYLOCK_SHARING)) {
         return; /* that may give it another version */
     }
+    replace_selection(o, older, NULL);
     if (older != NULL && !transfer_update_prepare(older->transfer)) {
         a->look = (struct order_look){0}; /* the next waits for its files */
         return;
@@ -227,6 +291,10 @@ static void adopt(struct order *o, const struct index_row *older)
     r->mode = o->is_followed || is_original ? ITEM_FOLLOW : ITEM_FETCH;
     r->chosen = choose_files(o);
     inherit_choice(o, r);
+    choice_add_patterns(&r->patterns, a->manifest, o->only);
+    if (r->patterns != NULL) { /* release 0.6 would drop them */
+        (void)profile_raise_format(c->profile, NULL);
+    }
     r->directory = mem_strdup(a->directory);
     r->file_name = mem_strdup(a->file_name);
     r->entry = older == NULL ? order_place_entry(o, r->directory, r->file_name)
@@ -486,10 +554,17 @@ static void wait_for(struct order *o, const struct index_row *row)
     struct transfer *t = row->transfer;
     struct transfer_ask ask = {.order = o};
 
+    if (choice_has_wildcard(o->only) && transfer_is_opening(t)) {
+        return; /* the opening would overwrite the patterns in its record */
+    }
     if (!o->is_followed && (o->only != NULL || !transfer_is_update(t)) &&
         choice_parse(transfer_manifest(t), o->only, &ask.files, &a->err) < 0) {
         order_attempt_refuse(o);
         return;
+    }
+    if (ask.files != NULL) {
+        replace_selection(o, row, ask.files);
+        transfer_choice_note_patterns(t, o->only);
     }
     if (o->is_sequential) {
         transfer_choice_in_order(t, 0);
@@ -759,8 +834,12 @@ static bool has_copy_since_listing(const struct order *o)
 void order_reconcile(struct order *o, const struct group *ready)
 {
     struct order_attempt *a = o->attempt;
-    struct index_row *row = find_row(o);
+    struct index_row *row;
 
+    if (!replace_destination(o)) {
+        return;
+    }
+    row = find_row(o);
     if (o->anew_directory != NULL && row != NULL &&
         row == order_attempt_held(o) && row->state == INDEX_COMPLETE &&
         a->is_listed && !has_copy_since_listing(o)) {

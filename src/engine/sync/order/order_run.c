@@ -301,7 +301,8 @@ bool order_run_take_end(struct order *o, const struct index_row *row, int code,
     if (code == P2P_ECANCELED && take_withdrawal(o, row)) {
         return true;
     }
-    if (code == 0 && o->attempt->is_update && o->anew_directory != NULL) {
+    if (code == 0 && o->attempt->is_update && o->anew_directory != NULL &&
+        !(o->is_interactive && task_text(o->all->core, o->request) != NULL)) {
         say_where(o);
     }
     /* A former main copy that needed no update gets its role back. */

@@ -7,6 +7,7 @@
 #include <stdint.h>
 
 struct err;
+struct index_row;
 struct listing;
 struct manifest;
 
@@ -21,6 +22,7 @@ struct order_wish {
     bool is_of_script; /* with is_usual: an item that was shared anew goes here
                         */
     bool is_sequential;
+    bool is_interactive;   /* an abandoned download gives way to it */
     bool takes_hidden;     /* also where nobody has named the place */
     bool adopts;           /* whatever lies at the place is the base */
     bool updates_original; /* the user's own, if that lies at the place */
@@ -44,6 +46,7 @@ struct orders_follower {
      * command or a newer version has taken its place. Only takes a note. */
     void (*on_end)(void *arg, const uint8_t hash[32], int code,
                    const char *why);
+    bool (*has_rule)(void *arg, const struct index_row *row);
 };
 
 #endif /* P2P_ENGINE_ORDER_WISH_H */

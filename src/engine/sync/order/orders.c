@@ -39,6 +39,7 @@ static struct order *order_of(struct core *c, const struct order_wish *w)
     o->anew_directory =
         w->is_usual && w->is_of_script ? mem_strdup(w->directory) : NULL;
     o->is_sequential = w->is_sequential;
+    o->is_interactive = w->is_interactive;
     o->adopts = w->adopts;
     o->takes_hidden = w->takes_hidden || (!w->is_usual && !w->is_followed);
     o->updates_original = w->updates_original;
