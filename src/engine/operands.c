@@ -206,6 +206,24 @@ static void on_searched(void *task, int code, const char *text,
     resolve_item(o);
 }
 
+/* Whether AUTHOR/NAME may also mean another person, in another group. */
+static bool has_namesake(struct core *c, const struct index_row *row)
+{
+    const struct group *g;
+    size_t cursor = 0;
+
+    while ((g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
+        const struct roster_member *m =
+            roster_find_name(group_roster(g), row->publisher);
+
+        if (m != NULL && !text_equal(m->card.id, row->by) &&
+            !text_equal(group_name(g), row->group)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void resolve_group(struct operands *o)
 {
     struct core *c = o->task.core;
@@ -214,6 +232,11 @@ static void resolve_group(struct operands *o)
     const int rv = transfer_row_choose(c, command->group, command->name, &row,
                                        &(struct err){0});
 
+    if (rv == 0 && command->group == NULL && c->session != NULL &&
+        strchr(command->name, '/') != NULL && has_namesake(c, row)) {
+        order_search_start(c, command->name, on_searched, o);
+        return;
+    }
     if (rv == 0) {
         mem_set_string(&command->group, row->group);
     }
