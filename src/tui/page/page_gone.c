@@ -40,6 +40,7 @@ static const struct page_line result_lines[] = {
      N_("^In {others} the thief can act as {old} until a friend removes that "
         "account.^"),
      .when = "named others"},
+    {.kind = PAGE_TEXT, "{covered}", .when = "covered"},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT,
      N_("Members who have not heard of it still serve the lost computer. "
@@ -80,7 +81,7 @@ static void on_done(struct page *p, const struct event *e)
 {
     static const struct page_table result = {result_lines, .enter = show_note};
 
-    (void)e;
+    page_set(p, "covered", e != NULL ? e->text : NULL);
     page_forget_notices(p);
     model_end_concern(&p->ui->model, CONCERN_FRIEND);
     model_end_concern(&p->ui->model, CONCERN_OWNER);

@@ -147,6 +147,11 @@ static const struct page_line note_lines[] = {
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT, "*{tracker}*", N_("~tracker~"), .indent = 3},
     {.kind = PAGE_TEXT, "{others}", N_("~or~"), .when = "others", .indent = 3},
+    {.kind = PAGE_TEXT,
+     "*{other_trackers}*",
+     N_("~and~"),
+     .when = "other_trackers",
+     .indent = 3},
     {.kind = PAGE_TEXT, "*{user}*", N_("~name~"), .indent = 3},
     {.kind = PAGE_TEXT,
      "^{words}^",
@@ -249,9 +254,10 @@ static bool note_key(struct page *p, int key)
     if (key != KEY_CTRL_Y) {
         return false;
     }
-    note = mem_printf("tracker %s\nname %s\npassword %s\n",
-                      page_get(p, "addresses"), page_get(p, "user"),
-                      note_words(p));
+    note = mem_printf(
+        "tracker %s%s%s\nname %s\npassword %s\n", page_get(p, "addresses"),
+        page_has(p, "other_trackers") ? " " : "", page_get(p, "other_trackers"),
+        page_get(p, "user"), note_words(p));
     ui_copy(p->ui, note);
     p->ui->copy_name = _("the recovery note");
     mem_free_secret(note);

@@ -37,7 +37,7 @@ static bool has_page(const struct row_status *entry)
 {
     return needs_move(entry) || entry->kind == STATUS_OTHER_TRACKER ||
            entry->kind == STATUS_TWO_HISTORIES ||
-           entry->kind == STATUS_RECOVERY_NOTE;
+           (entry->kind == STATUS_RECOVERY_NOTE && entry->cause == NULL);
 }
 
 static void mend(struct ui *ui, const struct row_status *entry)

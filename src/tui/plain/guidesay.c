@@ -120,6 +120,7 @@ void guidesay_invitation(const struct rows *invitation, const char *next,
 char *guidesay_note(const struct rows *note)
 {
     const char *spare = rows_value(note, "spare");
+    const char *words = spare != NULL ? spare : rows_value(note, "password");
     const char *labels[] = {_("Tracker"), _("Name"),
                             spare != NULL ? _("Five words") : _("Password")};
     char *tracker = newcomer_note_tracker(note), *text;
@@ -139,7 +140,16 @@ char *guidesay_note(const struct rows *note)
         _("Recovery note (write it down):"), labels[0], has_line ? 0 : gaps[0],
         "", tracker, labels[1], gaps[1], "", rows_value(note, "user"),
         labels[2], gaps[2], "",
-        spare != NULL ? spare : rows_value(note, "password"));
+        words != NULL ? words : _("(no longer stored on this computer)"));
+    if (rows_value(note, "other_trackers") != NULL) {
+        char *head = text,
+             *tail = prose_format("  %s\n    %s\n", _("Other trackers"),
+                                  rows_value(note, "other_trackers"));
+
+        text = mem_printf("%s%s", head, tail);
+        mem_free_secret(head);
+        free(tail);
+    }
     free(tracker);
     return text;
 }

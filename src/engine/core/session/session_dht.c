@@ -57,11 +57,10 @@ bool session_dht_take(struct session *s, const struct contact *c)
     return is_listed(s, pin);
 }
 
-char *session_dht_line(const struct session *s, const char *addresses,
-                       const char *name)
+char *session_dht_line(const struct session *s, const char *pin,
+                       const char *addresses, const char *name)
 {
     const char *all = addresses != NULL ? addresses : session_tracker(s);
-    const char *pin = session_pin(s);
     struct invitation line = {.is_tracker = true};
     uint8_t whole[CONTACT_PIN_SIZE];
     char text[INVITATION_MAX];

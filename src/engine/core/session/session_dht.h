@@ -23,11 +23,11 @@ struct tunnel;
 void session_dht_set(struct session *s, const char *setting,
                      void (*on_first_use)(void *arg), void *arg);
 
-/* The primary's line, since its name is of no use without the pin; free() it.
+/* A tracker's line, since its name is of no use without the pin; free() it.
  * It has the first word of `addresses`, and `name`. For NULL the session's own
  * are taken. NULL if there is no name. */
-char *session_dht_line(const struct session *s, const char *addresses,
-                       const char *name);
+char *session_dht_line(const struct session *s, const char *pin,
+                       const char *addresses, const char *name);
 
 /* As dhtcalls_retire(). */
 void session_dht_retire(struct session *s, const char *pin);

@@ -68,6 +68,9 @@ void login_unlock(struct core *c, const char *password, login_unlock_cb cb,
 void login_add_note(const struct core *c, const char *words, bool is_spare,
                     struct rows *fields);
 
+/* A tracker as a recovery note names it; free(). NULL if it was forgotten. */
+char *login_tracker_address(const struct core *c, const char *pin);
+
 /* To such fields, "tracker_line" if session_dht_line() gives one. */
 void login_add_line(const struct core *c, const char *name,
                     struct rows *fields);

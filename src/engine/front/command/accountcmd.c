@@ -18,6 +18,7 @@
 #include "engine/front/recovery/reclaim.h"
 #include "engine/front/recovery/rescue.h"
 #include "engine/group/history/group.h"
+#include "engine/group/history/groupowner.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/identity.h"
 #include "engine/local/profile/profile.h"
@@ -34,12 +35,14 @@
 enum {
     ACCOUNT_WORD = 5,       /* letters of a made-up word */
     ACCOUNT_WORD_ASKED = 3, /* words before the one that is typed */
+    ACCOUNT_GROUPS_NAMED = 20,
 };
 
 /* An answer that waits for the groups. */
 struct account_answer {
     struct task task;
     struct event *reply; /* from the change of the account until it is posted */
+    bool is_new_computer;
 };
 
 static unsigned count_away(const struct core *c, const char *group)
@@ -77,21 +80,67 @@ static void warn_of_away_items(struct core *c, uint64_t request)
     }
 }
 
+/* The groups that have the account's present key, or "none"; free(). */
+static char *name_groups(struct core *c)
+{
+    const struct card *own = profile_card(c->profile);
+    char *names = mem_strdup(_("none"));
+    size_t cursor = 0, count = 0;
+    const struct group *g;
+
+    while (own != NULL && count <= ACCOUNT_GROUPS_NAMED &&
+           (g = map_next(c->groups, &cursor, NULL, NULL)) != NULL) {
+        if (group_me(g) != NULL && group_me(g)->card.number >= own->number) {
+            char *title = groupowner_title(c, g), *before = names;
+
+            names =
+                ++count == 1
+                    ? mem_strdup(title)
+                    : mem_printf("%s, %s", before,
+                                 count > ACCOUNT_GROUPS_NAMED ? "..." : title);
+            free(before);
+            free(title);
+        }
+    }
+    return names;
+}
+
+/* Trackers do not know of each other, so this computer may have missed one. */
 static void post_answer(struct account_answer *a)
 {
     const char *user = profile_user(a->task.core->profile);
     size_t count = map_count(a->task.core->groups);
+    char *names = name_groups(a->task.core);
 
     if (a->task.command->kind == COMMAND_PASSWD) {
         warn_of_away_items(a->task.core, a->reply->request);
         a->reply->text =
-            mem_strdup(_("Done. All other computers must log in again."));
+            command_has(a->task.command, COMMAND_OPTION_STOLEN)
+                ? mem_printf(
+                      _("All other computers must log in again. Groups "
+                        "covered: %s. If one is missing, the thief may still "
+                        "read it at another tracker: run 'tracker add "
+                        "ADDRESS', 'tracker use ADDRESS' and 'login' with the "
+                        "old password, then repeat 'passwd --stolen'."),
+                      names)
+                : mem_strdup(_("Done. All other computers must log in again."));
     } else if (a->task.command->kind == COMMAND_LOGIN && user != NULL) {
-        a->reply->text =
-            mem_printf(ngettext("Welcome back, %s. %zu group.",
-                                "Welcome back, %s. %zu groups.", count),
-                       user, count);
+        char *groups = count > 0
+                           ? mem_printf(ngettext("%zu group: %s.",
+                                                 "%zu groups: %s.", count),
+                                        count, names)
+                           : mem_strdup(_("No groups."));
+
+        a->reply->text = mem_printf(
+            a->is_new_computer
+                ? _("Welcome back, %s. %s If your recovery note lists other "
+                    "trackers, run 'tracker add ADDRESS', 'tracker use "
+                    "ADDRESS' and 'login' for each.")
+                : _("Welcome back, %s. %s"),
+            user, groups);
+        free(groups);
     }
+    free(names);
     core_post(a->task.core, a->reply);
     a->reply = NULL;
 }
@@ -224,6 +273,14 @@ static int find_mistyped(char *text)
     return count == WORDS_COUNT ? wrong : 0;
 }
 
+static void enter(struct core *c, const struct command *command)
+{
+    struct account_answer *a = task_new(c, command, &account_task);
+
+    a->is_new_computer = profile_identity(c->profile) == NULL;
+    login_enter(c, command, on_done, a);
+}
+
 static void login_with_note(struct core *c, const struct command *command)
 {
     char *typed = passform_unpunctuated(command->secret), words[WORDS_SIZE];
@@ -233,7 +290,7 @@ static void login_with_note(struct core *c, const struct command *command)
         struct command tidy = *command;
 
         tidy.secret = words;
-        login_enter(c, &tidy, on_done, task_new(c, command, &account_task));
+        enter(c, &tidy);
     } else {
         int wrong = find_mistyped(typed);
         struct err e = {0};
@@ -261,7 +318,7 @@ void accountcmd_login(struct core *c, const struct command *command)
         login_with_note(c, command);
         return;
     }
-    login_enter(c, command, on_done, task_new(c, command, &account_task));
+    enter(c, command);
 }
 
 void accountcmd_passwd(struct core *c, const struct command *command)
@@ -299,6 +356,11 @@ void accountcmd_note(struct core *c, const struct command *command)
     struct err e = {0};
     struct rows rows;
 
+    if (note == NULL && command->text == NULL &&
+        profile_user(c->profile) != NULL &&
+        profile_identity(c->profile)->count > 1) {
+        note = ""; /* the words are gone, but the paper may lack a tracker */
+    }
     if (note == NULL) {
         core_reply(c, command->request, P2P_ENOENT,
                    _("This computer keeps no copy of a password."));

@@ -5,11 +5,13 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "engine/core/diary/diary.h"
 #include "engine/core/diary/updatenews.h"
 #include "engine/core/session/session.h"
 #include "engine/core/state/core.h"
+#include "engine/core/state/login.h"
 #include "engine/core/state/task.h"
 #include "engine/front/status/statusalert.h"
 #include "engine/front/status/statuscause.h"
@@ -24,6 +26,7 @@
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/profiledb.h"
+#include "engine/local/profile/identity.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/update/masschange.h"
 #include "engine/sync/follow/follow_status.h"
@@ -65,6 +68,7 @@ struct status {
     struct timer *poll, *day;
     int64_t began_ms, derived_ms, census_ms, stored_ms;
     uint64_t stored, shown; /* fingerprints */
+    size_t trackers;        /* of the account, at the last look */
     bool is_census_old;
     bool needs_engine, has_mirrors_or_rules;
 };
@@ -185,6 +189,10 @@ static bool may_last(void *status, const struct row_status *entry)
                !entry->is_dismissed &&
                map_get_text(s->unseen, entry->id) != NULL &&
                clock_wall() < entry->since + MASSCHANGE_NOTE_S;
+    case STATUS_RECOVERY_NOTE:
+        return entry->cause != NULL && !entry->is_dismissed;
+    case STATUS_COMMAND_FAILED:
+        return !entry->is_dismissed;
     case STATUS_TRACKER_DOWN:
         return is_unseen && entry->is_dismissed;
     case STATUS_NO_TRACKER:
@@ -334,12 +342,41 @@ static void renew_census(struct status *s, bool may_be_costly)
     }
 }
 
+/* A note that is written down already lacks the trackers that come later. */
+static void note_new_trackers(struct status *s)
+{
+    struct core *c = s->core;
+    const struct identity *own = profile_identity(c->profile);
+    const size_t count = own != NULL ? own->count : 0;
+
+    for (size_t n = MAX(s->trackers, 1); n < count; n++) {
+        char *address = login_tracker_address(c, own->deposits[n].pin);
+
+        if (address != NULL && !own->deposits[n].is_bare &&
+            profile_note(c->profile) == NULL) {
+            char *text = mem_printf(
+                _("Check that your recovery note lists the tracker %s. A new "
+                  "computer needs it to find your groups there."),
+                address);
+
+            diary_keep_note(c->diary,
+                            (struct status_entry){.kind = STATUS_RECOVERY_NOTE,
+                                                  .key = address,
+                                                  .cause = "new_tracker",
+                                                  .message = text});
+        }
+        free(address);
+    }
+    s->trackers = count;
+}
+
 /* True when a cause may come or change without an event. */
 static bool find_causes(struct status *s, struct rows *found)
 {
     struct core *c = s->core;
     char *followed = follow_status_names(c, NULL);
 
+    note_new_trackers(s);
     diary_take_notes(c->diary, found); /* may_last() keeps them */
     for (size_t i = 0; i < s->census.entries.count; i++) {
         rows_copy_row(ROWS_STATUS, rows_add(found),
@@ -662,6 +699,9 @@ void status_open(struct core *c, const char *program)
     s->began_ms = s->derived_ms = s->stored_ms = now_of(s);
     statusalert_set_program(s->alert, program);
     load(s);
+    if (profile_identity(c->profile) != NULL) {
+        s->trackers = profile_identity(c->profile)->count;
+    }
     c->status = s;
     c->status_timer = timer_new(c->loop, on_timer, s);
     index_observe_copies(c->index, on_row, s);
