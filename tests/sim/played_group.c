@@ -546,6 +546,7 @@ ALWAYS(bool route_lacks(const struct core *c, const char *pin,
 ALWAYS(int64_t route_time(const struct core *c, const char *label),
        world->now_ms / 60000)
 ALWAYS(struct disk *disk_of(const struct disk_port *p), NULL)
+ALWAYS(bool disk_is_slow(const struct disk_port *p), false)
 ALWAYS(unsigned disk_threads(const struct disk *d), 2)
 ALWAYS(uint16_t server_port(const struct server *s), 1)
 ALWAYS(bool announce_is_unanswered(const struct announce *a,

@@ -13,6 +13,7 @@
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/local/disk/beneath.h"
+#include "engine/local/disk/diskping.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
@@ -98,7 +99,8 @@ static void find_moved(void *check)
         struct item_record *r;
         struct stat status;
 
-        if (stat(f->path, &status) < 0 && errno == ENOENT &&
+        if (diskping_answers(f->path, DISKPING_BRIEF) &&
+            stat(f->path, &status) < 0 && errno == ENOENT &&
             (f->is_updating
                  ? item_base_load(k->db, f->row.copy, &r)
                  : item_load(k->db, f->row, &r, &(struct err){0})) == 0) {

@@ -20,6 +20,7 @@
 #include "engine/group/history/groupstate.h"
 #include "engine/group/history/route.h"
 #include "engine/group/history/suspension.h"
+#include "engine/local/disk/disk.h"
 #include "engine/local/index/additions_name.h"
 #include "engine/local/index/index.h"
 #include "engine/local/index/profiledb.h"
@@ -71,12 +72,28 @@ static void add_profile(struct core *c, struct rows *list)
                                  e.text)});
     }
     if (profile_user(c->profile) != NULL && profile_note(c->profile) != NULL) {
-        status_add(list, (struct status_entry){
-                             .kind = STATUS_RECOVERY_NOTE,
-                             .message = mem_strdup(_(
-                                 "Your recovery note is only on this computer. "
+        status_add(
+            list,
+            (struct status_entry){
+                .kind = STATUS_RECOVERY_NOTE,
+                .count = (uint32_t)profile_identity(c->profile)->count - 1,
+                .message =
+                    mem_strdup(_("Your recovery note is only on this computer. "
                                  "'note' shows it. Write it down, then type: "
                                  "p2ptui note FOURTH-WORD"))});
+    }
+}
+
+static void add_slow_disk(struct core *c, struct rows *list)
+{
+    if (disk_is_slow(c->port)) {
+        char *text = mem_printf(
+            _("A disk operation has been running for over %d seconds. If you "
+              "use a network disk, check that it responds."),
+            DISK_SLOW_MS / 1000);
+
+        status_add(list, (struct status_entry){.kind = STATUS_SLOW_DISK,
+                                               .message = text});
     }
 }
 
@@ -552,6 +569,7 @@ void statuscause_add(struct core *c, struct rows *list)
     size_t cursor = 0;
 
     add_profile(c, list);
+    add_slow_disk(c, list);
     add_trackers(c, list);
     add_ended_reverts(c, list);
     fetches_add_status(c, list);

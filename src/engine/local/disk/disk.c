@@ -22,6 +22,7 @@
 
 #include "net/loop.h"
 #include "util/child.h"
+#include "util/clock.h"
 #include "util/map.h"
 #include "util/mem.h"
 
@@ -85,6 +86,9 @@ struct disk {
     unsigned idle;
     bool is_waking;        /* one of those is signalled, and wakes the next */
     unsigned thread_count; /* grows under the lock, until it is ending */
+    unsigned started, joined; /* of those threads */
+    /* When each worker began its job; 0 while it has none. */
+    int64_t began_ms[THREADS_MAX + THREADS_SPARE_MAX];
     pthread_t threads[];
 };
 
@@ -102,6 +106,8 @@ struct disk_port {
     bool *is_gone;  /* set when the port is freed inside a done() */
     void (*on_idle)(void *arg);
     void *on_idle_arg;
+    void (*on_slow)(void *arg);
+    bool is_slow;
 };
 
 static void list_add(struct disk_list *l, struct disk_entry *e)
@@ -346,15 +352,19 @@ static void *worker(void *arg)
 {
     struct disk *d = arg;
     struct disk_entry *e;
+    int64_t *began_ms;
 
     own = d;
     pthread_mutex_lock(&d->lock);
+    began_ms = &d->began_ms[d->started++];
     for (;;) {
         e = d->working < d->most_working ? next_entry(d) : NULL;
         if (e != NULL) {
             begin_working(d);
             wake_worker(d);
+            *began_ms = clock_now_ms();
             (e->job.work_all != NULL ? run_lane : run)(d, e);
+            *began_ms = 0;
             end_working(d);
         } else if (atomic_load(&d->is_ending)) {
             break;
@@ -459,19 +469,31 @@ struct disk *disk_new(unsigned threads)
     return d;
 }
 
-void disk_free(struct disk *d)
+bool disk_join(struct disk *d, int ms)
 {
-    unsigned i;
+    const int64_t end_ms = clock_wall_ms() + ms;
+    const struct timespec end = {(time_t)(end_ms / 1000),
+                                 (long)(end_ms % 1000) * 1000000};
 
-    if (d == NULL) {
-        return;
-    }
     pthread_mutex_lock(&d->lock);
     atomic_store(&d->is_ending, true);
     pthread_cond_broadcast(&d->work_to_do);
     pthread_mutex_unlock(&d->lock);
-    for (i = 0; i < d->thread_count; i++) {
-        pthread_join(d->threads[i], NULL);
+    while (d->joined < d->thread_count &&
+           pthread_timedjoin_np(d->threads[d->joined], NULL, &end) == 0) {
+        d->joined++;
+    }
+    return d->joined == d->thread_count;
+}
+
+void disk_free(struct disk *d)
+{
+    if (d == NULL) {
+        return;
+    }
+    (void)disk_join(d, 0);
+    while (d->joined < d->thread_count) {
+        pthread_join(d->threads[d->joined++], NULL);
     }
     assert(d->ports == 0);
     map_free(d->lanes, NULL);
@@ -507,6 +529,14 @@ bool disk_has_room(const struct disk *d, uint64_t device)
 }
 
 /* ---- Ports -------------------------------------------------------------- */
+
+static void set_slow(struct disk_port *p, bool is_slow)
+{
+    if (p->is_slow != is_slow && p->on_slow != NULL) {
+        p->is_slow = is_slow;
+        p->on_slow(p->on_idle_arg);
+    }
+}
 
 /* Take what is done. What comes later sends another wake. */
 static void take_batch(struct disk_port *p)
@@ -546,6 +576,7 @@ static void on_wake(void *arg)
         free(e);
         if (--p->pending == 0) {
             timer_stop(p->watchdog);
+            set_slow(p, false);
         }
         job.done(job.arg);
         if (!is_gone && p->pending == 0 && p->on_idle != NULL) {
@@ -559,8 +590,13 @@ static void on_watchdog(void *port)
 {
     struct disk_port *p = port;
     struct disk *d = p->disk;
+    const int64_t limit_ms = clock_now_ms() - DISK_SLOW_MS;
+    bool is_slow = false;
 
     pthread_mutex_lock(&d->lock);
+    for (unsigned i = 0; i < d->started; i++) {
+        is_slow |= d->began_ms[i] != 0 && d->began_ms[i] <= limit_ms;
+    }
     if (d->turns == p->seen_turns && d->working >= d->most_working &&
         has_job(d)) {
         const unsigned stalled = d->working;
@@ -572,6 +608,7 @@ static void on_watchdog(void *port)
     p->seen_turns = d->turns;
     pthread_mutex_unlock(&d->lock);
     timer_start(p->watchdog, STALL_MS);
+    set_slow(p, is_slow);
 }
 
 struct disk_port *disk_port_new(struct disk *d, struct loop *l)
@@ -623,6 +660,16 @@ void disk_port_on_idle(struct disk_port *p, void (*cb)(void *arg), void *arg)
 {
     p->on_idle = cb;
     p->on_idle_arg = arg;
+}
+
+void disk_port_on_slow(struct disk_port *p, void (*cb)(void *arg))
+{
+    p->on_slow = cb;
+}
+
+bool disk_is_slow(const struct disk_port *p)
+{
+    return p->is_slow;
 }
 
 struct disk *disk_of(const struct disk_port *p)
