@@ -282,6 +282,8 @@ static struct engine_setup engine_setup_of(const struct options *o)
             mem_strdup(settings_value(&o->settings, SETTING_COMPUTER_NAME)),
         .status_program =
             mem_strdup(settings_value(&o->settings, SETTING_STATUS_COMMAND)),
+        .download_program =
+            mem_strdup(settings_value(&o->settings, SETTING_DOWNLOAD_COMMAND)),
         .connect_s = settings_number(&o->settings, SETTING_TIMEOUT_CONNECT),
         .request_s = settings_number(&o->settings, SETTING_TIMEOUT_REQUEST),
         .idle_s = settings_number(&o->settings, SETTING_TIMEOUT_IDLE),
@@ -415,6 +417,7 @@ static void parts_close(struct parts *p)
     free(p->engine_setup.computer_name);
     free(p->engine_setup.dht);
     free(p->engine_setup.status_program);
+    free(p->engine_setup.download_program);
     free(p->trackers);
     free(p->settings);
     free(p->wishes);

@@ -10,6 +10,7 @@
 
 #include "crypto/random.h"
 #include "engine/core/diary/diary.h"
+#include "engine/core/diary/download_hook.h"
 #include "engine/core/session/session.h"
 #include "engine/core/session/session_dht.h"
 #include "engine/core/state/saves.h"
@@ -254,6 +255,11 @@ static void on_disk_idle(void *arg)
     on_ended(arg);
 }
 
+static void on_disk_slow(void *arg)
+{
+    core_touch_status(arg);
+}
+
 static void on_stop_takes_too_long(void *arg)
 {
     struct engine *e = arg;
@@ -279,6 +285,7 @@ static void start_stop(void *arg)
 {
     struct engine *e = arg;
 
+    download_hook_stop(&e->core);
     status_stop(&e->core);
     e->core.is_stopping = true;
     weblinks_stop(&e->core);
@@ -436,6 +443,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     }
     c->port = disk_port_new(c->disk, c->loop);
     disk_port_on_idle(c->port, on_disk_idle, c);
+    disk_port_on_slow(c->port, on_disk_slow);
     c->tick = timer_new(c->loop, on_tick, e);
     c->files_timer = timer_new(c->loop, on_files_timer, e);
     c->patience = timer_new(c->loop, on_patience, e);
@@ -463,6 +471,7 @@ static void init_core(struct engine *e, const struct engine_setup *setup)
     e->sweep = sweep_new(c->loop, c->port, SWEEP_MS);
     c->undo = undo_new(c);
     c->diary = diary_new(c, engine_show_lists);
+    download_hook_open(c, setup->download_program);
     c->news = newscmd_new(c, engine_show_lists);
     e->stopping = timer_new(c->loop, on_stop_takes_too_long, e);
     e->certify = timer_new(c->loop, on_certify, e);
@@ -488,6 +497,7 @@ static void free_state(struct engine *e)
 {
     struct core *c = &e->core;
 
+    download_hook_close(c);
     status_close(c);
     follows_close(c);
     orders_close(c);
@@ -565,14 +575,15 @@ static void close_core(struct engine *e)
     newscmd_free(c->news);
     diary_free(c->diary);
     c->diary = NULL;
-    if (disk_pending(c->port) > 0 &&
-        diskping_find_silent(DISKPING_BRIEF, NULL)) {
+    disk_port_free(c->port);
+    if (!disk_join(c->disk, diskping_find_silent(DISKPING_BRIEF, NULL)
+                                ? DISKPING_BRIEF
+                                : ENGINE_STOP_MS)) {
         /* A worker may never return, so nothing that it uses can be freed. The
          * next start goes on as after a kill. */
         (void)profiledb_flush(profile_db(c->profile), NULL);
         return;
     }
-    disk_port_free(c->port);
     disk_free(c->disk);
     free_state(e);
 }

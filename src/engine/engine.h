@@ -43,8 +43,9 @@ struct engine_setup {
     size_t disk_memory;    /* bytes that may wait for the disk; 0 = default */
     struct limits_settings limits;
     struct weblisten_settings links;
-    char *status_program; /* the setting status.command, or NULL */
-    char *computer_name;  /* NULL or "": the host name */
+    char *status_program;   /* the setting status.command, or NULL */
+    char *download_program; /* download.command, or NULL */
+    char *computer_name;    /* NULL or "": the host name */
     /* Seconds, for the whole process (net/timeout.h); 0 = default. */
     int64_t connect_s, request_s, idle_s, tracker_s;
 };

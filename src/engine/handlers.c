@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 
+#include "engine/core/diary/download_hook.h"
 #include "engine/core/session/session_dht.h"
 #include "engine/core/state/core.h"
 #include "engine/core/state/saves.h"
@@ -54,6 +55,7 @@
 #include "engine/upgrade/firstlogin.h"
 #include "util/err.h"
 #include "util/mem.h"
+#include "util/text.h"
 
 static void do_cancel(struct core *c, const struct command *command)
 {
@@ -85,10 +87,22 @@ static void do_my_groups(struct core *c, const struct command *command)
 static void do_setting(struct core *c, const struct command *command)
 {
     weblinkcmd_setting(c, command);
+    if (text_equal(command->name, "download.command")) {
+        download_hook_set_program(c, command->text);
+    }
     status_setting(c, command);
     mirrors_setting(c->mirrors, command);
     hostfiles_setting(c, command->name, command->text);
     frontcmd_setting(c, command);
+}
+
+static void do_wait(struct core *c, const struct command *command)
+{
+    if (command_has(command, COMMAND_OPTION_LOCAL)) {
+        download_hook_wait(c, command);
+    } else {
+        backlog_wait(c, command);
+    }
 }
 
 static void do_watch(struct core *c, const struct command *command)
@@ -180,7 +194,7 @@ static const struct command_row {
     [COMMAND_PEERS] = {itemcmd_peers, TASK_FRONT},
     [COMMAND_LOCATE] = {itemcmd_locate, NEEDS_ASKER},
     [COMMAND_COPIES] = {copylist_run, NEEDS_ASKER, TRAIT_FINDS_GROUP},
-    [COMMAND_WAIT] = {backlog_wait, NEEDS_ASKER},
+    [COMMAND_WAIT] = {do_wait, NEEDS_ASKER},
     [COMMAND_PAUSE] = {itemcmd_pause, NEEDS_ENGINE, TRAIT_MAIN_ONLY},
     [COMMAND_RESUME] = {itemcmd_resume, NEEDS_ENGINE,
                         TRAIT_MAIN_ONLY | TRAIT_NEEDS_FILES},

@@ -25,7 +25,7 @@
 #include "util/log.h"
 
 static int spawn(pid_t *pid, const char *program, const char *const *argv,
-                 int input, int output)
+                 char *const *envp, int input, int output)
 {
     union {
         const char *const *given;
@@ -48,7 +48,7 @@ static int spawn(pid_t *pid, const char *program, const char *const *argv,
     posix_spawnattr_setsigdefault(&how, &set);
     posix_spawnattr_setflags(&how, POSIX_SPAWN_SETSID | POSIX_SPAWN_SETSIGMASK |
                                        POSIX_SPAWN_SETSIGDEF);
-    number = posix_spawnp(pid, program, &files, &how, words.wanted, environ);
+    number = posix_spawnp(pid, program, &files, &how, words.wanted, envp);
     posix_spawnattr_destroy(&how);
     posix_spawn_file_actions_destroy(&files);
     return number == 0 ? 0 : err_from_errno(number);
@@ -63,7 +63,7 @@ int child_start(struct child *c, const char *program, const char *const *argv)
     if (socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, pair) != 0) {
         return err_from_errno(errno);
     }
-    rv = spawn(&c->pid, program, argv, pair[1], pair[1]);
+    rv = spawn(&c->pid, program, argv, environ, pair[1], pair[1]);
     close(pair[1]);
     if (rv < 0) {
         close(pair[0]);
@@ -82,9 +82,40 @@ int child_start_with_input(pid_t *pid, const char *const *argv,
     int rv = out >= 0 ? fd_pwrite_all(in, input, strlen(input), 0)
                       : err_from_errno(errno);
 
-    rv = rv < 0 ? rv : spawn(pid, argv[0], argv, in, out);
+    rv = rv < 0 ? rv : spawn(pid, argv[0], argv, environ, in, out);
     fd_close(out);
     fd_close(in);
+    return rv;
+}
+
+int child_start_with_variables(pid_t *pid, const char *program,
+                               char *const *variables)
+{
+    const int null = open("/dev/null", O_RDWR | O_CLOEXEC);
+    int rv = null >= 0 ? 0 : err_from_errno(errno);
+    char *const *const lists[] = {environ, variables};
+    char **all = NULL;
+    size_t count = 0;
+
+    for (size_t n = 0; n < 2; n++) {
+        for (char *const *v = lists[n]; *v != NULL; v++) {
+            size_t i = 0;
+
+            while (i < count &&
+                   strncmp(all[i], *v, strcspn(*v, "=") + 1) != 0) {
+                i++;
+            }
+            count += i == count;
+            all = mem_resize(all, count + 1, sizeof *all);
+            all[i] = *v;
+            all[count] = NULL;
+        }
+    }
+    rv = rv < 0 ? rv
+                : spawn(pid, program, (const char *[]){program, NULL}, all,
+                        null, null);
+    fd_close(null);
+    free(all);
     return rv;
 }
 

@@ -17,6 +17,7 @@
 #include "tui/plain/plainstatus.h"
 #include "tui/plain/prose.h"
 #include "tui/plain/setuplog.h"
+#include "tui/setting/options.h"
 #include "tui/terminal/stopsignal.h"
 #include "tui/ui/argument.h"
 #include "util/buf.h"
@@ -224,6 +225,20 @@ static bool has_commands(const struct plain *p)
     return p->next_command < p->setup->command_count || p->subcommand != NULL;
 }
 
+/* An engine that ends with this run must first get through download.command. */
+static void finish(struct plain *p)
+{
+    if (!p->runs_on && !p->setup->has_no_engine && p->setup->options != NULL &&
+        *settings_value(&p->setup->options->settings,
+                        SETTING_DOWNLOAD_COMMAND) != '\0') {
+        struct command *c = command_new(COMMAND_WAIT, 0);
+
+        c->options = COMMAND_OPTION_LOCAL;
+        event_free(plainloop_call_aside(p, c));
+    }
+    plainloop_leave(p);
+}
+
 /* Start what comes next while nothing runs. */
 static void advance(struct plain *p)
 {
@@ -231,7 +246,7 @@ static void advance(struct plain *p)
 
     while (p->waiting == 0 && !p->leaving && !p->stopped) {
         if (p->status != 0 && (has_commands(p) || !p->setup->reads_input)) {
-            plainloop_leave(p); /* -c stops at the first that fails */
+            finish(p); /* -c stops at the first that fails */
             return;
         }
         if (p->next_command < p->setup->command_count) {
@@ -244,14 +259,14 @@ static void advance(struct plain *p)
         }
         if (!p->setup->reads_input) {
             if (!p->setup->serves) {
-                plainloop_leave(p);
+                finish(p);
             }
             return;
         }
         line = plaininput_take_line(&p->input);
         if (line == NULL) {
             if (p->input.has_ended && p->begun == 0) {
-                plainloop_leave(p);
+                finish(p);
             }
             return;
         }

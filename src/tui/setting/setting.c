@@ -318,6 +318,7 @@ static char *settle(enum setting_id id, const char *text)
     long number;
 
     if (id == SETTING_NOTICE_COMMAND || id == SETTING_STATUS_COMMAND ||
+        id == SETTING_DOWNLOAD_COMMAND ||
         (a->type == SETTING_PATH && (text[0] == '~' || text[0] == '$'))) {
         return mem_strdup(text);
     }
@@ -394,7 +395,8 @@ int settings_put(struct settings *s, enum setting_id id,
         free(value);
         return rv;
     }
-    if (id == SETTING_STATUS_COMMAND && origin != ORIGIN_FILE) {
+    if ((id == SETTING_STATUS_COMMAND || id == SETTING_DOWNLOAD_COMMAND) &&
+        origin != ORIGIN_FILE) {
         make_program_absolute(&value);
     }
     if (a->type == SETTING_LIST && *place != NULL && **place != '\0') {

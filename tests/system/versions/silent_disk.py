@@ -12,7 +12,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 from clientlib import Client, Lab, check, make_file, run, wait_for
 from placelib import enter_namespace, tree
-from statuslib import shell, write
+from statuslib import entries, shell, write
 
 
 @contextlib.contextmanager
@@ -81,6 +81,21 @@ def hidden_download(lab: Lab, anna: Client, bob: Client, nas: str,
           'a download is not published with the folder that it lies in')
 
 
+def stuck_job(lab: Lab, anna: Client, bob: Client, nas: str, server: subprocess.Popen) -> None:
+    """The disk stops under a shared folder of bob and a followed folder of cleo."""
+    cleo = lab.member('cleo', 'club', anna)
+    cleo.do('get club album %s/cleo/' % nas)
+    cleo.do('follow club album')
+    bob.do('upload_file %s club' % write(nas + '/archive', range(2), 20))
+    with silent(server):
+        anna.do('upload_file %s club' % write(lab.path('album'), range(1), 21))
+        note, = wait_for(lambda: entries(cleo, 'slow_disk'), 'the note', 120)
+        check(not note['problem'], 'a job that is stuck is a note')
+        bob.do('upload_file %s club' % write(lab.path('trip'), range(2), 22))
+        cleo.do('quit')
+        cleo.stop()
+
+
 def main() -> None:
     enter_namespace()
     with Lab() as lab, mounted(lab, lab.path('mnt', 'nas')) as server:
@@ -106,6 +121,7 @@ def main() -> None:
         check(backup.result().returncode == 0 and tree(nas + '/album') == tree(album),
               'the backup is updated when its disk answers: ' + backup.result().stderr)
         hidden_download(lab, anna, bob, nas, server)
+        stuck_job(lab, anna, bob, nas, server)
 
 
 run(main)

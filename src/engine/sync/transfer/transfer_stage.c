@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "engine/core/diary/download_hook.h"
 #include "engine/core/diary/receipt.h"
 #include "engine/core/state/copylock.h"
 #include "engine/core/state/core.h"
@@ -388,6 +389,13 @@ static void end_update(struct transfer *t)
     t->is_update &= transfer_is_in(t, STAGE_REMOVING); /* its answer says so */
 }
 
+static bool has_whole_main(const struct transfer *t)
+{
+    const struct index_row *row = index_get(t->core->index, t->hash);
+
+    return row != NULL && row->state != INDEX_INCOMPLETE && !row->is_partial;
+}
+
 static void on_stamped(void *arg, int code, const char *why,
                        struct storage_stamp *stamps)
 {
@@ -398,6 +406,11 @@ static void on_stamped(void *arg, int code, const char *why,
         (t->content == NULL ||
          storage_update_has_base(content_storage(t->content)))) {
         item_base_drop(profile_db(t->core->profile), t->record);
+    }
+    /* Neither a repair nor a backup of the main copy brings anything new. */
+    if (t->is_finishing && (t->is_update || t->record->mode < ITEM_REPAIR) &&
+        (t->row->role == INDEX_MAIN || !has_whole_main(t))) {
+        download_hook_add(t->core, t->record);
     }
     t->is_finishing = false;
     t->origin = FILEJOB_DISK;
