@@ -28,6 +28,7 @@
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/log.h"
 
 /* Happy path: dial_start -> (name: uv_getaddrinfo on libuv's pool; address: at
  * once) -> first address: non-blocking connect, wait until writable, SO_ERROR
@@ -371,6 +372,8 @@ static void on_looked_up(uv_getaddrinfo_t *request, int status,
         release(d);
         return;
     }
+    log_trace("dial", "DNS lookup of %s: %s", d->host,
+              status == 0 ? "resolved" : uv_strerror(status));
     if (status != 0) {
         note_failure(d, NULL, P2P_ECONNECT, uv_strerror(status));
     } else {

@@ -95,9 +95,13 @@ static void on_report(void *arg)
 {
     struct portmap *m = arg;
     struct portmap_state s;
-    ssize_t got = recv(m->child.fd, &s, sizeof s, MSG_DONTWAIT | MSG_TRUNC);
+    char packet[CHILD_SAID_MAX] = "";
+    ssize_t got = recv(m->child.fd, packet, sizeof packet, MSG_DONTWAIT);
 
-    if (got == (ssize_t)sizeof s && is_sound(&s)) {
+    memcpy(&s, packet, sizeof s);
+    if (got > (ssize_t)sizeof s && log_is_traced("router")) {
+        child_trace("router", packet, (size_t)got);
+    } else if (got == (ssize_t)sizeof s && is_sound(&s)) {
         tell(m, &s);
     } else if (got >= 0 || errno != EAGAIN) {
         fail(m, PORTMAP_NONSENSE);

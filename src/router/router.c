@@ -14,6 +14,7 @@
 #include <sys/resource.h>
 #include <sys/socket.h>
 #include <unistd.h>
+#include <stdio.h>
 
 #include "confine/confine.h"
 #include "net/portmap.h"
@@ -22,6 +23,7 @@
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/ipscope.h"
+#include "util/log.h"
 
 enum {
     ROUTER_MEMORY = 64 << 20,
@@ -68,6 +70,22 @@ static enum portmap_result judge(int rv, const struct pmp_answer *got)
                : PORTMAP_NONSENSE;
 }
 
+/* Standard error is closed, so the parent logs this line. */
+static void trace_answer(const struct lease *l, const char *protocol,
+                         enum portmap_result result)
+{
+    char inside[INET_ADDRSTRLEN], outside[INET_ADDRSTRLEN];
+
+    if (log_is_traced("router")) {
+        inet_ntop(AF_INET, l->gateway.inside, inside, sizeof inside);
+        inet_ntop(AF_INET, l->got.outside, outside, sizeof outside);
+        dprintf(STDIN_FILENO,
+                "%s port mapping for %s:%u: %s, external address %s:%u",
+                protocol, inside, l->port, portmap_word(result), outside,
+                l->got.port);
+    }
+}
+
 /* `best` keeps what says most. */
 static void try_way(struct router *r, const struct lease_way *way,
                     struct portmap_state *best)
@@ -88,6 +106,7 @@ static void try_way(struct router *r, const struct lease_way *way,
     }
     hold_on(r->held != NULL);
     result = judge(rv, &l->got);
+    trace_answer(l, way == &upnp_way ? "UPnP" : "PCP or NAT-PMP", result);
     best->result = (uint16_t)MAX(best->result, result);
     best->port = result == PORTMAP_OPEN ? l->got.port : 0;
     if (result >= PORTMAP_REFUSED &&

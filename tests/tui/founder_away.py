@@ -36,7 +36,7 @@ def main() -> None:
         screen.wait('Files lab', steps.row('a.bin', steps.NOT_HERE))
         alice.do('host stop')
         alice.stop()
-        screen.wait(wrapped(AWAY))
+        screen.wait("alice's computer is offline", '○ host offline')
         screen.keys('d')
         screen.wait(r'a\.bin .* waiting', wrapped(AWAY + '; ' + NEXT))
         screen.wait(r'(?m)^│ [^│\n]*reached +│')  # the pane has all of it, too
@@ -45,7 +45,7 @@ def main() -> None:
         alice.start()
         alice.do('host start')
         screen.wait(steps.row('a.bin', steps.HERE))
-        screen.wait('has not answered', gone=True)
+        screen.wait('has not answered|offline', gone=True)
         print('ok: the download begins with her return, and the sentence goes')
 
 

@@ -234,6 +234,14 @@ static void log_info_from_threads(void **state)
     free(text);
 }
 
+static void log_trace_masks_secrets(void **state)
+{
+    log_set_level(LOG_LEVEL_DEBUG);
+    log_trace("x", "'join P2P:a/b' or https://h/t at k5qz.dht.invalid:1, p2p:");
+    assert_log(*state, "2026-01-01T00:00:00Z debug x: 'join P2P:***' or "
+                       "https://*** at ****.dht.invalid:1, p2p:\n");
+}
+
 /* What the program does when it is run as a child of the tests. */
 static int child_main(void)
 {
@@ -322,6 +330,7 @@ int main(int argc, char **argv)
         LOG_TEST(log_info_keeps_errno),
         LOG_TEST(log_info_from_threads),
         LOG_TEST(log_trace_by_environment),
+        LOG_TEST(log_trace_masks_secrets),
         LOG_TEST(log_info_to_journal),
     };
 

@@ -315,6 +315,20 @@ static void add_toast(struct ui *ui, const struct event *e)
     free(all);
 }
 
+/* The status line says that a host is offline, and more calmly. */
+static bool repeats_offline_host(const struct ui *ui, const struct event *e)
+{
+    const struct event *s = ui->model.session;
+
+    if (s == NULL || s->session.connected) {
+        return false;
+    }
+    if (text_equal(e->warning, "old_list")) {
+        return rows_value(&s->rows, "offline") != NULL;
+    }
+    return e->group == NULL && text_equal(rows_value(&e->rows, "brief"), "-");
+}
+
 /* The line below says some with their key, which a toast would cover. */
 static void show_notice(struct ui *ui, const struct event *e)
 {
@@ -323,7 +337,8 @@ static void show_notice(struct ui *ui, const struct event *e)
                             : ui->toast.level != NOTICE_ERROR) {
             toast_clear(&ui->toast);
         }
-    } else if (!text_equal(e->warning, "one_owner") &&
+    } else if (!repeats_offline_host(ui, e) &&
+               !text_equal(e->warning, "one_owner") &&
                !text_equal(e->warning, "relay_wanted") &&
                !text_equal(e->warning, "invitations_ended")) {
         add_toast(ui, e);

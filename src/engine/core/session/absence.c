@@ -18,6 +18,8 @@
 #include "util/mem.h"
 #include "util/text.h"
 #include "util/units.h"
+#include "engine/core/session/dhtcalls.h"
+#include "engine/core/session/session_internal.h"
 
 #define ABSENCE_KEY "absence/%s"
 
@@ -227,6 +229,36 @@ int64_t absence_seconds(const struct uplink *u)
     return uplink_problem(u) != NULL && u->absence.since != 0
                ? clock_wall() - u->absence.since
                : 0;
+}
+
+int64_t absence_seconds_at(const struct session *s, const char *pin)
+{
+    const struct uplink *u = s != NULL ? uplinks_serving(&s->list, pin) : NULL;
+
+    return u != NULL && uplink_problem(u) != NULL && uplink_is_silent(u) &&
+                   u->absence.since != 0
+               ? absence_seconds(u)
+               : -1;
+}
+
+char *absence_summary(const struct session *s, const char *pin)
+{
+    const struct uplink *u =
+        absence_seconds_at(s, pin) >= 0 ? uplinks_serving(&s->list, pin) : NULL;
+
+    if (u == NULL || uplink_owner(u) == NULL ||
+        text_equal(uplink_owner(u), profile_user(u->profile)) ||
+        !has_route(&s->list, u) ||
+        (uplink_dht_failure(u) != NULL &&
+         !dhtcalls_seems_offline(u->dht.calls, uplink_dht_pin(u)))) {
+        return NULL;
+    }
+    return mem_printf(
+        s->list.is_isolated
+            ? _("%s's computer is offline, and no other member answers.")
+            : _("%s's computer is offline. Files still come from other "
+                "members."),
+        uplink_owner(u));
 }
 
 /* A name in the DHT follows every address. */

@@ -4,14 +4,14 @@
  * network.
  *
  * Owner and time are kept in profile.db, which is written only when they
- * change. Nobody can know whether the other computer is off, so that is not
- * said.
+ * change.
  */
 #ifndef P2P_ENGINE_ABSENCE_H
 #define P2P_ENGINE_ABSENCE_H
 
 #include <stdint.h>
 
+struct session;
 struct uplink;
 struct uplinks;
 
@@ -24,5 +24,13 @@ char *absence_advice(const struct uplink *u);
 
 /* For how long its tracker has been called in vain; 0 unless it still is. */
 int64_t absence_seconds(const struct uplink *u);
+
+/* The same for the tracker with this pin ("": the primary one), but -1 unless
+ * it is known to be silent. */
+int64_t absence_seconds_at(const struct session *s, const char *pin);
+
+/* One calm line if a friend hosts that tracker and nothing points to a fault on
+ * this side; else NULL. free() it. */
+char *absence_summary(const struct session *s, const char *pin);
 
 #endif /* P2P_ENGINE_ABSENCE_H */

@@ -36,7 +36,8 @@ struct callee {
     char stored[TUNNEL_NAME_SIZE]; /* in the profile, or "" */
     bool is_retired;
     const char *step;
-    char failure[ERR_TEXT_MAX]; /* or "" */
+    char failure[ERR_TEXT_MAX];    /* or "" */
+    enum tunnel_failure explained; /* by `failure` */
     struct redial redial;
     struct ratelimit hurries;
 };
@@ -227,6 +228,7 @@ static const char *failure_text(enum tunnel_failure failure)
 
 static void explain(struct callee *t, const struct tunnel_result *result)
 {
+    t->explained = result->failure;
     if (result->failure == TUNNEL_LAST_SEEN) {
         struct moment when = moment_of(result->last_seen, clock_wall());
 
@@ -262,6 +264,14 @@ const char *dhtcalls_failure(struct dhtcalls *d, const char *pin)
                  "type 'p2ptui set net.dht on' and 'p2ptui quit'");
     }
     return t->failure[0] != '\0' ? t->failure : NULL;
+}
+
+bool dhtcalls_seems_offline(struct dhtcalls *d, const char *pin)
+{
+    const enum tunnel_failure f = callee_of(d, pin)->explained;
+
+    return f == TUNNEL_NO_RECORD || f == TUNNEL_LAST_SEEN ||
+           f == TUNNEL_NO_ANSWER;
 }
 
 /* Rests. */

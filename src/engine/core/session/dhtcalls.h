@@ -78,4 +78,7 @@ void dhtcalls_renew(struct dhtcalls *d);
 const char *dhtcalls_step(struct dhtcalls *d, const char *pin);
 const char *dhtcalls_failure(struct dhtcalls *d, const char *pin);
 
+/* Whether that failure is what a tracker that is switched off looks like. */
+bool dhtcalls_seems_offline(struct dhtcalls *d, const char *pin);
+
 #endif /* P2P_ENGINE_DHTCALLS_H */

@@ -283,6 +283,11 @@ static void become_ready(struct uplink *u)
 {
     struct uplink_call *c;
 
+    log_trace("uplink",
+              "tracker %s is connected over %s, version %s; its clock is %+lld "
+              "s from ours",
+              u->address, u->dht.is_used ? "UDP" : "TCP", u->version,
+              (long long)u->clock_ahead);
     state_move(&u->state, UPLINK_READY);
     u->is_vain = false;
     u->ready_ms = loop_now_ms(u->loop);
@@ -484,6 +489,8 @@ static void take_refusal(struct uplink *u, struct uplink_call *c,
         m->error_word != NULL ? err_from_word(m->error_word) : P2P_EPROTO;
     struct err e;
 
+    log_trace("uplink", "the tracker refuses %s: %s", c->method,
+              err_word(code));
     if (protocol_is_mismatch(m->error_message) &&
         (code == P2P_ENOTSUP || package_compare_version(u->version) != 0)) {
         uplink_explain_mismatch(u, package_compare_version(u->version) > 0, &e);

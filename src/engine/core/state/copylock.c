@@ -13,6 +13,7 @@
 #include "engine/local/disk/mark.h"
 #include "net/loop.h"
 #include "util/mem.h"
+#include "util/log.h"
 
 enum { PLACE_SCOPES = COPYLOCK_SHARING | COPYLOCK_SHARE_COMMAND };
 
@@ -72,10 +73,18 @@ void copylocks_wake(struct copylocks *all)
     }
 }
 
+static void trace_lock(const struct copylock *l, const char *what)
+{
+    log_trace("lock", "%s: %s", l->name != NULL ? l->name : "a copy", what);
+}
+
 static void set_held(struct copylock *l, bool is_held)
 {
     if (l->is_held != is_held && (l->scope & COPYLOCK_FILES) != 0) {
         copyowner_set(l->copy, is_held ? l->arg : NULL);
+    }
+    if (l->is_held != is_held) {
+        trace_lock(l, is_held ? "acquired" : "released");
     }
     l->is_held = is_held;
 }
@@ -158,6 +167,7 @@ void copylock_take(struct copylocks *all, struct copylock *l,
 {
     enqueue(all, l, target);
     set_held(l, false);
+    trace_lock(l, "waiting for its lock");
     l->on_held = on_held;
     l->arg = arg;
     copylocks_wake(all);

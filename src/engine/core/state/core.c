@@ -27,6 +27,7 @@
 #include "util/mem.h"
 #include "util/spelling.h"
 #include "util/text.h"
+#include "engine/core/session/absence.h"
 
 static bool is_fact(const struct event *e)
 {
@@ -387,6 +388,18 @@ void core_touch_transfer(struct core *c, const char *hash)
     }
 }
 
+/* The field "offline", if the session's problem is only a host that is off. */
+static void add_offline_host(const struct core *c, struct rows *rows)
+{
+    char *summary = absence_summary(c->session, "");
+
+    if (summary != NULL) {
+        rows_init(rows, ROWS_FIELDS);
+        core_add_field(rows, "offline", "", summary);
+    }
+    free(summary);
+}
+
 void core_post_session(struct core *c)
 {
     struct event *e = event_new(EVENT_SESSION);
@@ -406,6 +419,8 @@ void core_post_session(struct core *c)
         }
         if (session_trouble(c->session, &trouble) < 0) {
             mem_set_string(&s->problem, trouble.text);
+        } else if (s->problem != NULL) {
+            add_offline_host(c, &e->rows);
         }
         s->trackers_up = (uint32_t)session_answering(c->session);
         s->trackers_total = (uint32_t)session_count(c->session);

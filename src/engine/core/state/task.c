@@ -70,6 +70,10 @@ static void send_reply(struct core *c, const struct task_entry *k,
         }
         core_add_field(&e->rows, "continues", "", k->sequel);
     }
+    if (e->code < 0) { /* not its text, which may quote a mistyped secret */
+        log_trace("engine", "request %llx fails: %s",
+                  (unsigned long long)e->request, err_text(e->code));
+    }
     log_trace("engine", "answer %llx", (unsigned long long)e->request);
     core_deliver(c, e);
 }

@@ -27,6 +27,7 @@
 #include "util/map.h"
 #include "util/mem.h"
 #include "util/text.h"
+#include "engine/core/session/absence.h"
 
 enum {
     GROUPLIST_SOON_MS = 50, /* gathers the changes of a burst */
@@ -401,7 +402,10 @@ static bool is_cut_off(const struct errand *e)
 
     return e->task.command->kind == COMMAND_LIST_MY_GROUPS &&
            session_absence(c->session, e->pin) != NULL &&
-           session_logins(c->session) == 0 && lan_stands_in(c->lan);
+           session_logins(c->session) == 0 &&
+           (lan_stands_in(c->lan) ||
+            (command_has(e->task.command, COMMAND_OPTION_BY_HAND) &&
+             absence_seconds_at(c->session, e->pin) >= 0));
 }
 
 /* A tracker that is away is waited for once, not at each step. */

@@ -791,6 +791,15 @@ bool hostcmd_is_cut_off(const struct hostcmd *h)
            hostfiles_has_name(h->core);
 }
 
+const char *hostcmd_duplicate(const struct hostcmd *h)
+{
+    const struct hostnews *n = hosting_news(h->hosting);
+
+    return n != NULL && n->dht.cause == TUNNEL_CAUSE_DUPLICATE
+               ? n->dht.cause_text
+               : NULL;
+}
+
 bool hostcmd_is_down(const struct hostcmd *h)
 {
     return !is_running(h) && tasks_next(h->core, &host_task, NULL) == NULL &&

@@ -26,6 +26,9 @@ bool hostcmd_is_down(const struct hostcmd *h);
 /* Friends have found it through the DHT, and now cannot. */
 bool hostcmd_is_cut_off(const struct hostcmd *h);
 
+/* A sentence if another computer runs a copy of our tracker; else NULL. */
+const char *hostcmd_duplicate(const struct hostcmd *h);
+
 /* A tracker is connected anew: it may be ours, started by somebody else. */
 void hostcmd_session_ready(struct hostcmd *h);
 

@@ -23,6 +23,7 @@
 #include "util/mem.h"
 #include "util/state.h"
 #include "wire/jsonrpc.h"
+#include "util/log.h"
 
 enum {
     TICK_MS = 250,   /* counted, so that our own delays are nobody's silence */
@@ -474,6 +475,9 @@ static void end_seeking(void *arg)
     } else if (needs_members(r) && expects_members(r, false)) {
         timer_start(r->seeking, GATHER_MS);
     } else {
+        log_trace("filelist",
+                  "%s: giving up, neither the tracker nor a member answers",
+                  r->files->group);
         end_round(r, r->away.code, r->away.text);
     }
 }

@@ -91,9 +91,9 @@ static void finish(struct reach_ask *a, int fd)
     int *code = a->way == REACH_MEET ? &o->met : &o->relayed;
     struct reach_ask was = *a;
 
-    log_trace("reach", "%s for %s: %s",
-              a->way == REACH_MEET ? "meeting" : "relay", a->key,
-              fd < 0 ? err_word(fd) : "connected");
+    log_trace("reach", "%s to peer %.8s: %s",
+              a->way == REACH_MEET ? "TCP hole punching" : "relay", a->key,
+              fd < 0 ? err_text(fd) : "connected");
     *code = fd < 0 ? fd : 0;
     core_stir(a->reach->core);
     reach_cancel(a);
@@ -289,8 +289,8 @@ static void on_udp(void *arg, int fd)
 {
     struct reach_ask was = *(struct reach_ask *)arg;
 
-    log_trace("reach", "meeting over UDP for %s: %s", was.key,
-              fd < 0 ? err_word(fd) : "connected");
+    log_trace("reach", "UDP hole punching to peer %.8s: %s", was.key,
+              fd < 0 ? err_text(fd) : "connected");
     core_stir(was.reach->core);
     reach_cancel(arg);
     was.cb(was.arg, fd, NULL);

@@ -15,6 +15,7 @@
 #include "net/loop.h"
 #include "util/bitfield.h"
 #include "wire/manifest.h"
+#include "util/log.h"
 
 bool offer_is_spared(const struct swarm *s, const struct member *m)
 {
@@ -138,6 +139,13 @@ static void make_offer(const struct swarm *s, struct member *m)
 
 static enum origin_use decide(struct swarm *s, const struct member *m)
 {
+    static const char *const verdicts[] = {
+        [ORIGIN_NOTHING] = "nothing yet",
+        [ORIGIN_GAPS] = "what other peers lack",
+        [ORIGIN_NEW] = "what only seeders have",
+        [ORIGIN_PROBE] = "a speed probe",
+        [ORIGIN_ALL] = "everything",
+    };
     struct loadmeter_peer *c = m->meter.computer;
     int64_t now = loop_now_ms(s->loop);
     struct origin_server server = {
@@ -155,6 +163,10 @@ static enum origin_use decide(struct swarm *s, const struct member *m)
 
     look_at_others(s, m, &others);
     use = origin_decide(&others, &server, now);
+    if (use != server.use) {
+        log_trace("decide", "%s: request from the server %s", s->m->name,
+                  verdicts[use]);
+    }
     /* The next item need not wait a second to find that out again. */
     if (use == ORIGIN_ALL && !server.is_relayed &&
         (others.all.count > 0 || server.use == ORIGIN_PROBE)) {

@@ -620,8 +620,8 @@ static void start_attempt(struct dialer_attempt *a)
     struct dialer *d = r->dialer;
 
     if (a->rung != RUNG_DIAL) {
-        log_trace("trunk", "%s: asking for a %s", r->to.key,
-                  a->rung == RUNG_RELAY ? "relay" : "meeting");
+        log_trace("trunk", "peer %.8s: trying %s", r->to.key,
+                  a->rung == RUNG_RELAY ? "a relay" : "hole punching");
         d->counts.meetings += a->rung != RUNG_RELAY;
         d->counts.relays += a->rung == RUNG_RELAY;
         a->ask = d->help->ask(d->arg, a->rung, membership_group(r->membership),
@@ -840,8 +840,8 @@ void dialer_cancel(struct dialer_wish *w)
 
 static void start_rival(struct dialer_remote *r, const uint8_t *item)
 {
-    log_trace("trunk", "%s: %s", r->to.key,
-              r->doubt.is_silent ? "is silent" : "crawls");
+    log_trace("trunk", "peer %.8s %s; trying another route", r->to.key,
+              r->doubt.is_silent ? "is silent" : "is slow");
     r->rival = remote_new(r->dialer, r->membership, &r->to);
     r->rival->doubted = r;
     r->rival->is_wanted = true;

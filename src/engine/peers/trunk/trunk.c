@@ -692,6 +692,11 @@ static void say_hello(struct trunk *t, const uint8_t *own_id)
 
 struct trunk *trunk_new(const struct trunk_setup *setup)
 {
+    static const char *const routes[] = {[WAY_DIRECT] = "directly",
+                                         [WAY_LAN] = "in the LAN",
+                                         [WAY_MET] = "by hole punching",
+                                         [WAY_RELAY] = "through a relay",
+                                         [WAY_NONE] = ""};
     struct trunk *t = mem_calloc(1, sizeof *t);
 
     t->loop = setup->loop;
@@ -706,6 +711,8 @@ struct trunk *trunk_new(const struct trunk_setup *setup)
     t->heard_ms = loop_now_ms(t->loop);
     t->asked_ms = t->heard_ms;
     conn_get_far(t->carrier, &t->far);
+    log_trace("trunk", "%s: connected %s", t->far.address,
+              routes[t->far.way.kind]);
     conn_set_ops(t->carrier, &carrier_calls, t);
     say_hello(t, setup->own_id);
     set_timer(t);

@@ -21,11 +21,12 @@
 #include "util/log.h"
 #include "util/map.h"
 #include "util/mem.h"
+#include "engine/core/session/absence.h"
 
 enum {
     HEAD_START_MS = 12000, /* of a call: a look-up, and the other's next poll */
     BREAK_MS = 2000,       /* in which a lost tracker is often back */
-    NOTICE_MS = 20000,     /* until idle members miss a tracker, and call */
+    NOTICE_MS = 35000,     /* until idle members miss a tracker, and call */
     RETURN_MS = 5000,      /* until our own tracker has published its name */
     ASK_MS = 120000,       /* for all first calls, while the DHT is silent */
     HURRIES = 12,          /* calls ahead of their time; then one in */
@@ -484,7 +485,11 @@ bool lan_dht_expects_members(const struct lan_dht *d, const struct group *g)
     if (s->has_calls) {
         return now_of(d) - s->since_ms < TUNNEL_CALL_SEARCH_MS;
     }
-    return s->had_tracker && now_of(d) - s->since_ms < NOTICE_MS &&
+    /* Also after a start: the tracker may have gone only just now, and members
+     * cannot be found until they have noticed that. */
+    return now_of(d) - s->since_ms < NOTICE_MS &&
+           absence_seconds_at(d->lan->core->session, group_pin(g)) * 1000 <
+               TUNNEL_CALL_SEARCH_MS &&
            membernames_count(d->lan->core, g) > 1;
 }
 

@@ -30,6 +30,7 @@
 #include "util/hex.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/log.h"
 
 enum { ROUNDS_MAX = 4 /* while others keep publishing under its name */ };
 
@@ -350,6 +351,32 @@ static struct publish_facts begin_facts(const struct sharecmd *s)
                                   .is_exhausted = s->rounds >= ROUNDS_MAX};
 }
 
+static enum publish_verdict decide_and_trace(const struct sharecmd *s,
+                                             const struct publish_facts *facts)
+{
+    static const char *const verdicts[] = {
+        [PUBLISH_KEEP_LISTING] = "it is published already",
+        [PUBLISH_FIRST] = "publish the first version",
+        [PUBLISH_NEXT] = "publish the next version",
+        [PUBLISH_SKIPPING] = "publish, skipping a version",
+        [PUBLISH_NEARBY] = "publish without the tracker",
+        [PUBLISH_LATER] = "wait, it may have been withdrawn",
+        [PUBLISH_REHASH] = "hash it again",
+        [PUBLISH_REBASE] = "build on the listed version",
+        [PUBLISH_ASK_HOLDERS] = "ask who serves the listed version",
+        [PUBLISH_REFUSE_BEHIND] = "refuse, this copy is outdated",
+        [PUBLISH_REFUSE_UNKNOWN] = "refuse, this copy may be outdated",
+        [PUBLISH_REFUSE_PART] = "refuse, this copy is partial",
+        [PUBLISH_REFUSE_NAME] = "refuse, the name is taken",
+        [PUBLISH_REFUSE_RIGHTS] = "refuse, no permission",
+        [PUBLISH_REFUSE_WITHDRAWING] = "refuse, it is being withdrawn",
+    };
+    const enum publish_verdict verdict = publish_decide(facts);
+
+    log_trace("decide", "sharing %s: %s", s->manifest->name, verdicts[verdict]);
+    return verdict;
+}
+
 static void compare_with(struct sharecmd *s, const struct catalog *k)
 {
     const struct catalog_file *same = catalog_get(k, s->listing.hash);
@@ -372,7 +399,7 @@ static void compare_with(struct sharecmd *s, const struct catalog *k)
     } else {
         examine_obstacle(s, own, &facts);
     }
-    verdict = publish_decide(&facts);
+    verdict = decide_and_trace(s, &facts);
     if (verdict == PUBLISH_KEEP_LISTING && same != NULL) {
         keep_listing(s, (struct listing[]){catalog_listing(same)},
                      same->publisher);
@@ -496,7 +523,7 @@ static void share_nearby(struct sharecmd *s)
         !is_manifest(sharing_base(s), f->hash) && !is_ahead_of(s, f)) {
         examine_obstacle(s, f, &facts);
     }
-    verdict = publish_decide(&facts);
+    verdict = decide_and_trace(s, &facts);
     if (verdict == PUBLISH_KEEP_LISTING && is_shared) {
         keep_listing(s, &before, old->publisher);
     } else if (verdict == PUBLISH_NEARBY) {

@@ -205,6 +205,8 @@ static void add_peers(struct announce *a, const uint8_t *hash, json_t *peers)
 
     if (json_array_size(peers) > 0) {
         log_trace("announce", "%zu peers named", json_array_size(peers));
+    } else if (json_is_array(peers)) {
+        log_trace("announce", "the tracker knows no online peer for an item");
     }
     json_array_foreach(peers, i, peer)
     {

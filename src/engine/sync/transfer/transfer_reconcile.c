@@ -14,6 +14,7 @@
 #include "engine/sync/transfer/transfer_view.h"
 #include "engine/sync/transfer/transfer_wait.h"
 #include "util/bitfield.h"
+#include "util/log.h"
 
 static enum transfer_step next_step(const struct transfer *t)
 {
@@ -84,6 +85,18 @@ void transfer_reconcile(struct transfer *t)
         [STEP_REPAIR] = transfer_heal,
         [STEP_FILL] = transfer_fill,
     };
+    static const char *const verdicts[] = {
+        [STEP_CLOSE] = "close its files",
+        [STEP_OPEN] = "open its files",
+        [STEP_RELEASE] = "release its files",
+        [STEP_FILL] = "fill from local copies",
+        [STEP_START] = "start",
+        [STEP_STOP] = "stop",
+        [STEP_ANSWER] = "report completion",
+        [STEP_CHECK] = "verify",
+        [STEP_REFUSE_CHECK] = "refuse to verify",
+        [STEP_REPAIR] = "repair",
+    };
     enum transfer_step step;
 
     if (t->is_reconciling) { /* the loop below sees what has changed */
@@ -91,6 +104,8 @@ void transfer_reconcile(struct transfer *t)
     }
     t->is_reconciling = true;
     while ((step = next_step(t)) != STEP_NONE && step != STEP_FORGET) {
+        log_trace("decide", "transfer of %s: %s", t->record->name,
+                  verdicts[step]);
         steps[step](t);
     }
     t->is_reconciling = false;
