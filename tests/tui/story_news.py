@@ -34,7 +34,7 @@ def story(lab, alice, screen):
                     'who has just shared a file has it')
     screen.wait('choir +1 new')
     screen.type('/norw')
-    screen.wait('Enter looks in all groups')
+    screen.wait('Press Enter to search inside')
     screen.keys('Enter')
     screen.wait('in all groups / norw', r'Norway.mkv .* films +\d!? +✓')
     screen.wait('1 new', gone=True)

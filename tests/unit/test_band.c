@@ -226,7 +226,7 @@ static void files_narrow_while_typing(void **state)
     main_state_choose_group(ui, "dev_team");
     assert_true(stage_shows_at(&s, 40, 12, "dev_team / map "));
     stage_key(&s, KEY_ESCAPE);
-    assert_true(stage_shows(&s, LOADED));
+    assert_true(stage_shows(&s, "netinst.iso"));
 }
 
 static void files_are_seen_when_the_group_is_left(void **state)
@@ -263,7 +263,7 @@ static void files_scroll_back_when_there_is_room(void **state)
 {
     (void)state;
     stage_key(&s, 'G');
-    assert_true(stage_shows_at(&s, 80, 16, "nobody online▐"));
+    assert_true(stage_shows_at(&s, 80, 16, "nobody online    ▐"));
     assert_int_equal(ui->main->t.table[MAIN_FILES].list.top, 3);
     assert_false(stage_shows(&s, "▐"));
     assert_int_equal(ui->main->t.table[MAIN_FILES].list.top, 0);

@@ -494,14 +494,14 @@ static void main_says_what_is_filtered(void **state)
     assert_true(stage_shows(&s, "dev_team / ware"));
     stage_type(&s, ":filter zzz");
     stage_key(&s, KEY_RETURN);
-    assert_true(stage_shows(&s, "Nothing here has such a name."));
+    assert_true(stage_shows(&s, "Press Enter to search inside"));
     assert_false(stage_shows(&s, "No files here yet."));
     stage_key(&s, KEY_ESCAPE);
     assert_true(stage_shows(&s, "firmware_0.9.bin"));
     stage_type(&s, "/ware");
     assert_true(stage_shows(&s, "Enter Keep the filter"));
     stage_type(&s, "zzz");
-    assert_true(stage_shows(&s, "Enter Look in all groups"));
+    assert_true(stage_shows(&s, "Enter Search everywhere"));
     stage_close(&s);
 }
 

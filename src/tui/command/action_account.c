@@ -385,7 +385,7 @@ static const struct action rows[] = {
      "autostart", NULL, "[ON_OR_OFF]",
      N_("whether p2ptui starts with this computer: on or off"),
      ACTION_ANYWHERE, ACTION_LOCAL, .run = autostart},
-    {"screen.quit", ACTION_MENU_ACCOUNT, N_("Leave the screen"), "q F10", NULL,
+    {"screen.quit", ACTION_MENU_ACCOUNT, N_("Close the screen"), "q F10", NULL,
      "exit", NULL, "",
      N_("end this screen or script; background transfers continue"),
      ACTION_ANYWHERE, ACTION_LOCAL, .act = leave},

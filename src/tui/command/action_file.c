@@ -775,7 +775,7 @@ static const struct action rows[] = {
      N_("switch to the next view of the chosen file's pieces"),
      ACTION_IN_FILES | ACTION_IN_PEERS, ACTION_LOCAL, .why_not = why_not_pieces,
      .run = turn_pieces},
-    {"transfer.zoom_in", ACTION_MENU_NONE, N_("Zoom in"), "+", N_("Zoom"),
+    {"transfer.zoom_in", ACTION_MENU_NONE, N_("Zoom in"), "+", N_("Magnify"),
      NULL, NULL, "",
      N_("show the row of pieces with the cursor in the whole map"),
      ACTION_IN_PIECES, ACTION_LOCAL, .act = zoom_in},

@@ -44,7 +44,7 @@ static const struct action rows[] = {
      "dismiss", NULL, "ID",
      N_("end an entry of 'status' that needs nothing done"),
      ACTION_ANYWHERE, COMMAND_DISMISS, .offline = true, .done = N_("Dismissed.")},
-    {"news.lately", ACTION_MENU_FILE, N_("Lately"), NULL, NULL,
+    {"news.lately", ACTION_MENU_FILE, N_("Recent activity"), NULL, NULL,
      "lately", NULL, "",
      N_("list recent shares, downloads and members who came online"),
      ACTION_ANYWHERE, COMMAND_LATELY, .shows_rows = true},

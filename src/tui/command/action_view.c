@@ -331,7 +331,7 @@ static const struct action rows[] = {
      N_("go to the previous pane"),
      ACTION_ANYWHERE, ACTION_LOCAL, .why_not = why_not_pane, .run = next_pane,
      .value = -1},
-    {"view.zoom", ACTION_MENU_VIEW, N_("This pane alone"), "z", N_("Big"),
+    {"view.zoom", ACTION_MENU_VIEW, N_("This pane alone"), "z", N_("Zoom"),
      NULL, NULL, "",
      N_("show this pane alone, or all again"),
      ACTION_ANYWHERE, ACTION_LOCAL, .why_not = why_not_zoom, .act = tables_zoom},

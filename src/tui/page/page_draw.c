@@ -11,6 +11,7 @@
 
 #include "tui/terminal/cell.h"
 #include "tui/terminal/draw.h"
+#include "tui/ui/newcomer.h"
 #include "tui/ui/notice.h"
 #include "tui/ui/setup.h"
 #include "tui/ui/ui.h"
@@ -378,8 +379,13 @@ static void draw_head(struct page *p, struct canvas *c, bool has_more)
 {
     struct canvas row = canvas_inside(c, 0, 0, c->width, 1);
     const char *head = page_text(p, PAGE_HEAD);
+    const struct row_group *g =
+        page_has(p, "line") ? model_group(&p->ui->model, page_get(p, "group"))
+                            : NULL;
     const char *host =
-        page_has(p, "reach") ? _("this computer") : page_get(p, "host");
+        g != NULL && g->tracker != NULL ? g->tracker : page_get(p, "host");
+    char *label = p->ui->setup->is_demo ? mem_strdup(_("DEMO"))
+                                        : newcomer_tracker_label(host);
     bool is_up = model_is_connected(&p->ui->model);
     bool is_offer = !is_up && text_equal(host, p->ui->setup->local_tracker);
     int x = 3 + canvas_text(c, 1, 0, c->width, ROLE_FRAME, "p2ptui");
@@ -392,11 +398,12 @@ static void draw_head(struct page *p, struct canvas *c, bool has_more)
         draw_right(c, c->width - 3, 0, left, ROLE_FRAME,
                    cell_width(more) <= left ? more : "");
         canvas_sign(c, c->width - 2, 0, GLYPH_DOWN, ROLE_FRAME);
-    } else if (host[0] != '\0' && !is_offer && cell_width(host) <= left) {
-        draw_right(c, c->width - 4, 0, left, ROLE_TEXT, host);
+    } else if (host[0] != '\0' && !is_offer && cell_width(label) <= left) {
+        draw_right(c, c->width - 4, 0, left, ROLE_TEXT, label);
         canvas_sign(c, c->width - 2, 0, is_up ? GLYPH_LIT : GLYPH_UNLIT,
                     is_up ? ROLE_HAVE : ROLE_FRAME);
     }
+    free(label);
 }
 
 /* Pairs of a key and its words, as far as they end before `end`. Returns the

@@ -23,6 +23,7 @@
 
 enum {
     FILES_BAR = 10,     /* columns of a bar, */
+    FILES_PROGRESS = 8, /* of the progress without one, */
     FILES_PERSON = 12,  /* of the sharer at most, */
     FILES_COUNTED = 28, /* of names from which a folder's files are counted, */
     FILES_AGED = 70,    /* of a list that has both ages and copies, */
@@ -66,6 +67,9 @@ static void count_files(const struct ui *ui, struct pane_title *t)
         phrase_add(&t->figures, ROLE_FRAME, _(" of %s"), "");
     }
     units_count(listed, count);
+    if (main_state_can_look_further(ui) && !v->news.is_chosen) {
+        return; /* "0 of 13" would count files that were not searched */
+    }
     if (v->t.filter != NULL && !v->news.is_chosen) {
         snprintf(t->right, sizeof(t->right),
                  v->t.wide ? _("%s of %s files  Esc shows all") : _("%s of %s"),
@@ -218,7 +222,7 @@ static void draw_here(const struct spot *s)
     const struct main_item *item = item_at(s);
     enum transfer_state state = main_item_state(item);
     int percent = main_item_percent(item), rest = s->c->width - s->x;
-    int bar = is_heard(s->ui) ? 0 : s->width - 5;
+    int bar = is_heard(s->ui) || s->width <= FILES_PROGRESS ? 0 : s->width - 5;
     bool loads = state == TRANSFER_LOADING;
 
     if (is_nobodys(s->ui, item)) {
@@ -236,8 +240,9 @@ static void draw_here(const struct spot *s)
     } else if (percent > 0 || state != TRANSFER_NONE || is_heard(s->ui)) {
         draw_bar_in(s->c, s->x, s->y, bar, percent,
                     loads ? ROLE_HAVE : ROLE_FRAME);
-        draw_format(s->c, s->x + s->width - 4, s->y, 4,
-                    loads ? ROLE_TEXT : ROLE_FRAME, "%3d%%", percent);
+        draw_format(s->c, s->x + (bar > 0 ? bar + 1 : 0), s->y, 4,
+                    loads ? ROLE_TEXT : ROLE_FRAME, "%*d%%",
+                    bar > 0 || s->right ? 3 : 0, percent);
     } else if (s->look > 0 &&
                tables_is_marked(tables_of(s->ui), MAIN_FILES, item)) {
         columns_put(s, ROLE_WARNING, _("marked"));
@@ -331,13 +336,14 @@ static void say_now(const struct ui *ui, const struct main_item *item,
     }
 }
 
-/* Computers that are off count too; the pane Peers says which. A single copy
- * has a sign besides its colour. */
+/* Computers that are off count too; the pane Peers says which. Only the author
+ * is warned of a single copy, with a sign besides the colour. */
 static void say_copies(const struct ui *ui, const struct row_file *f,
                        struct phrase *p)
 {
     uint32_t all = f != NULL ? f->copies + f->copies_off : 0;
-    enum theme_role role = all == 1 ? ROLE_WARNING : ROLE_FRAME;
+    bool warns = all == 1 && text_equal(f->publisher, model_user(&ui->model));
+    enum theme_role role = warns ? ROLE_WARNING : ROLE_FRAME;
 
     if (all > 0 && is_heard(ui)) {
         phrase_add(p, role, ngettext("%u copy", "%u copies", all), all);
@@ -345,7 +351,7 @@ static void say_copies(const struct ui *ui, const struct row_file *f,
             phrase_add(p, role, _(", %u off"), f->copies_off);
         }
     } else if (all > 0) {
-        phrase_add(p, role, "%u%s", all, all == 1 ? "!" : " ");
+        phrase_add(p, role, "%u%s", all, warns ? "!" : " ");
     }
 }
 
@@ -383,11 +389,12 @@ static const struct column columns[COLUMNS_MAX] = {
      .goes = 2},
     {"time", .look = {{0, 7, true}, {0, 8, true}}, draw_age, N_("Age"),
      .goes = 1},
-    {"publisher", .look = {{0, 0}, {2, 5}}, draw_person, N_("By")},
+    {"publisher", .look = {{0, 0}, {2, 6}}, draw_person, N_("Author")},
     {"copies", .look = {{1, 0, true}, {1, 0, true}}, draw_copies, N_("Copies"),
      .goes = 3},
-    {"have", .look = {{2, 4}, {2, FILES_BAR + 5}}, draw_here, N_("Here")},
-    {"state", .look = {{2, FILES_RATE}, {2, 14}}, draw_now, N_("Now")},
+    {"have", .look = {{2, FILES_PROGRESS}, {2, FILES_BAR + 5}}, draw_here,
+     N_("Progress")},
+    {"state", .look = {{2, FILES_RATE}, {2, 14}}, draw_now, N_("Status")},
 };
 
 /* Groups of one name are cut in the middle: they differ only in "@OWNER". */
@@ -406,15 +413,16 @@ static const struct column mixed_columns[COLUMNS_MAX] = {
     {"name", .look = {{3, COLUMNS_REST}, {3, COLUMNS_REST}}, draw_file_name,
      N_("Name")},
     {"size", .look = {{0, 9, true}, {0, 9, true}}, .title = N_("Size"),
-     .goes = 1},
+     .goes = 2},
     {"time", .look = {{0, 0}, {0, 8, true}}, draw_age, N_("Age")},
-    {"publisher", .look = {{0, 0}, {2, 5}}, draw_person, N_("By")},
+    {"publisher", .look = {{0, 0}, {2, 6}}, draw_person, N_("Author")},
     {"group", .look = {{2, 9}, {2, 13}}, draw_group, N_("Group")},
     {"copies", .look = {{1, 0, true}, {1, 0, true}}, draw_copies, N_("Copies"),
-     .goes = 2},
-    {"have", .look = {{1, 4}, {2, 4}}, draw_here, N_("Here")},
+     .goes = 1},
+    {"have", .look = {{1, FILES_PROGRESS}, {2, FILES_PROGRESS}}, draw_here,
+     N_("Progress")},
     {"state", .look = {{2, FILES_RATE}, {2, FILES_RATE + 1}}, draw_now,
-     N_("Now")},
+     N_("Status")},
 };
 
 /* Paths need the room, and age and copies would be those of the folder. */
@@ -422,11 +430,12 @@ static const struct column found_columns[COLUMNS_MAX] = {
     {"name", .look = {{3, COLUMNS_REST}, {3, COLUMNS_REST}}, draw_file_name,
      N_("Name")},
     {"size", .look = {{0, 0}, {0, 9, true}}, .title = N_("Size"), .goes = 1},
-    {"publisher", .look = {{0, 0}, {2, 5}}, draw_person, N_("By")},
+    {"publisher", .look = {{0, 0}, {2, 6}}, draw_person, N_("Author")},
     {"group", .look = {{2, 9}, {2, 13}}, draw_group, N_("Group")},
-    {"have", .look = {{1, 4}, {2, 4}}, draw_here, N_("Here")},
+    {"have", .look = {{1, FILES_PROGRESS}, {2, FILES_PROGRESS}}, draw_here,
+     N_("Progress")},
     {"state", .look = {{2, FILES_RATE}, {2, FILES_RATE + 1}}, draw_now,
-     N_("Now")},
+     N_("Status")},
 };
 
 static const struct column few_columns[COLUMNS_MAX] = {
@@ -478,7 +487,7 @@ static void fit_bar(const struct ui *ui, struct columns *k, struct column *all,
                     int room, int lines)
 {
     const struct table *t = &ui->main->t.table[MAIN_FILES];
-    int spare = FILES_BAR + 1;
+    int spare = FILES_BAR + 5 - FILES_PROGRESS;
     bool loads = false;
 
     for (int y = 0; y < lines; y++) {
@@ -489,7 +498,7 @@ static void fit_bar(const struct ui *ui, struct columns *k, struct column *all,
         loads |= main_item_state(item) == TRANSFER_LOADING;
         spare = left < spare ? left : spare;
     }
-    for (; all->key != NULL && loads && spare > FILES_BAR / 2; all++) {
+    for (; all->key != NULL && loads && spare > 1; all++) {
         if (all->draw == draw_here && all->look[k->look].width < FILES_BAR) {
             all->look[k->look].width =
                 (short)(all->look[k->look].width + spare);
@@ -557,10 +566,8 @@ static void draw_empty(struct ui *ui, struct canvas *c)
                    ? _("No file of your groups has such a name.")
                    : _("Nothing is new. / finds a file in all groups.");
     } else if (tables_filtered(ui) != NULL) {
-        y +=
-            1 + draw_wrapped(c, 3, y, c->width - 4, 0, 2, ROLE_TEXT,
-                             _("Nothing here has such a name. Esc shows all."));
-        text = _("Enter looks in all groups, and inside their folders.");
+        text = _("Press Enter to search inside folders and in all "
+                 "groups.\n\nEsc shows all files.");
     } else if (g == NULL) {
         return;
     } else if (g->role == GROUP_PENDING) {

@@ -53,7 +53,8 @@ static void say_mark(const struct row_group *g, bool words, struct phrase *p)
         phrase_add(p, g->role == GROUP_PENDING ? ROLE_FRAME : role, "%s", text);
     } else if (g->requests > 0) {
         phrase_add(p, ROLE_WARNING,
-                   words ? ngettext("%u asks", "%u ask", g->requests) : "?%u",
+                   words ? ngettext("%u request", "%u requests", g->requests)
+                         : "?%u",
                    g->requests);
     } else if (g->news > 0) {
         phrase_add(p, ROLE_WARNING,

@@ -96,7 +96,7 @@ void main_peers_describe(const struct ui *ui, int pane, struct pane_title *t)
                  r->count);
     }
     if (yields && overloaded == 0) {
-        phrase_add(&t->figures, ROLE_FRAME, "%s%s", _("holding back"),
+        phrase_add(&t->figures, ROLE_FRAME, "%s%s", _("throttled"),
                    t->right[0] != '\0' ? ", " : "");
     }
 }
@@ -138,9 +138,11 @@ void main_peers_summary(const struct ui *ui, bool in_full, struct phrase *out)
     }
     if (!main_item_is_complete(item)) {
         phrase_add(out, ROLE_FRAME, "%s",
-                   count == 0
-                       ? _("nobody online has all of it")
-                       : ngettext(" has all of it", " have all of it", count));
+                   count == 0 ? _("no complete copy online")
+                   : in_full
+                       ? ngettext(" has a complete copy",
+                                  " have complete copies", count)
+                       : ngettext(" complete copy", " complete copies", count));
         return;
     }
     phrase_add(out, ROLE_FRAME, "%s",

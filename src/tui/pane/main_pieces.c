@@ -17,6 +17,7 @@
 #include "tui/ui/wording.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/text.h"
 #include "util/units.h"
 
 enum {
@@ -79,12 +80,21 @@ static void say_progress(const struct main_item *item, bool with_amount,
     }
 }
 
-/* Why it is slow or stands still; who paused it knows that. */
+/* Why it is slow or stands still. A pause needs no explanation, and pacing is
+ * part of every ordinary transfer; "why" reports both. */
 static const char *reason_of(const struct main_item *item)
 {
-    return item->transfer != NULL && item->transfer->state == TRANSFER_PAUSED
-               ? NULL
-               : version_reason(item);
+    const struct row_transfer *t = item->transfer;
+    const char *reason = version_reason(item);
+
+    if (t == NULL) {
+        return reason;
+    }
+    if (reason == t->reason && (text_equal(t->cause, "own_yield") ||
+                                text_equal(t->cause, "their_yield"))) {
+        return NULL;
+    }
+    return t->state == TRANSFER_PAUSED ? NULL : reason;
 }
 
 static void say_since(const struct ui *ui, const struct row_transfer *t,

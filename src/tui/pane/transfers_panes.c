@@ -321,7 +321,6 @@ void transfers_draw(struct ui *ui, int pane, struct canvas *c)
         canvas_cursor(c, 0, 0, false);
     }
     draw_wrapped(c, 2, 0, c->width - 3, 0, c->height, ROLE_FRAME,
-                 v->filter != NULL
-                     ? _("Nothing here has such a name. Esc shows all.")
-                     : _(empty[pane]));
+                 v->filter != NULL ? _("No match. Esc shows all.")
+                                   : _(empty[pane]));
 }

@@ -63,8 +63,11 @@ bool firstuse_mention_reboot(const struct options *o)
                         access(path, F_OK) != 0;
 
     if (is_due) {
+        const bool is_default = strcmp(o->profile, "default") == 0;
+
         prose_print(
-            2, _("A reboot or `'quit'` ends p2ptui; see `'autostart'`.\n"));
+            2, _("To keep sharing after a reboot: `p2ptui%s%s autostart on`\n"),
+            is_default ? "" : " -p ", is_default ? "" : o->profile);
         (void)fd_create_file(path, "", 0, 0600);
     }
     free(path);

@@ -841,7 +841,7 @@ static void draw_below(struct screen *s, struct canvas *c)
         statusline_hint(
             c, y + 1,
             main_state_can_look_further(ui)
-                ? _("Enter Look in all groups  Esc Show all")
+                ? _("Enter Search everywhere  Esc Show all")
                 : _("Enter Keep the filter  Esc Show all  Up Down Choose"));
     } else if (s->typed.needs_no_colon) {
         statusline_draw(ui, c, y);

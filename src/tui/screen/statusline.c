@@ -10,11 +10,13 @@
 #include "msgq/status.h"
 #include "tui/command/action.h"
 #include "tui/command/perform.h"
+#include "tui/setting/options.h"
 #include "tui/terminal/draw.h"
 #include "tui/terminal/key.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/notice.h"
 #include "tui/ui/panes.h"
+#include "tui/ui/setup.h"
 #include "tui/ui/tables.h"
 #include "tui/ui/ui.h"
 #include "tui/ui/version.h"
@@ -703,12 +705,14 @@ static void say_quit(const struct ui *ui, bool in_full, char *out, size_t size)
     model_moving(&ui->model, &in, &taken);
     if (ui->view_id != VIEW_MAIN) {
         snprintf(out, size, "%s", _("Back"));
-    } else if (ui->model.session != NULL &&
-               ui->model.session->session.runs_on) {
+    } else if (ui_runs_on(ui)) {
+        /* With --quiet, the calling script may end the engine afterwards. */
+        const bool is_quiet =
+            ui->setup->options != NULL && ui->setup->options->quiet;
+
         snprintf(out, size, "%s",
-                 in_full ? _("Leave, keep running")
-                         : intl_in_context(NC_("screen", "Leave")));
-    } else if (in_full && in + taken > 0) {
+                 in_full && !is_quiet ? _("Close, keep running") : _("Close"));
+    } else if (in_full && !ui->setup->is_demo && in + taken > 0) {
         snprintf(out, size,
                  ngettext("Quit, %u transfer stops", "Quit, %u transfers stop",
                           in + taken),

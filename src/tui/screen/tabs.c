@@ -3,16 +3,22 @@
 
 #include "tui/screen/tabs.h"
 
-#include <string.h>
+#include <stdlib.h>
+#include <sys/param.h>
 
 #include "tui/terminal/phrase.h"
+#include "tui/ui/main_state.h"
+#include "tui/ui/newcomer.h"
 #include "tui/ui/panes.h"
+#include "tui/ui/setup.h"
 #include "tui/ui/ui.h"
 #include "util/intl.h"
 
 enum {
     TABS = VIEW_SETTINGS + 1,
     TABS_SPACED = TABS + 1, /* all are named, and two blanks apart */
+    TABS_NAMED_FROM = 80,   /* columns from which the corner gives way first */
+    TABS_USER_LEAST = 4,    /* columns of a name that is cut */
     TABS_HOST_FROM = 100,   /* columns from which the tracker is named */
 };
 
@@ -86,55 +92,72 @@ static int draw_tabs(const struct ui *ui, struct canvas *c, int named)
     return x;
 }
 
-static bool is_loopback(const char *address)
-{
-    return strncmp(address, "localhost:", 10) == 0 ||
-           strncmp(address, "[::1]:", 6) == 0 ||
-           (strncmp(address, "127.", 4) == 0 &&
-            address[strspn(address, "0123456789.")] == ':');
-}
-
+/* The user, and `in_full` the tracker of the chosen group. */
 static void say_who(const struct ui *ui, bool in_full, struct phrase *p)
 {
-    const struct event *e = ui->model.session;
-    const char *user = model_user(&ui->model), *port;
+    const char *user = model_user(&ui->model);
+    const struct row_group *g = main_state_group(ui);
+    char *host;
 
-    if (e == NULL || e->session.tracker == NULL) {
-        phrase_add(p, ROLE_FRAME, "%s", e == NULL ? "" : _("no tracker"));
+    if (ui->setup->is_demo) {
+        phrase_add(p, ROLE_WARNING, "%s",
+                   in_full ? _("DEMO, nothing is sent") : _("DEMO"));
         return;
     }
-    phrase_add(p, ROLE_TEXT, "%s ",
+    phrase_add(p, ROLE_TEXT, "%s",
                user != NULL ? user
                             : intl_in_context(NC_("session", "not logged in")));
-    port = strrchr(e->session.tracker, ':');
-    if (in_full && port != NULL) {
-        phrase_add(p, ROLE_FRAME, "@ ");
-        if (is_loopback(e->session.tracker)) {
-            phrase_add(p, ROLE_TEXT, "%s ", _("this computer"));
-        } else {
-            phrase_add(p, ROLE_TEXT, "%.*s ", (int)(port - e->session.tracker),
-                       e->session.tracker);
-        }
+    host = newcomer_tracker_label(g != NULL && g->tracker != NULL
+                                      ? g->tracker
+                                      : ui->model.session->session.tracker);
+    if (in_full && host[0] != '\0') {
+        phrase_add(p, ROLE_FRAME, " @ ");
+        phrase_add(p, ROLE_TEXT, "%s", host);
     }
-    panes_lamp(ui, in_full, p);
+    free(host);
+}
+
+/* The two parts of the right corner. Returns its columns, with blanks. */
+static int make_corner(const struct ui *ui, bool in_full, struct phrase *who,
+                       struct phrase *lamp)
+{
+    const struct event *e = ui->model.session;
+
+    *who = *lamp = (struct phrase){0};
+    if (e != NULL && e->session.tracker != NULL) {
+        say_who(ui, in_full, who);
+        panes_lamp(ui, in_full, lamp);
+    } else if (e != NULL) {
+        phrase_add(lamp, ROLE_FRAME, "%s", _("no tracker"));
+    }
+    return who->width + lamp->width + 2;
 }
 
 void tabs_draw(const struct ui *ui, struct canvas *c)
 {
     struct canvas unseen = canvas_inside(c, 0, 0, c->width, 0);
-    struct phrase who = {0};
-    int named = TABS_SPACED, end;
+    struct phrase who, lamp;
+    int named = TABS_SPACED, room, x;
+    int corner = make_corner(ui, true, &who, &lamp);
 
-    say_who(ui, true, &who);
     if (c->width < TABS_HOST_FROM ||
-        draw_tabs(ui, &unseen, named) + who.width >= c->width) {
-        who = (struct phrase){0};
-        say_who(ui, false, &who);
+        draw_tabs(ui, &unseen, named) + corner > c->width) {
+        corner = make_corner(ui, false, &who, &lamp);
     }
-    while (named > 0 && draw_tabs(ui, &unseen, named) + who.width >= c->width) {
+    while (named > 0 && draw_tabs(ui, &unseen, named) + corner > c->width) {
         named--;
+        if (c->width >= TABS_NAMED_FROM) {
+            corner = TABS_USER_LEAST + 3;
+        }
     }
-    end = draw_tabs(ui, c, named);
-    end = end + who.width < c->width ? c->width - who.width - 1 : end;
-    phrase_draw(&who, c, end, 0, c->width - end);
+    room = c->width - draw_tabs(ui, c, named) - 1;
+    if (lamp.width > room && lamp.count > 1) {
+        lamp.count = lamp.width = 1; /* its sign alone */
+    }
+    x = c->width - 1 - MIN(lamp.width, room);
+    room -= phrase_draw(&lamp, c, x, 0, room) + 1;
+    if (room >= who.width ||
+        (room >= TABS_USER_LEAST && model_is_logged_in(&ui->model))) {
+        phrase_draw(&who, c, x - 1 - MIN(who.width, room), 0, room);
+    }
 }

@@ -15,6 +15,7 @@
 #include "util/err.h"
 #include "util/fd.h"
 #include "util/intl.h"
+#include "util/ipscope.h"
 #include "util/mem.h"
 #include "util/text.h"
 
@@ -114,6 +115,25 @@ char *newcomer_tracker(const char *address)
                    c.port == CONTACT_TRACKER_PORT
                ? mem_strndup(address, (size_t)(strrchr(address, ':') - address))
                : mem_strdup(address);
+}
+
+char *newcomer_tracker_label(const char *address)
+{
+    struct contact c;
+    enum ipscope scope;
+
+    if (address == NULL || contact_parse_tracker(address, &c, NULL) != 0) {
+        return mem_strdup("");
+    }
+    scope = ipscope_text(c.host);
+    if (scope == IPSCOPE_SELF || strcmp(c.host, "localhost") == 0) {
+        return mem_strdup(_("this computer"));
+    }
+    if (scope == IPSCOPE_LINK || scope == IPSCOPE_HOME ||
+        strstr(c.host, ".dht.invalid") != NULL) {
+        return mem_strdup("");
+    }
+    return mem_strdup(c.host);
 }
 
 char *newcomer_named_tracker(const char *text)

@@ -25,6 +25,10 @@ int64_t newcomer_share_options(const char *path);
 char *newcomer_tracker(const char *address); /* without the usual port */
 char *newcomer_day(int64_t seconds);         /* "24 December" */
 
+/* The tracker at `address` (or NULL) for the top line. "" if that would tell
+ * nothing: a DHT name, or a private address, which may be another home's. */
+char *newcomer_tracker_label(const char *address);
+
 /* The tracker of a recovery note, as another computer finds it: its
  * addresses, with blanks between them. */
 struct rows;

@@ -57,7 +57,7 @@ enum theme_role rowtext_relation(const struct row_group *g, bool chosen,
         return ROLE_WARNING;
     }
     if (g->requests > 0 && !chosen) {
-        snprintf(out, size, ngettext("%u asks", "%u ask", g->requests),
+        snprintf(out, size, ngettext("%u request", "%u requests", g->requests),
                  g->requests);
         return ROLE_WARNING;
     }

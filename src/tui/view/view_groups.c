@@ -326,7 +326,7 @@ static void draw_micro(struct ui *ui, struct canvas *c)
 
     if (v->focus == GROUPS_REQUESTS) {
         snprintf(right, sizeof(right),
-                 ngettext("%u asks", "%u ask",
+                 ngettext("%u request", "%u requests",
                           (unsigned)v->table[GROUPS_REQUESTS].count),
                  (unsigned)v->table[GROUPS_REQUESTS].count);
     } else if (v->table[v->focus].count > 0) {
@@ -334,7 +334,7 @@ static void draw_micro(struct ui *ui, struct canvas *c)
     }
     draw_name(c, 0, 0, c->width - cell_text_width(right, strlen(right)) - 1,
               ROLE_TITLE, title);
-    draw_right(c, c->width, 0, 8, ROLE_TEXT, right);
+    draw_right(c, c->width, 0, c->width, ROLE_TEXT, right);
     panes_bare(ui, &body);
 }
 
@@ -346,7 +346,8 @@ static void draw_tiny(struct ui *ui, struct canvas *c)
         canvas_text(c, 0, 0, c->width, ROLE_TEXT, "p2ptui");
     } else if (g->requests > 0) {
         draw_format(c, 0, 0, c->width, ROLE_WARNING,
-                    ngettext("%u asks", "%u ask", g->requests), g->requests);
+                    ngettext("%u request", "%u requests", g->requests),
+                    g->requests);
     } else {
         draw_name(c, 0, 0, c->width, ROLE_TEXT, rows_group_title(g));
     }

@@ -228,7 +228,7 @@ static const struct pane panes[MAIN_PANES] = {
                      .row = main_people_row,
                      .name = offsetof(struct row_member, user),
                      .compare = main_people_compare},
-    [MAIN_LATELY] = {.title = N_("Lately"),
+    [MAIN_LATELY] = {.title = N_("Recent activity"),
                      .right = N_("5 Log"),
                      .opens = '5',
                      .draw = main_news_lately},
@@ -241,9 +241,9 @@ static const struct pane panes[MAIN_PANES] = {
 static const char *const columns[] = {[MAIN_BY_NAME] = N_("Name"),
                                       [MAIN_BY_SIZE] = N_("Size"),
                                       [MAIN_BY_AGE] = N_("Age"),
-                                      [MAIN_BY_PERSON] = N_("By"),
-                                      [MAIN_BY_HERE] = N_("Here"),
-                                      [MAIN_BY_NOW] = N_("Now"),
+                                      [MAIN_BY_PERSON] = N_("Author"),
+                                      [MAIN_BY_HERE] = N_("Progress"),
+                                      [MAIN_BY_NOW] = N_("Status"),
                                       NULL};
 
 /* ---- Layouts ---------------------------------------------------------- */
@@ -432,7 +432,7 @@ static void draw_alone(struct ui *ui, struct canvas *c)
 /* "holiday films v 3 new      ?1  bob *" */
 static void draw_small_title(struct ui *ui, struct canvas *c)
 {
-    const char *user = model_user(&ui->model);
+    const char *user = ui->setup->is_demo ? _("DEMO") : model_user(&ui->model);
     struct pane_title t = {.title = ""};
     struct phrase right = {0};
     int x, end;
@@ -520,9 +520,8 @@ static void draw_micro(struct ui *ui, struct canvas *c)
     }
     draw_wrapped(c, 0, 0, c->width, 0, c->height, ROLE_TEXT,
                  !model_is_logged_in(&ui->model) ? _("Not logged in.")
-                 : tables_filtered(ui) != NULL
-                     ? _("Nothing here has such a name. Esc shows all.")
-                     : _("No files here yet."));
+                 : tables_filtered(ui) != NULL   ? _("No match. Esc shows all.")
+                                                 : _("No files here yet."));
 }
 
 static void draw_tiny(struct ui *ui, struct canvas *c)
