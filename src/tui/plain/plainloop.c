@@ -251,11 +251,26 @@ static void use_group(struct plain *p, const char *group)
     mem_set_string(&p->group, group);
 }
 
+/* For an interactive `ls`, a running engine need not wait for a tracker that it
+ * knows to be offline. */
+static bool lists_by_hand(const struct plain *p, const struct command *c)
+{
+    return (c->kind == COMMAND_LIST_FILES ||
+            c->kind == COMMAND_LIST_MY_GROUPS) &&
+           p->subcommand != NULL &&
+           p->subcommand->action->kind == COMMAND_LIST_FILES &&
+           !p->setup->owns_engine && !p->setup->quiet &&
+           plainwrite_is_prose(&p->out, 1) && isatty(0);
+}
+
 void plainloop_send(struct plain *p, struct command *c, const char *name)
 {
     uint64_t request = link_next_request(p->link);
 
     c->request = request;
+    if (lists_by_hand(p, c)) {
+        c->options |= COMMAND_OPTION_BY_HAND;
+    }
     p->sent = c->kind;
     plainlive_begin(&p->out.live, c);
     if (!link_send(p->link, c)) {

@@ -143,6 +143,15 @@ static void add_trackers(struct core *c, struct rows *list)
                 .message = mem_strdup(
                     _("Friends in other networks cannot reach your tracker. Is "
                       "this computer online? 'host' says more."))});
+    } else if (hostcmd_duplicate(c->host) != NULL) {
+        status_add(list, (struct status_entry){
+                             .kind = STATUS_NO_TRACKER,
+                             .key = "duplicate",
+                             .cause = "duplicate",
+                             .message = mem_printf(
+                                 _("%s If you copied your profile, run 'host "
+                                   "stop' on the old computer."),
+                                 hostcmd_duplicate(c->host))});
     }
     for (size_t n = 0; c->session != NULL && n < session_count(c->session);
          n++) {

@@ -37,6 +37,7 @@
 #include "util/mem.h"
 #include "util/text.h"
 #include "wire/manifest.h"
+#include "util/log.h"
 
 enum {
     BATCH = 2000,      /* items in a turn of the loop */
@@ -345,6 +346,16 @@ static void decide(struct follow_item *i, const struct catalog_file *f,
         .is_own = text_equal(i->by, profile_user_id(c->profile)),
         .goal = r->goal,
         .copies = copies_of(f)};
+    static const char *const verdicts[] = {
+        [FOLLOW_DONE] = "nothing to do",
+        [FOLLOW_REMOVED] = "the user removed it",
+        [FOLLOW_WANTED] = "download it",
+        [FOLLOW_COMING] = "it is being downloaded",
+        [FOLLOW_AWAY] = "its disk is not mounted",
+        [FOLLOW_DAMAGED] = "its copy is damaged",
+        [FOLLOW_ORIGINAL] = "the original is not updated",
+        [FOLLOW_NO_ROOM] = "it exceeds --max",
+    };
     enum follow_state state;
 
     if (is_here) {
@@ -366,6 +377,7 @@ static void decide(struct follow_item *i, const struct catalog_file *f,
     facts.cost = i->cost;
     facts.room = room_for(r, is_here ? 0 : i->cost);
     state = follow_decide(&facts);
+    log_trace("decide", "following %s: %s", i->name, verdicts[state]);
     if (state == FOLLOW_DONE ||
         (facts.is_declined &&
          continuation_find(c, r->group, i->by, i->name) != NULL)) {

@@ -37,6 +37,7 @@
 #include "util/mem.h"
 #include "util/text.h"
 #include "wire/manifest.h"
+#include "util/log.h"
 
 enum {
     LOOK_VALID_MS = 1000, /* a look at the target, for orders of a batch */
@@ -724,6 +725,14 @@ static void decide(struct order *o, struct index_row *row,
         .updates_original =
             o->updates_original && original_is_mine(o->all->core, row),
     };
+    static const char *const verdicts[] = {
+        [ORDER_DOWNLOAD] = "download it",
+        [ORDER_LEAVE] = "it is in place already",
+        [ORDER_COPY] = "make another copy",
+        [ORDER_TAKE_OVER] = "make a new main copy",
+        [ORDER_UPDATE] = "update the copy",
+        [ORDER_REFUSE] = "refuse",
+    };
     enum order_verdict verdict;
 
     if (is_further) {
@@ -738,6 +747,7 @@ static void decide(struct order *o, struct index_row *row,
         return;
     }
     verdict = order_decide(&facts);
+    log_trace("decide", "request for %s: %s", o->name, verdicts[verdict]);
     assert(row != NULL || verdict == ORDER_DOWNLOAD || verdict == ORDER_REFUSE);
     switch (verdict) {
     case ORDER_DOWNLOAD:

@@ -193,7 +193,8 @@ void transfer_move(struct transfer *t, enum transfer_stage stage,
 {
     char *text = mem_strdup(reason); /* it may be the old one */
 
-    log_trace("transfer", "%s: %s", t->record->name, rules[stage].name);
+    log_trace("transfer", "%s: %s%s%s", t->record->name, rules[stage].name,
+              text != NULL ? ": " : "", text != NULL ? text : "");
     if (!transfer_is_in(t, stage)) {
         state_move(&t->stage, (int)stage);
     }
