@@ -231,8 +231,8 @@ check-full-files: $(long_needs)
 	$(run_each) full $(full_tests)
 	@$(new_seed); export P2P_TEST_SEED=$$seed; $(run_each) '' real_input
 check-full-crashes: $(long_needs)
-	$(run_each) full crash_kills crash_cuts
-	@$(new_seed); export P2P_TEST_SEED=$$seed; $(run_each) '' crash_kills crash_cuts
+	$(run_each) full crash_kills crash_keep crash_cuts
+	@$(new_seed); export P2P_TEST_SEED=$$seed; $(run_each) '' crash_kills crash_keep crash_cuts
 check-full-upgrades: $(long_needs)
 	$(run_each) full migration_kill upgrade_unfinished first_kill
 check-full-network: $(long_needs)
@@ -255,6 +255,7 @@ SIM_SEEDS = 5000
 check-sim: tests/sim/sim_copy
 	tests/sim/sim_copy 500
 	tests/sim/sim_copy --turns 200
+	tests/sim/sim_copy --keep 500
 	tests/sim/sim_copy --all $(SIM_SEEDS)
 	@$(new_seed) && tests/sim/sim_copy 125 $$seed && tests/sim/sim_copy --turns 50 $$seed && \
 		tests/sim/sim_copy --all $$((($(SIM_SEEDS) + 3) / 4)) $$seed

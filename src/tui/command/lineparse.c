@@ -438,46 +438,6 @@ static int fill(struct lineparse *p, char **words, size_t count, struct err *e)
 
 /* ---- Options ----------------------------------------------------------- */
 
-static void set_flag(struct command *c, const char *name)
-{
-    static const struct {
-        const char *name;
-        int64_t option;
-    } flags[] = {
-        {"--all", COMMAND_OPTION_ALL},
-        {"--delete", COMMAND_OPTION_DELETE_ORIGINAL},
-        {"--hidden", COMMAND_OPTION_HIDDEN},
-        {"--stolen", COMMAND_OPTION_STOLEN},
-        {"--note", COMMAND_OPTION_WORDS_ONLY},
-        {"--upgrade", COMMAND_OPTION_UPGRADE},
-        {"--sequential", COMMAND_OPTION_IN_ORDER},
-        {"--local", COMMAND_OPTION_LOCAL},
-        {"--home", COMMAND_OPTION_HOME},
-        {"--upload", COMMAND_OPTION_UPLOAD},
-        {"--off", COMMAND_OPTION_OFF},
-        {"--watch", COMMAND_OPTION_WATCH},
-        {"--replace", COMMAND_OPTION_REPLACE},
-        {"--repair", COMMAND_OPTION_REPAIR},
-        {"--adopt", COMMAND_OPTION_ADOPT},
-        {"--empty", COMMAND_OPTION_EMPTY},
-        {"--once", COMMAND_OPTION_ONCE},
-        {"--inside", COMMAND_OPTION_ALL},
-        {"--fresh", COMMAND_OPTION_FRESH},
-        {"--exact", COMMAND_OPTION_EXACT},
-        {"--force", COMMAND_OPTION_FORCE},
-        {"--partial", COMMAND_OPTION_PARTIAL},
-        {"--continue", COMMAND_OPTION_CONTINUE},
-        {"--alive", COMMAND_OPTION_ALIVE},
-        {"--metrics", COMMAND_OPTION_METRICS},
-    };
-
-    for (size_t i = 0; i < sizeof flags / sizeof flags[0]; i++) {
-        if (strcmp(flags[i].name, name) == 0) {
-            c->options |= flags[i].option;
-        }
-    }
-}
-
 /* The command has 0 for the usual one. */
 static int set_quota(struct command *c, const char *word, struct err *e)
 {
@@ -495,7 +455,7 @@ static int take_option(struct lineparse *p, const struct argument *option,
     const char *equals = strchr(words[*at], '=');
 
     if (option->value[0] == '\0' || option->value_is_optional) {
-        set_flag(p->command, option->name);
+        argument_set_flag(p->command, option->name);
         p->command->with_code |= strcmp(option->name, "--qr") == 0;
         return equals != NULL ? set_quota(p->command, equals + 1, e) : 0;
     }

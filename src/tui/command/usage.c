@@ -29,6 +29,8 @@ static const struct usage_row options[] = {
     {NULL, "--only", N_("only this file or folder inside it; repeatable")},
     {NULL, "--sequential", N_("from beginning to end, to play it meanwhile")},
     {NULL, "--adopt", N_("use files that lie there already; keep those that differ")},
+    {NULL, "--keep", N_("files stay when their author deletes them")},
+    {NULL, "--no-keep", N_("end --keep; the files kept so far stay")},
     {"changes", "--version", N_("list what that version changed")},
     {NULL, "--version", N_("an earlier version: its hash, a date, or an age like 3d")},
     {NULL, "--fresh", N_("fail unless the tracker answers")},

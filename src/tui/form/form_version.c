@@ -60,6 +60,19 @@ static bool refuse(struct dialog *d, const char *field, const char *problem)
     return false;
 }
 
+/* An unchanged "move to trash" sends no option, since --no-keep would also end
+ * the choice of single copies in the group. */
+static int64_t read_keeping(struct dialog *d)
+{
+    const bool was_on =
+        command_has(d->data, COMMAND_OPTION_KEEP | COMMAND_OPTION_NO_KEEP);
+
+    if (dialog_chosen(d, "keep") == 1) {
+        return COMMAND_OPTION_KEEP;
+    }
+    return was_on ? COMMAND_OPTION_NO_KEEP : 0;
+}
+
 static bool read_limits(struct dialog *d, struct command *c)
 {
     const char *max = dialog_text(d, "max"), *copies = dialog_text(d, "copies");
@@ -71,7 +84,8 @@ static bool read_limits(struct dialog *d, struct command *c)
         return refuse(d, "max", _("Type a size such as 20G, or nothing."));
     }
     c->bytes = (int64_t)bytes;
-    c->options = dialog_chosen(d, "hidden") == 1 ? COMMAND_OPTION_HIDDEN : 0;
+    c->options = read_keeping(d);
+    c->options |= dialog_chosen(d, "hidden") == 1 ? COMMAND_OPTION_HIDDEN : 0;
     c->number = strtol(copies, NULL, 10);
     if (copies[strspn(copies, "0123456789")] != '\0' ||
         (copies[0] != '\0' && c->number == 0)) {
@@ -141,6 +155,11 @@ static void add_limits(struct dialog *d, const struct row_follow *rule)
     char *copies = mem_printf("%.0u", rule->copies);
 
     dialog_add_field(d, "PATH", _("Into"), path, 0);
+    dialog_add_text(d, _("Files that their author deletes"));
+    dialog_add_radio(d, "keep", "trash", _("move to trash"))->indent = 2;
+    dialog_add_radio(d, "keep", "keep", _("keep"))->beside = true;
+    d->parts[d->part_count - 1].indent = 2;
+    dialog_choose(d, "keep", rule->keeps_deleted ? "keep" : "trash");
     dialog_add_field(d, "max", _("Size limit"), max, FOLLOW_NUMBER_MAX);
     dialog_add_field(d, "copies", _("Copies"), copies, 4);
     dialog_add_text(d, _("Items with hidden names, such as .git"));
@@ -167,6 +186,7 @@ static struct dialog *follow_new(const struct row_follow *rule)
 
     c->group = mem_strdup(rule->group);
     c->name = mem_strdup(rule->label);
+    c->options = rule->keeps_deleted ? COMMAND_OPTION_KEEP : 0;
     dialog_set_data(d, c, command_drop);
     d->width = FOLLOW_WIDTH;
     d->on_button = on_follow;
@@ -182,11 +202,16 @@ static struct dialog *follow_new(const struct row_follow *rule)
     return d;
 }
 
-static void ask_to_follow(struct ui *ui, const struct row_follow *rule,
-                          bool exists)
+static void ask_to_follow(struct ui *ui, struct row_follow *rule, bool exists)
 {
-    struct dialog *d = follow_new(rule);
+    const struct row_file *f =
+        rule->label != NULL ? model_file(&ui->model, rule->group, rule->label)
+                            : NULL;
     char text[WORDING_SENTENCE];
+    struct dialog *d;
+
+    rule->keeps_deleted |= f != NULL && f->keeps_deleted; /* by `get` */
+    d = follow_new(rule);
 
     if (rule->reason != NULL) {
         dialog_add_text(d, wording_sentence(rule->reason, text, sizeof(text)));
@@ -230,10 +255,10 @@ static void propose_rule(struct ui *ui, char *group, char *name)
 /* The item's own rule counts before its group's. */
 static void on_rules(struct ui *ui, struct ui_request *r, struct event *e)
 {
-    const struct row_follow *found = NULL;
+    struct row_follow *found = NULL;
 
     for (size_t i = 0; e->rows.kind == ROWS_FOLLOWS && i < e->rows.count; i++) {
-        const struct row_follow *rule = rows_at(&e->rows, i);
+        struct row_follow *rule = rows_at(&e->rows, i);
 
         if (text_equal(rule->group, r->group) &&
             (text_equal(rule->label, r->name) ||

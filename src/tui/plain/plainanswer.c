@@ -20,6 +20,7 @@
 #include "tui/plain/plainstatus.h"
 #include "tui/plain/prose.h"
 #include "tui/ui/rowtext.h"
+#include "tui/ui/version.h"
 #include "tui/ui/wording.h"
 #include "util/buf.h"
 #include "util/clock.h"
@@ -134,15 +135,15 @@ static void put_list(struct answer *a, struct rows *list)
 /* An older copy is not called absent; the words are the screen's. free() */
 static char *describe_state(const struct row_file *f, uint32_t sources)
 {
-    char size[UNITS_TEXT], *text;
+    char *text, *update;
 
     if (!f->has_update || f->state != TRANSFER_NONE) {
         return mem_strdup(wording_state(f->state, sources));
     }
     text = mem_strdup(_("old"));
-    if (f->update_bytes > 0) {
-        add_detail(&text, mem_printf(_("update: %s"),
-                                     units_size(f->update_bytes, size)));
+    update = version_describe_update(f);
+    if (update != NULL) {
+        add_detail(&text, update);
     }
     return text;
 }

@@ -199,3 +199,45 @@ bool argument_has_whole_code(const char *text)
     }
     return false;
 }
+
+void argument_set_flag(struct command *c, const char *name)
+{
+    static const struct {
+        const char *name;
+        int64_t option;
+    } flags[] = {
+        {"--all", COMMAND_OPTION_ALL},
+        {"--delete", COMMAND_OPTION_DELETE_ORIGINAL},
+        {"--hidden", COMMAND_OPTION_HIDDEN},
+        {"--stolen", COMMAND_OPTION_STOLEN},
+        {"--note", COMMAND_OPTION_WORDS_ONLY},
+        {"--upgrade", COMMAND_OPTION_UPGRADE},
+        {"--sequential", COMMAND_OPTION_IN_ORDER},
+        {"--local", COMMAND_OPTION_LOCAL},
+        {"--home", COMMAND_OPTION_HOME},
+        {"--upload", COMMAND_OPTION_UPLOAD},
+        {"--off", COMMAND_OPTION_OFF},
+        {"--watch", COMMAND_OPTION_WATCH},
+        {"--replace", COMMAND_OPTION_REPLACE},
+        {"--repair", COMMAND_OPTION_REPAIR},
+        {"--adopt", COMMAND_OPTION_ADOPT},
+        {"--keep", COMMAND_OPTION_KEEP},
+        {"--no-keep", COMMAND_OPTION_NO_KEEP},
+        {"--empty", COMMAND_OPTION_EMPTY},
+        {"--once", COMMAND_OPTION_ONCE},
+        {"--inside", COMMAND_OPTION_ALL},
+        {"--fresh", COMMAND_OPTION_FRESH},
+        {"--exact", COMMAND_OPTION_EXACT},
+        {"--force", COMMAND_OPTION_FORCE},
+        {"--partial", COMMAND_OPTION_PARTIAL},
+        {"--continue", COMMAND_OPTION_CONTINUE},
+        {"--alive", COMMAND_OPTION_ALIVE},
+        {"--metrics", COMMAND_OPTION_METRICS},
+    };
+
+    for (size_t i = 0; i < sizeof flags / sizeof flags[0]; i++) {
+        if (strcmp(flags[i].name, name) == 0) {
+            c->options |= flags[i].option;
+        }
+    }
+}

@@ -47,6 +47,9 @@ bool argument_has(const char *text, const char *name);
 bool argument_find_option(const char *text, const char *word,
                           struct argument *out);
 
+/* Set the COMMAND_OPTION_ bit of an option without a value, such as "--all". */
+void argument_set_flag(struct command *c, const char *name);
+
 bool argument_is_path(const char *name);
 bool argument_is_read(const struct command *c); /* its path must exist */
 

@@ -90,6 +90,10 @@ const char *version_counts(const struct main_item *item, bool is_brief,
         list_changes(item->file, is_brief, out, size);
     } else if (version_has_changes(item)) {
         snprintf(out, size, "%s", _("changed"));
+    } else if (version_has_update(item) && item->file->update_removes > 0) {
+        snprintf(out, size,
+                 is_brief ? _("update -%u") : _("update: %u removed"),
+                 item->file->update_removes);
     } else if (version_has_update(item)) {
         snprintf(out, size,
                  is_brief || item->file->update_bytes == 0 ? _("update")
@@ -102,6 +106,20 @@ const char *version_counts(const struct main_item *item, bool is_brief,
         snprintf(out, size, "%s", _("additions"));
     }
     return out;
+}
+
+char *version_describe_update(const struct row_file *f)
+{
+    char bytes[UNITS_TEXT];
+
+    if (f->update_bytes == 0) {
+        return f->update_removes > 0
+                   ? mem_printf(_("update: %u removed"), f->update_removes)
+                   : NULL;
+    }
+    return mem_printf(f->update_removes > 0 ? _("update: %s, %u removed")
+                                            : _("update: %s"),
+                      units_size(f->update_bytes, bytes), f->update_removes);
 }
 
 const char *version_summary(const struct main_item *item, bool is_brief,

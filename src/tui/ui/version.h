@@ -24,6 +24,9 @@ bool version_is_behind(const struct row_file *f);       /* NULL is allowed */
 const char *version_counts(const struct main_item *item, bool is_brief,
                            char *out, size_t size);
 
+/* For the shell: "update: 2.1 MiB, 15 removed"; NULL while neither is known. */
+char *version_describe_update(const struct row_file *f); /* free() */
+
 /* The same, or a word for what keeps changes from being published. */
 const char *version_summary(const struct main_item *item, bool is_brief,
                             char *out, size_t size);

@@ -55,6 +55,7 @@ static char *read_wish(struct core *c, const struct command *command,
         .group = command->group,
         .words = command->name,
         .only = command->only,
+        .keep = orders_keep_choice(command),
         .is_usual = command->path == NULL ||
                     command_has(command, COMMAND_OPTION_USUAL_PLACE),
         .is_of_script = !core_is_of_screen(c, command->request),
@@ -193,6 +194,9 @@ void downloadcmd_run(struct core *c, const struct command *command)
 {
     bool is_many = command->names != NULL;
 
+    if (orders_refuse_keep(c, command)) {
+        return;
+    }
     if ((is_many ? command->group == NULL : command->name == NULL) ||
         (command->path != NULL && command->path[0] != '/')) {
         core_reply(c, command->request, P2P_EUSAGE,

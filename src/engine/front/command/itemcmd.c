@@ -17,6 +17,7 @@
 #include "engine/group/history/route.h"
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/index.h"
+#include "engine/local/index/kept.h"
 #include "engine/local/profile/profile.h"
 #include "engine/peers/server/server.h"
 #include "engine/sync/follow/follows.h"
@@ -275,6 +276,12 @@ void itemcmd_info(struct core *c, const struct command *command)
     core_add_number(&rows, "bad_blocks", _("Bad blocks refused"),
                     row.bad_blocks);
     if (t != NULL) {
+        const struct kept_totals kept =
+            kept_totals(profile_db(c->profile), transfer_row(t)->copy);
+
+        if (kept.files > 0) {
+            core_add_number(&rows, "kept_files", _("Kept files"), kept.files);
+        }
         transfer_names_add_fields(t, &rows);
         add_report(&rows, transfer_receipt_report(t));
     }

@@ -498,7 +498,8 @@ void versioncmd_run(struct core *c, const struct command *command)
                    _("name a group and a file"));
         return;
     }
-    if ((command->options & COMMAND_OPTION_ADOPT) != 0) {
+    if (command_has(command, COMMAND_OPTION_ADOPT | COMMAND_OPTION_KEEP |
+                                 COMMAND_OPTION_NO_KEEP)) {
         core_reply(c, command->request, P2P_EUSAGE,
                    _("--version needs a new place, outside the present copy"));
         return;

@@ -152,7 +152,7 @@ bool carry_may_keep(const struct carry *c, const struct leftout *l)
                    (is_nested && x->cause == LEFTOUT_IGNORED)) &&
                   strchr(x->path, '%') == NULL && !carry_has(c, x->path);
     }
-    return others > 0 ||
+    return others > 0 || l->totals[LEFTOUT_KEPT] > 0 ||
            (l->totals[LEFTOUT_LITTER] > 0 && has_litter(c->record->manifest));
 }
 

@@ -15,6 +15,7 @@
 #include "engine/local/disk/mounts.h"
 #include "engine/local/disk/sidecar.h"
 #include "engine/local/disk/treewalk.h"
+#include "engine/local/index/kept.h"
 #include "engine/local/scan/downloads.h"
 #include "engine/local/store/removal.h"
 #include "util/err.h"
@@ -36,6 +37,11 @@ struct tree_scan {
     const struct tree_setup *setup;
     struct treewalk walk;
     struct map *kept; /* paths of the model, and their directories; or NULL */
+    /* For kept.h: the index of copies, and the list of the one that the walk is
+     * in, whose paths begin at this offset. */
+    struct map *keepers, *kept_files;
+    size_t kept_offset;
+    struct profiledb *db;
     bool needs_standins;
     struct err *err;
 };
@@ -57,17 +63,6 @@ void tree_leave_out(struct tree *t, const char *path, enum leftout_cause cause)
         t->temporary = t->temporary != NULL ? t->temporary : map_new();
         (void)map_put_text(t->temporary, path, &present);
     }
-}
-
-bool tree_is_below(const struct map *set, const char *path)
-{
-    for (size_t end = 0; set != NULL && path[end] != '\0';) {
-        end += 1 + strcspn(path + end + 1, "/");
-        if (map_get(set, path, end) != NULL) {
-            return true;
-        }
-    }
-    return false;
 }
 
 static bool is_outside(const struct tree_scan *s, const char *path)
@@ -290,6 +285,11 @@ static enum leftout_cause judge(void *arg, const struct treewalk_entry *x,
     if (is_outside(s, x->path)) {
         return LEFTOUT_IGNORED;
     }
+    if (rule == LEFTOUT_NONE && s->kept_files != NULL &&
+        S_ISREG(x->status.st_mode) &&
+        map_get_text(s->kept_files, x->path + s->kept_offset) != NULL) {
+        rule = LEFTOUT_KEPT;
+    }
     if (rule != LEFTOUT_NONE &&
         !(rule != LEFTOUT_IGNORED && !exclusion_is_own_name(x->name) &&
           is_published(arg, x->path)) &&
@@ -353,11 +353,39 @@ static int count_directory(struct tree_scan *s, unsigned depth, struct err *e)
                          s->top, MANIFEST_FILES_MAX);
 }
 
+/* Read a directory; if it is a copy, without its kept files. */
+static int read_directory(struct tree_scan *s, struct treewalk_dir *d)
+{
+    const uint8_t *copy = NULL;
+    int rv;
+
+    if (s->keepers != NULL && map_count(s->keepers) > 0 &&
+        s->kept_files == NULL) {
+        char *path =
+            d->depth > 1 ? mem_join(s->top, d->path) : mem_strdup(s->top);
+
+        copy = kept_find_copy(s->keepers, d->fd, path);
+        free(path);
+    }
+    if (copy == NULL) {
+        return treewalk_read(&s->walk, d);
+    }
+    s->kept_files = map_new();
+    s->kept_offset = strlen(d->path) + (d->depth > 1);
+    rv = kept_load(s->db, copy, s->kept_files) == 0
+             ? treewalk_read(&s->walk, d)
+             : err_set(s->err, P2P_EIO, _("cannot read %s"), "profile.db");
+    map_free(s->kept_files, free);
+    s->kept_files = NULL;
+    return rv;
+}
+
 static int on_directory(void *arg, struct treewalk_dir *d)
 {
     struct tree_scan *s = arg;
     const char *slash = strrchr(d->path, '/');
     const uint32_t litter = s->t->left_out.totals[LEFTOUT_LITTER];
+    const uint32_t kept = s->t->left_out.totals[LEFTOUT_KEPT];
     size_t before = s->t->extent.files;
     int rv;
 
@@ -374,8 +402,14 @@ static int on_directory(void *arg, struct treewalk_dir *d)
         }
     }
     d->data = map_new();
-    rv = treewalk_read(&s->walk, d);
+    rv = read_directory(s, d);
     map_free(d->data, NULL);
+    /* Its author has deleted a directory that has only kept files. */
+    if (s->t->extent.files == before &&
+        s->t->left_out.totals[LEFTOUT_KEPT] > kept &&
+        (s->setup->keeps == NULL || !s->setup->keeps(s->setup->arg, d->path))) {
+        return rv;
+    }
     if (rv == 0 && d->depth > 1 && s->t->extent.files == before) {
         rv = add_extra(s, d->path, NULL, s->err);
         if (rv == 0) {
@@ -564,13 +598,6 @@ static int arrange(struct tree *t, bool needs_standins, struct err *e)
     return rv;
 }
 
-void tree_collect_directories(struct map *set, const char *path)
-{
-    for (const char *at = path; (at = strchr(at + 1, '/')) != NULL;) {
-        (void)map_put(set, path, (size_t)(at - path), &present);
-    }
-}
-
 /* False when an entry is there or below it, or a file or link above it. */
 static bool take_path(struct map *taken, struct map *directories,
                       const char *path, bool is_directory)
@@ -684,25 +711,6 @@ static int open_top(struct tree_scan *s, const char *path, const char *beneath,
     return rv;
 }
 
-void tree_collect_path(struct map *set, const char *path)
-{
-    tree_collect_directories(set, path);
-    (void)map_put_text(set, path, &present);
-}
-
-struct map *tree_collect_paths(const struct manifest *m)
-{
-    struct map *paths = map_new();
-
-    for (size_t i = 0; i < m->file_count; i++) {
-        tree_collect_path(paths, m->files[i].true_path);
-    }
-    for (size_t i = 0; i < m->extra_count; i++) {
-        tree_collect_path(paths, m->extras[i].true_path);
-    }
-    return paths;
-}
-
 static int scan_top(struct tree_scan *s, const struct tree_setup *setup,
                     struct err *e)
 {
@@ -727,7 +735,12 @@ static int scan_top(struct tree_scan *s, const struct tree_setup *setup,
                                  &s->walk.exclusion);
     downloads_exclude(&s->walk.exclusion, setup->db, s->top, setup->downloads);
     s->kept = setup->model != NULL ? tree_collect_paths(setup->model) : NULL;
+    s->db = setup->db != NULL ? setup->db : setup->ignore_db;
+    if (s->db != NULL && (setup->is_automatic || !setup->keeps_litter)) {
+        s->keepers = kept_index_copies(s->db);
+    }
     rv = treewalk_run(&s->walk, fd);
+    map_free(s->keepers, free);
     rv = rv == P2P_ECANCELED ? err_set(e, rv, _("canceled")) : rv;
     if (rv == 0 && setup->rescan != NULL) {
         s->needs_standins |= setup->fill(setup->rescan, t);

@@ -14,6 +14,7 @@
 #include "engine/local/disk/mark.h"
 #include "engine/local/disk/staging.h"
 #include "engine/local/index/indexrow.h"
+#include "engine/local/index/kept.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/store/choice.h"
@@ -753,6 +754,7 @@ int item_move(struct profiledb *db, struct index_key key,
         return P2P_EIO;
     }
     item_drop_all(&from);
+    kept_move(db, key.copy, copy);
     move_journal(&from, &to); /* first, for a move that is repeated */
     (void)item_commit(&from);
     return 0;

@@ -17,6 +17,7 @@
 #include "engine/local/disk/mark.h"
 #include "engine/local/disk/sidecar.h"
 #include "engine/local/disk/writer.h"
+#include "engine/local/index/kept.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/scan/unchanged.h"
 #include "engine/local/store/choice.h"
@@ -252,6 +253,23 @@ static void load_held(struct planner *p)
     item_record_free(ancestor);
 }
 
+/* After a crash a path may be both held and kept. Its content tells which. */
+static int load_kept(struct planner *p)
+{
+    item_copy_key(p->t->old, p->copy);
+    if (kept_load(p->t->db, p->copy, p->kept) < 0) {
+        return err_set(p->e, P2P_EIO, _("cannot read %s"), "profile.db");
+    }
+    for (const struct node *h = p->held; h < p->held + p->held_count; h++) {
+        if (h->fate == FATE_OPEN && apply_is_kept(p, h->f.path, h->f.root)) {
+            let_go(p, h->f.path);
+        } else if (h->fate == FATE_OPEN) {
+            apply_unkeep(p, h->f.path);
+        }
+    }
+    return 0;
+}
+
 /* ---- What is here ------------------------------------------------------- */
 
 static void add_step(struct planner *p, struct plan_step s,
@@ -401,6 +419,29 @@ static bool is_trashed(const struct planner *p, size_t i)
            p->t->trashed_at[i] != NULL;
 }
 
+/* Use a kept file that returns unchanged. The step records that it is held. */
+static void adopt_kept(struct planner *p, size_t i)
+{
+    struct node *w = &p->wanted[i];
+    struct storage_stamp now;
+
+    if (w->displaces) { /* it is renamed together with its journals */
+        apply_unkeep(p, w->f.path);
+    } else if (needs_step(w) && apply_is_kept(p, w->f.path, w->f.root) &&
+               planfile_examine(&p->home, w->f.path, &w->f, STAMP_PROVEN,
+                                &now) == PLANFILE_FITS) {
+        w->is_settled = true;
+        w->f.stamp = now;
+        put_in_place(p, i, &now);
+        planfile_pack(&p->steps,
+                      &(struct plan_step){.action = PLAN_ADJUST,
+                                          .new = w->f,
+                                          .file = (uint32_t)i,
+                                          .sets_mode = true,
+                                          .sets_date = w->f.has_mtime});
+    }
+}
+
 /* The user may have the same file there already. */
 static int find_content(struct planner *p, size_t i)
 {
@@ -458,6 +499,7 @@ static int survey(struct planner *p)
     for (size_t i = 0;
          (i = apply_next_node(p, i)) < r->manifest->file_count && rv == 0;
          i++) {
+        adopt_kept(p, i);
         rv = find_content(p, i);
     }
     return rv;
@@ -535,27 +577,13 @@ static void add_arrival(struct planner *p, size_t i)
     planfile_close(&staged);
 }
 
-/* Names that differ only in case may be one on this disk. */
-static bool is_in_the_way(const struct planner *p, const char *path)
-{
-    char *key = spelling_key(path), *slash;
-    bool result = map_get(p->taken, key, strlen(key)) != NULL;
-
-    while (!result && (slash = strrchr(key, '/')) != NULL) {
-        *slash = '\0';
-        result = map_get(p->taken, key, strlen(key) + 1) != NULL;
-    }
-    free(key);
-    return result;
-}
-
 /* Does the directory that goes with this file come back in another case? On a
  * disk that ignores case, it would keep its old spelling. */
 static bool is_respelled(const struct planner *p, const struct plan_step *s)
 {
     const char *end = strchrnul(s->old.path + s->stays + 1, '/');
     char *directory = mem_strndup(s->old.path, (size_t)(end - s->old.path));
-    const bool result = is_in_the_way(p, directory);
+    const bool result = apply_find_conflict(p, directory) > 0;
 
     free(directory);
     return result;
@@ -584,6 +612,7 @@ static void add_removals(struct planner *p, struct buf *first, bool is_whole)
     for (const struct node *h = p->held; h < p->held + p->held_count; h++) {
         struct plan_step s = {.action = PLAN_REMOVE, .old = h->f};
         struct storage_stamp now;
+        int state;
 
         if (h->fate == FATE_STAYS || h->fate == FATE_REPLACED ||
             (h->f.is_directory && map_get_text(needed, h->f.path) != NULL)) {
@@ -594,17 +623,21 @@ static void add_removals(struct planner *p, struct buf *first, bool is_whole)
                 s.stays = k;
             }
         }
+        state =
+            planfile_examine(&p->home, h->f.path, &h->f, STAMP_ASSUMED, &now);
+        s.file = h->to == NULL && is_file(&h->f) && state == PLANFILE_FITS &&
+                 !apply_is_revert(p);
         if (h->to != NULL && h->to->moves_early) {
             planfile_pack(&p->early, &s); /* for its directories */
         } else if ((h->to != NULL && h->to->old != NULL &&
                     h->to->old->fate == FATE_REPLACED) ||
-                   is_in_the_way(p, h->f.path)) {
+                   apply_find_conflict(p, h->f.path) > 0) {
             s.action = swaps(h) ? PLAN_LEAVE : PLAN_REMOVE;
             planfile_pack(first, &s);
         } else if (is_whole || h->to != NULL) {
-            if (planfile_examine(&p->home, h->f.path, &h->f, STAMP_ASSUMED,
-                                 &now) == PLANFILE_OTHER ||
+            if (state == PLANFILE_OTHER ||
                 (h->to == NULL && writer_is_active(p->home.fd, h->f.path))) {
+                s.file = 0;
                 p->stay++;
                 provenance_note_edit(p->t->db, p->t->old, h->f.path);
             }
@@ -658,6 +691,7 @@ static int run_plan(struct planner *p)
     }
     buf_init(&all, PACK_MAX);
     apply_keep_databases(p, &all);
+    apply_keep_deleted(p, &all, is_whole);
     add_removals(p, &all, is_whole);
     rv = buf_append(&all, buf_head(&p->early), buf_length(&p->early));
     rv = rv < 0 ? rv
@@ -677,6 +711,14 @@ static char *make_notice(const struct planner *p, unsigned kept,
 {
     const char *directory = p->t->new->directory;
 
+    if (kept > 0 && apply_is_kept(p, first, NULL)) {
+        return mem_printf(
+            ngettext("%u kept file was in the way, and is now %s/%s",
+                     "%u kept files were in the way, and have new names such "
+                     "as %s/%s",
+                     kept),
+            kept, directory, first);
+    }
     if (kept == 1) {
         return mem_printf(_("your own version is kept as %s/%s"), directory,
                           first);
@@ -713,13 +755,16 @@ static int take_results(struct planner *p)
     while (planfile_unpack(&u, &s)) {
         if (s.action == PLAN_KEPT) {
             /* A database counts as one file, and comes after its journals. */
-            first = kept == 0 ? s.from : first;
+            if (kept == 0 || apply_is_kept(p, first, NULL)) {
+                first = s.from;
+            }
             kept += s.from[sidecar_stem(s.from)] == '\0';
             continue;
         }
         if (s.new.path != NULL && buf_length(&p->done) - u.left > earlier) {
             put_in_place(p, s.file, &s.new.stamp);
         }
+        p->out->removed += s.action == PLAN_REMOVE && s.file != 0;
         planfile_pack(&p->steps, &s);
     }
     if (first != NULL) {
@@ -727,6 +772,7 @@ static int take_results(struct planner *p)
         plan_save_done(p->t->db, p->t->old, &p->steps);
     }
     p->out->notice = make_notice(p, kept, first);
+    apply_update_kept(p);
     return rv;
 }
 
@@ -814,6 +860,7 @@ static int begin(struct planner *p)
     p->databases = map_new();
     p->movable = map_new();
     p->deleted = map_new();
+    p->kept = map_new();
     buf_init(&p->done, PACK_MAX);
     buf_init(&p->early, PACK_MAX);
     buf_init(&p->steps, PACK_MAX);
@@ -821,6 +868,7 @@ static int begin(struct planner *p)
     rv = rv == 0 ? open_home(p) : rv;
     p->home.cache = &cache;
     load_held(p);
+    rv = rv == 0 ? load_kept(p) : rv;
     rv = rv == 0 ? apply_check_top(p) : rv;
     rv = rv == 0 ? survey(p) : rv;
     rv = rv == 0 ? check_still_here(p) : rv;
@@ -861,6 +909,7 @@ static int end(struct planner *p, int rv)
     map_free(p->databases, NULL);
     map_free(p->movable, NULL);
     map_free(p->deleted, NULL);
+    map_free(p->kept, free);
     free(p->busy);
     buf_close(&p->done);
     buf_close(&p->early);

@@ -41,6 +41,7 @@ struct apply_result {
     struct bitfield *added; /* not chosen, but held, and so wanted too */
     char *notice; /* about the user's own files, for core_notice(); or NULL */
     unsigned trashed; /* files in the staging that we did not write */
+    unsigned removed; /* deleted by their author, and now in the trash */
 };
 
 /* Whenever the download is opened, before the staging is looked at: it finishes

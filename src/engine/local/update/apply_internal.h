@@ -6,6 +6,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "engine/local/store/item_base.h"
 #include "engine/local/update/apply.h"
 #include "engine/local/update/planfile.h"
 #include "util/buf.h"
@@ -49,6 +50,9 @@ struct planner {
     struct map *taken; /* spelling_key() of the paths that they make; with the
                           NUL too, unless it is a directory */
     unsigned stay;     /* files that the user has changed */
+    uint8_t copy[ITEM_COPY_KEY];
+    struct map *kept;      /* the copy's list (kept.h) */
+    bool has_kept_changed; /* since that was stored */
 };
 
 /* ---- apply_check.c: looking at the place ---- */
@@ -86,5 +90,24 @@ void apply_hold_back_databases(struct planner *p);
 
 /* Append the steps that make way for the nodes with `displaces`. */
 void apply_keep_databases(struct planner *p, struct buf *steps);
+
+/* ---- apply_keep.c: files that stay when their author deletes them ---- */
+
+bool apply_is_revert(const struct planner *p);
+
+/* The length of the part of `path` whose name a new file needs, or 0. */
+size_t apply_find_conflict(const struct planner *p, const char *path);
+
+/* Whether `path` ("NAME/...") is listed, with this root unless that is NULL. */
+bool apply_is_kept(const struct planner *p, const char *path,
+                   const uint8_t *root);
+void apply_unkeep(struct planner *p, const char *path);
+
+/* Before the removals: list the deleted files, and append steps that rename the
+ * kept files that are in the way. The list is committed with the plan. */
+void apply_keep_deleted(struct planner *p, struct buf *steps, bool is_whole);
+
+/* After the plan: drop the files that have returned or are gone. */
+void apply_update_kept(struct planner *p);
 
 #endif /* P2P_ENGINE_APPLY_INTERNAL_H */

@@ -13,6 +13,7 @@
 #include "engine/local/disk/layout.h"
 #include "engine/local/disk/mark.h"
 #include "engine/local/disk/naming.h"
+#include "engine/local/index/kept.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/item.h"
@@ -404,8 +405,9 @@ static bool is_as_left(const struct plan_top *top, const struct item_record *r)
     return is;
 }
 
-/* Of the files of `r` that `other` lacks: how many more are there than not. */
-static int64_t count_votes(const struct plan_top *top,
+/* Of the files of `r` that `other` lacks: how many more are there than not. A
+ * kept file is no sign of an older version. */
+static int64_t count_votes(const struct plan_top *top, const struct map *kept,
                            const struct item_record *r,
                            const struct item_record *other)
 {
@@ -413,7 +415,9 @@ static int64_t count_votes(const struct plan_top *top,
     int64_t votes = 0;
 
     for (size_t i = 0; i < r->manifest->file_count; i++) {
-        if (d->new_files[i].kind != DIFF_SAME) {
+        if (d->new_files[i].kind != DIFF_SAME &&
+            map_get_text(kept, layout_file(r->layout, r->manifest, i)) ==
+                NULL) {
             votes +=
                 has_file(top, r, i) ? 1 : -(int64_t)choice_has(r->chosen, i);
         }
@@ -442,9 +446,11 @@ static struct item_record *find_best(const struct base_search *s)
         NULL};
     struct versions list = {0};
     struct item_record *best = NULL;
+    struct map *kept = map_new();
     struct manifest *last = manifest_ref(s->wanted->manifest);
 
     if (!is_as_left(&top, s->wanted)) {
+        (void)kept_load(s->db, s->wanted->copy, kept);
         list = versions_list(s->db, &s->wanted->listing);
     }
     for (size_t i = 0, files = 0; i < list.count && files < PAST_FILES_MAX;
@@ -458,7 +464,8 @@ static struct item_record *find_best(const struct base_search *s)
         manifest_free(last);
         last = manifest_ref(past->manifest);
         files += last->file_count;
-        if (count_votes(&top, past, rival) > count_votes(&top, rival, past)) {
+        if (count_votes(&top, kept, past, rival) >
+            count_votes(&top, kept, rival, past)) {
             item_record_free(best);
             best = past;
         } else {
@@ -466,6 +473,7 @@ static struct item_record *find_best(const struct base_search *s)
         }
     }
     manifest_free(last);
+    map_free(kept, free);
     free(list.all);
     return best;
 }

@@ -14,6 +14,7 @@
 #include "engine/local/disk/mounts.h"
 #include "engine/local/disk/naming.h"
 #include "engine/local/disk/staging.h"
+#include "engine/local/index/kept.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/filejob.h"
@@ -324,6 +325,20 @@ static int try_stored_base(struct opener *o, bool is_absent)
     return rv;
 }
 
+/* A copy that the user has moved here brings --keep along. */
+static void take_over_kept(const struct opener *o)
+{
+    for (size_t i = 0; i < o->known_count; i++) {
+        const struct item_record *r = o->known[i];
+
+        if (kept_choice(o->db, r->copy) != KEEP_UNSET &&
+            kept_totals(o->db, o->r->copy).files == 0 &&
+            place_is_missing(o->db, r->directory, r->file_name, r->staging)) {
+            kept_move(o->db, r->copy, o->r->copy);
+        }
+    }
+}
+
 static int search_base(struct opener *o)
 {
     const struct base_search search = {.db = o->db,
@@ -341,6 +356,7 @@ static int search_base(struct opener *o)
     if (rv < 0) {
         return rv;
     }
+    take_over_kept(o);
     o->is_found = o->is_sure = true;
     o->r->is_original |= o->r->entry == ITEM_ENTER_WHOLE && !is_ours;
     if (is_ours && !o->is_new) { /* a kill came right after the rename */
@@ -391,7 +407,10 @@ static int claim_key(struct opener *o, const char *asked)
     struct item_record *r = o->r;
 
     if (strcmp(r->file_name, asked) != 0) {
+        const struct index_key before = item_key(r);
+
         item_set_key(r);
+        kept_move(o->db, before.copy, r->copy);
     }
     return profiledb_get(o->db, PROFILEDB_ITEMS, r->copy, sizeof r->copy, NULL,
                          NULL) == 0

@@ -38,6 +38,9 @@ bool storage_update_has_base(const struct storage *s);
 bool storage_update_changes(const struct storage *s, struct diff_counts *out,
                             uint8_t base[32]);
 
+/* The files that their author deleted, and that went to the trash. Likewise. */
+unsigned storage_update_removed(const struct storage *s);
+
 /* What the user is to be told about his own files, once; free(). Or NULL. Any
  * thread. */
 char *storage_update_take_notice(struct storage *s);

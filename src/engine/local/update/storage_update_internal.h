@@ -23,6 +23,7 @@ struct storage_update {
     char **trashed_at;              /* the same, but owned */
     bool is_done;
     struct diff_counts changed; /* since the base, once it is done */
+    unsigned removed;           /* as in struct apply_result */
 };
 
 extern const struct storage_ops storage_update_ops;

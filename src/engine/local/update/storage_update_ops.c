@@ -114,6 +114,7 @@ static int apply_to_base(struct storage *s, struct err *e)
     rv = apply_update(&task, built, &result, e);
     if (rv == 0) {
         u->is_done = bitfield_count(result.missing) == 0;
+        u->removed = result.removed;
         storage_update_take(s, &result);
         versions_add(/* its age is that of its trash */
                      u->db,
@@ -265,6 +266,11 @@ bool storage_update_changes(const struct storage *s, struct diff_counts *out,
     *out = s->update->changed;
     memcpy(base, s->update->base->manifest->hash, MANIFEST_HASH);
     return true;
+}
+
+unsigned storage_update_removed(const struct storage *s)
+{
+    return s->update != NULL ? s->update->removed : 0;
 }
 
 char *storage_update_take_notice(struct storage *s)

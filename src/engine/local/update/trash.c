@@ -569,6 +569,11 @@ void trash_start(struct profiledb *db, bool has_history)
     trash_free_bins(list);
 }
 
+int64_t trash_next_expiry(void)
+{
+    return until(&(struct bin){.time_ms = clock_wall_ms()});
+}
+
 bool trash_is_expired(int64_t since_ms)
 {
     return trash_clock_agreed() >= until(&(struct bin){.time_ms = since_ms});

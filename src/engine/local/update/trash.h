@@ -28,7 +28,8 @@ struct rows;
 /* The settings, for the whole process; any thread. Days that the user has
  * chosen hold for every file: nothing is thinned. */
 void trash_set_days(unsigned days, bool is_explicit);
-bool trash_keeps_nothing(void); /* 0 days */
+bool trash_keeps_nothing(void);  /* 0 days */
+int64_t trash_next_expiry(void); /* of a file that enters it now */
 void trash_set_yielding(bool lets_oldest_go);
 
 /* Bytes from items at or below `directory`; any thread. */

@@ -8,6 +8,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "engine/local/index/trash_clock.h"
+
 struct map;
 struct profiledb;
 struct rows;
@@ -34,18 +36,6 @@ void trash_list_near(struct profiledb *db, const char *path, struct rows *out);
 
 /* What follows `top` in a path at or below it: "" or "/...". Else NULL. */
 const char *trash_below(const char *path, const char *top);
-
-/* ---- trash_clock.c, which needs no lock ---- */
-
-/* `newest_ms` is the time of the newest bin, or 0. */
-void trash_clock_start(struct profiledb *db, bool has_history,
-                       int64_t newest_ms);
-
-/* Seconds since 1970 that have surely passed. */
-int64_t trash_clock_agreed(void);
-
-/* The time for a new bin, in ms. It is stored for the next start. */
-int64_t trash_clock_stamp(struct profiledb *db);
 
 /* ---- trash_roots.c ---- */
 

@@ -8,6 +8,7 @@
 
 #include "engine/local/disk/beneath.h"
 #include "engine/local/disk/diskping.h"
+#include "engine/local/index/kept.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/store/item.h"
 #include "engine/local/store/item_base.h"
@@ -29,6 +30,7 @@ struct root_place {
 };
 
 struct versionfiles {
+    struct profiledb *db;
     struct map *places;      /* short root -> struct root_place */
     struct map *directories; /* each text once */
     const char *opened;
@@ -52,8 +54,23 @@ static struct root_place *add(struct versionfiles *v, const char *directory,
     return p;
 }
 
+static void add_kept(struct versionfiles *v, const struct item_record *r)
+{
+    char *top = mem_join(r->directory, r->file_name);
+    struct map *list = map_new();
+    const struct kept_file *f;
+
+    (void)kept_load(v->db, r->copy, list);
+    for (size_t at = 0; (f = map_next(list, &at, NULL, NULL)) != NULL;) {
+        versionfiles_add(v, f->root, (struct versionfile){top, f->path});
+    }
+    map_free(list, free);
+    free(top);
+}
+
 static void add_copy(struct versionfiles *v, const struct item_record *r)
 {
+    add_kept(v, r);
     for (size_t i = 0; i < r->manifest->file_count; i++) {
         if (r->manifest->files[i].size > 0) {
             struct planfile f = planfile_locate(r, i);
@@ -123,7 +140,7 @@ struct versionfiles *versionfiles_open(struct profiledb *db,
     uint8_t key[ITEM_COPY_KEY];
     struct item_record *base;
 
-    *v = (struct versionfiles){map_new(), map_new(), NULL, -1};
+    *v = (struct versionfiles){db, map_new(), map_new(), NULL, -1};
     item_base_each(db, copy, add_base, v);
     item_each_further(db, copy, add_base, v);
     trash_each_root(db, copy, add_trashed, v);

@@ -12,6 +12,7 @@
 #include "engine/local/disk/disk.h"
 #include "engine/local/disk/mark.h"
 #include "engine/local/index/index.h"
+#include "engine/local/index/kept.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/item.h"
@@ -77,6 +78,7 @@ static void convert(void *task)
         plan_save_done(h->db, r, &steps);
         versions_inherit(h->db, &old->listing, &r->listing);
         if (item_save(h->db, r, &h->err) == 0) {
+            kept_move(h->db, h->copy, r->copy);
             item_base_drop(h->db, old);
             h->record = item_record_copy(r);
         }

@@ -198,6 +198,7 @@ void follow_rule_store(const struct follow_rule *r)
     pack_number(&value, r->goal);
     pack_number(&value, r->takes_hidden);
     pack_number(&value, r->updates_original);
+    pack_number(&value, r->keeps_deleted);
     set(r->all->core, rule_key(r), buf_head(&value), buf_length(&value));
     buf_close(&value);
 }
@@ -246,6 +247,7 @@ static void on_stored(void *arg, const struct profiledb_row *row)
     r->goal = (uint32_t)goal;
     r->takes_hidden = takes_hidden;
     r->updates_original = updates_original;
+    r->keeps_deleted = unpack_number(&u) != 0;  /* absent up to 0.6 */
     (void)place_resolve_parents(&r->directory); /* as oldpaths.h does */
 }
 

@@ -42,6 +42,7 @@ struct follow_rule {
     uint64_t max; /* 0: none */
     uint32_t goal;
     bool takes_hidden;
+    bool keeps_deleted;    /* for its copies that have no choice yet */
     bool updates_original; /* it is for one item of the user's own */
     bool is_leaving;       /* the user has asked to leave or delete its group */
     uint64_t once;         /* the command that it ends with; 0: it is stored */
@@ -59,6 +60,7 @@ struct follow_rule {
     int64_t listed_ms, ask_pause_ms, moved_ms;
     struct follow_known *known; /* while admissions ask for it; or NULL */
     int64_t known_ms;
+    int64_t recount_ms; /* when its kept files may be measured again */
 };
 
 struct follows {

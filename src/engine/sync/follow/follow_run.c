@@ -10,6 +10,7 @@
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/local/disk/disk.h"
+#include "engine/local/disk/diskping.h"
 #include "engine/local/disk/mounts.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
@@ -48,8 +49,9 @@ enum {
     RETRY_DOUBLINGS = 10,
     RESUME_MS = 8000, /* of a failed transfer, doubled likewise */
     RESUME_DOUBLINGS = 8,
-    ROOM_MS = 5000,  /* the trash may have shrunk */
-    KNOWN_MS = 1000, /* of a snapshot: a second try gets a new one */
+    ROOM_MS = 5000,     /* the trash may have shrunk */
+    RECOUNT_MS = 30000, /* the user may have deleted kept files */
+    KNOWN_MS = 1000,    /* of a snapshot: a second try gets a new one */
     /* Others see a download only once it runs, so a volunteer orders little. */
     VOLUNTEER_FILES = 32,
     VOLUNTEER_BYTES = 64 << 20,
@@ -92,8 +94,51 @@ static struct index_row *main_copy(struct index *x, const struct listing *l)
     return original != NULL ? original : index_main(x, l, INDEX_DOWNLOAD);
 }
 
+struct recount {
+    struct profiledb *db;
+    uint8_t copy[INDEX_HASH];
+    char path[];
+};
+
+static void recount_work(void *arg)
+{
+    const struct recount *n = arg;
+    struct map *list = map_new();
+
+    if (diskping_answers(n->path, DISKPING_BRIEF) &&
+        kept_load(n->db, n->copy, list) == 0) {
+        kept_recount(n->db, n->copy, list, n->path);
+    }
+    map_free(list, free);
+}
+
+/* The stored size of a folder's kept files, which may then be refreshed. */
+static uint64_t count_kept(struct follow_rule *r, const struct index_row *row,
+                           bool refreshes)
+{
+    struct profiledb *db = profile_db(core_of(r)->profile);
+    const uint64_t bytes = kept_totals(db, row->copy).bytes;
+
+    if (bytes > 0 && refreshes && row->state != INDEX_INCOMPLETE) {
+        const size_t size = strlen(row->directory) + strlen(row->file_name) + 2;
+        struct recount *n = mem_alloc(sizeof *n + size);
+
+        n->db = db;
+        memcpy(n->copy, row->copy, INDEX_HASH);
+        (void)snprintf(n->path, size, "%s/%s", row->directory, row->file_name);
+        disk_submit(core_of(r)->port, &(struct disk_job){.work = recount_work,
+                                                         .done = free,
+                                                         .drop = free,
+                                                         .arg = n,
+                                                         .lane = r->all,
+                                                         .class = DISK_NORMAL});
+    }
+    return bytes;
+}
+
 uint64_t follow_run_count(struct follow_rule *r)
 {
+    const bool refreshes = r->max > 0 && r->recount_ms <= now_of(r);
     const struct index_row *row;
     size_t cursor = 0;
     uint64_t updates = 0;
@@ -101,6 +146,9 @@ uint64_t follow_run_count(struct follow_rule *r)
     r->used = r->trash =
         trash_size(profile_db(core_of(r)->profile), r->directory);
     r->is_counted = true;
+    if (refreshes) {
+        r->recount_ms = now_of(r) + RECOUNT_MS;
+    }
     while ((row = index_next(core_of(r)->index, r->group, &cursor)) != NULL) {
         if (!row->is_original && (!row->is_away || row->is_unmounted) &&
             mounts_is_below(row->directory, r->directory) &&
@@ -113,6 +161,7 @@ uint64_t follow_run_count(struct follow_rule *r)
                                       : row->chosen_size;
 
             r->used += size;
+            r->used += row->is_directory ? count_kept(r, row, refreshes) : 0;
             if (i != NULL && row->state == INDEX_INCOMPLETE &&
                 row->order == NULL) {
                 r->used += i->held_size; /* its row has gone to the update */
@@ -523,6 +572,20 @@ void follow_run_changes(struct follow_rule *r)
     expire_known(r);
 }
 
+/* Pass --keep on to a copy, also to one that `get` has made. */
+static void pass_keeping(const struct follow_rule *r,
+                         const struct index_row *row)
+{
+    struct profiledb *db = profile_db(core_of(r)->profile);
+    struct listing l;
+
+    indexrow_listing(row, &l);
+    if (row->is_directory && !row->is_original && row->order == NULL &&
+        !yields(r, &l) && kept_choice(db, row->copy) == KEEP_UNSET) {
+        kept_set_choice(db, row->copy, KEEP_ON);
+    }
+}
+
 void follow_run_on_row(void *follows, const struct index_row *row,
                        bool is_removed)
 {
@@ -541,6 +604,9 @@ void follow_run_on_row(void *follows, const struct index_row *row,
                 strcmp(r->directory, row->directory) != 0) {
                 mem_set_string(&r->directory, row->directory);
                 follow_rule_store(r);
+            }
+            if (r->keeps_deleted && !is_gone) {
+                pass_keeping(r, row);
             }
             r->is_counted &= !is_gone || row->order != NULL;
             if (i != NULL && i->state == FOLLOW_REMOVED && !is_gone) {
@@ -728,8 +794,12 @@ static void admission_work(void *arg)
 static bool take_room(struct follow_item *i, uint64_t cost)
 {
     const uint64_t more = cost > i->cost ? cost - i->cost : 0;
-    const bool fits = more <= room_for(i->rule, more);
+    bool fits;
 
+    if (i->is_update && i->rule->keeps_deleted) {
+        i->rule->is_counted = false; /* count_kept() may know more now */
+    }
+    fits = more <= room_for(i->rule, more);
     i->cost = cost;
     i->rule->used += fits ? more : 0;
     return fits;

@@ -22,6 +22,7 @@
 #include "engine/sync/follow/follow_refill.h"
 #include "engine/sync/follow/follow_run.h"
 #include "engine/sync/order/order_control.h"
+#include "engine/sync/order/orders.h"
 #include "engine/sync/order/original.h"
 #include "engine/sync/past/continuation.h"
 #include "engine/sync/place/places.h"
@@ -119,6 +120,7 @@ static void add_row(struct rows *rows, struct follow_rule *r)
         .copies = r->goal,
         .pending = count_pending(r),
         .takes_hidden = r->takes_hidden,
+        .keeps_deleted = r->keeps_deleted,
         .is_adoptable = is_adoptable(r)};
 }
 
@@ -561,6 +563,27 @@ static bool is_place_of(const char *path, const struct index_row *row)
     return is;
 }
 
+/* Without --keep or --no-keep, a rule does as the one that it replaces. */
+static void choose_keeping(struct follow_rule *r, enum keep_choice choice,
+                           const struct follow_rule *model)
+{
+    struct core *c = r->all->core;
+    const struct index_row *row;
+    size_t cursor = 0;
+
+    if (choice == KEEP_UNSET) {
+        r->keeps_deleted = model != NULL && model->keeps_deleted;
+        return;
+    }
+    r->keeps_deleted = choice == KEEP_ON;
+    while ((row = index_next(c->index, r->group, &cursor)) != NULL) {
+        if (row->is_directory && (!row->is_original || choice == KEEP_OFF) &&
+            follow_rule_covers(r, row->group_id, row->by, row->name)) {
+            kept_set_choice(profile_db(c->profile), row->copy, choice);
+        }
+    }
+}
+
 static void begin_rule(const struct pending_follow *p, const struct group *g,
                        const struct catalog *k, const struct catalog_file *f)
 {
@@ -572,8 +595,9 @@ static void begin_rule(const struct pending_follow *p, const struct group *g,
     const struct index_row *own =
         f != NULL ? original_of(c, (struct listing[]){catalog_listing(f)})
                   : NULL;
-    char *directory =
-        choose_directory(p, before != NULL ? before : find(c, g, NULL, NULL));
+    const struct follow_rule *model =
+        before != NULL ? before : find(c, g, NULL, NULL);
+    char *directory = choose_directory(p, model);
     struct follow_rule *r =
         follow_rule_new(follows_of(c), group_key(g), group_name(g), by, name);
 
@@ -589,6 +613,7 @@ static void begin_rule(const struct pending_follow *p, const struct group *g,
                     "neither updates nor copies it"),
                   own->directory, own->file_name);
     }
+    choose_keeping(r, orders_keep_choice(command), model);
     r->max = (uint64_t)command->bytes;
     r->goal =
         command->number < UINT16_MAX ? (uint32_t)command->number : UINT16_MAX;
@@ -655,6 +680,9 @@ static void on_continued(struct pending_follow *p, const struct listing *orphan)
         command->bytes =
             command->bytes != 0 ? command->bytes : (int64_t)old->max;
         command->options |= old->takes_hidden ? COMMAND_OPTION_HIDDEN : 0;
+        if (old->keeps_deleted && orders_keep_choice(command) == KEEP_UNSET) {
+            command->options |= COMMAND_OPTION_KEEP;
+        }
     }
     if (own != NULL && (command->options & COMMAND_OPTION_ONCE) == 0) {
         follow_rule_delete(own);
@@ -684,6 +712,10 @@ static void on_first_list(void *arg, int code, const char *text,
     } else if (command->name != NULL &&
                (f = catalog_choose(k, command->name, &e)) == NULL) {
         core_reply(c, command->request, e.code, e.text);
+    } else if (f != NULL && command_has(command, COMMAND_OPTION_KEEP) &&
+               original_of(c, (struct listing[]){catalog_listing(f)}) != NULL) {
+        core_reply(c, command->request, P2P_EINVAL,
+                   _("--keep is for downloads, and this is an original"));
     } else if (f != NULL && (command->options & COMMAND_OPTION_CONTINUE) != 0) {
         follow_continue(p, follows_of(c),
                         (struct listing[]){catalog_listing(f)}, on_continued);
@@ -718,7 +750,8 @@ void follows_follow(struct core *c, const struct command *command)
                command->name == NULL) {
         core_reply(c, command->request, P2P_EUSAGE,
                    _("name a group and a file"));
-    } else if (!core_refuse_without_tracker(c, command->request)) {
+    } else if (!core_refuse_without_tracker(c, command->request) &&
+               !orders_refuse_keep(c, command)) {
         p = task_new(c, command, &follow_task);
         p->usual = mem_strdup(core_download_dir(c, command->request));
         if (command->path != NULL) {

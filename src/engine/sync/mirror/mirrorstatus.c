@@ -42,8 +42,8 @@ static void count_left_out(struct left_out_count *n, const void *path,
                            size_t length, enum leftout_cause cause)
 {
     if (cause == LEFTOUT_IGNORED || cause == LEFTOUT_TAKEN ||
-        cause == LEFTOUT_LITTER || cause == LEFTOUT_DOWNLOAD ||
-        cause == LEFTOUT_VANISHED) {
+        cause == LEFTOUT_KEPT || cause == LEFTOUT_LITTER ||
+        cause == LEFTOUT_DOWNLOAD || cause == LEFTOUT_VANISHED) {
         return;
     }
     /* Writing that file is what the note about hidden names advises. */

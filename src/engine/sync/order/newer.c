@@ -13,6 +13,7 @@
 #include "engine/local/disk/disk.h"
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
+#include "engine/local/store/choice.h"
 #include "engine/local/store/item.h"
 #include "engine/local/update/diff.h"
 #include "engine/sync/order/inquiry.h"
@@ -39,6 +40,7 @@ struct estimate {
     uint8_t held[INDEX_HASH];
     char newest[CARD_HASH_SIZE];
     uint64_t bytes;
+    uint32_t removed;                 /* of the selected files */
     char computer[TEXT_NAME_MAX + 1]; /* that made it, or "" */
     bool is_queued;
 };
@@ -108,6 +110,10 @@ static void compare(void *arg)
             n->job.bytes += m->files[i].size;
         }
     }
+    for (size_t i = 0; i < old->manifest->file_count; i++) {
+        n->job.removed +=
+            d->old_files[i].kind == DIFF_REMOVED && choice_has(old->chosen, i);
+    }
     diff_free(d);
     item_record_free(old);
 }
@@ -125,6 +131,7 @@ static void end_job(struct newer *n, int code)
         free(map_remove(n->by_held, e->held, INDEX_HASH));
     } else if (e != NULL && !e->is_queued) {
         e->bytes = n->job.bytes;
+        e->removed = n->job.removed;
         (void)snprintf(e->computer, sizeof e->computer, "%s",
                        n->manifest != NULL && n->manifest->computer != NULL
                            ? n->manifest->computer
@@ -281,7 +288,7 @@ void newer_note(struct newer *n, const struct catalog_file *f,
     }
     if (strcmp(e->newest, f->hash) != 0) {
         memcpy(e->newest, f->hash, sizeof e->newest);
-        e->bytes = 0;
+        e->bytes = e->removed = 0;
         e->computer[0] = '\0';
         if (!e->is_queued) {
             STAILQ_INSERT_TAIL(&n->queue, e, link);
@@ -294,6 +301,7 @@ void newer_note(struct newer *n, const struct catalog_file *f,
     if (row != NULL) {
         row->has_update = true;
         row->update_bytes = e->bytes;
+        row->update_removes = row->keeps_deleted ? 0 : e->removed;
     }
     if (row != NULL && original != NULL && !row->is_followed) {
         mem_set_string(&row->cause, "newer_version");

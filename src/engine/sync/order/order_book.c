@@ -37,7 +37,9 @@ enum {
     STORED_NO_DISK = 4,
     STORED_ADOPTS = 8,
     STORED_ORIGINAL = 16,
-    STORED_HIDDEN = 32
+    STORED_HIDDEN = 32,
+    STORED_KEEP = 256,
+    STORED_NO_KEEP = 512
 };
 
 struct orders *order_book_of(const struct core *c)
@@ -284,6 +286,8 @@ static void store(const struct order *o, const struct index_row *row)
 {
     unsigned flags = (o->is_usual ? STORED_USUAL : 0) |
                      (o->adopts ? STORED_ADOPTS : 0) |
+                     (o->keep == KEEP_ON ? STORED_KEEP : 0) |
+                     (o->keep == KEEP_OFF ? STORED_NO_KEEP : 0) |
                      (o->updates_original ? STORED_ORIGINAL : 0) |
                      (o->takes_hidden ? STORED_HIDDEN : 0) |
                      (o->file_name != NULL ? STORED_FILE_NAME : 0) |
@@ -383,6 +387,7 @@ static void inherit(struct order *o, const struct order *twin)
     free(o->only);
     o->only = only;
     o->is_sequential |= twin->is_sequential;
+    o->keep = o->keep != KEEP_UNSET ? o->keep : twin->keep;
     o->rank = twin->rank;
     order_book_inherit_place(o);
 }
@@ -536,6 +541,9 @@ static void restore(struct orders *all, struct stored_order *s)
     o->rank = row->rank;
     o->is_usual = (s->flags & STORED_USUAL) != 0;
     o->updates_original = (s->flags & STORED_ORIGINAL) != 0;
+    if ((s->flags & (STORED_KEEP | STORED_NO_KEEP)) != 0) {
+        o->keep = (s->flags & STORED_KEEP) != 0 ? KEEP_ON : KEEP_OFF;
+    }
     o->adopts = (s->flags & STORED_ADOPTS) != 0;
     o->takes_hidden = (s->flags & STORED_HIDDEN) != 0 || !o->is_usual;
     o->is_pinned = row->wish == INDEX_THIS_VERSION;

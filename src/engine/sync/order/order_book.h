@@ -9,6 +9,7 @@
 
 #include "engine/core/state/core.h"
 #include "engine/local/index/indexrow.h"
+#include "engine/local/index/kept.h"
 #include "engine/local/store/itemrecord.h"
 #include "engine/local/store/place.h"
 #include "engine/peers/policy/itemwindow.h"
@@ -98,6 +99,7 @@ struct order {
     char *anew_directory;
     uint32_t rank;
     uint32_t turn; /* 1 + the place in the queue that was asked for; or 0 */
+    enum keep_choice keep;
     enum order_cause cause;
     char *detail;     /* of the cause, or NULL */
     uint64_t request; /* a command that waits, or 0 */

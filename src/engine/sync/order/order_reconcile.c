@@ -13,6 +13,8 @@
 #include "engine/local/index/index.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/choice.h"
+#include "engine/local/store/item.h"
+#include "engine/local/store/item_base.h"
 #include "engine/local/store/place.h"
 #include "engine/sync/order/inquiry.h"
 #include "engine/sync/order/order_attempt.h"
@@ -263,6 +265,19 @@ static bool is_place_locked(const struct order *o,
                                scope);
 }
 
+/* Store --keep or --no-keep for a new copy. Without either, a forgotten copy
+ * goes on as before, and the choice of a removed one ends. */
+static void choose_keeping(const struct order *o, struct item_record *r)
+{
+    struct profiledb *db = profile_db(o->all->core->profile);
+
+    item_set_key(r);
+    if (o->keep != KEEP_UNSET ||
+        item_base_load(db, r->copy, NULL) == P2P_ENOENT) {
+        kept_set_choice(db, r->copy, o->keep);
+    }
+}
+
 static void adopt(struct order *o, const struct index_row *older)
 {
     struct order_attempt *a = o->attempt;
@@ -310,6 +325,9 @@ static void adopt(struct order *o, const struct index_row *older)
     r->is_ordered = o->is_stored && o->request == 0;
     r->manifest = a->manifest;
     a->manifest = NULL;
+    if (older == NULL && r->manifest->is_directory) {
+        choose_keeping(o, r);
+    }
     a->is_new = true;
     a->is_update = older != NULL;
     order_attempt_hand_over(o);
@@ -694,6 +712,21 @@ static void miss_disk(struct order *o, const struct index_row *further)
     }
 }
 
+/* The same as choose_keeping() for a copy that exists. False if refused. */
+static bool change_keeping(struct order *o, const struct index_row *row)
+{
+    if (o->keep == KEEP_ON && row->is_original) {
+        order_attempt_fail(
+            o, P2P_EINVAL,
+            _("--keep is for downloads, and this is an original"));
+        return false;
+    }
+    if (o->keep != KEEP_UNSET) {
+        kept_set_choice(profile_db(o->all->core->profile), row->copy, o->keep);
+    }
+    return true;
+}
+
 static void decide(struct order *o, struct index_row *row,
                    enum place_state place, const struct group *ready)
 {
@@ -749,6 +782,10 @@ static void decide(struct order *o, struct index_row *row,
     verdict = order_decide(&facts);
     log_trace("decide", "request for %s: %s", o->name, verdicts[verdict]);
     assert(row != NULL || verdict == ORDER_DOWNLOAD || verdict == ORDER_REFUSE);
+    if ((verdict == ORDER_UPDATE || verdict == ORDER_LEAVE) &&
+        !change_keeping(o, row)) {
+        return;
+    }
     switch (verdict) {
     case ORDER_DOWNLOAD:
         if (row != NULL) {

@@ -6,6 +6,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "engine/local/index/kept.h"
+
 struct err;
 struct index_row;
 struct listing;
@@ -18,7 +20,8 @@ struct order_wish {
     const char *directory;
     const char *file_name; /* NULL: its own */
     const char *only;      /* paths in a folder, one a line; NULL: all */
-    bool is_usual;         /* nobody asked for this place */
+    enum keep_choice keep;
+    bool is_usual;     /* nobody asked for this place */
     bool is_of_script; /* with is_usual: an item that was shared anew goes here
                         */
     bool is_sequential;

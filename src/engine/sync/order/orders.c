@@ -10,6 +10,7 @@
 #include "engine/group/catalog/catalog.h"
 #include "engine/group/history/group.h"
 #include "engine/local/index/index.h"
+#include "engine/local/profile/profile.h"
 #include "engine/sync/order/newer.h"
 #include "engine/sync/order/order_attempt.h"
 #include "engine/sync/order/order_control.h"
@@ -20,6 +21,7 @@
 #include "engine/sync/place/places.h"
 #include "engine/sync/transfer/transfer.h"
 #include "engine/sync/transfer/transfer_pool.h"
+#include "msgq/command.h"
 #include "net/loop.h"
 #include "util/intl.h"
 #include "util/map.h"
@@ -27,6 +29,30 @@
 #include "util/text.h"
 
 /* ---- Placing ------------------------------------------------------------ */
+
+enum keep_choice orders_keep_choice(const struct command *command)
+{
+    if (command_has(command, COMMAND_OPTION_KEEP)) {
+        return KEEP_ON;
+    }
+    return command_has(command, COMMAND_OPTION_NO_KEEP) ? KEEP_OFF : KEEP_UNSET;
+}
+
+bool orders_refuse_keep(struct core *c, const struct command *command)
+{
+    struct err e = {0};
+
+    if (!command_has(command, COMMAND_OPTION_KEEP)) {
+        return false;
+    }
+    if (command_has(command, COMMAND_OPTION_NO_KEEP)) {
+        (void)err_set(&e, P2P_EUSAGE, _("give either --keep or --no-keep"));
+    } else if (profile_raise_format(c->profile, &e) == 0) {
+        return false;
+    }
+    core_reply(c, command->request, e.code, e.text);
+    return true;
+}
 
 static struct order *order_of(struct core *c, const struct order_wish *w)
 {
@@ -41,6 +67,7 @@ static struct order *order_of(struct core *c, const struct order_wish *w)
     o->is_sequential = w->is_sequential;
     o->is_interactive = w->is_interactive;
     o->adopts = w->adopts;
+    o->keep = w->keep;
     o->takes_hidden = w->takes_hidden || (!w->is_usual && !w->is_followed);
     o->updates_original = w->updates_original;
     o->is_followed = w->is_followed;
@@ -237,6 +264,12 @@ static void note_file(struct core *c, const char *group,
     }
     if (row == NULL) {
         places_note_listing(c, f->name);
+    } else if (f->is_directory) {
+        const struct listing l = catalog_listing(f);
+        const struct index_row *held = index_main(c->index, &l, INDEX_ANY_KIND);
+
+        row->keeps_deleted = held != NULL && kept_choice(profile_db(c->profile),
+                                                         held->copy) == KEEP_ON;
     }
     newer_note(order_book_of(c)->newer, f, row);
 }

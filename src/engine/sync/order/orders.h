@@ -12,6 +12,7 @@
 #include "engine/sync/order/order_wish.h"
 
 struct catalog_file;
+struct command;
 struct core;
 struct err;
 struct listing;
@@ -56,5 +57,10 @@ void orders_retry(struct core *c);
 void orders_unpublished(struct core *c, const uint8_t hash[32]);
 void orders_group_lost(struct core *c, const char *group);
 void orders_user_changed(struct core *c);
+
+/* The option --keep or --no-keep of `get` or `follow`. orders_refuse_keep()
+ * prepares the profile for it; true means that it has replied with an error. */
+enum keep_choice orders_keep_choice(const struct command *command);
+bool orders_refuse_keep(struct core *c, const struct command *command);
 
 #endif /* P2P_ENGINE_ORDERS_H */

@@ -16,6 +16,7 @@
 #include "engine/local/disk/treewalk.h"
 #include "engine/local/index/additions_name.h"
 #include "engine/local/index/index.h"
+#include "engine/local/index/kept.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/store/choice.h"
 #include "engine/local/store/item.h"
@@ -51,6 +52,7 @@ struct replaced {
     int64_t began_ms;
     struct map *names;    /* a set: of the item's files, without directories */
     struct map *contents; /* a set: of their sizes, and their struct start */
+    struct map *kept;     /* the list of kept.h */
     uint32_t piece_length;
     uint32_t unknown, new_files, next_read;
     bool result;
@@ -132,6 +134,7 @@ static int on_file(void *arg, const struct treewalk_entry *x)
     struct replaced *r = arg;
 
     if (map_get_text(r->names, x->name) == NULL &&
+        map_get_text(r->kept, x->path) == NULL &&
         r->new_files++ == r->next_read) {
         const uint32_t stands_for = r->next_read / READ_ALL + 1;
 
@@ -218,7 +221,10 @@ static void look(void *arg)
         for (size_t i = 0; i < item->manifest->file_count; i++) {
             add_content(r, &item->manifest->files[i]);
         }
+        r->kept = map_new();
+        (void)kept_load(r->db, r->row.copy, r->kept);
         (void)treewalk_run(&w, top);
+        map_free(r->kept, free);
         r->result = r->unknown > gone.lost / 2;
     } else {
         fd_close(top);

@@ -12,6 +12,7 @@
 #include "engine/local/disk/exclusion.h"
 #include "engine/local/disk/mark.h"
 #include "engine/local/index/index.h"
+#include "engine/local/index/kept.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/profile/profile.h"
 #include "engine/local/scan/carry.h"
@@ -67,6 +68,7 @@ struct selector {
     struct carry *copy, *shared; /* the latter may be NULL */
     struct map *sizes, *roots;   /* sets, of the folder's files */
     struct map *placed;          /* a set: paths of an abandoned update */
+    struct map *kept;            /* the list of kept.h */
     struct tree tree;
 };
 
@@ -143,6 +145,7 @@ static void select_file(const struct selector *x, const struct tree_file *f)
 
     if (carry_has(x->copy, f->path) ||
         map_get_text(x->placed, f->path) != NULL ||
+        map_get_text(x->kept, f->path) != NULL ||
         carry_guess_renamed(x->copy, &f->stamp) > 0 ||
         (!is_shared && strstr(f->path, " (" PLAN_KEPT_WORD " ") != NULL &&
          !provenance_is_own(x->scan->db, &f->stamp)) ||
@@ -230,10 +233,11 @@ int additions_scan(struct additions_scan *s, struct err *e)
                                        : NULL,
                          .sizes = map_new(),
                          .roots = map_new(),
+                         .kept = map_new(),
                          .placed = map_new()};
     int rv;
 
-    if (x.copy == NULL) {
+    if (x.copy == NULL || kept_load(s->db, s->copy.copy, x.kept) < 0) {
         rv = err_set(e, P2P_EIO, _("cannot read %s"), "profile.db");
     } else {
         rv = fill_sets(&x, e);
@@ -242,6 +246,7 @@ int additions_scan(struct additions_scan *s, struct err *e)
     map_free(x.sizes, NULL);
     map_free(x.roots, NULL);
     map_free(x.placed, NULL);
+    map_free(x.kept, free);
     carry_free(x.copy);
     carry_free(x.shared);
     return rv;

@@ -74,6 +74,7 @@ static void complete(struct transfer *t)
     mem_set_string(&t->record->staging, NULL);
     transfer_receipt_finish(t);
     transfer_choice_finish(t);
+    transfer_receipt_tell_removed(t);
     bitfield_free(t->record->good);
     t->record->good =
         t->is_damaged ? choice_copy(content_verified(t->content)) : NULL;

@@ -10,6 +10,7 @@
 #include "engine/core/diary/updatenews.h"
 #include "engine/core/state/core.h"
 #include "engine/local/index/index.h"
+#include "engine/local/index/kept.h"
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
 #include "engine/local/profile/profile.h"
@@ -17,6 +18,7 @@
 #include "engine/local/store/item.h"
 #include "engine/local/store/storage.h"
 #include "engine/local/update/storage_update.h"
+#include "engine/local/update/trash.h"
 #include "engine/sync/transfer/filelist.h"
 #include "engine/sync/transfer/transfer_row.h"
 #include "engine/sync/transfer/transfer_stage.h"
@@ -28,6 +30,8 @@
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/spelling.h"
+#include "util/units.h"
 
 void transfer_receipt_open(struct transfer *t)
 {
@@ -107,6 +111,36 @@ static void tell_changes(const struct transfer *t)
         updatenews_tell(t->core, &n);
         free(label);
     }
+}
+
+void transfer_receipt_tell_removed(const struct transfer *t)
+{
+    const struct item_record *r = t->record;
+    const unsigned count = storage_update_removed(content_storage(t->content));
+    const char *advice = "";
+    char date[UNITS_TEXT], *name, *fate;
+
+    if (count == 0) {
+        return;
+    }
+    if (!r->is_original &&
+        kept_choice(profile_db(t->core->profile), r->copy) != KEEP_ON) {
+        advice = _(" With --keep, files stay when their author deletes them.");
+    }
+    name = spelling_shown(r->name);
+    fate = trash_keeps_nothing()
+               ? mem_strdup(_("The trash is turned off."))
+               : mem_printf(
+                     ngettext("'restore' gets it from the trash until %s.",
+                              "'restore' gets them from the trash until %s.",
+                              count),
+                     units_date(trash_next_expiry(), date));
+    core_notice(t->core, NOTICE_WARNING, r->group, r->name,
+                ngettext("The update removed %u file from %s. %s%s",
+                         "The update removed %u files from %s. %s%s", count),
+                count, name, fate, advice);
+    free(fate);
+    free(name);
 }
 
 void transfer_receipt_finish(struct transfer *t)

@@ -20,6 +20,9 @@ void transfer_receipt_open(struct transfer *t);
 void transfer_receipt_save(struct transfer *t); /* if it has changed */
 void transfer_receipt_finish(struct transfer *t);
 
+/* Tell the user if the finished update has moved files to the trash. */
+void transfer_receipt_tell_removed(const struct transfer *t);
+
 /* Keep what the sharing of a folder found; it is copied. */
 void transfer_receipt_set_report(struct transfer *t,
                                  const struct receipt_report *report);

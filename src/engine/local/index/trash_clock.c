@@ -3,12 +3,13 @@
  * wall clock, and the last run's wall clock plus the uptime of this run. */
 #include "config.h"
 
+#include "engine/local/index/trash_clock.h"
+
 #include <stdatomic.h>
 #include <stdlib.h>
 
 #include "engine/local/index/pack.h"
 #include "engine/local/index/profiledb.h"
-#include "engine/local/update/trash_internal.h"
 #include "util/buf.h"
 #include "util/clock.h"
 

@@ -1,0 +1,236 @@
+/* SPDX-License-Identifier: MIT */
+/* The three records of a copy are separate rows, because different threads
+ * write them. */
+#include "config.h"
+
+#include "engine/local/index/kept.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "crypto/sha256.h"
+#include "engine/local/disk/beneath.h"
+#include "engine/local/disk/mark.h"
+#include "engine/local/index/indexrow.h"
+#include "engine/local/index/pack.h"
+#include "engine/local/index/profiledb.h"
+#include "util/buf.h"
+#include "util/err.h"
+#include "util/fd.h"
+#include "util/intl.h"
+#include "util/map.h"
+#include "util/mem.h"
+
+enum record { CHOICE = 'i', TOTALS = 'j', LIST = 'k' };
+enum { KEY = 1 + INDEX_HASH, PLACE = INDEX_HASH - MARK_ITEM };
+
+/* The caller frees `*value`, which `u` reads. It is empty after an error. */
+static int get(struct profiledb *db, const uint8_t *copy, enum record record,
+               uint8_t **value, struct unpack *u)
+{
+    uint8_t key[KEY] = {(uint8_t)record};
+    size_t size = 0;
+    int rv;
+
+    memcpy(key + 1, copy, INDEX_HASH);
+    *value = NULL;
+    rv = profiledb_get(db, PROFILEDB_COPIES, key, KEY, value, &size);
+    *u = (struct unpack){*value, rv == 0 ? size : 0, false};
+    return rv;
+}
+
+/* An empty value deletes the row. An unchanged one is not written. */
+static void put(struct profiledb *db, const uint8_t *copy, enum record record,
+                const uint8_t *value, size_t size)
+{
+    uint8_t key[KEY] = {(uint8_t)record}, *old;
+    struct unpack u;
+    const int rv = get(db, copy, record, &old, &u);
+
+    memcpy(key + 1, copy, INDEX_HASH);
+    if (size == 0 && rv != P2P_ENOENT) {
+        profiledb_delete(db, PROFILEDB_COPIES, key, KEY);
+    } else if (size > 0 && (size != u.left || memcmp(old, value, size) != 0)) {
+        profiledb_put(db, PROFILEDB_COPIES, key, KEY, value, size);
+    }
+    free(old);
+}
+
+enum keep_choice kept_choice(struct profiledb *db, const uint8_t *copy)
+{
+    enum keep_choice choice = KEEP_UNSET;
+    struct unpack u;
+    uint8_t *value;
+
+    if (get(db, copy, CHOICE, &value, &u) != P2P_ENOENT) {
+        choice = unpack_number(&u) == KEEP_OFF ? KEEP_OFF : KEEP_ON;
+    }
+    free(value);
+    return choice;
+}
+
+void kept_set_choice(struct profiledb *db, const uint8_t *copy,
+                     enum keep_choice choice)
+{
+    put(db, copy, CHOICE, &(uint8_t){(uint8_t)choice}, choice != KEEP_UNSET);
+}
+
+void kept_add(struct map *list, const char *path, const uint8_t *root)
+{
+    struct kept_file *f = mem_alloc(sizeof *f + strlen(path) + 1);
+
+    memcpy(f->root, root, KEPT_ROOT);
+    memcpy(f->path, path, strlen(path) + 1);
+    free(map_put_text(list, f->path, f));
+}
+
+int kept_load(struct profiledb *db, const uint8_t *copy, struct map *list)
+{
+    struct unpack u;
+    uint8_t *value;
+    const int rv = get(db, copy, LIST, &value, &u);
+    const char *path;
+
+    while ((path = unpack_text(&u)) != NULL) {
+        size_t size;
+        const uint8_t *root = unpack_bytes(&u, &size);
+
+        if (size == KEPT_ROOT) {
+            kept_add(list, path, root);
+        }
+    }
+    if (rv == P2P_EVERIFY) {
+        profiledb_report(db, _("a list of kept files was damaged; the files "
+                               "stay, and now count as your own"));
+        put(db, copy, LIST, NULL, 0);
+    }
+    free(value);
+    return rv == P2P_EIO ? rv : 0;
+}
+
+void kept_save(struct profiledb *db, const uint8_t *copy,
+               const struct map *list)
+{
+    const struct kept_file *f;
+    struct buf value;
+
+    buf_init(&value, PACK_MAX);
+    for (size_t at = 0; (f = map_next(list, &at, NULL, NULL)) != NULL;) {
+        pack_text(&value, f->path);
+        pack_bytes(&value, f->root, KEPT_ROOT);
+    }
+    put(db, copy, LIST, buf_head(&value), buf_length(&value));
+    buf_close(&value);
+}
+
+void kept_recount(struct profiledb *db, const uint8_t *copy, struct map *list,
+                  const char *path)
+{
+    const int dir = open(path, O_PATH | O_DIRECTORY | O_CLOEXEC);
+    const struct kept_file *f;
+    struct stat top, status;
+    uint64_t bytes = 0;
+    struct buf value;
+
+    if (dir < 0 || fstat(dir, &top) < 0) {
+        fd_close(dir);
+        return;
+    }
+    for (size_t at = 0; (f = map_next(list, &at, NULL, NULL)) != NULL;) {
+        const int rv = beneath_stat(dir, f->path, &status);
+
+        if (rv == 0 && S_ISREG(status.st_mode)) {
+            bytes += (uint64_t)status.st_size;
+        } else if (rv == 0 || errno == ENOENT || errno == ENOTDIR) {
+            free(map_remove_text(list, f->path));
+        }
+    }
+    buf_init(&value, PACK_MAX);
+    pack_numbers(&value, (uint64_t[]){map_count(list), bytes, top.st_ino}, 3);
+    put(db, copy, TOTALS, buf_head(&value), buf_length(&value));
+    buf_close(&value);
+    fd_close(dir);
+}
+
+static struct kept_totals unpack_totals(struct unpack u)
+{
+    const uint64_t files = unpack_number(&u), bytes = unpack_number(&u);
+
+    return (struct kept_totals){files, bytes, unpack_number(&u)};
+}
+
+struct kept_totals kept_totals(struct profiledb *db, const uint8_t *copy)
+{
+    struct kept_totals totals;
+    struct unpack u;
+    uint8_t *value;
+
+    (void)get(db, copy, TOTALS, &value, &u);
+    totals = unpack_totals(u);
+    free(value);
+    return totals;
+}
+
+void kept_move(struct profiledb *db, const uint8_t *from, const uint8_t *to)
+{
+    for (enum record record = CHOICE; record <= LIST; record++) {
+        uint8_t *value, *own = NULL;
+        struct unpack u, unused;
+
+        if (get(db, from, record, &value, &u) == 0 &&
+            (record != CHOICE || get(db, to, record, &own, &unused) != 0)) {
+            put(db, to, record, value, u.left);
+        }
+        if (value != NULL) {
+            put(db, from, record, NULL, 0);
+        }
+        free(own);
+        free(value);
+    }
+}
+
+/* A copy is entered under the digest of its path, and under its inode. */
+static void index_copy(void *copies, const struct profiledb_row *row)
+{
+    const struct kept_totals t =
+        unpack_totals((struct unpack){row->value, row->size, false});
+    const uint8_t *copy = row->key + 1;
+
+    if (row->key_size == KEY) {
+        free(map_put(copies, copy + MARK_ITEM, PLACE,
+                     mem_dup(copy, INDEX_HASH)));
+        free(map_put(copies, &t.inode, sizeof t.inode,
+                     mem_dup(copy, INDEX_HASH)));
+    }
+}
+
+struct map *kept_index_copies(struct profiledb *db)
+{
+    struct map *copies = map_new();
+
+    (void)profiledb_each(db, PROFILEDB_COPIES, &(uint8_t){TOTALS}, 1,
+                         index_copy, copies);
+    return copies;
+}
+
+/* The mark rules out an inode that was reused, or is on another disk. */
+const uint8_t *kept_find_copy(const struct map *copies, int fd,
+                              const char *path)
+{
+    uint8_t digest[SHA256_SIZE];
+    const uint8_t *copy = NULL;
+    struct stat status;
+    struct mark mark;
+
+    if (fstat(fd, &status) == 0) {
+        copy = map_get(copies, &(uint64_t){status.st_ino}, sizeof(uint64_t));
+    }
+    if (copy != NULL && mark_read(fd, ".", &mark) &&
+        memcmp(mark.item, copy, MARK_ITEM) == 0) {
+        return copy;
+    }
+    sha256_digest(path, strlen(path), digest);
+    return map_get(copies, digest, PLACE);
+}

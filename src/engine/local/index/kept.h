@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: MIT */
+/* kept: what a copy stores for --keep, which is the user's choice and the files
+ * that stayed when their author deleted them. apply_keep.c maintains the
+ * list. `copy` is the key of struct index_row. Any thread may call, unless a
+ * function says "worker". */
+#ifndef P2P_ENGINE_KEPT_H
+#define P2P_ENGINE_KEPT_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+struct map;
+struct profiledb;
+
+/* The values are stored. */
+enum keep_choice { KEEP_UNSET, KEEP_OFF, KEEP_ON };
+
+enum { KEPT_ROOT = 32 /* bytes */ };
+
+struct kept_file {
+    uint8_t root[KEPT_ROOT];
+    char path[]; /* relative to the copy's folder */
+};
+
+struct kept_totals {
+    uint64_t files, bytes;
+    uint64_t inode; /* of the folder, to recognize it after a move */
+};
+
+/* An unreadable choice counts as KEEP_ON, which loses no file. */
+enum keep_choice kept_choice(struct profiledb *db, const uint8_t *copy);
+void kept_set_choice(struct profiledb *db, const uint8_t *copy,
+                     enum keep_choice choice);
+
+/* A list maps paths to struct kept_file; release it with map_free(list, free).
+ * Loading adds to it, and returns 0 or P2P_EIO. */
+int kept_load(struct profiledb *db, const uint8_t *copy, struct map *list);
+void kept_add(struct map *list, const char *path, const uint8_t *root);
+void kept_save(struct profiledb *db, const uint8_t *copy,
+               const struct map *list);
+
+/* Drop the entries that the folder at `path` lacks, and store the totals of the
+ * others. Does nothing while the folder is missing. Worker. */
+void kept_recount(struct profiledb *db, const uint8_t *copy, struct map *list,
+                  const char *path);
+struct kept_totals kept_totals(struct profiledb *db, const uint8_t *copy);
+
+/* Move the records to a copy's new key. A choice made for that key stays. */
+void kept_move(struct profiledb *db, const uint8_t *from, const uint8_t *to);
+
+/* For a scan, which knows no keys: an index of the copies with kept files.
+ * Release it with map_free(copies, free). */
+struct map *kept_index_copies(struct profiledb *db);
+
+/* The key of the copy that is the open directory `fd` at `path`, or NULL.
+ * Worker. */
+const uint8_t *kept_find_copy(const struct map *copies, int fd,
+                              const char *path);
+
+#endif /* P2P_ENGINE_KEPT_H */
