@@ -1,0 +1,170 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""A .p2pignore in a subfolder, with share.nested-ignore. Arguments name the parts to run."""
+import os
+import sys
+from contextlib import closing
+from http.client import HTTPConnection
+from pathlib import Path
+from urllib.parse import urlsplit
+
+from backloglib import run_parts
+from clientlib import DEADLINE, Client, Lab, check, run, wait_for
+from placelib import fill, listed
+from publishlib import contents, version, wait_listed
+from statuslib import entries, restart, shell
+from turnlib import computers
+
+TURN_ON = 'set share.nested-ignore on'
+NESTED = 'album/.p2pignore'
+PATTERNS = 'private/\n*.raw\n'
+PUBLIC = {'a.raw', 'album/a'}
+CIPHERTEXT = b'\xe1q\x93\x07Z\xfe'
+
+
+def make_folder(lab: Lab, name: str = 'top') -> Path:
+    top = Path(fill(lab.path(name), dict.fromkeys([*PUBLIC, 'album/private/x'], 9)))
+    (top / NESTED).write_text(PATTERNS)
+    return top
+
+
+def published(client: Client) -> set[str]:
+    return set(contents(client, 'top')) - {NESTED}
+
+
+def notes(client: Client) -> str:
+    return ' '.join(row['message'] for row in entries(client, 'unpublished', 'nested_ignore'))
+
+
+def turned_on(lab: Lab, anna: Client, bob: Client) -> None:
+    top = make_folder(lab)
+    share = 'p2ptui share %s club' % top
+    advice = shell(anna, share).stderr.partition('To apply it: ')[2].splitlines()[0]
+    check('album/private/x' in published(anna), 'the setting is off for scripts')
+    check(shell(anna, advice).returncode == 0, advice)
+    fill(str(top), {'album/private/new': 1, 'album/new.raw': 1})
+    for _ in range(2):
+        check('published: album/private/x.' in shell(anna, share).stderr, 'the match is listed')
+        check(published(anna) == PUBLIC | {'album/private/x'}, 'it stays, and gets no company')
+        restart(anna)
+    (top / NESTED).touch()
+    check('nested' not in shell(anna, share).stderr and published(anna) == PUBLIC,
+          'saving the patterns withdraws it')
+
+
+def automatic(lab: Lab, anna: Client, command: str) -> None:
+    def wait_files(*more: str) -> None:
+        wait_for(lambda: PUBLIC | set(more) == (
+            published(anna) if 'watch' in command
+            else {name.replace('--', '/') for name in listed(anna)}), '%s: %s' % (command, more))
+
+    top = make_folder(lab)
+    check('nested_ignore' in anna.ask(command % top)['warnings'], 'a warning while it is off')
+    anna.do(TURN_ON)
+    wait_for(lambda: 'album/private/x' in notes(anna), 'the list of matches')
+    fill(str(top), {'album/private/x': 3, 'album/private/new': 1, 'next': 1})
+    wait_files('album/private/x', 'next')
+    other = Path(fill(lab.path('other'), {'private': 1, 'b': 2}))
+    (other / '.p2pignore').write_text('private')
+    other.rename(top / 'other')
+    (top / NESTED).touch()
+    wait_files('next', 'other/b')
+    wait_for(lambda: not entries(anna, 'unpublished'), 'the notes to go')
+    (top / (NESTED + '.locked')).write_bytes(CIPHERTEXT)
+    (top / NESTED).unlink()
+    wait_for(lambda: NESTED + '.locked is not text' in anna.log(), 'publishing to stop')
+    wait_files('next', 'other/b')
+    Path(lab.path('restored')).write_text('new\n')
+    os.rename(lab.path('restored'), top / NESTED)
+    wait_files('album/private/x', 'next', 'other/b')
+
+
+def watched(lab: Lab, anna: Client, bob: Client) -> None:
+    automatic(lab, anna, 'upload_file %s club --watch')
+
+
+def served(lab: Lab, anna: Client, bob: Client) -> None:
+    automatic(lab, anna, 'serve %s club')
+
+
+def untidy(lab: Lab, anna: Client, bob: Client) -> None:
+    anna.do(TURN_ON)
+    top = make_folder(lab)
+    share = 'upload_file %s club' % top
+    (top / 'album/private/.p2pignore').write_bytes(CIPHERTEXT)  # excluded, so never read
+    for encoding in 'utf-8-sig', 'utf-16':
+        (top / NESTED).write_bytes('./private \r\n.p2pignore'.encode(encoding))
+        anna.do(share)
+        check(set(contents(anna, 'top')) == PUBLIC, encoding)
+    for data, code in (CIPHERTEXT, 'invalid'), (b'a\0\0b', 'invalid'), (b'a\n' * 40000, 'too_big'):
+        (top / NESTED).write_bytes(data)
+        check(NESTED in anna.refused(share, code), 'an unusable file is named')
+    (top / NESTED).unlink()
+    os.mkfifo(top / NESTED)
+    check(NESTED in anna.refused(share, 'invalid'), 'so is a pipe')
+    for number in range(17):
+        path = Path(lab.path('many', str(number), '.p2pignore'))
+        path.parent.mkdir(parents=True)
+        path.write_text('abcdefg\n' * 8192)
+    share = 'upload_file %s club' % lab.path('many')
+    check('1 MiB' in anna.refused(share, 'too_big'), 'the limit of their total size')
+    path.unlink()
+    check(anna.do(share)[0]['files'] == 16, 'exactly the limit')
+
+
+def reverted(lab: Lab, anna: Client, bob: Client) -> None:
+    anna.do(TURN_ON)
+    top = Path(fill(lab.path('top'), dict.fromkeys(PUBLIC, 9)))
+    versions = []
+    for patterns in None, '*.raw\n', PATTERNS:
+        if patterns:
+            (top / NESTED).write_text(patterns)
+        versions.append(anna.do('upload_file %s club' % top)[0]['hash'])
+        wait_for(lambda: listed(bob).get('top', {}).get('hash') == versions[-1], 'the version')
+        bob.do('download_file club top')
+    fill(str(top), {'album/private/x': 1})
+    for old in versions[:2]:
+        anna.do('revert club top %s --exact' % old)
+        check((top / NESTED).read_text() == PATTERNS and (top / 'album/private/x').exists()
+              and published(anna) == PUBLIC, 'the patterns and the private file stay')
+    (top / NESTED).write_bytes(CIPHERTEXT)
+    answer = anna.ask('revert club top ' + versions[1])
+    check('kept_private' in answer['warnings'] and published(anna) == PUBLIC
+          and (top / NESTED).read_text() == '*.raw\n', 'older patterns expose nothing')
+
+
+def updated(lab: Lab, anna: Client, bob: Client) -> None:
+    anna.do(TURN_ON)
+    desk, lap = computers(lab, anna, {'album/a': 'a'})
+    desk.write(**{NESTED: 'notes', 'album/notes': 'private'})
+    before = desk.read()
+    for path in 'album/notes', NESTED:
+        newest = lap.publish(**{path: 'other'})
+        wait_for(lambda newest=newest: version(anna, 'docs') == newest, 'the version')
+        check(path + ' of the new' in anna.refused('download_file club docs', 'invalid')
+              and desk.read() == before, path + ' conflicts')
+
+
+def files_of_others(lab: Lab, anna: Client, bob: Client) -> None:
+    anna.do(TURN_ON)
+    top = make_folder(lab)
+    anna.do('upload_file %s club' % top)
+    row, = bob.do('download_file club top')
+    fill(row['path'], {'album/his.jpg': 3, 'album/his.raw': 4})
+    bob.do('share_additions club top')
+    bob.do(TURN_ON)
+    fill(row['path'], {'album/later.raw': 5})
+    check(bob.do('share_additions club top')[0]['files'] == 2, 'no addition comes or goes')
+    wait_for(lambda: listed(anna).get('top (+bob)', {}).get('seeders'), 'the additions')
+    anna.ask('take_additions club top')
+    wait_listed(anna, 'top', 'album/his.jpg')
+    check(not (top / 'album/his.raw').exists(), 'an excluded file is not taken in')
+    url = urlsplit(anna.do('link club top/album --upload --local')['url'])
+    for name, status in ('a.raw', 400), ('a.jpg', 201):
+        with closing(HTTPConnection(url.netloc, timeout=DEADLINE)) as guest:
+            guest.request('PUT', url.path + name, b'new')
+            check(guest.getresponse().status == status, 'a guest sends ' + name)
+
+
+PARTS = turned_on, watched, served, untidy, reverted, updated, files_of_others
+run(lambda: run_parts(*(part for part in PARTS if part.__name__ in sys.argv or not sys.argv[1:])))

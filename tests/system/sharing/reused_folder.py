@@ -1,0 +1,66 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: MIT
+"""Remembered patterns belong to their item, not to a later one at the same path. Release 0.6
+stores them here, and also publishes a recycle bin."""
+import shutil
+from pathlib import Path
+
+from clientlib import Client, Lab, check, run
+from placelib import fill, listed
+from publishlib import contents
+from releaselib import RELEASE_0_6, release_build
+from statuslib import restart, shell
+
+
+def refill(top: Path, *names: str) -> Path:
+    shutil.rmtree(top, ignore_errors=True)
+    return Path(fill(str(top), dict.fromkeys(names, 9)))
+
+
+def share(anna: Client, top: Path, name: str) -> set[str]:
+    anna.do('upload_file %s club --as %s' % (top, name))
+    return set(contents(anna, name))
+
+
+def unrelated(anna: Client, top: Path) -> None:
+    for month in 'may', 'june':
+        check(share(anna, refill(top, month + '.pdf'), 'invoices') == {month + '.pdf'},
+              'another item has all its files')
+        check(share(anna, refill(top, month + '.tex', 'draft.pdf'), 'paper') == {month + '.tex'},
+              'the first item keeps its patterns')
+
+
+def copied(anna: Client, bob: Client, top: Path, name: str) -> None:
+    done = shell(anna, 'p2ptui -q share %s club --as %s' % (top, name))
+    check(done.returncode == 0 and 'its own .p2pignore' in done.stderr, 'a warning despite -q')
+    check('draft.pdf' not in share(anna, top, name), 'a copy inherits the patterns')
+    check('its own .p2pignore' in anna.refused('wait club ' + name, 'invalid'), 'wait fails')
+    (top / '.p2pignore').touch()
+    check('draft.pdf' in share(anna, top, name), 'the advice works')
+    bob.do('download_file club ' + name)
+    anna.do('wait club ' + name)
+
+
+def main() -> None:
+    with Lab() as lab:
+        anna = lab.member('anna', 'club', build=release_build(RELEASE_0_6))
+        bob = lab.member('bob', 'club', anna)
+        top = refill(Path(lab.path('out')), 'a.tex', 'draft.pdf')
+        (top / '.p2pignore').write_text('*.pdf\n')
+        share(anna, top, 'paper')
+        stick = refill(Path(lab.path('stick')), 'a', '$RECYCLE.BIN/b', '.Trashes/c')
+        share(anna, stick, 'old')
+        anna.do('serve %s club' % stick)
+        anna.build = None
+        restart(anna)
+
+        anna.do('serve %s club' % stick)
+        check(len(share(anna, stick, 'old')) == 3 and '$RECYCLE.BIN--b' in listed(anna),
+              'published junk stays published')
+        check(share(anna, stick, 'new') == {'a'}, 'a new item has no recycle bins')
+        unrelated(anna, top)
+        copied(anna, bob, Path(shutil.copytree(top, lab.path('copy'))), 'elsewhere')
+        copied(anna, bob, top, 'here')
+
+
+run(main)
