@@ -10,6 +10,7 @@
 #include "msgq/command.h"
 #include "msgq/event.h"
 #include "tui/form/form.h"
+#include "tui/form/form_offer.h"
 #include "tui/setting/pathname.h"
 #include "tui/terminal/key.h"
 #include "tui/ui/newcomer.h"
@@ -358,7 +359,11 @@ static void on_shared(struct ui *ui, struct ui_request *r, struct event *e)
     if (p == NULL) {
         ui->answered(ui, r, e);
     } else if (e->code != 0) {
-        page_complain(p, e);
+        page_set(p, "shared", "");
+        tell_news(p);
+        if (!form_offer(ui, r->again, e)) {
+            page_complain(p, e);
+        }
     } else {
         page_give(p, "shared", mem_printf(_("%s is shared. "), r->name));
         tell_news(p);
