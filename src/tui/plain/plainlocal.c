@@ -3,6 +3,7 @@
 
 #include "tui/plain/plainlocal.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "msgq/command.h"
@@ -13,6 +14,9 @@
 #include "tui/plain/plainhelp.h"
 #include "tui/plain/plainloop.h"
 #include "tui/plain/plainset.h"
+#include "tui/plain/prose.h"
+#include "tui/setting/options.h"
+#include "tui/setting/trash_days.h"
 #include "util/buf.h"
 #include "util/err.h"
 #include "util/intl.h"
@@ -52,14 +56,67 @@ static void do_version(struct plain *p, const struct lineparse *line)
     plainloop_print(p, line->action->command, plainset_version());
 }
 
+/* Returns false if the command has failed or was canceled. */
+static bool confirm_trash_days(struct plain *p, const struct lineparse *line)
+{
+    struct event *trash =
+        plainloop_call_aside(p, command_new(COMMAND_TRASH, 0));
+    struct err e = {0};
+    char *question;
+
+    if (trash->code != 0) {
+        plainloop_print(p, line->action->command, trash);
+        return false;
+    }
+    question = trash_days_question(&trash->rows, line->command->text);
+    if (question != NULL) {
+        char *prompt = prose_format(_("%s [y/N]: "), question);
+
+        if (askpass_consent(prompt, false, &e) < 0) {
+            plainloop_fail(p, line->action->command, e.code, e.text);
+        }
+        free(prompt);
+    }
+    free(question);
+    event_free(trash);
+    return e.code == 0;
+}
+
+static void say_saved(struct plain *p, enum setting_id id)
+{
+    const char *value = settings_value(&p->setup->options->settings, id);
+    const char *effect =
+        setting_at(id)->live
+            ? _("It applies now.")
+            : _("It applies after a restart: p2ptui quit; p2ptui --background");
+
+    if (id == SETTING_TRASH_DAYS && text_equal(value, "0")) {
+        effect = _("From now on the trash keeps nothing.");
+    }
+    plainwrite_text(&p->out, 1,
+                    prose_format(_("{Saved} %s = \"%s\". %s\n"),
+                                 setting_at(id)->key, value, effect));
+}
+
 static void do_set(struct plain *p, const struct lineparse *line)
 {
+    const struct command *c = line->command;
+    const bool confirms =
+        plainloop_is_interactive(p) && c->name != NULL &&
+        (c->text != NULL || line->action == action_find("setting.unset"));
     struct buf b;
 
+    if (confirms && setting_find(c->name) == SETTING_TRASH_DAYS &&
+        !confirm_trash_days(p, line)) {
+        return;
+    }
     buf_init(&b, PLAIN_OUTPUT_MAX);
     plainloop_print(p, line->action->command,
                     plainset_run(p->setup->options, p->link, line, &b));
     plainwrite_buf(&p->out, 1, &b);
+    if (confirms && p->status == 0 && plainwrite_is_prose(&p->out, 1)) {
+        say_saved(p, setting_find(c->name));
+    }
 }
 
 static void do_autostart(struct plain *p, const struct lineparse *line)

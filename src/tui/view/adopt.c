@@ -6,12 +6,15 @@
 #include <langinfo.h>
 #include <stdlib.h>
 
+#include "tui/form/confirm.h"
+#include "tui/setting/trash_days.h"
 #include "tui/ui/main_state.h"
 #include "tui/setting/launch.h"
 #include "tui/setting/setting_store.h"
 #include "tui/ui/setup.h"
 #include "tui/ui/ui.h"
 #include "tui/ui/wording.h"
+#include "tui/widget/dialog.h"
 #include "util/err.h"
 #include "util/intl.h"
 #include "util/log.h"
@@ -102,7 +105,7 @@ static int reload(struct ui *ui, struct err *e)
     return rv;
 }
 
-bool adopt_change(struct ui *ui, enum setting_id id, const char *text)
+static bool change(struct ui *ui, enum setting_id id, const char *text)
 {
     struct settings *s = ui->setup->settings;
     char sentence[WORDING_SENTENCE];
@@ -126,6 +129,47 @@ bool adopt_change(struct ui *ui, enum setting_id id, const char *text)
         say_saved(ui, id);
     }
     return true;
+}
+
+static bool on_confirmed(struct ui *ui, struct dialog *d, int button)
+{
+    if (button == CONFIRM_YES) {
+        (void)change(ui, SETTING_TRASH_DAYS, confirm_command(d, 0)->text);
+    }
+    return true;
+}
+
+/* The request's `name` holds the new value. */
+static void on_trash(struct ui *ui, struct ui_request *r, struct event *e)
+{
+    char *question =
+        e->code == 0 ? trash_days_question(&e->rows, r->name) : NULL;
+
+    if (e->code != 0) {
+        ui_notice(ui, NOTICE_ERROR, "%s", ui_reply_text(e));
+    } else if (question == NULL) {
+        (void)change(ui, SETTING_TRASH_DAYS, r->name);
+    } else {
+        struct command *c = command_new(COMMAND_SETTING, 0);
+        struct dialog *d = confirm_new(mem_strdup(_("Trash")), &c, 1);
+
+        c->text = mem_strdup(r->name);
+        d->on_button = on_confirmed;
+        dialog_add_text(d, question);
+        confirm_open(ui, d, _("Delete"), _("Cancel"));
+    }
+    free(question);
+}
+
+bool adopt_change(struct ui *ui, enum setting_id id, const char *text)
+{
+    if (id == SETTING_TRASH_DAYS &&
+        (text == NULL || setting_check(id, text, &(struct err){0}) == 0)) {
+        ui_send(ui, command_new(COMMAND_TRASH, 0), on_trash)->name =
+            mem_strdup(text);
+        return true;
+    }
+    return change(ui, id, text);
 }
 
 void adopt_file(struct ui *ui)
