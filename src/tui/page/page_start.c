@@ -14,6 +14,7 @@
 #include "tui/setting/setting.h"
 #include "tui/terminal/key.h"
 #include "tui/ui/argument.h"
+#include "tui/ui/newcomer.h"
 #include "tui/ui/setup.h"
 #include "tui/ui/ui.h"
 #include "tui/widget/dialog.h"
@@ -148,9 +149,13 @@ static const struct page_line start_lines[] = {
         "page says what to do.~"),
      .when = "here router !may_use_dht"},
     {.kind = PAGE_TEXT,
-     N_("~Enter asks your router to let friends in. If it refuses, p2ptui "
-        "tries BitTorrent's public DHT.~"),
+     N_("~Enter asks your router to let friends in. They can always find you "
+        "via BitTorrent's public DHT, which sees your address.~"),
      .when = "here router may_use_dht"},
+    {.kind = PAGE_TEXT,
+     N_("~Friends can always find you via BitTorrent's public DHT, which sees "
+        "your address.~"),
+     .when = "here !router may_use_dht"},
     {.kind = PAGE_SAYS, N_("Nothing is sent before you press Enter.")},
     {.kind = PAGE_KEYS,
      N_("Enter Start and invite  Tab Next, complete  Esc Back")},
@@ -237,7 +242,10 @@ static void start(struct page *p)
     }
     note_place(p);
     if (page_has(p, "here")) {
-        page_send(p, command_new(COMMAND_HOST_START, 0), on_hosting, NULL);
+        struct command *c = command_new(COMMAND_HOST_START, 0);
+
+        c->options = page_has(p, "may_use_dht") ? COMMAND_OPTION_DHT_ALWAYS : 0;
+        page_send(p, c, on_hosting, NULL);
     } else if (is_at_tracker(p)) {
         found(p);
     }
@@ -251,9 +259,7 @@ void page_start(struct ui *ui)
 
     page_set_flag(p, "router",
                   settings_on(ui->setup->settings, SETTING_ROUTER));
-    page_set_flag(
-        p, "may_use_dht",
-        !text_equal(settings_value(ui->setup->settings, SETTING_DHT), "off"));
+    page_set_flag(p, "may_use_dht", newcomer_may_use_dht(ui->setup->settings));
     page_set(p, "address", page_get(p, "host"));
     page_set(p, "chosen", page_has(p, "host") ? "address" : "here");
     if (!page_has(p, "me")) {

@@ -46,6 +46,7 @@ struct guide_talk {
     char *user, *password;
     char *question;      /* before the stored words are used; or NULL */
     bool hosts;          /* it has started the tracker on this computer */
+    bool agrees_to_dht;  /* the question has named it */
     bool takes_defaults; /* only what has none is asked */
     struct guidesay_items shared;
     struct map *hashes; /* a set: of the shared items; or NULL */
@@ -449,7 +450,9 @@ static bool ask_tracker(struct guide_talk *t)
 /* A mistyped address is forgotten at the end: the only tracker cannot be. */
 static bool meet(struct guide_talk *t)
 {
-    const int64_t options = t->guide->is_terminal ? COMMAND_OPTION_BY_HAND : 0;
+    const int64_t options =
+        (t->guide->is_terminal ? COMMAND_OPTION_BY_HAND : 0) |
+        (t->agrees_to_dht ? COMMAND_OPTION_DHT_ALWAYS : 0);
     char **wrong = NULL;
     size_t count = 0;
     bool is_met = false;
@@ -577,7 +580,7 @@ static bool invite(struct guide_talk *t, const struct command *c)
         &made, next,
         advice != NULL && CALL(t, COMMAND_HOST) &&
             text_equal(advice, rows_value(&t->last->rows, "advice")),
-        t->hosts);
+        t->hosts, t->agrees_to_dht);
     if (c->with_code) {
         char *code = plainout_code(field(&made, "line"), true);
 
@@ -692,6 +695,10 @@ static bool found_group(struct guide_talk *t, const struct lineparse *line,
     }
     if (has_list && subcommand_is_listed(&t->last->rows, *group)) {
         return true;
+    }
+    t->agrees_to_dht = t->guide->may_use_dht && t->tracker == NULL;
+    if (t->agrees_to_dht) {
+        say(_("Friends find you via BitTorrent's public DHT."));
     }
     return confirm_share(t, line, *group) &&
            ask_name(t, _("Name of the group"), group) && ask_account(t) &&

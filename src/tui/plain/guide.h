@@ -20,6 +20,7 @@ struct guide {
     const char *download_dir; /* NULL: no download is offered */
     bool is_terminal;
     const char *password; /* from the environment or a file; or NULL */
+    bool may_use_dht;     /* so a first share asks for net.dht = always */
 };
 
 /* Is it a pasted invitation, or one of the words start, login and demo? */

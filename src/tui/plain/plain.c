@@ -18,8 +18,10 @@
 #include "tui/plain/prose.h"
 #include "tui/plain/setuplog.h"
 #include "tui/setting/options.h"
+#include "tui/setting/options.h"
 #include "tui/terminal/stopsignal.h"
 #include "tui/ui/argument.h"
+#include "tui/ui/newcomer.h"
 #include "util/buf.h"
 #include "util/clock.h"
 #include "util/err.h"
@@ -79,8 +81,13 @@ static char *read_for_guide(void *arg)
 
 static void run_guide(struct plain *p, const char *line)
 {
-    struct guide g = {plainloop_call,      begin_for_guide, read_for_guide,  p,
-                      p->setup->first_dir, p->input_is_tty, p->askpass.given};
+    struct guide g = {plainloop_call,
+                      begin_for_guide,
+                      read_for_guide,
+                      p,
+                      p->setup->first_dir,
+                      p->input_is_tty,
+                      .password = p->askpass.given};
     char *whole = NULL;
     struct event *failure;
 
@@ -145,8 +152,15 @@ static bool settle_group(struct plain *p, struct subcommand *s)
 
 static void guide_subcommand(struct plain *p, const struct subcommand *s)
 {
-    struct guide g = {plainloop_call, NULL, read_for_guide,  p,
-                      NULL,           true, p->askpass.given};
+    struct guide g = {plainloop_call,
+                      NULL,
+                      read_for_guide,
+                      p,
+                      NULL,
+                      true,
+                      p->askpass.given,
+                      .may_use_dht =
+                          newcomer_may_use_dht(&p->setup->options->settings)};
     struct event *e;
 
     p->is_guided = true;

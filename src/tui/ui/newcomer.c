@@ -11,6 +11,7 @@
 
 #include "msgq/command.h"
 #include "msgq/rows.h"
+#include "tui/setting/setting.h"
 #include "util/contact.h"
 #include "util/err.h"
 #include "util/fd.h"
@@ -190,4 +191,12 @@ char *newcomer_weakness(const char *password, const char *tracker)
                        "then read your files. Use the five words, or 15 "
                        "characters. Enter again accepts it as it is."),
                      count, tracker[0] != '\0' ? tracker : _("the tracker"));
+}
+
+bool newcomer_may_use_dht(const struct settings *s)
+{
+    const char *value = settings_value(s, SETTING_DHT);
+
+    return value[0] != '\0' ? strcmp(value, "off") != 0
+                            : settings_on(s, SETTING_ROUTER);
 }

@@ -8,6 +8,7 @@
 #include <stdint.h>
 
 struct rows;
+struct settings;
 
 /* The login name, unless many computers have that one; else "". */
 char *newcomer_name(void);
@@ -39,5 +40,8 @@ char *newcomer_weakness(const char *password, const char *tracker);
 
 /* A typed tracker; of a line, whose code may be a secret, the first address. */
 char *newcomer_named_tracker(const char *text);
+
+/* False if net.dht is off, or is unset while net.router is off. */
+bool newcomer_may_use_dht(const struct settings *s);
 
 #endif /* P2P_TUI_NEWCOMER_H */
