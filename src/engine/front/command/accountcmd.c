@@ -420,6 +420,9 @@ static void reply_whoami(struct core *c, uint64_t request)
                    profile_dir(c->profile));
     rescue_describe(c, &rows);
     add_counts(&rows, c->dialer);
+    if (c->session != NULL) {
+        login_add_line(c, NULL, &rows);
+    }
     core_reply_rows(c, request, &rows);
 }
 

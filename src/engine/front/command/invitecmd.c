@@ -481,7 +481,11 @@ void invitecmd_follow(struct core *c, const struct command *command)
     struct err err = {0};
 
     if (invitecmd_read(command->text, &e->line, &err) < 0) {
-        task_end(&e->task, err.code, err.text);
+        core_refuse(c, command->request, err.code, err.text,
+                    e->line.is_tracker && command->kind == COMMAND_INVITATION
+                        ? "sign_up"
+                        : NULL);
+        task_free(&e->task);
     } else {
         e->next = read_group;
         trackercmd_visit(c, &e->line, command->request, e->pin, errand_resume,
