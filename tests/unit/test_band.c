@@ -226,7 +226,7 @@ static void files_narrow_while_typing(void **state)
     main_state_choose_group(ui, "dev_team");
     assert_true(stage_shows_at(&s, 40, 12, "dev_team / map "));
     stage_key(&s, KEY_ESCAPE);
-    assert_true(stage_shows(&s, "netinst.iso"));
+    assert_true(stage_shows(&s, "debian-12"));
 }
 
 static void files_are_seen_when_the_group_is_left(void **state)

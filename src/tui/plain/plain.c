@@ -10,6 +10,7 @@
 #include "tui/command/action.h"
 #include "tui/command/lineparse.h"
 #include "tui/command/subcommand.h"
+#include "tui/form/takeover.h"
 #include "tui/plain/firstuse.h"
 #include "tui/plain/guide.h"
 #include "tui/plain/plainlocal.h"
@@ -297,6 +298,9 @@ int plain_run(const struct plain_setup *setup)
     p.askpass.call = plainloop_call_aside;
     p.askpass.arg = &p;
     p.input_is_tty = setup->reads_input && isatty(0);
+    if (p.input_is_tty && setup->options != NULL) {
+        takeover_register(setup->options->state_dir);
+    }
     p.out.status = &p.status;
     p.out.shows_steps = setup->reads_input;
     p.out.error_is_tty = isatty(2) && !setup->quiet;
