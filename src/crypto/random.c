@@ -4,11 +4,17 @@
 #include "crypto/random.h"
 
 #include <assert.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/syscall.h>
+#include <unistd.h>
 
 #include <openssl/rand.h>
 
+#include "util/fd.h"
 #include "util/hex.h"
 #include "util/mem.h"
 
@@ -17,6 +23,27 @@ enum {
         1 << 20,           /* bytes asked of OpenSSL at once; its size is int */
     RANDOM_HEX_BATCH = 64, /* bytes turned into hex at once */
 };
+
+/* Replaces the C library's function, from which OpenSSL takes its seed. Its own
+ * fallback depends on the kernel's version, and so fails in a sandbox. */
+int getentropy(void *buffer, size_t length)
+{
+    ssize_t got = syscall(SYS_getrandom, buffer, length, 0);
+
+    if (got < 0 && errno != EINTR) {
+        struct pollfd pool = {open("/dev/random", O_RDONLY | O_CLOEXEC), POLLIN,
+                              0};
+        const int fd = open("/dev/urandom", O_RDONLY | O_CLOEXEC);
+
+        /* /dev/urandom does not wait until the kernel has gathered entropy. */
+        if (fd >= 0 && (pool.fd < 0 || poll(&pool, 1, -1) == 1)) {
+            got = read(fd, buffer, length);
+        }
+        fd_close(pool.fd);
+        fd_close(fd);
+    }
+    return got == (ssize_t)length ? 0 : -1;
+}
 
 void random_fill(void *out, size_t size)
 {
