@@ -317,7 +317,7 @@ static bool reminds(const struct ui *ui, int room, char *out, size_t size)
                  ui->model.concerns[which]->user,
                  ui->model.concerns[which]->group);
     } else if (model_has_status(&ui->model, STATUS_RECOVERY_NOTE) &&
-               w->kind == COMMAND_NOTE) {
+               model_has_note(&ui->model) && w->kind == COMMAND_NOTE) {
         snprintf(out, size, "%s", _("Write down your recovery note: w"));
     } else if (which == CONCERN_OWNER) {
         snprintf(out, size, _("You are the only owner of %s.  ! Look"),
