@@ -100,7 +100,8 @@ static const char *why_not_concern(const struct ui *ui,
     if (needs_status(&ui->model) || model_concern(&ui->model) != CONCERN_NONE) {
         return NULL;
     }
-    if (s != NULL && s->session.problem != NULL) {
+    if (s != NULL && s->session.problem != NULL &&
+        rows_value(&s->rows, "offline") == NULL) {
         return s->session.problem;
     }
     return model_rows(&ui->model, ROWS_STATUS)->count > 0

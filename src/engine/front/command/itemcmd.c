@@ -42,6 +42,8 @@
 #include "util/intl.h"
 #include "util/mem.h"
 #include "util/text.h"
+#include "engine/core/session/absence.h"
+#include "engine/group/history/group.h"
 
 /* ---- Files of a group -------------------------------------------------- */
 
@@ -79,6 +81,16 @@ static void on_fresh_files(void *arg, int code, const char *text,
     }
 }
 
+/* A person does not wait for a tracker that is known to be offline. */
+static bool prefers_stored(struct core *c, const struct command *command)
+{
+    return command_has(command, COMMAND_OPTION_BY_HAND) &&
+           absence_seconds_at(c->session, route_of(c, command->group).pin) >=
+               0 &&
+           group_find(c, command->group) != NULL &&
+           !filelist_has_neighbours(c->files, command->group);
+}
+
 void itemcmd_list_files(struct core *c, const struct command *command)
 {
     if (command->group == NULL) {
@@ -92,6 +104,12 @@ void itemcmd_list_files(struct core *c, const struct command *command)
     if ((command->options & COMMAND_OPTION_FRESH) != 0) {
         filelist_ask(c->files, command->group, NULL, on_fresh_files,
                      task_new(c, command, &task_stateless));
+    } else if (prefers_stored(c, command) &&
+               filelist_set_old(c->files, command->group)) {
+        session_retry(c->session); /* both for the next command */
+        (void)filelist_seek(c->files, command->group, P2P_ENOTRACKER);
+        filelist_ask_stored(c->files, command->group, NULL, on_files,
+                            task_new(c, command, &task_stateless));
     } else {
         filelist_ask_known(c->files, command->group, NULL, on_files,
                            task_new(c, command, &task_stateless));
