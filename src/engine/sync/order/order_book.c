@@ -417,7 +417,7 @@ static void replace_twin(struct order *o)
         (twin->cause == ORDER_NO_ROOM || twin->cause == ORDER_NO_QUOTA)) {
         task_set_text(
             o->all->core, o->request,
-            _("this selection replaces that of the unfinished download"));
+            _("This selection replaces that of the unfinished download"));
     } else if (twin->cause != ORDER_FAILED) {
         inherit(o, twin);
     }

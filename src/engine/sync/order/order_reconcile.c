@@ -82,7 +82,7 @@ static void replace_selection(const struct order *o,
         transfer_choice_narrow(row->transfer, files)) {
         task_set_text(
             o->all->core, o->request,
-            _("this selection replaces that of the unfinished download"));
+            _("This selection replaces that of the unfinished download"));
     }
 }
 

@@ -85,6 +85,21 @@ void transfer_choice_note_patterns(struct transfer *t, const char *only)
     }
 }
 
+/* Whether a shell still waits for it; a killed one leaves its command behind.
+ */
+static bool has_attached_waiter(const struct transfer *t)
+{
+    const struct waiting *w = STAILQ_FIRST(&t->waiters[GOAL_COMPLETE]);
+
+    while (w != NULL &&
+           (w->request == 0 || core_is_of_screen(t->core, w->request) ||
+            (w->request >> COMMAND_FRONT_SHIFT != 0 &&
+             core_front(t->core, w->request) == NULL))) {
+        w = STAILQ_NEXT(w, link);
+    }
+    return w != NULL;
+}
+
 bool transfer_choice_is_abandoned(const struct transfer *t, bool is_interrupted)
 {
     struct item_record *base = NULL;
@@ -98,7 +113,7 @@ bool transfer_choice_is_abandoned(const struct transfer *t, bool is_interrupted)
           stats.reason == SWARM_REASON_DISK_FULL ||
           stats.reason == SWARM_REASON_QUOTA) &&
          t->content != NULL && !t->record->complete && !transfer_is_going(t) &&
-         !transfer_has_command(t);
+         !has_attached_waiter(t);
     if (is && item_base_load(profile_db(t->core->profile), t->record->copy,
                              &base) == 0) {
         is = !base->complete;
