@@ -324,7 +324,7 @@ static void mention_boot(struct guide_talk *t)
 {
     if (t->hosts && CALL(t, COMMAND_HOST) &&
         rows_value(&t->last->rows, "boot") != NULL) {
-        prose_print(1, _("Your tracker starts with the computer, until "
+        prose_print(1, _("Your tracker starts at boot, until "
                          "`'p2ptui host stop'`.\n"));
     }
 }

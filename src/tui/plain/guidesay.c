@@ -69,7 +69,7 @@ static void say_reach(const struct rows *invitation, bool host_explains,
 
     if (knows_of_dht) {
         if (text_equal(dht, "published")) {
-            prose_print(1, _("They need p2ptui 0.6.\n"));
+            prose_print(1, _("Friends need p2ptui 0.6.\n"));
         }
     } else if (text_equal(dht, "published") ||
                (is_new_host && dht != NULL && limit == NULL)) {
@@ -142,9 +142,9 @@ char *guidesay_note(const struct rows *note)
     text = prose_format(
         has_line ? "<%s>\n  %s%*s\n    %s\n  %s%*s  %s\n  %s%*s  *%s*\n"
                  : "<%s>\n  %s%*s  %s\n  %s%*s  %s\n  %s%*s  *%s*\n",
-        _("Recovery note (write it down):"), labels[0], has_line ? 0 : gaps[0],
-        "", tracker, labels[1], gaps[1], "", rows_value(note, "user"),
-        labels[2], gaps[2], "",
+        _("Recovery note (write down):"), labels[0], has_line ? 0 : gaps[0], "",
+        tracker, labels[1], gaps[1], "", rows_value(note, "user"), labels[2],
+        gaps[2], "",
         words != NULL ? words : _("(no longer stored on this computer)"));
     if (rows_value(note, "other_trackers") != NULL) {
         char *head = text,

@@ -70,7 +70,7 @@ def play(net: netlab.Net, columns: int) -> None:
         if has_systemd:
             ann.environment.update(mock_systemd(ann.home, ann.environment['PATH']))
         said = ann.begin(SHARE, 80)
-        check(("with the computer, until 'p2ptui host stop'" in ' '.join(said.split()))
+        check(("at boot, until 'p2ptui host stop'" in ' '.join(said.split()))
               == has_systemd, 'it tells of a tracker that starts with the computer')
         sent = command_in(said)
         check(sent.replace(ann.host.name + '/', '') == JOIN.replace('INVITATION', sent.split()[2]),

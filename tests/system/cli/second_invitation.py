@@ -39,7 +39,7 @@ def printed(said: str) -> list[list[str]]:
 
 def found(shell: Shell, *paths: str) -> list[list[str]]:
     said = talk(shell, 'share', *paths)
-    check(re.search(r'Recovery note \(write it down\):\n +Tracker +\S.*\n +Name +\w+\n +Password ',
+    check(re.search(r'Recovery note \(write down\):\n +Tracker +\S.*\n +Name +\w+\n +Password ',
                     said), 'the note has labels')
     return printed(said)
 
@@ -163,7 +163,7 @@ def written_down(ben: Shell, eve: Shell) -> None:
     """Her line for several items names a group that ben has too."""
     join, get_all = found(eve, 'x.jpg', 'y.jpg')
     words = ben.do('note')['password']
-    check(re.search(r'write it down\):\n.*\n +Name +ben\n +Password +' + words, talk(ben, 'note')),
+    check(re.search(r'write down\):\n.*\n +Name +ben\n +Password +' + words, talk(ben, 'note')),
           'the note looks as it did the first time')
     check('is deleted' in talk(ben, 'note', words.split()[3]), 'the right word gets an answer')
     check('p2ptui autostart on' in talk(ben, 'autostart'), 'the hint below the note leads on')

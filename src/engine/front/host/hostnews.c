@@ -266,8 +266,7 @@ void hostnews_add_reach(const struct hostnews *n, const char *dir,
             rows, "limit", _("Limit"),
             ipv6_of(n) == NULL
                 ? _("This invitation works only in your own network.")
-                : _("This invitation works only in your own network, unless "
-                    "IPv6 gets through."));
+                : _("Works only in your own network, unless IPv6 connects."));
     } else if (n->reach != HOSTNEWS_EVERYWHERE) {
         add(rows, "limit", _("Limit"), news_of(n));
     }
