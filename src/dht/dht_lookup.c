@@ -8,6 +8,7 @@
 #include "config.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #include "dht/dht_internal.h"
 #include "dht/shortlist.h"
@@ -19,6 +20,9 @@ enum {
     SILENT_MS = 7500,     /* the end if no node answers */
     SPARSE_MS = 2500,     /* the earliest end if hardly any does */
     DEADLINE_MS = 15000,
+    /* Among slow nodes, so many soft timeouts. A record that is put where a
+     * walk was cut short is not found. */
+    DEADLINE_ROUNDS = 20,
     FEW = 4,          /* nodes; with fewer the walk takes any it can get */
     STORED_BATCH = 8, /* stored nodes are asked in batches */
     BATCH_MS = 400,
@@ -233,7 +237,9 @@ static int64_t step(struct dht_job *job, int64_t now)
     struct lookup_job *j = (struct lookup_job *)job;
     int64_t soft = dht_soft_timeout(job->dht);
 
-    j->wake = job->started_at + (j->answered == 0 ? SILENT_MS : DEADLINE_MS);
+    j->wake = job->started_at +
+              (j->answered == 0 ? SILENT_MS
+                                : MAX(DEADLINE_MS, DEADLINE_ROUNDS * soft));
     if (now >= j->wake ||
         (j->method == KRPC_FIND_NODE && j->answered >= DHT_QUORUM &&
          dht_outside(job->dht).known)) {

@@ -528,6 +528,22 @@ static void new_address_is_noticed_where_nodes_omit_ip(void **state)
     }
 }
 
+static void record_is_found_among_very_slow_nodes(void **state)
+{
+    for (uint64_t seed = 1; seed <= 20; seed++) {
+        open_town(NOON, seed);
+        town.sim->shape = (struct dhtsim_shape){.seed = seed,
+                                                .bits = 20,
+                                                .silent = 50,
+                                                .insecure = 50,
+                                                .round_trip = 2400};
+        start_publisher();
+        pass(MINUTE);
+        assert_gets_in(TUNNEL_CALL_MAX_MS);
+        close_town(state);
+    }
+}
+
 static void outage_since_the_start_ends_at_once(void **state)
 {
     for (int minutes = 40; minutes < 45; minutes++) {
@@ -862,6 +878,7 @@ int main(void)
         TEST(clock_set_back_outbids_its_own_record),
         TEST(new_address_reaches_a_call_under_way),
         TEST(new_address_is_noticed_where_nodes_omit_ip),
+        TEST(record_is_found_among_very_slow_nodes),
         TEST(outage_since_the_start_ends_at_once),
         TEST(failed_answer_changes_a_trackers_port),
         TEST(sleep_shows_as_last_seen_and_ends_at_once),
