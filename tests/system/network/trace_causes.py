@@ -20,7 +20,7 @@ FAILURES = (
     ('dead', 'bootstrap nodes in net.dht are down', r'11\.80\.1\.1:7000 is rejected by 11\.80'),
     ('office', 'may block UDP', r'[1-9]\d* queries, 0 nodes replied'),
     ('firewall', 'cannot send to the DHT', 'cannot send to .*not permitted'),
-    ('sparse', 'too few nodes', 'our address ends: .* [12] nodes replied'),
+    ('sparse', 'too few nodes', 'our address ends: .* [1-3] nodes replied, .*not found'),
     ('neighbour', 'behind one router', r'(?s)public address is (\S+):.*hole punching to \1:'),
     ('mobile', 'symmetric NAT', 'symmetric NAT here: yes, there: yes'),
     ('late', 'switch the computer on', r'[1-9]\d* probes sent, none from the peer'),
