@@ -12,6 +12,17 @@ CORRECTIONS: list[Correction] = [
 # Corrected results in which no random script differs, so they excuse nothing.
 # The text of NEWS -> its test, below tests/.
 TESTED_ELSEWHERE: dict[str, str] = {
+    '.p2pignore also excludes names whose accents are composed differently, and accepts ./ '
+    'before a pattern. 0.6.0 published those files.':
+        'unit/test_ignore.c',
+    '$RECYCLE.BIN and .Trashes are left out as junk, unless they are published already.':
+        'system/sharing/reused_folder.py',
+    "A new item in a reused folder does not get an earlier item's patterns if none of that "
+    "item's sampled files is there. 0.6.0 left files out.":
+        'system/sharing/reused_folder.py',
+    'If a new item inherits patterns that exclude a file, upload_file warns despite -q, and '
+    'wait fails until the folder has its own .p2pignore.':
+        'system/sharing/reused_folder.py',
     'move_group fails if it would leave members only a private address in place of a'
     ' public one or a DHT name. --force moves anyway.': 'system/hosting/home_dht_groups.py',
     'Addresses in 192.0.0.0/29 (DS-Lite, 464XLAT) count as private.': 'unit/test_address.c',
