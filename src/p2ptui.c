@@ -17,6 +17,7 @@
 
 #include "attach/attach.h"
 #include "attach/background.h"
+#include "attach/banner.h"
 #include "attach/channel.h"
 #include "attach/reaper.h"
 #include "attach/remote.h"
@@ -36,6 +37,7 @@
 #include "trust/invitation.h"
 #include "tui/command/action.h"
 #include "tui/command/subcommand.h"
+#include "tui/setting/setting_store.h"
 #include "tui/view/adopt.h"
 #include "tui/screen/demo.h"
 #include "tui/setting/launch.h"
@@ -297,11 +299,27 @@ static struct engine_setup engine_setup_of(const struct options *o)
     return setup;
 }
 
+/* A successor may have waited for long, and must not publish files that the
+ * engine before it was told to keep private. */
+static void reload_nested_ignore(struct parts *p)
+{
+    struct settings *s = &p->options->settings;
+
+    (void)setting_store_reload(s, &(struct err){0});
+    p->engine_setup.nested_ignore = settings_on(s, SETTING_NESTED_IGNORE);
+    banner_set(&p->settings, setting_at(SETTING_NESTED_IGNORE)->key,
+               settings_value(s, SETTING_NESTED_IGNORE));
+    p->attach_setup.settings = p->settings;
+}
+
 static int start_engine(void *arg, struct link *link, struct err *e)
 {
     struct parts *p = arg;
     int rv;
 
+    if (p->options->in_background) {
+        reload_nested_ignore(p);
+    }
     p->engine_setup.link = link;
     rv = engine_new(&p->engine_setup, &p->engine, e);
     p->owns_engine = rv == 0;

@@ -36,7 +36,7 @@ def main() -> None:
         share()
         ann.wait('Share secrets too')
         ann.keys('Tab', 'Enter')
-        print(ann.wait(steps.row('code', steps.HERE)))
+        print(ann.wait(steps.row('code/', steps.HERE)))
         check(counts() == [3], 'Share anyway')
         ann.wait('Skip', gone=True)
         fill(top, {'b': 1})

@@ -9,6 +9,8 @@ struct carry;
 struct manifest;
 struct tree;
 
+enum { HIDDEN_NAMES_SHOWN = 3 /* in a report, besides the secrets */ };
+
 /* Both return a list such as ".ssh, .env", or NULL for none; free(). */
 
 /* The well-known secrets, then up to `others` other hidden names. */

@@ -145,10 +145,18 @@ static void tell_report(struct sharecmd *s, struct transfer *t)
     }
     free(summary);
     if (r->hidden > 0) {
+        char *first =
+            hidden_names_list(transfer_manifest(t), HIDDEN_NAMES_SHOWN);
+
         core_notice(s->core, NOTICE_INFO, s->group, name,
                     ngettext("%u hidden name is included in %s",
                              "%u hidden names are included in %s", r->hidden),
                     (unsigned)r->hidden, name);
+        if (is_screen && first != NULL) {
+            core_notice(s->core, NOTICE_INFO, s->group, name,
+                        _("Hidden names in %s: %s"), name, first);
+        }
+        free(first);
         warn_of_secrets(s, t);
     }
     if (r->left_out != NULL && strstr(r->left_out, "ignored\t") != NULL &&

@@ -133,7 +133,8 @@ static void reply_row(struct transfer *t, uint64_t request,
     }
     if (request == receipt_report(t->receipt)->request) {
         row->left_out = mem_strdup(receipt_report(t->receipt)->left_out);
-        row->first_hidden = hidden_names_list(t->record->manifest, 3);
+        row->first_hidden =
+            hidden_names_list(t->record->manifest, HIDDEN_NAMES_SHOWN);
     }
     if (kind != ANSWER_AT_ONCE) {
         const char *first = task_text(t->core, request);
