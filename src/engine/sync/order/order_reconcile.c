@@ -80,9 +80,12 @@ static void replace_selection(const struct order *o,
 {
     if (o->only != NULL && is_abandoned(o, row) &&
         transfer_choice_narrow(row->transfer, files)) {
-        task_set_text(
-            o->all->core, o->request,
-            _("This selection replaces that of the unfinished download"));
+        const char *text =
+            _("This selection replaces that of the unfinished download");
+
+        task_set_text(o->all->core, o->request, text);
+        core_notice(o->all->core, NOTICE_INFO, row->group, row->name, "%s: %s",
+                    row->name, text);
     }
 }
 
