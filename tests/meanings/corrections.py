@@ -26,4 +26,15 @@ TESTED_ELSEWHERE: dict[str, str] = {
     'move_group fails if it would leave members only a private address in place of a'
     ' public one or a DHT name. --force moves anyway.': 'system/hosting/home_dht_groups.py',
     'Addresses in 192.0.0.0/29 (DS-Lite, 464XLAT) count as private.': 'unit/test_address.c',
+    'search takes text with * or ? as a pattern if no name contains that text.':
+        'system/cli/patterns.py',
+    'An interactive get with a selection or destination replaces a first download that was'
+    ' interrupted or ran out of space.':
+        'system/cli/abandoned_get.py',
+    'An interactive set of download.trash-days asks before it deletes files, and fails if'
+    ' you decline.':
+        'tui/trash_days.py',
+    'get AUTHOR/NAME fails if it fits two people in different groups, also when one of the'
+    ' items is downloaded.':
+        'system/accounts/two_trackers.py',
 }
