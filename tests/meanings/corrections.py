@@ -12,6 +12,8 @@ CORRECTIONS: list[Correction] = [
 # Corrected results in which no random script differs, so they excuse nothing.
 # The text of NEWS -> its test, below tests/.
 TESTED_ELSEWHERE: dict[str, str] = {
+    'An interactive p2ptui search NUMBER searches. 0.6.0 read it as HOST PORT.':
+        'system/cli/subcommand_groups.py',
     '.p2pignore also excludes names whose accents are composed differently, and accepts ./ '
     'before a pattern. 0.6.0 published those files.':
         'unit/test_ignore.c',

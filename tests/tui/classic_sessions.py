@@ -19,11 +19,12 @@ PAGE = os.path.join(os.path.dirname(os.path.abspath(__file__)), '../../docs/clas
 with open(PAGE, encoding='utf-8') as page:
     SETUP, *SESSIONS = [block.strip() for block in page.read().split('```')[1::2]]
 PASSWORD = r'\w+-and-\w+'
-# Refused by the engine, the parser and the tracker; and a part of the refusal.
-MISTAKES = [('join_group nowhere', 'no such group|no group nowhere|[Ll]og(ged)? in|no tracker'),
+# Each with a part of its refusal.
+MISTAKES = [('join_group nowhere', 'no such group|no group nowhere'),
             ('regster eve fish-and-chips', 'no command'),
-            ('download nothing.txt', 'has a file|[Ll]og(ged)? in|no tracker'),
-            ('accept_request a b --c=d', 'no such group|no group|[Ll]og(ged)? in|no tracker')]
+            ('download nothing.txt', 'has a file|no such file|not a member'),
+            ('accept_request nowhere eve', 'no such group|no group nowhere')]
+NO_ACCOUNT = 'log in first|not logged in|need an account'
 # A query that shows the effect of a command, and a part of its answer. {1} is the first argument.
 EFFECTS = {
     'register create_user login': ('whoami', '"user":"{1}"'),
@@ -39,8 +40,12 @@ SHOWN = {'list': 'example.txt', 'list_groups': 'lab', 'list_requests': 'bob',
 class Piped:
     def __init__(self, user, stage, name, words):
         self.profile = name
-        words += ['-p', name] * ('-p' not in words)
-        words += ['--tracker', '127.0.0.1'] * ('127.0.0.1' not in words[1])
+        if '-p' not in words:
+            words += ['-p', name]
+        if '127.0.0.1' not in words[1]:
+            advice = user.run('echo register eve fish-and-chips | ' + ' '.join(words), 3)
+            check(advice.endswith('add --tracker 127.0.0.1\n'), 'the local tracker is named')
+            words += advice.split()[-2:]
         self.job = user.start(' '.join(words), stdin=subprocess.PIPE)
         self.enter('')
 
@@ -78,7 +83,7 @@ class Typed:
 
     def enter(self, line):
         self.screen.type(line)
-        typed = ':' + line.split()[0]
+        typed = r'[:\[]' + line.split()[0]
         self.shows(typed)
         self.screen.keys('Enter')
         if line == 'quit':
@@ -128,7 +133,7 @@ def play(user, stage, session, kind, mistakes):
         if prompt == '>':
             for mistake, refusal in itertools.islice(mistakes, 1):
                 terminals[name].enter(mistake)
-                terminals[name].shows(refusal)
+                terminals[name].shows('(?i)%s|%s' % (refusal, NO_ACCOUNT))
             type_command(user, terminals[name], line)
             check(not re.search(PASSWORD, terminals[name].text()), 'no password is shown')
         elif line == '(press Ctrl-C)':
