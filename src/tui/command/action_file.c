@@ -290,7 +290,11 @@ static void open_outside(struct ui *ui, struct ui_request *r, struct event *e)
 static bool choose_place(struct ui *ui, struct command *c)
 {
     if (c->path == NULL) {
-        c->path = settings_path(ui->setup->settings, SETTING_DOWNLOAD_DIR);
+        char *dir = settings_path(ui->setup->settings, SETTING_DOWNLOAD_DIR);
+
+        /* Without the slash, a missing directory would name the file. */
+        c->path = dir != NULL ? mem_printf("%s/", dir) : NULL;
+        free(dir);
         c->options |= COMMAND_OPTION_USUAL_PLACE;
     }
     return false;
