@@ -396,7 +396,7 @@ static void join(struct relay_link *k)
             begin_pacing(r, e);
         }
     }
-    log_trace("reach", "relay %s %s", ok ? "joins" : "has no room for",
+    log_trace("reach", "relay %s peer %.8s", ok ? "joins" : "has no room for",
               k->ticket.asker);
     if (!ok) {
         link_free(k);

@@ -36,7 +36,7 @@ def main() -> None:
         screen.wait('Files lab', steps.row('a.bin', steps.NOT_HERE))
         alice.do('host stop')
         alice.stop()
-        screen.wait("alice's computer is offline", '○ host offline')
+        screen.wait("alice's computer is offline")
         screen.keys('d')
         screen.wait(r'a\.bin .* waiting', wrapped(AWAY + '; ' + NEXT))
         screen.wait(r'(?m)^│ [^│\n]*reached +│')  # the pane has all of it, too

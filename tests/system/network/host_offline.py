@@ -47,7 +47,7 @@ def calm_screen(lab, bob):
     os.symlink(bob.home, '%s-home' % bob.home)
     with screenlib.Stage(lab) as stage:
         screen = stage.screen('bob', host=bob.host)
-        text = screen.wait(r"ann's computer is offline\. Files still come", 'host offline')
+        text = screen.wait(r"ann's computer is offline\. Files still come", 'film')
         print(text)
         check(not re.search('(?i)no tracker|UDP|DHT|not answer', text), 'nothing alarms him')
         screen.keys('!')

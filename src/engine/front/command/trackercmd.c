@@ -819,8 +819,8 @@ static const char *cause_of_silence(const struct invitation *line)
     return has_route
                ? _(" If your internet connection works, the cause is at the "
                    "other end: the tracker is off, its router does not let you "
-                   "in, or its address has changed. Tell the friend who "
-                   "invited you.")
+                   "in, or its address has changed. Ask the friend who invited "
+                   "you to switch that computer on.")
                : NULL;
 }
 

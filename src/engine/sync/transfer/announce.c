@@ -752,7 +752,7 @@ static void ask_peers(struct announce *a, struct told *t)
     t->is_hungry = false;
     /* An announce is the question: its answer names the peers. */
     hex_encode(t->hash, ANNOUNCE_HASH, hex);
-    log_trace("announce", "more peers for %s", hex);
+    log_trace("announce", "asking for more peers of item %.8s", hex);
     announce_item(a, t->hash, NULL);
 }
 
