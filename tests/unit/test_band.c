@@ -254,7 +254,7 @@ static void files_go_with_the_last_group(void **state)
     rows_init(&e->rows, ROWS_GROUPS);
     stage_post(&s, e);
     assert_null(main_state_item(ui));
-    assert_true(stage_shows(&s, "i  I have an invitation"));
+    assert_true(stage_shows(&s, "I have an invitation"));
     stage_key(&s, 'i');
     assert_non_null(ui_dialog(ui));
 }

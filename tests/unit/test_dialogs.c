@@ -189,8 +189,7 @@ static void dialogs_share_nothing(void **state)
 {
     (void)state;
     stage_type(&s, "sg");
-    stage_key(&s, KEY_F1 + 6);
-    assert_true(stage_shows(&s, "Choose a file, or mark some with Space."));
+    assert_true(stage_shows(&s, "Nothing is chosen."));
     stage_type(&s, "j");
     stage_key(&s, KEY_F1 + 6); /* on a folder it only marks */
     assert_true(stage_shows(&s, "Share 1 folder"));

@@ -116,26 +116,25 @@ static void help_scrolls(void **state)
     stage_close(&s);
 }
 
-/* Side by side everything has its place, or nothing stands so: at no size a
- * key is lost. What is typed has the cursor. */
-static void help_loses_no_key(void **state)
+/* At any width it opens with a few keys. What is typed has the cursor. */
+static void help_begins_with_few_keys(void **state)
 {
     struct stage s;
-    int height;
 
     (void)state;
     stage_open(&s, GLYPH_FULL);
     stage_key(&s, '?');
-    for (height = 10; height <= 60; height++) {
-        char *text = stage_draw(&s, 120, height);
+    for (int width = 80; width <= 160; width += 40) {
+        char *text = stage_draw(&s, width, 50);
+        const char *at = strstr(text, "In the list of files");
+        const char *rest = strstr(text, "All keys of this pane");
+        int rows = 0;
 
-        if (strstr(text, "Signs") != NULL) {
-            assert_non_null(strstr(text, "Sort by previous column"));
-            assert_non_null(strstr(text, "somebody waits for you"));
-        } else {
-            assert_non_null(strstr(text, " more. Enter does"));
+        assert_true(at != NULL && rest != NULL);
+        for (; at < rest; at++) {
+            rows += *at == '\n';
         }
-        assert_true(height < 36 || strstr(text, "Signs") != NULL);
+        assert_in_range(rows - 2, 8, 15); /* without heading and blank row */
         free(text);
     }
     stage_type(&s, "zo");
@@ -153,7 +152,7 @@ int main(void)
         cmocka_unit_test(help_finds_and_does),
         cmocka_unit_test(help_closes),
         cmocka_unit_test(help_scrolls),
-        cmocka_unit_test(help_loses_no_key),
+        cmocka_unit_test(help_begins_with_few_keys),
     };
 
     setlocale(LC_ALL, "C.UTF-8");

@@ -118,15 +118,13 @@ static void screen_rejects_a_request(void **state)
     stage_type(&s, "x");
     assert_true(stage_shows(&s, "Reject ivan?"));
     stage_type(&s, "who?");
-    stage_key(&s, KEY_RETURN);
+    stage_key(&s, KEY_ESCAPE);
     assert_null(stage_take(&s, COMMAND_REJECT_REQUEST));
     stage_type(&s, "r");
     stage_answer_all(&s);
     stage_key(&s, KEY_ARROW_DOWN);
     stage_type(&s, "x");
     stage_type(&s, "who?");
-    stage_key(&s, KEY_TAB);
-    stage_key(&s, KEY_TAB);
     stage_key(&s, KEY_RETURN);
     c = stage_take(&s, COMMAND_REJECT_REQUEST);
     assert_non_null(c);

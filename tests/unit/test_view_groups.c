@@ -156,13 +156,11 @@ static void groups_view_rejects(void **state)
     stage_key(&s, 'x');
     assert_true(stage_shows(&s, "Reject heidi?"));
     stage_type(&s, "who are you");
-    stage_key(&s, KEY_TAB);
+    stage_key(&s, KEY_ARROW_UP);
     stage_key(&s, KEY_RETURN);
     assert_null(stage_take(&s, COMMAND_REJECT_REQUEST));
     stage_key(&s, 'x');
     stage_type(&s, "who are you");
-    stage_key(&s, KEY_TAB);
-    stage_key(&s, KEY_TAB);
     stage_key(&s, KEY_RETURN);
     assert_sent(&s, COMMAND_REJECT_REQUEST, "heidi", "who are you");
     stage_close(&s);

@@ -75,7 +75,6 @@ struct action {
     /* What its key means for what is chosen; NULL: always the same. */
     const struct action *(*means)(const struct ui *ui,
                                   const struct selection *at);
-    const char *advice; /* N_(); said where its USER is to be chosen first */
     /* From a key or the menu, or without a password: ask for what `c` lacks. */
     void (*form)(struct ui *ui, struct command *c);
     unsigned wish; /* UI_... bits: the loop does it */

@@ -624,8 +624,6 @@ static void ask_to_delete(struct ui *ui, struct command *c)
     dialog_add_field(d, "name", "", "", 256)->value = c->group;
     dialog_add_button(d, CONFIRM_YES, _("Delete"), 0);
     dialog_add_button(d, CONFIRM_NO, _("Cancel"), 0);
-    dialog_focus_button(d, CONFIRM_NO); /* what Enter in the field presses */
-    dialog_focus(d, dialog_part(d, "name"));
     dialog_set_guard(d, ui->now_ms);
     d->on_button = on_delete;
     ui_open(ui, d);
@@ -815,7 +813,6 @@ static const struct action rows[] = {
      N_("make sure that a member is who you think, by five numbers"),
      ACTION_IN_MEMBERS, COMMAND_COMPARE, .why_not = why_not_inside,
      .form = page_compare, .failed = N_("The numbers of %s are not compared"),
-     .advice = N_("Choose a member; Enter compares the numbers."),
      .done = N_("The numbers of %s are right"), .after = refresh_members},
     {"group.numbers", ACTION_MENU_NONE, N_("Your numbers"), NULL, NULL,
      "numbers", NULL, "GROUP [USER]",
@@ -827,14 +824,14 @@ static const struct action rows[] = {
      N_("make somebody a reader, member, admin or owner"),
      ACTION_IN_MEMBERS, COMMAND_SET_ROLE, .roles = DECIDES,
      .why_not = why_not_member,
-     .advice = N_("Choose a member; R changes its role."), .form = change_role,
+     .form = change_role,
      .done = N_("%s has another role now"), .after = refresh_all},
     {"group.remove_member", ACTION_MENU_GROUP, N_("Remove member..."), "x", N_("Remove"),
      "remove_member", NULL, "GROUP USER",
      N_("remove a member from a group; transfers to them end at once"),
      ACTION_IN_MEMBERS, COMMAND_REMOVE_MEMBER, .takes_away = true,
      .roles = DECIDES, .why_not = why_not_member,
-     .advice = N_("Choose a member; x removes it."), .asks = SETTING_ASK_MEMBER,
+     .asks = SETTING_ASK_MEMBER,
      .ask = ask_to_remove, .done = N_("%s is no longer a member"),
      .failed = N_("Cannot remove %s"), .after = offer_invitations},
     {"group.transfer", ACTION_MENU_GROUP, N_("Hand over..."), "o", NULL,
@@ -842,7 +839,6 @@ static const struct action rows[] = {
      N_("make a member an owner, and step down"),
      ACTION_IN_GROUPS | ACTION_IN_MEMBERS, COMMAND_TRANSFER_GROUP,
      .roles = OWNS, .why_not = why_not_hand_over,
-     .advice = N_("Choose a member; o hands the group over."),
      .ask = ask_to_hand_over, .answer = say_handed_over,
      .after = refresh_all},
     {"group.move", ACTION_MENU_GROUP, N_("Move to a tracker..."), NULL, NULL,

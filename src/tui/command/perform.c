@@ -217,9 +217,7 @@ static bool lacks_person(struct ui *ui, const struct action *a,
     if (list->show(ui, c) && people == ACTION_IN_MEMBERS) {
         groups_state_choose_other(ui, a->roles != 0);
     }
-    if (a->advice != NULL) {
-        ui_notice(ui, NOTICE_INFO, "%s", _(a->advice));
-    }
+    groups_state(ui)->pending = ui->view_id == VIEW_GROUPS ? a->id : NULL;
     return true;
 }
 

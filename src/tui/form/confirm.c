@@ -77,7 +77,7 @@ void confirm_open(struct ui *ui, struct dialog *d, const char *yes,
     dialog_add_button(d, CONFIRM_NO, no, 'n');
     dialog_focus_button(d, CONFIRM_NO);
     if (d->hint == NULL) {
-        d->hint = _("y Yes  n No  Tab Choose  Enter OK  Esc Cancel");
+        d->hint = _("y Yes  n No  Left Right Choose  Enter OK  Esc Cancel");
     }
     dialog_set_guard(d, ui->now_ms);
     ui_open(ui, d);

@@ -160,7 +160,6 @@ struct dialog *form_new(struct ui *ui, const struct form *f,
         add_line(d, l, copy);
     }
     if (f->is_question) {
-        dialog_add_button(d, FORM_CLOSE, _(f->close), 0);
         dialog_set_guard(d, ui->now_ms);
     }
     dialog_add_button(d, FORM_SEND, _(f->send), 0);
@@ -168,9 +167,7 @@ struct dialog *form_new(struct ui *ui, const struct form *f,
         dialog_add_button(d, FORM_BROWSE, _("Browse"), 0);
         d->on_complete = form_complete_path;
     }
-    if (!f->is_question) {
-        dialog_add_button(d, FORM_CLOSE, _(f->close), 0);
-    }
+    dialog_add_button(d, FORM_CLOSE, _(f->close), 0);
     return d;
 }
 

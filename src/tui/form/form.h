@@ -123,7 +123,7 @@ struct form {
     struct form_line lines[FORM_LINES];
     const char *send, *close; /* N_(); words on the buttons */
     const char *hint;         /* N_(); the line of keys, or NULL */
-    bool is_question;         /* the safe button comes first */
+    bool is_question;         /* it ignores what was typed ahead */
     bool is_place;            /* PATH is a folder, which can be looked for */
     bool closes;              /* at once, and does not wait for the answer */
 };

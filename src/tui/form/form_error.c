@@ -196,7 +196,7 @@ static void show_error(struct ui *ui, const struct ui_request *r,
     dialog_add_button(d, ERROR_DETAILS, _("Details"), 0)->shortcut = 'd';
     dialog_add_key(d, FORM_COPY, 'y');
     dialog_add_key(d, ERROR_LOG, '5');
-    d->hint = _("Tab Choose  Enter OK  d Details  y Copy  5 Log  Esc Close");
+    d->hint = _("Left Right Choose  Enter OK  y Copy  5 Log  Esc Close");
     d->cut_hint = _("Enter OK  PgDn Scroll  Esc Close");
     d->on_button = on_error;
     ui_withdraw_info(ui);

@@ -354,6 +354,6 @@ void form_remove(struct ui *ui, struct command *const *c, size_t count)
     dialog_choose(d, "choice", first_choice(ui, c, count));
     d->on_button = on_answer;
     d->on_change = on_change;
-    d->hint = _("Up Down Choose  y Do it  n Cancel");
+    d->hint = _("Up Down Choose  Left Right Button  Enter OK  Esc Close");
     confirm_open(ui, d, _(chosen(d)->button), _("Cancel"));
 }

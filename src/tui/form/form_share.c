@@ -19,6 +19,7 @@
 #include "tui/ui/rowset.h"
 #include "tui/ui/ui.h"
 #include "util/intl.h"
+#include "util/map.h"
 #include "util/mem.h"
 #include "util/piece.h"
 #include "util/units.h"
@@ -336,11 +337,15 @@ static char *same_as(const struct form_share *s, const struct dialog *d,
 
 static void show_button(struct dialog *d, const struct targets *t)
 {
+    const struct form_share *s = d->data;
+    const struct browser_entry *e = browser_entry(s->browser);
     size_t count = t->count;
     char *label;
 
     if (count == 0) {
-        dialog_set_label(dialog_button(d, SHARE_GO), _("Share"));
+        dialog_set_label(dialog_button(d, SHARE_GO),
+                         e != NULL && e->is_up ? _("Choose this folder")
+                                               : _("Share"));
         return;
     }
     label = t->has_folder
@@ -392,7 +397,11 @@ static const char *hint_of(const struct form_share *s)
 {
     const struct browser_entry *e = browser_entry(s->browser);
 
-    if (e != NULL && !e->is_directory) {
+    if (e != NULL && e->is_up && map_count(s->browser->marks) == 0) {
+        return _(
+            "Enter Go up  Right Share this folder  . Hidden files  Esc Cancel");
+    }
+    if (!browser_enter_opens(s->browser)) {
         return _("Enter Share  Space Mark  Tab Next part  . Hidden files  Esc "
                  "Cancel");
     }
@@ -490,9 +499,7 @@ static void widget_click(void *state, int row)
 
 static bool widget_opens(void *state)
 {
-    const struct browser_entry *e = browser_entry(state);
-
-    return e != NULL && e->is_directory;
+    return browser_enter_opens(state);
 }
 
 static bool widget_tick(void *state)
@@ -577,9 +584,13 @@ static bool on_share(struct ui *ui, struct dialog *d, int button)
         item->options = is_watched(d) ? COMMAND_OPTION_WATCH : 0;
     }
     free(t.list);
-    if (t.count == 0 && e != NULL && e->is_directory && !e->is_up) {
+    if (t.count == 0 && e != NULL && e->is_directory) {
         /* A whole folder takes a second press, on a button that says so. */
-        browser_key(s->browser, KEY_SPACE);
+        if (e->is_up) {
+            browser_mark_open_folder(s->browser);
+        } else {
+            browser_key(s->browser, KEY_SPACE);
+        }
         on_change(d);
         return false;
     }

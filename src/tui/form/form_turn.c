@@ -54,7 +54,7 @@ static void ask_to_take(struct ui *ui, const struct row_file *f)
     dialog_focus_button(d, CONFIRM_NO);
     dialog_set_guard(d, ui->now_ms);
     d->on_button = on_answer;
-    d->hint = _("y Yes  n No  Tab Choose  Enter OK  Esc Cancel");
+    d->hint = _("y Yes  n No  Left Right Choose  Enter OK  Esc Cancel");
     ui_open(ui, d);
     free(name);
 }

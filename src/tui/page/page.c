@@ -141,21 +141,42 @@ void page_focus(struct page *p, const char *name)
     }
 }
 
+bool page_is_on_choice(struct page *p)
+{
+    return p->focus != NULL && p->focus->key != 0 && page_shows(p, p->focus);
+}
+
+static const struct page_line *first_focus(struct page *p)
+{
+    for (const struct page_line *l = p->table->lines; l->kind != PAGE_END;
+         l++) {
+        if (l->name != NULL && page_shows(p, l)) {
+            return l;
+        }
+    }
+    return NULL;
+}
+
+/* A page that opens without a focus returns to that state after its last
+ * choice, so that Enter finishes the page again. */
 static void move_focus(struct page *p, int step)
 {
     const struct page_line *lines = p->table->lines;
-    int count = 0, at = (int)(p->focus == NULL ? -1 : p->focus - lines);
+    int end = 0, at;
 
-    while (lines[count].kind != PAGE_END) {
-        count++;
+    while (lines[end].kind != PAGE_END) {
+        end++;
     }
-    for (int i = 0; i < count; i++) {
-        at = (at + step + count) % count;
-        if (lines[at].name != NULL && page_shows(p, &lines[at])) {
+    at = p->focus == NULL ? end : (int)(p->focus - lines);
+    do {
+        at = (at + step + end + 1) % (end + 1);
+        if ((lines[at].name != NULL || lines[at].key != 0) &&
+            page_shows(p, &lines[at])) {
             p->focus = &lines[at];
             return;
         }
-    }
+    } while (at != end || first_focus(p) != NULL);
+    p->focus = NULL;
     p->top += step; /* there is only something to read */
 }
 
@@ -253,7 +274,7 @@ void page_turn(struct page *p, const struct page_table *t)
     p->dialog->copying = t->is_copied_from;
     page_set(p, "said", "");
     page_update(p);
-    move_focus(p, 1);
+    p->focus = first_focus(p);
     p->top = 0;
     p->due_ms = 0;
 }
@@ -387,7 +408,7 @@ void page_tick(struct page *p)
 
 static struct edit *focused_field(struct page *p)
 {
-    return p->focus != NULL && p->focus->width > 0
+    return p->focus != NULL && p->focus->name != NULL && p->focus->width > 0
                ? page_edit(p, p->focus->name)
                : NULL;
 }
@@ -450,14 +471,14 @@ static bool switch_line(struct page *p)
     if (l->kind == PAGE_CHECK) {
         page_set_flag(p, l->name, !page_has(p, l->name));
     }
-    return l->kind == PAGE_CHOICE ? p->table->key(p, l->key) : choose(p);
+    return page_is_on_choice(p) ? p->table->key(p, l->key) : choose(p);
 }
 
 static void usual_key(struct page *p, int key)
 {
     switch (key) {
     case KEY_RETURN:
-        if (p->focus != NULL && p->focus->kind == PAGE_CHOICE) {
+        if (page_is_on_choice(p)) {
             switch_line(p);
         } else if (p->table->enter != NULL && choose(p)) {
             p->table->enter(p);

@@ -61,7 +61,8 @@ struct page_line {
     const char *name;  /* of the value that it changes */
     const char *when;  /* "a !b": only while a is set and b is "" */
     const char *keys;  /* shown in front */
-    int key;
+    int key; /* a text that has one is a choice too, but never the first focus
+              */
     int indent, width; /* columns; 0: all that there are */
     unsigned flags;
 };
@@ -137,6 +138,7 @@ void page_update(struct page *p);
 
 bool page_shows(struct page *p, const struct page_line *l);
 const char *page_text(struct page *p, enum page_kind kind); /* the first */
+bool page_is_on_choice(struct page *p); /* Enter presses the key of the focus */
 void page_focus(struct page *p, const char *name);
 
 /* In the line below, until the next key. */

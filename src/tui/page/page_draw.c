@@ -294,7 +294,7 @@ static void put_line(struct pen *n, const struct page_line *l)
     put_front(n, l);
     rows = put_rest(n, l);
     n->y += rows;
-    if (l->kind == PAGE_CHOICE && n->page->focus == l) {
+    if (l->key != 0 && n->page->focus == l) {
         for (int y = top; y < n->y; y++) {
             canvas_ground(&n->canvas, 0, y, n->canvas.width, ROLE_ROW);
         }
@@ -450,7 +450,10 @@ static int draw_foot(struct page *p, struct canvas *c)
     int end = page_has(p, "may_quit") ? x - 2 : c->width;
 
     page_set_flag(p, "narrow", c->width < PAGE_NARROW);
-    if (draw_pairs(p, c, 1, end, page_text(p, PAGE_KEYS)) <= x &&
+    if (draw_pairs(p, c, 1, end,
+                   page_is_on_choice(p)
+                       ? _("Enter Select  {up}{down} Choose  Esc Back")
+                       : page_text(p, PAGE_KEYS)) <= x &&
         page_text(p, PAGE_HELP) != NULL) {
         draw_pairs(p, c, x, c->width, help);
     }

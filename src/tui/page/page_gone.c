@@ -239,10 +239,10 @@ static const struct page_line question_lines[] = {
         "asked you to write the note down."),
      .width = 60},
     {.kind = PAGE_BLANK},
-    {.kind = PAGE_TEXT, N_("No"), .keys = "^n^"},
+    {.kind = PAGE_TEXT, N_("No"), .keys = "^n^", .key = 'n'},
     {.kind = PAGE_BLANK},
-    {.kind = PAGE_TEXT, N_("Yes, or I am not sure"), .keys = "^y^"},
-    {.kind = PAGE_SAYS, N_("Enter does nothing here.")},
+    {.kind = PAGE_TEXT, N_("Yes, or I am not sure"), .keys = "^y^", .key = 'y'},
+    {.kind = PAGE_SAYS, N_("Choose an answer first.")},
     {.kind = PAGE_KEYS, N_("n No  y Yes  Esc Not now")},
     {.kind = PAGE_END},
 };

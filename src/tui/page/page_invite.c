@@ -169,11 +169,28 @@ static const struct page_line invite_lines[] = {
     {.kind = PAGE_TEXT,
      N_("Let a friend host"),
      .keys = "*f*",
+     .key = 'f',
      .when = "advice"},
-    {.kind = PAGE_TEXT, N_("What to do"), .keys = "*o*", .when = "advice"},
-    {.kind = PAGE_TEXT, N_("Use VPN {vpn1}"), .keys = "*1*", .when = "vpn1"},
-    {.kind = PAGE_TEXT, N_("Use VPN {vpn2}"), .keys = "*2*", .when = "vpn2"},
-    {.kind = PAGE_TEXT, N_("Use VPN {vpn3}"), .keys = "*3*", .when = "vpn3"},
+    {.kind = PAGE_TEXT,
+     N_("What to do"),
+     .keys = "*o*",
+     .key = 'o',
+     .when = "advice"},
+    {.kind = PAGE_TEXT,
+     N_("Use VPN {vpn1}"),
+     .keys = "*1*",
+     .key = '1',
+     .when = "vpn1"},
+    {.kind = PAGE_TEXT,
+     N_("Use VPN {vpn2}"),
+     .keys = "*2*",
+     .key = '2',
+     .when = "vpn2"},
+    {.kind = PAGE_TEXT,
+     N_("Use VPN {vpn3}"),
+     .keys = "*3*",
+     .key = '3',
+     .when = "vpn3"},
     {.kind = PAGE_BLANK, .when = "limit"},
     {.kind = PAGE_DONE,
      N_("Copied, if the terminal allows it; else press l. Paste it into a "
@@ -201,13 +218,18 @@ static const struct page_line invite_lines[] = {
      .width = 37,
      .flags = PAGE_EXTRA},
     {.kind = PAGE_BLANK, .when = "!limit"},
-    {.kind = PAGE_TEXT, "{people}", N_("~Good for~"), .keys = "*+ -*"},
+    {.kind = PAGE_TEXT,
+     "{people}",
+     N_("~Good for~"),
+     .keys = "*+ -*",
+     .key = '+'},
     {.kind = PAGE_TEXT, "{day}", N_("~Until~"), .keys = "*{left} {right}*"},
-    {.kind = PAGE_TEXT, "{may}", N_("~May~"), .keys = "*r*"},
+    {.kind = PAGE_TEXT, "{may}", N_("~May~"), .keys = "*r*", .key = 'r'},
     {.kind = PAGE_TEXT,
      N_("for a phone"),
      N_("~Code~"),
      .keys = "*c*",
+     .key = 'c',
      .when = "line !code"},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT, "~{boot}~", .when = "boot"},
@@ -294,7 +316,10 @@ static bool line_key(struct page *p, int key)
 
 static bool invite_key(struct page *p, int key)
 {
-    if (key == '+' || key == '-') {
+    if (p->focus != NULL && p->focus->key == '+' &&
+        (key == KEY_ARROW_LEFT || key == KEY_ARROW_RIGHT)) {
+        adjust(p, "uses", 1, key == KEY_ARROW_RIGHT);
+    } else if (key == '+' || key == '-') {
         adjust(p, "uses", 1, key == '+');
     } else if (key == KEY_ARROW_LEFT || key == KEY_ARROW_RIGHT) {
         adjust(p, "seconds", INVITE_DAY, key == KEY_ARROW_RIGHT);

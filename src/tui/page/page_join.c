@@ -12,6 +12,7 @@
 #include "msgq/event.h"
 #include "tui/setting/pathname.h"
 #include "tui/terminal/key.h"
+#include "tui/ui/argument.h"
 #include "tui/ui/newcomer.h"
 #include "tui/ui/setup.h"
 #include "tui/ui/ui.h"
@@ -23,6 +24,7 @@
 #include "util/fd.h"
 #include "util/intl.h"
 #include "util/mem.h"
+#include "util/text.h"
 #include "util/units.h"
 
 enum {
@@ -274,6 +276,19 @@ static void hear_step(struct page *p, const struct event *e)
     }
 }
 
+/* The message names a tracker: make an account there, then list its groups. */
+static void sign_up(struct page *p)
+{
+    struct page *form;
+
+    forget(p);
+    page_register(p->ui, NULL, true);
+    form = page_of(ui_dialog(p->ui));
+    page_set(form, "address", page_get(p, "message"));
+    page_focus(form, "user");
+    turn_to_first(p);
+}
+
 static void on_refused(struct page *p, const struct event *e)
 {
     page_set(p, "step", "");
@@ -281,6 +296,9 @@ static void on_refused(struct page *p, const struct event *e)
         keep(p);
         page_set(p, "silence", ui_reply_text(e));
         p->due_ms = p->ui->now_ms + JOIN_AGAIN_MS;
+    } else if (text_equal(rows_value(&e->rows, "remedy"), "sign_up") &&
+               !page_has(p, "me")) {
+        sign_up(p);
     } else if (e->code != P2P_ECANCELED) {
         forget(p);
         turn_to_first(p);
@@ -375,12 +393,15 @@ static const struct page_line request_lines[] = {
      N_("~p2ptui asks your router to open a port. Members who cannot connect "
         "directly use up to 1 MiB/s of your line. The menu Network stops the "
         "tracker.~")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT, N_("Host it"), .keys = "^F2^", .key = KEY_F1 + 1},
     {.kind = PAGE_SAYS, N_("Agree only if you know who sent this.")},
     {.kind = PAGE_KEYS, N_("F2 Host it  Esc No")},
     {.kind = PAGE_END},
 };
 
-/* No letter, and not Enter: the rest of the message may arrive as keys. */
+/* No letter, and not Enter alone: the rest of the message may arrive as keys.
+ */
 static bool request_key(struct page *p, int key)
 {
     if (key == KEY_F1 + 1) {
@@ -392,10 +413,31 @@ static bool request_key(struct page *p, int key)
         forget(p);
         turn_to_first(p);
     }
-    return true;
+    return key != KEY_ARROW_UP && key != KEY_ARROW_DOWN && key != KEY_RETURN;
 }
 
 /* ---- Opening a message -------------------------------------------------- */
+
+/* Take "HOST[:PORT]" as the message. A bare word is more likely a mistake. */
+static bool take_address(struct page *p, const char *text)
+{
+    static const char blanks[] = " \t\r\n";
+    const char *start = text + strspn(text, blanks);
+    const char *end = start + strcspn(start, blanks);
+    char *word = mem_strndup(start, (size_t)(end - start));
+    struct contact c;
+    const bool is_address =
+        end[strspn(end, blanks)] == '\0' && contact_find_line(word) == NULL &&
+        (strpbrk(word, ".:") != NULL || strcmp(word, "localhost") == 0) &&
+        !argument_is_invitation(word) &&
+        contact_parse_tracker(word, &c, NULL) == 0;
+
+    if (is_address) {
+        page_set(p, "message", word);
+    }
+    mem_free_secret(word);
+    return is_address;
+}
 
 /* What stands before the line may be longer than a field. */
 static bool open_message(struct page *p, const char *text)
@@ -407,6 +449,10 @@ static bool open_message(struct page *p, const char *text)
     const char *line = contact_find_line(text);
     const bool is_request = page_is_host_request(text);
 
+    if (!page_has(p, "me") && take_address(p, text)) {
+        sign_up(p);
+        return true;
+    }
     page_give(p, "message",
               mem_printf("%s%.*s", is_request ? COMMAND_HOST_REQUEST " " : "",
                          EDIT_MAX / 2, line != NULL ? line : text));
@@ -430,7 +476,7 @@ static const struct page_line first_lines[] = {
      N_("*Share files with people you know, and with nobody else.*")},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_BLANK},
-    {.kind = PAGE_TEXT, N_("Did somebody invite you? Paste the message here:")},
+    {.kind = PAGE_TEXT, N_("Paste an invitation or a tracker's address here:")},
     {.kind = PAGE_BLANK},
     {.kind = PAGE_FIELD,
      .empty = N_("  ~Ctrl+Shift+V pastes in most terminals~"),
@@ -484,9 +530,7 @@ static const struct page_line first_lines[] = {
      N_("This is the first start. Nothing is set up, and nothing was sent."),
      .when = "!host"},
     {.kind = PAGE_SAYS, N_("You see the group before you join.")},
-    {.kind = PAGE_KEYS,
-     N_("Enter Open the invitation  Ctrl-U Clear"),
-     .when = "message"},
+    {.kind = PAGE_KEYS, N_("Enter Open  Ctrl-U Clear"), .when = "message"},
     {.kind = PAGE_KEYS, N_("s Start  Esc Back"), .when = "me"},
     {.kind = PAGE_KEYS,
      N_("s Start  l Log in  a Ask to join  {up}{down} Choose"),

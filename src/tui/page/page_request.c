@@ -195,7 +195,7 @@ static const struct page_line compare_lines[] = {
      .key = 'u'},
     {.kind = PAGE_CHOICE,
      N_("~{user} is told~"),
-     N_("Refuse"),
+     N_("Reject"),
      .name = "refuse",
      .when = "asks",
      .keys = "^x^",

@@ -39,6 +39,7 @@ static const struct page_line histories_lines[] = {
         "files; your admins repeat what they did there~"),
      N_("Keep mine"),
      .keys = "^k^",
+     .key = 'k',
      .when = "owns"},
     {.kind = PAGE_KEYS, N_("Enter Continue  k Keep mine"), .when = "owns"},
     {.kind = PAGE_KEYS, N_("Enter Continue")},
@@ -167,7 +168,8 @@ static const struct page_line invites_lines[] = {
     {.kind = PAGE_BLANK},
     {.kind = PAGE_TEXT,
      N_("Make new ones for friends who have not joined yet"),
-     .keys = "^n^"},
+     .keys = "^n^",
+     .key = 'n'},
     {.kind = PAGE_KEYS, N_("Enter Continue  n New invitation")},
     {.kind = PAGE_END},
 };
@@ -185,8 +187,9 @@ static bool invites_key(struct page *p, int key)
 static const struct page_line friend_lines[] = {
     {.kind = PAGE_TEXT, "*{notice}*"},
     {.kind = PAGE_BLANK},
-    {.kind = PAGE_TEXT,
-     N_("Is {user} not the one you sent it to? ^x^ removes {user}.")},
+    {.kind = PAGE_TEXT, N_("Is {user} not the one you sent it to?")},
+    {.kind = PAGE_BLANK},
+    {.kind = PAGE_TEXT, N_("Remove {user}"), .keys = "^x^", .key = 'x'},
     {.kind = PAGE_KEYS, N_("Enter All is well  x Remove")},
     {.kind = PAGE_END},
 };
@@ -210,14 +213,17 @@ static const struct page_line owner_lines[] = {
     {.kind = PAGE_TEXT,
      N_("Make a friend an owner, too."),
      .keys = "^o^",
+     .key = 'o',
      .when = "!first"},
     {.kind = PAGE_TEXT,
      N_("Make {first} an owner, too."),
      .keys = "^o^",
+     .key = 'o',
      .when = "first !second"},
     {.kind = PAGE_TEXT,
      N_("Make {first} or {second} an owner, too."),
      .keys = "^o^",
+     .key = 'o',
      .when = "second"},
     {.kind = PAGE_KEYS, N_("Enter Continue  o Choose the friend")},
     {.kind = PAGE_END},
@@ -247,8 +253,7 @@ static bool owner_key(struct page *p, int key)
         groups_state_choose(p->ui, page_get(p, "group"));
         groups_state(p->ui)->t.focus = GROUPS_MEMBERS;
         groups_state_choose_other(p->ui, true);
-        ui_notice(p->ui, NOTICE_INFO, "%s",
-                  _("Choose a member; R changes its role."));
+        groups_state(p->ui)->pending = "group.set_role";
         page_close(p);
     }
     return key == 'o';
@@ -264,8 +269,11 @@ static const struct page_line relay_lines[] = {
         "Your answer holds for all your groups; the setting net.relay changes "
         "it.")},
     {.kind = PAGE_BLANK},
-    {.kind = PAGE_TEXT, N_("Yes, relay"), .keys = "^y^"},
-    {.kind = PAGE_TEXT, N_("No, and do not ask again"), .keys = "^n^"},
+    {.kind = PAGE_TEXT, N_("Yes, relay"), .keys = "^y^", .key = 'y'},
+    {.kind = PAGE_TEXT,
+     N_("No, and do not ask again"),
+     .keys = "^n^",
+     .key = 'n'},
     {.kind = PAGE_KEYS, N_("Enter Later  y Yes  n No")},
     {.kind = PAGE_END},
 };
@@ -297,10 +305,12 @@ static const struct page_line move_lines[] = {
     {.kind = PAGE_TEXT,
      N_("Move it. Members follow, and roles stay."),
      .keys = "^m^",
+     .key = 'm',
      .when = "!locked !early"},
     {.kind = PAGE_TEXT,
      N_("Leave it, and do not ask again."),
      .keys = "^k^",
+     .key = 'k',
      .when = "!locked"},
     PAGE_UNLOCK_LINE,
     {.kind = PAGE_KEYS, N_("Enter Move  Esc Later"), .when = "locked"},

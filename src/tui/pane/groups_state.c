@@ -69,6 +69,17 @@ const struct row_group *groups_state_group(const struct ui *ui)
     return model_group(&ui->model, groups_state_name(ui));
 }
 
+const char *groups_state_address(const struct ui *ui)
+{
+    const struct groups_view *v = groups_state(ui);
+    const struct row_group *g = groups_state_group(ui);
+
+    if (g == NULL || g->is_hidden || g->role < GROUP_ADMIN) {
+        return NULL;
+    }
+    return text_equal(g->tracker, v->tracker) ? v->address : g->tracker;
+}
+
 enum group_role groups_state_role(const struct ui *ui)
 {
     const struct row_group *g = groups_state_group(ui);

@@ -19,7 +19,10 @@ enum groups_pane {
 
 struct groups_view {
     struct tables t;
-    bool mine; /* not all groups, only those I have to do with */
+    bool mine;           /* not all groups, only those I have to do with */
+    const char *pending; /* id of the action that waits for a person, or NULL */
+    char *tracker,
+        *address; /* "host:port", and what others paste to reach it */
     bool seeks_other, seeks_managed; /* see groups_state_choose_other() */
 };
 
@@ -39,6 +42,10 @@ const char *groups_state_name(const struct ui *ui);
 const struct row_group *groups_state_group(const struct ui *ui);
 const struct row_request *groups_state_request(const struct ui *ui);
 const struct row_member *groups_state_member(const struct ui *ui);
+
+/* What others paste to ask for the chosen group; NULL if it is hidden, or if
+ * the user does not decide its requests. */
+const char *groups_state_address(const struct ui *ui);
 
 /* What I am in the chosen group; GROUP_NONE without one. */
 enum group_role groups_state_role(const struct ui *ui);

@@ -16,7 +16,14 @@ struct spot;
 struct ui;
 
 void main_groups_draw(struct ui *ui, int pane, struct canvas *c);
-void main_groups_welcome(struct ui *ui, struct canvas *c); /* without any */
+
+/* The page for a user without a group. Up and Down move among its choices, and
+ * Enter becomes the key of the chosen one; other keys are returned unchanged.
+ */
+bool main_groups_is_welcome(const struct ui *ui);
+void main_groups_welcome(struct ui *ui, struct canvas *c);
+int main_groups_welcome_key(struct ui *ui, int key);
+
 void main_people_draw(struct ui *ui, int pane, struct canvas *c);
 void main_people_describe(const struct ui *ui, int pane, struct pane_title *t);
 const void *main_people_row(const struct ui *ui, size_t n);

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 
 #include "tui/terminal/draw.h"
+#include "tui/terminal/key.h"
 #include "tui/ui/age.h"
 #include "tui/ui/main_state.h"
 #include "tui/ui/rowtext.h"
@@ -87,28 +88,73 @@ void main_groups_draw(struct ui *ui, int pane, struct canvas *c)
 
 /* ---- Without a group ---------------------------------------------------- */
 
+enum { WAYS = 3 };
+
+struct choice {
+    int key;
+    const char *what, *more;
+};
+
+static const struct choice *way_at(const struct ui *ui, int n)
+{
+    static const struct choice login = {KEY_RETURN, N_("Log in"),
+                                        N_("or create an account")};
+    static const struct choice invited = {'i', N_("I have an invitation"),
+                                          N_("paste it, and you are in")};
+    static const struct choice ask = {'J', N_("Ask to join a group"),
+                                      N_("see which groups there are")};
+    static const struct choice start = {'c', N_("Start a group of my own"),
+                                        N_("then invite others")};
+    static const struct choice *const ways[][WAYS] = {
+        {&login, &invited, &start}, {&invited, &ask, &start}};
+
+    return ways[model_is_logged_in(&ui->model)][n];
+}
+
+bool main_groups_is_welcome(const struct ui *ui)
+{
+    return ui->view_id == VIEW_MAIN &&
+           ui->main->t.table[MAIN_GROUPS].count == 0;
+}
+
+int main_groups_welcome_key(struct ui *ui, int key)
+{
+    int *way = &ui->main->way;
+
+    if (!main_groups_is_welcome(ui)) {
+        return key;
+    }
+    if (key == KEY_ARROW_UP || key == KEY_ARROW_DOWN) {
+        *way = (*way + (key == KEY_ARROW_UP ? WAYS - 1 : 1)) % WAYS;
+    } else if (key == KEY_RETURN) {
+        key = way_at(ui, *way)->key;
+        *way = 0;
+    }
+    return key;
+}
+
 static void draw_ways(struct ui *ui, struct canvas *c, int y, int step)
 {
-    static const struct {
-        char key;
-        const char *what, *more;
-    } ways[] = {
-        {'i', N_("I have an invitation"), N_("paste it, and you are in")},
-        {'J', N_("Ask to join a group"), N_("see which groups there are")},
-        {'c', N_("Start a group of my own"), N_("then invite others")},
-    };
     bool explains = c->width >= GROUPS_WELCOME;
 
-    for (size_t i = 0; i < sizeof(ways) / sizeof(ways[0]); i++) {
-        if (ways[i].key == 'J' && !model_is_logged_in(&ui->model)) {
-            continue;
+    for (int i = 0; i < WAYS; i++) {
+        const struct choice *w = way_at(ui, i);
+
+        if (w->key != KEY_RETURN) {
+            canvas_put(c, 0, y, (uint32_t)w->key, ROLE_WARNING);
         }
-        canvas_put(c, 0, y, (uint32_t)ways[i].key, ROLE_WARNING);
-        draw_cut(c, 3, y, c->width - 3, ROLE_TEXT, _(ways[i].what));
+        draw_cut(c, 3, y, c->width - 3, ROLE_TEXT, _(w->what));
         draw_cut(c, GROUPS_EXPLAINED, y,
                  explains ? c->width - GROUPS_EXPLAINED : 0, ROLE_FRAME,
-                 _(ways[i].more));
-        canvas_hit_key(c, 0, y, c->width, ways[i].key);
+                 _(w->more));
+        if (i == ui->main->way) {
+            canvas_ground(c, 0, y, GROUPS_WELCOME - 6, ROLE_ROW);
+            canvas_sign(c, 2, y, GLYPH_CHOSEN, ROLE_ACCENT);
+            canvas_cursor(c, 2, y, false);
+        }
+        if (w->key != KEY_RETURN || i == ui->main->way) {
+            canvas_hit_key(c, 0, y, c->width, w->key);
+        }
         y += step;
     }
     if (explains && ui->setup->download_dir != NULL) {
@@ -146,12 +192,9 @@ void main_groups_welcome(struct ui *ui, struct canvas *c)
 
     canvas_cursor(&page, 0, 0, false);
     if (!model_is_logged_in(&ui->model)) {
-        text = _("Not logged in.\n\nEnter   log in, or create an account");
+        text = _("Not logged in.");
         if (ui->model.session != NULL) {
-            int step = spare >= 0 ? 2 : 1;
-
-            draw_ways(ui, &page,
-                      draw_wrapped_lines(page.width, text) + step - 1, step);
+            draw_ways(ui, &page, 2, spare >= 0 ? 2 : 1);
         }
     } else if (!model_is_connected(&ui->model)) {
         text = _("Your groups appear when a tracker answers.");

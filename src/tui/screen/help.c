@@ -18,10 +18,9 @@ enum {
     HELP_WIDTH = 64,
     HELP_KEY_WIDTH = 10,     /* columns of the keys */
     HELP_COMMAND_WIDTH = 24, /* of a command with its arguments */
-    HELP_WIDE = 110,         /* columns from which keys stand side by side */
-    HELP_COLUMNS = 3,
-    HELP_COLUMN = 38,
-    HELP_SEARCH = 64,     /* characters of what is looked for */
+    HELP_FIRST = 10,  /* actions in the first section, after the basic keys */
+    HELP_BASIC = 4,   /* the first rows of `moves` */
+    HELP_SEARCH = 64, /* characters of what is looked for */
     HELP_TINY_HEIGHT = 4, /* rows of a page that has lines only */
 };
 
@@ -39,13 +38,14 @@ struct help_line {
 static const struct {
     const char *key, *text;
 } moves[] = {
-    {"Up Down", N_("one line; also j and k")},
+    {"Up Down", N_("One line; also j and k")},
+    {"Left Right", N_("Out of a folder or pane, and back in")},
+    {"m F9", N_("Menu; also Alt+letter")},
+    {"Esc", N_("Close, cancel; never quits")},
     {"PgUp PgDn", N_("one page; g G first, last")},
     {"Space", N_("mark; * all, u none")},
     {"1-6", N_("the tabs in the first row")},
-    {"m F9", N_("menu; also Alt+letter")},
     {":", N_("command line")},
-    {"Esc", N_("close, cancel; never quits")},
     {"^C", N_("the same as q")},
 };
 
@@ -162,7 +162,7 @@ static void add_actions(struct help *h, bool here)
 
 static const char *place_of(unsigned contexts)
 {
-    switch (contexts & ~(unsigned)ACTION_IN_PREVIEW) {
+    switch (contexts & ~(unsigned)(ACTION_IN_PREVIEW | ACTION_IN_NEWS)) {
     case ACTION_IN_GROUPS:
         return _("In the list of groups");
     case ACTION_IN_FILES:
@@ -186,21 +186,54 @@ static const char *place_of(unsigned contexts)
     }
 }
 
-static void add_keys(struct help *h)
+static void add_moves(struct help *h, size_t from, size_t to)
 {
-    size_t i;
-
-    add_heading(h, place_of(h->contexts));
-    add_actions(h, true);
-    add_heading(h, _("Everywhere"));
-    add_actions(h, false);
-    add_heading(h, _("Navigation"));
-    for (i = 0; i < sizeof(moves) / sizeof(moves[0]); i++) {
+    for (size_t i = from; i < to; i++) {
         char key[KEY_SHOWN_MAX];
 
         key_shown(moves[i].key, key, sizeof(key));
         add_entry(h, key, _(moves[i].text), "", NULL);
     }
+}
+
+/* The keys that are needed most, a row each, as far as they work in the pane.
+ */
+static void add_first(struct help *h)
+{
+    static const char *const keys[] = {"Enter", "d", "x", "p",   "R", "L", "s",
+                                       "i",     "r", "/", "Tab", "q", "a"};
+    char key[KEY_SHOWN_MAX], label[WORDING_MAX];
+    int count = 0;
+
+    add_heading(h, place_of(h->contexts));
+    add_moves(h, 0, HELP_BASIC);
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0] && count < HELP_FIRST;
+         i++) {
+        const struct action *a = action_for_key(keys[i], h->contexts);
+
+        if (a != NULL) {
+            key_shown(keys[i], key, sizeof key);
+            wording_title(_(i == 0 && a->bar != NULL ? a->bar : a->label),
+                          label, sizeof label);
+            add_entry(h, key, label, "", a);
+            count++;
+        }
+    }
+}
+
+static void add_keys(struct help *h)
+{
+    const bool is_search = h->search.length > 0;
+
+    if (!is_search) {
+        add_first(h);
+    }
+    add_heading(h, _("All keys of this pane"));
+    add_actions(h, true);
+    add_heading(h, _("Everywhere"));
+    add_actions(h, false);
+    add_heading(h, _("Navigation"));
+    add_moves(h, is_search ? 0 : HELP_BASIC, sizeof moves / sizeof moves[0]);
 }
 
 static void add_commands(struct help *h)
@@ -271,6 +304,8 @@ static void fill(struct help *h)
         if (h->search.length > 0) {
             add_commands(h); /* who searches does not care which page */
         }
+        add_heading(h, _("Signs"));
+        add_signs(h);
         break;
     case HELP_COMMANDS:
         add_commands(h);
@@ -337,7 +372,7 @@ const struct action *help_key(struct help *h, int key)
     const struct action *a = NULL;
 
     if (key == KEY_RETURN) {
-        a = h->list.row < 0 || h->is_wide ? NULL : h->lines[h->list.row].action;
+        a = h->list.row < 0 ? NULL : h->lines[h->list.row].action;
         h->open = false;
     } else if (key == KEY_ESCAPE ||
                ((key == 'q' || key == '?') && h->search.length == 0)) {
@@ -507,146 +542,6 @@ static void draw_page(struct help *h, struct canvas *c, const char *title)
     }
 }
 
-/* ---- A wide terminal ---------------------------------------------------- */
-
-/* One column after the other; an entry is a line: its keys and its label. */
-struct sheet {
-    struct canvas *canvas;
-    int column, y;
-    bool has_gaps; /* a blank line above a heading */
-    bool is_full;  /* a line more found no room */
-};
-
-static void next_line(struct sheet *k)
-{
-    if (++k->y >= k->canvas->height && k->column < HELP_COLUMNS - 1) {
-        k->column++;
-        k->y = 0;
-    }
-}
-
-static void put_line(struct sheet *k, const char *key, const char *text,
-                     enum theme_role role)
-{
-    int x = k->column * (HELP_COLUMN + 1);
-    char shown[KEY_SHOWN_MAX];
-
-    k->is_full = k->is_full || k->y >= k->canvas->height;
-    key_shown(key == NULL ? "" : key, shown, sizeof(shown));
-    canvas_text(k->canvas, x + (key == NULL ? 0 : 1), k->y, HELP_KEY_WIDTH,
-                ROLE_KEY, shown);
-    draw_cut(k->canvas, x + (key == NULL ? 0 : HELP_KEY_WIDTH + 2), k->y,
-             HELP_COLUMN - (key == NULL ? 0 : HELP_KEY_WIDTH + 2), role, text);
-    next_line(k);
-}
-
-static void put_heading(struct sheet *k, const char *text)
-{
-    if (k->y > 0 && k->has_gaps) {
-        next_line(k);
-    }
-    if (k->y >= k->canvas->height - 1 && k->column < HELP_COLUMNS - 1) {
-        k->column++;
-        k->y = 0;
-    }
-    put_line(k, NULL, text, ROLE_TITLE);
-}
-
-/* What can be done anywhere with a key but is in no menu belongs to none. The
- * tabs are one line of the moves, and "?" is this page. */
-static void put_menu(struct sheet *k, enum action_menu menu)
-{
-    char label[WORDING_MAX];
-    size_t i;
-
-    for (i = 0; i < action_count(); i++) {
-        const struct action *a = action_at(i);
-
-        if (a->menu == menu && a->key != NULL &&
-            strchr("12345?", a->key[0]) == NULL &&
-            (menu != ACTION_MENU_NONE || a->contexts == ACTION_ANYWHERE)) {
-            put_line(k, a->key,
-                     wording_title(_(a->label), label, sizeof(label)),
-                     ROLE_TEXT);
-        }
-    }
-}
-
-/* False when there was no room for all. */
-static bool draw_columns(struct canvas *c, bool has_gaps)
-{
-    struct sheet k = {.canvas = c, .has_gaps = has_gaps};
-    int menu;
-    size_t i;
-
-    put_heading(&k, _("Navigation"));
-    for (i = 0; i < sizeof(moves) / sizeof(moves[0]); i++) {
-        put_line(&k, moves[i].key, _(moves[i].text), ROLE_TEXT);
-    }
-    put_menu(&k, ACTION_MENU_NONE);
-    for (menu = ACTION_MENU_ACCOUNT; menu < ACTION_MENU_COUNT; menu++) {
-        put_heading(&k, action_menu_title((enum action_menu)menu));
-        put_menu(&k, (enum action_menu)menu);
-    }
-    return !k.is_full;
-}
-
-/* Returns the rows they take; of a canvas without columns nothing is drawn. */
-static int draw_sign_lines(struct canvas *c, int width, enum glyph_tier tier)
-{
-    size_t i;
-    int y = 0;
-
-    for (i = 0; i < sizeof(signs) / sizeof(signs[0]); i++) {
-        char *text = signs_text(i, tier);
-
-        canvas_text(c, 0, y, HELP_KEY_WIDTH, ROLE_KEY, _(signs[i].what));
-        draw_wrapped(c, HELP_KEY_WIDTH + 1, y, width - HELP_KEY_WIDTH - 1, 0,
-                     c->height - y, ROLE_TEXT, text);
-        y += draw_wrapped_lines(width - HELP_KEY_WIDTH - 1, text);
-        free(text);
-    }
-    return y;
-}
-
-static void draw_divider(struct canvas *c, int y, const char *title)
-{
-    struct draw_title t = {.title = title};
-
-    draw_horizontal(c, 1, y, c->width - 2);
-    canvas_sign(c, 0, y, GLYPH_TEE_RIGHT, ROLE_ACCENT);
-    canvas_sign(c, c->width - 1, y, GLYPH_TEE_LEFT, ROLE_ACCENT);
-    draw_title(c, 2, y, c->width - 4, &t);
-}
-
-/* All of it on one page, as long as nothing is looked for. False when there is
- * no room for all: then nothing is drawn. */
-static bool draw_wide(const struct help *h, struct canvas *c)
-{
-    struct draw_title t = {.title = _("Help"), .right = _("type to search")};
-    struct canvas nothing = canvas_inside(c, 0, 0, 0, c->height);
-    int split =
-        c->height - 2 - draw_sign_lines(&nothing, c->width - 4, h->tier);
-    struct canvas keys = canvas_inside(c, 2, 1, c->width - 4, split - 1);
-    struct canvas below =
-        canvas_inside(c, 2, split + 1, c->width - 4, c->height - split - 2);
-    struct canvas trial = canvas_inside(c, 0, 0, 0, split - 1);
-
-    bool has_gaps = draw_columns(&trial, true);
-
-    if (!has_gaps && !draw_columns(&trial, false)) {
-        return false;
-    }
-    canvas_clear(c);
-    draw_frame(c, 0, 0, c->width, c->height);
-    draw_title(c, 2, 0, c->width - 4, &t);
-    draw_columns(&keys, has_gaps);
-    draw_divider(c, split, _("Signs"));
-    draw_sign_lines(&below, below.width, h->tier);
-    canvas_cursor(c, 2, 1, false);
-    return true;
-}
-
 static const char *page_title(enum help_page page)
 {
     switch (page) {
@@ -669,11 +564,6 @@ void help_draw(struct help *h, struct canvas *c)
 
     canvas_hit_nothing(c);
     box = canvas_inside(c, 0, 0, c->width, c->height - 2);
-    h->is_wide = c->width >= HELP_WIDE && h->page == HELP_KEYS &&
-                 h->search.length == 0 && draw_wide(h, &box);
-    if (h->is_wide) {
-        return;
-    }
     if (c->width < 60 || c->height < 16) {
         canvas_clear(&box);
         draw_page(h, &box, page_title(h->page));

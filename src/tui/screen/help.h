@@ -16,7 +16,6 @@ struct help_line;
 
 struct help {
     bool open;
-    bool is_wide;         /* drawn side by side, where no line is chosen */
     bool is_typing;       /* the last key was looked for: the cursor is there */
     enum glyph_tier tier; /* of the signs that are explained */
     enum help_page page;

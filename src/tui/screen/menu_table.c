@@ -35,13 +35,14 @@ static const struct menu_row rows[] = {
      "screen.quit_all"}},
 
     {ACTION_MENU_GROUP, .ids = {"group.invite", "group.requests",
-     "group.members", "group.remove_member"}},
-    {ACTION_MENU_GROUP, .ids = {"file.follow", "group.create", "group.leave"}},
+     "group.accept", "group.reject", "group.members", "group.remove_member"}},
+    {ACTION_MENU_GROUP, .ids = {"file.follow", "group.create", "group.join",
+     "group.leave"}},
     {ACTION_MENU_GROUP, N_("Manage"), .ids = {"group.set_role", "group.invites",
-     "group.accept", "group.reject", "group.accept_all", "group.settle",
+     "group.accept_all", "group.settle",
      "group.transfer", "group.move", "host.ask", "group.rescue",
      "group.delete"}},
-    {MORE(ACTION_MENU_GROUP), .ids = {"group.join"}, .joins = true},
+    {MORE(ACTION_MENU_GROUP), .joins = true},
 
     {ACTION_MENU_FILE, .ids = {"file.share", "file.download",
      "file.download_to", "file.look", "file.open", "file.play", "file.stop"}},

@@ -11,6 +11,8 @@
 #include "tui/command/action.h"
 #include "tui/form/form_turn.h"
 #include "tui/form/takeover.h"
+#include "tui/pane/groups_state.h"
+#include "tui/pane/main.h"
 #include "tui/setting/options.h"
 #include "tui/view/adopt.h"
 #include "tui/widget/dialog.h"
@@ -391,7 +393,8 @@ static enum action_menu menu_for(const struct screen *s)
     if (!model_is_logged_in(&s->ui->model)) {
         return ACTION_MENU_ACCOUNT;
     }
-    if ((contexts(s) &
+    if (main_groups_is_welcome(s->ui) ||
+        (contexts(s) &
          (ACTION_IN_GROUPS | ACTION_IN_REQUESTS | ACTION_IN_MEMBERS)) != 0) {
         return ACTION_MENU_GROUP;
     }
@@ -430,11 +433,28 @@ static bool leads_back(struct ui *ui, int key)
     return views_back(ui);
 }
 
+/* While an action waits for a person, Enter runs it on the chosen one, and any
+ * key that does not move in the list cancels it. True: the key is used. */
+static bool pending_key(struct ui *ui, int key)
+{
+    struct groups_view *v = groups_state(ui);
+    const char *id = v->pending;
+
+    if (id == NULL || tables_key(ui, key)) {
+        return id != NULL;
+    }
+    v->pending = NULL;
+    if (key == KEY_RETURN) {
+        perform_action(ui, action_find(id));
+    }
+    return key == KEY_RETURN;
+}
+
 static void view_key(struct screen *s, int key)
 {
     const struct action *a;
 
-    if (opens_menu(s, key)) {
+    if (pending_key(s->ui, key) || opens_menu(s, key)) {
         return;
     }
     if (key == ':') {
@@ -449,6 +469,7 @@ static void view_key(struct screen *s, int key)
         typed_command_set(&s->typed, s->ui, false);
         return;
     }
+    key = main_groups_welcome_key(s->ui, key);
     if (key == 'c' && s->ui->view_id == VIEW_MAIN &&
         !model_is_logged_in(&s->ui->model)) {
         page_start(s->ui); /* it creates the account as well */
@@ -476,6 +497,7 @@ static void make_way(struct screen *s, int key)
     if (s->typed.needs_no_colon && !s->help.is_typing &&
         typed_command_is_letter(key)) {
         s->help.open = false;
+        groups_state(s->ui)->pending = NULL;
     }
     if (!s->help.open) {
         typed_command_dismiss(&s->typed, s->ui, &s->prompt, key);
@@ -747,13 +769,20 @@ static bool is_keyless(const struct screen *s)
 {
     return keybar(s) == KEYBAR_OFF && model_is_logged_in(&s->ui->model) &&
            !s->help.open && !s->prompt.open && !s->menu.open &&
-           !tables_of(s->ui)->is_typing && ui_dialog(s->ui) == NULL;
+           !tables_of(s->ui)->is_typing && ui_dialog(s->ui) == NULL &&
+           groups_state(s->ui)->pending == NULL;
 }
 
 static void draw_key_line(struct screen *s, struct canvas *c, int y)
 {
-    if (model_is_logged_in(&s->ui->model) || s->ui->view_id == VIEW_LOG ||
-        s->ui->view_id == VIEW_CLUSTER || s->ui->view_id == VIEW_SETTINGS) {
+    if (main_groups_is_welcome(s->ui) && !model_is_logged_in(&s->ui->model) &&
+        c->width >= 40) {
+        statusline_hint(
+            c, y,
+            _("Enter Select  m Menu  ? Help  q Quit  Up Down Choose  : Cmd"));
+    } else if (model_is_logged_in(&s->ui->model) ||
+               s->ui->view_id == VIEW_LOG || s->ui->view_id == VIEW_CLUSTER ||
+               s->ui->view_id == VIEW_SETTINGS) {
         statusline_keys(s->ui, c, y, keybar(s) == KEYBAR_FKEYS);
     } else {
         statusline_hint(c, y,
@@ -805,6 +834,17 @@ static void draw_below_menu(struct screen *s, struct canvas *c, int y)
     }
 }
 
+static void draw_pending(const struct action *a, struct canvas *c, int y)
+{
+    char title[WORDING_MAX];
+    char *hint = mem_printf(_("Enter %s  Up Down Choose  Esc Cancel"),
+                            wording_title(_(a->label), title, sizeof title));
+
+    statusline_say(c, y, NOTICE_ASK, _("Choose a name, then press Enter."));
+    statusline_hint(c, y + 1, hint);
+    free(hint);
+}
+
 static void draw_below(struct screen *s, struct canvas *c)
 {
     struct ui *ui = s->ui;
@@ -843,6 +883,8 @@ static void draw_below(struct screen *s, struct canvas *c)
             main_state_can_look_further(ui)
                 ? _("Enter Search everywhere  Esc Show all")
                 : _("Enter Keep the filter  Esc Show all  Up Down Choose"));
+    } else if (groups_state(ui)->pending != NULL) {
+        draw_pending(action_find(groups_state(ui)->pending), c, y);
     } else if (s->typed.needs_no_colon) {
         statusline_draw(ui, c, y);
         statusline_hint(c, y + 1,
@@ -880,10 +922,10 @@ void screen_draw(struct screen *s, struct cells *cells)
     enum layout layout = layout_for(cells->width, cells->height);
     struct canvas top, above;
     int i, page = top_page(ui);
-    int extra =
-        s->prompt.open || s->menu.open || s->help.open || ui->limits.is_open
-            ? 0
-            : statusline_extra_rows(ui, &all);
+    int extra = s->prompt.open || s->menu.open || s->help.open ||
+                        ui->limits.is_open || groups_state(ui)->pending != NULL
+                    ? 0
+                    : statusline_extra_rows(ui, &all);
     const bool has_problem =
         model_problem(&ui->model, NULL, NULL) != NULL && ui->dialog_count == 0;
 

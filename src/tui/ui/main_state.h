@@ -140,6 +140,7 @@ struct main_view {
     struct main_look look;
     struct map *filters; /* of the other groups, by name; or NULL */
     struct main_items items;
+    int way; /* chosen on the page for a user without a group */
 };
 
 void main_state_free(void *state);

@@ -4,6 +4,7 @@
 #include "tui/view/view_groups.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "tui/pane/groups_panes.h"
@@ -225,7 +226,7 @@ static int members_from(const struct ui *ui, int end)
     return tables_of(ui)->table[GROUPS_REQUESTS].count > 0 ||
                    groups_state_role(ui) < GROUP_READER
                ? 1 + (end - 1) * 48 / 100
-               : 7;
+               : 8;
 }
 
 /* Groups at the left, requests and members at the right; on a large screen what
@@ -355,6 +356,32 @@ static void draw_tiny(struct ui *ui, struct canvas *c)
 
 /* ---- Keys ------------------------------------------------------------- */
 
+/* The address that this computer uses may not work from elsewhere. */
+static void on_address(struct ui *ui, struct ui_request *r, struct event *e)
+{
+    const char *line =
+        rows_value(&e->rows, r->kind == COMMAND_HOST ? "line" : "tracker_line");
+
+    if (line != NULL) {
+        mem_set_string(&groups_state(ui)->tracker,
+                       rows_value(&e->rows, "tracker"));
+        mem_set_string(&groups_state(ui)->address, line);
+    }
+}
+
+static void free_state(void *state)
+{
+    struct groups_view *v = state;
+
+    free(v->tracker);
+    free(v->address);
+}
+
+static void leave(struct ui *ui)
+{
+    groups_state(ui)->pending = NULL;
+}
+
 /* What others do in groups one is not in is not told; so it is asked for
  * whenever somebody looks. */
 static void enter(struct ui *ui)
@@ -362,6 +389,11 @@ static void enter(struct ui *ui)
     if (model_is_logged_in(&ui->model)) {
         ui_refresh(ui, COMMAND_LIST_GROUPS, NULL);
         ui_refresh(ui, COMMAND_LIST_REQUESTS, NULL);
+        ui_send(ui,
+                command_new(ui->model.session->session.hosts ? COMMAND_HOST
+                                                             : COMMAND_WHOAMI,
+                            0),
+                on_address);
     }
 }
 
@@ -369,6 +401,21 @@ static bool press(struct ui *ui, int key)
 {
     struct groups_view *v = groups_state(ui);
 
+    if (key == KEY_ARROW_LEFT || key == KEY_ARROW_RIGHT) {
+        if (v->t.focus !=
+            (key == KEY_ARROW_LEFT ? GROUPS_ALL : GROUPS_MEMBERS)) {
+            tables_next_pane(ui, key == KEY_ARROW_LEFT ? -1 : 1);
+        }
+        return true;
+    }
+    if (key == KEY_RETURN && v->t.focus == GROUPS_REQUESTS) {
+        if (groups_state_request(ui) != NULL) {
+            ui->wants_action = "group.accept";
+        } else if (groups_state_address(ui) != NULL) {
+            ui_copy(ui, groups_state_address(ui));
+        }
+        return true;
+    }
     if (v->t.focus == GROUPS_ALL && key == 'v') {
         v->mine = !v->mine;
         ui->stale = true;
@@ -429,6 +476,11 @@ static bool says(const struct ui *ui, enum notice_level *level, char *out,
         return true;
     }
     *level = NOTICE_INFO;
+    if (tables_has_focus(ui, GROUPS_REQUESTS) &&
+        groups_state_request(ui) == NULL && groups_state_address(ui) != NULL) {
+        snprintf(out, size, "%s", _("Enter copies the address"));
+        return true;
+    }
     snprintf(out, size, "%s",
              _("You are the only owner; R on a member makes a second one"));
     return g != NULL && g->role == GROUP_OWNER && g->owners == 1 &&
@@ -444,6 +496,8 @@ const struct view_ops view_groups = {
     .moved = forget_old,
     .settled = watch,
     .enter = enter,
+    .leave = leave,
+    .free = free_state,
     .says = says,
     .draw = {[LAYOUT_TINY] = draw_tiny,
              [LAYOUT_MICRO] = draw_micro,

@@ -101,10 +101,11 @@ static int compare_items(const void *left, const void *right, int column)
 
 static bool press_group(struct ui *ui, int key)
 {
-    if (key == KEY_RETURN) {
-        ui->main->t.focus = MAIN_FILES;
+    if (key != KEY_RETURN && key != KEY_ARROW_RIGHT) {
+        return false;
     }
-    return key == KEY_RETURN;
+    ui->main->t.focus = MAIN_FILES;
+    return true;
 }
 
 static const char *keys_of_look(const struct ui *ui)
@@ -633,6 +634,25 @@ static bool walks(struct ui *ui, int key)
            (folder_enter(ui) || look_at_chosen(ui));
 }
 
+/* Left goes up a folder and then to the groups, and Right into a folder. Among
+ * photos they turn the pages instead. */
+static bool walks_sideways(struct ui *ui, int key)
+{
+    const struct main_item *row = tables_chosen(&ui->main->t, MAIN_FILES);
+
+    if (!tables_has_focus(ui, MAIN_FILES) || look_has_photos(ui) ||
+        has_no_group(ui) || ui->main->t.layout < LAYOUT_STACK) {
+        return false;
+    }
+    if (key == KEY_ARROW_LEFT && !look_close(ui) && !folder_leave(ui)) {
+        ui->main->t.focus = MAIN_GROUPS;
+    } else if (key == KEY_ARROW_RIGHT && row != NULL &&
+               !text_equal(row->name, TABLES_UP)) {
+        (void)folder_enter(ui);
+    }
+    return key == KEY_ARROW_LEFT || key == KEY_ARROW_RIGHT;
+}
+
 /* Who is in no group has nobody to invite, but may be invited. */
 static bool press(struct ui *ui, int key)
 {
@@ -665,7 +685,7 @@ static bool press(struct ui *ui, int key)
         look_zoom(ui);
         return true;
     }
-    return walks(ui, key) || tables_key(ui, key);
+    return walks(ui, key) || walks_sideways(ui, key) || tables_key(ui, key);
 }
 
 static void settled(struct ui *ui)

@@ -545,6 +545,25 @@ static bool move_key(struct browser *b, int key)
     }
 }
 
+bool browser_enter_opens(const struct browser *b)
+{
+    const struct browser_entry *e = browser_entry(b);
+    char *path = browser_entry_path(b);
+    bool opens = e != NULL && e->is_directory && !b->just_marked &&
+                 (e->is_up || !browser_is_marked(b, path));
+
+    free(path);
+    return opens;
+}
+
+void browser_mark_open_folder(struct browser *b)
+{
+    char *path = mem_strdup(b->path);
+
+    (void)go_to_file(b, path);
+    free(path);
+}
+
 static bool walk_key(struct browser *b, int key)
 {
     const struct browser_entry *e = browser_entry(b);
@@ -558,8 +577,9 @@ static bool walk_key(struct browser *b, int key)
     case KEY_RETURN:
     case KEY_ARROW_RIGHT:
     case 'l':
-        if (e == NULL || !e->is_directory) {
-            return key != KEY_RETURN;
+        if (key == KEY_RETURN ? !browser_enter_opens(b)
+                              : e == NULL || !e->is_directory || e->is_up) {
+            return false;
         }
         open_row(b);
         return true;
@@ -575,13 +595,17 @@ static bool walk_key(struct browser *b, int key)
 
 static bool mark_key(struct browser *b, int key)
 {
+    const size_t before = map_count(b->marks);
+
     switch (key) {
     case KEY_SPACE:
         toggle_mark(b);
+        b->just_marked = map_count(b->marks) > before;
         move(b, 1);
         return true;
     case '*':
         mark_all(b);
+        b->just_marked = map_count(b->marks) > 0;
         return true;
     case 'u':
         if (map_count(b->marks) == 0) {
@@ -624,6 +648,7 @@ static bool name_key(struct browser *b, int key)
 
 bool browser_key(struct browser *b, int key)
 {
+    b->just_marked = b->just_marked && key == KEY_RETURN;
     if (b->finding) {
         return find_key(b, key);
     }
@@ -701,6 +726,7 @@ bool browser_paste(struct browser *b, const char *text)
     char *path, *missing = NULL;
     bool taken = false;
 
+    b->just_marked = false;
     if (b->finding) {
         taken = edit_insert(&b->find, text);
         find_from(b, b->row);
@@ -734,4 +760,5 @@ void browser_click(struct browser *b, int row)
     } else if (!browser_entry(b)->is_directory) {
         toggle_mark(b);
     }
+    b->just_marked = false;
 }

@@ -77,6 +77,7 @@ struct browser {
     struct map *marks; /* path -> struct browser_mark */
     uint64_t mark_bytes, next_order;
     bool finding, found;
+    bool just_marked; /* by the last key, which also moved the cursor */
     struct edit find;
     int page; /* rows of the list last drawn */
 };
@@ -96,6 +97,13 @@ bool browser_is_reading(const struct browser *b);
 
 /* False for keys that are not the browser's, such as Enter on a file. */
 bool browser_key(struct browser *b, int key);
+
+/* Whether Enter opens the entry at the cursor. On a marked folder, or right
+ * after marking, it is left to the dialog. */
+bool browser_enter_opens(const struct browser *b);
+
+/* Go up, and mark the folder that was open. */
+void browser_mark_open_folder(struct browser *b);
 
 /* Paths that were pasted or dropped: go there; a file is marked. False when
  * there is no such path. */

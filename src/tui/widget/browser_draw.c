@@ -175,10 +175,10 @@ static void draw_help(struct browser *b, struct canvas *c, int y, bool focused)
     const char *help =
         b->directories_only
             ? _("/ finds a name. Enter opens a folder, Left goes up.")
-        : wide ? _("/ finds a name, Space marks, * marks all, Enter opens a "
+        : wide ? _("/ finds a name, Space marks, * marks all, Right opens a "
                    "folder,\nLeft or Backspace goes up, . shows hidden files, "
                    "~ goes home.")
-               : _("/ finds a name. Space marks a file.\nEnter opens a folder, "
+               : _("/ finds a name. Space marks a file.\nRight opens a folder, "
                    "Left goes up.");
 
     if (b->finding) {

@@ -418,24 +418,62 @@ const char *dialog_note(const struct dialog *d)
     return d->busy ? _("Asking the tracker ...") : d->note;
 }
 
-const char *dialog_hint(const struct dialog *d)
+static const char *plain_hint(const struct dialog *d)
 {
     bool has_list = false;
 
     for (int i = 0; i < d->part_count; i++) {
         has_list |= d->parts[i].kind == PART_LIST;
     }
-    /* The hint of a list names the default button as the effect of Enter. */
-    if (d->hint != NULL && (!has_list || d->focus < d->part_count ||
-                            d->focus == d->part_count + d->default_button)) {
+    /* The hint of a list or a browser names keys that work only in it. */
+    if (d->hint != NULL && !(has_list && d->focus >= d->part_count) &&
+        !(dialog_is_split(d) && d->focus > 0)) {
         return d->is_cut && d->cut_hint != NULL ? d->cut_hint : d->hint;
     }
     for (int i = 0; i < d->part_count; i++) {
-        if (d->parts[i].kind == PART_RADIO) {
+        if (d->parts[i].kind == PART_RADIO && d->focus < d->part_count) {
             return _("Tab Next field  Space Choose  Enter OK  Esc Cancel");
         }
     }
-    return _("Tab Next field  Enter OK  Esc Cancel");
+    return d->focus < 0 || d->focus >= d->part_count
+               ? _("Left Right Choose  Enter OK  Esc Cancel")
+               : _("Tab Next field  Enter OK  Esc Cancel");
+}
+
+/* The button that Enter presses, or NULL. */
+static const struct button *chosen_button(const struct dialog *d)
+{
+    if (d->button_count == 0) {
+        return NULL;
+    }
+    return &d->buttons[d->focus < d->part_count ? d->default_button
+                                                : d->focus - d->part_count];
+}
+
+const char *dialog_hint(const struct dialog *d)
+{
+    static char text[EDIT_MAX];
+    const struct button *b = chosen_button(d);
+    const char *hint = plain_hint(d), *pair = hint;
+
+    if (b == NULL || (d->widget != NULL && d->focus == 0)) {
+        return hint;
+    }
+    while (pair != NULL) {
+        const char *word;
+
+        pair += strspn(pair, " ");
+        word = pair + strcspn(pair, " ");
+        if (key_from_name(pair, (size_t)(word - pair)) == KEY_RETURN) {
+            const char *rest = strstr(word, "  ");
+
+            snprintf(text, sizeof text, "%.*s %s%s", (int)(word - hint), hint,
+                     b->label, rest != NULL ? rest : "");
+            return text;
+        }
+        pair = strstr(word, "  ");
+    }
+    return hint;
 }
 
 /* ---- Keys ------------------------------------------------------------- */
@@ -475,15 +513,7 @@ static struct part *focused_part(struct dialog *d)
 
 static int enter(struct dialog *d)
 {
-    int index = d->focus - d->part_count;
-
-    if (d->button_count == 0) {
-        return DIALOG_CANCEL;
-    }
-    if (index < 0) {
-        index = d->default_button;
-    }
-    return d->buttons[index].number;
+    return chosen_button(d) != NULL ? chosen_button(d)->number : DIALOG_CANCEL;
 }
 
 static bool list_key(struct part *p, int key)
@@ -648,6 +678,17 @@ static int take_key(struct dialog *d, struct ui *ui, struct part *p, int key)
     }
     if (d->arrows_choose && (key == KEY_ARROW_UP || key == KEY_ARROW_DOWN)) {
         choose_next(d, key == KEY_ARROW_UP ? -1 : 1);
+        return DIALOG_NONE;
+    }
+    if (widget && key == KEY_ARROW_RIGHT && d->button_count > 0) {
+        d->focus = d->part_count + d->default_button;
+        return DIALOG_NONE;
+    }
+    if (d->arrows_choose && (key == KEY_ARROW_LEFT || key == KEY_ARROW_RIGHT)) {
+        const int at = (int)(chosen_button(d) - d->buttons) +
+                       (key == KEY_ARROW_LEFT ? -1 : 1);
+
+        d->focus = d->part_count + (at + d->button_count) % d->button_count;
         return DIALOG_NONE;
     }
     if (!widget && p != NULL && part_key(d, ui, p, key)) {
