@@ -7,7 +7,7 @@ import shutil
 import sys
 
 import meetlib
-from clientlib import HomeLab, check, make_file, run, wait_for
+from clientlib import HomeLab, before_timeout, check, make_file, run, wait_for
 from pagelib import Computer
 from shelllib import converse
 
@@ -17,7 +17,7 @@ import screenlib  # noqa: E402
 
 def computer(lab, host):
     one = Computer(lab, host)
-    one.environment['P2P_TRACE'] = 'state,filelist,uplink'
+    one.environment['P2P_TRACE'] = 'lan'
     one.run('p2ptui set net.dht on')
     return one
 
@@ -56,15 +56,12 @@ def calm_screen(lab, bob):
 
 
 def list_at_once(bob):
-    """A round of the list would wait for the tracker, and then for members."""
-    def has_no_round():
-        before = (bob.state / 'log').stat().st_size
-        check(re.search('This list is from.*film', on_terminal(bob, 'p2ptui ls')), 'ls answers')
-        return b'-> syncing' not in (bob.state / 'log').read_bytes()[before:]
-
-    bob.run('p2ptui quit && p2ptui --background')
-    wait_for(lambda: 'has not answered' in status(bob), 'the engine to know')
-    wait_for(has_no_round, 'a list that waits for nobody')
+    log = bob.state / 'log'
+    bob.run('p2ptui quit && rm %s && p2ptui --background' % log)
+    wait_for(lambda: 'waiting for members in the DHT' in log.read_text(), 'the engine to know')
+    with before_timeout(2.5, 'ls waits for nobody'):
+        said = on_terminal(bob, 'p2ptui ls')
+    check(re.search('This list is from.*film', said), 'it shows the cached list')
 
 
 def duplicate(ann, laptop):

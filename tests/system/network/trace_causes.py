@@ -45,7 +45,8 @@ def collect(one, *invitations):
     secrets = [word for line in invitations for word in re.findall(r'[\w-]{16,}', line)]
     check(len(secrets) >= 2 * len(invitations), 'each invitation has a secret and a DHT name')
     leaks = [word for word in secrets + ['password of'] if word in trace]
-    leaks += re.findall(r'[0-9a-f]{32}|[A-Za-z0-9+=]{26}', trace)  # a key, in any encoding
+    # Whatever looks like a key, but for the fingerprint of the tracker's certificate.
+    leaks += re.findall(r'[A-Za-z0-9+=]{26,}', re.sub(r'pin sha256:\w+', '', trace))
     check(not leaks, "%s's trace holds no secret: %s" % (one.host.name, leaks))
     return trace
 
@@ -95,7 +96,7 @@ def download(ann, bob):
     ann.run(START)
     bob.run(START)
     make_file(str(ann.home / 'film'), 100000)
-    ann.run('p2ptui share film lab')
+    ann.run('p2ptui share film lab && echo more >>film && p2ptui share film lab')
     invitation = ann.result('p2ptui invite lab')['line']
     bob.run('p2ptui -c "join %s bob" && p2ptui get film' % invitation)
     link = re.search(r'http\S+', ann.run('p2ptui link lab film --local'))[0]

@@ -712,7 +712,7 @@ struct trunk *trunk_new(const struct trunk_setup *setup)
     t->asked_ms = t->heard_ms;
     conn_get_far(t->carrier, &t->far);
     log_trace("trunk", "%s: connected %s", t->far.address,
-              routes[t->far.way.kind]);
+              t->is_caller ? routes[t->far.way.kind] : "to us");
     conn_set_ops(t->carrier, &carrier_calls, t);
     say_hello(t, setup->own_id);
     set_timer(t);
