@@ -269,9 +269,10 @@ size_t session_primary(const struct session *s)
 }
 
 /* The played tracker has no name in the DHT. */
-char *session_dht_line(const struct session *s, const char *addresses,
-                       const char *name)
+char *session_dht_line(const struct session *s, const char *pin,
+                       const char *addresses, const char *name)
 {
+    (void)pin;
     (void)s;
     (void)addresses;
     (void)name;

@@ -44,6 +44,8 @@ def theft(lab: Lab, stolen: Client, addresses: list[str]) -> None:
     new.do('-c', 'login ida "password of ida"')
     said = new.expect(0, '-c', 'passwd --stolen "password of ida" "her third password"').stderr
     check('choir' in said and 'band' in said, said)
+    new.do('tracker', 'use', re.findall(r'p2p:\S+', lab.tracker.log())[0])
+    check(new.do('whoami')['tracker'] == addresses[0], 'a full address from a note works too')
     stolen.start()
     wait_for(lambda: not stolen.ask('ls band --fresh')['ok'], 'the thief to be locked out')
     for number, address in enumerate(addresses):

@@ -536,7 +536,9 @@ void trackercmd_use(struct core *c, const struct command *command)
 {
     struct contact contact;
 
-    if (read_listed(c, command, &contact)) {
+    if (command->text != NULL && contact_is_line(command->text)) {
+        add_line(c, command); /* which also makes it the primary */
+    } else if (read_listed(c, command, &contact)) {
         ask(c, command, &contact, finish_use);
     }
 }
