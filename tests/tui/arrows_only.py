@@ -41,7 +41,7 @@ def say_yes(screen: Screen, button: str, *shown: str) -> None:
 
 def menu(screen: Screen, arrows: str, entry: str, *shown: str) -> str:
     """`arrows` lead from the menu that m opens to the one with this entry."""
-    lines = press(screen, 'm ' + arrows, r'\A.*Account +Group', '[│┃].? ?' + entry).splitlines()
+    lines = press(screen, 'm ' + arrows, r'\A.*Account.*Group', '[│┃].? ?' + entry).splitlines()
     y, x = next((y, found.start()) for y, line in enumerate(lines)
                 if (found := re.search('(?<=[│┃])(.? ?)' + entry, line)))
     above = sum(line[x + 1:x + 3].strip()[:1].isalpha() for line in lines[2:y])

@@ -106,7 +106,7 @@ static void screen_accepts_a_request(void **state)
     assert_int_equal(screen_ui(s.screen)->dialog_count, 0);
 }
 
-/* A request is refused with a reason; the safe button has the focus. */
+/* A request is refused with a reason, unless Esc is pressed. */
 static void screen_rejects_a_request(void **state)
 {
     struct command *c;

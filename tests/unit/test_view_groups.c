@@ -146,7 +146,7 @@ static void groups_view_forgets_marks(void **state)
     stage_close(&s);
 }
 
-/* "x" among the requests asks for a reason, and Enter alone refuses nobody. */
+/* "x" among the requests asks for a reason, and Enter sends it. */
 static void groups_view_rejects(void **state)
 {
     struct stage s;
